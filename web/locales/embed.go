@@ -3,18 +3,38 @@
 package locales
 
 import (
+	"bytes"
 	"embed"
 	"encoding/json"
+	"io/fs"
+	"slices"
 	"sync"
 )
 
-//go:embed *.json
+// files holds LANG.json, with the messages that all screens share, and FEATURE/LANG.json,
+// with the messages of one feature.
+//
+//go:embed *.json */*.json
 var files embed.FS
 
 // JSON returns the messages of lang; ok is false when the language is not there.
 func JSON(lang string) (data []byte, ok bool) {
 	data, err := files.ReadFile(lang + ".json")
-	return data, err == nil
+	if err != nil {
+		return nil, false
+	}
+	names, _ := fs.Glob(files, "*/"+lang+".json")
+	for _, name := range names {
+		more, _ := files.ReadFile(name)
+		data = join(data, more)
+	}
+	return data, true
+}
+
+// join returns one JSON object with the members of a followed by those of b. Neither is empty.
+func join(a, b []byte) []byte {
+	a = bytes.TrimSpace(bytes.TrimSuffix(bytes.TrimSpace(a), []byte("}")))
+	return slices.Concat(a, []byte(","), bytes.TrimPrefix(b, []byte("{")))
 }
 
 // Langs lists the languages, English first.
