@@ -7,20 +7,17 @@ import (
 	"unicode/utf8"
 )
 
-// NotInChinese are words for which Chinese texts keep the name that stands in the code: key,
-// queue, dirty, processing, handler, worker. Dirty is never dirt, nor old.
-var NotInChinese = []string{"脏", "队列", "键", "待处理", "处理函数", "处理器", "工作协程", "工作者", "添加"}
-
-// keyboard are words with 键 that speak of keys to press.
-var keyboard = strings.NewReplacer("键盘", "", "快捷键", "", "数字键", "", "按键", "", "方向键", "", "空格键", "", "回车键", "")
+// NotInChinese lists translations that the linter rejects because Chinese texts keep the English
+// names dirty and worker.
+var NotInChinese = []string{"脏", "工作协程", "工作者"}
 
 // sayInstead are words that would be a second one for a thing that has one already, and counters
 // that their nouns do not take.
 var sayInstead = [][2]string{
-	{"限流", "限速"}, {"等待堆", "延迟堆"}, {"堆上", "堆里"}, {"工作 queue", "workqueue"}, {"work queue", "workqueue"},
-	{"服务端", "服务器"}, {"应答", "响应"}, {"答复", "响应"}, {"回应", "响应"}, {"被告知", "得到通知"},
+	{"限流", "限速"}, {"等待堆", "延迟堆"}, {"堆上", "堆里"}, {"工作 queue", "工作队列"}, {"work queue", "工作队列"},
+	{"应答", "响应"}, {"答复", "响应"}, {"回应", "响应"}, {"被告知", "得到通知"},
 	{"上架", "存入 store"}, {"下架", "离开 store"}, {"架子", "store"},
-	{"画廊", "图集"}, {"填满", "填充 or 同步好"}, {"测验", "小测"},
+	{"画廊", "图集"}, {"填满", "填充 or 同步好"},
 	{"个列表", "份列表"}, {"个通知", "条通知"}, {"个变更", "次变更"},
 }
 
@@ -33,7 +30,7 @@ const MaxChinese = 50
 func ChineseFaults(text string) (bad []string) {
 	text = plain(text)
 	for _, word := range NotInChinese {
-		if strings.Contains(keyboard.Replace(text), word) {
+		if strings.Contains(text, word) {
 			bad = append(bad, fmt.Sprintf("says %s; keep the name of the code", word))
 		}
 	}

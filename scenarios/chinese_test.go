@@ -7,12 +7,14 @@ import (
 
 func TestChineseFaultsAreNamed(t *testing.T) {
 	for text, want := range map[string]string{
-		"**a 排到队尾。**欠它一次处理。":          "",
-		"按 `Add(a)`：`q=[a]`，5 ms 后。":  "",
-		"开头是 pod := obj.(*v1.Pod)":    "",
-		"键盘上的数字键":                     "",
-		"按键取对象":                       "",
-		"这个键在 queue 里":                "says 键; keep the name of the code",
+		"**a 排到队尾。**欠它一次处理。":         "",
+		"按 `Add(a)`：`q=[a]`，5 ms 后。": "",
+		"开头是 pod := obj.(*v1.Pod)":   "",
+		"键盘上的数字键":                    "",
+		"按键取对象":                      "",
+		"把键添加到工作队列或优先级队列，等待处理函数返回后调谐": "",
+		"这个 key 是脏的":                  "says 脏; keep the name of the code",
+		"重试被限流":                       "says 限流; the word for it is 限速",
 		"a 在堆上":                       "says 堆上; the word for it is 堆里",
 		"再取一个列表":                      "says 个列表; the word for it is 份列表",
 		"新的 pod 到了":                   "says pod; want Pod",

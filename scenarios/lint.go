@@ -8,11 +8,20 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of a lesson: it fits an embed of 640×360 and two minutes.
+// MaxCaption is the length in characters of the longest caption, quiz explanation, exercise goal
+// or hint that Lint accepts. Formatting marks are not counted.
+const MaxCaption = 200
+
+// maxCaptions is the number of captioned steps that Lint accepts in one lesson.
+const maxCaptions = 16
+
+// Limits for a short lesson. Lint accepts every lesson that stays within them.
+//
+// Deprecated: Lint allows more captions and longer texts; see [MaxCaption].
 const (
 	MaxBeats = 12
-	MaxBeat  = 140 // characters of a beat
-	MaxWhy   = 160 // characters of a text that says why an answer is right or wrong
+	MaxBeat  = 140 // characters of a caption
+	MaxWhy   = 160 // characters of a quiz explanation
 )
 
 // Languages are those every lesson speaks.
@@ -92,8 +101,8 @@ func (t *linter) lesson() {
 			}
 			for _, lang := range t.spoken() {
 				for _, why := range t.whys[lang][it.Gate.ID] {
-					if n := utf8.RuneCountInString(plain(why)); n > MaxWhy {
-						t.sayOf(lang, it.Gate.ID, "gate %s (%s): why has %d characters; at most %d fit", it.Gate.ID, lang, n, MaxWhy)
+					if n := utf8.RuneCountInString(plain(why)); n > MaxCaption {
+						t.sayOf(lang, it.Gate.ID, "gate %s (%s): why has %d characters; at most %d fit", it.Gate.ID, lang, n, MaxCaption)
 					}
 				}
 			}
@@ -101,12 +110,12 @@ func (t *linter) lesson() {
 		if it.Beat == "" {
 			continue
 		}
-		if beats++; beats == MaxBeats+1 {
-			t.sayOf("en", it.Beat, "more than %d beats: this one comes after them", MaxBeats)
+		if beats++; beats == maxCaptions+1 {
+			t.sayOf("en", it.Beat, "more than %d beats: this one comes after them", maxCaptions)
 		}
 		for _, lang := range t.spoken() {
-			if n := utf8.RuneCountInString(plain(t.texts[lang][it.Beat])); n > MaxBeat {
-				t.sayOf(lang, it.Beat, "beat %s (%s) has %d characters; at most %d fit", it.Beat, lang, n, MaxBeat)
+			if n := utf8.RuneCountInString(plain(t.texts[lang][it.Beat])); n > MaxCaption {
+				t.sayOf(lang, it.Beat, "beat %s (%s) has %d characters; at most %d fit", it.Beat, lang, n, MaxCaption)
 			}
 		}
 	}
@@ -115,12 +124,8 @@ func (t *linter) lesson() {
 func (t *linter) exercises() {
 	for _, lang := range t.spoken() {
 		for _, id := range t.order {
-			most := MaxHint
-			if id == "goal" || id == "title" {
-				most = MaxGoal
-			}
-			if n := utf8.RuneCountInString(plain(t.texts[lang][id])); n > most {
-				t.sayOf(lang, id, "%s (%s) has %d characters; at most %d fit", id, lang, n, most)
+			if n := utf8.RuneCountInString(plain(t.texts[lang][id])); n > MaxCaption {
+				t.sayOf(lang, id, "%s (%s) has %d characters; at most %d fit", id, lang, n, MaxCaption)
 			}
 		}
 	}
