@@ -1,0 +1,155 @@
+package search
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+func eachQuery(t *testing.T, file string, f func(query string, want []string)) {
+	t.Helper()
+	data, err := os.ReadFile("testdata/" + file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n := 0
+	for line := range strings.Lines(string(data)) {
+		if queries, want, ok := strings.Cut(line, " => "); ok && line[0] != '#' {
+			for query := range strings.SplitSeq(queries, " | ") {
+				f(query, strings.Fields(want))
+				n++
+			}
+		}
+	}
+	t.Logf("%s: %d queries", file, n)
+}
+
+// answers lists the first three results in the notation of testdata/queries.txt.
+func answers(r Results) (got []string) {
+	if !r.Covered() {
+		for _, gap := range r.Gaps {
+			got = append(got, "!"+gap.ID)
+		}
+		return append(got, "!")
+	}
+	for _, s := range r.Steps[:min(3, len(r.Steps))] {
+		got = append(got, fmt.Sprintf("%s@%s", s.Lesson.ID, s.Lesson.Items[s.N].Beat))
+	}
+	return got
+}
+
+func TestQueries(t *testing.T) {
+	for _, file := range []string{"queries.txt", "paraphrases.txt"} {
+		eachQuery(t, file, func(query string, want []string) {
+			got := answers(Find(query))
+			if !slices.ContainsFunc(got, func(answer string) bool {
+				lesson, _, _ := strings.Cut(answer, "@")
+				return slices.Contains(want, answer) || slices.Contains(want, lesson)
+			}) {
+				t.Errorf("%q finds %v, want one of %v", query, got, want)
+			}
+		})
+	}
+}
+
+func TestParaphrasesAreNotListed(t *testing.T) {
+	eachQuery(t, "paraphrases.txt", func(query string, _ []string) {
+		for _, topic := range topics() {
+			if slices.ContainsFunc(slices.Concat(topic.names, topic.phrases), func(s string) bool { return strings.EqualFold(s, query) }) {
+				t.Errorf("topic %s lists %q", topic.ID, query)
+			}
+		}
+	})
+}
+
+func TestLessonIsFoundByItsQuestion(t *testing.T) {
+	for _, l := range scenarios.List() {
+		for _, lang := range scenarios.Languages {
+			query := l.Text(lang, "question")
+			if got := answers(Find(query)); !slices.ContainsFunc(got, func(a string) bool { return strings.HasPrefix(a, l.ID+"@") }) {
+				t.Errorf("%q finds %v, want %s", query, got, l.ID)
+			}
+		}
+	}
+}
+
+func TestQuotedCaptionFindsItsStep(t *testing.T) {
+	for _, l := range scenarios.List() {
+		for _, lang := range scenarios.Languages {
+			last := Step{Lesson: l, N: len(l.Items) - 1}
+			if query := last.Caption(lang); query != "" && !slices.Contains(Find(query).Steps, last) {
+				t.Errorf("%q finds %v, want the last step of %s", query, answers(Find(query)), l.ID)
+			}
+		}
+	}
+}
+
+func TestTopicsAreComplete(t *testing.T) {
+	for _, topic := range topics() {
+		if topic.Title("en") == "" || len(topic.Steps) == 0 && (topic.symptom || topic.Coverage != NotCovered) {
+			t.Errorf("%s needs a title and a step", topic.ID)
+		}
+		for _, fault := range slices.Concat(scenarios.ChineseFaults(topic.Title("zh")), scenarios.ChineseFaults(topic.Note("zh"))) {
+			t.Errorf("%s: %s", topic.ID, fault)
+		}
+	}
+	if slices.Contains(RuntimePath(), nil) {
+		t.Error("RuntimePath names an unknown lesson")
+	}
+}
+
+func TestPartialCoverageIsReported(t *testing.T) {
+	for query, want := range map[string]string{"409": "conflict", "error and RequeueAfter": "result", "two informers": "two-informers", "which key is hot": "hot-key", "resync": ""} {
+		got := ""
+		for _, gap := range Find(query).Gaps {
+			got += gap.ID
+		}
+		if got != want {
+			t.Errorf("%q reports the gaps %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestParseTopicsErrors(t *testing.T) {
+	for text, want := range map[string]string{
+		"names: x":                       `:1: "names" comes before the first topic`,
+		"topic: x\nname: y":              `:2: unknown field "name"`,
+		"topic: x\ntitle: English":       "one text for each",
+		"topic: x\nsteps: nope@end":      `unknown lesson "nope"`,
+		"topic: x\nsteps: pages@nope":    `no step "nope"`,
+		"topic: x\nsteps: pages@end/odd": `queue "odd"`,
+	} {
+		if _, err := parseTopics(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", text, err, want)
+		}
+	}
+}
+
+func FuzzFind(f *testing.F) {
+	for _, seed := range []string{"", " \t", "the", "<b>x</b>", "\u202e\u0623", "\xff", "rec", strings.Repeat("调谐", 2000)} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, query string) {
+		if !reflect.DeepEqual(Find(query), Find(query)) {
+			t.Errorf("%q gives different results each time", query)
+		}
+	})
+}
+
+func BenchmarkIndex(b *testing.B) {
+	for b.Loop() {
+		newIndex()
+	}
+}
+
+func BenchmarkFind(b *testing.B) {
+	courseIndex()
+	for b.Loop() {
+		Find("why does my controller reconcile the same object twice")
+	}
+}
