@@ -3,7 +3,7 @@
 
 GO         ?= go
 # Draws the stills of every step; set to true to leave them out.
-STILLS     ?= $(GO) run ./web/stills web/dist/stills
+STILLS     ?= 
 # How make run starts the server.
 SERVE      ?= serve --demo
 # Where make site writes, and where the folder will be found, for links from afar.
@@ -115,22 +115,8 @@ soak: wasm ## server under random faults, with 50 clients that come and go, for 
 cover: ## how much of core its tests run, a line a package; less than 90 % fails
 	@.ci/cover 90
 
-# Functions are inlined where the page's speed is decided, in the runtime, the machines and the
-# picture, and not in what builds the page's elements, decides and tells: when only the page was left out,
-# it came to 3.13 MB packed instead of 3.40.
-OURS := github.com/informerscope/informerscope
-LEAN := -gcflags=all=-l $(foreach p,runtime internal math sync unicode slices strings,-gcflags=$(p)/...=) \
-	-gcflags=$(OURS)/core/...= -gcflags=$(OURS)/wasm/...= -gcflags=$(OURS)/wasm/page=-l -gcflags=$(OURS)/wasm/film=-l -gcflags=$(OURS)/wasm/player=-l -gcflags=$(OURS)/wasm/tell=-l -gcflags=$(OURS)/wasm/feed=-l
-
-# The build goes aside first: an unchanged program keeps its time, and is not packed again.
-wasm: ## build the page's program into web/dist, with its packed twins
-	@mkdir -p web/dist .bin
-	GOOS=js GOARCH=wasm $(GO) build -overlay "$$(.ci/wasm-overlay .bin/overlay)" -modfile .bin/overlay/go.mod $(LEAN) -trimpath -buildvcs=false -ldflags="-s -w" -o .bin/build.wasm ./wasm
-	@cmp -s .bin/build.wasm web/dist/app.wasm || cp .bin/build.wasm web/dist/app.wasm
-	@cmp -s "$$($(GO) env GOROOT)/lib/wasm/wasm_exec.js" web/dist/wasm_exec.js || cp "$$($(GO) env GOROOT)/lib/wasm/wasm_exec.js" web/dist/wasm_exec.js
-	$(STILLS)
-	@$(GO) run ./web/bundle web/dist
-	@$(GO) run ./web/pack -table web/dist/app.wasm $$(ls web/dist/editor.js web/dist/film.js 2>/dev/null)
+wasm: ## build the web app into web/dist
+	@$(GO) run ./build/webapp $(if $(filter true,$(STILLS)),-no-stills)
 
 site: wasm ## write the page as a folder for any web server into SITE, .bin/site; BASE is its address
 	$(GO) run ./server site -o $(SITE) --base "$(BASE)"

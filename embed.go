@@ -5,6 +5,8 @@ package informerscope
 import (
 	"embed"
 	"io/fs"
+
+	"github.com/informerscope/informerscope/internal/assets"
 )
 
 // IndexHTML is the page, the same one for lessons, playground, live view and embeds.
@@ -12,9 +14,10 @@ import (
 //go:embed index.html
 var IndexHTML []byte
 
-// files is the folder web, whose dist git ignores: a fresh clone builds without the program.
+// files is the folder web. From web/dist it takes only .keep and, if the web app has been built,
+// the archive of the built files (assets.Archive).
 //
-//go:embed all:web/dist web/fonts web/*.js web/*.ts web/*.css web/*.svg
+//go:embed web/dist/.* web/fonts web/*.js web/*.ts web/*.css web/*.svg
 var files embed.FS
 
 // Web is what the page fetches under web/. Without dist/app.wasm in it, the page is not built.
@@ -23,5 +26,5 @@ var Web = func() fs.FS {
 	if err != nil {
 		panic("informerscope: web is no folder: " + err.Error()) // only a name that is no path
 	}
-	return web
+	return assets.Embedded(web)
 }()

@@ -10,7 +10,7 @@ package graph
 //   - the canvas takes neither pointer nor focus, so wheel, touch and Tab stay the page's;
 //   - webglcontextlost is stopped on the stage before Ebitengine hears of it;
 //   - FPSModeVsyncOffMinimum with one ScheduleFrame a change leaves 0 redraws while idle; that its
-//     loop asks for no frame either, and its clock does not tick, is the build's (.ci/wasm-overlay).
+//     loop asks for no frame either, and its clock does not tick, is the build's (build/webapp/patch.go).
 // app.css has the rest: styles of html and body with !important, and no canvas outside a stage.
 
 import (

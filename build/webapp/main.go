@@ -1,0 +1,121 @@
+// Command webapp builds the web app into web/dist. It needs only Go, and runs in the root of the
+// module. Both "make wasm" and an installed binary's first use (internal/firstuse) run it.
+package main
+
+import (
+	"bytes"
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"time"
+
+	"github.com/andybalholm/brotli"
+
+	"github.com/informerscope/informerscope/internal/assets"
+	"github.com/informerscope/informerscope/internal/stills"
+)
+
+// Paths relative to the root of the module.
+const (
+	inputs = "build/webapp"
+	dist   = "web/dist"
+	work   = ".bin/webapp"
+)
+
+const progressInterval = 10 * time.Second
+
+func main() {
+	unpatched := flag.Bool("unpatched", false, "build with the stock standard library and Ebitengine")
+	noStills := flag.Bool("no-stills", false, "do not render the lesson steps")
+	quality := flag.Int("quality", 9, "brotli quality, from 0 to 11")
+	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+
+	stages := []stage{{"compiling to WebAssembly", func() error { return compile(ctx, *unpatched) }}}
+	if !*noStills {
+		stages = append(stages, stage{"rendering the lesson steps", renderStills})
+	}
+	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"compressing", func() error { return pack(*quality) }})
+	if *vendor {
+		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}
+	}
+	for _, s := range stages {
+		if err := s.runWithProgress(ctx); err != nil {
+			fmt.Fprintf(os.Stderr, "%s: %v\n", s.name, err)
+			os.Exit(1)
+		}
+	}
+}
+
+type stage struct {
+	name string
+	run  func() error
+}
+
+func (s stage) runWithProgress(ctx context.Context) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	fmt.Printf("  %s\n", s.name)
+	done := make(chan error)
+	go func() { done <- s.run() }()
+	for start := time.Now(); ; {
+		select {
+		case err := <-done:
+			return err
+		case <-time.After(progressInterval):
+			fmt.Printf("  %s (%s)\n", s.name, time.Since(start).Round(time.Second))
+		}
+	}
+}
+
+func renderStills() error {
+	dir := filepath.Join(dist, "stills")
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	_, err := stills.Write(dir)
+	return err
+}
+
+// pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
+func pack(quality int) error {
+	for _, name := range []string{"app.wasm", "editor.js", "film.js"} {
+		if err := compress(filepath.Join(dist, name), quality); err != nil {
+			return err
+		}
+	}
+	archive, err := assets.Pack(os.DirFS("web"))
+	if err != nil {
+		return err
+	}
+	return write(filepath.Join("web", assets.Archive), archive)
+}
+
+// compress writes name.gz and name.br, unless they were made from the same content and quality.
+func compress(name string, quality int) error {
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	stampFile, stamp := filepath.Join(work, filepath.Base(name)+".stamp"), fmt.Appendf(nil, "%s %d", hash(data), quality)
+	if _, err := os.Stat(name + ".br"); err == nil && contains(stampFile, stamp) {
+		return nil
+	}
+	var br bytes.Buffer
+	w := brotli.NewWriterLevel(&br, quality)
+	_, _ = w.Write(data) // writing to memory does not fail
+	_ = w.Close()
+	if err := write(name+".gz", assets.Gzip(data)); err != nil {
+		return err
+	}
+	if err := write(name+".br", br.Bytes()); err != nil {
+		return err
+	}
+	return write(stampFile, stamp)
+}

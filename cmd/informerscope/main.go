@@ -1,0 +1,7 @@
+// Command informerscope shows, step by step, how a Kubernetes controller works.
+// Run "informerscope serve --demo" to open the web app.
+package main
+
+import "github.com/informerscope/informerscope/internal/command"
+
+func main() { command.Main() }

@@ -1,0 +1,98 @@
+package assets
+
+import (
+	"archive/zip"
+	"bytes"
+	"io"
+	"io/fs"
+	"strings"
+	"sync"
+
+	"github.com/andybalholm/brotli"
+)
+
+// Mount returns web with its folder dist replaced by the content of archive.
+func Mount(web fs.FS, archive []byte) fs.FS {
+	return mount(web, bytes.NewReader(archive), int64(len(archive)))
+}
+
+// Embedded mounts the archive that web, a part of an embed.FS, contains. If there is none, it
+// returns web.
+func Embedded(web fs.FS) fs.FS {
+	f, err := web.Open(Archive)
+	if err != nil {
+		return web
+	}
+	info, _ := f.Stat() // does not fail for an embedded file
+	return mount(web, f.(io.ReaderAt), info.Size())
+}
+
+func mount(web fs.FS, archive io.ReaderAt, size int64) fs.FS {
+	return &mounted{web, sync.OnceValues(func() (*zip.Reader, error) { return zip.NewReader(archive, size) })}
+}
+
+type mounted struct {
+	web     fs.FS
+	archive func() (*zip.Reader, error)
+}
+
+func inDist(name string) bool { return name == "dist" || strings.HasPrefix(name, "dist/") }
+
+// Stat implements fs.StatFS without decompressing the file.
+func (m *mounted) Stat(name string) (fs.FileInfo, error) {
+	if !strings.HasPrefix(name, "dist/") {
+		return fs.Stat(m.web, name)
+	}
+	archive, err := m.archive()
+	if err != nil {
+		return nil, err
+	}
+	return fs.Stat(archive, name)
+}
+
+// Open implements fs.FS. Files can seek, which http.FileServerFS requires.
+func (m *mounted) Open(name string) (fs.File, error) {
+	if !inDist(name) {
+		return m.web.Open(name)
+	}
+	archive, err := m.archive()
+	if err != nil {
+		return nil, err
+	}
+	info, err := fs.Stat(archive, name)
+	if err != nil || info.IsDir() {
+		return archive.Open(name)
+	}
+	data, err := content(archive, name)
+	if err != nil {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
+	}
+	return file{bytes.NewReader(data), info}, nil
+}
+
+func content(archive fs.FS, name string) ([]byte, error) {
+	source, derived := brotliSource(archive, name)
+	if !derived {
+		return fs.ReadFile(archive, name)
+	}
+	f, err := archive.Open(source)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	data, err := io.ReadAll(brotli.NewReader(f))
+	if err == nil && strings.HasSuffix(name, ".gz") {
+		data = Gzip(data)
+	}
+	return data, err
+}
+
+type file struct {
+	*bytes.Reader
+	fs.FileInfo
+}
+
+// Size can differ from the archive's entry, because gzip's output depends on the Go version.
+func (f file) Size() int64                { return f.Reader.Size() }
+func (f file) Stat() (fs.FileInfo, error) { return f, nil }
+func (f file) Close() error               { return nil }
