@@ -18,6 +18,7 @@ type file struct {
 	etag        string
 	plain       []byte
 	packed      map[string][]byte // by content encoding, from name.br and name.gz beside it
+	redirect    string            // if set, the response is a redirect to this URL
 }
 
 // contentTypes are those that the system's table may lack or get wrong.
@@ -25,6 +26,7 @@ var contentTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".json": "application/json", ".wasm": "application/wasm", ".svg": "image/svg+xml", ".png": "image/png",
 	".woff2": "font/woff2", ".txt": "text/plain; charset=utf-8", ".md": "text/plain; charset=utf-8",
+	".iq": "text/plain; charset=utf-8", ".ts": "text/plain; charset=utf-8",
 }
 
 // readFiles reads the page and everything in web. The map is by URL path.
@@ -59,6 +61,7 @@ func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 			}
 		}
 	}
+	addSiteURLs(files)
 	return files, nil
 }
 
@@ -83,13 +86,21 @@ func (g *Gate) file(r *http.Request) *file {
 	if r.URL.RawPath != "" {
 		return nil
 	}
-	return g.files[r.URL.Path]
+	if f := g.files[r.URL.Path]; f != nil {
+		return f
+	}
+	return g.lessonFile(r.URL.Path)
 }
 
 // serve writes the file.
 func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	SetPageHeaders(h)
+	if f.redirect != "" {
+		h.Set("Location", f.redirect)
+		w.WriteHeader(http.StatusFound)
+		return
+	}
 	h.Set("Vary", "Accept-Encoding")
 	body, etag := f.plain, f.etag
 	for _, encoding := range []string{"br", "gzip"} {

@@ -40,6 +40,9 @@ type Config struct {
 	// Without an Index there is no page.
 	Index []byte
 	Web   fs.FS
+	// LessonFile returns the file served at /s/ID/NAME or /zh/s/ID/NAME, or fs.ErrNotExist.
+	// These files need no token. If it is nil, none are served.
+	LessonFile func(lang, id, name string) ([]byte, error)
 	// Hosts are the exact values of Host that are answered, such as "127.0.0.1:8350".
 	Hosts []string
 	// Token is what data requests must carry. "" means that anyone who can connect may read.
@@ -58,6 +61,7 @@ type Config struct {
 type Gate struct {
 	source  Source
 	files   map[string]*file
+	lessons func(lang, id, name string) ([]byte, error)
 	hosts   map[string]bool
 	token   *[sha256.Size]byte // the token's sum, since the token itself need not be kept; nil when none is needed
 	log     *slog.Logger
@@ -77,7 +81,7 @@ type Gate struct {
 // New returns a Gate. It fails if the page's files cannot be read.
 func New(c Config) (*Gate, error) {
 	g := &Gate{
-		source: c.Source, log: c.Log, idle: c.Idle, class: c.Class, proxied: c.Proxied,
+		source: c.Source, log: c.Log, idle: c.Idle, class: c.Class, proxied: c.Proxied, lessons: c.LessonFile,
 		hosts: map[string]bool{}, allowed: map[[3]string]Resource{},
 		lists: make(chan struct{}, maxLists), open: map[*stream]struct{}{},
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/lessonfiles"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
@@ -139,6 +140,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	class, invited := f.openClass()
 	g, err := gate.New(gate.Config{
 		Source: source, Index: files.Index, Web: files.Web, Hosts: append(where.hosts(port), f.hosts...), Token: token, Class: class, Proxied: f.proxied, Log: log,
+		LessonFile: lessonfiles.NewLibrary(files.Web).Read,
 	})
 	if err != nil {
 		return err
