@@ -51,7 +51,7 @@ run: wasm ## build the page and serve it with a demo cluster
 test: check race node weight browser ## everything but the real cluster; installs what is missing
 
 test-cluster: wasm ## the tests against a real etcd and kube-apiserver (built once, minutes)
-	@.ci/need chromium
+	@tools/need chromium
 	$(GO) test -tags cluster -count=1 -timeout 30m ./server/... ./core/...
 	cd deploy && $(GO) test -tags cluster -count=1 ./...
 	cd server/clients && $(GO) test -tags cluster -count=1 ./...
@@ -60,21 +60,21 @@ test-cluster: wasm ## the tests against a real etcd and kube-apiserver (built on
 check: fmt vet lint unit ## the quick part of test: format, vet, staticcheck, unit tests
 
 snippets: npm wasm ## what others' tools make of ours: Hugo, Docusaurus, MkDocs, Jekyll, reveal.js and Slidev of the dialog Share, ffmpeg of a film, nginx and Caddy of the site; installs them, 700 MB of npm's in the cache
-	@.ci/need caddy chromium docusaurus ffmpeg hugo jekyll mkdocs nginx slidev
+	@tools/need caddy chromium docusaurus ffmpeg hugo jekyll mkdocs nginx slidev
 	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 20m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
 
 other-browsers: wasm ## page and frame in Firefox and WebKitGTK, beside Chromium; installs them
-	@.ci/need firefox webkit
+	@tools/need firefox webkit
 	$(GO) test -tags 'browser others' -count=1 -v -timeout 20m -run OtherBrowsers ./server/browser
 
 bench: wasm ## speed of the machines and shells, and what the page weighs packed hardest
 	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/...
-	@.ci/need node
+	@tools/need node
 	@echo "a frame at 10,000 keys, and a seek in 100,000 events, as WebAssembly on node:"
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/.ci/node-exec" -run SeekIsQuick -v -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
+	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run SeekIsQuick -v -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
 	@mkdir -p .bin && cp web/dist/app.wasm .bin/app.wasm && rm -f .bin/app.wasm.br
 	@$(GO) run ./web/pack -table -quality 11 .bin/app.wasm
-	@.ci/need chromium
+	@tools/need chromium
 	@echo "first picture, 10,000 keys, script at rest and of an event in live mode, in Chromium:"
 	$(GO) test -tags browser -count=1 -v -run 'FirstPicture|TenThousandKeys|AtRestCosts|LiveIsCheap' ./server/browser
 	$(GO) test ./core/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
@@ -82,10 +82,10 @@ bench: wasm ## speed of the machines and shells, and what the page weighs packed
 
 bench-server: wasm ## the server beside kubectl proxy and a real API server: joins, latency, CPU, what the cluster sees; writes server/BENCHMARKS.md
 	@mkdir -p .bin && $(GO) build -o .bin/informerscope ./server
-	cd server/bench && $(GO) run . -informerscope ../../.bin/informerscope -write ../BENCHMARKS.md
+	cd tools/bench && $(GO) run . -informerscope ../../.bin/informerscope -write ../BENCHMARKS.md
 
 bench-page: npm wasm ## weight, start and rest of page and element beside pages of reveal.js, Mermaid and Excalidraw, in Chromium; installs them, 240 MB of npm's in the cache
-	@.ci/need chromium peers
+	@tools/need chromium peers
 	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run BenchPage ./server/browser
 
 conformance: ## random scripts on ours and on client-go, and on controller-runtime's queue; N of each kind, SEED repeats a run
@@ -98,22 +98,22 @@ versions: ## every lesson, and SCRIPTS random scripts, on each client-go of core
 	$(GO) test -tags versions -count=1 -timeout 90m -v -run TableHolds ./core/versions -versions all -scripts $(SCRIPTS) -versions.update
 
 dropin: ## your own program on our core, without an edit: DIR is the folder of its go.mod
-	@$(GO) run ./core/peers dropin "$(DIR)"
+	@$(GO) run ./tools/peers dropin "$(DIR)"
 
 peers: ## the tests of client-go, controller-runtime and Kubernetes' controllers on client-go and on our core, compared; writes core/PEERS.md. PEERS names suites, FAULT plants a fault that they have to find
-	nice -n 10 $(GO) run ./core/peers run -suites "$(PEERS)" -fault $(FAULT) -write core/PEERS.md
+	nice -n 10 $(GO) run ./tools/peers run -suites "$(PEERS)" -fault $(FAULT) -write core/PEERS.md
 
 peers-kcm: ## kube-controller-manager on client-go and on our core, five runs of each against a real kube-apiserver: CPU, memory, time, profile; writes core/PEERS.md; half an hour
-	$(GO) run ./core/peers lay kubernetes
-	$(GO) run ./core/peers/kcm -write core/PEERS.md
+	$(GO) run ./tools/peers lay kubernetes
+	$(GO) run ./tools/peers/kcm -write core/PEERS.md
 
 soak: wasm ## server under random faults, with 50 clients that come and go, for DURATION (SEED repeats a run), and thirty pages live at once
 	$(GO) test -tags soak -count=1 -v -timeout 0 -run TestSoak ./server/hub -soak $(DURATION) -soak.seed $(SEED)
-	@.ci/need chromium
+	@tools/need chromium
 	$(GO) test -tags 'browser soak' -count=1 -v -run ThirtyPages ./server/browser
 
 cover: ## how much of core its tests run, a line a package; less than 90 % fails
-	@.ci/cover 90
+	@tools/cover 90
 
 wasm: ## build the web app into web/dist
 	@$(GO) run ./build/webapp $(if $(filter true,$(STILLS)),-no-stills)
@@ -122,15 +122,15 @@ site: wasm ## write the page as a folder for any web server into SITE, .bin/site
 	$(GO) run ./server site -o $(SITE) --base "$(BASE)"
 
 release: ## archives, sums, bill of materials, krew manifest and container of the commit, as VERSION, in .bin/release
-	@.ci/need npm
+	@tools/need npm
 	@rm -rf .bin/release
-	.ci/release "$(VERSION)" .bin/release
+	tools/release/run "$(VERSION)" .bin/release
 
 release-check: ## what make release wrote: run, made anew elsewhere, installed with krew, put into a container; installs buildah
-	@.ci/need buildah
+	@tools/need buildah
 	@mkdir -p .bin
-	$(GO) build -modfile=.ci/tools/release.mod -o .bin/ sigs.k8s.io/krew/cmd/krew sigs.k8s.io/krew/cmd/validate-krew-manifest
-	VERSION="$(VERSION)" $(GO) test -tags release -count=1 -timeout 60m -v -run Release ./server/release
+	$(GO) build -modfile=tools/pinned/release.mod -o .bin/ sigs.k8s.io/krew/cmd/krew sigs.k8s.io/krew/cmd/validate-krew-manifest
+	VERSION="$(VERSION)" $(GO) test -tags release -count=1 -timeout 60m -v -run Release ./tools/release
 
 cluster: ## start a real etcd and kube-apiserver here, until Ctrl-C
 	$(GO) run ./server testcluster
@@ -144,7 +144,7 @@ vet:
 	$(GO) build ./...
 	$(GO) vet ./...
 	cd core/conformance/priority && $(GO) vet -tags bench ./...
-	cd server/bench && $(GO) vet ./...
+	cd tools/bench && $(GO) vet ./...
 	cd deploy && $(GO) vet -tags cluster ./...
 	cd server/clients && $(GO) vet -tags cluster ./...
 	$(GO) vet -tags browser ./web ./server/browser
@@ -156,32 +156,32 @@ lint: $(STATICCHECK)
 	$(STATICCHECK) -tags browser ./web ./server/browser
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 
-$(STATICCHECK): .ci/tools/go.mod
-	$(GO) build -modfile=.ci/tools/go.mod -o $@ honnef.co/go/tools/cmd/staticcheck
+$(STATICCHECK): tools/pinned/go.mod
+	$(GO) build -modfile=tools/pinned/go.mod -o $@ honnef.co/go/tools/cmd/staticcheck
 
 unit:
-	@.ci/need node # in which embed.js runs
+	@tools/need node # in which embed.js runs
 	$(GO) test ./...
 	$(GO) test -tags versions ./core/versions ./server/check # on the oldest and the newest client-go
 	cd core/conformance/priority && $(GO) test ./...
 	cd deploy && $(GO) test ./...
 
 race:
-	@.ci/need gcc
+	@tools/need gcc
 	$(GO) test -race $$($(GO) list $(RACE_PACKAGES) | grep -v "$(RACE_NOT)")
 
 node:
-	@.ci/need node
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/.ci/node-exec" $(NODE_PACKAGES)
+	@tools/need node
+	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
-npm: # which brings what web/bundle makes scripts of
-	@.ci/need npm
+npm: # which brings what build/webapp makes scripts of
+	@tools/need npm
 
 weight: npm wasm
 	$(GO) test -tags browser -count=1 -v -run Light ./web
 
 browser: npm wasm
-	@.ci/need chromium axe
+	@tools/need chromium axe
 	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) ./server/browser
 
 clean:

@@ -82,7 +82,7 @@ func axeSource(t *testing.T) string {
 	}
 	data, err := os.ReadFile(filepath.Join(cache, "informerscope/axe/node_modules/axe-core/axe.min.js"))
 	if err != nil {
-		t.Fatalf("axe-core is missing (%v); run .ci/need axe", err)
+		t.Fatalf("axe-core is missing (%v); run tools/need axe", err)
 	}
 	return string(data)
 }

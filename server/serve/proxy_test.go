@@ -96,7 +96,7 @@ func begin(t *testing.T, at, config string, command []string) {
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v: .ci/need %s", err, command[0])
+		t.Fatalf("%v: tools/need %s", err, command[0])
 	}
 	t.Cleanup(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)

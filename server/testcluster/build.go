@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	modulePath     = ".ci/cluster/go.mod" // from the root of a checkout
+	modulePath     = "tools/cluster/go.mod" // from the root of a checkout
 	progressEvery  = 15 * time.Second
 	lockRetryEvery = 200 * time.Millisecond
 	outputLines    = 20 // of a failed program's output, kept for the error
@@ -29,7 +29,7 @@ type Binaries struct {
 	Etcd, APIServer string
 }
 
-// program is one main package of the module in .ci/cluster.
+// program is one main package of the module in tools/cluster.
 type program struct {
 	file, pkg string
 }
@@ -44,7 +44,7 @@ var (
 // folder (os.UserCacheDir) does not hold them. Progress goes to log, one line at a time; when both are
 // there, nothing is written. Two programs may call Build at once: one compiles, the other waits.
 //
-// Build reads .ci/cluster/go.mod, so the working directory has to be inside a checkout of Informerscope.
+// Build reads tools/cluster/go.mod, so the working directory has to be inside a checkout of Informerscope.
 func Build(ctx context.Context, log io.Writer) (Binaries, error) {
 	if log == nil {
 		log = io.Discard
@@ -71,7 +71,7 @@ func Build(ctx context.Context, log io.Writer) (Binaries, error) {
 	return binariesIn(dir), nil
 }
 
-// findModule returns the path of .ci/cluster/go.mod in the checkout around the working directory.
+// findModule returns the path of tools/cluster/go.mod in the checkout around the working directory.
 func findModule() (string, error) {
 	wd, err := os.Getwd()
 	if err != nil {

@@ -6,7 +6,7 @@
 //	defer c.Stop()
 //	clusterURL, kubeconfig := c.URL, c.ReadOnlyKubeconfig
 //
-// It needs Go and nothing else. Build compiles both programs from the module in .ci/cluster, which pins
+// It needs Go and nothing else. Build compiles both programs from the module in tools/cluster, which pins
 // their versions, into the user's cache folder: about five minutes on two cores the first time, nothing
 // after that. A cluster then starts in a few seconds and is gone in an instant.
 //
@@ -20,7 +20,7 @@
 //   - tests with the build tag "cluster" fail when a cluster cannot be had; they never skip.
 //
 // It is not controller-runtime's envtest, which does the same job: that downloads ready-made programs from
-// a host of its own, where this compiles the versions that go.mod of .ci/cluster pins, through the proxy and the
+// a host of its own, where this compiles the versions that go.mod of tools/cluster pins, through the proxy and the
 // checksums that every other module comes through; and envtest brings controller-runtime along, a
 // module that nothing else here needs.
 //

@@ -2,7 +2,7 @@
 // A module of its own, so that nothing here reaches the go.mod of our code.
 // To move to another Kubernetes: change the version below, the replaces with it
 // (one for every `=> ./staging/` line of k8s.io/kubernetes's go.mod), run go mod tidy.
-module github.com/informerscope/informerscope/.ci/cluster
+module github.com/informerscope/informerscope/tools/cluster
 
 go 1.26.0
 

@@ -1,5 +1,5 @@
 // What a release is made and checked with, in a module of its own: these tools' needs are many.
-module github.com/informerscope/informerscope/.ci/tools
+module github.com/informerscope/informerscope/tools/pinned
 
 go 1.26.0
 

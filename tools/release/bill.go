@@ -68,7 +68,7 @@ func bill(lists [][]byte) (all []byte, modules map[string]string, err error) {
 	return append(all, '\n'), modules, err
 }
 
-// withScripts adds the npm packages of a lock file, of which web/bundle makes scripts, to a list of cyclonedx-gomod's.
+// withScripts adds the npm packages of a lock file, of which build/webapp makes scripts, to a list of cyclonedx-gomod's.
 func withScripts(list, lock []byte) ([]byte, error) {
 	var whole map[string]any
 	var locked struct {
@@ -153,7 +153,7 @@ func licences(modules map[string]string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the editor is a plain text area, install npm and run make wasm: %w", err)
 	}
-	fmt.Fprintf(&all, "==== What web/bundle made\n\n%s\n", script)
+	fmt.Fprintf(&all, "==== What build/webapp made\n\n%s\n", script)
 	for path := range modules {
 		if folders[path] == "" {
 			return nil, fmt.Errorf("%s is in the program, and go list -m all does not have it", path)

@@ -100,12 +100,12 @@ func (r release) write(bills []string, only string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", strings.Join(bills, ", "), err)
 	}
-	lock, err := os.ReadFile("web/bundle/package-lock.json")
+	lock, err := os.ReadFile("build/webapp/npm/package-lock.json")
 	if err != nil {
 		return err
 	}
 	if list, err = withScripts(list, lock); err != nil {
-		return fmt.Errorf("web/bundle/package-lock.json: %w", err)
+		return fmt.Errorf("build/webapp/npm/package-lock.json: %w", err)
 	}
 	beside, err := r.beside(modules)
 	if err != nil {
@@ -134,7 +134,7 @@ func (r release) write(bills []string, only string) error {
 	if err != nil {
 		return err
 	}
-	container, err := os.ReadFile("server/release/Containerfile")
+	container, err := os.ReadFile("tools/release/Containerfile")
 	if err != nil {
 		return err
 	}

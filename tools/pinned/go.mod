@@ -1,6 +1,6 @@
 // Tools only: what checks the code, in a module of its own, so that the tools' needs move no
 // version of the program's.
-module github.com/informerscope/informerscope/.ci/tools
+module github.com/informerscope/informerscope/tools/pinned
 
 go 1.26.0
 

@@ -1,6 +1,6 @@
 // The server beside kubectl proxy and the API server itself. A module of its own, so that kubectl's code does
 // not reach the go.mod of ours.
-module github.com/informerscope/informerscope/server/bench
+module github.com/informerscope/informerscope/tools/bench
 
 go 1.26.0
 

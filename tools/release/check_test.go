@@ -194,7 +194,7 @@ func serves(t *testing.T, cmd *exec.Cmd, at string) {
 func TestReleaseComesOutTheSameElsewhere(t *testing.T) {
 	dir := t.TempDir()
 	began := time.Now()
-	do(t, root, []string{"GOCACHE=" + filepath.Join(dir, "cache"), "TMPDIR=" + dir}, ".ci/release", asked.version, filepath.Join(dir, "again"), "-only", here.OS+"/"+here.Arch)
+	do(t, root, []string{"GOCACHE=" + filepath.Join(dir, "cache"), "TMPDIR=" + dir}, "tools/release/run", asked.version, filepath.Join(dir, "again"), "-only", here.OS+"/"+here.Arch)
 	got, want := sum(t, filepath.Join(dir, "again", asked.archive(here))), sum(t, filepath.Join(made, asked.archive(here)))
 	if got != want {
 		t.Errorf("%s is %s, built again it is %s", asked.archive(here), want, got)

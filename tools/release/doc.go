@@ -6,5 +6,5 @@
 // trimmed, times are the commit's, owners nobody, and names are in order.
 //
 // It is our own because what we need of a tool for releases is a loop over six builds, a tar and a zip. The
-// bill of materials and krew's rules come from the tools that are made for them (.ci/tools/release.mod).
+// bill of materials and krew's rules come from the tools that are made for them (tools/pinned/release.mod).
 package main
