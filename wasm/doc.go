@@ -9,5 +9,5 @@ import "log"
 
 // Outside a browser the program only says how it is built, so that go build ./... builds.
 func main() {
-	log.Fatal("wasm: this is the page's program and needs a browser; make run builds and serves it")
+	log.Fatal("wasm: this program runs in a browser; use make run to build and serve it")
 }

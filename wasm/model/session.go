@@ -16,10 +16,10 @@ const (
 
 // Errors of a Session that has come to a bound.
 var (
-	ErrBranches = fmt.Errorf("model: at most %d what-ifs beside the original", MaxBranches)
-	ErrPlayed   = fmt.Errorf("model: at most %d steps in a session", MaxPlayed)
-	ErrNoLog    = errors.New("model: this run keeps no log of commands, so it cannot be replayed")
-	ErrIdle     = errors.New("model: nobody has anything to do")
+	ErrBranches = fmt.Errorf("model: a session can have at most %d branches besides the original", MaxBranches)
+	ErrPlayed   = fmt.Errorf("model: a session can have at most %d steps", MaxPlayed)
+	ErrNoLog    = errors.New("model: this run has no command log, so it cannot be replayed")
+	ErrIdle     = errors.New("model: all actors are idle")
 )
 
 // Branch is one future: a World and its steps. Up to Step they are those of its Parent.

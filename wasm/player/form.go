@@ -145,7 +145,7 @@ func (p *Player) headerLine() (s Settings, err error) {
 	key, value, _ := strings.Cut(p.FormLine(), ":")
 	key = strings.TrimSpace(key)
 	if h, ok := scenarios.HeaderNamed(key); !ok || h.Fields == nil {
-		return s, fmt.Errorf("%q: want a line such as %s: %s", p.FormLine(), p.Tools.Form.Header, p.Settings().Get(p.Tools.Form.Header))
+		return s, fmt.Errorf("%q: expected a line such as %s: %s", p.FormLine(), p.Tools.Form.Header, p.Settings().Get(p.Tools.Form.Header))
 	}
 	s = p.Settings().With(key, value)
 	_, err = s.lesson(p.Head.Engine)

@@ -37,7 +37,7 @@ func (r *Reel) Add(img *image.RGBA, stays time.Duration) error {
 		r.size, r.seen = img.Bounds(), map[color.RGBA]int{}
 		changed = r.size
 	case img.Bounds() != r.size:
-		return fmt.Errorf("a picture of %v in a reel of %v: want one size", img.Bounds().Size(), r.size.Size())
+		return fmt.Errorf("frame size %v does not match the animation size %v", img.Bounds().Size(), r.size.Size())
 	default:
 		if changed = difference(r.last, img); changed.Empty() {
 			r.frames[len(r.frames)-1].stays += hundredths
@@ -45,7 +45,7 @@ func (r *Reel) Add(img *image.RGBA, stays time.Duration) error {
 		}
 	}
 	if r.pixels += changed.Dx() * changed.Dy(); r.pixels > MaxPixels {
-		return fmt.Errorf("picture %d brings more than %d pixels in all; choose fewer steps or a smaller width", len(r.frames)+1, MaxPixels)
+		return fmt.Errorf("frame %d exceeds the limit of %d pixels per animation; choose fewer steps or a smaller width", len(r.frames)+1, MaxPixels)
 	}
 	part := image.NewRGBA(changed)
 	for y := changed.Min.Y; y < changed.Max.Y; y++ {
@@ -80,7 +80,7 @@ func difference(a, b *image.RGBA) (r image.Rectangle) {
 // GIF writes the reel as one that begins again at its end.
 func (r *Reel) GIF(w io.Writer) error {
 	if len(r.frames) == 0 {
-		return fmt.Errorf("a GIF without pictures: want at least one")
+		return fmt.Errorf("a GIF needs at least one frame")
 	}
 	colours, place := palette(r.seen, 255)
 	nothing := uint8(len(colours))

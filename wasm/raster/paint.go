@@ -19,7 +19,7 @@ const MaxPixels = 64 << 20
 func Paint(shapes []draw.Shape, w, h, scale float64, pal draw.Palette, fonts *Fonts) (*image.RGBA, error) {
 	size := image.Rect(0, 0, int(math.Ceil(w*scale)), int(math.Ceil(h*scale)))
 	if size.Empty() || float64(size.Dx())*float64(size.Dy()) > MaxPixels {
-		return nil, fmt.Errorf("a picture of %d×%d pixels: want at least one and at most %d in all; choose a smaller scale", size.Dx(), size.Dy(), MaxPixels)
+		return nil, fmt.Errorf("the image is %d×%d pixels, but must have between 1 and %d pixels; choose a smaller scale", size.Dx(), size.Dy(), MaxPixels)
 	}
 	p := &painter{img: image.NewRGBA(size), k: scale, pal: pal, fonts: fonts, clips: map[clip]*image.Alpha{}}
 	imagedraw.Draw(p.img, size, image.NewUniform(pal.Color(draw.Bg)), image.Point{}, imagedraw.Src)

@@ -25,7 +25,7 @@ type Catalog struct {
 func Load(lang string, data []byte) (*Catalog, error) {
 	var messages map[string]string
 	if err := json.Unmarshal(data, &messages); err != nil {
-		return nil, fmt.Errorf("text: %s.json: want an object of key to text: %w", lang, err)
+		return nil, fmt.Errorf("text: %s.json: expected an object that maps keys to strings: %w", lang, err)
 	}
 	return &Catalog{Lang: lang, messages: func() map[string]string { return messages }}, nil
 }
