@@ -118,7 +118,7 @@ func (w Want) Holds(value string) bool {
 func (r *Run) kept(n, before int) {
 	for _, sentence := range r.World.Invariants()[before:] {
 		if !slices.Contains(r.Lesson.mayBreak, sentence) {
-			r.fail(n, max(r.Lesson.Items[n].Line, 1), Failure{kind: failedPromise, Item: "every promise kept", Got: "broken: " + sentence})
+			r.fail(n, max(r.Lesson.Items[n].Line, 1), Failure{kind: failedPromise, Item: "no invariant violations", Got: "violated: " + sentence})
 		}
 	}
 }

@@ -46,21 +46,21 @@ func (e *Error) Error() string {
 func (e *Error) Unwrap() error { return e.cause }
 
 // begin is what a file begins with.
-const begin = "want header lines such as id: my-lesson and workers: W1, a blank line, and steps such as Add a"
+const begin = "expected header lines such as id: my-lesson and workers: W1, a blank line, and steps such as Add a"
 
 // marks are the lines that are no commands, by how they begin.
 var marks = []struct{ begin, hint string }{
-	{"==", "a chapter is written == id Title"},
-	{"=>", "a result stands behind its command, as in W1 Get => a"},
-	{"--", "expectations stand below four dashes, ----"},
-	{"#", "a comment begins with # and a blank"},
-	{"//", "a comment begins with # and a blank"},
-	{"?!", "the reasons of answers are written ?! why | why"},
-	{"?", "a question is written ? id Question => right | wrong"},
-	{"!", "an invariant is turned off by ! name off"},
-	{"|", "a line of an object is | and a blank and its text"},
-	{"{", "a group begins with step LABEL {"},
-	{"}", "a group ends with } alone"},
+	{"==", "write a chapter as == id Title"},
+	{"=>", "put the result after its command, as in W1 Get => a"},
+	{"--", "put assertions below a line of four dashes, ----"},
+	{"#", "start a comment with # and a space"},
+	{"//", "start a comment with # and a space"},
+	{"?!", "write answer explanations as ?! why | why"},
+	{"?", "write a question as ? id Question => right | wrong"},
+	{"!", "to disable an invariant, write ! name off"},
+	{"|", "start each line of an object's YAML with | and a space"},
+	{"{", "start a group with step LABEL {"},
+	{"}", "put the closing } on its own line"},
 }
 
 // meant says how the thing is written that a line looks like, when it is no command; "" when
@@ -75,11 +75,11 @@ func (p *parser) meant(line string) string {
 	key, _, header := strings.Cut(line, ":")
 	switch {
 	case value && slices.Contains(state.Views, strings.TrimSuffix(view, "~")):
-		return "what holds stands below a line ----, which no blank line parts from it"
+		return "put assertions directly below a ---- line, with no blank line in between"
 	case header && slices.Contains(headerKeys, key):
-		return "header lines stand above the first blank line"
+		return "put header lines above the first blank line"
 	case strings.Contains(line, " #"):
-		return "a comment has a line of its own"
+		return "put the comment on its own line"
 	}
 	return ""
 }

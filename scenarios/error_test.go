@@ -35,7 +35,7 @@ func told(text string) string {
 }
 
 // next are the words that say what to do.
-var next = regexp.MustCompile(`\bwant |did you mean|is written|stands? (behind|below|above) |begins with|ends with|turned off by|has a line of its own|leave|comes? first|before one|let less|take it out|make them|first$|Get returns|try: (write|leave|widen|name|put|change)`)
+var next = regexp.MustCompile(`\bexpected |did you mean|[:,] (add|advance|change|choose|close|create|list|merge|move|put|remove|replace|set|specify|start|update|use|widen|write) `)
 
 func TestErrorsSayWhatToDoNext(t *testing.T) {
 	const file = "testdata/errors.txt"

@@ -53,7 +53,7 @@ func ParseExercise(name, text string) (*Exercise, error) {
 		return nil, err
 	}
 	if x.Lesson = l; Find(l.After[0]) == nil {
-		return nil, failure(name, l.headers["after"], "", fmt.Errorf("after: there is no lesson %q: want a number such as S02", l.After[0]))
+		return nil, failure(name, l.headers["after"], "", fmt.Errorf("after: there is no lesson %q: expected a number such as S02", l.After[0]))
 	}
 	l.exercise = x
 	last := &l.Items[len(l.Items)-1]
@@ -100,24 +100,24 @@ func (p *parser) exercise() error {
 	hint, isHint := strings.CutPrefix(p.text, "hint:")
 	switch {
 	case p.group:
-		return p.fail("%q inside the group %q: close that one with } first", p.text, p.last().Label)
+		return p.fail("%q is inside the group %q: close the group with } first", p.text, p.last().Label)
 	case x.solved:
-		return p.fail("%q below the solution: want steps alone there", p.text)
+		return p.fail("%q: only steps are allowed after solution:", p.text)
 	case p.text == "----" && x.Goal != nil:
-		return p.fail("a second goal: make them one")
+		return p.fail("the exercise already has a goal: merge the two ---- blocks")
 	case p.text == "----":
 		p.expect, x.begin = true, len(p.l.Items)-1
 	case isHint:
 		x.Hints++
 		return p.say(fmt.Sprintf("hint%d", x.Hints), strings.TrimSpace(hint))
 	case p.text == "solution:" && x.Goal == nil:
-		return p.fail("the solution without a goal: want a line ---- above it, and below that what has to hold, as in q=[a]")
+		return p.fail("the solution has no goal: add a ---- line above it, followed by assertions such as q=[a]")
 	case p.text == "solution:" && len(p.l.Items)-1 > x.begin:
-		return p.fail("a step between the goal and the solution: want those to begin with above ----, the others below solution:")
+		return p.fail("a step is between the goal and the solution: put setup steps above ---- and solution steps below solution:")
 	case p.text == "solution:":
 		x.solved = true
 	default:
-		return p.fail("%q: an exercise has no beats, chapters and questions: want steps, ----, hint: or solution:", p.text)
+		return p.fail("%q: an exercise cannot have captions, chapters or questions: expected steps, ----, hint: or solution:", p.text)
 	}
 	return nil
 }
@@ -129,16 +129,16 @@ func (p *parser) whole() error {
 		missing bool
 		what    string
 	}{
-		{p.l.Title == "", "a header line title:"},
-		{said["goal"] == "", "a header line goal:, as in goal: Make two workers hold a."},
-		{p.header["allow"] == 0, "a header line allow: with the verbs of the calls that are allowed"},
-		{len(p.l.After) == 0, "a header line after: with the number of the lesson that it follows"},
-		{p.x.Goal == nil, "a line ---- and below it what has to hold, as in q=[a]"},
-		{p.x.Hints == 0, "a line hint:"},
-		{!p.x.solved || len(p.l.Items)-1 == p.x.begin, "a line solution: and steps below it"},
+		{p.l.Title == "", "a title: header"},
+		{said["goal"] == "", "a goal: header, as in goal: Make two workers process the same key."},
+		{p.header["allow"] == 0, "an allow: header that lists the allowed verbs"},
+		{len(p.l.After) == 0, "an after: header with the number of the preceding lesson"},
+		{p.x.Goal == nil, "a ---- line followed by assertions such as q=[a]"},
+		{p.x.Hints == 0, "a hint: line"},
+		{!p.x.solved || len(p.l.Items)-1 == p.x.begin, "a solution: line followed by steps"},
 	} {
 		if need.missing {
-			return p.fail("the exercise is not whole: want %s", need.what)
+			return p.fail("the exercise is incomplete: add %s", need.what)
 		}
 	}
 	return nil
@@ -157,7 +157,7 @@ var ownViews = map[string]string{
 func (p *parser) check(w Want) error {
 	if like := ownViews[w.View]; like != "" && p.x != nil {
 		if state.Check(like, w.Value) != nil {
-			return fmt.Errorf("%s: want %s", w, map[string]string{"rv": "a word", "d": "a set, as in " + w.View + "={W1:a W2:b}", "S": "a set, as in " + w.View + "={p1@5}"}[like])
+			return fmt.Errorf("%s: expected %s", w, map[string]string{"rv": "a word", "d": "a set, as in " + w.View + "={W1:a W2:b}", "S": "a set, as in " + w.View + "={p1@5}"}[like])
 		}
 		return nil
 	}
@@ -263,7 +263,7 @@ func (x *Exercise) Unfair() (bad []string) {
 	for _, it := range x.Items[x.begin+1:] {
 		for _, c := range it.Calls {
 			if !x.Allowed(c.Command) {
-				say(c.Line, "the solution calls %s, which allow: does not name", c.Command.Verb)
+				say(c.Line, "the solution calls %s, which is not listed in allow:", c.Command.Verb)
 			}
 		}
 	}
@@ -277,7 +277,7 @@ func (x *Exercise) Unfair() (bad []string) {
 		switch {
 		case err != nil: // Check says it
 		case x.Reached(engine, begin, begin):
-			say(x.Goal[0].Line, "on %s the goal holds at the beginning: want one to be reached", engine)
+			say(x.Goal[0].Line, "on %s the goal is already met at the start: change the goal or the setup", engine)
 		case !x.Reached(engine, begin, end):
 			say(x.Goal[0].Line, "on %s the solution does not reach the goal: %s", engine, x.left(engine, begin, end))
 		}
@@ -291,7 +291,7 @@ func (x *Exercise) left(engine string, begin, s *state.State) string {
 	for _, g := range x.Goal {
 		for _, w := range g.Wants {
 			if got, ok := w.holds(g, s, begin.CallCount, begin.APICount); !ok && g.On(engine, x.Queue()) {
-				left = append(left, "want "+w.String()+", got "+got)
+				left = append(left, "expected "+w.String()+", got "+got)
 			}
 		}
 	}

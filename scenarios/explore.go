@@ -36,12 +36,12 @@ const MostOrders = 4000
 func (p *parser) orders(value string) error {
 	words := strings.Fields(value)
 	if len(words) < 2 {
-		return p.fail("orders %q: want a step and what goes wrong from there on, such as 3 none, or 0 broken", value)
+		return p.fail("orders %q: expected a step number and the problems reachable from it, such as 3 none or 0 broken", value)
 	}
 	o := &Orders{}
 	var err error
 	if o.Step, err = strconv.Atoi(words[0]); err != nil || o.Step < 0 {
-		return p.fail("orders %q: want the number of a step first, not %q", value, words[0])
+		return p.fail("orders %q: expected a step number first, not %q", value, words[0])
 	}
 	if words = words[1:]; len(words) > 1 || words[0] != "none" {
 		for _, w := range words {
@@ -81,7 +81,7 @@ func (r *Run) CheckOrders() (f Failure, ok bool) {
 	}
 	slices.Sort(wrong)
 	if f.Got = kinds(slices.Compact(wrong)); !x.Whole() {
-		f.Got += fmt.Sprintf(" in the %d states that were seen, and there are more: want a later step", len(x.States()))
+		f.Got += fmt.Sprintf(" in the first %d states, but the search is incomplete: use a later step", len(x.States()))
 	}
 	return f, f.Got == kinds(o.Wrong)
 }

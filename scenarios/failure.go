@@ -55,7 +55,7 @@ func (f Failure) Differs() string {
 	case !ok:
 		return ""
 	case len(missing)+len(extra) == 0:
-		return "the same items in another order"
+		return "the same items in a different order"
 	}
 	var parts []string
 	if len(missing) > 0 {
@@ -81,32 +81,32 @@ func some(items []string) string {
 func (f Failure) Advice() string {
 	switch f.kind {
 	case failedFull:
-		return "name what may stand there, such as full  " + firstItem(f.Got)
+		return "list every non-empty field, as in full  " + firstItem(f.Got)
 	case failedNothing:
-		return "write what was called instead of nothing: " + shorten(f.Got)
+		return "replace nothing with the actual calls: " + shorten(f.Got)
 	case failedResult:
 		_, got, _ := strings.Cut(f.Got, " => ")
 		if got == "" {
-			return "leave out what stands from => on: this call gives no result"
+			return "remove => and the value after it, because this command returns no result"
 		}
-		return "write => " + got + ", or change what comes before"
+		return "write => " + got + ", or change the earlier steps"
 	case failedWithin:
-		return "widen the range, or run until something else"
+		return "widen the range, or change the run until condition"
 	case failedOrders:
-		return "explore shows which, from step " + strconv.Itoa(f.Step) + " on; write orders: " + strconv.Itoa(f.Step) + " " + f.Got + " if that is right"
+		return "run informerscope explore --step " + strconv.Itoa(f.Step) + " for details; write orders: " + strconv.Itoa(f.Step) + " " + f.Got + " if that is correct"
 	case failedPromise:
 		if name := promiseName(f.promise()); name != "" {
-			return "put the line ! " + name + " off above the step, if the lesson breaks it on purpose"
+			return "add the line ! " + name + " off above the step if the violation is intended"
 		}
-		return "change the step that breaks it"
+		return "change the step that violates the invariant"
 	}
-	if f.want.View != "synced" && !f.want.AnyOrder && f.Differs() == "the same items in another order" {
+	if f.want.View != "synced" && !f.want.AnyOrder && f.Differs() == "the same items in a different order" {
 		return "write " + f.want.View + "~=" + f.want.Value + " if the order does not matter"
 	}
-	return "write " + shorten(f.Got) + " if that is right, or change the steps before it"
+	return "write " + shorten(f.Got) + " if that is correct, or change the earlier steps"
 }
 
-func (f Failure) promise() string { return strings.TrimPrefix(f.Got, "broken: ") }
+func (f Failure) promise() string { return strings.TrimPrefix(f.Got, "violated: ") }
 
 // promiseName is the name by which lessons turn a promise off.
 func promiseName(sentence string) string {

@@ -51,9 +51,9 @@ func Lot(seed int, text string) uint32 {
 func (p *parser) question(id, text string) error {
 	switch {
 	case p.group:
-		return p.fail("gate %s inside the group %q: want it above the line step %s {", id, p.last().Label, p.last().Label)
+		return p.fail("question %s is inside the group %q: move it above the line step %s {", id, p.last().Label, p.last().Label)
 	case p.gate != nil:
-		return p.fail("gate %s waits for its step already: want a step between the two", p.gate.ID)
+		return p.fail("question %s is followed by another question: add a step between them", p.gate.ID)
 	}
 	question, answers, ok := strings.Cut(text, " => ")
 	var options []string
@@ -66,7 +66,7 @@ func (p *parser) question(id, text string) error {
 		}
 	}
 	if !ok || len(options) < 2 {
-		return p.fail("gate %s: answers %d: want two or more, as in ? %s What is next? => right | wrong", id, len(options), id)
+		return p.fail("question %s has too few answers (%d): expected two or more, as in ? %s What is next? => right | wrong", id, len(options), id)
 	}
 	p.gate = &Gate{ID: id, Question: strings.TrimSpace(question), Options: options}
 	p.l.gates["en"][id] = options
@@ -76,20 +76,20 @@ func (p *parser) question(id, text string) error {
 // why belongs to the gate above it: one text for each answer, in their order.
 func (p *parser) why(text string) error {
 	if p.gate == nil {
-		return p.fail("?! says why an answer is right or wrong: want a gate above it, as in %s", idLines["a gate"])
+		return p.fail("?! explains the answers to a question: add a question above it, as in %s", idLines["a question"])
 	}
 	var whys []string
 	for _, w := range strings.Split(text, " | ") {
-		if err := p.fits("a text that says why", w, MaxText); err != nil {
+		if err := p.fits("an explanation", w, MaxText); err != nil {
 			return err
 		}
 		whys = append(whys, strings.TrimSpace(w))
 	}
 	switch have := p.l.whys["en"][p.gate.ID]; {
 	case have != nil:
-		return p.fail("gate %s says why already: want one line, why | why", p.gate.ID)
+		return p.fail("question %s already has explanations: put them on one line, ?! why | why", p.gate.ID)
 	case len(whys) > len(p.gate.Options):
-		return p.fail("gate %s: answers %d, and %d texts that say why: want at most one for each", p.gate.ID, len(p.gate.Options), len(whys))
+		return p.fail("question %s has %d answers but %d explanations: expected at most one per answer", p.gate.ID, len(p.gate.Options), len(whys))
 	}
 	p.l.whys["en"][p.gate.ID] = whys
 	return nil

@@ -47,34 +47,34 @@ func HeaderHelp(lang string, h Header) string { return explained(lang, h.Key+":"
 type View struct{ Name, Example, Help string }
 
 var held = []View{
-	{"q", "[a b]", "the queue, its head first"},
-	{"d", "{a b}", "dirty: a pass is owed"},
-	{"p", "{a:W1}", "processing: who has it"},
-	{"heap", "[a@5s]", "what waits for its time, the next first"},
-	{"array", "[a@5s]", "the same as the heap's array has it"},
-	{"rq", "{a:2}", "failures that the rate limiter has counted"},
-	{"F", "[p1:Added@5]", "the FIFO; on classic p1:[Added@5]"},
-	{"S", "{p1@5}", "the store"},
-	{"I", "{n1:[p1]}", "the index"},
-	{"pend", "{h1:4}", "notifications that a handler has not taken yet"},
+	{"q", "[a b]", "queued keys, front first"},
+	{"d", "{a b}", "dirty set: keys that need reconciling"},
+	{"p", "{a:W1}", "processing set: keys and their workers"},
+	{"heap", "[a@5s]", "delayed keys, earliest ready time first"},
+	{"array", "[a@5s]", "delayed keys in the order of the heap's array"},
+	{"rq", "{a:2}", "failure count per key in the rate limiter"},
+	{"F", "[p1:Added@5]", "FIFO contents; on classic, write p1:[Added@5]"},
+	{"S", "{p1@5}", "objects in the store"},
+	{"I", "{n1:[p1]}", "index entries"},
+	{"pend", "{h1:4}", "pending notifications per handler"},
 	{"heard", "{h1}", "handlers that have synced"},
-	{"resync", "{h1:30s@1m}", "the period a handler got, and its next resync"},
-	{"list", "{p1@5}", "what the reflector has of a list that is not whole yet"},
-	{"wire", "{requests:2 most:6}", "how often the informer has asked, and how many objects the largest answer had"},
+	{"resync", "{h1:30s@1m}", "each handler's effective resync period and next resync time"},
+	{"list", "{p1@5}", "objects received so far in an incomplete list"},
+	{"wire", "{requests:2 most:6}", "number of API requests, and number of objects in the largest response"},
 	{"rv", "10", "the reflector's resourceVersion"},
 	{"synced", "true", "whether the informer has synced"},
-	{"calls", "[OnAdd(p1@5)]", "calls of handlers in this step"},
-	{"api", "[LIST(10)->60]", "requests in this step"},
-	{"node", "{p1:n1}", "the nodes of what is stored"},
-	{"panic", "", "what ended the program"},
+	{"calls", "[OnAdd(p1@5)]", "handler calls in this step"},
+	{"api", "[LIST(10)->60]", "API requests in this step"},
+	{"node", "{p1:n1}", "the node of each cached object"},
+	{"panic", "", "the key that caused a panic"},
 }
 
 // heldInPriority says what is otherwise in the queue with priorities: it has no dirty set, and none called processing.
 var heldInPriority = []View{
-	{Name: "q", Help: "the queue, first what goes first; Get passes over what is locked"},
-	{Name: "d", Help: "ready: a pass is owed"},
-	{Name: "p", Help: "locked: who has it"},
-	{Name: "heap", Help: "waiting for its time, the next first"},
+	{Name: "q", Help: "queued keys in priority order; Get skips locked keys"},
+	{Name: "d", Help: "ready keys, which need reconciling"},
+	{Name: "p", Help: "locked keys and their workers"},
+	{Name: "heap", Help: "waiting keys, earliest ready time first"},
 }
 
 // HeldBy is Held in the words of a queue.

@@ -21,21 +21,21 @@ type Rule struct {
 // Commands are those of sim.Verbs; the keys of a header stand in header.go, values of expectations are
 // the notation of core/state.
 var grammar = []Rule{
-	{"header", "key: value", "says what the scenario is and what its World is made of; a blank line ends the header", "id: my-lesson\ntitle: Who takes a?\nengines: ordered atomic\nworkers: W1\n"},
-	{"comment", "# text", "a comment; behind a line of the header, too, with a blank on both sides", "# Only for those who read the file."},
-	{"chapter", "== id text", "a chapter begins", "== first The first pass"},
-	{"step", "[+time] command", "a step: first the time passes, then the command is given", "Add a"},
-	{"beat", "@id[!] text", "what is said about the step above; ! is where the reader pauses, **bold** what to look at", "@owed! **a is in the queue:** nobody works on it yet."},
-	{"said", "@id/engine{,engine} text", "what is said instead where one of those engines, or queues, is shown", "@owed/atomic **a is in the queue,** and the FIFO is empty."},
-	{"expect", "---- {newline [engine{,engine}: ] view=value {two blanks view=value}}", "what has to hold after the step above, on those engines or queues; a blank line ends it. view~=value is in any order, * is anything, 1s..2s a range, ... any items; synced, full (what is not named is empty) and nothing (nobody was called) stand alone", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
-	{"gate", "? id question => right | wrong {| wrong}", "a question before the next step; the right answer comes first, and is shuffled", "? who Who gets a? => W1 | nobody"},
-	{"why", "?! why {| why}", "why the right answer is right, and the wrong ones wrong", "?! It asks first. | W1 is free."},
-	{"result", "[+time] command => result", "what the command has to give: a key, a version, blocked", "+2s W1 Get => a"},
-	{"body", "| text", "a line of the object that the command above writes, shown by the inspector", "create p1 n1\n| spec:\n|   nodeName: n1"},
+	{"header", "key: value", "a header line, which describes or configures the scenario; a blank line ends the header", "id: my-lesson\ntitle: Which worker gets the key?\nengines: ordered atomic\nworkers: W1\n"},
+	{"comment", "# text", "a comment; it can also follow a header value, with a space on each side of #", "# Comments are not shown in the lesson."},
+	{"chapter", "== id text", "starts a chapter", "== first The first reconcile"},
+	{"step", "[+time] command", "a step: advances the clock by the given time, then runs the command", "Add a"},
+	{"beat", "@id[!] text", "a caption for the step above, with a unique id; ! pauses playback, and **bold** marks the main point", "@queued! **`a` is in the queue.** No worker is processing it yet."},
+	{"said", "@id/engine{,engine} text", "a caption that replaces the one above on the given engines or queues", "@queued/atomic **`a` is in the queue,** and the FIFO is empty."},
+	{"expect", "---- {newline [engine{,engine}: ] field=value {field=value}}", "assertions about the state after the step above, optionally for some engines or queues only; a blank line ends them. field~=value ignores order, * matches any value, 1s..2s is a range and ... matches any items. Three assertions take no value: synced, full (all unlisted fields are empty) and nothing (no handler or API calls)", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
+	{"gate", "? id question => right | wrong {| wrong}", "a question asked before the next step; write the correct answer first (answers are shuffled when shown)", "? who Which worker gets `a`? => W1 | none"},
+	{"why", "?! why {| why}", "an explanation for each answer, in the same order", "?! W1 calls Get first. | W1 is idle."},
+	{"result", "[+time] command => result", "asserts the command's result: a key, a version or blocked", "+2s W1 Get => a"},
+	{"body", "| text", "a line of YAML for the object written above; it is shown in the inspector and does not affect the simulation", "create p1 n1\n| spec:\n|   nodeName: n1"},
 	{"group", "step label { {newline step} newline }", "several commands that are shown as one step", "step start and list {\n  start\n  run until list\n}"},
-	{"within", "run until what within time..time", "how long that has to take", "run until synced within 0s..1s"},
-	{"spread", "command k{1..3}", "as many commands, with k1, k2 and k3", "Add k{1..3}"},
-	{"promise", "! invariant off | on", "whether it is a failure when that promise is broken", "! queued-once off"},
+	{"within", "run until condition within time..time", "asserts how much simulated time the run takes", "run until synced within 0s..1s"},
+	{"spread", "command k{1..3}", "repeats the command for k1, k2 and k3", "Add k{1..3}"},
+	{"promise", "! invariant off | on", "disables or enables an invariant check", "! queued-once off"},
 }
 
 // Grammar lists the kinds of lines, as they are told in a language.
@@ -122,7 +122,7 @@ func (p *parser) bodyLine() error {
 		return nil
 	case text == "----":
 		if p.group {
-			return p.fail("---- inside the group %q: expectations stand below its }", p.last().Label)
+			return p.fail("---- is inside the group %q: put assertions after the closing }", p.last().Label)
 		}
 		p.expect = true
 		return nil
@@ -138,15 +138,15 @@ func (p *parser) bodyLine() error {
 		if id, _, _ := strings.Cut(text, " "); strings.Contains(id, "/") {
 			return p.beatOf(text[1:])
 		}
-		return p.named(text[1:], "a beat", p.beat)
+		return p.named(text[1:], "a caption", p.beat)
 	case strings.HasPrefix(text, "?! "):
 		return p.why(text[3:])
 	case strings.HasPrefix(text, "? "):
-		return p.named(text[2:], "a gate", p.question)
+		return p.named(text[2:], "a question", p.question)
 	case strings.HasPrefix(text, "| ") || text == "|":
 		calls := p.last().Calls
 		if len(calls) == 0 {
-			return p.fail("%q: a line of an object stands below the command that writes it, such as create p1", text)
+			return p.fail("%q: put an object's YAML below the command that writes it, such as create p1", text)
 		}
 		calls[len(calls)-1].Command.Body += strings.TrimPrefix(strings.TrimPrefix(text, "|"), " ") + "\n"
 		return nil
@@ -154,20 +154,20 @@ func (p *parser) bodyLine() error {
 		return p.toggle(strings.Fields(text[2:]))
 	case text == "}":
 		if !p.group {
-			return p.fail("} closes no group: want step LABEL { above it")
+			return p.fail("unmatched }: expected step LABEL { above it")
 		}
 		p.group = false
 		if len(p.last().Calls) == 0 {
-			return p.fail("the group %q is empty: want steps between { and }", p.last().Label)
+			return p.fail("the group %q is empty: add steps between { and }", p.last().Label)
 		}
 		return nil
 	case strings.HasPrefix(text, "step ") && strings.HasSuffix(text, "{"):
 		if p.group {
-			return p.fail("a group inside the group %q: close that one with } first", p.last().Label)
+			return p.fail("groups cannot be nested: close the group %q with } first", p.last().Label)
 		}
 		label := strings.TrimSpace(strings.TrimSuffix(strings.TrimPrefix(text, "step "), "{"))
 		if label == "" {
-			return p.fail("a group without a label: want one, as in step LIST {")
+			return p.fail("the group has no label: add one, as in step LIST {")
 		}
 		if err := p.fits("a label", label, MaxText); err != nil {
 			return err
@@ -190,7 +190,7 @@ func (p *parser) step(text string) (err error) {
 	command := text
 	if left, right, ok := strings.Cut(text, " within "); ok {
 		if !strings.Contains(left, "run ") {
-			return p.fail("within %q: want it behind a run, as in run until idle within 0.8s..1.6s", right)
+			return p.fail("within %q: use within only after run, as in run until idle within 0.8s..1.6s", right)
 		}
 		low, high, _ := strings.Cut(right, "..")
 		c.Within[0], err = time.ParseDuration(low)
@@ -198,7 +198,7 @@ func (p *parser) step(text string) (err error) {
 			c.Within[1], err = time.ParseDuration(high)
 		}
 		if err != nil {
-			return p.fail("within %q: want a range such as 0.8s..1.6s", right)
+			return p.fail("within %q: expected a range such as 0.8s..1.6s", right)
 		}
 		command = left
 	}
@@ -211,12 +211,12 @@ func (p *parser) step(text string) (err error) {
 	line, err := sim.ParseLine(command)
 	if err != nil {
 		if hint := p.meant(text); hint != "" {
-			return p.fail("%q is no step: %s", text, hint)
+			return p.fail("%q is not a step: %s", text, hint)
 		}
 		return p.fail("%w", sim.Plain(err))
 	}
 	if p.wait += line.Wait; int64(p.wait) > sim.MaxTime {
-		return p.fail("more than a hundred years until here: let less time pass")
+		return p.fail("simulated time exceeds the limit of 100 years: use shorter waits")
 	}
 	c.Wait, c.Command = line.Wait, line.Command
 	if !p.group {
@@ -238,7 +238,7 @@ func (p *parser) step(text string) (err error) {
 }
 
 // idLines are examples of the lines that begin with an id.
-var idLines = map[string]string{"a chapter": "== first The first pass", "a beat": "@intro What happens next?", "a gate": "? next What is next? => right | wrong"}
+var idLines = map[string]string{"a chapter": "== first The first reconcile", "a caption": "@intro What happens next?", "a question": "? next What is next? => right | wrong"}
 
 // named splits "id text" and sees that the id is good and new.
 func (p *parser) named(text, what string, do func(id, rest string) error) error {
@@ -246,10 +246,10 @@ func (p *parser) named(text, what string, do func(id, rest string) error) error 
 	rest = strings.TrimSpace(rest)
 	bare := strings.TrimSuffix(id, "!")
 	if !goodID(bare) || rest == "" {
-		return p.fail("%q: want %s's id (a-z, 0-9, -) and a text, as in %s", text, what, idLines[what])
+		return p.fail("%q: expected %s id (a-z, 0-9, -) followed by text, as in %s", text, what, idLines[what])
 	}
 	if at, taken := p.ids[bare]; taken {
-		return p.fail("id %q stands in line %d already: want another", bare, at)
+		return p.fail("id %q is already used on line %d: choose another id", bare, at)
 	}
 	p.ids[bare] = p.line
 	return do(id, rest)
@@ -288,7 +288,7 @@ func (p *parser) beatOf(line string) error {
 	id, text, _ := strings.Cut(line, " ")
 	beat, names, _ := strings.Cut(id, "/")
 	if beat == "" || beat != p.last().Beat {
-		return p.fail("@%s: want it below the beat that it replaces, as in @intro and @intro/%s", id, p.l.Engines[0])
+		return p.fail("@%s: put it below the caption that it replaces, as in @intro followed by @intro/%s", id, p.l.Engines[0])
 	}
 	for _, name := range strings.Split(names, ",") {
 		if err := p.tells(name, "@"+id+": "); err != nil {
@@ -299,12 +299,12 @@ func (p *parser) beatOf(line string) error {
 			said = id
 		}
 		if at, taken := p.ids[said]; taken && at != p.line {
-			return p.fail("@%s: what is said of %s stands in line %d already: make them one", id, name, at)
+			return p.fail("@%s: the caption for %s is already defined on line %d: merge the two", id, name, at)
 		}
 		p.ids[said] = p.line
 	}
 	if text = strings.TrimSpace(text); text == "" {
-		return p.fail("@%s: want a text behind it", id)
+		return p.fail("@%s: expected caption text after the id", id)
 	}
 	return p.say(id, text)
 }
@@ -312,7 +312,7 @@ func (p *parser) beatOf(line string) error {
 func (p *parser) beat(id, text string) error {
 	it := p.last()
 	if it.Beat != "" {
-		return p.fail("the step has a beat already, %s: make them one, or leave a step between them", it.Beat)
+		return p.fail("the step already has the caption %s: merge the captions, or add a step between them", it.Beat)
 	}
 	it.Beat, it.Marker = strings.TrimSuffix(id, "!"), strings.HasSuffix(id, "!")
 	return p.say(it.Beat, text)
@@ -329,7 +329,7 @@ func isStep(text string) bool {
 func (p *parser) expectation() error {
 	text := p.text
 	if isStep(text) {
-		return p.fail("the step %q below what holds: want a blank line above it", text)
+		return p.fail("the step %q is inside an assertion block: add a blank line above it", text)
 	}
 	var only []string
 	if head, rest, ok := strings.Cut(text, ": "); ok && !strings.Contains(head, "=") {
@@ -347,7 +347,7 @@ func (p *parser) expectation() error {
 		it := Want{View: strings.TrimSuffix(view, "~"), Value: value, AnyOrder: strings.HasSuffix(view, "~")}
 		if !ok {
 			if !slices.Contains([]string{"synced", "full", "nothing"}, word) {
-				return p.fail("%q: want a view and its value, as in q=[a b], or synced, full or nothing", word)
+				return p.fail("%q: expected an assertion such as q=[a b], synced, full or nothing", word)
 			}
 			it = Want{View: word}
 		} else if err := p.check(it); err != nil {
@@ -376,7 +376,7 @@ func splitItems(text string) []string {
 
 func (p *parser) toggle(words []string) error {
 	if len(words) != 2 || words[1] != "on" && words[1] != "off" {
-		return p.fail("%q: want an invariant, and on or off, as in ! queued-once off", "! "+strings.Join(words, " "))
+		return p.fail("%q: expected an invariant name followed by on or off, as in ! queued-once off", "! "+strings.Join(words, " "))
 	}
 	promise, ok := promises[words[0]]
 	if !ok {
@@ -398,21 +398,21 @@ func (p *parser) finish() error {
 	switch {
 	case len(p.header) == 0:
 		p.line = 1
-		return p.fail("an empty file: %s", begin)
+		return p.fail("the file is empty: %s", begin)
 	case l.ID == "":
 		p.line = 1
-		return p.fail("the header has no id: want a line such as id: my-lesson")
+		return p.fail("the header has no id: add a line such as id: my-lesson")
 	case p.group:
-		return p.fail("the group %q is not closed: want a line }", p.last().Label)
+		return p.fail("the group %q is not closed: add a line with }", p.last().Label)
 	case p.x != nil:
 		return p.whole()
 	case p.gate != nil:
-		return p.fail("gate %s has no step after it: a question is asked before one", p.gate.ID)
+		return p.fail("question %s is not followed by a step: add the step that answers it", p.gate.ID)
 	case len(l.Items) == 1:
-		return p.fail("there are no steps: want some below the blank line, such as Add a")
+		return p.fail("there are no steps: add one after the blank line, such as Add a")
 	case slices.Contains(l.Engines, "workqueue") && len(l.Engines) > 1:
 		p.line = p.header["engines"]
-		return p.fail("engines: workqueue has no informer and stands alone: want either it, or some of %s", strings.Join(sim.Engines(), ", "))
+		return p.fail("engines: workqueue has no informer and cannot be combined with other engines: use it alone, or use any of %s", strings.Join(sim.Engines(), ", "))
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func (p *parser) headerLine() (more bool, err error) {
 		return true, p.noHeader(text, key, ok)
 	}
 	if at, twice := p.header[key]; twice {
-		return true, p.fail("%s stands in line %d already: make them one line", key, at)
+		return true, p.fail("%s is already set on line %d: merge the two lines", key, at)
 	}
 	p.header[key] = p.line
 	return true, p.set(key, value)
@@ -34,13 +34,13 @@ func (p *parser) headerLine() (more bool, err error) {
 func (p *parser) noHeader(text, key string, pair bool) error {
 	switch {
 	case len(p.header) > 0 && isStep(text):
-		return p.fail("the step %q in the header: want a blank line above it", text)
+		return p.fail("the step %q is in the header: add a blank line above it", text)
 	case len(p.header) == 0 && sim.Suggest(key, headerKeys) == "":
-		return p.fail("%q is no scenario's first line: %s", text, begin)
+		return p.fail("a scenario cannot start with %q: %s", text, begin)
 	case pair:
 		return p.fail("unknown header key %q%s", key, sim.Instead(key, p.headerKeys()))
 	}
-	return p.fail("%q: want a header line, key: value, and a blank line after the last", text)
+	return p.fail("%q: expected a header line (key: value), or a blank line to end the header", text)
 }
 
 var engines = append([]string{"workqueue"}, sim.Engines()...)
@@ -57,7 +57,7 @@ func (p *parser) set(key, value string) (err error) {
 	case "id":
 		l.ID = value
 		if !goodID(value) {
-			return p.fail("id %q: want a-z, 0-9 and -, as in my-lesson", value)
+			return p.fail("id %q: expected a-z, 0-9 and -, as in my-lesson", value)
 		}
 	case "number":
 		l.Number = value
@@ -70,13 +70,13 @@ func (p *parser) set(key, value string) (err error) {
 		l.Track, err = value, oneOf(tracks...)
 	case "level":
 		if l.Level = slices.Index(levels, value) + 1; l.Level == 0 {
-			return p.fail("level %q: want 1 core, 2 practice or 3 trap", value)
+			return p.fail("level %q: expected 1 (core), 2 (practice) or 3 (pitfall)", value)
 		}
 	case "tags":
 		l.Tags = words
 	case "engines":
 		l.Engines = words
-		return p.listed(key, words, engines, "workqueue, or some of "+strings.Join(sim.Engines(), ", "))
+		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.Engines(), ", "))
 	case "queue":
 		l.Queues = words
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
@@ -110,15 +110,15 @@ func (p *parser) set(key, value string) (err error) {
 		l.config.Start, err = value, oneOf("list", "stream")
 	case "seed":
 		if l.config.Seed, err = strconv.ParseUint(value, 10, 64); err != nil {
-			return p.fail("seed %q: want a whole number such as 42", value)
+			return p.fail("seed %q: expected a whole number such as 42", value)
 		}
 	case "resync":
 		if l.config.Resync, err = time.ParseDuration(value); err != nil || l.config.Resync < 0 {
-			return p.fail("resync %q: want a duration such as 30s", value)
+			return p.fail("resync %q: expected a duration such as 30s", value)
 		}
 	case "pages":
 		if l.config.Pages, err = strconv.Atoi(value); err != nil || l.config.Pages < 1 {
-			return p.fail("pages %q: want how many objects a page of a list has, such as 2", value)
+			return p.fail("pages %q: expected the number of objects per page, such as 2", value)
 		}
 	case "detector":
 		l.config.Detector, err = value == "on", oneOf("on", "off")
@@ -145,11 +145,11 @@ func (p *parser) listed(key string, words, of []string, want string) error {
 			return p.fail("%s: unknown %q%s", key, w, sim.Instead(w, of))
 		}
 		if slices.Contains(words[:i], w) {
-			return p.fail("%s: %s stands there twice: leave one out", key, w)
+			return p.fail("%s: %s is listed twice: remove one", key, w)
 		}
 	}
 	if len(words) == 0 {
-		return p.fail("%s: none: want %s", key, want)
+		return p.fail("%s has no value: expected %s", key, want)
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func (p *parser) limiter(words []string) (err error) {
 			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, []string{"base", "max", "qps", "burst"}))
 		}
 		if err != nil || !good {
-			return p.fail("limiter: %q: want numbers above 0, as in base=5ms max=1000s qps=10 burst=100", w)
+			return p.fail("limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100", w)
 		}
 	}
 	return nil
@@ -200,14 +200,14 @@ func (p *parser) server(words []string) error {
 		}
 		c, err := sim.ParseCommand(text)
 		if err != nil {
-			return p.fail("server: %q: want name@rv/node/uid, as in p1@5/n1: %w", w, sim.Plain(err))
+			return p.fail("server: %q: expected name@rv/node/uid, as in p1@5/n1: %w", w, sim.Plain(err))
 		}
 		p.l.Server = append(p.l.Server, c)
 	}
 	if last != "" {
 		c, err := sim.ParseCommand(last)
 		if err != nil {
-			return p.fail("server: rv=%s: want a number, as in rv=10", strings.TrimPrefix(last, "rv "))
+			return p.fail("server: rv=%s: expected a number, as in rv=10", strings.TrimPrefix(last, "rv "))
 		}
 		p.l.Server = append(p.l.Server, c)
 	}

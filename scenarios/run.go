@@ -170,7 +170,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 		return failure(l.File, c.Line, r.On(), err)
 	}
 	if r.Recorder.Len() > most {
-		return failure(l.File, c.Line, r.On(), fmt.Errorf("more than %d events until here: cut it short", most))
+		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: shorten the scenario", most))
 	}
 	if c.Result != "" && w.Result() != c.Result {
 		r.fail(n, c.Line, Failure{kind: failedResult, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})

@@ -29,7 +29,7 @@ func Save(id, title string, w *sim.World) (string, error) {
 		head("view", "all")
 		head("start", c.Start)
 		if !c.Cluster {
-			return "", fmt.Errorf("scenarios: a live session has no script: the API server is outside")
+			return "", fmt.Errorf("scenarios: a live session cannot be saved as a scenario because its events come from an external API server")
 		}
 	}
 	head("engines", c.Engine)

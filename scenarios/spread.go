@@ -20,7 +20,7 @@ func Spread(key string) ([]string, error) {
 	from, err1 := strconv.Atoi(low)
 	to, err2 := strconv.Atoi(high)
 	if err1 != nil || err2 != nil || from < 0 || to < from || to-from >= maxSpread {
-		return nil, fmt.Errorf("%q: want a range of at most %d keys, such as k{1..100}", key, maxSpread)
+		return nil, fmt.Errorf("%q: expected a range of at most %d keys, such as k{1..100}", key, maxSpread)
 	}
 	var keys []string
 	for n := from; n <= to; n++ {

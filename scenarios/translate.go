@@ -34,12 +34,12 @@ func (l *Lesson) Translate(file, lang, text string) error {
 				return at.fail("%q is not an id of %s%s", id, l.ID, sim.Suggest(id, l.order))
 			}
 			if _, twice := texts[id]; twice {
-				return at.fail("%q stands above already: make them one", id)
+				return at.fail("%q is already translated above: merge the two sections", id)
 			}
 			texts[id], stands[id] = "", standing{file, i + 1}
 		case line == "":
 		case id == "":
-			return at.fail("%q: want a line # and an id above the first text, as in # title", line)
+			return at.fail("%q: expected a heading with an id before the first text, as in # title", line)
 		case strings.HasPrefix(line, "- ") && l.gates["en"][id] != nil:
 			gates[id] = append(gates[id], strings.TrimSpace(line[2:]))
 		case strings.HasPrefix(line, "> ") && gates[id] != nil:
@@ -60,7 +60,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 	}
 	for _, id := range l.order {
 		if have, want := len(gates[id]), len(l.gates["en"][id]); have != 0 && have != want {
-			return failure(file, stands[id].line, "", fmt.Errorf("gate %s: answers %d; the lesson has %d: want a line that begins with - for each", id, have, want))
+			return failure(file, stands[id].line, "", fmt.Errorf("question %s: the number of translated answers is %d, but the lesson has %d: write one line starting with - per answer", id, have, want))
 		}
 	}
 	l.texts[lang], l.gates[lang], l.whys[lang], l.stands[lang] = texts, gates, whys, stands

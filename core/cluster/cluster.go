@@ -146,7 +146,7 @@ func (c *Cluster) Create(resource string, o Object) (*Object, error) {
 		return nil, &WriteError{"create", resource, o.Key(), k, detail}
 	}
 	if o.Name == "" || strings.Contains(o.Name, "/") || strings.Contains(o.Namespace, "/") {
-		return refuse(Invalid, "a name must not be empty or hold a slash")
+		return refuse(Invalid, "a name must not be empty or contain a slash")
 	}
 	r := c.resource(resource)
 	at, taken := r.find(o.Key())
@@ -185,7 +185,7 @@ func (c *Cluster) Update(resource string, o Object) (*Object, error) {
 			fmt.Sprintf("it is at resourceVersion %s, not %s", old.RV, o.RV)}
 	}
 	if o.UID != "" && o.UID != old.UID {
-		return nil, &WriteError{"update", resource, o.Key(), Conflict, "the UID is another object's"}
+		return nil, &WriteError{"update", resource, o.Key(), Conflict, "the UID belongs to another object"}
 	}
 	o.Kind, o.UID, o.Created, o.Gen = old.Kind, old.UID, old.Created, old.Gen
 	if o.Node != old.Node || !maps.Equal(o.Fields, old.Fields) {

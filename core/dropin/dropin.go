@@ -42,7 +42,7 @@ func Program(root, dir string) (work string, err error) {
 		return "", err
 	}
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return "", fmt.Errorf("%s is not a folder: name the folder of a Go module, make dropin DIR=path/to/program", dir)
+		return "", fmt.Errorf("%s is not a directory: specify a Go module, as in make dropin DIR=path/to/program", dir)
 	}
 	if dir, err = moduleOf(dir); err != nil {
 		return "", err
@@ -88,7 +88,7 @@ func proven(dir, into, work string) error {
 	build := command(dir, "build", cache, queue)
 	build.Env = append(build.Env, "GOWORK="+work)
 	if out, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("what was written to %s does not build (%w):\n%s", into, err, bytes.TrimSpace(out))
+		return fmt.Errorf("the generated code in %s does not build (%w):\n%s", into, err, bytes.TrimSpace(out))
 	}
 	list := command(dir, "list", "-f", "{{.Dir}}", cache)
 	list.Env = append(list.Env, "GOWORK="+work)
@@ -97,7 +97,7 @@ func proven(dir, into, work string) error {
 		return fmt.Errorf("go list %s: %w", cache, err)
 	}
 	if got := strings.TrimSpace(string(out)); !strings.HasPrefix(got, into) {
-		return fmt.Errorf("with %s the program takes %s from %s: is it a module of your workspace? The core stands in for the release %s", work, cache, got, Version)
+		return fmt.Errorf("with %s, the program loads %s from %s: check whether it is a module in your workspace. The drop-in replaces release %s", work, cache, got, Version)
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func Undo(dir string) error {
 	text, err := os.ReadFile(filepath.Join(into, ".gitignore"))
 	if errors.Is(err, fs.ErrNotExist) {
 		if _, err := os.Stat(into); err == nil {
-			return fmt.Errorf("%s is there and was not written by make dropin: move it away first", into)
+			return fmt.Errorf("%s already exists and was not created by make dropin: move it first", into)
 		}
 		return nil
 	}
@@ -119,7 +119,7 @@ func Undo(dir string) error {
 		return err
 	}
 	if string(text) != mark {
-		return fmt.Errorf("%s is there and was not written by make dropin: move it away first", into)
+		return fmt.Errorf("%s already exists and was not created by make dropin: move it first", into)
 	}
 	return os.RemoveAll(into)
 }
@@ -132,7 +132,7 @@ func moduleOf(dir string) (string, error) {
 	}
 	mod := strings.TrimSpace(string(out))
 	if mod == "" || mod == os.DevNull {
-		return "", fmt.Errorf("%s lies in no Go module: there is no go.mod in it or above. Name the folder of your program's go.mod", dir)
+		return "", fmt.Errorf("%s is not in a Go module: specify the directory that contains your program's go.mod", dir)
 	}
 	return filepath.Dir(mod), nil
 }
@@ -153,7 +153,7 @@ func fits(dir string) error {
 		return err
 	}
 	if mod.Module.Path == clientGo {
-		return fmt.Errorf("%s is %s itself: name a program that uses it", dir, clientGo)
+		return fmt.Errorf("%s is %s itself: specify a program that uses it", dir, clientGo)
 	}
 	var version, how string
 	for _, r := range mod.Require {
@@ -162,20 +162,20 @@ func fits(dir string) error {
 		}
 	}
 	if version == "" {
-		return fmt.Errorf("%s does not require %s: there is nothing to put the core under. If the program imports it, go mod tidy comes first",
+		return fmt.Errorf("%s does not require %s, so there is nothing to replace. If the program imports it, run go mod tidy first",
 			filepath.Join(dir, "go.mod"), clientGo)
 	}
 	for _, r := range mod.Replace {
 		if r.Old.Path == clientGo && (r.Old.Version == "" || r.Old.Version == version) {
 			if r.New.Version == "" {
-				return fmt.Errorf("%s replaces %s by the folder %s, and the core stands in for the release %s: take that replace out, then run this again",
+				return fmt.Errorf("%s replaces %s with the directory %s, but the drop-in needs release %s: remove that replace directive and try again",
 					filepath.Join(dir, "go.mod"), clientGo, r.New.Path, Version)
 			}
-			version, how = r.New.Version, "replaces it by"
+			version, how = r.New.Version, "replaces it with"
 		}
 	}
 	if version != Version {
-		return fmt.Errorf("%s %s %s %s, and the core stands in for %s: go get %s@%s, then run this again",
+		return fmt.Errorf("%s %s %s %s, but the drop-in needs %s: run go get %s@%s and try again",
 			filepath.Join(dir, "go.mod"), how, clientGo, version, Version, clientGo, Version)
 	}
 	return nil
@@ -185,7 +185,7 @@ func fits(dir string) error {
 func Fetched() (string, error) {
 	out, err := run(os.TempDir(), "mod", "download", "-json", clientGo+"@"+Version)
 	if err != nil {
-		return "", fmt.Errorf("%w\nIt comes from the module proxy: see go env GOPROXY, and whether it can be reached", err)
+		return "", fmt.Errorf("%w\nThe module is downloaded from the module proxy: check go env GOPROXY and your connection", err)
 	}
 	var m struct{ Dir string }
 	if err := json.Unmarshal(out, &m); err != nil {
@@ -389,7 +389,7 @@ func run(dir string, args ...string) ([]byte, error) {
 	c.Stderr = &said
 	out, err := c.Output()
 	if errors.Is(err, exec.ErrNotFound) {
-		return nil, errors.New("there is no go command here: install Go from https://go.dev/dl")
+		return nil, errors.New("the go command was not found: install Go from https://go.dev/dl")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("go %s in %s: %w: %s", strings.Join(args, " "), dir, err, bytes.TrimSpace(said.Bytes()))

@@ -292,7 +292,7 @@ func (q *Priority[T]) Done(k T) Wake {
 // over. Whoever works goes on. It panics the second time, as controller-runtime's does.
 func (q *Priority[T]) ShutDown() Wake {
 	if q.shut {
-		panic("machine: ShutDown of a priority queue that is shut down already: call it once")
+		panic("machine: ShutDown called twice on a priority queue")
 	}
 	q.Begin()
 	// trace: queue.shut priority

@@ -19,21 +19,21 @@ func (w *World) allows(c Command, v *verb) error {
 	}
 	switch {
 	case c.Times < 0 || c.Times > MaxTimes:
-		return bad("x%d: want 1 to %d times", c.Times, MaxTimes)
+		return bad("x%d: expected 1 to %d times", c.Times, MaxTimes)
 	case w.crashed && !v.always:
-		return bad("the program has ended with a panic: nothing can be done before restart")
+		return bad("the program has panicked: use restart before any other command")
 	case v.who == nobody && c.Actor != "":
-		return bad("%s takes no actor: leave %s out", c.Verb, c.Actor)
+		return bad("%s takes no actor: remove %s", c.Verb, c.Actor)
 	case v.who == aWorker && w.worker(c.Actor) == nil:
 		return w.noWorker(c, bad)
 	case v.informer && w.inf == nil:
-		return bad("the engine workqueue has no informer: want %s", either(Engines()))
+		return bad("the workqueue engine has no informer: use the engine %s", either(Engines()))
 	case v.server && w.inf == nil:
-		return bad("the engine workqueue has no API server: want %s", either(Engines()))
+		return bad("the workqueue engine has no API server: use the engine %s", either(Engines()))
 	case v.queue != "" && v.queue != w.cfg.Queue:
-		return bad("%s's queue has no %s: want queue: %s in the header or the settings, or leave it out", w.cfg.Queue, v.name, v.queue)
+		return bad("%s's queue has no %s: set queue: %s in the header or the settings, or remove the command", w.cfg.Queue, v.name, v.queue)
 	case v.server && w.inf.server == nil:
-		return bad("the API server is outside and is only read")
+		return bad("the API server is external and read-only")
 	case v.acts(c):
 		return w.canAct(c, c.Verb, bad)
 	}
@@ -52,7 +52,7 @@ func (w *World) allows(c Command, v *verb) error {
 func (w *World) allowsKey(c Command, bad badly) error {
 	k := w.worker(c.Actor)
 	if c.Key == "" && (k == nil || !k.has) {
-		return bad("%s holds no key: want one, as in %s a", c.Actor, c.Verb)
+		return bad("%s is not processing a key: specify one, as in %s a", c.Actor, c.Verb)
 	}
 	if c.Actor != "" && k == nil {
 		return w.noWorker(c, bad)
@@ -66,17 +66,17 @@ func (w *World) canAct(c Command, what string, bad badly) error {
 		switch {
 		case a.name != c.Actor || a.gone:
 		case !a.ready:
-			return bad("%s has nothing to do now: what gives it work comes first", a.name)
+			return bad("%s has nothing to do: add a step that gives it work first", a.name)
 		case what != "" && a.what != what:
-			return bad("%s would %s next: want %s %s, or %s step", a.name, a.what, a.name, a.what, a.name)
+			return bad("the next action of %s is %s: use %s %s or %s step", a.name, a.what, a.name, a.what, a.name)
 		case a.at > w.now:
-			return bad("%s waits until %s: let time pass first, as in +%s", a.name, time.Duration(a.at), time.Duration(a.at-w.now))
+			return bad("%s is waiting until %s: advance the clock first, as in +%s", a.name, time.Duration(a.at), time.Duration(a.at-w.now))
 		default:
 			return nil
 		}
 	}
 	if c.Actor == "" {
-		return bad("want an actor before it: %s", verbs[c.Verb].help)
+		return bad("expected an actor before the verb (%s)", verbs[c.Verb].help)
 	}
 	return bad("there is no actor %q%s", c.Actor, Instead(c.Actor, w.actorNames()))
 }
@@ -88,9 +88,9 @@ func (w *World) noWorker(c Command, bad badly) error {
 	}
 	switch {
 	case names == nil:
-		return bad("there are no workers: want a header line workers: W1, or set workers 1 first")
+		return bad("there are no workers: add the header line workers: W1, or run set workers 1 first")
 	case c.Actor == "":
-		return bad("want a worker before it: %s", either(names))
+		return bad("expected a worker before the verb: %s", either(names))
 	}
 	return bad("%q is not a worker%s", c.Actor, Instead(c.Actor, names))
 }

@@ -150,11 +150,11 @@ func (m Mark) String() string {
 	case Broke:
 		return "broken: " + m.Text
 	case Crashed:
-		return "the program ends with a panic"
+		return "the program panics"
 	case Missed:
-		return fmt.Sprintf("%s reads %s as not found, and the API server has it", m.Who, m.Key)
+		return fmt.Sprintf("%s gets NotFound for %s, which exists on the API server", m.Who, m.Key)
 	case Stuck:
-		return fmt.Sprintf("%s stays in %s", m.Key, m.Text)
+		return fmt.Sprintf("%s is stuck in %s", m.Key, m.Text)
 	}
-	return fmt.Sprintf("the store never gets what the API server has of %s", m.Key)
+	return fmt.Sprintf("the cache never catches up with the API server for %s", m.Key)
 }

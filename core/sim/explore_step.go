@@ -63,7 +63,7 @@ func (x *Exploration) stand(state int) *World {
 	}
 	w, err := x.World(state)
 	if err != nil {
-		panic("sim: what was played once cannot be played again: " + err.Error())
+		panic("sim: cannot replay the recorded commands: " + err.Error())
 	}
 	return w
 }

@@ -24,7 +24,7 @@ type form struct {
 var formNone = form{
 	read: func(_ *Command, words []string, want func(string) error) error {
 		if len(words) > 0 {
-			return want("nothing after it")
+			return want("no arguments")
 		}
 		return nil
 	},
@@ -63,7 +63,7 @@ func takePriority(c *Command, words []string, want func(string) error) ([]string
 			continue
 		}
 		if met {
-			return nil, want("one priority, as in prio=-100, not several")
+			return nil, want("only one priority, as in prio=-100")
 		}
 		met = true
 		n, err := strconv.Atoi(text)
@@ -94,7 +94,7 @@ var formAdd = form{
 			return err
 		}
 		if n := len(words) - 1; n > 0 && strings.Index(words[n], "=") > 0 {
-			return want("one key, and a priority as in prio=-100, not " + strconv.Quote(words[n]))
+			return want("one key and an optional priority such as prio=-100, not " + strconv.Quote(words[n]))
 		}
 		return formKey.read(c, words, want)
 	},

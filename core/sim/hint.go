@@ -39,7 +39,7 @@ func Instead(word string, words []string) string {
 	if near := Suggest(word, words); near != "" {
 		return near
 	}
-	return ": want " + either(words)
+	return ": expected " + either(words)
 }
 
 // either is "a, b or c".
@@ -67,7 +67,7 @@ func (u unknownVerb) Error() string {
 	}
 	near := Suggest(word, names)
 	if near == "" {
-		near = ": want a verb such as " + usual
+		near = ": expected a verb such as " + usual
 	}
 	return fmt.Sprintf("sim: unknown verb %q%s", word, near)
 }
@@ -75,14 +75,14 @@ func (u unknownVerb) Error() string {
 // own are the actors that a World has by itself.
 var own = []string{"reflector", "controller", "resync", "delay", "detector", Main}
 
-// Reserved says what a name is already, "a verb" or "an actor of the program"; "" is free
+// Reserved says what a name is already, "a verb" or "a built-in actor"; "" is free
 // for a worker or a handler.
 func Reserved(name string) string {
 	if _, ok := verbs[name]; ok {
 		return "a verb"
 	}
 	if slices.Contains(own, name) {
-		return "an actor of the program"
+		return "a built-in actor"
 	}
 	return ""
 }

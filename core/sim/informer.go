@@ -224,14 +224,14 @@ type handler struct {
 func parseHandler(spec string, enqueue bool) (h handler, err error) {
 	name, action, ok := strings.Cut(spec, "=")
 	if name == "" || strings.ContainsAny(name, " \t,") {
-		return h, fmt.Errorf("sim: handler %q: want name, or name=enqueue, observe, assert, unwrap or 3s", spec)
+		return h, fmt.Errorf("sim: handler %q: expected name, or name=enqueue, observe, assert, unwrap or 3s", spec)
 	}
 	h = handler{actor: &actor{name: name}, enqueue: enqueue, resync: machine.DefaultResync}
 	action, period, own := strings.Cut(action, ",resync=")
 	if own {
 		d, err := duration(period)
 		if err != nil {
-			return h, fmt.Errorf("sim: handler %q: want resync=25s, not %q", spec, period)
+			return h, fmt.Errorf("sim: handler %q: expected resync=25s, not %q", spec, period)
 		}
 		h.resync = int64(d)
 	}
@@ -245,7 +245,7 @@ func parseHandler(spec string, enqueue bool) (h handler, err error) {
 		h.enqueue, h.asserts = false, true
 	default:
 		if h.takes, err = duration(action); err != nil {
-			return h, fmt.Errorf("sim: handler %q: want enqueue, observe, assert, unwrap or a duration, not %q", spec, action)
+			return h, fmt.Errorf("sim: handler %q: expected enqueue, observe, assert, unwrap or a duration, not %q", spec, action)
 		}
 	}
 	return h, nil
@@ -255,7 +255,7 @@ func parseHandler(spec string, enqueue bool) (h handler, err error) {
 func (f *informer) handlerOf(spec string) (h handler, err error) {
 	h, err = parseHandler(spec, len(f.w.cfg.Workers) > 0)
 	if err == nil && slices.Contains(f.w.actorNames(), h.name) {
-		err = fmt.Errorf("sim: handler %q: the name is taken: want another", h.name)
+		err = fmt.Errorf("sim: handler %q already exists: choose another name", h.name)
 	}
 	return h, err
 }

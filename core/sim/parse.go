@@ -25,12 +25,12 @@ func ParseCommand(text string) (Command, error) {
 	}
 	words := strings.Fields(text)
 	if len(words) == 0 {
-		return c, fmt.Errorf("sim: an empty command: want a verb such as %s", usual)
+		return c, fmt.Errorf("sim: empty command: expected a verb such as %s", usual)
 	}
 	if n := len(words) - 1; n > 0 && len(words[n]) > 1 && words[n][0] == 'x' {
 		if times, err := strconv.Atoi(words[n][1:]); err == nil {
 			if times < 1 || times > MaxTimes {
-				return c, fmt.Errorf("sim: %q: want x1 to x%d", words[n], MaxTimes)
+				return c, fmt.Errorf("sim: %q: expected x1 to x%d", words[n], MaxTimes)
 			}
 			c.Times, words = times, words[:n]
 		}
@@ -47,7 +47,7 @@ func ParseCommand(text string) (Command, error) {
 			for _, code := range cluster.Statuses() {
 				known = append(known, statusOf(code))
 			}
-			return c, fmt.Errorf("sim: %q: want %s", word, either(known))
+			return c, fmt.Errorf("sim: %q: expected %s", word, either(known))
 		}
 		if c.Code = code; i == 0 {
 			words[0] = "error"
@@ -71,10 +71,10 @@ func ParseCommand(text string) (Command, error) {
 		return c, unknownVerb{c.Verb, strings.Join(words[:min(1, len(words))], "")}
 	}
 	if v.who == nobody && c.Actor != "" {
-		return c, fmt.Errorf("sim: %q: %s takes no actor: leave %s out", text, c.Verb, c.Actor)
+		return c, fmt.Errorf("sim: %q: %s takes no actor: remove %s", text, c.Verb, c.Actor)
 	}
 	return c, v.form.read(&c, words, func(what string) error {
-		return fmt.Errorf("sim: %s: want %s", strings.Join(append([]string{c.Verb}, words...), " "), what)
+		return fmt.Errorf("sim: %s: expected %s", strings.Join(append([]string{c.Verb}, words...), " "), what)
 	})
 }
 
@@ -82,7 +82,7 @@ func ParseCommand(text string) (Command, error) {
 func duration(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
 	if err == nil && (d < 0 || int64(d) > MaxTime) {
-		err = fmt.Errorf("sim: %s: want 0s to %s", d, time.Duration(MaxTime))
+		err = fmt.Errorf("sim: %s: expected 0s to %s", d, time.Duration(MaxTime))
 	}
 	return d, err
 }
@@ -126,7 +126,7 @@ func ParseLine(text string) (l Line, err error) {
 	if rest, ok := strings.CutPrefix(strings.TrimSpace(text), "+"); ok {
 		word, rest, _ := strings.Cut(rest, " ")
 		if l.Wait, err = duration(word); err != nil {
-			return l, fmt.Errorf("sim: want %s", wantDuration("+2s", "+"+word))
+			return l, fmt.Errorf("sim: expected %s", wantDuration("+2s", "+"+word))
 		}
 		text = rest
 	}

@@ -39,13 +39,13 @@ func (w *World) Answer(in machine.In[*cluster.Object]) error {
 	what, news := inputs[in.Kind]
 	switch {
 	case !news:
-		return fmt.Errorf("sim: an answer of kind %d: want ListAnswered, WatchOpened, WatchEvent or WatchClosed", in.Kind)
+		return fmt.Errorf("sim: unknown response kind %d: expected ListAnswered, WatchOpened, WatchEvent or WatchClosed", in.Kind)
 	case w.inf == nil:
-		return fmt.Errorf("sim: an answer to %s: the engine workqueue has no informer: want %s", what, either(Engines()))
+		return fmt.Errorf("sim: response to %s: the workqueue engine has no informer: use the engine %s", what, either(Engines()))
 	case w.inf.server != nil:
-		return fmt.Errorf("sim: an answer to %s: this world asks nobody outside", what)
+		return fmt.Errorf("sim: response to %s: this simulation does not use an external API server", what)
 	case w.crashed:
-		return fmt.Errorf("sim: an answer to %s: the program has ended with a panic: nothing can be done after it", what)
+		return fmt.Errorf("sim: response to %s: the program has panicked and accepts no more responses", what)
 	}
 	if !w.unlogged {
 		w.log = append(w.log, Timed{At: w.now, Answer: owned(in)})

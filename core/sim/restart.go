@@ -32,7 +32,7 @@ func parseAsks(text string, a asks) (asks, error) {
 		case key == "resync" && bad == nil && period >= 0:
 			a.resync = period
 		default:
-			return a, fmt.Errorf("%q: want start=list, start=stream, pages=2 or resync=30s", word)
+			return a, fmt.Errorf("%q: expected start=list, start=stream, pages=2 or resync=30s", word)
 		}
 	}
 	return a, nil
@@ -52,7 +52,7 @@ func (w *World) restart(c Command) {
 		w.asks, _ = parseAsks(c.Text, w.asks)
 		// What the Config says has been made before, so it can be made again.
 		if err := w.newInformer(machine.EngineNamed(w.cfg.Engine), old.server); err != nil {
-			panic("sim: what a World was made of cannot be made again: " + err.Error())
+			panic("sim: cannot rebuild the simulation from its configuration: " + err.Error())
 		}
 		w.inf.latency, w.inf.lists, w.inf.watches, w.inf.calls = old.latency, old.lists, old.watches, old.calls
 	}

@@ -182,17 +182,17 @@ func (w *World) StepActor(name string) (what string, ok bool) {
 // It fails, with the events it made standing, when the condition cannot come.
 func (w *World) Run(until string) error {
 	if w.inf == nil && (until == "list" || until == "watch" || until == "synced" || until == "call") {
-		return fmt.Errorf("sim: run until %s: the engine workqueue has no informer: want idle or t=10s", until)
+		return fmt.Errorf("sim: run until %s: the workqueue engine has no informer: use idle or t=10s", until)
 	}
 	since := w.now
 	defer func() { w.result = strconv.FormatInt(w.now-since, 10) }()
 	if at, ok := strings.CutPrefix(until, "t="); ok {
 		d, err := time.ParseDuration(at)
 		if err != nil {
-			return fmt.Errorf("sim: run until %s: want %s", until, wantDuration("10s", at))
+			return fmt.Errorf("sim: run until %s: expected %s", until, wantDuration("10s", at))
 		}
 		if int64(d) < w.now {
-			return fmt.Errorf("sim: run until %s: it is %s already: want a later time", until, time.Duration(w.now))
+			return fmt.Errorf("sim: run until %s: the clock is already at %s: use a later time", until, time.Duration(w.now))
 		}
 		w.AdvanceTo(int64(d))
 		return nil
@@ -213,7 +213,7 @@ func (w *World) Run(until string) error {
 	case "synced":
 		met = func() bool { return w.inf.shared.Synced() }
 	default:
-		return fmt.Errorf("sim: run until %q: want idle, call, list, watch, synced or t=10s%s", until, Suggest(until, []string{"idle", "call", "list", "watch", "synced"}))
+		return fmt.Errorf("sim: run until %q: expected idle, call, list, watch, synced or t=10s%s", until, Suggest(until, []string{"idle", "call", "list", "watch", "synced"}))
 	}
 	w.note(Command{Verb: "run", Text: until})
 	for range MaxActions {
@@ -222,9 +222,9 @@ func (w *World) Run(until string) error {
 		}
 		a := w.first()
 		if a == nil {
-			return fmt.Errorf("sim: run until %s: nobody has anything left to do: what leads to it comes first, such as start", until)
+			return fmt.Errorf("sim: run until %s: all actors are idle and the condition is not met: add a step that leads to it, such as start", until)
 		}
 		w.act(a)
 	}
-	return fmt.Errorf("sim: run until %s: not after %d actions: stop who goes round, or run until t=10s", until, MaxActions)
+	return fmt.Errorf("sim: run until %s: the condition is not met after %d actions: stop the actor that is looping, or use run until t=10s", until, MaxActions)
 }

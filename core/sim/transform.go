@@ -38,7 +38,7 @@ func parseTransform(spec string) (func(object) (object, error), error) {
 				return nil
 			})
 		default:
-			return nil, fmt.Errorf("sim: transform %q: want keep, drop=.spec.nodeName or fail=.spec.nodeName=n9; also .status.phase, and fail=.metadata.name=p2", word)
+			return nil, fmt.Errorf("sim: transform %q: expected keep, drop=.spec.nodeName or fail=.spec.nodeName=n9; also .status.phase, and fail=.metadata.name=p2", word)
 		}
 	}
 	steps := append(fails, drops...)

@@ -9,19 +9,19 @@ import (
 // The verbs by which actors act: what they do by themselves, and how time and scripts move
 // them.
 var actorVerbs = []verb{
-	{name: "list", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: take the answer of the LIST", named: "the LIST arrives"},
-	{name: "replace", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: hand the list to the FIFO", named: "the list goes into the FIFO"},
+	{name: "list", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: receive the LIST response", named: "the LIST arrives"},
+	{name: "replace", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: pass the list to the FIFO", named: "the list goes into the FIFO"},
 	{name: "watch", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: open the WATCH", named: "the WATCH opens"},
-	{name: "closed", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: notice that the watch ended", named: "the reflector sees that the watch has ended"},
-	{name: "timer", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: the backoff has ended", named: "the reflector's wait is over"},
-	{name: "pop", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: take what waits at the FIFO's head", named: "the FIFO hands out its head"},
-	{name: "store", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: write the next change to the store, and notify", named: "the store is written"},
-	{name: "end", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: end the pop", named: "the FIFO is free again"},
-	{name: "handle", at: AtHandlers, form: formNone, who: anyActor, own: true, informer: true, help: "a handler takes its next notification", named: "{who} is called"},
-	{name: "return", at: AtHandlers, form: formNone, who: anyActor, own: true, help: "a slow handler, or main from ShutDownWithDrain, returns", named: "{who} returns"},
-	{name: "fire", at: AtQueue, form: formNone, who: anyActor, own: true, help: "delay: add the key whose time has come", named: "a wait is over"},
+	{name: "closed", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: detect that the watch has ended", named: "the reflector sees that the watch has ended"},
+	{name: "timer", at: AtReflector, form: formNone, who: anyActor, own: true, informer: true, help: "reflector: finish the backoff", named: "the reflector's backoff ends"},
+	{name: "pop", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: pop the next item from the FIFO", named: "the controller pops the FIFO"},
+	{name: "store", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: apply the next change to the store and notify the handlers", named: "the store is updated"},
+	{name: "end", at: AtInformer, form: formNone, who: anyActor, own: true, informer: true, help: "controller: return from Pop", named: "Pop returns"},
+	{name: "handle", at: AtHandlers, form: formNone, who: anyActor, own: true, informer: true, help: "handler: process the next notification", named: "{who} is called"},
+	{name: "return", at: AtHandlers, form: formNone, who: anyActor, own: true, help: "return from a slow handler, or (main) from ShutDownWithDrain", named: "{who} returns"},
+	{name: "fire", at: AtQueue, form: formNone, who: anyActor, own: true, help: "delay: add the next key whose delay has expired", named: "a delay expires"},
 	{
-		name: "step", form: formNone, who: anybody, help: "the actor's next action",
+		name: "step", form: formNone, who: anybody, help: "run an actor's next action",
 		allow: func(w *World, c Command, bad badly) error {
 			if c.Actor == "" {
 				return nil
@@ -36,14 +36,14 @@ var actorVerbs = []verb{
 		act:    func(w *World, c Command) error { return w.Run(c.Text) },
 	},
 	{
-		name: "restart", form: formRestart, always: true, help: "the program begins anew: [start=list|stream] [pages=2] [resync=30s]",
-		named: "the program starts anew",
+		name: "restart", form: formRestart, always: true, help: "restart the program, losing its in-memory state: [start=list|stream] [pages=2] [resync=30s]",
+		named: "the program restarts",
 		allow: func(w *World, c Command, bad badly) error {
 			if w.inf != nil && w.inf.server == nil {
-				return bad("the API server is outside, and so is the program: load the page again")
+				return bad("cannot restart with an external API server: reload the page instead")
 			}
 			if w.inf == nil && c.Text != "" {
-				return bad("the engine workqueue has no informer: leave %s out", c.Text)
+				return bad("the workqueue engine has no informer: remove %s", c.Text)
 			}
 			return nil
 		},
@@ -51,11 +51,11 @@ var actorVerbs = []verb{
 		buttons: []Button{{Group: AtQueue, Act: "restart", Message: "play.restart"}},
 	},
 	{
-		name: "worker", at: AtWorker, form: formScript, who: aWorker, help: "give a worker his script",
+		name: "worker", at: AtWorker, form: formScript, who: aWorker, help: "set a worker's script",
 		allow: func(w *World, c Command, bad badly) error {
 			script, err := parseScript(c.Text)
 			if err == nil && w.inf == nil && slices.ContainsFunc(script, func(o op) bool { return o.verb == "read" }) {
-				return bad("the engine workqueue has no store to read: leave read out")
+				return bad("the workqueue engine has no store: remove read")
 			}
 			return err
 		},
@@ -70,17 +70,17 @@ var actorVerbs = []verb{
 		},
 	},
 	{
-		name: "auto", form: formText("on or off", Field{Name: "on", Of: []string{"on", "off"}, Usual: "on", Must: true}), at: AtWorker, help: "on: workers follow their scripts; off: they wait for commands",
+		name: "auto", form: formText("on or off", Field{Name: "on", Of: []string{"on", "off"}, Usual: "on", Must: true}), at: AtWorker, help: "on: workers run their scripts; off: workers wait for commands",
 		allow: func(_ *World, c Command, bad badly) error {
 			if c.Text != "on" && c.Text != "off" {
-				return bad("want on or off")
+				return bad("expected on or off")
 			}
 			return nil
 		},
 		do: func(w *World, c Command) error { w.auto = c.Text == "on"; return nil },
 	},
 	{
-		name: "set", at: AtWorker, form: formKnob, help: "workers n, duration d or failure 0..1", allow: allowsKnob,
+		name: "set", at: AtWorker, form: formKnob, help: "set the worker count (workers 3), reconcile time (duration 2s) or failure rate (failure 0.2)", allow: allowsKnob,
 		do: func(w *World, c Command) error {
 			switch c.Text {
 			case "workers":
@@ -94,11 +94,11 @@ var actorVerbs = []verb{
 		},
 	},
 	{
-		name: "hold", form: formText("an actor's name, as in hold controller", Field{Name: "who", Kind: AnActor, Must: true}), help: "an actor stands still until release",
+		name: "hold", form: formText("an actor's name, as in hold controller", Field{Name: "who", Kind: AnActor, Must: true}), help: "pause an actor until release",
 		allow: isActor, do: func(w *World, c Command) error { w.hold(c.Text, true); return nil },
 	},
 	{
-		name: "release", form: formText("an actor's name, as in release controller", Field{Name: "who", Kind: AnActor, Must: true}), help: "let a held actor go on",
+		name: "release", form: formText("an actor's name, as in release controller", Field{Name: "who", Kind: AnActor, Must: true}), help: "resume a paused actor",
 		allow: isActor, do: func(w *World, c Command) error { w.hold(c.Text, false); return nil },
 	},
 }
@@ -108,7 +108,7 @@ var formRestart = form{
 	fields: []Field{{Name: "start", Before: "start=", Of: []string{"list", "stream"}}, {Name: "pages", Kind: ANumber, Before: "pages="}, {Name: "resync", Kind: ADuration, Before: "resync="}},
 	read: func(c *Command, words []string, want func(string) error) error {
 		if _, err := parseAsks(strings.Join(words, " "), asks{}); err != nil {
-			return want("nothing after it, or start=list, start=stream, pages=2, resync=30s")
+			return want("no arguments, or any of start=list, start=stream, pages=2, resync=30s")
 		}
 		c.Text = strings.Join(words, " ")
 		return nil
@@ -122,7 +122,7 @@ var formUntil = form{
 	read: func(c *Command, words []string, want func(string) error) error {
 		c.Text = strings.TrimSpace(strings.TrimPrefix(strings.Join(words, " "), "until"))
 		if c.Text == "" {
-			return want("until and what, as in run until idle")
+			return want("a condition, as in run until idle")
 		}
 		return nil
 	},
@@ -177,18 +177,18 @@ func allowsKnob(_ *World, c Command, bad badly) error {
 	switch c.Text {
 	case "workers":
 		if c.Value < 0 || c.Value > MaxWorkers || c.Value != float64(int(c.Value)) {
-			return bad("want 0 to %d workers", MaxWorkers)
+			return bad("expected 0 to %d workers", MaxWorkers)
 		}
 	case "failure":
 		if !(c.Value >= 0 && c.Value <= 1) {
-			return bad("want a rate from 0 to 1")
+			return bad("expected a rate from 0 to 1")
 		}
 	case "duration":
 		if c.After < 0 {
-			return bad("want a duration that is not negative")
+			return bad("expected a duration that is not negative")
 		}
 	default:
-		return bad("unknown knob %q%s", c.Text, Instead(c.Text, []string{"workers", "duration", "failure"}))
+		return bad("unknown setting %q%s", c.Text, Instead(c.Text, []string{"workers", "duration", "failure"}))
 	}
 	return nil
 }

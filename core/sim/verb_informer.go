@@ -11,38 +11,38 @@ var informerVerbs = []verb{
 	{
 		name: "read", at: AtWorker, form: formKey, who: anybody, informer: true, of: "reflector",
 		called: asRead,
-		help:   "a worker asks the store; the reflector takes an event from the watch",
+		help:   "worker: read an object from the cache; reflector: read the next watch event",
 		allow: func(w *World, c Command, bad badly) error {
 			if w.worker(c.Actor) == nil {
-				return bad("want a worker before it, as in W1 read")
+				return bad("expected a worker before the verb, as in W1 read")
 			}
 			return nil
 		},
 		do: func(w *World, c Command) error { w.read(w.worker(c.Actor), w.keyOf(c)); return nil },
 	},
 	{
-		name: "mutate", at: AtWorker, form: formObject.asking("object", "node"), who: aWorker, informer: true, help: "change the object that the lister gave, in place: mutate p1 n9",
-		named: "{who} writes into the cached {object}",
+		name: "mutate", at: AtWorker, form: formObject.asking("object", "node"), who: aWorker, informer: true, help: "modify a cached object in place: mutate p1 n9",
+		named: "{who} mutates the cached {object}",
 		allow: func(w *World, c Command, bad badly) error {
 			if _, ok := w.inf.index.Get(c.Object().Key()); !ok {
-				return bad("the store has no %s: start the informer and let it arrive first", c.Object().Key())
+				return bad("%s is not in the store: start the informer and run until the object is cached", c.Object().Key())
 			}
 			if c.Node == "" {
-				return bad("want the node to write into it, as in mutate %s n9", c.Name)
+				return bad("expected the new node name, as in mutate %s n9", c.Name)
 			}
 			return nil
 		},
 		do: func(w *World, c Command) error { w.inf.touch(c.Object().Key(), c.Node); return nil },
 	},
 	{
-		name: "start", form: formNone, informer: true, help: "run the informer",
+		name: "start", form: formNone, informer: true, help: "start the informer",
 		named: "the informer starts",
 		allow: func(w *World, _ Command, bad badly) error {
 			if w.inf.stopped() {
-				return bad("the informer has been stopped, and client-go runs it no second time: restart the program")
+				return bad("client-go cannot start a stopped informer again: use restart")
 			}
 			if w.inf.refl != nil {
-				return bad("the informer runs already: leave this out")
+				return bad("the informer is already running: remove this command")
 			}
 			return nil
 		},
@@ -69,7 +69,7 @@ var informerVerbs = []verb{
 		help:   "register a handler: name[=enqueue|observe|assert|unwrap|3s[,resync=25s]]",
 		allow: func(w *World, c Command, bad badly) error {
 			if w.inf.stopped() {
-				return bad("the informer has stopped and takes no handler: restart the program")
+				return bad("cannot add a handler to a stopped informer: use restart")
 			}
 			_, err := w.inf.handlerOf(c.Text)
 			return err
@@ -88,14 +88,14 @@ var informerVerbs = []verb{
 		do: func(w *World, c Command) error { w.inf.register(c); return nil },
 	},
 	{
-		name: "resync", at: AtHandlers, form: formNone, informer: true, help: "replay the store to the handlers now", allow: runs,
+		name: "resync", at: AtHandlers, form: formNone, informer: true, help: "send every cached object to the handlers again", allow: runs,
 		do: func(w *World, _ Command) error { w.inf.resyncs(); return nil },
 	},
 }
 
 func runs(w *World, _ Command, bad badly) error {
 	if w.inf.refl == nil {
-		return bad("the informer does not run: start it first")
+		return bad("the informer is not running: use start first")
 	}
 	return nil
 }

@@ -8,18 +8,18 @@ import (
 // The verbs of the work queue, and of who works off it.
 var queueVerbs = []verb{
 	{
-		name: "Add", form: formAdd, who: anybody, help: "a pass is owed for the key",
+		name: "Add", form: formAdd, who: anybody, help: "mark the key as needing a reconcile",
 		called:  asCall,
 		allow:   priorityAllowed,
 		do:      func(w *World, c Command) error { w.q.add(w.now, w.keyOf(c), c.Priority); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "add"}},
 	},
 	{
-		name: "AddAfter", form: formKeyAfter, who: anybody, help: "add the key after a time",
+		name: "AddAfter", form: formKeyAfter, who: anybody, help: "add the key after a delay",
 		called: asCallAfter,
 		allow: func(w *World, c Command, bad badly) error {
 			if c.After < 0 {
-				return bad("want a duration that is not negative")
+				return bad("expected a duration that is not negative")
 			}
 			return priorityAllowed(w, c, bad)
 		},
@@ -30,73 +30,73 @@ var queueVerbs = []verb{
 		buttons: []Button{{Group: AtQueue, Act: "add-after", Label: "AddAfter 5s", Command: Command{After: 5 * time.Second}}},
 	},
 	{
-		name: "AddRateLimited", form: formAdd, who: anybody, help: "count a failure and add the key after the limiter's wait",
+		name: "AddRateLimited", form: formAdd, who: anybody, help: "count a failure and add the key after the rate limiter's delay",
 		called:  asCall,
 		allow:   priorityAllowed,
 		do:      func(w *World, c Command) error { w.addRateLimited(w.keyOf(c), c.Priority); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "add-limited"}},
 	},
 	{
-		name: "Forget", form: formKey, who: anybody, help: "clear the failure count",
+		name: "Forget", form: formKey, who: anybody, help: "reset the key's failure count",
 		called:  asCall,
 		do:      func(w *World, c Command) error { w.limit.Forget(w.keyOf(c)); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "forget"}},
 	},
 	{
-		name: "Get", at: AtWorker, form: formNone, who: aWorker, help: "take the head of the queue, or wait",
+		name: "Get", at: AtWorker, form: formNone, who: aWorker, help: "take the next key from the queue, or block until there is one",
 		called:  asGet,
 		allow:   canGet,
 		do:      func(w *World, c Command) error { w.get(w.worker(c.Actor), false); return nil },
 		buttons: []Button{{Group: AtWorker, Act: "get", When: Free}},
 	},
 	{
-		name: "GetWithPriority", at: AtWorker, form: formNone, who: aWorker, help: "Get that also tells the priority, with which a failure is added again",
+		name: "GetWithPriority", at: AtWorker, form: formNone, who: aWorker, help: "like Get, but also returns the priority, which a retry keeps",
 		queue:  PriorityQueue,
 		called: asGet,
 		allow:  canGet,
 		do:     func(w *World, c Command) error { w.get(w.worker(c.Actor), true); return nil },
 	},
 	{
-		name: "Done", form: formKey, who: anybody, help: "end the pass",
+		name: "Done", form: formKey, who: anybody, help: "finish processing the key",
 		called:  asCall,
 		do:      func(w *World, c Command) error { w.done(w.keyOf(c), w.worker(c.Actor)); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "done"}, {Group: AtWorker, Act: "done", When: Busy}},
 	},
 	{
-		name: "ShutDown", form: formNone, who: anybody, help: "no more Adds; Get drains what is queued",
+		name: "ShutDown", form: formNone, who: anybody, help: "stop accepting keys; on client-go, Get still returns the queued keys",
 		named:   "ShutDown()",
 		allow:   downOnce,
 		do:      func(w *World, _ Command) error { w.shutDown(false); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "shutdown"}},
 	},
 	{
-		name: "ShutDownWithDrain", form: formNone, who: anybody, help: "shut down and wait for the passes under way",
+		name: "ShutDownWithDrain", form: formNone, who: anybody, help: "shut down; on client-go, also wait for running reconciles",
 		called:  asDrain,
 		allow:   downOnce,
 		do:      func(w *World, _ Command) error { w.shutDown(true); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "drain", Label: "…WithDrain", Said: "ShutDownWithDrain"}},
 	},
 	{
-		name: "ok", at: AtWorker, form: formNone, who: aWorker, help: "the pass succeeded: Forget and Done",
+		name: "ok", at: AtWorker, form: formNone, who: aWorker, help: "the reconcile succeeds: call Forget and Done",
 		named: "{who} succeeds",
 		allow: holdsAKey,
 		do:    func(w *World, c Command) error { w.end(w.worker(c.Actor), true); return nil },
 	},
 	{
-		name: "fail", at: AtWorker, form: formNone, who: aWorker, help: "the pass failed: AddRateLimited and Done",
+		name: "fail", at: AtWorker, form: formNone, who: aWorker, help: "the reconcile fails: call AddRateLimited and Done",
 		named:   "{who} fails",
 		allow:   holdsAKey,
 		do:      func(w *World, c Command) error { w.end(w.worker(c.Actor), false); return nil },
 		buttons: []Button{{Group: AtWorker, Act: "fail", Message: "play.fails", Said: "play.fail", When: Busy}},
 	},
 	{
-		name: "quit", at: AtWorker, form: formNone, who: aWorker, help: "the worker's code returns for good, and Done is skipped",
-		named: "{who} leaves without Done",
+		name: "quit", at: AtWorker, form: formNone, who: aWorker, help: "the worker exits without calling Done",
+		named: "{who} exits without Done",
 		allow: runsItsCode,
 		do:    func(w *World, c Command) error { w.quits(w.worker(c.Actor)); return nil },
 	},
 	{
-		name: "panic", at: AtWorker, form: formPanic, who: aWorker, help: "a panic ends the program; caught: it goes on; deferred: and Done is called",
+		name: "panic", at: AtWorker, form: formPanic, who: aWorker, help: "crash the program; caught: recover; deferred: recover and call Done",
 		called:  asPanic,
 		allow:   runsItsCode,
 		do:      func(w *World, c Command) error { w.panics(w.worker(c.Actor), c.Text); return nil },
@@ -108,13 +108,13 @@ var queueVerbs = []verb{
 func canGet(w *World, c Command, bad badly) error {
 	switch k := w.worker(c.Actor); {
 	case k.blocked:
-		return bad("%s waits inside Get already: Add a key, and Get returns", k.name)
+		return bad("%s is already blocked in Get: add a key to unblock it", k.name)
 	case k.stopped:
-		return bad("%s has left: Get said that the queue is shut down: leave this out", k.name)
+		return bad("%s exited when the queue shut down: remove this command", k.name)
 	case k.quit:
-		return bad("%s has returned for good: want another worker", k.name)
+		return bad("%s has exited: use another worker", k.name)
 	case k.back > w.now:
-		return bad("%s goes on a second after its panic, at %s: let time pass first, as in +%s", k.name, time.Duration(k.back), time.Duration(k.back-w.now))
+		return bad("%s restarts one second after its panic, at %s: advance the clock first, as in +%s", k.name, time.Duration(k.back), time.Duration(k.back-w.now))
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func canGet(w *World, c Command, bad badly) error {
 // downOnce refuses what panics: controller-runtime's queue is shut down once.
 func downOnce(w *World, _ Command, bad badly) error {
 	if w.cfg.Queue == PriorityQueue && w.q.down() {
-		return bad("the queue is shut down already, and a second time panics: leave this out")
+		return bad("the priority queue panics if it is shut down twice: remove this command")
 	}
 	return nil
 }
@@ -130,7 +130,7 @@ func downOnce(w *World, _ Command, bad badly) error {
 // priorityAllowed refuses a priority where the queue has none.
 func priorityAllowed(w *World, c Command, bad badly) error {
 	if c.Priority != 0 && w.cfg.Queue != PriorityQueue {
-		return bad("%s's queue has no priorities: want queue: %s in the header or the settings, or leave it out", w.cfg.Queue, PriorityQueue)
+		return bad("%s's queue has no priorities: set queue: %s in the header or the settings, or remove prio=", w.cfg.Queue, PriorityQueue)
 	}
 	return nil
 }
@@ -144,7 +144,7 @@ var formPanic = form{
 			c.Text = uncaught
 		case uncaught, caught, deferred:
 		default:
-			return want("nothing, caught or deferred after it")
+			return want("caught, deferred or no argument")
 		}
 		return nil
 	},
@@ -158,14 +158,14 @@ var formPanic = form{
 // runsItsCode asks for a worker whose own code is on a key.
 func runsItsCode(w *World, c Command, bad badly) error {
 	if k := w.worker(c.Actor); k.blocked {
-		return bad("%s waits inside Get, where none of its code runs: Add a key, and Get returns", k.name)
+		return bad("%s is blocked in Get and cannot run other code: add a key to unblock it", k.name)
 	}
 	return holdsAKey(w, c, bad)
 }
 
 func holdsAKey(w *World, c Command, bad badly) error {
 	if k := w.worker(c.Actor); !k.has {
-		return bad("%s holds no key: want %s Get before it", k.name, k.name)
+		return bad("%s is not processing a key: add %s Get first", k.name, k.name)
 	}
 	return nil
 }

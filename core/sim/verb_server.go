@@ -6,19 +6,19 @@ import (
 )
 
 // endMarks are the ways in which a streaming list can end.
-const endMarks = "sent (a bookmark that says so), plain (one that does not) or none"
+const endMarks = "sent (a bookmark with the initial-events-end annotation), plain (a bookmark without it) or none"
 
 // tokens are what can become of a token that continues a list.
-const tokens = "expires (410 when it is used), lost (the page comes without) or good"
+const tokens = "expires (using the token returns 410), lost (the page has no token) or good"
 
 // The verbs of what happens at the API server.
 var serverVerbs = []verb{
 	{
-		name: "create", form: formObject, server: true, help: "write a new object at the API server",
+		name: "create", form: formObject, server: true, help: "create an object on the API server",
 		named: "{object} is created",
 		allow: func(w *World, c Command, bad badly) error {
 			if _, err := w.inf.server.Get(resource, c.Object().Key()); c.Name != "" && err == nil {
-				return bad("%s exists already: update it, or delete it first", c.Object().Key())
+				return bad("%s already exists: update it, or delete it first", c.Object().Key())
 			}
 			return w.allowsWrite(c, bad)
 		},
@@ -29,7 +29,7 @@ var serverVerbs = []verb{
 		buttons: []Button{{Group: AtServer, Act: "create", Message: "play.create", When: Missing}},
 	},
 	{
-		name: "update", form: formObject.asking("object", "rv", "node"), server: true, help: "change an object", allow: changes,
+		name: "update", form: formObject.asking("object", "rv", "node"), server: true, help: "update an object; a second word sets its node", allow: changes,
 		named: "{object} is changed",
 		serve: written(func(s *cluster.Cluster, c Command) error {
 			old, gone := s.Get(resource, c.Object().Key())
@@ -58,17 +58,17 @@ var serverVerbs = []verb{
 		buttons: []Button{{Group: AtServer, Act: "delete", Message: "play.delete", When: Exists}},
 	},
 	{
-		name: "rv", form: formNewRV, server: true, help: "other writes bring the server to this resourceVersion", allow: isVersion,
+		name: "rv", form: formNewRV, server: true, help: "advance the server's resourceVersion, as writes to other resources do", allow: isVersion,
 		serve: func(s *cluster.Cluster, c Command, _ bool) error { return s.Skip(trace.Number(c.RV)) },
 	},
 	{
 		name: "bookmark", at: AtWatch, form: formRV, server: true, help: "send a bookmark to the watch", allow: isVersion,
-		named:   "a bookmark comes",
+		named:   "a bookmark arrives",
 		serve:   func(s *cluster.Cluster, _ Command, _ bool) error { s.Bookmark(resource); return nil },
 		buttons: []Button{{Group: AtServer, Act: "bookmark", Label: "BOOKMARK"}},
 	},
 	{
-		name: "compact", form: formRV, server: true, help: "forget the history up to a resourceVersion", allow: isVersion,
+		name: "compact", form: formRV, server: true, help: "discard the watch history up to a resourceVersion", allow: isVersion,
 		serve: func(s *cluster.Cluster, c Command, _ bool) error {
 			if c.RV == "" {
 				c.RV = s.RV()
@@ -78,35 +78,35 @@ var serverVerbs = []verb{
 		},
 	},
 	{
-		name: "close", at: AtWatch, form: formNone, server: true, help: "end the watch",
+		name: "close", at: AtWatch, form: formNone, server: true, help: "close the watch without an error",
 		named:   "the watch ends",
 		serve:   func(s *cluster.Cluster, _ Command, _ bool) error { s.CloseWatches(cluster.Fault{}); return nil },
 		buttons: []Button{{Group: AtServer, Act: "close", Message: "play.close"}},
 	},
 	{
-		name: "error", at: AtWatch, form: formStatus("error(410)"), server: true, help: "fail the open watch, or else the next request, with a status",
+		name: "error", at: AtWatch, form: formStatus("error(410)"), server: true, help: "fail the open watch with an HTTP status, or the next request if no watch is open",
 		serve:   func(s *cluster.Cluster, c Command, watching bool) error { fail(s, c.Code, watching); return nil },
 		buttons: []Button{{Group: AtServer, Act: "gone", Label: "410 Gone", Command: Command{Code: cluster.CodeExpired}}},
 	},
 	{
-		name: "refuse", at: AtWatch, form: formStatus("refuse error(410)"), server: true, help: "answer the next LIST or WATCH with a status; an open watch goes on",
+		name: "refuse", at: AtWatch, form: formStatus("refuse error(410)"), server: true, help: "fail the next LIST or WATCH with an HTTP status; an open watch continues",
 		serve: func(s *cluster.Cluster, c Command, _ bool) error {
 			s.Fail("", 1, cluster.FaultOf(c.Code))
 			return nil
 		},
 	},
-	choose("end-mark", "what ends the list of the streams that come: sent, plain or none", endMarks, Field{Name: "mark", Of: []string{"sent", "plain", "none"}, Usual: "none", Must: true},
+	choose("end-mark", "set the bookmark that ends later streaming lists: sent, plain or none", endMarks, Field{Name: "mark", Of: []string{"sent", "plain", "none"}, Usual: "none", Must: true},
 		cluster.EndMarkOf, (*cluster.Cluster).MarkEnds),
-	choose("token", "what becomes of the next token that continues a list: expires or lost", tokens, Field{Name: "token", Of: []string{"expires", "lost", "good"}, Usual: "expires", Must: true},
+	choose("token", "set what happens to the next continue token: expires, lost or good", tokens, Field{Name: "token", Of: []string{"expires", "lost", "good"}, Usual: "expires", Must: true},
 		cluster.TokensOf, (*cluster.Cluster).NextToken),
 	{
-		name: "partition", at: AtWatch, form: formNone, server: true, help: "cut the connection: nothing arrives",
+		name: "partition", at: AtWatch, form: formNone, server: true, help: "cut the connection to the API server",
 		named:   "the connection breaks",
 		serve:   func(s *cluster.Cluster, _ Command, _ bool) error { s.Partition(); return nil },
 		buttons: []Button{{Group: AtServer, Act: "partition", Message: "play.partition"}},
 	},
 	{
-		name: "heal", at: AtWatch, form: formStatus(""), server: true, help: "reconnect; error(410): the history of the watch is gone",
+		name: "heal", at: AtWatch, form: formStatus(""), server: true, help: "restore the connection; with error(410), the watch history has expired",
 		named: "the connection is back",
 		serve: func(s *cluster.Cluster, c Command, watching bool) error {
 			if s.Heal(); c.Code != 0 {
@@ -117,7 +117,7 @@ var serverVerbs = []verb{
 		buttons: []Button{{Group: AtServer, Act: "heal", Message: "play.heal"}},
 	},
 	{
-		name: "latency", at: AtWatch, form: formAfter, server: true, help: "how long an answer of the API server takes",
+		name: "latency", at: AtWatch, form: formAfter, server: true, help: "set the API server's response time",
 		do: func(w *World, c Command) error { w.inf.latency = c.After; return nil },
 	},
 }
@@ -129,7 +129,7 @@ func choose[T any](name, help, what string, field Field, of func(name string) (T
 		name: name, at: AtWatch, form: formText(what, field), server: true, help: help,
 		allow: func(_ *World, c Command, bad badly) error {
 			if _, ok := of(c.Text); !ok {
-				return bad("want %s", what)
+				return bad("expected %s", what)
 			}
 			return nil
 		},
@@ -169,7 +169,7 @@ func fail(s *cluster.Cluster, code int, watching bool) {
 // changes is for an object that has to be there.
 func changes(w *World, c Command, bad badly) error {
 	if _, err := w.inf.server.Get(resource, c.Object().Key()); c.Name != "" && err != nil {
-		return bad("%s does not exist at the API server: create it first", c.Object().Key())
+		return bad("%s does not exist on the API server: create it first", c.Object().Key())
 	}
 	return w.allowsWrite(c, bad)
 }
@@ -178,18 +178,18 @@ func changes(w *World, c Command, bad badly) error {
 func (w *World) allowsWrite(c Command, bad badly) error {
 	switch {
 	case c.Name == "":
-		return bad("want a name")
+		return bad("expected a name")
 	case c.RV != "" && trace.Number(c.RV) == 0:
-		return bad("%q is not a resourceVersion: want a number", c.RV)
+		return bad("%q is not a resourceVersion: expected a number", c.RV)
 	case c.RV != "" && trace.Number(c.RV) <= trace.Number(w.inf.server.RV()):
-		return bad("rv %s is not ahead of the server's %s: want a greater one, or none", c.RV, w.inf.server.RV())
+		return bad("rv %s is not greater than the server's %s: use a greater value or omit it", c.RV, w.inf.server.RV())
 	}
 	return nil
 }
 
 func isVersion(_ *World, c Command, bad badly) error {
 	if c.RV != "" && trace.Number(c.RV) == 0 {
-		return bad("%q is not a resourceVersion: want a number, as in %s 12", c.RV, c.Verb)
+		return bad("%q is not a resourceVersion: expected a number, as in %s 12", c.RV, c.Verb)
 	}
 	return nil
 }

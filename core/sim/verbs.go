@@ -196,7 +196,7 @@ func Buttons(g Group) (all []Button) {
 func Serve(s *cluster.Cluster, c Command, watching bool) error {
 	v := verbs[c.Verb]
 	if v == nil || v.serve == nil {
-		return fmt.Errorf("sim: %s is not done at an API server alone", c)
+		return fmt.Errorf("sim: %s is not an API server command", c)
 	}
 	return v.serve(s, c, watching)
 }

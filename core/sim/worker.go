@@ -47,19 +47,19 @@ func parseScript(text string) ([]op, error) {
 		if d, ok := strings.CutPrefix(part, "sleep "); ok {
 			dur, err := duration(strings.TrimSpace(d))
 			if err != nil {
-				return nil, fmt.Errorf("sim: script %q: want a duration such as 3s, not %q", text, d)
+				return nil, fmt.Errorf("sim: script %q: expected a duration such as 3s, not %q", text, d)
 			}
 			script = append(script, op{verb: "sleep", sleep: dur})
 			continue
 		}
 		if part == "sleep" {
-			return nil, fmt.Errorf("sim: script %q: want a duration, as in sleep 3s", text)
+			return nil, fmt.Errorf("sim: script %q: expected a duration, as in sleep 3s", text)
 		}
 		if text == "" {
-			return nil, fmt.Errorf("sim: an empty script: want one such as get, ok")
+			return nil, fmt.Errorf("sim: empty script: expected actions such as get, ok")
 		}
 		if !slices.Contains(scriptVerbs, part) {
-			return nil, fmt.Errorf("sim: script %q: unknown word %q%s", text, part, Instead(part, append(slices.Clone(scriptVerbs), "sleep 3s")))
+			return nil, fmt.Errorf("sim: script %q: unknown action %q%s", text, part, Instead(part, append(slices.Clone(scriptVerbs), "sleep 3s")))
 		}
 		if part == "get" {
 			gets++
@@ -67,7 +67,7 @@ func parseScript(text string) ([]op, error) {
 		script = append(script, op{verb: part})
 	}
 	if gets == 0 || script[0].verb != "get" {
-		return nil, fmt.Errorf("sim: script %q: want get as its first word", text)
+		return nil, fmt.Errorf("sim: script %q: expected get as the first action", text)
 	}
 	return script, nil
 }

@@ -113,7 +113,7 @@ func New(cfg Config) (*World, error) {
 		cfg.Queue = ClientGoQueue
 	}
 	if !slices.Contains(Queues(), cfg.Queue) {
-		return nil, fmt.Errorf("sim: unknown queue %q: want %s", cfg.Queue, either(Queues()))
+		return nil, fmt.Errorf("sim: unknown queue %q: expected %s", cfg.Queue, either(Queues()))
 	}
 	if cfg.Base == 0 {
 		cfg.Base = 5 * time.Millisecond
@@ -130,7 +130,7 @@ func New(cfg Config) (*World, error) {
 	switch e := machine.EngineNamed(cfg.Engine); {
 	case cfg.Engine == "workqueue":
 	case e == nil:
-		return nil, fmt.Errorf("sim: unknown engine %q: want workqueue, %s", cfg.Engine, either(Engines()))
+		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(Engines()))
 	default:
 		w.cfg.Engine = e.Name
 		var server *cluster.Cluster
@@ -142,7 +142,7 @@ func New(cfg Config) (*World, error) {
 		}
 	}
 	if cfg.Start != "list" && cfg.Start != "stream" {
-		return nil, fmt.Errorf("sim: unknown start %q: want list or stream", cfg.Start)
+		return nil, fmt.Errorf("sim: unknown start %q: expected list or stream", cfg.Start)
 	}
 	for _, name := range w.cfg.Workers {
 		w.addWorker(name)
@@ -237,7 +237,7 @@ func keyOf(spec string) (name string, f machine.IndexFunc[*cluster.Object], err 
 		}
 	}
 	if !ok {
-		return "", nil, fmt.Errorf("sim: index %q: want name=.spec.nodeName, .metadata.namespace, .metadata.name or .status.phase; several with commas between them, and ! behind one that must not be empty", spec)
+		return "", nil, fmt.Errorf("sim: index %q: expected name=.spec.nodeName, .metadata.namespace, .metadata.name or .status.phase; separate several fields with commas, and add ! after a required field", spec)
 	}
 	return name, func(o *cluster.Object) (values []string, err error) {
 		for _, path := range all {

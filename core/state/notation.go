@@ -36,18 +36,18 @@ const maxDepth = 16
 func parse(text string) (term, error) {
 	t, rest, err := parseTerm(text, 0)
 	if err == nil && rest != "" {
-		what := "take it out"
+		what := "remove it"
 		if rest[0] == ' ' {
-			what = "want two blanks between items"
+			what = "put two spaces between assertions"
 		}
-		err = fmt.Errorf("notation: %q: %q is left over: %s", text, rest, what)
+		err = fmt.Errorf("notation: %q: unexpected %q after the value: %s", text, rest, what)
 	}
 	return t, err
 }
 
 func parseTerm(text string, depth int) (t term, rest string, err error) {
 	if depth > maxDepth {
-		return t, "", fmt.Errorf("notation: nested deeper than %d: want at most 3", maxDepth)
+		return t, "", fmt.Errorf("notation: nested deeper than %d: expected at most 3", maxDepth)
 	}
 	i := strings.IndexAny(text, "[{( ]})")
 	if i < 0 || text[i] == ' ' || strings.IndexByte("]})", text[i]) >= 0 {
@@ -61,7 +61,7 @@ func parseTerm(text string, depth int) (t term, rest string, err error) {
 	for {
 		rest = strings.TrimLeft(rest, " ")
 		if rest == "" {
-			return t, "", fmt.Errorf("notation: %q: want %q at the end", text, closing[t.open])
+			return t, "", fmt.Errorf("notation: %q: expected %q at the end", text, closing[t.open])
 		}
 		if rest[0] == closing[t.open] {
 			break
@@ -71,13 +71,13 @@ func parseTerm(text string, depth int) (t term, rest string, err error) {
 			return t, "", err
 		}
 		if kid.head == "" && kid.open == 0 {
-			return t, "", fmt.Errorf("notation: %q: %q closes what is not open: take it out", text, rest[0])
+			return t, "", fmt.Errorf("notation: %q: unmatched %q: remove it", text, rest[0])
 		}
 		t.kids = append(t.kids, kid)
 	}
 	tail, rest, err := parseTerm(rest[1:], depth+1)
 	if err == nil && tail.open != 0 {
-		err = fmt.Errorf("notation: %q: want one group of brackets in a word", text)
+		err = fmt.Errorf("notation: %q: expected only one pair of brackets per item", text)
 	}
 	t.tail = tail.head
 	return t, rest, err
@@ -304,14 +304,14 @@ func quantity(s string) (float64, bool) {
 // with.
 func Check(view, want string) error {
 	if !slices.Contains(Views, view) {
-		return fmt.Errorf("unknown view %q: want one of %s", view, strings.Join(Views, " "))
+		return fmt.Errorf("unknown field %q: expected one of %s", view, strings.Join(Views, " "))
 	}
 	t, err := parse(want)
 	if err != nil {
 		return err
 	}
 	if n := loose(t); n > MaxLoose {
-		return fmt.Errorf("%s: %d items with stars or ranges; at most %d: write them out", view, n, MaxLoose)
+		return fmt.Errorf("%s: %d items use wildcards or ranges, but the limit is %d: write the exact values", view, n, MaxLoose)
 	}
 	need := byte('[')
 	switch view {
@@ -321,7 +321,7 @@ func Check(view, want string) error {
 		need = 0
 	}
 	if t.open != need && want != "*" {
-		return fmt.Errorf("%s=%s: want %s", view, want, map[byte]string{'[': "a list, as in " + view + "=[a b]", '{': "a set, as in " + view + "={a b}", 0: "a word"}[need])
+		return fmt.Errorf("%s=%s: expected %s", view, want, map[byte]string{'[': "a list, as in " + view + "=[a b]", '{': "a set, as in " + view + "={a b}", 0: "a word"}[need])
 	}
 	return nil
 }

@@ -156,13 +156,13 @@ func ReadJSON(in io.Reader) (*Recorder, error) {
 		if n == 1 {
 			var h header
 			if err := json.Unmarshal(scan.Bytes(), &h); err != nil || h.Format != Format {
-				return nil, fmt.Errorf("trace: line 1: want a header {%q:%q,…}", "format", Format)
+				return nil, fmt.Errorf("trace: line 1: expected a header {%q:%q,…}", "format", Format)
 			}
 			if h.Version != Version {
-				return nil, fmt.Errorf("trace: version %d; this program reads version %d", h.Version, Version)
+				return nil, fmt.Errorf("trace: unsupported format version %d; this release reads version %d", h.Version, Version)
 			}
 			if h.From > 1 {
-				return nil, fmt.Errorf("trace: it begins at event %d: what was before is not in the file", h.From)
+				return nil, fmt.Errorf("trace: the trace starts at event %d and cannot be replayed without the earlier events; record with a larger buffer", h.From)
 			}
 			continue
 		}
@@ -181,7 +181,7 @@ func ReadJSON(in io.Reader) (*Recorder, error) {
 		return nil, fmt.Errorf("trace: line %d: %w", n+1, err)
 	}
 	if n == 0 {
-		return nil, fmt.Errorf("trace: an empty file: want a header {%q:%q,…}", "format", Format)
+		return nil, fmt.Errorf("trace: the file is empty: expected a header {%q:%q,…}", "format", Format)
 	}
 	return r, nil
 }
@@ -225,13 +225,13 @@ func (d *reader) take(x entry) error {
 			key, ok := d.texts[ref[0]]
 			object, ok2 := d.objects[ref[1]]
 			if !ok || !ok2 {
-				return fmt.Errorf("a list names text %d and object %d, which are not defined", ref[0], ref[1])
+				return fmt.Errorf("a list refers to text %d and object %d, which are not defined", ref[0], ref[1])
 			}
 			refs = append(refs, Ref{key, object})
 		}
 		d.lists[x.ID] = [2]int64{d.r.AddList(refs), int64(len(refs))}
 	default:
-		return fmt.Errorf("unknown def %q: want text, object, part, actor or list", x.Def)
+		return fmt.Errorf("unknown def %q: expected text, object, part, actor or list", x.Def)
 	}
 	return nil
 }
@@ -239,7 +239,7 @@ func (d *reader) take(x entry) error {
 func (d *reader) event(x entry) error {
 	op, ok := opByName[x.Op]
 	if !ok {
-		return fmt.Errorf("unknown op %q: a newer program has written this", x.Op)
+		return fmt.Errorf("unknown op %q: the trace may need a newer release of Informerscope", x.Op)
 	}
 	if x.Seq != d.r.next {
 		return fmt.Errorf("event %d follows event %d", x.Seq, d.r.next-1)

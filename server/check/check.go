@@ -33,37 +33,37 @@ func Command() *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
 		Use:   "check FILE…",
-		Short: "Run scenarios and compare what they expect with what happens",
-		Long: `check plays each scenario on every engine it lists, and prints what did not hold:
-where, what was seen, what was expected, and what can be done.
+		Short: "Run scenarios and check their assertions",
+		Long: `check runs each scenario on every engine and queue that it lists. For each failed assertion
+it prints the line, the actual and expected values, and a suggested fix. The exit status is
+1 if any scenario fails.
 
-A folder stands for the .iq files in it and below it; - reads standard input.
-Translations beside a file, <name>.zh.md, are checked with it: one that names what the
-scenario does not have does not hold, and what it lacks is said.
-It exits with 1 when something does not hold.
+A directory is searched recursively for .iq files; - reads standard input. Translations
+next to a file (<name>.zh.md) are checked too: an unknown id is an error, and a missing
+translation is a warning.
 
-With --client-go it also plays each scenario on client-go itself, of any version since
-0.27, and compares what can be seen with ours, on the engine that claims the version. That
-takes Go and the module proxy: a program that links that client-go is built, once.
+--client-go also runs each scenario on a real client-go release (0.27 or later) and compares
+the result with the matching engine. This needs Go and access to the module proxy, because
+a small program is built the first time you use a release.
 
-A scenario is a header, a blank line, and steps; below a step, what is said about it and
-what has to hold then:
+A scenario has a header, a blank line, and steps. A step can be followed by a caption
+(@id text) and by assertions (below ----):
 
   id: my-lesson
   workers: W1
 
-  Add a
-  @why **a is in the queue.** Nobody works on it yet.
+  Add web
+  @queued **web is in the queue.** No worker is processing it yet.
   ----
-  q=[a]  d={a}  p={}
+  q=[web]  d={web}  p={}
 
-  +2s W1 Get => a
+  +2s W1 Get => web
 
 Header keys:
 ` + list(scenarios.HeaderKeys()) + `
-Verbs of steps; time before one is +2s:
+Verbs (start a step with +2s to advance the clock first):
 ` + verbs() + `
-What can be held:
+Assertion fields:
 ` + strings.TrimSuffix(list(append(slices.Clone(state.Views), "full", "nothing")), "\n"),
 		Example: `  informerscope check mine.iq
   informerscope check --lint scenarios/
@@ -78,10 +78,10 @@ What can be held:
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.BoolVar(&f.update, "update", false, "write what happened where an expectation did not hold; of - the new text goes to standard output")
-	set.BoolVar(&f.lint, "lint", false, "also say what makes a lesson hard to read or unfit to be shown")
-	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run them on client-go of this version, such as "+versions.Newest().Short()+" or "+scenarios.ClientGo+"; several with commas, or all that the lessons were tried on")
-	set.BoolVarP(&f.quiet, "quiet", "q", false, "print nothing about scenarios that hold")
+	set.BoolVar(&f.update, "update", false, "rewrite failed assertions with the actual values; for -, print the result to standard output")
+	set.BoolVar(&f.lint, "lint", false, "also report style and readability problems")
+	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run on this client-go version, such as "+versions.Newest().Short()+" or "+scenarios.ClientGo+"; accepts a comma-separated list, or all for every tested version")
+	set.BoolVarP(&f.quiet, "quiet", "q", false, "do not list scenarios that pass")
 	return cmd
 }
 
@@ -143,19 +143,19 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 		}
 	}
 	if unread {
-		fmt.Fprintln(out, "How scenarios are written: informerscope check --help")
+		fmt.Fprintln(out, "For the scenario syntax, run: informerscope check --help")
 	}
 	switch {
 	case bad == 0:
 		return nil
 	case untried == bad && len(names) == 1:
-		return fmt.Errorf("the scenario holds here; on client-go it could not be tried")
+		return fmt.Errorf("the scenario passed in the simulator but could not be run on client-go")
 	case untried == bad:
-		return fmt.Errorf("all scenarios hold here; on client-go %d of %d could not be tried", bad, len(names))
+		return fmt.Errorf("all scenarios passed in the simulator, but %d of %d could not be run on client-go", bad, len(names))
 	case len(names) == 1:
-		return fmt.Errorf("the scenario does not hold")
+		return fmt.Errorf("the scenario failed")
 	}
-	return fmt.Errorf("%d of %d scenarios do not hold", bad, len(names))
+	return fmt.Errorf("%d of %d scenarios failed", bad, len(names))
 }
 
 // checkOne reports whether the scenario holds; an error is why it cannot be told.
@@ -190,7 +190,7 @@ func (f flags) checkOne(s cli.Script, out, stdout io.Writer) (good bool, err err
 		say("FAIL", "")
 	case !good:
 	case changed > 0:
-		say("wrote", fmt.Sprintf("  %s of expectations", cli.Count(changed, "line")))
+		say("wrote", fmt.Sprintf("  %s of assertions", cli.Count(changed, "line")))
 	case !f.quiet:
 		say("ok", fmt.Sprintf("  %s on %s", cli.Count(len(l.Items)-1, "step"), on(l)))
 	}
@@ -256,7 +256,7 @@ func updated(s cli.Script, l *scenarios.Lesson, runs []*scenarios.Run, failures 
 	if now != old {
 		var err error
 		if l, err = s.Parse(); err != nil {
-			return nil, nil, 0, fmt.Errorf("the new text would not be read, so nothing was written: %w", err)
+			return nil, nil, 0, fmt.Errorf("the updated scenario does not parse, so the file was not changed: %w", err)
 		}
 		if _, failures, err = play(l); err != nil {
 			return nil, nil, 0, err
@@ -299,7 +299,7 @@ func show(out io.Writer, failures []scenarios.Failure, s cli.Script, updating bo
 			step = fmt.Sprintf("after step %d, %s,", g.Step, cli.Short(g.Label, 60))
 		}
 		fmt.Fprintf(out, "%s:%d: %s on %s\n", text.Visible(g.File), g.Line, text.Visible(step), strings.Join(g.engines, ", "))
-		fmt.Fprintf(out, "    seen      %s\n", cli.Value(g.Got))
+		fmt.Fprintf(out, "    actual    %s\n", cli.Value(g.Got))
 		fmt.Fprintf(out, "    expected  %s\n", cli.Value(g.Item))
 		if d := g.Differs(); d != "" {
 			fmt.Fprintf(out, "    differs   %s\n", cli.Value(d))
@@ -310,6 +310,6 @@ func show(out io.Writer, failures []scenarios.Failure, s cli.Script, updating bo
 		fmt.Fprintf(out, "… and %d more\n", n)
 	}
 	if mendable && !updating && s.Path != "" {
-		fmt.Fprintf(out, "If what was seen is right: informerscope check --update %s\n", text.Visible(s.Path))
+		fmt.Fprintf(out, "To accept the actual values, run: informerscope check --update %s\n", text.Visible(s.Path))
 	}
 }

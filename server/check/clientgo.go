@@ -49,7 +49,7 @@ func (o *oracles) of(v versions.Version) (one *versions.Oracle, err error) {
 		return o.running[v], nil
 	}
 	if _, err := versions.GoCommand(); err == nil && !v.Built() {
-		fmt.Fprintf(o.news, "client-go %s is fetched and built, once: a minute or two\n", v)
+		fmt.Fprintf(o.news, "downloading and building client-go %s; this takes a minute or two the first time\n", v)
 	}
 	if one, err = versions.Start(o.ctx, v); err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func (o *oracles) check(s cli.Script, on []versions.Version, out io.Writer) (goo
 			fmt.Fprintf(out, "%-5s %s  client-go %s%s\n", verdict, text.Visible(s.Name), v, more)
 		}
 		if why := versions.Skipped(l, sim.ClientGoQueue); why != "" { // and nothing is built for it
-			say("left", ": not run there: "+text.Visible(why))
+			say("skip", ": "+text.Visible(why))
 			continue
 		}
 		one, err := o.of(v)
@@ -92,15 +92,15 @@ func (o *oracles) check(s cli.Script, on []versions.Version, out io.Writer) (goo
 		switch {
 		case len(got.All) > 0:
 			good = false
-			say("FAIL", ": not as the scenario says, or as ours does on "+got.Engine)
+			say("FAIL", ": differs from the assertions or from the simulator on "+got.Engine)
 			for _, d := range got.All {
 				fmt.Fprintf(out, "    %s\n", indented(d, "      "))
 			}
 		case got.Compared() == 0:
 			good = false
-			say("FAIL", ": nothing could be compared: hold something where the world rests, such as q=[a] after a step")
+			say("FAIL", ": nothing to compare: add an assertion such as q=[a] after a step that leaves the controller idle")
 		case !o.quiet:
-			say("ok", fmt.Sprintf(": %s as on ours, %s", cli.Count(got.Compared(), "value"), got.Engine))
+			say("ok", fmt.Sprintf(": %s matched the simulator on %s", cli.Count(got.Compared(), "value"), got.Engine))
 		}
 	}
 	return good, nil

@@ -44,7 +44,7 @@ func gather(args []string) ([]string, error) {
 			return nil, fmt.Errorf("%s: %w", arg, err)
 		}
 		if len(names) == before {
-			return nil, fmt.Errorf("%s: no scenarios in this folder: want files that end in %s", arg, cli.Extension)
+			return nil, fmt.Errorf("%s: no scenarios in this directory: expected files that end in %s", arg, cli.Extension)
 		}
 	}
 	return names, nil
@@ -62,7 +62,7 @@ func replace(name, text string) error {
 		return cli.NotThere(name, err)
 	}
 	if !info.Mode().IsRegular() {
-		return fmt.Errorf("%s: not a regular file: it cannot be rewritten", name)
+		return fmt.Errorf("%s cannot be updated because it is not a regular file", name)
 	}
 	aside, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+".*")
 	if err != nil {

@@ -28,7 +28,7 @@ func Lesson(name string, stdin io.Reader) (*scenarios.Lesson, error) {
 		if !errors.Is(err, fs.ErrNotExist) || strings.ContainsAny(name, "./\\") && !place.MatchString(name) {
 			return nil, NotThere(name, err)
 		}
-		return nil, fmt.Errorf("%s: neither a file nor a lesson%s; the lessons are listed by: informerscope play", name, sim.Suggest(name, lessonIDs()))
+		return nil, fmt.Errorf("%s: no such file or lesson%s; to list the lessons, run: informerscope play", name, sim.Suggest(name, lessonIDs()))
 	}
 	s, err := Read(name, stdin)
 	if err != nil {
@@ -52,7 +52,7 @@ func lessonIDs() []string {
 // would take.
 func On(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, its string, err error) {
 	if queue != "" && !slices.Contains(l.Queues, queue) {
-		return nil, "", Usagef("--queue %q: this lesson is told on %s%s", queue, strings.Join(l.Queues, ", "), sim.Suggest(queue, l.Queues))
+		return nil, "", Usagef("--queue %q: this lesson runs on %s%s", queue, strings.Join(l.Queues, ", "), sim.Suggest(queue, l.Queues))
 	}
 	if engine != "" && !slices.Contains(l.Engines, engine) {
 		return nil, "", Usagef("--engine %q: this lesson runs on %s%s", engine, strings.Join(l.Engines, ", "), sim.Suggest(engine, l.Engines))
@@ -61,7 +61,7 @@ func On(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, its st
 }
 
 // QueueHelp is what --queue is for.
-var QueueHelp = "work `queue` to run on: " + strings.Join(sim.Queues(), ", ") + " (default: the first that the lesson lists)"
+var QueueHelp = "`workqueue` implementation: " + strings.Join(sim.Queues(), ", ") + " (default: the lesson's first queue)"
 
 // CompleteLessons offers the lessons, and files that end in .iq.
 func CompleteLessons(_ *cobra.Command, args []string, start string) ([]string, cobra.ShellCompDirective) {
@@ -91,7 +91,7 @@ func CompleteFlags(cmd *cobra.Command) {
 // Lang sees that there is such a language.
 func Lang(lang string) (string, error) {
 	if !slices.Contains(text.Langs(), lang) {
-		return "", Usagef("--lang %q: want %s", lang, strings.Join(text.Langs(), ", "))
+		return "", Usagef("--lang %q: expected %s", lang, strings.Join(text.Langs(), ", "))
 	}
 	return lang, nil
 }

@@ -26,7 +26,7 @@ const Extension = ".iq"
 // NotThere says why a file cannot be read, without the verb of the system.
 func NotThere(name string, err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s: there is no such file or folder", name)
+		return fmt.Errorf("%s: no such file or directory", name)
 	}
 	if cause := errors.Unwrap(err); cause != nil {
 		err = cause
@@ -47,7 +47,7 @@ func Read(name string, stdin io.Reader) (Script, error) {
 		}
 		defer f.Close()
 		if info, err := f.Stat(); err == nil && info.IsDir() {
-			return s, fmt.Errorf("%s: a folder: want a file in it", name)
+			return s, fmt.Errorf("%s is a directory: specify a file", name)
 		}
 		in = f
 	}
@@ -56,7 +56,7 @@ func Read(name string, stdin io.Reader) (Script, error) {
 		return s, NotThere(s.Name, err)
 	}
 	if len(data) > scenarios.MaxBytes {
-		return s, fmt.Errorf("%s: more than %d bytes; a lesson has at most so many: cut it into several", s.Name, scenarios.MaxBytes)
+		return s, fmt.Errorf("%s: a scenario is limited to %d bytes: split it into several files", s.Name, scenarios.MaxBytes)
 	}
 	s.Text = string(data)
 	return s, nil

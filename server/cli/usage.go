@@ -40,7 +40,7 @@ func Args(check cobra.PositionalArgs) cobra.PositionalArgs {
 		for _, a := range args {
 			seen += fmt.Sprintf(" %q", a)
 		}
-		return Usagef("%s: want %s; see %s --help", seen, cmd.UseLine(), cmd.CommandPath())
+		return Usagef("%s: expected %s; see %s --help", seen, cmd.UseLine(), cmd.CommandPath())
 	}
 }
 
@@ -53,11 +53,11 @@ var (
 func badFlag(cmd *cobra.Command, err error) error {
 	var unknown interface{ GetSpecifiedName() string }
 	if m := badValue.FindStringSubmatch(err.Error()); m != nil {
-		err = fmt.Errorf("--%s %s: want a %s", m[2], m[1], kinds[cmd.Flags().Lookup(m[2]).Value.Type()])
+		err = fmt.Errorf("--%s %s: expected %s", m[2], m[1], kinds[cmd.Flags().Lookup(m[2]).Value.Type()])
 	} else if errors.As(err, &unknown) && len(unknown.GetSpecifiedName()) > 1 {
 		name := "--" + unknown.GetSpecifiedName()
 		if cmd.Flags().Lookup(unknown.GetSpecifiedName()) != nil { // it is known: pflag says so, too, of one without its value
-			err = fmt.Errorf("%s: want a value behind it", name)
+			err = fmt.Errorf("%s requires a value", name)
 		} else {
 			err = fmt.Errorf("unknown flag %s%s", name, sim.Suggest(name, flagNamed.FindAllString(cmd.Flags().FlagUsages(), -1)))
 		}
@@ -66,4 +66,4 @@ func badFlag(cmd *cobra.Command, err error) error {
 }
 
 // kinds are the types of flags as people say them.
-var kinds = map[string]string{"int": "whole number", "float64": "number", "bool": "true or false", "duration": "duration such as 30s"}
+var kinds = map[string]string{"int": "a whole number", "float64": "a number", "bool": "true or false", "duration": "a duration such as 30s"}

@@ -44,19 +44,19 @@ func Command() *cobra.Command {
 	f := flags{}
 	cmd := &cobra.Command{
 		Use:   "explore FILE|LESSON",
-		Short: "Find every order in which a scenario can go on",
-		Long: `explore plays a lesson of the course, or a scenario from a file, in every order in which its
-actors can act: in each state whoever can act may, each worker gives its own commands in
-their order, somebody else all others, and time passes only when nobody can act. What the
-scenario says about who acts when (step, run, hold, waits) does not count.
+		Short: "Check every interleaving of a scenario",
+		Long: `explore runs a built-in lesson or a scenario file in every possible interleaving. In each
+state, any actor that is ready can act next. Each worker runs its own commands in order, and
+one extra actor runs all other commands, including API writes. The clock advances only when
+no actor is ready. Scheduling commands (step, run, hold and waits) are ignored.
 
-States that are equal are one. It says how many there are, and what goes wrong in some
-order, each with a shortest way there: a promise of the queue that is broken, a key that
-is stuck, an object that the store never gets, a worker that reads too early, a panic.
-What the scenario's own order leaves behind, too, is not called wrong.
+Identical states are merged. explore prints the number of states and the shortest path to
+each problem: an invariant violation, a stuck key, a change that never reaches the cache, a
+NotFound for an object that exists, or a panic. Keys that the scenario also leaves
+unprocessed in its written order are not reported.
 
-It exits with 1 when something goes wrong. Where a bound comes first it says so: then
-nothing is proven of what lies beyond it.`,
+The exit status is 1 if a problem is found. If explore reaches a limit first, it says so;
+the unexplored interleavings may still contain problems.`,
 		Example: `  informerscope explore done-without-get
   informerscope explore in-line-but-locked --step 2 -o orders.svg
   informerscope explore mine.iq --states 50000 --time 2m
@@ -67,13 +67,13 @@ nothing is proven of what lies beyond it.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.IntVar(&f.step, "step", 0, "`number` of the step to go on from; 0 is the state before the first")
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the newest that the lesson lists)")
+	set.IntVar(&f.step, "step", 0, "`number` of the step to start from; 0 is the initial state")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
-	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("the most states, up to %d", sim.MostStates))
-	set.DurationVar(&f.time, "time", usualTime, "the longest `time` to look")
-	set.StringVarP(&f.out, "output", "o", "", "`file` to write the graph into: .svg, or .dot for Graphviz; - is standard output, as .dot")
-	set.StringVar(&f.theme, "theme", "light", strings.Join(themes, ", ")+" of an .svg")
+	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("maximum number of states to explore, up to %d", sim.MostStates))
+	set.DurationVar(&f.time, "time", usualTime, "maximum `time` to explore")
+	set.StringVarP(&f.out, "output", "o", "", "write the state graph to this `file`: .svg, or .dot for Graphviz; - writes DOT to standard output")
+	set.StringVar(&f.theme, "theme", "light", strings.Join(themes, ", ")+" (SVG only)")
 	cli.CompleteFlags(cmd)
 	_ = cmd.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions(themes, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
@@ -85,13 +85,13 @@ var themes = []string{"light", "dark", "hc"}
 func (f *flags) check() error {
 	switch ext := strings.ToLower(filepath.Ext(f.out)); {
 	case f.states < 1 || f.states > sim.MostStates:
-		return cli.Usagef("--states %d: want 1 to %d", f.states, sim.MostStates)
+		return cli.Usagef("--states %d: expected 1 to %d", f.states, sim.MostStates)
 	case f.time <= 0:
-		return cli.Usagef("--time %s: want more than nothing, such as 30s", f.time)
+		return cli.Usagef("--time %s: expected a positive duration such as 30s", f.time)
 	case f.out != "" && f.out != "-" && ext != ".svg" && ext != ".dot":
-		return cli.Usagef("-o %s: want a name that ends in .svg or .dot", f.out)
+		return cli.Usagef("-o %s: expected a name that ends in .svg or .dot", f.out)
 	case !slices.Contains(themes, f.theme):
-		return cli.Usagef("--theme %q: want %s", f.theme, strings.Join(themes, ", "))
+		return cli.Usagef("--theme %q: expected %s", f.theme, strings.Join(themes, ", "))
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 	late := false
 	for until := time.Now().Add(f.time); x.Go(slice); {
 		if err := cmd.Context().Err(); err != nil {
-			return fmt.Errorf("ended after %d states", len(x.States()))
+			return fmt.Errorf("interrupted after %d states", len(x.States()))
 		}
 		if late = time.Now().After(until); late {
 			break
@@ -137,42 +137,42 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 		return err
 	}
 	if len(x.Faults()) > 0 {
-		return fmt.Errorf("something goes wrong in some order")
+		return fmt.Errorf("at least one interleaving fails")
 	}
 	return nil
 }
 
 // report says what was found.
 func (f *flags) report(out io.Writer, run *scenarios.Run, x *sim.Exploration, late bool) {
-	from := "from its beginning"
+	from := "from the start"
 	if f.step > 0 {
 		from = fmt.Sprintf("from step %d", f.step)
 	}
 	fmt.Fprintf(out, "%s on %s, %s: %s, %s", run.Lesson.ID, run.Setting(), from, cli.Count(len(x.States()), "state"), cli.Count(len(x.Steps()), "step"))
 	switch {
 	case x.Whole():
-		fmt.Fprintln(out, "; every order was seen")
+		fmt.Fprintln(out, "; explored all interleavings")
 	case late:
-		fmt.Fprintf(out, "; ended after %s, so not every order was seen: --time sees more\n", f.time)
+		fmt.Fprintf(out, "; stopped after %s with interleavings unexplored: increase --time\n", f.time)
 	case len(x.States()) >= f.states:
-		how := ": --states sees more"
+		how := ": increase --states"
 		if f.states == sim.MostStates {
-			how = ": that is the most, so begin at a later --step"
+			how = ": this is the maximum, so start from a later --step"
 		}
-		fmt.Fprintf(out, "; ended at %s, so not every order was seen%s\n", cli.Count(f.states, "state"), how)
+		fmt.Fprintf(out, "; stopped at %s with interleavings unexplored%s\n", cli.Count(f.states, "state"), how)
 	default:
-		fmt.Fprintln(out, "; the longest ways were cut off, so not every order was seen")
+		fmt.Fprintln(out, "; reached the depth limit with interleavings unexplored")
 	}
 	faults := x.Faults()
 	if len(faults) == 0 {
-		fmt.Fprintln(out, "Nothing went wrong in any order that was seen.")
+		fmt.Fprintln(out, "No problems found in the explored interleavings.")
 	}
 	for i, fault := range faults {
 		if i == mostShown {
 			fmt.Fprintf(out, "\nand %d more\n", len(faults)-i)
 			break
 		}
-		fmt.Fprintf(out, "\n%s; a shortest way:\n", fault.Mark)
+		fmt.Fprintf(out, "\n%s; shortest path:\n", fault.Mark)
 		for _, n := range fault.Way {
 			fmt.Fprintf(out, "  %s\n", x.Steps()[n].Name)
 		}
@@ -201,7 +201,7 @@ func (f *flags) write(cmd *cobra.Command, x *sim.Exploration) error {
 	if err := os.WriteFile(f.out, []byte(text), 0o666); err != nil {
 		return fmt.Errorf("%s cannot be written: %w", f.out, errors.Unwrap(err))
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "%s: the graph\n", f.out)
+	fmt.Fprintf(cmd.ErrOrStderr(), "wrote the graph to %s\n", f.out)
 	return nil
 }
 

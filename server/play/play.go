@@ -35,18 +35,18 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "play [FILE|LESSON]",
 		Short: "Step through a scenario as text",
-		Long: `play shows a lesson of the course, or a scenario from a file, step by step: the command,
-what it means, the state in one line, and what changed.
+		Long: `play steps through a built-in lesson or a scenario file. For each step it prints the
+command, the caption, the state and the changes.
 
-  enter, →   the next step         ←         the step before
-  12 enter   step 12               q         quit
-  1 to 4     answers a question; enter shows what happens instead
+  enter, →   next step             ←         previous step
+  12 enter   go to step 12         q         quit
+  1 to 4     answer a question; enter skips it
 
-Where the output is no terminal it prints every step. Without an argument it lists the
+If the output is not a terminal, play prints every step. With no argument, it lists the
 lessons.
 
---trace writes what happened into a file instead: .jsonl as the page opens it, .json for
-Perfetto (ui.perfetto.dev) and other viewers of Chrome's traces.`,
+--trace writes a trace file instead: .jsonl for the web app, or .json for Perfetto
+(ui.perfetto.dev) and other Chrome trace viewers.`,
 		Example: `  informerscope play dirty-and-processing
   informerscope play two-fifos --engine classic --lang zh
   informerscope play mine.iq | less -R
@@ -57,12 +57,12 @@ Perfetto (ui.perfetto.dev) and other viewers of Chrome's traces.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the newest that the lesson lists)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
-	set.StringVar(&f.lang, "lang", "en", "`language` of the narration: "+strings.Join(text.Langs(), ", "))
-	set.BoolVar(&f.noColor, "no-color", false, "print without colours, as NO_COLOR does")
-	set.BoolVar(&f.all, "all", false, "print every step at once, even to a terminal")
-	set.StringVar(&f.trace, "trace", "", "`file` to write all that happened into: .jsonl for the page, .json for Perfetto")
+	set.StringVar(&f.lang, "lang", "en", "caption `language`: "+strings.Join(text.Langs(), ", "))
+	set.BoolVar(&f.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
+	set.BoolVar(&f.all, "all", false, "print all steps without waiting for key presses")
+	set.StringVar(&f.trace, "trace", "", "write a trace to this `file`: .jsonl for the web app, .json for Perfetto")
 	cli.CompleteFlags(cmd)
 	return cmd
 }
@@ -84,7 +84,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 	}
 	if len(args) == 0 {
 		if f.trace != "" {
-			return cli.Usagef("--trace %s: want a lesson or a file to play", f.trace)
+			return cli.Usagef("--trace %s: specify a lesson or a file to play", f.trace)
 		}
 		return p.list()
 	}
@@ -110,7 +110,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 	}
 	before, err := term.MakeRaw(int(in.Fd()))
 	if err != nil {
-		return fmt.Errorf("the terminal cannot be read key by key: %w; --all prints every step", err)
+		return fmt.Errorf("cannot read key presses from the terminal: %w; use --all to print every step", err)
 	}
 	defer func() { _ = term.Restore(int(in.Fd()), before) }()
 	p.out = crlf{stdout}
@@ -129,7 +129,7 @@ func (f flags) write(shown *film.Film, lang string) error {
 	case ".jsonl":
 		err = rec.WriteJSON(&b)
 	default:
-		err = cli.Usagef("--trace %s: want a name that ends in .jsonl, which the page opens, or .json, for Perfetto", f.trace)
+		err = cli.Usagef("--trace %s: the file name must end in .jsonl (web app) or .json (Perfetto)", f.trace)
 	}
 	if err != nil {
 		return err

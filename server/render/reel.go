@@ -30,7 +30,7 @@ func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *fi
 	case f.from < 0 || f.to > last || f.from > f.to:
 		return cli.Usagef("--from %d --to %d: this lesson has steps 0 to %d", f.from, f.to, last)
 	case f.to-f.from >= film.MaxReel:
-		return cli.Usagef("--from %d --to %d: %d steps; a moving picture has at most %d", f.from, f.to, f.to-f.from+1, film.MaxReel)
+		return cli.Usagef("--from %d --to %d selects %d steps; an animation is limited to %d", f.from, f.to, f.to-f.from+1, film.MaxReel)
 	}
 	reel := shown.Reel(f.from, f.to, look)
 	reel.Stay, reel.Cut = time.Duration(f.seconds*float64(time.Second)), f.cut
@@ -90,7 +90,7 @@ const rate = float64(time.Second) / float64(film.Tick)
 func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, error) {
 	program, err := exec.LookPath("ffmpeg")
 	if err != nil {
-		return nil, errors.New("a WebM is made by ffmpeg, which is not on the PATH: install it, such as by apt install ffmpeg, or write a .gif")
+		return nil, errors.New("WebM output requires ffmpeg, which is not on the PATH: install it (for example, apt install ffmpeg) or write a .gif")
 	}
 	folder, err := os.MkdirTemp("", "informerscope-")
 	if err != nil {
@@ -114,7 +114,7 @@ func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, e
 	_ = in.Close() // it ends with that; what is wrong, it says
 	if err := run.Wait(); err != nil {
 		why, _, _ := strings.Cut(strings.TrimSpace(said.String()), "\n")
-		return nil, fmt.Errorf("ffmpeg made no WebM: %w: %s", err, cli.Value(why))
+		return nil, fmt.Errorf("ffmpeg failed to encode the WebM: %w: %s", err, cli.Value(why))
 	}
 	if drawn != nil {
 		return nil, drawn
@@ -135,7 +135,7 @@ func (f *flags) feed(d *drawer, w io.Writer, reel *film.Reel) error {
 		}
 		for range max(1, int(stays.Seconds()*rate+.5)) {
 			if _, err := w.Write(b.Bytes()); err != nil {
-				return fmt.Errorf("ffmpeg takes no more pictures: %w", err)
+				return fmt.Errorf("cannot send a frame to ffmpeg: %w", err)
 			}
 		}
 	}

@@ -67,24 +67,22 @@ func Command(web fs.FS) *cobra.Command {
 	f := flags{web: web}
 	cmd := &cobra.Command{
 		Use:   "render FILE|LESSON -o OUT",
-		Short: "Draw a step, every step, a contact sheet or a moving picture",
-		Long: `render draws a lesson of the course, or a scenario from a file, as the page does.
+		Short: "Draw a step, every step, a contact sheet or an animation",
+		Long: `render draws the web app's diagram for a built-in lesson or a scenario file.
 
---step N draws one step, --all each step into a file of its own, and --sheet a comic strip
-of the steps that matter with what is said about them. Without any of them it draws the
-last step. The format follows the name: .svg or .png; - is standard output. A folder that
-is missing is made, and named.
+By default it draws the last step. --step draws one step, --all writes one file per step,
+and --sheet draws the key steps with their captions on one page. The file extension selects
+the format, .svg or .png; - is standard output. Missing directories are created.
 
-A name that ends in .gif or .webm makes a moving picture of the steps --from to --to: what
-moves to each, and the step itself for as long as it takes to read. A WebM is made by
-ffmpeg, which has to be installed.
+A .gif or .webm file is an animation of the steps from --from to --to. Each step stays on
+screen long enough to read its caption. WebM output requires ffmpeg.
 
-An SVG keeps its text; PNG is drawn in the page's fonts, and in a font of this system for
-what they lack, such as Chinese. Where no font has a character, a box is drawn for it and
-a warning says so; --font names one.`,
+SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
+fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
+a warning; use --font to add a font.`,
 		Example: `  informerscope render dirty-and-processing --step 3 -o both.svg
   informerscope render two-fifos --engine classic --all -o steps/ --format png
-  informerscope render dirty-and-processing --from 2 --to 6 -o owed.gif
+  informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
   informerscope render mine.iq -o - | rsvg-convert > mine.png`,
 		Args:              cli.Args(cobra.ExactArgs(1)),
@@ -96,25 +94,25 @@ a warning says so; --font names one.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVarP(&f.out, "output", "o", "", "`file` to write, or with --all a folder; - is standard output")
-	set.IntVar(&f.step, "step", 0, "`number` of the step to draw; 0 is the state before the first")
+	set.StringVarP(&f.out, "output", "o", "", "output `file`, or a directory with --all; - is standard output")
+	set.IntVar(&f.step, "step", 0, "`number` of the step to draw; 0 is the initial state")
 	set.BoolVar(&f.all, "all", false, "draw every step")
-	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the steps that matter")
-	set.IntVar(&f.from, "from", 0, "`number` of the first step of a moving picture")
-	set.IntVar(&f.to, "to", 0, "`number` of its last step (default: the lesson's last)")
-	set.Float64Var(&f.seconds, "seconds", 0, "how long each step of it stays (default: as long as it takes to read, as in the page)")
-	set.BoolVar(&f.cut, "cut", false, "leave out what moves from step to step of it")
-	set.IntVar(&f.width, "width", 0, "pixels that it is wide, 160 to 3840 (default: as the picture)")
-	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: as the file's name ends, else svg)")
-	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or, for SVG, auto: as the reader's system")
+	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
+	set.IntVar(&f.from, "from", 0, "`number` of the animation's first step")
+	set.IntVar(&f.to, "to", 0, "`number` of the animation's last step (default: the last step)")
+	set.Float64Var(&f.seconds, "seconds", 0, "seconds to show each step of an animation (default: the caption's reading time)")
+	set.BoolVar(&f.cut, "cut", false, "omit the transitions between the steps of an animation")
+	set.IntVar(&f.width, "width", 0, "animation width in pixels, 160 to 3840 (default: the diagram's width)")
+	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: from the file extension, otherwise svg)")
+	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG only: follows the viewer's system theme)")
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, of a sheet embed)")
-	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's)")
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on (default: the newest that the lesson lists)")
+	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet)")
+	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
-	set.Float64Var(&f.scale, "scale", 2, "pixels of a PNG for each of the picture, 0.25 to 8")
-	set.IntVar(&f.columns, "columns", 0, "panels in a row of a sheet (default: by the layout)")
-	set.StringArrayVar(&f.fonts, "font", nil, "`file` of a font for what the page's fonts lack; may be repeated")
+	set.Float64Var(&f.scale, "scale", 2, "PNG scale factor, 0.25 to 8")
+	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
+	set.StringArrayVar(&f.fonts, "font", nil, "fallback font `file` for characters missing from the built-in fonts; can be repeated")
 	cli.CompleteFlags(cmd)
 	for name, values := range map[string][]string{"format": formats, "theme": themes, "layout": film.Layouts, "view": film.Views} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
@@ -128,7 +126,7 @@ var names = map[string]string{"png": "PNG", "gif": "GIF", "webm": "WebM"}
 // check finds what is wrong with the flags before anything is drawn.
 func (f *flags) check() error {
 	if f.out == "" {
-		return cli.Usagef("-o is missing: name a file that ends in .svg, .png, .gif or .webm, or - for standard output")
+		return cli.Usagef("-o is required: specify a .svg, .png, .gif or .webm file, or - for standard output")
 	}
 	var ways []string
 	for _, name := range []string{"step", "all", "sheet"} {
@@ -137,7 +135,7 @@ func (f *flags) check() error {
 		}
 	}
 	if len(ways) > 1 {
-		return cli.Usagef("%s exclude each other: leave one of them out", strings.Join(ways, " and "))
+		return cli.Usagef("%s cannot be used together", strings.Join(ways, " and "))
 	}
 	if f.format == "" {
 		f.format = strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), "."))
@@ -155,9 +153,9 @@ func (f *flags) check() error {
 		optional := row.flag == "layout" || row.flag == "view"
 		if !slices.Contains(row.list, row.value) && !(optional && row.value == "") {
 			if row.flag == "format" && !f.given("format") {
-				return cli.Usagef("-o %s: want a name that ends in .svg, .png, .gif or .webm, or --format", f.out)
+				return cli.Usagef("-o %s: use a name that ends in .svg, .png, .gif or .webm, or set --format", f.out)
 			}
-			return cli.Usagef("--%s %q: want %s%s", row.flag, row.value, strings.Join(row.list, ", "), sim.Suggest(row.value, row.list))
+			return cli.Usagef("--%s %q: expected %s%s", row.flag, row.value, strings.Join(row.list, ", "), sim.Suggest(row.value, row.list))
 		}
 	}
 	moves := slices.Contains(moving, f.format)
@@ -166,26 +164,26 @@ func (f *flags) check() error {
 	}
 	for _, name := range []string{"from", "to", "seconds", "cut", "width"} {
 		if f.given(name) && !moves {
-			return cli.Usagef("--%s is of a moving picture: want -o with a name that ends in .gif or .webm", name)
+			return cli.Usagef("--%s applies only to animations: use -o with a .gif or .webm file", name)
 		}
 	}
 	switch {
 	case f.format != "svg" && f.theme == "auto":
-		return cli.Usagef("--theme auto: a %s has the colours of one theme: want light, dark or hc", names[f.format])
+		return cli.Usagef("--theme auto: a %s cannot switch themes: use light, dark or hc", names[f.format])
 	case moves && len(ways) > 1:
-		return cli.Usagef("%s: a %s is of the steps --from to --to: leave %[1]s out", ways[0], names[f.format])
+		return cli.Usagef("%s cannot be used with a %s: select steps with --from and --to", ways[0], names[f.format])
 	case moves && f.given("scale"):
-		return cli.Usagef("--scale is of a PNG: a %s has --width", names[f.format])
+		return cli.Usagef("--scale applies only to PNG: use --width for a %s", names[f.format])
 	case f.given("seconds") && !(f.seconds >= .02 && f.seconds <= 60):
-		return cli.Usagef("--seconds %v: want 0.02 to 60", f.seconds)
+		return cli.Usagef("--seconds %v: expected 0.02 to 60", f.seconds)
 	case f.given("width") && (f.width < 160 || f.width > 3840):
-		return cli.Usagef("--width %d: want 160 to 3840", f.width)
+		return cli.Usagef("--width %d: expected 160 to 3840", f.width)
 	case !(f.scale >= .25 && f.scale <= 8):
-		return cli.Usagef("--scale %v: want 0.25 to 8", f.scale)
+		return cli.Usagef("--scale %v: expected 0.25 to 8", f.scale)
 	case f.columns < 0 || f.columns > film.MaxPanels:
-		return cli.Usagef("--columns %d: want 1 to %d", f.columns, film.MaxPanels)
+		return cli.Usagef("--columns %d: expected 1 to %d", f.columns, film.MaxPanels)
 	case f.all && f.out == "-":
-		return cli.Usagef("--all writes several files: name a folder, not -")
+		return cli.Usagef("--all writes several files: specify a directory instead of -")
 	}
 	return nil
 }
@@ -252,7 +250,7 @@ func (f *flags) path(id string) string {
 // name-00.svg.
 func (f *flags) every(d *drawer, shown *film.Film, look film.Look) error {
 	if n := shown.Last() + 1; n > maxPictures {
-		return fmt.Errorf("%d steps; --all draws at most %d: choose with --step, or --sheet", n, maxPictures)
+		return fmt.Errorf("%d steps; --all draws at most %d: use --step or --sheet", n, maxPictures)
 	}
 	digits := len(strconv.Itoa(shown.Last()))
 	for n := range shown.Last() + 1 {
@@ -266,7 +264,7 @@ func (f *flags) every(d *drawer, shown *film.Film, look film.Look) error {
 			return err
 		}
 	}
-	fmt.Fprintf(d.stderr, "%d pictures\n", shown.Last()+1)
+	fmt.Fprintf(d.stderr, "wrote %d images\n", shown.Last()+1)
 	return nil
 }
 
@@ -276,7 +274,7 @@ func warn(stderr io.Writer, missing string) {
 		return
 	}
 	r := []rune(missing)
-	fmt.Fprintf(stderr, "informerscope: no font here has %s of the picture, such as %s: boxes are drawn; install one, such as fonts-noto-cjk, or name one with --font\n",
+	fmt.Fprintf(stderr, "informerscope: no installed font covers %s in the diagram, such as %s, so boxes are drawn instead; install a font such as fonts-noto-cjk, or use --font\n",
 		cli.Count(len(r), "character"), text.Visible(string(r[:min(len(r), 8)])))
 }
 
@@ -351,7 +349,7 @@ func (d *drawer) makeFolder(name string) error {
 	if err := os.MkdirAll(name, 0o755); err != nil {
 		return err
 	}
-	fmt.Fprintf(d.stderr, "informerscope: made the folder %s\n", text.Visible(name))
+	fmt.Fprintf(d.stderr, "informerscope: created directory %s\n", text.Visible(name))
 	return nil
 }
 
@@ -360,5 +358,5 @@ func notWritten(name string, err error) error {
 	if cause := errors.Unwrap(err); cause != nil {
 		err = cause
 	}
-	return fmt.Errorf("%s cannot be written: %w: name another file with -o", name, err)
+	return fmt.Errorf("%s cannot be written: %w: choose another file with -o", name, err)
 }
