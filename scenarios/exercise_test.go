@@ -56,21 +56,21 @@ W1 Get => a
 func TestAnExerciseThatNamesWhatIsNotThereSaysWhere(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
 		{"Add Get\n", "Add Gett\n", `x.iq:7: allow: unknown verb "Gett" (did you mean "Get"?)`},
-		{"S02", "S99", `x.iq:4: after: there is no lesson "S99": want a number such as S02`},
-		{"p={a:W1}", "hand={a}", `x.iq:11: unknown view "hand": want one of`},
-		{"p={a:W1}", "hands=[a]", "x.iq:11: hands=[a]: want a set, as in hands={W1:a W2:b}"},
+		{"S02", "S99", `x.iq:4: after: there is no lesson "S99": expected a number such as S02`},
+		{"p={a:W1}", "hand={a}", `x.iq:11: unknown field "hand": expected one of `},
+		{"p={a:W1}", "hands=[a]", "x.iq:11: hands=[a]: expected a set, as in hands={W1:a W2:b}"},
 		{"Add a\n-", "Ad a\n-", `x.iq:9: unknown verb "Ad"`},
-		{"goal: Make it so.\n", "", "x.iq:16: the exercise is not whole: want a header line goal:"},
-		{"hint: Get it.\n", "", "x.iq:16: the exercise is not whole: want a line hint:"},
-		{"solution:\nW1 Get => a\n", "", "x.iq:15: the exercise is not whole: want a line solution:"},
-		{"solution:\n", "", "the exercise is not whole: want a line solution:"},
-		{"----\np={a:W1}\n", "", "x.iq:13: the solution without a goal"},
-		{"hint: Get it.\n", "hint: Get it.\n----\nq=[a]\n", "x.iq:14: a second goal"},
-		{"hint: Get it.\n", "@beat **Get** it.\n", `x.iq:13: "@beat **Get** it.": an exercise has no beats`},
-		{"hint: Get it.\n", "hint: Get it.\nW2 Get\n", "x.iq:16: a step between the goal and the solution"},
-		{"p={a:W1}", "q=[a]", "x.iq:11: on workqueue the goal holds at the beginning"},
-		{"p={a:W1}", "p={a:W2}", "x.iq:11: on workqueue the solution does not reach the goal: want p={a:W2}, got p={a:W1}"},
-		{"Add Get\n", "Add\n", "x.iq:16: the solution calls Get, which allow: does not name"},
+		{"goal: Make it so.\n", "", "x.iq:16: the exercise is incomplete: add a goal: header"},
+		{"hint: Get it.\n", "", "x.iq:16: the exercise is incomplete: add a hint: line"},
+		{"solution:\nW1 Get => a\n", "", "x.iq:15: the exercise is incomplete: add a solution: line"},
+		{"solution:\n", "", "the exercise is incomplete: add a solution: line"},
+		{"----\np={a:W1}\n", "", "x.iq:13: the solution has no goal: add a ---- line above it, followed by assertions such as q=[a]"},
+		{"hint: Get it.\n", "hint: Get it.\n----\nq=[a]\n", "x.iq:14: the exercise already has a goal"},
+		{"hint: Get it.\n", "@beat **Get** it.\n", `x.iq:13: "@beat **Get** it.": an exercise cannot have captions, chapters or questions: expected steps, ----, hint: or solution:`},
+		{"hint: Get it.\n", "hint: Get it.\nW2 Get\n", "x.iq:16: a step is between the goal and the solution: put setup steps above ---- and solution steps below solution:"},
+		{"p={a:W1}", "q=[a]", "x.iq:11: on workqueue the goal is already met at the start: change the goal or the setup"},
+		{"p={a:W1}", "p={a:W2}", "x.iq:11: on workqueue the solution does not reach the goal: expected p={a:W2}, got p={a:W1}"},
+		{"Add Get\n", "Add\n", "x.iq:16: the solution calls Get, which is not listed in allow:"},
 	} {
 		if !strings.Contains(exerciseText, c.old) {
 			t.Fatalf("the exercise has no %q", c.old)
@@ -91,7 +91,7 @@ func TestAnExerciseThatNamesWhatIsNotThereSaysWhere(t *testing.T) {
 func TestALessonHasNoLinesOfAnExercise(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"id: x\ngoal: y\n\nAdd a\n", `x.iq:2: unknown header key "goal"`},
-		{queueHead + "Add a\n----\nhands={W1:a}\n", `x.iq:6: unknown view "hands"`},
+		{queueHead + "Add a\n----\nhands={W1:a}\n", `x.iq:6: unknown field "hands"`},
 	} {
 		if _, err := Parse("x.iq", c.text); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("Parse(%q) = %v, want %s", c.text, err, c.want)

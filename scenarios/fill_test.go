@@ -66,7 +66,7 @@ func TestWhatHappensStandsBelowItsStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := l.Filled(500); err == nil || !strings.Contains(err.Error(), "x.iq:8: on workqueue: more than 500 events until here: cut it short") {
+	if _, err := l.Filled(500); err == nil || !strings.Contains(err.Error(), "x.iq:8: on workqueue: the run exceeds the limit of 500 events: shorten the scenario") {
 		t.Errorf("a run without end is filled in: %v", err)
 	}
 }

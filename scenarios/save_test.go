@@ -48,7 +48,7 @@ func TestASavedSessionIsALessonThatHolds(t *testing.T) {
 
 func TestALiveSessionCannotBeSaved(t *testing.T) {
 	w := simtest.Play(t, sim.Config{Engine: "atomic", Workers: []string{}}, "start")
-	if _, err := Save("live", "Live", w); err == nil || !strings.Contains(err.Error(), "a live session has no script") {
+	if _, err := Save("live", "Live", w); err == nil || !strings.Contains(err.Error(), "a live session cannot be saved as a scenario because its events come from an external API server") {
 		t.Errorf("Save = %v", err)
 	}
 }

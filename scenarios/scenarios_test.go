@@ -53,7 +53,7 @@ func TestWhatLessonsSayOfOtherOrdersIsSo(t *testing.T) {
 func TestAClaimAboutOrdersIsChecked(t *testing.T) {
 	for value, want := range map[string]string{
 		"0 none": "got  broken", "1 missed": "got  broken", "0 broken": "", "2 none": "", "9 none": "steps 0 to 2",
-		"none": "want a step", "x none": "want the number of a step", "0 brokn": "did you mean \"broken\"",
+		"none": "expected a step number and", "x none": "expected a step number first", "0 brokn": "did you mean \"broken\"",
 	} {
 		l, err := Parse("mine.iq", "id: mine\nworkers: W1\norders: "+value+"\n\nAdd a\n! queued-once off\nDone a\n")
 		said := ""

@@ -150,14 +150,14 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 	write(t, taken, Folder+"/mine.txt", "mine")
 	file := filepath.Join(taken, "main.go")
 	for _, c := range []struct{ dir, want string }{
-		{filepath.Join(taken, "nowhere"), "is not a folder: name the folder of a Go module"},
-		{file, "is not a folder"},
-		{t.TempDir(), "lies in no Go module"},
+		{filepath.Join(taken, "nowhere"), "is not a directory: specify a Go module, as in make dropin DIR=path/to/program"},
+		{file, "is not a directory: specify a Go module, as in make dropin DIR=path/to/program"},
+		{t.TempDir(), "is not in a Go module: specify the directory that contains your program's go.mod"},
 		{mod(""), "does not require k8s.io/client-go"},
 		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, and the core stands in for " + scenarios.ClientGo + ": go get k8s.io/client-go@" + scenarios.ClientGo},
 		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go by the folder ../fork"},
-		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it by k8s.io/client-go v1.5.2"},
-		{taken, "is there and was not written by make dropin"},
+		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it with k8s.io/client-go v1.5.2"},
+		{taken, "already exists and was not created by make dropin: move it first"},
 	} {
 		if _, err := Program(repository, c.dir); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v\nwant: … %s …", c.dir, err, c.want)

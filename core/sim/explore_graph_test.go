@@ -149,9 +149,9 @@ func TestWhatGoesWrongIsMarkedWithAShortestWayThere(t *testing.T) {
 			[]string{"broken: a key stands in the queue once: worker W1 = get, ok, auto on, Add a, Done a"}},
 		{"nothing", "worker W1 = get, ok; worker W2 = get, ok; auto on; Add a; Add a; Add b", Config{Workers: []string{"W1", "W2"}}, nil},
 		{"a worker reads before the list has come", "create p1; worker W1 = get, read, ok; auto on; Add p1; start", pods,
-			[]string{"W1 reads p1 as not found, and the API server has it: create p1, worker W1 = get, read, ok, auto on, Add p1, W1 get, W1 read"}},
+			[]string{"W1 gets NotFound for p1, which exists on the API server: create p1, worker W1 = get, read, ok, auto on, Add p1, W1 get, W1 read"}},
 		{"a wait that ShutDown ends, or does not", "worker W1 = get, ok; auto on; AddAfter a 1s; +5s ShutDown", Config{},
-			[]string{"a stays in heap: worker W1 = get, ok, auto on, AddAfter a 1s, ShutDown, W1 get"}},
+			[]string{"a is stuck in heap: worker W1 = get, ok, auto on, AddAfter a 1s, ShutDown, W1 get"}},
 		{"a command that nobody waits for", "W1 Get; Add a; Add b; W1 Done a; W1 Get; W1 Done b", Config{}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -25,7 +25,7 @@ var moments = []struct {
 	{"an informer that watches", Config{Engine: "atomic", Cluster: true, Workers: []string{"W1"}, Handlers: []string{"h1"}}, "create default/p1 n1; start; run until idle; W1 Get"},
 	{"cut off", Config{Engine: "atomic", Cluster: true, Workers: []string{"W1"}, Handlers: []string{"h1"}}, "start; run until idle; create default/p1 n1; partition"},
 	{"a real cluster", Config{Engine: "atomic", Workers: []string{"W1"}}, ""},
-	{"the program has ended", Config{Engine: "atomic", Cluster: true, Workers: []string{"W1"}, Handlers: []string{"h1"}}, "Add a; W1 Get; W1 panic"},
+	{"the program has panicked: use restart before any other command", Config{Engine: "atomic", Cluster: true, Workers: []string{"W1"}, Handlers: []string{"h1"}}, "Add a; W1 Get; W1 panic"},
 }
 
 // What each verb does at each of these moments, as its events, or what it is refused with.

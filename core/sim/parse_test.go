@@ -38,34 +38,34 @@ func TestACommandSurvivesItsTextAndItsJSON(t *testing.T) {
 
 func TestParseSaysWhatWasExpected(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                    `sim: an empty command: want a verb such as Add, AddAfter, AddRateLimited, Get, Done, Forget, ShutDown, create, update, delete, start or run`,
+		"":                    `sim: empty command: expected a verb such as Add, AddAfter, AddRateLimited, Get, Done, Forget, ShutDown, create, update, delete, start or run`,
 		"updat p1":            `sim: unknown verb "updat" (did you mean "update"?)`,
 		"W1 Gett":             `sim: unknown verb "Gett" (did you mean "Get"?)`,
-		"reflector frob":      `sim: unknown verb "frob": want a verb such as Add, AddAfter, AddRateLimited, Get, Done, Forget, ShutDown, create, update, delete, start or run`,
-		"Add":                 `sim: Add: want one key, as in Add a`,
-		"Add a b":             `sim: Add a b: want one key, as in Add a`,
-		"AddAfter a soon":     `sim: AddAfter a soon: want a duration such as 5s, not "soon"`,
-		"AddAfter a":          `sim: AddAfter a: want a key and a duration, as in AddAfter a 5s`,
-		"create p1 n1 n2":     `sim: create p1 n1 n2: want node, rv=7 or uid=u1, not "n2"`,
-		"error(409)":          `sim: "error(409)": want error(401), error(403), error(404), error(410), error(429), error(500) or error(504)`,
-		"token":               `sim: token: want expires (410 when it is used), lost (the page comes without) or good`,
-		"end-mark":            `sim: end-mark: want sent (a bookmark that says so), plain (one that does not) or none`,
-		"refuse":              `sim: refuse: want a status, as in refuse error(410)`,
-		"error":               `sim: error: want a status, as in error(410)`,
-		"W1 create p1":        `sim: "W1 create p1": create takes no actor: leave W1 out`,
-		"Add a x99999":        `sim: "x99999": want x1 to x10000`,
-		"worker W1 = sleep":   `sim: script "sleep": want a duration, as in sleep 3s`,
-		"worker W1 = read":    `sim: script "read": want get as its first word`,
-		"worker W1 =":         `sim: an empty script: want one such as get, ok`,
-		"worker W1 = nap":     `sim: script "nap": unknown word "nap": want get, read, ok, fail, ok|fail, done, forget, requeue or sleep 3s`,
-		"run until":           `sim: run until: want until and what, as in run until idle`,
-		"compact 5 6":         `sim: compact 5 6: want a resourceVersion, as in compact 12`,
-		"AddAfter a 1000000h": `sim: AddAfter a 1000000h: want a duration of 0s to 876000h0m0s, not "1000000h"`,
-		"AddAfter a 3000000h": `sim: AddAfter a 3000000h: want a duration of 0s to 876000h0m0s, not "3000000h"`, // more than a Duration holds
-		"AddAfter a -5s":      `sim: AddAfter a -5s: want a duration of 0s to 876000h0m0s, not "-5s"`,
-		"Add a priority=5":    `sim: Add a priority=5: want one key, and a priority as in prio=-100, not "priority=5"`,
-		"AddAfter a NaN":      `sim: AddAfter a NaN: want a duration such as 5s, not "NaN"`,
-		"set speed 3x":        `sim: set speed 3x: want a number`,
+		"reflector frob":      `sim: unknown verb "frob": expected a verb such as Add, AddAfter, AddRateLimited, Get, Done, Forget, ShutDown, create, update, delete, start or run`,
+		"Add":                 `sim: Add: expected one key, as in Add a`,
+		"Add a b":             `sim: Add a b: expected one key, as in Add a`,
+		"AddAfter a soon":     `sim: AddAfter a soon: expected a duration such as 5s, not "soon"`,
+		"AddAfter a":          `sim: AddAfter a: expected a key and a duration, as in AddAfter a 5s`,
+		"create p1 n1 n2":     `sim: create p1 n1 n2: expected node, rv=7 or uid=u1, not "n2"`,
+		"error(409)":          `sim: "error(409)": expected error(401), error(403), error(404), error(410), error(429), error(500) or error(504)`,
+		"token":               `sim: token: expected expires (using the token returns 410), lost (the page has no token) or good`,
+		"end-mark":            `sim: end-mark: expected sent (a bookmark with the initial-events-end annotation), plain (a bookmark without it) or none`,
+		"refuse":              `sim: refuse: expected a status, as in refuse error(410)`,
+		"error":               `sim: error: expected a status, as in error(410)`,
+		"W1 create p1":        `sim: "W1 create p1": create takes no actor: remove W1`,
+		"Add a x99999":        `sim: "x99999": expected x1 to x10000`,
+		"worker W1 = sleep":   `sim: script "sleep": expected a duration, as in sleep 3s`,
+		"worker W1 = read":    `sim: script "read": expected get as the first action`,
+		"worker W1 =":         `sim: empty script: expected actions such as get, ok`,
+		"worker W1 = nap":     `sim: script "nap": unknown action "nap": expected get, read, ok, fail, ok|fail, done, forget, requeue or sleep 3s`,
+		"run until":           `sim: run until: expected a condition, as in run until idle`,
+		"compact 5 6":         `sim: compact 5 6: expected a resourceVersion, as in compact 12`,
+		"AddAfter a 1000000h": `sim: AddAfter a 1000000h: expected a duration of 0s to 876000h0m0s, not "1000000h"`,
+		"AddAfter a 3000000h": `sim: AddAfter a 3000000h: expected a duration of 0s to 876000h0m0s, not "3000000h"`, // more than a Duration holds
+		"AddAfter a -5s":      `sim: AddAfter a -5s: expected a duration of 0s to 876000h0m0s, not "-5s"`,
+		"Add a priority=5":    `sim: Add a priority=5: expected one key and an optional priority such as prio=-100, not "priority=5"`,
+		"AddAfter a NaN":      `sim: AddAfter a NaN: expected a duration such as 5s, not "NaN"`,
+		"set speed 3x":        `sim: set speed 3x: expected a number`,
 	} {
 		if _, err := ParseCommand(text); err == nil || err.Error() != want {
 			t.Errorf("ParseCommand(%q) = %v, want %s", text, err, want)
@@ -89,7 +89,7 @@ func TestSuggestKnowsSlipsOfTheHand(t *testing.T) {
 			t.Errorf("Suggest(%.20q) = %q, want %q", word, got, want)
 		}
 	}
-	if got := Instead("x", []string{"on", "off", "auto"}); got != ": want on, off or auto" {
+	if got := Instead("x", []string{"on", "off", "auto"}); got != ": expected on, off or auto" {
 		t.Errorf("Instead = %q", got)
 	}
 }
@@ -140,7 +140,7 @@ func TestAWorkerAddsHisOwnKeyLater(t *testing.T) {
 	if got := c.Called(""); err != nil || got != "W1 calls AddAfter(5s)" {
 		t.Errorf("it is called %q, %v", got, err)
 	}
-	if _, err := ParseCommand("AddAfter 5s"); err == nil || !strings.Contains(err.Error(), "want a key and a duration") {
+	if _, err := ParseCommand("AddAfter 5s"); err == nil || !strings.Contains(err.Error(), "expected a key and a duration") {
 		t.Errorf("AddAfter 5s by nobody: %v", err)
 	}
 }

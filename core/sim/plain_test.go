@@ -6,8 +6,8 @@ import (
 )
 
 func TestPlainErrorsDoNotBeginWithAPackage(t *testing.T) {
-	cause := errors.New("sim: scenarios: Add: want a key")
-	if got := Plain(cause).Error(); got != "Add: want a key" {
+	cause := errors.New("sim: scenarios: Add: expected a key")
+	if got := Plain(cause).Error(); got != "Add: expected a key" {
 		t.Errorf("Plain = %q, want it without the packages", got)
 	}
 	if !errors.Is(Plain(cause), cause) {

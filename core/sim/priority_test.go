@@ -102,12 +102,12 @@ func TestWhatAQueueDoesNotHaveIsRefused(t *testing.T) {
 		w    *World
 		want string
 	}{
-		"Add a prio=5":            {plain, "client-go's queue has no priorities: want queue: priority in the header"},
+		"Add a prio=5":            {plain, "client-go's queue has no priorities: set queue: priority in the header or the settings, or remove prio="},
 		"AddAfter a 5s prio=5":    {plain, "client-go's queue has no priorities"},
 		"AddRateLimited a prio=5": {plain, "client-go's queue has no priorities"},
 		"W1 GetWithPriority":      {plain, "client-go's queue has no GetWithPriority"},
-		"ShutDown":                {with, "a second time panics"},
-		"ShutDownWithDrain":       {with, "a second time panics"},
+		"ShutDown":                {with, "the priority queue panics if it is shut down twice: remove this command"},
+		"ShutDownWithDrain":       {with, "the priority queue panics if it is shut down twice: remove this command"},
 	} {
 		cmd, err := ParseCommand(text)
 		if err != nil {
@@ -117,16 +117,16 @@ func TestWhatAQueueDoesNotHaveIsRefused(t *testing.T) {
 			t.Errorf("%s: %v, want %q", text, err, c.want)
 		}
 	}
-	if _, err := ParseCommand("Add a prio=high"); err == nil || !strings.Contains(err.Error(), "want a whole number, as in prio=-100") {
+	if _, err := ParseCommand("Add a prio=high"); err == nil || !strings.Contains(err.Error(), "expected a whole number, as in prio=-100") {
 		t.Errorf("Add a prio=high: %v", err)
 	}
-	if _, err := ParseCommand("Add a prio=9223372036854775808"); err == nil || !strings.Contains(err.Error(), "want prio=-9223372036854775808 to prio=9223372036854775807") {
+	if _, err := ParseCommand("Add a prio=9223372036854775808"); err == nil || !strings.Contains(err.Error(), "expected prio=-9223372036854775808 to prio=9223372036854775807") {
 		t.Errorf("one more than an int: %v", err)
 	}
-	if _, err := ParseCommand("Add a prio=5 prio=7"); err == nil || !strings.Contains(err.Error(), "want one priority") {
+	if _, err := ParseCommand("Add a prio=5 prio=7"); err == nil || !strings.Contains(err.Error(), "expected one priority") {
 		t.Errorf("Add a prio=5 prio=7: %v", err)
 	}
-	if _, err := New(Config{Queue: "heap"}); err == nil || !strings.Contains(err.Error(), "want client-go or priority") {
+	if _, err := New(Config{Queue: "heap"}); err == nil || !strings.Contains(err.Error(), "expected client-go or priority") {
 		t.Errorf("queue heap: %v", err)
 	}
 	give(t, with, "AddRateLimited a")

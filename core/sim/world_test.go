@@ -93,36 +93,36 @@ func TestARefusedCommandSaysWhyAndChangesNothing(t *testing.T) {
 		want    string
 	}{
 		{queue, Command{Verb: "Gett", Actor: "W1"}, `sim: unknown verb "Gett" (did you mean "Get"?)`},
-		{queue, Command{Verb: "Get", Actor: "W9"}, `sim: W9 Get: "W9" is not a worker: want W1`},
-		{queue, Command{Verb: "Done", Actor: "W1"}, `sim: W1 Done: W1 holds no key: want one, as in Done a`},
-		{queue, Command{Verb: "ok", Actor: "W1"}, `sim: W1 ok: W1 holds no key: want W1 Get before it`},
-		{queue, Command{Verb: "Add", Key: "a", Times: 1e6}, `sim: Add a x1000000: x1000000: want 1 to 10000 times`},
-		{queue, Command{Verb: "create", Name: "p1"}, `sim: create p1: the engine workqueue has no API server: want ` + either(Engines())},
-		{queue, Command{Verb: "start"}, `sim: start: the engine workqueue has no informer: want ` + either(Engines())},
-		{queue, Command{Verb: "set", Text: "workers", Value: 1e9}, `sim: set workers 1e+09: want 0 to 100 workers`},
-		{queue, Command{Verb: "set", Text: "worker", Value: 1}, `sim: set worker 1: unknown knob "worker" (did you mean "workers"?)`},
-		{queue, Command{Verb: "worker", Actor: "W1", Text: "get, red"}, `sim: script "get, red": unknown word "red" (did you mean "read"?)`},
-		{queue, Command{Verb: "hold", Text: "50%d"}, `sim: hold 50%d: there is no such actor: want delay or W1`},
-		{queue, Command{Verb: "fire", Actor: "delay"}, `sim: delay fire: delay has nothing to do now: what gives it work comes first`},
-		{queue, Command{Verb: "run", Text: "list"}, `sim: run until list: the engine workqueue has no informer: want idle or t=10s`},
-		{queue, Command{Verb: "run", Text: "watch"}, `sim: run until watch: the engine workqueue has no informer: want idle or t=10s`},
-		{queue, Command{Verb: "run", Text: "synced"}, `sim: run until synced: the engine workqueue has no informer: want idle or t=10s`},
-		{queue, Command{Verb: "run", Text: "call"}, `sim: run until call: the engine workqueue has no informer: want idle or t=10s`},
-		{full, Command{Verb: "update", Name: "p9"}, `sim: update p9: p9 does not exist at the API server: create it first`},
-		{full, Command{Verb: "create", Name: "p1", RV: "1"}, `sim: create p1@1: rv 1 is not ahead of the server's 1: want a greater one, or none`},
-		{full, Command{Verb: "pop", Actor: "controller"}, `sim: controller pop: controller has nothing to do now: what gives it work comes first`},
-		{full, Command{Verb: "add-handler", Text: "h1"}, `sim: handler "h1": the name is taken: want another`},
-		{full, Command{Verb: "resync"}, `sim: resync: the informer does not run: start it first`},
-		{queue, Command{Verb: "Get"}, `sim: Get: want a worker before it: W1`},
-		{Config{Workers: []string{}}, Command{Verb: "Get", Actor: "W1"}, `sim: W1 Get: there are no workers: want a header line workers: W1, or set workers 1 first`},
+		{queue, Command{Verb: "Get", Actor: "W9"}, `sim: W9 Get: "W9" is not a worker: expected W1`},
+		{queue, Command{Verb: "Done", Actor: "W1"}, `sim: W1 Done: W1 is not processing a key: specify one, as in Done a`},
+		{queue, Command{Verb: "ok", Actor: "W1"}, `sim: W1 ok: W1 is not processing a key: add W1 Get first`},
+		{queue, Command{Verb: "Add", Key: "a", Times: 1e6}, `sim: Add a x1000000: x1000000: expected 1 to 10000 times`},
+		{queue, Command{Verb: "create", Name: "p1"}, `sim: create p1: the workqueue engine has no API server: use the engine ` + either(Engines())},
+		{queue, Command{Verb: "start"}, `sim: start: the workqueue engine has no informer: use the engine ` + either(Engines())},
+		{queue, Command{Verb: "set", Text: "workers", Value: 1e9}, `sim: set workers 1e+09: expected 0 to 100 workers`},
+		{queue, Command{Verb: "set", Text: "worker", Value: 1}, `sim: set worker 1: unknown setting "worker" (did you mean "workers"?)`},
+		{queue, Command{Verb: "worker", Actor: "W1", Text: "get, red"}, `sim: script "get, red": unknown action "red" (did you mean "read"?)`},
+		{queue, Command{Verb: "hold", Text: "50%d"}, `sim: hold 50%d: there is no such actor: expected delay or W1`},
+		{queue, Command{Verb: "fire", Actor: "delay"}, `sim: delay fire: delay has nothing to do: add a step that gives it work first`},
+		{queue, Command{Verb: "run", Text: "list"}, `sim: run until list: the workqueue engine has no informer: use idle or t=10s`},
+		{queue, Command{Verb: "run", Text: "watch"}, `sim: run until watch: the workqueue engine has no informer: use idle or t=10s`},
+		{queue, Command{Verb: "run", Text: "synced"}, `sim: run until synced: the workqueue engine has no informer: use idle or t=10s`},
+		{queue, Command{Verb: "run", Text: "call"}, `sim: run until call: the workqueue engine has no informer: use idle or t=10s`},
+		{full, Command{Verb: "update", Name: "p9"}, `sim: update p9: p9 does not exist on the API server: create it first`},
+		{full, Command{Verb: "create", Name: "p1", RV: "1"}, `sim: create p1@1: rv 1 is not greater than the server's 1: use a greater value or omit it`},
+		{full, Command{Verb: "pop", Actor: "controller"}, `sim: controller pop: controller has nothing to do: add a step that gives it work first`},
+		{full, Command{Verb: "add-handler", Text: "h1"}, `sim: handler "h1" already exists: choose another name`},
+		{full, Command{Verb: "resync"}, `sim: resync: the informer is not running: use start first`},
+		{queue, Command{Verb: "Get"}, `sim: Get: expected a worker before the verb: W1`},
+		{Config{Workers: []string{}}, Command{Verb: "Get", Actor: "W1"}, `sim: W1 Get: there are no workers: add the header line workers: W1, or run set workers 1 first`},
 		{queue, Command{Verb: "hold", Text: "delai"}, `sim: hold delai: there is no such actor (did you mean "delay"?)`},
-		{queue, Command{Verb: "run", Text: "foo"}, `sim: run until "foo": want idle, call, list, watch, synced or t=10s`},
-		{full, Command{Verb: "create", Name: "p1", RV: "x"}, `sim: create p1@x: "x" is not a resourceVersion: want a number`},
-		{full, Command{Verb: "bookmark", RV: "x"}, `sim: bookmark x: "x" is not a resourceVersion: want a number, as in bookmark 12`},
-		{full, Command{Verb: "list"}, `sim: list: want an actor before it: reflector: take the answer of the LIST`},
-		{full, Command{Verb: "step", Actor: "nobody"}, `sim: nobody step: there is no actor "nobody": want delay, reflector, resync, controller, h1 or W1`},
-		{full, Command{Verb: "remove-handler", Text: "h2"}, `sim: remove-handler h2: there is no such handler: want h1`},
-		{live, Command{Verb: "create", Name: "p1"}, `sim: create p1: the API server is outside and is only read`},
+		{queue, Command{Verb: "run", Text: "foo"}, `sim: run until "foo": expected idle, call, list, watch, synced or t=10s`},
+		{full, Command{Verb: "create", Name: "p1", RV: "x"}, `sim: create p1@x: "x" is not a resourceVersion: expected a number`},
+		{full, Command{Verb: "bookmark", RV: "x"}, `sim: bookmark x: "x" is not a resourceVersion: expected a number, as in bookmark 12`},
+		{full, Command{Verb: "list"}, `sim: list: expected an actor before the verb (reflector: receive the LIST response)`},
+		{full, Command{Verb: "step", Actor: "nobody"}, `sim: nobody step: there is no actor "nobody": expected delay, reflector, resync, controller, h1 or W1`},
+		{full, Command{Verb: "remove-handler", Text: "h2"}, `sim: remove-handler h2: there is no such handler: expected h1`},
+		{live, Command{Verb: "create", Name: "p1"}, `sim: create p1: the API server is external and read-only`},
 	} {
 		w := mustWorld(t, c.cfg)
 		before, commands := w.Recorder().Len(), len(w.Log())
@@ -139,7 +139,7 @@ func TestARefusedCommandSaysWhyAndChangesNothing(t *testing.T) {
 func TestAStoppedInformerIsNotStartedAgain(t *testing.T) {
 	w := mustWorld(t, Config{Engine: "atomic", Cluster: true})
 	play(t, w, "start", "run until idle", "stop")
-	const want = "sim: start: the informer has been stopped, and client-go runs it no second time: restart the program"
+	const want = "sim: start: client-go cannot start a stopped informer again: use restart"
 	if err := w.Do(Command{Verb: "start"}); err == nil || err.Error() != want {
 		t.Errorf("start after stop: %v, want %s", err, want)
 	}
@@ -152,9 +152,9 @@ func TestAnswersThatNobodyAskedForAreRefused(t *testing.T) {
 		in   machine.In[object]
 		want string
 	}{
-		{Config{}, machine.In[object]{Kind: machine.ListAnswered}, `sim: an answer to list: the engine workqueue has no informer: want ` + either(Engines())},
-		{Config{Engine: "atomic", Cluster: true}, machine.In[object]{Kind: machine.ListAnswered}, `sim: an answer to list: this world asks nobody outside`},
-		{Config{Engine: "atomic"}, machine.In[object]{Kind: machine.Start}, `sim: an answer of kind 1: want ListAnswered, WatchOpened, WatchEvent or WatchClosed`},
+		{Config{}, machine.In[object]{Kind: machine.ListAnswered}, `sim: response to list: the workqueue engine has no informer: use the engine ` + either(Engines())},
+		{Config{Engine: "atomic", Cluster: true}, machine.In[object]{Kind: machine.ListAnswered}, `sim: response to list: this simulation does not use an external API server`},
+		{Config{Engine: "atomic"}, machine.In[object]{Kind: machine.Start}, `sim: unknown response kind 1: expected ListAnswered, WatchOpened, WatchEvent or WatchClosed`},
 	} {
 		w := mustWorld(t, c.cfg)
 		if err := w.Answer(c.in); err == nil || err.Error() != c.want || len(w.Log()) != 0 {

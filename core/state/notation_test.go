@@ -66,14 +66,14 @@ func TestMatchReadsTheNotation(t *testing.T) {
 
 func TestNotationErrorsNameWhatIsWrong(t *testing.T) {
 	for _, c := range []struct{ view, want, err string }{
-		{"q", "[a", `notation: "[a": want ']' at the end`},
-		{"q", "[a]]", `notation: "[a]]": "]" is left over: take it out`},
-		{"q", "[a] d={a}", `notation: "[a] d={a}": " d={a}" is left over: want two blanks between items`},
-		{"q", "[a }]", `notation: "[a }]": '}' closes what is not open: take it out`},
-		{"q", "{a}", `q={a}: want a list, as in q=[a b]`},
-		{"d", "[a]", `d=[a]: want a set, as in d={a b}`},
-		{"rv", "[10]", `rv=[10]: want a word`},
-		{"z", "1", `unknown view "z": want one of q d p heap array rq F S I pend heard resync list wire rv synced calls api node panic`},
+		{"q", "[a", `notation: "[a": expected ']' at the end`},
+		{"q", "[a]]", `notation: unexpected "[a]]": "]" after the value: remove it`},
+		{"q", "[a] d={a}", `notation: unexpected "[a] d={a}": " d={a}" after the value: put two spaces between assertions`},
+		{"q", "[a }]", `notation: unmatched "[a }]": '}': remove it`},
+		{"q", "{a}", `q={a}: expected a list, as in q=[a b]`},
+		{"d", "[a]", `d=[a]: expected a set, as in d={a b}`},
+		{"rv", "[10]", `rv=[10]: expected a word`},
+		{"z", "1", `unknown field "z": expected one of q d p heap array rq F S I pend heard resync list wire rv synced calls api node panic`},
 	} {
 		if err := state.Check(c.view, c.want); err == nil || err.Error() != c.err {
 			t.Errorf("Check(%q, %q) = %v, want %s", c.view, c.want, err, c.err)
@@ -122,7 +122,7 @@ func TestHugeValuesAreComparedInTime(t *testing.T) {
 			t.Errorf("Match(%.20s…) took %v", c.want, took)
 		}
 	}
-	if err := state.Check("d", "{"+loose+"k*}"); err == nil || err.Error() != "d: 1001 items with stars or ranges; at most 1000: write them out" {
+	if err := state.Check("d", "{"+loose+"k*}"); err == nil || err.Error() != "d: 1001 items use wildcards or ranges, but the limit is 1000: write the exact values" {
 		t.Errorf("Check of %d stars = %v", state.MaxLoose+1, err)
 	}
 }

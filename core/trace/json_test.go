@@ -61,16 +61,16 @@ func TestJSONComesBackAsItWas(t *testing.T) {
 func TestReadJSONSaysWhatIsWrong(t *testing.T) {
 	head := `{"format":"informerscope-trace","version":1}` + "\n"
 	for _, c := range []struct{ file, want string }{
-		{"", `trace: an empty file: want a header {"format":"informerscope-trace",…}`},
-		{`{"a":1}`, `trace: line 1: want a header {"format":"informerscope-trace",…}`},
-		{`{"format":"informerscope-trace","version":9}`, `trace: version 9; this program reads version 1`},
-		{`{"format":"informerscope-trace","version":1,"from":7}`, `trace: it begins at event 7: what was before is not in the file`},
-		{head + `{"seq":1,"op":"queue.ad"}`, `trace: line 2: unknown op "queue.ad": a newer program has written this`},
+		{"", `trace: the file is empty: expected a header {"format":"informerscope-trace",…}`},
+		{`{"a":1}`, `trace: line 1: expected a header {"format":"informerscope-trace",…}`},
+		{`{"format":"informerscope-trace","version":9}`, `trace: unsupported format version 9; this release reads version 1`},
+		{`{"format":"informerscope-trace","version":1,"from":7}`, `trace: the trace starts at event 7 and cannot be replayed without the earlier events; record with a larger buffer`},
+		{head + `{"seq":1,"op":"queue.ad"}`, `trace: line 2: unknown op "queue.ad": the trace may need a newer release of Informerscope`},
 		{head + `{"seq":2,"op":"queue.add"}`, `trace: line 2: event 2 follows event 0`},
 		{head + `{"seq":1,"op":"queue.add","key":3}`, `trace: line 2: event 1: text 3 is not defined`},
 		{head + `{"seq":1,"op":"queue.add","part":3}`, `trace: line 2: event 1: part 3 is not defined`},
 		{head + `{"seq":1,"op":"fifo.replace","a":3,"b":9}`, `trace: line 2: event 1: list 3 is not defined`},
-		{head + `{"def":"colour"}`, `trace: line 2: unknown def "colour": want text, object, part, actor or list`},
+		{head + `{"def":"colour"}`, `trace: line 2: unknown def "colour": expected text, object, part, actor or list`},
 	} {
 		if _, err := trace.ReadJSON(strings.NewReader(c.file)); err == nil || err.Error() != c.want {
 			t.Errorf("ReadJSON(%q) = %v, want %s", c.file, err, c.want)

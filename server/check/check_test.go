@@ -17,7 +17,7 @@ func command(t *testing.T, stdin string, args ...string) (code int, stdout, stde
 
 func TestCheckSaysWhatDoesNotHold(t *testing.T) {
 	code, stdout, stderr := command(t, "", "check", "testdata/check")
-	if code != 1 || stderr != "informerscope: 6 of 7 scenarios do not hold\n" {
+	if code != 1 || stderr != "informerscope: 6 of 7 scenarios failed\n" {
 		t.Errorf("check = %d, stderr %q", code, stderr)
 	}
 	clitest.Golden(t, "check.txt", stdout)
@@ -41,7 +41,7 @@ func TestCheckLints(t *testing.T) {
 // What a translation lacks is said, each in its line, and holds; what it says of nothing does not. A stranger's lesson is
 // not judged by what our course wants of its own.
 func TestCheckReadsTheTranslation(t *testing.T) {
-	const text = "id: mine\ntitle: Mine\nquestion: Who gets it\nworkers: W1\n\n@start Nobody waits, as in S03.\n\n? who Who gets a? => W1 | nobody\nW1 Get => blocked\n@taken! W1 waits.\n"
+	const text = "id: mine\ntitle: Mine\nquestion: Who gets it\nworkers: W1\n\n@start Nobody waits, as in S03.\n\n? who Which worker gets `a`? => W1 | none\nW1 Get => blocked\n@taken! W1 waits.\n"
 	dir := t.TempDir()
 	file := filepath.Join(dir, "mine.iq")
 	write := func(name, text string) {
@@ -58,8 +58,8 @@ func TestCheckReadsTheTranslation(t *testing.T) {
 		{"# title\n我的\n# question\n谁\n# who\n谁\n", "-q=false", "ok    F  1 step on workqueue\n      F:6: not translated (zh): start\n      F:8: not translated (zh): who (options)\n      F:10: not translated (zh): taken\n", 0},
 		{"# title\n我的\n# question\n谁\n# who\n谁\n", "-q", "", 0},
 		{"# title\n我的\n# question\n谁\n# start\n没有\n# taken\n在等\n", "--lint", "FAIL  F\n      F:8: not translated (zh): who\n", 1},
-		{"# title\n我的\n\n# tken\n在等\n", "-q=false", "FAIL  M:4: \"tken\" is not an id of mine (did you mean \"taken\"?)\nHow scenarios are written: informerscope check --help\n", 1},
-		{"# title\n我的\n\n# who\n谁\n- W1\n", "-q=false", "FAIL  M:4: gate who: answers 1; the lesson has 2: want a line that begins with - for each\nHow scenarios are written: informerscope check --help\n", 1},
+		{"# title\n我的\n\n# tken\n在等\n", "-q=false", "FAIL  M:4: \"tken\" is not an id of mine (did you mean \"taken\"?)\nFor the scenario syntax, run: informerscope check --help\n", 1},
+		{"# title\n我的\n\n# who\n谁\n- W1\n", "-q=false", "FAIL  M:4: question who: the number of translated answers is 1, but the lesson has 2: write one line starting with - per answer\nFor the scenario syntax, run: informerscope check --help\n", 1},
 	} {
 		write("mine.zh.md", c.prose)
 		code, stdout, _ := command(t, "", "check", c.flag, file)
@@ -176,12 +176,12 @@ func TestCheckNamesWhatIsNotThere(t *testing.T) {
 		code int
 		says string
 	}{
-		{"check", 2, "0 arguments: want informerscope check FILE… [flags]; see informerscope check --help"},
+		{"check", 2, "0 arguments: expected informerscope check FILE… [flags]; see informerscope check --help"},
 		{"check --updat x", 2, `unknown flag --updat (did you mean "--update"?); see informerscope check --help`},
-		{"check mine.iq --client-go", 2, "--client-go: want a value behind it; see informerscope check --help"},
+		{"check mine.iq --client-go", 2, "--client-go requires a value; see informerscope check --help"},
 		{"check --frobnicate x", 2, "unknown flag --frobnicate; see informerscope check --help"},
-		{"check nope.iq", 1, "nope.iq: there is no such file or folder"},
-		{"check " + empty, 1, empty + ": no scenarios in this folder: want files that end in .iq"},
+		{"check nope.iq", 1, "nope.iq: no such file or directory"},
+		{"check " + empty, 1, empty + ": no scenarios in this directory: expected files that end in .iq"},
 	} {
 		code, _, stderr := command(t, "", strings.Fields(c.args)...)
 		if code != c.code || !strings.Contains(stderr, c.says) {
@@ -198,7 +198,7 @@ func TestCheckPlaysEachQueue(t *testing.T) {
 	}
 	wrong := strings.Replace(text, "client-go: heap=[a@5s]\npriority: heap=[]", "heap=[]", 1)
 	code, stdout, _ := command(t, wrong, "check", "-")
-	if want := ":8: after step 2, Add(a), on client-go\n    seen      heap=[a@5s]\n"; code != 1 || !strings.Contains(stdout, want) {
+	if want := ":8: after step 2, Add(a), on client-go\n    actual    heap=[a@5s]\n"; code != 1 || !strings.Contains(stdout, want) {
 		t.Errorf("check of what holds on one queue alone = %d:\n%s\nwant %q", code, stdout, want)
 	}
 	code, stdout, _ = command(t, wrong, "check", "--update", "-")

@@ -14,9 +14,9 @@ func TestCheckSaysWhatKeepsItFromClientGo(t *testing.T) {
 		code    int
 		says    string
 	}{
-		{"0.33.1x", 2, `--client-go "0.33.1x": want a version such as v`},
-		{"0.26.1", 2, "want v0.27 or later"},
-		{"", 2, `--client-go "": want a version`},
+		{"0.33.1x", 2, `--client-go "0.33.1x": expected a version such as v`},
+		{"0.26.1", 2, "expected v0.27 or later"},
+		{"", 2, `--client-go "": expected a version`},
 		{"0.33", 1, "there is no go command here: install it from https://go.dev/dl, then run this again"},
 	} {
 		code, stdout, stderr := command(t, "", "check", "--client-go="+c.version, "testdata/check/holds.iq")
@@ -26,10 +26,10 @@ func TestCheckSaysWhatKeepsItFromClientGo(t *testing.T) {
 	}
 	const holds, breaks = "testdata/check/holds.iq", "testdata/check/wrong.iq"
 	for says, files := range map[string][]string{
-		"the scenario holds here; on client-go it could not be tried":     {holds},
-		"all scenarios hold here; on client-go 2 of 2 could not be tried": {holds, holds},
-		"the scenario does not hold":                                      {breaks},
-		"2 of 2 scenarios do not hold":                                    {holds, breaks},
+		"the scenario passed in the simulator but could not be run on client-go":          {holds},
+		"all scenarios passed in the simulator, but 2 of 2 could not be run on client-go": {holds, holds},
+		"the scenario failed":     {breaks},
+		"2 of 2 scenarios failed": {holds, breaks},
 	} {
 		if code, _, stderr := command(t, "", append([]string{"check", "--client-go=0.33"}, files...)...); code != 1 || !strings.Contains(stderr, says) {
 			t.Errorf("check of %v = %d: %swant %s", files, code, stderr, says)

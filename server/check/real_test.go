@@ -23,7 +23,7 @@ func TestAScenarioIsPlayedOnClientGoItself(t *testing.T) {
 	}
 	text := strings.Replace(clitest.Content(t, "testdata/check/holds.iq"), "q=[", "q=[z ", 1)
 	code, stdout, _ = command(t, text, "check", "--client-go", string(oldest), "-")
-	if code != 1 || !strings.Contains(stdout, "client-go "+string(oldest)+": not as the scenario says") || !strings.Contains(stdout, "the lesson says q=[z") {
+	if code != 1 || !strings.Contains(stdout, "client-go "+string(oldest)+": differs from the assertions or from the simulator on ") || !strings.Contains(stdout, "the lesson says q=[z") {
 		t.Errorf("check --client-go of what does not hold = %d\n%s", code, stdout)
 	}
 }

@@ -20,13 +20,13 @@ func TestExploreSaysWhatGoesWrongAndHow(t *testing.T) {
 		code int
 		said []string
 	}{
-		{[]string{"testdata/two-workers.iq"}, 0, []string{"two-workers on workqueue, from its beginning: ", "every order was seen", "Nothing went wrong in any order that was seen."}},
-		{[]string{"testdata/done-without-get.iq"}, 1, []string{"every order was seen", "broken: a key stands in the queue once; a shortest way:\n  Add a\n  Done a\n"}},
+		{[]string{"testdata/two-workers.iq"}, 0, []string{"two-workers on workqueue, from the start: ", "with interleavings unexplored: increase --time", "No problems found in the explored interleavings."}},
+		{[]string{"testdata/done-without-get.iq"}, 1, []string{"with interleavings unexplored: increase --time", "broken: a key stands in the queue once; shortest path:\n  Add a\n  Done a\n"}},
 		{[]string{"testdata/done-without-get.iq", "--step", "1"}, 1, []string{"from step 1", "a shortest way:\n  Done a\n"}},
-		{[]string{"testdata/two-workers.iq", "--states", "5"}, 0, []string{"ended at 5 states", "--states sees more"}},
+		{[]string{"testdata/two-workers.iq", "--states", "5"}, 0, []string{"ended at 5 states", "increase --states"}},
 		{[]string{"testdata/two-workers.iq", "--states", "1"}, 0, []string{"ended at 1 state, so"}},
-		{[]string{"testdata/two-workers.iq", "--time", "1ns"}, 0, []string{"ended after 1ns", "--time sees more"}},
-		{[]string{"too-early", "--states", "300"}, 1, []string{"W1 reads p1 as not found, and the API server has it; a shortest way:"}},
+		{[]string{"testdata/two-workers.iq", "--time", "1ns"}, 0, []string{"ended after 1ns", "with interleavings unexplored: increase --time"}},
+		{[]string{"too-early", "--states", "300"}, 1, []string{"W1 gets NotFound for p1, which exists on the API server; shortest path:"}},
 	} {
 		code, out, errs := command(t, "", c.args...)
 		if code != c.code {
@@ -55,7 +55,7 @@ func TestExploreWritesTheGraph(t *testing.T) {
 		t.Errorf("the graph is %s", text)
 	}
 	code, out, errs := command(t, "id: one\nworkers: W1\n\nAdd a\n", "-", "-o", "-")
-	if code != 0 || !strings.HasPrefix(out, "digraph") || !strings.Contains(errs, "every order was seen") {
+	if code != 0 || !strings.HasPrefix(out, "digraph") || !strings.Contains(errs, "with interleavings unexplored: increase --time") {
 		t.Errorf("-o -: exit %d, %s, %s", code, out, errs)
 	}
 }
@@ -66,14 +66,14 @@ func TestExploreRefusesWhatItCannotDo(t *testing.T) {
 		want string
 	}{
 		{[]string{"testdata/two-workers.iq", "--step", "99"}, "has steps 0 to"},
-		{[]string{"testdata/two-workers.iq", "--states", "0"}, "want 1 to 50000"},
-		{[]string{"testdata/two-workers.iq", "--states", "99999999"}, "want 1 to 50000"},
-		{[]string{"testdata/two-workers.iq", "--time", "-1s"}, "want more than nothing"},
+		{[]string{"testdata/two-workers.iq", "--states", "0"}, "expected 1 to 50000"},
+		{[]string{"testdata/two-workers.iq", "--states", "99999999"}, "expected 1 to 50000"},
+		{[]string{"testdata/two-workers.iq", "--time", "-1s"}, "expected a positive duration such as 30s"},
 		{[]string{"testdata/two-workers.iq", "-o", "x.gif"}, ".svg or .dot"},
 		{[]string{"testdata/two-workers.iq", "--theme", "pink"}, "light, dark, hc"},
 		{[]string{"testdata/two-workers.iq", "--engine", "classic"}, "runs on workqueue"},
-		{[]string{"no-such-lesson"}, "neither a file nor a lesson"},
-		{nil, "want informerscope explore"},
+		{[]string{"no-such-lesson"}, "to list the lessons, run: informerscope play"},
+		{nil, "expected informerscope explore"},
 	} {
 		if code, _, errs := command(t, "", c.args...); code == 0 || !strings.Contains(errs, c.want) {
 			t.Errorf("explore %v: exit %d, %s, want %q", c.args, code, errs, c.want)
@@ -96,7 +96,7 @@ func TestTheExamplesOfTheHelpHold(t *testing.T) {
 	}
 	for line := range strings.Lines(Command().Example) {
 		args, _, _ := strings.Cut(line, "|")
-		if code, _, errs := command(t, "", strings.Fields(args)[2:]...); code == 2 || strings.Contains(errs, "neither a file nor a lesson") {
+		if code, _, errs := command(t, "", strings.Fields(args)[2:]...); code == 2 || strings.Contains(errs, "to list the lessons, run: informerscope play") {
 			t.Errorf("%s: exit %d, %s", line, code, errs)
 		}
 	}

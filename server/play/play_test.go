@@ -75,7 +75,7 @@ func TestPlayTellsEveryLessonInEveryLanguage(t *testing.T) {
 func TestPlayTellsWhatNobodyWrote(t *testing.T) {
 	const mine = "id: mine\nengines: workqueue\nworkers: W1\n\nAdd a\n\nW1 Get\n\n+2s Add a\n"
 	for lang, want := range map[string][]string{
-		"en": {"a goes to the back of the queue. A pass is owed: it is dirty.", "W1 takes a.", "After 2s: One more pass is owed for a."},
+		"en": {"a goes to the back of the queue. It is dirty", "W1 takes a.", "After 2s: a is marked dirty again."},
 		"zh": {"a 排到队尾。欠它一次处理，它在 dirty 里。", "W1 取走 a。", "过了 2s：又欠 a 一次处理。"},
 	} {
 		code, stdout, stderr := command(t, mine, "play", "-", "--lang", lang)
@@ -105,7 +105,7 @@ func TestPlayReadsFilesAndStandardInput(t *testing.T) {
 	}
 	// What was refused comes after the steps up to there.
 	code, out, errs := command(t, "", "play", "../check/testdata/check/refused.iq")
-	if code != 1 || !strings.Contains(out, "q=[a]") || !strings.Contains(errs, `refused.iq:4: on workqueue: W9 Get: there are no workers: want a header line workers: W1`) {
+	if code != 1 || !strings.Contains(out, "q=[a]") || !strings.Contains(errs, `refused.iq:4: on workqueue: W9 Get: there are no workers: add the header line workers: W1, or run set workers 1 first`) {
 		t.Errorf("play refused.iq = %d %s%s", code, out, errs)
 	}
 }
@@ -121,15 +121,15 @@ func TestAQueueThatIsNotClientGosIsNamed(t *testing.T) {
 
 func TestPlayNamesWhatItDoesNotKnow(t *testing.T) {
 	for args, want := range map[string]string{
-		"play first-ligt":                         "informerscope: first-ligt: neither a file nor a lesson (did you mean \"first-light\"?); the lessons are listed by: informerscope play\n",
-		"play 6.99":                               "informerscope: 6.99: neither a file nor a lesson; the lessons are listed by: informerscope play\n",
+		"play first-ligt":                         "informerscope: first-ligt: no such file or lesson (did you mean \"first-light\"?); to list the lessons, run: informerscope play\n",
+		"play 6.99":                               "informerscope: 6.99: no such file or lesson; to list the lessons, run: informerscope play\n",
 		"play S02 --engine classic":               "informerscope: --engine \"classic\": this lesson runs on workqueue\n",
 		"play S14 --engine orderd":                "informerscope: --engine \"orderd\": this lesson runs on classic, ordered, atomic (did you mean \"ordered\"?)\n",
-		"play .":                                  "informerscope: .: a folder: want a file in it\n",
-		"play S02 --lang xx":                      "informerscope: --lang \"xx\": want en, zh\n",
-		"play nope.iq":                            "informerscope: nope.iq: there is no such file or folder\n",
+		"play .":                                  "informerscope: . is a directory: specify a file\n",
+		"play S02 --lang xx":                      "informerscope: --lang \"xx\": expected en, zh\n",
+		"play nope.iq":                            "informerscope: nope.iq: no such file or directory\n",
 		"play ../check/testdata/check/syntax.iq":  "informerscope: ../check/testdata/check/syntax.iq:4: unknown verb \"updat\" (did you mean \"update\"?)\n",
-		"play ../check/testdata/check/missing.iq": "informerscope: ../check/testdata/check/missing.iq: there is no such file or folder\n",
+		"play ../check/testdata/check/missing.iq": "informerscope: ../check/testdata/check/missing.iq: no such file or directory\n",
 	} {
 		if code, _, errs := command(t, "", strings.Fields(args)...); code == 0 || errs != want {
 			t.Errorf("%s = %d %q, want %q", args, code, errs, want)
@@ -273,8 +273,8 @@ func TestPlayWritesTraces(t *testing.T) {
 		}
 	}
 	for args, want := range map[string]string{
-		"S02 --trace x.txt":           "--trace x.txt: want a name that ends in .jsonl, which the page opens, or .json, for Perfetto",
-		"--trace x.json":              "--trace x.json: want a lesson or a file to play",
+		"S02 --trace x.txt":           "--trace x.txt: the file name must end in .jsonl (web app) or .json (Perfetto)",
+		"--trace x.json":              "--trace x.json: specify a lesson or a file to play",
 		"S02 --trace play.go/x.jsonl": "--trace play.go/x.jsonl cannot be written: not a directory",
 	} {
 		if code, out, stderr := command(t, "", append([]string{"play"}, strings.Fields(args)...)...); code == 0 || out != "" || stderr != "informerscope: "+want+"\n" {

@@ -57,7 +57,7 @@ func TestRenderHasFfmpegMakeAWebM(t *testing.T) {
 	t.Run("where it is missing", func(t *testing.T) {
 		t.Setenv("PATH", t.TempDir())
 		code, _, stderr := command(t, "", args...)
-		if want := "informerscope: a WebM is made by ffmpeg, which is not on the PATH: install it, such as by apt install ffmpeg, or write a .gif\n"; code != 1 || stderr != want {
+		if want := "informerscope: WebM output requires ffmpeg, which is not on the PATH: install it (for example, apt install ffmpeg) or write a .gif\n"; code != 1 || stderr != want {
 			t.Errorf("without ffmpeg = %d %q, want 1 %q", code, stderr, want)
 		}
 	})
@@ -68,7 +68,7 @@ func TestRenderHasFfmpegMakeAWebM(t *testing.T) {
 		}
 		t.Setenv("PATH", folder+":/bin")
 		code, _, stderr := command(t, "", args...)
-		if want := "informerscope: ffmpeg made no WebM: exit status 1: Unknown encoder libvpx-vp9\n"; code != 1 || stderr != want {
+		if want := "informerscope: ffmpeg failed to encode the WebM: exit status 1: Unknown encoder libvpx-vp9\n"; code != 1 || stderr != want {
 			t.Errorf("with a poor ffmpeg = %d %q, want 1 %q", code, stderr, want)
 		}
 	})

@@ -163,7 +163,7 @@ func TestRenderWritesEveryStep(t *testing.T) {
 		filepath.Join(dir, "flat.svg"):    filepath.Join(dir, "flat-03.svg"),
 	} {
 		code, _, stderr := command(t, "", "render", "S02", "--all", "-o", out)
-		stderr = strings.TrimPrefix(stderr, "informerscope: made the folder "+filepath.Join(dir, "steps")+"\n")
+		stderr = strings.TrimPrefix(stderr, "informerscope: created directory "+filepath.Join(dir, "steps")+"\n")
 		if code != 0 || stderr != strconv.Itoa(n)+" pictures\n" {
 			t.Errorf("render --all -o %s = %d %s", out, code, stderr)
 		}
@@ -182,7 +182,7 @@ func TestRenderWritesEveryStep(t *testing.T) {
 // A folder that is missing is made, however deep, and named once: it may be a slip of the pen.
 func TestRenderNamesTheFolderThatItMakes(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "some", "new")
-	for _, want := range []string{"informerscope: made the folder " + folder + "\n", ""} {
+	for _, want := range []string{"informerscope: created directory " + folder + "\n", ""} {
 		code, _, stderr := command(t, "", "render", "S02", "-o", filepath.Join(folder, "x.svg"))
 		if code != 0 || stderr != want {
 			t.Errorf("render -o some/new/x.svg = %d %q, want 0 %q", code, stderr, want)
@@ -193,34 +193,34 @@ func TestRenderNamesTheFolderThatItMakes(t *testing.T) {
 
 func TestRenderSaysWhatIsWrongWithItsFlags(t *testing.T) {
 	for args, want := range map[string]string{
-		"S02":                                     "-o is missing: name a file that ends in .svg, .png, .gif or .webm, or - for standard output",
-		"S02 -o x.bmp":                            "-o x.bmp: want a name that ends in .svg, .png, .gif or .webm, or --format",
-		"S02 -o - --format bmp":                   `--format "bmp": want svg, png, gif, webm`,
-		"S02 -o x.gif --step 3":                   "--step: a GIF is of the steps --from to --to: leave --step out",
-		"S02 -o x.webm --sheet":                   "--sheet: a WebM is of the steps --from to --to: leave --sheet out",
-		"S02 -o x.gif --scale 2":                  "--scale is of a PNG: a GIF has --width",
-		"S02 -o x.gif --theme auto":               "--theme auto: a GIF has the colours of one theme: want light, dark or hc",
+		"S02":                                     "-o is required: specify a .svg, .png, .gif or .webm file, or - for standard output",
+		"S02 -o x.bmp":                            "-o x.bmp: use a name that ends in .svg, .png, .gif or .webm, or set --format",
+		"S02 -o - --format bmp":                   `--format "bmp": expected svg, png, gif, webm`,
+		"S02 -o x.gif --step 3":                   "--step cannot be used with a GIF: select steps with --from and --to",
+		"S02 -o x.webm --sheet":                   "--sheet cannot be used with a WebM: select steps with --from and --to",
+		"S02 -o x.gif --scale 2":                  "--scale applies only to PNG: use --width for a GIF",
+		"S02 -o x.gif --theme auto":               "--theme auto: a GIF cannot switch themes: use light, dark or hc",
 		"S02 -o x.gif --from 4 --to 3":            "--from 4 --to 3: this lesson has steps 0 to 10",
 		"S02 -o x.gif --to 11":                    "--from 0 --to 11: this lesson has steps 0 to 10",
-		"S02 -o x.gif --width 20":                 "--width 20: want 160 to 3840",
-		"S02 -o x.gif --seconds 0":                "--seconds 0: want 0.02 to 60",
-		"S02 -o x.svg --from 2":                   "--from is of a moving picture: want -o with a name that ends in .gif or .webm",
-		"S02 -o - --step 1 --sheet":               "--step and --sheet exclude each other: leave one of them out",
+		"S02 -o x.gif --width 20":                 "--width 20: expected 160 to 3840",
+		"S02 -o x.gif --seconds 0":                "--seconds 0: expected 0.02 to 60",
+		"S02 -o x.svg --from 2":                   "--from applies only to animations: use -o with a .gif or .webm file",
+		"S02 -o - --step 1 --sheet":               "--step and --sheet cannot be used together",
 		"S02 -o - --step 99":                      "--step 99: this lesson has steps 0 to 10",
 		"S02 -o - --step -1":                      "--step -1: this lesson has steps 0 to 10",
-		"S02 -o - --all":                          "--all writes several files: name a folder, not -",
-		"S02 -o - --theme drak":                   `--theme "drak": want light, dark, hc, auto (did you mean "dark"?)`,
-		"S02 -o x.png --theme auto":               "--theme auto: a PNG has the colours of one theme: want light, dark or hc",
-		"S02 -o - --view queue":                   `--view "queue": want all, workqueue, fifo, store, heap`,
-		"S02 -o - --layout tall":                  `--layout "tall": want wide, embed, phone`,
-		"S02 -o - --scale 99":                     "--scale 99: want 0.25 to 8",
-		"S02 -o - --columns 99":                   "--columns 99: want 1 to 24",
+		"S02 -o - --all":                          "--all writes several files: specify a directory instead of -",
+		"S02 -o - --theme drak":                   `--theme "drak": expected light, dark, hc, auto (did you mean "dark"?)`,
+		"S02 -o x.png --theme auto":               "--theme auto: a PNG cannot switch themes: use light, dark or hc",
+		"S02 -o - --view queue":                   `--view "queue": expected all, workqueue, fifo, store, heap`,
+		"S02 -o - --layout tall":                  `--layout "tall": expected wide, embed, phone`,
+		"S02 -o - --scale 99":                     "--scale 99: expected 0.25 to 8",
+		"S02 -o - --columns 99":                   "--columns 99: expected 1 to 24",
 		"S02 -o - --engine x":                     `--engine "x": this lesson runs on workqueue`,
-		"S02 -o /dev/full --format svg":           "/dev/full cannot be written: no space left on device: name another file with -o",
-		"nope -o -":                               "nope: neither a file nor a lesson",
+		"S02 -o /dev/full --format svg":           "/dev/full cannot be written: no space left on device: choose another file with -o",
+		"nope -o -":                               "nope: no such file or lesson",
 		"S02 -o x.png --font absent.ttf":          "the font absent.ttf: no such file",
-		"S02 -o render.go/x.svg":                  "render.go/x.svg cannot be written: not a directory: name another file with -o",
-		"../check/testdata/check/refused.iq -o -": `../check/testdata/check/refused.iq:4: on workqueue: W9 Get: there are no workers: want a header line workers: W1`,
+		"S02 -o render.go/x.svg":                  "render.go/x.svg cannot be written: not a directory: choose another file with -o",
+		"../check/testdata/check/refused.iq -o -": `../check/testdata/check/refused.iq:4: on workqueue: W9 Get: there are no workers: add the header line workers: W1, or run set workers 1 first`,
 	} {
 		code, out, stderr := command(t, "", append([]string{"render"}, strings.Fields(args)...)...)
 		if code == 0 || out != "" || !strings.HasPrefix(stderr, "informerscope: "+want) {
@@ -239,7 +239,7 @@ func TestMissingFontsAreNamed(t *testing.T) {
 		t.Errorf("nothing is missing, but it says %q", b.String())
 	}
 	warn(&b, "中文字体")
-	if want := "informerscope: no font here has 4 characters of the picture, such as 中文字体: boxes are drawn; install one, such as fonts-noto-cjk, or name one with --font\n"; b.String() != want {
+	if want := "informerscope: no installed font covers 4 characters in the diagram, such as 中文字体, so boxes are drawn instead; install a font such as fonts-noto-cjk, or use --font\n"; b.String() != want {
 		t.Errorf("warn says %q, want %q", b.String(), want)
 	}
 }
