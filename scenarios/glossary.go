@@ -13,7 +13,7 @@ import (
 type Term struct {
 	ID      string
 	Lessons []string // ids, the first shows it best
-	Beside  bool     // no lesson shows it: they show what client-go has in its place
+	Beside  bool     // the lessons are related to the term but do not show it
 	Own     bool     // the word is ours, or seldom met: where it is said, it can be asked
 	names   map[string][]string
 	asked   map[string][]string // what people search it by, and no name of it
@@ -133,7 +133,7 @@ func written() []*Term {
 
 // readTerms reads a file of terms: "# id", with ! where the word is our own; "= name | name";
 // "~ words | words", which find it too; "> lesson lesson", in English alone, or ">~" where
-// they show client-go's way instead; and what it means.
+// the lessons are only related; and what it means.
 func readTerms(terms []*Term, file, lang, text string) ([]*Term, error) {
 	var t *Term
 	named := map[string]int{}

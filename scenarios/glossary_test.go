@@ -17,8 +17,8 @@ func TestTheGlossaryIsReadAndWholeInEveryLanguage(t *testing.T) {
 			if len(term.names[lang]) == 0 || term.texts[lang] == "" {
 				t.Errorf("%s is not told in %s", term.ID, lang)
 			}
-			if n := len([]rune(text)); n > 200 || !strings.HasSuffix(text, map[string]string{"en": ".", "zh": "。"}[lang]) {
-				t.Errorf("%s in %s has %d characters, and ends in %q: want a sentence or two, 200 at most", term.ID, lang, n, text[len(text)-3:])
+			if n := len([]rune(text)); n > 280 || !strings.HasSuffix(text, map[string]string{"en": ".", "zh": "。"}[lang]) {
+				t.Errorf("%s in %s has %d characters, and ends in %q: want full sentences, 280 at most", term.ID, lang, n, text[len(text)-3:])
 			}
 		}
 		for _, fault := range ChineseFaults(term.texts["zh"]) {
@@ -80,6 +80,26 @@ func TestTermsAreFoundByTheWordsPeopleUse(t *testing.T) {
 	for _, query := range []string{"", "  ", "zzz", "hang", "olescing", strings.Repeat("x", 10_000), "<b>", "\u202eabc"} {
 		if found := Terms(query); len(found) > 0 {
 			t.Errorf("Terms(%.20q) finds %s", query, found[0].ID)
+		}
+	}
+}
+
+func TestTermsThatNoLessonShowsAreMarkedAsRelated(t *testing.T) {
+	for _, id := range []string{"finalizer", "filter", "expectations", "hot-loop"} {
+		if !TermNamed(id).Beside {
+			t.Errorf("%s: no lesson shows this term; list its lessons with >~", id)
+		}
+	}
+}
+
+func TestTermsThatDependOnTheQueueNameBothLibraries(t *testing.T) {
+	for _, id := range []string{"delay-heap", "appointment", "rate-limiter", "bucket", "shutdown"} {
+		for _, lang := range Languages {
+			for _, library := range []string{"client-go", "controller-runtime"} {
+				if !strings.Contains(TermNamed(id).Text(lang), library) {
+					t.Errorf("%s (%s) does not describe the behavior of %s", id, lang, library)
+				}
+			}
 		}
 	}
 }
