@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"net/url"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -37,6 +38,9 @@ left alone.`,
 			if dir == "" {
 				return cli.Usagef("-o is missing: name the folder to write, such as public")
 			}
+			if cmd.Flags().Changed("lessons") && len(o.Only) == 0 {
+				return cli.Usagef("--lessons is empty: list at least one lesson, or omit the flag to write all lessons")
+			}
 			var err error
 			if o.Base, err = base(o.Base); err != nil {
 				return err
@@ -51,10 +55,14 @@ left alone.`,
 			if err != nil {
 				return err
 			}
+			o.Progress("writing " + dir)
 			if err := tree.WriteTo(dir); err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %.1f MB, in %.0f s; how to serve it: docs/hosting.html\n", dir, cli.Count(len(tree.Names()), "file"), float64(tree.Size())/1e6, time.Since(began).Seconds())
+			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %.1f MB, in %.0f s\n", dir, cli.Count(len(tree.Names()), "file"), float64(tree.Size())/1e6, time.Since(began).Seconds())
+			if !o.EmbedOnly {
+				fmt.Fprintln(cmd.OutOrStdout(), "For hosting instructions, open", filepath.Join(dir, "docs", "hosting.html"))
+			}
 			return nil
 		},
 	}
@@ -63,6 +71,10 @@ left alone.`,
 	set.StringVarP(&dir, "output", "o", "", "`folder` to write; it is made")
 	set.StringVar(&o.Base, "base", "", "`URL` at which the folder will be found")
 	set.StringVar(&o.Scenarios, "scenarios", "", "`folder` of .iq files of yours, which get pages as the course has")
+	set.StringSliceVar(&o.Only, "lessons", nil, "comma-separated `list` of lesson ids or course numbers to write (default: all)")
+	set.StringSliceVar(&o.Languages, "lang", nil, "comma-separated `list` of languages to write: en, zh (default: both)")
+	set.BoolVar(&o.EmbedOnly, "embed-only", false, "write only the web app, the embed script and the step images")
+	set.BoolVar(&o.NoPrecompress, "no-precompress", false, "omit the .br and .gz copies, for hosts that compress responses themselves")
 	set.BoolVar(&fast, "fast", false, "pack quickly instead of well")
 	return cmd
 }

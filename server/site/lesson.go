@@ -1,10 +1,9 @@
 package site
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
 	"html/template"
-	"image/png"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,11 +11,10 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
-	"github.com/informerscope/informerscope/wasm/raster"
-	"github.com/informerscope/informerscope/wasm/still"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -32,7 +30,8 @@ type lessonPage struct {
 	// Otherwise says which client-go does otherwise, and why; "" is none.
 	Otherwise template.HTML
 	Panels    []panel
-	Cover     panel
+	Cover     panel // represents the lesson in the gallery and in link previews
+	Preview   panel // at the top of the page; reveals no answer
 	Next      *link
 	Before    []link // to know first
 	Sources   []link
@@ -75,11 +74,11 @@ func lessonFolder(lang, id string) string { return langFolder(lang) + "s/" + id 
 // lesson writes all that there is of one lesson.
 func (s *site) lesson(l *scenarios.Lesson) error {
 	engine := l.Engines[len(l.Engines)-1]
-	f, err := film.Record(l, engine)
+	f, err := lessonfiles.Record(l)
 	if err != nil {
 		return err
 	}
-	for _, lang := range scenarios.Languages {
+	for _, lang := range s.langs {
 		folder := lessonFolder(lang, l.ID)
 		p := lessonPage{page: s.page(lang, folder+"index.html"), Lesson: l, Place: l.Place(), Engine: engine, Minutes: l.Minutes()}
 		p.Own = !l.Ours()
@@ -89,25 +88,32 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 				p.Otherwise = rich(p.T("lesson.otherwise", "versions", strings.Join(on, ", "), "why", why))
 			}
 		}
-		p.Title = strings.TrimSpace(p.Place + " " + l.Text(lang, "title"))
-		p.Description = text.Plain(l.Text(lang, "question"))
+		p.Title = p.lessonLink(l).Text
+		p.Description = cmp.Or(text.Plain(l.Text(lang, "question")), p.Title)
 		p.Question = rich(l.Text(lang, "question"))
 		for _, src := range l.Sources {
 			href, _ := scenarios.SourceURL(src)
 			p.Sources = append(p.Sources, link{src, href})
 		}
 		for _, b := range l.Before() {
-			p.Before = append(p.Before, link{b.Place() + " " + b.Text(lang, "title"), "../" + b.ID + "/"})
+			p.Before = append(p.Before, p.lessonLink(b))
 		}
 		if n := scenarios.Next(l); n != nil && !p.Own {
-			p.Next = &link{n.Place() + " " + n.Text(lang, "title"), "../" + n.ID + "/"}
+			p.Next = new(p.lessonLink(n))
 		}
 		if err := s.script(&p); err != nil {
 			return err
 		}
-		if err := s.panels(&p, f); err != nil {
+		if err := s.images(f, lang, folder); err != nil {
 			return err
 		}
+		if s.EmbedOnly {
+			if err := s.redirect(p.page, p.Start()); err != nil {
+				return err
+			}
+			continue
+		}
+		s.panels(&p, f)
 		p.Picture = folder + p.Cover.PNG
 		p.OEmbed = s.oEmbed(&p)
 		if err := s.render(folder+"index.html", "lesson.html", p); err != nil {
@@ -116,9 +122,6 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 		p.Robots, p.OEmbed = "noindex", ""
 		p.Name, p.Canonical = folder+"handout.html", folder
 		if err := s.render(folder+"handout.html", "handout.html", p); err != nil {
-			return err
-		}
-		if err := s.sheet(f, lang, folder); err != nil {
 			return err
 		}
 	}
@@ -179,30 +182,28 @@ func (p lessonPage) Asked() (all []question) {
 	return all
 }
 
-// panels draws the steps that matter.
-func (s *site) panels(p *lessonPage, f *film.Film) error {
-	folder := lessonFolder(p.Lang, p.Lesson.ID)
+// panel describes step n and its images.
+func (p lessonPage) panel(f *film.Film, n int) panel {
+	pic, small := f.Frame(n, film.Look{Lang: p.Lang}), f.Frame(n, film.Look{Lang: p.Lang, Layout: "embed"})
 	t := tell.Teller{Say: text.For(p.Lang).Text, Lang: p.Lang}
-	for n := range f.Run.Steps { // also those that the page leaves out: links to a picture of a step stay
-		s.svg(folder+strconv.Itoa(n)+".svg", f.Frame(n, film.Look{Lang: p.Lang}), "light")
+	caption := cmp.Or(t.Tale(tell.Moment{Line: f.Line, Step: n, State: f.At(n), Run: f.Run}), p.Lesson.Text(p.Lang, "question"), p.Title)
+	no := strconv.Itoa(n)
+	return panel{
+		Step: n, Name: f.Name(n, p.Lang), Said: rich(caption), Alt: film.Plain(caption), App: p.App(p.named() + "&step=" + no),
+		SVG: no + ".svg", Dark: no + "-dark.svg", PNG: no + ".png", W: int(pic.W), H: int(pic.H),
+		Small: no + "-embed.svg", SmallW: int(small.W), SmallH: int(small.H),
 	}
+}
+
+// Start links to the beginning of the lesson in the web app.
+func (p lessonPage) Start() string { return p.App(p.named()) }
+
+// panels fills in the key steps, the preview and the cover.
+func (s *site) panels(p *lessonPage, f *film.Film) {
+	p.Preview = p.panel(f, lessonfiles.Preview(f))
 	chapter, last := "", -1
 	for _, n := range f.Panels() {
-		pic := f.Frame(n, film.Look{Lang: p.Lang})
-		no := strconv.Itoa(n)
-		at := panel{Step: n, Name: f.Name(n, p.Lang), SVG: no + ".svg", Dark: no + "-dark.svg", PNG: no + ".png", W: int(pic.W), H: int(pic.H)}
-		s.svg(folder+at.Dark, pic, "dark")
-		small := f.Frame(n, film.Look{Lang: p.Lang, Layout: "embed"})
-		at.Small, at.SmallW, at.SmallH = no+"-embed.svg", int(small.W), int(small.H)
-		s.svg(folder+at.Small, small, "light")
-		if err := s.png(folder+at.PNG, pic, s.Scale); err != nil {
-			return err
-		}
-		tale := t.Tale(tell.Moment{Line: f.Line, Step: n, State: f.At(n), Run: f.Run})
-		if tale == "" {
-			tale = p.Lesson.Text(p.Lang, "question")
-		}
-		at.Said, at.Alt = rich(tale), film.Plain(tale)
+		at := p.panel(f, n)
 		if c := f.Run.Steps[n].Chapter; c != "" && c != chapter {
 			at.Chapter, chapter = p.Lesson.Text(p.Lang, c), c
 		}
@@ -212,7 +213,6 @@ func (s *site) panels(p *lessonPage, f *film.Film) error {
 			}
 		}
 		last = n
-		at.App = p.Program + "#" + p.named() + "&step=" + no + "&lang=" + p.Lang
 		p.Panels = append(p.Panels, at)
 	}
 	p.Cover = p.Panels[len(p.Panels)-1]
@@ -223,12 +223,6 @@ func (s *site) panels(p *lessonPage, f *film.Film) error {
 		}
 	}
 	s.covers.Store(p.Lang+p.Lesson.ID, p.Cover)
-	return nil
-}
-
-// svg writes a picture in a theme.
-func (s *site) svg(name string, pic film.Picture, theme string) {
-	s.tree.Put(name, []byte(still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Title: pic.Title, Desc: pic.Desc, Theme: theme, Fixed: true, Bg: true})))
 }
 
 // asked is a question as the page shows it, in the order of its answers there.
@@ -241,28 +235,26 @@ func asked(l *scenarios.Lesson, lang string, g *scenarios.Gate) question {
 	return q
 }
 
-func (s *site) png(name string, pic film.Picture, scale float64) error {
-	pal := still.Palette("light")
+// images writes a lesson's images in one language. An embed-only folder has no use for
+// the overview sheet or the handout's images.
+func (s *site) images(f *film.Film, lang, folder string) error {
 	fonts := <-s.fonts
 	defer func() { s.fonts <- fonts }()
-	img, err := raster.Paint(pal.Suit(pic.Shapes), pic.W, pic.H, scale, pal, fonts)
-	if err != nil {
-		return err
+	for name, render := range lessonfiles.Images(f, lang) {
+		if s.EmbedOnly && (strings.HasPrefix(name, "sheet.") || strings.HasSuffix(name, "-embed.svg")) {
+			continue
+		}
+		data, err := render(fonts, s.Scale)
+		if err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		s.tree.Put(folder+name, data)
 	}
-	var b bytes.Buffer
-	if err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&b, img); err != nil {
-		return err
-	}
-	s.tree.Put(name, b.Bytes())
 	return nil
 }
 
-// sheet is the contact sheet, one picture of all panels.
-func (s *site) sheet(f *film.Film, lang, folder string) error {
-	sheet := f.Sheet(film.Look{Lang: lang, Layout: "embed"}, 0)
-	s.svg(folder+"sheet.svg", sheet, "light")
-	return s.png(folder+"sheet.png", sheet, s.Scale/1.5)
-}
+// lessonTitle returns the lesson's title, or its id if it has none.
+func lessonTitle(l *scenarios.Lesson, lang string) string { return cmp.Or(l.Text(lang, "title"), l.ID) }
 
 // readOwn reads the lessons of a folder, with the translations beside them, and says what is wrong with the
 // first that is not fit to be shown.

@@ -83,9 +83,7 @@ func (c *crawl) follow(from, ref string) {
 	}
 	c.n++
 	if c.tree.Get(name) == nil {
-		if !isLeftOut(name) {
-			c.t.Errorf("%s: %q leads to %s, which is not there", from, ref, name)
-		}
+		c.t.Errorf("%s: %q leads to %s, which is not there", from, ref, name)
 		return
 	}
 	if !c.seen[name] {
@@ -132,7 +130,7 @@ var (
 	inCSS    = regexp.MustCompile(`url\(["']?([^"')]+)["']?\)`)
 	inScript = regexp.MustCompile(`(?:from|import|import\() ?"(\.[^"]+)"|new URL\("(\.[^"]+)", document\.currentScript`)
 	inMap    = regexp.MustCompile(`<loc>([^<]+)</loc>|Sitemap: (\S+)`)
-	inWorker = regexp.MustCompile(`const FILES = (\[.*?\]);`)
+	inWorker = regexp.MustCompile(`const (?:APP_)?FILES = (\[.*?\]);`)
 )
 
 // read follows all that stands in a file, as it is served.
@@ -160,7 +158,7 @@ func (c *crawl) read(name string) {
 		if !strings.HasPrefix(name, v1+"web-") { // which a browser runs, and its tests
 			all(inScript)
 		}
-		if m := inWorker.FindStringSubmatch(text); m != nil {
+		for _, m := range inWorker.FindAllStringSubmatch(text, -1) {
 			var files []string
 			if err := json.Unmarshal([]byte(m[1]), &files); err != nil {
 				c.t.Error(err)
@@ -234,22 +232,32 @@ func (c *crawl) page(name, at string) {
 func TestEveryWayThroughTheSiteLeadsSomewhere(t *testing.T) {
 	tree := madeSite(t)
 	for _, below := range []string{"/", "/docs/iq/"} {
-		c := &crawl{t: t, tree: tree, root: served(t, tree, below), base: "https://example.org/iq/", ids: map[string]map[string]bool{}, seen: map[string]bool{}}
-		c.follow("robots.txt", "./")
-		c.follow("index.html", "robots.txt")
-		for len(c.work) > 0 {
-			name := c.work[0]
-			c.work = c.work[1:]
-			c.read(name)
-		}
-		c.page(lost, "no/such/page/at/all.html")
-		for _, name := range tree.Names() {
-			if path.Ext(name) == ".html" && name != lost && !c.seen[name] {
-				t.Errorf("nothing leads to %s", name)
-			}
-		}
-		if c.n < 2000 {
-			t.Errorf("only %d links were followed", c.n)
+		if n := crawlSite(t, tree, below); n < 2000 {
+			t.Errorf("only %d links were followed", n)
 		}
 	}
+}
+
+// crawlSite serves the site under a path, checks every link, and returns the number of links.
+func crawlSite(t *testing.T, tree *Tree, below string) int {
+	c := &crawl{t: t, tree: tree, root: served(t, tree, below), base: "https://example.org/iq/", ids: map[string]map[string]bool{}, seen: map[string]bool{}}
+	c.follow("robots.txt", "./")
+	c.follow("index.html", "robots.txt")
+	for len(c.work) > 0 {
+		name := c.work[0]
+		c.work = c.work[1:]
+		c.read(name)
+	}
+	c.page(lost, "no/such/page/at/all.html")
+	for _, name := range tree.Names() {
+		if path.Ext(name) != ".html" || name == lost || c.seen[name] {
+			continue
+		}
+		if strings.Contains(string(tree.Get(name)), " data-default=") { // a redirect, for links from other sites
+			c.read(name)
+		} else {
+			t.Errorf("nothing leads to %s", name)
+		}
+	}
+	return c.n
 }

@@ -12,57 +12,78 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// worker is the service worker. It stands at the root, since it rules what lies below it.
+// worker is the service worker. It is at the root because its scope is its own folder.
 const worker = "sw.js"
 
-// offline writes the service worker, which keeps the program and the front pages at the first visit.
-// Other pages and pictures it keeps as they are read.
+// offline writes the service worker, with the lists of files that it caches.
 func (s *site) offline() error {
 	code, err := files.ReadFile("assets/" + worker)
 	if err != nil {
 		return err
 	}
-	sum := sha256.New()
-	var list []string
+	version := sha256.New()
+	var install, app []string
 	for _, name := range s.tree.Names() {
-		if !s.atFirst(name) {
+		switch url := strings.TrimSuffix(name, "index.html"); {
+		case s.cachedOnInstall(name):
+			install = append(install, url)
+		case s.cachedWithApp(name):
+			app = append(app, url)
+		default:
 			continue
 		}
-		list = append(list, strings.TrimSuffix(name, "index.html"))
-		fmt.Fprintln(sum, name)
-		sum.Write(s.tree.Get(name))
+		fmt.Fprintln(version, name)
+		version.Write(s.tree.Get(name))
 	}
-	names, err := json.Marshal(list)
-	if err != nil {
+	var offlinePage strings.Builder
+	if err := templates.ExecuteTemplate(&offlinePage, "gone", s.offlineSections()); err != nil {
 		return err
 	}
-	code = bytes.Replace(code, []byte("[/* the files of the first visit */]"), names, 1)
-	code = bytes.Replace(code, []byte("/* the sum of these files */"), []byte(hex.EncodeToString(sum.Sum(nil)[:8])), 1)
-	var gone strings.Builder
-	if err := templates.ExecuteTemplate(&gone, "gone", words); err != nil {
-		return err
+	for placeholder, value := range map[string]any{
+		`[/* install files */]`: install,
+		`[/* app files */]`:     app,
+		`"" /* wasm */`:         s.app + wasmFile,
+		`"" /* offline page */`: offlinePage.String(),
+		`"" /* version */`:      hex.EncodeToString(version.Sum(nil)[:8]),
+	} {
+		data, err := json.Marshal(value)
+		if err != nil {
+			return err
+		}
+		code = bytes.Replace(code, []byte(placeholder), data, 1)
 	}
-	page, err := json.Marshal(gone.String())
-	if err != nil {
-		return err
-	}
-	s.tree.Put(worker, bytes.Replace(code, []byte(`"" /* that page */`), page, 1))
+	s.tree.Put(worker, code)
 	return nil
 }
 
-// atFirst reports whether a file is kept at the first visit: what the program needs, and the pages in front.
-// Its first pictures are kept when they are seen.
-func (s *site) atFirst(name string) bool {
+// offlineSections returns one section of the offline page per language.
+// The service worker replaces SCOPE with the site's URL.
+func (s *site) offlineSections() (sections []page) {
+	for _, lang := range s.langs {
+		sections = append(sections, page{Lang: lang, Home: "SCOPE" + langFolder(lang)})
+	}
+	return sections
+}
+
+// cachedOnInstall reports whether a file is a home or course page, or is needed to show one.
+func (s *site) cachedOnInstall(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app); ok {
-		if stills, ok := strings.CutPrefix(rest, "dist/stills/"); ok {
-			return !strings.Contains(stills, "/") // what is said of all lessons, the home page's picture
-		}
-		return path.Ext(name) != ".txt" && path.Ext(name) != ".ts"
+		return rest == "app.css" || rest == "favicon.svg" || rest == heroImage || path.Ext(rest) == ".woff2"
 	}
 	for _, lang := range scenarios.Languages {
 		if root := langFolder(lang); name == root+"index.html" || name == root+"course/index.html" {
 			return true
 		}
 	}
-	return name == v1+"index.html" || name == v1+"embed.js" || strings.HasPrefix(name, "assets/")
+	return strings.HasPrefix(name, "assets/")
+}
+
+// cachedWithApp reports whether the web app needs a file to run offline. It excludes the
+// binary, which the worker caches in the form that the page loaded.
+func (s *site) cachedWithApp(name string) bool {
+	if rest, ok := strings.CutPrefix(name, s.app+"dist/stills/"); ok {
+		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
+	}
+	ext := path.Ext(name)
+	return strings.HasPrefix(name, v1) && !packed(name) && ext != ".txt" && ext != ".ts" && ext != ".wasm"
 }

@@ -4,8 +4,13 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"encoding/binary"
+	"hash/crc32"
+	"io/fs"
 	"path"
 	"slices"
+	"strings"
+	"sync"
 
 	"github.com/andybalholm/brotli"
 )
@@ -19,42 +24,83 @@ const little = 1400
 // packed reports whether the file is another one's packed twin.
 func packed(name string) bool { return path.Ext(name) == ".br" || path.Ext(name) == ".gz" }
 
-// pack lays beside each file that is worth it name.br and name.gz.
+// largeFile is the size in bytes from which a file is compressed in chunks, to report progress.
+const largeFile = 1 << 19
+
+// pack adds NAME.br and NAME.gz for each file that benefits from compression.
 func (s *site) pack(ctx context.Context) error {
+	names := slices.DeleteFunc(s.tree.Names(), func(name string) bool {
+		return len(s.tree.Get(name)) < little || !slices.Contains(packedExts, path.Ext(name)) || strings.HasPrefix(name, serveFolder+"dist/")
+	})
+	slices.SortStableFunc(names, func(a, b string) int { return len(s.tree.Get(b)) - len(s.tree.Get(a)) }) // slowest first
+	others := &meter{report: s.Progress, label: "compressing pages, scripts and images"}
+	// A writer allocates tables that are far larger than most files, so small files share writers.
+	// Quality 11 is too slow for anything but the binary.
+	quality := min(s.Quality, 9)
+	writers := sync.Pool{New: func() any { return brotli.NewWriterLevel(nil, quality) }}
 	var work []func() error
-	names := s.tree.Names()
-	slices.SortStableFunc(names, func(a, b string) int { return len(s.tree.Get(b)) - len(s.tree.Get(a)) }) // what takes long goes first
 	for _, name := range names {
-		data := s.tree.Get(name)
-		if len(data) < little || !slices.Contains(packedExts, path.Ext(name)) {
+		size := len(s.tree.Get(name))
+		if name == s.app+wasmFile {
+			wasm := &meter{report: s.Progress, label: "compressing app.wasm", total: size}
+			work = append(work, func() error { return s.compress(ctx, name, brotli.NewWriterLevel(nil, s.Quality), wasm) })
 			continue
 		}
+		others.total += size
 		work = append(work, func() error {
-			quality := s.Quality
-			if len(data) < 1<<20 {
-				quality = min(quality, 9) // the best is ten times slower, for a hundredth of a picture's size
+			if size >= largeFile {
+				return s.compress(ctx, name, brotli.NewWriterLevel(nil, quality), others)
 			}
-			var br, gz bytes.Buffer
-			w := brotli.NewWriterLevel(&br, quality)
-			if _, err := w.Write(data); err != nil {
-				return err
-			}
-			if err := w.Close(); err != nil {
-				return err
-			}
-			z, _ := gzip.NewWriterLevel(&gz, min(max(s.Quality, gzip.BestSpeed), gzip.BestCompression))
-			if _, err := z.Write(data); err != nil {
-				return err
-			}
-			if err := z.Close(); err != nil {
-				return err
-			}
-			s.tree.Put(name+".br", br.Bytes())
-			s.tree.Put(name+".gz", gz.Bytes())
-			return nil
+			w := writers.Get().(*brotli.Writer)
+			defer writers.Put(w)
+			return s.compress(ctx, name, w, others)
 		})
 	}
+	s.Progress("writing .br and .gz copies (--fast is quicker, --no-precompress skips this)")
 	return each(ctx, work)
+}
+
+// compress adds the .br and .gz copies of one file.
+func (s *site) compress(ctx context.Context, name string, w *brotli.Writer, progress *meter) error {
+	data := s.tree.Get(name)
+	var br bytes.Buffer
+	w.Reset(&br)
+	for chunk := range slices.Chunk(data, largeFile) {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if _, err := w.Write(chunk); err != nil {
+			return err
+		}
+		progress.add(len(chunk))
+	}
+	if err := w.Close(); err != nil {
+		return err
+	}
+	s.tree.Put(name+".br", br.Bytes())
+	if s.tree.Get(name+".gz") == nil {
+		s.tree.Put(name+".gz", gzipped(data, min(max(s.Quality, gzip.BestSpeed), gzip.BestCompression)))
+	}
+	return nil
+}
+
+// gzipped compresses data at a valid gzip level. Writing to memory cannot fail.
+func gzipped(data []byte, level int) []byte {
+	var b bytes.Buffer
+	z, _ := gzip.NewWriterLevel(&b, level)
+	_, _ = z.Write(data)
+	_ = z.Close()
+	return b.Bytes()
+}
+
+// gzippedWasm returns the binary in gzip format. It reuses the build's copy if the checksum
+// in the gzip trailer shows that the copy is current.
+func (s *site) gzippedWasm(wasm []byte) []byte {
+	gz, err := fs.ReadFile(s.Web, wasmFile+".gz")
+	if err == nil && len(gz) > 8 && binary.LittleEndian.Uint32(gz[len(gz)-8:]) == crc32.ChecksumIEEE(wasm) {
+		return gz
+	}
+	return gzipped(wasm, gzip.DefaultCompression)
 }
 
 // Size is the number of all bytes.

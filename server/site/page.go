@@ -47,9 +47,6 @@ type page struct {
 	Root    string // the way to the site's root, "../../" or "./"
 	Home    string // the way to the language's own root
 	Program string // the way to the program
-	CSS     string
-	AppCSS  string
-	Offline string // what registers the service worker
 	Base    string // "" where it is not known
 	site    *site
 }
@@ -67,7 +64,7 @@ func (s *site) page(lang, name string) page {
 	if root == "" {
 		root = "./"
 	}
-	return page{Name: name, Lang: lang, Root: root, Home: root + langFolder(lang), Program: root + v1, CSS: root + s.css, AppCSS: root + s.app + "app.css", Offline: root + s.registers, Base: s.Base, site: s}
+	return page{Name: name, Lang: lang, Root: root, Home: root + langFolder(lang), Program: root + v1, Base: s.Base, site: s}
 }
 
 // T is a message in the page's language: the site's own, or one of the program's.
@@ -119,10 +116,10 @@ func (p page) Others() (all []Other) {
 // twin reports whether a page is there, or will be: docs are not all translated, and a server has one page for
 // what is lost.
 func (s *site) twin(name string) bool {
-	if path.Base(name) == lost {
+	if path.Base(name) == lost || s.omitsLanguageOf(name) {
 		return false
 	}
-	if at := strings.Index(name, "docs/"); at >= 0 {
+	if strings.HasPrefix(strings.TrimPrefix(name, langFolder(scenarios.Languages[1])), "docs/") {
 		return s.hasDoc(name)
 	}
 	return true
@@ -132,11 +129,18 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{"arg": arg
 
 // render writes a page.
 func (s *site) render(name, of string, data any) error {
+	if s.omitsLanguageOf(name) {
+		return nil
+	}
 	var b bytes.Buffer
 	if err := templates.ExecuteTemplate(&b, of, data); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	s.tree.Put(name, b.Bytes())
+	html := b.Bytes()
+	if of == "doc.html" {
+		html = s.fillHost(html)
+	}
+	s.tree.Put(name, html)
 	return nil
 }
 
@@ -164,14 +168,26 @@ func rich(s string) template.HTML {
 
 // assets are the site's own files.
 func (s *site) assets() error {
-	css, err := files.ReadFile("assets/site.css")
-	if err != nil {
-		return err
+	names := []string{"forward.js"}
+	if !s.EmbedOnly {
+		names = append(names, "site.css", "offline.js", "copy.js")
 	}
-	s.css = s.hashed("assets/site.css", css)
-	s.tree.Put(".nojekyll", nil) // GitHub Pages would leave files out without it
+	s.assetPaths = map[string]string{}
+	for _, name := range names {
+		data, err := files.ReadFile("assets/" + name)
+		if err != nil {
+			return err
+		}
+		s.assetPaths[name] = s.hashed("assets/"+name, data)
+	}
 	return nil
 }
+
+// Asset returns the URL of one of the site's scripts or stylesheets.
+func (p page) Asset(name string) string { return p.Root + p.site.assetPaths[name] }
+
+// AppCSS returns the URL of the stylesheet that defines the colours and fonts.
+func (p page) AppCSS() string { return p.Root + p.site.app + "app.css" }
 
 // sizes are those of frames that oEmbed offers, px; the first is what a page points to.
 var sizes = [][2]int{{640, 360}, {480, 270}, {800, 450}}
@@ -188,7 +204,7 @@ func (s *site) oEmbed(p *lessonPage) string {
 			"version": "1.0", "type": "rich", "title": p.Title, "provider_name": "Informerscope", "provider_url": s.Base,
 			"width": size[0], "height": size[1], "cache_age": 86400,
 			"thumbnail_url": s.address(p.Picture), "thumbnail_width": int(float64(p.Cover.W) * s.Scale), "thumbnail_height": int(float64(p.Cover.H) * s.Scale),
-			"html": fmt.Sprintf(`<iframe src="%s" title="%s" width="%d" height="%d" loading="lazy" sandbox="allow-scripts allow-popups" allow="fullscreen; clipboard-write" style="border:0;max-width:100%%"></iframe>`,
+			"html": fmt.Sprintf(`<iframe src="%s" title="%s" width="%d" height="%d" loading="lazy" sandbox="allow-scripts allow-same-origin allow-popups" allow="fullscreen; clipboard-write" style="border:0;max-width:100%%"></iframe>`,
 				template.HTMLEscapeString(frame), template.HTMLEscapeString(p.Title), size[0], size[1]),
 		}, "", " ")
 		if err != nil {
@@ -204,7 +220,7 @@ func (s *site) oEmbed(p *lessonPage) string {
 }
 
 // siteMap lists the pages for search engines, which want absolute addresses.
-func (s *site) siteMap() {
+func (s *site) siteMap() error {
 	robots := "User-agent: *\nAllow: /\n"
 	if s.Base != "" {
 		var b strings.Builder
@@ -219,4 +235,5 @@ func (s *site) siteMap() {
 		robots += "Sitemap: " + s.Base + "sitemap.xml\n"
 	}
 	s.tree.Put("robots.txt", []byte(robots))
+	return nil
 }

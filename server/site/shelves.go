@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -19,8 +18,7 @@ type shelf struct {
 	page
 	Cards []card
 	Parts []part
-	Count int
-	First first
+	Start string // link to the first lesson
 	Hero  string
 	Ways  []way
 }
@@ -30,76 +28,94 @@ type part struct {
 	Lessons      []card
 }
 
-// first is where somebody new begins.
-type first struct{ Text, Place, App string }
-
 // way is a thing that one can do here.
 type way struct{ Title, Text, Href, Code string }
 
 // onFront is how many lessons have their picture on the front page.
 const onFront = 6
 
-// shelves writes the pages around the lessons, in each language.
-func (s *site) shelves(own []*scenarios.Lesson) error {
+// shelves writes the home, gallery and course pages in each language, and the 404 page.
+func (s *site) shelves() error {
 	for _, lang := range scenarios.Languages {
-		folder := langFolder(lang)
-		all := scenarios.InOrder()
-		t := func(name, of, nav, title, about string, fill func(*shelf)) error {
-			p := shelf{page: s.page(lang, folder+name), Count: len(all)}
-			p.Nav, p.Title, p.Description = nav, p.T(title), p.T(about)
-			p.Picture = lessonFolder(lang, all[1].ID) + strconv.Itoa(player.Cover(all[1])) + ".png"
-			fill(&p)
-			return s.render(folder+name, of, p)
-		}
-		if err := t("index.html", "home.html", "", "home.title", "home.lead", func(p *shelf) {
-			for i := range onFront {
-				p.Cards = append(p.Cards, s.card(all[1+i*(len(all)-1)/onFront], p.page))
+		for _, kind := range []struct {
+			name, template string
+			fill           func(*shelf)
+		}{
+			{"index.html", "home.html", s.fillHome},
+			{"gallery/index.html", "gallery.html", s.fillGallery},
+			{"course/index.html", "course.html", s.fillCourse},
+		} {
+			p := shelf{page: s.page(lang, langFolder(lang)+kind.name)}
+			if featured := s.featured(); len(featured) > 0 {
+				folder, cover := s.cover(featured[0], lang)
+				p.Picture = folder + cover.PNG
 			}
-			p.First = first{all[0].Text(lang, "title"), all[0].Place(), p.App("s=" + all[0].ID)}
-			p.Hero = p.Root + s.app + "dist/stills/home.svg"
-			p.Ways = []way{
-				{p.T("site.learn"), p.T("site.learn.text"), p.Home + "course/", ""},
-				{p.T("site.teach"), p.T("site.teach.text"), p.App("p=teach"), ""},
-				{p.T("site.embed"), p.T("site.embed.text"), p.Home + "docs/authors.html", ""},
-				{p.T("site.write"), p.T("site.write.text"), p.App("p=edit"), ""},
-				{p.T("site.watch"), p.T("site.watch.text"), p.Home + "docs/quick-start.html", "informerscope serve"},
+			kind.fill(&p)
+			if err := s.render(p.Name, kind.template, p); err != nil {
+				return err
 			}
-		}); err != nil {
-			return err
-		}
-		if err := t("gallery/index.html", "gallery.html", "gallery", "gallery.title", "gallery.lead", func(p *shelf) {
-			for _, l := range all {
-				p.Cards = append(p.Cards, s.card(l, p.page))
-			}
-		}); err != nil {
-			return err
-		}
-		if err := t("course/index.html", "course.html", "course", "course.title", "site.learn.text", func(p *shelf) {
-			p.Description = p.T("course.lead", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)
-			for i, of := range scenarios.Course() {
-				next := part{Title: strconv.Itoa(i+1) + "  " + p.T("course."+of.ID), About: p.T("course." + of.ID + ".about")}
-				for _, l := range of.Lessons {
-					next.Lessons = append(next.Lessons, s.card(l, p.page))
-				}
-				p.Parts = append(p.Parts, next)
-			}
-			if len(own) > 0 {
-				next := part{Title: p.T("own.title"), About: p.T("own.lead")}
-				for _, l := range own {
-					next.Lessons = append(next.Lessons, s.card(l, p.page))
-				}
-				p.Parts = append(p.Parts, next)
-			}
-		}); err != nil {
-			return err
 		}
 	}
 	p := shelf{page: s.page(scenarios.Languages[0], lost)}
 	p.Title, p.Description, p.Robots = p.T("lost.title"), p.T("lost.text"), "noindex"
-	if s.Base != "" { // a server shows it in the place of any page, so that relative links would lead astray
-		p.Root, p.Home, p.Program, p.CSS, p.AppCSS, p.Offline = s.Base, s.Base, s.Base+v1, s.Base+s.css, s.Base+s.app+"app.css", s.Base+s.registers
+	if s.Base != "" { // a server shows this page at any URL, which breaks relative links
+		p.Root, p.Home, p.Program = s.Base, s.Base, s.Base+v1
 	}
 	return s.render(lost, lost, p)
+}
+
+// featured returns up to onFront lessons, spread evenly over the selected ones.
+func (s *site) featured() (some []*scenarios.Lesson) {
+	if len(s.lessons) <= onFront {
+		return s.lessons
+	}
+	for i := range onFront {
+		some = append(some, s.lessons[1+i*(len(s.lessons)-1)/onFront])
+	}
+	return some
+}
+
+func (s *site) fillHome(p *shelf) {
+	p.Title, p.Description = p.T("site.title"), p.T("site.lead")
+	for _, l := range s.featured() {
+		p.Cards = append(p.Cards, s.card(l, p.page))
+	}
+	p.Start = p.App("s=" + scenarios.InOrder()[0].ID)
+	p.Hero = p.Root + s.app + heroImage
+	p.Ways = []way{
+		{p.T("site.teach"), p.T("site.teach.text"), p.App("p=teach"), ""},
+		{p.T("site.embed"), p.T("site.embed.text"), p.Doc("authors"), ""},
+		{p.T("site.write"), p.T("site.write.text"), p.App("p=edit"), ""},
+		{p.T("site.watch"), p.T("site.watch.text"), p.Doc("quick-start"), "informerscope serve"},
+	}
+}
+
+func (s *site) fillGallery(p *shelf) {
+	p.Nav, p.Title, p.Description = "gallery", p.T("gallery.title"), p.T("gallery.lead")
+	for _, l := range s.lessons {
+		p.Cards = append(p.Cards, s.card(l, p.page))
+	}
+}
+
+func (s *site) fillCourse(p *shelf) {
+	p.Nav, p.Title = "course", p.T("course.title")
+	p.Description = p.T("course.lead", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)
+	for i, of := range scenarios.Course() {
+		next := part{Title: strconv.Itoa(i+1) + "  " + p.T("course."+of.ID), About: p.T("course." + of.ID + ".about")}
+		for _, l := range of.Lessons {
+			next.Lessons = append(next.Lessons, s.card(l, p.page))
+		}
+		p.Parts = append(p.Parts, next)
+	}
+	custom := part{Title: p.T("own.title"), About: p.T("own.lead")}
+	for _, l := range s.lessons {
+		if !l.Ours() {
+			custom.Lessons = append(custom.Lessons, s.card(l, p.page))
+		}
+	}
+	if len(custom.Lessons) > 0 {
+		p.Parts = append(p.Parts, custom)
+	}
 }
 
 // lost is the page that a server shows in the place of one that is not there.
@@ -107,15 +123,31 @@ const lost = "404.html"
 
 // card is the lesson with the picture that stands for it. Only steps that matter have one.
 func (s *site) card(l *scenarios.Lesson, p page) card {
-	folder := p.Root + lessonFolder(p.Lang, l.ID)
-	c := card{Place: l.Place(), Title: l.Text(p.Lang, "title"), Question: text.Plain(l.Text(p.Lang, "question")), Href: folder}
-	if cover, ok := s.covers.Load(p.Lang + l.ID); ok {
-		c.Pic = cover.(panel)
-		c.Pic.SVG, c.Pic.Dark = folder+c.Pic.SVG, folder+c.Pic.Dark
-		c.Pic.Alt = ""
-	}
-	return c
+	folder, pic := s.cover(l, p.Lang)
+	pic.SVG, pic.Dark, pic.Alt = p.Root+folder+pic.SVG, p.Root+folder+pic.Dark, ""
+	return card{Place: l.Place(), Title: lessonTitle(l, p.Lang), Question: text.Plain(l.Text(p.Lang, "question")), Href: p.lessonLink(l).Href, Pic: pic}
 }
+
+// cover returns a lesson's folder and cover image. The image is zero if the lesson was not selected.
+func (s *site) cover(l *scenarios.Lesson, lang string) (folder string, pic panel) {
+	lang = s.lessonLang(lang)
+	if stored, ok := s.covers.Load(lang + l.ID); ok {
+		pic = stored.(panel)
+	}
+	return lessonFolder(lang, l.ID), pic
+}
+
+// Doc links to a page of the docs, in English if it is not translated.
+func (p page) Doc(name string) string {
+	file := "docs/" + name + ".html"
+	if p.site.hasDoc(langFolder(p.Lang) + file) {
+		return p.Home + file
+	}
+	return p.Root + file
+}
+
+// Repository returns the URL of the source code.
+func (page) Repository() string { return "https://github.com/informerscope/informerscope" }
 
 // App is a link into the program, in the page's language.
 func (p page) App(hash string) string { return p.Program + "#" + hash + "&lang=" + p.Lang }
@@ -137,6 +169,7 @@ func (p page) Menu() []entry {
 		{"play", p.T("nav.play"), p.App("p=play")},
 		{"edit", p.T("nav.edit"), p.App("p=edit")},
 		{"docs", p.T("nav.docs"), p.Home + "docs/"},
+		{"source", "GitHub", p.Repository()},
 	}
 }
 

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"bytes"
 	"compress/gzip"
 	"encoding/base64"
 	"fmt"
@@ -63,15 +62,11 @@ func (s *site) single() error {
 	}
 	var files strings.Builder
 	for _, name := range list {
-		var packed bytes.Buffer
-		z, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression)
-		if _, err := z.Write(read(name)); err != nil {
-			return err
+		gz := s.tree.Get(s.app + name + ".gz")
+		if gz == nil {
+			gz = gzipped(read(name), gzip.BestCompression)
 		}
-		if err := z.Close(); err != nil {
-			return err
-		}
-		fmt.Fprintf(&files, "<script type=\"text/plain\" data-file=\"web/%s\">%s</script>\n", name, base64.StdEncoding.EncodeToString(packed.Bytes()))
+		fmt.Fprintf(&files, "<script type=\"text/plain\" data-file=\"web/%s\">%s</script>\n", name, base64.StdEncoding.EncodeToString(gz))
 	}
 	if failed != nil {
 		return fmt.Errorf("single.html: %w", failed)

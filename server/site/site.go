@@ -10,13 +10,13 @@ import (
 	"io/fs"
 	"path"
 	"runtime"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/raster"
 	"github.com/informerscope/informerscope/web/locales"
@@ -34,23 +34,37 @@ type Options struct {
 	Progress  func(line string) // is told how far it is; nil is not
 
 	Scale float64  // pixels of a PNG for each of the picture; 0 is 1.5
-	Only  []string // the lessons to write pages of, for a quick look; nil is all
+	Only  []string // the lessons to write, by id or course number; nil means all
+
+	Languages     []string // the languages to write; empty means all
+	NoPrecompress bool     // omit the .br and .gz copies, except app.wasm.gz
+	EmbedOnly     bool     // write only the web app, the embed script and the step images
 }
 
 // v1 is the folder of the program. Its name is a promise: what a link says below it stays understood.
 const v1 = "v1/"
 
+// serveFolder is where the serve command has the web app's files. Snippets can refer to it.
+const serveFolder = "web/"
+
+// Paths within the web app's folder.
+const (
+	wasmFile  = "dist/app.wasm"
+	heroImage = "dist/stills/home.svg"
+)
+
 // site is one site in the making.
 type site struct {
 	Options
-	tree      *Tree
-	fonts     chan *raster.Fonts // one for each that draws: they are no one else's while they are used
-	app       string             // the folder of the program's files, "v1/web-0123456789abcdef/"
-	css       string             // "assets/site-01234567.css"
-	registers string             // "assets/offline-01234567.js"
-	done      atomic.Int32
-	covers    sync.Map          // language and id → panel, the picture that stands for a lesson
-	ownFiles  map[string][]byte // of --scenarios
+	tree       *Tree
+	fonts      chan *raster.Fonts  // one for each that draws: they are no one else's while they are used
+	app        string              // the folder of the program's files, "v1/web-0123456789abcdef/"
+	assetPaths map[string]string   // "site.css" → "assets/site-01234567.css"
+	lessons    []*scenarios.Lesson // the selected lessons, in course order
+	langs      []string            // the selected languages
+	done       atomic.Int32
+	covers     sync.Map          // language and id → panel, the picture that stands for a lesson
+	ownFiles   map[string][]byte // of --scenarios
 }
 
 // Make makes the site in memory.
@@ -58,11 +72,9 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	if _, err := fs.Stat(o.Web, "dist/app.wasm"); err != nil {
 		return nil, errors.New("the page's program is not in this build: run make wasm first")
 	}
-	if o.Progress == nil {
-		o.Progress = func(string) {}
-	}
+	o.Progress = serialized(o.Progress)
 	if o.Scale == 0 {
-		o.Scale = 1.5
+		o.Scale = lessonfiles.DefaultScale
 	}
 	if old, err := strange(o.Web); err != nil {
 		return nil, err
@@ -74,55 +86,48 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.fonts = make(chan *raster.Fonts, runtime.GOMAXPROCS(0))
-	for range cap(s.fonts) {
-		f, err := raster.LoadFonts(o.Web, nil, nil)
-		if err != nil {
+	if err := s.selectContent(own); err != nil {
+		return nil, err
+	}
+	s.Progress("copying the web app")
+	stages := []func() error{s.assets, s.program, s.hostFiles, func() error { return s.renderLessons(ctx) }}
+	if s.EmbedOnly {
+		stages = append(stages, s.embedHome)
+	} else {
+		stages = append(stages, s.shelves, s.docs, s.examples, s.single, s.siteMap, s.redirectOmitted, s.offline)
+	}
+	if !s.NoPrecompress {
+		stages = append(stages, func() error { return s.pack(ctx) })
+	}
+	for _, stage := range stages {
+		if err := stage(); err != nil {
 			return nil, err
+		}
+	}
+	return s.tree, nil
+}
+
+// renderLessons writes the pages and images of the selected lessons.
+func (s *site) renderLessons(ctx context.Context) error {
+	s.fonts = make(chan *raster.Fonts, min(runtime.GOMAXPROCS(0), len(s.lessons)))
+	for range cap(s.fonts) {
+		f, err := raster.LoadFonts(s.Web, nil, nil)
+		if err != nil {
+			return err
 		}
 		s.fonts <- f
 	}
-	if err := s.program(); err != nil {
-		return nil, err
-	}
-	if err := s.single(); err != nil {
-		return nil, err
-	}
-	if err := s.assets(); err != nil {
-		return nil, err
-	}
 	var work []func() error
-	lessons := append(scenarios.InOrder(), own...)
-	for _, l := range lessons {
-		if s.Only != nil && !slices.Contains(s.Only, l.ID) {
-			continue
-		}
+	for _, l := range s.lessons {
 		work = append(work, func() error {
 			if err := s.lesson(l); err != nil {
 				return fmt.Errorf("%s: %w", l.ID, err)
 			}
-			s.Progress(fmt.Sprintf("%d of %d lessons: %s", s.done.Add(1), len(lessons), l.ID))
+			s.Progress(fmt.Sprintf("rendered lesson %d of %d: %s", s.done.Add(1), len(s.lessons), l.ID))
 			return nil
 		})
 	}
-	if err := each(ctx, work); err != nil {
-		return nil, err
-	}
-	if err := s.shelves(own); err != nil {
-		return nil, err
-	}
-	if err := s.docs(); err != nil {
-		return nil, err
-	}
-	if err := s.examples(); err != nil {
-		return nil, err
-	}
-	s.siteMap()
-	if err := s.offline(); err != nil {
-		return nil, err
-	}
-	s.Progress("packing")
-	return s.tree, s.pack(ctx)
+	return each(ctx, work)
 }
 
 // strange names the lessons and words of ours that the page's program does not have: it was built before or after. They
@@ -138,8 +143,9 @@ func strange(web fs.FS) (names []string, err error) {
 		}
 	}
 	for _, lang := range locales.Langs() {
-		data, _ := locales.JSON(lang)
-		has(lang+".json", string(data))
+		if data, _ := locales.JSON(lang); !containsMessages(program, data) {
+			names = append(names, lang+".json")
+		}
 	}
 	for _, l := range scenarios.List() {
 		for _, name := range []string{l.ID + ".iq", l.ID + "." + scenarios.Languages[1] + ".md"} {
@@ -149,6 +155,23 @@ func strange(web fs.FS) (names []string, err error) {
 		}
 	}
 	return names, nil
+}
+
+// containsMessages reports whether program has every line of a message catalog. The catalog
+// is merged from several files, so it is not in the binary in one piece.
+func containsMessages(program, catalog []byte) bool {
+	rest := program // most lines follow the previous one
+	for line := range bytes.Lines(catalog) {
+		line = bytes.Trim(line, "{}, \t\n")
+		var found bool
+		if _, rest, found = bytes.Cut(rest, line); found {
+			continue
+		}
+		if _, rest, found = bytes.Cut(program, line); !found {
+			return false
+		}
+	}
+	return true
 }
 
 // some names the first of them.
@@ -195,7 +218,7 @@ func (s *site) program() error {
 			return err
 		}
 		data, err := fs.ReadFile(s.Web, name)
-		if err != nil || packed(name) || reveals(name) {
+		if err != nil || packed(name) || reveals(name) || s.omitsWebFile(name) {
 			return err
 		}
 		fmt.Fprintf(sum, "%s %d\n", name, len(data))
@@ -210,22 +233,22 @@ func (s *site) program() error {
 	s.app = v1 + folder
 	for name, data := range all {
 		s.tree.Put(s.app+name, data)
-	}
-	script, err := files.ReadFile("assets/offline.js")
-	if err != nil {
-		return err
-	}
-	s.registers = s.hashed("assets/offline.js", script)
-	index := bytes.ReplaceAll(s.Index, []byte("web/"), []byte(folder))
-	index = bytes.Replace(index, []byte("</head>"), []byte(`<script src="`+up(v1)+s.registers+`" defer></script>`+"\n</head>"), 1)
-	s.tree.Put(v1+"index.html", index)
-	for _, name := range []string{"embed.js", "embed.d.ts"} { // their names are a promise, too
-		data, err := fs.ReadFile(s.Web, name)
-		if err != nil {
-			return err
+		// Snippets use URLs that do not change between versions.
+		switch dir := path.Dir(name); {
+		case strings.HasPrefix(name, "embed"):
+			s.tree.Put(v1+name, data)
+			s.tree.Put(serveFolder+name, data)
+		case !s.EmbedOnly && path.Dir(dir) == "dist/stills" && path.Ext(name) == ".svg" && hasLesson(s.lessons, path.Base(dir)):
+			s.tree.Put(serveFolder+name, data)
 		}
-		s.tree.Put(v1+name, data)
 	}
+	// The browser decompresses this copy itself if the server does not compress responses.
+	s.tree.Put(s.app+wasmFile+".gz", s.gzippedWasm(all[wasmFile]))
+	index := bytes.ReplaceAll(s.Index, []byte(serveFolder), []byte(folder))
+	if !s.EmbedOnly {
+		index = bytes.Replace(index, []byte("</head>"), []byte(`<script src="`+up(v1)+s.assetPaths["offline.js"]+`" defer></script>`+"\n</head>"), 1)
+	}
+	s.tree.Put(v1+"index.html", index)
 	return nil
 }
 

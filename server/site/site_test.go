@@ -48,7 +48,7 @@ func built(t *testing.T) fs.FS {
 func options(t *testing.T) Options {
 	root := &cobra.Command{Use: "informerscope"}
 	root.AddCommand(Command(nil, nil, nil))
-	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3}
+	return Options{Index: informerscope.IndexHTML, Web: built(t), Docs: informerscope.Docs, Commands: root, Quality: 1, Scale: .3, NoPrecompress: true}
 }
 
 // whole makes the site of all lessons, for a look at all its links: go test ./server/site -run EveryWay -whole
@@ -78,12 +78,6 @@ func madeSite(t *testing.T) *Tree {
 		t.Fatal(small.err)
 	}
 	return small.tree
-}
-
-// isLeftOut reports whether a link goes to a lesson whose pages the small site lacks.
-func isLeftOut(name string) bool {
-	name = strings.TrimPrefix(name, "zh/")
-	return !*whole && strings.HasPrefix(name, "s/") && !slices.Contains(few, strings.Split(name, "/")[1])
 }
 
 type attribute struct{ of, name, value string }
@@ -150,12 +144,12 @@ func TestOnlyABaseMakesAddresses(t *testing.T) {
 		t.Errorf("oEmbed says %s", e)
 	}
 	o := options(t)
-	o.Only = []string{"half-replaced"}
+	o.Only, o.Languages = few[:1], []string{"en"}
 	bare, err := Make(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if page := string(bare.Get("s/half-replaced/index.html")); strings.Contains(page, "canonical") || strings.Contains(page, "og:") || strings.Contains(page, "oembed") {
+	if page := string(bare.Get("s/" + few[0] + "/index.html")); page == "" || strings.Contains(page, "canonical") || strings.Contains(page, "og:") || strings.Contains(page, "oembed") {
 		t.Error("a page claims an address that nobody gave")
 	}
 	if bare.Get("sitemap.xml") != nil {

@@ -58,6 +58,11 @@ func (t *Tree) WriteTo(dir string) error {
 		return err
 	}
 	names := t.Names()
+	if have, err := os.ReadFile(filepath.Join(dir, headersFile)); err == nil && !isGenerated(have) {
+		// The user's own header rules are neither replaced nor removed.
+		isHeaders := func(name string) bool { return name == headersFile }
+		names, old = slices.DeleteFunc(names, isHeaders), slices.DeleteFunc(old, isHeaders)
+	}
 	for _, name := range names {
 		if slices.Contains(old, name) {
 			continue
@@ -88,7 +93,7 @@ func (t *Tree) WriteTo(dir string) error {
 		}
 	}
 	for _, name := range old {
-		if t.Get(name) == nil {
+		if _, current := slices.BinarySearch(names, name); !current {
 			if err := remove(dir, name); err != nil {
 				return err
 			}

@@ -1,16 +1,35 @@
-// Registers the site's service worker, so that what was read once is there without a network. A page in
-// a frame is left alone: it is another's.
+// Registers the site's service worker and tells it what this page used. Embeds register nothing.
 (() => {
   "use strict";
   if (window !== window.top || !window.isSecureContext || /[#&]embed(&|$)/.test(location.hash)) return;
   const worker = new URL("../sw.js", document.currentScript.src).href;
-  addEventListener("load", async () => {
-    await window.informerscope?.up; // what is fetched to be kept waits for the program of a page that has one
-    try {
-      const policy = window.trustedTypes?.createPolicy("informerscope-offline", { createScriptURL: () => worker });
-      await navigator.serviceWorker.register(policy ? policy.createScriptURL("") : worker);
-    } catch (err) {
-      console.info("informerscope: not kept for offline use: " + err);
-    }
-  });
+  const loaded = new Promise((done) => addEventListener("load", done));
+
+  async function register() {
+    await loaded;
+    await window.informerscope?.up; // do not compete with the app's download
+    const policy = window.trustedTypes?.createPolicy("informerscope-offline", { createScriptURL: () => worker });
+    return navigator.serviceWorker.register(policy ? policy.createScriptURL("") : worker);
+  }
+  const registered = register().catch((err) => console.info("informerscope: offline use is not available: " + err));
+
+  // send also reaches a newer worker that has not taken over yet.
+  async function send(message) {
+    const r = await registered;
+    if (!r) return;
+    for (const w of [r.installing, r.waiting, r.active]) w?.postMessage(message);
+    r.addEventListener("updatefound", () => r.installing?.postMessage(message));
+  }
+
+  // The first page of a visit loads before the worker can see its requests.
+  if (!navigator.serviceWorker?.controller) {
+    const visited = () => send({ visited: [location.href, ...performance.getEntriesByType("resource").map((e) => e.name)] });
+    navigator.serviceWorker?.addEventListener("controllerchange", visited, { once: true });
+    registered.then(visited);
+  }
+
+  // The app runs either in this page or in the web component of a lesson page.
+  const cacheApp = (app) => app?.up.then(() => send({ app: true, gzip: String(app.wasm).endsWith(".gz") }));
+  cacheApp(window.informerscope);
+  addEventListener("ready", (e) => cacheApp(e.target.client?.frame.contentDocument?.defaultView.informerscope));
 })();

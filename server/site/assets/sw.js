@@ -1,58 +1,99 @@
-// The site's service worker: what was read once is there without a network. It keeps the program and
-// the pages in front of it at the first visit, and any other file of the site once it was asked for.
-// Files whose names change with their content are taken from what is kept; all others are asked for
-// anew, and taken from there only when no answer comes. So nobody stays with an old version.
+// The site's service worker. It caches the home and course pages when it is installed, other pages
+// when they are visited, and the web app once it has been started. Files with a content hash in
+// their path come from the cache. All others come from the network, with the cache as a fallback.
 "use strict";
-const FILES = [/* the files of the first visit */];
-const KEPT = /^(v1\/web-[0-9a-f]+|assets)\//;
+const FILES = [/* install files */];
+const APP_FILES = [/* app files */];
+const WASM = "" /* wasm */;
+const OFFLINE_PAGE = "" /* offline page */;
 const SCOPE = self.registration.scope;
-const OURS = "informerscope " + new URL(SCOPE).pathname + " "; // other sites may stand on the same host
-const NAME = OURS + "/* the sum of these files */";
-const PATIENCE = 4000; // ms
+const OURS = "informerscope " + new URL(SCOPE).pathname + " "; // other sites may share the origin
+const NAME = OURS + "" /* version */;
+const NETWORK_TIMEOUT_MS = 4000;
 
-self.addEventListener("install", (e) => e.waitUntil(keep()));
-self.addEventListener("activate", (e) => e.waitUntil(tidy()));
-self.addEventListener("fetch", (e) => {
-  const r = e.request;
-  if (r.method !== "GET" || r.headers.has("range") || r.destination === "iframe" || !r.url.startsWith(SCOPE)) return;
-  const path = new URL(r.url).pathname.slice(new URL(SCOPE).pathname.length);
-  if (/(^|\/)api(\/|$)/.test(path)) return; // a cluster's
-  e.respondWith(KEPT.test(path) ? known(r) : fresh(r));
-});
+const pathOf = (url) => new URL(url, SCOPE).pathname.slice(new URL(SCOPE).pathname.length);
+const isImmutable = (url) => /^(v1\/web-[0-9a-f]+|assets)\//.test(pathOf(url));
+const isWasm = (url) => /\.wasm(\.gz)?$/.test(pathOf(url));
 
-async function keep() {
-  const cache = await caches.open(NAME);
-  // What changes under its name is asked for anew; the rest the browser may have already.
-  await Promise.all(FILES.map((f) => cache.add(new Request(new URL(f, SCOPE), { cache: KEPT.test(f) ? "default" : "no-cache" }))));
+// isStatic excludes the routes of a Kubernetes API or of `informerscope serve` behind the same host.
+function isStatic(url) {
+  if (!url.startsWith(SCOPE)) return false;
+  const path = pathOf(url);
+  return /^(zh\/)?(docs|s)\//.test(path) || !/(^|\/)(apis?|informerscope\/v1|version|healthz|readyz)(\/|$)/.test(path);
 }
 
-// tidy drops what older versions kept. It runs once no page of theirs is open any more.
-async function tidy() {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(OURS) && name !== NAME) await caches.delete(name);
+// keyOf gives x/ and x/index.html one cache key, and likewise x and x.html.
+const keyOf = (url) => SCOPE + pathOf(url).replace(/\.html$/, "").replace(/(^|\/)index$/, "$1");
+
+self.addEventListener("install", (e) => e.waitUntil(install()));
+self.addEventListener("activate", (e) => e.waitUntil(activate()));
+self.addEventListener("message", (e) => {
+  const { app, gzip, visited = [] } = e.data;
+  const work = app ? [cacheApp(gzip)] : visited.filter((url) => isStatic(url) && !isWasm(url)).map(add);
+  e.waitUntil(Promise.allSettled(work)); // the next visit tries again
+});
+self.addEventListener("fetch", (e) => {
+  const r = e.request;
+  if (r.method !== "GET" || r.headers.has("range") || !isStatic(r.url)) return;
+  e.respondWith(isImmutable(r.url) ? cacheFirst(r) : networkFirst(r));
+});
+
+const olderCaches = async () => (await caches.keys()).filter((name) => name.startsWith(OURS) && name !== NAME);
+
+// install also caches the app if the previous version had it, so that an update never ends offline use.
+async function install() {
+  await Promise.all(FILES.map(add));
+  for (const name of await olderCaches()) {
+    const wasm = (await (await caches.open(name)).keys()).find((r) => isWasm(r.url));
+    if (wasm) return cacheApp(wasm.url.endsWith(".gz"));
   }
+}
+
+// activate runs once no page of an older version is open.
+async function activate() {
+  for (const name of await olderCaches()) await caches.delete(name);
   await self.clients.claim();
 }
 
-const find = async (request) => (await caches.open(NAME)).match(request, { ignoreSearch: true, ignoreVary: true });
+// cacheApp adds the binary last, so a cached binary means that the whole app is cached.
+async function cacheApp(gzip) {
+  await Promise.all(APP_FILES.map(add));
+  await add(gzip ? WASM + ".gz" : WASM);
+}
 
-async function ask(request) {
-  const answer = await fetch(request);
-  if (answer.status === 200 && answer.type === "basic" && !answer.redirected) {
-    const copy = answer.clone();
-    caches.open(NAME).then((cache) => cache.put(request, copy)).catch(() => {}); // a full disk keeps nobody from reading
+const find = (url, cacheName) => caches.match(keyOf(url), { cacheName, ignoreVary: true });
+
+// add puts a file into this version's cache unless it is already there.
+async function add(url) {
+  if (await find(url, NAME)) return;
+  const response = isImmutable(url) ? (await find(url)) || (await fetch(url)) : await fetch(new URL(url, SCOPE), { cache: "no-cache" });
+  if (!response.ok) throw new Error("HTTP " + response.status + " for " + url);
+  await store(url, response);
+}
+
+async function store(url, response) {
+  if (response.redirected) {
+    if (keyOf(response.url) !== keyOf(url)) return; // a login page, for example
+    response = new Response(response.body, response); // browsers refuse to navigate to a redirected response
   }
-  return answer;
+  await (await caches.open(NAME)).put(keyOf(url), response);
 }
 
-async function known(request) { return (await find(request)) || ask(request); }
-
-async function fresh(request) {
-  const asked = ask(request), late = new Promise((done) => setTimeout(done, PATIENCE));
-  const answer = await Promise.race([asked, late]).catch(() => null);
-  return answer || (await find(request)) || asked.catch(() => (request.mode === "navigate" ? gone() : Response.error()));
+// download does not cache the binary: the page may cancel the request and load the .gz copy instead.
+async function download(r) {
+  const response = await fetch(r);
+  if (response.status === 200 && response.type === "basic" && !isWasm(r.url)) {
+    store(r.url, response.clone()).catch(() => {}); // a full disk must not break the page
+  }
+  return response;
 }
 
-// gone is said of a page that was never visited.
-const GONE = "" /* that page */;
-const gone = () => new Response(GONE.replaceAll("SCOPE", SCOPE), { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
+async function cacheFirst(r) { return (await find(r.url)) || download(r); }
+
+async function networkFirst(r) {
+  const pending = download(r), timeout = new Promise((done) => setTimeout(done, NETWORK_TIMEOUT_MS));
+  const response = await Promise.race([pending, timeout]).catch(() => null);
+  return response || (await find(r.url, NAME)) || pending.catch(() => (r.mode === "navigate" ? offlinePage() : Response.error()));
+}
+
+const offlinePage = () => new Response(OFFLINE_PAGE.replaceAll("SCOPE", SCOPE), { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
