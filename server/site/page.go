@@ -122,7 +122,7 @@ func (s *site) twin(name string) bool {
 	if strings.HasPrefix(strings.TrimPrefix(name, langFolder(scenarios.Languages[1])), "docs/") {
 		return s.hasDoc(name)
 	}
-	return true
+	return !strings.HasPrefix(name, "s/") || s.langs[0] == scenarios.Languages[0]
 }
 
 var templates = template.Must(template.New("").Funcs(template.FuncMap{"arg": arg, "rich": rich}).ParseFS(files, "templates/*.html"))
@@ -138,7 +138,7 @@ func (s *site) render(name, of string, data any) error {
 	}
 	html := b.Bytes()
 	if of == "doc.html" {
-		html = s.fillHost(html)
+		html = s.fillHost(s.relinkOmitted(name, html))
 	}
 	s.tree.Put(name, html)
 	return nil

@@ -1,6 +1,11 @@
 package site
 
-import "github.com/informerscope/informerscope/scenarios"
+import (
+	"path"
+	"regexp"
+
+	"github.com/informerscope/informerscope/scenarios"
+)
 
 // redirectPage sends a visitor to the web app. It replaces a page that was not selected,
 // because snippets and the docs link to its URL.
@@ -38,4 +43,18 @@ func (s *site) redirectOmitted() error {
 		}
 	}
 	return nil
+}
+
+// lessonFileLink matches a relative link to a file in a lesson's folder, and captures the folder.
+var lessonFileLink = regexp.MustCompile(`href="((?:\.\./)+(?:\w+/)?s/[\w-]+/)[\w.-]+"`)
+
+// relinkOmitted points links to the files of an omitted lesson at that lesson's redirect page.
+func (s *site) relinkOmitted(name string, html []byte) []byte {
+	return lessonFileLink.ReplaceAllFunc(html, func(link []byte) []byte {
+		folder := string(lessonFileLink.FindSubmatch(link)[1])
+		if s.tree.Get(path.Join(path.Dir(name), folder, "handout.html")) != nil {
+			return link
+		}
+		return []byte(`href="` + folder + `"`)
+	})
 }
