@@ -10,16 +10,24 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // file is one of the page's files, as it is served. Which there are is settled when the Gate is made.
 type file struct {
 	contentType string
-	etag        string
-	plain       []byte
-	packed      map[string][]byte // by content encoding, from name.br and name.gz beside it
+	plain       loader
+	packed      map[string]loader // by content encoding, from name.br and name.gz beside it
 	redirect    string            // if set, the response is a redirect to this URL
 }
+
+// content is a file in one encoding.
+type content struct {
+	body []byte
+	etag string
+}
+
+type loader func() (content, error)
 
 // contentTypes are those that the system's table may lack or get wrong.
 var contentTypes = map[string]string{
@@ -29,7 +37,7 @@ var contentTypes = map[string]string{
 	".iq": "text/plain; charset=utf-8", ".ts": "text/plain; charset=utf-8",
 }
 
-// readFiles reads the page and everything in web. The map is by URL path.
+// readFiles lists the page and everything in web. The map is by URL path.
 func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 	files := map[string]*file{}
 	if index == nil {
@@ -41,11 +49,7 @@ func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
 		}
-		body, err := fs.ReadFile(web, name)
-		if err != nil {
-			return err
-		}
-		files["/web/"+name] = newFile(name, body)
+		files["/web/"+name] = lazyFile(name, func() ([]byte, error) { return fs.ReadFile(web, name) })
 		return nil
 	})
 	if err != nil {
@@ -55,7 +59,7 @@ func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 		for name, f := range files {
 			if base, ok := files[strings.TrimSuffix(name, ext)]; ok && strings.HasSuffix(name, ext) {
 				if base.packed == nil {
-					base.packed = map[string][]byte{}
+					base.packed = map[string]loader{}
 				}
 				base.packed[encoding] = f.plain
 			}
@@ -66,8 +70,17 @@ func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 }
 
 func newFile(name string, body []byte) *file {
-	sum := sha256.Sum256(body)
-	return &file{contentType: typeOf(name), etag: `"` + hex.EncodeToString(sum[:12]) + `"`, plain: body}
+	return lazyFile(name, func() ([]byte, error) { return body, nil })
+}
+
+// lazyFile returns a file that is read once, on first request. Reading can be expensive,
+// because the embedded assets are stored compressed.
+func lazyFile(name string, read func() ([]byte, error)) *file {
+	return &file{contentType: typeOf(name), plain: sync.OnceValues(func() (content, error) {
+		body, err := read()
+		sum := sha256.Sum256(body)
+		return content{body, `"` + hex.EncodeToString(sum[:12]) + `"`}, err
+	})}
 }
 
 func typeOf(name string) string {
@@ -102,23 +115,29 @@ func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.Set("Vary", "Accept-Encoding")
-	body, etag := f.plain, f.etag
+	load := f.plain
 	for _, encoding := range []string{"br", "gzip"} {
 		if packed, ok := f.packed[encoding]; ok && acceptsEncoding(r, encoding) {
 			h.Set("Content-Encoding", encoding)
-			body, etag = packed, strings.TrimSuffix(f.etag, `"`)+"-"+encoding+`"`
+			load = packed
 			break
 		}
 	}
-	h.Set("ETag", etag)
-	if r.Header.Get("If-None-Match") == etag {
+	c, err := load()
+	if err != nil {
+		h.Del("Content-Encoding")
+		http.Error(w, "cannot read this file of the web app; restart informerscope", http.StatusInternalServerError)
+		return
+	}
+	h.Set("ETag", c.etag)
+	if r.Header.Get("If-None-Match") == c.etag {
 		h.Del("Content-Encoding")
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
 	h.Set("Content-Type", f.contentType)
-	h.Set("Content-Length", strconv.Itoa(len(body)))
-	_, _ = w.Write(body) // a client that has gone is no news
+	h.Set("Content-Length", strconv.Itoa(len(c.body)))
+	_, _ = w.Write(c.body) // a client that has gone is no news
 }
 
 // acceptsEncoding reports whether the client takes encoding, which it must name.
