@@ -84,7 +84,7 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 	p.Wait(`document.querySelector("informer-scope")`)
 	p.Shot("offline-lesson")
 	p.Do(chromedp.Navigate(url + "gallery/")) // and this was not
-	p.Wait(`document.querySelector("h1").innerText === "There is no network."`)
+	p.Wait(`document.querySelector("h1").innerText === "You are offline"`)
 	p.Shot("offline-gone")
 	for _, v := range p.violations() {
 		t.Errorf("the page in the place of one that was not read: %s", v)

@@ -131,7 +131,7 @@ func TestTheSiteWorksFromAnyFolder(t *testing.T) {
 	p.Wait(inFrame + `.querySelector("[data-answer]")`)
 	p.Shot("site-quiz-asked")
 	Eval[bool](p, `(`+inFrame+`.querySelector("[data-answer]").click(), true)`)
-	p.Wait(`document.querySelectorAll("tbody tr").length === 1 && document.querySelector("#score").innerText.includes("of 1 right")`)
+	p.Wait(`document.querySelectorAll("tbody tr").length === 1 && document.querySelector("#score").innerText.includes("of 1 correct")`)
 	p.Shot("site-quiz")
 	p.Do(chromedp.Navigate(url + "docs/examples/deck.html"))
 	p.Wait(`document.querySelector(".reveal.ready")`)

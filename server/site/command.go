@@ -19,24 +19,27 @@ func Command(index []byte, web, docs fs.FS) *cobra.Command {
 	dir, fast := "", false
 	cmd := &cobra.Command{
 		Use:   "site -o DIR",
-		Short: "Write the page as a folder that any web server can serve",
-		Long: `site writes everything into a folder: the page, and around it pages that need no script: the
-course, a gallery, one page a lesson with its pictures and a sheet to print, the docs. The folder
-works from any web server, at / or below, and needs nothing behind it. Files that are fetched often
-lie there packed as well, as name.br and name.gz.
+		Short: "Write the web app, lessons and docs as a static site",
+		Long: `Write a folder that any static web server can serve, under any path. It contains the web app,
+the docs, and a page with images and a printable handout for each lesson.
 
---base says where the folder will be found. With it, pages carry what others read from afar: canonical
-links, pictures for link previews, oEmbed and a site map.
+To embed lessons in your own blog or docs, use --embed-only with --lessons for a much smaller
+folder. The web app always contains the whole course; --lessons and --lang select the pages
+and images.
 
-The folder may hold an earlier site: what is no longer in it is removed. Files that are not ours are
-left alone.`,
-		Example: `  informerscope site -o public
-  informerscope site -o public --base https://docs.example.org/informerscope/
-  informerscope site -o public --scenarios lessons/`,
+Set --base to the URL where you will publish the folder. It fills in the docs' snippets and
+adds canonical links, link previews, oEmbed and a sitemap.
+
+If you write to the same folder again, outdated files from the previous run are removed.
+Files that you added are kept.`,
+		Example: `  informerscope site -o public --base https://docs.example.org/informerscope/
+  informerscope site -o public --lang en --no-precompress
+  informerscope site -o public --scenarios lessons/
+  informerscope site -o static/informerscope --embed-only --lessons dirty-and-processing`,
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if dir == "" {
-				return cli.Usagef("-o is missing: name the folder to write, such as public")
+				return cli.Usagef("-o is missing: specify the output folder, for example -o public")
 			}
 			if cmd.Flags().Changed("lessons") && len(o.Only) == 0 {
 				return cli.Usagef("--lessons is empty: list at least one lesson, or omit the flag to write all lessons")
@@ -68,14 +71,14 @@ left alone.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVarP(&dir, "output", "o", "", "`folder` to write; it is made")
-	set.StringVar(&o.Base, "base", "", "`URL` at which the folder will be found")
-	set.StringVar(&o.Scenarios, "scenarios", "", "`folder` of .iq files of yours, which get pages as the course has")
+	set.StringVarP(&dir, "output", "o", "", "output `folder`, created if it does not exist")
+	set.StringVar(&o.Base, "base", "", "`URL` where you will publish the folder")
+	set.StringVar(&o.Scenarios, "scenarios", "", "`folder` of your own .iq lessons to add to the site")
 	set.StringSliceVar(&o.Only, "lessons", nil, "comma-separated `list` of lesson ids or course numbers to write (default: all)")
 	set.StringSliceVar(&o.Languages, "lang", nil, "comma-separated `list` of languages to write: en, zh (default: both)")
 	set.BoolVar(&o.EmbedOnly, "embed-only", false, "write only the web app, the embed script and the step images")
 	set.BoolVar(&o.NoPrecompress, "no-precompress", false, "omit the .br and .gz copies, for hosts that compress responses themselves")
-	set.BoolVar(&fast, "fast", false, "pack quickly instead of well")
+	set.BoolVar(&fast, "fast", false, "compress faster, at the cost of larger .br and .gz copies")
 	return cmd
 }
 
@@ -86,7 +89,7 @@ func base(s string) (string, error) {
 	}
 	u, err := url.Parse(s)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
-		return "", cli.Usagef("--base %q: want an address such as https://docs.example.org/informerscope/", s)
+		return "", cli.Usagef("--base %q: expected an http or https URL without a query, fragment or user name, such as https://docs.example.org/informerscope/", s)
 	}
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
 }

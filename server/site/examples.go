@@ -39,5 +39,5 @@ func (s *site) examples() error {
 }
 
 // unbuilt stands for reveal.js where there is none.
-const unbuilt = `export default class { initialize() { throw new Error("reveal.js was not built: install npm, and run make again"); } }
+const unbuilt = `export default class { initialize() { throw new Error("This example needs reveal.js, which is missing because Informerscope was built without npm."); } }
 `

@@ -267,7 +267,7 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 		return nil, err
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("--scenarios %s: there is no file there that ends in .iq", dir)
+		return nil, fmt.Errorf("--scenarios %s: no .iq files found in this folder", dir)
 	}
 	slices.Sort(names)
 	s.ownFiles = map[string][]byte{}
@@ -281,7 +281,7 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 			return nil, err
 		}
 		if scenarios.Find(l.ID) != nil || slices.ContainsFunc(own, func(o *scenarios.Lesson) bool { return o.ID == l.ID }) {
-			return nil, fmt.Errorf("%s: there is a lesson with the id %s already: give it another", name, l.ID)
+			return nil, fmt.Errorf("%s: the id %q is already used by another lesson; choose a different id", name, l.ID)
 		}
 		for _, lang := range scenarios.Languages[1:] {
 			file := strings.TrimSuffix(name, ".iq") + "." + lang + ".md"
@@ -296,7 +296,7 @@ func (s *site) readOwn(dir string) (own []*scenarios.Lesson, err error) {
 			}
 		}
 		if bad := l.Check(); len(bad) > 0 {
-			return nil, fmt.Errorf("%s does not hold: %s; informerscope check tells all of it", name, bad[0])
+			return nil, fmt.Errorf("%s: assertion failed: %s; run \"informerscope check %[1]s\" for details", name, bad[0])
 		}
 		own = append(own, l)
 		s.ownFiles[l.ID+".iq"] = data

@@ -73,7 +73,7 @@ func (s *site) single() error {
 	}
 	before, after, ok := strings.Cut(page, "</body>")
 	if !ok || strings.Contains(page, `src="web/`) || strings.Contains(before, `href="web/app`) {
-		return fmt.Errorf("single.html: the page asks for files in a way that is not known here")
+		return fmt.Errorf("single.html: index.html loads a file that cannot be inlined")
 	}
 	s.tree.Put("single.html", []byte(before+files.String()+"</body>"+after))
 	return nil

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -70,7 +69,7 @@ type site struct {
 // Make makes the site in memory.
 func Make(ctx context.Context, o Options) (*Tree, error) {
 	if _, err := fs.Stat(o.Web, "dist/app.wasm"); err != nil {
-		return nil, errors.New("the page's program is not in this build: run make wasm first")
+		return nil, fmt.Errorf("the web app is not available: %w", err)
 	}
 	o.Progress = serialized(o.Progress)
 	if o.Scale == 0 {
@@ -79,7 +78,7 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 	if old, err := strange(o.Web); err != nil {
 		return nil, err
 	} else if len(old) > 0 {
-		o.Progress(fmt.Sprintf("warning: the page's program was built of other files than this command, %s: its lessons and words are not those of the pages around it; run make wasm, and build the command again", some(old)))
+		o.Progress(fmt.Sprintf("warning: the web app and this command were built from different versions of %s, so their text may differ; reinstall informerscope or rebuild the web app", some(old)))
 	}
 	s := &site{Options: o, tree: &Tree{}}
 	own, err := s.readOwn(o.Scenarios)

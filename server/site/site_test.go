@@ -252,13 +252,13 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	lesson = strings.Replace(strings.Replace(lesson, "id: three-adds-one-job", "id: mine", 1), "number: S01", "number: M01", 1)
 	o := options(t)
 	o.Scenarios, o.Only = dir, []string{"mine"}
-	if _, err := Make(t.Context(), o); err == nil || !strings.Contains(err.Error(), "no file there that ends in .iq") {
+	if _, err := Make(t.Context(), o); err == nil || !strings.Contains(err.Error(), "no .iq files found") {
 		t.Errorf("an empty folder: %v", err)
 	}
 	for bad, want := range map[string]string{
 		"nonsense": "mine.iq:1",
-		strings.Replace(lesson, "id: mine", "id: three-adds-one-job", 1): "there is a lesson with the id",
-		strings.Replace(lesson, "q=[a]", "q=[b]", 1):                     "does not hold",
+		strings.Replace(lesson, "id: mine", "id: three-adds-one-job", 1): "is already used by another lesson",
+		strings.Replace(lesson, "q=[a]", "q=[b]", 1):                     "assertion failed",
 	} {
 		write(bad)
 		if _, err := Make(t.Context(), o); err == nil || !strings.Contains(err.Error(), want) {
@@ -290,7 +290,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	if !strings.Contains(page, "v1/#src=..%2Fzh%2Fs%2Fmine%2Fmine.iq&amp;step=") || !strings.Contains(page, "没有在 client-go 上运行过") {
 		t.Error("the page of an own lesson does not lead to its file, or claims that client-go was asked")
 	}
-	if !strings.Contains(page, "这一课本身没有在 client-go 上运行过") || strings.Contains(string(tree.Get("s/mine/index.html")), "each lesson of the course is run") {
+	if !strings.Contains(page, "这一课本身没有在 client-go 上运行过") || strings.Contains(string(tree.Get("s/mine/index.html")), "Every lesson in the course is tested") {
 		t.Error("the page of an own lesson says at its bottom what holds of the course")
 	}
 	if got := string(tree.Get("s/mine/oembed-640.json")); !strings.Contains(got, "#embed\\u0026amp;src=..%2Fs%2Fmine%2Fmine.iq\\u0026amp;step=") {
@@ -299,7 +299,7 @@ func TestOwnLessonsBecomePages(t *testing.T) {
 	if told := strings.Join(said, "\n"); !strings.Contains(told, "mine.iq:3: not translated (zh): title") {
 		t.Errorf("half a translation is told as\n%s", told)
 	}
-	if tree.Get("zh/s/mine/mine.iq") == nil || !strings.Contains(string(tree.Get("course/index.html")), "Own lessons") {
+	if tree.Get("zh/s/mine/mine.iq") == nil || !strings.Contains(string(tree.Get("course/index.html")), "Custom lessons") {
 		t.Error("the own lesson is not in the course, or its text is missing")
 	}
 }

@@ -75,7 +75,7 @@ func (t *Tree) WriteTo(dir string) error {
 			return fmt.Errorf("%s: %w", filepath.Join(dir, name), err)
 		}
 		if !bytes.Equal(have, t.Get(name)) {
-			return fmt.Errorf("%s is there and was not written by this command: name another folder with -o, or remove it", filepath.Join(dir, name))
+			return fmt.Errorf("%s already exists and was not written by this command; remove it, or choose another folder with -o", filepath.Join(dir, name))
 		}
 	}
 	list, err := json.Marshal(names)
@@ -111,10 +111,10 @@ func readManifest(dir string) (names []string, err error) {
 		err = json.Unmarshal(data, &names)
 	}
 	if err == nil && slices.ContainsFunc(names, func(name string) bool { return !fs.ValidPath(name) }) {
-		err = errors.New("it names a file outside of the folder")
+		err = errors.New("it lists a file outside of the folder")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read (%w): remove the folder, or name another one with -o", filepath.Join(dir, manifest), err)
+		return nil, fmt.Errorf("cannot read %s: %w; choose an empty folder with -o", filepath.Join(dir, manifest), err)
 	}
 	return names, nil
 }

@@ -1,9 +1,9 @@
-// The keys belong to reveal.js; the lesson goes where slide and fragment say.
+// reveal.js handles the keyboard. The data-step of the current slide or fragment selects the lesson step.
 import Reveal from "./reveal.js";
 
 const deck = new Reveal({ hash: true, width: 1280, height: 720, center: false, margin: 0.06 });
 await deck.initialize();
-document.querySelector("aside.controls")?.setAttribute("role", "none"); // reveal.js makes its buttons a landmark within another
+document.querySelector("aside.controls")?.setAttribute("role", "none"); // reveal.js would nest one ARIA landmark in another
 
 async function go() {
   await customElements.whenDefined("informer-scope");
@@ -11,7 +11,7 @@ async function go() {
   for (const other of document.querySelectorAll("informer-scope")) if (other !== scope) other.stop();
   if (!scope) return;
   const shown = [...slide.querySelectorAll(".fragment.visible")].at(-1) ?? slide;
-  scope.start().seek(Number(shown.dataset.step)).catch((e) => console.warn(e.message)); // it waits until the lesson is up
+  scope.start().seek(Number(shown.dataset.step)).catch((e) => console.warn(e.message)); // seek waits until the lesson has loaded
 }
 for (const event of ["slidechanged", "fragmentshown", "fragmenthidden", "ready"]) deck.on(event, go);
 go();

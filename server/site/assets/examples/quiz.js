@@ -1,4 +1,4 @@
-// The first answer to each question counts. A question is named by its lesson and its gate.
+// The first answer to each question counts. The lesson id and `gate` identify a question.
 const first = new Map(), rows = document.querySelector("tbody");
 
 for (const scope of document.querySelectorAll("informer-scope")) {
@@ -7,8 +7,8 @@ for (const scope of document.querySelectorAll("informer-scope")) {
     if (first.has(name)) return;
     first.set(name, answer.correct);
     const row = rows.insertRow();
-    for (const text of [lesson, answer.gate, answer.correct ? "right" : "wrong"]) row.insertCell().textContent = text;
+    for (const text of [lesson, answer.gate, answer.correct ? "correct" : "incorrect"]) row.insertCell().textContent = text;
     const right = [...first.values()].filter(Boolean).length;
-    document.querySelector("#score").textContent = right + " of " + first.size + " right at the first answer.";
+    document.querySelector("#score").textContent = right + " of " + first.size + " correct on the first try.";
   });
 }
