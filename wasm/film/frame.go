@@ -85,7 +85,7 @@ func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Mov
 }
 
 func (f *Film) title(lang string) string {
-	t := strings.TrimSpace(f.Lesson.Place() + " " + f.Lesson.Text(lang, "title"))
+	t := strings.TrimSpace(f.Lesson.Place() + " " + text.Plain(f.Lesson.Text(lang, "title")))
 	if t == "" {
 		t = f.Lesson.ID
 	}
@@ -94,5 +94,5 @@ func (f *Film) title(lang string) string {
 
 // Plain is a text without its marks, and without what hides or turns.
 func Plain(s string) string {
-	return text.Isolated(strings.ReplaceAll(text.Plain(s), "`", ""))
+	return text.Isolated(text.Plain(s))
 }

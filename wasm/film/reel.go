@@ -46,7 +46,7 @@ type Reel struct {
 	of     Story
 	w, h   float64 // of a step
 	from   int
-	said   [][]string // below each
+	said   [][][]draw.Run // below each
 	next   int
 	moving []draw.Shape // the step that is moved to; nil is none
 	moves  []scene.Move
@@ -63,7 +63,7 @@ func NewReel(of Story, from, to int) *Reel {
 	r := &Reel{of: of, w: w, h: h, from: from, next: from}
 	lines := 1
 	for n := from; n <= to; n++ {
-		said := Wrap(Plain(of.Said(n)), w, saidSize)
+		said := wrapRuns(captionRuns(of.Said(n)), w, saidSize)
 		r.said = append(r.said, said)
 		lines = max(lines, len(said))
 	}

@@ -56,6 +56,8 @@ const (
 	nameSize = 17.
 	saidSize = 16.
 	saidLead = 22.
+
+	questionLead = 26.
 )
 
 // Sheet draws a contact sheet: the panels in rows of columns, each with its number, its
@@ -76,17 +78,20 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 	width := 2*margin + float64(columns)*cell + float64(columns-1)*gap
 	p := Picture{W: width, Title: f.title(k.Lang), Desc: Plain(f.Lesson.Text(k.Lang, "question"))}
 	p.words(margin, margin+24, 28, width-2*margin, draw.Run{Text: p.Title, Bold: true})
-	p.words(margin, margin+54, 19, width-2*margin, draw.Run{Text: p.Desc, Ink: draw.Text2})
-	y := margin + head
+	question := wrapRuns(captionRuns(f.Lesson.Text(k.Lang, "question")), width-2*margin, 19)
+	for i, line := range question {
+		p.words(margin, margin+54+float64(i)*questionLead, 19, 0, line...)
+	}
+	y := margin + head + float64(len(question)-1)*questionLead
 	for row := 0; row < len(panels); row += columns {
 		lines := 1
-		var said [][]string
+		var said [][][]draw.Run
 		for _, n := range panels[row:min(row+columns, len(panels))] {
 			text := ""
 			if id := f.Run.Steps[n].Beat; id != "" {
-				text = Plain(f.Lesson.Said(k.Lang, id, f.Run.Engine))
+				text = f.Lesson.Said(k.Lang, id, f.Run.Engine)
 			}
-			said = append(said, Wrap(text, cell-2*pad, saidSize))
+			said = append(said, wrapRuns(captionRuns(text), cell-2*pad, saidSize))
 			lines = max(lines, len(said[len(said)-1]))
 		}
 		tall := h + 2*pad + 36 + float64(lines)*saidLead
@@ -103,7 +108,7 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 
 // told puts a picture of step n into a box at x, y that is tall high, with its number and what it is called, the
 // chapter that it opens, and what is said about it.
-func (p *Picture) told(panel Picture, n int, called string, x, y, tall float64, opens string, said []string) {
+func (p *Picture) told(panel Picture, n int, called string, x, y, tall float64, opens string, said [][]draw.Run) {
 	w, h := panel.W, panel.H
 	cell := w + 2*pad
 	p.Shapes = append(p.Shapes, draw.Shape{Kind: draw.Rect, X: x, Y: y, W: cell, H: tall, R: 8, Fill: draw.Bg, Stroke: draw.Line, StrokeWidth: 1})
@@ -118,7 +123,7 @@ func (p *Picture) told(panel Picture, n int, called string, x, y, tall float64, 
 	}
 	p.words(x+pad, under+24, nameSize, cell-2*pad, name...)
 	for j, line := range said {
-		p.words(x+pad, under+48+float64(j)*saidLead, saidSize, 0, draw.Run{Text: line, Ink: draw.Text2})
+		p.words(x+pad, under+48+float64(j)*saidLead, saidSize, 0, line...)
 	}
 }
 
@@ -152,6 +157,9 @@ func (f *Film) source(lang string) string {
 
 // words puts a line at x, y, shortened to width when that is not 0.
 func (p *Picture) words(x, y, size, width float64, runs ...draw.Run) {
+	if len(runs) == 0 {
+		return
+	}
 	if width > 0 {
 		last := &runs[len(runs)-1]
 		room := width - draw.Width(runs[:len(runs)-1], size)
@@ -167,15 +175,10 @@ const Closers = "，。、；：？！）》”’…,.;:?!)]}"
 // scripts that have none. A word that is longer is shortened.
 func Wrap(s string, width, size float64) []string {
 	var lines []string
-	line := ""
-	for _, piece := range pieces(s) {
-		if line != "" && draw.TextWidth(line+piece, size, false, false) > width && !strings.ContainsRune(Closers, []rune(piece)[0]) {
-			lines = append(lines, strings.TrimSpace(line))
-			line, piece = "", strings.TrimLeft(piece, " ")
-		}
-		line += draw.Ellipsis(piece, width, size, false, false)
+	for _, line := range wrapRuns([]draw.Run{draw.Regular(s)}, width, size) {
+		lines = append(lines, strings.TrimSpace(runsText(line)))
 	}
-	return append(lines, strings.TrimSpace(line))
+	return lines
 }
 
 // pieces cuts a text at blanks and around characters of scripts that have none, but not after a bracket

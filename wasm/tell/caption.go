@@ -51,11 +51,11 @@ func (t Teller) Caption(m Moment) string {
 	}
 	var said []string
 	for i, e := range all {
-		sentence := t.Say("play.fact", "fact", t.Fact(m, e.Event))
+		sentence := t.Say("play.fact", "fact", t.fact(m, e.Event))
 		if i == best {
 			sentence = t.op(m, e.Event)
 			if outlived(all[i+1:], e) {
-				sentence = "**" + t.Say("play.fact", "fact", t.Fact(m, e.Event)) + "**"
+				sentence = "**" + t.Say("play.fact", "fact", t.fact(m, e.Event)) + "**"
 			}
 		}
 		if e.At > at {
@@ -238,7 +238,7 @@ func (t Teller) quiet(m Moment) string {
 			return said
 		}
 	}
-	return t.Say("play.quiet", "what", t.Step(m, m.Step))
+	return t.Say("play.quiet", "what", unmarked(t.Step(m, m.Step)))
 }
 
 // Step is what a step is called; a lesson's in the reader's language.
@@ -257,7 +257,10 @@ func StepName(label string) string {
 }
 
 // Fact is what an event was, without what it means: the part in bold, without its end.
-func (t Teller) Fact(m Moment, e trace.Event) string {
+func (t Teller) Fact(m Moment, e trace.Event) string { return text.Plain(t.fact(m, e)) }
+
+// fact is Fact with names in backticks.
+func (t Teller) fact(m Moment, e trace.Event) string {
 	if parts := strings.Split(t.op(m, e), "**"); len(parts) > 1 {
 		return strings.TrimRight(parts[1], ".,:。，：")
 	}
@@ -265,7 +268,15 @@ func (t Teller) Fact(m Moment, e trace.Event) string {
 }
 
 // keyNamed is a key as the sentence of a message names it.
-func keyNamed(key string) Saying { return func(t Teller) string { return t.KeyName(key) } }
+func keyNamed(key string) Saying { return func(t Teller) string { return t.codeName(key) } }
+
+// codeName returns a name in backticks, so that a key such as "a" does not read as a word.
+func (t Teller) codeName(name string) string {
+	if name == "" {
+		return ""
+	}
+	return "`" + t.KeyName(name) + "`"
+}
 
 // KeyName is a key as a sentence names it.
 func (t Teller) KeyName(name string) string {
@@ -279,8 +290,10 @@ func (t Teller) KeyName(name string) string {
 // reasonMost is how many characters of a reason a sentence says.
 const reasonMost = 120
 
-// unmarked is text from outside, whose stars are no marks.
-func unmarked(s string) string { return strings.ReplaceAll(s, "*", "∗") }
+// unmarked is text from outside, with look-alikes in place of markup characters.
+func unmarked(s string) string { return lookAlikes.Replace(s) }
+
+var lookAlikes = strings.NewReplacer("*", "∗", "`", "'")
 
 // op says in words what an event was: the fact in bold, and what it means. Its message has the
 // name of the op and, where the catalog tells them apart, of the case; its places are the names
@@ -298,7 +311,7 @@ func (t Teller) op(m Moment, e trace.Event) string {
 	name, val := s.Name(e.Key), rec.Text(e.Val)
 	switch {
 	case info.Object:
-		val = t.KeyName(name + "@" + rec.Object(e.Val).RV)
+		val = t.codeName(name + "@" + rec.Object(e.Val).RV)
 	case info.Val == "state":
 		val = unmarked(Middle(text.Visible(t.Say("refl."+val)), reasonMost))
 	case info.Val == "promise" && scene.PromiseKey(val) != "":
@@ -306,14 +319,14 @@ func (t Teller) op(m Moment, e trace.Event) string {
 	default:
 		val = unmarked(Middle(text.Visible(val), reasonMost))
 	}
-	said := []string{"key", t.KeyName(name), "actor", t.KeyName(rec.ActorName(e.Actor)), "reason", OrDash(val),
+	said := []string{"key", t.codeName(name), "actor", t.KeyName(rec.ActorName(e.Actor)), "reason", OrDash(val),
 		info.A, number(&e, info.A, e.A), info.B, number(&e, info.B, e.B)}
 	if info.Val == "rv" {
 		val = OrDash(val)
 	}
 	said = append(said, info.Val, val)
 	if parts := rec.Parts(); info.Group == trace.GroupHandler && int(e.Part) < len(parts) {
-		said = append(said, "handler", t.KeyName(parts[e.Part].Name))
+		said = append(said, "handler", t.codeName(parts[e.Part].Name))
 	}
 	line := ""
 	for _, message := range messages(s, info, how) {
