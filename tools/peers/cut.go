@@ -60,7 +60,7 @@ func cutWhiteBoxes(ctx context.Context, p place, pkg string) (map[string]string,
 var isTest = regexp.MustCompile(`^(Test|Example|Fuzz)($|[^a-z])`)
 
 // inside is what tests are left out for.
-const inside = "what is inside `tools/cache` and `util/workqueue`, which their tests read or set"
+const inside = "they use unexported parts of `tools/cache` or `util/workqueue`"
 
 // cutLines removes the declarations, or imports, that hold a bad line.
 func cutLines(name string, bad map[int]string, cut map[string]string) error {

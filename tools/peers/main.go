@@ -1,6 +1,6 @@
 // Command peers runs what others have written on our core. make dropin puts the core under a program (see
 // core/dropin); make peers runs the tests of client-go, controller-runtime and Kubernetes on client-go and
-// on ours, compares test by test, and writes core/PEERS.md.
+// on ours, compares test by test, and writes docs/upstream-tests.md.
 package main
 
 import (
@@ -70,12 +70,12 @@ func runDropin(args []string) error {
 // howTo says how the program in dir is run on the core that work names, in lines to be pasted: make dropin is
 // called elsewhere, and a folder may have a space in its name.
 func howTo(dir, work string) string {
-	return fmt.Sprintf(`%s holds client-go %s with this core in it. Nothing of yours was changed.
+	return fmt.Sprintf(`%s contains client-go %s with Informerscope's core. Your files are unchanged.
 
-Where your program is:                   cd %s
+Go to your module:                       cd %s
 Run it, or its tests, on this core:      GOWORK=%s go run .
-As ever, on client-go's own:             go run .
-To be rid of it:                         rm -r %s
+Run it on stock client-go:               go run .
+Remove the copy:                         rm -r %s
 `, filepath.Dir(work), dropin.Version, shellWord(dir), shellWord(work), shellWord(filepath.Dir(work)))
 }
 

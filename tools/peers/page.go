@@ -12,16 +12,16 @@ import (
 var onPurpose = map[string]string{}
 
 func (r *result) print(w io.Writer) {
-	fmt.Fprintf(w, "%s %s: %d packages, %d tests, %d subtests, %d specs: %d alike, %d on purpose, %d by chance, %d different\n",
-		r.suite.name, r.suite.version, r.packages, r.tests, r.subtests, r.specs, r.alike, len(r.onPurpose), len(r.byChance), len(r.differing))
+	fmt.Fprintf(w, "%s %s: %d packages, %d tests, %d subtests, %d specs: %d pass on both, %d differ intentionally, %d are flaky, %d differ\n",
+		r.suite.name, r.suite.version, r.packages, r.tests, r.subtests, r.specs, r.passing, len(r.onPurpose), len(r.byChance), len(r.differing))
 	for _, n := range r.failingBoth {
 		fmt.Fprintf(w, "  fails on both: %s\n", n)
 	}
 	for _, n := range r.byChance {
-		fmt.Fprintf(w, "  by chance: %s\n", n)
+		fmt.Fprintf(w, "  flaky: %s\n", n)
 	}
 	for reason, names := range r.leftOut {
-		fmt.Fprintf(w, "  left out, %s: %d\n", reason, len(names))
+		fmt.Fprintf(w, "  excluded because %s: %d\n", reason, len(names))
 	}
 	for _, d := range r.differing {
 		fmt.Fprintf(w, "  DIFFERENT %s %s: %q on client-go, %q on ours\n%s\n", d.pkg, d.test, d.theirs, d.ours, d.said)
@@ -35,8 +35,9 @@ func (r *result) section() string {
 	for _, names := range r.leftOut {
 		left += len(names)
 	}
-	fmt.Fprintf(&b, "## %s %s\n\n| packages | tests | subtests | specs | alike | different on purpose | different | left out |\n|---|---|---|---|---|---|---|---|\n", r.suite.name, r.suite.version)
-	fmt.Fprintf(&b, "| %d | %d | %d | %d | %d | %d | %d | %d |\n", r.packages, r.tests, r.subtests, r.specs, r.alike, len(r.onPurpose), len(r.differing), left)
+	fmt.Fprintf(&b, "Measured with `make peers` on %s %s.\n\n", r.suite.name, r.suite.version)
+	b.WriteString("| Packages | Pass on both | Skipped on both | Fail on both | Flaky | Intended differences | Other differences | Excluded |\n|---|---|---|---|---|---|---|---|\n")
+	fmt.Fprintf(&b, "| %d | %d | %d | %d | %d | %d | %d | %d |\n", r.packages, r.passing, r.skipped, len(r.failingBoth), len(r.byChance), len(r.onPurpose), len(r.differing), left)
 	list := func(title string, names []string) {
 		if len(names) == 0 {
 			return
@@ -46,14 +47,14 @@ func (r *result) section() string {
 			fmt.Fprintf(&b, "- %s\n", n)
 		}
 	}
-	list("Different on purpose", r.onPurpose)
+	list("Intended differences", r.onPurpose)
 	var different []string
 	for _, d := range r.differing {
-		different = append(different, fmt.Sprintf("`%s %s`: %s on client-go, %s on ours", d.pkg, d.test, said(d.theirs), said(d.ours)))
+		different = append(different, fmt.Sprintf("`%s %s`: %s on client-go, %s on Informerscope", d.pkg, d.test, said(d.theirs), said(d.ours)))
 	}
-	list("Different", different)
+	list("Other differences", different)
 	list("Fail on both", quote(r.failingBoth))
-	list("Ended differently once, and then, run again, did not, or ended differently on client-go, too", quote(r.byChance))
+	list("Flaky (the difference did not repeat, or the result also varies on client-go)", quote(r.byChance))
 	for _, reason := range slices.Sorted(maps.Keys(r.leftOut)) {
 		names := r.leftOut[reason]
 		slices.Sort(names)
@@ -65,7 +66,7 @@ func (r *result) section() string {
 			}
 			byPackage[at] = append(byPackage[at], test)
 		}
-		fmt.Fprintf(&b, "\nLeft out: %s.\n\n", reason)
+		fmt.Fprintf(&b, "\nExcluded because %s:\n\n", reason)
 		for _, at := range order {
 			fmt.Fprintf(&b, "- %s: %s\n", at, strings.Join(byPackage[at], ", "))
 		}

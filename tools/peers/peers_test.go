@@ -24,13 +24,13 @@ func TestWhatDropinPrintsCanBePasted(t *testing.T) {
 				command[what] = strings.TrimSpace(how)
 			}
 		}
-		script := command["Where your program is"] + " && pwd && " + strings.TrimSuffix(command["Run it, or its tests, on this core"], "go run .") + "printenv GOWORK && " + command["To be rid of it"]
+		script := command["Go to your module"] + " && pwd && " + strings.TrimSuffix(command["Run it, or its tests, on this core"], "go run .") + "printenv GOWORK && " + command["Remove the copy"]
 		out, err := exec.Command("sh", "-c", script).CombinedOutput()
 		if want := dir + "\n" + work + "\n"; err != nil || string(out) != want {
 			t.Errorf("%s\nsays %q, %v; want %q", script, out, err, want)
 		}
 		if _, err := os.Stat(filepath.Dir(work)); !os.IsNotExist(err) {
-			t.Errorf("%s: %s is still there (%v)", command["To be rid of it"], filepath.Dir(work), err)
+			t.Errorf("%s: %s is still there (%v)", command["Remove the copy"], filepath.Dir(work), err)
 		}
 	}
 }
@@ -38,7 +38,7 @@ func TestWhatDropinPrintsCanBePasted(t *testing.T) {
 // Each fault changes a place that is there once.
 func TestFaultsHaveTheirPlace(t *testing.T) {
 	for _, f := range faults {
-		text, err := os.ReadFile(filepath.Join("..", f.file))
+		text, err := os.ReadFile(filepath.Join("..", "..", "core", f.file))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -91,5 +91,15 @@ func TestCutLinesRemovesWhatDoesNotCompile(t *testing.T) {
 	got, _ := os.ReadFile(name)
 	if strings.Contains(string(got), "fmt") || strings.Contains(string(got), "TestIn") || !strings.Contains(string(got), "TestOut") || cut["TestIn"] == "" {
 		t.Errorf("after the cuts, %v:\n%s", cut, got)
+	}
+}
+
+func TestOnlyTestsThatPassOnBothSidesCountAsAgreement(t *testing.T) {
+	theirs := ends{"p": {"TestPass": "pass", "TestFail": "fail", "TestSkip": "skip", "TestDiffer": "pass"}}
+	ours := ends{"p": {"TestPass": "pass", "TestFail": "fail", "TestSkip": "skip", "TestDiffer": "fail"}}
+	var r result
+	r.count(theirs, ours, func(string, string) bool { return false })
+	if r.passing != 1 || r.skipped != 1 || len(r.failingBoth) != 1 {
+		t.Errorf("passing %d, skipped %d, failing %q; want one of each", r.passing, r.skipped, r.failingBoth)
 	}
 }

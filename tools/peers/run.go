@@ -14,6 +14,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/server/testcluster"
 )
 
 // outcome is how a test ended: pass, fail or skip; "" is that it was not seen.
@@ -154,7 +156,7 @@ type difference struct {
 type result struct {
 	suite                            suite
 	packages, tests, subtests, specs int
-	alike, failing                   int
+	passing, skipped                 int
 	differing                        []difference
 	onPurpose, byChance, failingBoth []string
 	leftOut                          map[string][]string // reason to what
@@ -163,12 +165,20 @@ type result struct {
 // run runs a suite on both sides and compares.
 func (r *runner) run(ctx context.Context, s suite) (*result, error) {
 	res := &result{suite: s, leftOut: map[string][]string{}}
-	fmt.Fprintf(r.out, "%s %s: its folders\n", s.name, s.version)
+	fmt.Fprintf(r.out, "%s %s: preparing the modules\n", s.name, s.version)
 	theirs, ours, err := s.place(r, s)
 	if err != nil {
 		return nil, err
 	}
 	ours.hasFault = r.fault != nil
+	if s.envtest {
+		cluster, err := testcluster.Build(ctx, r.out)
+		if err != nil {
+			return nil, err
+		}
+		ours.env = []string{"KUBEBUILDER_ASSETS=" + filepath.Dir(cluster.APIServer), "USE_EXISTING_CLUSTER=false", "KUBEBUILDER_CONTROLPLANE_START_TIMEOUT=3m", "KUBEBUILDER_CONTROLPLANE_STOP_TIMEOUT=3m"}
+		theirs.env = ours.env
+	}
 	for _, pkg := range s.cut {
 		cuts, err := cutWhiteBoxes(ctx, ours, pkg)
 		if err != nil {
@@ -330,9 +340,12 @@ func (r *result) count(a, b ends, left func(pkg, test string) bool) {
 				r.tests++
 			}
 			if end == b[pkg][n] {
-				r.alike++
-				if end == "fail" {
-					r.failing++
+				switch end {
+				case "pass":
+					r.passing++
+				case "skip":
+					r.skipped++
+				default:
 					r.failingBoth = append(r.failingBoth, pkg+" "+n)
 				}
 			}
@@ -342,7 +355,7 @@ func (r *result) count(a, b ends, left func(pkg, test string) bool) {
 }
 
 // allOfIt stands for the tests of a package that is left out.
-const allOfIt = "all of it"
+const allOfIt = "the whole package"
 
 // short is the path of a package within its module.
 func (l listed) short() string {

@@ -28,12 +28,15 @@ type suite struct {
 	without func(p listed) string
 	// cut is which packages' tests are white boxes, of which only those that compile on aliases run.
 	cut []string
+	// envtest is true if the tests start etcd and kube-apiserver.
+	envtest bool
 }
 
 // place is where go test runs, and how.
 type place struct {
 	dir      string
 	args     []string
+	env      []string
 	hasFault bool // tests may hang
 }
 
@@ -56,10 +59,10 @@ func suites(root string) ([]suite, error) {
 		{name: "client-go", version: dropin.Version, place: placeClientGo,
 			packages: []string{cg + "tools/cache/...", cg + "util/workqueue", cg + "informers/...", cg + "dynamic/...", cg + "metadata/...", cg + "tools/leaderelection/...", cg + "tools/watch", cg + "tools/record", cg + "tools/events"},
 			cut:      []string{cg + "tools/cache", cg + "util/workqueue"}},
-		{name: "controller-runtime", version: controllerRuntime, place: placeControllerRuntime, packages: []string{"./..."},
+		{name: "controller-runtime", version: controllerRuntime, place: placeControllerRuntime, packages: []string{"./..."}, envtest: true,
 			without: func(p listed) string {
-				if p.uses("sigs.k8s.io/controller-runtime/pkg/envtest") || strings.HasSuffix(p.ImportPath, "/pkg/envtest") {
-					return "starts a cluster (envtest)"
+				if p.short() == "pkg/envtest" || p.short() == "pkg/internal/testing/controlplane" {
+					return "they test envtest itself, which uses no informer or workqueue"
 				}
 				return ""
 			}},
@@ -341,7 +344,7 @@ func (p place) goCommand(ctx context.Context, verb string, args ...string) ([]by
 func (p place) command(ctx context.Context, verb string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(ctx, "go", slices.Concat([]string{verb}, p.args, args)...)
 	c.Dir = p.dir
-	c.Env = append(os.Environ(), "GOWORK=off", "PWD="+p.dir)
+	c.Env = slices.Concat(os.Environ(), p.env, []string{"GOWORK=off", "PWD=" + p.dir})
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
 	c.WaitDelay = 10 * time.Second
 	return c
