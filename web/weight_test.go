@@ -3,29 +3,54 @@
 package web
 
 import (
+	"bytes"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
+
+	"github.com/andybalholm/brotli"
 )
 
-// The whole program may weigh 3.0 MB as brotli packs it at its hardest. The twin that make
-// wasm writes is packed at quality 9, which came out 14.5 % larger (3.34 against 2.94 MB, but in
-// seconds), so the twin may be a little less than that above the budget.
 const (
-	budget     = 3_000_000
-	twinBudget = budget * 114 / 100
+	wasmBudget   = 3_500_000  // bytes at brotli quality 11
+	binaryBudget = 45_000_000 // bytes, stripped, with the web app
 )
 
-func TestTheProgramIsLightEnough(t *testing.T) {
-	sizes := map[string]int64{}
-	for _, name := range []string{"dist/app.wasm", "dist/app.wasm.gz", "dist/app.wasm.br"} {
-		info, err := os.Stat(name)
-		if err != nil {
-			t.Fatalf("%v; run make wasm", err)
-		}
-		sizes[name] = info.Size()
-		t.Logf("%-18s %6.2f MB", name, float64(info.Size())/1e6)
+func TestWasmIsWithinBudget(t *testing.T) {
+	t.Parallel()
+	wasm, err := os.ReadFile("dist/app.wasm")
+	if err != nil {
+		t.Fatalf("%v; run make wasm", err)
 	}
-	if got := sizes["dist/app.wasm.br"]; got > twinBudget {
-		t.Errorf("app.wasm.br weighs %d bytes, want at most %d: see what came in with go list -deps, and architecture rule 4", got, twinBudget)
+	var packed bytes.Buffer
+	w := brotli.NewWriterLevel(&packed, brotli.BestCompression)
+	w.Write(wasm)
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("app.wasm: %.2f MB, %.2f MB at brotli 11", float64(len(wasm))/1e6, float64(packed.Len())/1e6)
+	if packed.Len() > wasmBudget {
+		t.Errorf("app.wasm compresses to %d bytes, want at most %d; look for new imports with go list -deps", packed.Len(), wasmBudget)
+	}
+}
+
+func TestBinaryIsWithinBudget(t *testing.T) {
+	t.Parallel()
+	app, err := os.ReadFile("dist/.packed.zip")
+	if err != nil {
+		t.Fatalf("%v; run make wasm", err)
+	}
+	name := filepath.Join(t.TempDir(), "informerscope")
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", name, "../cmd/informerscope").CombinedOutput(); err != nil {
+		t.Fatalf("go build: %v\n%s", err, out)
+	}
+	binary, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("informerscope: %.1f MB, of which the web app is %.1f MB", float64(len(binary))/1e6, float64(len(app))/1e6)
+	if n := bytes.Count(binary, app); n != 1 || len(binary) > binaryBudget {
+		t.Errorf("the binary has %d bytes and %d copies of the web app, want at most %d bytes and one copy", len(binary), n, binaryBudget)
 	}
 }

@@ -40,7 +40,7 @@ func inDist(name string) bool { return name == "dist" || strings.HasPrefix(name,
 
 // Stat implements fs.StatFS without decompressing the file.
 func (m *mounted) Stat(name string) (fs.FileInfo, error) {
-	if !strings.HasPrefix(name, "dist/") {
+	if !inDist(name) {
 		return fs.Stat(m.web, name)
 	}
 	archive, err := m.archive()

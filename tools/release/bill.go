@@ -151,7 +151,7 @@ func licences(modules map[string]string) ([]byte, error) {
 	}
 	script, err := os.ReadFile("web/dist/bundle.licenses.txt")
 	if err != nil {
-		return nil, fmt.Errorf("the editor is a plain text area, install npm and run make wasm: %w", err)
+		return nil, fmt.Errorf("the web app is not built; run make wasm: %w", err)
 	}
 	fmt.Fprintf(&all, "==== What build/webapp made\n\n%s\n", script)
 	for path := range modules {

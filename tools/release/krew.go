@@ -17,10 +17,10 @@ spec:
   description: |
     Shows, step by step, how a Kubernetes controller works inside: reflector,
     FIFO, store, handlers, and the work queue with its dirty and processing
-    sets. In a browser, with lessons, a playground and a live view of your
-    cluster, which is only ever read.
+    sets. It opens in a browser with lessons, a playground and a read-only
+    live view of your cluster.
   caveats: |
-    Live mode needs get, list and watch on what it shows:
+    Live mode needs get, list and watch permissions on the resources it shows:
       kubectl informerscope serve
     Without a cluster:
       kubectl informerscope serve --demo

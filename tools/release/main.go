@@ -19,6 +19,9 @@ import (
 	"time"
 )
 
+// command is the package whose variables hold the version.
+const command = "github.com/informerscope/informerscope/internal/command"
+
 // release is what is asked for.
 type release struct {
 	version string // such as v0.1.0
@@ -86,7 +89,7 @@ func (r release) write(bills []string, only string) error {
 		return fmt.Errorf("version %q: want one such as v0.1.0", r.version)
 	}
 	if _, err := os.Stat("web/dist/app.wasm"); err != nil {
-		return fmt.Errorf("the page is not built, run make wasm: %w", err)
+		return fmt.Errorf("the web app is not built; run make wasm: %w", err)
 	}
 	var lists [][]byte
 	for _, name := range bills {
@@ -166,7 +169,7 @@ func (r release) build(p platform) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	name := filepath.Join(dir, p.binary())
-	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -X main.version="+r.version+" -X main.commit="+r.commit, "-o", name, "./server")
+	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -X "+command+".version="+r.version+" -X "+command+".commit="+r.commit, "-o", name, "./cmd/informerscope")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+p.OS, "GOARCH="+p.Arch)
 	if said, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("go build for %s/%s: %w\n%s", p.OS, p.Arch, err, said)

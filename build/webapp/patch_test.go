@@ -1,0 +1,79 @@
+package main
+
+import (
+	"bytes"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+func TestPatchFailsIfEbitengineChanges(t *testing.T) {
+	var stock struct{ Dir string }
+	if err := goJSON(t.Context(), &stock, "mod", "download", "-json", ebitengine); err != nil {
+		t.Fatal(err)
+	}
+	files := fstest.MapFS{frameLoop: {}}
+	for _, r := range replacements {
+		files[r.file] = &fstest.MapFile{}
+	}
+	for name, f := range files {
+		f.Data, _ = os.ReadFile(filepath.Join(stock.Dir, name))
+	}
+	if loop, err := checkPatch(files); err != nil || bytes.Equal(loop, files[frameLoop].Data) {
+		t.Fatalf("the pinned version is not patched: %v", err)
+	}
+	refused := func(name, from, to string) {
+		changed := maps.Clone(files)
+		changed[name] = &fstest.MapFile{Data: bytes.Replace(files[name].Data, []byte(from), []byte(to), 1)}
+		if _, err := checkPatch(changed); err == nil || !strings.Contains(err.Error(), name) {
+			t.Errorf("%s with %q changed: got %v, want an error that names the file", name, from, err)
+		}
+	}
+	for _, r := range replacements {
+		refused(r.file, "package", "package ")
+	}
+	for _, e := range idleEdits {
+		refused(frameLoop, e.from, "")
+		refused(frameLoop, e.from, e.from+e.from)
+	}
+}
+
+func TestUntestedToolchainsFallBackWithANotice(t *testing.T) {
+	for _, c := range []struct {
+		version, root      string
+		ebitengine, stdlib bool
+	}{
+		{"go1.26.8", "/usr/go", true, true},
+		{"go1.26.1 X:nodwarf5", "/usr/go", true, true},
+		{"go1.26.0", filepath.Join("mod", "toolchain"), true, false},
+		{"go1.99.0", "/usr/go", false, false},
+		{"devel go1.99-abcdef", "/usr/go", false, false},
+	} {
+		e, s, notice := toolchain{c.version, c.root, "mod"}.patches()
+		if e != c.ebitengine || s != c.stdlib || (notice == "") != (e && s) {
+			t.Errorf("%+v: got %t, %t, %q", c, e, s, notice)
+		}
+	}
+}
+
+// A stub compiles but panics when it is called, and unit tests run without the stubs.
+func TestTheWebAppImportsNoStubbedPackage(t *testing.T) {
+	out, err := runGo(t.Context(), []string{"GOOS=js", "GOARCH=wasm"}, "list", "-deps", "-f", `{{if .Module}}{{.ImportPath}} {{join .Imports " "}}{{end}}`, module+"/wasm")
+	if err != nil || len(out) == 0 {
+		t.Fatalf("go list: %q, %v", out, err)
+	}
+	for line := range strings.Lines(string(out)) {
+		pkg, imports, _ := strings.Cut(line, " ")
+		if strings.HasPrefix(pkg, ebitengine) || strings.Contains(pkg, "/go-app/") || pkg == "github.com/google/uuid" {
+			continue
+		}
+		for name := range strings.FieldsSeq(imports) {
+			if stubs[name] != "" && name != "crypto/rand" { // the stub of crypto/rand works
+				t.Errorf("%s imports %s, which is a stub in the web app", pkg, name)
+			}
+		}
+	}
+}

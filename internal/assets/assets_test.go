@@ -1,0 +1,44 @@
+package assets
+
+import (
+	"bytes"
+	"io/fs"
+	"math/rand/v2"
+	"testing"
+	"testing/fstest"
+
+	"github.com/andybalholm/brotli"
+)
+
+func TestArchiveStoresEachFileOnceAndReturnsEveryEncoding(t *testing.T) {
+	wasm := make([]byte, 20_000)
+	rand.NewChaCha8([32]byte{}).Read(wasm)
+	var br bytes.Buffer
+	w := brotli.NewWriter(&br)
+	w.Write(wasm)
+	w.Close()
+	web := fstest.MapFS{
+		"boot.js": {Data: []byte("boot")}, "dist/stills/a/0.svg": {Data: []byte("<svg/>")},
+		Wasm: {Data: wasm}, Wasm + ".br": {Data: br.Bytes()}, Wasm + ".gz": {Data: Gzip(wasm)},
+	}
+	archive, err := Pack(web)
+	if err != nil || len(archive) > len(wasm)*11/10 || Verify(archive) != nil {
+		t.Fatalf("Pack: %d bytes for a binary of %d, %v; Verify: %v", len(archive), len(wasm), err, Verify(archive))
+	}
+	mounted := Embedded(fstest.MapFS{"boot.js": web["boot.js"], Archive: {Data: archive}})
+	for name, want := range web {
+		if got, err := fs.ReadFile(mounted, name); err != nil || !bytes.Equal(got, want.Data) {
+			t.Errorf("%s: %d bytes, %v; want %d bytes", name, len(got), err, len(want.Data))
+		}
+	}
+	dist, _ := fs.Sub(mounted, "dist")
+	if err := fstest.TestFS(dist, "app.wasm", "app.wasm.gz", "app.wasm.br", "stills/a/0.svg"); err != nil {
+		t.Error(err)
+	}
+	if Verify(archive[:len(archive)/2]) == nil {
+		t.Error("Verify accepts a truncated archive")
+	}
+	if archive[len(archive)/2] ^= 1; Verify(archive) == nil {
+		t.Error("Verify accepts a flipped bit")
+	}
+}
