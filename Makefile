@@ -1,139 +1,155 @@
-# Informerscope needs Go to build. Tests also want Node, a C compiler (for -race) and
-# Chromium; they are installed with apt when they are missing.
+# Building needs only Go. Tests also need Node, npm, a C compiler and Chromium; tools/need installs
+# the missing ones with apt-get, using sudo unless you are root.
 
 GO         ?= go
-# Draws the stills of every step; set to true to leave them out.
-STILLS     ?= 
-# How make run starts the server.
+# Set to true to skip rendering the lesson steps in make wasm.
+STILLS     ?=
+# Arguments for make run.
 SERVE      ?= serve --demo
-# Where make site writes, and where the folder will be found, for links from afar.
+# Output folder, public URL and further flags for make site.
 SITE       ?= .bin/site
 BASE       ?=
-# What make release calls it.
+SITE_FLAGS ?=
+# Version for make release and make release-tag.
 VERSION    ?= v0.0.0-dev
 BENCHTIME  ?= 1s
-# Of make conformance: seed of the random scripts (0 takes one from the clock), of make soak, too, and how many.
+# Random seed for make conformance and make soak (0 picks one), and the number of conformance scripts.
 SEED       ?= 0
 N          ?= 20000
-# Random scripts of make versions, on each version.
+# Number of random scripts for each client-go version in make versions.
 SCRIPTS    ?= 400
-# The program of make dropin; which suites make peers runs, all by default: client-go,controller-runtime,kubernetes; and the fault
-# that it plants, 1 to 3.
+# Module folder for make dropin.
 DIR        ?=
+# Suites for make peers (default: client-go,controller-runtime,kubernetes), and a bug to inject (1 to 3).
 PEERS      ?=
 FAULT      ?= 0
-# How many tests of the page run beside each other, each with a browser to itself: 2 take 14 minutes instead of 19 on
-# 2 cores, and then a picture may come later than its test looks.
+# Number of browser tests that run in parallel. More than 1 can make tests flaky on 2 cores.
 BROWSERS   ?= 1
-# How long make soak goes on.
+# Duration of make soak.
 DURATION   ?= 10m
 
-# Built for this machine, since go tool would build it for js when it checks the page.
+# Built as a binary, because go tool would compile it for js when it checks the web app.
 STATICCHECK = .bin/staticcheck
-# Packages that run in the page and have no browser in them: they are tested on node as well.
+ACTIONLINT  = .bin/actionlint
+# Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still)
-# Shells hold the goroutines, so the race detector runs there. server/render has none, and paints a
-# hundred times slower under it.
-RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/...)
+# Packages with goroutines. server/render has none and is a hundred times slower with -race.
+RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/command internal/firstuse)
 RACE_NOT      = server/render$$
+# The browser tests of make test.
+SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
+TAGS  = browser cluster bench install others snippets release soak versions
 
-.PHONY: help run test test-cluster check snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover wasm site release release-check cluster \
-        fmt vet lint unit race node npm weight browser other-browsers clean
+.PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-js unit oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 help: ## show this list
-	@echo "Informerscope: informers and workqueues, step by step. Targets:"
+	@echo "Informerscope shows how a Kubernetes controller works. Targets:"
 	@awk -F':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-	@echo "First steps: make run, then open the address it prints."
+	@echo "To start, run make run and open the URL that it prints."
 
-run: wasm ## build the page and serve it with a demo cluster
-	$(GO) run ./server $(SERVE)
+run: wasm ## build the web app and serve it with a simulated cluster
+	$(GO) run ./cmd/informerscope $(SERVE)
 
-test: check race node weight browser ## everything but the real cluster; installs what is missing
+wasm: ## build the web app into web/dist
+	@echo "Building the web app"
+	@$(GO) run ./build/webapp $(if $(filter true,$(STILLS)),-no-stills)
 
-test-cluster: wasm ## the tests against a real etcd and kube-apiserver (built once, minutes)
+# wasm comes first because the root package embeds its output.
+test: wasm check smoke ## run the linters, the unit tests and a browser smoke test
+
+test-all: test test-slow ## run make test, compat, and the race, Node, browser and real-cluster tests
+
+test-slow: compat oracles race node weight browser-rest test-cluster
+
+check: fmt vet lint lint-js unit ## run the linters and the unit tests
+
+compat: ## check that the released API, commands, links and stored files still work
+	cd tools/compat && $(GO) vet ./... && $(GO) test -count=1 ./...
+
+docs: ## update the generated tables in docs/
+	$(GO) test ./internal/command -run TestDocsAreCurrent -update
+
+test-cluster: wasm ## test against a real etcd and kube-apiserver (the first run builds them)
 	@tools/need chromium
-	$(GO) test -tags cluster -count=1 -timeout 30m ./server/... ./core/...
-	cd deploy && $(GO) test -tags cluster -count=1 ./...
+	tools/test-tagged cluster -count=1 -timeout 30m
+	cd deploy && ../tools/test-tagged cluster -count=1
 	cd server/clients && $(GO) test -tags cluster -count=1 ./...
 	$(GO) test -tags 'browser cluster' -count=1 -timeout 30m -run RealAPIServer ./server/browser
 
-check: fmt vet lint unit ## the quick part of test: format, vet, staticcheck, unit tests
-
-snippets: npm wasm ## what others' tools make of ours: Hugo, Docusaurus, MkDocs, Jekyll, reveal.js and Slidev of the dialog Share, ffmpeg of a film, nginx and Caddy of the site; installs them, 700 MB of npm's in the cache
+snippets: wasm ## test embed snippets and hosting recipes in Hugo, nginx and others (installs 700 MB)
 	@tools/need caddy chromium docusaurus ffmpeg hugo jekyll mkdocs nginx slidev
 	$(GO) test -tags 'browser snippets' -count=1 -v -timeout 20m -run 'Snippet|Ffmpeg' ./server/browser ./server/render ./server/site ./server/serve
 
-other-browsers: wasm ## page and frame in Firefox and WebKitGTK, beside Chromium; installs them
+other-browsers: wasm ## test the web app and embeds in Firefox and WebKitGTK (installs them)
 	@tools/need firefox webkit
 	$(GO) test -tags 'browser others' -count=1 -v -timeout 20m -run OtherBrowsers ./server/browser
 
-bench: wasm ## speed of the machines and shells, and what the page weighs packed hardest
-	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/...
-	@tools/need node
-	@echo "a frame at 10,000 keys, and a seek in 100,000 events, as WebAssembly on node:"
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run SeekIsQuick -v -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
-	@mkdir -p .bin && cp web/dist/app.wasm .bin/app.wasm && rm -f .bin/app.wasm.br
-	@$(GO) run ./web/pack -table -quality 11 .bin/app.wasm
-	@tools/need chromium
-	@echo "first picture, 10,000 keys, script at rest and of an event in live mode, in Chromium:"
-	$(GO) test -tags browser -count=1 -v -run 'FirstPicture|TenThousandKeys|AtRestCosts|LiveIsCheap' ./server/browser
+bench: weight ## benchmark the core and the web app; updates docs/benchmarks.md
+	$(GO) test -run '^$$' -bench . -benchtime $(BENCHTIME) ./core/... ./wasm/... ./server/... ./internal/...
+	@tools/need node chromium
+	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" -run '^$$' -bench "TenThousand|Seek" ./wasm/scene ./wasm/model
+	$(GO) test -tags 'browser bench' -count=1 -v -run 'FirstPicture|TenThousandKeys|AtRestCosts|LiveIsCheap|ExploredAtOnce' ./server/browser
 	$(GO) test ./core/conformance -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 	cd core/conformance/priority && $(GO) test -run TestBenchTable -tags bench -count=1 -timeout 60m -v
 
-bench-server: wasm ## the server beside kubectl proxy and a real API server: joins, latency, CPU, what the cluster sees; writes server/BENCHMARKS.md
-	@mkdir -p .bin && $(GO) build -o .bin/informerscope ./server
-	cd tools/bench && $(GO) run . -informerscope ../../.bin/informerscope -write ../BENCHMARKS.md
+bench-server: wasm ## compare the server with kubectl proxy; updates docs/benchmarks.md
+	$(GO) build -o .bin/informerscope ./cmd/informerscope
+	cd tools/bench && $(GO) run . -informerscope ../../.bin/informerscope -write ../../docs/benchmarks.md
 
-bench-page: npm wasm ## weight, start and rest of page and element beside pages of reveal.js, Mermaid and Excalidraw, in Chromium; installs them, 240 MB of npm's in the cache
+bench-page: wasm ## compare load time with reveal.js, Mermaid and Excalidraw (installs 240 MB)
 	@tools/need chromium peers
 	$(GO) test -tags 'browser bench' -count=1 -v -timeout 30m -run BenchPage ./server/browser
 
-conformance: ## random scripts on ours and on client-go, and on controller-runtime's queue; N of each kind, SEED repeats a run
+conformance: ## compare the core with client-go and controller-runtime on N random scripts
 	@mkdir -p .bin
 	$(GO) test -c -o .bin/conformance.test ./core/conformance
 	cd core/conformance && ../../.bin/conformance.test -test.run 'ClientGo|Fold' -seed=$(SEED) -scripts=$(N)
 	cd core/conformance/priority && $(GO) test -count=1 -timeout 0 -v -run ControllerRuntime . -seed=$(SEED) -scripts=$(N)
 
-versions: ## every lesson, and SCRIPTS random scripts, on each client-go of core/versions; writes core/VERSIONS.md and what the page's badges say. Builds an oracle a version, once
+versions: ## run the lessons on each supported client-go version; updates docs/versions.md
 	$(GO) test -tags versions -count=1 -timeout 90m -v -run TableHolds ./core/versions -versions all -scripts $(SCRIPTS) -versions.update
 
-dropin: ## your own program on our core, without an edit: DIR is the folder of its go.mod
+dropin: ## run the Go module in DIR on this core instead of client-go's informers and queues
 	@$(GO) run ./tools/peers dropin "$(DIR)"
 
-peers: ## the tests of client-go, controller-runtime and Kubernetes' controllers on client-go and on our core, compared; writes core/PEERS.md. PEERS names suites, FAULT plants a fault that they have to find
-	nice -n 10 $(GO) run ./tools/peers run -suites "$(PEERS)" -fault $(FAULT) -write core/PEERS.md
+peers: ## run upstream test suites on client-go and on this core; updates docs/upstream-tests.md
+	nice -n 10 $(GO) run ./tools/peers run -suites "$(PEERS)" -fault $(FAULT) -write docs/upstream-tests.md
 
-peers-kcm: ## kube-controller-manager on client-go and on our core, five runs of each against a real kube-apiserver: CPU, memory, time, profile; writes core/PEERS.md; half an hour
+peers-kcm: ## benchmark kube-controller-manager on client-go and on this core (half an hour)
 	$(GO) run ./tools/peers lay kubernetes
-	$(GO) run ./tools/peers/kcm -write core/PEERS.md
+	$(GO) run ./tools/peers/kcm -write docs/benchmarks.md
 
-soak: wasm ## server under random faults, with 50 clients that come and go, for DURATION (SEED repeats a run), and thirty pages live at once
+soak: wasm ## run the server with random faults and 50 clients for DURATION, then with 30 browser tabs
 	$(GO) test -tags soak -count=1 -v -timeout 0 -run TestSoak ./server/hub -soak $(DURATION) -soak.seed $(SEED)
 	@tools/need chromium
 	$(GO) test -tags 'browser soak' -count=1 -v -run ThirtyPages ./server/browser
 
-cover: ## how much of core its tests run, a line a package; less than 90 % fails
+cover: ## show the test coverage of core/; fails below 90%
 	@tools/cover 90
 
-wasm: ## build the web app into web/dist
-	@$(GO) run ./build/webapp $(if $(filter true,$(STILLS)),-no-stills)
+site: wasm ## write the static site to SITE; set BASE to its public URL
+	$(GO) run ./cmd/informerscope site -o $(SITE) --base "$(BASE)" $(SITE_FLAGS)
 
-site: wasm ## write the page as a folder for any web server into SITE, .bin/site; BASE is its address
-	$(GO) run ./server site -o $(SITE) --base "$(BASE)"
-
-release: ## archives, sums, bill of materials, krew manifest and container of the commit, as VERSION, in .bin/release
-	@tools/need npm
+release: ## write archives, checksums, an SBOM and a krew manifest for VERSION to .bin/release
 	@rm -rf .bin/release
 	tools/release/run "$(VERSION)" .bin/release
 
-release-check: ## what make release wrote: run, made anew elsewhere, installed with krew, put into a container; installs buildah
+release-tag: ## create the tag VERSION on a commit that adds the built web app to HEAD
+	tools/release/tag "$(VERSION)"
+
+release-check: ## test the output of make release: reproducibility, krew, container (installs buildah)
 	@tools/need buildah
 	@mkdir -p .bin
 	$(GO) build -modfile=tools/pinned/release.mod -o .bin/ sigs.k8s.io/krew/cmd/krew sigs.k8s.io/krew/cmd/validate-krew-manifest
 	VERSION="$(VERSION)" $(GO) test -tags release -count=1 -timeout 60m -v -run Release ./tools/release
 
-cluster: ## start a real etcd and kube-apiserver here, until Ctrl-C
-	$(GO) run ./server testcluster
+install-check: ## install HEAD by commit, by tag and from an archive, and try each in Chromium
+	@tools/need chromium
+	$(GO) test -tags 'browser cluster install' -count=1 -v -timeout 60m -run TestInstall ./server/browser
+
+cluster: ## run a local etcd and kube-apiserver until you press Ctrl-C
+	$(GO) run ./cmd/informerscope testcluster
 
 fmt:
 	@out="$$(gofmt -l $$(git ls-files '*.go'))"; \
@@ -141,30 +157,41 @@ fmt:
 	$(GO) mod tidy -diff
 
 vet:
-	$(GO) build ./...
 	$(GO) vet ./...
 	cd core/conformance/priority && $(GO) vet -tags bench ./...
 	cd tools/bench && $(GO) vet ./...
 	cd deploy && $(GO) vet -tags cluster ./...
 	cd server/clients && $(GO) vet -tags cluster ./...
 	$(GO) vet -tags browser ./web ./server/browser
-	$(GO) vet -tags 'browser cluster bench others snippets release soak versions' ./server/... ./core/... ./web/...
+	$(GO) vet -tags '$(TAGS)' ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./wasm/...
 
-lint: $(STATICCHECK)
+lint: $(STATICCHECK) $(ACTIONLINT)
 	$(STATICCHECK) ./...
-	$(STATICCHECK) -tags browser ./web ./server/browser
+	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./build/...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
+	cd tools/compat && ../../$(STATICCHECK) ./...
+	$(ACTIONLINT) .github/workflows/*.yml
+
+lint-js:
+	@tools/need node lint
+	tools/lint-js
 
 $(STATICCHECK): tools/pinned/go.mod
-	$(GO) build -modfile=tools/pinned/go.mod -o $@ honnef.co/go/tools/cmd/staticcheck
+	$(GO) build -modfile=$< -o $@ honnef.co/go/tools/cmd/staticcheck
+
+$(ACTIONLINT): tools/pinned/go.mod
+	$(GO) build -modfile=$< -o $@ github.com/rhysd/actionlint/cmd/actionlint
 
 unit:
-	@tools/need node # in which embed.js runs
+	@tools/need node # runs embed.js
 	$(GO) test ./...
-	$(GO) test -tags versions ./core/versions ./server/check # on the oldest and the newest client-go
 	cd core/conformance/priority && $(GO) test ./...
 	cd deploy && $(GO) test ./...
+
+# The lessons on the oldest and the newest supported client-go.
+oracles:
+	tools/test-tagged versions -timeout 30m
 
 race:
 	@tools/need gcc
@@ -174,15 +201,22 @@ node:
 	@tools/need node
 	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
-npm: # which brings what build/webapp makes scripts of
+npm:
 	@tools/need npm
 
+# The size budgets, and the vendored npm packages.
 weight: npm wasm
-	$(GO) test -tags browser -count=1 -v -run Light ./web
+	$(GO) test -tags browser -count=1 -v -run 'Budget|Vendored' ./web ./build/webapp
 
-browser: npm wasm
+browser: smoke browser-rest
+
+smoke: wasm
+	@tools/need chromium
+	$(GO) test -tags browser -count=1 -run '$(SMOKE)' ./server/browser
+
+browser-rest: wasm
 	@tools/need chromium axe
-	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) ./server/browser
+	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 clean:
 	rm -rf .bin web/dist/stills

@@ -59,7 +59,7 @@ func TestTwoWorkersAndThreeKeysAreExploredAtOnce(t *testing.T) {
 	p.Wait(`document.querySelector('[data-role=orders-known]')?.innerText.includes('every order is among them')`)
 	took := time.Since(began)
 	t.Logf("%s: %s", took.Round(time.Millisecond), Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`))
-	if took > 5*time.Second { // 0.95 s on a quiet machine, 3.2 s beside a load of ten; the bar is 2 s
+	if benchmarking && took > 5*time.Second { // 0.95 s on a quiet machine, 3.2 s beside a load of ten; the bar is 2 s
 		t.Errorf("it took %s", took)
 	}
 	if said := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); said[len(said)-len("or leaves a key behind."):] != "or leaves a key behind." {

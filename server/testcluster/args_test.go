@@ -46,6 +46,9 @@ func TestFreePortIsBelowThoseOfDialers(t *testing.T) {
 }
 
 func TestReadOnlyRulesOnlyRead(t *testing.T) {
+	if len(ReadOnlyRules()) == 0 {
+		t.Fatal("ReadOnlyRules returned no rules")
+	}
 	for _, rule := range ReadOnlyRules() {
 		if got, want := strings.Join(rule.Verbs, " "), "get list watch"; got != want {
 			t.Errorf("verbs on %q = %q, want %q", rule.Resources, got, want)
