@@ -17,6 +17,8 @@ import (
 	"log"
 	"os"
 	"os/signal"
+
+	"github.com/informerscope/informerscope/core/peers/page"
 )
 
 func main() {
@@ -61,7 +63,7 @@ func run(ctx context.Context, program, write string, clients, seconds int) error
 	text := t.markdown()
 	fmt.Print(text)
 	if write != "" {
-		if err := os.WriteFile(write, []byte(text), 0o644); err != nil {
+		if err := page.Write(write, "server", text); err != nil {
 			return err
 		}
 	}

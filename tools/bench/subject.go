@@ -42,7 +42,7 @@ func startSubjects(ctx context.Context, c *realCluster, program string) (all []*
 		return nil, end, err
 	}
 	tlsConfig.NextProtos = nil // each client has a connection of its own, as each browser would
-	all = append(all, &subject{name: "the API server", url: c.URL, tls: tlsConfig, token: c.ReadOnlyConfig().BearerToken})
+	all = append(all, &subject{name: "API server", url: c.URL, tls: tlsConfig, token: c.ReadOnlyConfig().BearerToken})
 	self, err := os.Executable()
 	if err != nil {
 		return nil, end, err

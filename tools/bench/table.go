@@ -58,7 +58,7 @@ func (t *table) fanOut(ctx context.Context, c *realCluster, s *subject, clients 
 	if all = errors.Join(all, err); all != nil {
 		return all
 	}
-	t.bar("LIST and WATCH upstream for 1,000 selectors", fmt.Sprintf("%d + %d", lists, watches), "1 + 1", lists == 1 && watches == 1)
+	t.bar("Upstream LIST + WATCH for 1,000 selectors", fmt.Sprintf("%d + %d", lists, watches), "1 + 1", lists == 1 && watches == 1)
 
 	w, err := s.watch(ctx, clients, 0, 2*rate)
 	if err != nil {
@@ -83,7 +83,7 @@ func (t *table) fanOut(ctx context.Context, c *realCluster, s *subject, clients 
 	if lists, watches, err = c.asked("informerscope"); err != nil {
 		return err
 	}
-	t.bar(fmt.Sprintf("the same after our restart, %d clients that go on where they stood", clients), fmt.Sprintf("%d + %d; %d lost, %d doubled", lists, watches, lost, doubled),
+	t.bar(fmt.Sprintf("Upstream LIST + WATCH when %d clients resume after a restart", clients), fmt.Sprintf("%d + %d; %d lost, %d duplicated", lists, watches, lost, doubled),
 		"1 + 1; 0, 0", lists == 1 && watches == 1 && lost == 0 && doubled == 0)
 	return nil
 }
@@ -98,15 +98,15 @@ func (t *table) bars() {
 	ratio := func(a, b time.Duration) float64 { return float64(a) / float64(max(b, 1)) }
 	rows := t.rows
 	t.rows = nil
-	t.bar(fmt.Sprintf("LIST and WATCH upstream for %d clients that join three times, then watch", t.clients), fmt.Sprintf("%d + %d", ours.lists, ours.watches), "1 + 1", ours.lists == 1 && ours.watches == 1)
+	t.bar(fmt.Sprintf("Upstream LIST + WATCH for %d clients that join three times, then watch", t.clients), fmt.Sprintf("%d + %d", ours.lists, ours.watches), "1 + 1", ours.lists == 1 && ours.watches == 1)
 	t.rows = append(t.rows, rows...)
-	t.bar("events lost, doubled", fmt.Sprintf("%d, %d", ours.lost, ours.doubled), "0, 0", ours.lost+ours.doubled == 0)
-	t.bar("joins: time of kubectl proxy's", fmt.Sprintf("%.2f", ratio(ours.joins, proxy.joins)), "≤ 0.7", ratio(ours.joins, proxy.joins) <= 0.7)
-	t.bar("p50 of kubectl proxy's", fmt.Sprintf("%.2f", ratio(ours.p50, proxy.p50)), "≤ 1", ours.p50 <= proxy.p50)
-	t.bar("p99 of kubectl proxy's", fmt.Sprintf("%.2f", ratio(ours.p99, proxy.p99)), "≤ 1", ours.p99 <= proxy.p99)
-	t.bar("CPU of kubectl proxy's", fmt.Sprintf("%.2f", ratio(ours.cpu, proxy.cpu)), "≤ 1.5", ratio(ours.cpu, proxy.cpu) <= 1.5)
-	t.bar("p99 of the others beside a fifth that does not read", fmt.Sprintf("%.2f", ratio(ours.deadP99, ours.p99)), "< 1.2", ratio(ours.deadP99, ours.p99) < 1.2)
-	t.bar("memory a watching client adds, its socket's buffers included", fmt.Sprintf("%d kB", ours.perClient>>10), "≤ 60 kB", ours.perClient <= 60<<10)
+	t.bar("Events lost, duplicated", fmt.Sprintf("%d, %d", ours.lost, ours.doubled), "0, 0", ours.lost+ours.doubled == 0)
+	t.bar("Initial list time relative to kubectl proxy", fmt.Sprintf("%.2f", ratio(ours.joins, proxy.joins)), "≤ 0.7", ratio(ours.joins, proxy.joins) <= 0.7)
+	t.bar("p50 relative to kubectl proxy", fmt.Sprintf("%.2f", ratio(ours.p50, proxy.p50)), "≤ 1", ours.p50 <= proxy.p50)
+	t.bar("p99 relative to kubectl proxy", fmt.Sprintf("%.2f", ratio(ours.p99, proxy.p99)), "≤ 1", ours.p99 <= proxy.p99)
+	t.bar("CPU relative to kubectl proxy", fmt.Sprintf("%.2f", ratio(ours.cpu, proxy.cpu)), "≤ 1.5", ratio(ours.cpu, proxy.cpu) <= 1.5)
+	t.bar("p99 with stalled clients relative to p99 without", fmt.Sprintf("%.2f", ratio(ours.deadP99, ours.p99)), "< 1.2", ratio(ours.deadP99, ours.p99) < 1.2)
+	t.bar("Memory per watching client, including socket buffers", fmt.Sprintf("%d kB", ours.perClient>>10), "≤ 60 kB", ours.perClient <= 60<<10)
 }
 
 func (t *table) markdown() string {
@@ -114,27 +114,17 @@ func (t *table) markdown() string {
 		t.bars()
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, `# The server beside kubectl proxy
+	fmt.Fprintf(&b, `Measured with %s on %s/%s, %d cores: %d clients, %d pods of %.1f kB, %d events a second for %d s.
 
-Written by %s: %s/%s, %d cores, a real kube-apiserver and etcd v1.37.2 on the same cores.
-
-%d clients, each with a connection of its own, join at once (a list of %d pods of %.1f kB, gzip), then watch while %d events a second
-come for %d s; a latency is from before the write to the client's line. Then once more with a fifth of the clients not reading. Clients,
-writer, API server and subject share the cores, so that only ratios mean something.
-
-| | joins | p50 | p99 | p99 beside the dead | its CPU | API server's CPU | LIST + WATCH upstream | lost | doubled |
+| Server | Initial lists | p50 | p99 | p99 with stalled clients | Proxy CPU | API server CPU | Upstream LIST + WATCH | Lost events | Duplicate events |
 |---|---|---|---|---|---|---|---|---|---|
 `, "`make bench-server`", runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), t.clients, podCount, podSize/1000., rate, t.seconds)
 	for _, r := range t.results {
 		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s | %s | %s | %d + %d | %d | %d |\n", r.name, ms(r.joins), ms(r.p50), ms(r.p99), ms(r.deadP99), ms(r.cpu), ms(r.apiServer), r.lists, r.watches, r.lost, r.doubled)
 	}
-	b.WriteString("\n| of ours | measured | bar | |\n|---|---|---|---|\n")
+	b.WriteString("\n| Informerscope | Result |\n|---|---|\n")
 	for _, r := range t.rows {
-		met := "met"
-		if !r.met {
-			met = "MISSED"
-		}
-		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", r.what, r.value, r.bar, met)
+		fmt.Fprintf(&b, "| %s | %s |\n", r.what, r.value)
 	}
 	return b.String()
 }
@@ -143,7 +133,7 @@ func (t *table) missed() error {
 	var all []string
 	for _, r := range t.rows {
 		if !r.met {
-			all = append(all, fmt.Sprintf("%s: %s, bar %s", r.what, r.value, r.bar))
+			all = append(all, fmt.Sprintf("%s: %s, target %s", r.what, r.value, r.bar))
 		}
 	}
 	if len(all) > 0 {

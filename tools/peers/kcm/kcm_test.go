@@ -51,7 +51,7 @@ func TestWhatIsWorseIsSaid(t *testing.T) {
 		t.Errorf("within the spread, and missed: %v", err)
 	}
 	x.results[1] = []result{run(5.5, .1), run(6, .12)}
-	if err := x.missed(); err == nil || !strings.Contains(err.Error(), "deleted") || !strings.Contains(err.Error(), "share") {
+	if err := x.missed(); err == nil || !strings.Contains(err.Error(), "Delete") || !strings.Contains(err.Error(), "share") {
 		t.Errorf("worse in all, and says %v", err)
 	}
 }

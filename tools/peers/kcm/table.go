@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -37,10 +38,10 @@ type row struct {
 // rows are what must not be worse than client-go's beyond the spread.
 var rows = []row{
 	{"CPU time, s", "%.1f", func(r result) float64 { return r.cpu.Seconds() }},
-	{"peak memory, MB", "%.0f", func(r result) float64 { return r.peak }},
-	{"created, s", "%.1f", func(r result) float64 { return r.create.Seconds() }},
-	{"rolled, s", "%.1f", func(r result) float64 { return r.roll.Seconds() }},
-	{"deleted, s", "%.1f", func(r result) float64 { return r.remove.Seconds() }},
+	{"Peak memory, MB", "%.0f", func(r result) float64 { return r.peak }},
+	{"Create, s", "%.1f", func(r result) float64 { return r.create.Seconds() }},
+	{"Roll out, s", "%.1f", func(r result) float64 { return r.roll.Seconds() }},
+	{"Delete, s", "%.1f", func(r result) float64 { return r.remove.Seconds() }},
 }
 
 func share(r result) float64 { return 100 * r.shares.all }
@@ -64,22 +65,21 @@ func (t *table) worse() (missed []string) {
 
 func (t *table) missed() error {
 	if w := t.worse(); len(w) > 0 {
-		return fmt.Errorf("bars are missed: %s", strings.Join(w, "; "))
+		return fmt.Errorf("targets missed: %s", strings.Join(w, "; "))
 	}
 	return nil
 }
 
 func (t *table) markdown() string {
 	var b strings.Builder
-	pods := t.work.deployments * t.work.replicas
-	fmt.Fprintf(&b, "## kube-controller-manager\n\nThe program itself, on client-go and on our core, in turn, each time against a new real kube-apiserver of the same release: %d Deployments of %d pods (%d pods, which stay pending: there is no kubelet) created, rolled once, deleted, with `--kube-api-qps 500`. ",
-		t.work.deployments, t.work.replicas, pods)
-	fmt.Fprintf(&b, "%d runs of each; what was there after each part is equal in all. Written by `make peers-kcm`.\n\n| median (least to most) | client-go | ours |\n|---|---|---|\n", len(t.results[0]))
+	fmt.Fprintf(&b, "Measured with `make peers-kcm` on %s/%s, %d cores: %d Deployments of %d pods, %d runs of each build.\n\n",
+		runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), t.work.deployments, t.work.replicas, len(t.results[0]))
+	b.WriteString("| Median (range) | client-go | Informerscope |\n|---|---|---|\n")
 	told := []row{
-		{"retries of Deployments while rolled", "%.0f", func(r result) float64 { return r.retries }},
-		{"informers and queues, % of the CPU profile", "%.1f", share},
-		{"of it, matching labels in lists, %", "%.1f", func(r result) float64 { return 100 * r.shares.matching }},
-		{"informers and queues, s of CPU time", "%.2f", func(r result) float64 { return r.shares.all * r.cpu.Seconds() }},
+		{"Deployment retries during rollout", "%.0f", func(r result) float64 { return r.retries }},
+		{"Informers and queues, % of CPU profile", "%.1f", share},
+		{"Label matching in lists, % of CPU profile", "%.1f", func(r result) float64 { return 100 * r.shares.matching }},
+		{"Informers and queues, CPU time, s", "%.2f", func(r result) float64 { return r.shares.all * r.cpu.Seconds() }},
 	}
 	for _, row := range append(slices.Clone(rows), told...) {
 		fmt.Fprintf(&b, "| %s |", row.name)
@@ -88,11 +88,6 @@ func (t *table) markdown() string {
 			fmt.Fprintf(&b, " "+row.format+" ("+row.format+" to "+row.format+") |", s.median, s.least, s.most)
 		}
 		b.WriteByte('\n')
-	}
-	b.WriteByte('\n')
-	b.WriteString("To informers and queues counts a sample of the profile whose innermost function outside the standard library is of `tools/cache`, `util/workqueue` or our core. Reading an object's metadata and matching its labels count to who asked for it, in a list to the lister.\n")
-	for _, w := range t.worse() {
-		fmt.Fprintf(&b, "\nMissed: %s.\n", w)
 	}
 	return b.String()
 }
