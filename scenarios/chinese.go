@@ -31,12 +31,12 @@ func ChineseFaults(text string) (bad []string) {
 	text = plain(text)
 	for _, word := range NotInChinese {
 		if strings.Contains(text, word) {
-			bad = append(bad, fmt.Sprintf("says %s; keep the name of the code", word))
+			bad = append(bad, fmt.Sprintf("says %s; keep the English name", word))
 		}
 	}
 	for _, w := range sayInstead {
 		if strings.Contains(text, w[0]) {
-			bad = append(bad, fmt.Sprintf("says %s; the word for it is %s", w[0], w[1]))
+			bad = append(bad, fmt.Sprintf("says %s; the standard term is %s", w[0], w[1]))
 		}
 	}
 	for _, name := range [][2]string{{"pod", "Pod"}, {"list", "LIST or 列表"}} {
@@ -44,7 +44,7 @@ func ChineseFaults(text string) (bad []string) {
 		for i, part := range parts[1:] {
 			before, _ := utf8.DecodeLastRuneInString(strings.TrimSuffix(parts[i], " ")) // a relist is none, nor a value in a row of them
 			if next, _ := utf8.DecodeRuneInString(strings.TrimPrefix(part, " ")); (isHan(before) || i == 0 && before == utf8.RuneError) && (isHan(next) || isFull(next)) {
-				bad = append(bad, fmt.Sprintf("says %s; want %s", name[0], name[1]))
+				bad = append(bad, fmt.Sprintf("says %s; use %s", name[0], name[1]))
 			}
 		}
 	}
@@ -54,9 +54,9 @@ func ChineseFaults(text string) (bad []string) {
 		around := string(runes[max(0, i-6):min(len(runes), i+6)])
 		switch {
 		case isHan(a) && isHalf(b) || isHalf(a) && isHan(b):
-			bad = append(bad, fmt.Sprintf("%q has punctuation of half width", around))
+			bad = append(bad, fmt.Sprintf("%q has half-width punctuation", around))
 		case isFull(a) && b == ' ' || a == ' ' && isFull(b):
-			bad = append(bad, fmt.Sprintf("%q has a space beside punctuation of full width", around))
+			bad = append(bad, fmt.Sprintf("%q has a space next to full-width punctuation", around))
 		case isHan(a) && isLatin(b) || isLatin(a) && isHan(b):
 			bad = append(bad, fmt.Sprintf("%q lacks a space", around))
 		}

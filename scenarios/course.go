@@ -100,7 +100,7 @@ func unknown(text string) (bad []string) {
 
 func unseen(text string) (bad []string) {
 	for _, n := range number.FindAllString(reference.ReplaceAllString(text, ""), -1) {
-		bad = append(bad, n+" is no number that people see: want {"+n+"}, which is read as its place")
+		bad = append(bad, n+" is an internal lesson number: write {"+n+"} to show its position in the course")
 	}
 	return bad
 }

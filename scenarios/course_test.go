@@ -121,8 +121,8 @@ func TestATextNamesOtherLessonsByTheirPlaces(t *testing.T) {
 	}
 	bad := strings.Join(l.LintOurs(), "\n")
 	for _, want := range []string{
-		"x.iq:6: b (en): there is no lesson S99", "x.iq:6: b (en): S03 is no number that people see: want {S03}", "x.iq:7: g (en): there is no lesson S98",
-		`x.iq:4: after: there is no lesson "S99"`, "x.iq:4: after: 1.2 is another lesson once one is put before it: want " + Find("1.2").Number,
+		"x.iq:6: b (en): there is no lesson S99", "x.iq:6: b (en): S03 is an internal lesson number: write {S03}", "x.iq:7: g (en): there is no lesson S98",
+		`x.iq:4: after: there is no lesson "S99"`, "x.iq:4: after: 1.2 changes when lessons are reordered: use " + Find("1.2").Number,
 	} {
 		if !strings.Contains(bad, want) {
 			t.Errorf("the lint does not say %q:\n%s", want, bad)

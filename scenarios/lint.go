@@ -82,27 +82,27 @@ func (l *Lesson) LintOurs() []string {
 func (t *linter) lesson() {
 	for _, need := range []struct{ key, value string }{{"title", t.Title}, {"question", t.Question}} {
 		if need.value == "" {
-			t.say(1, "want a header line %s:", need.key)
+			t.say(1, "expected a %s: header", need.key)
 		}
 	}
 	if strings.Count(t.Question, "?") > 1 {
-		t.say(t.header("question"), "a lesson answers one question: %q", t.Question)
+		t.say(t.header("question"), "a lesson should ask only one question: %q", t.Question)
 	}
 	for _, s := range t.Sources {
 		if _, ok := SourceURL(s); !ok {
-			t.say(t.header("sources"), "source %q is no link: want k/k#123, owner/repository#7, KEP-5647, client-go/path/file.go or a page", s)
+			t.say(t.header("sources"), "source %q is not a link: expected k/k#123, owner/repository#7, KEP-5647, client-go/path/file.go or a URL", s)
 		}
 	}
 	beats := 0
 	for _, it := range t.Items {
 		if it.Gate != nil {
 			if n := len(it.Gate.Options); n > 4 {
-				t.sayOf("en", it.Gate.ID, "gate %s has %d answers; want 2 to 4", it.Gate.ID, n)
+				t.sayOf("en", it.Gate.ID, "question %s has %d answers; expected 2 to 4", it.Gate.ID, n)
 			}
 			for _, lang := range t.spoken() {
 				for _, why := range t.whys[lang][it.Gate.ID] {
 					if n := utf8.RuneCountInString(plain(why)); n > MaxCaption {
-						t.sayOf(lang, it.Gate.ID, "gate %s (%s): why has %d characters; at most %d fit", it.Gate.ID, lang, n, MaxCaption)
+						t.sayOf(lang, it.Gate.ID, "question %s (%s): an explanation has %d characters; at most %d fit", it.Gate.ID, lang, n, MaxCaption)
 					}
 				}
 			}
@@ -111,11 +111,11 @@ func (t *linter) lesson() {
 			continue
 		}
 		if beats++; beats == maxCaptions+1 {
-			t.sayOf("en", it.Beat, "more than %d beats: this one comes after them", maxCaptions)
+			t.sayOf("en", it.Beat, "a lesson can have at most %d captions", maxCaptions)
 		}
 		for _, lang := range t.spoken() {
 			if n := utf8.RuneCountInString(plain(t.texts[lang][it.Beat])); n > MaxCaption {
-				t.sayOf(lang, it.Beat, "beat %s (%s) has %d characters; at most %d fit", it.Beat, lang, n, MaxCaption)
+				t.sayOf(lang, it.Beat, "caption %s (%s) has %d characters; at most %d fit", it.Beat, lang, n, MaxCaption)
 			}
 		}
 	}
@@ -147,18 +147,18 @@ func (t *linter) words() {
 func (t *linter) ours() {
 	for _, need := range []struct{ key, value string }{{"number", t.Number}, {"sources", strings.Join(t.Sources, " ")}} {
 		if need.value == "" {
-			t.say(1, "want a header line %s:", need.key)
+			t.say(1, "expected a %s: header", need.key)
 		}
 	}
 	if t.Question != "" && !strings.Contains(t.Question, "?") {
-		t.say(t.header("question"), "a lesson answers a question: %q", t.Question)
+		t.say(t.header("question"), "the question needs a question mark: %q", t.Question)
 	}
 	for _, a := range t.After {
 		switch b := Find(a); {
 		case b == nil:
-			t.say(t.header("after"), "after: there is no lesson %q: want a number such as S02", a)
+			t.say(t.header("after"), "after: there is no lesson %q: expected a number such as S02", a)
 		case a == b.place:
-			t.say(t.header("after"), "after: %s is another lesson once one is put before it: want %s", a, b.Number)
+			t.say(t.header("after"), "after: %s changes when lessons are reordered: use %s", a, b.Number)
 		}
 	}
 	gates := 0
@@ -168,12 +168,12 @@ func (t *linter) ours() {
 		}
 		for _, lang := range t.spoken() {
 			if text := t.texts[lang][it.Beat]; text != "" && !strings.HasPrefix(text, "**") {
-				t.sayOf(lang, it.Beat, "beat %s (%s) does not begin with its focal point: **a is dirty** …", it.Beat, lang)
+				t.sayOf(lang, it.Beat, "caption %s (%s) must start with its main point in bold, as in **The key is dirty.**", it.Beat, lang)
 			}
 		}
 	}
 	if gates == 0 {
-		t.say(1, "want a question to predict: ? id question => right | wrong")
+		t.say(1, "expected at least one quiz question, as in ? id question => right | wrong")
 	}
 	for _, lang := range t.spoken() {
 		for _, id := range t.order {
@@ -187,7 +187,7 @@ func (t *linter) ours() {
 // chinese says whether it lacks its Chinese, and what is wrong with it.
 func (t *linter) chinese() {
 	if t.texts["zh"] == nil {
-		t.say(1, "no Chinese: want it in the .zh.md beside it")
+		t.say(1, "no Chinese translation: add a .zh.md file with the same name")
 	}
 	for _, id := range t.order {
 		for _, text := range slices.Concat([]string{t.texts["zh"][id]}, t.gates["zh"][id], t.whys["zh"][id]) {

@@ -68,7 +68,7 @@ func (p *parser) fits(what, text string, most int) error {
 // what check says of one.
 func (p *parser) names(key string, words []string, most int, check func(string) error) error {
 	if len(words) > most {
-		return p.fail("%s: %d of them; at most %d: leave some out", key, len(words), most)
+		return p.fail("%s: %d names; at most %d: remove some", key, len(words), most)
 	}
 	seen := map[string]bool{}
 	for _, w := range words {
@@ -82,10 +82,10 @@ func (p *parser) names(key string, words []string, most int, check func(string) 
 		}
 		name, _, _ := strings.Cut(w, "=")
 		if seen[name] {
-			return p.fail("%s: %s stands there twice: want another name", key, name)
+			return p.fail("%s: %s is listed twice: choose another name", key, name)
 		}
 		if what := sim.Reserved(name); what != "" && key != "indexes" {
-			return p.fail("%s: %s is %s: want another name", key, name, what)
+			return p.fail("%s: %s is %s: choose another name", key, name, what)
 		}
 		seen[name] = true
 	}
@@ -101,7 +101,7 @@ func (p *parser) bounded(c sim.Command, keys int) error {
 		}
 	}
 	if p.calls += keys * max(c.Times, 1); p.calls > MaxCalls {
-		return p.fail("more than %d commands until here; a lesson has at most so many: cut it into several", MaxCalls)
+		return p.fail("more than %d commands: split the scenario into several files", MaxCalls)
 	}
 	return nil
 }
