@@ -67,6 +67,11 @@ func inHeader(lang string, lines []string, done string) (all []Option) {
 			}
 		}
 	case !known:
+	case key == "limiter" && strings.TrimSpace(words) == "":
+		for _, name := range limiterPresets {
+			all = append(all, Option{Text: name})
+		}
+		return append(all, ofFields(h.Fields, words, func(sim.Field) []string { return nil })...)
 	case h.Fields != nil:
 		return ofFields(h.Fields, words, func(f sim.Field) []string { return nil })
 	default:

@@ -60,7 +60,7 @@ var headers = []Header{
 		Fields: []sim.Field{{Name: "start", Of: []string{"list", "stream"}, Usual: "list", Must: true}}},
 	{Key: "seed", Help: "random seed for jitter and failures (default: 0)", Example: "42",
 		Fields: []sim.Field{{Name: "number", Kind: sim.ANumber, Usual: "1", Must: true}}},
-	{Key: "limiter", Help: "rate limiter for AddRateLimited: exponential backoff from base to max, and an optional token bucket (qps, burst)", Example: "base=5ms max=1000s qps=10 burst=100",
+	{Key: "limiter", Help: "rate limiter for AddRateLimited: controller-runtime (the default on either queue: exponential backoff from 5ms to 1000s) or client-go (adds a token bucket of 10 per second, burst 100); base=, max=, qps= and burst= override the values", Example: "base=5ms max=1000s qps=10 burst=100",
 		Fields: []sim.Field{
 			{Name: "base", Kind: sim.ADuration, Before: "base=", Usual: "5ms"},
 			{Name: "max", Kind: sim.ADuration, Before: "max=", Usual: "1000s"},

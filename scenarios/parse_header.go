@@ -154,10 +154,19 @@ func (p *parser) listed(key string, words, of []string, want string) error {
 	return nil
 }
 
-// limiter reads "base=5ms max=1000s qps=10 burst=100".
+var limiterPresets = []string{sim.ClientGoLimiter, sim.ControllerRuntimeLimiter}
+
+// limiter reads an optional preset followed by overrides: "client-go base=5ms max=1000s qps=10 burst=100".
 func (p *parser) limiter(words []string) (err error) {
 	c := &p.l.config
-	for _, w := range words {
+	for i, w := range words {
+		if preset, ok := c.WithLimiter(w); ok {
+			if i > 0 {
+				return p.fail("limiter: put the preset first and use only one, as in limiter: %s base=1s", w)
+			}
+			*c = preset
+			continue
+		}
 		key, value, _ := strings.Cut(w, "=")
 		good := false
 		switch key {
@@ -174,7 +183,7 @@ func (p *parser) limiter(words []string) (err error) {
 			c.Burst, err = strconv.Atoi(value)
 			good = c.Burst > 0
 		default:
-			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, []string{"base", "max", "qps", "burst"}))
+			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, append([]string{"base", "max", "qps", "burst"}, limiterPresets...)))
 		}
 		if err != nil || !good {
 			return p.fail("limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100", w)

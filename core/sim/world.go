@@ -116,10 +116,10 @@ func New(cfg Config) (*World, error) {
 		return nil, fmt.Errorf("sim: unknown queue %q: expected %s", cfg.Queue, either(Queues()))
 	}
 	if cfg.Base == 0 {
-		cfg.Base = 5 * time.Millisecond
+		cfg.Base = defaultBase
 	}
 	if cfg.Max == 0 {
-		cfg.Max = 1000 * time.Second
+		cfg.Max = defaultMax
 	}
 	if cfg.Workers == nil {
 		cfg.Workers = []string{"W1"}
