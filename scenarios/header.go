@@ -48,7 +48,7 @@ var headers = []Header{
 		Fields: sim.IndexFields},
 	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=FIELD or fail=FIELD=VALUE", Example: "drop=.status.phase",
 		Fields: sim.TransformFields},
-	{Key: "server", Help: "initial objects on the API server, as name@rv/node/uid; rv= sets the server's resourceVersion", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
+	{Key: "server", Help: "initial objects on the API server, as [namespace/]name@rv/node/uid; rv= sets the server's resourceVersion", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
 		Fields: []sim.Field{
 			{Name: "object", Usual: "p1"},
 			{Name: "rv", Kind: sim.ANumber, Before: "@", Joined: true, Needs: "object"},

@@ -148,6 +148,7 @@ func (p *parser) bodyLine() error {
 		if len(calls) == 0 {
 			return p.fail("%q: put an object's YAML below the command that writes it, such as create p1", text)
 		}
+		p.checkBody(text)
 		calls[len(calls)-1].Command.Body += strings.TrimPrefix(strings.TrimPrefix(text, "|"), " ") + "\n"
 		return nil
 	case strings.HasPrefix(text, "! "):
@@ -218,6 +219,7 @@ func (p *parser) step(text string) (err error) {
 	if p.wait += line.Wait; int64(p.wait) > sim.MaxTime {
 		return p.fail("simulated time exceeds the limit of 100 years: use shorter waits")
 	}
+	p.checkNode(command, line.Node)
 	c.Wait, c.Command = line.Wait, line.Command
 	if !p.group {
 		p.begin(c.Command.Called(c.Result))

@@ -204,7 +204,15 @@ func (p *parser) server(words []string) error {
 			last = "rv " + rv
 			continue
 		}
-		for i, part := range strings.Split(w, "/") {
+		parts := strings.Split(w, "/")
+		if len(parts) > 1 && !strings.Contains(parts[0], "@") {
+			if strings.Contains(parts[1], "@") { // namespace/name@rv
+				parts = slices.Replace(parts, 0, 2, parts[0]+"/"+parts[1])
+			} else if stem := strings.TrimRight(parts[1], "-0123456789"); stem != "n" && stem != "node" {
+				p.warn("namespace", w)
+			}
+		}
+		for i, part := range parts {
 			text += []string{"create ", " ", " uid=", " "}[min(i, 3)] + part
 		}
 		c, err := sim.ParseCommand(text)

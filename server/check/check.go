@@ -197,6 +197,7 @@ func (f flags) checkOne(s cli.Script, out, stdout io.Writer) (good bool, err err
 	if !f.quiet {
 		tell(out, warnings)
 	}
+	cli.Warn(out, l, "en")
 	if good {
 		return true, nil
 	}

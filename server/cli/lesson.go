@@ -95,3 +95,10 @@ func Lang(lang string) (string, error) {
 	}
 	return lang, nil
 }
+
+// Warn prints the scenario's warnings.
+func Warn(w io.Writer, l *scenarios.Lesson, lang string) {
+	for _, warning := range l.Warnings(lang) {
+		fmt.Fprintln(w, "warning:", text.Visible(warning.Error()))
+	}
+}

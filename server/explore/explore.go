@@ -104,6 +104,7 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
+	cli.Warn(cmd.ErrOrStderr(), l, "en")
 	l, engine, err := cli.On(l, f.engine, f.queue)
 	if err != nil {
 		return err

@@ -92,6 +92,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	cli.Warn(cmd.ErrOrStderr(), l, lang)
 	l, engine, err := cli.On(l, f.engine, f.queue)
 	if err != nil {
 		return err

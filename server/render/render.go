@@ -202,6 +202,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
+	cli.Warn(cmd.ErrOrStderr(), l, f.lang)
 	l, engine, err := cli.On(l, f.engine, f.queue)
 	if err != nil {
 		return err

@@ -1,0 +1,55 @@
+package scenarios
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// warning marks a valid line that probably does not do what its author intends.
+type warning struct {
+	line int
+	kind string // key of warningTexts
+	word string
+}
+
+var warningTexts = map[string]string{
+	"finalizers": "{word} has no effect: finalizers are not simulated, so delete removes the object immediately",
+	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
+	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
+}
+
+// Warnings returns, in file order and in the given language, the valid lines that probably do not do
+// what the author intends.
+func (l *Lesson) Warnings(lang string) []*Error {
+	var all []*Error
+	for _, w := range l.warnings {
+		text := explained(lang, w.kind+" warning", warningTexts[w.kind])
+		all = append(all, &Error{File: l.File, Line: w.line, Text: strings.ReplaceAll(text, "{word}", shorten(w.word))})
+	}
+	return all
+}
+
+func (p *parser) warn(kind, word string) {
+	p.l.warnings = append(p.l.warnings, warning{p.line, kind, word})
+}
+
+var (
+	deletionField = regexp.MustCompile(`\b(finalizers|deletionTimestamp)["']?\s*:`)
+	objectFields  = []string{"status", "spec", "metadata", "label", "labels", "annotation", "annotations", "finalizer", "finalizers", "generation"}
+)
+
+// checkBody warns about a line of an object's YAML that would delay a deletion on a real cluster.
+func (p *parser) checkBody(line string) {
+	if m := deletionField.FindStringSubmatch(line); m != nil {
+		p.warn("finalizers", m[1])
+	}
+}
+
+// checkNode warns if a command's positional node argument looks like a field or an object.
+func (p *parser) checkNode(command, node string) {
+	field, _, _ := strings.Cut(strings.TrimPrefix(node, "."), ".")
+	if (slices.Contains(objectFields, field) || strings.Contains(node, "@")) && !strings.Contains(command, "node=") {
+		p.warn("node", node)
+	}
+}
