@@ -30,7 +30,8 @@ const (
 const mostShown = 25
 
 type flags struct {
-	step   int
+	start  string // the value of --step
+	step   int    // its number
 	engine string
 	queue  string
 	states int
@@ -67,7 +68,7 @@ the unexplored interleavings may still contain problems.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.IntVar(&f.step, "step", 0, "`number` of the step to start from; 0 is the initial state")
+	set.StringVar(&f.start, "step", "0", "`number` or id of the step to start from; 0 is the initial state")
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("maximum number of states to explore, up to %d", sim.MostStates))
@@ -113,8 +114,8 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	if f.step < 0 || f.step >= len(run.Steps) {
-		return cli.Usagef("--step %d: this lesson has steps 0 to %d", f.step, len(run.Steps)-1)
+	if f.step, err = cli.Step(run, "step", f.start); err != nil {
+		return err
 	}
 	x, err := run.Explore(f.step, sim.Bounds{States: f.states})
 	if err != nil {

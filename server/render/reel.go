@@ -22,20 +22,22 @@ import (
 
 // reel writes the steps of a range as one moving picture.
 func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *film.Film, look film.Look) error {
-	last := shown.Last()
-	if !f.given("to") {
-		f.to = last
+	from, err := cli.Step(shown.Run, "from", f.from)
+	to := shown.Last()
+	if err == nil && f.given("to") {
+		to, err = cli.Step(shown.Run, "to", f.to)
 	}
 	switch {
-	case f.from < 0 || f.to > last || f.from > f.to:
-		return cli.Usagef("--from %d --to %d: this lesson has steps 0 to %d", f.from, f.to, last)
-	case f.to-f.from >= film.MaxReel:
-		return cli.Usagef("--from %d --to %d selects %d steps; an animation is limited to %d", f.from, f.to, f.to-f.from+1, film.MaxReel)
+	case err != nil:
+		return err
+	case from > to:
+		return cli.Usagef("--from %d --to %d: the first step must not come after the last", from, to)
+	case to-from >= film.MaxReel:
+		return cli.Usagef("--from %d --to %d selects %d steps; an animation is limited to %d", from, to, to-from+1, film.MaxReel)
 	}
-	reel := shown.Reel(f.from, f.to, look)
+	reel := shown.Reel(from, to, look)
 	reel.Stay, reel.Cut = time.Duration(f.seconds*float64(time.Second)), f.cut
 	var data []byte
-	var err error
 	if f.format == "gif" {
 		data, err = f.gif(d, reel)
 	} else {

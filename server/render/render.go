@@ -38,9 +38,9 @@ var themes = []string{"light", "dark", "hc", "auto"}
 const maxPictures = 1000
 
 type flags struct {
-	step    int
-	from    int
-	to      int
+	step    string
+	from    string
+	to      string
 	seconds float64
 	cut     bool
 	width   int
@@ -95,11 +95,11 @@ a warning; use --font to add a font.`,
 	set := cmd.Flags()
 	set.SortFlags = false
 	set.StringVarP(&f.out, "output", "o", "", "output `file`, or a directory with --all; - is standard output")
-	set.IntVar(&f.step, "step", 0, "`number` of the step to draw; 0 is the initial state")
+	set.StringVar(&f.step, "step", "", "`number` or id of the step to draw; 0 is the initial state")
 	set.BoolVar(&f.all, "all", false, "draw every step")
 	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
-	set.IntVar(&f.from, "from", 0, "`number` of the animation's first step")
-	set.IntVar(&f.to, "to", 0, "`number` of the animation's last step (default: the last step)")
+	set.StringVar(&f.from, "from", "0", "`number` or id of the animation's first step")
+	set.StringVar(&f.to, "to", "", "`number` or id of the animation's last step (default: the last step)")
 	set.Float64Var(&f.seconds, "seconds", 0, "seconds to show each step of an animation (default: the caption's reading time)")
 	set.BoolVar(&f.cut, "cut", false, "omit the transitions between the steps of an animation")
 	set.IntVar(&f.width, "width", 0, "animation width in pixels, 160 to 3840 (default: the diagram's width)")
@@ -226,10 +226,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	default:
 		n := shown.Last()
 		if f.given("step") {
-			n = f.step
-		}
-		if n < 0 || n > shown.Last() {
-			return cli.Usagef("--step %d: this lesson has steps 0 to %d", n, shown.Last())
+			if n, err = cli.Step(shown.Run, "step", f.step); err != nil {
+				return err
+			}
 		}
 		err = d.write(cmd.OutOrStdout(), f.path(l.ID), shown.Frame(n, look))
 	}
