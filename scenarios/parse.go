@@ -292,7 +292,9 @@ func (p *parser) beatOf(line string) error {
 	if beat == "" || beat != p.last().Beat {
 		return p.fail("@%s: put it below the caption that it replaces, as in @intro followed by @intro/%s", id, p.l.Engines[0])
 	}
-	for _, name := range strings.Split(names, ",") {
+	variants := queueAliases(strings.Split(names, ","))
+	id = beat + "/" + strings.Join(variants, ",")
+	for _, name := range variants {
 		if err := p.tells(name, "@"+id+": "); err != nil {
 			return err
 		}
@@ -335,7 +337,7 @@ func (p *parser) expectation() error {
 	}
 	var only []string
 	if head, rest, ok := strings.Cut(text, ": "); ok && !strings.Contains(head, "=") {
-		only = strings.Split(head, ",")
+		only = queueAliases(strings.Split(head, ","))
 		for _, name := range only {
 			if err := p.tells(name, ""); err != nil {
 				return err
@@ -365,15 +367,40 @@ func (p *parser) expectation() error {
 	return nil
 }
 
-// splitItems parts a line at two or more blanks.
+// splitItems splits a line of assertions at the spaces outside brackets.
 func splitItems(text string) []string {
 	var items []string
-	for _, s := range strings.Split(text, "  ") {
-		if s = strings.TrimSpace(s); s != "" {
-			items = append(items, s)
+	depth, start := 0, 0
+	add := func(end int) {
+		if end > start {
+			items = append(items, text[start:end])
+		}
+		start = end + 1
+	}
+	for i := range len(text) {
+		switch text[i] {
+		case '[', '{', '(':
+			depth++
+		case ']', '}', ')':
+			depth--
+		case ' ':
+			if depth <= 0 {
+				add(i)
+			}
 		}
 	}
+	add(len(text))
 	return items
+}
+
+// queueAliases replaces controller-runtime, in place, with the name of that library's queue.
+func queueAliases(names []string) []string {
+	for i, name := range names {
+		if name == "controller-runtime" {
+			names[i] = sim.PriorityQueue
+		}
+	}
+	return names
 }
 
 func (p *parser) toggle(words []string) error {
@@ -394,6 +421,9 @@ func (p *parser) toggle(words []string) error {
 // finish sees that the lesson is whole.
 func (p *parser) finish() error {
 	l := p.l
+	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
+		l.View = "all"
+	}
 	l.script = l.Items
 	l.stand(l.Queues[0])
 	p.line = len(l.lines)

@@ -78,7 +78,7 @@ func (p *parser) set(key, value string) (err error) {
 		l.Engines = words
 		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.Engines(), ", "))
 	case "queue":
-		l.Queues = words
+		l.Queues = queueAliases(words)
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
 	case "view":
 		l.View, err = value, oneOf(lessonViews...)

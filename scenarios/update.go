@@ -45,7 +45,7 @@ func (l *Lesson) corrected(line string, wrong map[string]map[string]string) stri
 	end := line[len(text):]
 	prefix, on := "", l.Sides()
 	if head, rest, ok := strings.Cut(text, ": "); ok && !strings.Contains(head, "=") {
-		names := strings.Split(head, ",")
+		names := queueAliases(strings.Split(head, ","))
 		prefix, text = head+": ", rest
 		on = slices.DeleteFunc(on, func(s Side) bool { return !speaks(names, s.Engine, s.Queue) })
 	}

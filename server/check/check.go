@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -60,11 +59,11 @@ A scenario has a header, a blank line, and steps. A step can be followed by a ca
   +2s W1 Get => web
 
 Header keys:
-` + list(scenarios.HeaderKeys()) + `
+` + headers() + `
 Verbs (start a step with +2s to advance the clock first):
 ` + verbs() + `
 Assertion fields:
-` + strings.TrimSuffix(list(append(slices.Clone(state.Views), "full", "nothing")), "\n"),
+` + strings.TrimSuffix(assertions(), "\n"),
 		Example: `  informerscope check mine.iq
   informerscope check --lint scenarios/
   informerscope check --update mine.iq
@@ -85,12 +84,29 @@ Assertion fields:
 	return cmd
 }
 
-// list prints words as lines of a help text.
-func list(words []string) string {
-	var b strings.Builder
-	for _, line := range cli.Wrap(strings.Join(words, ", "), 86) {
-		b.WriteString("  " + line + "\n")
+// helpRow writes a name and its wrapped description in two columns.
+func helpRow(b *strings.Builder, name, help string) {
+	for _, line := range cli.Wrap(help, 72) {
+		fmt.Fprintf(b, "  %-18s %s\n", name, line)
+		name = ""
 	}
+}
+
+func headers() string {
+	var b strings.Builder
+	for _, h := range scenarios.Headers() {
+		helpRow(&b, h.Key, h.Help)
+	}
+	return b.String()
+}
+
+func assertions() string {
+	var b strings.Builder
+	for _, v := range scenarios.Held("en") {
+		helpRow(&b, v.Name, v.Help)
+	}
+	helpRow(&b, "full", "every field that is not on this line is empty")
+	helpRow(&b, "nothing", "this step made no handler calls or API requests")
 	return b.String()
 }
 
@@ -98,7 +114,7 @@ func list(words []string) string {
 func verbs() string {
 	var b strings.Builder
 	for _, v := range sim.Verbs() {
-		fmt.Fprintf(&b, "  %-18s %s\n", v.Name, v.Help)
+		helpRow(&b, v.Name, v.Help)
 	}
 	return b.String()
 }

@@ -51,6 +51,9 @@ func lessonIDs() []string {
 // On is what a lesson is played on: the queue and the engine that were asked for, or those that the page
 // would take.
 func On(l *scenarios.Lesson, engine, queue string) (on *scenarios.Lesson, its string, err error) {
+	if queue == "controller-runtime" {
+		queue = sim.PriorityQueue
+	}
 	if queue != "" && !slices.Contains(l.Queues, queue) {
 		return nil, "", Usagef("--queue %q: this lesson runs on %s%s", queue, strings.Join(l.Queues, ", "), sim.Suggest(queue, l.Queues))
 	}
