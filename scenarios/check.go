@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -99,7 +100,21 @@ func (w Want) holds(x Expect, s *state.State, calls, api int) (got string, ok bo
 	if !own {
 		value = s.View(w.View, calls, api)
 	}
-	return w.View + "=" + value, w.Holds(value)
+	return w.View + "=" + value, w.Holds(value) || w.displayed(s).Holds(value)
+}
+
+var namespacedKey = regexp.MustCompile(`[^\s\[\]{}()@:"]+/[^\s\[\]{}()@:"]+`)
+
+// displayed returns w with each namespace/name key written as the state prints it: without the
+// namespace, unless another key has the same name.
+func (w Want) displayed(s *state.State) Want {
+	w.Value = namespacedKey.ReplaceAllStringFunc(w.Value, func(key string) string {
+		if id, ok := s.Find(key); ok {
+			return s.Name(id)
+		}
+		return key
+	})
+	return w
 }
 
 // Holds compares the item with a value that somebody else, such as client-go, gave for its

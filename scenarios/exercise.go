@@ -3,7 +3,6 @@ package scenarios
 import (
 	"embed"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,11 +35,22 @@ const (
 // steps stands what has to hold, then hints, then a solution. Beats, chapters and questions have
 // no place in it.
 
-var goalLine = regexp.MustCompile(`(?m)\A(?:\S.*\n)*goal:`)
-
 // IsExercise reports whether the text is that of an exercise rather than of a lesson: its header
 // has a goal.
-func IsExercise(text string) bool { return goalLine.MatchString(text) }
+func IsExercise(text string) bool {
+	started := false
+	for line := range strings.Lines(unixLines(text)) {
+		switch line = normalizeHeader(trimSpace(line)); {
+		case strings.HasPrefix(line, "goal:"):
+			return true
+		case line == "" && started:
+			return false
+		case line != "" && line != "# " && !isFence(line):
+			started = true
+		}
+	}
+	return false
+}
 
 // Exercise is what the lesson belongs to, or nil.
 func (l *Lesson) Exercise() *Exercise { return l.exercise }

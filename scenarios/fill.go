@@ -70,13 +70,13 @@ func stands(s *state.State, calls, api int) map[string]string {
 func (l *Lesson) end(it *Item) int {
 	last := it.Calls[len(it.Calls)-1]
 	at := last.Line
-	for at < len(l.lines) && strings.HasPrefix(l.lines[at], "|") {
+	for at < len(l.lines) && strings.HasPrefix(ascii(trimSpace(l.lines[at]), nil), "|") {
 		at++
 	}
 	if it.Line == it.Calls[0].Line { // no group begins above it
 		return at
 	}
-	for at < len(l.lines) && strings.TrimSpace(l.lines[at-1]) != "}" {
+	for at < len(l.lines) && ascii(trimSpace(l.lines[at-1]), nil) != "}" {
 		at++
 	}
 	return at

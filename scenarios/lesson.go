@@ -66,6 +66,7 @@ type Lesson struct {
 	place    string // in the course
 	config   sim.Config
 	warnings []warning
+	asserted map[int]string                 // line → its assertions, normalized
 	mayBreak []string                       // promises that the lesson breaks on purpose
 	texts    map[string]map[string]string   // lang → id → text
 	gates    map[string]map[string][]string // lang → gate id → options, the right one first

@@ -61,6 +61,8 @@ type parser struct {
 	calls   int            // commands so far, each as often as it repeats
 	wait    time.Duration  // that passes before steps so far
 	x       *Exercise      // that the file is; nil in a lesson
+
+	nameChars map[rune]bool // characters used in non-Latin names, which are not converted to ASCII
 }
 
 func (p *parser) fail(format string, args ...any) error {
@@ -74,6 +76,7 @@ func Parse(name, text string) (*Lesson, error) { return parse(name, text, nil) }
 
 // parse reads a lesson, or the exercise x.
 func parse(name, text string, x *Exercise) (*Lesson, error) {
+	text = unixLines(text)
 	if err := sized(name, text); err != nil {
 		return nil, err
 	}
@@ -84,6 +87,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	p.l.config.Workers = []string{}
 	p.l.Items = []Item{{}}
 	p.l.lines = strings.Split(text, "\n")
+	p.l.asserted, p.nameChars = map[int]string{}, map[rune]bool{}
 	header := true
 	for i, line := range p.l.lines {
 		p.line, p.text = i+1, strings.TrimRight(line, " \t\r")
@@ -91,11 +95,14 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 			p.text = strings.TrimPrefix(p.text, byteOrderMark)
 		}
 		err := p.readable()
+		p.text = trimSpace(p.text)
 		switch {
-		case err != nil:
+		case err != nil, isFence(p.text):
 		case header:
+			p.text = normalizeHeader(p.text)
 			header, err = p.headerLine()
 		default:
+			p.text = p.normalizeBody(p.text)
 			err = p.bodyLine()
 		}
 		if err != nil {
@@ -114,12 +121,12 @@ func (p *parser) bodyLine() error {
 	case text == "":
 		p.expect = false
 		return nil
+	case text == "#":
+		return nil
 	case p.expect:
 		return p.expectation()
 	case p.x != nil && p.ofExercise():
 		return p.exercise()
-	case strings.HasPrefix(text, "# ") || text == "#":
-		return nil
 	case text == "----":
 		if p.group {
 			return p.fail("---- is inside the group %q: put assertions after the closing }", p.last().Label)
@@ -214,7 +221,7 @@ func (p *parser) step(text string) (err error) {
 		if hint := p.meant(text); hint != "" {
 			return p.fail("%q is not a step: %s", text, hint)
 		}
-		return p.fail("%w", sim.Plain(err))
+		return p.fail("%w%s", sim.Plain(err), strayCharacter(command))
 	}
 	if p.wait += line.Wait; int64(p.wait) > sim.MaxTime {
 		return p.fail("simulated time exceeds the limit of 100 years: use shorter waits")
@@ -248,7 +255,7 @@ func (p *parser) named(text, what string, do func(id, rest string) error) error 
 	rest = strings.TrimSpace(rest)
 	bare := strings.TrimSuffix(id, "!")
 	if !goodID(bare) || rest == "" {
-		return p.fail("%q: expected %s id (a-z, 0-9, -) followed by text, as in %s", text, what, idLines[what])
+		return p.fail("%q: expected %s id (a-z, 0-9, -) followed by text, as in %s%s", text, what, idLines[what], strayCharacter(id))
 	}
 	if at, taken := p.ids[bare]; taken {
 		return p.fail("id %q is already used on line %d: choose another id", bare, at)
@@ -335,6 +342,7 @@ func (p *parser) expectation() error {
 	if isStep(text) {
 		return p.fail("the step %q is inside an assertion block: add a blank line above it", text)
 	}
+	p.l.asserted[p.line] = text
 	var only []string
 	if head, rest, ok := strings.Cut(text, ": "); ok && !strings.Contains(head, "=") {
 		only = queueAliases(strings.Split(head, ","))
@@ -351,11 +359,11 @@ func (p *parser) expectation() error {
 		it := Want{View: strings.TrimSuffix(view, "~"), Value: value, AnyOrder: strings.HasSuffix(view, "~")}
 		if !ok {
 			if !slices.Contains([]string{"synced", "full", "nothing"}, word) {
-				return p.fail("%q: expected an assertion such as q=[a b], synced, full or nothing", word)
+				return p.fail("%q: expected an assertion such as q=[a b], synced, full or nothing%s", word, strayCharacter(word))
 			}
 			it = Want{View: word}
 		} else if err := p.check(it); err != nil {
-			return p.fail("%v", err)
+			return p.fail("%v%s", err, strayCharacter(word))
 		}
 		x.Wants = append(x.Wants, it)
 	}

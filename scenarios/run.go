@@ -172,7 +172,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 	if r.Recorder.Len() > most {
 		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: shorten the scenario", most))
 	}
-	if c.Result != "" && w.Result() != c.Result {
+	if c.Result != "" && w.Result() != c.Result && r.qualifiedRead() != c.Result {
 		r.fail(n, c.Line, Failure{kind: failedResult, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})
 	}
 	if c.Within != [2]time.Duration{} {
@@ -184,4 +184,17 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 		}
 	}
 	return nil
+}
+
+// qualifiedRead returns namespace/name@rv if the last event read an object from the cache. The result
+// of a read omits the namespace, but a scenario can include it.
+func (r *Run) qualifiedRead() string {
+	rec := r.Recorder
+	if rec.Len() == 0 {
+		return ""
+	}
+	if e := rec.Event(rec.Len()); e.Op == trace.WorkerRead && e.Val != 0 {
+		return rec.Text(e.Key) + "@" + rec.Object(e.Val).RV
+	}
+	return ""
 }

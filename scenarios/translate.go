@@ -3,6 +3,7 @@ package scenarios
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -13,6 +14,7 @@ import (
 // "> why". An id that the lesson does not have is an error; one that is missing falls back to
 // English, see Missing.
 func (l *Lesson) Translate(file, lang, text string) error {
+	text = unixLines(text)
 	if err := sized(file, text); err != nil {
 		return err
 	}
@@ -27,6 +29,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		if err := at.readable(); err != nil {
 			return err
 		}
+		line = l.normalizeTranslation(trimSpace(line), id, gates[id] != nil)
 		switch {
 		case strings.HasPrefix(line, "# "):
 			id = strings.TrimSpace(line[2:])
@@ -37,7 +40,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 				return at.fail("%q is already translated above: merge the two sections", id)
 			}
 			texts[id], stands[id] = "", standing{file, i + 1}
-		case line == "":
+		case line == "" || isFence(line):
 		case id == "":
 			return at.fail("%q: expected a heading with an id before the first text, as in # title", line)
 		case strings.HasPrefix(line, "- ") && l.gates["en"][id] != nil:
@@ -65,6 +68,34 @@ func (l *Lesson) Translate(file, lang, text string) error {
 	}
 	l.texts[lang], l.gates[lang], l.whys[lang], l.stands[lang] = texts, gates, whys, stands
 	return nil
+}
+
+var (
+	answerMark      = regexp.MustCompile(`^(?:(?:[-*+–—]|\d+[.)])[\t\p{Zs}]|[－•·]|\d+[、．）])`)
+	explanationMark = regexp.MustCompile(`^[>＞》]`)
+)
+
+// normalizeTranslation converts the other Markdown and full-width forms of a heading, an answer or an
+// explanation to the form that Translate reads. id is the current section, and answered reports
+// whether the section has an answer yet.
+func (l *Lesson) normalizeTranslation(line, id string, answered bool) string {
+	if rest := strings.TrimLeft(line, "#＃"); rest != line {
+		heading := strings.Trim(ascii(rest, nil), " #:")
+		// Text can start with an issue number such as #3157.
+		if l.texts["en"][heading] != "" || trimSpace(rest) != rest || goodID(heading) && !digits(heading) {
+			return "# " + heading
+		}
+	}
+	if l.gates["en"][id] == nil {
+		return line
+	}
+	if mark := answerMark.FindString(line); mark != "" {
+		return "- " + line[len(mark):]
+	}
+	if mark := explanationMark.FindString(line); mark != "" && answered {
+		return "> " + line[len(mark):]
+	}
+	return line
 }
 
 // Prose writes the narration in a language, as Translate reads it; what is not translated stands in English, to

@@ -34,15 +34,15 @@ func (l *Lesson) updated(runs ...*Run) []string {
 	}
 	lines := slices.Clone(l.lines)
 	for n, items := range wrong {
-		lines[n-1] = l.corrected(lines[n-1], items)
+		lines[n-1] = l.corrected(lines[n-1], l.asserted[n], items)
 	}
 	return lines
 }
 
 // corrected is a line of expectations with other values for some of its items, by what they were seen on.
-func (l *Lesson) corrected(line string, wrong map[string]map[string]string) string {
-	text := strings.TrimRight(line, " \t\r")
-	end := line[len(text):]
+func (l *Lesson) corrected(line, text string, wrong map[string]map[string]string) string {
+	indent := line[:len(line)-len(strings.TrimLeftFunc(line, isSpace))]
+	end := line[len(strings.TrimRightFunc(line, isSpace)):]
 	prefix, on := "", l.Sides()
 	if head, rest, ok := strings.Cut(text, ": "); ok && !strings.Contains(head, "=") {
 		names := queueAliases(strings.Split(head, ","))
@@ -53,7 +53,7 @@ func (l *Lesson) corrected(line string, wrong map[string]map[string]string) stri
 	for _, item := range splitItems(text) {
 		apart.add(l, on, func(s Side) string { return orElse(wrong[item][l.Called(s)], item) })
 	}
-	return strings.Join(apart.lines(l, prefix), end+"\n") + end
+	return indent + strings.Join(apart.lines(l, prefix), end+"\n"+indent) + end
 }
 
 // items are those of a step's expectations: what all have in common, and by name what some queues, some

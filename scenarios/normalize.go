@@ -1,0 +1,235 @@
+package scenarios
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"unicode"
+
+	"github.com/informerscope/informerscope/core/sim"
+)
+
+// Input methods, word processors and chat programs change punctuation and spaces. This file converts
+// the syntax of a line back to ASCII before the parser reads it. Captions, questions, titles, labels
+// and object bodies stay as typed.
+
+// lookalikes maps characters outside the full-width ASCII block to the syntax that they stand for.
+var lookalikes = map[rune]string{
+	'【': "[", '】': "]", '〔': "[", '〕': "]", '《': "<", '》': ">", '、': ",", '。': ".", '…': "...",
+	'“': `"`, '”': `"`, '„': `"`, '‘': "'", '’': "'",
+	'‐': "-", '‑': "-", '–': "-", '−': "-", '—': "--", '⇒': "=>", '×': "x",
+}
+
+func invisible(r rune) bool {
+	return r == '\u200b' || r == '\u200e' || r == '\u200f' || r == '\u2060' || r == '\ufeff' || r == '\u00ad'
+}
+
+func isSpace(r rune) bool { return unicode.IsSpace(r) || invisible(r) }
+
+func trimSpace(s string) string { return strings.TrimFunc(s, isSpace) }
+
+// ascii replaces lookalike characters, except those in keep.
+func ascii(s string, keep map[rune]bool) string {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII || r == '\t' }) {
+		return s
+	}
+	var b strings.Builder
+	for _, r := range s {
+		switch {
+		case keep[r]:
+			b.WriteRune(r)
+		case invisible(r):
+		case unicode.IsSpace(r):
+			b.WriteByte(' ')
+		case r >= '！' && r <= '～':
+			b.WriteRune(r - '！' + '!')
+		case lookalikes[r] != "":
+			b.WriteString(lookalikes[r])
+		default:
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// firstWord returns the first word converted to ASCII, and the rest of s as typed.
+func firstWord(s string) (word, rest string) {
+	i := strings.IndexFunc(s, unicode.IsSpace)
+	if i < 0 {
+		i = len(s)
+	}
+	return ascii(s[:i], nil), trimSpace(s[i:])
+}
+
+// isFence reports whether a line opens or closes a Markdown code block.
+func isFence(line string) bool {
+	return strings.HasPrefix(line, "```") || strings.HasPrefix(line, "~~~")
+}
+
+var (
+	quotedWord  = regexp.MustCompile("(^|[ \\[{(=,:])[\"'`]([^\"'`\\\\ :]+)[\"'`]")
+	callSyntax  = regexp.MustCompile(`^(\+\S+ )?(?:(\S+)(?: calls | |\.))?([A-Z][A-Za-z]+)[(（](.*)[)）]( .*)?$`)
+	answerBar   = regexp.MustCompile(`[\t\p{Zs}]\|[\t\p{Zs}]|｜`)
+	answerArrow = regexp.MustCompile(`[=＝][>＞》]|⇒`)
+)
+
+// unquote removes the quotes around words. Words with a colon keep them, because "a:5" names a key
+// while a:5 is a key with a priority.
+func unquote(s string) string {
+	if !strings.ContainsAny(s, "\"'`") {
+		return s
+	}
+	return quotedWord.ReplaceAllString(s, "$1$2")
+}
+
+// normalizeHeader returns a header line in the form "key: value".
+func normalizeHeader(line string) string {
+	if word, _ := firstWord(line); word == "#" {
+		return "# "
+	}
+	i := strings.IndexAny(line, ":：")
+	if i < 0 {
+		return line
+	}
+	key := strings.ToLower(trimSpace(ascii(line[:i], nil)))
+	value, ok := strings.CutPrefix(line[i:], ":")
+	if !ok {
+		value = strings.TrimPrefix(value, "：")
+	}
+	if _, known := HeaderNamed(key); !known {
+		return line
+	}
+	switch key {
+	case "title", "question", "goal", "unverified", "tags", "sources":
+		return key + ":" + value
+	}
+	value, _, _ = strings.Cut(ascii(value, nil), " # ")
+	value = strings.TrimSpace(unquote(value))
+	if strings.HasPrefix(value, "[") && strings.HasSuffix(value, "]") { // a YAML list
+		value = value[1 : len(value)-1]
+	}
+	// A comma separates items, except before a handler's resync period or an index's next field.
+	var b strings.Builder
+	for i, part := range strings.Split(value, ",") {
+		part = strings.TrimSpace(part)
+		option := key == "handlers" && strings.HasPrefix(part, "resync") || key == "indexes" && strings.HasPrefix(part, ".")
+		if i > 0 && option {
+			b.WriteString("," + part)
+		} else {
+			b.WriteString(" " + part)
+		}
+	}
+	return key + ":" + b.String()
+}
+
+// normalizeBody returns a line below the header in the form that bodyLine reads.
+func (p *parser) normalizeBody(line string) string {
+	word, rest := firstWord(line)
+	switch {
+	case line == "":
+		return ""
+	case word == "#":
+		return "#"
+	case p.expect:
+		return p.normalizeAssertions(line)
+	case rest == "" && strings.Trim(word, "-") == "" && (len(word) >= 4 || word != line):
+		return "----"
+	case word == "|":
+		chars := []rune(line)
+		return "| " + string(chars[min(2, len(chars)):])
+	case strings.HasPrefix(word, "@"):
+		return strings.TrimSpace(word + " " + rest)
+	case word == "?!":
+		return "?! " + answerBar.ReplaceAllString(rest, " | ")
+	case word == "==" || word == "?":
+		id, text := firstWord(rest)
+		if word == "?" {
+			text = normalizeQuestion(text)
+		}
+		return strings.TrimSpace(word + " " + id + " " + text)
+	case strings.HasPrefix(word, "hint:"):
+		return "hint:" + strings.TrimLeft(line[strings.IndexAny(line, ":："):], ":：")
+	case word == "step" && strings.HasSuffix(rest, "{"):
+		return "step " + rest
+	case word == "step" && strings.HasSuffix(rest, "｛"):
+		return "step " + strings.TrimSuffix(rest, "｛") + "{"
+	}
+	return p.normalizeCommand(line)
+}
+
+func normalizeQuestion(text string) string {
+	question, answers, ok := strings.Cut(text, " => ")
+	if !ok {
+		at := answerArrow.FindStringIndex(text)
+		if at == nil {
+			return text
+		}
+		question, answers = text[:at[0]], text[at[1]:]
+	}
+	return question + " => " + answerBar.ReplaceAllString(answers, " | ")
+}
+
+// normalizeCommand also converts call syntax, such as AddAfter(a, 5s), to words.
+func (p *parser) normalizeCommand(line string) string {
+	words := strings.Fields(line)
+	if strings.ContainsAny(line, "(（") {
+		if m := callSyntax.FindStringSubmatch(strings.Join(words, " ")); m != nil && !isVerb(m[2]) && isVerb(m[3]) {
+			args := strings.NewReplacer(", priority ", " prio=", ",", " ", "，", " ").Replace(m[4])
+			words = strings.Fields(m[1] + m[2] + " " + m[3] + " " + args + m[5])
+		}
+	}
+	for i, word := range words {
+		words[i] = unquote(ascii(word, nil))
+		if !strings.ContainsFunc(words[i], func(r rune) bool { return r > unicode.MaxLatin1 && unicode.IsLetter(r) }) {
+			continue
+		}
+		// Punctuation inside a name such as 订单（一） belongs to the name, in assertions too.
+		words[i] = strings.Trim(word, "\"'`“”‘’")
+		for _, r := range words[i] {
+			p.nameChars[r] = true
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+func isVerb(word string) bool {
+	_, ok := sim.VerbNamed(word)
+	return ok
+}
+
+var assertionSpacing = strings.NewReplacer(", ", " ", " = ", "=", ": ", ":")
+
+func (p *parser) normalizeAssertions(line string) string {
+	if isStep(line) {
+		return line // expectation reports the missing blank line
+	}
+	for _, comma := range "，、" { // these include their trailing space
+		if !p.nameChars[comma] {
+			line = strings.ReplaceAll(line, string(comma), ", ")
+		}
+	}
+	line = unquote(ascii(line, p.nameChars))
+	prefix := ""
+	if head, rest, ok := strings.Cut(line, ":"); ok && !strings.Contains(head, "=") {
+		prefix, line = strings.ReplaceAll(head, " ", "")+": ", strings.TrimSpace(rest)
+	}
+	return prefix + assertionSpacing.Replace(line)
+}
+
+// strayCharacter names the first non-ASCII symbol in a piece of syntax, as a suffix for an error.
+func strayCharacter(syntax string) string {
+	for _, r := range syntax {
+		if r > unicode.MaxASCII && !unicode.IsLetter(r) && !unicode.IsMark(r) {
+			return fmt.Sprintf(" (the line contains %q, %U)", r, r)
+		}
+	}
+	return ""
+}
+
+// unixLines converts a text whose lines end in a bare carriage return.
+func unixLines(text string) string {
+	if strings.Contains(text, "\n") {
+		return text
+	}
+	return strings.ReplaceAll(text, "\r", "\n")
+}
