@@ -113,12 +113,16 @@ func (c *canvas) rungs(k state.Key, r rect4) {
 	c.As("zone:heap", func() { c.Box(r.x0-16, r.y0, 16, y-r.y0, 0, draw.Panel, draw.None, 0) })
 	c.Line(r.x0, r.y0-8, r.x0, y+8, draw.Text, 2.5)
 	c.Line(r.x0, y, r.x1, y, draw.Neutral, 2)
+	c.Words(r.x0+10, r.y0+1, 15, draw.Start, draw.Text, draw.Bold(c.Msg("stage.now"))) // over the highest ticket
+	if c.axisIsTimeOnly(k) {
+		c.timeAxis(r)
+		return
+	}
 	if room := c.rulerX(r, d.Base) - 18; room > 36 { // left of the first rung
 		c.Fitted(0, y+27, 13, room, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.heap.failure")))
 		c.Fitted(0, y+58, 13, room, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.heap.wait")))
 	}
 	c.rungLabels(k, r, d)
-	c.Words(r.x0+10, r.y0+1, 15, draw.Start, draw.Text, draw.Bold(c.Msg("stage.now"))) // over the highest ticket
 	if c.sm {
 		return
 	}
@@ -174,12 +178,8 @@ func (c *canvas) rungLabels(k state.Key, r rect4, d Detail) {
 			}
 		}
 		if cur {
-			if ink = draw.Bg; c.overruled(k) { // the ladder says it, and the bucket decides
-				ink = draw.Text
-				c.Box(x-16, y+11, 32, 22, 3, draw.None, draw.Text, 1.5)
-			} else {
-				c.Box(x-17, y+10, 34, 24, 3, draw.Text, draw.None, 0)
-			}
+			ink = draw.Bg
+			c.Box(x-17, y+10, 34, 24, 3, draw.Text, draw.None, 0)
 		}
 		if !beside {
 			c.Words(x, y+27, 14, draw.Middle, ink, draw.Run{Text: label, Bold: past})
