@@ -106,7 +106,7 @@ var rows = []row{
 	}})},
 	{Wide, Heap, 880, 496, always(plan{
 		tale: tale{caption{x: 504, y: 24, size: 16, w: 372}, 46, 20, 3}, foot: 76,
-		spots: []spot{{rect4{32, 212, 864, 300}, (*canvas).heapView}, {draw: tells(504, 128, 14, 372, true)}},
+		spots: []spot{{rect4{32, 212, 864, 300}, (*canvas).heapView}, {draw: tells(504, 128, 14, 372, true)}, limiterSpot(876, 168, 14, 400)},
 	})},
 	{Wide, Tree, 880, 496, always(plan{
 		tale: tale{caption{x: 504, y: 24, size: 16, w: 372}, 45, 21, 3}, tree: &treeWide,
@@ -141,6 +141,7 @@ var rows = []row{
 		tale: tale{caption{x: 6, y: 18, size: 16, w: 336}, 40, 22, 2}, foot: 58,
 		spots: []spot{
 			{draw: tells(346, 40, 13, 272, true)},
+			limiterSpot(420, 61, 13, 345),
 			{rect4{24, 62, 600, 150}, (*canvas).heapView},
 			{rect4{6, 222, 618, 250}, heapCounters("queue", "dirty", "processing", "heap")},
 		},
@@ -174,6 +175,7 @@ var rows = []row{
 		spots: []spot{
 			{rect4{24, 170, 350, 270}, (*canvas).heapView},
 			{draw: tells(6, 128, 14, 362, true)},
+			limiterSpot(350, 364, 13, 345),
 			{rect4{0, 372, 374, 400}, heapCounters("queue", "dirty")},
 			{rect4{0, 408, 374, 436}, counters("processing", "heap")},
 		},

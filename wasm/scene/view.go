@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -94,6 +95,8 @@ type canvas struct {
 	col  bool // a column of a comparison: what its head says is not said again
 
 	names map[string]int // how many keys print alike
+
+	limiter string // see limiterMessage
 }
 
 func newCanvas(s *state.State, v *View) *canvas {
@@ -103,12 +106,6 @@ func newCanvas(s *state.State, v *View) *canvas {
 	if v.Now = max(v.Now, s.At); s.Crash != "" { // the clocks of a program stand when it ends
 		v.Now = s.CrashedAt
 	}
-	if v.Detail.Base == 0 {
-		v.Detail.Base = 5e6
-	}
-	if v.Detail.Cap == 0 {
-		v.Detail.Cap = 1000e9
-	}
 	if v.Prev != nil && slices.ContainsFunc(between(v.Prev, s), func(e trace.Event) bool { return e.Op == trace.Restart }) {
 		v.Prev = v.Prev.Restarted()
 	}
@@ -116,6 +113,8 @@ func newCanvas(s *state.State, v *View) *canvas {
 		v.Plan = Heap
 	}
 	c := &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v, sm: v.Layout == Embed || v.Layout == Phone, names: map[string]int{}}
+	c.limiter = limiterMessage(s, v.Detail)
+	c.v.Detail.Base, c.v.Detail.Cap = cmp.Or(v.Detail.Base, defaultBase), cmp.Or(v.Detail.Cap, defaultCap)
 	if s.Recorder().Alike() {
 		for _, k := range s.Keys {
 			c.names[s.Text(k.ID)]++
