@@ -166,22 +166,27 @@ func compareKeys(engines []Engine, rows int) (keys []string) {
 	return append(keys, still...)
 }
 
+// engineTitle returns an engine's client-go versions, followed by its name if there is room.
+func (c *canvas) engineTitle(name string, size, width float64) []draw.Run {
+	title := []draw.Run{draw.Bold(c.Msg("compare.version." + name)), {Text: "  " + name, Size: 13, Ink: draw.Text2}}
+	switch {
+	case draw.Width(title, size) <= width:
+		return title
+	case fitted(width, size, title[0]):
+		return title[:1]
+	}
+	return []draw.Run{draw.Bold(c.Msg("version." + name))}
+}
+
 // engine is one column: its name, its FIFO, and the frames.
 func (c *canvas) engine(r rect4, e Engine, keys []string) {
-	version := c.Msg("compare.version." + e.Name)
 	if c.sm {
-		z := 16.0
-		title := []draw.Run{draw.Bold(e.Name), {Text: "  " + version, Size: 13, Ink: draw.Text2}}
-		if draw.Width(title, z) > r.w()-4 { // a fourth leaves no room for it
-			title = title[:1]
-		}
-		c.title("fifo").Fitted(r.x0+2, r.y0+17, z, r.w()-4, draw.Start, draw.Text, title...)
+		c.title("fifo").Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
 		c.fifo(rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, r.y0 + 112})
 		c.frames(rect4{r.x0 + 1, r.y0 + 116, r.x1 - 1, r.y1}, e, keys)
 		return
 	}
-	c.Words(r.x0+2, 18, 20, draw.Start, draw.Text, draw.Bold(e.Name))
-	c.Words(r.x1-2, 18, 14, draw.End, draw.Text2, draw.Regular(version))
+	c.Fitted(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)
 	c.title("fifo").Fitted(r.x0+2, 40, 15, r.w()-4, draw.Start, draw.Text, c.Say(draw.Text2, 15, "zone.fifo."+e.Name)...)
 	c.fifo(rect4{r.x0 + 1, 50, r.x1 - 1, 252})
 	title := c.Say(draw.Text2, 15, "compare.title")
