@@ -40,6 +40,7 @@ func (t *Timeline) Seek(seq uint64) *state.State {
 			t.hold(-1, s.Clone())
 		}
 		s.Apply(t.rec.Event(s.Seq + 1))
+		t.replay++
 	}
 	t.hold(-1, s)
 	return s

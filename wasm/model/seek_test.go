@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
-	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
@@ -38,36 +37,38 @@ func crowded(t testing.TB, events uint64) *Timeline {
 	return line
 }
 
-// seekBar is what a seek in a trace of 100,000 events may take. A test of time needs room for
-// a busy machine and for WebAssembly: it fails at ten times that.
-const seekBar = 20 * time.Millisecond
-
-func TestSeekIsQuickInALongTrace(t *testing.T) {
+// A seek replays at most the events since one checkpoint, however long the trace is, and
+// stepping replays far fewer. BenchmarkSeek measures the time.
+func TestSeekReplaysFewEventsInALongTrace(t *testing.T) {
 	_, few := busy(t, 0, 5500)
-	for name, line := range map[string]*Timeline{"a few keys": few, "10,000 keys": crowded(t, 100_000)} {
-		events, last := line.rec.Len(), line.Last()
-		if events < 100_000 {
-			t.Fatalf("the trace of %s has %d events, want 100,000", name, events)
+	for _, c := range []struct {
+		name string
+		line *Timeline
+		most uint64 // events per seek
+	}{{"a few keys", few, 1024}, {"10,000 keys", crowded(t, 100_000), 10_000}} {
+		line, last := c.line, c.line.Last()
+		if events := line.rec.Len(); events < 100_000 {
+			t.Fatalf("the trace of %s has %d events, want 100,000", c.name, events)
 		}
 		for _, way := range []struct {
 			name string
 			step func(i int) int
+			mean uint64
 		}{
-			{"anywhere", func(i int) int { return i * 7919 % (last + 1) }},
-			{"a step on", func(i int) int { return last/2 + i }},
-			{"a step back", func(i int) int { return last/2 - i }},
+			{"anywhere", func(i int) int { return i * 7919 % (last + 1) }, c.most},
+			{"forward", func(i int) int { return last/2 + i }, 32},
+			{"back", func(i int) int { return last/2 - i }, 512},
 		} {
-			var worst, all time.Duration
 			const seeks = 100
-			for i := range seeks {
-				start := time.Now()
+			line.At(way.step(0))
+			start, worst := line.replay, uint64(0)
+			for i := 1; i <= seeks; i++ {
+				before := line.replay
 				line.At(way.step(i))
-				took := time.Since(start)
-				worst, all = max(worst, took), all+took
+				worst = max(worst, line.replay-before)
 			}
-			t.Logf("%d events, %d steps, %s: a seek %s takes %v, the slowest %v", events, last, name, way.name, all/seeks, worst)
-			if all/seeks > 10*seekBar {
-				t.Errorf("%s: a seek %s takes %v, want %v", name, way.name, all/seeks, seekBar)
+			if mean := (line.replay - start) / seeks; worst == 0 || worst > c.most || mean > way.mean {
+				t.Errorf("%s, %s: a seek replays %d events on average and %d at worst, want at most %d and %d", c.name, way.name, mean, worst, way.mean, c.most)
 			}
 		}
 	}

@@ -31,6 +31,7 @@ type Timeline struct {
 	head   *state.State // folded to the last event seen by Extend or Cut
 	start  func(*state.State)
 	near   []*state.State // those that Seek answered last, see seek.go
+	replay uint64         // events that Seek has applied so far
 	slips  []slip
 	failed map[trace.ID]bool // keys whose last pass failed, until the next one begins
 	swept  struct {          // where the head was at the last Forget that did something
