@@ -94,6 +94,10 @@ func (c *canvas) miniCross(rect4) {
 	if g.proc.y1-g.dirty.y1 < 60 { // the name of processing stands beside the tokens
 		x0, tw, gap = g.proc.x0+8, 44, 4
 	}
+	th := 26.0
+	if c.nameW > 0 {
+		tw, th = max(tw, (g.proc.x1-12-x0-gap)/float64(max(2, c.with(trace.Processing)))-gap/2), ringToken
+	}
 	both, low := x0, x0
 	upY, lowY := (g.proc.y0+g.dirty.y1)/2, g.dirty.y1+16
 	if g.proc.y1-g.dirty.y1 > 70 {
@@ -110,7 +114,7 @@ func (c *canvas) miniCross(rect4) {
 		id := c.keyID(key)
 		x := *at + tw/2
 		c.As(id, func() {
-			c.token(x, y, 26, c.name(key), tok{bits: bits & (trace.Dirty | trace.Processing), w: tw, size: 13, broken: left, focus: c.v.Focus == id, gap: gap})
+			c.token(x, y, th, c.name(key), tok{bits: bits & (trace.Dirty | trace.Processing), w: tw, size: 13, broken: left, focus: c.v.Focus == id, gap: gap})
 		})
 		*at += tw + gap
 	}

@@ -403,14 +403,17 @@ func (c *canvas) oneWorker(g *cross, h held) {
 // listerReads is the short vertical line that decides what a worker works from.
 func (c *canvas) listerReads(g *cross) {
 	lanes := c.lanes(g)
-	said := false
+	var readers []int
 	for i, w := range c.s.Workers {
-		if !w.Busy || !w.Read || i >= len(lanes) {
-			continue
+		if w.Busy && w.Read && i < len(lanes) {
+			readers = append(readers, i)
+			c.Path(draw.From(lanes[i].x, 262).V(130), draw.Text, 2).Dash = [2]float64{6, 5}
+			c.Arrow(lanes[i].x, 262, draw.Down, draw.Text, 6)
 		}
-		x := lanes[i].x
-		c.Path(draw.From(x, 262).V(130), draw.Text, 2).Dash = [2]float64{6, 5}
-		c.Arrow(x, 262, draw.Down, draw.Text, 6)
+	}
+	said := false
+	for _, i := range readers {
+		w, x := c.s.Workers[i], lanes[i].x
 		room := 908 - x - 12
 		if i+1 < len(lanes) {
 			room = lanes[i+1].x - x - 24
@@ -423,6 +426,9 @@ func (c *canvas) listerReads(g *cross) {
 			continue
 		}
 		said = true
+		if c.nameW > 0 { // use the full width, on top of the arrows
+			at, anchor, room = g.proc.x0+12, draw.Start, g.proc.w()-18
+		}
 		c.Plate(at, 178, 14, room, anchor, draw.Bg, draw.Inked(c.Msg("stage.lister.read", "t", draw.Elapsed(w.ReadAt)), draw.Text2))
 		runs := c.Say(draw.Text2, 15, "stage.lister.none")
 		switch {

@@ -50,6 +50,8 @@ type cross struct {
 	word    string     // what stands beside the first of their priorities; "" where there is no room
 	gutter  float64    // how far their priorities reach
 	form    [3]float64 // of the tokens in them, see classForms
+
+	nameW, heldW float64 // widths of queued and held tokens with long names, see widened
 }
 
 // caption is a line of text: its place, type and message.
@@ -244,7 +246,7 @@ func (g *cross) queuePlaces(n int) (places []place, per int) {
 	}
 	t := g.trough
 	x1, room := t.x1-10, t.w()-26
-	for _, t3 := range [][3]float64{{32, 77, 40}, {28, 76, 36}, {28, 68, 36}, {24, 60, 29}, {19, 50, 20.8}, {20, 46, 21.5}} {
+	for _, t3 := range append(g.wideChips(n, room), [][3]float64{{32, 77, 40}, {28, 76, 36}, {28, 68, 36}, {24, 60, 29}, {19, 50, 20.8}, {20, 46, 21.5}}...) {
 		h, w, pitch := t3[0], t3[1], t3[2]
 		rows, cols := int((t.h()-2)/pitch), int((room+chipGap)/(w+chipGap))
 		if rows < 1 || cols < 1 || n > rows*cols || n > MostNamed {
@@ -289,7 +291,7 @@ func (g *cross) lanesFor(n int) []held {
 	var out []held
 	if n <= 2 && (n < 2 || g.lanes[1]+g.tok*.75 <= g.proc.x1-12) {
 		for i := range n {
-			out = append(out, held{x: g.lanes[i], w: g.tok * 1.5, h: g.tok})
+			out = append(out, held{x: g.lanes[i], w: max(g.tok*1.5, g.heldW), h: g.tok})
 		}
 		return out
 	}

@@ -73,6 +73,9 @@ func shoulder(h float64) float64 { return math.Max(5, math.Round(h*.28)) }
 // token draws the key token centred on x, y.
 func (c *canvas) token(x, y, h float64, name string, o tok) {
 	sh := shoulder(h)
+	if c.nameW > 0 {
+		sh = min(sh, 8)
+	}
 	z := o.size
 	if z == 0 {
 		z = math.Round(h * .5)
@@ -100,11 +103,10 @@ func (c *canvas) token(x, y, h float64, name string, o tok) {
 		room = ringRoom(w, h)
 		tx = x + h*.3
 	}
-	name, z = fitName(name, z, room)
-	runs := []draw.Run{draw.Bold(name)}
+	wrap := c.nameW > 0 && h >= ringToken && room > 2*nameSize
 	if o.ghost {
 		c.Box(x0, y0, w, h, r, draw.None, draw.Neutral, 1.5).Dash = [2]float64{4, 4}
-		c.Words(x, y+z*.35, z, draw.Middle, draw.Neutral, runs...)
+		c.tokenName(x, y, z, room, name, draw.Neutral, wrap)
 		return
 	}
 	out := 7.0
@@ -146,7 +148,7 @@ func (c *canvas) token(x, y, h float64, name string, o tok) {
 		}
 		c.Ring(x0+h*.42+2, y, h*.22, o.ring, draw.Wait, width, draw.Line)
 	}
-	c.Words(tx, y+z*.35, z, draw.Middle, draw.Text, runs...)
+	c.tokenName(tx, y, z, room, name, draw.Text, wrap)
 }
 
 // ringRoom is the room for the name in a token of w×h that has a ring.

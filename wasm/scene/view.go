@@ -96,7 +96,8 @@ type canvas struct {
 
 	names map[string]int // how many keys print alike
 
-	limiter string // see limiterMessage
+	limiter string  // see limiterMessage
+	nameW   float64 // see longNameWidth
 }
 
 func newCanvas(s *state.State, v *View) *canvas {
@@ -120,10 +121,11 @@ func newCanvas(s *state.State, v *View) *canvas {
 			c.names[s.Text(k.ID)]++
 		}
 	}
+	c.nameW = c.longNameWidth()
 	c.plan = v.row().plan(c)
 	if g := c.plan.cross; g != nil {
 		laned := *c.plan
-		laned.cross = c.classed(g)
+		laned.cross = c.classed(c.widened(g))
 		c.plan = &laned
 	}
 	return c

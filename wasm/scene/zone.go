@@ -174,6 +174,10 @@ func grid(room rect4, n int, minW, minH, maxW, maxH, gap float64) (cells []rect4
 
 // items draws objects of a shelf into room, newest put first to go into "+n".
 func (c *canvas) items(room rect4, prefix string, items []state.Item, minW, minH, maxW, maxH float64) {
+	if c.nameW > 0 { // show fewer objects, with readable names
+		wide := min(c.nameW+8, room.w())
+		minW, minH, maxW = max(minW, wide*.8), min(minH, 21), max(maxW, wide+60)
+	}
 	cells, shown := grid(room, len(items), minW, minH, maxW, maxH, 6)
 	var names []string
 	for _, it := range items[:min(len(items), 1000)] { // of a store that large a name is told from the first ones

@@ -187,6 +187,7 @@ func (c *canvas) sticks(r rect4, heap []state.Wait, h float64) {
 	w := math.Max(56, h*1.9)
 	step := h + 4
 	rows := max(1, int((r.h()-8)/step))
+	w = max(w, min(c.nameW, 130, r.w()/2*float64(rows)/float64(len(heap))))
 	last := make([]float64, rows)
 	for i := range last {
 		last[i] = math.Inf(-1)
@@ -198,6 +199,9 @@ func (c *canvas) sticks(r rect4, heap []state.Wait, h float64) {
 	var spots []spot
 	for _, wt := range heap {
 		x := c.rulerX(r, c.left(wt))
+		if c.nameW > 0 { // a wide token must not leave the axis
+			x = min(x, r.x1-w/2)
+		}
 		row, at := 0, math.Inf(1)
 		for i, l := range last { // the row in which it stands nearest to its moment
 			if a := math.Max(math.Max(x, math.Max(r.x0-4, 2)+w/2), l+w+4); a < at-.5 {

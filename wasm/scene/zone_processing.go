@@ -103,6 +103,10 @@ func (c *canvas) gaveBack(g *cross, w state.Worker, h held) {
 	if h.h < largeToken {
 		size = 13
 	}
+	if c.nameW > 0 {
+		c.tokenName(h.x, at, size, h.w-12, c.name(key), draw.Text3, true)
+		return
+	}
 	c.Fitted(h.x, at+size*.35, size, h.w-12, draw.Middle, draw.Text3, draw.Inked(c.name(key), draw.Text3))
 }
 
@@ -170,7 +174,7 @@ func (c *canvas) workerNote(g *cross, w state.Worker, h held, base float64, i, n
 		return
 	case c.ended():
 		runs = c.Say(draw.Text3, g.small, "stage.worker.ended")
-	case w.Busy && g.wordy:
+	case w.Busy && g.wordy && c.nameW == 0:
 		runs = c.Say(draw.Text2, g.small, "stage.worker.busy", "key", c.brief(w.Key, room-74, g.small), "t", t)
 	case w.Busy:
 		runs = []draw.Run{draw.Inked(t, draw.Text2)}
