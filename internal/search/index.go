@@ -18,6 +18,9 @@ const (
 	detailWeight  = 0.75 // quiz text, commands and sources, which a result does not quote
 )
 
+// proseWeight discounts words that no topic or glossary entry uses: they are seldom technical terms.
+const proseWeight = 0.7
+
 // subject is something that a search can return. Exactly one of the pointers is set.
 type subject struct {
 	topic    *Topic
@@ -78,15 +81,19 @@ func newIndex() *index {
 			s.add(passage{weight: titleWeight}, e.Text(lang, "title"), e.Text(lang, "goal"))
 		}
 	}
-	counts := map[string]float64{}
+	counts, keywords := map[string]float64{}, map[string]bool{}
 	for _, s := range x.subjects {
 		for token := range s.tokens {
 			counts[token]++
+			keywords[token] = keywords[token] || s.topic != nil || s.term != nil
 		}
 	}
 	for token, n := range counts {
 		// The offset keeps a word that occurs once, by chance, from outweighing the rest of a query.
 		x.rarity[token] = math.Log(1 + float64(len(x.subjects))/(n+5))
+		if !keywords[token] {
+			x.rarity[token] *= proseWeight
+		}
 	}
 	x.vocabulary = slices.Sorted(maps.Keys(counts))
 	return x

@@ -17,14 +17,16 @@ import (
 )
 
 const (
-	maxQuery = 1000 // bytes; the rest of a query is ignored
-	maxGaps  = 2
-	maxTerms = 3
+	maxQuery   = 1000 // bytes; the rest of a query is ignored
+	maxGaps    = 2
+	maxTerms   = 3
+	maxRelated = 3
 
-	minScore      = 0.42 // lower scores are chance matches
-	minShare      = 0.55 // of the best score
-	minExtraScore = 0.66 // for glossary entries and exercises
-	laterStep     = 0.96 // discount for each further step of a topic or lesson of a glossary entry
+	minScore       = 0.28 // lower scores are chance matches
+	minAnswerScore = 0.42 // if the best score is lower, the results are only related
+	minShare       = 0.55 // of the best score
+	minExtraScore  = 0.66 // for glossary entries and exercises
+	laterStep      = 0.96 // discount for each further step of a topic or lesson of a glossary entry
 )
 
 // Results holds the answer to a query. Each list is ordered best first.
@@ -35,11 +37,13 @@ type Results struct {
 	Steps     []Step
 	Terms     []*scenarios.Term
 	Exercises []*scenarios.Exercise
+
+	onlyRelated bool
 }
 
 // Covered reports whether the results answer the query. If not, any steps are only related.
 func (r Results) Covered() bool {
-	return len(r.Steps)+len(r.Exercises) > 0 && (len(r.Gaps) == 0 || r.Gaps[0].Coverage != NotCovered)
+	return len(r.Steps)+len(r.Exercises) > 0 && !r.onlyRelated
 }
 
 // Find searches the course. A lesson's place ("2.3"), number or hyphenated id finds only that
@@ -79,7 +83,7 @@ func Find(query string) Results {
 		}
 	}
 	if len(matches) > 0 && matches[0].missing() {
-		r.Steps, r.Exercises = slices.Clone(matches[0].topic.Steps), nil
+		r.Steps, r.Exercises, r.onlyRelated = slices.Clone(matches[0].topic.Steps), nil, true
 		return r
 	}
 	slices.SortStableFunc(steps, byScore)
@@ -87,6 +91,9 @@ func Find(query string) Results {
 		if !slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Lesson == m.step.Lesson }) {
 			r.Steps = append(r.Steps, m.step)
 		}
+	}
+	if len(steps) > 0 && steps[0].score < minAnswerScore && len(r.Exercises) == 0 {
+		r.Steps, r.onlyRelated = r.Steps[:min(len(r.Steps), maxRelated)], true
 	}
 	return r
 }

@@ -31,7 +31,9 @@ var synonyms = sync.OnceValue(func() map[string]string {
 var idioms = strings.NewReplacer("n't", " not", "n’t", " not", "over and over", "forever", "again and again", "forever",
 	"more than once", "twice", "two times", "twice", "multiple times", "twice", "several times", "twice", "at the same time", "concurrently",
 	"right away", "immediately", "at once", "immediately", "out of date", "stale", "shut down", "shutdown", "back off", "backoff",
-	"not found", "NotFound", "resource version", "resourceVersion", "work queue", "queue", "timed out", "timeout", "times out", "timeout")
+	"not found", "NotFound", "resource version", "resourceVersion", "work queue", "queue", "timed out", "timeout", "times out", "timeout",
+	"apiserver", "api server", "two controllers", "multicontroller", "multiple controllers", "multicontroller",
+	"several controllers", "multicontroller", "两个控制器", "multicontroller", "多个控制器", "multicontroller")
 
 // tokens returns the distinct tokens of text in order.
 func tokens(text string) []string {
