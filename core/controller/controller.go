@@ -18,8 +18,8 @@ import (
 	"k8s.io/klog/v2"
 )
 
-// Reconcile makes the cluster what a pod asks for. A time
-// of more than 0 is when to look at the pod again.
+// Reconcile is your logic for one pod. Return a positive
+// duration to be called again after that delay.
 type Reconcile func(context.Context, *v1.Pod) (time.Duration, error)
 
 // Controller calls Reconcile for each pod that changed.
@@ -31,7 +31,7 @@ type Controller struct {
 	reconcile Reconcile
 }
 
-// New registers a controller with the informer of pods.
+// New registers a controller with the pod informer.
 func New(pods informers.PodInformer, r Reconcile) (*Controller, error) {
 	c := &Controller{informer: pods.Informer(), pods: pods.Lister(), reconcile: r}
 	c.queue = workqueue.NewTypedRateLimitingQueue(
@@ -60,7 +60,7 @@ func (c *Controller) OnDelete(obj any) {
 	c.enqueue(obj)
 }
 
-// enqueue notes that the pod's key has to be looked at.
+// enqueue adds the pod's key to the workqueue.
 func (c *Controller) enqueue(obj any) {
 	key, err := cache.DeletionHandlingMetaNamespaceKeyFunc(obj)
 	if err != nil {
@@ -71,7 +71,8 @@ func (c *Controller) enqueue(obj any) {
 	c.queue.Add(key)
 }
 
-// Run works until ctx ends and the last pass is over.
+// Run starts the informer and the workers. It returns when
+// ctx is canceled and the workers have finished.
 func (c *Controller) Run(ctx context.Context, workers int) {
 	var running sync.WaitGroup
 	// trace: step start
@@ -89,14 +90,14 @@ func (c *Controller) Run(ctx context.Context, workers int) {
 	running.Wait()
 }
 
-// work makes passes until ctx or the queue has ended. A key
-// that still waits then is left.
+// work processes keys until ctx is canceled or the queue
+// shuts down. Keys that are still queued are dropped.
 func (c *Controller) work(ctx context.Context) {
 	for ctx.Err() == nil && c.next(ctx) {
 	}
 }
 
-// next is one pass: it takes a key and gives it back.
+// next takes one key from the queue and reconciles it.
 func (c *Controller) next(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
@@ -106,9 +107,9 @@ func (c *Controller) next(ctx context.Context) bool {
 	// trace: queue.done, queue.stray, queue.get since
 	defer c.queue.Done(key)
 
-	after, err := c.sync(ctx, key)
+	result, err := c.Reconcile(ctx, key)
 	if err != nil {
-		klog.ErrorS(err, "again later", "key", key)
+		klog.ErrorS(err, "reconcile failed", "key", key)
 		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 		// trace: worker.end failed
@@ -116,28 +117,35 @@ func (c *Controller) next(ctx context.Context) bool {
 	}
 	// trace: limiter.forget
 	c.queue.Forget(key)
-	if after > 0 {
+	if result.RequeueAfter > 0 {
 		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
-		c.queue.AddAfter(key, after)
+		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: worker.end
 	return true
 }
 
-// sync reads what the cache has, and never changes it.
-func (c *Controller) sync(ctx context.Context, key string) (time.Duration, error) {
-	namespace, name, err := cache.SplitMetaNamespaceKey(key)
+// Result tells the worker when to reconcile a key again.
+// It is ignored if Reconcile also returns an error.
+type Result struct{ RequeueAfter time.Duration }
+
+// Reconcile receives only a key, so it reads the pod's
+// latest state from the cache.
+func (c *Controller) Reconcile(ctx context.Context, key string) (Result, error) {
+	req, err := cache.ParseObjectName(key)
 	if err != nil {
-		return 0, nil // no key of ours: trying again is of no use
+		return Result{}, nil // do not retry
 	}
 	// trace: worker.read
-	pod, err := c.pods.Pods(namespace).Get(name)
+	pod, err := c.pods.Pods(req.Namespace).Get(req.Name)
 	if apierrors.IsNotFound(err) {
-		return 0, nil // it is gone: nothing to do
+		return Result{}, nil // deleted
 	}
 	if err != nil {
-		return 0, err
+		return Result{}, err
 	}
+	// Your logic works on a copy of the cached pod.
 	// trace: worker.panic
-	return c.reconcile(ctx, pod.DeepCopy())
+	after, err := c.reconcile(ctx, pod.DeepCopy())
+	return Result{RequeueAfter: after}, err
 }

@@ -14,14 +14,14 @@ import (
 // What lessons run instead of the controller's own: a slip that they are about, or what they show
 // in its place. Each stands in the place of the function by whose name its name begins.
 
-// work makes passes as long as the queue hands out keys, and
-// does not ask whether ctx has ended.
+// work processes keys for as long as the queue returns
+// them. Bug: it never checks whether ctx is canceled.
 func (c *Controller) workGoesOn(ctx context.Context) {
 	for c.next(ctx) {
 	}
 }
 
-// next is one pass. Done is its last line: a panic before it
+// next reconciles one key. Bug: Done is not deferred, so a panic
 // leaves the key in processing.
 func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
@@ -29,18 +29,18 @@ func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	if shutdown {
 		return false
 	}
-	after, err := c.sync(ctx, key)
+	result, err := c.Reconcile(ctx, key)
 	if err != nil {
-		klog.ErrorS(err, "again later", "key", key)
+		klog.ErrorS(err, "reconcile failed", "key", key)
 		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 	} else {
 		// trace: limiter.forget
 		c.queue.Forget(key)
 	}
-	if after > 0 {
+	if result.RequeueAfter > 0 {
 		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
-		c.queue.AddAfter(key, after)
+		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: queue.done, queue.stray, queue.get since
 	c.queue.Done(key)
@@ -48,15 +48,15 @@ func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	return true
 }
 
-// next is one pass. An error ends the worker, and skips
-// Done: the key stays in processing.
+// next reconciles one key. Bug: an error returns without
+// calling Done, so the key stays in processing.
 func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
 	if shutdown {
 		return false
 	}
-	after, err := c.sync(ctx, key)
+	result, err := c.Reconcile(ctx, key)
 	if err != nil {
 		klog.ErrorS(err, "this one will not do", "key", key)
 		// trace: worker.end quit
@@ -64,9 +64,9 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	}
 	// trace: limiter.forget
 	c.queue.Forget(key)
-	if after > 0 {
+	if result.RequeueAfter > 0 {
 		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
-		c.queue.AddAfter(key, after)
+		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: queue.done, queue.stray, queue.get since
 	c.queue.Done(key)
@@ -74,8 +74,8 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	return true
 }
 
-// next is one pass. One that works says nothing to the
-// limiter: what failed before stays counted.
+// next reconciles one key. Bug: it never calls Forget, so
+// earlier failures still count after a success.
 func (c *Controller) nextNeverForgets(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
@@ -85,24 +85,24 @@ func (c *Controller) nextNeverForgets(ctx context.Context) bool {
 	// trace: queue.done, queue.stray, queue.get since
 	defer c.queue.Done(key)
 
-	after, err := c.sync(ctx, key)
+	result, err := c.Reconcile(ctx, key)
 	if err != nil {
-		klog.ErrorS(err, "again later", "key", key)
+		klog.ErrorS(err, "reconcile failed", "key", key)
 		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 		// trace: worker.end failed
 		return true
 	}
-	if after > 0 {
+	if result.RequeueAfter > 0 {
 		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
-		c.queue.AddAfter(key, after)
+		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: worker.end
 	return true
 }
 
-// Run works until ctx ends and the last pass is over. Its
-// workers start at once, whatever the cache has.
+// Run starts the informer and the workers. Bug: it does not
+// wait for the cache to sync.
 func (c *Controller) RunTooEarly(ctx context.Context, workers int) {
 	var running sync.WaitGroup
 	// trace: step start

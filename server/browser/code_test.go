@@ -22,7 +22,7 @@ const inView = `(()=>{const b=document.querySelector('.lines').getBoundingClient
 func TestTheCodeLightsTheLineOfTheStep(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&code=1", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	at(p, 0, 10, "en")
 	if got := Eval[string](p, lit); got != "" {
 		t.Errorf("before the first step %q is lit, want nothing", got)
@@ -73,7 +73,7 @@ func TestTheCodeFoldsAway(t *testing.T) {
 	p.Click("code")
 	expanded(true)
 	p.Wait(inView)
-	p.Wait(`location.hash.includes('code=1')`)
+	p.Wait(`location.hash.includes('code=own')`)
 	p.Click("code")
 	expanded(false)
 	p.Wait(`location.hash.includes('code=0')`)
@@ -95,7 +95,7 @@ func TestTheCodeFoldsAway(t *testing.T) {
 func TestNoLineIsLitWhileTimePasses(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=5", Options{Width: 1280, Height: 800}).Ready()
+	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=5&code=1", Options{Width: 1280, Height: 800}).Ready()
 	at(p, 5, 10, "en")
 	p.Wait(`document.querySelector('.lines .lit') !== null`)
 	// Step 6 comes 2 s later: first time passes, then W1 calls Done.
@@ -110,7 +110,7 @@ func TestNoLineIsLitWhileTimePasses(t *testing.T) {
 func TestTheReadersControllerIsATabBesideTheMachine(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=3", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=3&code=1", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	at(p, 3, 10, "en")
 	Eval[bool](p, `(document.querySelector('[role=tab][aria-selected=true]').focus(), true)`)
 	p.Key(kb.ArrowRight)

@@ -138,6 +138,9 @@ func breakAt(text []rune, from, most int, prose bool) int {
 	if at := last(from, blank); at > 0 {
 		return at
 	}
+	if at := last(from, func(at int) bool { return strings.ContainsRune(".([", text[at-1]) }); at > 0 {
+		return at // rather than inside a name
+	}
 	return most
 }
 

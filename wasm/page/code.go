@@ -37,6 +37,7 @@ func (p *Page) codeOn(layouts ...string) app.UI {
 		app.Span().Title(f.File).Text(f.File),
 	)
 	if !open {
+		p.seen = litLine{} // the pane loses its scroll position
 		return app.Section().Class("code").Body(head)
 	}
 	p.later(p.showLit)
@@ -66,6 +67,8 @@ func (p *Page) codeShown() (f *core.Func, body []app.UI) {
 				class = lit + tell.Role(o.Event)
 			case ran >= 0:
 				class = " lit also"
+			case strings.HasPrefix(o.Func.Lines[r.Line], "func (c *Controller) Reconcile("):
+				class = " entry" // where the pane opens if no line is running
 			}
 			body = append(body, codeRow(r, class, p.Teller().OwnMargin(p.Here(), o, r.Line)))
 		}
@@ -154,7 +157,7 @@ func (p *Page) showLit() {
 		return
 	}
 	seen.height = height
-	if seen == p.seen || seen.count == 0 && p.seen.of == seen.of {
+	if seen == p.seen || seen.count == 0 && p.seen.of == seen.of && el.Get("scrollTop").Float() > 0 {
 		return
 	}
 	p.seen = seen
@@ -163,6 +166,8 @@ func (p *Page) showLit() {
 		if at := row.Get("offsetTop").Float(); at+3*codeRowPx > height {
 			top = math.Floor((at-height/2)/codeRowPx)*codeRowPx + codeTopPx // no row is cut in two
 		}
+	} else if row := el.Call("querySelector", ".entry"); row.Truthy() {
+		top = row.Get("offsetTop").Float()
 	}
 	el.Set("scrollTop", top)
 }

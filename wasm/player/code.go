@@ -51,6 +51,9 @@ func (p *Player) CodeOpen() bool {
 	if p.Hash.Code != "" {
 		return p.Hash.Code != "0"
 	}
+	if p.Ask.Open && !p.Stacked() && p.Window.H < codeRoom {
+		return false // the question and the state table need the side column
+	}
 	return !p.MetricsOpen() && p.Layout() == "wide" && (p.Plan() != scene.All && p.Hash.Page == "lesson" || p.Window.H >= codeRoom)
 }
 

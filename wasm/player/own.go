@@ -35,9 +35,9 @@ func (p *Player) CodeTab() string {
 		return p.Hash.Code
 	}
 	if p.own.chosen == "" {
-		p.own.chosen = CodeTabs[0]
-		if p.kept(codeTabKey) == OwnCode {
-			p.own.chosen = OwnCode
+		p.own.chosen = OwnCode
+		if tab := p.kept(codeTabKey); slices.Contains(CodeTabs, tab) {
+			p.own.chosen = tab
 		}
 	}
 	return p.own.chosen
@@ -57,16 +57,12 @@ type ChooseCode struct{ Tab string }
 
 func (m ChooseCode) do(p *Player) {
 	p.Hash.Code, p.own.chosen = m.Tab, m.Tab
-	keep := Keep{Name: codeTabKey}
-	if m.Tab == OwnCode {
-		keep.Text = OwnCode
-	}
-	p.emit(keep)
+	p.emit(Keep{Name: codeTabKey, Text: m.Tab})
 	p.emit(Focus{ID: CodeTabID + m.Tab, Stay: true})
 }
 
 // CodeTabs are the tabs in their order.
-var CodeTabs = []string{"1", OwnCode}
+var CodeTabs = []string{OwnCode, "1"}
 
 // tabKey is what an arrow says on a tab; nil where the key is another.
 func (p *Player) tabKey(k Key) Msg {
