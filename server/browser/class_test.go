@@ -179,7 +179,11 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	}
 	all[1].Shot("class-vote-phone-zh")
 	p.Key("p")
-	p.Wait(`document.querySelector('.app.present .ask.voting .votes')`)
+	p.Wait(`document.querySelector('.app.present .ask.voting')`)
+	has(p, ".ask .hint", "10 of 10 have voted")
+	if got := Eval[string](p, votes); got != "" {
+		t.Errorf("the projector shows the votes %s before they are revealed", got)
+	}
 	p.Emulate(Options{Width: 1920, Height: 1080, Dark: true})
 	time.Sleep(300 * time.Millisecond) // the picture is painted for the new size
 	p.Shot("class-votes-projector")

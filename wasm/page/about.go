@@ -9,7 +9,7 @@ import (
 )
 
 // versionsURL leads to what the badges are taken from: lessons on each client-go, and what differs.
-const versionsURL = "https://github.com/informerscope/informerscope/blob/main/core/VERSIONS.md"
+const versionsURL = "https://github.com/informerscope/informerscope/blob/main/docs/versions.md"
 
 // badge is in the header: on which client-go or controller-runtime this lesson has held, on this engine and on those that
 // older ones are, as core/conformance and core/versions have written it down. Nothing when it has not.
@@ -73,7 +73,7 @@ func away(url, words string) app.HTMLA {
 }
 
 func (p *Page) lessonAnchor(l *scenarios.Lesson) app.UI {
-	return app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).Text(l.Place() + " " + l.Text(p.Lang(), "title"))
+	return app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).Text(p.lessonTitle(l))
 }
 
 // endOn is what stands at the end of a lesson: it is done, or only its last step was opened by

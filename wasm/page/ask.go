@@ -17,10 +17,10 @@ func (p *Page) question() app.UI {
 			return p.classQuestion(g, order, texts)
 		}
 		return app.Div().Class("ask").Role("group").Aria("label", p.T("ask.title")).Body(
-			app.P().Body(app.B().Text("◆ "+p.Head.Lesson.Text(p.Lang(), g.ID))),
+			app.P().Body(app.B().Body(markup("◆ "+p.Head.Lesson.Text(p.Lang(), g.ID))...)),
 			app.Div().Class("tools").Body(app.Range(order).Slice(func(i int) app.UI {
 				o := order[i]
-				return app.Button().Type("button").DataSet("answer", strconv.Itoa(i+1)).Body(app.Small().Text(strconv.Itoa(i+1)+" "), app.Text(texts[o])).
+				return app.Button().Type("button").DataSet("answer", strconv.Itoa(i+1)).Body(app.Small().Text(strconv.Itoa(i+1)+" "), app.Span().Body(markup(texts[o])...)).
 					OnClick(p.on(player.Answer{Option: o}))
 			})),
 			app.P().Class("quiet").Text(p.T("ask.skip")),
@@ -56,14 +56,14 @@ func (p *Page) cameOf(l *scenarios.Lesson, g *scenarios.Gate, picked int, score 
 	texts := l.Options(p.Lang(), g.ID)
 	said := app.B().Text(p.T("ask.right") + p.T("play.between"))
 	if picked < 0 {
-		said = app.B().Text(p.T("ask.told", "answer", texts[0]) + p.T("play.between"))
+		said = app.B().Body(markup(p.T("ask.told", "answer", texts[0]) + p.T("play.between"))...)
 	} else if picked > 0 {
-		said = app.B().Text(p.T("ask.wrong", "answer", texts[0]) + p.T("play.between"))
+		said = app.B().Body(markup(p.T("ask.wrong", "answer", texts[0]) + p.T("play.between"))...)
 	}
 	out := []app.UI{app.P().Body(said, app.Span().Class("quiet").Text(score))}
 	if picked > 0 && l.Why(p.Lang(), g.ID, picked) != "" {
 		why := l.Why(p.Lang(), g.ID, picked)
-		out = append(out, app.P().Class("why").Body(append([]app.UI{app.Em().Text(p.T("ask.not", "answer", texts[picked]) + p.T("play.between"))}, rich(why, told)...)...))
+		out = append(out, app.P().Class("why").Body(append([]app.UI{app.Em().Body(markup(p.T("ask.not", "answer", texts[picked]) + p.T("play.between"))...)}, rich(why, told)...)...))
 	}
 	if why := l.Why(p.Lang(), g.ID, 0); why != "" {
 		out = append(out, app.P().Class("why").Body(rich(why, told)...))

@@ -60,6 +60,9 @@ func (p *Page) classBar() app.UI {
 func (p *Page) classQuestion(g *scenarios.Gate, order []int, texts []string) app.UI {
 	c := p.Class
 	votes, of := p.Votes()
+	if p.Hash.Present && !c.View.Revealed {
+		votes = nil // on a projector, a running tally would sway those who have not voted yet
+	}
 	hint := p.T("class.vote")
 	switch {
 	case c.Leads:
@@ -77,10 +80,10 @@ func (p *Page) classQuestion(g *scenarios.Gate, order []int, texts []string) app
 		class += " votes-here"
 	}
 	return app.Div().Class(class).Role("group").Aria("label", p.T("ask.title")).Body(
-		app.P().Body(app.B().Text("◆ "+p.Head.Lesson.Text(p.Lang(), g.ID))),
+		app.P().Body(app.B().Body(markup("◆ "+p.Head.Lesson.Text(p.Lang(), g.ID))...)),
 		app.Div().Class("tools").Body(app.Range(order).Slice(func(i int) app.UI {
 			o := order[i]
-			body := []app.UI{app.Small().Text(strconv.Itoa(i+1) + " "), app.Text(texts[o])}
+			body := []app.UI{app.Small().Text(strconv.Itoa(i+1) + " "), app.Span().Body(markup(texts[o])...)}
 			if votes != nil {
 				body = append(body, app.Span().Class("votes").Text(p.T("class.votes", "n", strconv.Itoa(votes[o]))))
 			}

@@ -40,12 +40,16 @@ func (p *Page) sides(of, label string, names, turns []string, shown string, says
 	}
 	var body []app.UI
 	for _, name := range turns {
-		body = append(body, button(name, name, name == shown))
+		label := name
+		if of == "engine" {
+			label = p.T("version." + name)
+		}
+		body = append(body, button(name, label, name == shown))
 	}
 	if p.Hash.Page != "edit" {
 		body = append(body, button("compare", p.T("page.compare"), p.Compared() != nil && p.TwoQueues() == (of == "queue")))
 	}
-	return app.Div().Class("engines").Role("group").Aria("label", label).Body(body...)
+	return app.Div().Class("engines").Role("group").Aria("label", label).Title(label).Body(body...)
 }
 
 // engineNote says what the engine is, and the queue where there are two.

@@ -66,6 +66,7 @@ func (p *Page) editor() app.UI {
 		plain("p", "class=said|role=status", state),
 		plain("ul", "class=ran", "", ran...),
 		plain("ol", "class=marks|aria-label="+p.T("edit.marks"), "", marks...),
+		plain("details", "", "", plain("summary", "", p.T("tutorial.title")), p.tutorial()),
 		plain("p", "class=quiet", p.T("edit.hint")+" ", p.languageLink()))
 }
 

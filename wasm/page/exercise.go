@@ -17,7 +17,7 @@ func (p *Page) exercise() app.UI {
 	is := p.Practice
 	var hints []app.UI
 	for n := range is.Hints {
-		hints = append(hints, app.Li().Text(x.Text(p.Lang(), "hint"+strconv.Itoa(n+1))))
+		hints = append(hints, app.Li().Body(markup(x.Text(p.Lang(), "hint"+strconv.Itoa(n+1)))...))
 	}
 	button := func(act, label string, off bool, m player.Msg) app.UI {
 		return app.Button().Type("button").DataSet("act", act).Disabled(off).Text(label).OnClick(p.on(m))
@@ -29,7 +29,7 @@ func (p *Page) exercise() app.UI {
 	}
 	return app.Section().Class("exercise").Body(
 		app.H2().Text(p.T("ex.goal")),
-		app.P().DataSet("role", "goal").Body(app.B().Text(x.Text(p.Lang(), "goal"))),
+		app.P().DataSet("role", "goal").Body(app.B().Body(markup(x.Text(p.Lang(), "goal"))...)),
 		app.P().DataSet("role", "used").Hidden(is.Reached).Text(p.T("ex.used", "n", strconv.Itoa(p.Used()))),
 		app.P().DataSet("role", "reached").Hidden(!is.Reached).Body(app.Span().Class("tick").Aria("hidden", true).Text("✓ "), app.B().Text(p.Achieved())),
 		app.Div().Aria("live", "polite").Body(app.Ol().Hidden(len(hints) == 0).Body(hints...)),
@@ -52,7 +52,7 @@ func (p *Page) goal() app.UI {
 	if p.Practice.Reached {
 		mark = "✓ "
 	}
-	return button.Aria("expanded", p.Tools.Goal).Body(app.B().Text(mark+p.T("ex.goal")), app.Text(" "), app.Span().Text(p.Head.Exercise.Text(p.Lang(), "goal"))).
+	return button.Aria("expanded", p.Tools.Goal).Body(app.B().Text(mark+p.T("ex.goal")), app.Text(" "), app.Span().Body(markup(p.Head.Exercise.Text(p.Lang(), "goal"))...)).
 		OnClick(p.on(player.Fold{What: "goal"}))
 }
 
@@ -65,7 +65,7 @@ func (p *Page) exerciseList(all []*scenarios.Exercise) app.UI {
 			tick = tick.Role("img").Aria("label", p.T("course.done")).Text("✓")
 		}
 		rows[i] = app.Li().Body(app.A().Href(p.Link(player.Hash{Page: "play", Exercise: x.ID})).DataSet("exercise", x.ID).Body(
-			app.Span().Class("what").Body(app.B().Text(x.Text(p.Lang(), "title")), app.Text(" "), app.Span().Text(x.Text(p.Lang(), "goal"))),
+			app.Span().Class("what").Body(app.B().Body(markup(x.Text(p.Lang(), "title"))...), app.Text(" "), app.Span().Body(markup(x.Text(p.Lang(), "goal"))...)),
 			app.Span().Class("meta").Body(app.Span().Class("before").Text(p.after(x.Places()))), tick))
 	}
 	return app.Div().Class("exercises").Hidden(len(all) == 0).Body(app.H3().Text(p.T("ex.list")), app.Ol().Body(rows...))

@@ -3,6 +3,7 @@ package page
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/search"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -37,59 +38,65 @@ func shelfClass(page string) string {
 	return "home"
 }
 
-// onHome is how many parts of the course the front page lists; the course has all.
-const onHome = 2
-
-// home is the front page: the question, a picture, the first lessons, your own.
+// home says what the product is and offers three ways in: the basics, controller-runtime, and symptoms.
 func (p *Page) home() []app.UI {
 	all := scenarios.InOrder()
-	first := all[0]
 	p.later(p.drawHero)
-	part := func(i int) app.UI {
-		of := scenarios.Course()[i]
-		items := []app.UI{app.H2().Text(strconv.Itoa(i+1) + "  " + p.T("course."+of.ID))}
-		for _, l := range of.Lessons {
-			items = append(items, p.row(l))
+	start := func(class, key string, l *scenarios.Lesson) app.UI {
+		return app.A().Class(class).Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).Body(app.Span().Text(p.T(key)), icon("step"))
+	}
+	column := func(key string, body ...app.UI) app.UI {
+		return app.Div().Body(append([]app.UI{app.H2().Text(p.T(key)), app.P().Class("quiet").Text(p.T(key + ".about"))}, body...)...)
+	}
+	rows := func(lessons []*scenarios.Lesson) (out []app.UI) {
+		for _, l := range lessons {
+			out = append(out, p.row(l))
 		}
-		return app.Div().Body(items...)
+		return out
 	}
-	var parts []app.UI
-	for i := range onHome {
-		parts = append(parts, part(i))
-	}
-	own := func(page, title, sub string, args ...string) app.UI {
-		return app.A().Href(p.Link(player.Hash{Page: page})).DataSet("to", page).Body(app.B().Text(title), app.Br(), app.Span().Text(p.T(sub, args...)))
+	link := func(page, title, sub string, args ...string) app.UI {
+		return app.A().Href(p.pageLink(page)).DataSet("to", page).Body(app.B().Text(p.T(title)), app.Br(), app.Span().Text(p.T(sub, args...)))
 	}
 	return []app.UI{
 		app.Div().Body(
-			app.H1().Text(p.T("home.title")),
-			app.P().Class("lead").Text(p.T("home.lead")),
-			app.P().Class("sub").Text(p.T("home.sub", "version", scenarios.ClientGo)),
-			app.A().Class("go").Href(p.Link(player.Hash{Page: "lesson", Lesson: first.ID})).Body(app.Span().Text(first.Text(p.Lang(), "title")), icon("step")),
-			app.P().Class("quiet").Style("margin", "0").Text(p.T("home.first", "n", first.Place())),
+			app.H1().Text(p.T("front.title")),
+			app.P().Class("lead").Text(p.T("front.lead")),
+			app.P().Class("sub").Text(p.T("front.sub", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)),
+			app.Div().Class("starts").Body(start("go", "front.basics", all[0]), start("go second", "front.runtime", search.RuntimePath()[0])),
 		),
 		app.Div().Class("hero").ID("hero").Aria("hidden", true),
-		app.Div().Class("cols").Body(append(parts,
+		app.Div().Class("cols").Body(
+			column("front.symptoms", p.symptoms()),
+			column("front.runtime", rows(search.RuntimePath())...),
+			column("front.basics", rows(all[:basicsOnHome])...),
 			app.Div().Class("own").Body(
 				app.H2().Text(p.T("home.all")),
-				own("course", p.T("course.title"), "home.course", "n", strconv.Itoa(len(all))),
-				own("gallery", p.T("gallery.title"), "home.gallery"),
-				own("teach", p.T("teach.title"), "home.teach"),
-				app.H2().Text(p.T("home.own")),
-				own("play", p.T("page.playground"), "home.playground"),
-				own("edit", p.T("page.edit"), "home.edit"),
-				own("live", p.T("page.live"), "home.live"),
-				p.fileChooser(), app.P().Class("quiet").Text(p.T("file.hint")),
-				own("language", p.T("lang.title"), "lang.sub"),
+				link("course", "course.title", "home.course", "n", strconv.Itoa(len(all))),
+				link("gallery", "gallery.title", "home.gallery"),
+				link("teach", "teach.title", "home.teach"),
 			),
-		)...),
+			app.Div().Class("own").Body(
+				app.H2().Text(p.T("home.own")),
+				link("play", "page.playground", "home.playground"),
+				link("live", "page.live", "home.live"),
+			),
+			app.Div().Class("own").Body(
+				app.H2().Text(p.T("front.files")),
+				link("edit", "page.edit", "home.edit"),
+				link("language", "lang.title", "lang.sub"),
+				p.fileChooser(), app.P().Class("quiet").Text(p.T("file.hint")),
+			),
+		),
 	}
 }
+
+// basicsOnHome is how many lessons from the start of the course the home page lists.
+const basicsOnHome = 8
 
 // row is a lesson in a list: where in the picture it happens, its number, its question.
 func (p *Page) row(l *scenarios.Lesson) app.UI {
 	a := app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).DataSet("lesson", l.ID).Body(
-		glyph(l), app.B().Text(l.Place()), app.Span().Text(l.Text(p.Lang(), "question")), p.tick(l))
+		glyph(l), app.B().Text(l.Place()), app.Span().Body(markup(l.Text(p.Lang(), "question"))...), p.tick(l))
 	return a
 }
 

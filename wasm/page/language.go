@@ -46,6 +46,7 @@ func (p *Page) language() []app.UI {
 	return []app.UI{
 		app.H1().Text(p.T("lang.title")),
 		app.P().Class("lead").Text(p.T("lang.lead")),
+		section(p.T("tutorial.title"), "", p.tutorial()),
 		section(p.T("lang.whole"), p.T("lang.whole.about"), app.Pre().Class("whole").TabIndex(0).Text(scenarios.Sample())),
 		section(p.T("lang.lines"), p.T("lang.lines.about"), table(p.T("lang.lines"), lines)),
 		section(p.T("lang.keys"), p.T("lang.keys.about"), table(p.T("lang.keys"), keys)),

@@ -1,8 +1,6 @@
 package page
 
 import (
-	"strings"
-
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
 
@@ -24,39 +22,10 @@ func (p *Page) head() []app.UI {
 		rest = at
 	}
 	return []app.UI{
-		app.Div().Class("kick").Body(app.Div().Class("titled").Body(app.B().Text(kick), app.Text(" "), app.Span().Text(rest)), p.ordersButton(), p.whatIfButton(), p.engineChoice(), p.queueChoice()),
-		app.H1().DataSet("role", "headline").Body(rich(line, p.asked())...),
+		app.Div().Class("kick").Body(app.Div().Class("titled").Body(app.B().Body(markup(kick)...), app.Text(" "), app.Span().Body(markup(rest)...)), p.ordersButton(), p.whatIfButton(), p.engineChoice(), p.queueChoice()),
+		app.H1().Class(captionClass(line)).DataSet("role", "headline").Body(rich(line, p.asked())...),
 		p.comparedTable(),
 	}
-}
-
-// rich turns **bold** and *plain emphasis* of a lesson's text into elements; words says what becomes
-// of a stretch of it. Nothing else is markup.
-func rich(s string, words func(string) []app.UI) []app.UI {
-	var out []app.UI
-	for i, part := range strings.Split(s, "**") {
-		if part == "" {
-			continue
-		}
-		if i%2 == 1 {
-			out = append(out, app.B().Body(words(part)...))
-			continue
-		}
-		pieces := strings.Split(part, "*")
-		if len(pieces)%2 == 0 { // a star without its like
-			pieces = []string{part}
-		}
-		for j, piece := range pieces {
-			switch {
-			case piece == "":
-			case j%2 == 1:
-				out = append(out, app.Em().Body(words(piece)...))
-			default:
-				out = append(out, app.Span().Body(words(piece)...))
-			}
-		}
-	}
-	return out
 }
 
 func (p *Page) side() []app.UI {
@@ -116,6 +85,6 @@ func (p *Page) gate() app.UI {
 	}
 	return app.Section().Body(
 		app.H2().Text("◆ "+p.T("page.think")),
-		app.P().Text(p.Head.Lesson.Text(p.Lang(), g.ID)),
+		app.P().Body(markup(p.Head.Lesson.Text(p.Lang(), g.ID))...),
 	)
 }

@@ -34,17 +34,18 @@ type Page struct {
 	host Host
 	ctx  app.Context
 
-	stage   Stage
-	motion  animation
-	timers  timers
-	calls   calls        // to the server, under way
-	speak   func(string) // in the class that was attended last
-	visited string       // the address as go-app knows it
-	chosen  app.Value
-	job     app.Value // the film that is made
-	opener  app.Value // had the focus when a zone was opened
-	pointer pointer
-	touch   touch
+	stage     Stage
+	motion    animation
+	timers    timers
+	calls     calls        // to the server, under way
+	speak     func(string) // in the class that was attended last
+	lastTitle string       // of the document, as last set
+	visited   string       // the address as go-app knows it
+	chosen    app.Value
+	job       app.Value // the film that is made
+	opener    app.Value // had the focus when a zone was opened
+	pointer   pointer
+	touch     touch
 
 	laid        laid              // over the keys
 	observed    bool              // the browser says when the stage changes its size
@@ -137,6 +138,7 @@ func (p *Page) expose() {
 // Render implements app.Composer. The children of the root and of the player keep their
 // places, so that the stage element stays the same one for good.
 func (p *Page) Render() app.UI {
+	p.later(p.updateTitle)
 	class := "app " + p.Layout()
 	playing := p.Hash.Stage()
 	switch {
@@ -188,6 +190,7 @@ func (p *Page) Render() app.UI {
 		p.meaning(),
 		p.help(),
 		p.presenting(),
+		p.lookupDialog(),
 		p.shareDialog(),
 		p.ordersDialog(),
 		p.classCode(),
@@ -216,6 +219,14 @@ func (p *Page) part(l *scenarios.Lesson) string {
 	return strconv.Itoa(n) + "  " + p.T("course."+part.ID)
 }
 
+// pageLink returns the link that opens a page in its initial state.
+func (p *Page) pageLink(page string) string {
+	if page == "play" {
+		return p.Link(player.PlaygroundHash())
+	}
+	return p.Link(player.Hash{Page: page})
+}
+
 func (p *Page) top() app.UI {
 	where := p.T("page.tagline")
 	badge := ""
@@ -240,7 +251,7 @@ func (p *Page) top() app.UI {
 		}
 	}
 	nav := func(page, label string) app.UI {
-		a := app.A().Href(p.Link(player.Hash{Page: page})).Text(label)
+		a := app.A().Href(p.pageLink(page)).Text(label)
 		if p.Hash.Page == page {
 			a = a.Aria("current", "page")
 		}
@@ -253,8 +264,9 @@ func (p *Page) top() app.UI {
 	return app.Header().Class("top").Body(
 		app.A().Class("brand").Href(p.Link(player.Hash{Page: "home"})).Text("informerscope"),
 		app.Span().Class("where").Text(where),
+		away(versionsURL, badge).Class("badge").Title(p.T("page.versions")).Hidden(badge == ""),
+		app.Div().Class("lookups").Body(p.lookupButton(player.SearchPanel), p.lookupButton(player.GlossaryPanel)),
 		app.Nav().Aria("label", p.T("page.nav")).Body(
-			away(versionsURL, badge).Class("badge").Title(p.T("page.versions")).Hidden(badge == ""),
 			app.Span().Class("far").Body(nav("course", p.T("page.lessons"))),
 			app.Span().Class("far").Body(nav("play", p.T("page.playground"))),
 			app.Span().Class("far").Body(nav("live", p.T("page.live"))),

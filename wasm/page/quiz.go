@@ -26,7 +26,7 @@ func (p *Page) quiz() []app.UI {
 		plain("p", "class=so|id=quiz-so", "", rich(q.Lesson.Text(p.Lang(), q.Lesson.Items[q.Step-1].Beat), told)...),
 		plain("div", "class=still|id=quiz-still|aria-hidden=true", ""),
 		plain("p", "class=quiet|id=quiz-state", "", p.stateOf(q)...),
-		plain("h2", "tabindex=-1|aria-describedby=quiz-so quiz-state|id="+player.QuizID, "◆ "+q.Lesson.Text(p.Lang(), q.Gate.ID)),
+		plain("h2", "tabindex=-1|aria-describedby=quiz-so quiz-state|id="+player.QuizID, "", markup("◆ "+q.Lesson.Text(p.Lang(), q.Gate.ID))...),
 	}
 	var came, answers []app.UI
 	if picked, answered := p.Answered(); answered {
@@ -38,7 +38,7 @@ func (p *Page) quiz() []app.UI {
 		answers = []app.UI{plain("button", "type=button|class=main|data-act=quiz-next|id="+player.QuizNextID, p.T(next)).OnClick(p.on(player.QuizNext{}))}
 	} else {
 		for i, o := range order {
-			answers = append(answers, plain("button", "type=button|data-answer="+strconv.Itoa(i+1), "", plain("small", "", strconv.Itoa(i+1)+" "), app.Text(texts[o])).
+			answers = append(answers, plain("button", "type=button|data-answer="+strconv.Itoa(i+1), "", plain("small", "", strconv.Itoa(i+1)+" "), app.Span().Body(markup(texts[o])...)).
 				OnClick(p.on(player.Answer{Option: o})))
 		}
 	}
@@ -71,7 +71,7 @@ func (p *Page) missed(all []player.Question) (rows []app.UI) {
 	for _, q := range all {
 		link := p.Link(player.Hash{Page: "lesson", Lesson: q.Lesson.ID, Step: q.Step})
 		rows = append(rows, plain("li", "", "", plain("a", "data-lesson="+q.Lesson.ID+"|href="+link, p.StopTitle(scenarios.Stop{Lesson: q.Lesson})),
-			plain("span", "class=quiet", " "+q.Lesson.Text(p.Lang(), q.Gate.ID))))
+			plain("span", "class=quiet", "", markup(" "+q.Lesson.Text(p.Lang(), q.Gate.ID))...)))
 	}
 	return rows
 }

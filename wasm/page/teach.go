@@ -142,11 +142,11 @@ func (p *Page) taughtLesson(l *scenarios.Lesson) []app.UI {
 	var asked []app.UI
 	for n, it := range l.Items {
 		if g := it.Gate; g != nil {
-			asked = append(asked, plain("div", "", "", plain("dt", "", p.T("teach.before", "n", strconv.Itoa(n), "q", l.Text(p.Lang(), g.ID))), plain("dd", "", "", p.reasons(l, g))))
+			asked = append(asked, plain("div", "", "", plain("dt", "", "", markup(p.T("teach.before", "n", strconv.Itoa(n), "q", l.Text(p.Lang(), g.ID)))...), plain("dd", "", "", p.reasons(l, g))))
 		}
 	}
 	n, _, _ := p.Note(l.ID)
-	out := []app.UI{plain("p", "", "", plain("b", "", l.Text(p.Lang(), "question"))), plain("div", "class=still|id=stop-"+l.ID+"|aria-hidden=true", "")}
+	out := []app.UI{plain("p", "", "", plain("b", "", "", markup(l.Text(p.Lang(), "question"))...)), plain("div", "class=still|id=stop-"+l.ID+"|aria-hidden=true", "")}
 	return append(out, p.said("teach.questions", asked), p.replies("teach.show", n.Show), p.replies("teach.ask", n.Ask), p.replies("teach.wrong", n.Wrong))
 }
 
@@ -159,7 +159,7 @@ func (p *Page) reasons(l *scenarios.Lesson, g *scenarios.Gate) app.UI {
 		if o == 0 {
 			text = "✓ " + text
 		}
-		rows = append(rows, plain("li", "", "", plain("b", "", text), app.Text(" "), plain("span", "", "", rich(l.Why(p.Lang(), g.ID, o), told)...)))
+		rows = append(rows, plain("li", "", "", plain("b", "", "", markup(text)...), app.Text(" "), plain("span", "", "", rich(l.Why(p.Lang(), g.ID, o), told)...)))
 	}
 	return plain("ol", "", "", rows...)
 }
@@ -168,7 +168,7 @@ func (p *Page) reasons(l *scenarios.Lesson, g *scenarios.Gate) app.UI {
 func (p *Page) replies(title string, all []scenarios.Reply) app.UI {
 	var rows []app.UI
 	for _, r := range all {
-		rows = append(rows, plain("div", "", "", plain("dt", "", r.Text), plain("dd", "", r.Answer)))
+		rows = append(rows, plain("div", "", "", plain("dt", "", "", markup(r.Text)...), plain("dd", "", "", markup(r.Answer)...)))
 	}
 	return p.said(title, rows)
 }
@@ -188,13 +188,13 @@ func (p *Page) said(title string, rows []app.UI) app.UI {
 func (p *Page) taughtExercise(x *scenarios.Exercise) []app.UI {
 	var hints, solution []app.UI
 	for n := range x.Hints {
-		hints = append(hints, plain("li", "", x.Text(p.Lang(), "hint"+strconv.Itoa(n+1))))
+		hints = append(hints, plain("li", "", "", markup(x.Text(p.Lang(), "hint"+strconv.Itoa(n+1)))...))
 	}
 	for _, line := range x.Solution() {
 		solution = append(solution, plain("li", "", "", plain("code", "", line.String())))
 	}
 	return []app.UI{
-		plain("p", "", x.Text(p.Lang(), "goal")),
+		plain("p", "", "", markup(x.Text(p.Lang(), "goal"))...),
 		plain("div", "class=replies", "", append(list("h3", p.T("teach.hints"), "links", hints), list("h3", p.T("teach.solution"), "links", solution)...)...),
 	}
 }

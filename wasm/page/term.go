@@ -6,7 +6,7 @@ import (
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
 
-// Words of the glossary: in a headline those that are our own can be asked; the course lists all.
+// Words of the glossary: in a headline those that are our own can be asked; the lookup dialog lists all.
 
 const termID = player.TermID
 
@@ -40,7 +40,7 @@ func (p *Page) meaning() app.UI {
 			app.H2().ID(termID+"-title").TabIndex(-1).Text(t.Names(p.Lang())[0]),
 			app.Button().Type("button").DataSet("act", "term-close").Class("close").Aria("label", p.T("page.close")).Text("×").OnClick(p.on(player.Term{})),
 		),
-		app.P().Text(t.Text(p.Lang())),
+		app.P().Body(markup(t.Text(p.Lang()))...),
 		p.shownBy(t),
 	)
 }
@@ -54,7 +54,7 @@ func (p *Page) shownBy(t *scenarios.Term) app.UI {
 	body := []app.UI{app.Span().Text(said + p.T("play.between"))}
 	for _, id := range t.Lessons {
 		l := scenarios.Find(id)
-		body = append(body, app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: id})).Text(l.Place()+" "+l.Text(p.Lang(), "title")), app.Text(" "))
+		body = append(body, app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: id})).Text(p.lessonTitle(l)), app.Text(" "))
 	}
 	return app.P().Class("shown").Body(body...)
 }
@@ -69,14 +69,7 @@ func (p *Page) entries(terms []*scenarios.Term) app.UI {
 		}
 		rows = append(rows, app.Div().DataSet("term", t.ID).Body(
 			app.Dt().Body(app.B().Text(t.Names(p.Lang())[0]), app.Span().Text(also)),
-			app.Dd().Body(app.P().Text(t.Text(p.Lang())), p.shownBy(t))))
+			app.Dd().Body(app.P().Body(markup(t.Text(p.Lang()))...), p.shownBy(t))))
 	}
 	return app.Dl().Class("terms").Body(rows...)
-}
-
-// glossary is the list of all words, folded until it is asked for.
-func (p *Page) glossary() app.UI {
-	return app.Details().Class("glossary").Hidden(p.Find != "").Body(
-		app.Summary().Body(app.H2().Text(p.T("term.all"))),
-		p.entries(scenarios.Glossary()))
 }

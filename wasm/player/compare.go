@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -149,11 +148,6 @@ func (p *Player) onlyBeside() {
 	if p.Notice() == "" { // else what is said already has more to do with it
 		p.say(func(t tell.Teller) string { return t.Problems([]tell.Problem{wrong}) }, true)
 	}
-}
-
-// otherQueues are those of the lesson that not every lesson has.
-func otherQueues(l *scenarios.Lesson) []string {
-	return slices.DeleteFunc(slices.Clone(l.Queues), func(q string) bool { return q == sim.ClientGoQueue })
 }
 
 // TwoQueues reports whether queues stand side by side.

@@ -35,6 +35,7 @@ var Keyboard = []Shortcut{
 	{"picture", "heap", []string{"h"}, (*Player).HasHeap, Tree{}},
 
 	{"page", "theme", []string{"t"}, nil, NextTheme{}},
+	{"page", "search", []string{"/"}, func(p *Player) bool { return p.Layout() != "embed" }, ShowLookup{SearchPanel}},
 	{"page", "help", []string{"?"}, nil, Help{}},
 	{"page", "present", []string{"p"}, func(p *Player) bool { return p.Hash.Presentable() }, TogglePresent{}},
 	{"page", "leave", []string{"Escape"}, nil, Escape{}},
@@ -83,7 +84,7 @@ func (k Key) do(p *Player) {
 // meaning is what a key says here and now; nil is nothing to us. Nothing is taken from a field,
 // from a browser's own combination, or from a button that the key presses.
 func (p *Player) meaning(k Key) Msg {
-	if k.Dialog == "share" {
+	if k.Dialog == "share" || p.Lookup.Panel != "" {
 		return nil
 	}
 	if m := p.undoKey(k); m != nil {

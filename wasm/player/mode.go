@@ -237,7 +237,7 @@ func (l lesson) plan() string {
 
 func (l lesson) headline() (kick, rest, line string) {
 	in := l.Head.Lesson
-	kick, rest = in.Place()+" "+in.Text(l.Lang(), "title"), in.Text(l.Lang(), "question")
+	kick, rest = l.lessonTitle(in), in.Text(l.Lang(), "question")
 	if line = l.tale(); line == "" {
 		line = "**" + cmp.Or(rest, in.Title, in.ID) + "**"
 	}
@@ -427,5 +427,9 @@ func (p *Player) playOn() {
 }
 
 func (p *Player) lessonTitle(l *scenarios.Lesson) string {
-	return strings.TrimSpace(l.Place() + " " + l.Text(p.Lang(), "title"))
+	place, title := l.Place(), l.Text(p.Lang(), "title")
+	if place == "" || title == "" {
+		return place + title
+	}
+	return place + " · " + title // a title may start with a number
 }

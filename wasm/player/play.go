@@ -211,6 +211,8 @@ func (p *Player) playLine(n int) string {
 		return p.Teller().Tale(m)
 	case n == h.Line.First() && h.Exercise != nil:
 		return "**" + h.Exercise.Text(p.Lang(), "goal") + "**"
+	case n == h.Line.First() && p.Layout() == "phone": // the API server's buttons are below the fold
+		return p.T("play.empty.phone")
 	case n == h.Line.First():
 		return p.T("play.empty")
 	}

@@ -6,7 +6,6 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -33,18 +32,17 @@ const Web = "web/"
 // shown follows from it. It is not safe for concurrent use.
 type Player struct {
 	Hash      Hash
-	Head      *Playhead                    // nil on pages without a picture, and in live mode before the first answer
-	Live      *Live                        // nil but in live mode
-	notice    tell.Saying                  // one message for the reader: what was seen, what to do
-	Bad       bool                         // and whether it is about something wrong
-	Reference bool                         // it is about the language of scenarios, which has a page
-	Find      string                       // what the course is searched for
-	stood     string                       // and was when its page was opened
-	lines     map[*scenarios.Lesson][]line // what each lesson says, once there was a search
-	Term      string                       // of the glossary, the one whose meaning is open
-	Scroll    float64                      // of the state table, px
-	Card      string                       // beside the pointer; "" is none
-	cardOf    string                       // what it tells of
+	Head      *Playhead   // nil on pages without a picture, and in live mode before the first answer
+	Live      *Live       // nil but in live mode
+	notice    tell.Saying // one message for the reader: what was seen, what to do
+	Bad       bool        // and whether it is about something wrong
+	Reference bool        // it is about the language of scenarios, which has a page
+	Find      string      // what the course is searched for
+	stood     string      // and was when its page was opened
+	Term      string      // of the glossary, the one whose meaning is open
+	Scroll    float64     // of the state table, px
+	Card      string      // beside the pointer; "" is none
+	cardOf    string      // what it tells of
 
 	Tools    Tools
 	Edit     Editor
@@ -52,6 +50,7 @@ type Player struct {
 	Practice Practice
 	Quiz     Quiz
 	Share    Share
+	Lookup   Lookup
 	Orders   Orders
 	Present  Present
 	Class    *Class // nil but in a class
@@ -70,6 +69,7 @@ type Player struct {
 	reading  int    // which of the files that were opened is read now
 	runs     int    // of live mode
 	done     *Progress
+	erased   *Progress         // by the last reset, until it is undone
 	notes    map[string]*notes // by language, once they were asked for
 	meter    *model.Meter
 	code     codePanel
@@ -113,6 +113,9 @@ func (p *Player) Web() string { return p.env.Web }
 func (p *Player) Update(now time.Time, m Msg) []Effect {
 	p.now, p.out, p.quiet, p.opening, p.walked = now, nil, false, false, walk{}
 	p.byItself = byItself(m)
+	if opened, ok := m.(Opened); ok && opened.Hash != p.address {
+		ShowLookup{}.do(p)
+	}
 	m.do(p)
 	if !p.quiet {
 		p.settle()

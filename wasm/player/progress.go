@@ -237,6 +237,23 @@ func (p *Progress) Any() bool {
 type ForgetAll struct{}
 
 func (ForgetAll) do(p *Player) {
+	if p.Progress().Any() {
+		p.erased = p.done
+	}
 	p.done = ReadProgress("")
 	p.emit(Keep{Name: progressKey})
 }
+
+// UndoReset restores the progress that ForgetAll erased, and keeps what was completed since.
+type UndoReset struct{}
+
+func (UndoReset) do(p *Player) {
+	if p.erased == nil {
+		return
+	}
+	p.done, p.erased = ReadProgress(p.Progress().String()+" "+p.erased.String()), nil
+	p.keepProgress()
+}
+
+// CanUndoReset reports whether UndoReset has progress to restore.
+func (p *Player) CanUndoReset() bool { return p.erased != nil }

@@ -84,7 +84,7 @@ type Limiter struct {
 	Burst     int
 }
 
-// limiters are two of client-go's and two whose waits can be watched. Source: client-go,
+// limiters are controller-runtime's default, client-go's default, and two whose waits can be watched. Source: client-go,
 // util/workqueue/default_rate_limiters.go.
 var limiters = []Limiter{
 	{Name: "exponential", Base: 5 * time.Millisecond, Max: 1000 * time.Second},
@@ -214,6 +214,24 @@ func (s Settings) Limiter(name string) Settings {
 		return s
 	}
 	return s.With("limiter", limiters[i].value())
+}
+
+// defaultLimiters names, for each queue, the rate limiter that its library uses by default.
+var defaultLimiters = map[string]string{sim.ClientGoQueue: "bucket", sim.PriorityQueue: "exponential"}
+
+// PlaygroundHash returns the link to a new playground with client-go's queue and rate limiter.
+// A link that names no limiter gets per-key backoff alone, so this one names it.
+func PlaygroundHash() Hash {
+	return Hash{Page: "play", Set: Settings{}.Limiter(defaultLimiters[sim.ClientGoQueue]).String()}
+}
+
+// followQueue gives s the default limiter of its queue, unless the user has chosen a limiter
+// now or in the previous settings.
+func (s Settings) followQueue(previous Settings) Settings {
+	if s.Get("limiter") != previous.Get("limiter") || previous.Limits().Name != defaultLimiters[previous.Get("queue")] {
+		return s
+	}
+	return s.Limiter(defaultLimiters[s.Get("queue")])
 }
 
 // Count is how many workers there are, of those that are called W1, W2 and so on; 0 where they are
@@ -349,6 +367,7 @@ func (m Settle) do(p *Player) {
 	if p.Head.Exercise != nil {
 		return // it begins with settings of its own
 	}
+	m.Settings = m.Settings.followQueue(p.Settings())
 	old := earlier{p.Head, p.Hash}
 	b := old.head.Session.Branch()
 	h, err := newSandbox(m.Engine, m.Settings)

@@ -16,6 +16,9 @@ func (p *Player) Hero() Picture {
 	}
 	s := p.hero
 	v := scene.View{Plan: scene.All, Text: p.plainT, Now: s.At}
+	if p.Layout() == "phone" {
+		v.Plan, v.Layout = scene.Workqueue, scene.Phone
+	}
 	w, h := v.Size()
 	return Picture{Shapes: scene.Build(s, v), W: w, H: h}
 }
