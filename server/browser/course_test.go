@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -47,12 +48,12 @@ func TestALessonLeadsToTheNextAndTheCourseRemembersIt(t *testing.T) {
 		Eval[bool](p, "(() => { const f = document.getElementById('find'); f.value = '"+q+"'; return f.dispatchEvent(new Event('input')) })()")
 	}
 	search("WATCH CLOSE")
-	p.Wait("document.querySelectorAll('.course li').length === 1")
+	p.Wait("document.querySelector('.course .hits') && !document.querySelector('.course section')")
 	if id := Eval[string](p, "document.querySelector('.course li a').dataset.lesson"); id != "watch-ends" {
 		t.Errorf("the search found %s, want watch-ends", id)
 	}
-	search("<b>nothing</b>")
-	p.Wait("document.querySelectorAll('.course li').length === 0 && document.querySelector('.course [role=status]').innerText.includes('<b>nothing</b>')")
+	search("<i>pizza</i>")
+	p.Wait("document.querySelectorAll('.course li').length === 0 && document.querySelector('.course [role=status]').innerText.includes('<i>pizza</i>')")
 	search("")
 
 	p.Click("forget")
@@ -60,6 +61,42 @@ func TestALessonLeadsToTheNextAndTheCourseRemembersIt(t *testing.T) {
 	if kept := Eval[string](p, "localStorage.getItem('informerscope.done') ?? 'none'"); kept != "none" {
 		t.Errorf("after the reset the browser keeps %q", kept)
 	}
+	p.Click("undo-reset")
+	p.Wait("document.querySelector('[data-role=progress]').innerText.startsWith('1 of ') && localStorage.getItem('informerscope.done').includes('bookmark:')")
+}
+
+func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
+	t.Parallel()
+	o := Options{Width: 1280, Height: 800, ReducedMotion: true}
+	p := Open(t, Serve(t).URL+"/#s=three-adds-one-job&lang=en", o).Ready()
+	p.Wait("document.title.startsWith('1.1 · ')")
+	p.Shot("first-step")
+	const focused, closed = "document.activeElement.id === 'search'", "document.querySelector('#lookup').matches(':empty:not([open])')"
+	p.Key("/")
+	p.Wait(focused)
+	p.Key("Owns")
+	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Not covered: Owns')")
+	p.Click("lookup-close")
+	p.Wait(closed)
+
+	p.Click("search")
+	p.Wait(focused)
+	p.Key("409") // replaces the selected query
+	p.Wait("document.querySelector('#lookup [data-topic=conflict]') && document.activeElement.value === '409'")
+	p.Shot("search-results")
+	Eval[bool](p, "(document.querySelector('#lookup .hits a').click(), true)")
+	p.Wait(closed + " && location.hash.includes('s=own-write&step=6') && document.title.startsWith('3.3 · ')")
+
+	p.Click("glossary")
+	p.Wait(fmt.Sprintf("document.querySelectorAll('#lookup[open] dt').length === %d", len(scenarios.Glossary())))
+	p.Shot("glossary")
+	p.Key(kb.Escape)
+	p.Wait(closed + " && document.activeElement.dataset.act === 'glossary'")
+
+	p.Key("/")
+	p.Wait(focused)
+	p.Key("1.2" + kb.Enter)
+	p.Wait(closed + " && document.title.startsWith('1.2 · ')")
 }
 
 // A link may open a lesson at its last step: that says so, and calls nothing done that the reader
@@ -94,7 +131,7 @@ func TestSourcesAreLinksThatGiveNothingAway(t *testing.T) {
 	if badge, want := Eval[string](p, is+".innerText"), "verified on "+proof.On(); badge != want || !strings.Contains(want, " … ") {
 		t.Errorf("the badge says %q, want %q, a range", badge, want)
 	}
-	if to := Eval[string](p, is+".rel+' '+"+is+".href"); !strings.HasPrefix(to, "noopener noreferrer https://") || !strings.HasSuffix(to, "core/VERSIONS.md") {
+	if to := Eval[string](p, is+".rel+' '+"+is+".href"); !strings.HasPrefix(to, "noopener noreferrer https://") || !strings.HasSuffix(to, "docs/versions.md") {
 		t.Errorf("the badge leads to %q, want the table of versions", to)
 	}
 }
