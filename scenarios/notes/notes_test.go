@@ -23,7 +23,7 @@ func TestANoteThatCannotBeReadSaysWhere(t *testing.T) {
 		"?\n= b":             `x.md:1: "?": want >, ?, ! or = and a text`,
 		"! a\n":              `x.md: nothing answers "a"`,
 		"? as in {S99}\n= b": "x.md:1: there is no lesson S99",
-		"? a\n= as in S07":   "x.md:2: S07 is no number that people see",
+		"? a\n= as in S07":   "x.md:2: S07 is an internal lesson number",
 		"> a\n":              `x.md: nothing answers "a"`,
 		"? " + strings.Repeat("a", MaxText+1) + "\n= b": "x.md:1: 221 characters",
 	} {
