@@ -1,0 +1,117 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// maxReported bounds the failures that one comparison prints.
+const maxReported = 40
+
+func workingTree(t *testing.T) checkout {
+	t.Helper()
+	dir, err := filepath.Abs("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return checkout{dir: dir, tmp: t.TempDir()}
+}
+
+// releasesWith returns the directories of the releases whose record has the file.
+func releasesWith(t *testing.T, file string) []string {
+	t.Helper()
+	dirs, err := filepath.Glob(filepath.Join("testdata", "releases", "*", file))
+	if err != nil || len(dirs) == 0 {
+		t.Fatalf("no release has %s: %v", file, err)
+	}
+	for i := range dirs {
+		dirs[i] = filepath.Dir(dirs[i])
+	}
+	return dirs
+}
+
+func fixture(t *testing.T, release, file string) string {
+	t.Helper()
+	text, err := readFixture(filepath.Join(release, file))
+	if err != nil || text == "" {
+		t.Fatalf("%s of %s is empty or unreadable: %v", file, release, err)
+	}
+	return text
+}
+
+// compare checks a file of every release against what observe finds in the working tree.
+func compare(t *testing.T, file string, observe func(c checkout, release string) (string, error)) {
+	t.Helper()
+	t.Parallel()
+	c := workingTree(t)
+	for _, release := range releasesWith(t, file) {
+		current, err := observe(c, release)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if changes := broken(fixture(t, release, file), current); len(changes) > 0 {
+			t.Errorf("%d incompatible changes since %s:\n%s", len(changes), filepath.Base(release),
+				strings.Join(changes[:min(len(changes), maxReported)], "\n"))
+		}
+	}
+}
+
+// accepted reports whether a line of the release's accepted.txt is a prefix of the change.
+func accepted(t *testing.T, release, change string) bool {
+	t.Helper()
+	text, err := readFixture(filepath.Join(release, "accepted.txt"))
+	if err != nil && !os.IsNotExist(err) {
+		t.Fatal(err)
+	}
+	return slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool {
+		return strings.Contains(line, ": ") && strings.HasPrefix(change, line)
+	})
+}
+
+func TestGoAPI(t *testing.T) {
+	t.Parallel()
+	for _, p := range platforms {
+		t.Run(p.goos, func(t *testing.T) {
+			current, err := workingTree(t).loadAPI(p, p.pattern)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, release := range releasesWith(t, p.file()) {
+				changes, err := apiChanges(release, p, current)
+				if err != nil {
+					t.Fatal(err)
+				}
+				for _, change := range changes {
+					if !accepted(t, release, change) {
+						t.Errorf("since %s: %s", filepath.Base(release), change)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestCommandsAndFlags(t *testing.T) {
+	compare(t, "commands.txt", func(c checkout, _ string) (string, error) { return c.commands("./server") })
+}
+
+func TestRoutes(t *testing.T) {
+	compare(t, "routes.txt", func(c checkout, _ string) (string, error) { return c.probe("routes", "") })
+}
+
+func TestLinksAndEmbedProtocol(t *testing.T) {
+	compare(t, "app.txt", func(c checkout, _ string) (string, error) { return c.probe("app", "", "links") })
+}
+
+func TestScenarioFilesAndTraces(t *testing.T) {
+	compare(t, "stored.txt", checkout.readStored)
+}
+
+func TestStoredProgress(t *testing.T) {
+	compare(t, "progress.txt", func(c checkout, release string) (string, error) {
+		return c.probe("app", fixture(t, release, "progress.txt"), "read-progress")
+	})
+}

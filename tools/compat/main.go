@@ -1,0 +1,84 @@
+// Command compat records what a release of Informerscope exposes. The tests of this module compare
+// the working tree with those records; run them with "make compat".
+//
+// To record a release, check it out in another directory and run, in tools/compat:
+//
+//	go run . CHECKOUT testdata/releases/NAME
+//
+// A record has these files:
+//
+//	api-GOOS.zip    type information for every importable package, for apidiff
+//	stored.json.gz  scenario files, translations and traces, as the release wrote them
+//	stored.txt      the events and final state that the release read from them
+//	progress.txt    browser progress with every lesson completed
+//	app.txt         the step that each link opens, link parameters and the embed protocol
+//	commands.txt    commands and flags
+//	routes.txt      HTTP routes of "serve"
+//	accepted.txt    API changes that are allowed; this file is not generated
+//
+// With -data-only, the last three generated files are left out. Use it for a release whose links
+// and commands a later release supersedes. Records hold identifiers and events, never wording.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+func main() {
+	dataOnly := flag.Bool("data-only", false, "record only the Go API and stored data")
+	flag.Parse()
+	if flag.NArg() != 2 {
+		fmt.Fprintln(os.Stderr, "usage: compat [-data-only] CHECKOUT OUTPUT")
+		os.Exit(2)
+	}
+	if err := record(flag.Arg(0), flag.Arg(1), *dataOnly); err != nil {
+		fmt.Fprintln(os.Stderr, "compat:", err)
+		os.Exit(1)
+	}
+}
+
+// record writes the record of the checkout in dir to the directory out.
+func record(dir, out string, dataOnly bool) error {
+	tmp, err := os.MkdirTemp("", "compat")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(tmp)
+	if err := os.MkdirAll(out, 0o755); err != nil {
+		return err
+	}
+	c := checkout{dir: dir, tmp: tmp}
+	type file struct {
+		name string
+		make func() (string, error)
+	}
+	files := []file{
+		{"stored.json.gz", func() (string, error) { return c.probe("files", "", "write") }},
+		{"stored.txt", func() (string, error) { return c.readStored(out) }},
+	}
+	for _, p := range platforms {
+		files = append(files, file{p.file(), func() (string, error) { return c.exportAPI(p) }})
+	}
+	if dataOnly {
+		files = append(files, file{"progress.txt", func() (string, error) { return c.probe("files", "", "scores") }})
+	} else {
+		files = append(files,
+			file{"progress.txt", func() (string, error) { return c.probe("app", "", "write-progress") }},
+			file{"app.txt", func() (string, error) { return c.probe("app", "", "links") }},
+			file{"commands.txt", func() (string, error) { return c.commands("./server") }},
+			file{"routes.txt", func() (string, error) { return c.probe("routes", "") }})
+	}
+	for _, f := range files {
+		text, err := f.make()
+		if err != nil {
+			return fmt.Errorf("%s: %w", f.name, err)
+		}
+		if err := writeFixture(filepath.Join(out, f.name), text); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,103 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// These tests make an incompatible edit in an overlay of the working tree and expect the check to
+// report it.
+
+const baseline = "testdata/releases/f850b58"
+
+// mutate returns the working tree with a regular expression replaced in the files that match glob.
+func mutate(t *testing.T, glob, pattern, replacement string) checkout {
+	t.Helper()
+	c, re := workingTree(t), regexp.MustCompile(pattern)
+	c.overlay = map[string]string{}
+	names, err := filepath.Glob(filepath.Join(c.dir, glob))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range names {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if re.Match(source) {
+			c.overlay[name] = filepath.Join(c.tmp, filepath.Base(name))
+			if err := os.WriteFile(c.overlay[name], re.ReplaceAll(source, []byte(replacement)), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if len(c.overlay) == 0 {
+		t.Fatalf("nothing in %s matches %s", glob, pattern)
+	}
+	return c
+}
+
+func wantChange(t *testing.T, changes []string, prefix string) {
+	t.Helper()
+	if !slices.ContainsFunc(changes, func(c string) bool { return strings.HasPrefix(c, prefix) && !accepted(t, baseline, c) }) {
+		t.Errorf("the check did not report %q; it reported:\n%s", prefix, strings.Join(changes, "\n"))
+	}
+}
+
+func TestCatchesAPIChanges(t *testing.T) {
+	t.Parallel()
+	linux, js := platforms[0], platforms[1]
+	for _, tc := range []struct {
+		name                            string
+		on                              platform
+		pkg, pattern, replacement, want string
+	}{
+		{"removed function", linux, "core/trace", `func ReadJSON\(`, "func removed(", "core/trace.ReadJSON: removed"},
+		{"renumbered constant", linux, "core/trace", `(None +Op = iota.*\n)`, "${1}inserted\n", "core/trace.QueueAdd: value changed"},
+		{"struct no longer comparable", linux, "core/trace", `type Event struct \{`, "$0\nadded []int", "core/trace.Event: old is comparable"},
+		{"removed browser-only function", js, "wasm/graph", `func Start\(`, "func removed(", "wasm/graph.Start: removed"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			current, err := mutate(t, tc.pkg+"/*.go", tc.pattern, tc.replacement).loadAPI(tc.on, "./"+tc.pkg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			changes, err := apiChanges(baseline, tc.on, current)
+			if err != nil {
+				t.Fatal(err)
+			}
+			wantChange(t, changes, tc.want)
+		})
+	}
+}
+
+func TestCatchesRemovedFlag(t *testing.T) {
+	t.Parallel()
+	current, err := mutate(t, "server/serve/*.go", `.*BoolVar\(.*"verbose".*`, "").commands("./server")
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantChange(t, broken(fixture(t, baseline, "commands.txt"), current), "informerscope serve --verbose: removed")
+}
+
+func TestCatchesInsertedLessonStep(t *testing.T) {
+	t.Parallel()
+	current, err := mutate(t, "scenarios/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0").probe("app", "", "links")
+	if err != nil {
+		t.Fatal(err)
+	}
+	changes := broken(fixture(t, baseline, "app.txt"), current)
+	wantChange(t, changes, "#s=forgotten-done&engine=workqueue&queue=client-go&step=4: changed")
+	wantChange(t, changes, "forgotten-done @b: changed")
+}
+
+func TestAdditionsAreCompatible(t *testing.T) {
+	got := broken("kept\t1\ngone\nchanged\t1\n", "new\nchanged\t2\nkept\t1\n")
+	if want := []string{"gone: removed", `changed: changed from "1" to "2"`}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

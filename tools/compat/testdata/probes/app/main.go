@@ -1,0 +1,171 @@
+// Command app runs the web app without a browser.
+//
+//	links           prints what links open, and the replies of the embed protocol
+//	write-progress  prints browser progress with everything completed, one entry per line
+//	read-progress   loads progress from standard input and prints the entries that survive
+package main
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+func main() {
+	switch os.Args[1] {
+	case "links":
+		lessons()
+		otherLinks()
+		protocol()
+	case "write-progress":
+		printProgress(completed())
+	case "read-progress":
+		stored, err := io.ReadAll(os.Stdin)
+		if err != nil {
+			log.Fatal(err)
+		}
+		printProgress(strings.Fields(string(stored)))
+	}
+}
+
+func newPlayer(storage map[string]string) *player.Player {
+	p := player.New(player.Env{Text: text.In, Kept: func(key string) string { return storage[key] }})
+	p.Update(time.Time{}, player.Preferred{Prefs: player.Prefs{Lang: "en"}})
+	return p
+}
+
+// open follows a link and prints the page, the step and a hash of the events up to that step.
+func open(p *player.Player, link string) {
+	p.Update(time.Time{}, player.Opened{Hash: link})
+	fmt.Printf("%s\t%s", link, p.Hash.Page)
+	if p.Bad && p.Notice() != "" {
+		fmt.Print(" error")
+	}
+	if s := p.Shown(); s != nil && p.Head != nil {
+		rec, events := s.Recorder(), sha256.New()
+		for seq := rec.Oldest(); seq <= s.Seq; seq++ {
+			e := rec.Event(seq)
+			fmt.Fprintln(events, e.At, e.Op.String(), rec.Text(e.Key), rec.ActorName(e.Actor))
+		}
+		fmt.Printf(" %d %d:%.4x", p.Head.Step, s.Seq, events.Sum(nil))
+	}
+	fmt.Println()
+}
+
+func lessons() {
+	for _, l := range scenarios.List() {
+		p := newPlayer(nil)
+		open(p, "#s="+l.Number+"&step=1")
+		fmt.Printf("lesson %s\t%s %s %s\n", l.Number, p.Head.Lesson.ID, p.Head.Engine, p.Head.Queue())
+		for n, item := range l.Items {
+			if item.Beat != "" {
+				fmt.Printf("%s @%s\t%d\n", l.ID, item.Beat, n)
+			}
+			if item.Gate != nil {
+				fmt.Printf("%s ?%s\n", l.ID, item.Gate.ID)
+			}
+		}
+		for _, side := range l.Sides() {
+			for n := range l.Items {
+				open(p, fmt.Sprintf("#s=%s&engine=%s&queue=%s&step=%d", l.ID, side.Engine, side.Queue, n))
+			}
+		}
+	}
+	for _, x := range scenarios.Exercises() {
+		open(newPlayer(nil), "#ex="+x.ID)
+	}
+}
+
+func otherLinks() {
+	for _, param := range player.Params() {
+		fmt.Println("parameter", param.Name)
+		for _, value := range param.Values {
+			if _, problems := player.Parse("#" + param.Name + "=" + value); len(problems) == 0 {
+				fmt.Printf("parameter %s=%s\n", param.Name, value)
+			}
+		}
+	}
+	for _, link := range []string{
+		"#embed&s=dirty-and-processing&from=2&to=5",
+		"#s=dirty-and-processing&step=2&part=1",
+		"#s=forgotten-done&t=1s",
+		"#s=gone-relist&compare=all&step=3",
+		"#p=play&s=forgotten-done&step=3&if=1%3AAdd+a%3B+W1+Done+a",
+		"#s=dirty-and-processing&if=2%3AAdd+b%3B+Add+c%0A1.3%3AAdd+d",
+		"#z=Add+a%3B+W3+Get%3B+AddRateLimited+a&set=workers%3A3",
+	} {
+		open(newPlayer(nil), link)
+	}
+	for _, path := range scenarios.Paths() {
+		open(newPlayer(nil), "#p=teach&of="+path.ID)
+	}
+	for _, part := range scenarios.Course() {
+		open(newPlayer(nil), "#p=quiz&seed=1&of="+part.ID)
+	}
+}
+
+// protocol prints the fields of every reply to each call, with the values that are not wording.
+func protocol() {
+	pinned := []string{"protocol", "id", "index", "scenario", "page", "engine", "queue", "lang", "marker", "state", "t"}
+	for _, call := range []string{
+		`"ping"`, `"getState"`, `"play"`, `"pause"`, `"seek","step":4`, `"step","n":-1`, `"set","set":{"lang":"zh"}`,
+		`"load","scenario":"forgotten-done","step":2`, `"load","text":"id: mine\n\nAdd a\n"`, `"do","op":"Add c"`, `"unknown"`,
+	} {
+		p := newPlayer(nil)
+		p.Update(time.Time{}, player.Opened{Hash: "#embed&s=dirty-and-processing&step=2"})
+		for _, effect := range p.Update(time.Time{}, player.HostSays{Text: `{"protocol":"informerscope/1","id":1,"type":` + call + "}"}) {
+			post, ok := effect.(player.Post)
+			if !ok {
+				continue
+			}
+			var reply map[string]json.RawMessage
+			if err := json.Unmarshal([]byte(post.Text), &reply); err != nil {
+				log.Fatal(err)
+			}
+			for _, field := range slices.Sorted(maps.Keys(reply)) {
+				fmt.Printf("call %s: reply %s has %s", call, reply["type"], field)
+				if slices.Contains(pinned, field) {
+					fmt.Printf("\t%s", reply[field])
+				}
+				fmt.Println()
+			}
+		}
+	}
+}
+
+func completed() (entries []string) {
+	for _, l := range scenarios.List() {
+		entries = append(entries, l.ID+":1/2")
+		for n, item := range l.Items {
+			if item.Gate != nil {
+				entries = append(entries, fmt.Sprintf("q.%s:%c%s", l.ID, "+-!~"[n%4], item.Gate.ID))
+			}
+		}
+	}
+	for _, x := range scenarios.Exercises() {
+		entries = append(entries, "ex."+x.ID)
+	}
+	for _, part := range scenarios.Course() {
+		entries = append(entries, "t."+part.ID+":2/3/4")
+	}
+	for _, path := range scenarios.Paths() {
+		entries = append(entries, "t."+player.ClassQuiz+path.ID+":2/3/4")
+	}
+	return entries
+}
+
+func printProgress(entries []string) {
+	p := newPlayer(map[string]string{"informerscope.done": strings.Join(entries, " ")})
+	fmt.Println(strings.ReplaceAll(p.Progress().String(), " ", "\n"))
+}
