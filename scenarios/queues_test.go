@@ -94,8 +94,8 @@ func TestNoKeyIsSaidToRiseThatMovesDown(t *testing.T) {
 func TestAScriptAsksEachQueueForWhatItHas(t *testing.T) {
 	l := parsed(t, fetched)
 	for queue, want := range map[string][]string{
-		"client-go": {"AddAfter a 5s: AddAfter(a, 5s)", "Add a: Add(a)", "W1 Get: W1 takes a", "W1 ok: W1 succeeds", "run idle: all come to rest"},
-		"priority":  {"AddAfter a 5s: AddAfter(a, 5s)", "Add a prio=7: Add(a, priority 7)", "W1 GetWithPriority: W1 takes a, priority 7", "W1 ok: W1 succeeds", "run idle: all come to rest"},
+		"client-go": {"AddAfter a 5s: AddAfter(a, 5s)", "Add a: Add(a)", "W1 Get: W1 takes a", "W1 ok: W1 succeeds", "run idle: run until idle"},
+		"priority":  {"AddAfter a 5s: AddAfter(a, 5s)", "Add a prio=7: Add(a, priority 7)", "W1 GetWithPriority: W1 takes a, priority 7", "W1 ok: W1 succeeds", "run idle: run until idle"},
 	} {
 		on := l.On(queue)
 		if on.Queue() != queue {
@@ -176,10 +176,10 @@ func TestEnginesAndQueuesAreToldApart(t *testing.T) {
 // What names no engine and no queue of the lesson is refused, with those that there are.
 func TestAQueueThatTheLessonDoesNotListIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"id: x\nqueue:\n":                   "x.iq:2: queue: none: want client-go, priority or both",
-		"id: x\nqueue: priority priority\n": "x.iq:2: queue: priority stands there twice: leave one out",
-		"id: x\nqueue: client-go priority\n\nAdd a\n----\natomic: q=[a]\n": `x.iq:6: "atomic" is neither an engine nor a queue of this lesson: want workqueue, client-go or priority`,
-		"id: x\nqueue: priority\n\nAdd a\n----\nclient-go: q=[a]\n":        `x.iq:6: "client-go" is not an engine of this lesson: want workqueue`,
+		"id: x\nqueue:\n":                   "x.iq:2: queue has no value: expected client-go, priority or both",
+		"id: x\nqueue: priority priority\n": "x.iq:2: queue: priority is listed twice: remove one",
+		"id: x\nqueue: client-go priority\n\nAdd a\n----\natomic: q=[a]\n": `x.iq:6: "atomic" is neither an engine nor a queue of this lesson: expected workqueue, client-go or priority`,
+		"id: x\nqueue: priority\n\nAdd a\n----\nclient-go: q=[a]\n":        `x.iq:6: "client-go" is not an engine of this lesson: expected workqueue`,
 		"id: x\nqueue: client-go priority\n\nAdd a\n@a one\n@a/heap two\n": `x.iq:6: @a/heap: "heap" is neither an engine nor a queue of this lesson`,
 	} {
 		if _, err := Parse("x.iq", text); err == nil || !strings.Contains(err.Error(), want) {
