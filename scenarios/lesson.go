@@ -105,6 +105,7 @@ type Call struct {
 	Command sim.Command
 	Result  string           // what World.Result has to be; "" is not checked
 	Within  [2]time.Duration // how long a run may take; both 0 is not checked
+	queue   string           // the only queue that runs the command; "" means every queue
 }
 
 // Expect is one line of expectations.

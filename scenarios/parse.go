@@ -168,7 +168,7 @@ func (p *parser) bodyLine() error {
 		if len(p.last().Calls) == 0 {
 			return p.fail("the group %q is empty: add steps between { and }", p.last().Label)
 		}
-		return nil
+		return p.checkSharedCommand()
 	case strings.HasPrefix(text, "step ") && strings.HasSuffix(text, "{"):
 		if p.group {
 			return p.fail("groups cannot be nested: close the group %q with } first", p.last().Label)
@@ -184,7 +184,7 @@ func (p *parser) bodyLine() error {
 		p.group = true
 		return nil
 	}
-	return p.step(strings.TrimSpace(text))
+	return p.queueStep(strings.TrimSpace(text))
 }
 
 // begin opens a new step with what was said before it.

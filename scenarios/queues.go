@@ -70,7 +70,7 @@ func (l *Lesson) Ours() bool { return Find(l.ID) == l.origin() }
 
 // on is the step as a queue is asked for it.
 func (it Item) on(queue string) Item {
-	it.Calls = slices.Clone(it.Calls)
+	it.Calls = slices.DeleteFunc(slices.Clone(it.Calls), func(c Call) bool { return c.queue != "" && c.queue != queue })
 	for i, c := range it.Calls {
 		it.Calls[i].Command = c.Command.On(queue)
 		if called := c.Command.Called(c.Result); c.Command != it.Calls[i].Command {
