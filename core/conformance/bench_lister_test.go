@@ -12,7 +12,7 @@ import (
 
 // What a ReplicaSet controller asks for at each pass: those pods of a namespace that have a label, here 60 of 6000.
 func init() {
-	benchRows = append(benchRows, benchRow{work: "lister: 60 of a namespace's 6000 whole pods, by a label", bar: 6, runs: 10,
+	benchRows = append(benchRows, benchRow{work: "lister: select 60 of 6000 full pods by label", bar: 6, runs: 10,
 		theirs: func() (func(), int) {
 			s := theirs.NewIndexer(theirs.MetaNamespaceKeyFunc, theirs.Indexers{theirs.NamespaceIndex: theirs.MetaNamespaceIndexFunc})
 			return ofALabel(s, func(l apilabels.Selector, f func(any)) error { return theirs.ListAllByNamespace(s, "default", l, f) })

@@ -22,20 +22,20 @@ type memoryRow struct {
 
 // memoryRows are all rows; files add to it in their init.
 var memoryRows = []memoryRow{
-	{what: "kept for an object in an Indexer, 3 indices", bar: 0.7,
+	{what: "retained per object in an Indexer, 3 indices", bar: 0.7,
 		theirs: kept(func(list []any) any { return filled(theirEmptyStore(), list) }),
 		ours:   kept(func(list []any) any { return filled(ourEmptyStore(), list) })},
-	{what: "kept for a queued key", bar: 0.7,
+	{what: "retained per queued key", bar: 0.7,
 		theirs: kept(func(list []any) any { return queued(theirs.NewTyped[string](), list) }),
 		ours:   kept(func(list []any) any { return queued(ours.NewTyped[string](), list) })},
-	{what: "kept for a delayed key", bar: 0.7,
+	{what: "retained per delayed key", bar: 0.7,
 		theirs: kept(func(list []any) any {
 			return delayed(theirs.NewTypedDelayingQueueWithConfig(theirs.TypedDelayingQueueConfig[string]{Clock: clocktesting.NewFakeClock(time.Now())}), list)
 		}),
 		ours: kept(func(list []any) any {
 			return delayed(ours.NewTypedDelayingQueueWithConfig(ours.TypedDelayingQueueConfig[string]{Clock: clocktesting.NewFakeClock(time.Now())}), list)
 		})},
-	{what: "kept for a key with failures", bar: 1,
+	{what: "retained per key with failures", bar: 1,
 		theirs: kept(func(list []any) any {
 			return failed(theirs.NewTypedItemExponentialFailureRateLimiter[string](1, time.Second), list)
 		}),

@@ -41,7 +41,7 @@ func init() {
 		row("GetByKey, 100k objects, hits", 1.3, 20, func(s readStore, list []any) (func(), int) {
 			return lookUps(s, askedKeys(list, ""))
 		}),
-		benchRow{work: "GetByKey, hits: a lock, the key's text and the object, nothing else", limit: true, runs: 20,
+		benchRow{work: "GetByKey, hits, API overhead only", limit: true, runs: 20,
 			theirs: func() (func(), int) {
 				s, list := theirPlainStore(), benchObjects(benchSize, 0)
 				for _, o := range list {

@@ -77,7 +77,7 @@ func init() {
 	}
 	benchRows = append(benchRows,
 		row("Indexer.Update, same values, 3 indices, 100k objects", 1.8, update(0)),
-		row("Indexer.Update moving 2 of 3", 3, update(1)),
+		row("Indexer.Update changing 2 of 3 indices", 3, update(1)),
 		row("Indexer.ByIndex, 1000 hits", 4, func(s benchStore) (func(), int) {
 			return func() {
 				for i := range 1000 {
@@ -85,7 +85,7 @@ func init() {
 				}
 			}, 1000
 		}),
-		row("Indexer.Index, 1000 hits, as a lister asks for a namespace", 4, func(s benchStore) (func(), int) {
+		row("Indexer.Index, 1000 hits (namespace lookup)", 4, func(s benchStore) (func(), int) {
 			return func() {
 				for i := range 1000 {
 					_, _ = s.Index("node", &benchObject{node: fmt.Sprintf("n%d", i%100)})
@@ -96,7 +96,7 @@ func init() {
 			list := benchObjects(benchSize, 1)
 			return func() { _ = s.Replace(list, "5") }, 1
 		}),
-		benchRow{work: "a write with 10 readers listing 10k pods (time that passes)", bar: 20, wall: true, runs: 3,
+		benchRow{work: "a write with 10 readers listing 10k pods (wall time)", bar: 20, wall: true, runs: 3,
 			theirs: func() (func(), int) {
 				return writesAmongReaders(filled(theirEmptyStore(), benchObjects(10_000, 0)), 20)
 			},
@@ -120,10 +120,10 @@ func init() {
 				return addPop(f.Add, func() { _, _ = f.Pop(processed) }, nil)
 			}},
 		// Of both queues, without the work: see barest.
-		benchRow{work: "RealFIFO Add+Pop: locks, key, Deltas in an interface, nothing else", limit: true,
+		benchRow{work: "RealFIFO Add+Pop, API overhead only", limit: true,
 			theirs: func() (func(), int) { return addPop(theirTape()) },
 			ours:   barestAddPop},
-		benchRow{work: "DeltaFIFO Add+Pop: locks, key, Deltas in an interface, nothing else", limit: true,
+		benchRow{work: "DeltaFIFO Add+Pop, API overhead only", limit: true,
 			theirs: func() (func(), int) {
 				f := theirs.NewDeltaFIFOWithOptions(theirs.DeltaFIFOOptions{KeyFunction: benchObjectKey})
 				return addPop(f.Add, func() { _, _ = f.Pop(processed) }, nil)

@@ -52,7 +52,7 @@ func init() {
 		benchRow{work: "Index update, same values, 3 indices, 100k objects, machine", bar: 1.8,
 			theirs: func() (func(), int) { return theirUpdates(0) },
 			ours:   func() (func(), int) { return ourUpdates(0) }},
-		benchRow{work: "Index update moving 2 of 3, machine", bar: 3,
+		benchRow{work: "Index update changing 2 of 3 indices, machine", bar: 3,
 			theirs: func() (func(), int) { return theirUpdates(1) },
 			ours:   func() (func(), int) { return ourUpdates(1) }},
 		benchRow{work: "ByIndex, 1000 hits, machine", bar: 4,

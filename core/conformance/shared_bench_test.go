@@ -27,7 +27,7 @@ func init() {
 	bars := map[int]float64{1: 3, 10: 6, 100: 10}
 	for _, listeners := range slices.Sorted(maps.Keys(bars)) {
 		bar, events := bars[listeners], 300_000/(listeners+4)
-		benchRows = append(benchRows, benchRow{work: fmt.Sprintf("distribution to %d listeners, an event", listeners), bar: bar, runs: 7,
+		benchRows = append(benchRows, benchRow{work: fmt.Sprintf("deliver one event, handlers: %d", listeners), bar: bar, runs: 7,
 			theirs: func() (func(), int) { return distribution(listeners, events, theirShared) },
 			ours:   func() (func(), int) { return distribution(listeners, events, ourShared) }})
 	}
@@ -39,20 +39,20 @@ func init() {
 		benchRows = append(benchRows, benchRow{work: "initial sync, 100k pods, 1 index, 1 handler, " + name, bar: 2, runs: 3,
 			theirs: func() (func(), int) { return initialSync(stream, theirShared) },
 			ours:   func() (func(), int) { return initialSync(stream, ourShared) }})
-		benchRows = append(benchRows, benchRow{work: "initial sync, 100k whole pods of 2.7 kB, 3 indices, 1 handler, " + name, bar: 1.8, runs: 3,
+		benchRows = append(benchRows, benchRow{work: "initial sync, 100k full pods of 2.7 kB, 3 indices, 1 handler, " + name, bar: 1.8, runs: 3,
 			theirs: func() (func(), int) { return syncOf(wholeServer(stream), theirShared) },
 			ours:   func() (func(), int) { return syncOf(wholeServer(stream), ourShared) }})
 		// Of a list both copy every pod: benchFoot says why.
 		most := map[bool]float64{true: 0.5, false: 0.8}[stream]
-		memoryRows = append(memoryRows, memoryRow{what: "allocated for a pod in an initial sync, " + name, bar: most,
+		memoryRows = append(memoryRows, memoryRow{what: "allocated per pod in an initial sync, " + name, bar: most,
 			theirs: func() float64 { return syncBytes(stream, theirShared).allocated },
 			ours:   func() float64 { return syncBytes(stream, ourShared).allocated }})
 	}
 	memoryRows = append(memoryRows,
-		memoryRow{what: "the same: the pods' copies, nothing else", limit: true,
+		memoryRow{what: "allocated per pod in an initial sync, list, copies only", limit: true,
 			theirs: func() float64 { return syncBytes(false, theirShared).allocated },
 			ours:   copyBytes},
-		memoryRow{what: "kept for a pod after an initial sync, stream", bar: 1,
+		memoryRow{what: "retained per pod after an initial sync, stream", bar: 1,
 			theirs: func() float64 { return syncBytes(true, theirShared).kept },
 			ours:   func() float64 { return syncBytes(true, ourShared).kept }})
 }

@@ -11,6 +11,6 @@
 // informer talks to is core/cluster, here. Oracles are built with the go command, from modules of the
 // proxy, once, into the user's cache folder.
 //
-// make versions writes VERSIONS.md beside this package's folder and scenarios/versions.txt, from which
+// make versions writes docs/versions.md and scenarios/versions.txt, from which
 // the page takes its badge.
 package versions

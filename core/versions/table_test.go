@@ -17,7 +17,7 @@ var (
 	versionsFlag = flag.String("versions", "", "versions of client-go to run the lessons on, with blanks between; all is each of All; without it, the oldest and the newest")
 	scriptsFlag  = flag.Int("scripts", 60, "random scripts on each version")
 	seedFlag     = flag.Uint64("seed", 1, "seed of the random scripts")
-	write        = flag.Bool("versions.update", false, "write the table: core/VERSIONS.md, its translations and scenarios/versions.txt; wants -versions all")
+	write        = flag.Bool("versions.update", false, "write the table: docs/versions.md, its translations and scenarios/versions.txt; wants -versions all")
 )
 
 // What the lessons say holds on the real client-go of the oldest and the newest version, or the table
@@ -70,9 +70,9 @@ func TestTheTableHolds(t *testing.T) {
 	if len(versions) != len(All) {
 		t.Fatal("-versions.update wants -versions all")
 	}
-	files := map[string]string{"../VERSIONS.md": table.Report(scenarios.Languages[0]), "../../scenarios/versions.txt": table.Data()}
+	files := map[string]string{"../../docs/versions.md": table.Report(scenarios.Languages[0]), "../../scenarios/versions.txt": table.Data()}
 	for _, lang := range scenarios.Languages[1:] {
-		files["../../web/docs/versions."+lang+".md"] = table.Report(lang)
+		files["../../docs/"+lang+"/versions.md"] = table.Report(lang)
 	}
 	for name, text := range files {
 		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {

@@ -5,37 +5,38 @@ import "github.com/informerscope/informerscope/scenarios"
 // said are the words of the report, by language.
 var said = map[string]map[string]string{
 	"en": {
-		"title": "Every client-go",
-		"lead": "Each lesson was run on client-go itself, on each version below. A program that links that client-go and nothing of ours plays it under virtual time. What can be seen of it is compared with our machines, on the engine that claims the version. " +
-			"Where a lesson begins with a streaming list, older versions were told to stream.\n\n`make versions` runs all of it again and writes this page; a scenario of your own runs on any of them with `informerscope check --client-go %s mine.iq`.",
-		"versions": "What each version does by itself",
-		"heads":    "client-go | engine | informers run on | first list | lessons as on ours | values compared | of %d random scripts",
-		"stream":   "streamed", "list": "LIST",
-		"same": "all as on ours, %d values", "differ": "differ",
-		"lessons": "Lesson by lesson",
-		"lesson":  "lesson",
-		"key":     "✓ as on the engine that claims the version, ✗ differs, – not run on client-go.",
-		"differs": "What differs, and why",
-		"none":    "Nothing.",
-		"unknown": "Nobody has found out why yet.",
-		"and":     " and ",
+		"title":    "client-go versions",
+		"lead":     "The lessons for client-go's queue are tested against each client-go version below. A test program, the oracle, links one client-go version and none of Informerscope's library. It runs each scenario in virtual time, and its observable state is compared with the simulation. For lessons that start with a streaming list, streaming is enabled on older versions.\n\n`make versions` runs the comparison and writes this page. To test your own scenario, run `informerscope check --client-go %s mine.iq`.",
+		"versions": "Results by version",
+		"heads":    "client-go | Engine | Default FIFO | Default initial list | Matching lessons | Values compared | %d random scripts",
+		"stream":   "streaming",
+		"list":     "LIST",
+		"same":     "all match, %d values",
+		"differ":   "differ",
+		"lessons":  "Results by lesson",
+		"lesson":   "Lesson",
+		"key":      "Lessons that match on every version are omitted. ✓ matches, ✗ differs, – not run.",
+		"differs":  "Differences",
+		"none":     "None.",
+		"unknown":  "The cause is unknown.",
+		"and":      " and ",
 	},
 	"zh": {
-		"title": "每一个 client-go",
-		"lead": "每一课都在下面每个版本的 client-go 上实际运行过。演它的程序只链接那个版本的 client-go，不含我们的代码，时间是虚拟的。" +
-			"能看到的一切都与我们的实现比较，用的是声称对应该版本的引擎。以流式列表开头的课，在旧版本上打开了流式列表。\n\n" +
-			"`make versions` 全部重跑一遍，并写出这一页。你自己的场景也能在任何一个版本上运行：`informerscope check --client-go %s mine.iq`。",
-		"versions": "每个版本默认怎么做",
-		"heads":    "client-go | 引擎 | informer 使用 | 第一次列表 | 与我们相同的课 | 比较的值 | %d 个随机脚本",
-		"stream":   "流式", "list": "LIST",
-		"same": "全部相同，%d 个值", "differ": "不同",
-		"lessons": "逐课结果",
-		"lesson":  "课",
-		"key":     "✓ 与声称对应该版本的引擎相同，✗ 不同，– 没有在 client-go 上运行。",
-		"differs": "哪里不同，为什么",
-		"none":    "没有。",
-		"unknown": "原因还不清楚。",
-		"and":     "、",
+		"title":    "client-go 版本",
+		"lead":     "使用 client-go 队列的课程都在下列各版本上测试过。测试程序（oracle）只链接一个版本的 client-go，不含 Informerscope 的库。它在虚拟时间中运行场景，再将可观察的状态与模拟结果比较。对于以流式列表开始的课程，旧版本会开启流式列表。\n\n`make versions` 运行比较并生成本页。要测试自己的场景，请运行 `informerscope check --client-go %s mine.iq`。",
+		"versions": "各版本的结果",
+		"heads":    "client-go | 引擎 | 默认 FIFO | 默认初始列表 | 一致的课程 | 比较的值 | %d 个随机脚本",
+		"stream":   "流式",
+		"list":     "LIST",
+		"same":     "全部一致，%d 个值",
+		"differ":   "不同",
+		"lessons":  "各课程的结果",
+		"lesson":   "课程",
+		"key":      "表中省略了在所有版本上都一致的课程。✓ 一致，✗ 不同，– 未运行。",
+		"differs":  "差异",
+		"none":     "无。",
+		"unknown":  "原因未知。",
+		"and":      "、",
 	},
 }
 
@@ -49,15 +50,15 @@ type reason struct {
 
 var reasons = []reason{
 	{[]string{"watch-again"}, 27, map[string]string{
-		"en": "A reflector counts its pauses apart, those before a WATCH and those before a LIST. So the LIST after failed WATCHes comes after the shortest pause again.",
-		"zh": "reflector 有两套 backoff：WATCH 之前一套，LIST 之前一套。所以 WATCH 失败几次之后，LIST 又从最短的等待开始。",
+		"en": "The reflector has separate backoffs for WATCH and LIST, so a LIST that follows failed WATCH requests waits only for the initial delay.",
+		"zh": "reflector 对 WATCH 和 LIST 分别退避。因此 WATCH 多次失败后，LIST 仍从初始延迟开始等待。",
 	}},
 	{[]string{"late-index"}, 27, map[string]string{
-		"en": "A running informer takes no index: `AddIndexers` says that it has already started.",
+		"en": "You cannot add an index to a running informer: `AddIndexers` returns an error.",
 		"zh": "运行中的 informer 不接受新索引：`AddIndexers` 返回“已经启动”的错误。",
 	}},
 	{[]string{"transform-drops", "transform-fails"}, 30, map[string]string{
-		"en": "What a list has found missing goes through the transform as well, as a `DeletedFinalStateUnknown`. The transform of these lessons, as most are written, expects a pod: it panics.",
+		"en": "When a relist finds that an object is missing, the transform receives a `DeletedFinalStateUnknown`. The lesson's transform expects a pod and panics.",
 		"zh": "relist 发现缺少的对象，也以 `DeletedFinalStateUnknown` 的形式经过 transform。这两课的 transform 和大多数人写的一样，只认得 Pod，于是 panic。",
 	}},
 }

@@ -10,12 +10,13 @@ import (
 	"os"
 	"regexp"
 	"runtime"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/core/peers/page"
 	ours "github.com/informerscope/informerscope/core/priorityqueue"
+	"github.com/informerscope/informerscope/internal/hardware"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
@@ -62,7 +63,7 @@ var benchRows = []struct {
 			q.Len()
 		}, n
 	}},
-	{"AddWithOpts, each of 100k ready keys raised once", 3, func(q queues) (func(), int) {
+	{"AddWithOpts, raise the priority of 100k ready keys", 3, func(q queues) (func(), int) {
 		all := keys(100_000)
 		for _, k := range all {
 			q.Add(k)
@@ -76,7 +77,7 @@ var benchRows = []struct {
 			q.Len()
 		}, len(all)
 	}},
-	{"AddAfter, then Add, which fetches: 100k keys", 3, func(q queues) (func(), int) {
+	{"AddAfter, then Add to cancel the delay, 100k keys", 3, func(q queues) (func(), int) {
 		all := keys(100_000)
 		later := append([]string(nil), all...)
 		shuffle(later)
@@ -98,12 +99,12 @@ var memoryRows = []struct {
 	bar  float64
 	fill func(q queues, keys []string)
 }{
-	{"kept for a ready key", 0.7, func(q queues, keys []string) {
+	{"retained per ready key", 0.7, func(q queues, keys []string) {
 		for i, k := range keys {
 			q.AddWithOpts(priorityqueue.AddOpts{Priority: &tens[i%10]}, k)
 		}
 	}},
-	{"kept for a key that waits", 0.7, func(q queues, keys []string) {
+	{"retained per delayed key", 0.7, func(q queues, keys []string) {
 		for i, k := range keys {
 			q.AddAfter(k, time.Hour+time.Duration(i*7919%len(keys))*time.Second)
 		}
@@ -124,44 +125,34 @@ func shuffle(keys []string) {
 	rand.New(rand.NewPCG(1, 2)).Shuffle(len(keys), func(i, j int) { keys[i], keys[j] = keys[j], keys[i] })
 }
 
-const benchSection = "\n## The priority queue against controller-runtime's\n"
-
 // TestBenchTable prints what the same work costs on controller-runtime's queue and on ours, in one
 // process and in turns, the best of five runs; and what both keep in memory. It writes its section of
-// core/BENCHMARKS.md.
+// docs/benchmarks.md.
 func TestBenchTable(t *testing.T) {
 	var out bytes.Buffer
-	fmt.Fprint(&out, benchSection, "\n", required(t), ", measured as above; command:\n`cd core/conformance/priority && go test -run TestBenchTable -tags bench -v`\n\n",
-		"| work | controller-runtime | ours | ratio | bar | |\n|---|---|---|---|---|---|\n")
-	is := func(what string, got, bar float64) string {
-		if got >= bar {
-			return "met"
+	fmt.Fprintf(&out, "Measured with `make bench` on %s, %s.\n\n", hardware.Describe(), required(t))
+	out.WriteString("| Operation | controller-runtime | Informerscope | Speedup |\n|---|---|---|---|\n")
+	check := func(what string, got, target float64) {
+		if got < 0.75*target {
+			t.Errorf("%s: ratio %.2f, want at least %.2f", what, got, target)
 		}
-		if got < 0.75*bar {
-			t.Errorf("%s: ratio %.2f, want at least %.2f", what, got, bar)
-		}
-		return "MISSED"
 	}
 	for _, row := range benchRows {
 		theirs, own := math.Inf(1), math.Inf(1)
 		for range 5 {
 			theirs, own = min(theirs, cost(theirQueueOf(), row.run)), min(own, cost(ourQueueOf(), row.run))
 		}
-		fmt.Fprintf(&out, "| %s | %.0f ns | %.0f ns | %.1f | %.0f | %s |\n", row.work, theirs, own, theirs/own, row.bar, is(row.work, theirs/own, row.bar))
+		fmt.Fprintf(&out, "| %s | %.0f ns | %.0f ns | %.1f |\n", row.work, theirs, own, theirs/own)
+		check(row.work, theirs/own, row.bar)
 	}
-	fmt.Fprint(&out, "\n| bytes | controller-runtime | ours | of theirs | at most | |\n|---|---|---|---|---|---|\n")
+	out.WriteString("\n| Bytes | controller-runtime | Informerscope | Ratio |\n|---|---|---|---|\n")
 	for _, row := range memoryRows {
 		theirs, own := kept(theirQueueOf, row.fill), kept(ourQueueOf, row.fill)
-		fmt.Fprintf(&out, "| %s | %.0f | %.0f | %.2f | %.2f | %s |\n", row.what, theirs, own, own/theirs, row.bar, is(row.what, theirs/own, 1/row.bar))
+		fmt.Fprintf(&out, "| %s | %.0f | %.0f | %.2f |\n", row.what, theirs, own, own/theirs)
+		check(row.what, theirs/own, 1/row.bar)
 	}
 	fmt.Print(out.String())
-	const file = "../../BENCHMARKS.md"
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	before, _, _ := strings.Cut(string(text), benchSection)
-	if err := os.WriteFile(file, []byte(before+out.String()), 0o644); err != nil {
+	if err := page.Write("../../../docs/benchmarks.md", "priority-queue", out.String()); err != nil {
 		t.Error(err)
 	}
 }
