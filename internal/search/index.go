@@ -93,6 +93,9 @@ func newIndex() *index {
 		x.rarity[token] = math.Log(1 + float64(len(x.subjects))/(n+5))
 		if !keywords[token] {
 			x.rarity[token] *= proseWeight
+			if isHan(token) {
+				x.rarity[token] /= 2 // pairs overlap, so each character counts twice
+			}
 		}
 	}
 	x.vocabulary = slices.Sorted(maps.Keys(counts))

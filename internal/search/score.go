@@ -15,8 +15,8 @@ const (
 // Weights of query words that occur nowhere. An unknown word suggests a subject that the
 // course lacks. An unknown number or pair of Chinese characters is usually noise.
 const (
-	unknownWeight = 2.5
-	noiseWeight   = 0.8
+	unknownWeight = 2.2
+	noiseWeight   = 0.6
 )
 
 // Shortest unknown words, in bytes, that are matched approximately.
@@ -43,6 +43,9 @@ func (w word) in(tokens []string) bool {
 func (x *index) parse(query string) []word {
 	var words []word
 	all := tokens(query)
+	if slices.Equal(all, []string{"not"}) {
+		return nil
+	}
 	for i, token := range all {
 		w := word{weight: unknownWeight}
 		if rarity, ok := x.rarity[token]; ok {
@@ -50,7 +53,7 @@ func (x *index) parse(query string) []word {
 		} else if isHan(token) || token[0] <= '9' {
 			w.weight = noiseWeight
 		} else {
-			w.forms = x.similar(token, i == len(all)-1)
+			w.forms = x.similar(token, i == len(all)-1, len(token) >= minInfix || len(all) == 1 && len(query) >= minInfix)
 		}
 		words = append(words, w)
 	}
@@ -58,12 +61,12 @@ func (x *index) parse(query string) []word {
 }
 
 // similar returns the indexed tokens that an unknown token may mean. The last token of a query
-// may be unfinished.
-func (x *index) similar(token string, last bool) []string {
+// may be unfinished. If infix is set, the token may also be the middle of a word.
+func (x *index) similar(token string, last, infix bool) []string {
 	for _, matches := range []func(string) bool{
 		func(known string) bool { return last && len(token) >= minPrefix && strings.HasPrefix(known, token) },
 		func(known string) bool { return len(token) >= minTypo && oneTypoApart(known, token) },
-		func(known string) bool { return len(token) >= minInfix && strings.Contains(known, token) },
+		func(known string) bool { return infix && strings.Contains(known, token) },
 	} {
 		var forms []string
 		for _, known := range x.vocabulary {

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	maxQuery   = 1000 // bytes; the rest of a query is ignored
+	maxQuery   = 4000 // bytes; a longer query finds nothing
 	maxGaps    = 2
 	maxTerms   = 3
 	maxRelated = 3
@@ -49,8 +49,8 @@ func (r Results) Covered() bool {
 // Find searches the course. A lesson's place ("2.3"), number or hyphenated id finds only that
 // lesson and its exercises.
 func Find(query string) Results {
-	query = strings.ToLower(strings.Join(strings.Fields(query[:min(len(query), maxQuery)]), " "))
-	if query == "" {
+	query = strings.ToLower(strings.Join(strings.Fields(query), " "))
+	if query == "" || len(query) > maxQuery {
 		return Results{}
 	}
 	if l := scenarios.Find(query); l != nil && (query != l.ID || strings.Contains(query, "-")) {
@@ -104,7 +104,7 @@ func (x *index) rank(query string) (matches []match, bestStep map[string]Step) {
 	bestStep = map[string]Step{}
 	for _, s := range x.subjects {
 		m := x.match(s, query, words)
-		if s.term != nil && len(query) >= minTypo && s.term.Called(query) { // includes the entry's search aliases
+		if s.term != nil && len(query) >= minInfix && s.term.Called(query) { // includes the entry's search aliases
 			m.score = max(m.score, minExtraScore)
 		}
 		if m.score < minScore || m.missing() && !m.whole {

@@ -42,7 +42,8 @@ func tokens(text string) []string {
 		if group, ok := synonyms()[word]; ok {
 			word = group
 		}
-		if word != stopWord && !slices.Contains(out, word) {
+		letter := len(word) == 1 && word[0] > '9' // a variable or an example key
+		if word != stopWord && !letter && !slices.Contains(out, word) {
 			out = append(out, word)
 		}
 	}

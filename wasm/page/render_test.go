@@ -44,9 +44,12 @@ type kind struct {
 
 // pages are of every kind.
 var pages = map[string]kind{
-	"home":          {"#", nil, []string{"informerscope"}},
+	"home":          {"#", nil, []string{"Kubernetes controller", "Learn the basics", "I use kubebuilder", "endless loop"}},
 	"course":        {"#p=course", nil, []string{"Three adds, fewer passes"}},
 	"search":        {"#p=course", []player.Msg{player.Search{Text: "resync"}}, []string{"Resync"}},
+	"search dialog": {"#", []player.Msg{player.ShowLookup{Panel: player.SearchPanel}, player.SetQuery{Text: "finalizer"}}, []string{"Not covered: Finalizers", "Possibly related"}},
+	"search, none":  {"#p=course", []player.Msg{player.Search{Text: "<pizza>"}}, []string{`No lesson matches "<pizza>"`}},
+	"glossary":      {"#", []player.Msg{player.ShowLookup{Panel: player.GlossaryPanel}}, []string{"tombstone"}},
 	"gallery":       {"#p=gallery", nil, nil},
 	"teach":         {"#p=teach", nil, []string{"45 min", "90 min"}},
 	"teach, a path": {"#p=teach&of=queue", []player.Msg{player.Got{What: "notes.en", Code: 200, Body: []byte(`{"queue":{"show":[{"text":"What is a key?","answer":"A name."}],"ask":[{"text":"And now?","answer":"Home."}]},"three-adds-one-job":{"ask":[{"text":"How many?","answer":"Two."}],"wrong":[{"text":"Three.","answer":"Count the keys."}]}}`)}}, []string{"How many?", "Count the keys.", "The lesson asks", "A solution", "A name.", "Home.", "In the queue W2 could take it", "Quiz of the class"}},

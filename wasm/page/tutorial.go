@@ -9,7 +9,7 @@ var tutorialSteps = []struct{ message, lines string }{
 	{"tutorial.header", "id: my-scenario\nworkers: W1"},
 	{"tutorial.commands", "Add web\nW1 Get\nAdd web"},
 	{"tutorial.caption", "@changed `web` is dirty again."},
-	{"tutorial.assert", "----\nq=[]  d={web}  p={web:W1}"},
+	{"tutorial.assert", "----\nd={web}  p={web:W1}"},
 	{"tutorial.block", "step finish and repeat {\n  W1 Done web\n  W1 Get => web\n}"},
 }
 

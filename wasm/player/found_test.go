@@ -1,83 +1,50 @@
 package player
 
 import (
-	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// Below a lesson that is found stands a line that has as many of the words as any, in the reader's language where one of
-// these is: whatever is searched for, words that both languages have, words of one of them, or of two lines.
-func TestTheLineOfALessonIsInTheReadersLanguage(t *testing.T) {
-	players, lines := map[string]*Player{}, linesOf(scenarios.List())
-	for _, lang := range scenarios.Languages {
-		p := newPlayer()
-		p.Hash.Lang, p.lines = lang, lines
-		players[lang] = p
-	}
-	dice := rand.New(rand.NewPCG(5, 1))
-	all := scenarios.List()
-	word := func() string {
-		l := all[dice.IntN(len(all))]
-		said := strings.Fields(folded(strings.ReplaceAll(plain(l.Words(scenarios.Languages[dice.IntN(2)])[dice.IntN(4)]), "`", "")))
-		return said[dice.IntN(len(said))]
-	}
-	queries := []string{"w1", "client-go", "resync", "relist", "rv", "410", "handler", "w1 get", "dirty processing"}
-	for range 16 {
-		queries = append(queries, word(), word()+" "+word())
-	}
-	own, other := 0, 0
-	for _, query := range queries {
-		for lang, p := range players {
-			p.Find = query
-			f := p.Found()
-			words, whole := strings.Fields(query), false // a line has all of them
-			for _, l := range all {
-				whole = whole || slices.ContainsFunc(p.lines[l], func(said line) bool {
-					return !slices.ContainsFunc(words, func(w string) bool { return !scenarios.Begins(said.folded, w) })
-				})
-			}
-			for l := range f.lines {
-				most, best := 0, map[string][]string{} // the lines with most of the words, by language
-				for _, said := range p.lines[l] {
-					n := 0
-					for _, w := range words {
-						if scenarios.Begins(said.folded, w) {
-							n++
-						}
-					}
-					if n > most {
-						most, best = n, map[string][]string{}
-					}
-					if n == most && n > 0 {
-						best[said.lang] = append(best[said.lang], said.text)
-					}
+// A result quotes the caption that its link opens, in the user's language, whatever the language of the query.
+func TestSearchResultQuotesTheStepItOpens(t *testing.T) {
+	checked := 0
+	for _, query := range []string{"client-go", "resync", "relist", "410", "tombstone", "dirty processing", "DeltaFIFO", "RequeueAfter", "退避", "缓存"} {
+		for _, lang := range scenarios.Languages {
+			p := newPlayer()
+			p.Find, p.Hash.Lang = query, lang
+			found := p.Found()
+			for _, s := range found.results.Steps {
+				quote := found.Line(s.Lesson)
+				if quote == "" {
+					continue
 				}
-				if most == 0 {
-					continue // it stands inside of words
+				p.Update(start, Opened{p.Link(Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine})})
+				if _, _, caption := p.Headline(); !strings.Contains(plain(caption), quote) || p.Notice() != "" {
+					t.Errorf("%q quotes %q, but %s shows %q %s", query, quote, p.Hash, caption, p.Notice())
 				}
-				if whole && most < len(words) {
-					t.Errorf("%q in %s finds %s, where no line has all of it, and others have one", query, lang, l.ID)
-				}
-				among := best[lang]
-				if among == nil {
-					other++
-					for _, texts := range best {
-						among = append(among, texts...)
-					}
-				} else {
-					own++
-				}
-				if got := f.Line(l); !slices.Contains(among, got) {
-					t.Errorf("%q in %s: of %s stands %q, want one of %q", query, lang, l.ID, got, among[:min(3, len(among))])
-				}
+				checked++
 			}
 		}
 	}
-	if t.Logf("%d lines in the reader's language, %d where it has none", own, other); own < 500 || other < 50 {
-		t.Error("the searches are too few")
+	if checked < 100 {
+		t.Errorf("only %d results were checked", checked)
+	}
+}
+
+func TestLookupDialogKeepsKeysAndClosesOnNavigation(t *testing.T) {
+	p := newPlayer()
+	p.Update(start, Opened{"#s=S02"})
+	p.Update(start, Key{Name: "/"})
+	if p.Lookup.Panel != SearchPanel || p.Took(Key{Name: "ArrowRight"}) {
+		t.Fatalf("the dialog is %+v; it should be open and keep the arrow keys", p.Lookup)
+	}
+	p.Update(start, SetQuery{"finalizer"})
+	if p.Update(start, FindOpen{}); p.Lookup.Panel == "" {
+		t.Error("Enter opened a lesson for a topic that is not covered")
+	}
+	if p.Update(start, Opened{"#p=course"}); p.Lookup.Panel != "" {
+		t.Error("the dialog stays open on another page")
 	}
 }

@@ -108,7 +108,7 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 			t.Errorf("%q does not find %s", query, want)
 		}
 	}
-	for query, want := range map[string]string{ // and this one first, in the order of the course
+	for query, want := range map[string]string{ // and this one first
 		"runs twice": "dirty-and-processing", "processed twice": "dirty-and-processing", "queued again after Done": "dirty-and-processing",
 		"why does my reconcile run twice": "dirty-and-processing", "p1 p2 p3 deleted": "delete-never-seen", "token expired": "forbidden",
 		"AddEventHandler after start": "late-handler", "modify cached object": "touching-the-cache", "does informer report every change": "nobody-saw",
@@ -116,8 +116,7 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 	} {
 		p := newPlayer()
 		p.Find = query
-		search, all := p.Found(), scenarios.InOrder()
-		if i := slices.IndexFunc(all, search.Lesson); i < 0 || all[i].ID != want {
+		if i := p.Found().index(scenarios.Find(want)); i != 0 {
 			t.Errorf("%q does not find %s first: %d", query, want, i)
 		}
 	}
@@ -396,5 +395,20 @@ func TestAQuizTellsOfAQueueInItsOwnWords(t *testing.T) {
 				t.Errorf("%s: no question of the queue with priorities tells %s", lang, name)
 			}
 		}
+	}
+}
+
+func TestUndoResetRestoresProgress(t *testing.T) {
+	const before = "bookmark:1/2 ex.two-hold-a"
+	p := newPlayer()
+	p.done = ReadProgress(before)
+	p.Update(start, ForgetAll{})
+	if p.Update(start, ForgetAll{}); p.Progress().Any() || !p.CanUndoReset() {
+		t.Fatalf("after a reset the progress is %q and undo is %v", p.Progress(), p.CanUndoReset())
+	}
+	p.Progress().finish("pages", Score{})
+	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
+	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
+		t.Errorf("undo has the effects %v, want %v", effects, want)
 	}
 }

@@ -146,3 +146,19 @@ func TestASavedSessionHasItsSettings(t *testing.T) {
 		t.Errorf("the scenario does not hold: %q", bad)
 	}
 }
+
+func TestDefaultLimiterFollowsTheQueue(t *testing.T) {
+	// The token bucket's rate when the link opens, on the priority queue, and on client-go's queue.
+	for link, want := range map[string][3]float64{
+		PlaygroundHash().String():    {10, 0, 10},
+		"#p=play&z=AddRateLimited+a": {0, 0, 10},
+		"#p=play&set=limiter:tight":  {1, 1, 1},
+	} {
+		p := newPlayer()
+		for i, m := range []Msg{Opened{link}, Queue{"priority"}, Queue{"client-go"}} {
+			if p.Update(start, m); p.Head.World.Config().QPS != want[i] {
+				t.Errorf("%s after %v: %v qps, want %v", link, m, p.Head.World.Config().QPS, want[i])
+			}
+		}
+	}
+}

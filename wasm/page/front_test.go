@@ -1,0 +1,89 @@
+package page
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+func TestMarkup(t *testing.T) {
+	for text, want := range map[string]string{
+		"**`a` is dirty.** Now *wait*": "p{b{code.inline{a} is dirty.} Now em{wait}}",
+		"`*v1.Pod` or `*T`":            "p{code.inline{*v1.Pod} or code.inline{*T}}",
+		"`<b>`":                        "p{code.inline{&lt;b&gt;}}",
+		"one ` alone":                  "p{one ` alone}",
+	} {
+		if got := elementsOf(app.P().Body(markup(text)...))[0].all; got != want {
+			t.Errorf("%q renders as %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestBackticksAreNeverShown(t *testing.T) {
+	check := func(link string, messages ...player.Msg) {
+		for line := range strings.Lines(app.HTMLString(shownAt(390, link, messages...).Render())) {
+			if strings.Contains(line, "`") && !strings.Contains(line, "@changed") { // the tutorial shows source text
+				t.Errorf("%s shows %s", link, strings.TrimSpace(line))
+			}
+		}
+	}
+	for name, c := range pages {
+		if name != "language" && name != "share" { // these show source text
+			check(c.link, c.messages...)
+		}
+	}
+	for _, l := range scenarios.List() {
+		link := fmt.Sprintf("#s=%s&step=%d", l.ID, player.Asking(l)-1)
+		check(link, player.Next{})
+		check(link, player.Next{}, player.Answer{Option: 1})
+	}
+	for _, x := range scenarios.Exercises() {
+		check("#ex="+x.ID, player.Hint{}, player.Hint{})
+	}
+}
+
+func TestTabTitle(t *testing.T) {
+	seen := map[string]string{}
+	for _, link := range []string{"#", "#lang=zh", "#p=course", "#p=gallery", "#p=teach", "#p=result", "#p=language", "#p=quiz&of=queue", "#p=play", "#p=edit", "#p=live", "#ex=two-hold-a", "#s=S01", "#s=S02"} {
+		title := shownAt(1400, link).tabTitle()
+		if other, ok := seen[title]; ok || strings.Contains(title, ".title") {
+			t.Errorf("%s has the title %q, as does %q", link, title, other)
+		}
+		seen[title] = link
+	}
+	l := scenarios.Find("everyone-waits")
+	if got, want := shownAt(1400, "#s="+l.ID).tabTitle(), "4.4 · "+l.Title+" – Informerscope"; got != want {
+		t.Errorf("the title is %q, want %q", got, want)
+	}
+}
+
+func TestTutorialRunsAfterEveryStep(t *testing.T) {
+	for _, header := range []string{"", "\nqueue: controller-runtime", "\nlimiter: client-go"} {
+		source := tutorialSteps[0].lines + header + "\n\n"
+		for _, step := range tutorialSteps[1:] {
+			source += step.lines + "\n\n"
+			l, err := scenarios.Parse("tutorial.iq", source)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if failures := l.Check(); len(failures) > 0 {
+				t.Errorf("%s%q", source, failures)
+			}
+		}
+	}
+}
+
+func TestProjectorHidesVotesUntilRevealed(t *testing.T) {
+	const link = "p=lesson&s=dirty-and-processing&step=2"
+	for _, revealed := range []bool{false, true} {
+		view := fmt.Sprintf(`"at":3,"link":%q,"question":1,"options":4,"followers":12,"votes":[3,1,0,0],"revealed":%v`, link, revealed)
+		html := app.HTMLString(classAt(1400, true, "#"+link+"&present=1", view).question())
+		if strings.Contains(html, `class="votes"`) != revealed || strings.Contains(html, "--part") != revealed || !revealed && !strings.Contains(html, "4 of 12") {
+			t.Errorf("revealed=%v shows %s", revealed, html)
+		}
+	}
+}
