@@ -71,7 +71,9 @@ func (f *Film) view(n int, k Look) scene.View {
 	v := k.view(f.Lesson)
 	v.Now = f.Run.Steps[n].At
 	v.Began = f.Run.Steps[max(0, n-1)].At
-	v.Detail.Base, v.Detail.Cap = f.Run.World.Ladder()
+	if f.Run.World != nil { // a recorded trace has none
+		v.Detail.Base, v.Detail.Cap = f.Run.World.Ladder()
+	}
 	v.Detail.Asked = f.Run.Asks(n)
 	return v
 }

@@ -76,11 +76,9 @@ func Build(s *state.State, v View) []draw.Shape {
 
 // between are the recorded events that lead from a to b.
 func between(a, b *state.State) (events []trace.Event) {
-	for _, e := range b.Recorder().Since(a.Seq + 1) {
-		if e.Seq > b.Seq {
-			break
-		}
-		events = append(events, e)
+	rec := b.Recorder()
+	for seq := max(a.Seq+1, rec.Oldest()); seq <= min(b.Seq, rec.Len()); seq++ {
+		events = append(events, rec.Event(seq))
 	}
 	return events
 }
