@@ -95,7 +95,7 @@ func (c *canvas) miniCross(rect4) {
 		x0, tw, gap = g.proc.x0+8, 44, 4
 	}
 	th := 26.0
-	if c.nameW > 0 {
+	if c.nameW > 0 && (g.proc.y1-g.dirty.y1 >= 60 || c.with(trace.Processing) < 2) { // or a token would cover the title
 		tw, th = max(tw, (g.proc.x1-12-x0-gap)/float64(max(2, c.with(trace.Processing)))-gap/2), ringToken
 	}
 	both, low := x0, x0

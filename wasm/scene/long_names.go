@@ -41,8 +41,8 @@ func (c *canvas) widened(g *cross) *cross {
 	}
 	wide := *g
 	wide.nameW, wide.slots = c.nameW, 0
-	wide.heldW = max(90, g.tok*1.9)
-	wide.lanes[0] = max(g.lanes[0], g.proc.x0+34+wide.heldW/2)
+	wide.heldW = max(88, g.tok*1.9)
+	wide.lanes[0] = max(g.lanes[0], g.proc.x0+30+wide.heldW/2)
 	wide.lanes[1] = min(g.lanes[1], g.dirty.x1-2-wide.heldW/2)
 	return &wide
 }
@@ -50,8 +50,8 @@ func (c *canvas) widened(g *cross) *cross {
 // wideChips returns the chip forms (height, width, row pitch) that give n long names the most
 // room in the queue, best first.
 func (g *cross) wideChips(n int, room float64) (forms [][3]float64) {
-	for _, h := range []float64{32, 21} {
-		pitch := h + 3
+	for _, h := range []float64{32, 20} {
+		pitch := h + 2.5
 		rows := int((g.trough.h() - 2) / pitch)
 		if g.nameW == 0 || rows == 0 {
 			continue

@@ -231,6 +231,11 @@ func Apart(name string, others []string, fits func(string) bool) string {
 	for from > 0 && !strings.ContainsRune("-./_:", r[from-1]) {
 		from-- // whole words of it
 	}
+	for head := min(from-1, 64); head > 2; head-- { // spare room goes to the start of the name
+		if s := string(r[:head]) + "…" + string(r[from:]); fits(s) {
+			return s
+		}
+	}
 	for _, at := range []int{from, same} {
 		for head := min(2, at); head > 0; head-- {
 			for end := len(r); end > same; end-- { // as much as there is room for, with what differs
