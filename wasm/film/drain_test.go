@@ -35,7 +35,7 @@ func TestWhoWaitsForADrainIsDrawn(t *testing.T) {
 			if drawn != waits {
 				t.Errorf("%+v, step %d: main is drawn %t, waits %t", look, n, drawn, waits)
 			}
-			if !waits && strings.Contains(said, "drains") {
+			if !waits && strings.Contains(said, "draining") {
 				t.Errorf("%+v, step %d: nobody waits, yet it says %s", look, n, said)
 			}
 		}

@@ -56,7 +56,7 @@ func TestEveryStepIsSeen(t *testing.T) {
 					switch {
 					case n > 0 && acted && now == before:
 						t.Errorf("%s on %s, layout %d, step %d: %q is not seen", l.Number, engine, layout, n, f.Run.Steps[n].Label)
-					case n > 0 && !acted && s.Crash == "" && v.Now > v.Began && !strings.Contains(now, "nothing moves"):
+					case n > 0 && !acted && s.Crash == "" && v.Now > v.Began && !strings.Contains(now, "no change"):
 						if layout == scene.Wide {
 							t.Errorf("%s on %s, step %d: only time passed, and the picture does not say so", l.Number, engine, n)
 						}

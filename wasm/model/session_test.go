@@ -124,7 +124,7 @@ func TestEveryStepOfALessonCanBeLeft(t *testing.T) {
 			for n := range line.Last() + 1 {
 				s.Show(0)
 				if _, err := s.Do(n, sim.Line{Command: sim.Command{Verb: "Add", Key: "other"}}); err != nil {
-					if strings.Contains(err.Error(), "has ended with a panic") && len(s.Branches()) == 1 {
+					if strings.Contains(err.Error(), "has panicked") && len(s.Branches()) == 1 {
 						continue // nobody is left to give commands to
 					}
 					t.Fatalf("%s on %s, step %d: %v", l.ID, engine, n, err)

@@ -17,19 +17,20 @@ var shown = []string{"one-hot-key/who", "backoff-ladder/after-forget", "slow-han
 // While a question is asked, neither the picture nor the sentence beside it says the right answer.
 func TestNothingBesideAQuestionGivesItsAnswer(t *testing.T) {
 	unit := regexp.MustCompile(`(\d) (ms|s|m)\b`)
+	decimal := regexp.MustCompile(`(\d)\.(\d)`) // 5.1 s is neither 5 nor 1 s
 	bare := func(s string) string {
 		s = strings.Map(func(r rune) rune {
 			if strings.ContainsRune(",:;.`。，：；", r) {
 				return ' '
 			}
 			return r
-		}, text.Plain(s))
+		}, decimal.ReplaceAllString(text.Plain(s), "$1·$2"))
 		for range 2 {
 			s = unit.ReplaceAllString(s, "$1$2")
 		}
 		return " " + strings.Join(strings.Fields(s), " ") + " "
 	}
-	waits := regexp.MustCompile(` (\d+m)?\d+(ms|s) `)
+	waits := regexp.MustCompile(` (\d+m)?\d+(·\d+)?(ms|s) `)
 	p := newPlayer()
 	for _, l := range scenarios.List() {
 		for _, q := range questions(l) {

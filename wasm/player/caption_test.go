@@ -21,13 +21,13 @@ func playPage(t *testing.T, lang, engine, commands string) *Player {
 // What tell says of a step is the headline of a playground; more of its sentences are tested there.
 func TestAStepOfThePlaygroundIsToldInSentences(t *testing.T) {
 	for _, c := range []struct{ commands, en, zh string }{
-		{"Done a", "**Done of a changes nothing.** No worker was on it.", ""},
-		{"Add a; Done a", "**Done of a without Get: it is in the queue twice.** Two workers can now be on it at once.", ""},
-		{"create default/p1", "**The API server stores p1@2.** The informer does not know yet.", ""},
-		{"create default/p1; step; step; step", "**p1@2 is in the store.** Listers read it from there. A notification about p1 waits for the handler.", ""},
-		{"create default/p1; step; step; step; step; step", "The handler hears of p1. **p1 goes to the back of the queue.** A pass is owed: it is dirty.", ""},
-		{"Add a; W1 Get; W1 ok", "**a is out of both sets.** The pass is over, and nothing is owed.", ""},
-		{"partition", "**The connection to the API server is cut.** Nothing arrives, and nobody is told.", ""},
+		{"Done a", "**Done(`a`) has no effect.** No worker held the key.", ""},
+		{"Add a; Done a", "**Done without Get puts `a` in the queue twice.** Two workers can now reconcile it at the same time.", ""},
+		{"create default/p1", "**The API server stores `p1@2`.** The informer does not know yet.", ""},
+		{"create default/p1; step; step; step", "**`p1@2` is in the store.** Listers read it from there. A notification for `p1` is queued for the handler.", ""},
+		{"create default/p1; step; step; step; step; step", "The handler is called for `p1`. **`p1` goes to the back of the queue.** It is dirty, which means it needs a reconcile.", ""},
+		{"Add a; W1 Get; W1 ok", "**Done removes `a` from processing.** The key is not dirty, so Done does not requeue it.", ""},
+		{"partition", "**The connection to the API server is lost.** No events arrive, and no error is reported.", ""},
 	} {
 		for lang, want := range map[string]string{"en": c.en, "zh": c.zh} {
 			p := playPage(t, lang, "", c.commands)

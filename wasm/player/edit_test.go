@@ -158,12 +158,12 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 		t.Errorf("before the translation came it has %q, saves %v and says %q", p.Edit.Prose, takes, lacks(p))
 	}
 	p.Update(noon, Translation{From: src, Name: "mine.zh.md", Why: "Failed to fetch"})
-	if !strings.Contains(lacks(p), "mine.zh.md, is not known: Failed to fetch") || !strings.HasPrefix(p.Edit.Prose, "# title") {
+	if !strings.Contains(lacks(p), "Could not check whether the translation mine.zh.md exists: Failed to fetch") || !strings.HasPrefix(p.Edit.Prose, "# title") {
 		t.Errorf("of a server that does not answer it says %q, and begins with %q", lacks(p), p.Edit.Prose)
 	}
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
 	p.Update(noon, FileRead{N: p.reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errCut})
-	if p.Edit.Prose != prose || strings.Contains(lacks(p), "not known") || p.Edit.file == nil {
+	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.file == nil {
 		t.Errorf("the translation was opened: it has %q, and says %q", p.Edit.Prose, lacks(p))
 	}
 	p = after(Translation{From: src, Name: "mine.zh.md", Text: "<!doctype html>"})(t)
@@ -183,7 +183,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 		t.Errorf("the reader's own lesson has a translation, and the editor has %q", p.Edit.Prose)
 	}
 	p = after(came, Take{"iq"})(t)
-	if got := p.Tell(p.Edit.Said); !strings.Contains(got, "file of its own") {
+	if got := p.Tell(p.Edit.Said); !strings.Contains(got, "separate file") {
 		t.Errorf("the text was saved, and there is a translation: it says %q", got)
 	}
 }

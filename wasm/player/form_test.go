@@ -92,7 +92,7 @@ func TestAFormGivesItsCommand(t *testing.T) {
 func TestAFormTellsWhatCannotBeDoneNow(t *testing.T) {
 	p := opened("#p=play&z=Add+a")
 	for line, want := range map[string]string{
-		"W1 ok": "W1 holds no key", "start": "runs already", "add-handler h1=5x": "want enqueue", "W1 Get": "", "+1s W1 ok": "", "W9 Get": "not a worker", "remove-handler h7": "no such handler",
+		"W1 ok": "W1 is not processing a key", "start": "already running", "add-handler h1=5x": "expected enqueue", "W1 Get": "", "+1s W1 ok": "", "W9 Get": "not a worker", "remove-handler h7": "no such handler",
 	} {
 		p.Update(noon, OpenForm{})
 		p.Update(noon, OpenForm{"Get"})
@@ -228,7 +228,7 @@ func TestFormsAreThoseThatAreAllowed(t *testing.T) {
 // Commands are found by name, by what they do in the reader's language, and by their group.
 func TestCommandsAreFound(t *testing.T) {
 	p := opened("#p=play&lang=zh")
-	for find, want := range map[string]string{"endm": "", "end-mark": "end-mark", "续取": "token", "continues": "token", "API SERVER": "create"} {
+	for find, want := range map[string]string{"endm": "", "end-mark": "end-mark", "过期": "token", "happens to": "token", "API SERVER": "create"} {
 		p.Update(noon, FindVerb{find})
 		if got := offered(p); want == "" && len(got) > 0 || want != "" && !slices.Contains(got, want) {
 			t.Errorf("%q finds %q, want %q", find, got, want)

@@ -58,7 +58,7 @@ func TestALessonIsShownOnEitherQueueAndOnBoth(t *testing.T) {
 		t.Errorf("side by side at the end: %s", got)
 	}
 	pic, ok := p.Picture()
-	if said := wordsIn(pic); !ok || !strings.Contains(said, "controller-runtime") || !strings.Contains(said, "no. 1 in line") {
+	if said := wordsIn(pic); !ok || !strings.Contains(said, "controller-runtime") || !strings.Contains(said, "position 1") {
 		t.Errorf("the picture says %q", said)
 	}
 	if s, _ := p.ZoneState("priority"); s == p.Head.Now == (p.Head.Queue() != "priority") {
@@ -69,8 +69,8 @@ func TestALessonIsShownOnEitherQueueAndOnBoth(t *testing.T) {
 // A lesson that is told on one queue says so to a link that asks for the other, and shows its own.
 func TestALinkThatAsksALessonForAnotherQueueIsTold(t *testing.T) {
 	for link, want := range map[string]string{
-		"#s=starved&step=2&queue=client-go":               `The link says queue="client-go"; this lesson is told on the queue priority alone.`,
-		"#s=dirty-and-processing&step=2&queue=priority":   `The link says queue="priority"; this lesson is told on the queue client-go alone.`,
+		"#s=starved&step=2&queue=client-go":               `The link has queue="client-go", but this lesson supports only the priority queue.`,
+		"#s=dirty-and-processing&step=2&queue=priority":   `The link has queue="priority", but this lesson supports only the client-go queue.`,
 		"#s=starved&step=2&queue=priority":                "",
 		"#s=first-light&step=2&compare=classic,atomic":    "",
 		"#s=add-ends-the-wait&step=2&queue=client-go":     "",
@@ -95,11 +95,11 @@ func TestALinkComparesWhatThereIsOrIsTold(t *testing.T) {
 		"#p=play&s=dirty-and-processing&step=2&compare=all":  "client-go priority",
 		"#s=half-replaced&step=2&compare=all":                "classic ordered batched atomic",
 		"#s=add-ends-the-wait&step=2&compare=all":            "priority client-go",
-		"#p=play&z=Add+a&compare=classic,atomic":             `The link says compare="classic,atomic"; what can stand side by side here is `,
-		"#s=add-ends-the-wait&step=2&compare=classic,atomic": `The link says compare="classic,atomic"; what can stand side by side here is `,
-		"#p=play&ex=two-hold-a&compare=all":                  `The link says compare="all"; nothing stands side by side here.`,
-		"#s=starved&step=2&compare=client-go,priority":       `The link says compare="client-go,priority"; nothing stands side by side here.`,
-		"#s=starved&step=2&compare=all":                      `The link says compare="all"; nothing stands side by side here.`,
+		"#p=play&z=Add+a&compare=classic,atomic":             `The link has compare="classic,atomic", but here you can compare only `,
+		"#s=add-ends-the-wait&step=2&compare=classic,atomic": `The link has compare="classic,atomic", but here you can compare only `,
+		"#p=play&ex=two-hold-a&compare=all":                  `The link has compare="all", but there is nothing to compare here.`,
+		"#s=starved&step=2&compare=client-go,priority":       `The link has compare="client-go,priority", but there is nothing to compare here.`,
+		"#s=starved&step=2&compare=all":                      `The link has compare="all", but there is nothing to compare here.`,
 	} {
 		p := opened(link)
 		side := strings.HasPrefix(want, "The link")
@@ -121,7 +121,7 @@ func TestALinkComparesWhatThereIsOrIsTold(t *testing.T) {
 	} {
 		p, want := opened(link), ""
 		if own != "" {
-			want = "; it can be " + own + ". The rest of the link holds."
+			want = ". Valid values: " + own + ". The rest of the link was applied."
 		}
 		if said := p.Notice(); !strings.HasSuffix(said, want) || (said == "") != (own == "") || own != "" && (p.Head.Queue() != own || strings.Contains(p.Address(false), "queue=")) {
 			t.Errorf("%s says %q on %s, at %s, want %q", link, said, p.Head.Queue(), p.Address(false), want)
@@ -161,10 +161,10 @@ func TestAPlaygroundIsShownOnBothQueues(t *testing.T) {
 	if c, ok := p.Rivals()[1].Refused(); !ok || c.Verb != "ShutDown" {
 		t.Errorf("a second ShutDown on the queue with priorities, where it panics: refused %t, %s", ok, c)
 	}
-	if pic, _ := p.Picture(); !strings.Contains(wordsIn(pic), "ShutDown was not done here") {
+	if pic, _ := p.Picture(); !strings.Contains(wordsIn(pic), "ShutDown was skipped") {
 		t.Errorf("the picture says %q, and not why the step was not done", wordsIn(pic))
 	}
-	if _, _, line := p.Headline(); !strings.Contains(line, "priority: **ShutDown was not done here") {
+	if _, _, line := p.Headline(); !strings.Contains(line, "priority: **ShutDown was skipped") {
 		t.Errorf("the headline says %q, and not that one of them refused", line)
 	}
 	q := opened("#p=play&set=queue:priority&compare=client-go,priority&z=Add+a;+Add+b+prio%3D3;+W1+GetWithPriority")
@@ -174,7 +174,7 @@ func TestAPlaygroundIsShownOnBothQueues(t *testing.T) {
 	if pic, _ := q.Picture(); !strings.Contains(wordsIn(pic), "dirty") || !strings.Contains(wordsIn(pic), "locked") {
 		t.Errorf("each picture has the words of its own queue; they say %q", wordsIn(pic))
 	}
-	if always := q.T("page.invariant"); !strings.Contains(always, "no locked key") {
+	if always := q.T("page.invariant"); !strings.Contains(always, "never returns a locked key") {
 		t.Errorf("beside the queue with priorities stands %q", always)
 	}
 }
@@ -184,7 +184,7 @@ func typedLine(text string) Msg { return messages["do"](text) }
 
 // Side by side in the playground, the headline says what each queue did where that differs.
 func TestTheHeadlineSaysWhatEachQueueDid(t *testing.T) {
-	for step, want := range map[int]string{2: "client-go: **b goes to the back of the queue.** priority: **b goes into the line", 4: "client-go: **W1 takes b.** priority: **W1 takes a.**"} {
+	for step, want := range map[int]string{2: "client-go: **`b` goes to the back of the queue.** priority: **`b` is queued by priority.**", 4: "client-go: **W1 takes `b`.** priority: **W1 takes `a`.**"} {
 		p := opened("#p=play&view=workqueue&compare=client-go,priority&z=AddAfter+a+5s%3B+Add+b%3B+Add+a%3B+W1+Get&step=" + strconv.Itoa(step))
 		if _, _, line := p.Headline(); !strings.HasPrefix(line, want) {
 			t.Errorf("at step %d the headline is %q, want %q", step, line, want)

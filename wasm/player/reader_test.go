@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -76,10 +77,10 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 		{FileReading{p.reading, "a.jsonl", 40}, "40"},
 		{FileRead{p.reading, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
 		{FileLost{Name: "gone.iq", Why: "it is gone"}, "it is gone"},
-		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "breaks off in line 3, behind “Add”"},
+		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "cut off at line 3, after “Add”"},
 		{FileLost{Name: "far.iq", Why: "HTTP 404", Site: "far.example"}, "from far.example: HTTP 404"},
-		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true, Barred: true}, "lets it ask its own server alone"},
-		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true}, "the server of far.example answers, but without the header Access-Control-Allow-Origin"},
+		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true, Barred: true}, "blocks other servers"},
+		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true}, "far.example does not send the CORS header Access-Control-Allow-Origin"},
 	} {
 		if p.Update(noon, c.does); !strings.Contains(p.Notice(), c.want) {
 			t.Errorf("after %T the notice is %q, want %q in it", c.does, p.Notice(), c.want)
@@ -297,7 +298,7 @@ func TestWhatCannotBeDownloadedStandsThere(t *testing.T) {
 
 // Where no moving picture can be made, the dialog says why; where one can, or nothing is shown, it does not.
 func TestTheDialogSaysWhyThereIsNoFilm(t *testing.T) {
-	for hash, want := range map[string]string{"#s=first-light": "", "#p=edit": "", "#p=course": "", "#p=play": "", "#s=first-light&p=play": "", "#p=live": "take the trace"} {
+	for hash, want := range map[string]string{"#s=first-light": "", "#p=edit": "", "#p=course": "", "#p=play": "", "#s=first-light&p=play": "", "#p=live": "Download the trace"} {
 		if got := opened(hash).NoFilm(); want == "" && got != "" || !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q", hash, got, want)
 		}
@@ -305,7 +306,7 @@ func TestTheDialogSaysWhyThereIsNoFilm(t *testing.T) {
 	p := New(Env{Text: words, Base: "https://here/", Boxed: true})
 	p.Update(noon, Preferred{Prefs: Prefs{Lang: "en"}})
 	p.Update(noon, Opened{"#p=play"})
-	if got := p.NoFilm(); !strings.Contains(got, "may not save files") {
+	if got := p.NoFilm(); !strings.Contains(got, "not allowed to save files") {
 		t.Errorf("in a frame that may not save: %q", got)
 	}
 }
@@ -352,8 +353,9 @@ func TestAFilmIsOfPlaygroundAndTraceToo(t *testing.T) {
 		for i, svg := range resting {
 			p.Update(noon, Seek{first + i})
 			_, _, line := p.Headline()
+			svg = regexp.MustCompile(`</?tspan[^>]*>`).ReplaceAllString(svg, "") // a word may change style
 			for _, word := range strings.Fields(plain(line)) {
-				if word = strings.Trim(word, "`"); !strings.Contains(svg, html.EscapeString(word)) {
+				if !strings.Contains(svg, html.EscapeString(word)) {
 					t.Errorf("%s, step %d: its picture lacks %q of %q", name, first+i, word, line)
 				}
 			}

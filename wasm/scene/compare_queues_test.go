@@ -42,8 +42,8 @@ func TestQueuesSideBySideMarkWhatDiffers(t *testing.T) {
 		script      string
 		bold, plain string // rows
 	}{
-		"fetched":    {[]string{"W1"}, "AddAfter a 5s; AddAfter b 9s; Add a", "no. 1 in line · waits 5.0 s", "waits 9.0 s"},
-		"in the way": {[]string{"W1", "W2"}, "Add a; W1 Get; Add a; Add b", "no. 1 in line · with W1", ""},
+		"fetched":    {[]string{"W1"}, "AddAfter a 5s; AddAfter b 9s; Add a", "position 1 · due in 5.0 s", "due in 9.0 s"},
+		"in the way": {[]string{"W1", "W2"}, "Add a; W1 Get; Add a; Add b", "position 1 · held by W1", ""},
 		"no key":     {nil, "ShutDown", "", ""},
 		"twelve":     {strings.Fields("W1 W2 W3 W4 W5 W6 W7 W8 W9 W10 W11 W12"), many + "; W12 Get; W7 Get", "", ""},
 		"any number": {[]string{"W1"}, "Add a prio=9223372036854775807; Add b prio=-9223372036854775808; Add c", "", ""},

@@ -80,7 +80,7 @@ func TestARestartRemovesNothing(t *testing.T) {
 	cfg := sim.Config{Engine: "atomic", Cluster: true, Workers: []string{}, Handlers: []string{"h1"}, Indexes: []string{"byNode=.spec.nodeName"}}
 	const story = "create p1 n1; create p2 n1; start; run until idle"
 	for _, plan := range []string{scene.FIFO, scene.Store} {
-		if got := step(t, cfg, story, "restart", scene.Wide, plan); strings.Contains(got, "removed") || strings.Contains(got, "no key left") {
+		if got := step(t, cfg, story, "restart", scene.Wide, plan); strings.Contains(got, "removed") || strings.Contains(got, "no keys left") {
 			t.Errorf("%s: after a restart the picture says %q", plan, got)
 		}
 	}

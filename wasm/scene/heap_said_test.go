@@ -15,14 +15,14 @@ import (
 func TestTheRulerSaysWhatIsTrueOfItsQueue(t *testing.T) {
 	const failed = "Add a; W1 Get; W1 fail; run until t=1s"
 	for _, c := range []struct{ queue, script, want, not string }{
-		{sim.ClientGoQueue, "", "A failure puts a key on this ruler.", "RateLimited"},
-		{sim.ClientGoQueue, "Add a", "a is in the queue. No failure of it is counted. An Add put it there, or a time that came.", "still"},
-		{sim.ClientGoQueue, "AddAfter a 5s; run until t=5s", "a is in the queue. No failure of it is counted.", "still"},
-		{sim.ClientGoQueue, failed, "a is in the queue. Its failures are still counted: 1.", "RateLimited"},
-		{sim.PriorityQueue, "", "RateLimited or After puts one on this ruler.", "A failure"},
-		{sim.PriorityQueue, "Add a", "a is ready. No failure of it is counted. An Add made it so, or a time that came.", "still"},
-		{sim.PriorityQueue, "AddAfter a 5s; run until t=5s", "a is ready. No failure of it is counted.", "still"},
-		{sim.PriorityQueue, failed, "a is ready. Its failures are still counted: 1. RateLimited counts them, After does not.", "in the queue"},
+		{sim.ClientGoQueue, "", "Keys waiting to retry appear on this axis.", "RateLimited"},
+		{sim.ClientGoQueue, "Add a", "a is in the queue. Its failure count is 0. It was added directly or after a delay.", "still"},
+		{sim.ClientGoQueue, "AddAfter a 5s; run until t=5s", "a is in the queue. Its failure count is 0.", "still"},
+		{sim.ClientGoQueue, failed, "a is in the queue. Its failure count is still 1.", "RateLimited"},
+		{sim.PriorityQueue, "", "RateLimited or After puts a key on this axis.", "waiting to retry"},
+		{sim.PriorityQueue, "Add a", "a is ready. Its failure count is 0. It was added directly or after a delay.", "still"},
+		{sim.PriorityQueue, "AddAfter a 5s; run until t=5s", "a is ready. Its failure count is 0.", "still"},
+		{sim.PriorityQueue, failed, "a is ready. Its failure count is still 1. RateLimited increases it; After does not.", "in the queue"},
 		{sim.ClientGoQueue, "AddAfter a 5s", "due: Add(a)", "is ready"},
 		{sim.PriorityQueue, "AddAfter a 5s", "due: a is ready", "Add(a)"}, // nobody calls Add
 	} {

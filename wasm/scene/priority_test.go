@@ -164,13 +164,13 @@ Add x prio=5: Add(x, priority 5)
 Add p2: Add(p2, priority 0)
 AddAfter z 5s: AddAfter(z, 5 s)
 Add u prio=5: Add(u, priority 5)
-W2 Get: W2 Get(u), over x
+W2 Get: W2 Get(u), skips x
 AddAfter u 9s: AddAfter(u, 9 s)
 Add z: Add(z)
 W2 Done: W2 Done(u)
-W2 Get: W2 Get(p2), over x
+W2 Get: W2 Get(p2), skips x
 W1 Done: W1 Done(x)
-AddAfter p1 1s prio=-100: AddAfter(p1, 1 s) is ignored: ready
+AddAfter p1 1s prio=-100: AddAfter(p1, 1 s): already ready
 ShutDown: ShutDown
 Add q: Add(q) is ignored`
 	if got := strings.Join(told, "\n"); got != want {

@@ -5,14 +5,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// Every promise is said in every language, with what it leads to when it is broken; the
-// English sentence is the one of the checker.
+// Every promise is said in every language, with what it leads to when it is broken. The golden
+// file pairs the checker's sentence, which traces store, with the English message.
 func TestEveryPromiseIsSaid(t *testing.T) {
+	pairs := ""
 	for _, p := range trace.Promises {
 		key := scene.PromiseKey(string(p))
 		for _, lang := range text.Langs() {
@@ -20,10 +22,9 @@ func TestEveryPromiseIsSaid(t *testing.T) {
 				t.Errorf("%s: no message for the promise %q, or none for what follows", lang, p)
 			}
 		}
-		if got := text.For("en").Text(key); got != string(p) {
-			t.Errorf("%s in English is %q, want the checker's %q", key, got, p)
-		}
+		pairs += string(p) + "\n\t" + text.For("en").Text(key) + "\n"
 	}
+	golden.Holds(t, "testdata/invariants.txt", pairs)
 }
 
 // The lens shows what does not hold at this step, and no more.

@@ -37,7 +37,7 @@ func TestABiographyInSecondsCanBeSought(t *testing.T) {
 			said[r.Text]++
 		}
 	}
-	for text, want := range map[string]int{"API server": 1, "@5": 1, "@11": 1, "@13": 1, "@14": 0, "0 s": 1, "9 s": 1, "2.25 s": 1, "W1, from @5": 1} {
+	for text, want := range map[string]int{"API server": 1, "@5": 1, "@11": 1, "@13": 1, "@14": 0, "0 s": 1, "9 s": 1, "2.25 s": 1, "W1, read @5": 1} {
 		if said[text] != want {
 			t.Errorf("%q is said %d times, want %d", text, said[text], want)
 		}

@@ -25,8 +25,8 @@ func TestAWorkerThatWaitsInsideGetIsNotIdle(t *testing.T) {
 			said[r.Text]++
 		}
 	}
-	if said["waits"] != 1 || said["idle"] != 1 {
-		t.Errorf("W1 works, W2 waits, W3 is idle; the picture says waits %d times, idle %d times", said["waits"], said["idle"])
+	if said["waiting"] != 1 || said["idle"] != 1 {
+		t.Errorf("W1 works, W2 waits, W3 is idle; the picture says waits %d times, idle %d times", said["waiting"], said["idle"])
 	}
 }
 

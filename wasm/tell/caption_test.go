@@ -14,28 +14,28 @@ import (
 
 func TestACaptionIsSentences(t *testing.T) {
 	for _, c := range []struct{ commands, en, zh string }{
-		{"Add a", "**a goes to the back of the queue.** A pass is owed: it is dirty.", "**a 排到队尾。**欠它一次处理，它在 dirty 里。"},
-		{"Add a; Add a", "**Add of a changes nothing.** A pass is owed already, and one is enough.", ""},
-		{"Add a; W1 Get; Add a", "**One more pass is owed for a.** A worker is on it, so it stays out of the queue until Done.", ""},
-		{"Add a; W1 Get; Add a; W1 Done a", "**a goes to the back of the queue again.** It was added while a worker was on it.", ""},
-		{"W1 Get", "**W1 waits inside Get.** The queue is empty; the next key wakes it.", "**W1 等在 Get 里。**queue 是空的；有 key 进来才会唤醒它。"},
-		{"Add a; W1 Get; W1 fail", "**Failure 1 of a, and the limiter makes it wait 5ms.** a waits on the delay heap until 0.005 s. a is out of both sets.", ""},
-		{"AddAfter a 5s; step", "After 5s: a's wait is over. **a goes to the back of the queue.** A pass is owed: it is dirty.", "过了 5s：a 的等待到期。**a 排到队尾。**欠它一次处理，它在 dirty 里。"},
-		{"create default/p1; step", "ADDED arrives from the API server. **Added p1 goes into the FIFO.**", ""},
-		{"Forget a", "**Forget of a changes nothing.** It has no failures.", ""},
-		{"AddRateLimited a; Forget a", "**The failures of a are forgotten.** Its next wait is the shortest again.", ""},
-		{"AddRateLimited a; step; W1 Get; W1 ok", "The failures of a are forgotten. **a is out of both sets.** The pass is over, and nothing is owed.", ""},
+		{"Add a", "**`a` goes to the back of the queue.** It is dirty, which means it needs a reconcile.", "**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
+		{"Add a; Add a", "**Add(`a`) is deduplicated.** The key is already dirty, and one reconcile is enough.", ""},
+		{"Add a; W1 Get; Add a", "**`a` is marked dirty again.** A worker holds it, so it stays out of the queue until Done.", ""},
+		{"Add a; W1 Get; Add a; W1 Done a", "**Done requeues `a`.** The key was added again while a worker held it.", ""},
+		{"W1 Get", "**W1 blocks in Get.** The queue is empty, so the worker waits for the next key.", "**W1 阻塞在 Get。**队列为空，worker 等待下一个 key。"},
+		{"Add a; W1 Get; W1 fail", "**The rate limiter delays `a` by 5ms after failure 1.** `a` waits in the delay heap until 0.005 s. Done removes `a` from processing.", ""},
+		{"AddAfter a 5s; step", "After 5s: The delay of `a` ends. **`a` goes to the back of the queue.** It is dirty, which means it needs a reconcile.", "过了 5s：`a` 的延迟结束。**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
+		{"create default/p1; step", "ADDED arrives from the API server. **The Added delta for `p1` goes into the FIFO.**", ""},
+		{"Forget a", "**Forget(`a`) has no effect.** The key has no recorded failures.", ""},
+		{"AddRateLimited a; Forget a", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay.", ""},
+		{"AddRateLimited a; step; W1 Get; W1 ok", "Forget resets the failure count of `a`. **Done removes `a` from processing.** The key is not dirty, so Done does not requeue it.", ""},
 		{"error(410); step", "**The API server ends the watch with an error:** too old resource version. The watch has ended.", ""},
-		{"auto on", "**The workers act by themselves from here on.** Step lets one act, Play all of them.", ""},
-		{"auto on; auto off", "**The workers wait for your commands from here on.**", ""},
-		{"set duration 3s", "**set duration 3s:** nothing of it is to be seen yet.", "**set duration 3s：**现在还看不到它改变什么。"},
-		{"ShutDown; W1 Get", "**Get gives W1 no key:** the queue is shut down and empty, so the work is over.", ""},
-		{"close", "**The API server ends the watch.** The reflector has not read that yet.", ""},
-		{"error(500)", "**The API server fails what is asked of it.** The reflector has not heard yet.", ""},
+		{"auto on", "**The workers now run automatically.** Step runs one action; Play runs them continuously.", ""},
+		{"auto on; auto off", "**The workers now wait for your commands.**", ""},
+		{"set duration 3s", "**set duration 3s:** no visible effect yet.", "**set duration 3s：**现在还看不到它改变什么。"},
+		{"ShutDown; W1 Get", "**Get returns shutdown to W1.** The queue is shut down and empty, so the worker exits.", ""},
+		{"close", "**The API server closes the watch.** The reflector has not noticed yet.", ""},
+		{"error(500)", "**The API server returns an error.** The reflector has not received it yet.", ""},
 		{"resync", "**The resync finds nothing to replay.**", ""},
-		{"hold controller", "**controller stands still from here on.**", ""},
-		{"AddRateLimited a; step; W1 Get; W1 fail; step; W1 Get; W1 fail", "**Failure 3 of a, and the limiter makes it wait 20ms.** a waits on the delay heap until 0.035 s. a is out of both sets.", ""},
-		{"partition; heal", "**The API server can be reached.**", ""},
+		{"hold controller", "**controller is paused.**", ""},
+		{"AddRateLimited a; step; W1 Get; W1 fail; step; W1 Get; W1 fail", "**The rate limiter delays `a` by 20ms after failure 3.** `a` waits in the delay heap until 0.035 s. Done removes `a` from processing.", ""},
+		{"partition; heal", "**The API server is reachable.**", ""},
 	} {
 		line := played(t, "atomic", c.commands)
 		for lang, want := range map[string]string{"en": c.en, "zh": c.zh} {
@@ -117,6 +117,7 @@ func TestCaptionsTellInTheOrderOfEvents(t *testing.T) {
 // the beat speaks of all.
 func TestAnEngineAloneIsToldOfItself(t *testing.T) {
 	own := 0
+	verb := strings.NewReplacer("ordered by", "", "ordered as", "") // not the engine's name
 	for _, l := range scenarios.List() {
 		for _, engine := range l.Engines {
 			run, line := lesson(t, l, engine)
@@ -126,7 +127,7 @@ func TestAnEngineAloneIsToldOfItself(t *testing.T) {
 				for _, lang := range []string{"en", "zh"} {
 					said := strings.ToLower(to(lang).Tale(m))
 					for _, other := range sim.Engines() {
-						if other != engine && strings.Contains(said, other) {
+						if other != engine && strings.Contains(verb.Replace(said), other) {
 							t.Errorf("%s on %s, step %d, %s: %q names %s", l.ID, engine, n, lang, said, other)
 						}
 					}
@@ -158,7 +159,7 @@ func TestEachPartHasItsSentence(t *testing.T) {
 		m.Part, m.State = k, line.AtPart(n, k)
 		all = append(all, text.Plain(to("en").Tale(m)))
 	}
-	want := []string{"After 500ms: The API server stores p1@12. The informer does not know yet.", "MODIFIED arrives from the API server, rv 12."}
+	want := []string{"After 500ms: The API server stores p1@12. The informer does not know yet.", "MODIFIED arrives from the API server with rv 12."}
 	for i, w := range want {
 		if i >= len(all) || all[i] != w {
 			t.Errorf("part %d is told as %q, want %q", i+1, all, w)
@@ -184,9 +185,9 @@ func TestPlainDropsMarksAlone(t *testing.T) {
 // among those that do.
 func TestManyForgetsAreToldApart(t *testing.T) {
 	for _, c := range []struct{ forgets, want string }{
-		{"Forget b x17\n\tForget a", "**The failures of a are forgotten.** Its next wait is the shortest again."},
-		{"Forget a\n\tForget b x17", "**The failures of a are forgotten.** Its next wait is the shortest again."},
-		{"Forget b x17\n\tForget c", "**Forget of c changes nothing.** It has no failures."},
+		{"Forget b x17\n\tForget a", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."},
+		{"Forget a\n\tForget b x17", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."},
+		{"Forget b x17\n\tForget c", "**Forget(`c`) has no effect.** The key has no recorded failures."},
 	} {
 		l, err := scenarios.Parse("forgets.iq", "id: forgets\ntitle: t\nquestion: q?\nworkers: W1\n\nAddRateLimited a\n\nstep forget {\n\t"+c.forgets+"\n}\n")
 		if err != nil {
@@ -204,7 +205,7 @@ func TestLiveDoesNotLookFailuresUp(t *testing.T) {
 	line := played(t, "atomic", "Forget a")
 	m := at(line, line.Last())
 	m.Live = true
-	if got, want := to("en").Caption(m), "**The failures of a are forgotten.** Its next wait is the shortest again."; got != want {
+	if got, want := to("en").Caption(m), "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."; got != want {
 		t.Errorf("live: %q, want %q", got, want)
 	}
 }

@@ -24,8 +24,8 @@ func Example() {
 		fmt.Println(t.Cards(&keys, m.State, line.Step(3).At, []string{"key:a"})[0])
 	}
 	// Output:
-	// After 1s: **One more pass is owed for a.** A worker is on it, so it stays out of the queue until Done.
-	// a · dirty and processing: W1 is on it, one more pass is owed
-	// 过了 1s：**又欠 a 一次处理。**有 worker 正在处理它，所以 Done 之前它不进 queue。
-	// a · dirty 且 processing：W1 正在处理，还欠一次
+	// After 1s: **`a` is marked dirty again.** A worker holds it, so it stays out of the queue until Done.
+	// a · dirty and processing: held by W1, needs another reconcile
+	// 过了 1s：**`a` 再次被标记为 dirty。**worker 正持有它，所以 Done 之前它不会入队。
+	// a · dirty 且 processing：W1 正在处理，需要再次调谐
 }

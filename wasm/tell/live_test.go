@@ -55,7 +55,7 @@ func TestLiveIsToldSparingly(t *testing.T) {
 		}
 		said = said[max(len(said)-1, 0):]
 	}
-	idle := "pods: 0 objects. Queue 0, in work 0, waiting 0."
+	idle := "pods: 0 objects. Queued 0, processing 0, delayed 0."
 	hear(5)
 	expect("at first", idle)
 	do("Add", "", "a")
@@ -63,13 +63,13 @@ func TestLiveIsToldSparingly(t *testing.T) {
 	hear(9.9)
 	expect("in ten seconds", idle)
 	hear(10.5)
-	expect("after ten seconds", idle, "pods: 0 objects. Queue 0, in work 1, waiting 0.")
+	expect("after ten seconds", idle, "pods: 0 objects. Queued 0, processing 1, delayed 0.")
 	do("fail", "W1", "a")
 	hear(29)
 	busy := said[0]
 	expect("in the twenty seconds after that", busy)
 	hear(31)
-	waits := "pods: 0 objects. Queue 0, in work 0, waiting 1."
+	waits := "pods: 0 objects. Queued 0, processing 0, delayed 1."
 	expect("after them", busy, waits)
 
 	live.Down, live.DownAt = Verbatim("Nothing answers."), begin
@@ -79,22 +79,22 @@ func TestLiveIsToldSparingly(t *testing.T) {
 	expect("of a hiccup", waits)
 	live.Down = Verbatim("Nothing answers.")
 	hear(40)
-	stale := "Showing what was known at " + TimeOfDay(begin) + ". Nothing answers."
+	stale := "Showing stale data from " + TimeOfDay(begin) + ". Nothing answers."
 	expect("while it is away", waits, stale)
 	live.Down = nil
 	hear(42)
-	again := "Connected again after 7s. " + waits
+	again := "Reconnected after 7s. " + waits
 	expect("when it is back", stale, again)
 
 	frozen = 1
 	hear(60)
-	first := "frozen, step 1: a goes to the back of the queue. A pass is owed: it is dirty."
+	first := "paused at step 1: a goes to the back of the queue. It is dirty, which means it needs a reconcile."
 	do("Add", "", "b")
 	hear(80)
 	expect("frozen", again, first)
 	frozen++
 	hear(81)
-	expect("after a step", first, "frozen, step 2: W1 takes a. It is processing now, and no longer dirty.")
+	expect("after a step", first, "paused at step 2: W1 takes a. The key moves from the dirty set to the processing set.")
 }
 
 // Nothing of the connection is told by the kind of news that takes turns.
@@ -121,26 +121,26 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		key, say string
 	}{
 		{Live{Down: Verbatim("Nothing answers.")}, "live.notYet", "**Not connected yet.** Nothing answers."},
-		{Live{}, "live.connecting", "**Connecting.** The page asks its server which cluster it serves."},
-		{Live{Ready: true}, "live.connecting", "**Connecting.** The page asks its server which cluster it serves."},
-		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many for one picture:** the page takes 5000. Choose a namespace."},
-		{Live{Ready: true, State: refused, Resource: "pods"}, "live.refused", "**There is no list of pods yet.** The server says: pods is forbidden. The reflector asks again by itself; or choose another resource or namespace."},
-		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**There is no list of pods yet.** The server's account may not read it: it needs get, list and watch. The reflector asks again by itself; or choose another resource or namespace."},
-		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**There is no list of pods yet.** The server says: the moon is full. The reflector asks again by itself; or choose another resource or namespace."},
-		{Live{Ready: true, State: quiet, Down: Trouble("UpstreamCredentials", ""), DownAt: at}, "live.stale", "**Showing what was known at 10:00:00.** The credentials have expired or are not taken: log in to the cluster again. Nothing has to be restarted."},
-		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing what was known at 10:00:00.** It is away."},
-		{Live{Ready: true, State: syncing}, "live.syncing", "**The first list is on its way.** The reflector is watching."},
-		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off; the store keeps what it knew."},
-		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue is 7 keys long:** all workers (2) are busy, and more comes than they take."},
-		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue is 7 keys long,** and gets shorter: the workers (2) take one after the other."},
-		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken one of them yet."},
-		{Live{Ready: true, State: fold("Add a"), Workers: 1}, "live.queued", "**a is in the queue.** No worker has taken it yet."},
-		{Live{Ready: true, State: fold("AddAfter a 5s"), Workers: 1, Now: 1e9}, "live.waiting", "**a waits for its time,** 4s more. Nothing else is owed."},
-		{Live{Ready: true, State: fold("Add a; W1 Get"), Workers: 2, Now: 1.5e9}, "live.busy", "**W1 has been on a for 1.5s.** What changes meanwhile is owed one more pass."},
-		{Live{Ready: true, State: fold("Add a; Add b; W1 Get; +2s W2 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W1 has been on a for 3s.** What changes meanwhile is owed one more pass."},
-		{Live{Ready: true, State: fold("Add a; Add b; W2 Get; +2s W1 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W2 has been on a for 3s.** What changes meanwhile is owed one more pass."},
-		{Live{Ready: true, State: fold("AddAfter a 5s; AddAfter b 9s"), Workers: 2, Now: 1e9}, "live.waiting", "**2 keys wait for their time.** Next is a, in 4s."},
-		{Live{Ready: true, State: quiet, Workers: 2}, "live.idle", "**All caught up.** Nothing is owed and nobody works; the watch is open."},
+		{Live{}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
+		{Live{Ready: true}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
+		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many to show.** The limit is 5000. Choose a namespace."},
+		{Live{Ready: true, State: refused, Resource: "pods"}, "live.refused", "**Could not list pods yet.** Server error: pods is forbidden. The reflector keeps retrying. You can also choose another resource or namespace."},
+		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** The server's account cannot read this resource. It needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
+		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**Could not list pods yet.** Server error: the moon is full. The reflector keeps retrying. You can also choose another resource or namespace."},
+		{Live{Ready: true, State: quiet, Down: Trouble("UpstreamCredentials", ""), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** The credentials have expired or were rejected. Log in to the cluster again; you do not need to restart anything."},
+		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
+		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
+		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The store keeps its cached objects."},
+		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue has 7 keys.** They arrive faster than the simulated workers (2) can reconcile them."},
+		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile them."},
+		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken any of them yet."},
+		{Live{Ready: true, State: fold("Add a"), Workers: 1}, "live.queued", "**`a` is in the queue.** No worker has taken it yet."},
+		{Live{Ready: true, State: fold("AddAfter a 5s"), Workers: 1, Now: 1e9}, "live.waiting", "**`a` is due in 4s.** No other key needs a reconcile."},
+		{Live{Ready: true, State: fold("Add a; W1 Get"), Workers: 2, Now: 1.5e9}, "live.busy", "**W1 has been reconciling `a` for 1.5s.** If the object changes meanwhile, it is reconciled again."},
+		{Live{Ready: true, State: fold("Add a; Add b; W1 Get; +2s W2 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W1 has been reconciling `a` for 3s.** If the object changes meanwhile, it is reconciled again."},
+		{Live{Ready: true, State: fold("Add a; Add b; W2 Get; +2s W1 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W2 has been reconciling `a` for 3s.** If the object changes meanwhile, it is reconciled again."},
+		{Live{Ready: true, State: fold("AddAfter a 5s; AddAfter b 9s"), Workers: 2, Now: 1e9}, "live.waiting", "**2 keys are delayed.** The next is `a`, due in 4s."},
+		{Live{Ready: true, State: quiet, Workers: 2}, "live.idle", "**All caught up.** The queue is empty, the simulated workers are idle and the watch is open."},
 	} {
 		key, news := c.live.News()
 		if key != c.key {

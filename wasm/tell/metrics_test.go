@@ -42,7 +42,7 @@ func TestTheDepthIsToldByItsLabel(t *testing.T) {
 	}
 }
 
-// histogram_quantile says 5 ns and 9.9 ns of times that were all 0 s. The row must not read as
+// histogram_quantile returns 5 ns and 9.9 ns of times that were all 0 s. The row must not read as
 // if a latency had been measured; what Prometheus says is quoted as its guess.
 func TestTimesOfNothingAreNoLatency(t *testing.T) {
 	const second = int64(1e9)
@@ -50,9 +50,9 @@ func TestTimesOfNothingAreNoLatency(t *testing.T) {
 		lang, value, more string
 		times             []int64
 	}{
-		{lang: "en", value: "nothing yet", more: "count 0, sum 0 s"},
-		{lang: "en", value: "all 0 s", more: "count 2, sum 0 s · histogram_quantile says 5 ns, 9.9 ns", times: []int64{0, 0}},
-		{lang: "zh", value: "全是 0 s", more: "count 1，sum 0 s · histogram_quantile 说 5 ns、9.9 ns", times: []int64{0}},
+		{lang: "en", value: "no data yet", more: "count 0, sum 0 s"},
+		{lang: "en", value: "all 0 s", more: "count 2, sum 0 s · histogram_quantile returns 5 ns, 9.9 ns", times: []int64{0, 0}},
+		{lang: "zh", value: "全是 0 s", more: "count 1，sum 0 s · histogram_quantile 返回 5 ns、9.9 ns", times: []int64{0}},
 		{lang: "en", value: "p50 ≤ 10 ns · p99 ≤ 10 ns", more: "count 2, sum 10 ns · mean 5 ns", times: []int64{0, 10}},
 		{lang: "en", value: "p50 ≤ 10 ns · p99 9.73 s", more: "count 3, sum 9 s · mean 3 s", times: []int64{0, 0, 9 * second}},
 		{lang: "en", value: "p50 ≤ 10 ns · p99 9.82 s", more: "count 2, sum 9 s · mean 4.5 s", times: []int64{0, 9 * second}},

@@ -25,7 +25,7 @@ func TestWhatEveryOrderLeavesBehindIsNotDenied(t *testing.T) {
 		}
 		for x.Go(100) {
 		}
-		for lang, denied := range map[string]string{"en": "or leaves a key behind.", "zh": "也不会丢下 key。"} {
+		for lang, denied := range map[string]string{"en": "or leaves a key unprocessed.", "zh": "或遗漏 key。"} {
 			if said := to(lang).Proven(x, false, false); len(x.Faults()) > 0 || strings.Contains(said, denied) == leaves {
 				t.Errorf("%s: %d faults, %s", script, len(x.Faults()), said)
 			}

@@ -18,13 +18,13 @@ func TestALongWaitNamesWhatTheReaderCanDo(t *testing.T) {
 		next     sim.Actor
 		want     string
 	}{
-		{"", sim.Actor{Name: "reflector", What: "closed"}, "**Nothing is due soon, and nobody acts unasked.** Give a command. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"", sim.Actor{Name: "resync", What: "resync"}, "**Nothing is due soon, and nobody acts unasked.** Give a command. Step again skips 7m38s, until resync acts."},
-		{"Add a", sim.Actor{Name: "reflector", What: "closed"}, "**a waits, and no worker takes it by itself:** W1 Get takes it. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 has a, and ends the pass on your command:** Done, or fails. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; Add b; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**b waits, and no worker takes it by itself:** W2 Get takes it. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; Add b; W1 Get; W2 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 has a, and ends the pass on your command:** Done, or fails. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; partition", sim.Actor{Name: "reflector", What: "closed"}, "**The connection to the API server is cut, so nothing arrives:** reconnect. Step again skips 7m38s, until the watch reaches its timeout."},
+		{"", sim.Actor{Name: "reflector", What: "closed"}, "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s, until the watch times out."},
+		{"", sim.Actor{Name: "resync", What: "resync"}, "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s, until resync runs."},
+		{"Add a", sim.Actor{Name: "reflector", What: "closed"}, "**`a` is queued, but the workers are in manual mode.** Press Get for W1, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press Done or fail, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; Add b; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**`b` is queued, but the workers are in manual mode.** Press Get for W2, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; Add b; W1 Get; W2 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press Done or fail, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; partition", sim.Actor{Name: "reflector", What: "closed"}, "**The API server is unreachable, so no events arrive.** Reconnect, or press Step again to skip 7m38s, until the watch times out."},
 	} {
 		if got := to("en").Tell(Far(played(t, "atomic", c.commands).Head(), c.next, 458*time.Second)); got != c.want {
 			t.Errorf("after %q, %q, want %q", c.commands, got, c.want)
@@ -106,7 +106,7 @@ func TestAPlaygroundIsHeardByItsHeadline(t *testing.T) {
 	if got := to("en").Heard(m, "", false); got != "step 9 of 10: " {
 		t.Errorf("a step without a beat: %q", got)
 	}
-	if got := to("en").HeardPart(m, "part 1 of 2"); got != "part 1 of 2: After 1s: b is out of both sets. The pass is over, and nothing is owed." {
+	if got := to("en").HeardPart(m, "part 1 of 2"); got != "part 1 of 2: After 1s: Done removes b from processing. The key is not dirty, so Done does not requeue it." {
 		t.Errorf("a part: %q", got)
 	}
 }

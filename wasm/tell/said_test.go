@@ -166,7 +166,7 @@ func TestAKeyIsFoundByEitherName(t *testing.T) {
 		t.Error("nothing has a key")
 	}
 	cards := to("en").Cards(&l, s, 0, []string{"zone:heap", "key:\u202enobody", "key:b", "key:ns/p1"})
-	if want := []string{"", "‹U+202E›nobody", "b · no. 3 in the queue", "ns/p1 · no. 1 in the queue"}; !slices.Equal(cards, want) {
+	if want := []string{"", "‹U+202E›nobody", "b · position 3 in the queue", "ns/p1 · position 1 in the queue"}; !slices.Equal(cards, want) {
 		t.Errorf("Cards = %q, want %q", cards, want)
 	}
 	if got := to("en").Cards(&l, nil, 0, []string{"key:a"}); !slices.Equal(got, []string{""}) {
@@ -187,10 +187,10 @@ func TestAStoryIsAsLongAsMayBeTold(t *testing.T) {
 	}
 	m.Live = true
 	got := to("en").Story(m, a)
-	if last := got[len(got)-1].What; len(got) != storyMost || last != "a goes to the back of the queue again" {
+	if last := got[len(got)-1].What; len(got) != storyMost || last != "Done requeues a" {
 		t.Errorf("live: %d passages, the last %q", len(got), last)
 	}
-	if l := to("en").Life(m, a); to("en").Fact(m, l.Last[len(l.Last)-1]) != "a goes to the back of the queue again" {
+	if l := to("en").Life(m, a); to("en").Fact(m, l.Last[len(l.Last)-1]) != "Done requeues a" {
 		t.Errorf("live, the last call is %v", l.Last)
 	}
 	none := to("en").Life(Moment{State: line.Head()}, a)
@@ -220,7 +220,7 @@ func TestAnEventBelongsToItsStep(t *testing.T) {
 func TestAPromiseIsBrokenAtTheLastStepOfIts(t *testing.T) {
 	line := played(t, "atomic", "Add a; Done a; W1 Get; W2 Get; W1 Done a; W2 Done a; Add b; Done b")
 	all, _ := to("en").Promises(at(line, 8))
-	if got := all[0]; got.Stands != "broken" || !strings.HasPrefix(got.So, "Broken at step 8.") {
+	if got := all[0]; got.Stands != "broken" || !strings.HasPrefix(got.So, "Violated at step 8.") {
 		t.Errorf("broken at steps 2 and 8: %+v", got)
 	}
 	all, count := to("en").Promises(at(line, 1))
@@ -304,7 +304,7 @@ func TestMetricsReadAsADashboard(t *testing.T) {
 	want := map[string][2]string{
 		"workqueue_depth": {"3", ""}, "workqueue_adds_total": {"12", ""}, "workqueue_retries_total": {"4", ""},
 		"workqueue_queue_duration_seconds":            {"p50 5.5 s · p99 9.91 s", "count 1, sum 2 s · mean 2 s"},
-		"workqueue_work_duration_seconds":             {"nothing yet", "count 0, sum 0 s"},
+		"workqueue_work_duration_seconds":             {"no data yet", "count 0, sum 0 s"},
 		"workqueue_unfinished_work_seconds":           {"1.5 s", ""},
 		"workqueue_longest_running_processor_seconds": {"250 ms", ""},
 	}
@@ -363,7 +363,7 @@ func TestALiveHeadlineSaysWhatIsWatched(t *testing.T) {
 		rest   string
 		where  string
 	}{
-		{func(*Live) {}, "apps/v1/deployments in shop: 1 object, workers: 2", "kind‹U+202E›"},
+		{func(*Live) {}, "apps/v1/deployments in shop: 1 object, simulated workers: 2", "kind‹U+202E›"},
 		{func(l *Live) { l.Namespace = "" }, "all namespaces", ""},
 		{func(l *Live) { l.Wide = true }, "the whole cluster", ""},
 		{func(l *Live) { l.State, l.TooMany, l.Most = nil, 6000, 5000 }, "apps/v1/deployments", ""},

@@ -9,12 +9,12 @@ import (
 
 func TestWordsThatCanBeAskedAreFoundOnce(t *testing.T) {
 	for _, c := range []struct{ lang, sentence, want string }{
-		{"en", "A tray is handed out whole; trays are kept by key, a tape by time.", "[A |][tray|tray][ is handed out whole; trays are kept by key, a |][tape|tape][ by time.|]"},
-		{"en", "Trays, tapes.", "[Trays|tray][, |][tapes|tape][.|]"},
-		{"en", "The portrayal of tapestry.", "[The portrayal of tapestry.|]"},
+		{"en", "A DeltaFIFO merges; DeltaFIFOs sort by key, a RealFIFO by time.", "[A |][DeltaFIFO|tray][ merges; DeltaFIFOs sort by key, a |][RealFIFO|tape][ by time.|]"},
+		{"en", "DELTAFIFOS, realfifos.", "[DELTAFIFOS|tray][, |][realfifos|tape][.|]"},
+		{"en", "NewDeltaFIFO and RealFIFOOptions.", "[NewDeltaFIFO and RealFIFOOptions.|]"},
 		{"en", "OnDelete gets a DeletedFinalStateUnknown, a tombstone.", "[OnDelete gets a |][DeletedFinalStateUnknown|tombstone][, a tombstone.|]"},
 		{"en", "A bookmark and a resync.", "[A bookmark and a resync.|]"},
-		{"zh", "第二个 delta 放进 p1 的托盘，挨着第一个。", "[第二个 delta 放进 p1 的|][托盘|tray][，挨着第一个。|]"},
+		{"zh", "handler 收到的墓碑里有 key。", "[handler 收到的|][墓碑|tombstone][里有 key。|]"},
 		{"en", "", ""},
 	} {
 		got := ""

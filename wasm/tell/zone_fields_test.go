@@ -80,8 +80,8 @@ run until t=2h
 		}
 	}
 	for lang, want := range map[string]string{
-		"en": "**late asked for a resync every 5m and gets one every 1h:** no more often than the running informer checks.",
-		"zh": "**late 要求每 5m resync 一次，得到的是每 1h 一次：**不会比运行中的 informer 检查得更勤。",
+		"en": "**`late` requested a resync every 5m but gets one every 1h.** A running informer cannot resync faster than its own period.",
+		"zh": "**`late` 要求每 5m resync 一次，实际是每 1h 一次。**运行中的 informer 无法缩短自己的 resync 周期。",
 	} {
 		if got := to(lang).Caption(at(line, step)); !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q in it", lang, got, want)
