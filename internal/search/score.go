@@ -16,7 +16,7 @@ const (
 // course lacks. An unknown number or pair of Chinese characters is usually noise.
 const (
 	unknownWeight = 2.2
-	noiseWeight   = 0.6
+	noiseWeight   = 0.9
 )
 
 // Shortest unknown words, in bytes, that are matched approximately.

@@ -208,7 +208,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	for _, f := range all[:3] {
 		Eval[bool](f, `(document.querySelector('[data-act=class-lost]').click(), true)`)
 	}
-	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost here: 3')`)
+	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost at this step: 3')`)
 	p.Shot("class-lost")
 
 	// One looks around, while the class goes on, and returns with a key.
@@ -218,7 +218,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	f.Wait(`document.querySelector('.classbar.around') && ` + told + ` !== ` + strconv.Quote(before))
 	p.Click("step")
 	all[4].Wait(`location.hash.includes('step=4')`)
-	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost at the step before: 3')`)
+	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost at the previous step: 3')`)
 	if got := Eval[string](f, "location.hash"); strings.Contains(got, "step=4") {
 		t.Errorf("who looks around was taken along to %s", got)
 	}

@@ -106,14 +106,14 @@ func TestALinkToTheLastStepDoesNotSayDone(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#s=bookmark&lang=en&predict=0&step=99", Options{ReducedMotion: true}).Ready()
 	end := "document.querySelector('.end:not([hidden]) p').innerText"
 	p.Wait("document.querySelector('.end:not([hidden]) p')")
-	if text := Eval[string](p, end); !strings.HasPrefix(text, "The last step. 0 of ") {
+	if text := Eval[string](p, end); !strings.HasPrefix(text, "This is the last step. 0 of ") {
 		t.Errorf("a link to the last step is met with %q, want that it is the last one, and 0 done", text)
 	}
 	p.Click("back")
 	p.Wait("document.querySelector('.end').hidden")
 	p.Click("step")
 	p.Wait("document.querySelector('.end:not([hidden]) p')")
-	if text := Eval[string](p, end); !strings.HasPrefix(text, "✓ Done. 1 of ") {
+	if text := Eval[string](p, end); !strings.HasPrefix(text, "✓ Completed. 1 of ") {
 		t.Errorf("stepped to, the end says %q, want done, and 1 done", text)
 	}
 }
@@ -156,7 +156,7 @@ func TestAnAnswerIsExplained(t *testing.T) {
 	p.Ready()
 	p.Click("step")
 	p.Wait("document.querySelectorAll('.ask:not([hidden]) [data-answer]').length === 3")
-	Eval[bool](p, "[...document.querySelectorAll('.ask:not([hidden]) [data-answer]')].find(b => b.innerText.includes('to be sure')).click() ?? true")
+	Eval[bool](p, "[...document.querySelectorAll('.ask:not([hidden]) [data-answer]')].find(b => b.innerText.includes('in case it missed')).click() ?? true")
 	p.Wait("document.querySelectorAll('.ask.done:not([hidden]) .why').length === 2")
 	// In another language it is the same answer.
 	p.Click("lang")

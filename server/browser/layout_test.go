@@ -54,6 +54,7 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 		{"longest-caption", caption("en"), "", ".app:not(.compare) table.state"},
 		{"playground", "p=play&z=Add+a&key=a", "", ".inspect"},
 		{"end", "s=requeue-after&step=99&lang=zh&theme=dark", "", ".end .go"},
+		{"two-switches", "s=requeue-after&step=4&queue=priority", "", ".engines + .engines"},
 		{"exercise", "ex=owed-while-held", "", ".exercise"},
 		{"editor", "p=edit", "", ".editor"},
 		{"projector", question + "&present=1", step, answer},

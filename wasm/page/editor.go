@@ -47,6 +47,11 @@ func (p *Page) editor() app.UI {
 	if more := len(e.Marks) - len(marks); more > 0 {
 		state = p.T("edit.more", "n", strconv.Itoa(more))
 	}
+	warnings := e.Warnings(p.Lang())
+	for _, w := range warnings[:min(len(warnings), maxMarks)] {
+		text := p.T("editor.warning", "n", strconv.Itoa(w.Line), "text", visible(w.Text))
+		marks = append(marks, plain("li", "class=warning", "", p.press("warning", text, player.ToLine{N: w.Line})))
+	}
 	return plain("edit-panel", "class=editor", "",
 		plain("label", "class=sr|for="+editID, p.T("edit.text")),
 		plain("textarea", "id="+editID+"|spellcheck=false|autocomplete=off|autocapitalize=off|wrap=off|rows=20", "").

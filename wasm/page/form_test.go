@@ -127,9 +127,9 @@ func TestAFileThatIsRefusedLeadsToTheReference(t *testing.T) {
 // On a phone the goal of an exercise stands above the buttons, whatever is scrolled to.
 func TestAPhoneKeepsTheGoalInReach(t *testing.T) {
 	p := shownAt(390, "#p=play&ex=two-hold-a", player.Next{})
-	goal := p.Head.Exercise.Text("en", "goal")
+	goal := squeeze(app.HTMLString(app.Span().Body(markup(p.Head.Exercise.Text("en", "goal"))...)))
 	bar := app.HTMLString(p.bar(app.Div()))
-	if !strings.Contains(bar, escaped(goal)) || strings.Contains(app.HTMLString(shownAt(1400, "#p=play&ex=two-hold-a").bar(app.Div())), escaped(goal)) {
+	if !strings.Contains(squeeze(bar), goal) || strings.Contains(squeeze(app.HTMLString(shownAt(1400, "#p=play&ex=two-hold-a").bar(app.Div()))), goal) {
 		t.Errorf("the bar is %s", bar)
 	}
 	if p.Update(time.Now(), player.Fold{What: "goal"}); attrsOf(p.goal().(app.HTML))["aria-expanded"] != "true" {

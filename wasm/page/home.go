@@ -1,8 +1,10 @@
 package page
 
 import (
+	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/search"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -48,9 +50,9 @@ func (p *Page) home() []app.UI {
 	column := func(key string, body ...app.UI) app.UI {
 		return app.Div().Body(append([]app.UI{app.H2().Text(p.T(key)), app.P().Class("quiet").Text(p.T(key + ".about"))}, body...)...)
 	}
-	rows := func(lessons []*scenarios.Lesson) (out []app.UI) {
+	rows := func(lessons []*scenarios.Lesson, queue string) (out []app.UI) {
 		for _, l := range lessons {
-			out = append(out, p.row(l))
+			out = append(out, p.row(l, queue))
 		}
 		return out
 	}
@@ -67,8 +69,8 @@ func (p *Page) home() []app.UI {
 		app.Div().Class("hero").ID("hero").Aria("hidden", true),
 		app.Div().Class("cols").Body(
 			column("front.symptoms", p.symptoms()),
-			column("front.runtime", rows(search.RuntimePath())...),
-			column("front.basics", rows(all[:basicsOnHome])...),
+			column("front.runtime", rows(search.RuntimePath(), sim.PriorityQueue)...),
+			column("front.basics", rows(all[:basicsOnHome], "")...),
 			app.Div().Class("own").Body(
 				app.H2().Text(p.T("home.all")),
 				link("course", "course.title", "home.course", "n", strconv.Itoa(len(all))),
@@ -94,8 +96,12 @@ func (p *Page) home() []app.UI {
 const basicsOnHome = 8
 
 // row is a lesson in a list: where in the picture it happens, its number, its question.
-func (p *Page) row(l *scenarios.Lesson) app.UI {
-	a := app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).DataSet("lesson", l.ID).Body(
+// The link selects queue if the lesson runs on it.
+func (p *Page) row(l *scenarios.Lesson, queue string) app.UI {
+	if !slices.Contains(l.Queues, queue) {
+		queue = ""
+	}
+	a := app.A().Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID, Queue: queue})).DataSet("lesson", l.ID).Body(
 		glyph(l), app.B().Text(l.Place()), app.Span().Body(markup(l.Text(p.Lang(), "question"))...), p.tick(l))
 	return a
 }

@@ -11,10 +11,10 @@ import (
 // Step does not skip minutes unasked: it says first what it waits for, and what to do instead.
 func TestStepTellsBeforeItSkipsMinutes(t *testing.T) {
 	for _, c := range []struct{ commands, want string }{
-		{"", "**Nothing is due soon, and nobody acts unasked.** Give a command. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a", "**a waits, and no worker takes it by itself:** W1 Get takes it. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; W1 Get", "**W1 has a, and ends the pass on your command:** Done, or fails. Step again skips 7m38s, until the watch reaches its timeout."},
-		{"Add a; partition", "**The connection to the API server is cut, so nothing arrives:** reconnect. Step again skips 7m38s, until the watch reaches its timeout."},
+		{"", "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s, until the watch times out."},
+		{"Add a", "**`a` is queued, but the workers are in manual mode.** Press Get for W1, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; W1 Get", "**W1 holds `a` until you end the reconcile.** Press Done or fail, or Step again to skip 7m38s, until the watch times out."},
+		{"Add a; partition", "**The API server is unreachable, so no events arrive.** Reconnect, or press Step again to skip 7m38s, until the watch times out."},
 	} {
 		p := playPage(t, "en", "", c.commands)
 		last := p.Head.Line.Last()
@@ -112,10 +112,10 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 
 func TestABadFutureOfALinkIsNamed(t *testing.T) {
 	for link, want := range map[string]string{
-		"9:Add c":            `The link leaves “original” at step "9"; it has steps 0 to 2.`,
-		"x:Add c":            `The link leaves “original” at step "x"; it has steps 0 to 2.`,
-		"1:Add c\n2.1:Add d": `The link leaves what-if "2"; before it there are 0 (the original) to 1.`,
-		"1:Add c\n1.7:Add d": `The link leaves “what if 1” at step "7"; it has steps 0 to 2.`,
+		"9:Add c":            `The link branches from “original” at step "9", but only steps 0 to 2 exist.`,
+		"x:Add c":            `The link branches from “original” at step "x", but only steps 0 to 2 exist.`,
+		"1:Add c\n2.1:Add d": `The link starts from branch "2", but only branches 0 (the original) to 1 exist at that point.`,
+		"1:Add c\n1.7:Add d": `The link branches from “branch 1” at step "7", but only steps 0 to 2 exist.`,
 		"1:Fly":              `unknown verb "Fly"`,
 	} {
 		p := playPage(t, "en", "", "Add a; Add b")

@@ -82,7 +82,7 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 		"filter": "resync-is-not-relist", "predicate": "resync-repairs-nothing", "same resourceVersion": "gone-relist", "no change": "resync-is-not-relist",
 		"Unauthorized": "forbidden", "401": "forbidden", "sync timeout": "forbidden", "WatchErrorHandler": "forbidden", "run twice": "late-index",
 		"restart informer": "late-index", "start again": "late-index", "stop informer": "late-index", "stop and start": "late-index",
-		"Forget heap": "forget-and-done", "Forget appointment": "add-does-not-cancel", "index panic": "index-fails", "too large resource version": "too-large",
+		"Forget heap": "forget-and-done", "Forget ready time": "add-does-not-cancel", "index panic": "index-fails", "too large resource version": "too-large",
 		"AddEventHandlerWithResyncPeriod": "resync-asked-late", "WithResyncPeriod": "resync-asked-late", "WithDefaultResync": "resync-asked-late",
 		"stuck": "the-bypass", "key stuck": "forgotten-done", "key hangs": "the-bypass", "requeued": "dirty-and-processing", "duplicate": "three-adds-one-job",
 		"data race": "touching-the-cache", "deadlock": "drain-leaves-work", "type assertion": "panic-ends-it", "intermediate state": "nobody-saw",
@@ -134,22 +134,22 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 
 // A word is found where one begins, and below a lesson stands the line that says it, in the reader's language.
 func TestTheSearchShowsTheLineAndWholeWordsFirst(t *testing.T) {
-	for _, c := range []struct{ query, lang, id, line string }{
-		{"hang", "en", "no-end-mark", ""},                            // its question says it
-		{"hang", "en", "three-adds-one-job", "-"},                    // it says change
-		{"relis", "en", "gone-relist", ""},                           // a word that begins so, in the id
-		{"olesc", "en", "three-adds-one-job", "-"},                   // nobody says so
-		{"the next resync finds out", "en", "delete-never-seen", ""}, // a wrong answer, which is no line to show
-		{"tombstone", "en", "delete-never-seen", ""},                 // what another engine does is no line to show
-		{"DeletedFinalStateUnknown", "en", "panic-ends-it", "**A value, no pointer: t, ok := obj.(cache.DeletedFinalStateUnknown).** Then pod, ok = t.Obj.(*v1.Pod): p1@5. t.Key is its key."},
-		{"consistent read", "en", "too-large", "**LIST at rv 60 gets 504; a LIST without rv follows at once.** It is a consistent read: rv 60 even here. A streaming WATCH does the same."},
-		{"一致性读", "zh", "too-large", "**rv 60 的 LIST 得到 504，紧接着就是一个不带 rv 的 LIST。**这是一致性读，在这里也能读到 rv 60。流式的 WATCH 也一样。"},
+	for _, c := range []struct{ query, lang, id, step string }{
+		{"hang", "en", "no-end-mark", "silent"},
+		{"hang", "en", "three-adds-one-job", "-"},         // it says change
+		{"relis", "en", "resync-is-not-relist", "resync"}, // an unfinished word
+		{"olesc", "en", "three-adds-one-job", "-"},
+		{"the next resync finds out", "en", "delete-never-seen", "tomb"}, // the caption is quoted, not this wrong answer
+		{"tombstone", "en", "delete-never-seen", "dfsu"},
+		{"DeletedFinalStateUnknown", "en", "panic-ends-it", "value"},
+		{"consistent read", "en", "too-large", "again"},
+		{"一致性读", "zh", "too-large", "again"},
 	} {
 		p := newPlayer()
 		p.Find, p.Hash.Lang = c.query, c.lang
 		search, l := p.Found(), scenarios.Find(c.id)
-		want := plain(c.line)
-		if found := search.Lesson(l); found != (c.line != "-") {
+		want := plain(l.Said(c.lang, c.step, l.Engines[len(l.Engines)-1]))
+		if found := search.Lesson(l); found != (c.step != "-") {
 			t.Errorf("%q finds %s: %v", c.query, c.id, found)
 		} else if got := search.Line(l); found && got != want {
 			t.Errorf("%q of %s in %s: the line is %q, want %q", c.query, c.id, c.lang, got, want)
@@ -165,7 +165,7 @@ func TestTheSearchShowsTheLineAndWholeWordsFirst(t *testing.T) {
 // An exercise is found by its title and its goal, in any language; what a hint says finds none.
 func TestTheSearchGivesNoHintAway(t *testing.T) {
 	x := scenarios.ExerciseNamed("two-hold-a")
-	for query, want := range map[string]bool{"": true, "TWO hands": true, "hold  a at the same": true, x.Text("zh", "title"): true, x.Text("en", "hint1"): false, "no exercise says this": false} {
+	for query, want := range map[string]bool{"": true, "TWO workers": true, "process  a at the same": true, x.Text("zh", "title"): true, x.Text("en", "hint1"): false, "no exercise says this": false} {
 		p := newPlayer()
 		p.Find = query
 		if got := p.Found().Exercise(x); got != want {
@@ -326,9 +326,9 @@ func TestTheResultAsText(t *testing.T) {
 	got := p.ResultText()
 	part := scenarios.Course()[0]
 	for _, want := range []string{
-		"2026-11-28\nhttps://example.org/\n", "1  A queue of keys\n", fmt.Sprintf("lessons done: 1 / %d\n", len(part.Lessons)),
-		"right at first: 1 / 2\n", "best quiz: 6 / 8\n", fmt.Sprintf("exercises reached: 1 / %d\n", len(part.Exercises())),
-		"All together\n", fmt.Sprintf("lessons done: 1 / %d\n", len(scenarios.List())), "1.2 One key, in two sets at once: W1 calls Done(a)",
+		"2026-11-28\nhttps://example.org/\n", "1  Workqueue basics\n", fmt.Sprintf("lessons completed: 1 / %d\n", len(part.Lessons)),
+		"correct on first try: 1 / 2\n", "best quiz: 6 / 8\n", fmt.Sprintf("exercises solved: 1 / %d\n", len(part.Exercises())),
+		"Total\n", fmt.Sprintf("lessons completed: 1 / %d\n", len(scenarios.List())), "1.2 · One key, in two sets at once: W1 calls Done(a)",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the result does not say %q:\n%s", want, got)
