@@ -233,6 +233,30 @@ func textOf(t *testing.T, l *scenarios.Lesson) string {
 	return text
 }
 
+// checkOnControllerRuntime checks the lesson's assertions on the simulator and on the real priority
+// queue, and returns what was compared.
+func checkOnControllerRuntime(t *testing.T, l *scenarios.Lesson, engine string) versions.Seen {
+	t.Helper()
+	played, steps, err := versions.Play(l, engine)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range played.Failures {
+		t.Error(f)
+	}
+	o := versions.Connect(versions.Newest(), sim.PriorityQueue, func(in io.Reader, out io.Writer) { oracle.ServeOther(t, in, out, asTheirs) })
+	defer o.Close()
+	seen := versions.Seen{}
+	if err := o.Compare(t.Errorf, played, steps, seen); err != nil {
+		t.Fatal(err)
+	}
+	if seen["q"] == 0 || seen["metrics"] == 0 {
+		t.Errorf("%s on %s: the queue and its metrics were not both compared: %s", l.ID, engine, seen)
+	}
+	t.Logf("%s %s on %s, compared with controller-runtime: %s", l.Number, l.ID, engine, seen)
+	return seen
+}
+
 func TestEveryLessonHoldsOnControllerRuntime(t *testing.T) {
 	var proof []string
 	all, runs := lessons()
@@ -240,20 +264,11 @@ func TestEveryLessonHoldsOnControllerRuntime(t *testing.T) {
 		t.Fatal("there is no lesson on the queue with priorities")
 	}
 	for _, l := range all {
-		t.Run(l.ID, func(t *testing.T) {
-			out := verify(t, l, textOf(t, l), asTheirs)
-			for _, d := range out.All {
-				t.Error(d)
-			}
-			for _, f := range out.Ours {
-				t.Error(f)
-			}
-			if out.Skipped != "" || out.Seen["q"] == 0 || out.Seen["metrics"] == 0 || !slices.Equal(l.Engines, []string{out.Engine}) {
-				t.Errorf("%s of %s: left out %q, compared %s on %s", l.ID, l.Engines, out.Skipped, out.Seen, out.Engine)
-			}
-			proof = append(proof, l.ProofLine(out.Engine, out.Compared()))
-			t.Logf("%s %s on %s, compared with controller-runtime: %s", l.Number, l.ID, out.Engine, out.Seen)
-		})
+		for _, engine := range l.Engines {
+			t.Run(l.ID+"/"+engine, func(t *testing.T) {
+				proof = append(proof, l.ProofLine(engine, checkOnControllerRuntime(t, l, engine).Compared()))
+			})
+		}
 	}
 	versions.Prove(t.Errorf, "../../../scenarios/verified.priority.txt", proof, runs, *lessonsUpdate && !t.Failed())
 }
@@ -278,6 +293,8 @@ func TestAWrongLessonFailsOnControllerRuntime(t *testing.T) {
 		{"in-line-but-locked", "q=[a b]  p={a:W1}", "q=[b]  p={a:W1}", "controller-runtime says q=[a b]"},
 		{"in-line-but-locked", "W2 Get => blocked", "W2 Get => a", "controller-runtime: W2 Get => blocked"},
 		{"add-ends-the-wait", "q=[a b]  heap=[]", "q=[b a]  heap=[a@5s]", "controller-runtime says heap=[]"},
+		{"requeue-after", "priority: heap=[]", "priority: heap=[p1@10s]", "controller-runtime says heap=[]"},
+		{"requeue-after", "priority: q=[]", "priority: q=[p1]", "controller-runtime says q=[]"},
 	} {
 		text := textOf(t, scenarios.Find(c.id))
 		if !strings.Contains(text, c.right) {
