@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"mime"
 	"net/http"
+	"net/url"
 	"path"
 	"strconv"
 	"strings"
@@ -110,7 +111,8 @@ func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	SetPageHeaders(h)
 	if f.redirect != "" {
-		h.Set("Location", f.redirect)
+		target, hash, _ := strings.Cut(f.redirect, "#")
+		h.Set("Location", (&url.URL{Path: target, RawQuery: r.URL.RawQuery, Fragment: hash}).String())
 		w.WriteHeader(http.StatusFound)
 		return
 	}

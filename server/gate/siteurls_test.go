@@ -28,6 +28,7 @@ func TestSiteURLsNeedNoToken(t *testing.T) {
 		want   string // Location, or else the body
 	}{
 		{"/v1/", 302, "../"},
+		{"/v1/?s=one", 302, "../?s=one"},
 		{"/v1", 302, "./"},
 		{"/v1/index.html", 302, "../"},
 		{"/v1/embed.js", 200, "script"},

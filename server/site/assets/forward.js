@@ -6,10 +6,11 @@
   const app = new URL("../v1/", script.src).href;
 
   function forward() {
-    const { hash } = location;
-    if (hash.includes("=") || hash === "#embed") { // anything else is an anchor on this page
-      const addLang = script.dataset.lang && !/[#&]lang=/.test(hash);
-      location.replace(app + hash + (addLang ? "&lang=" + script.dataset.lang : ""));
+    const { hash, search } = location;
+    // Some tools percent-encode the hash or turn it into a query; the app repairs both.
+    if (/=|%3D|^#embed$/i.test(hash) || /[?&](s|p|src|iq|z|ex)=/.test(search)) {
+      const addLang = script.dataset.lang && hash.includes("=") && !/\blang=/.test(hash);
+      location.replace(app + search + hash + (addLang ? "&lang=" + script.dataset.lang : ""));
     } else if (script.dataset.default) {
       location.replace(script.dataset.default);
     }

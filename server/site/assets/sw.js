@@ -44,8 +44,8 @@ const olderCaches = async () => (await caches.keys()).filter((name) => name.star
 async function install() {
   await Promise.all(FILES.map(add));
   for (const name of await olderCaches()) {
-    const wasm = (await (await caches.open(name)).keys()).find((r) => isWasm(r.url));
-    if (wasm) return cacheApp(wasm.url.endsWith(".gz"));
+    const wasm = (await (await caches.open(name)).keys()).filter((r) => isWasm(r.url));
+    if (wasm.length) return cacheApp(wasm.some((r) => r.url.endsWith(".gz")));
   }
 }
 
