@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -210,5 +211,17 @@ func TestLessonPreviewRevealsNoAnswer(t *testing.T) {
 	}
 	if _, rest, _ := strings.Cut(string(madeSite(t).Get("s/dirty-and-processing/index.html")), "<img "); !strings.HasPrefix(rest, `src="2.svg"`) {
 		t.Errorf("the first image is %.20s, want the step before the first question", rest)
+	}
+}
+
+func TestHomePageSaysWhatThisIsAndWhereToStart(t *testing.T) {
+	home := string(madeSite(t).Get("index.html"))
+	for _, want := range []string{
+		`<title>[^<]*Kubernetes`, `<h1>[^<]*Kubernetes`, `name="description" content="[^"]*Kubernetes`, `href="https://github.com/informerscope/informerscope"`,
+		`Learn the basics`, `I use kubebuilder or controller-runtime`, `<li><a href="./v1/#s=[\w-]+&amp;step=`,
+	} {
+		if !regexp.MustCompile(want).MatchString(home) {
+			t.Errorf("the home page does not match %s", want)
+		}
 	}
 }

@@ -21,7 +21,7 @@ func (s *site) redirect(p page, target string) error {
 // embedHome writes the home page of an embed-only folder.
 func (s *site) embedHome() error {
 	p := s.page(scenarios.Languages[0], "index.html")
-	p.Title = p.T("site.title")
+	p.Title = p.T("front.title")
 	return s.redirect(p, p.Program)
 }
 

@@ -21,6 +21,7 @@ type shelf struct {
 	Start string // link to the first lesson
 	Hero  string
 	Ways  []way
+	Doors []door
 }
 
 type part struct {
@@ -76,12 +77,13 @@ func (s *site) featured() (some []*scenarios.Lesson) {
 }
 
 func (s *site) fillHome(p *shelf) {
-	p.Title, p.Description = p.T("site.title"), p.T("site.lead")
+	p.Title, p.Description = p.T("front.title"), p.T("site.about")
 	for _, l := range s.featured() {
 		p.Cards = append(p.Cards, s.card(l, p.page))
 	}
 	p.Start = p.App("s=" + scenarios.InOrder()[0].ID)
 	p.Hero = p.Root + s.app + heroImage
+	p.Doors = p.doors()
 	p.Ways = []way{
 		{p.T("site.teach"), p.T("site.teach.text"), p.App("p=teach"), ""},
 		{p.T("site.embed"), p.T("site.embed.text"), p.Doc("authors"), ""},
