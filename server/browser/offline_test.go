@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -22,7 +23,13 @@ type flaky struct {
 	mu   sync.Mutex
 	dir  string
 	gone bool
+
+	cleanURLs bool     // redirect x.html to x
+	requests  []string // paths of all GET requests
 }
+
+// apiPaths return 200, as if a cluster were behind the same host.
+var apiPaths = []string{"api/v1/pods", "apis/apps/v1/deployments", "v1/apis/apps/v1/deployments", "informerscope/v1/info", "v1/informerscope/v1/info"}
 
 func (f *flaky) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f.mu.Lock()
@@ -32,6 +39,19 @@ func (f *flaky) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Security-Policy", strict+"; require-trusted-types-for 'script'")
 	w.Header().Set("Cache-Control", "no-store") // so that nothing but the worker can have kept it
+	if r.Method == http.MethodGet {
+		f.requests = append(f.requests, r.URL.Path)
+	}
+	switch at := r.URL.Path; {
+	case slices.Contains(apiPaths, strings.TrimPrefix(at, "/docs/iq/")):
+		w.Write([]byte("{}"))
+		return
+	case f.cleanURLs && path.Ext(at) == ".html":
+		http.Redirect(w, r, strings.TrimSuffix(at, ".html"), http.StatusPermanentRedirect)
+		return
+	case f.cleanURLs && path.Ext(at) == "" && !strings.HasSuffix(at, "/"):
+		r.URL.Path += ".html"
+	}
 	http.StripPrefix("/docs/iq", http.FileServer(http.Dir(f.dir))).ServeHTTP(w, r)
 }
 
@@ -73,9 +93,20 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 	p.Wait(controlled)
 	p.Do(chromedp.Navigate(url + "s/dirty-and-processing/"))
 	p.Wait(`document.querySelector("h1") && document.readyState === "complete"`)
-	Eval[bool](p, `fetch("`+url+`api/v1/pods").then(() => true)`)
+	for _, api := range apiPaths {
+		if !Eval[bool](p, `fetch("`+url+api+`").then((r) => r.ok)`) {
+			t.Fatalf("GET %s failed", api)
+		}
+	}
+	Eval[bool](p, `(document.querySelector("informer-scope button").click(), true)`)
+	waitCached(p, "app.wasm.gz$") // this server does not compress
 	Eval[bool](p, `caches.open("another's").then(() => true)`)
-	f.set(func() { f.gone = true })
+	f.set(func() {
+		f.gone = true
+		if slices.ContainsFunc(f.requests, func(at string) bool { return path.Ext(at) == ".wasm" }) {
+			t.Error("the uncompressed binary was downloaded")
+		}
+	})
 
 	p.Do(chromedp.Navigate(url + "v1/#s=three-adds-one-job&step=3"))
 	p.Ready()
@@ -89,19 +120,21 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 	for _, v := range p.violations() {
 		t.Errorf("the page in the place of one that was not read: %s", v)
 	}
-	if Eval[bool](p, `caches.match("`+url+`api/v1/pods").then((r) => !!r)`) {
-		t.Error("an answer of a cluster is kept")
+	for _, cached := range Eval[[]string](p, cachedURLs) {
+		if slices.Contains(apiPaths, strings.TrimPrefix(cached, url)) {
+			t.Errorf("the API response %s was cached", cached)
+		}
 	}
 
 	// A newer site in the same place: the next visit shows it, and once no page of the older one is open, what
 	// that one kept goes.
-	tree, err = siteOf(bytes.Replace(informerscope.IndexHTML, []byte("<title>"), []byte("<title>Newer "), 1))
+	tree, err = siteOf(bytes.Replace(informerscope.IndexHTML, []byte("<title>"), []byte(`<meta name="newer"><title>`), 1))
 	newer := writtenTo(t, tree, err)
 	f.set(func() { f.gone, f.dir = false, newer })
 	was := strings.Join(Eval[[]string](p, `caches.keys()`), "\n")
 	p.Do(chromedp.Navigate(url + "v1/#s=three-adds-one-job"))
 	p.Ready()
-	p.Wait(`document.title.startsWith("Newer") || document.querySelector("title").textContent.startsWith("Newer")`)
+	p.Wait(`document.querySelector("meta[name=newer]")`)
 	p.Wait(`(navigator.serviceWorker.getRegistration().then((r) => { window.newer = !!r.waiting; }), window.newer)`)
 	var kept []string
 	for range 10 { // the browser takes a moment to see that nobody is left
@@ -118,4 +151,40 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 	f.set(func() { f.gone = true })
 	p.Do(chromedp.Navigate(url + "v1/#p=course"))
 	p.Ready()
+}
+
+// The server redirects x.html to x, as some static hosts do.
+func TestVisitedDocsWorkOfflineWithoutDownloadingTheApp(t *testing.T) {
+	t.Parallel()
+	tree, err := today()
+	f := &flaky{dir: writtenTo(t, tree, err), cleanURLs: true}
+	srv := httptest.NewServer(f)
+	t.Cleanup(srv.Close)
+	url := srv.URL + "/docs/iq/"
+	p := Open(t, url+"docs/quick-start.html", Options{Allow: []string{"Failed to load resource", "ERR_"}})
+	p.Wait(controlled)
+	waitCached(p, "/docs/quick-start$")
+	p.Do(chromedp.Navigate(url + "docs/authors.html"))
+	waitCached(p, "/docs/authors$")
+	f.set(func() {
+		f.gone = true
+		if slices.ContainsFunc(f.requests, func(path string) bool { return strings.Contains(path, ".wasm") }) {
+			t.Error("reading the docs downloaded the app")
+		}
+	})
+	for _, page := range []string{"docs/quick-start.html", "docs/quick-start", "docs/authors.html?from=feed", "course/index.html", "course/"} {
+		p.Do(chromedp.Navigate(url + page))
+		if !Eval[bool](p, `!!document.querySelector("body.site h1") && getComputedStyle(document.body).display === "flex"`) {
+			t.Errorf("%s or its stylesheet is missing offline", page)
+		}
+	}
+}
+
+// cachedURLs resolves to the URLs in all caches.
+const cachedURLs = `caches.keys().then((names) => Promise.all(names.map(async (n) => (await caches.open(n)).keys()))).then((all) => all.flat().map((r) => r.url))`
+
+// waitCached waits until a cached URL matches a regular expression.
+func waitCached(p *Page, pattern string) {
+	p.T.Helper()
+	p.Wait(`(` + cachedURLs + `.then((urls) => { window.cached = urls; }), window.cached?.some((url) => url.match("` + pattern + `")))`)
 }

@@ -30,7 +30,7 @@ var today = sync.OnceValues(func() (*site.Tree, error) { return siteOf(informers
 
 // siteOf makes it with that page in front of the program.
 func siteOf(index []byte) (*site.Tree, error) {
-	return site.Make(context.Background(), site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, Quality: 1, Scale: .3,
+	return site.Make(context.Background(), site.Options{Index: index, Web: os.DirFS(filepath.Join("..", "..", "web")), Docs: informerscope.Docs, NoPrecompress: true, Scale: .3,
 		Only: []string{"dirty-and-processing", "three-adds-one-job"}})
 }
 
@@ -67,7 +67,7 @@ func writtenSite(t *testing.T) (dir, url string) {
 func TestAxeFindsNothingOnAnyPageOfTheSite(t *testing.T) {
 	t.Parallel()
 	dir, url := writtenSite(t)
-	const noWorker = `;ServiceWorkerContainer.prototype.register = () => new Promise(() => {});` // it would fetch the program meanwhile
+	const noWorker = `;ServiceWorkerContainer.prototype.register = () => new Promise(() => {});` // caching would only slow the test down
 	p := Open(t, url, Options{Before: axeSource(t) + noWorker})
 	n := 0
 	err := filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
@@ -76,6 +76,9 @@ func TestAxeFindsNothingOnAnyPageOfTheSite(t *testing.T) {
 		}
 		at, err := filepath.Rel(dir, name)
 		if err != nil || at == "single.html" || strings.HasPrefix(at, "v1") || strings.Contains(at, "three-adds") { // the program, and a lesson like the other
+			return err
+		}
+		if html, err := os.ReadFile(name); err != nil || strings.Contains(string(html), " data-default=") { // redirects to the app
 			return err
 		}
 		n++
