@@ -147,21 +147,18 @@ func (s *site) render(name, of string, data any) error {
 // rich is a sentence of a lesson, with its marks as elements: **bold** and `code`.
 func rich(s string) template.HTML {
 	var b strings.Builder
-	for i, part := range strings.Split(s, "**") {
-		if i%2 == 1 {
-			b.WriteString("<b>")
+	for _, span := range text.Spans(s) {
+		html := template.HTMLEscapeString(span.Text)
+		if span.Code {
+			html = "<code>" + html + "</code>"
 		}
-		for j, piece := range strings.Split(part, "`") {
-			switch piece := template.HTMLEscapeString(piece); {
-			case j%2 == 1:
-				b.WriteString("<code>" + piece + "</code>")
-			default:
-				b.WriteString(text.Plain(piece))
-			}
+		if span.Italic {
+			html = "<i>" + html + "</i>"
 		}
-		if i%2 == 1 {
-			b.WriteString("</b>")
+		if span.Bold {
+			html = "<b>" + html + "</b>"
 		}
+		b.WriteString(html)
 	}
 	return template.HTML(b.String())
 }
