@@ -70,14 +70,23 @@ const readyScenario = `new Promise((done) => {
 	addEventListener("message", (e) => e.source === contentWindow && e.data.type === "ready" && done(e.data.scenario));
 })`
 
-// The snippets are pasted into a page on another origin. The static server sends no special
-// headers and does not compress.
+// The snippets are pasted into a page on another origin. The static server does not compress. Its
+// only special header is the one that the docs require for embed.js, which is a module script.
 func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
 	t.Parallel()
 	const lesson = "dirty-and-processing"
 	tree, err := site.Make(t.Context(), site.Options{Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web")),
-		EmbedOnly: true, NoPrecompress: true, Only: []string{lesson}, Scale: .3})
-	static := httptest.NewServer(http.StripPrefix("/iq", http.FileServer(http.Dir(writtenTo(t, tree, err)))))
+		EmbedOnly: true, Quality: 1, Only: []string{lesson}, Scale: .3})
+	files := http.StripPrefix("/iq", http.FileServer(http.Dir(writtenTo(t, tree, err))))
+	if n := len(tree.Names()); n > 200 {
+		t.Errorf("an embed-only folder for one lesson has %d files, want at most 200", n)
+	}
+	static := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/iq/v1/embed.js" {
+			w.Header().Set("Access-Control-Allow-Origin", "*")
+		}
+		files.ServeHTTP(w, r)
+	}))
 	t.Cleanup(static.Close)
 	served, _, _ := strings.Cut(startServer(t, "--demo"), "#")
 	blog := Serve(t)

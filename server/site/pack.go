@@ -30,7 +30,7 @@ const largeFile = 1 << 19
 // pack adds NAME.br and NAME.gz for each file that benefits from compression.
 func (s *site) pack(ctx context.Context) error {
 	names := slices.DeleteFunc(s.tree.Names(), func(name string) bool {
-		return len(s.tree.Get(name)) < little || !slices.Contains(packedExts, path.Ext(name)) || strings.HasPrefix(name, serveFolder+"dist/")
+		return len(s.tree.Get(name)) < little || !slices.Contains(packedExts, path.Ext(name)) || s.staysUncompressed(name)
 	})
 	slices.SortStableFunc(names, func(a, b string) int { return len(s.tree.Get(b)) - len(s.tree.Get(a)) }) // slowest first
 	others := &meter{report: s.Progress, label: "compressing pages, scripts and images"}
@@ -58,6 +58,15 @@ func (s *site) pack(ctx context.Context) error {
 	}
 	s.Progress("writing .br and .gz copies (--fast is quicker, --no-precompress skips this)")
 	return each(ctx, work)
+}
+
+// staysUncompressed reports whether a file's compressed copies are not worth the extra files:
+// a duplicate under serve's URL, or a lesson's file in an embed-only folder.
+func (s *site) staysUncompressed(name string) bool {
+	if s.EmbedOnly {
+		return !strings.HasPrefix(name, v1) || strings.HasPrefix(name, s.app+"dist/stills/")
+	}
+	return strings.HasPrefix(name, serveFolder)
 }
 
 // compress adds the .br and .gz copies of one file.
