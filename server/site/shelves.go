@@ -2,8 +2,10 @@ package site
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -168,7 +170,7 @@ func (p page) Menu() []entry {
 	return []entry{
 		{"course", p.T("nav.course"), p.Home + "course/"},
 		{"gallery", p.T("nav.gallery"), p.Home + "gallery/"},
-		{"play", p.T("nav.play"), p.App("p=play")},
+		{"play", p.T("nav.play"), p.App(strings.TrimPrefix(player.PlaygroundHash().String(), "#"))},
 		{"edit", p.T("nav.edit"), p.App("p=edit")},
 		{"docs", p.T("nav.docs"), p.Home + "docs/"},
 		{"source", "GitHub", p.Repository()},
