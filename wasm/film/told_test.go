@@ -40,7 +40,11 @@ func TestWhatStandsBesideAPictureIsSaidOfItsRun(t *testing.T) {
 						if of != engine {
 							apart++
 						}
-						if has := strings.Contains(drawn, squeezed(film.Plain(other))); has != (of == engine) {
+						rest := drawn
+						if of != engine && strings.Contains(said, other) { // the right caption extends this one
+							rest = strings.Replace(drawn, squeezed(film.Plain(said)), "", 1)
+						}
+						if has := strings.Contains(rest, squeezed(film.Plain(other))); has != (of == engine) {
 							t.Errorf("%s on %s, %s, step %d: the %s says what is said of %q, %q: %v", l.ID, engine, lang, n, what, of, other, has)
 						}
 					}
