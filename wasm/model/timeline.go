@@ -38,6 +38,8 @@ type Timeline struct {
 		seq uint64
 		at  int64
 	}
+
+	backlog int // of the last checkpoint
 }
 
 // New returns the timeline of rec; start prepares the empty state (workers that have not
@@ -72,11 +74,28 @@ func (t *Timeline) fold(seq uint64) {
 		t.head.Apply(e)
 		t.slip(e)
 		last := t.points[len(t.points)-1]
-		if t.head.Seq-last.seq >= uint64(max(distance, len(t.head.Keys)+len(t.head.Store.Items))) {
+		if t.head.Seq-last.seq >= uint64(max(distance, t.backlog, len(t.head.Keys)+len(t.head.Store.Items))) {
+			t.backlog = backlog(t.head)
 			t.points = append(t.points, checkpoint{t.head.Seq, t.head.Clone()})
 		}
 	}
 	t.forget()
+}
+
+// backlog returns the length of the longest collection that can grow without new keys in the queue or
+// the store. Checkpoints copy these collections, so a fixed distance would need quadratic memory.
+func backlog(s *state.State) int {
+	deltas, pending, indexed := len(s.FIFO.Tape)+len(s.FIFO.Out), len(s.Listeners), 0
+	for _, tray := range s.FIFO.Trays {
+		deltas += len(tray.Deltas)
+	}
+	for i := range s.Listeners {
+		pending += len(s.Listeners[i].Pending)
+	}
+	for _, entry := range s.Index {
+		indexed += len(entry.Keys)
+	}
+	return max(deltas, pending, indexed, len(s.Queue), len(s.Heap), len(s.Broken), len(s.Workers), len(s.Server.Objects.Items), len(s.Refl.Collected.Items))
 }
 
 // forget drops checkpoints and steps whose events are gone.
