@@ -21,7 +21,7 @@ const (
 	Shake                  // once, to both sides: a promise is broken
 )
 
-// Durations in ms at 1×. Source: the look, section 9, and the page's list of motions.
+// Durations in ms at 1×.
 const (
 	slideMs  = 350.0
 	fillMs   = 180.0

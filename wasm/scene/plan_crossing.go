@@ -3,8 +3,7 @@ package scene
 import "github.com/informerscope/informerscope/wasm/draw"
 
 // cross is the geometry of the crossing of dirty and processing, in px of its layout, with all
-// that differs from layout to layout. Source: the look, section 4, and the scripts of its
-// mock-ups.
+// that differs from layout to layout.
 type cross struct {
 	dirty, proc, trough rect4
 	ret                 float64 // y of the way back along the top of dirty

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// tok says how a key token looks. Source: the look, section 5.
+// tok says how a key token looks.
 type tok struct {
 	bits    uint8   // trace.Dirty hatches the left shoulder, trace.Processing fills the right
 	w       float64 // 0: from the name

@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Layout is how the plan is laid out. Source: the look, section 4.
+// Layout is how the plan is laid out.
 type Layout uint8
 
 // The layouts; View.Size says how large each is.
