@@ -42,3 +42,10 @@ func TestEveryCaptionWrapsWithoutLoss(t *testing.T) {
 		}
 	}
 }
+
+func TestTitleKeepsTwoNumbersApart(t *testing.T) {
+	f := Film{Lesson: scenarios.Find("gone-relist")}
+	if got, want := f.title("en"), f.Lesson.Place()+" · 410"; !strings.HasPrefix(got, want) {
+		t.Errorf("title = %q, want prefix %q", got, want)
+	}
+}

@@ -87,7 +87,11 @@ func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Mov
 }
 
 func (f *Film) title(lang string) string {
-	t := strings.TrimSpace(f.Lesson.Place() + " " + text.Plain(f.Lesson.Text(lang, "title")))
+	place, t := f.Lesson.Place(), text.Plain(f.Lesson.Text(lang, "title"))
+	if place != "" && t != "" && t[0] >= '0' && t[0] <= '9' { // "2.6 410 Gone" reads as one number
+		place += " ·"
+	}
+	t = strings.TrimSpace(place + " " + t)
 	if t == "" {
 		t = f.Lesson.ID
 	}
