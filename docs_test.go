@@ -1,8 +1,8 @@
 package informerscope_test
 
 import (
+	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"regexp"
 	"slices"
@@ -12,14 +12,25 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// tracked are the files that git knows, and those that it will.
-func tracked(t *testing.T) []string {
+// tracked returns the source files of the module. It does not use git, so it also works in an archive.
+func tracked(t *testing.T) (names []string) {
 	t.Helper()
-	out, err := exec.Command("git", "ls-files", "--cached", "--others", "--exclude-standard").Output()
-	if err != nil {
-		t.Skipf("git ls-files: %v; what the documents name is not looked at", err)
+	untracked := []string{".git", ".bin", ".informerscope", "_site", "dist", "node_modules", "vendor"}
+	err := fs.WalkDir(os.DirFS("."), ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && slices.Contains(untracked, entry.Name()):
+			return fs.SkipDir
+		case entry.Type().IsRegular() && !slices.Contains([]string{"", ".exe", ".test", ".zip", ".gif", ".png"}, path.Ext(name)):
+			names = append(names, name)
+		}
+		return nil
+	})
+	if err != nil || !slices.Contains(names, "go.mod") {
+		t.Fatalf("cannot list the module: %d files, %v", len(names), err)
 	}
-	return strings.Split(strings.TrimSpace(string(out)), "\n")
+	return names
 }
 
 // The version of client-go is spelled once, in scenarios.ClientGo; older ones in core/versions. go.mod asks for it, prose and
@@ -62,18 +73,18 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	}
 }
 
-// spells are the words by which the tree knows the example of each row of CONTRIBUTING.md's
+// spells are the words by which the tree knows the example of each row of docs/development/extending.md's
 // table.
 var spells = map[string]*regexp.Regexp{
-	"lesson":             regexp.MustCompile(`\b(lost-lease|S52)\b`),
-	"exercise":           regexp.MustCompile(`\btwo-hold-a\b`),
-	"zone":               regexp.MustCompile(`\b(indexZone|zone\.index|explain\.index)\b`),
-	"verb of a scenario": regexp.MustCompile(`"compact[ "]`),
-	"engine":             regexp.MustCompile(`\bbatched\b`),
-	"rate limiter":       regexp.MustCompile(`[Ff]ast-?[Ss]low`),
-	"op":                 regexp.MustCompile(`ServerSkip|\bserver\.skip`),
-	"language":           regexp.MustCompile(`"zh"|"zh-Hans"|\blabels\.zh\.`),
-	"server route":       regexp.MustCompile(`"/healthz"`),
+	"lesson":           regexp.MustCompile(`\b(lost-lease|S52)\b`),
+	"exercise":         regexp.MustCompile(`\btwo-hold-a\b`),
+	"zone":             regexp.MustCompile(`\b(indexZone|zone\.index|explain\.index)\b`),
+	"scenario command": regexp.MustCompile(`"compact[ "]`),
+	"engine":           regexp.MustCompile(`\bbatched\b`),
+	"rate limiter":     regexp.MustCompile(`[Ff]ast-?[Ss]low`),
+	"op":               regexp.MustCompile(`ServerSkip|\bserver\.skip`),
+	"language":         regexp.MustCompile(`"zh"|"zh-Hans"|\blabels\.zh\.`),
+	"server route":     regexp.MustCompile(`"/healthz"`),
 }
 
 // untold are files that a row lists though they do not spell the example.
@@ -82,13 +93,13 @@ var untold = []string{"scenarios/labels.zh.txt", "scenarios/language.zh.txt", "c
 // What a newcomer touches is told truly: every file of a row is there and spells its example,
 // and no file that spells it is missing from the row. Tests and lessons may name anything.
 func TestContributingNamesTheFilesThatSpellEachExample(t *testing.T) {
-	text, err := os.ReadFile("CONTRIBUTING.md")
+	text, err := os.ReadFile("docs/development/extending.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := regexp.MustCompile("(?m)^\\| ([a-z ]+), as `([^`]+)` \\|(.*)$").FindAllStringSubmatch(string(text), -1)
+	rows := regexp.MustCompile("(?m)^\\| ([a-z ]+): `([^`]+)` \\|(.*)$").FindAllStringSubmatch(string(text), -1)
 	if len(rows) != len(spells) {
-		t.Errorf("CONTRIBUTING.md has %d rows with an example, spells has %d", len(rows), len(spells))
+		t.Errorf("docs/development/extending.md has %d rows with an example, spells has %d", len(rows), len(spells))
 	}
 	files := tracked(t)
 	for _, row := range rows {
@@ -114,7 +125,7 @@ func TestContributingNamesTheFilesThatSpellEachExample(t *testing.T) {
 				continue
 			}
 			if text, err := os.ReadFile(name); err == nil && spelled.Match(text) {
-				t.Errorf("a new %s: %s names %s, as %q: put it into the row of CONTRIBUTING.md, or let it do without the name", thing, name, example, spelled.Find(text))
+				t.Errorf("a new %s: %s names %s, as %q: put it into the row of docs/development/extending.md, or let it do without the name", thing, name, example, spelled.Find(text))
 			}
 		}
 	}
@@ -125,5 +136,5 @@ func TestContributingNamesTheFilesThatSpellEachExample(t *testing.T) {
 func anyMayName(name string) bool {
 	return strings.HasSuffix(name, "_test.go") || strings.Contains(name, "testdata/") || strings.HasPrefix(name, "server/browser/") ||
 		strings.HasPrefix(name, "scenarios/") && !strings.HasSuffix(name, ".go") && name != "scenarios/labels.zh.txt" ||
-		name == "CHANGELOG.md" || name == "CONTRIBUTING.md" || name == "core/VERSIONS.md" || strings.HasPrefix(name, "web/docs/versions.")
+		name == "CHANGELOG.md" || strings.HasPrefix(name, "docs/")
 }

@@ -5,7 +5,7 @@
 // testing/synctest bubble, where time is virtual and every goroutine has come to rest before
 // anything is looked at. A script whose answers differ is shortened to the lines that matter
 // and written to a folder of testdata; every script there is replayed by every test run.
-// deviations.md lists where ours differs on purpose, and a test holds each.
+// docs/deviations.md lists where ours differs on purpose, and a test holds each.
 //
 // Files are named for what they compare:
 //
@@ -17,7 +17,7 @@
 //	scenario_*  every lesson on client-go, driven by core/versions, which writes scenarios/verified.txt
 //	bad_*       bad input
 //	*_api_*     exported names, types and signatures
-//	*bench_*    with -tags bench: TestBenchTable writes core/BENCHMARKS.md
+//	*bench_*    with -tags bench: TestBenchTable writes docs/benchmarks.md
 //
 // wire_test.go carries core/cluster to client-go's informers. cache_program_ours and bad_ours
 // are generated from their twins over client-go, by -cache.update.

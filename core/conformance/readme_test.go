@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// Every file and test that core/README.md names exists, so a reader can follow it; a line
-// without either says that the thing is not here.
+// Every file and test that core/README.md names exists, and its source map covers every library package.
 func TestReadmeNamesWhatExists(t *testing.T) {
 	tests := map[string]bool{}
 	files, err := filepath.Glob("../*/*_test.go")
@@ -29,13 +28,12 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := 0
-	_, table, _ := strings.Cut(string(text), "## Where everything is")
+	_, table, _ := strings.Cut(string(text), "## Source map")
+	table, _, _ = strings.Cut(table, "\n## ")
 	for line := range strings.Lines(table) {
-		if !strings.HasPrefix(line, "| ") || strings.HasPrefix(line, "| what |") {
+		if !strings.HasPrefix(line, "| ") || strings.HasPrefix(line, "| Feature |") {
 			continue
 		}
-		rows++
 		cells := strings.Split(strings.TrimSpace(line), " | ")
 		named := 0
 		for _, m := range regexp.MustCompile("`([a-z]+/[^`]+)`").FindAllStringSubmatch(line, -1) {
@@ -50,12 +48,14 @@ func TestReadmeNamesWhatExists(t *testing.T) {
 				t.Errorf("%s: there is no %s", cells[0], name)
 			}
 		}
-		if named < 2 && !strings.Contains(cells[0], "not here") {
+		if named < 2 {
 			t.Errorf("%s: no file and test are named", cells[0])
 		}
 	}
-	if rows < 80 {
-		t.Errorf("%d rows were read: the table is shorter than it was", rows)
+	for _, name := range []string{"machine", "workqueue", "priorityqueue", "cache", "informers", "clientgo", "trace"} {
+		if !strings.Contains(table, "`"+name+"/") {
+			t.Errorf("the source map names no file of core/%s", name)
+		}
 	}
 }
 

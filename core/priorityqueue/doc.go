@@ -23,7 +23,7 @@
 //
 // Beside controller-runtime's: an Add is done when it returns, where theirs goes through a buffer
 // that is emptied a little later; there is no goroutine but for metrics and the log; the clock is
-// the caller's; and the deviations are listed in core/conformance/deviations.md.
+// the caller's; and the deviations are listed in docs/deviations.md.
 //
 // Source: sigs.k8s.io/controller-runtime v0.25.2, pkg/controller/priorityqueue.
 package priorityqueue

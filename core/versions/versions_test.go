@@ -230,7 +230,7 @@ var wrongLessons = []wrongLesson{
 	{"backoff-ladder", "heap=[a@38m30.715s]", "heap=[a@38m30.716s]", "client-go says heap=[a@38m30.715s]"},
 	{"gone-relist", "within 0.8s..1.6s", "within 1h..2h", "client-go: its LIST came after"},
 	{"gone-relist", "S={p1@5 p3@51 p4@53}  I=", "S={p1@5 p2@7 p3@51 p4@53}  I=", "client-go says S={p1@5 p3@51 p4@53}"},
-	{"worker-panics", "panic=[p1]\n\nstep started", "panic=[]\n\nstep started", "client-go says panic=[p1]"},
+	{"worker-panics", "panic=[p1]\n\nstep the process restarts", "panic=[]\n\nstep the process restarts", "client-go says panic=[p1]"},
 }
 
 func (c wrongLesson) lesson(t *testing.T) (*scenarios.Lesson, string) {

@@ -20,5 +20,5 @@
 //
 // This package only decides when to call a machine: one mutex, two conditions, one timer. A
 // queue starts no goroutine; one that is forgotten without ShutDown leaves nothing behind.
-// Where it differs from client-go, core/conformance/deviations.md says so and why.
+// Where it differs from client-go, docs/deviations.md says so and why.
 package workqueue

@@ -48,8 +48,8 @@ func NewTrace(events int) *Trace { return &Trace{ring: trace.New(max(events, 2))
 
 // Drain moves the events since the last Drain to into, and returns how many were lost before
 // because the ring was full. The parts of the queue are called by its name, or "queue",
-// "heap" and "limiter". No queue waits while into is written; into is not locked, and may
-// gather what several Traces saw. Before the first queue it does nothing.
+// "heap" and "limiter". No queue waits while into is written; into is not locked. Use one
+// recorder per Trace: core/state replays only one queue. Before the first queue it does nothing.
 func (t *Trace) Drain(into *trace.Recorder) (lost uint64) {
 	t.drain.Lock()
 	defer t.drain.Unlock()

@@ -2,6 +2,7 @@ package command
 
 import (
 	"io/fs"
+	"os"
 	"path"
 	"regexp"
 	"slices"
@@ -79,16 +80,24 @@ func TestFlagsInTheDocsAreThere(t *testing.T) {
 func docs(t *testing.T) map[string]string {
 	t.Helper()
 	all := map[string]string{}
-	names, err := fs.Glob(informerscope.Docs, "web/docs/*.md")
-	if err != nil || len(names) == 0 {
-		t.Fatalf("the docs: %d files, %v", len(names), err)
-	}
-	for _, name := range names {
-		text, err := fs.ReadFile(informerscope.Docs, name)
-		if err != nil {
-			t.Fatal(err)
+	err := fs.WalkDir(informerscope.Docs, "docs", func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(name) != ".md" {
+			return err
 		}
-		all[path.Base(name)] = string(text)
+		text, err := informerscope.Docs.ReadFile(name)
+		all[name] = generated.ReplaceAllString(string(text), "")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
+	readme, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all["README.md"] = string(readme)
 	return all
 }
+
+// generated matches a section that make docs writes. Help texts are checked at their source.
+var generated = regexp.MustCompile(`(?s)<!-- generated: .*?<!-- end generated -->`)

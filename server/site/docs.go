@@ -1,157 +1,148 @@
 package site
 
 import (
-	"bytes"
-	"cmp"
 	"fmt"
 	"html/template"
 	"io/fs"
 	"path"
-	"regexp"
-	"strings"
-
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
+	"slices"
 
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// docOrder is how the docs stand in their list. A translation is called <name>.<lang>.md.
-var docOrder = []string{"quick-start", "authors", "examples", "teachers", "operators", "hosting", "developers", "benchmarks", "weight", "deviations", "versions", "scenarios", "trace", "links", "keys", "commands", "glossary", "faq"}
+// docPage is one page of the manual.
+type docPage struct {
+	name  string // published as docs/<name>.html; never changes once released
+	file  string // source, relative to docs/ or docs/<language>/
+	group string // message key of the sidebar group that starts at this page
+}
 
-// docsFolder is where they lie, but for those that lie beside what they tell of.
-const docsFolder = "web/docs/"
+// docPages lists the published pages in sidebar order. The first page is also the index.
+var docPages = []docPage{
+	{"quick-start", "getting-started.md", "docs.group.start"},
+	{"install", "install.md", ""},
+	{"faq", "faq.md", ""},
+	{"glossary", "glossary.md", ""},
+	{"upgrading", "upgrading.md", ""},
 
-var elsewhere = map[string]string{"benchmarks": "core/BENCHMARKS.md", "weight": "web/BENCHMARKS.md", "deviations": "core/conformance/deviations.md", "versions": "core/VERSIONS.md"}
+	{"operators", "guides/live-cluster.md", "docs.group.guides"},
+	{"recording", "guides/recording.md", ""},
+	{"deployment", "guides/deployment.md", ""},
+	{"teachers", "guides/teaching.md", ""},
+	{"writing-scenarios", "guides/writing-scenarios.md", ""},
+	{"authors", "guides/embedding.md", ""},
+	{"examples", "guides/embed-examples.md", ""},
+	{"hosting", "guides/hosting.md", ""},
+	{"developers", "guides/go-library.md", ""},
+	{"drop-in", "guides/drop-in.md", ""},
 
-var markdown = goldmark.New(goldmark.WithExtensions(extension.Table, extension.Linkify), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+	{"commands", "reference/cli.md", "docs.group.reference"},
+	{"keys", "reference/shortcuts.md", ""},
+	{"links", "reference/url-parameters.md", ""},
+	{"embed-api", "reference/embed-api.md", ""},
+	{"scenarios", "reference/scenario-language.md", ""},
+	{"trace", "reference/trace-format.md", ""},
+	{"http-api", "reference/http-api.md", ""},
+	{"security", "reference/security.md", ""},
+	{"limits", "reference/limits.md", ""},
+	{"api-stability", "reference/api-stability.md", ""},
 
-// placeholder is a paragraph that stands for what the program knows: {{verbs}} for the template
-// "docs.verbs" of reference.html, {{example name}} for "docs.example" with a word.
-var placeholder = regexp.MustCompile(`<p>\{\{(\w+)(?: (\w+))?\}\}</p>`)
+	{"versions", "versions.md", "docs.group.results"},
+	{"deviations", "deviations.md", ""},
+	{"upstream-tests", "upstream-tests.md", ""},
+	{"benchmarks", "benchmarks.md", ""},
+	{"weight", "web-performance.md", ""},
+}
 
-// doc is a page of the docs.
+// source returns the path of the page's Markdown in the repository.
+func (d docPage) source(lang string) string { return "docs/" + langFolder(lang) + d.file }
+
+// url returns the path of the page's HTML in the site.
+func (d docPage) url(lang string) string { return langFolder(lang) + "docs/" + d.name + ".html" }
+
+// doc is the data of templates/doc.html.
 type doc struct {
 	page
 	List []docLink
 	Body template.HTML
 }
 
+// docLink is a sidebar entry.
 type docLink struct {
 	Text, Href string
-	Lang       string // of a page that is not translated; "" is the language of this one
+	Group      string // set on the first entry of a group
+	Lang       string // set if the page is not translated
 	Here       bool
 }
 
-// docFile is where the Markdown of a page lies.
-func docFile(lang, name string) string {
-	switch {
-	case lang != scenarios.Languages[0]:
-		return docsFolder + name + "." + lang + ".md"
-	case elsewhere[name] != "":
-		return elsewhere[name]
-	}
-	return docsFolder + name + ".md"
-}
-
-// hasDoc reports whether there is such a page; its index is always there.
+// hasDoc reports whether the site has a page of the manual at file.
 func (s *site) hasDoc(file string) bool {
-	name := strings.TrimSuffix(path.Base(file), ".html")
-	if name == "index" {
-		return true
-	}
 	for _, lang := range scenarios.Languages {
-		if lang != scenarios.Languages[0] && strings.HasPrefix(file, langFolder(lang)) {
-			_, err := fs.Stat(s.Docs, docFile(lang, name))
-			return err == nil
+		for _, d := range docPages {
+			if d.url(lang) == file {
+				_, err := fs.Stat(s.Docs, d.source(lang))
+				return err == nil
+			}
 		}
 	}
-	_, err := fs.Stat(s.Docs, docFile(scenarios.Languages[0], name))
-	return err == nil
+	return path.Base(file) == "index.html"
 }
 
-// docs writes the docs in each language, what is not translated in English.
+// docs writes the manual in every language.
 func (s *site) docs() error {
 	for _, lang := range scenarios.Languages {
-		var list []docLink
-		texts := map[string][]byte{}
-		for _, name := range docOrder {
-			text, err := fs.ReadFile(s.Docs, docFile(lang, name))
-			at := docLink{Href: name + ".html"}
-			if err != nil { // not translated
-				if text, err = fs.ReadFile(s.Docs, docFile(scenarios.Languages[0], name)); err != nil {
-					return fmt.Errorf("docs: %w", err)
-				}
-				at.Href, at.Lang = "../../docs/"+at.Href, scenarios.Languages[0]
-			} else {
-				texts[name] = text
-			}
-			at.Text = heading(text)
-			list = append(list, at)
+		sidebar, err := s.docSidebar(lang)
+		if err != nil {
+			return fmt.Errorf("docs: %w", err)
 		}
-		for i, name := range docOrder {
-			if texts[name] == nil {
+		for i, d := range docPages {
+			if sidebar[i].Lang != "" {
 				continue
 			}
-			p := doc{page: s.page(lang, langFolder(lang)+"docs/"+name+".html")}
-			p.Nav, p.Title = "docs", heading(texts[name])
-			p.Description = firstParagraph(texts[name])
-			p.List = append(p.List, list...)
+			p := doc{page: s.page(lang, d.url(lang)), List: slices.Clone(sidebar)}
 			p.List[i].Here = true
-			body, err := s.told(p.page, texts[name])
-			if err != nil {
-				return fmt.Errorf("%s: %w", docFile(lang, name), err)
-			}
-			p.Body = body
-			if err := s.render(p.Name, "doc.html", p); err != nil {
-				return err
-			}
-			if i == 0 { // the first page is the index
-				p.Name, p.Canonical = path.Dir(p.Name)+"/index.html", p.Name
-				if err := s.render(p.Name, "doc.html", p); err != nil {
-					return err
-				}
+			if err := s.writeDoc(d, p); err != nil {
+				return fmt.Errorf("%s: %w", d.source(lang), err)
 			}
 		}
 	}
 	return nil
 }
 
-// reachable lets the keyboard scroll what may be wider than the page. An empty cell heads no column.
-var reachable = strings.NewReplacer("<pre>", `<pre tabindex="0">`, "<table>", `<table tabindex="0">`, "<th></th>", "<td></td>")
-
-// told is a text of the docs as HTML, with what the program knows in it.
-func (s *site) told(p page, text []byte) (template.HTML, error) {
-	var b bytes.Buffer
-	if err := markdown.Convert(text, &b); err != nil {
-		return "", err
-	}
-	var failed error
-	body := placeholder.ReplaceAllStringFunc(reachable.Replace(b.String()), func(found string) string {
-		words := placeholder.FindStringSubmatch(found)
-		var b bytes.Buffer
-		err := fmt.Errorf("{{%s}}: reference.html has no docs.%[1]s", words[1])
-		if templates.Lookup("docs."+words[1]) != nil {
-			err = templates.ExecuteTemplate(&b, "docs."+words[1], arg(reference{p}, words[2]))
+// docSidebar returns one link per page. A page without a translation links to the English page.
+func (s *site) docSidebar(lang string) ([]docLink, error) {
+	var links []docLink
+	for _, d := range docPages {
+		entry, written := docLink{Href: d.name + ".html"}, lang
+		if !s.hasDoc(d.url(lang)) {
+			written = scenarios.Languages[0]
+			entry.Href, entry.Lang = "../../"+d.url(written), written
 		}
-		failed = cmp.Or(failed, err)
-		return b.String()
-	})
-	return template.HTML(body), failed // our own text; goldmark lets no HTML through
-}
-
-// heading is the title of a page: its first line.
-func heading(text []byte) string {
-	line, _, _ := bytes.Cut(text, []byte("\n"))
-	return strings.TrimSpace(strings.TrimLeft(string(line), "#"))
-}
-
-// firstParagraph is what a page is about.
-func firstParagraph(text []byte) string {
-	parts := strings.SplitN(string(text), "\n\n", 3)
-	if len(parts) < 2 {
-		return ""
+		text, err := fs.ReadFile(s.Docs, d.source(written))
+		if err != nil {
+			return nil, err
+		}
+		entry.Text = docTitle(string(text))
+		if d.group != "" {
+			entry.Group = page{Lang: lang}.T(d.group)
+		}
+		links = append(links, entry)
 	}
-	return strings.NewReplacer("\n", " ", "`", "", "**", "").Replace(parts[1])
+	return links, nil
+}
+
+func (s *site) writeDoc(d docPage, p doc) error {
+	text, err := s.docText(d, p.Lang)
+	if err != nil {
+		return err
+	}
+	p.Nav, p.Title, p.Description = "docs", docTitle(text), docSummary(text)
+	if p.Body, err = docHTML(p.page, d, text); err != nil {
+		return err
+	}
+	if err := s.render(p.Name, "doc.html", p); err != nil || d != docPages[0] {
+		return err
+	}
+	p.Name, p.Canonical = path.Dir(p.Name)+"/index.html", p.Name
+	return s.render(p.Name, "doc.html", p)
 }

@@ -15,20 +15,20 @@ import (
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// texts are the docs as they were written, by their files.
+// texts returns the pages of the manual by path, with their generated sections emptied.
 func texts(t *testing.T) map[string]string {
 	t.Helper()
 	all := map[string]string{}
-	names, err := fs.Glob(informerscope.Docs, "web/docs/*.md")
+	err := fs.WalkDir(informerscope.Docs, "docs", func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(name) != ".md" {
+			return err
+		}
+		text, err := informerscope.Docs.ReadFile(name)
+		all[name] = generatedSection.ReplaceAllString(string(text), "$1\n"+endGenerated)
+		return err
+	})
 	if err != nil {
 		t.Fatal(err)
-	}
-	for _, name := range names {
-		text, err := fs.ReadFile(informerscope.Docs, name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all[path.Base(name)] = string(text)
 	}
 	return all
 }
@@ -36,21 +36,27 @@ func texts(t *testing.T) map[string]string {
 // blocks are the texts between ``` and what stands behind the first of them.
 var blocks = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
 
-// Every text in the folder is a page of the list, and every kind of paragraph that the program fills in
-// stands on a page.
+// Every user page is published and indexed, and every section template is used.
 func TestEveryTextIsAPage(t *testing.T) {
-	used := map[string]bool{}
-	for name, text := range texts(t) {
-		if id, _, _ := strings.Cut(name, "."); !slices.Contains(docOrder, id) {
-			t.Errorf("%s is on no page: add it to docOrder", name)
+	all, used := texts(t), map[string]bool{"": true, "reference.tmpl": true, "rows": true}
+	for name, text := range all {
+		for _, m := range generatedSection.FindAllStringSubmatch(text, -1) {
+			used[m[2]] = true
 		}
-		for _, m := range regexp.MustCompile(`(?m)^\{\{(\w+)`).FindAllStringSubmatch(text, -1) {
-			used["docs."+m[1]] = true
+		file := strings.TrimPrefix(strings.TrimPrefix(name, "docs/"), "zh/")
+		if file == "README.md" {
+			continue
+		}
+		if index := strings.TrimSuffix(name, file) + "README.md"; !strings.Contains(all[index], "("+file+")") {
+			t.Errorf("%s does not link to %s", index, name)
+		}
+		if path.Dir(file) != "development" && !slices.ContainsFunc(docPages, func(d docPage) bool { return d.file == file }) {
+			t.Errorf("%s is not published; add it to docPages", name)
 		}
 	}
-	for _, of := range templates.Templates() {
-		if name := of.Name(); strings.HasPrefix(name, "docs.") && name != "docs.rows" && !used[name] {
-			t.Errorf("no text has {{%s}}", strings.TrimPrefix(name, "docs."))
+	for _, section := range sectionTemplates.Templates() {
+		if !used[section.Name()] {
+			t.Errorf("no page has the generated section %q", section.Name())
 		}
 	}
 }
@@ -157,7 +163,7 @@ func TestTheDocsNameWhatIsThere(t *testing.T) {
 			}
 		}
 		for _, m := range lesson.FindAllStringSubmatch(text, -1) {
-			if l := scenarios.Find(m[1]); m[1] != "mine" && (l == nil || l.ID != m[1]) { // mine is the author's own
+			if l := scenarios.Find(m[1]); m[1] != "my-lesson" && (l == nil || l.ID != m[1]) { // the example of a user's lesson
 				t.Errorf("%s: there is no lesson %q", name, m[1])
 			}
 		}
@@ -215,11 +221,11 @@ func TestCodeOfTheDocsCanBeScrolled(t *testing.T) {
 func TestChineseTextsReadAsTheLessonsDo(t *testing.T) {
 	hidden := regexp.MustCompile("`[^`]*`|\\]\\([^)]*\\)|[\\[*]|(?m)^(?:#+|-|[{|]).? ?")
 	for name, text := range texts(t) {
-		if !strings.HasSuffix(name, ".zh.md") || name == "keys.zh.md" { // whose keys are those of a keyboard
+		if !strings.HasPrefix(name, "docs/zh/") {
 			continue
 		}
 		for paragraph := range strings.SplitSeq(blocks.ReplaceAllString(text, ""), "\n") {
-			if strings.HasPrefix(paragraph, "{{") {
+			if strings.HasPrefix(paragraph, "<!--") {
 				continue
 			}
 			plain := hidden.ReplaceAllStringFunc(paragraph, func(s string) string {
@@ -255,10 +261,18 @@ func TestKeysOfALinkAreExplainedInChinese(t *testing.T) {
 	}
 }
 
-// A translation shows a server the blocks that were tried on one.
-func TestHostingShowsTheSameInEachLanguage(t *testing.T) {
+// Only the English examples are run, so translations must have the same code and generated sections.
+func TestDocsShowTheSameCodeInEachLanguage(t *testing.T) {
 	all := texts(t)
-	if en, zh := blocks.FindAllString(all["hosting.md"], -1), blocks.FindAllString(all["hosting.zh.md"], -1); len(en) < 4 || !slices.Equal(en, zh) {
-		t.Errorf("hosting.zh.md shows\n%s\nwant\n%s", strings.Join(zh, "\n"), strings.Join(en, "\n"))
+	if n := len(blocks.FindAllString(all["docs/zh/guides/hosting.md"], -1)); n < 4 {
+		t.Errorf("the Chinese hosting page has %d code blocks, want at least 4", n)
+	}
+	for _, d := range docPages {
+		translation, ok := all[d.source("zh")]
+		for _, part := range []*regexp.Regexp{blocks, generatedSection} {
+			if en, zh := part.FindAllString(all[d.source("en")], -1), part.FindAllString(translation, -1); ok && !slices.Equal(en, zh) {
+				t.Errorf("%s shows\n%s\nwant\n%s", d.source("zh"), strings.Join(zh, "\n"), strings.Join(en, "\n"))
+			}
+		}
 	}
 }

@@ -25,7 +25,7 @@ import (
 	informerscope "github.com/informerscope/informerscope"
 )
 
-// server runs a web server as web/docs/hosting.md sets it up.
+// server runs a web server as docs/guides/hosting.md sets it up.
 type server struct {
 	tree *Tree
 	url  string
@@ -55,7 +55,7 @@ func written(t *testing.T) (*Tree, string) {
 // pair must be there, so that nothing stays as it was written.
 func shownFor(t *testing.T, heading string, pairs ...string) []string {
 	t.Helper()
-	text, err := fs.ReadFile(informerscope.Docs, "web/docs/hosting.md")
+	text, err := fs.ReadFile(informerscope.Docs, "docs/guides/hosting.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +170,7 @@ var keptNames = regexp.MustCompile(`^(v1/web-[0-9a-f]+|assets)/`)
 func holds(t *testing.T, s server) {
 	kinds := map[string]int{}
 	for _, name := range s.tree.Names() {
-		if packed(name) || strings.HasPrefix(name, ".") {
+		if packed(name) || strings.HasPrefix(name, ".") || name == "_headers" {
 			continue
 		}
 		want := types[path.Ext(name)]

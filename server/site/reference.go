@@ -16,9 +16,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// reference is what the program knows of itself, for the templates of reference.html: each fact of it
-// stands in the program alone, and the docs say where it is to be seen.
+// reference supplies the data for templates/reference.tmpl. Its Root is the relative path from a
+// page's Markdown file to the root of the repository.
 type reference struct{ page }
+
+// scenarioFile returns a link to the source of a lesson or, with the prefix "exercises/", an exercise.
+func (r reference) scenarioFile(id string) string { return r.Root + "scenarios/" + id + ".iq" }
 
 // row is a form, what it means, and an example.
 type row struct{ Form, Means, Example string }
@@ -69,18 +72,19 @@ func (r reference) Held() (rows []row) {
 }
 
 // Bounds are those of a scenario's file.
-func (reference) Bounds() []row {
-	n := func(n int) string { return strconv.Itoa(n) }
+func (r reference) Bounds() []row {
+	limit := func(name string, n int) row { return row{Form: r.T("docs.max." + name), Means: strconv.Itoa(n)} }
 	return []row{
-		{"a file", n(scenarios.MaxBytes) + " bytes", n(scenarios.MaxLines) + " lines"},
-		{"a line", n(scenarios.MaxLine) + " bytes", ""},
-		{"a title, text, question, answer or label", n(scenarios.MaxText) + " characters", ""},
-		{"the name of a key, object or actor", n(scenarios.MaxName) + " characters", ""},
-		{"commands, each as often as it repeats", n(scenarios.MaxCalls), ""},
-		{"how often one command repeats", n(sim.MaxTimes), ""},
-		{"handlers; indexes", n(scenarios.MaxActs), ""},
-		{"workers", n(sim.MaxWorkers), ""},
-		{"events of a run", n(scenarios.MaxEvents), ""},
+		limit("bytes", scenarios.MaxBytes),
+		limit("lines", scenarios.MaxLines),
+		limit("line", scenarios.MaxLine),
+		limit("text", scenarios.MaxText),
+		limit("name", scenarios.MaxName),
+		limit("calls", scenarios.MaxCalls),
+		limit("times", sim.MaxTimes),
+		limit("handlers", scenarios.MaxActs),
+		limit("workers", sim.MaxWorkers),
+		limit("events", scenarios.MaxEvents),
 	}
 }
 
@@ -191,9 +195,9 @@ type questions struct {
 // Questions are what the lessons answer, one each.
 func (r reference) Questions() (all []questions) {
 	for i, part := range scenarios.Course() {
-		of := questions{Title: strconv.Itoa(i+1) + "  " + r.T("course."+part.ID)}
+		of := questions{Title: strconv.Itoa(i+1) + ". " + r.T("course."+part.ID)}
 		for _, l := range part.Lessons {
-			of.Asked = append(of.Asked, link{text.Plain(l.Text(r.Lang, "question")), r.Home + "s/" + l.ID + "/"})
+			of.Asked = append(of.Asked, link{text.Plain(l.Text(r.Lang, "question")), r.scenarioFile(l.ID)})
 		}
 		all = append(all, of)
 	}
@@ -231,12 +235,12 @@ func (r reference) Classes() (all []class) {
 		put(p.Opening, r.T("teach.opening"), "")
 		for _, s := range p.Stops {
 			if s.Lesson != nil {
-				put(s.Span, s.Lesson.Place()+" "+s.Lesson.Text(r.Lang, "title"), r.Home+"s/"+s.Lesson.ID+"/")
+				put(s.Span, s.Lesson.Place()+" "+s.Lesson.Text(r.Lang, "title"), r.scenarioFile(s.Lesson.ID))
 			} else {
-				put(s.Span, r.T("ex.named", "title", s.Exercise.Text(r.Lang, "title")), r.App("ex="+s.Exercise.ID))
+				put(s.Span, r.T("ex.named", "title", s.Exercise.Text(r.Lang, "title")), r.scenarioFile("exercises/"+s.Exercise.ID))
 			}
 		}
-		put(p.Quiz, r.T("docs.quiz"), r.App("p=quiz&of="+player.ClassQuiz+p.ID))
+		put(p.Quiz, r.T("docs.quiz")+" `#p=quiz&of="+player.ClassQuiz+p.ID+"`", "")
 		put(p.End, r.T("teach.end"), "")
 		all = append(all, c)
 	}
@@ -257,7 +261,7 @@ func (r reference) Exercises() (rows []struct {
 			Goal    string
 			After   link
 			Minutes int
-		}{link{x.Text(r.Lang, "title"), r.App("ex=" + x.ID)}, x.Text(r.Lang, "goal"), link{after.Place(), r.Home + "s/" + after.ID + "/"}, x.Minutes()})
+		}{link{x.Text(r.Lang, "title"), r.scenarioFile("exercises/" + x.ID)}, x.Text(r.Lang, "goal"), link{after.Place(), r.scenarioFile(after.ID)}, x.Minutes()})
 	}
 	return rows
 }
@@ -276,7 +280,7 @@ func (r reference) Glossary() (all []term) {
 		of := term{ID: t.ID, Name: names[0], Also: strings.Join(names[1:], r.T("docs.comma")), Means: t.Text(r.Lang), Beside: t.Beside}
 		for _, id := range t.Lessons {
 			l := scenarios.Find(id)
-			of.Lessons = append(of.Lessons, link{l.Place() + " " + l.Text(r.Lang, "title"), r.Home + "s/" + id + "/"})
+			of.Lessons = append(of.Lessons, link{l.Place() + " " + l.Text(r.Lang, "title"), r.scenarioFile(id)})
 		}
 		all = append(all, of)
 	}
@@ -321,7 +325,7 @@ func (reference) Known() (names []string) {
 
 // Limits are the server's, and that of the page.
 func (reference) Limits() []gate.Limit {
-	return append(gate.Limits(), gate.Limit{Of: "objects that the page takes", Most: strconv.Itoa(feed.MaxObjects)})
+	return append(gate.Limits(), gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxObjects)})
 }
 
 // snippet is a way to put a moment into another page, filled for one of them.
@@ -347,7 +351,7 @@ func (r reference) Embed() (string, error) {
 
 // Example is the body of a function of developers_test.go, which is compiled and run by go test.
 func (r reference) Example(name string) (string, error) {
-	text, err := fs.ReadFile(r.site.Docs, docsFolder+"developers_test.go")
+	text, err := fs.ReadFile(r.site.Docs, "web/docs/developers_test.go")
 	if err != nil {
 		return "", err
 	}

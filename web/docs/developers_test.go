@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/core/workqueue"
 )
 
-// The docs show what stands in these functions, and go test runs them.
+// The manual includes the bodies of these examples.
 
 var web = &corev1.Pod{
 	ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
@@ -39,20 +39,20 @@ func Example_queue() {
 	limiter := workqueue.DefaultTypedControllerRateLimiter[string]()
 	queue := workqueue.NewTypedRateLimitingQueue(limiter)
 	queue.Add("default/web")
-	queue.Add("default/web") // a pass is owed already
+	queue.Add("default/web") // already queued, so this does nothing
 	queue.Add("default/broken")
 
 	for range 2 {
-		key, shutdown := queue.Get() // waits until there is a key
+		key, shutdown := queue.Get() // blocks until a key is available
 		if shutdown {
 			return
 		}
 		if err := reconcile(key); err != nil {
-			queue.AddRateLimited(key) // again, after a wait that grows
+			queue.AddRateLimited(key) // retry with backoff
 		} else {
-			queue.Forget(key) // the next failure begins with the shortest wait
+			queue.Forget(key) // reset the backoff
 		}
-		queue.Done(key) // always
+		queue.Done(key) // required after every Get
 	}
 	fmt.Println("failures:", queue.NumRequeues("default/broken"))
 	queue.ShutDown()
@@ -64,7 +64,7 @@ func Example_queue() {
 func Example_informer() {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	// In a program the client comes from dynamic.NewForConfig.
+	// In a real program, use dynamic.NewForConfig.
 	client := dynamicfake.NewSimpleDynamicClient(scheme.Scheme, web)
 
 	factory := informers.NewSharedInformerFactory(clientgo.Dynamic(client), 0)
@@ -72,7 +72,7 @@ func Example_informer() {
 	pods := informers.For[*corev1.Pod](factory, resource)
 	handler, err := pods.Informer().AddTypedEventHandler(
 		cache.TypedResourceEventHandlerFuncs[*corev1.Pod]{
-			AddFunc: func(pod *corev1.Pod) { fmt.Println("heard of", pod.Name) },
+			AddFunc: func(pod *corev1.Pod) { fmt.Println("added", pod.Name) },
 		})
 	if err != nil {
 		panic(err)
@@ -85,12 +85,12 @@ func Example_informer() {
 	if err != nil {
 		panic(err)
 	}
-	fmt.Println("in the copy:", len(list))
+	fmt.Println("cached pods:", len(list))
 	cancel()
 	factory.Shutdown()
 	// Output:
-	// heard of web
-	// in the copy: 1
+	// added web
+	// cached pods: 1
 }
 
 func Example_engine() {
@@ -124,7 +124,7 @@ func Example_store() {
 }
 
 func Example_trace() {
-	seen := workqueue.NewTrace(1 << 16) // as many events between two Drains
+	seen := workqueue.NewTrace(1 << 16) // events buffered between calls to Drain
 	config := workqueue.TypedQueueConfig[string]{Name: "web", Trace: seen}
 	queue := workqueue.NewTypedWithConfig(config)
 	queue.Add("default/web")

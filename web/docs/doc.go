@@ -1,3 +1,3 @@
-// Package docs is what the site has to read, in Markdown, with the examples that developers.md shows, as tests. The
-// package at the root embeds the folder; server/site makes pages of it.
+// Package docs holds the Go examples of the manual, as tests. The manual is in the top-level docs
+// directory. The Markdown files here link to it, so that their paths in informerscope.Docs keep opening.
 package docs
