@@ -1,4 +1,4 @@
-# The account reads what serve shows when nothing else is asked for, and nothing more.
+# Read-only access to the resources that informerscope serves by default.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,5 +1,5 @@
-# Two replicas that share nothing: each follows the cluster with one LIST and one WATCH of a resource that
-# somebody looks at. A browser stays with whom it is connected to, and may go on with the other.
+# The replicas are independent. Each runs one LIST and one WATCH per resource in use.
+# If a replica stops, its clients reconnect to the other.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -19,7 +19,7 @@ spec:
         whenUnsatisfiable: ScheduleAnyway
         labelSelector:
           matchLabels: {app.kubernetes.io/name: informerscope}
-      terminationGracePeriodSeconds: 15 # watches are ended over five
+      terminationGracePeriodSeconds: 15 # shutdown closes watches over five seconds
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -30,9 +30,9 @@ spec:
         image: informerscope
         args: [serve, --in-cluster, "--listen=0.0.0.0:8350", "--host=informerscope.informerscope.svc"]
         env:
-        - name: INFORMERSCOPE_TOKEN # what readers need; the same for both
+        - name: INFORMERSCOPE_TOKEN # the access token, shared by both replicas
           valueFrom: {secretKeyRef: {name: informerscope, key: token}}
-        - name: GOMEMLIMIT # less than the limit below, so that the collector comes first
+        - name: GOMEMLIMIT # below the memory limit, so garbage collection runs before an OOM kill
           value: 400MiB
         ports:
         - {name: http, containerPort: 8350}

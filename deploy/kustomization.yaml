@@ -1,13 +1,13 @@
-# Informerscope in a cluster, for everybody who may reach its Service:
+# To run Informerscope in a cluster:
 #
 #   kubectl create namespace informerscope
 #   kubectl -n informerscope create secret generic informerscope --from-literal token="$(openssl rand -hex 16)"
 #   kubectl apply -k deploy
 #   kubectl -n informerscope port-forward service/informerscope 8350:80
 #
-# The image is what a release's Containerfile builds: name the registry you pushed it to below, under images.
-# Behind an Ingress, say by which name browsers come: a patch that adds --host=scope.example.com to the
-# arguments in deployment.yaml.
+# Build the image from a release's Containerfile, push it, and set newName below.
+# Behind an Ingress, add the public host name to the arguments in deployment.yaml,
+# for example --host=scope.example.com.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: informerscope

@@ -1,5 +1,5 @@
-# In: readers. Out: names, and the API server, whose address is every cluster's own: narrow it down where
-# you know it.
+# Allows ingress from clients and egress to DNS and the API server.
+# If you know your API server's address, restrict egress to it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -4,6 +4,6 @@ metadata:
   name: informerscope
 spec:
   selector: {app.kubernetes.io/name: informerscope}
-  sessionAffinity: ClientIP # a page that comes back finds the server that has its versions
+  sessionAffinity: ClientIP # a client that reconnects can resume its watch on the same replica
   ports:
   - {name: http, port: 80, targetPort: http}

@@ -25,7 +25,7 @@ func (g *Gate) serveClass(w http.ResponseWriter, r *http.Request, _ match) {
 	case g.class == nil:
 		p = ErrNoClass
 	case r.URL.RawQuery != "" || r.URL.ForceQuery:
-		p = ErrParameter.seen("this path takes no query, and was asked with %s", quoted(r.URL.RawQuery))
+		p = ErrParameter.seen("this path accepts no query parameters, got %s", quoted(r.URL.RawQuery))
 	case !isWebSocket(r):
 		p = ErrUpgrade
 	default:
@@ -81,7 +81,7 @@ func (g *Gate) serveQR(w http.ResponseWriter, r *http.Request, m match) {
 		g.refuse(w, r, ErrNoClass)
 		return
 	case r.URL.RawQuery != "" || r.URL.ForceQuery:
-		g.refuse(w, r, ErrParameter.seen("this path takes no query, and was asked with %s", quoted(r.URL.RawQuery)))
+		g.refuse(w, r, ErrParameter.seen("this path accepts no query parameters, got %s", quoted(r.URL.RawQuery)))
 		return
 	case err != nil, bad != nil, at.Scheme != "http" && at.Scheme != "https", at.Host != r.Host, !joining.MatchString(strings.TrimPrefix(string(link), at.Scheme+"://"+r.Host)):
 		g.refuse(w, r, ErrPath)

@@ -153,7 +153,7 @@ func (g *Gate) refuse(w http.ResponseWriter, r *http.Request, p *Problem) {
 func (g *Gate) problem(err error, req Request) *Problem {
 	p := told(err)
 	if p == ErrInternal {
-		g.log.Error("the source failed", "resource", req.Resource.String(), "err", err)
+		g.log.Error("request failed", "resource", req.Resource.String(), "err", err)
 	}
 	g.counts.refused(p)
 	return p

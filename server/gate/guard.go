@@ -93,7 +93,7 @@ func (g *Gate) checkData(r *http.Request) (route, match, *Problem) {
 		return route{}, match{}, ErrToken
 	}
 	if !rt.query && r.URL.RawQuery != "" {
-		return route{}, match{}, ErrParameter.seen("this path takes no query, and was asked with %s", quoted(r.URL.RawQuery))
+		return route{}, match{}, ErrParameter.seen("this path accepts no query parameters, got %s", quoted(r.URL.RawQuery))
 	}
 	if m.query, p = parseQuery(r.URL.RawQuery); p != nil {
 		// A resource that is not served is refused as such, whatever is asked of it.

@@ -18,18 +18,18 @@ func Limits() []Limit {
 	kib := func(n int) string { return strconv.Itoa(n>>10) + " KiB" }
 	s := func(d time.Duration) string { return strconv.Itoa(int(d.Seconds())) + " s" }
 	return []Limit{
-		{"watches, and pages of a class, open at once", strconv.Itoa(maxStreams)},
-		{"lists made at once", strconv.Itoa(maxLists)},
-		{"how long a list waits for its turn", s(listPatience)},
-		{"the request line", kib(maxURI)},
-		{"the headers of a request", kib(maxHeaders)},
+		{"open watches and class connections", strconv.Itoa(maxStreams)},
+		{"concurrent list requests", strconv.Itoa(maxLists)},
+		{"time a list request may be queued", s(listPatience)},
+		{"request line", kib(maxURI)},
+		{"request headers", kib(maxHeaders)},
 		{"one query parameter", kib(maxValue)},
-		{"how long a client takes over an answer", s(answerPatience)},
-		{"how long the client of a watch takes nothing", s(writePatience)},
-		{"followers of a class", n(room.MaxFollowers)},
-		{"one message of a class", kib(room.MaxFrame)},
-		{"messages of a follower, and of the presenter, a second", n(room.FollowerPace) + ", " + n(room.PresenterPace)},
-		{"who joins a class from one address, a minute", n(room.JoinsPerMinute)},
-		{"wrong codes from one address, and from all, a minute", n(room.WrongPerMinute) + ", " + n(room.WrongInAll)},
+		{"time for a client to read a response", s(answerPatience)},
+		{"time a watch client may stall", s(writePatience)},
+		{"attendees in a class", n(room.MaxFollowers)},
+		{"one class message", kib(room.MaxFrame)},
+		{"messages per second (attendee, presenter)", n(room.FollowerPace) + ", " + n(room.PresenterPace)},
+		{"class joins per minute from one IP address", n(room.JoinsPerMinute)},
+		{"wrong class codes per minute (one IP address, total)", n(room.WrongPerMinute) + ", " + n(room.WrongInAll)},
 	}
 }

@@ -26,85 +26,85 @@ func (p *Problem) Error() string { return p.ID + ": " + p.Text }
 // Refusals of the gate itself.
 var (
 	ErrURITooLong = &Problem{"URITooLong", http.StatusRequestURITooLong, "RequestURITooLong",
-		"the request line is longer than 8 KiB", "ask for less in one request, or use a shorter selector", 0}
+		"the request line is longer than 8 KiB", "use a shorter selector", 0}
 	ErrHeadersTooLarge = &Problem{"HeadersTooLarge", http.StatusRequestHeaderFieldsTooLarge, "RequestHeadersTooLarge",
 		"the request's headers are larger than 32 KiB", "send fewer or smaller headers", 0}
 	ErrHost = &Problem{"HostNotServed", http.StatusMisdirectedRequest, "MisdirectedRequest",
-		"this server does not answer to that Host", "open the URL that informerscope printed, or start it with --host NAME:PORT", 0}
+		"the Host header is not allowed", "open the URL that informerscope printed, or start it with --host NAME:PORT", 0}
 	ErrBody = &Problem{"BodyRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
 		"requests must not have a body", "send a plain GET", 0}
 	ErrTarget = &Problem{"TargetRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
 		"the request target must be a path", "send a path that begins with /", 0}
 	ErrMethod = &Problem{"MethodNotAllowed", http.StatusMethodNotAllowed, metav1.StatusReasonMethodNotAllowed,
-		"only GET is served", "this server only reads; use kubectl to change the cluster", 0}
+		"only GET is served", "this server is read-only; use kubectl to change the cluster", 0}
 	ErrCrossSite = &Problem{"CrossSite", http.StatusForbidden, metav1.StatusReasonForbidden,
-		"another site's page may not read cluster data", "open Informerscope itself, at the URL it printed", 0}
+		"cross-site requests for cluster data are not allowed", "open the URL that informerscope printed", 0}
 	ErrOrigin = &Problem{"OriginRefused", http.StatusForbidden, metav1.StatusReasonForbidden,
-		"the Origin is not this server", "open Informerscope itself, at the URL it printed", 0}
+		"the Origin header does not match this server", "open the URL that informerscope printed", 0}
 	ErrToken = &Problem{"TokenRefused", http.StatusUnauthorized, metav1.StatusReasonUnauthorized,
-		"the token is missing or is not this server's", "open the URL that informerscope printed: it ends in #token=…", 0}
+		"the token is missing or invalid", "open the URL that informerscope printed: it ends in #token=…", 0}
 	ErrPath = &Problem{"PathRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"the path has an escape, an empty or dot segment, or a character outside a-z 0-9 . -", "write the path plainly, as kubectl does", 0}
+		"the path contains an escape, an empty or dot segment, or an invalid character", "use a Kubernetes API path such as /api/v1/namespaces/default/pods", 0}
 	ErrNotServed = &Problem{"NotServed", http.StatusForbidden, metav1.StatusReasonForbidden,
-		"this path is not served: only lists, watches and single objects are, without subresources", "see /informerscope/v1/info for what is served", 0}
+		"this path is not served; the proxy supports get, list and watch, without subresources", "see /informerscope/v1/info for the available resources", 0}
 	ErrNoFile = &Problem{"NoSuchFile", http.StatusNotFound, metav1.StatusReasonNotFound,
-		"the page has no such file", "open / for the page", 0}
+		"file not found", "open / for the web app", 0}
 	ErrNoClass = &Problem{"NoClass", http.StatusNotFound, metav1.StatusReasonNotFound,
-		"this server holds no class", "start informerscope serve with --class", 0}
+		"this server is not hosting a class", "start informerscope serve with --class", 0}
 	ErrResource = &Problem{"ResourceNotAllowed", http.StatusForbidden, metav1.StatusReasonForbidden,
-		"this resource is not on the server's list", "see /informerscope/v1/info for the list, or start the server with --resources", 0}
+		"this resource is not served", "see /informerscope/v1/info for the available resources, or start the server with --resources", 0}
 	ErrParameter = &Problem{"ParameterRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"a query parameter is unknown, given twice, or does not fit this path", "use the list and watch parameters of the Kubernetes API", 0}
+		"a query parameter is unknown, repeated, or not supported on this path", "use the list and watch parameters of the Kubernetes API", 0}
 	ErrParameterValue = &Problem{"ParameterInvalid", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"a query parameter's value is not valid", "numbers are decimal, booleans true or false, selectors as kubectl writes them", 0}
+		"a query parameter's value is not valid", "use decimal numbers, true or false, and kubectl's selector syntax", 0}
 	ErrFieldSelector = &Problem{"FieldSelectorUnsupported", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"the field selector names a field that this resource cannot be selected by", "metadata.name and metadata.namespace work for all, spec.nodeName for pods", 0}
+		"the field selector uses a field that is not supported for this resource", "select by metadata.name or metadata.namespace, or use a label selector", 0}
 	ErrCombination = &Problem{"ParametersContradict", http.StatusUnprocessableEntity, metav1.StatusReasonInvalid,
-		"resourceVersion, resourceVersionMatch and sendInitialEvents do not fit together", "sendInitialEvents needs watch and resourceVersionMatch=NotOlderThan; resourceVersionMatch needs a resourceVersion", 0}
+		"invalid combination of resourceVersion, resourceVersionMatch and sendInitialEvents", "sendInitialEvents needs watch and resourceVersionMatch=NotOlderThan; resourceVersionMatch needs a resourceVersion", 0}
 	ErrAccept = &Problem{"NotAcceptable", http.StatusNotAcceptable, metav1.StatusReasonNotAcceptable,
-		"only application/json is served", "accept application/json", 0}
+		"only application/json is served", "send Accept: application/json", 0}
 	ErrUpgrade = &Problem{"UpgradeRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"the only upgrade served is a WebSocket, on a watch or for a class, with a well-formed handshake", "on a list add watch=true, and a second subprotocol beside the token's", 0}
+		"invalid upgrade request; only watches and classes accept a WebSocket handshake", "add watch=true, and offer a second subprotocol in addition to the bearer token", 0}
 	ErrTooManyStreams = &Problem{"TooManyStreams", http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests,
-		"too many watches are open on this server", "close a tab, or come back later", 1}
+		"too many watches are open on this server", "close a tab, or retry later", 1}
 	ErrTooManyLists = &Problem{"TooManyLists", http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests,
-		"too many lists are being made at once", "come back in a second", 1}
+		"too many concurrent list requests", "retry in a second", 1}
 	ErrStopping = &Problem{"Stopping", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
 		"the server is stopping", "start informerscope again", 1}
 	ErrInternal = &Problem{"Internal", http.StatusInternalServerError, metav1.StatusReasonInternalError,
-		"the server failed", "look for this time in informerscope's log", 0}
+		"internal server error", "check informerscope's log", 0}
 )
 
 // What a Source can answer.
 var (
 	ErrNotFound = &Problem{"NotFound", http.StatusNotFound, metav1.StatusReasonNotFound,
-		"there is no such object", "list the resource to see what there is", 0}
+		"the object or resource was not found", "check the name; for a custom resource, check that its CRD is installed", 0}
 	ErrExpired = &Problem{"Expired", http.StatusGone, metav1.StatusReasonExpired,
-		"that resourceVersion is not kept any more, or never was", "list again and watch from the list's resourceVersion", 0}
+		"the resourceVersion is too old or unknown", "list again and watch from the list's resourceVersion", 0}
 	ErrTooLarge = &Problem{string(metav1.CauseTypeResourceVersionTooLarge), http.StatusGatewayTimeout, metav1.StatusReasonTimeout,
-		"that resourceVersion has not been reached", "try again in a second, or list without a resourceVersion", 1}
+		"the resourceVersion is newer than the cache", "try again in a second, or list without a resourceVersion", 1}
 	ErrInvalid = &Problem{"UpstreamInvalid", http.StatusUnprocessableEntity, metav1.StatusReasonInvalid,
-		"the cluster does not take these parameters", "use the list and watch parameters of the Kubernetes API", 0}
+		"the API server rejected these parameters", "use the list and watch parameters of the Kubernetes API", 0}
 	ErrBadRequest = &Problem{"UpstreamBadRequest", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"the cluster does not take this request", "check the selectors", 0}
+		"the API server rejected this request", "check the selectors", 0}
 	ErrForbidden = &Problem{"UpstreamForbidden", http.StatusForbidden, metav1.StatusReasonForbidden,
-		"the account of the kubeconfig may not read this resource there", "ask for get, list and watch on it, or choose another namespace", 0}
+		"the kubeconfig's user is not allowed to read this resource in this scope", "request get, list and watch permissions, or choose another namespace", 0}
 	ErrCredentials = &Problem{"UpstreamCredentials", http.StatusBadGateway, "UpstreamCredentials",
-		"the cluster does not take the kubeconfig's credentials", "log in to the cluster again; no restart is needed", 5}
+		"the API server rejected the kubeconfig's credentials", "log in to the cluster again; no restart is needed", 5}
 	ErrThrottled = &Problem{"UpstreamThrottled", http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests,
-		"the cluster asks for fewer requests", "wait a little", 5}
+		"the API server is throttling requests", "wait and retry", 5}
 	ErrUnreachable = &Problem{"UpstreamUnreachable", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
-		"the cluster does not answer", "check that it runs and that the network reaches it; no restart is needed", 1}
+		"the API server is unreachable", "check the API server and your network connection; no restart is needed", 1}
 	ErrSlow = &Problem{"UpstreamSlow", http.StatusGatewayTimeout, metav1.StatusReasonTimeout,
-		"the cluster took longer than a minute", "ask for less: a namespace or a selector", 5}
+		"the API server did not respond within a minute", "retry, or start informerscope with --metadata-only to fetch less data", 5}
 	ErrTLS = &Problem{"UpstreamTLS", http.StatusBadGateway, "UpstreamTLS",
-		"the cluster's certificate cannot be trusted", "renew the certificate, or the kubeconfig's certificate authority", 5}
+		"the API server's TLS certificate could not be verified", "renew the certificate, or update the kubeconfig's certificate authority", 5}
 	ErrNotKubernetes = &Problem{"UpstreamNotKubernetes", http.StatusBadGateway, "UpstreamNotKubernetes",
-		"what answers at the kubeconfig's server is not a Kubernetes API", "check the server's URL in the kubeconfig, and log in if a portal is in between", 5}
+		"the server in the kubeconfig did not return a Kubernetes API response", "check the server's URL in the kubeconfig, and log in if your network has a login portal", 5}
 	ErrIncomplete = &Problem{"UpstreamIncomplete", http.StatusBadGateway, "UpstreamIncomplete",
-		"the cluster's answer broke off", "try again", 1}
+		"the API server's response was truncated", "try again", 1}
 	ErrUpstream = &Problem{"UpstreamFailed", http.StatusBadGateway, "UpstreamFailed",
-		"the cluster failed to answer", "try again; the reason is in informerscope's log", 1}
+		"the API server returned an error", "try again; the reason is in informerscope's log", 1}
 )
 
 // seen is p with what was seen in place of its text.

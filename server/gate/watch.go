@@ -23,8 +23,8 @@ type stream struct {
 // Causes for which a stream ends.
 var (
 	errStopping = errors.New("the server is stopping")
-	errTimeUp   = errors.New("timeoutSeconds are over")
-	errLeft     = errors.New("the client has left")
+	errTimeUp   = errors.New("timeoutSeconds elapsed")
+	errLeft     = errors.New("the client disconnected")
 	errSpoke    = errors.New("the client sent a message on a watch")
 )
 

@@ -139,7 +139,7 @@ func (h *Hub) another(ctx context.Context) bool {
 	if was == "" || was == id {
 		return false
 	}
-	h.log.Warn("this is another cluster than before")
+	h.log.Warn("the API server now belongs to a different cluster; relisting")
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, f := range h.feeds {

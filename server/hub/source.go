@@ -145,7 +145,7 @@ func (s *source) failed(ctx context.Context, err error, watch bool) error {
 	var p *gate.Problem
 	if !errors.As(err, &p) {
 		if ctx.Err() == nil {
-			s.feed.hub.log.Error("the cluster could not be read", "resource", s.feed.what.Resource.String(), "err", err)
+			s.feed.hub.log.Error("list or watch failed", "resource", s.feed.what.Resource.String(), "err", err)
 		}
 		return err
 	}
@@ -209,7 +209,7 @@ func (s *source) turned(ctx context.Context) (bool, error) {
 	case errors.As(err, &p) && (p.Code == http.StatusTooManyRequests || p.Code >= http.StatusInternalServerError):
 		return false, err
 	case err == nil && number(page.RV) < at:
-		f.hub.log.Warn("the cluster went back to an older version", "resource", f.what.Resource.String(), "was", at, "is", page.RV)
+		f.hub.log.Warn("the cluster's resourceVersion decreased; relisting", "resource", f.what.Resource.String(), "was", at, "is", page.RV)
 		f.turn(ctx)
 		return true, nil
 	}

@@ -44,7 +44,7 @@ func (s Server) Handler(loopback, profiles bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		host, _, err := net.SplitHostPort(req.Host)
 		if ip := net.ParseIP(host); err != nil || host != "localhost" && (ip == nil || !ip.IsLoopback()) {
-			http.Error(w, "this listener answers to localhost alone", http.StatusMisdirectedRequest)
+			http.Error(w, "the Host header must be localhost or a loopback address", http.StatusMisdirectedRequest)
 			return
 		}
 		mux.ServeHTTP(w, req)
@@ -56,19 +56,19 @@ func desc(name, help string, labels ...string) *prometheus.Desc {
 }
 
 var (
-	build     = desc("build_info", "The version; always 1.", "version")
-	streams   = desc("streams", "Watches of clients that are open, and pages of a class.")
+	build     = desc("build_info", "Constant 1, labeled with the Informerscope version.", "version")
+	streams   = desc("streams", "Number of open client watches and class connections.")
 	events    = desc("events_sent_total", "Events sent to clients, bookmarks included.")
 	refused   = desc("refused_total", "Requests that were refused or failed, by reason.", "reason")
-	ended     = desc("streams_ended_total", "Watches of clients that ended: left, slow, told (with an ERROR), time (timeoutSeconds), stopping, over.", "why")
-	asked     = desc("upstream_requests_total", "Requests to the cluster: list, watch, look (at its newest version, or which cluster it is).", "verb", "resource", "outcome")
-	lists     = desc("lists_total", "Lists that clients were given: made, or kept from before.", "how")
-	objects   = desc("feed_objects", "Objects of a resource that is followed.", "resource", "namespace")
-	clients   = desc("feed_clients", "Requests that use a feed now.", "resource", "namespace")
-	lag       = desc("feed_lag_seconds", "Since the cluster last said something of a resource, bookmarks included.", "resource", "namespace")
-	trouble   = desc("feed_trouble", "1 for a resource that cannot be followed now, by reason.", "resource", "namespace", "reason")
-	followers = desc("class_followers", "Who follows the class.")
-	lost      = desc("class_lost", "How many of them are lost at the step that is shown.")
+	ended     = desc("streams_ended_total", "Client watches that ended, by cause: left (client disconnected), slow (client stalled), told (ERROR event), time (timeoutSeconds), stopping (shutdown), over (other).", "why")
+	asked     = desc("upstream_requests_total", "Requests to the API server, by verb: list, watch, or look (a check of the latest resourceVersion or cluster identity).", "verb", "resource", "outcome")
+	lists     = desc("lists_total", "List responses: made (newly built) or kept (reused).", "how")
+	objects   = desc("feed_objects", "Number of objects in the watch cache.", "resource", "namespace")
+	clients   = desc("feed_clients", "Number of requests currently using the watch cache.", "resource", "namespace")
+	lag       = desc("feed_lag_seconds", "Seconds since the last list, event or bookmark from the API server.", "resource", "namespace")
+	trouble   = desc("feed_trouble", "1 if listing or watching the resource is failing, by reason.", "resource", "namespace", "reason")
+	followers = desc("class_followers", "Number of connected attendees.")
+	lost      = desc("class_lost", "Number of attendees who reported being lost at the current step.")
 )
 
 // Describe implements prometheus.Collector.

@@ -38,26 +38,26 @@ func (f flags) check() (address, error) {
 	if f.demo {
 		for _, other := range []string{"kubeconfig", "context", "in-cluster", "resources", "metadata-only", "allow-insecure"} {
 			if f.given(other) {
-				return address{}, cli.Usagef("--demo and --%s exclude each other: --demo shows a cluster that is made up; leave one of them out", other)
+				return address{}, cli.Usagef("--demo and --%s cannot be used together: --demo uses a simulated cluster; remove one of them", other)
 			}
 		}
 	}
 	for _, other := range []string{"demo", "kubeconfig", "context", "in-cluster", "resources", "metadata-only", "allow-insecure"} {
 		if f.replay != "" && f.given(other) {
-			return address{}, cli.Usagef("--replay and --%s exclude each other: a trace is a cluster of its own; leave one of them out", other)
+			return address{}, cli.Usagef("--replay and --%s cannot be used together: --replay reads a file instead of a cluster; remove one of them", other)
 		}
 	}
 	switch {
 	case f.given("replay") && f.replay == "":
-		return address{}, cli.Usagef("--replay is empty: name a file that informerscope record wrote")
+		return address{}, cli.Usagef("--replay is empty: specify a trace or a file of kubectl get output")
 	case f.given("speed") && f.replay == "":
-		return address{}, cli.Usagef("--speed is that of a trace: add --replay FILE")
+		return address{}, cli.Usagef("--speed requires --replay FILE")
 	case f.speed < 0.01 || f.speed > 1000:
 		return address{}, cli.Usagef("--speed %g: expected 0.01 to 1000", f.speed)
 	}
 	for _, other := range []string{"kubeconfig", "context"} {
 		if f.inCluster && f.given(other) {
-			return address{}, cli.Usagef("--in-cluster and --%s exclude each other: a pod has an account of its own; leave one of them out", other)
+			return address{}, cli.Usagef("--in-cluster and --%s cannot be used together: --in-cluster uses the pod's ServiceAccount; remove one of them", other)
 		}
 	}
 	where, err := parseListen(f.listen, !f.given("listen"))
@@ -66,24 +66,24 @@ func (f flags) check() (address, error) {
 	}
 	for _, h := range f.hosts {
 		if !hostForm.MatchString(h) {
-			return address{}, cli.Usagef("--host %q is not a host as browsers send it: expected NAME:PORT in lower case, such as scope.example.com:8350", h)
+			return address{}, cli.Usagef("--host %q is not a valid Host header: expected NAME:PORT in lower case, such as scope.example.com:8350", h)
 		}
 	}
 	switch {
 	case f.public && f.given("token"):
-		return address{}, cli.Usagef("--public and --token exclude each other: --public means that no token is needed; leave one of them out")
+		return address{}, cli.Usagef("--public and --token cannot be used together: --public means that no token is needed; remove one of them")
 	case f.given("token") && !tokenForm.MatchString(f.token):
-		return address{}, cli.Usagef("--token must be 8 to 128 letters, digits and . _ ~ -; leave it out for a random one")
+		return address{}, cli.Usagef("--token must be 8 to 128 letters, digits and . _ ~ -; omit it to generate a random token")
 	case !where.loopback && !f.public && !f.given("token"):
-		return address{}, cli.Usagef("--listen %s can be reached from other machines: add --token T, which readers then need, or --public to let everyone read", f.listen)
+		return address{}, cli.Usagef("--listen %s can be reached from other machines: add --token TOKEN to require a token, or --public to allow anyone to read", f.listen)
 	case f.given("resources") && f.resources == "":
-		return address{}, cli.Usagef("--resources is empty: name at least one, such as pods, or leave it out")
+		return address{}, cli.Usagef("--resources is empty: specify at least one, such as pods, or omit the flag")
 	case f.given("kubeconfig") && f.kubeconfig == "":
-		return address{}, cli.Usagef("--kubeconfig is empty: name a file, or leave it out for $KUBECONFIG and ~/.kube/config")
+		return address{}, cli.Usagef("--kubeconfig is empty: specify a file, or omit the flag to use $KUBECONFIG or ~/.kube/config")
 	case f.given("context") && f.context == "":
-		return address{}, cli.Usagef("--context is empty: name one of the kubeconfig's, or leave it out for the current one")
+		return address{}, cli.Usagef("--context is empty: specify a context, or omit the flag to use the current context")
 	case f.given("namespace") && !namespaceForm.MatchString(f.namespace):
-		return address{}, cli.Usagef("--namespace %q is not a namespace's name: expected lower case letters, digits and -, such as kube-system", f.namespace)
+		return address{}, cli.Usagef("--namespace %q is not a valid namespace: expected lower case letters, digits and -, such as kube-system", f.namespace)
 	}
 	if f.metrics == "" && !f.given("metrics") {
 		if f.pprof {
@@ -96,7 +96,7 @@ func (f flags) check() (address, error) {
 	case err != nil:
 		return address{}, cli.Usagef("--metrics %q: expected HOST:PORT, such as 127.0.0.1:8351", f.metrics)
 	case f.pprof && !at.loopback:
-		return address{}, cli.Usagef("--pprof shows what is in this program's memory, and --metrics %s can be reached from other machines: take 127.0.0.1, or leave --pprof out", f.metrics)
+		return address{}, cli.Usagef("--pprof exposes process memory, and --metrics %s can be reached from other machines: use 127.0.0.1, or remove --pprof", f.metrics)
 	}
 	return where, nil
 }
@@ -111,7 +111,7 @@ func (f flags) chooseToken(where address) (string, error) {
 	}
 	var b [16]byte
 	if _, err := rand.Read(b[:]); err != nil {
-		return "", fmt.Errorf("make a token: %w", err)
+		return "", fmt.Errorf("generate a token: %w", err)
 	}
 	return base64.RawURLEncoding.EncodeToString(b[:]), nil
 }

@@ -35,7 +35,7 @@ func parseListen(s string, move bool) (address, error) {
 	}
 	port, err := strconv.Atoi(portText)
 	if err != nil || port < 0 || port > 65535 {
-		return address{}, cli.Usagef("--listen %q: %q is not a port: expected a number from 0 (any free one) to 65535", s, portText)
+		return address{}, cli.Usagef("--listen %q: %q is not a port: expected a number from 0 (any free port) to 65535", s, portText)
 	}
 	a := address{host: host, port: port, move: move, loopback: host == "localhost"}
 	if ip := net.ParseIP(host); ip != nil {
@@ -63,9 +63,9 @@ func (a address) listen(ctx context.Context) (net.Listener, error) {
 		case !errors.Is(err, syscall.EADDRINUSE):
 			return nil, fmt.Errorf("--listen %s: %w; choose an address of this machine", net.JoinHostPort(a.host, strconv.Itoa(port)), err)
 		case port >= last && a.move:
-			return nil, fmt.Errorf("ports %d to %d are all taken: choose one with --listen HOST:PORT", a.port, last)
+			return nil, fmt.Errorf("ports %d to %d are all in use: choose one with --listen HOST:PORT", a.port, last)
 		case port >= last:
-			return nil, fmt.Errorf("--listen %s: the port is taken: stop what listens there, or choose another", net.JoinHostPort(a.host, strconv.Itoa(port)))
+			return nil, fmt.Errorf("--listen %s: the port is in use: stop the process that uses it, or choose another port", net.JoinHostPort(a.host, strconv.Itoa(port)))
 		}
 	}
 }

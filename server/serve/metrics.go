@@ -28,7 +28,7 @@ func (f flags) serveMetrics(ctx context.Context, of metrics.Server, log *slog.Lo
 	context.AfterFunc(ctx, func() { _ = server.Close() })
 	go func() {
 		if err := server.Serve(bounded{listener}); !errors.Is(err, http.ErrServerClosed) {
-			log.Error("metrics are not served any more", "err", err)
+			log.Error("the metrics server stopped", "err", err)
 		}
 	}()
 	log.Info("serving metrics", "at", "http://"+at.urlHost(portOf(listener))+"/metrics", "pprof", f.pprof)

@@ -55,15 +55,15 @@ func Command(version string, files Page) *cobra.Command {
 	f := flags{version: version}
 	cmd := &cobra.Command{
 		Use:   "serve",
-		Short: "Serve the page and a read-only gate to a cluster",
-		Long: `serve prints one line, the URL to open, and serves until it is interrupted.
-At a desktop's terminal it opens the URL, too.
+		Short: "Serve the web app and a read-only Kubernetes API proxy",
+		Long: `Serve the web app and print its URL. In a desktop terminal, the URL also opens in
+your browser. Press Ctrl+C to stop.
 
-With --class it prints two: yours, who present, and that of your class, whose pages
-follow yours. Nobody needs an account, and nothing is kept.
+By default, serve connects to the current kubeconfig context. It is read-only: it
+gets, lists and watches the selected resources. Use --demo if you have no cluster.
 
-Without --demo it shows the cluster of the kubeconfig's current context. It only ever
-reads: GET of lists, watches and objects of the resources it was told to show.`,
+With --class, serve prints a private link for the presenter and a link for
+attendees. Attendees need no account, and nothing is stored on disk.`,
 		Example: `  informerscope serve --demo
   informerscope serve --context kind-kind --resources pods,deployments.apps
   informerscope serve --namespace shop --open=false
@@ -78,25 +78,25 @@ reads: GET of lists, watches and objects of the resources it was told to show.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.BoolVar(&f.demo, "demo", false, "show a cluster that is made up; none is needed")
-	set.StringVar(&f.replay, "replay", "", "play a trace `file`, as record or live mode writes it, as a cluster")
-	set.Float64Var(&f.speed, "speed", 1, "how many `times` as fast as it was")
+	set.BoolVar(&f.demo, "demo", false, "use a simulated cluster")
+	set.StringVar(&f.replay, "replay", "", "replay a trace or kubectl get output from `file` as a cluster")
+	set.Float64Var(&f.speed, "speed", 1, "playback speed `factor` for --replay")
 	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig `file` (default: $KUBECONFIG, then ~/.kube/config)")
-	set.StringVar(&f.context, "context", "", "`name` of the kubeconfig's context (default: the current one)")
-	set.BoolVar(&f.inCluster, "in-cluster", false, "show the cluster that this runs in as a pod, with its ServiceAccount")
-	set.StringVarP(&f.namespace, "namespace", "n", "", "`name` of a namespace, at which live mode is opened (default: the first page is)")
-	set.StringVar(&f.listen, "listen", defaultListen, "`host:port` to listen on; the default moves on to the next free port")
-	set.StringArrayVar(&f.hosts, "host", nil, "further `host:port` by which browsers reach this server; may be repeated")
-	set.StringVar(&f.token, "token", "", "`token` that readers must have (default: $INFORMERSCOPE_TOKEN, then a random one, in the URL)")
-	set.BoolVar(&f.public, "public", false, "let everyone who can connect read, without a token")
-	set.BoolVar(&f.class, "class", false, "hold a class: pages that join by its code follow yours, vote and say when they are lost")
-	set.BoolVar(&f.proxied, "behind-proxy", false, "nobody but a proxy connects: limits go by the last address that its X-Forwarded-For names")
-	set.StringVar(&f.resources, "resources", "", "`list` of what may be read, such as pods,deployments.apps,widgets.v1.example.com")
-	set.BoolVar(&f.metadataOnly, "metadata-only", false, "ask the cluster for metadata only: specs and values never reach this program")
-	set.BoolVar(&f.allowInsecure, "allow-insecure", false, "accept a kubeconfig that does not check the cluster's certificate")
-	set.StringVar(&f.metrics, "metrics", "", "`host:port` of a listener of its own that answers Prometheus at /metrics")
-	set.BoolVar(&f.pprof, "pprof", false, "profiles of this program at /debug/pprof/ of the --metrics listener, on loopback only")
-	set.BoolVar(&f.open, "open", false, "open the page in a browser (default: at a terminal on a desktop, not over SSH)")
+	set.StringVar(&f.context, "context", "", "`name` of the kubeconfig context (default: the current context)")
+	set.BoolVar(&f.inCluster, "in-cluster", false, "connect with the pod's ServiceAccount instead of a kubeconfig")
+	set.StringVarP(&f.namespace, "namespace", "n", "", "open the web app in Live mode at this `namespace`; does not restrict access")
+	set.StringVar(&f.listen, "listen", defaultListen, "`host:port` to listen on; if the default port is in use, the next free port is used")
+	set.StringArrayVar(&f.hosts, "host", nil, "additional `host:port` to accept in the Host header; can be repeated")
+	set.StringVar(&f.token, "token", "", "access `token` (default: $INFORMERSCOPE_TOKEN, or a random token included in the URL)")
+	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token")
+	set.BoolVar(&f.class, "class", false, "host a class: attendees follow your screen, vote and report when they are lost")
+	set.BoolVar(&f.proxied, "behind-proxy", false, "rate-limit by the last X-Forwarded-For address; use only if all traffic comes through a reverse proxy")
+	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, such as pods,deployments.apps,widgets.v1.example.com")
+	set.BoolVar(&f.metadataOnly, "metadata-only", false, "fetch only object metadata, without spec, status or data")
+	set.BoolVar(&f.allowInsecure, "allow-insecure", false, "accept a kubeconfig that sets insecure-skip-tls-verify")
+	set.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics at /metrics on this `host:port`")
+	set.BoolVar(&f.pprof, "pprof", false, "serve Go profiles at /debug/pprof/ on the --metrics address (loopback only)")
+	set.BoolVar(&f.open, "open", false, "open the web app in a browser (default: true in a desktop terminal, false over SSH)")
 	set.BoolVar(&f.verbose, "verbose", false, "log every request")
 	return cmd
 }
@@ -118,7 +118,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		return err
 	}
 	if _, err := fs.Stat(files.Web, "dist/app.wasm"); err != nil {
-		return errors.New("this build has no page in it: run make wasm and build again, or take a release")
+		return errors.New("this binary was built without the web app: install a release binary, or see the installation guide to build from source")
 	}
 	up, start, err := f.upstream(log)
 	if err != nil {
@@ -170,7 +170,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		if token != "" || class != nil {
 			page, server.Handler = once(server.Handler, page)
 		}
-		openPage(origin+page, func(err error) { log.Info("no browser was opened; the URL above is the way in", "err", err) })
+		openPage(origin+page, func(err error) { log.Info("could not start a browser; open the URL above", "err", err) })
 	}
 	failed := make(chan error, 1)
 	go func() { failed <- server.Serve(bounded{listener}) }()
@@ -183,7 +183,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	patience, cancel := context.WithTimeout(context.WithoutCancel(ctx), 8*time.Second)
 	defer cancel()
 	if err := g.Shutdown(patience); err != nil {
-		log.Warn("watches were cut off", "err", err)
+		log.Warn("some watches did not close before the shutdown timeout", "err", err)
 	}
 	if err := server.Shutdown(patience); err != nil {
 		_ = server.Close() // what is left is cut off
@@ -209,12 +209,12 @@ func logVisible(log *slog.Logger, source gate.Source, where address, token strin
 
 // logClass says what the links are good for.
 func logClass(log *slog.Logger, where address, token string, proxied bool) {
-	log.Info("holding a class", "present", "keep this URL to yourself: who has it presents", "follow", "give this one to the class; the page shows its code large, too")
+	log.Info("hosting a class", "present", "keep this link private: anyone who has it can control the presentation", "follow", "share this link with attendees")
 	if where.loopback && !proxied {
-		log.Warn("only this machine can join the class: a class on other machines needs --listen 0.0.0.0:8350, or what passes requests on to this port")
+		log.Warn("only this machine can join the class: to let others join, use --listen 0.0.0.0:8350 or a reverse proxy")
 	}
 	if token != "" {
-		log.Info("followers read no cluster data: their link has no token; who adds &token=… to it lets them")
+		log.Info("attendees cannot read cluster data; to allow it, add &token=TOKEN to their link")
 	}
 }
 
@@ -222,10 +222,10 @@ func logClass(log *slog.Logger, where address, token string, proxied bool) {
 // own is not known, but for the name that browsers send.
 func logProxied(log *slog.Logger, origin string, hosts []string) {
 	if len(hosts) == 0 {
-		log.Warn("behind a proxy: the URL names the address behind it; --host NAME is missing, and requests for the proxy's name are refused without it", "behind", origin)
+		log.Warn("behind a proxy: add --host with the proxy's host name, or its requests will be rejected", "behind", origin)
 		return
 	}
-	log.Info("behind a proxy: the URL names the address behind it; give out the proxy's in its place", "behind", origin, "instead", publicURL(hosts[0]))
+	log.Info("behind a proxy: the printed URL is internal; share the proxy's URL instead", "behind", origin, "instead", publicURL(hosts[0]))
 }
 
 // publicURL is where browsers find a host: by HTTPS, which a proxy is there for, unless its port says another.
@@ -269,7 +269,7 @@ func (f flags) upstream(log *slog.Logger) (hub.Upstream, func(context.Context), 
 func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), error) {
 	file, err := os.Open(f.replay)
 	if err != nil {
-		return nil, nil, cli.Usagef("--replay: %v: name a file that informerscope record wrote, or that live mode saved", err)
+		return nil, nil, cli.Usagef("--replay: %v: specify a trace or a file of kubectl get output", err)
 	}
 	defer file.Close()
 	c, err := replay.Load(file)
@@ -278,6 +278,6 @@ func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	}
 	return c, func(ctx context.Context) {
 		c.Run(ctx, f.speed)
-		log.Info("the trace is over; its last state stays", "length", c.Length().Round(time.Second))
+		log.Info("replay finished; serving the final state", "length", c.Length().Round(time.Second))
 	}, nil
 }

@@ -96,15 +96,15 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --frob", 2, []string{"--frob", "--help"}},
 		{"serve --demo=maybe", 2, []string{"maybe", "--help"}},
 		{"serve", 2, []string{"absent", "--demo"}},
-		{"serve --demo --kubeconfig x", 2, []string{"--demo and --kubeconfig exclude each other"}},
+		{"serve --demo --kubeconfig x", 2, []string{"--demo and --kubeconfig cannot be used together"}},
 		{"serve --demo --pprof", 2, []string{"--pprof needs a listener", "--metrics 127.0.0.1:8351"}},
 		{"serve --demo --metrics x", 2, []string{`--metrics "x"`, "HOST:PORT"}},
-		{"serve --demo --metrics 0.0.0.0:8351 --pprof", 2, []string{"can be reached from other machines", "leave --pprof out"}},
-		{"serve --in-cluster --kubeconfig x", 2, []string{"--in-cluster and --kubeconfig exclude each other"}},
-		{"serve --demo --in-cluster", 2, []string{"--demo and --in-cluster exclude each other"}},
-		{"serve --demo --context x", 2, []string{"--demo and --context exclude each other"}},
-		{"serve --demo --resources pods", 2, []string{"--demo and --resources exclude each other"}},
-		{"serve --demo --metadata-only", 2, []string{"--demo and --metadata-only exclude each other"}},
+		{"serve --demo --metrics 0.0.0.0:8351 --pprof", 2, []string{"can be reached from other machines", "remove --pprof"}},
+		{"serve --in-cluster --kubeconfig x", 2, []string{"--in-cluster and --kubeconfig cannot be used together"}},
+		{"serve --demo --in-cluster", 2, []string{"--demo and --in-cluster cannot be used together"}},
+		{"serve --demo --context x", 2, []string{"--demo and --context cannot be used together"}},
+		{"serve --demo --resources pods", 2, []string{"--demo and --resources cannot be used together"}},
+		{"serve --demo --metadata-only", 2, []string{"--demo and --metadata-only cannot be used together"}},
 		{"serve --demo --listen 8350", 2, []string{`"8350"`, "HOST:PORT"}},
 		{"serve --demo --listen 127.0.0.1", 2, []string{`"127.0.0.1"`, "HOST:PORT"}},
 		{"serve --demo --listen 127.0.0.1:http", 2, []string{`"http"`, "65535"}},
@@ -117,10 +117,10 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --demo --listen 192.0.2.1:0", 2, []string{"--token", "--public"}},
 		{"serve --demo --listen scope.example.com:0", 2, []string{"--token", "--public"}},
 		{"serve --demo --listen 192.0.2.1:0 --public", 1, []string{"192.0.2.1:0", "choose an address of this machine"}},
-		{"serve --demo --listen " + taken.Addr().String(), 1, []string{"the port is taken", taken.Addr().String()}},
+		{"serve --demo --listen " + taken.Addr().String(), 1, []string{"the port is in use", taken.Addr().String()}},
 		{"serve --demo --token short", 2, []string{"8 to 128"}},
 		{"serve --demo --token with/slash/in/it", 2, []string{"8 to 128"}},
-		{"serve --demo --public --token long-enough", 2, []string{"--public and --token exclude each other"}},
+		{"serve --demo --public --token long-enough", 2, []string{"--public and --token cannot be used together"}},
 		{"serve --demo --host HTTP://X", 2, []string{`"HTTP://X"`, "NAME:PORT"}},
 		{"serve --kubeconfig=", 2, []string{"--kubeconfig is empty"}},
 		{"serve --demo -n Shop", 2, []string{`--namespace "Shop"`, "kube-system"}},
@@ -131,24 +131,24 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --kubeconfig " + good + " --resources widgets", 2, []string{`"widgets"`, "resource.version.group"}},
 		{"serve --kubeconfig " + good + " --resources pods/log", 2, []string{`"pods/log"`}},
 		{"serve --kubeconfig " + good + " --resources secrets", 2, []string{"secrets", "--metadata-only"}},
-		{"serve --kubeconfig " + good + " --resources widgets.v1.example.com", 1, []string{"widgets.example.com", "does not answer", "kubectl api-resources"}},
+		{"serve --kubeconfig " + good + " --resources widgets.v1.example.com", 1, []string{"widgets.example.com", "unreachable", "kubectl api-resources"}},
 		{"serve --kubeconfig " + filepath.Join(t.TempDir(), "none"), 2, []string{"none does not exist", "--demo"}},
 		{"serve --kubeconfig " + t.TempDir(), 2, []string{"cannot be read", "kubectl"}},
-		{"serve --kubeconfig " + write(t, ""), 2, []string{"no cluster to show", "--demo"}},
-		{"serve --kubeconfig " + write(t, "{"), 2, []string{"cannot be read", "kubectl config"}},
+		{"serve --kubeconfig " + write(t, ""), 2, []string{"no cluster is configured", "--demo"}},
+		{"serve --kubeconfig " + write(t, "{"), 2, []string{"cannot be read", "config view"}},
 		{"serve --kubeconfig " + write(t, "kind: Pod\napiVersion: v1\n"), 2, []string{"cannot be read"}},
 		{"serve --kubeconfig " + write(t, "\x00\x01\x02"), 2, []string{"cannot be read"}},
 		{"serve --kubeconfig " + good + " --context nowhere", 2, []string{`"nowhere"`, "here, there", "--context"}},
-		{"serve --kubeconfig " + good + " --context there", 2, []string{`no cluster "missing"`, "it has c"}},
+		{"serve --kubeconfig " + good + " --context there", 2, []string{`no cluster "missing"`, "available: c"}},
 		{"serve --kubeconfig " + write(t, strings.Replace(kubeconfig("https://x", ""), "current-context: here, ", "", 1)), 2, []string{"no current context", "here, there", "--demo"}},
-		{"serve --kubeconfig " + write(t, strings.Replace(kubeconfig("https://x", ""), "user: u}", "user: nobody}", 1)), 2, []string{`no user "nobody"`, "it has u"}},
+		{"serve --kubeconfig " + write(t, strings.Replace(kubeconfig("https://x", ""), "user: u}", "user: nobody}", 1)), 2, []string{`no user "nobody"`, "available: u"}},
 		{"serve --kubeconfig " + write(t, kubeconfig("", "")), 2, []string{"https://HOST:PORT", "set-cluster"}},
 		{"serve --kubeconfig " + write(t, kubeconfig("ftp://x", "")), 2, []string{"https://HOST:PORT"}},
 		{"serve --kubeconfig " + write(t, kubeconfig("https://bad host", "")), 2, []string{"https://HOST:PORT"}},
 		{"serve --kubeconfig " + write(t, kubeconfig("https://user:pass@x", "")), 2, []string{"https://HOST:PORT"}},
 		{"serve --kubeconfig " + write(t, kubeconfig("https://x", ", insecure-skip-tls-verify: true")), 2, []string{"insecure-skip-tls-verify", "--allow-insecure"}},
-		{"serve --kubeconfig " + write(t, kubeconfig("https://x", ", certificate-authority: /none/ca.crt")), 2, []string{"/none/ca.crt", "mend it"}},
-		{"serve --kubeconfig " + write(t, kubeconfig("https://x", ", certificate-authority-data: bm90IGEgY2VydA==")), 2, []string{"mend it"}},
+		{"serve --kubeconfig " + write(t, kubeconfig("https://x", ", certificate-authority: /none/ca.crt")), 2, []string{"/none/ca.crt", "check it with kubectl"}},
+		{"serve --kubeconfig " + write(t, kubeconfig("https://x", ", certificate-authority-data: bm90IGEgY2VydA==")), 2, []string{"check it with kubectl"}},
 	} {
 		t.Run(row.args, func(t *testing.T) {
 			code, said := try(t, built, strings.Fields(row.args)...)
@@ -174,7 +174,7 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 
 func TestServeSaysWhenThePageIsNotBuilt(t *testing.T) {
 	code, said := try(t, Page{Index: []byte("x"), Web: fstest.MapFS{"dist/wasm_exec.js": {}}}, "serve", "--demo")
-	if code != 1 || said != "informerscope: this build has no page in it: run make wasm and build again, or take a release\n" {
+	if code != 1 || said != "informerscope: this binary was built without the web app: install a release binary, or see the installation guide to build from source\n" {
 		t.Errorf("exit %d, said %q", code, said)
 	}
 }
@@ -358,11 +358,11 @@ func TestBehindAProxyTheLinksAreSaidToNameTheAddressBehindIt(t *testing.T) {
 		args []string
 		want string // where ORIGIN is that of the links; "" is nothing
 	}{
-		{[]string{"--behind-proxy", "--host", "scope.example.com"}, `give out the proxy's in its place" behind=ORIGIN instead=https://scope.example.com`},
+		{[]string{"--behind-proxy", "--host", "scope.example.com"}, `share the proxy's URL instead" behind=ORIGIN instead=https://scope.example.com`},
 		{[]string{"--behind-proxy", "--host", "scope.example.com:443"}, "instead=https://scope.example.com\n"},
 		{[]string{"--behind-proxy", "--host", "scope.example.com:8443"}, "instead=https://scope.example.com:8443\n"},
 		{[]string{"--behind-proxy", "--host", "scope.example.com:80"}, "instead=http://scope.example.com\n"},
-		{[]string{"--behind-proxy"}, `--host NAME is missing, and requests for the proxy's name are refused without it" behind=ORIGIN`},
+		{[]string{"--behind-proxy"}, `add --host with the proxy's host name, or its requests will be rejected" behind=ORIGIN`},
 		{[]string{"--host", "scope.example.com"}, ""},
 	} {
 		said, log := startedAloud(t, append([]string{"--demo", "--class", "--listen", "127.0.0.1:0"}, c.args...)...)

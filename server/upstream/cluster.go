@@ -157,7 +157,7 @@ func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Respo
 }
 
 // errHelper says that a request was given up before it got as far as a connection.
-var errHelper = errors.New("getting credentials: the login helper takes too long")
+var errHelper = errors.New("getting credentials: the exec credential plugin timed out")
 
 // do sends req, and gives up when its context ends. The client would not while a login helper runs.
 func (c *Cluster) do(req *http.Request) (*http.Response, error) {

@@ -16,7 +16,7 @@ const serviceAccount = "/var/run/secrets/kubernetes.io/serviceaccount"
 func loadInCluster(o Options, dir string) (*Cluster, error) {
 	host, port := os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT")
 	if host == "" || port == "" {
-		return nil, configErrorf("--in-cluster: KUBERNETES_SERVICE_HOST and _PORT are not set, so that this is no pod of a cluster: leave it out to use a kubeconfig, or use --demo")
+		return nil, configErrorf("--in-cluster: KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT are not set, so this is not a pod: remove the flag to use a kubeconfig, or use --demo")
 	}
 	for _, name := range []string{"token", "ca.crt"} {
 		if _, err := os.ReadFile(filepath.Join(dir, name)); err != nil {
@@ -29,7 +29,7 @@ func loadInCluster(o Options, dir string) (*Cluster, error) {
 	}
 	c, err := connect(cfg, o)
 	if err != nil {
-		return nil, configErrorf("--in-cluster: %v: look at what is mounted at %s", oneLine(err), dir)
+		return nil, configErrorf("--in-cluster: %v: check the files mounted at %s", oneLine(err), dir)
 	}
 	c.context = "in-cluster"
 	c.log.Info("using cluster", "context", c.context, "server", cfg.Host, "auth", authKind(cfg))

@@ -63,7 +63,7 @@ func TestInAClusterTheServiceAccountReads(t *testing.T) {
 
 func TestOutsideAClusterItIsSaidWhatIsMissing(t *testing.T) {
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	if _, err := Load(Options{InCluster: true}); err == nil || !strings.Contains(err.Error(), "leave it out to use a kubeconfig") {
+	if _, err := Load(Options{InCluster: true}); err == nil || !strings.Contains(err.Error(), "remove the flag to use a kubeconfig") {
 		t.Errorf("Load() outside a cluster = %v", err)
 	}
 	t.Setenv("KUBERNETES_SERVICE_HOST", "10.0.0.1")

@@ -62,11 +62,11 @@ func Load(o Options) (*Cluster, error) {
 	raw, err := rules.Load()
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, configErrorf("kubeconfig %s does not exist: name one that does with --kubeconfig, or use --demo, which needs none", where)
+		return nil, configErrorf("kubeconfig %s does not exist: specify a file with --kubeconfig, or use --demo for a simulated cluster", where)
 	case err != nil:
-		return nil, configErrorf("kubeconfig %s cannot be read: %v: expected a file as kubectl config writes it; try kubectl --kubeconfig %s config view", where, oneLine(err), where)
+		return nil, configErrorf("kubeconfig %s cannot be read: %v: check it with kubectl --kubeconfig %s config view", where, oneLine(err), where)
 	case len(raw.Contexts) == 0 && len(raw.Clusters) == 0:
-		return nil, configErrorf("no cluster to show: there is none in %s: name a kubeconfig with --kubeconfig, or use --demo, which needs none", where)
+		return nil, configErrorf("no cluster is configured in %s: specify a kubeconfig with --kubeconfig, or use --demo for a simulated cluster", where)
 	}
 	name, err := checkContext(raw, o.Context, where, o.AllowInsecure)
 	if err != nil {
@@ -74,7 +74,7 @@ func Load(o Options) (*Cluster, error) {
 	}
 	cfg, err := clientcmd.NewNonInteractiveClientConfig(*raw, name, &clientcmd.ConfigOverrides{}, rules).ClientConfig()
 	if err != nil {
-		return nil, configErrorf("kubeconfig %s, context %q: %v: mend it, or try kubectl --context %s version", where, name, oneLine(err), name)
+		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
 	auth := authKind(cfg)
 	cfg.UserAgent = o.UserAgent
@@ -82,11 +82,11 @@ func Load(o Options) (*Cluster, error) {
 	cfg.Timeout = 0 // watches are long; each request has a limit of its own
 	if cfg.ExecProvider != nil {
 		cfg.ExecProvider.StdinUnavailable = true
-		cfg.ExecProvider.StdinUnavailableMessage = "informerscope does not ask: log in with kubectl first"
+		cfg.ExecProvider.StdinUnavailableMessage = "informerscope cannot prompt for credentials: log in with kubectl first"
 	}
 	c, err := connect(cfg, o)
 	if err != nil {
-		return nil, configErrorf("kubeconfig %s, context %q: %v: mend it, or try kubectl --context %s version", where, name, oneLine(err), name)
+		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
 	c.context, c.insecure = name, cfg.Insecure
 	c.log.Info("using cluster", "context", name, "server", cfg.Host, "auth", auth, "insecure", cfg.Insecure)
@@ -121,25 +121,25 @@ func checkContext(raw *api.Config, want, where string, allowInsecure bool) (stri
 		name = raw.CurrentContext
 	}
 	if name == "" {
-		return "", configErrorf("kubeconfig %s has no current context: choose one with --context (%s), or use --demo, which needs none", where, names(raw.Contexts))
+		return "", configErrorf("kubeconfig %s has no current context: choose one with --context (%s), or use --demo for a simulated cluster", where, names(raw.Contexts))
 	}
 	ctx, ok := raw.Contexts[name]
 	if !ok {
-		return "", configErrorf("kubeconfig %s has no context %q: it has %s: choose one of them with --context", where, name, names(raw.Contexts))
+		return "", configErrorf("kubeconfig %s has no context %q (available: %s): choose one with --context", where, name, names(raw.Contexts))
 	}
 	cluster, ok := raw.Clusters[ctx.Cluster]
 	if !ok {
-		return "", configErrorf("kubeconfig %s, context %q: there is no cluster %q: it has %s: mend it with kubectl config set-context %s --cluster=NAME", where, name, ctx.Cluster, names(raw.Clusters), name)
+		return "", configErrorf("kubeconfig %s, context %q: there is no cluster %q (available: %s): fix it with kubectl config set-context %s --cluster=NAME", where, name, ctx.Cluster, names(raw.Clusters), name)
 	}
 	if _, ok := raw.AuthInfos[ctx.AuthInfo]; !ok && ctx.AuthInfo != "" {
-		return "", configErrorf("kubeconfig %s, context %q: there is no user %q: it has %s: mend it with kubectl config set-context %s --user=NAME", where, name, ctx.AuthInfo, names(raw.AuthInfos), name)
+		return "", configErrorf("kubeconfig %s, context %q: there is no user %q (available: %s): fix it with kubectl config set-context %s --user=NAME", where, name, ctx.AuthInfo, names(raw.AuthInfos), name)
 	}
 	u, err := url.Parse(cluster.Server)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil {
-		return "", configErrorf("kubeconfig %s, cluster %q: the server is not a URL of the form https://HOST:PORT: mend it with kubectl config set-cluster %s --server=URL", where, ctx.Cluster, ctx.Cluster)
+		return "", configErrorf("kubeconfig %s, cluster %q: the server is not a URL of the form https://HOST:PORT: fix it with kubectl config set-cluster %s --server=URL", where, ctx.Cluster, ctx.Cluster)
 	}
 	if cluster.InsecureSkipTLSVerify && !allowInsecure {
-		return "", configErrorf("kubeconfig %s, cluster %q has insecure-skip-tls-verify, so anyone on the way could pose as the cluster: give it a certificate-authority, or add --allow-insecure", where, ctx.Cluster)
+		return "", configErrorf("kubeconfig %s, cluster %q sets insecure-skip-tls-verify, so the API server's identity is not verified: set certificate-authority, or add --allow-insecure", where, ctx.Cluster)
 	}
 	return name, nil
 }

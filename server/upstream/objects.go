@@ -107,7 +107,7 @@ func (c *Cluster) read(ctx context.Context, path, query, accept string, into any
 	if err == nil {
 		// Reading on to the end shows a body that is longer, or cut short, and lets the connection be used again.
 		if _, more := dec.Token(); !errors.Is(more, io.EOF) {
-			err = errors.New("the answer does not end where its JSON does")
+			err = errors.New("the response is truncated or has data after the JSON value")
 		}
 	}
 	var shape *json.UnmarshalTypeError

@@ -26,7 +26,7 @@ func (c *Cluster) failed(ctx context.Context, p *gate.Problem, detail error) err
 		return ctx.Err()
 	}
 	c.heardFrom(p)
-	c.log.Warn("cluster", "id", p.ID, "err", oneLine(detail))
+	c.log.Warn("API server request failed", "id", p.ID, "err", oneLine(detail))
 	return p
 }
 

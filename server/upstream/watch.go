@@ -103,7 +103,7 @@ func (w *watch) Next(ctx context.Context) (hub.Event, error) {
 			case slices.Contains(known, r.event.Type):
 				return w.convert(r)
 			}
-			w.cluster.log.Warn("the cluster sent an event of a type that is not known")
+			w.cluster.log.Warn("ignoring a watch event of unknown type")
 		case <-ctx.Done():
 			return hub.Event{}, ctx.Err()
 		}
@@ -121,12 +121,12 @@ func (w *watch) convert(r read) (hub.Event, error) {
 			return hub.Event{}, w.cluster.failed(w.ctx, gate.ErrNotKubernetes, err)
 		}
 		p := problemOf(int(st.Code), st)
-		w.cluster.log.Info("the cluster ended a watch", "id", p.ID, "err", st.Message)
+		w.cluster.log.Info("the API server ended a watch with an error", "id", p.ID, "err", st.Message)
 		return hub.Event{}, p
 	}
 	o, err := w.cluster.parse(r.event.Object)
 	if err == nil && o.Name == "" && r.event.Type != "BOOKMARK" {
-		err = errors.New("an object without a name")
+		err = errors.New("object has no name")
 	}
 	if err != nil {
 		return hub.Event{}, w.cluster.failed(w.ctx, gate.ErrNotKubernetes, err)
