@@ -67,7 +67,7 @@ var (
 	clients   = desc("feed_clients", "Number of requests currently using the watch cache.", "resource", "namespace")
 	lag       = desc("feed_lag_seconds", "Seconds since the last list, event or bookmark from the API server.", "resource", "namespace")
 	trouble   = desc("feed_trouble", "1 if listing or watching the resource is failing, by reason.", "resource", "namespace", "reason")
-	followers = desc("class_followers", "Number of connected attendees.")
+	followers = desc("class_followers", "Number of attendees who are connected or have responded at the current step.")
 	lost      = desc("class_lost", "Number of attendees who reported being lost at the current step.")
 )
 

@@ -9,6 +9,6 @@
 //
 // Promises. Nothing that a follower sends reaches another page but as a number that was counted here.
 // A view is all there is to know, so whoever lags gets the newest one and no queue grows; whoever comes late or
-// comes back needs nothing else. Votes and flags are a connection's, and leave with it until the votes are
-// shown. Nothing is stored, and everything has a bound: see Limits.
+// comes back needs nothing else. Votes and flags belong to a seat, which outlives its connection
+// (see seat.go). Nothing is stored, and everything has a bound: see Limits.
 package room

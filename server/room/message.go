@@ -18,6 +18,7 @@ type message struct {
 	Type     string  `json:"type"`
 	Code     *string `json:"code"`
 	Lead     *string `json:"lead"`
+	Seat     *string `json:"seat"` // optional in a join; "" asks for a new seat
 	Link     *string `json:"link"`
 	Options  *int    `json:"options"`
 	Question *int    `json:"question"`
@@ -47,6 +48,7 @@ func parse(frame []byte) (m message, ok bool) {
 		return message{}, false
 	}
 	want, ok := fields[m.Type]
+	ok = ok && (m.Seat == nil || m.Type == "join")
 	for name, has := range map[string]bool{
 		"code": m.Code != nil, "lead": m.Lead != nil, "link": m.Link != nil, "options": m.Options != nil,
 		"question": m.Question != nil, "option": m.Option != nil, "at": m.At != nil, "on": m.On != nil,

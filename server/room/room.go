@@ -53,6 +53,9 @@ type person struct {
 	vote int // the option; -1 is none
 	lost int // the number of the step; 0 is nowhere
 	pace bucket
+
+	seat        string // empty if the client did not ask for one
+	connections int
 }
 
 // Room is the state of a class. It is not safe for concurrent use.
@@ -63,6 +66,7 @@ type Room struct {
 	presenter    ID // 0 is nobody
 	presents     bucket
 	followers    map[ID]*person
+	seats        []*person // oldest first
 	callers      callers
 	wrong        bucket
 
@@ -119,7 +123,9 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 	}
 	r.next++
 	if !presents {
-		r.followers[r.next] = &person{vote: -1}
+		p := r.attendee(m.Seat)
+		p.connections++
+		r.followers[r.next] = p
 		r.forPresenter++
 		return r.next, 0, nil
 	}
@@ -130,13 +136,14 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 
 func same(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }
 
-// Leave takes a connection out. What it voted for goes with it, unless that was shown already.
+// Leave removes a connection. Its vote still counts if it has a seat or the votes were revealed.
 func (r *Room) Leave(id ID) {
 	switch {
 	case id == r.presenter:
 		r.presenter = 0
 		r.changed()
 	case r.followers[id] != nil:
+		r.followers[id].connections--
 		delete(r.followers, id)
 		r.forPresenter++
 	}
@@ -206,7 +213,7 @@ func (r *Room) show(link string, options int) {
 			r.asked++
 			r.question = r.asked
 		}
-		for _, p := range r.followers {
+		for p := range r.attendees() {
 			p.vote = -1
 		}
 	}
@@ -221,7 +228,7 @@ func (r *Room) votes() []int {
 		return r.frozen
 	}
 	votes := make([]int, r.options)
-	for _, p := range r.followers {
+	for p := range r.attendees() {
 		if p.vote >= 0 {
 			votes[p.vote]++
 		}
@@ -235,8 +242,11 @@ func (r *Room) View(id ID) View {
 	if id != r.presenter {
 		return v
 	}
-	v.Type, v.Votes, v.Followers = "presenter", r.votes(), len(r.followers)
-	for _, p := range r.followers {
+	v.Type, v.Votes = "presenter", r.votes()
+	for p := range r.attendees() {
+		if r.participating(p) {
+			v.Followers++
+		}
 		switch {
 		case p.lost == 0:
 		case p.lost == r.at:
@@ -256,6 +266,9 @@ func (r *Room) Frame(id ID) (frame []byte, version int) {
 	}
 	if f := &r.frames[i]; f.of != of {
 		f.of, f.text = of, r.View(id).frame()
+	}
+	if p := r.followers[id]; p != nil && p.seat != "" {
+		return p.withSeat(r.frames[i].text), of
 	}
 	return r.frames[i].text, of
 }

@@ -24,6 +24,7 @@ type Class struct {
 	Large   bool // the code is shown to the room
 
 	secret string
+	seat   string // identifies this tab to the server across reloads
 	run    int
 	tries  int    // since it was here last
 	been   bool   // here, once
@@ -102,6 +103,7 @@ const (
 	classURL  = "informerscope/v1/class"
 	classCode = "informerscope.class" // as boot.js keeps it
 	classLead = "informerscope.lead"
+	classSeat = "informerscope.seat"
 	classPace = 30 * time.Second // between two tries, at most
 	hearEvery = 10 * time.Second // counts are told to a screen reader
 )
@@ -115,7 +117,7 @@ func (p *Player) enterClass() {
 	if code == "" || p.Hash.Embed {
 		return
 	}
-	p.Class = &Class{Code: strings.ToUpper(code), secret: p.kept(classLead), Follows: true, Vote: -1, State: ClassJoining}
+	p.Class = &Class{Code: strings.ToUpper(code), secret: p.kept(classLead), seat: p.kept(classSeat), Follows: true, Vote: -1, State: ClassJoining}
 	p.Class.Leads = p.Class.secret != ""
 	p.attend()
 }
@@ -147,7 +149,7 @@ func (m ClassOpened) do(p *Player) {
 	case c.Leads:
 		p.classSays(map[string]any{"type": "lead", "code": c.Code, "lead": c.secret})
 	default:
-		p.classSays(map[string]any{"type": "join", "code": c.Code})
+		p.classSays(map[string]any{"type": "join", "code": c.Code, "seat": c.seat})
 	}
 }
 
@@ -166,6 +168,7 @@ func (m ClassFrame) do(p *Player) {
 	}
 	if back {
 		c.at, c.asks = "", 0
+		p.restoreSeat(m.Frame, first)
 	}
 	switch {
 	case c.Leads && first:
@@ -178,6 +181,25 @@ func (m ClassFrame) do(p *Player) {
 		p.followClass(was, voted, back)
 	}
 	c.hear(p)
+}
+
+// restoreSeat reads this tab's seat from the first frame of a connection. After a reload, the
+// server knows the responses. After a server restart, the seat is new and old responses are void.
+func (p *Player) restoreSeat(frame []byte, reloaded bool) {
+	var v struct {
+		Seat struct {
+			ID           string
+			Vote, LostAt int
+		}
+	}
+	c := p.Class
+	if json.Unmarshal(frame, &v) != nil || v.Seat.ID == "" {
+		return
+	}
+	if reloaded || v.Seat.ID != c.seat {
+		c.seat, c.Vote, c.LostAt = v.Seat.ID, v.Seat.Vote, v.Seat.LostAt
+		p.emit(Keep{Name: classSeat, Text: c.seat, Tab: true})
+	}
 }
 
 // resume brings a presenter who came back to where the room is.

@@ -3,6 +3,7 @@ package player
 import (
 	"math/rand/v2"
 	"net/netip"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,9 +15,10 @@ import (
 // inRoom is a player with its place in a room.
 type inRoom struct {
 	*Player
-	id   room.ID
-	seen int // the version of its view
-	pack func(Pack) Msg
+	id      room.ID
+	seen    int // the version of its view
+	pack    func(Pack) Msg
+	storage map[string]string
 }
 
 // classroom is a room with a presenter, the first, and followers, all without a network between them.
@@ -33,7 +35,19 @@ func (c *classroom) enter(lead bool, link string) *inRoom {
 	if lead {
 		kept[classLead] = "the-secret"
 	}
-	p := &inRoom{Player: playerIn(func(name string) string { return kept[name] })}
+	return c.openTab(kept, link)
+}
+
+// reload replaces p with a new player that has the same browser storage.
+func (c *classroom) reload(p *inRoom) *inRoom {
+	c.room.Leave(p.id)
+	c.people = slices.DeleteFunc(c.people, func(q *inRoom) bool { return q == p })
+	return c.openTab(p.storage, "#")
+}
+
+func (c *classroom) openTab(kept map[string]string, link string) *inRoom {
+	c.t.Helper()
+	p := &inRoom{storage: kept, Player: playerIn(func(name string) string { return kept[name] })}
 	c.people = append(c.people, p)
 	c.says(p, Opened{link})
 	c.says(p, ClassOpened{p.Class.run})
@@ -49,6 +63,8 @@ func (c *classroom) says(p *inRoom, m Msg) {
 		switch e := e.(type) {
 		case Visit: // as the shell does
 			c.says(p, Opened(e))
+		case Keep:
+			p.storage[e.Name] = e.Text
 		case Pack:
 			if p.pack != nil {
 				c.says(p, p.pack(e))
@@ -217,5 +233,26 @@ func TestAQRCodeIsOfAnAddressThatPhonesReach(t *testing.T) {
 		if got := p.ClassQR(); (got != "") != want {
 			t.Errorf("at %s: %q", base, got)
 		}
+	}
+}
+
+func TestVoteAndLostSurviveReload(t *testing.T) {
+	c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
+	presenter, f := c.enter(true, "#s=dirty-and-processing"), c.enter(false, "#")
+	for i := 0; i < 20 && !f.Voting(); i++ {
+		c.says(presenter, Next{})
+		c.tell()
+	}
+	c.says(f, Answer{1})
+	c.says(f, Lost{})
+	for _, when := range []string{"before", "after"} {
+		f = c.reload(f)
+		if f.Class.Vote != 1 || !f.IsLost() || !f.Voting() {
+			t.Fatalf("reload %s the reveal: attendee has %+v", when, f.Class)
+		}
+		if v := presenter.Class.View; v.Followers != 1 || v.Votes[1] != 1 || v.Lost != 1 {
+			t.Fatalf("reload %s the reveal: presenter sees %+v", when, v)
+		}
+		c.says(presenter, Reveal{})
 	}
 }

@@ -1,0 +1,53 @@
+package room
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+)
+
+func takeSeat(t *testing.T, r *Room, seat string, now time.Time) (ID, string) {
+	t.Helper()
+	id, err := enter(r, fmt.Sprintf(`{"v":1,"type":"join","code":"ABC234","seat":%q}`, seat), here, now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var v struct{ Seat struct{ ID string } }
+	frame, _ := r.Frame(id)
+	if err := json.Unmarshal(frame, &v); err != nil || v.Seat.ID == "" {
+		t.Fatalf("frame %s has no seat: %v", frame, err)
+	}
+	return id, v.Seat.ID
+}
+
+func TestResponsesOutliveTheConnection(t *testing.T) {
+	r, p, _ := class(t, 0)
+	check := func(when string, attendees, lost int, votes ...int) {
+		t.Helper()
+		if v := r.View(p); v.Followers != attendees || v.Lost != lost || !slices.Equal(v.Votes, votes) {
+			t.Errorf("%s: got %+v, want %d attendees, %d lost, votes %v", when, v, attendees, lost, votes)
+		}
+	}
+	must(t, r, p, show, "s=a&step=1", 2)
+	first, seat := takeSeat(t, r, "", noon)
+	must(t, r, first, vote, 1, 0)
+	must(t, r, first, lost, 1, true)
+	second, _ := takeSeat(t, r, seat, noon)
+	must(t, r, second, vote, 1, 1)
+	check("overlapping connections", 1, 1, 0, 1)
+	r.Leave(first)
+	r.Leave(second)
+	check("disconnected", 1, 1, 0, 1)
+	for i := range maxSeats + 10 {
+		id, _ := takeSeat(t, r, "unknown", noon.Add(time.Duration(i)*time.Second))
+		r.Leave(id)
+	}
+	check("after evictions", 1, 1, 0, 1)
+	if len(r.seats) != maxSeats {
+		t.Errorf("%d seats, want %d", len(r.seats), maxSeats)
+	}
+	must(t, r, p, show, "s=a&step=2", 2)
+	check("next question", 0, 0, 0, 0)
+}
