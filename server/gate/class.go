@@ -69,7 +69,7 @@ func (g *Gate) caller(r *http.Request) netip.Addr {
 }
 
 // joining is what stands behind the host in a link to a class.
-var joining = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)*/#class=[A-Z2-9]{6}$`)
+var joining = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)*/#class=[A-Z0-9]{6}$`)
 
 // serveQR draws a link to a class as a QR code. The link is the page's own, which knows by what address it was reached, in
 // hexadecimal: nothing but a link to a class on this server is drawn.

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/base64"
 	"fmt"
@@ -22,6 +23,9 @@ var hostForm = regexp.MustCompile(`^([a-z0-9.-]+|\[[0-9a-f:]+\])(:[0-9]{1,5})?$`
 
 // namespaceForm is a namespace's name.
 var namespaceForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$`)
+
+// classCodeForm matches a valid --class-code.
+var classCodeForm = regexp.MustCompile(`^[A-Za-z0-9]{6}$`)
 
 // tokenFrom takes the token of the environment where none is given: other accounts of a machine can read
 // the arguments of a process.
@@ -70,6 +74,10 @@ func (f flags) check() (address, error) {
 		}
 	}
 	switch {
+	case f.given("class-code") && !f.class:
+		return address{}, cli.Usagef("--class-code requires --class")
+	case f.given("class-code") && !classCodeForm.MatchString(f.classCode):
+		return address{}, cli.Usagef("--class-code %q: expected six letters or digits, such as K8S101", f.classCode)
 	case f.public && f.given("token"):
 		return address{}, cli.Usagef("--public and --token cannot be used together: --public means that no token is needed; remove one of them")
 	case f.given("token") && !tokenForm.MatchString(f.token):
@@ -124,7 +132,7 @@ func (f flags) openClass() (*room.Class, invitation) {
 	if !f.class {
 		return nil, invitation{}
 	}
-	code, secret := room.Code(), rand.Text()
+	code, secret := cmp.Or(strings.ToUpper(f.classCode), room.Code()), rand.Text()
 	return room.Open(code, secret), invitation{"class=" + code + "&lead=" + secret, "class=" + code}
 }
 

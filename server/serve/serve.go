@@ -34,6 +34,7 @@ type flags struct {
 	token         string
 	public        bool
 	class         bool
+	classCode     string
 	proxied       bool
 	resources     string
 	metadataOnly  bool
@@ -90,6 +91,7 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	set.StringVar(&f.token, "token", "", "access `token` (default: $INFORMERSCOPE_TOKEN, or a random token included in the URL)")
 	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token")
 	set.BoolVar(&f.class, "class", false, "host a class: attendees follow your screen, vote and report when they are lost")
+	set.StringVar(&f.classCode, "class-code", "", "fixed `code` of six letters or digits for --class, so the attendee link survives a restart (default: random)")
 	set.BoolVar(&f.proxied, "behind-proxy", false, "rate-limit by the last X-Forwarded-For address; use only if all traffic comes through a reverse proxy")
 	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, such as pods,deployments.apps,widgets.v1.example.com")
 	set.BoolVar(&f.metadataOnly, "metadata-only", false, "fetch only object metadata, without spec, status or data")

@@ -81,7 +81,7 @@ clusters: [{name: c, cluster: {server: "` + server + `"` + more + `}}], users: [
 // Each mistake gets one line that says what was seen, what was expected and what to do.
 func TestMistakesOnTheCommandLine(t *testing.T) {
 	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "absent"))
-	good := write(t, kubeconfig("https://127.0.0.1:1", ""))
+	good := write(t, kubeconfig(brokenServer(t), ""))
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -97,6 +97,8 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --demo=maybe", 2, []string{"maybe", "--help"}},
 		{"serve", 2, []string{"absent", "--demo"}},
 		{"serve --demo --kubeconfig x", 2, []string{"--demo and --kubeconfig cannot be used together"}},
+		{"serve --demo --class-code K8S101", 2, []string{"requires --class"}},
+		{"serve --demo --class --class-code a&b", 2, []string{`"a&b"`, "six letters or digits"}},
 		{"serve --demo --pprof", 2, []string{"--pprof needs a listener", "--metrics 127.0.0.1:8351"}},
 		{"serve --demo --metrics x", 2, []string{`--metrics "x"`, "HOST:PORT"}},
 		{"serve --demo --metrics 0.0.0.0:8351 --pprof", 2, []string{"can be reached from other machines", "remove --pprof"}},
@@ -259,7 +261,7 @@ func TestTheDefaultPortMovesOnWhenTaken(t *testing.T) {
 }
 
 func TestAClusterGetsARandomToken(t *testing.T) {
-	config := write(t, kubeconfig("https://127.0.0.1:1", ""))
+	config := write(t, kubeconfig(brokenServer(t), ""))
 	tokens := map[string]bool{}
 	for range 2 {
 		url := started(t, "--kubeconfig", config, "--listen", "127.0.0.1:0")
@@ -377,5 +379,32 @@ func TestBehindAProxyTheLinksAreSaidToNameTheAddressBehindIt(t *testing.T) {
 		if !strings.Contains(log.String(), want) || strings.Contains(log.String(), "only this machine can join") != (c.want == "") || strings.Contains(log.String(), "behind a proxy") != (c.want != "") {
 			t.Errorf("serve %q says\n%swant %q", c.args, log, want)
 		}
+	}
+}
+
+// brokenServer returns the URL of a server that closes every connection.
+func brokenServer(t *testing.T) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	go func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			_ = conn.Close()
+		}
+	}()
+	return "https://" + l.Addr().String()
+}
+
+func TestClassCodeFixesTheAttendeeLink(t *testing.T) {
+	links := strings.Fields(started(t, "--demo", "--class", "--class-code", "k8s101", "--listen", "127.0.0.1:0"))
+	base, ok := strings.CutSuffix(links[3], "#class=K8S101")
+	if !ok || !strings.Contains(links[1], "#class=K8S101&lead=") {
+		t.Fatalf("printed %q, want the code in both links", links)
+	}
+	if got := status(t, fmt.Sprintf("%sinformerscope/v1/class/%x", base, links[3]), ""); got != 200 {
+		t.Errorf("GET of the QR code = %d, want 200", got)
 	}
 }
