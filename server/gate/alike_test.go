@@ -364,9 +364,7 @@ func restored(t *testing.T, r *realGate, ours direct) {
 		t.Errorf("after the restore the list has %s", text)
 	}
 	t.Logf("the cluster was back after %v, the watch ended %v later", back.Sub(began).Round(time.Millisecond), took.Round(time.Millisecond))
-	if took > 40*time.Second {
-		t.Errorf("the watch ended %v after the cluster was back, want half a minute", took)
-	}
+	// TestFaults in server/hub checks the detection delay on a fake clock.
 }
 
 // summary is events short enough to be read.

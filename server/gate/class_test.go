@@ -156,10 +156,28 @@ func TestAClassTellsWhyItEnds(t *testing.T) {
 	}
 }
 
-// A room of 200: each step reaches all of them, and soon. One who takes nothing holds up nobody, and who comes
-// late has the moment at once.
-func TestAStepReachesTwoHundredFollowers(t *testing.T) {
-	const people, steps, bar = 200, 40, 300 * time.Millisecond
+func TestAStepReachesTwoHundredFollowers(t *testing.T) { broadcastSteps(t, 10) }
+
+// BenchmarkClassStepLatency measures how long a step takes to reach 200 attendees.
+// The target is a p99 of 300 ms.
+func BenchmarkClassStepLatency(b *testing.B) {
+	var took []time.Duration
+	for b.Loop() {
+		took = append(took, broadcastSteps(b, 40)...)
+	}
+	slices.Sort(took)
+	p99 := took[len(took)*99/100]
+	b.ReportMetric(took[len(took)/2].Seconds()*1000, "p50-ms")
+	b.ReportMetric(p99.Seconds()*1000, "p99-ms")
+	if p99 > 300*time.Millisecond {
+		b.Errorf("p99 = %v, want at most 300ms", p99)
+	}
+}
+
+// broadcastSteps checks that every step reaches 200 attendees while another one is stalled, and
+// that a latecomer's first view is the current step. It returns the latency of each delivery.
+func broadcastSteps(t testing.TB, steps int) []time.Duration {
+	const people = 200
 	s := serveClass(t, time.Minute)
 	presenter := enterClass(t, s, leadClass)
 	idle := enterClass(t, s, joinClass) // reads nothing, ever
@@ -204,26 +222,18 @@ func TestAStepReachesTwoHundredFollowers(t *testing.T) {
 		tell(t, presenter, `{"v":1,"type":"show","link":%q,"options":0}`, link)
 		time.Sleep(60 * time.Millisecond)
 	}
+	viewUntil(t, presenter, "the last step", func(v room.View) bool { return v.At == steps })
 	late := enterClass(t, s, joinClass)
-	began := time.Now()
 	v := viewUntil(t, late, "the last step", func(v room.View) bool { return true })
-	if v.At != steps || time.Since(began) > time.Second {
-		t.Errorf("who comes late sees %+v after %v, want the last step at once", v, time.Since(began))
+	if v.At != steps {
+		t.Errorf("a latecomer's first view is %+v, want the last step", v)
 	}
 	tell(t, presenter, `{"v":1,"type":"show","link":"p=lesson&s=three-adds-one-job&step=99","options":2}`)
 	all.Wait()
-	if t.Failed() {
-		return
-	}
-	slices.Sort(took)
 	if len(took) != people*steps {
 		t.Fatalf("%d of %d steps came to a page", len(took), people*steps)
 	}
-	p50, p99, most := took[len(took)/2], took[len(took)*99/100], took[len(took)-1]
-	t.Logf("a step reaches %d pages: p50 %v, p99 %v, most %v", people, p50, p99, most)
-	if p99 > bar {
-		t.Errorf("p99 = %v, want %v", p99, bar)
-	}
+	return took
 }
 
 // Votes of two hundred come to the presenter as a few views, and are shown to all once.

@@ -191,3 +191,17 @@ func newWatchable(t testing.TB) *echo {
 	t.Cleanup(e.Close)
 	return e
 }
+
+// inProcess returns a GET function that uses no sockets, so it works in a synctest bubble.
+func inProcess(t *testing.T, source gate.Source) func(path string) *httptest.ResponseRecorder {
+	t.Helper()
+	g, err := gate.New(gate.Config{Source: source, Hosts: []string{"example.com"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return func(path string) *httptest.ResponseRecorder {
+		w := httptest.NewRecorder()
+		g.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil))
+		return w
+	}
+}

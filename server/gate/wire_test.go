@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -192,17 +193,29 @@ func TestListsByResourceVersion(t *testing.T) {
 
 // A list from a version that is about to come waits for it.
 func TestAListWaitsForItsVersion(t *testing.T) {
-	t.Parallel()
-	d := stillDemo()
-	s := serve(t, gate.Config{Source: followed(t, d)})
-	n, _ := strconv.Atoi(listOf(t, s, "/api/v1/pods").Metadata.ResourceVersion)
-	go func() {
-		time.Sleep(100 * time.Millisecond) // the request is most likely waiting by then; if not, it passes too
+	synctest.Test(t, func(t *testing.T) {
+		d := stillDemo()
+		get := inProcess(t, followed(t, d))
+		version := func(path string) int {
+			var list metav1.List
+			if err := json.Unmarshal(get(path).Body.Bytes(), &list); err != nil {
+				t.Error(err)
+			}
+			n, _ := strconv.Atoi(list.ResourceVersion)
+			return n
+		}
+		want := version("/api/v1/pods") + 5
+		listed := make(chan int, 1)
+		go func() { listed <- version("/api/v1/pods?resourceVersion=" + strconv.Itoa(want)) }()
+		synctest.Wait()
+		if len(listed) > 0 {
+			t.Fatal("the list returned before its resourceVersion was reached")
+		}
 		d.Advance(later(1))
-	}()
-	if got, _ := strconv.Atoi(listOf(t, s, "/api/v1/pods?resourceVersion="+strconv.Itoa(n+5)).Metadata.ResourceVersion); got < n+5 {
-		t.Errorf("LIST at %d = a list at %d", n+5, got)
-	}
+		if got := <-listed; got < want {
+			t.Errorf("LIST at %d = a list at %d", want, got)
+		}
+	})
 }
 
 func TestWatchesFromEachKindOfResourceVersion(t *testing.T) {
@@ -365,14 +378,14 @@ func TestASilentWatchShowsThatItLives(t *testing.T) {
 }
 
 func TestTimeoutSecondsEndAWatch(t *testing.T) {
-	t.Parallel()
-	s := serve(t, gate.Config{Source: followed(t, stillDemo())})
-	rv := listOf(t, s, "/api/v1/pods").Metadata.ResourceVersion
-	began := time.Now()
-	openWatch(t, s, "/api/v1/pods?watch=1&timeoutSeconds=1&resourceVersion="+rv).wantEnd()
-	if took := time.Since(began); took < time.Second {
-		t.Errorf("timeoutSeconds=1 ended the watch after %v", took)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		get := inProcess(t, followed(t, stillDemo()))
+		began := time.Now()
+		resp := get("/api/v1/pods?watch=1&timeoutSeconds=7")
+		if took := time.Since(began); took != 7*time.Second || resp.Code != 200 || strings.Contains(resp.Body.String(), `"ERROR"`) {
+			t.Errorf("timeoutSeconds=7: status %d after %v, want a clean end after 7s", resp.Code, took)
+		}
+	})
 }
 
 // API servers pretty-print for browsers; we never do.

@@ -184,22 +184,21 @@ func held(t *testing.T, at, code, secret string) {
 	}
 	all.Wait()
 
-	// A plain watch: its headers, and what it begins with, come at once.
+	// This watch is too small and quiet to fill a buffer, so a proxy that buffers would deliver nothing.
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+at+"/api/v1/pods?watch=true", nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+at+"/api/v1/namespaces?watch=true", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	asked := time.Now()
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
 	first := make([]byte, 15)
-	if _, err := io.ReadFull(resp.Body, first); err != nil || !bytes.Equal(first, []byte(`{"type":"ADDED"`)) || time.Since(asked) > 2*time.Second {
-		t.Errorf("a plain watch begins with %q after %v (%v)", first, time.Since(asked), err)
+	if _, err := io.ReadFull(resp.Body, first); err != nil || !bytes.Equal(first, []byte(`{"type":"ADDED"`)) {
+		t.Errorf("a plain watch begins with %q (%v)", first, err)
 	}
 
 	last := ""

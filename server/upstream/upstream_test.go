@@ -201,7 +201,13 @@ func TestMain(m *testing.M) {
 		}
 		fmt.Println(said)
 	case "hangs":
-		time.Sleep(2 * time.Second)
+		for range 6000 { // until the test removes its directory
+			if _, err := os.Stat(os.Getenv(asHelper + "_DIR")); err != nil {
+				return
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+		_ = os.Remove(os.Getenv(asHelper + "_DIR")) // tells the test that it waited for us
 	default:
 		os.Exit(m.Run())
 	}
@@ -236,9 +242,10 @@ func TestAFailingLoginHelperIsToldAsSuch(t *testing.T) {
 
 // F14: a login helper that never ends keeps nobody waiting for longer than the cluster might.
 func TestALoginHelperThatHangsIsGivenUp(t *testing.T) {
+	running := t.TempDir()
+	t.Setenv(asHelper+"_DIR", running)
 	c := loggingIn(t, "hangs", "Never")
 	c.listTime, c.headersTime = 50*time.Millisecond, 50*time.Millisecond
-	began := time.Now()
 	for range 3 { // those that come later wait for the first one's helper
 		if _, err := c.List(context.Background(), pods, hub.ListFrom{}); !errors.Is(err, gate.ErrCredentials) {
 			t.Errorf("List() = %v, want %v", err, gate.ErrCredentials)
@@ -247,8 +254,8 @@ func TestALoginHelperThatHangsIsGivenUp(t *testing.T) {
 	if _, err := c.Watch(context.Background(), pods, "5"); !errors.Is(err, gate.ErrCredentials) {
 		t.Errorf("Watch() = %v, want %v", err, gate.ErrCredentials)
 	}
-	if took := time.Since(began); took > 1500*time.Millisecond {
-		t.Errorf("it took %v, want four times 50 ms", took)
+	if _, err := os.Stat(running); err != nil {
+		t.Error("the requests waited for the plugin to exit")
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
