@@ -1,17 +1,18 @@
-// Types of embed.js: the element <informer-scope>, and the protocol informerscope/1 that it speaks with
-// the page in its frame. What is here stays understood under v1/.
+// Types for embed.js: the <informer-scope> web component and the informerscope/1 protocol that it
+// uses to talk to its iframe. Everything here stays compatible under v1/.
 
 export const PROTOCOL: "informerscope/1";
 
-/** Names of attributes and options that go into the frame's address as they are. */
+/** The attributes and options that are passed on to the iframe URL. */
 export const PARAMETERS: readonly string[];
 
-/** Options of a frame; the same names, also with data- in front, are attributes of the element and parameters of a link. */
+/** Options of an embed. Each is also an attribute of the web component (optionally prefixed with data-) and a link parameter. */
 export interface Options {
-  /** The lesson: its id, number or place, "dirty-and-processing", "S02", "1.2". */
+  /** The id, number or course position of the lesson: "dirty-and-processing", "S02" or "1.2". */
   scenario?: string;
+  /** A step number or a step id, such as "done". The same goes for from and to. */
   step?: number | string;
-  /** Stands at a moment of the story's own time instead, "2m30s". */
+  /** Opens the lesson at a simulated time, such as "2m30s", instead of at a step. */
   t?: string;
   from?: number | string;
   to?: number | string;
@@ -34,23 +35,20 @@ export interface Options {
   motion?: "auto" | "none";
   readonly?: boolean | "0" | "1";
   present?: boolean | "0" | "1";
-  /** Where a scenario or a trace is fetched from; another site's asks the reader first. */
+  /** The URL of a scenario or a trace. The app asks the user before it loads one from another origin. */
   src?: string;
-  /** Commands of a playground, "Add a; W1 Get". */
+  /** Playground commands, such as "Add a; W1 Get". */
   z?: string;
   [parameter: string]: unknown;
-  /** The page's address, with a slash at its end; this file's neighbour if it is left out. */
+  /** The URL of the app, with a trailing slash. Defaults to the app that embed.js came with. */
   host?: string;
-  /** What the frame is called for a screen reader. */
+  /** The accessible name of the iframe. */
   title?: string;
-  /**
-   * Takes the frame's origin away: it keeps no progress, and its server has to send
-   * Access-Control-Allow-Origin with every file.
-   */
+  /** Gives the iframe an opaque origin. It then stores no progress, and the server must send Access-Control-Allow-Origin with every file. */
   sandboxed?: boolean | "";
 }
 
-/** What is shown: sent once its picture stands on the screen, and when another lesson, engine, queue or language is. */
+/** Sent when the app has drawn its first diagram, and when the lesson, engine, queue or language changes. */
 export interface Ready {
   type: "ready";
   clientGo: string;
@@ -64,11 +62,11 @@ export interface Ready {
   lang: string;
   /** The number of the last step. */
   of?: number;
-  /** What each step of a lesson is called; the first is the state before them. */
+  /** The label of each step. Index 0 is the initial state. */
   steps?: string[];
   /** The steps at which the lesson pauses. */
   markers?: number[];
-  /** A link to the moment, outside of a frame. */
+  /** A link that opens the current step in the full app. */
   link: string;
 }
 
@@ -76,52 +74,53 @@ export interface Step {
   type: "step";
   index: number;
   of: number;
-  /** The story's own time, in ms. */
+  /** Simulated time in milliseconds. */
   t: number;
-  /** What the step is called, "Add(a)". */
+  /** The label of the step, such as "Add(a)". */
   op?: string;
-  /** Parts of the state in the notation of scenarios: q, d, p, heap, and F, S, rv, synced of an informer. */
+  /** The state in scenario notation: q, d, p and heap, plus F, S, rv and synced if there is an informer. */
   state: Record<string, string>;
-  /** The sentence that stands over the picture, in the frame's language. */
+  /** The caption, in the language of the embed. */
   narration: string;
 }
 
 export interface Marker { type: "marker"; index: number; marker: string }
 
-/** A question was answered. */
+/** Sent when the user answers a question. */
 export interface Predict {
   type: "predict";
   gate: string;
-  /** The step before which it was asked. */
+  /** The step that follows the question. */
   index: number;
-  /** The option as the lesson's file has them; 0 is the right one. */
+  /** The index of the chosen answer in the scenario file, where 0 is correct. */
   answer: number;
   correct: boolean;
 }
 
 /**
- * How high the frame would like to be at its width, px: as high as its picture needs. Sent when it is ready, and when that
- * changes. Pages around that know other protocols are told, unasked, in theirs: AMP's {sentinel: "amp", type: "embed-size",
- * width, height}, and pym.js's where the frame's address has its childId before the hash.
+ * The height in pixels that fits the diagram at the current width. Sent when the app is ready and when the height changes.
+ * The iframe also sends AMP's {sentinel: "amp", type: "embed-size", width, height} message, and the pym.js height
+ * message if its query string has a childId.
  */
 export interface Resize { type: "resize"; height: number }
 
 export interface Failure { type: "error"; message: string }
 
-/** Speaks with the page in a frame. Calls wait until it is up, and fail with the page's own words. */
+/** Controls the app in an iframe. Calls wait until the app is ready and reject with the app's error message. */
 export class Client extends EventTarget {
   constructor(frame: HTMLIFrameElement);
   readonly ready: Promise<Ready>;
   frame: HTMLIFrameElement;
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
-  seek(step: number): Promise<unknown>;
+  /** Goes to the step with this number or id. */
+  seek(step: number | string): Promise<unknown>;
   step(n?: number): Promise<unknown>;
-  /** Changes parameters of the link, such as {theme: "dark"}. */
+  /** Changes link parameters, such as {theme: "dark"}. */
   set(parameters: Record<string, string | number | boolean>): Promise<unknown>;
-  /** Shows a lesson of the course, or the text of another scenario or of a trace. */
-  load(what: string | { scenario: string; step?: number } | { text: string; name?: string }): Promise<unknown>;
-  /** Gives a command where the playhead stands, "Add c"; of a lesson that begins a what-if. */
+  /** Opens a built-in lesson, or the text of a scenario or a trace. */
+  load(what: string | { scenario: string; step?: number | string } | { text: string; name?: string }): Promise<unknown>;
+  /** Runs a command, such as "Add c", at the current step. In a lesson, this starts a what-if branch. */
   do(op: string): Promise<unknown>;
   getState(): Promise<Step>;
   close(): void;
@@ -133,13 +132,13 @@ export class Client extends EventTarget {
   addEventListener(type: "error", take: (e: CustomEvent<Failure>) => void, options?: AddEventListenerOptions | boolean): void;
 }
 
-/** The address of a frame. */
+/** Returns the iframe URL for the options. */
 export function address(options: Options, host?: string): string;
 
-/** Puts a running frame into an element. */
+/** Appends an iframe with the app to an element. */
 export function create(el: Element, options?: Options): Client;
 
-/** <informer-scope scenario step loading="click | visible | eager" …>; the events of Client arrive at it, but for resize. */
+/** <informer-scope scenario step loading="click | visible | eager" …>. It dispatches the events of Client, except resize. */
 export interface InformerScopeElement extends HTMLElement {
   client?: Client;
   start(): Client;

@@ -93,7 +93,7 @@ class InformerScope extends HTMLElement {
     if (!this.#button) {
       const b = (this.#button = document.createElement("button"));
       b.type = "button";
-      b.textContent = chinese(this) ? "▶ 一步一步地看" : "▶ Step through it";
+      b.textContent = chinese(this) ? "▶ 逐步查看" : "▶ Step through it";
       Object.assign(b.style, { position: "absolute", right: "12px", top: "12px", font: "600 16px/1.2 system-ui, sans-serif", padding: "10px 16px", border: "0", borderRadius: "6px", background: "#17202d", color: "#fff", cursor: "pointer", boxShadow: "0 1px 6px #0006" });
       b.addEventListener("click", () => { this.start(); this.client.frame.focus(); });
       this.append(b);
