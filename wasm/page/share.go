@@ -78,6 +78,9 @@ func (p *Page) shareWays(note string) []app.UI {
 			app.Select().ID("share-way").DataSet("act", "way").Body(ways...).OnChange(p.number("way", func(v float64) player.Msg { return player.ShareWay{I: int(v)} }))),
 		p.shareField("snippet", p.T("share."+way.Name), m.Fill(way.Text), note, choice),
 	}
+	for _, warning := range p.ShareWarnings() {
+		body = append(body, app.P().Role("note").DataSet("role", "share-warning").Text(warning))
+	}
 	if way.File != "" {
 		body = append(body, p.shareField("once", p.T("share.once", "file", way.File), m.Fill(way.Once), "", nil))
 	}

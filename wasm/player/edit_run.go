@@ -105,6 +105,7 @@ func (p *Player) runEnded(err error) {
 func (p *Player) showRun(run *scenarios.Run) {
 	p.stop()
 	h := &Playhead{Lesson: run.Lesson, Run: run, Engine: run.Engine, World: run.World, Speed: 1, Line: model.Played(run)}
+	p.resolveStepIDs(run.Lesson)
 	if was := p.Head; was != nil {
 		h.Speed = was.Speed
 		h.Seek(was.Step)

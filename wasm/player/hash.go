@@ -1,10 +1,13 @@
 package player
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/scenarios"
@@ -47,6 +50,10 @@ type Hash struct {
 	Predict   string // "0": questions are shown, not asked; "1": they are asked in a small frame, too
 	Present   bool   // present=1: for a projector
 	Frame     Frame  // how an author wants it shown
+
+	// StepID, FromID and ToID are step ids that take the place of Step, Frame.From and Frame.To.
+	// Parse sets them only for a scenario file; it resolves the ids of a built-in lesson itself.
+	StepID, FromID, ToID string
 }
 
 var (
@@ -144,6 +151,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	one("side", sides, &h.Side)
 	one("speed", speeds, &h.Speed)
 	one("predict", predicts, &h.Predict)
+	h.takeStepIDs(values)
 	if v, ok := values["step"]; ok {
 		n, err := strconv.Atoi(v)
 		if err != nil || n < 0 {
@@ -183,6 +191,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	}
 	if _, ok := values["step"]; ok {
 		h.Frame.At = "" // the step says it
+	}
+	if !h.File && h.StepID+h.FromID+h.ToID != "" {
+		problems = append(problems, h.resolveStepIDs(scenarios.Find(h.Lesson))...)
 	}
 	h.Present = values["present"] == "1"
 	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
@@ -254,9 +265,10 @@ func short(s string) string {
 // String prints the hash with its #, defaults left out. Parse(h.String()) is h.
 func (h Hash) String() string {
 	var parts []string
+	var last string
 	put := func(name, value string) {
 		if value != "" {
-			parts = append(parts, name+"="+url.QueryEscape(value))
+			parts, last = append(parts, name+"="+url.QueryEscape(value)), value
 		}
 	}
 	if h.Embed {
@@ -264,7 +276,9 @@ func (h Hash) String() string {
 	}
 	put("p", h.Page)
 	put("s", h.Lesson)
-	if h.Step > 0 || h.Step == 0 && (h.replays() || h.Frame.From > 0) {
+	if h.StepID != "" {
+		put("step", h.StepID)
+	} else if h.Step > 0 || h.Step == 0 && (h.replays() || h.Frame.From > 0 || h.FromID != "") {
 		put("step", strconv.Itoa(h.Step))
 	}
 	if h.Part > 0 {
@@ -299,10 +313,21 @@ func (h Hash) String() string {
 	if h.Present {
 		put("present", "1")
 	}
+	ids := map[string]string{"from": h.FromID, "to": h.ToID}
 	for _, k := range frameKeys {
-		put(k.name, k.say(h.Frame))
+		put(k.name, cmp.Or(ids[k.name], k.say(h.Frame)))
 	}
 	put("lang", h.Lang)
 	put("theme", h.Theme)
+	if endsLikeSentence(last) {
+		parts = append(parts, "")
+	}
 	return "#" + strings.Join(parts, "&")
+}
+
+// endsLikeSentence reports whether web/link.js could take the last character of an escaped value
+// for the punctuation after a link. A final "&" protects such a value.
+func endsLikeSentence(value string) bool {
+	r, _ := utf8.DecodeLastRuneInString(value)
+	return strings.ContainsRune(".>`", r) || r > unicode.MaxASCII && unicode.IsPunct(r) || r == '"' && strings.Count(value, `"`)%2 == 1
 }

@@ -45,7 +45,7 @@ type hostCall struct {
 	Protocol string            `json:"protocol"`
 	Type     string            `json:"type"` // one of hostCalls
 	ID       json.RawMessage   `json:"id"`   // comes back with the answer
-	Step     *int              `json:"step"` // of seek
+	Step     *json.RawMessage  `json:"step"` // of seek and load: a number or a step id
 	N        *int              `json:"n"`    // of step: how many, negative is back
 	Scenario string            `json:"scenario"`
 	Text     string            `json:"text"` // of load: a scenario or a trace
@@ -102,12 +102,12 @@ type hostAt struct {
 
 type hostRun struct{ page, lesson, engine, queue, lang string }
 
-var errHostLive = errors.New("live mode does not speak with the page around it")
+var errHostLive = errors.New("the embed API is not available in live mode")
 
 func (m HostSays) do(p *Player) {
 	p.quiet = true
 	if len(m.Text) > maxHostText {
-		p.tell(hostNews{Type: "error", Message: fmt.Sprintf("the message has %d bytes; at most %d are read", len(m.Text), maxHostText)})
+		p.tell(hostNews{Type: "error", Message: fmt.Sprintf("the message has %d bytes; at most %d are allowed", len(m.Text), maxHostText)})
 		return
 	}
 	var c hostCall
@@ -135,9 +135,13 @@ var hostCalls = map[string]func(*Player, hostCall) error{
 	"pause":    func(p *Player, _ hostCall) error { return p.play(false) },
 	"seek": func(p *Player, c hostCall) error {
 		if c.Step == nil {
-			return errors.New("seek: step is missing, a number")
+			return errors.New("seek: missing step; pass a step number or a step id")
 		}
-		return p.hears(Seek{*c.Step})
+		n, err := p.hostStep(p.LessonShown(), *c.Step)
+		if err != nil {
+			return err
+		}
+		return p.hears(Seek{n})
 	},
 	"step": func(p *Player, c hostCall) error {
 		n := 1
@@ -176,7 +180,7 @@ func (p *Player) obey(c hostCall) error {
 // hears does what a reader could have done.
 func (p *Player) hears(m Msg) error {
 	if p.toldOf() == nil {
-		return errors.New("there is no picture on this page")
+		return errors.New("this page has no diagram; load a lesson first")
 	}
 	p.quiet = false
 	m.do(p)
@@ -250,7 +254,11 @@ func (p *Player) hostLoads(c hostCall) error {
 	h = h.instead(c.Scenario)
 	h.Frame = frame
 	if c.Step != nil {
-		h.Step = *c.Step
+		n, err := p.hostStep(scenarios.Find(c.Scenario), *c.Step)
+		if err != nil {
+			return err
+		}
+		h.Step = n
 	}
 	return p.hostOpens(h.String())
 }
@@ -258,7 +266,7 @@ func (p *Player) hostLoads(c hostCall) error {
 // hostDoes carries out a command where the playhead stands; of a lesson that begins a what-if.
 func (p *Player) hostDoes(c hostCall) error {
 	if p.Hash.Frame.ReadOnly {
-		return errors.New("do: this frame is read only")
+		return errors.New("do: this embed is read-only")
 	}
 	l, err := sim.ParseLine(c.Op)
 	if err != nil {
@@ -270,7 +278,7 @@ func (p *Player) hostDoes(c hostCall) error {
 		}
 	}
 	if p.Head == nil || p.Head.Session == nil {
-		return errors.New("do: there is nothing here that a command could be given to")
+		return errors.New("do: commands need a lesson or the playground")
 	}
 	p.quiet = false
 	p.say(nil, false)

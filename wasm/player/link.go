@@ -14,6 +14,7 @@ import (
 // those of each other future, a line each, the first line the first future:
 //
 //	5:W2 Get; Add b     leaves the original after its step 5
+//	done:W2 Get         leaves a lesson after the step with that id
 //	1.6:Add c           leaves the first future after step 6
 //	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
 //	*                   the original is shown
@@ -103,6 +104,14 @@ func (p *Player) takeFutures(text string, either bool) {
 			return
 		}
 		s.Show(i)
+		if p.Head.Base != nil && i == 0 && isStepID(f.step) {
+			n, problems := findStep(p.Head.Base, "if", f.step)
+			if problems != nil {
+				p.reportLink(problems)
+				return
+			}
+			f.step = strconv.Itoa(n)
+		}
 		at, err := strconv.Atoi(f.step)
 		if err != nil || at < 0 || at > s.Branch().Last() {
 			p.say(tell.Message("play.badIf", "name", tell.Saying(func(tell.Teller) string { return p.BranchName(i) }), "at", visible(f.step), "of", strconv.Itoa(s.Branch().Last())), true)

@@ -35,6 +35,11 @@ func (m Opened) do(p *Player) {
 	if hash.Page == "lesson" && hash.Lesson == "" && !hash.File { // a file says itself which it is
 		p.Hash.Lesson = scenarios.List()[0].ID
 	}
+	if hash.File && hash.Page != "edit" && !p.missing() {
+		if f := p.keptFile(); f != nil {
+			p.resolveStepIDs(f.Lesson)
+		}
+	}
 	if on := p.staged(); on.same(was) {
 		on.stay()
 	} else {

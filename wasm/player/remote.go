@@ -177,6 +177,7 @@ func (p *Player) brought(f *File) {
 	if f.Lesson != nil {
 		p.Hash.Page, p.Hash.Lesson = "lesson", f.Lesson.ID
 	}
+	p.resolveStepIDs(f.Lesson)
 	p.staged().open()
 	p.takeSpeed()
 	p.standAt()

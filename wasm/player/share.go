@@ -145,7 +145,14 @@ func (p *Player) take(name, mime string, text tell.Saying, err error) {
 }
 
 // Address is the link to what is shown.
-func (p *Player) Address(embed bool) string {
+func (p *Player) Address(embed bool) string { return p.env.Base + p.shownHash(embed).String() }
+
+// shareURL is Address with step ids in place of step numbers.
+func (p *Player) shareURL(embed bool) string {
+	return p.env.Base + p.withStepIDs(p.shownHash(embed)).String()
+}
+
+func (p *Player) shownHash(embed bool) Hash {
 	h := p.Hash
 	h.Part = 0
 	p.mode().address(&h)
@@ -153,7 +160,7 @@ func (p *Player) Address(embed bool) string {
 	if h.Embed = embed; embed && h.Page == "edit" {
 		h.Page = "lesson" // a frame has no room for the text
 	}
-	return p.env.Base + h.String()
+	return h
 }
 
 // LessonShown is the lesson, or the one that a playground left; nil elsewhere.

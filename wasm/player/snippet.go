@@ -1,11 +1,10 @@
 package player
 
 import (
+	"cmp"
 	"net/url"
 	"strconv"
 	"strings"
-
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 // Way is a way to put a moment into another page: what to write there, and for some tools the file
@@ -33,11 +32,15 @@ const (
 	pictureJSX = pictureOf + `style={{ maxWidth: "100%", height: "auto" }} /></a>`
 )
 
+// iframeSandbox matches the web component's. Without allow-same-origin, the iframe could load the
+// app only from a server that sends Access-Control-Allow-Origin.
+const iframeSandbox = `sandbox="allow-scripts allow-same-origin allow-popups allow-downloads"`
+
 // Ways are all ways, in the order in which they are offered.
 var Ways = []Way{
 	{Name: "link", Text: `{link}`},
 	{Name: "markdown", Text: `[![{md.alt}]({picture})]({link})`},
-	{Name: "embed", Sized: true, Text: `<iframe src="{html.frame}" title="{html.title}" width="{w}" height="{h}" loading="lazy" sandbox="allow-scripts allow-popups" allow="fullscreen; clipboard-write" style="{style}"></iframe>`},
+	{Name: "embed", Sized: true, Text: `<iframe src="{html.frame}" title="{html.title}" width="{w}" height="{h}" loading="lazy" ` + iframeSandbox + ` allow="fullscreen; clipboard-write" style="{style}"></iframe>`},
 	{Name: "element", Runs: true, Text: element},
 	{Name: "hugo", Runs: true, Text: "{{< informer-scope{q.parameters} >}}\n" + picture + "\n{{< /informer-scope >}}",
 		File: "layouts/shortcodes/informer-scope.html", Once: `<div><informer-scope{{ range $name, $value := .Params }} {{ printf ` + "`%s=\"%s\"`" + ` $name (htmlEscape $value) | safeHTMLAttr }}{{ end }}>
@@ -67,7 +70,7 @@ export default { ...MDXComponents, InformerScope };`},
 </informer-scope></div>
 <script type="module" src="{html.element}"></script>`},
 	{Name: "reveal", Text: `<section>
-  <iframe data-src="{html.present}" title="{html.title}" sandbox="allow-scripts allow-popups" allow="fullscreen" class="r-stretch" style="width:100%;border:0"></iframe>
+  <iframe data-src="{html.present}" title="{html.title}" ` + iframeSandbox + ` allow="fullscreen" class="r-stretch" style="width:100%;border:0"></iframe>
 </section>`},
 	{Name: "slidev", Text: "---\nlayout: iframe\nurl: \"{present}\"\n---"},
 }
@@ -119,24 +122,14 @@ func (m Excerpt) Fill(template string) string {
 // Excerpt is what a snippet says of what is shown now.
 func (p *Player) Excerpt() Excerpt {
 	size := Frames[p.Share.Size]
-	m := Excerpt{Link: p.Address(false), Frame: p.Address(true), Picture: p.fileName(".svg"), Element: p.env.Base + "embed.js",
+	m := Excerpt{Link: p.shareURL(false), Frame: p.shareURL(true), Picture: cmp.Or(p.publishedImage(), p.fileName(".svg")), Element: p.appFolder() + "embed.js",
 		Title: p.Title(), Alt: p.About(), W: size[0], H: size[1]}
 	m.Parameters = parameters(m.Frame)
 	if m.Present = m.Frame; !p.Hash.Present {
 		m.Present += "&present=1"
 	}
 	if p.env.Web == Web { // a site has it beside the page, too, and pictures beside the lesson, under names that stay
-		m.Element = p.env.Base + Web + "embed.js"
-	}
-	if p.lessonOfOurs() { // its picture is served by the page; any other is the SVG that can be downloaded
-		still := p.Head.Lesson.ID + "/" + strconv.Itoa(p.Head.Step) + ".svg"
-		m.Picture = p.env.Base + p.env.Web + "dist/stills/" + still
-		if root, ok := strings.CutSuffix(p.env.Base, "v1/"); ok && p.env.Web != Web {
-			if lang := p.Lang(); lang != scenarios.Languages[0] { // whose pages lie in a folder of their own
-				root += lang + "/"
-			}
-			m.Picture = root + "s/" + still
-		}
+		m.Element = p.appFolder() + Web + "embed.js"
 	}
 	if m.Alt == "" {
 		m.Alt = m.Title
@@ -152,7 +145,7 @@ func parameters(address string) (all [][2]string) {
 	_, hash, _ := strings.Cut(address, "#")
 	for part := range strings.SplitSeq(hash, "&") {
 		name, value, _ := strings.Cut(part, "=")
-		if value, err := url.QueryUnescape(value); err == nil && !unknown[name] {
+		if value, err := url.QueryUnescape(value); err == nil && name != "" && !unknown[name] {
 			if name == "s" {
 				name = "scenario"
 			}
