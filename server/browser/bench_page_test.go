@@ -13,7 +13,6 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +24,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/evanw/esbuild/pkg/api"
 
+	"github.com/informerscope/informerscope/core/peers/page"
+	"github.com/informerscope/informerscope/internal/hardware"
 	"github.com/informerscope/informerscope/server/site"
 )
 
@@ -44,28 +45,28 @@ const (
 )
 
 var entrants = []entrant{
-	{"Informerscope: the page, at a lesson", "site/v1/#s=dirty-and-processing&step=4&predict=0",
+	{"Informerscope: a lesson in the full app", "site/v1/#s=dirty-and-processing&step=4&predict=0",
 		`document.querySelector("#boot-still img")?.naturalWidth > 0 || meter.triangles > 0`, `informerscope.running > 0 && meter.triangles > 0`, "",
 		func(p *Page) { p.Key(kb.ArrowRight) }, `document.querySelector("[data-role=position]").innerText.includes("5 of")`},
-	{"Informerscope: the element in an author's page", "element.html",
+	{"Informerscope: the web component before it is started", "element.html",
 		facade, `document.querySelector("informer-scope button")`, "",
 		func(p *Page) { Eval[bool](p, `(document.querySelector("informer-scope button").click(), true)`) }, pressed},
-	{"Informerscope: the element, from the press on its button", "element.html",
+	{"Informerscope: the web component, from the click that starts it", "element.html",
 		facade, pressed + `?.informerscope?.running > 0 && ` + pressed + `.meter.triangles > 0`, `document.querySelector("informer-scope button")`,
 		func(p *Page) {
 			Eval[bool](p, `document.querySelector("informer-scope").client.step().then(() => true)`)
 		},
 		pressed + `.document.querySelector("[data-role=position]").innerText.includes("5 of")`},
-	{"reveal.js: the lesson's pictures as slides", "deck.html",
+	{"reveal.js: the lesson's diagrams as slides", "deck.html",
 		`deck.getCurrentSlide().querySelector("img").naturalWidth > 0`, `deck.isReady()`, "",
 		func(p *Page) { p.Key(kb.ArrowRight) }, `deck.getIndices().h === 1 && deck.getCurrentSlide().querySelector("img").naturalWidth > 0`},
-	{"Mermaid: the life of a key as a diagram", "mermaid.html",
+	{"Mermaid: a state diagram of a key", "mermaid.html",
 		`document.querySelector(".mermaid svg .node")`, `window.diagram`, "",
 		func(p *Page) {
 			Eval[bool](p, `document.querySelector(".mermaid .node .nodeLabel, .mermaid .node text").dispatchEvent(new MouseEvent("click", { bubbles: true }))`)
 		},
 		`document.querySelector("#said").textContent.trim() !== ""`},
-	{"Excalidraw: the picture in an editor of drawings", "drawing.html",
+	{"Excalidraw: the diagram in a drawing editor", "drawing.html",
 		`document.querySelector("canvas.static")?.width > 300 && window.drawing?.getSceneElements().length > 5`, `document.querySelector("[data-testid=toolbar-rectangle]")`, "",
 		func(p *Page) { p.ClickAt(640, 600); p.Key("r") }, `document.querySelector("[data-testid=toolbar-rectangle]").checked`},
 }
@@ -122,6 +123,9 @@ func (s *shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		name += "index.html"
 	}
 	body := s.packed(name)
+	if r.Method == http.MethodHead {
+		body = body[:0]
+	}
 	s.mu.Lock()
 	if body != nil {
 		s.requests++
@@ -155,7 +159,9 @@ func (s *shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		through := s.free
 		s.mu.Unlock()
 		time.Sleep(time.Until(through))
-		w.Write(part)
+		if _, err := w.Write(part); err != nil {
+			return
+		}
 		w.(http.Flusher).Flush()
 	}
 }
@@ -220,7 +226,7 @@ func bundled(t *testing.T) map[string][]byte {
 		Loader: map[string]api.Loader{".woff2": api.LoaderFile},
 	})
 	if len(built.Errors) > 0 {
-		t.Fatalf("esbuild: %s; .ci/need peers brings the packages", built.Errors[0].Text)
+		t.Fatalf("esbuild: %s; tools/need peers installs the packages", built.Errors[0].Text)
 	}
 	root, err := filepath.Abs("out")
 	if err != nil {
@@ -278,7 +284,7 @@ func (s *shelf) load(t *testing.T, url string, e entrant, rest bool) (r reading)
 }
 
 // TestBenchPage measures the page, the element and three peers, served from this machine in one run, and writes
-// web/BENCHMARKS.md.
+// docs/web-performance.md.
 func TestBenchPage(t *testing.T) {
 	tree, err := today()
 	if err != nil {
@@ -319,69 +325,26 @@ func TestBenchPage(t *testing.T) {
 		return
 	}
 	var out bytes.Buffer
-	fmt.Fprintln(&out, "| page | requests | kB | later, kB | picture | ready | busy until then | picture, 10 Mbit/s | ready, 10 Mbit/s | busy in 10 s of rest | frames in them |")
+	fmt.Fprintln(&out, "| Page | Requests | kB | Later kB | First image | Ready | Busy | First image, 10 Mbit/s | Ready, 10 Mbit/s | Busy in 10 s idle | Frames in 10 s idle |")
 	fmt.Fprintln(&out, "|---|---|---|---|---|---|---|---|---|---|---|")
 	for i, e := range entrants {
 		b := best[i]
 		fmt.Fprintf(&out, "| %s | %d | %d | %d | %.0f ms | %.0f ms | %d ms | %.0f ms | %.0f ms | %d ms | %d |\n", e.name, b.requests, b.bytes/1000, b.later/1000,
 			b.picture, b.ready, b.busy.Milliseconds(), far[i].picture, far[i].ready, b.rest.Milliseconds(), b.frames)
 	}
-	fmt.Fprintln(&out, "\n| beside the page at a lesson, which is 1 | bytes | picture | ready | busy | picture, 10 Mbit/s | ready, 10 Mbit/s |")
-	fmt.Fprintln(&out, "|---|---|---|---|---|---|---|")
-	for i, e := range entrants[1:] {
-		a, b, near, slow := best[0], best[i+1], far[0], far[i+1]
-		fmt.Fprintf(&out, "| %s | %.3f | %.2f | %.2f | %.2f | %.2f | %.2f |\n", e.name, float64(b.bytes)/float64(a.bytes), b.picture/a.picture, b.ready/a.ready,
-			float64(b.busy)/float64(a.busy), slow.picture/near.picture, slow.ready/near.ready)
+	writeBenchTable(t, "page", out.String())
+}
+
+// writeBenchTable prints a table and writes it between its markers in docs/web-performance.md.
+func writeBenchTable(t *testing.T, marker, table string) {
+	t.Helper()
+	load := "unknown"
+	if averages, err := os.ReadFile("/proc/loadavg"); err == nil {
+		load = strings.Fields(string(averages))[1] // over five minutes
 	}
-	fmt.Print(out.String())
-	if err := os.WriteFile(filepath.Join(Root(t), "web/BENCHMARKS.md"), []byte(benchHead()+out.String()+benchFoot), 0o644); err != nil {
+	text := fmt.Sprintf("Measured with `make bench-page` on %s, headless Chromium with software WebGL, load average %s.\n\n%s", hardware.Describe(), load, table)
+	fmt.Print(text)
+	if err := page.Write(filepath.Join(Root(t), "docs/web-performance.md"), marker, text); err != nil {
 		t.Error(err)
 	}
 }
-
-// benchHead says what ran where, without naming the machine.
-func benchHead() string {
-	cpu := "unknown processor"
-	if info, err := os.ReadFile("/proc/cpuinfo"); err == nil {
-		if m := regexp.MustCompile(`(?m)^model name\s*: (.*)$`).FindStringSubmatch(string(info)); m != nil {
-			cpu = m[1]
-		}
-	}
-	load := "an unknown number of"
-	if said, err := os.ReadFile("/proc/loadavg"); err == nil {
-		load = strings.Fields(string(said))[1] // of five minutes
-	}
-	return fmt.Sprintf("# The page beside others\n\nWritten by `make bench-page`: %s/%s, %d × %s, headless Chromium with WebGL in software; %s programs at a time wanted to run on the machine.\n\n"+benchMeans+"\n",
-		runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), cpu, load)
-}
-
-const benchMeans = "Command: `go test -tags 'browser bench' ./server/browser -run BenchPage -v`" + `
-
-Each page is opened for the first time. Every file comes from this machine, packed by brotli as hard as it goes. *Picture* is
-when its picture is there, *ready* when a reader can do something, which each page then has to prove: it is clicked, or
-given a key. Requests and kB are until then, *later* is what it fetches afterwards. *Busy* is what the page's thread does
-until it is ready, script, layout and painting; what other threads compile does not count. Pages take turns, and the
-best of three loads counts. The columns with 10 Mbit/s are one load over such a line, with 40 ms until an answer begins. At rest,
-nobody touches the page. Times tell of this machine and of what else it does; what a page takes beside another says more.
-`
-
-const benchFoot = `
-## Why these
-
-- **reveal.js** shows the same lesson as eleven pictures on slides. That is the least that can be stepped through:
-  nothing in it can be asked, changed or compared.
-- **Mermaid** is what the docs of Kubernetes draw with. A text becomes a diagram in the reader's browser; it has one state.
-- **Excalidraw** is, like ours, a whole application that draws on a canvas and lets a reader act. It has the zones of
-  the lesson in it.
-
-They come from npm, in the versions of the lock files in .ci/peers and web/bundle, and need no network.
-
-## What stands in the way of more
-
-- **The program weighs 3 MB**, several times an editor: Go's runtime and collector, the machines, all lessons in two
-  languages, a painter on WebGL. Its first start also waits for the browser to compile it. A picture of the step stands there
-  meanwhile, and the reader's browser keeps the program for good.
-- So an author's page has **the element**: a picture and 3 kB of script until somebody presses its button.
-- WebGL runs in software here, which counts against us alone.
-- **At rest nothing runs**, no script and no animation frame, however long the page is open.
-`
