@@ -22,9 +22,6 @@
     };
   }
 
-  // Roughly what the program weighs unpacked, for the bar alone, when no header tells.
-  const GUESS = 15e6;
-
   // A frame sandboxed without allow-same-origin throws at the very name localStorage, which
   // go-app reads at start; there a stand-in lives as long as the page.
   for (const name of ["localStorage", "sessionStorage"]) {
@@ -93,8 +90,9 @@
   else if (matchMedia("(prefers-contrast: more)").matches) root.dataset.theme = "hc";
   const lang = hash.get("lang");
   if (lang && lang !== "auto") root.lang = lang;
-  if (hash.has("embed")) root.dataset.embed = "";
-  const zh = lang ? lang.startsWith("zh") : /^zh/i.test(navigator.language);
+  const embed = hash.has("embed") && !["0", "false"].includes(hash.get("embed"));
+  if (embed) root.dataset.embed = "";
+  const zh = lang && lang !== "auto" ? lang.startsWith("zh") : /^zh/i.test(navigator.language);
 
   const times = (window.informerscope = { t0, web: WEB, still: 0, fetched: 0, running: 0 });
   const safe = (s) => (/^[A-Za-z0-9_-]+$/.test(s) ? s : "");
@@ -112,35 +110,40 @@
   const read = (file) => fetch(STILLS + file).then((r) => (r.ok ? r.json() : null)).catch(() => null);
   const own = (o) => (o ? o[zh ? "zh" : "en"] : null) || [];
 
+  // painted resolves once the image is on the screen or has failed to load.
+  const painted = (img) => img.decode().then(() => {
+    times.still = performance.now();
+    return new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  }, () => {});
+
   function paint(box, file) {
-    return new Promise((done) => {
-      const img = new Image();
-      img.alt = "";
-      img.onload = () => { times.still = performance.now(); requestAnimationFrame(() => setTimeout(done, 0, true)); };
-      img.onerror = () => { img.remove(); done(false); };
-      img.src = STILLS + file;
-      box.append(img);
-    });
+    const img = new Image();
+    img.alt = "";
+    img.onerror = () => img.remove();
+    img.src = STILLS + file;
+    box.append(img);
+    return painted(img);
   }
 
-  function tell(box, text) {
-    if (!text || !box.isConnected) return;
-    const p = document.createElement("p");
-    p.id = "boot-said";
-    p.textContent = text;
-    box.before(p);
+  const brought = hash.has("src") || hash.has("iq"); // has no picture yet
+  const page = hash.get("p") || (hash.has("s") || brought ? "lesson" : hash.has("z") || hash.has("ex") ? "play" : "home");
+
+  // The lesson's steps are requested at once, while the style sheets are still loading.
+  const prerendered = page === "lesson" && !brought && !single ? readLesson() : null;
+  async function readLesson() {
+    const s = hash.get("s") || "three-adds-one-job";
+    const id = number.test(s) ? (await read("first.json"))?.lessons[s.toUpperCase()] : safe(s);
+    return { id, data: id && await read(id + (embed ? "/embed." : "/page.") + (zh ? "zh" : "en") + ".json") };
   }
 
+  let preview;
   async function lesson(box) {
-    let s = hash.get("s") || "three-adds-one-job", step = Number(safe(hash.get("step") || "0"));
-    s = number.test(s) ? (await read("first.json"))?.lessons[s.toUpperCase()] : safe(s);
-    if (!s) return;
-    const said = read(s + "/said.json").then(own);
-    if (!Number.isInteger(step) || !(await paint(box, s + "/" + step + ".svg"))) {
-      step = (await said).length - 1; // a link to the last step there is
-      if (step >= 0) await paint(box, s + "/" + step + ".svg");
-    }
-    tell(box, (await said)[step]);
+    const { id, data } = await prerendered;
+    if (!id || !box.isConnected) return;
+    // A sandboxed iframe can show an image even if the server does not let it read the steps.
+    if (!data) return paint(box, id + "/" + (Number(hash.get("step")) || 0) + ".svg");
+    preview = window.informerscopePreview({ box, lesson: data, folder: STILLS + id + "/", link: hash, embed });
+    return painted(preview.image);
   }
 
   async function course(box) {
@@ -155,11 +158,9 @@
   }
 
   function still(box) {
-    const brought = hash.has("src") || hash.has("iq"); // has no picture yet
-    const page = hash.get("p") || (hash.has("s") || hash.has("embed") || brought ? "lesson" : "home");
     box.dataset.page = page;
     switch (page) {
-      case "lesson": shown = brought ? shown : lesson(box); break;
+      case "lesson": shown = prerendered ? lesson(box) : shown; break;
       case "course": shown = course(box); break;
       case "home": case "play": shown = paint(box, page + ".svg"); break;
     }
@@ -175,7 +176,8 @@
 
   // The program comes right behind the still, or at once when there is none: compiling it
   // keeps both cores of a small machine busy.
-  const program = typeof WebAssembly === "object" ? pictured(150).then(() => fetch(PROGRAM)) : null;
+  const program = typeof WebAssembly === "object" ?
+    window.informerscopeDownload({ url: PROGRAM, inline: single, after: pictured(150), onProgress: (part) => progress(part * 0.9) }) : null;
   program?.catch(() => {}); // start() tells
 
   // Texts of links: packed with deflate, in base64 for addresses, as URL-safe as the rest of a hash.
@@ -237,26 +239,32 @@
   };
 
   // What is said before the program speaks; the program's own words stand in web/locales.
+  const republish = zh ? "如果你是本站的维护者，请重新上传 informerscope site 生成的整个目录。" :
+    "If you run this site, upload the whole folder that \"informerscope site\" writes.";
   const words = zh ? {
-    loading: (n) => "正在加载程序：" + n + "%",
-    stalled: (n) => "正在加载程序：" + n + "%。有一阵没有数据到来：请检查网络，或重新加载。",
+    loading: (n) => "正在加载应用：" + n + "%",
+    stalled: (n) => "下载停在 " + n + "%。请检查网络连接，或重新加载。",
     again: "重新加载",
-    noWasm: ["这个浏览器不能运行 WebAssembly。", "请用较新的 Firefox、Chrome、Edge 或 Safari，或为本站允许 WebAssembly。"],
-    noGo: ["页面没有构建好：缺少 web/dist/wasm_exec.js。", "请运行 make wasm，再重新加载本页。"],
-    ended: ["程序已经结束。", "请重新加载本页。浏览器的控制台说明了结束的原因。"],
-    missing: (e) => ["页面没有构建好：“" + e + "”。", "请运行 make wasm，再重新加载本页。"],
-    refused: (e) => ["浏览器拒绝运行这个程序：“" + e + "”。", "如果服务器发送了 Content-Security-Policy，它的 script-src 需要 'wasm-unsafe-eval'。"],
-    lost: (e) => ["程序没有加载完：“" + e + "”。", "请检查网络连接，再重新加载本页。"],
+    noWasm: ["此浏览器无法运行 WebAssembly。", "请使用较新的 Firefox、Chrome、Edge 或 Safari，或为本站启用 WebAssembly。"],
+    noGo: ["缺少应用文件：" + WEB + "dist/wasm_exec.js。", republish],
+    ended: ["应用已停止运行。", "请重新加载本页。原因见浏览器控制台。"],
+    missing: (e) => ["缺少应用文件：“" + e + "”。", republish],
+    refused: (e) => ["浏览器拒绝运行应用：“" + e + "”。", "如果服务器发送了 Content-Security-Policy，其 script-src 必须包含 'wasm-unsafe-eval'。"],
+    lost: (e) => ["无法加载应用：“" + e + "”。", "请检查网络连接，然后重新加载本页。"],
+    sandboxed: ["这个沙箱 iframe 无法加载应用。", "请在 iframe 的 sandbox 属性中加入 allow-same-origin，或让服务器发送响应头 Access-Control-Allow-Origin: *。如果已经设置，请检查网络连接。"],
+    file: ["无法从本地文件加载应用。", "请打开 single.html，或通过 Web 服务器访问此目录。"],
   } : {
-    loading: (n) => "Loading the program: " + n + " %",
-    stalled: (n) => "Loading the program: " + n + " %. Nothing has come for a while: check the connection, or load again.",
-    again: "Load again",
+    loading: (n) => "Loading the app: " + n + "%",
+    stalled: (n) => "The download stalled at " + n + "%. Check your connection or reload.",
+    again: "Reload",
     noWasm: ["This browser cannot run WebAssembly.", "Use a current Firefox, Chrome, Edge or Safari, or allow WebAssembly for this site."],
-    noGo: ["The page is not built: web/dist/wasm_exec.js is missing.", "Run make wasm and load the page again."],
-    ended: ["The program has ended.", "Load the page again. The browser's console says why it ended."],
-    missing: (e) => ["The page is not built: " + e + ".", "Run make wasm and load the page again."],
-    refused: (e) => ["The browser refused to run the program: " + e + ".", "If your server sends a Content-Security-Policy, its script-src needs 'wasm-unsafe-eval'."],
-    lost: (e) => ["The program could not be loaded: " + e + ".", "Check the connection and load the page again."],
+    noGo: ["An app file is missing: " + WEB + "dist/wasm_exec.js.", republish],
+    ended: ["The app has stopped.", "Reload the page. The browser console shows the cause."],
+    missing: (e) => ["An app file is missing: " + e + ".", republish],
+    refused: (e) => ["The browser refused to run the app: " + e + ".", "If your server sends a Content-Security-Policy, its script-src needs 'wasm-unsafe-eval'."],
+    lost: (e) => ["The app could not be loaded: " + e + ".", "Check your connection and reload the page."],
+    sandboxed: ["This sandboxed iframe could not load the app.", "Add allow-same-origin to the iframe's sandbox attribute, or have the server send the header Access-Control-Allow-Origin: *. If it already does, check your connection."],
+    file: ["The app cannot be loaded from a local file.", "Open single.html instead, or serve this folder with a web server."],
   };
 
   function reload() {
@@ -327,36 +335,18 @@
   times.up = new Promise((up) => {
     times.mounted = () => {
       times.running = performance.now();
+      preview?.close();
       document.getElementById("boot")?.remove();
       up();
     };
   });
   times.fail = fail;
 
-  // counted returns the response's body with its bytes counted into the bar, and the type
-  // that streaming asks for, whatever the server said. total is the unpacked size, which
-  // only our own header tells when the body is compressed.
-  function counted(resp) {
-    const total = Number(resp.headers.get("X-Unpacked-Length")) ||
-      (resp.headers.get("Content-Encoding") ? 0 : Number(resp.headers.get("Content-Length"))) || GUESS;
-    let seen = 0;
-    const count = new TransformStream({
-      transform(chunk, out) {
-        seen += chunk.byteLength;
-        progress(Math.min(seen / total, 1) * 0.9);
-        out.enqueue(chunk);
-      },
-    });
-    return new Response(resp.body.pipeThrough(count), { headers: { "Content-Type": "application/wasm" } });
-  }
-
   async function load(imports) {
-    const resp = await program;
-    if (!resp.ok) throw Object.assign(new Error("HTTP " + resp.status + " for " + PROGRAM), { status: resp.status });
-    if (WebAssembly.instantiateStreaming && resp.body && window.TransformStream) {
-      return WebAssembly.instantiateStreaming(counted(resp), imports);
-    }
-    return WebAssembly.instantiate(await resp.arrayBuffer(), imports);
+    const { url, response } = await program;
+    times.wasm = new URL(url, document.baseURI).href; // the file that a site keeps for offline use
+    if (WebAssembly.instantiateStreaming) return WebAssembly.instantiateStreaming(response, imports);
+    return WebAssembly.instantiate(await response.arrayBuffer(), imports);
   }
 
   async function start() {
@@ -383,6 +373,8 @@
         fail(words.missing(err.message));
       } else if (err instanceof WebAssembly.CompileError || /wasm-unsafe-eval|Content Security/i.test(String(err))) {
         fail(words.refused(err.message));
+      } else if (self.origin === "null" && err instanceof TypeError && !times.wasm) {
+        fail(location.protocol === "file:" ? words.file : words.sandboxed);
       } else {
         fail(words.lost(err.message || err));
       }

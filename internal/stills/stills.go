@@ -4,6 +4,7 @@
 package stills
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,7 +19,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
-	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -33,24 +33,15 @@ func Write(dir string) (n int, err error) {
 		if err := os.MkdirAll(folder, 0o755); err != nil {
 			return n, err
 		}
-		said := map[string][]string{}
 		for i := 0; i <= f.Last(); i++ {
 			p := f.Panel(i, film.Look{Lang: "en"})
 			svg := still.SVG(p.Shapes, still.Options{W: p.W, H: p.H, Margin: scene.Margin, Title: p.Title, Desc: p.Desc, Theme: "auto", Bg: true})
 			if err := os.WriteFile(filepath.Join(folder, strconv.Itoa(i)+".svg"), []byte(svg), 0o644); err != nil {
 				return n, err
 			}
-			for _, lang := range scenarios.Languages {
-				t := tell.Teller{Say: text.For(lang).Text, Lang: lang}
-				tale := t.Tale(tell.Moment{Line: f.Line, Step: i, State: f.At(i), Run: f.Run})
-				if tale == "" {
-					tale = l.Text(lang, "question")
-				}
-				said[lang] = append(said[lang], text.Plain(tale))
-			}
 			n++
 		}
-		if err := save(filepath.Join(folder, "said.json"), said); err != nil {
+		if err := writePreviews(folder, l); err != nil {
 			return n, err
 		}
 	}
@@ -99,9 +90,11 @@ func first(dir string) error {
 }
 
 func save(name string, v any) error {
-	b, err := json.Marshal(v)
-	if err != nil {
+	var b bytes.Buffer
+	out := json.NewEncoder(&b)
+	out.SetEscapeHTML(false) // Escaping would inflate the inline SVG.
+	if err := out.Encode(v); err != nil {
 		return err
 	}
-	return os.WriteFile(name, b, 0o644)
+	return os.WriteFile(name, b.Bytes(), 0o644)
 }

@@ -33,15 +33,15 @@ func TestEveryAddressHasItsFirstPicture(t *testing.T) {
 	}{
 		{"number", "#s=S02&step=4&lang=en", "", Options{}},
 		{"place", "#s=1.2&step=4&lang=en", "", Options{}},
-		{"id-zh", "#s=two-fifos&step=3&lang=zh", "还没人看，p1 又变了。", Options{Width: 390, Height: 844}},
+		{"id-zh", "#s=two-fifos&step=3&lang=zh", plainCaption("two-fifos", 3, "zh"), Options{Width: 390, Height: 844}},
 		{"last", "#s=bookmark&step=99&lang=en", "", Options{}},
-		{"embed", "#embed&s=s17&step=2&lang=en", "One delta waits.", Options{Width: 640, Height: 360}},
+		{"embed", "#embed&s=s17&step=2&lang=en", plainCaption("S17", 2, "en"), Options{Width: 640, Height: 360}},
 		{"home", "", "", Options{}},
 		{"play", "#p=play", "", Options{}},
 		{"course", "#p=course&lang=zh", "", Options{}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			c.o.Before = "const real = fetch; window.fetch = (a, ...b) => String(a).endsWith('app.wasm') ? new Promise(() => {}) : real(a, ...b);"
+			c.o.Before = holdWasm
 			p := Open(t, site.URL+"/"+c.hash, c.o)
 			if c.name == "course" {
 				p.Wait("document.querySelectorAll('#boot-still li').length > 40")
@@ -68,14 +68,16 @@ func TestAFailureAtStartIsToldInWords(t *testing.T) {
 		status           int
 		want             []string
 	}{
-		{"no program", "/web/dist/app.wasm", "not found", http.StatusNotFound, []string{"not built", "make wasm"}},
-		{"no wasm_exec.js", "/web/dist/wasm_exec.js", "", http.StatusNotFound, []string{"wasm_exec.js is missing", "make wasm"}},
-		{"server trouble", "/web/dist/app.wasm", "sorry", http.StatusBadGateway, []string{"HTTP 502", "load the page again"}},
-		{"not a program", "/web/dist/app.wasm", "<html>", http.StatusOK, []string{"refused to run", "Content-Security-Policy"}},
+		{"no program", "/web/dist/app.wasm", "not found", http.StatusNotFound, []string{"missing: HTTP 404", "informerscope site"}},
+		{"no wasm_exec.js", "/web/dist/wasm_exec.js", "", http.StatusNotFound, []string{"missing: web/dist/wasm_exec.js", "informerscope site"}},
+		{"server trouble", "/web/dist/app.wasm", "sorry", http.StatusBadGateway, []string{"HTTP 502", "reload the page"}},
+		{"an HTML page", "/web/dist/app.wasm", "<html>", http.StatusOK, []string{"is not WebAssembly"}},
+		{"not a program", "/web/dist/app.wasm", "\x00asm and no more", http.StatusOK, []string{"refused to run", "Content-Security-Policy"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			site := Serve(t)
 			site.File(c.path, c.status, "text/plain", c.body)
+			site.File(c.path+".gz", c.status, "text/plain", c.body)
 			p := Open(t, site.URL, Options{Allow: []string{"Failed to load resource", "Refused to execute script"}})
 			p.Wait("!document.getElementById('boot-error').hidden")
 			text := Eval[string](p, "document.getElementById('boot-error').textContent")
@@ -84,7 +86,7 @@ func TestAFailureAtStartIsToldInWords(t *testing.T) {
 					t.Errorf("the page says %q, want %q in it", text, w)
 				}
 			}
-			if got := Eval[string](p, "document.querySelector('#boot-error button').textContent"); got != "Load again" {
+			if got := Eval[string](p, "document.querySelector('#boot-error button').textContent"); got != "Reload" {
 				t.Errorf("the button says %q", got)
 			}
 			p.Shot("boot-" + strings.ReplaceAll(c.name, " ", "-"))
@@ -98,7 +100,7 @@ func TestAFailureAtStartIsToldInChinese(t *testing.T) {
 	site.File("/web/dist/app.wasm", http.StatusBadGateway, "text/plain", "sorry")
 	p := Open(t, site.URL+"/#s=dirty-and-processing&lang=zh", Options{Width: 390, Height: 844, Allow: []string{"Failed to load resource"}})
 	p.Wait("!document.getElementById('boot-error').hidden")
-	has(p, "#boot-error", "程序没有加载完：“HTTP 502")
+	has(p, "#boot-error", "无法加载应用：“HTTP 502")
 	has(p, "#boot-error button", "重新加载")
 	p.Shot("boot-zh")
 }
@@ -106,6 +108,7 @@ func TestAFailureAtStartIsToldInChinese(t *testing.T) {
 // slow is a program whose bytes come as the test wants.
 const slow = `window.fetch = new Proxy(fetch, {apply(f, t, args) {
 	if (!String(args[0]).includes('app.wasm')) return Reflect.apply(f, t, args);
+	if (args[1]?.method === 'HEAD') return Promise.resolve(new Response());
 	const body = new ReadableStream({start(c) { window.more = n => c.enqueue(new Uint8Array(n)); window.cut = () => c.error(new TypeError('network error')); }});
 	return Promise.resolve(new Response(body, {headers: {'Content-Type': 'application/wasm', 'Content-Length': '1000000'}}));
 }});`
@@ -116,19 +119,19 @@ func TestASlowAndABrokenDownloadAreTold(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#s=dirty-and-processing", Options{Width: 640, Height: 360, Before: slow})
 	p.Wait("window.more && document.getElementById('boot-bar')")
 	Eval[bool](p, "(more(300000), true)")
-	p.Wait("document.getElementById('boot-note')?.textContent.includes('Loading the program: 27 %')")
+	p.Wait("document.getElementById('boot-note')?.textContent.includes('Loading the app: 27%')")
 	if got := Eval[string](p, "document.getElementById('boot-bar').getAttribute('aria-valuenow')+' '+document.getElementById('boot-note').role"); got != "27 status" {
 		t.Errorf("the bar stands at %s, want 27, and the note a status", got)
 	}
 	p.Shot("boot-slow")
 	p.Wait("document.querySelector('#boot-note button')")
-	has(p, "#boot-note", "Nothing has come for a while: check the connection, or load again.")
+	has(p, "#boot-note", "The download stalled at 27%. Check your connection or reload.")
 	Eval[bool](p, "(more(300000), true)")
-	p.Wait("document.getElementById('boot-note').textContent.trim() === 'Loading the program: 54 %'")
+	p.Wait("document.getElementById('boot-note').textContent.trim() === 'Loading the app: 54%'")
 	Eval[bool](p, "(cut(), true)")
-	has(p, "#boot-error", "The program could not be loaded: ")
+	has(p, "#boot-error", "The app could not be loaded: ")
 	has(p, "#boot-error", "etwork error")
-	has(p, "#boot-error", "Check the connection and load the page again.")
+	has(p, "#boot-error", "Check your connection and reload the page.")
 	if Eval[bool](p, "!!document.getElementById('boot-note') || !!document.getElementById('boot-bar')") {
 		t.Error("it goes on to say that it loads")
 	}

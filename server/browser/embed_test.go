@@ -6,7 +6,6 @@ import (
 	"image"
 	"strings"
 	"testing"
-	"time"
 )
 
 const hostPage = `<!doctype html><title>host</title><style>body{margin:0;height:3000px}iframe{display:block;margin:100px;border:0}</style>
@@ -55,22 +54,13 @@ func TestThePageRunsInACrossOriginIsolatedHost(t *testing.T) {
 	}
 }
 
-// embedRuns waits until the embed of hostPage runs. Its document is out of reach, so the screen is the
-// proof: the loading bar is gone from its top, and there are controls below the picture, which the still
-// has not.
+// embedRuns waits until the app in hostPage's iframe has started. Only the app answers a ping; the
+// preview does not. The screenshot then shows that it has drawn its controls.
 func embedRuns(p *Page, name string) {
 	p.T.Helper()
-	end := time.Now().Add(patience)
-	for {
-		img := p.Shot(name)
-		controls := Colours(img, image.Rect(101, 410, 739, 459))
-		if _, _, b, _ := img.At(101, 101).RGBA(); b > 0x1000 && controls > 10 {
-			return
-		}
-		if time.Now().After(end) {
-			p.T.Fatal("the page did not start in the frame")
-		}
-		time.Sleep(200 * time.Millisecond)
+	p.Wait(`(document.querySelector("iframe").contentWindow.postMessage({protocol: "informerscope/1", type: "ping"}, "*"), reports.some((m) => m.type === "ready"))`)
+	if n := Colours(p.Shot(name), image.Rect(101, 410, 739, 459)); n <= 10 {
+		p.T.Fatalf("the iframe shows %d colors where its controls should be", n)
 	}
 }
 

@@ -1,0 +1,81 @@
+package stills
+
+import (
+	"fmt"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// preview is what web/preview.js needs to step through a lesson in one layout and language.
+type preview struct {
+	Engine string            `json:"engine"`
+	Queue  string            `json:"queue"`
+	Steps  []previewStep     `json:"steps"`
+	Labels map[string]string `json:"labels"`
+}
+
+type previewStep struct {
+	ID      string `json:"id,omitempty"`
+	Caption string `json:"caption"`
+	Asks    bool   `json:"asks,omitempty"` // a question comes before the next step
+	SVG     string `json:"svg,omitempty"`
+}
+
+// embedPreview plays a lesson in a 640×360 embed and records what the app shows. The diagrams are
+// inline, so a step needs no request while the WebAssembly download fills the connection.
+func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
+	p := player.New(player.Env{Text: text.In})
+	for _, m := range []player.Msg{
+		player.Preferred{Prefs: player.Prefs{Lang: lang}},
+		player.Resized{W: 640, H: 360, BoxW: 632, BoxH: 260},
+		player.Opened{Hash: "#embed&motion=none&s=" + l.ID},
+	} {
+		p.Update(time.Time{}, m)
+	}
+	if p.Head == nil {
+		return preview{}, fmt.Errorf("open lesson %s: %s", l.ID, p.Notice())
+	}
+	out := preview{Engine: p.Head.Engine, Queue: p.Head.Queue(), Labels: map[string]string{
+		"back":     p.T("page.back"),
+		"next":     p.T("page.step"),
+		"position": p.T("bio.step", "n", "{n}", "m", strconv.Itoa(len(l.Items)-1)),
+		"question": p.T("preview.question"),
+	}}
+	for n, item := range l.Items {
+		p.Update(time.Time{}, player.Seek{N: n})
+		_, _, caption := p.Headline()
+		pic, _ := p.Picture()
+		svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
+		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: film.Plain(caption), Asks: p.Gate() != nil, SVG: svg})
+	}
+	return out, nil
+}
+
+// writePreviews writes embed.LANG.json and page.LANG.json for a lesson. The full page shows the
+// STEP.svg files, so its preview has no diagrams.
+func writePreviews(folder string, l *scenarios.Lesson) error {
+	for _, lang := range scenarios.Languages {
+		v, err := embedPreview(l, lang)
+		if err != nil {
+			return err
+		}
+		if err := save(filepath.Join(folder, "embed."+lang+".json"), v); err != nil {
+			return err
+		}
+		for i := range v.Steps {
+			v.Steps[i].SVG = ""
+		}
+		if err := save(filepath.Join(folder, "page."+lang+".json"), v); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,143 @@
+// Lets the user step through a lesson's pre-rendered diagrams while the WebAssembly binary loads.
+// The current step is kept in the URL, which is how the app takes over at the same step.
+(() => {
+  "use strict";
+
+  /**
+   * @typedef {object} Step
+   * @property {string} [id]
+   * @property {string} caption
+   * @property {boolean} [asks] Whether the lesson asks a question before the next step.
+   * @property {string} [svg] The diagram. Without it, the diagram is the file N.svg.
+   */
+
+  /**
+   * A lesson in one layout and language, as internal/stills writes it.
+   * @typedef {object} Lesson
+   * @property {string} engine
+   * @property {string} queue
+   * @property {Step[]} steps
+   * @property {Record<"back" | "next" | "position" | "question", string>} labels
+   */
+
+  // An embed uses smaller type for a longer caption, as the app does. A Han character counts twice.
+  const LONG_CAPTION = 145;
+
+  /** @type {Record<string, number>} */
+  const KEYS = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+
+  /**
+   * @template {keyof HTMLElementTagNameMap} Tag
+   * @param {Tag} tag
+   * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
+   * @returns {HTMLElementTagNameMap[Tag]}
+   */
+  const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
+
+  /**
+   * Returns the step that the link opens.
+   * @param {Step[]} steps
+   * @param {URLSearchParams} link
+   */
+  function firstStep(steps, link) {
+    const name = link.get("step") ?? link.get("from") ?? "0";
+    return /^\d+$/.test(name) ? Math.min(Number(name), steps.length - 1) : Math.max(0, steps.findIndex((s) => s.id === name));
+  }
+
+  /**
+   * Reports whether the link opens the run that was pre-rendered, at a known step.
+   * @param {Lesson} lesson
+   * @param {URLSearchParams} link
+   */
+  function matches(lesson, link) {
+    return (link.get("engine") || lesson.engine) === lesson.engine && (link.get("queue") || lesson.queue) === lesson.queue &&
+      !link.has("compare") && !link.has("if") && (link.has("step") || !link.has("t"));
+  }
+
+  /**
+   * Writes the step into the URL without adding a history entry. Unlike history.replaceState,
+   * location.replace also notifies an app that has just started.
+   * @param {number} step
+   */
+  function saveStep(step) {
+    const others = location.hash.slice(1).split("&").filter((part) => part && !/^(step|part|t)=/.test(part));
+    location.replace("#" + [...others, "step=" + step].join("&"));
+  }
+
+  /**
+   * Shows the lesson with its caption and controls.
+   * @param {object} options
+   * @param {HTMLElement} options.box The element for the diagram.
+   * @param {Lesson} options.lesson
+   * @param {string} options.folder The URL of the lesson's pre-rendered files.
+   * @param {URLSearchParams} options.link
+   * @param {boolean} options.embed
+   * @returns {{ image: HTMLImageElement, close: () => void }} Call close when the app has mounted.
+   */
+  function preview({ box, lesson, folder, link, embed }) {
+    const { steps, labels } = lesson;
+    const asksQuestions = link.get("predict") !== "0" && (!embed || link.get("predict") === "1" || link.get("present") === "1");
+    const image = element("img", { alt: "" });
+    const caption = element("p", { id: "boot-said", ariaLive: "polite" });
+    const back = element("button", { id: "boot-back", type: "button", textContent: "←", ariaLabel: labels.back, title: labels.back });
+    const next = element("button", { id: "boot-next", type: "button", textContent: labels.next + " →", ariaLabel: labels.next });
+    const position = element("span", { id: "boot-position" });
+    const controls = element("div", { id: "boot-controls" });
+    let current = firstStep(steps, link);
+
+    // Stepping past a question would give its answer away, so Next waits for the app there.
+    const atQuestion = () => asksQuestions && steps[current].asks === true;
+    /** @param {number} by */
+    const canMove = (by) => current + by in steps && !(by > 0 && atQuestion());
+
+    function render() {
+      const step = steps[current];
+      image.src = step.svg ? "data:image/svg+xml," + encodeURIComponent(step.svg) : `${folder}${current}.svg`;
+      if (!step.svg && canMove(1)) element("img", { src: `${folder}${current + 1}.svg` }); // Preloads the next diagram.
+      box.ariaLabel = labels.position.replace("{n}", String(current));
+      caption.textContent = step.caption;
+      caption.classList.toggle("long", step.caption.replace(/\p{Script=Han}/gu, "..").length > LONG_CAPTION);
+      position.textContent = atQuestion() ? labels.question : box.ariaLabel;
+      back.ariaDisabled = String(!canMove(-1)); // A button with "disabled" would lose the focus.
+      next.ariaDisabled = String(!canMove(1));
+    }
+
+    /** @param {number} by */
+    function move(by) {
+      if (!canMove(by)) return;
+      current += by;
+      saveStep(current);
+      render();
+    }
+
+    /** @param {KeyboardEvent} event */
+    function onKey(event) {
+      if (!KEYS[event.key] || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      event.stopImmediatePropagation(); // The app starts listening just before it closes the preview.
+      move(KEYS[event.key]);
+    }
+
+    function close() {
+      removeEventListener("keydown", onKey, true);
+      if (!document.hasFocus() || !controls.contains(document.activeElement)) return;
+      const successor = document.querySelector(`[data-act=${document.activeElement === back ? "back" : "step"}]`);
+      if (successor instanceof HTMLElement) successor.focus({ preventScroll: true });
+    }
+
+    render();
+    box.replaceChildren(image);
+    if (!embed || link.get("narrate") !== "off") box.before(caption);
+    if (matches(lesson, link)) {
+      back.addEventListener("click", () => move(-1));
+      next.addEventListener("click", () => move(1));
+      addEventListener("keydown", onKey, true);
+      controls.append(back, next, position);
+      controls.classList.toggle("mini", embed && link.get("controls") === "mini");
+      if (!embed || link.get("controls") !== "none") box.after(controls);
+    }
+    return { image, close };
+  }
+
+  Object.assign(window, { informerscopePreview: preview });
+})();
