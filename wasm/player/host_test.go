@@ -22,7 +22,7 @@ func posts(p *Player, all ...Msg) (told []string) {
 func TestTheHostTurnsTheLanguage(t *testing.T) {
 	p := newPlayer()
 	told := posts(p, Opened{"#embed&s=dirty-and-processing&step=3"}, HostSays{`{"protocol":"informerscope/1","type":"set","set":{"lang":"zh"}}`})
-	if len(told) != 4 || !strings.Contains(told[1], "正在处理") || !strings.Contains(told[0], `"title":"1.2 同一个 key，同时在两个集合里"`) || p.Lang() != "zh" {
+	if len(told) != 4 || !strings.Contains(told[1], plain(p.Head.Run.Beat(3, "zh"))) || !strings.Contains(told[0], p.Head.Lesson.Text("zh", "title")) || p.Lang() != "zh" {
 		t.Errorf("set lang: told %q in %s", told, p.Lang())
 	}
 }
