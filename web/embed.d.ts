@@ -130,6 +130,7 @@ export class Client extends EventTarget {
   addEventListener(type: "predict", take: (e: CustomEvent<Predict>) => void, options?: AddEventListenerOptions | boolean): void;
   addEventListener(type: "resize", take: (e: CustomEvent<Resize>) => void, options?: AddEventListenerOptions | boolean): void;
   addEventListener(type: "error", take: (e: CustomEvent<Failure>) => void, options?: AddEventListenerOptions | boolean): void;
+  addEventListener(type: string, take: EventListenerOrEventListenerObject | null, options?: AddEventListenerOptions | boolean): void;
 }
 
 /** Returns the iframe URL for the options. */
