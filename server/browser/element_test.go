@@ -88,7 +88,7 @@ func TestAHostPageSpeaksWithItsFrame(t *testing.T) {
 	p.Wait("last('step').index === 1")
 	Eval[bool](p, "lesson.setAttribute('scenario', 'first-light'), true")
 	p.Wait("last('ready').scenario === 'first-light'")
-	if got := Eval[string](p, "lesson.client.do('Add').then(() => 'done', (e) => e.message)"); !strings.Contains(got, "want one key") {
+	if got := Eval[string](p, "lesson.client.do('Add').then(() => 'done', (e) => e.message)"); !strings.Contains(got, "expected one key") {
 		t.Errorf("a bad command answers %q", got)
 	}
 	if got := Eval[string](p, "lesson.client.set({view: 'top'}).then(() => 'done', (e) => e.message)"); !strings.Contains(got, "fifo") {

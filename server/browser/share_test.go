@@ -14,7 +14,13 @@ import (
 
 	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
 )
+
+// showsThirdCaption is true in JavaScript when the headline is that of step 3 of dirty-and-processing.
+func showsThirdCaption(lang string) string {
+	return `document.querySelector("[data-role=headline]")?.textContent.startsWith(` + strconv.Quote(plainCaption("dirty-and-processing", 3, lang)) + `)`
+}
 
 // taken keeps what the page downloads instead of letting the browser save it.
 const taken = `window.files = []; HTMLAnchorElement.prototype.click = new Proxy(HTMLAnchorElement.prototype.click, {apply(f, a, args) { if (!a.download) return Reflect.apply(f, a, args); files.push({name: a.download, blob: blobs[a.href]}); }});
@@ -126,10 +132,10 @@ func TestABadFileIsAnsweredInWordsAndThePictureStays(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#p=play&z=Add+a", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	has(p, headline, "a goes to the back of the queue.")
 	for _, c := range []struct{ name, text, want string }{
-		{"x.iq", "id: x\n\nupdat p1\n", `x.iq was not opened. Line 3: “unknown verb "updat" (did you mean "update"?)”.`},
-		{"x.iq", "id: x\n\nstart\n", "Line 3, on workqueue: “start: the engine workqueue has no informer: want classic, ordered, batched or atomic”."},
+		{"x.iq", "id: x\n\nupdat p1\n", `x.iq could not be opened. Line 3: “unknown verb "updat" (did you mean "update"?)”.`},
+		{"x.iq", "id: x\n\nstart\n", "Line 3, on workqueue: “start: the workqueue engine has no informer: use the engine classic, ordered, batched or atomic”."},
 		{"x.iq", "id: x\nengines: fast\n\nAdd a\n", "fast"},
-		{"x.iq", "", "Line 1: “an empty file: want header lines"},
+		{"x.iq", "", "Line 1: “the file is empty: expected header lines"},
 		{"x.jsonl", `{"format":"informerscope-trace","version":9}`, "version 9"},
 		{"x.jsonl", "{\"format\":\"informerscope-trace\",\"version\":1}\n{\"seq\":1,\"op\":\"fly\"}", "line 2"},
 		{"<img src=x onerror=alert(1)>.json", `{"kind":"Pod"}`, "<img src=x"},
@@ -139,7 +145,7 @@ func TestABadFileIsAnsweredInWordsAndThePictureStays(t *testing.T) {
 		has(p, headline, "a goes to the back of the queue.")
 	}
 	open(p, "large.iq", strings.Repeat("# a long comment\n", 70_000), true)
-	has(p, ".notice", "at most 1.0 MB")
+	has(p, ".notice", "limit of 1.0 MB")
 	if n := Eval[int](p, `document.querySelectorAll('.notice img').length`); n != 0 {
 		t.Error("a file's name became markup")
 	}
@@ -150,13 +156,13 @@ func TestRefusalsSpeakTheReadersLanguage(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	p := Open(t, site.URL+"/#p=play&lang=zh&z=Add+a%3BW1+frob%3BAdd+b", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
-	has(p, ".notice", `链接里的第 2 个命令没有执行，其后的也没有：W1 frob。原文：“unknown verb "frob": want a verb such as Add,`)
+	has(p, ".notice", text.In("zh", "play.link.refused", "n", "2", "command", "W1 frob", "why", `错误：“unknown verb "frob": expected a verb such as Add,`))
 	open(p, "x.iq", "id: x\nroot: y\n\nAdd a\n", false)
-	has(p, ".notice", `没有打开 x.iq。第 2 行：“unknown header key "root": want id, number, title,`)
+	has(p, ".notice", `无法打开 x.iq。第 2 行：“unknown header key "root": expected id, number, title,`)
 	for hash, want := range map[string]string{
-		"#lang=zh&s=three-adds-one-job&view=top":  `链接里写着 view="top"；可以是 all、workqueue、fifo、store、heap、tree。链接的其余部分照常有效。`,
-		"#lang=zh&s=three-adds-one-job&step=x":    `链接里写着 step="x"；应是从 0 起的整数。`,
-		"#lang=en&s=three-adds-one-job&view=top":  `The link says view="top"; it can be all, workqueue, fifo, store, heap, tree. The rest of the link holds.`,
+		"#lang=zh&s=three-adds-one-job&view=top":  text.In("zh", "link.other", "name", "view", "value", `"top"`, "want", "all、workqueue、fifo、store、heap、tree") + text.In("zh", "link.rest"),
+		"#lang=zh&s=three-adds-one-job&step=x":    `链接中有 step="x"，但本课没有这个步骤 ID。`,
+		"#lang=en&s=three-adds-one-job&view=top":  `The link has view="top". Valid values: all, workqueue, fifo, store, heap, tree. The rest of the link was applied.`,
 		"#lang=zh&s=three-adds-one-jop&engine=fa": "three-adds-one-job",
 	} {
 		Eval[bool](p, fmt.Sprintf(`(location.hash = %q, true)`, hash))
@@ -170,8 +176,8 @@ func TestAnOpenedScenarioSaysWhatDoesNotHold(t *testing.T) {
 	has(p, headline, "a goes to the back of the queue.")
 	const head = "id: mine\nengines: workqueue\n\nAdd a\n"
 	open(p, "mine.iq", head+"----\nq=[b]\n\nAdd c\n----\nq=[c]\n", false)
-	has(p, ".notice", "mine.iq:6 does not hold on workqueue. Expected: q=[b]. Seen: q=[a]. What can be done: “write q=[a] if that is right, or change the steps before it”. Expectations after it that do not hold: 1.")
-	has(p, ".about .proof", "was not run on client-go")
+	has(p, ".notice", "mine.iq:6: assertion failed on workqueue. Expected: q=[b]. Actual: q=[a]. Suggestion: “write q=[a] if that is correct, or change the earlier steps”. More failed assertions: 1.")
+	has(p, ".about .proof", "not been verified against client-go")
 	p.Shot("fails")
 	// Its link is dead elsewhere: the dialog says so, and offers the file first.
 	p.Click("share")
@@ -190,7 +196,7 @@ func TestAnOpenedScenarioSaysWhatDoesNotHold(t *testing.T) {
 	p.Wait(`!document.getElementById('share').open`)
 	open(p, "mine.iq", head+"----\nq=[a]\n", true)
 	p.Wait(`document.querySelector('.notice').hidden`)
-	has(p, ".about .proof", "was not run on client-go")
+	has(p, ".about .proof", "not been verified against client-go")
 }
 
 // A file that was opened over the playground leaves the way back to it.
@@ -221,16 +227,18 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	if bare := Eval[int](p, `[...document.querySelectorAll('#share textarea, #share select, #share button')].filter(e => !(e.labels && e.labels.length) && !e.ariaLabel && !e.innerText).length`); bare != 0 {
 		t.Errorf("%d controls of the dialog have no name", bare)
 	}
+	stepID := scenarios.Find("dirty-and-processing").Items[5].Beat
 	into := func(way string) {
 		p.T.Helper()
 		Eval[bool](p, `(() => { const s = document.getElementById('share-way'); s.value = [...s.options].find(o => o.text.startsWith(`+strconv.Quote(way)+`)).value; s.dispatchEvent(new Event('change', {bubbles: true})); return true })()`)
 		p.Wait(`document.querySelector('label[for=share-snippet]').innerText.startsWith(` + strconv.Quote(way) + `)`)
 	}
 	p.Wait(`document.querySelector('#share .preview').naturalWidth > 0`)
-	into("Frame")
+	has(p, "#share [data-role=share-warning]", "your own computer")
+	into("Embed")
 	p.Click("copy-snippet")
 	has(p, "#share [role=status]", "Copied.")
-	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=5`) || !strings.Contains(got, `sandbox="allow-scripts allow-popups"`) {
+	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=`+stepID) || !strings.Contains(got, `sandbox="allow-scripts allow-same-origin allow-popups allow-downloads"`) {
 		t.Errorf("the frame is %s", got)
 	}
 	into("Hugo")
@@ -247,7 +255,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	into("Link")
 	p.Click("copy-snippet")
 	has(p, "#share [role=status]", "Selected.")
-	if got := Eval[string](p, "getSelection().toString() || document.activeElement.value"); !strings.HasSuffix(got, "#p=lesson&s=dirty-and-processing&step=5&predict=0") {
+	if got := Eval[string](p, "getSelection().toString() || document.activeElement.value"); !strings.HasSuffix(got, "#p=lesson&s=dirty-and-processing&step="+stepID+"&predict=0") {
 		t.Errorf("selected is %q", got)
 	}
 	p.Click("file-svg")
@@ -302,7 +310,7 @@ func TestALinkBringsAScenario(t *testing.T) {
 	text = strings.Replace(text, "id: dirty-and-processing", "id: mine", 1)
 	site.File("/lessons/mine.iq", http.StatusOK, "text/plain; charset=utf-8", text)
 	p := Open(t, site.URL+"/#src=lessons%2Fmine.iq&step=3", Options{})
-	p.Wait(`document.querySelector("[data-role=headline]")?.innerText.startsWith("a is dirty and processing")`)
+	p.Wait(showsThirdCaption("en"))
 	p.Wait(`location.hash === "#p=lesson&s=mine&step=3&src=lessons%2Fmine.iq"`)
 
 	there := other.Shared("/mine.iq", "text/plain; charset=utf-8", text)
@@ -310,7 +318,7 @@ func TestALinkBringsAScenario(t *testing.T) {
 	refused := Open(t, site.URL+"/#src="+url.QueryEscape(there)+"&step=3", Options{Allow: []string{"Content Security Policy"}})
 	refused.Wait(`document.querySelector(".notice")?.innerText.includes("another site")`)
 	refused.Click("agree")
-	refused.Wait(`document.querySelector(".notice.bad")?.innerText.includes("lets it ask its own server alone")`)
+	refused.Wait(`document.querySelector(".notice.bad")?.innerText.includes("(connect-src) blocks other servers")`)
 	free := site.Page("/free.html", string(informerscope.IndexHTML))
 	p = Open(t, free+"#src="+url.QueryEscape(there)+"&step=3", Options{})
 	p.Wait(`document.querySelector(".notice")?.innerText.includes("another site")`)
@@ -319,13 +327,13 @@ func TestALinkBringsAScenario(t *testing.T) {
 		t.Error("another site was asked before the reader agreed")
 	}
 	p.Click("agree")
-	p.Wait(`document.querySelector("[data-role=headline]")?.innerText.startsWith("a is dirty and processing")`)
+	p.Wait(showsThirdCaption("en"))
 
 	shut := other.File("/shut.iq", http.StatusOK, "text/plain; charset=utf-8", text)
 	p = Open(t, free+"#src="+url.QueryEscape(shut)+"&step=3", Options{Allow: []string{"CORS policy", "ERR_FAILED"}})
 	p.Wait(`document.querySelector(".notice")?.innerText.includes("another site")`)
 	p.Click("agree")
-	p.Wait(`document.querySelector(".notice.bad")?.innerText.includes("answers, but without the header Access-Control-Allow-Origin")`)
+	p.Wait(`document.querySelector(".notice.bad")?.innerText.includes("does not send the CORS header Access-Control-Allow-Origin")`)
 	if hash := Eval[string](p, `location.hash`); hash != "#src="+url.QueryEscape(shut)+"&step=3" && hash != "#p=lesson&step=3&src="+url.QueryEscape(shut) {
 		t.Errorf("the file did not come, and the address is %s", hash)
 	}
@@ -335,9 +343,9 @@ func TestALinkBringsAScenario(t *testing.T) {
 		t.Errorf("a lesson packed for a link is %d characters: %.40s", len(packed), packed)
 	}
 	p = Open(t, site.URL+"/#iq="+packed+"&step=3", Options{})
-	p.Wait(`document.querySelector("[data-role=headline]")?.innerText.startsWith("a is dirty and processing")`)
+	p.Wait(showsThirdCaption("en"))
 	p = Open(t, site.URL+"/#iq="+packed[:len(packed)/2]+"&step=3", Options{})
-	p.Wait(`document.querySelector(".notice.bad")?.innerText.match(/breaks off in line [1-9][0-9], behind/)`)
+	p.Wait(`document.querySelector(".notice.bad")?.innerText.match(/cut off at line [1-9][0-9], after/)`)
 	p.Shot("cut-link")
 	p = Open(t, site.URL+"/#src=lessons%2Fnone.iq", Options{Allow: []string{"404"}})
 	p.Wait(`document.querySelector(".notice.bad")?.innerText.includes("HTTP 404")`)
@@ -356,9 +364,9 @@ func TestATranslationTravels(t *testing.T) {
 		files[ext] = strings.Replace(text, "id: dirty-and-processing", "id: mine", 1)
 		site.File("/lessons/mine"+ext, http.StatusOK, "text/plain; charset=utf-8", files[ext])
 	}
-	const (
-		english = `document.querySelector("[data-role=headline]")?.innerText.startsWith("a is dirty and processing")`
-		chinese = `document.querySelector("[data-role=headline]")?.innerText.startsWith("a 既 dirty 又 processing")`
+	var (
+		english = showsThirdCaption("en")
+		chinese = showsThirdCaption("zh")
 		asked   = `performance.getEntriesByType("resource").filter(e => e.name.includes("zh.md")).length`
 	)
 	p := Open(t, site.URL+"/#src=lessons%2Fmine.iq&step=3&lang=en", Options{}).Ready()
