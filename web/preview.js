@@ -3,10 +3,12 @@
 (() => {
   "use strict";
 
+  /** @typedef {{ Text: string, Bold: boolean, Italic: boolean, Code: boolean }} Span */
+
   /**
    * @typedef {object} Step
    * @property {string} [id]
-   * @property {string} caption
+   * @property {Span[]} caption
    * @property {boolean} [asks] Whether the lesson asks a question before the next step.
    * @property {string} [svg] The diagram. Without it, the diagram is the file N.svg.
    */
@@ -33,6 +35,14 @@
    * @returns {HTMLElementTagNameMap[Tag]}
    */
   const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
+
+  /** @param {Span} span */
+  function styled(span) {
+    const node = element(span.Code ? "code" : "span", { textContent: span.Text, className: span.Code ? "inline" : "" });
+    if (span.Bold) node.style.fontWeight = "700";
+    if (span.Italic) node.style.fontStyle = "italic";
+    return node;
+  }
 
   /**
    * Returns the step that the link opens.
@@ -95,8 +105,8 @@
       image.src = step.svg ? "data:image/svg+xml," + encodeURIComponent(step.svg) : `${folder}${current}.svg`;
       if (!step.svg && canMove(1)) element("img", { src: `${folder}${current + 1}.svg` }); // Preloads the next diagram.
       box.ariaLabel = labels.position.replace("{n}", String(current));
-      caption.textContent = step.caption;
-      caption.classList.toggle("long", step.caption.replace(/\p{Script=Han}/gu, "..").length > LONG_CAPTION);
+      caption.replaceChildren(...step.caption.map(styled));
+      caption.classList.toggle("long", (caption.textContent ?? "").replace(/\p{Script=Han}/gu, "..").length > LONG_CAPTION);
       position.textContent = atQuestion() ? labels.question : box.ariaLabel;
       back.ariaDisabled = String(!canMove(-1)); // A button with "disabled" would lose the focus.
       next.ariaDisabled = String(!canMove(1));

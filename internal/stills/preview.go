@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -23,10 +22,10 @@ type preview struct {
 }
 
 type previewStep struct {
-	ID      string `json:"id,omitempty"`
-	Caption string `json:"caption"`
-	Asks    bool   `json:"asks,omitempty"` // a question comes before the next step
-	SVG     string `json:"svg,omitempty"`
+	ID      string      `json:"id,omitempty"`
+	Caption []text.Span `json:"caption"`
+	Asks    bool        `json:"asks,omitempty"` // a question comes before the next step
+	SVG     string      `json:"svg,omitempty"`
 }
 
 // embedPreview plays a lesson in a 640×360 embed and records what the app shows. The diagrams are
@@ -54,7 +53,7 @@ func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
 		_, _, caption := p.Headline()
 		pic, _ := p.Picture()
 		svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
-		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: film.Plain(caption), Asks: p.Gate() != nil, SVG: svg})
+		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: text.Spans(caption), Asks: p.Gate() != nil, SVG: svg})
 	}
 	return out, nil
 }

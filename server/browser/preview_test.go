@@ -11,8 +11,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // holdWasm delays requests for the WebAssembly binary until releaseWasm() is called.
@@ -23,7 +23,7 @@ const holdWasm = `{
 
 func plainCaption(id string, step int, lang string) string {
 	l := scenarios.Find(id)
-	return film.Plain(l.Said(lang, l.Items[step].Beat, l.Engines[len(l.Engines)-1]))
+	return text.Plain(l.Said(lang, l.Items[step].Beat, l.Engines[len(l.Engines)-1]))
 }
 
 func TestPreviewStepsAndTheAppTakesOver(t *testing.T) {
