@@ -100,7 +100,7 @@ var selectors = []string{
 }
 
 // The hub answers as the API server does, in lists, objects, refusals and watches, up to what
-// server/README.md says.
+// docs/reference/http-api.md says.
 func TestTheHubAnswersAsTheAPIServerDoes(t *testing.T) {
 	r := startReal(t, upstream.Options{Resources: mustParse(t, "pods,nodes,namespaces,configmaps,deployments.apps,replicasets.apps")})
 	ctx := context.Background()

@@ -18,18 +18,18 @@ func Limits() []Limit {
 	kib := func(n int) string { return strconv.Itoa(n>>10) + " KiB" }
 	s := func(d time.Duration) string { return strconv.Itoa(int(d.Seconds())) + " s" }
 	return []Limit{
-		{"open watches and class connections", strconv.Itoa(maxStreams)},
-		{"concurrent list requests", strconv.Itoa(maxLists)},
-		{"time a list request may be queued", s(listPatience)},
+		{"concurrent watches and class connections", strconv.Itoa(maxStreams)},
+		{"concurrent lists", strconv.Itoa(maxLists)},
+		{"wait for a list slot", s(listPatience)},
 		{"request line", kib(maxURI)},
 		{"request headers", kib(maxHeaders)},
-		{"one query parameter", kib(maxValue)},
+		{"query parameter", kib(maxValue)},
 		{"time for a client to read a response", s(answerPatience)},
-		{"time a watch client may stall", s(writePatience)},
-		{"attendees in a class", n(room.MaxFollowers)},
-		{"one class message", kib(room.MaxFrame)},
+		{"time that a watch client may stall", s(writePatience)},
+		{"attendees per class", n(room.MaxFollowers)},
+		{"class message size", kib(room.MaxFrame)},
 		{"messages per second (attendee, presenter)", n(room.FollowerPace) + ", " + n(room.PresenterPace)},
-		{"class joins per minute from one IP address", n(room.JoinsPerMinute)},
-		{"wrong class codes per minute (one IP address, total)", n(room.WrongPerMinute) + ", " + n(room.WrongInAll)},
+		{"class joins per minute per IP address", n(room.JoinsPerMinute)},
+		{"wrong class codes per minute (per IP address, total)", n(room.WrongPerMinute) + ", " + n(room.WrongInAll)},
 	}
 }

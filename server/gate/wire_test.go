@@ -486,17 +486,17 @@ func TestARefusalNamesTheParameterAndItsValue(t *testing.T) {
 	s := serve(t, gate.Config{Source: followed(t, stillDemo())})
 	long := strings.Repeat("x", 5000)
 	for query, want := range map[string]string{
-		"foo=bar":                          `there is no query parameter "foo" (its value is "bar")`,
-		"%3Cb%3E=%22":                      `there is no query parameter "<b>" (its value is "\"")`,
-		"watch=perhaps":                    `the query parameter watch is "perhaps", which is not valid`,
-		"limit=-1":                         `the query parameter limit is "-1", which is not valid`,
-		"limit=1&limit=2":                  `the query parameter limit is given 2 times, first as "1" and then as "2": want it once`,
-		"labelSelector=a%00b":              `the query parameter labelSelector is "a\x00b", which is not valid`,
-		"labelSelector=%E2%80%AEa%20b%20c": `the query parameter labelSelector is "\u202ea b c", which is not valid`,
-		"continue=" + long:                 `the query parameter continue has 5000 bytes, "` + long[:60] + `"…: want 4096 at most`,
-		"continue=abc&resourceVersion=5":   `continue is "abc" and resourceVersion "5": the token holds its version, want no other`,
-		"watch=1&continue=abc":             `continue is "abc" on a watch: want it on a list`,
-		"a=%zz":                            `the query "a=%zz" cannot be read: want name=value&name=value, escaped as in a URL`,
+		"foo=bar":                          `unknown query parameter "foo" (value "bar")`,
+		"%3Cb%3E=%22":                      `unknown query parameter "<b>" (value "\"")`,
+		"watch=perhaps":                    `the query parameter watch has the invalid value "perhaps"`,
+		"limit=-1":                         `the query parameter limit has the invalid value "-1"`,
+		"limit=1&limit=2":                  `the query parameter limit appears 2 times ("1", "2"): specify it once`,
+		"labelSelector=a%00b":              `the query parameter labelSelector has the invalid value "a\x00b"`,
+		"labelSelector=%E2%80%AEa%20b%20c": `the query parameter labelSelector has the invalid value "\u202ea b c"`,
+		"continue=" + long:                 `the query parameter continue is 5000 bytes long ("` + long[:60] + `"…): the limit is 4096`,
+		"continue=abc&resourceVersion=5":   `continue ("abc") cannot be combined with resourceVersion ("5")`,
+		"watch=1&continue=abc":             `continue ("abc") is valid only on a list, not on a watch`,
+		"a=%zz":                            `cannot parse the query "a=%zz": expected URL-encoded name=value pairs`,
 	} {
 		resp, body := get(t, s, pods+"?"+query)
 		if got := statusOf(t, body).Message; resp.StatusCode != 400 || got != want {
@@ -504,8 +504,8 @@ func TestARefusalNamesTheParameterAndItsValue(t *testing.T) {
 		}
 	}
 	for path, want := range map[string]string{
-		"/informerscope/v1/info?x=1": `this path takes no query, and was asked with "x=1"`,
-		pods + "/a?watch=1":          `one object takes resourceVersion alone, and was asked for with "watch=1"`,
+		"/informerscope/v1/info?x=1": `this path accepts no query parameters, got "x=1"`,
+		pods + "/a?watch=1":          `a request for one object accepts only resourceVersion, got "watch=1"`,
 	} {
 		if resp, body := get(t, s, path); resp.StatusCode != 400 || statusOf(t, body).Message != want {
 			t.Errorf("GET %s = %d %s, want 400 and %q", path, resp.StatusCode, body, want)

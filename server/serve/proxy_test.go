@@ -32,7 +32,7 @@ import (
 // two hundred join at once from one address, a step reaches all of them, plain watches are not kept back, and who guesses codes
 // is refused whatever they say of their address.
 func TestSnippetsOfAProxyHoldAClass(t *testing.T) {
-	text, err := fs.ReadFile(informerscope.Docs, "web/docs/operators.md")
+	text, err := fs.ReadFile(informerscope.Docs, "web/docs/guides/deployment.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func TestSnippetsOfAProxyHoldAClass(t *testing.T) {
 	part, _, _ = strings.Cut(part, "\n## ")
 	shown := regexp.MustCompile("(?s)```\n(.*?)```").FindAllStringSubmatch(part, -1)
 	if len(shown) != 4 {
-		t.Fatalf("operators.md has %d blocks there, want the command, two of nginx's and Caddy's", len(shown))
+		t.Fatalf("guides/deployment.md has %d blocks there, want the command, two of nginx's and Caddy's", len(shown))
 	}
 	for name, setUp := range map[string]func(at, backend, temp string) (config string, command []string){
 		"nginx": func(at, backend, temp string) (string, []string) {
