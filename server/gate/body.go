@@ -3,6 +3,8 @@ package gate
 import (
 	"bytes"
 	"compress/gzip"
+	"io"
+	"net/http"
 	"sync"
 	"time"
 )
@@ -17,14 +19,49 @@ type Body struct {
 	heard  time.Time
 	once   sync.Once
 	packed []byte
+	stream func(io.Writer) error // if set, plain is unused
 }
 
 // NewBody returns a Body of compact JSON, which is the Body's from now on. heard is when the cluster last
 // said that this is so.
 func NewBody(json []byte, heard time.Time) *Body { return &Body{plain: json, heard: heard} }
 
-// JSON is the answer.
-func (b *Body) JSON() []byte { return b.plain }
+// NewStreamedBody returns a Body that is not held in memory. write produces the JSON for each
+// client. It may be called concurrently, and fails only if its writer does.
+func NewStreamedBody(write func(io.Writer) error, heard time.Time) *Body {
+	return &Body{stream: write, heard: heard}
+}
+
+// JSON returns the whole response.
+func (b *Body) JSON() []byte {
+	if b.stream == nil {
+		return b.plain
+	}
+	var whole bytes.Buffer
+	_ = b.stream(&whole) // a Buffer does not fail
+	return whole.Bytes()
+}
+
+// send writes the response. It fails only if the client disconnects or stalls.
+func (b *Body) send(w http.ResponseWriter, compress bool) error {
+	out := b.plain
+	switch {
+	case b.stream != nil && compress:
+		w.Header().Set("Content-Encoding", "gzip")
+		z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // the level is valid
+		if err := b.stream(z); err != nil {
+			return err
+		}
+		return z.Close()
+	case b.stream != nil:
+		return b.stream(w)
+	case compress && b.gzip() != nil:
+		w.Header().Set("Content-Encoding", "gzip")
+		out = b.gzip()
+	}
+	_, err := w.Write(out)
+	return err
+}
 
 // gzip is the answer packed; nil where that is not worth it.
 func (b *Body) gzip() []byte {

@@ -55,6 +55,9 @@ func (g *Gate) serveObject(w http.ResponseWriter, r *http.Request, m match) {
 
 // answer makes an answer in its turn; a slow reader of one keeps nobody else from theirs.
 func (g *Gate) answer(w http.ResponseWriter, r *http.Request, req Request, ask asker) {
+	if !g.awaitCache(w, r, req) {
+		return
+	}
 	patience := time.NewTimer(listPatience)
 	defer patience.Stop()
 	select {
@@ -78,14 +81,24 @@ func (g *Gate) answer(w http.ResponseWriter, r *http.Request, req Request, ask a
 	h.Set("Content-Type", "application/json")
 	h.Set("Vary", "Accept-Encoding")
 	h.Set(stalenessHeader, strconv.Itoa(int(max(0, time.Since(body.heard)).Seconds())))
-	out := body.plain
-	if acceptsEncoding(r, "gzip") {
-		if packed := body.gzip(); packed != nil {
-			h.Set("Content-Encoding", "gzip")
-			out = packed
-		}
+	_ = body.send(w, acceptsEncoding(r, "gzip")) // there is no client left to tell
+}
+
+// awaitCache waits until the source can serve req, before the request takes one of the maxLists
+// slots. If it returns false, the request is finished.
+func (g *Gate) awaitCache(w http.ResponseWriter, r *http.Request, req Request) bool {
+	source, ok := g.source.(cachingSource)
+	if !ok {
+		return true
 	}
-	_, _ = w.Write(out) // a client that has gone is no news
+	stale, err := source.Ready(r.Context(), req)
+	if err != nil && r.Context().Err() == nil {
+		g.problem(err, req).write(w, req.Resource.Resource, req.Name)
+	}
+	if stale != nil { // kubectl and client-go print this header
+		w.Header().Set("Warning", "299 - "+strconv.Quote("this data may be out of date: "+stale.Text))
+	}
+	return err == nil
 }
 
 // stalenessHeader says how many seconds ago the cluster last said that an answer is so.

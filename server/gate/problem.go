@@ -79,6 +79,10 @@ var (
 var (
 	ErrNotFound = &Problem{"NotFound", http.StatusNotFound, metav1.StatusReasonNotFound,
 		"the object or resource was not found", "check the name; for a custom resource, check that its CRD is installed", 0}
+	ErrNamespace = &Problem{"NamespaceNotAllowed", http.StatusForbidden, metav1.StatusReasonForbidden,
+		"the request must name one of the served namespaces", "choose a namespace listed in --only-namespaces", 0}
+	ErrNotWatchable = &Problem{"UpstreamNotWatchable", http.StatusMethodNotAllowed, metav1.StatusReasonMethodNotAllowed,
+		"this resource cannot be watched", "choose a resource from kubectl api-resources --verbs=list,watch", 0}
 	ErrExpired = &Problem{"Expired", http.StatusGone, metav1.StatusReasonExpired,
 		"the resourceVersion is too old or unknown", "list again and watch from the list's resourceVersion", 0}
 	ErrTooLarge = &Problem{string(metav1.CauseTypeResourceVersionTooLarge), http.StatusGatewayTimeout, metav1.StatusReasonTimeout,

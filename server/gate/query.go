@@ -40,6 +40,13 @@ var parameters = map[string]func(q *Query, value string) *Problem{
 		q.ResourceVersionMatch = v
 		return nil
 	},
+	"view": func(q *Query, v string) *Problem {
+		if v != ViewSummary && v != ViewCount {
+			return ErrParameterValue
+		}
+		q.View = v
+		return nil
+	},
 	"limit": func(q *Query, v string) *Problem { return readCount(&q.Limit, v) },
 	"continue": func(q *Query, v string) *Problem {
 		for _, c := range []byte(v) {
@@ -120,6 +127,8 @@ func (q Query) check() *Problem {
 		return ErrCombination
 	case q.Continue != "" && rv != "" && !isZero(rv):
 		return ErrParameter.seen("continue (%s) cannot be combined with resourceVersion (%s)", quoted(q.Continue), quoted(rv))
+	case q.Watch && q.View == ViewCount:
+		return ErrParameter.seen("view=count is valid only on a list, not on a watch")
 	case q.Watch && q.Continue != "":
 		return ErrParameter.seen("continue (%s) is valid only on a list, not on a watch", quoted(q.Continue))
 	}

@@ -23,6 +23,11 @@ type Source interface {
 	Watch(ctx context.Context, req Request) (Stream, error)
 }
 
+// cachingSource is a Source that may have to wait for its cache. See (*hub.Hub).Ready.
+type cachingSource interface {
+	Ready(ctx context.Context, req Request) (stale *Problem, err error)
+}
+
 // Stream is an open watch. It is used by one goroutine, which closes it.
 type Stream interface {
 	// Next waits for the next event. After idle without one it returns a QuietEvent. io.EOF is the normal
@@ -95,7 +100,20 @@ type Query struct {
 	AllowWatchBookmarks  bool
 	SendInitialEvents    *bool
 	TimeoutSeconds       int64
+	View                 string // one of the View constants, or "" for full objects
 }
+
+// Alternative representations of a response. They are extensions to the Kubernetes API.
+const (
+	// ViewSummary reduces each object of a list or watch to its namespace, name, uid, resourceVersion
+	// and spec.nodeName. A MODIFIED event also lists the changed field paths in "changed".
+	ViewSummary = "summary"
+	// ViewCount replaces a list with its number of objects, in total and per namespace.
+	ViewCount = "count"
+	// ViewTyped gives metadata-only objects the kind of their resource instead of
+	// PartialObjectMetadata, which kubectl cannot print. The gate selects it for kubectl.
+	ViewTyped = "typed"
+)
 
 // Info is what /informerscope/v1/info says.
 type Info struct {
@@ -109,6 +127,14 @@ type Info struct {
 	Upstream     State      `json:"upstream"`
 	Time         time.Time  `json:"time"`            // by the clock of all times here; filled in by the gate
 	Feeds        []Feed     `json:"feeds,omitempty"` // what is being followed in the cluster
+	Start        Start      `json:"start,omitzero"`
+	Namespaces   []string   `json:"namespaces,omitempty"` // if set, only these are served
+}
+
+// Start is where Live mode opens if its link does not say.
+type Start struct {
+	Resource  string `json:"resource"`            // such as "pods" or "apps/v1/deployments"
+	Namespace string `json:"namespace,omitempty"` // "" for all namespaces
 }
 
 // Feed is how one collection is followed.
@@ -120,6 +146,9 @@ type Feed struct {
 	Heard           time.Time `json:"heard,omitzero"`            // when the cluster last said something of it
 	Clients         int       `json:"clients"`
 	Trouble         string    `json:"trouble,omitempty"` // the Problem's ID for which it is not followed
+	Message         string    `json:"message,omitempty"` // the text of that Problem
+	// State is "loading", "current", "stale" (cached data is served but not updated) or "failed" (no data).
+	State string `json:"state"`
 }
 
 // State is how the connection to the cluster is.

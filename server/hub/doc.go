@@ -12,7 +12,7 @@
 // made once and shared by all who get it.
 //
 // What a resourceVersion means is what an API server's watch cache makes of it; the differences are in
-// server/README.md. When the cluster is away the feed goes on showing what it has; what came between is
+// docs/reference/http-api.md. When the cluster is away the feed goes on showing what it has; what came between is
 // made up for from the last version. Only when the cluster no longer has that version, or its history went
 // back, are watches ended with 410.
 package hub

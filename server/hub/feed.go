@@ -61,14 +61,15 @@ type chain struct {
 
 // event is a change, and the place after it. What is next is set once, then ready is closed.
 type event struct {
-	rv       uint64
-	seq      uint64        // ascending, through all histories
-	kind     string        // ADDED, MODIFIED or DELETED; "" in the place before all
-	now, was *Object       // after and before; now is the last state of one that is gone
-	reached  atomic.Uint64 // the newest rv at which this was the last event
-	lines    [3]line       // as ADDED, MODIFIED, DELETED
-	next     *event        // nil at the end of a history
-	ready    chan struct{} // closed when next is there, or will never be
+	rv        uint64
+	seq       uint64        // ascending, through all histories
+	kind      string        // ADDED, MODIFIED or DELETED; "" in the place before all
+	now, was  *Object       // after and before; now is the last state of one that is gone
+	reached   atomic.Uint64 // the newest rv at which this was the last event
+	lines     [3]line       // as ADDED, MODIFIED, DELETED
+	summaries [3]line       // the same in gate.ViewSummary
+	next      *event        // nil at the end of a history
+	ready     chan struct{} // closed when next is there, or will never be
 }
 
 // Kinds of events.
@@ -365,12 +366,16 @@ func (f *feed) await(ctx context.Context, patience time.Duration, late error, as
 func (f *feed) info() gate.Feed {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	i := gate.Feed{Resource: f.what.Resource.String(), Namespace: f.what.Namespace, Objects: len(f.objects), Clients: f.users}
+	i := gate.Feed{Resource: f.what.Resource.String(), Namespace: f.what.Namespace, Objects: len(f.objects), Clients: f.users, State: "loading"}
 	if f.synced {
+		i.State = "current"
 		i.ResourceVersion, i.Heard = strconv.FormatUint(f.rv, 10), f.heard.UTC()
 	}
 	if f.trouble != nil {
-		i.Trouble = f.trouble.ID
+		i.State, i.Trouble, i.Message = "failed", f.trouble.ID, f.trouble.Text
+		if f.synced {
+			i.State = "stale"
+		}
 	}
 	return i
 }

@@ -19,12 +19,13 @@ const (
 
 // Hub is a gate.Source for everybody who reads one cluster.
 type Hub struct {
-	ctx      context.Context
-	up       Upstream
-	log      *slog.Logger
-	sentinel time.Duration
-	silence  time.Duration
-	linger   time.Duration
+	ctx        context.Context
+	up         Upstream
+	log        *slog.Logger
+	sentinel   time.Duration
+	silence    time.Duration
+	linger     time.Duration
+	namespaces []string // see RestrictTo
 
 	mu    sync.Mutex
 	feeds map[Collection]*feed
@@ -45,13 +46,16 @@ func New(ctx context.Context, up Upstream, log *slog.Logger) *Hub {
 	return &Hub{ctx: ctx, up: up, log: log, sentinel: sentinel, silence: silence, linger: linger, feeds: map[Collection]*feed{}}
 }
 
-// Resources implements gate.Source.
-func (h *Hub) Resources() []gate.Resource { return h.up.Resources() }
-
 // Info implements gate.Source.
 func (h *Hub) Info(ctx context.Context) gate.Info {
 	info := h.up.Info(ctx)
-	info.Feeds = h.Feeds()
+	info.Feeds, info.Namespaces, info.Start = h.Feeds(), h.namespaces, h.start(info.Start.Namespace)
+	// After a network partition, a watch looks open until it times out.
+	for i := range info.Feeds {
+		if f, up := &info.Feeds[i], info.Upstream; up.State == "down" && f.State == "current" && f.Heard.Before(up.Since) {
+			f.State, f.Trouble, f.Message = "stale", up.Reason, up.Text
+		}
+	}
 	return info
 }
 
@@ -78,6 +82,13 @@ func (h *Hub) follow(ctx context.Context, req gate.Request) (*feed, error) {
 	begin := ""
 	if req.Query.Watch && req.Query.SendInitialEvents == nil && number(req.Query.ResourceVersion) > 0 {
 		begin = req.Query.ResourceVersion
+	}
+	if len(h.namespaces) > 0 {
+		what, err := h.restricted(req)
+		if err != nil {
+			return nil, err
+		}
+		return h.enter(ctx, what, begin)
 	}
 	f, err := h.enter(ctx, Collection{Resource: req.Resource}, begin)
 	if p, ok := err.(*gate.Problem); ok && p.Code == http.StatusForbidden && req.Namespace != "" {

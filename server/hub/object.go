@@ -3,6 +3,7 @@ package hub
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -19,8 +20,9 @@ const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"
 type Object struct {
 	metav1.ObjectMeta // of it namespace, name, resourceVersion and labels alone
 
-	key  string // where it stands in a list: as API servers sort, "namespace/name" or "name"
-	body []byte // its JSON, without the opening brace, kind and apiVersion: `"metadata":{…},…}`
+	key     string // where it stands in a list: as API servers sort, "namespace/name" or "name"
+	body    []byte // compact JSON without kind and apiVersion
+	summary []byte // the object in gate.ViewSummary
 }
 
 // GetObjectKind implements runtime.Object: the feed knows what its objects are.
@@ -33,23 +35,23 @@ func (o *Object) DeepCopyObject() runtime.Object { return o }
 // which are noise and may hold what the object itself does not show any more. It fails on what is no
 // object with metadata, and a resourceVersion that is no number.
 func ParseObject(raw []byte) (*Object, error) {
-	var whole, meta, annotations map[string]json.RawMessage
-	if err := json.Unmarshal(raw, &whole); err != nil {
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, raw); err != nil {
 		return nil, err
 	}
-	if err := json.Unmarshal(whole["metadata"], &meta); err != nil {
-		return nil, fmt.Errorf("metadata: %w", err)
+	whole := compact.Bytes()
+	meta := lookup(whole, "metadata")
+	if !startsWith(meta, '{') {
+		return nil, errors.New("metadata is missing or is not an object")
 	}
-	delete(meta, "managedFields")
-	if raw, ok := meta["annotations"]; ok && bytes.Contains(raw, []byte(lastApplied)) {
-		if err := json.Unmarshal(raw, &annotations); err != nil {
-			return nil, fmt.Errorf("annotations: %w", err)
-		}
-		delete(annotations, lastApplied)
-		if meta["annotations"] = encode(annotations); len(annotations) == 0 {
-			delete(meta, "annotations")
-		}
+	annotations := lookup(meta, "annotations")
+	if annotations != nil && !startsWith(annotations, '{') {
+		return nil, errors.New("annotations is not an object")
 	}
+	if annotations = rewrite(annotations, map[string][]byte{lastApplied: nil}); string(annotations) == "{}" {
+		annotations = nil
+	}
+	meta = rewrite(meta, map[string][]byte{"managedFields": nil, "annotations": annotations})
 	o := &Object{}
 	for _, field := range []struct {
 		name string
@@ -57,7 +59,7 @@ func ParseObject(raw []byte) (*Object, error) {
 	}{
 		{"namespace", &o.Namespace}, {"name", &o.Name}, {"resourceVersion", &o.ResourceVersion}, {"labels", &o.Labels},
 	} {
-		if raw, ok := meta[field.name]; ok {
+		if raw := lookup(meta, field.name); raw != nil {
 			if err := json.Unmarshal(raw, field.into); err != nil {
 				return nil, fmt.Errorf("%s: %w", field.name, err)
 			}
@@ -70,15 +72,13 @@ func ParseObject(raw []byte) (*Object, error) {
 		o.key = o.Namespace + "/" + o.Name
 		o.Namespace, o.Name = o.key[:len(o.Namespace)], o.key[len(o.Namespace)+1:]
 	}
-	delete(whole, "kind")
-	delete(whole, "apiVersion")
-	whole["metadata"] = encode(meta)
-	o.body = encode(whole)[1:]
+	o.body = rewrite(whole, map[string][]byte{"kind": nil, "apiVersion": nil, "metadata": meta})
+	o.summary = summarize(o.body)
 	return o, nil
 }
 
 // JSON is the object without its kind.
-func (o *Object) JSON() string { return "{" + string(o.body) }
+func (o *Object) JSON() string { return string(o.body) }
 
 // version is the resourceVersion as a number.
 func (o *Object) version() uint64 { return number(o.ResourceVersion) }
@@ -93,7 +93,7 @@ func (o *Object) typed(b []byte, f Form) []byte {
 	b = append(b, `","apiVersion":"`...)
 	b = append(b, f.APIVersion...)
 	b = append(b, `",`...)
-	return append(b, o.body...)
+	return append(b, o.body[1:]...)
 }
 
 // listed appends o's JSON as it stands in a list.
@@ -101,7 +101,7 @@ func (o *Object) listed(b []byte, f Form) []byte {
 	if f.Named {
 		return o.typed(b, f)
 	}
-	return append(append(b, '{'), o.body...)
+	return append(b, o.body...)
 }
 
 // At is o with another resourceVersion: as an object is told that leaves a selection.
@@ -109,14 +109,10 @@ func (o *Object) At(rv string) *Object {
 	if rv == o.ResourceVersion {
 		return o
 	}
-	var whole, meta map[string]json.RawMessage
-	if json.Unmarshal(append([]byte{'{'}, o.body...), &whole) != nil || json.Unmarshal(whole["metadata"], &meta) != nil {
-		panic("hub: what ParseObject encoded decodes")
-	}
-	meta["resourceVersion"] = encode(rv)
-	whole["metadata"] = encode(meta)
+	meta := rewrite(lookup(o.body, "metadata"), map[string][]byte{"resourceVersion": encode(rv)})
 	moved := *o
-	moved.ResourceVersion, moved.body = rv, encode(whole)[1:]
+	moved.ResourceVersion, moved.body = rv, rewrite(o.body, map[string][]byte{"metadata": meta})
+	moved.summary = summarize(moved.body)
 	return &moved
 }
 
@@ -128,19 +124,7 @@ func (o *Object) field(path string) string {
 	case "metadata.namespace":
 		return o.Namespace
 	}
-	at := json.RawMessage(append([]byte{'{'}, o.body...))
-	for _, name := range strings.Split(path, ".") {
-		var fields map[string]json.RawMessage
-		if json.Unmarshal(at, &fields) != nil || fields[name] == nil {
-			return ""
-		}
-		at = fields[name]
-	}
-	var text string
-	if json.Unmarshal(at, &text) == nil {
-		return text
-	}
-	return string(at) // a number or a boolean
+	return string(unquote(lookup(o.body, strings.Split(path, ".")...)))
 }
 
 // encode is compact JSON that leaves < > & as they are, as API servers do.

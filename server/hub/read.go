@@ -1,9 +1,9 @@
 package hub
 
 import (
+	"cmp"
 	"context"
 	"slices"
-	"strconv"
 	"sync"
 
 	"github.com/informerscope/informerscope/server/gate"
@@ -13,7 +13,7 @@ import (
 const maxLists = 64
 
 // listKey is what makes two requests for a list alike.
-type listKey struct{ namespace, labels, fields string }
+type listKey struct{ namespace, labels, fields, view string }
 
 // madeList is a list that is made once.
 type madeList struct {
@@ -29,7 +29,7 @@ func (h *Hub) List(ctx context.Context, req gate.Request) (*gate.Body, error) {
 	}
 	defer f.leave()
 	q := req.Query
-	sel, err := newSelection(req, f.metadata())
+	sel, err := f.selection(req)
 	switch {
 	case err != nil:
 		return nil, err
@@ -39,7 +39,7 @@ func (h *Hub) List(ctx context.Context, req gate.Request) (*gate.Body, error) {
 	if err := f.reach(ctx, q.ResourceVersion); err != nil {
 		return nil, err
 	}
-	key := listKey{req.Namespace, q.LabelSelector, q.FieldSelector}
+	key := listKey{req.Namespace, q.LabelSelector, q.FieldSelector, q.View}
 	if err := f.hold(ctx); err != nil {
 		return nil, err
 	}
@@ -57,13 +57,19 @@ func (h *Hub) List(ctx context.Context, req gate.Request) (*gate.Body, error) {
 			f.lists[key] = made
 		}
 	}
-	objects, rv, form, heard := f.objects, f.rv, f.form, f.heard
+	objects, rv, form, heard := f.objects, f.rv, f.formFor(req), f.heard
 	f.lent = true
 	f.mu.Unlock()
 	fresh := false
-	made.once.Do(func() { made.body, fresh = gate.NewBody(listBody(objects, sel, rv, form), heard), true })
+	made.once.Do(func() { made.body, fresh = snapshot{selected(objects, sel), rv, form, q.View, heard}.body(), true })
 	h.counts.listed(fresh)
 	return made.body, nil
+}
+
+// selection returns the objects that req selects within the feed's namespace.
+func (f *feed) selection(req gate.Request) (*selection, error) {
+	req.Namespace = cmp.Or(req.Namespace, f.what.Namespace)
+	return newSelection(req, f.metadata())
 }
 
 // metadata reports whether the objects are metadata alone.
@@ -75,29 +81,32 @@ func (f *feed) metadata() bool {
 
 const metadataKind = "PartialObjectMetadata"
 
-func listBody(objects []*Object, sel *selection, rv uint64, form Form) []byte {
-	size := 128
-	if sel.all() {
-		for _, o := range objects {
-			size += len(o.body) + 64
+// formFor returns the kind that objects have in the response to req. The caller holds f.mu.
+func (f *feed) formFor(req gate.Request) Form {
+	if req.Query.View == gate.ViewTyped && f.form.Kind == metadataKind {
+		kind := req.Resource.Kind
+		if api, ok := f.hub.Describe(req.Resource); ok {
+			kind = api.Kind
 		}
+		return Form{Kind: kind, APIVersion: req.Resource.APIVersion(), Named: true}
 	}
-	b := make([]byte, 0, size)
-	b = append(b, `{"kind":"`+form.Kind+`List","apiVersion":"`+form.APIVersion+`","metadata":{"resourceVersion":"`...)
-	b = strconv.AppendUint(b, rv, 10)
-	b = append(b, `"},"items":[`...)
-	first := true
-	for _, o := range objects {
-		if !sel.has(o) {
-			continue
-		}
-		if !first {
-			b = append(b, ',')
-		}
-		first = false
-		b = o.listed(b, form)
+	return f.form
+}
+
+// Ready waits until req can be served from the cache. If the cache is not being updated,
+// stale says why.
+func (h *Hub) Ready(ctx context.Context, req gate.Request) (stale *gate.Problem, err error) {
+	f, err := h.follow(ctx, req)
+	if err != nil {
+		return nil, err
 	}
-	return append(b, `]}`...)
+	defer f.leave()
+	if err := f.reach(ctx, req.Query.ResourceVersion); err != nil {
+		return nil, err
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.trouble, nil
 }
 
 // Get implements gate.Source.
@@ -122,7 +131,7 @@ func (h *Hub) Get(ctx context.Context, req gate.Request) (*gate.Body, error) {
 	if !found {
 		return nil, gate.ErrNotFound
 	}
-	return gate.NewBody(f.objects[i].typed(nil, f.form), f.heard), nil
+	return gate.NewBody(f.objects[i].typed(nil, f.formFor(req)), f.heard), nil
 }
 
 // selected are the objects that sel has; the slice is the caller's.

@@ -86,6 +86,3 @@ func (s *selection) has(o *Object) bool {
 	}
 	return true
 }
-
-// all reports whether nothing is left out.
-func (s *selection) all() bool { return s.namespace == "" && s.labels.Empty() && len(s.fields) == 0 }

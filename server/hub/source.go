@@ -59,7 +59,7 @@ func (s *source) Watch(o metav1.ListOptions) (watch.Interface, error) {
 // client stands at, if one does: it need not list again because we were started anew.
 func (s *source) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	f := s.feed
-	from := ListFrom{RV: o.ResourceVersion, Limit: o.Limit, Continue: o.Continue}
+	from := ListFrom{RV: o.ResourceVersion, Limit: o.Limit, Continue: o.Continue, cache: f}
 	page, err := Page{}, error(gate.ErrExpired)
 	if err := s.wait(ctx); err != nil {
 		return nil, err

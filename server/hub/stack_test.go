@@ -57,6 +57,7 @@ type setup struct {
 	authority bool   // in a file of its own
 	resources string
 	metadata  bool
+	only      []string         // see RestrictTo
 	token     string           // that clients need
 	http1     bool             // to the cluster
 	times     [2]time.Duration // of the hub, see SetTimes
@@ -112,7 +113,7 @@ clusters: [{name: c, cluster: {server: "https://cluster", ` + authority + `}}], 
 		t.Fatal(err)
 	}
 	ctx, end := context.WithCancel(context.Background())
-	st.hub = hub.New(ctx, st.cluster, log)
+	st.hub = hub.New(ctx, st.cluster, log).RestrictTo(as.only...)
 	if as.times[0] > 0 {
 		st.hub.SetTimes(as.times[0], as.times[1])
 	}

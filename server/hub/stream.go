@@ -16,6 +16,7 @@ type stream struct {
 	resource  gate.Resource
 	form      Form
 	bookmarks bool
+	view      string
 
 	initial []*Object // still to be sent as ADDED
 	end     string    // of the bookmark that ends them; "" is none
@@ -37,7 +38,7 @@ func (h *Hub) Watch(ctx context.Context, req gate.Request) (gate.Stream, error) 
 
 func (f *feed) watch(ctx context.Context, req gate.Request) (gate.Stream, error) {
 	q := req.Query
-	sel, err := newSelection(req, f.metadata())
+	sel, err := f.selection(req)
 	if err != nil {
 		return nil, err
 	}
@@ -53,10 +54,11 @@ func (f *feed) watch(ctx context.Context, req gate.Request) (gate.Stream, error)
 		return nil, err
 	}
 	defer f.mu.Unlock()
-	s := &stream{feed: f, selection: sel, resource: req.Resource, form: f.form, bookmarks: q.AllowWatchBookmarks, at: f.last}
+	s := &stream{feed: f, selection: sel, resource: req.Resource, form: f.formFor(req), view: q.View, bookmarks: q.AllowWatchBookmarks, at: f.last}
 	switch {
 	case streaming, q.SendInitialEvents == nil && rv == 0: // which are the same to an API server
-		s.initial, s.end = selected(f.objects, sel), strconv.FormatUint(f.rv, 10)
+		s.initial, s.end = f.objects, strconv.FormatUint(f.rv, 10)
+		f.lent = true // Next applies the selection, outside the lock
 	case rv == 0: // from now on
 	case rv < f.first.rv:
 		return &ended{f: f, resource: req.Resource.Resource}, nil
@@ -70,10 +72,12 @@ func (f *feed) watch(ctx context.Context, req gate.Request) (gate.Stream, error)
 
 // Next implements gate.Stream.
 func (s *stream) Next(ctx context.Context, idle time.Duration) (gate.Event, error) {
-	if len(s.initial) > 0 {
+	for len(s.initial) > 0 {
 		o := s.initial[0]
 		s.initial = s.initial[1:]
-		return gate.Event{Line: eventLine(added, o, s.form), RV: o.ResourceVersion}, nil
+		if s.selection.has(o) {
+			return gate.Event{Line: s.line(added, o, nil), RV: o.ResourceVersion}, nil
+		}
 	}
 	if rv := s.end; rv != "" {
 		s.end, s.initial = "", nil
@@ -118,12 +122,19 @@ func (s *stream) Close() { s.feed.leave() }
 // selected, at the version at which it left.
 func (s *stream) convert(e *event) (gate.Event, bool) {
 	is, was := e.kind != deleted && s.selection.has(e.now), s.selection.has(e.was)
-	which, kind := &e.lines[0], added
+	lines := &e.lines
+	switch s.view {
+	case gate.ViewSummary:
+		lines = &e.summaries
+	case gate.ViewTyped:
+		lines = new([3]line) // too rare to share between clients
+	}
+	which, kind := &lines[0], added
 	switch {
 	case is && was:
-		which, kind = &e.lines[1], modified
+		which, kind = &lines[1], modified
 	case was:
-		which, kind = &e.lines[2], deleted
+		which, kind = &lines[2], deleted
 	case !is:
 		return gate.Event{}, false
 	}
@@ -132,9 +143,17 @@ func (s *stream) convert(e *event) (gate.Event, bool) {
 		if kind == deleted && e.kind != deleted {
 			o = e.was.At(e.now.ResourceVersion)
 		}
-		which.text = eventLine(kind, o, s.form)
+		which.text = s.line(kind, o, e.was)
 	})
 	return gate.Event{Line: which.text, RV: e.now.ResourceVersion}, true
+}
+
+// line encodes an event in the stream's view.
+func (s *stream) line(kind string, o, previous *Object) []byte {
+	if s.view == gate.ViewSummary {
+		return summaryLine(kind, o, previous)
+	}
+	return eventLine(kind, o, s.form)
 }
 
 // eventLine is an event as it goes to clients.

@@ -1,6 +1,7 @@
 package hub
 
 import (
+	"bytes"
 	"context"
 
 	"github.com/informerscope/informerscope/server/gate"
@@ -34,6 +35,21 @@ type ListFrom struct {
 	Exact    bool   // RV itself
 	Limit    int64  // 0 is no limit
 	Continue string // the token of the page before
+
+	cache *feed
+}
+
+// Reuse returns the cached object if it is identical to o, and otherwise o. An Upstream that calls
+// it for each item it reads avoids holding two copies of a collection during a relist.
+func (l ListFrom) Reuse(o *Object) *Object {
+	if f := l.cache; f != nil {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		if i, found := f.find(o.key); found && bytes.Equal(f.objects[i].body, o.body) {
+			return f.objects[i]
+		}
+	}
+	return o
 }
 
 // Page is a page of a list.

@@ -34,6 +34,7 @@ type Cluster struct {
 	client       *http.Client
 	base         *url.URL
 	context      string
+	namespace    string
 	insecure     bool
 	metadataOnly bool
 	resources    []gate.Resource
@@ -52,6 +53,9 @@ type Cluster struct {
 // Resources implements hub.Upstream.
 func (c *Cluster) Resources() []gate.Resource { return c.resources }
 
+// Namespace returns the namespace of the kubeconfig context, or "" if it sets none.
+func (c *Cluster) Namespace() string { return c.namespace }
+
 // Info implements hub.Upstream. It asks the cluster for its version when nothing has been heard for a while.
 func (c *Cluster) Info(ctx context.Context) gate.Info {
 	c.mu.Lock()
@@ -63,7 +67,8 @@ func (c *Cluster) Info(ctx context.Context) gate.Info {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return gate.Info{Source: "cluster", Context: c.context, Version: c.version, MetadataOnly: c.metadataOnly, Insecure: c.insecure, Upstream: c.state}
+	return gate.Info{Source: "cluster", Context: c.context, Version: c.version, MetadataOnly: c.metadataOnly, Insecure: c.insecure, Upstream: c.state,
+		Start: gate.Start{Namespace: c.namespace}}
 }
 
 func (c *Cluster) probe(ctx context.Context) {

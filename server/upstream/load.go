@@ -88,7 +88,7 @@ func Load(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
-	c.context, c.insecure = name, cfg.Insecure
+	c.context, c.namespace, c.insecure = name, raw.Contexts[name].Namespace, cfg.Insecure
 	c.log.Info("using cluster", "context", name, "server", cfg.Host, "auth", auth, "insecure", cfg.Insecure)
 	return c, c.lookUp()
 }

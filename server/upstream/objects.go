@@ -26,25 +26,13 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 		q.Set("limit", strconv.FormatInt(from.Limit, 10))
 	}
 	set(q, "continue", from.Continue)
-	var list struct {
-		Metadata struct {
-			ResourceVersion string `json:"resourceVersion"`
-			Continue        string `json:"continue"`
-		} `json:"metadata"`
-		Items []json.RawMessage `json:"items"`
-	}
-	if err := c.read(ctx, target(of), q.Encode(), c.accept(true), &list); err != nil {
+	page := hub.Page{Form: c.form(of.Resource)}
+	err := c.read(ctx, target(of), q.Encode(), c.accept(true), func(dec *json.Decoder) error { return c.decodeList(dec, from, &page) })
+	if err != nil {
 		return hub.Page{}, err
 	}
-	page := hub.Page{Form: c.form(of.Resource), RV: list.Metadata.ResourceVersion, Continue: list.Metadata.Continue, Items: make([]*hub.Object, len(list.Items))}
 	if _, err := strconv.ParseUint(page.RV, 10, 64); err != nil {
 		return hub.Page{}, c.failed(ctx, gate.ErrNotKubernetes, err)
-	}
-	for i, raw := range list.Items {
-		var err error
-		if page.Items[i], err = c.parse(raw); err != nil {
-			return hub.Page{}, c.failed(ctx, gate.ErrNotKubernetes, err)
-		}
 	}
 	return page, nil
 }
@@ -83,7 +71,8 @@ func (c *Cluster) Identity(ctx context.Context) (string, error) {
 			UID string `json:"uid"`
 		} `json:"metadata"`
 	}
-	err := c.read(ctx, "/api/v1/namespaces/kube-system", "", "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json", &ns)
+	err := c.read(ctx, "/api/v1/namespaces/kube-system", "", "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json",
+		func(dec *json.Decoder) error { return dec.Decode(&ns) })
 	return ns.Metadata.UID, err
 }
 
@@ -96,14 +85,14 @@ func (c *Cluster) form(r gate.Resource) hub.Form {
 }
 
 // read reads a whole answer: one that breaks off is an error, however politely it was broken off.
-func (c *Cluster) read(ctx context.Context, path, query, accept string, into any) error {
+func (c *Cluster) read(ctx context.Context, path, query, accept string, decode func(*json.Decoder) error) error {
 	resp, err := c.get(ctx, path, query, accept)
 	if err != nil {
 		return err
 	}
 	defer resp.Body.Close()
 	dec := json.NewDecoder(resp.Body)
-	err = dec.Decode(into)
+	err = decode(dec)
 	if err == nil {
 		// Reading on to the end shows a body that is longer, or cut short, and lets the connection be used again.
 		if _, more := dec.Token(); !errors.Is(more, io.EOF) {
@@ -116,7 +105,7 @@ func (c *Cluster) read(ctx context.Context, path, query, accept string, into any
 		return nil
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
 		return c.failed(ctx, gate.ErrSlow, err)
-	case errors.As(err, &shape):
+	case errors.As(err, &shape), errors.Is(err, errNotAList):
 		return c.failed(ctx, gate.ErrNotKubernetes, err)
 	}
 	return c.failed(ctx, gate.ErrIncomplete, err)

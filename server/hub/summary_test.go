@@ -1,0 +1,80 @@
+package hub
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+)
+
+func TestChangedPaths(t *testing.T) {
+	parse := func(rv int, spec string) *Object {
+		o, err := ParseObject(fmt.Appendf(nil, `{"metadata":{"name":"a","resourceVersion":"%d"},"spec":%s}`, rv, spec))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return o
+	}
+	deep := func(v string) string { return strings.Repeat("[", 100) + v + strings.Repeat("]", 100) }
+	for _, row := range [][3]string{
+		{`{"a":1,"b":2}`, `{"b":2, "a":1}`, ""},
+		{`{"a":1,"b":2}`, `{"b":3,"c":{"d":4}}`, "spec.a spec.b spec.c"},
+		{`[{"x":1},{"x":1,"y":"]"}]`, `[{"x":2},{"x":2,"y":"]"}]`, "spec[].x"},
+		{`[1]`, `[0,1]`, "spec"},
+		{`{"a\"b":[]}`, `{"a\"b":{}}`, `spec.a"b`},
+		{deep("1"), deep("2"), "spec" + strings.Repeat("[]", maxChangedDepth-1)},
+	} {
+		if got := strings.Join(changedPaths(parse(1, row[0]), parse(2, row[1])), " "); got != row[2] {
+			t.Errorf("%s to %s: got %q, want %q", row[0], row[1], got, row[2])
+		}
+	}
+	many := map[int]int{}
+	for i := range 100 {
+		many[i] = i
+	}
+	if n := len(changedPaths(parse(1, `{}`), parse(2, string(encode(many))))); n != maxChangedPaths {
+		t.Errorf("got %d paths, want %d", n, maxChangedPaths)
+	}
+}
+
+// FuzzScanner checks that slicing JSON gives the same values as encoding/json.
+func FuzzScanner(f *testing.F) {
+	for _, seed := range []string{`{}`, `[[],{},1]`, `{"b":"\\","":null,"\u0061":[true,"\"}],:"]}`, `{"a":1,"a":2}`,
+		`{"metadata":{"name":"a","uid":7,"resourceVersion":"1","annotations":null},"spec":{"nodeName":["x"]}}`} {
+		f.Add(seed)
+	}
+	var decode func(b []byte) any
+	decode = func(b []byte) (v any) {
+		switch b[0] {
+		case '{':
+			object := map[string]any{}
+			for m := range members(rewrite(b, nil)) {
+				object[string(m.name())] = decode(m.value)
+			}
+			return object
+		case '[':
+			array := []any{}
+			for _, e := range elements(b) {
+				array = append(array, decode(e))
+			}
+			return array
+		}
+		_ = json.Unmarshal(b, &v) // a failure shows as a difference
+		return v
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if o, err := ParseObject([]byte(text)); err == nil && (!json.Valid(o.body) || !json.Valid(o.summary)) {
+			t.Errorf("invalid JSON: %s, %s", o.body, o.summary)
+		}
+		var b bytes.Buffer
+		var want any
+		if json.Compact(&b, []byte(strings.ToValidUTF8(text, "?"))) != nil || json.Unmarshal(b.Bytes(), &want) != nil {
+			return
+		}
+		if got := decode(b.Bytes()); !reflect.DeepEqual(got, want) {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	})
+}
