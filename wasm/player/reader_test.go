@@ -209,7 +209,7 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 		p.Update(noon, ShareWay{i})
 		return p.Excerpt().Fill(p.Way().Text)
 	}
-	if got := snippet("embed"); !strings.Contains(got, `src="https://example.org/#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=4&amp;lang=en"`) || !strings.Contains(got, "aspect-ratio:16/9") {
+	if got := snippet("embed"); !strings.Contains(got, `src="https://example.org/#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=merge&amp;lang=en"`) || !strings.Contains(got, "aspect-ratio:16/9") {
 		t.Errorf("the frame is %q", got)
 	}
 	p.Update(noon, ShareSize{2})
@@ -223,10 +223,10 @@ func TestLinksLeadToTheMoment(t *testing.T) {
 	if got := snippet("markdown"); !strings.Contains(got, "](https://example.org/web/dist/stills/dirty-and-processing/4.svg)](https://example.org/#p=lesson&s=dirty") {
 		t.Errorf("the picture for Markdown is %q", got)
 	}
-	if got, want := snippet("element"), `<div><informer-scope scenario="dirty-and-processing" step="4" lang="en">`; !strings.HasPrefix(got, want) || !strings.Contains(got, `src="https://example.org/web/embed.js"`) {
+	if got, want := snippet("element"), `<div><informer-scope scenario="dirty-and-processing" step="merge" lang="en">`; !strings.HasPrefix(got, want) || !strings.Contains(got, `src="https://example.org/web/embed.js"`) {
 		t.Errorf("the element is %q, want it to begin %q", got, want)
 	}
-	if got := snippet("slidev"); !strings.Contains(got, `url: "https://example.org/#embed&p=lesson&s=dirty-and-processing&step=4&lang=en&present=1"`) {
+	if got := snippet("slidev"); !strings.Contains(got, `url: "https://example.org/#embed&p=lesson&s=dirty-and-processing&step=merge&lang=en&present=1"`) {
 		t.Errorf("the slide is %q", got)
 	}
 	// The element shows lessons of the page's own only: elsewhere its ways are not offered.
