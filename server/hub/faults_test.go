@@ -379,8 +379,8 @@ var faults = []fault{
 		s.happen("DELETED", object{resource: "pods", namespace: "d", name: "never", uid: "x"})
 		s.happen("MODIFIED", object{resource: "pods", namespace: "d", name: "b", uid: "b-102", rv: 102}) // as it was
 		wait(time.Second)
-		c.saw(want2("ADDED new@103 MODIFIED a@104 DELETED new@105 MODIFIED b@102"))
-		i.was("add a@101#a-101, add b@102#b-102, add new@103#n, update a@101#a-101 to a@104#a-101, delete new@105#n, update b@102#b-102 to b@102#b-102")
+		c.saw(want2("ADDED new@103 MODIFIED a@104 DELETED new@105"))
+		i.was("add a@101#a-101, add b@102#b-102, add new@103#n, update a@101#a-101 to a@104#a-101, delete new@105#n")
 	}},
 	{ids: "F22 R3 R4 R5", name: "streaming lists that have no end", run: func(t *testing.T, s *stack) {
 		i := s.informer(podsOf, true, "")

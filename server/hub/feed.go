@@ -185,8 +185,11 @@ func (f *feed) Update(obj any) error {
 	o := obj.(*Object)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.own()
 	i, found := f.find(o.key)
+	if found && o.version() <= f.objects[i].version() || !found && f.deletedSince(o) {
+		return nil // a duplicate, or out of order
+	}
+	f.own()
 	if !found {
 		f.objects = slices.Insert(f.objects, i, o)
 		f.happened(added, o, nil)
@@ -198,12 +201,26 @@ func (f *feed) Update(obj any) error {
 	return nil
 }
 
+// deletedSince reports whether o, which is not cached, is an old state of a deleted object.
+func (f *feed) deletedSince(o *Object) bool {
+	rv := o.version()
+	if rv > f.rv {
+		return false
+	}
+	for e := f.first.next; e != nil; e = e.next {
+		if e.kind == deleted && e.rv >= rv && e.now.key == o.key {
+			return true
+		}
+	}
+	return rv <= f.first.rv
+}
+
 // Delete implements cache.ReflectorStore. An object that is not there was deleted before.
 func (f *feed) Delete(obj any) error {
 	o := obj.(*Object)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if i, found := f.find(o.key); found {
+	if i, found := f.find(o.key); found && o.version() >= f.objects[i].version() {
 		f.own()
 		was := f.objects[i]
 		f.objects = slices.Delete(f.objects, i, i+1)
@@ -271,6 +288,9 @@ func (f *feed) tell() {
 func (f *feed) failed(p *gate.Problem) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if p != nil && p.ID == gate.ErrExpired.ID && !f.synced {
+		return // the Reflector retries the first list at once
+	}
 	if f.trouble != p {
 		f.trouble = p
 		f.tell()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"sync"
 	"syscall"
@@ -19,10 +18,11 @@ import (
 )
 
 const (
-	silence  = 90 * time.Second // without a byte, bookmarks included, a watch is taken for dead
-	askAgain = 30 * time.Second // after an answer that will not soon be another: 403, 404
-	atOnce   = time.Second      // a watch that ends so soon without a word was none
-	endless  = 10 * time.Second // after one, so that a cluster which does nothing but open and close is asked thrice in it
+	silence   = 90 * time.Second // without a byte, bookmarks included, a watch is taken for dead
+	askAgain  = 30 * time.Second // after an answer that will not soon be another: 403, 404
+	atOnce    = time.Second      // a watch that ends so soon without a word was none
+	probation = 5 * time.Second  // how long a quiet watch must last to clear the error of the previous watch
+	endless   = 10 * time.Second // after one, so that a cluster which does nothing but open and close is asked thrice in it
 )
 
 // source is the cluster as a Reflector wants it, for one history of it.
@@ -33,6 +33,7 @@ type source struct {
 	hold    time.Time // nothing is asked before
 	listed  bool
 	watched bool
+	failing bool // the last watch failed, and no watch has worked since
 }
 
 // objectList is a page of a list, as a Reflector reads it.
@@ -107,9 +108,11 @@ func (s *source) WatchWithContext(ctx context.Context, o metav1.ListOptions) (wa
 	s.feed.hub.counts.asked(ctx, "watch", s.feed.what.Resource.String(), err)
 	if err != nil {
 		cancel()
-		return nil, s.failed(ctx, err, true)
+		return nil, s.failed(ctx, err, false)
 	}
-	s.feed.failed(nil)
+	if !s.isFailing() {
+		s.feed.failed(nil)
+	}
 	w := &watching{source: s, from: from, ctx: inner, cancel: cancel, events: make(chan watch.Event)}
 	go w.run()
 	return w, nil
@@ -135,16 +138,33 @@ func (s *source) wait(ctx context.Context) error {
 func (s *source) pause(d time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.hold = time.Now().Add(d)
+	if until := time.Now().Add(d); until.After(s.hold) {
+		s.hold = until
+	}
 }
 
-// failed notes err and makes the error of it by which a Reflector does the right thing: what keeps a
-// watch from being opened is no reason to list again, unless the version has expired or the answer was
-// no.
-func (s *source) failed(ctx context.Context, err error, watch bool) error {
+func (s *source) isFailing() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.failing
+}
+
+// setFailing records whether watches are failing, and returns the previous value.
+func (s *source) setFailing(failing bool) (was bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	was, s.failing = s.failing, failing
+	return was
+}
+
+// failed records err and converts it for the Reflector, which backs off and then relists, or watches
+// again after a 429. If resume is set, the API server is down as a whole. That is reported as a
+// refused connection, after which the Reflector also watches again without a relist.
+func (s *source) failed(ctx context.Context, err error, resume bool) error {
 	var p *gate.Problem
 	if !errors.As(err, &p) {
 		if ctx.Err() == nil {
+			s.feed.failed(gate.ErrInternal)
 			s.feed.hub.log.Error("list or watch failed", "resource", s.feed.what.Resource.String(), "err", err)
 		}
 		return err
@@ -157,19 +177,17 @@ func (s *source) failed(ctx context.Context, err error, watch bool) error {
 	case http.StatusNotFound:
 		s.feed.forget(p)
 		pause = askAgain
-	case http.StatusForbidden:
+	case http.StatusForbidden, http.StatusMethodNotAllowed:
 		pause = askAgain
 		fallthrough
 	default:
-		if p.ID != gate.ErrExpired.ID {
-			s.feed.failed(p)
-		}
+		s.feed.failed(p)
 	}
 	if p.ID != gate.ErrThrottled.ID && p.Code >= http.StatusInternalServerError {
 		pause = 0 // the Reflector has its own, which grows
 	}
 	s.pause(pause)
-	if watch && (p.Code >= http.StatusInternalServerError || p.Code == http.StatusTooManyRequests) {
+	if resume && (p.Code >= http.StatusInternalServerError || p.Code == http.StatusTooManyRequests) {
 		return fmt.Errorf("%w: %w", p, syscall.ECONNREFUSED)
 	}
 	return &apierrors.StatusError{ErrStatus: p.Status(s.feed.what.Resource.Resource, "")}
@@ -214,60 +232,4 @@ func (s *source) turned(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	return f.hub.another(ctx), nil
-}
-
-// watching hands the events of an Upstream's watch to a Reflector.
-type watching struct {
-	source *source
-	from   Watch
-	ctx    context.Context
-	cancel context.CancelFunc
-	events chan watch.Event
-}
-
-// Stop implements watch.Interface.
-func (w *watching) Stop() { w.cancel() }
-
-// ResultChan implements watch.Interface.
-func (w *watching) ResultChan() <-chan watch.Event { return w.events }
-
-func (w *watching) run() {
-	defer close(w.events)
-	defer w.from.Close()
-	defer w.cancel()
-	opened, silent := time.Now(), true
-	for ; ; silent = false {
-		ev, err := w.next()
-		var p *gate.Problem
-		switch {
-		case errors.Is(err, io.EOF) && silent && time.Since(opened) < atOnce:
-			w.source.pause(endless)
-			return
-		case errors.As(err, &p) && p.Code == http.StatusGone:
-			status := p.Status(w.source.feed.what.Resource.Resource, "")
-			w.send(watch.Event{Type: watch.Error, Object: &status})
-			return
-		case err != nil:
-			return // the Reflector opens the next one where this one broke off
-		}
-		if !w.send(watch.Event{Type: watch.EventType(ev.Type), Object: ev.Object}) {
-			return
-		}
-	}
-}
-
-// next is the next event of a watch that is not dead.
-func (w *watching) next() (Event, error) {
-	ctx, cancel := context.WithTimeout(w.ctx, w.source.feed.hub.silence)
-	defer cancel()
-	return w.from.Next(ctx)
-}
-
-func (w *watching) send(ev watch.Event) bool {
-	select {
-	case w.events <- ev:
-		return true
-	case <-w.ctx.Done():
-		return false
-	}
 }

@@ -42,12 +42,13 @@ type Cluster struct {
 	listTime     time.Duration
 	headersTime  time.Duration
 
-	probing sync.Mutex // held by the one probe
-
 	mu      sync.Mutex
 	state   gate.State
 	heard   time.Time // when the state was last confirmed
 	version string
+	// unconfirmed is set if the state is "down" because of a failure that may affect only one resource.
+	unconfirmed bool
+	probing     chan struct{} // closed when the running probe ends; nil if none is running
 }
 
 // Resources implements hub.Upstream.
@@ -59,11 +60,17 @@ func (c *Cluster) Namespace() string { return c.namespace }
 // Info implements hub.Upstream. It asks the cluster for its version when nothing has been heard for a while.
 func (c *Cluster) Info(ctx context.Context) gate.Info {
 	c.mu.Lock()
-	stale := time.Since(c.heard) > freshFor || c.version == ""
+	if c.probing == nil && (time.Since(c.heard) > freshFor || c.version == "" || c.unconfirmed) {
+		c.probing = make(chan struct{})
+		go c.probe(context.WithoutCancel(ctx))
+	}
+	probing := c.probing
 	c.mu.Unlock()
-	if stale && c.probing.TryLock() {
-		c.probe(ctx)
-		c.probing.Unlock()
+	if probing != nil {
+		select {
+		case <-probing:
+		case <-ctx.Done():
+		}
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -75,11 +82,14 @@ func (c *Cluster) probe(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, probeTime)
 	defer cancel()
 	var v apiversion.Info
-	if err := c.getJSON(ctx, "/version", &v); err == nil {
-		c.mu.Lock()
+	err := c.getJSON(ctx, "/version", &v)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err == nil {
 		c.version = v.GitVersion
-		c.mu.Unlock()
 	}
+	close(c.probing)
+	c.probing, c.unconfirmed = nil, false
 }
 
 // getJSON gets a path that no client chose.

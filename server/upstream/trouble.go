@@ -43,7 +43,7 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 	if c.state.State == now.State {
 		now.Since = c.state.Since
 	}
-	c.state = now
+	c.state, c.unconfirmed = now, now.State == "down"
 }
 
 // classify says what kind of trouble kept a request from being answered.
@@ -108,6 +108,8 @@ func problemOf(code int, st metav1.Status) *gate.Problem {
 		return gate.ErrForbidden
 	case http.StatusNotFound:
 		return gate.ErrNotFound
+	case http.StatusMethodNotAllowed:
+		return gate.ErrNotWatchable
 	case http.StatusGone:
 		return gate.ErrExpired
 	case http.StatusUnprocessableEntity:

@@ -100,6 +100,11 @@ func (w *watch) Next(ctx context.Context) (hub.Event, error) {
 				return hub.Event{}, io.EOF // between two events
 			case r.err != nil:
 				return hub.Event{}, w.cluster.failed(w.ctx, gate.ErrIncomplete, r.err)
+			case r.event.Type == "BOOKMARK":
+				if o, err := w.cluster.parse(r.event.Object); err == nil {
+					return hub.Event{Type: r.event.Type, Object: o}, nil
+				}
+				continue // a bookmark without a resourceVersion carries no information
 			case slices.Contains(known, r.event.Type):
 				return w.convert(r)
 			}
@@ -125,7 +130,7 @@ func (w *watch) convert(r read) (hub.Event, error) {
 		return hub.Event{}, p
 	}
 	o, err := w.cluster.parse(r.event.Object)
-	if err == nil && o.Name == "" && r.event.Type != "BOOKMARK" {
+	if err == nil && o.Name == "" {
 		err = errors.New("object has no name")
 	}
 	if err != nil {
