@@ -79,7 +79,7 @@ func TestAComparisonAsksItsQuestions(t *testing.T) {
 		}
 		p.Key(rightKey(t, "half-replaced", 4))
 		at(p, 4, 6, "en")
-		p.Wait(`[...document.querySelectorAll('.ask.done')].some(e=>e.checkVisibility() && e.innerText.startsWith('Right.') && (innerWidth === 1920 || e.innerText.includes('1 of 1')))`) // a room keeps no score
+		p.Wait(`[...document.querySelectorAll('.ask.done')].some(e=>e.checkVisibility() && e.innerText.startsWith('Correct.') && (innerWidth === 1920 || e.innerText.includes('1 of 1')))`) // a room keeps no score
 		p.Key(kb.ArrowLeft)
 		at(p, 3, 6, "en")
 		p.Key(kb.ArrowRight) // it was answered

@@ -33,7 +33,7 @@ func typesInto(p *Page, text string) {
 // written, and the address brings all of it again.
 func TestAScenarioIsPlayedAsItIsTyped(t *testing.T) {
 	p := editor(t, "", Options{})
-	has(p, headline, "Nobody waits")
+	has(p, headline, "The queue is empty")
 	const head = "id: x\nengines: classic atomic\nworkers: W1\nserver: p1@5\n\n"
 	typesInto(p, head+"start\n\nrun until list\n----\nF=[p1:Added@5]")
 	at(p, 2, 2, "en")
@@ -41,8 +41,8 @@ func TestAScenarioIsPlayedAsItIsTyped(t *testing.T) {
 	Eval[bool](p, `(document.querySelector('.marks button').click(), true)`)
 	p.Wait(`document.activeElement.matches('.cm-content') && document.querySelector('#edit-text').selectionStart === ` + editText + `.indexOf('F=')`)
 	p.Click("run-all")
-	has(p, ".ran", "classic: does not hold: 1.")
-	has(p, ".ran", "atomic: does not hold: 1.")
+	has(p, ".ran", "classic: failed assertions: 1.")
+	has(p, ".ran", "atomic: failed assertions: 1.")
 	p.Click("fill")
 	p.Wait(editText + `.includes('classic: F=[p1:[Replaced@5]]\natomic: F=[ReplacedAll(5 p1@5)]')`)
 	p.Wait(editText + `.includes('start\n----\nq=[]')`)

@@ -123,7 +123,7 @@ func gifOfSomeSteps(t *testing.T, cut bool) {
 	p.Shot("film")
 	p.Click("film-gif")
 	name, data := bytesOf(p, 1)
-	has(p, "#share .said", "informerscope-dirty-and-processing-2-4.gif goes to your downloads.")
+	has(p, "#share .said", "Downloading informerscope-dirty-and-processing-2-4.gif.")
 	if name != "informerscope-dirty-and-processing-2-4.gif" {
 		t.Errorf("the film is called %q", name)
 	}
@@ -209,7 +209,7 @@ func TestAFilmCanBeStopped(t *testing.T) {
 	p.Wait(`window.go`)
 	p.Shot("film-making")
 	p.Click("film-stop")
-	has(p, "#share .said", "Stopped. Nothing was saved.")
+	has(p, "#share .said", "Canceled. Nothing was saved.")
 	p.Wait(`document.querySelector('[data-act=film-gif]') && !document.querySelector('#share progress')`)
 	Eval[bool](p, `(window.go(), Image.prototype.decode = async function () {}, true)`)
 	p.Click("film-gif") // another one is not disturbed by it
@@ -223,13 +223,13 @@ func TestWhatCannotBeFilmedIsSaid(t *testing.T) {
 	site := Serve(t)
 	p := filming(t, site.URL, Options{Width: 1280, Height: 800, Before: `delete window.VideoEncoder;`}, 2, 3)
 	p.Click("film-webm")
-	has(p, "#share .said", "This browser does not make a WebM")
+	has(p, "#share .said", "WebM export needs HTTPS and a browser that supports it")
 	p.Click("film-gif")
 	bytesOf(p, 1)
 	site.File("/web/dist/film.js", http.StatusNotFound, "text/plain", "not built")
 	p = filming(t, site.URL, Options{Width: 1280, Height: 800, Allow: []string{"film.js", "404"}}, 2, 3)
 	p.Click("film-gif")
-	has(p, "#share .said", "What makes moving pictures could not be loaded")
+	has(p, "#share .said", "Could not load the animation exporter")
 }
 
 // Of what was done in the playground a GIF is made as of a lesson: a picture of each step that rests, and some between.

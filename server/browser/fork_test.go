@@ -23,7 +23,7 @@ func TestUndoTakesCommandsOfThePlaygroundBackAndRedoDoesThemAgain(t *testing.T) 
 	for _, act := range []string{"add", "get-W1", "add"} {
 		p.Click(act)
 	}
-	has(p, headline, "One more pass is owed for a.")
+	has(p, headline, "a is marked dirty again.")
 	p.Click("undo")
 	has(p, headline, "W1 takes a.")
 	key := func(js string) {
@@ -35,7 +35,7 @@ func TestUndoTakesCommandsOfThePlaygroundBackAndRedoDoesThemAgain(t *testing.T) 
 	key(`key: 'Z', shiftKey: true`)
 	has(p, headline, "W1 takes a.")
 	p.Click("redo")
-	has(p, headline, "One more pass is owed for a.")
+	has(p, headline, "a is marked dirty again.")
 	p.Wait(`document.querySelector('[data-act=redo]').disabled`)
 	// The link holds the session: a reload shows the same.
 	before := shown(p)
@@ -58,10 +58,10 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	p.Wait(`document.querySelector('[data-act=done-W1]') && !document.querySelector('[data-act=done-W1]').disabled`)
 	p.Click("done-W1") // in the lesson ten more events come first
 	at(p, 4, 4, "en")
-	has(p, headline, "a goes to the back of the queue again.")
+	has(p, headline, "Done requeues a.")
 	has(p, "[data-role=changed]", "processing\n{a:W1} → {}")
 	has(p, "[data-role=fork]", "W1 Done a")
-	has(p, ".apart", "original: in dirty and processing (W1) · here: in queue, place 1")
+	has(p, ".apart", "original: in dirty and processing (W1) · here: in the queue, position 1")
 	ghost := Eval[[]float64](p, `informerscope.where('other:key:a')`)
 	here := Eval[[]float64](p, `informerscope.where('key:a')`)
 	if len(ghost) != 2 || len(here) != 2 || ghost[0] < here[0]+50 {
@@ -143,7 +143,7 @@ func TestAnActionInThePastOfThePlaygroundBeginsAWhatIf(t *testing.T) {
 	}
 	p.Click("back")
 	at(p, 2, 3, "en")
-	has(p, "[data-role=fork]", "begins a what-if")
+	has(p, "[data-role=fork]", "starts a new branch")
 	p.Click("fail-W1")
 	at(p, 3, 3, "en")
 	has(p, ".apart", "original: in no set · here: waiting, due in 5ms")
@@ -154,7 +154,7 @@ func TestAnActionInThePastOfThePlaygroundBeginsAWhatIf(t *testing.T) {
 	}
 	p.Click("back")
 	p.Click("add")
-	has(p, ".notice", "8 what-ifs already")
+	has(p, ".notice", "already have 8 branches")
 }
 
 // What a lesson drew into its side does not stay behind in the playground's.

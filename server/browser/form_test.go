@@ -40,7 +40,7 @@ func TestAFormIsWrittenAsItIsFilledIn(t *testing.T) {
 	p.Wait(written + ` === 'add-handler late=observe,resync=5m' && document.querySelector('.form .wrong').innerText === ''`)
 	p.Key(kb.Enter)
 	at(p, 1, 1, "en")
-	has(p, headline, "A handler registers.")
+	has(p, headline, "A handler is registered.")
 	p.Wait(`location.hash.includes('late%3Dobserve%2Cresync%3D5m')`)
 	Eval[bool](p, `(document.querySelector('[data-verb=remove-handler]').click(), true)`)
 	p.Wait(written + ` === 'remove-handler h1' && document.querySelectorAll('[data-act="fill-handler"] option').length === 2`)
@@ -68,7 +68,7 @@ func TestAHeaderLineOfTheSettingsBeginsAnew(t *testing.T) {
 	Eval[bool](p, `(document.querySelector('[data-act=give]').click(), true)`)
 	p.Wait(`location.hash.includes('set=transform')`)
 	at(p, 2, 2, "en")
-	has(p, ".notice", "commands given again: 2")
+	has(p, ".notice", "Commands replayed: 2")
 	Eval[bool](p, `(document.querySelector('[data-act=without]').click(), true)`)
 	p.Wait(`!location.hash.includes('set=')`)
 }

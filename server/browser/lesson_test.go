@@ -123,15 +123,15 @@ func TestHoverSaysWhereAKeyIsAndClickOpensItsStory(t *testing.T) {
 	x, y := tokenAt(p, "a")
 	bx, by := tokenAt(p, "b")
 	p.Move(bx, by)
-	p.Wait(`document.querySelector('.card').innerText.includes('no. 1 in the queue')`)
+	p.Wait(`document.querySelector('.card').innerText.includes('position 1 in the queue')`)
 	p.Move(x, y)
 	p.Wait(`document.querySelector('.card').innerText.includes('W1')`)
 	p.Move(5, 5)
 	p.Wait(`getComputedStyle(document.querySelector('.card')).display === 'none'`)
 	p.Move(x, y)
 	p.Wait(`document.querySelector('.card').innerText.includes('W1')`)
-	if card := Eval[string](p, `document.querySelector('.card').innerText`); !strings.Contains(card, "one more pass is owed") {
-		t.Errorf("the card of a says %q, want that one more pass is owed", card)
+	if card := Eval[string](p, `document.querySelector('.card').innerText`); !strings.Contains(card, "needs another reconcile") {
+		t.Errorf("the card of a says %q, want that needs another reconcile", card)
 	}
 	p.ClickAt(x, y)
 	p.Wait(`document.querySelector('.inspect h2') && document.querySelector('.inspect h2').innerText.startsWith('a')`)
@@ -155,11 +155,11 @@ func TestAPlaygroundSessionFollowsTheCommands(t *testing.T) {
 	p.Click("get-W1")
 	headline("W1 takes a.")
 	p.Click("add")
-	headline("One more pass is owed for a.")
+	headline("a is marked dirty again.")
 	p.Click("done-W1")
-	headline("a goes to the back of the queue again.")
+	headline("Done requeues a.")
 	p.Click("back")
-	p.Wait(`document.querySelector('h1[data-role=headline]').innerText.startsWith('One more pass')`)
+	p.Wait(`document.querySelector('h1[data-role=headline]').innerText.startsWith('is marked dirty again')`)
 	// A pod travels through the whole pipeline, one hand-off a step.
 	p.Click("create")
 	for range 12 {
@@ -177,8 +177,8 @@ func TestALinkWithMistakesIsAnsweredInWords(t *testing.T) {
 	site := Serve(t)
 	for _, c := range []struct{ hash, want string }{
 		{"#s=no-such-lesson", "no-such-lesson"},
-		{"#s=dirty-and-processing&step=many", "it is a whole number"},
-		{"#s=dirty-and-processing&view=upside-down", "it can be"},
+		{"#s=dirty-and-processing&step=many", "must be an integer"},
+		{"#s=dirty-and-processing&view=upside-down", "Valid values"},
 		{"#p=play&z=updat%20p1", "update"},
 	} {
 		t.Run(c.hash, func(t *testing.T) {
@@ -229,10 +229,10 @@ func TestAQuestionIsAskedAnsweredAndCanBePassedOver(t *testing.T) {
 	p.Wait(`document.querySelectorAll('.ask [data-answer]').length === 4`)
 	at(p, 2, 10, "en")
 	p.Shot("ask")
-	right := Eval[string](p, `[...document.querySelectorAll('.ask [data-answer]')].find(b=>b.innerText.includes('it stays in processing')).dataset.answer`)
+	right := Eval[string](p, `[...document.querySelectorAll('.ask [data-answer]')].find(b=>b.innerText.includes('in both dirty and processing')).dataset.answer`)
 	p.Key(right)
 	at(p, 3, 10, "en")
-	p.Wait(`document.querySelector('.ask.done').innerText.startsWith('Right.')`)
+	p.Wait(`document.querySelector('.ask.done').innerText.startsWith('Correct.')`)
 	for n := 4; n <= 5; n++ {
 		p.Click("step")
 		at(p, n, 10, "en")
@@ -242,7 +242,7 @@ func TestAQuestionIsAskedAnsweredAndCanBePassedOver(t *testing.T) {
 	wrong := Eval[string](p, `[...document.querySelectorAll('.ask [data-answer]')].find(b=>b.innerText.includes('dropped')).dataset.answer`)
 	p.Key(wrong)
 	at(p, 6, 10, "en")
-	p.Wait(`document.querySelector('.ask.done').innerText.includes('to the back of the queue') && document.querySelector('.ask.done').innerText.includes('1 of 2 right')`)
+	p.Wait(`document.querySelector('.ask.done').innerText.includes('to the back of the queue') && document.querySelector('.ask.done').innerText.includes('1 of 2 correct')`)
 	p.Click("back")
 	at(p, 5, 10, "en")
 	p.Click("step") // answered already: not asked twice

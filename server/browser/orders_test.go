@@ -16,17 +16,17 @@ func TestTheOrdersOfALessonAreExplored(t *testing.T) {
 	p.Click("orders")
 	p.Wait(`document.querySelector('#orders[open] [data-fault]')`)
 	p.Wait(`document.querySelector('[data-role=orders-known]').innerText.includes('every order')`)
-	if known := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); known != "56 states, 84 steps, and every order is among them. What goes wrong in some of them stands below." {
+	if known := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); known != "56 states, 84 steps. All interleavings were explored. Some interleavings cause the problems listed below." {
 		t.Errorf("it says %q", known)
 	}
 	way := `document.querySelector('#orders .state > p').innerText`
-	p.Wait(way + ` === 'The state after 2 steps. Broken: a key stands in the queue once'`)
+	p.Wait(way + ` === 'The state after 2 steps. Invariant violated: a key is in the queue at most once'`)
 	p.Shot("orders")
 
 	// A click on the first state, and from there by what can be next.
 	box := Eval[[]float64](p, `(b => [b.left, b.top])([...document.querySelectorAll('#orders-graph circle')].reduce((a, b) => a.getBoundingClientRect().left < b.getBoundingClientRect().left ? a : b).getBoundingClientRect())`)
 	p.ClickAt(box[0]+4, box[1]+4)
-	p.Wait(way + ` === 'Where it begins.'`)
+	p.Wait(way + ` === 'The initial state.'`)
 	next := `[...document.querySelectorAll('#orders [data-take]')]`
 	if names := Eval[[]string](p, next+`.map(b => b.innerText)`); len(names) != 3 || names[0] != "Add a" {
 		t.Errorf("next can be %q, want Add a first, and two workers' Get", names)
@@ -43,7 +43,7 @@ func TestTheOrdersOfALessonAreExplored(t *testing.T) {
 	p.Wait(`document.querySelector('[data-act=undo]') && !document.querySelector('#orders[open]')`)
 	p.Click("step")
 	p.Click("step")
-	p.Wait(`location.hash.includes('step=2') && document.querySelector('.side').innerText.includes('a key stands in the queue once')`)
+	p.Wait(`location.hash.includes('step=2') && document.querySelector('.side').innerText.includes('a key is in the queue at most once')`)
 	for _, e := range p.Errors() {
 		t.Error(e)
 	}
@@ -56,13 +56,13 @@ func TestTwoWorkersAndThreeKeysAreExploredAtOnce(t *testing.T) {
 	p.Wait(`document.querySelector('[data-act=orders]:not([hidden])')`)
 	began := time.Now()
 	p.Click("orders")
-	p.Wait(`document.querySelector('[data-role=orders-known]')?.innerText.includes('every order is among them')`)
+	p.Wait(`document.querySelector('[data-role=orders-known]')?.innerText.includes('All interleavings were explored')`)
 	took := time.Since(began)
 	t.Logf("%s: %s", took.Round(time.Millisecond), Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`))
 	if benchmarking && took > 5*time.Second { // 0.95 s on a quiet machine, 3.2 s beside a load of ten; the bar is 2 s
 		t.Errorf("it took %s", took)
 	}
-	if said := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); said[len(said)-len("or leaves a key behind."):] != "or leaves a key behind." {
+	if said := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); said[len(said)-len("or leaves a key unprocessed."):] != "or leaves a key unprocessed." {
 		t.Errorf("it says %q", said)
 	}
 }
@@ -87,7 +87,7 @@ func TestThePickedStateIsInView(t *testing.T) {
 	Eval[bool](p, `(() => {
 		window.framesOfOrders = {many: 0, out: 0};
 		const look = () => {
-			if (document.querySelector('#orders[open] #orders-graph circle') && `+way+` === 'Where it begins.' && `+large+`) {
+			if (document.querySelector('#orders[open] #orders-graph circle') && `+way+` === 'The initial state.' && `+large+`) {
 				framesOfOrders.many++;
 				if (!(`+inView+`)) framesOfOrders.out++;
 			}
@@ -99,7 +99,7 @@ func TestThePickedStateIsInView(t *testing.T) {
 	p.Click("orders")
 	p.Wait(large) // 1 s on a quiet machine, of 6 until all are found
 	p.Shot("orders-many")
-	p.Wait(way + ` !== 'Where it begins.'`)
+	p.Wait(way + ` !== 'The initial state.'`)
 	if seen := Eval[[]int](p, `[framesOfOrders.many, framesOfOrders.out]`); seen[0] < 5 || seen[1] > 0 {
 		t.Errorf("%d frames showed many states and the beginning picked, in %d it was out of view", seen[0], seen[1])
 	}

@@ -98,7 +98,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.painted("lesson", "#stage")
 				w.click("[data-act=step]")
 				w.position("step 6 of 10")
-				w.headline("Done found a in dirty and sent it to the back of the queue")
+				w.headline("a was dirty, so Done queued it behind b")
 				w.key(arrowRight)
 				w.position("step 7 of 10")
 				w.key(arrowLeft)
@@ -114,7 +114,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 			})
 			part("in Chinese, and dark", func(w *window) {
 				lesson(w, "predict=0&step=6&lang=zh&theme=dark")
-				w.headline("Done 发现 a 还在 dirty 里，于是把它排到队尾")
+				w.headline("a 是 dirty，所以 Done 把它排在 b 后面")
 				w.wait("document.documentElement.lang.startsWith('zh') && document.documentElement.dataset.theme === 'dark'")
 				img := w.painted("zh-dark", "#stage")
 				if r, g, b, _ := img.At(640, 790).RGBA(); r+g+b > 3*0x6000 {
@@ -127,10 +127,10 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.position("step 2 of 10")
 				w.click("[data-act=step]")
 				w.wait("document.querySelectorAll('.ask [data-answer]').length === 4")
-				n := value[string](w, "[...document.querySelectorAll('.ask [data-answer]')].find(b => b.innerText.includes('it stays in processing')).dataset.answer")
+				n := value[string](w, "[...document.querySelectorAll('.ask [data-answer]')].find(b => b.innerText.includes('in both dirty and processing')).dataset.answer")
 				w.click(".ask [data-answer='" + n + "']")
 				w.position("step 3 of 10")
-				w.wait("document.querySelector('.ask.done').innerText.startsWith('Right.')")
+				w.wait("document.querySelector('.ask.done').innerText.startsWith('Correct.')")
 				quiet(w)
 			})
 			part("a playground takes a call", func(w *window) {
@@ -156,7 +156,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 					w.Errorf("%s begins with %q, want a GIF of steps 2 and 3", name, begins)
 				}
 				w.click("[data-act=film-webm]")
-				w.wait("files.length === 2 || document.querySelector('#share').innerText.includes('This browser does not make a WebM')")
+				w.wait("files.length === 2 || document.querySelector('#share').innerText.includes('WebM export needs HTTPS and a browser that supports it')")
 				if value[int](w, "files.length") == 2 {
 					if begins := value[string](w, "files[1].blob.slice(0, 4).arrayBuffer().then(b => [...new Uint8Array(b)].join())"); begins != "26,69,223,163" {
 						w.Errorf("the WebM begins with %s, want EBML", begins)

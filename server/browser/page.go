@@ -11,6 +11,7 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -292,7 +293,17 @@ func (p *Page) Wait(js string) {
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
-	p.T.Fatalf("browser: after %v still not true: %s (%v)\n%s", patience, js, asked, strings.Join(p.Log(), "\n"))
+	p.T.Fatalf("browser: after %v still not true: %s (%v)\nfound: %.400q\n%s", patience, js, asked, p.subject(js), strings.Join(p.Log(), "\n"))
+}
+
+var firstQuery = regexp.MustCompile(`document\.querySelector\((".*?"|'.*?')\)`)
+
+// subject returns the text of the first element that js queries, or else the URL fragment.
+func (p *Page) subject(js string) string {
+	if query := firstQuery.FindString(js); query != "" {
+		return Eval[string](p, query+`?.textContent ?? "no such element"`)
+	}
+	return Eval[string](p, "location.hash")
 }
 
 // Ready waits until the program runs and its first picture is painted.

@@ -26,7 +26,7 @@ func TestStepSaysSoBeforeItSkipsMinutes(t *testing.T) {
 	skip := `document.querySelector('[data-act=step] small:not([hidden])')`
 	p.Wait(`!` + skip)
 	p.Key(kb.ArrowRight)
-	has(p, headline, "a waits, and no worker takes it by itself: W1 Get takes it. Step again skips 7m38s")
+	has(p, headline, "a is queued, but the workers are in manual mode. Press Get for W1, or Step again to skip 7m38s")
 	at(p, 1, 1, "en")
 	has(p, "[role=status]", "Step again skips 7m38s")
 	has(p, "[data-act=step] small", "skip 7m38s")
@@ -53,7 +53,7 @@ func TestALinkBringsFuturesAndTheBeginningBack(t *testing.T) {
 	p.Key(kb.ArrowLeft)
 	p.Click("shutdown") // what if 2, in what if 1
 	at(p, 4, 4, "en")
-	has(p, "[data-role=fork]", "it leaves “what if 1” at step 3")
+	has(p, "[data-role=fork]", "started this branch from “branch 1” at step 3")
 	again := func() {
 		t.Helper()
 		Eval[bool](p, "(location.reload(), true)")
@@ -63,7 +63,7 @@ func TestALinkBringsFuturesAndTheBeginningBack(t *testing.T) {
 	again()
 	at(p, 4, 4, "en")
 	has(p, headline, "The queue is shut down.")
-	has(p, "[data-role=fork]", "it leaves “what if 1” at step 3")
+	has(p, "[data-role=fork]", "started this branch from “branch 1” at step 3")
 	Eval[bool](p, `(document.querySelector('[data-branch="1"]').click(), true)`)
 	at(p, 4, 4, "en")
 	has(p, headline, "W2 takes a.")

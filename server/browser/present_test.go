@@ -94,7 +94,7 @@ func TestAQuizStandsOnTheProjectorWhole(t *testing.T) {
 	p.Wait(`document.querySelector('#quiz-still svg') && document.querySelectorAll('[data-answer]').length > 1`)
 	p.Wait(whole)
 	p.Key(kb.PageDown) // nobody answers: the remote tells it first
-	p.Wait(`document.querySelector('.came').innerText.startsWith('The answer: ') && ` + whole)
+	p.Wait(`document.querySelector('.came').innerText.startsWith('Answer: ') && ` + whole)
 	p.Key(kb.PageDown)
 	p.Wait(`document.querySelector('[data-role=quiz-at]').innerText === 'Question 2 of 8'`)
 }

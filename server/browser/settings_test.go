@@ -27,13 +27,13 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	for _, act := range []string{"add", "get-W2", "add"} {
 		p.Click(act)
 	}
-	has(p, headline, "One more pass is owed for a.")
+	has(p, headline, "a is marked dirty again.")
 	p.Click("settings")
 	choose(p, "set-workers", "3")
 	p.Wait(`document.querySelector('[data-act=get-W3]') !== null`)
 	at(p, 3, 3, "en")
-	has(p, headline, "One more pass is owed for a.")
-	has(p, ".notice", "commands given again: 3")
+	has(p, headline, "a is marked dirty again.")
+	has(p, ".notice", "Commands replayed: 3")
 	choose(p, "set-limiter", "slow")
 	p.Wait(`location.hash.includes('set=workers%3A3%2Climiter%3Aslow')`)
 	has(p, "[data-role=waits]", "from 1s to at most 60s")
@@ -44,7 +44,7 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	has(p, ".notice", "W2 Get")
 	has(p, headline, "Add of a changes nothing.")
 	p.Click("unsettle")
-	has(p, headline, "One more pass is owed for a.")
+	has(p, headline, "a is marked dirty again.")
 	chosen(p, "set-workers", "3")
 	chosen(p, "set-limiter", "slow")
 

@@ -15,7 +15,7 @@ func TestAClassIsPrintedWithItsNotes(t *testing.T) {
 	p := Open(t, site.URL+"/#p=teach&lang=en", Options{Dark: true})
 	p.Wait("document.querySelector('[data-path=queue]')")
 	Eval[bool](p, "(document.querySelector('[data-path=queue]').click(), true)")
-	p.Wait("document.querySelectorAll('.stop').length === 8 && document.body.innerText.includes('How long can the queue become?')")
+	p.Wait("document.querySelectorAll('.stop').length === 8 && document.body.innerText.includes('How long can the queue get?')")
 	p.Wait("document.querySelectorAll('.stop .still svg').length === 4")
 	p.Emulate(Options{Width: 794, Height: 1123, DPR: 1, Dark: true, Print: true})
 	p.Wait("getComputedStyle(document.querySelector('.top')).display === 'none'")
@@ -51,7 +51,7 @@ func TestAQuizIsTakenFromTheKeyboardAndKept(t *testing.T) {
 		p.Wait("document.querySelector('[data-answer]')?.offsetParent")
 		p.Key("1")
 		p.Wait("document.activeElement.id === 'quiz-next'")
-		if Eval[bool](p, "document.querySelector('.came').innerText.startsWith('Right.')") {
+		if Eval[bool](p, "document.querySelector('.came').innerText.startsWith('Correct.')") {
 			right++
 		}
 		p.Key("\r")

@@ -60,7 +60,7 @@ func TestTabGoesThroughTheKeysOfThePictureInReadingOrder(t *testing.T) {
 	if got := Eval[string](p, token); got != "key:b" {
 		t.Fatalf("the first key that Tab finds is %q, want key:b, in the queue", got)
 	}
-	p.Wait(`document.querySelector('.card').innerText.includes('no. 1 in the queue')`)
+	p.Wait(`document.querySelector('.card').innerText.includes('position 1 in the queue')`)
 	p.Key("\t")
 	p.Wait(token + ` === 'key:a'`)
 	x, y := tokenAt(p, "a")
