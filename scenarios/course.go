@@ -150,7 +150,7 @@ func InOrder() []*Lesson {
 // Next is the lesson that follows l in the course; nil after the last one.
 func Next(l *Lesson) *Lesson {
 	all := InOrder()
-	if i := slices.Index(all, l); i >= 0 && i+1 < len(all) {
+	if i := slices.Index(all, l.origin()); i >= 0 && i+1 < len(all) {
 		return all[i+1]
 	}
 	return nil
@@ -170,7 +170,7 @@ func (l *Lesson) Before() []*Lesson {
 // PartOf is the part that a lesson stands in, and its number, from 1; nil of one that is not of the course.
 func PartOf(l *Lesson) (n int, p *Part) {
 	for i := range parts {
-		if slices.Contains(parts[i].Lessons, l) {
+		if slices.Contains(parts[i].Lessons, l.origin()) {
 			return i + 1, &parts[i]
 		}
 	}
@@ -179,7 +179,7 @@ func PartOf(l *Lesson) (n int, p *Part) {
 
 // LastOf is the part that ends with the lesson, or nil.
 func LastOf(l *Lesson) *Part {
-	if _, p := PartOf(l); p != nil && p.Lessons[len(p.Lessons)-1] == l {
+	if _, p := PartOf(l); p != nil && p.Lessons[len(p.Lessons)-1] == l.origin() {
 		return p
 	}
 	return nil

@@ -143,3 +143,15 @@ func TestNoWordNamesALessonByItsFilesNumber(t *testing.T) {
 		}
 	}
 }
+
+func TestLessonKeepsItsCoursePositionOnEveryQueue(t *testing.T) {
+	for _, l := range List() {
+		_, want := PartOf(l)
+		for _, queue := range l.Queues {
+			on := l.On(queue)
+			if _, part := PartOf(on); part != want || Next(on) != Next(l) || LastOf(on) != LastOf(l) {
+				t.Errorf("%s has a different part or next lesson on the %s queue", l.ID, queue)
+			}
+		}
+	}
+}

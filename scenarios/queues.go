@@ -59,7 +59,7 @@ func (l *Lesson) stand(queue string) {
 
 // origin is the lesson as it was read.
 func (l *Lesson) origin() *Lesson {
-	if l.of != nil {
+	if l != nil && l.of != nil {
 		return l.of
 	}
 	return l
