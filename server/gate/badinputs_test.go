@@ -180,7 +180,7 @@ var badInputs = []badInput{
 	{"a version beyond 64 bits", "", "/api/v1/pods?resourceVersion=18446744073709551616", "", "", []int{400}},
 	{"a version given twice", "", "/api/v1/pods?resourceVersion=1&resourceVersion=2", "", "", []int{400}},
 	{"an unknown parameter", "", "/api/v1/pods?foo=1", "", "", []int{400}},
-	{"pretty", "", "/api/v1/pods?pretty=true", "", "", []int{400}},
+	{"pretty", "", "/api/v1/pods?pretty=maybe", "", "", []int{400}},
 	{"a token in the query", "", "/api/v1/pods?token=abc", "", "", []int{400}},
 	{"a parameter in capitals", "", "/api/v1/pods?Watch=1", "", "", []int{400}},
 	{"a semicolon in the query", "", "/api/v1/pods?watch=1;limit=1", "", "", []int{400}},

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,7 +26,11 @@ func (g *Gate) serveReady(w http.ResponseWriter, r *http.Request, _ match) {
 func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	info := g.source.Info(r.Context())
 	info.Public = g.token == nil
-	info.Resources, info.Time = g.source.Resources(), time.Now().UTC()
+	info.Resources, info.Time = slices.Clone(g.source.Resources()), time.Now().UTC()
+	for i, res := range info.Resources {
+		api := g.describe(res) // a CRD may have been installed since startup
+		info.Resources[i].Kind, info.Resources[i].Namespaced = api.Kind, api.Namespaced
+	}
 	writeJSON(w, info)
 }
 
@@ -73,14 +78,50 @@ func (g *Gate) serveGroups(w http.ResponseWriter, _ *http.Request, _ match) {
 		if name == "" {
 			continue // the core group has a list of its own
 		}
-		group := metav1.APIGroup{Name: name}
-		for _, v := range byGroup[name] {
-			group.Versions = append(group.Versions, metav1.GroupVersionForDiscovery{GroupVersion: name + "/" + v, Version: v})
-		}
-		group.PreferredVersion = group.Versions[0]
-		list.Groups = append(list.Groups, group)
+		list.Groups = append(list.Groups, apiGroup(name, byGroup[name]))
 	}
 	writeJSON(w, list)
+}
+
+func (g *Gate) serveGroup(w http.ResponseWriter, r *http.Request, m match) {
+	versions := g.versions()[m.group]
+	if len(versions) == 0 {
+		g.refuse(w, r, ErrResource)
+		return
+	}
+	group := apiGroup(m.group, versions)
+	group.TypeMeta = metav1.TypeMeta{Kind: "APIGroup", APIVersion: "v1"}
+	writeJSON(w, group)
+}
+
+func apiGroup(name string, versions []string) metav1.APIGroup {
+	group := metav1.APIGroup{Name: name}
+	for _, v := range versions {
+		group.Versions = append(group.Versions, metav1.GroupVersionForDiscovery{GroupVersion: name + "/" + v, Version: v})
+	}
+	group.PreferredVersion = group.Versions[0]
+	return group
+}
+
+// describe returns the discovery entry that the gate serves for r.
+func (g *Gate) describe(r Resource) metav1.APIResource {
+	api := metav1.APIResource{Name: r.Resource, SingularName: strings.ToLower(r.Kind), Kind: r.Kind, Namespaced: r.Namespaced,
+		Verbs: metav1.Verbs{"get", "list", "watch"}}
+	if slices.Contains(BuiltIn, r) {
+		api.ShortNames = strings.Fields(shortNames[r.Resource])
+		if slices.Contains(categoryAll, r.Resource) {
+			api.Categories = []string{"all"}
+		}
+	} else if source, ok := g.source.(cachingSource); ok {
+		if found, ok := source.Describe(r); ok {
+			if !slices.Contains(found.Verbs, "watch") {
+				api.Verbs = metav1.Verbs{} // get and list are served from a watch, too
+			}
+			found.Verbs = api.Verbs
+			return found
+		}
+	}
+	return api
 }
 
 // versions are the versions served of each group.
@@ -103,9 +144,7 @@ func (g *Gate) serveResources(w http.ResponseWriter, r *http.Request, m match) {
 			continue
 		}
 		list.GroupVersion = res.APIVersion()
-		list.APIResources = append(list.APIResources, metav1.APIResource{
-			Name: res.Resource, Kind: res.Kind, Namespaced: res.Namespaced, Verbs: metav1.Verbs{"get", "list", "watch"},
-		})
+		list.APIResources = append(list.APIResources, g.describe(res))
 	}
 	if list.GroupVersion == "" {
 		g.refuse(w, r, ErrResource)

@@ -68,7 +68,7 @@ func FuzzPathAndQuery(f *testing.F) {
 			_, badLabels := labels.Parse(r.Query.LabelSelector)
 			switch {
 			case !slices.Contains(source.Resources(), r.Resource), path.Clean(u.Path) != u.Path, strings.Contains(target, "\\"),
-				!plainPath.MatchString(r.Namespace + r.Name), strings.Contains(r.Namespace+r.Name, "/"), len(r.Namespace) > maxName, len(r.Name) > maxName,
+				!plainPath.MatchString(r.Namespace), !objectName.MatchString(r.Name), strings.Contains(r.Namespace+r.Name, "/"), len(r.Namespace) > maxName, len(r.Name) > maxName,
 				!r.Resource.Namespaced && r.Namespace != "", badLabels != nil, len(r.Query.Continue) > maxValue:
 				t.Errorf("GET %q asks the source for %+v", target, r)
 			}

@@ -3,21 +3,31 @@ package gate
 import (
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 )
 
 // request turns a match into what the Source is asked, if it is allowed.
 func (g *Gate) request(r *http.Request, m match) (Request, *Problem) {
 	res, ok := g.allowed[[3]string{m.group, m.version, m.resource}]
+	namespaced := g.describe(res).Namespaced
 	switch {
 	case !ok:
 		return Request{}, ErrResource
-	case m.namespace != "" && !res.Namespaced, m.namespace == "" && m.name != "" && res.Namespaced:
+	case m.namespace != "" && !namespaced, m.namespace == "" && m.name != "" && namespaced:
 		return Request{}, ErrNotServed
 	case !acceptsJSON(r):
 		return Request{}, ErrAccept
 	}
+	if m.query.View == "" && wantsTyped(r) {
+		m.query.View = ViewTyped
+	}
 	return Request{Resource: res, Namespace: m.namespace, Name: m.name, Query: m.query}, nil
+}
+
+// wantsTyped reports whether the client prints objects by kind: kubectl, or any client that prefers a Table.
+func wantsTyped(r *http.Request) bool {
+	return strings.HasPrefix(r.UserAgent(), "kubectl") || strings.Contains(r.Header.Get("Accept"), "as=Table")
 }
 
 // serveCollection answers a LIST, or a WATCH.

@@ -42,7 +42,7 @@ var (
 	ErrOrigin = &Problem{"OriginRefused", http.StatusForbidden, metav1.StatusReasonForbidden,
 		"the Origin header does not match this server", "open the URL that informerscope printed", 0}
 	ErrToken = &Problem{"TokenRefused", http.StatusUnauthorized, metav1.StatusReasonUnauthorized,
-		"the token is missing or invalid", "open the URL that informerscope printed: it ends in #token=…", 0}
+		"the token is missing or invalid (kubectl sends no token over plain HTTP: start informerscope with --write-kubeconfig)", "open the URL that informerscope printed: it ends in #token=…", 0}
 	ErrPath = &Problem{"PathRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
 		"the path contains an escape, an empty or dot segment, or an invalid character", "use a Kubernetes API path such as /api/v1/namespaces/default/pods", 0}
 	ErrNotServed = &Problem{"NotServed", http.StatusForbidden, metav1.StatusReasonForbidden,
@@ -100,7 +100,7 @@ var (
 	ErrUnreachable = &Problem{"UpstreamUnreachable", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
 		"the API server is unreachable", "check the API server and your network connection; no restart is needed", 1}
 	ErrSlow = &Problem{"UpstreamSlow", http.StatusGatewayTimeout, metav1.StatusReasonTimeout,
-		"the API server did not respond within a minute", "retry, or start informerscope with --metadata-only to fetch less data", 5}
+		"the API server did not respond within a minute", "retry, or start informerscope with --only-namespaces or --metadata-only to fetch less data", 5}
 	ErrTLS = &Problem{"UpstreamTLS", http.StatusBadGateway, "UpstreamTLS",
 		"the API server's TLS certificate could not be verified", "renew the certificate, or update the kubeconfig's certificate authority", 5}
 	ErrNotKubernetes = &Problem{"UpstreamNotKubernetes", http.StatusBadGateway, "UpstreamNotKubernetes",

@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/fields"
@@ -40,6 +41,8 @@ var parameters = map[string]func(q *Query, value string) *Problem{
 		q.ResourceVersionMatch = v
 		return nil
 	},
+	// Accepted for compatibility. Responses are always compact.
+	"pretty": func(_ *Query, v string) *Problem { return readBool(new(bool), v) },
 	"view": func(q *Query, v string) *Problem {
 		if v != ViewSummary && v != ViewCount {
 			return ErrParameterValue
@@ -139,7 +142,7 @@ func (q Query) check() *Problem {
 func isZero(rv string) bool { n, err := strconv.ParseUint(rv, 10, 64); return err == nil && n == 0 }
 
 func readBool(into *bool, v string) *Problem {
-	switch v {
+	switch strings.ToLower(v) { // the Python client sends True
 	case "true", "1":
 		*into = true
 	case "false", "0":

@@ -2,8 +2,10 @@ package gate
 
 import (
 	"fmt"
-	"regexp"
+	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/resourcename"
 )
 
 // Resource is a kind of object that can be listed and watched.
@@ -72,11 +74,21 @@ var BuiltIn = []Resource{
 // Default is what is served of a real cluster when nothing else is asked for.
 func Default() []Resource { return append([]Resource(nil), BuiltIn[:10]...) }
 
-var resourceName = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$`)
+// shortNames holds the short names that kube-apiserver advertises for BuiltIn.
+var shortNames = map[string]string{
+	"pods": "po", "nodes": "no", "namespaces": "ns", "services": "svc", "deployments": "deploy", "replicasets": "rs",
+	"statefulsets": "sts", "daemonsets": "ds", "cronjobs": "cj", "configmaps": "cm", "events": "ev", "endpoints": "ep",
+	"serviceaccounts": "sa", "persistentvolumes": "pv", "persistentvolumeclaims": "pvc", "replicationcontrollers": "rc",
+	"ingresses": "ing", "networkpolicies": "netpol", "horizontalpodautoscalers": "hpa", "poddisruptionbudgets": "pdb", "storageclasses": "sc",
+}
 
-// ParseResources reads a list such as "pods,deployments.apps,widgets.v1.example.com". A resource that is
-// not BuiltIn is given as resource.version.group and returned with Kind "", to be looked up in the
-// cluster. Secrets are refused unless metadataOnly.
+// categoryAll holds the BuiltIn resources that "kubectl get all" lists.
+var categoryAll = []string{"pods", "services", "replicationcontrollers", "deployments", "replicasets", "statefulsets",
+	"daemonsets", "jobs", "cronjobs", "horizontalpodautoscalers"}
+
+// ParseResources parses a list such as "po,Deployment,widgets.v1.example.com" without contacting a
+// cluster. A BuiltIn resource can have any name that kubectl accepts. Any other resource must be
+// written as resource.version.group, and is returned with Kind "". Secrets require metadataOnly.
 func ParseResources(list string, metadataOnly bool) ([]Resource, error) {
 	var found []Resource
 	seen := map[string]bool{}
@@ -87,7 +99,7 @@ func ParseResources(list string, metadataOnly bool) ([]Resource, error) {
 			return nil, err
 		}
 		if r.Group == "" && r.Resource == "secrets" && !metadataOnly {
-			return nil, fmt.Errorf("--resources %s: secrets are only served as metadata: add --metadata-only, or leave secrets out", list)
+			return nil, fmt.Errorf("secrets can only be read as metadata: add --metadata-only, or remove secrets from %q", list)
 		}
 		if !seen[r.String()] {
 			seen[r.String()] = true
@@ -97,20 +109,21 @@ func ParseResources(list string, metadataOnly bool) ([]Resource, error) {
 	return found, nil
 }
 
-func parseResource(name string) (Resource, error) {
-	if !resourceName.MatchString(name) {
-		return Resource{}, fmt.Errorf("--resources: %q is not a resource: write pods, deployments.apps or widgets.v1.example.com, separated by commas", name)
+func parseResource(given string) (Resource, error) {
+	name, err := resourcename.Normalize(given)
+	if err != nil {
+		return Resource{}, err
 	}
+	name, qualifier, _ := strings.Cut(strings.ToLower(name), ".")
 	for _, r := range BuiltIn {
-		if name == r.String() || name == r.Resource || name == r.Resource+"."+r.Version+"."+r.Group {
+		if slices.Contains([]string{r.Resource, strings.ToLower(r.Kind), shortNames[r.Resource]}, name) &&
+			slices.Contains([]string{"", r.Group, r.Version + "." + r.Group}, qualifier) {
 			return r, nil
 		}
 	}
-	parts := strings.SplitN(name, ".", 3)
-	if len(parts) != 3 || !version.MatchString(parts[1]) || !strings.Contains(parts[2], ".") {
-		return Resource{}, fmt.Errorf("--resources: %q is not built in: write resource.version.group in full, as in widgets.v1.example.com", name)
+	version, group, _ := strings.Cut(qualifier, ".")
+	if !resourcename.Version.MatchString(version) {
+		return Resource{}, fmt.Errorf("%q is not a built-in resource: use the form resource.version.group, as in widgets.v1.example.com", given)
 	}
-	return Resource{Group: parts[2], Version: parts[1], Resource: parts[0], Namespaced: true}, nil
+	return Resource{Group: group, Version: version, Resource: name, Namespaced: true}, nil
 }
-
-var version = regexp.MustCompile(`^v[0-9]+((alpha|beta)[0-9]+)?$`)

@@ -32,6 +32,7 @@ var routes = []route{
 	{"/api", false, true, (*Gate).serveVersions},
 	{"/apis", false, true, (*Gate).serveGroups},
 	{"/api/{version}", false, true, (*Gate).serveResources},
+	{"/apis/{group}", false, true, (*Gate).serveGroup},
 	{"/apis/{group}/{version}", false, true, (*Gate).serveResources},
 	{"/api/{version}/{resource}", false, true, (*Gate).serveCollection},
 	{"/api/{version}/{resource}/{name}", false, true, (*Gate).serveObject},
@@ -45,19 +46,31 @@ var routes = []route{
 
 var plainPath = regexp.MustCompile(`^[a-z0-9./-]*$`)
 
+// objectName is wider than plainPath because RBAC objects have names such as "system:node".
+var objectName = regexp.MustCompile(`^[A-Za-z0-9._:@-]*$`)
+
+// nameEscapes decodes the characters of an objectName that some clients percent-encode.
+var nameEscapes = strings.NewReplacer("%3A", ":", "%3a", ":", "%40", "@")
+
+// slashedDiscovery matches a discovery path with the trailing slash that generated clients send.
+var slashedDiscovery = regexp.MustCompile(`^/(version|api(/[^/]+)?|apis(/[^/]+){0,2})/$`)
+
 // maxName is the longest name of an API object.
 const maxName = 253
 
 // findRoute finds the route for p. The shape is looked at first, so that whatever has no route is
 // refused as such; then the characters, so that a name is only ever a name.
 func findRoute(p string) (route, match, *Problem) {
+	if slashedDiscovery.MatchString(p) {
+		p = strings.TrimSuffix(p, "/")
+	}
 	segments := strings.Split(strings.TrimPrefix(p, "/"), "/")
 	for _, rt := range routes {
 		m, ok := rt.match(segments)
 		if !ok {
 			continue
 		}
-		if !plainPath.MatchString(p) || path.Clean(p) != p {
+		if !plainPath.MatchString(strings.TrimSuffix(p, m.name)) || !objectName.MatchString(m.name) || path.Clean(p) != p {
 			return route{}, match{}, ErrPath
 		}
 		for _, s := range segments {

@@ -37,6 +37,7 @@ var routeRows = []struct {
 	{"/api", "/api?timeout=32s", 200},
 	{"/apis", "/apis", 200},
 	{"/api/{version}", "/api/v1", 200},
+	{"/apis/{group}", "/apis/apps", 200},
 	{"/apis/{group}/{version}", "/apis/apps/v1", 200},
 	{"/api/{version}/{resource}", "/api/v1/pods?limit=500", 200},
 	{"/api/{version}/{resource}/{name}", "/api/v1/nodes/node-1.example.com", 404},

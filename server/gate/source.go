@@ -23,9 +23,10 @@ type Source interface {
 	Watch(ctx context.Context, req Request) (Stream, error)
 }
 
-// cachingSource is a Source that may have to wait for its cache. See (*hub.Hub).Ready.
+// cachingSource holds the optional methods of a Source. *hub.Hub documents them.
 type cachingSource interface {
 	Ready(ctx context.Context, req Request) (stale *Problem, err error)
+	Describe(r Resource) (metav1.APIResource, bool)
 }
 
 // Stream is an open watch. It is used by one goroutine, which closes it.

@@ -1,6 +1,8 @@
 package hub
 
 import (
+	"cmp"
+
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -13,7 +15,7 @@ import (
 // (list of supported fields).
 var selectable = map[string]map[string]string{
 	"pods": {"spec.nodeName": "", "spec.restartPolicy": "", "spec.schedulerName": "", "spec.serviceAccountName": "",
-		"spec.hostNetwork": "false", "status.phase": "", "status.podIP": "", "status.nominatedNodeName": ""},
+		"spec.hostNetwork": "false", "status.phase": "", "status.podIP": "", "status.podIPs": "", "spec.host": "", "status.nominatedNodeName": ""},
 	"nodes":                  {"spec.unschedulable": "false"},
 	"namespaces":             {"status.phase": ""},
 	"secrets":                {"type": ""},
@@ -23,10 +25,18 @@ var selectable = map[string]map[string]string{
 	"events": {"involvedObject.kind": "", "involvedObject.namespace": "", "involvedObject.name": "", "involvedObject.uid": "",
 		"involvedObject.apiVersion": "", "involvedObject.resourceVersion": "", "involvedObject.fieldPath": "",
 		"reason": "", "reportingComponent": "", "source": "", "type": ""},
+	"events.events.k8s.io": {"regarding.kind": "", "regarding.namespace": "", "regarding.name": "", "regarding.uid": "",
+		"regarding.apiVersion": "", "regarding.resourceVersion": "", "regarding.fieldPath": "", "reason": "", "reportingController": "", "type": ""},
+	"certificatesigningrequests.certificates.k8s.io": {"spec.signerName": ""},
 }
 
-// stands says where in an object a field stands that a selector calls otherwise.
-var stands = map[string]string{"status.successful": "status.succeeded", "source": "source.component"}
+// stands maps a selector field to its paths in the object. The first value that is set counts.
+var stands = map[string][]string{
+	"status.successful": {"status.succeeded"},
+	"source":            {"source.component", "reportingComponent"},
+	"spec.host":         {"spec.nodeName"},
+	"status.podIPs":     {}, // kube-apiserver accepts this field but treats it as empty
+}
 
 // selection is which objects a request asks for.
 type selection struct {
@@ -37,8 +47,9 @@ type selection struct {
 
 // fieldIs is one condition on a field.
 type fieldIs struct {
-	path, missing, value string
-	not                  bool
+	paths          []string
+	missing, value string
+	not            bool
 }
 
 // newSelection reads what req selects by. metadata says that objects are metadata alone.
@@ -53,7 +64,7 @@ func newSelection(req gate.Request, metadata bool) (*selection, error) {
 		return nil, gate.ErrParameterValue
 	}
 	for _, r := range asked.Requirements() {
-		is := fieldIs{path: r.Field, value: r.Value, not: r.Operator == "!="}
+		is := fieldIs{paths: []string{r.Field}, value: r.Value, not: r.Operator == "!="}
 		missing, ok := selectable[req.Resource.String()][r.Field]
 		switch {
 		case r.Field == "metadata.name", r.Field == "metadata.namespace" && req.Resource.Namespaced:
@@ -61,8 +72,8 @@ func newSelection(req gate.Request, metadata bool) (*selection, error) {
 			return nil, gate.ErrFieldSelector
 		default:
 			is.missing = missing
-			if path, ok := stands[r.Field]; ok {
-				is.path = path
+			if paths, ok := stands[r.Field]; ok {
+				is.paths = paths
 			}
 		}
 		s.fields = append(s.fields, is)
@@ -76,11 +87,11 @@ func (s *selection) has(o *Object) bool {
 		return false
 	}
 	for _, f := range s.fields {
-		value := o.field(f.path)
-		if value == "" {
-			value = f.missing
+		value := ""
+		for _, path := range f.paths {
+			value = cmp.Or(value, o.field(path))
 		}
-		if (value == f.value) == f.not {
+		if (cmp.Or(value, f.missing) == f.value) == f.not {
 			return false
 		}
 	}

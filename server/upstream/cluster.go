@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptrace"
@@ -14,7 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apiversion "k8s.io/apimachinery/pkg/version"
 
 	"github.com/informerscope/informerscope/server/gate"
@@ -42,10 +40,11 @@ type Cluster struct {
 	listTime     time.Duration
 	headersTime  time.Duration
 
-	mu      sync.Mutex
-	state   gate.State
-	heard   time.Time // when the state was last confirmed
-	version string
+	mu         sync.Mutex
+	state      gate.State
+	heard      time.Time // when the state was last confirmed
+	version    string
+	discovered catalog // only resources that are served
 	// unconfirmed is set if the state is "down" because of a failure that may affect only one resource.
 	unconfirmed bool
 	probing     chan struct{} // closed when the running probe ends; nil if none is running
@@ -101,31 +100,6 @@ func (c *Cluster) getJSON(ctx context.Context, p string, into any) error {
 	defer resp.Body.Close()
 	if err := json.NewDecoder(resp.Body).Decode(into); err != nil {
 		return c.failed(ctx, gate.ErrIncomplete, err)
-	}
-	return nil
-}
-
-// lookUp asks the cluster for kind and scope of the resources that are not built in.
-func (c *Cluster) lookUp() error {
-	for i, r := range c.resources {
-		if r.Kind != "" {
-			continue
-		}
-		ctx, cancel := context.WithTimeout(context.Background(), headersTime)
-		var list metav1.APIResourceList
-		err := c.getJSON(ctx, r.Root(), &list)
-		cancel()
-		if err != nil {
-			return fmt.Errorf("look up %s in the cluster: %w; check its name with kubectl api-resources", r, err)
-		}
-		for _, found := range list.APIResources {
-			if found.Name == r.Resource {
-				c.resources[i].Kind, c.resources[i].Namespaced = found.Kind, found.Namespaced
-			}
-		}
-		if c.resources[i].Kind == "" {
-			return &ConfigError{fmt.Sprintf("--resources: the cluster has no %s in %s: see kubectl api-resources", r.Resource, r.APIVersion())}
-		}
 	}
 	return nil
 }

@@ -33,5 +33,5 @@ func loadInCluster(o Options, dir string) (*Cluster, error) {
 	}
 	c.context = "in-cluster"
 	c.log.Info("using cluster", "context", c.context, "server", cfg.Host, "auth", authKind(cfg))
-	return c, c.lookUp()
+	return c, c.resolve(o.ResourceNames)
 }

@@ -34,6 +34,9 @@ type Options struct {
 	Log           *slog.Logger // nil discards
 	// Dial makes the connections to the cluster; nil is the network's.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
+	// ResourceNames, if set, replaces Resources. It takes the names that kubectl does: plurals,
+	// singulars, kinds and short names, with an optional version and group.
+	ResourceNames []string
 }
 
 // ConfigError is a kubeconfig that cannot be used: what was seen, what was expected, what to do.
@@ -49,6 +52,10 @@ func configErrorf(format string, args ...any) error {
 // Load reads the kubeconfig and returns its cluster, without speaking to it unless Resources has one that
 // is not built in. A *ConfigError says what is wrong with the kubeconfig.
 func Load(o Options) (*Cluster, error) {
+	var err error
+	if o.ResourceNames, err = checkNames(o.ResourceNames, o.MetadataOnly); err != nil {
+		return nil, err
+	}
 	if o.InCluster {
 		return loadInCluster(o, serviceAccount)
 	}
@@ -90,7 +97,7 @@ func Load(o Options) (*Cluster, error) {
 	}
 	c.context, c.namespace, c.insecure = name, raw.Contexts[name].Namespace, cfg.Insecure
 	c.log.Info("using cluster", "context", name, "server", cfg.Host, "auth", auth, "insecure", cfg.Insecure)
-	return c, c.lookUp()
+	return c, c.resolve(o.ResourceNames)
 }
 
 func connect(cfg *rest.Config, o Options) (*Cluster, error) {

@@ -17,6 +17,13 @@ import (
 func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom) (hub.Page, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.listTime)
 	defer cancel()
+	resource, err := c.complete(ctx, of.Resource)
+	if err != nil {
+		return hub.Page{}, err
+	}
+	if api, ok := c.Describe(resource); ok && api.Verbs != nil && !slices.Contains(api.Verbs, "watch") {
+		return hub.Page{}, gate.ErrNotWatchable
+	}
 	q := url.Values{}
 	set(q, "resourceVersion", from.RV)
 	if from.Exact {
@@ -26,8 +33,8 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 		q.Set("limit", strconv.FormatInt(from.Limit, 10))
 	}
 	set(q, "continue", from.Continue)
-	page := hub.Page{Form: c.form(of.Resource)}
-	err := c.read(ctx, target(of), q.Encode(), c.accept(true), func(dec *json.Decoder) error { return c.decodeList(dec, from, &page) })
+	page := hub.Page{Form: c.form(resource)}
+	err = c.read(ctx, target(of), q.Encode(), c.accept(true), func(dec *json.Decoder) error { return c.decodeList(dec, from, &page) })
 	if err != nil {
 		return hub.Page{}, err
 	}

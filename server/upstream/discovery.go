@@ -1,0 +1,194 @@
+package upstream
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/informerscope/informerscope/internal/resourcename"
+	"github.com/informerscope/informerscope/server/gate"
+)
+
+// maxDiscoveryRequests limits how many group versions are fetched at once.
+const maxDiscoveryRequests = 16
+
+// checkNames validates and normalizes resource names without contacting the cluster.
+func checkNames(given []string, metadataOnly bool) (names []string, err error) {
+	for _, name := range given {
+		if name, err = resourcename.Normalize(name); err != nil {
+			return nil, &ConfigError{err.Error()}
+		}
+		if err := checkSecrets(parseOffline(name), metadataOnly); err != nil {
+			return nil, err
+		}
+		names = append(names, name)
+	}
+	return names, nil
+}
+
+func checkSecrets(r gate.Resource, metadataOnly bool) error {
+	if r.String() == "secrets" && !metadataOnly {
+		return configErrorf("secrets can only be read as metadata: add --metadata-only, or choose another resource")
+	}
+	return nil
+}
+
+// parseOffline returns a built-in resource, a fully qualified one without its Kind, or the zero value.
+func parseOffline(name string) gate.Resource {
+	if found, err := gate.ParseResources(name, true); err == nil {
+		return found[0]
+	}
+	return gate.Resource{}
+}
+
+// resolve sets c.resources from names, or completes c.resources if there are no names. A resource
+// that the cluster lacks is an error only if no other resource is available.
+func (c *Cluster) resolve(names []string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), headersTime)
+	defer cancel()
+	wanted, missing, err := slices.Clone(c.resources), []string(nil), error(nil)
+	if len(names) > 0 {
+		if wanted, missing, err = c.resolveNames(ctx, names); err != nil {
+			return err
+		}
+	}
+	c.resources = nil
+	for _, r := range wanted {
+		if r, err = c.complete(ctx, r); errors.Is(err, gate.ErrNotFound) {
+			missing = append(missing, r.String())
+		} else if err != nil {
+			return lookupError(r.String(), err)
+		}
+		if !slices.ContainsFunc(c.resources, func(have gate.Resource) bool { return have.String() == r.String() }) {
+			c.resources = append(c.resources, r)
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	if !slices.ContainsFunc(c.resources, func(r gate.Resource) bool { return r.Kind != "" }) {
+		return configErrorf("the cluster has no resource type %q: see kubectl api-resources", strings.Join(missing, ","))
+	}
+	c.log.Warn("resource type not found; if written as plural.version.group, it is served as soon as it is installed", "names", strings.Join(missing, ","))
+	return nil
+}
+
+func lookupError(name string, err error) error {
+	return fmt.Errorf("look up %s in the cluster: %w; check that kubectl api-resources works", name, err)
+}
+
+// resolveNames uses discovery only for names that are not built in, so that the server can
+// usually start while the API server is unreachable.
+func (c *Cluster) resolveNames(ctx context.Context, names []string) (found []gate.Resource, missing []string, err error) {
+	discover := sync.OnceValues(func() (catalog, error) { return c.discover(ctx) })
+	for _, name := range names {
+		r := parseOffline(name)
+		if r.Kind == "" {
+			all, err := discover()
+			if err != nil {
+				return nil, nil, lookupError(name, err)
+			}
+			if api, ok := all.resolve(name); ok {
+				r = c.remember(api)
+			}
+		}
+		if err := checkSecrets(r, c.metadataOnly); err != nil {
+			return nil, nil, err
+		}
+		if r.Resource == "" {
+			missing = append(missing, name)
+		} else {
+			found = append(found, r)
+		}
+	}
+	return found, missing, nil
+}
+
+// discover fetches every group version. Like kubectl, it skips those that fail.
+func (c *Cluster) discover(ctx context.Context) (catalog, error) {
+	var groups metav1.APIGroupList
+	if err := c.getJSON(ctx, "/apis", &groups); err != nil {
+		return nil, err
+	}
+	versions := []gate.Resource{{Version: "v1"}}
+	for _, g := range groups.Groups {
+		for _, v := range slices.Insert(g.Versions, 0, g.PreferredVersion) {
+			if gv := (gate.Resource{Group: g.Name, Version: v.Version}); v.Version != "" && !slices.Contains(versions, gv) {
+				versions = append(versions, gv)
+			}
+		}
+	}
+	found := make([]catalog, len(versions))
+	slots := make(chan struct{}, maxDiscoveryRequests)
+	var requests sync.WaitGroup
+	for i, gv := range versions {
+		slots <- struct{}{}
+		requests.Go(func() {
+			found[i], _ = c.discoverVersion(ctx, gv) // the failure is already logged
+			<-slots
+		})
+	}
+	requests.Wait()
+	return slices.Concat(found...), nil
+}
+
+// discoverVersion fetches the resources in r's group and version, without subresources.
+func (c *Cluster) discoverVersion(ctx context.Context, r gate.Resource) (found catalog, err error) {
+	var list metav1.APIResourceList
+	if err := c.getJSON(ctx, r.Root(), &list); err != nil {
+		return nil, err
+	}
+	for _, api := range list.APIResources {
+		if !strings.Contains(api.Name, "/") {
+			api.Group, api.Version = r.Group, r.Version
+			found = append(found, api)
+		}
+	}
+	return found, nil
+}
+
+// complete fills in r's kind and scope if they are unknown. It returns gate.ErrNotFound if the
+// cluster does not have r.
+func (c *Cluster) complete(ctx context.Context, r gate.Resource) (gate.Resource, error) {
+	if r.Kind != "" {
+		return r, nil
+	}
+	api, ok := c.Describe(r)
+	if !ok {
+		all, err := c.discoverVersion(ctx, r)
+		if err != nil {
+			return r, err
+		}
+		if api, ok = all.find(keyOf(r)); !ok {
+			return r, gate.ErrNotFound
+		}
+	}
+	return c.remember(api), nil
+}
+
+func keyOf(r gate.Resource) schema.GroupVersionResource {
+	return schema.GroupVersionResource{Group: r.Group, Version: r.Version, Resource: r.Resource}
+}
+
+// remember stores api for Describe.
+func (c *Cluster) remember(api metav1.APIResource) gate.Resource {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, known := c.discovered.find(gvrOf(api)); !known {
+		c.discovered = append(c.discovered, api)
+	}
+	return gate.Resource{Group: api.Group, Version: api.Version, Resource: api.Name, Kind: api.Kind, Namespaced: api.Namespaced}
+}
+
+// Describe returns the cluster's discovery entry for r, if it has been fetched. It sends no request.
+func (c *Cluster) Describe(r gate.Resource) (metav1.APIResource, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.discovered.find(keyOf(r))
+}
