@@ -93,6 +93,9 @@ func (f flags) check() (address, error) {
 	case f.given("namespace") && !namespaceForm.MatchString(f.namespace):
 		return address{}, cli.Usagef("--namespace %q is not a valid namespace: expected lower case letters, digits and -, such as kube-system", f.namespace)
 	}
+	if err := f.checkNamespaces(); err != nil {
+		return address{}, err
+	}
 	if f.metrics == "" && !f.given("metrics") {
 		if f.pprof {
 			return address{}, cli.Usagef("--pprof needs a listener: add --metrics 127.0.0.1:8351")

@@ -32,7 +32,7 @@ import (
 // two hundred join at once from one address, a step reaches all of them, plain watches are not kept back, and who guesses codes
 // is refused whatever they say of their address.
 func TestSnippetsOfAProxyHoldAClass(t *testing.T) {
-	text, err := fs.ReadFile(informerscope.Docs, "web/docs/guides/deployment.md")
+	text, err := fs.ReadFile(informerscope.Docs, "docs/guides/deployment.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
+	"net"
 	"os"
 	"strings"
 	"time"
@@ -25,27 +26,29 @@ import (
 
 // flags are the flags of serve, as given.
 type flags struct {
-	demo          bool
-	kubeconfig    string
-	context       string
-	inCluster     bool
-	listen        string
-	hosts         []string
-	token         string
-	public        bool
-	class         bool
-	classCode     string
-	proxied       bool
-	resources     string
-	metadataOnly  bool
-	allowInsecure bool
-	replay        string
-	speed         float64
-	metrics       string
-	pprof         bool
-	verbose       bool
-	open          bool
-	namespace     string
+	demo            bool
+	kubeconfig      string
+	context         string
+	inCluster       bool
+	listen          string
+	hosts           []string
+	token           string
+	public          bool
+	class           bool
+	classCode       string
+	proxied         bool
+	resources       string
+	metadataOnly    bool
+	allowInsecure   bool
+	replay          string
+	speed           float64
+	metrics         string
+	pprof           bool
+	verbose         bool
+	open            bool
+	namespace       string
+	onlyNamespaces  []string
+	writeKubeconfig string
 
 	version string
 	given   func(flag string) bool
@@ -67,7 +70,7 @@ With --class, serve prints a private link for the presenter and a link for
 attendees. Attendees need no account, and nothing is stored on disk.`,
 		Example: `  informerscope serve --demo
   informerscope serve --context kind-kind --resources pods,deployments.apps
-  informerscope serve --namespace shop --open=false
+  informerscope serve --only-namespaces shop --write-kubeconfig scope.yaml
   informerscope serve --demo --listen 0.0.0.0:8350 --token blue-whale-42
   informerscope serve --demo --class --listen 0.0.0.0:8350 --public`,
 		Args: cli.Args(cobra.NoArgs),
@@ -86,14 +89,16 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	set.StringVar(&f.context, "context", "", "`name` of the kubeconfig context (default: the current context)")
 	set.BoolVar(&f.inCluster, "in-cluster", false, "connect with the pod's ServiceAccount instead of a kubeconfig")
 	set.StringVarP(&f.namespace, "namespace", "n", "", "open the web app in Live mode at this `namespace`; does not restrict access")
+	set.StringSliceVar(&f.onlyNamespaces, "only-namespaces", nil, "fetch and serve only this comma-separated `list` of namespaces, and no cluster-scoped resources")
 	set.StringVar(&f.listen, "listen", defaultListen, "`host:port` to listen on; if the default port is in use, the next free port is used")
 	set.StringArrayVar(&f.hosts, "host", nil, "additional `host:port` to accept in the Host header; can be repeated")
 	set.StringVar(&f.token, "token", "", "access `token` (default: $INFORMERSCOPE_TOKEN, or a random token included in the URL)")
+	set.StringVar(&f.writeKubeconfig, "write-kubeconfig", "", "create a kubeconfig `file` that lets kubectl on this machine read this server; removed on exit")
 	set.BoolVar(&f.public, "public", false, "allow anyone who can connect to read without a token")
 	set.BoolVar(&f.class, "class", false, "host a class: attendees follow your screen, vote and report when they are lost")
 	set.StringVar(&f.classCode, "class-code", "", "fixed `code` of six letters or digits for --class, so the attendee link survives a restart (default: random)")
 	set.BoolVar(&f.proxied, "behind-proxy", false, "rate-limit by the last X-Forwarded-For address; use only if all traffic comes through a reverse proxy")
-	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, such as pods,deployments.apps,widgets.v1.example.com")
+	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, named as in kubectl, such as po,deploy,widgets.example.com")
 	set.BoolVar(&f.metadataOnly, "metadata-only", false, "fetch only object metadata, without spec, status or data")
 	set.BoolVar(&f.allowInsecure, "allow-insecure", false, "accept a kubeconfig that sets insecure-skip-tls-verify")
 	set.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics at /metrics on this `host:port`")
@@ -126,6 +131,9 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if err != nil {
 		return err
 	}
+	if err := f.checkScope(up.Resources()); err != nil {
+		return err
+	}
 	token, err := f.chooseToken(where)
 	if err != nil {
 		return err
@@ -138,10 +146,20 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	port := portOf(listener)
 	running, stop := context.WithCancel(ctx)
 	defer stop()
-	source := hub.New(running, up, log)
+	source := hub.New(running, up, log).RestrictTo(f.onlyNamespaces...)
+	hosts, listeners := append(where.hosts(port), f.hosts...), []net.Listener{bounded{listener}}
+	if f.given("write-kubeconfig") {
+		secure, err := listenForKubectl(ctx, f.writeKubeconfig, token, f.kubectlNamespace(up))
+		if err != nil {
+			return err
+		}
+		defer secure.Close()
+		defer os.Remove(f.writeKubeconfig)
+		hosts, listeners = append(hosts, secure.Addr().String()), append(listeners, secure)
+	}
 	class, invited := f.openClass()
 	g, err := gate.New(gate.Config{
-		Source: source, Index: files.Index, Web: files.Web, Hosts: append(where.hosts(port), f.hosts...), Token: token, Class: class, Proxied: f.proxied, Log: log,
+		Source: source, Index: files.Index, Web: files.Web, Hosts: hosts, Token: token, Class: class, Proxied: f.proxied, Log: log,
 		LessonFile: lessonfiles.NewLibrary(files.Web).Read,
 	})
 	if err != nil {
@@ -161,7 +179,8 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if _, err := fmt.Fprintln(stdout, said); err != nil {
 		return fmt.Errorf("print the URL: %w", err)
 	}
-	logVisible(log, source, where, token)
+	logVisible(log, source, where, token, f.namespaceScope())
+	f.warnIfShared(log, where, token)
 	if class != nil {
 		logClass(log, where, token, f.proxied)
 	}
@@ -174,8 +193,10 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		}
 		openPage(origin+page, func(err error) { log.Info("could not start a browser; open the URL above", "err", err) })
 	}
-	failed := make(chan error, 1)
-	go func() { failed <- server.Serve(bounded{listener}) }()
+	failed := make(chan error, len(listeners))
+	for _, l := range listeners {
+		go func() { failed <- server.Serve(l) }()
+	}
 	select {
 	case err := <-failed:
 		return fmt.Errorf("serve: %w", err)
@@ -194,7 +215,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 }
 
 // logVisible says who can see what, where that is more than the person at this machine.
-func logVisible(log *slog.Logger, source gate.Source, where address, token string) {
+func logVisible(log *slog.Logger, source gate.Source, where address, token, namespaces string) {
 	names := make([]string, 0, 8)
 	for _, r := range source.Resources() {
 		names = append(names, r.String())
@@ -206,7 +227,7 @@ func logVisible(log *slog.Logger, source gate.Source, where address, token strin
 	if token != "" {
 		who += " with the token"
 	}
-	log.Info("serving", "readable", strings.Join(names, ","), "by", who)
+	log.Info("serving", "readable", strings.Join(names, ","), "by", who, "namespaces", namespaces)
 }
 
 // logClass says what the links are good for.
@@ -247,15 +268,12 @@ func (f flags) upstream(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	if f.replay != "" {
 		return f.replayed(log)
 	}
-	var resources []gate.Resource
+	var names []string
 	if f.given("resources") {
-		var err error
-		if resources, err = gate.ParseResources(f.resources, f.metadataOnly); err != nil {
-			return nil, nil, cli.UsageError{Err: err}
-		}
+		names = strings.Split(f.resources, ",")
 	}
 	c, err := upstream.Load(upstream.Options{
-		Kubeconfig: f.kubeconfig, Context: f.context, InCluster: f.inCluster, Resources: resources, MetadataOnly: f.metadataOnly,
+		Kubeconfig: f.kubeconfig, Context: f.context, InCluster: f.inCluster, ResourceNames: names, MetadataOnly: f.metadataOnly,
 		AllowInsecure: f.allowInsecure, UserAgent: "informerscope/" + f.version, Log: log,
 	})
 	switch {

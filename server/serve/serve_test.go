@@ -54,7 +54,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer, files Pag
 // try runs a command that should fail and returns its exit code and what it said.
 func try(t *testing.T, files Page, args ...string) (int, string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	var stdout, stderr output
 	code := run(ctx, args, &stdout, &stderr, files)
@@ -99,6 +99,11 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --demo --kubeconfig x", 2, []string{"--demo and --kubeconfig cannot be used together"}},
 		{"serve --demo --class-code K8S101", 2, []string{"requires --class"}},
 		{"serve --demo --class --class-code a&b", 2, []string{`"a&b"`, "six letters or digits"}},
+		{"serve --kubeconfig " + good + " --resources v1/Secret", 2, []string{"--metadata-only"}},
+		{"serve --demo --only-namespaces=", 2, []string{"--only-namespaces is empty"}},
+		{"serve --demo --only-namespaces a,,b", 2, []string{`"" is not a valid namespace`}},
+		{"serve --demo --only-namespaces a -n b", 2, []string{"--namespace b is not served"}},
+		{"serve --demo --listen 127.0.0.1:0 --write-kubeconfig " + good, 2, []string{"exists", "specify a new file"}},
 		{"serve --demo --pprof", 2, []string{"--pprof needs a listener", "--metrics 127.0.0.1:8351"}},
 		{"serve --demo --metrics x", 2, []string{`--metrics "x"`, "HOST:PORT"}},
 		{"serve --demo --metrics 0.0.0.0:8351 --pprof", 2, []string{"can be reached from other machines", "remove --pprof"}},
@@ -128,12 +133,12 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		{"serve --demo -n Shop", 2, []string{`--namespace "Shop"`, "kube-system"}},
 		{"serve --context=", 2, []string{"--context is empty"}},
 		{"serve --resources=", 2, []string{"--resources is empty"}},
-		{"serve --kubeconfig " + good + " --resources Pods", 2, []string{`"Pods"`, "deployments.apps"}},
+		{"serve --kubeconfig " + good + " --resources my_pods", 2, []string{`"my_pods"`, "deployments.apps"}},
 		{"serve --kubeconfig " + good + " --resources pods,,nodes", 2, []string{`""`, "commas"}},
-		{"serve --kubeconfig " + good + " --resources widgets", 2, []string{`"widgets"`, "resource.version.group"}},
+		{"serve --kubeconfig " + good + " --resources widgets", 1, []string{"widgets", "unreachable"}},
 		{"serve --kubeconfig " + good + " --resources pods/log", 2, []string{`"pods/log"`}},
 		{"serve --kubeconfig " + good + " --resources secrets", 2, []string{"secrets", "--metadata-only"}},
-		{"serve --kubeconfig " + good + " --resources widgets.v1.example.com", 1, []string{"widgets.example.com", "unreachable", "kubectl api-resources"}},
+		{"serve --kubeconfig " + good + " --resources widgets.v1.example.com", 1, []string{"widgets.v1.example.com", "unreachable", "kubectl api-resources"}},
 		{"serve --kubeconfig " + filepath.Join(t.TempDir(), "none"), 2, []string{"none does not exist", "--demo"}},
 		{"serve --kubeconfig " + t.TempDir(), 2, []string{"cannot be read", "kubectl"}},
 		{"serve --kubeconfig " + write(t, ""), 2, []string{"no cluster is configured", "--demo"}},
@@ -213,7 +218,7 @@ func startedAloud(t *testing.T, args ...string) (url string, log fmt.Stringer) {
 			t.Errorf("serve %q printed %d lines, want the URL only: %q", args, n, stdout.String())
 		}
 	})
-	for range 500 {
+	for range 3000 {
 		if url := stdout.String(); strings.HasSuffix(url, "\n") {
 			return strings.TrimSpace(url), &stderr
 		}

@@ -1,0 +1,37 @@
+package serve
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestSharingARealClusterWarns(t *testing.T) {
+	cluster := "--kubeconfig " + write(t, kubeconfig(brokenServer(t), ""))
+	for args, want := range map[string]string{
+		cluster + " -n shop --class --public":                       `namespaces="all namespaces" content="full objects, including environment variable values"`,
+		cluster + " --class --only-namespaces shop --metadata-only": `namespaces=shop content="names, labels and annotations"`,
+		cluster:                   "",
+		"--demo --class --public": "",
+	} {
+		said, log := startedAloud(t, strings.Fields(args+" --listen 127.0.0.1:0")...)
+		base, _, _ := strings.Cut(said[strings.Index(said, "http"):], "#")
+		status(t, base+"healthz", "") // startup logging is complete once a request is served
+		if got := log.String(); strings.Contains(got, "real cluster data") != (want != "") || !strings.Contains(got, want) {
+			t.Errorf("serve %s logged %s, want warning %q", args, got, want)
+		}
+	}
+}
+
+func TestOnlyNamespaces(t *testing.T) {
+	url := started(t, "--demo", "--only-namespaces", "shop,default", "--listen", "127.0.0.1:0")
+	for path, want := range map[string]int{"namespaces/shop/pods": 200, "namespaces/default/pods": 200,
+		"namespaces/kube-system/pods": 403, "pods": 403, "nodes": 403, "namespaces": 403} {
+		if got := status(t, url+"api/v1/"+path, ""); got != want {
+			t.Errorf("GET %s = %d, want %d", path, got, want)
+		}
+	}
+	code, said := try(t, built, "serve", "--kubeconfig", write(t, kubeconfig(brokenServer(t), "")), "--resources", "po,no", "--only-namespaces", "shop")
+	if code != 2 || !strings.Contains(said, "nodes is cluster-scoped") {
+		t.Errorf("exit %d: %s", code, said)
+	}
+}
