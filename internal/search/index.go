@@ -126,7 +126,7 @@ func (s *subject) addLesson(l *scenarios.Lesson) {
 			}
 		}
 	}
-	start := Step{Lesson: l}
+	start := firstStep(l)
 	for _, lang := range scenarios.Languages {
 		add(start, titleWeight, l.Text(lang, "title"), l.Text(lang, "question"))
 		for n, it := range l.Items {

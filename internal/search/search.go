@@ -77,7 +77,7 @@ func Find(query string) Results {
 			r.Terms = append(r.Terms, m.term)
 			var shown []Step
 			for _, id := range m.term.Lessons {
-				shown = append(shown, cmp.Or(bestStep[id], Step{Lesson: scenarios.Find(id)}))
+				shown = append(shown, cmp.Or(bestStep[id], firstStep(scenarios.Find(id))))
 			}
 			steps = appendSteps(steps, m.score*laterStep, shown)
 		}

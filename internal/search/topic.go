@@ -25,6 +25,11 @@ func (s Step) Caption(lang string) string {
 	return l.Said(lang, l.Items[s.N].Beat, cmp.Or(s.Engine, l.Engines[len(l.Engines)-1]))
 }
 
+// firstStep returns the lesson's first step that has a caption.
+func firstStep(l *scenarios.Lesson) Step {
+	return Step{Lesson: l, N: max(0, slices.IndexFunc(l.Items, func(it scenarios.Item) bool { return it.Beat != "" }))}
+}
+
 // Coverage says how much of a topic the lessons show.
 type Coverage string
 

@@ -26,6 +26,9 @@ function layoutFaults() {
     } else if (own.overflowY !== "auto" && el.scrollHeight > el.clientHeight + parseFloat(own.fontSize) / 2) {
       faults.push(`the content of ${name(el)} is ${el.scrollHeight - el.clientHeight}px too tall`);
     }
+    if (el.matches(".rest, .ask, .top > nav, .engines, h1") && el.scrollWidth > el.clientWidth + slack) {
+      faults.push(`the content of ${name(el)} is ${el.scrollWidth - el.clientWidth}px too wide`);
+    }
     let layer = null;
     for (let parent = el.parentElement; parent && parent !== document.body && !layer; parent = parent.parentElement) {
       const style = getComputedStyle(parent);

@@ -6,6 +6,7 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -44,6 +45,7 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 	// A screen without a link continues from the previous one.
 	screens := []struct{ name, link, click, shows string }{
 		{"home", "p=home", "", "#hero svg"},
+		{"home-zh", "p=home&lang=zh&theme=dark", "", "#hero:lang(zh)"},
 		{"search", "", "[data-act=search]", ".lookup[open] .hits"},
 		{"course", "p=course", "", ".course ol"},
 		{"question-and-code", "s=dirty-and-processing&step=2&code=own", step, answer},
@@ -74,7 +76,11 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 		if s.click != "" {
 			Eval[bool](p, fmt.Sprintf("(document.querySelector(%q).click(), true)", s.click))
 		}
-		for _, size := range [][2]int64{{390, 844}, {1280, 800}, {1366, 650}, {1536, 730}} {
+		sizes := [][2]int64{{390, 844}, {1280, 800}, {1366, 650}, {1536, 730}}
+		if strings.HasPrefix(s.link, "embed") {
+			sizes = append(sizes, [2]int64{640, 360})
+		}
+		for _, size := range sizes {
 			p.Emulate(Options{Width: size[0], Height: size[1], DPR: 1, ReducedMotion: true})
 			p.Wait(fmt.Sprintf("innerWidth === %d && !!document.querySelector(innerWidth < 760 ? '.app:not(.wide)' : '.app:not(.phone)') && !!document.querySelector(%q)", size[0], s.shows))
 			name := fmt.Sprintf("%s-%dx%d", s.name, size[0], size[1])

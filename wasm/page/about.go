@@ -93,7 +93,7 @@ func (p *Page) endOn(place string) app.UI {
 	if wrong := len(p.Wrong()); wrong > 0 {
 		body = append(body, p.retry(p.T("ask.missed", "n", strconv.Itoa(wrong)), false))
 	}
-	if part := scenarios.LastOf(pl.Lesson); part != nil {
+	if part := scenarios.LastOf(pl.Lesson.On(pl.Lesson.Queues[0])); part != nil {
 		body = append(body, p.quizLink(part.ID))
 	}
 	if link, title := p.Onward(); link != "" {

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/wasm/text"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -30,6 +32,18 @@ func rich(s string, words func(string) []app.UI) []app.UI {
 			out = append(out, run...)
 		}
 		run = nil
+	}
+	return out
+}
+
+// phrases renders groups of words that are joined by no-break spaces. A group stays on one line
+// unless it is wider than its container.
+func phrases(s string) (out []app.UI) {
+	for phrase := range strings.SplitSeq(s, " ") {
+		if len(out) > 0 {
+			out = append(out, app.Text(" "))
+		}
+		out = append(out, plain("span", "class=phrase", strings.ReplaceAll(phrase, "\u00a0", " ")))
 	}
 	return out
 }

@@ -113,7 +113,11 @@ func (p *Page) OnNav(ctx app.Context) {
 	p.visited = window().URL().String()
 	if p.ctx.Context != nil {
 		p.ctx = ctx
+		was := p.Hash
 		p.take(player.Opened{Hash: address()})
+		if p.Hash.Stage() && (p.Hash.Page != was.Page || p.Hash.Lesson != was.Lesson) {
+			window().Call("scrollTo", 0, 0) // the link may have been far down a list
+		}
 	}
 }
 
@@ -212,7 +216,7 @@ func (p *Page) message() app.UI {
 
 // part names the part of the course that a lesson stands in; of another one the page's line.
 func (p *Page) part(l *scenarios.Lesson) string {
-	n, part := scenarios.PartOf(l)
+	n, part := scenarios.PartOf(l.On(l.Queues[0]))
 	if part == nil {
 		return p.T("page.tagline")
 	}

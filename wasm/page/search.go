@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/search"
@@ -20,7 +21,7 @@ func (p *Page) lookupButton(panel string) app.UI {
 // lookupDialog shows the search or the glossary without leaving the current page.
 func (p *Page) lookupDialog() app.UI {
 	dialog := plain("dialog", "class=lookup|aria-labelledby=lookup-title|id="+player.LookupID, "").
-		On("close", p.saying(func() player.Msg { return player.ShowLookup{} })).On("click", p.lookupClicked)
+		On("close", p.saying(lookupClosed)).On("click", p.lookupClicked)
 	var body []app.UI
 	switch p.Lookup.Panel {
 	case "":
@@ -38,6 +39,14 @@ func (p *Page) lookupDialog() app.UI {
 	}
 	title := plain("div", "class=titlebar", "", plain("h2", "id=lookup-title", p.T("lookup."+p.Lookup.Panel)), p.press("lookup-close", p.T("page.close"), player.ShowLookup{}))
 	return dialog.Body(title, plain("div", "class=inner", "", body...))
+}
+
+// lookupClosed handles the dialog's close event, which can arrive after the dialog has been reopened.
+func lookupClosed() player.Msg {
+	if el := element(player.LookupID); el.Truthy() && el.Get("open").Bool() {
+		return nil
+	}
+	return player.ShowLookup{}
 }
 
 // lookupClicked closes the dialog after a click on its backdrop or on a link, which may lead to
@@ -70,7 +79,7 @@ func (p *Page) searchResults(query string) app.UI {
 	for _, s := range r.Steps[:min(len(r.Steps), maxResults)] {
 		steps = append(steps, plain("li", "", "", p.stepLink(s,
 			plain("b", "", "", markup(p.lessonTitle(s.Lesson))...), plain("small", "", " "+p.n("search.step", s.N)),
-			plain("span", "class=quote", "", markup(s.Caption(p.Lang()))...))))
+			plain("span", "class=quote", "", markup(cmp.Or(s.Caption(p.Lang()), s.Lesson.Text(p.Lang(), "question")))...))))
 	}
 	for _, x := range r.Exercises {
 		exercises = append(exercises, plain("li", "", "", plain("a", "data-exercise="+x.ID, "",

@@ -51,7 +51,7 @@ func (p *Page) table() app.UI {
 		height = px(13 * rowPx)
 	}
 	return app.Section().Body(
-		app.H2().Body(app.Text(p.T("page.state")), app.Span().Text(p.Teller().Standing(s, p.Moment()))),
+		app.H2().Body(app.Text(p.T("page.state")), app.Span().Body(phrases(p.Teller().Standing(s, p.Moment()))...)),
 		app.Div().Class("rows").Style("height", height).On("scroll", func(ctx app.Context, _ app.Event) {
 			if y := ctx.JSSrc().Get("scrollTop").Float(); int(y)/rowPx == int(p.Scroll)/rowPx || !p.take(player.Scrolled{Y: y}) {
 				ctx.PreventUpdate()

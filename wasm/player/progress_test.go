@@ -136,10 +136,10 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 func TestTheSearchShowsTheLineAndWholeWordsFirst(t *testing.T) {
 	for _, c := range []struct{ query, lang, id, step string }{
 		{"hang", "en", "no-end-mark", "silent"},
-		{"hang", "en", "three-adds-one-job", "-"},         // it says change
-		{"relis", "en", "resync-is-not-relist", "resync"}, // an unfinished word
+		{"hang", "en", "three-adds-one-job", "-"},        // it says change
+		{"relis", "en", "resync-is-not-relist", "intro"}, // an unfinished word
 		{"olesc", "en", "three-adds-one-job", "-"},
-		{"the next resync finds out", "en", "delete-never-seen", "tomb"}, // the caption is quoted, not this wrong answer
+		{"the next resync detects it", "en", "delete-never-seen", "tomb"}, // the caption is quoted, not this wrong answer
 		{"tombstone", "en", "delete-never-seen", "dfsu"},
 		{"DeletedFinalStateUnknown", "en", "panic-ends-it", "value"},
 		{"consistent read", "en", "too-large", "again"},
@@ -410,5 +410,17 @@ func TestUndoResetRestoresProgress(t *testing.T) {
 	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
 	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
 		t.Errorf("undo has the effects %v, want %v", effects, want)
+	}
+}
+
+func TestLessonCountsOnEitherQueue(t *testing.T) {
+	l := scenarios.Find("requeue-after")
+	for _, queue := range l.Queues {
+		p := newPlayer()
+		p.Update(start, Opened{Hash{Page: "lesson", Lesson: l.ID, Queue: queue, Step: len(l.Items) - 2, Predict: "0"}.String()})
+		p.Update(start, Next{})
+		if next, _ := p.Onward(); !p.Progress().Has(l.ID) || !strings.Contains(next, "s=own-write") {
+			t.Errorf("on %s the progress is %q and the next lesson is %q", queue, p.Progress(), next)
+		}
 	}
 }

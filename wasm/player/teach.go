@@ -102,10 +102,14 @@ func (p *Player) Onward() (link, title string) {
 	if h == nil || h.Lesson == nil && h.Exercise == nil {
 		return "", ""
 	}
+	lesson := h.Lesson
+	if lesson != nil {
+		lesson = lesson.On(lesson.Queues[0]) // the course lists each lesson on its default queue
+	}
 	if path := scenarios.PathNamed(p.Hash.Of); path != nil {
 		for i, s := range path.Stops {
 			switch {
-			case s.Lesson != h.Lesson || s.Exercise != h.Exercise:
+			case s.Lesson != lesson || s.Exercise != h.Exercise:
 			case i+1 < len(path.Stops):
 				next := path.Stops[i+1]
 				return p.Link(StopHash(next, path.ID)), p.StopTitle(next)
@@ -120,7 +124,7 @@ func (p *Player) Onward() (link, title string) {
 		if next := h.Exercise.Following(); next != nil {
 			return p.Link(Hash{Page: "play", Exercise: next.ID}), next.Text(p.Lang(), "title")
 		}
-	} else if next := scenarios.Next(h.Lesson); next != nil {
+	} else if next := scenarios.Next(lesson); next != nil {
 		return p.Link(Hash{Page: "lesson", Lesson: next.ID}), p.lessonTitle(next)
 	}
 	return "", ""
