@@ -86,7 +86,7 @@ func (v Version) Built() bool {
 func GoCommand() (string, error) {
 	command, err := exec.LookPath("go")
 	if err != nil {
-		return "", fmt.Errorf("an oracle is built with Go %s, and there is no go command here: install it from https://go.dev/dl, then run this again", goLine)
+		return "", fmt.Errorf("testing on client-go needs Go %s, but there is no go command here: install it from https://go.dev/dl, then run this again", goLine)
 	}
 	return command, nil
 }
@@ -164,7 +164,7 @@ func (v Version) unbuilt(err error, out []byte) error {
 	if lines := strings.Split(said, "\n"); len(lines) > 12 {
 		said = "…\n" + strings.Join(lines[len(lines)-12:], "\n")
 	}
-	next := "what it said names the cause"
+	next := "see the build output below"
 	has := func(parts ...string) bool {
 		for _, p := range parts {
 			if strings.Contains(said, p) {
@@ -175,15 +175,15 @@ func (v Version) unbuilt(err error, out []byte) error {
 	}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
-		next = fmt.Sprintf("it took more than %v: try again, what was fetched is kept", buildLimit)
+		next = fmt.Sprintf("the build took more than %v; try again, downloaded modules are cached", buildLimit)
 	case has("unknown revision", "404 Not Found", "410 Gone", "403 Forbidden", "no matching versions"):
-		next = "the module proxy has no such version: go list -m -versions k8s.io/client-go names those that there are"
+		next = "the module proxy has no such version; list the versions with go list -m -versions k8s.io/client-go"
 	case has("no such host", "dial tcp", "connection refused", "i/o timeout", "module lookup disabled", "proxy"):
-		next = "its modules come from the module proxy: see go env GOPROXY, and whether it can be reached"
+		next = "cannot reach the module proxy; check your network connection and GOPROXY"
 	case has("requires go >=", "toolchain not available"):
 		next = "install a newer Go from https://go.dev/dl"
 	case has("undefined:", "cannot use", "not enough arguments", "too many arguments"):
-		next = "its API is another than the oracle's source knows: core/versions/oracle needs a file for it"
+		next = "this version's API is not supported yet; core/versions/oracle needs a file for it"
 	}
-	return fmt.Errorf("client-go %s: its oracle could not be built (%w): %s\n%s", v, err, next, said)
+	return fmt.Errorf("client-go %s: cannot build the test program (%w): %s\n%s", v, err, next, said)
 }

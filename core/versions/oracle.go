@@ -61,7 +61,7 @@ func start(ctx context.Context, v Version, limit time.Duration, binary string, a
 		return nil, fmt.Errorf("client-go %s: %w", v, err)
 	}
 	if err := cmd.Start(); err != nil {
-		return nil, fmt.Errorf("client-go %s: its oracle does not start: %w; remove %s to have it built again", v, err, binary)
+		return nil, fmt.Errorf("client-go %s: cannot start the test program: %w; remove %s to rebuild it", v, err, binary)
 	}
 	o.in, o.out = in, bufio.NewReader(out)
 	o.kill = sync.OnceFunc(func() {
@@ -122,8 +122,8 @@ func (o *Oracle) tell(command string, more ...string) (string, error) {
 		return answer, err
 	}
 	o.kill()
-	if o.over = fmt.Errorf("client-go %s: its oracle ended at %q: %w\n%s", o.Version, command, err, o.errs); late.Load() {
-		o.over = fmt.Errorf("client-go %s: no answer to %q within %v, so its oracle was ended: either this client-go never comes to rest there, or something of it waits for the world outside of the bubble", o.Version, command, o.limit)
+	if o.over = fmt.Errorf("client-go %s: the test program exited at %q: %w\n%s", o.Version, command, err, o.errs); late.Load() {
+		o.over = fmt.Errorf("client-go %s: no response to %q within %v, so the test program was stopped; client-go never became idle, or blocked outside virtual time", o.Version, command, o.limit)
 	}
 	return "", o.over
 }

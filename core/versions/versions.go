@@ -46,10 +46,10 @@ func Parse(text string) (Version, error) {
 		}
 	}
 	if !form.MatchString(v) {
-		return "", fmt.Errorf("client-go %q: want a version such as %s, or in short one that the lessons were tried on: %s", text, Newest(), shorts())
+		return "", fmt.Errorf("client-go %q: expected a version such as %s, or one of the tested minor versions: %s", text, Newest(), shorts())
 	}
 	if n := Version(v).Minor(); n < oldest {
-		return "", fmt.Errorf("client-go %s: want v0.%d or later: handlers were not told before which objects are those of the first list", v, oldest)
+		return "", fmt.Errorf("client-go %s: expected v0.%d or later, because earlier releases do not tell handlers which objects are in the initial list", v, oldest)
 	}
 	return Version(v), nil
 }

@@ -21,8 +21,8 @@ import (
 func TestVersionsAreReadAsPeopleWriteThem(t *testing.T) {
 	for text, want := range map[string]string{
 		string(All[0]): string(All[0]), "0.33": "v0.33.13", "v0.33": "v0.33.13", "0.33.13": "v0.33.13", "v0.31.4": "v0.31.4", "v0.38.0-alpha.1": "v0.38.0-alpha.1",
-		"": "want a version such as", "newest": "want a version such as", "1.33": "want a version such as", "v0.33.13; rm": "want a version such as", "v0.9999.1": "want a version such as",
-		"0.28": "want a version such as", "v0.26.1": "want v0.27 or later", "-h": "want a version such as", "v0.33.13/../..": "want a version such as",
+		"": "expected a version such as", "newest": "expected a version such as", "1.33": "expected a version such as", "v0.33.13; rm": "expected a version such as", "v0.9999.1": "expected a version such as",
+		"0.28": "expected a version such as", "v0.26.1": "expected v0.27 or later", "-h": "expected a version such as", "v0.33.13/../..": "expected a version such as",
 	} {
 		v, err := Parse(text)
 		if got := string(v) + fmt.Sprint(err); !strings.Contains(got, want) {
@@ -304,7 +304,7 @@ func TestFakeOracle(*testing.T) {
 
 func TestAnOracleThatMisbehavesIsEndedAndNamed(t *testing.T) {
 	for how, want := range map[string]string{
-		"hangs":   `client-go v0.27.16: no answer to "queue workers=\"W1 W2\" keys=\"a b\" metrics=true" within 300ms, so its oracle was ended`,
+		"hangs":   `client-go v0.27.16: no response to "queue workers=\"W1 W2\" keys=\"a b\" metrics=true" within 300ms, so the test program was stopped`,
 		"dies":    "panic: deadlock: main bubble goroutine has exited",
 		"asks":    `it asked for "list rv=0", and there is no API server`,
 		"babbles": "client-go cannot be driven: I do not know you",
@@ -357,7 +357,7 @@ func TestWhatKeepsAnOracleFromBeingBuiltIsSaid(t *testing.T) {
 	v := Version("v0.99.1")
 	for out, want := range map[string]string{
 		"go: k8s.io/client-go@v0.99.1: invalid version: unknown revision v0.99.1":                    "the module proxy has no such version",
-		"go: k8s.io/client-go@v0.27.16: Get \"https://proxy\": dial tcp: lookup proxy: no such host": "its modules come from the module proxy",
+		"go: k8s.io/client-go@v0.27.16: Get \"https://proxy\": dial tcp: lookup proxy: no such host": "cannot reach the module proxy",
 		"./queue.go:12: undefined: workqueue.NewWithConfig":                                          "core/versions/oracle needs a file for it",
 		"go: k8s.io/client-go@v0.99.1 requires go >= 1.30 (running go 1.26; GOTOOLCHAIN=local)":      "install a newer Go",
 		strings.Repeat("noise\n", 30) + "the last line":                                              "the last line",
