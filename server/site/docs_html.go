@@ -21,6 +21,9 @@ import (
 // sourceBrowser is where links lead if their target is not part of the site.
 const sourceBrowser = "https://github.com/informerscope/informerscope/blob/main/"
 
+// stackedTable opens a table whose cells appear below each other on a phone.
+const stackedTable = `<table class="rows" tabindex="0">`
+
 // markdown renders the manual. It allows raw HTML, so it must not be used for users' text.
 var markdown = goldmark.New(
 	goldmark.WithExtensions(extension.Table),
@@ -33,6 +36,7 @@ var (
 	// appFragment matches a code span such as `#p=edit`, which the site turns into a link to the app.
 	appFragment  = regexp.MustCompile(`<code>#((?:p|s|ex)=[\w=&;:.-]+)</code>`)
 	markdownLink = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+	twoColumns   = regexp.MustCompile(`<table>(\n<thead>\n<tr>\n(?:<th>.*\n){2}</tr>)`)
 	// focusable lets keyboard users scroll wide blocks. An empty cell is not a column header.
 	focusable = strings.NewReplacer("<pre>", `<pre tabindex="0">`, "<table>", `<table tabindex="0">`, "<th></th>", "<td></td>")
 )
@@ -59,8 +63,9 @@ func docHTML(p page, d docPage, text string) (template.HTML, error) {
 		return `<a href="` + html.EscapeString(p.App(fragment)) + `">` + code + "</a>"
 	})
 	body = generatedSection.ReplaceAllStringFunc(body, func(section string) string {
-		return strings.ReplaceAll(section, "<table>", `<table class="rows" tabindex="0">`) // stacked on phones
+		return strings.ReplaceAll(section, "<table>", stackedTable)
 	})
+	body = twoColumns.ReplaceAllString(body, stackedTable+"$1")
 	return template.HTML(withFormerAnchors(d.name, focusable.Replace(body))), nil
 }
 
