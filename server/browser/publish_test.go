@@ -23,11 +23,11 @@ import (
 	"github.com/informerscope/informerscope/server/site"
 )
 
-// documentedSnippets returns, as HTML, the snippets in the README and the English docs that
+// documentedSnippets returns, as HTML, the snippets in the README and the English guides that
 // embed a built-in lesson. TestSnippetsAreTakenByTheirTools covers those that need another tool.
 func documentedSnippets(t *testing.T) []string {
 	t.Helper()
-	names, err := filepath.Glob(filepath.Join(Root(t), "docs", "*.md"))
+	names, err := filepath.Glob(filepath.Join(Root(t), "docs", "guides", "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func documentedSnippets(t *testing.T) []string {
 		}
 		for _, m := range fenced.FindAllSubmatch(text, -1) {
 			snippet := m[1]
-			if strings.HasSuffix(name, ".zh.md") || !embeds.Match(snippet) || !bytes.Contains(snippet, []byte("https://HOST/")) {
+			if !embeds.Match(snippet) || !bytes.Contains(snippet, []byte("https://HOST/")) {
 				continue
 			}
 			if snippet[0] == '[' {
