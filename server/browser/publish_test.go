@@ -75,7 +75,7 @@ const readyScenario = `new Promise((done) => {
 func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
 	t.Parallel()
 	const lesson = "dirty-and-processing"
-	tree, err := site.Make(t.Context(), site.Options{Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web")),
+	tree, err := site.Make(t.Context(), site.Options{Index: informerscope.IndexHTML, Web: informerscope.Web,
 		EmbedOnly: true, Quality: 1, Only: []string{lesson}, Scale: .3})
 	files := http.StripPrefix("/iq", http.FileServer(http.Dir(writtenTo(t, tree, err))))
 	if n := len(tree.Names()); n > 200 {
@@ -88,6 +88,14 @@ func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
 		files.ServeHTTP(w, r)
 	}))
 	t.Cleanup(static.Close)
+	t.Run("steps before the app has loaded", func(t *testing.T) {
+		const stallWasm = `{ const real = fetch; window.fetch = (url, init) => String(url).includes(".wasm") ? new Promise(() => {}) : real(url, init); }`
+		p := Open(t, static.URL+"/iq/v1/#embed&s="+lesson+"&step=4", Options{Before: stallWasm})
+		p.Wait(`document.querySelector("#boot-next")`)
+		Eval[bool](p, `(document.querySelector("#boot-next").click(), true)`)
+		p.Wait(`location.hash.includes("step=5") && document.querySelector("#boot-still img").naturalWidth > 0`)
+		has(p, "#boot-said", plainCaption(lesson, 5, "en"))
+	})
 	served, _, _ := strings.Cut(startServer(t, "--demo"), "#")
 	blog := Serve(t)
 	p := Open(t, "about:blank", Options{})

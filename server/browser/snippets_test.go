@@ -189,7 +189,7 @@ func TestSnippetsAreTakenByTheirTools(t *testing.T) {
 	link := text["link"]
 	frame := strings.Replace(link, "#", "#embed&", 1)
 	own := player.Excerpt{Link: link, Frame: frame, Present: frame + "&present=1", Picture: site + "zh/s/dirty-and-processing/3.svg", Alt: alt,
-		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "3"}, {"key", "a"}}}
+		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "owed"}, {"key", "a"}}}
 	frame = site + "v1/#embed&s=dirty-and-processing&step=4"
 	awkward := player.Excerpt{Link: site + "v1/#s=dirty-and-processing&step=4", Frame: frame, Present: frame + "&present=1",
 		Picture: site + "zh/s/dirty-and-processing/4.svg", Element: site + "v1/embed.js",

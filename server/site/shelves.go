@@ -172,6 +172,7 @@ func (p page) Menu() []entry {
 		{"gallery", p.T("nav.gallery"), p.Home + "gallery/"},
 		{"play", p.T("nav.play"), p.App(strings.TrimPrefix(player.PlaygroundHash().String(), "#"))},
 		{"edit", p.T("nav.edit"), p.App("p=edit")},
+		{"glossary", p.T("lookup.glossary"), p.Doc("glossary")},
 		{"docs", p.T("nav.docs"), p.Home + "docs/"},
 		{"source", "GitHub", p.Repository()},
 	}

@@ -216,8 +216,11 @@ func (s *site) program() error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
 		}
+		if packed(name) || reveals(name) || s.omitsWebFile(name) {
+			return nil
+		}
 		data, err := fs.ReadFile(s.Web, name)
-		if err != nil || packed(name) || reveals(name) || s.omitsWebFile(name) {
+		if err != nil {
 			return err
 		}
 		fmt.Fprintf(sum, "%s %d\n", name, len(data))

@@ -1,4 +1,4 @@
-// Highlights each line whose data-on pattern matches the step's name, such as "Add(a)", "W1 takes a", "W1 Done(a)".
+// Highlights each line whose data-on pattern matches the step's name, such as "Add(a)", "W1 takes a", "W1 calls Done(a)".
 const lines = document.querySelectorAll("[data-on]");
 
 document.querySelector("informer-scope").addEventListener("step", ({ detail: step }) => {
