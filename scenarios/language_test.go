@@ -45,6 +45,9 @@ func TestTheWholeLanguageIsExplained(t *testing.T) {
 	for _, v := range heldInPriority {
 		names[sim.PriorityQueue+" "+v.Name+"="] = v.Help
 	}
+	for kind, text := range warningTexts {
+		names[kind+" warning"] = text
+	}
 	for name, help := range names {
 		if help == "" {
 			t.Errorf("%s is not explained", name)

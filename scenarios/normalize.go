@@ -180,10 +180,12 @@ func (p *parser) normalizeCommand(line string) string {
 	}
 	for i, word := range words {
 		words[i] = unquote(ascii(word, nil))
-		if !strings.ContainsFunc(words[i], func(r rune) bool { return r > unicode.MaxLatin1 && unicode.IsLetter(r) }) {
+		nonLatin := strings.ContainsFunc(words[i], func(r rune) bool { return r > unicode.MaxLatin1 && unicode.IsLetter(r) })
+		if !nonLatin && !strings.ContainsFunc(trimSpace(word), invisible) {
 			continue
 		}
-		// Punctuation inside a name such as 订单（一） belongs to the name, in assertions too.
+		// Punctuation in a name such as 订单（一）, or an invisible character in the middle of a word,
+		// belongs to the name, in assertions too.
 		words[i] = strings.Trim(word, "\"'`“”‘’")
 		for _, r := range words[i] {
 			p.nameChars[r] = true

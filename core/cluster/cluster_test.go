@@ -39,11 +39,11 @@ func TestWritesAreRefusedWithTheReasonInWords(t *testing.T) {
 			_, err := c.Update("pods", Object{Namespace: "default", Name: "p1", UID: "x"})
 			return err
 		},
-			Conflict, `cluster: update pods "default/p1": conflict: the UID is another object's`},
+			Conflict, `cluster: update pods "default/p1": conflict: the UID belongs to another object`},
 		{func() error { _, err := c.Create("pods", Object{Name: "a/b"}); return err },
-			Invalid, `cluster: create pods "a/b": invalid: a name must not be empty or hold a slash`},
+			Invalid, `cluster: create pods "a/b": invalid: a name must not be empty or contain a slash`},
 		{func() error { _, err := c.Create("pods", Object{}); return err },
-			Invalid, `cluster: create pods "": invalid: a name must not be empty or hold a slash`},
+			Invalid, `cluster: create pods "": invalid: a name must not be empty or contain a slash`},
 	} {
 		err := row.call()
 		var refused *WriteError

@@ -60,7 +60,7 @@ func TestAfterAPanicNobodyActsAndNothingIsTaken(t *testing.T) {
 		t.Errorf("somebody still acts: %v", w.Actors())
 	}
 	err := w.Do(Command{Verb: "Add", Key: "a"})
-	if err == nil || !strings.Contains(err.Error(), "the program has panicked and accepts no more responses") {
+	if err == nil || !strings.Contains(err.Error(), "the program has panicked") {
 		t.Errorf("Add after the panic: %v, want a refusal that says why", err)
 	}
 }

@@ -123,7 +123,7 @@ func TestWhatAQueueDoesNotHaveIsRefused(t *testing.T) {
 	if _, err := ParseCommand("Add a prio=9223372036854775808"); err == nil || !strings.Contains(err.Error(), "expected prio=-9223372036854775808 to prio=9223372036854775807") {
 		t.Errorf("one more than an int: %v", err)
 	}
-	if _, err := ParseCommand("Add a prio=5 prio=7"); err == nil || !strings.Contains(err.Error(), "expected one priority") {
+	if _, err := ParseCommand("Add a prio=5 prio=7"); err == nil || !strings.Contains(err.Error(), "expected only one priority") {
 		t.Errorf("Add a prio=5 prio=7: %v", err)
 	}
 	if _, err := New(Config{Queue: "heap"}); err == nil || !strings.Contains(err.Error(), "expected client-go or priority") {

@@ -64,7 +64,7 @@ func TestAWorkerGoesOnASecondAfterItsPanic(t *testing.T) {
 	}
 	give(t, w, "Add a; W1 Get; W1 panic deferred; Add b")
 	c, _ := ParseCommand("W1 Get")
-	if err := w.Do(c); err == nil || !strings.Contains(err.Error(), "goes on a second after its panic, at 1s: let time pass first, as in +1s") {
+	if err := w.Do(c); err == nil || !strings.Contains(err.Error(), "restarts one second after its panic, at 1s: advance the clock first, as in +1s") {
 		t.Errorf("Get at once = %v, want that a second passes first", err)
 	}
 	give(t, w, "auto on")

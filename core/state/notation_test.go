@@ -67,9 +67,9 @@ func TestMatchReadsTheNotation(t *testing.T) {
 func TestNotationErrorsNameWhatIsWrong(t *testing.T) {
 	for _, c := range []struct{ view, want, err string }{
 		{"q", "[a", `notation: "[a": expected ']' at the end`},
-		{"q", "[a]]", `notation: unexpected "[a]]": "]" after the value: remove it`},
-		{"q", "[a] d={a}", `notation: unexpected "[a] d={a}": " d={a}" after the value: put two spaces between assertions`},
-		{"q", "[a }]", `notation: unmatched "[a }]": '}': remove it`},
+		{"q", "[a]]", `notation: "[a]]": unexpected "]" after the value: remove it`},
+		{"q", "[a] d={a}", `notation: "[a] d={a}": unexpected " d={a}" after the value: put two spaces between assertions`},
+		{"q", "[a }]", `notation: "[a }]": unmatched '}': remove it`},
 		{"q", "{a}", `q={a}: expected a list, as in q=[a b]`},
 		{"d", "[a]", `d=[a]: expected a set, as in d={a b}`},
 		{"rv", "[10]", `rv=[10]: expected a word`},

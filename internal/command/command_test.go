@@ -31,11 +31,11 @@ func called(t *testing.T, stdin string, argv ...string) (code int, stdout, stder
 // Whichever command it is, a mistake is one line with what was seen and what to do.
 func TestMistakesOnTheCommandLine(t *testing.T) {
 	for args, says := range map[string]string{
-		"frob":                        `unknown command "frob": want check, completion, explore, help, play, record, render, serve or site; see informerscope --help`,
-		"play S01 S02":                "2 arguments \"S01\" \"S02\": want informerscope play [FILE|LESSON] [flags]; see informerscope play --help",
+		"frob":                        `unknown command "frob": expected check, completion, explore, help, play, record, render, serve or site; see informerscope --help`,
+		"play S01 S02":                "2 arguments \"S01\" \"S02\": expected informerscope play [FILE|LESSON] [flags]; see informerscope play --help",
 		"rendr S02":                   `unknown command "rendr" (did you mean "render"?); see informerscope --help`,
-		"render S02 -o - --step two":  `--step "two": want a whole number; see informerscope render --help`,
-		"render S02 -o - --scale big": `--scale "big": want a number; see informerscope render --help`,
+		"render S02 -o - --step two":  `--step "two": expected a whole number; see informerscope render --help`,
+		"render S02 -o - --scale big": `--scale "big": expected a number; see informerscope render --help`,
 	} {
 		code, _, stderr := command(t, "", strings.Fields(args)...)
 		if code != 2 || !strings.Contains(stderr, says) {
@@ -111,7 +111,7 @@ func TestKubectlRunsItAsAPlugin(t *testing.T) {
 		says string
 	}{
 		{[]string{`kubectl-informerscope.exe`, "frob"}, 2, "see kubectl informerscope --help"},
-		{[]string{plugin, "serve", "--demo", "--context", "x"}, 2, "informerscope: --demo and --context exclude each other"},
+		{[]string{plugin, "serve", "--demo", "--context", "x"}, 2, "informerscope: --demo and --context cannot be used together"},
 		{[]string{plugin, "serve", "--kubeconfig", "/none/config", "-n", "Shop"}, 2, `--namespace "Shop" is not`},
 		{[]string{completer, "ser"}, 0, "serve\t"},
 		{[]string{completer, "serve", "--cont"}, 0, "--context\t"},

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 	"unicode"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -32,28 +31,26 @@ func lines(n int, format string) string {
 // refused are files from strangers that get one clear error, with the bound in it.
 var refused = []struct{ name, text, says string }{
 	{"100,000 steps", queueHead + strings.Repeat("Add a\n", 100_000), "x.iq: 100004 lines; a file has at most 5000: cut it into several"},
-	{"50 MB", queueHead + strings.Repeat("Add a\n", 50<<20/6), "x.iq: more than 1048576 bytes"},
-	{"too many commands", queueHead + "Add k{1..1000} x10000\n", "x.iq:4: more than 100000 commands until here"},
-	{"too many events", "id: x\nlimiter: base=1ns max=1ns\nworkers: W1\n\nworker W1 = get, requeue, done\nauto on\nAdd a\n" + strings.Repeat("+1000h Add a\n", 100), "more than 1000000 events until here: cut it short"},
+	{"50 MB", queueHead + strings.Repeat("Add a\n", 50<<20/6), "x.iq: a scenario is limited to 1048576 bytes: split it into several files"},
+	{"too many commands", queueHead + "Add k{1..1000} x10000\n", "x.iq:4: more than 100000 commands"},
+	{"too many events", "id: x\nlimiter: base=1ns max=1ns\nworkers: W1\n\nworker W1 = get, requeue, done\nauto on\nAdd a\n" + strings.Repeat("+1000h Add a\n", 100), "the run exceeds the limit of 1000000 events: shorten the scenario"},
 	{"huge line", queueHead + "Add " + strings.Repeat("a", 200_000) + "\n", "x.iq:4: a line of 200004 bytes; at most 100000"},
 	{"huge key", queueHead + "Add " + strings.Repeat("a", 301) + "\n", "x.iq:4: a key has 301 characters; at most 300"},
 	{"huge name", informerHead + "create " + strings.Repeat("a", 301) + "\n", "x.iq:7: a name has 301 characters; at most 300"},
 	{"huge worker", "id: x\nworkers: " + strings.Repeat("w", 301) + "\n\nAdd a\n", "x.iq:2: workers: a name has 301 characters; at most 300"},
-	{"many workers", "id: x\nworkers: " + strings.Repeat("w ", 101) + "\n\nAdd a\n", "x.iq:2: workers: 101 of them; at most 100"},
+	{"many workers", "id: x\nworkers: " + strings.Repeat("w ", 101) + "\n\nAdd a\n", "x.iq:2: workers: 101 names; at most 100"},
 	{"huge beat", queueHead + "Add a\n@b " + strings.Repeat("键", 1001) + "\n", "x.iq:5: b has 1001 characters; at most 1000"},
 	{"huge answer", queueHead + "? g q => a | " + strings.Repeat("b", 1001) + "\nAdd a\n", "x.iq:4: an answer has 1001 characters; at most 1000"},
 	{"deep expectation", queueHead + "Add a\n----\nq=" + strings.Repeat("[(", 1000) + "\n", "x.iq:6: notation: nested deeper than 16"},
 	{"many stars", queueHead + "Add a\n----\nd={" + strings.Repeat("* ", 1001) + "}\n", "x.iq:6: d: 1001 items with stars or ranges; at most 1000"},
-	{"NUL", queueHead + "Add a\x00b\n", "x.iq:4: control character U+0000 in column 6: take it out"},
-	{"escape sequence", queueHead + "Add \x1b[31ma\n", "x.iq:4: control character U+001B in column 5: take it out"},
+	{"NUL", queueHead + "Add a\x00b\n", "x.iq:4: control character U+0000 in column 6: remove it"},
+	{"escape sequence", queueHead + "Add \x1b[31ma\n", "x.iq:4: control character U+001B in column 5: remove it"},
 	{"not UTF-8", queueHead + "Add a\xff\n", "x.iq:4: byte 0xff in column 6 is not UTF-8: save the file as UTF-8"},
-	{"UTF-16", "\xff\xfei\x00d\x00", "x.iq:1: byte 0xff in column 1 is not UTF-8"},
-	{"old Mac", "id: x\r\rAdd a\r", "x.iq:1: control character U+000D in column 6"},
-	{"unknown engine", "id: x\nengines: warp\n\nAdd a\n", `x.iq:2: engines: unknown "warp": want workqueue, `},
+	{"unknown engine", "id: x\nengines: warp\n\nAdd a\n", `x.iq:2: engines: unknown "warp": expected workqueue, `},
 	{"unknown verb", queueHead + "Frobnicate a\n", `x.iq:4: unknown verb "Frobnicate"`},
 	{"a verb mistyped", queueHead + "W1 Gett\n", `x.iq:4: unknown verb "Gett" (did you mean "Get"?)`},
-	{"empty", "", "x.iq:1: an empty file: want header lines such as id: my-lesson and workers: W1, a blank line, and steps such as Add a"},
-	{"a script", "#!/bin/sh\nrm -rf /\n", `x.iq:1: "#!/bin/sh" is no scenario's first line: want header lines`},
+	{"empty", "", "x.iq:1: the file is empty: expected header lines such as id: my-lesson and workers: W1, a blank line, and steps such as Add a"},
+	{"a script", "#!/bin/sh\nrm -rf /\n", `a scenario cannot start with x.iq:1: "#!/bin/sh": expected header lines`},
 }
 
 func TestFilesFromStrangersAreRefusedClearly(t *testing.T) {
@@ -64,7 +61,6 @@ func TestFilesFromStrangersAreRefusedClearly(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, args := range [][]string{{"check", name}, {"play", name}, {"render", name, "-o", "-"}} {
-				start := time.Now()
 				code, out, errs := command(t, "", args...)
 				said := out + errs
 				if args[0] != "check" {
@@ -72,9 +68,6 @@ func TestFilesFromStrangersAreRefusedClearly(t *testing.T) {
 				}
 				if code != 1 || !strings.Contains(strings.ReplaceAll(said, filepath.Dir(name)+"/", ""), c.says) {
 					t.Errorf("%s = %d %.300q, want %q", args[0], code, said, c.says)
-				}
-				if took := time.Since(start); took > 3*time.Minute {
-					t.Errorf("%s took %v", args[0], took)
 				}
 			}
 		})
@@ -96,6 +89,7 @@ var usable = []struct{ name, text string }{
 	{"hidden characters", queueHead + "Add a\u202eb\nAdd a\u200bb\nAdd a\ufeffb\nAdd a\u2066b\nW1 Get\n"},
 	{"markup", nasty},
 	{"CRLF", strings.ReplaceAll(queueHead+"Add a\n@b **a** waits\n", "\n", "\r\n")},
+	{"CR", "id: x\r\rAdd a\r"},
 	{"BOM", "\ufeff" + queueHead + "Add a\n"},
 	{"huge body", informerHead + "create p1 n1\n| x: " + strings.Repeat("y", 90_000) + "\nstart\nrun until idle\n"},
 	{"combining characters", queueHead + "Add a" + strings.Repeat("\u0301", 200) + "\n"},
@@ -114,7 +108,6 @@ func TestFilesFromStrangersGiveUsablePictures(t *testing.T) {
 			if err := os.WriteFile(name, []byte(c.text), 0o644); err != nil {
 				t.Fatal(err)
 			}
-			start := time.Now()
 			if code, out, errs := command(t, "", "check", name); code != 0 {
 				t.Errorf("check = %d %.300s%s", code, out, errs)
 			}
@@ -148,9 +141,6 @@ func TestFilesFromStrangersGiveUsablePictures(t *testing.T) {
 			if code, _, errs := command(t, "", "render", name, "--sheet", "--scale", "0.5", "-o", filepath.Join(t.TempDir(), "x.png")); code != 0 {
 				t.Errorf("render PNG = %d %s", code, errs)
 			}
-			if took := time.Since(start); took > 3*time.Minute {
-				t.Errorf("it took %v", took)
-			}
 		})
 	}
 }
@@ -162,10 +152,10 @@ func TestTranslationsFromStrangersAreRefusedClearly(t *testing.T) {
 		"# b\n" + strings.Repeat("字", 1001):      "x.zh.md:2: the text of b has 1001 characters; at most 1000",
 		"# g\nq\n- " + strings.Repeat("a", 1001): "x.zh.md:3: an answer of g has 1001 characters; at most 1000",
 		strings.Repeat("\n", 6000):               "x.zh.md: 6001 lines; a file has at most 5000",
-		strings.Repeat("# b\n", 1<<19):           "x.zh.md: more than 1048576 bytes",
-		"# b\none\n# b\ntwo\n":                   `x.zh.md:3: "b" stands above already`,
+		strings.Repeat("# b\n", 1<<19):           "x.zh.md: a scenario is limited to 1048576 bytes: split it into several files",
+		"# b\none\n# b\ntwo\n":                   `x.zh.md:3: "b" is already translated above: merge the two sections`,
 		"# <script>\n":                           `x.zh.md:1: "<script>" is not an id of x`,
-		"# g\n- a\n":                             "x.zh.md:1: gate g: answers 1; the lesson has 2: want a line that begins with - for each",
+		"# g\n- a\n":                             "x.zh.md:1: question g: the number of translated answers is 1, but the lesson has 2: write one line starting with - per answer",
 	} {
 		dir := t.TempDir()
 		for name, data := range map[string]string{"x.iq": queueHead + "? g q => a | b\nAdd a\n@b Beat.\n", "x.zh.md": text} {

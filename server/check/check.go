@@ -316,7 +316,11 @@ func show(out io.Writer, failures []scenarios.Failure, s cli.Script, updating bo
 			step = fmt.Sprintf("after step %d, %s,", g.Step, cli.Short(g.Label, 60))
 		}
 		fmt.Fprintf(out, "%s:%d: %s on %s\n", text.Visible(g.File), g.Line, text.Visible(step), strings.Join(g.engines, ", "))
-		fmt.Fprintf(out, "    actual    %s\n", cli.Value(g.Got))
+		actual := g.Got
+		if stored, ok := strings.CutPrefix(actual, "violated: "); ok {
+			actual = "violated: " + cli.Invariant(stored)
+		}
+		fmt.Fprintf(out, "    actual    %s\n", cli.Value(actual))
 		fmt.Fprintf(out, "    expected  %s\n", cli.Value(g.Item))
 		if d := g.Differs(); d != "" {
 			fmt.Fprintf(out, "    differs   %s\n", cli.Value(d))

@@ -7,6 +7,7 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -96,4 +97,12 @@ func pieces(s string) []string {
 		}
 	}
 	return append(out, s[start:])
+}
+
+// Invariant returns the web app's description of an invariant, given the text that traces store.
+func Invariant(stored string) string {
+	if key := scene.PromiseKey(stored); key != "" {
+		return strings.TrimSuffix(text.For("en").Text(key), ".")
+	}
+	return stored
 }

@@ -174,11 +174,18 @@ func (f *flags) report(out io.Writer, run *scenarios.Run, x *sim.Exploration, la
 			fmt.Fprintf(out, "\nand %d more\n", len(faults)-i)
 			break
 		}
-		fmt.Fprintf(out, "\n%s; shortest path:\n", fault.Mark)
+		fmt.Fprintf(out, "\n%s; shortest path:\n", describe(fault.Mark))
 		for _, n := range fault.Way {
 			fmt.Fprintf(out, "  %s\n", x.Steps()[n].Name)
 		}
 	}
+}
+
+func describe(m sim.Mark) string {
+	if m.Kind == sim.Broke {
+		return "invariant violated: " + cli.Invariant(m.Text)
+	}
+	return m.String()
 }
 
 // write writes the graph.
@@ -214,7 +221,7 @@ func dot(x *sim.Exploration) string {
 	for i, s := range x.States() {
 		var marks []string
 		for _, m := range s.Marks {
-			marks = append(marks, m.String())
+			marks = append(marks, describe(m))
 		}
 		switch {
 		case len(marks) > 0:

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
@@ -20,12 +22,12 @@ func TestExploreSaysWhatGoesWrongAndHow(t *testing.T) {
 		code int
 		said []string
 	}{
-		{[]string{"testdata/two-workers.iq"}, 0, []string{"two-workers on workqueue, from the start: ", "with interleavings unexplored: increase --time", "No problems found in the explored interleavings."}},
-		{[]string{"testdata/done-without-get.iq"}, 1, []string{"with interleavings unexplored: increase --time", "broken: a key stands in the queue once; shortest path:\n  Add a\n  Done a\n"}},
-		{[]string{"testdata/done-without-get.iq", "--step", "1"}, 1, []string{"from step 1", "a shortest way:\n  Done a\n"}},
-		{[]string{"testdata/two-workers.iq", "--states", "5"}, 0, []string{"ended at 5 states", "increase --states"}},
-		{[]string{"testdata/two-workers.iq", "--states", "1"}, 0, []string{"ended at 1 state, so"}},
-		{[]string{"testdata/two-workers.iq", "--time", "1ns"}, 0, []string{"ended after 1ns", "with interleavings unexplored: increase --time"}},
+		{[]string{"testdata/two-workers.iq"}, 0, []string{"two-workers on workqueue, from the start: ", "explored all interleavings", "No problems found in the explored interleavings."}},
+		{[]string{"testdata/done-without-get.iq"}, 1, []string{"explored all interleavings", "invariant violated: " + cli.Invariant(string(trace.QueuedOnce)) + "; shortest path:\n  Add a\n  Done a\n"}},
+		{[]string{"testdata/done-without-get.iq", "--step", "1"}, 1, []string{"from step 1", "shortest path:\n  Done a\n"}},
+		{[]string{"testdata/two-workers.iq", "--states", "5"}, 0, []string{"stopped at 5 states", "increase --states"}},
+		{[]string{"testdata/two-workers.iq", "--states", "1"}, 0, []string{"stopped at 1 state with"}},
+		{[]string{"testdata/two-workers.iq", "--time", "1ns"}, 0, []string{"stopped after 1ns", "increase --time"}},
 		{[]string{"too-early", "--states", "300"}, 1, []string{"W1 gets NotFound for p1, which exists on the API server; shortest path:"}},
 	} {
 		code, out, errs := command(t, "", c.args...)
@@ -55,7 +57,7 @@ func TestExploreWritesTheGraph(t *testing.T) {
 		t.Errorf("the graph is %s", text)
 	}
 	code, out, errs := command(t, "id: one\nworkers: W1\n\nAdd a\n", "-", "-o", "-")
-	if code != 0 || !strings.HasPrefix(out, "digraph") || !strings.Contains(errs, "with interleavings unexplored: increase --time") {
+	if code != 0 || !strings.HasPrefix(out, "digraph") || !strings.Contains(errs, "explored all interleavings") {
 		t.Errorf("-o -: exit %d, %s, %s", code, out, errs)
 	}
 }
@@ -111,7 +113,7 @@ func TestWhatNeverEndsIsBounded(t *testing.T) {
 	}
 	text := "id: many\nworkers: " + strings.TrimSpace(workers) + "\n\n" + scripts + "auto on\nAdd a\nAdd b\nAdd c\n"
 	code, out, errs := command(t, text, "-", "--states", "500")
-	if code != 0 || !strings.Contains(out, "ended at 500 states") {
+	if code != 0 || !strings.Contains(out, "stopped at 500 states") {
 		t.Errorf("exit %d, %s %s", code, out, errs)
 	}
 }

@@ -1,6 +1,10 @@
 package play
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/wasm/text"
+)
 
 // ink colours text for a terminal; the zero ink leaves it plain. A colour means what it
 // means on the stage.
@@ -11,6 +15,7 @@ const (
 	strong  = "1"
 	quiet   = "2"
 	slanted = "3"
+	literal = "36"
 	dirty   = "33"
 	working = "34"
 	waiting = "35"
@@ -38,18 +43,25 @@ func viewStyle(view string) string {
 	return ""
 }
 
-// prose turns the marks of a beat, **bold**, *slanted* and `code`, into styles, or drops
-// them.
+// prose converts a caption's **bold**, *italic* and `code` markup to terminal styles. Without colour,
+// code keeps its backticks so that a key named a does not read as an article.
 func (k ink) prose(s string) string {
-	for _, m := range []struct{ mark, style string }{{"**", strong}, {"*", slanted}, {"`", ""}} {
-		parts := strings.Split(s, m.mark)
-		if len(parts)%2 == 0 { // an odd mark stands for itself
-			continue
+	var b strings.Builder
+	for _, span := range text.Spans(s) {
+		var styles []string
+		if span.Bold {
+			styles = append(styles, strong)
 		}
-		for i := 1; i < len(parts); i += 2 {
-			parts[i] = k.paint(m.style, parts[i])
+		if span.Italic {
+			styles = append(styles, slanted)
 		}
-		s = strings.Join(parts, "")
+		if span.Code {
+			styles = append(styles, literal)
+			if !k.on {
+				span.Text = "`" + span.Text + "`"
+			}
+		}
+		b.WriteString(k.paint(strings.Join(styles, ";"), span.Text))
 	}
-	return s
+	return b.String()
 }

@@ -75,8 +75,8 @@ func TestPlayTellsEveryLessonInEveryLanguage(t *testing.T) {
 func TestPlayTellsWhatNobodyWrote(t *testing.T) {
 	const mine = "id: mine\nengines: workqueue\nworkers: W1\n\nAdd a\n\nW1 Get\n\n+2s Add a\n"
 	for lang, want := range map[string][]string{
-		"en": {"a goes to the back of the queue. It is dirty", "W1 takes a.", "After 2s: a is marked dirty again."},
-		"zh": {"a 排到队尾。欠它一次处理，它在 dirty 里。", "W1 取走 a。", "过了 2s：又欠 a 一次处理。"},
+		"en": {"`a` goes to the back of the queue. It is dirty", "W1 takes `a`.", "After 2s: `a` is marked dirty again."},
+		"zh": {"`a` 排到队尾。", "W1 取走 `a`。", "过了 2s：`a` 再次被标记为 dirty。"},
 	} {
 		code, stdout, stderr := command(t, mine, "play", "-", "--lang", lang)
 		for _, w := range want {
@@ -196,15 +196,15 @@ func TestKeysWalkThroughALesson(t *testing.T) {
 func TestAnswersAreToldAndCounted(t *testing.T) {
 	// Option 4 is right, as in the golden.
 	out := session(t, "dirty-and-processing", "  \r4q")
-	if !strings.Contains(out, "Right.") || !strings.Contains(out, "1 of 1 right") {
+	if !strings.Contains(out, "Correct.") || !strings.Contains(out, "1 of 1 correct") {
 		t.Errorf("a right answer reads\n%s", out)
 	}
 	out = session(t, "dirty-and-processing", "  \r1\x1b[D\rq")
-	if !strings.Contains(out, "It was: dirty only.") || !strings.Contains(out, "0 of 1 right") || strings.Count(out, "◆") != 1 {
+	if !strings.Contains(out, "Correct answer: ") || !strings.Contains(out, "0 of 1 correct") || strings.Count(out, "◆") != 1 {
 		t.Errorf("a wrong answer reads\n%s\nwant it asked once", out)
 	}
 	out = session(t, "dirty-and-processing", "  \r\rq")
-	if strings.Contains(out, "of 1 right") {
+	if strings.Contains(out, "of 1 correct") {
 		t.Errorf("a skipped question was counted:\n%s", out)
 	}
 	out = session(t, "dirty-and-processing", "  \r7q")
@@ -247,7 +247,7 @@ func TestColoursMeanWhatTheyMeanOnTheStage(t *testing.T) {
 
 func TestShellsAreOfferedTheLessons(t *testing.T) {
 	for args, want := range map[string]string{
-		"__complete play first":     "first-light\tFirst light",
+		"__complete play first":     "first-light\tInformer basics",
 		"__complete play --engine ": "classic",
 		"__complete play --lang ":   "zh",
 	} {

@@ -27,12 +27,12 @@ var sizes = regexp.MustCompile(`width="(\d+)" height="(\d+)" font-family`)
 
 func TestRenderDrawsAStepAsSVG(t *testing.T) {
 	for args, want := range map[string]struct{ size, words string }{
-		"S02 --step 3":                                  {"912 528", "one more pass."},
-		"S02 --step 3 --layout embed":                   {"656 284", "one more pass"},
-		"S02 --step 3 --layout phone":                   {"406 480", "one more pass"},
+		"S02 --step 3":                                  {"912 528", "another reconcile"},
+		"S02 --step 3 --layout embed":                   {"656 284", "another reconcile"},
+		"S02 --step 3 --layout phone":                   {"406 480", "another reconcile"},
 		"S14 --view all":                                {"952 536", "delay heap"},
 		"S14 --lang zh --view all":                      {"952 536", "延迟堆"},
-		"S17 --engine classic --step 4":                 {"912 528", "a tray per key"},
+		"S17 --engine classic --step 4":                 {"912 528", "deltas grouped by key"},
 		"../check/testdata/check/holds.iq --theme dark": {"912 528", "#10151c"},
 	} {
 		code, svg, stderr := command(t, "", append([]string{"render", "-o", "-"}, strings.Fields(args)...)...)
@@ -80,8 +80,8 @@ func TestRenderDrawsEveryLessonAsASheet(t *testing.T) {
 func TestOnlyWaitsThatFollowedEachOtherAreLaidEndToEnd(t *testing.T) {
 	for lesson, want := range map[string]bool{"S07": true, "S09": false} {
 		_, svg, _ := command(t, "", "render", lesson, "--step", "5", "-o", "-")
-		if got := strings.Contains(clitest.WellFormed(t, svg), "waits on a plain clock"); got != want {
-			t.Errorf("%s, step 5: waits on a plain clock = %v, want %v", lesson, got, want)
+		if got := strings.Contains(clitest.WellFormed(t, svg), "delays on a linear scale*"); got != want {
+			t.Errorf("%s, step 5: delays on a linear scale* = %v, want %v", lesson, got, want)
 		}
 	}
 }
@@ -164,7 +164,7 @@ func TestRenderWritesEveryStep(t *testing.T) {
 	} {
 		code, _, stderr := command(t, "", "render", "S02", "--all", "-o", out)
 		stderr = strings.TrimPrefix(stderr, "informerscope: created directory "+filepath.Join(dir, "steps")+"\n")
-		if code != 0 || stderr != strconv.Itoa(n)+" pictures\n" {
+		if code != 0 || stderr != "wrote "+strconv.Itoa(n)+" images\n" {
 			t.Errorf("render --all -o %s = %d %s", out, code, stderr)
 		}
 		clitest.WellFormed(t, clitest.Content(t, want))
@@ -200,8 +200,8 @@ func TestRenderSaysWhatIsWrongWithItsFlags(t *testing.T) {
 		"S02 -o x.webm --sheet":                   "--sheet cannot be used with a WebM: select steps with --from and --to",
 		"S02 -o x.gif --scale 2":                  "--scale applies only to PNG: use --width for a GIF",
 		"S02 -o x.gif --theme auto":               "--theme auto: a GIF cannot switch themes: use light, dark or hc",
-		"S02 -o x.gif --from 4 --to 3":            "--from 4 --to 3: this lesson has steps 0 to 10",
-		"S02 -o x.gif --to 11":                    "--from 0 --to 11: this lesson has steps 0 to 10",
+		"S02 -o x.gif --from 4 --to 3":            "--from 4 --to 3: the first step must not come after the last",
+		"S02 -o x.gif --to 11":                    "--to 11: this lesson has steps 0 to 10",
 		"S02 -o x.gif --width 20":                 "--width 20: expected 160 to 3840",
 		"S02 -o x.gif --seconds 0":                "--seconds 0: expected 0.02 to 60",
 		"S02 -o x.svg --from 2":                   "--from applies only to animations: use -o with a .gif or .webm file",
