@@ -120,5 +120,5 @@ func asRun(c Command, _ string) string {
 	if at, ok := strings.CutPrefix(c.Text, "t="); ok {
 		return "t = " + at
 	}
-	return map[string]string{"idle": "run until idle", "list": "the LIST arrives", "watch": "the WATCH opens", "synced": "the cache has synced", "call": "the next handler call"}[c.Text]
+	return map[string]string{"idle": "pending work finishes", "list": "the LIST arrives", "watch": "the WATCH opens", "synced": "the cache has synced", "call": "the next handler call"}[c.Text]
 }
