@@ -30,6 +30,7 @@ type header struct {
 	Format  string `json:"format"`
 	Version int    `json:"version"`
 	From    uint64 `json:"from,omitempty"` // Seq of the first event; 0 is 1
+	Source  Source `json:"source,omitzero"`
 }
 
 // entry is any line after the header; which fields count depends on Def and Op.
@@ -62,19 +63,8 @@ type entry struct {
 // WriteJSON writes all kept events.
 func (r *Recorder) WriteJSON(w io.Writer) error {
 	b := bufio.NewWriter(w)
-	out := json.NewEncoder(b)
-	out.SetEscapeHTML(false)
-	d := definer{r: r, out: out, texts: map[ID]bool{}, objects: map[ID]bool{}, actors: map[uint16]bool{}}
-	d.put(header{Format: Format, Version: Version, From: r.Oldest()})
-	// All parts stand first: a fold reads them by number before they act.
-	for n := 1; n < len(r.parts); n++ {
-		d.put(entry{Def: "part", ID: int64(n), Name: r.parts[n].Name, Kind: r.parts[n].Kind})
-	}
-	for seq := r.Oldest(); seq <= r.Len() && d.err == nil; seq++ {
-		d.event(r.Event(seq))
-	}
-	if d.err != nil {
-		return d.err
+	if err := NewWriter(b, r, Source{}).Flush(); err != nil {
+		return err
 	}
 	return b.Flush()
 }
@@ -144,46 +134,18 @@ var opByName = func() map[string]Op {
 
 // ReadJSON reads what WriteJSON wrote into a new Recorder without bound. Its ids may differ
 // from the writer's. Errors name the line, what was seen and what was expected.
+// Unlike ReadFile, it rejects an incomplete trace.
 func ReadJSON(in io.Reader) (*Recorder, error) {
-	r := New(0)
-	d := reader{r: r, texts: map[int64]ID{0: 0}, objects: map[int64]ID{0: 0}, parts: map[int64]uint16{0: 0},
-		actors: map[int64]uint16{0: 0}, lists: map[int64][2]int64{}}
-	scan := bufio.NewScanner(in)
-	scan.Buffer(make([]byte, 0, 64<<10), MaxLine)
-	n := 0
-	for scan.Scan() {
-		n++
-		if n == 1 {
-			var h header
-			if err := json.Unmarshal(scan.Bytes(), &h); err != nil || h.Format != Format {
-				return nil, fmt.Errorf("trace: line 1: expected a header {%q:%q,…}", "format", Format)
-			}
-			if h.Version != Version {
-				return nil, fmt.Errorf("trace: unsupported format version %d; this release reads version %d", h.Version, Version)
-			}
-			if h.From > 1 {
-				return nil, fmt.Errorf("trace: the trace starts at event %d and cannot be replayed without the earlier events; record with a larger buffer", h.From)
-			}
-			continue
-		}
-		if len(scan.Bytes()) == 0 {
-			continue
-		}
-		var x entry
-		if err := json.Unmarshal(scan.Bytes(), &x); err != nil {
-			return nil, fmt.Errorf("trace: line %d: %w", n, err)
-		}
-		if err := d.take(x); err != nil {
-			return nil, fmt.Errorf("trace: line %d: %w", n, err)
-		}
+	f, err := ReadFile(in)
+	switch {
+	case err != nil:
+		return nil, err
+	case f.Skipped > 0:
+		return nil, fmt.Errorf("trace: the trace starts at event %d and cannot be replayed without the earlier events; record with a larger buffer", f.Skipped+1)
+	case f.TruncatedAt > 0:
+		return nil, fmt.Errorf("trace: line %d: %w", f.TruncatedAt, io.ErrUnexpectedEOF)
 	}
-	if err := scan.Err(); err != nil {
-		return nil, fmt.Errorf("trace: line %d: %w", n+1, err)
-	}
-	if n == 0 {
-		return nil, fmt.Errorf("trace: the file is empty: expected a header {%q:%q,…}", "format", Format)
-	}
-	return r, nil
+	return f.Recorder, nil
 }
 
 // reader translates the ids of a file into those of a Recorder.
@@ -192,6 +154,7 @@ type reader struct {
 	texts, objects map[int64]ID
 	parts, actors  map[int64]uint16
 	lists          map[int64][2]int64 // offset in the file → offset and length in the arena
+	skipped        uint64             // events before the first one in the file
 }
 
 func (d *reader) take(x entry) error {
@@ -241,13 +204,16 @@ func (d *reader) event(x entry) error {
 	if !ok {
 		return fmt.Errorf("unknown op %q: the trace may need a newer release of Informerscope", x.Op)
 	}
-	if x.Seq != d.r.next {
-		return fmt.Errorf("event %d follows event %d", x.Seq, d.r.next-1)
+	if x.Seq != d.r.next+d.skipped {
+		return fmt.Errorf("event %d follows event %d", x.Seq, d.r.next+d.skipped-1)
 	}
 	if d.r.next > MaxEvents {
 		return fmt.Errorf("more than %d events", MaxEvents)
 	}
 	e := Event{Op: op, A: x.A, B: x.B, Before: x.Before, After: x.After}
+	if err := checkOperands(e, x.At); err != nil {
+		return fmt.Errorf("event %d: %s: %w", x.Seq, op, err)
+	}
 	miss := func(what string, id int64) error {
 		return fmt.Errorf("event %d: %s %d is not defined", x.Seq, what, id)
 	}
@@ -273,6 +239,7 @@ func (d *reader) event(x entry) error {
 			return miss("list", x.A)
 		}
 		e.A = list[0]
+		delete(d.lists, x.A) // every use has its own definition, so replay is linear in the file size
 	}
 	d.r.At, d.r.Actor = x.At, e.Actor
 	d.r.first = x.First

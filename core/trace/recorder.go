@@ -25,7 +25,8 @@ type Recorder struct {
 	arenaBase int64  // offset of arena[0]
 }
 
-// Part is a machine that emits: its name is unique, its kind says how to fold it.
+// Part is a component that emits events. Its kind says how to replay them. Names can repeat, for
+// example after a restart.
 type Part struct {
 	Name string // "queue", "fifo", "h1"
 	Kind string // "world", "queue", PriorityKind, "heap", "limiter", "fifo" and the name of an engine, "store", "listener", "reflector", "server"
