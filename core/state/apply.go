@@ -13,8 +13,7 @@ import (
 const mainActor = "main"
 
 // Apply folds one event. Events must come in the order of their Seq; an event the state
-// does not know, or one that contradicts it, is folded as far as it makes sense: a picture
-// never panics.
+// does not know, or one that contradicts it, is folded as far as it makes sense.
 func (s *State) Apply(e trace.Event) {
 	s.At, s.Seq = e.At, e.Seq
 	s.walked[e.Op>>6] |= 1 << (e.Op & 63)
@@ -187,9 +186,10 @@ func (s *State) at(actor uint16) *Worker {
 			return &s.Workers[i]
 		}
 	}
-	s.Workers = append(s.Workers, Worker{Actor: actor, Name: s.rec.ActorName(actor)})
-	slices.SortFunc(s.Workers, func(a, b Worker) int { return byNumber(a.Name, b.Name) })
-	return s.at(actor)
+	name := s.rec.ActorName(actor)
+	i, _ := slices.BinarySearchFunc(s.Workers, name, func(w Worker, name string) int { return byNumber(w.Name, name) })
+	s.Workers = slices.Insert(s.Workers, i, Worker{Actor: actor, Name: name})
+	return &s.Workers[i]
 }
 
 // AddWorker puts a worker into the picture before its first call.
@@ -252,8 +252,9 @@ func (s *State) fifo(e *trace.Event) {
 			f.Tape = append(f.Tape, d)
 			return
 		}
-		i := slices.IndexFunc(f.Trays, func(t Tray) bool { return t.Key == e.Key })
-		if i < 0 {
+		i, ok := f.keys.find(e.Key)
+		if !ok {
+			f.keys.add(e.Key)
 			f.Trays = append(f.Trays, Tray{Key: e.Key})
 			i = len(f.Trays) - 1
 		}
@@ -272,11 +273,12 @@ func (s *State) fifo(e *trace.Event) {
 		if f.Engine().Trays {
 			if len(f.Trays) > 0 {
 				f.Out = f.Trays[0].Deltas
+				f.keys.remove(f.Trays[0].Key, 0)
 				f.Trays = f.Trays[1:]
 			}
 			return
 		}
-		n := min(int(e.Deltas()), len(f.Tape))
+		n := min(max(int(e.Deltas()), 0), len(f.Tape))
 		f.Out = slices.Clone(f.Tape[:n])
 		f.Tape = f.Tape[n:]
 	case trace.FIFOEnd:
@@ -306,25 +308,26 @@ func (s *State) store(e *trace.Event) {
 		s.StoreRV = s.Text(e.Val)
 	case trace.IndexAdd:
 		name := s.Text(e.Val)
-		i := slices.IndexFunc(s.Index, func(p Posting) bool { return p.Name == name })
-		if i < 0 {
+		i, ok := s.postings.find(name)
+		if !ok {
+			i = len(s.Index)
 			s.Index = append(s.Index, Posting{Name: name})
-			i = len(s.Index) - 1
+			s.postings.add(name)
 		}
 		s.Index[i].Keys = append(s.Index[i].Keys, e.Key)
 	case trace.IndexDel:
 		name := s.Text(e.Val)
-		for i := range s.Index {
-			if s.Index[i].Name == name {
-				p := &s.Index[i]
-				if j := slices.Index(p.Keys, e.Key); j >= 0 {
-					p.Keys = slices.Delete(p.Keys, j, j+1)
-				}
-				if len(p.Keys) == 0 {
-					s.Index = slices.Delete(s.Index, i, i+1)
-				}
-				return
-			}
+		i, ok := s.postings.find(name)
+		if !ok {
+			return
+		}
+		p := &s.Index[i]
+		if j := slices.Index(p.Keys, e.Key); j >= 0 {
+			p.Keys = removeAt(p.Keys, j)
+		}
+		if len(p.Keys) == 0 {
+			s.Index = removeAt(s.Index, i)
+			s.postings.remove(name, i)
 		}
 	}
 }
@@ -475,7 +478,8 @@ func (s *State) reflector(e *trace.Event) {
 func (r *Reflector) collect(key, object trace.ID, rv, at int64) {
 	c := &r.Collected
 	c.put(key, object, at)
-	c.Items[c.place[key]].RV = rv
+	i, _ := c.place.find(key)
+	c.Items[i].RV = rv
 	r.InHand = len(c.Items)
 }
 

@@ -2,6 +2,7 @@ package state
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
 )
@@ -20,13 +21,13 @@ func (s *State) ahead(a, b *Key) bool {
 
 // enter puts a key into the line, behind all that go before it: where all are equal, at the back.
 func (s *State) enter(k *Key) {
+	behind := func(i int) bool {
+		other := s.Look(s.Queue[i])
+		return other != nil && s.ahead(k, other)
+	}
 	at := len(s.Queue)
-	for at > 0 {
-		if i, ok := s.place(s.Queue[at-1]); ok && s.ahead(k, &s.Keys[i]) {
-			at--
-			continue
-		}
-		break
+	if at > 0 && behind(at-1) {
+		at = sort.Search(at, behind)
 	}
 	s.Queue = slices.Insert(s.Queue, at, k.ID)
 }
@@ -37,7 +38,7 @@ func (s *State) leave(id trace.ID) {
 	case at == 0, at < 0 && len(s.Queue) > 0:
 		s.Queue = s.Queue[1:]
 	case at > 0:
-		s.Queue = slices.Delete(slices.Clone(s.Queue), at, at+1)
+		s.Queue = removeAt(s.Queue, at)
 	}
 }
 

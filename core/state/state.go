@@ -57,6 +57,8 @@ type State struct {
 	// grows: a place counts where the key stands there already.
 	index map[trace.ID]int
 	names *names
+
+	postings positions[string] // of Index, by name
 }
 
 // Key is one key of the work queue.
@@ -122,6 +124,8 @@ type FIFO struct {
 	Transform string  // what is done to each object on its way in; "" is nothing
 	Refusals  int     // how often that failed
 	Refused   Refusal // the last time
+
+	keys positions[trace.ID] // of Trays
 }
 
 // Refusal is an object that the transform could not take.
@@ -142,8 +146,7 @@ type Tray struct {
 // Shelf maps keys to objects in insertion order.
 type Shelf struct {
 	Items []Item
-	place map[trace.ID]int
-	lent  bool // place is another's, too
+	place positions[trace.ID]
 }
 
 // Item is an object under its key, and what stood there before.
@@ -314,7 +317,7 @@ func (s *State) Case(e trace.Event) trace.Case {
 	}
 }
 
-func newShelf() Shelf { return Shelf{place: map[trace.ID]int{}} }
+func newShelf() Shelf { return Shelf{} }
 
 // Recorder is where texts and objects are looked up.
 func (s *State) Recorder() *trace.Recorder { return s.rec }
@@ -376,7 +379,7 @@ func (s *State) Sorted() []Wait {
 
 // Get returns the item under key; false when there is none.
 func (h *Shelf) Get(key trace.ID) (Item, bool) {
-	i, ok := h.place[key]
+	i, ok := h.place.find(key)
 	if !ok {
 		return Item{}, false
 	}
@@ -384,52 +387,37 @@ func (h *Shelf) Get(key trace.ID) (Item, bool) {
 }
 
 func (h *Shelf) put(key, object trace.ID, at int64) {
-	if i, ok := h.place[key]; ok {
+	if i, ok := h.place.find(key); ok {
 		h.Items[i].Old, h.Items[i].Object, h.Items[i].At, h.Items[i].Touched = h.Items[i].Object, object, at, false
 		return
 	}
-	h.own()
-	h.place[key] = len(h.Items)
+	h.place.add(key)
 	h.Items = append(h.Items, Item{Key: key, Object: object, At: at})
 }
 
 func (h *Shelf) drop(key trace.ID) {
-	i, ok := h.place[key]
+	i, ok := h.place.find(key)
 	if !ok {
 		return
 	}
-	h.own()
-	h.Items = append(h.Items[:i], h.Items[i+1:]...)
-	delete(h.place, key)
-	for ; i < len(h.Items); i++ {
-		h.place[h.Items[i].Key] = i
-	}
+	h.Items = removeAt(h.Items, i)
+	h.place.remove(key, i)
 }
 
-// own makes place the shelf's own before it changes.
-func (h *Shelf) own() {
-	if h.lent {
-		h.place, h.lent = maps.Clone(h.place), false
-	}
-}
-
-func (h *Shelf) clone() Shelf {
-	h.lent = true
-	return Shelf{Items: slices.Clone(h.Items), place: h.place, lent: true}
-}
+func (h *Shelf) clone() Shelf { return Shelf{Items: slices.Clone(h.Items), place: h.place.clone()} }
 
 // Clone returns a copy that shares nothing that changes.
 func (s *State) Clone() *State {
 	c := *s
 	c.Keys, c.Queue, c.Heap = slices.Clone(s.Keys), slices.Clone(s.Queue), slices.Clone(s.Heap)
 	c.FIFO.Tape, c.FIFO.Out = slices.Clone(s.FIFO.Tape), slices.Clone(s.FIFO.Out)
-	c.FIFO.Trays = slices.Clone(s.FIFO.Trays)
+	c.FIFO.Trays, c.FIFO.keys = slices.Clone(s.FIFO.Trays), s.FIFO.keys.clone()
 	for i := range c.FIFO.Trays {
 		c.FIFO.Trays[i].Deltas = slices.Clone(c.FIFO.Trays[i].Deltas)
 	}
 	c.Store, c.Server.Objects, c.Refl.Collected = s.Store.clone(), s.Server.Objects.clone(), s.Refl.Collected.clone()
 	c.Server.Log = slices.Clone(s.Server.Log)
-	c.Index = slices.Clone(s.Index)
+	c.Index, c.postings = slices.Clone(s.Index), s.postings.clone()
 	for i := range c.Index {
 		c.Index[i].Keys = slices.Clone(c.Index[i].Keys)
 	}

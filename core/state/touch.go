@@ -5,7 +5,7 @@ import "github.com/informerscope/informerscope/core/trace"
 // touch puts object in the place of what the store has under key, there and wherever the
 // same object is held: it is one object in memory, and somebody has changed it.
 func (s *State) touch(key, object trace.ID) {
-	i, ok := s.Store.place[key]
+	i, ok := s.Store.place.find(key)
 	if !ok {
 		return
 	}

@@ -193,7 +193,7 @@ func (s *State) Line(views ...string) string {
 }
 
 func (s *State) deltaText(d Delta, withKey bool) string {
-	name := trace.DeltaNames[min(int(d.Type), len(trace.DeltaNames)-1)]
+	name := trace.DeltaNames[min(max(int(d.Type), 0), len(trace.DeltaNames)-1)]
 	switch d.Type {
 	case trace.DeltaReplacedAll:
 		items := []string{d.RV}
