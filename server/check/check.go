@@ -286,6 +286,9 @@ func updated(s cli.Script, l *scenarios.Lesson, runs []*scenarios.Run, failures 
 	if now == old {
 		return l, failures, 0, nil
 	}
+	if s.Encoding != "" {
+		return nil, nil, 0, fmt.Errorf("%s: --update cannot write %s: save the file as plain UTF-8 first", s.Name, s.Encoding)
+	}
 	return l, failures, len(lines), replace(s.Path, now)
 }
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,27 +15,64 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Lesson finds what a person named: a lesson of the course by its id, place or number, a file, or -
 // for standard input.
 func Lesson(name string, stdin io.Reader) (*scenarios.Lesson, error) {
+	l, _, err := load(name, stdin, false)
+	return l, err
+}
+
+// load returns either a scenario or, if traces is true, possibly a trace.
+func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.Trace, error) {
 	if l := scenarios.Find(name); l != nil {
-		return l, nil
+		return l, nil, nil
 	}
 	if _, err := os.Stat(name); name != "-" && err != nil {
 		if !errors.Is(err, fs.ErrNotExist) || strings.ContainsAny(name, "./\\") && !place.MatchString(name) {
-			return nil, NotThere(name, err)
+			return nil, nil, NotThere(name, err)
 		}
-		return nil, fmt.Errorf("%s: no such file or lesson%s; to list the lessons, run: informerscope play", name, sim.Suggest(name, lessonIDs()))
+		return nil, nil, fmt.Errorf("%s: no such file or lesson%s; to list the lessons, run: informerscope play", name, sim.Suggest(name, lessonIDs()))
 	}
-	s, err := Read(name, stdin)
+	s, t, err := read(name, stdin, traces)
+	if err != nil || t != nil {
+		return nil, t, err
+	}
+	l, err := s.Parse()
+	return l, nil, err
+}
+
+// Film loads a lesson, a scenario, a trace or kubectl output, and prints any warnings. The source is
+// the resource that a trace names. If a scenario fails part way, Film returns the completed steps
+// together with the error.
+func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, source trace.Source, err error) {
+	l, t, err := load(name, cmd.InOrStdin(), true)
 	if err != nil {
-		return nil, err
+		return nil, source, err
 	}
-	return s.Parse()
+	if t != nil {
+		if engine != "" || queue != "" {
+			return nil, source, Usagef("--engine and --queue apply only to lessons and scenarios")
+		}
+		for _, notice := range t.Notices {
+			fmt.Fprintln(cmd.ErrOrStderr(), "note:", notice.In(lang))
+		}
+		if name == "-" {
+			name = "stdin"
+		}
+		return film.FromTrace(filepath.Base(name), t.Recorder), t.Source, nil
+	}
+	Warn(cmd.ErrOrStderr(), l, lang)
+	if l, engine, err = On(l, engine, queue); err == nil {
+		f, err = film.Record(l, engine)
+	}
+	return f, source, err
 }
 
 // place is how people name a lesson: the third of part 2 is 2.3.

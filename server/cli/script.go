@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -18,6 +19,8 @@ type Script struct {
 	Name string // as given; "stdin" for -
 	Path string // "" when it is not a file
 	Text string
+	// Encoding is "gzip" or "UTF-16" if Text had to be converted, and "" otherwise.
+	Encoding string
 }
 
 // Extension is that of scenario files.
@@ -36,6 +39,12 @@ func NotThere(name string, err error) error {
 
 // Read takes in one scenario, at most as many bytes as a lesson has.
 func Read(name string, stdin io.Reader) (Script, error) {
+	s, _, err := read(name, stdin, false)
+	return s, err
+}
+
+// read reads a scenario or, if traces is true, any supported file.
+func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, error) {
 	s := Script{Name: name, Path: name}
 	in := stdin
 	if name == "-" {
@@ -43,23 +52,33 @@ func Read(name string, stdin io.Reader) (Script, error) {
 	} else {
 		f, err := os.Open(name)
 		if err != nil {
-			return s, NotThere(name, err)
+			return s, nil, NotThere(name, err)
 		}
 		defer f.Close()
 		if info, err := f.Stat(); err == nil && info.IsDir() {
-			return s, fmt.Errorf("%s is a directory: specify a file", name)
+			return s, nil, fmt.Errorf("%s is a directory: specify a file", name)
 		}
 		in = f
 	}
-	data, err := io.ReadAll(io.LimitReader(in, scenarios.MaxBytes+1))
+	var t *input.Trace
+	file, err := input.Open(in, input.MaxCLI)
+	switch {
+	case err != nil:
+	case traces && !file.IsText():
+		t, err = file.Trace()
+	default:
+		s.Text, err = file.Text(scenarios.MaxBytes + 1)
+		if s.Encoding = file.Encoding; file.BOM {
+			s.Text = "\ufeff" + s.Text // check --update keeps it
+		}
+	}
+	if len(s.Text) > scenarios.MaxBytes {
+		err = fmt.Errorf("a scenario is limited to %d bytes: split it into several files", scenarios.MaxBytes)
+	}
 	if err != nil {
-		return s, NotThere(s.Name, err)
+		return s, nil, fmt.Errorf("%s: %w", s.Name, err)
 	}
-	if len(data) > scenarios.MaxBytes {
-		return s, fmt.Errorf("%s: a scenario is limited to %d bytes: split it into several files", s.Name, scenarios.MaxBytes)
-	}
-	s.Text = string(data)
-	return s, nil
+	return s, t, nil
 }
 
 // Parse reads the script, also that of an exercise, and the translations that lie beside it as <name>.<lang>.md.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -34,9 +35,9 @@ func Command() *cobra.Command {
 	var f flags
 	cmd := &cobra.Command{
 		Use:   "play [FILE|LESSON]",
-		Short: "Step through a scenario as text",
-		Long: `play steps through a built-in lesson or a scenario file. For each step it prints the
-command, the caption, the state and the changes.
+		Short: "Step through a scenario or a trace as text",
+		Long: `play steps through a built-in lesson, a scenario, a trace, or the JSON or YAML output of
+kubectl get. For each step it prints the command, the caption, the state and the changes.
 
   enter, →   next step             ←         previous step
   12 enter   go to step 12         q         quit
@@ -88,21 +89,12 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		}
 		return p.list()
 	}
-	l, err := cli.Lesson(args[0], stdin)
-	if err != nil {
-		return err
-	}
-	cli.Warn(cmd.ErrOrStderr(), l, lang)
-	l, engine, err := cli.On(l, f.engine, f.queue)
-	if err != nil {
-		return err
-	}
-	shown, refused := film.Record(l, engine)
+	shown, source, refused := cli.Film(cmd, args[0], f.engine, f.queue, lang)
 	if shown == nil {
 		return refused
 	}
 	if f.trace != "" {
-		return cmp.Or(f.write(shown, lang), refused)
+		return cmp.Or(f.write(shown, source, lang), refused)
 	}
 	p.film = shown
 	if !inTTY || !outTTY || f.all || args[0] == "-" {
@@ -120,7 +112,7 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 }
 
 // write writes all that happened as the name of the file asks for.
-func (f flags) write(shown *film.Film, lang string) error {
+func (f flags) write(shown *film.Film, source trace.Source, lang string) error {
 	var b bytes.Buffer
 	var err error
 	rec := shown.Run.Recorder
@@ -128,7 +120,7 @@ func (f flags) write(shown *film.Film, lang string) error {
 	case ".json":
 		err = chrome.Write(&b, rec, "Informerscope: "+shown.Lesson.Text(lang, "title"))
 	case ".jsonl":
-		err = rec.WriteJSON(&b)
+		err = trace.NewWriter(&b, rec, source).Flush()
 	default:
 		err = cli.Usagef("--trace %s: the file name must end in .jsonl (web app) or .json (Perfetto)", f.trace)
 	}

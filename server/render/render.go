@@ -68,7 +68,8 @@ func Command(web fs.FS) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "render FILE|LESSON -o OUT",
 		Short: "Draw a step, every step, a contact sheet or an animation",
-		Long: `render draws the web app's diagram for a built-in lesson or a scenario file.
+		Long: `render draws the web app's diagram for a built-in lesson, a scenario, a trace, or the JSON
+or YAML output of kubectl get.
 
 By default it draws the last step. --step draws one step, --all writes one file per step,
 and --sheet draws the key steps with their captions on one page. The file extension selects
@@ -198,16 +199,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err := f.check(); err != nil {
 		return err
 	}
-	l, err := cli.Lesson(name, cmd.InOrStdin())
-	if err != nil {
-		return err
-	}
-	cli.Warn(cmd.ErrOrStderr(), l, f.lang)
-	l, engine, err := cli.On(l, f.engine, f.queue)
-	if err != nil {
-		return err
-	}
-	shown, err := film.Record(l, engine)
+	shown, _, err := cli.Film(cmd, name, f.engine, f.queue, f.lang)
 	if err != nil {
 		return err
 	}
@@ -218,7 +210,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	d := &drawer{f: f, stderr: cmd.ErrOrStderr()}
 	switch {
 	case f.sheet:
-		err = d.write(cmd.OutOrStdout(), f.path(l.ID), shown.Sheet(look, f.columns))
+		err = d.write(cmd.OutOrStdout(), f.path(shown.Lesson.ID), shown.Sheet(look, f.columns))
 	case f.all:
 		err = f.every(d, shown, look)
 	case slices.Contains(moving, f.format):
@@ -230,7 +222,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 				return err
 			}
 		}
-		err = d.write(cmd.OutOrStdout(), f.path(l.ID), shown.Frame(n, look))
+		err = d.write(cmd.OutOrStdout(), f.path(shown.Lesson.ID), shown.Frame(n, look))
 	}
 	if d.fonts != nil && err == nil {
 		warn(d.stderr, d.fonts.Missing())

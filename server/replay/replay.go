@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
@@ -28,6 +29,7 @@ type Cluster struct {
 	changes  []change // by time
 	length   time.Duration
 	loaded   time.Time
+	notices  []string
 
 	mu      sync.Mutex
 	played  int           // changes that have happened
@@ -44,12 +46,17 @@ type change struct {
 	rv   uint64 // ascending from change to change
 }
 
-// Load reads a trace. It fails on one that has no reflector in it: a lesson's may, a queue's has not.
+// Load reads a trace or the output of kubectl get. It fails on a trace that has no reflector in it: a lesson's may, a queue's has not.
 func Load(from io.Reader) (*Cluster, error) {
-	rec, err := trace.ReadJSON(from)
+	file, err := input.Open(from, input.MaxCLI)
 	if err != nil {
 		return nil, err
 	}
+	t, err := file.Trace()
+	if err != nil {
+		return nil, err
+	}
+	rec := t.Recorder
 	c := &Cluster{changed: make(chan struct{}), objects: map[string]*hub.Object{}, resource: gate.BuiltIn[0], loaded: time.Now().UTC()}
 	r := reader{c: c, rec: rec, now: map[string]*hub.Object{}}
 	for _, e := range rec.Since(rec.Oldest()) {
@@ -59,10 +66,22 @@ func Load(from io.Reader) (*Cluster, error) {
 		c.length = time.Duration(e.At)
 	}
 	if len(c.changes) == 0 {
-		return nil, errors.New("the trace has no objects of a cluster in it: record one with informerscope record, or save one in live mode")
+		return nil, errors.New("the trace contains no API objects: create one with informerscope record, or save one in Live")
+	}
+	if s := t.Source; s.Kind != "" {
+		c.resource = resourceOf(s.Kind, strings.TrimPrefix(s.Group+"/"+s.Version, "/"), s.Namespaced)
+		c.resource.Resource = cmp.Or(s.Resource, c.resource.Resource)
+	} else if !r.typed {
+		c.notices = append(c.notices, "The trace does not name its resource, so its objects are served as pods.")
+	}
+	for _, notice := range t.Notices {
+		c.notices = append(c.notices, notice.In("en"))
 	}
 	return c, nil
 }
+
+// Notices returns what is missing from the file or had to be assumed.
+func (c *Cluster) Notices() []string { return c.notices }
 
 // reader makes changes of what the reflector put into its FIFO.
 type reader struct {
@@ -70,6 +89,8 @@ type reader struct {
 	rec *trace.Recorder
 	now map[string]*hub.Object
 	rv  uint64
+
+	typed bool // an object has stated its kind
 }
 
 func (r *reader) take(e trace.Event) error {
@@ -152,7 +173,8 @@ func (r *reader) object(key string, id trace.ID) (*hub.Object, error) {
 		Metadata         struct{ ResourceVersion string }
 	}
 	if json.Unmarshal([]byte(t.Body), &head) == nil && head.Metadata.ResourceVersion != "" {
-		if head.Kind != "" && r.c.resource.Kind != head.Kind {
+		if head.Kind != "" && head.Kind != "PartialObjectMetadata" && !r.typed {
+			r.typed = true
 			r.c.resource = resourceOf(head.Kind, head.APIVersion, namespace != "")
 		}
 		return hub.ParseObject([]byte(t.Body))
@@ -179,7 +201,21 @@ func resourceOf(kind, apiVersion string, namespaced bool) gate.Resource {
 	if !ok {
 		group, version = "", apiVersion
 	}
-	return gate.Resource{Group: group, Version: version, Resource: strings.ToLower(kind) + "s", Kind: kind, Namespaced: namespaced}
+	return gate.Resource{Group: group, Version: version, Resource: plural(strings.ToLower(kind)), Kind: kind, Namespaced: namespaced}
+}
+
+// plural applies the regular English rules. Only discovery knows an irregular resource name.
+func plural(noun string) string {
+	stem, endsInY := strings.CutSuffix(noun, "y")
+	switch {
+	case noun == "endpoints":
+		return noun
+	case endsInY && strings.TrimRight(stem, "aeiou") == stem:
+		return stem + "ies"
+	case strings.TrimRight(noun, "sx") != noun, strings.HasSuffix(noun, "ch"), strings.HasSuffix(noun, "sh"):
+		return noun + "es"
+	}
+	return noun + "s"
 }
 
 // Length is how long the trace is.

@@ -11,7 +11,7 @@ import (
 
 func TestWhatIsNoTraceOfAClusterIsRefused(t *testing.T) {
 	for text, says := range map[string]string{
-		"": "", "{}": "", "<html>": "", `{"format":"informerscope-trace","version":1}`: "no objects of a cluster",
+		"": "", "{}": "", "<html>": "", `{"format":"informerscope-trace","version":1}`: "no API objects",
 		`{"format":"informerscope-trace","version":99}`: "version",
 	} {
 		if _, err := Load(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), says) {
@@ -52,5 +52,17 @@ func TestLessonsArePlayed(t *testing.T) {
 	}
 	if played < 20 {
 		t.Errorf("%d lessons were played, want at least 20", played)
+	}
+}
+
+func TestKubectlOutputIsServedAsItsResource(t *testing.T) {
+	for kind, want := range map[string]string{"Policy": "policies", "Gateway": "gateways", "Mesh": "meshes", "Class": "classes"} {
+		c, err := Load(strings.NewReader("apiVersion: example.com/v2\nkind: " + kind + "\nmetadata:\n  name: a\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := c.resource; r.Resource != want || r.APIVersion() != "example.com/v2" || r.Namespaced || len(c.changes) != 1 {
+			t.Errorf("%s is served as %#v with %d changes", kind, r, len(c.changes))
+		}
 	}
 }

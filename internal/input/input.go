@@ -1,0 +1,166 @@
+// Package input reads the files that users bring, for both the command line and the web app. It undoes
+// compression and text encodings, identifies the file by its content, and converts kubectl output to a
+// trace.
+package input
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"io"
+	"strconv"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+const (
+	// MaxCLI is the size of the largest file that the command line reads, in uncompressed bytes.
+	MaxCLI = 1 << 30
+	// sniffBytes is how much of a file is used to identify it.
+	sniffBytes = 16 << 10
+	bom        = "\ufeff"
+)
+
+// Message is an error or a notice that can be shown in the user's language.
+type Message struct {
+	Key  string
+	Args []string // name, value pairs
+}
+
+func message(key string, args ...string) *Message { return &Message{key, args} }
+
+// In returns the message in a language.
+func (m *Message) In(lang string) string { return text.Visible(text.For(lang).Text(m.Key, m.Args...)) }
+
+func (m *Message) Error() string { return m.In("en") }
+
+// File is an opened input. Read it once, with Text or Trace.
+type File struct {
+	// Encoding is "gzip" or "UTF-16" if the file had to be converted, and "" otherwise.
+	Encoding string
+	// BOM reports whether a byte order mark was removed.
+	BOM bool
+
+	kind kind
+	text *bufio.Reader
+}
+
+// Open identifies a file. Reading more than limit bytes after decompression fails.
+func Open(r io.Reader, limit int) (*File, error) {
+	f := &File{}
+	// Errors from Peek are ignored here because limited repeats them when the content is read.
+	buffer := func(r io.Reader) []byte {
+		f.text = bufio.NewReaderSize(&limited{r: r, limit: limit}, sniffBytes)
+		head, _ := f.text.Peek(sniffBytes)
+		return head
+	}
+	head := buffer(r)
+	if bytes.HasPrefix(head, []byte("\x1f\x8b")) {
+		zip, err := gzip.NewReader(f.text)
+		if err != nil {
+			return nil, message("input.gzip")
+		}
+		head, f.Encoding = buffer(zip), "gzip"
+	}
+	if key := binaryFormat(string(head)); key != "" {
+		return nil, message(key)
+	}
+	if order, ok := utf16Order(head); ok {
+		head, f.Encoding = buffer(unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder().Reader(f.text)), "UTF-16"
+	}
+	start := strings.TrimLeft(string(head), bom)
+	skipped, err := f.text.Discard(len(head) - len(start))
+	f.BOM, f.kind = skipped > 0, identify(start)
+	return f, err
+}
+
+// utf16Order detects UTF-16 by its byte order mark, or by the zero bytes in two ASCII characters.
+func utf16Order(b []byte) (order unicode.Endianness, ok bool) {
+	switch {
+	case len(b) < 4:
+	case b[0] == 0xff && b[1] == 0xfe, b[0] != 0 && b[1] == 0 && b[2] != 0 && b[3] == 0:
+		return unicode.LittleEndian, true
+	case b[0] == 0xfe && b[1] == 0xff, b[0] == 0 && b[1] != 0 && b[2] == 0 && b[3] != 0:
+		return unicode.BigEndian, true
+	}
+	return order, false
+}
+
+// IsText reports whether the file can be a scenario or a translation. If not, Trace reads it or says
+// why it cannot.
+func (f *File) IsText() bool { return f.kind == plainText }
+
+// Text returns at most n bytes of a scenario or a translation.
+func (f *File) Text(n int) (string, error) {
+	switch f.kind {
+	case plainText:
+		data, err := io.ReadAll(io.LimitReader(f.text, int64(n)))
+		if errors.Is(err, io.ErrUnexpectedEOF) {
+			err = message("input.gzip")
+		}
+		return string(data), err
+	case traceLines, objectsJSON, objectsYAML:
+		return "", message("input.notScenario")
+	}
+	return "", message(string(f.kind))
+}
+
+// Trace is a trace that was read or imported.
+type Trace struct {
+	Recorder *trace.Recorder
+	Source   trace.Source
+	// Notices say what is missing from the file or had to be assumed. Show them to the user.
+	Notices []*Message
+}
+
+// Trace reads a trace file, or converts kubectl output to a trace.
+func (f *File) Trace() (*Trace, error) {
+	switch f.kind {
+	case traceLines:
+		return readTrace(f.text)
+	case objectsJSON:
+		return importObjects(f.text, (*importer).readJSON)
+	case objectsYAML:
+		return importObjects(f.text, (*importer).readYAML)
+	case plainText:
+		return nil, message("input.notTrace")
+	}
+	return nil, message(string(f.kind))
+}
+
+func readTrace(r io.Reader) (*Trace, error) {
+	file, err := trace.ReadFile(r)
+	if err != nil {
+		return nil, err
+	}
+	t := &Trace{Recorder: file.Recorder, Source: file.Source}
+	if file.Skipped > 0 {
+		t.Notices = append(t.Notices, message("input.skipped", "event", strconv.FormatUint(file.Skipped+1, 10)))
+	}
+	if file.TruncatedAt > 0 {
+		t.Notices = append(t.Notices, message("input.truncated", "line", strconv.Itoa(file.TruncatedAt)))
+	}
+	return t, nil
+}
+
+// limited fails after limit bytes. Once it has failed, it keeps returning the same error.
+type limited struct {
+	r           io.Reader
+	limit, read int
+	err         error
+}
+
+func (l *limited) Read(p []byte) (n int, _ error) {
+	if l.err == nil {
+		n, l.err = l.r.Read(p)
+		if l.read += n; l.read > l.limit {
+			n, l.err = 0, message("input.large", "max", strconv.Itoa(l.limit>>20))
+		}
+	}
+	return n, l.err
+}
