@@ -2,101 +2,156 @@ package record
 
 import (
 	"bytes"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
 	"encoding/json"
+	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/server/gate"
 )
 
-// anonymiser replaces what people and machines are called, the same by the same. A nil one replaces nothing.
-type anonymiser struct{ names map[string]string }
+// maxShortNames limits the table of short pseudonyms. Further strings get a longer pseudonym from a
+// salted hash, which needs no memory.
+const maxShortNames = 100_000
 
-func newAnonymiser() *anonymiser { return &anonymiser{names: map[string]string{}} }
+// anonymiser replaces everything that is not Kubernetes API vocabulary with a pseudonym. Equal strings
+// get equal pseudonyms, so selectors and references still match. A nil anonymiser replaces nothing.
+type anonymiser struct {
+	api    vocabulary
+	custom bool   // a custom resource gives familiar field names its own meanings
+	salt   string // never written, so a guessed name cannot be checked against the trace
 
-// kept are fields whose texts are the API's own words, or numbers.
-var kept = set("kind", "apiVersion", "resourceVersion", "type", "phase", "status", "reason", "restartPolicy", "imagePullPolicy", "dnsPolicy",
-	"preemptionPolicy", "operator", "effect", "protocol", "qosClass", "concurrencyPolicy", "whenUnsatisfiable", "terminationMessagePolicy",
-	"propagationPolicy", "ipFamilyPolicy", "sessionAffinity", "internalTrafficPolicy", "externalTrafficPolicy", "completionMode",
-	"podReplacementPolicy", "podManagementPolicy", "schedule")
+	mu    sync.Mutex
+	short map[uint64]uint64
+}
 
-// maps are fields under which people choose the keys.
-var maps = set("labels", "annotations", "matchLabels", "nodeSelector", "selector", "data", "binaryData", "stringData")
+func newAnonymiser(r gate.Resource) *anonymiser {
+	api := loadVocabulary()
+	builtIn := api.has("word", r.APIVersion()) && api.has("word", r.Kind)
+	return &anonymiser{api: api, custom: !builtIn, salt: rand.Text(), short: map[uint64]uint64{}}
+}
 
-// plain is a text that says nothing about whom it is of: a number, a quantity, a truth, a time.
-var plain = regexp.MustCompile(`^(|true|false|[Tt]rue|[Ff]alse|Unknown|-?[0-9]+(\.[0-9]+)?%?|[0-9.]+(m|k|Ki|M|Mi|G|Gi|T|Ti|e[0-9]+)|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d))$`)
+var (
+	quantity   = regexp.MustCompile(`^[0-9]+(\.[0-9]+)?([numkMGTPE%]|[KMGTPE]i|e[0-9]+)?$`)
+	apiVersion = regexp.MustCompile(`^v[0-9]+((alpha|beta)[0-9]+)?$`)
+)
 
-func set(names ...string) map[string]bool {
-	s := map[string]bool{}
-	for _, n := range names {
-		s[n] = true
+// source anonymises a trace's header.
+func (a *anonymiser) source(s trace.Source) trace.Source {
+	if a == nil {
+		return s
+	}
+	s.Anonymised, s.Namespace = true, a.name(s.Namespace)
+	if a.custom {
+		s.Group, s.Resource, s.Kind = a.name(s.Group)+".example", a.name(s.Resource), strings.ToUpper(a.name(s.Kind))
+		if !apiVersion.MatchString(s.Version) {
+			s.Version = "v1"
+		}
 	}
 	return s
 }
 
-// list is a list's JSON with its objects' texts replaced.
-func (a *anonymiser) list(text []byte) []byte { return a.each(text, "items") }
-
-// event is a watch's line with its object's texts replaced.
-func (a *anonymiser) event(text []byte) []byte { return a.each(text, "object") }
-
-// each replaces within one field of the outermost object; what stands around it is ours.
-func (a *anonymiser) each(text []byte, field string) []byte {
+// object anonymises the JSON of an API object.
+func (a *anonymiser) object(raw []byte) ([]byte, error) {
 	if a == nil {
-		return text
+		return raw, nil
 	}
-	dec := json.NewDecoder(bytes.NewReader(text))
-	dec.UseNumber() // a large one stays what it is
-	var whole map[string]any
-	if err := dec.Decode(&whole); err != nil {
-		return []byte(`{}`) // nothing rather than what may hold a name
+	dec := json.NewDecoder(bytes.NewReader(raw))
+	dec.UseNumber()
+	var v any
+	if err := dec.Decode(&v); err != nil {
+		return nil, err
 	}
-	whole[field] = a.mask(whole[field], "", false)
-	out, err := json.Marshal(whole)
-	if err != nil {
-		panic("record: what was decoded encodes: " + err.Error())
-	}
-	return out
+	return json.Marshal(a.mask(v, location{}))
 }
 
-func (a *anonymiser) mask(v any, field string, chosen bool) any {
+// location says where in an object a value is.
+type location struct {
+	parent, field string
+	private       bool // below a key that is not API vocabulary, where no value is kept
+}
+
+func (a *anonymiser) mask(v any, at location) any {
 	switch v := v.(type) {
 	case map[string]any:
 		masked := make(map[string]any, len(v))
-		for k, inner := range v {
-			name := k
-			if chosen && !strings.Contains(k, "kubernetes.io/") && !strings.Contains(k, "k8s.io/") {
-				name = a.name(k)
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			name, inner := key, location{at.field, key, at.private}
+			_, isString := v[key].(string)
+			switch {
+			case a.api.has("resources", at.field) && a.api.has("word", key): // cpu, memory
+			case isString && a.api.has("map", at.field) || !a.api.has("field", key):
+				name, inner.private = a.labelKey(key), true
 			}
-			_, tree := inner.(map[string]any)
-			masked[name] = a.mask(inner, k, maps[k] && tree && !chosen)
-			if chosen {
-				masked[name] = a.mask(inner, "", false)
-			}
+			masked[name] = a.mask(v[key], inner)
 		}
 		return masked
 	case []any:
 		for i := range v {
-			v[i] = a.mask(v[i], field, false)
+			v[i] = a.mask(v[i], at)
 		}
-		return v
+	case json.Number:
+		if at.private || !a.api.has("number", at.field) || a.custom && !a.api.has("counter", at.field) {
+			return a.number(string(v))
+		}
 	case string:
-		if kept[field] || plain.MatchString(v) {
-			return v
+		if a.api.has("labelKey", at.field) {
+			return a.labelKey(v)
 		}
-		return a.name(v)
+		if at.private || !a.keeps(v, at) {
+			return a.name(v)
+		}
 	}
 	return v
 }
 
-// name is what s is called here.
+// keeps reports whether a string is one of the values that the API defines for its field.
+func (a *anonymiser) keeps(s string, at location) bool {
+	switch {
+	case at.field == "resourceVersion":
+		return strings.Trim(s, "0123456789") == ""
+	case a.api.has("time", at.field):
+		_, err := time.Parse(time.RFC3339, s)
+		return err == nil
+	case a.api.has("resources", at.parent) && a.api.has("word", at.field), a.api.has("quantity", at.field):
+		return !a.custom && quantity.MatchString(s)
+	}
+	return a.api.has("enum", at.field) && a.api.has("word", s)
+}
+
+// labelKey keeps well-known label and annotation keys, which must match in full.
+func (a *anonymiser) labelKey(key string) string {
+	if strings.Contains(key, "/") && a.api.has("word", key) {
+		return key
+	}
+	return a.name(key)
+}
+
 func (a *anonymiser) name(s string) string {
 	if s == "" {
 		return ""
 	}
-	n, ok := a.names[s]
-	if !ok {
-		n = "n" + strconv.Itoa(len(a.names)+1)
-		a.names[s] = n
+	return "n" + strconv.FormatUint(a.number(s), 10)
+}
+
+func (a *anonymiser) number(s string) uint64 {
+	sum := sha256.Sum256([]byte(a.salt + s))
+	hash := binary.BigEndian.Uint64(sum[:]) >> 1 // fits in an int64
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.short[hash] == 0 {
+		if len(a.short) == maxShortNames {
+			return hash
+		}
+		a.short[hash] = uint64(len(a.short) + 1)
 	}
-	return n
+	return a.short[hash]
 }

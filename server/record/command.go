@@ -3,16 +3,15 @@ package record
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
-	"os"
-	"path/filepath"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/recording"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
@@ -38,37 +37,47 @@ func Command(version string) *cobra.Command {
 	f := flags{version: version}
 	cmd := &cobra.Command{
 		Use:   "record RESOURCE -o FILE.jsonl",
-		Short: "Write what happens to a resource of a cluster into a trace",
-		Long: `record lists and watches a resource as the page's live mode does, with an informer, a queue
-and two workers of its own, until it is interrupted or --for is over, and writes a trace:
-the page opens it, and serve --replay plays it as a cluster. It only ever reads.
+		Short: "Record the changes to a resource as a trace",
+		Long: `record lists and watches one resource until you interrupt it or --for elapses. It passes the
+events through a simulated informer, workqueue and two workers, and writes a trace. Open the
+trace in the web app, or use it with play, render or serve --replay. record never modifies
+the cluster.
 
-Objects are in the trace as the cluster has them, without managedFields and the last
-applied configuration. With --anonymise every name, label, image, address and text in them
-is replaced, the same by the same; kinds, types, phases, reasons, numbers and times stay.`,
+Events are written as they arrive, so the trace is usable even if record is killed. A name
+that ends in .gz is compressed, and - is standard output. The web app opens up to 64 MiB
+(uncompressed); at that size record continues in FILE.part2.jsonl and so on, or stops if the
+output is not a file. Each part opens on its own.
+
+The trace contains whole objects, including environment variables, but not managedFields or
+the last-applied-configuration annotation. The content of an object over 1.5 MiB is omitted,
+with a warning.
+
+--anonymise replaces every key and value that is not Kubernetes API vocabulary with a
+consistent pseudonym. It keeps the objects' structure, booleans, built-in field names and
+constants, and the numbers, quantities and timestamps in built-in fields.`,
 		Example: `  informerscope record pods -n shop -o shop.jsonl
   informerscope record deployments.apps --anonymise --for 10m -o rollout.jsonl
   informerscope serve --replay rollout.jsonl --speed 4`,
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return f.record(cmd.Context(), args[0], cmd.ErrOrStderr())
+			return f.record(cmd.Context(), args[0], cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVarP(&f.out, "output", "o", "", "`file` to write, of JSON lines")
-	set.StringVarP(&f.namespace, "namespace", "n", "", "`name` of a namespace (default: all)")
+	set.StringVarP(&f.out, "output", "o", "", "trace `file` to write: .jsonl, .jsonl.gz, or - for standard output")
+	set.StringVarP(&f.namespace, "namespace", "n", "", "`namespace` to record (default: all namespaces)")
 	set.DurationVar(&f.length, "for", 0, "`time` to record, such as 10m (default: until interrupted)")
-	set.BoolVar(&f.anonymise, "anonymise", false, "replace every name and text, the same by the same")
+	set.BoolVar(&f.anonymise, "anonymise", false, "replace names and strings with consistent pseudonyms")
 	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig `file` (default: $KUBECONFIG, then ~/.kube/config)")
-	set.StringVar(&f.context, "context", "", "`name` of the kubeconfig's context (default: the current one)")
-	set.BoolVar(&f.metadata, "metadata-only", false, "ask the cluster for metadata only")
-	set.BoolVar(&f.insecure, "allow-insecure", false, "accept a kubeconfig that does not check the cluster's certificate")
-	set.BoolVar(&f.demo, "demo", false, "record the cluster that is made up")
+	set.StringVar(&f.context, "context", "", "kubeconfig `context` to use (default: the current context)")
+	set.BoolVar(&f.metadata, "metadata-only", false, "record only the objects' metadata")
+	set.BoolVar(&f.insecure, "allow-insecure", false, "accept a kubeconfig that skips TLS certificate verification")
+	set.BoolVar(&f.demo, "demo", false, "record the simulated demo cluster")
 	return cmd
 }
 
-func (f flags) record(ctx context.Context, resource string, stderr io.Writer) error {
+func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Writer) error {
 	log := slog.New(slog.NewTextHandler(stderr, nil))
 	resources, err := gate.ParseResources(resource, f.metadata)
 	switch {
@@ -77,9 +86,9 @@ func (f flags) record(ctx context.Context, resource string, stderr io.Writer) er
 	case len(resources) != 1:
 		return cli.Usagef("%q is more than one resource: record one, such as pods", resource)
 	case f.out == "":
-		return cli.Usagef("there is no file to write: add -o %s.jsonl", resources[0].Resource)
+		return cli.Usagef("an output file is required: add -o %s.jsonl", resources[0].Resource)
 	case f.length < 0:
-		return cli.Usagef("--for %v is not a time to record: expected one such as 10m", f.length)
+		return cli.Usagef("--for %v: expected a positive duration such as 10m", f.length)
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -87,34 +96,32 @@ func (f flags) record(ctx context.Context, resource string, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
-	// The file is made first: whoever has waited for an hour wants to find it.
-	file, err := os.CreateTemp(filepath.Dir(f.out), ".informerscope-record-")
+	out, err := openOutput(f.out, stdout)
 	if err != nil {
 		return err
 	}
-	defer os.Remove(file.Name()) // it is another's by then, unless something went wrong
-	defer file.Close()
+	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it
+		var release context.CancelFunc
+		ctx, release = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer release()
+	}
 	if f.length > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, f.length)
 		defer cancel()
 	}
-	log.Info("recording", "resource", up.Resources()[0].String(), "until", "interrupted, or --for is over")
-	rec, why := follow(ctx, hub.New(ctx, up, log), gate.Request{Resource: up.Resources()[0], Namespace: f.namespace}, f.anonymise, time.Now)
-	if rec == nil {
-		return why
+	req := gate.Request{Resource: up.Resources()[0], Namespace: f.namespace}
+	if req.Namespace != "" && !req.Resource.Namespaced {
+		log.Warn("ignoring -n because the resource is cluster-scoped")
+		req.Namespace = ""
 	}
-	if err := errors.Join(rec.WriteJSON(file), file.Chmod(0o644), file.Close()); err != nil {
-		return fmt.Errorf("write %s: %w", f.out, err)
+	r := &recorder{source: hub.New(ctx, up, log), req: req, metadata: f.metadata, limit: recording.MaxFile, log: log}
+	if f.anonymise {
+		r.mask = newAnonymiser(req.Resource)
 	}
-	if err := os.Rename(file.Name(), f.out); err != nil {
-		return err
-	}
-	log.Info("recorded", "file", f.out, "events", rec.Len(), "time", time.Duration(lastAt(rec)).Round(time.Second))
-	return why
+	log.Info("recording; press Ctrl+C to stop", "resource", req.Resource.String())
+	return r.run(ctx, out)
 }
-
-func lastAt(rec *trace.Recorder) int64 { return rec.Event(rec.Len()).At }
 
 func (f flags) upstream(ctx context.Context, resources []gate.Resource, log *slog.Logger) (hub.Upstream, error) {
 	if f.demo {

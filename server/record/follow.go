@@ -1,88 +1,38 @@
 package record
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
+	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/recording"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 const (
-	maxEvents = 2_000_000 // of a trace: what a page can still open takes less
-	tick      = 100 * time.Millisecond
-	idle      = 20 * time.Second
+	idle = 20 * time.Second
+	// minTraceBytes is a lower bound on the trace lines that one listed object causes, without its body.
+	minTraceBytes = 500
 )
 
-// errFull is why a recording ends by itself.
-var errFull = errors.New("the trace is as long as the page can open: it ends here")
-
-// follower is an informer with a queue and workers on a cluster: what live mode is, without a page. The
-// World belongs to one goroutine; what comes from the cluster comes through in.
+// follower sends a simulated controller's requests to the cluster. One goroutine owns the World and
+// receives the responses through in.
 type follower struct {
-	source gate.Source
-	req    gate.Request
-	mask   *anonymiser
+	*recorder
 	world  *sim.World
 	in     chan feed.Answer
+	failed chan error // ends the recording
 	open   map[uint32]context.CancelFunc
-	stop   context.CancelCauseFunc
-}
-
-// follow records until ctx ends, and returns the trace. Without one, err says why there is none.
-func follow(ctx context.Context, source gate.Source, req gate.Request, anonymise bool, now func() time.Time) (*trace.Recorder, error) {
-	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: "list", Workers: []string{"W1", "W2"}, Handlers: []string{"h1=enqueue"},
-		Indexes: []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}, Seed: uint64(now().UnixNano())})
-	if err != nil {
-		return nil, err
-	}
-	for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, {Verb: "set", Text: "duration", After: 500 * time.Millisecond}, {Verb: "start"}} {
-		if err := w.Do(c); err != nil {
-			return nil, err
-		}
-	}
-	began, read, failed := now(), false, error(nil) // why nothing was read yet
-	ctx, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	f := &follower{source: source, req: req, world: w, in: make(chan feed.Answer), open: map[uint32]context.CancelFunc{}, stop: stop}
-	if anonymise {
-		f.mask = newAnonymiser()
-	}
-	ticker := time.NewTicker(tick)
-	defer ticker.Stop()
-	for {
-		f.pump(ctx)
-		select {
-		case a := <-f.in:
-			w.AdvanceTo(int64(now().Sub(began)))
-			if err := w.Answer(a); err != nil {
-				return nil, fmt.Errorf("what the cluster said does not fit: %w", err)
-			}
-			if read = read || a.Fault.Code == 0; !read {
-				failed = errors.New(a.Fault.Text)
-			}
-		case <-ticker.C:
-			w.AdvanceTo(int64(now().Sub(began)))
-		case <-ctx.Done():
-			w.AdvanceTo(int64(now().Sub(began)))
-			if cause := context.Cause(ctx); errors.As(cause, new(feed.TooMany)) {
-				return nil, cause
-			}
-			if !read && failed != nil {
-				return nil, failed
-			}
-			return w.Recorder(), nil
-		}
-		if w.Recorder().Len() > maxEvents {
-			return w.Recorder(), errFull
-		}
-	}
 }
 
 // pump carries the World's questions out.
@@ -107,6 +57,9 @@ func (f *follower) pump(ctx context.Context) {
 }
 
 func (f *follower) say(ctx context.Context, a feed.Answer) bool {
+	if ctx.Err() != nil {
+		return false
+	}
 	select {
 	case f.in <- a:
 		return true
@@ -125,12 +78,77 @@ func (f *follower) list(ctx context.Context, gen uint32, rv string) {
 		f.say(ctx, a)
 		return
 	}
-	a, err := feed.Listed(gen, http.StatusOK, f.mask.list(body.JSON()), "")
-	if errors.As(err, new(feed.TooMany)) {
-		f.stop(err)
+	a, err := f.decodeList(body.JSON())
+	if err != nil {
+		f.fail(err)
 		return
 	}
+	a.Gen = gen
 	f.say(ctx, a)
+}
+
+func (f *follower) fail(err error) {
+	select {
+	case f.failed <- err:
+	default: // an earlier error is already ending the recording
+	}
+}
+
+func (f *follower) decodeList(data []byte) (a feed.Answer, err error) {
+	if len(data) > f.limit {
+		return a, errTooLarge
+	}
+	var list struct {
+		Metadata struct{ ResourceVersion string }
+		Items    []json.RawMessage
+	}
+	if err := json.Unmarshal(data, &list); err != nil {
+		return a, fmt.Errorf("cannot read the list: %w", err)
+	}
+	if len(list.Items)*minTraceBytes > f.limit {
+		return a, errTooLarge
+	}
+	a = feed.Answer{Kind: machine.ListAnswered, RV: list.Metadata.ResourceVersion}
+	for i, raw := range list.Items {
+		o, err := f.decodeObject(raw)
+		if err != nil {
+			return a, fmt.Errorf("cannot read item %d of the list: %w", i+1, err)
+		}
+		a.List = append(a.List, o)
+	}
+	return a, nil
+}
+
+func (f *follower) decodeEvent(line []byte) (a feed.Answer, err error) {
+	var event struct {
+		Type   string
+		Object json.RawMessage
+	}
+	if err := json.Unmarshal(line, &event); err != nil {
+		return a, err
+	}
+	kind := int64(slices.Index(trace.WatchNames[:], event.Type))
+	if kind < trace.WatchAdded || kind > trace.WatchDeleted {
+		a, _, err = feed.DecodeEvent(line)
+		return a, err
+	}
+	o, err := f.decodeObject(event.Object)
+	if err != nil {
+		return a, err
+	}
+	return feed.Answer{Kind: machine.WatchEvent, Type: kind, Obj: o, RV: o.RV}, nil
+}
+
+func (f *follower) decodeObject(raw []byte) (*cluster.Object, error) {
+	raw, err := f.mask.object(raw)
+	if err != nil {
+		return nil, err
+	}
+	o, err := recording.Object(raw)
+	if err == nil && o.Body == "" {
+		f.log.Warn("object too large: recording only its name, UID, resourceVersion and node", "key", o.Key(), "bytes", len(raw), "limit", recording.MaxBody)
+	}
+	return o, err
 }
 
 func (f *follower) watch(ctx context.Context, gen uint32, rv string) {
@@ -154,11 +172,12 @@ func (f *follower) watch(ctx context.Context, gen uint32, rv string) {
 			}
 			return
 		}
-		if ev.Line == nil {
+		if len(bytes.TrimSpace(ev.Line)) == 0 {
 			continue
 		}
-		a, ok, err := feed.DecodeEvent(f.mask.event(ev.Line))
-		if err != nil || !ok {
+		a, err := f.decodeEvent(ev.Line)
+		if err != nil {
+			f.log.Warn("skipping an unreadable watch event", "err", err)
 			continue
 		}
 		if a.Gen = gen; !f.say(ctx, a) || ev.Last {

@@ -29,7 +29,16 @@ func recorded(t *testing.T, anonymise bool) (*trace.Recorder, *demo.Demo) {
 	source := hub.New(ctx, d, nil)
 	done := make(chan *trace.Recorder)
 	go func() {
-		rec, err := follow(ctx, source, pods, anonymise, time.Now)
+		r := newRecorder(source, pods)
+		if anonymise {
+			r.mask = newAnonymiser(pods.Resource)
+		}
+		var file bytes.Buffer
+		out, _ := openOutput("-", &file)
+		if err := r.run(ctx, out); err != nil {
+			t.Error(err)
+		}
+		rec, err := trace.ReadJSON(&file)
 		if err != nil {
 			t.Error(err)
 		}
@@ -136,12 +145,12 @@ func TestNothingOfTheirsIsInAnAnonymousTrace(t *testing.T) {
 }
 
 func TestTheSameIsReplacedByTheSame(t *testing.T) {
-	a := newAnonymiser()
+	a := newAnonymiser(pods.Resource)
 	in := `{"type":"ADDED","object":{"kind":"Pod","apiVersion":"v1","metadata":{"name":"web-1","namespace":"shop","uid":"u-1","resourceVersion":"12345678901234567890",` +
 		`"labels":{"app":"web","app.kubernetes.io/name":"web","status":"web-1"},"annotations":{"note":"secret","a.k8s.io/b":"true"},"creationTimestamp":"2026-11-29T10:00:00Z",` +
 		`"ownerReferences":[{"kind":"ReplicaSet","name":"web","controller":true}]},"spec":{"nodeName":"n-1","containers":[{"name":"web","image":"r/web:1","env":[{"name":"PW","value":"hunter2"}],"args":["--user","joe"],` +
 		`"resources":{"requests":{"cpu":"100m","memory":"1Gi"}}}],"nodeSelector":{"zone":"a"}},"status":{"phase":"Running","podIP":"10.1.2.3","conditions":[{"type":"Ready","status":"True","message":"of joe"}]}}}`
-	out := string(a.event([]byte(in)))
+	out := masked(t, a, in)
 	for _, gone := range []string{"web", "shop", "u-1", "secret", "n-1", "hunter2", "joe", "--user", "10.1.2.3", "zone", "PW", "note"} {
 		if strings.Contains(out, gone) {
 			t.Errorf("%q is left in %s", gone, out)
@@ -170,10 +179,10 @@ func TestTheSameIsReplacedByTheSame(t *testing.T) {
 	if web == "" || ev.Object.Metadata.OwnerReferences[0].Name != web || ev.Object.Spec.Containers[0].Name != web {
 		t.Errorf("one name became several: %s", out)
 	}
-	if found := ev.Object.Metadata.Labels; len(found) != 3 || !slices.Contains([]string{found[a.names["status"]]}, ev.Object.Metadata.Name) {
+	if found := ev.Object.Metadata.Labels; len(found) != 3 || !slices.Contains([]string{found[a.name("status")]}, ev.Object.Metadata.Name) {
 		t.Errorf("a label that is called status has its value: %v", found)
 	}
-	if string(a.event([]byte(`{"broken`))) != `{}` {
+	if out, err := a.object([]byte(`{"broken`)); out != nil || err == nil {
 		t.Error("what cannot be read is passed on")
 	}
 }
@@ -185,6 +194,7 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 		"frob -o x":                           "write resource.version.group in full",
 		"secrets -o x":                        "--metadata-only",
 		"statefulsets.apps --demo -o x":       "--demo has no statefulsets.apps",
+		"pods --demo -o .":                    "is a directory",
 		"pods --demo --for -1s -o x":          "such as 10m",
 		"pods --kubeconfig /nowhere/at -o x":  "does not exist",
 		"pods --demo -o /nowhere/at/all.json": "no such file",
