@@ -4,8 +4,10 @@ import (
 	"io"
 	"maps"
 	"strconv"
+	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -20,11 +22,20 @@ func (p *Page) choose(file app.Value) {
 func (p *Page) readChosen(n int) {
 	file := p.chosen
 	name := file.Get("name").String()
-	settled(file.Call("text"), func(text app.Value) {
-		go p.read(n, name, text.String(), "")
+	readBlob(file, func(data string) {
+		go p.read(n, name, data, "")
 	}, func(err app.Value) {
 		p.say(player.FileLost{Name: name, Why: err.Get("message").String()})
 	})
+}
+
+// readBlob passes a Blob's bytes to done unchanged. Blob.text would corrupt gzip data and hide encoding errors.
+func readBlob(blob app.Value, done func(data string), failed func(app.Value)) {
+	settled(blob.Call("arrayBuffer"), func(buffer app.Value) {
+		data := make([]byte, buffer.Get("byteLength").Int())
+		app.CopyBytesToGo(data, window().Get("Uint8Array").New(buffer))
+		done(string(data))
+	}, failed)
 }
 
 func (p *Page) read(n int, name, text, prose string) {
@@ -58,7 +69,7 @@ func fetchText(url string, done func(string), lost func(status int, why string))
 				lost(0, strconv.Itoa(size)+" > "+strconv.Itoa(player.MaxFile))
 				return
 			}
-			settled(blob.Call("text"), func(text app.Value) { done(text.String()) }, failed)
+			readBlob(blob, done, failed)
 		}, failed)
 	}, failed)
 }
@@ -96,7 +107,17 @@ func (p *Page) fetchFile(e player.Fetch) {
 
 // beside gets the translation that may lie beside a file. A server that has none, or not for us, says so.
 func (p *Page) beside(e player.Beside) {
-	fetchText(e.URL, func(text string) { p.say(player.Translation{From: e.From, Name: e.Name, Text: text}) }, func(status int, why string) {
+	fetchText(e.URL, func(data string) {
+		m := player.Translation{From: e.From, Name: e.Name}
+		file, err := input.Open(strings.NewReader(data), player.MaxFile)
+		if err == nil {
+			m.Text, err = file.Text(player.MaxFile)
+		}
+		if err != nil {
+			m.Text, m.Why = "", err.Error()
+		}
+		p.say(m)
+	}, func(status int, why string) {
 		if status >= 400 && status < 500 {
 			why = ""
 		}
@@ -120,7 +141,7 @@ func (p *Page) unpack(e player.Unpack) {
 func (p *Page) fileChooser() app.UI {
 	return app.Label().Class("file").Body(
 		app.Text(p.T("file.open")),
-		app.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.txt").OnChange(func(ctx app.Context, _ app.Event) {
+		app.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.txt").OnChange(func(ctx app.Context, _ app.Event) {
 			if files := ctx.JSSrc().Get("files"); files.Get("length").Int() > 0 {
 				p.choose(files.Index(0))
 				ctx.JSSrc().Set("value", "")

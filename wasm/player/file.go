@@ -1,17 +1,22 @@
 package player
 
 import (
+	"encoding/base64"
+	"errors"
 	"io"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/recording"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // MaxFile bounds what is read of a file, in bytes.
-const MaxFile = 64 << 20
+const MaxFile = recording.MaxFile
 
 // Bounds of a file that is opened, in bytes.
 const (
@@ -25,31 +30,73 @@ type File struct {
 	Name, Text string
 	Lesson     *scenarios.Lesson // nil of a trace
 	rec        *trace.Recorder
-	Prose      string // its translation, where there is one
-	from       string // what the link said that brought it; "" is the reader's own
-	packs      int    // the number by which it was packed for a class; 0 is not
-	packed     string // its text, as links carry it; "" until then, and of a trace
+	loaded     *input.Trace // nil for a scenario
+	Prose      string       // its translation, where there is one
+	from       string       // what the link said that brought it; "" is the reader's own
+	packs      int          // the number by which it was packed for a class; 0 is not
+	packed     string       // its text, as links carry it; "" until then, and of a trace
 }
 
-// ReadFile reads a file by its text; errors tell what was seen and what was expected, for
-// people. slow hands on the text of a trace, which may be long; nil reads it at a stretch.
+// ReadFile reads a scenario, a trace or kubectl output. text holds the file's bytes, which may be
+// compressed or UTF-16. If slow is not nil, it wraps them in a reader that yields to the browser. A
+// scenario that does not parse is returned together with its error, so that it can be edited.
 func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error) {
-	f := &File{Name: name, Text: text}
-	var err error
-	if f.trace() {
-		var r io.Reader = strings.NewReader(text)
-		if slow != nil {
-			r = slow(text)
-		}
-		f.rec, err = trace.ReadJSON(r)
-		return f, err
+	var r io.Reader = strings.NewReader(text)
+	if slow != nil {
+		r = slow(text)
 	}
-	f.Lesson, err = scenarios.Parse(name, strings.TrimPrefix(text, "\ufeff"))
+	in, err := input.Open(r, MaxFile)
+	if err != nil {
+		return nil, err
+	}
+	f := &File{Name: name, Text: text}
+	if !in.IsText() {
+		if f.loaded, err = in.Trace(); err != nil {
+			return nil, err
+		}
+		f.rec = f.loaded.Recorder
+		return f, nil
+	}
+	if f.Text, err = in.Text(MaxFile + 1); err != nil {
+		return nil, err
+	}
+	if !utf8.ValidString(f.Text) {
+		return nil, &input.Message{Key: "input.encoding"}
+	}
+	f.Lesson, err = scenarios.Parse(name, f.Text)
 	return f, err
 }
 
-// trace reports whether it reads as a trace, whatever it is.
-func (f *File) trace() bool { return strings.HasPrefix(strings.TrimLeft(f.Text, " \t\r\n\ufeff"), "{") }
+// trace reports whether the file is a trace or was converted to one.
+func (f *File) trace() bool { return f.rec != nil }
+
+// maxWarnings limits the scenario warnings shown when a file is opened.
+const maxWarnings = 3
+
+// showNotices says what is missing from an opened file or was assumed, unless an error is shown.
+func (p *Player) showNotices(f *File) {
+	notices := func(t tell.Teller) string {
+		var all []string
+		if f.loaded != nil {
+			for _, m := range f.loaded.Notices {
+				all = append(all, inputMessage(m)(t))
+			}
+		} else if f.Lesson != nil {
+			warnings := f.Lesson.Warnings(t.Lang)
+			for _, w := range warnings[:min(len(warnings), maxWarnings)] {
+				all = append(all, t.Say("input.warning", "line", strconv.Itoa(w.Line), "why", visible(w.Text)))
+			}
+		}
+		return strings.Join(all, t.Say("play.between"))
+	}
+	if !p.Bad && p.Tell(notices) != "" {
+		p.say(notices, false)
+	}
+}
+
+func inputMessage(m *input.Message) tell.Saying {
+	return func(t tell.Teller) string { return visible(t.Say(m.Key, m.Args...)) }
+}
 
 // prose reports whether it is a translation, by its name.
 func (f *File) prose() bool { return strings.HasSuffix(f.Name, "."+translated+".md") }
@@ -86,7 +133,7 @@ type (
 
 func (m FileChosen) do(p *Player) {
 	most := maxTrace
-	if strings.HasSuffix(m.Name, ".iq") || strings.HasSuffix(m.Name, ".txt") {
+	if strings.HasSuffix(m.Name, ".iq") {
 		most = maxScript
 	}
 	if m.Size > most {
@@ -139,11 +186,16 @@ func (m FileRead) do(p *Player) {
 	if err == nil && m.File.Lesson != nil {
 		_, err = NewLesson(m.File.Lesson, "", 0)
 	}
-	if err != nil {
-		p.say(tell.Message("file.bad", "file", visible(m.Name), "why", refusal(err)), true)
-		p.Reference = !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
+	if known := (*input.Message)(nil); errors.As(err, &known) {
+		p.say(tell.Message("file.bad", "file", visible(m.Name), "why", inputMessage(known)), true)
 		return
 	}
+	if err != nil {
+		p.say(tell.Message("file.bad", "file", visible(m.Name), "why", refusal(err)), true)
+		p.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
+		return
+	}
+	defer p.showNotices(m.File)
 	if p.Hash.fromLink() && m.N == p.brings {
 		p.brought(m.File)
 		return
@@ -152,6 +204,9 @@ func (m FileRead) do(p *Player) {
 	keep := Keep{Name: fileKey, Tab: true}
 	if len(m.File.Text) <= maxKeptFor {
 		keep.Text = m.File.Name + "\n" + m.File.Text
+		if !utf8.ValidString(m.File.Text) {
+			keep.Text = m.File.Name + "\n" + binaryPrefix + base64.StdEncoding.EncodeToString([]byte(m.File.Text))
+		}
 	}
 	p.emit(keep)
 	h := p.Hash.elsewhere()
@@ -168,6 +223,9 @@ func (m FileRead) do(p *Player) {
 
 const fileKey = "informerscope.file"
 
+// binaryPrefix marks a stored file as base64, because browser storage holds only text.
+const binaryPrefix = "base64:"
+
 // keptFile is the file that a link speaks of: the one open now, or before a reload.
 func (p *Player) keptFile() *File {
 	if p.File != nil {
@@ -177,11 +235,19 @@ func (p *Player) keptFile() *File {
 	if !ok {
 		return nil
 	}
+	if encoded, ok := strings.CutPrefix(text, binaryPrefix); ok {
+		data, err := base64.StdEncoding.DecodeString(encoded)
+		if err != nil {
+			return nil
+		}
+		text = string(data)
+	}
 	f, err := ReadFile(name, text, nil)
 	if err != nil {
 		return nil
 	}
 	p.File = f
+	p.showNotices(f)
 	return f
 }
 
