@@ -31,11 +31,11 @@ func called(t *testing.T, stdin string, argv ...string) (code int, stdout, stder
 // Whichever command it is, a mistake is one line with what was seen and what to do.
 func TestMistakesOnTheCommandLine(t *testing.T) {
 	for args, says := range map[string]string{
-		"frob":                        `unknown command "frob": expected check, completion, explore, help, play, record, render, serve or site; see informerscope --help`,
-		"play S01 S02":                "2 arguments \"S01\" \"S02\": expected informerscope play [FILE|LESSON] [flags]; see informerscope play --help",
-		"rendr S02":                   `unknown command "rendr" (did you mean "render"?); see informerscope --help`,
-		"render S02 -o - --step two":  `--step "two": expected a whole number; see informerscope render --help`,
-		"render S02 -o - --scale big": `--scale "big": expected a number; see informerscope render --help`,
+		"frob":                          `unknown command "frob": expected check, completion, explore, help, play, record, render, serve or site; see informerscope --help`,
+		"play S01 S02":                  "2 arguments \"S01\" \"S02\": expected informerscope play [FILE|LESSON] [flags]; see informerscope play --help",
+		"rendr S02":                     `unknown command "rendr" (did you mean "render"?); see informerscope --help`,
+		"render S02 -o - --columns two": `--columns "two": expected a whole number; see informerscope render --help`,
+		"render S02 -o - --scale big":   `--scale "big": expected a number; see informerscope render --help`,
 	} {
 		code, _, stderr := command(t, "", strings.Fields(args)...)
 		if code != 2 || !strings.Contains(stderr, says) {

@@ -42,15 +42,15 @@ var refused = []struct{ name, text, says string }{
 	{"huge beat", queueHead + "Add a\n@b " + strings.Repeat("键", 1001) + "\n", "x.iq:5: b has 1001 characters; at most 1000"},
 	{"huge answer", queueHead + "? g q => a | " + strings.Repeat("b", 1001) + "\nAdd a\n", "x.iq:4: an answer has 1001 characters; at most 1000"},
 	{"deep expectation", queueHead + "Add a\n----\nq=" + strings.Repeat("[(", 1000) + "\n", "x.iq:6: notation: nested deeper than 16"},
-	{"many stars", queueHead + "Add a\n----\nd={" + strings.Repeat("* ", 1001) + "}\n", "x.iq:6: d: 1001 items with stars or ranges; at most 1000"},
-	{"NUL", queueHead + "Add a\x00b\n", "x.iq:4: control character U+0000 in column 6: remove it"},
-	{"escape sequence", queueHead + "Add \x1b[31ma\n", "x.iq:4: control character U+001B in column 5: remove it"},
+	{"many stars", queueHead + "Add a\n----\nd={" + strings.Repeat("* ", 1001) + "}\n", "x.iq:6: d: 1001 items use wildcards or ranges, but the limit is 1000"},
+	{"NUL", queueHead + "Add a\x00b\n", "x.iq:4: control character U+0000 in column 6"},
+	{"escape sequence", queueHead + "Add \x1b[31ma\n", "x.iq:4: control character U+001B in column 5"},
 	{"not UTF-8", queueHead + "Add a\xff\n", "x.iq:4: byte 0xff in column 6 is not UTF-8: save the file as UTF-8"},
 	{"unknown engine", "id: x\nengines: warp\n\nAdd a\n", `x.iq:2: engines: unknown "warp": expected workqueue, `},
 	{"unknown verb", queueHead + "Frobnicate a\n", `x.iq:4: unknown verb "Frobnicate"`},
 	{"a verb mistyped", queueHead + "W1 Gett\n", `x.iq:4: unknown verb "Gett" (did you mean "Get"?)`},
 	{"empty", "", "x.iq:1: the file is empty: expected header lines such as id: my-lesson and workers: W1, a blank line, and steps such as Add a"},
-	{"a script", "#!/bin/sh\nrm -rf /\n", `a scenario cannot start with x.iq:1: "#!/bin/sh": expected header lines`},
+	{"a script", "#!/bin/sh\nrm -rf /\n", `x.iq:1: a scenario cannot start with "#!/bin/sh": expected header lines`},
 }
 
 func TestFilesFromStrangersAreRefusedClearly(t *testing.T) {
