@@ -93,7 +93,11 @@ func ReadFile(in io.Reader) (*File, error) {
 
 func (f *File) readHeader(line []byte, n int) error {
 	var h header
-	if err := json.Unmarshal(line, &h); err != nil || h.Format != Format {
+	err := json.Unmarshal(line, &h)
+	if err != nil && bytes.Contains(line, []byte(Format)) {
+		return fmt.Errorf("trace: line %d: invalid header: %w", n, err)
+	}
+	if err != nil || h.Format != Format {
 		return fmt.Errorf("trace: line %d: expected a header {%q:%q,…}", n, "format", Format)
 	}
 	if h.Version != Version {

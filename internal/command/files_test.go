@@ -28,3 +28,10 @@ func TestPlayAndRenderAcceptTracesAndKubectlOutput(t *testing.T) {
 		}
 	}
 }
+
+func TestPlayPrintsCountsForALargeTrace(t *testing.T) {
+	nodes := lines(250, `{"apiVersion":"v1","kind":"Node","metadata":{"name":"n%d"}}`)
+	if code, out, stderr := command(t, nodes, "play", "-"); code != 0 || !strings.Contains(out, "S={...250}") {
+		t.Errorf("exit %d, %s", code, stderr)
+	}
+}

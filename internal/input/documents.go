@@ -134,6 +134,9 @@ func (im *importer) readYAML(r io.Reader) error {
 	start := 1
 	for n := 1; scan.Scan(); n++ {
 		line := scan.Bytes()
+		if bytes.HasPrefix(line, []byte("```")) { // a Markdown fence
+			line = nil
+		}
 		if bytes.HasPrefix(line, []byte("---")) {
 			if err := im.readYAMLDocument(doc, start); err != nil {
 				return err

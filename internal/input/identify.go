@@ -33,7 +33,7 @@ var signatures = sync.OnceValue(func() []signature {
 		{"input.audit", re(`^\{[^{]*("audit\.k8s\.io/|"auditID")`)},
 		{"input.log", re(`^\{[^{]*"(msg|level|ts|log|severity)"\s*:`)},
 		{objectsJSON, re(`^(\[\s*)?\{`)},
-		{plainText, re(`(?m)^id[:：]`)},
+		{plainText, re(`(?m)^(id[:：]|# title\s*$)`)},
 		{objectsYAML, re(`(?m)^((- )?(apiVersion|kind):\s|(items|metadata|object):\s*$)`)},
 		{"input.metrics", re(`^(# (HELP|TYPE) \w+ |\w+_\w+(\{.*\})? [0-9])`)},
 		{"input.log", re(`^(\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4} \d\d:|\d\.\d+e\+09\s|(time|ts|level)=)`)},

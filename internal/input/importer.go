@@ -81,7 +81,7 @@ func (im *importer) add(doc fields) error {
 	if doc["object"] != nil && doc["metadata"] == nil {
 		event, doc = doc.text("type"), doc.object("object")
 		if slices.Index(trace.WatchNames[:], event) <= 0 {
-			return message("input.unknown")
+			return fmt.Errorf("unknown watch event type %.40q: expected one of %s", event, strings.Join(trace.WatchNames[1:], ", "))
 		}
 	}
 	kind, meta := doc.text("kind"), doc.object("metadata")

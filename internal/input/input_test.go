@@ -95,7 +95,7 @@ func TestKubectlOutput(t *testing.T) {
 		for _, doc := range c.docs {
 			documents = append(documents, string(must(yaml.JSONToYAML([]byte(doc)))))
 		}
-		for _, text := range []string{strings.Join(c.docs, "\r\n"), strings.Join(documents, "---\n")} {
+		for _, text := range []string{strings.Join(c.docs, "\r\n"), strings.Join(documents, "---\n"), "```yaml\n---\n" + strings.Join(documents, "---\n") + "```"} {
 			for encoding, data := range encodings(text) {
 				if got, err := load(data); err != nil {
 					t.Errorf("%s, %s: %v", name, encoding, err)

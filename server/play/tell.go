@@ -149,9 +149,42 @@ func (p *teller) shoot(n int) *shot {
 	calls, api := p.film.Since(n)
 	p.last = &shot{n: n, synced: s.FIFO.Synced, calls: [2]string{s.View("calls", calls, api), s.View("api", calls, api)}}
 	for _, view := range views {
-		p.last.values = append(p.last.values, s.View(view, 0, 0))
+		p.last.values = append(p.last.values, p.field(s, view))
 	}
 	return p.last
+}
+
+// maxListed is the number of keys or objects above which a trace's state is printed as counts.
+// Listing them at every step would take quadratic time.
+const maxListed = 200
+
+// field prints one field of the state. In the notation, ...N stands for N items.
+func (p *teller) field(s *state.State, view string) string {
+	deltas := len(s.FIFO.Tape) + len(s.FIFO.Trays)
+	if p.film.Run.World != nil || max(len(s.Keys), len(s.Store.Items), deltas) <= maxListed {
+		return s.View(view, 0, 0)
+	}
+	count := func(brackets string, n int) string {
+		if n == 0 {
+			return brackets
+		}
+		return brackets[:1] + "..." + strconv.Itoa(n) + brackets[1:]
+	}
+	switch view {
+	case "q":
+		return count("[]", len(s.Queue))
+	case "heap":
+		return count("[]", len(s.Heap))
+	case "F":
+		return count("[]", deltas)
+	case "S":
+		return count("{}", len(s.Store.Items))
+	case "I":
+		return count("{}", len(s.Index))
+	case "d", "p", "rq":
+		return "{...}"
+	}
+	return s.View(view, 0, 0)
 }
 
 // state is the line of everything there is.
@@ -186,7 +219,7 @@ func (p *teller) changes(old, now *shot) string {
 		gone, came, ok := state.Differ("", a, b)
 		switch {
 		case !ok:
-			parts = append(parts, strings.TrimSpace(view+" "+a)+" → "+b)
+			parts = append(parts, text.Visible(strings.TrimSpace(view+" "+a)+" → "+b))
 		case len(gone)+len(came) == 0:
 			parts = append(parts, view+" "+p.say("cli.order"))
 		default:
