@@ -6,6 +6,8 @@ import (
 	"io"
 	"log/slog"
 	"os/signal"
+	"path"
+	"strings"
 	"syscall"
 	"time"
 
@@ -41,7 +43,7 @@ func Command(version string) *cobra.Command {
 		Long: `record lists and watches one resource until you interrupt it or --for elapses. It passes the
 events through a simulated informer, workqueue and two workers, and writes a trace. Open the
 trace in the web app, or use it with play, render or serve --replay. record never modifies
-the cluster.
+the cluster. RESOURCE is any name that kubectl accepts, such as pods, deploy or a CRD.
 
 Events are written as they arrive, so the trace is usable even if record is killed. A name
 that ends in .gz is compressed, and - is standard output. The web app opens up to 64 MiB
@@ -79,22 +81,24 @@ constants, and the numbers, quantities and timestamps in built-in fields.`,
 
 func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Writer) error {
 	log := slog.New(slog.NewTextHandler(stderr, nil))
-	resources, err := gate.ParseResources(resource, f.metadata)
 	switch {
-	case err != nil:
-		return cli.UsageError{Err: err}
-	case len(resources) != 1:
+	case resource == "":
+		return cli.Usagef("specify a resource, such as pods")
+	case strings.Contains(resource, ","):
 		return cli.Usagef("%q is more than one resource: record one, such as pods", resource)
 	case f.out == "":
-		return cli.Usagef("an output file is required: add -o %s.jsonl", resources[0].Resource)
+		return cli.Usagef("an output file is required: add -o %s.jsonl", path.Base(resource))
 	case f.length < 0:
 		return cli.Usagef("--for %v: expected a positive duration such as 10m", f.length)
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	up, err := f.upstream(ctx, resources, log)
+	up, err := f.upstream(ctx, resource, log)
 	if err != nil {
 		return err
+	}
+	if n := len(up.Resources()); n != 1 {
+		return cli.Usagef("%q matches %d resources: record one, such as pods", resource, n)
 	}
 	out, err := openOutput(f.out, stdout)
 	if err != nil {
@@ -115,7 +119,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 		log.Warn("ignoring -n because the resource is cluster-scoped")
 		req.Namespace = ""
 	}
-	r := &recorder{source: hub.New(ctx, up, log), req: req, metadata: f.metadata, limit: recording.MaxFile, log: log}
+	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, limit: recording.MaxFile, log: log}
 	if f.anonymise {
 		r.mask = newAnonymiser(req.Resource)
 	}
@@ -123,8 +127,12 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	return r.run(ctx, out)
 }
 
-func (f flags) upstream(ctx context.Context, resources []gate.Resource, log *slog.Logger) (hub.Upstream, error) {
+func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger) (hub.Upstream, error) {
 	if f.demo {
+		resources, err := gate.ParseResources(resource, f.metadata)
+		if err != nil {
+			return nil, cli.UsageError{Err: err}
+		}
 		d := demo.New(uint64(time.Now().UnixNano()))
 		go d.Run(ctx)
 		for _, r := range d.Resources() {
@@ -134,7 +142,7 @@ func (f flags) upstream(ctx context.Context, resources []gate.Resource, log *slo
 		}
 		return nil, cli.Usagef("--demo has no %s: it has pods, nodes, namespaces, services, deployments.apps, replicasets.apps and jobs.batch", resources[0])
 	}
-	c, err := upstream.Load(upstream.Options{Kubeconfig: f.kubeconfig, Context: f.context, Resources: resources, MetadataOnly: f.metadata,
+	c, err := upstream.Load(upstream.Options{Kubeconfig: f.kubeconfig, Context: f.context, ResourceNames: []string{resource}, MetadataOnly: f.metadata,
 		AllowInsecure: f.insecure, UserAgent: "informerscope/" + f.version, Log: log})
 	if errors.As(err, new(*upstream.ConfigError)) {
 		return nil, cli.UsageError{Err: err}

@@ -191,8 +191,8 @@ func TestMistakesOnTheCommandLine(t *testing.T) {
 	for args, says := range map[string]string{
 		"pods":                                "add -o pods.jsonl",
 		"pods,nodes -o x":                     "more than one resource",
-		"frob -o x":                           "write resource.version.group in full",
-		"secrets -o x":                        "--metadata-only",
+		"frob --demo -o x":                    "frob",
+		"secrets --demo -o x":                 "--metadata-only",
 		"statefulsets.apps --demo -o x":       "--demo has no statefulsets.apps",
 		"pods --demo -o .":                    "is a directory",
 		"pods --demo --for -1s -o x":          "such as 10m",
