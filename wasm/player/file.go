@@ -133,7 +133,7 @@ type (
 
 func (m FileChosen) do(p *Player) {
 	most := maxTrace
-	if strings.HasSuffix(m.Name, ".iq") {
+	if strings.HasSuffix(m.Name, ".iq") || strings.HasSuffix(m.Name, ".txt") {
 		most = maxScript
 	}
 	if m.Size > most {
