@@ -31,6 +31,7 @@ type File struct {
 	Lesson     *scenarios.Lesson // nil of a trace
 	rec        *trace.Recorder
 	loaded     *input.Trace // nil for a scenario
+	announced  bool         // its notices have been shown
 	Prose      string       // its translation, where there is one
 	from       string       // what the link said that brought it; "" is the reader's own
 	packs      int          // the number by which it was packed for a class; 0 is not
@@ -73,8 +74,12 @@ func (f *File) trace() bool { return f.rec != nil }
 // maxWarnings limits the scenario warnings shown when a file is opened.
 const maxWarnings = 3
 
-// showNotices says what is missing from an opened file or was assumed, unless an error is shown.
+// showNotices says once what is missing from an opened file or was assumed, unless an error is shown.
 func (p *Player) showNotices(f *File) {
+	if f.announced || p.Bad && p.Notice() != "" {
+		return
+	}
+	f.announced = true
 	notices := func(t tell.Teller) string {
 		var all []string
 		if f.loaded != nil {
@@ -89,7 +94,7 @@ func (p *Player) showNotices(f *File) {
 		}
 		return strings.Join(all, t.Say("play.between"))
 	}
-	if !p.Bad && p.Tell(notices) != "" {
+	if p.Tell(notices) != "" {
 		p.say(notices, false)
 	}
 }
@@ -195,9 +200,9 @@ func (m FileRead) do(p *Player) {
 		p.Reference = errors.As(err, new(*scenarios.Error)) && !strings.HasSuffix(m.Name, ".jsonl") && !strings.HasSuffix(m.Name, ".ndjson")
 		return
 	}
-	defer p.showNotices(m.File)
 	if p.Hash.fromLink() && m.N == p.brings {
 		p.brought(m.File)
+		p.showNotices(m.File)
 		return
 	}
 	p.File = m.File
@@ -229,6 +234,7 @@ const binaryPrefix = "base64:"
 // keptFile is the file that a link speaks of: the one open now, or before a reload.
 func (p *Player) keptFile() *File {
 	if p.File != nil {
+		p.showNotices(p.File)
 		return p.File
 	}
 	name, text, ok := strings.Cut(p.kept(fileKey), "\n")

@@ -108,3 +108,28 @@ func TestDrawingAnEarlyStepIgnoresLaterEvents(t *testing.T) {
 		t.Errorf("step 2 allocates %d bytes in a long trace and %d in a short one", long, short)
 	}
 }
+
+func TestNoticesAreShownAfterAFileOpens(t *testing.T) {
+	for data, want := range map[string]string{
+		`{"format":"informerscope-trace","version":1}` + "\n" + `{"seq":1,"o`: "cut off at line 2",
+		"apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n":                 "the controller is simulated",
+		"id: x\nengines: atomic\n\ncreate p1\n| finalizers: [a]\n":            "Line 5: finalizers has no effect",
+		"# HELP workqueue_depth depth\n":                                      "Prometheus metrics",
+	} {
+		for _, start := range []string{"#p=home", "#src=../file"} {
+			p := opened(start)
+			f, err := ReadFile("file", data, nil)
+			if start == "#p=home" {
+				p.Update(noon, FileChosen{"file", len(data)})
+			}
+			for _, effect := range p.Update(noon, FileRead{p.reading, "file", f, err}) {
+				if visit, ok := effect.(Visit); ok {
+					p.Update(noon, Opened{Hash: visit.Hash})
+				}
+			}
+			if !strings.Contains(p.Notice(), want) {
+				t.Errorf("from %s the notice is %q, want %q", start, p.Notice(), want)
+			}
+		}
+	}
+}
