@@ -154,8 +154,8 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		{file, "is not a directory: specify a Go module, as in make dropin DIR=path/to/program"},
 		{t.TempDir(), "is not in a Go module: specify the directory that contains your program's go.mod"},
 		{mod(""), "does not require k8s.io/client-go"},
-		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, and the core stands in for " + scenarios.ClientGo + ": go get k8s.io/client-go@" + scenarios.ClientGo},
-		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go by the folder ../fork"},
+		{mod("require k8s.io/client-go v1.5.2"), "requires k8s.io/client-go v1.5.2, but the drop-in needs " + scenarios.ClientGo + ": run go get k8s.io/client-go@" + scenarios.ClientGo},
+		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => ../fork"), "replaces k8s.io/client-go with the directory ../fork"},
 		{mod("require k8s.io/client-go " + scenarios.ClientGo + "\nreplace k8s.io/client-go => k8s.io/client-go v1.5.2"), "replaces it with k8s.io/client-go v1.5.2"},
 		{taken, "already exists and was not created by make dropin: move it first"},
 	} {
