@@ -250,7 +250,7 @@ func TestKeysOfALinkAreExplainedInChinese(t *testing.T) {
 		if zh[i].Means == p.Means {
 			t.Errorf("words.zh.json lacks param.%s: %s", p.Name, p.Means)
 		}
-		for _, name := range names.FindAllString(strings.ReplaceAll(p.Means, "what-if", ""), -1) {
+		for _, name := range names.FindAllString(strings.NewReplacer("what-if", "", "comma-separated", "").Replace(p.Means), -1) {
 			if !strings.Contains(zh[i].Means, name) {
 				t.Errorf("param.%s does not name %s: %s", p.Name, name, zh[i].Means)
 			}

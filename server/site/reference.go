@@ -315,14 +315,6 @@ func (reference) Served() (groups []section) {
 	return groups
 }
 
-// Known are those that are served by their short names, too, once somebody names them.
-func (reference) Known() (names []string) {
-	for _, of := range gate.BuiltIn[len(gate.Default()):] {
-		names = append(names, of.String())
-	}
-	return names
-}
-
 // Limits are the server's, and that of the page.
 func (reference) Limits() []gate.Limit {
 	return append(gate.Limits(), gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxObjects)})
