@@ -78,3 +78,33 @@ func FuzzScanner(f *testing.F) {
 		}
 	})
 }
+
+func TestRelistReusesUnchangedObjects(t *testing.T) {
+	f, cached := newFeed(nil, Collection{}, ""), made("a", 1, "")
+	if err := f.Replace([]any{cached}, "1"); err != nil {
+		t.Fatal(err)
+	}
+	from, changed := ListFrom{cache: f}, made("a", 1, `,"labels":{"x":"y"}`)
+	if from.Reuse(made("a", 1, "")) != cached || from.Reuse(changed) != changed {
+		t.Error("Reuse must return the cached object if and only if it is identical")
+	}
+}
+
+// BenchmarkEvent measures caching and summarizing one update. The cost should hardly depend on
+// the number of cached objects.
+func BenchmarkEvent(b *testing.B) {
+	padding := `,"annotations":{"a":"` + strings.Repeat("x", 8000) + `"}`
+	for _, n := range []int{2000, 50_000} {
+		b.Run(fmt.Sprint("objects=", n), func(b *testing.B) {
+			f, list := newFeed(nil, Collection{}, ""), make([]any, n)
+			for i := range list {
+				list[i] = made(fmt.Sprint(i), 1, "")
+			}
+			_ = f.Replace(list, "1")
+			for rv := 2; b.Loop(); rv++ {
+				_ = f.Update(made(fmt.Sprint(rv%100*(n/100)), uint64(rv), padding))
+				summaryLine(modified, f.last.now, f.last.was)
+			}
+		})
+	}
+}
