@@ -114,17 +114,17 @@ func TestThePageSaysHowOldItIsAndWhy(t *testing.T) {
 	spoke := `document.querySelector('.fresh .heard').innerText`
 	p.Wait(`/^\d+s ago$/.test(` + spoke + `)`)
 	choose(p, "resource", "nodes")
-	has(p, headline, "There is no list of nodes yet. The server's account may not read it: it needs get, list and watch.")
-	p.Wait(`document.querySelector('[data-act=resource] option.barred')?.innerText === 'nodes, may not be read'`)
+	has(p, headline, "Could not list nodes yet. The server's account cannot read this resource. It needs the get, list and watch permissions.")
+	p.Wait(`document.querySelector('[data-act=resource] option.barred')?.innerText === 'nodes, forbidden'`)
 	p.Shot("away-forbidden")
 	choose(p, "resource", "pods")
 	has(p, ".kick", "2 objects")
 
 	a.goes(-1)
-	p.Wait(`/^Showing what was known at \d\d:\d\d:\d\d\. The cluster does not answer; it is asked again and again\.$/.test(document.querySelector('` + headline + `').innerText)`)
+	p.Wait(`/^Showing stale data from \d\d:\d\d:\d\d\. The API server is unreachable\. Retrying\.$/.test(document.querySelector('` + headline + `').innerText)`)
 	p.Wait(`/^\d\d:\d\d:\d\d, \d+s ago$/.test(` + spoke + `)`)
 	known := Eval[string](p, spoke)[:8]
-	has(p, headline, "Showing what was known at "+known)
+	has(p, headline, "Showing stale data from "+known)
 	p.Shot("away-1280")
 	time.Sleep(2 * time.Second) // the server's own bookmarks come meanwhile
 	if now := Eval[string](p, spoke); now[:8] != known || now == known {
@@ -134,7 +134,7 @@ func TestThePageSaysHowOldItIsAndWhy(t *testing.T) {
 	time.Sleep(300 * time.Millisecond)
 	p.Shot("away-390-dark")
 	Eval[bool](p, `(location.hash = location.hash.replace('lang=en', 'lang=zh'), true)`)
-	p.Wait(`document.querySelector('` + headline + `').innerText.includes('集群没有响应')`)
+	p.Wait(`document.querySelector('` + headline + `').innerText.includes('API server 不可达')`)
 	p.Shot("away-390-dark-zh")
 	p.Emulate(Options{Width: 1280, Height: 800})
 	time.Sleep(300 * time.Millisecond)
@@ -142,10 +142,10 @@ func TestThePageSaysHowOldItIsAndWhy(t *testing.T) {
 	Eval[bool](p, `(location.hash = location.hash.replace('lang=zh', 'lang=en'), true)`)
 
 	a.goes(http.StatusUnauthorized)
-	p.Wait(`/^Showing what was known at ` + known + `\. The credentials have expired/.test(document.querySelector('` + headline + `').innerText)`)
+	p.Wait(`/^Showing stale data from ` + known + `\. The credentials have expired/.test(document.querySelector('` + headline + `').innerText)`)
 	p.Shot("away-credentials")
 
 	stop()
-	p.Wait(`/^Showing what was known at \d\d:\d\d:\d\d\. (Nothing answers since|The connection broke at) \d\d:\d\d:\d\d\./.test(document.querySelector('` + headline + `').innerText)`)
+	p.Wait(`/^Showing stale data from \d\d:\d\d:\d\d\. (No response since|The connection was lost at) \d\d:\d\d:\d\d\./.test(document.querySelector('` + headline + `').innerText)`)
 	p.Shot("away-server")
 }

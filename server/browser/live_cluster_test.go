@@ -77,7 +77,7 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 	has("created-live", o.GetResourceVersion())
 	// The key goes through the queue: a worker takes it, and the passes are counted.
 	Eval[bool](p, `(document.querySelector('table.state [data-key="created-live"]').click(), true)`)
-	p.Wait(`[...document.querySelectorAll('.inspect dt')].some((d,i)=>d.innerText==='passes' && Number(d.nextElementSibling.innerText)>0)`)
+	p.Wait(`[...document.querySelectorAll('.inspect dt')].some((d,i)=>d.innerText==='reconciles' && Number(d.nextElementSibling.innerText)>0)`)
 	p.Shot("live-real-cluster")
 	zero := int64(0)
 	if err := api.Delete(ctx, "created-live", metav1.DeleteOptions{GracePeriodSeconds: &zero}); err != nil {
@@ -86,7 +86,7 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 	p.Wait(cell("created-live", "store") + `.includes('@') === false`)
 
 	cluster.StopAPIServer()
-	p.Wait(`/does not answer|broke|Showing what was known/.test(document.querySelector('h1[data-role=headline]').innerText)`)
+	p.Wait(`/Showing stale data/.test(document.querySelector('h1[data-role=headline]').innerText)`)
 	if got := Eval[string](p, cell("before-the-page", "store")); !strings.Contains(got, "@") {
 		t.Errorf("while the API server is away the table shows %q for an object; want the last good state", got)
 	}
@@ -94,5 +94,5 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	has("after-restart", create("after-restart"))
-	p.Wait(`!/does not answer|broke/.test(document.querySelector('h1[data-role=headline]').innerText)`)
+	p.Wait(`!/Showing stale data/.test(document.querySelector('h1[data-role=headline]').innerText)`)
 }

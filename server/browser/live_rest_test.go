@@ -38,7 +38,7 @@ func TestLiveStepsBackToWhatHappened(t *testing.T) {
 	time.Sleep(time.Second)
 	p.Click("play")
 	for range 6 {
-		p.Wait(`/^frozen, step \d+: ./.test(document.querySelector('[role=status]').innerText)`)
+		p.Wait(`/^paused at step \d+: ./.test(document.querySelector('[role=status]').innerText)`)
 		t.Log(Eval[string](p, `document.querySelector('[role=status]').innerText`))
 		p.Click("back")
 		time.Sleep(300 * time.Millisecond)

@@ -31,7 +31,7 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	field := `document.querySelector('[data-act=namespace]')`
 	told := func() {
 		t.Helper()
-		has(p, ".notice", `nodes belong to the whole cluster, not to a namespace, so "default" was left out.`)
+		has(p, ".notice", `nodes are cluster-scoped, so the namespace "default" is ignored`)
 		has(p, ".kick", "nodes in the whole cluster: 4 objects")
 		p.Wait(field + `.value === '' && ` + field + `.disabled && !location.hash.includes('ns=')`)
 	}
@@ -43,8 +43,9 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	choose(p, "resource", "nodes")
 	told()
 	Eval[bool](p, `(location.hash = '#p=live&res=secrets', true)`)
-	has(p, headline, "There is no list of secrets yet. The server says: this resource is not on the server's list. The reflector asks again by itself; or choose another resource or namespace.")
-	has(p, "[role=status]", "There is no list of secrets yet.")
+	has(p, headline, "Could not list secrets yet. Server error: ")
+	has(p, headline, "The reflector keeps retrying. You can also choose another resource or namespace.")
+	has(p, "[role=status]", "Could not list secrets yet.")
 }
 
 // A link or Back to another resource leaves the controls in place: they are those of the new one.
@@ -63,21 +64,21 @@ func TestLiveSpeaksSparingly(t *testing.T) {
 	t.Parallel()
 	p := live(t, "", Options{})
 	heard := `document.querySelector('[role=status]').innerText`
-	p.Wait(`/^pods: \d+ objects. Queue \d+, in work \d+, waiting \d+.$/.test(` + heard + `)`)
+	p.Wait(`/^pods: \d+ objects. Queued \d+, processing \d+, delayed \d+.$/.test(` + heard + `)`)
 	Eval[bool](p, `(() => { const r = document.querySelector('[role=status]'); window.heard = []; new MutationObserver(() => heard.push(r.innerText)).observe(r, {characterData: true, childList: true, subtree: true}); return true })()`)
 	Eval[bool](p, `new Promise(done => setTimeout(() => done(true), 4000))`)
 	if said := Eval[[]string](p, `window.heard`); len(said) > 1 {
 		t.Errorf("in four seconds was heard %q", said)
 	}
 	p.Click("play")
-	p.Wait(`/^frozen, step \d+: /.test(` + heard + `)`)
+	p.Wait(`/^paused at step \d+: /.test(` + heard + `)`)
 	was := Eval[string](p, heard)
 	Eval[bool](p, `new Promise(done => setTimeout(() => done(true), 1500))`)
 	if now := Eval[string](p, heard); now != was {
 		t.Errorf("frozen was heard %q after %q", now, was)
 	}
 	p.Key(kb.ArrowLeft)
-	p.Wait(heard + ` !== ` + strconv.Quote(was) + ` && /^frozen, step \d+: /.test(` + heard + `)`)
+	p.Wait(heard + ` !== ` + strconv.Quote(was) + ` && /^paused at step \d+: /.test(` + heard + `)`)
 }
 
 // The state table has its five columns in sight, with keys in the heap, too.

@@ -28,7 +28,7 @@ func ParseResource(text string) (Resource, error) {
 	parts := strings.Split(text, "/")
 	for _, p := range parts {
 		if p == "" || p[0] == '.' || strings.Trim(p, "abcdefghijklmnopqrstuvwxyz0123456789.-") != "" {
-			return Resource{}, fmt.Errorf("feed: resource %.40q: want name, version/name or group/version/name, such as pods or apps/v1/deployments", text)
+			return Resource{}, fmt.Errorf("feed: invalid resource %.40q: expected name, version/name or group/version/name, such as pods or apps/v1/deployments", text)
 		}
 	}
 	switch len(parts) {
@@ -39,7 +39,7 @@ func ParseResource(text string) (Resource, error) {
 	case 3:
 		return Resource{Group: parts[0], Version: parts[1], Name: parts[2]}, nil
 	}
-	return Resource{}, fmt.Errorf("feed: resource %.40q has %d parts; want at most group/version/name", text, len(parts))
+	return Resource{}, fmt.Errorf("feed: resource %.40q has %d parts: expected at most group/version/name", text, len(parts))
 }
 
 // IsName reports whether s can be the name of a namespace: lower case letters, digits and
@@ -138,8 +138,15 @@ func (o *object) stored(raw json.RawMessage) *cluster.Object {
 type TooMany struct{ Count int }
 
 func (e TooMany) Error() string {
-	return fmt.Sprintf("feed: %d objects; the page takes %d: choose a namespace", e.Count, MaxObjects)
+	return fmt.Sprintf("feed: %d objects exceed the limit of %d: choose a namespace or a label selector", e.Count, MaxObjects)
 }
+
+// Error formats for list responses.
+const (
+	invalidList = "feed: the list response (%d bytes) is truncated or invalid: %w"
+	notAList    = "feed: the response is a %.40q, not a list"
+	invalidItem = "feed: item %d of the list has no valid metadata"
+)
 
 // DecodeList reads a whole list. The error says what is wrong: cut off, not a list, or
 // TooMany.
@@ -150,10 +157,10 @@ func DecodeList(data []byte) (items []*cluster.Object, rv string, err error) {
 		Items    []json.RawMessage `json:"items"`
 	}
 	if err := json.Unmarshal(data, &list); err != nil {
-		return nil, "", fmt.Errorf("feed: the list is not whole: %d bytes, then %w", len(data), err)
+		return nil, "", fmt.Errorf(invalidList, len(data), err)
 	}
 	if !strings.HasSuffix(list.Kind, "List") {
-		return nil, "", fmt.Errorf("feed: the answer is a %.40q, not a list", list.Kind)
+		return nil, "", fmt.Errorf(notAList, list.Kind)
 	}
 	if len(list.Items) > MaxObjects {
 		return nil, "", TooMany{len(list.Items)}
@@ -161,7 +168,7 @@ func DecodeList(data []byte) (items []*cluster.Object, rv string, err error) {
 	for i, raw := range list.Items {
 		var o object
 		if err := json.Unmarshal(raw, &o); err != nil || o.Metadata.Name == "" {
-			return nil, "", fmt.Errorf("feed: item %d of the list has no readable metadata", i)
+			return nil, "", fmt.Errorf(invalidItem, i)
 		}
 		items = append(items, o.stored(raw))
 	}
@@ -182,11 +189,11 @@ func DecodeEvent(data []byte) (a Answer, ok bool, err error) {
 		Object json.RawMessage `json:"object"`
 	}
 	if err := json.Unmarshal(data, &ev); err != nil {
-		return a, false, fmt.Errorf("feed: a watch line is not readable: %.60q: %w", data, err)
+		return a, false, fmt.Errorf("feed: invalid watch event %.60q: %w", data, err)
 	}
 	var o object
 	if err := json.Unmarshal(ev.Object, &o); err != nil {
-		return a, false, fmt.Errorf("feed: the object of a %.20q event is not readable: %w", ev.Type, err)
+		return a, false, fmt.Errorf("feed: invalid object in a %.20q event: %w", ev.Type, err)
 	}
 	a = Answer{Kind: machine.WatchEvent, Type: watchTypes[ev.Type], RV: o.Metadata.ResourceVersion}
 	switch a.Type {

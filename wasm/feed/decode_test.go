@@ -37,7 +37,7 @@ func TestATruncatedListIsNoList(t *testing.T) {
 
 func TestWhatIsNoListIsSaidToBeSo(t *testing.T) {
 	for _, c := range []struct{ body, want string }{
-		{`<html>log in</html>`, "not whole"},
+		{`<html>log in</html>`, "truncated or invalid"},
 		{`{"kind":"Status","message":"no"}`, `a "Status", not a list`},
 		{`{"kind":"PodList","items":[{"metadata":{}}]}`, "item 0"},
 		{`{"kind":"PodList","items":[7]}`, "item 0"},

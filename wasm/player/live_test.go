@@ -18,7 +18,7 @@ func TestAClusterWideResourceHasNoNamespace(t *testing.T) {
 	l := &Live{p: p, Res: feed.Resource{Version: "v1", Name: "nodes", Namespace: "shop"}}
 	p.Live = l
 	l.Info.Resources = []Resource{{Version: "v1", Resource: "pods", Namespaced: true}, {Version: "v1", Resource: "nodes"}}
-	if l.unspace(); l.Res.Namespace != "" || p.Hash.Namespace != "" || !strings.Contains(p.Notice(), `so "shop" was left out`) {
+	if l.unspace(); l.Res.Namespace != "" || p.Hash.Namespace != "" || !strings.Contains(p.Notice(), `the namespace "shop" is ignored`) {
 		t.Errorf("nodes of a namespace: %+v, %q", l.Res, p.Notice())
 	}
 	if got := p.Teller().Namespace(l.facts()); got != "the whole cluster" {
@@ -78,7 +78,7 @@ func TestWatchesGoAsPlainStreamsWhereSocketsDoNotPass(t *testing.T) {
 	// A stream that is refused as well is a refusal.
 	p.Update(start.Add(20*time.Second), WatchClosed{Run: 2, Gen: again[0].(Watch).Gen, Reason: "refused"})
 	p.Update(start.Add(20*time.Second), Got{Run: 2, Gen: again[0].(Watch).Gen, What: "probe", Code: 200, Body: []byte(`{}`)})
-	if _, _, line := p.Headline(); !strings.Contains(line, "Nothing answers") {
+	if _, _, line := p.Headline(); !strings.Contains(line, "No response since") {
 		t.Errorf("refused both ways, the headline is %q", line)
 	}
 }
@@ -162,7 +162,7 @@ func TestAStreamWithoutItsEndIsGivenUp(t *testing.T) {
 	if gaveUp < 25 || gaveUp > 45 {
 		t.Errorf("the stream is given up after %d s, want 10 to 30 after its last object, which came at 15", gaveUp)
 	}
-	if !strings.Contains(p.Notice(), "never says that it is complete") {
+	if !strings.Contains(p.Notice(), "the streaming list never completed") {
 		t.Errorf("the reader is told %q", p.Notice())
 	}
 
@@ -337,7 +337,7 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 	at = start.Add(4 * time.Minute)
 	info(at, feed(`,"trouble":"UpstreamUnreachable"`))
 	bookmark(at, "") // the server's own
-	if want := "**Showing what was known at " + tell.TimeOfDay(start.Add(40*time.Second)) + ".** The cluster does not answer; it is asked again and again."; headline() != want {
+	if want := "**Showing stale data from " + tell.TimeOfDay(start.Add(40*time.Second)) + ".** The API server is unreachable. Retrying."; headline() != want {
 		t.Errorf("the headline is %q, want %q", headline(), want)
 	}
 	if event, mark, rv := p.Live.Fresh(); event != 4*time.Minute || mark != 0 || rv != "9" {
@@ -365,7 +365,7 @@ func feedOf(name string) feed.Resource { return feed.Resource{Version: "v1", Nam
 
 // A list that is refused is told by its reason's name, not in the server's words.
 func TestAResourceThatMayNotBeReadIsToldInTheReadersLanguage(t *testing.T) {
-	for lang, want := range map[string]string{"en": "may not read it", "zh": "无权读取"} {
+	for lang, want := range map[string]string{"en": "cannot read this resource", "zh": "无权读取"} {
 		p := newPlayer()
 		p.Update(start, Opened{"#p=live&lang=" + lang})
 		p.Update(start, Got{Run: 1, What: "info", Code: 200, Body: []byte(`{"resources":[{"version":"v1","resource":"pods","namespaced":true}]}`)})
