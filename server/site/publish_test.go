@@ -18,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/web/locales"
 )
 
 func mustMake(t *testing.T, o Options) *Tree {
@@ -223,5 +224,25 @@ func TestHomePageSaysWhatThisIsAndWhereToStart(t *testing.T) {
 		if !regexp.MustCompile(want).MatchString(home) {
 			t.Errorf("the home page does not match %s", want)
 		}
+	}
+}
+
+// The binary has each feature's messages as a separate file, in no particular order.
+func TestMergedCatalogMatchesItsFiles(t *testing.T) {
+	names, _ := filepath.Glob("../../web/locales/*/en.json")
+	var program []byte
+	for _, name := range append(names, "../../web/locales/en.json") {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		program = append(program, data...)
+	}
+	catalog, _ := locales.JSON("en")
+	if !containsMessages(program, catalog) {
+		t.Error("a current binary is reported as outdated")
+	}
+	if containsMessages(bytes.ReplaceAll(program, []byte("Kubernetes"), nil), catalog) {
+		t.Error("a changed message is not noticed")
 	}
 }
