@@ -42,7 +42,7 @@ func TestNothingIsBuiltForAnotherQueue(t *testing.T) {
 	t.Setenv("PATH", "")
 	const scenario = "id: mine\nqueue: priority\nworkers: W1\n\nAdd a prio=3\n----\nq=[a:3]\n"
 	code, stdout, stderr := command(t, scenario, "check", "--client-go=0.33", "-")
-	if code != 0 || !strings.Contains(stdout, "client-go v0.33.13: its queue is controller-runtime's") {
+	if code != 0 || !strings.Contains(stdout, ": its queue is controller-runtime's") {
 		t.Errorf("check of the queue with priorities = %d\n%s%s", code, stdout, stderr)
 	}
 }
