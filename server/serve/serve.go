@@ -296,6 +296,9 @@ func (f flags) replayed(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	if err != nil {
 		return nil, nil, cli.Usagef("--replay %s: %v", f.replay, err)
 	}
+	for _, notice := range c.Notices() {
+		log.Warn(notice)
+	}
 	return c, func(ctx context.Context) {
 		c.Run(ctx, f.speed)
 		log.Info("replay finished; serving the final state", "length", c.Length().Round(time.Second))
