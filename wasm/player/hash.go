@@ -32,6 +32,7 @@ type Hash struct {
 	Embed     bool
 	Resource  string // res: "pods", "apps/v1/deployments"
 	Namespace string // ns
+	Selector  string // selector: the label selector in live mode
 	Inline    string // z: commands of a playground, "Add a; W1 Get"
 	File      bool   // the lesson or trace is a file: src=file is the reader's own, which a link cannot carry
 	Src       string // src: where that file is, when the link says it: "../mine.iq"
@@ -101,7 +102,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		}
 	}
 	h.Lesson, h.Resource, h.Namespace, h.Inline, h.Token = values["s"], values["res"], values["ns"], values["z"], values["key"]
-	h.If, h.Exercise = values["if"], values["ex"]
+	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := parseFuture(line); !ok {
 			h.If = "" // a later line may leave what this one leads to
@@ -290,6 +291,7 @@ func (h Hash) String() string {
 	put("compare", h.Compare)
 	put("res", h.Resource)
 	put("ns", h.Namespace)
+	put("selector", h.Selector)
 	put("ex", h.Exercise)
 	put("of", h.Of)
 	if h.Seed > 0 {

@@ -25,6 +25,7 @@ func TestHashesReadAndPrint(t *testing.T) {
 		{"#s=x&compare=classic%2Catomic", Hash{Page: "lesson", Lesson: "x", Compare: "classic,atomic"}},
 		{"#s=x&compare=all&engine=ordered", Hash{Page: "lesson", Lesson: "x", Compare: "all", Engine: "ordered"}},
 		{"#p=live&res=apps%2Fv1%2Fdeployments&ns=shop", Hash{Page: "live", Resource: "apps/v1/deployments", Namespace: "shop"}},
+		{"#p=live&selector=app%3Dweb,tier!=cache", Hash{Page: "live", Selector: "app=web,tier!=cache"}},
 		{"#z=Add%20a%3B%20W1%20Get", Hash{Page: "play", Inline: "Add a; W1 Get", Step: Newest}},
 		{"#p=play&step=0&z=Add+a", Hash{Page: "play", Inline: "Add a"}},
 		{"#p=play&step=4&z=Add+a&if=3%3AAdd+b%0A1.4%3AW2+Get", Hash{Page: "play", Inline: "Add a", Step: 4, If: "3:Add b\n1.4:W2 Get"}},

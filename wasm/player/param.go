@@ -34,6 +34,7 @@ func Params() []Param {
 		{"compare", append([]string{"all"}, sim.Engines()...), "Shows engines side by side: `all`, or a comma-separated list of two or more. `client-go,priority` compares the two queues, as `all` does in the playground."},
 		{"res", nil, "The resource to watch in live mode, such as `pods` or `apps/v1/deployments`."},
 		{"ns", nil, "The namespace to watch in live mode."},
+		{"selector", nil, "A label selector for live mode, such as `app=web,tier!=cache`."},
 		{"ex", nil, "The id of an exercise."},
 		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(some(ofs("teach")), ", ") + ". In a quiz, the question set: " + strings.Join(some(ofs("quiz")), ", ") + "."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, the order is random."},
