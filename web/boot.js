@@ -170,6 +170,7 @@
     if (!box) return;
     watch.disconnect();
     still(box);
+    shown = shown.catch((err) => console.warn("informerscope: no preview: " + err)); // the app starts without it
     look();
   });
   watch.observe(root, { childList: true, subtree: true });

@@ -74,6 +74,13 @@ func TestPreviewFollowsTheLink(t *testing.T) {
 	}
 }
 
+func TestBrokenPreviewDoesNotBlockTheApp(t *testing.T) {
+	t.Parallel()
+	site := Serve(t)
+	site.File("/web/dist/stills/forgotten-done/embed.en.json", http.StatusOK, "application/json", "{}")
+	Open(t, site.URL+"/#embed&s=forgotten-done&lang=en", Options{Width: 640, Height: 360}).Ready()
+}
+
 func TestPreviewInTheWebComponent(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
