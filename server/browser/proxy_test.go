@@ -19,7 +19,7 @@ import (
 )
 
 // Behind a proxy that lets plain requests through and no WebSocket, live mode reads watches as plain
-// streams, follows, and says what the proxy lacks.
+// streams, follows, and says what the proxy lacks. The proxy also requires a login cookie.
 func TestLiveFollowsBehindAProxyThatStopsWebSockets(t *testing.T) {
 	t.Parallel()
 	root := Root(t)
@@ -34,7 +34,13 @@ func TestLiveFollowsBehindAProxyThatStopsWebSockets(t *testing.T) {
 	var g *gate.Gate
 	var sockets, streams atomic.Int64
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, noCookie := r.Cookie("session")
 		switch {
+		case r.URL.Path == "/":
+			http.SetCookie(w, &http.Cookie{Name: "session", Value: "1", HttpOnly: true})
+		case noCookie != nil && !strings.HasPrefix(r.URL.Path, "/web/"):
+			http.Error(w, "log in first", http.StatusUnauthorized)
+			return
 		case r.Header.Get("Upgrade") != "":
 			sockets.Add(1)
 			http.Error(w, "no upgrades here", http.StatusBadRequest)

@@ -2,6 +2,7 @@ package feed
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/url"
 	"strings"
@@ -124,6 +125,18 @@ type object struct {
 	Message string `json:"message"`
 }
 
+// decode reads an object of any kind. Only metadata has a fixed schema, so the other fields are
+// ignored if they have an unexpected type.
+func (o *object) decode(raw []byte) error {
+	err := json.Unmarshal(raw, o)
+	if _, mismatch := errors.AsType[*json.UnmarshalTypeError](err); mismatch {
+		return json.Unmarshal(raw, &struct {
+			Metadata *meta `json:"metadata"`
+		}{&o.Metadata})
+	}
+	return err
+}
+
 // stored is the object as the store takes it.
 func (o *object) stored(raw json.RawMessage) *cluster.Object {
 	body := string(raw)
@@ -167,7 +180,7 @@ func DecodeList(data []byte) (items []*cluster.Object, rv string, err error) {
 	}
 	for i, raw := range list.Items {
 		var o object
-		if err := json.Unmarshal(raw, &o); err != nil || o.Metadata.Name == "" {
+		if err := o.decode(raw); err != nil || o.Metadata.Name == "" {
 			return nil, "", fmt.Errorf(invalidItem, i)
 		}
 		items = append(items, o.stored(raw))
@@ -181,25 +194,33 @@ const endMark = "k8s.io/initial-events-end"
 // DecodeEvent reads one line of a watch as an answer without its Gen. A blank line (a
 // heartbeat) gives ok false.
 func DecodeEvent(data []byte) (a Answer, ok bool, err error) {
+	a, _, ok, err = DecodeChange(data)
+	return a, ok, err
+}
+
+// DecodeChange is like [DecodeEvent], and also returns the paths of the fields that changed. The
+// server sends those only with view=summary.
+func DecodeChange(data []byte) (a Answer, changed []string, ok bool, err error) {
 	if strings.TrimSpace(string(data)) == "" {
-		return a, false, nil
+		return a, nil, false, nil
 	}
 	var ev struct {
-		Type   string          `json:"type"`
-		Object json.RawMessage `json:"object"`
+		Type    string          `json:"type"`
+		Object  json.RawMessage `json:"object"`
+		Changed []string        `json:"changed"`
 	}
 	if err := json.Unmarshal(data, &ev); err != nil {
-		return a, false, fmt.Errorf("feed: invalid watch event %.60q: %w", data, err)
+		return a, nil, false, fmt.Errorf("feed: invalid watch event %.60q: %w", data, err)
 	}
 	var o object
-	if err := json.Unmarshal(ev.Object, &o); err != nil {
-		return a, false, fmt.Errorf("feed: invalid object in a %.20q event: %w", ev.Type, err)
+	if err := o.decode(ev.Object); err != nil {
+		return a, nil, false, fmt.Errorf("feed: invalid object in a %.20q event: %w", ev.Type, err)
 	}
 	a = Answer{Kind: machine.WatchEvent, Type: watchTypes[ev.Type], RV: o.Metadata.ResourceVersion}
 	switch a.Type {
 	case trace.WatchAdded, trace.WatchModified, trace.WatchDeleted:
 		if o.Metadata.Name == "" {
-			return a, false, fmt.Errorf("feed: a %s event has no metadata.name", ev.Type)
+			return a, nil, false, fmt.Errorf("feed: a %s event has no metadata.name", ev.Type)
 		}
 		a.Obj = o.stored(ev.Object)
 	case trace.WatchBookmark:
@@ -207,9 +228,9 @@ func DecodeEvent(data []byte) (a Answer, ok bool, err error) {
 	case trace.WatchError:
 		a.Fault = machine.Fault{Code: o.Code, Text: o.Reason + ": " + o.Message}
 	default:
-		return a, false, fmt.Errorf("feed: unknown watch event type %.40q", ev.Type)
+		return a, nil, false, fmt.Errorf("feed: unknown watch event type %.40q", ev.Type)
 	}
-	return a, true, nil
+	return a, ev.Changed, true, nil
 }
 
 var watchTypes = map[string]int64{"ADDED": trace.WatchAdded, "MODIFIED": trace.WatchModified,

@@ -64,7 +64,7 @@ func (b Browser) Get(path string, done func(int, []byte, string)) func() {
 		args[0].Call("text").Call("then", body, failed)
 	})
 	js.Global().Call("fetch", path, map[string]any{"headers": headers, "signal": abort.Get("signal"),
-		"cache": "no-store", "credentials": "omit"}).Call("then", answer, failed)
+		"cache": "no-store", "credentials": "same-origin"}).Call("then", answer, failed)
 	return func() {
 		over = true
 		timer.Stop()
@@ -219,7 +219,7 @@ func (b Browser) Stream(path string, opened func(), event func([]byte), closed f
 		headers["Authorization"] = "Bearer " + b.Token
 	}
 	js.Global().Call("fetch", path, map[string]any{"headers": headers, "signal": abort.Get("signal"),
-		"cache": "no-store", "credentials": "omit"}).Call("then", answer, broken)
+		"cache": "no-store", "credentials": "same-origin"}).Call("then", answer, broken)
 	return func() {
 		over = true
 		idle.Stop()
