@@ -117,7 +117,8 @@ func Warnings(s *state.State) (out []Warning) {
 	for _, w := range s.Heap {
 		waiting[w.Key] = true
 	}
-	for _, k := range s.Keys {
+	for i := range s.Keys {
+		k := &s.Keys[i]
 		if len(out) == maxWarnings {
 			break
 		}

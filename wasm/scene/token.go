@@ -27,8 +27,8 @@ type tok struct {
 func KeyID(s *state.State, id trace.ID) string {
 	c := &canvas{s: s, names: map[string]int{}}
 	text := s.Text(id)
-	for _, k := range s.Keys {
-		if s.Text(k.ID) == text {
+	for i := 0; s.Recorder().Alike() && i < len(s.Keys); i++ {
+		if s.Text(s.Keys[i].ID) == text {
 			c.names[text]++
 		}
 	}

@@ -60,6 +60,8 @@ type Detail struct {
 	Asked bool
 	// Ghosts will be drawn over the picture, see Elsewhere: it keeps their places free.
 	Ghosts bool
+	// Recent draws the most recently changed objects of the store first.
+	Recent bool
 }
 
 // Build returns the picture of s, painted first to last.

@@ -179,14 +179,18 @@ func (c *canvas) items(room rect4, prefix string, items []state.Item, minW, minH
 		minW, minH, maxW = max(minW, wide*.8), min(minH, 21), max(maxW, wide+60)
 	}
 	cells, shown := grid(room, len(items), minW, minH, maxW, maxH, 6)
+	total := len(items)
+	if prefix == "store" && c.recentFirst() {
+		items = mostRecent(items, len(cells))
+	}
 	var names []string
 	for _, it := range items[:min(len(items), 1000)] { // of a store that large a name is told from the first ones
 		names = append(names, c.name(it.Key))
 	}
 	for i, cell := range cells {
 		it := items[i]
-		if i == shown-1 && shown < len(items) {
-			c.Words(cell.x0+8, cell.cy()+5, 14, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(items)-shown+1))))
+		if i == shown-1 && shown < total {
+			c.Words(cell.x0+8, cell.cy()+5, 14, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(total-shown+1))))
 			return
 		}
 		o := c.s.Recorder().Object(it.Object)

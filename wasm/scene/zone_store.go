@@ -22,7 +22,7 @@ var storeZone = Zone{
 
 // shelf is the store in a small box.
 func (c *canvas) shelf(r rect4) {
-	c.panel(r, "store", "zone.store")
+	c.panel(r, "store", c.storeTitle("zone.store"))
 	items := c.s.Store.Items
 	room := rect4{r.x0 + 12, r.y0 + 40, r.x1 - 12, r.y1 - 12}
 	switch {
@@ -63,7 +63,7 @@ func (c *canvas) halfBox(r rect4) {
 // storeFrame holds store and index at full size.
 func (c *canvas) storeFrame(r rect4) {
 	c.As("zone:store", func() { c.Box(r.x0, r.y0, r.w(), r.h(), 6, draw.Panel, draw.Line, 1.5) })
-	c.title("store").Fitted(20, 32, 18, 440, draw.Start, draw.Text, c.Say(draw.Text2, 18, "zone.store.key")...)
+	c.title("store").Fitted(20, 32, 18, 440, draw.Start, draw.Text, c.Say(draw.Text2, 18, c.storeTitle("zone.store.key"))...)
 	c.As("zone:index", func() { c.Line(480, r.y0, 480, r.y1, draw.Line, 1.5) })
 }
 
@@ -255,7 +255,7 @@ func (c *canvas) shortStore(r rect4) {
 }
 
 func (c *canvas) smallShelf(shelf rect4) {
-	c.panel(shelf, "store", "zone.store.key")
+	c.panel(shelf, "store", c.storeTitle("zone.store.key"))
 	if len(c.s.Store.Items) == 0 {
 		c.quiet(shelf, "stage.store.empty")
 	}

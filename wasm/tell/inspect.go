@@ -69,9 +69,11 @@ func (t Teller) Story(m Moment, id trace.ID) (out []Passage) {
 			if e.Key != id {
 				continue
 			}
-			what := t.Step(m, n)
+			var what string
 			if m.Live {
-				what = t.Fact(m, e)
+				what = t.liveFact(m, n, e)
+			} else {
+				what = t.Step(m, n)
 			}
 			out = append(out, Passage{Seconds(e.At), what})
 			break

@@ -123,7 +123,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Down: Verbatim("Nothing answers.")}, "live.notYet", "**Not connected yet.** Nothing answers."},
 		{Live{}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
 		{Live{Ready: true}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
-		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many to show.** The limit is 5000. Choose a namespace."},
+		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many to show.** The limit is 5000. Choose a namespace or a label selector."},
 		{Live{Ready: true, State: refused, Resource: "pods"}, "live.refused", "**Could not list pods yet.** Server error: pods is forbidden. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** The server's account cannot read this resource. It needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**Could not list pods yet.** Server error: the moon is full. The reflector keeps retrying. You can also choose another resource or namespace."},

@@ -42,12 +42,36 @@ type Listing struct {
 	met int // how many keys the queue knew: forgetting some is no event
 	ids []trace.ID
 	at  []int32 // by key: where it is in ids, from 1
+
+	stored    int        // the size of the store
+	past      state.Past // changes when keys are forgotten
+	transient bool       // some key is known to neither the store, the server nor the queue
+	asked     []int32    // scratch space of Rows, by key: the row, from 1
+}
+
+// sameKeys reports whether the events since the last List only updated stored objects. If so, a
+// live state with thousands of keys need not be listed again.
+func (l *Listing) sameKeys(s *state.State) bool {
+	rec := s.Recorder()
+	if l.transient || l.met != len(s.Keys) || l.stored != len(s.Store.Items) || l.past != s.Past || s.Server.Known || l.seq > s.Seq || l.seq < rec.Oldest() {
+		return false
+	}
+	for seq := l.seq + 1; seq <= s.Seq; seq++ {
+		if e := rec.Event(seq); e.Op == trace.StoreDel || e.Op == trace.FIFOReplace || e.Op == trace.Restart || e.Key != 0 && !l.Has(e.Key) {
+			return false
+		}
+	}
+	return true
 }
 
 // List returns every key that s knows, in the order met: store, server, queue, FIFO. It is read
 // only, and valid until the next call.
 func (l *Listing) List(s *state.State) []trace.ID {
 	if l.s == s && (s == nil || l.seq == s.Seq && l.met == len(s.Keys)) {
+		return l.ids
+	}
+	if l.s == s && l.sameKeys(s) {
+		l.seq = s.Seq
 		return l.ids
 	}
 	for _, id := range l.ids {
@@ -57,16 +81,17 @@ func (l *Listing) List(s *state.State) []trace.ID {
 	if s == nil {
 		return nil
 	}
-	l.seq, l.met = s.Seq, len(s.Keys)
+	l.seq, l.met, l.stored, l.past = s.Seq, len(s.Keys), len(s.Store.Items), s.Past
 	for _, it := range s.Store.Items {
 		l.meet(it.Key)
 	}
 	for _, it := range s.Server.Objects.Items {
 		l.meet(it.Key)
 	}
-	for _, k := range s.Keys {
-		l.meet(k.ID)
+	for i := range s.Keys {
+		l.meet(s.Keys[i].ID)
 	}
+	lasting := len(l.ids)
 	for _, id := range s.Queue {
 		l.meet(id)
 	}
@@ -80,6 +105,7 @@ func (l *Listing) List(s *state.State) []trace.ID {
 		}
 	}
 	notes(s, func(key trace.ID, _ bool) { l.meet(key) })
+	l.transient = len(l.ids) > lasting
 	return l.ids
 }
 
@@ -103,9 +129,12 @@ func (l *Listing) Rows(ids []trace.ID) []Row {
 		return out
 	}
 	rec := s.Recorder()
-	asked := make([]int32, len(l.ids)) // by number in ids: which of out, from 1
+	if len(l.asked) < len(l.at) {
+		l.asked = make([]int32, len(l.at))
+	}
+	asked := l.asked
 	for i, id := range ids {
-		asked[l.at[id]-1] = int32(i + 1)
+		asked[id] = int32(i + 1)
 		r := &out[i]
 		r.ID, r.Name = id, s.Name(id)
 		r.Key, _ = s.Key(id)
@@ -120,15 +149,16 @@ func (l *Listing) Rows(ids []trace.ID) []Row {
 		}
 	}
 	of := func(id trace.ID) *Row {
-		if i := asked[l.at[id]-1]; i > 0 {
+		if i := asked[id]; i > 0 {
 			return &out[i-1]
 		}
 		return nil
 	}
 	for i, id := range s.Queue {
-		r := of(id)
-		switch {
-		case r == nil:
+		if asked[id] == 0 {
+			continue
+		}
+		switch r := of(id); {
 		case r.Queue != 0:
 			r.Twice = true
 		default:
@@ -154,11 +184,16 @@ func (l *Listing) Rows(ids []trace.ID) []Row {
 			r.Pending++
 		}
 	})
-	postings(s, func(key trace.ID, value string) {
-		if r := of(key); r != nil {
-			r.Postings = append(r.Postings, value)
+	postings(s, func(keys []trace.ID, value string) {
+		for _, key := range keys {
+			if i := asked[key]; i > 0 {
+				out[i-1].Postings = append(out[i-1].Postings, value)
+			}
 		}
 	})
+	for _, id := range ids {
+		asked[id] = 0
+	}
 	return out
 }
 
@@ -191,7 +226,7 @@ func notes(s *state.State, f func(key trace.ID, inHand bool)) {
 
 // postings calls f for each value of an index that a key stands under. Its namespace is not
 // said where there are other indices: the key begins with it.
-func postings(s *state.State, f func(key trace.ID, value string)) {
+func postings(s *state.State, f func(keys []trace.ID, value string)) {
 	const namespace = "byNamespace="
 	others := false
 	for _, p := range s.Index {
@@ -202,9 +237,7 @@ func postings(s *state.State, f func(key trace.ID, value string)) {
 			continue
 		}
 		_, value, _ := strings.Cut(p.Name, "=")
-		for _, k := range p.Keys {
-			f(k, value)
-		}
+		f(p.Keys, value)
 	}
 }
 
