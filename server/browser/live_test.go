@@ -48,6 +48,20 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	has(p, "[role=status]", "Could not list secrets yet.")
 }
 
+func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
+	t.Parallel()
+	p := live(t, "", Options{})
+	p.Wait(`document.querySelector('.busiest small')?.innerText.includes('×')`)
+	Eval[bool](p, `(document.querySelector('table.state [data-key]').click(), true)`)
+	p.Wait(`document.querySelector('[data-role=object] pre')?.innerText.includes('"labels"')`)
+	choose(p, "selector", "app in (")
+	has(p, headline, "Could not list pods")
+	choose(p, "selector", "app=nothing")
+	has(p, headline, "All caught up")
+	has(p, ".kick", ": 0 objects")
+	p.Wait(`location.hash.includes('selector=app')`)
+}
+
 // A link or Back to another resource leaves the controls in place: they are those of the new one.
 func TestLiveControlsFollowALink(t *testing.T) {
 	t.Parallel()

@@ -68,7 +68,9 @@ func (p *Page) liveControls() []app.UI {
 	}
 	spoken, ago, away := l.Spoke()
 	spoke := age(ago)
+	health := p.T("refl." + orAuto2(refl.State))
 	if away {
+		health = p.T("live.notUpdating")
 		spoke = p.T("join.of", "a", tell.TimeOfDay(spoken), "b", spoke)
 	}
 	mark := age(bookmark)
@@ -85,15 +87,22 @@ func (p *Page) liveControls() []app.UI {
 						return player.LiveChoose{Resource: p.Live.Res.String(), Namespace: strings.TrimSpace(v)}
 					})),
 				app.DataList().ID("namespaces").Body(options(l.Namespaces, "", same)...)),
+			app.Label().Class("field").Body(app.Span().Text(p.T("live.selector")),
+				app.Input().Type("text").DataSet("act", "selector").Value(p.Hash.Selector).Placeholder("app=web,tier!=cache").AutoComplete(false).Spellcheck(false).
+					OnChange(p.typed("selector", func(v string) player.Msg { return player.LiveSelect{Selector: v} }))),
 			slider("workers", p.T("live.workers"), strconv.Itoa(l.Workers), 1, 10, 1, float64(l.Workers)),
 			slider("duration", p.T("live.duration"), waits(time.Duration(l.Seconds*1e9)), 0, 10, 0.1, l.Seconds),
 			slider("failure", p.T("live.failure"), fmt.Sprintf("%.0f %%", l.Failing*100), 0, 1, 0.05, l.Failing),
 			app.Div().Class("tools").Body(
 				p.viewButtons(scene.All, scene.Workqueue, scene.Store)...,
 			),
+			app.Div().Class("tools").Body(
+				app.Button().Type("button").DataSet("act", "skip").Disabled(!l.CanSkip()).Title(p.T("live.skip.help")).Text(p.T("live.skip")).OnClick(p.on(player.LiveSkip{})),
+			),
 		),
+		p.busiest(),
 		app.Section().DataSet("role", "freshness").Body(
-			app.H2().Body(app.Text(p.T("live.fresh")), app.Span().Text(p.T("refl."+orAuto2(refl.State)))),
+			app.H2().Body(app.Text(p.T("live.fresh")), app.Span().Text(health)),
 			app.Dl().Class("fresh").Body(
 				app.Dt().Text(p.T("live.lastEvent")), app.Dd().Text(age(event)),
 				app.Dt().Text(p.T("live.lastBookmark")), app.Dd().Text(mark),
@@ -113,7 +122,7 @@ func (p *Page) liveControls() []app.UI {
 }
 
 // lasting are the troubles that stay until somebody grants or makes something: what has them is greyed.
-var lasting = []string{"UpstreamForbidden", "NotFound"}
+var lasting = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatchable"}
 
 func orAuto2(s string) string {
 	if s == "" {

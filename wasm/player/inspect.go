@@ -81,6 +81,9 @@ func (p *Player) pick(name string) {
 		name = ""
 	}
 	p.Hash.Token = name
+	if p.Live != nil {
+		p.Live.fetchObject()
+	}
 	p.noCard()
 	if p.Head != nil && p.Hash.Page == "lesson" {
 		p.Head.Playing = false

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/activity"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -50,9 +51,8 @@ type Live struct {
 	TooMany int
 
 	frozen     int // step, -1 follows
-	lastEvent  time.Time
-	lastMark   time.Time
-	lastMarkRV string
+	changes    activity.Log
+	bookmarks  []bookmark
 	Namespaces []string
 	samples    []sample
 	meter      model.Meter
@@ -65,7 +65,22 @@ type Live struct {
 	passed     bool      // a watch has opened, or the way for it is settled
 	listing    bool      // a list that streams has no end here: a plain LIST is asked for
 	voice      tell.Voice
+
+	scope      serverScope
+	afterCount Effect // the request that waits for a count
+	skipping   bool   // see LiveSkip
+	swept      uint64 // the last event before history was dropped
+	object     inspected
 }
+
+// bookmark is a BOOKMARK event and when it arrived.
+type bookmark struct {
+	at int64
+	rv string
+}
+
+// maxBookmarks is the number of bookmarks kept for a paused view.
+const maxBookmarks = 300
 
 type sample struct{ queue, adds, gets int }
 
@@ -131,7 +146,7 @@ func (l *Live) open() {
 
 func (l *Live) same(was Hash) bool {
 	h := l.p.Hash
-	return l.life != 0 && was.Page == "live" && was.Resource == h.Resource && was.Namespace == h.Namespace
+	return l.life != 0 && was.Page == "live" && was.Resource == h.Resource && was.Namespace == h.Namespace && was.Selector == h.Selector
 }
 
 func (l *Live) stay() {}
@@ -152,16 +167,22 @@ func (l *Live) end() {
 
 // begin starts the World's informer on the chosen resource.
 func (l *Live) begin() {
+	if l.listing {
+		l.start("list")
+	} else {
+		l.start("stream")
+	}
+}
+
+// start is begin with a given way to get the initial list: "list" or "stream".
+func (l *Live) start(how string) {
 	p := l.p
 	l.end()
 	p.runs++
 	l.run = p.runs
-	start := "stream"
-	if l.listing {
-		start = "list"
-	}
-	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: start, Workers: names(l.Workers), Handlers: []string{"h1=enqueue"},
-		Indexes: []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}, Seed: uint64(p.now.UnixNano()), MaxEvents: liveEvents})
+	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
+	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{"h1=enqueue"},
+		Indexes: []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}, Seed: uint64(p.now.UnixNano()), MaxEvents: liveRing})
 	if err == nil {
 		for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, l.knob("duration"), l.knob("failure")} {
 			if err == nil {
@@ -174,8 +195,8 @@ func (l *Live) begin() {
 		return
 	}
 	l.world, l.began, l.frozen, l.TooMany = w, p.now, -1, 0
-	l.samples, l.sampled, l.meter = nil, 0, model.Meter{}
-	l.lastEvent, l.lastMark, l.lastMarkRV, l.streaming = time.Time{}, time.Time{}, "", time.Time{}
+	l.samples, l.sampled, l.swept, l.meter = nil, 0, 0, model.Meter{}
+	l.changes, l.bookmarks, l.streaming = activity.Log{}, nil, time.Time{}
 	p.Head = &Playhead{Engine: sim.Newest(), World: w, Speed: 1}
 	// What was set before the start is no stop of the history.
 	p.Head.Line = model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
@@ -189,7 +210,7 @@ func (l *Live) begin() {
 	l.pump()
 	l.tickIn(tickMoving)
 	listed := slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.Group == "" && r.Resource == "namespaces" })
-	if listed && (l.Res.Namespace == "" || len(l.Namespaces) == 0) { // else the server refuses it
+	if listed && len(l.scope.Namespaces) == 0 && (l.Res.Namespace == "" || len(l.Namespaces) <= 1) { // else the server refuses it
 		p.emit(Get{Run: l.run, What: "namespaces", URL: "api/v1/namespaces"})
 	}
 }
@@ -203,6 +224,9 @@ func names(n int) []string {
 }
 
 func (l *Live) knob(name string) sim.Command {
+	if l.skipping && name != "workers" {
+		return sim.Command{Verb: "set", Text: name}
+	}
 	switch name {
 	case "duration":
 		return sim.Command{Verb: "set", Text: "duration", After: time.Duration(l.Seconds * 1e9)}
@@ -262,9 +286,12 @@ func (m LiveChoose) do(p *Player) {
 	}
 	l.Res = r
 	p.Hash.Resource, p.Hash.Namespace, p.Hash.Token = r.String(), m.Namespace, ""
+	if !l.Ready { // greeted starts the informer
+		return
+	}
 	l.unspace()
-	l.heed()
 	l.begin()
+	l.heed()
 }
 
 // unspace leaves the namespace out where the resource belongs to none, and says so.
@@ -290,8 +317,3 @@ func (l *Live) ClusterWide(r feed.Resource) bool {
 
 // clock is the moment of the World, ns since it began.
 func (l *Live) clock() int64 { return int64(l.p.now.Sub(l.began)) }
-
-func (l *Live) advance() {
-	l.world.AdvanceTo(l.clock())
-	l.pump()
-}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/activity"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -18,6 +18,10 @@ import (
 
 func (l *Live) detail(v *scene.View) {
 	v.Now = max(v.Now, l.moment())
+	v.Detail.Recent = true
+	if l.world != nil {
+		v.Detail.Base, v.Detail.Cap = l.world.Ladder()
+	}
 	if l.p.Head != nil && l.frozen >= 0 {
 		v.Prev = l.p.Head.Before
 	}
@@ -181,44 +185,75 @@ func (l *Live) Filter(s *state.State, all []trace.ID) []trace.ID {
 	return out
 }
 
-// Spoke is when the cluster last spoke of what is shown, zero for never, how long ago that is, and whether it is
-// away since then.
+// Spoke returns the last known contact with the cluster (zero if there was none), its age at the
+// instant that is shown, and whether the data is stale.
 func (l *Live) Spoke() (at time.Time, ago time.Duration, away bool) {
-	return l.spoke, l.p.now.Sub(l.spoke), l.away != nil
+	now := l.p.now
+	if l.Frozen() {
+		now = l.began.Add(time.Duration(l.moment()))
+	}
+	if !l.spoke.After(now) {
+		at = l.spoke
+	}
+	away = l.away != nil && !l.awayAt.After(now) || l.down != nil && !l.downAt.After(now)
+	// The server's info is polled, so an event may be more recent.
+	if event, ok := l.changes.Last(time.Duration(l.moment())); ok && l.began.Add(event).After(at) && (l.away == nil || !away) {
+		at = l.began.Add(event)
+	}
+	return at, now.Sub(at), away
 }
 
-// Fresh is how long ago the last event and the last bookmark came; negative is never.
+// Fresh returns the ages of the last event and the last bookmark at the instant that is shown.
+// Negative means never. The initial list does not count as an event.
 func (l *Live) Fresh() (event, mark time.Duration, markRV string) {
-	ago := func(t time.Time) time.Duration {
-		if t.IsZero() {
-			return -1
-		}
-		return l.p.now.Sub(t)
+	now := time.Duration(l.moment())
+	event = -1
+	if at, ok := l.changes.Last(now); ok {
+		event = now - at
 	}
-	return ago(l.lastEvent), ago(l.lastMark), l.lastMarkRV
+	for _, b := range slices.Backward(l.bookmarks) {
+		if age := now - time.Duration(b.at); age >= 0 {
+			return event, age, b.rv
+		}
+	}
+	return event, -1, ""
+}
+
+// Busiest returns the objects that changed most often in the period before the instant that is shown.
+func (l *Live) Busiest() (ranking []activity.Object, period time.Duration) {
+	return l.changes.Busiest(time.Duration(l.moment()))
 }
 
 // facts are what is told of the session; frozen, nothing that came later.
 func (l *Live) facts() tell.Live {
 	down, noticed, known := l.down, l.downAt, l.downAt
-	if down == nil {
-		down, noticed, known = l.away, l.awayAt, l.spoke
+	if l.away != nil { // losing the server as well does not make the data any newer
+		noticed, known = l.awayAt, l.spoke
 		if known.IsZero() {
 			known = noticed
+		}
+		if down == nil {
+			down = l.away
 		}
 	}
 	if l.frozen >= 0 && int64(noticed.Sub(l.began)) > l.moment() {
 		down = nil
 	}
 	return tell.Live{State: l.state(), Now: l.moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
-		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: feed.MaxObjects,
+		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.limit(),
 		Workers: l.Workers, Growing: l.growing()}
 }
 
 // Where is what the header says of the server.
 func (l *Live) Where() string { return l.p.Teller().Where(l.facts()) }
 
-func (l *Live) headline() (kick, rest, line string) { return l.p.Teller().LiveHeadline(l.facts()) }
+func (l *Live) headline() (kick, rest, line string) {
+	kick, rest, line = l.p.Teller().LiveHeadline(l.facts())
+	if selector := l.p.Hash.Selector; selector != "" && rest != "" {
+		rest = l.p.T("live.selected", "rest", rest, "selector", tell.Middle(visible(selector), 40))
+	}
+	return kick, rest, line
+}
 
 // heard is what was said last; frozen it is what was called at the step that the reader went to.
 func (l *Live) heard() string {

@@ -34,6 +34,8 @@ type Feed struct {
 	Namespace string    `json:"namespace"`
 	Heard     time.Time `json:"heard"`   // when the cluster last said something of it
 	Trouble   string    `json:"trouble"` // by what name the reason is known for which it is not followed
+	State     string    `json:"state"`   // "loading", "current", "stale" or "failed"
+	Message   string    `json:"message"` // describes Trouble in English
 }
 
 // Resource is one that the server serves.
@@ -69,14 +71,19 @@ func (m Got) do(p *Player) {
 	case m.What == "namespaces" && m.Run == l.run:
 		p.quiet = false
 		l.spaces(m)
+	case m.What == objectWhat+l.object.key && m.Run == l.run:
+		p.quiet = false
+		l.object.fetched(m)
 	case m.Run != l.run || l.TooMany > 0:
+	case m.What == "count":
+		l.counted(m)
 	case m.What == "list":
 		l.answer(l.listed(m))
 	case m.What == "probe" && m.Code == 200 && !l.passed: // one that opened before means that the server was away
 		l.chunked, l.passed = true, true
 		p.say(tell.Message("live.noSocket"), false)
 		p.quiet = false
-		l.watch(m.Gen, l.watched)
+		p.emit(l.watch(m.Gen, l.watched))
 	case m.What == "probe":
 		l.answer(l.probed(m))
 	}
@@ -85,16 +92,21 @@ func (m Got) do(p *Player) {
 // greeted takes what the server says of itself, or that it does not.
 func (l *Live) greeted(m Got) {
 	p := l.p
-	var info Info // a field that is not told any more is not what it was
+	var info struct { // starts empty, so that omitted fields are reset
+		Info
+		serverScope
+	}
 	switch {
 	case m.Code == 200 && json.Unmarshal(m.Body, &info) == nil:
-		l.Info, l.down = info, nil
-		l.heed()
+		l.Info, l.scope, l.down = info.Info, info.serverScope, nil
 		if !l.Ready {
 			l.Ready = true
+			l.offer(l.scope.Start.Namespace)
+			l.applyDefaults()
 			l.unspace()
 			l.begin()
 		}
+		l.heed()
 		l.askAgain(infoEvery)
 		return
 	case m.Code == 0:
@@ -136,11 +148,20 @@ func (l *Live) heed() {
 	if !f.Heard.IsZero() {
 		l.spoke = l.p.now.Add(-max(l.Info.Time.Sub(f.Heard), 0))
 	}
-	if why := cmp.Or(f.Trouble, l.Info.Upstream.Reason); why != "" {
-		if was == nil {
-			l.awayAt = l.p.now
-		}
-		l.away = tell.Trouble(why, "")
+	why := f.Trouble
+	if !l.hasViews() { // an older server reports some errors only for the whole cluster
+		why = cmp.Or(why, l.Info.Upstream.Reason)
+	}
+	synced := l.world != nil && l.p.Head.Line.Head().FIFO.Synced
+	switch {
+	case f.State == "current":
+	case why != "":
+		l.away = tell.Trouble(why, f.Message)
+	case f.State == "stale" || f.State != "" && synced:
+		l.away = tell.Message("live.reloading")
+	}
+	if was == nil && l.away != nil {
+		l.awayAt = l.p.now
 	}
 }
 
@@ -157,31 +178,39 @@ func (l *Live) spaces(m Got) {
 	if m.Code != 200 || err != nil {
 		return
 	}
-	l.Namespaces = nil
+	var namespaces []string
 	for _, o := range items {
-		l.Namespaces = append(l.Namespaces, o.Name)
+		namespaces = append(namespaces, o.Name)
 	}
+	l.offer(namespaces...)
 }
 
 // pump carries the World's questions out.
 func (l *Live) pump() {
 	for _, e := range l.world.Effects() {
+		if l.TooMany > 0 {
+			return
+		}
 		switch e.Kind {
 		case "cancel":
 			l.p.emit(Cancel{l.run, e.Gen})
 		case "list":
-			l.p.emit(Get{Run: l.run, Gen: e.Gen, What: "list", URL: l.Res.ListURL(e.RV)})
+			l.load(e.Gen, Get{Run: l.run, Gen: e.Gen, What: "list", URL: l.scoped(l.Res.ListURL(e.RV), "summary")})
 		case "watch":
 			l.seen, l.initial = 0, e.Initial
-			l.watch(e.Gen, l.Res.WatchURL(e.RV, e.Initial))
+			if watch := l.watch(e.Gen, l.scoped(l.Res.WatchURL(e.RV, e.Initial), "summary")); e.Initial {
+				l.load(e.Gen, watch)
+			} else {
+				l.p.emit(watch)
+			}
 		}
 	}
 }
 
-// watch opens a watch by the way that gets through.
-func (l *Live) watch(gen uint32, url string) {
+// watch returns the request for a watch, over the transport that works.
+func (l *Live) watch(gen uint32, url string) Watch {
 	l.watched = url
-	l.p.emit(Watch{Run: l.run, Gen: gen, URL: url, Initial: l.initial, Chunked: l.chunked})
+	return Watch{Run: l.run, Gen: gen, URL: url, Initial: l.initial, Chunked: l.chunked}
 }
 
 // patience is how long a list that streams may bring no object before its end.
@@ -207,6 +236,9 @@ func (l *Live) answer(a feed.Answer) {
 		l.p.quiet = false
 	}
 	l.pump()
+	if l.p.Window.Hidden { // no tick will do it
+		l.forget()
+	}
 	l.tickIn(tickMoving)
 }
 
@@ -227,7 +259,7 @@ func (m WatchFrame) do(p *Player) {
 	if l == nil || m.Run != l.run || l.TooMany > 0 {
 		return
 	}
-	a, ok, err := feed.DecodeEvent(m.Frame)
+	a, changed, ok, err := feed.DecodeChange(m.Frame)
 	if err != nil {
 		p.say(refusal(err), true)
 		p.quiet = false
@@ -239,21 +271,23 @@ func (m WatchFrame) do(p *Player) {
 	if a.End {
 		l.streaming = time.Time{}
 	}
-	if l.initial && a.Type == trace.WatchAdded {
-		if !l.streaming.IsZero() {
-			l.streaming = p.now
-		}
-		if l.seen++; l.seen > feed.MaxObjects {
+	if a.Obj != nil && l.hasViews() {
+		a.Obj.Body = "" // a summary is not the object; see fetchObject
+	}
+	switch {
+	case a.Type == trace.WatchBookmark: // the server also sends these while the cluster is unreachable
+		l.bookmarks = append(l.bookmarks[max(len(l.bookmarks)+1-maxBookmarks, 0):], bookmark{l.clock(), a.RV})
+	case a.Type == trace.WatchError:
+	case l.streaming.IsZero():
+		l.changes.Add(time.Duration(l.clock()), a.Obj.Key(), changed)
+	case a.Type == trace.WatchDeleted:
+		l.seen--
+	case a.Type == trace.WatchAdded:
+		l.streaming = p.now
+		if l.seen++; l.seen > l.limit() {
 			l.stopAt(l.seen)
 			return
 		}
-	}
-	switch a.Type {
-	case trace.WatchBookmark: // which comes of a cluster that is away, too: it is no event
-		l.lastMark, l.lastMarkRV = p.now, a.RV
-	case trace.WatchError:
-	default:
-		l.lastEvent = p.now
 	}
 	l.answer(a)
 }
@@ -267,7 +301,7 @@ func (m WatchClosed) do(p *Player) {
 	// A browser does not tell a refusal from silence, so the list is asked for: its answer has the
 	// reason.
 	if m.Reason == "refused" {
-		p.emit(Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.Res.ProbeURL()})
+		p.emit(Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
 		return
 	}
 	l.streaming = time.Time{}
@@ -291,8 +325,13 @@ func (l *Live) probed(m Got) feed.Answer {
 	return a
 }
 
-func (l *Live) listed(m Got) feed.Answer {
-	a, err := feed.Listed(m.Gen, m.Code, m.Body, m.Reason)
+func (l *Live) listed(m Got) (a feed.Answer) {
+	var err error
+	if m.Code == 200 && l.hasViews() {
+		a, err = feed.ListedSummaries(m.Gen, m.Body)
+	} else {
+		a, err = feed.Listed(m.Gen, m.Code, m.Body, m.Reason)
+	}
 	switch {
 	case m.Code == 0:
 		l.lost(m.Reason)
@@ -303,8 +342,10 @@ func (l *Live) listed(m Got) feed.Answer {
 			l.stopAt(many.Count)
 		}
 		l.p.say(refusal(err), true)
+	case len(a.List) > l.limit():
+		l.stopAt(len(a.List))
 	default:
-		l.down, l.lastEvent = nil, l.p.now
+		l.down = nil
 	}
 	return a
 }

@@ -318,6 +318,7 @@ func TestAClusterThatIsAwayBehindItsServerIsTold(t *testing.T) {
 		p.Update(at, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9"` + more + `}}}`)})
 	}
 	bookmark(start, `,"annotations":{"k8s.io/initial-events-end":"true"}`)
+	p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"MODIFIED","object":{"metadata":{"name":"a","namespace":"d","resourceVersion":"9"}}}`)})
 	p.Update(start.Add(time.Second), Rang{"live.tick"})
 	// info is what the server says at a moment, by a clock that is an hour ahead.
 	info := func(at time.Time, more string) {

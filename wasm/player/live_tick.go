@@ -52,12 +52,14 @@ func (l *Live) ticked() {
 	if l.world == nil {
 		return
 	}
-	if l.TooMany == 0 {
-		l.advance()
-	}
+	l.advance()
 	l.unended()
 	l.show()
+	l.fetchObject()
 	d := tickAtRest
+	if l.TooMany > 0 {
+		return
+	}
 	if l.moving() && l.frozen < 0 {
 		d = tickMoving
 	} else if next, ok := l.world.Next(); ok {
@@ -86,16 +88,29 @@ func (l *Live) moving() bool {
 // show folds what happened, unless the playhead is frozen.
 func (l *Live) show() {
 	h := l.p.Head
-	h.Line.CutSteps()
+	l.apply()
 	h.Line.Head().Retire(names(l.Workers))
-	h.Line.Forget(liveEvents, liveSpan, h.Now, h.Before)
 	l.sample()
-	l.meter.Second(h.Line, l.clock(), sampleMax)
+	l.forget()
 	if l.frozen >= 0 {
 		return
 	}
 	l.voice.Hear(l.facts(), l.p.now)
 	h.Step = h.Line.Last()
+}
+
+// sweepRatio is the minimum number of events between two sweeps, per stored object. A sweep visits
+// every object, so this keeps its cost per event independent of the store's size.
+const sweepRatio = 10
+
+// forget updates the metrics and then drops old history.
+func (l *Live) forget() {
+	h := l.p.Head
+	l.meter.Second(h.Line, l.world.Now(), sampleMax)
+	if s := h.Line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
+		l.swept = s.Seq
+		h.Line.Forget(liveEvents, liveSpan, h.Now, h.Before)
+	}
 }
 
 // sample notes the length of the queue once a second.
@@ -106,7 +121,8 @@ func (l *Live) sample() {
 	}
 	h := l.p.Head.Line.Head()
 	s := sample{queue: len(h.Queue), adds: h.Past.Adds, gets: h.Past.Passes}
-	for _, k := range h.Keys {
+	for i := range h.Keys {
+		k := &h.Keys[i]
 		s.adds += k.Adds
 		s.gets += k.Passes
 	}

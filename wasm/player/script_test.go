@@ -138,6 +138,8 @@ var messages = map[string]func(args string) Msg{
 	"copied":    func(a string) Msg { return Copied{a == "well"} },
 	"painted":   func(a string) Msg { return Painted{a == "well"} },
 	"find":      func(a string) Msg { return LiveFind{a} },
+	"selector":  func(a string) Msg { return LiveSelect{a} },
+	"backlog":   func(string) Msg { return LiveSkip{} },
 	"form":      func(a string) Msg { return OpenForm{a} },
 	"header":    func(a string) Msg { return OpenHeader{a} },
 	"fill":      func(a string) Msg { f, v, _ := strings.Cut(a, " "); return FillIn{f, v} },

@@ -1,0 +1,159 @@
+//go:build browser && bench
+
+package browser
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// podCluster is an API server with pods of 8 kB that change only on request.
+type podCluster struct {
+	pods    int
+	rv      atomic.Int64
+	changes chan int // the pod to modify
+}
+
+func (c *podCluster) pod(i int, rv int64) string {
+	apps := []string{"checkout", "frontend", "payment-gateway", "ingress-nginx-controller", "recommendation", "cart", "otel-collector"}
+	return fmt.Sprintf(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"%[1]s-7d9f8c6b5d-%05[2]x","namespace":"team-%[3]d","uid":"%036[2]d",`+
+		`"resourceVersion":"%[4]d","labels":{"app":%[1]q},"managedFields":[{"manager":"kubelet","fieldsV1":{%[5]s".":{}}}]},`+
+		`"spec":{"nodeName":"node-%[6]d","containers":[{"name":"app","env":[%[7]s{"name":"LAST"}]}]},`+
+		`"status":{"phase":"Running","containerStatuses":[{"name":"app","restartCount":%[4]d}]}}`,
+		apps[i%len(apps)], (i+1)*648055%(1<<20), i%40, rv, strings.Repeat(`"k:{\"name\":\"SETTING_00\"}":{"f:name":{},"f:value":{}},`, 57),
+		i/100, strings.Repeat(`{"name":"SETTING_00","value":"https://service-00.shop.svc.cluster.local"},`, 57))
+}
+
+func (c *podCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Type", "application/json")
+	switch {
+	case r.URL.Path == "/version":
+		fmt.Fprint(w, `{"gitVersion":"v1.37.2"}`)
+	case r.URL.Path != "/api/v1/pods":
+		http.Error(w, `{"kind":"Status","apiVersion":"v1","status":"Failure","code":403}`, http.StatusForbidden)
+	case r.URL.Query().Has("watch"):
+		for {
+			w.(http.Flusher).Flush()
+			select {
+			case i := <-c.changes:
+				fmt.Fprintf(w, `{"type":"MODIFIED","object":%s}`+"\n", c.pod(i, c.rv.Add(1)))
+			case <-r.Context().Done():
+				return
+			}
+		}
+	default:
+		fmt.Fprintf(w, `{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"%d"},"items":[`, c.rv.Load())
+		for i, comma := 0, ""; i < c.pods && r.URL.Query().Get("limit") != "1"; i, comma = i+1, "," {
+			fmt.Fprint(w, comma, c.pod(i, int64(i+1)))
+		}
+		fmt.Fprint(w, "]}")
+	}
+}
+
+// serve starts binary, or a new build if binary is empty, and returns its URL once the pods are cached.
+func (c *podCluster) serve(t *testing.T, binary string) (url string) {
+	api := httptest.NewServer(c)
+	t.Cleanup(api.Close)
+	config := filepath.Join(t.TempDir(), "kubeconfig")
+	text := `{apiVersion: v1, kind: Config, current-context: shop, contexts: [{name: shop, context: {cluster: c}}], clusters: [{name: c, cluster: {server: "` + api.URL + `"}}]}`
+	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	args := []string{"--kubeconfig", config, "--public", "--resources", "pods"}
+	if binary == "" {
+		url = startServer(t, args...)
+	} else {
+		url = startCommand(t, exec.Command(binary, append([]string{"serve", "--listen", "127.0.0.1:0"}, args...)...))
+	}
+	url, _, _ = strings.Cut(url, "#")
+	resp, err := http.Get(url + "api/v1/pods?labelSelector=absent")
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		t.Fatalf("listing pods: %s", resp.Status)
+	}
+	return url
+}
+
+// liveCost is CPU time on the tab's main thread. That includes layout, and the promise callbacks
+// that Chromium's script time leaves out.
+type liveCost struct{ load, event time.Duration }
+
+// measureLive loads the pods until all keys are queued, then sends 20 events per second while the
+// default workers run.
+func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
+	const events = 200
+	name := fmt.Sprint(build, "-", pods)
+	t.Run(name, func(t *testing.T) {
+		c := &podCluster{pods: pods, changes: make(chan int, events)}
+		c.rv.Store(int64(pods))
+		p := Open(t, c.serve(t, binary)+"#p=play", Options{Width: 1280, Height: 800}).Ready()
+		busy, script := p.Busy(), p.Script()
+		Eval[bool](p, `(location.hash = '#p=live', true)`)
+		p.Wait(fmt.Sprintf(`document.querySelector('.kick')?.textContent.includes('%d objects')`, pods))
+		if pods > 200 { // the workers take a few keys meanwhile
+			p.Wait(fmt.Sprintf(`Number(/(\d+) keys/.exec(document.querySelector(%q).textContent)?.[1]) > %d`, headline, pods-200))
+		}
+		cost.load, script = p.Busy()-busy, p.Script()-script
+		busy = p.Busy()
+		for i := range events {
+			c.changes <- []int{i, i % 7}[i%2] * 7919 % pods // half of them go to a few busy pods
+			time.Sleep(50 * time.Millisecond)
+		}
+		p.Wait(fmt.Sprintf(`document.querySelector('.side').textContent.includes('%d')`, pods+events))
+		cost.event = (p.Busy() - busy) / events
+		t.Logf("load %v (script %v), %v per event", cost.load, script, cost.event)
+		p.Shot("live-" + name)
+		if pods == 50_000 {
+			busy = p.Busy()
+			p.Click("skip")
+			has(p, headline, "All caught up")
+			t.Logf("skipping the backlog: %v", p.Busy()-busy)
+		}
+		if pods == 20 && os.Getenv("SHOTS") != "" {
+			Eval[bool](p, `(document.querySelector('.busiest button').click(), true)`)
+			time.Sleep(time.Second)
+			p.Shot("live-inspector")
+			Eval[bool](p, `(location.hash = '#p=live&lang=zh&view=store', true)`)
+			for _, size := range [][2]int64{{1366, 650}, {390, 844}} {
+				p.Emulate(Options{Width: size[0], Height: size[1], Dark: true})
+				time.Sleep(time.Second)
+				p.Shot(fmt.Sprint("live-dark-zh-", size[0]))
+			}
+		}
+	})
+	return cost
+}
+
+// INFORMERSCOPE_BASELINE names a build of f850b58 to compare the load time with.
+// INFORMERSCOPE_BINARY names the binary to measure; the default is a new build.
+func TestLiveScalesToLargeClusters(t *testing.T) {
+	costs := map[int]liveCost{}
+	for _, pods := range []int{20, 2_000, 20_000, 50_000} {
+		costs[pods] = measureLive(t, "current", os.Getenv("INFORMERSCOPE_BINARY"), pods)
+	}
+	check := func(what string, got, reference time.Duration, target float64) {
+		if got == 0 || reference == 0 { // the subtest failed or was not selected
+			return
+		}
+		ratio := float64(got) / float64(reference)
+		t.Logf("%s: %.2f times, target %v", what, ratio, target)
+		if ratio > target {
+			t.Errorf("%s misses its target", what)
+		}
+	}
+	check("an event at 50,000 pods against 2,000", costs[50_000].event, costs[2_000].event, 2)
+	if baseline := os.Getenv("INFORMERSCOPE_BASELINE"); baseline != "" {
+		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", baseline, 2_000).load, 1)
+	}
+}

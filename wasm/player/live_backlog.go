@@ -1,0 +1,85 @@
+package player
+
+import "github.com/informerscope/informerscope/core/state"
+
+const (
+	// liveRing is the recorder's capacity. Replacing a full store emits up to eight events per object
+	// in one action, and none may be overwritten before the timeline has applied it.
+	liveRing = 1 << 19
+	// maxUnapplied is the number of events by which the timeline may lag behind the recorder.
+	maxUnapplied = 1 << 14
+	// maxActions limits the work done for one message, so that the app responds and shows progress.
+	maxActions = 20_000
+	// minBacklog is the queue length from which the app offers to skip the backlog.
+	minBacklog = 20
+)
+
+// advance runs the simulation up to the present. If that takes more than maxActions, the rest
+// waits for the next tick.
+func (l *Live) advance() {
+	w, now := l.world, l.clock()
+	defer l.pump()
+	if now <= w.Now() || l.TooMany > 0 {
+		return
+	}
+	for range maxActions {
+		if next, ok := w.Next(); !ok || next > now {
+			w.AdvanceTo(now)
+			return
+		}
+		w.StepActor("")
+		if w.Recorder().Len()-l.p.Head.Line.Head().Seq > maxUnapplied {
+			l.apply()
+		}
+	}
+}
+
+// apply brings the timeline up to date and enforces the object limit.
+func (l *Live) apply() {
+	line := l.p.Head.Line
+	line.CutSteps()
+	s := line.Head()
+	if n := len(s.Store.Items); n > l.limit() && l.TooMany == 0 {
+		l.stopAt(n)
+	}
+	if l.skipping && backlog(s) == 0 {
+		l.setSkipping(false)
+	}
+}
+
+// catchingUp reports whether advance left work for the next tick.
+func (l *Live) catchingUp() bool { return l.TooMany == 0 && l.world.Now() < l.clock() }
+
+// backlog returns the number of keys that are in the queue or on their way to it.
+func backlog(s *state.State) int {
+	n := len(s.Queue)
+	for i := range s.Listeners {
+		n += len(s.Listeners[i].Pending)
+	}
+	return n
+}
+
+// LiveSkip makes the simulated workers succeed instantly until the queue is empty.
+type LiveSkip struct{}
+
+func (LiveSkip) do(p *Player) {
+	if l := p.Live; l != nil && l.CanSkip() {
+		l.setSkipping(true)
+		l.tickIn(tickMoving)
+	}
+}
+
+// CanSkip reports whether there is a backlog for [LiveSkip] to skip.
+func (l *Live) CanSkip() bool {
+	s := l.state()
+	return s != nil && !l.Frozen() && !l.skipping && l.TooMany == 0 && backlog(s) >= minBacklog
+}
+
+func (l *Live) setSkipping(on bool) {
+	l.skipping = on
+	for _, name := range []string{"duration", "failure"} {
+		if err := l.world.Do(l.knob(name)); err != nil {
+			l.p.say(refusal(err), true)
+		}
+	}
+}

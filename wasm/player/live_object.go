@@ -1,0 +1,100 @@
+package player
+
+import (
+	"encoding/json"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// objectWhat, followed by a key, identifies the request for one object.
+const objectWhat = "object:"
+
+// refetchEvery limits how often the inspected object is fetched again.
+const refetchEvery = time.Second
+
+// inspected is the object in the inspector. The store holds only summaries, so the body is fetched.
+type inspected struct {
+	key     string
+	wanted  string // the store's resource version at the last request; empty to retry
+	askedAt time.Time
+	pending bool
+
+	body, rv string
+	problem  tell.Saying
+}
+
+// selected returns the inspected key and its resource version in the store that is shown.
+func (l *Live) selected() (key, rv string, ok bool) {
+	s := l.state()
+	if s == nil || !l.hasViews() {
+		return "", "", false
+	}
+	id, found := s.Find(l.p.Hash.Token)
+	item, stored := s.Store.Get(id)
+	if !found || !stored {
+		return "", "", false
+	}
+	return s.Text(id), s.Recorder().Object(item.Object).RV, true
+}
+
+// fetchObject requests the inspected object if the selection or the object has changed.
+func (l *Live) fetchObject() {
+	key, rv, ok := l.selected()
+	o := &l.object
+	switch {
+	case !ok:
+		*o = inspected{}
+		return
+	case key != o.key:
+		*o = inspected{key: key}
+	case o.pending || rv == o.wanted || l.p.now.Sub(o.askedAt) < refetchEvery:
+		return
+	}
+	o.wanted, o.askedAt, o.pending = rv, l.p.now, true
+	resource, name := l.Res, key
+	if namespace, rest, ok := strings.Cut(key, "/"); ok {
+		resource.Namespace, name = url.PathEscape(namespace), rest
+	}
+	l.p.emit(Get{Run: l.run, What: objectWhat + key, URL: resource.Path() + "/" + url.PathEscape(name)})
+}
+
+func (o *inspected) fetched(m Got) {
+	var object struct {
+		Metadata struct {
+			ResourceVersion string `json:"resourceVersion"`
+		} `json:"metadata"`
+	}
+	o.pending, o.body, o.problem = false, "", nil
+	switch {
+	case m.Code == 200 && json.Unmarshal(m.Body, &object) == nil:
+		o.body, o.rv = tell.Pretty(string(m.Body)), object.Metadata.ResourceVersion
+	case m.Code == 404:
+		o.problem = tell.Message("live.object.deleted")
+	case m.Code == 0:
+		o.wanted, o.problem = "", tell.Message("live.unreachable")
+	default:
+		o.wanted, o.problem = "", tell.Trouble(feed.Cause(m.Body), feed.Status(m.Code, m.Body))
+	}
+}
+
+// Object returns the inspected object as indented JSON, with a note that says which version it is
+// or why it is missing. Both are empty if there is nothing to fetch.
+func (l *Live) Object() (body, note string) {
+	key, rv, ok := l.selected()
+	switch o := &l.object; {
+	case !ok:
+		return "", ""
+	case key == o.key && o.problem != nil:
+		return "", l.p.Tell(o.problem)
+	case key != o.key || o.body == "":
+		return "", l.p.T("live.object.loading")
+	case rv != o.rv:
+		return o.body, l.p.T("live.object.other", "rv", visible(o.rv), "stored", visible(rv))
+	default:
+		return o.body, l.p.T("live.object.same", "rv", visible(rv))
+	}
+}
