@@ -159,7 +159,7 @@ func TestAPlaygroundSessionFollowsTheCommands(t *testing.T) {
 	p.Click("done-W1")
 	headline("Done requeues a.")
 	p.Click("back")
-	p.Wait(`document.querySelector('h1[data-role=headline]').innerText.startsWith('is marked dirty again')`)
+	p.Wait(`document.querySelector('h1[data-role=headline]').innerText.startsWith('a is marked dirty again')`)
 	// A pod travels through the whole pipeline, one hand-off a step.
 	p.Click("create")
 	for range 12 {
@@ -177,7 +177,7 @@ func TestALinkWithMistakesIsAnsweredInWords(t *testing.T) {
 	site := Serve(t)
 	for _, c := range []struct{ hash, want string }{
 		{"#s=no-such-lesson", "no-such-lesson"},
-		{"#s=dirty-and-processing&step=many", "must be an integer"},
+		{"#s=dirty-and-processing&step=many", "no step with that id"},
 		{"#s=dirty-and-processing&view=upside-down", "Valid values"},
 		{"#p=play&z=updat%20p1", "update"},
 	} {

@@ -17,7 +17,7 @@ func TestTheInspectorShowsTheLifeCycleOfItsKey(t *testing.T) {
 	if got, want := said(), "Now: queued."; !strings.Contains(got, want) {
 		t.Errorf("at step 1 the life cycle says %q, want %q in it", got, want)
 	}
-	for n, want := range []string{2: "Now: processing. W1 takes a", 3: "Now: both. is marked dirty again is owed for a"} {
+	for n, want := range []string{2: "Now: processing. W1 takes a", 3: "Now: both. a is marked dirty again"} {
 		if want == "" {
 			continue
 		}

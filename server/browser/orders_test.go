@@ -15,7 +15,7 @@ func TestTheOrdersOfALessonAreExplored(t *testing.T) {
 	p := Open(t, site.URL+"/#s=done-without-get&predict=0", Options{}).Ready()
 	p.Click("orders")
 	p.Wait(`document.querySelector('#orders[open] [data-fault]')`)
-	p.Wait(`document.querySelector('[data-role=orders-known]').innerText.includes('every order')`)
+	p.Wait(`document.querySelector('[data-role=orders-known]').innerText.includes('All interleavings')`)
 	if known := Eval[string](p, `document.querySelector('[data-role=orders-known]').innerText`); known != "56 states, 84 steps. All interleavings were explored. Some interleavings cause the problems listed below." {
 		t.Errorf("it says %q", known)
 	}

@@ -28,7 +28,7 @@ func TestStepSaysSoBeforeItSkipsMinutes(t *testing.T) {
 	p.Key(kb.ArrowRight)
 	has(p, headline, "a is queued, but the workers are in manual mode. Press Get for W1, or Step again to skip 7m38s")
 	at(p, 1, 1, "en")
-	has(p, "[role=status]", "Step again skips 7m38s")
+	has(p, "[role=status]", "Step again to skip 7m38s")
 	has(p, "[data-act=step] small", "skip 7m38s")
 	p.Key(kb.ArrowRight)
 	at(p, 2, 2, "en")
@@ -93,7 +93,7 @@ func TestAPhoneHasTheCallsInReach(t *testing.T) {
 	p.Click("get-W1")
 	has(p, headline, "W1 takes a.")
 	p.Click("step") // its longer headline moves the picture, and the keys over it
-	has(p, headline, "W1 has a")
+	has(p, headline, "W1 holds a")
 	p.Wait(`(() => { const s = document.getElementById('stage').getBoundingClientRect(), t = document.querySelector('[data-token="key:a"]').getBoundingClientRect(), [x, y] = informerscope.where('key:a'); return Math.abs(t.top + t.height / 2 - s.top - y) < 12 && Math.abs(t.left + t.width / 2 - s.left - x) < 12 })()`)
 	p.Shot("play-phone")
 	if over := Eval[float64](p, `document.documentElement.scrollWidth`); over > 390 {

@@ -22,7 +22,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 
 	p := Open(t, site.URL+"/#s=done-without-get&predict=0&step=2", Options{ReducedMotion: true}).Ready()
 	p.Wait(torn)
-	if got := broken(p); !slices.Equal(got, []string{"a key is in the queue at most once"}) {
+	if got := broken(p); !slices.Equal(got, []string{"a key stands in the queue once"}) {
 		t.Errorf("step 2: broken are %q", got)
 	}
 	p.Key(kb.ArrowRight)
@@ -34,7 +34,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 	p.Key(kb.ArrowRight)
 	at(p, 4, 8, "en")
 	first := Eval[[]string](p, `(()=>{const li=document.querySelector('.promises li');return [li.dataset.promise, li.querySelector('p').textContent, document.querySelector('.promises h2').textContent]})()`)
-	if len(first) != 3 || first[0] != "only one worker may hold a key" || !strings.Contains(first[1], "step 4") || !strings.Contains(first[2], "1 of 4 violated now") {
+	if len(first) != 3 || first[0] != "one worker at a time holds a key" || !strings.Contains(first[1], "step 4") || !strings.Contains(first[2], "1 of 4 violated now") {
 		t.Errorf("step 4: the first promise is %q, want the broken one, its step, and how many are broken now", first)
 	}
 	p.Key(kb.ArrowRight)
@@ -54,7 +54,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 
 	// A Get without the Done before it breaks no promise, and is told all the same.
 	r := Open(t, site.URL+"/#p=play&z=Add%20a%3BW1%20Get%3BAdd%20b%3BW1%20Get", Options{ReducedMotion: true}).Ready()
-	r.Wait(`document.querySelector('.warn').innerText.includes('a stays in the processing set')`)
+	r.Wait(`document.querySelector('.warn').innerText.includes('a is stuck in processing')`)
 	if Eval[bool](r, `document.querySelector('.promises') !== null`) {
 		t.Error("a forgotten Done is listed as a broken promise")
 	}

@@ -36,13 +36,13 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	has(p, ".notice", "Commands replayed: 3")
 	choose(p, "set-limiter", "slow")
 	p.Wait(`location.hash.includes('set=workers%3A3%2Climiter%3Aslow')`)
-	has(p, "[data-role=waits]", "from 1s to at most 60s")
+	has(p, "[data-role=waits]", "from 1s up to 60s")
 
 	// One worker: what W2 did makes no sense any more, and the page says so.
 	choose(p, "set-workers", "1")
 	p.Wait(`document.querySelector('[data-act=get-W2]') === null`)
 	has(p, ".notice", "W2 Get")
-	has(p, headline, "Add of a changes nothing.")
+	has(p, headline, "Add(a) is deduplicated.")
 	p.Click("unsettle")
 	has(p, headline, "a is marked dirty again.")
 	chosen(p, "set-workers", "3")

@@ -58,7 +58,7 @@ func TestAQuizIsTakenFromTheKeyboardAndKept(t *testing.T) {
 	}
 	p.Wait("document.querySelector('[data-act=quiz-anew]')?.offsetParent && document.activeElement.id === 'quiz-question'")
 	score := Eval[string](p, "document.querySelector('#quiz-question').innerText")
-	if want := string(rune('0'+right)) + " of 8 right"; score != want {
+	if want := string(rune('0'+right)) + " of 8 correct"; score != want {
 		t.Errorf("the result is %q, want %q", score, want)
 	}
 	p.Shot("quiz-over")
