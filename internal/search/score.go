@@ -26,6 +26,9 @@ const (
 	minTypo   = 6
 )
 
+// loneCredit discounts a subject that shares only one word with a longer query.
+const loneCredit = 0.7
+
 // verbatimScore ranks a topic first if the query is exactly one of its names or phrases.
 const verbatimScore = 1.05
 
@@ -100,11 +103,13 @@ type match struct {
 func (x *index) match(s *subject, text string, query []word) match {
 	best := match{subject: s}
 	var present []word
-	total := 0.0
+	var total, absent float64
 	for _, w := range query {
 		total += w.weight
 		if slices.ContainsFunc(w.forms, func(form string) bool { return s.tokens[form] }) {
 			present = append(present, w)
+		} else {
+			absent += w.weight
 		}
 	}
 	if len(present) == 0 {
@@ -115,11 +120,12 @@ func (x *index) match(s *subject, text string, query []word) match {
 		elsewhere = topicCredit
 	}
 	for _, p := range s.passages {
-		found := 0.0
+		found, direct := 0.0, 0
 		for _, w := range present {
 			switch {
 			case w.in(p.tokens):
 				found += w.weight
+				direct++
 			case w.in(p.parts):
 				found += w.weight * partCredit
 			default:
@@ -127,6 +133,11 @@ func (x *index) match(s *subject, text string, query []word) match {
 			}
 		}
 		ofQuery, ofPassage := found/total, x.share(p.tokens, present)
+		if s.topic != nil && direct >= 2 && ofPassage >= 0.5 {
+			ofQuery = found / (total - absent/2) // the other words are probably details of the user's case
+		} else if len(present) == 1 && len(query) > 2 {
+			ofQuery *= loneCredit
+		}
 		score := p.weight * ofQuery * (0.7 + 0.3*ofPassage)
 		switch {
 		case s.topic == nil || ofPassage < 1:

@@ -117,7 +117,7 @@ func stem(word string) string {
 	if word == "owns" { // controller-runtime's Owns is unrelated to "my own write"
 		return word
 	}
-	for _, rule := range [][2]string{{"ies", "y"}, {"ied", "y"}, {"ing", ""}, {"ed", ""}, {"ss", "ss"}, {"us", "us"}, {"s", ""}} {
+	for _, rule := range [][2]string{{"ies", "y"}, {"ied", "y"}, {"ally", "al"}, {"ency", "ent"}, {"ing", ""}, {"ed", ""}, {"ss", "ss"}, {"us", "us"}, {"s", ""}} {
 		if base, ok := strings.CutSuffix(word, rule[0]); ok && len(base) >= 3 {
 			word = base + rule[1]
 			break
