@@ -45,7 +45,7 @@ func (p *Page) details() []app.UI {
 	case "play":
 		out = append(out, p.playControls()...)
 	case "live":
-		out = append(out, p.liveControls()...)
+		out = append(append(out, p.inspector()), p.liveControls()...)
 	}
 	broken := p.Shown() != nil && len(p.Shown().Broken) > 0
 	if broken { // before all else
@@ -54,7 +54,10 @@ func (p *Page) details() []app.UI {
 	if p.Hash.Page == "lesson" {
 		out = append(out, p.slope())
 	}
-	out = append(out, p.metrics(true), p.inspector())
+	out = append(out, p.metrics(true))
+	if p.Hash.Page != "live" {
+		out = append(out, p.inspector())
+	}
 	out = append(out, p.table())
 	if p.Hash.Page != "lesson" {
 		out = append(out, p.changed())

@@ -144,6 +144,7 @@ func (p *Page) inspector() app.UI {
 		app.Dl().Body(facts...),
 		app.Ol().Aria("label", p.T("inspect.story")).Body(story...),
 		app.Pre().Hidden(r.Store.Body == "").TabIndex(0).Text(tell.Pretty(r.Store.Body)),
+		p.liveObject(),
 	)
 }
 
