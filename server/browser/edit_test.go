@@ -115,7 +115,7 @@ func TestTheRicherEditorOffersAndMarks(t *testing.T) {
 	Eval[bool](p, `(`+inRich+`.focus(), true)`)
 	p.Key("q")
 	p.Wait(`document.querySelector('.cm-tooltip-autocomplete')?.innerText.includes('q=[a b]')`)
-	p.Wait(`document.querySelector('.cm-completionInfo')?.innerText === 'the queue, its head first'`)
+	p.Wait(`document.querySelector('.cm-completionInfo')?.innerText === 'queued keys, front first'`)
 	Eval[bool](p, `(document.querySelector(".cm-tooltip-autocomplete li[aria-selected]").dispatchEvent(new MouseEvent("mousedown", {bubbles: true, cancelable: true})), true)`)
 	p.Wait(editText + `.includes('q=[a b]') && location.hash.includes('iq=')`)
 	Eval[bool](p, `(document.querySelector('.marks button').click(), true)`)
@@ -134,9 +134,9 @@ func TestATranslationIsWrittenBeside(t *testing.T) {
 	p.Click("beside")
 	const prose = `document.querySelector('#edit-prose')`
 	p.Wait(prose + `.value.includes('# listed')`)
-	Eval[bool](p, `(e => (e.value = e.value.replace('# list\n第一次 LIST\n', '').replace('**LIST 带回了', '**看：LIST 带回了'), e.dispatchEvent(new Event('input', {bubbles: true})), true))(`+prose+`)`)
+	Eval[bool](p, `(e => (e.value = e.value.replace('# list\n初始列表\n', '').replace('**LIST 返回', '**看：LIST 返回'), e.dispatchEvent(new Event('input', {bubbles: true})), true))(`+prose+`)`)
 	has(p, ".editor > .said", "还没有翻译：list。")
-	has(p, headline, "看：LIST 带回了")
+	has(p, headline, "看：LIST 返回")
 	p.Shot("edit-translation")
 }
 

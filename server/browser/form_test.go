@@ -35,7 +35,7 @@ func TestAFormIsWrittenAsItIsFilledIn(t *testing.T) {
 	focusField(p, "fill-resync")
 	p.Key("5x")
 	p.Wait(written + ` === 'add-handler late=observe,resync=5x'`)
-	has(p, ".form .wrong", "want resync=25s")
+	has(p, ".form .wrong", "expected resync=25s")
 	p.Key(kb.Backspace + "m")
 	p.Wait(written + ` === 'add-handler late=observe,resync=5m' && document.querySelector('.form .wrong').innerText === ''`)
 	p.Key(kb.Enter)

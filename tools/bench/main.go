@@ -4,7 +4,7 @@
 //	cluster.go   the real API server, its 200 pods, and who writes to them
 //	subject.go   who is asked: the API server, kubectl proxy as a process, informerscope as a process
 //	clients.go   joins, and watches that count what they get and when
-//	table.go     the rows, their bars, and server/BENCHMARKS.md
+//	table.go     the rows, their bars, and docs/benchmarks.md
 //
 // make bench-server runs it. Clients, API server and subjects share the machine's cores, so that only
 // ratios mean something.
