@@ -317,7 +317,7 @@ func (reference) Served() (groups []section) {
 
 // Limits are the server's, and that of the page.
 func (reference) Limits() []gate.Limit {
-	return append(gate.Limits(), gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxObjects)})
+	return append(gate.Limits(), gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxSummaries)})
 }
 
 // snippet is a way to put a moment into another page, filled for one of them.
