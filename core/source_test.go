@@ -223,7 +223,7 @@ func TestASlipStandsInThePlaceOfAFunction(t *testing.T) {
 	for slip, c := range map[string]struct{ in, out string }{
 		core.DoneLast:    {"\n\tc.queue.Done(key)\n\treturn true\n}", "defer c.queue.Done"},
 		core.GoesOn:      {"work(ctx context.Context) {\n\tfor c.next(ctx) {", "ctx.Err()"},
-		core.DoneSkipped: {"will not do\", \"key\", key)\n\t\treturn false\n", "AddRateLimited"},
+		core.DoneSkipped: {"Reconcile failed\", \"key\", key)\n\t\treturn false\n", "AddRateLimited"},
 		core.Unwraps:     {"OnDelete(obj any) {\n\tpod, ok := obj.(*v1.Pod)\n", "OnDelete(obj any) {\n\tc.enqueue(obj)"},
 		core.Asserts:     {"OnDelete(obj any) {\n\tpod := obj.(*v1.Pod)\n", "OnDelete(obj any) {\n\tc.enqueue(obj)"},
 	} {

@@ -151,10 +151,10 @@ func readTerms(terms []*Term, file, lang, text string) ([]*Term, error) {
 				t = &Term{ID: id, Own: own, names: map[string][]string{}, asked: map[string][]string{}, texts: map[string]string{}}
 				terms = append(terms, t)
 			} else {
-				return nil, at.fail("%q is no term of glossary.md", id)
+				return nil, at.fail("%q is not a term in glossary.md", id)
 			}
 			if t.texts[lang] != "" || t.names[lang] != nil {
-				return nil, at.fail("%q stands above already: make them one", id)
+				return nil, at.fail("%q is already defined above: merge the two entries", id)
 			}
 		case t == nil:
 			return nil, at.fail("%q: want a line # and an id above the first text, as in # bookmark", line)
@@ -181,7 +181,7 @@ func readTerms(terms []*Term, file, lang, text string) ([]*Term, error) {
 			}
 		default:
 			if t.texts[lang] += line; len([]rune(t.texts[lang])) > MaxText {
-				return nil, at.fail("what %s means is longer than %d characters", t.ID, MaxText)
+				return nil, at.fail("the definition of %s is longer than %d characters", t.ID, MaxText)
 			}
 		}
 	}
@@ -190,9 +190,9 @@ func readTerms(terms []*Term, file, lang, text string) ([]*Term, error) {
 		case len(t.names[lang]) == 0:
 			return nil, failure(file, 0, "", fmt.Errorf("%s: want its name in a line =, as in = tombstone | DFSU", t.ID))
 		case t.texts[lang] == "":
-			return nil, failure(file, 0, "", fmt.Errorf("%s: want what it means", t.ID))
+			return nil, failure(file, 0, "", fmt.Errorf("%s: expected a definition", t.ID))
 		case len(t.Lessons) == 0:
-			return nil, failure(file, 0, "", fmt.Errorf("%s: want a lesson that shows it in a line >", t.ID))
+			return nil, failure(file, 0, "", fmt.Errorf("%s: expected a line that starts with > and names a lesson", t.ID))
 		}
 	}
 	return terms, nil

@@ -35,12 +35,12 @@ func TestAGlossaryThatNamesWhatIsNotThereIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
 		"= A\n":                                 `g.md:1: "= A": want a line # and an id above the first text`,
 		"# a\n= A\n> nowhere\nIt is.\n":         `g.md:3: there is no lesson "nowhere"`,
-		"# a\n= A\nIt is.\n":                    `g.md: a: want a lesson that shows it`,
+		"# a\n= A\nIt is.\n":                    `g.md: a: expected a line that starts with > and names a lesson`,
 		"# a\n> first-light\nIt is.\n":          `g.md: a: want its name in a line =`,
-		"# a\n= A\n> first-light\n":             `g.md: a: want what it means`,
-		good + "# a\nAgain.\n":                  `g.md:5: "a" stands above already: make them one`,
+		"# a\n= A\n> first-light\n":             `g.md: a: expected a definition`,
+		good + "# a\nAgain.\n":                  `g.md:5: "a" is already defined above: merge the two entries`,
 		good + "# b\n= B | a\n> bookmark\nB.\n": `g.md:6: "a" is named in line 2 already`,
-		"# a\n= A\n> first-light\n" + strings.Repeat("x", MaxText+1) + "\n": `g.md:4: what a means is longer than`,
+		"# a\n= A\n> first-light\n" + strings.Repeat("x", MaxText+1) + "\n": `g.md:4: the definition of a is longer than`,
 	} {
 		if _, err := readTerms(nil, "g.md", "en", text); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("readTerms(%.60q) = %v, want %s", text, err, want)
@@ -50,7 +50,7 @@ func TestAGlossaryThatNamesWhatIsNotThereIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := readTerms(terms, "g.zh.md", "zh", "# b\n= 乙\n是。\n"); err == nil || err.Error() != `g.zh.md:1: "b" is no term of glossary.md` {
+	if _, err := readTerms(terms, "g.zh.md", "zh", "# b\n= 乙\n是。\n"); err == nil || err.Error() != `g.zh.md:1: "b" is not a term in glossary.md` {
 		t.Errorf("a term that English does not have: %v", err)
 	}
 }

@@ -29,10 +29,10 @@ const MaxEvents = 1_000_000
 // sized refuses a file that is too large, before anything reads it.
 func sized(name, text string) error {
 	if len(text) > MaxBytes {
-		return failure(name, 0, "", fmt.Errorf("%d bytes; a file has at most %d: cut it into several", len(text), MaxBytes))
+		return failure(name, 0, "", fmt.Errorf("%d bytes exceed the limit of %d: split the file", len(text), MaxBytes))
 	}
 	if n := strings.Count(text, "\n") + 1; n > MaxLines {
-		return failure(name, 0, "", fmt.Errorf("%d lines; a file has at most %d: cut it into several", n, MaxLines))
+		return failure(name, 0, "", fmt.Errorf("%d lines exceed the limit of %d: split the file", n, MaxLines))
 	}
 	return nil
 }
@@ -41,7 +41,7 @@ func sized(name, text string) error {
 // a terminal or a printer.
 func (p *parser) readable() error {
 	if len(p.text) > MaxLine {
-		return p.fail("a line of %d bytes; at most %d: cut it into several", len(p.text), MaxLine)
+		return p.fail("a line of %d bytes exceeds the limit of %d: split the line", len(p.text), MaxLine)
 	}
 	for i, r := range p.text {
 		if r == utf8.RuneError {
@@ -50,7 +50,7 @@ func (p *parser) readable() error {
 			}
 		}
 		if unicode.IsControl(r) && r != '\t' {
-			return p.fail("control character %U in column %d: take it out", r, i+1)
+			return p.fail("control character %U in column %d: remove it", r, i+1)
 		}
 	}
 	return nil

@@ -43,7 +43,7 @@ func (s *sharedIndexInformer) AddEventHandlerWithOptions(handler ResourceEventHa
 	r.id, snapshot, synced = s.join(period)
 	s.handlers = append(s.handlers, r)
 	if granted := time.Duration(s.informer.Period(r.id)); options.ResyncPeriod != nil && granted != *options.ResyncPeriod {
-		logger.Info("Warning: the handler gets another resync period than it asked for", "desired", *options.ResyncPeriod, "granted", granted)
+		logger.Info("Warning: the handler's resync period differs from the requested period", "desired", *options.ResyncPeriod, "granted", granted)
 	}
 	// Before run, and before anybody has r: HasSynced is never true for want of the list.
 	r.push(machine.NewPost(snapshot), true)

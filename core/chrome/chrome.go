@@ -15,7 +15,7 @@ import (
 
 // ErrCut is returned by Write when the beginning of the trace is gone: there is nothing to fold
 // the rest onto.
-var ErrCut = errors.New("chrome: the beginning of the trace is gone")
+var ErrCut = errors.New("chrome: cannot export the trace because its first events were dropped")
 
 // entry is one event of the format.
 type entry struct {

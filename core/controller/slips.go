@@ -58,7 +58,7 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	}
 	result, err := c.Reconcile(ctx, key)
 	if err != nil {
-		klog.ErrorS(err, "this one will not do", "key", key)
+		klog.ErrorS(err, "Reconcile failed", "key", key)
 		// trace: worker.end quit
 		return false
 	}

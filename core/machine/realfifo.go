@@ -37,7 +37,7 @@ func NewRealFIFO[O any](c FIFOConfig[O]) *RealFIFO[O] {
 	case c.Meta.Key == nil:
 		panic("fifo: Meta.Key is required")
 	case c.Atomic && c.Known != nil:
-		panic("fifo: an atomic RealFIFO asks no store: Known must be nil")
+		panic("fifo: an atomic RealFIFO does not read the store: Known must be nil")
 	case !c.Atomic && c.Known == nil:
 		panic("fifo: an ordered RealFIFO needs Known")
 	case !c.Atomic && c.Unlock:
@@ -253,7 +253,7 @@ func (f *RealFIFO[O]) Begin() (Batch[O], Got) { return f.BeginBatch(f.batch) }
 // Bookmark come alone, and the initial population does not share a batch with the rest.
 func (f *RealFIFO[O]) BeginBatch(most int) (Batch[O], Got) {
 	if f.busy {
-		panic("fifo: Begin without the End of the batch before")
+		panic("fifo: Begin called before End of the previous batch")
 	}
 	if f.tape.len() == 0 {
 		if f.closed {

@@ -187,7 +187,7 @@ func compareHistory(say Complain, l *scenarios.Lesson, it *scenarios.Item, engin
 	}
 	got = "[" + strings.Join(theirRow, " ") + "]"
 	if want := "[" + strings.Join(order(ours), " ") + "]"; got != want {
-		say("%s:%d: on %s, %s since the last rest:\n\tours      %s\n\tclient-go %s", l.File, it.Line, engine, view, want, got)
+		say("%s:%d: on %s, %s since the last idle state:\n\tours      %s\n\tclient-go %s", l.File, it.Line, engine, view, want, got)
 	}
 }
 

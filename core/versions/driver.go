@@ -118,14 +118,14 @@ func lasts(l *scenarios.Lesson) bool {
 
 // undriven are the verbs that no client-go is driven by, and why.
 var undriven = map[string]string{
-	"auto":    "a script is ours: in a lesson that client-go can follow, workers act by command",
-	"worker":  "a script is ours",
-	"set":     "knobs of scripts are ours",
+	"auto":    "worker scripts run only in the simulator: use commands such as W1 Get",
+	"worker":  "worker scripts run only in the simulator",
+	"set":     "worker settings apply only to the simulator",
 	"hold":    "client-go's goroutines cannot be stopped",
 	"release": "client-go's goroutines cannot be stopped",
 	"resync":  "client-go resyncs by its timer alone",
 
-	"GetWithPriority": "client-go's queue knows no priorities; controller-runtime's is asked in core/conformance/priority",
+	"GetWithPriority": "client-go's queue has no priorities; controller-runtime's queue is tested in core/conformance/priority",
 }
 
 // byItself reports whether client-go does without being told what a command says: its goroutines act by
@@ -337,7 +337,7 @@ func (d *driver) answer(l line) []string {
 	case "next":
 		return []string{d.next(l)}
 	}
-	return []string{say("=", "code", "500", "text", "the API server of a lesson does not know "+l.verb)}
+	return []string{say("=", "code", "500", "text", "the simulated API server does not support "+l.verb)}
 }
 
 func (d *driver) next(l line) string {

@@ -42,7 +42,7 @@ func Skipped(l *scenarios.Lesson, queue string) string {
 	case l.On(queue).Queue() != queue:
 		return "its queue is " + l.Library().Name + "'s"
 	case !slices.Contains(l.Engines, "workqueue") && !slices.ContainsFunc(l.Engines, func(name string) bool { return machine.EngineNamed(name) != nil }):
-		return "none of its engines is client-go's"
+		return "it lists no client-go engine"
 	}
 	return ""
 }

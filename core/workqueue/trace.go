@@ -121,7 +121,7 @@ func (t *Trace) join(lock *sync.Mutex, c clock.PassiveClock) {
 		}
 		t.lock, t.clock, t.start = lock, c, c.Now()
 	case lock != nil && lock != t.lock:
-		panic("workqueue: a Trace is given to a second queue; it belongs to one")
+		panic("workqueue: this Trace is already used by another queue; create one Trace per queue")
 	}
 }
 

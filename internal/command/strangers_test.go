@@ -30,11 +30,11 @@ func lines(n int, format string) string {
 
 // refused are files from strangers that get one clear error, with the bound in it.
 var refused = []struct{ name, text, says string }{
-	{"100,000 steps", queueHead + strings.Repeat("Add a\n", 100_000), "x.iq: 100004 lines; a file has at most 5000: cut it into several"},
+	{"100,000 steps", queueHead + strings.Repeat("Add a\n", 100_000), "x.iq: 100004 lines exceed the limit of 5000: split the file"},
 	{"50 MB", queueHead + strings.Repeat("Add a\n", 50<<20/6), "x.iq: a scenario is limited to 1048576 bytes: split it into several files"},
 	{"too many commands", queueHead + "Add k{1..1000} x10000\n", "x.iq:4: more than 100000 commands"},
 	{"too many events", "id: x\nlimiter: base=1ns max=1ns\nworkers: W1\n\nworker W1 = get, requeue, done\nauto on\nAdd a\n" + strings.Repeat("+1000h Add a\n", 100), "the run exceeds the limit of 1000000 events: shorten the scenario"},
-	{"huge line", queueHead + "Add " + strings.Repeat("a", 200_000) + "\n", "x.iq:4: a line of 200004 bytes; at most 100000"},
+	{"huge line", queueHead + "Add " + strings.Repeat("a", 200_000) + "\n", "x.iq:4: a line of 200004 bytes exceeds the limit of 100000"},
 	{"huge key", queueHead + "Add " + strings.Repeat("a", 301) + "\n", "x.iq:4: a key has 301 characters; at most 300"},
 	{"huge name", informerHead + "create " + strings.Repeat("a", 301) + "\n", "x.iq:7: a name has 301 characters; at most 300"},
 	{"huge worker", "id: x\nworkers: " + strings.Repeat("w", 301) + "\n\nAdd a\n", "x.iq:2: workers: a name has 301 characters; at most 300"},
@@ -151,7 +151,7 @@ func TestTranslationsFromStrangersAreRefusedClearly(t *testing.T) {
 		"# b\n\xff\n":                            "x.zh.md:2: byte 0xff in column 1 is not UTF-8",
 		"# b\n" + strings.Repeat("字", 1001):      "x.zh.md:2: the text of b has 1001 characters; at most 1000",
 		"# g\nq\n- " + strings.Repeat("a", 1001): "x.zh.md:3: an answer of g has 1001 characters; at most 1000",
-		strings.Repeat("\n", 6000):               "x.zh.md: 6001 lines; a file has at most 5000",
+		strings.Repeat("\n", 6000):               "x.zh.md: 6001 lines exceed the limit of 5000",
 		strings.Repeat("# b\n", 1<<19):           "x.zh.md: a scenario is limited to 1048576 bytes: split it into several files",
 		"# b\none\n# b\ntwo\n":                   `x.zh.md:3: "b" is already translated above: merge the two sections`,
 		"# <script>\n":                           `x.zh.md:1: "<script>" is not an id of x`,

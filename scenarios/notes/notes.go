@@ -72,7 +72,7 @@ func read(file, text string) (n scenarios.Note, bad []string) {
 		mark, said, _ := strings.Cut(line, " ")
 		said = strings.TrimSpace(said)
 		if length := len([]rune(said)); length > MaxText {
-			say("%d characters; at most %d are read in passing", length, MaxText)
+			say("%d characters; at most %d are allowed", length, MaxText)
 		}
 		for _, dangling := range scenarios.Dangling(said) {
 			say("%s", dangling)
@@ -95,7 +95,7 @@ func read(file, text string) (n scenarios.Note, bad []string) {
 		case mark == "=" && last != nil && last.Answer == "":
 			last.Answer = said
 		case mark == "=":
-			say("an answer to nothing: want a line >, ? or ! right above it, and one answer to it")
+			say("unexpected answer: put one = line directly below a >, ? or ! line")
 		default:
 			say("%q: want a line that begins with >, ?, ! or =", line)
 		}
@@ -131,7 +131,7 @@ func Lint() (bad []string) {
 			}
 			for _, r := range slices.Concat(n.Show, n.Ask, n.Wrong) {
 				if slices.Contains(words, r.Text) {
-					say("%q stands in the lesson already", r.Text)
+					say("%q already appears in the lesson", r.Text)
 				}
 				for _, fault := range scenarios.Faults(lang, r.Text+"\n"+r.Answer) {
 					say("%s", fault)
@@ -141,7 +141,7 @@ func Lint() (bad []string) {
 		}
 		for _, l := range scenarios.InOrder() {
 			if n, say := check(l.ID, l.Words(lang)); len(n.Ask) == 0 || len(n.Wrong) == 0 {
-				say("want something to ask the room (?), and a usual wrong answer (!), each with a line = below it")
+				say("expected a discussion question (?) and a common wrong answer (!), each with a line = below it")
 			}
 		}
 		for _, p := range scenarios.Paths() {

@@ -16,9 +16,9 @@ func TestEveryLessonAndClassHasNotesThatSayTheSameInEachLanguage(t *testing.T) {
 // Whoever writes a note that cannot be read is told where, and what was expected.
 func TestANoteThatCannotBeReadSaysWhere(t *testing.T) {
 	for text, want := range map[string]string{
-		"= yes":              "x.md:1: an answer to nothing",
-		"? a\n\n= b":         "x.md:3: an answer to nothing",
-		"? a\n= b\n= c":      "x.md:3: an answer to nothing",
+		"= yes":              "x.md:1: unexpected answer",
+		"? a\n\n= b":         "x.md:3: unexpected answer",
+		"? a\n= b\n= c":      "x.md:3: unexpected answer",
 		"# ask":              `x.md:1: "# ask": want a line that begins with >, ?, ! or =`,
 		"?\n= b":             `x.md:1: "?": want >, ?, ! or = and a text`,
 		"! a\n":              `x.md: nothing answers "a"`,

@@ -54,7 +54,7 @@ func readFiles(index []byte, web fs.FS) (map[string]*file, error) {
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("gate: read the page's files: %w", err)
+		return nil, fmt.Errorf("gate: read the web app's files: %w", err)
 	}
 	for encoding, ext := range map[string]string{"br": ".br", "gzip": ".gz"} {
 		for name, f := range files {

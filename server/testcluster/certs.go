@@ -53,10 +53,10 @@ func newPKI(now time.Time) (pki, error) {
 	ca.KeyUsage = x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature
 	caDER, err := x509.CreateCertificate(rand.Reader, ca, ca, caKey.Public(), caKey)
 	if err != nil {
-		return pki{}, fmt.Errorf("testcluster: sign the authority: %w", err)
+		return pki{}, fmt.Errorf("testcluster: sign the CA certificate: %w", err)
 	}
 	if ca, err = x509.ParseCertificate(caDER); err != nil {
-		return pki{}, fmt.Errorf("testcluster: parse the authority: %w", err)
+		return pki{}, fmt.Errorf("testcluster: parse the CA certificate: %w", err)
 	}
 	p.caCert = certPEM(caDER)
 

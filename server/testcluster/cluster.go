@@ -264,7 +264,7 @@ func (c *Cluster) endedError(p *child) error {
 	if cause == nil {
 		cause = errors.New("exit status 0")
 	}
-	return fmt.Errorf("testcluster: %s ended by itself: %w\n%s", p.name, cause, log)
+	return fmt.Errorf("testcluster: %s exited unexpectedly: %w\n%s", p.name, cause, log)
 }
 
 // probe returns nil if url answers 200, else what it saw.

@@ -24,8 +24,8 @@ func Run(ctx context.Context, stdout io.Writer) error {
   admin      export KUBECONFIG=%s
   read-only  export KUBECONFIG=%s
 
-With the first, kubectl may do everything: kubectl create deployment, kubectl run, kubectl label.
-The second may read pods, nodes, namespaces, configmaps, deployments and replicasets; point informerscope at it.
+The admin kubeconfig has full access: kubectl create deployment, kubectl run, kubectl label.
+The read-only kubeconfig can read pods, nodes, namespaces, configmaps, deployments and replicasets; point informerscope at it.
 There are no nodes and no controllers, so pods stay Pending and deployments make no replica sets.
 Logs are in %s. Stop with ^C; everything is then removed.
 `, c.URL, c.AdminKubeconfig, c.ReadOnlyKubeconfig, c.Dir)

@@ -35,7 +35,7 @@ func newHost(stage js.Value, p *Painter) (*host, error) {
 	doc := js.Global().Get("document")
 	canvas := doc.Call("querySelector", "body > canvas[tabindex]")
 	if !canvas.Truthy() {
-		return nil, errors.New("graph: no canvas of Ebitengine in body: it must be imported by the program")
+		return nil, errors.New("graph: no Ebitengine canvas in the document body: the program must import Ebitengine")
 	}
 	h := &host{painter: p, canvas: canvas} // no size yet: a hidden stage is shadowed, too, or the whole page would be the screen
 	canvas.Call("removeAttribute", "style")

@@ -137,7 +137,7 @@ func (p *Player) classSays(m map[string]any) {
 	m["v"] = 1
 	text, err := json.Marshal(m)
 	if err != nil {
-		panic("player: a message for the class is no JSON: " + err.Error()) // strings and numbers
+		panic("player: cannot encode a class message as JSON: " + err.Error()) // strings and numbers
 	}
 	p.emit(Send{string(text)})
 }

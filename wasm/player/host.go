@@ -294,7 +294,7 @@ func (p *Player) tell(n hostNews) {
 	n.Protocol = Protocol
 	text, err := json.Marshal(n)
 	if err != nil {
-		panic("player: a message for the host page is no JSON: " + err.Error()) // strings and numbers
+		panic("player: cannot encode a message for the host page as JSON: " + err.Error()) // strings and numbers
 	}
 	p.emit(Post{string(text)})
 }

@@ -187,7 +187,7 @@ func (p *Player) fileName(end string) string {
 }
 
 // errCut is why a long live session has no trace file.
-var errCut = errors.New("player: the beginning of the trace is gone")
+var errCut = errors.New("player: cannot export the trace because its first events were dropped")
 
 // traceMime is the type of JSON lines.
 const traceMime = "application/x-ndjson"

@@ -145,7 +145,7 @@ func (f *fifo) do(l line) (said string, err error) {
 		}
 		return o.node, nil
 	default:
-		err = fmt.Errorf("%q is nothing that a FIFO is asked for", verb)
+		err = fmt.Errorf("%q is not a FIFO command", verb)
 	}
 	if err != nil && strings.Contains(err.Error(), errTransform.Error()) {
 		err = nil

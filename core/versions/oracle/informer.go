@@ -74,7 +74,7 @@ func (r *informer) boot() (err error) {
 	for _, spec := range c.words("indexes") {
 		name, f, err := indexOf(spec)
 		if err == nil && r.index != "" {
-			err = errors.New("a second index: one is looked at")
+			err = errors.New("only one index can be compared with client-go")
 		}
 		if err != nil {
 			return err
@@ -141,7 +141,7 @@ func (r *informer) do(l line) (string, error) {
 		r.step, r.waited = time.Now(), false
 		return "", nil
 	default:
-		return "", fmt.Errorf("%q is nothing that an informer is asked for", verb)
+		return "", fmt.Errorf("%q is not an informer command", verb)
 	}
 }
 

@@ -126,7 +126,7 @@ func (q *queue) do(l line) (string, error) {
 	}
 	call := calls[verb]
 	if call == nil {
-		return "", fmt.Errorf("%q is nothing that a queue is asked for", verb)
+		return "", fmt.Errorf("%q is not a queue command", verb)
 	}
 	for range max(l.number("times"), 1) {
 		call(key)

@@ -37,7 +37,7 @@ func ServeOther(t *testing.T, in io.Reader, out io.Writer, other func(limiter wo
 		}
 		begin := sessions[l.verb]
 		if begin == nil {
-			w.answer("", fmt.Errorf("%q begins nothing: want queue, informer or fifo", l.verb))
+			w.answer("", fmt.Errorf("%q is not a valid first command: expected queue, informer or fifo", l.verb))
 			continue
 		}
 		synctest.Test(t, func(*testing.T) { w.hold(l, begin) })
