@@ -125,7 +125,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	if is := Eval[string](p, "location.href"); strings.Contains(is, "ABC234") || strings.Contains(is, "secret") {
 		t.Fatalf("the address keeps what opens the class: %s", is)
 	}
-	p.Wait(`document.querySelector('.classbar .line').innerText === 'following: 0'`)
+	p.Wait(`document.querySelector('.classbar .line').innerText === 'attendees following: 0'`)
 
 	all := make([]*Page, people)
 	for i := range all {
@@ -143,7 +143,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	for _, f := range all {
 		f.Wait(`document.querySelector('.classbar.here [data-act=class-around]') && location.hash.includes('s=dirty-and-processing')`)
 	}
-	p.Wait(`document.querySelector('.classbar .line').innerText === 'following: 10'`)
+	p.Wait(`document.querySelector('.classbar .line').innerText === 'attendees following: 10'`)
 	p.Shot("class-presents")
 
 	p.Click("step")
@@ -166,7 +166,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	const told = `document.querySelector('[data-role=headline]').innerText`
 	votes := `[...document.querySelectorAll('.ask.voting .votes')].map(e => e.innerText.replace(/\D/g, '')).join()`
 	p.Wait(votes + ` === '4,5,1,0'`)
-	has(p, ".ask .hint", "10 of 10 have voted")
+	has(p, ".ask .hint", "10 of 10 attendees have voted")
 	if got := Eval[string](all[0], votes); got != "" {
 		t.Errorf("before they are shown a follower sees the votes %s", got)
 	}
@@ -180,7 +180,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	all[1].Shot("class-vote-phone-zh")
 	p.Key("p")
 	p.Wait(`document.querySelector('.app.present .ask.voting')`)
-	has(p, ".ask .hint", "10 of 10 have voted")
+	has(p, ".ask .hint", "10 of 10 attendees have voted")
 	if got := Eval[string](p, votes); got != "" {
 		t.Errorf("the projector shows the votes %s before they are revealed", got)
 	}
@@ -198,7 +198,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 
 	// Loaded again, the presenter's page has the room, the question and its votes.
 	p.Do(chromedp.Reload())
-	p.Wait(`document.querySelector('.classbar .line')?.innerText === 'following: 10' && ` + votes + ` === '4,5,1,0'`)
+	p.Wait(`document.querySelector('.classbar .line')?.innerText === 'attendees following: 10' && ` + votes + ` === '4,5,1,0'`)
 	p.Ready()
 	p.Click("step")
 	for _, f := range all {

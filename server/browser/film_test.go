@@ -223,7 +223,7 @@ func TestWhatCannotBeFilmedIsSaid(t *testing.T) {
 	site := Serve(t)
 	p := filming(t, site.URL, Options{Width: 1280, Height: 800, Before: `delete window.VideoEncoder;`}, 2, 3)
 	p.Click("film-webm")
-	has(p, "#share .said", "WebM export needs HTTPS and a browser that supports it")
+	has(p, "#share .said", "WebM export needs HTTPS and a browser that can encode WebM")
 	p.Click("film-gif")
 	bytesOf(p, 1)
 	site.File("/web/dist/film.js", http.StatusNotFound, "text/plain", "not built")

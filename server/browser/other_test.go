@@ -156,7 +156,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 					w.Errorf("%s begins with %q, want a GIF of steps 2 and 3", name, begins)
 				}
 				w.click("[data-act=film-webm]")
-				w.wait("files.length === 2 || document.querySelector('#share').innerText.includes('WebM export needs HTTPS and a browser that supports it')")
+				w.wait("files.length === 2 || document.querySelector('#share').innerText.includes('WebM export needs HTTPS and a browser that can encode WebM')")
 				if value[int](w, "files.length") == 2 {
 					if begins := value[string](w, "files[1].blob.slice(0, 4).arrayBuffer().then(b => [...new Uint8Array(b)].join())"); begins != "26,69,223,163" {
 						w.Errorf("the WebM begins with %s, want EBML", begins)

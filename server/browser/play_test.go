@@ -26,9 +26,9 @@ func TestStepSaysSoBeforeItSkipsMinutes(t *testing.T) {
 	skip := `document.querySelector('[data-act=step] small:not([hidden])')`
 	p.Wait(`!` + skip)
 	p.Key(kb.ArrowRight)
-	has(p, headline, "a is queued, but the workers are in manual mode. Press Get for W1, or Step again to skip 7m38s")
+	has(p, headline, "a is queued, but the workers are in manual mode. Press Get for W1, or press Step to skip 7m38s")
 	at(p, 1, 1, "en")
-	has(p, "[role=status]", "Step again to skip 7m38s")
+	has(p, "[role=status]", "press Step to skip 7m38s")
 	has(p, "[data-act=step] small", "skip 7m38s")
 	p.Key(kb.ArrowRight)
 	at(p, 2, 2, "en")

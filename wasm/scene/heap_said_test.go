@@ -22,7 +22,7 @@ func TestTheRulerSaysWhatIsTrueOfItsQueue(t *testing.T) {
 		{sim.PriorityQueue, "", "RateLimited or After puts a key on this axis.", "waiting to retry"},
 		{sim.PriorityQueue, "Add a", "a is ready. Its failure count is 0. It was added directly or after a delay.", "still"},
 		{sim.PriorityQueue, "AddAfter a 5s; run until t=5s", "a is ready. Its failure count is 0.", "still"},
-		{sim.PriorityQueue, failed, "a is ready. Its failure count is still 1. RateLimited increases it; After does not.", "in the queue"},
+		{sim.PriorityQueue, failed, "a is ready. Its failure count is still 1. Only RateLimited increases the count.", "in the queue"},
 		{sim.ClientGoQueue, "AddAfter a 5s", "due: Add(a)", "is ready"},
 		{sim.PriorityQueue, "AddAfter a 5s", "due: a is ready", "Add(a)"}, // nobody calls Add
 	} {

@@ -14,24 +14,24 @@ import (
 
 func TestACaptionIsSentences(t *testing.T) {
 	for _, c := range []struct{ commands, en, zh string }{
-		{"Add a", "**`a` goes to the back of the queue.** It is dirty, which means it needs a reconcile.", "**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
+		{"Add a", "**`a` goes to the back of the queue.** The key is dirty, so it needs a reconcile.", "**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
 		{"Add a; Add a", "**Add(`a`) is deduplicated.** The key is already dirty, and one reconcile is enough.", ""},
-		{"Add a; W1 Get; Add a", "**`a` is marked dirty again.** A worker holds it, so it stays out of the queue until Done.", ""},
+		{"Add a; W1 Get; Add a", "**`a` is marked dirty again.** The key stays out of the queue until its worker calls Done.", ""},
 		{"Add a; W1 Get; Add a; W1 Done a", "**Done requeues `a`.** The key was added again while a worker held it.", ""},
 		{"W1 Get", "**W1 blocks in Get.** The queue is empty, so the worker waits for the next key.", "**W1 阻塞在 Get。**队列为空，worker 等待下一个 key。"},
 		{"Add a; W1 Get; W1 fail", "**The rate limiter delays `a` by 5ms after failure 1.** `a` waits in the delay heap until 0.005 s. Done removes `a` from processing.", ""},
-		{"AddAfter a 5s; step", "After 5s: The delay of `a` ends. **`a` goes to the back of the queue.** It is dirty, which means it needs a reconcile.", "过了 5s：`a` 的延迟结束。**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
-		{"create default/p1; step", "ADDED arrives from the API server. **The Added delta for `p1` goes into the FIFO.**", ""},
+		{"AddAfter a 5s; step", "After 5s: The delay of `a` ends. **`a` goes to the back of the queue.** The key is dirty, so it needs a reconcile.", "过了 5s：`a` 的延迟结束。**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
+		{"create default/p1; step", "The ADDED event arrives from the API server. **The Added delta for `p1` goes into the FIFO.**", ""},
 		{"Forget a", "**Forget(`a`) has no effect.** The key has no recorded failures.", ""},
 		{"AddRateLimited a; Forget a", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay.", ""},
 		{"AddRateLimited a; step; W1 Get; W1 ok", "Forget resets the failure count of `a`. **Done removes `a` from processing.** The key is not dirty, so Done does not requeue it.", ""},
 		{"error(410); step", "**The API server ends the watch with an error:** too old resource version. The watch has ended.", ""},
-		{"auto on", "**The workers now run automatically.** Step runs one action; Play runs them continuously.", ""},
+		{"auto on", "**The workers now run automatically.** Press Step to run one action, or Play to run continuously.", ""},
 		{"auto on; auto off", "**The workers now wait for your commands.**", ""},
 		{"set duration 3s", "**set duration 3s:** no visible effect yet.", "**set duration 3s：**现在还看不到它改变什么。"},
 		{"ShutDown; W1 Get", "**Get returns shutdown to W1.** The queue is shut down and empty, so the worker exits.", ""},
 		{"close", "**The API server closes the watch.** The reflector has not noticed yet.", ""},
-		{"error(500)", "**The API server returns an error.** The reflector has not received it yet.", ""},
+		{"error(500)", "**The API server returns an error.** The reflector has not received the error yet.", ""},
 		{"resync", "**The resync finds nothing to replay.**", ""},
 		{"hold controller", "**controller is paused.**", ""},
 		{"AddRateLimited a; step; W1 Get; W1 fail; step; W1 Get; W1 fail", "**The rate limiter delays `a` by 20ms after failure 3.** `a` waits in the delay heap until 0.035 s. Done removes `a` from processing.", ""},
@@ -159,7 +159,7 @@ func TestEachPartHasItsSentence(t *testing.T) {
 		m.Part, m.State = k, line.AtPart(n, k)
 		all = append(all, text.Plain(to("en").Tale(m)))
 	}
-	want := []string{"After 500ms: The API server stores p1@12. The informer does not know yet.", "MODIFIED arrives from the API server with rv 12."}
+	want := []string{"After 500ms: The API server stores p1@12. The informer does not know yet.", "The MODIFIED event arrives from the API server with rv 12."}
 	for i, w := range want {
 		if i >= len(all) || all[i] != w {
 			t.Errorf("part %d is told as %q, want %q", i+1, all, w)

@@ -88,7 +88,7 @@ func TestLiveIsToldSparingly(t *testing.T) {
 
 	frozen = 1
 	hear(60)
-	first := "paused at step 1: a goes to the back of the queue. It is dirty, which means it needs a reconcile."
+	first := "paused at step 1: a goes to the back of the queue. The key is dirty, so it needs a reconcile."
 	do("Add", "", "b")
 	hear(80)
 	expect("frozen", again, first)
@@ -125,14 +125,14 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
 		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many to show.** The limit is 5000. Choose a namespace or a label selector."},
 		{Live{Ready: true, State: refused, Resource: "pods"}, "live.refused", "**Could not list pods yet.** Server error: pods is forbidden. The reflector keeps retrying. You can also choose another resource or namespace."},
-		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** The server's account cannot read this resource. It needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
+		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** The server's account cannot read this resource. The account needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**Could not list pods yet.** Server error: the moon is full. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: quiet, Down: Trouble("UpstreamCredentials", ""), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** The credentials have expired or were rejected. Log in to the cluster again; you do not need to restart anything."},
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
 		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
 		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The store keeps its cached objects."},
-		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue has 7 keys.** They arrive faster than the simulated workers (2) can reconcile them."},
-		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile them."},
+		{Live{Ready: true, State: long, Workers: 2, Growing: true}, "live.behind", "**The queue has 7 keys.** Keys arrive faster than the simulated workers (2) can reconcile them."},
+		{Live{Ready: true, State: long, Workers: 2}, "live.draining", "**The queue has 7 keys** and is shrinking as the simulated workers (2) reconcile the keys."},
 		{Live{Ready: true, State: long, Workers: 3}, "live.queued", "**7 keys are in the queue.** No worker has taken any of them yet."},
 		{Live{Ready: true, State: fold("Add a"), Workers: 1}, "live.queued", "**`a` is in the queue.** No worker has taken it yet."},
 		{Live{Ready: true, State: fold("AddAfter a 5s"), Workers: 1, Now: 1e9}, "live.waiting", "**`a` is due in 4s.** No other key needs a reconcile."},
