@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -67,7 +68,16 @@ func (t Teller) Failure(f scenarios.Failure) string {
 	}
 	quote := func(s string) string { return Middle(text.Visible(s), maxFailing) }
 	return t.Say("file.fails", "at", at, "engine", f.Engine,
-		"want", quote(f.Item), "got", quote(f.Got), "try", quote(f.Advice()))
+		"want", quote(f.Item), "got", quote(t.actual(f)), "try", quote(f.Advice()))
+}
+
+// actual returns what a failed assertion found. Traces store an invariant in fixed words, which
+// are replaced with its message in the user's language.
+func (t Teller) actual(f scenarios.Failure) string {
+	if stored, ok := strings.CutPrefix(f.Got, "violated: "); ok && scene.PromiseKey(stored) != "" {
+		return t.Say("orders.broke", "promise", t.Say(scene.PromiseKey(stored)))
+	}
+	return f.Got
 }
 
 // Otherwise tells what is so of a scenario on a queue of which it says nothing: which of its expectations would
@@ -81,7 +91,7 @@ func (t Teller) Otherwise(queue string, failures []scenarios.Failure, refused er
 	}
 	f := failures[0]
 	return t.Say("edit.other", "queue", queue, "n", strconv.Itoa(len(failures)), "line", strconv.Itoa(f.Line),
-		"want", Middle(text.Visible(f.Item), maxFailing), "got", Middle(text.Visible(f.Got), maxFailing))
+		"want", Middle(text.Visible(f.Item), maxFailing), "got", Middle(text.Visible(t.actual(f)), maxFailing))
 }
 
 // Of a lesson that there is not: how much of its name is shown, and how many it may have meant.
