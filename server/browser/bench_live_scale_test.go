@@ -100,7 +100,12 @@ func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
 		p := Open(t, c.serve(t, binary)+"#p=play", Options{Width: 1280, Height: 800}).Ready()
 		busy, script := p.Busy(), p.Script()
 		Eval[bool](p, `(location.hash = '#p=live', true)`)
-		p.Wait(fmt.Sprintf(`document.querySelector('.kick')?.textContent.includes('%d objects')`, pods))
+		loaded := fmt.Sprintf(`!!document.querySelector('.kick')?.textContent.includes('%d objects')`, pods)
+		// On a busy machine, the baseline takes longer than Wait allows.
+		for end := time.Now().Add(3 * time.Minute); !Eval[bool](p, loaded) && time.Now().Before(end); {
+			time.Sleep(100 * time.Millisecond)
+		}
+		p.Wait(loaded)
 		if pods > 200 { // the workers take a few keys meanwhile
 			p.Wait(fmt.Sprintf(`Number(/(\d+) keys/.exec(document.querySelector(%q).textContent)?.[1]) > %d`, headline, pods-200))
 		}

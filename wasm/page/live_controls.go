@@ -88,7 +88,7 @@ func (p *Page) liveControls() []app.UI {
 					})),
 				app.DataList().ID("namespaces").Body(options(l.Namespaces, "", same)...)),
 			app.Label().Class("field").Body(app.Span().Text(p.T("live.selector")),
-				app.Input().Type("text").DataSet("act", "selector").Value(p.Hash.Selector).Placeholder("app=web,tier!=cache").AutoComplete(false).Spellcheck(false).
+				app.Input().Type("text").DataSet("act", "selector").Value(p.Hash.Selector).Placeholder(p.T("live.selector.example")).AutoComplete(false).Spellcheck(false).
 					OnChange(p.typed("selector", func(v string) player.Msg { return player.LiveSelect{Selector: v} }))),
 			slider("workers", p.T("live.workers"), strconv.Itoa(l.Workers), 1, 10, 1, float64(l.Workers)),
 			slider("duration", p.T("live.duration"), waits(time.Duration(l.Seconds*1e9)), 0, 10, 0.1, l.Seconds),
@@ -96,7 +96,7 @@ func (p *Page) liveControls() []app.UI {
 			app.Div().Class("tools").Body(
 				p.viewButtons(scene.All, scene.Workqueue, scene.Store)...,
 			),
-			app.Div().Class("tools").Body(
+			app.Div().Class("tools").Style("margin-top", "6px").Body(
 				app.Button().Type("button").DataSet("act", "skip").Disabled(!l.CanSkip()).Title(p.T("live.skip.help")).Text(p.T("live.skip")).OnClick(p.on(player.LiveSkip{})),
 			),
 		),

@@ -45,5 +45,25 @@ func (p *Page) liveObject() app.UI {
 	return app.Div().DataSet("role", "object").Hidden(note == "").Body(
 		app.P().Class("quiet").Text(note),
 		app.Pre().Hidden(body == "").TabIndex(0).Text(body),
+		&revealInspector{Key: p.Hash.Token},
 	)
+}
+
+// revealInspector scrolls the side panel up to the inspector whenever another key is selected.
+type revealInspector struct {
+	app.Compo
+	Key string
+}
+
+// Render implements app.Composer.
+func (r *revealInspector) Render() app.UI { return app.Span() }
+
+// OnMount implements app.Mounter.
+func (r *revealInspector) OnMount(ctx app.Context) { r.OnUpdate(ctx) }
+
+// OnUpdate implements app.Updater.
+func (r *revealInspector) OnUpdate(app.Context) {
+	if panel := window().Get("document").Call("querySelector", ".side > .rest"); panel.Truthy() {
+		panel.Set("scrollTop", 0)
+	}
 }

@@ -203,7 +203,11 @@ func (c *canvas) items(room rect4, prefix string, items []state.Item, minW, minH
 			name, rv := names[i], o.RV
 			if !fitted(cell.w()-16, style.size, draw.Bold(name), draw.Mono("@"+rv, style.size-1)) {
 				rv = ""
-				name = Apart(name, names, func(s string) bool { return fitted(cell.w()-16, style.size, draw.Bold(s)) })
+				if c.recentFirst() { // its siblings may be out of sight, so keep both ends
+					name, style.size = fitName(name, style.size, cell.w()-17)
+				} else {
+					name = Apart(name, names, func(s string) bool { return fitted(cell.w()-16, style.size, draw.Bold(s)) })
+				}
 			}
 			c.object(cell.x0, cell.y0, cell.w(), cell.h(), name, rv, style)
 		})

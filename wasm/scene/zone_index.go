@@ -195,6 +195,10 @@ func (c *canvas) rack(r rack, y, h float64) {
 			b.Fill, b.Dash, line.Dash, ink = draw.None, [2]float64{5, 4}, [2]float64{5, 4}, draw.Text3
 		}
 		z := min(20, h*.4)
+		if c.nameW > 0 {
+			c.tokenName(536, y+h/2, z, 64, draw.Plain(r.value), ink, true)
+			return
+		}
 		runs, z := draw.Fit([]draw.Run{draw.Bold(draw.Plain(r.value))}, z, 56)
 		c.Words(536, y+h/2+z*.35, z, draw.Middle, ink, runs...)
 	})

@@ -55,7 +55,7 @@ func Area(a AreaPlot) []draw.Shape {
 	c.Words(0, 42, 20, draw.Start, draw.Text, draw.Run{Text: strconv.Itoa(a.Now), Bold: true})
 	c.Words(a.Left-8, base, 13, draw.End, draw.Text3, draw.Run{Text: "0"})
 	if a.H >= 100 {
-		c.Fitted(0, base, 13, a.Left-30, draw.Start, draw.Text3, draw.Regular(a.Text("stage.area.peak", "n", strconv.Itoa(peak))))
+		c.Fitted(0, base, 13, a.Left-22, draw.Start, draw.Text3, draw.Regular(a.Text("stage.area.peak", "n", strconv.Itoa(peak))))
 	}
 	for i := range 6 {
 		at := a.Left + (right-a.Left)*float64(i)/5
