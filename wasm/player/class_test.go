@@ -256,3 +256,11 @@ func TestVoteAndLostSurviveReload(t *testing.T) {
 		c.says(presenter, Reveal{})
 	}
 }
+
+func TestLabelSelectorReachesAttendees(t *testing.T) {
+	c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
+	presenter, f := c.enter(true, "#p=live&selector=a.io%2Fapp%20in%20%28x%2Cy%29%2C%21canary"), c.enter(false, "#")
+	if got := f.moment(); got != presenter.moment() || !strings.Contains(got, "canary") {
+		t.Errorf("attendee is at %q, presenter at %q", got, presenter.moment())
+	}
+}
