@@ -147,6 +147,9 @@ func TestOthersReadUsAsAnAPIServer(t *testing.T) {
 			shows []string
 		}{
 			{"get pods", []string{"NAME", "a", "b"}},
+			{"get po -o name", []string{"pod/a"}},
+			{"get all -o name", []string{"pod/a"}},
+			{"get deploy -o yaml", []string{"kind: List"}},
 			{"get pods -A -o wide", []string{"NAMESPACE", "default"}},
 			{"get pod a -o jsonpath={.metadata.labels.app}", []string{"a"}},
 			{"get pods -l app=b -o name", []string{"pod/b\n"}},

@@ -42,7 +42,11 @@ func (c catalog) resolve(name string) (metav1.APIResource, bool) {
 func (c catalog) expand(want schema.GroupVersionResource) []schema.GroupVersionResource {
 	all := []schema.GroupVersionResource{want}
 	for _, r := range c {
-		if strings.HasPrefix(r.Group, want.Group) && (slices.Contains(r.ShortNames, want.Resource) || r.Kind == want.Resource) {
+		switch {
+		case !strings.HasPrefix(r.Group, want.Group):
+		case slices.Contains(r.ShortNames, want.Resource): // client-go ignores a version after a short name
+			all = append(all, schema.GroupVersionResource{Group: r.Group, Resource: r.Name})
+		case r.Kind == want.Resource:
 			all = append(all, schema.GroupVersionResource{Group: r.Group, Version: want.Version, Resource: r.Name})
 		}
 	}
