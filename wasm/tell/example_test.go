@@ -24,7 +24,7 @@ func Example() {
 		fmt.Println(t.Cards(&keys, m.State, line.Step(3).At, []string{"key:a"})[0])
 	}
 	// Output:
-	// After 1s: **`a` is marked dirty again.** A worker holds it, so it stays out of the queue until Done.
+	// After 1s: **`a` is marked dirty again.** The key stays out of the queue until its worker calls Done.
 	// a · dirty and processing: held by W1, needs another reconcile
 	// 过了 1s：**`a` 再次被标记为 dirty。**worker 正持有它，所以 Done 之前它不会入队。
 	// a · dirty 且 processing：W1 正在处理，需要再次调谐
