@@ -56,7 +56,7 @@ func (a address) listen(ctx context.Context) (net.Listener, error) {
 		last += nextPorts
 	}
 	for port := a.port; ; port++ {
-		l, err := new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(a.host, strconv.Itoa(port)))
+		l, err := bind(ctx, "tcp", net.JoinHostPort(a.host, strconv.Itoa(port)))
 		switch {
 		case err == nil:
 			return l, nil
@@ -150,3 +150,6 @@ func bracket(host string) string {
 	}
 	return host
 }
+
+// bind opens a listener. Tests replace it so that they listen only on loopback.
+var bind = new(net.ListenConfig).Listen

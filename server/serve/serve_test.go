@@ -301,15 +301,24 @@ func TestAGivenTokenIsTheToken(t *testing.T) {
 }
 
 func TestPublicIsReadByAll(t *testing.T) {
-	url := started(t, "--demo", "--listen", "0.0.0.0:0", "--public", "--host", "scope.example.com")
-	if got := status(t, url+"api/v1/pods", "whatever"); got != 200 {
-		t.Errorf("GET %sapi/v1/pods = %d, want 200", url, got)
+	stock := bind
+	t.Cleanup(func() { bind = stock })
+	bind = func(ctx context.Context, network, address string) (net.Listener, error) {
+		if address != ":0" {
+			t.Errorf("serve binds %q, want every interface", address)
+		}
+		return stock(ctx, network, "127.0.0.1:0")
 	}
+	url := started(t, "--demo", "--listen", "0.0.0.0:0", "--public", "--host", "scope.example.com")
 	port := url[strings.LastIndex(url, ":")+1 : len(url)-1]
+	if got := status(t, "http://127.0.0.1:"+port+"/api/v1/pods", "whatever"); got != 200 {
+		t.Errorf("with any token = %d, want 200", got)
+	}
+	printed := strings.Trim(strings.TrimPrefix(url, "http:"), "/")
 	if got := status(t, "http://127.0.0.1:"+port+"/api/v1/pods", ""); got != 200 {
 		t.Errorf("by the loopback address = %d, want 200", got)
 	}
-	for host, want := range map[string]int{"scope.example.com": 200, "evil.example.com": 421} {
+	for host, want := range map[string]int{printed: 200, "scope.example.com": 200, "evil.example.com": 421} {
 		req, err := http.NewRequest(http.MethodGet, "http://127.0.0.1:"+port+"/api/v1/pods", nil)
 		if err != nil {
 			t.Fatal(err)
