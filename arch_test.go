@@ -102,7 +102,7 @@ var allowed = map[string]struct {
 	"internal/firstuse":         {ours: []string{"internal/assets"}},
 	"internal/hardware":         {},
 	"internal/lessonfiles":      {ours: []string{"scenarios", "wasm/film", "wasm/raster", "wasm/still"}},
-	"internal/search":           {ours: []string{"scenarios"}, pure: true},
+	"internal/search":           {ours: []string{"scenarios"}},
 	"internal/stills":           {ours: []string{"scenarios", "scenarios/notes", "wasm/film", "wasm/player", "wasm/scene", "wasm/still", "wasm/text"}},
 	"server/film":               {ours: []string{"scenarios", "wasm/film"}},
 	"server/raster":             {ours: []string{"wasm/draw", "wasm/raster"}},

@@ -104,7 +104,7 @@ func TestShutDownLeavesWhatIsReady(t *testing.T) {
 		t.Errorf("Len() after ShutDown = %d, want 1", n)
 	}
 	defer func() {
-		if r := recover(); r == nil || !strings.Contains(fmt.Sprint(r), "call it once") {
+		if r := recover(); r == nil || !strings.Contains(fmt.Sprint(r), "ShutDown called twice") {
 			t.Errorf("a second ShutDown panics with %v, want words", r)
 		}
 		if !q.ShuttingDown() { // and the lock is free

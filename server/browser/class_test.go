@@ -77,6 +77,7 @@ func (p *Page) accessible(what string, o Options) {
 		o.Dark = dark
 		p.Emulate(o)
 		time.Sleep(400 * time.Millisecond) // colours change over a moment
+		p.Wait(`!document.getAnimations().some(a => a instanceof CSSTransition)`)
 		if found := p.violations(); len(found) > 0 {
 			p.T.Errorf("%s, dark %v:\n%s", what, dark, strings.Join(found, "\n"))
 		}

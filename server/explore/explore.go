@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -68,7 +69,7 @@ the unexplored interleavings may still contain problems.`,
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVar(&f.start, "step", "0", "`number` or id of the step to start from; 0 is the initial state")
+	set.StringVar(&f.start, "step", "", "`number` or id of the step to start from (default: 0, the initial state)")
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("maximum number of states to explore, up to %d", sim.MostStates))
@@ -114,7 +115,7 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	if f.step, err = cli.Step(run, "step", f.start); err != nil {
+	if f.step, err = cli.Step(run, "step", cmp.Or(f.start, "0")); err != nil {
 		return err
 	}
 	x, err := run.Explore(f.step, sim.Bounds{States: f.states})

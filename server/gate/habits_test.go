@@ -163,12 +163,12 @@ func (r *realGate) testDiscovery(t *testing.T) {
 	}
 	compared := 0
 	for _, list := range lists {
-		real, err := r.admin.ServerResourcesForGroupVersion(list.GroupVersion)
+		stock, err := r.admin.ServerResourcesForGroupVersion(list.GroupVersion)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, ours := range list.APIResources {
-			if compared++; !slices.ContainsFunc(real.APIResources, func(a metav1.APIResource) bool { return entry(a) == entry(ours) }) {
+			if compared++; !slices.ContainsFunc(stock.APIResources, func(a metav1.APIResource) bool { return entry(a) == entry(ours) }) {
 				t.Errorf("the API server has no entry %s", entry(ours))
 			}
 		}

@@ -51,7 +51,7 @@ lessons.
 		Example: `  informerscope play dirty-and-processing
   informerscope play two-fifos --engine classic --lang zh
   informerscope play mine.iq | less -R
-  informerscope play backoff-ladder --trace ladder.json`,
+  informerscope play backoff-ladder --trace backoff.json`,
 		Args:              cli.Args(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: cli.CompleteLessons,
 		RunE:              func(cmd *cobra.Command, args []string) error { return f.play(cmd, args) },

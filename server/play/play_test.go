@@ -75,7 +75,7 @@ func TestPlayTellsEveryLessonInEveryLanguage(t *testing.T) {
 func TestPlayTellsWhatNobodyWrote(t *testing.T) {
 	const mine = "id: mine\nengines: workqueue\nworkers: W1\n\nAdd a\n\nW1 Get\n\n+2s Add a\n"
 	for lang, want := range map[string][]string{
-		"en": {"`a` goes to the back of the queue. It is dirty", "W1 takes `a`.", "After 2s: `a` is marked dirty again."},
+		"en": {"`a` goes to the back of the queue. The key is dirty", "W1 takes `a`.", "After 2s: `a` is marked dirty again."},
 		"zh": {"`a` 排到队尾。", "W1 取走 `a`。", "过了 2s：`a` 再次被标记为 dirty。"},
 	} {
 		code, stdout, stderr := command(t, mine, "play", "-", "--lang", lang)

@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,7 +23,7 @@ import (
 
 // reel writes the steps of a range as one moving picture.
 func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *film.Film, look film.Look) error {
-	from, err := cli.Step(shown.Run, "from", f.from)
+	from, err := cli.Step(shown.Run, "from", cmp.Or(f.from, "0"))
 	to := shown.Last()
 	if err == nil && f.given("to") {
 		to, err = cli.Step(shown.Run, "to", f.to)

@@ -99,7 +99,7 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.step, "step", "", "`number` or id of the step to draw; 0 is the initial state")
 	set.BoolVar(&f.all, "all", false, "draw every step")
 	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
-	set.StringVar(&f.from, "from", "0", "`number` or id of the animation's first step")
+	set.StringVar(&f.from, "from", "", "`number` or id of the animation's first step (default: 0)")
 	set.StringVar(&f.to, "to", "", "`number` or id of the animation's last step (default: the last step)")
 	set.Float64Var(&f.seconds, "seconds", 0, "seconds to show each step of an animation (default: the caption's reading time)")
 	set.BoolVar(&f.cut, "cut", false, "omit the transitions between the steps of an animation")
