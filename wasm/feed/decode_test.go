@@ -102,7 +102,7 @@ func TestWhatTheServerSaysBecomesAnAnswer(t *testing.T) {
 		{"a list", listed(200, podList, ""), machine.ListAnswered, machine.Fault{}},
 		{"silence", listed(0, "", "timeout"), machine.ListAnswered, machine.Fault{Code: -1, Text: "timeout"}},
 		{"no", listed(403, string(no), ""), machine.ListAnswered, machine.Fault{Code: 403, Text: "pods is forbidden"}},
-		{"half a list", listed(200, podList[:20], ""), machine.ListAnswered, machine.Fault{Code: 500, Text: "feed: the list is not whole: 20 bytes, then unexpected end of JSON input"}},
+		{"half a list", listed(200, podList[:20], ""), machine.ListAnswered, machine.Fault{Code: 500, Text: "feed: the list response (20 bytes) is truncated or invalid: unexpected end of JSON input"}},
 		{"open", Opened(7), machine.WatchOpened, machine.Fault{}},
 		{"closed", Closed(7), machine.WatchClosed, machine.Fault{}},
 		{"refused", Refused(7, 403, no), machine.WatchOpened, machine.Fault{Code: 403, Text: "pods is forbidden"}},

@@ -124,7 +124,7 @@ func TestNoticesAreShownAfterAFileOpens(t *testing.T) {
 			}
 			for _, effect := range p.Update(noon, FileRead{p.reading, "file", f, err}) {
 				if visit, ok := effect.(Visit); ok {
-					p.Update(noon, Opened{Hash: visit.Hash})
+					p.Update(noon, Opened(visit))
 				}
 			}
 			if !strings.Contains(p.Notice(), want) {
