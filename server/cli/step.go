@@ -8,6 +8,7 @@ import (
 )
 
 // Step resolves the value of a flag, which is a step number or the id of a step's caption.
+// Any other value, including an empty one, is a usage error.
 func Step(run *scenarios.Run, flag, value string) (int, error) {
 	last := len(run.Steps) - 1
 	if n, err := strconv.Atoi(value); err == nil {

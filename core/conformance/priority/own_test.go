@@ -38,7 +38,7 @@ func order(t *testing.T, adds string) (taken string) {
 }
 
 func TestOfTwoPrioritiesOfAKeyTheHigherCounts(t *testing.T) {
-	says(t, "Of two for one key the higher counts; equal ones go in the order in which they came.")
+	says(t, "A key that is added twice keeps the higher priority. Keys of equal priority are returned in arrival order.")
 	for adds, taken := range map[string]string{
 		"a:0 b:5 c:0":             "b a c",   // the higher goes first
 		"a:5 b:5 c:5":             "a b c",   // equals as they came
@@ -52,7 +52,7 @@ func TestOfTwoPrioritiesOfAKeyTheHigherCounts(t *testing.T) {
 }
 
 func TestALowPriorityWaitsAsLongAsHigherOnesCome(t *testing.T) {
-	says(t, "A low key waits as long as higher ones come: it starves.")
+	says(t, "A low-priority key starves for as long as higher-priority keys keep arriving.")
 	synctest.Test(t, func(t *testing.T) {
 		q := priorityqueue.New[string]("priority")
 		defer q.ShutDown()

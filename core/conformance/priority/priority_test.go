@@ -77,7 +77,7 @@ func want(t *testing.T, got, want string) {
 }
 
 func TestAnAddFetchesAKeyThatWaits(t *testing.T) {
-	says(t, "An Add ends a key's wait: one pass where client-go makes two.")
+	says(t, "Add cancels it in controller-runtime's priority queue, but not in client-go's queue.")
 	theirs, clientGo := onBoth(t, func(q queue, say func(string)) {
 		q.AddAfter("a", time.Minute)
 		q.Add("a")
@@ -93,7 +93,7 @@ func TestAnAddFetchesAKeyThatWaits(t *testing.T) {
 }
 
 func TestAKeyUnderWorkStandsInTheLineAndIsPassedOver(t *testing.T) {
-	says(t, "A key added while a worker is on it keeps its place, and is passed over until Done.")
+	says(t, "A key added during its own reconcile keeps its position, but Get skips it until Done.")
 	theirs, clientGo := onBoth(t, func(q queue, say func(string)) {
 		q.Add("a")
 		say(take(q))
@@ -115,7 +115,7 @@ func TestAKeyUnderWorkStandsInTheLineAndIsPassedOver(t *testing.T) {
 }
 
 func TestHigherPrioritiesGoFirst(t *testing.T) {
-	says(t, "the higher goes first: ")
+	says(t, "returns higher-priority keys first")
 	synctest.Test(t, func(t *testing.T) {
 		q := priorityqueue.New[string]("priority")
 		defer q.ShutDown()
@@ -134,7 +134,7 @@ func TestHigherPrioritiesGoFirst(t *testing.T) {
 }
 
 func TestTheFirstListAndResyncsHaveALowPriority(t *testing.T) {
-	says(t, "keys of the first list and of resyncs have −100, others 0.")
+	says(t, "Keys from the initial list and from resyncs get −100; other events get 0.")
 	pod := func(rv string) client.Object {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "p1", ResourceVersion: rv}}
 	}
@@ -167,7 +167,7 @@ func TestTheFirstListAndResyncsHaveALowPriority(t *testing.T) {
 }
 
 func TestShutDownLeavesWhatIsReady(t *testing.T) {
-	says(t, "After ShutDown no key is handed out; client-go hands out what is ready.")
+	says(t, "After ShutDown it returns no keys; client-go's queue still returns queued keys.")
 	synctest.Test(t, func(t *testing.T) {
 		q := priorityqueue.New[string]("priority")
 		q.Add("a")
