@@ -61,7 +61,7 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	has(p, headline, "Done requeues a.")
 	has(p, "[data-role=changed]", "processing\n{a:W1} → {}")
 	has(p, "[data-role=fork]", "W1 Done a")
-	has(p, ".apart", "original: in dirty and processing (W1) · here: in the queue, position 1")
+	has(p, ".apart", "original: dirty and being processed by W1 · here: in the queue, position 1")
 	ghost := Eval[[]float64](p, `informerscope.where('other:key:a')`)
 	here := Eval[[]float64](p, `informerscope.where('key:a')`)
 	if len(ghost) != 2 || len(here) != 2 || ghost[0] < here[0]+50 {
@@ -86,7 +86,7 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	Eval[bool](p, "(location.reload(), true)")
 	p.Ready()
 	at(p, 4, 4, "en")
-	has(p, ".apart", "original: in dirty and processing (W1)")
+	has(p, ".apart", "original: dirty and being processed by W1")
 	// Its only step undone, the what-if is gone, and the lesson is where it was left.
 	p.Click("undo")
 	at(p, 3, 10, "en")

@@ -114,7 +114,7 @@ func TestABadFutureOfALinkIsNamed(t *testing.T) {
 	for link, want := range map[string]string{
 		"9:Add c":            `The link branches from “original” at step "9", but only steps 0 to 2 exist.`,
 		"x:Add c":            `The link branches from “original” at step "x", but only steps 0 to 2 exist.`,
-		"1:Add c\n2.1:Add d": `The link starts from branch "2", but only branches 0 (the original) to 1 exist at that point.`,
+		"1:Add c\n2.1:Add d": `The link refers to branch "2", which does not exist. Valid branches are 0 (the original) to 1.`,
 		"1:Add c\n1.7:Add d": `The link branches from “branch 1” at step "7", but only steps 0 to 2 exist.`,
 		"1:Fly":              `unknown verb "Fly"`,
 	} {

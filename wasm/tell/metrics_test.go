@@ -31,7 +31,7 @@ func TestTheDepthIsToldByItsLabel(t *testing.T) {
 		depths = append(depths, state.Depth{Priority: strconv.Itoa(i + 1)})
 	}
 	depths = append(depths, state.Depth{Priority: "exceeded_cardinality_limit", N: -1})
-	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 more with depth 0`; got != want {
+	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 more priorities with depth 0`; got != want {
 		t.Errorf("with the placeholder: %s, want %s", got, want)
 	}
 	if got, want := read("zh"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 另有 23 行为 0`; got != want {
