@@ -96,6 +96,7 @@ func (p *Page) endOn(place string) app.UI {
 	if part := scenarios.LastOf(pl.Lesson.On(pl.Lesson.Queues[0])); part != nil {
 		body = append(body, p.quizLink(part.ID))
 	}
+	body = append(body, p.nextOnRuntimePath(pl.Lesson)...)
 	if link, title := p.Onward(); link != "" {
 		body = append(body, app.A().Class("go").DataSet("act", "next").Href(link).Body(
 			app.Span().Body(app.Small().Text(p.T("course.next")), app.Text(title)), icon("step")))

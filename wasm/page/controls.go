@@ -100,10 +100,20 @@ func (p *Page) scrubber() app.UI {
 		p.take(player.ScrubHit{ID: draw.Hit(p.scrubShapes, x, y), X: x, Width: box.Get("width").Float() / u})
 	}).Body(
 		app.Div().ID(scrubID).Style("position", "absolute").Style("inset", "0").Aria("hidden", true),
-		app.Input().Type("range").DataSet("act", "scrub").Min(first).Max(last).Step(1).Value(strconv.Itoa(at)).Aria("label", p.T("page.scrub")).
+		app.Input().Type("range").DataSet("act", "scrub").Min(first).Max(last).Step(1).Value(strconv.Itoa(at)).DataSet("at", at).Aria("label", p.T("page.scrub")).
 			Aria("valuetext", p.T("page.stepOf", "n", strconv.Itoa(at), "of", strconv.Itoa(last))).
 			OnInput(p.number("scrub", func(v float64) player.Msg { return player.Seek{N: int(v)} })),
 	)
+}
+
+// restoreSliders sets each slider to its data-at value. go-app sets attributes in random order, and
+// the browser clamps a value that is set before the new maximum.
+func restoreSliders() {
+	sliders := window().Get("document").Call("querySelectorAll", "input[data-at]:not(:active)")
+	for i := range sliders.Length() {
+		slider := sliders.Index(i)
+		slider.Set("value", slider.Get("dataset").Get("at").String())
+	}
 }
 
 func (p *Page) drawScrubber() {
@@ -111,6 +121,7 @@ func (p *Page) drawScrubber() {
 	if !el.Truthy() {
 		return
 	}
+	restoreSliders()
 	width := el.Get("clientWidth").Float() / p.Unit()
 	shapes, h := p.Scrubber(width)
 	if h == 0 {

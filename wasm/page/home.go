@@ -123,3 +123,20 @@ func (p *Page) drawHero() {
 	pic := p.Hero()
 	el.Call("replaceChildren", svg(pic.Shapes, pic.W, pic.H, p.Palette(), "hero"))
 }
+
+// nextOnRuntimePath returns a link to the lesson that follows l in the reading order for
+// kubebuilder users, or nothing if there is none.
+func (p *Page) nextOnRuntimePath(l *scenarios.Lesson) []app.UI {
+	path := search.RuntimePath()
+	at := slices.IndexFunc(path, func(other *scenarios.Lesson) bool { return other.ID == l.ID })
+	if at < 0 || at == len(path)-1 || p.Hash.File {
+		return nil
+	}
+	next := path[at+1]
+	to := player.Hash{Page: "lesson", Lesson: next.ID}
+	if slices.Contains(next.Queues, sim.PriorityQueue) {
+		to.Queue = sim.PriorityQueue
+	}
+	label := p.T("front.runtime.next", "lesson", p.lessonTitle(next))
+	return []app.UI{app.P().Class("toquiz").Body(app.A().DataSet("act", "next-runtime").Href(p.Link(to)).Text(label))}
+}

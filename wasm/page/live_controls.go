@@ -45,7 +45,7 @@ func (p *Page) liveControls() []app.UI {
 	slider := func(act, label, value string, least, most, step, at float64) app.UI {
 		return app.Label().Class("field slide").Body(
 			app.Span().Text(label),
-			app.Input().Type("range").DataSet("act", act).Min(least).Max(most).Step(step).Value(at).Aria("valuetext", value).
+			app.Input().Type("range").DataSet("act", act).Min(least).Max(most).Step(step).Value(at).DataSet("at", at).Aria("valuetext", value).
 				OnInput(p.number("live-"+act, func(v float64) player.Msg { return player.LiveKnob{Name: act, V: v} })),
 			app.Span().Text(value),
 		)

@@ -20,6 +20,10 @@ func (p *Player) publishedImage() string {
 	if l == nil || p.Hash.Page != "lesson" {
 		return ""
 	}
+	// Images are published only for a lesson's first queue and newest engine.
+	if h := p.Hash; h.Compare != "" || h.Queue != "" && h.Queue != l.Queues[0] || h.Engine != "" && h.Engine != l.Engines[len(l.Engines)-1] {
+		return ""
+	}
 	image := l.ID + "/" + strconv.Itoa(p.Head.Step) + ".svg"
 	root, onSite := strings.CutSuffix(p.appFolder(), "v1/")
 	if !onSite || p.env.Web == Web {

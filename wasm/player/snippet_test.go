@@ -89,3 +89,13 @@ func TestAPicturesAddressStays(t *testing.T) {
 		}
 	}
 }
+
+func TestSnippetsUseAPublishedImageOnlyIfItShowsTheSameVariant(t *testing.T) {
+	for variant, want := range map[string]bool{"": true, "&queue=client-go": true, "&queue=priority": false, "&engine=classic": false, "&compare=all": false} {
+		p := New(Env{Base: "https://example.org/v1/", Web: "web-0123/"})
+		p.Update(noon, Opened{"#s=requeue-after&step=4" + variant})
+		if got := p.Excerpt().Picture; strings.HasPrefix(got, "https:") != want {
+			t.Errorf("%q: the image is %s, want a published image: %t", variant, got, want)
+		}
+	}
+}

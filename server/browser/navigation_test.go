@@ -1,0 +1,27 @@
+//go:build browser
+
+package browser
+
+import "testing"
+
+func TestTheKubebuilderPathContinuesAtTheEndOfALesson(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#s=pipeline-under-load&step=end", Options{Width: 1366, Height: 650, ReducedMotion: true}).Ready()
+	p.Wait(`document.querySelector('[data-act=next-runtime]')`)
+	p.Shot("next-runtime")
+	p.Click("next-runtime")
+	p.Wait(`location.hash.includes('s=requeue-after') && location.hash.includes('queue=priority')`)
+}
+
+// The order in which the slider gets its maximum and its value is random, so this test repeats.
+func TestTheSliderKeepsAStepBeyondItsPreviousMaximum(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=play", Options{ReducedMotion: true}).Ready()
+	const slider = `document.querySelector('[data-act=scrub]')`
+	for range 8 {
+		Eval[string](p, `location.hash = '#s=first-light&step=1'`)
+		p.Wait(slider + `.max === '8' && ` + slider + `.value === '1'`)
+		Eval[string](p, `location.hash = '#s=dirty-and-processing&step=9'`)
+		p.Wait(slider + `.value === '9'`)
+	}
+}
