@@ -118,6 +118,7 @@ func TestTheRicherEditorOffersAndMarks(t *testing.T) {
 	p.Wait(`document.querySelector('.cm-completionInfo')?.innerText === 'queued keys, front first'`)
 	Eval[bool](p, `(document.querySelector(".cm-tooltip-autocomplete li[aria-selected]").dispatchEvent(new MouseEvent("mousedown", {bubbles: true, cancelable: true})), true)`)
 	p.Wait(editText + `.includes('q=[a b]') && location.hash.includes('iq=')`)
+	has(p, ".marks button", "Line 6") // the error about the unfinished line is gone
 	Eval[bool](p, `(document.querySelector('.marks button').click(), true)`)
 	p.Wait(`document.querySelector('.cm-shown')?.innerText === 'Add a'`)
 	p.Click("lang") // what a screen reader hears of it is said in the language that is chosen
