@@ -114,7 +114,7 @@ func TestThePageSaysHowOldItIsAndWhy(t *testing.T) {
 	spoke := `document.querySelector('.fresh .heard').innerText`
 	p.Wait(`/^\d+s ago$/.test(` + spoke + `)`)
 	choose(p, "resource", "nodes")
-	has(p, headline, "Could not list nodes yet. The server's account cannot read this resource. The account needs the get, list and watch permissions.")
+	has(p, headline, "Could not list nodes yet. Informerscope's Kubernetes account cannot read this resource. The account needs the get, list and watch permissions.")
 	p.Wait(`document.querySelector('[data-act=resource] option.barred')?.innerText === 'nodes, forbidden'`)
 	p.Shot("away-forbidden")
 	choose(p, "resource", "pods")

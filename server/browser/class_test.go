@@ -209,7 +209,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	for _, f := range all[:3] {
 		Eval[bool](f, `(document.querySelector('[data-act=class-lost]').click(), true)`)
 	}
-	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost at this step: 3')`)
+	p.Wait(`document.querySelector('.classbar .line').innerText.includes('confused by this step: 3')`)
 	p.Shot("class-lost")
 
 	// One looks around, while the class goes on, and returns with a key.
@@ -219,7 +219,7 @@ func TestAClassFollowsVotesAndIsLost(t *testing.T) {
 	f.Wait(`document.querySelector('.classbar.around') && ` + told + ` !== ` + strconv.Quote(before))
 	p.Click("step")
 	all[4].Wait(`location.hash.includes('step=4')`)
-	p.Wait(`document.querySelector('.classbar .line').innerText.includes('lost at the previous step: 3')`)
+	p.Wait(`document.querySelector('.classbar .line').innerText.includes('confused by the previous step: 3')`)
 	if got := Eval[string](f, "location.hash"); strings.Contains(got, "step=4") {
 		t.Errorf("who looks around was taken along to %s", got)
 	}

@@ -146,7 +146,7 @@ func TestAnActionInThePastOfThePlaygroundBeginsAWhatIf(t *testing.T) {
 	has(p, "[data-role=fork]", "starts a new branch")
 	p.Click("fail-W1")
 	at(p, 3, 3, "en")
-	has(p, ".apart", "original: not queued or processing · here: waiting, due in 5ms")
+	has(p, ".apart", "original: neither queued nor processing · here: delayed, due in 5ms")
 	for i := 2; i <= 8; i++ { // as many as there may be
 		p.Click("back")
 		p.Click("add")

@@ -79,7 +79,7 @@ func TestLiveSpeaksSparingly(t *testing.T) {
 	t.Parallel()
 	p := live(t, "", Options{})
 	heard := `document.querySelector('[role=status]').innerText`
-	p.Wait(`/^pods: \d+ objects. Queued \d+, processing \d+, delayed \d+.$/.test(` + heard + `)`)
+	p.Wait(`/^pods: \d+ objects. Keys: \d+ queued, \d+ processing, \d+ delayed.$/.test(` + heard + `)`)
 	Eval[bool](p, `(() => { const r = document.querySelector('[role=status]'); window.heard = []; new MutationObserver(() => heard.push(r.innerText)).observe(r, {characterData: true, childList: true, subtree: true}); return true })()`)
 	Eval[bool](p, `new Promise(done => setTimeout(() => done(true), 4000))`)
 	if said := Eval[[]string](p, `window.heard`); len(said) > 1 {

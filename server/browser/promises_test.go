@@ -34,7 +34,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 	p.Key(kb.ArrowRight)
 	at(p, 4, 8, "en")
 	first := Eval[[]string](p, `(()=>{const li=document.querySelector('.promises li');return [li.dataset.promise, li.querySelector('p').textContent, document.querySelector('.promises h2').textContent]})()`)
-	if len(first) != 3 || first[0] != "one worker at a time holds a key" || !strings.Contains(first[1], "step 4") || !strings.Contains(first[2], "1 of 4 violated now") {
+	if len(first) != 3 || first[0] != "one worker at a time holds a key" || !strings.Contains(first[1], "step 4") || !strings.Contains(first[2], "1 of 4 invariants violated") {
 		t.Errorf("step 4: the first promise is %q, want the broken one, its step, and how many are broken now", first)
 	}
 	p.Key(kb.ArrowRight)

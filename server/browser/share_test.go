@@ -162,7 +162,7 @@ func TestRefusalsSpeakTheReadersLanguage(t *testing.T) {
 	for hash, want := range map[string]string{
 		"#lang=zh&s=three-adds-one-job&view=top":  text.In("zh", "link.other", "name", "view", "value", `"top"`, "want", "all、workqueue、fifo、store、heap、tree") + text.In("zh", "link.rest"),
 		"#lang=zh&s=three-adds-one-job&step=x":    `链接中有 step="x"，但本课没有这个步骤 ID。`,
-		"#lang=en&s=three-adds-one-job&view=top":  `The link has view="top". Valid values: all, workqueue, fifo, store, heap, tree. The rest of the link was applied.`,
+		"#lang=en&s=three-adds-one-job&view=top":  `The URL parameter view="top" is not valid. Valid values: all, workqueue, fifo, store, heap, tree. The other URL parameters were applied.`,
 		"#lang=zh&s=three-adds-one-jop&engine=fa": "three-adds-one-job",
 	} {
 		Eval[bool](p, fmt.Sprintf(`(location.hash = %q, true)`, hash))

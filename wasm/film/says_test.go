@@ -17,10 +17,10 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		layout       string
 		says, denies string
 	}{
-		{"first-light", 1, "wide", "Objects in the reflector, not stored yet: 2", ""},
+		{"first-light", 1, "wide", "Objects received but not in the store yet: 2", ""},
 		{"first-light", 2, "wide", "In the FIFO, not stored yet: p1@5, p2@7", ""},
 		{"first-light", 3, "wide", "Added to the store: p1@5, p2@7", ""},
-		{"transform-drops", 4, "wide", "Called 2 times, in this order: OnDelete(DFSU p2@7)", "is no longer in the store"},
+		{"transform-drops", 4, "wide", "Handler calls (2), in order: OnDelete(DFSU p2@7)", "is no longer in the store"},
 		{"transform-drops", 3, "wide", "ERROR", "rv 0"},
 		{"bookmark", 2, "wide", "API server: rv 40", ""},
 		{"bookmark", 4, "wide", "compacted up to rv 30", ""},

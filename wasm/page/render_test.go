@@ -59,7 +59,7 @@ var pages = map[string]kind{
 	"quiz, none":    {"#p=quiz&of=missed", nil, []string{"no missed questions"}},
 	"result":        {"#p=result", nil, []string{"2026-11-28", "Total"}},
 	"language":      {"#p=language", nil, []string{"set the API server's response time", "end-mark none"}},
-	"edit":          {"#p=edit", []player.Msg{player.Typed{Text: "id: x\nengines: classic atomic\nworkers: W1\n\nAdd a\n----\nq=[b]\n", Line: 5}, player.Rang{Name: "edit"}, player.RunAll{}}, []string{"Line 7: assertion failed on classic", "atomic: failed assertions: 1."}},
+	"edit":          {"#p=edit", []player.Msg{player.Typed{Text: "id: x\nengines: classic atomic\nworkers: W1\n\nAdd a\n----\nq=[b]\n", Line: 5}, player.Rang{Name: "edit"}, player.RunAll{}}, []string{"Line 7: assertion failed on classic", "atomic: 1 of the assertions failed."}},
 	"edit, unread":  {"#p=edit", []player.Msg{player.Typed{Text: "id: x\n\nAd a\n"}, player.Rang{Name: "edit"}, player.Fill{}}, []string{"unknown verb", "Fix the errors first"}},
 	"edit, warning": {"#p=edit", []player.Msg{player.Typed{Text: "id: x\nengines: atomic\n\ncreate p1\n| metadata:\n|   finalizers: [a]\n"}, player.Rang{Name: "edit"}}, []string{"Warning on line 6: finalizers"}},
 	"commands":      {"#p=play&z=Add+a", []player.Msg{player.Fold{What: "commands"}, player.OpenForm{Verb: "AddAfter"}, player.FillIn{Field: "after", Value: "90s"}}, []string{"add the key after a delay", "AddAfter a 90s"}},

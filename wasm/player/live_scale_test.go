@@ -217,7 +217,7 @@ func TestLiveFetchesTheInspectedObject(t *testing.T) {
 	want(1, "Running")
 	s.event("MODIFIED", 0)
 	s.elapse(tickMoving)
-	want(1, "version 1, not the store's 2")
+	want(1, "resourceVersion 1, but the store has 2")
 	s.elapse(5 * time.Second)
 	want(2, "at resource version 2")
 	s.deliver(Got{Run: s.watch.Run, What: objectWhat + "team-0/other", Code: 404})

@@ -112,10 +112,10 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 
 func TestABadFutureOfALinkIsNamed(t *testing.T) {
 	for link, want := range map[string]string{
-		"9:Add c":            `The link branches from “original” at step "9", but only steps 0 to 2 exist.`,
-		"x:Add c":            `The link branches from “original” at step "x", but only steps 0 to 2 exist.`,
-		"1:Add c\n2.1:Add d": `The link refers to branch "2", which does not exist. Valid branches are 0 (the original) to 1.`,
-		"1:Add c\n1.7:Add d": `The link branches from “branch 1” at step "7", but only steps 0 to 2 exist.`,
+		"9:Add c":            `Could not open a branch saved in this link. The branch starts at step "9" of “original”, which has only steps 0 to 2.`,
+		"x:Add c":            `Could not open a branch saved in this link. The branch starts at step "x" of “original”, which has only steps 0 to 2.`,
+		"1:Add c\n2.1:Add d": `Could not open branch "2" because this link contains only branches 0 (the original run) to 1.`,
+		"1:Add c\n1.7:Add d": `Could not open a branch saved in this link. The branch starts at step "7" of “branch 1”, which has only steps 0 to 2.`,
 		"1:Fly":              `unknown verb "Fly"`,
 	} {
 		p := playPage(t, "en", "", "Add a; Add b")

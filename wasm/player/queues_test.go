@@ -121,7 +121,7 @@ func TestALinkComparesWhatThereIsOrIsTold(t *testing.T) {
 	} {
 		p, want := opened(link), ""
 		if own != "" {
-			want = ". Valid values: " + own + ". The rest of the link was applied."
+			want = ". Valid values: " + own + ". The other URL parameters were applied."
 		}
 		if said := p.Notice(); !strings.HasSuffix(said, want) || (said == "") != (own == "") || own != "" && (p.Head.Queue() != own || strings.Contains(p.Address(false), "queue=")) {
 			t.Errorf("%s says %q on %s, at %s, want %q", link, said, p.Head.Queue(), p.Address(false), want)

@@ -170,7 +170,7 @@ Add z: Add(z)
 W2 Done: W2 Done(u)
 W2 Get: W2 Get(p2), skips x
 W1 Done: W1 Done(x)
-AddAfter p1 1s prio=-100: AddAfter(p1, 1 s): key is ready
+AddAfter p1 1s prio=-100: AddAfter(p1, 1 s): already queued
 ShutDown: ShutDown
 Add q: Add(q) is ignored`
 	if got := strings.Join(told, "\n"); got != want {

@@ -159,7 +159,7 @@ func TestEachPartHasItsSentence(t *testing.T) {
 		m.Part, m.State = k, line.AtPart(n, k)
 		all = append(all, text.Plain(to("en").Tale(m)))
 	}
-	want := []string{"After 500ms: The API server stores p1@12. The informer does not know yet.", "The MODIFIED event arrives from the API server with rv 12."}
+	want := []string{"After 500ms: The API server stores p1@12. The informer has not seen the change yet.", "The MODIFIED event arrives from the API server with rv 12."}
 	for i, w := range want {
 		if i >= len(all) || all[i] != w {
 			t.Errorf("part %d is told as %q, want %q", i+1, all, w)

@@ -55,7 +55,7 @@ func TestLiveIsToldSparingly(t *testing.T) {
 		}
 		said = said[max(len(said)-1, 0):]
 	}
-	idle := "pods: 0 objects. Queued 0, processing 0, delayed 0."
+	idle := "pods: 0 objects. Keys: 0 queued, 0 processing, 0 delayed."
 	hear(5)
 	expect("at first", idle)
 	do("Add", "", "a")
@@ -63,13 +63,13 @@ func TestLiveIsToldSparingly(t *testing.T) {
 	hear(9.9)
 	expect("in ten seconds", idle)
 	hear(10.5)
-	expect("after ten seconds", idle, "pods: 0 objects. Queued 0, processing 1, delayed 0.")
+	expect("after ten seconds", idle, "pods: 0 objects. Keys: 0 queued, 1 processing, 0 delayed.")
 	do("fail", "W1", "a")
 	hear(29)
 	busy := said[0]
 	expect("in the twenty seconds after that", busy)
 	hear(31)
-	waits := "pods: 0 objects. Queued 0, processing 0, delayed 1."
+	waits := "pods: 0 objects. Keys: 0 queued, 0 processing, 1 delayed."
 	expect("after them", busy, waits)
 
 	live.Down, live.DownAt = Verbatim("Nothing answers."), begin
@@ -125,7 +125,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true}, "live.connecting", "**Connecting.** Requesting cluster information from the server."},
 		{Live{Ready: true, TooMany: 5001, Most: 5000}, "live.tooMany", "**5001 objects are too many to show.** The limit is 5000. Choose a namespace or a label selector."},
 		{Live{Ready: true, State: refused, Resource: "pods"}, "live.refused", "**Could not list pods yet.** Server error: pods is forbidden. The reflector keeps retrying. You can also choose another resource or namespace."},
-		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** The server's account cannot read this resource. The account needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
+		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** Informerscope's Kubernetes account cannot read this resource. The account needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**Could not list pods yet.** Server error: the moon is full. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: quiet, Down: Trouble("UpstreamCredentials", ""), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** The credentials have expired or were rejected. Log in to the cluster again; you do not need to restart anything."},
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
@@ -139,7 +139,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true, State: fold("Add a; W1 Get"), Workers: 2, Now: 1.5e9}, "live.busy", "**W1 has been reconciling `a` for 1.5s.** If the object changes meanwhile, it is reconciled again."},
 		{Live{Ready: true, State: fold("Add a; Add b; W1 Get; +2s W2 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W1 has been reconciling `a` for 3s.** If the object changes meanwhile, it is reconciled again."},
 		{Live{Ready: true, State: fold("Add a; Add b; W2 Get; +2s W1 Get"), Workers: 2, Now: 3e9}, "live.busy", "**W2 has been reconciling `a` for 3s.** If the object changes meanwhile, it is reconciled again."},
-		{Live{Ready: true, State: fold("AddAfter a 5s; AddAfter b 9s"), Workers: 2, Now: 1e9}, "live.waiting", "**2 keys are delayed.** The next is `a`, due in 4s."},
+		{Live{Ready: true, State: fold("AddAfter a 5s; AddAfter b 9s"), Workers: 2, Now: 1e9}, "live.waiting", "**2 keys are delayed.** The delay of `a` ends first, in 4s."},
 		{Live{Ready: true, State: quiet, Workers: 2}, "live.idle", "**All caught up.** The queue is empty, the simulated workers are idle and the watch is open."},
 	} {
 		key, news := c.live.News()

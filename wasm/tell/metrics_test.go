@@ -31,7 +31,7 @@ func TestTheDepthIsToldByItsLabel(t *testing.T) {
 		depths = append(depths, state.Depth{Priority: strconv.Itoa(i + 1)})
 	}
 	depths = append(depths, state.Depth{Priority: "exceeded_cardinality_limit", N: -1})
-	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 more priorities with depth 0`; got != want {
+	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 other priority levels have depth 0`; got != want {
 		t.Errorf("with the placeholder: %s, want %s", got, want)
 	}
 	if got, want := read("zh"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 另有 23 行为 0`; got != want {
@@ -42,7 +42,7 @@ func TestTheDepthIsToldByItsLabel(t *testing.T) {
 	}
 }
 
-// histogram_quantile returns 5 ns and 9.9 ns of times that were all 0 s. The row must not read as
+// histogram_quantile estimates p50 as 5 ns and p99 as 9.9 ns of times that were all 0 s. The row must not read as
 // if a latency had been measured; what Prometheus says is quoted as its guess.
 func TestTimesOfNothingAreNoLatency(t *testing.T) {
 	const second = int64(1e9)
@@ -51,7 +51,7 @@ func TestTimesOfNothingAreNoLatency(t *testing.T) {
 		times             []int64
 	}{
 		{lang: "en", value: "no data yet", more: "count 0, sum 0 s"},
-		{lang: "en", value: "all 0 s", more: "count 2, sum 0 s · histogram_quantile returns 5 ns and 9.9 ns", times: []int64{0, 0}},
+		{lang: "en", value: "all 0 s", more: "count 2, sum 0 s · histogram_quantile estimates p50 as 5 ns and p99 as 9.9 ns", times: []int64{0, 0}},
 		{lang: "zh", value: "全是 0 s", more: "count 1，sum 0 s · histogram_quantile 返回 5 ns、9.9 ns", times: []int64{0}},
 		{lang: "en", value: "p50 ≤ 10 ns · p99 ≤ 10 ns", more: "count 2, sum 10 ns · mean 5 ns", times: []int64{0, 10}},
 		{lang: "en", value: "p50 ≤ 10 ns · p99 9.73 s", more: "count 3, sum 9 s · mean 3 s", times: []int64{0, 0, 9 * second}},

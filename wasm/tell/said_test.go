@@ -187,7 +187,7 @@ func TestAStoryIsAsLongAsMayBeTold(t *testing.T) {
 	}
 	m.Live = true
 	got := to("en").Story(m, a)
-	if last := got[len(got)-1].What; len(got) != storyMost || last != "Done requeues a (added again during the reconcile)" {
+	if last := got[len(got)-1].What; len(got) != storyMost || last != "Done requeues a (the key was added again during the reconcile)" {
 		t.Errorf("live: %d passages, the last %q", len(got), last)
 	}
 	if l := to("en").Life(m, a); to("en").Fact(m, l.Last[len(l.Last)-1]) != "Done requeues a" {

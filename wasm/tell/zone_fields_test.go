@@ -80,7 +80,7 @@ run until t=2h
 		}
 	}
 	for lang, want := range map[string]string{
-		"en": "**`late` requested a resync every 5m but gets one every 1h.** A running informer cannot resync faster than its own period.",
+		"en": "**`late` requested a resync every 5m but gets one every 1h.** A handler added to a running informer cannot resync more often than the informer.",
 		"zh": "**`late` 要求每 5m resync 一次，实际是每 1h 一次。**运行中的 informer 无法缩短自己的 resync 周期。",
 	} {
 		if got := to(lang).Caption(at(line, step)); !strings.Contains(got, want) {
