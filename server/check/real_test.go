@@ -18,7 +18,7 @@ func TestAScenarioIsPlayedOnClientGoItself(t *testing.T) {
 			t.Errorf("check --client-go does not say %q", want)
 		}
 	}
-	if code != 0 || strings.Count(stdout, "as on ours") != 2 {
+	if code != 0 || strings.Count(stdout, "values matched the simulator") != 2 {
 		t.Errorf("check --client-go = %d\n%s%s", code, stdout, stderr)
 	}
 	text := strings.Replace(clitest.Content(t, "testdata/check/holds.iq"), "q=[", "q=[z ", 1)
