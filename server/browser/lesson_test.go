@@ -199,7 +199,7 @@ func TestAnUnknownLessonOpensTheFirstAtItsBeginning(t *testing.T) {
 	p.Wait(`document.querySelector('[data-role=position]').innerText.startsWith('step 0 of ')`)
 	has(p, ".kick", "1.1")
 	Eval[bool](p, `(location.hash = '#s=nonsense&step=99', true)`)
-	has(p, ".notice", `There is no lesson "nonsense". See Lessons`)
+	has(p, ".notice", `There is no lesson "nonsense". See the Lessons page`)
 	if n := Eval[int](p, `document.querySelector('.notice span').innerText.length`); n > 80 {
 		t.Errorf("the notice has %d characters", n)
 	}
