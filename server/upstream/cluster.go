@@ -159,6 +159,11 @@ func (c *Cluster) do(req *http.Request) (*http.Response, error) {
 	answered := make(chan answer, 1)
 	go func() {
 		resp, err := c.client.Do(req.WithContext(ctx))
+		if err == nil && ctx.Err() != nil {
+			// A stalled server can react to the cancellation with an empty 200, which says nothing about the request.
+			resp.Body.Close()
+			resp, err = nil, ctx.Err()
+		}
 		answered <- answer{resp, err}
 	}()
 	select {
