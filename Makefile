@@ -221,3 +221,5 @@ browser-rest: wasm
 clean:
 	rm -rf .bin web/dist/stills
 	find web/dist -type f ! -name .keep -delete
+
+include $(wildcard build/make/*.mk)
