@@ -1,0 +1,62 @@
+package apiserver
+
+import "strings"
+
+// Kind describes how the server treats the objects of one kind.
+type Kind struct {
+	Name       string
+	APIVersion string // empty for a custom resource
+	Status     bool   // has a status subresource
+	Generation bool   // maintains metadata.generation
+}
+
+var builtin = [...]Kind{
+	{Name: "ConfigMap", APIVersion: "v1"},
+	{Name: "Deployment", APIVersion: "apps/v1", Status: true, Generation: true},
+	{Name: "Pod", APIVersion: "v1", Status: true, Generation: true},
+	{Name: "ReplicaSet", APIVersion: "apps/v1", Status: true, Generation: true},
+	{Name: "Secret", APIVersion: "v1"},
+	{Name: "Service", APIVersion: "v1", Status: true},
+	{Name: "StatefulSet", APIVersion: "apps/v1", Status: true, Generation: true},
+}
+
+// Builtin returns the built-in kinds, sorted by name.
+func Builtin() []Kind {
+	kinds := builtin
+	return kinds[:]
+}
+
+// KindOf returns the built-in kind with that name. Any other name is a custom resource with a
+// status subresource, as Kubebuilder scaffolds it.
+func KindOf(name string) Kind {
+	for _, k := range builtin {
+		if k.Name == name {
+			return k
+		}
+	}
+	return Kind{Name: name, Status: true, Generation: true}
+}
+
+// Custom reports whether k is a custom resource.
+func (k Kind) Custom() bool { return k.APIVersion == "" }
+
+// Resource returns the lowercase plural, such as "deployments".
+func (k Kind) Resource() string {
+	s := strings.ToLower(k.Name)
+	switch n := len(s); {
+	case strings.HasSuffix(s, "s"), strings.HasSuffix(s, "x"), strings.HasSuffix(s, "ch"), strings.HasSuffix(s, "sh"):
+		return s + "es"
+	case n > 1 && s[n-1] == 'y' && !strings.Contains("aeiou", s[n-2:n-1]):
+		return s[:n-1] + "ies"
+	}
+	return s + "s"
+}
+
+// changesGeneration reports whether a change at path increments metadata.generation.
+func (k Kind) changesGeneration(path string) bool {
+	if strings.HasPrefix(path, AnnotationPrefix) {
+		// A Deployment's annotations are copied to its ReplicaSets, so they count as spec.
+		return k.Name == "Deployment"
+	}
+	return k.Generation && !strings.HasPrefix(path, "metadata.") && !strings.HasPrefix(path, StatusPrefix)
+}

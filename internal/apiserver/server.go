@@ -1,0 +1,119 @@
+// Package apiserver simulates how kube-apiserver handles writes: resource versions, generations,
+// the status subresource, conflicts, finalizers, owner references and label selectors.
+//
+// A Server is a deterministic state machine with no clock and no goroutines. Each write returns
+// the watch events that it causes, and the caller decides when to deliver them. The caller also
+// decides when the garbage collector runs. There are no schemas, defaults or admission plugins.
+package apiserver
+
+import (
+	"sort"
+	"strconv"
+)
+
+// Server stores objects of any number of kinds. The zero value is an empty server.
+type Server struct {
+	objects    objectSet
+	garbage    objectSet            // the objects that Collect would change
+	dependents map[string][]*Object // by owner UID; may list objects that dropped the reference
+	rv         int64
+	created    int // number of UIDs assigned
+	generated  int // number of names generated
+}
+
+// RV returns the resourceVersion of the latest write, or 0 before the first.
+func (s *Server) RV() int64 { return s.rv }
+
+// Len returns the number of stored objects.
+func (s *Server) Len() int { return len(s.objects) }
+
+// Get returns the stored object, or nil.
+func (s *Server) Get(kind, key string) *Object {
+	namespace, name := SplitKey(key)
+	return s.objects.get(&Object{Kind: kind, Namespace: namespace, Name: name})
+}
+
+// List returns the objects of a kind that match selector, sorted by namespace and name. An empty
+// kind lists all kinds.
+func (s *Server) List(kind string, selector Selector) []*Object {
+	var list []*Object
+	first, _ := s.objects.find(&Object{Kind: kind})
+	for _, o := range s.objects[first:] {
+		if kind != "" && o.Kind != kind {
+			break
+		}
+		if selector.Matches(o) {
+			list = append(list, o)
+		}
+	}
+	return list
+}
+
+// AppendFingerprint appends everything that affects later responses, except resource versions.
+// See Object.AppendFingerprint.
+func (s *Server) AppendFingerprint(b []byte) []byte {
+	b = appendStrings(b, strconv.Itoa(s.created), strconv.Itoa(s.generated), strconv.Itoa(len(s.objects)))
+	for _, o := range s.objects {
+		b = o.AppendFingerprint(b)
+	}
+	return b
+}
+
+// store saves o, which the server must own, as the version after old. old is nil for a new object.
+func (s *Server) store(old, o *Object) Event {
+	s.rv++
+	o.RV = s.rv
+	s.objects.put(o)
+	s.trackOwners(old, o)
+	if old == nil {
+		return Event{Type: Added, Object: o}
+	}
+	return Event{Type: Modified, Object: o, Old: old}
+}
+
+func (s *Server) remove(old *Object) Event {
+	s.rv++
+	s.objects.remove(old)
+	s.trackRemoval(old)
+	return deleted(old, s.rv)
+}
+
+// objectSet is sorted by kind, namespace and name, and identifies objects by those three.
+type objectSet []*Object
+
+func (s objectSet) find(o *Object) (int, bool) {
+	i := sort.Search(len(s), func(i int) bool { return !before(s[i], o) })
+	return i, i < len(s) && !before(o, s[i])
+}
+
+func before(a, b *Object) bool {
+	if a.Kind != b.Kind {
+		return a.Kind < b.Kind
+	}
+	if a.Namespace != b.Namespace {
+		return a.Namespace < b.Namespace
+	}
+	return a.Name < b.Name
+}
+
+func (s objectSet) get(o *Object) *Object {
+	if i, ok := s.find(o); ok {
+		return s[i]
+	}
+	return nil
+}
+
+func (s *objectSet) put(o *Object) {
+	i, ok := s.find(o)
+	if !ok {
+		*s = append(*s, nil)
+		copy((*s)[i+1:], (*s)[i:])
+	}
+	(*s)[i] = o
+}
+
+func (s *objectSet) remove(o *Object) {
+	if i, ok := s.find(o); ok {
+		*s = append((*s)[:i], (*s)[i+1:]...)
+	}
+}
