@@ -1,0 +1,29 @@
+package player
+
+import "github.com/informerscope/informerscope/internal/viewer/link"
+
+type viewerLink = link.Link
+
+// parseViewerLink returns the recording viewer's parameters. Other pages have none.
+func parseViewerLink(page string, values map[string]string) viewerLink {
+	if page != link.Page {
+		return viewerLink{}
+	}
+	return link.From(func(name string) string { return values[name] })
+}
+
+// viewerParams describes the parameters of link.Link, in order.
+func viewerParams() []Param {
+	return []Param{
+		{"rec", nil, "With `p=controller`, the recording to open: `sample`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file)."},
+		{"process", nil, "The process to show if a recording has several. By default, the newest."},
+		{"ctrl", nil, "The selected controller of a recording."},
+		{"item", nil, "The selected key of that controller."},
+		{"reconcile", nil, "The selected reconcile of that key, given as its start time in seconds."},
+		{"finding", nil, "The kind of the selected finding, such as `hot-loop`."},
+		{"tab", nil, "The view of a recording: `loop` or `pipeline`. By default, the timeline."},
+		{"cache", nil, "The number of the informer that the pipeline diagram of a recording shows."},
+		{"time", nil, "The playhead in a recording, in seconds."},
+		{"range", nil, "The visible part of a recording's timeline in seconds, such as `1.5-2`."},
+	}
+}
