@@ -118,9 +118,9 @@ func (s *State) queue(e *trace.Event) {
 		s.raise(k, e)
 	case trace.QueueFetch:
 		k.Adds++
-		h := heap{of: s.Heap}
+		h := heap{of: s.Heap, index: s.heapIndex}
 		h.take(e.Key)
-		s.Heap = h.of
+		s.Heap, s.heapIndex = h.of, h.index
 	case trace.QueueAdd:
 		k.Adds++
 		if k.due {
@@ -217,9 +217,9 @@ func (s *State) delay(e *trace.Event) {
 	case trace.HeapIgnored, trace.HeapNow:
 		return
 	}
-	h := heap{of: s.Heap}
+	h := heap{of: s.Heap, index: s.heapIndex}
 	h.apply(e)
-	s.Heap = h.of
+	s.Heap, s.heapIndex = h.of, h.index
 }
 
 func (s *State) limiter(e *trace.Event) {

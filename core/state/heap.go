@@ -17,6 +17,43 @@ import (
 type heap struct {
 	of    []Wait
 	swaps *[][2]int // notes every exchange of places; nil notes none
+	// index maps keys to their positions in of. It is nil until a large heap is searched.
+	index map[trace.ID]int
+}
+
+// maxScanned is the length up to which a linear search is cheaper than an index.
+const maxScanned = 64
+
+// find returns the position of key, or -1. It builds the index if that saves a long scan.
+func (h *heap) find(key trace.ID) int {
+	if h.index == nil && len(h.of) > maxScanned && h.of[0].Key != key {
+		h.index = make(map[trace.ID]int, len(h.of))
+		for i := range h.of {
+			h.placed(i)
+		}
+	}
+	return h.position(key)
+}
+
+// position is find without side effects.
+func (h *heap) position(key trace.ID) int {
+	if len(h.index) == len(h.of) { // the index is smaller if a trace adds a key twice
+		i, ok := h.index[key]
+		if !ok {
+			return -1
+		}
+		if h.of[i].Key == key {
+			return i
+		}
+	}
+	return slices.IndexFunc(h.of, func(w Wait) bool { return w.Key == key })
+}
+
+// placed records the position of the entry at i.
+func (h *heap) placed(i int) {
+	if h.index != nil {
+		h.index[h.of[i].Key] = i
+	}
 }
 
 // apply carries out what e does to the heap.
@@ -24,10 +61,11 @@ func (h *heap) apply(e *trace.Event) {
 	w := Wait{Key: e.Key, Due: e.Due(), Since: e.At, Order: e.Order()}
 	if e.Op == trace.HeapAdd {
 		h.of = append(h.of, w)
+		h.placed(len(h.of) - 1)
 		h.up(len(h.of) - 1)
 		return
 	}
-	at := slices.IndexFunc(h.of, func(w Wait) bool { return w.Key == e.Key })
+	at := h.find(e.Key)
 	switch {
 	case at < 0:
 	case e.Op == trace.HeapEarlier:
@@ -40,7 +78,7 @@ func (h *heap) apply(e *trace.Event) {
 
 // take removes the entry of a key that does not wait any more.
 func (h *heap) take(key trace.ID) {
-	if at := slices.IndexFunc(h.of, func(w Wait) bool { return w.Key == key }); at >= 0 {
+	if at := h.find(key); at >= 0 {
 		h.remove(at)
 	}
 }
@@ -56,6 +94,8 @@ func (s *State) Swaps(e trace.Event) (swaps [][2]int) {
 
 func (h *heap) swap(i, j int) {
 	h.of[i], h.of[j] = h.of[j], h.of[i]
+	h.placed(i)
+	h.placed(j)
 	if h.swaps != nil {
 		*h.swaps = append(*h.swaps, [2]int{i, j})
 	}
@@ -110,5 +150,6 @@ func (h *heap) remove(i int) {
 			h.up(i)
 		}
 	}
+	delete(h.index, h.of[n].Key)
 	h.of = h.of[:n]
 }

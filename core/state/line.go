@@ -34,7 +34,7 @@ func (s *State) enter(k *Key) {
 
 // leave takes the first place of a key out of the line.
 func (s *State) leave(id trace.ID) {
-	switch at := slices.Index(s.Queue, id); {
+	switch at := s.queuePosition(id); {
 	case at == 0, at < 0 && len(s.Queue) > 0:
 		s.Queue = s.Queue[1:]
 	case at > 0:
@@ -42,11 +42,29 @@ func (s *State) leave(id trace.ID) {
 	}
 }
 
+// queuePosition returns the first position of a key in the queue, or -1.
+func (s *State) queuePosition(id trace.ID) int {
+	// A priority queue is sorted and has no duplicates.
+	if k := s.Look(id); k != nil && len(s.Queue) > maxScanned && s.Queue[0] != id && s.Priorities() {
+		at := sort.Search(len(s.Queue), func(i int) bool {
+			other := s.Look(s.Queue[i])
+			return other == nil || !s.ahead(other, k)
+		})
+		if at < len(s.Queue) && s.Queue[at] == id {
+			return at
+		}
+	}
+	return slices.Index(s.Queue, id)
+}
+
 // raise gives the entry of a key a higher priority and the last turn of its class.
 func (s *State) raise(k *Key, e *trace.Event) {
+	queued := e.After&trace.Queued != 0
+	if queued {
+		s.leave(e.Key) // found by its old priority
+	}
 	k.Priority, k.turn = e.Priority(), e.Seq
-	if e.After&trace.Queued != 0 {
-		s.leave(e.Key)
+	if queued {
 		s.enter(k)
 	}
 }

@@ -68,3 +68,61 @@ func BenchmarkStoreThenDelete(b *testing.B) {
 		}
 	}
 }
+
+func TestLargeHeapLookupsMatchAScan(t *testing.T) {
+	for _, duplicates := range []bool{false, true} {
+		random, s := rand.New(rand.NewPCG(1, 0)), New(trace.New(0))
+		for n := range 5000 {
+			key := trace.ID(random.IntN(300))
+			want := slices.IndexFunc(s.Heap, func(w Wait) bool { return w.Key == key })
+			if got, ok := s.Waiting(key); ok != (want >= 0) || ok && got != s.Heap[want] {
+				t.Fatalf("event %d: Waiting(%d) = %v, %v; want entry %d", n, key, got, ok, want)
+			}
+			op := []trace.Op{trace.HeapEarlier, trace.HeapDue, trace.QueueFetch}[n%3]
+			if want < 0 || duplicates && n%200 == 0 {
+				op = trace.HeapAdd
+			}
+			s.Apply(trace.Event{Op: op, Key: key, A: random.Int64N(1000)})
+			if n%100 == 0 {
+				s.Clone().Apply(trace.Event{Op: trace.HeapDue, Key: key})
+			}
+		}
+		if !duplicates && len(s.heapIndex) != len(s.Heap) {
+			t.Errorf("%d of %d entries are indexed", len(s.heapIndex), len(s.Heap))
+		}
+	}
+}
+
+func TestRaisingKeysInALongQueue(t *testing.T) {
+	rec := trace.New(0)
+	rec.AddPart("queue", trace.PriorityKind)
+	s := New(rec)
+	for key := range trace.ID(300) {
+		s.Apply(trace.Event{Seq: s.Seq + 1, Op: trace.QueueAdd, Key: key, After: trace.Queued | trace.Dirty})
+	}
+	var want []trace.ID
+	for _, key := range rand.New(rand.NewPCG(1, 0)).Perm(300) {
+		want = append(want, trace.ID(key))
+		s.Apply(trace.Event{Seq: s.Seq + 1, Op: trace.QueueRaise, Key: trace.ID(key), A: 1, Before: trace.Queued | trace.Dirty, After: trace.Queued | trace.Dirty})
+	}
+	if !slices.Equal(s.Queue, want) {
+		t.Errorf("the queue is %v, want %v", s.Queue, want)
+	}
+}
+
+func BenchmarkDelayThenRemove(b *testing.B) {
+	for _, n := range []int{2500, 10_000, 50_000} {
+		b.Run(strconv.Itoa(n), func(b *testing.B) {
+			keys := rand.New(rand.NewPCG(1, 0)).Perm(n)
+			for b.Loop() {
+				s := New(trace.New(0))
+				for key := range n {
+					s.Apply(trace.Event{Op: trace.HeapAdd, Key: trace.ID(key)})
+				}
+				for _, key := range keys {
+					s.Apply(trace.Event{Op: trace.HeapDue, Key: trace.ID(key)})
+				}
+			}
+		})
+	}
+}

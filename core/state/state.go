@@ -58,7 +58,8 @@ type State struct {
 	index map[trace.ID]int
 	names *names
 
-	postings positions[string] // of Index, by name
+	postings  positions[string] // of Index, by name
+	heapIndex map[trace.ID]int  // see heap.index; a clone builds its own
 }
 
 // Key is one key of the work queue.
@@ -350,10 +351,9 @@ func (s *State) place(id trace.ID) (i int, ok bool) {
 
 // Waiting returns the heap entry of the key; false when it does not wait.
 func (s *State) Waiting(id trace.ID) (Wait, bool) {
-	for _, w := range s.Heap {
-		if w.Key == id {
-			return w, true
-		}
+	h := heap{of: s.Heap, index: s.heapIndex}
+	if i := h.position(id); i >= 0 {
+		return s.Heap[i], true
 	}
 	return Wait{}, false
 }
@@ -409,6 +409,7 @@ func (h *Shelf) clone() Shelf { return Shelf{Items: slices.Clone(h.Items), place
 // Clone returns a copy that shares nothing that changes.
 func (s *State) Clone() *State {
 	c := *s
+	c.heapIndex = nil
 	c.Keys, c.Queue, c.Heap = slices.Clone(s.Keys), slices.Clone(s.Queue), slices.Clone(s.Heap)
 	c.FIFO.Tape, c.FIFO.Out = slices.Clone(s.FIFO.Tape), slices.Clone(s.FIFO.Out)
 	c.FIFO.Trays, c.FIFO.keys = slices.Clone(s.FIFO.Trays), s.FIFO.keys.clone()
