@@ -17,7 +17,7 @@ type Event struct {
 	Op     Op
 	Before uint8 // membership bits of Key before the op, or flags of the op, or half a code
 	After  uint8 // the same after it
-	Flag   uint8 // First
+	Flag   uint8 // First, Restated
 }
 
 // First marks the first event of a transition: one call into one machine. A fold of the

@@ -30,6 +30,9 @@ func (l *Live) Named(text string) {
 func (l *Live) Object(ids ...ID) {
 	for _, id := range ids {
 		l.objects[id] = true
+		if m := l.rec.Meta(id); m != (Meta{}) {
+			l.Text(m.OwnerKind, m.OwnerName, m.OwnerUID)
+		}
 	}
 }
 
@@ -49,6 +52,9 @@ func (l *Live) Has(text ID) bool { return l.texts[text] }
 func (l *Live) event(e Event) {
 	l.Text(e.Key, e.Val)
 	l.Object(e.Val)
+	if e.Op == WriteDone {
+		l.Text(ID(e.B))
+	}
 	if e.Op.Lists() {
 		l.List(l.rec.Refs(&e))
 	}
@@ -66,10 +72,13 @@ func (l *Live) From(seq uint64) {
 func (r *Recorder) Forget(seq uint64, live *Live) {
 	r.floor = max(r.floor, min(seq, r.next))
 	live.From(r.floor)
+	diffs := map[ID]bool{}
 	arena := r.arenaBase + int64(len(r.arena))
 	for s := r.Oldest(); s < r.next; s++ {
 		if e := r.Event(s); e.Op.Lists() {
 			arena = min(arena, e.A)
+		} else if e.Op == ObjectDiff {
+			diffs[ID(e.A)] = true
 		}
 	}
 	if drop := arena - r.arenaBase; drop > 0 {
@@ -81,6 +90,10 @@ func (r *Recorder) Forget(seq uint64, live *Live) {
 		}
 	})
 	r.objects.sweep(live.objects, nil)
+	r.diffs.sweep(diffs, nil)
+	if r.metas.len() > 0 {
+		r.metas.sweep(live.objects, nil)
+	}
 }
 
 // Size is how many texts, objects and list entries are kept.

@@ -282,20 +282,10 @@ var opInfos = [...]Info{
 var _ [NumOps]Info = opInfos
 
 // Info returns the row of op.
-func (op Op) Info() Info {
-	if op >= ops {
-		return Info{Name: "unknown"}
-	}
-	return opInfos[op]
-}
+func (op Op) Info() Info { return *op.info() }
 
 // String is the op's name, such as "queue.add".
-func (op Op) String() string {
-	if op >= ops {
-		return "unknown"
-	}
-	return opInfos[op].Name
-}
+func (op Op) String() string { return op.info().Name }
 
 // Group is the group of op; NoGroup of one that nobody knows.
 func (op Op) Group() Group { return quick[op].group }

@@ -1,5 +1,7 @@
 package trace
 
+import "iter"
+
 // Recorder keeps the last events of one world, and the texts, objects and lists they name.
 // It belongs to one lock: shells set At and Actor, and call into machines, under it.
 // The zero value is not ready; use New.
@@ -8,8 +10,14 @@ type Recorder struct {
 	At int64
 	// Actor stamps the next events; see ActorID.
 	Actor uint16
+	// Cause and Site stamp the next events, until you set them back to 0; see CauseOf and SiteOf.
+	Cause uint64
+	Site  ID
+	// Process describes the recorded program.
+	Process Process
 
-	ring    []Event // power of two, or growing when unbounded
+	ring    []Event             // power of two, or growing to eventPage when unbounded
+	pages   []*[eventPage]Event // the later events when unbounded, so that growing never copies them
 	mask    uint64
 	next    uint64 // Seq of the next event
 	first   bool
@@ -23,7 +31,12 @@ type Recorder struct {
 
 	floor     uint64 // events before it were forgotten
 	arenaBase int64  // offset of arena[0]
+
+	topology
+	details
 }
+
+const eventPage = 1 << 12
 
 // Part is a component that emits events. Its kind says how to replay them. Names can repeat, for
 // example after a restart.
@@ -169,10 +182,36 @@ func (r *Recorder) Oldest() uint64 {
 
 // Event returns the event with that Seq, which must be kept.
 func (r *Recorder) Event(seq uint64) Event {
-	if r.mask == 0 {
-		return r.ring[seq-1]
+	return *r.event(seq)
+}
+
+func (r *Recorder) event(seq uint64) *Event {
+	switch {
+	case r.mask != 0:
+		return &r.ring[seq&r.mask]
+	case seq <= eventPage:
+		return &r.ring[seq-1]
 	}
-	return r.ring[seq&r.mask]
+	return &r.pages[(seq-1)/eventPage-1][(seq-1)%eventPage]
+}
+
+// Range iterates over the kept events with from ≤ Seq ≤ to, without copying the log.
+func (r *Recorder) Range(from, to uint64) iter.Seq[Event] {
+	return func(yield func(Event) bool) {
+		for seq, last := max(from, r.Oldest()), min(to, r.Len()); seq <= last; seq++ {
+			if !yield(*r.event(seq)) {
+				return
+			}
+		}
+	}
+}
+
+// Append records e with its own time, actor and flags, and returns the Seq that it gets.
+func (r *Recorder) Append(e Event) uint64 {
+	place := r.slot()
+	e.Seq = place.Seq
+	*place = e
+	return e.Seq
 }
 
 // Since returns the kept events with Seq ≥ from, oldest first, in a new slice.
@@ -195,8 +234,7 @@ func (r *Recorder) Begin() { r.first = true }
 func (r *Recorder) slot() *Event {
 	var e *Event
 	if r.mask == 0 {
-		r.ring = append(r.ring, Event{})
-		e = &r.ring[len(r.ring)-1]
+		e = r.grow()
 	} else {
 		e = &r.ring[r.next&r.mask]
 		*e = Event{}
@@ -206,7 +244,20 @@ func (r *Recorder) slot() *Event {
 		e.Flag, r.first = First, false
 	}
 	r.next++
+	if r.detailed || r.Cause != 0 || r.Site != 0 {
+		r.Link(e.Seq, r.Cause, r.Site)
+	}
 	return e
+}
+
+// grow returns the zeroed place of the next event of an unbounded recorder.
+func (r *Recorder) grow() *Event {
+	if r.next <= eventPage {
+		r.ring = append(r.ring, Event{})
+	} else if r.next%eventPage == 1 {
+		r.pages = append(r.pages, new([eventPage]Event))
+	}
+	return r.event(r.next)
 }
 
 // Tap is what a machine emits into. The zero Tap is silent.

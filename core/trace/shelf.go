@@ -14,6 +14,18 @@ func (s *shelf[T]) add(v T) ID {
 	return s.base + ID(len(s.recent)-1)
 }
 
+// set stores v under id, and zero values under any unused numbers below it.
+func (s *shelf[T]) set(id ID, v T) {
+	if id < s.base {
+		s.old[id] = v
+		return
+	}
+	for ID(len(s.recent)) <= id-s.base {
+		s.add(*new(T))
+	}
+	s.recent[id-s.base] = v
+}
+
 func (s *shelf[T]) at(id ID) (v T, ok bool) {
 	if i := id - s.base; id >= s.base {
 		if int(i) < len(s.recent) {

@@ -57,7 +57,33 @@ func (r *Recorder) AppendText(b []byte, e Event) []byte {
 		}
 		l.field("objects", strings.Join(objects, ","))
 	}
+	l.details(r, &e)
 	return l.b
+}
+
+// details prints what the side tables of format 2 hold for e.
+func (l *line) details(r *Recorder, e *Event) {
+	switch {
+	case e.Op == WriteDone && e.B != 0:
+		l.field("error", r.Text(ID(e.B)))
+	case e.Op == ObjectDiff:
+		diff := r.Diff(e.A)
+		for _, c := range diff.Changes {
+			l.field("changed", c.String())
+		}
+		if diff.Incomplete != "" {
+			l.field("incomplete", diff.Incomplete)
+		}
+	}
+	if e.Flag&Restated != 0 {
+		l.field("restated", "true")
+	}
+	if cause := r.CauseOf(e.Seq); cause != 0 {
+		l.field("cause", strconv.FormatUint(cause, 10))
+	}
+	if frames := r.Frames(r.SiteOf(e.Seq)); len(frames) > 0 {
+		l.field("site", frames[0].File+":"+strconv.Itoa(frames[0].Line))
+	}
 }
 
 // WriteText prints all kept events, a line each.
@@ -107,7 +133,7 @@ func (l *line) numbers(e Event, info *Info) {
 
 func (l *line) number(e *Event, name string, n int64) {
 	switch name {
-	case "":
+	case "", "diff", "error":
 		return
 	case "page":
 		if n == 0 { // all in one
@@ -131,7 +157,9 @@ func (l *line) flags(e Event, info *Info) {
 		l.field("call", noteNames[e.Before])
 	}
 	l.set(e.After, info.After)
-	if info.Before != "call" {
+	if verb := e.Verb(); verb != "" {
+		l.field(info.Before, verb)
+	} else if info.Before != "call" {
 		l.set(e.Before, info.Before)
 	}
 }
