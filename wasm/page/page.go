@@ -34,6 +34,7 @@ type Page struct {
 	host Host
 	ctx  app.Context
 
+	viewer    viewerHost
 	stage     Stage
 	motion    animation
 	timers    timers
@@ -247,6 +248,8 @@ func (p *Page) top() app.UI {
 		if where = p.T("page.play"); p.Head != nil && p.Head.Base != nil {
 			where = p.part(p.Head.Base)
 		}
+	case p.Hash.Page == "controller":
+		where = p.viewer.status
 	case p.Hash.Page == "edit":
 		where = p.T("page.edit")
 	case p.Hash.Page == "live":
@@ -274,6 +277,7 @@ func (p *Page) top() app.UI {
 			app.Span().Class("far").Body(nav("course", p.T("page.lessons"))),
 			app.Span().Class("far").Body(nav("play", p.T("page.playground"))),
 			app.Span().Class("far").Body(nav("live", p.T("page.live"))),
+			app.Span().Class("far").Body(nav("controller", p.T("viewer.title"))),
 			p.shareButton(),
 			app.Button().Type("button").DataSet("act", "lang").Lang(next).Text(other).OnClick(p.on(player.Language{To: next})),
 			app.Button().Type("button").DataSet("act", "theme").Text(p.T("page.theme")).Title(p.T("page.theme."+orAuto(p.Hash.Theme))).OnClick(p.on(player.NextTheme{})),

@@ -22,6 +22,8 @@ func (p *Page) tabTitle() string {
 		name = p.File.Name
 	case page == "edit", page == "live":
 		name = p.T("page." + page)
+	case page == "controller":
+		name = p.T("viewer.title")
 	case page == "quiz":
 		name = p.QuizTitle(p.Hash.Of)
 	case page == "language":

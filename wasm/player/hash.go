@@ -55,10 +55,12 @@ type Hash struct {
 	// StepID, FromID and ToID are step ids that take the place of Step, Frame.From and Frame.To.
 	// Parse sets them only for a scenario file; it resolves the ids of a built-in lesson itself.
 	StepID, FromID, ToID string
+
+	Viewer viewerLink // the recording viewer's selection
 }
 
 var (
-	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace"}
+	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller"}
 	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
 	engines  = append([]string{"", "workqueue"}, sim.Engines()...)
 	queues   = append([]string{""}, sim.Queues()...)
@@ -124,6 +126,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Page = "play"
 	}
 	one("p", pages, &h.Page)
+	h.Viewer = parseViewerLink(h.Page, values)
 	one("of", ofs(h.Page), &h.Of)
 	one("view", views, &h.View)
 	one("engine", engines, &h.Engine)
@@ -321,6 +324,7 @@ func (h Hash) String() string {
 	}
 	put("lang", h.Lang)
 	put("theme", h.Theme)
+	h.Viewer.Each(put)
 	if endsLikeSentence(last) {
 		parts = append(parts, "")
 	}

@@ -59,9 +59,10 @@ func Params() []Param {
 		}
 		all = append(all, Param{k.name, values, framed[k.name]})
 	}
-	return append(all,
+	all = append(all,
 		Param{"lang", append([]string{"auto"}, some(langs)...), "The language."},
 		Param{"theme", append([]string{"auto"}, some(themes)...), "The color theme; `hc` is high contrast."})
+	return append(all, viewerParams()...)
 }
 
 // framed says what the parameters of Frame mean.
