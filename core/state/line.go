@@ -35,7 +35,7 @@ func (s *State) enter(k *Key) {
 // leave takes the first place of a key out of the line.
 func (s *State) leave(id trace.ID) {
 	switch at := s.queuePosition(id); {
-	case at == 0, at < 0 && len(s.Queue) > 0:
+	case at == 0, at < 0 && len(s.Queue) > 0 && !s.Walked(trace.Gap): // a gap may have lost the Add
 		s.Queue = s.Queue[1:]
 	case at > 0:
 		s.Queue = removeAt(s.Queue, at)
