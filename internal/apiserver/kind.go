@@ -60,3 +60,21 @@ func (k Kind) changesGeneration(path string) bool {
 	}
 	return k.Generation && !strings.HasPrefix(path, "metadata.") && !strings.HasPrefix(path, StatusPrefix)
 }
+
+// statusUpdate returns the result of sending an object to the status subresource. A custom resource
+// ignores everything but the status. Built-in kinds ignore the spec and accept most metadata.
+func (k Kind) statusUpdate(old, sent *Object) *Object {
+	o := old.withSection(StatusPrefix, sent)
+	if k.Custom() {
+		return o
+	}
+	o = o.withSection(AnnotationPrefix, sent)
+	o.Finalizers = sent.Finalizers
+	if k.Name != "Deployment" {
+		o = o.withSection(LabelPrefix, sent)
+	}
+	if k.Name != "Pod" {
+		o.Owners = sent.Owners
+	}
+	return o
+}

@@ -116,9 +116,10 @@ func (o *Object) Without(path string) *Object {
 	return o.splice(i, i)
 }
 
-func (o *Object) withStatus(status []Field) *Object {
-	from, to := o.span(StatusPrefix)
-	return o.splice(from, to, status...)
+// withSection returns a copy of o whose fields under prefix are those of source.
+func (o *Object) withSection(prefix string, source *Object) *Object {
+	from, to := o.span(prefix)
+	return o.splice(from, to, source.Under(prefix)...)
 }
 
 // HasFinalizer reports whether o lists the finalizer.

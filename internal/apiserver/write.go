@@ -57,7 +57,7 @@ func (s *Server) Create(o *Object) Response {
 	if s.objects.get(o) != nil {
 		return Response{Code: 409, Reason: AlreadyExists, Message: describe(o) + " already exists"}
 	}
-	o = o.withStatus(nil)
+	o = o.splice(o.span(StatusPrefix))
 	for o.Name == "" || s.objects.get(o) != nil {
 		s.generated++
 		o.Name = o.GenerateName + strconv.Itoa(s.generated)
@@ -73,7 +73,8 @@ func (s *Server) Create(o *Object) Response {
 // Update replaces everything but the status. o.RV and o.UID are preconditions if they are set.
 func (s *Server) Update(o *Object) Response { return s.update(o, false) }
 
-// UpdateStatus replaces the status, with the same preconditions as Update.
+// UpdateStatus replaces the status, with the same preconditions as Update. For built-in kinds it
+// also replaces most metadata.
 func (s *Server) UpdateStatus(o *Object) Response { return s.update(o, true) }
 
 // Patch applies the difference between base and modified to the stored object, as a merge patch
@@ -122,6 +123,13 @@ func (s *Server) patch(base, modified *Object, lock, status bool) Response {
 func (s *Server) update(sent *Object, status bool) Response {
 	kind, old := KindOf(sent.Kind), s.objects.get(sent)
 	switch {
+	case old == nil && kind.Name == "Service" && sent.UID != "":
+		// An update can create a Service, so a missing Service fails the UID precondition instead.
+		return conflict(sent, "the object has been deleted")
+	case old == nil && kind.Name == "Service":
+		fresh := *sent
+		fresh.RV = 0
+		return s.Create(&fresh)
 	case old == nil, status && !kind.Status:
 		return notFound(sent)
 	case sent.UID != "" && sent.UID != old.UID:
@@ -134,9 +142,9 @@ func (s *Server) update(sent *Object, status bool) Response {
 
 	var o *Object
 	if status {
-		o = old.withStatus(sent.Under(StatusPrefix))
+		o = kind.statusUpdate(old, sent)
 	} else {
-		o = sent.withStatus(old.Under(StatusPrefix))
+		o = sent.withSection(StatusPrefix, old)
 	}
 	o.UID, o.RV, o.Generation, o.Deleting = old.UID, old.RV, old.Generation, old.Deleting
 	if cause := validateOwners(o); cause != "" {
@@ -151,7 +159,7 @@ func (s *Server) update(sent *Object, status bool) Response {
 	if len(changed) == 0 && o.GenerateName == old.GenerateName {
 		return Response{Code: 200, Object: old}
 	}
-	if slices.ContainsFunc(changed, kind.changesGeneration) {
+	if !status && slices.ContainsFunc(changed, kind.changesGeneration) {
 		o.Generation++
 	}
 	if o.Deleting && len(o.Finalizers) == 0 {
