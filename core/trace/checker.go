@@ -36,11 +36,14 @@ type Violation struct {
 
 // Checker holds the promises over a stream of events. Give it every event in order, from
 // the first; one that starts later sees no false alarm but misses what it has not seen.
+// After a Gap it checks only the order of the affected components' events.
 // The zero value is not ready; use NewChecker.
 type Checker struct {
 	rec    *Recorder
 	next   uint64
 	last   Event
+	times  []int64 // by component: queues that were drained in turn are not interleaved
+	lossy  []bool  // by component: events were lost, so the bookkeeping below would raise false alarms
 	bits   map[place]uint8
 	waits  map[place]bool  // in a queue with priorities
 	trays  map[place]int64 // classic: deltas a key; tape: in Key 0
@@ -89,10 +92,20 @@ func (c *Checker) broke(e Event, p Promise) {
 }
 
 func (c *Checker) check(e Event) {
-	if e.At < c.last.At || e.Seq <= c.last.Seq {
+	of := c.rec.ComponentOf(e.Part)
+	for len(c.times) <= int(of) {
+		c.times, c.lossy = append(c.times, 0), append(c.lossy, false)
+	}
+	if e.At < c.times[of] || e.Seq <= c.last.Seq {
 		c.broke(e, TimeAscends)
 	}
-	c.last = e
+	c.last, c.times[of] = e, e.At
+	if e.Op == Gap {
+		c.lossy[of] = true
+	}
+	if c.lossy[0] || c.lossy[of] || e.Flag&Restated != 0 {
+		return
+	}
 	switch e.Op.Group() {
 	case GroupQueue:
 		if e.Op.Bits() {

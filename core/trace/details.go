@@ -39,6 +39,9 @@ type Change struct {
 	Old     string   `json:"old,omitempty"`  // optional, like New
 	New     string   `json:"new,omitempty"`
 	Manager string   `json:"manager,omitempty"` // the field manager that now owns the path, if known
+	// OldHash and NewHash are optional salted hashes. They show whether a value returns, without revealing it.
+	OldHash string `json:"oldHash,omitempty"`
+	NewHash string `json:"newHash,omitempty"`
 }
 
 // String returns the path, such as status.conditions[type=Ready].reason or metadata.labels["a.io/b"].

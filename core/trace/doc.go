@@ -9,6 +9,9 @@
 // op is a constant and a row there, the machine that emits it below an anchor, a case where
 // State folds it, and a line in each catalog of web/locales; a test names what is missing.
 //
+// Format 2 adds several informers and controllers (Component, Edge), the ops in loop.go, and a cause
+// and a call site per event. A trace that uses none of these is written in format 1.
+//
 // Promises: events have ascending Seq; text is interned, so an Event holds no pointer;
 // the zero Tap is silent and costs one nil check; a bounded Recorder keeps the last events, at
 // least as many as it was made for, and Oldest says which is the first of them.

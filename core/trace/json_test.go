@@ -63,7 +63,7 @@ func TestReadJSONSaysWhatIsWrong(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{"", `trace: the file is empty: expected a header {"format":"informerscope-trace",…}`},
 		{`{"a":1}`, `trace: line 1: expected a header {"format":"informerscope-trace",…}`},
-		{`{"format":"informerscope-trace","version":9}`, `trace: unsupported format version 9; this release reads version 1`},
+		{`{"format":"informerscope-trace","version":9}`, `trace: unsupported format version 9; this release reads versions 1 and 2`},
 		{`{"format":"informerscope-trace","version":1,"from":7}`, `trace: the trace starts at event 7 and cannot be replayed without the earlier events; record with a larger buffer`},
 		{head + `{"seq":1,"op":"queue.ad"}`, `trace: line 2: unknown op "queue.ad": the trace may need a newer release of Informerscope`},
 		{head + `{"seq":2,"op":"queue.add"}`, `trace: line 2: event 2 follows event 0`},

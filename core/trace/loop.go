@@ -53,6 +53,8 @@ const (
 	// Annotation is a remark Val that changes no state, such as the branch that a script took or a
 	// limit that the recorder reached. The producer defines A and B.
 	Annotation
+	// Heartbeat says that the process was still running. It has no operands.
+	Heartbeat
 
 	loopOpsEnd
 )
@@ -96,6 +98,9 @@ const (
 	WriteGenerateName       // Key ends with the prefix of the name
 )
 
+// WriteFinalized, in After of WriteDone, says that the object is being deleted and has no finalizers left.
+const WriteFinalized uint8 = 1
+
 var (
 	methodNames = [...]string{"Add", "AddAfter", "AddRateLimited"}
 	verbNames   = [...]string{"", "create", "update", "patch", "apply", "delete", "deletecollection"}
@@ -125,11 +130,12 @@ var loopInfos = [loopOpsEnd - Gap]Info{
 	{Name: "cache.list", A: "count", B: "store", Val: "selector"},
 	{Name: "cache.wait", A: "over", Val: "error"},
 	{Name: "write.send", A: "rv", Val: "subresource", Before: "verb", After: "dryRun generateName"},
-	{Name: "write.done", A: "code", B: "error", Val: "object", Object: true},
+	{Name: "write.done", A: "code", B: "error", Val: "object", Object: true, After: "finalized"},
 	{Name: "expectation", A: "creations", B: "deletions", Val: "what"},
 	{Name: "stack", Val: "state"},
 	{Name: "reflector.error", A: "code", Val: "error"},
 	{Name: "annotation", A: "a", B: "b", Val: "text"},
+	{Name: "heartbeat"},
 }
 
 var unknownInfo = Info{Name: "unknown"}

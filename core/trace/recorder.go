@@ -1,6 +1,9 @@
 package trace
 
-import "iter"
+import (
+	"iter"
+	"time"
+)
 
 // Recorder keeps the last events of one world, and the texts, objects and lists they name.
 // It belongs to one lock: shells set At and Actor, and call into machines, under it.
@@ -31,6 +34,9 @@ type Recorder struct {
 
 	floor     uint64 // events before it were forgotten
 	arenaBase int64  // offset of arena[0]
+
+	clock func() int64 // see SetClock
+	epoch *time.Time   // see Align
 
 	topology
 	details
@@ -238,6 +244,9 @@ func (r *Recorder) slot() *Event {
 	} else {
 		e = &r.ring[r.next&r.mask]
 		*e = Event{}
+	}
+	if r.first && r.clock != nil {
+		r.At = max(r.At, r.clock())
 	}
 	e.Seq, e.At, e.Actor = r.next, r.At, r.Actor
 	if r.first {

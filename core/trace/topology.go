@@ -65,11 +65,12 @@ func (r *Recorder) Components() []Component {
 // AddPartTo registers a part of the component c and returns a Tap for it.
 func (r *Recorder) AddPartTo(c ComponentID, name, kind string) Tap {
 	tap := r.AddPart(name, kind)
-	r.assign(tap.part, c)
+	r.SetComponent(tap.part, c)
 	return tap
 }
 
-func (r *Recorder) assign(part uint16, c ComponentID) {
+// SetComponent moves a part, with its earlier events, to the component c.
+func (r *Recorder) SetComponent(part uint16, c ComponentID) {
 	if r.ComponentOf(part) == c {
 		return
 	}
@@ -147,13 +148,13 @@ func (r *Recorder) GroupQueues() {
 		switch {
 		case r.ComponentOf(part) != 0:
 		case p.isQueue():
-			r.assign(part, r.AddComponent(Component{Kind: ControllerComponent, Name: p.Name}))
+			r.SetComponent(part, r.AddComponent(Component{Kind: ControllerComponent, Name: p.Name}))
 		case p.Kind == "heap" || p.Kind == "limiter":
 			name, named := strings.CutSuffix(p.Name, "-"+p.Kind)
 			if !named {
 				name = "queue"
 			}
-			r.assign(part, r.ComponentOf(latest[name]))
+			r.SetComponent(part, r.ComponentOf(latest[name]))
 		}
 	}
 }

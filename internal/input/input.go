@@ -7,6 +7,7 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
 	"errors"
 	"io"
 	"strconv"
@@ -46,8 +47,9 @@ type File struct {
 	// BOM reports whether a byte order mark was removed.
 	BOM bool
 
-	kind kind
-	text *bufio.Reader
+	kind      kind
+	recording bool
+	text      *bufio.Reader
 }
 
 // Open identifies a file. Reading more than limit bytes after decompression fails.
@@ -76,6 +78,7 @@ func Open(r io.Reader, limit int) (*File, error) {
 	start := strings.TrimLeft(string(head), bom)
 	skipped, err := f.text.Discard(len(head) - len(start))
 	f.BOM, f.kind = skipped > 0, identify(start)
+	f.recording = f.kind == traceLines && formatVersion(start) > trace.Version
 	return f, err
 }
 
@@ -94,6 +97,23 @@ func utf16Order(b []byte) (order unicode.Endianness, ok bool) {
 // IsText reports whether the file can be a scenario or a translation. If not, Trace reads it or says
 // why it cannot.
 func (f *File) IsText() bool { return f.kind == plainText }
+
+// IsRecording reports whether the file is a trace in format 2 or later, which can have several
+// informers and controllers.
+func (f *File) IsRecording() bool { return f.recording }
+
+// Reader returns the decompressed UTF-8 content, for a trace.Decoder. Use it instead of Text or Trace.
+func (f *File) Reader() io.Reader { return f.text }
+
+// formatVersion returns the version in a trace's header, or 0 if the header is invalid.
+func formatVersion(head string) int {
+	var header struct{ Version int }
+	line, _, _ := strings.Cut(strings.TrimSpace(head), "\n")
+	if json.Unmarshal([]byte(line), &header) != nil {
+		return 0
+	}
+	return header.Version
+}
 
 // Text returns at most n bytes of a scenario or a translation.
 func (f *File) Text(n int) (string, error) {
