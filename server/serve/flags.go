@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/launch"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/room"
 )
@@ -163,5 +164,5 @@ func (f flags) opens(stdout io.Writer) bool {
 		return f.open
 	}
 	_, terminal := cli.Terminal(stdout)
-	return terminal && inSight(runtime.GOOS, os.Getenv)
+	return terminal && launch.OnDesktop(runtime.GOOS, os.Getenv)
 }

@@ -3,6 +3,8 @@ package serve
 import (
 	"bytes"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/launch"
 )
 
 // A browser that nobody would see is not started.
@@ -20,7 +22,7 @@ func TestABrowserIsStartedWhereItIsSeen(t *testing.T) {
 		{"darwin", map[string]string{"SSH_CONNECTION": "192.0.2.1 5 192.0.2.2 22"}, false},
 		{"windows", nil, true},
 	} {
-		if got := inSight(c.goos, func(name string) string { return c.env[name] }); got != c.want {
+		if got := launch.OnDesktop(c.goos, func(name string) string { return c.env[name] }); got != c.want {
 			t.Errorf("on %s with %v = %t, want %t", c.goos, c.env, got, c.want)
 		}
 	}

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/launch"
 )
 
 // noBrowser makes a PATH on which the opener is this script, or none, and returns where the script runs.
@@ -22,7 +24,7 @@ func noBrowser(t *testing.T, script string) (dir string) {
 	if script == "" {
 		return dir
 	}
-	if err := os.WriteFile(filepath.Join(dir, opener(runtime.GOOS)[0]), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, launch.Opener(runtime.GOOS)[0]), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	return dir

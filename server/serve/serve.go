@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/launch"
 	"github.com/informerscope/informerscope/internal/lessonfiles"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
@@ -189,9 +190,9 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	}
 	if f.opens(stdout) {
 		if token != "" || class != nil {
-			page, server.Handler = once(server.Handler, page)
+			page, server.Handler = launch.RedirectOnce(server.Handler, page)
 		}
-		openPage(origin+page, func(err error) { log.Info("could not start a browser; open the URL above", "err", err) })
+		launch.Browser(origin+page, func(err error) { log.Info("could not start a browser; open the URL above", "err", err) })
 	}
 	failed := make(chan error, len(listeners))
 	for _, l := range listeners {
