@@ -21,6 +21,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/informerscope/informerscope/server/gate"
+	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/upstream"
 )
 
@@ -30,6 +31,7 @@ func TestKubectlConventionsOnARealCluster(t *testing.T) {
 	for name, test := range map[string]func(*testing.T){
 		"resource names": r.testResourceNames, "discovery": r.testDiscovery, "requests": r.testRequests,
 		"late CRD": r.testLateCRD, "namespaced role": r.testNamespacedRole, "metadata only": r.testMetadataKinds,
+		"only namespaces": r.testOnlyNamespaces,
 	} {
 		t.Run(name, test)
 	}
@@ -255,6 +257,37 @@ func (r *realGate) testMetadataKinds(t *testing.T) {
 			if _, body := get(t, s, pods+path, "User-Agent: "+agent); !strings.Contains(body, `"kind":"`+kind+`"`) || strings.Contains(body, "in-the-spec") {
 				t.Errorf("GET pods%s as %s = %s, want metadata of kind %s", path, agent, body, kind)
 			}
+		}
+	}
+}
+
+func (r *realGate) testOnlyNamespaces(t *testing.T) {
+	for _, ns := range []string{"web", "web-dev", "payroll"} {
+		r.post(t, "/api/v1/namespaces", `{"metadata":{"name":"`+ns+`"}}`)
+		r.post(t, "/api/v1/namespaces/"+ns+"/configmaps", `{"metadata":{"name":"`+ns+`","labels":{"team":"`+ns+`"}}}`)
+	}
+	up, err := upstream.Load(upstream.Options{Kubeconfig: r.AdminKubeconfig, ResourceNames: []string{"cm"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := serve(t, gate.Config{Source: hub.New(t.Context(), up, nil).RestrictTo("web", "web-dev")})
+	proxy := client(t, &rest.Config{Host: s.url})
+	for selector, want := range map[string]string{"": "[web-dev web]", "team=web": "[web]", "team=payroll": "[]"} {
+		eventually(t, want, func() bool {
+			list, err := proxy.CoreV1().ConfigMaps("").List(t.Context(), metav1.ListOptions{LabelSelector: selector, Limit: 500})
+			if err != nil {
+				t.Fatal(err)
+			}
+			var names []string
+			for _, o := range list.Items {
+				names = append(names, o.Name)
+			}
+			return fmt.Sprint(names) == want
+		})
+	}
+	for _, path := range []string{"configmaps?watch=1", "namespaces/payroll/configmaps", "namespaces/payroll/configmaps/payroll"} {
+		if resp, body := get(t, s, "/api/v1/"+path); resp.StatusCode != 403 || !strings.Contains(body, "web, web-dev") {
+			t.Errorf("GET %s = %s, want a 403 that names the served namespaces", path, body)
 		}
 	}
 }

@@ -23,29 +23,48 @@ type madeList struct {
 
 // List implements gate.Source. Every list is one page, as an API server answers for resourceVersion 0.
 func (h *Hub) List(ctx context.Context, req gate.Request) (*gate.Body, error) {
+	if parts := h.perNamespace(req); parts != nil {
+		return h.listUnion(ctx, parts)
+	}
+	var body *gate.Body
+	err := h.withSnapshot(ctx, req, func(s snapshot, sel *selection, made *madeList) {
+		fresh := false
+		made.once.Do(func() {
+			s.objects = selected(s.objects, sel)
+			made.body, fresh = s.body(), true
+		})
+		h.counts.listed(fresh)
+		body = made.body
+	})
+	return body, err
+}
+
+// withSnapshot calls use, outside the lock, with all objects of the feed that serves req, the
+// request's selection, and the cache entry for its response.
+func (h *Hub) withSnapshot(ctx context.Context, req gate.Request, use func(snapshot, *selection, *madeList)) error {
 	f, err := h.follow(ctx, req)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer f.leave()
 	q := req.Query
 	sel, err := f.selection(req)
 	switch {
 	case err != nil:
-		return nil, err
+		return err
 	case q.Continue != "":
-		return nil, gate.ErrExpired // we gave no token
+		return gate.ErrExpired // we gave no token
 	}
 	if err := f.reach(ctx, q.ResourceVersion); err != nil {
-		return nil, err
+		return err
 	}
 	key := listKey{req.Namespace, q.LabelSelector, q.FieldSelector, q.View}
 	if err := f.hold(ctx); err != nil {
-		return nil, err
+		return err
 	}
 	if q.ResourceVersionMatch == "Exact" && number(q.ResourceVersion) != f.rv {
 		f.mu.Unlock()
-		return nil, gate.ErrExpired
+		return gate.ErrExpired
 	}
 	made := f.lists[key]
 	if made == nil {
@@ -57,13 +76,11 @@ func (h *Hub) List(ctx context.Context, req gate.Request) (*gate.Body, error) {
 			f.lists[key] = made
 		}
 	}
-	objects, rv, form, heard := f.objects, f.rv, f.formFor(req), f.heard
+	s := snapshot{f.objects, f.rv, f.formFor(req), q.View, f.heard}
 	f.lent = true
 	f.mu.Unlock()
-	fresh := false
-	made.once.Do(func() { made.body, fresh = snapshot{selected(objects, sel), rv, form, q.View, heard}.body(), true })
-	h.counts.listed(fresh)
-	return made.body, nil
+	use(s, sel, made)
+	return nil
 }
 
 // selection returns the objects that req selects within the feed's namespace.
@@ -96,6 +113,9 @@ func (f *feed) formFor(req gate.Request) Form {
 // Ready waits until req can be served from the cache. If the cache is not being updated,
 // stale says why.
 func (h *Hub) Ready(ctx context.Context, req gate.Request) (stale *gate.Problem, err error) {
+	if parts := h.perNamespace(req); parts != nil {
+		return h.allReady(ctx, parts)
+	}
 	f, err := h.follow(ctx, req)
 	if err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ func (h *Hub) Describe(r gate.Resource) (metav1.APIResource, bool) {
 	return metav1.APIResource{}, false
 }
 
-// restricted returns the collection that serves req under RestrictTo. A request cannot span
+// restricted returns the collection that serves req under RestrictTo. A watch cannot span
 // several namespaces, because their separate watches have no common event order.
 func (h *Hub) restricted(req gate.Request) (Collection, error) {
 	switch {
@@ -50,6 +50,9 @@ func (h *Hub) restricted(req gate.Request) (Collection, error) {
 	}
 	p := *gate.ErrNamespace
 	p.Text += ": " + strings.Join(h.namespaces, ", ")
+	if req.Namespace == "" {
+		p.Text += " (you can list them together, but you must watch each one separately)"
+	}
 	return Collection{}, &p
 }
 

@@ -106,7 +106,8 @@ func TestRestrictTo(t *testing.T) {
 		s.noMore(2, time.Time{}, "list", "watch")
 	})
 	withStack(t, setup{resources: "nodes,deployments", only: []string{"e", "d"}}, func(t *testing.T, s *stack) {
-		s.refused("/apis/apps/v1/deployments", gate.ErrNamespace)
+		s.refused("/apis/apps/v1/deployments?watch=1", gate.ErrNamespace)
+		s.refused("/apis/apps/v1/deployments?view=count", gate.ErrNamespace)
 		if info := s.info(); info.Start != (gate.Start{Resource: "apps/v1/deployments", Namespace: "e"}) || len(info.Namespaces) != 2 {
 			t.Errorf("info = %+v", info)
 		}
