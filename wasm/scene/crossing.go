@@ -90,6 +90,16 @@ func (c *canvas) miniCross(rect4) {
 		c.queueKeys(g)
 	}
 	c.title("processing").Fitted(g.proc.x1-12, g.proc.y1-10, 15, g.proc.w()-24, draw.End, draw.Text, c.Say(draw.Text2, 15, "stage.processing.short")...)
+	if c.nameW > 0 && g.rows[0].w() > 0 && len(c.s.Workers) > 0 && len(c.leftBehind()) == 0 {
+		c.workerRows(g)
+	} else {
+		c.miniHeld(g)
+	}
+	c.tellOver(g.told)
+}
+
+// miniHeld draws the keys of the processing set side by side.
+func (c *canvas) miniHeld(g *cross) {
 	x0, tw, gap := g.proc.x0+12, 56.0, 8.0
 	if g.proc.y1-g.dirty.y1 < 60 { // the name of processing stands beside the tokens
 		x0, tw, gap = g.proc.x0+8, 44, 4
@@ -127,7 +137,6 @@ func (c *canvas) miniCross(rect4) {
 		k, _ := c.s.Key(key)
 		put(key, k.Bits, true)
 	}
-	c.tellOver(g.told)
 }
 
 // miniDirty is the message of dirty where nothing else says what the numbers of the lanes are.

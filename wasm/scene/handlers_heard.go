@@ -46,7 +46,7 @@ func (c *canvas) noticeLane(box rect4) {
 		}
 		if n, where, ok := c.lastNote(&hs[i]); ok {
 			id := "note:" + c.s.Text(n.Key)
-			runs := noteRuns(n, c.name(n.Key))
+			runs := c.noteIn(n, 270)
 			if where != "" {
 				runs = append(runs, draw.Inked("  "+c.Msg(where), draw.Text2))
 			} else {
@@ -130,15 +130,15 @@ func (c *canvas) noteList(l *state.Listener, x, y float64, tall bool) {
 // hears lists the last most calls that l has handled in this step and the one in hand, then
 // what waits for it.
 func (c *canvas) hears(l *state.Listener, most int) (calls, waiting []heard) {
-	done := c.handled(l)
+	done, room := c.handled(l), min(c.width-170, 420)
 	for _, n := range done[max(0, len(done)-most):] {
-		calls = append(calls, heard{n.Key, append(noteRuns(n, c.name(n.Key)), draw.Inked("  "+c.Msg("stage.note.handled"), draw.Text2))})
+		calls = append(calls, heard{n.Key, append(c.noteIn(n, room), draw.Inked("  "+c.Msg("stage.note.handled"), draw.Text2))})
 	}
 	if l.Busy {
-		calls = append(calls, heard{l.Hand.Key, append([]draw.Run{draw.Inked("●  ", draw.Text2)}, noteRuns(l.Hand, c.name(l.Hand.Key))...)})
+		calls = append(calls, heard{l.Hand.Key, append([]draw.Run{draw.Inked("●  ", draw.Text2)}, c.noteIn(l.Hand, room)...)})
 	}
 	for i, n := range l.Pending[:min(len(l.Pending), mostHeard)] {
-		waiting = append(waiting, heard{n.Key, append([]draw.Run{draw.Inked(strconv.Itoa(i+1)+"  ", draw.Text2)}, noteRuns(n, c.name(n.Key))...)})
+		waiting = append(waiting, heard{n.Key, append([]draw.Run{draw.Inked(strconv.Itoa(i+1)+"  ", draw.Text2)}, c.noteIn(n, room)...)})
 	}
 	return calls, waiting
 }
@@ -297,6 +297,11 @@ func (c *canvas) storeLane(box rect4) {
 	name := noteName(n)
 	c.Plate(212, 425, 14, 0, draw.Start, draw.Bg, draw.Mono(name, 14))
 	objName := c.name(n.Key)
+	size := 0.0
+	if c.nameW > 0 { // the name goes above the objects, which show only their versions
+		c.tokenName(414, 388, 14, 236, objName, draw.Text, false)
+		objName, size = "", 13
+	}
 	c.Box(306, 400, 220, 40, 0, draw.Bg, draw.None, 0)
 	id := "note:" + c.s.Text(n.Key)
 	caption, args := "stage.note.add", []string{}
@@ -307,15 +312,17 @@ func (c *canvas) storeLane(box rect4) {
 		if n.Old == n.RV {
 			caption = "stage.note.same"
 		}
-		c.As("ghost:"+id, func() { c.object(312, 402, 96, 36, objName, draw.Int(n.Old), obj{ghost: true}) })
-		c.As(id, func() { c.object(420, 402, 96, 36, objName, draw.Int(n.RV), obj{}) })
+		c.As("ghost:"+id, func() { c.object(312, 402, 96, 36, objName, draw.Int(n.Old), obj{size: size, ghost: true}) })
+		c.As(id, func() { c.object(420, 402, 96, 36, objName, draw.Int(n.RV), obj{size: size}) })
 	case trace.NoteDelete:
 		if n.Flags&trace.NoteUnknown != 0 {
 			caption, args = "stage.note.delete", []string{"old", objName + "@" + draw.Int(n.RV)}
 		}
-		c.As(id, func() { c.object(366, 402, 96, 36, objName, draw.Int(n.RV), obj{edge: draw.Err, dash: true}) })
+		c.As(id, func() {
+			c.object(366, 402, 96, 36, objName, draw.Int(n.RV), obj{size: size, edge: draw.Err, dash: true})
+		})
 	default:
-		c.As(id, func() { c.object(366, 402, 96, 36, objName, draw.Int(n.RV), obj{}) })
+		c.As(id, func() { c.object(366, 402, 96, 36, objName, draw.Int(n.RV), obj{size: size}) })
 	}
 	if len(done) > 1 { // the last is drawn
 		c.Fitted(560, 416, 15, 316, draw.Start, draw.Text2, c.Say(draw.Text2, 15, "stage.note.many", "n", draw.Number(len(done)))...)

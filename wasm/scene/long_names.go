@@ -3,6 +3,7 @@ package scene
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -15,8 +16,12 @@ const (
 	longName    = 72.0  // a name wider than this is long, px
 	widestName  = 260.0 // tokens grow no further, px
 	namePadding = 22.0  // a token's width minus its name's, px
+	readable    = 116.0 // a one-line token this wide shows the workload and the replica, px
 	nameSample  = 64    // keys measured per list, to bound the cost of a frame
 )
+
+// separators divide a name into segments.
+const separators = "-./"
 
 // longNameWidth returns the token width that the longest sampled name needs, or 0 if all are short.
 func (c *canvas) longNameWidth() float64 {
@@ -68,7 +73,6 @@ func (g *cross) wideChips(n int, room float64) (forms [][3]float64) {
 // keeps the start, which names the workload, and the last segment, which identifies the replica.
 func nameLines(name string, room float64) (first, second string) {
 	fits := func(s string) bool { return draw.TextWidth(s, nameSize, true, false) <= room }
-	const separators = "-./"
 	head := []rune(name)
 	head = head[:min(len(head), int(room))] // no letter is narrower than a pixel
 	for len(head) > 1 && !fits(string(head)) {
@@ -94,10 +98,49 @@ func nameLines(name string, room float64) (first, second string) {
 func (c *canvas) tokenName(x, y, size, room float64, name string, ink draw.Ink, wrap bool) {
 	short, size := fitName(name, size, room)
 	if short == name || !wrap {
+		if c.nameW > 0 {
+			short = abbreviate(name, size, room+.01)
+		}
 		c.Words(x, y+size*.35, size, draw.Middle, ink, draw.Bold(short))
 		return
 	}
 	first, second := nameLines(name, room)
 	c.Words(x, y-2.5, nameSize, draw.Middle, ink, draw.Bold(first))
 	c.Words(x, y+10, nameSize, draw.Middle, ink, draw.Bold(second))
+}
+
+// abbreviate fits a bold name on one line of room px. It keeps the last segment and as much of the
+// start as possible.
+func abbreviate(name string, size, room float64) string {
+	const minHead = 3 // letters
+	width := func(s string) float64 { return draw.TextWidth(s, size, true, false) }
+	if i := strings.LastIndexAny(name, separators); i > 0 && width(name) > room {
+		head, tail := []rune(name[:i]), "…"+name[i+1:]
+		for n := min(len(head), int(room)); n >= minHead; n-- {
+			if short := string(head[:n]) + tail; width(short) <= room {
+				return short
+			}
+		}
+	}
+	return draw.Ellipsis(name, room, size, true, false)
+}
+
+// versioned returns name@rv, with rv in type of the given size. If a long name leaves no room for
+// rv, it returns only the name.
+func (c *canvas) versioned(name, rv string, size, room float64) []draw.Run {
+	runs := []draw.Run{draw.Bold(name), draw.Mono("@"+rv, size)}
+	if c.nameW == 0 || fitted(room, size+1, runs...) {
+		return runs
+	}
+	return []draw.Run{{Text: abbreviate(name, nameSize, room), Bold: true, Size: nameSize}}
+}
+
+// noteIn is noteRuns for a line of room px. A long name takes precedence over the resource versions.
+func (c *canvas) noteIn(n state.Note, room float64) []draw.Run {
+	runs := noteRuns(n, c.name(n.Key))
+	if c.nameW == 0 || draw.Width(runs, 13) <= room {
+		return runs
+	}
+	call, end := runs[0], draw.Mono(")", 13)
+	return []draw.Run{call, draw.Bold(abbreviate(c.name(n.Key), 13, room-draw.Width([]draw.Run{call, end}, 13))), end}
 }

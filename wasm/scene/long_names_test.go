@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -35,6 +37,63 @@ func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 			for i := range pods {
 				if got := drawn["key:"+pod(i)]; !strings.HasPrefix(got, "frontend") || !strings.HasSuffix(got, fmt.Sprint("xk2t", i)) {
 					t.Errorf("%d pods, layout %d, %q: %s is drawn as %q", pods, v.Layout, v.Plan, pod(i), got)
+				}
+			}
+		}
+	}
+}
+
+// busyCluster returns a state with pod names and long resource versions in every zone.
+func busyCluster(t *testing.T, engine, queue string, workers int) *state.State {
+	var names, objects, gets string
+	for i := range workers {
+		names += fmt.Sprint(" W", i+1)
+		gets += fmt.Sprint("W", i+1, " Get\n")
+	}
+	for i := range 10 {
+		objects += fmt.Sprintf(" POD%d@4821337%[1]d/n%d", i, i%2)
+	}
+	script := fmt.Sprintf("id: x\nengines: %s\nqueue: %s\nworkers:%s\nhandlers: h1=enqueue\nindexes: byNode=.spec.nodeName\nserver:%s\n\n"+
+		"start\nrun until idle\n%supdate POD9\nupdate POD1\nrun until idle\nupdate POD2\nreflector read\nupdate POD3\nreflector read\n",
+		engine, queue, names, objects, gets)
+	lesson, err := scenarios.Parse("x.iq", strings.ReplaceAll(script, "POD", "frontend-7d9f8c6b5-xk2t"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := lesson.Run(engine)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := state.New(run.Recorder)
+	for _, e := range run.Recorder.Since(1) {
+		s.Apply(e)
+	}
+	return s
+}
+
+func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
+	for engine, queue := range map[string]string{"atomic": "client-go", "classic": "priority"} {
+		for _, workers := range []int{3, 4, 8} {
+			s := busyCluster(t, engine, queue, workers)
+			for _, layout := range []scene.Layout{scene.Wide, scene.Live, scene.Embed, scene.Phone} {
+				for _, plan := range []string{scene.All, scene.Workqueue, scene.FIFO, scene.Store} {
+					drawn := map[string]string{}
+					for _, shape := range scene.Build(s, scene.View{Layout: layout, Plan: plan, Text: text.For("en").Text}) {
+						for _, r := range shape.Runs {
+							if strings.Contains(shape.ID, "frontend") {
+								drawn[shape.ID] += r.Text
+							}
+						}
+					}
+					if len(drawn) == 0 {
+						t.Errorf("layout %d, %s: no pod is drawn", layout, plan)
+					}
+					for id, got := range drawn {
+						version := strings.HasPrefix(got, "@482133") // under a shared name
+						if !version && (!strings.Contains(got, "fro") || !strings.Contains(got, "xk2t")) {
+							t.Errorf("%s queue, %d workers, layout %d, %s: %s is drawn as %q", queue, workers, layout, plan, id, got)
+						}
+					}
 				}
 			}
 		}

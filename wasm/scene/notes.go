@@ -58,7 +58,7 @@ func (c *canvas) failures(size float64) []draw.Run {
 		case len(list) == countedMost:
 			more++
 		default:
-			list = append(list, c.brief(k.ID, countedName, size)+" "+draw.Int(k.Failures))
+			list = append(list, c.brief(k.ID, max(countedName, min(c.nameW, 96)), size)+" "+draw.Int(k.Failures))
 		}
 	}
 	if more > 0 {

@@ -50,7 +50,8 @@ type cross struct {
 	gutter  float64    // how far their priorities reach
 	form    [3]float64 // of the tokens in them, see classForms
 
-	nameW, heldW float64 // widths of queued and held tokens with long names, see widened
+	nameW, heldW float64  // widths of queued and held tokens with long names, see widened
+	rows         [2]rect4 // room for workerRows on the lower and the upper floor
 }
 
 // caption is a line of text: its place, type and message.
@@ -89,7 +90,7 @@ type getWay struct {
 var crossWide = cross{dirty: rect4{0, 44, 840, 284}, proc: rect4{456, 120, 880, 470},
 	trough: rect4{40, 148, 432, 228}, ret: 104, rail: 188, slot0: 376, slotW: 112, slots: 3, tok: 64,
 	lanes: [2]float64{576, 744}, up: 196, low: 350, base: 424, ax: 64, door: 372,
-	small: 14, ruler: rect4{0, 344, 424, 416},
+	small: 14, ruler: rect4{0, 344, 424, 416}, rows: [2]rect4{{486, 294, 870, 440}, {486, 162, 832, 278}},
 	notes: []note{
 		{(*canvas).noteCalled, caption{x: 40, y: 26, size: 16, w: 800}},
 		{(*canvas).noteDirty, caption{88, 82, 18, 340, "stage.dirty"}},
@@ -111,7 +112,7 @@ var crossWide = cross{dirty: rect4{0, 44, 840, 284}, proc: rect4{456, 120, 880, 
 var crossPipe = cross{dirty: rect4{0, 220, 884, 352}, proc: rect4{648, 256, 920, 496},
 	trough: rect4{24, 266, 624, 318}, ret: 238, rail: 292, slot0: 578, slotW: 92, slots: 6, tok: 44,
 	lanes: [2]float64{720, 852}, up: 304, low: 392, base: 448, ax: 48, door: 580,
-	small: 14, ruler: rect4{24, 396, 612, 448},
+	small: 14, ruler: rect4{24, 396, 612, 448}, rows: [2]rect4{{674, 357, 916, 471}, {674, 281, 880, 349}},
 	notes: []note{
 		{(*canvas).noteDirty, caption{80, 249, 16, 400, "stage.dirty"}},
 		{(*canvas).noteQueue, caption{x: 72, y: 339, size: 15, w: 480}},
@@ -129,7 +130,7 @@ var crossPipe = cross{dirty: rect4{0, 220, 884, 352}, proc: rect4{648, 256, 920,
 var crossEmbed = cross{dirty: rect4{0, 26, 600, 150}, proc: rect4{320, 48, 624, 252},
 	trough: rect4{20, 66, 306, 120}, ret: 57, rail: 93, slot0: 268, slotW: 76, slots: 3, tok: 42,
 	lanes: [2]float64{396, 516}, up: 103, low: 178, base: 222, ax: 36, door: 264,
-	small: 14, ruler: rect4{14, 176, 290, 218},
+	small: 14, ruler: rect4{14, 176, 290, 218}, rows: [2]rect4{{346, 154, 620, 230}, {346, 75, 596, 147}},
 	notes: []note{
 		{(*canvas).noteCalled, caption{x: 14, y: 16, size: 15, w: 600}},
 		{(*canvas).noteDirty, caption{56, 47, 15, 240, "stage.dirty.short"}},
@@ -149,7 +150,7 @@ var crossEmbed = cross{dirty: rect4{0, 26, 600, 150}, proc: rect4{320, 48, 624, 
 var crossPhone = cross{dirty: rect4{0, 40, 346, 272}, proc: rect4{20, 176, 374, 440},
 	trough: rect4{12, 76, 334, 136}, ret: 70, rail: 106, slot0: 286, slotW: 84, slots: 3, tok: 48,
 	lanes: [2]float64{104, 252}, up: 228, low: 330, base: 402, ax: 28, door: 324,
-	small: 15,
+	small: 15, rows: [2]rect4{{28, 306, 350, 436}, {28, 182, 270, 268}},
 	notes: []note{
 		{(*canvas).noteCalledIfWell, caption{x: 12, y: 17, size: 16, w: 354}},
 		{(*canvas).noteDirty, caption{44, 64, 16, 280, "stage.dirty.short"}},
@@ -167,10 +168,10 @@ var crossPhone = cross{dirty: rect4{0, 40, 346, 272}, proc: rect4{20, 176, 374, 
 
 // crossMini and crossPhoneMini are the last part of the whole line, without lifts and ruler.
 var crossMini = cross{dirty: rect4{0, 104, 590, 206}, proc: rect4{430, 124, 624, 252}, trough: rect4{16, 138, 414, 186},
-	ret: 133, rail: 162, slot0: 372, slotW: 70, slots: 5, tok: 36, ax: 40, told: told{caption: caption{x: 2, y: 218, size: 13, w: 420}, apart: true}, tall: [2]float64{132, 200}, most: 3}
+	ret: 133, rail: 162, slot0: 372, slotW: 70, slots: 5, tok: 36, ax: 40, rows: [2]rect4{{436, 210, 620, 232}, {436, 130, 588, 204}}, told: told{caption: caption{x: 2, y: 218, size: 13, w: 420}, apart: true}, tall: [2]float64{132, 200}, most: 3}
 
 var crossPhoneMini = cross{dirty: rect4{0, 222, 346, 318}, proc: rect4{220, 240, 374, 382}, trough: rect4{12, 254, 208, 302},
-	ret: 249, rail: 278, slot0: 172, slotW: 64, slots: 2, tok: 36, ax: 36, told: told{caption{x: 2, y: 424, size: 14, w: 370}, true, true}, tall: [2]float64{250, 313}, most: 3}
+	ret: 249, rail: 278, slot0: 172, slotW: 64, slots: 2, tok: 36, ax: 36, rows: [2]rect4{{225, 322, 372, 361}, {225, 246, 346, 316}}, told: told{caption{x: 2, y: 424, size: 14, w: 370}, true, true}, tall: [2]float64{250, 313}, most: 3}
 
 // crossQuarter stands over a heap, at a quarter of its height.
 var crossQuarter = cross{dirty: rect4{0, 0, 424, 112}, proc: rect4{296, 36, 480, 152}, trough: rect4{24, 48, 280, 96},
@@ -179,7 +180,7 @@ var crossQuarter = cross{dirty: rect4{0, 0, 424, 112}, proc: rect4{296, 36, 480,
 var crossLive = cross{dirty: rect4{0, 40, 884, 284}, proc: rect4{560, 88, 920, 548},
 	trough: rect4{24, 96, 536, 244}, ret: 62, rail: 170, slot0: 480, slotW: 112, slots: 4, tok: 64,
 	lanes: [2]float64{660, 820}, up: 190, low: 384, base: 470, ax: 12, door: 500,
-	small: 14, ruler: rect4{4, 360, 540, 500},
+	small: 14, ruler: rect4{4, 360, 540, 500}, rows: [2]rect4{{588, 294, 912, 500}, {588, 130, 876, 278}},
 	notes: []note{
 		{(*canvas).noteRates, caption{32, 24, 16, 500, "stage.live.handlers"}},
 		{(*canvas).noteCounts, caption{}},
@@ -248,7 +249,7 @@ func (g *cross) queuePlaces(n int) (places []place, per int) {
 	for _, t3 := range append(g.wideChips(n, room), [][3]float64{{32, 77, 40}, {28, 76, 36}, {28, 68, 36}, {24, 60, 29}, {19, 50, 20.8}, {20, 46, 21.5}}...) {
 		h, w, pitch := t3[0], t3[1], t3[2]
 		rows, cols := int((t.h()-2)/pitch), int((room+chipGap)/(w+chipGap))
-		if rows < 1 || cols < 1 || n > rows*cols || n > MostNamed {
+		if rows < 1 || cols < 1 || n > rows*cols || n > MostNamed || g.nameW > 0 && h < ringToken && w <= 80 {
 			continue
 		}
 		rows = (n + cols - 1) / cols // as many as it takes, in the middle
@@ -260,6 +261,15 @@ func (g *cross) queuePlaces(n int) (places []place, per int) {
 		}
 		return places, 1
 	}
+	if g.nameW > 0 { // the next keys keep their names
+		const h, pitch = 20, 22.5
+		w, rows := min(g.nameW, max(readable, room/4)), min(n, int((t.h()-2)/pitch))
+		for i := range rows {
+			places = append(places, place{x1 - w/2, t.cy() + (float64(rows-1)/2-float64(i))*pitch, w, h, chip, i, 1})
+		}
+		x1, room = x1-w-10, room-w-10
+	}
+	named := len(places)
 	// Smaller squares before one square stands for several keys.
 	pitch, per := 6, 1
 	fit := func() int { return int((t.h()-10)/float64(pitch)) * int(room/float64(pitch)) }
@@ -272,8 +282,8 @@ func (g *cross) queuePlaces(n int) (places []place, per int) {
 	}
 	rows, side := int((t.h()-10)/float64(pitch)), float64(pitch-1)
 	top := t.cy() - float64(rows*pitch-1)/2
-	for i := 0; i < n; i += per {
-		k := i / per
+	for i := named; i < n; i += per {
+		k := (i - named) / per
 		places = append(places, place{x1 - float64((k/rows+1)*pitch) + side/2 + 5, top + float64(k%rows*pitch) + side/2, side, side, square, i, min(per, n-i)})
 	}
 	return places, per

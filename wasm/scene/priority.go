@@ -28,6 +28,13 @@ type class struct {
 // apart.
 var classForms = [][3]float64{{48, 78, 54}, {40, 72, 45}, {34, 72, 39}, {28, 68, 33}, {24, 60, 28}, {20, 52, 23}, {17, 48, 19}, {15, 44, 17}}
 
+// classForm returns classForms[i], wider if names are long.
+func (g *cross) classForm(i int) [3]float64 {
+	form := classForms[i]
+	form[1] = max(form[1], min(g.nameW, readable, g.trough.w()*.5))
+	return form
+}
+
 // classed is g with a trough of as many lanes as the line has priorities: g itself where it has one.
 func (c *canvas) classed(g *cross) *cross {
 	all := c.classes(g.most)
@@ -46,7 +53,7 @@ func (c *canvas) classed(g *cross) *cross {
 		top := l.add.path.Segs[0]
 		l.add = way{draw.From(top.X, top.Y).To(l.add.x, l.trough.y0-2), l.add.x, l.trough.y0 - 2, draw.Down}
 	}
-	l.form = classForms[len(classForms)-1]
+	l.form = g.classForm(len(classForms) - 1)
 	most := l.nameAll()
 	if word := c.Msg("form.priority"); len(g.notes) > 0 { // elsewhere the title has it
 		if l.word = word; l.nameAll() < most { // rather the names of keys
@@ -55,7 +62,7 @@ func (c *canvas) classed(g *cross) *cross {
 		}
 	}
 	for i := 0; i < len(classForms); i++ {
-		if l.form = classForms[i]; l.suits() {
+		if l.form = g.classForm(i); l.suits() {
 			break
 		}
 	}
@@ -63,6 +70,9 @@ func (c *canvas) classed(g *cross) *cross {
 	for i := range all { // the next ones to go have names, even so
 		if k := &all[i]; k.named < k.n {
 			k.named = min(k.n, int((l.room(k).w()*.5+chipGap)/(l.form[1]+chipGap)))
+			if g.nameW > 0 && l.room(k).w() >= l.form[1]+16 {
+				k.named = max(k.named, 1)
+			}
 		}
 	}
 	return &l
@@ -147,12 +157,14 @@ func (c *canvas) widen(g *cross) {
 		room = r.w()
 		if rows := int(r.h() / g.form[2]); k.named == k.n {
 			cols = max(cols, (k.n+rows-1)/rows)
+		} else if g.nameW > 0 { // the squares need room too
+			cols = max(cols, 2)
 		}
 		for _, id := range c.s.Queue[k.from : k.from+min(k.n, looked)] {
 			want = max(want, draw.TextWidth(c.name(id), chipType(g.form[0]), true, false))
 		}
 	}
-	want = min(want+2*shoulder(g.form[0])+barRoom(g.form[0])+8, most, math.Floor((room+chipGap)/float64(cols))-chipGap)
+	want = min(want+2*shoulder(g.form[0])+barRoom(g.form[0])+8, max(most, g.nameW), math.Floor((room+chipGap)/float64(cols))-chipGap)
 	g.form[1] = max(g.form[1], want)
 }
 

@@ -167,6 +167,9 @@ func fitName(name string, z, room float64) (string, float64) {
 
 // brief is a key's name at most width px wide, for captions.
 func (c *canvas) brief(id trace.ID, width, size float64) string {
+	if c.nameW > 0 {
+		return abbreviate(c.name(id), size, width)
+	}
 	return draw.Ellipsis(c.name(id), width, size, false, false)
 }
 
@@ -212,6 +215,13 @@ func (c *canvas) object(x, y, w, h float64, name, rv string, o obj) {
 	if rv != "" {
 		runs = append(runs, draw.Mono("@"+rv, z-1))
 	}
+	if c.nameW > 0 && name != "" && rv != "" && !fitted(w-16, z, runs...) {
+		if o.sub == "" {
+			c.tokenName(x+w/2, y+h/2-2, z, w-8, name, ink, h >= 32)
+			return
+		}
+		runs = c.versioned(name, rv, z-1, w-16)
+	}
 	ty := y + h/2 + z*.3 - 1
 	if o.sub != "" {
 		ty = y + z + 6
@@ -248,7 +258,7 @@ func (c *canvas) deltaCard(x, y, w, h float64, d state.Delta, out bool) {
 	case d.Type == trace.DeltaBookmark || d.Type == trace.DeltaReplacedAll:
 		second = []draw.Run{draw.Mono("rv "+d.RV, 14)}
 	case d.Key != 0:
-		second = []draw.Run{draw.Bold(c.name(d.Key)), draw.Mono("@"+d.RV, 14)}
+		second = c.versioned(c.name(d.Key), d.RV, 14, room-16*b2f(h < 32))
 		if d.Unknown {
 			first = []draw.Run{draw.Bold("✕ "), draw.Regular("DFSU")}
 		}

@@ -98,6 +98,7 @@ type canvas struct {
 
 	limiter string  // see limiterMessage
 	nameW   float64 // see longNameWidth
+	width   float64 // of the layout, px
 }
 
 func newCanvas(s *state.State, v *View) *canvas {
@@ -121,6 +122,7 @@ func newCanvas(s *state.State, v *View) *canvas {
 			c.names[s.Text(k.ID)]++
 		}
 	}
+	c.width, _ = v.Size()
 	c.nameW = c.longNameWidth()
 	c.plan = v.row().plan(c)
 	if g := c.plan.cross; g != nil {

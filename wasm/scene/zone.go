@@ -204,7 +204,8 @@ func (c *canvas) items(room rect4, prefix string, items []state.Item, minW, minH
 			if !fitted(cell.w()-16, style.size, draw.Bold(name), draw.Mono("@"+rv, style.size-1)) {
 				rv = ""
 				if c.recentFirst() { // its siblings may be out of sight, so keep both ends
-					name, style.size = fitName(name, style.size, cell.w()-17)
+					_, style.size = fitName(name, style.size, cell.w()-17)
+					name = abbreviate(name, style.size, cell.w()-16.5)
 				} else {
 					name = Apart(name, names, func(s string) bool { return fitted(cell.w()-16, style.size, draw.Bold(s)) })
 				}

@@ -208,6 +208,11 @@ func (c *canvas) tape(t rect4, lots []lot, tall bool) {
 		w = min(w, t.w()-38) // "+n" has its place beside one
 		fits = max(1, int((t.w()-36)/(w+gap)))
 	}
+	if c.nameW > 0 && len(lots) > 0 { // fewer deltas, with readable names
+		fits = min(len(lots), max(1, int((t.w()-44)/(readable+gap))))
+		room := t.w() - 12 - 32*b2f(fits < len(lots))
+		w = min(max(w, c.nameW+80), (room+gap)/float64(fits)-gap)
+	}
 	x := t.x1 - 6
 	for i, l := range lots {
 		if i == fits {
@@ -247,7 +252,7 @@ func (c *canvas) lot(r rect4, l lot, tall bool) {
 	foot := r.y1 - 4
 	if tall && r.h() >= 80 {
 		foot = r.y1 - 28
-		c.token(r.cx(), r.y1-10, 24, c.name(d.Key), tok{w: 56})
+		c.token(r.cx(), r.y1-10, 24, c.name(d.Key), tok{w: max(56, min(c.nameW, r.w()))})
 	}
 	c.Path(draw.From(r.x0-3, foot-12).V(foot).H(r.x1+3).V(foot-12), draw.Neutral, 2)
 	room, h := foot-r.y0-4, 46.0
@@ -270,7 +275,8 @@ func (c *canvas) lot(r rect4, l lot, tall bool) {
 
 // parcel is a ReplacedAll: one box with the objects of the list inside.
 func (c *canvas) parcel(r rect4, d state.Delta) {
-	if h := 40 + 33*math.Ceil(float64(len(d.List))/max(1, math.Floor((r.w()-7)/65))); h < r.h() { // no larger than what is in it
+	cellW := max(60, min(c.nameW, readable, r.w()/2))
+	if h := 40 + 33*math.Ceil(float64(len(d.List))/max(1, math.Floor((r.w()-7)/(cellW+5)))); h < r.h() { // no larger than what is in it
 		r.y0, r.y1 = r.cy()-h/2, r.cy()+h/2
 	}
 	c.Box(r.x0, r.y0, r.w(), r.h(), 3, draw.Panel, draw.Text, 2)
@@ -295,7 +301,7 @@ func (c *canvas) parcel(r rect4, d state.Delta) {
 		c.Fitted(r.x0+8, r.y0+17, 13, r.w()-16, draw.Start, draw.Text, runs...)
 		c.Line(r.x0, r.y0+23, r.x1, r.y0+23, draw.Text, 1.5)
 	}
-	cells, shown := grid(room, len(d.List), 60, 18, 80, 28, 5)
+	cells, shown := grid(room, len(d.List), max(60, min(cellW, room.w())), 18, max(80, c.nameW), 28, 5)
 	for i, cell := range cells {
 		if i == shown-1 && shown < len(d.List) {
 			c.Words(cell.x0+6, cell.cy()+5, 13, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(d.List)-shown+1))))
@@ -303,7 +309,7 @@ func (c *canvas) parcel(r rect4, d state.Delta) {
 		}
 		ref := d.List[i]
 		c.Box(cell.x0, cell.y0, cell.w(), cell.h(), 0, draw.Body, draw.BodyEdge, 1)
-		c.Fitted(cell.x0+6, cell.cy()+4.5, 13, cell.w()-10, draw.Start, draw.Text, draw.Bold(c.name(ref.Key)), draw.Mono("@"+c.s.Recorder().Object(ref.Object).RV, 12))
+		c.Fitted(cell.x0+6, cell.cy()+4.5, 13, cell.w()-10, draw.Start, draw.Text, c.versioned(c.name(ref.Key), c.s.Recorder().Object(ref.Object).RV, 12, cell.w()-10)...)
 	}
 }
 
@@ -412,7 +418,8 @@ func (c *canvas) shortFIFO(r rect4) {
 		c.quiet(r, "stage.fifo.empty")
 		return
 	}
-	c.As(lots[0].id, func() { c.deltaCard(r.x1-112, r.y0+34, 100, math.Min(50, r.h()-41), lots[0].deltas[0], lots[0].out) })
+	w := max(100, min(c.nameW, r.w()-56))
+	c.As(lots[0].id, func() { c.deltaCard(r.x1-12-w, r.y0+34, w, math.Min(50, r.h()-41), lots[0].deltas[0], lots[0].out) })
 	if len(lots) > 1 {
 		c.Words(r.x0+10, r.y0+64, 14, draw.Start, draw.Text2, draw.Bold(c.Msg("stage.more.items", "n", draw.Number(len(lots)-1))))
 	}

@@ -127,7 +127,7 @@ func (c *canvas) waitingLine(x, y, size float64) float64 {
 			list = append(list, c.Msg("stage.more.items", "n", draw.Number(len(c.s.Heap)-most)))
 			break
 		}
-		at := c.brief(w.Key, 48, size)
+		at := c.brief(w.Key, max(48, min(c.nameW, 96/float64(len(c.s.Heap)))), size)
 		if len(c.s.Heap) == 1 && !c.s.Shut && !c.ended() {
 			at += " " + draw.Due(c.left(w))
 		}

@@ -26,11 +26,10 @@ type rack struct {
 // allRacks are the postings of the first index, sorted by value so that none moves when
 // another goes; an emptied one stays as a ghost for its step.
 func (c *canvas) allRacks() (index string, racks []rack) {
+	position := map[string]int{}
 	get := func(name string) *rack {
-		for i := range racks {
-			if racks[i].name == name {
-				return &racks[i]
-			}
+		if i, ok := position[name]; ok {
+			return &racks[i]
 		}
 		in, value, _ := strings.Cut(name, "=")
 		if index == "" {
@@ -39,6 +38,7 @@ func (c *canvas) allRacks() (index string, racks []rack) {
 		if in != index {
 			return nil
 		}
+		position[name] = len(racks)
 		racks = append(racks, rack{name: name, value: value})
 		return &racks[len(racks)-1]
 	}
@@ -108,19 +108,20 @@ func (c *canvas) rackAt(r rack, at rect4) {
 		c.Fitted(at.x0+28, at.cy()+5, 15, 48, draw.Middle, ink, draw.Bold(draw.Plain(r.value)))
 	})
 	h, x := min(28, at.h()-8), at.x0+66
+	w := max(48, min(c.nameW, (at.w()-126)/2))
 	for i, k := range r.keys {
-		if x+48 > at.x1-30 && i < len(r.keys)-1 {
+		if x+w > at.x1-30 && (i < len(r.keys)-1 || c.nameW > 0) {
 			c.Words(x, at.cy()+5, 14, draw.Start, draw.Text2, draw.Bold(c.Msg("stage.more.items", "n", draw.Number(len(r.keys)-i))))
 			return
 		}
 		id := "tag:" + r.name + ":" + c.s.Text(k)
 		c.As(id, func() {
-			c.token(x+24, at.cy(), h, c.name(k), tok{w: 48, size: 13, focus: c.v.Focus == id})
+			c.token(x+w/2, at.cy(), h, c.name(k), tok{w: w, size: 13, focus: c.v.Focus == id})
 		})
-		x += 60
+		x += w + 12
 	}
 	if ghost && len(r.was) > 0 {
-		c.token(x+24, at.cy(), h, c.name(r.was[0]), tok{w: 48, size: 13, ghost: true})
+		c.token(x+w/2, at.cy(), h, c.name(r.was[0]), tok{w: w, size: 13, ghost: true})
 	}
 }
 
@@ -204,9 +205,17 @@ func (c *canvas) rack(r rack, y, h float64) {
 	})
 	th := min(40, h-10)
 	tw := max(48, min(72, th*1.8))
+	gap := 24.0
+	if c.nameW > 0 && !ghost {
+		th, tw, gap = max(th, ringToken), 104, 8
+	}
 	x := 584 + tw/2
 	for i, k := range r.keys {
-		if more := i < len(r.keys)-1; more && x+tw*1.5+24 > 850 || i == 3 && len(r.keys) > 4 && tw > 60 {
+		full := i < len(r.keys)-1 && x+tw*1.5+24 > 850 || i == 3 && len(r.keys) > 4 && tw > 60
+		if c.nameW > 0 {
+			full = i == 2
+		}
+		if full {
 			c.Words(x-tw/2+4, y+h/2+5, 14, draw.Start, draw.Text2, draw.Bold(c.Msg("stage.more.items", "n", draw.Number(len(r.keys)-i))))
 			return
 		}
@@ -215,7 +224,7 @@ func (c *canvas) rack(r rack, y, h float64) {
 			fresh := c.v.Prev != nil && r.was != nil && !slices.Contains(r.was, k)
 			c.token(x, y+h/2, th, c.name(k), tok{w: tw, focus: c.v.Focus == id || fresh && c.v.Focus == ""})
 		})
-		x += tw + 24
+		x += tw + gap
 	}
 	if !ghost || len(r.was) == 0 {
 		return

@@ -20,7 +20,7 @@ var processingZone = Zone{
 // lanes are the places of the workers that get one.
 func (c *canvas) lanes(g *cross) []held {
 	n := len(c.s.Workers)
-	if n > g.maxLanes() {
+	if n > g.maxLanes() || c.workersInRows(g) {
 		return nil
 	}
 	return g.lanesFor(n)
@@ -39,6 +39,10 @@ func (g *cross) floor(bits uint8) float64 {
 }
 
 func (c *canvas) workers(g *cross) {
+	if c.workersInRows(g) {
+		c.workerRows(g)
+		return
+	}
 	lanes := c.lanes(g)
 	if lanes == nil && len(c.s.Workers) > 0 {
 		c.floorCounts(g)

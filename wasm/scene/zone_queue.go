@@ -96,7 +96,7 @@ func (c *canvas) getRail(g *cross) {
 	w := g.get
 	if w.fixed.path != nil {
 		to := w.fixed
-		if len(c.lanes(g)) > 2 {
+		if len(c.lanes(g)) > 2 || c.workersInRows(g) {
 			to = w.many
 		}
 		c.way(to, draw.Neutral, w.width)
@@ -109,6 +109,8 @@ func (c *canvas) getRail(g *cross) {
 		x = lanes[0].x - lanes[0].w/2 - 14
 	}
 	switch {
+	case c.workersInRows(g):
+		x = g.proc.x0
 	case w.most > 0 && first && len(lanes) == 1:
 		x = w.most
 	case w.most > 0:
@@ -150,7 +152,7 @@ func (c *canvas) nextLane(lanes []held) (float64, bool) {
 
 // queueKeys draws the line.
 func (c *canvas) queueKeys(g *cross) {
-	places, per := g.queuePlaces(len(c.s.Queue))
+	places, _ := g.queuePlaces(len(c.s.Queue))
 	c.classLanes(g)
 	seen := map[trace.ID]int{}
 	var squares, barred draw.Pen
@@ -187,7 +189,7 @@ func (c *canvas) queueKeys(g *cross) {
 		}
 	}
 	if len(squares.Segs)+len(barred.Segs) > 0 {
-		c.squareNotes(g, places, per)
+		c.squareNotes(g, places)
 	}
 }
 
@@ -223,7 +225,7 @@ func (c *canvas) queued(p place, id trace.ID, held, focus bool, gap float64) {
 }
 
 // squareNotes says how long the keys under a unit chart have waited, and finds the pinned one.
-func (c *canvas) squareNotes(g *cross, places []place, per int) {
+func (c *canvas) squareNotes(g *cross, places []place) {
 	n := len(places)
 	labels := 5
 	if wide := places[0].x - places[n-1].x; !g.ages || wide < 300 || len(g.classes) > 0 {
@@ -231,7 +233,7 @@ func (c *canvas) squareNotes(g *cross, places []place, per int) {
 	}
 	for k := range labels {
 		i := min(n-1, k*(n-1)/4)
-		key, _ := c.s.Key(c.s.Queue[i*per])
+		key, _ := c.s.Key(c.s.Queue[places[i].at])
 		x := places[i].x
 		c.Line(x, g.trough.y1, x, g.trough.y1+6, draw.Neutral, 1.5)
 		label, anchor := draw.Elapsed(c.v.Now-key.Since), draw.Middle

@@ -92,7 +92,11 @@ func (c *canvas) serverLog(r rect4) float64 {
 	}
 	y := r.y1 - 22*float64(len(log))
 	for i, e := range log {
-		c.Fitted(r.x0, y+22*float64(i)+15, 14, r.w(), draw.Start, draw.Text2, c.write(e)...)
+		runs := c.write(e)
+		if c.nameW > 0 {
+			runs = append(runs[:1], c.versioned(c.name(e.Key), draw.Int(e.RV), 13, r.w()-18)...)
+		}
+		c.Fitted(r.x0, y+22*float64(i)+15, 14, r.w(), draw.Start, draw.Text2, runs...)
 	}
 	return y
 }
@@ -142,7 +146,8 @@ func (c *canvas) rvRuler(r rect4) {
 	if n := len(log); n > 0 && head > log[n-1].RV {
 		log = append(log[:n:n], state.ServerEvent{RV: head})
 	}
-	most := max(2, int(r.w()/32))
+	labelW := draw.TextWidth(strconv.FormatInt(head, 10), 12, true, true)
+	most := max(2, int(r.w()/max(32, labelW+4)))
 	if len(log) > most {
 		log = log[len(log)-most:]
 	}
@@ -150,7 +155,7 @@ func (c *canvas) rvRuler(r rect4) {
 	pitch := r.w() / float64(most)
 	cut := -1.0
 	for i, e := range log {
-		x := r.x1 - 12 - float64(len(log)-1-i)*pitch
+		x := r.x1 - max(12, labelW/2-4) - float64(len(log)-1-i)*pitch
 		head := i == len(log)-1
 		tick, ink := draw.Neutral, draw.Text3
 		if head {

@@ -28,7 +28,7 @@ func (c *canvas) shelf(r rect4) {
 	switch {
 	case len(items) == 0:
 		c.quiet(r, "stage.store.empty")
-	case len(items) == 1 && r.w() > 240 && r.h() > 100:
+	case len(items) == 1 && r.w() > 240 && r.h() > 100 && c.nameW == 0:
 		it := items[0]
 		o := c.s.Recorder().Object(it.Object)
 		id := "obj:store:" + c.s.Text(it.Key)
@@ -105,10 +105,13 @@ func (c *canvas) onTheWay() bool {
 				names = append(names, c.name(d.Key)+"@"+d.RV)
 				continue
 			}
-			for _, it := range d.List {
+			for _, it := range d.List[:min(len(d.List), MostNamed)] {
 				names = append(names, c.name(it.Key)+"@"+c.s.Recorder().Object(it.Object).RV)
 			}
 		}
+	}
+	if len(names) >= MostNamed { // shortening a line takes time quadratic in its length
+		names = append(names[:2], "…")
 	}
 	runs := c.Say(draw.Text3, 14, "stage.store.fifo", "list", strings.Join(names, c.Msg("join.list")))
 	if f := &c.s.Refl; len(names) == 0 && f.InHand > 0 && !c.ended() {
@@ -285,7 +288,11 @@ func (c *canvas) shelfColumn(r rect4) {
 	}
 	most := int((r.h() - 40) / pitch)
 	changed := c.storeChanged()
-	for i, it := range items {
+	shown := items
+	if c.recentFirst() {
+		shown = mostRecent(items, most)
+	}
+	for i, it := range shown {
 		if i == most-1 && len(items) > most {
 			c.Words(r.x0+14, y+20, 14, draw.Start, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(items)-i))))
 			break
