@@ -99,6 +99,8 @@ func (p *Page) liveControls() []app.UI {
 			app.Div().Class("tools").Style("margin-top", "6px").Body(
 				app.Button().Type("button").DataSet("act", "skip").Disabled(!l.CanSkip()).Title(p.T("live.skip.help")).Text(p.T("live.skip")).OnClick(p.on(player.LiveSkip{})),
 			),
+			app.P().Class("quiet").DataSet("role", "own-controller").Style("margin-top", "6px").Body(
+				app.Text(p.T("live.own")+" "), app.Code().Style("white-space", "nowrap").Text("informerscope run -- make run")),
 		),
 		p.busiest(),
 		app.Section().DataSet("role", "freshness").Body(

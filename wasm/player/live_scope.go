@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -25,6 +26,8 @@ type serverScope struct {
 		Namespace string `json:"namespace"`
 	} `json:"start"`
 	Namespaces []string `json:"namespaces"` // empty allows all
+	// Resources has the kinds, which [Resource] lacks.
+	Resources []trace.Source `json:"resources"`
 }
 
 // hasViews reports whether the server supports view=summary and view=count. Older servers, which

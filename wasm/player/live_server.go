@@ -92,13 +92,11 @@ func (m Got) do(p *Player) {
 // greeted takes what the server says of itself, or that it does not.
 func (l *Live) greeted(m Got) {
 	p := l.p
-	var info struct { // starts empty, so that omitted fields are reset
-		Info
-		serverScope
-	}
+	var info Info // both start empty, so that omitted fields are reset
+	var scope serverScope
 	switch {
-	case m.Code == 200 && json.Unmarshal(m.Body, &info) == nil:
-		l.Info, l.scope, l.down = info.Info, info.serverScope, nil
+	case m.Code == 200 && json.Unmarshal(m.Body, &info) == nil && json.Unmarshal(m.Body, &scope) == nil:
+		l.Info, l.scope, l.down = info, scope, nil
 		if !l.Ready {
 			l.Ready = true
 			l.offer(l.scope.Start.Namespace)

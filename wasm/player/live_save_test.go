@@ -1,0 +1,25 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+func TestSavedTracesNameTheirResource(t *testing.T) {
+	want := trace.Source{Group: "apps", Version: "v1", Resource: "deployments", Kind: "Deployment", Namespaced: true, Namespace: "shop", MetadataOnly: true}
+	save := func(p *Player) string {
+		t.Helper()
+		text := must(p.traceIn(p.writeTrace))
+		if got := must(trace.ReadFile(strings.NewReader(text))).Source; got != want {
+			t.Errorf("the trace names %+v, want %+v", got, want)
+		}
+		return text
+	}
+	const info = `,"resources":[{"group":"apps","version":"v1","resource":"deployments","kind":"Deployment","namespaced":true}]`
+	live := (&liveSession{pods: 2, info: info}).connect(t, "#p=live&res=apps/v1/deployments&ns=shop")
+	reopened := opened("#")
+	read(t, reopened, "live.jsonl", save(live.Player))
+	save(reopened)
+}
