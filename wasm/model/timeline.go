@@ -1,6 +1,8 @@
 package model
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 )
@@ -40,6 +42,15 @@ type Timeline struct {
 	}
 
 	backlog int // of the last checkpoint
+
+	resets []uint64 // Seq of each Forget that reset a failure count, ascending
+}
+
+// ResetFailures reports whether event seq is a Forget of a key that had failed. Unlike a seek, it
+// does not copy the state.
+func (t *Timeline) ResetFailures(seq uint64) bool {
+	_, found := slices.BinarySearch(t.resets, seq)
+	return found
 }
 
 // New returns the timeline of rec; start prepares the empty state (workers that have not
@@ -71,6 +82,9 @@ func (t *Timeline) fold(seq uint64) {
 	for t.head.Seq < seq {
 		next := max(t.head.Seq+1, t.rec.Oldest())
 		e := t.rec.Event(next)
+		if e.Op == trace.LimitForget && t.head.Case(e) != trace.CaseUnknown {
+			t.resets = append(t.resets, e.Seq)
+		}
 		t.head.Apply(e)
 		t.slip(e)
 		last := t.points[len(t.points)-1]
@@ -101,6 +115,9 @@ func backlog(s *state.State) int {
 // forget drops checkpoints and steps whose events are gone.
 func (t *Timeline) forget() {
 	oldest := t.rec.Oldest()
+	for len(t.resets) > 0 && t.resets[0] < oldest {
+		t.resets = t.resets[1:]
+	}
 	drop := 0
 	for drop+1 < len(t.points) && t.points[drop].seq+1 < oldest {
 		drop++

@@ -95,7 +95,7 @@ func (m Take) do(p *Player) {
 		svg, w, h := p.PictureSVG()
 		p.emit(Download{File: p.fileName(".png"), Text: svg, PNG: true, W: w, H: h})
 	case "trace":
-		lines, err := p.traceIn(func(w io.Writer, rec *trace.Recorder) error { return rec.WriteJSON(w) })
+		lines, err := p.traceIn(p.writeTrace)
 		p.take(p.fileName(".jsonl"), traceMime, tell.Verbatim(lines), err)
 	case "chrome":
 		text, err := p.traceIn(func(w io.Writer, rec *trace.Recorder) error { return chrome.Write(w, rec, p.Title()) })

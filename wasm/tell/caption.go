@@ -85,7 +85,7 @@ func (t Teller) again(m Moment, all []told) bool {
 	if m.Part > 0 || m.Live || m.Step-1 <= m.Line.First() {
 		return false
 	}
-	m.Step, m.State = m.Step-1, m.Line.At(m.Step-1)
+	m.Step-- // telling uses the state only for its recorder
 	before, _ := t.telling(m)
 	return slices.EqualFunc(before, all, func(a, b told) bool {
 		return a.Op == b.Op && a.how == b.how && a.Key == b.Key && a.Actor == b.Actor && a.alike == b.alike
@@ -94,20 +94,11 @@ func (t Teller) again(m Moment, all []told) bool {
 
 // telling are the events that a step of no kind before it is told by.
 func (t Teller) telling(m Moment) (all []told, best int) {
-	var little trace.Event  // where nothing is telling enough
-	var before *state.State // each event, from the first Forget on: one seek for all of them
+	var little trace.Event // where nothing is telling enough
 	for _, e := range m.Line.PartEvents(m.Step, m.Part) {
 		w := e.Op.Weight()
-		if e.Op == trace.LimitForget && !m.Live {
-			if before == nil {
-				before = m.Line.Seek(e.Seq - 1).Clone()
-			}
-			if before.Case(e) == trace.CaseUnknown {
-				w = min(w, leastTold-1)
-			}
-		}
-		if before != nil {
-			before.Apply(e)
+		if m.vain(e) {
+			w = min(w, leastTold-1)
 		}
 		switch {
 		case w >= leastTold:
@@ -220,7 +211,7 @@ func (m Moment) beat() bool {
 // vain reports whether the event is a Forget of a key that has not failed. Live, where it would
 // be looked up for all keys over and over, it is not told.
 func (m Moment) vain(e trace.Event) bool {
-	return e.Op == trace.LimitForget && !m.Live && m.Line.Seek(e.Seq-1).Case(e) == trace.CaseUnknown
+	return e.Op == trace.LimitForget && !m.Live && !m.Line.ResetFailures(e.Seq)
 }
 
 // quiet is the caption of a step in which nothing happened that is told.
