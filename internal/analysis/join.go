@@ -1,0 +1,233 @@
+package analysis
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+const (
+	// eventWindow is how long after its response a write can be matched to an event by name alone.
+	eventWindow = 5 * second
+	// gapWindow is how close to a gap an event must be for its write to count as possibly missing.
+	gapWindow = 60 * second
+	// generatedSuffix is the number of characters that the API server appends to generateName.
+	generatedSuffix = 5
+)
+
+// Writer returns the write that produced a change. No write and Exact means another client. A write and
+// Unknown means that the write has no response, so it may or may not be the source.
+func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
+	if id == 0 {
+		return 0, Unknown
+	}
+	c := &a.Changes[id]
+	o, v := &a.objects[c.object], a.version(c.object, c.RV)
+	// With a selector, DELETED can also mean that some update made the object stop matching.
+	gone := c.Type == Deleted && !c.Relist && a.Rec.Components()[c.Informer].Selector == ""
+	remover := &a.Writes[o.remover.write]
+	switch {
+	case gone && a.Writes[v.write].Verb == trace.VerbDelete:
+		return v.write, Exact
+	case v.confidence != Unknown:
+		return v.write, v.confidence
+	case c.Type == Deleted && o.remover.write != 0 && remover.Sent < c.Seq:
+		if o.remover.confidence == Exact && gone {
+			return o.remover.write, Exact
+		}
+		if o.remover.confidence == Exact || remover.RV == c.OldRV && a.soonAfter(remover, c) {
+			return o.remover.write, Probable
+		}
+	case o.deleter != 0 && a.Writes[o.deleter].Sent < c.Seq && a.Writes[o.deleter].effect == Changed && a.beganDeletion(c):
+		return o.deleter, Probable // deleting an unscheduled Pod sends MODIFIED and then DELETED
+	}
+	if w := a.writerByName(c); w != 0 {
+		return w, min(a.Writes[w].confidence, Probable)
+	}
+	if a.nearGap(c.Seq) || a.recorded() && (c.object == 0 || c.RV == 0 && c.Type != Deleted) {
+		return 0, Unknown
+	}
+	if len(a.Gaps) > 0 && a.Gaps[0].Seq < c.Seq {
+		return 0, Probable
+	}
+	return 0, Exact
+}
+
+func (a *Analysis) beganDeletion(c *Change) bool {
+	return c.Type == Updated && a.Rec.Meta(c.Value).Deleting && !a.Rec.Meta(a.Changes[c.Previous].Value).Deleting
+}
+
+func (a *Analysis) soonAfter(w *Write, c *Change) bool {
+	return a.At(c.Seq)-a.At(w.Answered) <= eventWindow
+}
+
+func (a *Analysis) nearGap(seq Seq) bool {
+	i := sort.Search(len(a.Gaps), func(i int) bool { return a.Gaps[i].Seq > seq })
+	return i > 0 && a.At(seq)-a.At(a.Gaps[i-1].Seq) < gapWindow || i < len(a.Gaps) && a.At(a.Gaps[i].Seq-1)-a.At(seq) < gapWindow
+}
+
+// writerByName looks among the writes whose response is missing or does not identify a version.
+func (a *Analysis) writerByName(c *Change) WriteID {
+	s := a.components[a.resourceOf(c.Informer)].server
+	if s == nil || len(s.inFlight)+len(s.unidentified) == 0 {
+		return 0
+	}
+	name := a.Rec.Text(c.Object)
+	for _, id := range s.inFlight {
+		if a.Writes[id].Sent > c.Seq {
+			break
+		}
+		if a.couldProduce(&a.Writes[id], c, name) {
+			return id
+		}
+	}
+	for _, target := range [...]string{name, name[:strings.IndexByte(name, '/')+1], name[:max(0, len(name)-generatedSuffix)]} {
+		writes := s.unidentified[target]
+		// Try the first response after the event, then the last one before it.
+		next := sort.Search(len(writes), func(i int) bool { return a.Writes[writes[i]].Answered > c.Seq })
+		for i := min(next, len(writes)-1); i >= max(next-1, 0); i-- {
+			if w := &a.Writes[writes[i]]; w.Sent < c.Seq && a.soonAfter(w, c) && a.couldProduce(w, c, name) {
+				return writes[i]
+			}
+		}
+	}
+	return 0
+}
+
+func (a *Analysis) couldProduce(w *Write, c *Change, name string) bool {
+	removal := c.Type == Deleted || a.beganDeletion(c)
+	switch {
+	case w.Verb == trace.VerbDeleteCollection:
+		return removal && strings.HasPrefix(name, a.target(w))
+	case w.flags&trace.WriteGenerateName != 0:
+		return c.Type == Added && strings.HasPrefix(name, a.target(w))
+	case w.Object != c.Object:
+		return false
+	case w.Verb == trace.VerbDelete, a.Rec.Text(w.Subresource) == "eviction":
+		return removal
+	}
+	return w.effect != Changed || a.Changes[c.Previous].Seq < w.Sent
+}
+
+// LeftSelector reports whether a removal from the cache was caused by an update of an object that still
+// existed afterwards.
+func (a *Analysis) LeftSelector(id ChangeID) bool {
+	c := &a.Changes[id]
+	if c.Type != Deleted {
+		return false
+	}
+	v := a.version(c.object, c.RV)
+	if first := a.event(v.seen).Op; first == trace.ServerPut || first == trace.ServerDel {
+		return first == trace.ServerPut
+	}
+	for other := v.change; other != 0; other = a.Changes[other].sibling {
+		if a.Changes[other].Type != Deleted {
+			return true
+		}
+	}
+	return v.write != 0 && a.Writes[v.write].Verb != trace.VerbDelete
+}
+
+// Effect returns what a write did.
+func (a *Analysis) Effect(id WriteID) (Effect, Confidence) {
+	w := &a.Writes[id]
+	if w.confidence != Probable || w.object == 0 {
+		return w.effect, w.confidence
+	}
+	for _, c := range a.objects[w.object].removals {
+		if writer, confidence := a.Writer(c); writer == id {
+			return Changed, confidence
+		}
+	}
+	if v := a.version(w.object, w.RV); w.effect == Changed && v.write != id {
+		return NoOp, v.confidence
+	}
+	return w.effect, w.confidence
+}
+
+// ChangesOf returns the cache changes that are joined to a write by UID, oldest first.
+func (a *Analysis) ChangesOf(id WriteID) []ChangeID {
+	w := &a.Writes[id]
+	var found []ChangeID
+	try := func(c ChangeID) {
+		if writer, _ := a.Writer(c); writer == id && !slices.Contains(found, c) {
+			found = append(found, c)
+		}
+	}
+	for c := a.version(w.object, w.RV).change; c != 0; c = a.Changes[c].sibling {
+		try(c)
+	}
+	for _, c := range a.objects[w.object].removals {
+		try(a.Changes[c].Previous)
+		try(c)
+	}
+	sort.Slice(found, func(i, j int) bool { return found[i] < found[j] })
+	return found
+}
+
+// Diff returns the fields that a change modified, without those that the API server maintains. It
+// returns false if they were not recorded.
+func (a *Analysis) Diff(id ChangeID) (trace.Diff, bool) {
+	c := &a.Changes[id]
+	e := a.event(c.diff)
+	if c.diff == 0 {
+		if e = a.event(a.version(c.object, c.RV).diff); e.B != c.OldRV {
+			return trace.Diff{}, false
+		}
+	}
+	d := a.Rec.Diff(e.A)
+	if slices.ContainsFunc(d.Changes, bookkeeping) {
+		d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), bookkeeping)
+	}
+	return d, e.Op == trace.ObjectDiff
+}
+
+func bookkeeping(c trace.Change) bool {
+	return len(c.Path) > 1 && c.Path[0] == "metadata" && (c.Path[1] == "resourceVersion" || c.Path[1] == "generation" || c.Path[1] == "managedFields")
+}
+
+// Paths returns the paths of Diff as text.
+func (a *Analysis) Paths(id ChangeID) []string {
+	d, _ := a.Diff(id)
+	var paths []string
+	for _, c := range d.Changes {
+		paths = append(paths, c.String())
+	}
+	return paths
+}
+
+// Manager returns the field manager that owns a changed field, or "". It is only a hint at the writer,
+// and says nothing about who removed a field.
+func (a *Analysis) Manager(id ChangeID) string {
+	d, _ := a.Diff(id)
+	for i := range d.Changes {
+		if c := &d.Changes[i]; c.Manager != "" && c.Kind != "removed" {
+			return c.Manager
+		}
+	}
+	return ""
+}
+
+// Link is the path behind a cause. Parts that do not apply are 0.
+type Link struct {
+	Call       CallID
+	Change     ChangeID
+	Write      WriteID
+	From       ReconcileID // the reconcile that made the write or the request
+	Confidence Confidence  // of the weakest part
+}
+
+// Link follows a cause back to the reconcile behind it.
+func (a *Analysis) Link(id CauseID) Link {
+	c := &a.Causes[id]
+	l := Link{Call: c.Call, Change: a.Calls[c.Call].Change, From: c.From, Confidence: c.Confidence}
+	if c.Kind == ByEvent {
+		w, confidence := a.Writer(l.Change)
+		if l.Write, l.Confidence = w, min(l.Confidence, confidence); confidence != Unknown {
+			l.From = a.Writes[w].Reconcile
+		}
+	}
+	return l
+}

@@ -1,0 +1,228 @@
+package analysis
+
+import "github.com/informerscope/informerscope/core/trace"
+
+// Each ID indexes the Analysis table of the same name. Row 0 of every table is empty, so 0 means
+// "none" and is always safe to look up.
+type (
+	ControllerID uint32
+	KeyID        uint32
+	ReconcileID  uint32
+	CauseID      uint32
+	CallID       uint32
+	ChangeID     uint32
+	WriteID      uint32
+	ReadID       uint32
+)
+
+// Seq is the sequence number of a trace event; 0 means that the event has not happened. Use
+// Analysis.At for its time.
+type Seq uint32
+
+// Latest is later than every event.
+const Latest = ^Seq(0)
+
+// Confidence says how well the trace supports a link.
+type Confidence uint8
+
+// The confidence levels, weakest first.
+const (
+	Unknown Confidence = iota
+	Probable
+	Exact
+)
+
+func (c Confidence) String() string { return [...]string{"unknown", "probable", "exact"}[c] }
+
+// Controller is a workqueue and its workers.
+type Controller struct {
+	Component  trace.ComponentID
+	Name       string        // unique within the analysis
+	Keys       []KeyID       // in order of first appearance
+	Reconciles []ReconcileID // in order of Start
+	Workers    int           // the most reconciles that ran at once
+
+	controllerState
+}
+
+// Key is one key of one controller.
+type Key struct {
+	Controller ControllerID
+	Name       trace.ID
+	Reconciles []ReconcileID // in order of Start
+	Causes     []CauseID     // in order of Seq
+
+	keyState
+}
+
+// Outcome is how a reconcile ended.
+type Outcome uint8
+
+// The outcomes.
+const (
+	Running      Outcome = iota // Done has not been called
+	Succeeded                   // no error and no requeue
+	RequeueAfter                // asked to run again after Reconcile.After
+	Requeued                    // Result.Requeue
+	Failed                      // returned an error, or called AddRateLimited
+	Terminal                    // returned a TerminalError
+	Panicked
+	Lost // the end is missing because of a gap or a restart
+)
+
+// Reconcile is the time between Get and Done for one key.
+type Reconcile struct {
+	Key        KeyID
+	Number     uint32 // counts the key's reconciles from 1
+	Ready      Seq    // when the key could first be handed to a worker
+	Start, End Seq
+	Worker     uint16 // trace actor
+	Outcome    Outcome
+	Reported   bool     // Outcome is the recorded Result, not inferred from queue calls
+	ID         trace.ID // controller-runtime's reconcileID
+	Error      trace.ID
+	Stack      trace.ID // recorded for a long reconcile
+	Priority   int32
+	After      int64 // ns
+
+	cause    CauseID // the heads of lists, newest first
+	read     ReadID
+	write    WriteID
+	failures int32             // the limiter's count that survived the reconcile
+	returned Seq               // the Result, or the Forget that stands in for it
+	waitsFor trace.ComponentID // the unsynced informer that blocked a read
+	blocked  int64             // how long workers were busy between Ready and Start, in ns
+	retryAt  int64             // when the backoff after a failure ends, in ns
+}
+
+// CauseKind says what asked for a reconcile.
+type CauseKind uint8
+
+// The kinds of cause.
+const (
+	ByUnknown     CauseKind = iota // the request is not in the trace
+	ByEvent                        // a watch event, or a change found by a relist
+	ByInitialList                  // the handler's initial list
+	ByResync
+	ByRequeueAfter
+	ByRetry
+	ByAdd // any other call of Add or AddAfter
+)
+
+func (k CauseKind) String() string {
+	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add"}[k]
+}
+
+// Cause is one request to reconcile a key. The queue merges requests, so a reconcile can have many.
+type Cause struct {
+	Key        KeyID
+	Kind       CauseKind
+	Confidence Confidence
+	Backoff    bool        // the request went through the rate limiter
+	Seq        Seq         // the request
+	Ready      Seq         // when it made the key dirty; 0 while it is delayed
+	Dropped    Seq         // when the queue discarded it, for example for an earlier ready time
+	Call       CallID      // the handler call that made the request, or
+	From       ReconcileID // the reconcile that made it
+	Reconcile  ReconcileID // the reconcile that served it; 0 while it is pending
+	Site       trace.ID    // see Analysis.Site
+	Due        int64       // the ready time of a delayed request, in ns; otherwise 0
+
+	next CauseID
+}
+
+// ChangeType is the type of a cache change or of a handler call.
+type ChangeType uint8
+
+// The change types.
+const (
+	Added ChangeType = 1 + iota
+	Updated
+	Deleted
+)
+
+// Call is one call of an event handler.
+type Call struct {
+	Start, End Seq
+	Listener   uint16 // trace part
+	Type       ChangeType
+	Kind       CauseKind // ByEvent, ByInitialList or ByResync
+	Object     trace.ID  // the object's key
+	Change     ChangeID  // 0 for a resync, or if the change is not in the trace
+	FilteredBy trace.ID  // the predicate that rejected the event
+	Passed     trace.ID  // the last predicate that accepted it
+	Mapper     trace.ID
+	Enqueued   uint32 // the number of requests that it made
+}
+
+// Change is a new version of an object, or its removal, in one informer's cache. Analysis.Writer
+// returns the write behind it, and Analysis.Paths the changed fields.
+type Change struct {
+	Seq       Seq
+	Informer  trace.ComponentID
+	Type      ChangeType
+	Object    trace.ID // the object's key
+	Previous  ChangeID // of the same object in the same informer
+	Relist    bool     // found by a list, so versions may have been skipped
+	Value     trace.ID // the trace object
+	RV, OldRV int64    // RV is 0 for a removal whose version is unknown
+
+	object  objectID
+	diff    Seq
+	sibling ChangeID // the same version in another informer
+}
+
+// Effect is what a write did.
+type Effect uint8
+
+// The effects.
+const (
+	InFlight   Effect = iota // no response yet
+	NoResponse               // cancelled or timed out: the outcome is unknown
+	Rejected
+	DryRun
+	NoOp
+	Changed
+)
+
+// Write is one API request that modifies an object. Analysis.Effect says what it did.
+type Write struct {
+	Sent, Answered Seq
+	Reconcile      ReconcileID // 0 outside a reconcile
+	Object         trace.ID    // the object's key
+	Site           trace.ID
+	Error          trace.ID
+	Code           int32 // HTTP status
+	Resource       trace.ComponentID
+	Verb           uint8 // trace.VerbCreate and so on
+	Subresource    trace.ID
+	SentRV, RV     int64
+
+	effect     Effect
+	confidence Confidence
+	flags      uint8 // of the write.send event
+	object     objectID
+	next       WriteID
+}
+
+// Read is one cache read by a reconcile.
+type Read struct {
+	Seq       Seq
+	Reconcile ReconcileID
+	Informer  trace.ComponentID
+	List      bool
+	Object    trace.ID // the key of a Get, or the index query of a List
+	Site      trace.ID
+	Count     int32
+	Missed    WriteID // the controller's own completed write that the cache lacked; see Analysis.Stale
+	RV        int64   // of the object for a Get, of the cache for a List
+
+	next ReadID
+}
+
+// Gap is a place where events are missing.
+type Gap struct {
+	Seq    Seq
+	Lost   int64 // 0 if the number is unknown
+	Reason trace.ID
+}
