@@ -1,7 +1,9 @@
 package workqueue
 
 import (
+	"cmp"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -18,11 +20,9 @@ import (
 //	...
 //	seen.Drain(recorder) // recorder.WriteText(), state.New(recorder) …
 //
-// Events go into a ring under the lock the queue holds anyway; nothing is called. An event
-// costs the queue about 15 ns and no clock is read for it: its time is the last the queue
-// knew, from an AddAfter, an item that became due, or a Drain. Without a Trace a queue costs
-// what it would if there were none. It belongs to the queue it was first given to, and to
-// those around it.
+// Events go into a ring under the lock that the queue already holds, and each call reads the queue's
+// clock once. A queue without a Trace pays nothing. A Trace belongs to the first queue that it is
+// given to, and to the queues that wrap that one.
 type Trace struct {
 	lock  *sync.Mutex     // the queue's
 	ring  *trace.Recorder // used under lock
@@ -46,13 +46,52 @@ type Trace struct {
 // has seen.
 func NewTrace(events int) *Trace { return &Trace{ring: trace.New(max(events, 2))} }
 
-// Drain moves the events since the last Drain to into, and returns how many were lost before
-// because the ring was full. The parts of the queue are called by its name, or "queue",
-// "heap" and "limiter". No queue waits while into is written; into is not locked. Use one
-// recorder per Trace: core/state replays only one queue. Before the first queue it does nothing.
+// Drain moves the events since the last Drain to into, and returns how many were lost because the ring
+// was full. A trace.Gap event marks the loss. Parts are named after the queue, or "queue", "heap" and
+// "limiter". The queue does not wait while into is written, and into is not locked. Drain does nothing
+// until a queue uses the Trace.
+//
+// Several Traces can share a recorder. Each queue then becomes a component, which state.System replays,
+// and time 0 is the creation of the oldest queue. Use DrainAll to interleave their events.
 func (t *Trace) Drain(into *trace.Recorder) (lost uint64) {
 	t.drain.Lock()
 	defer t.drain.Unlock()
+	lost = t.translate(into)
+	appendEvents(into, t.batch)
+	return lost
+}
+
+// DrainAll drains several Traces into one recorder and merges their events by time. It returns the
+// total number of lost events.
+func DrainAll(into *trace.Recorder, traces ...*Trace) (lost uint64) {
+	for _, t := range traces {
+		t.drain.Lock()
+		if t.lock != nil {
+			into.Align(t.start)
+		}
+		t.drain.Unlock()
+	}
+	var events []trace.Event
+	for _, t := range traces {
+		t.drain.Lock()
+		lost += t.translate(into)
+		events = append(events, t.batch...)
+		t.drain.Unlock()
+	}
+	slices.SortStableFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.At, b.At) })
+	appendEvents(into, events)
+	return lost
+}
+
+func appendEvents(into *trace.Recorder, events []trace.Event) {
+	for _, e := range events {
+		into.At, into.Actor = e.At, 0
+		into.Append(e)
+	}
+}
+
+// translate fills t.batch with the new events, using the ids and the clock of into.
+func (t *Trace) translate(into *trace.Recorder) (lost uint64) {
 	if t.lock == nil {
 		return 0
 	}
@@ -67,6 +106,7 @@ func (t *Trace) Drain(into *trace.Recorder) (lost uint64) {
 			continue
 		}
 		t.taps = append(t.taps, into.AddPart(p.Name, p.Kind))
+		into.GroupQueues()
 	}
 	for len(t.ids) < len(t.texts) {
 		text := t.texts[len(t.ids)]
@@ -76,14 +116,15 @@ func (t *Trace) Drain(into *trace.Recorder) (lost uint64) {
 			t.ids = append(t.ids, into.Fresh(text))
 		}
 	}
-	for _, e := range t.batch {
-		tap := t.taps[e.Part]
-		into.At, into.Actor = e.At, 0
-		if e.Flag&trace.First != 0 {
-			tap.Begin()
-		}
-		to := tap.Emit(e.Op, t.ids[e.Key])
-		to.A, to.B, to.Before, to.After = e.A, e.B, e.Before, e.After
+	offset := into.Align(t.start)
+	for i := range t.batch {
+		e := &t.batch[i]
+		e.Part, e.Key, e.Val = t.taps[e.Part].Part(), t.ids[e.Key], 0
+		e.Shift(offset)
+	}
+	if lost > 0 {
+		gap := trace.Event{Op: trace.Gap, At: t.batch[0].At, Part: t.batch[0].Part, A: int64(lost), Val: into.Intern("buffer full"), Flag: trace.First}
+		t.batch = slices.Insert(t.batch, 0, gap)
 	}
 	return lost
 }
@@ -92,7 +133,6 @@ func (t *Trace) Drain(into *trace.Recorder) (lost uint64) {
 func (t *Trace) collect() (lost uint64) {
 	t.lock.Lock()
 	defer t.lock.Unlock()
-	t.Stamp(t.now())
 	if oldest := t.ring.Oldest(); oldest > t.seen+1 {
 		lost = oldest - t.seen - 1
 	}
@@ -120,6 +160,7 @@ func (t *Trace) join(lock *sync.Mutex, c clock.PassiveClock) {
 			lock = &sync.Mutex{}
 		}
 		t.lock, t.clock, t.start = lock, c, c.Now()
+		t.ring.SetClock(t.now)
 	case lock != nil && lock != t.lock:
 		panic("workqueue: this Trace is already used by another queue; create one Trace per queue")
 	}

@@ -9,8 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// A Trace sees every machine of a rate limiting queue; an event's time is the last the queue
-// knew. "Drain moves the events since the last Drain."
+// A Trace sees every machine of a rate limiting queue.
 func TestTraceSeesAllOfAQueue(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		seen := NewTrace(1 << 10)
@@ -64,8 +63,8 @@ func TestTraceSaysWhatItLost(t *testing.T) {
 	for k := range 20 {
 		q.Add(k)
 	}
-	if lost := seen.Drain(into); lost != 12 || into.Len() != 8 || into.Text(into.Event(1).Key) != "12" {
-		t.Errorf("lost %d, kept %d from %q on; want 12, 8, 12", lost, into.Len(), into.Text(into.Event(1).Key))
+	if lost := seen.Drain(into); lost != 12 || into.Len() != 9 || into.Event(1).Op != trace.Gap || into.Text(into.Event(2).Key) != "12" {
+		t.Errorf("lost %d, kept %d from %q on; want 12, a gap and 8, 12", lost, into.Len(), into.Text(into.Event(2).Key))
 	}
 }
 

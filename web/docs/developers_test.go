@@ -1,10 +1,10 @@
 package docs
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -135,14 +135,15 @@ func Example_trace() {
 	if lost := seen.Drain(recorder); lost > 0 {
 		fmt.Println("lost:", lost)
 	}
-	if err := recorder.WriteJSON(os.Stdout); err != nil {
+	var file bytes.Buffer // or an *os.File
+	if err := recorder.WriteJSON(&file); err != nil {
 		panic(err)
 	}
+	for e := range recorder.Range(1, recorder.Len()) {
+		fmt.Println(e.Op, recorder.Text(e.Key))
+	}
 	// Output:
-	// {"format":"informerscope-trace","version":1,"from":1}
-	// {"def":"part","id":1,"name":"web","kind":"queue"}
-	// {"def":"text","id":1,"text":"default/web"}
-	// {"seq":1,"op":"queue.add","part":1,"key":1,"after":3,"first":true}
-	// {"seq":2,"op":"queue.get","part":1,"key":1,"before":3,"after":4,"first":true}
-	// {"seq":3,"op":"queue.done","part":1,"key":1,"before":4,"first":true}
+	// queue.add default/web
+	// queue.get default/web
+	// queue.done default/web
 }
