@@ -13,6 +13,7 @@ import (
 // Cluster is an API server in memory. It is not safe for concurrent use.
 type Cluster struct {
 	tap       trace.Tap
+	first     string // the first resource that was written; its events go to tap
 	window    int
 	resources map[string]*resource
 	rv        int64
@@ -39,6 +40,7 @@ type pendingFault struct {
 
 // resource is what is stored under one plural name.
 type resource struct {
+	tap     trace.Tap // see tapOf
 	objects []*Object // sorted by key
 	log     []entry   // the last events, oldest first
 	dropped int       // events that were in the log before the first
@@ -57,7 +59,7 @@ const DefaultWindow = 1000
 
 // New returns an empty cluster at resourceVersion 1. It keeps the last window events of
 // each resource for watchers, DefaultWindow when window is 0. The tap's part is of kind
-// "server".
+// "server". If several resources are written, each becomes a component of the trace.
 func New(tap trace.Tap, window int) *Cluster {
 	if window <= 0 {
 		window = DefaultWindow
@@ -165,7 +167,7 @@ func (c *Cluster) Create(resource string, o Object) (*Object, error) {
 	// trace: server.put
 	r.objects = slices.Insert(r.objects, at, s)
 	c.tap.Begin()
-	c.emitPut(nil, s)
+	c.emitPut(resource, nil, s)
 	c.record(r, Event{Type: Added, Obj: s, RV: s.RV})
 	return s, nil
 }
@@ -195,7 +197,7 @@ func (c *Cluster) Update(resource string, o Object) (*Object, error) {
 	// trace: server.put update
 	r.objects[at] = s
 	c.tap.Begin()
-	c.emitPut(old, s)
+	c.emitPut(resource, old, s)
 	c.record(r, Event{Type: Modified, Obj: s, RV: s.RV})
 	return s, nil
 }
@@ -213,7 +215,7 @@ func (c *Cluster) Delete(resource, key string) (*Object, error) {
 	r.objects = slices.Delete(r.objects, at, at+1)
 	c.tap.Begin()
 	if c.tap.On() {
-		c.tap.Numbers(trace.ServerDel, c.tap.Intern(key), c.rv, 0)
+		c.tapOf(resource).Numbers(trace.ServerDel, c.tap.Intern(key), c.rv, 0)
 	}
 	c.record(r, Event{Type: Deleted, Obj: s, RV: s.RV})
 	return s, nil
@@ -226,7 +228,7 @@ func (c *Cluster) stored(o Object) *Object {
 	return &o
 }
 
-func (c *Cluster) emitPut(old, s *Object) {
+func (c *Cluster) emitPut(resource string, old, s *Object) {
 	if !c.tap.On() {
 		return
 	}
@@ -235,7 +237,7 @@ func (c *Cluster) emitPut(old, s *Object) {
 		before = trace.Number(old.RV)
 	}
 	key, ref := c.tap.Intern(s.Key()), Ref(c.tap.Recorder(), s)
-	e := c.tap.Emit(trace.ServerPut, key)
+	e := c.tapOf(resource).Emit(trace.ServerPut, key)
 	e.A, e.B, e.Val = trace.Number(s.RV), before, ref
 }
 
@@ -307,3 +309,23 @@ func (c *Cluster) Oldest(resource string) string {
 }
 
 func (c *Cluster) floor(r *resource) int64 { return max(r.floor, c.compacted) }
+
+// tapOf returns the tap for writes to a resource. Keys are unique only within a resource, so each has its
+// own part. A trace of one resource needs no components and stays in format 1.
+func (c *Cluster) tapOf(name string) trace.Tap {
+	r, rec := c.resource(name), c.tap.Recorder()
+	component := func(name string) trace.ComponentID {
+		return rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Name: name, Resource: name, ObjectKind: KindOf(name)})
+	}
+	switch {
+	case r.tap.On():
+	case c.first == "":
+		c.first, r.tap = name, c.tap
+	default:
+		if rec.ComponentOf(c.tap.Part()) == 0 {
+			rec.SetComponent(c.tap.Part(), component(c.first))
+		}
+		r.tap = rec.AddPartTo(component(name), name, "server")
+	}
+	return r.tap
+}
