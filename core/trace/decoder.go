@@ -119,7 +119,7 @@ func (d *Decoder) flush() {
 		invalid = json.Unmarshal(line, &h)
 	}
 	switch {
-	case invalid == nil && h.Format == Format:
+	case h.Format == Format && (invalid == nil || h.Version > version2): // a newer header can have other types
 		d.begin(&h)
 	case d.cut != nil:
 		d.err = d.cut

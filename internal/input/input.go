@@ -162,6 +162,12 @@ func readTrace(r io.Reader) (*Trace, error) {
 	if file.Skipped > 0 {
 		t.Notices = append(t.Notices, message("input.skipped", "event", strconv.FormatUint(file.Skipped+1, 10)))
 	}
+	for e := range file.Recorder.Range(min(file.Skipped, 1)+1, file.Recorder.Len()) { // a missing start has its own notice
+		if e.Op == trace.Gap {
+			t.Notices = append(t.Notices, message("input.gap", "event", strconv.FormatUint(e.Seq, 10)))
+			break
+		}
+	}
 	if file.TruncatedAt > 0 {
 		t.Notices = append(t.Notices, message("input.truncated", "line", strconv.Itoa(file.TruncatedAt)))
 	}
