@@ -37,7 +37,7 @@ func (f fields) set(key string, value any) { f[key], _ = json.Marshal(value) }
 
 // readJSON reads a sequence of objects, lists, watch events or arrays of them.
 func (im *importer) readJSON(r io.Reader) error {
-	dec := json.NewDecoder(r)
+	dec := newDecoder(r)
 	for {
 		token, err := dec.Token()
 		switch {

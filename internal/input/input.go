@@ -54,6 +54,9 @@ type File struct {
 
 // Open identifies a file. Reading more than limit bytes after decompression fails.
 func Open(r io.Reader, limit int) (*File, error) {
+	if err := checkSize(r, limit); err != nil {
+		return nil, err
+	}
 	f := &File{}
 	// Errors from Peek are ignored here because limited repeats them when the content is read.
 	buffer := func(r io.Reader) []byte {
