@@ -38,6 +38,8 @@ RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqu
 RACE_NOT      = server/render$$
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
+# Browser tests that visit every lesson or page. They do not depend on timing, so two run at once.
+SWEEPS = ^(TestEveryLessonShowsTheSameStateForwardsAndBack|TestAxeFindsNothingOnAnyPageOfTheSite|TestAxeFindsNothingOnAnyScreen|TestEveryTextFitsAtEveryWidth|TestPanelsDoNotOverlapOrClip)$$
 TAGS  = browser cluster bench install others snippets release soak versions
 
 .PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
@@ -60,7 +62,10 @@ test: wasm check smoke ## run the linters, the unit tests and a browser smoke te
 
 test-all: test test-slow ## run make test, compat, and the race, Node, browser and real-cluster tests
 
-test-slow: compat oracles race node weight browser-rest test-cluster
+# The real-cluster tests mostly wait, so they run beside the suites that only compute.
+test-slow: wasm compat oracles race browser-rest
+	@tools/need node npm chromium
+	$(MAKE) -j2 -o wasm test-cluster weight node
 
 check: fmt vet lint lint-js unit ## run the linters and the unit tests
 
@@ -216,7 +221,8 @@ smoke: wasm
 
 browser-rest: wasm
 	@tools/need chromium axe
-	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
+	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)|$(SWEEPS)' ./server/browser
+	$(GO) test -tags browser -count=1 -timeout 45m -parallel 2 -run '$(SWEEPS)' ./server/browser
 
 clean:
 	rm -rf .bin web/dist/stills

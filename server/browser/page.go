@@ -107,6 +107,9 @@ func start(t testing.TB) context.Context {
 		chromedp.Flag("use-angle", "swiftshader"),
 		chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("lang", "en-US"),
+		// The first two are chromedp's defaults. The others would start a renderer for the toolbar of every window.
+		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,"+
+			"PreloadTopChromeWebUI,InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 	)
 	ctx, _ := chromedp.NewExecAllocator(context.Background(), opts...)
 	ctx, stop := chromedp.NewContext(ctx)
