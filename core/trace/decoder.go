@@ -149,9 +149,12 @@ func (d *Decoder) takeLine(line []byte) {
 	var row bytes.Buffer
 	var err error
 	isRow := line[0] == '[' && r.version == version2
-	if isRow {
+	switch {
+	case isRow && r.scan(line) == len(line):
+		row.Write(line)
+	case isRow:
 		err = json.Compact(&row, line)
-	} else {
+	default:
 		err = json.Unmarshal(line, &x)
 	}
 	switch {

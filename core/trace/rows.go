@@ -1,10 +1,12 @@
 package trace
 
 import (
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
+	mathbits "math/bits"
 )
 
 // The columns of an event row. The ones that are most often zero come last.
@@ -41,13 +43,28 @@ func (w *row) scan(p []byte) int {
 	}
 	*w = row{}
 	for i, col := 1, uint(0); i+1 < len(p); col++ {
-		c, start := p[i], i
-		v := uint64(c - '0')
-		if v <= 9 && p[i+1] == ',' && col < columns {
-			w.cells[col] = int64(v)
-			i += 2
-			continue
+		// Nearly all cells are short numbers. Converting eight bytes at once avoids a branch per digit.
+		for ; i+8 <= len(p) && col < columns; col++ {
+			digits := binary.LittleEndian.Uint64(p[i:]) ^ 0x3030303030303030
+			width := uint(mathbits.TrailingZeros64((digits+0x7676767676767676|digits)&0x8080808080808080)) & 56
+			if width == 0 { // no digits, or more than seven
+				break
+			}
+			v := digits << ((64 - width) & 63)
+			v = (v*10 + v>>8) & 0x00ff00ff00ff00ff
+			v = (v*100 + v>>16) & 0x0000ffff0000ffff
+			w.cells[col] = int64((v*10000 + v>>32) & 0xffffffff)
+			i += int(width/8) + 1
+			if end := byte(digits>>width) ^ '0'; end == ']' {
+				return i
+			} else if end != ',' {
+				return 0
+			}
 		}
+		if i >= len(p) {
+			return 0
+		}
+		c, start, v := p[i], i, uint64(0)
 		if c == '"' {
 			for i++; i < len(p) && p[i] != '"'; i++ {
 				switch b := p[i]; {
@@ -72,10 +89,10 @@ func (w *row) scan(p []byte) int {
 			if c == '-' {
 				i, start, most = i+1, start+1, most+1
 			}
-			for v = 0; i < len(p) && p[i]-'0' <= 9; i++ {
+			for ; i < len(p) && p[i]-'0' <= 9; i++ {
 				v = v*10 + uint64(p[i]-'0')
 			}
-			if n := i - start; n == 0 || n > 19 || v > most || n > 1 && p[start] == '0' {
+			if n := i - start; n == 0 || n > 19 || v > most {
 				return 0
 			}
 			if c == '-' {
