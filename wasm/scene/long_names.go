@@ -27,10 +27,10 @@ const separators = "-./"
 func (c *canvas) longNameWidth() float64 {
 	widest := 0.0
 	measure := func(id trace.ID) { widest = max(widest, draw.TextWidth(c.s.Name(id), nameSize, true, false)) }
-	for i := range min(len(c.s.Keys), nameSample) {
+	for i := 0; i < len(c.s.Keys); i += len(c.s.Keys)/nameSample + 1 {
 		measure(c.s.Keys[i].ID)
 	}
-	for i := range min(len(c.s.Store.Items), nameSample) {
+	for i := 0; i < len(c.s.Store.Items); i += len(c.s.Store.Items)/nameSample + 1 {
 		measure(c.s.Store.Items[i].Key)
 	}
 	if widest <= longName {

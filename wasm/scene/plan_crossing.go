@@ -264,10 +264,13 @@ func (g *cross) queuePlaces(n int) (places []place, per int) {
 	if g.nameW > 0 { // the next keys keep their names
 		const h, pitch = 20, 22.5
 		w, rows := min(g.nameW, max(readable, room/4)), min(n, int((t.h()-2)/pitch))
-		for i := range rows {
-			places = append(places, place{x1 - w/2, t.cy() + (float64(rows-1)/2-float64(i))*pitch, w, h, chip, i, 1})
+		for more := true; more; more = n <= MostNamed && room > w+48 {
+			for i := range min(rows, n-len(places)) {
+				places = append(places, place{x1 - w/2, t.cy() + (float64(rows-1)/2-float64(i))*pitch, w, h, chip, len(places), 1})
+			}
+			x1, room = x1-w-chipGap, room-w-chipGap
 		}
-		x1, room = x1-w-10, room-w-10
+		x1, room = x1-6, room-6
 	}
 	named := len(places)
 	// Smaller squares before one square stands for several keys.

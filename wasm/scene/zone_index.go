@@ -128,7 +128,7 @@ func (c *canvas) rackAt(r rack, at rect4) {
 // moves draws the way of a key from rack to rack.
 func (c *canvas) moves(racks []rack) {
 	for i, from := range racks {
-		for _, k := range from.was {
+		for _, k := range from.was[:min(len(from.was), MostNamed)] { // each key costs a scan, and only the first are drawn
 			if slices.Contains(from.keys, k) {
 				continue
 			}

@@ -147,7 +147,7 @@ func (c *canvas) rvRuler(r rect4) {
 		log = append(log[:n:n], state.ServerEvent{RV: head})
 	}
 	labelW := draw.TextWidth(strconv.FormatInt(head, 10), 12, true, true)
-	most := max(2, int(r.w()/max(32, labelW+4)))
+	most := max(1, int(r.w()/max(32, labelW+4)))
 	if len(log) > most {
 		log = log[len(log)-most:]
 	}
