@@ -82,7 +82,10 @@ type bookmark struct {
 // maxBookmarks is the number of bookmarks kept for a paused view.
 const maxBookmarks = 300
 
-type sample struct{ queue, adds, gets int }
+type sample struct {
+	queue, adds, gets int
+	loading           bool // the initial list was still on its way to the queue
+}
 
 type (
 	// Got is what the server answered to Get; code 0 is no answer, and then reason says why.

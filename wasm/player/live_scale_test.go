@@ -307,3 +307,20 @@ func BenchmarkLiveFrame(b *testing.B) {
 		})
 	}
 }
+
+func TestLiveDoesNotMistakeASlowListForFallingBehind(t *testing.T) {
+	s := (&liveSession{pods: 400, forbidden: "Other"}).connect(t, "#p=live")
+	s.forbidden = ""
+	for range 20 {
+		if s.elapse(time.Second); s.Live.growing() {
+			t.Fatal("the initial list counts as growth")
+		}
+	}
+	s.wantHeadline("is shrinking")
+	for i := range 200 {
+		s.event("ADDED", 400+i)
+	}
+	if s.elapse(2 * time.Second); !s.Live.growing() {
+		t.Error("200 new pods do not count as growth")
+	}
+}

@@ -121,6 +121,7 @@ func (l *Live) sample() {
 	}
 	h := l.p.Head.Line.Head()
 	s := sample{queue: len(h.Queue), adds: h.Past.Adds, gets: h.Past.Passes}
+	s.loading = len(h.Listeners) == 0 || !h.Listeners[0].Synced
 	for i := range h.Keys {
 		k := &h.Keys[i]
 		s.adds += k.Adds
@@ -143,9 +144,10 @@ func (l *Live) noted() []sample {
 	return l.samples[:len(l.samples)-min(max(later, 0), len(l.samples))]
 }
 
-// growing reports whether the queue is longer than it was ten seconds before.
+// growing reports whether the queue is longer than it was ten seconds before. The initial list
+// does not count as growth.
 func (l *Live) growing() bool {
 	all := l.noted()
 	n := len(all)
-	return n > 10 && all[n-1].queue > all[n-11].queue
+	return n > 10 && !all[n-11].loading && all[n-1].queue > all[n-11].queue
 }
