@@ -57,6 +57,9 @@ func Load(from io.Reader) (*Cluster, error) {
 		return nil, err
 	}
 	rec := t.Recorder
+	if len(rec.Components()) > 1 {
+		return nil, errors.New("the trace records a controller, not the objects of one resource: view it with informerscope open")
+	}
 	c := &Cluster{changed: make(chan struct{}), objects: map[string]*hub.Object{}, resource: gate.BuiltIn[0], loaded: time.Now().UTC()}
 	r := reader{c: c, rec: rec, now: map[string]*hub.Object{}}
 	for _, e := range rec.Since(rec.Oldest()) {

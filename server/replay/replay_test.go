@@ -2,6 +2,7 @@ package replay
 
 import (
 	"bytes"
+	"os"
 	"strings"
 	"testing"
 
@@ -64,5 +65,15 @@ func TestKubectlOutputIsServedAsItsResource(t *testing.T) {
 		if r := c.resource; r.Resource != want || r.APIVersion() != "example.com/v2" || r.Namespaced || len(c.changes) != 1 {
 			t.Errorf("%s is served as %#v with %d changes", kind, r, len(c.changes))
 		}
+	}
+}
+
+func TestControllerRecordingIsRefused(t *testing.T) {
+	data, err := os.ReadFile("../../core/trace/testdata/format2.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Load(bytes.NewReader(data)); err == nil || !strings.Contains(err.Error(), "informerscope open") {
+		t.Errorf("error %v does not suggest the open command", err)
 	}
 }
