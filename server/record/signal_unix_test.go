@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"syscall"
 	"testing"
 
@@ -35,5 +36,24 @@ func TestHangupEndsTheRecordingCleanly(t *testing.T) {
 	must(io.Copy(io.Discard, out))
 	if err := cmd.Wait(); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestOutputHeedsTheUmaskAndKeepsANamedPipe(t *testing.T) {
+	defer syscall.Umask(syscall.Umask(0o077))
+	file, pipe := filepath.Join(t.TempDir(), "file"), filepath.Join(t.TempDir(), "pipe")
+	must(0, syscall.Mkfifo(pipe, 0o600))
+	piped := make(chan []byte)
+	go func() { piped <- must(os.ReadFile(pipe)) }()
+	for path, want := range map[string]os.FileMode{file: 0o600, pipe: os.ModeNamedPipe | 0o600} {
+		out := must(openOutput(path, nil))
+		must(0, out.write([]byte("line")))
+		must(0, out.close())
+		if got := must(os.Stat(path)).Mode(); got != want {
+			t.Errorf("%s has mode %v, want %v", path, got, want)
+		}
+	}
+	if got := string(<-piped); got != "line" {
+		t.Errorf("the pipe delivered %q", got)
 	}
 }
