@@ -239,8 +239,8 @@ func TestWriterSwitchesToFormat2WhenNeeded(t *testing.T) {
 
 func TestRewriteReachesEveryName(t *testing.T) {
 	whole, _ := fixture(t)
-	r := mustRead(t, whole).Recorder.Rewrite(func(_, s string) string { return strings.ReplaceAll(s, "shop", "n1") })
-	if text := written(t, r); strings.Contains(text, "shop") {
+	r := mustRead(t, whole).Recorder.Rewrite(func(_, s string) string { return "x" })
+	if text := written(t, r); regexp.MustCompile(`shop|[Pp]od|ReplicaSet|W1|"11"`).MatchString(text) {
 		t.Errorf("a name survived:\n%s", text)
 	}
 }

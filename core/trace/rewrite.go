@@ -5,8 +5,8 @@ import "slices"
 // Rewrite returns an unbounded copy of the trace in which replace has mapped every non-empty string
 // that can come from a user's program or cluster. The role of a string is "key", "uid", "owner", "node",
 // "body", "name" (of a component or part), "namespace", "selector", "cluster", "mapper", "predicate",
-// "path", "value", "manager", "func", "file", "program" or "error", or else Info.Val of the event's op.
-// Resources, kinds, actors and the resourceVersions of objects are copied unchanged.
+// "path", "value", "manager", "func", "file", "program", "resource", "kind", "actor", "rv" or "error",
+// or else Info.Val of the event's op.
 func (r *Recorder) Rewrite(replace func(role, text string) string) *Recorder {
 	w := rewriter{from: r, to: New(0), replace: replace, texts: map[string]map[ID]ID{}, objects: map[ID]ID{0: 0}, diffs: map[ID]ID{0: 0}}
 	w.tables()
@@ -42,7 +42,7 @@ func (w *rewriter) strs(role string, list []string) []string {
 
 func (w *rewriter) tables() {
 	from, to := w.from, w.to
-	to.Process, to.actors = from.Process, slices.Clone(from.actors)
+	to.Process, to.actors = from.Process, w.strs("actor", from.actors)
 	to.Process.Program = w.str("program", from.Process.Program)
 	for _, site := range from.sites {
 		var frames []Frame
@@ -54,6 +54,7 @@ func (w *rewriter) tables() {
 	for _, c := range from.Components()[1:] {
 		c.Name, c.Cluster = w.str("name", c.Name), w.str("cluster", c.Cluster)
 		c.Namespace, c.Selector = w.str("namespace", c.Namespace), w.str("selector", c.Selector)
+		c.Resource, c.ObjectKind = w.str("resource", c.Resource), w.str("kind", c.ObjectKind)
 		to.AddComponent(c)
 	}
 	for i, p := range from.parts[1:] {
@@ -87,9 +88,9 @@ func (w *rewriter) object(id ID) ID {
 		return copied
 	}
 	o := w.from.Object(id)
-	copied := w.to.AddObject(Object{w.str("key", o.Key), w.str("uid", o.UID), o.RV, w.str("node", o.Node), w.str("body", o.Body)})
+	copied := w.to.AddObject(Object{w.str("key", o.Key), w.str("uid", o.UID), w.str("rv", o.RV), w.str("node", o.Node), w.str("body", o.Body)})
 	if m := w.from.Meta(id); m != (Meta{}) {
-		m.OwnerKind, m.OwnerName, m.OwnerUID = w.to.Intern(w.from.Text(m.OwnerKind)), w.text("owner", m.OwnerName), w.text("uid", m.OwnerUID)
+		m.OwnerKind, m.OwnerName, m.OwnerUID = w.text("kind", m.OwnerKind), w.text("owner", m.OwnerName), w.text("uid", m.OwnerUID)
 		w.to.SetMeta(copied, m)
 	}
 	w.objects[id] = copied
