@@ -59,7 +59,13 @@ func (r *Run) compare(n int, s *state.State, calls, api int) {
 			continue
 		}
 		for _, w := range x.Wants {
-			if got, ok := w.holds(x, s, calls, api); !ok {
+			got, ok := "", false
+			if r.Lesson.program != nil {
+				got, ok = r.loopHolds(w)
+			} else {
+				got, ok = w.holds(x, s, calls, api)
+			}
+			if !ok {
 				r.fail(n, x.Line, Failure{Item: w.String(), Got: got, want: w, kind: w.kind()})
 			}
 		}

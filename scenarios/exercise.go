@@ -100,6 +100,9 @@ func (p *parser) allows(verbs []string) error {
 // ofExercise reports whether the line is one that means something else in a lesson, or nothing.
 func (p *parser) ofExercise() bool {
 	text := p.text
+	if p.l.program != nil && (text == "----" || text == "solution:") {
+		return false
+	}
 	return strings.HasPrefix(text, "hint:") || text == "solution:" || text == "----" ||
 		strings.HasPrefix(text, "@") || strings.HasPrefix(text, "?") || strings.HasPrefix(text, "==")
 }
@@ -165,6 +168,9 @@ var ownViews = map[string]string{
 
 // check says what is wrong with an item.
 func (p *parser) check(w Want) error {
+	if p.l.program != nil {
+		return p.checkLoopWant(w)
+	}
 	if like := ownViews[w.View]; like != "" && p.x != nil {
 		if state.Check(like, w.Value) != nil {
 			return fmt.Errorf("%s: expected %s", w, map[string]string{"rv": "a word", "d": "a set, as in " + w.View + "={W1:a W2:b}", "S": "a set, as in " + w.View + "={p1@5}"}[like])
@@ -237,8 +243,12 @@ func (x *Exercise) Solution() (lines []sim.Line) {
 	return lines
 }
 
-// Reached reports whether the goal holds in a state; begin is the one the exercise began with.
+// Reached reports whether the goal holds in a state; begin is the one the exercise began with. It returns
+// false for an exercise with controllers; use Attempt for those.
 func (x *Exercise) Reached(engine string, begin, s *state.State) bool {
+	if x.program != nil {
+		return false
+	}
 	for _, g := range x.Goal {
 		if !g.On(engine, x.Queue()) {
 			continue
@@ -267,6 +277,9 @@ func (x *Exercise) Check() []string { return append(x.Lesson.Check(), x.Unfair()
 
 // Unfair says what makes the exercise one that nobody can do, or that is done at the beginning.
 func (x *Exercise) Unfair() (bad []string) {
+	if x.program != nil {
+		return x.unfairLoop()
+	}
 	say := func(line int, format string, args ...any) {
 		bad = append(bad, fmt.Sprintf("%s:%d: "+format, append([]any{x.File, line}, args...)...))
 	}

@@ -6,7 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
 )
 
 // Failure is an expectation that did not hold.
@@ -33,6 +35,7 @@ const (
 	failedWithin                 // a run took longer or shorter
 	failedPromise                // an invariant was broken
 	failedOrders                 // other orders go wrong than it says
+	failedLoop                   // the controllers did not settle
 )
 
 // String tells file, line, what was expected and what was so.
@@ -90,6 +93,8 @@ func (f Failure) Advice() string {
 			return "remove => and the value after it, because this command returns no result"
 		}
 		return "write => " + got + ", or change the earlier steps"
+	case failedLoop:
+		return fmt.Sprintf("the run was stopped as a loop (the limit is %d reconciles that trigger each other, or %d actions): fix the controller, or assert %s", engine.MaxChain, sim.MaxActions, f.Got)
 	case failedWithin:
 		return "widen the range, or change the run until condition"
 	case failedOrders:

@@ -17,7 +17,11 @@ func (l *Lesson) Filled(most uint64) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		p.seen = func(_ int, s *state.State, calls, api int, _ *Run) {
+		p.seen = func(_ int, s *state.State, calls, api int, r *Run) {
+			if l.program != nil {
+				seen[on] = append(seen[on], r.loopStands())
+				return
+			}
 			seen[on] = append(seen[on], stands(s, calls, api))
 		}
 		for p.More() {
@@ -27,14 +31,17 @@ func (l *Lesson) Filled(most uint64) (string, error) {
 		}
 		runs = append(runs, p.Run)
 	}
-	lines := l.updated(runs...)
+	lines, views := l.updated(runs...), viewsWritten
+	if l.program != nil {
+		views = loopViewsWritten
+	}
 	for n := range l.Items {
 		it := &l.Items[n]
 		if n == 0 || len(it.Expect) > 0 {
 			continue
 		}
 		var apart items
-		for _, view := range viewsWritten {
+		for _, view := range views {
 			apart.add(l, l.Sides(), func(on Side) string {
 				if value := seen[on][n][view]; value != "" {
 					return view + "=" + value

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
 )
 
 // The versions that the lessons are verified against.
@@ -65,6 +66,7 @@ type Lesson struct {
 
 	place    string // in the course
 	config   sim.Config
+	program  *script.Program
 	warnings []warning
 	asserted map[int]string                 // line → its assertions, normalized
 	mayBreak []string                       // promises that the lesson breaks on purpose

@@ -88,6 +88,12 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	p.l.Items = []Item{{}}
 	p.l.lines = strings.Split(text, "\n")
 	p.l.asserted, p.nameChars = map[int]string{}, map[rune]bool{}
+	declared := declarations(p.l.lines)
+	if declared != nil {
+		if err := p.declare(declared); err != nil {
+			return nil, err
+		}
+	}
 	header := true
 	for i, line := range p.l.lines {
 		p.line, p.text = i+1, strings.TrimRight(line, " \t\r")
@@ -98,6 +104,8 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 		p.text = trimSpace(p.text)
 		switch {
 		case err != nil, isFence(p.text):
+		case declared != nil && declared[i] != "":
+			header, p.expect = header && len(p.header) == 0, false
 		case header:
 			p.text = normalizeHeader(p.text)
 			header, err = p.headerLine()
@@ -151,6 +159,9 @@ func (p *parser) bodyLine() error {
 	case strings.HasPrefix(text, "? "):
 		return p.named(text[2:], "a question", p.question)
 	case strings.HasPrefix(text, "| ") || text == "|":
+		if p.l.program != nil {
+			return p.fail("a scenario with controllers takes no YAML: set fields in the command, as in labels.tier=web")
+		}
 		calls := p.last().Calls
 		if len(calls) == 0 {
 			return p.fail("%q: put an object's YAML below the command that writes it, such as create p1", text)
@@ -217,6 +228,13 @@ func (p *parser) step(text string) (err error) {
 		}
 	}
 	line, err := sim.ParseLine(command)
+	if p.l.program != nil {
+		if err := p.checkLoopCommand(command, line.Command); err != nil {
+			return err
+		}
+	} else if err == nil && !isVerb(line.Verb) {
+		return p.fail("%s needs a controller: add a block that starts with controller NAME {", line.Verb)
+	}
 	if err != nil {
 		if hint := p.meant(text); hint != "" {
 			return p.fail("%q is not a step: %s", text, hint)
@@ -357,6 +375,9 @@ func (p *parser) expectation() error {
 	for _, word := range splitItems(text) {
 		view, value, ok := strings.Cut(word, "=")
 		it := Want{View: strings.TrimSuffix(view, "~"), Value: value, AnyOrder: strings.HasSuffix(view, "~")}
+		if !ok && p.l.program != nil && word != "synced" {
+			return p.fail("%q: expected an assertion such as reconciles=1 or q=[web]%s", word, strayCharacter(word))
+		}
 		if !ok {
 			if !slices.Contains([]string{"synced", "full", "nothing"}, word) {
 				return p.fail("%q: expected an assertion such as q=[a b], synced, full or nothing%s", word, strayCharacter(word))
@@ -367,7 +388,7 @@ func (p *parser) expectation() error {
 		}
 		x.Wants = append(x.Wants, it)
 	}
-	if p.x != nil {
+	if p.x != nil && p.l.program == nil {
 		p.x.Goal = append(p.x.Goal, x)
 		return nil
 	}
@@ -444,6 +465,10 @@ func (p *parser) finish() error {
 		return p.fail("the header has no id: add a line such as id: my-lesson")
 	case p.group:
 		return p.fail("the group %q is not closed: add a line with }", p.last().Label)
+	case p.x != nil && l.program != nil:
+		return p.finishLoopExercise()
+	case len(l.Items) == 1 && l.program != nil:
+		return p.fail("there are no steps: add start and then run until idle below the declarations")
 	case p.x != nil:
 		return p.whole()
 	case p.gate != nil:

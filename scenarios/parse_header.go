@@ -27,6 +27,11 @@ func (p *parser) headerLine() (more bool, err error) {
 		return true, p.fail("%s is already set on line %d: merge the two lines", key, at)
 	}
 	p.header[key] = p.line
+	if p.l.program != nil {
+		if err := p.loopHeader(key, value); err != nil {
+			return true, err
+		}
+	}
 	return true, p.set(key, value)
 }
 

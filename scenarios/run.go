@@ -20,6 +20,9 @@ type Run struct {
 	Steps []Step
 	// Failures are the expectations that did not hold, in order; a correct lesson has none.
 	Failures []Failure
+
+	stepStart int // in a control loop, where the latest step begins in the history
+	halts     int // loops reported so far
 }
 
 // Asks reports whether a question stands between step n and the next one.
@@ -72,7 +75,8 @@ func (l *Lesson) Run(engine string) (*Run, error) {
 }
 
 // Seen is what Play tells after a step: its number, the state, how many handler calls and
-// API calls there were before it, and the run so far.
+// API calls there were before it, and the run so far. The state stays empty in a scenario with
+// controllers; use state.NewSystem for those.
 type Seen func(n int, s *state.State, calls, api int, r *Run)
 
 // Play is Run that calls seen, when it is not nil, after each step.
@@ -110,6 +114,9 @@ func (l *Lesson) Begin(engine string, most uint64) (*Playing, error) {
 	}
 	on := l.Called(Side{engine, l.Queue()})
 	w, err := sim.New(l.Config(engine))
+	if err != nil && l.program != nil {
+		return nil, scriptFailure(l.File, err)
+	}
 	if err != nil {
 		return nil, failure(l.File, 0, on, err)
 	}
@@ -142,13 +149,20 @@ func (p *Playing) Next() error {
 	if n == 0 {
 		from = 1
 	}
+	if w.Loop() != nil {
+		r.stepStart = len(w.Loop().History())
+	}
 	for i := range it.Calls {
 		if err := r.call(n, &it.Calls[i], p.most); err != nil {
 			return err
 		}
 	}
-	for _, e := range r.Recorder.Since(p.folded + 1) {
-		s.Apply(e)
+	if w.Loop() != nil {
+		r.reportLoop(n)
+	} else {
+		for _, e := range r.Recorder.Since(p.folded + 1) {
+			s.Apply(e)
+		}
 	}
 	p.folded = r.Recorder.Len()
 	at, busy := w.Next()

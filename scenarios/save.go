@@ -24,6 +24,10 @@ func Save(id, title string, w *sim.World) (string, error) {
 	informer := c.Engine != "workqueue"
 	head("id", id)
 	head("title", title)
+	if c.Program != "" {
+		b.WriteString(loopHead(c))
+		return saveSteps(id, &b, w)
+	}
 	if informer {
 		head("track", "informer")
 		head("view", "all")
@@ -63,6 +67,11 @@ func Save(id, title string, w *sim.World) (string, error) {
 			b.WriteString("! " + name + " off\n\n")
 		}
 	}
+	return saveSteps(id, &b, w)
+}
+
+// saveSteps adds the commands and their assertions to the beginning of a file.
+func saveSteps(id string, b *strings.Builder, w *sim.World) (string, error) {
 	for _, line := range steps(w.Log()) {
 		b.WriteString(line + "\n\n")
 	}

@@ -22,7 +22,9 @@ func (w *World) allows(c Command, v *verb) error {
 		return bad("x%d: expected 1 to %d times", c.Times, MaxTimes)
 	case w.crashed && !v.always:
 		return bad("the program has panicked: use restart before any other command")
-	case v.who == nobody && c.Actor != "":
+	case v.writes() && c.Actor != "" && w.worker(c.Actor) == nil:
+		return w.noWorker(c, bad)
+	case v.who == nobody && c.Actor != "" && !v.writes():
 		return bad("%s takes no actor: remove %s", c.Verb, c.Actor)
 	case v.who == aWorker && w.worker(c.Actor) == nil:
 		return w.noWorker(c, bad)

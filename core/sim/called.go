@@ -120,5 +120,20 @@ func asRun(c Command, _ string) string {
 	if at, ok := strings.CutPrefix(c.Text, "t="); ok {
 		return "t = " + at
 	}
+	if span, ok := strings.CutPrefix(c.Text, "for "); ok {
+		return span + " later"
+	}
+	switch what, _, _ := strings.Cut(c.Text, " "); what {
+	case "delivered":
+		return "the watch delivers an event"
+	case "cached":
+		return "the cache is updated"
+	case "handled":
+		return "the next handler call"
+	case "reconcile":
+		return "a reconcile starts"
+	case "read", "write", "return":
+		return "the reconciler " + what + "s"
+	}
 	return map[string]string{"idle": "pending work finishes", "list": "the LIST arrives", "watch": "the WATCH opens", "synced": "the cache has synced", "call": "the next handler call"}[c.Text]
 }

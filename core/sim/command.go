@@ -55,6 +55,8 @@ func (c Command) String() string {
 	f := formNone // of what is no verb
 	if v := verbs[c.Verb]; v != nil {
 		f = v.form
+	} else if _, ok := parseLoopCommand(c.Verb); ok {
+		f = formUntil // prints Text
 	}
 	if f.script {
 		return c.Verb + " " + c.Actor + " = " + c.Text

@@ -7,6 +7,14 @@ const MaxTimes = 10_000
 // woke is due now but has not acted yet: see Run, Advance and StepActor. An error says
 // what was seen and what was expected; then nothing has changed.
 func (w *World) Do(c Command) error {
+	if w.loop != nil {
+		run, err := w.prepareLoop(c)
+		if err != nil {
+			return err
+		}
+		w.result = ""
+		return run()
+	}
 	v := verbs[c.Verb]
 	if v == nil {
 		return unknownVerb{first: c.Verb}
@@ -40,6 +48,10 @@ func (w *World) Do(c Command) error {
 
 // Refuses says why Do would not take the command now; nil where it would. Nothing changes.
 func (w *World) Refuses(c Command) error {
+	if w.loop != nil {
+		_, err := w.prepareLoop(c)
+		return err
+	}
 	if v := verbs[c.Verb]; v != nil {
 		return w.allows(c, v)
 	}
@@ -51,7 +63,11 @@ func (w *World) once(c Command, v *verb) error {
 	if v.serve != nil {
 		s := w.inf.server
 		s.SetTime(w.now)
-		return v.serve(s, c, w.inf.watching)
+		err := v.serve(s, c, w.inf.watching)
+		if k := w.worker(c.Actor); k != nil && err == nil {
+			k.wrote(c.Object().Key(), s.RV())
+		}
+		return err
 	}
 	return v.do(w, c)
 }

@@ -96,6 +96,10 @@ const (
 	Missed                      // a worker, Who, read Key as not found, and the API server has it
 	Stuck                       // Key waits or is held, Text says where: queue, dirty, processing; and nobody goes on with it
 	Lost                        // the store has another state of Key than the API server, for good
+
+	Looping   // the controller Who never stops reconciling Key; Text is "retry" if it fails or requeues forever
+	StaleRead // of a step: Who read a version of Key older than its own write; Text is the consequence, if known
+	Duplicate // of a step: the controller Who created a child of kind Text that Key already has
 )
 
 // Mark is something wrong in a state.
@@ -114,6 +118,11 @@ func NewExploration(cfg Config, past []Timed, script []Line, b Bounds) (*Explora
 	if err != nil {
 		return nil, err
 	}
+	if w.loop != nil {
+		x.beginLoop(w, script)
+		return x, nil
+	}
+	script = slices.Clone(script)
 	x.callers = callersOf(w, script)
 	if w, err = x.begin(); err != nil {
 		return nil, err
@@ -129,8 +138,10 @@ func NewExploration(cfg Config, past []Timed, script []Line, b Bounds) (*Explora
 }
 
 // begin is a world at the moment from which the exploration goes on. Nobody is held there.
-func (x *Exploration) begin() (*World, error) {
-	w, err := Replay(x.cfg, x.past, -1)
+func (x *Exploration) begin() (*World, error) { return x.beginWith(x.cfg) }
+
+func (x *Exploration) beginWith(cfg Config) (*World, error) {
+	w, err := Replay(cfg, x.past, -1)
 	if err != nil {
 		return nil, err
 	}
@@ -138,6 +149,11 @@ func (x *Exploration) begin() (*World, error) {
 	for _, a := range w.actors {
 		if a.held && !a.gone {
 			x.freed = append(x.freed, Command{Verb: "release", Text: a.name})
+		}
+	}
+	if w.loop != nil {
+		for _, kind := range w.loop.Lagging() {
+			x.freed = append(x.freed, Command{Verb: "lag", Text: kind + " 0s"})
 		}
 	}
 	for _, c := range x.freed {
@@ -193,8 +209,10 @@ func (x *Exploration) Commands(way []int) []Command {
 func (x *Exploration) World(state int) (*World, error) { return x.After(x.Way(state)) }
 
 // After is a World at the end of a way.
-func (x *Exploration) After(way []int) (*World, error) {
-	w, err := x.begin()
+func (x *Exploration) After(way []int) (*World, error) { return x.replayWay(x.cfg, way) }
+
+func (x *Exploration) replayWay(cfg Config, way []int) (*World, error) {
+	w, err := x.beginWith(cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -245,8 +263,8 @@ func Explore(cfg Config, script []Line, bound int) (Explored, error) {
 	for _, l := range script {
 		one.commands = append(one.commands, l.Command)
 	}
-	x.callers = []caller{one}
-	x.states[0].given = []int{0}
+	x.callers = []caller{one, {}}
+	x.states[0].given = []int{0, 0}
 	var found Explored
 	for more := true; more && found.Broken == "" && x.played < bound; {
 		more = x.Go(1)

@@ -58,6 +58,7 @@ func (w *World) feetOfActor(a *actor) feet {
 // feetOf are those of a command.
 func (w *World) feetOf(c Command) feet {
 	switch v := verbs[c.Verb]; {
+	case v == nil:
 	case v.serve != nil:
 		return footServer
 	case c.Actor == "" && (c.Verb == "Add" || c.Verb == "AddAfter" || c.Verb == "AddRateLimited" || c.Verb == "Forget"):

@@ -15,6 +15,11 @@ import (
 type fingerprint [16]byte
 
 func fingerprintOf(w *World, given []int) fingerprint {
+	h := fnv.New128a()
+	if w.loop != nil {
+		h.Write(fmt.Append(w.loop.Fingerprint(), given))
+		return fingerprint(h.Sum(nil))
+	}
 	var b strings.Builder
 	fmt.Fprintln(&b, given, len(w.broken), w.crashed, w.draining, w.auto, w.takes, w.fails, uint64(w.rand), w.asks, w.q.mustDrain())
 	for _, line := range w.picture(w.now) {
@@ -28,12 +33,11 @@ func fingerprintOf(w *World, given []int) fingerprint {
 		}
 	}
 	for _, k := range w.workers {
-		fmt.Fprintln(&b, k.key, k.priority, k.asks, k.script, k.pc, k.retired, k.stopped, k.quit, max(k.until-w.now, 0), max(k.back-w.now, 0))
+		fmt.Fprintln(&b, k.key, k.priority, k.asks, k.script, k.pc, k.retired, k.stopped, k.quit, max(k.until-w.now, 0), max(k.back-w.now, 0), k.writes)
 	}
 	if w.inf != nil {
 		w.inf.fingerprint(&b)
 	}
-	h := fnv.New128a()
 	h.Write([]byte(b.String())) // which never fails
 	return fingerprint(h.Sum(nil))
 }

@@ -23,15 +23,19 @@ func marks(w *World, before int) []Mark {
 	return all
 }
 
-// missed are the reads since an event that found nothing where there is something.
+// missed are the reads since an event that found nothing where there is something, or a version older
+// than the worker's own write.
 func missed(w *World, seen uint64) []Mark {
 	var all []Mark
 	for _, e := range w.rec.Since(seen + 1) {
-		if e.Op != trace.WorkerRead || e.A != 0 || w.Cluster() == nil {
+		if e.Op != trace.WorkerRead || w.Cluster() == nil {
 			continue
 		}
 		key := w.rec.Text(e.Key)
-		if _, err := w.Cluster().Get(resource, key); err == nil {
+		if k := w.worker(w.rec.ActorName(e.Actor)); k != nil && e.A != 0 && e.A < k.writes[key] {
+			all = append(all, Mark{Kind: StaleRead, Key: key, Who: k.name})
+		}
+		if _, err := w.Cluster().Get(resource, key); err == nil && e.A == 0 {
 			all = append(all, Mark{Kind: Missed, Key: key, Who: w.rec.ActorName(e.Actor)})
 		}
 	}
@@ -41,6 +45,9 @@ func missed(w *World, seen uint64) []Mark {
 // leftIn is what is not done in a world in which nobody acts any more. Keys that wait for the calls of a
 // script, which has come to its end, are not meant: only those of workers who act by themselves.
 func leftIn(w *World) []Mark {
+	if w.loop != nil {
+		return probe(w, true)
+	}
 	var all []Mark
 	w.q.each(func(key string, bits uint8, _ int, lined bool) {
 		if !w.auto {
@@ -133,12 +140,13 @@ func (x *Exploration) Faults() []Fault {
 
 // String is the word for it.
 func (k MarkKind) String() string {
-	return [...]string{"none", Broke: "broken", Crashed: "panic", Missed: "missed", Stuck: "stuck", Lost: "lost"}[k]
+	return [...]string{"none", Broke: "broken", Crashed: "panic", Missed: "missed", Stuck: "stuck", Lost: "lost",
+		Looping: "loop", StaleRead: "stale", Duplicate: "duplicate"}[k]
 }
 
 // MarkKinds are all of them, as words.
 func MarkKinds() (all []string) {
-	for k := Broke; k <= Lost; k++ {
+	for k := Broke; k <= Duplicate; k++ {
 		all = append(all, k.String())
 	}
 	return all
@@ -153,6 +161,19 @@ func (m Mark) String() string {
 		return "the program panics"
 	case Missed:
 		return fmt.Sprintf("%s gets NotFound for %s, which exists on the API server", m.Who, m.Key)
+	case Looping:
+		if m.Text != "" {
+			return fmt.Sprintf("%s retries %s forever", m.Who, m.Key)
+		}
+		return fmt.Sprintf("%s never stops reconciling %s, because each reconcile triggers another", m.Who, m.Key)
+	case StaleRead:
+		text := fmt.Sprintf("%s reads %s from a cache that lacks its own write", m.Who, m.Key)
+		if m.Text != "" {
+			text += ", which results in " + m.Text
+		}
+		return text
+	case Duplicate:
+		return fmt.Sprintf("%s creates a duplicate %s for %s", m.Who, m.Text, m.Key)
 	case Stuck:
 		return fmt.Sprintf("%s is stuck in %s", m.Key, m.Text)
 	}

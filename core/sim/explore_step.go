@@ -15,7 +15,7 @@ type choice struct {
 // expand looks at every step that can be taken in a state.
 func (x *Exploration) expand(from int) {
 	s := x.states[from]
-	if len(s.Marks) > 0 && slices.ContainsFunc(s.Marks, func(m Mark) bool { return m.Kind == Broke || m.Kind == Crashed }) {
+	if len(s.Marks) > 0 && slices.ContainsFunc(s.Marks, func(m Mark) bool { return m.Kind == Broke || m.Kind == Crashed || m.Kind == Looping }) {
 		x.states[from].Open = false
 		return // what comes after it follows from it
 	}
@@ -61,7 +61,9 @@ func (x *Exploration) stand(state int) *World {
 	if x.world = nil; w != nil && x.at == state {
 		return w
 	}
-	w, err := x.World(state)
+	cfg := x.cfg
+	cfg.audit = cfg.Program != ""
+	w, err := x.replayWay(cfg, x.Way(state))
 	if err != nil {
 		panic("sim: cannot replay the recorded commands: " + err.Error())
 	}
@@ -71,7 +73,11 @@ func (x *Exploration) stand(state int) *World {
 // play takes a step and says where it leads; -1 when there is no room for another state.
 func (x *Exploration) play(w *World, from int, c *choice) (to int, wrong []Mark) {
 	x.played++
-	seen := w.rec.Len()
+	seen, chain := w.rec.Len(), 0
+	if w.loop != nil {
+		chain = w.loop.Chain()
+		w.loop.Findings() // those of earlier steps
+	}
 	for _, cmd := range c.do {
 		// The API server may refuse what it is asked: that is an outcome, too.
 		_ = w.Do(cmd)
@@ -80,6 +86,14 @@ func (x *Exploration) play(w *World, from int, c *choice) (to int, wrong []Mark)
 	if c.caller >= 0 {
 		s.given = slices.Clone(s.given)
 		s.given[c.caller]++
+	}
+	if w.loop != nil {
+		known := len(x.states)
+		to, wrong = x.found(w, s), loopMarks(w.loop.Findings())
+		if to == known && w.loop.Chain() > max(chain, suspectChain-1) {
+			x.states[to].Marks, x.world = probe(w, false), nil
+		}
+		return to, wrong
 	}
 	wrong = missed(w, seen)
 	if s.Marks = marks(w, x.broken); len(s.Marks)+len(wrong) > 0 {
@@ -116,6 +130,9 @@ func (x *Exploration) choices(w *World, given []int) []choice {
 			all = append(all, choice{name: nameOf(w, cmd), do: []Command{cmd}, caller: i, feet: w.feetOf(cmd)})
 		}
 	}
+	if w.loop != nil {
+		return x.loopChoices(w, given, all)
+	}
 	due, soon := w.ready()
 	for _, a := range due {
 		all = append(all, choice{name: a.name + " " + a.what, do: []Command{{Verb: "step", Actor: a.name}}, caller: -1, feet: w.feetOfActor(a)})
@@ -124,22 +141,20 @@ func (x *Exploration) choices(w *World, given []int) []choice {
 		return all
 	}
 	for _, a := range soon {
-		// Whoever is due at the same time stands still meanwhile.
-		var do []Command
-		for _, b := range soon {
-			if b != a {
-				do = append(do, Command{Verb: "hold", Text: b.name})
-			}
-		}
-		do = append(do, Command{Verb: "step"})
-		for _, b := range soon {
-			if b != a {
-				do = append(do, Command{Verb: "release", Text: b.name})
-			}
-		}
-		all = append(all, choice{name: a.name + " " + a.what, do: do, caller: -1, feet: everything})
+		all = append(all, waitFor(a, soon))
 	}
 	return all
+}
+
+// waitFor advances the clock to the next action of a, while the other actors are held.
+func waitFor(a *actor, others []*actor) choice {
+	var hold, release []Command
+	for _, b := range others {
+		if b != a {
+			hold, release = append(hold, Command{Verb: "hold", Text: b.name}), append(release, Command{Verb: "release", Text: b.name})
+		}
+	}
+	return choice{name: a.name + " " + a.what, do: append(append(hold, Command{Verb: "step"}), release...), caller: -1, feet: everything}
 }
 
 // ready are the actors who are due, and, of those who are not, who will be first.
@@ -173,20 +188,24 @@ func (w *World) rests() bool {
 
 // nameOf is a command as it would be written at this moment: with the key that its worker holds.
 func nameOf(w *World, c Command) string {
-	if v := verbs[c.Verb]; c.Key == "" && v.form.keyed {
+	if v := verbs[c.Verb]; v != nil && c.Key == "" && v.form.keyed {
 		c.Key = w.keyOf(c)
 	}
 	return c.String()
 }
 
 // callersOf deals the commands of a script out to who gives them. A worker who is told the key that he
-// holds then is told none: in another order he may hold another.
+// holds then is told none: in another order he may hold another. It adds the names of
+// inferred writers to script.
 func callersOf(w *World, script []Line) []caller {
 	var all []caller
-	for _, l := range script {
+	for n, l := range script {
 		c := l.Command
 		v := verbs[c.Verb]
 		w.Advance(l.Wait)
+		if k := writerOf(w, c, script[n+1:]); k != nil && c.Actor == "" {
+			c.Actor, script[n].Actor = k.name, k.name
+		}
 		k := w.worker(c.Actor)
 		if v != nil && (v.act != nil || v.acts(c) || c.Verb == "hold" || c.Verb == "release") {
 			_ = w.again(Timed{Command: c})
@@ -208,4 +227,21 @@ func callersOf(w *World, script []Line) []caller {
 		_ = w.again(Timed{Command: c})
 	}
 	return all
+}
+
+// writerOf returns the worker that makes a write which names none: one that has read its key, and reads the
+// written object in the next worker command. It returns nil for other commands.
+func writerOf(w *World, c Command, later []Line) *worker {
+	if v := verbs[c.Verb]; v == nil || !v.writes() {
+		return nil
+	}
+	for _, l := range later {
+		if k := w.worker(l.Actor); k != nil {
+			if k.has && k.hasRead && l.Verb == "read" && w.keyOf(l.Command) == c.Object().Key() {
+				return k
+			}
+			break
+		}
+	}
+	return nil
 }

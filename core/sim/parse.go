@@ -15,6 +15,17 @@ import (
 // "AddAfter a 5s", "create p1@5 n1", "reflector read", "worker W1 = get, sleep 3s, ok".
 // Errors name the word that was not understood and what would have been.
 func ParseCommand(text string) (Command, error) {
+	c, err := parseCommand(text)
+	// A worker or handler can have the name of a control loop verb, so the other reading comes first.
+	if err != nil || c.Actor != "" && verbs[c.Verb].writes() {
+		if loop, ok := parseLoopCommand(text); ok {
+			return loop, nil
+		}
+	}
+	return c, err
+}
+
+func parseCommand(text string) (Command, error) {
 	var c Command
 	if name, script, ok := strings.Cut(text, "="); ok {
 		if f := strings.Fields(name); len(f) == 2 && verbs[f[0]] != nil && verbs[f[0]].form.script {
@@ -70,7 +81,7 @@ func ParseCommand(text string) (Command, error) {
 	if v == nil {
 		return c, unknownVerb{c.Verb, strings.Join(words[:min(1, len(words))], "")}
 	}
-	if v.who == nobody && c.Actor != "" {
+	if v.who == nobody && c.Actor != "" && !v.writes() {
 		return c, fmt.Errorf("sim: %q: %s takes no actor: remove %s", text, c.Verb, c.Actor)
 	}
 	return c, v.form.read(&c, words, func(what string) error {

@@ -52,7 +52,7 @@ func TestParseSaysWhatWasExpected(t *testing.T) {
 		"end-mark":            `sim: end-mark: expected sent (a bookmark with the initial-events-end annotation), plain (a bookmark without it) or none`,
 		"refuse":              `sim: refuse: expected a status, as in refuse error(410)`,
 		"error":               `sim: error: expected a status, as in error(410)`,
-		"W1 create p1":        `sim: "W1 create p1": create takes no actor: remove W1`,
+		"W1 compact":          `sim: "W1 compact": compact takes no actor: remove W1`,
 		"Add a x99999":        `sim: "x99999": expected x1 to x10000`,
 		"worker W1 = sleep":   `sim: script "sleep": expected a duration, as in sleep 3s`,
 		"worker W1 = read":    `sim: script "read": expected get as the first action`,

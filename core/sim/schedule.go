@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
 )
 
 // actor is somebody who acts by himself: at most one action of his is due at a time.
@@ -19,6 +20,8 @@ type actor struct {
 	run  func()
 	gone bool
 	held bool // waits for release
+
+	source *engine.Actor // in a control loop
 
 	ready bool
 	what  string
@@ -73,6 +76,10 @@ func (w *World) first() *actor {
 		case w.cfg.Shuffle && max(a.at, w.now) == max(best.at, w.now):
 			if ties++; dice.Below(ties) == 0 {
 				best = a
+			}
+		case w.loop != nil:
+			if w.precedes(a, best) {
+				best, ties = a, 1
 			}
 		case a.at < best.at || a.at == best.at && a.order < best.order:
 			best, ties = a, 1
@@ -135,12 +142,16 @@ func (w *World) AdvanceTo(ns int64) {
 		return
 	}
 	w.note(Command{Verb: "advance", After: time.Duration(ns - w.now)})
-	for range MaxActions {
-		a := w.first()
-		if a == nil || a.at > ns || w.full() {
-			break
+	if w.loop != nil {
+		w.drainLoop(ns)
+	} else {
+		for range MaxActions {
+			a := w.first()
+			if a == nil || a.at > ns || w.full() {
+				break
+			}
+			w.act(a)
 		}
-		w.act(a)
 	}
 	w.now = max(w.now, ns)
 	w.refresh()
@@ -181,7 +192,7 @@ func (w *World) StepActor(name string) (what string, ok bool) {
 //
 // It fails, with the events it made standing, when the condition cannot come.
 func (w *World) Run(until string) error {
-	if w.inf == nil && (until == "list" || until == "watch" || until == "synced" || until == "call") {
+	if w.inf == nil && w.loop == nil && (until == "list" || until == "watch" || until == "synced" || until == "call") {
 		return fmt.Errorf("sim: run until %s: the workqueue engine has no informer: use idle or t=10s", until)
 	}
 	since := w.now
@@ -196,6 +207,17 @@ func (w *World) Run(until string) error {
 		}
 		w.AdvanceTo(int64(d))
 		return nil
+	}
+	if span, ok := strings.CutPrefix(until, "for "); ok && w.loop != nil {
+		d, err := duration(span)
+		if err != nil {
+			return fmt.Errorf("sim: run %s: expected %s", until, wantDuration("10s", span))
+		}
+		w.Advance(d)
+		return nil
+	}
+	if w.loop != nil {
+		return w.runLoop(until)
 	}
 	var met func() bool
 	switch until {

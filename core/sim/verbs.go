@@ -79,6 +79,9 @@ func init() { // not an initializer: what the rows do reads the table
 	}
 }
 
+// writes reports whether the verb changes an object. A worker can be named as the writer.
+func (v *verb) writes() bool { return v.server && v.form.object }
+
 // acts reports whether the command is an actor's own action.
 func (v *verb) acts(c Command) bool { return v.own || v.of != "" && c.Actor == v.of }
 

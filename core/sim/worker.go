@@ -26,6 +26,16 @@ type worker struct {
 	retired  bool  // takes nothing new
 	stopped  bool  // Get said that the queue is shut down
 	quit     bool  // its code has returned
+
+	hasRead bool             // since its last Get
+	writes  map[string]int64 // the resourceVersion of its latest write to each object
+}
+
+func (k *worker) wrote(key, rv string) {
+	if k.writes == nil {
+		k.writes = map[string]int64{}
+	}
+	k.writes[key] = trace.Number(rv)
 }
 
 // op is one line of a script.
@@ -196,7 +206,7 @@ func (w *World) get(k *worker, asks bool) {
 	if !k.asks {
 		priority = 0
 	}
-	k.priority = priority
+	k.priority, k.hasRead = priority, false
 	switch got {
 	case machine.GotNothing:
 		k.blocked, w.result = true, "blocked"
@@ -214,6 +224,7 @@ func (w *World) get(k *worker, asks bool) {
 
 // read asks the store, as a lister does.
 func (w *World) read(k *worker, key string) {
+	k.hasRead = true
 	w.tap.Begin()
 	// trace: worker.read
 	o, ok := w.inf.index.Get(key)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,8 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
 )
 
 // Config makes a World. The zero value is a work queue with one worker, W1.
@@ -56,6 +59,15 @@ type Config struct {
 	// MaxEvents is how many events the Recorder keeps; 0 is all. A World that forgets keeps no
 	// log of its commands either: there is no beginning to replay from.
 	MaxEvents int
+	// Program declares kinds, objects and controllers in the scenario language. If it is set, the World
+	// simulates a controller-runtime manager. Engine then defaults to the newest and Queue to
+	// "priority". Seed, Shuffle, Resync and MaxEvents apply, and the other fields above do not.
+	Program string
+	// Variant is the variant of Program that is deployed at first; "" is the original.
+	Variant string
+
+	parsed *script.Program // saves parsing Program again in a replay
+	audit  bool            // the World serves an exploration of Program and records no events
 }
 
 // Engines are the names of the engines that an informer can have, the oldest first.
@@ -96,6 +108,8 @@ type World struct {
 
 	inf *informer // nil in a workqueue world
 
+	loop *engine.Engine // replaces the queue, the workers and the informer if there is a Program
+
 	check  *trace.Checker
 	broken []string
 	after  func() // tests look at every step
@@ -103,6 +117,9 @@ type World struct {
 
 // New returns a World at time 0. It fails on an unknown engine, start, index or handler.
 func New(cfg Config) (*World, error) {
+	if cfg.Program != "" {
+		cfg.Engine, cfg.Queue, cfg.Workers = cmp.Or(cfg.Engine, Newest()), cmp.Or(cfg.Queue, PriorityQueue), []string{}
+	}
 	if cfg.Engine == "" {
 		cfg.Engine = "workqueue"
 	}
@@ -126,6 +143,14 @@ func New(cfg Config) (*World, error) {
 	}
 	w := &World{cfg: cfg, rec: trace.New(cfg.MaxEvents), asks: asks{cfg.Start, cfg.Pages, cfg.Resync}, rand: machine.Rand(cfg.Seed), takes: time.Second, unlogged: cfg.MaxEvents > 0}
 	w.tap = w.rec.AddPart("world", "world")
+	if cfg.Program != "" {
+		if err := w.newLoop(); err != nil {
+			return nil, err
+		}
+		w.check, w.unlogged = trace.NewChecker(w.rec), w.unlogged || cfg.audit
+		w.settle()
+		return w, nil
+	}
 	w.newQueue()
 	switch e := machine.EngineNamed(cfg.Engine); {
 	case cfg.Engine == "workqueue":
@@ -192,6 +217,9 @@ func (w *World) Invariants() []string { return w.broken }
 
 // began records that a step begins: what for the reader, by the actor that acts.
 func (w *World) began(actor uint16, what string) {
+	if w.cfg.audit {
+		return
+	}
 	w.rec.At, w.rec.Actor = w.now, actor
 	w.tap.Begin()
 	// trace: step
@@ -202,6 +230,9 @@ func (w *World) began(actor uint16, what string) {
 func (w *World) settle() {
 	if f := w.inf; f != nil && f.fifo.SyncEdge() {
 		f.markSynced()
+	}
+	if w.loop != nil {
+		w.adoptActors()
 	}
 	w.refresh()
 	for _, b := range w.check.Follow() {

@@ -1,0 +1,273 @@
+// Package engine simulates a controller-runtime manager and its API server on the state machines of
+// core/machine.
+//
+// An Engine has no scheduler or clock of its own. It offers actors, and core/sim decides which of
+// them acts and when. The same calls always produce the same events.
+package engine
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/apiserver"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
+)
+
+// Limits on a run.
+const (
+	MaxChain      = 100 // reconciles in a row, each triggered by a write of the previous one
+	MaxStatements = 50_000
+	MaxRestarts   = 200
+	maxValue      = 1024 // bytes in a field
+)
+
+// Defaults of controller-runtime v0.25.2.
+const (
+	lowPriority      = -100
+	cacheSyncTimeout = int64(2 * time.Minute)
+	syncPoll         = int64(100 * time.Millisecond)
+)
+
+type object = *apiserver.Object
+
+// Config describes a simulation.
+type Config struct {
+	Program  *script.Program
+	Variant  *script.Variant
+	Informer *machine.Engine
+	Queue    string // "priority" or "client-go"
+	Resync   time.Duration
+	Seed     uint64
+	Recorder *trace.Recorder
+	Now      func() int64 // nanoseconds
+	// Audit collects Findings instead of recording events and History.
+	Audit bool
+}
+
+// Role is a kind of actor. Of the actors that are due, the one with the lowest Role acts by default.
+type Role int
+
+// The roles.
+const (
+	Timer Role = iota
+	Handler
+	Cache
+	Watch
+	Collector
+	Worker
+)
+
+// Actor is a goroutine of the simulated program.
+type Actor struct {
+	Name string
+	Role Role
+	// Next returns the time (0 for now) and the name of the next action, if there is one.
+	Next func() (at int64, what string, ok bool)
+	Run  func()
+	// Periodic, if not nil, reports whether the next action may recur forever in an unchanged cluster.
+	Periodic func() bool
+}
+
+// Record is an entry of the history. Type is one of:
+//
+//	edit, gc            a write by the user or the garbage collector: Verb, Kind, Name, Object as sent
+//	command             Verb is start, stop, deploy, resync, lag, forbid or permit, and Name its arguments
+//	listed, resync      Kind; Outcome of a LIST
+//	delivered, cached   one event reached the FIFO or the cache: Verb, Kind, Name, Object
+//	handled             Controller, Watch, Verb, Kind, Name, Object, Outcome, Keys, Priority
+//	timer               a delayed Key became ready
+//	reconcile           Worker took Key with Priority
+//	read, write         Stmt, Verb, Kind, Name, Outcome, Object as returned
+//	wait, wake, check   a read blocked, a Sleep ended, or a statement tested expecting: Stmt
+//	return              Outcome
+type Record struct {
+	At                      int64
+	Type                    string
+	Controller, Worker, Key string
+	Verb, Kind, Name        string
+	Outcome                 string
+	Priority, Watch         int
+	Keys                    []string
+	Object                  *apiserver.Object
+	Stmt                    *script.Stmt
+}
+
+// Engine is a simulation. It is not safe for concurrent use.
+type Engine struct {
+	cfg Config
+	rec *trace.Recorder
+	now func() int64
+
+	server    apiserver.Server
+	resources []*resource
+	versions  []version         // by resourceVersion
+	deletions map[string]uint64 // UID to its server.delete event
+	refs      map[object]trace.ID
+	discarded trace.Event // takes the fields of an event that is not recorded
+
+	variant     *script.Variant
+	informers   []*informer
+	controllers []*controller
+	actors      []*Actor
+	running     bool
+	startedAt   int64
+	restarts    int
+	readsClock  bool
+	stamp       int64 // the last value of now, in microseconds
+
+	editedRV int64     // the server's version after the user's last write; chains start again there
+	deepest  int       // the longest chain since then
+	latest   *keyState // of the latest reconcile
+	looping  *keyState
+	work     int
+
+	history  []*Record
+	findings []Finding
+	halts    []string
+
+	awaited []string // the words of the condition that Until is waiting for
+}
+
+// New returns a simulation whose manager has not started. An error is a *script.Error.
+func New(cfg Config) (*Engine, error) {
+	e := &Engine{cfg: cfg, rec: cfg.Recorder, now: cfg.Now, versions: []version{{}}, deletions: map[string]uint64{}, refs: map[object]trace.ID{}}
+	e.build(cfg.Variant)
+	for _, edit := range cfg.Program.Objects {
+		if err := e.checkEdit(edit); err != nil {
+			return nil, &script.Error{Line: edit.Line, Text: err.Error()}
+		}
+		e.edit(edit)
+	}
+	return e, nil
+}
+
+// Program returns the scenario's declarations.
+func (e *Engine) Program() *script.Program { return e.cfg.Program }
+
+// Variant returns the deployed variant.
+func (e *Engine) Variant() *script.Variant { return e.variant }
+
+// Server returns the API server, for reading.
+func (e *Engine) Server() *apiserver.Server { return &e.server }
+
+// Actors returns the current actors. A restart replaces them all, and a new informer adds some.
+func (e *Engine) Actors() []*Actor { return e.actors }
+
+// History returns everything that has happened, oldest first. The result is read-only.
+func (e *Engine) History() []*Record { return e.history }
+
+// Running reports whether the manager is running.
+func (e *Engine) Running() bool { return e.running }
+
+// Work returns the number of statements run and objects scanned so far, as a measure of CPU time.
+func (e *Engine) Work() int { return e.work }
+
+// Looping returns the controller and the key of the loop that has paused the workers, if any.
+func (e *Engine) Looping() (controller, key string) {
+	if e.looping == nil {
+		return "", ""
+	}
+	return e.looping.controller.Name, e.looping.name
+}
+
+// Halts returns the key of every loop so far.
+func (e *Engine) Halts() []string { return e.halts }
+
+// Halt reports the latest reconcile as a loop and pauses the workers.
+func (e *Engine) Halt() { e.halt(e.latest) }
+
+func (e *Engine) halt(k *keyState) {
+	if k != nil && e.looping == nil {
+		e.looping, e.halts = k, append(e.halts, k.name)
+		annotate(k.controller.tap, k.name, "loop", int64(e.deepest), 0)
+	}
+}
+
+func (e *Engine) log(r Record) {
+	if e.awaited != nil && r.meets(e.awaited) {
+		e.awaited = nil
+	}
+	if !e.cfg.Audit {
+		kept := r
+		kept.At = e.now()
+		e.history = append(e.history, &kept)
+	}
+}
+
+func (e *Engine) addActor(name string, role Role, next func() (int64, string, bool), run func()) *Actor {
+	a := &Actor{Name: name, Role: role, Next: next, Run: func() {
+		run()
+		e.rec.Cause, e.rec.Site = 0, 0
+	}}
+	e.actors = append(e.actors, a)
+	return a
+}
+
+// build discards the manager, if there is one, and sets up a new one without starting it.
+func (e *Engine) build(v *script.Variant) {
+	for _, f := range e.informers {
+		for _, h := range f.handlers {
+			h.listener.Close()
+		}
+		e.emit(f.storeTap, trace.Restart, "")
+	}
+	for _, c := range e.controllers {
+		e.emit(c.tap, trace.Restart, "")
+	}
+	e.variant, e.informers, e.controllers, e.actors = v, nil, nil, nil
+	e.running, e.latest = false, nil
+	e.resetChains()
+	workers := 0
+	for _, spec := range v.Controllers {
+		e.addController(spec, workers)
+		workers += spec.Workers
+		e.readsClock = e.readsClock || script.Uses(spec.Body, "now", "nowSeconds")
+	}
+	e.addActor("gc", Collector, func() (int64, string, bool) { return 0, "collect", len(e.server.Garbage()) > 0 }, e.collect)
+	e.addActor("manager", Timer, func() (int64, string, bool) {
+		return e.startedAt + cacheSyncTimeout, "exit", e.running && !e.Synced()
+	}, e.exit)
+}
+
+func (e *Engine) start() {
+	e.running, e.startedAt = true, e.now()
+	e.restarts++
+	for _, f := range e.informers {
+		f.start()
+	}
+}
+
+func (e *Engine) exit() {
+	for _, c := range e.controllers {
+		if !c.synced() {
+			annotate(c.tap, "", "cache sync timeout", 0, 0)
+			e.find(Finding{Problem: Stuck, Controller: c.Name, Object: c.Name, Detail: "WaitForCacheSync"})
+		}
+	}
+	e.log(Record{Type: "command", Verb: "stop", Outcome: "Timeout"})
+	e.build(e.variant)
+}
+
+// Synced reports whether every controller can run its workers.
+func (e *Engine) Synced() bool {
+	for _, c := range e.controllers {
+		if !c.synced() {
+			return false
+		}
+	}
+	return true
+}
+
+// resetChains restarts loop detection, because a change from outside may have ended the loop.
+func (e *Engine) resetChains() {
+	e.editedRV, e.deepest, e.looping = e.server.RV(), 0, nil
+	for _, c := range e.controllers {
+		for _, k := range c.keys {
+			k.chain, k.requeues = 0, 0
+		}
+		for _, w := range c.workers {
+			w.chain = 0
+		}
+	}
+}
