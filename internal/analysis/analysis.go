@@ -166,6 +166,8 @@ func (a *Analysis) apply(e *trace.Event) {
 	case trace.Annotation:
 		if e.Part == 0 && a.recorded() && len(a.Notices) < maxNotices {
 			a.Notices = append(a.Notices, e.Val)
+		} else if text := a.Rec.Text(e.Val); text == "APIReader.Get" || text == "APIReader.List" {
+			a.liveRead(e, text == "APIReader.List")
 		}
 	}
 }

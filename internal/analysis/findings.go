@@ -165,3 +165,8 @@ func (a *Analysis) lastWrite(r ReconcileID, effect Effect) WriteID {
 }
 
 func (r *Reconcile) succeeded() bool { return r.Outcome == Succeeded || r.Outcome == RequeueAfter }
+
+// Subject returns the informer or resource whose objects a finding is about, or 0.
+func (a *Analysis) Subject(f Finding) trace.ComponentID {
+	return cmp.Or(f.Informer, a.Changes[f.Change].Informer, a.Reads[f.Read].Informer, a.Writes[f.Write].Resource)
+}

@@ -70,6 +70,10 @@ const (
 	Lost // the end is missing because of a gap or a restart
 )
 
+func (o Outcome) String() string {
+	return [...]string{"running", "succeeded", "requeue-after", "requeued", "failed", "terminal", "panicked", "lost"}[o]
+}
+
 // Reconcile is the time between Get and Done for one key.
 type Reconcile struct {
 	Key        KeyID
@@ -141,6 +145,8 @@ const (
 	Deleted
 )
 
+func (t ChangeType) String() string { return [...]string{"unknown", "added", "updated", "deleted"}[t] }
+
 // Call is one call of an event handler.
 type Call struct {
 	Start, End Seq
@@ -185,6 +191,10 @@ const (
 	Changed
 )
 
+func (e Effect) String() string {
+	return [...]string{"in-flight", "no-response", "rejected", "dry-run", "no-op", "changed"}[e]
+}
+
 // Write is one API request that modifies an object. Analysis.Effect says what it did.
 type Write struct {
 	Sent, Answered Seq
@@ -205,12 +215,18 @@ type Write struct {
 	next       WriteID
 }
 
+// Method returns the name of the client method, such as "Update".
+func (w *Write) Method() string {
+	return [...]string{"Write", "Create", "Update", "Patch", "Apply", "Delete", "DeleteCollection"}[w.Verb]
+}
+
 // Read is one cache read by a reconcile.
 type Read struct {
 	Seq       Seq
 	Reconcile ReconcileID
 	Informer  trace.ComponentID
 	List      bool
+	Live      bool     // a simulated read from the API server; Informer is then the resource
 	Object    trace.ID // the key of a Get, or the index query of a List
 	Site      trace.ID
 	Count     int32

@@ -303,3 +303,15 @@ func (a *Analysis) Site(site trace.ID) string {
 	}
 	return f.File[strings.LastIndexAny(f.File, `/\`)+1:] + ":" + strconv.Itoa(f.Line)
 }
+
+// ObjectKind names the objects of an informer or a resource: "Pod", or "pods" if the kind is unknown.
+func (a *Analysis) ObjectKind(id trace.ComponentID) string {
+	all := a.Rec.Components()
+	c := all[id]
+	for i := 0; i < len(all) && c.ObjectKind == "" && c.Resource != ""; i++ {
+		if all[i].Resource == c.Resource {
+			c.ObjectKind = all[i].ObjectKind
+		}
+	}
+	return cmp.Or(c.ObjectKind, c.Resource, c.Name)
+}

@@ -60,9 +60,23 @@ func (a *Analysis) read(e *trace.Event) {
 	a.Reads = append(a.Reads, read)
 }
 
+func (a *Analysis) liveRead(e *trace.Event, list bool) {
+	id := ReconcileID(a.row(a.scope(e), trace.QueueGet))
+	if id == 0 {
+		return
+	}
+	r := &a.Reconciles[id]
+	read := Read{Seq: a.seq, Reconcile: id, Informer: a.Rec.ComponentOf(e.Part), List: list, Live: true, Object: e.Key, Site: a.Rec.SiteOf(e.Seq),
+		Count: int32(e.A), next: r.read}
+	if !list {
+		read.Count, read.RV = int32(min(e.A, 1)), e.A
+	}
+	r.read, a.Reads = ReadID(len(a.Reads)), append(a.Reads, read)
+}
+
 // lacks reports whether an informer's cache does not reflect a write yet.
 func (a *Analysis) lacks(inf *informer, storeRV int64, id WriteID) bool {
-	if id == 0 || a.Rec.Components()[inf.id].Kind == trace.ResourceComponent {
+	if id == 0 {
 		return false
 	}
 	w := &a.Writes[id]

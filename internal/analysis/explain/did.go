@@ -1,0 +1,92 @@
+package explain
+
+import (
+	"cmp"
+	"sort"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+)
+
+// Action is one thing that a reconcile did.
+type Action struct {
+	Title, Detail, Site string
+	Seq                 analysis.Seq
+	Bad                 bool // a stale read, a rejected write or an error
+}
+
+func (a Action) String() string { return Join(a.Title, a.Detail, a.Site) }
+
+// maxActions limits the reads, and separately the writes, that Did lists.
+const maxActions = 50
+
+// Did returns the reads and writes of a reconcile in order, and then its outcome.
+func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
+	r, reads, writes := &x.a.Reconciles[id], x.a.ReadsOf(id), x.a.WritesOf(id)
+	for _, read := range reads[:min(len(reads), maxActions)] {
+		actions = append(actions, x.read(read))
+	}
+	for _, w := range writes[:min(len(writes), maxActions)] {
+		actions = append(actions, x.Write(w))
+	}
+	sort.Slice(actions, func(i, j int) bool { return actions[i].Seq < actions[j].Seq })
+	if more := len(reads) + len(writes) - len(actions); more > 0 {
+		actions = append(actions, Action{Title: x.count("did.more", more), Seq: actions[len(actions)-1].Seq})
+	}
+	return append(actions, Action{Title: x.say("did.result"), Detail: x.Outcome(id), Seq: cmp.Or(r.End, r.Start),
+		Bad: r.Outcome == analysis.Failed || r.Outcome == analysis.Terminal || r.Outcome == analysis.Panicked})
+}
+
+func (x *Explainer) read(id analysis.ReadID) Action {
+	read := &x.a.Reads[id]
+	method, detail := "Get ", versions(0, read.RV)
+	if read.List {
+		method, detail = "List ", x.count("did.items", int(read.Count))
+	} else if read.Count == 0 {
+		detail = "NotFound"
+	}
+	if read.Live {
+		if method = "APIReader." + method; x.a.Rec.Event(uint64(read.Seq)).B == 403 {
+			detail = "Forbidden"
+		}
+	}
+	action := Action{strings.TrimSpace(method + x.kind(read.Informer) + " " + x.text(read.Object)), detail, x.site(read.Site), read.Seq, x.a.Stale(id)}
+	if action.Bad {
+		action.Detail = Join(detail, x.say("did.stale"))
+	}
+	return action
+}
+
+// Write describes a write and its response.
+func (x *Explainer) Write(id analysis.WriteID) Action {
+	w := &x.a.Writes[id]
+	effect, confidence := x.a.Effect(id)
+	var code, detail, took string
+	if w.Code != 0 {
+		code = number(int64(w.Code))
+	}
+	if d := x.a.At(w.Answered) - x.a.At(w.Sent); d > 0 {
+		took = Duration(d)
+	}
+	switch {
+	case effect == analysis.Changed:
+		detail = versions(w.SentRV, w.RV)
+	case effect == analysis.NoOp && confidence != analysis.Exact:
+		detail = x.say("effect.no-op.probable")
+	case effect != analysis.Rejected:
+		detail = x.say("effect." + effect.String())
+	}
+	title := w.Method() + " " + x.kind(w.Resource) + " " + x.text(w.Object) + " " + x.text(w.Subresource)
+	return Action{strings.TrimSpace(title), Join(code, detail, x.text(w.Error), took), x.site(w.Site), w.Sent,
+		effect == analysis.Rejected || effect == analysis.NoResponse}
+}
+
+// Outcome says how a reconcile ended.
+func (x *Explainer) Outcome(id analysis.ReconcileID) string {
+	r := &x.a.Reconciles[id]
+	key := "outcome." + r.Outcome.String()
+	if !r.Reported && r.Outcome != analysis.Running && r.Outcome != analysis.Lost {
+		key += ".inferred"
+	}
+	return Join(x.say(key, "time", Duration(r.After)), x.text(r.Error))
+}

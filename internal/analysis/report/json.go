@@ -1,0 +1,162 @@
+package report
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"unicode"
+	"unicode/utf16"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+)
+
+// These types are the output of analyze --json; see docs/reference/findings.md.
+type (
+	jsonReport struct {
+		jsonCounts
+		Findings    []jsonFinding    `json:"findings"`
+		Controllers []jsonController `json:"controllers"`
+		Processes   []jsonProcess    `json:"processes"`
+	}
+	jsonCounts struct {
+		Reconciles  int    `json:"reconciles"`
+		Unexplained int    `json:"unexplained"`
+		Events      uint64 `json:"events"`
+		Dropped     int64  `json:"dropped"`
+		Gaps        int    `json:"gaps"`
+	}
+	jsonProcess struct {
+		trace.Process
+		jsonCounts
+		Seconds   float64        `json:"seconds"`
+		Truncated bool           `json:"truncated"`
+		Links     map[string]int `json:"links"`
+		Notices   []string       `json:"notices,omitempty"`
+	}
+	jsonController struct {
+		Name       string        `json:"name"`
+		Process    int           `json:"process"`
+		Reconciles int           `json:"reconciles"`
+		Failed     int           `json:"failed"`
+		Keys       int           `json:"keys"`
+		Workers    int           `json:"workers"`
+		Triggers   []jsonTrigger `json:"triggers"`
+	}
+	jsonTrigger struct {
+		Kind       string `json:"kind"`
+		Source     string `json:"source,omitempty"`
+		Resource   string `json:"resource,omitempty"`
+		Label      string `json:"label"`
+		Reconciles int    `json:"reconciles"`
+	}
+	jsonFinding struct {
+		Kind       analysis.Kind     `json:"kind"`
+		Variant    string            `json:"variant"`
+		Severity   analysis.Severity `json:"severity"`
+		Process    int               `json:"process"`
+		Controller string            `json:"controller"`
+		Key        string            `json:"key"`
+		Message    string            `json:"message"`
+		Advice     string            `json:"advice"`
+		Lesson     string            `json:"lesson"`
+		Evidence   jsonEvidence      `json:"evidence"`
+	}
+	jsonEvidence struct {
+		Confidence  string        `json:"confidence"`
+		Count       int           `json:"count"`
+		At          float64       `json:"at"`
+		Seconds     float64       `json:"seconds,omitempty"`
+		KeyCount    int           `json:"keyCount,omitempty"`
+		Keys        []string      `json:"keys,omitempty"`
+		Reconcile   uint32        `json:"reconcile,omitempty"`
+		ReconcileID string        `json:"reconcileID,omitempty"`
+		Resource    string        `json:"resource,omitempty"`
+		Object      string        `json:"object,omitempty"`
+		Paths       []string      `json:"paths,omitempty"`
+		Site        string        `json:"site,omitempty"`
+		Error       string        `json:"error,omitempty"`
+		Stack       []trace.Frame `json:"stack,omitempty"`
+		Lines       []string      `json:"lines,omitempty"`
+	}
+)
+
+// JSON prints the whole report as one JSON object.
+func (r *Report) JSON(w io.Writer) error {
+	out := jsonReport{Findings: []jsonFinding{}, Controllers: []jsonController{}}
+	for i, p := range r.Processes {
+		x, process := explain.New(p.Analysis, r.Lang), p.describe()
+		out.Processes = append(out.Processes, process)
+		out.jsonCounts = jsonCounts{out.Reconciles + process.Reconciles, out.Unexplained + process.Unexplained,
+			out.Events + process.Events, out.Dropped + process.Dropped, out.Gaps + process.Gaps}
+		for _, f := range p.Found {
+			t := x.Finding(f)
+			out.Findings = append(out.Findings, jsonFinding{f.Kind, f.Variant, f.Severity, i, p.Controllers[f.Controller].Name, p.KeyName(f.Key),
+				r.message(t), t.Advice, f.Lesson, p.evidence(f, t.Evidence)})
+		}
+		for _, c := range p.Controllers[1:] {
+			triggers := []jsonTrigger{}
+			for _, t := range p.TriggersOf(c.Reconciles) {
+				trigger := jsonTrigger{Kind: t.Kind.String(), Label: x.Trigger(t), Reconciles: t.Count}
+				if t.Kind == analysis.ByEvent {
+					trigger.Source, trigger.Resource = t.Source.String(), p.Rec.Components()[t.Informer].Resource
+				}
+				triggers = append(triggers, trigger)
+			}
+			out.Controllers = append(out.Controllers, jsonController{c.Name, i, len(c.Reconciles), p.failures(c.Reconciles), len(c.Keys), c.Workers, triggers})
+		}
+	}
+	data, err := json.MarshalIndent(out, "", "  ")
+	if err == nil {
+		_, err = w.Write(append(escapeInvisible(data), '\n'))
+	}
+	return err
+}
+
+// escapeInvisible escapes the control and formatting characters that JSON allows but terminals act on.
+func escapeInvisible(data []byte) []byte {
+	var b bytes.Buffer
+	for _, r := range string(data) {
+		if r == '\n' || !unicode.In(r, unicode.Cc, unicode.Cf) {
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.Bytes()
+}
+
+func seconds(ns int64) float64 { return float64(ns) / 1e9 }
+
+func (p *Process) describe() jsonProcess {
+	out := jsonProcess{Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Links: map[string]int{},
+		jsonCounts: jsonCounts{len(p.Reconciles) - 1, p.Unexplained(), p.Rec.Len(), p.Dropped, len(p.Gaps)}}
+	var links [analysis.Exact + 1]int
+	for id := range p.Causes {
+		if p.Causes[id].Reconcile != 0 {
+			links[p.Link(analysis.CauseID(id)).Confidence]++
+		}
+	}
+	for confidence, n := range links {
+		out.Links[analysis.Confidence(confidence).String()] = n
+	}
+	for _, notice := range p.Notices {
+		out.Notices = append(out.Notices, p.Rec.Text(notice))
+	}
+	return out
+}
+
+func (p *Process) evidence(f analysis.Finding, lines []string) jsonEvidence {
+	r := &p.Reconciles[f.Reconcile]
+	e := jsonEvidence{Confidence: f.Confidence.String(), Count: f.Count, At: seconds(p.At(f.Seq)), Seconds: seconds(f.Duration), KeyCount: f.Keys,
+		Reconcile: r.Number, ReconcileID: p.Rec.Text(r.ID), Resource: p.Rec.Components()[p.Subject(f)].Resource, Object: p.Rec.Text(p.Writes[f.Write].Object),
+		Paths: f.Paths, Site: position(p.Frame(f.Site)), Error: p.Rec.Text(f.Error), Stack: p.Rec.Frames(f.Stack), Lines: lines}
+	for _, k := range f.Affected {
+		e.Keys = append(e.Keys, p.KeyName(k))
+	}
+	return e
+}
