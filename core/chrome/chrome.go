@@ -11,6 +11,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/perfetto"
 )
 
 // ErrCut is returned by Write when the beginning of the trace is gone: there is nothing to fold
@@ -40,10 +42,14 @@ type slice struct {
 	round int // tells it from the one before of the same name
 }
 
-// Write writes all of rec; title is what the program is called there.
+// Write writes all of rec; title is what the program is called there. A trace with components is written as
+// reconciles, writes and handler calls, with flow arrows for their causes.
 func Write(w io.Writer, rec *trace.Recorder, title string) error {
 	if rec.Oldest() > 1 {
 		return ErrCut
+	}
+	if len(rec.Components()) > 1 {
+		return perfetto.Write(w, perfetto.Process{Analysis: analysis.Of(rec), Name: title})
 	}
 	b := bufio.NewWriter(w)
 	p := printer{w: b, tracks: map[string]int{}, open: map[string]slice{}, counts: map[string]map[string]int{}}
