@@ -38,9 +38,12 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 	}
 	typed = at.Before[strings.LastIndexAny(at.Before, " =,")+1:]
 	done := strings.TrimSuffix(at.Before, typed)
-	switch {
-	case header:
+	prose := strings.ContainsAny(at.Before[:min(1, len(at.Before))], "@?=|#!-")
+	switch declared := declarations(lines); {
+	case header && !slices.ContainsFunc(above, startsDeclaration):
 		options = inHeader(lang, lines, done)
+	case declared != nil && !prose:
+		options = completeLoop(lang, at, declared, holds, done)
 	case holds:
 		options = inHeld(lang, at, done)
 	case strings.HasPrefix(at.Before, "! "):
@@ -50,7 +53,7 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 		if strings.Count(done, " ") > 1 {
 			options = []Option{{Text: "on"}, {Text: "off"}}
 		}
-	case !strings.ContainsAny(at.Before[:min(1, len(at.Before))], "@?=|#!-"):
+	case !prose:
 		options = inCommand(lang, lines, at, done)
 	}
 	return typed, slices.DeleteFunc(options, func(o Option) bool { return o.Text == typed })

@@ -74,7 +74,7 @@ var headers = []Header{
 	{Key: "detector", Help: "on: panic if a cached object is mutated (default: off)", Example: "on",
 		Fields: []sim.Field{{Name: "on", Of: []string{"on", "off"}, Usual: "on", Must: true}}},
 	{Key: "invariants", Help: "client-go invariants that the lesson covers", Example: "queued-once"},
-	{Key: "orders", Help: "a step number and the problems that other interleavings reach from it: none, or any of broken, panic, missed, stuck, lost", Example: "3 none"},
+	{Key: "orders", Help: "a step number and the problems that other interleavings reach from it: none, or any of broken, panic, missed, stuck, lost, loop, stale, duplicate", Example: "3 none"},
 	{Key: "after", Help: "numbers of the prerequisite lessons", Example: "S02"},
 	{Key: "sources", Help: "references: source files, issues and discussions", Example: "k/k#131840"},
 	{Key: "unverified", Help: "why the scenario cannot run on client-go", Example: "the scenario injects a bug"},

@@ -45,6 +45,9 @@ func TestTheWholeLanguageIsExplained(t *testing.T) {
 	for _, v := range heldInPriority {
 		names[sim.PriorityQueue+" "+v.Name+"="] = v.Help
 	}
+	for _, r := range loopRules {
+		names[r.loopKey()] = r.Help
+	}
 	for kind, text := range warningTexts {
 		names[kind+" warning"] = text
 	}

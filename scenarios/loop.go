@@ -35,7 +35,7 @@ func (l *Lesson) WithVariant(name string) (*Lesson, error) {
 func declarations(lines []string) (kept []string) {
 	depth := 0
 	for i, line := range lines {
-		if depth <= 0 && !startsDeclaration(line) {
+		if depth <= 0 && !startsDeclaration(line) && (kept == nil || !resemblesBlock(line)) {
 			continue
 		}
 		if kept == nil {
@@ -55,6 +55,12 @@ func startsDeclaration(line string) bool {
 	// These words can also name an actor, as in "controller pop".
 	verb, _ := firstWord(strings.Replace(ascii(rest, nil), "(", " ", 1))
 	return script.Nesting(ascii(rest, nil)) > 0 || word != "controller" && !isVerb(verb) && verb != "calls"
+}
+
+// resemblesBlock reports whether a line is probably a mistyped declaration, which script.Parse explains best.
+func resemblesBlock(line string) bool {
+	word, _ := firstWord(trimSpace(line))
+	return word == "controller" || script.Nesting(line) > 0 && !strings.ContainsAny(word, "@:") && sim.Suggest(word, script.Declarations) != ""
 }
 
 func scriptFailure(file string, err error) *Error {
@@ -118,9 +124,11 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 	field, _, assertion := strings.Cut(word, "=")
 	switch {
 	case slices.Contains(script.Verbs, c.Verb):
-		if _, err := p.l.program.Command(c.Verb, c.Text); err != nil {
+		parsed, err := p.l.program.Command(c.Verb, c.Text)
+		if err != nil {
 			return p.fail("%s: %w", c.Verb, err)
 		}
+		p.calls += len(parsed.Edit.Names)
 		return nil
 	case c.Verb == "" || slices.Contains(loopVerbs, c.Verb) || p.meant(text) != "":
 		return nil
@@ -128,10 +136,9 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 		return p.fail("use kubectl to change objects, as in kubectl %s %s web", strings.Replace(word, "update", "patch", 1), p.l.program.Kinds[0].Name)
 	case assertion:
 		return p.fail("put the assertion on %s directly below a ---- line", field)
-	case word == "controller":
-		return p.fail("expected a name and a brace, as in controller widget {")
 	case slices.Contains(script.Settings, word):
 		return p.fail("%s belongs inside a controller block", word)
+	case sim.Suggest(word, loopVerbs) != "":
 	case c.Actor != "" || strings.Contains(word, ".") && rest != "":
 		return p.fail("actors choose their own actions in a scenario with controllers: write %s step", word)
 	}

@@ -14,7 +14,7 @@ type warning struct {
 }
 
 var warningTexts = map[string]string{
-	"finalizers": "{word} has no effect: finalizers are not simulated, so delete removes the object immediately",
+	"finalizers": "{word} has no effect: delete removes the object immediately; to simulate finalizers, declare a controller and use kubectl create Pod p1 finalizers=NAME",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }

@@ -14,6 +14,9 @@
 // a small API server inside the World, without it the caller, who carries World.Effects out
 // and brings what comes back to World.Answer.
 //
+// With Config.Program, the actors are those of a controller-runtime manager instead: several informers
+// and controllers, whose reconcilers write to the API server.
+//
 // Size: whoever explores has to know everything that the World remembers, so that is here, too, in the files
 // explore*.go; the rest is a file for each kind of actor and of verbs.
 package sim

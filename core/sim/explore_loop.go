@@ -10,7 +10,7 @@ import (
 // Limits on the exploration of a control loop.
 const (
 	maxOvertakes = 2      // times in a path that the clock advances while a watch event is pending
-	suspectChain = 3      // self-triggered reconciles after which a path is tested for a loop
+	suspectChain = 2      // self-triggered reconciles after which a path is tested for a loop
 	maxProbe     = 20_000 // actions in that test
 )
 

@@ -123,7 +123,7 @@ func (x *Exploration) found(w *World, s State) int {
 func (x *Exploration) choices(w *World, given []int) []choice {
 	var all []choice
 	for i, c := range x.callers {
-		if given[i] == len(c.commands) {
+		if given[i] >= len(c.commands) {
 			continue
 		}
 		if cmd := c.commands[given[i]]; w.Refuses(cmd) == nil {

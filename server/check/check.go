@@ -63,7 +63,9 @@ Header keys:
 Verbs (start a step with +2s to advance the clock first):
 ` + verbs() + `
 Assertion fields:
-` + strings.TrimSuffix(assertions(), "\n"),
+` + assertions() + `
+A scenario that declares a controller has these lines instead of the verbs above:
+` + strings.TrimSuffix(loopLines(), "\n"),
 		Example: `  informerscope check mine.iq
   informerscope check --lint scenarios/
   informerscope check --update mine.iq
@@ -107,6 +109,15 @@ func assertions() string {
 	}
 	helpRow(&b, "full", "every field that is not on this line is empty")
 	helpRow(&b, "nothing", "this step made no handler calls or API requests")
+	return b.String()
+}
+
+func loopLines() string {
+	var b strings.Builder
+	for _, r := range scenarios.LoopHelp("en") {
+		fmt.Fprintf(&b, "  %s\n", strings.ReplaceAll(r.Examples, "\n", "\n  "))
+		helpRow(&b, "", r.Help)
+	}
 	return b.String()
 }
 

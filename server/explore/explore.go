@@ -31,14 +31,15 @@ const (
 const mostShown = 25
 
 type flags struct {
-	start  string // the value of --step
-	step   int    // its number
-	engine string
-	queue  string
-	states int
-	time   time.Duration
-	out    string
-	theme  string
+	start   string // the value of --step
+	step    int    // its number
+	engine  string
+	queue   string
+	variant string
+	states  int
+	time    time.Duration
+	out     string
+	theme   string
 }
 
 // Command is explore.
@@ -57,6 +58,11 @@ each problem: an invariant violation, a stuck key, a change that never reaches t
 NotFound for an object that exists, or a panic. Keys that the scenario also leaves
 unprocessed in its written order are not reported.
 
+For a scenario with controllers, explore checks convergence. It reports loops that never
+settle, duplicate children, and stale reads of a controller's own writes that cause an error
+or a lost update. It tries every watch delay, so lag commands are ignored. It stops at the
+next deploy command; use --variant or a later --step to check the fix.
+
 The exit status is 1 if a problem is found. If explore reaches a limit first, it says so;
 the unexplored interleavings may still contain problems.`,
 		Example: `  informerscope explore done-without-get
@@ -72,6 +78,7 @@ the unexplored interleavings may still contain problems.`,
 	set.StringVar(&f.start, "step", "", "`number` or id of the step to start from (default: 0, the initial state)")
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
+	set.StringVar(&f.variant, "variant", "", "`name` of the controller variant to start with (default: the scenario's own)")
 	set.IntVar(&f.states, "states", usualStates, fmt.Sprintf("maximum number of states to explore, up to %d", sim.MostStates))
 	set.DurationVar(&f.time, "time", usualTime, "maximum `time` to explore")
 	set.StringVarP(&f.out, "output", "o", "", "write the state graph to this `file`: .svg, or .dot for Graphviz; - writes DOT to standard output")
@@ -111,8 +118,14 @@ func (f *flags) explore(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
+	if f.variant != "" {
+		if l, err = l.WithVariant(f.variant); err != nil {
+			return cli.Usagef("--variant: %v", err)
+		}
+	}
 	run, err := l.Run(engine)
-	if err != nil {
+	// Steps that were written for the bug, such as run until write, may be impossible with the fix.
+	if err != nil && (f.variant == "" || f.start != "" || run == nil) {
 		return err
 	}
 	if f.step, err = cli.Step(run, "step", cmp.Or(f.start, "0")); err != nil {
@@ -151,6 +164,9 @@ func (f *flags) report(out io.Writer, run *scenarios.Run, x *sim.Exploration, la
 	if f.step > 0 {
 		from = fmt.Sprintf("from step %d", f.step)
 	}
+	if f.variant != "" {
+		from += " as " + f.variant
+	}
 	fmt.Fprintf(out, "%s on %s, %s: %s, %s", run.Lesson.ID, run.Setting(), from, cli.Count(len(x.States()), "state"), cli.Count(len(x.Steps()), "step"))
 	switch {
 	case x.Whole():
@@ -165,6 +181,9 @@ func (f *flags) report(out io.Writer, run *scenarios.Run, x *sim.Exploration, la
 		fmt.Fprintf(out, "; stopped at %s with interleavings unexplored%s\n", cli.Count(f.states, "state"), how)
 	default:
 		fmt.Fprintln(out, "; reached the depth limit with interleavings unexplored")
+	}
+	if limits := x.Limits(); limits != "" {
+		fmt.Fprintln(out, strings.Join(cli.Wrap("Bounds: "+limits+".", 92), "\n"))
 	}
 	faults := x.Faults()
 	if len(faults) == 0 {

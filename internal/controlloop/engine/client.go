@@ -27,7 +27,10 @@ func (w *worker) complete(s *script.Stmt, r apiserver.Response) {
 }
 
 // admit returns the failure of a request that does not reach the server's storage.
-func (w *worker) admit(request, kind string) apiserver.Response {
+func (w *worker) admit(request, kind, name string) apiserver.Response {
+	if name == "" && request != "list" && request != "create" {
+		return apiserver.Response{Reason: apiserver.Invalid, Message: "resource name may not be empty"}
+	}
 	if w.deadline != 0 && w.e.now() >= w.deadline {
 		return apiserver.Response{Reason: "Timeout", Message: "context deadline exceeded"}
 	}
@@ -65,7 +68,7 @@ func (w *worker) read(s *script.Stmt) {
 	var f *informer // nil for a read from the API server
 	var r apiserver.Response
 	if s.Live || e.variant.Cache(s.Kind).Disabled {
-		r = w.admit(strings.ToLower(record.Verb), s.Kind)
+		r = w.admit(strings.ToLower(record.Verb), s.Kind, record.Name)
 	} else {
 		f = e.informer(s.Kind)
 		if r = w.awaitSync(f, record.Name); w.blockedOn != nil {
@@ -213,7 +216,7 @@ func (w *worker) request(s *script.Stmt, v *variable) (string, apiserver.Respons
 	}
 	e.rec.Cause = e.rec.Len()
 
-	r := w.admit(strings.ToLower(verb), s.Kind)
+	r := w.admit(strings.ToLower(verb), s.Kind, name)
 	switch {
 	case r.Reason != "":
 	case s.Op == script.Create && !valid:

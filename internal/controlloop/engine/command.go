@@ -76,10 +76,13 @@ func (e *Engine) do(c script.Command) {
 
 // Held records that the scheduler has paused or resumed an actor.
 func (e *Engine) Held(actor string, held bool) {
-	if kind, ok := strings.CutSuffix(actor, ".watch"); ok && held {
-		annotate(e.resource(kind).tap, "", "paused", 0, 0)
-	} else if ok {
-		annotate(e.resource(kind).tap, "", "resumed", 0, 0)
+	verb, state := "release", "resumed"
+	if held {
+		verb, state = "hold", "paused"
+	}
+	e.log(Record{Type: verb, Name: actor})
+	if kind, ok := strings.CutSuffix(actor, ".watch"); ok {
+		annotate(e.resource(kind).tap, "", state, 0, 0)
 	}
 }
 

@@ -126,7 +126,14 @@ func (k *keyState) traceExpectation(what string) {
 	note(k.controller.tap, trace.Expectation, k.name, what, int64(k.creates), int64(k.deletes))
 }
 
+// synced reports whether the workers can start. A source waits for its own handler and for the whole
+// cache, which includes the kinds that other controllers watch.
 func (c *controller) synced() bool {
+	for _, f := range c.e.informers {
+		if len(f.handlers) > 0 && !f.shared.Synced() {
+			return false
+		}
+	}
 	for _, h := range c.handlers {
 		if !h.listener.Synced() {
 			return false

@@ -19,7 +19,8 @@ const (
 	MaxChain      = 100 // reconciles in a row, each triggered by a write of the previous one
 	MaxStatements = 50_000
 	MaxRestarts   = 200
-	maxValue      = 1024 // bytes in a field
+	maxEdits      = 200_000 // writes by the user
+	maxValue      = 1024    // bytes in a field
 )
 
 // Defaults of controller-runtime v0.25.2.
@@ -73,6 +74,9 @@ type Actor struct {
 //
 //	edit, gc            a write by the user or the garbage collector: Verb, Kind, Name, Object as sent
 //	command             Verb is start, stop, deploy, resync, lag, forbid or permit, and Name its arguments
+//	hold, release       Name of the actor
+//	loop                the workers were paused: Controller, Key
+//	synced              the informer of Kind
 //	listed, resync      Kind; Outcome of a LIST
 //	delivered, cached   one event reached the FIFO or the cache: Verb, Kind, Name, Object
 //	handled             Controller, Watch, Verb, Kind, Name, Object, Outcome, Keys, Priority
@@ -121,6 +125,7 @@ type Engine struct {
 	latest   *keyState // of the latest reconcile
 	looping  *keyState
 	work     int
+	edits    int
 
 	history  []*Record
 	findings []Finding
@@ -180,6 +185,7 @@ func (e *Engine) Halt() { e.halt(e.latest) }
 func (e *Engine) halt(k *keyState) {
 	if k != nil && e.looping == nil {
 		e.looping, e.halts = k, append(e.halts, k.name)
+		e.log(Record{Type: "loop", Controller: k.controller.Name, Key: k.name})
 		annotate(k.controller.tap, k.name, "loop", int64(e.deepest), 0)
 	}
 }

@@ -73,7 +73,7 @@ func predicateName(group []script.Predicate) string {
 
 func (h *handler) next() (int64, string, bool) {
 	// A map function that lists objects blocks until their informer has synced.
-	lists := h.Map == script.All || h.Map == script.ReferencedBy
+	lists := (h.Map == script.All || h.Map == script.ReferencedBy) && !h.c.e.variant.Cache(h.c.For()).Disabled
 	return 0, "handle", h.listener.Len() > 0 && (!lists || h.c.e.informer(h.c.For()).shared.Synced())
 }
 
@@ -162,6 +162,9 @@ func (h *handler) keys(n *machine.Note[object]) (keys []string) {
 	case script.All, script.ReferencedBy:
 		objects := e.informer(kind).store.List()
 		if e.variant.Cache(kind).Disabled {
+			if e.resource(kind).forbids("list") {
+				return nil
+			}
 			objects = e.server.List(kind, nil)
 		}
 		return names(e.matching(objects, func(o object) bool { return h.Map == script.All || field(o, h.Path) == n.Key }))

@@ -218,6 +218,7 @@ func (f *informer) indexOwner(n *machine.Note[object]) {
 
 func (f *informer) markSynced() {
 	f.syncedAt = f.e.now()
+	f.e.log(Record{Type: "synced", Kind: f.kind})
 	f.shared.MarkSynced()
 	for _, h := range f.handlers {
 		h.listener.Upstream()

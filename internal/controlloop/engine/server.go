@@ -180,6 +180,9 @@ func (e *Engine) checkEdit(edit script.Edit) error {
 	if edit.Verb == "create" && e.server.Len()+len(edit.Names) > script.MaxObjects {
 		return fmt.Errorf("the simulated API server holds at most %d objects", script.MaxObjects)
 	}
+	if e.edits >= maxEdits {
+		return fmt.Errorf("kubectl can make at most %d writes in a scenario", maxEdits)
+	}
 	for _, name := range e.targets(edit) {
 		if _, err := e.edited(edit, name); err != nil {
 			return err
@@ -214,6 +217,7 @@ func (e *Engine) edit(edit script.Edit) {
 func differs(a, b object, prefix string) bool { return !slices.Equal(a.Under(prefix), b.Under(prefix)) }
 
 func (e *Engine) userWrite(op script.Op, o object) {
+	e.edits++
 	e.log(Record{Type: "edit", Verb: string(op), Kind: o.Kind, Name: o.Name, Object: o})
 	e.publish(e.send(op, nil, o), "", 0)
 }

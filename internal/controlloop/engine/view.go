@@ -39,6 +39,15 @@ var controllerViews = [...][]string{
 	Set:    {"d", "p", "rq", "blocked", "loop"},
 }
 
+// ViewNames returns the views that need no controller or object name.
+func ViewNames(kinds []string) []string {
+	all := slices.Concat(controllerViews[:]...)
+	for _, kind := range kinds {
+		all = append(all, "server."+kind, "cache."+kind, "count."+kind)
+	}
+	return append(all, "synced", "running", "t")
+}
+
 // ParseView parses the left side of an assertion, such as widget.q or Widget/web.status.phase.
 func ParseView(p *script.Program, text string) (View, error) {
 	head, rest, dotted := strings.Cut(text, ".")

@@ -214,7 +214,8 @@ func (p *parser) controller(c *Controller) {
 	c.Line = p.line
 	var own Controller // the watches and the filter of this block
 	p.block(func() {
-		first, text, word := p.line, p.rest, p.take()
+		first, text := p.line, p.rest
+		word := p.take()
 		if word != "Owns" && word != "Watches" {
 			p.once(word + " of " + c.Name)
 		}

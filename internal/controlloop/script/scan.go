@@ -141,7 +141,7 @@ func (s *scanner) want(token string) {
 }
 
 func (s *scanner) word(what string) string {
-	if !isWord(s.peek()) {
+	if !isWord(strings.Replace(s.peek(), "()", "", 1)) {
 		s.expected(what)
 	}
 	return s.take()
