@@ -125,17 +125,6 @@ func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
 			has(p, headline, "All caught up")
 			t.Logf("skipping the backlog: %v", p.Busy()-busy)
 		}
-		if pods == 20 && os.Getenv("SHOTS") != "" {
-			Eval[bool](p, `(document.querySelector('.busiest button').click(), true)`)
-			time.Sleep(time.Second)
-			p.Shot("live-inspector")
-			Eval[bool](p, `(location.hash = '#p=live&lang=zh&view=store', true)`)
-			for _, size := range [][2]int64{{1366, 650}, {390, 844}} {
-				p.Emulate(Options{Width: size[0], Height: size[1], Dark: true})
-				time.Sleep(time.Second)
-				p.Shot(fmt.Sprint("live-dark-zh-", size[0]))
-			}
-		}
 	})
 	return cost
 }
