@@ -1,0 +1,109 @@
+package viewserver
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"sync"
+	"time"
+)
+
+const (
+	// stateHeader describes a response to web/viewer-source.js, in the form of a query string.
+	stateHeader = "Informerscope-Recording"
+	// pollInterval is how often a waiting request looks for data. Writes through mmap cause no file events.
+	pollInterval = 250 * time.Millisecond
+	// maxWait ends a request before the browser's own timeout does.
+	maxWait = 4 * time.Minute
+)
+
+// feed serves a recording in chunks. A request waits until there is something new, and nothing runs
+// between requests, so a slow browser delays only itself.
+type feed struct {
+	path    string
+	closing chan struct{} // closed when the recording can no longer grow
+	finish  func()
+
+	mu       sync.Mutex
+	active   int       // requests
+	expected time.Time // until when a browser is likely to ask for more
+}
+
+func newFeed(path string) *feed {
+	f := &feed{path: path, closing: make(chan struct{})}
+	f.finish = sync.OnceFunc(func() { close(f.closing) })
+	return f
+}
+
+func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	more := false
+	f.track(1, false)
+	defer func() { f.track(-1, more) }()
+	c, final, err := f.wait(r.Context(), parseCursor(r.URL.Query()))
+	defer c.file.Close()
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	more = !final || c.remaining > 0
+	state := url.Values{"cursor": {c.next.String()}, "process": c.processes, "remaining": {strconv.FormatInt(c.remaining, 10)}}
+	for name, set := range map[string]bool{"skipped": c.skipped, "replaced": c.replaced, "final": !more} {
+		if set {
+			state.Set(name, "1")
+		}
+	}
+	h := w.Header()
+	h.Set(stateHeader, state.Encode())
+	h.Set("Content-Type", "application/octet-stream")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cache-Control", "no-store")
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(maxWait))
+	if c.file != nil {
+		h.Set("Content-Length", strconv.FormatInt(c.next.offset-c.start, 10))
+		_, _ = io.Copy(w, io.NewSectionReader(c.file, c.start, c.next.offset-c.start)) // the browser notices a short body
+	}
+}
+
+// wait returns the next chunk that has news, or an empty one after maxWait.
+func (f *feed) wait(ctx context.Context, at cursor) (c chunk, final bool, err error) {
+	for deadline := time.Now().Add(maxWait); ; {
+		select {
+		case <-f.closing:
+			final = true
+		default:
+		}
+		if c, err = read(f.path, at); err != nil || final || c.next != at || c.replaced || time.Now().After(deadline) {
+			return c, final, err
+		}
+		c.file.Close()
+		select {
+		case <-ctx.Done():
+			return chunk{}, false, ctx.Err()
+		case <-f.closing:
+		case <-time.After(pollInterval):
+		}
+	}
+}
+
+func (f *feed) track(requests int, more bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.active += requests
+	if f.expected = (time.Time{}); more {
+		f.expected = time.Now().Add(drainTimeout)
+	}
+}
+
+// drain ends the recording, and waits until the browser has fetched the rest or ctx ends.
+func (f *feed) drain(ctx context.Context) {
+	for f.finish(); ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
+		f.mu.Lock()
+		done := f.active == 0 && time.Now().After(f.expected)
+		f.mu.Unlock()
+		if done {
+			return
+		}
+	}
+}
