@@ -113,8 +113,6 @@ func (p *parser) loopHeader(key, value string) error {
 	return p.fail("%s does not apply to a scenario with controllers: %s", key, advice)
 }
 
-var loopVerbs = slices.Concat(script.Verbs, engine.ManagerVerbs, []string{"run", "step", "hold", "release"})
-
 // checkLoopCommand checks a command, or explains a line that sim.ParseLine rejected.
 func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 	word, rest := firstWord(text)
@@ -130,7 +128,7 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 		}
 		p.calls += len(parsed.Edit.Names)
 		return nil
-	case c.Verb == "" || slices.Contains(loopVerbs, c.Verb) || p.meant(text) != "":
+	case c.Verb == "" || slices.Contains(engine.Verbs, c.Verb) || p.meant(text) != "":
 		return nil
 	case word == "update" || slices.Contains(script.EditVerbs, word):
 		return p.fail("use kubectl to change objects, as in kubectl %s %s web", strings.Replace(word, "update", "patch", 1), p.l.program.Kinds[0].Name)
@@ -138,11 +136,11 @@ func (p *parser) checkLoopCommand(text string, c sim.Command) error {
 		return p.fail("put the assertion on %s directly below a ---- line", field)
 	case slices.Contains(script.Settings, word):
 		return p.fail("%s belongs inside a controller block", word)
-	case sim.Suggest(word, loopVerbs) != "":
+	case sim.Suggest(word, engine.Verbs) != "":
 	case c.Actor != "" || strings.Contains(word, ".") && rest != "":
 		return p.fail("actors choose their own actions in a scenario with controllers: write %s step", word)
 	}
-	return p.fail("unknown command %q%s", word, sim.Instead(word, slices.Concat(loopVerbs, script.Declarations)))
+	return p.fail("unknown command %q%s", word, sim.Instead(word, slices.Concat(engine.Verbs, script.Declarations)))
 }
 
 // numberRange parses "3" or "1..3".

@@ -86,7 +86,7 @@ run until idle
 ----
 count.Pod=2  Widget/web.status.replicas=2
 
-# This reconciler trusts its cache. Add lag Pod 2s above start to see duplicate Pods.
+# This reconciler trusts its cache. In other interleavings, it creates duplicate Pods.
 `
 }
 
@@ -106,7 +106,7 @@ func completeLoop(lang string, at Place, declared []string, asserting bool, done
 			texts = append(texts, view+"=")
 		}
 	case line == "" && !draft.InBlock():
-		texts = slices.Concat(loopVerbs, script.Declarations, at.Actors, []string{"----"})
+		texts = slices.Concat(engine.Verbs, script.Declarations, at.Actors, []string{"----"})
 	case line == "run":
 		texts = []string{"until", "for"}
 	case line == "run until":

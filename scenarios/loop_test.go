@@ -252,6 +252,21 @@ func TestRunawayControllersStop(t *testing.T) {
 	}
 }
 
+func TestALoopIsBlamedOnTheWriter(t *testing.T) {
+	text := widget("w.status.at = now\nStatus.Update w", "start\nrun until idle\n----\nwidget.loop={web} reader.loop={}")
+	r := runLoop(t, strings.Replace(text, "controller", "controller reader {\nFor Widget\nReconcile {\n}\n}\ncontroller", 1))
+	if len(r.Failures) > 0 {
+		t.Error(r.Failures)
+	}
+	p, err := r.Lesson.Begin(sim.Newest(), 500)
+	for err == nil && p.More() {
+		err = p.Next()
+	}
+	if err == nil || !strings.Contains(err.Error(), "may be a loop") {
+		t.Errorf("at the event limit: %v", err)
+	}
+}
+
 func largeFanOut(t testing.TB) string {
 	_, texts := loopTexts(t)
 	return strings.Replace(texts["fan-out"], "{1..50}", "{1..5000}", 1) + "reconciles=10001\n"

@@ -184,7 +184,11 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 		return failure(l.File, c.Line, r.On(), err)
 	}
 	if r.Recorder.Len() > most {
-		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: shorten the scenario", most))
+		advice := "shorten the scenario"
+		if w.Loop() != nil && w.Loop().Chain() > 1 {
+			advice = fmt.Sprintf("%d reconciles in a row triggered each other, so this may be a loop; try it with fewer objects", w.Loop().Chain())
+		}
+		return failure(l.File, c.Line, r.On(), fmt.Errorf("the run exceeds the limit of %d events: %s", most, advice))
 	}
 	if c.Result != "" && w.Result() != c.Result && r.qualifiedRead() != c.Result {
 		r.fail(n, c.Line, Failure{kind: failedResult, Item: c.Command.String() + " => " + c.Result, Got: c.Command.String() + " => " + w.Result()})

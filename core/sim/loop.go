@@ -18,8 +18,6 @@ import (
 // maxWork limits the statements run and objects scanned by one command.
 const maxWork = 10_000_000
 
-var loopVerbs = slices.Concat(script.Verbs, engine.ManagerVerbs, []string{"run", "step", "hold", "release"})
-
 // Loop returns the control loop engine, or nil if Config.Program is empty. The engine is internal to
 // this module, and its API can change.
 func (w *World) Loop() *engine.Engine { return w.loop }
@@ -74,8 +72,8 @@ func (w *World) prepareLoop(c Command) (run func() error, err error) {
 	}
 	var change func()
 	switch {
-	case !slices.Contains(loopVerbs, c.Verb):
-		return nil, bad("a scenario with controllers has no %s command: use %s", c.Verb, either(loopVerbs))
+	case !slices.Contains(engine.Verbs, c.Verb):
+		return nil, bad("a scenario with controllers has no %s command: use %s", c.Verb, either(engine.Verbs))
 	case c.Times < 0 || c.Times > MaxTimes:
 		return nil, bad("expected x1 to x%d", MaxTimes)
 	case c.Verb == "step" || c.Verb == "run":

@@ -225,7 +225,7 @@ func (w *worker) request(s *script.Stmt, v *variable) (string, apiserver.Respons
 		r = apiserver.Response{Code: 403, Reason: "Forbidden", Message: "exceeded quota: the simulated API server is full"}
 	default:
 		r = e.send(s.Op, v.base, o)
-		e.publish(r, w.c.Name, w.chain+1)
+		e.publish(r, version{author: w.c.Name, chain: w.chain + 1, origin: w.key})
 	}
 	if r.Object != nil {
 		name = r.Object.Name

@@ -11,8 +11,11 @@ import (
 	"github.com/informerscope/informerscope/internal/suggest"
 )
 
-// ManagerVerbs are the commands without arguments. Prepare also accepts script.Verbs.
-var ManagerVerbs = []string{"start", "stop", "restart", "resync"}
+// managerVerbs are the commands without arguments. Prepare also accepts script.Verbs.
+var managerVerbs = []string{"start", "stop", "restart", "resync"}
+
+// Verbs are all the commands of a control loop scenario, including those of the scheduler.
+var Verbs = slices.Concat(script.Verbs, managerVerbs, []string{"run", "step", "hold", "release"})
 
 // Conditions are the words that Until accepts.
 var Conditions = []string{"synced", "delivered", "cached", "handled", "reconcile", "read", "write", "return"}
@@ -20,7 +23,7 @@ var Conditions = []string{"synced", "delivered", "cached", "handled", "reconcile
 // Prepare checks a command without changing anything, and returns the function that runs it.
 func (e *Engine) Prepare(verb, arguments string) (run func(), err error) {
 	c := script.Command{Verb: verb, Variant: e.variant.Name}
-	if !slices.Contains(ManagerVerbs, verb) {
+	if !slices.Contains(managerVerbs, verb) {
 		c, err = e.cfg.Program.Command(verb, arguments)
 	} else if arguments != "" {
 		err = errors.New("expected no arguments")

@@ -99,7 +99,7 @@ func (h *handler) handle() {
 		c.enqueue(k, trace.CallAdd, 0, r.Priority)
 		r.Outcome, k.chain, e.deepest = "enqueued", max(k.chain, chain), max(e.deepest, chain)
 		if chain >= MaxChain {
-			e.halt(k)
+			e.halt(e.versions[o.RV].origin) // the writer; this controller may only be watching
 		}
 	}
 	e.log(r)

@@ -22,9 +22,10 @@ type resource struct {
 // version describes the write that produced a resourceVersion.
 type version struct {
 	at       int64
-	author   string // a controller, or "" for the user and the garbage collector
-	chain    int    // reconciles in a row that led to the write
-	revision int    // writes to the same object before it
+	author   string    // a controller, or "" for the user and the garbage collector
+	chain    int       // reconciles in a row that led to the write
+	origin   *keyState // of the last of those reconciles
+	revision int       // writes to the same object before it
 }
 
 func (e *Engine) resource(kind string) *resource {
@@ -86,9 +87,10 @@ func withField(o object, path, value string) object {
 }
 
 // publish records the changes of a write and sends them to the open watch.
-func (e *Engine) publish(r apiserver.Response, author string, chain int) {
+func (e *Engine) publish(r apiserver.Response, cause version) {
 	for _, change := range r.Events {
-		v := version{at: e.now(), author: author, chain: chain}
+		v := cause
+		v.at = e.now()
 		if change.Old != nil {
 			v.revision = e.versions[change.Old.RV].revision + 1
 		}
@@ -118,7 +120,7 @@ func (e *Engine) collect() {
 	annotate(e.resource(o.Kind).tap, o.Name, "garbage collected", 0, 0)
 	e.rec.Cause = e.rec.Len()
 	e.log(Record{Type: "gc", Verb: "Collect", Kind: o.Kind, Name: o.Name, Object: o})
-	e.publish(e.server.Collect(o.Kind, o.Name), "", e.chainOf(o))
+	e.publish(e.server.Collect(o.Kind, o.Name), version{chain: e.chainOf(o), origin: e.versions[o.RV].origin})
 }
 
 func names(objects []object) (all []string) {
@@ -219,7 +221,7 @@ func differs(a, b object, prefix string) bool { return !slices.Equal(a.Under(pre
 func (e *Engine) userWrite(op script.Op, o object) {
 	e.edits++
 	e.log(Record{Type: "edit", Verb: string(op), Kind: o.Kind, Name: o.Name, Object: o})
-	e.publish(e.send(op, nil, o), "", 0)
+	e.publish(e.send(op, nil, o), version{})
 }
 
 func (e *Engine) send(op script.Op, base, o object) apiserver.Response {
