@@ -15,6 +15,8 @@ const (
 	gapWindow = 60 * second
 	// generatedSuffix is the number of characters that the API server appends to generateName.
 	generatedSuffix = 5
+	// maxCandidates is how many writes on each side of an event are matched by name.
+	maxCandidates = 4
 )
 
 // Writer returns the write that produced a change. No write and Exact means another client. A write and
@@ -43,16 +45,17 @@ func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
 	case o.deleter != 0 && a.Writes[o.deleter].Sent < c.Seq && a.Writes[o.deleter].effect == Changed && a.beganDeletion(c):
 		return o.deleter, Probable // deleting an unscheduled Pod sends MODIFIED and then DELETED
 	}
-	if w := a.writerByName(c); w != 0 {
-		return w, min(a.Writes[w].confidence, Probable)
+	w, confidence := a.writerByName(c)
+	if w != 0 {
+		return w, confidence
 	}
 	if a.nearGap(c.Seq) || a.recorded() && (c.object == 0 || c.RV == 0 && c.Type != Deleted) {
 		return 0, Unknown
 	}
-	if len(a.Gaps) > 0 && a.Gaps[0].Seq < c.Seq {
+	if len(a.Gaps) > 0 && a.Gaps[0].Seq < c.Seq || c.Type == Deleted && (c.Relist || remover.RV == c.OldRV) && a.recorded() {
 		return 0, Probable
 	}
-	return 0, Exact
+	return 0, confidence
 }
 
 func (a *Analysis) beganDeletion(c *Change) bool {
@@ -68,11 +71,12 @@ func (a *Analysis) nearGap(seq Seq) bool {
 	return i > 0 && a.At(seq)-a.At(a.Gaps[i-1].Seq) < gapWindow || i < len(a.Gaps) && a.At(a.Gaps[i].Seq-1)-a.At(seq) < gapWindow
 }
 
-// writerByName looks among the writes whose response is missing or does not identify a version.
-func (a *Analysis) writerByName(c *Change) WriteID {
-	s := a.components[a.resourceOf(c.Informer)].server
+// writerByName looks among the writes whose response is missing or does not identify a version. If it
+// finds none, the confidence is that of "another client".
+func (a *Analysis) writerByName(c *Change) (WriteID, Confidence) {
+	s, other := a.components[a.resourceOf(c.Informer)].server, Exact
 	if s == nil || len(s.inFlight)+len(s.unidentified) == 0 {
-		return 0
+		return 0, other
 	}
 	name := a.Rec.Text(c.Object)
 	for _, id := range s.inFlight {
@@ -80,20 +84,28 @@ func (a *Analysis) writerByName(c *Change) WriteID {
 			break
 		}
 		if a.couldProduce(&a.Writes[id], c, name) {
-			return id
+			return id, Unknown
 		}
 	}
 	for _, target := range [...]string{name, name[:strings.IndexByte(name, '/')+1], name[:max(0, len(name)-generatedSuffix)]} {
 		writes := s.unidentified[target]
-		// Try the first response after the event, then the last one before it.
 		next := sort.Search(len(writes), func(i int) bool { return a.Writes[writes[i]].Answered > c.Seq })
-		for i := min(next, len(writes)-1); i >= max(next-1, 0); i-- {
-			if w := &a.Writes[writes[i]]; w.Sent < c.Seq && a.soonAfter(w, c) && a.couldProduce(w, c, name) {
-				return writes[i]
+		if len(writes) > maxCandidates {
+			writes, other = writes[max(0, next-maxCandidates):min(len(writes), next+maxCandidates)], Probable
+		}
+		for _, id := range slices.Backward(writes) {
+			w := &a.Writes[id]
+			if w.Sent > c.Seq || !a.couldProduce(w, c, name) {
+				continue
 			}
+			first := a.Changes[c.Previous].Seq < w.Sent || c.Type == Deleted || a.beganDeletion(c)
+			if a.soonAfter(w, c) && (first || w.effect != Changed) {
+				return id, w.confidence
+			}
+			other = Probable // the watch may be lagging
 		}
 	}
-	return 0
+	return 0, other
 }
 
 func (a *Analysis) couldProduce(w *Write, c *Change, name string) bool {
@@ -108,7 +120,7 @@ func (a *Analysis) couldProduce(w *Write, c *Change, name string) bool {
 	case w.Verb == trace.VerbDelete, a.Rec.Text(w.Subresource) == "eviction":
 		return removal
 	}
-	return w.effect != Changed || a.Changes[c.Previous].Seq < w.Sent
+	return true
 }
 
 // LeftSelector reports whether a removal from the cache was caused by an update of an object that still

@@ -1,0 +1,90 @@
+package anonymise
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+)
+
+const marker = "PLANTED"
+
+// plant fills every string of a struct, so a field that is added later is covered too.
+func plant[T any](text func() string) (value T) {
+	for _, field := range reflect.ValueOf(&value).Elem().Fields() {
+		switch p := field.Addr().Interface().(type) {
+		case *string:
+			*p = text()
+		case *[]string:
+			*p = []string{text(), text()}
+		}
+	}
+	return value
+}
+
+func TestPlantedMarkerNeverSurvives(t *testing.T) {
+	affixes := []string{"", "", "[", "]", "/", "-", "=", ".", "\n", "12", "W1", "v1.2.3", "status", "pods", "k8s.io/client-go/", "/typed/", "context canceled", "[type="}
+	for seed := range uint64(100) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		text := func() string { return affixes[random.IntN(len(affixes))] + marker + affixes[random.IntN(len(affixes))] }
+		rec := trace.New(0)
+		component, edge, change := plant[trace.Component](text), plant[trace.Edge](text), plant[trace.Change](text)
+		rec.Process = plant[trace.Process](text)
+		// The recorder chooses these strings; they never come from a program or a cluster.
+		rec.Process.Start, component.Kind, edge.Kind, change.Kind, change.OldHash, change.NewHash = "", trace.ControllerComponent, "For", "", "", ""
+		edge.To = rec.AddComponent(component)
+		edge.Listener = rec.AddPartTo(edge.To, text(), "listener").Part()
+		rec.AddEdge(edge)
+		for op := trace.Op(1); op != 0; op++ {
+			object := rec.AddObject(plant[trace.Object](text))
+			rec.SetMeta(object, trace.Meta{OwnerKind: rec.Intern(text()), OwnerName: rec.Intern(text()), OwnerUID: rec.Intern(text())})
+			e := trace.Event{Op: op, Part: edge.Listener, Actor: rec.ActorID(text()), Key: rec.Fresh(text()), Val: rec.Intern(text())}
+			if op.Info().Object {
+				e.Val = object
+			}
+			switch {
+			case op == trace.WriteDone:
+				e.B = int64(rec.Intern(text()))
+			case op == trace.ObjectDiff:
+				e.A = rec.AddDiff(trace.Diff{Changes: []trace.Change{change}, Incomplete: text()})
+			case op.Lists():
+				e.A, e.B = rec.AddList([]trace.Ref{{Key: e.Key, Object: object}}), 1
+			}
+			rec.Link(rec.Append(e), 0, rec.AddSite(plant[trace.Frame](text)))
+		}
+		f := New().Copy(&trace.File{Recorder: rec, Source: plant[trace.Source](text)})
+		var out bytes.Buffer
+		if err := trace.NewWriter(&out, f.Recorder, f.Source).Flush(); err != nil || f.Recorder.Len() != rec.Len() {
+			t.Fatal(f.Recorder.Len(), err)
+		}
+		for line := range strings.Lines(out.String()) {
+			if strings.Contains(line, marker) {
+				t.Fatalf("seed %d: %s", seed, line)
+			}
+		}
+	}
+}
+
+func TestAnalysisSurvives(t *testing.T) {
+	n, rec := New(), synthetic.Workload(5000)
+	before, after := analysis.Of(rec), analysis.Of(n.Copy(&trace.File{Recorder: rec}).Recorder)
+	for id := range analysis.CauseID(len(before.Causes)) {
+		if before.Link(id) != after.Link(id) {
+			t.Fatalf("cause %d: %v became %v", id, before.Link(id), after.Link(id))
+		}
+	}
+	f := after.Findings()[0]
+	got := fmt.Sprint(f.Variant, f.Paths, after.KeyName(f.Key))
+	for pseudonym, original := range n.Mapping() {
+		got = strings.ReplaceAll(got, pseudonym, original)
+	}
+	if want := "status[status.lastSync]" + synthetic.HotKey; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,21 @@
+package explain
+
+import (
+	"math"
+	"strings"
+	"testing"
+)
+
+func TestFormatting(t *testing.T) {
+	for _, c := range [][2]string{
+		{Duration(0), "0 s"}, {Duration(1500), "1.5 µs"}, {Duration(3_740_000), "3.7 ms"}, {Duration(999_900_000), "1 s"},
+		{Duration(10e9), "10 s"}, {Duration(59.9e9), "1 min"}, {Duration(130e9), "2 min 10 s"}, {Duration(36000e9), "10 h"},
+		{Duration(math.MaxInt64), "2562047 h 47 min"},
+		{Count(999), "999"}, {Count(-100), "-100"}, {Count(4212000), "4,212,000"},
+		{Safe("a\x1b[2J\n"), "a‹U+001B›[2J‹U+000A›"}, {Safe(strings.Repeat("键", 200)), strings.Repeat("键", 133) + "…"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("got %q, want %q", c[0], c[1])
+		}
+	}
+}
