@@ -220,7 +220,9 @@ func (c *canvas) pendingRing(x, y float64, l *state.Listener) {
 		frac = 1
 	}
 	c.Ring(x, y, 13, frac, draw.Neutral, 4, draw.Line)
-	c.Words(x, y+4.5, 13, draw.Middle, draw.Text, draw.Bold(draw.Number(n)))
+	if n < 1000 { // a longer number does not fit, and the box states it too
+		c.Words(x, y+4.5, 13, draw.Middle, draw.Text, draw.Bold(draw.Number(n)))
+	}
 	if l.Busy {
 		c.Disc(x-13, y, 3.5, draw.Text, draw.None, 0)
 	}

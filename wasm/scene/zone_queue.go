@@ -227,8 +227,8 @@ func (c *canvas) queued(p place, id trace.ID, held, focus bool, gap float64) {
 // squareNotes says how long the keys under a unit chart have waited, and finds the pinned one.
 func (c *canvas) squareNotes(g *cross, places []place) {
 	n := len(places)
-	labels, first := 5, slices.IndexFunc(places, func(p place) bool { return p.style == square })
-	if wide := places[first].x - places[n-1].x; !g.ages || wide < 300 || len(g.classes) > 0 {
+	labels := 5
+	if wide := places[0].x - places[n-1].x; !g.ages || wide < 300 || n <= MostNamed || len(g.classes) > 0 {
 		labels = 0 // no room between trough and label
 	}
 	for k := range labels {
