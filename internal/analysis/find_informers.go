@@ -13,7 +13,7 @@ const (
 func (f *findings) slowHandlers() {
 	for _, live := range f.listeners {
 		l := *live
-		if f.clearBacklog(&l); l.peak < minBacklog || l.lag < longLag {
+		if f.clearBacklog(&l); l.lag < longLag || l.peak < minBacklog && l.lag <= f.StuckAfter {
 			continue
 		}
 		edge := f.Edge(l.part, 0)

@@ -28,7 +28,9 @@ func (f *findings) retries() {
 			failed := &f.Reconciles[f.Keys[r.Key].Reconciles[r.Number-2]]
 			n := Finding{Kind: BackoffBypassed, Variant: "events", Severity: warnIf(h.delay >= second), Lesson: "the-bypass", Count: h.bypassed,
 				Duration: h.delay, Reconcile: h.example, Change: l.Change, Paths: f.Paths(l.Change), Error: failed.Error}
-			if f.Reconciles[l.From].Key == r.Key {
+			if l.Call == 0 {
+				n.Site = f.Causes[f.eventCause(h.example)].Site
+			} else if f.Reconciles[l.From].Key == r.Key {
 				n.Variant, n.Write, n.Confidence = "own", l.Write, l.Confidence
 			}
 			f.report(n)
@@ -77,10 +79,10 @@ func (a *Analysis) endedAtShutdown(r *Reconcile) bool {
 	return shut != 0 && shut < r.End
 }
 
-// eventCause returns a watch event or resync among the causes of a reconcile, or 0.
+// eventCause returns a cause of a reconcile that was neither delayed nor rate limited, or 0.
 func (a *Analysis) eventCause(r ReconcileID) CauseID {
 	id := a.Reconciles[r].cause
-	for id != 0 && (a.Causes[id].Call == 0 || a.Causes[id].Backoff) {
+	for id != 0 && (a.Causes[id].Kind == ByUnknown || a.Causes[id].Due != 0 || a.Causes[id].Backoff) {
 		id = a.Causes[id].next
 	}
 	return id
@@ -112,7 +114,7 @@ func (f *findings) stuckWorkers() {
 			Duration: f.Until(r.End) - f.At(r.Start), Stack: r.Stack, Site: r.Stack}
 		usual := t.slow >= minUsual && t.slow*2 > t.finished && n.Duration < 3*t.slowTime/int64(t.slow)
 		switch {
-		case r.End == 0 && r.returned != 0 && f.end-f.At(r.returned) > doneGrace && (r.Reported || t.finished == 0 || n.Duration > f.StuckAfter):
+		case r.returned != 0 && f.Until(r.End)-f.At(r.returned) > doneGrace && (r.Reported || r.End == 0 && (t.finished == 0 || n.Duration > f.StuckAfter)):
 			if n.Variant, n.Lesson = "done", "forgotten-done"; !r.Reported {
 				n.Confidence = Probable
 			}
