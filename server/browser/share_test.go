@@ -254,7 +254,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	Eval[bool](p, "(deny = true)")
 	into("Link")
 	p.Click("copy-snippet")
-	has(p, "#share [role=status]", "Selected.")
+	has(p, "#share [role=status]", "The text is selected.")
 	if got := Eval[string](p, "getSelection().toString() || document.activeElement.value"); !strings.HasSuffix(got, "#p=lesson&s=dirty-and-processing&step="+stepID+"&predict=0") {
 		t.Errorf("selected is %q", got)
 	}
@@ -291,7 +291,7 @@ func TestInAFrameWithoutRightsTheTextsAreSelected(t *testing.T) {
 	Eval[bool](p, `(document.querySelector('.only-embed [data-act=share]').click(), true)`)
 	p.Wait(`document.getElementById('share').open`)
 	p.Click("copy-snippet")
-	has(p, "#share [role=status]", "Selected.")
+	has(p, "#share [role=status]", "The text is selected.")
 	p.Click("file-iq")
 	p.Wait(`document.activeElement.id === 'share-file' && document.activeElement.value.startsWith('id: dirty-and-processing') && document.activeElement.selectionEnd === document.activeElement.value.length`)
 	if n := Eval[int](p, "files.length"); n != 0 {
