@@ -122,7 +122,7 @@ func (g *generator) helpers() {
 	text := g.String()
 	g.print("\ntype %s struct {\nclient.Client\nScheme *runtime.Scheme", g.Type)
 	for _, field := range [...]string{"APIReader client.Reader", "attempts counter", "creates counter", "deletes counter"} {
-		if name, _, _ := strings.Cut(field, " "); strings.Contains(text, "r."+name+".") {
+		if name, _, _ := strings.Cut(field, " "); strings.Contains(text, "r."+name+".") || strings.Contains(text, "&r."+name) {
 			g.print("%s", field)
 		}
 	}
