@@ -1,0 +1,70 @@
+package instrument
+
+const (
+	addEntry   = "priorityqueue.AddWithOpts|priorityqueue.lockedAddWithOpts"
+	addRequest = "var hookCall any; if w.hooks != nil { keys := make([]any, len(items)); for i := range items { keys[i] = items[i] }; " +
+		"hookCall = w.hooks.AddWithOpts(keys, o.After, o.RateLimited, o.Priority) }"
+	adoptContext = "if hook.Active != nil { defer hook.Active.Adopt(ctx)() }"
+)
+
+func onSource(receiver string) string {
+	return `if h := hook.Active; h != nil { defer h.Source(h.FindQueue("", queue), ` + receiver + ".Handler, " + receiver + ".Predicates)() }"
+}
+
+// ControllerRuntime describes the hooks in sigs.k8s.io/controller-runtime.
+var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Package: "pkg/internal/controller", Oldest: 19, Newest: 25, files: []file{
+	{path: "pkg/internal/controller/controller.go", rules: []rule{
+		{in: "Controller.*", at: "c.Queue =", after: on("hook.Active", "FindQueue(c.Name, c.Queue)")},
+		{in: "Controller.reconcileHandler", at: "c.Reconcile(ctx)",
+			before: "var hookDone func(hook.ReconcileResult); if hook.Active != nil { ctx, hookDone = hook.Active.Reconcile(ctx, string(reconcileID), c.MaxConcurrentReconciles) }",
+			after:  "if hookDone != nil { hookDone(hook.ReconcileResult{Requeue: result.Requeue, RequeueAfter: result.RequeueAfter, Err: err, Terminal: errors.Is(err, reconcile.TerminalError(nil))}) }"},
+	}},
+	{path: "pkg/internal/source/event_handler.go", rules: []rule{
+		{in: "EventHandler.OnAdd", at: "p.Create()", wrap: "hook.ReportVerdict(p, false, $0)"},
+		{in: "EventHandler.OnUpdate", at: "p.Update()", wrap: "hook.ReportVerdict(p, false, $0)"},
+		{in: "EventHandler.OnDelete", at: "p.Delete()", wrap: "hook.ReportVerdict(p, false, $0)"},
+	}},
+	{path: "pkg/internal/source/kind.go", rules: []rule{
+		{in: "Kind.Start", at: "NewEventHandler()", before: onSource("ks")},
+	}},
+	{path: "pkg/source/source.go", rules: []rule{
+		{in: "Informer.Start|TypedInformer.Start", at: "internal.NewEventHandler()", before: onSource("is")},
+	}},
+	{path: "pkg/predicate/predicate.go", rules: []rule{
+		{in: "NewPredicateFuncs|NewTypedPredicateFuncs", at: "filter()", wrap: "hook.ReportVerdict(filter, true, $0)"},
+		{in: "and.*", at: "p.Create()|p.Update()|p.Delete()", wrap: "hook.ReportVerdict(p, true, $0)"},
+		{in: "or.*", at: "p.Create()|p.Update()|p.Delete()", wrap: "hook.ReportVerdict(p, true, $0)"},
+	}},
+	{path: "pkg/handler/enqueue_owner.go", rules: []rule{
+		{in: "enqueueRequestForOwner.getOwnerReconcileRequest", before: on("hook.Active", "Mapper(e.groupKind.Kind)")},
+	}},
+	{path: "pkg/handler/enqueue_mapped.go", rules: []rule{
+		{in: "enqueueRequestsFromMapFunc.mapAndEnqueue", at: "e.toRequests()", before: on("hook.Active", "Mapper(e.toRequests)")},
+	}},
+	{path: "pkg/cache/internal/cache_reader.go", rules: []rule{
+		{in: "CacheReader.Get", before: adoptContext},
+		{in: "CacheReader.List", before: adoptContext},
+	}},
+	{path: "pkg/controller/priorityqueue/priorityqueue.go", rules: []rule{
+		{in: "priorityqueue", before: "hooks hook.QueueHooks; hookCall any"},
+		{in: "New", at: "pq =", after: "if hook.Active != nil { pq.hooks = hook.Active.NewQueue(name, true) }"},
+		{in: "priorityqueue.ShuttingDown", before: on("w.hooks", "Identify()")},
+
+		// With an add buffer another goroutine applies the request, so the buffer carries the call.
+		{in: "priorityqueue.AddWithOpts", at: "w.lock.Lock()", unless: "addBuffer", after: addRequest + "; w.hookCall = hookCall"},
+		{in: "priorityqueue.AddWithOpts", at: "w.addBufferLock.Lock()", only: "addBuffer", after: addRequest},
+		{in: "priorityqueue.AddWithOpts", at: "bufferItem{}", only: "addBuffer", element: "hookCall: hookCall"},
+		{in: "bufferItem", only: "addBuffer", before: "hookCall any"},
+		{in: "priorityqueue.lockedFlushAddBuffer", at: "w.lockedAddWithOpts(v.opts)", only: "addBuffer", before: "w.hookCall = v.hookCall"},
+
+		{in: addEntry, at: "w.rateLimiter.When(key)", wrap: "hook.ReportDelay(w.hooks, w.hookCall, key, w.rateLimiter.NumRequeues, $0)"},
+		{in: addEntry, at: "w.queue.ReplaceOrInsert(item)|w.ready.ReplaceOrInsert(item)|w.waiting.ReplaceOrInsert(item)|tree.ReplaceOrInsert(item)",
+			after: on("w.hooks", "Apply(w.hookCall, key, item.Priority, item.ReadyAt, w.now())")},
+		{in: "priorityqueue.spin|priorityqueue.handleWaitingItems", at: "w.metrics.add()", after: on("w.hooks", "Ready($1)")},
+		{in: "priorityqueue.spin|priorityqueue.handleReadyItems", at: "w.locked.Insert()", after: on("w.hooks", "Get($1)")},
+		{in: "priorityqueue.GetWithPriority", at: "return item.Key", before: on("w.hooks", "Begin(item.Key)")},
+		{in: "priorityqueue.Done", at: "w.locked.Delete(item)", after: on("w.hooks", "Done(item, false)")},
+		{in: "priorityqueue.Forget", at: "w.rateLimiter.Forget(item)", after: on("w.hooks", "Forget(item)")},
+		{in: "priorityqueue.ShutDown", at: "w.shutdown.Store()", after: on("w.hooks", "ShutDown(false)")},
+	}},
+}}

@@ -1,0 +1,151 @@
+// Package hook declares the calls that instrumented client-go and controller-runtime make.
+// Package hookruntime implements them.
+//
+// Both packages are compiled into the user's program as part of client-go, so they use only
+// Go 1.20 and its standard library. In a vendored tree they are merged into util/workqueue, so
+// their top-level names must not collide with that package's.
+//
+// A change to this package recompiles everything that imports client-go.
+package hook
+
+import (
+	"context"
+	"net/url"
+	"time"
+)
+
+// Active is nil unless the process is recording. It is set during package initialization.
+var Active ProcessHooks
+
+// ProcessHooks creates the hooks of queues and informers, and receives all other calls.
+type ProcessHooks interface {
+	NewQueue(name string, priorities bool) QueueHooks
+	// FindQueue returns the hooks of the queue inside any number of wrappers, or nil for a custom
+	// implementation. It gives an unnamed queue the name.
+	FindQueue(name string, wrapper interface{ ShuttingDown() bool }) QueueHooks
+	NewInformer(example any) InformerHooks
+	// Request returns nil if the response is not recorded.
+	Request(ctx context.Context, request APIRequest) func(APIResponse)
+	// Source describes the listeners that the goroutine registers until it calls end.
+	// Predicates is a slice.
+	Source(queue QueueHooks, handler, predicates any) (end func())
+	// Predicate reports a verdict. A nested predicate is an operand of And or Or.
+	Predicate(predicate any, passed, nested bool)
+	// Mapper names the handler that is running: a map function, or the kind of an owner.
+	Mapper(mapper any)
+	Reconcile(ctx context.Context, id string, workers int) (context.Context, func(ReconcileResult))
+	// Adopt attributes the goroutine's calls to the reconcile in ctx until it calls end.
+	Adopt(ctx context.Context) (end func())
+}
+
+// QueueHooks receives the calls of one workqueue. Changes are reported under the queue's lock.
+// A call value is opaque; it links an effect to the earlier call that requested it.
+type QueueHooks interface {
+	// Identify responds to FindQueue.
+	Identify()
+	// Add reports the item's state before the call.
+	Add(item any, dirty, processing, shuttingDown bool)
+	Get(item any)
+	// Begin runs on the worker's goroutine, which Get may not.
+	Begin(item any)
+	Done(item any, requeued bool)
+	ShutDown(drain bool)
+
+	AddAfter(item any, delay time.Duration) (call any)
+	// Delay reports that the item is offered to the delay heap.
+	Delay(call, item any, readyAt, now time.Time)
+	// Due surrounds the Add of a delayed item. Call is nil if the item comes from the heap.
+	Due(call, item any) (end func())
+	RateLimited(call, item any, delay time.Duration, failures int)
+	Forget(item any)
+
+	// The remaining calls come from controller-runtime's priority queue.
+
+	// AddWithOpts takes the priority as an int or a *int.
+	AddWithOpts(items []any, delay time.Duration, rateLimited bool, priority any) (call any)
+	// Apply reports the item's entry after a request to add it.
+	Apply(call, item any, priority int, readyAt *time.Time, now time.Time)
+	Ready(item any)
+}
+
+// InformerHooks receives the calls of one informer's reflector, FIFO and store.
+type InformerHooks interface {
+	Run(fifo any) (stop func())
+	NewListener(handler any) ListenerHooks
+
+	List(rv string)
+	Listed(count int, rv string)
+	ListFailed(err APIError)
+	Watch(rv string, streamingList bool)
+	Watching(err APIError)
+	WatchEvent(eventType, namespace, name, rv string)
+	WatchClosed(err APIError)
+	// Progress reports that every change up to rv has been passed to the FIFO.
+	Progress(rv string)
+
+	Push(deltaType string, object any, replacesNewest bool)
+	Populated(initialCount int)
+	Pop(deltas int)
+	Processed(initialCount int)
+
+	Put(key string, object any)
+	Delete(key string)
+	Replace(objects map[string]any, rv string)
+	Index(name, value, key string, added bool)
+	ReadKey(key string)
+	// ReadList takes an empty index for a List. Query is the indexed value or an example object.
+	ReadList(index string, query any, count int)
+}
+
+// ListenerHooks receives the calls of one event handler registration.
+type ListenerHooks interface {
+	// Notify takes a nil oldObject for an add and a nil newObject for a delete.
+	Notify(oldObject, newObject any, initial bool)
+	// Begin reports that the handler starts on the oldest notification.
+	Begin()
+	End(panicked bool)
+	Remove()
+}
+
+// APIRequest is a request that is about to be sent.
+type APIRequest struct {
+	Method, ContentType string
+	URL                 func() *url.URL
+	Body                []byte
+}
+
+// APIResponse is the outcome of a request.
+type APIResponse struct {
+	APIError
+	Body []byte
+}
+
+// APIError is an error with its HTTP status. Code is 0 if there was no response.
+type APIError struct {
+	Err    error
+	Code   int
+	Reason string
+}
+
+// ReconcileResult is what Reconcile returned.
+type ReconcileResult struct {
+	Requeue, Terminal bool
+	RequeueAfter      time.Duration
+	Err               error
+}
+
+// ReportDelay reports and returns the delay that a rate limiter chose.
+func ReportDelay[T any](h QueueHooks, call any, item T, failures func(T) int, delay time.Duration) time.Duration {
+	if h != nil {
+		h.RateLimited(call, item, delay, failures(item))
+	}
+	return delay
+}
+
+// ReportVerdict reports and returns a predicate's verdict.
+func ReportVerdict(predicate any, nested, passed bool) bool {
+	if Active != nil {
+		Active.Predicate(predicate, passed, nested)
+	}
+	return passed
+}

@@ -1,0 +1,172 @@
+package hookruntime
+
+import (
+	"bytes"
+	"hash/maphash"
+	"strconv"
+	"strings"
+)
+
+const maxChanges = 32
+
+type objectDiff struct {
+	Changes    []fieldChange `json:"changes"`
+	Incomplete string        `json:"incomplete,omitempty"`
+	r          *recorder
+}
+
+type fieldChange struct {
+	Path    []string `json:"path"`
+	Kind    string   `json:"kind,omitempty"`
+	Old     string   `json:"old,omitempty"`
+	New     string   `json:"new,omitempty"`
+	OldHash string   `json:"oldHash,omitempty"`
+	NewHash string   `json:"newHash,omitempty"`
+	Manager string   `json:"manager,omitempty"`
+}
+
+// compare returns the object's outline and, for an update, how it differs from the previous one.
+func (r *recorder) compare(object any, previous []byte, update, values bool) (outline []byte, d *objectDiff) {
+	if update {
+		d = &objectDiff{r: r}
+	}
+	defer func() {
+		if recover() != nil && update {
+			d.Incomplete = "the object is too large or cannot be encoded"
+		}
+	}()
+	r.secrets.addObject(object)
+	if outline = r.outlineOf(object, values); !update {
+		return outline, nil
+	}
+	if previous == nil {
+		d.Incomplete = "the previous version was not kept, to limit memory"
+		return outline, d
+	}
+	d.node(make([]string, 0, 8), outlineNode{kind: mapNode, body: string(previous)}, outlineNode{kind: mapNode, body: string(outline)})
+	managers := managersOf(object)
+	for i := range d.Changes {
+		if c := &d.Changes[i]; c.Kind != "removed" {
+			c.Manager = soleManager(managers, c.Path)
+		}
+	}
+	return outline, d
+}
+
+func (d *objectDiff) node(path []string, a, b outlineNode) {
+	kind := a.kind | b.kind // if they are equal or one is absent
+	listItem := len(path) > 0 && strings.HasPrefix(path[len(path)-1], "[")
+	switch {
+	case a.kind == b.kind && a.body == b.body:
+	case a.kind == leafNode && b.kind == leafNode && a.body[:leafHashBytes] == b.body[:leafHashBytes]:
+	case a.kind != 0 && b.kind != 0 && (a.kind != b.kind || kind == leafNode):
+		d.add(path, "", a, b)
+	case a.kind == 0 && (kind == leafNode || listItem || b.body == ""):
+		d.add(path, "added", a, b)
+	case b.kind == 0 && (kind == leafNode || listItem || a.body == ""):
+		d.add(path, "removed", a, b)
+	case kind == mapNode:
+		d.children(path, a.children(), b.children(), "", "")
+	default:
+		before, after := a.children(), b.children()
+		if sameItems(before, after) {
+			d.add(path, "reordered", a, b)
+			return
+		}
+		if !uniqueNames(before) || !uniqueNames(after) {
+			numberItems(before)
+			numberItems(after)
+		}
+		d.children(path, before, after, "[", "]")
+	}
+}
+
+func (d *objectDiff) children(path []string, before, after []outlineNode, prefix, suffix string) {
+	unmatched := make(map[string]outlineNode, len(before))
+	for _, a := range before {
+		unmatched[a.name] = a
+	}
+	for _, b := range after {
+		if a := unmatched[b.name]; a != b {
+			d.node(append(path, prefix+b.name+suffix), a, b)
+		}
+		delete(unmatched, b.name)
+	}
+	for _, a := range before {
+		if _, ok := unmatched[a.name]; ok {
+			d.node(append(path, prefix+a.name+suffix), a, outlineNode{})
+		}
+	}
+}
+
+func sameItems(before, after []outlineNode) bool {
+	counts := map[outlineNode]int{}
+	for _, n := range before {
+		counts[n]++
+	}
+	for _, n := range after {
+		if counts[n]--; counts[n] < 0 {
+			return false
+		}
+	}
+	return len(before) == len(after)
+}
+
+func uniqueNames(nodes []outlineNode) bool {
+	seen := map[string]bool{"": true}
+	for _, n := range nodes {
+		seen[n.name] = true
+	}
+	return len(seen) == len(nodes)+1
+}
+
+func (d *objectDiff) add(path []string, kind string, a, b outlineNode) {
+	if len(d.Changes) == maxChanges {
+		d.Incomplete = "more than " + strconv.Itoa(maxChanges) + " fields changed"
+		return
+	}
+	c := fieldChange{Path: append([]string(nil), path...), Kind: kind}
+	c.Old, c.OldHash = d.value(a)
+	c.New, c.NewHash = d.value(b)
+	d.Changes = append(d.Changes, c)
+}
+
+func (d *objectDiff) value(n outlineNode) (text, hash string) {
+	if n.kind == 0 {
+		return "", ""
+	}
+	if n.kind == leafNode && len(n.body) > leafHashBytes {
+		text = d.r.secrets.redact(n.body[leafHashBytes:], maxKeyBytes) // a Secret may have arrived since
+	}
+	return text, strconv.FormatUint(maphash.String(d.r.salt, n.body)>>32, 36)
+}
+
+// soleManager returns the field manager of a path, or "" if it has none or several.
+func soleManager(managers []fieldManager, path []string) (name string) {
+	for _, m := range managers {
+		if m.name != name && managesPath(m.fields, path) {
+			if name != "" {
+				return ""
+			}
+			name = m.name
+		}
+	}
+	return shortKey(name)
+}
+
+func managesPath(fields []byte, path []string) bool {
+	for _, segment := range path {
+		if !strings.HasPrefix(segment, "[") {
+			fields = jsonMember(fields, "f:"+segment)
+		} else if name, value, keyed := strings.Cut(strings.Trim(segment, "[]"), "="); keyed {
+			pair := []byte(`\"` + name + `\":\"` + value + `\"`)
+			fields = findJSONMember(fields, func(key, _ []byte) bool { return bytes.Contains(key, pair) })
+		} else {
+			return true // positions are not in managedFields, so the list decides
+		}
+		if len(fields) <= len("{}") { // not managed, or managed as a whole
+			break
+		}
+	}
+	return fields != nil
+}

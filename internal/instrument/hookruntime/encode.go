@@ -1,0 +1,219 @@
+package hookruntime
+
+import (
+	"encoding/json"
+	"fmt"
+	"sort"
+	"strconv"
+	"unicode/utf8"
+)
+
+const (
+	maxCachedTexts = 1 << 15
+	maxParts       = 1<<15 - 1 // the limit of the format
+	maxBufferBytes = 32 << 10
+)
+
+// encoder holds the numbering and the tables of the current segment.
+type encoder struct {
+	buffer            []byte
+	seq, now, last    int64 // last is the time of the previous event
+	flags             int64 // of the next event
+	epoch             int64 // changes with the segment
+	texts             map[string]int64
+	sites             map[callStack]*callSite
+	ids               struct{ text, object, site, diff, list, actor int64 }
+	parts, components int64
+}
+
+// A traceEvent has the fields of the format. Cause is a sequence number.
+type traceEvent struct {
+	part                                             *tracePart
+	key                                              string
+	op, cause, actor, before, after, val, a, b, site int64
+}
+
+// definition is the id of something that each segment defines before its first use.
+type definition struct{ id, epoch int64 }
+
+// needs reports whether the segment lacks the definition, which the caller must then write.
+func (r *recorder) needs(d *definition) bool {
+	missing := d.epoch != r.epoch
+	d.epoch = r.epoch
+	return missing
+}
+
+type traceComponent struct {
+	definition
+	Kind         string `json:"kind"`
+	Name         string `json:"name,omitempty"`
+	Resource     string `json:"resource,omitempty"`
+	ObjectKind   string `json:"objectKind,omitempty"`
+	Cluster      string `json:"cluster,omitempty"`
+	Namespace    string `json:"namespace,omitempty"`
+	Selector     string `json:"selector,omitempty"`
+	MetadataOnly bool   `json:"metadataOnly,omitempty"`
+	Workers      int    `json:"workers,omitempty"`
+	Site         int64  `json:"site,omitempty"`
+	created      *callSite
+}
+
+type tracePart struct {
+	definition
+	component *traceComponent
+	kind      string
+	name      string // if it is empty, the component's name and suffix
+	suffix    string
+}
+
+func (r *recorder) beginSegment() {
+	r.encoder = encoder{seq: r.seq, now: r.now, epoch: r.epoch + 1, texts: map[string]int64{}, sites: r.sites, parts: r.parts, components: r.components}
+	process, _ := json.Marshal(r.process) // strings and numbers
+	r.buffer = fmt.Appendf(nil, `{"format":"informerscope-trace","version":2,"from":%d,"process":%s}`+"\n", r.seq+1, process)
+}
+
+// define writes a definition. Fields must encode as a JSON object that is not empty.
+func (r *recorder) define(kind string, id int64, fields any) {
+	text, _ := json.Marshal(fields) // strings and numbers
+	r.buffer = fmt.Appendf(r.buffer, `{"def":"%s","id":%d,%s`+"\n", kind, id, text[1:])
+}
+
+// definePart returns false if the format has no id left for the part.
+func (r *recorder) definePart(p *tracePart) bool {
+	c := p.component
+	if p.id == 0 {
+		if r.parts == maxParts {
+			r.notice("The program created too many queues, informers and handlers. Later ones are not recorded.")
+			return false
+		}
+		r.parts++
+		p.id = r.parts
+	}
+	if c.id == 0 {
+		r.components++
+		c.id = r.components
+	}
+	if r.needs(&c.definition) {
+		if c.Name == "" {
+			c.Name = c.created.name(c.Kind)
+		}
+		c.Site = r.siteID(c.created)
+		r.define("component", c.id, c)
+	}
+	if r.needs(&p.definition) {
+		name := p.name
+		if name == "" {
+			name = c.Name + p.suffix
+		}
+		r.define("part", p.id, map[string]any{"name": name, "kind": p.kind, "component": c.id})
+	}
+	return true
+}
+
+// text returns the id of s.
+func (r *recorder) text(s string) int64 {
+	id, ok := r.texts[s]
+	if !ok {
+		if len(r.texts) == maxCachedTexts {
+			r.texts = map[string]int64{}
+		}
+		id = r.uncachedText(s)
+		r.texts[s] = id
+	}
+	return id
+}
+
+// uncachedText returns an id for a string that is unlikely to be used again.
+func (r *recorder) uncachedText(s string) int64 {
+	if s == "" {
+		return 0
+	}
+	r.ids.text++
+	b := strconv.AppendInt(append(r.buffer, `["t",`...), r.ids.text, 10)
+	r.buffer = append(appendQuoted(append(b, ','), s), "]\n"...)
+	return r.ids.text
+}
+
+// objectID returns the id of v.
+func (r *recorder) objectID(v *objectVersion) int64 {
+	if r.needs(&v.definition) {
+		r.ids.object++
+		v.id = r.ids.object
+		key, uid := r.text(shortKey(v.key)), r.text(v.uid)
+		ownerKind, ownerName, ownerUID := r.text(v.ownerKind), r.text(v.ownerName), r.text(v.ownerUID)
+		b := appendQuoted(appendNumbers(append(r.buffer, `["o",`...), v.id, key, uid), v.rv)
+		r.buffer = endArray(append(b, ','), v.generation, bitIf(v.deleting, 1), ownerKind, ownerName, ownerUID)
+	}
+	return v.id
+}
+
+// emit appends an event and returns its sequence number.
+func (r *recorder) emit(e traceEvent) int64 {
+	var part, key int64
+	if e.part != nil {
+		if !r.definePart(e.part) {
+			return 0
+		}
+		part = e.part.id
+	}
+	for r.ids.actor < e.actor {
+		r.ids.actor++
+		r.define("actor", r.ids.actor, map[string]string{"name": fmt.Sprint("W", r.ids.actor)})
+	}
+	if e.key != "" {
+		key = r.text(shortKey(e.key))
+	}
+	r.seq++
+	seq := r.seq
+	back := bitIf(e.cause != 0 && seq-e.cause < 1<<31, seq-e.cause)
+	r.buffer = endArray(append(r.buffer, '['), e.op, r.now-r.last, part, r.flags, key, back, e.actor, e.before, e.after, e.val, e.a, e.b, e.site)
+	r.last, r.flags = r.now, r.flags&^flagFirst
+	if len(r.buffer) > maxBufferBytes {
+		r.flush()
+	}
+	return seq
+}
+
+// appendNumbers appends each number and a comma.
+func appendNumbers(b []byte, numbers ...int64) []byte {
+	for _, n := range numbers {
+		if 0 <= n && n <= 9 {
+			b = append(b, '0'+byte(n), ',')
+		} else {
+			b = append(strconv.AppendInt(b, n, 10), ',')
+		}
+	}
+	return b
+}
+
+// endArray appends the numbers without trailing zeros, and ends the line.
+func endArray(b []byte, numbers ...int64) []byte {
+	for len(numbers) > 0 && numbers[len(numbers)-1] == 0 {
+		numbers = numbers[:len(numbers)-1]
+	}
+	b = appendNumbers(b, numbers...)
+	return append(b[:len(b)-1], "]\n"...)
+}
+
+func appendQuoted(b []byte, s string) []byte {
+	for i := 0; i < len(s); i++ {
+		if c := s[i]; c < ' ' || c == '"' || c == '\\' || c >= utf8.RuneSelf {
+			quoted, _ := json.Marshal(s) // a string always encodes
+			return append(b, quoted...)
+		}
+	}
+	return append(append(append(b, '"'), s...), '"')
+}
+
+func sortedKeys[K comparable, V any](m map[K]V, less func(a, b K) bool) []K {
+	keys := make([]K, 0, len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	sort.Slice(keys, func(i, j int) bool { return less(keys[i], keys[j]) })
+	return keys
+}
+
+func sortedNames[V any](m map[string]V) []string {
+	return sortedKeys(m, func(a, b string) bool { return a < b })
+}

@@ -1,0 +1,82 @@
+package hookruntime
+
+import (
+	"runtime"
+	"strings"
+)
+
+const (
+	maxCachedSites = 1 << 12
+	maxSiteFrames  = 6
+)
+
+type callStack [20]uintptr
+
+// A callSite holds the user's frames of a stack, innermost first.
+type callSite struct {
+	definition
+	Frames []stackFrame `json:"frames"`
+}
+
+type stackFrame struct {
+	Func string `json:"func"`
+	File string `json:"file"`
+	Line int    `json:"line"`
+}
+
+// isLibrary reports whether a function is part of the libraries or of a generated client.
+func isLibrary(function string) bool {
+	for _, prefix := range [...]string{"k8s.io/client-go/", "k8s.io/apimachinery/", "sigs.k8s.io/controller-runtime/pkg/", "golang.org/x/sync/", "runtime.", "runtime/", "sync."} {
+		if strings.HasPrefix(function, prefix) {
+			return true
+		}
+	}
+	for _, part := range [...]string{"/clientset/", "/listers/", "/informers/externalversions", "/hookruntime.(*"} {
+		if strings.Contains(function, part) {
+			return true
+		}
+	}
+	return false
+}
+
+// caller returns the call site of the hook that is running.
+func (r *recorder) caller() *callSite {
+	var stack callStack
+	n := runtime.Callers(3, stack[:])
+	if s := r.sites[stack]; s != nil {
+		return s
+	}
+	s := &callSite{}
+	frames := runtime.CallersFrames(append([]uintptr(nil), stack[:n]...))
+	for more := true; more && len(s.Frames) < maxSiteFrames; {
+		var f runtime.Frame
+		if f, more = frames.Next(); f.Function != "" && !isLibrary(f.Function) {
+			s.Frames = append(s.Frames, stackFrame{f.Function, f.File, f.Line})
+		}
+	}
+	if r.sites == nil || len(r.sites) == maxCachedSites {
+		r.sites = map[callStack]*callSite{}
+	}
+	r.sites[stack] = s
+	return s
+}
+
+func (r *recorder) siteID(s *callSite) int64 {
+	if s == nil || len(s.Frames) == 0 {
+		return 0
+	}
+	if r.needs(&s.definition) {
+		r.ids.site++
+		s.id = r.ids.site
+		r.define("site", s.id, s)
+	}
+	return s.id
+}
+
+// name returns the innermost function's short name.
+func (s *callSite) name(fallback string) string {
+	if s == nil || len(s.Frames) == 0 {
+		return fallback
+	}
+	return shortFunction(s.Frames[0].Func)
+}
