@@ -15,6 +15,7 @@ import (
 
 	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/firstuse"
+	"github.com/informerscope/informerscope/internal/runcmd"
 	"github.com/informerscope/informerscope/server/check"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/explore"
@@ -31,6 +32,7 @@ const grace = 15 * time.Second
 
 // Main runs the command that os.Args names and exits the process.
 func Main() {
+	runcmd.WrapGo()
 	ctx, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// The first signal ends us politely; a second one, at once, and so does a read that
 	// never returns.
@@ -61,11 +63,13 @@ func commands(files serve.Page) *cobra.Command {
 store, event handlers, and the workqueue with its dirty and processing sets.
 
 Use "serve" to open the web app, which has lessons, a playground and a live view of a cluster.
-Use "play", "render", "check" and "explore" on the same lessons or on your own scenario files.`,
+Use "play", "render", "check" and "explore" on the same lessons or on your own scenario files.
+Use "run" to record your own controller, and "analyze", "why" and "open" on the recording.`,
 		Example: `  informerscope serve --demo
   informerscope play dirty-and-processing
   informerscope render first-light --sheet -o first-light.png
   informerscope check mine.iq
+  informerscope run -- make run
   source <(informerscope completion bash)`,
 		Version: b.String(),
 		Args:    cli.Args(cobra.NoArgs),
@@ -79,6 +83,7 @@ Use "play", "render", "check" and "explore" on the same lessons or on your own s
 		Args:   cli.Args(cobra.NoArgs),
 		RunE:   func(cmd *cobra.Command, _ []string) error { return testcluster.Run(cmd.Context(), cmd.OutOrStdout()) },
 	})
+	root.AddCommand(recorderCommands(files.Index, app)...)
 	return root
 }
 

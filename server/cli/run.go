@@ -23,6 +23,10 @@ func Run(ctx context.Context, root *cobra.Command, args []string, stdin io.Reade
 	if err == nil {
 		return 0
 	}
+	var child interface{ ExitStatus() int }
+	if errors.As(err, &child) { // a child process has already reported the error
+		return child.ExitStatus()
+	}
 	fmt.Fprintln(stderr, root.Name()+":", err)
 	if errors.As(err, new(UsageError)) {
 		return 2

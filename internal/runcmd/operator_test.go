@@ -1,0 +1,77 @@
+//go:build versions && unix
+
+package runcmd
+
+import (
+	"encoding/base64"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/server/testcluster"
+)
+
+func TestOperatorOnRealAPIServer(t *testing.T) {
+	p := pinned(t).with("operator")
+	p.do("informerscope", "build", "--", "-o", "manager", "./operator")
+	cluster, err := testcluster.Start(t.Context(), testcluster.Options{})
+	p.must(err)
+	defer cluster.Stop()
+	_, names := p.record("--values", "./manager", cluster.AdminKubeconfig)
+	for _, secret := range []string{"planted-password", base64.StdEncoding.EncodeToString([]byte("planted-pass"))} {
+		if strings.Contains(p.read(names[0]), secret) {
+			t.Errorf("the recording contains %q", secret)
+		}
+	}
+	rec := p.load(names...)
+	var facts []string
+	add := func(format string, args ...any) { facts = append(facts, fmt.Sprintf(format, args...)) }
+	for _, edge := range rec.Edges() {
+		add("%s %s %v", edge.Kind, edge.Mapper, edge.Predicates)
+	}
+	for _, e := range events(rec, trace.WriteDone) {
+		send := rec.Event(rec.CauseOf(e.Seq))
+		add("%s %s %d in a reconcile: %t, at %s", send.Verb(), rec.Parts()[e.Part].Name, e.A, rec.CauseOf(send.Seq) != 0, rec.Frames(rec.SiteOf(send.Seq))[0].Func)
+		if e.A < 300 && rec.Object(e.Val).UID == "" {
+			t.Errorf("%s has no UID", rec.Line(e))
+		}
+	}
+	for _, e := range events(rec, trace.ObjectDiff) {
+		for _, c := range rec.Diff(e.A).Changes {
+			add("%v %q to %q by %s", c.Path, c.Old, c.New, c.Manager)
+		}
+	}
+	for _, e := range events(rec, trace.ReconcileEnd) {
+		add("result %d %q", e.A, rec.Text(e.Val))
+	}
+	for _, e := range events(rec, trace.HandlerPredicate) {
+		add("%s passed %d depth %d", rec.Text(e.Val), e.A, e.B)
+	}
+	for _, e := range events(rec, trace.CacheList) {
+		add("list %s in %s: %d", rec.Parts()[e.Part].Name, rec.Text(e.Key), e.A)
+	}
+	for _, want := range []string{
+		"For EnqueueRequestForObject [Funcs Or]",
+		"Owns EnqueueRequestForOwner(ConfigMap) []",
+		"create configmaps-server 201 in a reconcile: false, at main.main",
+		"update configmaps-server 200 in a reconcile: true, at main.(*reconciler).Reconcile.func1",
+		"create secrets-server 201 in a reconcile: true, at main.(*reconciler).Reconcile.func2",
+		"delete secrets-server 200 in a reconcile: true, at main.(*reconciler).Reconcile",
+		`[metadata annotations example.com/count] "29" to "30" by manager`,
+		`[data password] "" to "" by manager`,
+		`result 0 "cannot log in with [redacted]\n[redacted]"`,
+		`result 10000000 ""`,
+		"main.main.func1 passed 1 depth 0",
+		"GenerationChangedPredicate passed 0 depth 1",
+		"list secrets-store in default: 1",
+	} {
+		if !slices.Contains(facts, want) {
+			t.Errorf("missing: %s", want)
+		}
+	}
+	if t.Failed() {
+		t.Log(strings.Join(slices.Compact(slices.Sorted(slices.Values(facts))), "\n"))
+	}
+}
