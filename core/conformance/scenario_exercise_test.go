@@ -11,6 +11,9 @@ import (
 // goal holds on both where the solution ends. Calls and requests are compared as histories.
 func TestEveryExerciseIsReachedOnClientGo(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
+		if x.Program() != nil {
+			continue // priority/loop runs it on controller-runtime
+		}
 		for _, engine := range x.Engines {
 			t.Run(x.ID+"/"+engine, func(t *testing.T) {
 				run, _, err := versions.Play(x.Lesson, engine)

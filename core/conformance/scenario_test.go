@@ -24,7 +24,7 @@ var lessonsUpdate = flag.Bool("lessons.update", false, "write scenarios/verified
 // ofClientGo are the lessons that client-go can be asked about.
 func ofClientGo() (lessons []*scenarios.Lesson, runs int) {
 	for _, l := range scenarios.List() {
-		if l = l.On(sim.ClientGoQueue); l.Unverified == "" && l.Queue() == sim.ClientGoQueue {
+		if l = l.On(sim.ClientGoQueue); l.Program() == nil && l.Unverified == "" && l.Queue() == sim.ClientGoQueue {
 			lessons = append(lessons, l)
 			runs += len(l.Engines)
 		}

@@ -39,6 +39,8 @@ func Skipped(l *scenarios.Lesson, queue string) string {
 	switch {
 	case l.Unverified != "":
 		return l.Unverified
+	case l.Program() != nil:
+		return "it declares controllers, which need controller-runtime"
 	case l.On(queue).Queue() != queue:
 		return "its queue is " + l.Library().Name + "'s"
 	case !slices.Contains(l.Engines, "workqueue") && !slices.ContainsFunc(l.Engines, func(name string) bool { return machine.EngineNamed(name) != nil }):

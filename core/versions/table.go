@@ -41,7 +41,9 @@ func Fill(ctx context.Context, versions []Version, scripts int, seed uint64, pro
 
 // ofClientGo are the lessons that a client-go can be asked about.
 func ofClientGo(lessons []*scenarios.Lesson) []*scenarios.Lesson {
-	return slices.DeleteFunc(slices.Clone(lessons), func(l *scenarios.Lesson) bool { return !slices.Contains(l.Queues, sim.ClientGoQueue) })
+	return slices.DeleteFunc(slices.Clone(lessons), func(l *scenarios.Lesson) bool {
+		return l.Program() != nil || !slices.Contains(l.Queues, sim.ClientGoQueue)
+	})
 }
 
 func (t *Table) column(ctx context.Context, v Version, progress func(string)) error {

@@ -216,7 +216,7 @@ func asTheirs(limiter workqueue.RateLimiter) oracle.Other { return newTheirs(lim
 // lessons are those on the queue with priorities.
 func lessons() (all []*scenarios.Lesson, runs int) {
 	for _, l := range scenarios.List() {
-		if l = l.On(sim.PriorityQueue); l.Unverified == "" && l.Queue() == sim.PriorityQueue {
+		if l = l.On(sim.PriorityQueue); l.Program() == nil && l.Unverified == "" && l.Queue() == sim.PriorityQueue {
 			all = append(all, l)
 			runs += len(l.Engines)
 		}

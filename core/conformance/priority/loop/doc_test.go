@@ -4,4 +4,4 @@ package loop
 
 import "flag"
 
-var seedFlag = flag.Uint64("seed", 1, "seed of the first random scenario or write sequence")
+var seedFlag = flag.Uint64("seed", 0, "seed of the first random scenario or write sequence")
