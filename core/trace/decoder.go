@@ -78,13 +78,20 @@ func (d *Decoder) Write(p []byte) (int, error) {
 	return len(p) - len(rest), d.err
 }
 
-// compactLines reads the array lines at the start of p in place, and returns the rest.
+// compactLines reads the array and diff lines at the start of p in place, and returns the rest.
 func (d *Decoder) compactLines(p []byte) []byte {
 	r := d.reader
 	for {
 		n := r.scan(p)
 		if n == 0 || n >= len(p) || n > MaxLine || p[n] != '\n' {
-			return p
+			id, diff, size := scanDiff(p)
+			if size == 0 {
+				return p
+			}
+			r.diffs.set(id, ID(r.r.AddDiff(diff)))
+			d.line++
+			p = p[size:]
+			continue
 		}
 		if err := r.takeRow(p, d.MaxEvents); err != nil {
 			d.fail(err)

@@ -15,12 +15,11 @@ import (
 type Process struct {
 	Rec     *trace.Recorder
 	now, rv int64
-	diffs   map[string]int64
 }
 
 // New returns an empty recording.
 func New() *Process {
-	p := &Process{Rec: trace.New(0), rv: 100, diffs: map[string]int64{}}
+	p := &Process{Rec: trace.New(0), rv: 100}
 	p.Rec.Process = trace.Process{Program: "manager", PID: 7, Start: "2026-01-02T03:04:05Z"}
 	return p
 }
@@ -128,20 +127,8 @@ func (inf *Informer) Store(v Version, flags uint8) {
 	}
 	p.Emit(trace.Event{Op: trace.FIFOEnd, Part: inf.fifo}, 0, 0)
 	if call == trace.NoteUpdate {
-		p.Emit(trace.Event{Op: trace.ObjectDiff, Part: inf.store, Key: key, Val: value, A: p.diff(v.Changes), B: old}, stored, 0)
+		p.Emit(trace.Event{Op: trace.ObjectDiff, Part: inf.store, Key: key, Val: value, A: p.Rec.AddDiff(trace.Diff{Changes: v.Changes}), B: old}, stored, 0)
 	}
-}
-
-func (p *Process) diff(changes []trace.Change) int64 {
-	var parts []string
-	for _, c := range changes {
-		parts = append(parts, c.String(), c.Kind, c.Old, c.New, c.Manager)
-	}
-	name := strings.Join(parts, "\n")
-	if p.diffs[name] == 0 {
-		p.diffs[name] = p.Rec.AddDiff(trace.Diff{Changes: changes})
-	}
-	return p.diffs[name]
 }
 
 // Handler connects an informer to a controller.

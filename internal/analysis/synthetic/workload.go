@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -32,15 +33,20 @@ func Workload(events int) *trace.Recorder {
 		informers, controllers = append(informers, inf), append(controllers, c)
 	}
 	controllers[0].Watch("Owns", pods)
+	change := func(path, manager string) trace.Change {
+		c := Field(path)
+		c.Manager, c.OldHash, c.NewHash = manager, strconv.FormatInt(p.rv+1<<31, 36), strconv.FormatInt(p.rv+1<<30, 36)
+		return c
+	}
 	widgets.Deliver(widgets.Put(HotKey))
 	for round := 0; p.Rec.Len() < uint64(events); round++ {
 		r := hot.Start(HotKey)
-		widgets.Deliver(r.Update(widgets, HotKey, Field("status.lastSync")))
+		widgets.Deliver(r.Update(widgets, HotKey, change("status.lastSync", "manager")))
 		r.Succeed()
 
 		i := round % len(controllers)
 		inf, c, key := informers[i], controllers[i], fmt.Sprintf("team-%d/app-%d", i, random.IntN(keysPerQueue))
-		inf.Deliver(inf.Put(key, trace.Change{Path: []string{"spec", "replicas"}, Manager: "kubectl"}))
+		inf.Deliver(inf.Put(key, change("spec.replicas", "kubectl")))
 		switch random.IntN(20) {
 		case 0:
 			c.Start(key).Fail("connection refused")
@@ -55,7 +61,7 @@ func Workload(events int) *trace.Recorder {
 			pods.Deliver(pod)
 			pods.Deliver(pods.Remove(pod.Key))
 		}
-		v := r.Update(inf, key, Field("status.observedGeneration"))
+		v := r.Update(inf, key, change("status.observedGeneration", "manager"))
 		r.Succeed()
 		inf.Deliver(v)
 		r = c.Start(key)
