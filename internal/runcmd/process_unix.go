@@ -3,6 +3,8 @@
 package runcmd
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -25,26 +27,29 @@ func start(cmd *exec.Cmd) (forward func(os.Signal), release func(), err error) {
 	}
 	// make and go run do not pass signals on, so the command gets a process group.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	if err := cmd.Start(); err != nil {
+	// SIGKILL cannot be forwarded. The group's leader kills the group if this process dies without
+	// sending it a line. It prints a line once it ignores the other signals.
+	guard := exec.Command("/bin/sh", "-c", "trap '' INT TERM HUP QUIT USR1 USR2; echo; read line || kill -s KILL -- -$$")
+	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	in, inErr := guard.StdinPipe()
+	out, outErr := guard.StdoutPipe()
+	if err := errors.Join(inErr, outErr); err != nil {
 		return nil, nil, err
 	}
-	group := cmd.Process.Pid
-	return func(s os.Signal) { _ = syscall.Kill(-group, s.(syscall.Signal)) }, killWithParent(group), nil
-}
-
-// killWithParent kills a process group if this process dies before it calls release, since SIGKILL
-// cannot be forwarded. Without a shell it does nothing.
-func killWithParent(group int) (release func()) {
-	guard := exec.Command("/bin/sh", "-c", fmt.Sprintf("read line || kill -s KILL -- -%d", group))
-	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	pipe, err := guard.StdinPipe()
-	if err != nil || guard.Start() != nil {
-		return func() {}
+	if guard.Start() == nil { // an image may have no shell
+		_, _ = out.Read(make([]byte, 1))
+		cmd.SysProcAttr.Pgid = guard.Process.Pid
 	}
-	return func() {
-		fmt.Fprintln(pipe)
+	release = func() {
+		fmt.Fprintln(in)
 		_ = guard.Wait()
 	}
+	if err := cmd.Start(); err != nil {
+		release()
+		return nil, nil, err
+	}
+	group := cmp.Or(cmd.SysProcAttr.Pgid, cmd.Process.Pid)
+	return func(s os.Signal) { _ = syscall.Kill(-group, s.(syscall.Signal)) }, release, nil
 }
 
 // become replaces this process with cmd.

@@ -55,6 +55,8 @@ func pinned(t *testing.T) project {
 	for _, name := range []string{"go.mod", "go.sum"} {
 		p.write(name, p.read("../../core/conformance/priority/"+name))
 	}
+	const own = "github.com/informerscope/informerscope"
+	p.do("go", "mod", "edit", "-module=example.com/operator", "-droprequire="+own, "-dropreplace="+own)
 	return p
 }
 

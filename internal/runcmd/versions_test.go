@@ -78,6 +78,23 @@ func TestVersions(t *testing.T) {
 	}
 }
 
+func TestOlderControllerRuntime(t *testing.T) {
+	p := project{T: t, dir: t.TempDir()}.with("tiny")
+	p.write("go.mod", "module example.com/old\ngo 1.26.0\nrequire k8s.io/client-go v0.30.14\nrequire sigs.k8s.io/controller-runtime v0.18.5\n")
+	p.do("go", "list", "-mod=mod", "-deps", "./tiny", "sigs.k8s.io/controller-runtime/pkg/internal/controller")
+	if _, stderr, code := p.try(runArgs(t.TempDir(), "go", "run", "./tiny", "a")...); code != 0 || !strings.Contains(stderr, "v0.18.5 is older than v0.19, so only client-go") {
+		t.Errorf("exit %d with %q", code, stderr)
+	}
+}
+
+func TestOtherSystemsCompile(t *testing.T) {
+	for _, system := range []string{"darwin", "windows"} {
+		p := pinned(t).with("tiny")
+		p.env = []string{"GOOS=" + system}
+		p.do("informerscope", "build", "--", "-o", "manager", "./tiny")
+	}
+}
+
 type listedPackage struct {
 	ImportPath, Dir string
 	GoFiles         []string

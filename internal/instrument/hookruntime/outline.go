@@ -129,7 +129,7 @@ func (o *outliner) members(parent string, v reflect.Value) {
 		for _, f := range planOf(v.Type()).fields {
 			if field := v.Field(f.index); f.name == "" {
 				o.members(parent, indirect(field))
-			} else if !(f.omitEmpty && field.IsZero()) && !o.ignores(parent, f.name) {
+			} else if !(f.omitEmpty && isEmptyValue(field)) && !o.ignores(parent, f.name) {
 				o.node(f.name, field)
 			}
 		}
@@ -142,6 +142,10 @@ func (o *outliner) members(parent string, v reflect.Value) {
 			}
 		}
 	}
+}
+
+func isEmptyValue(v reflect.Value) bool {
+	return v.IsZero() || (v.Kind() == reflect.Map || v.Kind() == reflect.Slice) && v.Len() == 0
 }
 
 func (o *outliner) node(name string, v reflect.Value) {

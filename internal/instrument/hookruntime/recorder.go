@@ -43,15 +43,17 @@ type recorder struct {
 
 	mu sync.Mutex
 	encoder
-	log       segmentLog
-	broken    bool // a hook panicked, so the mirrored state is unreliable
-	notices   map[string]bool
-	scopes    map[unsafe.Pointer]*workScope // by profiler label set
-	scopeIDs  int64
-	queues    map[*queueMirror]bool
-	informers map[*informerMirror]bool
-	servers   map[[2]string]*tracePart // by cluster and resource
-	outlines  outlineCache
+	log        segmentLog
+	broken     bool                          // a hook panicked, so the mirrored state is unreliable
+	warned     bool                          // on stderr
+	notices    map[string]int64              // the epoch in which each was last recorded
+	scopes     map[unsafe.Pointer]*workScope // by profiler label set
+	entryBytes int64                         // the estimated size of a key or object in a snapshot
+	scopeIDs   int64
+	queues     map[*queueMirror]bool
+	informers  map[*informerMirror]bool
+	servers    map[[2]string]*tracePart // by cluster and resource
+	outlines   outlineCache
 }
 
 type processHeader struct {
@@ -94,16 +96,17 @@ func monotonicNow() int64
 func newRecorder(dir string, budget int64, stderr io.Writer) *recorder {
 	start := monotonicNow()
 	r := &recorder{
-		process:   describeProcess(),
-		stderr:    stderr,
-		clock:     func() int64 { return monotonicNow() - start },
-		salt:      maphash.MakeSeed(),
-		notices:   map[string]bool{},
-		scopes:    map[unsafe.Pointer]*workScope{},
-		queues:    map[*queueMirror]bool{},
-		informers: map[*informerMirror]bool{},
-		servers:   map[[2]string]*tracePart{},
-		outlines:  outlineCache{budget: maxOutlineBytes},
+		process:    describeProcess(),
+		stderr:     stderr,
+		clock:      func() int64 { return monotonicNow() - start },
+		entryBytes: 150,
+		salt:       maphash.MakeSeed(),
+		notices:    map[string]int64{},
+		scopes:     map[unsafe.Pointer]*workScope{},
+		queues:     map[*queueMirror]bool{},
+		informers:  map[*informerMirror]bool{},
+		servers:    map[[2]string]*tracePart{},
+		outlines:   outlineCache{budget: maxOutlineBytes},
 	}
 	r.log = segmentLog{dir: filepath.Join(dir, fmt.Sprintf("%s-%d", r.process.Program, r.process.PID)), budget: budget}
 	r.beginSegment()
@@ -171,8 +174,8 @@ func (r *recorder) suspend(err error) {
 	reason := cutText(err.Error(), maxKeyBytes)
 	r.seq++
 	r.log.fail(err, fmt.Appendf(nil, "[\"t\",1,%s]\n[%d,0,0,1,0,0,0,0,0,1]\n", appendQuoted(nil, reason), opGap))
-	if !r.notices["suspended"] {
-		r.notices["suspended"] = true
+	if !r.warned {
+		r.warned = true
 		fmt.Fprintf(r.stderr, "informerscope: the recording is missing events: %s\n", reason)
 	}
 }
@@ -196,13 +199,15 @@ func (r *recorder) rotate() {
 	r.flags = 0
 	r.flush()
 	r.log.snapshotBytes = r.log.size
+	if r.log.err == errSegmentLimit {
+		r.entryBytes *= 4 // the keys are long, so the next snapshot leaves more out
+	}
 }
 
 // snapshot begins restating a part of about the given number of entries, if the segment has room.
 func (r *recorder) snapshot(p *tracePart, entries int) bool {
-	const bytesPerEntry = 150
 	r.flags = flagFirst
-	if r.log.size+int64(len(r.buffer)+entries*bytesPerEntry) > r.log.segmentBytes() {
+	if r.log.size+int64(len(r.buffer))+int64(entries)*r.entryBytes > r.log.segmentBytes() {
 		r.notice("Some state is too large for a snapshot, so it is incomplete after a gap.")
 		return false
 	}
@@ -211,10 +216,10 @@ func (r *recorder) snapshot(p *tracePart, entries int) bool {
 	return true
 }
 
-// notice records, once, that a limit was reached.
+// notice records, once per segment, that a limit was reached.
 func (r *recorder) notice(text string) {
-	if !r.notices[text] {
-		r.notices[text] = true
+	if r.notices[text] != r.epoch {
+		r.notices[text] = r.epoch
 		r.emit(traceEvent{op: opAnnotation, val: r.text(text)})
 	}
 }

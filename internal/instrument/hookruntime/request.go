@@ -88,6 +88,9 @@ func (r *recorder) secretResponse(response hook.APIResponse) bool {
 	if response.Err == nil || response.Code == 0 || response.Code == 404 || response.Code == 409 {
 		return false
 	}
+	if response.Code == 403 && strings.Contains(response.Err.Error(), ` is forbidden: User "`) {
+		return false // authorization does not look at the object
+	}
 	r.secrets.add(response.Err.Error())
 	return true
 }

@@ -39,6 +39,13 @@ func isLibrary(function string) bool {
 	return false
 }
 
+// isLibraryCode also recognizes a library's closure that was inlined into the user's function,
+// and so has that function's name.
+func isLibraryCode(function, file string) bool {
+	return isLibrary(function) || !strings.Contains(file, "/examples/") &&
+		(strings.Contains(file, "k8s.io/client-go") || strings.Contains(file, "sigs.k8s.io/controller-runtime"))
+}
+
 // caller returns the call site of the hook that is running.
 func (r *recorder) caller() *callSite {
 	var stack callStack
@@ -50,7 +57,9 @@ func (r *recorder) caller() *callSite {
 	frames := runtime.CallersFrames(append([]uintptr(nil), stack[:n]...))
 	for more := true; more && len(s.Frames) < maxSiteFrames; {
 		var f runtime.Frame
-		if f, more = frames.Next(); f.Function != "" && !isLibrary(f.Function) {
+		f, more = frames.Next()
+		// An Add from source.Channel has no frame of the user's.
+		if f.Function != "" && !isLibraryCode(f.Function, f.File) || len(s.Frames) == 0 && strings.Contains(f.Function, "/pkg/source.(*channel") {
 			s.Frames = append(s.Frames, stackFrame{f.Function, f.File, f.Line})
 		}
 	}

@@ -114,7 +114,10 @@ func codeName(v reflect.Value) string {
 	}
 	if v.Kind() == reflect.Func {
 		f := runtime.FuncForPC(v.Pointer())
-		if f == nil || isLibrary(f.Name()) {
+		if f == nil {
+			return ""
+		}
+		if file, _ := f.FileLine(f.Entry()); isLibraryCode(f.Name(), file) {
 			return ""
 		}
 		return shortFunction(f.Name())

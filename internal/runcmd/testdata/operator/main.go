@@ -83,6 +83,6 @@ func main() {
 		For(&corev1.ConfigMap{}, builder.WithPredicates(named, predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
 		Owns(&corev1.Secret{}).
 		Complete(&reconciler{Client: manager.GetClient(), stop: stop}))
-	must(manager.GetClient().Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"}}))
+	must(manager.GetClient().Create(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"}, Data: map[string]string{"a": "b"}}))
 	must(manager.Start(ctx))
 }
