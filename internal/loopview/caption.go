@@ -1,0 +1,261 @@
+package loopview
+
+import (
+	"cmp"
+	"sort"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// maxSentences limits a caption to what fits above the diagram.
+const maxSentences = 3
+
+// fact is an event that a caption can mention.
+type fact struct {
+	trace.Event
+	message string // after "loop.step."
+	weight  int    // the heaviest facts are mentioned
+	count   int    // events of the step with the same message
+}
+
+// Caption says what the current step did: its first event and its most important ones, in order, with the
+// most important in bold. It returns "" if nothing is worth mentioning.
+func Caption(m Moment, lang string) string {
+	l, facts := language(lang), m.facts()
+	if len(facts) == 0 {
+		return ""
+	}
+	rest := facts[1:]
+	sort.SliceStable(rest, func(i, j int) bool { return rest[i].weight > rest[j].weight })
+	facts = facts[:min(len(facts), maxSentences)]
+	heaviest := facts[0]
+	if len(rest) > 0 && rest[0].weight > heaviest.weight {
+		heaviest = rest[0]
+	}
+	sort.SliceStable(facts, func(i, j int) bool { return facts[i].Seq < facts[j].Seq })
+	var sentences []string
+	for _, f := range facts {
+		sentence, meaning, _ := strings.Cut(m.sentence(l, f), "|")
+		if f.count > 1 && f.message != "reconciles" {
+			sentence += l.count("step.similar", f.count-1)
+		}
+		if sentence += l.say("step.stop"); f.Seq == heaviest.Seq {
+			sentence = "**" + sentence + "**"
+		}
+		// A later event of the step can make the consequence untrue.
+		if sentences = append(sentences, sentence); meaning != "" && len(facts) < maxSentences && f.Seq == facts[len(facts)-1].Seq && f.count == 1 {
+			sentences = append(sentences, meaning)
+		}
+	}
+	return strings.Join(sentences, text.In(lang, "play.between"))
+}
+
+// facts returns the first event of the step for each message.
+func (m *Moment) facts() (facts []fact) {
+	rec, index := m.System.Recorder(), map[string]int{}
+	for seq := max(m.From+1, rec.Oldest()); seq <= min(m.To, rec.Len()); seq++ {
+		e := rec.Event(seq)
+		message, weight := m.classify(&e)
+		if message == "" || e.Flag&trace.Restated != 0 {
+			continue
+		}
+		if i, ok := index[message]; !ok {
+			index[message], facts = len(facts), append(facts, fact{e, message, weight, 1})
+		} else if e.Op != trace.Restart {
+			facts[i].count++
+		}
+	}
+	if i, ok := index["get"]; ok && facts[i].count > 1 {
+		facts[i].message, facts[i].weight = "reconciles", 88
+	}
+	return facts
+}
+
+// classify returns the message and the weight of an event, or "" if captions never mention it.
+func (m *Moment) classify(e *trace.Event) (message string, weight int) {
+	rec := m.System.Recorder()
+	switch e.Op {
+	case trace.Restart:
+		return "stop.manager", 85
+	case trace.Gap:
+		return "gap", 99
+	case trace.Annotation:
+		return classifyAnnotation(rec.Text(e.Val), e)
+	case trace.ServerPut, trace.ServerDel:
+		switch cause := scopeOf(rec, e.Seq); {
+		case cause.Op == trace.WriteSend && (e.Op == trace.ServerPut || cause.Before == trace.VerbDelete):
+			return "", 0 // the write says it
+		case e.Op == trace.ServerDel:
+			return "deleted", 72
+		case rec.Meta(e.Val).Deleting:
+			return "deleting", 71
+		case e.B == 0:
+			return "created", 55
+		}
+		return "updated", 55
+	case trace.WriteSend:
+		if _, _, effect := m.describeWrite("", m.writeAt(e.Seq)); effect == analysis.InFlight {
+			return "send", 60
+		}
+	case trace.WriteDone:
+		switch _, _, effect := m.describeWrite("", m.writeAt(rec.CauseOf(e.Seq))); effect {
+		case analysis.Rejected, analysis.NoResponse:
+			return "write.failed", 90
+		case analysis.NoOp, analysis.DryRun:
+			return "write.noop", 71
+		case analysis.Changed:
+			return "write", 70
+		}
+	case trace.CacheGet:
+		if e.A == 0 {
+			return "read.missing", 52
+		}
+		return "read", 45
+	case trace.CacheList:
+		return "read.list", 46
+	case trace.CacheWait:
+		if e.A == 0 {
+			return "read.blocked", 86
+		}
+	case trace.ReconcileEnd:
+		return classifyResult(e)
+	default:
+		if message, weight = classifyInformer(e); message == "" {
+			return classifyQueue(e, rec)
+		}
+	}
+	return message, weight
+}
+
+func classifyAnnotation(what string, e *trace.Event) (string, int) {
+	switch word, _, _ := strings.Cut(what, " "); {
+	case what == "loop":
+		return "loop", 100
+	case what == "cache sync timeout":
+		return "timeout", 100
+	case what == "garbage collected":
+		return "gc", 73
+	case what == "lag" && e.A == 0:
+		return "lag.off", 60
+	case strings.HasPrefix(what, "APIReader."):
+		return "read.live", 50
+	case what == "lag", what == "paused", what == "resumed", what == "sleep", word == "forbid", word == "permit":
+		return word, 60
+	}
+	return "", 0
+}
+
+func classifyResult(e *trace.Event) (string, int) {
+	switch {
+	case e.After&trace.ResultPanic != 0:
+		return "return.panic", 82
+	case e.After&trace.ResultTerminal != 0:
+		return "return.terminal", 82
+	case e.After&trace.ResultError != 0:
+		return "return.error", 80
+	case e.A > 0:
+		return "return.after", 76
+	case e.After&trace.ResultRequeue != 0:
+		return "return.requeue", 76
+	}
+	return "return", 58
+}
+
+func classifyInformer(e *trace.Event) (string, int) {
+	switch op := e.Op; {
+	case op == trace.ReflList:
+		return "start", 25
+	case op == trace.ReflListed && e.Code() == 0:
+		return "listed", 32
+	case op == trace.ReflError:
+		return "list.failed", 84
+	case op == trace.FIFOMark && e.Type() == trace.DeltaSyncAll, op == trace.FIFOPush && e.Type() == trace.DeltaSync:
+		return "resync", 34
+	case op == trace.ReflEvent && e.Key != 0:
+		return "delivered", 30
+	case op == trace.StorePut:
+		return "cached", 35
+	case op == trace.StoreDel:
+		return "evicted", 36
+	case op == trace.FIFOSynced:
+		return "synced", 20
+	case op == trace.NotePush && e.After&trace.NoteSync != 0:
+		return "notified", 15
+	case op == trace.HandlerPredicate && e.A == 0 && e.B == 0:
+		return "filtered", 78
+	case op == trace.HandlerMap && e.A == 0:
+		return "unmapped", 77
+	case op == trace.HandlerMap && e.A > 1:
+		return "mapped", 68
+	}
+	return "", 0
+}
+
+func classifyQueue(e *trace.Event, rec *trace.Recorder) (string, int) {
+	switch op := e.Op; {
+	case op == trace.QueueFetch:
+		return "add.early", 74
+	case op == trace.QueueAdd && e.Before&trace.Dirty != 0:
+		return "add.merged", 56
+	case op == trace.QueueAdd && e.Before&trace.Processing != 0:
+		return "add.dirty", 66
+	case op == trace.QueueAdd:
+		return "add", 57
+	case op == trace.QueueRaise:
+		return "raised", 54
+	case op == trace.QueueGet:
+		return "get", 59
+	case op == trace.QueueDone && e.After&trace.Dirty != 0:
+		return "done.again", 53
+	case op == trace.QueueDone && !rec.HasPart("world"): // a simulation reports the Result instead
+		return "done", 40
+	case op == trace.HeapAdd, op == trace.HeapEarlier:
+		return "delayed", 75
+	case op == trace.HeapDue:
+		return "due", 58
+	}
+	return "", 0
+}
+
+// writeAt returns the write that the event seq sent, or 0.
+func (m *Moment) writeAt(seq uint64) analysis.WriteID {
+	if id := m.writesUpTo(seq) - 1; uint64(m.Analysis.Writes[id].Sent) == seq {
+		return analysis.WriteID(id)
+	}
+	return 0
+}
+
+func (m *Moment) sentence(l language, f fact) string {
+	rec := m.System.Recorder()
+	component := rec.ComponentOf(f.Part)
+	n, wait := f.A, f.A
+	var what, outcome string
+	switch f.Op {
+	case trace.WriteSend:
+		what, _, _ = m.describeWrite(l, m.writeAt(f.Seq))
+	case trace.WriteDone:
+		what, outcome, _ = m.describeWrite(l, m.writeAt(rec.CauseOf(f.Seq)))
+	case trace.HandlerPredicate:
+		what = clean(rec.Text(f.Val))
+	case trace.Annotation:
+		_, what, _ = strings.Cut(clean(rec.Text(f.Val)), " ")
+	case trace.ReflEvent:
+		what, _ = f.TypeName()
+	case trace.ReflError:
+		if outcome = clean(rec.Text(f.Val)); f.A > 0 {
+			outcome = statusText(f.A)
+		}
+	case trace.HeapAdd, trace.HeapEarlier:
+		wait -= f.At
+	case trace.QueueGet:
+		if n = int64(f.count); n == 1 {
+			n = int64(m.reconcileOf(component, f.Key).Number)
+		}
+	}
+	return l.say("step."+f.message, "key", keyName(rec, f.Key), "name", label(rec, component), "what", what, "outcome", outcome,
+		"actor", cmp.Or(clean(rec.ActorName(f.Actor)), l.say("step.worker")), "rv", version(f.A), "n", draw.Number(int(n)), "t", draw.Exact(wait))
+}

@@ -1,0 +1,237 @@
+package loopview
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+)
+
+// frame holds everything that the diagram shows, without positions.
+type frame struct {
+	Moment
+	history
+	language
+	view   View
+	rec    *trace.Recorder
+	why    Why
+	roster Roster
+
+	changed, read map[objectRef]bool // in this step
+	controllers   []controller
+	sources       []source // all that belong to the controllers
+	rows          []*row   // the sources that are drawn
+	write         analysis.WriteID
+
+	moreControllers int
+}
+
+type objectRef struct {
+	component trace.ComponentID
+	key       trace.ID
+}
+
+// source is a kind of object. Either component can be 0.
+type source struct{ informer, resource trace.ComponentID }
+
+// row is a source with its state.
+type row struct {
+	source
+	kind          string
+	cache, server *state.State // empty if the component is 0
+	handlers      []handler
+	feedsOthers   bool // it has handlers of controllers that are not drawn
+}
+
+type handler struct {
+	trace.Edge
+	target  int // index in frame.controllers
+	pending int
+	call    analysis.Call // the last call in this step, or zero
+}
+
+type controller struct {
+	*state.State
+	id    trace.ComponentID
+	added trace.Event // the last Enqueue by a handler in this step, or zero
+}
+
+func newFrame(m Moment, v View) *frame {
+	rec := m.System.Recorder()
+	m.To = min(m.To, rec.Len())
+	if m.To >= rec.Oldest() {
+		m.Now = max(m.Now, rec.Event(m.To).At)
+	}
+	f := &frame{Moment: m, history: readHistory(m), language: language(v.Lang), view: v, rec: rec, roster: m.Roster(),
+		changed: map[objectRef]bool{}, read: map[objectRef]bool{}}
+	f.From = min(max(f.From, f.first-1), f.To)
+	if c := v.Controller; c != 0 && int(c) < len(f.components) && !slices.Contains(f.roster.Controllers, c) {
+		f.view.Controller = f.roster.Find(f.roster.Controllers, baseName(rec, c)) // the same controller in this run
+	}
+	f.why = f.explain()
+	f.write = f.causingWrite()
+	f.chooseControllers()
+	f.findSources()
+	f.chooseRows()
+	f.markStep()
+	return f
+}
+
+// chooseControllers prefers the explained controller, and then the one whose write triggered it.
+func (f *frame) chooseControllers() {
+	all := f.roster.Controllers
+	limit := MaxControllers
+	if f.view.Only {
+		limit = 1
+	}
+	var chosen []trace.ComponentID
+	for _, id := range append([]trace.ComponentID{f.why.Controller, controllerOf(f.Analysis, f.Analysis.Writes[f.write].Reconcile)}, all...) {
+		if len(chosen) < limit && slices.Contains(all, id) && !slices.Contains(chosen, id) {
+			chosen = append(chosen, id)
+		}
+	}
+	for _, id := range all {
+		if slices.Contains(chosen, id) {
+			s := f.System.At(id, f.To)
+			// The priority queue keeps the entry of a key that is being processed, but Get skips it.
+			s.Queue = slices.DeleteFunc(s.Queue, func(key trace.ID) bool { k, _ := s.Key(key); return k.Bits&trace.Processing != 0 })
+			f.controllers = append(f.controllers, controller{State: s, id: id})
+		} else if !f.view.Only {
+			f.moreControllers++
+		}
+	}
+}
+
+// controllerIndex returns the index of a component in f.controllers, or -1.
+func (f *frame) controllerIndex(id trace.ComponentID) int {
+	for i := range f.controllers {
+		if f.controllers[i].id == id {
+			return i
+		}
+	}
+	return -1
+}
+
+// findSources lists the informers that feed the controllers. A simulation has a row for every kind that
+// it uses, because a missing watch is often the bug.
+func (f *frame) findSources() {
+	if f.simulated {
+		for id, c := range f.rec.Components() {
+			if id := trace.ComponentID(id); c.Kind == trace.ResourceComponent {
+				f.sources = append(f.sources, source{f.roster.Find(f.roster.Informers, baseName(f.rec, id)), id})
+			}
+		}
+		return
+	}
+	var informers []trace.ComponentID
+	for _, e := range f.rec.Edges() {
+		if id := f.rec.ComponentOf(e.Listener); id != 0 && f.controllerIndex(e.To) >= 0 && !slices.Contains(informers, id) {
+			informers = append(informers, id)
+		}
+	}
+	if len(f.controllers) == 0 {
+		informers = f.roster.Informers
+	}
+	for _, id := range informers {
+		f.sources = append(f.sources, source{id, f.rec.ResourceOf(id)})
+	}
+}
+
+// chooseRows prefers the informer in the numbered chain, the explained controller's own kind, the kinds
+// that were active last in this step, and then those that the drawn controllers watch.
+func (f *frame) chooseRows() {
+	chosen, n := make([]bool, len(f.sources)), 0
+	choose := func(id trace.ComponentID) {
+		for i, s := range f.sources {
+			if id != 0 && (s.informer == id || s.resource == id) && !chosen[i] && n < MaxInformers {
+				chosen[i], n = true, n+1
+			}
+		}
+	}
+	for _, step := range f.why.chain() {
+		choose(step.Informer)
+	}
+	for _, e := range f.rec.Edges() {
+		if e.To == f.why.Controller && e.Kind == "For" {
+			choose(f.rec.ComponentOf(e.Listener))
+		}
+	}
+	for seq := f.To; seq > f.From && len(f.sources) > MaxInformers; seq-- {
+		choose(f.rec.ComponentOf(f.rec.Event(seq).Part))
+	}
+	for _, e := range f.rec.Edges() {
+		if f.controllerIndex(e.To) >= 0 {
+			choose(f.rec.ComponentOf(e.Listener))
+		}
+	}
+	for i, s := range f.sources {
+		if !chosen[i] && n < MaxInformers {
+			chosen[i], n = true, n+1
+		}
+		if chosen[i] {
+			f.rows = append(f.rows, f.newRow(s))
+		}
+	}
+}
+
+func (f *frame) newRow(s source) *row {
+	r := &row{source: s, cache: state.New(f.rec), server: state.New(f.rec)}
+	if s.resource != 0 {
+		r.kind, r.server = label(f.rec, s.resource), f.System.At(s.resource, f.To)
+	}
+	if s.informer == 0 {
+		return r
+	}
+	r.kind, r.cache = label(f.rec, s.informer), f.System.At(s.informer, f.To)
+	for _, e := range f.rec.Edges() {
+		h := handler{Edge: e, target: f.controllerIndex(e.To)}
+		if f.rec.ComponentOf(e.Listener) != s.informer {
+			continue
+		}
+		if h.target < 0 {
+			r.feedsOthers = true
+			continue
+		}
+		for _, l := range r.cache.Listeners {
+			if l.Part == e.Listener {
+				h.pending = len(l.Pending)
+			}
+		}
+		r.handlers = append(r.handlers, h)
+	}
+	return r
+}
+
+// markStep notes what the current step changed.
+func (f *frame) markStep() {
+	for seq := f.From + 1; seq <= f.To; seq++ {
+		e := f.rec.Event(seq)
+		ref := objectRef{f.rec.ComponentOf(e.Part), e.Key}
+		switch e.Op {
+		case trace.ServerPut, trace.StorePut, trace.NoteTake:
+			f.changed[ref] = e.Flag&trace.Restated == 0
+		case trace.CacheGet:
+			f.read[ref] = true
+		case trace.Enqueue:
+			if i := f.controllerIndex(ref.component); i >= 0 && scopeOf(f.rec, seq).Op == trace.NoteTake {
+				f.controllers[i].added = e
+			}
+		}
+	}
+	a := f.Analysis
+	for _, call := range a.Calls[f.callsUpTo(f.From):f.callsUpTo(f.To)] {
+		for _, r := range f.rows {
+			for i := range r.handlers {
+				if r.handlers[i].Listener == call.Listener && call.End != 0 && uint64(call.End) <= f.To {
+					r.handlers[i].call = call
+				}
+			}
+		}
+	}
+	for id, end := f.writesUpTo(f.From), f.writesUpTo(f.To); id < end; id++ {
+		if f.controllerIndex(controllerOf(a, a.Writes[id].Reconcile)) >= 0 {
+			f.write = analysis.WriteID(id)
+		}
+	}
+}

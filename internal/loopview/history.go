@@ -1,0 +1,67 @@
+package loopview
+
+import "github.com/informerscope/informerscope/core/trace"
+
+// lookback is how many events of a recording are searched for facts that no state holds. A simulation
+// is searched from its start.
+const lookback = 8192
+
+// history holds the facts that state.System does not keep.
+type history struct {
+	first      uint64 // the oldest event that was searched
+	simulated  bool
+	components []componentHistory
+	diffs      map[int64]int64        // resourceVersion to diff
+	actions    map[uint64]trace.Event // a reconcile's queue.get to its latest read or write
+}
+
+type componentHistory struct {
+	lag     int64
+	paused  bool
+	pending []trace.Event // watch events that have not been delivered
+	looping bool
+}
+
+func readHistory(m Moment) history {
+	rec := m.System.Recorder()
+	h := history{first: rec.Oldest(), simulated: rec.HasPart("world"), components: make([]componentHistory, len(rec.Components())),
+		diffs: map[int64]int64{}, actions: map[uint64]trace.Event{}}
+	if !h.simulated {
+		h.first = max(h.first, m.To-min(m.To, lookback))
+	}
+	for seq := h.first; seq <= m.To; seq++ {
+		e := rec.Event(seq)
+		c := &h.components[rec.ComponentOf(e.Part)]
+		switch e.Op {
+		case trace.ObjectDiff:
+			h.diffs[trace.Number(rec.Object(e.Val).RV)] = e.A
+		case trace.ReflEvent:
+			for len(c.pending) > 0 && c.pending[0].A <= e.RV() {
+				c.pending = c.pending[1:]
+			}
+		case trace.QueueGet:
+			c.looping = false
+		case trace.QueueDone:
+			delete(h.actions, rec.CauseOf(seq))
+		case trace.CacheGet, trace.CacheList, trace.CacheWait, trace.WriteSend:
+			h.actions[rec.CauseOf(seq)] = e
+		case trace.Annotation:
+			c.annotate(rec.Text(e.Val), e)
+		}
+	}
+	return h
+}
+
+// annotate applies one of the simulator's annotations.
+func (c *componentHistory) annotate(what string, e trace.Event) {
+	switch what {
+	case "pending":
+		c.pending = append(c.pending, e)
+	case "lag":
+		c.lag = e.A
+	case "paused", "resumed":
+		c.paused = what == "paused"
+	case "loop":
+		c.looping = true
+	}
+}

@@ -1,0 +1,219 @@
+package loopview
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// rv returns the resourceVersion of a stored object.
+func (f *frame) rv(it state.Item) int64 { return trace.Number(f.rec.Object(it.Object).RV) }
+
+// stale reports whether the API server is known to have another version of a cached object, or none.
+func (f *frame) stale(r *row, cached state.Item) bool {
+	current, ok := r.server.Server.Objects.Get(cached.Key)
+	return r.server.Server.Known && (!ok || f.rv(current) != f.rv(cached))
+}
+
+// objectNotes returns short facts about an object, the most important first.
+func (f *frame) objectNotes(it state.Item) (notes []string) {
+	meta := f.rec.Meta(it.Object)
+	if meta.Deleting {
+		notes = append(notes, f.say("deleting"))
+	}
+	if meta.OwnerName != 0 {
+		notes = append(notes, f.say("owner", "name", clean(f.rec.Text(meta.OwnerName))))
+	} else if meta.Generation != 0 {
+		notes = append(notes, "generation "+draw.Int(meta.Generation))
+	}
+	var fields []string
+	if f.simulated { // the body has one "path: value" line per field
+		fields = strings.Split(strings.TrimSpace(f.rec.Object(it.Object).Body), "\n")
+	}
+	for _, change := range f.rec.Diff(f.diffs[f.rv(it)]).Changes {
+		path := strings.TrimPrefix(change.String(), "metadata.")
+		if i := slices.Index(fields, path+": "+change.New); i >= 0 {
+			notes, fields[i] = append(notes, clean(fields[i])), ""
+		} else if path != "generation" && path != "resourceVersion" && !strings.HasPrefix(path, "deletion") {
+			notes = append(notes, "Δ "+clean(path))
+		}
+	}
+	for _, field := range fields {
+		if field != "" {
+			notes = append(notes, clean(field))
+		}
+	}
+	return notes
+}
+
+// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, and then the
+// start of its value.
+func fitField(note string, width float64) string {
+	fits := func(s string) bool { return draw.TextWidth(s, minText, false, false) <= width }
+	path, value, ok := strings.Cut(note, ": ")
+	if !ok || fits(note) {
+		return note
+	}
+	path = path[strings.IndexByte(path, '.')+1:] + ": "
+	for rest := []rune(value); !fits(path+value) && len(rest) > 3; {
+		rest = rest[1:]
+		value = "…" + string(rest)
+	}
+	return path + value
+}
+
+// informerStatus says why an informer is not simply watching everything, and whether that is an error.
+func (f *frame) informerStatus(r *row) (status string, bad bool) {
+	refl := &r.cache.Refl
+	switch {
+	case r.informer == 0, f.simulated && refl.State == "":
+		return f.say("notRunning"), false
+	case refl.Code != 0 && !refl.Open:
+		return statusText(int64(refl.Code)), true
+	case f.simulated && !r.cache.FIFO.Synced:
+		return f.say("notSynced"), false
+	case !f.System.Complete(r.informer, f.To):
+		return f.say("incomplete"), true
+	}
+	return clean(f.rec.Components()[r.informer].Selector), false
+}
+
+// watchStatus says whether a watch is paused or lags, or returns "".
+func (f *frame) watchStatus(r *row) string {
+	if f.components[r.resource].paused {
+		return f.say("paused")
+	}
+	if lag := f.components[r.resource].lag; lag > 0 {
+		return f.say("lag", "t", draw.Exact(lag))
+	}
+	return ""
+}
+
+// controllerStatus names a problem of the whole controller, or returns "".
+func (f *frame) controllerStatus(c *controller) string {
+	switch {
+	case f.components[c.id].looping:
+		return f.say("looping")
+	case !f.System.Complete(c.id, f.To):
+		return f.say("incomplete")
+	}
+	return ""
+}
+
+func (h *handler) title(kind string) string {
+	return clean(cmp.Or(h.Kind, "AddEventHandler")) + "(" + kind + ")"
+}
+
+// predicateName shortens "predicate.GenerationChangedPredicate" to "GenerationChanged".
+func predicateName(name string) string {
+	for _, noise := range [...]string{"predicate.Typed", "predicate.", "Predicate"} {
+		name = cmp.Or(strings.ReplaceAll(name, noise, ""), name)
+	}
+	return clean(name)
+}
+
+func (f *frame) predicates(h *handler) string {
+	return cmp.Or(predicateName(strings.Join(h.Predicates, ", ")), f.say("none"))
+}
+
+func (f *frame) mapping(h *handler) string {
+	switch {
+	case h.Kind == "For", strings.Contains(h.Mapper, "ForObject"):
+		return f.say("map.own")
+	case h.Kind == "Owns", strings.Contains(h.Mapper, "ForOwner"):
+		return f.say("map.owner")
+	case h.Mapper == "":
+		return f.say("map.custom")
+	case strings.HasSuffix(h.Mapper, "FromMapFunc"):
+		return "MapFunc"
+	}
+	return clean(h.Mapper[strings.LastIndexByte(h.Mapper, '/')+1:])
+}
+
+// method returns the client method of a WriteSend, such as "Status().Update".
+func method(rec *trace.Recorder, e *trace.Event) string {
+	name := cmp.Or(e.Verb(), "write")
+	name = strings.ToUpper(name[:1]) + name[1:]
+	switch sub := rec.Text(e.Val); sub {
+	case "":
+		return name
+	case "status":
+		return "Status()." + name
+	default:
+		return "SubResource(" + clean(sub) + ")." + name
+	}
+}
+
+func statusText(code int64) string {
+	name := ""
+	switch code {
+	case 403:
+		name = " Forbidden"
+	case 404:
+		name = " NotFound"
+	case 409:
+		name = " Conflict"
+	case 410:
+		name = " Gone"
+	case 422:
+		name = " Invalid"
+	}
+	return strconv.FormatInt(code, 10) + name
+}
+
+// describeWrite returns a write's call and its outcome as far as it is known at this moment.
+func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome string, effect analysis.Effect) {
+	if id == 0 {
+		return "", "", analysis.InFlight
+	}
+	rec, w := m.System.Recorder(), &m.Analysis.Writes[id]
+	sent := rec.Event(uint64(w.Sent))
+	call = method(rec, &sent) + "(" + keyName(rec, w.Object) + ")"
+	if w.Answered != 0 && uint64(w.Answered) <= m.To {
+		effect, _ = m.Analysis.Effect(id)
+	}
+	switch {
+	case effect == analysis.InFlight, effect == analysis.NoResponse:
+		outcome = l.say("write.noResponse")
+	case effect == analysis.Rejected && w.Code == 409 && sent.Before == trace.VerbCreate:
+		outcome = "409 AlreadyExists"
+	case effect == analysis.NoOp, effect == analysis.DryRun:
+		outcome = l.say("write.noop")
+	case effect == analysis.Rejected, w.RV == 0:
+		outcome = statusText(int64(w.Code))
+	case w.SentRV != 0 && w.SentRV != w.RV:
+		outcome = version(w.SentRV) + " → " + version(w.RV)
+	default:
+		outcome = version(w.RV)
+	}
+	return call, outcome, effect
+}
+
+// reconcileOf returns the last reconcile of a key that has started, or an empty one.
+func (m *Moment) reconcileOf(controller trace.ComponentID, key trace.ID) *analysis.Reconcile {
+	a := m.Analysis
+	return &a.Reconciles[a.ReconcileAt(a.KeyOf(a.ControllerOf(controller), key), analysis.Seq(m.To))]
+}
+
+// activity says what a busy worker read last, or that its read is blocked.
+func (f *frame) activity(c *controller, key trace.ID) (note string, blocked bool) {
+	e := f.actions[uint64(f.reconcileOf(c.id, key).Start)]
+	kind := label(f.rec, f.rec.ComponentOf(e.Part))
+	switch {
+	case e.Op == trace.CacheWait && e.A == 0:
+		return f.say("blocked", "kind", kind), true
+	case e.Op == trace.CacheGet && e.A == 0:
+		return "Get: NotFound", false
+	case e.Op == trace.CacheGet:
+		return "Get: " + version(e.A), false
+	case e.Op == trace.CacheList:
+		return "List: " + draw.Int(e.A), false
+	}
+	return "", false
+}

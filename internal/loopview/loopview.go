@@ -1,0 +1,110 @@
+// Package loopview draws and describes the control loop of a trace: the API server, one row per
+// informer, the handlers, and each controller's workqueue and workers.
+//
+// Everything is computed from the trace, so simulations and recordings look alike. Build collects
+// the facts (frame.go), assigns rectangles to them (layout.go) and paints them (paint_*.go).
+package loopview
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Plan is the name of this diagram among scene.Plans, as links and flags spell it.
+const Plan = "loop"
+
+// The diagram draws at most this many informers and controllers, and counts the others.
+const (
+	MaxInformers   = 4
+	MaxControllers = 2
+)
+
+// Moment is a position in a trace. The current step consists of the events after From, up to To.
+type Moment struct {
+	System   *state.System
+	Analysis *analysis.Analysis
+	From, To uint64
+	Now      int64 // ns
+}
+
+// View selects what to draw. The zero View is wide, in English, and follows the latest activity.
+type View struct {
+	Layout     scene.Layout
+	Lang       string
+	Controller trace.ComponentID
+	Only       bool   // omits the other controllers
+	Key        string // the key to explain, with or without its namespace
+	Cause      int    // the cause that gets the numbered badges, from 1; 0 is the newest
+}
+
+// Diagram is the control loop at one moment.
+type Diagram struct {
+	Shapes []draw.Shape
+	W, H   float64
+	Why    Why
+	Roster Roster
+
+	frame  *frame
+	items  []item
+	legs   []leg
+	tables []Table
+}
+
+// Build draws the diagram.
+func Build(m Moment, v View) *Diagram {
+	f := newFrame(m, v)
+	p := &painter{frame: f, layout: arrange(f)}
+	p.paint()
+	return &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, frame: f, items: p.items, legs: p.legs}
+}
+
+// Hit is a part of the diagram that responds to a click.
+type Hit struct {
+	Kind      string // "open" for a component's detailed view, or "key"
+	Component trace.ComponentID
+	Key       string
+}
+
+// ID returns the ID of the hit's shapes.
+func (h Hit) ID() string { return h.Kind + ":" + strconv.Itoa(int(h.Component)) + ":" + h.Key }
+
+// Target is the inverse of Hit.ID. It returns false for shapes that do not respond to a click.
+func Target(id string) (Hit, bool) {
+	kind, rest, _ := strings.Cut(id, ":")
+	number, key, _ := strings.Cut(rest, ":")
+	n, err := strconv.ParseUint(number, 10, 16)
+	return Hit{kind, trace.ComponentID(n), key}, err == nil && (kind == "open" || kind == "key")
+}
+
+// language looks up this package's messages.
+type language string
+
+func (l language) say(key string, args ...string) string {
+	return text.In(string(l), "loop."+key, args...)
+}
+
+func (l language) count(key string, n int) string { return l.say(key, "n", draw.Number(n)) }
+
+// maxName limits the characters of a name from the trace, so that fitting it takes constant time.
+const maxName = 64
+
+// clean makes text from the trace short and safe to put in a message.
+func clean(s string) string {
+	if r := []rune(s); len(r) > maxName {
+		s = string(r[:maxName/2]) + "…" + string(r[len(r)-maxName/2:])
+	}
+	return draw.Plain(s)
+}
+
+func keyName(rec *trace.Recorder, key trace.ID) string {
+	return clean(strings.TrimPrefix(rec.Text(key), "default/"))
+}
+
+func version(rv int64) string { return "@" + draw.Tail(rv) }

@@ -1,0 +1,249 @@
+package loopview
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// minText is the size of the smallest text, in px.
+const minText = 12
+
+var dashed = [2]float64{4, 3}
+
+type painter struct {
+	draw.Canvas
+	*frame
+	layout
+	items   []item
+	legs    []leg
+	rail    route     // of the numbered chain; it is drawn over the rails that it shares
+	anchors []anchors // by controller
+}
+
+// item is an object or a key, which can move between two diagrams.
+type item struct {
+	id        string
+	look      string // differs if the item must be drawn anew
+	component trace.ComponentID
+	at        point
+	from, to  int // its shapes
+}
+
+// leg is a part of the loop that events travel along.
+type leg struct {
+	op        trace.Op          // the event that marks the arrival
+	component trace.ComponentID // of that event
+	listener  uint16            // for the legs through a handler
+	route     route
+	badge     point
+}
+
+func (p *painter) paint() {
+	for i := range p.controllers {
+		p.paintController(&p.controllers[i], p.queues[i])
+	}
+	if len(p.rows) > 0 {
+		p.panel(p.server, true)
+		p.text(p.size(10, 6), p.size(24, 15), p.size(16, 13), p.server.w-12, draw.Text, draw.Bold(p.say("server")))
+		for i, r := range p.rows {
+			p.paintObjects(r, p.lanes[i].objects)
+			p.paintHandlers(r, p.lanes[i], p.paintInformer(r, p.lanes[i].informer))
+		}
+		if p.rail != nil {
+			p.arrow(p.rail, draw.Text)
+		}
+		p.paintWrites()
+	}
+	p.paintBadges()
+	if more := p.omitted(); more != "" && p.vertical && len(p.rows) > 0 {
+		p.Fitted(p.w-6, 15, minText, p.w-100, draw.End, draw.Text2, draw.Regular(more))
+	} else if more != "" {
+		p.Plate(p.w-6, p.h-5, minText, p.w*.36, draw.End, draw.Bg, draw.Inked(more, draw.Text2))
+	}
+}
+
+// omitted counts the components that are not drawn, or returns "".
+func (f *frame) omitted() string {
+	var parts []string
+	if n := len(f.sources) - len(f.rows); n > 0 {
+		parts = append(parts, f.count("more.informers", n))
+	}
+	if f.moreControllers > 0 {
+		parts = append(parts, f.count("more.controllers", f.moreControllers))
+	}
+	return strings.Join(parts, " · ")
+}
+
+func (p *painter) box(r rect, radius float64, fill, stroke draw.Ink, width float64) *draw.Shape {
+	return p.Box(r.x, r.y, r.w, r.h, radius, fill, stroke, width)
+}
+
+// panel draws the background of a component, or only its outline if the component does not exist.
+func (p *painter) panel(r rect, exists bool) {
+	if exists {
+		p.box(r, 6, draw.Panel, draw.Line, 1)
+	} else {
+		p.box(r, 6, draw.None, draw.Soft, 1).Dash = dashed
+	}
+}
+
+// text writes left-aligned text of at most that width.
+func (p *painter) text(x, y, size, width float64, ink draw.Ink, runs ...draw.Run) {
+	if width >= size {
+		p.Fitted(x, y, size, width, draw.Start, ink, runs...)
+	}
+}
+
+// centred writes text in the middle of r, on two lines if one is too short and there is room.
+func (p *painter) centred(r rect, size float64, ink draw.Ink, run draw.Run) {
+	at, lines := r.centre(), []string{run.Text}
+	if draw.Width([]draw.Run{run}, minText) > r.w {
+		if size = minText; r.h >= 26 {
+			lines = halves(run.Text)
+		}
+	} else {
+		size = min(size, r.w/draw.Width([]draw.Run{run}, 1))
+	}
+	for i, line := range lines {
+		run.Text = draw.Ellipsis(line, r.w+.01, size, run.Bold, run.Mono)
+		p.Words(at.x, at.y+size*.34+13*(float64(i)-float64(len(lines)-1)/2), size, draw.Middle, ink, run)
+	}
+}
+
+// halves splits a name at the word boundary that is closest to its middle.
+func halves(s string) []string {
+	if first, second, ok := strings.Cut(s, ", "); ok {
+		return []string{first + ",", second}
+	}
+	best := 0
+	for i := 1; i < len(s); i++ {
+		boundary := strings.IndexByte(" -/.(", s[i-1]) >= 0 || 'A' <= s[i] && s[i] <= 'Z'
+		if boundary && max(i, len(s)-i) < max(best, len(s)-best) {
+			best = i
+		}
+	}
+	if best == 0 {
+		return []string{s}
+	}
+	return []string{strings.TrimSpace(s[:best]), s[best:]}
+}
+
+// arrow draws a route with a head. Any ink but Neutral makes it stand out.
+func (p *painter) arrow(r route, ink draw.Ink) {
+	width := p.size(2.5, 2)
+	if ink == draw.Neutral {
+		width = 1.25
+	}
+	p.Path(r.pen(), ink, width)
+	from, to := r[len(r)-2], r[len(r)-1]
+	p.Arrow(to.x, to.y, math.Atan2(to.y-from.y, to.x-from.x)*180/math.Pi, ink, p.size(7, 5)).StrokeWidth = width
+}
+
+// track groups the shapes that paint draws into an item.
+func (p *painter) track(it item, paint func()) {
+	it.from = len(p.Out)
+	p.As(it.id, paint)
+	it.to = len(p.Out)
+	p.items = append(p.items, it)
+}
+
+// legOf returns the leg on which a step of a cause happened, without its route.
+func (p *painter) legOf(step explain.Step) leg {
+	switch step.Stage {
+	case explain.StageWrite:
+		writer := controllerOf(p.Analysis, step.Reconcile)
+		if p.controllerIndex(writer) >= 0 && p.write == p.causingWrite() {
+			return leg{op: trace.WriteSend, component: writer}
+		}
+		return leg{op: trace.ServerPut, component: step.Informer}
+	case explain.StageWatch:
+		return leg{op: trace.FIFOPush, component: step.Informer}
+	case explain.StagePredicate:
+		return leg{op: trace.NoteTake, listener: step.Listener}
+	case explain.StageHandler:
+		if p.why.Ignored != nil {
+			return leg{op: trace.HandlerMap, listener: step.Listener}
+		}
+		return leg{op: trace.Enqueue, component: p.why.Controller, listener: step.Listener}
+	case explain.StageTimer:
+		return leg{op: trace.HeapAdd, component: p.why.Controller}
+	}
+	return leg{op: trace.QueueAdd, component: p.why.Controller}
+}
+
+func (l leg) is(other leg) bool {
+	return l.op == other.op && l.component == other.component && l.listener == other.listener
+}
+
+// inkOf returns the ink of a leg's arrow, which is strong if the numbered chain passes through it.
+func (p *painter) inkOf(l leg) draw.Ink {
+	for _, step := range p.why.chain() {
+		if p.legOf(step).is(l) || l.op == trace.NoteTake && step.Listener == l.listener {
+			return draw.Text
+		}
+	}
+	return draw.Neutral
+}
+
+// paintBadges numbers the steps of the chain, as the "Why?" panel does.
+func (p *painter) paintBadges() {
+	radius := p.size(10, 7.5)
+	for n, step := range p.why.chain() {
+		want := p.legOf(step)
+		for i := range p.legs {
+			if l := &p.legs[i]; l.is(want) {
+				number := strconv.Itoa(n + 1)
+				p.track(item{id: "badge:" + number, at: l.badge}, func() {
+					p.Disc(l.badge.x, l.badge.y, radius, draw.Text, draw.None, 0)
+					p.Words(l.badge.x, l.badge.y+4.2, p.size(13, minText), draw.Middle, draw.Bg, draw.Bold(number))
+				})
+				l.badge.x -= 2*radius + 2
+				break
+			}
+		}
+	}
+}
+
+// paintWrites draws the arrows from the workers back to the API server, and labels the latest write.
+func (p *painter) paintWrites() {
+	y, left := p.h-p.size(11, 5), p.server.right()
+	tail := route{{left + 1, y}}
+	if p.vertical {
+		left, tail = 7, route{{7, y}, {7, p.server.bottom() + 1}}
+	}
+	writer := p.controllerIndex(controllerOf(p.Analysis, p.Analysis.Writes[p.write].Reconcile))
+	first := len(p.legs)
+	for i, a := range p.anchors {
+		r := append(route{a.exit, {a.exit.x, y}}, tail...)
+		p.legs = append(p.legs, leg{op: trace.WriteSend, component: p.controllers[i].id, route: r, badge: point{left + p.size(36, 18), y - p.size(0, 2)}})
+		if i != writer {
+			p.arrow(r, draw.Neutral)
+		}
+	}
+	runs := []draw.Run{draw.Inked(p.say("writes"), draw.Text3)}
+	if writer >= 0 {
+		call, outcome, effect := p.describeWrite(p.language, p.write)
+		ink := draw.Text
+		if effect == analysis.Rejected {
+			ink = draw.Err
+		}
+		p.arrow(p.legs[first+writer].route, ink)
+		runs = []draw.Run{{Text: call + ": ", Mono: !p.small}, {Text: outcome, Bold: true, Ink: ink}}
+	}
+	x, width := left+p.size(64, 30), p.w*.38
+	if p.vertical || p.omitted() == "" {
+		width = p.w - x - 40
+	}
+	runs, size := draw.Fit(runs, p.size(14, minText), width)
+	baseline := y - p.size(7, 5)
+	if len(p.anchors) > 0 && x+draw.Width(runs, size) > p.anchors[0].exit.x { // the label crosses an arrow
+		p.Box(p.anchors[0].exit.x-2, baseline-size+2, 4, size+1, 0, draw.Bg, draw.None, 0)
+	}
+	p.Words(x, baseline, size, draw.Start, draw.Text, runs...)
+}
