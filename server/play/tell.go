@@ -28,6 +28,7 @@ type teller struct {
 
 	chapter  string
 	last     *shot
+	printed  loopPrinter
 	answered map[string]bool // gate → was the answer right?
 }
 
@@ -110,6 +111,10 @@ func (p *teller) step(n int) {
 		for _, line := range cli.Wrap(p.ink.prose(text.Isolated(tale)), p.width-2) {
 			p.print("  " + line)
 		}
+	}
+	if p.film.Line.IsLoop() {
+		p.loop(n)
+		return
 	}
 	var old *shot
 	if n > 0 {

@@ -3,6 +3,7 @@ package render
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"image"
@@ -18,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
@@ -57,6 +59,7 @@ type flags struct {
 	scale   float64
 	columns int
 	fonts   []string
+	loop    loopview.Selection
 
 	given func(flag string) bool
 	web   fs.FS
@@ -109,6 +112,9 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
 	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet)")
 	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
+	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop, draw the pipeline of the informer for this `kind`")
+	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop, the `name` of the controller to show (default: the active one)")
+	set.StringVar(&f.loop.Key, "key", "", "in a control loop, the `key` whose cause is numbered (default: the active one)")
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.Float64Var(&f.scale, "scale", 2, "PNG scale factor, 0.25 to 8")
@@ -203,7 +209,13 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	look := film.Look{Layout: f.layout, View: f.view, Lang: f.lang}
+	if f.loop != (loopview.Selection{}) && !shown.Line.IsLoop() {
+		return cli.Usagef("--informer, --controller and --key apply only to a scenario or a trace with controllers")
+	}
+	if flag, value, known := f.loop.Unknown(shown.Run.Recorder); flag != "" {
+		return cli.Usagef("--%s %q: expected %s%s", flag, value, cmp.Or(text.Visible(strings.Join(known, ", ")), "none"), sim.Suggest(value, known))
+	}
+	look := film.Look{Layout: f.layout, View: f.view, Lang: f.lang, Informer: f.loop.Informer, Controller: f.loop.Controller, Key: f.loop.Key}
 	if f.sheet && f.layout == "" {
 		look.Layout = "embed"
 	}

@@ -2,6 +2,7 @@ package film
 
 import (
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -39,8 +40,14 @@ func (f *Film) Last() int { return len(f.Run.Steps) - 1 }
 // Name is what step n is called.
 func (f *Film) Name(n int, lang string) string { return scenarios.Label(lang, f.Run.Steps[n].Label) }
 
-// Beat is the latest thing that was said up to step n, with its marks.
-func (f *Film) Beat(n int, lang string) string { return f.Run.Beat(n, lang) }
+// Beat is the latest thing that was said up to step n, with its marks. A control loop step
+// without a caption gets a generated one.
+func (f *Film) Beat(n int, lang string) string {
+	if n > 0 && n <= f.Last() && f.Run.Steps[n].Beat == "" && f.Line.IsLoop() {
+		return loopview.Caption(f.Line.Loop(n, 0), lang)
+	}
+	return f.Run.Beat(n, lang)
+}
 
 // Since is how many handler calls and API calls there were before step n: what View wants.
 func (f *Film) Since(n int) (calls, api int) { return f.marks[n].calls, f.marks[n].api }
@@ -48,6 +55,9 @@ func (f *Film) Since(n int) (calls, api int) { return f.marks[n].calls, f.marks[
 // At is the state after step n. It is the film's own and good until the next call: going
 // forward applies what happened, going back seeks.
 func (f *Film) At(n int) *state.State {
+	if f.Line.IsLoop() {
+		return f.Line.At(n)
+	}
 	to := f.Run.Steps[n].To
 	if f.cursor == nil || f.cursor.Seq > to {
 		f.cursor = f.Line.At(n).Clone()

@@ -3,6 +3,7 @@ package film
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -21,6 +22,10 @@ type Look struct {
 	Layout string
 	View   string // "" is the lesson's
 	Lang   string
+
+	// These apply to a trace with components. Informer or View opens a single pipeline instead of the
+	// control loop. Controller and Key select what the diagram explains.
+	Informer, Controller, Key string
 }
 
 func (k Look) view(l *scenarios.Lesson) scene.View {
@@ -61,14 +66,21 @@ func (f *Film) Frame(n int, k Look) Picture {
 // Panel draws step n without room around it.
 func (f *Film) Panel(n int, k Look) Picture {
 	v := f.view(n, k)
-	bare, moves := moves(f.Line, n, v)
+	if line := f.Line.Open(n, k.selection()); line.IsLoop() {
+		d := k.diagram(line, n, v.Layout)
+		return Picture{Shapes: d.Shapes, W: d.W, H: d.H, Title: f.title(k.Lang), Desc: strings.TrimSpace(Plain(f.Beat(n, k.Lang)) + " " + d.Summary())}
+	}
+	_, _, shapes := k.stage(f.Line, n, v)
 	w, h := v.Size()
-	return Picture{Shapes: scene.Trail(bare, moves), W: w, H: h, Title: f.title(k.Lang), Desc: Plain(f.Beat(n, k.Lang))}
+	return Picture{Shapes: shapes, W: w, H: h, Title: f.title(k.Lang), Desc: Plain(f.Beat(n, k.Lang))}
 }
 
 // view is how step n is drawn.
 func (f *Film) view(n int, k Look) scene.View {
 	v := k.view(f.Lesson)
+	if f.Line.IsLoop() && !k.selection().Detailed() {
+		v.Plan = loopview.Plan
+	}
 	v.Now = f.Run.Steps[n].At
 	v.Began = f.Run.Steps[max(0, n-1)].At
 	if f.Run.World != nil { // a recorded trace has none

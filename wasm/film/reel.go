@@ -20,6 +20,7 @@ type Story struct {
 	Name  func(n int) string
 	Said  func(n int) string // with its marks
 	Dwell func(n int) time.Duration
+	Look  Look // selects the language and the components of a control loop
 }
 
 // Story is the film as it looks in a reel.
@@ -27,6 +28,7 @@ func (f *Film) Story(k Look) Story {
 	return Story{
 		Title: f.title(k.Lang),
 		Line:  f.Line,
+		Look:  k,
 		View:  func(n int) scene.View { return f.view(n, k) },
 		Name:  func(n int) string { return f.Name(n, k.Lang) },
 		Said:  func(n int) string { return f.Beat(n, k.Lang) },
@@ -50,6 +52,7 @@ type Reel struct {
 	next   int
 	moving []draw.Shape // the step that is moved to; nil is none
 	moves  []scene.Move
+	still  []draw.Shape  // after the moves
 	at     time.Duration // into them
 }
 
@@ -96,16 +99,16 @@ func (r *Reel) Next() (p Picture, stays time.Duration, ok bool) {
 		return Picture{}, 0, false
 	}
 	if r.moving == nil {
-		r.moving, r.moves = moves(r.of.Line, n, r.of.View(n))
+		r.moving, r.moves, r.still = r.of.Look.stage(r.of.Line, n, r.of.View(n))
 		if r.at = 0; r.Cut || n == r.from {
-			r.at = scene.MaxMs * time.Millisecond
+			r.moves = nil
 		}
 	}
 	var shapes []draw.Shape
 	if r.at += Tick; r.at.Seconds()*1000 < scene.Total(r.moves) {
 		shapes, stays = scene.At(r.moving, r.moves, r.at.Seconds()*1000), Tick
 	} else {
-		shapes, stays = scene.Trail(r.moving, r.moves), cmp.Or(r.Stay, r.of.Dwell(n))
+		shapes, stays = r.still, cmp.Or(r.Stay, r.of.Dwell(n))
 		r.moving = nil
 		r.next++
 	}

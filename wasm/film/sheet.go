@@ -64,7 +64,7 @@ const (
 // command and what is said about it. columns 0 chooses by the layout.
 func (f *Film) Sheet(k Look, columns int) Picture {
 	panels := f.Panels()
-	v := k.view(f.Lesson)
+	v := f.view(0, k)
 	w, h := v.Size()
 	switch {
 	case columns > 0:

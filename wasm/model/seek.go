@@ -21,6 +21,9 @@ func (t *Timeline) At(n int) *state.State { return t.Seek(t.Step(n).End) }
 // Seek returns the state after the event seq; read only, it is handed out more than once.
 func (t *Timeline) Seek(seq uint64) *state.State {
 	seq = min(seq, t.rec.Len())
+	if t.IsLoop() {
+		return t.emptyAt(seq)
+	}
 	base := t.points[max(sort.Search(len(t.points), func(i int) bool { return t.points[i].seq > seq })-1, 0)].state
 	for i, s := range t.near {
 		if s.Seq == seq {

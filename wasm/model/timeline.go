@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopview"
 )
 
 // distance is how many events lie between two checkpoints at least; the entries of a large
@@ -44,6 +45,9 @@ type Timeline struct {
 	backlog int // of the last checkpoint
 
 	resets []uint64 // Seq of each Forget that reset a failure count, ascending
+
+	loop   *loop     // nil unless the trace has components
+	source *Timeline // see Source
 }
 
 // ResetFailures reports whether event seq is a Forget of a key that had failed. Unlike a seek, it
@@ -61,6 +65,9 @@ func New(rec *trace.Recorder, seq uint64, start func(*state.State)) *Timeline {
 		start(s)
 	}
 	t := &Timeline{rec: rec, start: start, head: s, failed: map[trace.ID]bool{}, points: []checkpoint{{0, s.Clone()}}}
+	if loopview.Applies(rec) {
+		t.loop = &loop{}
+	}
 	t.steps = []Step{{}}
 	t.fold(seq)
 	t.steps[0] = Step{End: seq, At: s.At, Queue: len(s.Queue)}
@@ -79,6 +86,9 @@ func (t *Timeline) again(rec *trace.Recorder, n int) *Timeline {
 
 // fold takes head up to seq and leaves checkpoints behind.
 func (t *Timeline) fold(seq uint64) {
+	if t.IsLoop() && seq > t.head.Seq {
+		t.head.Seq, t.head.At = seq, t.rec.Event(seq).At
+	}
 	for t.head.Seq < seq {
 		next := max(t.head.Seq+1, t.rec.Oldest())
 		e := t.rec.Event(next)
@@ -146,6 +156,10 @@ func (t *Timeline) CutAt(label string, end uint64, at int64) {
 // CutSteps ends a step at each Step event recorded since the last cut: every action of an
 // actor is a stop.
 func (t *Timeline) CutSteps() {
+	if t.IsLoop() && !t.rec.HasPart("world") {
+		t.cutTransitions()
+		return
+	}
 	from := t.steps[len(t.steps)-1].End + 1
 	label, at, open := "", int64(0), false
 	for _, e := range t.rec.Since(from) {

@@ -38,6 +38,9 @@ func (t Teller) Caption(m Moment) string {
 	if m.State == nil {
 		return ""
 	}
+	if m.Line.IsLoop() || m.Line.Source().IsLoop() && m.Part == 0 {
+		return t.loopCaption(m)
+	}
 	all, best := t.told(m)
 	if len(all) == 0 {
 		return t.quiet(m)

@@ -20,6 +20,11 @@ func (t Teller) Wrong(m sim.Mark) string {
 		return t.Say("orders.crashed")
 	case sim.Missed:
 		return t.Say("orders.missed", "who", who, "key", key)
+	case sim.Looping, sim.StaleRead, sim.Duplicate:
+		if m.Kind == sim.Looping && m.Text == "retry" {
+			return t.Say("loop.orders.retry", "who", who, "key", key)
+		}
+		return t.Say("loop.orders."+string(m.Kind), "who", who, "key", key)
 	case sim.Lost:
 		return t.Say("orders.lost", "key", key)
 	}

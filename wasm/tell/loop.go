@@ -1,0 +1,34 @@
+package tell
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopview"
+)
+
+// loopCaption is Caption for a control loop.
+func (t Teller) loopCaption(m Moment) string {
+	line := m.Line.Source()
+	caption, events := loopview.Caption(line.Loop(m.Step, m.Part), t.Lang), line.PartEvents(m.Step, m.Part)
+	switch {
+	case caption != "" && m.Part == 0 && events[0].At > line.Step(m.Step-1).At:
+		return t.Say("play.after", "t", Wait(time.Duration(events[0].At-line.Step(m.Step-1).At))) + caption
+	case caption != "":
+		return caption
+	}
+	var best trace.Event // only bookkeeping happened, such as the end of a handler call
+	for _, e := range events {
+		if e.Op != trace.Step && (best.Op == trace.None || e.Op.Weight() > best.Op.Weight()) {
+			best = e
+		}
+	}
+	switch {
+	case best.Op == trace.None:
+		return t.quiet(m)
+	case best.Op.Weight() > 1 && best.Op != trace.LimitForget:
+		m.Line, m.State = line, line.At(m.Step)
+		return t.op(m, best)
+	}
+	return t.Say("loop.step.other", "what", best.Op.String())
+}
