@@ -46,7 +46,7 @@ func (p *Page) sides(of, label string, names, turns []string, shown string, says
 		}
 		body = append(body, button(name, label, name == shown))
 	}
-	if p.Hash.Page != "edit" {
+	if p.Hash.Page != "edit" && p.Loop() == nil {
 		body = append(body, button("compare", p.T("page.compare"), p.Compared() != nil && p.TwoQueues() == (of == "queue")))
 	}
 	return app.Div().Class("engines").Role("group").Aria("label", label).Title(label).Body(body...)

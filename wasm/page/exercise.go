@@ -27,10 +27,14 @@ func (p *Page) exercise() app.UI {
 	if link, title := p.Onward(); link != "" {
 		next = app.A().Class("button").DataSet("act", "next-exercise").Href(link).Text(p.T("ex.next", "title", title))
 	}
+	var progress app.UI = app.P().DataSet("role", "used").Hidden(is.Reached).Text(p.T("ex.used", "n", strconv.Itoa(p.Used())))
+	if x.Program() != nil {
+		progress = p.panels().Attempt(p.Head.BaseRun)
+	}
 	return app.Section().Class("exercise").Body(
 		app.H2().Text(p.T("ex.goal")),
 		app.P().DataSet("role", "goal").Body(app.B().Body(markup(x.Text(p.Lang(), "goal"))...)),
-		app.P().DataSet("role", "used").Hidden(is.Reached).Text(p.T("ex.used", "n", strconv.Itoa(p.Used()))),
+		progress,
 		app.P().DataSet("role", "reached").Hidden(!is.Reached).Body(app.Span().Class("tick").Aria("hidden", true).Text("✓ "), app.B().Text(p.Achieved())),
 		app.Div().Aria("live", "polite").Body(app.Ol().Hidden(len(hints) == 0).Body(hints...)),
 		app.Div().Class("tools").Role("group").Aria("label", p.T("ex.kick")).Body(

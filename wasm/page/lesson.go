@@ -32,6 +32,9 @@ func (p *Page) side() []app.UI {
 	if !p.Hash.Stage() {
 		return nil
 	}
+	if p.Loop() != nil {
+		return p.loopSide()
+	}
 	if p.Hash.Page == "edit" {
 		return []app.UI{p.editor()}
 	}

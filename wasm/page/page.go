@@ -158,7 +158,7 @@ func (p *Page) Render() app.UI {
 	if p.Layout() == "embed" && p.HasCode() {
 		class += " coded"
 	}
-	class += p.compareClass()
+	class += p.compareClass() + p.loopClass()
 	if f := p.Hash.Frame; playing {
 		if f.Controls != "" {
 			class += " controls-" + f.Controls
@@ -179,7 +179,7 @@ func (p *Page) Render() app.UI {
 		p.classBar(),
 		app.Main().Class(shelfClass(p.Hash.Page)).Hidden(playing).Body(p.shelf()...),
 		app.Main().Class("player").Hidden(!playing).Body(
-			app.Div().Class("head").Body(p.head()...),
+			app.Div().Class("head").Body(append(p.head(), p.loopNavigation(false)...)...),
 			app.Div().Class("over").Body(p.zoneButtons(), p.tokens()),
 			app.Div().ID(stageID).Class("stage").Aria("hidden", true).
 				On("pointermove", p.hover).On("pointerleave", p.unhover).OnClick(p.click).
@@ -187,7 +187,7 @@ func (p *Page) Render() app.UI {
 			p.questionOn("embed"),
 			p.endOn("embed"),
 			app.Aside().Class("side").Aria("label", p.T("page.side")).Body(p.side()...),
-			app.Div().Class("transport").Body(p.transport()...),
+			app.Div().Class("transport").Body(append(p.transport(), p.loopNavigation(true)...)...),
 		),
 		app.Div().ID(cardID).Class("card"),
 		app.Div().Class("sr").Aria("live", "polite").Role("status").Text(p.Heard()),

@@ -26,7 +26,7 @@ func (p *Page) playControls() []app.UI {
 		settings = app.Section().Hidden(true)
 	}
 	return []app.UI{p.history(), p.exercise(), app.Section().Body(
-		group("play.view", p.viewButtons(p.Plans()...)),
+		group("play.view", append(p.viewButtons(p.Plans()...), p.loopLink()...)),
 		group("play.queue", queue),
 		group("play.workers", workers),
 		group("play.server", p.serverControls()),
@@ -40,6 +40,9 @@ func (p *Page) strip() app.UI {
 	box := app.Div().Class("tools strip").Role("group").Aria("label", p.T("play.queue"))
 	if p.Hash.Page != "play" || p.Layout() != "phone" || p.Head == nil || p.Head.Session == nil {
 		return box.Hidden(true)
+	}
+	if l := p.Loop(); l != nil {
+		return box.Aria("label", p.T("loop.play.command")).Hidden(l.Commands == nil).Body(p.loopStrip()...)
 	}
 	queue, workers := p.queueControls(), p.workerControls()
 	for _, row := range []*[]app.UI{&queue, &workers} {

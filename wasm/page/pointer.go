@@ -43,7 +43,7 @@ func (p *Page) hover(ctx app.Context, e app.Event) {
 		id = "title:" + zone
 	}
 	cursor := ""
-	if strings.HasPrefix(id, "key:") || strings.HasPrefix(id, "title:") {
+	if strings.HasPrefix(id, "key:") || strings.HasPrefix(id, "title:") || strings.HasPrefix(id, "open:") {
 		cursor = "pointer"
 	}
 	element(stageID).Get("style").Set("cursor", cursor)

@@ -2,6 +2,7 @@ package page
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -61,7 +62,7 @@ func (p *Page) quizResult() []app.UI {
 // stateOf says how things stand, each part with what it is.
 func (p *Page) stateOf(q player.Question) (all []app.UI) {
 	for _, v := range p.StateOf(q) {
-		all = append(all, plain("span", "class=view", "", plain("b", "class=mono", v.Name+"="+v.Example), app.Text(" "+v.Help)), app.Text(" "))
+		all = append(all, plain("span", "class=view", "", plain("b", "class=mono", strings.TrimSuffix(v.Name+"="+v.Example, "=")), app.Text(" "+v.Help)), app.Text(" "))
 	}
 	return all
 }

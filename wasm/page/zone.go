@@ -108,7 +108,7 @@ func (p *Page) zoneSide() string {
 
 // machineButton leads to the function of our own machine, where the page shows code.
 func (p *Page) machineButton(name string) app.UI {
-	if !p.HasCode() || p.Compared() != nil || p.Layout() == "embed" {
+	if !p.HasCode() || p.Loop() != nil || p.Compared() != nil || p.Layout() == "embed" {
 		return app.Span().Hidden(true)
 	}
 	return app.Button().Type("button").Class("machine").DataSet("act", "machine").Text(p.T("explain.code", "func", name)).

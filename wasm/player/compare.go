@@ -82,7 +82,7 @@ func (p *Player) Queues() []string {
 	case h == nil:
 	case h.Lesson != nil && (p.Hash.Page == "lesson" || p.Hash.Page == "edit"):
 		return slices.Clone(h.Lesson.Queues)
-	case p.Hash.Page == "play" && h.Session != nil && h.Exercise == nil:
+	case p.Hash.Page == "play" && h.Session != nil && h.Exercise == nil && !p.hasLoop():
 		return sim.Queues()
 	}
 	return nil
@@ -100,7 +100,7 @@ func (p *Player) Turns() []string {
 
 // Compared are the engines, or the queues, that the page shows side by side; nil when it shows one.
 func (p *Player) Compared() []string {
-	if p.Hash.Compare == "" || p.Hash.Page != "lesson" && p.Hash.Page != "play" {
+	if p.Hash.Compare == "" || p.hasLoop() || p.Hash.Page != "lesson" && p.Hash.Page != "play" {
 		return nil
 	}
 	for _, names := range [][]string{p.Engines(), p.Queues()} {
@@ -140,7 +140,7 @@ func (p *Player) onlyBeside() {
 	}
 	wrong := tell.Problem{Key: "link.beside.none", Name: "compare", Value: strconv.Quote(asked)}
 	for _, names := range [][]string{p.Queues(), p.Engines()} {
-		if len(names) > 1 {
+		if len(names) > 1 && !p.hasLoop() {
 			wrong.Key, wrong.Want = "link.beside", strings.Join(names, ", ")
 		}
 	}

@@ -41,7 +41,7 @@ func (p *Player) Controls() (c Controls, ok bool) {
 		return c, false
 	}
 	n, of := strconv.Itoa(h.Step), strconv.Itoa(h.Line.Last())
-	c = Controls{Playing: h.Playing, First: h.First(), Last: h.Session == nil && h.Last(), Skip: p.Ahead(), Play: p.T("page.play.start"), Under: p.T("page.stepOf", "n", n, "of", of)}
+	c = Controls{Playing: h.Playing, First: h.First(), Last: (h.Session == nil || h.fixing()) && h.Last(), Skip: p.Ahead(), Play: p.T("page.play.start"), Under: p.T("page.stepOf", "n", n, "of", of)}
 	if h.Line.Last() >= manySteps {
 		c.Under, c.Long = n+" / "+of, c.Under
 	}

@@ -34,7 +34,11 @@ func (p *Player) startRun(on scenarios.Side) {
 	if l.Queue() != on.Queue {
 		l = e.file.Elsewhere()
 	}
-	run, err := l.Begin(on.Engine, editEvents)
+	limit := uint64(editEvents)
+	if l.Program() != nil {
+		limit = editLoopEvents
+	}
+	run, err := l.Begin(on.Engine, limit)
 	if err != nil {
 		p.runEnded(err)
 		return

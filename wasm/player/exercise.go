@@ -39,6 +39,12 @@ func (Hint) do(p *Player) {
 }
 
 func (Solve) do(p *Player) {
+	if p.Head.fixing() {
+		p.Practice.Told = true
+		p.loop.editor.Replace(p.Head.Exercise.Fixed())
+		p.applyProgram()
+		return
+	}
 	if !p.again() {
 		return
 	}
@@ -62,7 +68,8 @@ func (p *Player) again() bool {
 		return false
 	}
 	p.rest()
-	head, err := newExercise(p.Head.Exercise, p.Head.Engine)
+	p.Hash.Program = ""
+	head, err := p.openExercise(p.Head.Exercise, p.Head.Engine)
 	if err != nil {
 		p.say(refusal(err), true)
 		return false
@@ -70,6 +77,14 @@ func (p *Player) again() bool {
 	head.Speed = p.Head.Speed
 	p.Head, p.Practice = head, Practice{Hints: p.Practice.Hints}
 	return true
+}
+
+// openExercise starts an exercise of either kind.
+func (p *Player) openExercise(x *scenarios.Exercise, engine string) (*Playhead, error) {
+	if x.Program() != nil {
+		return p.openProgram(x)
+	}
+	return newExercise(x, engine)
 }
 
 // newExercise is the playground where an exercise begins, on an engine that it lists.
@@ -95,7 +110,9 @@ func newExercise(x *scenarios.Exercise, engine string) (*Playhead, error) {
 // practise looks at an exercise that a link brought: its commands may have reached the goal.
 func (p *Player) practise() {
 	p.Practice = Practice{}
-	if h := p.Head; h.Exercise != nil {
+	if h := p.Head; h.fixing() {
+		p.achieved()
+	} else if h.Exercise != nil {
 		for n := 1; n <= h.Step && !p.Practice.Reached; n++ {
 			p.achieve(n, h.Line.At(n))
 		}
@@ -111,7 +128,7 @@ func (p *Player) achieved() {
 
 func (p *Player) achieve(n int, s *state.State) {
 	h := p.Head
-	if !h.Exercise.Reached(h.Engine, h.Line.At(0), s) {
+	if h.fixing() && len(h.BaseRun.Failures) > 0 || !h.fixing() && !h.Exercise.Reached(h.Engine, h.Line.At(0), s) {
 		return
 	}
 	p.Practice.Reached, p.Practice.At, p.Practice.Used = true, n, p.used(n)
@@ -160,6 +177,8 @@ func (p *Player) Achieved() string {
 		return ""
 	case p.Practice.Told:
 		return p.T("ex.told")
+	case p.Head.fixing():
+		return p.T("loop.exercise.passed")
 	}
 	return p.T("ex.reached", "n", strconv.Itoa(p.Practice.Used))
 }

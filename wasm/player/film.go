@@ -49,14 +49,19 @@ func (p *Player) filmed() (of film.Story, ok bool) {
 		return of, false
 	}
 	v := p.view(p.Shown())
+	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: p.Lang()}
+	if p.hasLoop() {
+		look.View, look.Informer, look.Controller, look.Key = p.Hash.View, p.Hash.Informer, p.Hash.Controller, p.Hash.Token
+	}
 	if h.Run != nil && h.Lesson != nil {
-		f := &film.Film{Lesson: h.Lesson, Run: h.Run, Line: h.Line}
-		return f.Story(film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: p.Lang()}), true
+		f := &film.Film{Lesson: h.Lesson, Run: h.Run, Line: h.Line.Source()}
+		return f.Story(look), true
 	}
 	v.Focus, v.Detail = "", scene.Detail{Base: v.Detail.Base, Cap: v.Detail.Cap}
 	return film.Story{
 		Title: visible(p.Title()),
 		Line:  h.Line,
+		Look:  look,
 		View: func(n int) scene.View {
 			v := v
 			v.Now, v.Began = h.Line.Step(n).At, h.Line.Step(n-1).At

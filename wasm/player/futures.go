@@ -141,7 +141,7 @@ func (p *Player) BranchName(i int) string {
 
 // other is the future that was left, as far from the fork as the playhead is.
 func (p *Player) other() (b *model.Branch, at int, ok bool) {
-	if p.Hash.Page != "play" || p.Head == nil || p.Head.Session == nil {
+	if p.Hash.Page != "play" || p.Head == nil || p.Head.Session == nil || p.hasLoop() {
 		return nil, 0, false
 	}
 	return p.Head.Session.Other(p.Head.Step)

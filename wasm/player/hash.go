@@ -56,6 +56,11 @@ type Hash struct {
 	// Parse sets them only for a scenario file; it resolves the ids of a built-in lesson itself.
 	StepID, FromID, ToID string
 
+	// Informer opens one pipeline of a control loop, and Controller selects one of its controllers.
+	Informer, Controller string
+	// Program holds the controllers of a control loop playground or exercise.
+	Program string
+
 	Viewer viewerLink // the recording viewer's selection
 }
 
@@ -104,6 +109,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		}
 	}
 	h.Lesson, h.Resource, h.Namespace, h.Inline, h.Token = values["s"], values["res"], values["ns"], values["z"], values["key"]
+	h.Informer, h.Controller, h.Program = values["informer"], values["controller"], values["program"]
 	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := parseFuture(line); !ok {
@@ -122,7 +128,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Page = "lesson"
 	} else if h.fromLink() {
 		h.Page = "lesson"
-	} else if h.Inline != "" || h.Exercise != "" {
+	} else if h.Inline != "" || h.Exercise != "" || h.Program != "" {
 		h.Page = "play"
 	}
 	one("p", pages, &h.Page)
@@ -289,6 +295,8 @@ func (h Hash) String() string {
 		put("part", strconv.Itoa(h.Part))
 	}
 	put("view", h.View)
+	put("informer", h.Informer)
+	put("controller", h.Controller)
 	put("engine", h.Engine)
 	put("queue", h.Queue)
 	put("compare", h.Compare)
@@ -301,6 +309,7 @@ func (h Hash) String() string {
 		put("seed", strconv.Itoa(h.Seed))
 	}
 	put("set", h.Set)
+	put("program", h.Program)
 	put("z", h.Inline)
 	put("if", h.If)
 	if h.Src == "" && h.Packed == "" && h.File {

@@ -411,7 +411,7 @@ func (p *Player) tellStep(id json.RawMessage) {
 	p.host.told = p.hostAt()
 	at, last, ms := h.Step, h.Line.Last(), float64(h.At())/float64(time.Millisecond)
 	_, _, line := p.Headline()
-	n := hostNews{Type: "step", ID: id, Index: &at, Of: &last, T: &ms, Op: h.Line.Step(at).Label, State: hostState(h.Whole), Narration: plain(line)}
+	n := hostNews{Type: "step", ID: id, Index: &at, Of: &last, T: &ms, Op: h.Line.Step(at).Label, State: hostState(p.pipelineState()), Narration: plain(line)}
 	p.tell(n)
 }
 

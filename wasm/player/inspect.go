@@ -59,6 +59,8 @@ func (p *Player) noCard() {
 
 func (m Click) do(p *Player) {
 	switch {
+	case p.showsLoop():
+		p.selectInLoop(m.Hit)
 	case strings.HasPrefix(m.Hit, "key:"):
 		p.pick(p.Called(m.Hit))
 	case m.Title != "":
@@ -72,8 +74,15 @@ func (m Click) do(p *Player) {
 	}
 }
 
-func (m Pick) do(p *Player)      { p.pick(m.Name) }
-func (m PickToken) do(p *Player) { p.pick(p.Called(m.ID)) }
+func (m Pick) do(p *Player) { p.pick(m.Name) }
+
+func (m PickToken) do(p *Player) {
+	if p.showsLoop() {
+		p.selectInLoop(m.ID)
+		return
+	}
+	p.pick(p.Called(m.ID))
+}
 
 // pick opens the inspector on a key, or closes it.
 func (p *Player) pick(name string) {
@@ -91,6 +100,10 @@ func (p *Player) pick(name string) {
 }
 
 func (m Held) do(p *Player) {
+	if p.showsLoop() {
+		p.card(m.ID)
+		return
+	}
 	if !strings.HasPrefix(m.ID, "key:") {
 		return
 	}
@@ -168,7 +181,7 @@ func (p *Player) ZoneState(of string) (*state.State, *sim.World) {
 			return r.Now, r.World
 		}
 	}
-	if p.Head != nil && p.Hash.Page != "live" {
+	if p.Head != nil && p.Hash.Page != "live" && !p.hasLoop() {
 		return p.Shown(), p.Head.World
 	}
 	return p.Shown(), nil

@@ -1,6 +1,10 @@
 package player
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/loopplay"
+)
 
 // Shortcut is a row of the keyboard map. The help overlay prints the rows, so that a key
 // which does something is also told of.
@@ -134,7 +138,7 @@ func (m pressed) do(p *Player) {
 
 // undoKey is Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y in the playground, with Cmd on a Mac.
 func (p *Player) undoKey(k Key) Msg {
-	if p.Hash.Page != "play" || p.Head == nil || p.Head.Session == nil || k.Alt || !k.Ctrl && !k.Meta {
+	if p.Hash.Page != "play" || p.Head == nil || p.Head.Session == nil || k.On.Tag == "textarea" || k.Alt || !k.Ctrl && !k.Meta {
 		return nil
 	}
 	switch name := strings.ToLower(k.Name); {
@@ -236,6 +240,10 @@ func (Escape) do(p *Player) {
 	case p.Card != "" || p.Hash.Token != "":
 		p.noCard()
 		p.Hash.Token = ""
+	case p.hasLoop() && p.loop.whyOpen:
+		p.loop.whyOpen = false
+	case p.hasLoop() && !p.showsLoop():
+		LoopAction{Action: loopplay.Close}.do(p)
 	case p.Hash.Present:
 		TogglePresent{}.do(p)
 	default:

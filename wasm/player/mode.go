@@ -104,7 +104,7 @@ type story struct{ bare }
 
 func (s story) same(was Hash) bool {
 	h := s.Hash
-	return s.Head != nil && was.Page == h.Page && was.Lesson == h.Lesson && was.Engine == h.Engine && was.Queue == h.Queue && was.Inline == h.Inline && was.Exercise == h.Exercise && was.If == h.If && was.Set == h.Set && was.File == h.File && was.source() == h.source()
+	return s.Head != nil && was.Page == h.Page && was.Lesson == h.Lesson && was.Engine == h.Engine && was.Queue == h.Queue && was.Inline == h.Inline && was.Exercise == h.Exercise && was.If == h.If && was.Set == h.Set && was.Program == h.Program && was.File == h.File && was.source() == h.source()
 }
 
 func (s story) stay() {
@@ -142,7 +142,7 @@ func (s story) toggle() {
 	}
 	p := s.Player
 	p.playedFrom = h.Step
-	if h.Session == nil && h.Step >= p.lastPlayed() {
+	if (h.Session == nil || h.fixing()) && h.Step >= p.lastPlayed() {
 		p.playedFrom = p.Hash.Frame.From
 		s.goTo(p.playedFrom)
 		return
@@ -292,6 +292,9 @@ func (l play) plan() string {
 
 func (l play) headline() (kick, rest, line string) {
 	kick, rest = l.T("page.playground"), l.T("play.sub")
+	if l.hasLoop() {
+		rest = l.T("loop.play.sub")
+	}
 	if b := l.Head.Base; b != nil {
 		kick, rest = l.T("fork.in", "number", b.Place()), b.Text(l.Lang(), "title")
 	} else if x := l.Head.Exercise; x != nil {
@@ -331,7 +334,9 @@ func (l play) title() string {
 
 func (l play) address(h *Hash) {
 	l.story.address(h)
-	l.keepPlay(h)
+	if !l.Head.fixing() {
+		l.keepPlay(h)
+	}
 }
 
 // recorded is the mode of a trace that the reader opened.

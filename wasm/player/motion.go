@@ -63,6 +63,10 @@ func (p *Player) calm() bool { return p.still() || !p.Window.Painter || p.Head =
 // way is the motion along which the playhead came: first time passes, then things move.
 // Backwards the same moves are seen reversed, at twice the speed.
 func (p *Player) way(k pictureKey) Move {
+	if k.loop != nil {
+		p.motion = motion{what: p.walked.what}
+		return p.loopMove(k.loop)
+	}
 	m := p.moves(k)
 	if w := p.walked; m.What == "step" && w.wait > 0 && !p.Hash.Frame.SkipIdle {
 		p.motion = motion{"time", &m}

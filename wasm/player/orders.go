@@ -77,7 +77,7 @@ type (
 // HasOrders reports whether there is something to explore where the playhead stands.
 func (p *Player) HasOrders() bool {
 	h := p.Head
-	return h != nil && (h.Run != nil || h.Session != nil) && !p.Hash.Embed && slices.Contains([]string{"lesson", "play", "edit"}, p.Hash.Page)
+	return h != nil && (h.Run != nil || h.Session != nil) && !h.fixing() && !p.Hash.Embed && slices.Contains([]string{"lesson", "play", "edit"}, p.Hash.Page)
 }
 
 // OrdersHint is what the lesson says, at one of its steps, of the orders in which it can go on; "" is nothing.
@@ -316,6 +316,10 @@ func (p *Player) OrdersState() Picture {
 	k := o.key(p)
 	k.states, k.steps, k.going = 0, 0, false
 	if k == o.seen {
+		return o.state
+	}
+	if p.hasLoop() {
+		o.seen, o.state = k, p.loopAfter(o.Way)
 		return o.state
 	}
 	now := p.stateAfter(o.Way)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -48,6 +49,7 @@ type pictureKey struct {
 	step, part  int    // of them
 	boxW, boxH  float64
 	reduced     bool
+	loop        *loopview.Diagram
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -58,7 +60,7 @@ func (p *Player) pictureKey() pictureKey {
 	v := p.view(s)
 	k := pictureKey{page: p.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
 		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), pin: v.Detail.Pin, adds: v.Detail.Adds, gets: v.Detail.Gets,
-		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still()}
+		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop()}
 	if p.Hash.Page == "live" && !p.Live.moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
@@ -89,7 +91,9 @@ func (p *Player) draw(k pictureKey) drawn {
 	d := drawn{key: k}
 	s := p.Shown()
 	v := p.view(s)
-	if p.Compared() != nil {
+	if k.loop != nil {
+		d.Shapes, d.W, d.H = k.loop.Shapes, k.loop.W, k.loop.H
+	} else if p.Compared() != nil {
 		d.Shapes, d.W, d.H = p.comparison(v)
 	} else {
 		d.W, d.H = v.Size()
@@ -116,6 +120,11 @@ func (p *Player) Spoken() string {
 // Plan is which part of the machinery is shown.
 func (p *Player) Plan() string {
 	plan := cmp.Or(p.Hash.View, p.mode().plan())
+	if p.showsLoop() {
+		return loopview.Plan
+	} else if p.hasLoop() {
+		plan = cmp.Or(p.Hash.View, scene.All)
+	}
 	if s := p.Shown(); plan == scene.Tree && s != nil && s.Priorities() { // it has no array
 		return scene.Heap
 	}
@@ -128,23 +137,30 @@ const narrowStage = 640
 // view is how a state is seen: in this layout and language, at this moment.
 func (p *Player) view(s *state.State) scene.View {
 	v := scene.View{Plan: p.Plan(), Text: p.plainT, Focus: p.Focus(), Now: s.At}
-	switch p.Layout() {
-	case "embed":
-		v.Layout = scene.Embed
-	case "phone":
-		v.Layout = scene.Phone
-	default:
-		if v.Plan != scene.All && p.Hash.Page != "live" && p.Window.BoxW > 0 && p.Window.BoxW < narrowStage {
-			v.Layout = scene.Embed // beside the column of a narrow window its type is half as large again
-		}
-	}
+	v.Layout = p.layoutFor(v.Plan)
 	p.mode().detail(&v)
 	return v
+}
+
+// layoutFor returns the layout in which the stage draws a plan.
+func (p *Player) layoutFor(plan string) scene.Layout {
+	switch {
+	case p.Layout() == "phone":
+		return scene.Phone
+	case p.Layout() == "embed":
+		return scene.Embed
+	case plan != scene.All && p.Hash.Page != "live" && p.Window.BoxW > 0 && p.Window.BoxW < narrowStage:
+		return scene.Embed // beside the column of a narrow window its type is half as large again
+	}
+	return scene.Wide
 }
 
 // Focus is the token the headline names: the one that was picked, or else what the step's last
 // event is about.
 func (p *Player) Focus() string {
+	if d := p.shownLoop(); d != nil {
+		return loopview.Hit{Kind: "key", Component: d.Why.Controller, Key: p.Shown().Text(d.Why.Key)}.ID()
+	}
 	if id, ok := p.KeyCalled(p.Hash.Token); ok {
 		return scene.KeyID(p.Shown(), id)
 	}

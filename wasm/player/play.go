@@ -44,7 +44,7 @@ func (m Do) do(p *Player) { p.give(sim.Line{Command: m.Command}) }
 // give gives a command at the step that is shown.
 func (p *Player) give(l sim.Line) {
 	h := p.Head
-	if h == nil || h.Session == nil || p.refuses(l.Command) {
+	if h == nil || h.Session == nil || h.fixing() || p.refuses(l.Command) {
 		return
 	}
 	p.stop()
@@ -126,13 +126,14 @@ func (p *Player) beginPlay(either bool) {
 func (p *Player) newPlay() (*Playhead, error) {
 	if p.Hash.Exercise != "" {
 		if x := scenarios.ExerciseNamed(p.Hash.Exercise); x != nil {
-			return newExercise(x, p.Hash.Engine)
+			return p.openExercise(x, p.Hash.Engine)
 		}
 		p.say(tell.Message("ex.none", "id", visible(middle(p.Hash.Exercise, maxShown))), true)
 		p.Hash.Exercise = ""
 	}
 	if p.Hash.Lesson != "" {
 		if l := p.findLesson(); l != nil {
+			p.Hash.Program = ""
 			return NewWhatIf(l.On(p.Hash.Queue), p.Hash.Engine, p.Hash.Step)
 		}
 		if p.Hash.File {
@@ -143,6 +144,9 @@ func (p *Player) newPlay() (*Playhead, error) {
 		p.Hash.Lesson, p.Hash.File = "", false
 		p.Hash.Step, p.Hash.Part, p.Hash.If = 0, 0, "" // they belong to what is not here
 	}
+	if p.Hash.Program != "" {
+		return p.openProgram(nil)
+	}
 	s, _ := ParseSettings(p.Hash.Set)
 	return newSandbox(p.Hash.Engine, s)
 }
@@ -151,7 +155,7 @@ func (p *Player) newPlay() (*Playhead, error) {
 // only after so long a time that the reader is told first.
 func (p *Player) act() bool {
 	h := p.Head
-	if h.Session == nil {
+	if h.Session == nil || h.fixing() {
 		return false
 	}
 	if far := p.far(); far != nil && p.Tools.Rest == nil {
@@ -195,7 +199,7 @@ func (p *Player) far() tell.Saying {
 // Ahead is how long nothing happens before what Step does next.
 func (p *Player) Ahead() time.Duration {
 	h := p.Head
-	if h.Session != nil && h.Last() {
+	if h.Session != nil && h.Last() && !h.fixing() {
 		if next, ok := h.World.Next(); ok && (p.Tools.Rest != nil || p.far() == nil) {
 			return time.Duration(next - h.World.Now())
 		}
@@ -211,6 +215,8 @@ func (p *Player) playLine(n int) string {
 		return p.Teller().Tale(m)
 	case n == h.Line.First() && h.Exercise != nil:
 		return "**" + h.Exercise.Text(p.Lang(), "goal") + "**"
+	case n == h.Line.First() && p.hasLoop():
+		return p.T("loop.play.start")
 	case n == h.Line.First() && p.Layout() == "phone": // the API server's buttons are below the fold
 		return p.T("play.empty.phone")
 	case n == h.Line.First():

@@ -74,6 +74,7 @@ type Player struct {
 	meter    *model.Meter
 	code     codePanel
 	own      ownPanel
+	loop     loopState
 	source   *core.Source // of the machines, read when it is first shown
 
 	hero *state.State // of the home page
@@ -125,6 +126,7 @@ func (p *Player) Update(now time.Time, m Msg) []Effect {
 
 // settle compares what is to be seen with what was, after the message before.
 func (p *Player) settle() {
+	p.followSelection()
 	was := p.looked
 	is := p.look()
 	p.looked = is

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -32,6 +33,8 @@ type Playhead struct {
 	Before  *state.State // at Step-1 or the part before, for ghosts and "was"
 	Playing bool
 	Speed   float64
+
+	selection loopview.Selection // decides which timeline Line is; see model.Timeline.Open
 
 	rivals map[string]*Playhead // the same on other engines or queues, once they were compared
 	aside  *model.Aside         // of a rival in the playground
@@ -72,13 +75,18 @@ func NewWhatIf(l *scenarios.Lesson, engine string, step int) (*Playhead, error) 
 	if err != nil {
 		return nil, err
 	}
-	points := make([]sim.Point, len(h.Run.Steps))
-	for i, st := range h.Run.Steps {
-		points[i] = st.Point
-	}
 	h.Base, h.BaseRun, h.Lesson, h.Run = l, h.Run, nil, nil
-	h.Session = model.NewSession(h.World, h.Line, points, true)
+	h.Session = model.NewSession(h.World, h.Line, points(h.BaseRun), true)
 	return h, nil
+}
+
+// points returns where each step of a run ends in its World's log.
+func points(run *scenarios.Run) []sim.Point {
+	all := make([]sim.Point, len(run.Steps))
+	for i, st := range run.Steps {
+		all[i] = st.Point
+	}
+	return all
 }
 
 func contains(list []string, s string) bool {
@@ -93,6 +101,7 @@ func contains(list []string, s string) bool {
 // Seek stands at step n, clamped.
 func (h *Playhead) Seek(n int) {
 	n = min(max(n, h.Line.First()), h.Line.Last())
+	h.Line = h.Line.Open(n, h.selection)
 	h.Step, h.Part, h.Parts = n, 0, len(h.Line.Parts(n))
 	h.Now = h.Line.At(n)
 	h.Whole = h.Now

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -158,6 +159,12 @@ func (p *Player) StateOf(q Question) (views []scenarios.View) {
 	h, err := NewLesson(q.Lesson, "", q.Step-1)
 	if err != nil {
 		return nil
+	}
+	if h.Line.IsLoop() {
+		for _, t := range loopview.Build(h.Line.Loop(h.Step, 0), loopview.View{Lang: p.Lang()}).Tables() {
+			views = append(views, scenarios.View{Name: t.Title, Help: t.Brief()})
+		}
+		return views
 	}
 	for _, v := range scenarios.HeldBy(h.Queue(), p.Lang()) {
 		if is := h.Now.View(v.Name, 0, 0); slices.Contains(stateViews, v.Name) && is != "[]" && is != "{}" && is != "" {

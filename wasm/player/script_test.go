@@ -15,6 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scrubber"
@@ -49,6 +50,10 @@ var messages = map[string]func(args string) Msg{
 	"translate": func(string) Msg { return Translate{} },
 	"prosed":    func(a string) Msg { return Prosed{strings.ReplaceAll(a, `\n`, "\n")} },
 	"to-line":   func(a string) Msg { return ToLine{number(a)} },
+	"loop": func(a string) Msg {
+		action, value, _ := strings.Cut(a, " ")
+		return LoopAction{loopplay.Action(action), value}
+	},
 	"packed": func(a string) Msg {
 		n, text, _ := strings.Cut(a, " ")
 		text, prose, _ := strings.Cut(text, " ")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -132,6 +133,7 @@ type scrubKey struct {
 	width, height             float64
 	samples, length, frozen   int // live
 	second                    int64
+	loop                      *loopview.Diagram
 }
 
 func (p *Player) scrubKey() scrubKey {
@@ -146,6 +148,7 @@ func (p *Player) scrubKey() scrubKey {
 		return k
 	}
 	h := p.Head
+	k.loop = p.shownLoop()
 	k.line, k.first, k.last, k.step = h.Line, h.Line.First(), h.Line.Last(), h.Step
 	if h.Session != nil {
 		k.futures, k.branch = len(h.Session.Branches()), h.Session.Shown()
@@ -165,6 +168,9 @@ func (p *Player) Scrubber(width float64) (shapes []draw.Shape, height float64) {
 		return p.Live.area(width)
 	case p.Head == nil:
 		return nil, 0
+	}
+	if p.hasLoop() && !p.mini() {
+		return p.loopTimeline(width), p.ScrubHeight()
 	}
 	b := p.biography(width)
 	if p.mini() {

@@ -195,6 +195,9 @@ const traceMime = "application/x-ndjson"
 // traceIn is the whole run in a form.
 func (p *Player) traceIn(write func(io.Writer, *trace.Recorder) error) (string, error) {
 	s := p.Shown()
+	if p.hasLoop() {
+		s = p.Head.Line.Source().Head() // all components, even while one pipeline is open
+	}
 	if s == nil || s.Recorder().Oldest() > 1 {
 		return "", errCut
 	}

@@ -84,6 +84,9 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	if err != nil {
 		return Picture{}, false
 	}
+	if h.Line.IsLoop() {
+		return p.loopStill(h.Line, h.Step, scene.Wide), true
+	}
 	v := scene.View{Plan: l.View, Text: p.plainT, Now: max(h.Now.At, h.At()), Prev: h.Before}
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
 	v.Detail.Asked = h.Run.Asks(h.Step)

@@ -52,6 +52,13 @@ func (p *Player) Called(token string) string { return p.Listed.Called(p.Shown(),
 
 // Cards are the lines of several tokens.
 func (p *Player) Cards(ids []string) []string {
+	if d := p.shownLoop(); d != nil {
+		cards := make([]string, len(ids))
+		for i, id := range ids {
+			cards[i] = d.Tooltip(id)
+		}
+		return cards
+	}
 	return p.Teller().Cards(&p.Listed, p.Shown(), p.Moment(), ids)
 }
 

@@ -1,0 +1,93 @@
+package page
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/looppanel"
+	"github.com/informerscope/informerscope/internal/loopplay"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+// panels returns the control loop's panels. p.Loop() must not be nil.
+func (p *Page) panels() looppanel.Panels {
+	return looppanel.Panels{Panel: p.Loop(), Lang: p.Lang(), Do: func(action loopplay.Action, value string) bool {
+		return p.take(player.LoopAction{Action: action, Value: value})
+	}}
+}
+
+func (p *Page) loopClass() string {
+	switch l := p.Loop(); {
+	case l == nil:
+		return ""
+	case l.WhyOpen && l.Pipeline == "":
+		return " loop why-open"
+	}
+	return " loop"
+}
+
+// loopNavigation belongs beside the controls in an embed, and below the caption elsewhere.
+func (p *Page) loopNavigation(embed bool) []app.UI {
+	if p.Loop() == nil || embed != (p.Layout() == "embed") {
+		return nil
+	}
+	return []app.UI{p.panels().Navigation(embed)}
+}
+
+// loopSide returns the side column of a control loop.
+func (p *Page) loopSide() []app.UI {
+	panels, h := p.panels(), p.Head
+	p.later(func() {
+		if p.Loop() != nil {
+			p.panels().Sync(element)
+		}
+	})
+	if p.Hash.Page == "edit" {
+		return []app.UI{p.editor(), plain("details", "class=loop-more", "", plain("summary", "", p.T("loop.edit.more")), panels.Why(), p.loopCode(), panels.Tables())}
+	}
+	var body []app.UI
+	switch {
+	case h.Exercise != nil:
+		body = append(body, p.exercise())
+	case h.Session != nil:
+		body = append(body, p.history(), panels.Playground(p.Hash.Program), p.futuresPanel())
+	}
+	if panels.Pipeline == "" {
+		body = append(body, panels.Why(), p.loopCode(), panels.Tables())
+	} else {
+		body = append(body, p.inspector(), p.metrics(true), p.table(), p.loopCode(), p.metrics(false))
+	}
+	if body = append(body, p.ordersBelow()); p.Hash.Page == "lesson" {
+		body = append(body, p.warnings(), p.engineNote(), p.gate(), p.about())
+	}
+	return []app.UI{p.questionOn("wide"), p.endOn("wide"), plain("div", "class=rest", "", body...)}
+}
+
+// loopCode returns the controller as Go, with the current line marked.
+func (p *Page) loopCode() app.UI {
+	code := p.Loop().Code
+	if code.Rows == nil || p.Hash.Code == "0" {
+		return app.Section().Hidden(true)
+	}
+	rows := make([]app.UI, len(code.Rows))
+	for i, r := range code.Rows {
+		class := ""
+		if r.Line == code.Line {
+			class = lit + "proc"
+		}
+		rows[i] = codeRow(r, class, "")
+	}
+	return plain("section", "class=code loop-code", "", plain("h2", "", "Reconcile", plain("span", "", code.File)),
+		plain("div", "class=lines|tabindex=0|role=region|id="+loopplay.CodeID+"|aria-label="+p.T("loop.code"), "", rows...))
+}
+
+// loopStrip returns the playground's commands for a phone's bottom bar.
+func (p *Page) loopStrip() []app.UI { return slices.Concat(p.panels().Buttons()...) }
+
+// loopLink leads from the playground of a single pipeline to that of the control loop.
+func (p *Page) loopLink() []app.UI {
+	if p.Head.Base != nil || p.Head.Exercise != nil {
+		return nil
+	}
+	return []app.UI{plain("a", "class=button|data-act=loop|href="+p.Link(player.Hash{Page: "play", Program: loopplay.Sample}), p.T("loop.play")+" ›")}
+}

@@ -1,0 +1,249 @@
+package player
+
+import (
+	"sort"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/loopplay"
+	"github.com/informerscope/informerscope/internal/loopview"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// This file connects the control loop diagram. While one of its pipelines is open, the playhead runs on
+// that pipeline's timeline, so the rest of the player needs no special cases.
+
+// loopState is what the player keeps for a control loop.
+type loopState struct {
+	panel   loopplay.Panel
+	key     loopKey // of panel
+	cause   int     // see loopview.View
+	causeAt uint64  // the event at which cause was chosen
+	whyOpen bool
+	editor  loopplay.Editor
+}
+
+// loopKey is everything that the diagram and its panels depend on.
+type loopKey struct {
+	line             *model.Timeline
+	step, part, last int
+	columns          int
+	selection        loopview.Selection
+	view             loopview.View
+}
+
+// hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
+func (p *Player) hasLoop() bool   { return p.Detailed() && p.Head.Line.Source().IsLoop() }
+func (p *Player) showsLoop() bool { return p.Detailed() && p.Head.Line.IsLoop() }
+
+func (h Hash) selection() loopview.Selection {
+	return loopview.Selection{Informer: h.Informer, Controller: h.Controller, Key: h.Token, Plan: h.View}
+}
+
+// followSelection puts the playhead on the timeline that the link selects.
+func (p *Player) followSelection() {
+	if !p.hasLoop() {
+		return
+	}
+	h := p.Head
+	if s := p.Hash.selection(); s != h.selection {
+		if kind, name, known := s.Unknown(h.Line.Source().Head().Recorder()); kind != "" {
+			p.Hash.Informer, p.Hash.Controller = "", ""
+			p.reportLink([]tell.Problem{{Key: "link.other", Name: kind, Value: short(name), Want: tell.OrDash(visible(middle(strings.Join(known, ", "), maxState)))}})
+		}
+		part := h.Part
+		h.selection = p.Hash.selection()
+		h.Seek(h.Step)
+		h.SeekPart(min(part, h.Parts))
+		p.stop()
+	}
+	if from := p.walked.from; from != nil && from.Recorder() != h.Now.Recorder() {
+		p.walked = walk{} // the step restarted the manager
+	}
+	if p.showsLoop() {
+		p.Hash.Zone = ""
+	}
+}
+
+func (p *Player) loopView() loopview.View {
+	v := loopview.View{Lang: p.Lang(), Layout: p.layoutFor(loopview.Plan)}
+	if p.loop.causeAt == p.Head.Now.Seq {
+		v.Cause = p.loop.cause
+	}
+	return v
+}
+
+func (p *Player) loopDiagram(step, part int) *loopview.Diagram {
+	m := p.Head.Line.Source().Loop(step, part)
+	return loopview.Build(m, p.Hash.selection().Apply(m, p.loopView()))
+}
+
+// Loop returns the control loop's diagram and panels, or nil if the page has none. The type is internal to
+// this module, and its API can change.
+func (p *Player) Loop() *loopplay.Panel {
+	if !p.hasLoop() {
+		return nil
+	}
+	h, panel := p.Head, &p.loop.panel
+	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), p.loopView()}
+	if !p.showsLoop() {
+		key.part = 0 // a pipeline numbers its own parts
+	}
+	if key != p.loop.key {
+		d := p.loopDiagram(key.step, key.part)
+		p.loop.key, *panel = key, loopplay.Panel{Diagram: d, Selection: key.selection, Plan: p.Plan()}
+		if r := d.Roster; !p.showsLoop() {
+			informer, controller, _ := r.Pair(p.Hash.Informer, p.Hash.Controller)
+			panel.Pipeline = visible(strings.Trim(r.Name(r.Informers, informer)+" → "+r.Name(r.Controllers, controller), " →"))
+		}
+		if h.World != nil {
+			panel.Code = loopplay.CodeAt(h.World.Loop().Program(), d, key.columns)
+		}
+		if h.Session != nil {
+			panel.Editor, panel.Commands = &p.loop.editor, p.loopCommands()
+		}
+	}
+	panel.WhyOpen = p.loop.whyOpen
+	return panel
+}
+
+// shownLoop returns the diagram on the stage, or nil if that is not the control loop.
+func (p *Player) shownLoop() *loopview.Diagram {
+	if !p.showsLoop() {
+		return nil
+	}
+	return p.Loop().Diagram
+}
+
+// loopMove animates the walk to d, or the walk back to it at twice the speed.
+func (p *Player) loopMove(d *loopview.Diagram) Move {
+	h, before, after := p.Head, d, d
+	switch what := p.walked.what; {
+	case what == "back":
+		after = p.loopDiagram(h.Step+1, 0)
+	case what == "unpart":
+		after = p.loopDiagram(h.Step, h.Part+1)
+	case h.Part > 1:
+		before = p.loopDiagram(h.Step, h.Part-1)
+	default:
+		before = p.loopDiagram(h.Step-1, 0)
+	}
+	moves := loopview.Moves(before, after)
+	length := scene.Total(moves)
+	start, speed, ms := 0.0, h.Speed, length/h.Speed
+	if before == d {
+		start, speed, ms = length, -2, length/2
+	}
+	return Move{What: p.walked.what, Ms: ms, W: d.W, H: d.H, Title: p.Spoken(),
+		Frame: func(ms float64) []draw.Shape { return scene.At(after.Shapes, moves, start+ms*speed) }}
+}
+
+func (p *Player) loopTimeline(width float64) []draw.Shape {
+	h := p.Head
+	p.scrub0 = h.Line.First()
+	steps := loopview.Steps{Current: h.Step - p.scrub0}
+	for n := p.scrub0; n <= h.Line.Last(); n++ {
+		steps.Ends = append(steps.Ends, h.Line.Source().Step(n).End)
+		steps.Questions = append(steps.Questions, h.Run != nil && h.Run.Steps[n].Gate != nil)
+	}
+	return p.Loop().Diagram.Timeline(steps, width, p.ScrubHeight())
+}
+
+// loopStill draws step n of a control loop with no selection.
+func (p *Player) loopStill(line *model.Timeline, n int, layout scene.Layout) Picture {
+	d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: p.Lang()})
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}
+}
+
+// LoopAction is a message from the panels of the control loop.
+type LoopAction struct {
+	Action loopplay.Action
+	Value  string
+}
+
+func (m LoopAction) do(p *Player) {
+	if !p.hasLoop() {
+		return
+	}
+	n, _ := strconv.Atoi(m.Value)
+	switch h := p.Head; m.Action {
+	case loopplay.Select:
+		p.selectInLoop(m.Value)
+	case loopplay.Explain:
+		p.explainKey(p.Hash.Controller, strings.TrimSpace(m.Value))
+	case loopplay.Controller:
+		p.Hash.Controller, p.Hash.Token = m.Value, ""
+	case loopplay.Cause:
+		p.loop.cause, p.loop.causeAt = n, h.Now.Seq
+	case loopplay.Seek:
+		p.mode().seek(sort.Search(h.Line.Last(), func(step int) bool { return h.Line.Source().Step(step).End >= uint64(n) }))
+	case loopplay.Close:
+		p.explainKey(p.Hash.Controller, "")
+		p.Hash.Informer, p.Hash.View = "", ""
+		h.SeekPart(0)
+		p.emit(Focus{ID: loopplay.WhyID, Stay: true})
+	case loopplay.Plan:
+		p.Hash.View = m.Value
+	case loopplay.ToggleWhy:
+		p.loop.whyOpen = !p.loop.whyOpen
+	default:
+		p.playLoop(m)
+	}
+}
+
+// explainKey selects a key, or none. The controller stays selected only if it makes a difference.
+func (p *Player) explainKey(controller, key string) {
+	if n := len(p.Loop().Diagram.Roster.Controllers); n < 2 || key == "" && n <= loopview.MaxControllers {
+		controller = ""
+	}
+	p.Hash.Controller, p.Hash.Token, p.loop.cause = controller, key, 0
+}
+
+// selectInLoop handles a click on the shapes with that ID.
+func (p *Player) selectInLoop(id string) {
+	d := p.Loop().Diagram
+	r := d.Roster
+	hit, ok := loopview.Target(id)
+	informer, controller := r.Name(r.Informers, hit.Component), r.Name(r.Controllers, hit.Component)
+	p.noCard()
+	switch {
+	case !ok, hit.Kind == "key" && hit.Key == p.Hash.Token && hit.Component == d.Why.Controller:
+		p.explainKey(p.Hash.Controller, "")
+	case hit.Kind == "key":
+		p.explainKey(controller, hit.Key)
+	default:
+		if p.Hash.Informer = informer; controller != "" {
+			p.Hash.Controller, p.Hash.View = controller, scene.Workqueue
+		}
+		p.Hash.Token, p.loop.whyOpen = "", false
+		p.Head.SeekPart(0)
+		p.emit(Focus{ID: loopplay.CloseID, Stay: true})
+	}
+}
+
+// pipelineState returns the state after the current step. For a control loop, that is the state of the
+// selected pipeline, or else of the first.
+func (p *Player) pipelineState() *state.State {
+	if h, s := p.Head, p.Hash.selection(); p.showsLoop() {
+		s.Plan = scene.All
+		return h.Line.Open(h.Step, s).At(h.Step)
+	}
+	return p.Head.Whole
+}
+
+// loopAfter draws the control loop at the end of an interleaving.
+func (p *Player) loopAfter(way []int) Picture {
+	w, err := p.Orders.X.After(way)
+	if err != nil {
+		return Picture{}
+	}
+	line := model.New(w.Recorder(), 0, nil)
+	line.CutSteps()
+	pic := p.loopStill(line, line.Last(), scene.Embed)
+	pic.Title = p.OrdersWay()
+	return pic
+}

@@ -1,0 +1,197 @@
+package player
+
+import (
+	"math/rand"
+	"net/url"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopplay"
+	"github.com/informerscope/informerscope/internal/loopview"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+func stageText(p *Player) string {
+	pic, _ := p.Picture()
+	return draw.Lines(pic.Shapes)
+}
+
+func loopCommand(line string) Msg { return LoopAction{loopplay.Command, line} }
+
+// checkLink fails unless the player's link opens the same diagram.
+func checkLink(t *testing.T, p *Player) {
+	t.Helper()
+	if again := opened(p.link()); again.Notice() != "" || stageText(again) != stageText(p) {
+		t.Errorf("%s opens another diagram (notice %q)", p.link(), again.Notice())
+	}
+}
+
+func TestLoopPlaygroundShowsDuplicatesUnderLag(t *testing.T) {
+	p := opened("#program=sample", loopCommand("run until idle"))
+	if !strings.Contains(stageText(p), "Pod × 2") {
+		t.Fatalf("the sample does not create two Pods: %s\n%s", p.Notice(), stageText(p))
+	}
+	follow(p, loopCommand("lag Pod 2s; kubectl patch Widget web spec.replicas=3; run until idle; kubectl patch Widget web labels.a=b; run until idle"))
+	if !strings.Contains(stageText(p), "Pod × 4") {
+		t.Errorf("a lagging watch does not cause a duplicate:\n%s", stageText(p))
+	}
+	checkLink(t, p)
+
+	fixed := strings.Replace(p.Loop().Editor.Text, "= List", "= APIReader.List", 1)
+	follow(p, LoopAction{loopplay.Type, fixed}, LoopAction{Action: loopplay.Apply})
+	if !strings.Contains(stageText(p), "Pod × 3") || p.Head.Step != 6 {
+		t.Errorf("the edited controller does not replay to three Pods at step 6:\n%s", stageText(p))
+	}
+	checkLink(t, p)
+
+	before, broken := stageText(p), strings.Replace(fixed, "Owns Pod", "Owns Pdo", 1)
+	follow(p, LoopAction{loopplay.Type, broken}, LoopAction{Action: loopplay.Apply})
+	for _, p := range []*Player{p, opened("#program=" + url.QueryEscape(broken))} {
+		if e := p.Loop().Editor; e.Err == nil || e.Text != broken {
+			t.Fatalf("the editor has error %v and text %q", e.Err, e.Text)
+		} else if line, text := loopplay.Locate(e.Err); line != 6 || !strings.Contains(text, "Pdo") {
+			t.Errorf("line %d: %s; want line 6", line, text)
+		}
+	}
+	if stageText(p) != before {
+		t.Error("an invalid controller replaced the session")
+	}
+	if follow(p, LoopAction{loopplay.Type, ""}, LoopAction{Action: loopplay.Apply}); p.Loop() == nil || p.Loop().Editor.Err == nil {
+		t.Error("an empty text is accepted")
+	}
+}
+
+func TestCodePaneFollowsTheReconciler(t *testing.T) {
+	p := opened("#program=sample")
+	for _, step := range [][2]string{{"read", "r.Get("}, {"read", "r.List("}, {"write", "r.Create("}, {"handled", "r.Create("}, {"write Widget", "r.Status().Update("}, {"return", "return"}} {
+		follow(p, loopCommand("run until "+step[0]))
+		code, line := p.Loop().Code, ""
+		for _, row := range code.Rows {
+			for _, span := range row.Spans {
+				if row.Line == code.Line {
+					line += strings.TrimSpace(span.Text)
+				}
+			}
+		}
+		if !strings.Contains(line, step[1]) {
+			t.Errorf("after %s the current line is %q, want %s", step[0], line, step[1])
+		}
+	}
+}
+
+func TestInformerOpensAsAPipeline(t *testing.T) {
+	p := opened("#program=sample", Started{}, loopCommand("run until idle"))
+	follow(p, Click{Hit: loopview.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Informers[1]}.ID()})
+	if p.Plan() != scene.All || p.Hash.Informer != "Pod" || len(p.Shown().Store.Items) != 2 {
+		t.Fatalf("%s shows the store %s", p.link(), p.Shown().View("S", 0, 0))
+	}
+	checkLink(t, p)
+	for _, step := range []struct {
+		do   Msg
+		pods int
+	}{{loopCommand("restart"), 0}, {loopCommand("run until idle"), 2}, {Back{}, 0}, {Back{}, 2}} {
+		if follow(p, step.do); len(p.Shown().Store.Items) != step.pods {
+			t.Errorf("step %d: the store is %s, want %d Pods", p.Head.Step, p.Shown().View("S", 0, 0), step.pods)
+		}
+	}
+	if follow(p, Escape{}); p.Plan() != loopview.Plan || p.Head.Step != 1 {
+		t.Errorf("Escape leads to %s", p.link())
+	}
+	if p := opened("#program=sample&informer=Pdo"); !strings.Contains(p.Notice(), "Widget, Pod") {
+		t.Errorf("an unknown informer gets the notice %q", p.Notice())
+	}
+}
+
+func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
+	rec := trace.New(0)
+	for _, name := range []string{"a", "b", "c"} {
+		queue := rec.AddPart(name, "queue")
+		queue.Begin()
+		queue.Bits(trace.QueueAdd, rec.Intern("x"), 0, trace.Queued|trace.Dirty)
+		queue.Begin()
+		queue.Bits(trace.QueueGet, rec.Intern("x"), trace.Queued|trace.Dirty, trace.Processing)
+		if name != "a" {
+			queue.Begin()
+			queue.Bits(trace.QueueDone, rec.Intern("x"), trace.Processing, 0)
+		}
+	}
+	var file strings.Builder
+	if err := rec.WriteJSON(&file); err != nil {
+		t.Fatal(err)
+	}
+	p := opened("#p=play")
+	read(t, p, "queues.jsonl", file.String())
+	if follow(p, End{Last: true}); p.Loop() == nil || p.Head.Step != 8 {
+		t.Fatalf("%s (%s) is not the control loop with a step per call", p.link(), p.Notice())
+	}
+	if pic, _ := p.Picture(); len(Spots(pic.Shapes)) != 1 {
+		t.Errorf("want only a's key:\n%s", stageText(p))
+	}
+	for name, want := range map[string]uint8{"a": trace.Processing, "b": 0} {
+		if follow(p, LoopAction{loopplay.Controller, name}, LoopAction{loopplay.Plan, scene.Workqueue}); p.Shown().Keys[0].Bits != want {
+			t.Errorf("x has the bits %d in queue %s, want %d", p.Shown().Keys[0].Bits, name, want)
+		}
+	}
+}
+
+func TestFixTheControllerExercises(t *testing.T) {
+	for _, x := range scenarios.Exercises() {
+		if x.Program() == nil {
+			continue
+		}
+		p := opened("#ex="+x.ID, LoopAction{Action: loopplay.Apply})
+		if p.Practice.Reached || p.Head.Step != p.Head.BaseRun.Failures[0].Step {
+			t.Errorf("%s: the starter does not stop at its first failure", x.ID)
+		}
+		if follow(p, Solve{}); !p.Practice.Reached || p.Progress().Exercises[x.ID] {
+			t.Errorf("%s: showing the solution must pass without counting as progress", x.ID)
+		}
+		if follow(p, Anew{}); p.Practice.Reached || p.Loop().Editor.Text != x.Starter() {
+			t.Errorf("%s: starting over keeps the solution", x.ID)
+		}
+		if follow(p, LoopAction{loopplay.Type, x.Fixed()}, LoopAction{Action: loopplay.Apply}); !p.Progress().Exercises[x.ID] {
+			t.Errorf("%s: the fix does not complete the exercise", x.ID)
+		}
+		checkLink(t, p)
+	}
+}
+
+// Whatever a user presses, the stage shows a diagram and a caption, and every animation can be drawn.
+func TestLoopSurvivesRandomInput(t *testing.T) {
+	source, err := os.ReadFile("../../internal/loopview/testdata/trip.iq")
+	if err != nil {
+		t.Fatal(err)
+	}
+	messages := []Msg{Next{}, Next{}, Next{}, Next{}, Back{}, OnPart{}, BackPart{}, Seek{15}, End{}, Arrived{}, Escape{}, Undo{}, Redo{}, Branch{0}, Tree{},
+		Explain{"fifo"}, Pick{"web"}, Hover{"key:1:web"}, Click{Hit: "key:1:web"}, Click{Hit: "open:1:"}, Click{Hit: "open:3:"}, Click{}, Take{What: "svg"},
+		LoopAction{loopplay.Cause, "1"}, LoopAction{loopplay.Seek, "90"}, LoopAction{loopplay.Plan, scene.Store}, LoopAction{Action: loopplay.Close},
+		loopCommand("restart"), loopCommand("kubectl delete Widget web"), loopCommand("Add a"), loopCommand("?"), Language{To: "zh"},
+		Resized{W: 390, H: 844, BoxW: 374, BoxH: 448}, Resized{W: 1280, H: 800, BoxW: 880, BoxH: 496}}
+	for seed := range int64(8) {
+		random := rand.New(rand.NewSource(seed))
+		p := opened([]string{"#program=sample", "#p=edit", "#p=home", "#p=home"}[seed%4], Started{})
+		if seed%4 > 0 {
+			read(t, p, "trip.iq", string(source))
+		}
+		if seed%4 == 3 {
+			follow(p, WhatIf{})
+		}
+		for range 150 {
+			m := messages[random.Intn(len(messages))]
+			for _, e := range p.Update(noon, m) {
+				if move, ok := e.(Move); ok && len(move.Frame(move.Ms/2)) == 0 {
+					t.Fatalf("seed %d: %#v animates nothing", seed, m)
+				}
+			}
+			pic, _ := p.Picture()
+			timeline, _ := p.Scrubber(600)
+			if _, _, caption := p.Headline(); len(pic.Shapes) == 0 || caption == "" || strings.Contains(caption, "{") || len(timeline) == 0 && !p.mini() {
+				t.Fatalf("seed %d: after %#v, %s has %d shapes and the caption %q", seed, m, p.link(), len(pic.Shapes), caption)
+			}
+		}
+	}
+}
