@@ -239,6 +239,15 @@
     return film(job);
   };
 
+  // The recording viewer's scripts and styles load on first use. single.html includes them.
+  let viewer = single ? Promise.resolve() : null;
+  times.viewer = () => (viewer ??= Promise.all([
+    ...["viewer-dom.js", "viewer-source.js"].map((name) => import(new URL(WEB + name, document.baseURI))),
+    new Promise((onload, onerror) => {
+      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: WEB + "viewer.css", onload, onerror }));
+    }),
+  ]));
+
   // What is said before the program speaks; the program's own words stand in web/locales.
   const republish = zh ? "如果你是本站的维护者，请重新上传 informerscope site 生成的整个目录。" :
     "If you run this site, upload the whole folder that \"informerscope site\" writes.";

@@ -85,5 +85,5 @@ func (s *site) cachedWithApp(name string) bool {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
 	ext := path.Ext(name)
-	return strings.HasPrefix(name, v1) && !packed(name) && ext != ".txt" && ext != ".ts" && ext != ".wasm"
+	return strings.HasPrefix(name, v1) && !packed(name) && ext != ".txt" && ext != ".ts" && ext != ".wasm" && ext != ".rec"
 }

@@ -12,12 +12,15 @@ import (
 // carried are the files that the program asks for while it runs; what only makes the first moment shorter is
 // left out.
 func carried(web fs.FS) ([]string, error) {
-	notes, err := fs.Glob(web, "dist/stills/notes.*.json")
-	if err != nil {
-		return nil, err
+	all := []string{"dist/app.wasm"}
+	for _, pattern := range []string{"dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec"} {
+		names, err := fs.Glob(web, pattern)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, names...)
 	}
-	fonts, err := fs.Glob(web, "fonts/*.woff2")
-	return append(append([]string{"dist/app.wasm"}, notes...), fonts...), err
+	return all, nil
 }
 
 var (
@@ -26,6 +29,12 @@ var (
 	otherLink  = regexp.MustCompile(`<link rel="(?:preload|icon)"[^>]*>\n?`)
 	fontURL    = regexp.MustCompile(`url\((fonts/[^)]+)\)`)
 )
+
+// viewerLinks are the files that boot.js otherwise loads when the recording viewer opens.
+const viewerLinks = `<link rel="stylesheet" href="web/viewer.css">
+<script src="web/viewer-dom.js"></script>
+<script src="web/viewer-source.js"></script>
+`
 
 // single writes the page with everything in it: one file, to be opened from a disk.
 func (s *site) single() error {
@@ -38,6 +47,7 @@ func (s *site) single() error {
 		return data
 	}
 	page := otherLink.ReplaceAllString(string(s.Index), "")
+	page = strings.Replace(page, "</head>", viewerLinks+"</head>", 1)
 	page = sheetLink.ReplaceAllStringFunc(page, func(link string) string {
 		css := string(read(sheetLink.FindStringSubmatch(link)[1]))
 		css = fontURL.ReplaceAllStringFunc(css, func(u string) string {

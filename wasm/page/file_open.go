@@ -12,8 +12,8 @@ import (
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
 
-// choose tells of a File of the browser.
-func (p *Page) choose(file app.Value) {
+// chooseForPlayer passes a File of the browser to the player.
+func (p *Page) chooseForPlayer(file app.Value) {
 	p.chosen = file
 	p.say(player.FileChosen{Name: file.Get("name").String(), Size: file.Get("size").Int()})
 }
@@ -39,6 +39,10 @@ func readBlob(blob app.Value, done func(data string), failed func(app.Value)) {
 }
 
 func (p *Page) read(n int, name, text, prose string) {
+	if isRecording(text) {
+		p.openRecordingBytes(name, text)
+		return
+	}
 	told := 0
 	f, err := player.ReadFile(name, text, func(text string) io.Reader {
 		return &unhurried{text: text, every: breath, pause: func(percent int) {
@@ -49,6 +53,10 @@ func (p *Page) read(n int, name, text, prose string) {
 			time.Sleep(time.Millisecond) // the browser's turn
 		}}
 	})
+	if f != nil && f.HasComponents() {
+		p.openRecordingBytes(name, text)
+		return
+	}
 	if f != nil {
 		f.Prose = prose
 	}
@@ -171,7 +179,9 @@ func (p *Page) dropping() {
 			return
 		}
 		e.PreventDefault()
-		if list := e.Get("dataTransfer").Get("files"); list.Get("length").Int() > 0 {
+		if entries := droppedRecording(e.Get("dataTransfer")); entries != nil {
+			p.openRecording(entries)
+		} else if list := e.Get("dataTransfer").Get("files"); list.Get("length").Int() > 0 {
 			p.choose(list.Index(0))
 		}
 	})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/search"
+	viewerlink "github.com/informerscope/informerscope/internal/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
@@ -13,6 +14,12 @@ import (
 
 // shelf is what the pages without a stage show.
 func (p *Page) shelf() []app.UI {
+	if p.Hash.Page == viewerlink.Page {
+		return p.viewerPage()
+	}
+	if p.viewer.model != nil {
+		p.viewer.model.Hidden = true
+	}
 	switch p.Hash.Page {
 	case "home":
 		return p.home()
@@ -36,6 +43,8 @@ func shelfClass(page string) string {
 	switch page {
 	case "course", "gallery", "language", "teach", "quiz", "result":
 		return "home " + page
+	case viewerlink.Page:
+		return "viewer"
 	}
 	return "home"
 }
@@ -64,7 +73,8 @@ func (p *Page) home() []app.UI {
 			app.H1().Text(p.T("front.title")),
 			app.P().Class("lead").Text(p.T("front.lead")),
 			app.P().Class("sub").Text(p.T("front.sub", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)),
-			app.Div().Class("starts").Body(start("go", "front.basics", all[0]), start("go second", "front.runtime", search.RuntimePath()[0])),
+			app.Div().Class("starts").Body(start("go", "front.basics", all[0]), start("go second", "front.runtime", search.RuntimePath()[0]),
+				plain("a", "class=go second|data-to=sample|href="+p.viewerLink(viewerlink.Link{Source: viewerlink.Sample}), "", plain("span", "", p.T("viewer.home.sample")), icon("step"))),
 		),
 		app.Div().Class("hero").ID("hero").Aria("hidden", true),
 		app.Div().Class("cols").Body(
@@ -81,6 +91,7 @@ func (p *Page) home() []app.UI {
 				app.H2().Text(p.T("home.own")),
 				link("play", "page.playground", "home.playground"),
 				link("live", "page.live", "home.live"),
+				link(viewerlink.Page, "viewer.title", "viewer.home"),
 			),
 			app.Div().Class("own").Body(
 				app.H2().Text(p.T("front.files")),

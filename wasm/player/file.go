@@ -71,6 +71,10 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 // trace reports whether the file is a trace or was converted to one.
 func (f *File) trace() bool { return f.rec != nil }
 
+// HasComponents reports whether the file is a trace of several queues or informers. The web app opens
+// such a trace in the recording viewer.
+func (f *File) HasComponents() bool { return f.trace() && len(f.rec.Components()) > 1 }
+
 // maxWarnings limits the scenario warnings shown when a file is opened.
 const maxWarnings = 3
 

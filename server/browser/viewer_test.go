@@ -1,0 +1,92 @@
+//go:build browser
+
+package browser
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+	"github.com/informerscope/informerscope/internal/viewserver"
+)
+
+func syntheticRecording(t *testing.T, events int) []byte {
+	t.Helper()
+	var data bytes.Buffer
+	if err := synthetic.Write(&data, events); err != nil {
+		t.Fatal(err)
+	}
+	return data.Bytes()
+}
+
+// dropFile is a JavaScript function that drops a blob on the page.
+const dropFile = `((blob, name) => { const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([blob], name));
+	return document.body.dispatchEvent(new DragEvent('drop', {dataTransfer, bubbles: true, cancelable: true})) })`
+
+func (p *Page) waitForText(selector, text string) {
+	p.T.Helper()
+	p.Wait(fmt.Sprintf(`document.querySelector(%q).textContent.includes(%q)`, selector, text))
+}
+
+func TestViewerOpensADroppedRecording(t *testing.T) {
+	t.Parallel()
+	site := Serve(t)
+	url := site.File("/rec", http.StatusOK, "text/plain", string(syntheticRecording(t, 20000)))
+	p := Open(t, site.URL+"/", Options{Before: axeSource(t)})
+	p.Wait("informerscope.running > 0")
+	Eval[bool](p, `fetch(`+strconv.Quote(url)+`).then(r => new Response(r.body.pipeThrough(new CompressionStream('gzip'))).blob()).then(b => `+dropFile+`(b, 'bug.jsonl.gz'))`)
+	p.waitForText(".v-root h1", synthetic.HotKey)
+	p.waitForText(".where", "no events dropped")
+	if found := p.violations(); len(found) > 0 {
+		t.Errorf("axe: %q", found)
+	}
+	const title = `document.querySelector('#v-why-title').textContent`
+	first := strconv.Quote(Eval[string](p, title))
+	p.Click("follow")
+	p.Wait(title + ` !== ` + first + ` && location.hash.includes('reconcile=')`)
+	Eval[bool](p, `(history.back(), true)`)
+	p.Wait(title + ` === ` + first + ` && !location.hash.includes('reconcile=')`)
+	p.Key(kb.ArrowLeft)
+	p.Wait(title + ` !== ` + first)
+	p.Click("moment")
+	p.Wait(`document.querySelector('.v-diagram svg text') && location.hash.includes('tab=loop')`)
+	p.Click("lang")
+	p.waitForText(".v-tab[aria-pressed=true]", "控制循环")
+}
+
+func TestViewerFollowsAGrowingRecording(t *testing.T) {
+	t.Parallel()
+	dir, data := t.TempDir(), syntheticRecording(t, 20000)
+	server, err := viewserver.Start(viewserver.Config{Path: dir, Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web"))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	p := Open(t, server.URL, Options{Width: 390, Height: 844})
+	p.waitForText(".v-root h1", "Waiting for your controller")
+	segment, err := os.Create(filepath.Join(dir, "000001.jsonl"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer segment.Close()
+	segment.Truncate(int64(2 * len(data)))
+	segment.Write(data[:len(data)/2])
+	p.waitForText(".where", "· live ·")
+	const counts = `document.querySelector('.v-controllers').textContent`
+	p.Wait(counts)
+	half := strconv.Quote(Eval[string](p, counts))
+	segment.Write(data[len(data)/2:])
+	p.Wait(counts + ` !== ` + half + ` && document.documentElement.scrollWidth === innerWidth`)
+	server.Close()
+	p.waitForText(".where", "· recording ·")
+	p.waitForText(".v-root h1", synthetic.HotKey)
+	rests(p, "the viewer")
+}

@@ -1,0 +1,171 @@
+// Shows the element tree that the recording viewer (internal/viewer) computes, and turns input into
+// its messages. Nothing is parsed as markup, so text from a recording stays text.
+(() => {
+  "use strict";
+
+  /**
+   * An element: its name, its attributes, and its text and child elements.
+   * @typedef {[string, Record<string, string>, (string | Tree)[]]} Tree
+   */
+  /**
+   * @typedef {object} Host
+   * @property {(action: string, value?: string, x?: number, y?: number) => boolean} send Reports whether the message was used.
+   * @property {() => string} view Returns a Tree as JSON.
+   * @property {(files: File[]) => void} open
+   */
+
+  const SVG = "http://www.w3.org/2000/svg";
+  // How far a pointer moves before a click becomes a drag, in pixels.
+  const DRAG_THRESHOLD = 4;
+
+  /**
+   * Changes the children of parent to match. Elements are reused, so focus and scroll positions stay.
+   * @param {Element} parent
+   * @param {(string | Tree)[]} children
+   */
+  function patch(parent, children) {
+    let old = parent.firstChild;
+    for (const child of children) {
+      const node = typeof child === "string" ? patchText(old, child) : patchElement(old, child, parent.namespaceURI);
+      if (!old) parent.append(node);
+      else if (old !== node) old.replaceWith(node);
+      old = node.nextSibling;
+    }
+    while (parent.childNodes.length > children.length) parent.lastChild?.remove();
+  }
+
+  /**
+   * @param {ChildNode | null} old
+   * @param {string} text
+   */
+  const patchText = (old, text) => (old instanceof Text && old.data === text ? old : new Text(text));
+
+  /**
+   * @param {ChildNode | null} old
+   * @param {Tree} tree
+   * @param {string | null} namespace
+   */
+  function patchElement(old, [name, attributes, children], namespace) {
+    const el = old instanceof Element && old.localName === name ? old : document.createElementNS(name === "svg" ? SVG : namespace, name);
+    for (const key of el.getAttributeNames()) {
+      if (!(key in attributes) && key !== "open") el.removeAttribute(key); // The user opens <details>.
+    }
+    for (const [key, value] of Object.entries(attributes)) {
+      if (el.getAttribute(key) !== value) el.setAttribute(key, value);
+    }
+    patch(el, children);
+    const value = attributes["data-shows"];
+    if (value !== undefined && "value" in el && el.value !== value) el.value = value;
+    return el;
+  }
+
+  /**
+   * @param {Event} event
+   * @param {string} selector
+   * @returns {HTMLElement | null}
+   */
+  const closest = (event, selector) => (event.target instanceof Element ? event.target.closest(selector) : null);
+
+  /**
+   * Returns the position of a pointer in a box, from 0 to 1 on each axis.
+   * @param {MouseEvent} event
+   * @param {DOMRect} box
+   */
+  const position = (event, box) => [(event.clientX - box.left) / box.width, (event.clientY - box.top) / box.height];
+
+  /**
+   * Sends clicks, drags and the wheel.
+   * @param {HTMLElement} root
+   * @param {Host} host
+   */
+  function listenToPointer(root, host) {
+    /** @type {{ action: string, box: DOMRect, start: number, moved: boolean } | null} */
+    let drag = null;
+    root.addEventListener("click", (event) => {
+      const el = closest(event, "[data-act]");
+      if (el && el.ariaDisabled !== "true") host.send(el.dataset.act ?? "", el.dataset.value, ...position(event, el.getBoundingClientRect()));
+    });
+    root.addEventListener("pointerdown", (event) => {
+      const el = closest(event, "[data-drag]");
+      if (!el || event.button !== 0) return;
+      const box = el.getBoundingClientRect();
+      drag = { action: el.dataset.drag ?? "", box, start: position(event, box)[0], moved: false };
+    });
+    root.addEventListener("pointermove", (event) => {
+      if (!event.buttons) drag = null; // The button was released outside the viewer.
+      if (!drag) return;
+      const [x] = position(event, drag.box);
+      if (!drag.moved) {
+        if (Math.abs(x - drag.start) * drag.box.width < DRAG_THRESHOLD) return;
+        drag.moved = true;
+        root.setPointerCapture(event.pointerId); // This also keeps the click from reaching the chart.
+      }
+      host.send(drag.action, "", drag.start, x);
+      if (drag.action === "pan") drag.start = x;
+    });
+    for (const name of ["pointerup", "pointercancel"]) root.addEventListener(name, () => { drag = null; });
+    root.addEventListener("wheel", (event) => {
+      const box = closest(event, "[data-drag=pan]")?.getBoundingClientRect();
+      if (!box) return;
+      const sideways = event.shiftKey ? event.deltaX || event.deltaY : event.deltaX;
+      if (event.ctrlKey || event.metaKey) host.send("zoom", "", position(event, box)[0], 2 ** Math.max(-1, Math.min(1, event.deltaY / 100)));
+      else if (Math.abs(sideways) >= Math.abs(event.deltaY)) host.send("pan", "", sideways / box.width, 0);
+      else return;
+      event.preventDefault();
+    }, { passive: false });
+  }
+
+  /**
+   * Sends keys and the values of form fields.
+   * @param {HTMLElement} root
+   * @param {Host} host
+   */
+  function listenToKeyboard(root, host) {
+    root.addEventListener("input", (event) => {
+      const field = /** @type {HTMLInputElement} */ (event.target);
+      if (field.dataset.input) {
+        host.send(field.dataset.input, field.value);
+      } else if (field.files?.length) {
+        host.open([...field.files]);
+        field.value = "";
+      }
+    });
+    root.addEventListener("keydown", (event) => {
+      if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select, pre")) return;
+      const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key;
+      if (closest(event, "input")) {
+        if (key === "Enter" && closest(event, "[type=search]")) host.send("first-match");
+      } else if ((closest(event, "[data-keys]") || !/Arrow(Up|Down)/.test(key)) && host.send("press", key)) {
+        event.preventDefault();
+      }
+    });
+  }
+
+  Object.assign(window, {
+    /**
+     * Shows the viewer in root. It returns a function that redraws the viewer in the next frame.
+     * @param {HTMLElement} root
+     * @param {Host} host
+     */
+    informerscopeViewer(root, host) {
+      let frame = 0, size = "";
+      const measure = () => {
+        const width = root.querySelector("[data-keys]")?.clientWidth, now = width + "x" + innerHeight;
+        if (!width || now === size) return false;
+        size = now;
+        return host.send("resize", "", width, innerHeight);
+      };
+      const draw = () => {
+        const focused = root.contains(document.activeElement);
+        patch(root, [JSON.parse(host.view())]);
+        if (measure()) patch(root, [JSON.parse(host.view())]);
+        if (focused && !root.contains(document.activeElement)) /** @type {HTMLElement | null} */ (root.querySelector("[data-keys]"))?.focus({ preventScroll: true });
+        frame = 0;
+      };
+      new ResizeObserver(measure).observe(root);
+      listenToPointer(root, host);
+      listenToKeyboard(root, host);
+      return () => { frame ||= requestAnimationFrame(draw); };
+    },
+  });
+})();
