@@ -39,10 +39,8 @@ const (
 
 const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/guides/viewer.md"
 
-//go:noinline
 func (v *view) t(key string, args ...string) string { return text.In(v.Lang, "viewer."+key, args...) }
 
-//go:noinline
 func (v *view) count(key string, n int) string { return v.t(key, "n", draw.Number(n)) }
 
 // name makes text from the recording short, and its invisible characters visible.
@@ -52,8 +50,6 @@ func name(s string) string { return text.Isolated(tell.Middle(s, maxName)) }
 func clock(ns int64) string { return strconv.FormatFloat(float64(ns)/1e9, 'f', 6, 64) + " s" }
 
 // button adds a button that sends a message with a number.
-//
-//go:noinline
 func button(in *dom.Node, class, label, action string, value int) *dom.Node {
 	return in.Add("button."+class, label).Set("data-act", action).Set("data-value", strconv.Itoa(value))
 }

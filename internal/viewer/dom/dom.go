@@ -15,10 +15,6 @@ type Node struct {
 }
 
 // New returns an element. spec is its name, optionally followed by a dot and its classes.
-//
-// The builders are not inlined, because they have many callers in the WebAssembly binary.
-//
-//go:noinline
 func New(spec string) *Node {
 	name, class, ok := strings.Cut(spec, ".")
 	n := &Node{Name: name}
@@ -29,8 +25,6 @@ func New(spec string) *Node {
 }
 
 // Add appends a new element with some text, and returns that element.
-//
-//go:noinline
 func (n *Node) Add(spec, text string) *Node {
 	child := New(spec)
 	child.Text = text
@@ -39,16 +33,12 @@ func (n *Node) Add(spec, text string) *Node {
 }
 
 // Set adds an attribute and returns n.
-//
-//go:noinline
 func (n *Node) Set(name, value string) *Node {
 	n.Attrs = append(n.Attrs, name, value)
 	return n
 }
 
 // Flag adds an attribute with the value "true" or "false" and returns n.
-//
-//go:noinline
 func (n *Node) Flag(name string, on bool) *Node {
 	if on {
 		return n.Set(name, "true")

@@ -51,7 +51,6 @@ func (c *Chart) svg(in *dom.Node, height float64) *dom.Node {
 	return in.Add("svg", "").Set("width", px(c.Width)).Set("height", px(height)).Flag("aria-hidden", true)
 }
 
-//go:noinline
 func label(in *dom.Node, class string, x, y float64, text string) {
 	in.Add("text."+class, text).Set("x", px(x)).Set("y", px(y))
 }
@@ -62,7 +61,6 @@ type layer struct {
 	right float64 // of the last bar
 }
 
-//go:noinline
 func (l *layer) to(command byte, x, y float64) *layer {
 	l.d = strconv.AppendInt(append(l.d, command), int64(math.Round(x)), 10)
 	l.d = strconv.AppendInt(append(l.d, ' '), int64(math.Round(y)), 10)
@@ -98,7 +96,6 @@ func (l *layer) arrow(x0, y0, x1, y1 float64) {
 	l.to('M', x1-dx-dy*.6, y1-dy+dx*.6).to('L', x1, y1).to('L', x1-dx+dy*.6, y1-dy-dx*.6)
 }
 
-//go:noinline
 func (l *layer) draw(in *dom.Node, class string) {
 	if len(l.d) > 0 {
 		in.Add("path."+class, "").Set("d", string(l.d))
