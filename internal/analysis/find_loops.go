@@ -8,7 +8,8 @@ import (
 
 const (
 	minLoop        = 10  // self-triggered reconciles in one chain
-	minSettledLoop = 50  // the same for a warning about a chain that ended by itself
+	minSettledLoop = 20  // the same for a warning about a chain that ended by itself
+	minVariedLoop  = 50  // the same if it spans several keys, like a rollout, or changes different fields
 	maxLoopHops    = 4   // other keys that a loop can pass through
 	loopSample     = 200 // reconciles whose changed fields are compared
 	maxPaths       = 10
@@ -122,7 +123,7 @@ func (a *Analysis) loopFields(end ReconcileID, laps []lap) (fields []loopField, 
 func (f *findings) hotLoop(end ReconcileID, laps []lap) {
 	fields, sampled, growth := f.loopFields(end, laps)
 	count := int(laps[end].count)
-	if len(fields) == 0 || fields[0].count*4 < sampled && count < minSettledLoop { // each step changes something else
+	if len(fields) == 0 || fields[0].count*4 < sampled && count < minVariedLoop { // each step changes something else
 		return
 	}
 	top := fields[0]
@@ -143,7 +144,7 @@ func (f *findings) hotLoop(end ReconcileID, laps []lap) {
 	switch writer := f.Reconciles[link.From].Key; {
 	case top.reordered:
 		n.Variant = "order"
-	case (count < minSettledLoop || progress) && f.settled(end, n.Duration/int64(count)):
+	case (count < minSettledLoop || count < minVariedLoop && writer != key || progress) && f.settled(end, n.Duration/int64(count)):
 		n.Variant, n.Severity = "settled", Note
 	case writer != key:
 		n.Variant, n.Other, n.Lesson = "mutual", writer, "controller-fight"

@@ -91,6 +91,10 @@ func (n *Anonymiser) replace(role, s string) string {
 		if strings.HasPrefix(s, "[") && strings.HasSuffix(s, "]") {
 			return "[" + n.pseudonym(s) + "]"
 		}
+	case "mapper", "predicate":
+		if name, argument, ok := strings.Cut(s, "("); ok && n.allowed[role][name] {
+			return name + "(" + n.replace("kind", strings.TrimSuffix(argument, ")")) + ")"
+		}
 	case "posting":
 		index, value, _ := strings.Cut(s, "=")
 		return n.pseudonym(index) + "=" + n.pseudonym(value)

@@ -29,7 +29,7 @@ func plant[T any](text func() string) (value T) {
 }
 
 func TestPlantedMarkerNeverSurvives(t *testing.T) {
-	affixes := []string{"", "", "[", "]", "/", "-", "=", ".", "\n", "12", "W1", "v1.2.3", "status", "pods", "k8s.io/client-go/", "/typed/", "context canceled", "[type="}
+	affixes := []string{"", "", "[", "]", "/", "-", "=", ".", "\n", "12", "W1", "v1.2.3", "status", "pods", "k8s.io/client-go/", "/typed/", "context canceled", "[type=", "Or(", ")"}
 	for seed := range uint64(100) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		text := func() string { return affixes[random.IntN(len(affixes))] + marker + affixes[random.IntN(len(affixes))] }

@@ -42,7 +42,10 @@ func (x *Explainer) say(key string, args ...string) string {
 
 func (x *Explainer) count(key string, n int) string { return x.say(key, "n", Count(n)) }
 
-func (x *Explainer) text(id trace.ID) string { return Safe(x.a.Rec.Text(id)) }
+// text marks line breaks, which are common in joined errors.
+func (x *Explainer) text(id trace.ID) string {
+	return Safe(strings.ReplaceAll(x.a.Rec.Text(id), "\n", " ¶ "))
+}
 
 func (x *Explainer) site(id trace.ID) string { return Safe(x.a.Site(id)) }
 
