@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -141,7 +142,11 @@ func (f *findings) hotLoop(end ReconcileID, laps []lap) {
 	}
 	change := &f.Changes[link.Change]
 	progress := max(growth, -growth)*2 >= sampled
-	switch writer := f.Reconciles[link.From].Key; {
+	writer := f.Reconciles[link.From].Key
+	if writer == key { // in a fight, the writes of both sides trigger both
+		writer = cmp.Or(f.Reconciles[cmp.Or(laps[n.Reconcile].upstream, laps[link.From].upstream)].Key, key)
+	}
+	switch {
 	case top.reordered:
 		n.Variant = "order"
 	case (count < minSettledLoop || count < minVariedLoop && writer != key || progress) && f.settled(end, n.Duration/int64(count)):

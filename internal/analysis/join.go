@@ -142,6 +142,23 @@ func (a *Analysis) LeftSelector(id ChangeID) bool {
 	return v.write != 0 && a.Writes[v.write].Verb != trace.VerbDelete
 }
 
+// EnteredSelector reports whether an addition to the cache is known to be an update of an existing object.
+func (a *Analysis) EnteredSelector(id ChangeID) bool {
+	c := &a.Changes[id]
+	i, _ := a.objects[c.object].search(c.RV)
+	return c.Type == Added && i > 0 && a.Rec.Components()[c.Informer].Selector != ""
+}
+
+// Actor returns who made a change on a simulated API server, such as "kubectl" or "gc". The result is
+// false if the trace does not show the server.
+func (a *Analysis) Actor(id ChangeID) (name string, simulated bool) {
+	c := &a.Changes[id]
+	if e := a.event(a.version(c.object, c.RV).seen); e.Op == trace.ServerPut || e.Op == trace.ServerDel {
+		return a.Rec.ActorName(e.Actor), true
+	}
+	return "", false
+}
+
 // Effect returns what a write did.
 func (a *Analysis) Effect(id WriteID) (Effect, Confidence) {
 	w := &a.Writes[id]

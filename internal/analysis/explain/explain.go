@@ -52,7 +52,11 @@ func (x *Explainer) site(id trace.ID) string { return Safe(x.a.Site(id)) }
 func (x *Explainer) key(k analysis.KeyID) string { return Safe(x.a.KeyName(k)) }
 
 func (x *Explainer) controller(k analysis.KeyID) string {
-	return Safe(x.a.Controllers[x.a.Keys[k].Controller].Name)
+	c := &x.a.Controllers[x.a.Keys[k].Controller]
+	if x.a.Rec.Process.Start == "" { // a simulation repeats a name only after a restart
+		return Safe(cmp.Or(x.a.Rec.Components()[c.Component].Name, c.Name))
+	}
+	return Safe(c.Name)
 }
 
 // kind names the objects of an informer or a resource.

@@ -84,6 +84,9 @@ func (x *Explainer) evidence(f *analysis.Finding) (lines []string) {
 	} else {
 		add("error", x.text(f.Error))
 	}
+	if f.Kind == analysis.HotLoop && f.Duration > 0 {
+		add("duration", Duration(f.Duration))
+	}
 	if f.Kind == analysis.Saturated {
 		add("workers", Count(x.a.Controllers[f.Controller].Workers))
 	}

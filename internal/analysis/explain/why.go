@@ -207,6 +207,8 @@ func (x *Explainer) delivery(call *analysis.Call) (key, detail string) {
 		key = "selector"
 	case c.Relist:
 		key, detail = "relist", Join(detail, x.say("watch.skipped"))
+	case x.a.EnteredSelector(call.Change):
+		key = "entered"
 	case c.Type != analysis.Updated || before == 0:
 	case now == before:
 		detail = Join(detail, x.say("generation.same", "now", number(now)))
@@ -230,13 +232,16 @@ func (x *Explainer) Writer(id analysis.ChangeID, k analysis.KeyID) Step {
 	case confidence == analysis.Unknown:
 		who = x.say("who.unknown")
 	default:
-		who = x.say("who.client")
+		actor, simulated := x.a.Actor(id)
+		if who = x.say("who.client"); actor == "kubectl" || actor == "gc" {
+			who = x.say("who." + actor)
+		}
 		if manager := x.a.Manager(id); manager != "" {
 			step.Detail = Join(step.Detail, x.say("manager", "name", Safe(manager)))
 		}
-		if x.a.LeftSelector(id) {
+		if x.a.LeftSelector(id) || x.a.EnteredSelector(id) {
 			verb = "updated"
-		} else if c.Type != analysis.Updated && x.a.Rec.Components()[c.Informer].Selector != "" {
+		} else if !simulated && c.Type != analysis.Updated && x.a.Rec.Components()[c.Informer].Selector != "" {
 			verb += ".selector"
 		}
 	}
