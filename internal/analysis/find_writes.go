@@ -74,6 +74,8 @@ func (a *Analysis) tallyStale(id ReconcileID, t *staleTally) {
 			}
 		}
 	}
+	var unseen map[string]bool
+	var unseenBy ReadID
 	for _, write := range a.WritesOf(id) {
 		w := &a.Writes[write]
 		readUntil(w.Sent)
@@ -93,7 +95,10 @@ func (a *Analysis) tallyStale(id ReconcileID, t *staleTally) {
 			t.longest = max(t.longest, t.streak)
 			count(&t.conflict, read, write)
 		case w.effect == Changed && w.Verb == trace.VerbCreate && list != 0:
-			if prefix := a.randomPrefix(w); prefix != "" && prefix == a.randomPrefix(&a.Writes[a.Reads[list].Missed]) {
+			if unseen == nil || list != unseenBy {
+				unseen, unseenBy = a.unseenPrefixes(&a.Reads[list]), list
+			}
+			if unseen[a.randomPrefix(w)] {
 				count(&t.duplicate, list, write)
 				if w.flags&trace.WriteGenerateName == 0 {
 					t.duplicate.Confidence = Probable
@@ -102,6 +107,19 @@ func (a *Analysis) tallyStale(id ReconcileID, t *staleTally) {
 		}
 	}
 	readUntil(Latest)
+}
+
+// unseenPrefixes returns the prefixes of the randomly named children that a list lacks. One reconcile can
+// create several groups of children.
+func (a *Analysis) unseenPrefixes(list *Read) map[string]bool {
+	prefixes, last := map[string]bool{}, &a.Writes[list.Missed]
+	for id := a.Reconciles[last.Reconcile].write; id != 0; id = a.Writes[id].next {
+		if w := &a.Writes[id]; w.Verb == trace.VerbCreate && w.effect == Changed && w.Resource == last.Resource && w.RV > list.RV {
+			prefixes[a.randomPrefix(w)] = true
+		}
+	}
+	delete(prefixes, "")
+	return prefixes
 }
 
 // randomPrefix returns the fixed part of a created object's name if the rest is random, and otherwise "".
