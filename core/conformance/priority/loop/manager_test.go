@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 )
@@ -65,6 +66,12 @@ func newManager(p *script.Program, v *script.Variant, queue string, s *server, n
 		Client:         client.Options{Cache: reads},
 		Metrics:        metrics.Options{BindAddress: "0"},
 	}))
+	// A manager that shuts down by itself waits for its workers, so the gates must open.
+	check(m.Add(manager.RunnableFunc(func(ctx context.Context) error {
+		<-ctx.Done()
+		m.cancel()
+		return nil
+	})))
 	workers := 0
 	for _, spec := range v.Controllers {
 		c := m.addController(spec, cmp.Or(spec.Queue, queue))
