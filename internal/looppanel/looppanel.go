@@ -78,14 +78,14 @@ func (p Panels) Why() app.UI {
 	if w.Ignored != nil {
 		body = append(body, el("h2", "", w.IgnoredTitle), p.steps(w.Ignored, true))
 	}
-	title, note := w.Title, w.Wait.Title
+	title, note := w.Title, w.Subject
 	if w.Key == 0 {
 		if title, note = p.say("why"), p.say("why.nothing"); p.Selection.Key != "" {
 			note = p.say("why.unknown", "key", text.Visible(p.Selection.Key))
 		}
 	}
 	follow := p.button("close", "×", loopplay.Explain, "").Attr("aria-label", p.say("why.follow")).Attr("hidden", p.Selection.Key == "")
-	body = append(body, el("h2", "", title, follow))
+	body = append(body, el("h2", "", title, follow), el("p", "", note).Attr("hidden", note == ""))
 	for i, steps := range w.Causes {
 		open := i == w.Numbered
 		if len(w.Causes) > 1 || !open {
@@ -99,9 +99,6 @@ func (p Panels) Why() app.UI {
 	}
 	if w.More > 0 {
 		body = append(body, el("p", "", p.say("why.more", "n", strconv.Itoa(w.More))))
-	}
-	if note != "" {
-		body = append(body, el("p", "", note))
 	}
 	return el("section", "loop-why", "", body...).Attr("id", loopplay.WhyID).Attr("tabindex", "-1").Attr("aria-label", p.say("why"))
 }
@@ -166,8 +163,11 @@ func (p Panels) table(t loopview.Table) app.UI {
 		}
 		rows = append(rows, el("tr", "", "", cells...))
 	}
-	return el("table", "", "", el("thead", "", "", el("tr", "", "", head...)), el("tbody", "", "", rows...)).
-		Attr("aria-label", t.Title).Attr("hidden", len(rows) == 0)
+	if rows == nil {
+		rows = []app.UI{el("tr", "", "", el("td", "quiet", p.say("empty")).Attr("colspan", len(head)))}
+	}
+	return el("table", "state", "", el("thead", "", "", el("tr", "", "", head...)), el("tbody", "", "", rows...)).
+		Attr("aria-label", t.Title)
 }
 
 // Navigation returns the way back from an open pipeline. In an embed, which has no room for the panels,

@@ -11,8 +11,11 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// maxSentences limits a caption to what fits above the diagram.
-const maxSentences = 3
+// A caption must fit in two lines above the diagram.
+const (
+	maxSentences = 3
+	maxCaptionEm = 72
+)
 
 // fact is an event that a caption can mention.
 type fact struct {
@@ -31,11 +34,21 @@ func Caption(m Moment, lang string) string {
 	}
 	rest := facts[1:]
 	sort.SliceStable(rest, func(i, j int) bool { return rest[i].weight > rest[j].weight })
-	facts = facts[:min(len(facts), maxSentences)]
-	heaviest := facts[0]
-	if len(rest) > 0 && rest[0].weight > heaviest.weight {
-		heaviest = rest[0]
+	if len(rest) > 0 && rest[0].weight > facts[0].weight {
+		facts[0], rest[0] = rest[0], facts[0]
 	}
+	for n := min(len(facts), maxSentences); ; n-- {
+		caption := m.compose(l, append([]fact(nil), facts[:n]...), len(facts) < maxSentences && n == len(facts))
+		if n == 1 || draw.TextWidth(caption, 1, false, false) <= maxCaptionEm {
+			return caption
+		}
+	}
+}
+
+// compose puts facts in order and makes the first one bold. If they are all that happened, nothing can
+// have overtaken the last one's consequence, so it adds that too.
+func (m *Moment) compose(l language, facts []fact, all bool) string {
+	heaviest := facts[0]
 	sort.SliceStable(facts, func(i, j int) bool { return facts[i].Seq < facts[j].Seq })
 	var sentences []string
 	for _, f := range facts {
@@ -46,12 +59,11 @@ func Caption(m Moment, lang string) string {
 		if sentence += l.say("step.stop"); f.Seq == heaviest.Seq {
 			sentence = "**" + sentence + "**"
 		}
-		// A later event of the step can make the consequence untrue.
-		if sentences = append(sentences, sentence); meaning != "" && len(facts) < maxSentences && f.Seq == facts[len(facts)-1].Seq && f.count == 1 {
+		if sentences = append(sentences, sentence); meaning != "" && all && f.Seq == facts[len(facts)-1].Seq && f.count == 1 {
 			sentences = append(sentences, meaning)
 		}
 	}
-	return strings.Join(sentences, text.In(lang, "play.between"))
+	return strings.Join(sentences, text.In(string(l), "play.between"))
 }
 
 // facts returns the first event of the step for each message.

@@ -76,6 +76,8 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 	add := leg{op: trace.Enqueue, component: h.To, listener: h.Listener, route: append(route{filter.centre()}, out...), badge: out[len(out)-3]}
 	if p.vertical {
 		add.badge.y = panel.bottom() + 7
+	} else if panel.h < labelled { // stay clear of the title
+		take.badge = point{filter.right() + gap/2 - 2, y}
 	}
 	p.legs = append(p.legs, take, add, leg{op: trace.HandlerMap, listener: h.Listener, badge: point{mapper.right() - 2, mapper.y + 1}})
 	p.arrow(in, p.inkOf(take))

@@ -77,7 +77,7 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 	columns := min(max(int((area.w+gap)/(widest+gap)), 1), len(items))
 	bands := min((len(items)+columns-1)/columns, max(int((area.h+gap)/(lowest+gap)), 1))
 	n := min(len(items), columns*bands)
-	area.h = min(area.h, float64(bands)*(float64(min(lines, 5))*p.size(16, 14)+12))
+	area.h = min(area.h, float64(bands)*(float64(min(lines, 5))*p.size(15, 14)+12))
 	area.w = min(area.w, float64(columns)*max(widest+48, 168))
 	if n < len(items) {
 		more := area.band(bands-1, bands, gap).column(columns-1, columns, gap)
@@ -100,7 +100,7 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 }
 
 func (p *painter) paintCard(at rect, it state.Item, name string, ref objectRef, stale bool) {
-	size, pad, pitch := p.size(14, minText), p.size(7, 4), p.size(16, 14)
+	size, pad, pitch := p.size(14, minText), p.size(7, 4), p.size(15, 14)
 	width, rv, notes := at.w-pad-1, version(p.rv(it)), p.objectNotes(it)
 	room := max(int((at.h-3)/pitch), 1)
 	ink := draw.Text2

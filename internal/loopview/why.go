@@ -15,6 +15,7 @@ type Why struct {
 	explain.Answer
 	Controller trace.ComponentID
 	Key        trace.ID // 0 if there is no key to explain
+	Subject    string   // names the key and its controller, unless there is only one of each
 	Numbered   int      // the index in Causes of the chain that has badges, or -1
 
 	// Ignored explains a handler call of this step that enqueued nothing. If set, it has the badges.
@@ -34,9 +35,13 @@ func (f *frame) explain() Why {
 	a := f.Analysis
 	x := explain.New(a, f.view.Lang)
 	w := Why{Controller: f.view.Controller}
-	if key := f.subject(); key != 0 {
+	key := f.subject()
+	if key != 0 {
 		w.Answer = x.WhyKey(key, analysis.Seq(f.To))
 		w.Controller, w.Key = a.Controllers[a.Keys[key].Controller].Component, a.Keys[key].Name
+		if len(a.Controllers[a.Keys[key].Controller].Keys) > 1 || len(f.roster.Controllers) > 1 {
+			w.Subject = f.say("why.subject", "key", keyName(f.rec, w.Key), "name", label(f.rec, w.Controller))
+		}
 	}
 	w.Numbered = len(w.Causes) - 1
 	if n := f.view.Cause; n > 0 && n <= len(w.Causes) {
@@ -44,6 +49,9 @@ func (f *frame) explain() Why {
 	} else if call := f.ignoredCall(); call != 0 && f.view.Key == "" {
 		w.IgnoredTitle = f.say("why.ignored", "key", keyName(f.rec, a.Calls[call].Object))
 		w.Ignored, w.Numbered = x.Ignored(call), -1
+		if w.Ignored[0].Stage == explain.StageWrite { // name the writer as the causes below do
+			w.Ignored[0].Title = x.Writer(a.Calls[call].Change, key).Title
+		}
 	}
 	return w
 }

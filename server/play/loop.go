@@ -49,7 +49,7 @@ func (p *teller) loop(n int) {
 		if w.More > 0 {
 			lines = append(lines, p.say("loop.why.more", "n", fmt.Sprint(w.More)))
 		}
-		section(w.Title, lines)
+		section(strings.TrimSpace(w.Title+" "+w.Subject), lines)
 	}
 }
 

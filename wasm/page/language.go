@@ -22,7 +22,10 @@ func (p *Page) language() []app.UI {
 	section := func(title, about string, body ...app.UI) app.UI {
 		return app.Section().Body(append([]app.UI{app.H2().Text(title), app.P().Class("quiet").Hidden(about == "").Text(about)}, body...)...)
 	}
-	var lines, keys, views []app.UI
+	var lines, keys, views, loop []app.UI
+	for _, r := range scenarios.LoopHelp(p.Lang()) {
+		loop = append(loop, row(r.Form, r.Help, strings.Trim(r.Examples, "\n")))
+	}
 	for _, r := range scenarios.Grammar(p.Lang()) {
 		lines = append(lines, row(r.Form, r.Help, strings.Trim(r.Examples, "\n")))
 	}
@@ -52,5 +55,6 @@ func (p *Page) language() []app.UI {
 		section(p.T("lang.keys"), p.T("lang.keys.about"), table(p.T("lang.keys"), keys)),
 		section(p.T("lang.commands"), p.T("lang.commands.about"), commands...),
 		section(p.T("lang.views"), p.T("lang.views.about"), table(p.T("lang.views"), views)),
+		section(p.T("loop.play"), p.T("loop.language"), app.Pre().Class("whole").TabIndex(0).Text(scenarios.LoopSample()), table(p.T("loop.play"), loop)),
 	}
 }

@@ -2,6 +2,7 @@ package page
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/informerscope/informerscope/internal/looppanel"
 	"github.com/informerscope/informerscope/internal/loopplay"
@@ -69,6 +70,9 @@ func (p *Page) loopCode() app.UI {
 	if code.Rows == nil || p.Hash.Code == "0" {
 		return app.Section().Hidden(true)
 	}
+	if code.Line >= 0 {
+		code.File += ":" + strconv.Itoa(code.Line+1)
+	}
 	rows := make([]app.UI, len(code.Rows))
 	for i, r := range code.Rows {
 		class := ""
@@ -77,7 +81,7 @@ func (p *Page) loopCode() app.UI {
 		}
 		rows[i] = codeRow(r, class, "")
 	}
-	return plain("section", "class=code loop-code", "", plain("h2", "", "Reconcile", plain("span", "", code.File)),
+	return plain("section", "class=code loop-code", "", plain("h2", "", p.T("loop.code.title"), plain("span", "", code.File)),
 		plain("div", "class=lines|tabindex=0|role=region|id="+loopplay.CodeID+"|aria-label="+p.T("loop.code"), "", rows...))
 }
 

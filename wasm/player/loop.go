@@ -17,6 +17,9 @@ import (
 // This file connects the control loop diagram. While one of its pipelines is open, the playhead runs on
 // that pipeline's timeline, so the rest of the player needs no special cases.
 
+// shortWindow is the window height, in px, below which the wide control loop would have tiny text.
+const shortWindow = 700
+
 // loopState is what the player keeps for a control loop.
 type loopState struct {
 	panel   loopplay.Panel

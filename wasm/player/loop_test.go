@@ -195,3 +195,11 @@ func TestLoopSurvivesRandomInput(t *testing.T) {
 		}
 	}
 }
+
+func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
+	p := opened("#p=home")
+	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
+	if follow(p, Opened{"#p=lesson&src=file&step=2"}); p.Notice() != "" || p.Head.Step != 2 {
+		t.Errorf("the link opens %s with the notice %q", p.link(), p.Notice())
+	}
+}

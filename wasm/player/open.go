@@ -38,6 +38,9 @@ func (m Opened) do(p *Player) {
 	if hash.File && hash.Page != "edit" && !p.missing() {
 		if f := p.keptFile(); f != nil {
 			p.resolveStepIDs(f.Lesson)
+			if hash.Page == "lesson" && hash.Lesson == "" && f.Lesson != nil { // the link need not repeat the file's id
+				p.Hash.Lesson = f.Lesson.ID
+			}
 		}
 	}
 	if on := p.staged(); on.same(was) {

@@ -149,6 +149,8 @@ func (p *Player) layoutFor(plan string) scene.Layout {
 		return scene.Phone
 	case p.Layout() == "embed":
 		return scene.Embed
+	case plan == loopview.Plan && p.Window.H < shortWindow && !p.Stacked():
+		return scene.Embed // it is flatter, so it fills the stage
 	case plan != scene.All && p.Hash.Page != "live" && p.Window.BoxW > 0 && p.Window.BoxW < narrowStage:
 		return scene.Embed // beside the column of a narrow window its type is half as large again
 	}
