@@ -254,7 +254,7 @@ func (m *Moment) sentence(l language, f fact) string {
 	case trace.HandlerPredicate:
 		what = clean(rec.Text(f.Val))
 	case trace.Annotation:
-		_, what, _ = strings.Cut(clean(rec.Text(f.Val)), " ")
+		_, what, _ = strings.Cut(strings.ToUpper(clean(rec.Text(f.Val))), " ") // the verb of forbid and permit
 	case trace.ReflEvent:
 		what, _ = f.TypeName()
 	case trace.ReflError:

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -39,9 +40,10 @@ type View struct {
 	Layout     scene.Layout
 	Lang       string
 	Controller trace.ComponentID
-	Only       bool   // omits the other controllers
-	Key        string // the key to explain, with or without its namespace
-	Cause      int    // the cause that gets the numbered badges, from 1; 0 is the newest
+	Only       bool           // omits the other controllers
+	Key        string         // the key to explain, with or without its namespace
+	Cause      int            // the cause that gets the numbered badges, from 1; 0 is the newest
+	Steps      []explain.Step // if not nil, the chain that gets the badges instead
 }
 
 // Diagram is the control loop at one moment.

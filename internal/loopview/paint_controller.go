@@ -131,7 +131,7 @@ func (p *painter) paintQueue(c *controller, box rect) {
 
 // paintDelayed draws the keys that wait for a ready time, earliest first.
 func (p *painter) paintDelayed(c *controller, area rect) {
-	count := p.say("none")
+	count := p.say("empty")
 	if len(c.Heap) > 0 {
 		count = draw.Number(len(c.Heap))
 	}

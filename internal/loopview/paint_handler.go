@@ -94,7 +94,7 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 	predicates, mapping := p.predicates(h), p.mapping(h)
 	if filtered {
 		predicates = predicateName(p.rec.Text(h.call.FilteredBy))
-	} else if len(h.Predicates) == 0 && (panel.h < labelled || p.vertical) {
+	} else if len(h.Predicates) == 0 {
 		predicates = p.say("noPredicate")
 	}
 	unmapped := h.call.Start != 0 && !filtered && h.call.Enqueued == 0

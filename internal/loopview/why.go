@@ -44,7 +44,9 @@ func (f *frame) explain() Why {
 		}
 	}
 	w.Numbered = len(w.Causes) - 1
-	if n := f.view.Cause; n > 0 && n <= len(w.Causes) {
+	if f.view.Steps != nil {
+		w.Causes, w.Numbered = [][]explain.Step{f.view.Steps}, 0
+	} else if n := f.view.Cause; n > 0 && n <= len(w.Causes) {
 		w.Numbered = n - 1
 	} else if call := f.ignoredCall(); call != 0 && f.view.Key == "" {
 		w.IgnoredTitle = f.say("why.ignored", "key", keyName(f.rec, a.Calls[call].Object))
@@ -151,7 +153,7 @@ func (f *frame) causingWrite() (write analysis.WriteID) {
 			continue
 		}
 		for _, id := range f.Analysis.WritesOf(step.Reconcile) {
-			if w := &f.Analysis.Writes[id]; w.Sent == step.Seq || w.Answered == step.Seq {
+			if w := &f.Analysis.Writes[id]; w.Sent == step.Seq && uint64(w.Sent) <= f.To {
 				write = id
 			}
 		}
