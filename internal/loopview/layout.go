@@ -108,8 +108,11 @@ func (l *layout) inRows(rows []*row) rect {
 		l.lanes = append(l.lanes, lane{objects.band(i, n, 4), rect{x, y, w, h}, rect{handlers, y, l.w - l.size(28, 20) - handlers, h}})
 		y += h + gap
 	}
-	if n == 2 { // keep the second kind close to its watch
+	if n == 2 { // keep the second kind close to its watch, unless the first needs the room
 		first := l.size(128, 84)
+		if a, b := len(rows[0].server.Server.Objects.Items), len(rows[1].server.Server.Objects.Items); a > 2 {
+			first = max(first, objects.h*min(float64(a)/float64(a+b), .74))
+		}
 		l.lanes[0].objects.h, l.lanes[1].objects = first, objects.inset(0, first+4, 0, 0)
 	}
 	top := height + l.size(40, 24)

@@ -49,7 +49,7 @@ func (p *painter) paintController(c *controller, area rect) {
 	p.anchors = append(p.anchors, a)
 	p.legs = append(p.legs,
 		leg{op: trace.HeapAdd, component: c.id, badge: point{delayed.right() - 8, delayed.y + p.size(12, 8)}},
-		leg{op: trace.QueueAdd, component: c.id, badge: point{queue.right() - 36, dirty.y}})
+		leg{op: trace.QueueAdd, component: c.id, badge: point{processing.x - 3, processing.bottom() - 3}})
 
 	name := []draw.Run{draw.Bold(label(p.rec, c.id)), draw.Inked(" "+p.say("controller")+" ›", draw.Text2)}
 	y, room := area.y-p.size(7, 5), a.entry.x-area.x-6

@@ -163,7 +163,7 @@ func (p *painter) paintWatch(r *row, panel rect, fifo point) draw.Ink {
 		card, name = rect{panel.x, from.y + 2, 36, 16}, rect{panel.x + 36, from.y + 4, min(panel.w-32, 60), 14}
 		l.badge = point{from.x, from.y + 10}
 		if len(pending) > 0 {
-			l.badge.x = panel.x - 6
+			l.badge.x = panel.x - 9
 		}
 	} else if len(pending) > 0 {
 		l.badge.y = max(from.y-p.size(20, 16), 4)
