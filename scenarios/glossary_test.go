@@ -84,10 +84,19 @@ func TestTermsAreFoundByTheWordsPeopleUse(t *testing.T) {
 	}
 }
 
-func TestTermsThatNoLessonShowsAreMarkedAsRelated(t *testing.T) {
-	for _, id := range []string{"finalizer", "filter", "expectations", "hot-loop"} {
-		if !TermNamed(id).Beside {
-			t.Errorf("%s: no lesson shows this term; list its lessons with >~", id)
+func TestTermsLinkToLessonsThatShowThem(t *testing.T) {
+	for id, evidence := range map[string]string{
+		"finalizer": ".deleting=true", "filter": ":filtered", "expectations": "expect Create", "hot-loop": "loop={web}",
+		"conflict": ":Conflict", "TerminalError": ":TerminalError", "owner-reference": "owner=w",
+	} {
+		term := TermNamed(id)
+		if term.Beside {
+			t.Errorf("%s: its lessons are marked as only related", id)
+		}
+		for _, lesson := range term.Lessons {
+			if !slices.ContainsFunc(Find(lesson).lines, func(line string) bool { return !prose(line) && strings.Contains(line, evidence) }) {
+				t.Errorf("%s links to %s, whose steps do not contain %q", id, lesson, evidence)
+			}
 		}
 	}
 }

@@ -20,6 +20,12 @@ var verified string
 //go:embed verified.priority.txt
 var verifiedPriority string
 
+// verified.loop.txt is written by core/conformance/priority/loop. A line covers every queue of a
+// control loop lesson.
+//
+//go:embed verified.loop.txt
+var verifiedLoop string
+
 // Proof says on which library a lesson was run, and how many values were compared.
 type Proof struct {
 	Library
@@ -30,7 +36,7 @@ type Proof struct {
 // On names the library and all its versions on which the lesson holds.
 func (p Proof) On() string { return p.Name + " " + p.Versions }
 
-// ProofLine is a line of verified.txt or verified.priority.txt.
+// ProofLine is a line of verified.txt, verified.priority.txt or verified.loop.txt.
 func (l *Lesson) ProofLine(engine string, compared int) string {
 	return fmt.Sprintf("%s %s %s %d %s", l.ID, engine, l.Library().Version, compared, l.Fingerprint())
 }
@@ -39,7 +45,9 @@ func (l *Lesson) ProofLine(engine string, compared int) string {
 // that it stands on, for an engine. ok is false when it was not run, or was changed since.
 func (l *Lesson) Verified(engine string) (p Proof, ok bool) {
 	want, on, proofs := l.ID+" "+engine+" ", l.Library(), verified
-	if l.Queue() == sim.PriorityQueue {
+	if l.Program() != nil {
+		on, proofs = LibraryOf(sim.PriorityQueue), verifiedLoop
+	} else if l.Queue() == sim.PriorityQueue {
 		proofs = verifiedPriority
 	}
 	for line := range strings.Lines(proofs) {

@@ -11,7 +11,7 @@ func TestEveryLessonIsVerifiedOnEveryEngineItLists(t *testing.T) {
 			p, ok := l.Verified(engine)
 			if l.Unverified == "" && (!ok || p.Library != l.Library() || p.Compared == 0) {
 				t.Errorf("%s on %s: %+v, %t; run go test ./core/conformance -run TestEveryLessonHoldsOnClientGo -lessons.update, "+
-					"or, in core/conformance/priority, -run TestEveryLessonHoldsOnControllerRuntime", l.ID, engine, p, ok)
+					"or, in core/conformance/priority, -run TestEveryLessonHoldsOnControllerRuntime, or, in its loop directory, -run Files", l.ID, engine, p, ok)
 			}
 		}
 	}
