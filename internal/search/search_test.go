@@ -104,7 +104,7 @@ func TestTopicsAreComplete(t *testing.T) {
 }
 
 func TestPartialCoverageIsReported(t *testing.T) {
-	for query, want := range map[string]string{"409": "conflict", "error and RequeueAfter": "result", "two informers": "two-informers", "which key is hot": "hot-key", "resync": ""} {
+	for query, want := range map[string]string{"409": "", "two informers": "", "IndexField": "index", "EnableWarmup": "standby", "which key is hot": "hot-key", "resync": ""} {
 		got := ""
 		for _, gap := range Find(query).Gaps {
 			got += gap.ID
