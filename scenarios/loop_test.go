@@ -125,6 +125,8 @@ func TestExploreFindsEachBugAndAcceptsItsFix(t *testing.T) {
 	texts["recovering"] = widget("if attempt < 9 {\npanic\n}", "start")
 	texts["counter"] = widget("if attempt < 3 {\nw.spec.replicas = w.spec.replicas + 1\nPatch w\nreturn Requeue\n}", "start")
 	texts["named child"] = widget("p = try Get Pod\nif NotFound {\nCreate Pod name=name\nreturn Requeue\n}", "start")
+	texts["deleted by the user"] = widget("w.labels.a = 1\nPatch w\nreturn RequeueAfter 1s", "start\nkubectl delete Widget web")
+	texts["deleted twice"] = widget("Delete w\nreturn RequeueAfter 1s", "start")
 	const loop = "widget never stops reconciling web, because each reconcile triggers another"
 	for _, c := range []struct{ name, variant, want string }{
 		{"reference", "original", loop},
@@ -135,6 +137,8 @@ func TestExploreFindsEachBugAndAcceptsItsFix(t *testing.T) {
 		{"duplicates", "fixed", ""},
 		{"fight", "fixed", ""},
 		{"forbidden-get", "fixed", ""},
+		{"deleted by the user", "original", ""},
+		{"deleted twice", "original", "widget reads Widget/web from a cache that lacks its own write, which results in NotFound"},
 		{"periodic", "original", ""},
 		{"seconds", "original", ""},
 		{"slow seconds", "original", loop},

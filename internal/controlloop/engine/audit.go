@@ -207,7 +207,7 @@ func (w *worker) auditWrite(s *script.Stmt, v *variable, r apiserver.Response) {
 	case r.Reason == apiserver.AlreadyExists:
 		stale = misled
 	case r.Reason != "":
-		stale = v.fresh != nil && (r.Reason == apiserver.Conflict || r.Reason == apiserver.NotFound)
+		stale = v.fresh != nil && (r.Reason == apiserver.Conflict || r.Reason == apiserver.NotFound && w.e.versions[v.fresh.RV].deleted)
 	case v.derived:
 		w.e.find(Finding{StaleRead, w.c.Name, s.Kind + "/" + v.object.Name, "a lost update"})
 	case !s.Generate:

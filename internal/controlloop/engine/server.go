@@ -26,6 +26,7 @@ type version struct {
 	chain    int       // reconciles in a row that led to the write
 	origin   *keyState // of the last of those reconciles
 	revision int       // writes to the same object before it
+	deleted  bool
 }
 
 func (e *Engine) resource(kind string) *resource {
@@ -90,7 +91,7 @@ func withField(o object, path, value string) object {
 func (e *Engine) publish(r apiserver.Response, cause version) {
 	for _, change := range r.Events {
 		v := cause
-		v.at = e.now()
+		v.at, v.deleted = e.now(), change.Type == apiserver.Deleted
 		if change.Old != nil {
 			v.revision = e.versions[change.Old.RV].revision + 1
 		}
