@@ -67,7 +67,7 @@ func Symptoms() []*Topic {
 // RuntimePath returns a reading order for users of kubebuilder and controller-runtime.
 func RuntimePath() []*scenarios.Lesson {
 	var path []*scenarios.Lesson
-	for _, id := range []string{"control-loop", "status-loop", "generation-predicate", "owns", "conflict", "duplicate-children", "finalizers", "reconcile-result"} {
+	for _, id := range []string{"control-loop", "status-loop", "generation-predicate", "owns", "conflict", "duplicate-children", "finalizers", "reconcile-result", "requeue-after"} {
 		path = append(path, scenarios.Find(id))
 	}
 	return path
