@@ -112,6 +112,9 @@ func TestASheetIsVerifiedWhereItsLessonIs(t *testing.T) {
 		engine := l.Engines[len(l.Engines)-1]
 		_, ok := l.Verified(engine)
 		for change, verified := range map[string]bool{"": ok, "\n# a remark\n": ok, "\nAdd mine\n": false, "\nForget mine\n----\nq=[]\n": false} {
+			if l.Program() != nil {
+				change = strings.NewReplacer("Add mine", "kubectl create Pod mine", "Forget mine", "restart").Replace(change)
+			}
 			mine, err := scenarios.Parse("mine.iq", string(own)+change)
 			if err != nil {
 				t.Fatal(err)

@@ -132,6 +132,9 @@ func TestRowsFitAndLoseNothing(t *testing.T) {
 func TestEveryStepOfEveryLessonHasItsCode(t *testing.T) {
 	src := core.Read()
 	for _, l := range scenarios.List() {
+		if l.Program() != nil {
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)
 			lit := 0

@@ -78,6 +78,9 @@ func TestTheReadersControllerBesideALesson(t *testing.T) {
 // it has no deferred Done, and where Done was deferred it has; a handler that asserts is shown so.
 func TestTheCodeBesideAStoryIsTheOneThatItRuns(t *testing.T) {
 	for _, l := range scenarios.List() {
+		if l.Program() != nil {
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)
 			for n := 1; n <= line.Last(); n++ {
@@ -205,6 +208,9 @@ func TestWhatRunsOfTheReadersControllerIsLitAndNothingElse(t *testing.T) {
 		}
 	}
 	for _, l := range scenarios.List() {
+		if l.Program() != nil {
+			continue // it shows its own reconciler; see TestCodePaneFollowsTheReconciler in wasm/player
+		}
 		for _, engine := range l.Engines {
 			_, line := lesson(t, l.ID, engine)
 			walk(l.ID+" on "+engine, line, l.Config(engine), Asked{View: l.View})

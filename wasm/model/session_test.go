@@ -123,7 +123,11 @@ func TestEveryStepOfALessonCanBeLeft(t *testing.T) {
 			whole := events(t, run.Recorder, run.Recorder.Len())
 			for n := range line.Last() + 1 {
 				s.Show(0)
-				if _, err := s.Do(n, sim.Line{Command: sim.Command{Verb: "Add", Key: "other"}}); err != nil {
+				other := sim.Command{Verb: "Add", Key: "other"}
+				if l.Program() != nil {
+					other = sim.Command{Verb: "kubectl", Text: "create Pod other"}
+				}
+				if _, err := s.Do(n, sim.Line{Command: other}); err != nil {
 					if strings.Contains(err.Error(), "has panicked") && len(s.Branches()) == 1 {
 						continue // nobody is left to give commands to
 					}

@@ -145,6 +145,15 @@ func TestTheTableShowsTheRowsOfTheStep(t *testing.T) {
 	for _, l := range scenarios.List() {
 		p := shownAt(1400, "#s="+l.ID+"&step=99")
 		html := app.HTMLString(p.Render())
+		if loop := p.Loop(); loop != nil {
+			for _, table := range loop.Diagram.Tables() {
+				for _, row := range table.Rows {
+					if !strings.Contains(squeeze(html), ">"+row.Cells[0]+"<") {
+						t.Errorf("%s: there is no row of %s", l.ID, row.Cells[0])
+					}
+				}
+			}
+		}
 		var keys tell.Listing
 		for i, id := range keys.List(p.Shown()) {
 			if name := p.Shown().Name(id); i < 10 && !strings.Contains(html, `data-row="`+name+`"`) {

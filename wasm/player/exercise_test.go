@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -36,6 +37,9 @@ func hasButton(p *Player, c sim.Command) bool {
 // What a solution does, a reader can do: by buttons that are there, and by Step.
 func TestEveryExerciseCanBeReachedByItsButtons(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
+		if x.Program() != nil {
+			continue // see TestFixTheControllerExercises
+		}
 		for _, engine := range x.Engines {
 			p := newPlayer()
 			p.Update(start, Opened{"#p=play&ex=" + x.ID + "&engine=" + engine})
@@ -79,8 +83,12 @@ func TestAnExerciseShowsItsPartInEverySize(t *testing.T) {
 		p.Update(start, Opened{"#p=play&ex=" + x.ID})
 		for _, w := range []float64{360, 640, 1280} {
 			p.Window.W = w
-			if got := p.Plan(); got != x.View {
-				t.Errorf("%s at %v px shows %q, want %q", x.ID, w, got, x.View)
+			want := x.View
+			if x.Program() != nil {
+				want = loopview.Plan
+			}
+			if got := p.Plan(); got != want {
+				t.Errorf("%s at %v px shows %q, want %q", x.ID, w, got, want)
 			}
 		}
 	}
@@ -99,7 +107,7 @@ func TestTheSolutionPlaysToItsEndAndIsNoSuccess(t *testing.T) {
 			t.Errorf("%s: the solution stands at step %d of %d, playing %v, %+v, kept %v; want its end, reached and not kept",
 				x.ID, p.Head.Step, p.Head.Line.Last(), p.Head.Playing, p.Practice, p.Progress())
 		}
-		if p.Update(start, Anew{}); p.Practice.Told || p.Practice.Reached || p.Head.Line.Last() != 0 {
+		if p.Update(start, Anew{}); p.Practice.Told || p.Practice.Reached || p.Head.Step != 0 || x.Program() == nil && p.Head.Line.Last() != 0 {
 			t.Errorf("%s: begun anew it stands at %d of %d, %+v", x.ID, p.Head.Step, p.Head.Line.Last(), p.Practice)
 		}
 	}

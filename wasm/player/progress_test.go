@@ -375,7 +375,7 @@ func TestAQuizTellsOfAQueueInItsOwnWords(t *testing.T) {
 		p, told := newPlayer(), map[string]bool{}
 		p.Hash.Lang = lang
 		for _, l := range scenarios.InOrder() {
-			own := l.Queue() == sim.PriorityQueue
+			own := l.Queue() == sim.PriorityQueue && l.Program() == nil // the control loop has one vocabulary for both queues
 			for _, q := range questions(l) {
 				for _, v := range p.StateOf(q) {
 					if own {

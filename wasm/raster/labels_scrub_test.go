@@ -40,7 +40,7 @@ func (s story) scrubber(n int, lang string, w, h float64) scrubber.Bio {
 func TestEveryLabelOfTheScrubberFits(t *testing.T) {
 	g := watch(t)
 	g.eye.cut = true
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		all := stories(t, l)
 		s := all[len(all)-1]
 		for n := range s.states {
@@ -59,7 +59,7 @@ func TestEveryLabelOfTheScrubberFits(t *testing.T) {
 // The life cycle of every key fits its column at every step.
 func TestEveryLabelOfTheLifeCycleFits(t *testing.T) {
 	g := watch(t)
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		all := stories(t, l)
 		s := all[len(all)-1]
 		for n, now := range s.states {

@@ -83,7 +83,7 @@ func watch(t *testing.T) *sightings {
 // page shows it on a large screen, in an article and on a phone.
 func TestEveryLabelOfEveryLessonFits(t *testing.T) {
 	g := watch(t)
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		for _, s := range stories(t, l) {
 			for i, now := range s.states {
 				for lang := range words {
@@ -104,7 +104,7 @@ func TestEveryLabelOfEveryLessonFits(t *testing.T) {
 // Inside a step the picture is as whole as at its end; the languages take turns.
 func TestEveryLabelFitsInsideAStep(t *testing.T) {
 	g := watch(t)
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		all := stories(t, l)
 		s := all[len(all)-1]
 		for i := range s.states {
@@ -127,7 +127,7 @@ func TestEveryLabelFitsInsideAStep(t *testing.T) {
 func TestEveryLabelFitsInEveryPart(t *testing.T) {
 	g := watch(t)
 	g.eye.cut = true
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		all := stories(t, l)
 		s := all[len(all)-1]
 		for i, now := range s.states {
@@ -145,7 +145,7 @@ func TestEveryLabelFitsInEveryPart(t *testing.T) {
 
 func TestEveryLabelFitsWhereEnginesStandSideBySide(t *testing.T) {
 	g := watch(t)
-	for _, l := range scenarios.List() {
+	for _, l := range pipelineLessons() {
 		if len(l.Engines) < 2 {
 			continue
 		}

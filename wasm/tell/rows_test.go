@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -15,7 +16,7 @@ func TestARowIsTheSameAloneAndAmongAll(t *testing.T) {
 	for _, l := range scenarios.List() {
 		_, line := lesson(t, l, "")
 		for n := 0; n <= line.Last(); n++ {
-			now := line.At(n)
+			now := line.Open(n, loopview.Selection{Plan: "all"}).At(n)
 			for i, want := range Rows(now) {
 				ids := one.List(now)
 				if got := one.Rows([]trace.ID{ids[i]})[0]; !reflect.DeepEqual(got, want) {
