@@ -110,11 +110,11 @@ func (m *Moment) classify(e *trace.Event) (message string, weight int) {
 		}
 		return "updated", 55
 	case trace.WriteSend:
-		if _, _, effect := m.describeWrite("", m.writeAt(e.Seq)); effect == analysis.InFlight {
+		if m.effect(m.writeAt(e.Seq)) == analysis.InFlight {
 			return "send", 60
 		}
 	case trace.WriteDone:
-		switch _, _, effect := m.describeWrite("", m.writeAt(rec.CauseOf(e.Seq))); effect {
+		switch m.effect(m.writeAt(rec.CauseOf(e.Seq))) {
 		case analysis.Rejected, analysis.NoResponse:
 			return "write.failed", 90
 		case analysis.NoOp, analysis.DryRun:

@@ -167,6 +167,14 @@ func statusText(code int64) string {
 	return strconv.FormatInt(code, 10) + name
 }
 
+// effect returns what a write did, or InFlight if it has no response at this moment.
+func (m *Moment) effect(id analysis.WriteID) (effect analysis.Effect) {
+	if answered := uint64(m.Analysis.Writes[id].Answered); answered != 0 && answered <= m.To {
+		effect, _ = m.Analysis.Effect(id)
+	}
+	return effect
+}
+
 // describeWrite returns a write's call and its outcome as far as it is known at this moment.
 func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome string, effect analysis.Effect) {
 	if id == 0 {
@@ -175,10 +183,7 @@ func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome s
 	rec, w := m.System.Recorder(), &m.Analysis.Writes[id]
 	sent := rec.Event(uint64(w.Sent))
 	call = method(rec, &sent) + "(" + keyName(rec, w.Object) + ")"
-	if w.Answered != 0 && uint64(w.Answered) <= m.To {
-		effect, _ = m.Analysis.Effect(id)
-	}
-	switch {
+	switch effect = m.effect(id); {
 	case effect == analysis.InFlight, effect == analysis.NoResponse:
 		outcome = l.say("write.noResponse")
 	case effect == analysis.Rejected && w.Code == 409 && sent.Before == trace.VerbCreate:

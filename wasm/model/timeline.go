@@ -195,6 +195,9 @@ func (t *Timeline) Events(n int) []trace.Event {
 	}
 	from, to := t.Step(n-1).End, t.Step(n).End
 	var out []trace.Event
+	if to > from {
+		out = make([]trace.Event, 0, to-from)
+	}
 	for seq := max(from+1, t.rec.Oldest()); seq <= to; seq++ {
 		out = append(out, t.rec.Event(seq))
 	}

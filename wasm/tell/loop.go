@@ -10,15 +10,15 @@ import (
 // loopCaption is Caption for a control loop.
 func (t Teller) loopCaption(m Moment) string {
 	line := m.Line.Source()
-	caption, events := loopview.Caption(line.Loop(m.Step, m.Part), t.Lang), line.PartEvents(m.Step, m.Part)
-	switch {
-	case caption != "" && m.Part == 0 && events[0].At > line.Step(m.Step-1).At:
-		return t.Say("play.after", "t", Wait(time.Duration(events[0].At-line.Step(m.Step-1).At))) + caption
-	case caption != "":
+	at := line.Loop(m.Step, m.Part)
+	if caption := loopview.Caption(at, t.Lang); caption != "" {
+		if wait := at.System.Recorder().Event(at.From+1).At - line.Step(m.Step-1).At; wait > 0 && m.Part == 0 {
+			return t.Say("play.after", "t", Wait(time.Duration(wait))) + caption
+		}
 		return caption
 	}
 	var best trace.Event // only bookkeeping happened, such as the end of a handler call
-	for _, e := range events {
+	for _, e := range line.PartEvents(m.Step, m.Part) {
 		if e.Op != trace.Step && (best.Op == trace.None || e.Op.Weight() > best.Op.Weight()) {
 			best = e
 		}
