@@ -36,7 +36,9 @@ type loopKey struct {
 	step, part, last int
 	columns          int
 	selection        loopview.Selection
-	view             loopview.View
+	layout           scene.Layout
+	lang             string
+	cause            int
 }
 
 // hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
@@ -91,8 +93,8 @@ func (p *Player) Loop() *loopplay.Panel {
 	if !p.hasLoop() {
 		return nil
 	}
-	h, panel := p.Head, &p.loop.panel
-	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), p.loopView()}
+	h, panel, v := p.Head, &p.loop.panel, p.loopView()
+	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), v.Layout, v.Lang, v.Cause}
 	if !p.showsLoop() {
 		key.part = 0 // a pipeline numbers its own parts
 	}
