@@ -123,7 +123,7 @@ func TestScenarioFiles(t *testing.T) {
 			for _, queue := range l.Queues {
 				compared += simulate(t, l.On(queue)).verify(t)
 			}
-			if scenarios.Find(l.ID) != nil {
+			if lesson := scenarios.Find(l.ID); lesson != nil && lesson.Fingerprint() == l.Fingerprint() {
 				proof = append(proof, l.ProofLine(l.Engines[len(l.Engines)-1], compared))
 			}
 		})
