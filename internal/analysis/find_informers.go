@@ -17,6 +17,13 @@ func (f *findings) slowHandlers() {
 			continue
 		}
 		edge := f.Edge(l.part, 0)
+		// Without a registration site, a line at which the handler enqueues still locates it.
+		for i := 0; edge.Site == 0 && i < len(f.Causes); i++ {
+			if c := &f.Causes[i]; c.Call != 0 && f.Calls[c.Call].Listener == l.part {
+				edge.Site = c.Site
+				break
+			}
+		}
 		f.report(Finding{Kind: SlowHandler, Variant: "backlog", Severity: warnIf(l.eventLag >= longLag || l.lag > f.StuckAfter), Lesson: "slow-handler",
 			Controller: f.ControllerOf(edge.To), Informer: f.Rec.ComponentOf(l.part), Listener: l.part,
 			Count: l.peak, Duration: l.lag, Seq: l.slowest, Site: edge.Site, Stack: l.stack})

@@ -9,14 +9,15 @@ import (
 const (
 	minConflicts    = 3 // for a warning, each within conflictSpacing reconciles of the last
 	conflictSpacing = 3
+	minHarmless     = 5  // stale reads of one key without consequence; nearly every controller has a few
 	minNoOps        = 10 // reconciles
 	statusConflict  = 409
 )
 
 // staleTally collects the stale reads of one key by their consequence.
 type staleTally struct {
-	duplicate, conflict, harmless Finding
-	streak, longest               int // of conflicts
+	duplicate, conflict, exists, harmless Finding
+	streak, longest                       int // of conflicts
 }
 
 func (f *findings) staleReads() {
@@ -46,7 +47,8 @@ func (f *findings) staleReads() {
 		}
 		report(t.duplicate, "duplicate", "duplicate-children", true)
 		report(t.conflict, "conflict", "conflict", t.longest >= minConflicts)
-		if t.duplicate.Count+t.conflict.Count == 0 {
+		report(t.exists, "exists", "duplicate-children", false)
+		if t.duplicate.Count+t.exists.Count+t.conflict.Count == 0 && t.harmless.Count >= minHarmless {
 			report(t.harmless, "harmless", "own-write", false)
 		}
 	}
@@ -84,14 +86,13 @@ func (a *Analysis) tallyStale(id ReconcileID, t *staleTally) {
 			read = list
 		}
 		switch {
+		case w.Code == statusConflict && read != 0 && w.Verb == trace.VerbCreate: // a fixed name prevented a duplicate
+			count(&t.exists, read, write)
 		case w.Code == statusConflict && read != 0:
 			if a.Reconciles[id].Number > a.Reconciles[t.conflict.Reconcile].Number+conflictSpacing {
 				t.streak = 0
 			}
-			// AlreadyExists is how a fixed name prevents a duplicate, so it never leads to a warning.
-			if w.Verb != trace.VerbCreate {
-				t.streak++
-			}
+			t.streak++
 			t.longest = max(t.longest, t.streak)
 			count(&t.conflict, read, write)
 		case w.effect == Changed && w.Verb == trace.VerbCreate && list != 0:

@@ -276,6 +276,35 @@ func TestFindings(t *testing.T) {
 	}
 }
 
+func TestWordingFollowsTheResponse(t *testing.T) {
+	check := func(o *operator, want string) {
+		a := analysis.Of(o.Rec)
+		if got := fmt.Sprint(explain.New(a, "en").Finding(a.Findings()[0])); !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+	for code, want := range map[int64]string{400: "selectors", 403: "Grant list and watch", 404: "CRD", 500: "reachable"} {
+		o := newOperator("Widget", "")
+		o.objects = o.Informer("Secret", "")
+		o.list(code)
+		o.list(code)
+		check(o, want)
+	}
+	o := newOperator("Widget", "")
+	pods := o.owned()
+	pod := pods.Put(web + "-0")
+	for i := range 6 {
+		r := o.Start(web)
+		r.Get(pods, pod.Key)
+		r.Send(pods, request{Verb: trace.VerbCreate, Key: pod.Key})(choose[int64](i > 0, 409, 201), choose(i > 0, version{}, pod), 0)
+		r.Succeed()
+		o.edit()
+	}
+	if check(o, "5 creates with AlreadyExists"); warnings(analysis.Of(o.Rec)) != "" {
+		t.Error("AlreadyExists led to a warning")
+	}
+}
+
 // sentences returns everything that package explain can say about an analysis.
 func sentences(a *analysis.Analysis, lang string) (all []string) {
 	x := explain.New(a, lang)

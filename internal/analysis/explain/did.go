@@ -40,7 +40,9 @@ func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
 func (x *Explainer) read(id analysis.ReadID) Action {
 	read := &x.a.Reads[id]
 	method, detail := "Get ", versions(0, read.RV)
-	if read.List {
+	if read.List && x.a.Rec.Process.Start != "" { // listers apply label selectors after the recorded read
+		method, detail = "List ", x.count("did.unfiltered", int(read.Count))
+	} else if read.List {
 		method, detail = "List ", x.count("did.items", int(read.Count))
 	} else if read.Count == 0 {
 		detail = "NotFound"

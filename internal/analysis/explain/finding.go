@@ -34,10 +34,12 @@ func (x *Explainer) Finding(f analysis.Finding) FindingText {
 	args := []string{"n", Count(n), "key", x.key(f.Key), "controller", Safe(c.Name), "kind", objects, "other", other,
 		"object", x.text(a.Writes[f.Write].Object), "time", Duration(f.Duration), "paths", x.list(f.Paths), "total", Count(len(c.Reconciles)),
 		"handler", x.Handler(f.Listener, a.Edge(f.Listener, f.Controller))}
-	// A variant has its own message only where it differs from its kind.
+	// A status code or a variant has its own message only where it differs from the kind's.
 	part := func(name string) string {
-		if key := kind + "." + f.Variant + name; x.catalog.Has("analysis." + key) {
-			return x.say(key, args...)
+		for _, special := range [...]string{number(int64(f.Code)), f.Variant} {
+			if key := kind + "." + special + name; x.catalog.Has("analysis." + key) {
+				return x.say(key, args...)
+			}
 		}
 		return x.say(kind+name, args...)
 	}

@@ -165,7 +165,11 @@ func (p *printer) clock(seq analysis.Seq) string { return fmt.Sprintf("+%.3fs", 
 
 func (p *printer) reconcile(id analysis.ReconcileID, printed []analysis.ReconcileID, depth int) {
 	r := &p.Reconciles[id]
-	title := p.say("report.reconcile", "number", fmt.Sprint(r.Number), "at", p.clock(r.Start), "time", explain.Duration(p.Until(r.End)-p.At(r.Start)))
+	message := "report.reconcile"
+	if r.End == 0 || r.Outcome == analysis.Lost {
+		message += ".open"
+	}
+	title := p.say(message, "number", fmt.Sprint(r.Number), "at", p.clock(r.Start), "time", explain.Duration(p.Until(r.End)-p.At(r.Start)))
 	if r.ID != 0 {
 		title = explain.Join(title, "reconcileID "+explain.Safe(p.Rec.Text(r.ID)))
 	}
