@@ -130,8 +130,9 @@
         field.value = "";
       }
     });
-    root.addEventListener("keydown", (event) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select, pre")) return;
+    document.addEventListener("keydown", function onKey(event) {
+      if (!root.isConnected) return document.removeEventListener("keydown", onKey);
+      if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select, dialog")) return;
       const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key;
       if (closest(event, "input")) {
         if (key === "Enter" && closest(event, "[type=search]")) host.send("first-match");

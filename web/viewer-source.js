@@ -15,12 +15,15 @@
   /** @typedef {{ folder: string, file: File }} Segment */
 
   const ENDPOINT = "informerscope/v1/recording";
-  const SEGMENT_NAME = /\.(jsonl|ndjson)(\.gz)?$/;
-  const GZIP = 0x1f;
+  const SEGMENT_NAME = /\.(jsonl|ndjson)(\.gz)?$/i;
+  // The first byte of a gzip file and of the byte order marks of UTF-16.
+  const GZIP = 0x1f, UTF16LE = 0xff, UTF16BE = 0xfe;
   // The most bytes that the viewer gets at once.
   const CHUNK = 256 << 10;
   // How long to read before the page gets a turn, and the shortest time between live updates, in ms.
   const SLICE = 100, LIVE_INTERVAL = 500;
+  // How long the timeline has for its first paint before the diagrams are prepared, in ms.
+  const REPLAY_DELAY = 400;
   // Limits for searching a dropped folder.
   const MAX_DEPTH = 3, MAX_ENTRIES = 10000;
 
@@ -28,13 +31,13 @@
   const sleep = (ms) => new Promise((done) => { setTimeout(done, ms); });
 
   /**
-   * Returns a reader for the content of a blob, which may be compressed.
+   * Returns a reader for the content of a blob, which may be compressed or UTF-16.
    * @param {Blob} blob
    * @param {(bytes: number) => void} onRead Gets the number of bytes taken from the blob.
    * @returns {Promise<ReadableStreamDefaultReader<Uint8Array>>}
    */
   async function open(blob, onRead) {
-    const compressed = new Uint8Array(await blob.slice(0, 1).arrayBuffer())[0] === GZIP;
+    const [first] = new Uint8Array(await blob.slice(0, 1).arrayBuffer()), compressed = first === GZIP;
     const step = compressed ? CHUNK / 4 : CHUNK * 8;
     let at = 0;
     const stream = new ReadableStream({
@@ -44,6 +47,9 @@
         else controller.enqueue(new Uint8Array(await blob.slice(at, (at += step)).arrayBuffer()));
       },
     });
+    if (first === UTF16LE || first === UTF16BE) {
+      return stream.pipeThrough(new TextDecoderStream(first === UTF16LE ? "utf-16le" : "utf-16be")).pipeThrough(new TextEncoderStream()).getReader();
+    }
     return (compressed ? stream.pipeThrough(new DecompressionStream("gzip")) : stream).getReader();
   }
 
@@ -78,7 +84,6 @@
    * @param {Sink} sink
    */
   async function replay(sink) {
-    await sleep(SLICE); // The first frame goes first.
     while (!document.hidden && sink.send("replay")) await sleep(0);
   }
 
@@ -205,7 +210,7 @@
           write: (bytes) => !signal.aborted && to.write(bytes),
           send: (...message) => !signal.aborted && to.send(...message),
         };
-        ({ file, sample, server })[kind](sink, from).then(() => replay(sink)).catch((err) => {
+        ({ file, sample, server })[kind](sink, from).then(() => sleep(REPLAY_DELAY)).then(() => replay(sink)).catch((err) => {
           sink.send(kind === "server" && err instanceof TypeError ? "disconnected" : "failed", err.message);
         });
         return () => controller.abort();

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -149,7 +150,11 @@ func (m *Model) draw(lang string) {
 		return
 	}
 	moment := loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
-	d := loopview.Build(moment, loopview.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Cause: m.cause + 1})
+	steps := []explain.Step{} // the badges match the Why panel, wherever the playhead is
+	if cause := m.shownCause(); cause != 0 {
+		steps = explain.New(m.a, lang).Cause(cause)
+	}
+	d := loopview.Build(moment, loopview.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
 	m.picture = picture{d.Shapes, d.W, d.H, loopview.Caption(moment, lang), d.Summary()}
 }
 
@@ -158,7 +163,9 @@ func (m *Model) draw(lang string) {
 func pipelineText(lang string) func(key string, args ...string) string {
 	return func(key string, args ...string) string {
 		switch key {
-		case "stage.server.none", "stage.server.events":
+		case "stage.server.events":
+			return ""
+		case "stage.server.none":
 			key = "viewer.pipeline.server"
 		case "stage.handler.short", "stage.handler.calls":
 			key = "viewer.pipeline.handler"

@@ -1,6 +1,7 @@
 package viewer
 
 import (
+	"bytes"
 	"strconv"
 	"strings"
 
@@ -92,6 +93,9 @@ func (m *Model) Write(chunk []byte) Effect {
 		}
 		return m.stop("full", "")
 	}
+	if m.bytes == 0 {
+		chunk = bytes.TrimPrefix(chunk, []byte("\ufeff"))
+	}
 	m.bytes, m.grew = m.bytes+len(chunk), m.grew || m.caughtUp
 	if _, err := m.decoder.Write(chunk); err != nil {
 		return m.stop("failed", err.Error())
@@ -130,8 +134,11 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		return 0, false
 	}
 	switch msg.Action {
-	case "processes": // the current process and then all of them, separated by slashes
+	case "processes": // the current process and then all of them, newest first, separated by slashes
 		names := strings.Split(msg.Value, "/")
+		if m.automatic && m.wanted.Process == "" && len(names)-1 > len(m.folders) && names[1] != names[0] {
+			return m.restart(), true // the controller was restarted
+		}
 		m.folder, m.folders = names[0], names[1:]
 	case "process":
 		return m.Navigate(link.Link{Source: m.source, Process: msg.Value}) | PushLink, true
@@ -194,7 +201,8 @@ func (m *Model) refresh() {
 		m.a.Update()
 		m.findings, m.examined, m.triggersOf, m.ignoredOf = m.a.Findings(), m.a.Rec.Len(), 0, 0
 	}
-	if !m.applied || m.automatic {
+	// The example of a finding stays, so that the user can read it while the recording grows.
+	if !m.applied || m.automatic && (len(m.findings) == 0 || m.currentFinding() != &m.findings[0]) {
 		m.apply(m.wanted)
 	}
 	m.listRows()

@@ -255,11 +255,26 @@ func TestLiveRecording(t *testing.T) {
 	}
 }
 
+func TestAnUntouchedViewKeepsItsExampleAndFollowsARestart(t *testing.T) {
+	data := encode(t, synthetic.Workload(20000))
+	u := visit(t, "rec=server")
+	u.send("processes", "a-1/a-1")
+	u.stream(data[:len(data)*3/4], "current").sees("Hot loop")
+	example := u.m.reconcile
+	if u.stream(data[len(data)*3/4:], "current"); u.m.reconcile != example {
+		t.Errorf("the example moved from reconcile %d to %d", example, u.m.reconcile)
+	}
+	if u.send("processes", "a-1/a-1")&Load != 0 || u.send("processes", "a-1/a-2/a-1")&Load == 0 {
+		t.Error("want a new stream only for a new process")
+	}
+}
+
 func TestBadInput(t *testing.T) {
 	good := string(encode(t, twoControllers("shop/web").Rec))
 	for data, want := range map[string][]string{
-		"":        {"No recorded events"},
-		"hello\n": {"line 1: expected a header", "Choose a folder"},
+		"":              {"No recorded events"},
+		"\ufeff" + good: {"replicaset"},
+		"hello\n":       {"line 1: expected a header", "Choose a folder"},
 		strings.Replace(good, `"version":2`, `"version":3`, 1): {"format version 3"},
 		good[:len(good)-3]:                      {"cut off", "replicaset"},
 		good + "[100]\n":                        {"unknown op 100", "replicaset", "partly loaded"},

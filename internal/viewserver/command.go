@@ -92,6 +92,6 @@ func inspect(path string, stderr io.Writer) (canGrow bool, err error) {
 	if err != nil {
 		return false, fmt.Errorf("%s: %w; open takes a directory from \"informerscope run\" or a file from \"informerscope export\"", path, err)
 	}
-	_, compressed := dataSize(f)
-	return in.IsRecording() && !compressed, nil
+	_, encoded := dataSize(f)
+	return in.IsRecording() && !encoded, nil
 }

@@ -106,7 +106,7 @@ func read(path string, at cursor) (chunk, error) {
 		}
 	}
 	var end int64
-	var compressed bool
+	var encoded bool
 	for _, name := range slices.Backward(segments[c.next.process]) {
 		id := segmentID(name)
 		if c.skipped = at.segment == 0 && at.tail > 0 && c.remaining >= at.tail; c.skipped || id < at.segment {
@@ -120,7 +120,7 @@ func read(path string, at cursor) (chunk, error) {
 			return chunk{}, err
 		}
 		var start int64
-		size, gz := dataSize(f)
+		size, whole := dataSize(f)
 		if id == at.segment {
 			start, c.replaced = at.offset, size < at.offset
 		}
@@ -129,13 +129,13 @@ func read(path string, at cursor) (chunk, error) {
 			continue
 		}
 		c.file.Close()
-		c.file, c.start, c.next.segment, end, compressed = f, start, id, size, gz
+		c.file, c.start, c.next.segment, end, encoded = f, start, id, size, whole
 		c.remaining += size - start
 	}
 	if c.file == nil {
 		return c, nil
 	}
-	if !compressed { // the browser can only decompress a whole file
+	if !encoded { // the browser can only decode a whole file
 		var hole bool
 		if end, hole, err = written(c.file, c.start, min(end, c.start+maxChunk)); hole {
 			c.remaining = end - c.start
@@ -145,15 +145,16 @@ func read(path string, at cursor) (chunk, error) {
 	return c, err
 }
 
-// dataSize returns the length of a segment without its preallocated NUL bytes.
-func dataSize(f *os.File) (size int64, compressed bool) {
+// dataSize returns the length of a segment without its preallocated NUL bytes, and whether the
+// file is gzip or UTF-16.
+func dataSize(f *os.File) (size int64, encoded bool) {
 	byteAt := func(i int) byte {
 		var b [1]byte
 		_, _ = f.ReadAt(b[:], int64(i)) // a file that has just been trimmed reads as NUL
 		return b[0]
 	}
 	size, _ = f.Seek(0, io.SeekEnd)
-	if byteAt(0) == 0x1f {
+	if first := byteAt(0); first == 0x1f || first >= 0xfe {
 		return size, true
 	}
 	return int64(sort.Search(int(size), func(i int) bool { return byteAt(i) == 0 })), false

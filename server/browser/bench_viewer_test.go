@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 )
 
 // viewerProbe exposes the WebAssembly memory. painted resolves after the next frame.
@@ -44,11 +45,11 @@ const viewerSeeks = `(async tab => {
 })`
 
 // viewerBaseline measures only JSON.parse of each line. Reading and splitting the file are not counted.
-const viewerBaseline = `recording.text().then(text => {
-	const lines = text.trimEnd().split('\n'), start = performance.now();
+const viewerBaseline = `(() => {
+	const start = performance.now();
 	window.parsed = lines.map(line => JSON.parse(line));
 	return performance.now() - start;
-})`
+})()`
 
 // TestBenchViewer reports the cost of a recording of 10⁶ events from 30 queues, beside its targets.
 func TestBenchViewer(t *testing.T) {
@@ -60,24 +61,33 @@ func TestBenchViewer(t *testing.T) {
 			p.Wait(`document.querySelector('.v-start')`)
 			Eval[int](p, `fetch(`+strconv.Quote(url)+`).then(r => r.blob()).then(b => (window.recording = b).size)`)
 			settle(p)
-			opened := Eval[[]float64](p, viewerOpen)
+			var used time.Duration
+			cpu := func() float64 { // of the page's thread since the last call, in ms; other programs do not add to it
+				before := used
+				used = p.ran("ThreadTime")
+				return (used - before).Seconds() * 1000
+			}
+			cpu()
+			opened, openCPU := Eval[[]float64](p, viewerOpen), cpu()
 			if opened[1] == 0 {
 				t.Error("the viewer showed no progress")
 			}
-			before := p.Busy()
 			settle(p)
-			t.Logf("preparing the diagrams in the background: %d ms", (p.Busy() - before).Milliseconds())
+			t.Logf("preparing the diagrams in the background: %.0f ms CPU", cpu())
 			for i, name := range []string{"timeline", "control loop", "pipeline", "timeline, all events"} {
 				if i == 3 {
 					p.Click("fit")
 				}
 				times := Eval[[]float64](p, viewerSeeks+`(`+strconv.Itoa(i%3)+`)`)
 				slices.Sort(times)
-				t.Logf("seek, %s: median %.0f ms, slowest %.0f ms (target 50)", name, times[len(times)/2], times[len(times)-1])
+				t.Logf("seek, %s: median %.0f ms, slowest %.0f ms (target 50); mean CPU %.0f ms", name, times[len(times)/2], times[len(times)-1], cpu()/float64(len(times)))
 			}
 			memory := Eval[[]float64](p, `[wasmMemory.buffer.byteLength / 1e6, performance.memory.usedJSHeapSize / 1e6]`)
 			t.Logf("memory: %.0f MB WebAssembly, %.0f MB JavaScript heap (target 400 in all)", memory[0], memory[1])
-			parse := Eval[float64](p, viewerBaseline)
+			Eval[int](p, `recording.text().then(text => (window.lines = text.trimEnd().split('\n')).length)`)
+			cpu()
+			parse, parseCPU := Eval[float64](p, viewerBaseline), cpu()
+			t.Logf("CPU: open %.0f ms; JSON.parse %.0f ms; ratio %.1f", openCPU, parseCPU, openCPU/parseCPU)
 			t.Logf("open %.0f MB: %.0f ms with %.0f progress updates; JSON.parse %.0f ms; ratio %.1f (target 2)", float64(len(data))/1e6, opened[0], opened[1], parse, opened[0]/parse)
 		})
 	}
