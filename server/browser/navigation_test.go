@@ -6,7 +6,7 @@ import "testing"
 
 func TestTheKubebuilderPathContinuesAtTheEndOfALesson(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#s=pipeline-under-load&step=end", Options{Width: 1366, Height: 650, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#s=reconcile-result&step=end", Options{Width: 1366, Height: 650, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector('[data-act=next-runtime]')`)
 	p.Shot("next-runtime")
 	p.Click("next-runtime")
