@@ -232,6 +232,9 @@ func (w *worker) request(s *script.Stmt, v *variable) (string, apiserver.Respons
 	}
 	done := e.emit(tap, trace.WriteDone, name)
 	done.A, done.Val, done.B = int64(r.Code), e.ref(r.Object), int64(tap.Intern(r.Message))
+	if r.Object != nil && r.Object.Deleting && len(r.Object.Finalizers) == 0 {
+		done.After = trace.WriteFinalized
+	}
 	e.rec.Cause = w.scope
 	return name, r
 }
