@@ -41,6 +41,7 @@ func TestClaimsAboutVariationsOfLessons(t *testing.T) {
 	for id, pairs := range map[string][]string{
 		"status-loop":      {"\n    Status.Update w\n", "\n    Status.Update w\n    return RequeueAfter 1m\n"},
 		"finalizers":       {"For Widget", "For Widget with GenerationChanged"},
+		"fan-out":          {"1..4", "1..500", "reconciles=4", "reconciles=500", "reconciles=9", "reconciles=1001", "a1 a2 a3 a4", "a1 ... a99"},
 		"controller-fight": {"For Deployment", "For Deployment with GenerationChanged"},
 		"reconcile-result": {"1..118", "1..998", "=120", "=1000", "=240", "=2000", "=220", "=1100", "x20", "x900", "t=42s", "t=2m10s"},
 	} {
