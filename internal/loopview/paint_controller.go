@@ -35,7 +35,9 @@ func (p *painter) paintController(c *controller, area rect) {
 	if draw.Width(title, size) > queue.w-24 {
 		title = title[:1]
 	}
-	p.text(queue.x, queue.y-p.size(8, 4), size, queue.w, draw.Text, title...)
+	baseline := queue.y - p.size(7, 4)
+	p.Box(queue.x, baseline-size+2, draw.Width(title, size), size+1, 2, draw.DirtyTint, draw.None, 0) // hides the hatch
+	p.text(queue.x, baseline, size, queue.w, draw.Text, title...)
 	p.paintQueue(c, queue)
 	delayed := rect{queue.x, dirty.bottom() + p.size(6, 2), queue.w, area.h - dirty.h - p.size(6, 2)}
 	p.paintDelayed(c, delayed)

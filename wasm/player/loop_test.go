@@ -138,6 +138,19 @@ func TestQueuesOfAVersion1TraceStayApart(t *testing.T) {
 	}
 }
 
+func TestInterleavingWithADuplicateCanBePlayed(t *testing.T) {
+	p := opened("#s=duplicate-children&step=1", OpenOrders{})
+	for p.Orders.Going {
+		follow(p, Rang{"orders"})
+	}
+	if state := draw.Lines(p.OrdersState().Shapes); !strings.Contains(p.OrdersWay(), "duplicate child") || !strings.Contains(state, "Pod × 2") {
+		t.Fatalf("the dialog says %q beside\n%s", p.OrdersWay(), state)
+	}
+	if follow(p, PlayWay{}, End{Last: true}); p.Notice() != "" || !strings.Contains(stageText(p), "Pod × 2") {
+		t.Errorf("%s does not end with two Pods: %s", p.link(), p.Notice())
+	}
+}
+
 func TestFixTheControllerExercises(t *testing.T) {
 	for _, x := range scenarios.Exercises() {
 		if x.Program() == nil {

@@ -24,7 +24,7 @@ func (t Teller) Wrong(m sim.Mark) string {
 		if m.Kind == sim.Looping && m.Text == "retry" {
 			return t.Say("loop.orders.retry", "who", who, "key", key)
 		}
-		return t.Say("loop.orders."+string(m.Kind), "who", who, "key", key)
+		return t.Say("loop.orders."+m.Kind.String(), "who", who, "key", key)
 	case sim.Lost:
 		return t.Say("orders.lost", "key", key)
 	}

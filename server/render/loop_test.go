@@ -1,0 +1,26 @@
+package render
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
+	const trip = "../../internal/loopview/testdata/trip.iq "
+	for _, c := range []struct {
+		args, want string
+		code       int
+	}{
+		{trip + "--step 9", "Owns(Pod)", 0},
+		{trip + "--step 9 --informer Pod", "reflector", 0},
+		{trip + "--from 5 --to 6 --format gif --width 160", "GIF89a", 0},
+		{"../../core/trace/testdata/format2.jsonl", "audit", 0},
+		{trip + "--informer Pdo", "expected Widget, Pod", 2},
+		{"first-light --key a", "apply only to", 2},
+	} {
+		code, stdout, stderr := command(t, "", strings.Fields("render -o - "+c.args)...)
+		if code != c.code || !strings.Contains(stdout+stderr, c.want) {
+			t.Errorf("render %s exits with %d (%s), want %d and %q", c.args, code, stderr, c.code, c.want)
+		}
+	}
+}
