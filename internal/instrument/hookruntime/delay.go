@@ -16,7 +16,7 @@ type queueCall struct {
 func (q *queueMirror) call(key string, method int64, delay time.Duration, priority int64) *queueCall {
 	r, s := q.r, q.r.scope()
 	if s.listener != nil {
-		s.listener.enqueued++
+		s.listener.feeds(q)
 	}
 	return &queueCall{delay: delay, seq: r.emit(traceEvent{op: opEnqueue, part: &q.part, key: key, cause: s.seq, actor: q.actor(s),
 		before: method, a: int64(delay), b: priority, site: r.siteID(r.caller())})}

@@ -141,32 +141,37 @@ func (d *objectDiff) value(n outlineNode) (text, hash string) {
 	return text, strconv.FormatUint(maphash.String(d.r.salt, n.body)>>32, 36)
 }
 
-// soleManager returns the field manager of a path, or "" if it has none or several.
+// soleManager returns the field manager of a path, or "" if it has none or several. The manager of
+// a field wins over the manager of its parent.
 func soleManager(managers []fieldManager, path []string) (name string) {
+	deepest := 0
 	for _, m := range managers {
-		if m.name != name && managesPath(m.fields, path) {
-			if name != "" {
-				return ""
-			}
-			name = m.name
+		if depth := managedDepth(m.fields, path); depth > deepest {
+			name, deepest = m.name, depth
+		} else if depth == deepest && m.name != name {
+			name = ""
 		}
 	}
 	return shortKey(name)
 }
 
-func managesPath(fields []byte, path []string) bool {
-	for _, segment := range path {
-		if !strings.HasPrefix(segment, "[") {
+// managedDepth returns how many segments of path lead to the managed field, or 0 if there is none.
+func managedDepth(fields []byte, path []string) int {
+	for depth, segment := range path {
+		switch name, value, keyed := strings.Cut(strings.Trim(segment, "[]"), "="); {
+		case string(fields) == "{}": // managed as a whole
+			return depth
+		case !strings.HasPrefix(segment, "["):
 			fields = jsonMember(fields, "f:"+segment)
-		} else if name, value, keyed := strings.Cut(strings.Trim(segment, "[]"), "="); keyed {
+		case keyed:
 			pair := []byte(`\"` + name + `\":\"` + value + `\"`)
 			fields = findJSONMember(fields, func(key, _ []byte) bool { return bytes.Contains(key, pair) })
-		} else {
-			return true // positions are not in managedFields, so the list decides
+		default: // positions are not in managedFields, so the list decides
+			return depth
 		}
-		if len(fields) <= len("{}") { // not managed, or managed as a whole
-			break
+		if fields == nil {
+			return 0
 		}
 	}
-	return fields != nil
+	return len(path)
 }

@@ -87,6 +87,34 @@ func TestChangedPaths(t *testing.T) {
 	}
 }
 
+func TestFieldManager(t *testing.T) {
+	parent, field := []byte(`{"f:spec":{}}`), []byte(`{"f:spec":{"f:replicas":{}}}`)
+	for want, managers := range map[string][]fieldManager{
+		"creator":    {{"creator", parent}, {"other", []byte(`{"f:spec":{"f:image":{}}}`)}},
+		"autoscaler": {{"creator", parent}, {"autoscaler", field}, {"other", parent}},
+		"":           {{"a", field}, {"b", field}, {"a", field}},
+	} {
+		if got := soleManager(managers, []string{"spec", "replicas"}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestPlainHandlerHasItsRegistrationSite(t *testing.T) {
+	r := testRecorder(t, 1)
+	i, q := r.NewInformer(nil), r.NewQueue("web", false)
+	l := i.NewListener(nil)
+	defer i.Run(nil)()
+	l.Notify(nil, testPod(), false)
+	l.Begin()
+	add(q, "a")
+	l.End(false)
+	rec, _ := load(t, r)
+	if edges := rec.Edges(); len(edges) != 1 || !strings.Contains(fmt.Sprint(rec.Frames(edges[0].Site)), t.Name()) {
+		t.Errorf("edges %v", edges)
+	}
+}
+
 func TestValuesAndSecretsAreNotRecorded(t *testing.T) {
 	for n := range 4 {
 		r := testRecorder(t, 1)

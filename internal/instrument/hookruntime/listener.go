@@ -11,6 +11,8 @@ type listenerMirror struct {
 	informer *informerMirror
 	part     tracePart
 	edge     *handlerEdge // controller-runtime only
+	created  *callSite
+	targets  map[*queueMirror]bool // the queues that a plain handler has added to
 
 	pending []notification
 	initial int64 // notifications of the initial list that are not handled yet
@@ -68,7 +70,7 @@ func (i *informerMirror) NewListener(handler any) hook.ListenerHooks {
 		edge := *source
 		l.edge, l.part.name = &edge, edge.queue.component.Name
 	} else {
-		l.part.name = codeName(reflect.ValueOf(handler))
+		l.part.name, l.created, l.targets = codeName(reflect.ValueOf(handler)), r.caller(), map[*queueMirror]bool{}
 	}
 	if i.listeners = append(i.listeners, l); r.informers[i] {
 		l.announce()
@@ -84,9 +86,26 @@ func (l *listenerMirror) announce() {
 	l.informer.r.emit(traceEvent{op: opHandlerAdd, part: &l.part})
 }
 
+// feeds notes that the handler adds a key to q. That is how a plain handler's edges are found.
+func (l *listenerMirror) feeds(q *queueMirror) {
+	if l.enqueued++; l.edge == nil && q.part.id != 0 && !l.targets[q] {
+		l.targets[q] = true
+		l.definePlainEdge(q)
+	}
+}
+
+func (l *listenerMirror) definePlainEdge(q *queueMirror) {
+	if r := l.informer.r; r.definePart(&l.part) && r.definePart(&q.part) {
+		r.define("edge", 0, map[string]int64{"listener": l.part.id, "to": q.component.id, "site": r.siteID(l.created)})
+	}
+}
+
 func (l *listenerMirror) defineEdge() {
 	r, e := l.informer.r, l.edge
 	if e == nil {
+		for _, q := range sortedKeys(l.targets, func(a, b *queueMirror) bool { return a.part.id < b.part.id }) {
+			l.definePlainEdge(q)
+		}
 		return
 	}
 	controller, watched := &e.queue.component, &l.informer.component
