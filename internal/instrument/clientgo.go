@@ -43,8 +43,8 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 	{path: "util/workqueue/rate_limiting_queue.go", rules: []rule{
 		{in: "rateLimitingType", before: "hookedQueue"},
 		{in: "NewRateLimitingQueueWithConfig|NewTypedRateLimitingQueueWithConfig", at: "&rateLimitingType{}", wrap: "hookQueue(config.Name, config.DelayingQueue, $0)"},
-		{in: "rateLimitingType.AddRateLimited", at: "q.rateLimiter.When(item)", wrap: "hook.ReportDelay(q.hooks, nil, item, q.rateLimiter.NumRequeues, $0)"},
-		{in: "rateLimitingType.Forget", at: "q.rateLimiter.Forget(item)", after: onQueue("Forget(item)")},
+		{in: "rateLimitingType.AddRateLimited", at: "q.rateLimiter.When(item)", replace: "hook.ReportDelay(q.hooks, nil, item, q.rateLimiter.NumRequeues, q.rateLimiter.When)"},
+		{in: "rateLimitingType.Forget", at: "q.rateLimiter.Forget(item)", before: "if q.hooks != nil { defer q.hooks.LockLimiter()() }", after: onQueue("Forget(item)")},
 	}},
 	{path: "rest/request.go", glue: "rest", rules: []rule{
 		{in: "Request.Do", at: "r.request(ctx)", before: "hookDone := r.hookRequest(ctx)", after: "if hookDone != nil { hookDone(hookResponse(result, err)) }"},

@@ -57,14 +57,14 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		{in: "bufferItem", only: "addBuffer", before: "hookCall any"},
 		{in: "priorityqueue.lockedFlushAddBuffer", at: "w.lockedAddWithOpts(v.opts)", only: "addBuffer", before: "w.hookCall = v.hookCall"},
 
-		{in: addEntry, at: "w.rateLimiter.When(key)", wrap: "hook.ReportDelay(w.hooks, w.hookCall, key, w.rateLimiter.NumRequeues, $0)"},
+		{in: addEntry, at: "w.rateLimiter.When(key)", replace: "hook.ReportDelay(w.hooks, w.hookCall, key, w.rateLimiter.NumRequeues, w.rateLimiter.When)"},
 		{in: addEntry, at: "w.queue.ReplaceOrInsert(item)|w.ready.ReplaceOrInsert(item)|w.waiting.ReplaceOrInsert(item)|tree.ReplaceOrInsert(item)",
 			after: on("w.hooks", "Apply(w.hookCall, key, item.Priority, item.ReadyAt, w.now())")},
 		{in: "priorityqueue.spin|priorityqueue.handleWaitingItems", at: "w.metrics.add()", after: on("w.hooks", "Ready($1)")},
 		{in: "priorityqueue.spin|priorityqueue.handleReadyItems", at: "w.locked.Insert()", after: on("w.hooks", "Get($1)")},
 		{in: "priorityqueue.GetWithPriority", at: "return item.Key", before: on("w.hooks", "Begin(item.Key)")},
 		{in: "priorityqueue.Done", at: "w.locked.Delete(item)", after: on("w.hooks", "Done(item, false)")},
-		{in: "priorityqueue.Forget", at: "w.rateLimiter.Forget(item)", after: on("w.hooks", "Forget(item)")},
+		{in: "priorityqueue.Forget", at: "w.rateLimiter.Forget(item)", before: "if w.hooks != nil { defer w.hooks.LockLimiter()() }", after: on("w.hooks", "Forget(item)")},
 		{in: "priorityqueue.ShutDown", at: "w.shutdown.Store()", after: on("w.hooks", "ShutDown(false)")},
 	}},
 }}

@@ -18,9 +18,9 @@ type rule struct {
 	// at selects nodes by the names that source.names gives them. If it is empty, the code goes
 	// at the start of the function or struct. In both fields "|" separates alternatives.
 	at string
-	// before and after go around the enclosing statement, wrap around the node itself ($0), and
-	// element into a composite literal. $1 is the first argument of a call.
-	before, after, wrap, element string
+	// before and after go around the enclosing statement, wrap around the node itself ($0), replace
+	// in its place, and element into a composite literal. $1 is the first argument of a call.
+	before, after, wrap, replace, element string
 	// only and unless restrict the rule to files that do or do not contain an identifier. Rules
 	// do not test version numbers, because a module replaced by a directory has none.
 	only, unless string
@@ -190,6 +190,9 @@ func (s *source) applyAt(r rule, n, statement ast.Node) {
 	if prefix, suffix, ok := strings.Cut(r.wrap, "$0"); ok {
 		insert(n.Pos(), prefix)
 		insert(n.End(), suffix)
+	}
+	if r.replace != "" {
+		s.edits = append(s.edits, edit{n.Pos(), n.End(), r.replace})
 	}
 	if r.element != "" {
 		insert(n.(*ast.CompositeLit).Lbrace+1, r.element+", ")

@@ -65,13 +65,14 @@ func TestVersions(t *testing.T) {
 			}
 			if v.controllerRuntime >= "v0.20" {
 				p.trimControllerRuntime()
+				p.do("go", "list", "-mod=mod", "-deps", "-tags=priority", "./queue")
 				run("priority", func(p project) { p.checkQueueReplay("-tags=priority") })
 				run("priority-race", func(p project) { p.checkQueueReplay("-tags=priority", "-race") })
 			}
 			// The merged layout must not collide with any version's names.
 			run("vendored", func(p project) {
 				p.must(os.Remove(filepath.Join(p.dir, "queue/priority.go")))
-				p.do("go", "mod", "vendor")
+				p.do("go", "mod", "vendor", "-e") // go.sum lacks the imports of other platforms
 				p.typeCheck(packages[:1])
 			})
 		})

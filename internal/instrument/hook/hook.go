@@ -56,6 +56,8 @@ type QueueHooks interface {
 	Delay(call, item any, readyAt, now time.Time)
 	// Due surrounds the Add of a delayed item. Call is nil if the item comes from the heap.
 	Due(call, item any) (end func())
+	// LockLimiter makes a call of the rate limiter and its report one step.
+	LockLimiter() (unlock func())
 	RateLimited(call, item any, delay time.Duration, failures int)
 	Forget(item any)
 
@@ -134,11 +136,14 @@ type ReconcileResult struct {
 	Err               error
 }
 
-// ReportDelay reports and returns the delay that a rate limiter chose.
-func ReportDelay[T any](h QueueHooks, call any, item T, failures func(T) int, delay time.Duration) time.Duration {
-	if h != nil {
-		h.RateLimited(call, item, delay, failures(item))
+// ReportDelay calls a rate limiter, and reports and returns its delay.
+func ReportDelay[T any](h QueueHooks, call any, item T, failures func(T) int, when func(T) time.Duration) time.Duration {
+	if h == nil {
+		return when(item)
 	}
+	defer h.LockLimiter()()
+	delay := when(item)
+	h.RateLimited(call, item, delay, failures(item))
 	return delay
 }
 

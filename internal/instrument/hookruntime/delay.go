@@ -3,6 +3,7 @@ package hookruntime
 import (
 	"math"
 	"reflect"
+	"runtime"
 	"time"
 )
 
@@ -86,6 +87,22 @@ func (q *queueMirror) leaveHeap(e *queueEntry) *queueCall {
 		q.r.emit(traceEvent{op: opHeapDue, part: q.heap, key: e.key, cause: c.seq, a: e.due})
 	}
 	return c
+}
+
+const maxLimiterWait = int64(time.Second)
+
+// LockLimiter gives up for good after maxLimiterWait. A custom limiter may block or call its
+// queue, and that must not become a deadlock.
+func (q *queueMirror) LockLimiter() func() {
+	for start := q.r.clock(); !q.limiterBlocks.Load(); runtime.Gosched() {
+		if q.limiterMu.TryLock() {
+			return q.limiterMu.Unlock
+		}
+		if q.r.clock()-start > maxLimiterWait {
+			q.limiterBlocks.Store(true)
+		}
+	}
+	return func() {}
 }
 
 // maxLimited bounds queueEntry.limited, for a wrapper that does not pass AddAfter on.

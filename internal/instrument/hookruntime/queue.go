@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"reflect"
 	"sort"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/instrument/hook"
@@ -18,6 +20,9 @@ type queueMirror struct {
 	component     traceComponent
 	part, limiter tracePart
 	heap          *tracePart // part, for a priority queue
+
+	limiterMu     sync.Mutex
+	limiterBlocks atomic.Bool
 
 	itemType    reflect.Type // of the first item
 	entries     map[string]*queueEntry

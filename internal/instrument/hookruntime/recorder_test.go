@@ -240,6 +240,20 @@ func TestSlowReconcileIsSampled(t *testing.T) {
 	}
 }
 
+func TestLimiterThatCallsItsQueue(t *testing.T) {
+	r, now := testRecorder(t, 1), int64(0)
+	r.clock = func() int64 { now += maxLimiterWait / 4; return now }
+	q := r.NewQueue("web", false)
+	hook.ReportDelay(q, nil, "a", func(string) int { return 1 }, func(string) time.Duration {
+		defer q.LockLimiter()()
+		q.Forget("b")
+		return time.Second
+	})
+	if rec, _ := load(t, r); len(events(rec, trace.LimitWhen)) != 1 || len(events(rec, trace.LimitForget)) != 1 {
+		t.Error(rec.WriteText())
+	}
+}
+
 func BenchmarkReconcile(b *testing.B) {
 	q := testRecorder(b, DefaultMaxMB).NewQueue("web", false)
 	for b.Loop() {
