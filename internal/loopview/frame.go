@@ -53,8 +53,9 @@ type handler struct {
 
 type controller struct {
 	*state.State
-	id    trace.ComponentID
-	added trace.Event // the last Enqueue by a handler in this step, or zero
+	id       trace.ComponentID
+	added    trace.Event // the last Enqueue by a handler in this step, or zero
+	returned trace.Event // the last ReconcileEnd in this step, or zero
 }
 
 func newFrame(m Moment, v View) *frame {
@@ -213,6 +214,14 @@ func (f *frame) markStep() {
 			f.changed[ref] = e.Flag&trace.Restated == 0
 		case trace.CacheGet:
 			f.read[ref] = true
+		case trace.Annotation:
+			if uncached(f.rec, &e) {
+				f.read[ref] = true
+			}
+		case trace.ReconcileEnd:
+			if i := f.controllerIndex(ref.component); i >= 0 {
+				f.controllers[i].returned = e
+			}
 		case trace.Enqueue:
 			if i := f.controllerIndex(ref.component); i >= 0 && scopeOf(f.rec, seq).Op == trace.NoteTake {
 				f.controllers[i].added = e

@@ -46,7 +46,9 @@ func readHistory(m Moment) history {
 		case trace.CacheGet, trace.CacheList, trace.CacheWait, trace.WriteSend:
 			h.actions[rec.CauseOf(seq)] = e
 		case trace.Annotation:
-			c.annotate(rec.Text(e.Val), e)
+			if c.annotate(rec.Text(e.Val), e); uncached(rec, &e) {
+				h.actions[rec.CauseOf(seq)] = e
+			}
 		}
 	}
 	return h

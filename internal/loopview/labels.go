@@ -27,11 +27,7 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 	if meta.Deleting {
 		notes = append(notes, f.say("deleting"))
 	}
-	if meta.OwnerName != 0 {
-		notes = append(notes, f.say("owner", "name", clean(f.rec.Text(meta.OwnerName))))
-	} else if meta.Generation != 0 {
-		notes = append(notes, "generation "+draw.Int(meta.Generation))
-	}
+	afterFirstChange := len(notes) + 1
 	var fields []string
 	if f.simulated { // the body has one "path: value" line per field
 		fields = strings.Split(strings.TrimSpace(f.rec.Object(it.Object).Body), "\n")
@@ -43,6 +39,11 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 		} else if path != "generation" && path != "resourceVersion" && !strings.HasPrefix(path, "deletion") {
 			notes = append(notes, "Δ "+clean(path))
 		}
+	}
+	if at := min(afterFirstChange, len(notes)); meta.OwnerName != 0 {
+		notes = slices.Insert(notes, at, f.say("owner", "name", clean(f.rec.Text(meta.OwnerName))))
+	} else if meta.Generation != 0 {
+		notes = slices.Insert(notes, at, "generation "+draw.Int(meta.Generation))
 	}
 	for _, field := range fields {
 		if field != "" {
@@ -57,8 +58,10 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 func fitField(note string, width float64) string {
 	fits := func(s string) bool { return draw.TextWidth(s, minText, false, false) <= width }
 	path, value, ok := strings.Cut(note, ": ")
-	if !ok || fits(note) {
+	if fits(note) {
 		return note
+	} else if !ok {
+		return strings.Replace(note, "generation ", "gen. ", 1)
 	}
 	path = path[strings.IndexByte(path, '.')+1:] + ": "
 	for rest := []rune(value); !fits(path+value) && len(rest) > 3; {
@@ -217,8 +220,32 @@ func (f *frame) activity(c *controller, key trace.ID) (note string, blocked bool
 		return "Get: NotFound", false
 	case e.Op == trace.CacheGet:
 		return "Get: " + version(e.A), false
+	case e.Op == trace.Annotation:
+		return clean(f.rec.Text(e.Val)), false
 	case e.Op == trace.CacheList:
 		return "List: " + draw.Int(e.A), false
 	}
 	return "", false
+}
+
+// resultText returns what a ReconcileEnd returned, in Go's terms.
+func resultText(e *trace.Event) string {
+	switch message, _ := classifyResult(e); message {
+	case "return.panic":
+		return "panic"
+	case "return.terminal":
+		return "TerminalError"
+	case "return.error":
+		return "return err"
+	case "return.after":
+		return "RequeueAfter"
+	case "return.requeue":
+		return "Requeue"
+	}
+	return "return nil"
+}
+
+// uncached reports whether e is the simulator's record of a read from the API server.
+func uncached(rec *trace.Recorder, e *trace.Event) bool {
+	return e.Op == trace.Annotation && strings.HasPrefix(rec.Text(e.Val), "APIReader.")
 }

@@ -187,6 +187,22 @@ func TestLagAndFilterAreVisible(t *testing.T) {
 	}
 }
 
+func TestOnlyCurrentCausesUseTheWatch(t *testing.T) {
+	line := play(t, "id: quiet\n\nobject Pod a\ncontroller c {\nFor Pod\nReconcile {\nreturn TerminalError \"no\"\n}\n}\n\n"+
+		"start\nrun until idle\nkubectl create Secret unwatched\nresync\nrun until handled\n")
+	shapes := func(n int) []draw.Shape { return loopview.Build(line.Loop(n, 0), loopview.View{}).Shapes }
+	if got := words(shapes(2), ""); !strings.Contains(got, "TerminalError") {
+		t.Errorf("the result is missing: %s", got)
+	}
+	if got := words(shapes(3), "badge:"); got != "" {
+		t.Errorf("a change that causes no event has the badges %s", got)
+	}
+	watch, _, _ := draw.Centre(shapes(2), "badge:1")
+	if resync, _, _ := draw.Centre(shapes(5), "badge:1"); resync <= watch {
+		t.Errorf("a resync starts at x=%v, want the cache, to the right of the watch at %v", resync, watch)
+	}
+}
+
 func TestWriteTravelsToTheServer(t *testing.T) {
 	line := open(t, "testdata/trip.iq")
 	for _, layout := range layouts {

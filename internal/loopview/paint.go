@@ -163,6 +163,9 @@ func (p *painter) legOf(step explain.Step) leg {
 		}
 		return leg{op: trace.ServerPut, component: step.Informer}
 	case explain.StageWatch:
+		if call := &p.Analysis.Calls[p.callsUpTo(uint64(step.Seq))-1]; call.Start == step.Seq && call.Kind == analysis.ByResync {
+			return leg{op: trace.StorePut, component: step.Informer} // a resync does not involve the API server
+		}
 		return leg{op: trace.FIFOPush, component: step.Informer}
 	case explain.StagePredicate:
 		return leg{op: trace.NoteTake, listener: step.Listener}

@@ -45,7 +45,7 @@ func (p *painter) paintController(c *controller, area rect) {
 	if a.entry == (point{}) {
 		a.entry = point{queue.right() - 14, queue.y - 1}
 	}
-	if end := area.x + draw.TextWidth(label(p.rec, c.id), size, true, false) + 16; end > a.entry.x { // make room for the name
+	if end := area.x + draw.TextWidth(label(p.rec, c.id)+p.controllerStatus(c), size, true, false) + 16; end > a.entry.x { // make room for the name
 		a.entry = point{min(end, dirty.right()-radius), dirty.y - 1}
 	}
 	p.anchors = append(p.anchors, a)
@@ -240,6 +240,14 @@ func (p *painter) paintWorkers(c *controller, dirty, processing rect, roomy bool
 			p.paintToken(c, w.Key, token, "")
 			if roomy || len(workers) == 1 {
 				p.paintActivity(c, w.Key, notes)
+			}
+		} else if e := &c.returned; e.Op != trace.None && e.Actor == w.Actor {
+			result, x := draw.Inked(resultText(e), draw.Text2), disc.x+radius+4
+			if e.After&trace.ResultError != 0 {
+				result.Ink, result.Bold = draw.Err, true
+			}
+			if x+draw.Width([]draw.Run{result}, minText) <= slot.right()+6 {
+				p.Words(x, disc.y+4, minText, draw.Start, draw.Text, result)
 			}
 		}
 		p.Disc(disc.x, disc.y, radius, draw.Plate, ink, p.size(2.5, 1.5))

@@ -82,7 +82,7 @@ func (p *painter) paintInformer(r *row, panel rect) point {
 	if !p.vertical {
 		at.y = fifo.centre().y
 	}
-	p.legs = append(p.legs, leg{op: trace.StorePut, component: r.informer, route: route{fifo.centre(), at}})
+	p.legs = append(p.legs, leg{op: trace.StorePut, component: r.informer, route: route{fifo.centre(), at}, badge: point{cache.right() - 2, cache.bottom() - 2}})
 	return at
 }
 

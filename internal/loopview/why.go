@@ -54,6 +54,8 @@ func (f *frame) explain() Why {
 		if w.Ignored[0].Stage == explain.StageWrite { // name the writer as the causes below do
 			w.Ignored[0].Title = x.Writer(a.Calls[call].Change, key).Title
 		}
+	} else if end := uint64(f.reconcileOf(w.Controller, w.Key).End); end != 0 && end <= f.From && f.view.Key == "" && len(a.Pending(key, analysis.Seq(f.To))) == 0 {
+		w.Numbered = -1 // the chain ended before this step, and must not look like its effect
 	}
 	return w
 }

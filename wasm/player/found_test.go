@@ -40,7 +40,7 @@ func TestLookupDialogKeepsKeysAndClosesOnNavigation(t *testing.T) {
 	if p.Lookup.Panel != SearchPanel || p.Took(Key{Name: "ArrowRight"}) {
 		t.Fatalf("the dialog is %+v; it should be open and keep the arrow keys", p.Lookup)
 	}
-	p.Update(start, SetQuery{"finalizer"})
+	p.Update(start, SetQuery{"webhook"})
 	if p.Update(start, FindOpen{}); p.Lookup.Panel == "" {
 		t.Error("Enter opened a lesson for a topic that is not covered")
 	}

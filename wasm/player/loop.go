@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/loopplay"
 	"github.com/informerscope/informerscope/internal/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -71,7 +72,18 @@ func (p *Player) followSelection() {
 	}
 	if p.showsLoop() {
 		p.Hash.Zone = ""
+	} else if reconciles(p.walked.events) > 1 {
+		p.walked = walk{} // the pipeline diagram cannot animate a key that goes round several times
 	}
+}
+
+func reconciles(events []trace.Event) (n int) {
+	for i := range events {
+		if events[i].Op == trace.QueueGet {
+			n++
+		}
+	}
+	return n
 }
 
 func (p *Player) loopView() loopview.View {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/orders"
@@ -245,7 +246,12 @@ func (p *Player) OrdersKnown() string {
 	if p.Orders.X == nil {
 		return ""
 	}
-	return p.Teller().Proven(p.Orders.X, p.Orders.Going, p.Orders.late)
+	x := p.Orders.X
+	known := p.Teller().Proven(x, p.Orders.Going, p.Orders.late)
+	if p.hasLoop() && !p.Orders.Going && x.Whole() && len(x.Steps()) > 0 && len(x.Faults()) == 0 {
+		known += p.T("play.between") + p.T("loop.orders.none", "requeues", strconv.Itoa(engine.MaxRequeues))
+	}
+	return known
 }
 
 // OrdersWay says which way is lit, and what is wrong at its end.
