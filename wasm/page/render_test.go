@@ -47,7 +47,7 @@ var pages = map[string]kind{
 	"home":          {"#", nil, []string{"Kubernetes controller", "Learn the basics", "I use kubebuilder", "endless loop"}},
 	"course":        {"#p=course", nil, []string{"Three adds, fewer reconciles"}},
 	"search":        {"#p=course", []player.Msg{player.Search{Text: "resync"}}, []string{"Resync"}},
-	"search dialog": {"#", []player.Msg{player.ShowLookup{Panel: player.SearchPanel}, player.SetQuery{Text: "finalizer"}}, []string{"Not covered: Finalizers", "Possibly related"}},
+	"search dialog": {"#", []player.Msg{player.ShowLookup{Panel: player.SearchPanel}, player.SetQuery{Text: "server-side apply"}}, []string{"Not covered: Server-side apply", "Possibly related"}},
 	"search, none":  {"#p=course", []player.Msg{player.Search{Text: "<pizza>"}}, []string{`No lesson matches "<pizza>"`}},
 	"glossary":      {"#", []player.Msg{player.ShowLookup{Panel: player.GlossaryPanel}}, []string{"tombstone"}},
 	"gallery":       {"#p=gallery", nil, nil},

@@ -64,7 +64,7 @@ func TestTheCourseFindsInAnyCaseAndLanguage(t *testing.T) {
 		"tombstone":                    "delete-never-seen",
 		"leader election":              "lost-lease",
 		"WatchList":                    "streaming-start",
-		"finalizer":                    "nobody-saw",
+		"finalizer":                    "finalizers",
 		"debounce":                     "three-adds-one-job",
 		"410":                          "gone-relist",
 		"stale":                        "own-write",
