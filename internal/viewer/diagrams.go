@@ -93,17 +93,30 @@ func (m *Model) drawnEvent(seq uint64, direction int) uint64 {
 	return 0
 }
 
+// momentAt returns the transition that contains seq as a step of the control loop diagram.
+func (m *Model) momentAt(seq uint64) loopview.Moment {
+	first, last := m.transition(seq)
+	return loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
+}
+
+// maxSkipped limits the transitions without a caption that one step passes over.
+const maxSkipped = 100
+
 // step moves the playhead to the next or previous transition that the diagram shows.
 func (m *Model) step(direction int) {
-	first, last := m.transition(uint64(m.playhead))
-	var seq uint64
-	if direction < 0 {
-		seq = m.drawnEvent(first-1, -1)
-	} else {
-		seq = m.drawnEvent(last+1, 1)
-	}
-	if seq == 0 {
-		return
+	seq := uint64(m.playhead)
+	for range maxSkipped {
+		if first, last := m.transition(seq); direction < 0 {
+			seq = m.drawnEvent(first-1, -1)
+		} else {
+			seq = m.drawnEvent(last+1, 1)
+		}
+		if seq == 0 {
+			return
+		}
+		if m.tab == pipelineTab || loopview.Caption(m.momentAt(seq), "en") != "" {
+			break
+		}
 	}
 	if m.tab == pipelineTab {
 		m.informer = int(m.pipelineInformer()) // keep it when another reconcile is selected
@@ -144,12 +157,11 @@ func (m *Model) draw(lang string) {
 	if m.narrow() {
 		layout = scene.Phone
 	}
-	first, last := m.transition(max(1, m.drawnEvent(uint64(m.playhead), -1)))
+	moment := m.momentAt(max(1, m.drawnEvent(uint64(m.playhead), -1)))
 	if m.tab == pipelineTab {
-		m.drawPipeline(max(last, uint64(m.playhead)), layout, lang)
+		m.drawPipeline(max(moment.To, uint64(m.playhead)), layout, lang)
 		return
 	}
-	moment := loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
 	steps := []explain.Step{} // the badges match the Why panel, wherever the playhead is
 	if cause := m.shownCause(); cause != 0 {
 		steps = explain.New(m.a, lang).Cause(cause)
@@ -181,7 +193,7 @@ func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	line.CutSteps()
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)
-	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now()}
+	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now(), Detail: scene.Detail{Recent: true}}
 	if informer == 0 {
 		view.Plan = scene.Workqueue
 	}

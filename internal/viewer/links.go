@@ -40,7 +40,7 @@ func (m *Model) Link() link.Link {
 		l.Time = seconds(m.now())
 	}
 	if f := m.currentFinding(); f != nil {
-		l.Finding = string(f.Kind)
+		l.Finding = findingName(f)
 	}
 	if m.informer != 0 {
 		l.Informer = strconv.Itoa(m.informer)
@@ -99,10 +99,15 @@ func (m *Model) applyKey(l link.Link) bool {
 	return false
 }
 
+// findingName tells a controller's findings apart. A link without a reconcile may give only the kind.
+func findingName(f *analysis.Finding) string {
+	return strings.TrimSuffix(string(f.Kind)+"."+f.Variant, ".")
+}
+
 func (m *Model) applyFinding(l link.Link) {
 	for i := len(m.findings) - 1; i >= 0; i-- { // backwards, so that the first match wins
 		switch f := &m.findings[i]; {
-		case string(f.Kind) != l.Finding:
+		case findingName(f) != l.Finding && (string(f.Kind) != l.Finding || l.Reconcile != ""):
 		case l.Controller == "" && l.Key == "":
 			m.selectFinding(i)
 		case f.Controller == m.controller || f.Informer != 0 && int(f.Informer) == m.informer:

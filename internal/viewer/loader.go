@@ -142,6 +142,9 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		m.folder, m.folders = names[0], names[1:]
 	case "process":
 		return m.Navigate(link.Link{Source: m.source, Process: msg.Value}) | PushLink, true
+	case "resume":
+		m.wanted = link.Link{Source: m.source, Process: m.requested}
+		return Redraw | PushLink, true
 	case "reload":
 		return m.reload(), true
 	case "replay":

@@ -37,7 +37,7 @@ const (
 	maxGaps     = 50
 )
 
-const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/guides/viewer.md"
+const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/guides/debug-controller.md"
 
 func (v *view) t(key string, args ...string) string { return text.In(v.Lang, "viewer."+key, args...) }
 
@@ -126,6 +126,8 @@ func (v *view) start(in *dom.Node) {
 		v.processPicker(in)
 	case v.wanted.Source != "":
 		in.Add("p.v-notice", v.t("problem.gone")).Set("role", "alert")
+	case v.process != nil:
+		button(in, "v-link", v.t("resume"), "resume", 0)
 	}
 	in.Add("h1", v.t("start.title"))
 	in.Add("p.v-lead", v.t("start.lead"))

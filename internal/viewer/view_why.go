@@ -49,8 +49,8 @@ func (v *view) why(in *dom.Node) (announcement string) {
 	for i := range steps {
 		announcement += ". " + steps[i].Title
 	}
-	v.actions(in.Add("div", ""))
 	v.advice(in.Add("div", ""))
+	v.actions(in.Add("div", ""))
 	v.ignored(in)
 	return announcement
 }

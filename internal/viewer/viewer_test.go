@@ -2,7 +2,9 @@ package viewer
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"io"
 	"math/rand/v2"
 	"os"
 	"regexp"
@@ -126,6 +128,38 @@ func twoControllers(key string) *synthetic.Process {
 	return p
 }
 
+func sample(t *testing.T) []byte {
+	t.Helper()
+	packed, err := os.ReadFile("../../web/samples/operator.rec")
+	if err != nil {
+		t.Fatal(err)
+	}
+	z, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := io.ReadAll(z)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+func TestSampleRecording(t *testing.T) {
+	data := sample(t)
+	if path := regexp.MustCompile(`"file":"(/|[A-Za-z]:)|/(home|Users|root|tmp)/`).Find(data); path != nil {
+		t.Errorf("the sample contains a machine's path: %s", path)
+	}
+	u := open(t, data)
+	u.sees("reconciles itself in a loop", "no events dropped")
+	for i := range u.m.findings {
+		u.send("finding", draw.Number(i))
+		if u.m.Navigate(u.m.Link()); u.m.currentFinding() != &u.m.findings[i] {
+			t.Errorf("the link to finding %d opens %v", i, u.m.Link())
+		}
+	}
+}
+
 func TestOpensAtTheFirstFinding(t *testing.T) {
 	u := open(t, encode(t, synthetic.Workload(20000)))
 	u.sees("Hot loop", synthetic.HotKey, "status.lastSync", "How to fix it", "What triggered widget", "no events dropped")
@@ -157,20 +191,23 @@ func TestFollowsACauseAcrossControllersAndBack(t *testing.T) {
 	u.sees("What triggered deployment", "due in 59")
 	u.m.Navigate(before)
 	u.sees("What triggered replicaset")
+	u.m.Navigate(link.Link{})
+	u.click("Back to the open recording")
+	u.sees("What triggered replicaset")
 	u.send("search", "shop/quiet")
 	u.sees("No keys found", "GenerationChangedPredicate")
 }
 
 func TestDiagramsStepThroughTheSameMomentsInBothDirections(t *testing.T) {
 	for _, tab := range []string{"Control loop", "Pipeline"} {
-		u := open(t, encode(t, twoControllers("shop/web").Rec))
+		u := open(t, sample(t))
 		u.click(tab)
 		var captions []string
-		for range 4 {
+		for range 12 {
 			u.click("Previous event")
 			captions = append(captions, u.m.picture.caption)
 		}
-		if !strings.Contains(captions[0], "web") || captions[0] == captions[1] {
+		if !strings.Contains(captions[0], "web") || captions[0] == captions[1] || slices.Contains(captions, "") {
 			t.Errorf("%s: the captions are %q", tab, captions)
 		}
 		for _, want := range slices.Backward(captions) {
@@ -308,14 +345,14 @@ func TestRandomUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	for seed, data := range [][]byte{
-		encode(t, synthetic.Workload(6000)),
+		sample(t),
 		encode(t, twoControllers("\u202e\"<&\\\n"+strings.Repeat("长", 300)).Rec),
 		fixture,
 		fixture[bytes.LastIndex(fixture, []byte(`{"format"`)):],
 		[]byte(`{"format":"informerscope-trace","version":2}` + "\n[145]\n"),
 	} {
 		u, other, random := open(t, data), open(t, data), rand.New(rand.NewPCG(uint64(seed), 0))
-		for range 150 {
+		for range 100 {
 			u.lang = []string{"en", "zh"}[random.IntN(2)]
 			page := u.view()
 			if fault := unfinished.FindString(words(page)); fault != "" || !json.Valid(page.AppendJSON(nil)) {

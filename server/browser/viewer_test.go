@@ -70,7 +70,7 @@ func TestViewerFollowsAGrowingRecording(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer server.Close()
-	p := Open(t, server.URL, Options{Width: 390, Height: 844})
+	p := Open(t, server.URL, Options{Width: 390, Height: 844, Dark: true, Before: axeSource(t)})
 	p.waitForText(".v-root h1", "Waiting for your controller")
 	segment, err := os.Create(filepath.Join(dir, "000001.jsonl"))
 	if err != nil {
@@ -88,5 +88,8 @@ func TestViewerFollowsAGrowingRecording(t *testing.T) {
 	server.Close()
 	p.waitForText(".where", "· recording ·")
 	p.waitForText(".v-root h1", synthetic.HotKey)
+	if found := p.violations(); len(found) > 0 {
+		t.Errorf("axe: %q", found)
+	}
 	rests(p, "the viewer")
 }

@@ -1,9 +1,11 @@
 package page
 
 import (
+	"bufio"
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/viewer"
 	"github.com/informerscope/informerscope/internal/viewer/link"
@@ -202,10 +204,17 @@ func (p *Page) choose(file app.Value) {
 	}, other)
 }
 
-// isRecording reports whether data is the start of a trace in format 2.
+// isRecording reports whether data is the start of a trace in format 2. The player refuses a
+// newer format, and keeps the current page.
 func isRecording(data string) bool {
 	f, err := input.Open(strings.NewReader(data), player.MaxFile)
-	return err == nil && f.IsRecording()
+	if err != nil || !f.IsRecording() {
+		return false
+	}
+	header, _ := bufio.NewReader(f.Reader()).ReadSlice('\n')
+	d := trace.NewDecoder()
+	_, err = d.Write(header)
+	return err == nil && d.Close() == nil
 }
 
 // openRecordingBytes opens a file that is already in memory in the viewer.
