@@ -12,7 +12,7 @@ func TestControlLoopIsExploredAndFixed(t *testing.T) {
 	Eval[bool](p, axeSource(t)+";true")
 	accessible := func() {
 		t.Helper()
-		for _, v := range violations(p) {
+		for _, v := range p.violations() {
 			t.Error(v)
 		}
 	}
