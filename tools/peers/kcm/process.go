@@ -24,7 +24,7 @@ type manager struct {
 }
 
 // start starts a program with the account of a kubeconfig, and waits until it answers.
-func start(ctx context.Context, program, kubeconfig, dir string) (*manager, error) {
+func start(ctx context.Context, program, kubeconfig, dir string, env ...string) (*manager, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
@@ -38,11 +38,12 @@ func start(ctx context.Context, program, kubeconfig, dir string) (*manager, erro
 	defer out.Close()
 	m.cmd = exec.CommandContext(ctx, program, "--kubeconfig="+kubeconfig, "--leader-elect=false",
 		"--kube-api-qps=500", "--kube-api-burst=1000", "--bind-address=127.0.0.1", "--secure-port="+strconv.Itoa(m.port),
-		"--cert-dir="+dir, "--authentication-kubeconfig="+kubeconfig, "--authorization-kubeconfig="+kubeconfig,
+		"--cert-dir="+dir, "--flex-volume-plugin-dir="+filepath.Join(dir, "plugins"),
+		"--authentication-kubeconfig="+kubeconfig, "--authorization-kubeconfig="+kubeconfig,
 		"--authentication-tolerate-lookup-failure=true", "--authorization-always-allow-paths=/healthz,/metrics,/debug/pprof/*")
 	m.cmd.Dir, m.cmd.Stdout, m.cmd.Stderr = dir, out, out
 	// Nothing else of our environment: it takes KUBE_FEATURE_… from it.
-	m.cmd.Env = []string{"HOME=" + dir, "PATH=" + os.Getenv("PATH"), "TMPDIR=" + dir}
+	m.cmd.Env = append([]string{"HOME=" + dir, "PATH=" + os.Getenv("PATH"), "TMPDIR=" + dir}, env...)
 	if err := m.cmd.Start(); err != nil {
 		return nil, err
 	}

@@ -51,9 +51,11 @@ func (e ends) same(other ends) error {
 
 const settled = 10 * time.Minute // how long each part may take
 
+var apiServerArgs = []string{"--max-requests-inflight=3000", "--max-mutating-requests-inflight=1000"}
+
 // run has a program do the work on a cluster of its own.
 func (w work) run(ctx context.Context, binaries testcluster.Binaries, program, profileFile string) (r result, err error) {
-	c, err := testcluster.Start(ctx, testcluster.Options{Binaries: binaries, APIServerArgs: []string{"--max-requests-inflight=3000", "--max-mutating-requests-inflight=1000"}})
+	c, err := testcluster.Start(ctx, testcluster.Options{Binaries: binaries, APIServerArgs: apiServerArgs})
 	if err != nil {
 		return r, err
 	}
@@ -73,6 +75,22 @@ func (w work) run(ctx context.Context, binaries testcluster.Binaries, program, p
 	var unprofiled error
 	// As long as the work may last here: it ends with the part that was asked for.
 	profiling.Go(func() { profile, unprofiled = m.get(ctx, "debug/pprof/profile?seconds=90") })
+	if r, err = w.drive(ctx, client, m); err != nil {
+		return r, err
+	}
+	profiling.Wait()
+	if unprofiled != nil {
+		return r, fmt.Errorf("its profile: %w", unprofiled)
+	}
+	if err := os.WriteFile(profileFile, profile, 0o644); err != nil {
+		return r, err
+	}
+	r.shares, err = sharesOf(program, profileFile)
+	return r, err
+}
+
+// drive creates, rolls out and deletes the Deployments, and measures the manager.
+func (w work) drive(ctx context.Context, client kubernetes.Interface, m *manager) (r result, err error) {
 	r.ends = ends{}
 	if r.create, err = w.timed(ctx, func() error { return w.create(ctx, client) }, w.complete(client, "v1")); err != nil {
 		return r, fmt.Errorf("creating: %w", err)
@@ -103,17 +121,7 @@ func (w work) run(ctx context.Context, binaries testcluster.Binaries, program, p
 	if r.cpu, err = m.cpu(); err != nil {
 		return r, err
 	}
-	if r.peak, err = m.peak(); err != nil {
-		return r, err
-	}
-	profiling.Wait()
-	if unprofiled != nil {
-		return r, fmt.Errorf("its profile: %w", unprofiled)
-	}
-	if err := os.WriteFile(profileFile, profile, 0o644); err != nil {
-		return r, err
-	}
-	r.shares, err = sharesOf(program, profileFile)
+	r.peak, err = m.peak()
 	return r, err
 }
 
