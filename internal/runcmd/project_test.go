@@ -1,4 +1,4 @@
-//go:build (recorder || versions) && unix
+//go:build (recorder || trials) && unix
 
 package runcmd
 

@@ -1,4 +1,4 @@
-//go:build versions && unix
+//go:build trials && unix
 
 package runcmd
 
