@@ -48,8 +48,13 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	version := regexp.MustCompile(`\bv0\.\d\d\.\d+\b`)
 	comment := regexp.MustCompile(`(^|\s)//.*`)
 	named := regexp.MustCompile(`client-go\s+(?://\s+)?(v0\.\d\d\.\d+)`)
+	// These tests check which other versions the recorder accepts.
+	otherVersions := []string{"internal/gobuild/gobuild_test.go", "internal/runcmd/modes_test.go", "internal/runcmd/versions_test.go"}
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
+		if slices.Contains(otherVersions, name) {
+			continue
+		}
 		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "scenarios/lesson.go" || strings.HasPrefix(name, "core/versions/") {
 			continue
 		}
