@@ -70,9 +70,17 @@ func TestDocsLinksWorkInTheRepository(t *testing.T) {
 }
 
 func TestDocsNameExistingPathsAndMakeTargets(t *testing.T) {
-	makefile, err := fs.ReadFile(repository, "Makefile")
+	included, err := fs.Glob(repository, "build/make/*.mk")
 	if err != nil {
 		t.Fatal(err)
+	}
+	var makefile []byte
+	for _, name := range append(included, "Makefile") {
+		text, err := fs.ReadFile(repository, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		makefile = slices.Concat(makefile, []byte("\n"), text)
 	}
 	target := regexp.MustCompile(`(?m)(?:<code[^>]*>|^)make ([a-z-]+)`)
 	source := regexp.MustCompile(`<code>((?:build|cmd|core|deploy|internal|scenarios|server|wasm|web)/[\w/.-]*\w)</code>`)

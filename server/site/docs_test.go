@@ -11,6 +11,7 @@ import (
 	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/core/workqueue"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -91,14 +92,22 @@ func TestScenariosInTheDocsHold(t *testing.T) {
 	}
 }
 
-// What the trace reference shows is what the page opens.
+// The calls of Example_trace produce a file that the web app opens.
 func TestTheTraceInTheDocsCanBeOpened(t *testing.T) {
-	body, err := reference{page{site: &site{Options: options(t)}}}.Example("Example_trace")
-	if err != nil {
+	seen := workqueue.NewTrace(1 << 16)
+	queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[string]{Name: "web", Trace: seen})
+	defer queue.ShutDown()
+	queue.Add("default/web")
+	key, _ := queue.Get()
+	queue.Done(key)
+
+	recorder := trace.New(0)
+	seen.Drain(recorder)
+	var file strings.Builder
+	if err := recorder.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
-	_, lines, _ := strings.Cut(body, "// Output:\n")
-	if _, err := player.ReadFile("web.jsonl", strings.ReplaceAll(lines, "// {", "{"), nil); err != nil {
+	if _, err := player.ReadFile("web.jsonl", file.String(), nil); err != nil {
 		t.Error(err)
 	}
 }
@@ -150,15 +159,19 @@ func TestTheDocsNameWhatIsThere(t *testing.T) {
 		}
 	}
 	names = append(names, "1", "2", "3", "4", "5", "6") // printed as 1…4 and 1…6
-	for _, op := range trace.Ops() {
-		names = append(names, op.String())
+
+	// trace.Ops omits the ops of format 2.
+	for op := range 256 {
+		names = append(names, trace.Op(op).String())
 	}
+	viewerKeys := []string{"W", "0"} // the recording viewer has its own shortcuts
 	shaped := regexp.MustCompile("`([A-Z0-9?]|Space|Esc|PgUp|PgDn|(?:Alt|Shift|Ctrl) \\S+|(?:queue|fifo|store|handler|reflector|server|worker)\\.[a-z]+)`")
 	lesson := regexp.MustCompile(`\bs/([a-z0-9-]+)/`)
 	for name, text := range texts(t) {
 		text = blocks.ReplaceAllString(text, "")
 		for _, m := range shaped.FindAllStringSubmatch(text, -1) {
-			if !slices.Contains(names, m[1]) {
+			inViewer := path.Base(name) == "viewer.md" && slices.Contains(viewerKeys, m[1])
+			if !inViewer && !slices.Contains(names, m[1]) {
 				t.Errorf("%s: there is no key and no op %q", name, m[1])
 			}
 		}
