@@ -37,11 +37,11 @@ func (t toolchain) patches() (ebitengine, stdlib bool, notice string) {
 // That makes the download about a tenth smaller.
 func inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
-	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings", module + "/core", module + "/wasm"} {
+	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"page", "film", "player", "tell", "feed"} {
-		flags = append(flags, "-gcflags="+module+"/wasm/"+pkg+"=-l")
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph"} {
+		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return flags
 }
@@ -75,7 +75,16 @@ func compile(ctx context.Context, unpatched bool) error {
 	if _, err := runGo(ctx, []string{"GOOS=js", "GOARCH=wasm"}, append(args, "./wasm")...); err != nil {
 		return err
 	}
-	if err := copyFile(filepath.Join(dist, "app.wasm"), built); err != nil {
+	wasm, err := os.ReadFile(built)
+	if err != nil {
+		return err
+	}
+	if merged, err := mergeSegments(wasm); err != nil {
+		fmt.Println("  note: the app is slightly larger than usual:", err)
+	} else {
+		wasm = merged
+	}
+	if err := write(filepath.Join(dist, "app.wasm"), wasm); err != nil {
 		return err
 	}
 	return copyFile(filepath.Join(dist, "wasm_exec.js"), filepath.Join(t.GOROOT, "lib", "wasm", "wasm_exec.js"))
