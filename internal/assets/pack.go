@@ -41,8 +41,11 @@ func Gzip(data []byte) []byte {
 // give the same bytes.
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
-	archive := zip.NewWriter(&out)
-	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
+	archive, err := newWriter(&out, web)
+	if err != nil {
+		return nil, err
+	}
+	err = fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
 		}
@@ -56,7 +59,9 @@ func Pack(web fs.FS) ([]byte, error) {
 			_, err := archive.CreateRaw(header)
 			return err
 		}
-		if path.Ext(name) != ".br" {
+		if ext := path.Ext(name); ext == ".svg" {
+			header.Method = deflateWithDictionary
+		} else if ext != ".br" {
 			header.Method = zip.Deflate
 		}
 		w, err := archive.CreateHeader(header)
@@ -73,7 +78,7 @@ func Pack(web fs.FS) ([]byte, error) {
 
 // Verify returns an error if archive is damaged or lacks the WebAssembly binary.
 func Verify(archive []byte) error {
-	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	files, err := newReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return err
 	}
