@@ -37,7 +37,13 @@ const (
 	maxGaps     = 50
 )
 
-const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/guides/debug-controller.md"
+func (v *view) guideURL() string {
+	docs := "https://github.com/informerscope/informerscope/blob/main/docs/"
+	if v.Lang != "en" {
+		docs += v.Lang + "/"
+	}
+	return docs + "guides/debug-controller.md"
+}
 
 func (v *view) t(key string, args ...string) string { return text.In(v.Lang, "viewer."+key, args...) }
 
@@ -142,7 +148,7 @@ func (v *view) start(in *dom.Node) {
 	choosers := in.Add("div.v-bar", "")
 	choosers.Add("label.file", v.t("start.file")).Add("input", "").Set("type", "file").Set("multiple", "")
 	choosers.Add("label.file", v.t("start.folder")).Add("input", "").Set("type", "file").Set("webkitdirectory", "")
-	in.Add("p", "").Add("a", v.t("start.guide")).Set("href", guideURL).Set("target", "_blank").Set("rel", "noopener")
+	in.Add("p", "").Add("a", v.t("start.guide")).Set("href", v.guideURL()).Set("target", "_blank").Set("rel", "noopener")
 }
 
 func (v *view) problemText() string {
