@@ -25,7 +25,7 @@ func TestSharingARealClusterWarns(t *testing.T) {
 func TestOnlyNamespaces(t *testing.T) {
 	url := started(t, "--demo", "--only-namespaces", "shop,default", "--listen", "127.0.0.1:0")
 	for path, want := range map[string]int{"namespaces/shop/pods": 200, "namespaces/default/pods": 200,
-		"namespaces/kube-system/pods": 403, "pods": 403, "nodes": 403, "namespaces": 403} {
+		"namespaces/kube-system/pods": 403, "pods": 200, "pods?watch=true": 403, "nodes": 403, "namespaces": 403} {
 		if got := status(t, url+"api/v1/"+path, ""); got != want {
 			t.Errorf("GET %s = %d, want %d", path, got, want)
 		}
