@@ -16,6 +16,7 @@ import (
 var queueMore = map[string]string{
 	"Trace":                              "what happens in a queue, for a picture; nil is nobody",
 	"NewTrace":                           "as Trace",
+	"DrainAll":                           "merges the Traces of several queues",
 	"KeyerOf":                            "the Trace of a queue of core/priorityqueue",
 	"Ask":                                "a limiter of a queue of core/priorityqueue, by its clock",
 	"Provider":                           "of a queue of core/priorityqueue",
