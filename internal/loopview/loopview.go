@@ -44,6 +44,7 @@ type View struct {
 	Key        string         // the key to explain, with or without its namespace
 	Cause      int            // the cause that gets the numbered badges, from 1; 0 is the newest
 	Steps      []explain.Step // if not nil, the chain that gets the badges instead
+	NoBadges   bool           // omits the numbered badges
 }
 
 // Diagram is the control loop at one moment.

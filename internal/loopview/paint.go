@@ -60,7 +60,9 @@ func (p *painter) paint() {
 		}
 		p.paintWrites()
 	}
-	p.paintBadges()
+	if !p.view.NoBadges {
+		p.paintBadges()
+	}
 	if more := p.omitted(); more != "" && p.vertical && len(p.rows) > 0 {
 		p.Fitted(p.w-6, 15, minText, p.w-100, draw.End, draw.Text2, draw.Regular(more))
 	} else if more != "" {

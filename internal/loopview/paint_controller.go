@@ -109,6 +109,12 @@ func (p *painter) paintQueue(c *controller, box rect) {
 	rest := p.say("queue")
 	if len(c.Queue) == 0 && free.w > 80 {
 		rest = p.say("queue.empty")
+		for i := range c.Keys {
+			// The priority queue keeps such a key queued, but Get skips it.
+			if bits := c.Keys[i].Bits; bits&trace.Processing != 0 && bits&(trace.Dirty|trace.Queued) != 0 {
+				rest = p.say("queue.locked")
+			}
+		}
 	}
 	for i, key := range c.Queue {
 		w, room := p.tokenWidth(c, key), free.w

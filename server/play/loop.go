@@ -43,9 +43,9 @@ func (p *teller) loop(n int) {
 		section(t.Title, lines)
 	}
 	if w := d.Why; w.Ignored != nil {
-		section(w.IgnoredTitle, causeLines(w.Ignored))
+		section(w.IgnoredTitle, p.causeLines(w.Ignored))
 	} else if len(w.Causes) > 0 {
-		lines := causeLines(w.Causes...)
+		lines := p.causeLines(w.Causes...)
 		if w.More > 0 {
 			lines = append(lines, p.say("loop.why.more", "n", fmt.Sprint(w.More)))
 		}
@@ -53,8 +53,11 @@ func (p *teller) loop(n int) {
 	}
 }
 
-func causeLines(causes ...[]explain.Step) (lines []string) {
-	for _, steps := range causes {
+func (p *teller) causeLines(causes ...[]explain.Step) (lines []string) {
+	for n, steps := range causes {
+		if len(causes) > 1 {
+			lines = append(lines, p.say("loop.why.cause", "n", fmt.Sprint(n+1), "of", fmt.Sprint(len(causes))))
+		}
 		for i, step := range steps {
 			line := fmt.Sprintf("%d. %s", i+1, step.Title)
 			if step.Detail != "" {

@@ -83,6 +83,9 @@ func (p *teller) title() {
 		p.print(text.Isolated(q))
 	}
 	p.print(p.ink.paint(quiet, p.say("cli.engine", "engine", text.Visible(p.film.Run.Setting()))))
+	if l.Program() != nil {
+		p.print(p.ink.paint(quiet, p.say("loop.code.generated")))
+	}
 }
 
 // views are what a state line may name, in its order; the queue's are always there where

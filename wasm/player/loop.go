@@ -40,6 +40,7 @@ type loopKey struct {
 	layout           scene.Layout
 	lang             string
 	cause            int
+	noBadges         bool
 }
 
 // hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
@@ -88,6 +89,7 @@ func reconciles(events []trace.Event) (n int) {
 
 func (p *Player) loopView() loopview.View {
 	v := loopview.View{Lang: p.Lang(), Layout: p.layoutFor(loopview.Plan)}
+	v.NoBadges = p.Ask.Open && p.Gate() != nil // a question hides the panel that explains them
 	if p.loop.causeAt == p.Head.Now.Seq {
 		v.Cause = p.loop.cause
 	}
@@ -106,7 +108,7 @@ func (p *Player) Loop() *loopplay.Panel {
 		return nil
 	}
 	h, panel, v := p.Head, &p.loop.panel, p.loopView()
-	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), v.Layout, v.Lang, v.Cause}
+	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), v.Layout, v.Lang, v.Cause, v.NoBadges}
 	if !p.showsLoop() {
 		key.part = 0 // a pipeline numbers its own parts
 	}

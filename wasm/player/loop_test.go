@@ -169,6 +169,9 @@ func TestFixTheControllerExercises(t *testing.T) {
 		if follow(p, LoopAction{loopplay.Type, x.Fixed()}, LoopAction{Action: loopplay.Apply}); !p.Progress().Exercises[x.ID] {
 			t.Errorf("%s: the fix does not complete the exercise", x.ID)
 		}
+		if _, _, line := p.Headline(); strings.Count(line, "You have fixed the controller") != 1 {
+			t.Errorf("%s: the headline after the fix is %q", x.ID, line)
+		}
 		checkLink(t, p)
 	}
 }
@@ -215,4 +218,28 @@ func TestLinkToALoadedFileNeedsNoLessonID(t *testing.T) {
 	if follow(p, Opened{"#p=lesson&src=file&step=2"}); p.Notice() != "" || p.Head.Step != 2 {
 		t.Errorf("the link opens %s with the notice %q", p.link(), p.Notice())
 	}
+}
+
+func TestQueueWithALockedKeyIsNotCalledEmpty(t *testing.T) {
+	for step, want := range map[string]string{"3": "no key available", "5": "empty queue"} {
+		if got := stageText(opened("#s=status-loop&step=" + step)); !strings.Contains(got, want) {
+			t.Errorf("step %s: want %q in\n%s", step, want, got)
+		}
+	}
+}
+
+func TestQuestionHidesTheCauseBadges(t *testing.T) {
+	p := opened("#s=status-loop&step=5")
+	check := func(want bool) {
+		t.Helper()
+		pic, _ := p.Picture()
+		if _, _, got := draw.Centre(pic.Shapes, "badge:1"); got != want {
+			t.Errorf("step %d, question open %v: badges shown = %v", p.Head.Step, p.Ask.Open, got)
+		}
+	}
+	check(true)
+	follow(p, Next{})
+	check(false)
+	follow(p, Answer{}, Seek{5})
+	check(true)
 }

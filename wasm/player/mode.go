@@ -307,7 +307,7 @@ func (l play) headline() (kick, rest, line string) {
 }
 
 func (l play) heard() string {
-	if l.Head.Exercise != nil && l.Practice.Reached && l.Practice.At == l.Head.Step {
+	if l.Head.Exercise != nil && l.Practice.Reached && l.Practice.At == l.Head.Step && !strings.Contains(l.stepHeard(), l.Achieved()) {
 		return l.stepHeard() + l.T("play.between") + l.Achieved()
 	}
 	return l.stepHeard()

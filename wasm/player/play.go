@@ -213,6 +213,8 @@ func (p *Player) playLine(n int) string {
 	switch {
 	case h.Base != nil && n <= h.Told() && p.Teller().Beat(m) != "":
 		return p.Teller().Tale(m)
+	case h.fixing() && p.Practice.Reached && n == h.Line.Last() && m.Part == 0:
+		return "**" + p.Achieved() + "**"
 	case n == h.Line.First() && h.Exercise != nil:
 		return "**" + h.Exercise.Text(p.Lang(), "goal") + "**"
 	case n == h.Line.First() && p.hasLoop():
