@@ -357,3 +357,17 @@ func TestControlLoopCompletion(t *testing.T) {
 		}
 	}
 }
+
+func TestCommandsJoinedBySemicolonsAreExplained(t *testing.T) {
+	head := "id: joined\n\n" + Find("status-loop").Program().Source + "\n"
+	for line, want := range map[string]bool{
+		"start; run until idle":                   true,
+		"start；run until idle":                    true,
+		"start;":                                  true,
+		`kubectl patch Wigdet web labels.a="b;c"`: false,
+	} {
+		if _, err := Parse("joined.iq", head+line+"\n"); err == nil || strings.Contains(err.Error(), "one command per line") != want {
+			t.Errorf("%s: unexpected result %v", line, err)
+		}
+	}
+}

@@ -195,7 +195,12 @@ func (p *parser) bodyLine() error {
 		p.group = true
 		return nil
 	}
-	return p.queueStep(strings.TrimSpace(text))
+	err := p.queueStep(strings.TrimSpace(text))
+	quoted := strings.ContainsAny(p.l.lines[p.line-1], `"'`) // a semicolon may be part of a value
+	if first, _, joined := strings.Cut(text, ";"); err != nil && joined && !quoted && isStep(first) {
+		return p.fail("%q: write one command per line, without semicolons", text)
+	}
+	return err
 }
 
 // begin opens a new step with what was said before it.
