@@ -199,6 +199,25 @@ func (f *flags) report(out io.Writer, run *scenarios.Run, x *sim.Exploration, la
 			fmt.Fprintf(out, "  %s\n", x.Steps()[n].Name)
 		}
 	}
+	if len(faults) > 0 && run.Lesson.Program() != nil {
+		f.printReplay(out, x.Commands(faults[0].Way))
+	}
+}
+
+// printReplay prints a control loop's path as scenario lines, because its step names are not commands.
+func (f *flags) printReplay(out io.Writer, commands []sim.Command) {
+	steps := "the scenario's steps"
+	if f.step > 0 {
+		steps += fmt.Sprintf(" after step %d", f.step)
+	}
+	variant := ""
+	if f.variant != "" {
+		variant = "merge the variant " + f.variant + " into the main declarations and "
+	}
+	fmt.Fprintf(out, "\nTo replay the first path, %sreplace %s with:\n", variant, steps)
+	for _, c := range commands {
+		fmt.Fprintf(out, "  %s\n", c.String())
+	}
 }
 
 func describe(m sim.Mark) string {
