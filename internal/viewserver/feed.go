@@ -42,11 +42,12 @@ func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f.track(1, false)
 	defer func() { f.track(-1, more) }()
 	c, final, err := f.wait(r.Context(), parseCursor(r.URL.Query()))
-	defer c.file.Close()
 	if err != nil {
+		c.file.Close() // reading can fail after the file was opened
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
+	defer c.file.Close()
 	more = !final || c.remaining > 0
 	state := url.Values{"cursor": {c.next.String()}, "process": c.processes, "remaining": {strconv.FormatInt(c.remaining, 10)}}
 	for name, set := range map[string]bool{"skipped": c.skipped, "replaced": c.replaced, "final": !more} {
