@@ -115,8 +115,9 @@ func TestLiveShowsTheWholeStateTable(t *testing.T) {
 func TestLiveOnAPhoneKeepsTheCallWhole(t *testing.T) {
 	t.Parallel()
 	p := live(t, "", Options{Width: 390, Height: 844, Before: `HTMLCanvasElement.prototype.getContext = new Proxy(HTMLCanvasElement.prototype.getContext, {apply(f, self, args) { return /webgl/.test(args[0]) ? null : Reflect.apply(f, self, args) }})`})
-	p.Wait(`[...document.querySelectorAll('#stage svg tspan, #stage svg text')].some(e => /^Add/.test(e.textContent))`)
-	calls := Eval[[]string](p, `[...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add/.test(s))`)
+	// While the queue is long, a count ("Add calls: 28") replaces the call.
+	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add(?! calls:)/.test(s))).length`)
+	calls := Eval[[]string](p, "window.calls")
 	for _, c := range calls {
 		if !strings.HasPrefix(c, "Add(") || !strings.HasSuffix(c, ")") {
 			t.Errorf("a call is drawn as %q", c)
