@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -115,11 +116,12 @@ func TestLiveShowsTheWholeStateTable(t *testing.T) {
 func TestLiveOnAPhoneKeepsTheCallWhole(t *testing.T) {
 	t.Parallel()
 	p := live(t, "", Options{Width: 390, Height: 844, Before: `HTMLCanvasElement.prototype.getContext = new Proxy(HTMLCanvasElement.prototype.getContext, {apply(f, self, args) { return /webgl/.test(args[0]) ? null : Reflect.apply(f, self, args) }})`})
-	// While the queue is long, a count ("Add calls: 28") replaces the call.
-	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add(?! calls:)/.test(s))).length`)
+	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add/.test(s))).length`)
 	calls := Eval[[]string](p, "window.calls")
+	// If a step has several calls that do not fit, the totals replace them.
+	whole := regexp.MustCompile(`^(Add\(.*\)|Add calls: \d+, keys: \d+)$`)
 	for _, c := range calls {
-		if !strings.HasPrefix(c, "Add(") || !strings.HasSuffix(c, ")") {
+		if !whole.MatchString(c) {
 			t.Errorf("a call is drawn as %q", c)
 		}
 	}
