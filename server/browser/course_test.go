@@ -74,8 +74,8 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	const focused, closed = "document.activeElement.id === 'search'", "document.querySelector('#lookup').matches(':empty:not([open])')"
 	p.Key("/")
 	p.Wait(focused)
-	p.Key("Owns")
-	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Not covered: Owns')")
+	p.Key("server-side apply")
+	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Not covered: Server-side apply')")
 	p.Click("lookup-close")
 	p.Wait(closed)
 
@@ -85,7 +85,7 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	p.Wait("document.querySelector('#lookup [data-topic=conflict]') && document.activeElement.value === '409'")
 	p.Shot("search-results")
 	Eval[bool](p, "(document.querySelector('#lookup .hits a').click(), true)")
-	p.Wait(closed + " && location.hash.includes('s=own-write&step=6') && document.title.startsWith('3.3 · ')")
+	p.Wait(closed + " && location.hash.includes('s=conflict&step=3') && document.title.startsWith('7.6 · ')")
 
 	p.Click("glossary")
 	p.Wait(fmt.Sprintf("document.querySelectorAll('#lookup[open] dt').length === %d", len(scenarios.Glossary())))
