@@ -82,7 +82,7 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	p.Click("search")
 	p.Wait(focused)
 	p.Key("409") // replaces the selected query
-	p.Wait("document.querySelector('#lookup [data-topic=conflict]') && document.activeElement.value === '409'")
+	p.Wait("document.querySelector('#lookup .hits a').href.includes('s=conflict&step=3') && document.activeElement.value === '409'")
 	p.Shot("search-results")
 	Eval[bool](p, "(document.querySelector('#lookup .hits a').click(), true)")
 	p.Wait(closed + " && location.hash.includes('s=conflict&step=3') && document.title.startsWith('7.6 · ')")
