@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-//go:embed glue hook/*.go hookruntime/*.go
+//go:embed glue hook/*.go hookruntime/*.go hookruntime/*.s
 var sources embed.FS
 
 const (
@@ -21,8 +21,8 @@ const (
 	workqueueDir = "util/workqueue"
 	hookDir      = "informerscope/hook"
 	runtimeDir   = "informerscope/hookruntime"
-	// linkDir only imports the runtime. Its export data never changes, so a change to the runtime
-	// does not recompile the importers of workqueue.
+	// linkDir only imports the runtime. Its export data changes only with the runtime's imports, so
+	// other changes to the runtime do not recompile the importers of workqueue.
 	linkDir = "informerscope/link"
 )
 
@@ -89,6 +89,9 @@ func (l *Library) Instrument(module fs.FS, layout Layout) (map[string][]byte, er
 		}
 	}
 	for name, text := range out {
+		if path.Ext(name) != ".go" {
+			continue
+		}
 		s, err := parse(name, text)
 		if err != nil {
 			return nil, err
@@ -107,7 +110,7 @@ func addRuntime(out map[string][]byte, layout Layout) error {
 		}
 		out[name] = text
 	}
-	names, _ := fs.Glob(sources, "hook*/*.go") // the pattern is valid
+	names, _ := fs.Glob(sources, "hook*/*") // the pattern is valid
 	for _, name := range names {
 		if strings.HasSuffix(name, "_test.go") {
 			continue

@@ -44,12 +44,15 @@ func TestInstrumentKeepsLineNumbersAndAddsNoDependency(t *testing.T) {
 			}
 		}
 		for name, text := range files {
+			if _, err := module.Stat(path.Dir(name)); err != nil && layout == Merged {
+				t.Errorf("%s is in a new package", name)
+			}
+			if path.Ext(name) == ".s" {
+				continue
+			}
 			s, err := parse(name, text)
 			if err != nil {
 				t.Fatal(err)
-			}
-			if _, err := module.Stat(path.Dir(name)); err != nil && layout == Merged {
-				t.Errorf("%s is in a new package", name)
 			}
 			for _, i := range s.file.Imports {
 				if p := i.Path.Value; module[name] == nil && strings.Contains(p, ".") && !strings.HasPrefix(p, `"k8s.io/`) {

@@ -14,12 +14,12 @@ type queueCall struct {
 	scope *workScope // until AddRateLimited reaches AddAfter
 }
 
-func (q *queueMirror) call(key string, method int64, delay time.Duration, priority int64) *queueCall {
+func (q *queueMirror) call(e *queueEntry, method int64, delay time.Duration, priority int64) *queueCall {
 	r, s := q.r, q.r.scope()
 	if s.listener != nil {
 		s.listener.feeds(q)
 	}
-	return &queueCall{delay: delay, seq: r.emit(traceEvent{op: opEnqueue, part: &q.part, key: key, cause: s.seq, actor: q.actor(s),
+	return &queueCall{delay: delay, seq: r.emit(traceEvent{op: opEnqueue, part: &q.part, key: e.key, keyText: &e.keyText, cause: s.seq, actor: q.actor(s),
 		before: method, a: int64(delay), b: priority, site: r.siteID(r.caller())})}
 }
 
@@ -44,7 +44,7 @@ func (q *queueMirror) AddAfter(item any, delay time.Duration) any {
 			return c
 		}
 	}
-	return q.call(e.key, callAddAfter, delay, 0)
+	return q.call(e, callAddAfter, delay, 0)
 }
 
 func (q *queueMirror) Delay(call, item any, readyAt, now time.Time) {
@@ -117,7 +117,7 @@ func (q *queueMirror) RateLimited(call, item any, delay time.Duration, failures 
 		if c = (*batch)[0]; c.delay == 0 || delay < c.delay {
 			c.delay = delay
 		}
-	} else if c = q.call(e.key, callAddRateLimited, 0, 0); !q.shut && len(e.limited) < maxLimited {
+	} else if c = q.call(e, callAddRateLimited, 0, 0); !q.shut && len(e.limited) < maxLimited {
 		c.delay, c.scope, e.limited = delay, q.r.scope(), append(e.limited, c)
 	}
 	e.failures, e.backoff = int64(failures), int64(delay)
@@ -129,16 +129,16 @@ func (q *queueMirror) Forget(item any) {
 	e, s := q.entry(item), q.r.scope()
 	defer q.release(e)
 	e.failures = 0
-	q.r.emit(traceEvent{op: opLimitForget, part: &q.limiter, key: e.key, cause: s.seq, actor: q.actor(s)})
+	q.r.emit(traceEvent{op: opLimitForget, part: &q.limiter, key: e.key, keyText: &e.keyText, cause: s.seq, actor: q.actor(s)})
 }
 
-func (q *queueMirror) restateLimiter(keys []string) {
+func (q *queueMirror) restateLimiter(entries []*queueEntry) {
 	if q.limiter.id == 0 || !q.r.snapshot(&q.limiter, 0) {
 		return
 	}
-	for _, key := range keys {
-		if e := q.entries[key]; e.failures > 0 {
-			q.r.emit(traceEvent{op: opLimitWhen, part: &q.limiter, key: key, a: e.backoff, b: e.failures})
+	for _, e := range entries {
+		if e.failures > 0 {
+			q.r.emit(traceEvent{op: opLimitWhen, part: &q.limiter, key: e.key, a: e.backoff, b: e.failures})
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (q *queueMirror) AddWithOpts(items []any, delay time.Duration, rateLimited 
 	q.register()
 	batch := make(callBatch, len(items))
 	for i, item := range items {
-		batch[i] = q.call(q.key(item), method, delay, p)
+		batch[i] = q.call(&queueEntry{key: q.key(item)}, method, delay, p)
 	}
 	return &batch
 }

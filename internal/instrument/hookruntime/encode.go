@@ -1,8 +1,10 @@
 package hookruntime
 
 import (
+	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"math/bits"
 	"sort"
 	"strconv"
 	"unicode/utf8"
@@ -30,6 +32,7 @@ type encoder struct {
 type traceEvent struct {
 	part                                             *tracePart
 	key                                              string
+	keyText                                          *definition // optional; remembers the id of key between events
 	op, cause, actor, before, after, val, a, b, site int64
 }
 
@@ -123,6 +126,14 @@ func (r *recorder) text(s string) int64 {
 	return id
 }
 
+// keyID returns the id of key, and looks it up only once per segment.
+func (r *recorder) keyID(key string, d *definition) int64 {
+	if r.needs(d) {
+		d.id = r.text(shortKey(key))
+	}
+	return d.id
+}
+
 // uncachedText returns an id for a string that is unlikely to be used again.
 func (r *recorder) uncachedText(s string) int64 {
 	if s == "" {
@@ -139,7 +150,7 @@ func (r *recorder) objectID(v *objectVersion) int64 {
 	if r.needs(&v.definition) {
 		r.ids.object++
 		v.id = r.ids.object
-		key, uid := r.text(shortKey(v.key)), r.text(v.uid)
+		key, uid := r.keyID(v.key, &v.keyText), r.text(v.uid)
 		ownerKind, ownerName, ownerUID := r.text(v.ownerKind), r.text(v.ownerName), r.text(v.ownerUID)
 		b := appendQuoted(appendNumbers(append(r.buffer, `["o",`...), v.id, key, uid), v.rv)
 		r.buffer = endArray(append(b, ','), v.generation, bitIf(v.deleting, 1), ownerKind, ownerName, ownerUID)
@@ -151,7 +162,7 @@ func (r *recorder) objectID(v *objectVersion) int64 {
 func (r *recorder) emit(e traceEvent) int64 {
 	var part, key int64
 	if e.part != nil {
-		if !r.definePart(e.part) {
+		if (e.part.epoch != r.epoch || e.part.component.epoch != r.epoch) && !r.definePart(e.part) {
 			return 0
 		}
 		part = e.part.id
@@ -160,7 +171,9 @@ func (r *recorder) emit(e traceEvent) int64 {
 		r.ids.actor++
 		r.define("actor", r.ids.actor, map[string]string{"name": fmt.Sprint("W", r.ids.actor)})
 	}
-	if e.key != "" {
+	if e.keyText != nil {
+		key = r.keyID(e.key, e.keyText)
+	} else if e.key != "" {
 		key = r.text(shortKey(e.key))
 	}
 	r.seq++
@@ -177,13 +190,31 @@ func (r *recorder) emit(e traceEvent) int64 {
 // appendNumbers appends each number and a comma.
 func appendNumbers(b []byte, numbers ...int64) []byte {
 	for _, n := range numbers {
-		if 0 <= n && n <= 9 {
-			b = append(b, '0'+byte(n), ',')
-		} else {
+		switch u := uint64(n); {
+		case u < 10:
+			b = append(b, '0'+byte(u), ',')
+		case u < 100:
+			b = append(b, '0'+byte(u/10), '0'+byte(u%10), ',')
+		case u < 1e8:
+			b = append(appendDigits(b, u), ',')
+		default:
 			b = append(strconv.AppendInt(b, n, 10), ',')
 		}
 	}
 	return b
+}
+
+// appendDigits appends a number from 1 to 10⁸-1. It splits the number into halves, pairs and digits
+// within one word, so it needs no branch per digit.
+func appendDigits(b []byte, n uint64) []byte {
+	halves := n/10000 | n%10000<<32
+	hundreds := halves * 10486 >> 20 & 0x0000007f0000007f
+	pairs := hundreds | (halves-100*hundreds)<<16
+	tens := pairs * 103 >> 10 & 0x000f000f000f000f
+	digits := tens | (pairs-10*tens)<<8
+	zeros := bits.TrailingZeros64(digits) / 8
+	b = binary.LittleEndian.AppendUint64(b, (digits|0x3030303030303030)>>(8*zeros))
+	return b[:len(b)-zeros]
 }
 
 // endArray appends the numbers without trailing zeros, and ends the line.

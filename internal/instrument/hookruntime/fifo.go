@@ -93,7 +93,7 @@ func (i *informerMirror) emitDelta(d fifoDelta, e traceEvent) int64 {
 	switch {
 	case d.kind < deltaReplacedAll:
 		v := d.versions[0]
-		e.op, e.key, e.val, e.a = opFIFOPush, v.key, r.objectID(v), v.number
+		e.op, e.key, e.keyText, e.val, e.a = opFIFOPush, v.key, &v.keyText, r.objectID(v), v.number
 		e.after |= bitIf(d.tombstone, pushUnknown)
 	case d.kind == deltaReplacedAll:
 		refs := [][2]int64{}

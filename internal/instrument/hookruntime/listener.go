@@ -14,13 +14,13 @@ type listenerMirror struct {
 	created  *callSite
 	targets  map[*queueMirror]bool // the queues that a plain handler has added to
 
-	pending []notification
+	pending notificationQueue
 	initial int64 // notifications of the initial list that are not handled yet
 	synced  bool
 
 	// The call in progress.
 	current  notification
-	scope    *workScope
+	scope    workScope // reused for every call
 	enqueued int64
 	filtered bool
 	filter   string // the function inside the NewPredicateFuncs that is running
@@ -29,6 +29,29 @@ type listenerMirror struct {
 type notification struct {
 	version                 *objectVersion
 	seq, kind, flags, oldRV int64
+}
+
+// notificationQueue reuses its memory, because a handler's backlog is usually short.
+type notificationQueue struct {
+	items []notification
+	taken int
+}
+
+// maxIdleNotifications is the capacity that an empty notificationQueue may keep.
+const maxIdleNotifications = 256
+
+func (q *notificationQueue) all() []notification { return q.items[q.taken:] }
+
+func (q *notificationQueue) take() notification {
+	n := q.items[q.taken]
+	q.items[q.taken] = notification{}
+	switch q.taken++; {
+	case cap(q.items) > maxIdleNotifications && 2*q.taken >= len(q.items):
+		*q = notificationQueue{items: append([]notification(nil), q.all()...)}
+	case q.taken == len(q.items):
+		*q = notificationQueue{items: q.items[:0]}
+	}
+	return n
 }
 
 // handlerEdge describes a watch of a controller.
@@ -135,34 +158,35 @@ func (l *listenerMirror) Notify(oldObject, newObject any, initial bool) {
 	}
 	l.initial += bitIf(initial, 1)
 	n.seq = l.emitPush(n, cause)
-	l.pending = append(l.pending, n)
+	l.pending.items = append(l.pending.items, n)
 }
 
 func (l *listenerMirror) emitPush(n notification, cause int64) int64 {
 	r, v := l.informer.r, n.version
-	return r.emit(traceEvent{op: opNotePush, part: &l.part, key: v.key, cause: cause, val: r.objectID(v), a: v.number, b: n.oldRV, before: n.kind, after: n.flags})
+	return r.emit(traceEvent{op: opNotePush, part: &l.part, key: v.key, keyText: &v.keyText, cause: cause, val: r.objectID(v), a: v.number, b: n.oldRV, before: n.kind, after: n.flags})
 }
 
 func (l *listenerMirror) Begin() {
 	r := l.informer.r
 	defer r.lock().unlock()
-	l.current, l.enqueued, l.filtered = l.pending[0], 0, false
-	l.pending[0], l.pending = notification{}, l.pending[1:]
-	l.scope = r.enter(&workScope{listener: l, key: l.current.version.key})
-	l.scope.seq = r.emit(traceEvent{op: opNoteTake, part: &l.part, key: l.scope.key, cause: l.current.seq})
+	l.current, l.enqueued, l.filtered = l.pending.take(), 0, false
+	v := l.current.version
+	l.scope.listener, l.scope.key = l, v.key
+	r.enter(&l.scope)
+	l.scope.seq = r.emit(traceEvent{op: opNoteTake, part: &l.part, key: v.key, keyText: &v.keyText, cause: l.current.seq})
 }
 
 func (l *listenerMirror) End(panicked bool) {
 	r := l.informer.r
 	defer r.lock().unlock()
-	s := l.scope
+	s, v := &l.scope, l.current.version
 	r.leave(s)
 	if l.edge != nil && !l.filtered {
 		r.emit(traceEvent{op: opHandlerMap, part: &l.part, key: s.key, cause: s.seq, val: r.text(l.edge.Mapper), a: l.enqueued})
 	}
 	l.initial -= l.current.flags & noteInitial
-	l.scope, l.current = nil, notification{}
-	r.emit(traceEvent{op: opNoteDone, part: &l.part, key: s.key, cause: s.seq, a: l.initial, after: bitIf(panicked, 1)})
+	l.current = notification{}
+	r.emit(traceEvent{op: opNoteDone, part: &l.part, key: s.key, keyText: &v.keyText, cause: s.seq, a: l.initial, after: bitIf(panicked, 1)})
 	l.checkSynced()
 }
 
@@ -219,14 +243,14 @@ func (r *recorder) Mapper(mapper any) {
 
 func (l *listenerMirror) restate() {
 	r := l.informer.r
-	if !r.snapshot(&l.part, len(l.pending)) {
+	if !r.snapshot(&l.part, len(l.pending.all())) {
 		return
 	}
 	l.announce()
-	if l.scope != nil {
+	if l.current.version != nil {
 		r.emit(traceEvent{op: opNoteTake, part: &l.part, key: l.scope.key, cause: l.emitPush(l.current, 0)})
 	}
-	for _, n := range l.pending {
+	for _, n := range l.pending.all() {
 		l.emitPush(n, 0)
 	}
 	if l.synced {

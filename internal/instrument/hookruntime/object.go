@@ -9,6 +9,7 @@ import (
 // objectVersion is the metadata of one version of an object.
 type objectVersion struct {
 	definition
+	keyText                        definition
 	key, uid, rv                   string
 	ownerKind, ownerName, ownerUID string
 	number, generation             int64 // number is rv

@@ -25,14 +25,16 @@ type queueMirror struct {
 	limiterBlocks atomic.Bool
 
 	itemType    reflect.Type // of the first item
-	entries     map[string]*queueEntry
+	entries     map[any]*queueEntry
 	busy        []bool // by worker
 	shut, drain bool
 }
 
 // queueEntry is the state of one key. A key without state has no entry.
 type queueEntry struct {
+	item              any
 	key               string
+	keyText           definition
 	dirty, processing bool
 	// turns orders the key's places in the queue. There are several of them, and of reconciles,
 	// only after a Done without Get.
@@ -54,7 +56,7 @@ func (e *queueEntry) bits() int64 {
 
 func (r *recorder) NewQueue(name string, priorities bool) hook.QueueHooks {
 	defer r.lock().unlock()
-	q := &queueMirror{r: r, entries: map[string]*queueEntry{}}
+	q := &queueMirror{r: r, entries: map[any]*queueEntry{}}
 	q.component = traceComponent{Kind: "controller", Name: shortKey(name), created: r.caller()}
 	q.part = tracePart{component: &q.component, kind: "queue"}
 	q.heap = &tracePart{component: &q.component, kind: "heap", suffix: "-heap"}
@@ -110,11 +112,10 @@ func (q *queueMirror) key(item any) string {
 
 // entry returns the item's entry, which the caller must release.
 func (q *queueMirror) entry(item any) *queueEntry {
-	key := q.key(item)
-	e := q.entries[key]
+	e := q.entries[item]
 	if e == nil {
-		e = &queueEntry{key: key}
-		q.entries[key] = e
+		e = &queueEntry{item: item, key: q.key(item)}
+		q.entries[item] = e
 	}
 	if q.part.id == 0 {
 		q.register()
@@ -133,13 +134,13 @@ func (q *queueMirror) register() bool {
 
 func (q *queueMirror) release(e *queueEntry) {
 	if e.bits() == 0 && e.delayed == nil && e.failures == 0 && len(e.reconciles)+len(e.limited) == 0 {
-		delete(q.entries, e.key)
+		delete(q.entries, e.item)
 	}
 }
 
 // change records an event that took the key from the membership before to its current one.
 func (q *queueMirror) change(op int64, e *queueEntry, before, cause, actor int64) int64 {
-	return q.r.emit(traceEvent{op: op, part: &q.part, key: e.key, before: before, after: e.bits(), cause: cause, actor: actor})
+	return q.r.emit(traceEvent{op: op, part: &q.part, key: e.key, keyText: &e.keyText, before: before, after: e.bits(), cause: cause, actor: actor})
 }
 
 // actor returns the scope's worker if the worker belongs to this queue.
@@ -151,7 +152,7 @@ func (q *queueMirror) Add(item any, dirty, processing, shuttingDown bool) {
 	defer q.release(e)
 	call := q.r.scope().due
 	if call == nil {
-		call = q.call(e.key, callAdd, 0, 0)
+		call = q.call(e, callAdd, 0, 0)
 	}
 	if shuttingDown {
 		q.r.emit(traceEvent{op: opQueueDropped, part: &q.part, key: e.key, cause: call.seq})
@@ -243,6 +244,15 @@ func (q *queueMirror) ShutDown(drain bool) {
 	}
 }
 
+func (q *queueMirror) sortedEntries() []*queueEntry {
+	entries := make([]*queueEntry, 0, len(q.entries))
+	for _, e := range q.entries {
+		entries = append(entries, e)
+	}
+	sort.Slice(entries, func(i, j int) bool { return entries[i].key < entries[j].key })
+	return entries
+}
+
 // restate writes the queue's snapshot. A queue that is shut down and drained is then dropped.
 func (q *queueMirror) restate() {
 	r := q.r
@@ -254,16 +264,15 @@ func (q *queueMirror) restate() {
 		entry *queueEntry
 	}
 	var places, delays []place
-	keys, drained := sortedNames(q.entries), true
-	for _, key := range keys {
-		e := q.entries[key]
+	entries, drained := q.sortedEntries(), true
+	for _, e := range entries {
 		drained = drained && e.bits() == 0
 		held := e.bits() & bitProcessing
 		for _, s := range e.reconciles {
-			r.emit(traceEvent{op: opQueueGet, part: &q.part, key: key, actor: s.actor, cause: s.seq, before: bitQueued | bitDirty, after: held})
+			r.emit(traceEvent{op: opQueueGet, part: &q.part, key: e.key, actor: s.actor, cause: s.seq, before: bitQueued | bitDirty, after: held})
 		}
 		if e.priority != 0 {
-			r.emit(traceEvent{op: opQueuePriority, part: &q.part, key: key, a: e.priority, before: held, after: held})
+			r.emit(traceEvent{op: opQueuePriority, part: &q.part, key: e.key, a: e.priority, before: held, after: held})
 		}
 		if e.dirty && len(e.turns) == 0 {
 			q.change(opQueueAdd, e, held, 0, 0)
@@ -295,7 +304,7 @@ func (q *queueMirror) restate() {
 	if q.heap != &q.part && q.heap.id != 0 && r.snapshot(q.heap, 0) {
 		restate(delays)
 	}
-	q.restateLimiter(keys)
+	q.restateLimiter(entries)
 	if q.shut && drained {
 		delete(r.queues, q)
 	}

@@ -24,6 +24,7 @@ const scopeLabel = "informerscope"
 // labels, which child goroutines inherit.
 type workScope struct {
 	id              string
+	labelSet        pprof.LabelSet
 	labels, outer   unsafe.Pointer
 	seq, actor      int64 // of the event that began a reconcile or handler call
 	since, sampleAt int64
@@ -48,13 +49,18 @@ func (r *recorder) scope() *workScope {
 	return &noScope
 }
 
-func (r *recorder) enter(s *workScope) *workScope {
-	r.scopeIDs++
-	s.id, s.outer, s.since, s.sampleAt = strconv.FormatInt(r.scopeIDs, 10), goroutineLabels(), r.now, r.now+firstSample
-	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels(scopeLabel, s.id)))
+// enter always creates a new label pointer, so that goroutines which an earlier use of the scope
+// started are not part of it.
+func (r *recorder) enter(s *workScope) {
+	if s.id == "" {
+		r.scopeIDs++
+		s.id = strconv.FormatInt(r.scopeIDs, 10)
+		s.labelSet = pprof.Labels(scopeLabel, s.id)
+	}
+	s.outer, s.since, s.sampleAt = goroutineLabels(), r.now, r.now+firstSample
+	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), s.labelSet))
 	s.labels = goroutineLabels()
 	r.scopes[s.labels] = s
-	return s
 }
 
 // leave ends a scope, from any goroutine.

@@ -8,9 +8,14 @@ import (
 const (
 	maxCachedSites = 1 << 12
 	maxSiteFrames  = 6
+	// searchedFrames is how far up a stack the user's frames are looked for. A callStack is deeper,
+	// because it also holds the wrappers that the compiler generates.
+	searchedFrames = 20
+	callStackDepth = 32
 )
 
-type callStack [20]uintptr
+// A callStack identifies a call site.
+type callStack [callStackDepth]uintptr
 
 // A callSite holds the user's frames of a stack, innermost first.
 type callSite struct {
@@ -49,12 +54,12 @@ func isLibraryCode(function, file string) bool {
 // caller returns the call site of the hook that is running.
 func (r *recorder) caller() *callSite {
 	var stack callStack
-	n := runtime.Callers(3, stack[:])
+	returnAddresses(&stack)
 	if s := r.sites[stack]; s != nil {
 		return s
 	}
-	s := &callSite{}
-	frames := runtime.CallersFrames(append([]uintptr(nil), stack[:n]...))
+	s, pcs := &callSite{}, make([]uintptr, searchedFrames)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(3, pcs)])
 	for more := true; more && len(s.Frames) < maxSiteFrames; {
 		var f runtime.Frame
 		f, more = frames.Next()

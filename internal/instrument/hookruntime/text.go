@@ -55,7 +55,7 @@ func itemText(v reflect.Value, nested bool) string {
 	case reflect.Interface:
 		return itemText(v.Elem(), nested)
 	case reflect.Pointer, reflect.Chan, reflect.UnsafePointer:
-		return fmt.Sprintf("%s@%x", v.Type(), v.Pointer())
+		return v.Type().String() + "@" + strconv.FormatUint(uint64(v.Pointer()), 16)
 	case reflect.Array:
 		items := make([]string, v.Len())
 		for i := range items {

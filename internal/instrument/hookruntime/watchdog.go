@@ -45,13 +45,14 @@ func (r *recorder) resume() {
 	}
 }
 
-func (r *recorder) slowScopes() map[string]*workScope {
+// slowScopes returns copies, because a handler's scope changes with its next call.
+func (r *recorder) slowScopes() map[string]workScope {
 	defer r.lock().unlock()
-	slow := map[string]*workScope{}
+	slow := map[string]workScope{}
 	for _, s := range r.scopes {
 		if s.seq != 0 && r.now >= s.sampleAt {
 			s.sampleAt = r.now + (r.now - s.since)
-			slow[s.id] = s
+			slow[s.id] = *s
 		}
 	}
 	return slow
@@ -70,7 +71,7 @@ func (r *recorder) sampleStacks() {
 	defer r.lock().unlock()
 	for _, id := range sortedNames(slow) {
 		s := slow[id]
-		if r.scopes[s.labels] != s || stacks[id] == nil {
+		if r.scopes[s.labels] == nil || stacks[id] == nil {
 			continue
 		}
 		e := traceEvent{op: opStack, key: s.key, cause: s.seq, actor: s.actor, site: r.siteID(&callSite{Frames: stacks[id]})}
@@ -84,9 +85,9 @@ func (r *recorder) sampleStacks() {
 }
 
 // stacksByScope parses a goroutine profile. Child goroutines share a scope's label, so it keeps
-// the deepest stack that is not an HTTP connection's.
+// the stack that calls a handler, or else the deepest that is not an HTTP connection's.
 func stacksByScope(profile string) map[string][]stackFrame {
-	stacks := map[string][]stackFrame{}
+	stacks, handlers := map[string][]stackFrame{}, map[string]bool{}
 	for _, record := range strings.Split(profile, "\n\n") {
 		_, rest, _ := strings.Cut(record, `"`+scopeLabel+`":"`)
 		id, rest, _ := strings.Cut(rest, `"`)
@@ -102,7 +103,9 @@ func stacksByScope(profile string) map[string][]stackFrame {
 				frames = append(frames, stackFrame{function, fields[3][:colon], number})
 			}
 		}
-		if len(frames) > len(stacks[id]) && !strings.Contains(frames[len(frames)-1].Func, "net/http") {
+		if strings.Contains(rest, "/tools/cache.hookCall+") {
+			stacks[id], handlers[id] = frames, true
+		} else if !handlers[id] && len(frames) > len(stacks[id]) && !strings.Contains(frames[len(frames)-1].Func, "net/http") {
 			stacks[id] = frames
 		}
 	}

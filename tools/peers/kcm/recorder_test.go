@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"maps"
@@ -11,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -84,6 +86,25 @@ func TestRecorderCost(test *testing.T) {
 	t.Log(hardware.Describe())
 	for _, b := range builds {
 		t.Logf("%-14s  CPU s %.1f  peak MB %.0f", b.name, b.cpu, b.peak)
+	}
+}
+
+// TestRecorderProfile keeps a CPU profile of a manager that is recording, and logs the hooks' share.
+func TestRecorderProfile(test *testing.T) {
+	t := trials.New(test)
+	client, m := launch(t, t.Build(t.KubernetesModule(managerPackage), managerPackage), t.TempDir())
+	driven := make(chan error, 1)
+	go func() {
+		_, err := trialWork().drive(t.Context(), client, m)
+		driven <- err
+	}()
+	profile, err := m.get(t.Context(), "debug/pprof/profile?seconds=55")
+	t.Must(errors.Join(err, <-driven))
+	file := filepath.Join(t.ArtifactDir(), "cpu.pprof")
+	t.Must(os.WriteFile(file, profile, 0o600))
+	top := t.Do(".", "go", "tool", "pprof", "-top", "-cum", "-show=hookruntime", file)
+	if t.Log(top); !strings.Contains(top, "(*recorder).emit") {
+		t.Error("the profile has no samples of the hooks")
 	}
 }
 

@@ -1,0 +1,7 @@
+//go:build !amd64 && !arm64
+
+package hookruntime
+
+import "runtime"
+
+func returnAddresses(stack *callStack) { runtime.Callers(2, stack[:]) }
