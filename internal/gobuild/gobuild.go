@@ -53,14 +53,17 @@ func (m *module) String() string {
 	return name
 }
 
+// isFork reports whether another published module replaces m.
+func (m *module) isFork() bool {
+	return m.Replace != nil && m.Replace.Version != "" && m.Replace.Path != m.Path
+}
+
 // compare returns -1 if the module is older than the supported versions and +1 if it is newer.
 // It returns 0 for a directory or an untagged commit, where only the hook points can tell.
 func (m *module) compare(l *instrument.Library) int {
 	version := m.Version
-	if r := m.Replace; r != nil && (r.Path == m.Path || r.Version == "") {
-		version = r.Version
-	} else if r != nil {
-		return 0 // a fork has its own version numbers
+	if m.Replace != nil {
+		version = m.Replace.Version
 	}
 	var major, minor int
 	switch _, err := fmt.Sscanf(version, "v%d.%d.", &major, &minor); {
@@ -102,6 +105,8 @@ func Prepare(ctx context.Context, goCommand string, args, environ []string) (*Bu
 			return nil, ErrNoClientGo
 		case m == nil:
 			continue
+		case m.isFork():
+			return nil, fmt.Errorf("%s is a fork, which is not supported; to try it anyway, clone it and point the replace directive at that directory", m)
 		case m.compare(l) < 0 && l == instrument.ControllerRuntime:
 			b.Notices = append(b.Notices, fmt.Sprintf("%s is older than v0.%d, so only client-go is instrumented: predicates, reconcileID and Result are not recorded", m, l.Oldest))
 			continue

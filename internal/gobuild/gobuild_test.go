@@ -49,7 +49,6 @@ func TestSupportedVersions(t *testing.T) {
 		{"v12.0.0+incompatible", &module{Path: path, Version: "v0.31.1"}, 0},
 		{"v0.31.1", &module{Path: path, Version: "v0.20.0"}, -1},
 		{"v0.0.0", &module{Path: "./staging/src/" + path}, 0},
-		{"v0.31.1", &module{Path: "example.com/fork", Version: "v1.31.1"}, 0},
 	} {
 		m := &module{Path: path, Version: c.version, Replace: c.replace}
 		if got := m.compare(instrument.ClientGo); got != c.want {

@@ -194,6 +194,13 @@ func TestErrorsNameTheCause(t *testing.T) {
 			p.write("vendor/k8s.io/client-go/util/workqueue/queue.go", "package workqueue")
 			return "true"
 		},
+		"=> example.com/fork v1.0.0 is a fork": func(p project) string {
+			const replace = "k8s.io/client-go v0.31.0 => example.com/fork v1.0.0\n"
+			p.write("go.mod", "module forked\ngo 1.20\nrequire k8s.io/client-go v0.31.0\nreplace "+replace)
+			p.write("vendor/modules.txt", "# "+replace+"## explicit\nk8s.io/client-go/util/workqueue\n")
+			p.write("vendor/k8s.io/client-go/util/workqueue/queue.go", "package workqueue")
+			return "true"
+		},
 		scenarios.ClientGo + " => ./staging, which is a fork": func(p project) string {
 			p.forkClientGo()
 			p.write("staging/util/workqueue/queue.go", "package workqueue")
