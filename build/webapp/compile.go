@@ -33,14 +33,14 @@ func (t toolchain) patches() (ebitengine, stdlib bool, notice string) {
 	return true, true, ""
 }
 
-// inlining returns flags that turn inlining off except in the code that determines the frame rate.
-// That makes the download about a tenth smaller.
+// inlining returns flags that turn inlining off except in the code that determines the frame rate
+// or the time to open a recording. That makes the download about a tenth smaller.
 func inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph", "internal/analysis"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return flags

@@ -10,6 +10,9 @@ type shelf[T any] struct {
 }
 
 func (s *shelf[T]) add(v T) ID {
+	if n := len(s.recent); n == cap(s.recent) { // append would grow a large table by only a quarter
+		s.recent = append(make([]T, 0, 2*n+1), s.recent...)
+	}
 	s.recent = append(s.recent, v)
 	return s.base + ID(len(s.recent)-1)
 }

@@ -246,9 +246,12 @@ func (a *Analysis) nameControllers() {
 // recorded reports whether the trace comes from an instrumented process.
 func (a *Analysis) recorded() bool { return a.Rec.Process.Start != "" }
 
+// has reports whether an event has been read and is still kept.
+func (a *Analysis) has(seq Seq) bool { return uint64(seq) >= a.Rec.Oldest() && seq <= a.seq }
+
 // event returns the zero Event if seq is 0 or no longer kept.
 func (a *Analysis) event(seq Seq) trace.Event {
-	if uint64(seq) < a.Rec.Oldest() || seq > a.seq {
+	if !a.has(seq) {
 		return trace.Event{}
 	}
 	return a.Rec.Event(uint64(seq))
@@ -281,7 +284,7 @@ func (a *Analysis) setRow(row uint32) {
 
 // row returns the table row of an event, or 0 if the event's op is not op.
 func (a *Analysis) row(seq Seq, op trace.Op) uint32 {
-	if seq == 0 || int(seq/rowPage) >= len(a.rows) || a.event(seq).Op != op {
+	if int(seq/rowPage) >= len(a.rows) || !a.has(seq) || a.Rec.Event(uint64(seq)).Op != op {
 		return 0
 	}
 	return a.rows[seq/rowPage][seq%rowPage]
@@ -304,6 +307,14 @@ func (a *Analysis) setScope(actor uint16, scope Seq) {
 	if actor != 0 && !a.recorded() {
 		a.scopes[actor] = scope
 	}
+}
+
+// withRoom doubles a full table. append grows a large slice by a quarter, which copies each row five times.
+func withRoom[T any](table []T) []T {
+	if len(table) < cap(table) {
+		return table
+	}
+	return append(make([]T, 0, 2*len(table)), table...)
 }
 
 func pair(high, low uint32) uint64 { return uint64(high)<<32 | uint64(low) }

@@ -14,7 +14,7 @@ const (
 
 // fieldHistory follows one field of one object.
 type fieldHistory struct {
-	last    trace.Change
+	last    *trace.Change
 	writer  KeyID // of last; 0 is another client
 	at      int64
 	flipped bool // last undid the change before it
@@ -42,6 +42,7 @@ func (f *findings) fights() {
 func (f *findings) fight(versions []version, writers []KeyID) {
 	fields := map[string]*fieldHistory{}
 	var found []*Finding
+	var path []byte // the key of fields
 	for _, v := range versions {
 		id, d := f.fullestDiff(v)
 		if v.write == 0 {
@@ -51,11 +52,15 @@ func (f *findings) fight(versions []version, writers []KeyID) {
 			}
 		}
 		writer, at := writers[v.write], f.At(v.seen)
-		for _, c := range d.Changes {
-			path := c.String()
-			h := fields[path]
+		for i := range d.Changes {
+			c := &d.Changes[i]
+			path = path[:0]
+			for _, segment := range c.Path {
+				path = append(append(path, segment...), 0)
+			}
+			h := fields[string(path)]
 			if h == nil || at-h.at > fightWindow {
-				fields[path] = &fieldHistory{last: c, writer: writer, at: at}
+				fields[string(path)] = &fieldHistory{last: c, writer: writer, at: at}
 				continue
 			}
 			confidence := undoes(c, h.last)
@@ -67,7 +72,7 @@ func (f *findings) fight(versions []version, writers []KeyID) {
 				}
 				n := h.reverts[writer]
 				if n == nil {
-					n = &Finding{Kind: Fight, Variant: "field", Severity: Warning, Lesson: "controller-fight", Key: writer, Paths: []string{path}}
+					n = &Finding{Kind: Fight, Variant: "field", Severity: Warning, Lesson: "controller-fight", Key: writer, Paths: []string{c.String()}}
 					h.reverts[writer], found = n, append(found, n)
 				}
 				n.Count++
@@ -114,7 +119,7 @@ func (a *Analysis) fullestDiff(v version) (best ChangeID, diff trace.Diff) {
 
 // undoes says whether c restores the value that a field had before an earlier change. Without values or
 // hashes, it probably does.
-func undoes(c, earlier trace.Change) Confidence {
+func undoes(c, earlier *trace.Change) Confidence {
 	now, before := cmp.Or(c.NewHash, c.New), cmp.Or(earlier.OldHash, earlier.Old)
 	switch {
 	case c.Kind == "removed" && earlier.Kind == "added":

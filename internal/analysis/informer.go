@@ -118,7 +118,7 @@ func (a *Analysis) store(e *trace.Event) {
 		c.Value, c.object, c.Relist = e.Val, a.object(e.Val, previous.object), inf.listFrom < rv && rv <= inf.listTo
 	}
 	id := ChangeID(len(a.Changes))
-	a.Changes = append(a.Changes, c)
+	a.Changes = append(withRoom(a.Changes), c)
 	inf.latest[e.Key] = id
 	a.setRow(uint32(id))
 	a.setVersion(id, rv)
@@ -219,7 +219,7 @@ func (a *Analysis) beginCall(e *trace.Event) {
 		l.pending = l.pending[taken:]
 	}
 	l.open = CallID(len(a.Calls))
-	a.Calls = append(a.Calls, call)
+	a.Calls = append(withRoom(a.Calls), call)
 	a.setRow(uint32(l.open))
 	a.setScope(e.Actor, a.seq)
 }

@@ -207,14 +207,17 @@ func (a *Analysis) Diff(id ChangeID) (trace.Diff, bool) {
 		}
 	}
 	d := a.Rec.Diff(e.A)
-	if slices.ContainsFunc(d.Changes, bookkeeping) {
-		d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), bookkeeping)
+	for i := range d.Changes {
+		if bookkeeping(d.Changes[i].Path) {
+			d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), func(c trace.Change) bool { return bookkeeping(c.Path) })
+			break
+		}
 	}
 	return d, e.Op == trace.ObjectDiff
 }
 
-func bookkeeping(c trace.Change) bool {
-	return len(c.Path) > 1 && c.Path[0] == "metadata" && (c.Path[1] == "resourceVersion" || c.Path[1] == "generation" || c.Path[1] == "managedFields")
+func bookkeeping(path []string) bool {
+	return len(path) > 1 && path[0] == "metadata" && (path[1] == "resourceVersion" || path[1] == "generation" || path[1] == "managedFields")
 }
 
 // Paths returns the paths of Diff as text.

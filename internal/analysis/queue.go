@@ -70,7 +70,7 @@ func (a *Analysis) key(e *trace.Event) KeyID {
 func (a *Analysis) newCause(c Cause) CauseID {
 	id := CauseID(len(a.Causes))
 	c.Seq = a.seq
-	a.Causes = append(a.Causes, c)
+	a.Causes = append(withRoom(a.Causes), c)
 	a.Keys[c.Key].Causes = append(a.Keys[c.Key].Causes, id)
 	return id
 }
@@ -218,7 +218,7 @@ func (a *Analysis) get(e *trace.Event) {
 	}
 	c, id := &a.Controllers[key.Controller], ReconcileID(len(a.Reconciles))
 	key.Reconciles, c.Reconciles = append(key.Reconciles, id), append(c.Reconciles, id)
-	a.Reconciles = append(a.Reconciles, Reconcile{
+	a.Reconciles = append(withRoom(a.Reconciles), Reconcile{
 		Key: k, Number: uint32(len(key.Reconciles)), Ready: key.ready, Start: a.seq, Worker: e.Actor, Priority: key.priority,
 		cause: key.dirty, failures: key.failures, blocked: c.busyAt(e.At) - key.busyBefore,
 	})

@@ -57,7 +57,7 @@ func (a *Analysis) read(e *trace.Event) {
 		}
 	}
 	r.read = ReadID(len(a.Reads))
-	a.Reads = append(a.Reads, read)
+	a.Reads = append(withRoom(a.Reads), read)
 }
 
 func (a *Analysis) liveRead(e *trace.Event, list bool) {
@@ -71,7 +71,7 @@ func (a *Analysis) liveRead(e *trace.Event, list bool) {
 	if !list {
 		read.Count, read.RV = int32(min(e.A, 1)), e.A
 	}
-	r.read, a.Reads = ReadID(len(a.Reads)), append(a.Reads, read)
+	r.read, a.Reads = ReadID(len(a.Reads)), append(withRoom(a.Reads), read)
 }
 
 // lacks reports whether an informer's cache does not reflect a write yet.

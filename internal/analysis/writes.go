@@ -110,7 +110,7 @@ func (a *Analysis) send(e *trace.Event) {
 	if r := &a.Reconciles[w.Reconcile]; w.Reconcile != 0 {
 		w.next, r.write = r.write, id
 	}
-	a.Writes = append(a.Writes, w)
+	a.Writes = append(withRoom(a.Writes), w)
 	a.setRow(uint32(id))
 	if s := a.server(w.Resource); w.flags&trace.WriteDryRun == 0 {
 		s.inFlight = append(s.inFlight[max(0, len(s.inFlight)+1-maxInFlight):], id)

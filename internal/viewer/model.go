@@ -79,6 +79,9 @@ func (m *Model) OpenFiles() Effect {
 	return m.restart() | PushLink
 }
 
+// Loading reports whether the viewer is reading data that it does not show yet.
+func (m *Model) Loading() bool { return m.phase == loading }
+
 // shown reports whether a recording is on screen.
 func (m *Model) shown() bool { return m.process != nil && m.wanted.Source == m.source }
 

@@ -2,6 +2,7 @@ package page
 
 import (
 	"bufio"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -22,6 +23,8 @@ const (
 	sampleRecording = "samples/operator.rec"
 	// linkDelay batches changes of the URL during a drag, because browsers limit their rate.
 	linkDelay = 350 * time.Millisecond
+	// loadingGCPercent is the garbage collector's target during a load.
+	loadingGCPercent = 800
 )
 
 // viewerHost connects the recording viewer to the page and to web/viewer-*.js.
@@ -38,6 +41,8 @@ type viewerHost struct {
 	buffer []byte
 	inURL  link.Link // as last read
 	saved  link.Link // as last written
+
+	gcPercent int // the setting to restore after a load, or 0
 }
 
 // viewerPage returns the element that the viewer draws into.
@@ -132,9 +137,21 @@ func (p *Page) syncViewer() {
 	p.runViewer(effect)
 }
 
+// paceCollector collects garbage less often during a load, which keeps most of what it allocates.
+func (v *viewerHost) paceCollector() {
+	switch loading := v.model.Loading(); {
+	case loading && v.gcPercent == 0:
+		v.gcPercent = debug.SetGCPercent(loadingGCPercent)
+	case !loading && v.gcPercent != 0:
+		debug.SetGCPercent(v.gcPercent)
+		v.gcPercent = 0
+	}
+}
+
 // runViewer carries out the viewer's effects and reports whether there were any.
 func (p *Page) runViewer(effect viewer.Effect) bool {
 	v := &p.viewer
+	v.paceCollector()
 	if effect&viewer.Load != 0 {
 		if v.stop != nil {
 			v.stop.Invoke()
