@@ -23,8 +23,8 @@ DIR        ?=
 # Suites for make peers (default: client-go,controller-runtime,kubernetes), and a bug to inject (1 to 3).
 PEERS      ?=
 FAULT      ?= 0
-# Number of browser tests that run in parallel. More than 1 can make tests flaky on 2 cores.
-BROWSERS   ?= 1
+# Number of browser tests that run in parallel. Each needs about one core.
+BROWSERS   ?= 2
 # Duration of make soak.
 DURATION   ?= 10m
 
@@ -34,12 +34,10 @@ ACTIONLINT  = .bin/actionlint
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still)
 # Packages with goroutines. server/render has none and is a hundred times slower with -race.
-RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/command internal/firstuse)
+RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/command internal/firstuse internal/instrument/hookruntime internal/viewserver)
 RACE_NOT      = server/render$$
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
-# Browser tests that visit every lesson or page. They do not depend on timing, so two run at once.
-SWEEPS = ^(TestEveryLessonShowsTheSameStateForwardsAndBack|TestAxeFindsNothingOnAnyPageOfTheSite|TestAxeFindsNothingOnAnyScreen|TestEveryTextFitsAtEveryWidth|TestPanelsDoNotOverlapOrClip)$$
 TAGS  = browser cluster bench install others snippets release soak versions
 
 .PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
@@ -173,7 +171,8 @@ vet:
 
 lint: $(STATICCHECK) $(ACTIONLINT)
 	$(STATICCHECK) ./...
-	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./build/...
+	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./server/analyze ./build/... ./internal/... ./tools/peers/kcm
+	cd examples && ../$(STATICCHECK) ./...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 	cd tools/compat && ../../$(STATICCHECK) ./...
 	$(ACTIONLINT) .github/workflows/*.yml
@@ -221,8 +220,7 @@ smoke: wasm
 
 browser-rest: wasm
 	@tools/need chromium axe
-	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)|$(SWEEPS)' ./server/browser
-	$(GO) test -tags browser -count=1 -timeout 45m -parallel 2 -run '$(SWEEPS)' ./server/browser
+	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 clean:
 	rm -rf .bin web/dist/stills

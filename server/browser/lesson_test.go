@@ -37,7 +37,8 @@ func TestEveryLessonShowsTheSameStateForwardsAndBack(t *testing.T) {
 	for _, lang := range []string{"en", "zh"} {
 		t.Run(lang, func(t *testing.T) {
 			// One page for all of them, as a reader goes from lesson to lesson: a load each would take longer than the walk.
-			p := Open(t, site.URL+"/#s=three-adds-one-job&predict=0&lang="+lang, Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+			// No pixel is compared, and a low pixel ratio saves most of the time spent in software WebGL.
+			p := Open(t, site.URL+"/#s=three-adds-one-job&predict=0&lang="+lang, Options{Width: 1280, Height: 800, DPR: .25, ReducedMotion: true}).Ready()
 			for _, l := range scenarios.List() {
 				if !t.Run(l.ID, func(t *testing.T) {
 					outer := p.T

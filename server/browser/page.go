@@ -92,6 +92,16 @@ func chromium(t testing.TB) context.Context {
 	return l.browser
 }
 
+// softwareCompositing leaves only WebGL on the emulated GPU, as Chromium does on a machine without a GPU.
+var softwareCompositing = chromedp.Flag("disable-gpu-compositing", true)
+
+// cpuSavers let a browser run on about one core. Benchmarks run without them.
+var cpuSavers = []chromedp.ExecAllocatorOption{
+	softwareCompositing,
+	// Most pages close before optimizing their WebAssembly would pay off.
+	chromedp.Flag("js-flags", "--wasm-tiering-budget=500000000"),
+}
+
 // start starts a browser, which ends with the process.
 func start(t testing.TB) context.Context {
 	t.Helper()
@@ -111,7 +121,7 @@ func start(t testing.TB) context.Context {
 		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,"+
 			"PreloadTopChromeWebUI,InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 	)
-	ctx, _ := chromedp.NewExecAllocator(context.Background(), opts...)
+	ctx, _ := chromedp.NewExecAllocator(context.Background(), append(opts, cpuSavers...)...)
 	ctx, stop := chromedp.NewContext(ctx)
 	if err := chromedp.Do(ctx); err != nil {
 		stop()
