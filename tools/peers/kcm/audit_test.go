@@ -107,6 +107,8 @@ func (log audit) confirms(a *analysis.Analysis, c analysis.Change, id analysis.W
 	queue, received := queueOf(a, key), r.RequestReceivedTimestamp.Sub(start)
 	const clockError = time.Millisecond
 	return r.Verb == strings.ToLower(w.Method()) && r.ObjectRef.Subresource == a.Rec.Text(w.Subresource) && w.Object == c.Object &&
+		// Consecutive updates can be closer than clockError.
+		(w.Verb != trace.VerbUpdate || w.SentRV == trace.Number(r.RequestObject.Metadata.ResourceVersion)) &&
 		path.Base(r.UserAgent) == agentOf[queue] &&
 		(w.Verb == trace.VerbDelete && strings.HasPrefix(queue, "garbage") || log.related(a.KeyName(key), a.Rec.Text(c.Object))) &&
 		a.Reconciles[w.Reconcile].Start < w.Sent && w.Sent < a.Reconciles[w.Reconcile].End &&
