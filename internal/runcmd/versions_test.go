@@ -89,9 +89,9 @@ func TestOlderControllerRuntime(t *testing.T) {
 }
 
 func TestOtherSystemsCompile(t *testing.T) {
-	for _, system := range []string{"darwin", "windows"} {
+	for system, arch := range map[string]string{"darwin": "arm64", "windows": "amd64", "linux": "386"} {
 		p := pinned(t).with("tiny")
-		p.env = []string{"GOOS=" + system}
+		p.env = []string{"GOOS=" + system, "GOARCH=" + arch}
 		p.do("informerscope", "build", "--", "-o", "manager", "./tiny")
 	}
 }
@@ -139,7 +139,8 @@ func (p project) typeCheck(packages []string) {
 		loaded["unsafe"] = types.Unsafe
 	}
 	for name := range overlay.Replace {
-		if strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "file_plain.go") {
+		forOtherSystems := strings.HasSuffix(name, "file_plain.go") || strings.HasSuffix(name, "stack_other.go")
+		if strings.HasSuffix(name, ".go") && !forOtherSystems {
 			p.Errorf("%s was not checked", name)
 		}
 	}
