@@ -16,10 +16,13 @@ func (m *Model) last() analysis.Seq { return analysis.Seq(m.a.Rec.Len()) }
 // now returns the time of the playhead.
 func (m *Model) now() int64 { return m.a.At(m.playhead) }
 
+// lacksStart reports whether the first segments were not loaded.
+func (m *Model) lacksStart() bool { return len(m.a.Gaps) > 0 && m.a.Gaps[0].Seq == 1 }
+
 // whole returns the time range of the recording.
 func (m *Model) whole() (from, to int64) {
 	from, to = m.a.At(1), max(m.a.End(), minSpan)
-	if len(m.a.Gaps) > 0 && m.a.Gaps[0].Seq == 1 {
+	if m.lacksStart() {
 		from = m.a.At(2) // the gap stands for the segments before this one
 	}
 	return min(from, to-minSpan), to

@@ -81,6 +81,9 @@ func (m *Model) Status(lang string) string {
 		dropped = v.t("status.partial")
 	}
 	from, to := m.whole()
+	if !m.lacksStart() {
+		from = 0 // the time axis and analyze count from the start of the process
+	}
 	return strings.Join([]string{name(cmp.Or(m.a.Rec.Process.Program, m.folder)), v.t(kind), explain.Duration(to - from), dropped}, " · ")
 }
 

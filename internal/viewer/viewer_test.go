@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/synthetic"
 	"github.com/informerscope/informerscope/internal/viewer/dom"
 	"github.com/informerscope/informerscope/internal/viewer/link"
@@ -151,7 +152,7 @@ func TestSampleRecording(t *testing.T) {
 		t.Errorf("the sample contains a machine's path: %s", path)
 	}
 	u := open(t, data)
-	u.sees("reconciles itself in a loop", "no events dropped")
+	u.sees("reconciles itself in a loop", explain.Duration(u.m.a.End())+" · no events dropped")
 	for i := range u.m.findings {
 		u.send("finding", draw.Number(i))
 		if u.m.Navigate(u.m.Link()); u.m.currentFinding() != &u.m.findings[i] {
