@@ -274,6 +274,17 @@ func (a *Analysis) Until(seq Seq) int64 {
 // Unexplained counts the reconciles that have no known cause.
 func (a *Analysis) Unexplained() int { return a.unexplained }
 
+// Outages counts the periods in which events are missing. A full disk leaves two adjacent gaps: one
+// where recording stopped, and one where it resumed.
+func (a *Analysis) Outages() (n int) {
+	for i, g := range a.Gaps {
+		if i == 0 || g.Seq > a.Gaps[i-1].Seq+1 {
+			n++
+		}
+	}
+	return n
+}
+
 // setRow remembers the table row that belongs to the current event.
 func (a *Analysis) setRow(row uint32) {
 	for len(a.rows) <= int(a.seq/rowPage) {

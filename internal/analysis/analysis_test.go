@@ -74,6 +74,16 @@ func TestGapDiscardsCausesAndSnapshotAddsNone(t *testing.T) {
 	}
 }
 
+func TestAdjacentGapsAreOneOutage(t *testing.T) {
+	o := newOperator("Widget", "")
+	for _, op := range []trace.Op{trace.Gap, trace.Gap, trace.Heartbeat, trace.Gap} {
+		o.Emit(trace.Event{Op: op}, 0, 0)
+	}
+	if got := analysis.Of(o.Rec).Outages(); got != 2 {
+		t.Errorf("%d outages, want 2", got)
+	}
+}
+
 func TestWriteOutsideTheSelectorIsNotStale(t *testing.T) {
 	o := newOperator("Widget", "a=b")
 	r := o.Start(web)

@@ -76,7 +76,7 @@ func (m *Model) Status(lang string) string {
 		kind = "status.live"
 	}
 	if len(m.a.Gaps) > 0 {
-		dropped = v.count("status.gaps", len(m.a.Gaps))
+		dropped = v.count("status.gaps", m.a.Outages())
 	} else if m.problem != "" {
 		dropped = v.t("status.partial")
 	}
@@ -195,7 +195,7 @@ func (v *view) notices(in *dom.Node) {
 		return
 	}
 	gaps := in.Add("details.v-notice", "")
-	gaps.Add("summary", v.count("gaps", len(v.a.Gaps)))
+	gaps.Add("summary", v.count("gaps", v.a.Outages()))
 	for _, g := range v.a.Gaps[:min(maxGaps, len(v.a.Gaps))] {
 		p := gaps.Add("p", "")
 		button(p, "v-link", clock(v.a.At(g.Seq)), "moment", int(g.Seq))

@@ -134,7 +134,7 @@ func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
 func (p *Process) describe() jsonProcess {
 	out := jsonProcess{Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Links: map[string]int{},
-		jsonCounts: jsonCounts{len(p.Reconciles) - 1, p.Unexplained(), p.Rec.Len(), p.Dropped, len(p.Gaps)}}
+		jsonCounts: jsonCounts{len(p.Reconciles) - 1, p.Unexplained(), p.Rec.Len(), p.Dropped, p.Outages()}}
 	var links [analysis.Exact + 1]int
 	for id := range p.Causes {
 		if p.Causes[id].Reconcile != 0 {

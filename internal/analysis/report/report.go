@@ -124,7 +124,7 @@ func (p *printer) header() {
 	}
 	p.line(0, explain.Join(name, explain.Duration(p.End()), p.count("report.events", int(p.Rec.Len())), p.count("reconciles", len(p.Reconciles)-1), unexplained))
 	if len(p.Gaps) > 0 {
-		p.line(1, p.say("report.gaps", "n", explain.Count(len(p.Gaps)), "lost", explain.Count(int(max(p.Dropped, 1))), "reason", explain.Safe(p.Rec.Text(p.Gaps[0].Reason))))
+		p.line(1, p.say("report.gaps", "n", explain.Count(p.Outages()), "lost", explain.Count(int(max(p.Dropped, 1))), "reason", explain.Safe(p.Rec.Text(p.Gaps[0].Reason))))
 	}
 	if p.Truncated {
 		p.line(1, p.say("report.truncated"))
