@@ -80,18 +80,22 @@ type loopField struct {
 	path      string
 	count     int
 	reordered bool
-	cause     CauseID // the latest example
+	cause     CauseID // the latest example that succeeded, if any did; a shutdown cancels the very last
 }
 
 // loopFields returns the fields that changed at the end of a chain, most frequent first, the number of
 // reconciles examined, and how many more objects the reconciles created than they deleted.
 func (a *Analysis) loopFields(end ReconcileID, laps []lap) (fields []loopField, sampled, growth int) {
 	index := map[string]int{}
+	succeeded := func(cause CauseID) bool { return a.Reconciles[a.Causes[cause].Reconcile].succeeded() }
 	note := func(path string, reordered bool, cause CauseID) {
 		i, ok := index[path]
 		if !ok {
 			i, index[path] = len(fields), len(fields)
 			fields = append(fields, loopField{path, 0, true, cause})
+		}
+		if succeeded(cause) && !succeeded(fields[i].cause) {
+			fields[i].cause = cause
 		}
 		fields[i].count++
 		fields[i].reordered = fields[i].reordered && reordered

@@ -82,7 +82,12 @@ type findings struct {
 	*Analysis
 	list   []Finding
 	groups map[findingGroup]int
-	seen   map[uint64]uint32 // (index in list, key)
+	seen   map[uint64]keyTotal // by (index in list, key)
+}
+
+type keyTotal struct {
+	count    int
+	duration int64
 }
 
 type findingGroup struct {
@@ -98,7 +103,7 @@ type findingGroup struct {
 // Findings returns the problems in the events read so far, warnings first. It takes time in proportion
 // to the size of the tables.
 func (a *Analysis) Findings() []Finding {
-	f := &findings{Analysis: a, groups: map[findingGroup]int{}, seen: map[uint64]uint32{}}
+	f := &findings{Analysis: a, groups: map[findingGroup]int{}, seen: map[uint64]keyTotal{}}
 	f.hotLoops()
 	f.fights()
 	f.staleReads()
@@ -135,8 +140,12 @@ func (f *findings) report(n Finding) {
 	}
 	merged := &f.list[i]
 	count, keys, affected := merged.Count+n.Count, merged.Keys, merged.Affected
-	if slot := pair(uint32(i), uint32(n.Key)); n.Key != 0 && f.seen[slot] == 0 {
-		f.seen[slot] = 1
+	slot := pair(uint32(i), uint32(n.Key))
+	before, seen := f.seen[slot]
+	if n.Kind == HotLoop { // one loop can consist of several chains
+		n.KeyCount, n.Duration = n.KeyCount+before.count, n.Duration+before.duration
+	}
+	if f.seen[slot] = (keyTotal{n.KeyCount, n.Duration}); n.Key != 0 && !seen {
 		if keys++; keys <= MaxAffected {
 			affected = append(affected, n.Key)
 		}

@@ -81,7 +81,9 @@ func (r *Report) resolve(q *Question) ([]*Process, error) {
 	counts, known := map[string]int{}, map[string][]*Process{}
 	for _, p := range r.Processes {
 		for _, c := range p.Controllers[1:] {
-			controllers = append(controllers, c.Name)
+			if !slices.Contains(controllers, c.Name) {
+				controllers = append(controllers, c.Name)
+			}
 		}
 		for name, n := range p.names(q.Controller) {
 			if counts[name] = max(counts[name], n); n >= q.Reconcile {
@@ -90,7 +92,7 @@ func (r *Report) resolve(q *Question) ([]*Process, error) {
 		}
 	}
 	if q.Controller != "" && !slices.Contains(controllers, q.Controller) {
-		return nil, fmt.Errorf("no controller is named %q; the recording has: %s", q.Controller, suggest(controllers, q.Controller))
+		return nil, fmt.Errorf("no controller is named %q; recorded controllers include: %s", q.Controller, suggest(controllers, q.Controller))
 	}
 	if len(counts) == 0 {
 		return nil, fmt.Errorf("%s has no queue keys and no cached objects", r.Path)
@@ -121,7 +123,7 @@ func (r *Report) resolveID(q *Question, names []string) ([]*Process, error) {
 			return []*Process{p}, nil
 		}
 	}
-	return nil, fmt.Errorf("no queue or informer saw %q; if the object exists, check the informer's resource, namespace and selector. Recorded keys: %s",
+	return nil, fmt.Errorf("no queue or informer saw %q; if the object exists, check the informer's resource, namespace and selector. Recorded keys include: %s",
 		q.Key, suggest(names, q.Key[strings.LastIndexByte(q.Key, '/')+1:]))
 }
 
