@@ -131,6 +131,10 @@ func (m *Model) showMoment(seq analysis.Seq) {
 	if m.reconcile == 0 {
 		m.setPlayhead(m.playhead)
 	}
+	rec := m.a.Rec
+	if id := rec.ComponentOf(rec.Event(uint64(m.playhead)).Part); rec.Components()[id].Kind == trace.InformerComponent {
+		m.informer = int(id)
+	}
 	m.reveal(m.now())
 	if m.tab == timelineTab {
 		m.tab = loopTab
@@ -160,6 +164,13 @@ func (m *Model) draw(lang string) {
 	moment := m.momentAt(max(1, m.drawnEvent(uint64(m.playhead), -1)))
 	if m.tab == pipelineTab {
 		m.drawPipeline(max(moment.To, uint64(m.playhead)), layout, lang)
+		// The pipeline has no steps for these events, so its own caption would describe an earlier one.
+		switch at := uint64(m.playhead); m.a.Rec.Event(at).Op {
+		case trace.CacheList, trace.WriteSend:
+			if at == m.drawnEvent(at, -1) || m.reconcile != 0 && m.a.Rec.CauseOf(at) == uint64(m.a.Reconciles[m.reconcile].Start) {
+				m.picture.caption = loopview.Caption(m.momentAt(at), lang)
+			}
+		}
 		return
 	}
 	steps := []explain.Step{} // the badges match the Why panel, wherever the playhead is

@@ -7,7 +7,7 @@ import (
 
 const (
 	minSpan     = 10_000 // the deepest zoom, in ns
-	followSpan  = 10e9   // the range that following starts with if the user has not zoomed
+	followSpan  = 10e9   // the shortest range that following starts with
 	sliderSteps = 1000
 )
 
@@ -161,6 +161,7 @@ func (m *Model) moveRange(msg Msg) Effect {
 		m.showActivity(between(first, last, msg.X))
 	case "follow-live":
 		if m.following = !m.following; m.following {
+			m.setRange(m.from, max(m.to-m.from, followSpan))
 			m.followEnd()
 		}
 	default:

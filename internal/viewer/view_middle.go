@@ -134,6 +134,11 @@ func (v *view) diagram(in *dom.Node) {
 	}
 	p := &v.picture
 	markup(in.Add("p.v-caption", ""), p.caption)
+	for _, id := range v.a.ReadsOf(v.reconcile) {
+		if read := &v.a.Reads[id]; read.Seq == v.playhead && v.a.Stale(id) {
+			in.Add("p.v-notice", v.t("stale", "write", v.x.Write(read.Missed).String()))
+		}
+	}
 	drawing := still.Tree(v.Palette.Suit(p.shapes), still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
 	in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
 	if at := uint64(v.playhead); !v.system.Complete(v.component(), at) || informer != 0 && !v.system.Complete(informer, at) {

@@ -276,6 +276,7 @@ func TestLiveRecording(t *testing.T) {
 		t.Errorf("new data changed the selection from %v to %v", chosen, u.m.Link())
 	}
 	u.click("Follow live")
+	u.send("zoom-in", "")
 	if u.stream(part[3], "current"); u.m.to != u.m.a.End() {
 		t.Errorf("the range ends at %d, and the recording at %d", u.m.to, u.m.a.End())
 	}

@@ -150,7 +150,7 @@ func (c *Chart) links(svg *dom.Node, causes []analysis.CauseID, visible []analys
 		for _, id := range c.WritesOf(r) {
 			covered = c.pixelEnd(c.Writes[id].Sent, len(visible))
 			w, bars := &c.Writes[id], &writes
-			if w.Code >= 400 {
+			if w.Code >= 400 || w.Error != 0 {
 				bars = &rejected
 			}
 			x := c.xOf(w.Sent)
