@@ -37,7 +37,7 @@ func build(ctx context.Context, src source, work string, progress io.Writer) (ar
 	if err := runGo(ctx, work, io.Discard, "mod", "download"); err != nil {
 		return "", downloadError(err)
 	}
-	fmt.Fprintln(progress, "  compiling the build tool")
+	fmt.Fprintln(progress, "  compiling the build tool (up to a minute)")
 	// Not "go run", which does not pass an interrupt on. Windows needs the extension.
 	tool := filepath.Join(work, "webapp.exe")
 	if err = runGo(ctx, work, io.Discard, "build", "-o", tool, "./"+builder); err == nil {

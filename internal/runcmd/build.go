@@ -12,11 +12,12 @@ import (
 
 	"github.com/informerscope/informerscope/internal/gobuild"
 	"github.com/informerscope/informerscope/internal/instrument/hookruntime"
+	"github.com/informerscope/informerscope/server/cli"
 )
 
 // Build returns the build command.
 func Build() *cobra.Command {
-	return &cobra.Command{
+	build := &cobra.Command{
 		Use:   "build -- [GO BUILD ARG...]",
 		Short: "Build a controller that can record itself",
 		Long: `Run "go build" with instrumented copies of your own versions of client-go and controller-runtime.
@@ -44,6 +45,10 @@ The binary records only if INFORMERSCOPE_RECORD names a directory.`,
 			return errors.Join(err, status.err())
 		},
 	}
+	build.SetFlagErrorFunc(func(_ *cobra.Command, err error) error {
+		return cli.Usagef("%v; put -- before the flags of go build", err)
+	})
+	return build
 }
 
 func announce(w io.Writer, b *gobuild.Build) {

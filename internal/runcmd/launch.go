@@ -60,6 +60,9 @@ func newLaunch(ctx context.Context, args []string, stderr io.Writer) (*launch, e
 		if err := b.Compile(ctx, stderr); err != nil && !(b.IsTest() && nothingToInstrument(err)) {
 			return nil, err
 		}
+		if b.IsTest() {
+			say(stderr, "go test also vets the instrumented packages, which can take a minute the first time")
+		}
 		l.args, l.environ = append([]string{goCommand}, b.Args()...), buildEnviron(b, l.environ)
 		return l, nil
 	}
