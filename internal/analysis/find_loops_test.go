@@ -12,7 +12,7 @@ func TestInterruptedHotLoopHasOneCountAndATypicalExample(t *testing.T) {
 	o := newOperator("Widget", "")
 	for chain := range chains {
 		o.objects.Deliver(o.objects.Put(web, synthetic.Field("spec.size")))
-		for range length {
+		for range length - 1 + chain { // the cancelled chain is the longest
 			r := o.Start(web)
 			o.objects.Deliver(r.Update(o.objects, web, synthetic.Field("status.lastSync")))
 			r.Succeed()

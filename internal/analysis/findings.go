@@ -113,6 +113,7 @@ func (a *Analysis) Findings() []Finding {
 	f.saturation()
 	f.slowHandlers()
 	f.relists()
+	f.addUpEpisodes()
 	kinds := Kinds()
 	sort.SliceStable(f.list, func(i, j int) bool {
 		x, y := &f.list[i], &f.list[j]
@@ -142,10 +143,8 @@ func (f *findings) report(n Finding) {
 	count, keys, affected := merged.Count+n.Count, merged.Keys, merged.Affected
 	slot := pair(uint32(i), uint32(n.Key))
 	before, seen := f.seen[slot]
-	if n.Kind == HotLoop { // one loop can consist of several chains
-		n.KeyCount, n.Duration = n.KeyCount+before.count, n.Duration+before.duration
-	}
-	if f.seen[slot] = (keyTotal{n.KeyCount, n.Duration}); n.Key != 0 && !seen {
+	f.seen[slot] = keyTotal{before.count + n.Count, before.duration + n.Duration}
+	if n.Key != 0 && !seen {
 		if keys++; keys <= MaxAffected {
 			affected = append(affected, n.Key)
 		}
@@ -154,6 +153,18 @@ func (f *findings) report(n Finding) {
 		*merged = n
 	}
 	merged.Count, merged.Keys, merged.Affected = count, keys, affected
+}
+
+// addUpEpisodes makes each finding count all occurrences for its key, not only those of the worst episode.
+func (f *findings) addUpEpisodes() {
+	for i := range f.list {
+		if n := &f.list[i]; n.Key != 0 {
+			total := f.seen[pair(uint32(i), uint32(n.Key))]
+			if n.KeyCount = total.count; n.Kind == HotLoop { // other kinds report their longest wait
+				n.Duration = total.duration
+			}
+		}
+	}
 }
 
 func warnIf(bad bool) Severity {
