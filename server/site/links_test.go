@@ -195,7 +195,7 @@ func (c *crawl) page(name, at string) {
 		switch a.name {
 		case "href", "src", "poster", "data-src":
 			if id, ok := strings.CutPrefix(a.value, "#"); ok && name != v1+"index.html" {
-				if !ids[id] {
+				if id, err := url.PathUnescape(id); err != nil || !ids[id] {
 					c.t.Errorf("%s: %q leads nowhere", name, a.value)
 				}
 				continue
@@ -215,7 +215,7 @@ func (c *crawl) page(name, at string) {
 			property = ""
 		case "for", "aria-labelledby", "aria-describedby", "aria-controls", "headers":
 			for id := range strings.FieldsSeq(a.value) {
-				if !ids[id] {
+				if id, err := url.PathUnescape(id); err != nil || !ids[id] {
 					c.t.Errorf("%s: %s=%q names no element of the page", name, a.name, id)
 				}
 			}
