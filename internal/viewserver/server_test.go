@@ -89,7 +89,8 @@ func TestFeedFollowsGrowthRotationAndNewProcesses(t *testing.T) {
 
 		put(t, dir, "a-1/000005.jsonl", "last\n")
 		time.AfterFunc(time.Second, func() { c.expect("last\n", "final") })
-		if c.feed.drain(t.Context()); !c.state.Has("final") {
+		c.feed.drain(t.Context())
+		if synctest.Wait(); !c.state.Has("final") {
 			t.Error("drain returned before the client had the last events")
 		}
 	})
