@@ -60,7 +60,7 @@ test: wasm check smoke ## run the linters, the unit tests and a browser smoke te
 
 test-all: test test-slow ## run make test, compat, and the race, Node, browser and real-cluster tests
 
-# The real-cluster tests mostly wait, so they run beside the suites that only compute.
+# The real-cluster tests mostly wait, so they run beside the suites that only compute, which use nice.
 test-slow: wasm compat oracles race browser-rest
 	@tools/need node npm chromium
 	$(MAKE) -j2 -o wasm test-cluster weight node
@@ -203,14 +203,14 @@ race:
 
 node:
 	@tools/need node
-	GOOS=js GOARCH=wasm $(GO) test -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
+	GOOS=js GOARCH=wasm nice $(GO) test -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
 npm:
 	@tools/need npm
 
 # The size budgets, and the vendored npm packages.
 weight: npm wasm
-	$(GO) test -tags browser -count=1 -v -run 'Budget|Vendored' ./web ./build/webapp
+	nice $(GO) test -tags browser -count=1 -v -run 'Budget|Vendored' ./web ./build/webapp
 
 browser: smoke browser-rest
 

@@ -280,6 +280,17 @@ func TestARealClusterThroughTheGate(t *testing.T) {
 			t.Fatalf("the stream's first line = %q, %v, want ADDED", line, err)
 		}
 
+		// A client answers pings only while it reads, and the restart can outlast the ping timeout.
+		var next event
+		read := make(chan error, 1)
+		go func() {
+			_, frame, err := conn.Read(t.Context())
+			if err == nil {
+				err = json.Unmarshal(frame, &next)
+			}
+			read <- err
+		}()
+
 		r.StopAPIServer()
 		time.Sleep(2 * time.Second)
 		resp, body := r.get(t, "/api/v1/pods")
@@ -299,6 +310,9 @@ func TestARealClusterThroughTheGate(t *testing.T) {
 		if err := r.StartAPIServer(ctx); err != nil {
 			t.Fatal(err)
 		}
+		// If a lease changed meanwhile, the API server answers 410 and the cache relists. Watches survive
+		// only a relist that finds no change, so the next write must come after it.
+		r.awaitCurrent(ctx, t)
 		r.create(t, "after")
 		for {
 			_, ok, err := informer.GetStore().GetByKey("default/after")
@@ -311,8 +325,13 @@ func TestARealClusterThroughTheGate(t *testing.T) {
 			time.Sleep(50 * time.Millisecond)
 		}
 		// Both watches have stayed open, and go on.
-		if e := readFrame(t, conn); e.Type != "ADDED" || e.object(t).Metadata.Name != "after" {
-			t.Errorf("the socket goes on with %s %s, want pod after", e.Type, e.Object)
+		select {
+		case err := <-read:
+			if err != nil || next.Type != "ADDED" || next.object(t).Metadata.Name != "after" {
+				t.Errorf("the socket goes on with %s %s (%v), want pod after", next.Type, next.Object, err)
+			}
+		case <-time.After(5 * time.Second):
+			t.Error("the socket has no event after the restart")
 		}
 		for line := ""; !strings.Contains(line, `"name":"after"`); {
 			if line, err = lines.ReadString('\n'); err != nil {
@@ -363,6 +382,22 @@ func TestARealClusterAsMetadata(t *testing.T) {
 		for _, no := range []string{"in-the-spec", "registry.example", "hunter2", "managedFields"} {
 			if strings.Contains(body, no) {
 				t.Errorf("%s has %q in it: %s", what, no, body)
+			}
+		}
+	}
+}
+
+// awaitCurrent waits until every watched feed has stayed current for a while, because a watch opens before
+// its 410 arrives.
+func (r *realGate) awaitCurrent(ctx context.Context, t *testing.T) {
+	t.Helper()
+	for since := time.Now(); time.Since(since) < 2*time.Second; time.Sleep(100 * time.Millisecond) {
+		for _, f := range r.info(t).Feeds {
+			if f.Clients == 0 || f.State == "current" {
+				continue
+			}
+			if since = time.Now(); ctx.Err() != nil {
+				t.Fatalf("the feed did not recover: %+v", f)
 			}
 		}
 	}
