@@ -34,7 +34,7 @@ ACTIONLINT  = .bin/actionlint
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still)
 # Packages with goroutines. server/render has none and is a hundred times slower with -race.
-RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/command internal/firstuse internal/instrument/hookruntime internal/viewserver)
+RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/cli/command internal/webapp/firstuse internal/recorder/instrument/hookruntime internal/cli/viewserver)
 RACE_NOT      = server/render$$
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
@@ -171,7 +171,7 @@ vet:
 
 lint: $(STATICCHECK) $(ACTIONLINT)
 	$(STATICCHECK) ./...
-	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./server/analyze ./build/... ./internal/... ./tools/peers/kcm
+	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./internal/cli/analyze ./build/... ./internal/... ./tools/peers/kcm
 	cd examples && ../$(STATICCHECK) ./...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 	cd tools/compat && ../../$(STATICCHECK) ./...

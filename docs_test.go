@@ -49,7 +49,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	comment := regexp.MustCompile(`(^|\s)//.*`)
 	named := regexp.MustCompile(`client-go\s+(?://\s+)?(v0\.\d\d\.\d+)`)
 	// These tests check which other versions the recorder accepts.
-	otherVersions := []string{"internal/gobuild/gobuild_test.go", "internal/runcmd/modes_test.go", "internal/runcmd/versions_test.go"}
+	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go"}
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
 		if slices.Contains(otherVersions, name) {

@@ -1,6 +1,6 @@
 // Command server is the same program as cmd/informerscope. It keeps "go run ./server" working.
 package main
 
-import "github.com/informerscope/informerscope/internal/command"
+import "github.com/informerscope/informerscope/internal/cli/command"
 
 func main() { command.Main() }

@@ -1,3 +1,3 @@
 .PHONY: bench-analyze
 bench-analyze: ## time analyze on 1 and 10 million events (needs 3 GB of memory)
-	$(GO) test -tags bench -run '^$$' -bench AnalyzeScaling -benchtime 3x ./server/analyze
+	$(GO) test -tags bench -run '^$$' -bench AnalyzeScaling -benchtime 3x ./internal/cli/analyze

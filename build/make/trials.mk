@@ -6,19 +6,19 @@ TRIAL = mkdir -p .bin && $(GO) test -tags trials -count=1 -timeout 2h -v -artifa
 vet: vet-examples
 vet-examples:
 	cd examples && $(GO) mod tidy -diff && $(GO) vet ./...
-	$(GO) vet -tags trials ./internal/trials ./tools/peers/kcm
+	$(GO) vet -tags trials ./internal/testing/trials ./tools/peers/kcm
 
 trial-examples: ## record the examples with each bug, and through go run, make run and envtest
-	$(TRIAL) -run 'TestExamples|TestGuide' ./internal/trials
+	$(TRIAL) -run 'TestExamples|TestGuide' ./internal/testing/trials
 
 trial-sample: ## record k8s.io/sample-controller
-	$(TRIAL) -run TestSampleController ./internal/trials
+	$(TRIAL) -run TestSampleController ./internal/testing/trials
 
 trial-kuberay: ## record KubeRay before and after its fix for surplus Pods
-	$(TRIAL) -run TestKubeRay ./internal/trials
+	$(TRIAL) -run TestKubeRay ./internal/testing/trials
 
 trial-kcm: ## record kube-controller-manager: accuracy, CPU and memory (half an hour)
 	$(TRIAL) -run TestRecorder ./tools/peers/kcm
 
 sample-recording: ## record the example operator as the web app's sample
-	$(TRIAL) -run TestWriteSample ./internal/trials -sample "$(CURDIR)/web/samples/operator.rec"
+	$(TRIAL) -run TestWriteSample ./internal/testing/trials -sample "$(CURDIR)/web/samples/operator.rec"

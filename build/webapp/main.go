@@ -1,5 +1,5 @@
 // Command webapp builds the web app into web/dist. It needs only Go, and runs in the root of the
-// module. Both "make wasm" and an installed binary's first use (internal/firstuse) run it.
+// module. Both "make wasm" and an installed binary's first use (internal/webapp/firstuse) run it.
 package main
 
 import (
@@ -14,8 +14,8 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"github.com/informerscope/informerscope/internal/assets"
-	"github.com/informerscope/informerscope/internal/stills"
+	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/informerscope/informerscope/internal/webapp/stills"
 )
 
 // Paths relative to the root of the module.

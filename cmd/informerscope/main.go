@@ -2,6 +2,6 @@
 // Run "informerscope serve --demo" to open the web app.
 package main
 
-import "github.com/informerscope/informerscope/internal/command"
+import "github.com/informerscope/informerscope/internal/cli/command"
 
 func main() { command.Main() }

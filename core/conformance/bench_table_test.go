@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/peers/page"
-	"github.com/informerscope/informerscope/internal/hardware"
+	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

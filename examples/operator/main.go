@@ -20,7 +20,7 @@ import (
 	"github.com/informerscope/informerscope/examples/internal/demo"
 	webv1 "github.com/informerscope/informerscope/examples/operator/api/v1"
 	"github.com/informerscope/informerscope/examples/operator/internal/controller"
-	"github.com/informerscope/informerscope/internal/watchdelay"
+	"github.com/informerscope/informerscope/internal/testing/watchdelay"
 )
 
 func init() {

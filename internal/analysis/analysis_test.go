@@ -12,7 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 func kinds(a *analysis.Analysis, causes []analysis.CauseID) string {

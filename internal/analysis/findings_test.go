@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 var lastSync = synthetic.Field("status.lastSync")

@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 const web = "shop/web"

@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 )
 
 const (
@@ -40,7 +40,7 @@ type importer struct {
 }
 
 func importObjects(r io.Reader, read func(*importer, io.Reader) error) (*Trace, error) {
-	world, err := recording.NewWorld(0)
+	world, err := watchtrace.NewWorld(0)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func importObjects(r io.Reader, read func(*importer, io.Reader) error) (*Trace, 
 	if err := im.startWatch(); err != nil {
 		return nil, err
 	}
-	world.Advance(time.Duration(len(im.initial)+2) * recording.ReconcileTime) // the workers drain the queue
+	world.Advance(time.Duration(len(im.initial)+2) * watchtrace.ReconcileTime) // the workers drain the queue
 	im.notice("input.imported")
 	return &Trace{Recorder: world.Recorder(), Source: im.Source, Notices: im.Notices}, nil
 }
@@ -183,10 +183,10 @@ func (im *importer) object(doc, meta fields) (*cluster.Object, error) {
 		return nil, err
 	case !utf8.Valid(raw):
 		return nil, message("input.encoding")
-	case len(raw) > recording.MaxBody:
+	case len(raw) > watchtrace.MaxBody:
 		im.notice("input.body")
 	}
-	return recording.Object(raw)
+	return watchtrace.Object(raw)
 }
 
 // startWatch delivers the initial list and opens the watch, once.
@@ -210,6 +210,6 @@ func (im *importer) startWatch() error {
 
 func (im *importer) deliver(response machine.In[*cluster.Object]) error {
 	err := im.world.Answer(response)
-	recording.Settle(im.world)
+	watchtrace.Settle(im.world)
 	return err
 }

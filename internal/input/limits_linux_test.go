@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 )
 
 // endless yields next(1), next(2) and so on, and counts the bytes.
@@ -54,8 +54,8 @@ func TestEndlessInputIsRefusedUnderAMemoryCap(t *testing.T) {
 		want    string
 		readMiB int // the most that may be read
 	}{
-		"file":          {header, same(blanks), recording.MaxFile, "64 M", 66},
-		"gzip":          {zipped(header), same(zipped(blanks)), recording.MaxFile, "64 M", 1},
+		"file":          {header, same(blanks), watchtrace.MaxFile, "64 M", 66},
+		"gzip":          {zipped(header), same(zipped(blanks)), watchtrace.MaxFile, "64 M", 1},
 		"trace line":    {header + `{"op":"`, same(letters), MaxCLI, "line 2", 6},
 		"JSON field":    {`{"apiVersion":"v1","kind":"Pod","spec":"`, same(letters), MaxCLI, "16 M", 17},
 		"JSON item":     {items + `{"spec":"`, same(letters), MaxCLI, "16 M", 17},

@@ -25,7 +25,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"github.com/informerscope/informerscope/core/peers/page"
-	"github.com/informerscope/informerscope/internal/hardware"
+	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"github.com/informerscope/informerscope/server/site"
 )
 

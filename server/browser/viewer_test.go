@@ -14,8 +14,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/analysis/synthetic"
-	"github.com/informerscope/informerscope/internal/viewserver"
+	"github.com/informerscope/informerscope/internal/cli/viewserver"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 func syntheticRecording(t *testing.T, events int) []byte {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
@@ -119,7 +119,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 		log.Warn("ignoring -n because the resource is cluster-scoped")
 		req.Namespace = ""
 	}
-	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, limit: recording.MaxFile, log: log}
+	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, limit: watchtrace.MaxFile, log: log}
 	if f.anonymise {
 		r.mask = newAnonymiser(req.Resource)
 	}

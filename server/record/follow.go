@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
@@ -144,9 +144,9 @@ func (f *follower) decodeObject(raw []byte) (*cluster.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	o, err := recording.Object(raw)
+	o, err := watchtrace.Object(raw)
 	if err == nil && o.Body == "" {
-		f.log.Warn("object too large: recording only its name, UID, resourceVersion and node", "key", o.Key(), "bytes", len(raw), "limit", recording.MaxBody)
+		f.log.Warn("object too large: recording only its name, UID, resourceVersion and node", "key", o.Key(), "bytes", len(raw), "limit", watchtrace.MaxBody)
 	}
 	return o, err
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/feed"
 )
@@ -73,7 +73,7 @@ func (r *recorder) header() trace.Source {
 // recordFile records until ctx ends or the file is full.
 func (r *recorder) recordFile(ctx context.Context, out *output) error {
 	began := time.Now()
-	world, err := recording.NewWorld(uint64(began.UnixNano()))
+	world, err := watchtrace.NewWorld(uint64(began.UnixNano()))
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (r *recorder) recordFile(ctx context.Context, out *output) error {
 			if err := world.Answer(a); err != nil {
 				return err
 			}
-			recording.Settle(world)
+			watchtrace.Settle(world)
 		}
 		if out.size == 0 && !isList(a) {
 			continue

@@ -16,7 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
@@ -24,7 +24,7 @@ import (
 )
 
 func newRecorder(source gate.Source, req gate.Request) *recorder {
-	return &recorder{source: source, req: req, limit: recording.MaxFile, log: slog.New(slog.DiscardHandler)}
+	return &recorder{source: source, req: req, limit: watchtrace.MaxFile, log: slog.New(slog.DiscardHandler)}
 }
 
 func must[T any](v T, err error) T {
@@ -115,7 +115,7 @@ func TestFullDiskKeepsWhatWasWritten(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var disk smallDisk
 		err := recordFor(t, changing(t, 50, 0), time.Hour, must(openOutput("-", &disk)))
-		if n := len(changes(disk.data, recording.MaxFile)); !errors.Is(err, syscall.ENOSPC) || n < 5 {
+		if n := len(changes(disk.data, watchtrace.MaxFile)); !errors.Is(err, syscall.ENOSPC) || n < 5 {
 			t.Errorf("%d changes kept, error %v", n, err)
 		}
 	})
@@ -125,7 +125,7 @@ func TestLargeObjectsAreRecordedInFull(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var file bytes.Buffer
 		err := recordFor(t, changing(t, 2, 1<<20), 2*time.Second, must(openOutput("-", &file)))
-		if got := changes(file.Bytes(), recording.MaxFile); err != nil || len(got) != 1 || len(got[0].Body) < 1<<20 {
+		if got := changes(file.Bytes(), watchtrace.MaxFile); err != nil || len(got) != 1 || len(got[0].Body) < 1<<20 {
 			t.Errorf("the object was not recorded in full: %v", err)
 		}
 	})

@@ -11,7 +11,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/launch"
+	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/room"
 )

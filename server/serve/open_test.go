@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/launch"
+	"github.com/informerscope/informerscope/internal/cli/launch"
 )
 
 // A browser that nobody would see is not started.

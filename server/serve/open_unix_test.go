@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/launch"
+	"github.com/informerscope/informerscope/internal/cli/launch"
 )
 
 // noBrowser makes a PATH on which the opener is this script, or none, and returns where the script runs.

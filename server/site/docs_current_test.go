@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/golden"
-	"github.com/informerscope/informerscope/internal/command"
+	"github.com/informerscope/informerscope/internal/cli/command"
 	"github.com/informerscope/informerscope/server/site"
 )
 

@@ -3,7 +3,7 @@ package site
 import (
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/search"
+	"github.com/informerscope/informerscope/internal/ui/search"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

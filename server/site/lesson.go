@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/versions"
-	"github.com/informerscope/informerscope/internal/lessonfiles"
+	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/informerscope/informerscope/internal/resourcename"
+	"github.com/informerscope/informerscope/internal/live/resourcename"
 	"github.com/informerscope/informerscope/server/gate"
 )
 

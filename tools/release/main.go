@@ -20,7 +20,7 @@ import (
 )
 
 // command is the package whose variables hold the version.
-const command = "github.com/informerscope/informerscope/internal/command"
+const command = "github.com/informerscope/informerscope/internal/cli/command"
 
 // release is what is asked for.
 type release struct {

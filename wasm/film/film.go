@@ -2,7 +2,7 @@ package film
 
 import (
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/loopview"
+	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )

@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/search"
-	viewerlink "github.com/informerscope/informerscope/internal/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/search"
+	viewerlink "github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"

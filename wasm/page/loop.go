@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/looppanel"
-	"github.com/informerscope/informerscope/internal/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/looppanel"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )

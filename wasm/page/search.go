@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/search"
+	"github.com/informerscope/informerscope/internal/ui/search"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"

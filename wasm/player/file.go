@@ -10,13 +10,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/recording"
+	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // MaxFile bounds what is read of a file, in bytes.
-const MaxFile = recording.MaxFile
+const MaxFile = watchtrace.MaxFile
 
 // Bounds of a file that is opened, in bytes.
 const (

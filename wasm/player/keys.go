@@ -3,7 +3,7 @@ package player
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 )
 
 // Shortcut is a row of the keyboard map. The help overlay prints the rows, so that a key

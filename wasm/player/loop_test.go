@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/loopplay"
-	"github.com/informerscope/informerscope/internal/loopview"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -178,7 +178,7 @@ func TestFixTheControllerExercises(t *testing.T) {
 
 // Whatever a user presses, the stage shows a diagram and a caption, and every animation can be drawn.
 func TestLoopSurvivesRandomInput(t *testing.T) {
-	source, err := os.ReadFile("../../internal/loopview/testdata/trip.iq")
+	source, err := os.ReadFile("../../internal/ui/loopview/testdata/trip.iq")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/peers/page"
 	ours "github.com/informerscope/informerscope/core/priorityqueue"
-	"github.com/informerscope/informerscope/internal/hardware"
+	"github.com/informerscope/informerscope/internal/testing/hardware"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 

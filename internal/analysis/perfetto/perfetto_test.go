@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/synthetic"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 func TestArrowsConnectSlices(t *testing.T) {

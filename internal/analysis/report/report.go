@@ -14,7 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/load"
+	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

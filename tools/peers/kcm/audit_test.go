@@ -16,7 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/trials"
+	"github.com/informerscope/informerscope/internal/testing/trials"
 )
 
 // The API server's audit log says who wrote each version of an object, independently of the hooks.

@@ -22,8 +22,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/hardware"
-	"github.com/informerscope/informerscope/internal/trials"
+	"github.com/informerscope/informerscope/internal/testing/hardware"
+	"github.com/informerscope/informerscope/internal/testing/trials"
 )
 
 const (

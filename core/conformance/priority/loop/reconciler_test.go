@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/apiserver"
+	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"

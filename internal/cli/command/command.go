@@ -1,0 +1,93 @@
+// Package command assembles the informerscope command line.
+package command
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/spf13/cobra"
+	_ "golang.org/x/crypto/x509roots/fallback" // whom to trust where the system does not say, as in a container of nothing else
+
+	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli/runcmd"
+	"github.com/informerscope/informerscope/internal/webapp/firstuse"
+	"github.com/informerscope/informerscope/server/check"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/explore"
+	"github.com/informerscope/informerscope/server/play"
+	"github.com/informerscope/informerscope/server/record"
+	"github.com/informerscope/informerscope/server/render"
+	"github.com/informerscope/informerscope/server/serve"
+	"github.com/informerscope/informerscope/server/site"
+	"github.com/informerscope/informerscope/server/testcluster"
+)
+
+// grace is how long what runs may take to end once it was told to.
+const grace = 15 * time.Second
+
+// Main runs the command that os.Args names and exits the process.
+func Main() {
+	runcmd.WrapGo()
+	ctx, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	// The first signal ends us politely; a second one, at once, and so does a read that
+	// never returns.
+	context.AfterFunc(ctx, func() {
+		release()
+		time.Sleep(grace)
+		fmt.Fprintln(os.Stderr, "informerscope: timed out while shutting down")
+		os.Exit(1)
+	})
+	os.Exit(run(ctx, os.Args, os.Stdin, os.Stdout, os.Stderr, serve.Page{Index: informerscope.IndexHTML, Web: informerscope.Web}))
+}
+
+// run is the command without the process: it returns the exit code.
+func run(ctx context.Context, argv []string, stdin io.Reader, stdout, stderr io.Writer, files serve.Page) int {
+	name, args := cli.Called(argv)
+	root := commands(files)
+	cli.Name(root, name)
+	return cli.Run(ctx, root, args, stdin, stdout, stderr)
+}
+
+// commands is all that can be called.
+func commands(files serve.Page) *cobra.Command {
+	b := thisBuild()
+	root := &cobra.Command{
+		Use:   "informerscope",
+		Short: "See how a Kubernetes controller works, step by step",
+		Long: `Informerscope shows, step by step, how a Kubernetes controller works: the reflector, FIFO,
+store, event handlers, and the workqueue with its dirty and processing sets.
+
+Use "serve" to open the web app, which has lessons, a playground and a live view of a cluster.
+Use "play", "render", "check" and "explore" on the same lessons or on your own scenario files.
+Use "run" to record your own controller, and "analyze", "why" and "open" on the recording.`,
+		Example: `  informerscope serve --demo
+  informerscope play dirty-and-processing
+  informerscope render first-light --sheet -o first-light.png
+  informerscope check mine.iq
+  informerscope run -- make run
+  source <(informerscope completion bash)`,
+		Version: b.String(),
+		Args:    cli.Args(cobra.NoArgs),
+		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	app := &webApp{embedded: files.Web, build: firstuse.Archive}
+	root.AddCommand(app.neededBy(serve.Command(b.version, serve.Page{Index: files.Index, Web: app})), check.Command(), explore.Command(), play.Command(), record.Command(b.version), render.Command(files.Web), app.neededBy(site.Command(files.Index, app, informerscope.Docs)), &cobra.Command{
+		Use:    "testcluster",
+		Short:  "Run a real etcd and kube-apiserver until interrupted",
+		Hidden: true,
+		Args:   cli.Args(cobra.NoArgs),
+		RunE:   func(cmd *cobra.Command, _ []string) error { return testcluster.Run(cmd.Context(), cmd.OutOrStdout()) },
+	})
+	root.AddCommand(recorderCommands(files.Index, app)...)
+	return root
+}
+
+// Root returns the command tree with the embedded web app.
+func Root() *cobra.Command {
+	return commands(serve.Page{Index: informerscope.IndexHTML, Web: informerscope.Web})
+}

@@ -1,0 +1,28 @@
+package command
+
+import (
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/analyze"
+	"github.com/informerscope/informerscope/internal/cli/runcmd"
+	"github.com/informerscope/informerscope/internal/cli/viewserver"
+)
+
+// recorderCommands returns the commands that record a controller and read its recordings.
+func recorderCommands(index []byte, app *webApp) []*cobra.Command {
+	live := func(stderr io.Writer, dir, listen string) (string, func(), error) {
+		server, err := viewserver.Start(viewserver.Config{Path: dir, Listen: listen, Index: index, Web: app})
+		if err != nil {
+			return "", nil, err
+		}
+		server.OpenBrowser(stderr)
+		return server.URL, func() { server.Close() }, nil
+	}
+	return append(analyze.Commands(),
+		app.neededBy(runcmd.Run(runcmd.Views{Live: live, Summary: report.Summary})),
+		runcmd.Build(),
+		app.neededBy(viewserver.Command(index, app)))
+}

@@ -1,0 +1,65 @@
+package command
+
+import (
+	"context"
+	"io"
+	"io/fs"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/webapp/assets"
+)
+
+// webApp is the file system of the web app. If the binary does not include the built files, they
+// are built when a command first opens a file, which is after the command has checked its flags.
+type webApp struct {
+	embedded fs.FS
+	build    func(ctx context.Context, progress io.Writer) (archive []byte, err error)
+
+	running *cobra.Command
+	once    sync.Once
+	files   fs.FS
+	err     error
+}
+
+// neededBy changes cmd to show the progress of the build and to return its error.
+func (w *webApp) neededBy(cmd *cobra.Command) *cobra.Command {
+	run := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		w.running = cmd
+		err := run(cmd, args)
+		if w.err != nil {
+			return w.err
+		}
+		return err
+	}
+	return cmd
+}
+
+func (w *webApp) load() {
+	if _, err := fs.Stat(w.embedded, assets.Wasm); err == nil {
+		w.files = w.embedded
+		return
+	}
+	var archive []byte
+	if archive, w.err = w.build(w.running.Context(), w.running.ErrOrStderr()); w.err == nil {
+		w.files = assets.Mount(w.embedded, archive)
+	}
+}
+
+// Open implements fs.FS.
+func (w *webApp) Open(name string) (fs.File, error) {
+	if w.once.Do(w.load); w.err != nil {
+		return nil, w.err
+	}
+	return w.files.Open(name)
+}
+
+// Stat implements fs.StatFS, so that checking for a file does not decompress it.
+func (w *webApp) Stat(name string) (fs.FileInfo, error) {
+	if w.once.Do(w.load); w.err != nil {
+		return nil, w.err
+	}
+	return fs.Stat(w.files, name)
+}

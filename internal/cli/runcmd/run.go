@@ -1,0 +1,160 @@
+// Package runcmd implements the run and build commands, which record an unmodified controller.
+package runcmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
+	"github.com/informerscope/informerscope/server/cli"
+)
+
+// shutdownWait is how long a controller may outlive a command that a signal ended, such as go run.
+const shutdownWait = 10 * time.Second
+
+// Views presents the recording in a directory.
+type Views struct {
+	// Live serves the live view on the listen address until stop is called.
+	Live func(stderr io.Writer, dir, listen string) (url string, stop func(), err error)
+	// Summary prints the main results.
+	Summary func(w io.Writer, dir string) error
+}
+
+type runOptions struct {
+	views          Views
+	output, listen string
+	serve, values  bool
+	maxMB          int32
+}
+
+// Run returns the run command.
+func Run(views Views) *cobra.Command {
+	o := runOptions{views: views}
+	cmd := &cobra.Command{
+		Use:   "run [flags] -- COMMAND [ARG...]",
+		Short: "Record your controller and see why each reconcile ran",
+		Long: `Run a command that builds and starts your controller, and record its informers, workqueues,
+reconciles and API writes. Go builds inside the command use instrumented copies of your own
+versions of client-go and controller-runtime. Your files do not change.
+
+The command keeps its standard streams, signals and exit code. A summary follows on stderr.`,
+		Example: `  informerscope run -- make run
+  informerscope run -o rec -- go run ./cmd
+  informerscope run -o rec --serve=false -- go test ./...`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case len(args) == 0:
+				return cli.Usagef("name the command to record, for example: informerscope run -- go run ./cmd")
+			case o.maxMB < 1:
+				return cli.Usagef("--max-mb must be at least 1")
+			}
+			return passGoError(cmd.ErrOrStderr(), o.run(cmd, args))
+		},
+	}
+	f := cmd.Flags()
+	f.SetInterspersed(false)
+	f.StringVarP(&o.output, "output", "o", "", "`directory` for the recording (default: a new temporary directory)")
+	f.BoolVar(&o.serve, "serve", true, "serve the live view while the command runs")
+	f.StringVar(&o.listen, "listen", "", "loopback `address` of the live view (default: a free port)")
+	f.BoolVar(&o.values, "values", false, "also record the old and new values of changed fields, except in Secrets")
+	f.Int32Var(&o.maxMB, "max-mb", hookruntime.DefaultMaxMB, "disk budget of each process in `megabytes`; older events are deleted")
+	return cmd
+}
+
+func (o runOptions) run(cmd *cobra.Command, args []string) error {
+	stderr := cmd.ErrOrStderr()
+	if _, err := exec.LookPath(args[0]); err != nil {
+		return err
+	}
+	l, err := newLaunch(cmd.Context(), args, stderr)
+	if err != nil {
+		return err
+	}
+	defer l.close()
+	dir, created, err := outputDir(o.output)
+	if err != nil {
+		return fmt.Errorf("cannot create the recording: %w", err)
+	}
+	if created {
+		defer os.Remove(dir) // only if it is still empty
+	}
+	earlier := segments(dir)
+	if len(earlier) > 0 {
+		say(stderr, "%s already holds a recording; this run is added to it", dir)
+	}
+	say(stderr, "recording to %s", dir)
+	if o.serve {
+		url, stop, err := o.views.Live(stderr, dir, o.listen)
+		if err != nil {
+			return err
+		}
+		defer stop()
+		say(stderr, "live view at %s", url)
+	}
+	child := exec.Command(l.args[0], l.args[1:]...)
+	child.Env = append(l.environ, hookruntime.EnvRecord+"="+dir, hookruntime.EnvMaxMB+"="+fmt.Sprint(o.maxMB), hookruntime.EnvValues+"="+strconv.FormatBool(o.values))
+	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), stderr
+	if err := cmd.Context().Err(); err != nil {
+		return err
+	}
+	status, signaled, err := supervise(child)
+	if err != nil {
+		return err
+	}
+	recorded := slices.DeleteFunc(segments(dir), func(name string) bool { return slices.Contains(earlier, name) })
+	if len(recorded) == 0 {
+		return l.nothingRecorded(stderr, status)
+	}
+	trim(recorded, signaled)
+	if err := o.views.Summary(stderr, dir); err != nil {
+		say(stderr, "cannot summarize the recording: %v", err)
+	}
+	say(stderr, "for details, run: informerscope analyze %[1]s, or: informerscope open %[1]s", dir)
+	return status.err()
+}
+
+// outputDir returns the absolute path of a directory that exists.
+func outputDir(name string) (dir string, created bool, err error) {
+	_, missing := os.Stat(name)
+	if name == "" {
+		name, err = os.MkdirTemp("", "informerscope-recording-")
+	} else {
+		err = os.MkdirAll(name, 0o700)
+	}
+	if err == nil {
+		dir, err = filepath.Abs(name)
+	}
+	return dir, missing != nil, err
+}
+
+func segments(dir string) []string {
+	names, _ := fs.Glob(os.DirFS(dir), "*/[0-9]*.jsonl") // the pattern is valid
+	for i, name := range names {
+		names[i] = filepath.Join(dir, name)
+	}
+	return names
+}
+
+// trim makes segments plain JSON Lines files. A segment that cannot be trimmed still opens.
+func trim(names []string, wait bool) {
+	deadline := time.Now().Add(shutdownWait)
+	for _, name := range names {
+		for errors.Is(hookruntime.TrimSegment(name), hookruntime.ErrSegmentInUse) && wait && time.Now().Before(deadline) {
+			time.Sleep(50 * time.Millisecond)
+		}
+	}
+}
+
+func say(w io.Writer, format string, args ...any) {
+	fmt.Fprintf(w, "informerscope: "+format+"\n", args...)
+}

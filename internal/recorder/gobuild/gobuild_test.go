@@ -1,0 +1,66 @@
+package gobuild
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/recorder/instrument"
+)
+
+func TestArguments(t *testing.T) {
+	for line, want := range map[string]string{
+		"run -tags a -race ./cmd -overlay x y.go":    "true [run X -tags a -race ./cmd -overlay x y.go] [-tags=a -race] [./cmd]",
+		"run a.go b.go serve":                        "true [run X a.go b.go serve] [] [a.go b.go]",
+		"-C sub build -overlay o -ldflags -s -o m .": "true [-C sub build X -ldflags -s -o m .] [] [.]",
+		"test -C=sub ./... -ginkgo.v --race -run A":  "true [-C sub test X -count=1 ./... -ginkgo.v --race -run A] [--race] [./...]",
+		"test -v . -args -race":                      "true [test X -count=1 -v . -args -race] [] [.]",
+		"install example.com/tool@v1":                "false [install X example.com/tool@v1] [] [example.com/tool@v1]",
+		"mod vendor":                                 "false [mod X vendor] [] [vendor]",
+	} {
+		b := Build{args: parseArguments(strings.Fields(line)), flag: "X"}
+		if got := fmt.Sprint(Builds(strings.Fields(line)), b.Args(), b.args.compile, b.args.packages); got != want {
+			t.Errorf("go %s:\n got %s\nwant %s", line, got, want)
+		}
+	}
+}
+
+func TestQuotedFlags(t *testing.T) {
+	for _, word := range []string{"-a", "-overlay=/my cache/x", `-overlay=/a "b"`} {
+		if got := splitFlags(" -x " + quoteFlag(word) + " -y"); !slices.Equal(got, []string{"-x", word, "-y"}) {
+			t.Errorf("%s: got %q", word, got)
+		}
+	}
+}
+
+func TestSupportedVersions(t *testing.T) {
+	path := instrument.ClientGo.Module
+	for _, c := range []struct {
+		version string
+		replace *module
+		want    int
+	}{
+		{"v0.26.15", nil, -1},
+		{"v0.27.0", nil, 0},
+		{"v0.37.9", nil, 0},
+		{"v0.38.0-alpha.1", nil, 1},
+		{"v12.0.0+incompatible", nil, -1},
+		{"v12.0.0+incompatible", &module{Path: path, Version: "v0.31.1"}, 0},
+		{"v0.31.1", &module{Path: path, Version: "v0.20.0"}, -1},
+		{"v0.0.0", &module{Path: "./staging/src/" + path}, 0},
+	} {
+		m := &module{Path: path, Version: c.version, Replace: c.replace}
+		if got := m.compare(instrument.ClientGo); got != c.want {
+			t.Errorf("%s: got %d, want %d", m, got, c.want)
+		}
+	}
+}
+
+func TestProgressHidesCompilerErrors(t *testing.T) {
+	var out strings.Builder
+	showProgress(&out, strings.NewReader("a\n# a\nx.go:1: error\nb\n"), map[string]bool{"a": true, "b": true}, 0)
+	if got := out.String(); !strings.HasSuffix(got, "compiled 1 of 2 packages\n") || strings.Contains(got, "error") {
+		t.Error(got)
+	}
+}

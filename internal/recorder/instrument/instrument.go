@@ -1,0 +1,160 @@
+// Package instrument inserts recording hooks into the source of client-go and controller-runtime.
+// Package gobuild passes the result to the go command.
+package instrument
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"go/ast"
+	"io/fs"
+	"path"
+	"strings"
+)
+
+//go:embed glue hook/*.go hookruntime/*.go hookruntime/*.s
+var sources embed.FS
+
+const (
+	clientGoModule = "k8s.io/client-go"
+	// workqueueDir is in every build that has a queue, an informer or a REST client.
+	workqueueDir = "util/workqueue"
+	hookDir      = "informerscope/hook"
+	runtimeDir   = "informerscope/hookruntime"
+	// linkDir only imports the runtime. Its export data changes only with the runtime's imports, so
+	// other changes to the runtime do not recompile the importers of workqueue.
+	linkDir = "informerscope/link"
+)
+
+// A Library is a module that can be instrumented.
+type Library struct {
+	Module string
+	// Package is a directory that every controller built on the module imports.
+	Package string
+	// Oldest and Newest are the supported minor versions of major version 0.
+	Oldest, Newest int
+	files          []file
+}
+
+type file struct {
+	path     string
+	optional bool   // only some versions of the package have the file
+	glue     string // a file in glue/ to add to the package
+	rules    []rule
+}
+
+// Layout says where the hook packages go in client-go.
+type Layout int
+
+const (
+	// Separate adds new packages, whose directories must exist.
+	Separate Layout = iota
+	// Merged adds files to util/workqueue, because a vendored module cannot gain packages.
+	Merged
+)
+
+// Instrument returns the changed and added files of the module, by slash-separated path. It skips
+// packages that the module lacks, as in a vendor directory, and fails if a hook point is missing.
+func (l *Library) Instrument(module fs.FS, layout Layout) (map[string][]byte, error) {
+	out := map[string][]byte{}
+	for _, f := range l.files {
+		text, err := fs.ReadFile(module, f.path)
+		if errors.Is(err, fs.ErrNotExist) {
+			if others, _ := fs.Glob(module, path.Dir(f.path)+"/*.go"); f.optional || len(others) == 0 {
+				continue
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		s, err := parse(f.path, text)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range f.rules {
+			if err := s.apply(r); err != nil {
+				return nil, fmt.Errorf("%s: %w", f.path, err)
+			}
+		}
+		out[f.path] = s.edited()
+		if f.glue != "" {
+			if out[path.Dir(f.path)+"/informerscope.go"], err = sources.ReadFile("glue/" + f.glue + ".go.txt"); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if l.Module == clientGoModule {
+		if err := addRuntime(out, layout); err != nil {
+			return nil, err
+		}
+	}
+	for name, text := range out {
+		if path.Ext(name) != ".go" {
+			continue
+		}
+		s, err := parse(name, text)
+		if err != nil {
+			return nil, err
+		}
+		s.importHook(layout, path.Dir(name))
+		out[name] = s.edited()
+	}
+	return out, nil
+}
+
+// addRuntime adds the hook packages and the code that starts recording.
+func addRuntime(out map[string][]byte, layout Layout) error {
+	add := func(name string, text []byte) {
+		if layout == Merged {
+			name = workqueueDir + "/informerscope_" + path.Base(name)
+		}
+		out[name] = text
+	}
+	names, _ := fs.Glob(sources, "hook*/*") // the pattern is valid
+	for _, name := range names {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		text, err := sources.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		add(path.Join(path.Dir(hookDir), name), text)
+	}
+	add(runtimeDir+"/init.go", []byte("package hookruntime\n\nfunc init() { hook.Active = StartRecording() }\n"))
+	if layout == Separate {
+		const importer = "package %s\n\nimport _ \"" + clientGoModule + "/%s\"\n"
+		add(linkDir+"/link.go", fmt.Appendf(nil, importer, "link", runtimeDir))
+		add(workqueueDir+"/informerscope_link.go", fmt.Appendf(nil, importer, "workqueue", linkDir))
+	}
+	return nil
+}
+
+// importHook resolves the references to package hook in a file of dir.
+func (s *source) importHook(layout Layout, dir string) {
+	home := hookDir
+	if layout == Merged {
+		home = workqueueDir
+	}
+	used := false
+	for n := range ast.Preorder(s.file) {
+		switch n := n.(type) {
+		case *ast.ImportSpec:
+			if strings.HasSuffix(n.Path.Value, `/internal/recorder/instrument/hook"`) {
+				s.edits = append(s.edits, edit{n.Pos(), n.End(), `_ "unsafe"`})
+			}
+		case *ast.SelectorExpr:
+			if id, ok := n.X.(*ast.Ident); ok && id.Name == "hook" {
+				used = true
+				if dir == home {
+					s.edits = append(s.edits, edit{n.Pos(), n.Sel.Pos(), ""})
+				}
+			}
+		}
+	}
+	if name := s.file.Name; dir == home {
+		s.edits = append(s.edits, edit{name.Pos(), name.End(), path.Base(home)})
+	} else if used {
+		s.insert(name.End(), fmt.Sprintf("; import hook %q", clientGoModule+"/"+home))
+	}
+}

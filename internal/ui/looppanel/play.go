@@ -1,0 +1,113 @@
+package looppanel
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+// maxFailures limits the failed assertions that an exercise lists.
+const maxFailures = 3
+
+// Buttons returns the playground's commands, each group after its label.
+func (p Panels) Buttons() (groups [][]app.UI) {
+	for _, g := range p.Commands {
+		if g.Kind == "" {
+			g.Kind = p.say("play.manager")
+		}
+		buttons := []app.UI{el("b", "", g.Kind)}
+		for _, c := range g.Commands {
+			buttons = append(buttons, p.button("", c.Label, loopplay.Command, c.Value).Attr("title", c.Value))
+		}
+		groups = append(groups, buttons)
+	}
+	return groups
+}
+
+// Playground returns the controls for a link's program, which is "" in a branch of a lesson.
+func (p Panels) Playground(program string) app.UI {
+	editing := p.Editor.Open && program != ""
+	tools := []app.UI{p.button("", p.say("play.edit"), loopplay.ToggleEdit, "").Attr("aria-expanded", strconv.FormatBool(editing))}
+	if program != "" {
+		presets := []loopplay.Option{{Label: p.say("play.sample"), Value: loopplay.Sample}}
+		for _, l := range scenarios.InOrder() {
+			if l.Program() != nil {
+				presets = append(presets, loopplay.Option{Label: text.Plain(l.Text(p.Lang, "title")), Value: l.ID})
+			}
+		}
+		if loopplay.Source(program) == program {
+			presets = append(presets, loopplay.Option{Label: p.say("play.custom"), Value: program})
+		}
+		tools = append([]app.UI{p.menu(p.say("play.pick"), loopplay.Preset, presets, program)}, tools...)
+	}
+	editor := el("div", "", "")
+	if editing {
+		editor = p.editor(p.say("play.apply"))
+	}
+	body := []app.UI{el("div", "tools", "", tools...), editor, p.form(p.say("play.command"), "hold Pod.watch", p.say("play.run"), loopplay.Command)}
+	for _, buttons := range p.Buttons() {
+		body = append(body, el("div", "tools suggested", "", buttons...))
+	}
+	return el("section", "loop-play", "", body...)
+}
+
+// Attempt returns an exercise's editor with the result of its test.
+func (p Panels) Attempt(run *scenarios.Run) app.UI {
+	var results []app.UI
+	for _, f := range run.Failures[:min(len(run.Failures), maxFailures)] {
+		label := p.say("exercise.failed", "n", strconv.Itoa(f.Step), "want", f.Item, "got", text.Visible(tell.Middle(f.Got, 80)))
+		results = append(results, p.button("failed", label, loopplay.Seek, strconv.FormatUint(run.Steps[f.Step].To, 10)))
+	}
+	return p.editor(p.say("exercise.run"), results...)
+}
+
+// editor leaves the text area empty, because the browser owns what is typed there. See Sync.
+func (p Panels) editor(apply string, results ...app.UI) app.HTMLElem {
+	if p.Editor.Err != nil {
+		line, message := loopplay.Locate(p.Editor.Err)
+		if message = text.Visible(message); line > 0 {
+			message = p.say("play.line", "n", strconv.Itoa(line), "text", message)
+		}
+		results = []app.UI{el("p", "failed", message)}
+	}
+	var syntax []app.UI
+	for _, rule := range scenarios.LoopHelp(p.Lang) {
+		syntax = append(syntax, el("dt", "", rule.Form), el("dd", "", rule.Help))
+	}
+	area := el("textarea", "", "").Attr("id", loopplay.EditorID).Attr("aria-label", p.say("play.edit")).Attr("wrap", "off").
+		Attr("rows", min(strings.Count(p.Editor.Text, "\n")+2, 18)).Attr("spellcheck", "false").Attr("autocapitalize", "off")
+	return el("loop-editor", "", "",
+		p.on(area, "input", loopplay.Type, "", fieldValue),
+		el("div", "tools", "", p.button("main", apply, loopplay.Apply, "")),
+		el("div", "", "", results...).Attr("role", "status"),
+		el("details", "", "", el("summary", "", p.say("play.syntax")), el("dl", "", "", syntax...)))
+}
+
+// Sync updates what the browser owns after a render: the editor's text if it was replaced, and the code
+// pane's scroll position if the current line has changed.
+func (p Panels) Sync(element func(id string) app.Value) {
+	changed := func(e app.Value, state string) bool {
+		if !e.Truthy() || e.Get("synced").String() == state {
+			return false
+		}
+		e.Set("synced", state)
+		return true
+	}
+	if area := element(loopplay.EditorID); p.Editor != nil && changed(area, strconv.Itoa(p.Editor.Revision)) {
+		area.Set("value", p.Editor.Text)
+	}
+	pane := element(loopplay.CodeID)
+	if !pane.Truthy() {
+		return
+	}
+	height := pane.Get("clientHeight").Int()
+	if row := pane.Call("querySelector", ".lit"); changed(pane, p.Code.File+strconv.Itoa(p.Code.Line)+" "+strconv.Itoa(height)) && row.Truthy() {
+		pitch := max(row.Get("offsetHeight").Int(), 1)
+		pane.Set("scrollTop", row.Get("offsetTop").Int()-height/3/pitch*pitch)
+	}
+}

@@ -1,0 +1,226 @@
+package viewer
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// picture is a diagram of the moment at the playhead.
+type picture struct {
+	shapes  []draw.Shape
+	w, h    float64
+	caption string // with markup
+	summary string // for screen readers
+}
+
+// projectionRadius is how many events around the playhead the pipeline diagram replays.
+const projectionRadius = 64
+
+func (m *Model) component() trace.ComponentID { return m.a.Controllers[m.controller].Component }
+
+// informers returns the informers that feed the selected controller, or all informers if none does.
+// The one that the user or a finding selected is always among them.
+func (m *Model) informers() (list []trace.ComponentID) {
+	rec := m.a.Rec
+	feeds, fed := make([]bool, len(rec.Components())), false
+	for _, e := range rec.Edges() {
+		if e.To == m.component() {
+			feeds[rec.ComponentOf(e.Listener)], fed = true, true
+		}
+	}
+	for id, c := range rec.Components() {
+		if c.Kind == trace.InformerComponent && (feeds[id] || !fed || id == m.informer) {
+			list = append(list, trace.ComponentID(id))
+		}
+	}
+	return list
+}
+
+// pipelineInformer returns the selected informer, or else the one behind the explained cause.
+func (m *Model) pipelineInformer() trace.ComponentID {
+	list := m.informers()
+	cause := m.a.Rec.ComponentOf(m.a.Calls[m.a.Causes[m.shownCause()].Call].Listener)
+	for _, id := range append([]trace.ComponentID{trace.ComponentID(m.informer), cause}, list...) {
+		if slices.Contains(list, id) {
+			return id
+		}
+	}
+	return 0
+}
+
+// transition returns the first and last event of the transition that contains seq.
+func (m *Model) transition(seq uint64) (first, last uint64) {
+	rec := m.a.Rec
+	continues := func(seq uint64) bool {
+		e := rec.Event(seq)
+		return e.Flag == 0 && rec.ComponentOf(e.Part) == rec.ComponentOf(rec.Event(seq-1).Part)
+	}
+	for first = seq; first > 1 && seq-first < projectionRadius && continues(first); first-- {
+	}
+	for last = seq; last < rec.Len() && last-seq < projectionRadius && continues(last+1); last++ {
+	}
+	return first, last
+}
+
+// drawnEvent returns the first event from seq on, going in a direction, that the diagram shows. It
+// returns 0 if there is none.
+func (m *Model) drawnEvent(seq uint64, direction int) uint64 {
+	rec := m.a.Rec
+	drawn := make([]bool, len(rec.Components()))
+	if m.tab == pipelineTab {
+		drawn[m.pipelineInformer()] = true
+	} else {
+		for _, id := range m.informers() {
+			drawn[id], drawn[rec.ResourceOf(id)] = true, true
+		}
+	}
+	drawn[0] = false
+	drawn[m.component()] = true
+	for ; seq >= 1 && seq <= rec.Len(); seq += uint64(direction) {
+		if e := rec.Event(seq); drawn[rec.ComponentOf(e.Part)] && e.Flag&trace.Restated == 0 && e.Op != trace.Snapshot && e.Op != trace.ObjectDiff {
+			return seq
+		}
+	}
+	return 0
+}
+
+// momentAt returns the transition that contains seq as a step of the control loop diagram.
+func (m *Model) momentAt(seq uint64) loopview.Moment {
+	first, last := m.transition(seq)
+	return loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
+}
+
+// maxSkipped limits the transitions without a caption that one step passes over.
+const maxSkipped = 100
+
+// step moves the playhead to the next or previous transition that the diagram shows.
+func (m *Model) step(direction int) {
+	seq := uint64(m.playhead)
+	for range maxSkipped {
+		if first, last := m.transition(seq); direction < 0 {
+			seq = m.drawnEvent(first-1, -1)
+		} else {
+			seq = m.drawnEvent(last+1, 1)
+		}
+		if seq == 0 {
+			return
+		}
+		if m.tab == pipelineTab || loopview.Caption(m.momentAt(seq), "en") != "" {
+			break
+		}
+	}
+	if m.tab == pipelineTab {
+		m.informer = int(m.pipelineInformer()) // keep it when another reconcile is selected
+	}
+	m.setPlayhead(analysis.Seq(seq))
+	m.reveal(m.now())
+}
+
+// showMoment opens an event in a diagram. The selected reconcile stays.
+func (m *Model) showMoment(seq analysis.Seq) {
+	m.playhead, m.following = max(1, min(seq, m.last())), false
+	if m.reconcile == 0 {
+		m.setPlayhead(m.playhead)
+	}
+	rec := m.a.Rec
+	if id := rec.ComponentOf(rec.Event(uint64(m.playhead)).Part); rec.Components()[id].Kind == trace.InformerComponent {
+		m.informer = int(id)
+	}
+	m.reveal(m.now())
+	if m.tab == timelineTab {
+		m.tab = loopTab
+	}
+}
+
+func (m *Model) clickDiagram(x, y float64) {
+	p := &m.picture
+	hit, ok := loopview.Target(draw.Hit(p.shapes, x*(p.w+2*scene.Margin)-scene.Margin, y*(p.h+2*scene.Margin)-scene.Margin))
+	if !ok || m.tab != loopTab {
+		return
+	}
+	if hit.Kind == "open" {
+		m.tab, m.informer = pipelineTab, int(hit.Component)
+	} else if name, ok := m.a.Rec.Lookup(hit.Key); ok {
+		m.setKey(m.a.KeyOf(m.controller, name))
+		m.setPlayhead(m.playhead)
+	}
+}
+
+// draw builds the diagram of the current tab.
+func (m *Model) draw(lang string) {
+	layout := scene.Wide
+	if m.narrow() {
+		layout = scene.Phone
+	}
+	moment := m.momentAt(max(1, m.drawnEvent(uint64(m.playhead), -1)))
+	if m.tab == pipelineTab {
+		m.drawPipeline(max(moment.To, uint64(m.playhead)), layout, lang)
+		// The pipeline has no steps for these events, so its own caption would describe an earlier one.
+		switch at := uint64(m.playhead); m.a.Rec.Event(at).Op {
+		case trace.CacheList, trace.WriteSend:
+			if at == m.drawnEvent(at, -1) || m.reconcile != 0 && m.a.Rec.CauseOf(at) == uint64(m.a.Reconciles[m.reconcile].Start) {
+				m.picture.caption = loopview.Caption(m.momentAt(at), lang)
+			}
+		}
+		return
+	}
+	steps := []explain.Step{} // the badges match the Why panel, wherever the playhead is
+	if cause := m.shownCause(); cause != 0 {
+		steps = explain.New(m.a, lang).Cause(cause)
+	}
+	d := loopview.Build(moment, loopview.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
+	m.picture = picture{d.Shapes, d.W, d.H, loopview.Caption(moment, lang), d.Summary()}
+}
+
+// pipelineText replaces the labels that would be false here: a recording does not see inside the API
+// server, and a projection counts only the events near the playhead.
+func pipelineText(lang string) func(key string, args ...string) string {
+	return func(key string, args ...string) string {
+		switch key {
+		case "stage.server.events":
+			return ""
+		case "stage.server.none":
+			key = "viewer.pipeline.server"
+		case "stage.handler.short", "stage.handler.calls":
+			key = "viewer.pipeline.handler"
+		}
+		return text.In(lang, key, args...)
+	}
+}
+
+func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
+	informer, say := m.pipelineInformer(), pipelineText(lang)
+	p := m.system.Project(informer, m.component(), seq, projectionRadius)
+	line := model.New(p.Recorder, p.Start, nil)
+	line.CutSteps()
+	step := tell.StepOf(line, p.Local(seq))
+	s := line.At(step)
+	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now(), Detail: scene.Detail{Recent: true}}
+	if informer == 0 {
+		view.Plan = scene.Workqueue
+	}
+	if key, ok := p.Recorder.Lookup(m.a.KeyName(m.key)); ok && key != 0 {
+		view.Focus, view.Detail.Pin = scene.KeyID(s, key), key
+	}
+	m.picture = picture{}
+	teller := tell.Teller{Say: scene.Wording(s, say), Lang: lang, Narrow: m.narrow()}
+	if step > line.First() {
+		view.Prev = line.At(step - 1)
+		m.picture.caption = teller.Caption(tell.Moment{State: s, Line: line, Step: step})
+	}
+	m.picture.shapes = scene.Build(s, view)
+	m.picture.w, m.picture.h = view.Size()
+	m.picture.summary = say("viewer.tab.pipeline") + "."
+	for _, card := range teller.Cards(new(tell.Listing), s, m.now(), []string{view.Focus}) {
+		m.picture.summary += " " + card
+	}
+}

@@ -1,0 +1,117 @@
+package viewer
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+)
+
+// Links use names and times rather than IDs, because IDs depend on which segments are loaded.
+
+func seconds(ns int64) string { return strconv.FormatFloat(float64(ns)/1e9, 'f', -1, 64) }
+
+func parseSeconds(s string) (ns int64, ok bool) {
+	v, err := strconv.ParseFloat(s, 64)
+	return int64(math.Round(v * 1e9)), err == nil && v >= 0 && v < 1e9
+}
+
+// maxLinkedKey is the length of the longest key that a link carries, in bytes.
+const maxLinkedKey = 2 << 10
+
+// Link returns the link to what is shown.
+func (m *Model) Link() link.Link {
+	if !m.shown() || m.automatic {
+		return m.wanted
+	}
+	l := link.Link{Source: m.source, Controller: m.a.Controllers[m.controller].Name, Tab: m.tab}
+	if current, all := m.processes(); len(all) > 1 || m.source == link.Server {
+		l.Process = current
+	}
+	r := &m.a.Reconciles[m.reconcile]
+	if key := m.a.KeyName(m.key); len(key) <= maxLinkedKey {
+		if l.Key = key; m.reconcile != 0 {
+			l.Reconcile = seconds(m.a.At(r.Start))
+		}
+	}
+	if m.playhead != r.Start {
+		l.Time = seconds(m.now())
+	}
+	if f := m.currentFinding(); f != nil {
+		l.Finding = findingName(f)
+	}
+	if m.informer != 0 {
+		l.Informer = strconv.Itoa(m.informer)
+	}
+	if m.to != 0 {
+		l.Range = seconds(m.from) + "-" + seconds(m.to)
+	}
+	return l
+}
+
+// apply selects what a link names. Whatever the link omits, or the recording lacks, gets a default.
+func (m *Model) apply(l link.Link) {
+	following := m.following && m.rows == nil // only across a reload
+	m.selection = selection{applied: true, playhead: m.last(), automatic: l == link.Link{Source: l.Source, Process: l.Process}}
+	m.selectDefault()
+	if l.Controller != "" || l.Key != "" {
+		m.missing = !m.applyKey(l)
+	}
+	if l.Reconcile != "" && !m.missing {
+		at, ok := parseSeconds(l.Reconcile)
+		m.selectReconcile(m.a.ReconcileAt(m.key, m.seqAt(at)))
+		m.missing = !ok || m.now() != at
+	}
+	if at, ok := parseSeconds(l.Time); ok {
+		if m.playhead = m.seqAt(at); l.Reconcile == "" {
+			m.seek(at)
+		}
+	}
+	m.informer, _ = strconv.Atoi(l.Informer)
+	m.applyFinding(l)
+	start, end, _ := strings.Cut(l.Range, "-")
+	from, fromOK := parseSeconds(start)
+	if to, ok := parseSeconds(end); ok && fromOK && to > from {
+		m.setRange(from, to-from)
+	}
+	if l.Tab == loopTab || l.Tab == pipelineTab {
+		m.tab = l.Tab
+	}
+	m.following = following
+}
+
+// applyKey selects the link's controller and key, and reports whether they exist.
+func (m *Model) applyKey(l link.Link) bool {
+	name, known := m.a.Rec.Lookup(l.Key)
+	for id := analysis.ControllerID(1); int(id) < len(m.a.Controllers); id++ {
+		var key analysis.KeyID
+		if known {
+			key = m.a.KeyOf(id, name)
+		}
+		if m.a.Controllers[id].Name == l.Controller || l.Controller == "" && key != 0 {
+			m.selectController(id)
+			m.selectKey(key)
+			return key != 0 || l.Key == ""
+		}
+	}
+	return false
+}
+
+// findingName tells a controller's findings apart. A link without a reconcile may give only the kind.
+func findingName(f *analysis.Finding) string {
+	return strings.TrimSuffix(string(f.Kind)+"."+f.Variant, ".")
+}
+
+func (m *Model) applyFinding(l link.Link) {
+	for i := len(m.findings) - 1; i >= 0; i-- { // backwards, so that the first match wins
+		switch f := &m.findings[i]; {
+		case findingName(f) != l.Finding && (string(f.Kind) != l.Finding || l.Reconcile != ""):
+		case l.Controller == "" && l.Key == "":
+			m.selectFinding(i)
+		case f.Controller == m.controller || f.Informer != 0 && int(f.Informer) == m.informer:
+			m.finding = *f
+		}
+	}
+}

@@ -1,0 +1,246 @@
+package viewer
+
+import (
+	"bytes"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+)
+
+// These limits bound the memory that a recording takes in the browser.
+const (
+	// TailBytes is how much of a larger recording is loaded at first, rounded up to whole segments.
+	TailBytes = 48 << 20
+	maxBytes  = 160 << 20
+	maxEvents = 4_000_000
+)
+
+type phase uint8
+
+const (
+	stopped phase = iota
+	loading
+	live // up to date, and waiting for more
+)
+
+// loader is the state of one stream of recording data.
+type loader struct {
+	source    string
+	requested string   // the process that the stream was asked for
+	folder    string   // the process that it delivers
+	folders   []string // all processes of the source
+	phase     phase
+	progress  float64
+	decoder   *trace.Decoder
+	bytes     int
+	first     *process // of decoder.File; it is analysed while it loads
+	skipped   bool     // older segments were left out
+	caughtUp  bool
+	grew      bool   // data arrived after the stream had caught up
+	problem   string // a message key
+	detail    string
+}
+
+// process is the analysed recording of one process.
+type process struct {
+	file     *trace.File
+	a        *analysis.Analysis
+	system   *state.System
+	findings []analysis.Finding
+	examined uint64 // the events that findings cover
+	replayed uint64 // the events that system has checkpoints for
+
+	// Results that take a pass over the recording, and the selection that each belongs to.
+	ignoredCalls []analysis.CallID
+	ignoredOf    trace.ID
+	triggers     []analysis.Trigger
+	triggersOf   analysis.ControllerID
+}
+
+func newProcess(f *trace.File) *process {
+	return &process{file: f, a: analysis.New(f.Recorder), system: state.NewSystem(f.Recorder)}
+}
+
+func processName(f *trace.File) string {
+	return f.Recorder.Process.Program + "-" + strconv.Itoa(f.Recorder.Process.PID)
+}
+
+// restart drops the recording and asks for the one that the wanted link names.
+func (m *Model) restart() Effect {
+	d := trace.NewDecoder()
+	m.loader = loader{source: m.wanted.Source, requested: m.wanted.Process, phase: loading, decoder: d, first: newProcess(d.File())}
+	m.process, m.selection = nil, selection{}
+	return Load | Redraw
+}
+
+// Write takes the next uncompressed bytes of the recording. If the result is not zero, the stream must stop.
+func (m *Model) Write(chunk []byte) Effect {
+	if m.phase == stopped {
+		return Redraw
+	}
+	var events uint64
+	for _, f := range m.decoder.Files() {
+		events += f.Recorder.Len()
+	}
+	if m.bytes >= m.maxBytes || events >= m.maxEvents {
+		// A new stream starts at a later segment. Do not take away what the user is looking at.
+		if m.caughtUp && (m.automatic || m.following) {
+			return m.reload()
+		}
+		return m.stop("full", "")
+	}
+	if m.bytes == 0 {
+		chunk = bytes.TrimPrefix(chunk, []byte("\ufeff"))
+	}
+	m.bytes, m.grew = m.bytes+len(chunk), m.grew || m.caughtUp
+	if _, err := m.decoder.Write(chunk); err != nil {
+		return m.stop("failed", err.Error())
+	}
+	if m.first.a.Rec.Process.Start != "" { // other traces get their components at the end
+		m.first.a.Update()
+	}
+	return 0
+}
+
+func (m *Model) reload() Effect {
+	m.wanted = m.Link()
+	m.wanted.Process = m.folder
+	following := m.following
+	if following {
+		m.wanted.Reconcile, m.wanted.Time = "", ""
+	}
+	effect := m.restart()
+	m.following, m.grew = following, true
+	return effect
+}
+
+// stop ends loading, and shows whatever has been read.
+func (m *Model) stop(problem, detail string) Effect {
+	m.phase = stopped
+	if problem != "" {
+		m.problem, m.detail = problem, detail
+	}
+	m.refresh()
+	return Redraw
+}
+
+// updateLoader handles the messages about loading. It returns false for any other message.
+func (m *Model) updateLoader(msg Msg) (Effect, bool) {
+	if m.decoder == nil {
+		return 0, false
+	}
+	switch msg.Action {
+	case "processes": // the current process and then all of them, newest first, separated by slashes
+		names := strings.Split(msg.Value, "/")
+		if m.automatic && m.wanted.Process == "" && len(names)-1 > len(m.folders) && names[1] != names[0] {
+			return m.restart(), true // the controller was restarted
+		}
+		m.folder, m.folders = names[0], names[1:]
+	case "process":
+		return m.Navigate(link.Link{Source: m.source, Process: msg.Value}) | PushLink, true
+	case "resume":
+		m.wanted = link.Link{Source: m.source, Process: m.requested}
+		return Redraw | PushLink, true
+	case "reload":
+		return m.reload(), true
+	case "replay":
+		return m.replay(), true
+	case "progress":
+		m.progress = msg.X
+	case "skipped":
+		m.skipped = true
+	case "damaged":
+		m.problem = msg.Action
+	case "segment":
+		if err := m.decoder.EndSegment(); err != nil {
+			m.stop("failed", err.Error())
+		}
+	case "current":
+		if m.phase != stopped {
+			m.phase, m.caughtUp = live, true
+		}
+		if !m.Hidden || m.process == nil {
+			m.refresh()
+		}
+	case "loaded":
+		if err := m.decoder.Close(); err != nil && m.bytes > 0 {
+			m.problem, m.detail = "failed", err.Error()
+		}
+		m.stop("", "")
+	case "failed", "disconnected", "unauthorized", "unserved":
+		m.stop(msg.Action, msg.Value)
+	default:
+		return 0, false
+	}
+	return Redraw, true
+}
+
+// replay prepares the next few events for the diagrams, so that the first seek need not replay them all.
+func (m *Model) replay() Effect {
+	const batch = 20_000
+	if m.process == nil || m.replayed+batch > m.a.Rec.Len() {
+		return 0
+	}
+	m.replayed += batch
+	for id := range m.a.Rec.Components() {
+		m.system.Complete(trace.ComponentID(id), m.replayed)
+	}
+	return Repeat
+}
+
+// refresh brings the findings and the selection up to date with the data.
+func (m *Model) refresh() {
+	if !m.applied {
+		m.chooseProcess()
+	}
+	if m.process == nil {
+		return
+	}
+	if m.examined != m.a.Rec.Len() {
+		m.a.Update()
+		m.findings, m.examined, m.triggersOf, m.ignoredOf = m.a.Findings(), m.a.Rec.Len(), 0, 0
+	}
+	// The example of a finding stays, so that the user can read it while the recording grows.
+	if !m.applied || m.automatic && (len(m.findings) == 0 || m.currentFinding() != &m.findings[0]) {
+		m.apply(m.wanted)
+	}
+	m.listRows()
+	if m.following {
+		m.followEnd()
+	}
+}
+
+// chooseProcess picks the wanted process among those in the stream, or else the one with the most events.
+func (m *Model) chooseProcess() {
+	file := m.decoder.File()
+	for _, f := range m.decoder.Files() {
+		if f.Recorder.Len() > 0 && processName(f) == m.wanted.Process {
+			file = f
+			break
+		} else if f.Recorder.Len() > file.Recorder.Len() {
+			file = f
+		}
+	}
+	switch {
+	case file.Recorder.Len() == 0:
+	case file == m.first.file:
+		m.process = m.first
+	case m.process == nil || m.file != file:
+		m.process = newProcess(file)
+	}
+}
+
+// processes returns the name of the current process and the names of all.
+func (m *Model) processes() (current string, all []string) {
+	if len(m.decoder.Files()) == 1 || m.process == nil {
+		return m.folder, m.folders
+	}
+	for _, f := range m.decoder.Files() {
+		all = append(all, processName(f))
+	}
+	return processName(m.file), all
+}

@@ -1,0 +1,274 @@
+package viewer
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Env is what the view needs from the page around it.
+type Env struct {
+	Lang       string
+	Palette    draw.Palette
+	SampleLink string
+	// Lesson returns the title of a lesson and a link to it, or two empty strings.
+	Lesson func(id string) (title, href string)
+}
+
+type view struct {
+	*Model
+	Env
+	x *explain.Explainer
+}
+
+// Limits on what the view lists.
+const (
+	maxName     = 200 // characters of a name from the recording
+	maxFindings = 200
+	maxTriggers = 8
+	maxGaps     = 50
+)
+
+func (v *view) guideURL() string {
+	docs := "https://github.com/informerscope/informerscope/blob/main/docs/"
+	if v.Lang != "en" {
+		docs += v.Lang + "/"
+	}
+	return docs + "guides/debug-controller.md"
+}
+
+func (v *view) t(key string, args ...string) string { return text.In(v.Lang, "viewer."+key, args...) }
+
+func (v *view) count(key string, n int) string { return v.t(key, "n", draw.Number(n)) }
+
+// name makes text from the recording short, and its invisible characters visible.
+func name(s string) string { return text.Isolated(tell.Middle(s, maxName)) }
+
+// clock prints a time in the recording.
+func clock(ns int64) string { return strconv.FormatFloat(float64(ns)/1e9, 'f', 6, 64) + " s" }
+
+// button adds a button that sends a message with a number.
+func button(in *dom.Node, class, label, action string, value int) *dom.Node {
+	return in.Add("button."+class, label).Set("data-act", action).Set("data-value", strconv.Itoa(value))
+}
+
+// tool adds a button that shows a symbol and is named by a message.
+func (v *view) tool(in *dom.Node, symbol, key, action string, value int, enabled bool) {
+	button(in, "v-tool", symbol, action, value).Set("title", v.t(key)).Set("aria-label", v.t(key)).Flag("aria-disabled", !enabled)
+}
+
+// Status describes the open recording in one line.
+func (m *Model) Status(lang string) string {
+	v := &view{Model: m, Env: Env{Lang: lang}}
+	if !m.shown() {
+		return v.t("title")
+	}
+	kind, dropped := "status.recording", v.t("status.complete")
+	if m.phase == live && m.grew {
+		kind = "status.live"
+	}
+	if len(m.a.Gaps) > 0 {
+		dropped = v.count("status.gaps", m.a.Outages())
+	} else if m.problem != "" {
+		dropped = v.t("status.partial")
+	}
+	from, to := m.whole()
+	if !m.lacksStart() {
+		from = 0 // the time axis and analyze count from the start of the process
+	}
+	return strings.Join([]string{name(cmp.Or(m.a.Rec.Process.Program, m.folder)), v.t(kind), explain.Duration(to - from), dropped}, " · ")
+}
+
+// View returns the elements to show.
+func (m *Model) View(env Env) *dom.Node {
+	v := &view{Model: m, Env: env}
+	root := dom.New("div.v-root")
+	if !m.shown() {
+		v.start(root.Add("div.v-start", ""))
+		return root
+	}
+	v.x = explain.New(m.a, env.Lang)
+	v.headline(root.Add("h1", ""))
+	v.notices(root.Add("div", ""))
+	columns := root.Add("div.v-columns", "").Flag("data-diagram", m.tab != timelineTab)
+	left := columns.Add("div.v-left", "")
+	v.processPicker(left.Add("section", ""))
+	v.findingList(left.Add("section", ""))
+	v.controllerList(left.Add("section", ""))
+	v.triggerList(left.Add("section.v-triggers", ""))
+	v.middle(columns.Add("section.v-middle", ""))
+	announcement := v.why(columns.Add("section.v-why", "").Set("aria-labelledby", "v-why-title"))
+	if m.tab != timelineTab {
+		announcement = text.Plain(m.picture.caption)
+	}
+	if m.automatic || m.following {
+		announcement = "" // only the user's own moves are read aloud
+	}
+	root.Add("p.sr", announcement).Set("role", "status")
+	return root
+}
+
+// start shows the progress of loading, or how to get a recording.
+func (v *view) start(in *dom.Node) {
+	current := v.source != "" && v.wanted.Source == v.source
+	switch {
+	case current && v.phase == loading:
+		in.Add("h1", v.t("loading"))
+		in.Add("progress", "").Set("max", "100").Set("value", strconv.Itoa(int(v.progress*100))).Set("aria-label", v.t("loading"))
+		in.Add("p", v.count("events", int(v.first.a.Rec.Len())))
+		return
+	case current && v.phase == live:
+		in.Add("h1", v.t("waiting"))
+		in.Add("p", v.t("waiting.about")).Set("role", "status")
+		v.processPicker(in)
+		return
+	case current:
+		in.Add("p.v-notice", v.problemText()).Set("role", "alert")
+		v.processPicker(in)
+	case v.wanted.Source != "":
+		in.Add("p.v-notice", v.t("problem.gone")).Set("role", "alert")
+	case v.process != nil:
+		button(in, "v-link", v.t("resume"), "resume", 0)
+	}
+	in.Add("h1", v.t("start.title"))
+	in.Add("p.v-lead", v.t("start.lead"))
+	in.Add("a.v-primary", v.t("sample")).Set("href", v.SampleLink)
+	for i, command := range [...]string{"informerscope run -- make run", "informerscope open rec"} {
+		key := [...]string{"start.record", "start.open"}[i]
+		in.Add("h2", v.t(key))
+		in.Add("p", v.t(key+".before"))
+		in.Add("pre", command)
+		in.Add("p", v.t(key+".after"))
+	}
+	choosers := in.Add("div.v-bar", "")
+	choosers.Add("label.file", v.t("start.file")).Add("input", "").Set("type", "file").Set("multiple", "")
+	choosers.Add("label.file", v.t("start.folder")).Add("input", "").Set("type", "file").Set("webkitdirectory", "")
+	in.Add("p", "").Add("a", v.t("start.guide")).Set("href", v.guideURL()).Set("target", "_blank").Set("rel", "noopener")
+}
+
+func (v *view) problemText() string {
+	return v.t("problem."+cmp.Or(v.problem, "empty"), "why", name(strings.TrimPrefix(v.detail, "trace: ")))
+}
+
+func (v *view) headline(h1 *dom.Node) {
+	if f := v.currentFinding(); f != nil {
+		said := v.x.Finding(*f)
+		h1.Add("b", said.Headline)
+		h1.Add("", " "+said.Detail)
+	} else if c := &v.a.Controllers[v.controller]; v.controller != 0 {
+		h1.Add("b", name(c.Name))
+		h1.Add("", " "+v.t("headline", "reconciles", v.count("reconciles", len(c.Reconciles)), "keys", v.count("keys", len(c.Keys))))
+	} else {
+		h1.Add("b", v.t("controllers.none"))
+	}
+}
+
+// notices says what is missing from the recording.
+func (v *view) notices(in *dom.Node) {
+	alerts := in.Add("div", "").Set("role", "status")
+	if v.problem != "" {
+		p := alerts.Add("p.v-notice", v.problemText()+" "+v.t("partial")+" ")
+		if v.problem == "full" && v.source == link.Server && v.caughtUp {
+			button(p, "v-link", v.t("newest"), "reload", 0)
+		}
+	} else if v.file.TruncatedAt > 0 {
+		alerts.Add("p.v-notice", v.t("truncated"))
+	}
+	if v.skipped {
+		alerts.Add("p.v-notice", v.t("skipped"))
+	}
+	if v.missing {
+		alerts.Add("p.v-notice", v.t("missing"))
+	}
+	for _, id := range v.a.Notices {
+		alerts.Add("p.v-notice", v.t("recorder", "text", name(v.a.Rec.Text(id))))
+	}
+	if len(v.a.Gaps) == 0 {
+		return
+	}
+	gaps := in.Add("details.v-notice", "")
+	gaps.Add("summary", v.count("gaps", v.a.Outages()))
+	for _, g := range v.a.Gaps[:min(maxGaps, len(v.a.Gaps))] {
+		p := gaps.Add("p", "")
+		button(p, "v-link", clock(v.a.At(g.Seq)), "moment", int(g.Seq))
+		if g.Lost > 0 {
+			p.Add("", " · "+v.count("events", int(g.Lost)))
+		}
+		p.Add("", " · "+name(v.a.Rec.Text(g.Reason)))
+	}
+}
+
+func (v *view) processPicker(in *dom.Node) {
+	current, all := v.processes()
+	if len(all) < 2 {
+		return
+	}
+	menu := in.Add("label.v-process", v.count("processes", len(all))).Add("select", "").Set("data-input", "process").Set("data-shows", current)
+	for _, process := range all {
+		menu.Add("option", name(process)).Set("value", process)
+	}
+}
+
+func (v *view) findingList(in *dom.Node) {
+	in.Add("h2", v.t("findings"))
+	list, current := in.Add("div.v-findings", ""), v.currentFinding()
+	for i := range min(maxFindings, len(v.findings)) {
+		f, severity := &v.findings[i], "note"
+		if f.Severity == analysis.Warning {
+			severity = "warning"
+		}
+		said := v.x.Finding(*f)
+		card := button(list, "v-finding "+severity, "", "finding", i).Flag("aria-current", f == current)
+		card.Add("b", said.Title)
+		card.Add("small", v.t(severity))
+		card.Add("span", said.Brief)
+	}
+	v.more(in, len(v.findings)-maxFindings)
+	if len(v.findings) == 0 {
+		in.Add("p.v-small", v.t("findings.none"))
+	}
+}
+
+// more counts the items that a list leaves out.
+func (v *view) more(in *dom.Node, n int) {
+	if n > 0 {
+		in.Add("p.v-small", v.count("more", n))
+	}
+}
+
+func (v *view) controllerList(in *dom.Node) {
+	in.Add("h2.v-pair", v.t("controllers")).Add("span.v-small", v.t("lane.reconciles"))
+	list := in.Add("div.v-controllers", "")
+	for _, active := range [...]bool{true, false} { // idle controllers go last
+		for id := 1; id < len(v.a.Controllers); id++ {
+			if c := &v.a.Controllers[id]; len(c.Reconciles) > 0 == active {
+				button(list, "v-pair", name(c.Name), "controller", id).Flag("aria-current", id == int(v.controller)).Add("span", draw.Number(len(c.Reconciles)))
+			}
+		}
+	}
+}
+
+func (v *view) triggerList(in *dom.Node) {
+	if v.triggersOf != v.controller {
+		v.triggers, v.triggersOf = v.a.Triggers(v.controller), v.controller
+	}
+	if len(v.triggers) == 0 {
+		return
+	}
+	in.Add("h2", v.t("triggers", "controller", name(v.a.Controllers[v.controller].Name)))
+	list := in.Add("ul", "")
+	for _, t := range v.triggers[:min(maxTriggers, len(v.triggers))] {
+		item := list.Add("li", "")
+		item.Add("p.v-pair", v.x.Trigger(t)).Add("span", draw.Number(t.Count))
+		item.Add("div.v-share", "").Set("style", "width:"+strconv.Itoa(100*t.Count/v.triggers[0].Count)+"%")
+	}
+	v.more(in, len(v.triggers)-maxTriggers)
+}

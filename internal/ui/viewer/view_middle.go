@@ -1,0 +1,147 @@
+package viewer
+
+import (
+	"cmp"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The width of the column of key names, and of lane names in a narrow layout, in pixels.
+const keyColumn, laneColumn = 190, 84
+
+// middle shows the tabs, the overview, and the timeline or a diagram.
+func (v *view) middle(in *dom.Node) {
+	in.Set("data-keys", "").Set("tabindex", "0").Set("aria-label", v.t("middle")).Set("aria-describedby", "v-keys")
+	bar := in.Add("div.v-bar", "")
+	for _, tab := range [...]string{timelineTab, loopTab, pipelineTab} {
+		bar.Add("button.v-tab", v.t("tab."+cmp.Or(tab, "timeline"))).Set("data-act", "tab").Set("data-value", tab).Flag("aria-pressed", tab == v.tab)
+	}
+	bar.Add("input", "").Set("type", "search").Set("data-input", "search").Set("data-shows", v.query).
+		Set("placeholder", v.t("search")).Set("aria-label", v.t("search")).Flag("spellcheck", false)
+
+	chart := timeline.Chart{Analysis: v.a, Width: v.width, Playhead: v.now(), Selected: v.reconcile}
+	chart.From, chart.To = v.whole()
+	from, to := v.visible()
+	chart.Overview(in.Add("div.v-overview v-chart", ""), v.controller, from, to).Set("data-act", "seek").Set("data-drag", "brush")
+	bar = in.Add("div.v-bar", "")
+	bar.Add("span.v-small v-grow", v.t("overview", "span", explain.Duration(to-from)))
+	v.tool(bar, "−", "zoom.out", "zoom-out", 0, v.to != 0)
+	v.tool(bar, "+", "zoom.in", "zoom-in", 0, to-from > minSpan)
+	v.tool(bar, v.t("zoom.fit"), "zoom.fit", "fit", 0, v.to != 0)
+	if v.phase == live && v.grew {
+		button(bar, "v-tool", v.t("follow"), "follow-live", 0).Flag("aria-pressed", v.following)
+	}
+	if chart.From, chart.To = from, to; v.tab == timelineTab {
+		v.timeline(in.Add("div.v-chart", ""), &chart)
+		markup(in.Add("p.v-small", "").Set("id", "v-keys"), v.t("keys.timeline"))
+	} else {
+		v.diagram(in.Add("div", ""))
+		markup(in.Add("p.v-small", "").Set("id", "v-keys"), v.t("keys.diagram"))
+	}
+}
+
+// markup adds a message's bold and code spans.
+func markup(in *dom.Node, message string) {
+	for _, span := range text.Spans(message) {
+		element := ""
+		if span.Code {
+			element = "code.inline"
+		} else if span.Bold {
+			element = "b"
+		}
+		in.Add(element, span.Text)
+	}
+}
+
+func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
+	if chart.Width -= keyColumn; v.narrow() {
+		chart.Width = v.width - laneColumn
+	}
+	chart.DueIn = func(ns int64) string { return v.t("due", "t", explain.Duration(ns)) }
+	chart.Axis(in.Add("div.v-row", ""))
+	list, end := in.Add("ul", ""), min(len(v.rows), v.top+v.pageSize())
+	for _, key := range v.rows[v.top:end] {
+		selected := key == v.key
+		ownLine, room := selected || v.narrow(), keyColumn-12.0
+		if ownLine {
+			room = v.width
+		}
+		row := list.Add("li.v-row", "").Flag("data-stacked", ownLine)
+		full := name(v.a.KeyName(key))
+		about := full + " · " + v.count("reconciles", len(v.a.Keys[key].Reconciles))
+		label := button(row, "v-key", draw.Ellipsis(full, room, 15, selected, false), "key", int(key)).Flag("aria-current", selected)
+		if v.query != "" {
+			about += " · " + label.Add("small", name(v.a.Controllers[v.a.Keys[key].Controller].Name)).Text
+		}
+		label.Set("title", about).Set("aria-label", about)
+		chart.Row(row, key, selected).Set("data-act", "row").Set("data-value", strconv.Itoa(int(key))).Set("data-drag", "pan")
+		if selected {
+			lanes := row.Add("div.v-lanes v-small", "").Flag("aria-hidden", true)
+			for _, lane := range [...]string{"writes", "events", "reconciles"} {
+				lanes.Add("p", v.t("lane."+lane))
+			}
+		}
+	}
+	bar := in.Add("div.v-bar", "")
+	shown := v.t("rows", "from", draw.Number(v.top+1), "to", draw.Number(end), "total", draw.Number(len(v.rows)))
+	if len(v.rows) == 0 {
+		shown = v.t("rows.none")
+	}
+	if status := bar.Add("span.v-small v-grow", shown); v.query != "" {
+		status.Set("role", "status")
+	}
+	v.tool(bar, "‹", "rows.previous", "page", -1, v.top > 0)
+	v.tool(bar, "›", "rows.next", "page", 1, end < len(v.rows))
+	legend := in.Add("div.v-legend v-small", "").Flag("aria-hidden", true)
+	for _, class := range [...]string{"queued", "running", "failed", "delayed", "write", "gap"} {
+		shape := "M1 1H15V13H1z"
+		if class == "delayed" {
+			shape = "M0 7H16"
+		}
+		if class != "gap" || len(v.a.Gaps) > 0 {
+			legend.Add("span", v.t("legend."+class)).Add("svg", "").Add("path."+class, "").Set("d", shape)
+		}
+	}
+}
+
+func (v *view) diagram(in *dom.Node) {
+	v.draw(v.Lang)
+	bar := in.Add("div.v-bar", "")
+	v.tool(bar, "‹", "event.previous", "next-event", -1, v.playhead > 1)
+	v.tool(bar, "›", "event.next", "next-event", 1, v.playhead < v.last())
+	from, to := v.visible()
+	position := v.slider
+	if v.seqAt(v.timeAt(float64(position)/sliderSteps)) != v.playhead {
+		position = int(sliderSteps * float64(v.now()-from) / float64(to-from))
+	}
+	bar.Add("input.v-grow", "").Set("type", "range").Set("max", strconv.Itoa(sliderSteps)).Set("data-input", "slider").
+		Set("data-shows", strconv.Itoa(position)).Set("aria-label", v.t("playhead")).Set("aria-valuetext", clock(v.now()))
+	bar.Add("span.v-small v-clock", clock(v.now()))
+	informer := v.pipelineInformer()
+	if v.tab == pipelineTab && informer != 0 {
+		menu := bar.Add("select", "").Set("data-input", "informer").Set("data-shows", strconv.Itoa(int(informer))).Set("aria-label", "Informer")
+		for _, id := range v.informers() {
+			c := &v.a.Rec.Components()[id]
+			menu.Add("option", name(cmp.Or(c.ObjectKind, c.Resource, c.Name))+" informer").Set("value", strconv.Itoa(int(id)))
+		}
+	}
+	p := &v.picture
+	markup(in.Add("p.v-caption", ""), p.caption)
+	for _, id := range v.a.ReadsOf(v.reconcile) {
+		if read := &v.a.Reads[id]; read.Seq == v.playhead && v.a.Stale(id) {
+			in.Add("p.v-notice", v.t("stale", "write", v.x.Write(read.Missed).String()))
+		}
+	}
+	drawing := still.Tree(v.Palette.Suit(p.shapes), still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
+	in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
+	if at := uint64(v.playhead); !v.system.Complete(v.component(), at) || informer != 0 && !v.system.Complete(informer, at) {
+		in.Add("p.v-notice", v.t("incomplete"))
+	}
+}
