@@ -52,7 +52,7 @@ func (im *importer) readJSON(r io.Reader) error {
 			err = message("input.unknown")
 		}
 		switch {
-		case err == io.EOF:
+		case endsEarly(err):
 			return io.ErrUnexpectedEOF
 		case errors.As(err, new(*json.SyntaxError)):
 			return fmt.Errorf("invalid JSON after byte %d: %w", dec.InputOffset(), err)
@@ -62,6 +62,15 @@ func (im *importer) readJSON(r io.Reader) error {
 			return err
 		}
 	}
+}
+
+// endsEarly reports whether a decoder reached the end of its input inside a value. After a call of
+// More, Go 1.27 reports that as a syntax error, which differs from others only in its text.
+func endsEarly(err error) bool {
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		return syntax.Error() == "unexpected end of JSON input"
+	}
+	return err == io.EOF
 }
 
 // readDocument reads the rest of a JSON object. A list is read item by item, so limits apply early and
