@@ -69,7 +69,7 @@ var areas = map[string]string{
 // pure lists the packages that use no goroutine, clock, file, network or randomness.
 var pure = strings.Fields(`
 	core core/chrome core/cluster core/machine core/sim core/state core/trace scenarios scenarios/notes
-	internal/analysis internal/analysis/evidence internal/analysis/explain internal/live/activity internal/suggest
+	internal/analysis internal/analysis/evidence internal/analysis/explain internal/analysis/markdown internal/live/activity internal/suggest
 	internal/controlloop/apiserver internal/controlloop/engine internal/controlloop/gocode internal/controlloop/script
 	internal/ui/loopplay internal/ui/loopview internal/ui/viewer/link
 	wasm/draw wasm/model wasm/orders wasm/outline wasm/player wasm/scene wasm/scrubber wasm/still wasm/tell wasm/text`)
