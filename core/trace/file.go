@@ -27,6 +27,8 @@ type File struct {
 	Skipped uint64
 	// TruncatedAt is the number of the line at which the file is cut off, or 0.
 	TruncatedAt int
+	// Excerpts is the source code that the file carries. A Writer copies it only on request.
+	Excerpts []Excerpt
 }
 
 // ReadFile reads a trace whose beginning or end may be missing. Damage before the last line is an

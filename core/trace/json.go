@@ -49,8 +49,9 @@ type entry struct {
 	Node string     `json:"node,omitempty"`
 	Body string     `json:"body,omitempty"`
 
-	Component int64   `json:"component,omitempty"`
-	Frames    []Frame `json:"frames,omitempty"`
+	Component int64    `json:"component,omitempty"`
+	Frames    []Frame  `json:"frames,omitempty"`
+	Excerpt   *Excerpt `json:"excerpt,omitempty"`
 	Diff
 
 	Seq    uint64 `json:"seq,omitempty"`

@@ -213,6 +213,10 @@ func (d *reader) define(x entry, line []byte) error {
 	case "actor", "list":
 		return d.take(x)
 	case "site":
+		if x.Excerpt != nil {
+			d.file.Excerpts = append(d.file.Excerpts, *x.Excerpt)
+			break
+		}
 		d.sites.set(x.ID, d.r.AddSite(x.Frames...))
 	case "diff":
 		d.diffs.set(x.ID, ID(d.r.AddDiff(x.Diff)))
