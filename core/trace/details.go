@@ -14,6 +14,8 @@ type Process struct {
 	ClientGo          string `json:"clientGo,omitempty"`
 	ControllerRuntime string `json:"controllerRuntime,omitempty"` // "" if it is absent or has no hooks
 	Values            bool   `json:"values,omitempty"`            // changes include field values
+	Module            string `json:"module,omitempty"`            // the path of the main module, if known
+	Hooks             int    `json:"hooks,omitempty"`             // 2 if the recorder writes the supplementary ops
 }
 
 // Meta is the metadata of one version of an object, beyond what Object holds.
@@ -22,6 +24,7 @@ type Meta struct {
 	Deleting   bool // deletionTimestamp is set
 	// OwnerKind, OwnerName and OwnerUID are texts. They name the controlling owner, if any.
 	OwnerKind, OwnerName, OwnerUID ID
+	Finalizers                     ID // a text that separates them with commas
 }
 
 // Diff lists the fields that differ between two versions of an object.

@@ -31,7 +31,7 @@ func (l *Live) Object(ids ...ID) {
 	for _, id := range ids {
 		l.objects[id] = true
 		if m := l.rec.Meta(id); m != (Meta{}) {
-			l.Text(m.OwnerKind, m.OwnerName, m.OwnerUID)
+			l.Text(m.OwnerKind, m.OwnerName, m.OwnerUID, m.Finalizers)
 		}
 	}
 }
@@ -77,7 +77,7 @@ func (r *Recorder) Forget(seq uint64, live *Live) {
 	for s := r.Oldest(); s < r.next; s++ {
 		if e := r.Event(s); e.Op.Lists() {
 			arena = min(arena, e.A)
-		} else if e.Op == ObjectDiff {
+		} else if e.Op.hasDiff() {
 			diffs[ID(e.A)] = true
 		}
 	}

@@ -5,8 +5,8 @@ import "slices"
 // Rewrite returns an unbounded copy of the trace in which replace has mapped every non-empty string
 // that can come from a user's program or cluster. The role of a string is "key", "uid", "owner", "node",
 // "body", "name" (of a component or part), "namespace", "selector", "cluster", "mapper", "predicate",
-// "path", "value", "manager", "func", "file", "program", "resource", "kind", "actor", "rv" or "error",
-// or else Info.Val of the event's op.
+// "path", "value", "manager", "func", "file", "program", "resource", "kind", "actor", "rv", "error",
+// "module" or "finalizers", or else Info.Val of the event's op.
 func (r *Recorder) Rewrite(replace func(role, text string) string) *Recorder {
 	w := rewriter{from: r, to: New(0), replace: replace, texts: map[string]map[ID]ID{}, objects: map[ID]ID{0: 0}, diffs: map[ID]ID{0: 0}}
 	w.tables()
@@ -43,7 +43,7 @@ func (w *rewriter) strs(role string, list []string) []string {
 func (w *rewriter) tables() {
 	from, to := w.from, w.to
 	to.Process, to.actors = from.Process, w.strs("actor", from.actors)
-	to.Process.Program = w.str("program", from.Process.Program)
+	to.Process.Program, to.Process.Module = w.str("program", from.Process.Program), w.str("module", from.Process.Module)
 	for _, site := range from.sites {
 		var frames []Frame
 		for _, f := range site {
@@ -91,6 +91,7 @@ func (w *rewriter) object(id ID) ID {
 	copied := w.to.AddObject(Object{w.str("key", o.Key), w.str("uid", o.UID), w.str("rv", o.RV), w.str("node", o.Node), w.str("body", o.Body)})
 	if m := w.from.Meta(id); m != (Meta{}) {
 		m.OwnerKind, m.OwnerName, m.OwnerUID = w.text("kind", m.OwnerKind), w.text("owner", m.OwnerName), w.text("uid", m.OwnerUID)
+		m.Finalizers = w.text("finalizers", m.Finalizers)
 		w.to.SetMeta(copied, m)
 	}
 	w.objects[id] = copied
@@ -123,7 +124,7 @@ func (w *rewriter) event(e Event) Event {
 	switch {
 	case e.Op == WriteDone:
 		e.B = int64(w.text("error", ID(e.B)))
-	case e.Op == ObjectDiff:
+	case e.Op.hasDiff():
 		e.A = w.diff(e.A)
 	case e.Op.Lists():
 		var refs []Ref

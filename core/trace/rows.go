@@ -136,7 +136,8 @@ func (d *reader) takeRow(line []byte, maxEvents uint64) error {
 		}
 	case tag == "o" && d.quoted&(1<<5|1<<6) == 0:
 		id := d.r.AddObject(Object{Key: d.str(line, 2), UID: d.str(line, 3), RV: d.str(line, 4), Node: d.str(line, 10), Body: d.str(line, 11)})
-		m := Meta{Generation: c[5], Deleting: c[6] != 0, OwnerKind: d.textID(line, 7), OwnerName: d.textID(line, 8), OwnerUID: d.textID(line, 9)}
+		m := Meta{Generation: c[5], Deleting: c[6] != 0, OwnerKind: d.textID(line, 7), OwnerName: d.textID(line, 8), OwnerUID: d.textID(line, 9),
+			Finalizers: d.textID(line, 12)}
 		if m != (Meta{}) {
 			d.r.SetMeta(id, m)
 		}
@@ -200,7 +201,7 @@ func (d *reader) eventRow() error {
 		key, val, site = d.lookup(&d.texts, "text", c[colKey]), d.lookup(vals, what, c[colVal]), d.lookup(&d.sites, "site", c[colSite])
 	}
 	switch op {
-	case ObjectDiff:
+	case ObjectDiff, WriteDiff, CacheMutation:
 		c[colA] = int64(d.lookup(&d.diffs, "diff", c[colA]))
 	case WriteDone:
 		c[colB] = int64(d.lookup(&d.texts, "text", c[colB]))

@@ -66,7 +66,7 @@ func (l *line) details(r *Recorder, e *Event) {
 	switch {
 	case e.Op == WriteDone && e.B != 0:
 		l.field("error", r.Text(ID(e.B)))
-	case e.Op == ObjectDiff:
+	case e.Op.hasDiff():
 		diff := r.Diff(e.A)
 		for _, c := range diff.Changes {
 			l.field("changed", c.String())

@@ -155,11 +155,12 @@ func (w *Writer) object(id ID) {
 	w.text(m.OwnerKind)
 	w.text(m.OwnerName)
 	w.text(m.OwnerUID)
+	w.text(m.Finalizers)
 	var deleting ID
 	if m.Deleting {
 		deleting = 1
 	}
-	cells := []any{"o", id, w.textOrID(o.Key), w.textOrID(o.UID), o.RV, m.Generation, deleting, m.OwnerKind, m.OwnerName, m.OwnerUID, w.textOrID(o.Node), w.textOrID(o.Body)}
+	cells := []any{"o", id, w.textOrID(o.Key), w.textOrID(o.UID), o.RV, m.Generation, deleting, m.OwnerKind, m.OwnerName, m.OwnerUID, w.textOrID(o.Node), w.textOrID(o.Body), m.Finalizers}
 	for cells[len(cells)-1] == ID(0) {
 		cells = cells[:len(cells)-1]
 	}
@@ -189,7 +190,7 @@ func (w *Writer) event(e *Event) {
 		w.put(list)
 	case e.Op == WriteDone:
 		w.text(ID(e.B))
-	case e.Op == ObjectDiff && firstUse(w.diffs, ID(e.A)):
+	case e.Op.hasDiff() && firstUse(w.diffs, ID(e.A)):
 		w.put(entry{Def: "diff", ID: e.A, Diff: r.Diff(e.A)})
 	}
 	if w.version == version2 {

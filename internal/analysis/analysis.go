@@ -26,6 +26,7 @@ type Analysis struct {
 	Changes     []Change
 	Writes      []Write
 	Reads       []Read
+	Supplement
 
 	Gaps    []Gap      // has no empty first row
 	Dropped int64      // the events that are known to be missing
@@ -65,7 +66,7 @@ func New(rec *trace.Recorder) *Analysis {
 		Controllers: []Controller{{}}, Keys: []Key{{}}, Reconciles: []Reconcile{{}}, Causes: []Cause{{}},
 		Calls: []Call{{}}, Changes: []Change{{}}, Writes: []Write{{}}, Reads: []Read{{}},
 		keys: map[uint64]uint32{}, scopes: map[uint16]Seq{}, objects: []object{{}}, objectOf: map[string]objectID{},
-		components: []component{{}},
+		components: []component{{}}, Supplement: newSupplement(),
 	}
 }
 
@@ -153,6 +154,7 @@ func (a *Analysis) apply(e *trace.Event) {
 		a.send(e)
 	case trace.WriteDone:
 		a.answer(e)
+		a.setFieldManager(e)
 	case trace.ServerPut, trace.ServerDel:
 		a.commit(e)
 	case trace.ReflList, trace.ReflListed, trace.ReflWatch, trace.ReflWatchUp, trace.ReflEvent, trace.ReflClosed,
@@ -169,6 +171,8 @@ func (a *Analysis) apply(e *trace.Event) {
 		} else if text := a.Rec.Text(e.Val); text == "APIReader.Get" || text == "APIReader.List" {
 			a.liveRead(e, text == "APIReader.List")
 		}
+	default:
+		a.applySupplement(e)
 	}
 }
 

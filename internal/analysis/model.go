@@ -85,7 +85,7 @@ type Reconcile struct {
 	Reported   bool     // Outcome is the recorded Result, not inferred from queue calls
 	ID         trace.ID // controller-runtime's reconcileID
 	Error      trace.ID
-	Stack      trace.ID // recorded for a long reconcile
+	Stack      trace.ID // recorded for a long reconcile or a panic
 	Priority   int32
 	After      int64 // ns
 
@@ -207,6 +207,8 @@ type Write struct {
 	Verb           uint8 // trace.VerbCreate and so on
 	Subresource    trace.ID
 	SentRV, RV     int64
+	Manager        trace.ID // the field manager, if it was recorded
+	Delivery
 
 	effect     Effect
 	confidence Confidence
@@ -228,6 +230,7 @@ type Read struct {
 	List      bool
 	Live      bool     // a simulated read from the API server; Informer is then the resource
 	Object    trace.ID // the key of a Get, or the index query of a List
+	Selector  trace.ID // the label selector of a List, if it was recorded; Count is then the number that matched
 	Site      trace.ID
 	Count     int32
 	Missed    WriteID // the controller's own completed write that the cache lacked; see Analysis.Stale

@@ -1,0 +1,80 @@
+package trace
+
+// The supplementary ops add detail to a recording and change no state. Their numbers are in the range
+// that an older reader skips. Unless a comment says otherwise, an event's cause is its scope.
+const (
+	// ReadSend is a Get of Key from the server Part, or a List in the namespace that Key names with a
+	// trailing slash. Val is the selector of a List or the subresource of a Get, and After holds the Read flags.
+	ReadSend Op = firstSkippable + 16 + iota
+	// ReadDone is the response to the ReadSend that is its cause. A is the HTTP status, or 0 without a
+	// response, B the number of objects and Val the error.
+	ReadDone
+	// RequestWait says that the request that is its cause has waited A ns in the client's rate limiter,
+	// which allows B requests in 1,000 seconds.
+	RequestWait
+	// RequestRetry says that client-go repeats the request that is its cause. A is the HTTP status of the
+	// failed attempt, or 0.
+	RequestRetry
+	// RequestWarning is the Warning header Val in the response to the request that is its cause.
+	RequestWarning
+	// WriteDiff says that the object in a response differs from the one in the WriteSend that is its
+	// cause by Recorder.Diff(A). Only a sample of the writes is compared.
+	WriteDiff
+	// WriteManager says that the following responses of the server Part are to writes by the field manager Val.
+	WriteManager
+	// CacheSelect says that the label selector Val kept A objects of the scope's last CacheList.
+	CacheSelect
+	// CacheMutation says that the program changed the object Key, which is in the store Part at the
+	// resourceVersion B, by Recorder.Diff(A). Its site is the write that revealed the change, if any.
+	CacheMutation
+	// ObjectSize says that an object in the store Part takes about A bytes. It is a sample of B objects.
+	ObjectSize
+	// ManagerState says that the controller-runtime manager A reached the state in After, with the error Val.
+	ManagerState
+	// ControllerState is like ManagerState for the controller-runtime controller A, whose name is Key.
+	ControllerState
+	// SourceState is like ManagerState for the event source A of the controller B. Key is the watched kind.
+	SourceState
+	// LeaderState is like ManagerState for the leader elector A, whose lock is Key. StateReady means that
+	// it leads, and StateFailed that it could not renew the lock.
+	LeaderState
+
+	supplementOpsEnd
+)
+
+// Flags of ReadSend, in After.
+const (
+	ReadList       uint8 = 1 << iota
+	ReadByInformer       // a reflector fills its cache
+)
+
+// The states in After of ManagerState, ControllerState, SourceState and LeaderState.
+const (
+	StateCreated uint8 = 1 << iota
+	StateStarted
+	StateReady  // a source's cache has synced, or a controller's workers run
+	StateFailed // an attempt failed; a source tries again
+	StateEnded
+)
+
+const stateNames = "created started ready failed ended"
+
+var supplementInfos = [supplementOpsEnd - ReadSend]Info{
+	{Name: "read.send", Val: "selector", After: "list informer"},
+	{Name: "read.done", A: "code", B: "count", Val: "error"},
+	{Name: "request.wait", A: "wait", B: "milliQPS"},
+	{Name: "request.retry", A: "code"},
+	{Name: "request.warning", Val: "warning"},
+	{Name: "write.diff", A: "diff"},
+	{Name: "write.manager", Val: "manager"},
+	{Name: "cache.select", A: "count", Val: "selector"},
+	{Name: "cache.mutation", A: "diff", B: "rv"},
+	{Name: "object.size", A: "bytes", B: "count"},
+	{Name: "manager.state", A: "id", Val: "error", After: stateNames},
+	{Name: "controller.state", A: "id", Val: "error", After: stateNames},
+	{Name: "source.state", A: "id", B: "controller", Val: "error", After: stateNames},
+	{Name: "leader.state", A: "id", Val: "error", After: stateNames},
+}
+
+// hasDiff reports whether A of op's events is the number of a Diff.
+func (op Op) hasDiff() bool { return op == ObjectDiff || op == WriteDiff || op == CacheMutation }
