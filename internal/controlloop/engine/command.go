@@ -67,13 +67,15 @@ func (e *Engine) do(c script.Command) {
 		r := e.resource(c.Kind)
 		r.lag = int64(c.Lag)
 		annotate(r.tap, "", "lag", r.lag, 0)
-	default:
+	case "forbid", "permit":
 		r := e.resource(c.Kind)
 		if r.forbidden |= requestBit(c.Request); c.Verb == "permit" {
 			r.forbidden &^= requestBit(c.Request)
 		}
 		annotate(r.tap, "", c.Verb+" "+c.Request, 0, 0)
 		e.resetChains()
+	default:
+		panic("engine: no case for the command " + c.Verb)
 	}
 }
 

@@ -42,13 +42,15 @@ func (p *Program) Command(verb, arguments string) (c Command, err error) {
 		if c.Lag, err = time.ParseDuration(rest); err != nil || c.Lag < 0 || c.Lag > maxDuration {
 			return c, fmt.Errorf("expected a kind and a duration, as in lag Pod 2s")
 		}
-	default:
+	case "forbid", "permit":
 		if c.Request, c.Kind = first, rest; rest == "" {
 			return c, fmt.Errorf("expected a request and a kind, as in %s list Secret", verb)
 		}
 		if !slices.Contains(Requests, first) {
 			return c, fmt.Errorf("unknown request %q%s", first, suggest.Instead(first, Requests))
 		}
+	default:
+		return c, fmt.Errorf("unknown command %q", verb)
 	}
 	_, err = p.FindKind(c.Kind)
 	return c, err
