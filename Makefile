@@ -121,7 +121,7 @@ peers: ## run upstream test suites on client-go and on this core; updates docs/u
 
 peers-kcm: ## benchmark kube-controller-manager on client-go and on this core (half an hour)
 	$(GO) run ./tools/peers lay kubernetes
-	$(GO) run ./tools/peers/kcm -write docs/benchmarks.md
+	$(GO) run ./tools/peers/kcm
 
 soak: wasm ## run the server with random faults and 50 clients for DURATION, then with 30 browser tabs
 	$(GO) test -tags soak -count=1 -v -timeout 0 -run TestSoak ./server/hub -soak $(DURATION) -soak.seed $(SEED)

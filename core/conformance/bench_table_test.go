@@ -11,6 +11,8 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -52,7 +54,7 @@ func checkSpeedup(t *testing.T, what string, got, target float64) {
 }
 
 // TestBenchTable compares the CPU time and memory of client-go and this library. Without -rows it
-// writes its section of docs/benchmarks.md.
+// writes the rows in publishedRows to docs/benchmarks.md.
 func TestBenchTable(t *testing.T) {
 	only := regexp.MustCompile(*rowsFlag)
 	var out bytes.Buffer
@@ -102,8 +104,66 @@ func TestBenchTable(t *testing.T) {
 		return
 	}
 	head := fmt.Sprintf("Measured with `make bench` on %s, k8s.io/client-go %s.\n\n", hardware.Describe(), scenarios.ClientGo)
-	if err := page.Write("../../docs/benchmarks.md", "library", head+out.String()); err != nil {
+	if err := page.Write("../../docs/benchmarks.md", "library", head+selectRows(t, out.String())); err != nil {
 		t.Error(err)
+	}
+}
+
+// publishedRows are the rows that the manual shows.
+var publishedRows = []string{
+	"queue Add/Get/Done, 100 hot keys",
+	"queue Get/Done/Add, 100k keys waiting",
+	"queue Add/Get/Done, 8 goroutines",
+	"AddRateLimited/Get/Done, 10k keys",
+	"Get, 100k objects",
+	"lister: select 60 of 6000 full pods by label",
+	"Indexer.Update, same values, 3 indices, 100k objects",
+	"DeltaFIFO Add+Pop",
+	"deliver one event, handlers: 1",
+	"initial sync, 100k full pods of 2.7 kB, 3 indices, 1 handler, list",
+	"retained per object in an Indexer, 3 indices",
+	"allocated per pod in an initial sync, list",
+}
+
+// selectRows keeps the headers and the tracing costs, publishedRows, and the row with the lowest speedup.
+func selectRows(t *testing.T, tables string) string {
+	omit := map[string]bool{}
+	for _, row := range benchRows {
+		omit[row.work] = true
+	}
+	for _, row := range memoryRows {
+		omit[row.what] = true
+	}
+	for _, name := range publishedRows {
+		if !omit[name] {
+			t.Errorf("publishedRows names %q, which is not a benchmark", name)
+		}
+		omit[name] = false
+	}
+	const speedupColumn, timeColumns = 3, 6
+	cells := func(line string) []string { return strings.Split(strings.TrimPrefix(line, "| "), " | ") }
+	lines := slices.Collect(strings.Lines(tables))
+	weakest, lowest := "", 0.0
+	for _, line := range lines {
+		row := cells(line)
+		if len(row) != timeColumns {
+			continue
+		}
+		if speedup, err := strconv.ParseFloat(row[speedupColumn], 64); err == nil && (weakest == "" || speedup < lowest) {
+			weakest, lowest = row[0], speedup
+		}
+	}
+	omit[weakest] = false
+	return strings.Join(slices.DeleteFunc(lines, func(line string) bool { return omit[cells(line)[0]] }), "")
+}
+
+// TestPublishedRowsIncludeTheWeakest measures nothing.
+func TestPublishedRowsIncludeTheWeakest(t *testing.T) {
+	row := func(name, speedup string) string { return "| " + name + " | 1 ns | 1 ns | " + speedup + " | 0 | 0 |\n" }
+	header, published := row("Operation", "Speedup"), row(publishedRows[0], "4.00")
+	fast, weakest := row("List, 100k objects", "10.00"), row("RealFIFO Add+Pop", "0.90")
+	if got, want := selectRows(t, header+fast+published+weakest), header+published+weakest; got != want {
+		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
 

@@ -283,8 +283,8 @@ func (s *shelf) load(t *testing.T, url string, e entrant, rest bool) (r reading)
 	return r
 }
 
-// TestBenchPage measures the page, the element and three peers, served from this machine in one run, and writes
-// docs/web-performance.md.
+// TestBenchPage measures the page, the element and three peers, served from this machine in one run, and prints
+// the result.
 func TestBenchPage(t *testing.T) {
 	tree, err := today()
 	if err != nil {
@@ -332,7 +332,7 @@ func TestBenchPage(t *testing.T) {
 		fmt.Fprintf(&out, "| %s | %d | %d | %d | %.0f ms | %.0f ms | %d ms | %.0f ms | %.0f ms | %d ms | %d |\n", e.name, b.requests, b.bytes/1000, b.later/1000,
 			b.picture, b.ready, b.busy.Milliseconds(), far[i].picture, far[i].ready, b.rest.Milliseconds(), b.frames)
 	}
-	writeBenchTable(t, "page", out.String())
+	fmt.Printf("Measured on %s.\n\n%s", hardware.Describe(), &out)
 }
 
 // writeBenchTable prints a table and writes it between its markers in docs/web-performance.md.

@@ -24,6 +24,7 @@ type flags struct {
 	update   bool
 	lint     bool
 	quiet    bool
+	syntax   bool
 	clientGo []string
 }
 
@@ -43,9 +44,42 @@ translation is a warning.
 
 --client-go also runs each scenario on a real client-go release (0.27 or later) and compares
 the result with the matching engine. This needs Go and access to the module proxy, because
-a small program is built the first time you use a release.
+a small program is built the first time you use a release.`,
+		Example: `  informerscope check mine.iq
+  informerscope check --lint scenarios/
+  informerscope check --update mine.iq
+  informerscope check --client-go 0.33 mine.iq
+  generate | informerscope check -`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if f.syntax {
+				return cli.Args(cobra.NoArgs)(cmd, args)
+			}
+			return cli.Args(cobra.MinimumNArgs(1))(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if f.syntax {
+				_, err := io.WriteString(cmd.OutOrStdout(), syntax())
+				return err
+			}
+			return check(f, args, cmd)
+		},
+		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+			return []string{"iq"}, cobra.ShellCompDirectiveFilterFileExt
+		},
+	}
+	set := cmd.Flags()
+	set.SortFlags = false
+	set.BoolVar(&f.update, "update", false, "rewrite failed assertions with the actual values; for -, print the result to standard output")
+	set.BoolVar(&f.lint, "lint", false, "also report style and readability problems")
+	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run on this client-go version, such as "+versions.Newest().Short()+" or "+scenarios.ClientGo+"; accepts a comma-separated list, or all for every tested version")
+	set.BoolVarP(&f.quiet, "quiet", "q", false, "do not list scenarios that pass")
+	set.BoolVar(&f.syntax, "syntax", false, "print the header keys, verbs and assertions, and exit")
+	return cmd
+}
 
-A scenario has a header, a blank line, and steps. A step can be followed by a caption
+// syntax returns the reference of the scenario language.
+func syntax() string {
+	return `A scenario has a header, a blank line, and steps. A step can be followed by a caption
 (@id text) and by assertions (below ----):
 
   id: my-lesson
@@ -65,25 +99,7 @@ Verbs (start a step with +2s to advance the clock first):
 Assertion fields:
 ` + assertions() + `
 A scenario that declares a controller has these lines instead of the verbs above:
-` + strings.TrimSuffix(loopLines(), "\n"),
-		Example: `  informerscope check mine.iq
-  informerscope check --lint scenarios/
-  informerscope check --update mine.iq
-  informerscope check --client-go 0.33 mine.iq
-  generate | informerscope check -`,
-		Args: cli.Args(cobra.MinimumNArgs(1)),
-		RunE: func(cmd *cobra.Command, args []string) error { return check(f, args, cmd) },
-		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return []string{"iq"}, cobra.ShellCompDirectiveFilterFileExt
-		},
-	}
-	set := cmd.Flags()
-	set.SortFlags = false
-	set.BoolVar(&f.update, "update", false, "rewrite failed assertions with the actual values; for -, print the result to standard output")
-	set.BoolVar(&f.lint, "lint", false, "also report style and readability problems")
-	set.StringSliceVar(&f.clientGo, "client-go", nil, "also run on this client-go version, such as "+versions.Newest().Short()+" or "+scenarios.ClientGo+"; accepts a comma-separated list, or all for every tested version")
-	set.BoolVarP(&f.quiet, "quiet", "q", false, "do not list scenarios that pass")
-	return cmd
+` + loopLines()
 }
 
 // helpRow writes a name and its wrapped description in two columns.
@@ -170,7 +186,7 @@ func check(f flags, args []string, cmd *cobra.Command) error {
 		}
 	}
 	if unread {
-		fmt.Fprintln(out, "For the scenario syntax, run: informerscope check --help")
+		fmt.Fprintln(out, "For the scenario syntax, run: informerscope check --syntax")
 	}
 	switch {
 	case bad == 0:

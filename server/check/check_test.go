@@ -58,8 +58,8 @@ func TestCheckReadsTheTranslation(t *testing.T) {
 		{"# title\n我的\n# question\n谁\n# who\n谁\n", "-q=false", "ok    F  1 step on workqueue\n      F:6: not translated (zh): start\n      F:8: not translated (zh): who (options)\n      F:10: not translated (zh): taken\n", 0},
 		{"# title\n我的\n# question\n谁\n# who\n谁\n", "-q", "", 0},
 		{"# title\n我的\n# question\n谁\n# start\n没有\n# taken\n在等\n", "--lint", "FAIL  F\n      F:8: not translated (zh): who\n", 1},
-		{"# title\n我的\n\n# tken\n在等\n", "-q=false", "FAIL  M:4: \"tken\" is not an id of mine (did you mean \"taken\"?)\nFor the scenario syntax, run: informerscope check --help\n", 1},
-		{"# title\n我的\n\n# who\n谁\n- W1\n", "-q=false", "FAIL  M:4: question who: the number of translated answers is 1, but the lesson has 2: write one line starting with - per answer\nFor the scenario syntax, run: informerscope check --help\n", 1},
+		{"# title\n我的\n\n# tken\n在等\n", "-q=false", "FAIL  M:4: \"tken\" is not an id of mine (did you mean \"taken\"?)\nFor the scenario syntax, run: informerscope check --syntax\n", 1},
+		{"# title\n我的\n\n# who\n谁\n- W1\n", "-q=false", "FAIL  M:4: question who: the number of translated answers is 1, but the lesson has 2: write one line starting with - per answer\nFor the scenario syntax, run: informerscope check --syntax\n", 1},
 	} {
 		write("mine.zh.md", c.prose)
 		code, stdout, _ := command(t, "", "check", c.flag, file)
@@ -208,5 +208,20 @@ func TestCheckPlaysEachQueue(t *testing.T) {
 	several := strings.Replace(text, "id: mine\n", "id: mine\nengines: ordered atomic\nhandlers: h1=enqueue\n", 1)
 	if code, stdout, stderr := command(t, several, "check", "-"); code != 0 || !strings.Contains(stdout, "2 steps on ordered, atomic, each with client-go, priority") {
 		t.Errorf("check = %d: %s%s", code, stdout, stderr)
+	}
+}
+
+func TestSyntaxIsSeparateFromHelp(t *testing.T) {
+	code, reference, _ := command(t, "", "check", "--syntax")
+	for _, want := range []string{"engines", "AddRateLimited", "Assertion fields", "Owns Pod"} {
+		if code != 0 || !strings.Contains(reference, want) {
+			t.Errorf("check --syntax = %d, and lacks %q", code, want)
+		}
+	}
+	if _, help, _ := command(t, "", "check", "--help"); strings.Contains(help, "AddRateLimited") || !strings.Contains(help, "--syntax") {
+		t.Errorf("check --help should refer to --syntax instead of listing the verbs:\n%s", help)
+	}
+	if code, _, _ := command(t, "", "check", "--syntax", "mine.iq"); code != 2 {
+		t.Errorf("check --syntax mine.iq = %d, want a usage error instead of an unchecked file", code)
 	}
 }

@@ -27,6 +27,7 @@ var docPages = []docPage{
 
 	{"debug-controller", "guides/debug-controller.md", "docs.group.guides"},
 	{"viewer", "guides/viewer.md", ""},
+	{"troubleshooting", "guides/troubleshooting.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
 	{"operators", "guides/live-cluster.md", ""},
 	{"recording", "guides/recording.md", ""},

@@ -25,7 +25,7 @@ var formerAnchors = map[string]map[string]string{
 		"workqueue": "a-queue see-your-queue-at-work", "informer": "an-informer", "store": "a-store",
 		"match-an-older-client-go": "behave-like-an-older-client-go", "omitted-apis": "what-is-left-out",
 	},
-	"scenarios": {"assertions": "what-can-be-held", "complete-example": "all-of-it-in-one-file a-first-one", "translations": "another-language", "limits": "bounds"},
+	"scenarios": {"assertions": "what-can-be-held", "lines": "complete-example all-of-it-in-one-file a-first-one", "translations": "another-language", "limits": "bounds"},
 	"trace":     {"file-structure": "the-file"},
 	"links":     {"parameters": "the-keys", "related-pages": "a-page-around-the-frame what-stays"},
 	"faq": {

@@ -32,9 +32,6 @@ type section struct {
 	Rows      []row
 }
 
-// Sample is a scenario with every kind of line.
-func (reference) Sample() string { return strings.TrimSpace(scenarios.Sample()) }
-
 // Lines are the kinds of lines of a scenario.
 func (r reference) Lines() (rows []row) {
 	for _, g := range scenarios.Grammar(r.Lang) {
@@ -125,7 +122,7 @@ func (r reference) Ops() (groups []ops) {
 		if i < 0 {
 			i, groups = len(groups), append(groups, ops{Name: group})
 		}
-		row := op{Name: info.Name, Says: r.T("op." + info.Name)}
+		row := op{Name: info.Name, Says: headline(r.T("op." + info.Name))}
 		for _, f := range []field{{"a", info.A}, {"b", info.B}, {"val", info.Val}, {"before", info.Before}, {"after", info.After}} {
 			if durations[f.Of] && f.Name != "val" {
 				f.Of += ", ns"
@@ -143,6 +140,16 @@ func (r reference) Ops() (groups []ops) {
 		groups[i].Ops = append(groups[i].Ops, row)
 	}
 	return groups
+}
+
+// headline returns the bold first sentence of a caption, or all of a caption that has none.
+func headline(caption string) string {
+	for _, end := range []string{".**", "。**"} {
+		if first, _, ok := strings.Cut(caption, end); ok {
+			return first + end
+		}
+	}
+	return caption
 }
 
 // Params are the keys of a link; what they mean stands in the words of a language, or is said in English.
@@ -186,24 +193,6 @@ func (r reference) Keys() (groups []keys) {
 	return groups
 }
 
-// questions are those that the lessons of a part answer.
-type questions struct {
-	Title string
-	Asked []link
-}
-
-// Questions are what the lessons answer, one each.
-func (r reference) Questions() (all []questions) {
-	for i, part := range scenarios.Course() {
-		of := questions{Title: strconv.Itoa(i+1) + ". " + r.T("course."+part.ID)}
-		for _, l := range part.Lessons {
-			of.Asked = append(of.Asked, link{text.Plain(l.Text(r.Lang, "question")), r.scenarioFile(l.ID)})
-		}
-		all = append(all, of)
-	}
-	return all
-}
-
 // Engines are what client-go has had inside its informers.
 func (r reference) Engines() (rows []row) {
 	for _, e := range sim.Engines() {
@@ -216,54 +205,22 @@ func (r reference) Engines() (rows []row) {
 type class struct {
 	ID, Title, About string
 	Minutes          int
-	Stops            []stop
-}
-
-// stop is a stretch of a class.
-type stop struct {
-	From, Until int
-	Text, Href  string
 }
 
 // Classes are those that the course can be taught in, with their minutes.
 func (r reference) Classes() (all []class) {
 	for _, p := range scenarios.Paths() {
-		c := class{ID: p.ID, Title: r.T("path." + p.ID), About: r.T("path." + p.ID + ".about"), Minutes: p.Minutes}
-		put := func(s scenarios.Span, text, href string) {
-			c.Stops = append(c.Stops, stop{s.At, s.Until(), text, href})
-		}
-		put(p.Opening, r.T("teach.opening"), "")
-		for _, s := range p.Stops {
-			if s.Lesson != nil {
-				put(s.Span, s.Lesson.Place()+" "+s.Lesson.Text(r.Lang, "title"), r.scenarioFile(s.Lesson.ID))
-			} else {
-				put(s.Span, r.T("ex.named", "title", s.Exercise.Text(r.Lang, "title")), r.scenarioFile("exercises/"+s.Exercise.ID))
-			}
-		}
-		put(p.Quiz, r.T("docs.quiz")+" `#p=quiz&of="+player.ClassQuiz+p.ID+"`", "")
-		put(p.End, r.T("teach.end"), "")
-		all = append(all, c)
+		all = append(all, class{ID: p.ID, Title: r.T("path." + p.ID), About: r.T("path." + p.ID + ".about"), Minutes: p.Minutes})
 	}
 	return all
 }
 
-// Exercises are all of them, with the lesson that each follows.
-func (r reference) Exercises() (rows []struct {
-	link
-	Goal    string
-	After   link
-	Minutes int
-}) {
+// Exercises returns a link to each exercise.
+func (r reference) Exercises() (links []link) {
 	for _, x := range scenarios.Exercises() {
-		after := scenarios.Find(x.After[0])
-		rows = append(rows, struct {
-			link
-			Goal    string
-			After   link
-			Minutes int
-		}{link{x.Text(r.Lang, "title"), r.scenarioFile("exercises/" + x.ID)}, x.Text(r.Lang, "goal"), link{after.Place(), r.scenarioFile(after.ID)}, x.Minutes()})
+		links = append(links, link{x.Text(r.Lang, "title"), r.scenarioFile("exercises/" + x.ID)})
 	}
-	return rows
+	return links
 }
 
 // term is a word of the glossary.
@@ -280,7 +237,11 @@ func (r reference) Glossary() (all []term) {
 		of := term{ID: t.ID, Name: names[0], Also: strings.Join(names[1:], r.T("docs.comma")), Means: t.Text(r.Lang), Beside: t.Beside}
 		for _, id := range t.Lessons {
 			l := scenarios.Find(id)
-			of.Lessons = append(of.Lessons, link{l.Place() + " " + l.Text(r.Lang, "title"), r.scenarioFile(id)})
+			label := l.Place()
+			if len(of.Lessons) == 0 { // the main lesson
+				label += " " + l.Text(r.Lang, "title")
+			}
+			of.Lessons = append(of.Lessons, link{label, r.scenarioFile(id)})
 		}
 		all = append(all, of)
 	}
@@ -330,15 +291,14 @@ func (r reference) Snippets() (all []snippet) {
 		Picture: "https://HOST/" + langFolder(r.Lang) + "s/dirty-and-processing/3.svg", Title: "client-go workqueue: dirty and processing", Alt: "a is dirty and processing",
 		Parameters: [][2]string{{"scenario", "dirty-and-processing"}, {"step", "3"}}}
 	for _, w := range player.Ways {
-		all = append(all, snippet{r.T("share." + w.Name), m.Fill(w.Text), w.File, m.Fill(w.Once)})
+		next := snippet{r.T("share." + w.Name), m.Fill(w.Text), w.File, m.Fill(w.Once)}
+		if i := slices.IndexFunc(all, func(s snippet) bool { return s.Text == next.Text }); i >= 0 {
+			all[i].Name += r.T("docs.comma") + next.Name
+		} else {
+			all = append(all, next)
+		}
 	}
 	return all
-}
-
-// Embed are the types of embed.js.
-func (r reference) Embed() (string, error) {
-	text, err := fs.ReadFile(r.site.Web, "embed.d.ts")
-	return string(text), err
 }
 
 // Example is the body of a function of developers_test.go, which is compiled and run by go test.

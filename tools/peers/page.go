@@ -21,7 +21,7 @@ func (r *result) print(w io.Writer) {
 		fmt.Fprintf(w, "  flaky: %s\n", n)
 	}
 	for reason, names := range r.leftOut {
-		fmt.Fprintf(w, "  excluded because %s: %d\n", reason, len(names))
+		fmt.Fprintf(w, "  excluded because %s: %s\n", reason, strings.Join(names, ", "))
 	}
 	for _, d := range r.differing {
 		fmt.Fprintf(w, "  DIFFERENT %s %s: %q on client-go, %q on ours\n%s\n", d.pkg, d.test, d.theirs, d.ours, d.said)
@@ -68,7 +68,11 @@ func (r *result) section() string {
 		}
 		fmt.Fprintf(&b, "\nExcluded because %s:\n\n", reason)
 		for _, at := range order {
-			fmt.Fprintf(&b, "- %s: %s\n", at, strings.Join(byPackage[at], ", "))
+			tests := strings.Join(byPackage[at], ", ")
+			if n := len(byPackage[at]); n > 1 {
+				tests = fmt.Sprintf("%d tests", n)
+			}
+			fmt.Fprintf(&b, "- %s: %s\n", at, tests)
 		}
 	}
 	return b.String()
