@@ -166,7 +166,7 @@ func (a *Analysis) apply(e *trace.Event) {
 		a.end = max(a.end, e.At)
 		a.reset(a.Rec.ComponentOf(e.Part), a.seq)
 	case trace.Annotation:
-		if e.Part == 0 && a.recorded() && len(a.Notices) < maxNotices {
+		if e.Part == 0 && a.Recorded() && len(a.Notices) < maxNotices {
 			a.Notices = append(a.Notices, e.Val)
 		} else if text := a.Rec.Text(e.Val); text == "APIReader.Get" || text == "APIReader.List" {
 			a.liveRead(e, text == "APIReader.List")
@@ -247,14 +247,14 @@ func (a *Analysis) nameControllers() {
 	}
 }
 
-// recorded reports whether the trace comes from an instrumented process.
-func (a *Analysis) recorded() bool { return a.Rec.Process.Start != "" }
+// Recorded reports whether the trace comes from an instrumented process.
+func (a *Analysis) Recorded() bool { return a.Rec.Process.Start != "" }
 
 // has reports whether an event has been read and is still kept.
 func (a *Analysis) has(seq Seq) bool { return uint64(seq) >= a.Rec.Oldest() && seq <= a.seq }
 
-// event returns the zero Event if seq is 0 or no longer kept.
-func (a *Analysis) event(seq Seq) trace.Event {
+// Event returns an event, or the zero Event if seq is 0 or no longer kept.
+func (a *Analysis) Event(seq Seq) trace.Event {
 	if !a.has(seq) {
 		return trace.Event{}
 	}
@@ -262,7 +262,7 @@ func (a *Analysis) event(seq Seq) trace.Event {
 }
 
 // At returns the time of an event in ns since the start, or 0 for Seq 0.
-func (a *Analysis) At(seq Seq) int64 { return a.event(seq).At }
+func (a *Analysis) At(seq Seq) int64 { return a.Event(seq).At }
 
 // End returns the time of the last event read.
 func (a *Analysis) End() int64 { return a.end }
@@ -319,7 +319,7 @@ func (a *Analysis) scope(e *trace.Event) Seq {
 // setScope notes what an actor is working on. A recording reuses actor names across queues, so only
 // its recorded causes count.
 func (a *Analysis) setScope(actor uint16, scope Seq) {
-	if actor != 0 && !a.recorded() {
+	if actor != 0 && !a.Recorded() {
 		a.scopes[actor] = scope
 	}
 }

@@ -57,7 +57,8 @@ func (a *Analysis) listener(part uint16) *listener {
 	return a.listenerOf[part]
 }
 
-func (a *Analysis) resourceOf(informer trace.ComponentID) trace.ComponentID {
+// ResourceOf returns the resource that an informer watches.
+func (a *Analysis) ResourceOf(informer trace.ComponentID) trace.ComponentID {
 	c := &a.components[informer]
 	if !c.resolved {
 		c.resource, c.resolved = a.Rec.ResourceOf(informer), true
@@ -206,11 +207,11 @@ func (a *Analysis) beginCall(e *trace.Event) {
 		from = l.pending[0]
 	}
 	call := Call{Start: a.seq, Listener: e.Part, Kind: ByEvent, Object: e.Key}
-	if push := a.event(from); push.Op == trace.NotePush {
+	if push := a.Event(from); push.Op == trace.NotePush {
 		call.Type, call.Kind, call.Object = ChangeType(push.Before), notificationKind(&push), cmp.Or(e.Key, push.Key)
 		call.Change = ChangeID(a.row(from, trace.NotePush))
 		l.waited(&push, e.At)
-	} else if len(l.pending) > 0 && a.event(l.pending[0]).Key == e.Key {
+	} else if len(l.pending) > 0 && a.Event(l.pending[0]).Key == e.Key {
 		from = l.pending[0]
 	}
 	if taken, _ := slices.BinarySearch(l.pending, from+1); taken == len(l.pending) {
@@ -239,7 +240,7 @@ func (l *listener) waited(push *trace.Event, now int64) {
 func (a *Analysis) clearBacklog(l *listener) {
 	now := a.Until(a.Calls[l.open].End)
 	for _, seq := range l.pending {
-		if push := a.event(seq); l.open != 0 && push.Seq != 0 {
+		if push := a.Event(seq); l.open != 0 && push.Seq != 0 {
 			l.waited(&push, now)
 		}
 	}

@@ -49,10 +49,10 @@ func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
 	if w != 0 {
 		return w, confidence
 	}
-	if a.nearGap(c.Seq) || a.recorded() && (c.object == 0 || c.RV == 0 && c.Type != Deleted) {
+	if a.nearGap(c.Seq) || a.Recorded() && (c.object == 0 || c.RV == 0 && c.Type != Deleted) {
 		return 0, Unknown
 	}
-	if len(a.Gaps) > 0 && a.Gaps[0].Seq < c.Seq || c.Type == Deleted && (c.Relist || remover.RV == c.OldRV) && a.recorded() {
+	if len(a.Gaps) > 0 && a.Gaps[0].Seq < c.Seq || c.Type == Deleted && (c.Relist || remover.RV == c.OldRV) && a.Recorded() {
 		return 0, Probable
 	}
 	return 0, confidence
@@ -74,7 +74,7 @@ func (a *Analysis) nearGap(seq Seq) bool {
 // writerByName looks among the writes whose response is missing or does not identify a version. If it
 // finds none, the confidence is that of "another client".
 func (a *Analysis) writerByName(c *Change) (WriteID, Confidence) {
-	s, other := a.components[a.resourceOf(c.Informer)].server, Exact
+	s, other := a.components[a.ResourceOf(c.Informer)].server, Exact
 	if s == nil || len(s.inFlight)+len(s.unidentified) == 0 {
 		return 0, other
 	}
@@ -131,7 +131,7 @@ func (a *Analysis) LeftSelector(id ChangeID) bool {
 		return false
 	}
 	v := a.version(c.object, c.RV)
-	if first := a.event(v.seen).Op; first == trace.ServerPut || first == trace.ServerDel {
+	if first := a.Event(v.seen).Op; first == trace.ServerPut || first == trace.ServerDel {
 		return first == trace.ServerPut
 	}
 	for other := v.change; other != 0; other = a.Changes[other].sibling {
@@ -153,7 +153,7 @@ func (a *Analysis) EnteredSelector(id ChangeID) bool {
 // false if the trace does not show the server.
 func (a *Analysis) Actor(id ChangeID) (name string, simulated bool) {
 	c := &a.Changes[id]
-	if e := a.event(a.version(c.object, c.RV).seen); e.Op == trace.ServerPut || e.Op == trace.ServerDel {
+	if e := a.Event(a.version(c.object, c.RV).seen); e.Op == trace.ServerPut || e.Op == trace.ServerDel {
 		return a.Rec.ActorName(e.Actor), true
 	}
 	return "", false
@@ -200,9 +200,9 @@ func (a *Analysis) ChangesOf(id WriteID) []ChangeID {
 // returns false if they were not recorded.
 func (a *Analysis) Diff(id ChangeID) (trace.Diff, bool) {
 	c := &a.Changes[id]
-	e := a.event(c.diff)
+	e := a.Event(c.diff)
 	if c.diff == 0 {
-		if e = a.event(a.version(c.object, c.RV).diff); e.B != c.OldRV {
+		if e = a.Event(a.version(c.object, c.RV).diff); e.B != c.OldRV {
 			return trace.Diff{}, false
 		}
 	}

@@ -89,14 +89,15 @@ type Reconcile struct {
 	Priority   int32
 	After      int64 // ns
 
-	cause    CauseID // the heads of lists, newest first
-	read     ReadID
-	write    WriteID
-	failures int32             // the limiter's count that survived the reconcile
-	returned Seq               // the Result, or the Forget that stands in for it
-	waitsFor trace.ComponentID // the unsynced informer that blocked a read
-	blocked  int64             // how long workers were busy between Ready and Start, in ns
-	retryAt  int64             // when the backoff after a failure ends, in ns
+	Failures int32             // the limiter's count that survived the reconcile
+	Returned Seq               // the Result, or the Forget that stands in for it
+	WaitsFor trace.ComponentID // the unsynced informer that blocked a read
+	Blocked  int64             // how long workers were busy between Ready and Start, in ns
+	RetryAt  int64             // when the backoff after a failure ends, in ns; 0 without a retry
+
+	cause CauseID // the heads of lists, newest first
+	read  ReadID
+	write WriteID
 }
 
 // CauseKind says what asked for a reconcile.

@@ -295,6 +295,16 @@ func (a *Analysis) Frame(site trace.ID) trace.Frame {
 	return frames[0]
 }
 
+// UserFrames returns the frames of a site that are in the user's code, innermost first.
+func (a *Analysis) UserFrames(site trace.ID) (frames []trace.Frame) {
+	for _, f := range a.Rec.Frames(site) {
+		if Library(f.Func) == "" {
+			frames = append(frames, f)
+		}
+	}
+	return frames
+}
+
 // Site returns Frame as "file.go:88", or "".
 func (a *Analysis) Site(site trace.ID) string {
 	f := a.Frame(site)

@@ -98,10 +98,10 @@ func (a *Analysis) request(e *trace.Event, k KeyID, method uint8, wait int64) Ca
 	switch r := &a.Reconciles[c.From]; {
 	case r.Key == k && c.Backoff:
 		c.Kind = ByRetry
-		r.retryAt = max(r.retryAt, c.Due, 1)
+		r.RetryAt = max(r.RetryAt, c.Due, 1)
 	case r.Key == k && method == trace.CallAddAfter:
 		c.Kind, r.After = ByRequeueAfter, cmp.Or(r.After, wait)
-	case c.From == 0 && c.Site == 0 && a.recorded():
+	case c.From == 0 && c.Site == 0 && a.Recorded():
 		c.Kind, c.Confidence = ByUnknown, Unknown
 	}
 	return a.newCause(c)
@@ -183,7 +183,7 @@ func (a *Analysis) delay(e *trace.Event) {
 		id := a.requestOf(e, k, trace.CallAddAfter, e.A-e.At)
 		c := &a.Causes[id]
 		if c.Due = e.A; c.Kind == ByRetry {
-			a.Reconciles[c.From].retryAt = max(e.A, 1)
+			a.Reconciles[c.From].RetryAt = max(e.A, 1)
 		}
 		if e.Op != trace.HeapIgnored {
 			id, key.delayed = key.delayed, id
@@ -204,8 +204,8 @@ func (a *Analysis) limit(e *trace.Event) {
 	// A worker can call Forget or AddRateLimited after Done. Either way it handled the result.
 	if n := len(key.Reconciles); n > 0 && request.Call == 0 {
 		r := &a.Reconciles[key.Reconciles[n-1]]
-		if r.failures = 0; r.End == 0 && r.returned == 0 {
-			r.returned = a.seq
+		if r.Failures = 0; r.End == 0 && r.Returned == 0 {
+			r.Returned = a.seq
 		}
 	}
 }
@@ -220,7 +220,7 @@ func (a *Analysis) get(e *trace.Event) {
 	key.Reconciles, c.Reconciles = append(key.Reconciles, id), append(c.Reconciles, id)
 	a.Reconciles = append(withRoom(a.Reconciles), Reconcile{
 		Key: k, Number: uint32(len(key.Reconciles)), Ready: key.ready, Start: a.seq, Worker: e.Actor, Priority: key.priority,
-		cause: key.dirty, failures: key.failures, blocked: c.busyAt(e.At) - key.busyBefore,
+		cause: key.dirty, Failures: key.failures, Blocked: c.busyAt(e.At) - key.busyBefore,
 	})
 	explained := false
 	for cause := key.dirty; cause != 0; cause = a.Causes[cause].next {
@@ -255,7 +255,7 @@ func (a *Analysis) done(e *trace.Event) {
 	r := &a.Reconciles[id]
 	switch {
 	case r.Reported && (r.Outcome != Succeeded || r.After <= 0):
-	case r.retryAt != 0:
+	case r.RetryAt != 0:
 		r.Outcome = Failed
 	case r.After > 0:
 		r.Outcome = RequeueAfter
@@ -290,14 +290,14 @@ func (a *Analysis) describe(e *trace.Event) {
 	case trace.Stack:
 		r.Stack = a.Rec.SiteOf(e.Seq)
 	case trace.CacheWait:
-		if r.waitsFor = 0; e.A == 0 || e.Val != 0 {
-			r.waitsFor, r.Stack = a.Rec.ComponentOf(e.Part), cmp.Or(r.Stack, a.Rec.SiteOf(e.Seq))
+		if r.WaitsFor = 0; e.A == 0 || e.Val != 0 {
+			r.WaitsFor, r.Stack = a.Rec.ComponentOf(e.Part), cmp.Or(r.Stack, a.Rec.SiteOf(e.Seq))
 		}
 	default:
 		if r.Reported {
 			return
 		}
-		r.Reported, r.returned, r.Outcome = true, a.seq, a.outcome(e)
+		r.Reported, r.Returned, r.Outcome = true, a.seq, a.outcome(e)
 		if e.Op == trace.ReconcileEnd {
 			r.Error, r.After = e.Val, e.A
 		}

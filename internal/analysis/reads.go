@@ -37,7 +37,7 @@ func (a *Analysis) read(e *trace.Event) {
 		return
 	}
 	r, inf := &a.Reconciles[id], a.informer(e.Part)
-	c, resource := &a.Controllers[a.Keys[r.Key].Controller], a.resourceOf(inf.id)
+	c, resource := &a.Controllers[a.Keys[r.Key].Controller], a.ResourceOf(inf.id)
 	read := Read{Seq: a.seq, Reconcile: id, Informer: inf.id, Object: e.Key, Site: a.Rec.SiteOf(e.Seq), RV: e.A, next: r.read}
 	storeRV := cmp.Or(e.B, inf.rv)
 	if e.Op == trace.CacheList {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -79,7 +80,7 @@ func TestAnalysisSurvives(t *testing.T) {
 			t.Fatalf("cause %d: %v became %v", id, before.Link(id), after.Link(id))
 		}
 	}
-	f := after.Findings()[0]
+	f := rules.Find(after)[0]
 	got := fmt.Sprint(f.Variant, f.Paths, after.KeyName(f.Key))
 	for pseudonym, original := range n.Mapping() {
 		got = strings.ReplaceAll(got, pseudonym, original)

@@ -42,17 +42,21 @@ func (x *Explainer) say(key string, args ...string) string {
 
 func (x *Explainer) count(key string, n int) string { return x.say(key, "n", Count(n)) }
 
-// text marks line breaks, which are common in joined errors.
-func (x *Explainer) text(id trace.ID) string {
-	return Safe(strings.ReplaceAll(x.a.Rec.Text(id), "\n", " ¶ "))
-}
+// oneLine is Safe, but it marks line breaks, which are common in joined errors.
+func oneLine(s string) string { return Safe(strings.ReplaceAll(s, "\n", " ¶ ")) }
+
+func (x *Explainer) text(id trace.ID) string { return oneLine(x.a.Rec.Text(id)) }
 
 func (x *Explainer) site(id trace.ID) string { return Safe(x.a.Site(id)) }
 
 func (x *Explainer) key(k analysis.KeyID) string { return Safe(x.a.KeyName(k)) }
 
 func (x *Explainer) controller(k analysis.KeyID) string {
-	c := &x.a.Controllers[x.a.Keys[k].Controller]
+	return x.controllerName(x.a.Keys[k].Controller)
+}
+
+func (x *Explainer) controllerName(id analysis.ControllerID) string {
+	c := &x.a.Controllers[id]
 	if x.a.Rec.Process.Start == "" { // a simulation repeats a name only after a restart
 		return Safe(cmp.Or(x.a.Rec.Components()[c.Component].Name, c.Name))
 	}

@@ -2,38 +2,38 @@ package explain
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 )
 
-// FindingText is a finding in words.
-type FindingText struct {
-	Title    string // "Hot loop"
-	Brief    string // "widget · 1 key · 4,212 reconciles"
-	Headline string // one sentence that states the problem
-	Detail   string // its extent
-	Advice   string
-	Evidence []string // labelled facts, and then the frames of a stack, if any
+// Finding describes a finding with the steps of all its occurrences, and its symptoms.
+func (x *Explainer) Finding(f analysis.Finding) evidence.Finding {
+	out := x.Summary(f)
+	out.Example = f.Example
+	for _, o := range f.Occurrences {
+		out.Occurrences = append(out.Occurrences, evidence.Occurrence{At: x.a.At(o.Seq), Key: x.key(o.Key), Steps: x.Steps(o.Steps)})
+	}
+	for i, symptom := range f.Symptoms {
+		out.Symptoms[i] = x.Finding(symptom)
+	}
+	return out
 }
 
-const maxFrames = 16
-
-// Finding describes a finding.
-func (x *Explainer) Finding(f analysis.Finding) FindingText {
+// Summary is like Finding, but it leaves out the occurrences, which take most of the time.
+func (x *Explainer) Summary(f analysis.Finding) evidence.Finding {
 	a, kind := x.a, "finding."+string(f.Kind)
 	c := &a.Controllers[f.Controller]
 	other := x.say("other.client")
 	if f.Other != 0 {
 		other = x.say("other.controller", "controller", x.controller(f.Other), "key", x.key(f.Other))
 	}
-	n := f.KeyCount
-	if f.Kind == analysis.NoOpWrite || f.Kind == analysis.Saturated {
-		n = f.Count
-	}
 	objects := x.kind(a.Subject(f))
-	args := []string{"n", Count(n), "key", x.key(f.Key), "controller", Safe(c.Name), "kind", objects, "other", other,
-		"object", x.text(a.Writes[f.Write].Object), "time", Duration(f.Duration), "paths", x.list(f.Paths), "total", Count(len(c.Reconciles)),
-		"handler", x.Handler(f.Listener, a.Edge(f.Listener, f.Controller))}
+	object := cmp.Or(a.Writes[f.Write].Object, a.Changes[f.Change].Object, a.Calls[f.Call].Object, a.Reads[f.Read].Object)
+	args := append(safeArgs(f.Args), "n", Count(f.KeyCount), "count", Count(f.Count), "key", x.key(f.Key), "controller", Safe(c.Name),
+		"kind", objects, "other", other, "object", x.text(object), "time", Duration(f.Duration), "paths", x.list(f.Paths),
+		"total", Count(len(c.Reconciles)), "handler", x.Handler(f.Listener, a.Edge(f.Listener, f.Controller)), "error", x.text(f.Error))
 	// A status code or a variant has its own message only where it differs from the kind's.
 	part := func(name string) string {
 		for _, special := range [...]string{number(int64(f.Code)), f.Variant} {
@@ -47,37 +47,38 @@ func (x *Explainer) Finding(f analysis.Finding) FindingText {
 	if f.Keys > 0 {
 		keys = x.count("keys", f.Keys)
 	}
-	return FindingText{part(".title"), Join(cmp.Or(Safe(c.Name), objects), keys, x.count(unit(f.Kind), f.Count)),
-		part(".headline"), part(".detail"), part(".advice"), x.evidence(&f)}
-}
-
-// unit returns the message for what Finding.Count counts.
-func unit(kind analysis.Kind) string {
-	switch kind {
-	case analysis.Fight, analysis.StaleRead, analysis.RelistStorm, analysis.Saturated:
-		return "times"
-	case analysis.SlowHandler:
-		return "notifications"
+	out := evidence.Finding{Kind: string(f.Kind), Variant: f.Variant, Severity: f.Severity, Lesson: f.Lesson, Count: f.Count,
+		Title: part(".title"), Brief: Join(cmp.Or(Safe(c.Name), objects), keys, x.count(f.Unit, f.Count)),
+		Headline: part(".headline"), Detail: part(".detail"), Advice: part(".advice"), Facts: x.facts(&f)}
+	for _, hint := range f.Hints {
+		out.Advice = x.Sentences(out.Advice, x.say(kind+".hint."+hint, args...))
 	}
-	return "reconciles"
+	for _, symptom := range f.Symptoms {
+		out.Symptoms = append(out.Symptoms, x.Summary(symptom))
+	}
+	return out
 }
 
-func (x *Explainer) evidence(f *analysis.Finding) (lines []string) {
+// Sentences joins two sentences as the language does.
+func (x *Explainer) Sentences(first, second string) string {
+	return x.say("sentences", "first", first, "second", second)
+}
+
+func safeArgs(args []string) []string {
+	args = slices.Clone(args)
+	for i := 1; i < len(args); i += 2 {
+		args[i] = oneLine(args[i])
+	}
+	return args
+}
+
+func (x *Explainer) facts(f *analysis.Finding) (lines []string) {
 	add := func(label, value string) {
 		if value != "" {
 			lines = append(lines, x.say("evidence."+label, "value", value))
 		}
 	}
 	add("fields", cmp.Or(x.list(f.Paths), x.changed(f.Change)))
-	if f.Read != 0 {
-		add("missed", x.Write(x.a.Reads[f.Read].Missed).String())
-		add("read", x.read(f.Read).String())
-	}
-	if f.Write != 0 {
-		add("write", x.Write(f.Write).String())
-	} else {
-		add("site", x.site(f.Site))
-	}
 	if f.Other == 0 {
 		add("manager", Safe(f.Manager))
 	}
@@ -86,18 +87,11 @@ func (x *Explainer) evidence(f *analysis.Finding) (lines []string) {
 	} else {
 		add("error", x.text(f.Error))
 	}
-	if f.Kind == analysis.HotLoop && f.Duration > 0 {
-		add("duration", Duration(f.Duration))
-	}
-	if f.Kind == analysis.Saturated {
-		add("workers", Count(x.a.Controllers[f.Controller].Workers))
+	for _, fact := range f.Facts {
+		add(fact.Label, oneLine(fact.Value))
 	}
 	if f.Confidence != analysis.Exact {
 		add("confidence", x.Confidence(f.Confidence))
-	}
-	frames := x.a.Rec.Frames(f.Stack)
-	for _, frame := range frames[:min(len(frames), maxFrames)] {
-		lines = append(lines, Join(Safe(frame.Func), Safe(frame.File)+":"+number(int64(frame.Line))))
 	}
 	return lines
 }

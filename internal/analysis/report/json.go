@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
@@ -53,6 +54,8 @@ type (
 		Reconciles int    `json:"reconciles"`
 	}
 	jsonFinding struct {
+		Number     int               `json:"number,omitempty"`
+		SymptomOf  int               `json:"symptomOf,omitempty"`
 		Kind       analysis.Kind     `json:"kind"`
 		Variant    string            `json:"variant"`
 		Severity   analysis.Severity `json:"severity"`
@@ -80,6 +83,19 @@ type (
 		Error       string        `json:"error,omitempty"`
 		Stack       []trace.Frame `json:"stack,omitempty"`
 		Lines       []string      `json:"lines,omitempty"`
+		Steps       []jsonStep    `json:"steps,omitempty"`
+	}
+	jsonStep struct {
+		Actor     evidence.Actor  `json:"actor"`
+		Target    evidence.Actor  `json:"target,omitzero"`
+		Action    evidence.Action `json:"action"`
+		Object    string          `json:"object,omitempty"`
+		Label     string          `json:"label"`
+		Result    string          `json:"result,omitempty"`
+		At        float64         `json:"at"`
+		Reconcile int             `json:"reconcile,omitempty"`
+		Stack     []trace.Frame   `json:"stack,omitempty"`
+		Fault     string          `json:"fault,omitempty"`
 	}
 )
 
@@ -91,10 +107,17 @@ func (r *Report) JSON(w io.Writer) error {
 		out.Processes = append(out.Processes, process)
 		out.jsonCounts = jsonCounts{out.Reconciles + process.Reconciles, out.Unexplained + process.Unexplained,
 			out.Events + process.Events, out.Dropped + process.Dropped, out.Gaps + process.Gaps}
-		for _, f := range p.Found {
+		add := func(f analysis.Finding, number, symptomOf int) {
 			t := x.Finding(f)
-			out.Findings = append(out.Findings, jsonFinding{f.Kind, f.Variant, f.Severity, i, p.Controllers[f.Controller].Name, p.KeyName(f.Key),
-				r.message(t), t.Advice, f.Lesson, p.evidence(f, t.Evidence)})
+			out.Findings = append(out.Findings, jsonFinding{number, symptomOf, f.Kind, f.Variant, f.Severity, i, p.Controllers[f.Controller].Name,
+				p.KeyName(f.Key), x.Sentences(t.Headline, t.Detail), t.Advice, f.Lesson, p.evidence(f, t)})
+		}
+		for j, f := range p.Found {
+			number := r.firstNumber(p) + j
+			add(f, number, 0)
+			for _, symptom := range f.Symptoms {
+				add(symptom, 0, number)
+			}
 		}
 		for _, c := range p.Controllers[1:] {
 			triggers := []jsonTrigger{}
@@ -150,11 +173,15 @@ func (p *Process) describe() jsonProcess {
 	return out
 }
 
-func (p *Process) evidence(f analysis.Finding, lines []string) jsonEvidence {
+func (p *Process) evidence(f analysis.Finding, t evidence.Finding) jsonEvidence {
 	r := &p.Reconciles[f.Reconcile]
 	e := jsonEvidence{Confidence: f.Confidence.String(), Count: f.Count, At: seconds(p.At(f.Seq)), Seconds: seconds(f.Duration), KeyCount: f.Keys,
 		Reconcile: r.Number, ReconcileID: p.Rec.Text(r.ID), Resource: p.Rec.Components()[p.Subject(f)].Resource, Object: p.Rec.Text(p.Writes[f.Write].Object),
-		Paths: f.Paths, Site: position(p.Frame(f.Site)), Error: p.Rec.Text(f.Error), Stack: p.Rec.Frames(f.Stack), Lines: lines}
+		Paths: f.Paths, Site: position(p.Frame(f.Site)), Error: p.Rec.Text(f.Error), Stack: p.Rec.Frames(f.Stack), Lines: t.Facts}
+	for _, s := range t.Steps() {
+		e.Lines = append(e.Lines, StepLine(s))
+		e.Steps = append(e.Steps, jsonStep{s.Actor, s.Target, s.Action, s.Object, s.Label, s.Result, seconds(s.At), s.Reconcile, s.Stack, s.Fault})
+	}
 	for _, k := range f.Affected {
 		e.Keys = append(e.Keys, p.KeyName(k))
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -51,7 +52,7 @@ func New(ctx context.Context, path string, files []*trace.File, stuckAfter int64
 				progress(done, total)
 			}
 		}
-		r.Processes = append(r.Processes, &Process{a, a.Findings(), f.TruncatedAt != 0})
+		r.Processes = append(r.Processes, &Process{a, rules.Find(a), f.TruncatedAt != 0})
 	}
 	return r, nil
 }
@@ -147,43 +148,9 @@ func (r *Report) Text(w io.Writer) error {
 		if len(p.Found) == 0 {
 			p.heading(p.say("report.healthy"))
 		}
-		p.some(0, len(p.Found), maxFindings, func(i int) { p.finding(p.Found[i]) })
+		p.some(0, len(p.Found), maxFindings, p.finding)
 		p.controllers()
 	})
-}
-
-func (r *Report) message(t explain.FindingText) string {
-	if r.Lang == "zh" {
-		return t.Headline + t.Detail
-	}
-	return t.Headline + " " + t.Detail
-}
-
-func (p *printer) finding(f analysis.Finding) {
-	t := p.x.Finding(f)
-	p.heading(fmt.Sprintf("%s [%s] %s", p.say("report."+string(f.Severity)), f.Kind, explain.Join(t.Title, t.Brief)))
-	p.line(1, p.report.message(t))
-	if f.Severity == analysis.Note && !p.report.All {
-		return
-	}
-	for _, line := range t.Evidence {
-		p.line(2, line)
-	}
-	if source := position(p.Frame(f.Site)); strings.ContainsAny(source, `/\`) {
-		p.line(1, p.say("report.source", "value", explain.Safe(source)))
-	}
-	p.line(1, p.say("report.fix", "value", t.Advice))
-	if key := p.KeyName(f.Key); f.Reconcile != 0 && key == explain.Safe(key) {
-		args := []string{"why", p.report.Path, key, "--reconcile", fmt.Sprint(p.Reconciles[f.Reconcile].Number)}
-		if len(p.keysNamed(key, "")) > 1 {
-			args = append(args, "--controller", p.Controllers[f.Controller].Name)
-		}
-		if len(p.report.Processes) > 1 {
-			args = append(args, "--process", fmt.Sprint(p.Rec.Process.PID))
-		}
-		p.line(1, p.say("report.example", "value", command(args...)))
-	}
-	p.line(1, p.say("report.lesson", "value", command("play", f.Lesson)))
 }
 
 func position(f trace.Frame) string {
@@ -255,7 +222,7 @@ func Summary(w io.Writer, dir string) error {
 	return r.each(w, r.Processes, func(p *printer) {
 		warnings := slices.DeleteFunc(slices.Clone(p.Found), func(f analysis.Finding) bool { return f.Severity != analysis.Warning })
 		for _, f := range warnings[:min(len(warnings), maxSummary)] {
-			p.line(1, fmt.Sprintf("%s [%s] %s", f.Severity, f.Kind, p.x.Finding(f).Headline))
+			p.line(1, fmt.Sprintf("%s [%s] %s", f.Severity, f.Kind, p.x.Summary(f).Headline))
 			if where := explain.Join(strings.Join(f.Paths, ", "), p.Site(f.Site)); where != "" {
 				p.line(2, explain.Safe(where))
 			}

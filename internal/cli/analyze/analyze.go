@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -35,13 +36,11 @@ func recordingArgs(n int) cobra.PositionalArgs {
 
 func analyzeCommand() *cobra.Command {
 	var (
-		in            source
-		asJSON        bool
-		failOn, kinds []string
+		in     source
+		asJSON bool
+		failOn []string
 	)
-	for _, kind := range analysis.Kinds() {
-		kinds = append(kinds, string(kind))
-	}
+	kinds := rules.Kinds()
 	cmd := &cobra.Command{
 		Use:   "analyze RECORDING",
 		Short: "Find hot loops, stale reads and other problems in a recording",

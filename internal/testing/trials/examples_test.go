@@ -18,22 +18,23 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/input/load"
 )
 
 // bugs says what each finding must point to: text on a line of its call site or stack, a changed
 // field, and the key.
 var bugs = map[analysis.Kind]struct{ program, line, path, key string }{
-	analysis.HotLoop:         {"operator", "// BUG hot-loop", "status.lastSyncTime", "/web"},
-	analysis.Fight:           {"operator", "// BUG fight", "spec.replicas", "/web"},
-	analysis.StaleRead:       {"operator", "// BUG stale-read", "", ""},
-	analysis.NoOpWrite:       {"operator", "// BUG no-op-write", "", ""},
-	analysis.BackoffBypassed: {"operator", "// BUG backoff-bypassed", "status.lastFailureTime", "/blog"},
-	analysis.StuckWorker:     {"controller", "// BUG stuck-worker", "", "/page-2"},
-	analysis.Saturated:       {"controller", "", "", ""},
-	analysis.NeverForgotten:  {"controller", "AddRateLimited", "", ""},
-	analysis.SlowHandler:     {"controller", "AddEventHandler", "", ""},
-	analysis.RelistStorm:     {"controller", "NewFilteredConfigMapInformer", "", ""},
+	rules.HotLoop.Kind:         {"operator", "// BUG hot-loop", "status.lastSyncTime", "/web"},
+	rules.Fight.Kind:           {"operator", "// BUG fight", "spec.replicas", "/web"},
+	rules.StaleRead.Kind:       {"operator", "// BUG stale-read", "", ""},
+	rules.NoOpWrite.Kind:       {"operator", "// BUG no-op-write", "", ""},
+	rules.BackoffBypassed.Kind: {"operator", "// BUG backoff-bypassed", "status.lastFailureTime", "/blog"},
+	rules.StuckWorker.Kind:     {"controller", "// BUG stuck-worker", "", "/page-2"},
+	rules.Saturated.Kind:       {"controller", "", "", ""},
+	rules.NeverForgotten.Kind:  {"controller", "AddRateLimited", "", ""},
+	rules.SlowHandler.Kind:     {"controller", "AddEventHandler", "", ""},
+	rules.RelistStorm.Kind:     {"controller", "NewFilteredConfigMapInformer", "", ""},
 }
 
 func TestExamples(test *testing.T) {
@@ -49,7 +50,7 @@ func TestExamples(test *testing.T) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	run := func(name string, f func(Trial)) { all.Go(func() { t.Run(name, f) }) }
-	for _, kind := range analysis.Kinds() {
+	for _, kind := range rules.Kinds() {
 		run(string(kind), func(t Trial) {
 			r := t.Record(kubeconfig, false, programs[bugs[kind].program], "-context", kubeContext, "-bug", string(kind))
 			t.Follow(r.Dir, "a warning that points to the bug", func(a *analysis.Analysis) bool { return t.pointsToBug(a, kind) })
@@ -95,7 +96,7 @@ func (t Trial) pointsToBug(a *analysis.Analysis, kind analysis.Kind) bool {
 		lines := strings.Split("\n"+string(source), "\n")
 		return frame.Line < len(lines) && strings.Contains(lines[frame.Line], want.line)
 	}
-	return slices.ContainsFunc(a.Findings(), func(f analysis.Finding) bool {
+	return slices.ContainsFunc(rules.Find(a), func(f analysis.Finding) bool {
 		return f.Kind == kind && f.Severity == analysis.Warning && strings.HasSuffix(a.KeyName(f.Key), want.key) &&
 			(want.path == "" || slices.Contains(f.Paths, want.path)) &&
 			(hasText(a.Frame(f.Site)) || slices.ContainsFunc(a.Rec.Frames(f.Stack), hasText))

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 )
 
 var sample = flag.String("sample", "", "absolute path to write the web app's sample recording to")
@@ -43,13 +44,13 @@ func TestGuide(test *testing.T) {
 	} {
 		t.Run(name, func(t Trial) {
 			dir := t.run(command...)
-			out, a := t.failsOn(dir, analysis.HotLoop), t.checkRecording(dir)
-			if !t.pointsToBug(a, analysis.HotLoop) {
+			out, a := t.failsOn(dir, rules.HotLoop.Kind), t.checkRecording(dir)
+			if !t.pointsToBug(a, rules.HotLoop.Kind) {
 				t.Fatalf("no finding points to the bug:\n%s", out)
 			}
 			guide, err := os.ReadFile(filepath.Join(t.Root, "docs", "guides", "debug-controller.md"))
 			t.Must(err)
-			if site := a.Site(a.Findings()[0].Site); !strings.Contains(out, site) || !bytes.Contains(guide, []byte(site)) {
+			if site := a.Site(rules.Find(a)[0].Site); !strings.Contains(out, site) || !bytes.Contains(guide, []byte(site)) {
 				t.Errorf("the guide and this output must both name %s:\n%s", site, out)
 			}
 		})
@@ -72,7 +73,7 @@ func TestWriteSample(test *testing.T) {
 	kubeconfig := t.Cluster().AdminKubeconfig
 	t.Setenv("KUBECONFIG", kubeconfig)
 	a := t.checkRecording(t.run("go", "run", "./operator", "-context", t.contextOf(kubeconfig), "-bug", "hot-loop,stale-read", "-duration", "20s"))
-	if !t.pointsToBug(a, analysis.HotLoop) || !t.pointsToBug(a, analysis.StaleRead) {
+	if !t.pointsToBug(a, rules.HotLoop.Kind) || !t.pointsToBug(a, rules.StaleRead.Kind) {
 		t.Fatal("the recording does not show both bugs")
 	}
 	// Unlike -trimpath, this needs no second build of every dependency.

@@ -22,6 +22,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/watchdelay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/testcluster"
@@ -152,7 +153,7 @@ func TestKubeRay(test *testing.T) {
 			if d := len(pods.Items) - (created - deleted); max(d, -d) > interrupted {
 				t.Errorf("the API server has %d Pods, but the recording accounts for %d", len(pods.Items), created-deleted)
 			}
-			warned := slices.ContainsFunc(a.Findings(), func(f analysis.Finding) bool { return f.Kind == analysis.StaleRead && f.Severity == analysis.Warning })
+			warned := slices.ContainsFunc(rules.Find(a), func(f analysis.Finding) bool { return f.Kind == rules.StaleRead.Kind && f.Severity == analysis.Warning })
 			if buggy := version == "v1.2.2"; warned != buggy || (created > rayPods) != buggy {
 				t.Errorf("stale-read warning: %t, surplus Pods: %d; want both only in v1.2.2", warned, created-rayPods)
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
@@ -202,7 +203,7 @@ func (m *Model) refresh() {
 	}
 	if m.examined != m.a.Rec.Len() {
 		m.a.Update()
-		m.findings, m.examined, m.triggersOf, m.ignoredOf = m.a.Findings(), m.a.Rec.Len(), 0, 0
+		m.findings, m.examined, m.triggersOf, m.ignoredOf = rules.Find(m.a), m.a.Rec.Len(), 0, 0
 	}
 	// The example of a finding stays, so that the user can read it while the recording grows.
 	if !m.applied || m.automatic && (len(m.findings) == 0 || m.currentFinding() != &m.findings[0]) {

@@ -160,7 +160,7 @@ func (v *view) problemText() string {
 
 func (v *view) headline(h1 *dom.Node) {
 	if f := v.currentFinding(); f != nil {
-		said := v.x.Finding(*f)
+		said := v.x.Summary(*f)
 		h1.Add("b", said.Headline)
 		h1.Add("", " "+said.Detail)
 	} else if c := &v.a.Controllers[v.controller]; v.controller != 0 {
@@ -225,7 +225,7 @@ func (v *view) findingList(in *dom.Node) {
 		if f.Severity == analysis.Warning {
 			severity = "warning"
 		}
-		said := v.x.Finding(*f)
+		said := v.x.Summary(*f)
 		card := button(list, "v-finding "+severity, "", "finding", i).Flag("aria-current", f == current)
 		card.Add("b", said.Title)
 		card.Add("small", v.t(severity))

@@ -107,17 +107,17 @@ func (v *view) advice(in *dom.Node) {
 	if f == nil {
 		return
 	}
-	said := v.x.Finding(*f)
+	said := v.x.Summary(*f)
 	box := in.Add("div.v-advice", "")
 	box.Add("h2", v.t("fix"))
 	box.Add("p", said.Advice)
 	if title, href := v.Lesson(f.Lesson); href != "" {
 		box.Add("a", v.t("lesson", "lesson", title)).Set("href", href)
 	}
-	if len(said.Evidence) > 0 {
+	if len(said.Facts) > 0 {
 		evidence := box.Add("details", "")
 		evidence.Add("summary", v.t("evidence"))
-		evidence.Add("p.v-small v-evidence", strings.Join(said.Evidence, "\n"))
+		evidence.Add("p.v-small v-evidence", strings.Join(said.Facts, "\n"))
 	}
 }
 

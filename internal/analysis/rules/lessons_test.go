@@ -1,17 +1,19 @@
-package analysis_test
+package rules_test
 
 import (
 	"bytes"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/scenarios"
 )
+
 
 func play(t *testing.T, l *scenarios.Lesson) *analysis.Analysis {
 	run, err := l.Run(l.Engines[len(l.Engines)-1])
@@ -21,35 +23,33 @@ func play(t *testing.T, l *scenarios.Lesson) *analysis.Analysis {
 	return analysis.Of(run.Recorder)
 }
 
+// TestLessons pins the findings of every lesson. Run it with -update after you change a lesson or a rule,
+// and read the diff.
 func TestLessons(t *testing.T) {
-	want := map[string]string{
-		"status-loop": "hot-loop/status", "conflict": "stale-read/conflict", "duplicate-children": "stale-read/duplicate",
-		"get-hangs": "relist-storm/unsynced stuck-worker/cache", "controller-fight": "fight/field hot-loop/mutual",
-		"the-bypass": "backoff-bypassed/events", "never-forgotten": "never-forgotten/success", "forgotten-done": "stuck-worker/done",
-	}
+	var pinned strings.Builder
 	for _, l := range scenarios.List() {
 		a := play(t, l)
 		checkSentences(t, a)
+		checkEvidence(t, l.ID, a)
 		// A Done without a Get queues a key that nobody added.
 		if a.Unexplained() != choose(l.ID == "done-without-get", 1, 0) {
 			t.Errorf("%s: %d unexplained reconciles", l.ID, a.Unexplained())
 		}
-		var found []string
-		for _, f := range a.Findings() {
-			if f.Severity == analysis.Warning {
-				found = append(found, string(f.Kind)+"/"+f.Variant)
-			}
+		for _, f := range withSymptoms(a) {
+			fmt.Fprintf(&pinned, "%s: %s %s/%s %d\n", l.ID, f.Severity, f.Kind, f.Variant, f.Count)
 		}
-		if got := strings.Join(slices.Compact(found), " "); got != want[l.ID] && (want[l.ID] != "" || l.Program() != nil) {
-			t.Errorf("%s: got %q, want %q", l.ID, got, want[l.ID])
-		}
-		if delete(want, l.ID); l.Program() != nil {
+		if l.Program() != nil {
 			compareWithRecording(t, l.ID, a)
 		}
 	}
-	if len(want) > 0 {
-		t.Errorf("no such lessons: %v", want)
+	golden.Holds(t, "testdata/lessons.txt", pinned.String())
+}
+
+func withSymptoms(a *analysis.Analysis) (all []analysis.Finding) {
+	for _, f := range rules.Find(a) {
+		all = append(append(all, f), f.Symptoms...)
 	}
+	return all
 }
 
 // compareWithRecording hides the simulated server's events, which name each writer, and checks that the
@@ -69,20 +69,6 @@ func compareWithRecording(t *testing.T, name string, truth *analysis.Analysis) {
 	for id := range analysis.CauseID(len(a.Causes)) {
 		if got, want := a.Link(id), truth.Link(id); got.Write != want.Write || got.From != want.From {
 			t.Errorf("%s, cause %d: got %+v, want %+v", name, id, got, want)
-		}
-	}
-}
-
-func TestFindingsLinkToLessons(t *testing.T) {
-	for _, c := range findingCases {
-		for _, bug := range []bool{true, false} {
-			o := newOperator("Widget", "")
-			c.play(o, bug)
-			for _, f := range analysis.Of(o.Rec).Findings() {
-				if scenarios.Find(f.Lesson) == nil {
-					t.Errorf("%s/%s links to the unknown lesson %q", f.Kind, f.Variant, f.Lesson)
-				}
-			}
 		}
 	}
 }

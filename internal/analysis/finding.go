@@ -1,0 +1,127 @@
+package analysis
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+)
+
+const second int64 = 1e9
+
+// DefaultStuckAfter is the default of Analysis.StuckAfter.
+const DefaultStuckAfter = 10 * second
+
+// Kind names a class of problem, such as "hot-loop". Package rules declares the kinds.
+type Kind string
+
+// Severity says whether a finding needs a fix.
+type Severity = evidence.Severity
+
+// The severities.
+const (
+	Warning = evidence.Warning
+	Note    = evidence.Note
+)
+
+// Finding is one problem of a controller or an informer. If it affects several keys, the example is
+// that of the worst key. Fields that do not apply are zero. Package explain puts it into words.
+type Finding struct {
+	Kind       Kind
+	Variant    string // the form of the problem, such as "duplicate" for a stale read
+	Severity   Severity
+	Confidence Confidence
+	Lesson     string // the id of the lesson that shows it
+
+	Controller ControllerID
+	Informer   trace.ComponentID
+	Listener   uint16
+	Key        KeyID
+	Keys       int     // the number of affected keys
+	Affected   []KeyID // the first MaxAffected of them
+
+	Count     int         // occurrences for all keys
+	KeyCount  int         // occurrences for Key
+	Unit      string      // the message for what Count counts, such as "times"
+	Duration  int64       // ns
+	Reconcile ReconcileID // an example
+	Seq       Seq         // when the example happened
+	Write     WriteID
+	Read      ReadID
+	Change    ChangeID
+	Cause     CauseID
+	Call      CallID
+	Other     KeyID  // another key that takes part
+	Manager   string // the field manager of another client that takes part
+	Paths     []string
+	Site      trace.ID
+	Stack     trace.ID
+	Error     trace.ID
+	Code      int // HTTP status
+
+	Args  []string // name and value pairs for the finding's messages; they override the standard ones
+	Facts []Fact
+	Hints []string // messages "finding.KIND.hint.NAME" that follow the advice
+
+	Occurrences []Occurrence // at most MaxOccurrences, in order of time
+	Example     int          // the index of the example in Occurrences
+	Symptoms    []Finding    // the findings that this one explains, as notes
+}
+
+// Limits of a Finding.
+const (
+	MaxAffected    = 100
+	MaxOccurrences = 100
+)
+
+// Fact is a value with a label. Its message is "evidence.LABEL".
+type Fact struct{ Label, Value string }
+
+// Occurrence is one time that a problem happened. Its fields mean what they mean in Finding.
+type Occurrence struct {
+	Seq       Seq
+	Key       KeyID
+	Reconcile ReconcileID
+	Write     WriteID
+	Read      ReadID
+	Change    ChangeID
+	Cause     CauseID
+	Call      CallID
+	Steps     []Step // the evidence, in order
+}
+
+// Step is one step of a finding's evidence. Set one of its first seven fields.
+type Step struct {
+	Write  WriteID     // a request to the API server, with its response
+	Read   ReadID      // a read, with its result
+	Writer ChangeID    // the write behind a change, which can be another client's
+	Change ChangeID    // a change arrives in a cache
+	Cause  CauseID     // a key is enqueued
+	Call   CallID      // a handler call enqueues nothing
+	Result ReconcileID // a reconcile ends
+	Remark *Remark     // anything else
+
+	// Fault marks the step as faulty. Its message is "fault.NAME".
+	Fault string
+}
+
+// Remark is a step that has no row in a table of the analysis.
+type Remark struct {
+	Message string   // the label is the message "step.NAME"
+	Args    []string // name and value pairs
+	Result  string   // text in no language, such as an error
+
+	Actor, Target evidence.Role     // Target is "" if the actor acts alone
+	Reconcile     ReconcileID       // gives the controller and the object
+	Controller    ControllerID      // for the roles Controller and Queue, if there is no Reconcile
+	Informer      trace.ComponentID // for the role Cache
+	Listener      uint16            // for the role Handler
+	Seq           Seq
+	Duration      int64 // ns
+	Site          trace.ID
+}
+
+// Subject returns the informer or resource whose objects a finding is about, or 0.
+func (a *Analysis) Subject(f Finding) trace.ComponentID {
+	return cmp.Or(f.Informer, a.Changes[f.Change].Informer, a.Reads[f.Read].Informer, a.Writes[f.Write].Resource)
+}

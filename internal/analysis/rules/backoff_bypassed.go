@@ -1,0 +1,80 @@
+package rules
+
+import "github.com/informerscope/informerscope/internal/analysis"
+
+const (
+	minBypasses = 5 // in one series of failures
+	longBackoff = second
+)
+
+// BackoffBypassed reports a failing key that events re-add before its backoff ends.
+var BackoffBypassed = &Rule{
+	Kind:       "backoff-bypassed",
+	Thresholds: map[string]any{"retries": minBypasses, "backoff": longBackoff},
+	Lessons:    map[string]string{"": "the-bypass"},
+	Unit:       "reconciles",
+	Run:        findBypasses,
+	Evidence:   bypassEvidence,
+}
+
+func findBypasses(p *Pass) {
+	type series struct {
+		early []analysis.Occurrence
+		delay int64
+	}
+	keys := make([]series, len(p.Keys))
+	end := func(s *series) {
+		if len(s.early) >= minBypasses {
+			reportBypass(p, s.early, s.delay)
+		}
+		*s = series{}
+	}
+	for id := analysis.ReconcileID(1); int(id) < len(p.Reconciles); id++ {
+		r, before := &p.Reconciles[id], p.Before(id)
+		s := &keys[r.Key]
+		switch previous := &p.Reconciles[before]; {
+		case previous.RetryAt == 0:
+			end(s)
+		case previous.Outcome == analysis.Requeued, p.Writes[p.LastWrite(before, analysis.Rejected)].Code == statusConflict:
+			// The event is what the reconcile was waiting for.
+		case p.At(r.Start) < previous.RetryAt && undelayedCause(p, id) != 0:
+			s.early = append(s.early, analysis.Occurrence{Reconcile: id, Cause: undelayedCause(p, id)})
+			s.delay = max(s.delay, previous.RetryAt-p.At(previous.End))
+		}
+	}
+	for k := range keys {
+		end(&keys[k])
+	}
+}
+
+func reportBypass(p *Pass, early []analysis.Occurrence, delay int64) {
+	last := early[len(early)-1]
+	link := p.Link(last.Cause)
+	n := analysis.Finding{Variant: "events", Severity: warnIf(delay >= longBackoff), Count: len(early), Duration: delay,
+		Reconcile: last.Reconcile, Cause: last.Cause, Change: link.Change, Paths: p.Paths(link.Change),
+		Error: p.Reconciles[p.Before(last.Reconcile)].Error, Occurrences: early[:len(early)-1]}
+	if link.Call == 0 {
+		n.Site = p.Causes[last.Cause].Site
+	} else if p.Reconciles[link.From].Key == p.Reconciles[last.Reconcile].Key {
+		n.Variant, n.Write, n.Confidence = "own", link.Write, link.Confidence
+	}
+	p.Report(n)
+}
+
+// undelayedCause returns a cause of a reconcile that was neither delayed nor rate limited, or 0.
+func undelayedCause(p *Pass, r analysis.ReconcileID) analysis.CauseID {
+	for id := range p.LatestCauses(r) {
+		if c := &p.Causes[id]; c.Kind != analysis.ByUnknown && c.Due == 0 && !c.Backoff {
+			return id
+		}
+	}
+	return 0
+}
+
+func bypassEvidence(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
+	failed, link := p.Before(o.Reconcile), p.Link(o.Cause)
+	if link.From == failed && link.Write != 0 {
+		return []analysis.Step{{Write: link.Write, Fault: "bypass"}, {Result: failed}, {Change: link.Change}, {Cause: o.Cause}, {Result: o.Reconcile}}
+	}
+	return []analysis.Step{{Result: failed}, {Writer: link.Change}, {Change: link.Change}, {Cause: o.Cause, Fault: "bypass"}, {Result: o.Reconcile}}
+}

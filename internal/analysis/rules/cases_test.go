@@ -1,0 +1,236 @@
+package rules_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+
+const web = "shop/web"
+
+type (
+	request = synthetic.Request
+	version = synthetic.Version
+)
+
+// operator is one controller whose key web is queued.
+type operator struct {
+	*synthetic.Process
+	*synthetic.Controller
+	objects *synthetic.Informer
+	handler *synthetic.Handler
+}
+
+func newOperator(kind, selector string) *operator {
+	p := synthetic.New()
+	o := &operator{Process: p, Controller: p.Controller("widget"), objects: p.Informer(kind, selector)}
+	o.handler = o.Watch("For", o.objects)
+	o.objects.Deliver(o.objects.Put(web))
+	return o
+}
+
+var lastSync = synthetic.Field("status.lastSync")
+
+func replicas(from, to int) trace.Change {
+	return trace.Change{Path: []string{"spec", "replicas"}, Old: fmt.Sprint(from), New: fmt.Sprint(to)}
+}
+
+func choose[T any](bug bool, bad, good T) T {
+	if bug {
+		return bad
+	}
+	return good
+}
+
+// write runs one reconcile of web that updates an object, and delivers the event.
+func write(c *synthetic.Controller, inf *synthetic.Informer, key string, change trace.Change) {
+	r := c.Start(web)
+	v := r.Update(inf, key, change)
+	r.Succeed()
+	inf.Deliver(v)
+}
+
+func (o *operator) edit() { o.objects.Deliver(o.objects.Put(web, synthetic.Field("spec.size"))) }
+
+func (o *operator) owned() *synthetic.Informer {
+	pods := o.Informer("Pod", "")
+	o.Watch("Owns", pods)
+	return pods
+}
+
+func (o *operator) list(code int64) {
+	o.Emit(trace.Event{Op: trace.ReflList, Part: o.objects.Reflector}, 0, 0)
+	o.Emit(trace.Event{Op: trace.ReflListed, Part: o.objects.Reflector, B: code}, 0, 0)
+}
+
+// findingCase plays a controller with a bug, and a similar one that must get no warning.
+type findingCase struct {
+	name string
+	want string // the warnings: kind/variant, count and paths
+	play func(o *operator, bug bool)
+}
+
+// findingCases holds the cases from the test file of each rule.
+var findingCases []findingCase
+
+func addCases(cases []findingCase) bool {
+	findingCases = append(findingCases, cases...)
+	return true
+}
+
+func warnings(a *analysis.Analysis) string {
+	var list []string
+	for _, f := range rules.Find(a) {
+		if f.Severity == analysis.Warning {
+			list = append(list, fmt.Sprintf("%s/%s %d %v", f.Kind, f.Variant, f.Count, f.Paths))
+		}
+	}
+	return strings.Join(list, "; ")
+}
+
+func TestFindings(t *testing.T) {
+	untested := rules.Kinds()
+	for _, c := range findingCases {
+		untested = slices.DeleteFunc(untested, func(kind string) bool { return strings.HasPrefix(c.want, kind+"/") })
+		for _, bug := range []bool{true, false} {
+			o := newOperator("Widget", "")
+			c.play(o, bug)
+			a := analysis.Of(o.Rec)
+			if got, want := warnings(a), choose(bug, c.want, ""); got != want || a.Unexplained() != 0 {
+				t.Errorf("%s, bug=%t: got %q, want %q; %d unexplained", c.name, bug, got, want, a.Unexplained())
+			}
+			checkSentences(t, a)
+			checkEvidence(t, c.name, a)
+		}
+	}
+	if len(untested) > 0 {
+		t.Errorf("no case for %v", untested)
+	}
+}
+
+func TestWordingFollowsTheResponse(t *testing.T) {
+	check := func(o *operator, want string) {
+		a := analysis.Of(o.Rec)
+		if got := fmt.Sprint(explain.New(a, "en").Finding(rules.Find(a)[0])); !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+	for code, want := range map[int64]string{400: "selectors", 403: "Grant list and watch", 404: "CRD", 500: "reachable"} {
+		o := newOperator("Widget", "")
+		o.objects = o.Informer("Secret", "")
+		o.list(code)
+		o.list(code)
+		check(o, want)
+	}
+	o := newOperator("Widget", "")
+	pods := o.owned()
+	pod := pods.Put(web + "-0")
+	for i := range 6 {
+		r := o.Start(web)
+		r.Get(pods, pod.Key)
+		r.Send(pods, request{Verb: trace.VerbCreate, Key: pod.Key})(choose[int64](i > 0, 409, 201), choose(i > 0, version{}, pod), 0)
+		r.Succeed()
+		o.edit()
+	}
+	if check(o, "5 creates with AlreadyExists"); warnings(analysis.Of(o.Rec)) != "" {
+		t.Error("AlreadyExists led to a warning")
+	}
+}
+
+// sentences returns everything that package explain can say about an analysis.
+func sentences(a *analysis.Analysis, lang string) (all []string) {
+	x := explain.New(a, lang)
+	steps := func(lists ...[]explain.Step) {
+		for _, s := range slices.Concat(lists...) {
+			all = append(all, s.Title, s.Detail)
+		}
+	}
+	for _, f := range rules.Find(a) {
+		all = append(all, words(x.Finding(f))...)
+	}
+	for id := analysis.ReconcileID(1); int(id) < min(len(a.Reconciles), 200); id++ {
+		why := x.Why(id)
+		steps(append(why.Causes, []explain.Step{why.Wait})...)
+		all = append(all, why.Title, fmt.Sprint(x.Did(id)), x.WhyKey(a.Reconciles[id].Key, a.Reconciles[id].End).Title)
+	}
+	for id := range a.Controllers {
+		for _, trigger := range a.Triggers(analysis.ControllerID(id)) {
+			all = append(all, x.Trigger(trigger))
+		}
+	}
+	for _, id := range a.Ignored(0, analysis.Latest, 100) {
+		steps(x.Ignored(id))
+	}
+	return all
+}
+
+func checkSentences(t *testing.T, a *analysis.Analysis) {
+	t.Helper()
+	for _, s := range append(sentences(a, "en"), sentences(a, "zh")...) {
+		if strings.Contains(s, "analysis.") || strings.Contains(s, "{") {
+			t.Fatalf("missing message or argument in %q", s)
+		}
+	}
+}
+
+func words(f evidence.Finding) []string {
+	all := append([]string{f.Title, f.Brief, f.Headline, f.Detail, f.Advice}, f.Facts...)
+	for _, o := range f.Occurrences {
+		for _, s := range o.Steps {
+			all = append(all, s.Actor.Name, s.Target.Name, s.Label, s.Result, s.Fault)
+		}
+	}
+	for _, symptom := range f.Symptoms {
+		all = append(all, words(symptom)...)
+	}
+	return all
+}
+
+// checkEvidence checks that every finding links to a lesson, and that every occurrence marks a fault.
+func checkEvidence(t *testing.T, name string, a *analysis.Analysis) {
+	t.Helper()
+	for _, found := range rules.Find(a) {
+		f := explain.New(a, "en").Finding(found)
+		if scenarios.Find(f.Lesson) == nil || len(f.Steps()) == 0 {
+			t.Errorf("%s: %s/%s has the lesson %q and %d steps", name, f.Kind, f.Variant, f.Lesson, len(f.Steps()))
+		}
+		for _, o := range f.Occurrences {
+			faulty := slices.ContainsFunc(o.Steps, func(s evidence.Step) bool { return s.Fault != "" })
+			incomplete := slices.ContainsFunc(o.Steps, func(s evidence.Step) bool {
+				return s.Actor.Name == "" || s.Label == "" || (s.Target.Name == "") != (s.Action == evidence.Local)
+			})
+			if !faulty || incomplete {
+				t.Errorf("%s: %s/%s has the steps %+v", name, f.Kind, f.Variant, o.Steps)
+			}
+		}
+	}
+}
+
+func TestEveryRuleIsStatedWithItsThresholds(t *testing.T) {
+	for _, rule := range rules.All {
+		for _, lang := range text.Langs() {
+			key := "analysis.finding." + string(rule.Kind) + ".rule"
+			statement := text.In(lang, key)
+			for name := range rule.Thresholds {
+				if !strings.Contains(statement, "{"+name+"}") {
+					t.Errorf("%s in %s does not mention {%s}", key, lang, name)
+				}
+				statement = strings.ReplaceAll(statement, "{"+name+"}", "")
+			}
+			if !text.For(lang).Has(key) || strings.Contains(statement, "{") {
+				t.Errorf("%s in %s is missing or has an unknown threshold: %s", key, lang, statement)
+			}
+		}
+	}
+}

@@ -1,0 +1,145 @@
+package rules
+
+import (
+	"cmp"
+	"sort"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+)
+
+const (
+	minReverts  = 4            // of one field by one key
+	fightWindow = 600 * second // the longest pause between two changes of a fight
+)
+
+// Fight reports a key that keeps undoing another writer's change to a field.
+var Fight = &Rule{
+	Kind:       "fight",
+	Thresholds: map[string]any{"reverts": minReverts, "pause": fightWindow},
+	Lessons:    map[string]string{"": "controller-fight"},
+	Run:        findFights,
+	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
+		undone := p.Changes[o.Change].Previous
+		steps := []analysis.Step{{Writer: undone}, {Change: undone}}
+		for id := range p.LatestCauses(o.Reconcile) {
+			if p.Link(id).Change == undone {
+				steps = append(steps, analysis.Step{Cause: id})
+				break
+			}
+		}
+		return append(steps, analysis.Step{Write: o.Write, Fault: "revert"}, analysis.Step{Change: o.Change})
+	},
+}
+
+// fieldHistory follows one field of one object.
+type fieldHistory struct {
+	last    *trace.Change
+	writer  analysis.KeyID // of last; 0 is another client
+	at      int64
+	flipped bool // last undid the change before it
+	reverts map[analysis.KeyID]*analysis.Finding
+}
+
+func findFights(p *Pass) {
+	writers := make([]analysis.KeyID, len(p.Writes))
+	for i := range writers {
+		writers[i] = p.Reconciles[p.Writes[i].Reconcile].Key
+	}
+	for versions := range p.Histories() {
+		turns := 0
+		for i := 1; i < len(versions); i++ {
+			if k := writers[versions[i].Write]; k != 0 && k != writers[versions[i-1].Write] {
+				turns++
+			}
+		}
+		if turns >= minReverts {
+			reportFights(p, reverts(p, versions, writers))
+		}
+	}
+}
+
+// reverts returns one finding for each field of an object and each key that changed it back.
+func reverts(p *Pass, versions []analysis.Version, writers []analysis.KeyID) (found []*analysis.Finding) {
+	fields := map[string]*fieldHistory{}
+	var path []byte // the key of fields
+	for _, v := range versions {
+		id, d := p.FullestDiff(v)
+		if v.Write == 0 {
+			if _, confidence := p.Writer(id); confidence == analysis.Unknown {
+				clear(fields)
+				continue
+			}
+		}
+		writer, at := writers[v.Write], p.At(v.Seen)
+		for i := range d.Changes {
+			c := &d.Changes[i]
+			path = path[:0]
+			for _, segment := range c.Path {
+				path = append(append(path, segment...), 0)
+			}
+			h := fields[string(path)]
+			if h == nil || at-h.at > fightWindow {
+				fields[string(path)] = &fieldHistory{last: c, writer: writer, at: at}
+				continue
+			}
+			confidence := undoes(c, h.last)
+			flipped := writer != h.writer && confidence != analysis.Unknown
+			// Removing a new value each time is how a controller acknowledges a request.
+			if flipped && writer != 0 && (c.Kind != "removed" || h.flipped) {
+				if h.reverts == nil {
+					h.reverts = map[analysis.KeyID]*analysis.Finding{}
+				}
+				n := h.reverts[writer]
+				if n == nil {
+					n = &analysis.Finding{Variant: "field", Severity: analysis.Warning, Key: writer, Paths: []string{c.String()}}
+					h.reverts[writer], found = n, append(found, n)
+				}
+				n.Count++
+				n.Reconcile, n.Write, n.Change, n.Other = p.Writes[v.Write].Reconcile, v.Write, id, h.writer
+				n.Occurrences = append(n.Occurrences, example(n))
+				n.Confidence = min(confidence, v.Confidence)
+				if h.last.Kind != "removed" {
+					n.Manager = h.last.Manager
+				}
+			}
+			h.last, h.writer, h.at, h.flipped = c, writer, at, flipped
+		}
+	}
+	return found
+}
+
+// reportFights reports one finding per key, with all fields that it fights over.
+func reportFights(p *Pass, found []*analysis.Finding) {
+	sort.SliceStable(found, func(i, j int) bool { return found[i].Count > found[j].Count })
+	worst := map[analysis.KeyID]*analysis.Finding{}
+	for _, n := range found {
+		switch first := worst[n.Key]; {
+		case n.Count < minReverts:
+		case first == nil:
+			worst[n.Key] = n
+		case len(first.Paths) < maxPaths && first.Paths[0] != n.Paths[0]:
+			first.Paths = append(first.Paths, n.Paths[0])
+		}
+	}
+	for _, n := range found {
+		if worst[n.Key] == n {
+			p.Report(*n)
+		}
+	}
+}
+
+// undoes says whether c restores the value that a field had before an earlier change. Without values or
+// hashes, it probably does.
+func undoes(c, earlier *trace.Change) analysis.Confidence {
+	now, before := cmp.Or(c.NewHash, c.New), cmp.Or(earlier.OldHash, earlier.Old)
+	switch {
+	case c.Kind == "removed" && earlier.Kind == "added":
+		return analysis.Exact
+	case now != before:
+		return analysis.Unknown
+	case now == "":
+		return analysis.Probable
+	}
+	return analysis.Exact
+}

@@ -1,0 +1,75 @@
+// Package rules finds problems in an analysis. Each kind of finding is a Rule in its own file.
+//
+// To add a kind, write the file, add its rule to All, add its messages to web/locales and write its
+// test. docs/development/extending.md has an example.
+package rules
+
+import "github.com/informerscope/informerscope/internal/analysis"
+
+// All lists the rules, with likely causes before their symptoms. Findings of one severity are reported
+// in this order.
+var All = []*Rule{
+	Fight,
+	HotLoop,
+	StaleRead,
+	RelistStorm,
+	StuckWorker,
+	BackoffBypassed,
+	NeverForgotten,
+	SlowHandler,
+	Saturated,
+	NoOpWrite,
+}
+
+// Rule declares one kind of finding.
+//
+// Its messages have the prefix "analysis.finding.KIND.". They are "title", "headline", "detail" and
+// "advice", which a variant or an HTTP status can override as "VARIANT.title" and so on, and "rule",
+// which states the rule in the manual.
+type Rule struct {
+	Kind analysis.Kind
+	// Thresholds are the values for the placeholders of the message "rule". An int is a count, and an
+	// int64 is a duration in ns.
+	Thresholds map[string]any
+	// Lessons maps a variant to the lesson that shows it. The entry "" covers the other variants.
+	Lessons map[string]string
+	// RecordedOnly says that the rule needs events that the simulator does not write. Its lessons show
+	// the problem, but do not produce the finding.
+	RecordedOnly bool
+	// Unit is the message for what a finding's Count counts. The default is "times".
+	Unit string
+
+	// Run examines the analysis and reports findings.
+	Run func(*Pass)
+	// Evidence returns the steps of one occurrence, with the faulty ones marked.
+	Evidence func(*Pass, *analysis.Finding, analysis.Occurrence) []analysis.Step
+
+	// Explains lists the kinds whose findings become notes under a finding of this rule.
+	Explains []analysis.Kind
+	// Covers says whether a finding explains a symptom of such a kind. If it is nil, a warning explains
+	// the symptoms of its controller, or of every controller if it has none.
+	Covers func(p *Pass, cause, symptom *analysis.Finding) bool
+}
+
+// Kinds returns the names of the kinds of finding, in the order of All.
+func Kinds() (kinds []string) {
+	for _, r := range All {
+		kinds = append(kinds, string(r.Kind))
+	}
+	return kinds
+}
+
+const second int64 = 1e9
+
+// maxPaths limits the field paths of a finding.
+const maxPaths = 10
+
+const statusConflict = 409
+
+// warnIf returns the severity of a finding.
+func warnIf(bad bool) analysis.Severity {
+	if bad {
+		return analysis.Warning
+	}
+	return analysis.Note
+}
