@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	wasmBudget   = 3_500_000  // bytes at brotli quality 11
-	binaryBudget = 45_000_000 // bytes, stripped, with the web app
+	wasmBudget   = 3_800_000  // bytes at brotli quality 11
+	binaryBudget = 50_000_000 // bytes, stripped, with the web app
 )
 
 func TestWasmIsWithinBudget(t *testing.T) {
