@@ -97,6 +97,8 @@ type Item struct {
 	Calls   []Call
 	Beat    string // id
 	Marker  bool
+	Subject string // the parts of the diagram to emphasise, separated by commas, after a ! if they show a fault
+	Bug     *Bug
 	Expect  []Expect
 }
 

@@ -39,6 +39,7 @@ var loopRules = []Rule{
 	{"reconciles errors conflicts", "[controller.]reconciles | errors | conflicts=n", "asserts a count since the manager started", "reconciles=2  errors=0"},
 	{"events reads writes results", "[controller.]events | reads | writes | results=[…]", "asserts what happened in this step", "writes=[Status.Update(web):ok]"},
 	{"server count", "server.Kind={…} | cache.Kind={…} | count.Kind=n | Kind/name.field=value", "asserts which objects exist, or the value of a field", "count.Pod=2  Widget/web.status.phase=Ready"},
+	{"@@bug", "@@bug code => text", "below a caption, marks the controller's line that contains the code; translate it as CAPTION-bug", "@@bug List Pod => The cache can be stale."},
 	{"loop", "loop={KEY}", "asserts that the run was stopped as an endless loop", "loop={web}"},
 }
 

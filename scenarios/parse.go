@@ -27,6 +27,7 @@ var grammar = []Rule{
 	{"step", "[+time] command", "a step: advances the clock by the given time, then runs the command", "Add a"},
 	{"beat", "@id[!] text", "a caption for the step above, with a unique id; ! pauses playback, and **bold** marks the main point", "@queued! **`a` is in the queue.** No worker is processing it yet."},
 	{"said", "@id/engine{,engine} text", "a caption that replaces the one above on the given engines or queues", "@queued/atomic **`a` is in the queue,** and the FIFO is empty."},
+	{"subject", "@@[!] part {, part}", "what the diagram emphasises in the step above: key NAME or, in a control loop, object Kind [name], watch Kind, cache Kind, handler Kind, queue, worker, write or manager; ! marks a fault", "@@ key a"},
 	{"expect", "---- {newline [engine{,engine}: ] field=value {field=value}}", "assertions about the state after the step above, optionally for some engines or queues only; a blank line ends them. field~=value ignores order, * matches any value, 1s..2s is a range and ... matches any items. Three assertions take no value: synced, full (all unlisted fields are empty) and nothing (no handler or API calls)", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
 	{"gate", "? id question => right | wrong {| wrong}", "a question asked before the next step; write the correct answer first (answers are shuffled when shown)", "? who Which worker gets `a`? => W1 | none"},
 	{"why", "?! why {| why}", "an explanation for each answer, in the same order", "?! W1 calls Get first. | W1 is idle."},
@@ -149,6 +150,8 @@ func (p *parser) bodyLine() error {
 			}
 			return p.say(id, rest)
 		})
+	case strings.HasPrefix(text, "@@"):
+		return p.annotation(text)
 	case strings.HasPrefix(text, "@"):
 		if id, _, _ := strings.Cut(text, " "); strings.Contains(id, "/") {
 			return p.beatOf(text[1:])

@@ -13,8 +13,11 @@ func Played(run *scenarios.Run) *Timeline {
 			s.AddWorker(w)
 		}
 	})
-	for _, st := range run.Steps[1:] {
+	for n, st := range run.Steps[1:] {
 		t.CutAt(st.Label, st.To, st.At)
+		if items := run.Lesson.Items; n+1 < len(items) {
+			t.steps[n+1].Subject = items[n+1].Subject
+		}
 	}
 	return t
 }

@@ -18,6 +18,8 @@ type Step struct {
 	End   uint64 // Seq of its last event; equal to the step before when it emitted none
 	At    int64  // ns since the start, at its end
 	Queue int    // how many keys were queued at its end
+
+	Subject string // what a lesson emphasises, see scenarios.Item; "" is the default
 }
 
 type checkpoint struct {

@@ -1,0 +1,145 @@
+package scenarios
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
+)
+
+// Bug is a line of a controller that a lesson marks as faulty.
+type Bug struct {
+	Variant string
+	Line    int    // in the scenario
+	ID      string // of the sentence that explains it, for Lesson.Text
+}
+
+// BugAt returns the line that is marked at step n, or nil. A mark lasts until the next one, or until
+// another variant is deployed.
+func (l *Lesson) BugAt(n int) *Bug {
+	n = min(n, len(l.Items)-1)
+	for i := n; i >= 0; i-- {
+		if bug := l.Items[i].Bug; bug != nil && bug.Variant == l.variantAt(n) {
+			return bug
+		}
+	}
+	return nil
+}
+
+// variantAt returns the name of the variant that runs after step n.
+func (l *Lesson) variantAt(n int) string {
+	name := l.program.Variant(l.config.Variant).Name
+	for _, it := range l.Items[:n+1] {
+		for _, c := range it.Calls {
+			if c.Command.Verb == "deploy" {
+				name = c.Command.Text
+			}
+		}
+	}
+	return name
+}
+
+// subjectPart says how many words follow the name of a part of the diagram.
+type subjectPart struct {
+	least, most int
+	example     string
+}
+
+var (
+	pipelineParts = map[string]subjectPart{"key": {1, 1, "key a"}}
+	loopParts     = map[string]subjectPart{
+		"object": {1, 2, "object Pod web-1"}, "watch": {1, 1, "watch Pod"}, "cache": {1, 1, "cache Pod"}, "handler": {1, 1, "handler Pod"},
+		"queue": {0, 0, "queue"}, "worker": {0, 0, "worker"}, "write": {0, 0, "write"}, "manager": {0, 0, "manager"},
+	}
+)
+
+// annotation reads a line that starts with @@.
+func (p *parser) annotation(line string) error {
+	word, rest := firstWord(line)
+	switch {
+	case p.group:
+		return p.fail("%s is inside the group %q: put it below the step's caption", word, p.last().Label)
+	case word == "@@bug":
+		return p.bug(rest)
+	case word != "@@" && word != "@@!":
+		return p.fail("unknown line %q: expected @@, @@! or @@bug, followed by a space", word)
+	case p.last().Subject != "":
+		return p.fail("the step already has a subject: list its parts on one line, separated by commas")
+	}
+	var parts []string
+	for part := range strings.SplitSeq(ascii(rest, p.nameChars), ",") {
+		words := strings.Fields(part)
+		if err := p.checkSubject(words); err != nil {
+			return err
+		}
+		parts = append(parts, strings.Join(words, " "))
+	}
+	p.last().Subject = strings.TrimPrefix(word, "@@") + strings.Join(parts, ",")
+	return p.fits("a subject", p.last().Subject, MaxText)
+}
+
+func (p *parser) checkSubject(words []string) error {
+	known := loopParts
+	if p.l.program == nil {
+		known = pipelineParts
+	}
+	names := slices.Sorted(maps.Keys(known))
+	if len(words) == 0 {
+		return p.fail("the subject is missing: expected %s", strings.Join(names, ", "))
+	}
+	part, ok := known[words[0]]
+	if !ok {
+		return p.fail("unknown subject %q%s", words[0], sim.Instead(words[0], names))
+	}
+	if n := len(words) - 1; n < part.least || n > part.most {
+		return p.fail("%q: expected a subject such as %s", strings.Join(words, " "), part.example)
+	}
+	if p.l.program != nil && len(words) > 1 {
+		if _, err := p.l.program.FindKind(words[1]); err != nil {
+			return p.fail("%w", err)
+		}
+	}
+	return nil
+}
+
+// bug reads "code => sentence", where code is part of one line of the variant that is deployed.
+func (p *parser) bug(text string) error {
+	code, sentence, ok := strings.Cut(normalizeQuestion(text), " => ")
+	code, step := strings.TrimSpace(ascii(code, nil)), p.last()
+	switch {
+	case p.l.program == nil:
+		return p.fail("@@bug needs a controller: add a block that starts with controller NAME {")
+	case !ok || code == "" || trimSpace(sentence) == "":
+		return p.fail("expected part of a controller's line and a sentence, as in @@bug List Pod => The cache can be stale.")
+	case step.Beat == "":
+		return p.fail("@@bug needs a caption: put it below a line such as @id text")
+	}
+	variant := p.l.program.Variant(p.l.variantAt(len(p.l.Items) - 1))
+	lines := p.linesWith(variant, code)
+	if len(lines) != 1 {
+		return p.fail("%q matches %d statements and watches of the variant %s: quote part of exactly one", code, len(lines), variant.Name)
+	}
+	return p.named(step.Beat+"-bug "+sentence, "a caption", func(id, sentence string) error {
+		step.Bug = &Bug{variant.Name, lines[0], id}
+		return p.say(id, sentence)
+	})
+}
+
+// linesWith returns the lines of a variant's statements and watches that contain code.
+func (p *parser) linesWith(v *script.Variant, code string) (lines []int) {
+	source := strings.Split(p.l.program.Source, "\n")
+	add := func(line int) {
+		if strings.Contains(source[line-1], code) && !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	for _, c := range v.Controllers {
+		for _, w := range c.Watches {
+			add(w.Line)
+		}
+		script.Walk(c.Body, func(s *script.Stmt) { add(s.Line) })
+	}
+	return lines
+}
