@@ -92,7 +92,9 @@
   if (lang && lang !== "auto") root.lang = lang;
   const embed = hash.has("embed") && !["0", "false"].includes(hash.get("embed"));
   if (embed) root.dataset.embed = "";
-  const zh = lang && lang !== "auto" ? lang.startsWith("zh") : /^zh/i.test(navigator.language);
+  let preferred = navigator.language;
+  try { preferred = localStorage.getItem("informerscope.lang") || preferred; } catch { /* a sandboxed frame has no storage */ }
+  const zh = lang && lang !== "auto" ? lang.startsWith("zh") : /^zh/i.test(preferred);
 
   const times = (window.informerscope = { t0, web: WEB, still: 0, fetched: 0, running: 0 });
   const safe = (s) => (/^[A-Za-z0-9_-]+$/.test(s) ? s : "");

@@ -41,6 +41,7 @@ type Page struct {
 	calls     calls        // to the server, under way
 	speak     func(string) // in the class that was attended last
 	lastTitle string       // of the document, as last set
+	sideOf    string       // what the side column showed last, see rewindSide
 	visited   string       // the address as go-app knows it
 	chosen    app.Value
 	job       app.Value // the film that is made
@@ -144,6 +145,7 @@ func (p *Page) expose() {
 // places, so that the stage element stays the same one for good.
 func (p *Page) Render() app.UI {
 	p.later(p.updateTitle)
+	p.later(p.rewindSide)
 	class := "app " + p.Layout()
 	playing := p.Hash.Stage()
 	switch {
@@ -174,6 +176,7 @@ func (p *Page) Render() app.UI {
 		class += " room"
 	}
 	return app.Div().Class(class).DataSet("page", p.Hash.Page).Body(
+		p.skipLink(),
 		p.top(),
 		p.message(),
 		p.classBar(),

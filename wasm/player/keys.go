@@ -88,7 +88,7 @@ func (k Key) do(p *Player) {
 // meaning is what a key says here and now; nil is nothing to us. Nothing is taken from a field,
 // from a browser's own combination, or from a button that the key presses.
 func (p *Player) meaning(k Key) Msg {
-	if k.Dialog == "share" || p.Lookup.Panel != "" {
+	if k.Dialog == ShareID || k.Dialog == OrdersID || p.Lookup.Panel != "" {
 		return nil
 	}
 	if m := p.undoKey(k); m != nil {

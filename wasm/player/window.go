@@ -2,9 +2,11 @@ package player
 
 import (
 	"image/color"
+	"slices"
 
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Window is what there is room for, and what can be shown in it.
@@ -40,7 +42,15 @@ func (m Resized) do(p *Player) {
 	p.Window.W, p.Window.H, p.Window.BoxW, p.Window.BoxH = m.W, m.H, m.BoxW, m.BoxH
 }
 
-func (m Preferred) do(p *Player) { p.Prefs, p.Window.Reduced = m.Prefs, m.Reduced }
+// languageKey names the language that the user chose last in the browser's storage. boot.js reads it too.
+const languageKey = "informerscope.lang"
+
+func (m Preferred) do(p *Player) {
+	p.Prefs, p.Window.Reduced = m.Prefs, m.Reduced
+	if lang := p.kept(languageKey); slices.Contains(text.Langs(), lang) {
+		p.Prefs.Lang = lang
+	}
+}
 
 func (Started) do(p *Player) {
 	p.Window.Painter = true
@@ -111,6 +121,7 @@ type (
 
 func (m Language) do(p *Player) {
 	p.Hash.Lang = m.To
+	p.emit(Keep{Name: languageKey, Text: m.To})
 	p.redraft()
 	p.besideIt()
 }
