@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
 )
 
@@ -20,7 +22,9 @@ import (
 // the overlay, for scripts that call the go command by its full path.
 type launch struct {
 	args, environ []string
+	dir           string // the working directory, if it is not the current one
 	wrapperDir    string
+	direct        *gobuild.Build // if the command is an instrumented go command
 	// skipped says why the current directory cannot be instrumented. The command may still build
 	// elsewhere, or start a binary from informerscope build.
 	skipped error
@@ -34,46 +38,83 @@ func nothingToInstrument(err error) bool {
 
 func newLaunch(ctx context.Context, args []string, stderr io.Writer) (*launch, error) {
 	l := &launch{args: args, environ: os.Environ()}
-	goCommand, goArgs := "go", []string(nil)
+	prepare := l.prepareScript
 	if isGo(args[0]) {
-		goCommand, goArgs = args[0], args[1:]
-		if !gobuild.Builds(goArgs) {
-			return nil, errors.New(`only "go run" and "go test" of packages in your module can be recorded, without an @version`)
-		}
+		prepare = l.prepareGo
 	}
-	b, err := gobuild.Prepare(ctx, goCommand, goArgs, l.environ)
+	if err := prepare(ctx, stderr); err != nil {
+		l.close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// prepareGo sets up a go command. If it starts a program without client-go, that program may be a
+// tool that builds the controller.
+func (l *launch) prepareGo(ctx context.Context, stderr io.Writer) error {
+	goCommand, goArgs := l.args[0], l.args[1:]
+	if gobuild.Builds(goArgs) {
+		b, err := gobuild.Prepare(ctx, goCommand, goArgs, l.environ)
+		if err == nil {
+			announce(stderr, b)
+			l.environ = append(l.environ, envAnnounced+"="+strings.Join(b.Libraries, ","))
+			err = b.Compile(ctx, stderr)
+		}
+		switch {
+		case err == nil, errors.Is(err, gobuild.ErrNotImported) && b.IsTest():
+			if b.Vets() {
+				say(stderr, "go test also vets the instrumented packages, which can take a minute the first time")
+			}
+			l.direct, l.args, l.environ = b, append([]string{goCommand}, b.Args()...), buildEnviron(b, l.environ)
+			return nil
+		case !nothingToInstrument(err), errors.Is(err, gobuild.ErrNoModule), !gobuild.StartsProgram(goArgs):
+			return err
+		}
+		l.skipped = err
+	} else if !gobuild.StartsProgram(goArgs) {
+		return errors.New(`this go command builds no package of your module; use "go run", "go test", "go tool" or "go build"`)
+	}
+	if err := l.installWrapper(); err != nil {
+		return err
+	}
+	l.args, l.dir = gobuild.ToolCommand(ctx, goCommand, goArgs, l.environ, restorePath(l.wrapperDir))
+	return nil
+}
+
+// prepareScript sets up any other command, such as make.
+func (l *launch) prepareScript(ctx context.Context, stderr io.Writer) error {
+	b, err := gobuild.Prepare(ctx, "go", nil, l.environ)
 	_, fromGo := errors.AsType[*gobuild.GoError](err)
 	switch {
 	case err == nil:
 		announce(stderr, b)
-	case goArgs != nil:
-		return nil, err
+		l.environ = append(withOverlay(b, l.environ), envAnnounced+"="+strings.Join(b.Libraries, ","))
 	case errors.Is(err, exec.ErrNotFound):
 		l.skipped = err
-		return l, nil
+		return nil
 	case nothingToInstrument(err) || fromGo: // a Makefile may repair the module first
 		l.skipped = err
 	default:
-		return nil, err
+		return err
 	}
-	if goArgs != nil {
-		if err := b.Compile(ctx, stderr); err != nil && !(b.IsTest() && nothingToInstrument(err)) {
-			return nil, err
-		}
-		if b.IsTest() {
-			say(stderr, "go test also vets the instrumented packages, which can take a minute the first time")
-		}
-		l.args, l.environ = append([]string{goCommand}, b.Args()...), buildEnviron(b, l.environ)
-		return l, nil
+	return l.installWrapper()
+}
+
+// command returns the user's command with the streams of cmd and further environment variables.
+func (l *launch) command(cmd *cobra.Command, environ ...string) *exec.Cmd {
+	child := exec.Command(l.args[0], l.args[1:]...)
+	child.Dir, child.Env = l.dir, append(l.environ, environ...)
+	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
+	return child
+}
+
+// built reports whether the command is known to have made an instrumented build.
+func (l *launch) built() bool {
+	if l.wrapperDir == "" {
+		return l.direct != nil
 	}
-	if l.skipped == nil {
-		l.environ = append(withOverlay(b, l.environ), envAnnounced+"="+strings.Join(b.Libraries, ","))
-	}
-	if err := l.installWrapper(); err != nil {
-		l.close()
-		return nil, fmt.Errorf("cannot put a go wrapper on PATH: %w", err)
-	}
-	return l, nil
+	_, err := os.Stat(filepath.Join(l.wrapperDir, builtMarker))
+	return err == nil
 }
 
 func withOverlay(b *gobuild.Build, environ []string) []string {
@@ -92,14 +133,17 @@ func buildEnviron(b *gobuild.Build, environ []string) []string {
 
 func (l *launch) installWrapper() error {
 	self, err := os.Executable()
+	if err == nil {
+		l.wrapperDir, err = os.MkdirTemp("", wrapperPrefix)
+	}
+	if err == nil {
+		err = linkExecutable(self, filepath.Join(l.wrapperDir, "go"))
+	}
 	if err != nil {
-		return err
+		return fmt.Errorf("cannot put a go wrapper on PATH: %w", err)
 	}
-	if l.wrapperDir, err = os.MkdirTemp("", wrapperPrefix); err != nil {
-		return err
-	}
-	l.environ = append(l.environ, "PATH="+l.wrapperDir+string(os.PathListSeparator)+os.Getenv("PATH"))
-	return linkExecutable(self, filepath.Join(l.wrapperDir, "go"))
+	l.environ = append(wrapperFirst(l.environ, l.wrapperDir), envWrapperDir+"="+l.wrapperDir)
+	return nil
 }
 
 func (l *launch) close() { _ = os.RemoveAll(l.wrapperDir) } // a temporary directory, or none
@@ -107,13 +151,13 @@ func (l *launch) close() { _ = os.RemoveAll(l.wrapperDir) } // a temporary direc
 // nothingRecorded explains an empty recording and returns the error to exit with.
 func (l *launch) nothingRecorded(stderr io.Writer, status exitStatus) error {
 	switch {
-	case l.skipped != nil:
+	case l.skipped != nil && !l.built():
 		say(stderr, "nothing was recorded: %v", l.skipped)
 	case status != 0:
 		say(stderr, "nothing was recorded: the command failed before it used an informer or a workqueue")
 	default:
 		say(stderr, `nothing was recorded: no instrumented program used an informer or a workqueue, or wrote to an API server.
-The command must both build and start the controller. For a binary that is built separately or in a container, use "informerscope build".`)
+The command must both build and start the controller. If it only builds, as ko and make build do, use "informerscope build -- COMMAND".`)
 	}
 	return max(status, 1)
 }

@@ -194,16 +194,16 @@ func TestErrorsNameTheCause(t *testing.T) {
 			p.write("vendor/k8s.io/client-go/util/workqueue/queue.go", "package workqueue")
 			return "true"
 		},
-		"=> example.com/fork v1.0.0 is a fork": func(p project) string {
-			const replace = "k8s.io/client-go v0.31.0 => example.com/fork v1.0.0\n"
-			p.write("go.mod", "module forked\ngo 1.20\nrequire k8s.io/client-go v0.31.0\nreplace "+replace)
-			p.write("vendor/modules.txt", "# "+replace+"## explicit\nk8s.io/client-go/util/workqueue\n")
-			p.write("vendor/k8s.io/client-go/util/workqueue/queue.go", "package workqueue")
-			return "true"
-		},
 		scenarios.ClientGo + " => ./staging, which is a fork": func(p project) string {
 			p.forkClientGo()
 			p.write("staging/util/workqueue/queue.go", "package workqueue")
+			return "go run ./tiny"
+		},
+		"-coverpkg=k8s.io/... includes k8s.io/client-go/": func(project) string { return "go test -coverpkg=./...,k8s.io/... ./tiny" },
+		"does not compile with the hooks": func(p project) string {
+			p.forkClientGo()
+			const name = "staging/util/workqueue/queue.go"
+			p.write(name, strings.ReplaceAll(p.read(p.dir+"/"+name), "dirty", "pending"))
 			return "go run ./tiny"
 		},
 		"no instrumented program used an informer": func(project) string { return "true" },

@@ -52,6 +52,9 @@ The command keeps its standard streams, signals and exit code. A summary follows
   informerscope run -o rec -- go run ./cmd
   informerscope run -o rec --serve=false -- go test ./...`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := flagsFromEnvironment(cmd); err != nil {
+				return err
+			}
 			switch {
 			case len(args) == 0:
 				return cli.Usagef("name the command to record, for example: informerscope run -- go run ./cmd")
@@ -71,16 +74,27 @@ The command keeps its standard streams, signals and exit code. A summary follows
 	return cmd
 }
 
+// flagsFromEnvironment makes the variables that a built binary reads the defaults of their flags.
+func flagsFromEnvironment(cmd *cobra.Command) error {
+	for _, pair := range [][2]string{{"values", hookruntime.EnvValues}, {"max-mb", hookruntime.EnvMaxMB}} {
+		flag, variable := pair[0], pair[1]
+		value := os.Getenv(variable)
+		if value == "" || cmd.Flags().Changed(flag) {
+			continue
+		}
+		if err := cmd.Flags().Set(flag, value); err != nil {
+			return cli.Usagef("%s=%q is not a valid value for --%s", variable, value, flag)
+		}
+		say(cmd.ErrOrStderr(), "%s sets --%s=%s", variable, flag, cmd.Flag(flag).Value)
+	}
+	return nil
+}
+
 func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	stderr := cmd.ErrOrStderr()
 	if _, err := exec.LookPath(args[0]); err != nil {
 		return err
 	}
-	l, err := newLaunch(cmd.Context(), args, stderr)
-	if err != nil {
-		return err
-	}
-	defer l.close()
 	dir, created, err := outputDir(o.output)
 	if err != nil {
 		return fmt.Errorf("cannot create the recording: %w", err)
@@ -88,6 +102,14 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	if created {
 		defer os.Remove(dir) // only if it is still empty
 	}
+	if err := checkWritable(dir); err != nil {
+		return fmt.Errorf("cannot write the recording to %s: %w; choose another directory with -o", dir, err)
+	}
+	l, err := newLaunch(cmd.Context(), args, stderr)
+	if err != nil {
+		return err
+	}
+	defer l.close()
 	earlier := segments(dir)
 	if len(earlier) > 0 {
 		say(stderr, "%s already holds a recording; this run is added to it", dir)
@@ -101,9 +123,7 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 		defer stop()
 		say(stderr, "live view at %s", url)
 	}
-	child := exec.Command(l.args[0], l.args[1:]...)
-	child.Env = append(l.environ, hookruntime.EnvRecord+"="+dir, hookruntime.EnvMaxMB+"="+fmt.Sprint(o.maxMB), hookruntime.EnvValues+"="+strconv.FormatBool(o.values))
-	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), stderr
+	child := l.command(cmd, hookruntime.EnvRecord+"="+dir, hookruntime.EnvMaxMB+"="+fmt.Sprint(o.maxMB), hookruntime.EnvValues+"="+strconv.FormatBool(o.values))
 	if err := cmd.Context().Err(); err != nil {
 		return err
 	}
@@ -113,6 +133,13 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	}
 	recorded := slices.DeleteFunc(segments(dir), func(name string) bool { return slices.Contains(earlier, name) })
 	if len(recorded) == 0 {
+		if err := checkWritable(dir); errors.Is(err, fs.ErrNotExist) {
+			say(stderr, "the recording is lost: %s was deleted while the command ran; use -o to choose a directory that the command does not clean", dir)
+			return max(status, 1)
+		} else if err != nil {
+			say(stderr, "nothing was recorded: cannot write to %s: %v", dir, err)
+			return max(status, 1)
+		}
 		return l.nothingRecorded(stderr, status)
 	}
 	trim(recorded, signaled)
@@ -135,6 +162,15 @@ func outputDir(name string) (dir string, created bool, err error) {
 		dir, err = filepath.Abs(name)
 	}
 	return dir, missing != nil, err
+}
+
+// checkWritable creates and removes a directory in dir, as a recording process would.
+func checkWritable(dir string) error {
+	probe, err := os.MkdirTemp(dir, ".probe-")
+	if pathError, ok := errors.AsType[*fs.PathError](err); ok {
+		return pathError.Err
+	}
+	return errors.Join(err, os.Remove(probe))
 }
 
 func segments(dir string) []string {

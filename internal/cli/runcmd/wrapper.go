@@ -15,8 +15,15 @@ import (
 // wrapperPrefix starts the name of the directory that holds the wrapper.
 const wrapperPrefix = "informerscope-go-"
 
+// restorePathFlag makes the wrapper run the rest of its arguments with the wrapper first on PATH.
+const restorePathFlag = "-informerscope-exec"
+
+// builtMarker is a file that the wrapper creates beside itself when it instruments a build.
+const builtMarker = "built"
+
 // The run command passes these variables to the wrapper.
 const (
+	envWrapperDir = "INFORMERSCOPE_WRAPPER_DIR"
 	envAddedFlags = "INFORMERSCOPE_WRAPPER_FLAGS"     // the words added to GOFLAGS
 	envAnnounced  = "INFORMERSCOPE_WRAPPER_LIBRARIES" // the libraries that the user was told about
 )
@@ -27,7 +34,12 @@ func WrapGo() {
 	if !isGo(os.Args[0]) {
 		return
 	}
-	err := wrapGo(context.Background(), os.Args[1:])
+	var err error
+	if len(os.Args) > 2 && os.Args[1] == restorePathFlag {
+		err = become(attached(os.Args[2:], wrapperFirst(os.Environ(), os.Getenv(envWrapperDir))))
+	} else {
+		err = wrapGo(context.Background(), os.Args[1:])
+	}
 	status, exited := errors.AsType[exitStatus](err)
 	if err != nil && !exited {
 		say(os.Stderr, "%v", err)
@@ -46,7 +58,8 @@ func wrapGo(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	environ := os.Environ()
+	wrapperDir := os.Getenv(envWrapperDir) // empty if a script cleared the environment
+	command, environ, instrumented := append([]string{goCommand}, args...), os.Environ(), false
 	if gobuild.Builds(args) {
 		b, err := gobuild.Prepare(ctx, goCommand, args, environ)
 		if err == nil {
@@ -57,12 +70,37 @@ func wrapGo(ctx context.Context, args []string) error {
 		}
 		switch {
 		case err == nil, errors.Is(err, gobuild.ErrNotImported) && b.IsTest():
-			args, environ = b.Args(), buildEnviron(b, environ)
+			command, environ, instrumented = append([]string{goCommand}, b.Args()...), buildEnviron(b, environ), true
+			if wrapperDir != "" {
+				_ = os.WriteFile(filepath.Join(wrapperDir, builtMarker), nil, 0o600) // it only improves a message
+			}
 		case !nothingToInstrument(err): // this may be a tool in another module, so the command goes on
 			say(os.Stderr, "not instrumenting \"go %s\": %v", strings.Join(args, " "), err)
 		}
 	}
-	cmd := exec.Command(goCommand, args...)
+	dir := ""
+	if !instrumented && wrapperDir != "" && gobuild.StartsProgram(args) {
+		command, dir = gobuild.ToolCommand(ctx, goCommand, args, environ, restorePath(wrapperDir))
+	}
+	if dir != "" {
+		if err := os.Chdir(dir); err != nil {
+			return err
+		}
+	}
+	return become(attached(command, environ))
+}
+
+func restorePath(wrapperDir string) []string {
+	return []string{filepath.Join(wrapperDir, "go"), restorePathFlag}
+}
+
+func wrapperFirst(environ []string, wrapperDir string) []string {
+	return append(environ, "PATH="+wrapperDir+string(os.PathListSeparator)+os.Getenv("PATH"))
+}
+
+// attached returns a command that has the standard streams of this process.
+func attached(command, environ []string) *exec.Cmd {
+	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = environ, os.Stdin, os.Stdout, os.Stderr
-	return become(cmd)
+	return cmd
 }

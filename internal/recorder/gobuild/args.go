@@ -18,7 +18,8 @@ type arguments struct {
 	verb     string
 	rest     []string // everything after the verb, without -C and -overlay
 	overlay  string
-	compile  []string // flags that affect what is compiled, each in one word
+	flags    []string // all flags except -C and -overlay, each in one word
+	compile  []string // those that affect what is compiled
 	packages []string
 }
 
@@ -29,7 +30,7 @@ func parseArguments(args []string) (a arguments) {
 		isFlag := strings.HasPrefix(arg, "-")
 		runFile := !isFlag && strings.HasSuffix(arg, ".go") && strings.HasSuffix(args[max(i-1, 0)], ".go")
 		switch {
-		case isFlag && name == "args", arg == "--", a.verb == "run" && len(a.packages) > 0 && !runFile:
+		case isFlag && name == "args", arg == "--", (a.verb == "run" || a.verb == "tool") && len(a.packages) > 0 && !runFile:
 			a.rest = append(a.rest, args[i:]...) // the program's own arguments
 			return a
 		case !isFlag && a.verb == "":
@@ -38,8 +39,10 @@ func parseArguments(args []string) (a arguments) {
 		case !isFlag:
 			a.packages = append(a.packages, arg)
 		case slices.Contains(compileSwitches, name):
-			a.compile = append(a.compile, arg)
-		case !slices.Contains(otherSwitches, name):
+			a.flags, a.compile = append(a.flags, arg), append(a.compile, arg)
+		case slices.Contains(otherSwitches, name):
+			a.flags = append(a.flags, arg)
+		default:
 			// A test's own flag may be a switch, so a following flag is not its value.
 			known := name == "ldflags" || slices.Contains(compileValues, name)
 			if !hasValue && i+1 < len(args) && (known || !strings.HasPrefix(args[i+1], "-")) {
@@ -56,6 +59,7 @@ func parseArguments(args []string) (a arguments) {
 			case slices.Contains(compileValues, name):
 				a.compile = append(a.compile, "-"+name+"="+value)
 			}
+			a.flags = append(a.flags, "-"+name+"="+value)
 		}
 		a.rest = append(a.rest, args[start:i+1]...)
 	}
@@ -94,11 +98,14 @@ func quoteFlag(word string) string {
 	return `"` + word + `"`
 }
 
-// flagValue returns the last value of a flag among words of the form -name=value.
+// flagValue returns the last value of a flag among words of the form -name=value. A switch
+// without a value is "true".
 func flagValue(words []string, name string) (value string) {
 	for _, word := range words {
 		if v, ok := strings.CutPrefix(strings.TrimLeft(word, "-"), name+"="); ok {
 			value = v
+		} else if strings.TrimLeft(word, "-") == name {
+			value = "true"
 		}
 	}
 	return value

@@ -2,6 +2,7 @@ package gobuild
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -49,8 +50,10 @@ func (b *Build) Compile(ctx context.Context, w io.Writer) error {
 		return ErrNotImported
 	case !strings.Contains(workqueue, "informerscope.go"):
 		return errors.New("the go command did not apply the overlay to k8s.io/client-go; please report this with the output of \"go env\"")
-	case len(stale) <= quietPackages:
+	case b.IsDryRun(), len(stale) <= quietPackages && len(b.untested) == 0:
 		return nil
+	case len(stale) <= quietPackages:
+		w = io.Discard
 	}
 	cmd := b.command(ctx, nil, slices.Concat(list, []string{"-export", "-v"}, b.args.packages)...)
 	compiled, err := cmd.StderrPipe()
@@ -60,9 +63,10 @@ func (b *Build) Compile(ctx context.Context, w io.Writer) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	showProgress(w, compiled, stale, progressInterval)
+	var output strings.Builder
+	showProgress(w, io.TeeReader(compiled, &output), stale, progressInterval)
 	_ = cmd.Wait() // the real command reports the same errors
-	return ctx.Err()
+	return cmp.Or(ctx.Err(), b.hookErrors(output.String()))
 }
 
 // showProgress counts the stale packages that the go command's -v output names.

@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/recorder/instrument"
@@ -28,7 +29,9 @@ var (
 type Build struct {
 	// Libraries names the instrumented modules with their versions.
 	Libraries []string
-	// Notices says what is recorded only in part.
+	// Packages lists the import paths of the packages that have hooks.
+	Packages []string
+	// Notices says what is untested, or recorded only in part.
 	Notices []string
 
 	goCommand string
@@ -36,7 +39,10 @@ type Build struct {
 	args      arguments
 	env       struct{ GOMOD, GOWORK, GOMODCACHE, GOFLAGS string }
 	overlay   *overlay
-	flag      string // -overlay=file
+	flag      string    // -overlay=file
+	replaces  []string  // flags of go mod edit
+	untested  []*module // newer versions and forks
+	layout    instrument.Layout
 }
 
 // module is a module as go list describes it.
@@ -53,14 +59,15 @@ func (m *module) String() string {
 	return name
 }
 
-// isFork reports whether another published module replaces m.
-func (m *module) isFork() bool {
-	return m.Replace != nil && m.Replace.Version != "" && m.Replace.Path != m.Path
-}
+// isFork reports whether a directory or another published module replaces m.
+func (m *module) isFork() bool { return m.Replace != nil && m.Replace.Path != m.Path }
 
 // compare returns -1 if the module is older than the supported versions and +1 if it is newer.
-// It returns 0 for a directory or an untagged commit, where only the hook points can tell.
+// It returns 0 for a fork or an untagged commit, where only the hook points can tell.
 func (m *module) compare(l *instrument.Library) int {
+	if m.isFork() {
+		return 0
+	}
 	version := m.Version
 	if m.Replace != nil {
 		version = m.Replace.Version
@@ -80,7 +87,7 @@ func (m *module) compare(l *instrument.Library) int {
 // Prepare instruments the libraries that goCommand would use with the given arguments and
 // environment. Args may be empty.
 func Prepare(ctx context.Context, goCommand string, args, environ []string) (*Build, error) {
-	b := &Build{goCommand: goCommand, environ: environ, args: parseArguments(args)}
+	b := &Build{goCommand: goCommand, environ: environ, args: parseArguments(args), layout: instrument.Merged}
 	if err := b.query(ctx, &b.env, "env", "-json", "GOMOD", "GOWORK", "GOMODCACHE", "GOFLAGS"); err != nil {
 		return nil, err
 	}
@@ -94,51 +101,39 @@ func Prepare(ctx context.Context, goCommand string, args, environ []string) (*Bu
 	if b.overlay, err = newOverlay(cmp.Or(b.args.overlay, b.option("overlay")), b.absolute); err != nil {
 		return nil, err
 	}
-	var replaces []string
-	layout := instrument.Merged
-	for _, l := range []*instrument.Library{instrument.ClientGo, instrument.ControllerRuntime} {
-		m, err := b.locate(ctx, l)
-		switch {
-		case err != nil:
-			return nil, err
-		case m == nil && l == instrument.ClientGo:
-			return nil, ErrNoClientGo
-		case m == nil:
-			continue
-		case m.isFork():
-			return nil, fmt.Errorf("%s is a fork, which is not supported; to try it anyway, clone it and point the replace directive at that directory", m)
-		case m.compare(l) < 0 && l == instrument.ControllerRuntime:
-			b.Notices = append(b.Notices, fmt.Sprintf("%s is older than v0.%d, so only client-go is instrumented: predicates, reconcileID and Result are not recorded", m, l.Oldest))
-			continue
-		case m.compare(l) != 0:
-			return nil, fmt.Errorf("%s is not supported; informerscope records v0.%d to v0.%d", m, l.Oldest, l.Newest)
-		}
-		// The go command refuses an overlay inside the module cache, so such a module is copied.
-		copied := within(b.env.GOMODCACHE, m.Dir)
-		if copied {
-			if m.Dir, err = b.overlay.copyModule(b.env.GOMODCACHE, m.Dir); err != nil {
-				return nil, err
-			}
-			replaces = append(replaces, fmt.Sprintf("-replace=%s@%s=%s", m.Path, m.Version, m.Dir))
-			if l == instrument.ClientGo {
-				layout = instrument.Separate
-			}
-		}
-		files, err := l.Instrument(overlaidDir{b.overlay, m.Dir}, layout)
-		if err != nil {
-			return nil, fmt.Errorf("cannot instrument %s, which is a fork or an unsupported version (v0.%d to v0.%d are supported): %w", m, l.Oldest, l.Newest, err)
-		}
-		if err := b.overlay.addAll(m.Dir, files); err != nil {
-			return nil, err
-		}
-		b.Libraries = append(b.Libraries, m.String())
+	if b.option("mod") == "mod" && len(args) > 0 {
+		b.updateModule(ctx)
 	}
-	if err := b.replace(ctx, replaces); err != nil {
+	for _, l := range []*instrument.Library{instrument.ClientGo, instrument.ControllerRuntime} {
+		if err := b.addLibrary(ctx, l); err != nil {
+			return nil, err
+		}
+	}
+	if err := b.checkCoverage(); err != nil {
+		return nil, err
+	}
+	if err := b.replace(ctx); err != nil {
 		return nil, err
 	}
 	file, err := b.overlay.save()
 	b.flag = "-overlay=" + file
 	return b, err
+}
+
+// updateModule lets the go command make the changes to go.mod and go.sum that -mod=mod allows. It
+// cannot make them later, because the overlay hides both files.
+func (b *Build) updateModule(ctx context.Context) {
+	list := slices.Concat([]string{"list", "-e", "-deps", "-test=" + strconv.FormatBool(b.IsTest())}, b.userFlags(), b.args.packages)
+	_, _ = b.output(ctx, list...) // the real command reports the same errors
+}
+
+// userFlags returns the user's flags that decide which files are built.
+func (b *Build) userFlags() []string {
+	flags := slices.Clone(b.args.compile)
+	if b.args.overlay != "" {
+		flags = append(flags, "-overlay="+b.args.overlay)
+	}
+	return flags
 }
 
 // Args returns the arguments for the go command, with the overlay.
@@ -153,6 +148,12 @@ func (b *Build) Args() []string {
 // IsTest reports whether the command is go test.
 func (b *Build) IsTest() bool { return b.args.verb == "test" }
 
+// Vets reports whether the command also runs go vet.
+func (b *Build) Vets() bool { return b.IsTest() && b.option("vet") != "off" }
+
+// IsDryRun reports whether the command only prints what it would do.
+func (b *Build) IsDryRun() bool { return b.option("n") == "true" }
+
 // GOFLAGS returns the user's GOFLAGS, and the words to append to them to instrument a build.
 func (b *Build) GOFLAGS() (own, added string) {
 	if b.option("count") == "" {
@@ -163,7 +164,7 @@ func (b *Build) GOFLAGS() (own, added string) {
 
 // option returns the value of a flag from the command line or GOFLAGS.
 func (b *Build) option(name string) string {
-	return flagValue(append(splitFlags(b.env.GOFLAGS), b.args.compile...), name)
+	return flagValue(append(splitFlags(b.env.GOFLAGS), b.args.flags...), name)
 }
 
 // absolute resolves a path as the go command does, which no longer trusts $PWD after -C.
@@ -185,12 +186,9 @@ func within(dir, name string) bool {
 
 // locate returns the module that provides the library, or nil if the build does not have it.
 func (b *Build) locate(ctx context.Context, l *instrument.Library) (*module, error) {
-	flags := slices.Clone(b.args.compile)
+	flags := b.userFlags()
 	if b.option("mod") == "mod" {
 		flags = append(flags, "-mod=readonly") // or the query would add the module to go.mod
-	}
-	if b.args.overlay != "" {
-		flags = append(flags, "-overlay="+b.args.overlay)
 	}
 	var p struct {
 		Dir    string
@@ -216,8 +214,8 @@ func (b *Build) locate(ctx context.Context, l *instrument.Library) (*module, err
 }
 
 // replace overlays go.work or go.mod with a version that has the replace directives.
-func (b *Build) replace(ctx context.Context, replaces []string) error {
-	if len(replaces) == 0 {
+func (b *Build) replace(ctx context.Context) error {
+	if len(b.replaces) == 0 {
 		return nil
 	}
 	name, err := b.absolute(cmp.Or(b.env.GOWORK, b.option("modfile"), b.env.GOMOD))
@@ -232,7 +230,7 @@ func (b *Build) replace(ctx context.Context, replaces []string) error {
 			return err
 		}
 	}
-	text, err := b.output(ctx, slices.Concat([]string{verb, "edit", "-print"}, replaces, []string{b.overlay.actual(name)})...)
+	text, err := b.output(ctx, slices.Concat([]string{verb, "edit", "-print"}, b.replaces, []string{b.overlay.actual(name)})...)
 	if err != nil {
 		return err
 	}

@@ -43,8 +43,9 @@ func TestSupportedVersions(t *testing.T) {
 	}{
 		{"v0.26.15", nil, -1},
 		{"v0.27.0", nil, 0},
-		{"v0.37.9", nil, 0},
-		{"v0.38.0-alpha.1", nil, 1},
+		{"v0.38.9", nil, 0},
+		{"v0.39.0-alpha.1", nil, 1},
+		{"v0.31.1", &module{Path: "example.com/fork", Version: "v1.31.1-fork1"}, 0},
 		{"v12.0.0+incompatible", nil, -1},
 		{"v12.0.0+incompatible", &module{Path: path, Version: "v0.31.1"}, 0},
 		{"v0.31.1", &module{Path: path, Version: "v0.20.0"}, -1},
