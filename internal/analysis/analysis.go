@@ -46,6 +46,9 @@ type Analysis struct {
 	listenerOf  []*listener // by part
 	objects     []object
 	objectOf    map[string]objectID // by UID
+
+	writeWaits   map[ReconcileID]writeWait
+	inconsistent int
 }
 
 const rowPage = 1 << 10
@@ -170,6 +173,8 @@ func (a *Analysis) apply(e *trace.Event) {
 			a.Notices = append(a.Notices, e.Val)
 		} else if text := a.Rec.Text(e.Val); text == "APIReader.Get" || text == "APIReader.List" {
 			a.liveRead(e, text == "APIReader.List")
+		} else {
+			a.annotateQueue(e)
 		}
 	default:
 		a.applySupplement(e)
@@ -195,6 +200,8 @@ func (a *Analysis) restate(e *trace.Event) {
 		}
 	case trace.StorePut:
 		a.store(e)
+	case trace.Annotation:
+		a.annotateQueue(e)
 	}
 }
 

@@ -192,6 +192,9 @@ func (a *Analysis) push(e *trace.Event) {
 	}
 	id := a.changeOf(e, e.A, e.Before == trace.NoteDelete)
 	a.setRow(uint32(id))
+	if id == 0 && e.Before != trace.NoteDelete && e.A != 0 {
+		a.contradiction()
+	}
 	if c := &a.Changes[id]; c.Type == Deleted && c.RV == 0 {
 		if c.Relist = e.After&trace.NoteUnknown != 0; !c.Relist && c.OldRV != 0 && e.A > c.OldRV {
 			a.setVersion(id, e.A)

@@ -8,6 +8,8 @@ import (
 
 type controllerState struct {
 	running  int
+	awaiting int // running reconciles that wait for their own write
+	paused   bool
 	busy     int64 // the total time with a running reconcile, up to since
 	since    int64
 	shut     Seq
@@ -16,9 +18,9 @@ type controllerState struct {
 	children map[uint64]uint32 // see childSlot
 }
 
-// busyAt returns the total time up to now in which some reconcile was running.
+// busyAt returns the total time up to now in which some reconcile was working and the queue was not paused.
 func (c *controllerState) busyAt(now int64) int64 {
-	if c.running > 0 {
+	if c.running > c.awaiting && !c.paused {
 		return c.busy + now - c.since
 	}
 	return c.busy
@@ -214,6 +216,9 @@ func (a *Analysis) get(e *trace.Event) {
 	k := a.key(e)
 	key := &a.Keys[k]
 	if key.dirty == 0 {
+		if e.Before&trace.Queued == 0 {
+			a.contradiction()
+		}
 		a.markDirty(a.newCause(Cause{Key: k}), e.At)
 	}
 	c, id := &a.Controllers[key.Controller], ReconcileID(len(a.Reconciles))
@@ -261,6 +266,9 @@ func (a *Analysis) done(e *trace.Event) {
 		r.Outcome = RequeueAfter
 	default:
 		r.Outcome = Succeeded
+	}
+	if w := a.writeWaits[id]; w.reads > 0 { // the read is on another goroutine
+		a.awaitWrite(id, -w.reads, e.At)
 	}
 	r.End = a.seq
 	key := &a.Keys[r.Key]

@@ -36,6 +36,8 @@ type (
 		Truncated bool           `json:"truncated"`
 		Links     map[string]int `json:"links"`
 		Notices   []string       `json:"notices,omitempty"`
+
+		Inconsistent int `json:"inconsistent,omitempty"`
 	}
 	jsonController struct {
 		Name       string        `json:"name"`
@@ -156,7 +158,7 @@ func escapeInvisible(data []byte) []byte {
 func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
 func (p *Process) describe() jsonProcess {
-	out := jsonProcess{Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Links: map[string]int{},
+	out := jsonProcess{Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Inconsistent: p.Inconsistent(), Links: map[string]int{},
 		jsonCounts: jsonCounts{len(p.Reconciles) - 1, p.Unexplained(), p.Rec.Len(), p.Dropped, p.Outages()}}
 	var links [analysis.Exact + 1]int
 	for id := range p.Causes {

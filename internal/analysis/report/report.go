@@ -130,6 +130,9 @@ func (p *printer) header() {
 	if p.Truncated {
 		p.line(1, p.say("report.truncated"))
 	}
+	if n := p.Inconsistent(); n > 0 {
+		p.line(1, p.say("report.inconsistent", "n", explain.Count(n)))
+	}
 	for _, notice := range p.Notices {
 		p.line(1, explain.Safe(p.Rec.Text(notice)))
 	}

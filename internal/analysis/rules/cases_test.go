@@ -16,7 +16,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-
 const web = "shop/web"
 
 type (

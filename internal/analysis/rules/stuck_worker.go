@@ -29,7 +29,7 @@ func findStuckWorkers(p *Pass) {
 	var suspects []analysis.ReconcileID
 	for id := analysis.ReconcileID(1); int(id) < len(p.Reconciles); id++ {
 		r := &p.Reconciles[id]
-		t, took := &tallies[p.Keys[r.Key].Controller], p.Until(r.End)-p.At(r.Start)
+		t, took := &tallies[p.Keys[r.Key].Controller], p.WorkTime(id)
 		if took > p.StuckAfter || r.End == 0 {
 			suspects = append(suspects, id)
 		}
@@ -45,7 +45,7 @@ func findStuckWorkers(p *Pass) {
 		r := &p.Reconciles[id]
 		t := tallies[p.Keys[r.Key].Controller]
 		n := analysis.Finding{Variant: "slow", Severity: analysis.Warning, Count: 1, Reconcile: id,
-			Duration: p.Until(r.End) - p.At(r.Start), Stack: r.Stack, Site: r.Stack}
+			Duration: p.WorkTime(id), Stack: r.Stack, Site: r.Stack}
 		usual := t.slow >= minUsual && t.slow*2 > t.finished && n.Duration < 3*t.slowTime/int64(t.slow)
 		doneIsLate := r.Returned != 0 && p.Until(r.End)-p.At(r.Returned) > doneGrace
 		switch {
