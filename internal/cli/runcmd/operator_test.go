@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 
@@ -73,5 +74,28 @@ func TestOperatorOnRealAPIServer(t *testing.T) {
 	}
 	if t.Failed() {
 		t.Log(strings.Join(slices.Compact(slices.Sorted(slices.Values(facts))), "\n"))
+	}
+}
+
+// From v0.38, client-go stores only the last of several versions in a batch.
+func TestBurstOnRealAPIServer(t *testing.T) {
+	p := supported[len(supported)-1].project(t).with("burst")
+	p.do("informerscope", "build", "--", "-mod=mod", "-o", "manager", "./burst")
+	cluster, err := testcluster.Start(t.Context(), testcluster.Options{})
+	p.must(err)
+	defer cluster.Stop()
+	_, names := p.record("./manager", cluster.AdminKubeconfig)
+	a := analysis.Of(p.load(names...))
+	writers := map[analysis.WriteID]bool{}
+	for _, cause := range a.CausesOf(2) {
+		link := a.Link(cause)
+		if link.From == 1 && link.Confidence == analysis.Exact && slices.Equal(a.Paths(link.Change), []string{"metadata.labels.count"}) {
+			writers[link.Write] = true
+		}
+	}
+	batched := slices.ContainsFunc(events(a.Rec, trace.FIFOBegin), func(e trace.Event) bool { return e.A > 1 })
+	paused := slices.ContainsFunc(events(a.Rec, trace.Annotation), func(e trace.Event) bool { return a.Rec.Text(e.Val) == "Pause" })
+	if len(writers) != 10 || a.Inconsistent() != 0 || !batched || !paused {
+		t.Errorf("%d writers, %d inconsistent events, batched=%t, paused=%t", len(writers), a.Inconsistent(), batched, paused)
 	}
 }

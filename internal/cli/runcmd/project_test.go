@@ -18,6 +18,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -245,6 +246,12 @@ func (p project) checkInformerReplay(mode, fifo string, flags ...string) {
 		got.Calls = append(got.Calls, call)
 	}
 	p.compare("handler calls", got.Calls, want.Calls, false)
+	a := analysis.Of(rec)
+	for _, call := range a.Calls[1:] {
+		if _, compared := a.Diff(call.Change); call.Kind == analysis.ByEvent && (call.Change == 0 || call.Type == analysis.Updated && !compared) {
+			p.Fatalf("%s has no change or no changed fields", rec.Line(rec.Event(uint64(call.Start))))
+		}
+	}
 	if len(events(rec, trace.ReflError)) == 0 || len(events(rec, trace.FIFOSynced)) != 1 || !rec.HasPart("fifo "+fifo) {
 		p.Errorf("want a reflector error, one sync and a %s FIFO in %v", fifo, rec.Parts())
 	}

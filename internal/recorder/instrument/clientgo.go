@@ -15,10 +15,12 @@ func onIndex(added string) string { return on("i.hooks", "Index(name, value, key
 const (
 	watchCall  = "r.listerWatcher.Watch()|r.listerWatcher.WatchWithContext()"
 	updateKeys = "storeIndex.updateIndices|storeIndex.updateSingleIndex"
+
+	onSkippedWrite = "if h := c.hooks; h != nil { if txn.Type == TransactionTypeDelete { h.Delete(txn.Key) } else { h.Put(txn.Key, txn.Object) } }"
 )
 
 // ClientGo describes the hooks in k8s.io/client-go.
-var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 27, Newest: 37, files: []file{
+var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 27, Newest: 38, files: []file{
 	{path: "util/workqueue/queue.go", glue: "workqueue", rules: []rule{
 		{in: "Type|Typed", before: "hookedQueue"},
 		{in: "newQueueWithConfig", at: "newQueue()", wrap: "hookQueue(config.Name, nil, $0)"},
@@ -27,6 +29,7 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "Type.Get|Typed.Get", at: "q.metrics.get(item)", after: onQueue("Get(item); h.Begin(item)")},
 		{in: "Type.Done|Typed.Done", at: "q.metrics.done(item)", after: "if q.hooks != nil { _, d := q.dirty[item]; q.hooks.Done(item, d) }"},
 		{in: "Type.*|Typed.*", at: "q.shuttingDown =", after: onQueue("ShutDown(q.drain)")},
+		{in: "Typed.*", at: "q.paused =", only: "Pausable", after: onQueue("Pause(q.paused)")},
 		{in: "Type.ShuttingDown|Typed.ShuttingDown", before: onQueue("Identify()")},
 	}},
 	{path: "util/workqueue/delaying_queue.go", rules: []rule{
@@ -90,6 +93,7 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 	}},
 	{path: "tools/cache/the_real_fifo.go", optional: true, rules: []rule{
 		{in: "RealFIFO", before: "hookedFIFO"},
+		{in: "RealFIFO", only: "PopBatch", unless: "unique", before: "hookRepeatsKeys struct{}"},
 		{in: "RealFIFO.*", at: "append(f.items)", after: "if f.hooks != nil { d := f.items[len(f.items)-1]; f.hooks.Push(string(d.Type), d.Object, false) }"},
 		{in: "RealFIFO.Replace", at: "f.initialPopulationCount =", after: on("f.hooks", "Populated(f.initialPopulationCount)")},
 		{in: "RealFIFO.Pop", at: "f.items =", after: onPop("1")},
@@ -100,6 +104,10 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "storeIndex", before: "hooks hook.InformerHooks"},
 		{in: "threadSafeMap.*", at: "c.items[key] =", before: on("c.hooks", "Put(key, obj)")},
 		{in: "threadSafeMap.*", at: "delete(c.items)", before: on("c.hooks", "Delete(key)")},
+		// A transaction applies only the last write of a key, but handlers receive every version. If
+		// the last write deletes an object that the transaction added, the store has nothing to delete.
+		{in: "threadSafeMap.Transaction", at: "continue", only: "lastWrite", before: onSkippedWrite},
+		{in: "threadSafeMap.Transaction", at: "c.deleteLocked()", only: "lastWrite", after: on("c.hooks", "Delete(txn.Key)")},
 		{in: "threadSafeMap.Replace", at: "c.items =", before: on("c.hooks", "Replace(items, resourceVersion)")},
 		{in: updateKeys, at: "i.addKeyToIndex(key)", after: onIndex("true")},
 		{in: updateKeys, at: "i.deleteKeyFromIndex(key)", after: onIndex("false")},

@@ -45,6 +45,10 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		{in: "CacheReader.Get", before: adoptContext},
 		{in: "CacheReader.List", before: adoptContext},
 	}},
+	{path: "pkg/client/consistency.go", optional: true, rules: []rule{
+		{in: "consistentClient.Get|consistentClient.List", at: "h.WaitForGet()|h.WaitForList()",
+			wrap: "func() error { if hook.Active != nil { defer hook.Active.AwaitWrite(ctx)() }; return $0 }()"},
+	}},
 	{path: "pkg/controller/priorityqueue/priorityqueue.go", rules: []rule{
 		{in: "priorityqueue", before: "hooks hook.QueueHooks; hookCall any"},
 		{in: "New", at: "pq =", after: "if hook.Active != nil { pq.hooks = hook.Active.NewQueue(name, true) }"},

@@ -83,7 +83,7 @@ func (s *source) typeName(e ast.Expr) string {
 }
 
 // names returns the patterns that select n: "f()" and "f(firstArgument)" for a call, "x =" for
-// an assignment, "ch <-", "return firstResult", "Type{}" and "&Type{}".
+// an assignment, "ch <-", "return firstResult", "continue", "Type{}" and "&Type{}".
 func (s *source) names(n ast.Node) []string {
 	switch n := n.(type) {
 	case *ast.CallExpr:
@@ -96,6 +96,8 @@ func (s *source) names(n ast.Node) []string {
 		return []string{s.code(n.Lhs[0]) + " ="}
 	case *ast.SendStmt:
 		return []string{s.code(n.Chan) + " <-"}
+	case *ast.BranchStmt:
+		return []string{n.Tok.String()}
 	case *ast.ReturnStmt:
 		if len(n.Results) > 0 {
 			return []string{"return " + s.code(n.Results[0])}

@@ -36,6 +36,8 @@ type ProcessHooks interface {
 	Reconcile(ctx context.Context, id string, workers int) (context.Context, func(ReconcileResult))
 	// Adopt attributes the goroutine's calls to the reconcile in ctx until it calls end.
 	Adopt(ctx context.Context) (end func())
+	// AwaitWrite reports that a read waits for the cache to receive the controller's own writes.
+	AwaitWrite(ctx context.Context) (end func())
 }
 
 // QueueHooks receives the calls of one workqueue. Changes are reported under the queue's lock.
@@ -50,6 +52,8 @@ type QueueHooks interface {
 	Begin(item any)
 	Done(item any, requeued bool)
 	ShutDown(drain bool)
+	// Pause reports a call of Pause or, if paused is false, of Resume.
+	Pause(paused bool)
 
 	AddAfter(item any, delay time.Duration) (call any)
 	// Delay reports that the item is offered to the delay heap.

@@ -3,7 +3,9 @@ package hookruntime
 import "reflect"
 
 const (
-	classicFIFO = "fifo classic"
+	classicFIFO   = "fifo classic"
+	atomicFIFO    = "fifo atomic"
+	coalescedFIFO = "fifo coalesced"
 	// maxListRefs keeps the line of a ReplacedAll delta within the format's limit.
 	maxListRefs = 100_000
 )
@@ -24,6 +26,7 @@ type fifoDelta struct {
 	versions  []*objectVersion // one, except for ReplacedAll, SyncAll and Bookmark
 	rv        string
 	tombstone bool
+	applied   bool // to the store; set only for a Deleted delta
 }
 
 func fifoKind(fifo any) string {
@@ -32,7 +35,10 @@ func fifoKind(fifo any) string {
 	case fieldOf(v, "queue").IsValid():
 		return classicFIFO
 	case atomicEvents.IsValid() && atomicEvents.Bool():
-		return "fifo atomic"
+		if fieldOf(v, "hookRepeatsKeys").IsValid() {
+			return coalescedFIFO
+		}
+		return atomicFIFO
 	case fieldOf(v, "batchSize").IsValid():
 		return "fifo batched"
 	}
@@ -146,7 +152,7 @@ func (i *informerMirror) Pop(deltas int) {
 }
 
 func (i *informerMirror) emitPop() {
-	i.r.emit(traceEvent{op: opFIFOBegin, part: &i.fifo, a: int64(len(i.popped)), after: bitIf(i.fifo.kind != "fifo atomic", 1)})
+	i.r.emit(traceEvent{op: opFIFOBegin, part: &i.fifo, a: int64(len(i.popped)), after: bitIf(i.fifo.kind != atomicFIFO && i.fifo.kind != coalescedFIFO, 1)})
 }
 
 func (i *informerMirror) Processed(initialCount int) {

@@ -44,7 +44,11 @@ func (f *segmentFile) unmap() {
 	}
 }
 
-// tryLock returns false if another open file holds the lock. Closing the file releases it.
-func (f *segmentFile) tryLock() bool {
-	return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) != syscall.EWOULDBLOCK
+// lock returns ErrSegmentInUse if another open file holds the lock. Closing the file releases it.
+func (f *segmentFile) lock() error {
+	err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
+	if err == syscall.EWOULDBLOCK {
+		return ErrSegmentInUse
+	}
+	return err
 }

@@ -2,7 +2,10 @@
 
 package hookruntime
 
-import "os"
+import (
+	"errors"
+	"os"
+)
 
 // segmentFile makes one system call per write.
 type segmentFile struct{ *os.File }
@@ -14,4 +17,4 @@ func (f *segmentFile) put(lines []byte, offset, _ int64) error {
 
 func (f *segmentFile) unmap() {}
 
-func (f *segmentFile) tryLock() bool { return true }
+func (f *segmentFile) lock() error { return errors.New("this system has no file locks") }

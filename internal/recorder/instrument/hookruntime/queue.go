@@ -28,6 +28,7 @@ type queueMirror struct {
 	entries     map[any]*queueEntry
 	busy        []bool // by worker
 	shut, drain bool
+	paused      bool
 }
 
 // queueEntry is the state of one key. A key without state has no entry.
@@ -300,6 +301,9 @@ func (q *queueMirror) restate() {
 	restate(places)
 	if q.shut {
 		r.emit(traceEvent{op: opQueueShut, part: &q.part, a: bitIf(q.drain, 1)})
+	}
+	if q.paused {
+		q.emitPause()
 	}
 	if q.heap != &q.part && q.heap.id != 0 && r.snapshot(q.heap, 0) {
 		restate(delays)

@@ -83,7 +83,11 @@ func StartRecording() hook.ProcessHooks {
 		megabytes = DefaultMaxMB
 	}
 	r := newRecorder(dir, megabytes<<20, os.Stderr)
-	r.process.Values, _ = strconv.ParseBool(os.Getenv(EnvValues))
+	if text := os.Getenv(EnvValues); text != "" {
+		if r.process.Values, err = strconv.ParseBool(text); err != nil {
+			fmt.Fprintf(os.Stderr, "informerscope: %s=%q is neither true nor false; field values are not recorded\n", EnvValues, text)
+		}
+	}
 	go r.watchdog()
 	return r
 }
@@ -122,7 +126,7 @@ func describeProcess() processHeader {
 	for _, m := range info.Deps {
 		version := m.Version
 		if m.Replace != nil { // by the instrumented copy, whose name has the version that is really used
-			if _, v, ok := strings.Cut(filepath.Base(m.Replace.Path), "-v0."); ok {
+			if _, v, ok := strings.Cut(filepath.Base(m.Replace.Path), "-v0."); ok && !strings.HasPrefix(v, "0.") {
 				version = "v0." + v
 			}
 		}

@@ -52,7 +52,11 @@ func (l *segmentLog) segmentBytes() int64 {
 func (l *segmentLog) full() bool { return l.size-l.snapshotBytes >= l.segmentBytes() }
 
 func (l *segmentLog) open() error {
-	if err := os.MkdirAll(filepath.Dir(l.dir), 0o700); err != nil {
+	needed := filepath.Dir(l.dir)
+	if l.created {
+		needed = l.dir // it may have been deleted
+	}
+	if err := os.MkdirAll(needed, 0o700); err != nil {
 		return err
 	}
 	// A restarted container has the same program name and pid.
@@ -71,7 +75,7 @@ func (l *segmentLog) open() error {
 		return err
 	}
 	l.file = &segmentFile{File: f}
-	l.file.tryLock()
+	_ = l.file.lock() // if locks do not work here, TrimSegment leaves the file alone
 	return nil
 }
 
@@ -150,15 +154,18 @@ func (l *segmentLog) next() {
 // ErrSegmentInUse means that a process is still recording to the segment.
 var ErrSegmentInUse = errors.New("the segment is still being written")
 
-// TrimSegment removes the preallocated space from a segment whose process has exited.
-func TrimSegment(name string) error {
+// TrimSegment removes the preallocated space from a segment whose process has exited. Without
+// file locks it cannot tell whether the process has, so it changes nothing and returns an error.
+func TrimSegment(name string) error { return trimSegment(name, (*segmentFile).lock) }
+
+func trimSegment(name string, lock func(*segmentFile) error) error {
 	f, err := os.OpenFile(name, os.O_RDWR, 0)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	if !(&segmentFile{File: f}).tryLock() {
-		return ErrSegmentInUse
+	if err := lock(&segmentFile{File: f}); err != nil {
+		return err
 	}
 	info, err := f.Stat()
 	if err != nil {

@@ -1,9 +1,10 @@
-//go:build amd64 || arm64
+//go:build linux && amd64
 
 package hookruntime
 
 // returnAddresses fills a zero callStack by following the frame pointers within the goroutine's
-// stack. Unlike runtime.Callers it reads no tables, which makes it many times faster.
+// stack. Unlike runtime.Callers it reads no tables, which makes it many times faster. The assembly is
+// used only on the system where the tests run it.
 //
 //go:noescape
 func returnAddresses(stack *callStack)

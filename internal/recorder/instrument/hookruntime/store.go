@@ -92,9 +92,10 @@ func (i *informerMirror) remove(key string) {
 		return
 	}
 	final, cause := old, int64(0)
-	for _, d := range i.popped { // the DELETED event has a newer resourceVersion
-		if d.kind == deltaDeleted && d.versions[0].key == key && d.versions[0].uid == old.uid {
-			final, cause = d.versions[0], d.versions[0].pushed
+	for n := range i.popped { // the DELETED event has a newer resourceVersion
+		d := &i.popped[n]
+		if d.kind == deltaDeleted && !d.applied && d.versions[0].key == key && d.versions[0].uid == old.uid {
+			final, cause, d.applied = d.versions[0], d.versions[0].pushed, true
 			break
 		}
 	}
