@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log"
-	"os"
-	"path/filepath"
 
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -38,15 +36,4 @@ func connect(ctx context.Context, kubeContext string) (config *rest.Config, stop
 	}
 	log.Printf("to use kubectl: export KUBECONFIG=%s", cluster.AdminKubeconfig)
 	return cluster.AdminConfig(), cluster.Stop, nil
-}
-
-// Binaries returns envtest's etcd and kube-apiserver if KUBEBUILDER_ASSETS is set. Otherwise it
-// builds them, once.
-func Binaries(ctx context.Context) (testcluster.Binaries, error) {
-	dir := os.Getenv("KUBEBUILDER_ASSETS")
-	if dir == "" {
-		return testcluster.Build(ctx, os.Stderr)
-	}
-	dir, err := filepath.Abs(dir)
-	return testcluster.Binaries{Etcd: filepath.Join(dir, "etcd"), APIServer: filepath.Join(dir, "kube-apiserver")}, err
 }
