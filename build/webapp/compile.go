@@ -15,22 +15,23 @@ import (
 
 const module = "github.com/informerscope/informerscope"
 
-// testedGo lists the Go versions on which the browser tests pass with the patches.
-var testedGo = []string{"go1.26"}
+// testedGo lists the Go versions on which the browser tests pass with the stubs of the standard library.
+var testedGo = []string{"go1.26", "go1.27"}
 
 // toolchain is the output of "go env -json".
 type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
 
-// patches returns which patches are safe with t, and a notice for the user unless all are.
-func (t toolchain) patches() (ebitengine, stdlib bool, notice string) {
+// whyNoStubs returns why the standard library cannot be stubbed with t, or "" if it can. The
+// Ebitengine patches, which include the idle patch, do not depend on the Go version.
+func (t toolchain) whyNoStubs() string {
 	release, _, _ := strings.Cut(t.GOVERSION, " ")
 	if !slices.Contains(testedGo, version.Lang(release)) {
-		return false, false, fmt.Sprintf("the size and idle patches are tested with %s, not %s. Building without them: the web app is larger and uses some CPU while idle.", strings.Join(testedGo, ", "), t.GOVERSION)
+		return fmt.Sprintf("the standard library patches are tested with %s, not %s", strings.Join(testedGo, " and "), t.GOVERSION)
 	}
 	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
-		return true, false, "Go does not allow patches to a toolchain in the module cache. Building with the stock standard library: the web app is larger."
+		return "Go does not allow patches to a toolchain in the module cache"
 	}
-	return true, true, ""
+	return ""
 }
 
 // inlining returns flags that turn inlining off except in the code that determines the frame rate
@@ -54,18 +55,16 @@ func compile(ctx context.Context, unpatched bool) error {
 	}
 	built := filepath.Join(work, "app.wasm")
 	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built}, inlining()...)
-	ebitengine, stdlib, notice := t.patches()
-	if notice != "" {
-		fmt.Println("  note:", notice)
-	}
-	if ebitengine && !unpatched {
+	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {
 			return err
 		}
 		args = append(args, "-modfile", modfile)
 	}
-	if stdlib && !unpatched {
+	if reason := t.whyNoStubs(); reason != "" {
+		fmt.Printf("  note: %s. Building with the stock standard library: the web app is larger.\n", reason)
+	} else if !unpatched {
 		overlay, err := stubStdlib(t.GOROOT)
 		if err != nil {
 			return err

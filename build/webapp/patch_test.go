@@ -41,20 +41,20 @@ func TestPatchFailsIfEbitengineChanges(t *testing.T) {
 	}
 }
 
-func TestUntestedToolchainsFallBackWithANotice(t *testing.T) {
+func TestUntestedToolchainsKeepTheirStandardLibrary(t *testing.T) {
 	for _, c := range []struct {
-		version, root      string
-		ebitengine, stdlib bool
+		version, root string
+		stubbed       bool
 	}{
-		{"go1.26.8", "/usr/go", true, true},
-		{"go1.26.1 X:nodwarf5", "/usr/go", true, true},
-		{"go1.26.0", filepath.Join("mod", "toolchain"), true, false},
-		{"go1.99.0", "/usr/go", false, false},
-		{"devel go1.99-abcdef", "/usr/go", false, false},
+		{"go1.26.8", "/usr/go", true},
+		{"go1.26.1 X:nodwarf5", "/usr/go", true},
+		{"go1.27.3", "/usr/go", true},
+		{"go1.26.0", filepath.Join("mod", "toolchain"), false},
+		{"go1.99.0", "/usr/go", false},
+		{"devel go1.99-abcdef", "/usr/go", false},
 	} {
-		e, s, notice := toolchain{c.version, c.root, "mod"}.patches()
-		if e != c.ebitengine || s != c.stdlib || (notice == "") != (e && s) {
-			t.Errorf("%+v: got %t, %t, %q", c, e, s, notice)
+		if reason := (toolchain{c.version, c.root, "mod"}).whyNoStubs(); (reason == "") != c.stubbed {
+			t.Errorf("%+v: got %q", c, reason)
 		}
 	}
 }
