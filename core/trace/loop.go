@@ -146,6 +146,8 @@ func (op Op) info() *Info {
 		return &opInfos[op]
 	case op >= Gap && op < loopOpsEnd:
 		return &loopInfos[op-Gap]
+	case op >= ReadSend && op < supplementOpsEnd:
+		return &supplementInfos[op-ReadSend]
 	}
 	return &unknownInfo
 }

@@ -13,6 +13,9 @@ import (
 	"strings"
 )
 
+// private is the mode of a trace file, which can hold the environment values of Pods.
+const private = 0o600
+
 // output is one trace file, a pipe or standard output. It leaves an existing file unchanged until the
 // first write, so a recording that cannot start destroys nothing.
 type output struct {
@@ -39,7 +42,7 @@ func openOutput(name string, stdout io.Writer) (*output, error) {
 }
 
 func openFile(name string, flag int) (*output, error) {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|flag, 0o644)
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|flag, private)
 	if err != nil {
 		return nil, err
 	}
@@ -71,6 +74,7 @@ func (o *output) write(lines []byte) (err error) {
 		if err := o.file.Truncate(0); err != nil {
 			return err
 		}
+		_ = o.file.Chmod(private) // for a file that existed; some file systems have no modes
 	}
 	o.size += len(lines)
 	if o.zip != nil {

@@ -39,13 +39,15 @@ func TestHangupEndsTheRecordingCleanly(t *testing.T) {
 	}
 }
 
-func TestOutputHeedsTheUmaskAndKeepsANamedPipe(t *testing.T) {
-	defer syscall.Umask(syscall.Umask(0o077))
+func TestOutputIsPrivateAndKeepsANamedPipe(t *testing.T) {
+	defer syscall.Umask(syscall.Umask(0))
+	existing := filepath.Join(t.TempDir(), "existing")
+	must(0, os.WriteFile(existing, nil, 0o644))
 	file, pipe := filepath.Join(t.TempDir(), "file"), filepath.Join(t.TempDir(), "pipe")
 	must(0, syscall.Mkfifo(pipe, 0o600))
 	piped := make(chan []byte)
 	go func() { piped <- must(os.ReadFile(pipe)) }()
-	for path, want := range map[string]os.FileMode{file: 0o600, pipe: os.ModeNamedPipe | 0o600} {
+	for path, want := range map[string]os.FileMode{file: 0o600, existing: 0o600, pipe: os.ModeNamedPipe | 0o600} {
 		out := must(openOutput(path, nil))
 		must(0, out.write([]byte("line")))
 		must(0, out.close())

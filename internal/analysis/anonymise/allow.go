@@ -23,11 +23,12 @@ var allowList = map[string]string{
 	"subresource": `status scale binding eviction token finalize approval resize ephemeralcontainers`,
 	"manager": `kubelet kube-controller-manager kube-scheduler kube-apiserver kubectl kubectl-edit kubectl-patch
 		kubectl-label kubectl-annotate kubectl-client-side-apply`,
+	"finalizer": `foregroundDeletion orphan kubernetes.io/pvc-protection kubernetes.io/pv-protection batch.kubernetes.io/job-tracking`,
 	"predicate": `And Or Not Funcs GenerationChangedPredicate ResourceVersionChangedPredicate LabelChangedPredicate
 		AnnotationChangedPredicate LabelSelectorPredicate`,
 	"mapper": `EnqueueRequestForObject EnqueueRequestForOwner EnqueueRequestsFromMapFunc`,
 	"name":   `queue heap limiter fifo store reflector server world`,
-	"state":  `Idle Listing Watching WatchListing BackingOff Stopped running sleep select`,
+	"state":  `Idle Listing Watching WatchListing BackingOff Stopped running sleep select panic`,
 	"reason": `stop initial-events-end Expired Gone Forbidden`,
 	"result": `ok failed quit`,
 	"how":    `uncaught caught deferred`,
@@ -35,4 +36,30 @@ var allowList = map[string]string{
 	"link":   `up partition endless unmarked`,
 	"what":   `expect observe satisfied unsatisfied expired delete`,
 	"text":   `created pending lag paused resumed sleep loop APIReader.Get APIReader.List`,
+}
+
+// ownMessages are the reasons and notices that Informerscope writes into a trace.
+var ownMessages = []string{
+	"missing segment",
+	"buffer full",
+	"one change was too large for the disk budget",
+	"the object is too large or cannot be encoded",
+	"the previous version was not kept, to limit memory",
+	"more than 32 fields changed",
+	"[redacted]",
+	"The program created too many queues, informers and handlers. Later ones are not recorded.",
+	"A list is too long to show in the FIFO. The store has all of its objects.",
+	"A queue has a custom implementation, so its keys and reconciles are not recorded.",
+	"Some state is too large for a snapshot, so it is incomplete after a gap.",
+	"The caches are too large to compare every object. An object that changes rarely may have no changed paths.",
+	"An index is too large to record completely.",
+	"Errors and values are redacted, because the program's Secrets are too many or in a form that the recorder cannot read.",
+}
+
+// messageClasses are phrases of the operating system, Kubernetes and controller-runtime that say what
+// kind of error or warning a text is.
+var messageClasses = []string{
+	"no space left on device", "read-only file system", "permission denied", "internal error",
+	"unknown field", "leader election lost", "no matches for kind", "no kind is registered", "is forbidden",
+	"client rate limiter", "connection refused", "already exists", "not found", "the object has been modified",
 }

@@ -5,6 +5,7 @@ package anonymise
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -17,11 +18,12 @@ import (
 type Anonymiser struct {
 	pseudonyms map[string]string
 	allowed    map[string]map[string]bool
+	module     string // of the trace that is being copied
 }
 
 // New returns an Anonymiser that has no pseudonyms yet.
 func New() *Anonymiser {
-	n := &Anonymiser{map[string]string{}, map[string]map[string]bool{}}
+	n := &Anonymiser{pseudonyms: map[string]string{}, allowed: map[string]map[string]bool{}}
 	for role, words := range allowList {
 		n.allowed[role] = map[string]bool{}
 		for _, word := range strings.Fields(words) {
@@ -31,15 +33,20 @@ func New() *Anonymiser {
 	return n
 }
 
+const randomLetters = "bcdfghjklmnpqrstvwxz"
+
 var (
 	release  = regexp.MustCompile(`^v\d+\.\d+\.\d+`)
 	worker   = regexp.MustCompile(`^W\d{1,5}$`)
 	position = regexp.MustCompile(`^\[\d{1,4}\]$`)
-	namePart = regexp.MustCompile(`[^/-]+`)
+	// randomSuffix matches what the analysis takes for the output of apimachinery's rand.String.
+	randomSuffix = regexp.MustCompile(`^[` + randomLetters + `2456789]{5,7}$`)
+	namePart     = regexp.MustCompile(`[^/-]+`)
 )
 
 // Copy returns an anonymised copy of a trace.
 func (n *Anonymiser) Copy(f *trace.File) *trace.File {
+	n.module = f.Recorder.Process.Module
 	rec := f.Recorder.Rewrite(n.replace)
 	p := &rec.Process
 	p.ClientGo, p.ControllerRuntime, p.Values = release.FindString(p.ClientGo), release.FindString(p.ControllerRuntime), false
@@ -56,11 +63,50 @@ func (n *Anonymiser) Mapping() map[string]string {
 }
 
 // pseudonym has the length of a generateName suffix, which the analysis relies on to match names.
+// It looks like a random suffix only if s does.
 func (n *Anonymiser) pseudonym(s string) string {
-	if n.pseudonyms[s] == "" {
-		n.pseudonyms[s] = fmt.Sprintf("a%04s", strconv.FormatInt(int64(len(n.pseudonyms)+1), 36))
+	if known := n.pseudonyms[s]; known != "" {
+		return known
 	}
-	return n.pseudonyms[s]
+	number := len(n.pseudonyms) + 1
+	text := fmt.Sprintf("a%04s", strconv.FormatInt(int64(number), 36))
+	if randomSuffix.MatchString(s) && trace.Number(s) == 0 {
+		for text = ""; number > 0 || len(text) < len("a0001"); number /= len(randomLetters) {
+			text = string(randomLetters[number%len(randomLetters)]) + text
+		}
+	}
+	n.pseudonyms[s] = text
+	return text
+}
+
+// function keeps what tells library code, the user's module and other modules apart.
+func (n *Anonymiser) function(name string) string {
+	rest, own := strings.CutPrefix(strings.ReplaceAll(name, "%2e", "."), n.module)
+	switch library := analysis.Library(name); {
+	case library != "":
+		return library + n.pseudonym(name)
+	case strings.HasPrefix(name, "main."):
+		return "main." + n.pseudonym(name)
+	case own && n.module != "" && strings.IndexAny(rest, "./_") == 0:
+		return n.pseudonym(n.module) + "." + n.pseudonym(name)
+	}
+	return n.pseudonym(name)
+}
+
+// message keeps the recorder's own sentences, and the part of an error or a warning that names its class.
+func (n *Anonymiser) message(s string) string {
+	if slices.Contains(ownMessages, s) {
+		return s
+	}
+	if shutdown := "context canceled"; strings.HasSuffix(s, shutdown) {
+		return shutdown
+	}
+	for _, class := range messageClasses {
+		if strings.Contains(s, class) {
+			return class + ": " + n.pseudonym(s)
+		}
+	}
+	return n.pseudonym(s)
 }
 
 func (n *Anonymiser) replace(role, s string) string {
@@ -99,13 +145,17 @@ func (n *Anonymiser) replace(role, s string) string {
 		index, value, _ := strings.Cut(s, "=")
 		return n.pseudonym(index) + "=" + n.pseudonym(value)
 	case "func":
-		return analysis.Library(s) + n.pseudonym(s)
+		return n.function(s)
+	case "finalizers":
+		names := strings.Split(s, ",")
+		for i, name := range names {
+			names[i] = n.replace("finalizer", name)
+		}
+		return strings.Join(names, ",")
 	case "file":
 		return n.pseudonym(s) + ".go"
-	case "error", "reason":
-		if shutdown := "context canceled"; strings.HasSuffix(s, shutdown) {
-			return shutdown
-		}
+	case "error", "reason", "warning", "text":
+		return n.message(s)
 	}
 	return n.pseudonym(s)
 }

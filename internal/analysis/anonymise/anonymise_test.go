@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -30,7 +33,7 @@ func plant[T any](text func() string) (value T) {
 }
 
 func TestPlantedMarkerNeverSurvives(t *testing.T) {
-	affixes := []string{"", "", "[", "]", "/", "-", "=", ".", "\n", "12", "W1", "v1.2.3", "status", "pods", "k8s.io/client-go/", "/typed/", "context canceled", "[type=", "Or(", ")"}
+	affixes := []string{"", "", "[", "]", "/", "-", "=", ".", "\n", "12", "W1", "v1.2.3", "status", "pods", "k8s.io/client-go/", "/typed/", "context canceled", "[type=", "Or(", ")", ",", "main.", "unknown field"}
 	for seed := range uint64(100) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		text := func() string { return affixes[random.IntN(len(affixes))] + marker + affixes[random.IntN(len(affixes))] }
@@ -44,7 +47,7 @@ func TestPlantedMarkerNeverSurvives(t *testing.T) {
 		rec.AddEdge(edge)
 		for op := trace.Op(1); op != 0; op++ {
 			object := rec.AddObject(plant[trace.Object](text))
-			rec.SetMeta(object, trace.Meta{OwnerKind: rec.Intern(text()), OwnerName: rec.Intern(text()), OwnerUID: rec.Intern(text())})
+			rec.SetMeta(object, trace.Meta{OwnerKind: rec.Intern(text()), OwnerName: rec.Intern(text()), OwnerUID: rec.Intern(text()), Finalizers: rec.Intern(text())})
 			e := trace.Event{Op: op, Part: edge.Listener, Actor: rec.ActorID(text()), Key: rec.Fresh(text()), Val: rec.Intern(text())}
 			if op.Info().Object {
 				e.Val = object
@@ -52,7 +55,7 @@ func TestPlantedMarkerNeverSurvives(t *testing.T) {
 			switch {
 			case op == trace.WriteDone:
 				e.B = int64(rec.Intern(text()))
-			case op == trace.ObjectDiff:
+			case op.Info().A == "diff":
 				e.A = rec.AddDiff(trace.Diff{Changes: []trace.Change{change}, Incomplete: text()})
 			case op.Lists():
 				e.A, e.B = rec.AddList([]trace.Ref{{Key: e.Key, Object: object}}), 1
@@ -87,5 +90,46 @@ func TestAnalysisSurvives(t *testing.T) {
 	}
 	if want := "status[status.lastSync]" + synthetic.HotKey; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestRandomSuffixesStayRandom(t *testing.T) {
+	n := New()
+	for name, random := range map[string]bool{"x7k2p": true, "bcdfghj": true, "config": false, "24567": false, "7d9f8b6c4d": false} {
+		key := n.replace("key", "shop/web-"+name)
+		if suffix := key[strings.LastIndexByte(key, '-')+1:]; randomSuffix.MatchString(suffix) != random || suffix == name {
+			t.Errorf("%s became %s", name, suffix)
+		}
+	}
+}
+
+func TestUsersModuleCanStillBeToldFromOthers(t *testing.T) {
+	rec := trace.New(0)
+	rec.Process.Module = "example.com/shop"
+	site := rec.AddSite(trace.Frame{Func: "example.com/shopping.Get"}, trace.Frame{Func: "example.com/shop/internal.Reconcile"})
+	copied := New().Copy(&trace.File{Recorder: rec}).Recorder
+	for i, f := range copied.Frames(site) {
+		if strings.HasPrefix(f.Func, copied.Process.Module+".") != (i == 1) {
+			t.Errorf("frame %d is %s in the module %s", i, f.Func, copied.Process.Module)
+		}
+	}
+}
+
+func TestRecordersOwnMessagesAreKept(t *testing.T) {
+	names, _ := filepath.Glob("../../recorder/instrument/hookruntime/*.go") // the pattern is valid
+	message, found := regexp.MustCompile(`(?m)(?:notice\(|Incomplete = |errSegmentLimit = errors.New\()"([^"]*)"\)?$`), 0
+	for _, name := range names {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range message.FindAllStringSubmatch(string(source), -1) {
+			if found++; New().replace("reason", match[1]) != match[1] {
+				t.Errorf("add %q to ownMessages", match[1])
+			}
+		}
+	}
+	if found == 0 {
+		t.Error("found no messages")
 	}
 }

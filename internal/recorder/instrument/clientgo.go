@@ -12,7 +12,21 @@ func onPop(deltas string) string {
 
 func onIndex(added string) string { return on("i.hooks", "Index(name, value, key, "+added+")") }
 
+// onStep returns a statement that reports a hook.Step with some more fields.
+func onStep(subject, state, fields string) string {
+	return on("hook.Active", "Lifecycle(hook.Step{Subject: hook."+subject+", State: hook."+state+", "+fields+"})")
+}
+
+func onElector(state string) string {
+	return onStep("Elector", state, "Of: le, Name: le.config.Lock.Describe()")
+}
+
 const (
+	beginRequest  = "ctx, hookCall := r.hookRequest(ctx, hook.Buffered)"
+	endRequest    = "if hookCall != nil { hookCall.Done(hookResponse(result, err)) }"
+	runElector    = "LeaderElector.Run|LeaderElector.RunWithContext"
+	countSelected = "if hook.Active != nil && !selectAll { count, next := 0, appendFn; appendFn = func(m any) { count++; next(m) }; " +
+		"defer func() { hook.Active.Selected(selector, count) }() }"
 	watchCall  = "r.listerWatcher.Watch()|r.listerWatcher.WatchWithContext()"
 	updateKeys = "storeIndex.updateIndices|storeIndex.updateSingleIndex"
 
@@ -50,9 +64,23 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "rateLimitingType.Forget", at: "q.rateLimiter.Forget(item)", before: "if q.hooks != nil { defer q.hooks.LockLimiter()() }", after: onQueue("Forget(item)")},
 	}},
 	{path: "rest/request.go", glue: "rest", rules: []rule{
-		{in: "Request.Do", at: "r.request(ctx)", before: "hookDone := r.hookRequest(ctx)", after: "if hookDone != nil { hookDone(hookResponse(result, err)) }"},
-		{in: "Request.DoRaw", at: "r.request(ctx)", before: "hookDone := r.hookRequest(ctx)", after: "if hookDone != nil { hookDone(hookResponse(result, err)) }"},
-		{in: "Request.Watch", before: "r.hookRequest(ctx)"},
+		{in: "Request", before: "hookObject any"},
+		{in: "Request.Do", at: "r.request(ctx)", before: beginRequest, after: endRequest},
+		{in: "Request.DoRaw", at: "r.request(ctx)", before: beginRequest, after: endRequest},
+		{in: "Request.Watch", before: "r.hookRequest(ctx, hook.Watching)"},
+		{in: "Request.Stream", before: "r.hookRequest(ctx, hook.Streamed)"},
+		{in: "Request.newStreamWatcher", at: "restclientwatch.NewDecoder()|r.newWatchEventDecoder()", wrap: "r.hookDecoder($0)"},
+		{in: "Request.Body", at: "runtime.Encode(encoder)", optional: true, before: "r.hookObject = t"},
+		{in: "Request.*", at: "r.rateLimiter.Wait(ctx)", optional: true, wrap: "r.hookWait(ctx, func() error { return $0 })"},
+		{in: "Request.request", at: "retry.IsNextRetry(ctx)", optional: true, wrap: "r.hookAttempt(ctx, resp, $0)"},
+	}},
+	{path: "tools/leaderelection/leaderelection.go", optional: true, rules: []rule{
+		{in: runElector, at: "le.acquire(ctx)", optional: true, before: onElector("Started")},
+		{in: runElector, at: "le.renew(ctx)|le.renewWithRecovery(ctx)", optional: true,
+			before: onElector("Ready"), after: "if ctx.Err() == nil { " + onElector("Failed") + " }"},
+	}},
+	{path: "tools/cache/listers.go", optional: true, rules: []rule{
+		{in: "ListAll|ListAllByNamespace", at: "selectAll =", optional: true, after: countSelected},
 	}},
 	{path: "tools/cache/controller.go", glue: "cache", rules: []rule{
 		{in: "controller.Run|controller.RunWithContext", at: "NewReflectorWithOptions()", before: "if h := hooksOf(c.config.Queue); h != nil { defer h.Run(c.config.Queue)() }"},

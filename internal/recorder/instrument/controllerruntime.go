@@ -4,11 +4,16 @@ const (
 	addEntry   = "priorityqueue.AddWithOpts|priorityqueue.lockedAddWithOpts"
 	addRequest = "var hookCall any; if w.hooks != nil { keys := make([]any, len(items)); for i := range items { keys[i] = items[i] }; " +
 		"hookCall = w.hooks.AddWithOpts(keys, o.After, o.RateLimited, o.Priority) }"
+	doWatch      = "TypedBuilder.doWatch"
 	adoptContext = "if hook.Active != nil { defer hook.Active.Adopt(ctx)() }"
 )
 
 func onSource(receiver string) string {
-	return `if h := hook.Active; h != nil { defer h.Source(h.FindQueue("", queue), ` + receiver + ".Handler, " + receiver + ".Predicates)() }"
+	return `if h := hook.Active; h != nil { defer h.Source(h.FindQueue("", queue), ` + receiver + ".Handler, " + receiver + ".Predicates)(); h.Registering(" + receiver + ") }"
+}
+
+func onController(state, fields string) string {
+	return onStep("Controller", state, "Of: c, Name: c.Name, "+fields)
 }
 
 // ControllerRuntime describes the hooks in sigs.k8s.io/controller-runtime.
@@ -18,6 +23,29 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		{in: "Controller.reconcileHandler", at: "c.Reconcile(ctx)",
 			before: "var hookDone func(hook.ReconcileResult); if hook.Active != nil { ctx, hookDone = hook.Active.Reconcile(ctx, string(reconcileID), c.MaxConcurrentReconciles) }",
 			after:  "if hookDone != nil { hookDone(hook.ReconcileResult{Requeue: result.Requeue, RequeueAfter: result.RequeueAfter, Err: err, Terminal: errors.Is(err, reconcile.TerminalError(nil))}) }"},
+		{in: "Controller.Reconcile", at: "ctrlmetrics.ReconcilePanics.WithLabelValues()", optional: true, before: on("hook.Active", "Panicked(nil, false)")},
+		{in: "Controller.Reconcile", at: "panic(r)", optional: true, before: on("hook.Active", "Panicked(r, true)")},
+		{in: "Controller.Watch", at: "append(c.startWatches)|src.Start()", optional: true,
+			before: onController("Created", "") + "; " + onStep("EventSource", "Created", "Of: src, Controller: c")},
+		{in: "Controller.Start", at: "c.initMetrics()", optional: true, before: onController("Started", "")},
+		{in: "Controller.Start", at: "c.Started =", optional: true, before: onController("Ready", "")},
+		{in: "Controller.Start", at: "return err", optional: true,
+			before: "if ctx.Err() == nil { " + onController("Failed", "Err: err") + " } else { " + onController("Ended", "") + " }"},
+		{in: "Controller.Start", at: "wg.Wait()", optional: true, after: onController("Ended", "")},
+	}},
+	{path: "pkg/manager/manager.go", optional: true, rules: []rule{
+		{in: "New", at: "&controllerManager{}", optional: true, wrap: "hook.ReportCreated($0)"},
+	}},
+	{path: "pkg/manager/internal.go", optional: true, rules: []rule{
+		{in: "controllerManager.Start", at: "cm.started =", optional: true,
+			after: onStep("Manager", "Started", "Of: cm") + "; defer func() { " + onStep("Manager", "Ended", "Of: cm, Err: err") + " }()"},
+	}},
+	{path: "pkg/builder/controller.go", optional: true, rules: []rule{
+		{in: doWatch, optional: true, before: `hookMethod := ""; _ = hookMethod`},
+		{in: doWatch, at: "blder.project(blder.forInput.object)", optional: true, before: `hookMethod = "For"`},
+		{in: doWatch, at: "blder.project(own.object)", optional: true, before: `hookMethod = "Owns"`},
+		{in: doWatch, at: "blder.project(w.obj)", optional: true, before: `hookMethod = "Watches"`},
+		{in: doWatch, at: "source.TypedKind()", optional: true, wrap: "hook.ReportDeclared(hookMethod, $0)"},
 	}},
 	{path: "pkg/internal/source/event_handler.go", rules: []rule{
 		{in: "EventHandler.OnAdd", at: "p.Create()", wrap: "hook.ReportVerdict(p, false, $0)"},
@@ -26,6 +54,9 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 	}},
 	{path: "pkg/internal/source/kind.go", rules: []rule{
 		{in: "Kind.Start", at: "NewEventHandler()", before: onSource("ks")},
+		{in: "Kind.Start", at: "NewEventHandler()", before: onStep("EventSource", "Ready", "Of: ks")},
+		{in: "Kind.Start", at: "ks.Cache.GetInformer(ctx)", only: "lastErr", optional: true,
+			after: "if lastErr != nil && ctx.Err() == nil { " + onStep("EventSource", "Failed", "Of: ks, Err: lastErr") + " }"},
 	}},
 	{path: "pkg/source/source.go", rules: []rule{
 		{in: "Informer.Start|TypedInformer.Start", at: "internal.NewEventHandler()", before: onSource("is")},
@@ -44,6 +75,8 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 	{path: "pkg/cache/internal/cache_reader.go", rules: []rule{
 		{in: "CacheReader.Get", before: adoptContext},
 		{in: "CacheReader.List", before: adoptContext},
+		{in: "CacheReader.List", at: "apimeta.SetList(out)", only: "labelSel", optional: true,
+			before: "if hook.Active != nil && labelSel != nil { hook.Active.Selected(labelSel, len(runtimeObjs)) }"},
 	}},
 	{path: "pkg/client/consistency.go", optional: true, rules: []rule{
 		{in: "consistentClient.Get|consistentClient.List", at: "h.WaitForGet()|h.WaitForList()",

@@ -24,6 +24,8 @@ type rule struct {
 	// only and unless restrict the rule to files that do or do not contain an identifier. Rules
 	// do not test version numbers, because a module replaced by a directory has none.
 	only, unless string
+	// optional allows the rule to match nothing. The recording then lacks a detail.
+	optional bool
 }
 
 // source is a parsed file with pending edits.
@@ -158,7 +160,7 @@ func (s *source) apply(r rule) error {
 	}
 	bodies := s.bodies(r.in)
 	edits := len(s.edits)
-	if len(bodies) == 0 {
+	if len(bodies) == 0 && !r.optional {
 		return fmt.Errorf("%s is not declared", strings.ReplaceAll(r.in, "|", " or "))
 	}
 	for _, body := range bodies {
@@ -173,7 +175,7 @@ func (s *source) apply(r rule) error {
 			return true
 		})
 	}
-	if len(s.edits) == edits {
+	if len(s.edits) == edits && !r.optional {
 		return fmt.Errorf("%s does not contain `%s`", strings.ReplaceAll(r.in, "|", " or "), strings.ReplaceAll(r.at, "|", "` or `"))
 	}
 	return nil

@@ -25,7 +25,19 @@ type ProcessHooks interface {
 	FindQueue(name string, wrapper interface{ ShuttingDown() bool }) QueueHooks
 	NewInformer(example any) InformerHooks
 	// Request returns nil if the response is not recorded.
-	Request(ctx context.Context, request APIRequest) func(APIResponse)
+	Request(ctx context.Context, request APIRequest) RequestHooks
+	// Watched reports an object from a watch of Secrets, before the program receives it.
+	Watched(object any)
+	// Selected reports how many objects of the goroutine's last cache List a label selector kept.
+	Selected(selector interface{ String() string }, count int)
+	// Lifecycle reports a step of a manager, a controller, an event source or a leader elector.
+	Lifecycle(step Step)
+	// Declared reports the builder method that created a source: "For", "Owns" or "Watches".
+	Declared(source any, method string)
+	// Registering follows Source, and names the source that called it.
+	Registering(source any)
+	// Panicked is called while a reconcile panics, and again with fatal if the panic is not recovered.
+	Panicked(value any, fatal bool)
 	// Source describes the listeners that the goroutine registers until it calls end.
 	// Predicates is a slice.
 	Source(queue QueueHooks, handler, predicates any) (end func())
@@ -113,17 +125,41 @@ type ListenerHooks interface {
 	Remove()
 }
 
+// RequestHooks receives the calls of one API request.
+type RequestHooks interface {
+	// Waited reports a call of the client's rate limiter.
+	Waited(wait time.Duration, limiter interface{ QPS() float32 })
+	// Attempted reports one HTTP round trip. Code is 0 if there was no response.
+	Attempted(code int, userAgent string, retry bool)
+	Done(response APIResponse)
+}
+
+// RequestMode says how the program receives a response.
+type RequestMode int
+
+// The modes of Do and DoRaw, of Watch, and of Stream.
+const (
+	Buffered RequestMode = iota
+	Watching
+	Streamed
+)
+
 // APIRequest is a request that is about to be sent.
 type APIRequest struct {
+	Mode                RequestMode
 	Method, ContentType string
-	URL                 func() *url.URL
+	URL                 *url.URL
+	BasePath            string // of the server's URL
 	Body                []byte
+	BodyIsReader        bool // Body is empty, although the request has one
+	Object              any  // that Body encodes, or nil; other goroutines may be changing it
 }
 
 // APIResponse is the outcome of a request.
 type APIResponse struct {
 	APIError
-	Body []byte
+	Body     []byte
+	Warnings []string
 }
 
 // APIError is an error with its HTTP status. Code is 0 if there was no response.
@@ -138,6 +174,54 @@ type ReconcileResult struct {
 	Requeue, Terminal bool
 	RequeueAfter      time.Duration
 	Err               error
+}
+
+// Subject is the type of what takes a Step.
+type Subject int
+
+// The subjects.
+const (
+	Manager Subject = iota
+	Controller
+	EventSource
+	Elector
+)
+
+// State is the result of a Step. Its value is the flag in the trace format.
+type State int
+
+// The states.
+const (
+	Created State = 1 << iota
+	Started
+	Ready
+	Failed
+	Ended
+)
+
+// Step is a change in the life of a manager, a controller, an event source or a leader elector.
+type Step struct {
+	Subject        Subject
+	State          State
+	Of, Controller any // pointers; only a source has a Controller
+	Name           string
+	Err            error
+}
+
+// ReportCreated reports and returns a new manager.
+func ReportCreated[T any](manager T) T {
+	if Active != nil {
+		Active.Lifecycle(Step{Subject: Manager, State: Created, Of: manager})
+	}
+	return manager
+}
+
+// ReportDeclared reports and returns a builder's source.
+func ReportDeclared[T any](method string, source T) T {
+	if Active != nil {
+		Active.Declared(source, method)
+	}
+	return source
 }
 
 // ReportDelay calls a rate limiter, and reports and returns its delay.

@@ -16,11 +16,7 @@ func findJSONMember(object []byte, match func(key, value []byte) bool) []byte {
 		switch c := object[i]; c {
 		case '"':
 			from := i + 1
-			for i++; i < len(object) && object[i] != '"'; i++ {
-				if object[i] == '\\' {
-					i++
-				}
-			}
+			i = endOfJSONString(object, i)
 			if start == 0 && i < len(object) {
 				key = object[from:i]
 			}
@@ -43,6 +39,41 @@ func findJSONMember(object []byte, match func(key, value []byte) bool) []byte {
 		}
 	}
 	return nil
+}
+
+// eachJSONItem visits the items of a JSON array, and does nothing for other values.
+func eachJSONItem(array []byte, visit func(item []byte)) {
+	if len(array) == 0 || array[0] != '[' {
+		return
+	}
+	for i, depth, start := 1, 0, 1; i < len(array) && depth >= 0; i++ {
+		switch c := array[i]; c {
+		case '"':
+			i = endOfJSONString(array, i)
+		case '{', '[':
+			depth++
+		case ',', '}', ']':
+			if depth == 0 {
+				if item := bytes.TrimSpace(array[start:i]); len(item) > 0 {
+					visit(item)
+				}
+				start = i + 1
+			}
+			if c != ',' {
+				depth--
+			}
+		}
+	}
+}
+
+// endOfJSONString returns the index of the quote that closes the one at i, or at least len(data).
+func endOfJSONString(data []byte, i int) int {
+	for i++; i < len(data) && data[i] != '"'; i++ {
+		if data[i] == '\\' {
+			i++
+		}
+	}
+	return i
 }
 
 func jsonMember(object []byte, name string) []byte {
@@ -123,17 +154,13 @@ func (b apiBody) isSet() bool {
 	return len(b.data) > 0 && string(b.data) != "null" && string(b.data) != "[]"
 }
 
-// addBody adds the values of a Secret, or of a patch for one.
-func (s *secretSet) addBody(data []byte) {
-	b, _ := openBody(data)
-	if b.proto {
-		eachProtoField(b.data, func(field, _ uint64, entry []byte) {
-			if field == 2 || field == 4 { // data and stringData
-				s.addValue(apiBody{entry, true}.field("value", 2).data)
-			}
-		})
-		return
+// countItems returns the number of objects in a list.
+func countItems(data []byte) (n int64) {
+	body, _ := openBody(data)
+	if !body.proto {
+		eachJSONItem(jsonMember(data, "items"), func([]byte) { n++ })
+		return n
 	}
-	findJSONMember(jsonMember(data, "data"), func(_, value []byte) bool { s.addEncoded(jsonText(value)); return false })
-	findJSONMember(jsonMember(data, "stringData"), func(_, value []byte) bool { s.addValue([]byte(jsonText(value))); return false })
+	eachProtoField(body.data, func(field, _ uint64, _ []byte) { n += bitIf(field == 2, 1) })
+	return n
 }

@@ -152,8 +152,9 @@ func (r *recorder) objectID(v *objectVersion) int64 {
 		v.id = r.ids.object
 		key, uid := r.keyID(v.key, &v.keyText), r.text(v.uid)
 		ownerKind, ownerName, ownerUID := r.text(v.ownerKind), r.text(v.ownerName), r.text(v.ownerUID)
+		finalizers := r.text(v.finalizers)
 		b := appendQuoted(appendNumbers(append(r.buffer, `["o",`...), v.id, key, uid), v.rv)
-		r.buffer = endArray(append(b, ','), v.generation, bitIf(v.deleting, 1), ownerKind, ownerName, ownerUID)
+		r.buffer = endArray(append(b, ','), v.generation, bitIf(v.deleting, 1), ownerKind, ownerName, ownerUID, 0, 0, finalizers)
 	}
 	return v.id
 }

@@ -24,6 +24,7 @@ type informerMirror struct {
 	versions map[any]*objectVersion
 	fifoMirror
 	storeMirror
+	inspection
 }
 
 func (r *recorder) NewInformer(example any) hook.InformerHooks {

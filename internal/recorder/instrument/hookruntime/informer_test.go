@@ -242,7 +242,7 @@ func TestWrites(t *testing.T) {
 			u, err := url.Parse("https://h" + path)
 			must(t, err)
 			r := testRecorder(t, 1)
-			r.Request(t.Context(), hook.APIRequest{Method: method, URL: func() *url.URL { return u }, Body: encode(c.sent)})(hook.APIResponse{Body: encode(c.returned)})
+			r.Request(t.Context(), hook.APIRequest{Method: method, URL: u, Body: encode(c.sent)}).Done(hook.APIResponse{Body: encode(c.returned)})
 			rec, _ := load(t, r)
 			send, done, server := rec.Event(1), rec.Event(2), rec.Components()[1]
 			got := fmt.Sprintf("%s %s/%s %s %s@%d %d %s@%s %s %d", server.Cluster, server.Resource, rec.Text(send.Val), send.Verb(), rec.Text(send.Key), send.A, send.After,

@@ -61,6 +61,9 @@ type handlerEdge struct {
 	Kind       string   `json:"kind"`
 	Mapper     string   `json:"mapper,omitempty"`
 	Predicates []string `json:"predicates,omitempty"`
+	Site       int64    `json:"site,omitempty"`
+	created    *callSite
+	declared   bool // Kind is the builder's method, not a guess
 	queue      *queueMirror
 	named      bool // by a call of Mapper
 }
@@ -136,7 +139,7 @@ func (l *listenerMirror) defineEdge() {
 		controller.Resource, controller.ObjectKind, controller.Cluster, controller.epoch = watched.Resource, watched.ObjectKind, watched.Cluster, 0
 	}
 	if r.definePart(&l.part) && r.definePart(&e.queue.part) {
-		e.Listener, e.To = l.part.id, controller.id
+		e.Listener, e.To, e.Site = l.part.id, controller.id, r.siteID(e.created)
 		r.define("edge", 0, e)
 	}
 }
@@ -233,7 +236,10 @@ func (r *recorder) Mapper(mapper any) {
 		return
 	}
 	if kind, ok := mapper.(string); ok {
-		l.edge.Kind, l.edge.Mapper = "Owns", "EnqueueRequestForOwner("+kind+")"
+		l.edge.Mapper = "EnqueueRequestForOwner(" + kind + ")"
+		if !l.edge.declared {
+			l.edge.Kind = "Owns"
+		}
 	} else {
 		l.edge.Mapper = codeName(reflect.ValueOf(mapper))
 	}

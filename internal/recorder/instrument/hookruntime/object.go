@@ -12,7 +12,8 @@ type objectVersion struct {
 	keyText                        definition
 	key, uid, rv                   string
 	ownerKind, ownerName, ownerUID string
-	number, generation             int64 // number is rv
+	finalizers                     string // separated by commas
+	number, generation             int64  // number is rv
 	deleting                       bool
 
 	object         any // a pointer that is only compared, or nil
@@ -22,6 +23,16 @@ type objectVersion struct {
 	unchanged      bool // from the version that it replaced
 	outline        []byte
 	cached         *list.Element
+}
+
+// addFinalizer leaves out the names that no longer fit.
+func (v *objectVersion) addFinalizer(name string) {
+	switch name = shortKey(name); {
+	case v.finalizers == "":
+		v.finalizers = name
+	case len(v.finalizers) < maxErrorBytes:
+		v.finalizers += "," + name
+	}
 }
 
 type unstructuredObject interface{ UnstructuredContent() map[string]any }
@@ -81,6 +92,11 @@ func describeObject(object any) (v *objectVersion) {
 	if u, ok := object.(unstructuredObject); ok {
 		meta := mapIn(u.UnstructuredContent(), "metadata")
 		v.uid, v.deleting = shortKey(textIn(meta, "uid")), meta["deletionTimestamp"] != nil
+		names, _ := meta["finalizers"].([]any)
+		for _, name := range names {
+			text, _ := name.(string)
+			v.addFinalizer(text)
+		}
 		for _, owner := range mapsIn(meta, "ownerReferences") {
 			if controller, _ := owner["controller"].(bool); controller {
 				setOwner(textIn(owner, "kind"), textIn(owner, "name"), textIn(owner, "uid"))
@@ -91,6 +107,11 @@ func describeObject(object any) (v *objectVersion) {
 	meta := indirect(fieldOf(reflect.ValueOf(object), "ObjectMeta"))
 	v.deleting = !meta.FieldByName("DeletionTimestamp").IsNil()
 	v.uid = shortKey(meta.FieldByName("UID").String())
+	if m, ok := object.(interface{ GetFinalizers() []string }); ok {
+		for _, name := range m.GetFinalizers() {
+			v.addFinalizer(name)
+		}
+	}
 	for n, owners := 0, meta.FieldByName("OwnerReferences"); n < owners.Len(); n++ {
 		owner := owners.Index(n)
 		if controller := indirect(owner.FieldByName("Controller")); controller.IsValid() && controller.Bool() {
@@ -98,24 +119,6 @@ func describeObject(object any) (v *objectVersion) {
 		}
 	}
 	return v
-}
-
-// addObject adds the values of the object if it is a Secret.
-func (s *secretSet) addObject(object any) {
-	if kind, _ := kindOf(object); kind != "Secret" {
-		return
-	}
-	if u, ok := object.(unstructuredObject); ok {
-		data := mapIn(u.UnstructuredContent(), "data")
-		for name := range data {
-			s.addEncoded(textIn(data, name))
-		}
-	} else if field := fieldOf(reflect.ValueOf(object), "Data"); field.IsValid() {
-		data, _ := field.Interface().(map[string][]byte)
-		for _, value := range data {
-			s.addValue(value)
-		}
-	}
 }
 
 // fieldManager is an entry of managedFields.

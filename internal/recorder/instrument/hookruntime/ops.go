@@ -60,7 +60,24 @@ const (
 	opReflError        = 143
 	opAnnotation       = 144
 	opHeartbeat        = 145
+	opReadSend         = 208
+	opReadDone         = 209
+	opRequestWait      = 210
+	opRequestRetry     = 211
+	opRequestWarning   = 212
+	opWriteDiff        = 213
+	opWriteManager     = 214
+	opCacheSelect      = 215
+	opCacheMutation    = 216
+	opObjectSize       = 217
+	opManagerState     = 218
+	opControllerState  = 219
+	opSourceState      = 220
+	opLeaderState      = 221
 )
+
+// hooksRevision tells readers that the supplementary ops are recorded.
+const hooksRevision = 2
 
 // Flags and enumerations of the format.
 const (
@@ -83,6 +100,8 @@ const (
 	verbCreate, verbUpdate, verbPatch, verbApply, verbDelete, verbDeleteCollection = 1, 2, 3, 4, 5, 6
 
 	writeDryRun, writeGenerateName, writeFinalized = 1, 2, 1
+
+	readList, readByInformer = 1, 2
 
 	codeRefused, codeOther = -1, -2
 )

@@ -54,6 +54,8 @@ type recorder struct {
 	informers  map[*informerMirror]bool
 	servers    map[[2]string]*tracePart // by cluster and resource
 	outlines   outlineCache
+	requestState
+	lifecycleState
 }
 
 type processHeader struct {
@@ -63,6 +65,8 @@ type processHeader struct {
 	ClientGo          string `json:"clientGo,omitempty"`
 	ControllerRuntime string `json:"controllerRuntime,omitempty"`
 	Values            bool   `json:"values,omitempty"`
+	Module            string `json:"module,omitempty"`
+	Hooks             int    `json:"hooks"`
 }
 
 // StartRecording returns the hooks that the environment asks for, or nil. The first event creates
@@ -119,10 +123,12 @@ func newRecorder(dir string, budget int64, stderr io.Writer) *recorder {
 
 func describeProcess() processHeader {
 	p := processHeader{Program: strings.TrimSuffix(filepath.Base(os.Args[0]), ".exe"), PID: os.Getpid(), Start: time.Now().UTC().Format(time.RFC3339Nano)}
+	p.Hooks = hooksRevision
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return p
 	}
+	p.Module = info.Main.Path
 	for _, m := range info.Deps {
 		version := m.Version
 		if m.Replace != nil { // by the instrumented copy, whose name has the version that is really used

@@ -2,97 +2,83 @@ package hookruntime
 
 import (
 	"context"
-	"net/url"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
 
-// apiTarget is what the URL of a request names.
-type apiTarget struct {
-	cluster, resource, namespace, name, subresource, selector string
-	dryRun                                                    bool
+const (
+	minRecordedWait = time.Millisecond
+	maxWarnings     = 8 // of one response
+)
+
+// requestState is what the recorder remembers between requests.
+type requestState struct {
+	fieldManagers map[*tracePart]recordedManager // by server
+	compared      map[writeClass]int
 }
 
-// parseTarget returns no resource for other URLs, such as those of discovery.
-func parseTarget(u *url.URL) (target apiTarget) {
-	parts, group := strings.Split(strings.Trim(u.Path, "/"), "/"), ""
-	for target.cluster = u.Host; len(parts) > 0 && parts[0] != "api" && parts[0] != "apis"; parts = parts[1:] {
-		target.cluster += "/" + parts[0] // a proxy serves several clusters under prefixes
-	}
-	if len(parts) > 1 && parts[0] == "apis" {
-		group, parts = "."+parts[1], parts[1:]
-	}
-	if len(parts) < 3 {
-		return apiTarget{}
-	}
-	if parts = parts[2:]; len(parts) > 2 && parts[0] == "namespaces" && parts[2] != "status" && parts[2] != "finalize" {
-		target.namespace, parts = shortKey(parts[1]), parts[2:]
-	}
-	parts = append(parts, "", "")
-	target.resource, target.name, target.subresource = shortKey(parts[0]+group), parts[1], shortKey(parts[2])
-	query := u.Query()
-	target.selector = shortKey(strings.Trim(query.Get("labelSelector")+","+query.Get("fieldSelector"), ","))
-	target.dryRun = query.Get("dryRun") != ""
-	return target
+type recordedManager struct {
+	name  string
+	epoch int64
 }
 
-func (r *recorder) Request(ctx context.Context, request hook.APIRequest) func(hook.APIResponse) {
-	target := parseTarget(request.URL())
-	secret := target.resource == "secrets"
+// requestMirror records one write or uncached read.
+type requestMirror struct {
+	r         *recorder
+	request   hook.APIRequest
+	target    apiTarget
+	sent      traceEvent
+	seq       int64 // of sent; 0 if the request is not recorded
+	site      *callSite
+	userAgent string
+}
+
+func (r *recorder) Request(ctx context.Context, request hook.APIRequest) hook.RequestHooks {
+	defer r.recoverSecrets()
+	m := &requestMirror{r: r, request: request, target: parseTarget(request.URL, request.BasePath)}
+	target, write := &m.target, writeVerbs[request.Method] != 0
+	if target.secrets {
+		m.addSentSecret()
+	}
+	if target.resource != "" {
+		r.secrets.addNames(target.resource, target.namespace, target.name)
+		if target.selector != "" {
+			target.selector = r.secrets.redact(target.selector, maxKeyBytes)
+		}
+		if !write && target.name == "" {
+			r.listRequest(*target)
+		}
+	}
 	switch {
+	case request.Mode != hook.Buffered:
+		return nil
+	case target.resource == "" && target.secrets:
+		return m
 	case target.resource == "":
 		return nil
-	case writeVerbs[request.Method] != 0:
-	case target.name == "":
-		r.listRequest(target)
-		return nil
-	case secret:
-		return func(response hook.APIResponse) { r.secretResponse(response) }
+	case write:
+		m.sent = describeWrite(*target, request)
 	default:
-		return nil
-	}
-	sent := describeWrite(target, request)
-	if secret && sent.before < verbDelete {
-		r.secrets.addBody(request.Body)
+		m.sent = traceEvent{op: opReadSend, key: objectKey(target.namespace, target.name), after: bitIf(target.name == "", readList)}
 	}
 	defer r.Adopt(ctx)()
-	done := r.sendWrite(target, sent)
-	if done.cause == 0 {
-		return nil
+	if write && request.Object != nil {
+		r.checkSentObject(request)
 	}
-	return func(response hook.APIResponse) {
-		text := r.errorText(response.Err)
-		if secret && r.secretResponse(response) {
-			text = response.Reason
-		}
-		var v *objectVersion
-		if response.Err == nil && sent.before != verbDeleteCollection {
-			v, done.after = describeResponse(target, done.key, response.Body)
-		}
-		defer r.lock().unlock()
-		if v != nil {
-			done.key, done.val = v.key, r.objectID(v)
-		}
-		done.a, done.b = int64(response.Code), r.text(text)
-		r.emit(done)
-	}
+	m.send()
+	return m
 }
 
-// secretResponse remembers what a response about a Secret may reveal. It reports whether that
-// includes the error, since validation and admission errors can quote the object.
-func (r *recorder) secretResponse(response hook.APIResponse) bool {
-	if _, kind := openBody(response.Body); kind == "Secret" {
-		r.secrets.addBody(response.Body)
+func (m *requestMirror) addSentSecret() {
+	switch request := &m.request; {
+	case request.Method == "DELETE" && request.Mode == hook.Buffered:
+	case request.Mode == hook.Streamed, request.BodyIsReader:
+		m.r.secrets.addUnreadable()
+	default:
+		m.r.secrets.addBody(request.Body)
 	}
-	if response.Err == nil || response.Code == 0 || response.Code == 404 || response.Code == 409 {
-		return false
-	}
-	if response.Code == 403 && strings.Contains(response.Err.Error(), ` is forbidden: User "`) {
-		return false // authorization does not look at the object
-	}
-	r.secrets.add(response.Err.Error())
-	return true
 }
 
 func (r *recorder) listRequest(target apiTarget) {
@@ -100,6 +86,152 @@ func (r *recorder) listRequest(target apiTarget) {
 	if i := r.scope().informer; i != nil && i.component.Resource == "" {
 		i.learnResource(target)
 	}
+}
+
+func (m *requestMirror) send() {
+	r, e, target := m.r, &m.sent, &m.target
+	defer r.lock().unlock()
+	id := [2]string{target.cluster, target.resource}
+	if e.part = r.servers[id]; e.part == nil {
+		name, _, _ := strings.Cut(target.resource, ".")
+		e.part = &tracePart{kind: "server", suffix: "-server", component: &traceComponent{Kind: "resource", Name: name, Resource: target.resource, Cluster: target.cluster}}
+		if r.definePart(e.part) {
+			r.servers[id] = e.part
+		}
+	}
+	s, query := r.scope(), target.subresource
+	if e.op == opReadSend && target.name == "" {
+		query = target.selector
+		e.after |= bitIf(s.informer != nil, readByInformer)
+	}
+	m.site = r.caller()
+	e.cause, e.actor, e.val, e.site = s.seq, s.actor, r.text(query), r.siteID(m.site)
+	m.seq = r.emit(*e)
+}
+
+// emit records an event whose cause is the request. The caller holds the lock.
+func (m *requestMirror) emit(e traceEvent) {
+	if m.seq != 0 {
+		e.part, e.actor, e.cause = m.sent.part, m.sent.actor, m.seq
+		m.r.emit(e)
+	}
+}
+
+func (m *requestMirror) Waited(wait time.Duration, limiter interface{ QPS() float32 }) {
+	if wait < minRecordedWait {
+		return
+	}
+	milliQPS := func() int64 {
+		defer func() { _ = recover() }() // a test double may not implement the method
+		return int64(float64(limiter.QPS())*1000 + 0.5)
+	}()
+	defer m.r.lock().unlock()
+	m.emit(traceEvent{op: opRequestWait, key: m.sent.key, a: int64(wait), b: milliQPS})
+}
+
+func (m *requestMirror) Attempted(code int, userAgent string, retry bool) {
+	m.userAgent = userAgent
+	if retry {
+		defer m.r.lock().unlock()
+		m.emit(traceEvent{op: opRequestRetry, key: m.sent.key, a: int64(code)})
+	}
+}
+
+func (m *requestMirror) Done(response hook.APIResponse) {
+	r := m.r
+	defer r.recoverSecrets()
+	hidden := m.target.secrets && m.addReceivedSecret(response)
+	text := response.Reason
+	if !hidden {
+		text = r.errorText(response.Err)
+	}
+	for n, warning := range response.Warnings {
+		if n < maxWarnings && !m.target.secrets { // a warning about a Secret can quote a short value
+			m.warn(r.redactMessage(warning))
+		}
+	}
+	if m.sent.op == opWriteSend {
+		m.endWrite(response, text)
+	} else {
+		m.endRead(response, text)
+	}
+}
+
+// addReceivedSecret remembers what a response about Secrets may reveal. It reports whether that
+// includes the error, since validation and admission errors can quote the object.
+func (m *requestMirror) addReceivedSecret(response hook.APIResponse) bool {
+	if response.Err == nil {
+		m.r.secrets.addBody(response.Body)
+		return false
+	}
+	if m.request.Method == "GET" || response.Code == 0 || response.Code == 404 || response.Code == 409 {
+		return false
+	}
+	if response.Code == 403 && strings.Contains(response.Err.Error(), ` is forbidden: User "`) {
+		return false // authorization does not look at the object
+	}
+	m.r.secrets.add(response.Err.Error())
+	return true
+}
+
+func (m *requestMirror) warn(text string) {
+	defer m.r.lock().unlock()
+	m.emit(traceEvent{op: opRequestWarning, key: m.sent.key, val: m.r.text(text)})
+}
+
+func (m *requestMirror) endRead(response hook.APIResponse, errorText string) {
+	count := bitIf(response.Err == nil, 1)
+	if count == 1 && m.sent.after&readList != 0 {
+		count = countItems(response.Body)
+	}
+	defer m.r.lock().unlock()
+	m.emit(traceEvent{op: opReadDone, key: m.sent.key, a: int64(response.Code), b: count, val: m.r.text(errorText)})
+}
+
+func (m *requestMirror) endWrite(response hook.APIResponse, errorText string) {
+	r, done := m.r, traceEvent{op: opWriteDone, key: m.sent.key, a: int64(response.Code)}
+	var v *objectVersion
+	var diff *objectDiff
+	if response.Err == nil && m.sent.before != verbDeleteCollection {
+		v, done.after = describeResponse(m.target, done.key, response.Body)
+		diff = m.compareResponse(response, v)
+	}
+	defer r.lock().unlock()
+	if v != nil {
+		done.key, done.val = v.key, r.objectID(v)
+	}
+	if response.Code != 0 {
+		m.emitManager()
+	}
+	if diff != nil {
+		m.emit(traceEvent{op: opWriteDiff, key: done.key, a: r.diffID(diff)})
+	}
+	done.b = r.text(errorText)
+	m.emit(done)
+}
+
+// emitManager records the write's field manager if it differs from the last one. The API server takes
+// the default from the user agent.
+func (m *requestMirror) emitManager() {
+	r, name := m.r, m.target.fieldManager
+	if name == "" {
+		name, _, _ = strings.Cut(m.userAgent, "/")
+	}
+	last, manager := r.fieldManagers[m.sent.part], recordedManager{name, r.epoch}
+	if last == manager || last.name == "" && name == "" {
+		return
+	}
+	if r.fieldManagers == nil {
+		r.fieldManagers = map[*tracePart]recordedManager{}
+	}
+	r.fieldManagers[m.sent.part] = manager
+	m.emit(traceEvent{op: opWriteManager, val: r.text(shortKey(name))})
+}
+
+func (r *recorder) diffID(diff *objectDiff) int64 {
+	r.ids.diff++
+	r.define("diff", r.ids.diff, diff)
+	return r.ids.diff
 }
 
 func describeWrite(target apiTarget, request hook.APIRequest) traceEvent {
@@ -127,22 +259,6 @@ func describeWrite(target apiTarget, request hook.APIRequest) traceEvent {
 	}
 	e.key = objectKey(target.namespace, name)
 	return e
-}
-
-// sendWrite records the request and returns the start of the event for its response.
-func (r *recorder) sendWrite(target apiTarget, e traceEvent) traceEvent {
-	defer r.lock().unlock()
-	id := [2]string{target.cluster, target.resource}
-	if e.part = r.servers[id]; e.part == nil {
-		name, _, _ := strings.Cut(target.resource, ".")
-		e.part = &tracePart{kind: "server", suffix: "-server", component: &traceComponent{Kind: "resource", Name: name, Resource: target.resource, Cluster: target.cluster}}
-		if r.definePart(e.part) {
-			r.servers[id] = e.part
-		}
-	}
-	s := r.scope()
-	e.cause, e.actor, e.val, e.site = s.seq, s.actor, r.text(target.subresource), r.siteID(r.caller())
-	return traceEvent{op: opWriteDone, part: e.part, key: e.key, actor: e.actor, cause: r.emit(e)}
 }
 
 func describeResponse(target apiTarget, key string, data []byte) (v *objectVersion, flags int64) {

@@ -3,33 +3,56 @@ package hookruntime
 import (
 	"encoding/base64"
 	"hash/maphash"
+	"sort"
 	"strings"
 	"sync"
+	"unicode/utf8"
 )
 
 const (
 	// minSecretBytes keeps values such as "true" or "admin" from censoring ordinary text.
-	minSecretBytes  = 8
-	maxSecretHashes = 1 << 17
-	redactedText    = "[redacted]"
+	minSecretBytes   = 8
+	maxSecretEntries = 1 << 19
+	maxPublicNames   = 1 << 16
+	// searchedTimesLimit is how much of a text is read, relative to what is kept. Redaction shortens it.
+	searchedTimesLimit = 8
+	redactedText       = "[redacted]"
 )
 
-var secretSeed = maphash.MakeSeed()
+var secretSeed, prefixSeed = maphash.MakeSeed(), maphash.MakeSeed()
 
 // secretSet recognizes the values of Secrets in other text, such as an error that quotes one.
 // It holds only hashes.
 type secretSet struct {
-	mu      sync.RWMutex
-	lengths map[uint64][]int // by the hash of a value's first bytes
-	hashes  map[uint64]bool
+	mu sync.RWMutex
+	// entries has the hash of each value. The lengths of the values that start with the same bytes
+	// are at the hash of those bytes and the numbers that follow it.
+	entries map[uint64]int32
+	// incomplete means that the process has a value that the set lacks, so no text is safe.
+	incomplete bool
+	names      map[uint64]bool // that the recording holds anyway
 }
 
 func secretHash(s string) uint64 { return maphash.String(secretSeed, s) }
+func prefixHash(s string) uint64 { return maphash.String(prefixSeed, s[:minSecretBytes]) }
 
-// addValue adds a value and its base64 encoding.
+// addValue adds a value, its lines and its base64 encoding.
 func (s *secretSet) addValue(value []byte) {
-	s.add(strings.TrimSpace(string(value)))
-	s.add(base64.StdEncoding.EncodeToString(value))
+	if !s.add(base64.StdEncoding.EncodeToString(value)) {
+		return
+	}
+	forms := []string{string(value)}
+	if !utf8.Valid(value) {
+		forms = append(forms, string([]rune(forms[0]))) // as JSON encodes it
+	}
+	for _, text := range forms {
+		s.add(strings.TrimSpace(text))
+		for more := strings.Contains(text, "\n"); more; {
+			var line string
+			line, text, more = strings.Cut(text, "\n")
+			s.add(strings.TrimSpace(line))
+		}
+	}
 }
 
 func (s *secretSet) addEncoded(encoded string) {
@@ -38,43 +61,141 @@ func (s *secretSet) addEncoded(encoded string) {
 	s.add(encoded)
 }
 
-func (s *secretSet) add(text string) {
+// add reports whether the text is new.
+func (s *secretSet) add(text string) bool {
+	if len(text) < minSecretBytes {
+		return false
+	}
+	hash := secretHash(text)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(text) < minSecretBytes || len(s.hashes) == maxSecretHashes {
-		return
+	if s.incomplete || s.entries[hash] != 0 {
+		return false
 	}
-	if s.hashes == nil {
-		s.lengths, s.hashes = map[uint64][]int{}, map[uint64]bool{}
+	if len(s.entries) >= maxSecretEntries {
+		s.incomplete, s.entries = true, nil
+		return false
 	}
-	s.hashes[secretHash(text)] = true
-	prefix := secretHash(text[:minSecretBytes])
-	for _, n := range s.lengths[prefix] {
-		if n == len(text) {
-			return
-		}
+	if s.entries == nil {
+		s.entries = map[uint64]int32{}
 	}
-	s.lengths[prefix] = append(s.lengths[prefix], len(text))
+	length, slot := int32(len(text)), prefixHash(text)
+	for s.entries[slot] != 0 && s.entries[slot] != length {
+		slot++
+	}
+	s.entries[hash], s.entries[slot] = length, length
+	return true
 }
 
-// redact removes secrets from text and cuts it to limit. If the set is full, it removes everything.
-func (s *secretSet) redact(text string, limit int) string {
+// addUnreadable notes a Secret in a form that the recorder cannot parse.
+func (s *secretSet) addUnreadable() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.incomplete, s.entries = true, nil
+}
+
+// addNames notes names that are recorded. Redacting a value inside one would hide nothing, and would
+// show which part of the name is a Secret's value.
+func (s *secretSet) addNames(names ...string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.names == nil {
+		s.names = map[uint64]bool{}
+	}
+	for _, name := range names {
+		if len(name) >= minSecretBytes && len(s.names) < maxPublicNames {
+			s.names[secretHash(name)] = true
+		}
+	}
+}
+
+func (s *secretSet) hasName(name string) bool {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	if len(s.hashes) == maxSecretHashes {
+	return s.names[secretHash(name)]
+}
+
+func (s *secretSet) isIncomplete() bool {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.incomplete
+}
+
+// redact removes secrets from text and cuts it to limit. If the set is incomplete, it removes everything.
+func (s *secretSet) redact(text string, limit int) string {
+	return s.redactExcept(text, limit, s.hasName)
+}
+
+// redactExcept keeps the secrets that are part of a name which isName accepts.
+func (s *secretSet) redactExcept(text string, limit int, isName func(string) bool) string {
+	end := searchedTimesLimit * limit
+	spans, ok := s.find(text, end)
+	if !ok {
 		return redactedText
 	}
-	for i := 0; s.hashes != nil && i < limit && i+minSecretBytes <= len(text); i++ {
-		longest := 0
-		for _, n := range s.lengths[secretHash(text[i:i+minSecretBytes])] {
-			if n > longest && i+n <= len(text) && s.hashes[secretHash(text[i:i+n])] {
-				longest = n
+	if len(spans) == 0 {
+		return cutText(text, limit)
+	}
+	sort.Slice(spans, func(i, j int) bool { return spans[i].from < spans[j].from })
+	var out strings.Builder
+	at := 0
+	for _, span := range spans {
+		if span.to <= at || isName(nameAround(text, span)) {
+			continue
+		}
+		if span.from >= at {
+			out.WriteString(text[at:span.from])
+			out.WriteString(redactedText)
+		}
+		at = span.to
+	}
+	switch {
+	case len(text) <= end:
+		out.WriteString(text[at:])
+	case at < end:
+		out.WriteString(text[at:end] + "…")
+	}
+	return cutText(out.String(), limit)
+}
+
+type textSpan struct{ from, to int }
+
+// find returns the secrets that start before end, in any escaping. It returns false if it cannot tell.
+func (s *secretSet) find(text string, end int) (spans []textSpan, ok bool) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if s.entries == nil || len(text) < minSecretBytes {
+		return nil, !s.incomplete || text == ""
+	}
+	eachUnescaping(text, func(u unescapedText) {
+		for i := 0; i+minSecretBytes <= len(u.text) && u.origin(i) < end; i++ {
+			if n := s.longestAt(u.text[i:]); n > 0 {
+				spans = append(spans, textSpan{u.origin(i), u.origin(i + n)})
+				i += n - 1
 			}
 		}
-		if longest > 0 {
-			text = text[:i] + redactedText + text[i+longest:]
-			i += len(redactedText) - 1
+	})
+	return spans, true
+}
+
+// longestAt returns the length of the longest secret that text starts with, or 0.
+func (s *secretSet) longestAt(text string) (longest int) {
+	for slot := prefixHash(text); s.entries[slot] != 0; slot++ {
+		if n := int(s.entries[slot]); n > longest && n <= len(text) && s.entries[secretHash(text[:n])] != 0 {
+			longest = n
 		}
 	}
-	return cutText(text, limit)
+	return longest
+}
+
+// nameAround extends a span over the characters of a Kubernetes name.
+func nameAround(text string, span textSpan) string {
+	inName := func(c byte) bool { return 'a' <= c && c <= 'z' || '0' <= c && c <= '9' || c == '-' || c == '.' }
+	for span.from > 0 && inName(text[span.from-1]) {
+		span.from--
+	}
+	for span.to < len(text) && inName(text[span.to]) {
+		span.to++
+	}
+	return strings.Trim(text[span.from:span.to], ".")
 }

@@ -2,16 +2,18 @@ package hookruntime
 
 import (
 	"runtime"
+	"strconv"
 	"strings"
 )
 
 const (
 	maxCachedSites = 1 << 12
-	maxSiteFrames  = 6
+	// maxSiteFrames limits the frames before the first one in the user's module, and again those from it on.
+	maxSiteFrames = 6
 	// searchedFrames is how far up a stack the user's frames are looked for. A callStack is deeper,
 	// because it also holds the wrappers that the compiler generates.
-	searchedFrames = 20
-	callStackDepth = 32
+	searchedFrames = 36
+	callStackDepth = 48
 )
 
 // A callStack identifies a call site.
@@ -21,6 +23,7 @@ type callStack [callStackDepth]uintptr
 type callSite struct {
 	definition
 	Frames []stackFrame `json:"frames"`
+	own    int          // the index of the first frame in the user's module, or 0
 }
 
 type stackFrame struct {
@@ -58,21 +61,44 @@ func (r *recorder) caller() *callSite {
 	if s := r.sites[stack]; s != nil {
 		return s
 	}
-	s, pcs := &callSite{}, make([]uintptr, searchedFrames)
-	frames := runtime.CallersFrames(pcs[:runtime.Callers(3, pcs)])
-	for more := true; more && len(s.Frames) < maxSiteFrames; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		// An Add from source.Channel has no frame of the user's.
-		if f.Function != "" && !isLibraryCode(f.Function, f.File) || len(s.Frames) == 0 && strings.Contains(f.Function, "/pkg/source.(*channel") {
-			s.Frames = append(s.Frames, stackFrame{f.Function, f.File, f.Line})
-		}
-	}
+	s := r.walkStack()
 	if r.sites == nil || len(r.sites) == maxCachedSites {
 		r.sites = map[callStack]*callSite{}
 	}
 	r.sites[stack] = s
 	return s
+}
+
+// walkStack is caller without its cache.
+//
+//go:noinline
+func (r *recorder) walkStack() *callSite {
+	s, pcs := &callSite{}, make([]uintptr, searchedFrames)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(4, pcs)])
+	reached, limit := r.process.Module == "", maxSiteFrames
+	for more := true; more && !(reached && len(s.Frames) == limit); {
+		var f runtime.Frame
+		f, more = frames.Next()
+		// An Add from source.Channel has no frame of the user's.
+		fromChannel := len(s.Frames) == 0 && strings.Contains(f.Function, "/pkg/source.(*channel")
+		if !fromChannel && (f.Function == "" || isLibraryCode(f.Function, f.File)) {
+			continue
+		}
+		if !reached && inModule(f.Function, r.process.Module) {
+			reached, s.own, limit = true, len(s.Frames), len(s.Frames)+maxSiteFrames
+		}
+		if len(s.Frames) < limit {
+			s.Frames = append(s.Frames, stackFrame{f.Function, f.File, f.Line})
+		}
+	}
+	return s
+}
+
+// inModule reports whether a function is in package main or in a package of the module.
+func inModule(function, module string) bool {
+	// The linker escapes the dots in the last element of a package's path.
+	rest, ok := strings.CutPrefix(strings.ReplaceAll(function, "%2e", "."), module)
+	return strings.HasPrefix(function, "main.") || ok && (strings.HasPrefix(rest, "/") || strings.HasPrefix(rest, ".") || strings.HasPrefix(rest, "_test."))
 }
 
 func (r *recorder) siteID(s *callSite) int64 {
@@ -87,10 +113,11 @@ func (r *recorder) siteID(s *callSite) int64 {
 	return s.id
 }
 
-// name returns the innermost function's short name.
+// name returns the user's innermost function and its line, which tells apart what one function creates.
 func (s *callSite) name(fallback string) string {
 	if s == nil || len(s.Frames) == 0 {
 		return fallback
 	}
-	return shortFunction(s.Frames[0].Func)
+	f := s.Frames[s.own]
+	return shortFunction(f.Func) + ":" + strconv.Itoa(f.Line)
 }

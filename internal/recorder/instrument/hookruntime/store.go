@@ -34,6 +34,7 @@ func (i *informerMirror) Put(key string, object any) {
 	}
 	var diff *objectDiff
 	if v := u.version; u.old == nil || v != u.old && (v.rv != u.old.rv || v.rv == "") {
+		i.inspect(v, object)
 		before := u.outline
 		u.outline, diff = i.r.compare(object, before, u.old != nil, u.values)
 	}

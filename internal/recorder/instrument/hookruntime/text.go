@@ -126,13 +126,42 @@ func codeName(v reflect.Value) string {
 	if !isLibrary(v.Type().PkgPath()) || v.Kind() != reflect.Struct {
 		return name
 	}
-	for _, field := range [...]string{"Handler", "handler", "toRequests", "UpdateFunc", "AddFunc", "CreateFunc", "DeleteFunc"} {
+	for _, field := range [...]string{"Handler", "handler", "toRequests"} {
 		if inner := codeName(v.FieldByName(field)); inner != "" {
 			return inner
 		}
 	}
+	var functions []string
+	for _, field := range [...]string{"AddFunc", "CreateFunc", "UpdateFunc", "DeleteFunc"} {
+		if inner := codeName(v.FieldByName(field)); inner != "" {
+			functions = append(functions, inner)
+		}
+	}
+	if len(functions) > 0 {
+		return joinFunctions(functions)
+	}
 	name = strings.TrimPrefix(name[strings.IndexByte(name, '.')+1:], "Typed")
 	return strings.ToUpper(name[:1]) + name[1:]
+}
+
+// joinFunctions names a handler that has a function per event: "web.(*Controller).{add,update}".
+func joinFunctions(names []string) string {
+	prefix := names[0][:strings.LastIndexByte(names[0], '.')+1]
+	for _, name := range names {
+		for !strings.HasPrefix(name, prefix) {
+			prefix = prefix[:strings.LastIndexByte(prefix[:len(prefix)-1], '.')+1]
+		}
+	}
+	list := ""
+	for _, name := range names {
+		if rest := name[len(prefix):] + ","; !strings.Contains(","+list, ","+rest) {
+			list += rest
+		}
+	}
+	if strings.Count(list, ",") == 1 {
+		return names[0]
+	}
+	return prefix + "{" + strings.TrimSuffix(list, ",") + "}"
 }
 
 // indirect follows an interface and a pointer. It returns the zero Value for nil.
@@ -156,7 +185,27 @@ func (r *recorder) errorText(err error) string {
 	if err == nil {
 		return ""
 	}
-	return r.secrets.redact(fmt.Sprint(err), maxErrorBytes) // Sprint survives a nil receiver
+	return r.redactMessage(fmt.Sprint(err)) // Sprint survives a nil receiver
+}
+
+// redactMessage prepares an error or a warning for the recording. It must be called without the lock.
+func (r *recorder) redactMessage(text string) string {
+	text = r.secrets.redactExcept(text, maxErrorBytes, r.isRecordedName)
+	if text == redactedText && r.secrets.isIncomplete() {
+		defer r.lock().unlock()
+		r.notice("Errors and values are redacted, because the program's Secrets are too many or in a form that the recorder cannot read.")
+	}
+	return text
+}
+
+// isRecordedName also knows the keys that were read from a cache and not found.
+func (r *recorder) isRecordedName(name string) bool {
+	if r.secrets.hasName(name) {
+		return true
+	}
+	defer r.lock().unlock()
+	namespace, _, _ := strings.Cut(r.scope().key, "/")
+	return r.texts[objectKey(namespace, name)] != 0
 }
 
 // rvNumber returns 0 for a resourceVersion that is not a number.

@@ -27,9 +27,13 @@ func (r *recorder) watchdog() {
 	}
 }
 
-// heartbeat shows how long unfinished work has lasted. An idle process records nothing.
+// heartbeat shows how long unfinished work or a deletion has lasted. An idle process records nothing.
 func (r *recorder) heartbeat() {
 	defer r.lock().unlock()
+	if r.now < r.beatUntil {
+		r.emit(traceEvent{op: opHeartbeat})
+		return
+	}
 	for _, s := range r.scopes {
 		if s.seq != 0 || s.informer != nil && !s.informer.synced {
 			r.emit(traceEvent{op: opHeartbeat})
