@@ -10,14 +10,15 @@ jobs:
     env:
       VERSION: ${{ github.ref_name }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.26.x
           cache-dependency-path: "**/go.sum"
       - name: Check that the tag was created with make release-tag
         run: git ls-files --error-unmatch web/dist/.packed.zip
       - run: make compat release
-      - run: gh release create "$VERSION" --verify-tag --notes-file CHANGELOG.md .bin/release/*
+      - run: gh release create "$VERSION" --verify-tag --prerelease="$PRERELEASE" --notes-file CHANGELOG.md .bin/release/*
         env:
           GH_TOKEN: ${{ github.token }}
+          PRERELEASE: ${{ contains(github.ref_name, '-') }}

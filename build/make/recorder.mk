@@ -1,14 +1,32 @@
-.PHONY: recorder recorder-versions bench-hooks
+.PHONY: recorder recorder-versions bench-hooks bench-hot-loop next newest
 
 TAGS += recorder trials
 
-test-slow: recorder
+test-slow: recorder next
 
-recorder: ## test run and build with the pinned client-go in every build mode
-	$(GO) test -count=1 -tags recorder ./internal/cli/runcmd
+recorder: ## test run and build in every build mode, and type-check the hooks for every version
+	$(GO) test -count=1 -timeout 30m -tags recorder ./internal/cli/runcmd
 
 recorder-versions: ## test the hooks on every supported version, with -race and on a real API server
 	$(GO) test -count=1 -timeout 60m -tags trials ./internal/cli/runcmd
 
 bench-hooks: ## measure the cost of recording a reconcile and an update
 	$(GO) test -run '^$$' -bench . -benchmem ./internal/recorder/instrument/hookruntime
+
+bench-hot-loop: ## measure the CPU cost of recording a small operator on a real API server
+	$(GO) test -tags trials -run '^$$' -bench HotLoop -benchtime 5x ./internal/cli/runcmd
+
+# The module's own Go and client-go stay as they are. This uses the next ones with a copy of go.mod.
+NEXT_GO        = go1.27.3
+NEXT_CLIENT_GO = v0.38.0
+
+next: export GOTOOLCHAIN = $(NEXT_GO)
+next: ## compile the library with the next client-go, and run a few tests with the next Go
+	@mkdir -p .bin
+	cp go.mod .bin/next.mod && cp go.sum .bin/next.sum
+	$(GO) get -modfile=.bin/next.mod k8s.io/client-go@$(NEXT_CLIENT_GO)
+	$(GO) build -modfile=.bin/next.mod -mod=mod ./core/cache/... ./core/clientgo/... ./core/informers/... ./core/workqueue/...
+	$(GO) test -modfile=.bin/next.mod -mod=mod ./core/trace ./internal/input ./internal/recorder/instrument/hookruntime
+
+newest: ## test the hooks on the newest published client-go and controller-runtime, including prereleases
+	$(GO) test -count=1 -v -timeout 30m -tags recorder -run NewestPublished ./internal/cli/runcmd -prereleases
