@@ -58,8 +58,8 @@ each problem: an invariant violation, a stuck key, a change that never reaches t
 NotFound for an object that exists, or a panic. Keys that the scenario also leaves
 unprocessed in its written order are not reported.
 
-For a scenario with controllers, explore checks convergence. It reports loops that never
-settle, duplicate children, and stale reads of a controller's own writes that cause an error
+For a scenario with controllers, explore checks convergence. It reports hot loops,
+endless retries, and stale reads of a controller's own writes that cause duplicates, an error
 or a lost update. It tries every watch delay, so lag commands are ignored. It stops at the
 next deploy command; use --variant or a later --step to check the fix.
 
