@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// The size of the first alwaysMeasured objects of an informer is recorded. After that, the distance
-	// between samples grows with the number of objects.
+	// The first alwaysMeasured objects of an informer are measured and get a shadow. After that, the
+	// distance between samples grows with the number of objects.
 	alwaysMeasured = 64
 	maxSampleGap   = 1024
 	mapEntryBytes  = 16 // beyond its key and value
@@ -16,8 +16,10 @@ const (
 	deletionWatch = int64(30 * time.Second)
 )
 
-// inspection is guarded by the lock of the informer's store.
-type inspection struct{ objects, unmeasured int64 }
+type inspection struct {
+	objects, unmeasured int64 // guarded by the lock of the informer's store
+	shadowing
+}
 
 // inspect sees each new version of an object before the controller can.
 func (i *informerMirror) inspect(v *objectVersion, object any) {
@@ -27,8 +29,9 @@ func (i *informerMirror) inspect(v *objectVersion, object any) {
 	i.objects++
 	i.unmeasured++
 	var size int64
+	var copied *shadow
 	if i.unmeasured > i.objects/alwaysMeasured || i.unmeasured == maxSampleGap {
-		size = sizeOf(reflect.ValueOf(object), 0)
+		size, copied = sizeOf(reflect.ValueOf(object), 0), newShadow(i, v, object)
 	}
 	waits := v.deleting && v.finalizers != ""
 	if size == 0 && !waits {
@@ -37,6 +40,9 @@ func (i *informerMirror) inspect(v *objectVersion, object any) {
 	defer r.lock().unlock()
 	if waits {
 		r.beatUntil = r.now + deletionWatch
+	}
+	if copied != nil && r.informers[i] { // a test that fills a store itself still owns the objects
+		i.keepShadow(copied)
 	}
 	if size > 0 {
 		r.emit(traceEvent{op: opObjectSize, part: &i.store, a: size, b: i.unmeasured})

@@ -16,6 +16,9 @@ func (r *recorder) checkSentObject(request hook.APIRequest) {
 	}
 	if _, diff := r.compare(sent, outline, true, values); len(diff.Changes) > 0 {
 		defer r.lock().unlock()
+		if v.shadow != nil {
+			v.shadow.reported = true
+		}
 		s := r.scope()
 		r.emit(traceEvent{op: opCacheMutation, part: &i.store, key: v.key, cause: s.seq, actor: s.actor, a: r.diffID(diff), b: v.number, site: r.siteID(r.caller())})
 	}

@@ -22,6 +22,7 @@ type objectVersion struct {
 	oldRV          int64
 	unchanged      bool // from the version that it replaced
 	outline        []byte
+	shadow         *shadow // for a sample of the versions
 	cached         *list.Element
 }
 

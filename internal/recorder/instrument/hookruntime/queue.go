@@ -234,6 +234,7 @@ func (q *queueMirror) endReconcile(e *queueEntry) *workScope {
 	if s.actor != 0 {
 		q.busy[s.actor-1] = false
 	}
+	q.r.checkShadows(s)
 	q.r.leave(s)
 	return s
 }

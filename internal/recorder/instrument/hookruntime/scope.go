@@ -29,6 +29,7 @@ type workScope struct {
 	seq, actor      int64 // of the event that began a reconcile or handler call
 	since, sampleAt int64
 	key             string
+	shadows         []*shadow // of the cached objects that a reconcile has read
 
 	// At most one of these is set.
 	queue    *queueMirror    // a reconcile

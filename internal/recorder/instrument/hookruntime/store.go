@@ -184,6 +184,7 @@ func (i *informerMirror) ReadKey(key string) {
 	if s := r.scope(); s.queue != nil {
 		e := traceEvent{op: opCacheGet, part: &i.store, key: key, cause: s.seq, actor: s.actor, b: i.storeRV, site: r.siteID(r.caller())}
 		if v := i.items[key]; v != nil {
+			r.guard(s, v.shadow)
 			e.a, e.val = v.number, r.objectID(v)
 		}
 		r.emit(e)
@@ -210,6 +211,7 @@ func (i *informerMirror) ReadList(index string, query any, count int) {
 	} else if index != "" {
 		e.val = i.posting(index, value)
 	}
+	i.guardList(s)
 	r.emit(e)
 }
 
