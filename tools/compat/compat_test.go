@@ -115,3 +115,22 @@ func TestStoredProgress(t *testing.T) {
 		return c.probe("app", fixture(t, release, "progress.txt"), "read-progress")
 	})
 }
+
+// withCLI adapts a method of cli for compare.
+func withCLI(list func(cli) (string, error)) func(checkout, string) (string, error) {
+	return func(c checkout, release string) (string, error) {
+		command, err := c.newCLI()
+		if err != nil {
+			return "", err
+		}
+		return command.observe(release, list)
+	}
+}
+
+func TestAnalyzeJSON(t *testing.T) {
+	compare(t, "analyze.txt", withCLI(cli.analyzeFields))
+}
+
+func TestExitCodesVariablesRecordingsAndViewerLinks(t *testing.T) {
+	compare(t, "behaviour.txt", withCLI(cli.behaviour))
+}

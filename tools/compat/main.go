@@ -14,10 +14,14 @@
 //	app.txt         the step that each link opens, link parameters and the embed protocol
 //	commands.txt    commands and flags
 //	routes.txt      HTTP routes of "serve"
+//	files.zip       recordings, exports and control loop scenarios, as the release wrote them
+//	analyze.txt     the fields of "analyze --json" and their types
+//	behaviour.txt   exit codes, environment variables, viewer links and the contents of files.zip
 //	accepted.txt    API changes that are allowed; this file is not generated
 //
-// With -data-only, the last three generated files are left out. Use it for a release whose links
-// and commands a later release supersedes. Records hold identifiers and events, never wording.
+// With -data-only, the generated files from app.txt on are left out. Use it for a release whose links
+// and commands a later release supersedes. Records hold identifiers and events, never wording or
+// findings.
 package main
 
 import (
@@ -50,6 +54,9 @@ func record(dir, out string, dataOnly bool) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
+	if dir, err = filepath.Abs(dir); err != nil {
+		return err
+	}
 	c := checkout{dir: dir, tmp: tmp}
 	type file struct {
 		name string
@@ -65,11 +72,18 @@ func record(dir, out string, dataOnly bool) error {
 	if dataOnly {
 		files = append(files, file{"progress.txt", func() (string, error) { return c.probe("files", "", "scores") }})
 	} else {
+		command, err := c.newCLI()
+		if err != nil {
+			return err
+		}
 		files = append(files,
 			file{"progress.txt", func() (string, error) { return c.probe("app", "", "write-progress") }},
 			file{"app.txt", func() (string, error) { return c.probe("app", "", "links") }},
 			file{"commands.txt", func() (string, error) { return c.commands("./server") }},
-			file{"routes.txt", func() (string, error) { return c.probe("routes", "") }})
+			file{"routes.txt", func() (string, error) { return c.probe("routes", "") }},
+			file{"files.zip", command.storeFiles},
+			file{"analyze.txt", func() (string, error) { return command.observe(out, cli.analyzeFields) }},
+			file{"behaviour.txt", func() (string, error) { return command.observe(out, cli.behaviour) }})
 	}
 	for _, f := range files {
 		text, err := f.make()

@@ -95,6 +95,19 @@ func TestCatchesInsertedLessonStep(t *testing.T) {
 	wantChange(t, changes, "forgotten-done @b: changed")
 }
 
+func TestCatchesRemovedJSONField(t *testing.T) {
+	t.Parallel()
+	const release = "testdata/releases/7d711ee1"
+	c := mutate(t, "internal/analysis/report/*.go", `json:"(advice|site,omitempty)"`, `json:"-"`)
+	current, err := withCLI(cli.analyzeFields)(c, release)
+	if err != nil {
+		t.Fatal(err)
+	}
+	changes := broken(fixture(t, release, "analyze.txt"), current)
+	wantChange(t, changes, "analyze --json .findings[].advice (string): removed")
+	wantChange(t, changes, "analyze --json .findings[].evidence.site (string): removed")
+}
+
 func TestAdditionsAreCompatible(t *testing.T) {
 	got := broken("kept\t1\ngone\nchanged\t1\n", "new\nchanged\t2\nkept\t1\n")
 	if want := []string{"gone: removed", `changed: changed from "1" to "2"`}; !slices.Equal(got, want) {

@@ -1,5 +1,6 @@
 // Command routes starts "serve --demo --class" on a loopback port and prints the status, the media
-// type and the top-level JSON fields of each route.
+// type and the top-level JSON fields of each route. With the argument token-variable, it prints
+// only whether INFORMERSCOPE_TOKEN sets the token.
 package main
 
 import (
@@ -12,6 +13,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
 	"testing/fstest"
@@ -49,10 +51,10 @@ func webFiles() fs.FS {
 }
 
 // start runs the server until the process exits. It returns the origin and the class code.
-func start() (origin, class string) {
+func start(flags ...string) (origin, class string) {
 	output, w := io.Pipe()
 	cmd := serve.Command("v0.0.0", serve.Page{Index: informerscope.IndexHTML, Web: webFiles()})
-	cmd.SetArgs([]string{"--demo", "--class", "--open=false", "--listen=127.0.0.1:0", "--token=" + token})
+	cmd.SetArgs(append(flags, "--demo", "--class", "--open=false", "--listen=127.0.0.1:0"))
 	cmd.SetOut(w)
 	go func() { log.Fatal("serve ended: ", cmd.Execute()) }()
 	for {
@@ -95,8 +97,20 @@ func report(name string, resp *http.Response) (fields map[string]json.RawMessage
 	return fields
 }
 
+func tokenVariable() {
+	check(os.Setenv("INFORMERSCOPE_TOKEN", token))
+	origin, _ := start()
+	without, err := client.Get(origin + "/api/v1/pods")
+	check(err)
+	fmt.Printf("INFORMERSCOPE_TOKEN is required\t%d without, %d with\n", without.StatusCode, request("GET", origin+"/api/v1/pods").StatusCode)
+}
+
 func main() {
-	origin, class := start()
+	if len(os.Args) > 1 {
+		tokenVariable()
+		return
+	}
+	origin, class := start("--token=" + token)
 	for _, r := range [][2]string{{"/api/v1/", "pods"}, {"/api/v1/", "namespaces"}, {"/apis/apps/v1/", "deployments"}} {
 		path := r[0] + r[1]
 		var items []struct {
