@@ -24,7 +24,7 @@ const shutdownWait = 10 * time.Second
 
 // Views presents the recording in a directory.
 type Views struct {
-	// Live serves the live view on the listen address until stop is called.
+	// Live serves the viewer on the listen address until stop is called.
 	Live func(stderr io.Writer, dir, listen string) (url string, stop func(), err error)
 	// Summary prints the main results.
 	Summary func(w io.Writer, dir string) error
@@ -67,8 +67,8 @@ The command keeps its standard streams, signals and exit code. A summary follows
 	f := cmd.Flags()
 	f.SetInterspersed(false)
 	f.StringVarP(&o.output, "output", "o", "", "`directory` for the recording (default: a new temporary directory)")
-	f.BoolVar(&o.serve, "serve", true, "serve the live view while the command runs")
-	f.StringVar(&o.listen, "listen", "", "loopback `address` of the live view (default: a free port)")
+	f.BoolVar(&o.serve, "serve", true, "serve the viewer while the command runs")
+	f.StringVar(&o.listen, "listen", "", "loopback `address` of the viewer (default: a free port)")
 	f.BoolVar(&o.values, "values", false, "also record the old and new values of changed fields, except in Secrets")
 	f.Int32Var(&o.maxMB, "max-mb", hookruntime.DefaultMaxMB, "disk budget of each process in `megabytes`; older events are deleted")
 	return cmd
@@ -121,7 +121,7 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 			return err
 		}
 		defer stop()
-		say(stderr, "live view at %s", url)
+		say(stderr, "viewer at %s", url)
 	}
 	child := l.command(cmd, hookruntime.EnvRecord+"="+dir, hookruntime.EnvMaxMB+"="+fmt.Sprint(o.maxMB), hookruntime.EnvValues+"="+strconv.FormatBool(o.values))
 	if err := cmd.Context().Err(); err != nil {
