@@ -13,7 +13,10 @@ var NoOpWrite = &Rule{
 	Thresholds: map[string]any{"least": minNoOps},
 	Lessons:    map[string]string{"": "status-loop"},
 	Unit:       "reconciles",
-	Run:        findNoOpWrites,
+	Run: func(p *Pass) {
+		findNoOpWrites(p)
+		addRestoredFields(p)
+	},
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		return []analysis.Step{{Cause: firstCause(p, o.Reconcile)}, {Read: readBefore(p, o.Write)}, {Write: o.Write, Fault: "no-op"}}
 	},

@@ -9,10 +9,17 @@ import "github.com/informerscope/informerscope/internal/analysis"
 // All lists the rules, with likely causes before their symptoms. Findings of one severity are reported
 // in this order.
 var All = []*Rule{
+	ManagerFailure,
+	CacheMutation,
+	StuckDeletion,
 	Fight,
 	HotLoop,
+	IgnoredFields,
 	StaleRead,
 	RelistStorm,
+	ExcessRequests,
+	ThrottledClient,
+	LargeCache,
 	StuckWorker,
 	BackoffBypassed,
 	NeverForgotten,

@@ -44,6 +44,7 @@ type Version struct {
 	Key, UID          string
 	RV                int64
 	Deleting, Removed bool
+	Finalizers        string // separated by commas
 	Changes           []trace.Change
 }
 
@@ -53,7 +54,7 @@ func (p *Process) object(v Version) trace.ID {
 		o.RV = strconv.FormatInt(v.RV, 10)
 	}
 	id := p.Rec.AddObject(o)
-	p.Rec.SetMeta(id, trace.Meta{Deleting: v.Deleting})
+	p.Rec.SetMeta(id, trace.Meta{Deleting: v.Deleting, Finalizers: p.Rec.Intern(v.Finalizers)})
 	return id
 }
 
@@ -72,10 +73,12 @@ type Informer struct {
 }
 
 // Informer adds a resource and an informer with an optional label selector.
-func (p *Process) Informer(kind, selector string) *Informer {
+func (p *Process) Informer(kind, selector string) *Informer { return p.informer(kind, selector, 0) }
+
+func (p *Process) informer(kind, selector string, site trace.ID) *Informer {
 	name := strings.ToLower(kind) + "s"
 	resource := p.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Name: name, Resource: name})
-	id := p.Rec.AddComponent(trace.Component{Kind: trace.InformerComponent, Name: name, Resource: name, ObjectKind: kind, Selector: selector})
+	id := p.Rec.AddComponent(trace.Component{Kind: trace.InformerComponent, Name: name, Resource: name, ObjectKind: kind, Selector: selector, Site: site})
 	return &Informer{p: p, id: id, Server: map[string]Version{}, Cache: map[string]Version{},
 		server: p.Rec.AddPartTo(resource, name, "server").Part(), Reflector: p.Rec.AddPartTo(id, name+"-reflector", "reflector").Part(),
 		fifo: p.Rec.AddPartTo(id, name+"-fifo", "fifo atomic").Part(), store: p.Rec.AddPartTo(id, name+"-store", "store").Part()}

@@ -1,0 +1,69 @@
+package rules_test
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// state records a step of the manager, controller, source or elector with the id 1.
+func (o *operator) state(op trace.Op, state uint8, name, err string) {
+	o.Emit(trace.Event{Op: op, After: state, A: 1, B: choose[int64](op == trace.SourceState, 1, 0), Key: o.Rec.Intern(name), Val: o.Rec.Intern(err)}, 0, 0)
+}
+
+func (o *operator) startManager(watched string) {
+	o.state(trace.ControllerState, trace.StateCreated, "gadget", "")
+	o.state(trace.SourceState, trace.StateCreated, watched, "")
+	o.state(trace.ManagerState, trace.StateStarted, "", "")
+	o.state(trace.ControllerState, trace.StateStarted, "gadget", "")
+}
+
+func (o *operator) endStart(failed bool) {
+	if failed {
+		o.state(trace.ControllerState, trace.StateFailed, "gadget", "failed to wait for caches to sync")
+		o.state(trace.ManagerState, trace.StateEnded, "", "failed to wait for caches to sync")
+		return
+	}
+	o.state(trace.SourceState, trace.StateReady, "", "")
+	o.state(trace.ControllerState, trace.StateReady, "gadget", "")
+}
+
+var _ = addCases([]findingCase{
+	{"a CRD is missing, or installed late", "manager-failure/source 1 []", func(o *operator, bug bool) {
+		o.startManager("Gadget")
+		o.state(trace.SourceState, trace.StateFailed, "", `no matches for kind "Gadget"`)
+		o.Sleep(11 * time.Second)
+		o.endStart(bug)
+	}},
+	{"a list is forbidden, or slow", "manager-failure/sync 1 []", func(o *operator, bug bool) {
+		o.startManager("Secret")
+		o.objects = o.Informer("Secret", "")
+		o.Sleep(11 * time.Second)
+		o.list(choose[int64](bug, 403, 0))
+		o.endStart(bug)
+	}},
+	{"a source of the user's fails", "manager-failure/controller 1 []", func(o *operator, bug bool) {
+		o.startManager("Gadget")
+		o.endStart(bug)
+	}},
+	{"a runnable fails, or the manager is stopped", "manager-failure/exit 1 []", func(o *operator, bug bool) {
+		o.startManager("Widget")
+		o.endStart(false)
+		o.state(trace.ManagerState, trace.StateEnded, "", choose(bug, "address already in use", ""))
+	}},
+	{"renewals fail for good, or once", "manager-failure/lease 1 []", func(o *operator, bug bool) {
+		const lock = "shop/lock"
+		leases := o.Rec.AddPartTo(o.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Resource: "leases.coordination.k8s.io"}), "leases", "server")
+		o.state(trace.ManagerState, trace.StateStarted, "", "")
+		o.state(trace.LeaderState, trace.StateStarted, lock, "")
+		o.state(trace.LeaderState, trace.StateReady, lock, "")
+		for _, fails := range []bool{false, true, bug} {
+			sent := o.Emit(trace.Event{Op: trace.WriteSend, Part: leases.Part(), Key: o.Rec.Intern(lock), Before: trace.VerbUpdate}, 0, 0)
+			o.Emit(trace.Event{Op: trace.WriteDone, Part: leases.Part(), A: choose[int64](fails, 500, 200), B: int64(o.Rec.Intern(choose(fails, "etcd timeout", "")))}, sent, 0)
+		}
+		if bug {
+			o.state(trace.LeaderState, trace.StateFailed, lock, "")
+			o.state(trace.ManagerState, trace.StateEnded, "", "leader election lost")
+		}
+	}},
+})
