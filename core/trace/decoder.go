@@ -16,7 +16,11 @@ const defaultMaxEvents = 50_000_000
 type Decoder struct {
 	// MaxEvents limits the events of each process in format 2.
 	MaxEvents uint64
+	// Repair makes the Decoder read on after damage in format 2; see File.Damaged. It also skips events
+	// that it has already read, and accepts the segments of several processes in turns.
+	Repair bool
 
+	repairState
 	files   []*File
 	reader  *reader // of the last file
 	partial []byte  // the start of a line
@@ -65,11 +69,14 @@ func (d *Decoder) Write(p []byte) (int, error) {
 			d.err = fmt.Errorf("trace: line %d is longer than the limit of %d bytes", d.line+1, MaxLine)
 			break
 		}
+		if nul >= 0 {
+			d.cutBytes += len(rest) - len(after) + len(d.partial)
+		}
 		d.partial, rest = append(d.partial, line...), after
 		switch {
 		case nul >= 0:
 			d.flush()
-			d.open, d.padded, d.cut = false, true, nil
+			d.open, d.padded, d.cut = false, d.open || d.padded || !d.Repair, nil
 		case whole:
 			d.flush()
 			d.line++
@@ -93,9 +100,10 @@ func (d *Decoder) compactLines(p []byte) []byte {
 			p = p[size:]
 			continue
 		}
-		if err := r.takeRow(p, d.MaxEvents); err != nil {
-			d.fail(err)
-			return p
+		if err := d.takeRow(p); err != nil {
+			if d.reject(err, n); d.err != nil {
+				return p
+			}
 		}
 		d.line++
 		p = p[n+1:]
@@ -128,6 +136,8 @@ func (d *Decoder) flush() {
 	switch {
 	case h.Format == Format && (invalid == nil || h.Version > version2): // a newer header can have other types
 		d.begin(&h)
+	case d.repairs():
+		d.takeAfterDamage(line)
 	case d.cut != nil:
 		d.err = d.cut
 	case d.open:
@@ -167,6 +177,8 @@ func (d *Decoder) takeLine(line []byte) {
 	switch {
 	case err != nil && !json.Valid(line):
 		d.truncated(err)
+		d.cutBytes += len(line)
+		d.open = !d.repairs() || !isDamagedHeader(line)
 		return
 	case !utf8.Valid(line) && r.version == Version:
 		err = errors.New("the text is not UTF-8: save the file as UTF-8")
@@ -174,17 +186,17 @@ func (d *Decoder) takeLine(line []byte) {
 	case isRow && r.scan(row.Bytes()) != row.Len():
 		err = errors.New("expected an array of 64-bit integers and strings")
 	case isRow:
-		err = r.takeRow(row.Bytes(), d.MaxEvents)
+		err = d.takeRow(row.Bytes())
 	case r.version == version2:
 		err = r.define(x, line)
 	default:
 		err = r.take(x)
 	}
-	d.fail(err)
+	d.reject(err, len(line))
 }
 
-// maxProcesses limits the processes in one input.
-const maxProcesses = 1 << 10
+// MaxProcesses limits the processes in one input.
+const MaxProcesses = 10_000
 
 // begin starts a segment.
 func (d *Decoder) begin(h *header) {
@@ -192,16 +204,19 @@ func (d *Decoder) begin(h *header) {
 		d.err = fmt.Errorf("trace: unsupported format version %d; this release reads versions %d and %d", h.Version, Version, version2)
 		return
 	}
-	r, from := d.reader, max(h.From, 1)
-	was, now := r.r.Process, h.Process
-	switch other := was.Program != now.Program || was.PID != now.PID || was.Start != now.Start; {
+	from := max(h.From, 1)
+	if d.Repair {
+		from = d.resume(h, from)
+	}
+	r, now := d.reader, h.Process
+	switch other := r.r.Process.Identity() != now.Identity(); {
 	case from > 1<<62:
 		d.fail(fmt.Errorf("invalid header: from is %d", from))
 	case r.version == 0:
 	case h.Version == Version, !other && from == 1 && r.next > 1 && now.Start == "":
 		d.fail(errors.New("a second trace starts here: keep each trace in its own file"))
-	case other && len(d.files) >= maxProcesses:
-		d.fail(fmt.Errorf("more than %d processes", maxProcesses))
+	case other && len(d.files) >= MaxProcesses:
+		d.fail(fmt.Errorf("more than %d processes", MaxProcesses))
 	case other && r.version == version2:
 		d.addFile()
 	case from < r.next:
@@ -226,6 +241,8 @@ func (d *Decoder) Close() error {
 	if d.EndSegment() == nil && d.reader.version == 0 {
 		d.err = fmt.Errorf("trace: the file is empty: expected a header {%q:%q,…}", "format", Format)
 	}
-	d.reader.r.GroupQueues()
+	for _, f := range d.files {
+		f.Recorder.GroupQueues()
+	}
 	return d.err
 }

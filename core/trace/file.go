@@ -27,6 +27,11 @@ type File struct {
 	Skipped uint64
 	// TruncatedAt is the number of the line at which the file is cut off, or 0.
 	TruncatedAt int
+	// Damaged counts the places where a Decoder with Repair skipped lines, and Damage describes the first.
+	Damaged int
+	Damage  string
+	// Name tells the processes of a recording apart. It is not stored in the file, and can be "".
+	Name string
 	// Excerpts is the source code that the file carries. A Writer copies it only on request.
 	Excerpts []Excerpt
 }

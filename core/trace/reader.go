@@ -78,6 +78,9 @@ func (t *idTable) set(id int64, v ID) {
 // lookup translates an id. If it is not defined, lookup sets d.err and returns 0.
 func (d *reader) lookup(t *idTable, what string, id int64) ID {
 	v, ok := t.get(id)
+	if !ok && d.file.Damaged > 0 && t != &d.parts && t != &d.components {
+		return d.substitute(t, id)
+	}
 	if !ok && d.err == nil {
 		d.err = fmt.Errorf("%s %d is not defined", what, id)
 	}

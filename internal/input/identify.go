@@ -32,9 +32,11 @@ var signatures = sync.OnceValue(func() []signature {
 		{"input.perfetto", re(`^\{[^{]*"traceEvents"`)},
 		{"input.audit", re(`^\{[^{]*("audit\.k8s\.io/|"auditID")`)},
 		{"input.log", re(`^\{[^{]*"(msg|level|ts|log|severity)"\s*:`)},
+		{objectsYAML, re(`^\{\s*(apiVersion|kind|metadata|items|type|object):\s`)}, // KYAML without its first line
 		{objectsJSON, re(`^(\[\s*)?\{`)},
 		{plainText, re(`(?m)^(id[:：]|# title\s*$)`)},
 		{objectsYAML, re(`(?m)^((- )?(apiVersion|kind):\s|(items|metadata|object):\s*$)`)},
+		{objectsYAML, re(`^(#.*\n)*---\s*\n(#.*\n)*\{\s`)}, // KYAML
 		{"input.metrics", re(`^(# (HELP|TYPE) \w+ |\w+_\w+(\{.*\})? [0-9])`)},
 		{"input.log", re(`^(\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4} \d\d:|\d\.\d+e\+09\s|(time|ts|level)=)`)},
 		{"input.table", re(`^((NAME|NAMESPACE|EVENT|LAST SEEN)\s+[A-Z]|Name: {2})`)},

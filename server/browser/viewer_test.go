@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"archive/zip"
 	"bytes"
 	"fmt"
 	"net/http"
@@ -60,6 +61,27 @@ func TestViewerOpensADroppedRecording(t *testing.T) {
 	p.Wait(`document.querySelector('.v-diagram svg text') && location.hash.includes('tab=loop')`)
 	p.Click("lang")
 	p.waitForText(".v-tab[aria-pressed=true]", "控制循环")
+}
+
+func TestViewerOpensAnArchiveWithDamageAndStrayFiles(t *testing.T) {
+	t.Parallel()
+	data := syntheticRecording(t, 20000)
+	data[len(data)/2] = 0
+	var archive bytes.Buffer
+	z := zip.NewWriter(&archive)
+	for name, content := range map[string][]byte{"a/rec/m-7/000001 (1).jsonl": data, "a/rec/m-7/._000001.jsonl": {0, 5}, "logs/1.jsonl": []byte("{}\n")} {
+		w, _ := z.Create(name)
+		w.Write(content)
+	}
+	z.Close()
+	site := Serve(t)
+	url := site.File("/rec", http.StatusOK, "application/zip", archive.String())
+	p := Open(t, site.URL+"/", Options{})
+	p.Wait("informerscope.running > 0")
+	Eval[bool](p, `fetch(`+strconv.Quote(url)+`).then(r => r.blob()).then(b => `+dropFile+`(b, 'rec.zip'))`)
+	p.waitForText(".v-root h1", synthetic.HotKey)
+	p.waitForText(".v-root", "m-7 is damaged in one place")
+	p.waitForText(".v-root", "Skipped rec.zip/logs/1.jsonl")
 }
 
 func TestViewerFollowsAGrowingRecording(t *testing.T) {

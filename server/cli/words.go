@@ -14,6 +14,15 @@ import (
 // Value is a state as a message has room for it.
 func Value(v string) string { return text.Visible(Short(v, 400)) }
 
+// Printable makes the control characters in a text of several lines visible.
+func Printable(s string) string {
+	lines := strings.Split(s, "\n")
+	for i := range lines {
+		lines[i] = text.Visible(lines[i])
+	}
+	return strings.Join(lines, "\n")
+}
+
 // Short cuts a text in the middle.
 func Short(v string, most int) string {
 	r := []rune(v)

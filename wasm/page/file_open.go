@@ -149,7 +149,7 @@ func (p *Page) unpack(e player.Unpack) {
 func (p *Page) fileChooser() app.UI {
 	return app.Label().Class("file").Body(
 		app.Text(p.T("file.open")),
-		app.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.txt").OnChange(func(ctx app.Context, _ app.Event) {
+		app.Input().Type("file").DataSet("act", "open").Accept(".iq,.md,.jsonl,.ndjson,.json,.yaml,.yml,.gz,.zip,.tar,.tgz,.kyaml,.txt").OnChange(func(ctx app.Context, _ app.Event) {
 			if files := ctx.JSSrc().Get("files"); files.Get("length").Int() > 0 {
 				p.choose(files.Index(0))
 				ctx.JSSrc().Set("value", "")

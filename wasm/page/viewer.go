@@ -1,13 +1,11 @@
 package page
 
 import (
-	"bufio"
 	"runtime/debug"
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/ui/viewer"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
@@ -94,6 +92,7 @@ func (p *Page) viewerAPI() map[string]any {
 			}
 			return !p.runViewer(v.model.Write(v.buffer[:app.CopyBytesToGo(v.buffer, args[0])]))
 		}),
+		"read": app.FuncOf(p.readFiles),
 		"open": app.FuncOf(func(_ app.Value, args []app.Value) any {
 			if files := args[0]; files.Length() == 1 && !files.Index(0).Get("webkitRelativePath").Truthy() {
 				p.choose(files.Index(0))
@@ -208,30 +207,15 @@ func (p *Page) choose(file app.Value) {
 		return
 	}
 	p.chosen = file
-	p.withViewer(func() {
-		settled(window().Get("informerscopeSource").Call("head", file), func(head app.Value) {
-			switch {
-			case !p.chosen.Equal(file): // a later file wins
-			case isRecording(head.String()):
-				p.openRecording([]any{file})
-			default:
-				other()
-			}
-		}, func(app.Value) { other() })
-	}, other)
-}
-
-// isRecording reports whether data is the start of a trace in format 2. The player refuses a
-// newer format, and keeps the current page.
-func isRecording(data string) bool {
-	f, err := input.Open(strings.NewReader(data), player.MaxFile)
-	if err != nil || !f.IsRecording() {
-		return false
-	}
-	header, _ := bufio.NewReader(f.Reader()).ReadSlice('\n')
-	d := trace.NewDecoder()
-	_, err = d.Write(header)
-	return err == nil && d.Close() == nil
+	readBlob(file.Call("slice", 0, headSize), func(head string) {
+		switch {
+		case !p.chosen.Equal(file): // a later file wins
+		case isRecording(head):
+			p.openRecording([]any{file})
+		default:
+			other()
+		}
+	}, func(app.Value) { other() })
 }
 
 // openRecordingBytes opens a file that is already in memory in the viewer.
@@ -248,7 +232,7 @@ func droppedRecording(transfer app.Value) (entries []any) {
 		item := items.Index(i)
 		if entry := item.Call("webkitGetAsEntry"); entry.Truthy() && entry.Get("isDirectory").Bool() {
 			entries, folders = append(entries, entry), folders+1
-		} else if file := item.Call("getAsFile"); file.Truthy() && strings.Contains(file.Get("name").String(), ".jsonl") {
+		} else if file := item.Call("getAsFile"); file.Truthy() && segments.Plausible(file.Get("name").String()) {
 			entries = append(entries, file)
 		}
 	}

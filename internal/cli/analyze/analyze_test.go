@@ -82,7 +82,7 @@ func TestExitCodesAndErrors(t *testing.T) {
 		"analyze rec --fail-on fight,hot-loop":      "1 found hot-loop",
 		"analyze rec --json --fail-on all":          `1 "reconciles": 26`,
 		"analyze rec --fail-on hotloop":             "2 did you mean",
-		"analyze rec --process 3":                   "2 manager (pid 1), manager (pid 2)",
+		"analyze rec --process 3":                   "2 has manager-1, manager-2",
 		"analyze":                                   "2 specify a recording",
 		"analyze missing":                           "1 missing: no such file",
 		"analyze -":                                 "1 empty",
@@ -135,6 +135,9 @@ func TestRecordedTextCannotControlTheTerminal(t *testing.T) {
 		}
 		return s + controls
 	}))
+	if err := os.Rename("rec/manager-1", "rec/manager\u202e"); err != nil {
+		t.Fatal(err)
+	}
 	for _, line := range []string{"analyze rec --all", "why rec", "why rec x", "why rec --controller x", "why rec --process x", "analyze rec --json"} {
 		_, stdout, stderr := run(t, "", strings.Fields(line)...)
 		if out := stdout + stderr; strings.ContainsAny(out, controls) || !strings.Contains(strings.ToLower(out), "202e") {

@@ -1,16 +1,15 @@
 package analyze
 
 import (
-	"bufio"
 	"cmp"
-	"compress/gzip"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 
@@ -36,7 +35,7 @@ func exportCommand() *cobra.Command {
 		Use:   "export RECORDING -o FILE",
 		Short: "Write a recording as one file to share, or for Perfetto",
 		Long: `Write all processes and segments of a recording to one file. The web app, "open", "analyze" and
-"why" read it. A file whose name ends in .gz is compressed.
+"why" read it. A file whose name ends in .gz or .zip is compressed.
 
 The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 
@@ -57,8 +56,8 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 	return cmd
 }
 
-func (e *export) check(input string) error {
-	if e.format == "" && strings.HasSuffix(strings.TrimSuffix(e.output, ".gz"), ".json") {
+func (e *export) check() error {
+	if e.format == "" && strings.HasSuffix(uncompressedName(e.output), ".json") {
 		e.format = "perfetto"
 	}
 	switch e.format = cmp.Or(e.format, "trace"); {
@@ -70,11 +69,19 @@ func (e *export) check(input string) error {
 		return cli.Usagef("--mapping needs --anonymise")
 	case sameFile(e.mapping, e.output):
 		return cli.Usagef("--mapping and --output must be different files")
+	case otherArchive.MatchString(e.output):
+		return cli.Usagef("--output %q: export writes .gz and .zip files, such as recording.jsonl.gz", e.output)
 	}
-	segments, _ := load.Segments(input) // reading reports the error
-	for _, segment := range segments {
-		if segment != "-" && (sameFile(segment, e.output) || sameFile(segment, e.mapping)) {
-			return cli.Usagef("%s is the input: write to another file", segment)
+	return nil
+}
+
+var otherArchive = regexp.MustCompile(`(?i)\.(tar|tar\.gz|tgz|xz|zst|bz2|7z|rar)$`)
+
+// protect refuses to replace a file that is being read.
+func (e *export) protect(in *load.Input) error {
+	for _, path := range in.Paths() {
+		if path = filepath.FromSlash(path); !in.Once && (sameFile(path, e.output) || sameFile(path, e.mapping)) {
+			return cli.Usagef("%s is the input: write to another file", path)
 		}
 	}
 	return nil
@@ -91,18 +98,66 @@ func sameFile(a, b string) bool {
 	return a != "" && errA == nil && errB == nil && absA == absB
 }
 
-func (e *export) run(cmd *cobra.Command, input string) error {
-	if err := e.check(input); err != nil {
+func (e *export) run(cmd *cobra.Command, name string) error {
+	if err := e.check(); err != nil {
 		return err
 	}
-	files, err := e.read(cmd, input)
+	p := newProgress(cmd.ErrOrStderr(), "Reading")
+	in, err := e.find(cmd, name, p)
+	var files []*trace.File
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		files, err = e.read(cmd, name) // a lesson
+	case err == nil:
+		defer in.Close()
+		if err := e.protect(in); err != nil {
+			return err
+		}
+		if e.unchanged() && in.IsRecording() && (e.process == "" || !in.Once) {
+			p.w = io.Discard // writing shows its own progress
+			return e.stream(cmd, in)
+		}
+		files, err = e.decode(cmd, name, in, p)
+	}
 	if err != nil {
 		return err
 	}
+	return e.convert(cmd, files)
+}
+
+// unchanged reports whether the output has the lines of the input.
+func (e *export) unchanged() bool { return e.format == "trace" && !e.anonymise }
+
+// stream copies a recording without holding it in memory.
+func (e *export) stream(cmd *cobra.Command, in *load.Input) error {
+	var copied load.Copied
+	err := save(cmd, e.output, func(w io.Writer) (err error) {
+		copied, err = in.Copy(w)
+		return printable(err)
+	})
+	if err == nil {
+		e.notify(cmd, in.Notices)
+		e.summarize(cmd, copied.Events, copied.Values)
+	}
+	return err
+}
+
+func (e *export) summarize(cmd *cobra.Command, events int, values bool) {
+	if e.output != "-" {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (%s format).\n", cli.Count(events, "event"), e.output, e.format)
+	}
+	if values && e.format == "trace" {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recording contains field values; use --anonymise to replace them")
+	}
+}
+
+// convert writes processes that are in memory.
+func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 	names, events, values := anonymise.New(), 0, false
 	for i, f := range files {
 		if e.anonymise {
 			files[i] = names.Copy(f)
+			files[i].TruncatedAt = f.TruncatedAt
 		}
 		events, values = events+int(f.Recorder.Len()), values || files[i].Recorder.Process.Values
 	}
@@ -110,7 +165,7 @@ func (e *export) run(cmd *cobra.Command, input string) error {
 	if e.format == "perfetto" {
 		write = writePerfetto
 	}
-	err = save(cmd, e.output, func(w io.Writer) error { return write(w, files) })
+	err := save(cmd, e.output, func(w io.Writer) error { return write(w, files) })
 	if err == nil && e.mapping != "" {
 		err = save(cmd, e.mapping, func(w io.Writer) error {
 			out := json.NewEncoder(w)
@@ -118,11 +173,8 @@ func (e *export) run(cmd *cobra.Command, input string) error {
 			return out.Encode(names.Mapping())
 		})
 	}
-	if err == nil && e.output != "-" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (%s format).\n", cli.Count(events, "event"), e.output, e.format)
-	}
-	if err == nil && values && e.format == "trace" {
-		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recording contains field values; use --anonymise to replace them")
+	if err == nil {
+		e.summarize(cmd, events, values)
 	}
 	return err
 }
@@ -130,6 +182,12 @@ func (e *export) run(cmd *cobra.Command, input string) error {
 func writeTraces(w io.Writer, files []*trace.File) error {
 	for _, f := range files {
 		if err := trace.NewWriter(w, f.Recorder, f.Source).Flush(); err != nil {
+			return err
+		}
+		if f.TruncatedAt == 0 {
+			continue
+		}
+		if _, err := io.WriteString(w, "[\n"); err != nil { // an incomplete line, as in the input
 			return err
 		}
 	}
@@ -149,55 +207,4 @@ func writePerfetto(w io.Writer, files []*trace.File) error {
 		processes[i] = perfetto.Process{Analysis: analysis.Of(f.Recorder), Name: cmp.Or(f.Recorder.Process.Program, "simulation"), Offset: int64(max(0, starts[i].Sub(first)))}
 	}
 	return perfetto.Write(w, processes...)
-}
-
-// save writes a file that only the user can read. An existing file is replaced only on success.
-func save(cmd *cobra.Command, name string, write func(io.Writer) error) error {
-	if name == "-" {
-		return encode(cmd, cmd.OutOrStdout(), name, write)
-	}
-	var f *os.File
-	info, err := os.Lstat(name)
-	inPlace := err == nil && !info.Mode().IsRegular() // a pipe, a device or a link
-	if inPlace {
-		f, err = os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	} else if f, err = os.CreateTemp(filepath.Dir(name), ".export-*"); err == nil {
-		defer os.Remove(f.Name())
-	}
-	if err != nil {
-		return cli.NotThere(name, err)
-	}
-	if err = errors.Join(encode(cmd, f, name, write), f.Close()); err != nil || inPlace {
-		return err
-	}
-	return os.Rename(f.Name(), name)
-}
-
-func encode(cmd *cobra.Command, w io.Writer, name string, write func(io.Writer) error) (err error) {
-	p := newProgress(cmd.ErrOrStderr(), "Writing")
-	defer p.finish()
-	if w = (&meteredWriter{ctx: cmd.Context(), w: w, progress: p}); strings.HasSuffix(name, ".gz") {
-		zip := gzip.NewWriter(w)
-		defer func() { err = cmp.Or(err, zip.Close()) }()
-		w = zip
-	}
-	b := bufio.NewWriterSize(w, 1<<16)
-	return cmp.Or(write(b), b.Flush())
-}
-
-// meteredWriter reports progress and stops when the context ends.
-type meteredWriter struct {
-	ctx      context.Context
-	w        io.Writer
-	progress *progress
-	written  int64
-}
-
-func (m *meteredWriter) Write(p []byte) (int, error) {
-	if err := m.ctx.Err(); err != nil {
-		return 0, err
-	}
-	m.written += int64(len(p))
-	m.progress.update(m.written, 0)
-	return m.w.Write(p)
 }

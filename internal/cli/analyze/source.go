@@ -5,16 +5,16 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -30,7 +30,7 @@ type source struct {
 
 func (s *source) flags(cmd *cobra.Command) {
 	cmd.Flags().SortFlags = false
-	cmd.Flags().StringVar(&s.process, "process", "", "use only the process with this program `name` or pid")
+	cmd.Flags().StringVar(&s.process, "process", "", "use only the process with this folder `name`, program or pid")
 }
 
 func (s *source) reportFlags(cmd *cobra.Command) {
@@ -59,61 +59,113 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 
 // read returns the selected processes.
 func (s *source) read(cmd *cobra.Command, name string) ([]*trace.File, error) {
-	files, err := s.open(cmd, name)
-	if err != nil {
-		lines := strings.Split(err.Error(), "\n") // an error can quote the file
-		for i := range lines {
-			lines[i] = text.Visible(lines[i])
-		}
-		return nil, errors.New(strings.Join(lines, "\n"))
-	}
-	var selected []*trace.File
-	var names []string
-	for _, f := range files {
-		p := f.Recorder.Process
-		if s.process == "" || s.process == p.Program || s.process == strconv.Itoa(p.PID) {
-			selected = append(selected, f)
-		}
-		names = append(names, fmt.Sprintf("%s (pid %d)", p.Program, p.PID))
-	}
-	if len(selected) == 0 {
-		return nil, cli.Usagef("--process %q: the recording has %s", s.process, explain.Safe(strings.Join(names, ", ")))
-	}
-	return selected, nil
-}
-
-func (s *source) open(cmd *cobra.Command, name string) (files []*trace.File, err error) {
-	var rec *load.Recording
-	if name == "-" {
-		name = "stdin"
-		rec, err = load.Read(cmd.Context(), cmd.InOrStdin())
-	} else {
-		p := newProgress(cmd.ErrOrStderr(), "Reading")
-		rec, err = load.Open(cmd.Context(), name, p.update)
-		p.finish()
-	}
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
+	p := newProgress(cmd.ErrOrStderr(), "Reading")
+	in, err := s.find(cmd, name, p)
+	if errors.Is(err, fs.ErrNotExist) {
 		if lesson := scenarios.Find(name); lesson != nil {
 			return simulate(lesson)
 		}
 		return nil, cli.NotThere(name, err)
-	case err != nil:
+	} else if err != nil {
 		return nil, err
-	case len(rec.Processes) == 0:
-		lesson, err := cli.Script{Name: name, Text: rec.Text}.Parse()
+	}
+	defer in.Close()
+	return s.decode(cmd, name, in, p)
+}
+
+// find searches the input. If it can, it also applies --process, so that other processes are never read.
+func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *load.Input, err error) {
+	if name == "-" {
+		in, err = load.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update)
+	} else {
+		in, err = load.Find(cmd.Context(), name, p.update)
+	}
+	if err != nil {
+		return nil, printable(err)
+	}
+	if s.process == "" || in.Once || !in.IsRecording() {
+		return in, nil
+	}
+	if err = in.Split(); err == nil {
+		in.Processes, err = selectProcesses(s.process, in.Processes, func(p *segments.Process) (trace.Process, string) { return p.Process, p.Name })
+	}
+	if err != nil {
+		in.Close()
+		return nil, printable(err)
+	}
+	return in, nil
+}
+
+// maxListed limits the names that an error lists.
+const maxListed = 20
+
+// selectProcesses returns the process whose unique name is wanted, or else all that wanted can mean.
+func selectProcesses[P any](wanted string, all []P, describe func(P) (trace.Process, string)) ([]P, error) {
+	var selected []P
+	var names []string
+	for _, candidate := range all {
+		p, name := describe(candidate)
+		if name == wanted {
+			return []P{candidate}, nil
+		}
+		if wanted == "" || segments.IsNamed(p, name, wanted) {
+			selected = append(selected, candidate)
+		}
+		names = append(names, name)
+	}
+	if len(selected) == 0 {
+		return nil, cli.Usagef("--process %q: the recording has %s", wanted, listNames(names))
+	}
+	return selected, nil
+}
+
+func listNames(names []string) string {
+	if len(names) > maxListed {
+		names = append(names[:maxListed:maxListed], "…")
+	}
+	return text.Visible(strings.Join(names, ", "))
+}
+
+// printableError is an error whose text can quote a file.
+type printableError struct{ error }
+
+func (e printableError) Error() string { return cli.Printable(e.error.Error()) }
+func (e printableError) Unwrap() error { return e.error }
+
+func printable(err error) error {
+	if err == nil {
+		return nil
+	}
+	return printableError{err}
+}
+
+func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *progress) ([]*trace.File, error) {
+	rec, err := in.Read()
+	p.finish()
+	if err != nil {
+		return nil, printable(err)
+	}
+	if len(rec.Processes) == 0 {
+		lesson, err := cli.Script{Name: in.Other.Path, Text: rec.Text}.Parse()
 		if err != nil && !strings.HasSuffix(name, cli.Extension) {
-			err = fmt.Errorf("%s has no trace header and is not a valid scenario: %w", name, err)
+			err = fmt.Errorf("%s has no trace header and is not a valid scenario: %w", in.Other.Path, err)
 		}
 		if err != nil {
-			return nil, err
+			return nil, printable(err)
 		}
 		return simulate(lesson)
 	}
-	for _, notice := range rec.Notices {
+	s.notify(cmd, rec.Notices)
+	if s.process == "" {
+		return rec.Processes, nil
+	}
+	return selectProcesses(s.process, rec.Processes, func(f *trace.File) (trace.Process, string) { return f.Recorder.Process, f.Name })
+}
+
+func (s *source) notify(cmd *cobra.Command, notices []*input.Message) {
+	for _, notice := range notices {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note:", notice.In(s.lang))
 	}
-	return rec.Processes, nil
 }
 
 func simulate(lesson *scenarios.Lesson) ([]*trace.File, error) {
@@ -145,7 +197,7 @@ func newProgress(w io.Writer, label string) *progress {
 func (p *progress) update(done, total int64) {
 	interval, format := 10*time.Second, "%s: %s\n"
 	if p.terminal {
-		interval, format = 300*time.Millisecond, "\r%s: %s"
+		interval, format = 300*time.Millisecond, "\r%s: %s\x1b[K"
 	}
 	if time.Since(p.last) < interval {
 		return
@@ -161,5 +213,6 @@ func (p *progress) update(done, total int64) {
 func (p *progress) finish() {
 	if p.shown && p.terminal {
 		fmt.Fprint(p.w, "\r\x1b[K")
+		p.shown = false
 	}
 }

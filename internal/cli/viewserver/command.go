@@ -1,6 +1,8 @@
 package viewserver
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -8,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -22,8 +24,8 @@ func Command(index []byte, web fs.FS) *cobra.Command {
 		Long: `Serve the recording viewer and print its URL. In a desktop terminal, the URL also
 opens in your browser. Press Ctrl+C to stop.
 
-RECORDING is a directory from "informerscope run", or a file from "informerscope export".
-If the controller is still running, the viewer follows it.
+RECORDING is a directory from "informerscope run", a file from "informerscope export", or a zip or
+tar archive of either. If the controller is still running, the viewer follows it.
 
 The server is read-only and listens on loopback. The URL includes an access token.`,
 		Example: `  informerscope open rec
@@ -32,7 +34,7 @@ The server is read-only and listens on loopback. The URL includes an access toke
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			config.Path = args[0]
-			canGrow, err := inspect(config.Path, cmd.ErrOrStderr())
+			canGrow, err := inspect(cmd.Context(), config.Path, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
@@ -61,37 +63,41 @@ The server is read-only and listens on loopback. The URL includes an access toke
 	return cmd
 }
 
-// inspect checks that path is a directory or starts like a trace, and reports whether it can grow.
-func inspect(path string, stderr io.Writer) (canGrow bool, err error) {
+// inspect checks that path is a directory or holds a recording, and reports whether it can grow.
+func inspect(ctx context.Context, path string, stderr io.Writer) (canGrow bool, err error) {
 	info, err := os.Stat(path)
 	switch {
+	case err != nil && scenarios.Find(path) != nil:
+		return false, fmt.Errorf("%s is a lesson, not a recording; run: informerscope play %[1]s, or: informerscope serve", path)
 	case err != nil:
 		return false, cli.NotThere(path, err)
-	case info.IsDir():
-		_, names, err := listProcesses(path)
-		if err == nil && len(names) == 0 {
-			fmt.Fprintf(stderr, "%s has no recording yet; the viewer waits for one\n", path)
-		}
-		return true, err
-	case !info.Mode().IsRegular():
+	case !info.IsDir() && !info.Mode().IsRegular():
 		return false, cli.Usagef("%s is not a regular file: save the recording to a file first", path)
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		return false, cli.NotThere(path, err)
+	in, err := load.Find(ctx, path, nil)
+	switch {
+	case info.IsDir() && errors.Is(err, load.ErrEmpty):
+		fmt.Fprintf(stderr, "%s has no recording yet; the viewer waits for one\n", path)
+		return true, nil
+	case err != nil:
+		return false, errors.New(cli.Printable(err.Error()))
 	}
-	defer f.Close()
-	in, err := input.Open(f, input.MaxCLI)
-	if err == nil {
-		d := trace.NewDecoder()
-		_, _ = io.CopyN(d, in.Reader(), 64<<10) // Close returns the decoder's error, and a short file is fine
-		if err = d.Close(); d.File().Recorder.Len() > 0 {
-			err = nil // the viewer shows the events before the damage
-		}
+	defer in.Close()
+	if len(in.Processes) == 0 {
+		return false, notARecording(in, path)
 	}
-	if err != nil {
-		return false, fmt.Errorf("%s: %w; open takes a directory from \"informerscope run\" or a file from \"informerscope export\"", path, err)
+	first := in.Processes[0].Segments[0]
+	return info.IsDir() || in.IsRecording() && !first.Encoded && isFile(first.File.Path), nil
+}
+
+// notARecording says what a file is instead, and which command takes it.
+func notARecording(in *load.Input, path string) error {
+	const takes = `open takes a directory from "informerscope run" or a file from "informerscope export"`
+	switch rec, err := in.Read(); {
+	case err != nil:
+		return fmt.Errorf("%s; %s", cli.Printable(err.Error()), takes)
+	case len(rec.Processes) > 0:
+		return fmt.Errorf("%s is kubectl output, not a recording; run: informerscope serve --replay %[1]s", path)
 	}
-	_, encoded := dataSize(f)
-	return in.IsRecording() && !encoded, nil
+	return fmt.Errorf("%s is not a recording (expected a header in line 1); %s. For a scenario, run: informerscope play %[1]s", path, takes)
 }

@@ -2,7 +2,7 @@ package viewserver
 
 import (
 	"context"
-	"io"
+	"encoding/json"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -22,7 +22,7 @@ const (
 // feed serves a recording in chunks. A request waits until there is something new, and nothing runs
 // between requests, so a slow browser delays only itself.
 type feed struct {
-	path    string
+	source  *source
 	closing chan struct{} // closed when the recording can no longer grow
 	finish  func()
 
@@ -32,7 +32,7 @@ type feed struct {
 }
 
 func newFeed(path string) *feed {
-	f := &feed{path: path, closing: make(chan struct{})}
+	f := &feed{source: newSource(path), closing: make(chan struct{})}
 	f.finish = sync.OnceFunc(func() { close(f.closing) })
 	return f
 }
@@ -43,17 +43,19 @@ func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer func() { f.track(-1, more) }()
 	c, final, err := f.wait(r.Context(), parseCursor(r.URL.Query()))
 	if err != nil {
-		c.file.Close() // reading can fail after the file was opened
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	defer c.file.Close()
-	more = !final || c.remaining > 0
+	more = !final && !c.complete || c.remaining > 0
 	state := url.Values{"cursor": {c.next.String()}, "process": c.processes, "remaining": {strconv.FormatInt(c.remaining, 10)}}
 	for name, set := range map[string]bool{"skipped": c.skipped, "replaced": c.replaced, "final": !more} {
 		if set {
 			state.Set(name, "1")
 		}
+	}
+	if len(c.notices) > 0 {
+		notices, _ := json.Marshal(c.notices) // strings always encode
+		state.Set("notices", string(notices))
 	}
 	h := w.Header()
 	h.Set(stateHeader, state.Encode())
@@ -61,10 +63,8 @@ func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Cache-Control", "no-store")
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(maxWait))
-	if c.file != nil {
-		h.Set("Content-Length", strconv.FormatInt(c.next.offset-c.start, 10))
-		_, _ = io.Copy(w, io.NewSectionReader(c.file, c.start, c.next.offset-c.start)) // the browser notices a short body
-	}
+	h.Set("Content-Length", strconv.Itoa(len(c.data)))
+	_, _ = w.Write(c.data) // the browser notices a short body
 }
 
 // wait returns the next chunk that has news, or an empty one after maxWait.
@@ -75,10 +75,9 @@ func (f *feed) wait(ctx context.Context, at cursor) (c chunk, final bool, err er
 			final = true
 		default:
 		}
-		if c, err = read(f.path, at); err != nil || final || c.next != at || c.replaced || time.Now().After(deadline) {
+		if c, err = f.source.read(at); err != nil || final || c.complete || c.next != at || c.replaced || time.Now().After(deadline) {
 			return c, final, err
 		}
-		c.file.Close()
 		select {
 		case <-ctx.Done():
 			return chunk{}, false, ctx.Err()

@@ -119,6 +119,7 @@ func (s *Server) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), drainTimeout)
 	defer cancel()
 	s.feed.drain(ctx)
+	defer s.feed.source.close()
 	if s.http.Shutdown(ctx) != nil {
 		return s.http.Close()
 	}

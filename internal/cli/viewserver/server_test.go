@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -58,37 +59,50 @@ func (c *client) expect(want string, flags ...string) {
 	}
 }
 
+// segment returns a header and an event of a process that started in the second pid.
+func segment(pid, from int) string {
+	return fmt.Sprintf(`{"format":"informerscope-trace","version":2,"from":%d,"process":{"program":"m","pid":%d,"start":"2026-01-02T03:04:0%[2]dZ"}}`+"\n[145]\n", from, pid)
+}
+
+func compressed(s string) string {
+	var file bytes.Buffer
+	z := gzip.NewWriter(&file)
+	io.WriteString(z, s)
+	z.Close()
+	return file.String()
+}
+
 func TestFeedFollowsGrowthRotationAndNewProcesses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		dir, padding := t.TempDir(), strings.Repeat("\x00", 100)
+		dir, padding, first := t.TempDir(), strings.Repeat("\x00", 100), segment(1, 1)
 		c := &client{T: t, feed: newFeed(dir)}
 		c.expect("")
-		time.AfterFunc(time.Second+time.Millisecond, func() { put(t, dir, "a-1/000001.jsonl", "one\ntw"+padding) })
-		c.expect("one\ntw")
-		put(t, dir, "a-1/000001.jsonl", "one\ntwo\n\x00"+strings.Repeat("x", 100))
+		time.AfterFunc(time.Second+time.Millisecond, func() { put(t, dir, "a-1/000001.jsonl", first+"tw"+padding) })
+		c.expect(first + "tw")
+		put(t, dir, "a-1/000001.jsonl", first+"two\n"+padding)
 		c.expect("o\n")
-		put(t, dir, "a-1/000001.jsonl", "one\ntwo\nthree\n")
-		put(t, dir, "a-1/000002.jsonl", "four\n")
+		put(t, dir, "a-1/000001.jsonl", first+"two\n\x00three\n")
+		put(t, dir, "a-1/000002.jsonl", segment(1, 4))
 		put(t, dir, "a-1/notes.txt", "ignored")
-		if c.expect("three\n"); c.state.Get("remaining") != "5" {
-			t.Errorf("state is %v, want 5 bytes remaining", c.state)
+		if c.expect("\x00three\n"); c.state.Get("remaining") != fmt.Sprint(len(first)) {
+			t.Errorf("state is %v, want one segment remaining", c.state)
 		}
-		c.expect("four\n")
+		c.expect(segment(1, 4))
 		os.Remove(filepath.Join(dir, "a-1/000002.jsonl"))
-		put(t, dir, "a-1/000004.jsonl", "six\n")
+		put(t, dir, "a-1/000004.jsonl", segment(1, 6))
 		put(t, dir, "a-1/000005.jsonl", padding)
-		c.expect("six\n")
-		put(t, dir, "b-2/000001.jsonl", "other\n")
+		c.expect(segment(1, 6))
+		put(t, dir, "b-2/000001.jsonl", segment(2, 1))
 		if c.expect(""); len(c.state["process"]) != 2 {
 			t.Errorf("state is %v, want two processes", c.state)
 		}
-		(&client{T: t, feed: c.feed}).expect("other\n")
-		(&client{T: t, feed: c.feed, cursor: "process=a-1&tail=4"}).expect("six\n", "skipped")
+		(&client{T: t, feed: c.feed}).expect(segment(2, 1))
+		(&client{T: t, feed: c.feed, cursor: "process=a-1&tail=4"}).expect(segment(1, 6), "skipped")
 		(&client{T: t, feed: c.feed, cursor: "process=gone&segment=2"}).expect("", "replaced")
-		(&client{T: t, feed: c.feed, cursor: "process=b-2&segment=2&offset=99"}).expect("", "replaced")
+		(&client{T: t, feed: c.feed, cursor: "process=b-2&segment=1&offset=999"}).expect("", "replaced")
 
-		put(t, dir, "a-1/000005.jsonl", "last\n")
-		time.AfterFunc(time.Second, func() { c.expect("last\n", "final") })
+		put(t, dir, "a-1/000005.jsonl", segment(1, 7))
+		time.AfterFunc(time.Second, func() { c.expect(segment(1, 7), "final") })
 		c.feed.drain(t.Context())
 		if synctest.Wait(); !c.state.Has("final") {
 			t.Error("drain returned before the client had the last events")
@@ -97,12 +111,23 @@ func TestFeedFollowsGrowthRotationAndNewProcesses(t *testing.T) {
 }
 
 func TestFeedSplitsOnlyUncompressedFiles(t *testing.T) {
-	large := strings.Repeat("x", maxChunk)
+	large := header + strings.Repeat("x", maxChunk-len(header))
 	c := &client{T: t, feed: newFeed(put(t, t.TempDir(), "bug.jsonl", large+"y"))}
 	c.expect(large)
 	c.expect("y")
-	c = &client{T: t, feed: newFeed(put(t, t.TempDir(), "bug.jsonl.gz", "\x1f\x8b\x00"+large))}
-	c.expect("\x1f\x8b\x00" + large)
+	c = &client{T: t, feed: newFeed(put(t, t.TempDir(), "bug.jsonl.gz", compressed(large+"y")))}
+	c.expect(large + "y")
+}
+
+func TestFeedOpensALargeFileAtItsNewestPart(t *testing.T) {
+	feed := newFeed(put(t, t.TempDir(), "bug.jsonl.gz", compressed(segment(1, 1)+segment(1, 2)+segment(1, 3))))
+	feed.source.finder.SplitAbove = 1
+	defer feed.source.close()
+	c := &client{T: t, feed: feed, cursor: "tail=4"}
+	if c.expect(segment(1, 3), "skipped"); strings.Join(c.state["process"], ", ") != "m-1, m-1 [2], m-1 [1]" {
+		t.Errorf("the parts are %q", c.state["process"])
+	}
+	(&client{T: t, feed: feed, cursor: "tail=4&process=m-1+[2]"}).expect(segment(1, 2), "skipped", "final")
 }
 
 func open(ctx context.Context, stdout io.Writer, args ...string) error {
@@ -114,11 +139,8 @@ func open(ctx context.Context, stdout io.Writer, args ...string) error {
 }
 
 func TestOpenServesTheRecordingOnlyWithTheToken(t *testing.T) {
-	var file bytes.Buffer
-	z := gzip.NewWriter(&file)
-	io.WriteString(z, header+"[145]\n")
-	z.Close()
-	path := put(t, t.TempDir(), "bug.jsonl.gz", file.String())
+	const content = header + "[145]\n"
+	path := put(t, t.TempDir(), "bug.jsonl.gz", compressed(content))
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	r, w := io.Pipe()
@@ -149,7 +171,7 @@ func TestOpenServesTheRecordingOnlyWithTheToken(t *testing.T) {
 		}
 		body, _ := io.ReadAll(resp.Body)
 		resp.Body.Close()
-		if resp.StatusCode != c.status || bytes.Equal(body, file.Bytes()) != (c.path == endpoint && c.status == 200) {
+		if resp.StatusCode != c.status || (string(body) == content) != (c.path == endpoint && c.status == 200) {
 			t.Errorf("%+v: got %d %q", c, resp.StatusCode, body)
 		}
 	}
@@ -161,16 +183,15 @@ func TestOpenServesTheRecordingOnlyWithTheToken(t *testing.T) {
 
 func TestOpenExplainsBadArguments(t *testing.T) {
 	dir := t.TempDir()
-	ctx, stop := context.WithCancel(t.Context())
-	stop()
 	for want, args := range map[string][]string{
 		"missing":             {filepath.Join(dir, "missing")},
 		"is empty":            {put(t, dir, "empty", "")},
 		"expected a header":   {put(t, dir, "mine.iq", "Add a\n")},
 		"format version 3":    {put(t, dir, "newer", strings.Replace(header, "2", "3", 1))},
+		"play status-loop":    {"status-loop"},
 		"expected a loopback": {dir, "--listen", "8351"},
 	} {
-		if err := open(ctx, io.Discard, args...); err == nil || !strings.Contains(err.Error(), want) {
+		if err := open(t.Context(), io.Discard, args...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("open %v: %v, want %q", args, err, want)
 		}
 	}

@@ -6,29 +6,34 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"maps"
+	"math"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
-	"sort"
 	"strconv"
-	"strings"
+	"sync"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/input/segments"
 )
 
 const (
-	maxChunk     = 4 << 20 // bytes of an uncompressed segment in one response
-	maxProcesses = 200     // the newest processes that are listed
+	maxChunk     = 4 << 20   // bytes of a plain segment in one response
+	maxDecoded   = 192 << 20 // bytes of any other segment, which is more than the viewer takes
+	maxProcesses = 200       // the newest processes that are listed
+	splitAbove   = 64 << 20  // a larger file is offered in parts
+	// holeDelay is how long a recorder gets to finish a line. Its bytes can become visible in any order.
+	holeDelay = 20 * time.Millisecond
 )
 
 // cursor is a client's position in a recording. Its names are only compared with the directory's
 // listing, and never used as paths.
 type cursor struct {
 	process string
-	segment int64 // the segment's number plus 1; 0 before the first read
+	segment int64 // the number of the segment's first event; 0 before the first read
 	offset  int64
 	tail    int64 // the first read skips old segments as long as this many bytes remain
 	known   int64 // the number of processes that the client knows plus 1; 0 before the first response
@@ -52,122 +57,152 @@ func (c cursor) String() string {
 	return query.Encode()
 }
 
-// chunk is what follows a cursor: the bytes of file from start to next.offset.
+// chunk is what follows a cursor.
 type chunk struct {
-	file      *os.File // nil if there are no new bytes; the caller closes it
-	start     int64
+	data      []byte
 	next      cursor
 	processes []string
-	remaining int64 // bytes after next
-	skipped   bool  // older segments were left out
+	notices   []*input.Message
+	remaining int64 // about the number of bytes after next
+	skipped   bool  // other segments were left out
 	replaced  bool  // the data that the client has read is gone
+	complete  bool  // the client reads an earlier part, which cannot grow
 }
 
-// listProcesses returns the segment files of each process, and the names of the processes, newest first.
-func listProcesses(path string) (segments map[string][]string, names []string, err error) {
-	files, err := load.Segments(path)
+// source is the recording at a path.
+type source struct {
+	path string
+
+	mu     sync.Mutex
+	finder segments.Finder
+	cut    []*input.Message
+}
+
+func newSource(path string) *source {
+	return &source{path: path, finder: segments.Finder{SplitAbove: splitAbove}}
+}
+
+func (s *source) close() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.finder.Close()
+}
+
+// find needs the lock.
+func (s *source) find() (*segments.Set, error) {
+	files, isDir, notices, err := load.Files(s.path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, nil
+		return &segments.Set{}, nil
+	} else if err != nil {
+		return nil, err
 	}
-	segments, modified := map[string][]string{}, map[string]time.Time{}
-	for _, file := range files {
-		name, _ := filepath.Rel(path, filepath.Dir(file))
-		if file == path || name == "." {
-			name = filepath.Base(path)
-		}
-		name = strings.ReplaceAll(filepath.ToSlash(name), "/", ":")
-		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
-			segments[name], modified[name] = append(segments[name], file), info.ModTime()
-		}
+	set, err := s.finder.Find(files, isDir)
+	if err == nil {
+		set.Notices = slices.Concat(notices, set.Notices)
 	}
-	return segments, slices.SortedFunc(maps.Keys(segments), func(a, b string) int {
-		return cmp.Or(modified[b].Compare(modified[a]), strings.Compare(b, a))
-	}), err
-}
-
-func segmentID(file string) int64 {
-	digits, _, _ := strings.Cut(filepath.Base(file), ".")
-	n, _ := strconv.ParseUint(digits, 10, 62)
-	return int64(n) + 1
+	return set, err
 }
 
 // read returns the chunk after a cursor. It lists the segments before it measures them, so it leaves a
 // segment only after the recorder has finished it.
-func read(path string, at cursor) (chunk, error) {
-	segments, names, err := listProcesses(path)
-	c := chunk{next: at, processes: names[:min(len(names), maxProcesses)]}
-	c.next.known = int64(len(names)) + 1
-	if err != nil || len(names) == 0 {
-		return c, err
+func (s *source) read(at cursor) (chunk, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	set, err := s.find()
+	if err != nil {
+		return chunk{}, err
 	}
-	if segments[at.process] == nil {
-		if c.next.process, c.replaced = names[0], at.segment > 0; c.replaced {
-			return c, nil
-		}
-	}
-	var end int64
-	var encoded bool
-	for _, name := range slices.Backward(segments[c.next.process]) {
-		id := segmentID(name)
-		if c.skipped = at.segment == 0 && at.tail > 0 && c.remaining >= at.tail; c.skipped || id < at.segment {
-			break
-		}
-		f, err := os.Open(name)
-		if errors.Is(err, fs.ErrNotExist) { // rotated away; the viewer shows a gap
-			continue
-		} else if err != nil {
-			c.file.Close()
-			return chunk{}, err
-		}
-		var start int64
-		size, whole := dataSize(f)
-		if id == at.segment {
-			start, c.replaced = at.offset, size < at.offset
-		}
-		if size <= start {
-			f.Close()
-			continue
-		}
-		c.file.Close()
-		c.file, c.start, c.next.segment, end, encoded = f, start, id, size, whole
-		c.remaining += size - start
-	}
-	if c.file == nil {
+	choices := set.Choices(cmp.Or(at.tail, math.MaxInt64))
+	c := chunk{next: at, notices: slices.Concat(set.Notices, s.cut)}
+	c.next.known = int64(len(choices)) + 1
+	if len(choices) == 0 {
 		return c, nil
 	}
-	if !encoded { // the browser can only decode a whole file
-		var hole bool
-		if end, hole, err = written(c.file, c.start, min(end, c.start+maxChunk)); hole {
-			c.remaining = end - c.start
+	for _, choice := range choices[:min(len(choices), maxProcesses)] {
+		c.processes = append(c.processes, choice.Name)
+	}
+	choice, found := segments.Choose(choices, at.process)
+	c.next.process, c.complete = choice.Name, choice.Earlier
+	if c.replaced = !found && at.segment > 0; c.replaced {
+		return c, nil
+	}
+	list := choice.Segments
+	if at.segment == 0 {
+		c.skipped = choice.Partial
+	} else if !choice.Earlier {
+		list = choice.Process.Segments
+	}
+	for _, segment := range list {
+		switch id := int64(segment.From); {
+		case id < at.segment:
+		case len(c.data) > 0:
+			c.remaining += segment.Size
+		case id == at.segment:
+			err = s.take(&c, segment, at.offset)
+		default:
+			err = s.take(&c, segment, 0)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // if it was rotated away, the viewer shows a gap
+			return chunk{}, err
 		}
 	}
-	c.next.offset, c.remaining = end, c.remaining-(end-c.start)
-	return c, err
+	return c, nil
 }
 
-// dataSize returns the length of a segment without its preallocated NUL bytes, and whether the
-// file is gzip or UTF-16.
-func dataSize(f *os.File) (size int64, encoded bool) {
-	byteAt := func(i int) byte {
-		var b [1]byte
-		_, _ = f.ReadAt(b[:], int64(i)) // a file that has just been trimmed reads as NUL
-		return b[0]
+// take fills c with the bytes of a segment from start, if there are any.
+func (s *source) take(c *chunk, segment *segments.Segment, start int64) (err error) {
+	switch {
+	case !segment.Encoded && isFile(segment.File.Path):
+		err = c.readPlain(filepath.FromSlash(segment.File.Path), start)
+	case start == 0:
+		err = s.decode(c, segment)
 	}
-	size, _ = f.Seek(0, io.SeekEnd)
-	if first := byteAt(0); first == 0x1f || first >= 0xfe {
-		return size, true
+	if len(c.data) > 0 {
+		c.next.segment, c.next.offset = int64(segment.From), start+int64(len(c.data))
 	}
-	return int64(sort.Search(int(size), func(i int) bool { return byteAt(i) == 0 })), false
+	return err
 }
 
-// written returns end, or the position of an earlier NUL byte. The bytes of a line that is being
-// written can become visible in any order.
-func written(f *os.File, start, end int64) (until int64, hole bool, err error) {
-	data := make([]byte, end-start)
+// isFile is false for a member of an archive, whose path leads through the archive's file.
+func isFile(path string) bool {
+	info, err := os.Stat(filepath.FromSlash(path))
+	return err == nil && info.Mode().IsRegular()
+}
+
+// decode reads a whole segment, because compressed data has no positions to resume at.
+func (s *source) decode(c *chunk, segment *segments.Segment) error {
+	r, err := segment.Open()
+	if err != nil {
+		return err
+	}
+	defer r.Close()
+	c.data, err = io.ReadAll(io.LimitReader(r, maxDecoded))
+	notice := segments.CutOff(segment.File.Path)
+	if r.Cut && !slices.ContainsFunc(s.cut, func(m *input.Message) bool { return slices.Equal(m.Args, notice.Args) }) {
+		s.cut, c.notices = append(s.cut, notice), append(c.notices, notice)
+	}
+	return err
+}
+
+func (c *chunk) readPlain(name string, start int64) error {
+	f, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	size, err := load.DataSize(f)
+	if c.replaced = size < start; err != nil || size <= start {
+		return err
+	}
+	data := make([]byte, min(size-start, maxChunk))
 	n, err := f.ReadAt(data, start)
-	if err == io.EOF {
-		err = nil
+	if bytes.IndexByte(data[:n], 0) >= 0 {
+		time.Sleep(holeDelay)
+		n, err = f.ReadAt(data, start)
 	}
-	data, _, hole = bytes.Cut(data[:n], []byte{0})
-	return start + int64(len(data)), hole, err
+	if err != nil && err != io.EOF {
+		return err
+	}
+	c.data, c.remaining = data[:n], size-start-int64(n)
+	return nil
 }

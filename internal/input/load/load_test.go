@@ -1,16 +1,25 @@
 package load
 
 import (
+	"archive/tar"
+	"archive/zip"
 	"bytes"
 	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"maps"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -28,37 +37,166 @@ func compressed(t *testing.T, s string) string {
 	return b.String()
 }
 
-func TestDirectories(t *testing.T) {
-	type files = map[string]string
-	first := heartbeats(1, 1)
+type files = map[string]string
+
+func zipped(t *testing.T, all files) string {
+	var b bytes.Buffer
+	z := zip.NewWriter(&b)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		w, err := z.Create(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		io.WriteString(w, all[name])
+	}
+	z.Close()
+	return b.String()
+}
+
+// tarred writes the files in reverse order, because tar does not sort a directory.
+func tarred(t *testing.T, format tar.Format, all files) string {
+	var b bytes.Buffer
+	w := tar.NewWriter(&b)
+	for _, name := range slices.Backward(slices.Sorted(maps.Keys(all))) {
+		if err := w.WriteHeader(&tar.Header{Name: name, Size: int64(len(all[name])), Format: format}); err != nil {
+			t.Fatal(err)
+		}
+		io.WriteString(w, all[name])
+	}
+	w.Close()
+	return b.String()
+}
+
+func write(t *testing.T, all files) (dir string) {
+	dir = t.TempDir()
+	for file, content := range all {
+		file = filepath.Join(dir, file)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(content), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// describe returns "NAME:EVENTS" for each process, and then the notices or the error.
+func describe(rec *Recording, err error) string {
+	if err != nil {
+		return err.Error()
+	}
+	var processes []string
+	for _, f := range rec.Processes {
+		processes = append(processes, fmt.Sprint(f.Name, ":", f.Recorder.Len(), strings.Repeat(" cut", min(f.TruncatedAt, 1))))
+	}
+	return fmt.Sprint(processes, rec.Notices)
+}
+
+// withoutNames returns the events, the damage and the truncation of each process.
+func withoutNames(rec *Recording) (s string) {
+	for _, f := range rec.Processes {
+		s += fmt.Sprintln(f.Recorder.Since(1), f.Damaged, f.TruncatedAt > 0)
+	}
+	return s
+}
+
+func TestWhatPeopleSend(t *testing.T) {
+	first, second, other := heartbeats(1, 1), heartbeats(1, 3), heartbeats(2, 1)
+	restarted := strings.Replace(first, "05Z", "05.5Z", 1)
+	two := files{"rec/a/000001.jsonl": first, "rec/a/000002.jsonl": second + strings.Repeat("\n", 300<<10), "rec/b/000001.jsonl": other}
+	long := files{strings.Repeat("folder/", 20) + "a/000001.jsonl": first, strings.Repeat("folder/", 20) + "b/000001.jsonl": other}
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(first, ""), "\x00") + "\x00"
+	cutTar := tarred(t, tar.FormatGNU, files{"a/000001.jsonl": first, "b/000001.jsonl": other})[:1024+512+len(first)-3]
+	many := ""
+	for pid := range 1100 {
+		many += heartbeats(pid, 1)
+	}
 	for name, c := range map[string]struct {
 		files files
-		want  string
+		want  string // a regular expression
 	}{
-		"processes":               {files{"a/000001.jsonl": first, "a/000002.jsonl": heartbeats(1, 3), "b/000001.jsonl": heartbeats(2, 1), "a/notes.jsonl": "x"}, "[4 2]"},
-		"one process":             {files{"999999.jsonl": first, "1000000.jsonl": heartbeats(1, 3)}, "[4]"},
-		"copied into a directory": {files{"rec/a/000001.jsonl.gz": compressed(t, first)}, "[2]"},
-		"a hole adds a gap event": {files{"a/000001.jsonl": first, "a/000009.jsonl": heartbeats(1, 90)}, "[5]"},
-		"growing":                 {files{"a/000001.jsonl": first + "[14\x00\x005]\n[145]\n", "a/000002.jsonl": "\x00\x00", "b/000001.jsonl": `{"form`}, "[2]"},
+		"processes":               {two, `^\[a:4 b:2\] \[\]$`},
+		"one process":             {files{"999999.jsonl": first, "1000000.jsonl": second}, `:4\] \[\]`},
+		"deep":                    {files{"x/y/z/rec/a/000001.jsonl.gz": compressed(t, first)}, `^\[a:2\] \[\]`},
+		"an export in a folder":   {files{"x/bug.jsonl.gz": compressed(t, first+second+other)}, `^\[m-1:4 m-2:2\] \[\]`},
+		"renamed":                 {files{"a/000001 (1).jsonl": first, "a/000002.jsonl.txt": second}, `^\[a:4\] \[\]`},
+		"encodings":               {files{"a/000001.jsonl": utf16, "a/000002.jsonl": "\ufeff" + strings.ReplaceAll(second, "\n", "\r\n")}, `^\[a:4\] \[\]`},
+		"text before the header":  {files{"a/000001.jsonl": "Defaulted container \"manager\"\n" + first}, `^\[a:2\] \[\]`},
+		"AppleDouble":             {files{"a/000001.jsonl": first, "a/._000001.jsonl": "\x00\x05\x16\x07\n"}, `^\[a:2\] \[\]`},
+		"a log":                   {files{"a/000001.jsonl": first, "logs/1.jsonl": `{"msg":"x"}` + "\n"}, `^\[a:2\] .Skipped .*logs/1.jsonl`},
+		"a bad archive beside it": {files{"a/000001.jsonl": first, "x.zip": "PK\x03\x04", "y.gz": "\x1f\x8b"}, `^\[a:2\] .*y.gz.*x.zip`},
+		"restarted":               {files{"m-1/000001.jsonl": first, "m-1-2/000001.jsonl": restarted}, `^\[m-1:2 m-1-2:2\]`},
+		"restarted and exported":  {files{"bug.jsonl": restarted + "[145]\n" + first}, `^\[m-1:2 m-1-2:3\]`},
+		"two pods":                {files{"p/m-1/000001.jsonl": restarted, "q/m-1/000001.jsonl": first}, `^\[q/m-1:2 p/m-1:2\]`},
+		"copied twice":            {files{"a/000001.jsonl": first + strings.Repeat("\x00", 99), "rec/a/000001.jsonl": first + "[145]\n"}, `^\[a:3\] .Skipped`},
+		"beside its export":       {files{"a/000001.jsonl": first, "a/000002.jsonl": second, "bug.jsonl": first}, `^\[a:4\] .Skipped .*bug.jsonl`},
+		"concatenated twice":      {files{"bug.jsonl": first + other + first + "[145]\n"}, `^\[m-1:3 m-2:2\]`},
+		"many processes":          {files{"bug.jsonl": many}, `m-1099:2\]`},
+		"a hole adds a gap event": {files{"a/000001.jsonl": first, "a/000009.jsonl": heartbeats(1, 90)}, `^\[a:5\]`},
+		"growing":                 {files{"a/000001.jsonl": first + "[14\x00\x00", "a/000002.jsonl": "\x00\x00", "b/000001.jsonl": `{"form`}, `^\[a:2 cut\] \[\]`},
+		"a damaged line":          {files{"a/000001.jsonl": first + "oops\n[145]\n", "a/000002.jsonl": heartbeats(1, 5)}, `^\[a:6\] .a is damaged in one place.*line 4`},
+		"a NUL byte":              {files{"a/000001.jsonl": first + "[14\x005]\n[145]\n[145]\n"}, `^\[a:5\] .a is damaged in one place.*line 4`},
+		"a damaged header":        {files{"bug.jsonl": first + other[1:] + second}, `^\[m-1:5\] .m-1 is damaged`},
+		"zip":                     {files{"x.zip": zipped(t, two)}, `^\[a:4 b:2\] \[\]`},
+		"tar.gz":                  {files{"x.tgz": compressed(t, tarred(t, tar.FormatUSTAR, two))}, `^\[a:4 b:2\] \[\]`},
+		"long GNU names":          {files{"x.tar": tarred(t, tar.FormatGNU, long)}, `^\[a:2 b:2\] \[\]`},
+		"long pax names":          {files{"x.tar": tarred(t, tar.FormatPAX, long)}, `^\[a:2 b:2\] \[\]`},
+		"tar.gz in a zip":         {files{"x.zip": zipped(t, files{"x.tar.gz": compressed(t, tarred(t, tar.FormatPAX, two))})}, `^\[a:4 b:2\] \[\]`},
+		"zip in a zip":            {files{"x.zip": zipped(t, files{"y.zip": zipped(t, two), "README.txt": "hello"})}, `^\[a:4 b:2\] \[\]`},
+		"names that leave":        {files{"x.zip": zipped(t, files{"../../a/000001.jsonl": first, `C:\b\000001.jsonl`: other})}, `^\[C:/b:2 a:2\] \[\]`},
+		"a cut tar":               {files{"x.tar": cutTar}, `^\[a:1 cut b:2\] .*x.tar is cut off`},
+		"a cut zip":               {files{"x.zip": zipped(t, two)[:200]}, `x.zip: The zip file is damaged`},
+		"nested too deeply":       {files{"x.zip": zipped(t, files{"a.zip": zipped(t, files{"b.zip": zipped(t, files{"c.zip": zipped(t, two)})})})}, `nested more than 3`},
 		"not started":             {files{"a/000001.jsonl": ""}, "contains no recording"},
-		"damaged":                 {files{"a/000001.jsonl": first + "oops\n[145]\n"}, "000001.jsonl: trace: line 4"},
 		"newer":                   {files{"a/000001.jsonl": strings.Replace(first, `"version":2`, `"version":3`, 1)}, "format version 3"},
 	} {
-		dir := t.TempDir()
-		for file, content := range c.files {
-			file = filepath.Join(dir, file)
-			if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(content), 0o600)); err != nil {
-				t.Fatal(err)
-			}
-		}
-		var events []uint64
+		dir := write(t, c.files)
 		rec, err := Open(t.Context(), dir, nil)
-		for i := 0; err == nil && i < len(rec.Processes); i++ {
-			events = append(events, rec.Processes[i].Recorder.Len())
+		if got := describe(rec, err); !regexp.MustCompile(c.want).MatchString(got) {
+			t.Errorf("%s: got %.300s, want %s", name, got, c.want)
 		}
-		if got := fmt.Sprint(events, err); !strings.Contains(got, c.want) {
-			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		if err != nil {
+			continue
 		}
+		in, _ := Find(t.Context(), dir, nil)
+		var export bytes.Buffer
+		_, err = in.Copy(&export)
+		in.Close()
+		if again, failed := Read(t.Context(), &export); err != nil || failed != nil || withoutNames(again) != withoutNames(rec) {
+			t.Errorf("%s: the copy reads as %.300s (%v)", name, describe(again, failed), err)
+		}
+	}
+	if got := describe(Read(t.Context(), strings.NewReader(zipped(t, two)))); got != "[a:4 b:2] []" {
+		t.Errorf("a zip in a pipe: %s", got)
+	}
+}
+
+func TestLinksAreFollowedOnce(t *testing.T) {
+	dir, elsewhere := t.TempDir(), write(t, files{"000001.jsonl": heartbeats(1, 1)})
+	if err := errors.Join(os.Symlink(elsewhere, dir+"/a"), os.Symlink(dir, dir+"/loop"), os.Symlink("missing", dir+"/b")); err != nil {
+		t.Skip(err)
+	}
+	if got := describe(Open(t.Context(), dir, nil)); got != "[a:2] []" {
+		t.Error(got)
+	}
+}
+
+// Wherever a file is damaged, the events before and after it survive, and a notice says so.
+func TestDamageLosesOnlyTheDamagedPart(t *testing.T) {
+	var b bytes.Buffer
+	if err := synthetic.Write(&b, 1500); err != nil {
+		t.Fatal(err)
+	}
+	whole, _ := Read(t.Context(), bytes.NewReader(b.Bytes()))
+	random := rand.New(rand.NewPCG(1, 0))
+	for range 200 {
+		data := bytes.Clone(b.Bytes())
+		at, filler := 200+random.IntN(len(data)-1000), bytes.Repeat([]byte{"\x00\x01"[random.IntN(2)]}, 1+random.IntN(2)*200)
+		lost := uint64(bytes.Count(data[at:at+len(filler)], []byte("\n")) + 1)
+		copy(data[at:], filler)
+		rec, err := Read(t.Context(), bytes.NewReader(data))
+		if err != nil || len(rec.Notices) != 1 || rec.Processes[0].Recorder.Len()+lost < whole.Processes[0].Recorder.Len() {
+			t.Fatalf("%d bytes at %d: %s", len(filler), at, describe(rec, err))
+		}
+		rules.Find(analysis.Of(rec.Processes[0].Recorder))
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Version matches an API version such as v1 or v2beta1.
-var Version = regexp.MustCompile(`^v[0-9]+((alpha|beta)[0-9]+)?$`)
+// Version matches an API version such as v1, v2beta1 or v1api20200601.
+var Version = regexp.MustCompile(`^v[0-9]+((alpha|beta|api)[0-9][a-z0-9]*)?$`)
 
 var dotted = regexp.MustCompile(`^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.|$))+$`)
 
@@ -16,7 +16,7 @@ var dotted = regexp.MustCompile(`^([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\
 // form, [GROUP/]VERSION/NAME. A version in the core group is followed by a dot: "pods.v1.".
 func Normalize(name string) (string, error) {
 	s := strings.TrimSpace(name)
-	if p := strings.Split(s, "/"); len(p) > 1 && Version.MatchString(p[len(p)-2]) {
+	if p := strings.Split(s, "/"); len(p) > 2 || len(p) == 2 && Version.MatchString(p[0]) { // a CRD can have any version name
 		s = p[len(p)-1] + "." + p[len(p)-2] + "." + strings.Join(p[:len(p)-2], "/")
 	}
 	if !dotted.MatchString(s) {

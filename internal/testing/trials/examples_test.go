@@ -125,13 +125,13 @@ func (t Trial) checkRecording(dir string) *analysis.Analysis {
 		t.Fatalf("the operator does not use the password %q", secret)
 	}
 	secret = secret[:12] // also finds a shortened value, and is a whole number of base64 groups
-	segments, err := load.Segments(dir)
+	files, _, _, err := load.Files(dir)
 	t.Must(err)
-	for _, name := range segments {
-		data, err := os.ReadFile(name)
+	for _, file := range files {
+		data, err := os.ReadFile(file.Path)
 		t.Must(err)
 		if bytes.Contains(data, secret) || bytes.Contains(data, base64.StdEncoding.AppendEncode(nil, secret)) {
-			t.Errorf("%s contains the Secret's value", name)
+			t.Errorf("%s contains the Secret's value", file.Path)
 		}
 	}
 	return a

@@ -1,14 +1,17 @@
 package viewer
 
 import (
-	"bytes"
-	"strconv"
+	"cmp"
+	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
@@ -44,6 +47,7 @@ type loader struct {
 	grew      bool   // data arrived after the stream had caught up
 	problem   string // a message key
 	detail    string
+	skips     []*input.Message // about files that were not read
 }
 
 // process is the analysed recording of one process.
@@ -66,13 +70,35 @@ func newProcess(f *trace.File) *process {
 	return &process{file: f, a: analysis.New(f.Recorder), system: state.NewSystem(f.Recorder)}
 }
 
-func processName(f *trace.File) string {
-	return f.Recorder.Process.Program + "-" + strconv.Itoa(f.Recorder.Process.PID)
+// inStream returns the processes that the stream has delivered, newest first, and their names.
+func (m *Model) inStream() (files []*trace.File, names []string) {
+	files = slices.Clone(m.decoder.Files())
+	slices.SortStableFunc(files, func(a, b *trace.File) int { return segments.Older(a.Recorder.Process, b.Recorder.Process) })
+	namer := segments.Namer{}
+	for _, f := range files {
+		names = append(names, namer.Name(f.Recorder.Process, ""))
+	}
+	slices.Reverse(files)
+	slices.Reverse(names)
+	return files, names
+}
+
+// fileNotices says which files and lines were skipped.
+func (m *Model) fileNotices(lang string) (notices []string) {
+	for _, skip := range m.skips {
+		notices = append(notices, skip.In(lang))
+	}
+	if m.process != nil && m.file.Damaged > 0 {
+		current, _ := m.processes()
+		notices = append(notices, segments.Damaged(cmp.Or(current, m.a.Rec.Process.Program), m.file.Damaged, m.file.Damage).In(lang))
+	}
+	return notices
 }
 
 // restart drops the recording and asks for the one that the wanted link names.
 func (m *Model) restart() Effect {
 	d := trace.NewDecoder()
+	d.Repair = true
 	m.loader = loader{source: m.wanted.Source, requested: m.wanted.Process, phase: loading, decoder: d, first: newProcess(d.File())}
 	m.process, m.selection = nil, selection{}
 	return Load | Redraw
@@ -93,9 +119,6 @@ func (m *Model) Write(chunk []byte) Effect {
 			return m.reload()
 		}
 		return m.stop("full", "")
-	}
-	if m.bytes == 0 {
-		chunk = bytes.TrimPrefix(chunk, []byte("\ufeff"))
 	}
 	m.bytes, m.grew = m.bytes+len(chunk), m.grew || m.caughtUp
 	if _, err := m.decoder.Write(chunk); err != nil {
@@ -154,8 +177,9 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		m.progress = msg.X
 	case "skipped":
 		m.skipped = true
-	case "damaged":
-		m.problem = msg.Action
+	case "notices": // a JSON array of input.Message
+		m.skips = nil
+		_ = json.Unmarshal([]byte(msg.Value), &m.skips) // the recording is shown without them
 	case "segment":
 		if err := m.decoder.EndSegment(); err != nil {
 			m.stop("failed", err.Error())
@@ -215,15 +239,16 @@ func (m *Model) refresh() {
 	}
 }
 
-// chooseProcess picks the wanted process among those in the stream, or else the one with the most events.
+// chooseProcess picks the wanted process among those in the stream, or else the newest that has events.
 func (m *Model) chooseProcess() {
-	file := m.decoder.File()
-	for _, f := range m.decoder.Files() {
-		if f.Recorder.Len() > 0 && processName(f) == m.wanted.Process {
-			file = f
+	files, names := m.inStream()
+	file := files[0]
+	for i, f := range slices.Backward(files) {
+		if f.Recorder.Len() == 0 {
+			continue
+		}
+		if file = f; names[i] == m.wanted.Process {
 			break
-		} else if f.Recorder.Len() > file.Recorder.Len() {
-			file = f
 		}
 	}
 	switch {
@@ -240,8 +265,6 @@ func (m *Model) processes() (current string, all []string) {
 	if len(m.decoder.Files()) == 1 || m.process == nil {
 		return m.folder, m.folders
 	}
-	for _, f := range m.decoder.Files() {
-		all = append(all, processName(f))
-	}
-	return processName(m.file), all
+	files, all := m.inStream()
+	return all[slices.Index(files, m.file)], all
 }

@@ -182,6 +182,9 @@ func (v *view) notices(in *dom.Node) {
 	} else if v.file.TruncatedAt > 0 {
 		alerts.Add("p.v-notice", v.t("truncated"))
 	}
+	for _, notice := range v.fileNotices(v.Lang) {
+		alerts.Add("p.v-notice", notice)
+	}
 	if v.skipped {
 		alerts.Add("p.v-notice", v.t("skipped"))
 	}

@@ -286,7 +286,7 @@ func TestLiveRecording(t *testing.T) {
 		t.Fatal("a following viewer kept its data at the limit")
 	}
 	u.send("skipped", "")
-	u.stream(data, "current").sees("only its newest segments")
+	u.stream(data, "current").sees("only a part is shown")
 	u.click("Follow live")
 	u.stream([]byte("[145]\n"), "current").sees("memory limit", "Controllers")
 	if u.click("Load the newest events")&Load == 0 || u.send("process", "b-2")&Load == 0 || u.m.Link().Process != "b-2" {
@@ -311,12 +311,11 @@ func TestAnUntouchedViewKeepsItsExampleAndFollowsARestart(t *testing.T) {
 func TestBadInput(t *testing.T) {
 	good := string(encode(t, twoControllers("shop/web").Rec))
 	for data, want := range map[string][]string{
-		"":              {"No recorded events"},
-		"\ufeff" + good: {"replicaset"},
-		"hello\n":       {"line 1: expected a header", "Choose a folder"},
+		"":        {"No recorded events"},
+		"hello\n": {"line 1: expected a header", "Choose a folder"},
 		strings.Replace(good, `"version":2`, `"version":3`, 1): {"format version 3"},
 		good[:len(good)-3]:                      {"cut off", "replicaset"},
-		good + "[100]\n":                        {"unknown op 100", "replicaset", "partly loaded"},
+		good + "[100]\n":                        {"unknown op 100", "replicaset", "damaged in one place"},
 		good + "[128,5,0,0,0,0,0,0,0,0,1200]\n": {"missing in 1 place", "1,200 events", "1 gap"},
 	} {
 		open(t, []byte(data)).sees(want...)
@@ -327,6 +326,17 @@ func TestBadInput(t *testing.T) {
 	visit(t, "rec=server").stream([]byte(good), "disconnected").sees("unreachable", "replicaset")
 }
 
+func TestAnExportOpensAtTheNewestRun(t *testing.T) {
+	older, newer := twoControllers("shop/old"), twoControllers("shop/new")
+	older.Emit(trace.Event{Op: trace.Heartbeat}, 0, 0)
+	newer.Rec.Process.Start = "2026-01-02T03:04:05.5Z"
+	u := open(t, append(encode(t, newer.Rec), encode(t, older.Rec)...))
+	u.sees("shop/new", "manager-7-2")
+	u.send("process", "manager-7")
+	u.send("notices", `[{"Key":"files.stray","Args":["file","logs/1.jsonl"]}]`)
+	u.sees("shop/old", "Skipped logs/1.jsonl")
+}
+
 func TestALinkWaitsForItsFile(t *testing.T) {
 	first, second := twoControllers("shop/web").Rec, twoControllers("shop/api").Rec
 	second.Process.Program, second.Process.PID = "other", 9
@@ -334,7 +344,7 @@ func TestALinkWaitsForItsFile(t *testing.T) {
 	u.sees("does not contain the recording")
 	u.m.OpenFiles()
 	u.stream(append(encode(t, first), encode(t, second)...), "loaded").sees("What triggered replicaset", "shop/api", "2 recorded")
-	u.send("process", processName(u.m.decoder.File()))
+	u.send("process", "manager-7")
 	u.sees("shop/web")
 }
 

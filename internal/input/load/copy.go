@@ -1,0 +1,120 @@
+package load
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/input/segments"
+)
+
+// Copied describes the result of Copy.
+type Copied struct {
+	Events int
+	Values bool // some process has field values
+}
+
+// Copy writes the segments of a recording one after another, which is a valid file. It holds one line
+// in memory. It keeps damaged and incomplete lines, so that a reader of the copy reports the same loss.
+func (in *Input) Copy(w io.Writer) (Copied, error) {
+	c := &copier{w: w, lines: bufio.NewReaderSize(nil, trace.MaxLine), processes: map[trace.Process]bool{}}
+	err := in.each(func(s *segments.Segment, text io.Reader) error {
+		if err := c.segment(text); err != nil {
+			return &segments.FileError{Path: s.File.Path, Err: err}
+		}
+		if c.damaged > 0 {
+			in.Notices = append(in.Notices, segments.Damaged(s.File.Path, c.damaged, fmt.Sprintf("line %d", c.firstDamage)))
+		}
+		return nil
+	})
+	return c.Copied, err
+}
+
+type copier struct {
+	Copied
+	w         io.Writer
+	lines     *bufio.Reader
+	processes map[trace.Process]bool
+
+	damaged, firstDamage int // in the current segment
+}
+
+func (c *copier) segment(text io.Reader) error {
+	c.lines.Reset(text)
+	c.damaged = 0
+	invalid := 0 // the number of the previous line if it is invalid, which is damage unless a segment ends there
+	for number := 1; ; number++ {
+		line, err := c.lines.ReadSlice('\n')
+		if err == bufio.ErrBufferFull && line[len(line)-1] != 0 {
+			return fmt.Errorf("line %d is longer than the limit of %d bytes", number, trace.MaxLine)
+		} else if err != nil && err != io.EOF && err != bufio.ErrBufferFull {
+			return err
+		}
+		if line = bytes.Trim(bytes.TrimRight(line, "\x00"), " \t\r\n"); len(line) > 0 {
+			isHeader := segments.IsHeader(line) || number == 1
+			valid := isEvent(line)
+			if valid {
+				c.Events++
+			} else if valid = json.Valid(line); valid && isHeader {
+				if err := c.header(line); err != nil {
+					return err
+				}
+			}
+			if invalid != 0 && valid && !isHeader {
+				if c.damaged++; c.damaged == 1 {
+					c.firstDamage = invalid
+				}
+			}
+			if invalid = number; valid {
+				invalid = 0
+			}
+			if err := c.write(line); err != nil {
+				return err
+			}
+		}
+		if err == io.EOF {
+			return nil
+		}
+	}
+}
+
+var newline = []byte("\n")
+
+func (c *copier) write(line []byte) error {
+	if _, err := c.w.Write(line); err != nil {
+		return err
+	}
+	_, err := c.w.Write(newline)
+	return err
+}
+
+// header refuses what a reader of the copy would refuse.
+func (c *copier) header(line []byte) error {
+	d := trace.NewDecoder()
+	_, _ = d.Write(line) // Close returns the error
+	p := d.File().Recorder
+	if err := d.Close(); err != nil {
+		return err
+	}
+	c.processes[p.Process.Identity()], c.Values = true, c.Values || p.Process.Values
+	if len(c.processes) > trace.MaxProcesses {
+		return segments.ErrProcesses
+	}
+	return nil
+}
+
+// isEvent reports whether a line is an array of integers.
+func isEvent(line []byte) bool {
+	if len(line) < len("[1]") || line[0] != '[' || line[len(line)-1] != ']' {
+		return false
+	}
+	for _, b := range line[1 : len(line)-1] {
+		if b-'0' > 9 && b != ',' && b != '-' && b != ' ' {
+			return false
+		}
+	}
+	return true
+}
