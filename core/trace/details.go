@@ -16,6 +16,11 @@ type Process struct {
 	Values            bool   `json:"values,omitempty"`            // changes include field values
 	Module            string `json:"module,omitempty"`            // the path of the main module, if known
 	Hooks             int    `json:"hooks,omitempty"`             // 2 if the recorder writes the supplementary ops
+
+	// Cut says that the trace is a part of a longer one. Findings then identifies the findings of the
+	// longer trace, separated by spaces.
+	Cut      bool   `json:"cut,omitempty"`
+	Findings string `json:"cutFindings,omitempty"`
 }
 
 // Meta is the metadata of one version of an object, beyond what Object holds.

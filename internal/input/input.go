@@ -101,6 +101,11 @@ func utf16Order(b []byte) (order unicode.Endianness, ok bool) {
 // why it cannot.
 func (f *File) IsText() bool { return f.kind == plainText }
 
+// IsTrace reports whether Trace can read the file.
+func (f *File) IsTrace() bool {
+	return f.kind == traceLines || f.kind == objectsJSON || f.kind == objectsYAML
+}
+
 // IsRecording reports whether the file is a trace in format 2 or later, which can have several
 // informers and controllers.
 func (f *File) IsRecording() bool { return f.recording }
