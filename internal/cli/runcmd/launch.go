@@ -156,7 +156,8 @@ func (l *launch) nothingRecorded(stderr io.Writer, status exitStatus) error {
 	case status != 0:
 		say(stderr, "nothing was recorded: the command failed before it used an informer or a workqueue")
 	default:
-		say(stderr, `nothing was recorded: no instrumented program used an informer or a workqueue, or wrote to an API server.
+		say(stderr, `nothing was recorded: no instrumented program used an informer or a workqueue, created a manager or called an API server.
+A test that calls Reconcile with a fake client does none of these; record one that starts the manager.
 The command must both build and start the controller. If it only builds, as ko and make build do, use "informerscope build -- COMMAND".`)
 	}
 	return max(status, 1)

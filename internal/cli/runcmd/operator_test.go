@@ -53,7 +53,16 @@ func TestOperatorOnRealAPIServer(t *testing.T) {
 	for _, e := range events(rec, trace.CacheList) {
 		add("list %s in %s: %d", rec.Parts()[e.Part].Name, rec.Text(e.Key), e.A)
 	}
+	for _, op := range []trace.Op{trace.ManagerState, trace.ControllerState, trace.SourceState, trace.WriteManager} {
+		for _, e := range events(rec, op) {
+			add("%s %q %d %q", op, rec.Text(e.Key), e.After, rec.Text(e.Val))
+		}
+	}
 	for _, want := range []string{
+		`manager.state "" 16 ""`,
+		`controller.state "configmap" 4 ""`,
+		`source.state "Secret" 1 ""`,
+		`write.manager "" 0 "manager"`,
 		"For EnqueueRequestForObject [Funcs Or]",
 		"Owns EnqueueRequestForOwner(ConfigMap) []",
 		"create configmaps-server 201 in a reconcile: false, at main.main",
