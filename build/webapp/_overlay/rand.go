@@ -15,3 +15,6 @@ func (reader) Read(b []byte) (int, error) {
 }
 
 var Reader io.Reader = reader{}
+
+// Read is for package uuid, which database/sql/driver imports from Go 1.27.
+func Read(b []byte) (int, error) { return Reader.Read(b) }
