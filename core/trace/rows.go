@@ -122,6 +122,9 @@ func (d *reader) takeRow(line []byte, maxEvents uint64) error {
 		if d.r.next > maxEvents {
 			return fmt.Errorf("more than %d events", maxEvents)
 		}
+		if c[colOp] == idleCallRow {
+			return d.idleCall()
+		}
 		return d.eventRow()
 	}
 	if d.quoted&3 != 1 || c[1] <= 0 {

@@ -65,7 +65,7 @@ func TestGoFlagsThatNeedCare(t *testing.T) {
 }
 
 func TestUnusableDirectory(t *testing.T) {
-	p, readOnly, deleted := project{T: t, dir: t.TempDir()}, t.TempDir(), t.TempDir()
+	p, readOnly, deleted := project{TB: t, dir: t.TempDir()}, t.TempDir(), t.TempDir()
 	p.must(os.Chmod(readOnly, 0o500))
 	if os.Geteuid() == 0 {
 		readOnly = "/proc" // root ignores the mode
@@ -85,7 +85,7 @@ func TestVariablesAreTheDefaultsOfFlags(t *testing.T) {
 		{"INFORMERSCOPE_MAX_MB=7", "--", "false 7"},
 		{"INFORMERSCOPE_VALUES=please", "--", `INFORMERSCOPE_VALUES="please" is not a valid value`},
 	} {
-		p := project{T: t, dir: t.TempDir(), env: []string{c.variable}}
+		p := project{TB: t, dir: t.TempDir(), env: []string{c.variable}}
 		if stdout, stderr, _ := p.try(runArgs(t.TempDir(), c.flag, "sh", "-c", "echo $INFORMERSCOPE_VALUES $INFORMERSCOPE_MAX_MB")...); !strings.Contains(stdout+stderr, c.want) {
 			t.Errorf("%s %s: got %q and %q, want %q", c.variable, c.flag, stdout, stderr, c.want)
 		}

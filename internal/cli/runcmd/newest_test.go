@@ -21,7 +21,7 @@ func TestNewestPublishedVersions(t *testing.T) {
 		t.Skip("needs -prereleases")
 	}
 	newest := func(module string) string {
-		versions := strings.Fields(project{T: t, dir: t.TempDir()}.do("go", "list", "-m", "-versions", module+"@latest"))
+		versions := strings.Fields(project{TB: t, dir: t.TempDir()}.do("go", "list", "-m", "-versions", module+"@latest"))
 		for i := len(versions) - 1; ; i-- {
 			if strings.HasPrefix(versions[i], "v0.") { // client-go also has old tags, up to v11
 				return versions[i]

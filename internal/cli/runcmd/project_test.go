@@ -38,7 +38,7 @@ func TestMain(m *testing.M) {
 
 // project is a user's module.
 type project struct {
-	*testing.T
+	testing.TB
 	dir string
 	env []string
 }
@@ -51,8 +51,8 @@ func (p project) must(err error) {
 }
 
 // pinned returns a module that requires the pinned client-go and controller-runtime.
-func pinned(t *testing.T) project {
-	p := project{T: t, dir: filepath.Join(t.TempDir(), "my operator")}
+func pinned(t testing.TB) project {
+	p := project{TB: t, dir: filepath.Join(t.TempDir(), "my operator")}
 	for _, name := range []string{"go.mod", "go.sum"} {
 		p.write(name, p.read("../../../core/conformance/priority/"+name))
 	}

@@ -45,7 +45,7 @@ const nextGo = "go1.27.3"
 
 // project returns a module that requires the release, and has what its packages with hooks import.
 func (v release) project(t *testing.T) project {
-	p, goLine := project{T: t, dir: t.TempDir()}, "1.26.0"
+	p, goLine := project{TB: t, dir: t.TempDir()}, "1.26.0"
 	if v.clientGo >= "v0.38" {
 		if goLine = "1.27.0"; version.Compare(runtime.Version(), "go"+goLine) < 0 {
 			p.env = []string{"GOTOOLCHAIN=" + nextGo}

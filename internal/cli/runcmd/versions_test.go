@@ -15,7 +15,7 @@ func TestVersions(t *testing.T) {
 			p := v.project(t).with("queue").with("informer")
 			p.do("go", "list", "-mod=mod", "-deps", "./...")
 			run := func(name string, check func(project)) {
-				t.Run(name, func(t *testing.T) { check(project{T: t, dir: p.dir, env: p.env}) })
+				t.Run(name, func(t *testing.T) { check(project{TB: t, dir: p.dir, env: p.env}) })
 			}
 			run("queue", func(p project) { p.checkQueueReplay() })
 			run("queue-race", func(p project) { p.checkQueueReplay("-race") })
@@ -45,7 +45,7 @@ func TestVersions(t *testing.T) {
 }
 
 func TestOlderControllerRuntime(t *testing.T) {
-	p := project{T: t, dir: t.TempDir()}.with("tiny")
+	p := project{TB: t, dir: t.TempDir()}.with("tiny")
 	p.write("go.mod", "module example.com/old\ngo 1.26.0\nrequire k8s.io/client-go v0.30.14\nrequire sigs.k8s.io/controller-runtime v0.18.5\n")
 	p.do("go", "list", "-mod=mod", "-deps", "./tiny", "sigs.k8s.io/controller-runtime/pkg/internal/controller")
 	if _, stderr, code := p.try(runArgs(t.TempDir(), "go", "run", "./tiny", "a")...); code != 0 || !strings.Contains(stderr, "v0.18.5 is older than v0.19, so only client-go") {

@@ -5,24 +5,55 @@ import (
 	"hash/maphash"
 	"strconv"
 	"strings"
+	"unsafe"
 )
 
 const maxChanges = 32
 
 type objectDiff struct {
-	Changes    []fieldChange `json:"changes"`
-	Incomplete string        `json:"incomplete,omitempty"`
+	Changes    []fieldChange
+	Incomplete string
 	r          *recorder
 }
 
 type fieldChange struct {
-	Path    []string `json:"path"`
-	Kind    string   `json:"kind,omitempty"`
-	Old     string   `json:"old,omitempty"`
-	New     string   `json:"new,omitempty"`
-	OldHash string   `json:"oldHash,omitempty"`
-	NewHash string   `json:"newHash,omitempty"`
-	Manager string   `json:"manager,omitempty"`
+	Path                                      []string
+	Kind, Old, New, OldHash, NewHash, Manager string
+}
+
+// diffID defines a diff and returns its id. Every update has one, so it avoids encoding/json.
+func (r *recorder) diffID(d *objectDiff) int64 {
+	r.ids.diff++
+	b := strconv.AppendInt(append(r.buffer, `{"def":"diff","id":`...), r.ids.diff, 10)
+	member := func(prefix, value string) {
+		if value != "" {
+			b = appendQuoted(append(b, prefix...), value)
+		}
+	}
+	separator := `,"changes":[`
+	for _, c := range d.Changes {
+		b = append(append(b, separator...), `{"path":[`...)
+		for n, segment := range c.Path {
+			if n > 0 {
+				b = append(b, ',')
+			}
+			b = appendQuoted(b, segment)
+		}
+		b = append(b, ']')
+		member(`,"kind":`, c.Kind)
+		member(`,"old":`, c.Old)
+		member(`,"new":`, c.New)
+		member(`,"oldHash":`, c.OldHash)
+		member(`,"newHash":`, c.NewHash)
+		member(`,"manager":`, c.Manager)
+		b, separator = append(b, '}'), ","
+	}
+	if len(d.Changes) > 0 {
+		b = append(b, ']')
+	}
+	member(`,"incomplete":`, d.Incomplete)
+	r.buffer = append(b, "}\n"...)
+	return r.ids.diff
 }
 
 // compare returns the object's outline and, for an update, how it differs from the previous one.
@@ -43,7 +74,10 @@ func (r *recorder) compare(object any, previous []byte, update, values bool) (ou
 		d.Incomplete = "the previous version was not kept, to limit memory"
 		return outline, d
 	}
-	d.node(make([]string, 0, 8), outlineNode{kind: mapNode, body: string(previous)}, outlineNode{kind: mapNode, body: string(outline)})
+	d.node(make([]string, 0, 8), outlineNode{kind: mapNode, body: frozen(previous)}, outlineNode{kind: mapNode, body: frozen(outline)})
+	if len(d.Changes) == 0 {
+		return outline, d
+	}
 	managers := managersOf(object)
 	for i := range d.Changes {
 		if c := &d.Changes[i]; c.Kind != "removed" {
@@ -52,6 +86,9 @@ func (r *recorder) compare(object any, previous []byte, update, values bool) (ou
 	}
 	return outline, d
 }
+
+// frozen returns an outline as a string without copying it. An outline never changes.
+func frozen(outline []byte) string { return unsafe.String(unsafe.SliceData(outline), len(outline)) }
 
 func (d *objectDiff) node(path []string, a, b outlineNode) {
 	kind := a.kind | b.kind // if they are equal or one is absent
@@ -66,7 +103,7 @@ func (d *objectDiff) node(path []string, a, b outlineNode) {
 	case b.kind == 0 && (kind == leafNode || listItem || a.body == ""):
 		d.add(path, "removed", a, b)
 	case kind == mapNode:
-		d.children(path, a.children(), b.children(), "", "")
+		d.members(path, a, b)
 	default:
 		before, after := a.children(), b.children()
 		if sameItems(before, after) {
@@ -79,6 +116,22 @@ func (d *objectDiff) node(path []string, a, b outlineNode) {
 		}
 		d.children(path, before, after, "[", "]")
 	}
+}
+
+// members compares two maps. It allocates nothing while their names are the same, as they usually are.
+func (d *objectDiff) members(path []string, a, b outlineNode) {
+	for a.body != "" && b.body != "" {
+		before, restBefore := firstNode(a.body)
+		after, restAfter := firstNode(b.body)
+		if before.name != after.name {
+			break
+		}
+		if before != after {
+			d.node(append(path, after.name), before, after)
+		}
+		a.body, b.body = restBefore, restAfter
+	}
+	d.children(path, a.children(), b.children(), "", "")
 }
 
 func (d *objectDiff) children(path []string, before, after []outlineNode, prefix, suffix string) {

@@ -179,6 +179,9 @@ func (r *recorder) emit(e traceEvent) int64 {
 	}
 	r.seq++
 	seq := r.seq
+	if e.op == opIdleCall {
+		r.seq += 2 // the row stands for three events
+	}
 	back := bitIf(e.cause != 0 && seq-e.cause < 1<<31, seq-e.cause)
 	r.buffer = endArray(append(r.buffer, '['), e.op, r.now-r.last, part, r.flags, key, back, e.actor, e.before, e.after, e.val, e.a, e.b, e.site)
 	r.last, r.flags = r.now, r.flags&^flagFirst

@@ -103,5 +103,5 @@ func (r *recorder) inReconcile() bool {
 		return false
 	}
 	defer r.lock().unlock()
-	return r.scope().queue != nil
+	return r.peekScope().queue != nil
 }

@@ -17,6 +17,7 @@ type listenerMirror struct {
 	pending notificationQueue
 	initial int64 // notifications of the initial list that are not handled yet
 	synced  bool
+	idleState
 
 	// The call in progress.
 	current  notification
@@ -29,6 +30,7 @@ type listenerMirror struct {
 type notification struct {
 	version                 *objectVersion
 	seq, kind, flags, oldRV int64
+	cause, at               int64
 }
 
 // notificationQueue reuses its memory, because a handler's backlog is usually short.
@@ -160,23 +162,38 @@ func (l *listenerMirror) Notify(oldObject, newObject any, initial bool) {
 		n.kind, n.flags, n.oldRV = noteUpdate, bitIf(v.unchanged, noteSync), v.oldRV
 	}
 	l.initial += bitIf(initial, 1)
-	n.seq = l.emitPush(n, cause)
+	n.cause, n.at = cause, i.r.now
+	if l.postpones() {
+		l.postponed++
+	} else {
+		l.recordPostponed()
+		n.seq = l.emitNotification(opNotePush, n, cause)
+	}
 	l.pending.items = append(l.pending.items, n)
 }
 
-func (l *listenerMirror) emitPush(n notification, cause int64) int64 {
+func (l *listenerMirror) emitNotification(op int64, n notification, cause int64) int64 {
 	r, v := l.informer.r, n.version
-	return r.emit(traceEvent{op: opNotePush, part: &l.part, key: v.key, keyText: &v.keyText, cause: cause, val: r.objectID(v), a: v.number, b: n.oldRV, before: n.kind, after: n.flags})
+	return r.emit(traceEvent{op: op, part: &l.part, key: v.key, keyText: &v.keyText, cause: cause, val: r.objectID(v), a: v.number, b: n.oldRV, before: n.kind, after: n.flags})
 }
 
 func (l *listenerMirror) Begin() {
 	r := l.informer.r
 	defer r.lock().unlock()
-	l.current, l.enqueued, l.filtered = l.pending.take(), 0, false
-	v := l.current.version
-	l.scope.listener, l.scope.key = l, v.key
+	if l.callPostponed = l.postponed == len(l.pending.all()); l.callPostponed {
+		l.postponed--
+	}
+	l.current, l.enqueued, l.filtered, l.acted = l.pending.take(), 0, false, false
+	l.scope.listener, l.scope.key, l.scope.seq = l, l.current.version.key, 0
 	r.enter(&l.scope)
-	l.scope.seq = r.emit(traceEvent{op: opNoteTake, part: &l.part, key: v.key, keyText: &v.keyText, cause: l.current.seq})
+	if !l.callPostponed {
+		l.emitTake()
+	}
+}
+
+func (l *listenerMirror) emitTake() {
+	v := l.current.version
+	l.scope.seq = l.informer.r.emit(traceEvent{op: opNoteTake, part: &l.part, key: v.key, keyText: &v.keyText, cause: l.current.seq})
 }
 
 func (l *listenerMirror) End(panicked bool) {
@@ -184,6 +201,10 @@ func (l *listenerMirror) End(panicked bool) {
 	defer r.lock().unlock()
 	s, v := &l.scope, l.current.version
 	r.leave(s)
+	if l.endIdleCall(panicked) {
+		l.current = notification{}
+		return
+	}
 	if l.edge != nil && !l.filtered {
 		r.emit(traceEvent{op: opHandlerMap, part: &l.part, key: s.key, cause: s.seq, val: r.text(l.edge.Mapper), a: l.enqueued})
 	}
@@ -208,6 +229,8 @@ func (l *listenerMirror) Remove() {
 			i.listeners = append(i.listeners[:n:n], i.listeners[n+1:]...)
 		}
 	}
+	l.recordPostponed()
+	l.idleCalls = 0
 	i.r.emit(traceEvent{op: opHandlerDel, part: &l.part})
 }
 
@@ -253,11 +276,11 @@ func (l *listenerMirror) restate() {
 		return
 	}
 	l.announce()
-	if l.current.version != nil {
-		r.emit(traceEvent{op: opNoteTake, part: &l.part, key: l.scope.key, cause: l.emitPush(l.current, 0)})
+	if l.current.version != nil && !l.callPostponed {
+		r.emit(traceEvent{op: opNoteTake, part: &l.part, key: l.scope.key, cause: l.emitNotification(opNotePush, l.current, 0)})
 	}
-	for _, n := range l.pending.all() {
-		l.emitPush(n, 0)
+	for _, n := range l.pending.all()[:len(l.pending.all())-l.postponed] {
+		l.emitNotification(opNotePush, n, 0)
 	}
 	if l.synced {
 		r.emit(traceEvent{op: opNoteSynced, part: &l.part})

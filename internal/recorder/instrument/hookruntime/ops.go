@@ -60,6 +60,7 @@ const (
 	opReflError        = 143
 	opAnnotation       = 144
 	opHeartbeat        = 145
+	opIdleCall         = 191
 	opReadSend         = 208
 	opReadDone         = 209
 	opRequestWait      = 210

@@ -97,6 +97,7 @@ type outliner struct {
 	r      *recorder
 	values bool
 	out    []byte
+	names  []string // the sorted keys of the maps that are open
 	depth  int
 }
 
@@ -105,7 +106,7 @@ var outliners = sync.Pool{New: func() any { return &outliner{} }}
 // outlineOf panics if the object is too large.
 func (r *recorder) outlineOf(object any, values bool) []byte {
 	o := outliners.Get().(*outliner)
-	*o = outliner{r: r, values: values, out: o.out[:0]}
+	*o = outliner{r: r, values: values, out: o.out[:0], names: o.names[:0]}
 	if u, ok := object.(unstructuredObject); ok {
 		object = u.UnstructuredContent()
 	}
@@ -134,6 +135,9 @@ func (o *outliner) members(parent string, v reflect.Value) {
 			}
 		}
 	case reflect.Map:
+		if o.commonMap(parent, v) {
+			return
+		}
 		keys := v.MapKeys()
 		sort.Slice(keys, func(i, j int) bool { return itemText(keys[i], false) < itemText(keys[j], false) })
 		for _, key := range keys {
@@ -144,21 +148,59 @@ func (o *outliner) members(parent string, v reflect.Value) {
 	}
 }
 
+// commonMap is a faster path of members for labels, annotations and unstructured content.
+func (o *outliner) commonMap(parent string, v reflect.Value) bool {
+	if !v.CanInterface() {
+		return false
+	}
+	switch m := v.Interface().(type) {
+	case map[string]string:
+		appendEntries(o, parent, m, func(name, text string) { o.finish(o.start(name), o.leaf(text)) })
+	case map[string]any:
+		appendEntries(o, parent, m, func(name string, value any) { o.node(name, reflect.ValueOf(value)) })
+	default:
+		return false
+	}
+	return true
+}
+
+func appendEntries[V any](o *outliner, parent string, m map[string]V, add func(name string, value V)) {
+	first := len(o.names)
+	for name := range m {
+		o.names = append(o.names, name)
+	}
+	names := o.names[first:]
+	sort.Strings(names)
+	for _, name := range names {
+		if !o.ignores(parent, name) {
+			add(shortKey(name), m[name])
+		}
+	}
+	o.names = o.names[:first]
+}
+
 func isEmptyValue(v reflect.Value) bool {
 	return v.IsZero() || (v.Kind() == reflect.Map || v.Kind() == reflect.Slice) && v.Len() == 0
 }
 
 func (o *outliner) node(name string, v reflect.Value) {
-	if v = indirect(v); !v.IsValid() {
-		return
+	if v = indirect(v); v.IsValid() {
+		header := o.start(name)
+		o.finish(header, o.body(name, v))
 	}
+}
+
+// start begins a node and returns the offset of its kind and length, which finish fills in.
+func (o *outliner) start(name string) (header int) {
 	if o.depth++; o.depth > maxOutlineDepth || len(o.out) > maxObjectOutlineBytes {
 		panic("the object is too large")
 	}
 	o.out = append(binary.LittleEndian.AppendUint16(o.out, uint16(len(name))), name...)
-	header := len(o.out)
 	o.out = append(o.out, 0, 0, 0, 0, 0)
-	kind := o.body(name, v)
+	return len(o.out) - 5
+}
+
+func (o *outliner) finish(header int, kind byte) {
 	o.out[header] = kind
 	binary.LittleEndian.PutUint32(o.out[header+1:], uint32(len(o.out)-header-5))
 	o.depth--
@@ -187,6 +229,10 @@ func (o *outliner) body(name string, v reflect.Value) byte {
 	default:
 		text = scalarText(v)
 	}
+	return o.leaf(text)
+}
+
+func (o *outliner) leaf(text string) byte {
 	o.out = binary.LittleEndian.AppendUint64(o.out, maphash.String(o.r.salt, text))
 	if o.values {
 		o.out = append(o.out, o.r.secrets.redact(text, maxValueBytes)...)
@@ -222,12 +268,18 @@ type outlineNode struct {
 	body string
 }
 
+// firstNode splits a sequence of nodes.
+func firstNode(s string) (n outlineNode, rest string) {
+	end := 2 + int(binary.LittleEndian.Uint16([]byte(s[:2])))
+	size := int(binary.LittleEndian.Uint32([]byte(s[end+1 : end+5])))
+	return outlineNode{s[2:end], s[end], s[end+5:][:size]}, s[end+5+size:]
+}
+
 func (n outlineNode) children() (nodes []outlineNode) {
-	for s := n.body; s != ""; {
-		end := 2 + int(binary.LittleEndian.Uint16([]byte(s[:2])))
-		size := int(binary.LittleEndian.Uint32([]byte(s[end+1 : end+5])))
-		nodes = append(nodes, outlineNode{s[2:end], s[end], s[end+5:][:size]})
-		s = s[end+5+size:]
+	for rest := n.body; rest != ""; {
+		var child outlineNode
+		child, rest = firstNode(rest)
+		nodes = append(nodes, child)
 	}
 	return nodes
 }

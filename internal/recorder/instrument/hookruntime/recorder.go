@@ -43,6 +43,7 @@ type recorder struct {
 
 	mu sync.Mutex
 	encoder
+	lockedAt   int64 // seq at the start of the transition
 	log        segmentLog
 	broken     bool                          // a hook panicked, so the mirrored state is unreliable
 	warned     bool                          // on stderr
@@ -149,7 +150,7 @@ func describeProcess() processHeader {
 // lock begins a transition. Use it as: defer r.lock().unlock()
 func (r *recorder) lock() *recorder {
 	r.mu.Lock()
-	r.now, r.flags = r.clock(), flagFirst
+	r.now, r.flags, r.lockedAt = r.clock(), flagFirst, r.seq
 	return r
 }
 
@@ -160,7 +161,7 @@ func (r *recorder) unlock() {
 		r.suspend(fmt.Errorf("internal error: %v", p))
 		r.broken = true
 	}
-	if r.flags&flagFirst != 0 {
+	if r.seq == r.lockedAt {
 		return // no event
 	}
 	r.flush()

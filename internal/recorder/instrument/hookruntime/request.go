@@ -228,12 +228,6 @@ func (m *requestMirror) emitManager() {
 	m.emit(traceEvent{op: opWriteManager, val: r.text(shortKey(name))})
 }
 
-func (r *recorder) diffID(diff *objectDiff) int64 {
-	r.ids.diff++
-	r.define("diff", r.ids.diff, diff)
-	return r.ids.diff
-}
-
 func describeWrite(target apiTarget, request hook.APIRequest) traceEvent {
 	e := traceEvent{op: opWriteSend, before: writeVerbs[request.Method], after: bitIf(target.dryRun, writeDryRun)}
 	body, _ := openBody(request.Body)

@@ -43,7 +43,17 @@ type workScope struct {
 // noScope is the scope of all other goroutines. It is never changed.
 var noScope workScope
 
+// scope returns the goroutine's scope, whose seq can then be the cause of an event.
 func (r *recorder) scope() *workScope {
+	s := r.peekScope()
+	if s.listener != nil {
+		s.listener.act()
+	}
+	return s
+}
+
+// peekScope is scope for a caller that records nothing on behalf of a handler.
+func (r *recorder) peekScope() *workScope {
 	if s := r.scopes[goroutineLabels()]; s != nil {
 		return s
 	}

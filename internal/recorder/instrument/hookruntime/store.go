@@ -52,9 +52,7 @@ func (i *informerMirror) Put(key string, object any) {
 		r.notice("The caches are too large to compare every object. An object that changes rarely may have no changed paths.")
 	}
 	if diff != nil {
-		r.ids.diff++
-		r.define("diff", r.ids.diff, diff)
-		r.emit(traceEvent{op: opObjectDiff, part: &i.store, key: key, cause: v.stored, val: v.id, a: r.ids.diff, b: v.oldRV})
+		r.emit(traceEvent{op: opObjectDiff, part: &i.store, key: key, cause: v.stored, val: v.id, a: r.diffID(diff), b: v.oldRV})
 	}
 }
 
@@ -181,7 +179,7 @@ func (i *informerMirror) ReadKey(key string) {
 	}
 	r := i.r
 	defer r.lock().unlock()
-	if s := r.scope(); s.queue != nil {
+	if s := r.peekScope(); s.queue != nil {
 		e := traceEvent{op: opCacheGet, part: &i.store, key: key, cause: s.seq, actor: s.actor, b: i.storeRV, site: r.siteID(r.caller())}
 		if v := i.items[key]; v != nil {
 			r.guard(s, v.shadow)
@@ -197,7 +195,7 @@ func (i *informerMirror) ReadList(index string, query any, count int) {
 	}
 	r := i.r
 	defer r.lock().unlock()
-	s := r.scope()
+	s := r.peekScope()
 	if s.queue == nil {
 		return
 	}

@@ -30,6 +30,11 @@ func (r *recorder) watchdog() {
 // heartbeat shows how long unfinished work or a deletion has lasted. An idle process records nothing.
 func (r *recorder) heartbeat() {
 	defer r.lock().unlock()
+	for i := range r.informers {
+		for _, l := range i.listeners {
+			l.recordPostponed()
+		}
+	}
 	if r.now < r.beatUntil {
 		r.emit(traceEvent{op: opHeartbeat})
 		return

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/util/workqueue"
 )
 
 type object = metav1.PartialObjectMetadata
@@ -84,6 +85,7 @@ func main() {
 			for _, o := range store.List() {
 				out.Store = append(out.Store, "ns/"+o.(*object).Name+"@"+o.(*object).ResourceVersion)
 			}
+			workqueue.New().Add(key) // or the recorder may still postpone this call
 			json.NewEncoder(os.Stdout).Encode(out)
 			os.Exit(0)
 		}
