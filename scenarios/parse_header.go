@@ -48,7 +48,7 @@ func (p *parser) noHeader(text, key string, pair bool) error {
 	return p.fail("%q: expected a header line (key: value), or a blank line to end the header", text)
 }
 
-var engines = append([]string{"workqueue"}, sim.Engines()...)
+var engines = append([]string{"workqueue"}, sim.AllEngines()...)
 
 func (p *parser) set(key, value string) (err error) {
 	l, words := p.l, strings.Fields(value)
@@ -81,7 +81,7 @@ func (p *parser) set(key, value string) (err error) {
 		l.Tags = words
 	case "engines":
 		l.Engines = words
-		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.Engines(), ", "))
+		return p.listed(key, words, engines, "workqueue, or any of "+strings.Join(sim.AllEngines(), ", "))
 	case "queue":
 		l.Queues = queueAliases(words)
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")

@@ -15,13 +15,16 @@ type Engine struct {
 	// Atomic says that a list, a resync and a bookmark are one delta each, that the store changes
 	// in one piece, and that it knows its resourceVersion.
 	Atomic bool
-	Batch  int  // the most deltas of different keys that are handed out at once; 0 and 1 are one
+	Batch  int  // the most deltas that are handed out at once; 0 and 1 are one
 	Unlock bool // the FIFO is free while a batch is processed, as long as little waits
+	// Repeats says that a batch can hold a key several times. Readers of the store see only its last
+	// version, and handlers receive every version.
+	Repeats bool
 	// Gates are client-go's feature gates that make it work so; all others of the FIFO are off.
 	Gates []string
 }
 
-// Engines are all of them, the oldest first; the last is what client-go does today. Read only.
+// Engines are those up to the client-go that this module requires, the oldest first. Read only.
 // Source: client-go features/known_features.go (v0.37), tools/cache (v0.32 to v0.37).
 var Engines = [...]Engine{
 	{Name: "classic", ClientGo: "up to 0.32", Trays: true},
@@ -32,11 +35,20 @@ var Engines = [...]Engine{
 		Gates: []string{"InOrderInformers", "InOrderInformersBatchProcess", "AtomicFIFO", "UnlockWhileProcessingFIFO"}},
 }
 
-// Newest is what client-go does today.
+// Coalesced is the engine of client-go v0.38. It is not in Engines, because no feature gate makes
+// the client-go that this module requires work like it. Read only.
+// Source: client-go tools/cache, the_real_fifo.go and thread_safe_store.go (v0.38).
+var Coalesced = Engine{Name: "coalesced", ClientGo: "0.38 and later", Since: 38, Atomic: true, Batch: FullBatch, Unlock: true, Repeats: true,
+	Gates: Newest().Gates}
+
+// Newest is the engine of the client-go that this module requires.
 func Newest() *Engine { return &Engines[len(Engines)-1] }
 
 // EngineOf is what client-go does by itself in a minor version, 33 of v0.33.13.
 func EngineOf(minor int) *Engine {
+	if minor >= Coalesced.Since {
+		return &Coalesced
+	}
 	i := len(Engines) - 1
 	for i > 0 && Engines[i].Since > minor {
 		i--
@@ -46,6 +58,9 @@ func EngineOf(minor int) *Engine {
 
 // EngineNamed is the engine of that name, or nil.
 func EngineNamed(name string) *Engine {
+	if name == Coalesced.Name {
+		return &Coalesced
+	}
 	for i := range Engines {
 		if e := &Engines[i]; e.Name == name || e.Formerly == name && name != "" {
 			return e
@@ -69,7 +84,7 @@ func (e *Engine) Gate(name string) bool { return slices.Contains(e.Gates, name) 
 // NewFIFO returns the FIFO of engine e. Of c it takes Tap, Meta, Transform, and Known where the
 // engine asks the store.
 func NewFIFO[O any](e *Engine, c FIFOConfig[O]) FIFO[O] {
-	c.Atomic, c.Batch, c.Unlock = e.Atomic, e.Batch, e.Unlock
+	c.Atomic, c.Batch, c.Unlock, c.Repeats = e.Atomic, e.Batch, e.Unlock, e.Repeats
 	if e.Atomic {
 		c.Known = nil
 	}

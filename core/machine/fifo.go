@@ -147,6 +147,18 @@ type FIFOConfig[O any] struct {
 	// Unlock lets an atomic RealFIFO be used while a batch is processed, as long as fewer
 	// than 2000 deltas wait.
 	Unlock bool
+	// Repeats lets a batch of a RealFIFO hold a key several times.
+	Repeats bool
+}
+
+// Overwritten reports whether the same transaction has a later delta for the key of delta n.
+func (b *Batch[O]) Overwritten(n int) bool {
+	for _, later := range b.Deltas[n+1:] {
+		if b.Txn && later.Key == b.Deltas[n].Key {
+			return true
+		}
+	}
+	return false
 }
 
 // FullBatch is the most deltas client-go hands out at once; with twice as many waiting

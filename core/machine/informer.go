@@ -207,7 +207,7 @@ func (i *Informer[O]) keyless(d *Delta[O]) error {
 	return KeyError{err}
 }
 
-// transaction makes the changes of all deltas as one. Their keys differ; one without a key is
+// transaction makes the changes of all deltas as one. A delta without a key is
 // left out and reported. The last one's resourceVersion becomes the store's.
 func (i *Informer[O]) transaction() (err error) {
 	width := len(i.store.indices)
@@ -219,6 +219,10 @@ func (i *Informer[O]) transaction() (err error) {
 			continue
 		}
 		values, err := i.store.values(d.Key, d.Obj, i.store.scratch[:0])
+		if err != nil && i.batch.Overwritten(n) { // client-go does not index this version
+			v = append(v, make([][]string, width)...)
+			continue
+		}
 		if err != nil {
 			i.finish()
 			panic(err)

@@ -19,6 +19,7 @@ type RealFIFO[O any] struct {
 	transform func(O) (O, error)
 	atomic    bool
 	unlock    bool
+	repeats   bool
 	batch     int
 
 	tape   tape[Delta[O]]
@@ -44,7 +45,7 @@ func NewRealFIFO[O any](c FIFOConfig[O]) *RealFIFO[O] {
 		panic("fifo: only an atomic RealFIFO may unlock while processing")
 	}
 	return &RealFIFO[O]{tap: c.Tap, meta: c.Meta, known: c.Known, transform: c.Transform,
-		atomic: c.Atomic, unlock: c.Unlock, batch: max(c.Batch, 1)}
+		atomic: c.Atomic, unlock: c.Unlock, repeats: c.Repeats, batch: max(c.Batch, 1)}
 }
 
 // Push puts one change at the end of the tape. It counts as the first filling even when
@@ -249,8 +250,8 @@ func (f *RealFIFO[O]) Closed() bool { return f.closed }
 // Begin hands out the head of the tape, up to the configured batch.
 func (f *RealFIFO[O]) Begin() (Batch[O], Got) { return f.BeginBatch(f.batch) }
 
-// BeginBatch hands out up to most deltas with different keys. ReplacedAll, SyncAll and
-// Bookmark come alone, and the initial population does not share a batch with the rest.
+// BeginBatch hands out up to most deltas, whose keys differ unless Repeats is set. ReplacedAll, SyncAll
+// and Bookmark come alone, and the initial population does not share a batch with the rest.
 func (f *RealFIFO[O]) BeginBatch(most int) (Batch[O], Got) {
 	if f.busy {
 		panic("fifo: Begin called before End of the previous batch")
@@ -298,7 +299,7 @@ func (f *RealFIFO[O]) head(most int) int {
 		if d.Type >= ReplacedAll {
 			return max(i, 1)
 		}
-		if f.seen.add(hashOf(d.Key), i, d.Key, keyAt) {
+		if !f.repeats && f.seen.add(hashOf(d.Key), i, d.Key, keyAt) {
 			return i
 		}
 	}

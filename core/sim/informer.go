@@ -165,9 +165,9 @@ func (f *informer) tear(key string) {
 		_, _, err := f.index.Put(k, o)
 		return err != nil
 	}
-	for _, d := range change {
+	for n, d := range change {
 		switch {
-		case d.Keyless:
+		case d.Keyless, f.batch.Overwritten(f.written + n):
 		case d.Type == machine.Deleted:
 			f.index.Delete(d.Key)
 		case d.Type != machine.ReplacedAll:

@@ -70,10 +70,13 @@ type Config struct {
 	audit  bool            // the World serves an exploration of Program and records no events
 }
 
-// Engines are the names of the engines that an informer can have, the oldest first.
+// Engines returns the names of the engines up to Newest, the oldest first.
 func Engines() []string { return machine.EngineNames() }
 
-// Newest is the name of the engine that does what client-go does today.
+// AllEngines returns Engines and those of later client-go versions.
+func AllEngines() []string { return append(Engines(), machine.Coalesced.Name) }
+
+// Newest is the name of the default engine, which is that of the client-go that this module requires.
 func Newest() string { return machine.Newest().Name }
 
 // World owns the machines and all time. It is not safe for concurrent use.
@@ -155,7 +158,7 @@ func New(cfg Config) (*World, error) {
 	switch e := machine.EngineNamed(cfg.Engine); {
 	case cfg.Engine == "workqueue":
 	case e == nil:
-		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(Engines()))
+		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(AllEngines()))
 	default:
 		w.cfg.Engine = e.Name
 		var server *cluster.Cluster

@@ -7,6 +7,7 @@ import (
 	"embed"
 	"errors"
 	"fmt"
+	"go/version"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -22,6 +23,12 @@ var source embed.FS
 
 // goLine is the Go that an oracle's module asks for.
 const goLine = "1.26"
+
+// From client-go v0.38, an oracle needs Go 1.27. An older go command downloads nextToolchain for it.
+const (
+	nextGoSince   = 38
+	nextToolchain = "go1.27.3"
+)
 
 // starter is the test of the oracle's module: testing/synctest wants one.
 const starter = `package oracle
@@ -121,9 +128,12 @@ func (v Version) Build(ctx context.Context) (binary string, err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, buildLimit)
 	defer cancel()
-	build := exec.CommandContext(ctx, command, "test", "-c", "-mod=mod", "-trimpath", "-ldflags=-s -w", "-tags", v.tags(), "-o", "oracle", ".")
+	build := exec.CommandContext(ctx, command, "test", "-c", "-mod=mod", "-ldflags=-s -w", "-tags", v.tags(), "-o", "oracle", ".")
 	build.Dir = work
 	build.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GO111MODULE=on", "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
+	if v.Minor() >= nextGoSince && isOlderGo(ctx, command) {
+		build.Env = append(build.Env, "GOTOOLCHAIN="+nextToolchain)
+	}
 	build.WaitDelay = time.Second
 	if out, err := build.CombinedOutput(); err != nil {
 		if ctx.Err() != nil {
@@ -138,6 +148,13 @@ func (v Version) Build(ctx context.Context) (binary string, err error) {
 	}
 	forgetOld(filepath.Dir(dir), v)
 	return binary, nil
+}
+
+// isOlderGo reports whether the go command is of a release before that of nextToolchain.
+func isOlderGo(ctx context.Context, command string) bool {
+	out, _ := exec.CommandContext(ctx, command, "env", "GOVERSION").Output() // the build reports a broken command
+	release, _, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+	return version.IsValid(release) && version.Compare(release, version.Lang(nextToolchain)) < 0
 }
 
 // keptBuilds are how many oracles of one version stay in the cache: those of other sources, some 10 MB each.

@@ -24,10 +24,11 @@ var All = []Version{
 	"v0.35.10",
 	"v0.36.6",
 	scenarios.ClientGo,
+	"v0.38.0",
 }
 
-// Newest is the last of them, that of scenarios.ClientGo.
-func Newest() Version { return All[len(All)-1] }
+// Newest is the version that this module requires, scenarios.ClientGo. All can have later ones.
+func Newest() Version { return scenarios.ClientGo }
 
 // oldest is the first minor version whose handlers are told of the initial list, which the oracle needs.
 const oldest = 27

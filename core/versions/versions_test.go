@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -61,9 +62,9 @@ func TestEnginesSayTheVersionsOfTheirRange(t *testing.T) {
 	}
 }
 
-func TestTheNewestIsTheOneThatWeAreBuiltWith(t *testing.T) {
-	if Newest() != scenarios.ClientGo {
-		t.Errorf("All ends with %s, want %s", Newest(), scenarios.ClientGo)
+func TestVersionsAreInOrderAndIncludeOurs(t *testing.T) {
+	if !slices.Contains(All, Newest()) {
+		t.Errorf("All lacks %s", Newest())
 	}
 	for i := 1; i < len(All); i++ {
 		if All[i-1].Minor() >= All[i].Minor() {
