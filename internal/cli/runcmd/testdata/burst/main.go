@@ -43,7 +43,7 @@ func main() {
 	informer := cache.NewSharedIndexInformer(&cache.ListWatch{
 		ListFunc:  func(o metav1.ListOptions) (runtime.Object, error) { return client.List(ctx, o) },
 		WatchFunc: func(o metav1.ListOptions) (watch.Interface, error) { return client.Watch(ctx, o) },
-	}, configMap, 0, nil)
+	}, configMap, 0, cache.Indexers{})
 	var lastVersion atomic.Value
 	_ = informer.AddIndexers(cache.Indexers{"slow": func(o any) ([]string, error) {
 		for o.(metav1.Object).GetLabels()["count"] == "1" && lastVersion.Load() != informer.LastSyncResourceVersion() {
