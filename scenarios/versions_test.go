@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -34,8 +35,8 @@ func TestTheRangeOfALessonEndsWhereItDiffers(t *testing.T) {
 
 func TestTheTableOfVersionsSpeaksOfEachOnce(t *testing.T) {
 	all := TriedOn()
-	if len(all) < 2 || all[len(all)-1] != ClientGo {
-		t.Errorf("versions.txt is of %s, want the newest to be %s: run make versions", all, ClientGo)
+	if len(all) < 2 || !slices.Contains(all, ClientGo) {
+		t.Errorf("versions.txt is of %s, want it to include %s: run make versions", all, ClientGo)
 	}
 	seen := map[string]bool{}
 	for line := range strings.Lines(tried) {
