@@ -85,7 +85,7 @@ func isDamagedHeader(line []byte) bool {
 func (d *Decoder) takeRow(line []byte) error {
 	r := d.reader
 	if r.quoted == 0 && d.repeated > 0 {
-		d.repeated--
+		d.repeated -= min(d.repeated, r.eventCount())
 		r.at += r.cells[colTime]
 		return nil
 	}
