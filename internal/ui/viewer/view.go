@@ -191,6 +191,9 @@ func (v *view) notices(in *dom.Node) {
 	if v.missing {
 		alerts.Add("p.v-notice", v.t("missing"))
 	}
+	if n := v.a.Inconsistent(); n > 0 {
+		alerts.Add("p.v-notice", text.In(v.Lang, "analysis.report.inconsistent", "n", draw.Number(n)))
+	}
 	for _, id := range v.a.Notices {
 		alerts.Add("p.v-notice", v.t("recorder", "text", name(v.a.Rec.Text(id))))
 	}
