@@ -288,7 +288,7 @@ func (p *Player) comparison(v scene.View) (shapes []draw.Shape, w, h float64) {
 }
 
 // abreast are what can stand side by side: engines, or queues.
-var abreast = [][]string{sim.AllEngines(), sim.Queues()}
+var abreast = [][]string{sim.Engines(), sim.Queues()}
 
 // parseCompare reads a list of engines or of queues: "all", or two or more of them by name.
 func parseCompare(v string) (list string, ok bool) {
