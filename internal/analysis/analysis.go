@@ -28,6 +28,8 @@ type Analysis struct {
 	Reads       []Read
 	Supplement
 
+	WatchOutages []WatchOutage // has no empty first row
+
 	Gaps    []Gap      // has no empty first row
 	Dropped int64      // the events that are known to be missing
 	Notices []trace.ID // remarks by the recorder, such as a limit that it reached
@@ -45,7 +47,10 @@ type Analysis struct {
 	listeners   []*listener
 	listenerOf  []*listener // by part
 	objects     []object
-	objectOf    map[string]objectID // by UID
+	objectOf    map[string]objectID   // by UID
+	inLane      map[laneKey][]CauseID // lane 0 holds the requests that are being handed over
+	foreign     map[string]bool       // see foreignManagers
+	foreignAt   Seq
 
 	writeWaits   map[ReconcileID]writeWait
 	inconsistent int
@@ -60,6 +65,7 @@ type component struct {
 	server     *server
 	resource   trace.ComponentID // that the informer watches, if resolved
 	resolved   bool
+	layer      layer
 }
 
 // New returns an analysis that has read no events yet.
@@ -69,7 +75,7 @@ func New(rec *trace.Recorder) *Analysis {
 		Controllers: []Controller{{}}, Keys: []Key{{}}, Reconciles: []Reconcile{{}}, Causes: []Cause{{}},
 		Calls: []Call{{}}, Changes: []Change{{}}, Writes: []Write{{}}, Reads: []Read{{}},
 		keys: map[uint64]uint32{}, scopes: map[uint16]Seq{}, objects: []object{{}}, objectOf: map[string]objectID{},
-		components: []component{{}}, Supplement: newSupplement(),
+		components: []component{{}}, inLane: map[laneKey][]CauseID{}, Supplement: newSupplement(),
 	}
 }
 
@@ -114,6 +120,9 @@ func (a *Analysis) Advance(n int) (done bool) {
 }
 
 func (a *Analysis) apply(e *trace.Event) {
+	if a.applyLayer(e) {
+		return
+	}
 	if e.Flag&trace.Restated != 0 {
 		a.restate(e)
 		return
@@ -128,6 +137,9 @@ func (a *Analysis) apply(e *trace.Event) {
 	case trace.QueuePriority, trace.QueueRaise:
 		k := a.key(e)
 		a.Keys[k].priority = int32(e.A)
+		if e.Op == trace.QueuePriority {
+			a.Keys[k].lowest = int32(e.A)
+		}
 	case trace.QueueShut:
 		c := a.controller(a.Rec.ComponentOf(e.Part))
 		a.Controllers[c].shut = cmp.Or(a.Controllers[c].shut, a.seq)
@@ -241,13 +253,17 @@ func (a *Analysis) reset(only trace.ComponentID, at Seq) {
 		}
 	}
 	clear(a.scopes)
+	clear(a.inLane)
 }
 
 func (a *Analysis) nameControllers() {
 	seen := map[string]int{}
 	for i := 1; i < len(a.Controllers); i++ {
 		c := &a.Controllers[i]
-		c.Name = cmp.Or(a.Rec.Components()[c.Component].Name, "queue")
+		c.Name = cmp.Or(a.Rec.Components()[cmp.Or(c.namedBy, c.Component)].Name, "queue")
+		if c.Hidden {
+			continue
+		}
 		if seen[c.Name]++; seen[c.Name] > 1 {
 			c.Name += " (" + strconv.Itoa(seen[c.Name]) + ")"
 		}

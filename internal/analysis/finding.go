@@ -51,8 +51,9 @@ type Finding struct {
 	Change    ChangeID
 	Cause     CauseID
 	Call      CallID
-	Other     KeyID  // another key that takes part
-	Manager   string // the field manager of another client that takes part
+	Other     KeyID   // another key that takes part
+	Others    []KeyID // all other keys that take part, if there are several
+	Manager   string  // the field manager of another client that takes part
 	Paths     []string
 	Site      trace.ID
 	Stack     trace.ID

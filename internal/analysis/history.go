@@ -97,7 +97,8 @@ func (a *Analysis) Histories() iter.Seq[[]Version] {
 		for i := range a.objects {
 			versions = versions[:0]
 			for _, v := range a.objects[i].versions {
-				versions = append(versions, Version{v.write, v.confidence, v.seen, v.change})
+				by := a.claimOf(v)
+				versions = append(versions, Version{by.write, by.confidence, v.seen, v.change})
 			}
 			if !yield(versions) {
 				return
@@ -114,6 +115,14 @@ func (a *Analysis) FullestDiff(v Version) (best ChangeID, diff trace.Diff) {
 		}
 	}
 	return best, diff
+}
+
+// Cached returns the last change of an object in an informer's cache, or 0.
+func (a *Analysis) Cached(informer trace.ComponentID, object trace.ID) ChangeID {
+	if inf := a.components[informer].informer; inf != nil {
+		return inf.latest[object]
+	}
+	return 0
 }
 
 // InformerRun is one run of an informer. A restart or a gap begins another.
@@ -157,7 +166,7 @@ func (a *Analysis) Backlogs() (list []Backlog) {
 // Edge if there is none.
 func (a *Analysis) Edge(listener uint16, to ControllerID) trace.Edge {
 	for _, e := range a.Rec.Edges() {
-		if e.Listener == listener && (to == 0 || e.To == a.Controllers[to].Component) {
+		if e.Listener == listener && (to == 0 || a.ControllerOf(e.To) == to) {
 			return e
 		}
 	}

@@ -21,6 +21,7 @@ type informer struct {
 	synced           bool
 	stopped          Seq
 	failure          Seq // the last error
+	outage           int // its last row in WatchOutages, counted from 1
 }
 
 // listener is one event handler.
@@ -68,18 +69,25 @@ func (a *Analysis) ResourceOf(informer trace.ComponentID) trace.ComponentID {
 
 func (a *Analysis) reflect(e *trace.Event) {
 	inf := a.informer(e.Part)
-	listed := func(rv int64) { inf.synced, inf.streaming, inf.listFrom, inf.listTo = true, false, inf.watchRV, rv }
+	listed := func(rv int64) {
+		inf.synced, inf.streaming, inf.listFrom, inf.listTo = true, false, inf.watchRV, rv
+		a.watchWorks(inf)
+	}
 	switch {
 	case e.Op == trace.ReflState:
 		if a.Rec.Text(e.Val) == "Stopped" {
 			inf.stopped = a.seq
+			a.watchWorks(inf)
 		}
 	case e.Op == trace.ReflError, e.Case() == trace.CaseFailed:
 		if reason := a.Rec.Text(e.Val); strings.HasSuffix(reason, "context canceled") {
 			inf.stopped = a.seq
 		} else if reason != "stop" {
 			inf.failure = a.seq
+			a.watchFailed(inf, e.At)
 		}
+	case e.Op == trace.ReflWatchUp && !inf.streaming:
+		a.watchWorks(inf)
 	case e.Op == trace.ReflEvent && e.Case() == trace.CaseEnd:
 		listed(e.A)
 	case e.Op == trace.ReflEvent && !inf.streaming:
@@ -213,6 +221,9 @@ func (a *Analysis) beginCall(e *trace.Event) {
 	if push := a.Event(from); push.Op == trace.NotePush {
 		call.Type, call.Kind, call.Object = ChangeType(push.Before), notificationKind(&push), cmp.Or(e.Key, push.Key)
 		call.Change = ChangeID(a.row(from, trace.NotePush))
+		if call.Kind == ByResync && a.relisted(from) {
+			call.Kind = ByRelist
+		}
 		l.waited(&push, e.At)
 	} else if len(l.pending) > 0 && a.Event(l.pending[0]).Key == e.Key {
 		from = l.pending[0]
@@ -226,6 +237,16 @@ func (a *Analysis) beginCall(e *trace.Event) {
 	a.Calls = append(withRoom(a.Calls), call)
 	a.setRow(uint32(l.open))
 	a.setScope(e.Actor, a.seq)
+}
+
+// relisted reports whether a recorded notification comes from a list rather than from a resync.
+func (a *Analysis) relisted(push Seq) bool {
+	put := a.Rec.CauseOf(uint64(push))
+	if !a.Recorded() || !a.has(Seq(put)) {
+		return false
+	}
+	delta := a.Event(Seq(a.Rec.CauseOf(put)))
+	return delta.Seq != 0 && a.Event(Seq(a.Rec.CauseOf(delta.Seq))).Op == trace.ReflListed
 }
 
 func (l *listener) waited(push *trace.Event, now int64) {

@@ -30,6 +30,7 @@ func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
 	// With a selector, DELETED can also mean that some update made the object stop matching.
 	gone := c.Type == Deleted && !c.Relist && a.Rec.Components()[c.Informer].Selector == ""
 	remover := &a.Writes[o.remover.write]
+	v.claim = a.claimOf(v)
 	switch {
 	case gone && a.Writes[v.write].Verb == trace.VerbDelete:
 		return v.write, Exact
@@ -170,7 +171,7 @@ func (a *Analysis) Effect(id WriteID) (Effect, Confidence) {
 			return Changed, confidence
 		}
 	}
-	if v := a.version(w.object, w.RV); w.effect == Changed && v.write != id {
+	if v := a.version(w.object, w.RV); w.effect == Changed && a.claimOf(v).write != id {
 		return NoOp, v.confidence
 	}
 	return w.effect, w.confidence

@@ -41,7 +41,10 @@ type Controller struct {
 	Keys       []KeyID       // in order of first appearance
 	Reconciles []ReconcileID // in order of Start
 	Workers    int           // the most reconciles that ran at once
+	// Hidden marks a layer of another controller's queue, or a library's own queue. It has no keys.
+	Hidden bool
 
+	namedBy trace.ComponentID // the layer whose name it has, if any
 	controllerState
 }
 
@@ -87,6 +90,7 @@ type Reconcile struct {
 	Error      trace.ID
 	Stack      trace.ID // recorded for a long reconcile or a panic
 	Priority   int32
+	Lowest     int32 // the key's priority before it was raised
 	After      int64 // ns
 
 	Failures int32             // the limiter's count that survived the reconcile
@@ -111,11 +115,12 @@ const (
 	ByResync
 	ByRequeueAfter
 	ByRetry
-	ByAdd // any other call of Add or AddAfter
+	ByAdd    // any other call of Add or AddAfter
+	ByRelist // a relist replayed an object that had not changed
 )
 
 func (k CauseKind) String() string {
-	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add"}[k]
+	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add", "relisted"}[k]
 }
 
 // Cause is one request to reconcile a key. The queue merges requests, so a reconcile can have many.
@@ -153,7 +158,7 @@ type Call struct {
 	Start, End Seq
 	Listener   uint16 // trace part
 	Type       ChangeType
-	Kind       CauseKind // ByEvent, ByInitialList or ByResync
+	Kind       CauseKind // ByEvent, ByInitialList, ByResync or ByRelist
 	Object     trace.ID  // the object's key
 	Change     ChangeID  // 0 for a resync, or if the change is not in the trace
 	FilteredBy trace.ID  // the predicate that rejected the event
@@ -185,7 +190,7 @@ type Effect uint8
 // The effects.
 const (
 	InFlight   Effect = iota // no response yet
-	NoResponse               // cancelled or timed out: the outcome is unknown
+	NoResponse               // cancelled, timed out or a server error: the outcome is unknown
 	Rejected
 	DryRun
 	NoOp

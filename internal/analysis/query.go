@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -263,55 +262,6 @@ func (a *Analysis) TriggersOf(reconciles []ReconcileID) (list []Trigger) {
 	}
 	sort.SliceStable(list, func(i, j int) bool { return list[i].Count > list[j].Count })
 	return list
-}
-
-// Library returns the part of a function's name that marks it as library or generated code, or "".
-func Library(function string) string {
-	for _, prefix := range [...]string{"k8s.io/client-go/", "k8s.io/apimachinery/", "sigs.k8s.io/controller-runtime", "golang.org/x/",
-		"runtime.", "runtime/", "internal/", "sync.", "time.", "context.", "net.", "net/", "os.", "os/", "io.", "bufio.", "syscall.", "crypto/"} {
-		if strings.HasPrefix(function, prefix) {
-			return prefix
-		}
-	}
-	for _, generated := range [...]string{"/typed/", "/listers/"} {
-		if strings.Contains(function, generated) {
-			return generated
-		}
-	}
-	return ""
-}
-
-// Frame returns the innermost frame of a site that is in the user's code, or else the innermost frame.
-func (a *Analysis) Frame(site trace.ID) trace.Frame {
-	frames := a.Rec.Frames(site)
-	for _, f := range frames {
-		if Library(f.Func) == "" {
-			return f
-		}
-	}
-	if len(frames) == 0 {
-		return trace.Frame{}
-	}
-	return frames[0]
-}
-
-// UserFrames returns the frames of a site that are in the user's code, innermost first.
-func (a *Analysis) UserFrames(site trace.ID) (frames []trace.Frame) {
-	for _, f := range a.Rec.Frames(site) {
-		if Library(f.Func) == "" {
-			frames = append(frames, f)
-		}
-	}
-	return frames
-}
-
-// Site returns Frame as "file.go:88", or "".
-func (a *Analysis) Site(site trace.ID) string {
-	f := a.Frame(site)
-	if f.File == "" {
-		return f.Func
-	}
-	return f.File[strings.LastIndexAny(f.File, `/\`)+1:] + ":" + strconv.Itoa(f.Line)
 }
 
 // ObjectKind names the objects of an informer or a resource: "Pod", or "pods" if the kind is unknown.

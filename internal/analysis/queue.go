@@ -38,6 +38,7 @@ type keyState struct {
 	open       ReconcileID
 	ready      Seq
 	priority   int32
+	lowest     int32
 	failures   int32
 	limited    bool // the limiter was asked, and the delay has not been applied yet
 	active     bool
@@ -224,7 +225,7 @@ func (a *Analysis) get(e *trace.Event) {
 	c, id := &a.Controllers[key.Controller], ReconcileID(len(a.Reconciles))
 	key.Reconciles, c.Reconciles = append(key.Reconciles, id), append(c.Reconciles, id)
 	a.Reconciles = append(withRoom(a.Reconciles), Reconcile{
-		Key: k, Number: uint32(len(key.Reconciles)), Ready: key.ready, Start: a.seq, Worker: e.Actor, Priority: key.priority,
+		Key: k, Number: uint32(len(key.Reconciles)), Ready: key.ready, Start: a.seq, Worker: e.Actor, Priority: key.priority, Lowest: key.lowest,
 		cause: key.dirty, Failures: key.failures, Blocked: c.busyAt(e.At) - key.busyBefore,
 	})
 	explained := false
@@ -235,7 +236,7 @@ func (a *Analysis) get(e *trace.Event) {
 	if !explained {
 		a.unexplained++
 	}
-	key.dirty, key.open, key.priority = 0, id, 0
+	key.dirty, key.open, key.priority, key.lowest = 0, id, 0, 0
 	c.addRunning(1, e.At)
 	c.Workers = max(c.Workers, c.running)
 	a.setRow(uint32(id))

@@ -148,13 +148,16 @@ func (a *Analysis) answer(e *trace.Event) {
 	}
 	w.Answered, w.Code, w.Error, w.Object = a.seq, int32(e.A), trace.ID(e.B), cmp.Or(e.Key, w.Object)
 	w.RV = trace.Number(a.Rec.Object(e.Val).RV)
+	// A write can be stored although the server reports an error of its own. If client-go then repeats
+	// the request, the rejection can be that of a write that has already happened.
+	unknown := w.Code >= 500 || w.RetriedCode >= 500
 	switch {
 	case w.effect == Changed: // see commit
-	case w.Code >= 300 && w.Code != 504: // after a timeout, the write can still succeed
+	case w.Code >= 300 && !unknown:
 		w.effect, w.confidence = Rejected, Exact
 	case w.flags&trace.WriteDryRun != 0:
 		w.effect, w.confidence = DryRun, Exact
-	case w.Code < 200 || w.Code == 504:
+	case w.Code < 200 || w.Code >= 300:
 		w.effect = NoResponse
 		a.addUnidentified(id)
 	default:

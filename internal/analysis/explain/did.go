@@ -75,6 +75,8 @@ func (x *Explainer) Write(id analysis.WriteID) Action {
 		detail = versions(w.SentRV, w.RV)
 	case effect == analysis.NoOp && confidence != analysis.Exact:
 		detail = x.say("effect.no-op.probable")
+	case effect == analysis.NoResponse && w.Code != 0:
+		detail = x.say("effect.unknown")
 	case effect != analysis.Rejected:
 		detail = x.say("effect." + effect.String())
 	}

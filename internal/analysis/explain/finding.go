@@ -79,6 +79,13 @@ func (x *Explainer) facts(f *analysis.Finding) (lines []string) {
 		}
 	}
 	add("fields", cmp.Or(x.list(f.Paths), x.changed(f.Change)))
+	if d, _ := x.a.Diff(f.Change); x.a.Recorded() {
+		for _, c := range d.Changes {
+			if i := slices.Index(f.Paths, c.String()); i >= 0 && i < maxListed && c.Old != c.New {
+				lines = append(lines, x.say("evidence.values", "path", Safe(c.String()), "old", oneLine(cmp.Or(c.Old, `""`)), "new", oneLine(cmp.Or(c.New, `""`))))
+			}
+		}
+	}
 	if f.Other == 0 {
 		add("manager", Safe(f.Manager))
 	}

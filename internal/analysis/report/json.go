@@ -38,6 +38,7 @@ type (
 		Notices   []string       `json:"notices,omitempty"`
 
 		Inconsistent int `json:"inconsistent,omitempty"`
+		jsonOverview
 	}
 	jsonController struct {
 		Name       string        `json:"name"`
@@ -47,6 +48,7 @@ type (
 		Keys       int           `json:"keys"`
 		Workers    int           `json:"workers"`
 		Triggers   []jsonTrigger `json:"triggers"`
+		Errors     []jsonError   `json:"errors,omitempty"`
 	}
 	jsonTrigger struct {
 		Kind       string `json:"kind"`
@@ -106,6 +108,8 @@ func (r *Report) JSON(w io.Writer) error {
 	out := jsonReport{Findings: []jsonFinding{}, Controllers: []jsonController{}}
 	for i, p := range r.Processes {
 		x, process := explain.New(p.Analysis, r.Lang), p.describe()
+		overview := p.Overview()
+		process.jsonOverview = p.overviewJSON(x, overview)
 		out.Processes = append(out.Processes, process)
 		out.jsonCounts = jsonCounts{out.Reconciles + process.Reconciles, out.Unexplained + process.Unexplained,
 			out.Events + process.Events, out.Dropped + process.Dropped, out.Gaps + process.Gaps}
@@ -121,7 +125,10 @@ func (r *Report) JSON(w io.Writer) error {
 				add(symptom, 0, number)
 			}
 		}
-		for _, c := range p.Controllers[1:] {
+		for id, c := range p.Controllers {
+			if id == 0 || c.Hidden {
+				continue
+			}
 			triggers := []jsonTrigger{}
 			for _, t := range p.TriggersOf(c.Reconciles) {
 				trigger := jsonTrigger{Kind: t.Kind.String(), Label: x.Trigger(t), Reconciles: t.Count}
@@ -130,7 +137,8 @@ func (r *Report) JSON(w io.Writer) error {
 				}
 				triggers = append(triggers, trigger)
 			}
-			out.Controllers = append(out.Controllers, jsonController{c.Name, i, len(c.Reconciles), p.failures(c.Reconciles), len(c.Keys), c.Workers, triggers})
+			out.Controllers = append(out.Controllers, jsonController{c.Name, i, len(c.Reconciles), p.failures(c.Reconciles), len(c.Keys), c.Workers, triggers,
+				p.errorsJSON(overview, analysis.ControllerID(id))})
 		}
 	}
 	data, err := json.MarshalIndent(out, "", "  ")

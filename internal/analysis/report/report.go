@@ -3,7 +3,6 @@ package report
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -136,23 +135,21 @@ func (p *printer) header() {
 	for _, notice := range p.Notices {
 		p.line(1, explain.Safe(p.Rec.Text(notice)))
 	}
-	if len(p.Reconciles) == 1 {
-		p.line(1, p.say("report.idle"))
-	}
 }
 
-// Text prints the findings and what triggered each controller.
+// Text prints the findings and the overview.
 func (r *Report) Text(w io.Writer) error {
 	return r.each(w, r.Processes, func(p *printer) {
-		if len(p.Reconciles) == 1 && len(p.Writes) > 1 {
-			p.line(1, p.say("report.direct"))
-			p.some(2, len(p.Writes)-1, maxWrites, func(i int) { p.line(2, p.x.Write(analysis.WriteID(i+1)).String()) })
-		}
+		o := p.Overview()
 		if len(p.Found) == 0 {
-			p.heading(p.say("report.healthy"))
+			p.heading(p.verdict(o))
 		}
 		p.some(0, len(p.Found), maxFindings, p.finding)
-		p.controllers()
+		if len(p.Reconciles) == 1 && len(p.Writes) > 1 {
+			p.heading(p.say("report.direct"))
+			p.some(1, len(p.Writes)-1, maxWrites, func(i int) { p.line(1, p.x.Write(analysis.WriteID(i+1)).String()) })
+		}
+		p.overview(o)
 	})
 }
 
@@ -187,17 +184,6 @@ func (p *Process) failures(reconciles []analysis.ReconcileID) (n int) {
 	return n
 }
 
-func (p *printer) controllers() {
-	busy := slices.DeleteFunc(slices.Clone(p.Controllers), func(c analysis.Controller) bool { return len(c.Reconciles) == 0 })
-	slices.SortStableFunc(busy, func(a, b analysis.Controller) int { return cmp.Compare(len(b.Reconciles), len(a.Reconciles)) })
-	if len(busy) > 0 {
-		p.heading(p.say("report.controllers"))
-	}
-	p.some(1, len(busy), maxControllers, func(i int) {
-		p.triggers(1, explain.Join(explain.Safe(busy[i].Name), p.count("keys", len(busy[i].Keys))), busy[i].Reconciles)
-	})
-}
-
 func (p *printer) triggers(indent int, title string, reconciles []analysis.ReconcileID) {
 	title = explain.Join(title, p.count("reconciles", len(reconciles)))
 	if n := p.failures(reconciles); n > 0 {
@@ -223,6 +209,7 @@ func Summary(w io.Writer, dir string) error {
 		return err
 	}
 	return r.each(w, r.Processes, func(p *printer) {
+		o := p.Overview()
 		warnings := slices.DeleteFunc(slices.Clone(p.Found), func(f analysis.Finding) bool { return f.Severity != analysis.Warning })
 		for _, f := range warnings[:min(len(warnings), maxSummary)] {
 			p.line(1, fmt.Sprintf("%s [%s] %s", f.Severity, f.Kind, p.x.Summary(f).Headline))
@@ -236,7 +223,10 @@ func Summary(w io.Writer, dir string) error {
 		if n := len(p.Found) - len(warnings); n > 0 {
 			p.line(1, p.count("report.notes", n))
 		} else if len(p.Found) == 0 {
-			p.line(1, p.say("report.healthy"))
+			p.line(1, p.verdict(o))
+		}
+		for _, row := range p.x.Overview(analysis.Overview{Unchecked: o.Unchecked}).NotChecked.Rows {
+			p.line(1, row.Text)
 		}
 	})
 }

@@ -98,8 +98,21 @@ func warnings(a *analysis.Analysis) string {
 	return strings.Join(list, "; ")
 }
 
+// outline lists all findings, with their symptoms in parentheses.
+func outline(a *analysis.Analysis) string {
+	var list []string
+	for _, f := range rules.Find(a) {
+		var symptoms []string
+		for _, s := range f.Symptoms {
+			symptoms = append(symptoms, fmt.Sprintf("%s/%s", s.Kind, s.Variant))
+		}
+		list = append(list, strings.TrimSuffix(fmt.Sprintf("%s %s/%s (%s)", f.Severity, f.Kind, f.Variant, strings.Join(symptoms, " ")), " ()"))
+	}
+	return strings.Join(list, "; ")
+}
+
 func TestFindings(t *testing.T) {
-	untested := rules.Kinds()
+	untested := slices.DeleteFunc(rules.Kinds(), func(kind string) bool { return kind == "watch-outage" }) // it never warns
 	for _, c := range findingCases {
 		untested = slices.DeleteFunc(untested, func(kind string) bool { return strings.HasPrefix(c.want, kind+"/") })
 		for _, bug := range []bool{true, false} {

@@ -10,18 +10,26 @@ import (
 
 const (
 	minReverts  = 4            // of one field by one key
+	promptly    = second / 2   // a writer that restores a removed field this soon reacts to the removal
 	fightWindow = 600 * second // the longest pause between two changes of a fight
 )
 
 // Fight reports a key that keeps undoing another writer's change to a field.
 var Fight = &Rule{
 	Kind:       "fight",
-	Thresholds: map[string]any{"reverts": minReverts, "pause": fightWindow},
+	Thresholds: map[string]any{"reverts": minReverts, "pause": fightWindow, "prompt": promptly},
 	Lessons:    map[string]string{"": "controller-fight"},
 	Run:        findFights,
+	Explains:   []analysis.Kind{"hot-loop", "stale-read", "saturated"},
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return symptom.Variant != "cycle" && sameKeys(p, cause, symptom)
+	},
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		undone := p.Changes[o.Change].Previous
 		steps := []analysis.Step{{Writer: undone}, {Change: undone}}
+		if w, _ := p.Writer(undone); p.Writes[w].Reconcile != 0 {
+			steps[0].Fault = "rival"
+		}
 		for id := range p.LatestCauses(o.Reconcile) {
 			if p.Link(id).Change == undone {
 				steps = append(steps, analysis.Step{Cause: id})
@@ -38,6 +46,7 @@ type fieldHistory struct {
 	writer  analysis.KeyID // of last; 0 is another client
 	at      int64
 	flipped bool // last undid the change before it
+	slowly  bool // last restored a removed field, but not promptly
 	reverts map[analysis.KeyID]*analysis.Finding
 }
 
@@ -85,8 +94,11 @@ func reverts(p *Pass, versions []analysis.Version, writers []analysis.KeyID) (fo
 			}
 			confidence := undoes(c, h.last)
 			flipped := writer != h.writer && confidence != analysis.Unknown
-			// Removing a new value each time is how a controller acknowledges a request.
-			if flipped && writer != 0 && (c.Kind != "removed" || h.flipped) {
+			// Removing a field is how a controller acknowledges a request. It is a fight only if the other
+			// writer keeps putting the same value back at once.
+			slowly := c.Kind == "added" && at-h.at > promptly
+			request := slowly || c.Kind == "removed" && (!h.flipped || h.slowly)
+			if flipped && writer != 0 && !request {
 				if h.reverts == nil {
 					h.reverts = map[analysis.KeyID]*analysis.Finding{}
 				}
@@ -103,13 +115,13 @@ func reverts(p *Pass, versions []analysis.Version, writers []analysis.KeyID) (fo
 					n.Manager = h.last.Manager
 				}
 			}
-			h.last, h.writer, h.at, h.flipped = c, writer, at, flipped
+			h.last, h.writer, h.at, h.flipped, h.slowly = c, writer, at, flipped, slowly
 		}
 	}
 	return found
 }
 
-// reportFights reports one finding per key, with all fields that it fights over.
+// reportFights reports one finding per key or pair of keys, with all fields that they fight over.
 func reportFights(p *Pass, found []*analysis.Finding) {
 	sort.SliceStable(found, func(i, j int) bool { return found[i].Count > found[j].Count })
 	worst := map[analysis.KeyID]*analysis.Finding{}
@@ -123,8 +135,12 @@ func reportFights(p *Pass, found []*analysis.Finding) {
 		}
 	}
 	for _, n := range found {
-		if worst[n.Key] == n {
-			p.Report(*n)
+		if worst[n.Key] != n {
+			continue
+		}
+		p.Report(*n)
+		if mirror := worst[n.Other]; mirror != nil && mirror.Other == n.Key {
+			delete(worst, n.Other)
 		}
 	}
 }

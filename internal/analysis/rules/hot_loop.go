@@ -3,230 +3,223 @@ package rules
 import (
 	"cmp"
 	"slices"
-	"sort"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
 const (
-	minLoop        = 10  // self-triggered reconciles in one chain
-	minSettledLoop = 20  // the same for a warning about a chain that ended by itself
-	minVariedLoop  = 50  // the same if it spans several keys, like a rollout, or changes different fields
-	maxLoopHops    = 4   // other keys that a loop can pass through
-	loopSample     = 200 // reconciles whose changed fields are compared
+	minLoop        = 10 // self-triggered reconciles in one chain
+	minSettledLoop = 20 // the same for a warning about a chain that ended by itself
+	minVariedLoop  = 50 // the same if it changes different fields
+	minLoopingKeys = 5  // keys whose shorter chains add up to a loop
+	minShortLoop   = 4  // the length of such a chain, unless it changes only timestamps
+	maxCycleValues = 6  // a field with this few values cycles through them
 )
 
-// HotLoop reports a chain of reconciles that only the key's own writes keep going.
+// HotLoop reports a chain of reconciles that only the process's own writes keep going.
 var HotLoop = &Rule{
 	Kind:       "hot-loop",
-	Thresholds: map[string]any{"chain": minLoop, "settled": minSettledLoop, "varied": minVariedLoop},
-	Lessons:    map[string]string{"": "status-loop", "mutual": "controller-fight"},
+	Thresholds: map[string]any{"chain": minLoop, "settled": minSettledLoop, "many": minLoopingKeys},
+	Lessons:    map[string]string{"": "status-loop", "mutual": "controller-fight", "cycle": "controller-fight"},
 	Unit:       "reconciles",
 	Run:        findHotLoops,
 	Evidence:   loopEvidence,
-}
-
-// lap places a reconcile in a chain that leads from its key back to its key.
-type lap struct {
-	count    uint32               // the reconciles in the chain that nothing else triggered
-	previous analysis.ReconcileID // of the same key
-	first    analysis.ReconcileID
-	cause    analysis.CauseID     // that leads to previous
-	upstream analysis.ReconcileID // of another key, whose write triggered this reconcile
-	external bool                 // a timer or another client also triggered it
+	Explains:   []analysis.Kind{"fight", "stale-read", "saturated", "no-op-write"},
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return (symptom.Kind != "fight" || cause.Variant == "cycle") && sameKeys(p, cause, symptom)
+	},
 }
 
 func findHotLoops(p *Pass) {
-	laps := make([]lap, len(p.Reconciles))
-	ends := make([]analysis.ReconcileID, len(p.Reconciles)) // by the first reconcile of each chain
-	for id := analysis.ReconcileID(1); int(id) < len(laps); id++ {
-		l := lapOf(p, id, laps)
-		laps[id] = l
-		if l.count >= max(minLoop, laps[ends[l.first]].count) {
-			ends[l.first] = id
+	laps := lapsOf(p)
+	var long, short []chain
+	for _, end := range laps.ends() {
+		switch last := p.Keys[p.Reconciles[end].Key].Reconciles; {
+		case laps[end].count >= minLoop:
+			long = append(long, laps.chain(p, end))
+		case end == last[len(last)-1] || end == p.Before(last[len(last)-1]):
+			if c := laps.chain(p, end); len(c.fields) > 0 && len(c.others) == 0 && !c.settled(p) {
+				short = append(short, c)
+			}
 		}
 	}
-	for _, end := range ends {
-		if end != 0 {
-			reportLoop(p, end, laps)
-		}
-	}
+	reportLongLoops(p, long)
+	reportShortLoops(p, short)
 }
 
-// lapOf extends the longest chain that leads to a reconcile. A reconcile that would have run anyway
-// continues the chain but does not count, so a busy, healthy controller never builds a long one.
-func lapOf(p *Pass, id analysis.ReconcileID, laps []lap) lap {
-	key, l := p.Reconciles[id].Key, lap{first: id}
-	ownWrite, otherCause := false, false
-	for cause := range p.LatestCauses(id) {
-		from, kind := p.Link(cause).From, p.Causes[cause].Kind
-		if from == 0 || from >= id || kind != analysis.ByEvent && kind != analysis.ByRetry {
-			l.external, otherCause = true, true
+// reportLongLoops reports a loop through several keys once, for the key whose chain began first.
+func reportLongLoops(p *Pass, chains []chain) {
+	partOf := map[analysis.KeyID]analysis.KeyID{}
+	for _, c := range chains {
+		if len(c.fields) == 0 || c.fields[0].count*4 < c.sampled && c.count < minVariedLoop { // each step changes something else
 			continue
 		}
-		if p.Reconciles[from].Key != key {
-			l.upstream = max(l.upstream, from)
+		n := c.finding(p)
+		progress := max(c.growth, -c.growth)*2 >= c.sampled
+		mayBeHealthy := c.count < minSettledLoop || len(c.others) > 0 || progress
+		if n.Variant != "order" && mayBeHealthy && c.settled(p) {
+			n.Variant, n.Severity, n.Hints = "settled", analysis.Note, nil
 		}
-		for hops := 0; from != 0 && p.Reconciles[from].Key != key && hops < maxLoopHops; hops++ {
-			otherCause, from = otherCause || laps[from].external, laps[from].upstream
-		}
-		if p.Reconciles[from].Key != key {
-			otherCause = true
+		if first := partOf[c.key]; first != 0 && first != c.key {
 			continue
 		}
-		ownWrite = ownWrite || kind == analysis.ByEvent
-		if before := &laps[from]; l.previous == 0 || before.count > l.count || before.count == l.count && kind == analysis.ByEvent {
-			l.count, l.previous, l.first, l.cause = before.count, from, before.first, cause
-		}
-	}
-	if ownWrite && !otherCause {
-		l.count++
-	}
-	return l
-}
-
-// loopField counts how often one field changed in a loop. An empty path stands for a change without
-// recorded fields.
-type loopField struct {
-	path      string
-	count     int
-	reordered bool
-	cause     analysis.CauseID // the latest example that succeeded, if any did; a shutdown cancels the very last
-}
-
-// loopFields returns the fields that changed at the end of a chain, most frequent first, the number of
-// reconciles examined, and how many more objects the reconciles created than they deleted.
-func loopFields(p *Pass, end analysis.ReconcileID, laps []lap) (fields []loopField, sampled, growth int) {
-	index := map[string]int{}
-	succeeded := func(cause analysis.CauseID) bool { return p.Reconciles[p.Causes[cause].Reconcile].OK() }
-	note := func(path string, reordered bool, cause analysis.CauseID) {
-		i, ok := index[path]
-		if !ok {
-			i, index[path] = len(fields), len(fields)
-			fields = append(fields, loopField{path, 0, true, cause})
-		}
-		if succeeded(cause) && !succeeded(fields[i].cause) {
-			fields[i].cause = cause
-		}
-		fields[i].count++
-		fields[i].reordered = fields[i].reordered && reordered
-	}
-	for id := end; laps[id].previous != 0 && sampled < loopSample; id = laps[id].previous {
-		if cause := laps[id].cause; p.Causes[cause].Kind == analysis.ByEvent {
-			sampled++
-			d, _ := p.Diff(p.Link(cause).Change)
-			for _, c := range d.Changes {
-				note(c.String(), c.Kind == "reordered", cause)
-			}
-			if len(d.Changes) == 0 {
-				note("", false, cause)
+		if n.Severity == analysis.Warning {
+			for _, k := range c.others {
+				partOf[k] = cmp.Or(partOf[k], c.key)
 			}
 		}
-		for w := range p.LatestWrites(id) {
-			switch write := &p.Writes[w]; {
-			case !write.Accepted():
-			case write.Verb == trace.VerbCreate:
-				growth++
-			case write.Verb == trace.VerbDelete:
-				growth--
-			}
-		}
+		p.Report(n)
 	}
-	sort.SliceStable(fields, func(i, j int) bool { return fields[i].count > fields[j].count })
-	return fields, sampled, growth
 }
 
-func reportLoop(p *Pass, end analysis.ReconcileID, laps []lap) {
-	fields, sampled, growth := loopFields(p, end, laps)
-	count := int(laps[end].count)
-	if len(fields) == 0 || fields[0].count*4 < sampled && count < minVariedLoop { // each step changes something else
-		return
+// reportShortLoops finds a loop that is too slow to show in any one key, because many keys share the
+// workers or the client's rate limit. All of those keys keep changing one field from one line.
+func reportShortLoops(p *Pass, chains []chain) {
+	type pattern struct {
+		controller analysis.ControllerID
+		site       trace.Frame
+		path       string
 	}
-	top := fields[0]
-	if top.path == "" && len(fields) > 1 && p.Changes[p.Link(top.cause).Change].Type == analysis.Updated {
-		top = fields[1]
+	patternOf := func(c *chain) pattern {
+		return pattern{p.Keys[c.key].Controller, p.Frame(p.Writes[p.Link(c.fields[0].cause).Write].Site), c.fields[0].path}
 	}
-	link, key := p.Link(top.cause), p.Reconciles[end].Key
-	n := analysis.Finding{Variant: "self", Severity: analysis.Warning, Confidence: link.Confidence, Count: count,
-		Duration:  p.At(p.Reconciles[end].Start) - p.At(p.Reconciles[laps[end].first].Start),
-		Reconcile: p.Causes[top.cause].Reconcile, Cause: top.cause, Write: link.Write, Change: link.Change, Occurrences: lapsOf(p, end, laps)}
-	for _, field := range fields {
+	chains = slices.DeleteFunc(chains, func(c chain) bool {
+		d, _ := p.Diff(p.Link(c.fields[0].cause).Change)
+		onlyTimes := len(d.Changes) > 0 && !slices.ContainsFunc(d.Changes, func(c trace.Change) bool { return c.Kind != "" || !isTimestamp(c.Path) })
+		return c.fields[0].path == "" || !onlyTimes && c.fields[0].count < minShortLoop
+	})
+	keys, reconciles := map[pattern]int{}, map[pattern]int{}
+	for i := range chains {
+		keys[patternOf(&chains[i])]++
+		reconciles[patternOf(&chains[i])] += chains[i].count
+	}
+	for i := range chains {
+		if its := patternOf(&chains[i]); keys[its] >= minLoopingKeys && reconciles[its] >= minSettledLoop {
+			p.Report(chains[i].finding(p))
+		}
+	}
+}
+
+// isTimestamp reports whether a field is named as the API conventions name times.
+func isTimestamp(path []string) bool {
+	return len(path) > 0 && slices.ContainsFunc([]string{"Time", "Timestamp", "At"}, func(suffix string) bool { return strings.HasSuffix(path[len(path)-1], suffix) })
+}
+
+// finding describes a chain as a warning.
+func (c *chain) finding(p *Pass) analysis.Finding {
+	top := c.fields[0]
+	if top.path == "" && len(c.fields) > 1 && p.Changes[p.Link(top.cause).Change].Type == analysis.Updated {
+		top = c.fields[1]
+	}
+	link := p.Link(top.cause)
+	n := analysis.Finding{Variant: "self", Severity: analysis.Warning, Confidence: link.Confidence, Count: c.count, Duration: c.duration,
+		Reconcile: p.Causes[top.cause].Reconcile, Cause: top.cause, Write: link.Write, Change: link.Change, Others: c.others}
+	for _, cause := range sample(c.causes, analysis.MaxOccurrences) {
+		n.Occurrences = append(n.Occurrences, analysis.Occurrence{Reconcile: p.Causes[cause].Reconcile, Cause: cause, Write: p.Link(cause).Write})
+	}
+	for _, field := range c.fields {
 		if field.path != "" && field.count*2 >= top.count && len(n.Paths) < maxPaths {
 			n.Paths = append(n.Paths, field.path)
 		}
 	}
-	change := &p.Changes[link.Change]
-	progress := max(growth, -growth)*2 >= sampled
-	writer := p.Reconciles[link.From].Key
-	if writer == key { // in a fight, the writes of both sides trigger both
-		writer = cmp.Or(p.Reconciles[cmp.Or(laps[n.Reconcile].upstream, laps[link.From].upstream)].Key, key)
-	}
 	switch {
 	case top.reordered:
 		n.Variant = "order"
-	case (count < minSettledLoop || count < minVariedLoop && writer != key || progress) && settled(p, end, n.Duration/int64(count)):
-		n.Variant, n.Severity = "settled", analysis.Note
-	case writer != key:
-		n.Variant, n.Other = "mutual", writer
-	case change.Type != analysis.Updated:
+	case len(c.controllers) > 2:
+		c.describeCycle(p, &n)
+	case len(c.others) > 0:
+		n.Variant, n.Other = "mutual", c.others[0]
+	case p.Changes[link.Change].Type != analysis.Updated:
 		n.Variant = "recreate"
-	case isChild(p, link, key):
+	case isChild(p, link, c.key):
 		n.Variant = "child"
 	case p.Rec.Text(p.Writes[link.Write].Subresource) == "status":
 		n.Variant = "status"
 	}
-	p.Report(n)
+	if values := len(top.values); len(c.others) == 0 && !top.reordered && values > 1 && values <= maxCycleValues && top.changes >= 2*values {
+		n.Hints, n.Args = []string{"values"}, []string{"values", explain.Count(values)}
+	} else if n.Variant == "status" && usesRuntime(p, p.Keys[c.key].Controller) {
+		n.Hints = []string{"predicate"}
+	}
+	return n
 }
 
-// lapsOf returns a sample of the reconciles in a chain that a watch event triggered.
-func lapsOf(p *Pass, end analysis.ReconcileID, laps []lap) (list []analysis.Occurrence) {
-	var causes []analysis.CauseID
-	for id := end; laps[id].previous != 0; id = laps[id].previous {
-		if p.Causes[laps[id].cause].Kind == analysis.ByEvent {
-			causes = append(causes, laps[id].cause)
+// describeCycle makes a finding count the rounds of a loop across controllers. A round begins with the
+// write that changes the most frequent field.
+func (c *chain) describeCycle(p *Pass, n *analysis.Finding) {
+	var names []string
+	for _, id := range c.controllers {
+		names = append(names, p.Controllers[id].Name)
+	}
+	n.Variant, n.Args = "cycle", []string{"parties", explain.Count(len(names))}
+	n.Facts = []analysis.Fact{{Label: "controllers", Value: strings.Join(names, ", ")}}
+
+	first := &p.Writes[n.Write]
+	key := p.Reconciles[first.Reconcile].Key
+	var rounds []analysis.WriteID
+	for _, r := range p.Keys[key].Reconciles {
+		for id := range p.LatestWrites(r) {
+			if w := &p.Writes[id]; w.Accepted() && sameLine(p, w, first) && p.At(w.Sent) >= p.At(p.Reconciles[c.end].Start)-c.duration && r <= c.end {
+				rounds = append(rounds, id)
+				break
+			}
 		}
 	}
-	for _, cause := range sample(causes, analysis.MaxOccurrences) {
-		list = append(list, analysis.Occurrence{Reconcile: p.Causes[cause].Reconcile, Cause: cause, Write: p.Link(cause).Write})
-	}
-	return list
+	n.Reconcile, n.Cause, n.Count, n.Occurrences = first.Reconcile, 0, len(rounds), occurrencesOf(p, rounds)
+	n.Others = append(n.Others, c.key)
+}
+
+func sameLine(p *Pass, a, b *analysis.Write) bool {
+	return a.Resource == b.Resource && p.Frame(a.Site) == p.Frame(b.Site)
 }
 
 // loopEvidence shows one lap, and then the write that begins the next.
-func loopEvidence(p *Pass, _ *analysis.Finding, o analysis.Occurrence) (steps []analysis.Step) {
-	path := cycle(p, o.Cause)
+func loopEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) (steps []analysis.Step) {
+	if n.Variant == "cycle" {
+		return cycleEvidence(p, o)
+	}
+	path := pathFrom(p, o.Cause)
+	if n.Variant == "mutual" && len(path) == 1 { // the key's own write triggered it too
+		for cause := range p.LatestCauses(o.Reconcile) {
+			if p.Reconciles[p.Link(cause).From].Key == n.Other {
+				path = pathFrom(p, cause)
+			}
+		}
+	}
 	for _, cause := range path {
 		link := p.Link(cause)
 		steps = append(steps, analysis.Step{Write: link.Write, Fault: "loop"}, analysis.Step{Change: link.Change}, analysis.Step{Cause: cause})
 	}
-	first := p.Frame(p.Writes[p.Link(path[0]).Write].Site)
+	first := &p.Writes[p.Link(path[0]).Write]
 	for id := range p.LatestWrites(o.Reconcile) {
-		if p.Writes[id].Accepted() && p.Frame(p.Writes[id].Site) == first {
+		if w := &p.Writes[id]; w.Accepted() && sameLine(p, w, first) {
 			return append(steps, analysis.Step{Write: id})
 		}
 	}
 	return steps
 }
 
-// cycle returns the shortest series of causes that leads from a reconcile of a key to the given cause of
-// the same key, oldest first. If there is none, it returns only that cause.
-func cycle(p *Pass, last analysis.CauseID) []analysis.CauseID {
-	const maxVisits = 200
-	key := p.Causes[last].Key
-	paths := [][]analysis.CauseID{{last}}
-	for i := 0; i < len(paths) && i < maxVisits; i++ {
-		from := p.Link(paths[i][0]).From
-		if p.Reconciles[from].Key == key {
-			return paths[i]
+// cycleEvidence shows only the writes that led to the start of a round, back to the first that repeats.
+func cycleEvidence(p *Pass, o analysis.Occurrence) []analysis.Step {
+	steps := []analysis.Step{{Write: o.Write, Fault: "restart"}}
+	for r, hops := o.Reconcile, 0; r != 0 && hops < 2*maxLoopHops; hops++ {
+		link := p.Link(parentCause(p, r))
+		if r = link.From; link.Write == 0 {
+			continue
 		}
-		for cause := range p.LatestCauses(from) {
-			if p.Causes[cause].Kind == analysis.ByEvent && len(paths) < maxVisits {
-				paths = append(paths, slices.Concat([]analysis.CauseID{cause}, paths[i]))
-			}
+		repeats := slices.ContainsFunc(steps, func(s analysis.Step) bool {
+			later := &p.Writes[s.Write]
+			return p.Keys[p.Reconciles[later.Reconcile].Key].Controller == p.Keys[p.Reconciles[r].Key].Controller && sameLine(p, later, &p.Writes[link.Write])
+		})
+		if steps = append(steps, analysis.Step{Write: link.Write}); repeats {
+			break
 		}
 	}
-	return paths[0]
+	slices.Reverse(steps)
+	return steps
 }
 
 // isChild reports whether an event is about an object other than the reconciled one.
@@ -236,27 +229,4 @@ func isChild(p *Pass, l analysis.Link, k analysis.KeyID) bool {
 		return kind != "For"
 	}
 	return c.Object != key.Name || p.Rec.Meta(c.Value).OwnerName != 0 && p.Writes[l.Write].Subresource == 0
-}
-
-// settled reports whether a chain ended by itself, rather than because the recording ended or another
-// client changed the object. The period is the average time between its reconciles.
-func settled(p *Pass, end analysis.ReconcileID, period int64) bool {
-	r := &p.Reconciles[end]
-	key := &p.Keys[r.Key]
-	if !r.OK() {
-		return false
-	}
-	for id := range p.LatestCauses(end) {
-		if l := p.Link(id); p.Causes[id].Kind == analysis.ByEvent && l.From == 0 && !isChild(p, l, r.Key) {
-			return false
-		}
-	}
-	if p.LastWrite(end, analysis.Changed) == 0 {
-		return true
-	}
-	next := sort.Search(len(key.Causes), func(i int) bool { return p.Causes[key.Causes[i]].Seq > r.Start })
-	if next < len(key.Causes) && p.Causes[key.Causes[next]].Kind == analysis.ByEvent {
-		return p.Causes[key.Causes[next]].Reconcile != 0
-	}
-	return p.Until(p.Controllers[key.Controller].ShutDown())-p.At(r.End) > max(second, 3*period)
 }

@@ -1,11 +1,14 @@
 package rules_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
@@ -54,7 +57,7 @@ var _ = addCases([]findingCase{
 			o.Start(web).Succeed()
 		}
 	}},
-	{"two controllers in a circle, or in a row", "hot-loop/mutual 19 [spec.a]; hot-loop/mutual 18 [spec.b]", func(o *operator, bug bool) {
+	{"two controllers in a circle, or in a row", "hot-loop/mutual 18 [spec.b]", func(o *operator, bug bool) {
 		gadgets, other := o.Informer("Gadget", ""), o.Process.Controller("gadget")
 		other.Watch("For", gadgets)
 		gadgets.Deliver(gadgets.Put(web))
@@ -65,7 +68,67 @@ var _ = addCases([]findingCase{
 			}
 		}
 	}},
+	{"six controllers in a circle, or a pipeline that a user starts", "hot-loop/cycle 14 [spec.step]", func(o *operator, bug bool) {
+		controllers, informers := []*synthetic.Controller{o.Controller}, []*synthetic.Informer{o.objects}
+		for i := range 5 {
+			c, inf := o.Process.Controller(fmt.Sprint("stage", i)), o.Informer(fmt.Sprint("Stage", i), "")
+			inf.Deliver(inf.Put(web))
+			c.Watch("For", inf)
+			controllers, informers = append(controllers, c), append(informers, inf)
+		}
+		for range 15 {
+			for i, c := range controllers[:choose(bug, 6, 5)] {
+				write(c, informers[(i+1)%6], web, synthetic.Field("spec.step"))
+			}
+			if !bug {
+				o.edit()
+			}
+		}
+	}},
+	{"many keys loop slowly, or advance through phases", "hot-loop/status 24 [status.lastUpdateTime]", func(o *operator, bug bool) {
+		for round := range 4 {
+			for i := range 12 {
+				key := fmt.Sprint("shop/w", i)
+				if round == 0 {
+					o.objects.Deliver(o.objects.Put(key))
+					continue
+				}
+				r := o.Start(key)
+				v := r.Update(o.objects, key, synthetic.Field(choose(bug, "status.lastUpdateTime", "status.phase")))
+				r.Succeed()
+				o.objects.Deliver(v)
+			}
+		}
+	}},
+	{"an apply changes a field, or returns another manager's change", "hot-loop/self 19 [spec.size]", func(o *operator, bug bool) {
+		change := trace.Change{Path: []string{"spec", "size"}, Manager: choose(bug, "manager", "other")}
+		o.objects.Deliver(o.objects.Put(web, trace.Change{Path: change.Path, Manager: "other"}))
+		for range 20 {
+			r := o.Start(web)
+			respond := r.Send(o.objects, request{Verb: trace.VerbApply, Key: web})
+			v := o.objects.Put(web, change)
+			o.objects.Deliver(v)
+			respond(200, v, 0)
+			r.Succeed()
+		}
+	}},
 })
+
+func TestAdviceNoticesAValueThatCycles(t *testing.T) {
+	for values, want := range map[int]bool{3: true, 30: false} {
+		o := newOperator("Widget", "")
+		o.Rec.Process.Values = true
+		for i := range 30 {
+			value := fmt.Sprint("v", i%values)
+			write(o.Controller, o.objects, web, trace.Change{Path: []string{"status", "hash"}, Old: "before", New: value, NewHash: value})
+		}
+		a := analysis.Of(o.Rec)
+		f := explain.New(a, "en").Summary(rules.Find(a)[0])
+		if strings.Contains(f.Advice, "map") != want || !strings.Contains(fmt.Sprint(f.Facts), "status.hash: before → v") {
+			t.Errorf("%d values: %q, %q", values, f.Advice, f.Facts)
+		}
+	}
+}
 
 func TestInterruptedHotLoopHasOneCountAndATypicalExample(t *testing.T) {
 	const chains, length = 3, 30

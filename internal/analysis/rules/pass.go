@@ -189,6 +189,12 @@ func (p *Pass) adoptSymptoms(passes []*Pass) {
 	}
 }
 
+// sameKeys reports whether a warning is about the key of a symptom. Duplicates need a fix of their own.
+func sameKeys(_ *Pass, cause, symptom *analysis.Finding) bool {
+	keys := slices.Concat(cause.Affected, cause.Others, []analysis.KeyID{cause.Other})
+	return cause.Severity == analysis.Warning && symptom.Variant != "duplicate" && symptom.Key != 0 && slices.Contains(keys, symptom.Key)
+}
+
 func sameController(_ *Pass, cause, symptom *analysis.Finding) bool {
 	return cause.Severity == analysis.Warning && (cause.Controller == 0 || cause.Controller == symptom.Controller)
 }

@@ -21,6 +21,10 @@ var RelistStorm = &Rule{
 	Lessons:    map[string]string{"": "forbidden", "unsynced": "get-hangs"},
 	Run:        findRelists,
 	Evidence:   relistEvidence,
+	Explains:   []analysis.Kind{"stuck-worker", "keeps-failing"},
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return cause.Variant == "unsynced" && p.Reconciles[symptom.Reconcile].WaitsFor == cause.Informer
+	},
 }
 
 func findRelists(p *Pass) {
@@ -65,5 +69,14 @@ func relistEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analy
 	if n.Code != 0 {
 		end.Result = explain.Join(explain.Count(n.Code), end.Result)
 	}
-	return []analysis.Step{{Remark: list, Fault: "list"}, {Remark: end}}
+	steps := []analysis.Step{{Remark: list, Fault: "list"}, {Remark: end}}
+	// In controller-runtime, the first cached read starts the informer.
+	for id := 1; id < len(p.Reconciles) && o.Seq == n.Seq; id++ {
+		if r := &p.Reconciles[id]; r.WaitsFor == n.Informer && n.Informer != 0 {
+			wait := p.Until(r.End) - p.At(r.Start)
+			return append(steps, analysis.Step{Fault: "blocked", Remark: &analysis.Remark{Message: "cache-wait", Args: timeArg(wait), Actor: evidence.Controller,
+				Target: evidence.Cache, Reconcile: analysis.ReconcileID(id), Informer: n.Informer, Seq: r.Start, Duration: wait, Site: r.Stack}})
+		}
+	}
+	return steps
 }

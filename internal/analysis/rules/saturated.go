@@ -10,16 +10,17 @@ import (
 )
 
 const (
-	longWait      = 2 * second // for a worker
-	longFirstWait = 5 * second // the same for a warning about the initial list
-	minLongWaits  = 5
+	longWait     = 2 * second // for a worker
+	minLongWaits = 5
+	sustained    = 15 * second // long waits that go on for this long are not a burst
+	overtaken    = 5 * second  // a warning needs a key to wait this long behind later keys
 )
 
 // Saturated reports keys that wait long because all workers are busy.
 var Saturated = &Rule{
 	Kind:       "saturated",
-	Thresholds: map[string]any{"wait": longWait, "waits": minLongWaits},
-	Lessons:    map[string]string{"": "pipeline-under-load", "starved": "starved"},
+	Thresholds: map[string]any{"wait": longWait, "waits": minLongWaits, "sustained": sustained, "overtaken": overtaken},
+	Lessons:    map[string]string{"": "starved"},
 	Run:        findSaturation,
 	Evidence:   saturationEvidence,
 }
@@ -36,28 +37,45 @@ type longWaiter struct {
 type queueTally struct {
 	waiters []longWaiter
 	last    analysis.ReconcileID
-	urgent  int // waits that the initial list or a resync does not excuse
+	lowest  int64 // when a worker last took a key with a negative priority, in ns
+
+	// An episode is a series of long waits that overlap, apart from those that a list causes.
+	episodeStart, episodeEnd, longestEpisode int64
+	starving                                 bool // some key makes no progress
 }
 
 func (t *queueTally) add(p *Pass, w longWaiter) {
+	now := p.Until(p.Reconciles[w.reconcile].Start)
 	if w.Blocked > longWait {
 		last, kind := &p.Reconciles[t.last], p.Causes[w.Cause].Kind
+		listed := kind == analysis.ByInitialList || kind == analysis.ByResync || kind == analysis.ByRelist
 		w.starved = last.Priority > w.Priority && last.Ready > w.Ready
 		t.waiters = append(t.waiters, w)
-		if w.Blocked > longFirstWait || kind != analysis.ByInitialList && kind != analysis.ByResync {
-			t.urgent++
+		// A list is meant to wait its turn, as long as some of its keys get one.
+		t.starving = t.starving || w.starved && w.Blocked > overtaken && (!listed || now-max(t.lowest, p.At(w.Ready)) > overtaken)
+		if !listed {
+			if ready := p.At(w.Ready); t.episodeEnd == 0 || ready > t.episodeEnd {
+				t.episodeStart = now
+			}
+			t.episodeEnd = now
+			t.longestEpisode = max(t.longestEpisode, now-t.episodeStart)
 		}
 	}
-	t.last = cmp.Or(w.reconcile, t.last)
+	if w.reconcile != 0 {
+		t.last = w.reconcile
+		if w.Priority < 0 {
+			t.lowest = now
+		}
+	}
 }
 
 func findSaturation(p *Pass) {
 	tallies := make([]queueTally, len(p.Controllers))
 	for id := analysis.ReconcileID(1); int(id) < len(p.Reconciles); id++ {
 		r := &p.Reconciles[id]
-		w := longWaiter{key: r.Key, reconcile: id, Waiting: analysis.Waiting{Ready: r.Ready, Blocked: r.Blocked, Priority: r.Priority}}
-		for w.Cause = range p.LatestCauses(id) {
-			break
+		w := longWaiter{key: r.Key, reconcile: id, Waiting: analysis.Waiting{Ready: r.Ready, Blocked: r.Blocked, Priority: cmp.Or(r.Lowest, r.Priority)}}
+		if r.Blocked > longWait {
+			w.Cause = firstCause(p, id)
 		}
 		tallies[p.Keys[r.Key].Controller].add(p, w)
 	}
@@ -77,12 +95,15 @@ func findSaturation(p *Pass) {
 				starved++
 			}
 		}
-		n := analysis.Finding{Variant: "busy", Severity: warnIf(t.urgent >= minLongWaits), Count: 1,
+		n := analysis.Finding{Variant: "busy", Severity: warnIf(t.longestEpisode > sustained), Count: 1,
 			Facts: []analysis.Fact{{Label: "workers", Value: explain.Count(p.Controllers[c].Workers)}}}
 		if starved > 0 && (worst.starved || starved*2 >= len(t.waiters)) {
-			n.Variant, n.Severity = "starved", warnIf(t.urgent > 0)
+			n.Variant, n.Severity = "starved", warnIf(t.starving)
 		} else if len(t.waiters) < minLongWaits {
 			continue
+		}
+		if usesRuntime(p, analysis.ControllerID(c)) {
+			n.Hints = []string{"runtime"}
 		}
 		for _, w := range t.waiters {
 			n.Key, n.Reconcile, n.Cause, n.Seq, n.Duration = w.key, w.reconcile, w.Cause, w.Ready, w.Blocked

@@ -8,7 +8,21 @@ import (
 )
 
 var _ = addCases([]findingCase{
-	{"busy workers, or workers that start late", "saturated/busy 14 []", func(o *operator, bug bool) {
+	{"a backlog that lasts, or a burst that drains", "saturated/busy 108 []", func(o *operator, bug bool) {
+		o.Start(web).Succeed()
+		for i := range 20 {
+			o.Add(fmt.Sprint(i))
+		}
+		for i := range choose(bug, 100, 20) {
+			key := fmt.Sprint(i % 20)
+			r := o.Start(key)
+			o.Sleep(350 * time.Millisecond)
+			if r.Succeed(); bug {
+				o.Add(key)
+			}
+		}
+	}},
+	{"slow workers, or workers that start late", "saturated/busy 17 []", func(o *operator, bug bool) {
 		o.Start(web).Succeed()
 		for i := range 20 {
 			o.Add(fmt.Sprint(i))
@@ -16,7 +30,21 @@ var _ = addCases([]findingCase{
 		o.Sleep(time.Minute)
 		for i := range 20 {
 			r := o.Start(fmt.Sprint(i))
-			o.Sleep(choose(bug, 350, time.Duration(10)) * time.Millisecond)
+			o.Sleep(choose(bug, 990, time.Duration(10)) * time.Millisecond)
+			r.Succeed()
+		}
+	}},
+	{"the initial list gets no turn, or drains slowly", "saturated/starved 30 []", func(o *operator, bug bool) {
+		for i := range 30 {
+			key := fmt.Sprint("shop/w", i)
+			o.Emit(trace.Event{Op: trace.QueuePriority, Part: o.Queue, Key: o.Rec.Intern(key), A: -100}, 0, 0)
+			o.objects.Store(o.objects.Put(key), trace.NoteInitial)
+			o.handler.Run()
+		}
+		for i := range 60 {
+			r := o.Start(choose(bug || i%2 == 0, web, fmt.Sprint("shop/w", i/2)))
+			o.Sleep(400 * time.Millisecond)
+			o.edit()
 			r.Succeed()
 		}
 	}},

@@ -8,7 +8,8 @@ import (
 )
 
 const (
-	minConflicts    = 3 // for a warning, each within conflictSpacing reconciles of the last
+	minConflicts    = 3  // for a warning about a key that has not succeeded since
+	manyConflicts   = 10 // the same for any key; each is within conflictSpacing reconciles of the last
 	conflictSpacing = 3
 	minHarmless     = 5 // stale reads of one key without consequence; nearly every controller has a few
 )
@@ -16,10 +17,14 @@ const (
 // StaleRead reports reads of a cache that lacks the controller's own write, by their consequence.
 var StaleRead = &Rule{
 	Kind:       "stale-read",
-	Thresholds: map[string]any{"conflicts": minConflicts, "harmless": minHarmless},
+	Thresholds: map[string]any{"conflicts": minConflicts, "many": manyConflicts, "harmless": minHarmless},
 	Lessons:    map[string]string{"": "conflict", "duplicate": "duplicate-children", "exists": "duplicate-children"},
 	Run:        findStaleReads,
 	Evidence:   staleEvidence,
+	Explains:   []analysis.Kind{"keeps-failing"},
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return cause.Variant == "conflict" && p.Writes[symptom.Write].Code == statusConflict && sameKeys(p, cause, symptom)
+	},
 }
 
 func staleEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {
@@ -60,6 +65,9 @@ func findStaleReads(p *Pass) {
 	report := func(n analysis.Finding, variant string, bad bool) {
 		if n.Count > 0 {
 			n.Variant, n.Severity = variant, warnIf(bad)
+			if bad {
+				n.Hints = consistencyHints(p, n.Reconcile)
+			}
 			p.Report(n)
 		}
 	}
@@ -68,12 +76,36 @@ func findStaleReads(p *Pass) {
 			continue
 		}
 		report(t.duplicate, "duplicate", true)
-		report(t.conflict, "conflict", t.longest >= minConflicts)
+		report(t.conflict, "conflict", t.longest >= manyConflicts || t.streak >= minConflicts && !succeededAfter(p, t.conflict.Reconcile))
 		report(t.exists, "exists", false)
 		if t.duplicate.Count+t.exists.Count+t.conflict.Count == 0 && t.harmless.Count >= minHarmless {
 			report(t.harmless, "harmless", false)
 		}
 	}
+}
+
+// succeededAfter reports whether a later reconcile of the same key succeeded, or had no chance to.
+func succeededAfter(p *Pass, id analysis.ReconcileID) bool {
+	r := &p.Reconciles[id]
+	key := &p.Keys[r.Key]
+	for _, later := range key.Reconciles[r.Number:] {
+		if p.Reconciles[later].OK() {
+			return true
+		}
+	}
+	return p.Controllers[key.Controller].ShutDown() != 0 && quietFor(p, key.Controller, r.Start) < second
+}
+
+// consistencyHints names the fixes for stale reads that the recorded library versions offer.
+func consistencyHints(p *Pass, r analysis.ReconcileID) []string {
+	const runtimeSince, clientGoSince = 25, 38
+	switch {
+	case p.Reconciles[r].Reported && atLeast(p.Rec.Process.ControllerRuntime, runtimeSince):
+		return []string{"runtime"}
+	case atLeast(p.Rec.Process.ClientGo, clientGoSince):
+		return []string{"client-go"}
+	}
+	return nil
 }
 
 // add compares each write of a reconcile with the stale reads before it.

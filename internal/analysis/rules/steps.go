@@ -1,6 +1,9 @@
 package rules
 
 import (
+	"strconv"
+	"strings"
+
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
@@ -32,6 +35,27 @@ func occurrencesOf(p *Pass, writes []analysis.WriteID) (list []analysis.Occurren
 		list = append(list, analysis.Occurrence{Reconcile: p.Writes[id].Reconcile, Write: id})
 	}
 	return list
+}
+
+// usesRuntime reports whether controller-runtime runs a controller, so that advice can name its API.
+func usesRuntime(p *Pass, id analysis.ControllerID) bool {
+	reconciles := p.Controllers[id].Reconciles
+	return len(reconciles) > 0 && p.Reconciles[reconciles[0]].Reported
+}
+
+// atLeast reports whether a module version is v0.MINOR or later.
+func atLeast(version string, minor int) bool {
+	parts := strings.Split(version, ".")
+	if len(parts) < 2 {
+		return false
+	}
+	its, _ := strconv.Atoi(parts[1])
+	return parts[0] != "v0" || its >= minor
+}
+
+// quietFor returns how long a controller was observed after an event, in ns.
+func quietFor(p *Pass, c analysis.ControllerID, seq analysis.Seq) int64 {
+	return p.Until(p.Controllers[c].ShutDown()) - p.At(seq)
 }
 
 // timeArg returns the argument "time" of a message.

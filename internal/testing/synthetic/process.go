@@ -172,6 +172,7 @@ func (h *Handler) Run() {
 // Controller has a client-go workqueue.
 type Controller struct {
 	Queue               uint16 // the part
+	Plain               bool   // it does not use controller-runtime, so its results are not recorded
 	p                   *Process
 	id                  trace.ComponentID
 	name                string

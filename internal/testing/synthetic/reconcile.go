@@ -52,6 +52,13 @@ func (r *Reconcile) Send(inf *Informer, q Request) (respond func(code int64, ret
 	}
 }
 
+// Reject records a request that gets an error status.
+func (r *Reconcile) Reject(inf *Informer, q Request, code int64, message string) {
+	p := r.c.p
+	sent := r.Emit(trace.Event{Op: trace.WriteSend, Part: inf.server, Key: p.Rec.Intern(q.Key), Before: q.Verb, A: q.RV}, r.c.writeSite)
+	p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Actor: r.actor, Key: p.Rec.Intern(q.Key), A: code, B: int64(p.Rec.Intern(message))}, sent, 0)
+}
+
 // Update reads and updates an object, and returns the new version. It returns the zero Version after a
 // conflict, and the current version if there are no changes.
 func (r *Reconcile) Update(inf *Informer, key string, changes ...trace.Change) Version {
@@ -85,7 +92,7 @@ func (r *Reconcile) Succeed() { r.RequeueAfter(0) }
 
 // RequeueAfter ends the reconcile without an error.
 func (r *Reconcile) RequeueAfter(d time.Duration) {
-	r.Emit(trace.Event{Op: trace.ReconcileEnd, A: int64(d)}, 0)
+	r.result(trace.Event{A: int64(d)})
 	r.Emit(trace.Event{Op: trace.LimitForget, Part: r.c.limiter}, 0)
 	if r.c.state(r.key).failures = 0; d > 0 {
 		r.delay(r.Emit(trace.Event{Op: trace.Enqueue, Before: trace.CallAddAfter, A: int64(d)}, 0), int64(d))
@@ -95,13 +102,19 @@ func (r *Reconcile) RequeueAfter(d time.Duration) {
 
 // Fail ends the reconcile with an error and exponential backoff.
 func (r *Reconcile) Fail(message string) {
-	r.Emit(trace.Event{Op: trace.ReconcileEnd, After: trace.ResultError, Val: r.c.p.Rec.Intern(message)}, 0)
+	r.result(trace.Event{After: trace.ResultError, Val: r.c.p.Rec.Intern(message)})
 	s, call := r.c.state(r.key), r.Emit(trace.Event{Op: trace.Enqueue, Before: trace.CallAddRateLimited}, 0)
 	wait := int64(5*time.Millisecond) << min(s.failures, 17)
 	s.failures++
 	r.c.p.Emit(trace.Event{Op: trace.LimitWhen, Part: r.c.limiter, Key: r.key, A: wait, B: s.failures}, call, 0)
 	r.delay(call, wait)
 	r.Done()
+}
+
+func (r *Reconcile) result(e trace.Event) {
+	if e.Op = trace.ReconcileEnd; !r.c.Plain {
+		r.Emit(e, 0)
+	}
 }
 
 func (r *Reconcile) delay(call uint64, wait int64) {

@@ -1,0 +1,83 @@
+package analysis
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// Library returns the part of a function's name that marks it as library or generated code, or "".
+func Library(function string) string {
+	for _, prefix := range [...]string{"k8s.io/client-go/", "k8s.io/apimachinery/", "sigs.k8s.io/controller-runtime", "golang.org/x/",
+		"runtime.", "runtime/", "internal/", "sync.", "time.", "context.", "net.", "net/", "os.", "os/", "io.", "bufio.", "syscall.", "crypto/"} {
+		if strings.HasPrefix(function, prefix) {
+			return prefix
+		}
+	}
+	for _, generated := range [...]string{"/typed/", "/listers/"} {
+		if strings.Contains(function, generated) {
+			return generated
+		}
+	}
+	return ""
+}
+
+// origin ranks a frame by how likely the user can change it.
+type origin uint8
+
+const (
+	inLibrary    origin = iota // client-go, the standard library or generated code
+	inDependency               // another module, such as a framework
+	inModule
+)
+
+func (a *Analysis) originOf(f *trace.Frame) origin {
+	module := a.Rec.Process.Module
+	switch {
+	case Library(f.Func) != "":
+		return inLibrary
+	case module != "" && strings.HasPrefix(f.Func, module), strings.HasPrefix(f.Func, "main."):
+		return inModule
+	case strings.Contains(f.File, "@v"), strings.Contains(f.File, "vendor/"): // the module cache, or a vendored copy
+		return inDependency
+	}
+	return inModule
+}
+
+// Frame returns the innermost frame of a site that is in the user's module. If there is none, it returns
+// the innermost frame outside client-go, or else the innermost frame.
+func (a *Analysis) Frame(site trace.ID) (best trace.Frame) {
+	frames, rank := a.Rec.Frames(site), inLibrary
+	for i := range frames {
+		if its := a.originOf(&frames[i]); i == 0 || its > rank {
+			best, rank = frames[i], its
+		}
+		if rank == inModule {
+			break
+		}
+	}
+	return best
+}
+
+// UserFrames returns Frame and those of its callers that have the same origin, or nil if all frames are
+// in client-go.
+func (a *Analysis) UserFrames(site trace.ID) (frames []trace.Frame) {
+	first := a.Frame(site)
+	rank := a.originOf(&first)
+	for _, f := range a.Rec.Frames(site) {
+		if rank != inLibrary && a.originOf(&f) == rank {
+			frames = append(frames, f)
+		}
+	}
+	return frames
+}
+
+// Site returns Frame as "file.go:88", or "".
+func (a *Analysis) Site(site trace.ID) string {
+	f := a.Frame(site)
+	if f.File == "" {
+		return f.Func
+	}
+	return f.File[strings.LastIndexAny(f.File, `/\`)+1:] + ":" + strconv.Itoa(f.Line)
+}

@@ -1,0 +1,216 @@
+package analysis
+
+import (
+	"cmp"
+	"sort"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// Overview says what a trace contains and what the rules could not check.
+type Overview struct {
+	Controllers []ControllerSummary // most reconciles first
+	Informers   []InformerSummary   // most objects first
+	Requests    []RequestCount      // most frequent first
+	Unchecked   []Unchecked
+}
+
+// ControllerSummary counts the failures of a controller.
+type ControllerSummary struct {
+	Controller ControllerID
+	Failed     int
+	Errors     []ErrorCount // most frequent first
+}
+
+// ErrorCount counts the errors that differ only in names and numbers.
+type ErrorCount struct {
+	Example trace.ID
+	Count   int
+}
+
+// InformerSummary is the size of a cache at the end of the trace.
+type InformerSummary struct {
+	Informer trace.ComponentID
+	Objects  int
+	Bytes    int64 // an estimate; 0 if sizes were not recorded
+	Synced   bool
+}
+
+// RequestCount counts the API requests with one verb, resource and status.
+type RequestCount struct {
+	Verb     string // such as "Update"
+	Resource string // such as "deployments.apps/status"
+	Code     int    // 0 without a response
+	Count    int
+}
+
+// Unchecked is a reason why findings can be missing.
+type Unchecked struct {
+	Reason string // its message is "unchecked.REASON"
+	Count  int
+}
+
+// Overview summarises the events read so far.
+func (a *Analysis) Overview() Overview {
+	return Overview{a.summariseControllers(), a.summariseInformers(), a.countRequests(), a.unchecked()}
+}
+
+// ErrorOf returns the error of a reconcile. Without a recorded result, it is that of its last failed write.
+func (a *Analysis) ErrorOf(id ReconcileID) trace.ID {
+	if r := &a.Reconciles[id]; r.Reported {
+		return r.Error
+	}
+	for w := range a.LatestWrites(id) {
+		if a.Writes[w].Error != 0 {
+			return a.Writes[w].Error
+		}
+	}
+	return 0
+}
+
+// ErrorClass returns an error without the parts that differ between keys: their names, quoted text, and
+// words with digits.
+func ErrorClass(message, key string) string {
+	namespace, name, _ := strings.Cut(key, "/")
+	var kept []string
+	for i, part := range strings.Split(message, `"`) {
+		for word := range strings.FieldsSeq(part) {
+			if quoted := i%2 == 1; !quoted && !hasName(word, namespace) && !hasName(word, name) && !strings.ContainsAny(word, "0123456789") {
+				kept = append(kept, word)
+			}
+		}
+	}
+	return strings.Join(kept, " ")
+}
+
+// hasName reports whether a word contains a name that no letter adjoins.
+func hasName(word, name string) bool {
+	isLetter := func(i int) bool { return i >= 0 && i < len(word) && word[i] >= 'a' && word[i] <= 'z' }
+	i := strings.Index(word, name)
+	return name != "" && i >= 0 && !isLetter(i-1) && !isLetter(i+len(name))
+}
+
+func (a *Analysis) summariseControllers() (list []ControllerSummary) {
+	for id := ControllerID(1); int(id) < len(a.Controllers); id++ {
+		if a.Controllers[id].Hidden {
+			continue
+		}
+		s := ControllerSummary{Controller: id}
+		byClass, byText := map[string]int{}, map[trace.ID]int{} // to the index in s.Errors
+		for _, r := range a.Controllers[id].Reconciles {
+			if !a.Reconciles[r].Errored() {
+				continue
+			}
+			s.Failed++
+			text := a.ErrorOf(r)
+			if text == 0 {
+				continue
+			}
+			if _, known := byText[text]; !known {
+				class := ErrorClass(a.Rec.Text(text), a.KeyName(a.Reconciles[r].Key))
+				if _, known := byClass[class]; !known {
+					byClass[class] = len(s.Errors)
+					s.Errors = append(s.Errors, ErrorCount{Example: text})
+				}
+				byText[text] = byClass[class]
+			}
+			s.Errors[byText[text]].Count++
+		}
+		sort.SliceStable(s.Errors, func(i, j int) bool { return s.Errors[i].Count > s.Errors[j].Count })
+		list = append(list, s)
+	}
+	reconciles := func(i int) int { return len(a.Controllers[list[i].Controller].Reconciles) }
+	sort.SliceStable(list, func(i, j int) bool { return reconciles(i) > reconciles(j) })
+	return list
+}
+
+func (a *Analysis) summariseInformers() (list []InformerSummary) {
+	for id := range a.components {
+		if inf := a.components[id].informer; inf != nil {
+			objects, bytes := a.CacheSize(inf.id)
+			list = append(list, InformerSummary{inf.id, objects, bytes, inf.synced})
+		}
+	}
+	sort.SliceStable(list, func(i, j int) bool { return list[i].Objects > list[j].Objects })
+	return list
+}
+
+func (a *Analysis) countRequests() (list []RequestCount) {
+	type class struct {
+		verb        string
+		resource    trace.ComponentID
+		subresource trace.ID
+		code        int32
+	}
+	index := map[class]int{}
+	count := func(c class) {
+		i, known := index[c]
+		if !known {
+			resource := a.Rec.Components()[c.resource]
+			name := strings.TrimSuffix(cmp.Or(resource.Resource, resource.Name)+"/"+a.Rec.Text(c.subresource), "/")
+			i, index[c] = len(list), len(list)
+			list = append(list, RequestCount{Verb: c.verb, Resource: name, Code: int(c.code)})
+		}
+		list[i].Count++
+	}
+	for i := 1; i < len(a.Writes); i++ {
+		w := &a.Writes[i]
+		count(class{w.Method(), w.Resource, w.Subresource, w.Code})
+	}
+	for i := 1; i < len(a.Requests); i++ {
+		q := &a.Requests[i]
+		count(class{q.Method(), q.Resource, 0, q.Code})
+	}
+	sort.SliceStable(list, func(i, j int) bool { return list[i].Count > list[j].Count })
+	return list
+}
+
+// IsTest reports whether the recorded program is a test binary.
+func (a *Analysis) IsTest() bool {
+	return strings.HasSuffix(strings.TrimSuffix(a.Rec.Process.Program, ".exe"), ".test")
+}
+
+func (a *Analysis) unchecked() (list []Unchecked) {
+	add := func(reason string, count int) { list = append(list, Unchecked{reason, count}) }
+	idle := len(a.Reconciles) == 1
+	switch outside := a.writesOutsideReconciles(); {
+	case !a.Recorded():
+	case idle && len(a.Calls) > 1 && len(a.Causes) == 1 && !a.IsTest():
+		add("own-queue", outside)
+	case idle && len(a.Calls) == 1 && (a.IsTest() || len(a.informers) == 0):
+		add("no-manager", outside)
+	case idle:
+		add("idle", outside)
+	case outside > 0 && !a.IsTest():
+		add("outside", outside)
+	}
+	if len(a.Gaps) > 0 {
+		lost := int(max(a.Dropped, 1))
+		if lost > int(a.seq) {
+			add("mostly-lost", lost)
+		} else {
+			add("lost", lost)
+		}
+	}
+	if n := a.Inconsistent(); n > 0 {
+		add("inconsistent", n)
+	}
+	if a.Recorded() && !a.HasSupplement() {
+		add("older", 0)
+	}
+	return list
+}
+
+// writesOutsideReconciles counts the writes that no rule about reconciles sees. Leases, Events and access
+// reviews are always written that way.
+func (a *Analysis) writesOutsideReconciles() (n int) {
+	for i := 1; i < len(a.Writes); i++ {
+		w := &a.Writes[i]
+		resource, _, _ := strings.Cut(a.Rec.Components()[w.Resource].Resource, ".")
+		if w.Reconcile == 0 && resource != "leases" && resource != "events" && !strings.HasSuffix(resource, "reviews") {
+			n++
+		}
+	}
+	return n
+}
