@@ -37,6 +37,19 @@ var bugs = map[analysis.Kind]struct{ program, line, path, key string }{
 	rules.RelistStorm.Kind:     {"controller", "NewFilteredConfigMapInformer", "", ""},
 }
 
+// untimedKinds omits the findings that compare a wait with the clock, which a healthy controller gets
+// on a busy machine. The rules' own tests check their healthy cases in virtual time.
+func untimedKinds() []string {
+	timed := []*rules.Rule{rules.Saturated, rules.SlowHandler, rules.StuckWorker, rules.RelistStorm}
+	var kinds []string
+	for _, rule := range rules.All {
+		if !slices.Contains(timed, rule) {
+			kinds = append(kinds, string(rule.Kind))
+		}
+	}
+	return kinds
+}
+
 func TestExamples(test *testing.T) {
 	t := New(test)
 	programs := map[string]string{}
@@ -50,7 +63,7 @@ func TestExamples(test *testing.T) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	run := func(name string, f func(Trial)) { all.Go(func() { t.Run(name, f) }) }
-	for _, kind := range rules.Kinds() {
+	for kind := range bugs {
 		run(string(kind), func(t Trial) {
 			r := t.Record(kubeconfig, false, programs[bugs[kind].program], "-context", kubeContext, "-bug", string(kind))
 			t.Follow(r.Dir, "a warning that points to the bug", func(a *analysis.Analysis) bool { return t.pointsToBug(a, kind) })
@@ -67,7 +80,7 @@ func TestExamples(test *testing.T) {
 			})
 			r.Kill()
 			t.checkRecording(r.Dir)
-			t.Do(".", t.Informerscope, "analyze", r.Dir, "--fail-on", "all")
+			t.Do(".", t.Informerscope, "analyze", r.Dir, "--fail-on", strings.Join(untimedKinds(), ","))
 		})
 	}
 	run("the current context is not a fallback", func(t Trial) {
