@@ -32,16 +32,17 @@ DURATION   ?= 10m
 STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
-NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still)
+NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
+                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/ui/search internal/ui/viewer)
 # Packages with goroutines. server/render has none and is a hundred times slower with -race.
 RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/cli/command internal/webapp/firstuse internal/recorder/instrument/hookruntime internal/cli/viewserver)
 RACE_NOT      = server/render$$
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
-TAGS  = browser cluster bench install others snippets release soak versions
+TAGS  = browser cluster bench gallery install others snippets release soak versions
 
 .PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
-        wasm site release release-tag release-check install-check cluster fmt vet lint lint-js unit oracles race node npm weight smoke browser browser-rest other-browsers clean
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-modules lint-js unit oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 help: ## show this list
 	@echo "Informerscope shows how a Kubernetes controller works. Targets:"
@@ -63,7 +64,7 @@ test-all: test test-slow ## run make test, compat, and the race, Node, browser a
 # The real-cluster tests mostly wait, so they run beside the suites that only compute, which use nice.
 test-slow: wasm compat oracles race browser-rest
 	@tools/need node npm chromium
-	$(MAKE) -j2 -o wasm test-cluster weight node
+	$(MAKE) -j2 -o wasm test-cluster weight node lint-modules
 
 check: fmt vet lint lint-js unit ## run the linters and the unit tests
 
@@ -171,11 +172,17 @@ vet:
 
 lint: $(STATICCHECK) $(ACTIONLINT)
 	$(STATICCHECK) ./...
-	$(STATICCHECK) -tags '$(TAGS)' ./web ./server/browser ./internal/cli/analyze ./build/... ./internal/... ./tools/peers/kcm
+	$(STATICCHECK) -tags '$(TAGS)' ./...
 	cd examples && ../$(STATICCHECK) ./...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 	cd tools/compat && ../../$(STATICCHECK) ./...
 	$(ACTIONLINT) .github/workflows/*.yml
+
+# The modules that hold only tests and tools. Their dependencies make a first run too slow for make test.
+lint-modules: $(STATICCHECK)
+	for module in core/conformance/priority deploy server/clients tools/bench; do \
+		(cd $$module && nice $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
+	done
 
 lint-js:
 	@tools/need node lint
