@@ -49,7 +49,8 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	comment := regexp.MustCompile(`(^|\s)//.*`)
 	named := regexp.MustCompile(`client-go\s+(?://\s+)?(v0\.\d\d\.\d+)`)
 	// These tests name the versions of recorded programs, which do not follow ours.
-	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go", "internal/analysis/markdown/markdown_test.go"}
+	otherVersions := []string{"internal/recorder/gobuild/gobuild_test.go", "internal/cli/runcmd/modes_test.go", "internal/cli/runcmd/versions_test.go",
+		"internal/cli/runcmd/commands_test.go", "internal/cli/runcmd/types_test.go", "internal/analysis/markdown/markdown_test.go"}
 	for _, name := range tracked(t) {
 		ext := path.Ext(name)
 		if slices.Contains(otherVersions, name) {

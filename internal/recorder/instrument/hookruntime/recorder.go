@@ -4,6 +4,9 @@
 // One mutex orders all events. The recorder mirrors the state of each queue and informer, so it
 // can write a snapshot without taking client-go's locks. It reads an object only before the
 // object enters the store, because a controller may mutate it afterwards.
+//
+// Size: a vendored client-go cannot gain packages, so the runtime must be one package that can be
+// merged into util/workqueue.
 package hookruntime
 
 import (
