@@ -166,6 +166,7 @@ func TestTheEditorHasRoom(t *testing.T) {
 			t.Errorf("%s: %.0f px wider than the window", name, over)
 		}
 		p.Shot(name)
+		p.Click("more")
 		p.Click("theme")
 		p.Click("lang")
 		at(p, 3, 10, "zh")

@@ -25,12 +25,13 @@ func TestTheHelpOverlayOpensShowsTheKeysAndGivesTheFocusBack(t *testing.T) {
 	p.Key(kb.Escape)
 	p.Wait(`!document.querySelector('#help').open`)
 	at(p, 0, 10, "en")
+	p.Click("more")
 	p.Click("help")
 	p.Wait(`document.querySelector('#help').open`)
 	p.Click("help-close")
 	p.Wait(`!document.querySelector('#help').open`)
-	if got := Eval[string](p, focused); got != "BUTTON help" {
-		t.Errorf("after the help the focus is on %q, want the button that opened it", got)
+	if got := Eval[string](p, focused); got != "BUTTON more" {
+		t.Errorf("after the help the focus is on %q, want the menu that opened it", got)
 	}
 }
 

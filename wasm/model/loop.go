@@ -43,6 +43,8 @@ func (t *Timeline) Loop(n, k int) loopview.Moment {
 	if k > 0 {
 		m.From, m.To = t.span(n, k)
 		m.Now = 0
+	} else {
+		m.Subject = t.Step(n).Subject
 	}
 	return m
 }

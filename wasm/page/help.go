@@ -53,6 +53,6 @@ func (h *helpSheet) Render() app.UI {
 
 // helpButton opens the overlay.
 func (p *Page) helpButton() app.UI {
-	return app.Button().Type("button").DataSet("act", "help").Title(p.T("keys.title")+" (?)").Aria("label", p.T("page.help")).
-		Aria("haspopup", "dialog").Text("?").OnClick(p.on(player.Help{}))
+	return app.Button().Type("button").DataSet("act", "help").Title(p.T("keys.title")+" (?)").
+		Aria("haspopup", "dialog").Text(p.T("page.help")).OnClick(p.on(player.Help{}))
 }

@@ -16,6 +16,9 @@ func (p *Page) key(e app.Event) {
 			k.Dialog = id
 		}
 	}
+	if k.Name == "Escape" && menuIsOpen() {
+		return
+	}
 	if p.Took(k) {
 		e.PreventDefault()
 		p.say(k)

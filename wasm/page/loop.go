@@ -2,7 +2,6 @@ package page
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/informerscope/informerscope/internal/ui/looppanel"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
@@ -18,13 +17,18 @@ func (p *Page) panels() looppanel.Panels {
 }
 
 func (p *Page) loopClass() string {
-	switch l := p.Loop(); {
+	l := p.Loop()
+	switch {
 	case l == nil:
 		return ""
-	case l.WhyOpen && l.Pipeline == "":
-		return " loop why-open"
+	case l.Pipeline != "":
+		return " loop"
 	}
-	return " loop"
+	class := " loop tone-" + l.Diagram.Tone.String() // the caption takes the subject's colour
+	if l.WhyOpen {
+		class += " why-open"
+	}
+	return class
 }
 
 // loopNavigation belongs beside the controls in an embed, and below the caption elsewhere.
@@ -44,7 +48,7 @@ func (p *Page) loopSide() []app.UI {
 		}
 	})
 	if p.Hash.Page == "edit" {
-		return []app.UI{p.editor(), plain("details", "class=loop-more", "", plain("summary", "", p.T("loop.edit.more")), panels.Why(), p.loopCode(), panels.Tables())}
+		return []app.UI{p.editor(), plain("details", "class=loop-more", "", plain("summary", "", p.T("loop.edit.more")), panels.Tabbed())}
 	}
 	var body []app.UI
 	switch {
@@ -54,35 +58,14 @@ func (p *Page) loopSide() []app.UI {
 		body = append(body, p.history(), panels.Playground(p.Hash.Program), p.futuresPanel())
 	}
 	if panels.Pipeline == "" {
-		body = append(body, panels.Why(), p.loopCode(), panels.Tables())
+		body = append(body, panels.Tabbed())
 	} else {
-		body = append(body, p.inspector(), p.metrics(true), p.table(), p.loopCode(), p.metrics(false))
+		body = append(body, p.inspector(), p.metrics(true), p.table(), panels.Listing(), p.metrics(false))
 	}
 	if body = append(body, p.ordersBelow()); p.Hash.Page == "lesson" {
 		body = append(body, p.warnings(), p.engineNote(), p.gate(), p.about())
 	}
 	return []app.UI{p.questionOn("wide"), p.endOn("wide"), plain("div", "class=rest", "", body...)}
-}
-
-// loopCode returns the controller as Go, with the current line marked.
-func (p *Page) loopCode() app.UI {
-	code := p.Loop().Code
-	if code.Rows == nil || p.Hash.Code == "0" {
-		return app.Section().Hidden(true)
-	}
-	if code.Line >= 0 {
-		code.File += ":" + strconv.Itoa(code.Line+1)
-	}
-	rows := make([]app.UI, len(code.Rows))
-	for i, r := range code.Rows {
-		class := ""
-		if r.Line == code.Line {
-			class = lit + "proc"
-		}
-		rows[i] = codeRow(r, class, "")
-	}
-	return plain("section", "class=code loop-code", "", plain("h2", "", p.T("loop.code.title"), plain("span", "", code.File)),
-		plain("div", "class=lines|tabindex=0|role=region|id="+loopplay.CodeID+"|aria-label="+p.T("loop.code"), "", rows...))
 }
 
 // loopStrip returns the playground's commands for a phone's bottom bar.

@@ -1,6 +1,31 @@
 package page
 
-import "github.com/maxence-charriere/go-app/v10/pkg/app"
+import (
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+const menuID = "more"
+
+// moreMenu holds the header's rarely used controls. The browser opens and closes it.
+func (p *Page) moreMenu() app.UI {
+	theme := plain("button", "type=button|data-act=theme|title="+p.T("page.theme."+orAuto(p.Hash.Theme)), p.T("page.theme")).OnClick(p.on(player.NextTheme{}))
+	return plain("span", "", "", plain("button", "type=button|data-act=more|popovertarget="+menuID, p.T("lesson.more")),
+		plain("div", "popover=auto|id="+menuID, "", theme, p.presentButton(), p.helpButton()))
+}
+
+// menuIsOpen reports whether the header's menu is shown.
+func menuIsOpen() bool {
+	menu := element(menuID)
+	return menu.Truthy() && menu.Get("popover").Truthy() && menu.Call("matches", ":popover-open").Bool()
+}
+
+// closeMenu gives the focus back to the menu's button, so that a dialog can return it there.
+func closeMenu() {
+	if menuIsOpen() {
+		element(menuID).Call("hidePopover")
+	}
+}
 
 // skipLink lets a keyboard user skip the header. It is a button, because the fragment holds the app's state.
 func (p *Page) skipLink() app.UI {

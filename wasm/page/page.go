@@ -283,9 +283,7 @@ func (p *Page) top() app.UI {
 			app.Span().Class("far").Body(nav("controller", p.T("viewer.title"))),
 			p.shareButton(),
 			app.Button().Type("button").DataSet("act", "lang").Lang(next).Text(other).OnClick(p.on(player.Language{To: next})),
-			app.Button().Type("button").DataSet("act", "theme").Text(p.T("page.theme")).Title(p.T("page.theme."+orAuto(p.Hash.Theme))).OnClick(p.on(player.NextTheme{})),
-			p.presentButton(),
-			p.helpButton(),
+			p.moreMenu(),
 		),
 	)
 }

@@ -126,8 +126,10 @@ func (p *Page) carry(e player.Effect) {
 	case player.Read:
 		p.readChosen(e.N)
 	case player.Dialog:
+		closeMenu()
 		p.later(func() { dialog(e) })
 	case player.Fullscreen:
+		closeMenu()
 		fullscreen(e.On)
 	case player.Light:
 		p.later(p.aimSpot)

@@ -21,6 +21,9 @@ import (
 // shortWindow is the window height, in px, below which the wide control loop would have tiny text.
 const shortWindow = 700
 
+// narrowLoop is the same limit for the stage's width.
+const narrowLoop = 780
+
 // loopState is what the player keeps for a control loop.
 type loopState struct {
 	panel   loopplay.Panel
@@ -29,18 +32,23 @@ type loopState struct {
 	causeAt uint64  // the event at which cause was chosen
 	whyOpen bool
 	editor  loopplay.Editor
+
+	place    string // the page, lesson and exercise that the following belong to
+	tab      string // "" is the default
+	unfolded bool
+	flipped  string // see loopplay.CodeOptions
 }
 
 // loopKey is everything that the diagram and its panels depend on.
 type loopKey struct {
 	line             *model.Timeline
 	step, part, last int
-	columns          int
+	code             loopplay.CodeOptions
 	selection        loopview.Selection
 	layout           scene.Layout
 	lang             string
 	cause            int
-	noBadges         bool
+	why, noBadges    bool
 }
 
 // hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
@@ -57,6 +65,10 @@ func (p *Player) followSelection() {
 		return
 	}
 	h := p.Head
+	if place := p.Hash.Page + " " + p.Hash.Lesson + " " + p.Hash.Exercise; place != p.loop.place {
+		p.loop.place, p.loop.tab, p.loop.flipped = place, "", ""
+		p.loop.whyOpen = h.fixing() && p.Layout() == "embed" // the editor is the main control
+	}
 	if s := p.Hash.selection(); s != h.selection {
 		if kind, name, known := s.Unknown(h.Line.Source().Head().Recorder()); kind != "" {
 			p.Hash.Informer, p.Hash.Controller = "", ""
@@ -90,7 +102,8 @@ func reconciles(events []trace.Event) (n int) {
 func (p *Player) loopView() loopview.View {
 	v := loopview.View{Lang: p.Lang(), Layout: p.layoutFor(loopview.Plan)}
 	v.NoBadges = p.Ask.Open && p.Gate() != nil // a question hides the panel that explains them
-	if p.loop.causeAt == p.Head.Now.Seq {
+	v.Why = p.loopTab() == loopplay.WhyTab && (p.Layout() != "embed" || p.loop.whyOpen || p.HasCode())
+	if v.Why && p.loop.causeAt == p.Head.Now.Seq {
 		v.Cause = p.loop.cause
 	}
 	return v
@@ -108,7 +121,7 @@ func (p *Player) Loop() *loopplay.Panel {
 		return nil
 	}
 	h, panel, v := p.Head, &p.loop.panel, p.loopView()
-	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), min(int((p.sidePx()-codePadPx)/codeCharPx), 60), p.Hash.selection(), v.Layout, v.Lang, v.Cause, v.NoBadges}
+	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), p.loopCodeOptions(), p.Hash.selection(), v.Layout, v.Lang, v.Cause, v.Why, v.NoBadges}
 	if !p.showsLoop() {
 		key.part = 0 // a pipeline numbers its own parts
 	}
@@ -119,14 +132,14 @@ func (p *Player) Loop() *loopplay.Panel {
 			informer, controller, _ := r.Pair(p.Hash.Informer, p.Hash.Controller)
 			panel.Pipeline = visible(strings.Trim(r.Name(r.Informers, informer)+" → "+r.Name(r.Controllers, controller), " →"))
 		}
-		if h.World != nil {
-			panel.Code = loopplay.CodeAt(h.World.Loop().Program(), d, key.columns)
+		if p.hasLoopCode() {
+			panel.Code = loopplay.CodeAt(h.World.Loop().Program(), d, key.code)
 		}
 		if h.Session != nil {
 			panel.Editor, panel.Commands = &p.loop.editor, p.loopCommands()
 		}
 	}
-	panel.WhyOpen = p.loop.whyOpen
+	panel.WhyOpen, panel.Tabs, panel.Tab = p.loop.whyOpen, p.loopTabs(), p.loopTab()
 	return panel
 }
 
@@ -167,6 +180,12 @@ func (p *Player) loopTimeline(width float64) []draw.Shape {
 	steps := loopview.Steps{Current: h.Step - p.scrub0}
 	for n := p.scrub0; n <= h.Line.Last(); n++ {
 		steps.Ends = append(steps.Ends, h.Line.Source().Step(n).End)
+		steps.Times = append(steps.Times, h.Line.Source().Step(n).At)
+		chapter := ""
+		if h.Run != nil && n > 0 && h.Run.Steps[n].Chapter != h.Run.Steps[n-1].Chapter {
+			chapter = plain(h.Run.Lesson.Text(p.Lang(), h.Run.Steps[n].Chapter))
+		}
+		steps.Chapters = append(steps.Chapters, chapter)
 		steps.Questions = append(steps.Questions, h.Run != nil && h.Run.Steps[n].Gate != nil)
 	}
 	return p.Loop().Diagram.Timeline(steps, width, p.ScrubHeight())
@@ -204,11 +223,25 @@ func (m LoopAction) do(p *Player) {
 		p.explainKey(p.Hash.Controller, "")
 		p.Hash.Informer, p.Hash.View = "", ""
 		h.SeekPart(0)
-		p.emit(Focus{ID: loopplay.WhyID, Stay: true})
+		p.emit(Focus{ID: loopplay.PanelID, Stay: true})
 	case loopplay.Plan:
 		p.Hash.View = m.Value
 	case loopplay.ToggleWhy:
 		p.loop.whyOpen = !p.loop.whyOpen
+	case loopplay.ShowTab:
+		if m.Value != loopplay.WhyTab {
+			p.explainKey(p.Hash.Controller, "")
+		}
+		p.loop.tab = m.Value
+		p.emit(Focus{ID: loopplay.TabID + m.Value, Stay: true})
+	case loopplay.ToggleFold:
+		p.loop.unfolded = !p.loop.unfolded
+	case loopplay.ToggleDiff:
+		file := p.Loop().Code.File
+		if file == p.loop.flipped {
+			file = ""
+		}
+		p.loop.flipped = file
 	default:
 		p.playLoop(m)
 	}
@@ -220,6 +253,9 @@ func (p *Player) explainKey(controller, key string) {
 		controller = ""
 	}
 	p.Hash.Controller, p.Hash.Token, p.loop.cause = controller, key, 0
+	if key != "" {
+		p.loop.tab = ""
+	}
 }
 
 // selectInLoop handles a click on the shapes with that ID.

@@ -229,7 +229,7 @@ func TestQueueWithALockedKeyIsNotCalledEmpty(t *testing.T) {
 }
 
 func TestQuestionHidesTheCauseBadges(t *testing.T) {
-	p := opened("#s=status-loop&step=5")
+	p := opened("#s=status-loop&step=5", LoopAction{loopplay.ShowTab, loopplay.WhyTab})
 	check := func(want bool) {
 		t.Helper()
 		pic, _ := p.Picture()

@@ -68,6 +68,8 @@ var CodeTabs = []string{OwnCode, "1"}
 func (p *Player) tabKey(k Key) Msg {
 	i, n := slices.Index(CodeTabs, p.CodeTab()), len(CodeTabs)
 	switch {
+	case k.On.Role == "tab" && p.showsLoop():
+		return p.loopTabKey(k)
 	case k.On.Role != "tab" || !p.HasCode() || !p.CodeOpen():
 		return nil
 	case k.Name == "ArrowRight":

@@ -151,6 +151,8 @@ func (p *Player) layoutFor(plan string) scene.Layout {
 		return scene.Embed
 	case plan == loopview.Plan && p.Window.H < shortWindow && !p.Stacked():
 		return scene.Embed // it is flatter, so it fills the stage
+	case plan == loopview.Plan && p.Window.BoxW > 0 && p.Window.BoxW < narrowLoop:
+		return scene.Embed
 	case plan != scene.All && p.Hash.Page != "live" && p.Window.BoxW > 0 && p.Window.BoxW < narrowStage:
 		return scene.Embed // beside the column of a narrow window its type is half as large again
 	}
@@ -171,6 +173,12 @@ func (p *Player) Focus() string {
 	}
 	if p.Hash.Page == "live" || p.Head == nil || p.Head.First() {
 		return ""
+	}
+	if name, named := strings.CutPrefix(strings.TrimPrefix(p.Head.Line.Step(p.Head.Step).Subject, "!"), "key "); named && p.Head.Part == 0 {
+		name, _, _ = strings.Cut(name, ",")
+		if id, ok := p.KeyCalled(name); ok {
+			return scene.KeyID(p.Shown(), id)
+		}
 	}
 	for _, e := range slices.Backward(p.Head.Events()) {
 		if e.Key != 0 {

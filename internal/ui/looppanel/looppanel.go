@@ -100,7 +100,7 @@ func (p Panels) Why() app.UI {
 	if w.More > 0 {
 		body = append(body, el("p", "", p.say("why.more", "n", strconv.Itoa(w.More))))
 	}
-	return el("section", "loop-why", "", body...).Attr("id", loopplay.WhyID).Attr("tabindex", "-1").Attr("aria-label", p.say("why"))
+	return el("section", "loop-why", "", body...).Attr("aria-label", p.say("why"))
 }
 
 func (p Panels) steps(steps []explain.Step, open bool) app.UI {
@@ -184,7 +184,11 @@ func (p Panels) Navigation(embed bool) app.UI {
 		}
 		body = []app.UI{back, el("b", "", p.Pipeline), p.menu(text.In(p.Lang, "play.view"), loopplay.Plan, plans, p.Plan)}
 	case embed:
-		body = []app.UI{p.button("", p.say("why"), loopplay.ToggleWhy, "").Attr("aria-expanded", strconv.FormatBool(p.WhyOpen))}
+		label := p.say("tab." + p.Tabs[0])
+		if p.Editor != nil {
+			label = p.say("tab.edit")
+		}
+		body = []app.UI{p.button("", label, loopplay.ToggleWhy, "").Attr("aria-expanded", strconv.FormatBool(p.WhyOpen))}
 	}
 	return el("div", "tools loop-nav", "", body...).Attr("hidden", body == nil)
 }

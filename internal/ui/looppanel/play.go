@@ -91,23 +91,10 @@ func (p Panels) editor(apply string, results ...app.UI) app.HTMLElem {
 // Sync updates what the browser owns after a render: the editor's text if it was replaced, and the code
 // pane's scroll position if the current line has changed.
 func (p Panels) Sync(element func(id string) app.Value) {
-	changed := func(e app.Value, state string) bool {
-		if !e.Truthy() || e.Get("synced").String() == state {
-			return false
-		}
-		e.Set("synced", state)
-		return true
-	}
 	if area := element(loopplay.EditorID); p.Editor != nil && changed(area, strconv.Itoa(p.Editor.Revision)) {
 		area.Set("value", p.Editor.Text)
 	}
-	pane := element(loopplay.CodeID)
-	if !pane.Truthy() {
-		return
-	}
-	height := pane.Get("clientHeight").Int()
-	if row := pane.Call("querySelector", ".lit"); changed(pane, p.Code.File+strconv.Itoa(p.Code.Line)+" "+strconv.Itoa(height)) && row.Truthy() {
-		pitch := max(row.Get("offsetHeight").Int(), 1)
-		pane.Set("scrollTop", row.Get("offsetTop").Int()-height/3/pitch*pitch)
+	if pane := element(loopplay.CodeID); pane.Truthy() {
+		p.scrollCode(pane)
 	}
 }

@@ -22,7 +22,9 @@ type fact struct {
 	trace.Event
 	message string // after "loop.step."
 	weight  int    // the heaviest facts are mentioned
-	count   int    // events of the step with the same message
+	count   int    // similar events of the step
+
+	shortest, longest int64 // of the delays, in ns
 }
 
 // Caption says what the current step did: its first event and its most important ones, in order, with the
@@ -53,7 +55,7 @@ func (m *Moment) compose(l language, facts []fact, all bool) string {
 	var sentences []string
 	for _, f := range facts {
 		sentence, meaning, _ := strings.Cut(m.sentence(l, f), "|")
-		if f.count > 1 && f.message != "reconciles" {
+		if f.count > 1 && f.message != "reconciles" && f.message != "delayed.range" {
 			sentence += l.count("step.similar", f.count-1)
 		}
 		if sentence += l.say("step.stop"); f.Seq == heaviest.Seq {
@@ -66,23 +68,52 @@ func (m *Moment) compose(l language, facts []fact, all bool) string {
 	return strings.Join(sentences, text.In(string(l), "play.between"))
 }
 
-// facts returns the first event of the step for each message.
+// similarity is what events have in common that a caption counts as one fact.
+type similarity struct {
+	message string
+	call    string // of a write or a change on the API server: its verb and kind
+}
+
+func similarityOf(rec *trace.Recorder, e *trace.Event, message string) similarity {
+	switch e.Op {
+	case trace.WriteDone:
+		sent := scopeOf(rec, e.Seq)
+		return similarity{message, method(rec, &sent) + label(rec, rec.ComponentOf(e.Part))}
+	case trace.ServerPut, trace.ServerDel:
+		return similarity{message, label(rec, rec.ComponentOf(e.Part))}
+	}
+	return similarity{message: message}
+}
+
+// facts returns the first of each group of similar events in the step.
 func (m *Moment) facts() (facts []fact) {
-	rec, index := m.System.Recorder(), map[string]int{}
+	rec, index := m.System.Recorder(), map[similarity]int{}
 	for seq := max(m.From+1, rec.Oldest()); seq <= min(m.To, rec.Len()); seq++ {
 		e := rec.Event(seq)
 		message, weight := m.classify(&e)
 		if message == "" || e.Flag&trace.Restated != 0 {
 			continue
 		}
-		if i, ok := index[message]; !ok {
-			index[message], facts = len(facts), append(facts, fact{e, message, weight, 1})
-		} else if e.Op != trace.Restart {
+		like := similarityOf(rec, &e, message)
+		i, known := index[like]
+		if !known {
+			i, index[like] = len(facts), len(facts)
+			facts = append(facts, fact{Event: e, message: message, weight: weight, shortest: e.A - e.At})
+		}
+		if !known || e.Op != trace.Restart {
 			facts[i].count++
 		}
+		facts[i].shortest, facts[i].longest = min(facts[i].shortest, e.A-e.At), max(facts[i].longest, e.A-e.At)
 	}
-	if i, ok := index["get"]; ok && facts[i].count > 1 {
+	if i, ok := index[similarity{message: "get"}]; ok && facts[i].count > 1 {
 		facts[i].message, facts[i].weight = "reconciles", 88
+	}
+	if i, ok := index[similarity{message: "delayed"}]; ok && facts[i].longest > facts[i].shortest {
+		facts[i].message, facts[i].weight = "delayed.range", 89
+	}
+	_, running := index[similarity{message: "synced"}]
+	if i, ok := index[similarity{message: "stop.manager"}]; ok && running {
+		facts[i].weight = 26
 	}
 	return facts
 }
@@ -244,6 +275,9 @@ func (m *Moment) writeAt(seq uint64) analysis.WriteID {
 func (m *Moment) sentence(l language, f fact) string {
 	rec := m.System.Recorder()
 	component := rec.ComponentOf(f.Part)
+	if f.message == "delayed.range" {
+		return l.say("step.delayed.range", "n", draw.Number(f.count), "from", draw.Exact(f.shortest), "to", draw.Exact(f.longest))
+	}
 	n, wait := f.A, f.A
 	var what, outcome string
 	switch f.Op {

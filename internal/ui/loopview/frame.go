@@ -1,6 +1,7 @@
 package loopview
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -13,16 +14,20 @@ type frame struct {
 	Moment
 	history
 	language
+	subject
+	asked  bool // the user asks why, so the causal chain is drawn
 	view   View
 	rec    *trace.Recorder
 	why    Why
 	roster Roster
 
 	changed, read map[objectRef]bool // in this step
+	deleted       []objectRef        // from the API server, in this step
 	controllers   []controller
 	sources       []source // all that belong to the controllers
 	rows          []*row   // the sources that are drawn
 	write         analysis.WriteID
+	writes        int // in this step, like write
 
 	moreControllers int
 }
@@ -56,6 +61,9 @@ type controller struct {
 	id       trace.ComponentID
 	added    trace.Event // the last Enqueue by a handler in this step, or zero
 	returned trace.Event // the last ReconcileEnd in this step, or zero
+	lastRead trace.Event // by a reconcile that is running or ended in this step, or zero
+
+	readLabelled bool // the arrow of lastRead has a label
 }
 
 func newFrame(m Moment, v View) *frame {
@@ -70,12 +78,18 @@ func newFrame(m Moment, v View) *frame {
 	if c := v.Controller; c != 0 && int(c) < len(f.components) && !slices.Contains(f.roster.Controllers, c) {
 		f.view.Controller = f.roster.Find(f.roster.Controllers, baseName(rec, c)) // the same controller in this run
 	}
+	f.asked = !v.NoBadges && (v.Why || v.Key != "" || v.Steps != nil || v.Cause > 0)
+	if !f.asked {
+		f.subject = f.chooseSubject()
+	}
 	f.why = f.explain()
 	f.write = f.causingWrite()
 	f.chooseControllers()
 	f.findSources()
 	f.chooseRows()
 	f.markStep()
+	f.chooseWrite()
+	f.chooseReads()
 	return f
 }
 
@@ -139,7 +153,7 @@ func (f *frame) findSources() {
 	}
 }
 
-// chooseRows prefers the informer in the numbered chain, the explained controller's own kind, the kinds
+// chooseRows prefers the subject, the informer in the numbered chain, the explained controller's own kind, the kinds
 // that were active last in this step, and then those that the drawn controllers watch.
 func (f *frame) chooseRows() {
 	chosen, n := make([]bool, len(f.sources)), 0
@@ -148,6 +162,12 @@ func (f *frame) chooseRows() {
 			if id != 0 && (s.informer == id || s.resource == id) && !chosen[i] && n < MaxInformers {
 				chosen[i], n = true, n+1
 			}
+		}
+	}
+	for _, s := range f.sources {
+		id := cmp.Or(s.informer, s.resource)
+		if slices.ContainsFunc(f.parts, func(p part) bool { return p.kind == label(f.rec, id) }) {
+			choose(id)
 		}
 	}
 	for _, step := range f.why.chain() {
@@ -212,6 +232,8 @@ func (f *frame) markStep() {
 		switch e.Op {
 		case trace.ServerPut, trace.StorePut, trace.NoteTake:
 			f.changed[ref] = e.Flag&trace.Restated == 0
+		case trace.ServerDel:
+			f.deleted, f.changed[ref] = append(f.deleted, ref), true
 		case trace.CacheGet:
 			f.read[ref] = true
 		case trace.Annotation:
@@ -238,9 +260,53 @@ func (f *frame) markStep() {
 			}
 		}
 	}
-	for id, end := f.writesUpTo(f.From), f.writesUpTo(f.To); id < end; id++ {
-		if f.controllerIndex(controllerOf(a, a.Writes[id].Reconcile)) >= 0 {
-			f.write = analysis.WriteID(id)
+}
+
+// chooseWrite selects the subject's write, or else the step's last, but prefers any other to one that
+// changed nothing.
+func (f *frame) chooseWrite() {
+	a := f.Analysis
+	first, end := analysis.WriteID(f.writesUpTo(f.From)), analysis.WriteID(f.writesUpTo(f.To))
+	for id := first; id < end; id++ {
+		drawn := f.controllerIndex(controllerOf(a, a.Writes[id].Reconcile)) >= 0
+		hidesAnother := f.write >= first && f.effect(id) == analysis.NoOp && f.effect(f.write) != analysis.NoOp
+		isSubject := uint64(a.Writes[id].Sent) == f.sent
+		if drawn && (isSubject || !hidesAnother) {
+			f.write = id
+		}
+		if drawn && isSubject {
+			break
+		}
+	}
+	if f.write < first {
+		return
+	}
+	chosen := &a.Writes[f.write]
+	sent, effect := f.rec.Event(uint64(chosen.Sent)), f.effect(f.write)
+	for id := first; id < end; id++ {
+		other := f.rec.Event(uint64(a.Writes[id].Sent))
+		sameCall := other.Part == sent.Part && other.Before == sent.Before && other.Val == sent.Val && a.Writes[id].Object == chosen.Object
+		if sameCall && f.effect(id) == effect {
+			f.writes++
+		}
+	}
+}
+
+// chooseReads finds each controller's last read, unless its reconcile ended before this step.
+func (f *frame) chooseReads() {
+	for i := range f.controllers {
+		c := &f.controllers[i]
+		read := f.components[c.id].lastRead
+		if read.Op == trace.None {
+			continue
+		}
+		scope := scopeOf(f.rec, read.Seq)
+		r := f.reconcileOf(c.id, scope.Key)
+		running := r.End == 0 || uint64(r.End) > f.To
+		// Beside another reconcile's write, a finished read would look like its cause.
+		misleads := f.about(writePart, "") && f.Analysis.Reconciles[f.Analysis.Writes[f.write].Reconcile].Start != r.Start
+		if uint64(r.Start) == scope.Seq && (running || uint64(r.End) > f.From && !misleads) {
+			c.lastRead = read
 		}
 	}
 }

@@ -10,6 +10,7 @@ const lookback = 8192
 type history struct {
 	first      uint64 // the oldest event that was searched
 	simulated  bool
+	stopped    bool // the simulated manager has stopped, and no informer has started since
 	components []componentHistory
 	diffs      map[int64]int64        // resourceVersion to diff
 	actions    map[uint64]trace.Event // a reconcile's queue.get to its latest read or write
@@ -20,6 +21,8 @@ type componentHistory struct {
 	paused  bool
 	pending []trace.Event // watch events that have not been delivered
 	looping bool
+
+	lastRead trace.Event // by a controller's workers
 }
 
 func readHistory(m Moment) history {
@@ -32,7 +35,15 @@ func readHistory(m Moment) history {
 	for seq := h.first; seq <= m.To; seq++ {
 		e := rec.Event(seq)
 		c := &h.components[rec.ComponentOf(e.Part)]
+		if h.stopped && rec.Parts()[e.Part].Kind == "reflector" {
+			h.stopped = false
+		}
+		if isRead(rec, &e) {
+			h.components[rec.ComponentOf(scopeOf(rec, seq).Part)].lastRead = e
+		}
 		switch e.Op {
+		case trace.Restart:
+			h.stopped = h.simulated
 		case trace.ObjectDiff:
 			h.diffs[trace.Number(rec.Object(e.Val).RV)] = e.A
 		case trace.ReflEvent:
@@ -66,4 +77,8 @@ func (c *componentHistory) annotate(what string, e trace.Event) {
 	case "loop":
 		c.looping = true
 	}
+}
+
+func isRead(rec *trace.Recorder, e *trace.Event) bool {
+	return e.Op == trace.CacheGet || e.Op == trace.CacheList || e.Op == trace.CacheWait || uncached(rec, e)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -53,8 +54,8 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 	return notes
 }
 
-// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, and then the
-// start of its value.
+// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, then the
+// start of a long value, and then the whole path.
 func fitField(note string, width float64) string {
 	fits := func(s string) bool { return draw.TextWidth(s, minText, false, false) <= width }
 	path, value, ok := strings.Cut(note, ": ")
@@ -64,11 +65,31 @@ func fitField(note string, width float64) string {
 		return strings.Replace(note, "generation ", "gen. ", 1)
 	}
 	path = path[strings.IndexByte(path, '.')+1:] + ": "
-	for rest := []rune(value); !fits(path+value) && len(rest) > 3; {
+	switch {
+	case fits(path + value):
+		return path + value
+	case fits(value) && strings.ContainsFunc(value, unicode.IsLetter): // a word says more than its field
+		return value
+	case len(value) <= 4: // a small number needs its field
+		return shortPath(path, width-draw.TextWidth("…: "+value, minText, false, false)) + "…: " + value
+	}
+	for rest := []rune(value); !fits(path+value) && len(rest) > 4; {
 		rest = rest[1:]
 		value = "…" + string(rest)
 	}
+	if !fits(path + value) {
+		return value
+	}
 	return path + value
+}
+
+// shortPath returns as much of the start of a field's name as fits.
+func shortPath(path string, width float64) string {
+	r := []rune(strings.TrimSuffix(path, ": "))
+	for len(r) > 1 && draw.TextWidth(string(r), minText, false, false) > width {
+		r = r[:len(r)-1]
+	}
+	return string(r)
 }
 
 // informerStatus says why an informer is not simply watching everything, and whether that is an error.

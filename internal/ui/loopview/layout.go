@@ -46,6 +46,7 @@ type layout struct {
 	vertical bool // events flow down columns instead of along rows
 	server   rect
 	lanes    []lane // by row
+	workArea rect   // of all controllers
 	queues   []rect // by controller
 }
 
@@ -65,6 +66,7 @@ func arrange(f *frame) layout {
 	} else if len(f.rows) > 0 {
 		area = l.inRows(f.rows)
 	}
+	l.workArea = area
 	for i := range f.controllers {
 		if len(f.rows) == 0 && l.h > 300 {
 			l.queues = append(l.queues, area.band(i, len(f.controllers), 36))

@@ -32,7 +32,8 @@ type Moment struct {
 	System   *state.System
 	Analysis *analysis.Analysis
 	From, To uint64
-	Now      int64 // ns
+	Now      int64  // ns
+	Subject  string // see scenarios.Item; "" selects the step's most important event
 }
 
 // View selects what to draw. The zero View is wide, in English, and follows the latest activity.
@@ -44,7 +45,8 @@ type View struct {
 	Key        string         // the key to explain, with or without its namespace
 	Cause      int            // the cause that gets the numbered badges, from 1; 0 is the newest
 	Steps      []explain.Step // if not nil, the chain that gets the badges instead
-	NoBadges   bool           // omits the numbered badges
+	Why        bool           // draws the causal chain instead of the step's subject, as Key and Steps do
+	NoBadges   bool           // never draws the chain
 }
 
 // Diagram is the control loop at one moment.
@@ -53,6 +55,9 @@ type Diagram struct {
 	W, H   float64
 	Why    Why
 	Roster Roster
+
+	Subject []Emphasis // empty while the causal chain is drawn
+	Tone    draw.Ink   // the colour of the subject, or None
 
 	frame  *frame
 	items  []item
@@ -65,7 +70,11 @@ func Build(m Moment, v View) *Diagram {
 	f := newFrame(m, v)
 	p := &painter{frame: f, layout: arrange(f)}
 	p.paint()
-	return &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, frame: f, items: p.items, legs: p.legs}
+	d := &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, Subject: p.emphases, frame: f, items: p.items, legs: p.legs}
+	if len(d.Subject) > 0 {
+		d.Tone = f.tone
+	}
+	return d
 }
 
 // Hit is a part of the diagram that responds to a click.

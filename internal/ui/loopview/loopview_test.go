@@ -112,7 +112,7 @@ func TestEveryStepIsLegible(t *testing.T) {
 	for name, line := range lines {
 		var steps loopview.Steps
 		for n := range line.Last() + 1 {
-			steps.Ends = append(steps.Ends, line.Step(n).End)
+			steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)
 		}
 		reported := map[string]bool{"": true}
 		for n := range line.Last() + 1 {
@@ -120,7 +120,8 @@ func TestEveryStepIsLegible(t *testing.T) {
 				steps.Current = n
 				for _, layout := range layouts {
 					d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang})
-					found := problem(d.Shapes, d.W, d.H)
+					why := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang, Why: true})
+					found := problem(d.Shapes, d.W, d.H) + problem(why.Shapes, d.W, d.H)
 					if layout == scene.Phone {
 						found += problem(d.Timeline(steps, 358, 84), 358, 84)
 					}
@@ -154,7 +155,7 @@ func TestCaptionsAndTables(t *testing.T) {
 
 func TestBadgesFollowTheSelectedCause(t *testing.T) {
 	m := open(t, "testdata/trip.iq").Loop(9, 0)
-	status, pod := loopview.Build(m, loopview.View{}), loopview.Build(m, loopview.View{Cause: 1})
+	status, pod := loopview.Build(m, loopview.View{Why: true}), loopview.Build(m, loopview.View{Cause: 1})
 	if len(status.Why.Causes) != 3 {
 		t.Fatalf("web has %d causes, want two Pods and the status update", len(status.Why.Causes))
 	}
@@ -190,7 +191,7 @@ func TestLagAndFilterAreVisible(t *testing.T) {
 func TestOnlyCurrentCausesUseTheWatch(t *testing.T) {
 	line := play(t, "id: quiet\n\nobject Pod a\ncontroller c {\nFor Pod\nReconcile {\nreturn TerminalError \"no\"\n}\n}\n\n"+
 		"start\nrun until idle\nkubectl create Secret unwatched\nresync\nrun until handled\n")
-	shapes := func(n int) []draw.Shape { return loopview.Build(line.Loop(n, 0), loopview.View{}).Shapes }
+	shapes := func(n int) []draw.Shape { return loopview.Build(line.Loop(n, 0), loopview.View{Why: true}).Shapes }
 	if got := words(shapes(2), ""); !strings.Contains(got, "TerminalError") {
 		t.Errorf("the result is missing: %s", got)
 	}
@@ -219,7 +220,7 @@ func TestWriteTravelsToTheServer(t *testing.T) {
 		if want := []string{"web-1", "web-1", "web-1", "web", "web"}; !slices.Equal(names, want) {
 			t.Fatalf("layout %d: %v travel, want %v", layout, names, want)
 		}
-		if from, to := last.Path[0], last.Path[len(last.Path)-1]; from.X < after.W/2 || to.X > after.W/4 {
+		if from, to := last.Path[0], last.Path[len(last.Path)-1]; from.X <= to.X || to.X > after.W/4 || from.Y < after.H/2 {
 			t.Errorf("layout %d: the write goes from x=%v to %v", layout, from.X, to.X)
 		}
 	}
@@ -232,7 +233,7 @@ func TestActiveComponentsAreDrawn(t *testing.T) {
 	}
 	m := play(t, source+"\nstart\nrun until idle\nkubectl create Ff one\nrun until handled\n").Loop(4, 0)
 	for _, layout := range layouts {
-		d := loopview.Build(m, loopview.View{Layout: layout})
+		d := loopview.Build(m, loopview.View{Layout: layout, Why: true})
 		if got := words(d.Shapes, ""); words(d.Shapes, "badge:") != "1 | 2 | 3 | 4" || !strings.Contains(got, "2 more informers · 4 more controllers") {
 			t.Errorf("layout %d: want the whole chain and the omitted counts: %s", layout, got)
 		}

@@ -1,7 +1,9 @@
 package loopview
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,8 +24,11 @@ type painter struct {
 	layout
 	items   []item
 	legs    []leg
-	rail    route     // of the numbered chain; it is drawn over the rails that it shares
+	rails   []route   // of the numbered chain or the subject; they are drawn over the rails that they share
 	anchors []anchors // by controller
+
+	emphases []Emphasis
+	loud     [][2]int // ranges of shapes that quieten skips
 }
 
 // item is an object or a key, which can move between two diagrams.
@@ -45,24 +50,28 @@ type leg struct {
 }
 
 func (p *painter) paint() {
-	for i := range p.controllers {
-		p.paintController(&p.controllers[i], p.queues[i])
+	if p.stopped {
+		p.paintStopped()
+	} else {
+		for i := range p.controllers {
+			p.paintController(&p.controllers[i], p.queues[i])
+		}
 	}
 	if len(p.rows) > 0 {
 		p.panel(p.server, true)
 		p.text(p.size(10, 6), p.size(24, 15), p.size(16, 13), p.server.w-12, draw.Text, draw.Bold(p.say("server")))
 		for i, r := range p.rows {
 			p.paintObjects(r, p.lanes[i].objects)
-			p.paintHandlers(r, p.lanes[i], p.paintInformer(r, p.lanes[i].informer))
+			cache := p.paintInformer(r, p.lanes[i].informer)
+			p.emphasise(p.about(handlerPart, r.kind), part{handlerPart, r.kind, ""}, func() { p.paintHandlers(r, p.lanes[i], cache) })
 		}
-		if p.rail != nil {
-			p.arrow(p.rail, draw.Text)
+		for _, rail := range p.rails {
+			p.arrow(rail, cmp.Or(p.tone, draw.Text))
 		}
 		p.paintWrites()
 	}
-	if !p.view.NoBadges {
-		p.paintBadges()
-	}
+	p.paintBadges()
+	p.quieten()
 	if more := p.omitted(); more != "" && p.vertical && len(p.rows) > 0 {
 		p.Fitted(p.w-6, 15, minText, p.w-100, draw.End, draw.Text2, draw.Regular(more))
 	} else if more != "" {
@@ -87,11 +96,19 @@ func (p *painter) box(r rect, radius float64, fill, stroke draw.Ink, width float
 }
 
 // panel draws the background of a component, or only its outline if the component does not exist.
-func (p *painter) panel(r rect, exists bool) {
+func (p *painter) panel(r rect, exists bool) *draw.Shape {
 	if exists {
-		p.box(r, 6, draw.Panel, draw.Line, 1)
-	} else {
-		p.box(r, 6, draw.None, draw.Soft, 1).Dash = dashed
+		return p.box(r, 6, draw.Panel, draw.Line, 1)
+	}
+	s := p.box(r, 6, draw.None, draw.Soft, 1)
+	s.Dash = dashed
+	return s
+}
+
+// subjectPanel is like panel, and outlines the panel if it is the subject.
+func (p *painter) subjectPanel(r rect, exists, subject bool) {
+	if s := p.panel(r, exists); subject {
+		p.outline(s)
 	}
 }
 
@@ -142,9 +159,13 @@ func (p *painter) arrow(r route, ink draw.Ink) {
 	if ink == draw.Neutral {
 		width = 1.25
 	}
+	r, first := slices.Compact(slices.Clone(r)), len(p.Out)
 	p.Path(r.pen(), ink, width)
 	from, to := r[len(r)-2], r[len(r)-1]
 	p.Arrow(to.x, to.y, math.Atan2(to.y-from.y, to.x-from.x)*180/math.Pi, ink, p.size(7, 5)).StrokeWidth = width
+	if ink != draw.Neutral {
+		p.keepLoud(first)
+	}
 }
 
 // track groups the shapes that paint draws into an item.
@@ -188,7 +209,7 @@ func (l leg) is(other leg) bool {
 
 // inkOf returns the ink of a leg's arrow, which is strong if the numbered chain passes through it.
 func (p *painter) inkOf(l leg) draw.Ink {
-	for _, step := range p.why.chain() {
+	for _, step := range p.drawnChain() {
 		if p.legOf(step).is(l) || l.op == trace.NoteTake && step.Listener == l.listener {
 			return draw.Text
 		}
@@ -199,7 +220,7 @@ func (p *painter) inkOf(l leg) draw.Ink {
 // paintBadges numbers the steps of the chain, as the "Why?" panel does.
 func (p *painter) paintBadges() {
 	radius := p.size(10, 7.5)
-	for n, step := range p.why.chain() {
+	for n, step := range p.drawnChain() {
 		want := p.legOf(step)
 		for i := range p.legs {
 			if l := &p.legs[i]; l.is(want) {
@@ -213,42 +234,4 @@ func (p *painter) paintBadges() {
 			}
 		}
 	}
-}
-
-// paintWrites draws the arrows from the workers back to the API server, and labels the latest write.
-func (p *painter) paintWrites() {
-	y, left := p.h-p.size(11, 5), p.server.right()
-	tail := route{{left + 1, y}}
-	if p.vertical {
-		left, tail = 7, route{{7, y}, {7, p.server.bottom() + 1}}
-	}
-	writer := p.controllerIndex(controllerOf(p.Analysis, p.Analysis.Writes[p.write].Reconcile))
-	first := len(p.legs)
-	for i, a := range p.anchors {
-		r := append(route{a.exit, {a.exit.x, y}}, tail...)
-		p.legs = append(p.legs, leg{op: trace.WriteSend, component: p.controllers[i].id, route: r, badge: point{left + p.size(36, 18), y - p.size(0, 2)}})
-		if i != writer {
-			p.arrow(r, draw.Neutral)
-		}
-	}
-	runs := []draw.Run{draw.Inked(p.say("writes"), draw.Text3)}
-	if writer >= 0 {
-		call, outcome, effect := p.describeWrite(p.language, p.write)
-		ink := draw.Text
-		if effect == analysis.Rejected {
-			ink = draw.Err
-		}
-		p.arrow(p.legs[first+writer].route, ink)
-		runs = []draw.Run{{Text: call + ": ", Mono: !p.small}, {Text: outcome, Bold: true, Ink: ink}}
-	}
-	x, width := left+p.size(64, 30), p.w*.38
-	if p.vertical || p.omitted() == "" {
-		width = p.w - x - 40
-	}
-	runs, size := draw.Fit(runs, p.size(14, minText), width)
-	baseline := y - p.size(7, 5)
-	if len(p.anchors) > 0 && x+draw.Width(runs, size) > p.anchors[0].exit.x { // the label crosses an arrow
-		p.Box(p.anchors[0].exit.x-2, baseline-size+2, 4, size+1, 0, draw.Bg, draw.None, 0)
-	}
-	p.Words(x, baseline, size, draw.Start, draw.Text, runs...)
 }

@@ -1,7 +1,8 @@
 package loopview
 
 import (
-	"strconv"
+	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -11,26 +12,77 @@ import (
 // anchors are where the handlers' arrow enters a controller and where its write arrow leaves.
 type anchors struct{ entry, exit point }
 
-// tall is the height from which a controller has room for its workers below their keys.
-const tall = 170
+// tall is the height from which the processing set has room for its workers below their keys.
+const tall = 154
 
-// paintController draws the dirty and processing sets. They overlap, because a key can be in both.
+// entryOf returns the back of the queue in a controller's area. Keys move from right to left.
+func (p *painter) entryOf(area rect) point { return point{area.right() - p.size(13, 8), area.y - 1} }
+
+// paintController draws the queue in full if the step is about it, and else in brief.
 func (p *painter) paintController(c *controller, area rect) {
-	share := .42
+	full := p.about(queuePart, "") || p.asked || len(p.rows) == 0
+	share := .44
 	if area.w < 400 || p.rec.Components()[c.id].Workers > 1 {
 		share = .5
 	}
-	dirty := rect{area.x, area.y, area.w - min(area.w*.04, 20), area.h * .5}
-	processing := area.inset(area.w*(1-share), area.h*.09, 0, 0)
+	processing := rect{area.x, area.y, area.w * share, min(area.h, p.size(104, 68))}
+	if full {
+		processing = rect{area.x, area.y + area.h*.09, area.w * share, area.h * .91}
+	}
+	a := anchors{entry: p.entryOf(area)}
+	nameX := p.paintControllerName(c, area)
+	c.readLabelled = p.paintRead(c, area, point{area.x + p.size(14, 9), processing.y - 1}, nameX-6)
+	restarted := p.about(managerPart, "")
+	if full {
+		p.emphasise(p.about(queuePart, ""), part{what: queuePart}, func() { a.exit = p.paintSets(c, area, processing) })
+	} else {
+		p.emphasise(restarted, part{what: managerPart}, func() {
+			p.emphasise(p.about(workerPart, ""), part{what: workerPart}, func() {
+				if box := p.box(processing, p.size(12, 7), draw.ProcTint, draw.Proc, 2); p.about(workerPart, "") || restarted {
+					p.outline(box)
+				}
+				a.exit = p.paintWorkers(c, processing, rect{})
+			})
+			p.paintBriefQueue(c, area.inset(processing.w+min(area.w*.06, 40), 0, 0, 0), processing)
+		})
+	}
+	p.anchors = append(p.anchors, a)
+}
+
+// paintControllerName writes the link to the detailed view above the queue, and returns its left edge.
+func (p *painter) paintControllerName(c *controller, area rect) (left float64) {
+	size, right := p.size(14, minText), p.entryOf(area).x-p.size(14, 10)
+	name := []draw.Run{draw.Bold(label(p.rec, c.id)), draw.Inked(" "+p.say("controller")+" ›", draw.Text2)}
+	status := p.controllerStatus(c)
+	if status != "" {
+		name[1] = draw.Run{Text: " " + status, Ink: draw.Err, Bold: true}
+	} else if draw.Width(name, size) > area.w*.4 {
+		name[1].Text = " ›"
+	}
+	p.As(Hit{Kind: "open", Component: c.id}.ID(), func() {
+		left, _, _, _ = p.Fitted(right, area.y-p.size(7, 5), size, right-area.x-p.size(22, 14), draw.End, draw.Text, name...).Bounds()
+	})
+	if status != "" {
+		p.keepLoud(len(p.Out) - 1)
+	}
+	return left
+}
+
+// paintSets draws the dirty and processing sets, and returns where writes leave. The sets overlap,
+// because a key can be in both.
+func (p *painter) paintSets(c *controller, area, processing rect) point {
+	dirty := area.inset(p.size(28, 18), 0, 0, area.h*.5)
 	radius, size, pad := p.size(12, 7), p.size(14, minText), p.size(12, 5)
 	p.box(dirty, radius, draw.DirtyTint, draw.None, 0)
 	p.box(processing, radius, draw.ProcTint, draw.None, 0)
 	hatch := p.box(dirty, radius, draw.None, draw.Dirty, 2)
 	hatch.Hatch, hatch.HatchPitch, hatch.HatchWidth, hatch.HatchAlpha = draw.Dirty, 12, 1, .25
-	p.box(processing, radius, draw.None, draw.Proc, 2)
+	if s := p.box(processing, radius, draw.None, draw.Proc, 2); p.about(queuePart, "") && !p.about(workerPart, "") {
+		s.StrokeWidth = 1 // it has the subject's colour
+	}
 
 	top := min(dirty.h*.34, 32)
-	queue := rect{dirty.x + pad, dirty.y + top, processing.x - dirty.x - 2*pad, min(dirty.h-top-p.size(5, 3), 54)}
+	queue := rect{processing.right() + pad, dirty.y + top, dirty.right() - processing.right() - 2*pad, min(dirty.h-top-p.size(5, 3), 54)}
 	title := []draw.Run{draw.Bold("dirty"), draw.Inked("  "+p.say("dirty.means"), draw.Text2)}
 	if draw.Width(title, size) > queue.w-24 {
 		title = title[:1]
@@ -41,30 +93,54 @@ func (p *painter) paintController(c *controller, area rect) {
 	p.paintQueue(c, queue)
 	delayed := rect{queue.x, dirty.bottom() + p.size(6, 2), queue.w, area.h - dirty.h - p.size(6, 2)}
 	p.paintDelayed(c, delayed)
-	a := p.paintWorkers(c, dirty, processing, area.h >= tall)
-	if a.entry == (point{}) {
-		a.entry = point{queue.right() - 14, queue.y - 1}
-	}
-	if end := area.x + draw.TextWidth(label(p.rec, c.id)+p.controllerStatus(c), size, true, false) + 16; end > a.entry.x { // make room for the name
-		a.entry = point{min(end, dirty.right()-radius), dirty.y - 1}
-	}
-	p.anchors = append(p.anchors, a)
 	p.legs = append(p.legs,
 		leg{op: trace.HeapAdd, component: c.id, badge: point{delayed.right() - 8, delayed.y + p.size(12, 8)}},
-		leg{op: trace.QueueAdd, component: c.id, badge: point{processing.x - 3, processing.bottom() - 3}})
+		leg{op: trace.QueueAdd, component: c.id, badge: point{processing.right() + 3, processing.bottom() - 3}})
+	var exit point
+	p.emphasise(p.about(workerPart, ""), part{what: workerPart}, func() {
+		exit = p.paintWorkers(c, processing, rect{dirty.x, processing.y, processing.right() - dirty.x, dirty.bottom() - processing.y})
+	})
+	return exit
+}
 
-	name := []draw.Run{draw.Bold(label(p.rec, c.id)), draw.Inked(" "+p.say("controller")+" ›", draw.Text2)}
-	y, room := area.y-p.size(7, 5), a.entry.x-area.x-6
-	if status := p.controllerStatus(c); status != "" {
-		name[1] = draw.Run{Text: " " + status, Ink: draw.Err, Bold: true}
-	} else if draw.Width(name, size) > room {
-		name[1].Text = " ›"
+// paintBriefQueue draws the queued keys, and only counts the dirty and the delayed keys.
+func (p *painter) paintBriefQueue(c *controller, area, processing rect) {
+	dirty := 0
+	for i := range c.Keys {
+		if c.Keys[i].Bits&trace.Dirty != 0 {
+			dirty++
+		}
 	}
-	p.As(Hit{Kind: "open", Component: c.id}.ID(), func() { p.text(area.x, y, size, room, draw.Text, name...) })
-	if c.added.Op != trace.None && len(p.controllers) == 1 && area.right()-a.entry.x > 90 {
-		call := c.added.Verb() + "(" + clean(c.Name(c.added.Key)) + ")"
-		p.text(a.entry.x+8, y, p.size(13, minText), area.right()-a.entry.x-28, draw.Text, draw.Run{Text: call, Mono: !p.small})
+	pad, size := p.size(12, 4), p.size(14, minText)
+	counts := []string{"dirty " + draw.Number(dirty), p.say("delayed") + " " + draw.Number(len(c.Heap))}
+	if line := strings.Join(counts, " · "); draw.TextWidth(line, size, false, false) <= area.w-2*pad {
+		counts = []string{line}
 	}
+	queue := rect{area.x + pad, area.y + pad, area.w - 2*pad, p.size(48, 32)}
+	area.h = queue.bottom() - area.y + float64(len(counts))*(size+2) + p.size(16, 7)
+	p.box(area, p.size(12, 7), draw.DirtyTint, draw.Dirty, 2)
+	p.paintQueue(c, queue)
+	for i, line := range counts {
+		p.text(queue.x, queue.bottom()+p.size(5, 1)+float64(i+1)*(size+2), size, queue.w, draw.Text2, draw.Regular(line))
+	}
+	y := queue.centre().y
+	p.arrow(route{{area.x - 1, y}, {processing.right() + 2, y}}, draw.Neutral)
+}
+
+// paintStopped draws a manager that has stopped in place of its controllers.
+func (p *painter) paintStopped() {
+	area := p.workArea
+	area.h = min(area.h, p.size(120, 68))
+	for _, q := range p.queues {
+		p.anchors = append(p.anchors, anchors{p.entryOf(q), point{q.x + 20, area.bottom()}})
+	}
+	subject := p.about(managerPart, "")
+	p.emphasise(subject, part{what: managerPart}, func() {
+		p.subjectPanel(area, false, subject)
+		at := area.centre()
+		p.Fitted(at.x, at.y-4, p.size(22, 16), area.w-12, draw.Middle, p.inkIf(subject, draw.Err), draw.Bold(p.say("stopped")))
+		p.Fitted(at.x, at.y+p.size(20, 15), p.size(15, minText), area.w-12, draw.Middle, draw.Text2, draw.Regular(p.say("stopped.means")))
+	})
 }
 
 // tokenWidth returns the width at which a key's name is whole.
@@ -91,7 +167,9 @@ func (p *painter) paintToken(c *controller, key trace.ID, at rect, note string) 
 		}
 		outline := p.box(at, 4, draw.None, draw.Text, 1.25)
 		if c.id == p.why.Controller && key == p.why.Key {
-			outline.StrokeWidth = 2.5
+			if outline.StrokeWidth = 2.5; p.about(queuePart, "") {
+				p.outline(outline)
+			}
 		}
 		name, face := draw.Bold(clean(c.Name(key))), at.inset(left, 0, right, 0)
 		if note != "" && at.h >= 32 && draw.Width([]draw.Run{name}, minText) <= face.w {
@@ -102,9 +180,13 @@ func (p *painter) paintToken(c *controller, key trace.ID, at rect, note string) 
 	})
 }
 
-// paintQueue draws the queued keys with the next one on the right, and counts those that do not fit.
+// paintQueue draws the queued keys with the next one on the left, and counts those that do not fit. The
+// explained key stays visible if it is the last.
 func (p *painter) paintQueue(c *controller, box rect) {
-	p.box(box, 6, draw.Plate, draw.Neutral, 1.25)
+	busy := slices.ContainsFunc(c.Workers, func(w state.Worker) bool { return w.Busy })
+	if s := p.box(box, 6, draw.Plate, draw.Neutral, 1.25); p.about(queuePart, "") && (len(c.Queue) > 0 || len(c.Heap) == 0 && !busy) {
+		p.outline(s)
+	}
 	free := box.inset(3, max(box.h/2-20, 2), 3, max(box.h/2-20, 2))
 	rest := p.say("queue")
 	if len(c.Queue) == 0 && free.w > 80 {
@@ -116,25 +198,43 @@ func (p *painter) paintQueue(c *controller, box rect) {
 			}
 		}
 	}
-	for i, key := range c.Queue {
+	keys, countW := c.Queue, draw.TextWidth("+"+draw.Number(len(c.Queue)), minText, false, false)+4
+	needed := 0.0
+	for i := 0; i < len(keys) && needed <= free.w; i++ {
+		needed += p.tokenWidth(c, keys[i]) + 4
+	}
+	last := len(keys) - 1
+	pinned := last > 0 && keys[last] == p.why.Key && needed > free.w
+	if pinned {
+		w := min(p.tokenWidth(c, keys[last]), free.w-countW)
+		p.paintQueued(c, keys[last], free.inset(free.w-w, 0, 0, 0))
+		keys, free.w = keys[:last], free.w-w-2
+	}
+	for i, key := range keys {
 		w, room := p.tokenWidth(c, key), free.w
-		if i+1 < len(c.Queue) {
-			room -= draw.TextWidth("+"+draw.Number(len(c.Queue)), minText, false, false) + 4
+		if i+1 < len(keys) {
+			room -= countW
 		}
-		if w > room && i > 0 {
-			p.centred(free, 14, draw.Text, draw.Regular("+"+draw.Number(len(c.Queue)-i)))
+		if w > room && (i > 0 || pinned) {
+			p.centred(free, 14, draw.Text, draw.Regular("+"+draw.Number(len(keys)-i)))
 			return
 		}
-		w, note := min(w, room), ""
-		if k, _ := c.Key(key); k.Priority != 0 {
-			note = draw.Int(k.Priority)
-		}
-		p.paintToken(c, key, free.inset(free.w-w, 0, 0, 0), note)
-		free.w -= w + 4
+		w = min(w, room)
+		p.paintQueued(c, key, rect{free.x, free.y, w, free.h})
+		free = free.inset(w+4, 0, 0, 0)
 	}
 	if free.w > 50 {
 		p.centred(free, p.size(14, minText), draw.Text3, draw.Regular(rest))
 	}
+}
+
+// paintQueued draws a queued key with its priority, unless that is 0.
+func (p *painter) paintQueued(c *controller, key trace.ID, at rect) {
+	note := ""
+	if k, _ := c.Key(key); k.Priority != 0 {
+		note = draw.Int(k.Priority)
+	}
+	p.paintToken(c, key, at, note)
 }
 
 // paintDelayed draws the keys that wait for a ready time, earliest first.
@@ -163,120 +263,11 @@ func (p *painter) paintDelayed(c *controller, area rect) {
 			id = "delayed:" + id
 		}
 		p.track(item{id: id, component: c.id, at: at.centre()}, func() {
-			p.box(at, 4, draw.WaitTint, draw.Wait, 1.5)
+			if box := p.box(at, 4, draw.WaitTint, draw.Wait, 1.5); p.about(queuePart, "") {
+				p.outline(box)
+			}
 			p.Fitted(at.centre().x, at.centre().y+size*.34, size, at.w-4, draw.Middle, draw.Text, runs...)
 		})
 		free = free.inset(at.w+4, 0, 0, 0)
-	}
-}
-
-// workers returns at most n workers, and the number of busy ones that it left out. It prefers the worker
-// that has the explained key, and then other busy workers.
-func (p *painter) workers(c *controller, n int) (shown []state.Worker, more int) {
-	all := append([]state.Worker(nil), c.Workers...)
-	for i := range c.Keys { // a traced queue does not always know its callers
-		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Actor == 0 {
-			all = append(all, state.Worker{Key: k.ID, Busy: true})
-		}
-	}
-	if len(all) <= n {
-		return all, 0
-	}
-	for _, w := range all {
-		switch {
-		case !w.Busy:
-		case len(shown) < n:
-			shown = append(shown, w)
-		case w.Key == p.why.Key:
-			shown[n-1], more = w, more+1
-		default:
-			more++
-		}
-	}
-	for _, w := range all {
-		if !w.Busy && len(shown) < n {
-			shown = append(shown, w)
-		}
-	}
-	return shown, more
-}
-
-// paintWorkers draws each worker with its key, which rises into the dirty set if it is added again.
-func (p *painter) paintWorkers(c *controller, dirty, processing rect, roomy bool) (a anchors) {
-	size := p.size(14, minText)
-	floor := rect{processing.x + 4, processing.y, dirty.right() - processing.x - 8, processing.h - size - 4}
-	upper := rect{y: floor.y, h: dirty.bottom() - floor.y}
-	lower := floor.inset(0, upper.h+2, 0, 0)
-	workers, more := p.workers(c, max(int(floor.w/p.size(88, 72)), 1))
-	title := "processing"
-	if more > 0 {
-		title += " +" + draw.Number(more)
-	}
-	baseline := processing.bottom() - p.size(7, 5)
-	p.Fitted(processing.right()-p.size(10, 5), baseline, size, processing.w-2, draw.End, draw.Text, draw.Run{Text: title, Bold: more == 0})
-	a.exit = point{floor.x + 12, processing.bottom()}
-	for i, w := range workers {
-		slot := lower.column(i, len(workers), 4)
-		radius := min(slot.h/2-1, p.size(15, 12))
-		disc, token := point{slot.x + radius + 1, slot.centre().y}, slot.inset(2*radius+6, 0, 0, 0)
-		token.h = min(slot.h-3, 36)
-		token.y = disc.y - token.h/2
-		notes := rect{floor.x + 2, baseline, processing.w - draw.TextWidth(title, size, true, false) - 16, 0}
-		if token.w = min(token.w, p.tokenWidth(c, w.Key)+16); roomy {
-			token.w = min(slot.w, p.tokenWidth(c, w.Key)+24)
-			disc = point{slot.x + max(slot.w*.36, token.w/2), slot.bottom() - radius - 2}
-			token.x, token.y = disc.x-token.w/2, slot.y+5
-			notes = rect{disc.x + radius + 6, disc.y - 2, slot.right() - disc.x - radius, 14}
-		}
-		if i == 0 || w.Actor == p.Analysis.Reconciles[p.Analysis.Writes[p.write].Reconcile].Worker {
-			if a.exit.x = disc.x; roomy && len(workers) == 1 && floor.w > 200 {
-				a.exit.y = disc.y + radius
-			}
-		}
-		ink := draw.Neutral
-		if w.Busy {
-			ink = draw.Proc
-			if k, _ := c.Key(w.Key); k.Bits&trace.Dirty != 0 {
-				token.y = upper.centre().y - token.h/2
-				if w.Key == c.added.Key || c.added.Key == 0 && w.Key == p.why.Key {
-					a.entry = point{token.centre().x, token.y - 2}
-				}
-			}
-			p.Path(draw.From(disc.x, disc.y).V(token.centre().y).H(token.centre().x), ink, 2.5)
-			p.paintToken(c, w.Key, token, "")
-			if roomy || len(workers) == 1 {
-				p.paintActivity(c, w.Key, notes)
-			}
-		} else if e := &c.returned; e.Op != trace.None && e.Actor == w.Actor {
-			result, x := draw.Inked(resultText(e), draw.Text2), disc.x+radius+4
-			if e.After&trace.ResultError != 0 {
-				result.Ink, result.Bold = draw.Err, true
-			}
-			if x+draw.Width([]draw.Run{result}, minText) <= slot.right()+6 {
-				p.Words(x, disc.y+4, minText, draw.Start, draw.Text, result)
-			}
-		}
-		p.Disc(disc.x, disc.y, radius, draw.Plate, ink, p.size(2.5, 1.5))
-		if w.Name != "" {
-			p.Fitted(disc.x, disc.y+4.2, minText, 30, draw.Middle, draw.Text, draw.Bold(clean(w.Name)))
-		}
-	}
-	return a
-}
-
-// paintActivity says what a worker is doing. at.y is the baseline, and at.h the distance to a second
-// line, or 0 if there is room for only one.
-func (p *painter) paintActivity(c *controller, key trace.ID, at rect) {
-	if at.w < 64 {
-		return
-	}
-	note, blocked := p.activity(c, key)
-	if note == "" || at.h > 0 {
-		p.text(at.x, at.y, minText, at.w, draw.Text2, draw.Regular(p.say("reconcile", "n", strconv.Itoa(int(p.reconcileOf(c.id, key).Number)))))
-	}
-	if blocked {
-		p.text(at.x, at.y+at.h, minText, at.w, draw.Err, draw.Bold(note))
-	} else if note != "" {
-		p.text(at.x, at.y+at.h, minText, at.w, draw.Text2, draw.Regular(note))
 	}
 }

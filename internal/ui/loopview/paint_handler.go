@@ -13,8 +13,9 @@ func (p *painter) paintHandlers(r *row, l lane, cache point) {
 		if r.feedsOthers {
 			note = p.say("otherControllers")
 		}
-		p.panel(area, false)
-		p.centred(area.inset(4, 0, 4, 0), p.size(14, minText), draw.Text3, draw.Regular(note))
+		subject := p.about(handlerPart, r.kind)
+		p.subjectPanel(area, false, subject)
+		p.centred(area.inset(4, 0, 4, 0), p.size(14, minText), p.inkIf(subject, draw.Text3), draw.Run{Text: note, Bold: subject})
 		return
 	}
 	room := max(int(area.h/22), 1)
@@ -49,7 +50,7 @@ func (p *painter) paintHandlers(r *row, l lane, cache point) {
 }
 
 func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache point) {
-	p.panel(panel, true)
+	p.subjectPanel(panel, !p.stopped, p.about(handlerPart, r.kind))
 	body := p.paintHandlerTitle(r, h, panel)
 	body.h = min(body.h, 48)
 	gap, y := p.size(20, 10), body.centre().y
@@ -63,7 +64,7 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 
 	// The left controller's rail runs inside the right one's, so that they do not cross.
 	entry, outer := p.anchors[h.target].entry, float64(h.target-len(p.controllers)+2)
-	railX, railY := p.w-p.size(18, 13)+outer*p.size(10, 7), p.queues[h.target].y-p.size(26, 18)+float64(h.target)*p.size(12, 8)
+	railX, railY := p.w-p.size(21, 14)+outer*p.size(8, 6), p.queues[h.target].y-p.size(26, 18)
 	out := route{{panel.right(), y}, {railX, y}, {railX, railY}, {entry.x, railY}, entry}
 	if p.vertical {
 		x := body.centre().x
@@ -81,10 +82,11 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 	}
 	p.legs = append(p.legs, take, add, leg{op: trace.HandlerMap, listener: h.Listener, badge: point{mapper.right() - 2, mapper.y + 1}})
 	p.arrow(in, p.inkOf(take))
-	if p.inkOf(add) == draw.Neutral {
-		p.arrow(out, draw.Neutral)
+	enqueued := h.call.Enqueued > 0 && (p.about(handlerPart, r.kind) || p.about(queuePart, "") && p.controllers[h.target].added.Op != trace.None)
+	if p.inkOf(add) != draw.Neutral || enqueued {
+		p.rails = append(p.rails, out)
 	} else {
-		p.rail = out
+		p.arrow(out, draw.Neutral)
 	}
 	if through != nil {
 		p.arrow(through, p.inkOf(add))
@@ -139,7 +141,7 @@ func (p *painter) paintHandlerTitle(r *row, h *handler, panel rect) rect {
 	if size = min(size, 15); draw.Width(title, size) > body.w {
 		size = minText
 	}
-	p.text(body.x, y, size, body.w, draw.Text, title...)
+	p.text(body.x, y, size, body.w, p.inkIf(p.about(handlerPart, r.kind), draw.Text), title...)
 	return body
 }
 

@@ -2,6 +2,7 @@ package loopview
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -43,20 +44,41 @@ func (p *painter) boxLabel(panel, box rect, name string) {
 }
 
 // paintInformer draws an informer and its watch, and returns the centre of its cache.
-func (p *painter) paintInformer(r *row, panel rect) point {
-	status, bad := p.informerStatus(r)
+func (p *painter) paintInformer(r *row, panel rect) (cache point) {
+	var fifo point
+	subject, it := p.about(cachePart, r.kind), part{cachePart, r.kind, ""}
 	if r.informer == 0 {
-		p.panel(panel, false)
-		p.centred(panel.inset(4, 0, 4, 0), p.size(14, minText), draw.Text3, draw.Regular(p.say("noInformer", "kind", r.kind)))
+		if p.about(watchPart, r.kind) {
+			subject, it.what = true, watchPart
+		}
+		p.emphasise(subject, it, func() {
+			p.subjectPanel(panel, false, subject)
+			p.centred(panel.inset(4, 0, 4, 0), p.size(14, minText), draw.Text3, draw.Regular(p.say("noInformer", "kind", r.kind)))
+		})
 		return p.body(panel).centre()
 	}
-	p.panel(panel, true)
-	items := r.cache.Store.Items
+	p.emphasise(subject, it, func() { fifo, cache = p.paintInformerPanel(r, panel, subject) })
+	p.emphasise(p.about(watchPart, r.kind), part{watchPart, r.kind, ""}, func() { p.paintWatch(r, panel, fifo) })
+	return cache
+}
+
+// paintInformerPanel draws an informer, and returns the centres of its FIFO and its cache.
+func (p *painter) paintInformerPanel(r *row, panel rect, subject bool) (point, point) {
+	p.subjectPanel(panel, !p.stopped, subject)
+	items := slices.Concat(r.cache.Store.Items, p.missing(r))
+	status, bad := p.informerStatus(r)
+	if subject && status == "" && slices.ContainsFunc(items, func(it state.Item) bool { return it.Object == 0 || p.stale(r, it) }) {
+		status, bad = p.say("cache.stale"), true
+	}
 	note := draw.Run{Text: status, Ink: draw.Text2, Size: minText}
 	if bad {
 		note.Ink, note.Bold = draw.Err, true
 	}
-	body := p.paintInformerTitle(r, panel, note)
+	titleNote := note
+	if len(items) == 0 { // the empty cache shows it
+		titleNote.Text = ""
+	}
+	body := p.paintInformerTitle(r, panel, titleNote)
 	fifo := rect{body.x, body.y, p.size(66, 44), min(body.h, 48)}
 	if panel.h < titled {
 		fifo.w = 32
@@ -67,7 +89,7 @@ func (p *painter) paintInformer(r *row, panel rect) point {
 		fifo, cache = rect{body.x, body.y, body.w, 18}, body.inset(0, 28, 0, 0)
 		pop = route{{fifo.centre().x, fifo.bottom()}, {fifo.centre().x, cache.y - 1}}
 	}
-	p.arrow(pop, p.paintWatch(r, panel, fifo.centre()))
+	p.arrow(pop, p.inkOf(leg{op: trace.FIFOPush, component: r.informer}))
 	p.paintFIFO(r, fifo, panel.h < labelled || p.vertical)
 	p.boxLabel(panel, fifo, "FIFO")
 	p.boxLabel(panel, cache, p.say("cache"))
@@ -83,7 +105,7 @@ func (p *painter) paintInformer(r *row, panel rect) point {
 		at.y = fifo.centre().y
 	}
 	p.legs = append(p.legs, leg{op: trace.StorePut, component: r.informer, route: route{fifo.centre(), at}, badge: point{cache.right() - 2, cache.bottom() - 2}})
-	return at
+	return fifo.centre(), at
 }
 
 // paintInformerTitle draws the link to the detailed view, and returns the rest of the panel.
@@ -97,7 +119,7 @@ func (p *painter) paintInformerTitle(r *row, panel rect, status draw.Run) rect {
 		}
 		y, size := p.heading(panel)
 		title, link := []draw.Run{draw.Bold(p.say("informer", "kind", r.kind))}, p.say("open")+" ›"
-		if status.Text != "" && len(r.cache.Store.Items) > 0 {
+		if status.Text != "" {
 			status.Text = "  " + status.Text
 			title = append(title, status)
 		}
@@ -105,7 +127,7 @@ func (p *painter) paintInformerTitle(r *row, panel rect, status draw.Run) rect {
 		if draw.Width(title, size) > room {
 			title[0].Text, link, room = r.kind, "›", body.w-6
 		}
-		p.text(body.x, y, size, room, draw.Text, title...)
+		p.text(body.x, y, size, room, p.inkIf(p.about(cachePart, r.kind), draw.Text), title...)
 		p.Words(body.right(), y, p.size(13, minText), draw.End, draw.Text2, draw.Regular(link))
 	})
 	return body
@@ -151,8 +173,8 @@ func (p *painter) paintPending(place string, informer trace.ComponentID, at rect
 	})
 }
 
-// paintWatch draws the arrow from the API server with its undelivered events, and returns its ink.
-func (p *painter) paintWatch(r *row, panel rect, fifo point) draw.Ink {
+// paintWatch draws the arrow from the API server with its undelivered events.
+func (p *painter) paintWatch(r *row, panel rect, fifo point) {
 	from, to := point{p.server.right(), fifo.y}, point{panel.x - 1, fifo.y}
 	card := rect{from.x + 3, from.y - 8, to.x - from.x - 12, 16}
 	name := rect{from.x, from.y + 8, to.x - from.x, 14}
@@ -170,8 +192,7 @@ func (p *painter) paintWatch(r *row, panel rect, fifo point) draw.Ink {
 	}
 	l.route = route{from, to, fifo}
 	p.legs = append(p.legs, l)
-	ink := p.inkOf(l)
-	p.arrow(route{from, to}, ink)
+	p.arrow(route{from, to}, p.inkIf(p.about(watchPart, r.kind), p.inkOf(l)))
 	if status := p.watchStatus(r); status != "" {
 		p.centred(name, minText, draw.Err, draw.Bold(status))
 	} else if panel.h >= titled {
@@ -180,5 +201,4 @@ func (p *painter) paintWatch(r *row, panel rect, fifo point) draw.Ink {
 	if len(pending) > 0 {
 		p.paintPending("watch", r.informer, card, version(pending[0].A), len(pending))
 	}
-	return ink
 }

@@ -1,6 +1,7 @@
 package loopview
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -8,12 +9,61 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// paintObjects draws one kind inside the API server.
+// paintObjects draws one kind inside the API server. It outlines the kind if the subject is all of it,
+// or an object that does not exist.
 func (p *painter) paintObjects(r *row, area rect) {
-	items := r.server.Server.Objects.Items
+	items := slices.Concat(r.server.Server.Objects.Items, p.removed(r))
+	whole := slices.IndexFunc(p.parts, func(s part) bool {
+		return s.what == objectPart && s.kind == r.kind && !slices.ContainsFunc(items, func(it state.Item) bool { return keyName(p.rec, it.Key) == s.name })
+	})
+	if whole < 0 {
+		p.paintKind(r, items, area)
+		return
+	}
+	p.emphasise(true, p.parts[whole], func() {
+		box := p.box(area.inset(-p.size(5, 3), -p.size(4, 1), -p.size(5, 3), -2), 5, draw.Plate, draw.None, 0)
+		p.outline(box)
+		i, bottom := len(p.Out), 0.0
+		p.paintKind(r, items, area)
+		for _, s := range p.Out[i:] {
+			_, _, _, y := s.Bounds()
+			bottom = max(bottom, y)
+		}
+		p.Out[i-1].H = bottom + p.size(6, 3) - p.Out[i-1].Y
+	})
+}
+
+// maxAbsent limits the cards that stand for missing or deleted objects of one kind.
+const maxAbsent = 500
+
+// removed returns an item without an object for each object that this step deleted.
+func (p *painter) removed(r *row) (items []state.Item) {
+	for _, ref := range p.deleted[:min(len(p.deleted), maxAbsent)] {
+		_, exists := r.server.Server.Objects.Get(ref.key)
+		if it := (state.Item{Key: ref.key}); ref.component == r.resource && !exists && !slices.ContainsFunc(items, func(old state.Item) bool { return old.Key == it.Key }) {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// missing returns an item without an object for each object that a synced cache has not received yet.
+func (p *painter) missing(r *row) (items []state.Item) {
+	if !r.server.Server.Known || !r.cache.FIFO.Synced || p.rec.Components()[r.informer].Selector != "" {
+		return nil
+	}
+	for _, it := range r.server.Server.Objects.Items {
+		if _, cached := r.cache.Store.Get(it.Key); !cached && len(items) < maxAbsent {
+			items = append(items, state.Item{Key: it.Key})
+		}
+	}
+	return items
+}
+
+func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 	title := r.kind
-	if len(items) > 1 && draw.TextWidth(title, minText, false, false)+40 < area.w {
-		title += " × " + draw.Number(len(items))
+	if n := len(r.server.Server.Objects.Items); n > 1 && draw.TextWidth(title, minText, false, false)+40 < area.w {
+		title += " × " + draw.Number(n)
 	}
 	p.text(area.x, area.y+12, p.size(13, minText), area.w, draw.Text2, draw.Regular(title))
 	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: point{area.right() - 7, area.y + 7}})
@@ -30,19 +80,27 @@ func (p *painter) paintObjects(r *row, area rect) {
 	}
 }
 
-// visible returns at most n items in their order. It prefers those that this step changed or read, and
-// then the explained key.
-func (p *painter) visible(owner trace.ComponentID, items []state.Item, n int) (shown []state.Item) {
+// visible returns at most n items in their order. It prefers the subject, then those that this step
+// changed or read, and then the explained key.
+func (p *painter) visible(r *row, owner trace.ComponentID, items []state.Item, n int) (shown []state.Item) {
+	var named []trace.ID
+	for _, s := range p.parts {
+		if key, ok := p.rec.Lookup(s.name); ok && s.name != "" && s.kind == r.kind {
+			named = append(named, key)
+		}
+	}
 	rank := func(it state.Item) int {
 		switch ref := (objectRef{owner, it.Key}); {
-		case p.changed[ref] || p.read[ref]:
+		case slices.Contains(named, it.Key):
 			return 0
-		case it.Key == p.why.Key:
+		case p.changed[ref] || p.read[ref] || it.Object == 0:
 			return 1
+		case it.Key == p.why.Key:
+			return 2
 		}
-		return 2
+		return 3
 	}
-	var quota [3]int
+	var quota [4]int
 	for _, it := range items {
 		quota[rank(it)]++
 	}
@@ -64,9 +122,11 @@ func (p *painter) visible(owner trace.ComponentID, items []state.Item, n int) (s
 func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, items []state.Item, area rect) {
 	const gap = 3
 	widest, lowest, lines := p.size(84, 64), 17.0, 2
-	for _, it := range p.visible(owner, items, 4) {
+	for _, it := range p.visible(r, owner, items, 4) {
 		widest = max(widest, draw.TextWidth(clean(s.Name(it.Key)), minText, true, false)+10)
-		lines = max(lines, 1+len(p.objectNotes(it)))
+		if it.Object != 0 {
+			lines = max(lines, 1+len(p.objectNotes(it)))
+		}
 	}
 	if widest+24 > area.w { // the version or half of the name needs a line of its own
 		lines++
@@ -90,13 +150,41 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 		}
 		p.centred(more, 13, draw.Text2, draw.Regular("+"+draw.Number(len(items)-n)))
 	}
-	for i, it := range p.visible(owner, items, n) {
+	for i, it := range p.visible(r, owner, items, n) {
 		at := area.band(i/columns, bands, gap).column(i%columns, columns, gap)
 		id := "obj:" + strconv.Itoa(int(owner)) + ":" + p.rec.Text(it.Key)
-		p.track(item{id: id, look: p.rec.Object(it.Object).RV, component: owner, at: at.centre()}, func() {
-			p.paintCard(at, it, clean(s.Name(it.Key)), objectRef{owner, it.Key}, owner == r.informer && p.stale(r, it))
+		name, cached, first := clean(s.Name(it.Key)), owner == r.informer, len(p.Out)
+		subject := !cached && p.aboutObject(r.kind, name)
+		p.emphasise(subject, part{objectPart, r.kind, name}, func() {
+			if it.Object == 0 {
+				p.track(item{id: id, component: owner, at: at.centre()}, func() { p.paintAbsent(at, name, cached) })
+				return
+			}
+			p.track(item{id: id, look: p.rec.Object(it.Object).RV, component: owner, at: at.centre()}, func() {
+				p.paintCard(at, it, name, objectRef{owner, it.Key}, cached && p.stale(r, it))
+			})
 		})
+		if subject {
+			p.Out[first].Fill = draw.Lit
+			p.outline(&p.Out[first])
+		}
 	}
+}
+
+// paintAbsent draws an object that a cache lacks, or that the API server has deleted.
+func (p *painter) paintAbsent(at rect, name string, cached bool) {
+	note, ink := p.say("deleted"), draw.Neutral
+	if cached {
+		note, ink = p.say("missing"), draw.Err
+	}
+	at.h = min(at.h, p.size(42, 38))
+	p.box(at, 2, draw.Plate, ink, 1.5).Dash = dashed
+	face := at.inset(2, 0, 2, 0)
+	if at.h >= 29 && draw.TextWidth(note, minText, false, false) <= face.w {
+		p.centred(face.band(1, 2, 0).inset(0, -2, 0, 2), minText, draw.Text2, draw.Regular(note))
+		face = face.band(0, 2, 0).inset(0, 1, 0, -1)
+	}
+	p.centred(face, p.size(14, minText), draw.Text2, draw.Bold(name))
 }
 
 func (p *painter) paintCard(at rect, it state.Item, name string, ref objectRef, stale bool) {

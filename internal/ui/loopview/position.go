@@ -2,11 +2,11 @@ package loopview
 
 import "github.com/informerscope/informerscope/core/trace"
 
-// Position returns the line that the explained reconcile has reached, or else the watch whose handler ran
-// in this step. If there is neither, it returns the controller's file and line 0.
+// Position returns the line of the step's subject. Failing that, it returns the line that the explained
+// reconcile has reached, or the watch whose handler ran in this step, or the controller's file and line 0.
 func (d *Diagram) Position() trace.Frame {
 	f := d.frame
-	var site trace.ID
+	site := f.subjectSite()
 	r := f.reconcileOf(f.why.Controller, f.why.Key)
 	oldest := f.From + 1
 	running := r.Start != 0 && (r.End == 0 || uint64(r.End) > f.From) && f.why.Ignored == nil
@@ -28,4 +28,26 @@ func (d *Diagram) Position() trace.Frame {
 		}
 	}
 	return trace.Frame{}
+}
+
+// subjectSite returns the call site of the subject, or of a read that blocks a worker, or 0.
+func (f *frame) subjectSite() trace.ID {
+	if f.about(writePart, "") && f.write != 0 {
+		return f.rec.SiteOf(uint64(f.Analysis.Writes[f.write].Sent))
+	}
+	for _, c := range f.controllers {
+		read := &c.lastRead
+		blocked := read.Op == trace.CacheWait && read.A == 0
+		if read.Op != trace.None && (blocked || f.about(cachePart, label(f.rec, f.rec.ComponentOf(read.Part)))) {
+			return f.rec.SiteOf(read.Seq)
+		}
+	}
+	for _, r := range f.rows {
+		for _, h := range r.handlers {
+			if h.call.Start != 0 && f.about(handlerPart, r.kind) {
+				return f.rec.SiteOf(uint64(h.call.Start))
+			}
+		}
+	}
+	return 0
 }

@@ -2,7 +2,6 @@ package loopview
 
 import (
 	"slices"
-	"sort"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -10,10 +9,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Steps describes the axis of a timeline. Every step has the same width, however long it takes.
+// Steps describes the axis of a timeline.
 type Steps struct {
 	Ends      []uint64 // the last event of each step, starting with step 0
 	Questions []bool   // by step: a question comes before it; can be nil
+	Times     []int64  // by step: the time at its end, in ns; can be nil
+	Chapters  []string // by step: the title of the chapter that it starts, or ""; can be nil
 	Current   int
 }
 
@@ -27,6 +28,7 @@ type timeline struct {
 	draw.Canvas
 	*frame
 	Steps
+	axis
 	area  rect
 	lines []timelineRow
 }
@@ -42,8 +44,14 @@ type timelineRow struct {
 // to its event, and a curve from an event to the reconcile that it caused. Step n has the ID "step:n".
 func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 	left := min(w*.3, 150)
-	t := &timeline{frame: d.frame, Steps: steps, area: rect{left, 0, w - left - 8, h - 14}}
+	t := &timeline{frame: d.frame, Steps: steps, area: rect{left, 0, w - left - 8, h - 24}}
+	t.measure()
+	if len(t.restarts) > 0 {
+		t.area = t.area.inset(0, 14, 0, 0)
+	}
 	t.chooseRows(int(t.area.h / 14))
+	t.paintJumps(h)
+	t.paintRestarts()
 	for i, r := range t.lines {
 		y := t.area.band(i, len(t.lines), 0).centre().y
 		t.Fitted(0, y+4, min(13, t.area.h/float64(len(t.lines))-2), left-10, draw.Start, draw.Text2, draw.Regular(r.name))
@@ -73,19 +81,6 @@ func (t *timeline) chooseRows(room int) {
 			t.lines = append(t.lines, timelineRow{t.say("timeline.key", "key", keyName(t.rec, a.Keys[key].Name)), c.id, a.Keys[key].Name})
 		}
 	}
-}
-
-func (t *timeline) stepX(n float64) float64 {
-	return t.area.x + t.area.w*n/float64(max(len(t.Ends)-1, 1))
-}
-
-// x spreads the events of a step evenly over its width.
-func (t *timeline) x(seq analysis.Seq) float64 {
-	n := sort.Search(len(t.Ends), func(i int) bool { return t.Ends[i] >= uint64(seq) })
-	if n == 0 || n == len(t.Ends) {
-		return t.stepX(float64(max(n-1, 0)))
-	}
-	return t.stepX(float64(n) - float64(t.Ends[n]-uint64(seq))/float64(t.Ends[n]-t.Ends[n-1]))
 }
 
 // same reports whether two components are one, or its instances in two runs of a simulated manager.
@@ -182,25 +177,32 @@ func (t *timeline) playhead() float64 {
 	if t.To < t.Ends[t.Current] {
 		return t.x(analysis.Seq(t.To))
 	}
-	return t.stepX(float64(t.Current))
+	return t.stepX(t.Current)
 }
 
 // paintAxis draws a tick and a click target for each step, and the playhead.
 func (t *timeline) paintAxis(h float64) {
-	y, stride := h-6, len(t.Ends)/maxTargets+1
-	cell := t.stepX(float64(stride)) - t.area.x
+	y, stride := t.axisY(), len(t.Ends)/maxTargets+1
 	for n := len(t.Ends) - 1; n >= 0; n -= stride {
-		x, ink := t.stepX(float64(n)), draw.Soft
+		x, ink := t.stepX(n), draw.Soft
+		before, after := t.stepX(n-stride), t.stepX(n+stride)
 		if n <= t.Current {
 			ink = draw.Text
 		}
 		if n < len(t.Questions) && t.Questions[n] {
 			t.Path(draw.From(x, y-5).To(x+5, y).To(x, y+5).To(x-5, y).Close(), ink, 1).Fill = ink
-		} else if cell >= 6 {
+		} else if max(x-before, after-x) >= 6 {
 			t.Line(x, y-3, x, y+3, ink, 1.5)
 		}
-		left := max(x-cell/2, 0)
-		t.Box(left, 0, min(x+cell/2, t.area.right()+8)-left, h, 0, draw.None, draw.None, 0).ID = "step:" + strconv.Itoa(n)
+		left, right := min((before+x)/2, x), (x+after)/2
+		if n-stride < 0 {
+			left -= 8
+		}
+		if n == len(t.Ends)-1 {
+			right += 8
+		}
+		t.Box(left, 0, right-left, h, 0, draw.None, draw.None, 0).ID = "step:" + strconv.Itoa(n)
 	}
-	t.Line(t.playhead(), 0, t.playhead(), h, draw.Text, 2)
+	t.Line(t.playhead(), t.area.y, t.playhead(), y+5, draw.Text, 2)
+	t.Fitted(0, h-4, 13, t.area.x-10, draw.Start, draw.Text, draw.Inked(t.say("timeline.clock")+" ", draw.Text2), draw.Bold(draw.Exact(t.Now)))
 }

@@ -31,11 +31,19 @@ func (w *Why) chain() []explain.Step {
 	return w.Ignored
 }
 
+// drawnChain returns the steps that the diagram numbers, which it does only if the user asks why.
+func (f *frame) drawnChain() []explain.Step {
+	if !f.asked {
+		return nil
+	}
+	return f.why.chain()
+}
+
 func (f *frame) explain() Why {
 	a := f.Analysis
 	x := explain.New(a, f.view.Lang)
 	w := Why{Controller: f.view.Controller}
-	key := f.subject()
+	key := f.explainedKey()
 	if key != 0 {
 		w.Answer = x.WhyKey(key, analysis.Seq(f.To))
 		w.Controller, w.Key = a.Controllers[a.Keys[key].Controller].Component, a.Keys[key].Name
@@ -91,8 +99,8 @@ func (f *frame) selects(controller trace.ComponentID) bool {
 	return f.view.Controller == controller || f.view.Controller == 0 && slices.Contains(f.roster.Controllers, controller)
 }
 
-// subject returns the key to explain, or 0.
-func (f *frame) subject() analysis.KeyID {
+// explainedKey returns the key to explain, or 0.
+func (f *frame) explainedKey() analysis.KeyID {
 	a := f.Analysis
 	if f.view.Key != "" {
 		return f.namedKey()
@@ -150,7 +158,7 @@ func controllerOf(a *analysis.Analysis, r analysis.ReconcileID) trace.ComponentI
 
 // causingWrite returns the reconciler's write that starts the numbered chain, or 0.
 func (f *frame) causingWrite() (write analysis.WriteID) {
-	for _, step := range f.why.chain() {
+	for _, step := range f.drawnChain() {
 		if step.Stage != explain.StageWrite || step.Reconcile == 0 {
 			continue
 		}

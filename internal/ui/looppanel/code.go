@@ -1,0 +1,140 @@
+package looppanel
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+// Tabbed returns the tabs and the panel of the selected one.
+func (p Panels) Tabbed() app.UI {
+	var tabs []app.UI
+	for _, tab := range p.Tabs {
+		button := p.button("", p.say("tab."+tab), loopplay.ShowTab, tab).Attr("id", loopplay.TabID+tab).Attr("role", "tab").Attr("tabindex", "-1")
+		if tab == p.Tab {
+			button.Attr("tabindex", "0")
+		}
+		tabs = append(tabs, button.Attr("aria-selected", strconv.FormatBool(tab == p.Tab)).Attr("aria-controls", loopplay.PanelID))
+	}
+	var body app.UI
+	file := ""
+	switch p.Tab {
+	case loopplay.CodeTab:
+		body, file = p.Listing(), p.Code.File
+	case loopplay.WhyTab:
+		body = p.Why()
+	default:
+		body = p.Tables()
+	}
+	return el("section", "loop-tabs", "",
+		el("div", "tabbar", "", el("div", "", "", tabs...).Attr("role", "tablist").Attr("aria-label", p.say("tabs")), el("code", "", file)),
+		el("div", "", "", body).Attr("id", loopplay.PanelID).Attr("role", "tabpanel").Attr("tabindex", "-1").Attr("aria-labelledby", loopplay.TabID+p.Tab))
+}
+
+// Listing returns the controller as Go, with the current line, the faulty line and the fix marked.
+// The element has a tag of its own, so that go-app never reuses another panel's scroll position for it.
+func (p Panels) Listing() app.UI {
+	c := &p.Code
+	var rows []app.UI
+	for i, r := range c.Rows {
+		rows = append(rows, p.codeRow(r, i == 0 || c.Rows[i-1].Last))
+		if r.Line == c.Bug && r.Last {
+			rows = append(rows, el("p", "bug", text.Plain(c.BugText)))
+		}
+	}
+	fold, diff := "code.unfold", "code.compare"
+	if c.Unfolded {
+		fold = "code.fold"
+	}
+	if c.Diff {
+		diff = "code.plain"
+	} else if c.IsFix {
+		diff = "code.changes"
+	}
+	return el("loop-code", "loop-code", "",
+		el("div", "lines", "", rows...).Attr("id", loopplay.CodeID).Attr("tabindex", "0").Attr("role", "region").Attr("aria-label", p.say("code")),
+		el("div", "code-tools", "", el("span", "", p.say("code.folded")).Attr("hidden", c.Unfolded),
+			p.button("", p.say(fold), loopplay.ToggleFold, ""), p.button("", p.say(diff), loopplay.ToggleDiff, "").Attr("hidden", !c.HasDiff)),
+	).Attr("hidden", c.Rows == nil)
+}
+
+// codeRow returns one row. Only the first row of a line has its number, or the sign of a diff.
+func (p Panels) codeRow(r model.Row, first bool) app.UI {
+	line := p.Code.Lines[r.Line]
+	class, gutter, tag := "row", strconv.Itoa(line.Number), "code"
+	switch {
+	case line.Number == 0:
+		class, gutter, tag = "row removed", "−", "del"
+	case line.OldNumber == 0:
+		class, gutter, tag = "row added", "+"+gutter, "ins"
+	}
+	if r.Line == p.Code.Bug {
+		class += " faulty"
+	}
+	if !first {
+		gutter = ""
+	}
+	var spans []app.UI
+	for _, s := range r.Spans {
+		switch s.Style {
+		case model.Word:
+			spans = append(spans, el("b", "", s.Text))
+		case model.Note:
+			spans = append(spans, el("i", "", s.Text))
+		default:
+			spans = append(spans, withStrings(s.Text)...)
+		}
+	}
+	if line.Folded && r.Last {
+		spans = append(spans, el("i", "", " …").Attr("title", p.say("code.folded")))
+	}
+	row := el("div", "", "", el("small", "", gutter), el(tag, "", "", spans...))
+	if r.Line == p.Code.Line {
+		class += " lit"
+		row.Attr("aria-current", "step")
+	}
+	return row.Attr("class", class)
+}
+
+// withStrings returns code with each string literal in an element of its own.
+func withStrings(code string) (spans []app.UI) {
+	for {
+		start := strings.IndexByte(code, '"')
+		literal, err := strconv.QuotedPrefix(code[max(start, 0):])
+		if start < 0 || err != nil {
+			return append(spans, el("span", "", code))
+		}
+		spans = append(spans, el("span", "", code[:start]), el("span", "string", literal))
+		code = code[start+len(literal):]
+	}
+}
+
+// scrollCode keeps the current line in view, and prefers the faulty line or the first change to it.
+func (p Panels) scrollCode(pane app.Value) {
+	height := pane.Get("clientHeight").Int()
+	c := &p.Code
+	if !changed(pane, c.File+strconv.Itoa(c.Line)+" "+strconv.Itoa(c.Bug)+" "+strconv.Itoa(len(c.Rows))+" "+strconv.Itoa(height)) {
+		return
+	}
+	top := 0
+	for _, selector := range [...]string{".lit", ".added, .removed", ".faulty", ".bug"} {
+		if row := pane.Call("querySelector", selector); row.Truthy() {
+			y := row.Get("offsetTop").Int()
+			top = min(max(top, y+row.Get("offsetHeight").Int()+40-height), max(y-40, 0))
+		}
+	}
+	pane.Set("scrollTop", top)
+}
+
+// changed reports whether an element exists and was last synced to another state.
+func changed(e app.Value, state string) bool {
+	if !e.Truthy() || e.Get("synced").String() == state {
+		return false
+	}
+	e.Set("synced", state)
+	return true
+}

@@ -1,0 +1,72 @@
+package loopplay
+
+import (
+	"cmp"
+	"path"
+
+	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/controlloop/gocode"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// Code is a controller as Go.
+type Code struct {
+	File  string
+	Lines []gocode.ShownLine
+	Rows  []model.Row // Row.Line is an index in Lines, as the following are
+	Line  int         // the current line, or -1
+	Bug   int         // the faulty line, or -1
+
+	BugText  string
+	Unfolded bool
+	IsFix    bool // the running variant is not the original
+	HasDiff  bool // another variant differs in this file
+	Diff     bool // Lines is a diff from the original
+}
+
+// CodeOptions says how to show the code.
+type CodeOptions struct {
+	Columns  int
+	Unfolded bool
+	Flipped  string // the file whose diff the user toggled; by default, only a fix is shown as a diff
+	BugLine  int    // in the scenario, or 0
+	BugText  string
+}
+
+// CodeAt returns the Go of the controller that a diagram explains.
+func CodeAt(program *script.Program, d *loopview.Diagram, o CodeOptions) Code {
+	at := d.Position()
+	running := gocode.Find(program, at.File)
+	if running == nil {
+		return Code{}
+	}
+	c := Code{File: at.File, Line: -1, Bug: -1, BugText: o.BugText, Unfolded: o.Unfolded, IsFix: path.Dir(at.File) != "."}
+	original, fix := gocode.Find(program, path.Base(at.File)), running
+	if !c.IsFix {
+		preferred := cmp.Or(program.Variant("fixed"), program.Variants[len(program.Variants)-1])
+		fix = gocode.Find(program, preferred.Name+"/"+at.File)
+	}
+	c.HasDiff = original != nil && fix != nil && original.String() != fix.String()
+	c.Diff = c.HasDiff && c.IsFix != (o.Flipped == at.File)
+	if c.Lines = running.Show(!o.Unfolded); c.Diff {
+		c.Lines = gocode.Diff(original.Show(!o.Unfolded), fix.Show(!o.Unfolded))
+	}
+	f := &core.Func{}
+	for i, line := range c.Lines {
+		f.Lines = append(f.Lines, line.Text)
+		number := line.OldNumber // in the running variant
+		if c.IsFix {
+			number = line.Number
+		}
+		if number != 0 && number == at.Line {
+			c.Line = i
+		}
+		if number != 0 && o.BugLine != 0 && number == running.LineOf(o.BugLine) {
+			c.Bug = i
+		}
+	}
+	c.Rows = model.Rows(f, o.Columns)
+	return c
+}

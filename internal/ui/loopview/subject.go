@@ -1,0 +1,163 @@
+package loopview
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// The parts of the diagram that a step can be about, as scenarios spell them.
+const (
+	objectPart  = "object"
+	watchPart   = "watch"
+	cachePart   = "cache"
+	handlerPart = "handler"
+	queuePart   = "queue"
+	workerPart  = "worker"
+	writePart   = "write"
+	managerPart = "manager"
+)
+
+// part is a part of the diagram. An object without a name stands for all objects of its kind.
+type part struct{ what, kind, name string }
+
+// subject is what a step is about.
+type subject struct {
+	parts []part
+	tone  draw.Ink // Err for a fault, else Proc
+	sent  uint64   // the WriteSend event of a default subject, or 0
+}
+
+// Emphasis is a part of the step's subject as it is drawn.
+type Emphasis struct {
+	Part     string // as a scenario spells it
+	From, To int    // its shapes
+}
+
+// parseSubject reads Moment.Subject.
+func parseSubject(text string) subject {
+	text, fault := strings.CutPrefix(text, "!")
+	s := subject{tone: toneOf(fault)}
+	for name := range strings.SplitSeq(text, ",") {
+		words := append(strings.Fields(name), "", "", "")
+		s.parts = append(s.parts, part{words[0], words[1], words[2]})
+	}
+	return s
+}
+
+func toneOf(fault bool) draw.Ink {
+	if fault {
+		return draw.Err
+	}
+	return draw.Proc
+}
+
+// chooseSubject returns the subject that the scenario names, or else the part where the step's most
+// important event happened. A generated caption puts the same event in bold.
+func (f *frame) chooseSubject() subject {
+	if f.Subject != "" {
+		return parseSubject(f.Subject)
+	}
+	var top fact
+	for _, fact := range f.facts() {
+		if fact.weight > top.weight {
+			top = fact
+		}
+	}
+	kind, name := label(f.rec, f.rec.ComponentOf(top.Part)), keyName(f.rec, top.Key)
+	faults := []string{"loop", "timeout", "write.failed", "list.failed", "read.blocked", "return.error", "return.panic", "return.terminal"}
+	s := subject{tone: toneOf(slices.Contains(faults, top.message))}
+	switch family, _, _ := strings.Cut(top.message, "."); family {
+	case "stop", "timeout":
+		s.parts = []part{{what: managerPart}}
+	case "created", "updated", "deleting", "deleted", "gc":
+		s.parts = []part{{objectPart, kind, name}}
+	case "forbid", "permit":
+		s.parts = []part{{objectPart, kind, ""}}
+	case "lag", "paused", "resumed", "delivered", "start", "list":
+		s.parts = []part{{watchPart, kind, ""}}
+	case "listed", "cached", "evicted", "synced", "resync", "read":
+		s.parts = []part{{cachePart, kind, ""}}
+	case "notified", "filtered", "unmapped", "mapped":
+		s.parts = []part{{handlerPart, kind, ""}}
+	case "add", "raised", "done", "delayed", "due", "loop":
+		s.parts = []part{{what: queuePart}}
+	case "get", "reconciles", "return", "sleep":
+		s.parts = []part{{what: workerPart}}
+	case "send", "write":
+		s.parts, s.sent = []part{{what: writePart}}, top.Seq
+		if top.Op == trace.WriteDone {
+			s.sent = f.rec.CauseOf(top.Seq)
+		}
+	}
+	if top.message == "read.live" {
+		s.parts = []part{{objectPart, kind, name}}
+	}
+	return s
+}
+
+// about reports whether the subject includes a part. kind is "" for the parts of a controller.
+func (s *subject) about(what, kind string) bool {
+	return slices.Contains(s.parts, part{what, kind, ""})
+}
+
+// aboutObject reports whether the subject names an object on the API server.
+func (s *subject) aboutObject(kind, name string) bool {
+	return slices.Contains(s.parts, part{objectPart, kind, name})
+}
+
+// emphasise calls paint, and records its shapes as a part of the subject if on is true.
+func (p *painter) emphasise(on bool, it part, paint func()) {
+	from := len(p.Out)
+	paint()
+	if on {
+		p.emphases = append(p.emphases, Emphasis{strings.TrimSpace(it.what + " " + it.kind + " " + it.name), from, len(p.Out)})
+		p.keepLoud(from)
+	}
+}
+
+// keepLoud exempts the shapes from that index on from quieten.
+func (p *painter) keepLoud(from int) { p.loud = append(p.loud, [2]int{from, len(p.Out)}) }
+
+// outline gives a box the subject's colour.
+func (p *painter) outline(s *draw.Shape) { s.Stroke, s.StrokeWidth = p.tone, p.size(3.5, 2.5) }
+
+// inkIf returns the subject's colour if on is true, or else other.
+func (p *painter) inkIf(on bool, other draw.Ink) draw.Ink {
+	if on {
+		return p.tone
+	}
+	return other
+}
+
+// quieten gives everything but the subject thin lines and regular type. It fades nothing, so that
+// text keeps its contrast.
+func (p *painter) quieten() {
+	if len(p.emphases) == 0 {
+		return
+	}
+	for i := range p.Out {
+		if slices.ContainsFunc(p.loud, func(r [2]int) bool { return r[0] <= i && i < r[1] }) {
+			continue
+		}
+		s := &p.Out[i]
+		s.StrokeWidth = min(s.StrokeWidth, 1)
+		switch {
+		case s.Kind == draw.Words && s.Fill == draw.Text:
+			s.Fill = draw.Text3
+		case s.Fill == draw.Body:
+			s.Fill = draw.Plate
+		case s.Fill == draw.Lit: // a change that is not the subject
+			s.Fill = draw.Body
+		case s.Fill == draw.ProcTint, s.Fill == draw.DirtyTint:
+			s.Fill = draw.Panel
+		case s.Stroke == draw.Text:
+			s.Stroke = draw.Neutral
+		}
+		for j := range s.Runs {
+			s.Runs[j].Bold = false
+		}
+	}
+}

@@ -1,0 +1,133 @@
+package loopview_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+func lesson(t *testing.T, id string) *model.Timeline {
+	source, err := scenarios.Files(id + ".iq")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return play(t, source)
+}
+
+// hidden returns why a part of the subject cannot be seen, or "".
+func hidden(d *loopview.Diagram, e loopview.Emphasis) string {
+	marked := false
+	for i, s := range d.Shapes[e.From:e.To] {
+		marked = marked || s.Stroke == d.Tone && s.StrokeWidth >= 2
+		x0, y0, x1, y1 := inked(s)
+		if m := scene.Margin; x0 < -m || y0 < -m || x1 > d.W+m || y1 > d.H+m {
+			return "clipped: " + s.String()
+		}
+		for _, over := range d.Shapes[e.From+i+1:] {
+			a0, b0, a1, b1 := over.Bounds()
+			solid := over.Kind != draw.Words && over.Fill != draw.None
+			if s.Kind == draw.Words && solid && min(x1, a1)-max(x0, a0) > 2 && min(y1, b1)-max(y0, b0) > 3 {
+				return s.String() + " is covered by " + over.String()
+			}
+		}
+	}
+	if !marked {
+		return "nothing has the subject's colour"
+	}
+	return ""
+}
+
+func TestEveryStepHasAVisibleSubject(t *testing.T) {
+	for _, l := range scenarios.List() {
+		if l.Program() == nil {
+			continue
+		}
+		line := lesson(t, l.ID)
+		for n := 1; n <= line.Last(); n++ {
+			for _, layout := range layouts {
+				for _, lang := range []string{"en", "zh"} {
+					d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang})
+					var drawn []string
+					for _, e := range d.Subject {
+						drawn = append(drawn, e.Part)
+						if why := hidden(d, e); why != "" {
+							t.Errorf("%s, step %d, layout %d, %s: %s: %s", l.ID, n, layout, lang, e.Part, why)
+						}
+					}
+					for named := range strings.SplitSeq(strings.TrimPrefix(l.Items[n].Subject, "!"), ",") {
+						if drawn == nil || named != "" && !slices.Contains(drawn, named) {
+							t.Errorf("%s, step %d, layout %d: the subject is %q, want %q", l.ID, n, layout, drawn, named)
+						}
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
+	for _, c := range []struct {
+		id         string
+		step       int
+		has, lacks string
+	}{
+		{"duplicate-children", 5, "cache is stale|not here yet|List Pod: 0|Create(web-2)", "needs a reconcile"},
+		{"duplicate-children", 3, "dirty|delayed|processing", "dirty 1"},
+		{"controller-fight", 7, "× Patch(web)", "no change"},
+		{"conflict", 8, "7× Status().Update(web): 409 Conflict", "return nil"},
+		{"finalizers", 8, "manager stopped", "processing"},
+		{"get-hangs", 4, "waits for Secret", "stopped"},
+	} {
+		got := words(loopview.Build(lesson(t, c.id).Loop(c.step, 0), loopview.View{}).Shapes, "")
+		for want := range strings.SplitSeq(c.has, "|") {
+			if !strings.Contains(got, want) || strings.Contains(got, c.lacks) {
+				t.Errorf("%s, step %d: want %q without %q in %s", c.id, c.step, want, c.lacks, got)
+			}
+		}
+	}
+	phone := loopview.Build(lesson(t, "fan-out").Loop(8, 0), loopview.View{Layout: scene.Phone})
+	if got := words(phone.Shapes, "key:"); !strings.Contains(got, "web") {
+		t.Errorf("a phone shows the keys %s, want the new one among them", got)
+	}
+}
+
+func TestAGrowingBackoffLooksLikeOne(t *testing.T) {
+	line := play(t, "id: backoff\n\nobject Pod a\ncontroller c {\nFor Pod\nReconcile {\nreturn Requeue\n}\n}\n\nstart\nrun for 10s\nrestart\n")
+	steps := loopview.Steps{Current: 2}
+	for n := range line.Last() + 1 {
+		steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)
+	}
+	shapes := loopview.Build(line.Loop(2, 0), loopview.View{}).Timeline(steps, 1000, 104)
+	var gaps []float64
+	end := 0.0
+	for _, s := range shapes {
+		if s.Kind == draw.Rect && s.Fill == draw.Proc {
+			gaps, end = append(gaps, s.X-end), s.X+s.W
+		}
+	}
+	if len(gaps) != 11 || !slices.IsSorted(gaps[1:]) || gaps[10] < 4*gaps[1] {
+		t.Errorf("the gaps before the reconciles are %.1f, want ten that grow", gaps)
+	}
+	for _, want := range []string{"clock 10 s", "+2.56 s", "restart"} {
+		if got := words(shapes, ""); !strings.Contains(got, want) {
+			t.Errorf("want %q in %s", want, got)
+		}
+	}
+	if got := loopview.Caption(line.Loop(2, 0), "en"); !strings.Contains(got, "from 5 ms to 5.12 s") {
+		t.Errorf("the caption is %q", got)
+	}
+}
+
+func TestACaptionCountsOnlyLikeWrites(t *testing.T) {
+	line := play(t, "id: writes\n\nkind Widget status.x\nobject Widget w\ncontroller c {\nFor Widget\nReconcile {\nw = Get Widget\n"+
+		"w.status.x = \"a\"\nStatus.Update w\nCreate Pod name=name\n}\n}\n\nstart\nrun until read\nrun until write x2\n")
+	if got := loopview.Caption(line.Loop(3, 0), "en"); strings.Contains(got, "succeeds: @2 (and") {
+		t.Errorf("the caption hides the Create: %s", got)
+	}
+}

@@ -1,0 +1,72 @@
+package player
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+)
+
+// The side column of a control loop, in px. page.css has the same figures.
+const (
+	loopSidePx       = 492 // 60 columns of code
+	narrowLoopSidePx = 400
+	wideLoopWindow   = 1280 // the narrowest window that has room for loopSidePx
+	loopCodePadPx    = 58   // the line numbers, the padding and a scrollbar
+)
+
+func (p *Player) hasLoopCode() bool { return p.Head.World != nil && p.Hash.Code != "0" }
+
+func (p *Player) loopTabs() []string {
+	tabs := []string{loopplay.CodeTab, loopplay.WhyTab, loopplay.StateTab}
+	if p.Ask.Open && p.Gate() != nil { // the causes could give the answer away
+		tabs = slices.Delete(tabs, 1, 2)
+	}
+	if !p.hasLoopCode() {
+		return tabs[1:]
+	}
+	return tabs
+}
+
+// loopTab returns the tab that the user chose, or "Why?" if a key is selected, or else the first.
+func (p *Player) loopTab() string {
+	tab := p.loop.tab
+	if tab == "" && p.Hash.Token != "" {
+		tab = loopplay.WhyTab
+	}
+	if tabs := p.loopTabs(); !slices.Contains(tabs, tab) {
+		return tabs[0]
+	}
+	return tab
+}
+
+// loopTabKey moves between the tabs with the arrow keys, Home and End.
+func (p *Player) loopTabKey(k Key) Msg {
+	tabs := p.loopTabs()
+	i, n := slices.Index(tabs, p.loopTab()), len(tabs)
+	to, ok := map[string]int{"ArrowRight": (i + 1) % n, "ArrowLeft": (i + n - 1) % n, "Home": 0, "End": n - 1}[k.Name]
+	if !ok {
+		return nil
+	}
+	return LoopAction{loopplay.ShowTab, tabs[to]}
+}
+
+func (p *Player) loopCodeOptions() loopplay.CodeOptions {
+	if !p.hasLoopCode() {
+		return loopplay.CodeOptions{}
+	}
+	width := p.sidePx()
+	switch {
+	case p.Layout() != "wide" || p.Stacked():
+	case p.Window.W >= wideLoopWindow && p.Hash.Page != "edit":
+		width = loopSidePx
+	default:
+		width = narrowLoopSidePx
+	}
+	o := loopplay.CodeOptions{Columns: min(int((width-loopCodePadPx)/codeCharPx), 80), Unfolded: p.loop.unfolded, Flipped: p.loop.flipped}
+	if l := p.Head.Lesson; l != nil {
+		if bug := l.BugAt(p.Head.Step); bug != nil {
+			o.BugLine, o.BugText = bug.Line, l.Text(p.Lang(), bug.ID)
+		}
+	}
+	return o
+}

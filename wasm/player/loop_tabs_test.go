@@ -1,0 +1,106 @@
+package player
+
+import (
+	"go/parser"
+	"go/token"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+var laptop = Resized{W: 1366, H: 768, BoxW: 814, BoxH: 470}
+
+func TestCodePaneShowsTheBugAndTheFix(t *testing.T) {
+	for link, want := range map[string][2]string{
+		"status-loop&step=6":        {"r.Status().Update(ctx, w)", "w.Status.LastSync = metav1.NowMicro()"},
+		"get-hangs&step=3":          {"w.Spec.Secret", "w.Spec.Secret"},
+		"get-hangs&step=4":          {"w.Spec.Secret", "w.Spec.Secret"},
+		"duplicate-children&step=5": {"r.List(", "r.List("},
+	} {
+		c := opened("#s="+link, laptop).Loop().Code
+		if c.Line < 0 || c.Bug < 0 || !strings.Contains(c.Lines[c.Line].Text, want[0]) || !strings.Contains(c.Lines[c.Bug].Text, want[1]) || c.BugText == "" {
+			t.Errorf("%s: the current line is %d and the faulty line %d, want %q in %+v", link, c.Line, c.Bug, want, c.Lines)
+		}
+	}
+	changes := func(p *Player) (all []string) {
+		for _, line := range p.Loop().Code.Lines {
+			if line.Number == 0 {
+				all = append(all, "-"+strings.TrimSpace(line.Text))
+			} else if line.OldNumber == 0 {
+				all = append(all, "+"+strings.TrimSpace(line.Text))
+			}
+		}
+		return all
+	}
+	toggle, want := LoopAction{Action: loopplay.ToggleDiff}, []string{"-r.Update(ctx, w)", "+r.Status().Update(ctx, w)"}
+	for name, p := range map[string]*Player{"the fix": opened("#s=control-loop&step=8"), "a comparison": opened("#s=control-loop&step=6", toggle)} {
+		if got := changes(p); !slices.Equal(got, want) {
+			t.Errorf("%s shows %q, want %q", name, got, want)
+		}
+		if follow(p, toggle); changes(p) != nil {
+			t.Errorf("%s cannot be hidden", name)
+		}
+	}
+}
+
+func TestUnfoldedCodeIsGoWithWholeIdentifiers(t *testing.T) {
+	identifier := regexp.MustCompile(`\w+`)
+	for _, l := range scenarios.List() {
+		if l.Program() == nil {
+			continue
+		}
+		for step, it := range l.Items {
+			if !slices.ContainsFunc(it.Calls, func(c scenarios.Call) bool { return c.Command.Verb == "start" || c.Command.Verb == "deploy" }) {
+				continue
+			}
+			p := opened("#s="+l.ID+"&step="+strconv.Itoa(step), laptop, LoopAction{Action: loopplay.ToggleFold})
+			if p.Loop().Code.Diff {
+				follow(p, LoopAction{Action: loopplay.ToggleDiff})
+			}
+			c, source, shown := p.Loop().Code, "", ""
+			for _, line := range c.Lines {
+				source += line.Text + "\n"
+			}
+			for _, row := range c.Rows {
+				for _, span := range row.Spans {
+					shown += span.Text
+				}
+				shown += "\n"
+			}
+			if _, err := parser.ParseFile(token.NewFileSet(), c.File, "package p\n"+source, 0); err != nil || source == "" {
+				t.Errorf("%s, step %d: %v in\n%s", l.ID, step, err, source)
+			}
+			if !slices.Equal(identifier.FindAllString(source, -1), identifier.FindAllString(shown, -1)) {
+				t.Errorf("%s, step %d: a row breaks an identifier:\n%s", l.ID, step, shown)
+			}
+			if columns := p.loopCodeOptions().Columns; columns < 60 {
+				t.Fatalf("the pane has %d columns on a laptop", columns)
+			}
+		}
+	}
+}
+
+func TestTheChainIsDrawnOnlyWhenTheUserAsksWhy(t *testing.T) {
+	p := opened("#s=status-loop&step=4")
+	for _, c := range []struct {
+		do    Msg
+		chain bool
+	}{{Started{}, false}, {Key{Name: "ArrowRight", On: Target{Tag: "button", Role: "tab"}}, true}, {LoopAction{loopplay.ShowTab, loopplay.StateTab}, false},
+		{LoopAction{loopplay.Explain, "web"}, true}, {LoopAction{loopplay.ShowTab, loopplay.CodeTab}, false}} {
+		follow(p, c.do)
+		if l := p.Loop(); strings.Contains(stageText(p), "#badge:1") != c.chain || (l.Tab == loopplay.WhyTab) != c.chain || (l.Diagram.Subject == nil) != c.chain {
+			t.Errorf("after %#v the tab is %s and the subject %v, want chain = %v", c.do, l.Tab, l.Diagram.Subject, c.chain)
+		}
+	}
+}
+
+func TestALessonNamesTheKeyToEmphasise(t *testing.T) {
+	if p := opened("#s=worker-panics&step=6"); !strings.HasSuffix(p.Focus(), "p1") {
+		t.Errorf("the focus is on %q, want the stuck key", p.Focus())
+	}
+}
