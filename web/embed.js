@@ -1,12 +1,9 @@
-// <informer-scope scenario="dirty-and-processing" step="3">picture, caption, link</informer-scope>
-//
-// Shows what stands in it, and runs the page in a frame once its button is pressed. See embed.d.ts.
+// The <informer-scope> web component. See embed.d.ts.
 export const PROTOCOL = "informerscope/1";
 
-// Attributes, and names in options, that go into the frame's address.
-export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone"];
+export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range"];
 
-// The page lies beside this file on a site, and above it where make run serves it.
+// The app is beside this file on a site, and above it with make run.
 const PAGE = new URL(/\/web[^/]*\/embed\.js/.test(import.meta.url) ? "../" : "./", import.meta.url).href;
 const MOST = 6; // a browser gives a page some sixteen WebGL contexts
 const running = new Set();

@@ -42,6 +42,7 @@ func (p *Page) about() app.UI {
 		})))
 	}
 	if l.Ours() {
+		out = append(out, p.exercisesAfter(l)...)
 		out = append(out, app.P().Body(app.A().DataSet("act", "notes").Href(p.Link(player.Hash{Page: "teach", Lesson: l.ID})).Text(p.T("teach.link", "n", strconv.Itoa(l.Minutes())))))
 		out = append(out, app.P().Body(app.A().DataSet("act", "edit").Href(p.Link(player.Hash{Page: "edit", Lesson: l.ID})).Text(p.T("edit.lesson"))))
 	}
@@ -95,6 +96,9 @@ func (p *Page) endOn(place string) app.UI {
 	}
 	if part := scenarios.LastOf(pl.Lesson.On(pl.Lesson.Queues[0])); part != nil {
 		body = append(body, p.quizLink(part.ID))
+	}
+	if place == "wide" { // the other places have no room, and about lists them too
+		body = append(body, p.exercisesAfter(pl.Lesson)...)
 	}
 	body = append(body, p.nextOnRuntimePath(pl.Lesson)...)
 	if link, title := p.Onward(); link != "" {

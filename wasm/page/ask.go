@@ -30,7 +30,18 @@ func (p *Page) question() app.UI {
 	if gate == nil {
 		return app.Div().Class("ask").Hidden(true)
 	}
-	return app.Div().Class("ask done").Role("status").Body(p.verdict(gate, picked)...)
+	return app.Div().Class("ask done" + outcomeClass(picked)).Role("status").Body(p.verdict(gate, picked)...)
+}
+
+// outcomeClass returns the class that colours an answer's card. A skipped question has none.
+func outcomeClass(picked int) string {
+	switch {
+	case picked == 0:
+		return " right"
+	case picked > 0:
+		return " wrong"
+	}
+	return ""
 }
 
 // verdict is what came of an answer: right or not, why, and how many were.
@@ -58,7 +69,7 @@ func (p *Page) cameOf(l *scenarios.Lesson, g *scenarios.Gate, picked int, score 
 	if picked < 0 {
 		said = app.B().Body(markup(p.T("ask.told", "answer", texts[0]) + p.T("play.between"))...)
 	} else if picked > 0 {
-		said = app.B().Body(markup(p.T("ask.wrong", "answer", texts[0]) + p.T("play.between"))...)
+		said = app.B().Body(markup(p.T("lesson.wrong") + p.T("play.between") + p.T("ask.wrong", "answer", texts[0]) + p.T("play.between"))...)
 	}
 	out := []app.UI{app.P().Body(said, app.Span().Class("quiet").Text(score))}
 	if picked > 0 && l.Why(p.Lang(), g.ID, picked) != "" {

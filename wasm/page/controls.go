@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
 
@@ -41,8 +43,26 @@ func (p *Page) transport() []app.UI {
 			),
 		)),
 		p.scrubber(),
-		app.Div().Class("only-embed").Hidden(p.Layout() != "embed").Body(p.shareButton()),
+		app.Div().Class("only-embed").Hidden(p.Layout() != "embed").Body(p.shareButton(), p.fullPageLink()),
 	}
+}
+
+// embedTitle returns the title of the lesson or exercise in an embed, or "".
+func (p *Page) embedTitle() string {
+	if !p.Hash.Embed || p.Head == nil || p.Head.Lesson == nil && p.Head.Exercise == nil {
+		return ""
+	}
+	return visible(text.Plain(p.StopTitle(scenarios.Stop{Lesson: p.Head.Lesson, Exercise: p.Head.Exercise})))
+}
+
+// fullPageLink opens an embed's current step in the full app.
+func (p *Page) fullPageLink() app.UI {
+	title := p.embedTitle()
+	if title == "" {
+		return app.A().Hidden(true)
+	}
+	label := p.T("lesson.open", "title", title)
+	return away(p.Address(false), "↗").DataSet("act", "full-page").Title(label).Aria("label", label)
 }
 
 // bar is the buttons and what is pressed before them. On a phone it stays at the thumb, and the
@@ -100,6 +120,7 @@ func (p *Page) scrubber() app.UI {
 		p.take(player.ScrubHit{ID: draw.Hit(p.scrubShapes, x, y), X: x, Width: box.Get("width").Float() / u})
 	}).Body(
 		app.Div().ID(scrubID).Style("position", "absolute").Style("inset", "0").Aria("hidden", true),
+		app.Small().Hidden(p.embedTitle() == "").Text(p.embedTitle()),
 		app.Input().Type("range").DataSet("act", "scrub").Min(first).Max(last).Step(1).Value(strconv.Itoa(at)).DataSet("at", at).Aria("label", p.T("page.scrub")).
 			Aria("valuetext", p.T("page.stepOf", "n", strconv.Itoa(at), "of", strconv.Itoa(last))).
 			OnInput(p.number("scrub", func(v float64) player.Msg { return player.Seek{N: int(v)} })),

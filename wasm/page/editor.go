@@ -108,9 +108,14 @@ func (p *Page) put(text string) {
 	if !area.Truthy() {
 		return
 	}
+	enrich(area, element(richID))
+}
+
+// enrich gives an area's new text to the richer editor in host, and loads that editor on first use.
+func enrich(area, host app.Value) {
 	tellArea(area, "put", "")
 	if scope := window().Get("informerscope"); scope.Get("rich").Truthy() {
-		scope.Call("rich", area, element(richID))
+		scope.Call("rich", area, host)
 	}
 }
 
@@ -128,9 +133,13 @@ func put(id, text string) (area app.Value) {
 // marked tells the richer editor, now or once it is there, which line is shown and what is wrong in which.
 func (p *Page) marked(text string) {
 	if area := element(editID); area.Truthy() {
-		area.Get("dataset").Set("marked", text)
-		tellArea(area, "marked", text)
+		markLines(area, text)
 	}
+}
+
+func markLines(area app.Value, marks string) {
+	area.Get("dataset").Set("marked", marks)
+	tellArea(area, "marked", marks)
 }
 
 func tellArea(area app.Value, name, detail string) {

@@ -60,6 +60,17 @@ func (p *Page) goal() app.UI {
 		OnClick(p.on(player.Fold{What: "goal"}))
 }
 
+// exercisesAfter returns a link to each exercise that practises a lesson.
+func (p *Page) exercisesAfter(l *scenarios.Lesson) (links []app.UI) {
+	for _, x := range scenarios.Exercises() {
+		if l.Ours() && scenarios.Find(x.After[0]).ID == l.ID {
+			link := plain("a", "data-act=exercise|href="+p.Link(player.Hash{Page: "play", Exercise: x.ID}), "", markup(p.T("lesson.exercise", "title", x.Text(p.Lang(), "title")))...)
+			links = append(links, plain("p", "class=toquiz", "", link))
+		}
+	}
+	return links
+}
+
 // exerciseList is that of a part of the course, ticked where the reader has reached the goal.
 func (p *Page) exerciseList(all []*scenarios.Exercise) app.UI {
 	rows := make([]app.UI, len(all))

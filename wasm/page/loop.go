@@ -25,6 +25,9 @@ func (p *Page) loopClass() string {
 		return " loop"
 	}
 	class := " loop tone-" + l.Diagram.Tone.String() // the caption takes the subject's colour
+	if l.Editor != nil && p.Head.Exercise != nil {
+		class += " fixing"
+	}
 	if l.WhyOpen {
 		class += " why-open"
 	}
@@ -36,7 +39,11 @@ func (p *Page) loopNavigation(embed bool) []app.UI {
 	if p.Loop() == nil || embed != (p.Layout() == "embed") {
 		return nil
 	}
-	return []app.UI{p.panels().Navigation(embed)}
+	commands := plain("div", "class=tools loop-strip", "").Attr("hidden", true)
+	if embed && p.Loop().Commands != nil && !p.Hash.Frame.ReadOnly {
+		commands = plain("div", "class=tools loop-strip", "", p.loopStrip()...)
+	}
+	return []app.UI{p.panels().Navigation(embed), commands}
 }
 
 // loopSide returns the side column of a control loop.
@@ -44,7 +51,7 @@ func (p *Page) loopSide() []app.UI {
 	panels, h := p.panels(), p.Head
 	p.later(func() {
 		if p.Loop() != nil {
-			p.panels().Sync(element)
+			p.panels().Sync(element, enrich, markLines)
 		}
 	})
 	if p.Hash.Page == "edit" {
@@ -76,5 +83,5 @@ func (p *Page) loopLink() []app.UI {
 	if p.Head.Base != nil || p.Head.Exercise != nil {
 		return nil
 	}
-	return []app.UI{plain("a", "class=button|data-act=loop|href="+p.Link(player.Hash{Page: "play", Program: loopplay.Sample}), p.T("loop.play")+" ›")}
+	return []app.UI{plain("a", "class=button to-loop|data-act=loop|href="+p.Link(player.Hash{Page: "play", Program: loopplay.Sample}), p.T("lesson.loop")+" ›")}
 }

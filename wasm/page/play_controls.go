@@ -26,7 +26,8 @@ func (p *Page) playControls() []app.UI {
 		settings = app.Section().Hidden(true)
 	}
 	return []app.UI{p.history(), p.exercise(), app.Section().Body(
-		group("play.view", append(p.viewButtons(p.Plans()...), p.loopLink()...)),
+		group("loop.play", p.loopLink()),
+		group("play.view", p.viewButtons(p.Plans()...)),
 		group("play.queue", queue),
 		group("play.workers", workers),
 		group("play.server", p.serverControls()),

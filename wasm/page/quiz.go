@@ -30,7 +30,9 @@ func (p *Page) quiz() []app.UI {
 		plain("h2", "tabindex=-1|aria-describedby=quiz-so quiz-state|id="+player.QuizID, "", markup("◆ "+q.Lesson.Text(p.Lang(), q.Gate.ID))...),
 	}
 	var came, answers []app.UI
+	outcome := ""
 	if picked, answered := p.Answered(); answered {
+		outcome = outcomeClass(picked)
 		next := "quiz.next"
 		if p.Quiz.At+1 == len(p.Quiz.Questions) {
 			next = "quiz.end"
@@ -43,7 +45,7 @@ func (p *Page) quiz() []app.UI {
 				OnClick(p.on(player.Answer{Option: o})))
 		}
 	}
-	return append(out, plain("section", "class=quiz", "", append(body, plain("div", "class=came|role=status", "", came...),
+	return append(out, plain("section", "class=quiz", "", append(body, plain("div", "role=status|class=came"+outcome, "", came...),
 		plain("div", "class=tools|role=group|aria-label="+p.T("quiz.answers"), "", answers...))...))
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -13,6 +14,13 @@ import (
 func (p *Player) Complete(line int, before string) (typed string, options []scenarios.Option) {
 	e, h := &p.Edit, p.Head
 	at := scenarios.Place{Text: e.Text, Line: line, Before: before}
+	if p.Hash.Page == "play" && p.hasLoop() { // the editor holds only declarations
+		head := "id: mine\n\n"
+		if h.fixing() {
+			head += loopplay.Declarations(h.Exercise.Lesson) + "\n"
+		}
+		at.Text, at.Line = head+p.loop.editor.Text, line+strings.Count(head, "\n")
+	}
 	if h != nil && h.World != nil && h.Run != nil {
 		for _, a := range h.World.Actors() {
 			at.Actors = append(at.Actors, a.Name)

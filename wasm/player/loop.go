@@ -131,6 +131,7 @@ func (p *Player) Loop() *loopplay.Panel {
 		if r := d.Roster; !p.showsLoop() {
 			informer, controller, _ := r.Pair(p.Hash.Informer, p.Hash.Controller)
 			panel.Pipeline = visible(strings.Trim(r.Name(r.Informers, informer)+" → "+r.Name(r.Controllers, controller), " →"))
+			panel.Priorities = h.Now.Priorities()
 		}
 		if p.hasLoopCode() {
 			panel.Code = loopplay.CodeAt(h.World.Loop().Program(), d, key.code)

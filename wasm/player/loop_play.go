@@ -128,7 +128,11 @@ func (p *Player) playLoop(m LoopAction) {
 			if command = strings.TrimSpace(command); command == "" {
 				continue
 			}
-			l, err := sim.ParseLine(command)
+			l, err := sim.ParseLine(loopplay.Respell(h.World.Loop().Program(), command))
+			if err != nil && !loopplay.IsCommand(command) {
+				p.say(tell.Message("loop.play.help"), command != "help")
+				return
+			}
 			if err != nil {
 				p.say(unable(err), true)
 				return

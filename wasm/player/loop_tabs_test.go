@@ -104,3 +104,38 @@ func TestALessonNamesTheKeyToEmphasise(t *testing.T) {
 		t.Errorf("the focus is on %q, want the stuck key", p.Focus())
 	}
 }
+
+func TestPlaygroundTakesKubectlSpellingsAndHelp(t *testing.T) {
+	for _, command := range []string{"kubectl delete pod web-1", "kubectl delete pods web-1", "kubectl delete pod/web-1"} {
+		p := opened("#program=sample", loopCommand("run until idle"), loopCommand(command))
+		if p.Notice() != "" || p.Head.Step != 2 {
+			t.Errorf("%s: %s", command, p.Notice())
+		}
+		checkLink(t, p)
+	}
+	if p := opened("#program=sample", loopCommand("help")); p.Bad || !strings.Contains(p.Notice(), "kubectl") || strings.Contains(p.Notice(), "AddAfter") {
+		t.Errorf("help says %q", p.Notice())
+	}
+}
+
+func TestExerciseFailuresAreSentences(t *testing.T) {
+	for _, x := range scenarios.Exercises() {
+		if x.Program() == nil {
+			continue
+		}
+		for _, f := range opened("#ex=" + x.ID).Head.BaseRun.Failures {
+			for _, lang := range []string{"en", "zh"} {
+				if s := loopplay.Sentence(f, lang); strings.ContainsAny(s, "{}[]=") || strings.Contains(s, "loop.failure") {
+					t.Errorf("%s: %s", x.ID, s)
+				}
+			}
+		}
+	}
+}
+
+func TestExerciseEditorCompletesKinds(t *testing.T) {
+	_, options := opened("#ex=stop-the-loop").Complete(2, "  For ")
+	if !slices.ContainsFunc(options, func(o scenarios.Option) bool { return o.Text == "Widget" }) {
+		t.Errorf("the options are %v", options)
+	}
+}

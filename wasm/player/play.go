@@ -215,6 +215,10 @@ func (p *Player) playLine(n int) string {
 		return p.Teller().Tale(m)
 	case h.fixing() && p.Practice.Reached && n == h.Line.Last() && m.Part == 0:
 		return "**" + p.Achieved() + "**"
+	case n == h.Line.First() && h.fixing(): // the goal stands above the editor
+		return p.T("loop.exercise.start")
+	case n == h.Line.First() && h.Exercise != nil && p.Layout() != "embed": // the goal stands above the commands
+		return p.T("lesson.exercise.start")
 	case n == h.Line.First() && h.Exercise != nil:
 		return "**" + h.Exercise.Text(p.Lang(), "goal") + "**"
 	case n == h.Line.First() && p.hasLoop():

@@ -63,6 +63,11 @@ func TestTheElementKnowsTheParametersOfALesson(t *testing.T) {
 	for _, m := range regexp.MustCompile(`"([a-z]+)"`).FindAllStringSubmatch(regexp.MustCompile(`PARAMETERS = (\[.*\]);`).FindString(string(file)), -1) {
 		known = append(known, m[1])
 	}
+	for _, param := range Params() {
+		if param.Name != "embed" && param.Name != "s" && !slices.Contains(known, param.Name) { // the element sets these two itself
+			t.Errorf("the element drops the parameter %s", param.Name)
+		}
+	}
 	p := opened("#s=first-light&step=4&view=all&engine=classic&key=p1&zone=store&code=1&side=metrics&speed=2&predict=0&present=1&theme=dark&lang=zh&from=2&to=5&loop=1&autoplay=1&pause=markers&skipidle=1&controls=mini&narrate=overlay&motion=none&readonly=1")
 	all := p.Excerpt().Parameters
 	if len(all) < 18 {

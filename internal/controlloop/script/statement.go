@@ -52,6 +52,7 @@ func (p *parser) body() (body []*Stmt) {
 }
 
 func (p *parser) statement() *Stmt {
+	p.rest = fromGo(p.rest)
 	s := &Stmt{Line: p.line}
 	word := p.word("a statement")
 	if p.accept("=") || p.accept(":=") {

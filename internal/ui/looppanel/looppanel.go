@@ -182,7 +182,7 @@ func (p Panels) Navigation(embed bool) app.UI {
 		for _, plan := range [...]string{scene.All, scene.FIFO, scene.Store, scene.Workqueue, scene.Heap} {
 			plans = append(plans, loopplay.Option{Label: text.In(p.Lang, "view."+plan), Value: plan})
 		}
-		body = []app.UI{back, el("b", "", p.Pipeline), p.menu(text.In(p.Lang, "play.view"), loopplay.Plan, plans, p.Plan)}
+		body = []app.UI{back, el("b", "", p.Pipeline), p.menu(text.In(p.Lang, "play.view"), loopplay.Plan, plans, p.Plan), el("small", "quiet", p.say("names")).Attr("hidden", !p.Priorities)}
 	case embed:
 		label := p.say("tab." + p.Tabs[0])
 		if p.Editor != nil {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -60,8 +59,7 @@ func (p Panels) Playground(program string) app.UI {
 func (p Panels) Attempt(run *scenarios.Run) app.UI {
 	var results []app.UI
 	for _, f := range run.Failures[:min(len(run.Failures), maxFailures)] {
-		label := p.say("exercise.failed", "n", strconv.Itoa(f.Step), "want", f.Item, "got", text.Visible(tell.Middle(f.Got, 80)))
-		results = append(results, p.button("failed", label, loopplay.Seek, strconv.FormatUint(run.Steps[f.Step].To, 10)))
+		results = append(results, p.button("failed", loopplay.Sentence(f, p.Lang), loopplay.Seek, strconv.FormatUint(run.Steps[f.Step].To, 10)))
 	}
 	return p.editor(p.say("exercise.run"), results...)
 }
@@ -83,16 +81,28 @@ func (p Panels) editor(apply string, results ...app.UI) app.HTMLElem {
 		Attr("rows", min(strings.Count(p.Editor.Text, "\n")+2, 18)).Attr("spellcheck", "false").Attr("autocapitalize", "off")
 	return el("loop-editor", "", "",
 		p.on(area, "input", loopplay.Type, "", fieldValue),
+		el("div", "rich", "").Attr("id", loopplay.RichID).Attr("hidden", true),
 		el("div", "tools", "", p.button("main", apply, loopplay.Apply, "")),
 		el("div", "", "", results...).Attr("role", "status"),
+		el("p", "simplified", p.say("play.simplified")),
 		el("details", "", "", el("summary", "", p.say("play.syntax")), el("dl", "", "", syntax...)))
 }
 
 // Sync updates what the browser owns after a render: the editor's text if it was replaced, and the code
-// pane's scroll position if the current line has changed.
-func (p Panels) Sync(element func(id string) app.Value) {
-	if area := element(loopplay.EditorID); p.Editor != nil && changed(area, strconv.Itoa(p.Editor.Revision)) {
+// pane's scroll position if the current line has changed. enrich puts the scenario editor over a text area.
+func (p Panels) Sync(element func(id string) app.Value, enrich func(area, host app.Value), mark func(area app.Value, marks string)) {
+	area, host := element(loopplay.EditorID), element(loopplay.RichID)
+	if p.Editor != nil && changed(area, strconv.Itoa(p.Editor.Revision)) {
 		area.Set("value", p.Editor.Text)
+		enrich(area, host)
+	}
+	marks := "0" // no line belongs to the current step
+	if p.Editor != nil && p.Editor.Err != nil {
+		line, message := loopplay.Locate(p.Editor.Err)
+		marks += "\n" + strconv.Itoa(line) + " " + message
+	}
+	if changed(host, marks) {
+		mark(area, marks)
 	}
 	if pane := element(loopplay.CodeID); pane.Truthy() {
 		p.scrollCode(pane)

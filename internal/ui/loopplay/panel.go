@@ -34,16 +34,17 @@ const (
 
 // Panel is everything that the panels show.
 type Panel struct {
-	Diagram   *loopview.Diagram
-	Selection loopview.Selection
-	Pipeline  string // names the open pipeline; "" while the control loop is shown
-	Plan      string // of the open pipeline
-	WhyOpen   bool   // in an embed
-	Tabs      []string
-	Tab       string
-	Code      Code
-	Commands  []Group // in the playground
-	Editor    *Editor // in the playground and in exercises
+	Diagram    *loopview.Diagram
+	Selection  loopview.Selection
+	Pipeline   string // names the open pipeline; "" while the control loop is shown
+	Plan       string // of the open pipeline
+	Priorities bool   // the open pipeline has the priority queue, which has its own terms
+	WhyOpen    bool   // in an embed
+	Tabs       []string
+	Tab        string
+	Code       Code
+	Commands   []Group // in the playground
+	Editor     *Editor // in the playground and in exercises
 }
 
 // Editor is the text area for a controller's declarations.
