@@ -43,12 +43,16 @@ func (x *Explainer) Summary(f analysis.Finding) evidence.Finding {
 		}
 		return x.say(kind+name, args...)
 	}
+	subject := Safe(c.Name)
+	if subject == "" && a.Subject(f) != 0 {
+		subject = objects
+	}
 	keys := ""
 	if f.Keys > 0 {
 		keys = x.count("keys", f.Keys)
 	}
 	out := evidence.Finding{Kind: string(f.Kind), Variant: f.Variant, Severity: f.Severity, Lesson: f.Lesson, Count: f.Count,
-		Title: part(".title"), Brief: Join(cmp.Or(Safe(c.Name), objects), keys, x.count(f.Unit, f.Count)),
+		Title: part(".title"), Brief: Join(subject, keys, x.count(f.Unit, f.Count)),
 		Headline: part(".headline"), Detail: part(".detail"), Advice: part(".advice"), Facts: x.facts(&f)}
 	for _, hint := range f.Hints {
 		out.Advice = x.Sentences(out.Advice, x.say(kind+".hint."+hint, args...))

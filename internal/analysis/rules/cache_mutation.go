@@ -3,7 +3,6 @@ package rules
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -21,7 +20,7 @@ var CacheMutation = &Rule{
 
 func findMutations(p *Pass) {
 	for _, m := range p.Mutations {
-		n := analysis.Finding{Variant: "changed", Severity: warnIf(m.Reconcile != 0 || !strings.HasSuffix(p.Rec.Process.Program, ".test")), Count: 1, Informer: m.Informer, Reconcile: m.Reconcile, Seq: m.Seq,
+		n := analysis.Finding{Variant: "changed", Severity: warnIf(m.Reconcile != 0 || !p.IsTest()), Count: 1, Informer: m.Informer, Reconcile: m.Reconcile, Seq: m.Seq,
 			Read: readOfMutated(p, m), Paths: pathsOf(m.Changes), Args: []string{"mutated", p.Rec.Text(m.Object)}}
 		n.Site = cmp.Or(p.Reads[n.Read].Site, m.Site)
 		if m.Site != 0 {

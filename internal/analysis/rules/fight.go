@@ -20,7 +20,7 @@ var Fight = &Rule{
 	Thresholds: map[string]any{"reverts": minReverts, "pause": fightWindow, "prompt": promptly},
 	Lessons:    map[string]string{"": "controller-fight"},
 	Run:        findFights,
-	Explains:   []analysis.Kind{"hot-loop", "stale-read", "saturated"},
+	Explains:   []analysis.Kind{"hot-loop", "stale-read", "saturated", "throttled-client"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
 		return symptom.Variant != "cycle" && sameKeys(p, cause, symptom)
 	},

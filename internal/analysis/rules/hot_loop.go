@@ -27,7 +27,7 @@ var HotLoop = &Rule{
 	Unit:       "reconciles",
 	Run:        findHotLoops,
 	Evidence:   loopEvidence,
-	Explains:   []analysis.Kind{"fight", "stale-read", "saturated", "no-op-write"},
+	Explains:   []analysis.Kind{"fight", "stale-read", "saturated", "no-op-write", "throttled-client", "excess-requests"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
 		return (symptom.Kind != "fight" || cause.Variant == "cycle") && sameKeys(p, cause, symptom)
 	},

@@ -26,6 +26,10 @@ var LargeCache = &Rule{
 	Unit:         "objects",
 	Run:          findLargeCaches,
 	Evidence:     largeCacheEvidence,
+	Explains:     []analysis.Kind{"stuck-worker"}, // the first read waits for the whole list
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return cause.Severity == analysis.Warning && cause.Variant == "lazy" && cause.Reconcile == symptom.Reconcile && p.Frame(cause.Site) == p.Frame(symptom.Site)
+	},
 }
 
 // cacheUse is how much of an informer's cache the controllers needed.
