@@ -41,7 +41,7 @@ func TestDeltasOfASmallFIFOAreNamed(t *testing.T) {
 						for _, d := range lot {
 							want := trace.DeltaNames[d.Type]
 							if d.Unknown {
-								want = "DFSU"
+								want = "tombstone"
 							}
 							if !strings.Contains(drawn, want) || !strings.Contains(drawn, "@"+d.RV) {
 								t.Errorf("%s on %s, %s, step %d: want %s @%s in %s", id, engine, layout, n, want, d.RV, drawn)

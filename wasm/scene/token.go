@@ -260,7 +260,10 @@ func (c *canvas) deltaCard(x, y, w, h float64, d state.Delta, out bool) {
 	case d.Key != 0:
 		second = c.versioned(c.name(d.Key), d.RV, 14, room-16*b2f(h < 32))
 		if d.Unknown {
-			first = []draw.Run{draw.Bold("✕ "), draw.Regular("DFSU")}
+			first = []draw.Run{draw.Bold("✕ "), draw.Regular("tombstone")}
+			if h >= 32 {
+				first = first[1:] // the word needs the glyph's room
+			}
 		}
 	}
 	switch {

@@ -296,7 +296,7 @@ func noteRuns(n state.Note, key string) []draw.Run {
 		return []draw.Run{draw.Mono("OnUpdate(", 13), draw.Bold(key), draw.Mono(" "+old, 13), draw.Regular("→"), draw.Mono(rv+")", 13)}
 	case trace.NoteDelete:
 		if n.Flags&trace.NoteUnknown != 0 {
-			return []draw.Run{draw.Mono("OnDelete(DFSU ", 13), draw.Bold(key), draw.Mono("@"+rv+")", 13)}
+			return []draw.Run{draw.Mono("OnDelete(tombstone ", 13), draw.Bold(key), draw.Mono("@"+rv+")", 13)}
 		}
 		return []draw.Run{draw.Mono("OnDelete(", 13), draw.Bold(key), draw.Mono("@"+rv+")", 13)}
 	}
