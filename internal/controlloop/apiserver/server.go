@@ -16,6 +16,7 @@ type Server struct {
 	objects    objectSet
 	garbage    objectSet            // the objects that Collect would change
 	dependents map[string][]*Object // by owner UID; may list objects that dropped the reference
+	managers   map[string]managers  // by UID; only for objects that have been applied
 	rv         int64
 	created    int // number of UIDs assigned
 	generated  int // number of names generated
@@ -54,7 +55,7 @@ func (s *Server) List(kind string, selector Selector) []*Object {
 func (s *Server) AppendFingerprint(b []byte) []byte {
 	b = appendStrings(b, strconv.Itoa(s.created), strconv.Itoa(s.generated), strconv.Itoa(len(s.objects)))
 	for _, o := range s.objects {
-		b = o.AppendFingerprint(b)
+		b = s.appendManagers(o.AppendFingerprint(b), o)
 	}
 	return b
 }
@@ -68,6 +69,7 @@ func (s *Server) store(old, o *Object) Event {
 	if old == nil {
 		return Event{Type: Added, Object: o}
 	}
+	s.trackManagers(old, o)
 	return Event{Type: Modified, Object: o, Old: old}
 }
 
@@ -75,6 +77,7 @@ func (s *Server) remove(old *Object) Event {
 	s.rv++
 	s.objects.remove(old)
 	s.trackRemoval(old)
+	delete(s.managers, old.UID)
 	return deleted(old, s.rv)
 }
 

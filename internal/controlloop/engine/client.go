@@ -12,6 +12,7 @@ import (
 
 // complete continues after a client call. A response without a Reason is a success.
 func (w *worker) complete(s *script.Stmt, r apiserver.Response) {
+	w.throttling = throttling{}
 	switch {
 	case s.Try:
 		w.err = r
@@ -31,7 +32,10 @@ func (w *worker) admit(request, kind, name string) apiserver.Response {
 	if name == "" && request != "list" && request != "create" {
 		return apiserver.Response{Reason: apiserver.Invalid, Message: "resource name may not be empty"}
 	}
-	if w.deadline != 0 && w.e.now() >= w.deadline {
+	if w.e.terminating {
+		return apiserver.Response{Reason: "Canceled", Message: "context canceled"}
+	}
+	if w.tooLate || w.deadline != 0 && w.e.now() >= w.deadline {
 		return apiserver.Response{Reason: "Timeout", Message: "context deadline exceeded"}
 	}
 	if r := w.e.resource(kind); r.forbids(request) {
@@ -144,7 +148,7 @@ func (w *worker) list(s *script.Stmt, f *informer, v *variable) {
 	}
 }
 
-// newObject returns the object of a Create statement, or nil if the reconcile was aborted.
+// newObject returns the object of a Create or Apply statement, or nil if the reconcile was aborted.
 func (w *worker) newObject(s *script.Stmt) object {
 	o := &apiserver.Object{Kind: s.Kind, Name: w.eval(s.X)}
 	if s.Generate {
@@ -165,7 +169,7 @@ func (w *worker) newObject(s *script.Stmt) object {
 
 func (w *worker) write(s *script.Stmt) {
 	v := &variable{}
-	if s.Op != script.Create {
+	if !s.Builds() {
 		v = w.variable(s.Var)
 	} else if v.object = w.newObject(s); v.object == nil {
 		return
@@ -185,7 +189,7 @@ func (w *worker) write(s *script.Stmt) {
 	}
 	w.log(Record{Type: "write", Verb: string(s.Op), Kind: s.Kind, Name: name, Outcome: outcome, Object: r.Object})
 	w.auditWrite(s, v, r)
-	if r.Reason == "" && s.Op != script.Create && s.Op != script.Delete {
+	if r.Reason == "" && !s.Builds() && s.Op != script.Delete {
 		w.bind(s.Var, r.Object)
 	}
 	w.complete(s, r)
@@ -201,6 +205,8 @@ func (w *worker) request(s *script.Stmt, v *variable) (string, apiserver.Respons
 		send.Before = trace.VerbCreate
 	case script.Update, script.UpdateStatus:
 		send.Before, send.A = trace.VerbUpdate, o.RV
+	case script.Apply:
+		send.Before = trace.VerbApply
 	case script.Delete:
 		send.Before = trace.VerbDelete
 	default:
@@ -215,16 +221,24 @@ func (w *worker) request(s *script.Stmt, v *variable) (string, apiserver.Respons
 		send.After, valid = trace.WriteGenerateName, script.ValidName(name+"00000")
 	}
 	e.rec.Cause = e.rec.Len()
+	w.traceWait(tap)
 
+	if s.Op == script.Apply {
+		verb = "patch"
+	}
 	r := w.admit(strings.ToLower(verb), s.Kind, name)
 	switch {
 	case r.Reason != "":
-	case s.Op == script.Create && !valid:
+	case s.Builds() && !valid:
 		r = apiserver.Response{Code: 422, Reason: apiserver.Invalid, Message: strconv.Quote(name) + " is not a valid name"}
-	case s.Op == script.Create && e.server.Len() >= script.MaxObjects:
+	case s.Builds() && e.server.Len() >= script.MaxObjects:
 		r = apiserver.Response{Code: 403, Reason: "Forbidden", Message: "exceeded quota: the simulated API server is full"}
 	default:
-		r = e.send(s.Op, v.base, o)
+		if s.Op == script.Apply {
+			r = e.server.Apply(o, w.c.Name, s.Force)
+		} else {
+			r = e.send(s.Op, v.base, o)
+		}
 		e.publish(r, version{author: w.c.Name, chain: w.chain + 1, origin: w.key})
 	}
 	if r.Object != nil {

@@ -18,7 +18,7 @@ var managerVerbs = []string{"start", "stop", "restart", "resync"}
 var Verbs = slices.Concat(script.Verbs, managerVerbs, []string{"run", "step", "hold", "release"})
 
 // Conditions are the words that Until accepts.
-var Conditions = []string{"synced", "delivered", "cached", "handled", "reconcile", "read", "write", "return"}
+var Conditions = []string{"synced", "delivered", "cached", "handled", "reconcile", "read", "throttle", "write", "return"}
 
 // Prepare checks a command without changing anything, and returns the function that runs it.
 func (e *Engine) Prepare(verb, arguments string) (run func(), err error) {
@@ -35,10 +35,17 @@ func (e *Engine) Prepare(verb, arguments string) (run func(), err error) {
 		return func() { e.edit(c.Edit) }, e.checkEdit(c.Edit)
 	case verb == "start" && e.running:
 		return nil, errors.New("the manager is already running: use restart")
-	case (verb == "stop" || verb == "resync") && !e.running:
+	case (verb == "stop" || verb == "resync" || verb == "send" || verb == "terminate") && !e.running:
 		return nil, errors.New("the manager is not running: add start before this command")
 	case (verb == "start" || verb == "restart" || verb == "deploy") && e.restarts >= MaxRestarts:
 		return nil, fmt.Errorf("the manager can start at most %d times in a scenario", MaxRestarts)
+	case verb == "send":
+		_, err = e.channelOf(c.Controller)
+	case verb == "terminate":
+		err = e.checkTerminate()
+	}
+	if err != nil {
+		return nil, err
 	}
 	return func() {
 		e.log(Record{Type: "command", Verb: verb, Kind: c.Kind, Name: arguments})
@@ -63,6 +70,11 @@ func (e *Engine) do(c script.Command) {
 				f.resync()
 			}
 		}
+	case "send":
+		receiver, _ := e.channelOf(c.Controller) // Prepare has checked it
+		receiver.receive(c.Key)
+	case "terminate":
+		e.terminate()
 	case "lag":
 		r := e.resource(c.Kind)
 		r.lag = int64(c.Lag)

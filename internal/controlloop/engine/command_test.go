@@ -16,15 +16,18 @@ var verbExamples = map[string]string{
 	"forbid":  "list Pod",
 	"permit":  "list Pod",
 	"deploy":  "original",
+
+	"send":      "pods web",
+	"terminate": "",
 }
 
 func newTestEngine(t *testing.T) *Engine {
 	t.Helper()
-	program, err := script.Parse("controller pods {\n  For Pod\n  Reconcile {\n    p = Get Pod\n  }\n}\n")
+	program, err := script.Parse("controller pods {\n  For Pod\n  Channel\n  Reconcile {\n    p = Get Pod\n  }\n}\n")
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := New(Config{Program: program, Variant: program.Variants[0], Informer: machine.Newest(), Recorder: trace.New(0), Now: func() int64 { return 0 }})
+	e, err := New(Config{Program: program, Variant: program.Variants[0], Informer: machine.Newest(), Queue: "priority", Recorder: trace.New(0), Now: func() int64 { return 0 }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,6 +42,7 @@ func TestEveryVerbRunsAndOnlyForbidRemovesAPermission(t *testing.T) {
 			continue
 		}
 		e := newTestEngine(t)
+		e.start()
 		run, err := e.Prepare(verb, arguments)
 		if err != nil {
 			t.Errorf("%s %s: %v", verb, arguments, err)

@@ -148,7 +148,7 @@ func (c *controller) enqueue(k *keyState, method uint8, after int64, priority in
 	call := c.e.emit(c.tap, trace.Enqueue, k.name)
 	call.Before, call.A, call.B = method, after, int64(priority)
 	c.rec.Cause = c.rec.Len()
-	if method == trace.CallAddRateLimited {
+	if method == trace.CallAddRateLimited && !c.e.terminating {
 		after = c.limiter.When(now, k.name)
 	}
 	if c.priority != nil {
@@ -166,7 +166,7 @@ func (c *controller) enqueue(k *keyState, method uint8, after int64, priority in
 
 func (c *controller) ready() bool {
 	if c.priority != nil {
-		return c.priority.Takable() > 0
+		return c.priority.Takable() > 0 && !c.e.terminating
 	}
 	return c.queue.Len() > 0
 }

@@ -73,7 +73,7 @@ type Actor struct {
 // Record is an entry of the history. Type is one of:
 //
 //	edit, gc            a write by the user or the garbage collector: Verb, Kind, Name, Object as sent
-//	command             Verb is start, stop, deploy, resync, lag, forbid or permit, and Name its arguments
+//	command             Verb is one of Verbs that the engine runs, and Name its arguments
 //	hold, release       Name of the actor
 //	loop                the workers were paused: Controller, Key
 //	synced              the informer of Kind
@@ -84,6 +84,7 @@ type Actor struct {
 //	reconcile           Worker took Key with Priority
 //	read, write         Stmt, Verb, Kind, Name, Outcome, Object as returned
 //	wait, wake, check   a read blocked, a Sleep ended, or a statement tested expecting: Stmt
+//	throttle            a request waits in the client's rate limiter: Stmt
 //	return              Outcome
 type Record struct {
 	At                      int64
@@ -119,6 +120,10 @@ type Engine struct {
 	restarts    int
 	readsClock  bool
 	stamp       int64 // the last value of now, in microseconds
+
+	buckets      []*bucket
+	terminating  bool // the manager has received SIGTERM
+	terminatedAt int64
 
 	editedRV int64     // the server's version after the user's last write; chains start again there
 	deepest  int       // the longest chain since then
@@ -223,6 +228,7 @@ func (e *Engine) build(v *script.Variant) {
 	}
 	e.variant, e.informers, e.controllers, e.actors = v, nil, nil, nil
 	e.running, e.latest = false, nil
+	e.buckets, e.terminating = nil, false
 	e.resetChains()
 	workers := 0
 	for _, spec := range v.Controllers {
@@ -231,9 +237,7 @@ func (e *Engine) build(v *script.Variant) {
 		e.readsClock = e.readsClock || script.Uses(spec.Body, "now", "nowSeconds")
 	}
 	e.addActor("gc", Collector, func() (int64, string, bool) { return 0, "collect", len(e.server.Garbage()) > 0 }, e.collect)
-	e.addActor("manager", Timer, func() (int64, string, bool) {
-		return e.startedAt + cacheSyncTimeout, "exit", e.running && !e.Synced()
-	}, e.exit)
+	e.addActor("manager", Timer, e.nextExit, e.exit)
 }
 
 func (e *Engine) start() {
@@ -245,13 +249,17 @@ func (e *Engine) start() {
 }
 
 func (e *Engine) exit() {
+	outcome := "Timeout"
+	if e.terminating {
+		outcome = "Terminated"
+	}
 	for _, c := range e.controllers {
-		if !c.synced() {
+		if !c.synced() && !e.terminating {
 			annotate(c.tap, "", "cache sync timeout", 0, 0)
 			e.find(Finding{Problem: Stuck, Controller: c.Name, Object: c.Name, Detail: "WaitForCacheSync"})
 		}
 	}
-	e.log(Record{Type: "command", Verb: "stop", Outcome: "Timeout"})
+	e.log(Record{Type: "command", Verb: "stop", Outcome: outcome})
 	e.build(e.variant)
 }
 

@@ -21,6 +21,15 @@ func (e *Engine) Fingerprint() []byte {
 	if e.running && !e.Synced() {
 		p.time(e.startedAt + cacheSyncTimeout)
 	}
+	if e.terminating {
+		p.texts("terminating")
+		p.time(e.terminatedAt + gracefulShutdownTimeout)
+	}
+	for _, b := range e.buckets {
+		p.texts(b.kind)
+		p.flags(b.list, b.live)
+		p.time(b.fullAt)
+	}
 	for _, o := range e.server.List("", nil) {
 		p.numbers(int64(e.versions[o.RV].revision))
 	}
@@ -133,7 +142,7 @@ func (p *printer) worker(w *worker) {
 	at, what, _ := w.next()
 	p.texts(w.key.name, what, w.err.Reason, w.freshReason, w.culprit, w.at.Result.Error)
 	p.numbers(int64(w.priority), int64(w.at.Line))
-	p.flags(w.at.Result.Err, w.checked)
+	p.flags(w.at.Result.Err, w.checked, w.sendAt != 0)
 	p.objects(w.unchecked)
 	if w.at.Op == script.Return {
 		return // variables no longer matter

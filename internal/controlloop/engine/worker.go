@@ -34,6 +34,7 @@ type reconcile struct {
 	since     int64     // when the worker reached at, or blocked there
 	blockedOn *informer // the informer that a read is waiting for
 
+	throttling
 	audit
 }
 
@@ -42,6 +43,10 @@ func (w *worker) next() (int64, string, bool) {
 		return 0, "reconcile", w.c.ready() && w.e.looping == nil && w.c.synced()
 	}
 	switch what := string(w.at.Op); {
+	case w.e.terminating && (w.blockedOn != nil || w.sendAt != 0):
+		return 0, what, true
+	case w.sendAt != 0:
+		return w.sendAt, what, true
 	case w.blockedOn != nil:
 		if at := w.unblocks(); at != 0 {
 			return at, what, true
@@ -75,6 +80,7 @@ func (w *worker) run() {
 	switch {
 	case s.Op == script.Return || s.Op == script.Panic:
 		w.finish(s)
+	case w.throttle(s):
 	case s.Op == script.Get || s.Op == script.List:
 		w.read(s)
 	case s.Op == script.Sleep:

@@ -121,6 +121,9 @@ func (g *generator) typeOf(kind string) string {
 func (g *generator) helpers() {
 	text := g.String()
 	g.print("\ntype %s struct {\nclient.Client\nScheme *runtime.Scheme", g.Type)
+	if g.c.Channel != 0 {
+		g.print("Events chan event.GenericEvent")
+	}
 	for _, field := range [...]string{"APIReader client.Reader", "attempts counter", "creates counter", "deletes counter"} {
 		if name, _, _ := strings.Cut(field, " "); strings.Contains(text, "r."+name+".") || strings.Contains(text, "&r."+name) {
 			g.print("%s", field)

@@ -46,6 +46,9 @@ func (g *generator) block(body []*script.Stmt) {
 		case script.Create:
 			g.create(s, !created[s.Kind])
 			created[s.Kind] = true
+		case script.Apply:
+			g.apply(s, !created["applied"])
+			created["applied"] = true
 		case script.Set:
 			g.set(s.Var, s.Kind, s.Path, s.X)
 		case script.AddFinalizer, script.RemoveFinalizer:

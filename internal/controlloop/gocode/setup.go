@@ -33,6 +33,11 @@ func (g *generator) setup() {
 		g.mark()
 		g.print("%s(%s).", w.Builder, arguments)
 	}
+	if c.Channel != 0 {
+		g.source = c.Channel
+		g.mark()
+		g.print("WatchesRawSource(source.Channel(r.Events, &handler.EnqueueRequestForObject{})).")
+	}
 	g.source = c.Line
 	for _, p := range g.predicates(c.Filter, "") {
 		g.print("WithEventFilter(%s).", p)
@@ -120,6 +125,9 @@ func (g *generator) mapFuncs() {
 }
 
 func (g *generator) managerOptions(v *script.Variant) {
+	if limit := v.Client; limit.QPS > 0 {
+		g.print("\nfunc managerConfig() *rest.Config {\nconfig := ctrl.GetConfigOrDie()\nconfig.QPS, config.Burst = %d, %d\nreturn config\n}", limit.QPS, limit.Burst)
+	}
 	selectors, disabled := "", ""
 	for _, c := range v.Caches {
 		if c.Disabled {

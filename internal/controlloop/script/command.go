@@ -12,7 +12,7 @@ import (
 
 // The words of commands, for suggestions and completion.
 var (
-	Verbs     = []string{"kubectl", "lag", "forbid", "permit", "deploy"}
+	Verbs     = []string{"kubectl", "lag", "forbid", "permit", "deploy", "send", "terminate"}
 	EditVerbs = []string{"create", "patch", "delete"}
 	Requests  = []string{"list", "get", "create", "update", "patch", "delete"}
 )
@@ -35,6 +35,16 @@ func (p *Program) Command(verb, arguments string) (c Command, err error) {
 		}
 		if c.Variant = arguments; !slices.Contains(names, arguments) {
 			err = fmt.Errorf("unknown variant %q%s", arguments, suggest.Instead(arguments, names))
+		}
+		return c, err
+	case "send":
+		if c.Controller, c.Key = first, rest; !ValidName(rest) {
+			err = fmt.Errorf("expected a controller and an object's name, as in send %s web", p.Variants[0].Controllers[0].Name)
+		}
+		return c, err
+	case "terminate":
+		if arguments != "" {
+			err = fmt.Errorf("expected no arguments")
 		}
 		return c, err
 	case "lag":

@@ -104,7 +104,7 @@ func (d *Draft) Next(words []string) []string {
 		if slices.Contains(d.blocks, "controller") {
 			return Settings
 		}
-		return []string{"controller", "cache"}
+		return []string{"controller", "cache", "client"}
 	}
 	switch first, last := words[0], words[n-1]; {
 	case first == "object":
@@ -113,6 +113,8 @@ func (d *Draft) Next(words []string) []string {
 		return d.inEdit(words[1], words[2:])
 	case last == "kubectl":
 		return EditVerbs
+	case last == "client":
+		return []string{"qps=5 burst=10", "unlimited"}
 	case last == "deploy":
 		return d.variants
 	case last == "forbid" || last == "permit":
@@ -183,6 +185,8 @@ func (d *Draft) inReconciler(typed []string) []string {
 		return nil
 	case n == 2 && strings.HasSuffix(last, "=") && !strings.Contains(first, "."):
 		return append([]string{"try"}, Reads...)
+	case last == "Apply":
+		return []string{"ConfigMap"}
 	case last == "Create" || slices.Contains(Reads, last):
 		return d.KindNames()
 	case slices.Contains(Writes, last) || strings.HasSuffix(last, "Finalizer") || last == "ownedBy" || last == "owner=" || last == "plainOwner=":

@@ -60,6 +60,13 @@ type Variant struct {
 	Name        string
 	Controllers []*Controller
 	Caches      []Cache
+	Client      Client
+}
+
+// Client holds the client-side rate limit of the manager's rest.Config. A QPS of 0 is no limit.
+type Client struct {
+	QPS, Burst int
+	text       string
 }
 
 // Cache holds the manager's cache options for one kind.
@@ -76,6 +83,7 @@ type Controller struct {
 	Line      int
 	Watches   []Watch // For, then Owns, then Watches, as the builder registers them
 	Filter    Filter  // WithEventFilter; runs before each watch's own filter
+	Channel   int     // the line that declares a source.Channel, or 0
 	Workers   int
 	Queue     string        // "priority", "client-go", or "" for the scenario's queue
 	Base, Max time.Duration // an exponential rate limiter; 0 selects the queue's default
@@ -127,6 +135,7 @@ const (
 	Get             Op = "Get"    // Var, Kind, Live; X is the name, or nil for the request's name
 	List            Op = "List"   // Var, Kind, Live; filtered by Owner, or by Path == X; sorted by name
 	Create          Op = "Create" // Kind, Fields, Owner, PlainOwner, Expect; X is the name or, with Generate, its prefix
+	Apply           Op = "Apply"  // Kind, Fields, Force; X is the name
 	Update          Op = "Update" // Var, Kind
 	UpdateStatus    Op = "Status.Update"
 	Patch           Op = "Patch" // a merge patch of the changes since Var was last read or written
@@ -154,6 +163,7 @@ type Stmt struct {
 	Owner      string // a variable
 	PlainOwner bool   // the owner reference is not a controller reference
 	Generate   bool
+	Force      bool // an Apply takes over the fields of other managers
 	Declares   bool // Var is new in this block
 	Live       bool // reads through the APIReader
 	Try        bool // stores the call's error in err instead of returning it
@@ -209,7 +219,7 @@ type Edit struct {
 // commas), or "owner" or "plainOwner" (Kind/name; replaces all owner references).
 type Value struct{ Path, Text string }
 
-// Command is a parsed kubectl, lag, forbid, permit or deploy command.
+// Command is a parsed command of Verbs.
 type Command struct {
 	Verb    string
 	Edit    Edit          // kubectl
@@ -217,4 +227,6 @@ type Command struct {
 	Lag     time.Duration // lag
 	Request string        // forbid, permit: list, get, create, update, patch or delete
 	Variant string        // deploy
+
+	Controller, Key string // send
 }

@@ -10,11 +10,14 @@ import (
 
 // The words that can appear in each position, for suggestions and completion.
 var (
-	Declarations = []string{"kind", "object", "controller", "cache", "variant"}
-	Settings     = []string{"For", "Owns", "Watches", "WithEventFilter", "MaxConcurrentReconciles", "ReconciliationTimeout", "RateLimiter", "UsePriorityQueue", "Reconcile"}
+	Declarations = []string{"kind", "object", "controller", "cache", "client", "variant"}
+	Settings     = []string{"For", "Owns", "Watches", "WithEventFilter", "MaxConcurrentReconciles", "ReconciliationTimeout", "RateLimiter", "UsePriorityQueue", "Channel", "Reconcile"}
 	Mappings     = []string{string(ReferencedBy), string(NamedIn), string(All), string(SameName)}
 	Predicates   = []string{"GenerationChanged", "ResourceVersionChanged", "LabelChanged", "AnnotationChanged", "FieldChanged", "LabelSelector"}
 )
+
+// maxRate limits a client's QPS and burst.
+const maxRate = 10_000
 
 type parser struct {
 	scanner
@@ -148,19 +151,36 @@ func (p *parser) name(what string) string {
 
 func (p *parser) variant(original *Variant) {
 	p.limit(len(p.program.Variants)-1, MaxVariants, "variants")
-	v := &Variant{Name: p.name("variant")}
+	v := &Variant{Name: p.name("variant"), Client: original.Client}
 	if p.program.Variant(v.Name) != nil {
 		p.fail("the variant name %s is taken: choose another", v.Name)
 	}
 	v.Controllers, v.Caches = append(v.Controllers, original.Controllers...), append(v.Caches, original.Caches...)
 	p.seen = nil
-	p.block(func() { p.member(v, p.oneOf("line in a variant", "controller", "cache", "}")) })
+	p.block(func() { p.member(v, p.oneOf("line in a variant", "controller", "cache", "client", "}")) })
 	p.endLine()
 	p.program.Variants = append(p.program.Variants, v)
 }
 
-// member reads a controller or cache declaration, which replaces an inherited one.
+func (p *parser) client() Client {
+	p.once("client")
+	c := Client{text: "client " + p.rest}
+	if p.oneOf("client option", "qps", "unlimited") == "qps" {
+		p.want("=")
+		c.QPS = p.number(1, maxRate)
+		p.want("burst")
+		p.want("=")
+		c.Burst = p.number(1, maxRate)
+	}
+	return c
+}
+
+// member reads a controller, cache or client declaration, which replaces an inherited one.
 func (p *parser) member(v *Variant, word string) {
+	if word == "client" {
+		v.Client = p.client()
+		return
+	}
 	if word == "cache" {
 		c := Cache{text: "cache " + p.rest}
 		c.Kind = p.kind().Name
@@ -231,6 +251,8 @@ func (p *parser) controller(c *Controller) {
 			c.Body = p.reconciler()
 			c.bodyText = p.lines[first-1 : p.line]
 			return
+		case "Channel":
+			c.Channel = p.line
 		case "MaxConcurrentReconciles":
 			c.Workers = p.number(1, MaxWorkers)
 		case "ReconciliationTimeout":

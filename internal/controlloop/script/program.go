@@ -50,6 +50,9 @@ func Uses(body []*Stmt, ops ...string) (uses bool) {
 	return uses
 }
 
+// Builds reports whether the statement writes an object that it builds, and not a variable.
+func (s *Stmt) Builds() bool { return s.Op == Create || s.Op == Apply }
+
 // Contains reports whether any part of the statement's own expressions matches.
 func (s *Stmt) Contains(match func(*Expr) bool) bool {
 	for _, f := range s.Fields {
@@ -84,6 +87,9 @@ func (f Filter) Groups() (groups []string) {
 // Text returns the variant as top-level declarations, including everything that it inherits.
 func (v *Variant) Text() string {
 	var lines []string
+	if v.Client.text != "" {
+		lines = append(lines, v.Client.text, "")
+	}
 	for _, c := range v.Caches {
 		lines = append(lines, c.text, "")
 	}

@@ -8,14 +8,14 @@ import (
 // The words of reconcilers, for suggestions and completion.
 var (
 	Reads      = []string{"Get", "List", "APIReader.Get", "APIReader.List"}
-	Writes     = []string{"Create", "Update", "Status.Update", "Patch", "Status.Patch", "Delete"}
+	Writes     = []string{"Create", "Update", "Status.Update", "Patch", "Status.Patch", "Apply", "Delete"}
 	Statements = append([]string{"if", "for", "repeat", "return", "try", "expect", "AddFinalizer", "RemoveFinalizer", "Sleep", "panic"}, Writes...)
 	Results    = []string{"RequeueAfter", "Requeue", "Priority", "error", "TerminalError", "err"}
 )
 
 // reserved lists the names that would clash with the generated Go.
 const reserved = " break case chan const continue default defer else fallthrough func go goto import interface map package range select struct switch type var" +
-	" nil new int int32 int64 string byte error r ctx req ctrl client errors apierrors fmt time reconcile controllerutil v1 corev1 appsv1 metav1 withKey kind ptr slices "
+	" nil new int int32 int64 string byte error r ctx req ctrl client errors apierrors fmt time reconcile controllerutil v1 corev1 appsv1 metav1 withKey kind ptr slices corev1ac appliedConfigMap "
 
 type variable struct {
 	name string
@@ -197,6 +197,8 @@ func (p *parser) write(s *Stmt, word string) {
 	}
 	if s.Op = Op(word); s.Op == Create {
 		p.create(s)
+	} else if s.Op == Apply {
+		p.apply(s)
 	} else {
 		s.Var, s.Kind = p.variable(false)
 	}
@@ -232,6 +234,29 @@ func (p *parser) create(s *Stmt) {
 	}
 	if s.X == nil {
 		p.fail(`the new %s has no name: add name=name or generateName=name+"-"`, k.Name)
+	}
+}
+
+func (p *parser) apply(s *Stmt) {
+	k := p.kind()
+	if s.Kind = k.Name; s.Kind != "ConfigMap" {
+		p.fail("Apply is simulated only for a ConfigMap: use Patch for a %s", s.Kind)
+	}
+	p.want("name")
+	p.want("=")
+	s.X = p.typed(String, "name")
+	for p.accept(","); p.rest != "" || s.Fields == nil; p.accept(",") {
+		if p.accept("force") {
+			s.Force = true
+			continue
+		}
+		key := p.word("a field, as in data.color=w.spec.color")
+		if !strings.HasPrefix(key, "data.") || slices.ContainsFunc(s.Fields, func(f Assignment) bool { return f.Path == key }) {
+			p.fail("Apply takes each data.KEY once, and force: remove %s", key)
+		}
+		p.want("=")
+		path, x := p.assignment(k, key)
+		s.Fields = append(s.Fields, Assignment{path, x})
 	}
 }
 

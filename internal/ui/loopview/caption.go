@@ -188,6 +188,8 @@ func classifyAnnotation(what string, e *trace.Event) (string, int) {
 		return "read.live", 50
 	case what == "lag", what == "paused", what == "resumed", what == "sleep", word == "forbid", word == "permit":
 		return word, 60
+	case what == "throttled", what == "channel", what == "terminate":
+		return what, 84
 	}
 	return "", 0
 }

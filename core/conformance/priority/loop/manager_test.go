@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
 // realManager is a controller-runtime manager built from a variant. It listens on no port.
@@ -42,11 +43,16 @@ type realManager struct {
 	ctx    context.Context
 	cancel func()
 	exited chan error
+
+	// signal is the manager's context. Canceling only this one leaves the reconciles at their gates.
+	signal    context.Context
+	terminate func()
 }
 
 func newManager(p *script.Program, v *script.Variant, queue string, s *server, now *clock) *realManager {
 	m := &realManager{server: s, clock: now, variant: v, informers: map[string]*informer{}, exited: make(chan error, 1)}
 	m.ctx, m.cancel = context.WithCancel(context.Background())
+	m.signal, m.terminate = context.WithCancel(m.ctx)
 	mapper, kinds, reads := meta.NewDefaultRESTMapper(nil), map[string]string{}, &client.CacheOptions{Unstructured: true}
 	for _, k := range p.Kinds {
 		gvk := gvkOf(k.Name)
@@ -59,7 +65,8 @@ func newManager(p *script.Program, v *script.Variant, queue string, s *server, n
 	}
 	scheme := runtime.NewScheme()
 	metav1.AddToGroupVersion(scheme, metav1.Unversioned)
-	m.Manager = must(ctrl.NewManager(&rest.Config{Host: "http://127.0.0.1:0", Transport: s.transport(kinds), QPS: -1}, ctrl.Options{
+	config := &rest.Config{Host: "http://127.0.0.1:0", Transport: gateThrottled(s.transport(kinds)), QPS: float32(cmp.Or(v.Client.QPS, -1)), Burst: v.Client.Burst}
+	m.Manager = must(ctrl.NewManager(config, ctrl.Options{
 		Scheme:         scheme,
 		MapperProvider: func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mapper, nil },
 		Cache:          cache.Options{NewInformer: m.newInformer},
@@ -68,8 +75,9 @@ func newManager(p *script.Program, v *script.Variant, queue string, s *server, n
 	}))
 	// A manager that shuts down by itself waits for its workers, so the gates must open.
 	check(m.Add(manager.RunnableFunc(func(ctx context.Context) error {
-		<-ctx.Done()
-		m.cancel()
+		if <-ctx.Done(); m.signal.Err() == nil {
+			m.cancel()
+		}
 		return nil
 	})))
 	workers := 0
@@ -85,7 +93,7 @@ func newManager(p *script.Program, v *script.Variant, queue string, s *server, n
 
 func (m *realManager) start(skipPolls bool) {
 	m.skipPolls.Store(skipPolls)
-	go func() { m.exited <- m.Start(m.ctx) }()
+	go func() { m.exited <- m.Start(m.signal) }()
 	synctest.Wait()
 	m.skipPolls.Store(false)
 }
@@ -102,6 +110,7 @@ type realController struct {
 	m         *realManager
 	queue     *gatedQueue
 	watches   []*realWatch
+	events    chan event.GenericEvent
 	workers   []string
 	skipPolls bool
 
@@ -151,6 +160,7 @@ func (c *realController) synced() bool {
 
 func (m *realManager) addController(spec *script.Controller, queue string) *realController {
 	c := &realController{Controller: spec, m: m, queue: &gatedQueue{idle: m.newGate()}, attempts: map[string]int{}, expected: map[expectation]int{}}
+	c.queue.idle.stop = m.signal.Done()
 	m.controllers = append(m.controllers, c)
 	options := controller.Options{SkipNameValidation: new(true), MaxConcurrentReconciles: spec.Workers, ReconciliationTimeout: spec.Timeout}
 	if queue != "priority" {
@@ -171,6 +181,10 @@ func (m *realManager) addController(spec *script.Controller, queue string) *real
 		}
 		w.register(b)
 		c.watches = append(c.watches, w)
+	}
+	if spec.Channel != 0 {
+		c.events = make(chan event.GenericEvent)
+		b.WatchesRawSource(source.Channel(c.events, &handler.EnqueueRequestForObject{}))
 	}
 	// Wrapping the built controller's constructor keeps controller-runtime's choice of queue and limiter.
 	newQueue := private(must(b.Build(c)), "NewQueue").Addr().Interface().(*func(string, workqueue.TypedRateLimiter[request]) anyQueue)

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -35,6 +36,24 @@ type reconciliation struct {
 	lists          map[string][]object
 	i              int
 	tried          error
+
+	called time.Time // when the current client call began
+	before int64     // the server's version when its request arrived
+}
+
+type reconciliationKey struct{}
+
+// gateThrottled holds a request that has waited in the client's rate limiter until the replay releases it.
+func gateThrottled(next roundTripper) roundTripper {
+	return func(req *http.Request) (*http.Response, error) {
+		if r, ok := req.Context().Value(reconciliationKey{}).(*reconciliation); ok {
+			if time.Since(r.called) > 0 {
+				r.await("throttle")
+			}
+			r.before = r.c.m.server.RV()
+		}
+		return next(req)
+	}
 }
 
 // exit holds what a reconciler returns.
@@ -45,9 +64,10 @@ type exit struct {
 
 func (c *realController) Reconcile(ctx context.Context, req request) (reconcile.Result, error) {
 	r := &reconciliation{
-		c: c, ctx: ctx, key: req.Name, gate: c.m.newGate(),
+		c: c, key: req.Name, gate: c.m.newGate(),
 		objects: map[string]*object{}, bases: map[string]*object{}, lists: map[string][]object{},
 	}
+	r.ctx = context.WithValue(ctx, reconciliationKey{}, r)
 	c.started = r
 	c.attempts[r.key]++
 	end := r.block(c.Body)
@@ -71,7 +91,7 @@ func (r *reconciliation) await(action string) {
 	if !r.gate.wait() {
 		panic("the manager has stopped") // controller-runtime recovers
 	}
-	r.did = engine.Record{Type: action}
+	r.did, r.called = engine.Record{Type: action}, time.Now()
 }
 
 // block returns nil if the reconcile continues after body.
@@ -88,7 +108,7 @@ func (r *reconciliation) statement(s *script.Stmt) *exit {
 	switch s.Op {
 	case script.Get, script.List:
 		return r.handle(s, r.read(s))
-	case script.Create, script.Update, script.UpdateStatus, script.Patch, script.PatchStatus, script.Delete:
+	case script.Create, script.Update, script.UpdateStatus, script.Patch, script.PatchStatus, script.Apply, script.Delete:
 		return r.handle(s, r.write(s))
 	}
 	if s.Contains(func(x *script.Expr) bool { return x.Op == "expecting" }) {
@@ -175,8 +195,10 @@ func (r *reconciliation) handle(s *script.Stmt, err error) *exit {
 // reason returns the simulator's name for an error.
 func reason(err error) string {
 	switch {
-	case errors.Is(err, context.DeadlineExceeded):
+	case errors.Is(err, context.DeadlineExceeded), strings.Contains(err.Error(), "would exceed context deadline"):
 		return "Timeout"
+	case errors.Is(err, context.Canceled):
+		return "Canceled"
 	case strings.Contains(err.Error(), "resource name may not be empty"):
 		return apiserver.Invalid
 	}
@@ -207,8 +229,12 @@ func (r *reconciliation) read(s *script.Stmt) error {
 		r.lists[s.Var], err = sortedList(r.ctx, reader, s.Kind)
 		return err
 	}
+	cached := !s.Live && !r.c.m.variant.Cache(s.Kind).Disabled
+	if !cached {
+		r.did = engine.Record{Type: "throttle"} // unless the call returns at once
+	}
 	err := call()
-	if time.Since(begun) > 0 || apierrors.IsTimeout(err) {
+	if cached && (time.Since(begun) > 0 || apierrors.IsTimeout(err)) {
 		// The call waited for its informer. Other actors can run between that wait and the lookup.
 		if r.await("read"); !apierrors.IsTimeout(err) {
 			err = call()
@@ -238,12 +264,19 @@ func sortedList(ctx context.Context, reader client.Reader, kind string) ([]objec
 }
 
 func (r *reconciliation) write(s *script.Stmt) (err error) {
-	r.await("write")
-	c, o, before := r.c.m.GetClient(), r.objects[s.Var], r.c.m.server.RV()
+	r.await("throttle") // unless the call returns at once
+	c, o := r.c.m.GetClient(), r.objects[s.Var]
 	switch s.Op {
 	case script.Create:
 		o = r.newChild(s)
 		err = c.Create(r.ctx, o)
+	case script.Apply:
+		o = r.newChild(s)
+		options := []client.ApplyOption{client.FieldOwner(r.c.Name)}
+		if s.Force {
+			options = append(options, client.ForceOwnership)
+		}
+		err = c.Apply(r.ctx, client.ApplyConfigurationFromUnstructured(o), options...)
 	case script.Update:
 		err = c.Update(r.ctx, o)
 	case script.UpdateStatus:
@@ -255,11 +288,12 @@ func (r *reconciliation) write(s *script.Stmt) (err error) {
 	case script.Delete:
 		err = c.Delete(r.ctx, o.DeepCopy()) // only the unstructured client overwrites its argument
 	}
+	r.did.Type = "write"
 	r.did.Verb, r.did.Kind, r.did.Name, r.did.Outcome = string(s.Op), s.Kind, cmp.Or(o.GetName(), o.GetGenerateName()), "ok"
 	if err != nil {
 		return err
 	}
-	if r.c.m.server.RV() == before {
+	if r.c.m.server.RV() == r.before {
 		r.did.Outcome = "noop"
 	}
 	if s.Expect {

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 )
 
 // differs starts the message of every difference between the simulator and controller-runtime.
@@ -119,7 +120,7 @@ func (p *replay) runnable() (actors []string) {
 			}
 		}
 		for _, name := range c.workers {
-			if r := p.running[name]; r != nil && r.gate.waiting.Load() > 0 || r == nil && !p.halted && c.synced() && c.queue.hasWork() {
+			if r := p.running[name]; r != nil && r.gate.waiting.Load() > 0 || r == nil && !p.halted && p.m.signal.Err() == nil && c.synced() && c.queue.hasWork() {
 				actors = append(actors, name)
 			}
 		}
@@ -183,7 +184,7 @@ func (p *replay) apply(r *engine.Record) {
 		p.equal("key", r.Key, c.started.key)
 		p.equal("priority", r.Priority, c.queue.priority)
 		p.running[r.Worker] = c.started
-	case "read", "write", "wait", "wake", "check", "return":
+	case "read", "write", "wait", "throttle", "wake", "check", "return":
 		w := p.running[r.Worker]
 		p.release(w.gate)
 		p.equal("the worker's action", action(*r), action(w.did))
@@ -227,8 +228,16 @@ func (p *replay) command(r *engine.Record) {
 		c := must(p.program.Command(r.Verb, r.Name))
 		p.server.forbidden[c.Request+" "+c.Kind], p.halted = r.Verb == "forbid", false
 	case "stop":
-		p.equal("the manager has exited", r.Outcome == "Timeout", len(p.m.exited) > 0)
+		p.equal("the manager has exited", r.Outcome != "", len(p.m.exited) > 0)
 		p.stop()
+	case "terminate":
+		p.m.terminate()
+	case "send":
+		c := must(p.program.Command(r.Verb, r.Name))
+		o := newObject("Pod") // the handler uses only the name
+		o.SetName(c.Key)
+		p.controller(&engine.Record{Controller: c.Controller}).events <- event.GenericEvent{Object: o}
+		p.halted = false
 	case "deploy":
 		p.variant = p.program.Variant(must(p.program.Command(r.Verb, r.Name)).Variant)
 		p.start()

@@ -65,6 +65,9 @@ func (s *server) serve(req *http.Request, kind, name, subresource string) *http.
 		}
 	case verb == "update":
 		r = update(decode(body))
+	case req.Header.Get("Content-Type") == "application/apply-patch+yaml":
+		query := req.URL.Query()
+		r = s.Apply(decode(body), query.Get("fieldManager"), query.Get("force") == "true")
 	case stored == nil:
 		r = apiserver.Response{Code: 404, Reason: apiserver.NotFound}
 	case verb == "patch":
