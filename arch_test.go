@@ -70,6 +70,7 @@ var areas = map[string]string{
 var pure = strings.Fields(`
 	core core/chrome core/cluster core/machine core/sim core/state core/trace scenarios scenarios/notes
 	internal/analysis internal/analysis/evidence internal/analysis/explain internal/analysis/markdown internal/live/activity internal/suggest
+	internal/live/changes internal/live/rawjson internal/live/watchfile
 	internal/controlloop/apiserver internal/controlloop/engine internal/controlloop/gocode internal/controlloop/script
 	internal/ui/loopplay internal/ui/loopview internal/ui/viewer/link
 	wasm/draw wasm/model wasm/orders wasm/outline wasm/player wasm/scene wasm/scrubber wasm/still wasm/tell wasm/text`)

@@ -15,6 +15,8 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 )
 
@@ -37,6 +39,9 @@ type importer struct {
 	watching   bool
 	watchGen   uint32
 	count      int
+
+	watch     watchReader
+	watchOnly bool // nothing is simulated
 }
 
 func importObjects(r io.Reader, read func(*importer, io.Reader) error) (*Trace, error) {
@@ -44,11 +49,12 @@ func importObjects(r io.Reader, read func(*importer, io.Reader) error) (*Trace, 
 	if err != nil {
 		return nil, err
 	}
-	im := &importer{world: world, current: map[string]string{}}
+	tracker := changes.New()
+	im := &importer{world: world, current: map[string]string{}, watch: watchReader{each: func(e watchfile.Entry) { e.Apply(tracker) }}}
 	switch err := read(im, r); {
 	case errors.Is(err, io.ErrUnexpectedEOF) && im.count > 0:
 		im.notice("input.cut")
-	case errors.Is(err, io.ErrUnexpectedEOF), err == nil && im.count == 0:
+	case errors.Is(err, io.ErrUnexpectedEOF), err == nil && im.count == 0 && !im.watch.saved:
 		return nil, message("input.empty")
 	case err != nil:
 		return nil, err
@@ -58,7 +64,7 @@ func importObjects(r io.Reader, read func(*importer, io.Reader) error) (*Trace, 
 	}
 	world.Advance(time.Duration(len(im.initial)+2) * watchtrace.ReconcileTime) // the workers drain the queue
 	im.notice("input.imported")
-	return &Trace{Recorder: world.Recorder(), Source: im.Source, Notices: im.Notices}, nil
+	return &Trace{Recorder: world.Recorder(), Source: im.Source, Notices: im.Notices, Changes: tracker, Saved: im.watch.saved}, nil
 }
 
 // notice adds a notice unless there already is one with that key.
@@ -77,6 +83,15 @@ func checkCount(n int) error {
 
 // add plays one object or watch event.
 func (im *importer) add(doc fields) error {
+	isObject, err := im.watch.add(doc)
+	if err != nil {
+		return err
+	}
+	// The diagnosis needs bounded memory, so only the simulation of a saved watch ends at the limit.
+	if isObject && (im.watchOnly || im.watch.saved && im.count >= maxImported) {
+		im.count++
+		return nil
+	}
 	event := ""
 	if doc["object"] != nil && doc["metadata"] == nil {
 		event, doc = doc.text("type"), doc.object("object")

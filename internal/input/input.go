@@ -16,6 +16,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -144,6 +145,10 @@ type Trace struct {
 	Source   trace.Source
 	// Notices say what is missing from the file or had to be assumed. Show them to the user.
 	Notices []*Message
+	// Changes holds the diagnosis of kubectl output or of a saved watch, and is nil for a trace file.
+	Changes *changes.Tracker
+	// Saved reports whether "informerscope watch" wrote the file.
+	Saved bool
 }
 
 // Trace reads a trace file, or converts kubectl output to a trace.

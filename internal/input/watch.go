@@ -1,0 +1,89 @@
+package input
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchfile"
+)
+
+// IsWatch reports whether the file holds API objects or watch events.
+func (f *File) IsWatch() bool { return f.kind == objectsJSON || f.kind == objectsYAML }
+
+// IsSavedWatch reports whether "informerscope watch" wrote the file. Call it before reading.
+func (f *File) IsSavedWatch() bool {
+	head, _ := f.text.Peek(256) // a shorter file is returned whole
+	return f.IsWatch() && bytes.Contains(head, []byte(`"`+watchfile.MarkKey+`":{"watch":`))
+}
+
+// Watch calls each for the objects and events of a file for which IsWatch is true. Use it instead of Trace.
+// It ignores a truncated last event.
+func (f *File) Watch(each func(watchfile.Entry)) error {
+	im := &importer{watch: watchReader{each: each}, watchOnly: true}
+	read := im.readJSON
+	if f.kind == objectsYAML {
+		read = im.readYAML
+	}
+	err := read(f.text)
+	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) {
+		return err
+	}
+	if im.count == 0 && !im.watch.saved {
+		return message("input.unknown")
+	}
+	return nil
+}
+
+// watchReader turns the documents of a file into entries.
+type watchReader struct {
+	each  func(watchfile.Entry)
+	saved bool // "informerscope watch" wrote the file
+	// listed holds the kinds whose initial list has ended. kubectl prints that list as ADDED events.
+	listed map[changes.Type]bool
+}
+
+// add passes a document on and reports whether it was an object or an event about one. It leaves anything
+// else to the importer, which knows how to explain it.
+func (w *watchReader) add(doc fields) (bool, error) {
+	var e watchfile.Entry
+	raw := []byte(doc["object"])
+	if raw != nil && doc["metadata"] == nil {
+		e.Type = doc.text("type")
+		e.At, _ = time.Parse(time.RFC3339, doc.text("time")) // kubectl prints none
+	} else {
+		raw, _ = json.Marshal(doc) // it was just decoded
+	}
+	if mark := doc[watchfile.MarkKey]; e.Type == "BOOKMARK" && json.Unmarshal(mark, &e.Mark) == nil && e.Mark != nil {
+		if e.Mark.Version > watchfile.Version {
+			return false, fmt.Errorf("the watch has format %d, but this release reads format %d: use a newer informerscope", e.Mark.Version, watchfile.Version)
+		}
+		w.saved = true
+		w.each(e)
+		return false, nil
+	}
+	var err error
+	if e.Object, err = changes.ParseObject(raw, changes.Type{}); err != nil {
+		return false, nil
+	}
+	switch e.Type {
+	case changes.TypeListed:
+	case changes.TypeAdded:
+		if e.At.IsZero() && !w.listed[e.Object.Type] {
+			e.Type = changes.TypeListed
+		}
+	case changes.TypeModified, changes.TypeDeleted:
+		if w.listed == nil {
+			w.listed = map[changes.Type]bool{}
+		}
+		w.listed[e.Object.Type] = true
+	default:
+		return false, nil
+	}
+	w.each(e)
+	return true, nil
+}

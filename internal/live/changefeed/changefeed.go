@@ -1,0 +1,63 @@
+// Package changefeed shares a changes.Tracker between the goroutines that feed it and any number of readers.
+package changefeed
+
+import (
+	"sync"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+)
+
+const (
+	// maxAge is how long readers share one summary, so that more readers cost no more work.
+	maxAge    = 400 * time.Millisecond
+	maxCached = 64
+)
+
+// Feed is a Tracker that is safe for concurrent use.
+type Feed struct {
+	mu      sync.Mutex
+	tracker *changes.Tracker
+	live    bool
+	keep    time.Duration
+	cached  map[int]*changes.Summary // by the ID of the selected object
+	since   time.Time
+}
+
+// Live returns a Feed whose time is the wall clock. If keep is positive, it forgets the objects and
+// findings that have not changed for that long.
+func Live(keep time.Duration) *Feed {
+	f := &Feed{tracker: changes.New(), live: true, keep: keep}
+	f.tracker.Advance(time.Now())
+	return f
+}
+
+// Finished returns a Feed for a tracker that gets no more events.
+func Finished(t *changes.Tracker) *Feed { return &Feed{tracker: t} }
+
+// Do calls use with the tracker, which use must not keep.
+func (f *Feed) Do(use func(*changes.Tracker)) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	use(f.tracker)
+}
+
+// Summary returns a recent result of Tracker.Summary. What it refers to is shared and read-only.
+func (f *Feed) Summary(id int) changes.Summary {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if now := time.Now(); now.Sub(f.since) > maxAge || len(f.cached) >= maxCached {
+		f.cached, f.since = map[int]*changes.Summary{}, now
+		if f.live {
+			f.tracker.Advance(now)
+		}
+		if f.keep > 0 {
+			f.tracker.Expire(now.Add(-f.keep))
+		}
+	}
+	if f.cached[id] == nil {
+		f.cached[id] = f.tracker.Summary(id)
+		f.cached[id].Origin.Live = f.live
+	}
+	return *f.cached[id]
+}

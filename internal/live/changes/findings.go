@@ -1,0 +1,211 @@
+package changes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+)
+
+// Rule is one kind of finding.
+type Rule struct {
+	Kind   string
+	Lesson string // the id of the lesson that shows the problem
+
+	// ofObject examines one object's history, given what earlier rules found in it. ofTracker examines
+	// anything else. A rule has one of the two.
+	ofObject  func(t *Tracker, o *object, found []Finding) []Finding
+	ofTracker func(t *Tracker) []Finding
+}
+
+// Rules returns the rules, in the order in which their findings are listed.
+func Rules() []Rule { return []Rule{fightRule, loopRule, recreateRule, stuckRule} }
+
+// Kinds returns the kinds of the rules.
+func Kinds() (kinds []string) {
+	for _, r := range Rules() {
+		kinds = append(kinds, r.Kind)
+	}
+	return kinds
+}
+
+// Finding is a problem in one or more objects of one kind. [Finding.Explain] puts it into words.
+type Finding struct {
+	Kind     string            `json:"kind"`
+	Variant  string            `json:"variant"`
+	Severity evidence.Severity `json:"severity"`
+
+	Object      Ref      `json:"object"`             // the object with the highest count
+	ObjectID    int      `json:"objectID,omitempty"` // for Tracker.Summary
+	Objects     []Ref    `json:"objects"`            // the first of all affected objects
+	ObjectCount int      `json:"objectCount"`
+	Paths       []string `json:"paths,omitempty"`   // the fields, or the finalizers
+	Writers     []string `json:"writers,omitempty"` // "" is an unknown client
+
+	Count int       `json:"count"`
+	Rate  float64   `json:"rate,omitempty"` // per second, of all objects; 0 if it is unknown
+	First time.Time `json:"first,omitzero"`
+	Last  time.Time `json:"last,omitzero"`
+	Ended bool      `json:"ended,omitempty"` // it has not happened for much longer than usual
+	// Example holds the latest steps in Object.
+	Example []Sample `json:"example,omitempty"`
+}
+
+const (
+	maxHits     = 5000 // findings about single objects that are kept
+	maxListed   = 20   // objects of a finding
+	maxExample  = 4    // steps
+	maxPaths    = 5
+	minEndedFor = 10 * time.Second
+)
+
+// ID identifies a finding while it grows.
+func (f *Finding) ID() string {
+	return strings.Join(slices.Concat([]string{f.Kind, f.Object.Group, f.Object.Kind}, f.Paths[:min(len(f.Paths), 1)], f.Writers), " ")
+}
+
+type hitKey struct {
+	finding string
+	object  Ref
+}
+
+// examine applies the rules to an object's history and keeps what they find.
+func (t *Tracker) examine(o *object) {
+	if !o.unexamined {
+		return
+	}
+	o.unexamined = false
+	var found []Finding
+	for _, rule := range Rules() {
+		if rule.ofObject == nil {
+			continue
+		}
+		for _, f := range rule.ofObject(t, o, found) {
+			f.Kind, f.Object, f.ObjectID = rule.Kind, o.ref, o.id
+			found = append(found, f)
+		}
+	}
+	for _, f := range found {
+		t.keep(f)
+	}
+}
+
+// keep stores a finding about one object. A note does not replace a warning.
+func (t *Tracker) keep(f Finding) {
+	key := hitKey{f.ID(), f.Object}
+	old, limit := t.hits[key], maxHits
+	if f.Severity == evidence.Note {
+		limit /= 2 // leave room for warnings
+	}
+	if old == nil && len(t.hits) < limit || old != nil && (f.Severity == evidence.Warning || old.Severity == evidence.Note) {
+		t.hits[key] = &f
+	}
+}
+
+// hitsByObject returns the findings about single objects, those with the highest count first.
+func (t *Tracker) hitsByObject() []Finding {
+	for e := t.recent.Back(); e != nil; e = e.Prev() {
+		t.examine(e.Value.(*object))
+	}
+	var hits []Finding
+	for f := range maps.Values(t.hits) {
+		hits = append(hits, *f)
+	}
+	for _, rule := range Rules() {
+		if rule.ofTracker != nil {
+			hits = append(hits, rule.ofTracker(t)...)
+		}
+	}
+	for i := range hits {
+		f := &hits[i]
+		if f.Rate > 0 && t.timed {
+			f.Ended = t.clock.now.Sub(f.Last) > max(minEndedFor, time.Duration(4*float64(time.Second)/f.Rate))
+		}
+		if o := t.objects[f.Object]; o != nil {
+			f.ObjectID = o.id
+		}
+	}
+	slices.SortFunc(hits, func(a, b Finding) int {
+		if n := cmp.Or(compareUrgency(&a, &b), b.Count-a.Count, cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name)); n != 0 {
+			return n
+		}
+		return cmp.Compare(a.ID(), b.ID())
+	})
+	return hits
+}
+
+func compareUrgency(a, b *Finding) int {
+	rank := func(f *Finding) (n int) {
+		if f.Severity == evidence.Note {
+			n += 2
+		}
+		if f.Ended {
+			n++
+		}
+		return n
+	}
+	return rank(a) - rank(b)
+}
+
+// Findings returns what the rules have found so far, warnings first.
+func (t *Tracker) Findings() []Finding { return merge(t.hitsByObject()) }
+
+// merge joins the findings that have the same kind of object, field and writers.
+func merge(hits []Finding) []Finding {
+	var all []Finding
+	place := map[string]int{}
+	for _, hit := range hits {
+		i, known := place[hit.ID()]
+		if !known {
+			place[hit.ID()] = len(all)
+			hit.Objects, hit.ObjectCount = []Ref{hit.Object}, 1
+			all = append(all, hit)
+			continue
+		}
+		f := &all[i]
+		f.ObjectCount++
+		f.Count += hit.Count
+		if overlaps := !hit.Last.Before(f.First) && !hit.First.After(f.Last); overlaps && hit.Ended == f.Ended {
+			f.Rate += hit.Rate
+		}
+		if len(f.Objects) < maxListed {
+			f.Objects = append(f.Objects, hit.Object)
+		}
+	}
+	for i := range all {
+		escalateLoop(&all[i])
+	}
+	kinds := Kinds()
+	slices.SortStableFunc(all, func(a, b Finding) int {
+		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
+	})
+	return all
+}
+
+// rate returns how many of n evenly spaced events happen per second, or 0 if no time passed.
+func rate(n int, first, last time.Time) float64 {
+	if first.IsZero() || !last.After(first) {
+		return 0
+	}
+	return float64(n-1) / last.Sub(first).Seconds()
+}
+
+func lastSamples(samples []Sample) []Sample {
+	return slices.Clone(samples[max(len(samples)-maxExample, 0):])
+}
+
+// addToList appends an item to a comma-separated list of limited length.
+func addToList(list, item string) string {
+	switch {
+	case item == "" || slices.Contains(strings.Split(list, ", "), item) || strings.HasSuffix(list, "…"):
+		return list
+	case list == "":
+		return item
+	case len(list)+len(item) > maxPath/2:
+		return list + ", …"
+	}
+	return list + ", " + item
+}

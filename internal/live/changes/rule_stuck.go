@@ -1,0 +1,68 @@
+package changes
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// stuckRule finds an object that has waited for its finalizers for minutes after its grace period. A file
+// may not show how long an object has waited, and then the finding is a note.
+var stuckRule = Rule{Kind: KindStuck, Lesson: "finalizers", ofTracker: findStuckDeletions}
+
+// KindStuck is the kind of a finding about a deletion that does not finish.
+const KindStuck = "stuck-deletion"
+
+const (
+	minStuck    = 5 * time.Minute
+	maxDeleting = 5000
+)
+
+// deletion is an object that waits for its finalizers.
+type deletion struct {
+	due        time.Time // the deletionTimestamp, which includes the grace period
+	graceful   bool      // it has a grace period
+	finalizers []string
+}
+
+// Listed takes an object from a list without keeping it as a baseline, for a caller that has a cache of
+// its own and sets Event.Previous.
+func (t *Tracker) Listed(o Object) { t.noteDeletion(o, false) }
+
+func (t *Tracker) noteDeletion(o Object, gone bool) {
+	delete(t.deleting, o.Ref)
+	d := deletion{due: timeAt(o.meta, "deletionTimestamp")}
+	if gone || d.due.IsZero() || len(t.deleting) >= maxDeleting {
+		return
+	}
+	finalizers := rawjson.Elements(rawjson.Lookup(o.meta, "finalizers"))
+	if o.Ref.kind() == (Ref{Kind: "Namespace"}) {
+		finalizers = append(finalizers, rawjson.Elements(rawjson.Lookup(o.json, "spec", "finalizers"))...)
+	}
+	for _, finalizer := range finalizers[:min(len(finalizers), maxPaths)] {
+		d.finalizers = append(d.finalizers, name(finalizer))
+	}
+	d.graceful = !slices.Contains([]string{"", "0"}, rawjson.Text(o.meta, "deletionGracePeriodSeconds"))
+	if len(d.finalizers) > 0 {
+		t.deleting[o.Ref] = d
+	}
+}
+
+func findStuckDeletions(t *Tracker) (found []Finding) {
+	for ref, d := range t.deleting {
+		f := Finding{Kind: KindStuck, Variant: "finalizer", Severity: evidence.Warning, Object: ref, Paths: d.finalizers, Count: 1, First: d.due,
+			Example: []Sample{{At: d.due, Op: Deleted, Value: ref.Name}}}
+		switch waited := t.clock.now.Sub(d.due); {
+		case waited >= minStuck:
+			f.Last = d.due.Add(waited.Truncate(time.Minute)) // so that a summary changes only once a minute
+		case t.timed || d.graceful && waited < 0:
+			continue
+		default:
+			f.Variant, f.Severity = "undated", evidence.Note
+		}
+		found = append(found, f)
+	}
+	return found
+}

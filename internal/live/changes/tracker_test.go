@@ -1,0 +1,164 @@
+package changes
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+)
+
+func TestDiffNamesFields(t *testing.T) {
+	for _, c := range []struct{ before, after, want string }{
+		{`{"spec":{"a":1,"b":2}}`, `{"spec":{"b":2,"a":1}}`, ``},
+		{`{"spec":{"a":"<"}}`, `{"spec":{"a":"\u003c","b":null}}`, ``},
+		{`{"metadata":{"generation":1}}`, `{"metadata":{"generation":2,"labels":{"a.io/b":"c"}}}`, `metadata.labels[a.io/b]`},
+		{`{"c":[{"type":"A","s":1},{"type":"B","s":1}]}`, `{"c":[{"type":"B","s":2},{"type":"C"}]}`, `c[type=B].s c[type=C] c[type=A]`},
+		{`{"c":[{"x":1},{"x":2}]}`, `{"c":[{"x":1},{"x":3}]}`, `c[1].x`},
+		{`{"c":["a"],"d":{}}`, `{"c":["a","b"]}`, `c d`},
+	} {
+		var got []string
+		for _, e := range diff([]byte(c.before), []byte(c.after)) {
+			got = append(got, e.name())
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s to %s: got %q, want %q", c.before, c.after, got, c.want)
+		}
+	}
+}
+
+func TestOwnershipAgreesWithStructuredMergeDiff(t *testing.T) {
+	const seed = 7
+	random := rand.New(rand.NewPCG(seed, 0))
+	pick := func() (fieldpath.Path, []segment) {
+		field, name, leaf := []string{"ports", "a.b/c", `q"<`}[random.IntN(3)], []string{"web", `x"y`, "<é>"}[random.IntN(3)], fmt.Sprint("f", random.IntN(3))
+		port := random.IntN(2)
+		element, _ := json.Marshal(map[string]any{"name": name, "port": port, "other": true})
+		return fieldpath.MakePathOrDie("spec", field, fieldpath.KeyByFields("name", name, "port", port), leaf),
+			[]segment{{name: "spec"}, {name: field}, {"name=" + name, element}, {name: leaf}}
+	}
+	for range 200 {
+		set := fieldpath.NewSet()
+		for range 12 {
+			path, _ := pick()
+			set.Insert(path)
+		}
+		encoded, _ := set.ToJSON()
+		path, segments := pick()
+		if got := (entry{fields: encoded}).owns(segments) > 0; got != set.Has(path) {
+			t.Fatalf("seed %d: owns(%s) = %v in %s", seed, path, got, encoded)
+		}
+	}
+}
+
+func TestWriterIsNeverWrong(t *testing.T) {
+	const seed = 11
+	random, w := rand.New(rand.NewPCG(seed, 0)), newWorld(t)
+	o := w.create("user", "Widget.example.com", "a", nil)
+	for i := range 400 {
+		manager, path, value := fmt.Sprint("m", random.IntN(3)), fmt.Sprint("spec.group", random.IntN(2), ".f", random.IntN(3)), any(i)
+		if random.IntN(4) == 0 {
+			value = nil
+		}
+		w.wait(time.Duration(random.IntN(1500)) * ms)
+		o.set(manager, path, value)
+		all := w.History(1).Changes
+		if c := all[len(all)-1]; len(c.Fields) > 0 && c.Fields[0].Path != managedPath && c.Writer != manager && (value != nil || c.Writer != "") {
+			t.Fatalf("seed %d: %s set %s to %v, but the writer is %q", seed, manager, path, value, c.Writer)
+		}
+	}
+}
+
+func TestMalformedManagedFieldsGiveAnUnknownWriter(t *testing.T) {
+	for _, managed := range []string{`null`, `7`, `"x"`, `[1,null,[]]`, `[{"manager":5,"fieldsV1":{"f:spec":{}}}]`, `[{"manager":"m","fieldsV1":[]}]`,
+		`[{"manager":"m","fieldsV1":{"f:spec":{"f:l":{"k:{\"name":{},"k:":{},"k:[1]":{}}}}}]`} {
+		tracker := New()
+		for i := range 2 {
+			raw := fmt.Sprintf(`{"metadata":{"name":"a","resourceVersion":"%d","managedFields":%s},"spec":{"l":[{"name":"x","v":%d}]}}`, i, managed, i)
+			tracker.Add(Event{Object: parse(t, raw)})
+		}
+		if c := tracker.History(1).Changes[0]; c.Writer != "" || c.Fields[0].Path != "spec.l[name=x].v" {
+			t.Errorf("%s: got %+v", managed, c)
+		}
+	}
+}
+
+func TestPrivatePartsAreDropped(t *testing.T) {
+	for _, raw := range []string{
+		`{"apiVersion":"v1","kind":"Secret","metadata":{"name":"a","annotations":{"x":"PRIVATE"}},"data":{"k":"PRIVATE"},"stringData":{"k":"PRIVATE"}}`,
+		`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","annotations":{"` + lastApplied + `":"PRIVATE"}},"data":{"k":"v"}}`,
+	} {
+		if got := parse(t, raw).JSON(); bytes.Contains(got, []byte("PRIVATE")) || !json.Valid(got) || !bytes.Contains(got, []byte(`"name":"a"`)) {
+			t.Errorf("got %s", got)
+		}
+	}
+}
+
+func TestRowsGroupByOwnerAndStayTheSameWhileQuiet(t *testing.T) {
+	w := newWorld(t)
+	web := newWorld(t).create("user", "Deployment.apps", "web", nil)
+	set := w.create("kcm", "ReplicaSet.apps", "web-1", web)
+	w.every(ms, 500, func(i int) { w.create("kcm", "Pod", fmt.Sprint("web-1-", i), set) })
+	w.every(ms, 500, func(i int) { w.create("user", "ConfigMap", fmt.Sprint("c", i), nil) })
+	s := w.Summary(0)
+	var got []string
+	for _, r := range s.Rows[:3] {
+		got = append(got, fmt.Sprint(r.Depth, r.Object.Kind, r.Group, r.Changes))
+	}
+	if want := "[0Deployment0 0 1ReplicaSet0 1 2Pod500 500]"; fmt.Sprint(got) != want || len(s.Rows) != maxRows {
+		t.Errorf("got %d rows that start with %s, want %s", len(s.Rows), got, want)
+	}
+	w.Advance(w.now.Add(time.Minute))
+	if !reflect.DeepEqual(s, w.Summary(0)) {
+		t.Error("the summary changed without an event")
+	}
+}
+
+func TestOwnersThatOwnEachOther(t *testing.T) {
+	w := newWorld(t)
+	b := w.create("user", "Widget.example.com", "b", newWorld(t).create("user", "Widget.example.com", "a", nil))
+	w.create("user", "Widget.example.com", "a", b)
+	if rows := w.Summary(0).Rows; len(rows) != 2 {
+		t.Errorf("got %+v", rows)
+	}
+}
+
+func TestAFindingEndsAndExpires(t *testing.T) {
+	w := newWorld(t)
+	o := w.create("user", "Widget.example.com", "a", nil)
+	w.every(100*ms, 200, func(int) { o.set("op/status", "status.at", w.now) })
+	if f := w.Findings()[0]; f.Ended || f.Count != 200 {
+		t.Errorf("got %+v", f)
+	}
+	w.Advance(w.now.Add(time.Minute))
+	if !w.Findings()[0].Ended {
+		t.Error("the loop has not ended after a quiet minute")
+	}
+	w.Expire(w.now.Add(second))
+	if s := w.Summary(0); len(s.Findings)+len(s.Rows) > 0 || w.size != 0 {
+		t.Errorf("after Expire: %d bytes, %+v", w.size, s)
+	}
+}
+
+func TestMemoryIsBoundedUnderChurn(t *testing.T) {
+	heap := func() int {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int(m.HeapAlloc)
+	}
+	before, tracker, padding := heap(), New(), strings.Repeat("x", 1000)
+	for i := range 48_000 {
+		raw := fmt.Sprintf(`{"metadata":{"name":"o%d","resourceVersion":"%d"},"spec":{"n":%d,"padding":%q}}`, i/6, i, i, padding)
+		tracker.Add(Event{Type: TypeModified, At: time.Unix(int64(i), 0), Object: parse(t, raw)})
+	}
+	if used := heap() - before; used > MaxBytes*3/2 || tracker.Summary(0).Forgotten == 0 {
+		t.Errorf("the tracker uses %d MB and forgot %d objects", used>>20, tracker.forgotten)
+	}
+}

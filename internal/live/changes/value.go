@@ -1,0 +1,140 @@
+package changes
+
+import (
+	"bytes"
+	"hash/fnv"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// pattern says how a value changed. The patterns are ordered by how much they look like progress.
+type pattern int
+
+const (
+	timestamp pattern = iota + 1
+	order
+	hash
+	attempts // a counter of reconciles or retries
+	cycle    // back to a recent value
+	hidden   // the content is not read
+	progress
+)
+
+var patternNames = [...]string{timestamp: "timestamp", order: "order", hash: "hash", attempts: "attempts", cycle: "cycle", hidden: "content", progress: "busy"}
+
+const (
+	maxValue      = 160     // bytes of a value that are kept
+	maxClassified = 8 << 10 // bytes of a changed part that are searched for timestamps and hashes
+	context       = 40      // bytes around a changed part, which is enough for a timestamp or a UUID
+	cycleLength   = 4       // values
+)
+
+var (
+	// Dates, times of day, Go's monotonic clock readings, and Unix times from 2017 to 2039.
+	timestamps = regexp.MustCompile(`\d{4}-\d\d-\d\d[T _]\d\d[:.-]\d\d[:.-]\d\d([.,]\d+)?|\b\d\d:\d\d:\d\d(\.\d+)?|m=\+[\d.]+|\b(1[5-9]|2[01])\d{8}(\d{3}){0,3}(\.\d+)?\b`)
+	tokens     = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9A-Za-z+/=\\]{8,}`)
+)
+
+// classify returns the pattern of an edit. history holds the field's earlier changes.
+func classify(e edit, history []Sample, after uint64) pattern {
+	if e.reordered {
+		return order
+	}
+	leaf := strings.ToLower(e.path[len(e.path)-1].name)
+	before, now := changedPart(e.before, e.after)
+	short := e.before != nil && e.after != nil && len(before)+len(now) <= maxClassified
+	sameWithout := func(re *regexp.Regexp, mask func([]byte) []byte) bool {
+		return short && bytes.Equal(re.ReplaceAllFunc(before, mask), re.ReplaceAllFunc(now, mask))
+	}
+	recent := history[max(len(history)-cycleLength+1, 0):]
+	switch {
+	case !containsAny(leaf, "byte", "size", "offset") && sameWithout(timestamps, func([]byte) []byte { return nil }):
+		return timestamp
+	case slices.ContainsFunc(recent, func(s Sample) bool { return s.before == after }):
+		return cycle
+	case sameWithout(tokens, maskRandom):
+		return hash
+	case short && isNumber(e.after) && containsAny(leaf, "reconcilecount", "reconciles", "reconciliations", "attempt", "retries", "retrycount", "synccount", "resourceversion"):
+		return attempts
+	}
+	return progress
+}
+
+// maskRandom removes a token that looks like a hash: letters and digits alternate several times, unlike
+// in "replica12" or "1500Mi".
+func maskRandom(token []byte) []byte {
+	turns := 0
+	for i := 1; i < len(token); i++ {
+		if isDigit(token[i]) != isDigit(token[i-1]) {
+			turns++
+		}
+	}
+	hex := len(bytes.Trim(token, "0123456789abcdef")) == 0
+	if turns >= 4 || hex && turns > 0 || len(token) >= 20 && !isNumber(token) && !bytes.ContainsAny(token, `/\`) {
+		return nil
+	}
+	return token
+}
+
+func isDigit(c byte) bool { return '0' <= c && c <= '9' }
+
+func isNumber(value []byte) bool { return len(bytes.Trim(value, `"0123456789`)) == 0 }
+
+func containsAny(s string, parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(s, part) })
+}
+
+func commonPrefix(a, b []byte) (n int) {
+	for n < len(a) && n < len(b) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+// changedPart removes what two values have in common at both ends, except for some context.
+func changedPart(a, b []byte) (_, _ []byte) {
+	start, end := commonPrefix(a, b), 0
+	for end < min(len(a), len(b))-start && a[len(a)-1-end] == b[len(b)-1-end] {
+		end++
+	}
+	start, end = max(start-context, 0), max(end-context, 0)
+	return a[start : len(a)-end], b[start : len(b)-end]
+}
+
+// shorten returns both values of an edit for display. Long values start near their first difference.
+func shorten(e edit) (before, after string) {
+	start := 0
+	if max(len(e.before), len(e.after)) > maxValue {
+		start = max(commonPrefix(e.before, e.after)-context, 0)
+	}
+	for start > 0 && !utf8.RuneStart(e.before[start]) {
+		start--
+	}
+	part := func(value []byte) string {
+		s := clip(string(value[start:min(len(value), start+maxValue+1)]), maxValue)
+		if start > 0 {
+			return "…" + s
+		}
+		return s
+	}
+	return part(e.before), part(e.after)
+}
+
+// clip shortens s to n bytes and an ellipsis.
+func clip(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
+	for n > 0 && !utf8.RuneStart(s[n]) {
+		n--
+	}
+	return s[:n] + "…"
+}
+
+func sum(value []byte) uint64 {
+	h := fnv.New64a()
+	h.Write(value)
+	return h.Sum64()
+}

@@ -1,0 +1,224 @@
+package changes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Words describes changes and findings in one language. Names and values stay plain text.
+type Words struct{ Lang string }
+
+// Say returns the message "changes."+key. It makes control characters in args visible.
+func (w Words) Say(key string, args ...string) string {
+	safe := make([]string, len(args))
+	for i, arg := range args {
+		safe[i] = text.Visible(arg)
+	}
+	return text.In(w.Lang, "changes."+key, safe...)
+}
+
+// Count returns a message whose argument n is a count.
+func (w Words) Count(key string, n int) string { return w.Say(key, "n", explain.Count(n)) }
+
+// Writer names a writer inside a sentence.
+func (w Words) Writer(name string) string {
+	if name == "" {
+		return w.Say("writer.other")
+	}
+	return text.Visible(name)
+}
+
+// Label names a writer on its own.
+func (w Words) Label(name string) string {
+	if name == "" {
+		return w.Say("writer.unknown")
+	}
+	return text.Visible(name)
+}
+
+// Path names a field.
+func (w Words) Path(path string) string {
+	if path == HiddenPath {
+		return w.Say("path.hidden")
+	}
+	return text.Visible(path)
+}
+
+// Time formats a time of day in UTC, as the API does, or returns "" for the zero time.
+func Time(at time.Time) string {
+	if at.IsZero() {
+		return ""
+	}
+	return at.UTC().Format(time.TimeOnly)
+}
+
+// Change returns one line that says when a change happened, who made it and which versions it links.
+func (w Words) Change(c Change) string {
+	at, op, writer, versions := Time(c.At), "", w.Say("writer.unknown"), ""
+	if c.Untimed && at != "" {
+		at = w.Say("after", "time", at)
+	}
+	if c.Op != Updated {
+		op = w.Say("op." + string(c.Op))
+	}
+	if c.Writer != "" {
+		writer = w.Say("writer.probably", "writer", c.Writer)
+	}
+	if c.Subresource != "" {
+		writer += " (" + c.Subresource + ")"
+	}
+	if c.From != "" {
+		versions = "rv " + c.From + " → " + c.To
+	} else if c.To != "" {
+		versions = "rv " + c.To
+	}
+	return text.Visible(explain.Join(at, op, writer, versions))
+}
+
+// Notices returns what a reader must know about the limits of a summary.
+func (w Words) Notices(s *Summary) (lines []string) {
+	for _, n := range s.Notices {
+		lines = append(lines, w.Notice(n))
+	}
+	if s.Unmanaged {
+		lines = append(lines, w.Say("notice.unmanaged"))
+	}
+	if s.Forgotten > 0 {
+		lines = append(lines, w.Count("notice.forgotten", s.Forgotten))
+	}
+	return lines
+}
+
+// Notice returns one notice.
+func (w Words) Notice(n Notice) string {
+	return w.Say("notice."+n.Reason, "subject", n.Subject, "detail", strings.TrimRight(n.Detail, "."))
+}
+
+func (w Words) list(items []string, name func(string) string, separator string) string {
+	names := make([]string, len(items))
+	for i, item := range items {
+		names[i] = name(item)
+	}
+	return strings.Join(names, w.Say(separator))
+}
+
+// Explain puts a finding into words. The times of its steps count from start.
+func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
+	object, field, writer := f.Object.String(), "", ""
+	if f.ObjectCount > 1 {
+		object = w.Say("objects.such", "n", explain.Count(f.ObjectCount), "kind", f.Object.Kind, "key", f.Object.Key())
+	}
+	if len(f.Paths) > 0 {
+		field = w.Path(f.Paths[0])
+	}
+	writers := w.list(f.Writers, w.Writer, "and")
+	if n := len(f.Writers); f.Variant == "removal" {
+		writers, writer = w.list(f.Writers[:n-1], w.Writer, "and"), w.Writer(f.Writers[n-1])
+	} else if slices.Equal(f.Writers, []string{""}) {
+		writers = w.Say("writer.some")
+	}
+	args := []string{"object", object, "field", field, "fields", w.list(f.Paths, w.Path, "comma"), "writers", writers, "remover", writer,
+		"n", explain.Count(f.Count), "time", explain.Duration(int64(f.Last.Sub(f.First))), "since", f.First.UTC().Format(time.RFC3339)}
+	say := func(part string) string {
+		if key := f.Kind + "." + f.Variant + "." + part; text.For("en").Has("changes." + key) {
+			return w.Say(key, args...)
+		}
+		return w.Say(f.Kind+"."+part, args...)
+	}
+	out := evidence.Finding{Kind: f.Kind, Variant: f.Variant, Severity: f.Severity, Count: f.Count,
+		Title: say("title"), Headline: say("headline"), Advice: say("advice"), Detail: say("detail")}
+	if i := slices.Index(Kinds(), f.Kind); i >= 0 {
+		out.Lesson = Rules()[i].Lesson
+	}
+	w.addExtent(&out, f, say("count"))
+	if f.Kind == KindLoop && f.Severity == evidence.Note && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {
+		out.Title = w.Say("hot-loop.slow.title", args...)
+		out.Detail = w.sentences(out.Detail, w.Say("hot-loop.slow.detail"))
+	}
+	if f.Kind == KindRecreate && f.Severity == evidence.Note {
+		out.Detail = w.sentences(out.Detail, w.Say("recreate-loop.owner"))
+	}
+	if len(f.Example) > 0 {
+		steps := w.steps(f, start)
+		out.Occurrences = []evidence.Occurrence{{At: steps[0].At, Key: text.Visible(f.Object.Key()), Steps: steps}}
+	}
+	return out
+}
+
+// addExtent adds how often and where a finding happened.
+func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
+	where, ended := text.Visible(f.Object.String()), ""
+	if f.ObjectCount > 1 {
+		where = w.Say("objects.kind", "n", explain.Count(f.ObjectCount), "kind", f.Object.Kind)
+		var keys []string
+		for _, ref := range f.Objects {
+			keys = append(keys, ref.Key())
+		}
+		if f.ObjectCount > len(keys) {
+			keys = append(keys, "…")
+		}
+		out.Facts = append(out.Facts, w.Say("fact.objects", "list", w.list(keys, text.Visible, "comma")))
+	}
+	switch {
+	case f.Rate >= 1.5:
+		out.Detail = w.sentences(out.Detail, w.Say("rate.fast", "rate", strconv.FormatFloat(f.Rate, 'f', 0, 64)))
+	case f.Rate > 0:
+		out.Detail = w.sentences(out.Detail, w.Say("rate.slow", "time", explain.Duration(int64(float64(time.Second)/f.Rate))))
+	}
+	if f.Ended {
+		ended = w.Say("ended")
+		out.Detail = w.sentences(out.Detail, w.Say("ended.at", "time", Time(f.Last)))
+	}
+	out.Brief = explain.Join(where, count, ended)
+	if len(f.Paths) > 1 && f.Kind != KindStuck {
+		out.Facts = append(out.Facts, w.Say("fact.fields", "list", w.list(f.Paths, w.Path, "comma")))
+	}
+	if slices.ContainsFunc(f.Writers, func(name string) bool { return name != "" }) {
+		out.Facts = append(out.Facts, w.Say("fact.probably"))
+	}
+}
+
+// Message returns a finding's headline and detail as one paragraph.
+func (w Words) Message(f evidence.Finding) string { return w.sentences(f.Headline, f.Detail) }
+
+func (w Words) sentences(a, b string) string {
+	if strings.HasSuffix(a, "。") {
+		return a + b
+	}
+	return a + " " + b
+}
+
+func (w Words) steps(f Finding, start time.Time) (steps []evidence.Step) {
+	for i, s := range f.Example {
+		step := evidence.Step{Actor: evidence.Actor{Role: evidence.Client, Name: w.Writer(s.Writer)}, Action: evidence.Request,
+			Target: evidence.Actor{Role: evidence.Server, Name: w.Say("server")}, Object: text.Visible(f.Object.Key())}
+		if !start.IsZero() && s.At.After(start) {
+			step.At = int64(s.At.Sub(start))
+		}
+		step.Until = step.At
+		switch {
+		case s.Op != Updated:
+			step.Label = w.Say("step."+string(s.Op), "object", f.Object.Kind+" "+s.Value)
+		case s.Value != "":
+			step.Label = w.Say("step.set", "field", f.Paths[0], "value", s.Value)
+		case f.Paths[0] == HiddenPath || f.Paths[0] == managedPath:
+			step.Label = w.Say("step.changed", "field", w.Path(f.Paths[0]))
+		default:
+			step.Label = w.Say("step.removed", "field", f.Paths[0])
+		}
+		if s.Version != "" {
+			step.Result = "rv " + text.Visible(s.Version)
+		}
+		if i == len(f.Example)-1 && f.Severity == evidence.Warning {
+			step.Fault = w.Say(f.Kind + ".fault")
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}

@@ -1,0 +1,184 @@
+package changes
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// maxEntries limits the entries of managedFields that are read.
+const maxEntries = 64
+
+// entry is one element of metadata.managedFields.
+type entry struct {
+	manager, operation, subresource string
+	at                              time.Time
+	fields                          []byte // in the FieldsV1 format
+}
+
+// entries returns the well-formed entries of an object's managedFields.
+func entries(meta []byte) (all []entry) {
+	for _, raw := range rawjson.Elements(rawjson.Lookup(meta, "managedFields")) {
+		var e entry
+		for m := range rawjson.Members(raw) {
+			switch string(m.Name()) {
+			case "manager":
+				if rawjson.StartsWith(m.Value, '"') {
+					e.manager = name(m.Value)
+				}
+			case "operation":
+				e.operation = name(m.Value)
+			case "subresource":
+				e.subresource = name(m.Value)
+			case "time":
+				e.at = timeAt(m.Value)
+			case "fieldsV1":
+				e.fields = m.Value
+			}
+		}
+		if e.manager != "" && rawjson.StartsWith(e.fields, '{') && len(all) < maxEntries {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// owns returns how many segments of path the entry's field set matches, or 0 if the entry does not own
+// the value. An entry that owns a list or a map as a whole matches only the start of the path.
+//
+// structured-merge-diff can parse field sets, but its JSON and YAML libraries are too large for the web
+// app. A test compares the two.
+func (e entry) owns(path []segment) int {
+	set := e.fields
+	for depth, s := range path {
+		if string(set) == "{}" {
+			return depth
+		}
+		if set = child(set, s); set == nil {
+			return 0
+		}
+	}
+	if string(set) != "{}" && rawjson.Lookup(set, ".") == nil && path[len(path)-1].element != nil {
+		return 0 // only fields inside the element
+	}
+	return len(path)
+}
+
+// child returns the part of a field set below s, or nil.
+func child(set []byte, s segment) []byte {
+	if s.element == nil {
+		return rawjson.Lookup(set, "f:"+s.name)
+	}
+	for m := range rawjson.Members(set) {
+		if key, ok := bytes.CutPrefix(m.Name(), []byte("k:")); ok && identifies(key, s.element) {
+			return m.Value
+		}
+	}
+	return nil
+}
+
+// identifies reports whether the key of a list element, such as {"name":"web"}, describes element.
+func identifies(key, element []byte) bool {
+	key, ok := rawjson.Compact(key) // it was inside a string, so nothing has checked it
+	for m := range rawjson.Members(key) {
+		ok = ok && rawjson.Text(element, string(m.Name())) == rawjson.Text(m.Value)
+	}
+	return ok && len(key) > len("{}") && key[0] == '{'
+}
+
+// writerOf returns the entry of the client that made edits, or the zero entry if the managedFields
+// before and after do not tell.
+//
+// A write takes ownership of the values that it sets. A removed value has no owner, and its previous
+// owner loses it no matter who removed it, so then only a new time names the writer.
+func writerOf(edits []edit, before, after []entry) entry {
+	votes := make([]int, len(after))
+	// If one write changes both the spec and the status, the spec names its writer.
+	setsSpec := slices.ContainsFunc(edits, func(e edit) bool { return e.path[0].name == "spec" && e.after != nil })
+	for _, e := range edits[:min(len(edits), maxFields)] {
+		if e.after == nil || setsSpec && e.path[0].name == "status" {
+			continue
+		}
+		depths := make([]int, len(after))
+		for i := range after {
+			depths[i] = after[i].owns(e.path)
+			if e.after[0] == '[' && depths[i] == len(e.path) && !after[i].ownsWhole(e.path) {
+				depths[i] = 0
+			}
+		}
+		for i, depth := range depths {
+			if depth > 0 && depth == slices.Max(depths) {
+				votes[i]++
+			}
+		}
+	}
+	var owners []entry
+	for i, n := range votes {
+		if n > 0 && n == slices.Max(votes) {
+			owners = append(owners, after[i])
+		}
+	}
+	if len(owners) == 0 {
+		return only(renewed(before, after))
+	}
+	if writer := only(owners); writer.manager != "" {
+		return writer
+	}
+	return only(renewed(before, owners))
+}
+
+// ownsWhole reports whether the entry owns the list at path as one value. Owning some elements of a
+// list, such as one finalizer, says nothing about who added, removed or reordered others.
+func (e entry) ownsWhole(path []segment) bool {
+	set := e.fields
+	for _, s := range path {
+		set = child(set, s)
+	}
+	return string(set) == "{}"
+}
+
+// hiddenWriter returns the writer of a change in the part of an object that is not read.
+func hiddenWriter(before, after []entry) entry {
+	if fresh := renewed(before, after); len(fresh) > 0 {
+		return only(fresh)
+	}
+	// No time changed, so the writer had already written in the same second, and nobody has since.
+	var newest []entry
+	for _, e := range after {
+		if len(newest) == 0 || e.at.After(newest[0].at) {
+			newest = []entry{e}
+		} else if e.at.Equal(newest[0].at) {
+			newest = append(newest, e)
+		}
+	}
+	return only(newest)
+}
+
+// renewed returns the entries that are new, have a new time or own more than before.
+func renewed(before, after []entry) (fresh []entry) {
+	for _, e := range after {
+		unchanged := slices.ContainsFunc(before, func(old entry) bool {
+			return old.manager == e.manager && old.operation == e.operation && old.subresource == e.subresource &&
+				old.at.Equal(e.at) && len(old.fields) >= len(e.fields)
+		})
+		if !unchanged && len(before) > 0 {
+			fresh = append(fresh, e)
+		}
+	}
+	return fresh
+}
+
+// only returns the newest of the entries if they all have the same manager, and else the zero entry.
+func only(candidates []entry) (newest entry) {
+	for i, e := range candidates {
+		if e.manager != candidates[0].manager {
+			return entry{}
+		}
+		if i == 0 || e.at.After(newest.at) {
+			newest = e
+		}
+	}
+	return newest
+}

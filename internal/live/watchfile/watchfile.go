@@ -1,0 +1,75 @@
+// Package watchfile defines the file that "informerscope watch -o" writes: kubectl's watch events as JSON
+// Lines, each with the time when it arrived. Lines that are not events have the type BOOKMARK, which other
+// readers of watch events skip.
+package watchfile
+
+import (
+	"encoding/json"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+)
+
+// Version is the version of the format.
+const Version = 1
+
+// MarkKey is the member of a line that holds a Mark.
+const MarkKey = "informerscope"
+
+// Mark says something about the watch itself. The zero Mark only says that time passed.
+type Mark struct {
+	Version  int             `json:"watch,omitempty"` // in the first line
+	Watching *changes.Type   `json:"watching,omitempty"`
+	Gap      *changes.Type   `json:"gap,omitempty"`
+	Notice   *changes.Notice `json:"notice,omitempty"`
+}
+
+// Entry is one line: a mark, or else an event.
+type Entry struct {
+	changes.Event
+	Mark *Mark
+}
+
+// Marked returns the entry for a mark.
+func Marked(at time.Time, m Mark) Entry { return Entry{changes.Event{At: at}, &m} }
+
+// Apply passes the entry to a tracker.
+func (e Entry) Apply(t *changes.Tracker) {
+	m := e.Mark
+	if m == nil {
+		t.Add(e.Event)
+		return
+	}
+	if !e.At.IsZero() {
+		t.Advance(e.At)
+	}
+	if m.Watching != nil {
+		t.Watching(*m.Watching)
+	}
+	if m.Gap != nil {
+		t.Gap(*m.Gap, "")
+	}
+	if m.Notice != nil {
+		t.Notify(*m.Notice)
+	}
+}
+
+// Append appends the entry's line to b.
+func (e Entry) Append(b []byte) []byte {
+	kind, object := e.Type, e.Object.JSON()
+	switch {
+	case e.Mark != nil:
+		kind, object = "BOOKMARK", []byte("{}")
+	case kind == changes.TypeListed:
+		return append(append(b, object...), '\n')
+	}
+	b = append(b, `{"type":"`+kind+`",`...)
+	if !e.At.IsZero() {
+		b = append(e.At.UTC().AppendFormat(append(b, `"time":"`...), time.RFC3339Nano), `",`...)
+	}
+	if e.Mark != nil {
+		mark, _ := json.Marshal(e.Mark) // strings and numbers always encode
+		b = append(append(append(b, `"`+MarkKey+`":`...), mark...), ',')
+	}
+	return append(append(append(b, `"object":`...), object...), "}\n"...)
+}
