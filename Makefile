@@ -226,7 +226,7 @@ smoke: wasm
 	$(GO) test -tags browser -count=1 -run '$(SMOKE)' ./server/browser
 
 browser-rest: wasm
-	@tools/need chromium axe
+	@tools/need chromium axe mermaid
 	$(GO) test -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 clean:

@@ -15,6 +15,7 @@ type informer struct {
 	rv     int64                 // the newest version in the store
 
 	lists            []Seq // the start of each attempt to list
+	listings         int   // how many of them succeeded
 	streaming        bool  // a streaming list is in progress, so a LIST is its fallback
 	watchRV          int64 // of the last watch event
 	listFrom, listTo int64 // versions in (listFrom, listTo] came from the last list
@@ -71,6 +72,7 @@ func (a *Analysis) reflect(e *trace.Event) {
 	inf := a.informer(e.Part)
 	listed := func(rv int64) {
 		inf.synced, inf.streaming, inf.listFrom, inf.listTo = true, false, inf.watchRV, rv
+		inf.listings++
 		a.watchWorks(inf)
 	}
 	switch {
@@ -126,6 +128,7 @@ func (a *Analysis) store(e *trace.Event) {
 		}
 		c.Value, c.object, c.Relist = e.Val, a.object(e.Val, previous.object), inf.listFrom < rv && rv <= inf.listTo
 	}
+	c.Initial = c.Type == Added && (c.Relist && inf.listings == 1 || e.Flag&trace.Restated != 0)
 	id := ChangeID(len(a.Changes))
 	a.Changes = append(withRoom(a.Changes), c)
 	inf.latest[e.Key] = id

@@ -176,6 +176,7 @@ type Change struct {
 	Object    trace.ID // the object's key
 	Previous  ChangeID // of the same object in the same informer
 	Relist    bool     // found by a list, so versions may have been skipped
+	Initial   bool     // in the informer's first list, or in the cache when the trace began
 	Value     trace.ID // the trace object
 	RV, OldRV int64    // RV is 0 for a removal whose version is unknown
 

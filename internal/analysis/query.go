@@ -50,7 +50,9 @@ const minIDPrefix = 8
 // and query is a reconcileID or the start of one, it returns that reconcile and its key.
 func (a *Analysis) Search(query string, limit int) ([]KeyID, ReconcileID) {
 	query = strings.ToLower(strings.TrimSpace(query))
-	keys := a.busiest(func(k KeyID) bool { return strings.Contains(strings.ToLower(a.KeyName(k)), query) })
+	keys := a.busiest(func(k KeyID) bool {
+		return strings.Contains(strings.ToLower(a.KeyName(k)), query) || strings.Contains(strings.ToLower(a.KeyLabel(k)), query)
+	})
 	for id := 1; len(keys) == 0 && query != "" && id < len(a.Reconciles); id++ {
 		r := &a.Reconciles[id]
 		if text := a.Rec.Text(r.ID); text == query || len(query) >= minIDPrefix && strings.HasPrefix(text, query) {
@@ -204,6 +206,7 @@ type Trigger struct {
 	Site     trace.ID          // for ByAdd
 	Manager  string            // for OtherClient, if known
 	Count    int               // reconciles with such a cause; a reconcile can count for several triggers
+	Probable int               // those of them whose link to a write of this process is only probable
 }
 
 // TriggerOf returns the class of a cause, without a count.
@@ -217,7 +220,7 @@ func (a *Analysis) TriggerOf(id CauseID) Trigger {
 		return t
 	}
 	l := a.Link(id)
-	t.Informer = a.Rec.ComponentOf(a.Calls[c.Call].Listener)
+	t.Informer = a.firstLike(a.Rec.ComponentOf(a.Calls[c.Call].Listener))
 	switch by := a.Keys[a.Reconciles[l.From].Key].Controller; {
 	case l.Confidence == Unknown:
 	case l.Write == 0:
@@ -257,6 +260,9 @@ func (a *Analysis) TriggersOf(reconciles []ReconcileID) (list []Trigger) {
 			if counted[i] != r {
 				counted[i] = r
 				list[i].Count++
+				if t.Source != OtherClient && t.Source != UnknownSource && a.Link(id).Confidence == Probable {
+					list[i].Probable++
+				}
 			}
 		}
 	}
@@ -273,5 +279,5 @@ func (a *Analysis) ObjectKind(id trace.ComponentID) string {
 			c.ObjectKind = all[i].ObjectKind
 		}
 	}
-	return cmp.Or(c.ObjectKind, c.Resource, c.Name)
+	return cmp.Or(c.ObjectKind, builtInKind(c.Resource), c.Resource, c.Name)
 }

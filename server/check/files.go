@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -20,7 +21,7 @@ func gather(args []string) ([]string, error) {
 	var names []string
 	for _, arg := range args {
 		info, err := os.Stat(arg)
-		if arg == "-" || err == nil && !info.IsDir() {
+		if arg == "-" || err == nil && !info.IsDir() || err != nil && scenarios.Find(arg) != nil {
 			names = append(names, arg)
 			continue
 		}

@@ -19,6 +19,11 @@ func Run(ctx context.Context, root *cobra.Command, args []string, stdin io.Reade
 	root.SetIn(stdin)
 	root.SetOut(stdout)
 	root.SetErr(stderr)
+	root.InitDefaultCompletionCmd(args...)
+	if completion, _, err := root.Find([]string{"completion"}); err == nil && completion.Name() == "completion" {
+		completion.Args = Args(cobra.NoArgs) // cobra would print the help for an unknown shell, and succeed
+		completion.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+	}
 	err := root.ExecuteContext(ctx)
 	if err == nil {
 		return 0
@@ -26,6 +31,9 @@ func Run(ctx context.Context, root *cobra.Command, args []string, stdin io.Reade
 	var child interface{ ExitStatus() int }
 	if errors.As(err, &child) { // a child process has already reported the error
 		return child.ExitStatus()
+	}
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		err = errors.New("interrupted")
 	}
 	fmt.Fprintln(stderr, root.Name()+":", err)
 	if errors.As(err, new(UsageError)) {

@@ -51,6 +51,10 @@ func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, erro
 		s = Script{Name: "stdin"}
 	} else {
 		f, err := os.Open(name)
+		if lesson := scenarios.Find(name); err != nil && lesson != nil {
+			text, err := scenarios.Files(filepath.Base(lesson.File))
+			return Script{Name: name, Text: text}, nil, err
+		}
 		if err != nil {
 			return s, nil, NotThere(name, err)
 		}

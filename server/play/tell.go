@@ -34,6 +34,7 @@ type teller struct {
 
 // print writes a line.
 func (p *teller) print(line string) {
+	line = strings.ReplaceAll(line, "∗", "*") // captions use a look-alike, because an asterisk is markup there
 	if _, err := fmt.Fprintln(p.out, line); p.err == nil {
 		p.err = err
 	}

@@ -36,9 +36,10 @@ func New() *Anonymiser {
 const randomLetters = "bcdfghjklmnpqrstvwxz"
 
 var (
-	release  = regexp.MustCompile(`^v\d+\.\d+\.\d+`)
-	worker   = regexp.MustCompile(`^W\d{1,5}$`)
-	position = regexp.MustCompile(`^\[\d{1,4}\]$`)
+	release   = regexp.MustCompile(`^v\d+\.\d+\.\d+`)
+	signature = regexp.MustCompile(`\b[0-9a-f]{8}\b`) // see Analysis.Signature
+	worker    = regexp.MustCompile(`^W\d{1,5}$`)
+	position  = regexp.MustCompile(`^\[\d{1,4}\]$`)
 	// randomSuffix matches what the analysis takes for the output of apimachinery's rand.String.
 	randomSuffix = regexp.MustCompile(`^[` + randomLetters + `2456789]{5,7}$`)
 	namePart     = regexp.MustCompile(`[^/-]+`)
@@ -50,6 +51,7 @@ func (n *Anonymiser) Copy(f *trace.File) *trace.File {
 	rec := f.Recorder.Rewrite(n.replace)
 	p := &rec.Process
 	p.ClientGo, p.ControllerRuntime, p.Values = release.FindString(p.ClientGo), release.FindString(p.ControllerRuntime), false
+	p.Findings = strings.Join(signature.FindAllString(p.Findings, -1), " ")
 	return &trace.File{Recorder: rec, Source: trace.Source{Anonymised: true}}
 }
 

@@ -40,7 +40,9 @@ func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
 func (x *Explainer) read(id analysis.ReadID) Action {
 	read := &x.a.Reads[id]
 	method, detail := "Get ", versions(0, read.RV)
-	if read.List && x.a.Rec.Process.Start != "" { // listers apply label selectors after the recorded read
+	if read.List && !read.Live && read.Selector != 0 {
+		method, detail = "List ", x.say("did.selected", "n", Count(int(read.Count)), "total", Count(int(x.a.Rec.Event(uint64(read.Seq)).A)), "selector", x.text(read.Selector))
+	} else if read.List && x.a.Rec.Process.Start != "" && x.a.Rec.Process.Hooks == 0 { // a label selector was not recorded
 		method, detail = "List ", x.count("did.unfiltered", int(read.Count))
 	} else if read.List {
 		method, detail = "List ", x.count("did.items", int(read.Count))
@@ -56,6 +58,13 @@ func (x *Explainer) read(id analysis.ReadID) Action {
 	if action.Bad {
 		action.Detail = Join(detail, x.say("did.stale"))
 	}
+	return action
+}
+
+// WriteBy is like Write, but it also says who made the request.
+func (x *Explainer) WriteBy(id analysis.WriteID) Action {
+	action := x.Write(id)
+	action.Title = x.say("did.by", "who", x.who(x.a.Writes[id].Reconcile, 0), "write", action.Title)
 	return action
 }
 

@@ -49,7 +49,7 @@ func (x *Explainer) text(id trace.ID) string { return oneLine(x.a.Rec.Text(id)) 
 
 func (x *Explainer) site(id trace.ID) string { return Safe(x.a.Site(id)) }
 
-func (x *Explainer) key(k analysis.KeyID) string { return Safe(x.a.KeyName(k)) }
+func (x *Explainer) key(k analysis.KeyID) string { return Safe(x.a.KeyLabel(k)) }
 
 func (x *Explainer) controller(k analysis.KeyID) string {
 	return x.controllerName(x.a.Keys[k].Controller)
@@ -140,7 +140,14 @@ func (x *Explainer) Trigger(t analysis.Trigger) string {
 	if t.Manager != "" {
 		key, who = "manager", t.Manager
 	}
-	return x.say("source."+key, "kind", x.kind(t.Informer), "who", Safe(who))
+	label := x.say("source."+key, "kind", x.kind(t.Informer), "who", Safe(who))
+	switch t.Probable {
+	case 0:
+		return label
+	case t.Count:
+		return x.say("trigger.probable", "trigger", label)
+	}
+	return x.say("trigger.partly", "trigger", label, "count", Count(t.Probable))
 }
 
 // maxListed is the number of field paths in one sentence.

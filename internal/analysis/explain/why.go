@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -161,7 +162,7 @@ func (x *Explainer) call(id analysis.CallID, c *analysis.Cause) (steps []Step) {
 	}
 	add(StageWatch, cmp.Or(change.Seq, call.Start), x.say("watch."+delivery, "kind", x.kind(informer), "object", x.text(call.Object)), detail)
 
-	handler := x.Handler(call.Listener, edge)
+	handler := x.handlerOf(call, edge)
 	switch {
 	case call.FilteredBy != 0 && c.Key == 0:
 		add(StagePredicate, call.End, x.say("predicate.filtered", "predicate", x.text(call.FilteredBy)), Join(handler, x.site(edge.Site)))
@@ -197,6 +198,18 @@ func (x *Explainer) Handler(listener uint16, edge trace.Edge) string {
 	return x.say("handler.named", "name", Safe(x.a.Rec.Parts()[listener].Name))
 }
 
+// handlerOf names the handler of a call. Older recordings name a set of functions after its update function.
+func (x *Explainer) handlerOf(call *analysis.Call, edge trace.Edge) string {
+	name := x.a.Rec.Parts()[call.Listener].Name
+	function := strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
+	isOther := call.Type == analysis.Added || call.Type == analysis.Deleted
+	isOld := x.a.Rec.Process.Start != "" && x.a.Rec.Process.Hooks == 0
+	if edge.Kind == "" && isOld && isOther && strings.Contains(function, "update") {
+		return x.say("handler.beside", "event", x.say("handler.event."+call.Type.String()), "name", Safe(name))
+	}
+	return x.Handler(call.Listener, edge)
+}
+
 // delivery returns the message key and the detail for how an event reached the cache.
 func (x *Explainer) delivery(call *analysis.Call) (key, detail string) {
 	c := &x.a.Changes[call.Change]
@@ -229,6 +242,8 @@ func (x *Explainer) Writer(id analysis.ChangeID, k analysis.KeyID) Step {
 		verb, step.Detail = "maybe", Join(step.Detail, x.say("effect.no-response"))
 	case write != 0:
 		step.Reconcile, verb = w.Reconcile, x.verb(w, id)
+	case c.Initial && x.a.Rec.Process.Start != "":
+		verb, step.Confidence = "listed", analysis.Exact
 	case confidence == analysis.Unknown:
 		who = x.say("who.unknown")
 	default:

@@ -130,7 +130,7 @@ func (p *printer) example(f analysis.Finding) []string {
 		args = append(args, "--controller", p.Controllers[f.Controller].Name)
 	}
 	if len(p.report.Processes) > 1 {
-		args = append(args, "--process", fmt.Sprint(p.Rec.Process.PID))
+		args = append(args, "--process", p.selector())
 	}
 	return []string{p.say("report.example", "value", command(args...))}
 }

@@ -30,6 +30,7 @@ type (
 		Gaps        int    `json:"gaps"`
 	}
 	jsonProcess struct {
+		Name string `json:"name,omitempty"`
 		trace.Process
 		jsonCounts
 		Seconds   float64        `json:"seconds"`
@@ -166,7 +167,7 @@ func escapeInvisible(data []byte) []byte {
 func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
 func (p *Process) describe() jsonProcess {
-	out := jsonProcess{Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Inconsistent: p.Inconsistent(), Links: map[string]int{},
+	out := jsonProcess{Name: p.Name, Process: p.Rec.Process, Seconds: seconds(p.End()), Truncated: p.Truncated, Inconsistent: p.Inconsistent(), Links: map[string]int{},
 		jsonCounts: jsonCounts{len(p.Reconciles) - 1, p.Unexplained(), p.Rec.Len(), p.Dropped, p.Outages()}}
 	var links [analysis.Exact + 1]int
 	for id := range p.Causes {

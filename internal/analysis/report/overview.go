@@ -32,7 +32,7 @@ func (p *printer) overview(o analysis.Overview) {
 	}
 	p.some(1, busy, maxControllers, func(i int) {
 		c := &p.Controllers[o.Controllers[i].Controller]
-		p.triggers(1, explain.Join(explain.Safe(c.Name), p.count("keys", len(c.Keys))), c.Reconciles)
+		p.triggers(1, explain.Join(p.controllerLabel(o.Controllers[i].Controller), p.count("keys", len(c.Keys))), c.Reconciles)
 		for _, detail := range words.Sections[0].Rows[i].Details {
 			p.line(2, detail)
 		}

@@ -23,6 +23,7 @@ type Process struct {
 	*analysis.Analysis
 	Found     []analysis.Finding
 	Truncated bool
+	Name      string // see trace.File
 }
 
 // Report covers all processes of a recording.
@@ -51,7 +52,7 @@ func New(ctx context.Context, path string, files []*trace.File, stuckAfter int64
 				progress(done, total)
 			}
 		}
-		r.Processes = append(r.Processes, &Process{a, rules.Find(a), f.TruncatedAt != 0})
+		r.Processes = append(r.Processes, &Process{a, rules.Find(a), f.TruncatedAt != 0, f.Name})
 	}
 	return r, nil
 }
@@ -115,14 +116,14 @@ func (p *printer) some(indent, n, limit int, write func(i int)) {
 }
 
 func (p *printer) header() {
-	name, unexplained := p.report.Path, ""
-	if process := p.Rec.Process; process.Program != "" {
-		name = fmt.Sprintf("%s (pid %d)", explain.Safe(process.Program), process.PID)
-	}
+	name, unexplained := p.title(), ""
 	if n := p.Unexplained(); n > 0 {
 		unexplained = p.count("report.unexplained", n)
 	}
 	p.line(0, explain.Join(name, explain.Duration(p.End()), p.count("report.events", int(p.Rec.Len())), p.count("reconciles", len(p.Reconciles)-1), unexplained))
+	if p.Rec.Process.Cut {
+		p.line(1, p.say("report.cut"))
+	}
 	if len(p.Gaps) > 0 {
 		p.line(1, p.say("report.gaps", "n", explain.Count(p.Outages()), "lost", explain.Count(int(max(p.Dropped, 1))), "reason", explain.Safe(p.Rec.Text(p.Gaps[0].Reason))))
 	}

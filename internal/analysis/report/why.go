@@ -1,141 +1,75 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
-// Question selects what Why explains.
-type Question struct {
-	// Key is a queue key, an object's key, either without its namespace, or a reconcileID. If it is empty,
-	// Why explains the busiest key.
-	Key        string
-	Controller string // "" is all
-	Reconcile  int    // the number of one reconcile; 0 is the last ones
-	Last       int    // how many reconciles and ignored events to show
-	Depth      int    // how many earlier reconciles to follow
-}
-
 const (
-	maxCauses      = 3
-	maxActions     = 15
-	maxSuggestions = 8
+	maxCauses  = 3
+	maxActions = 15
 )
 
 // Why prints the causes of a key's reconciles, its pending requests and the events that led to nothing.
 func (r *Report) Why(w io.Writer, q Question) error {
-	processes, err := r.resolve(&q)
+	processes, err := r.Resolve(&q)
 	if err != nil {
 		return err
 	}
 	return r.each(w, processes, func(p *printer) {
-		keys := p.keysNamed(q.Key, q.Controller)
-		for _, k := range keys {
+		keys := p.KeysOf(q)
+		shown := p.shownKeys(keys, q)
+		for _, k := range shown {
 			p.key(k, q)
 		}
-		if name, _ := p.Rec.Lookup(q.Key); q.Reconcile == 0 {
+		if n := len(keys) - len(shown); n > 0 {
+			p.heading(p.count("report.items", n))
+		}
+		if q.Reconcile == 0 {
 			if len(keys) == 0 {
-				p.object(name, q)
+				p.object(q)
 			}
-			p.ignored(name, keys, q)
+			p.ignored(keys, q)
 		}
 	})
 }
 
-func (p *Process) keysNamed(name, controller string) (keys []analysis.KeyID) {
-	for i, key := range p.Keys {
-		if k := analysis.KeyID(i); k != 0 && p.KeyName(k) == name && (controller == "" || p.Controllers[key.Controller].Name == controller) {
-			keys = append(keys, k)
+func last[T any](list []T, n int) []T { return list[max(0, len(list)-n):] }
+
+// shownKeys returns the last few keys of each controller. If keys are pointers, every event makes a new one.
+func (p *printer) shownKeys(keys []analysis.KeyID, q Question) (shown []analysis.KeyID) {
+	seen := map[analysis.ControllerID]int{}
+	for _, k := range slices.Backward(keys) {
+		c := p.Keys[k].Controller
+		if seen[c]++; seen[c] <= q.Last || p.report.All {
+			shown = append(shown, k)
 		}
 	}
-	return keys
+	slices.Reverse(shown)
+	return shown
 }
 
-// names returns the keys of queues and cached objects, with their number of reconciles.
-func (p *Process) names(controller string) map[string]int {
-	names := map[string]int{}
-	for _, c := range p.Changes[1:] {
-		if c.Previous == 0 {
-			names[p.Rec.Text(c.Object)] = 0
-		}
+func shownReconciles(key *analysis.Key, q Question) []analysis.ReconcileID {
+	if q.Reconcile == 0 {
+		return last(key.Reconciles, q.Last)
 	}
-	for _, key := range p.Keys[1:] {
-		if name := p.Rec.Text(key.Name); controller == "" || p.Controllers[key.Controller].Name == controller {
-			names[name] = max(names[name], len(key.Reconciles))
-		}
-	}
-	return names
+	return key.Reconciles[min(q.Reconcile-1, len(key.Reconciles)):min(q.Reconcile, len(key.Reconciles))]
 }
 
-// resolve replaces q.Key with a full key and returns the processes that know it.
-func (r *Report) resolve(q *Question) ([]*Process, error) {
-	var controllers []string
-	counts, known := map[string]int{}, map[string][]*Process{}
-	for _, p := range r.Processes {
-		for _, c := range p.Controllers[1:] {
-			if !slices.Contains(controllers, c.Name) {
-				controllers = append(controllers, c.Name)
-			}
-		}
-		for name, n := range p.names(q.Controller) {
-			if counts[name] = max(counts[name], n); n >= q.Reconcile {
-				known[name] = append(known[name], p)
-			}
-		}
+// controllerLabel adds what a controller watches if its queue has no name and is named after a function.
+func (p *printer) controllerLabel(c analysis.ControllerID) string {
+	name, kinds := p.Controllers[c].Name, p.WatchedKinds(c)
+	if len(kinds) == 0 || !strings.ContainsAny(name, ".(") || p.Rec.Process.Start == "" {
+		return explain.Safe(name)
 	}
-	if q.Controller != "" && !slices.Contains(controllers, q.Controller) {
-		return nil, fmt.Errorf("no controller is named %q; recorded controllers include: %s", q.Controller, suggest(controllers, q.Controller))
-	}
-	if len(counts) == 0 {
-		return nil, fmt.Errorf("%s has no queue keys and no cached objects", r.Path)
-	}
-	if _, exact := counts[q.Key]; !exact {
-		names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) })
-		switch matches := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.HasSuffix(name, "/"+q.Key) }); {
-		case q.Key == "":
-			q.Key = names[0]
-		case len(matches) == 1:
-			q.Key = matches[0]
-		case len(matches) > 1:
-			return nil, fmt.Errorf("%q is in several namespaces; specify one of: %s", q.Key, suggest(matches, ""))
-		default:
-			return r.resolveID(q, names)
-		}
-	}
-	if q.Reconcile > counts[q.Key] {
-		return nil, fmt.Errorf("%q has no reconcile %d; it has %d", q.Key, q.Reconcile, counts[q.Key])
-	}
-	return known[q.Key], nil
-}
-
-func (r *Report) resolveID(q *Question, names []string) ([]*Process, error) {
-	for _, p := range r.Processes {
-		if keys, id := p.Search(q.Key, 1); id != 0 {
-			q.Key, q.Controller, q.Reconcile = p.KeyName(keys[0]), p.Controllers[p.Keys[keys[0]].Controller].Name, int(p.Reconciles[id].Number)
-			return []*Process{p}, nil
-		}
-	}
-	return nil, fmt.Errorf("no queue or informer saw %q; if the object exists, check the informer's resource, namespace and selector. Recorded keys include: %s",
-		q.Key, suggest(names, q.Key[strings.LastIndexByte(q.Key, '/')+1:]))
-}
-
-// suggest lists the names that contain part, or else the first names.
-func suggest(names []string, part string) string {
-	if similar := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.Contains(strings.ToLower(name), strings.ToLower(part)) }); len(similar) > 0 {
-		names = similar
-	}
-	if len(names) > maxSuggestions {
-		names = append(names[:maxSuggestions:maxSuggestions], "…")
-	}
-	return explain.Safe(strings.Join(names, ", "))
+	return explain.Join(explain.Safe(name), p.say("report.watches", "kinds", explain.Safe(strings.Join(kinds, p.say("comma")))))
 }
 
 func (p *printer) key(k analysis.KeyID, q Question) {
@@ -144,16 +78,13 @@ func (p *printer) key(k analysis.KeyID, q Question) {
 		return
 	}
 	p.line(0, "")
-	p.triggers(0, explain.Join(explain.Safe(p.Controllers[key.Controller].Name), explain.Safe(q.Key)), key.Reconciles)
+	p.triggers(0, explain.Join(p.controllerLabel(key.Controller), explain.Safe(p.KeyLabel(k))), key.Reconciles)
 	for _, f := range p.Found {
 		if f.Severity == analysis.Warning && slices.Contains(f.Affected, k) {
 			p.line(1, fmt.Sprintf("%s [%s] %s", p.say("report.warning"), f.Kind, explain.Join(p.x.Finding(f).Title, explain.Safe(p.Site(f.Site)))))
 		}
 	}
-	shown := key.Reconciles[max(0, len(key.Reconciles)-q.Last):]
-	if q.Reconcile > 0 {
-		shown = key.Reconciles[q.Reconcile-1:][:1]
-	}
+	shown := shownReconciles(key, q)
 	for i, id := range shown {
 		p.reconcile(id, shown[:i], q.Depth)
 	}
@@ -165,6 +96,15 @@ func (p *printer) key(k analysis.KeyID, q Question) {
 
 func (p *printer) clock(seq analysis.Seq) string { return fmt.Sprintf("+%.3fs", seconds(p.At(seq))) }
 
+// wallClock returns the local time of an event, or of the start for 0. It returns "" for a simulation.
+func (p *Process) wallClock(seq analysis.Seq) string {
+	start, err := time.Parse(time.RFC3339, p.Rec.Process.Start)
+	if err != nil {
+		return ""
+	}
+	return start.Add(time.Duration(p.At(seq))).Local().Format("2006-01-02T15:04:05.000Z07:00")
+}
+
 func (p *printer) reconcile(id analysis.ReconcileID, printed []analysis.ReconcileID, depth int) {
 	r := &p.Reconciles[id]
 	message := "report.reconcile"
@@ -172,6 +112,7 @@ func (p *printer) reconcile(id analysis.ReconcileID, printed []analysis.Reconcil
 		message += ".open"
 	}
 	title := p.say(message, "number", fmt.Sprint(r.Number), "at", p.clock(r.Start), "time", explain.Duration(p.Until(r.End)-p.At(r.Start)))
+	title = explain.Join(title, p.wallClock(r.Start))
 	if r.ID != 0 {
 		title = explain.Join(title, "reconcileID "+explain.Safe(p.Rec.Text(r.ID)))
 	}
@@ -227,17 +168,41 @@ func (p *printer) chain(indent int, from analysis.ReconcileID, depth int) {
 	}
 }
 
-// object describes an object that is not a key of any queue, such as a child.
-func (p *printer) object(name trace.ID, q Question) {
-	p.heading(p.say("report.never", "key", explain.Safe(q.Key)))
-	var changes []analysis.ChangeID
-	for id := range p.Changes {
-		if p.Changes[id].Object == name {
+// history returns the first and the last changes of an object, or its last writes if it was never cached.
+func (p *printer) history(q Question) (changes []analysis.ChangeID, writes []analysis.WriteID) {
+	name, _ := p.Rec.Lookup(q.Key)
+	ofKind := p.ofKind(q)
+	for id := 1; id < len(p.Changes); id++ {
+		if c := &p.Changes[id]; c.Object == name && ofKind(c.Informer) {
 			changes = append(changes, analysis.ChangeID(id))
 		}
 	}
 	if len(changes) > q.Last { // keep the creation
-		changes = append(changes[:1], changes[len(changes)-q.Last:]...)
+		changes = append(changes[:1], last(changes, q.Last)...)
+	}
+	for id := 1; len(changes) == 0 && id < len(p.Writes); id++ {
+		if w := &p.Writes[id]; w.Object == name && ofKind(w.Resource) {
+			writes = append(writes, analysis.WriteID(id))
+		}
+	}
+	return changes, last(writes, q.Last)
+}
+
+// object describes an object that is not a key of any queue, such as a child.
+func (p *printer) object(q Question) {
+	name, _ := p.Rec.Lookup(q.Key)
+	changes, writes := p.history(q)
+	if len(p.keysNamed(q.Key, q.Controller)) == 0 {
+		p.heading(p.say("report.never", "key", explain.Safe(q.Key)))
+	}
+	if len(changes) == 0 {
+		p.heading(p.say("report.uncached", "key", explain.Safe(q.Key)))
+		for _, id := range writes {
+			w := &p.Writes[id]
+			p.line(1, p.clock(w.Sent)+" "+explain.Join(p.x.WriteBy(id).String(), p.wallClock(w.Sent)))
+			p.chain(2, w.Reconcile, q.Depth)
+		}
+		return
 	}
 	enqueued := map[analysis.ChangeID][]analysis.KeyID{}
 	for _, c := range p.Causes {
@@ -248,33 +213,67 @@ func (p *printer) object(name trace.ID, q Question) {
 	p.heading(p.say("report.object", "key", explain.Safe(q.Key)))
 	for _, id := range changes {
 		step, keys := p.x.Writer(id, 0), slices.Compact(enqueued[id])
-		p.line(1, p.clock(step.Seq)+" "+p.step(step))
+		p.line(1, p.clock(step.Seq)+" "+explain.Join(p.step(step), p.wallClock(step.Seq)))
 		p.some(2, len(keys), maxTriggers, func(i int) {
-			p.line(2, p.say("report.led", "key", explain.Safe(p.KeyName(keys[i])), "controller", explain.Safe(p.Controllers[p.Keys[keys[i]].Controller].Name)))
+			p.line(2, p.say("report.led", "key", explain.Safe(p.KeyLabel(keys[i])), "controller", explain.Safe(p.Controllers[p.Keys[keys[i]].Controller].Name)))
 		})
 		p.chain(2, step.Reconcile, q.Depth)
 	}
 }
 
-// ignored prints events that enqueued nothing. Most handlers of a shared informer ignore most events, so
-// it leaves out those of unrelated controllers.
-func (p *printer) ignored(name trace.ID, keys []analysis.KeyID, q Question) {
-	feeds := map[uint16]string{}
+// ignoredCalls returns the handler calls that enqueued nothing for the object, its children and the objects
+// that its keys read, and the controller of each handler. Most handlers of a shared informer ignore most
+// events, so it leaves out those of unrelated controllers.
+func (p *printer) ignoredCalls(keys []analysis.KeyID, q Question) (calls []analysis.CallID, feeds map[uint16]string) {
+	name, _ := p.Rec.Lookup(q.Key)
+	asked, own := p.ControllersNamed(q.Controller), map[analysis.ControllerID]bool{}
+	for _, k := range keys {
+		own[p.Keys[k].Controller] = true
+	}
+	feeds = map[uint16]string{}
+	feedsKey := map[uint16]bool{}
 	for _, e := range p.Rec.Edges() {
 		c := p.ControllerOf(e.To)
-		if p.Controllers[c].Name == q.Controller || q.Controller == "" && (len(keys) == 0 || e.Kind != "" || p.KeyOf(c, name) != 0) {
+		if slices.Contains(asked, c) && (q.Controller != "" || len(keys) == 0 || e.Kind != "" || own[c]) {
 			feeds[e.Listener] = explain.Safe(p.Controllers[c].Name)
 		}
+		feedsKey[e.Listener] = feedsKey[e.Listener] || own[c]
 	}
-	calls := p.Ignored(name, analysis.Latest, len(p.Calls))
+	if name != 0 {
+		calls = p.Ignored(name, analysis.Latest, len(p.Calls))
+	}
 	if q.Controller != "" || len(keys) > 0 && len(p.Controllers) > 2 && !p.report.All {
 		calls = slices.DeleteFunc(calls, func(id analysis.CallID) bool { return feeds[p.Calls[id].Listener] == "" })
 	}
+	type cached struct {
+		informer trace.ComponentID
+		object   trace.ID
+	}
+	read := map[cached]bool{}
+	for _, r := range p.Reads[1:] {
+		if _, isOwn := slices.BinarySearch(keys, p.Reconciles[r.Reconcile].Key); isOwn && !r.List {
+			read[cached{r.Informer, r.Object}] = true
+		}
+	}
+	for id, c := range p.Calls {
+		isIgnored := c.Enqueued == 0 && c.End != 0 && c.Kind == analysis.ByEvent
+		isRelated := feedsKey[c.Listener] || feeds[c.Listener] == "" && c.FilteredBy != 0 && len(p.Controllers) == 2
+		if isIgnored && isRelated && read[cached{p.Rec.ComponentOf(c.Listener), c.Object}] {
+			calls = append(calls, analysis.CallID(id))
+		}
+	}
+	slices.Sort(calls)
+	return slices.Compact(calls), feeds
+}
+
+func (p *printer) ignored(keys []analysis.KeyID, q Question) {
+	calls, feeds := p.ignoredCalls(keys, q)
 	if len(calls) > 0 {
 		p.heading(explain.Join(p.say("report.ignored"), p.count("report.total", len(calls))))
 	}
-	for _, id := range calls[max(0, len(calls)-q.Last):] {
-		p.line(1, explain.Join(p.clock(p.Calls[id].Start), feeds[p.Calls[id].Listener]))
+	for _, id := range last(calls, q.Last) {
+		call := &p.Calls[id]
+		p.line(1, explain.Join(p.clock(call.Start), feeds[call.Listener], p.wallClock(call.Start)))
 		p.steps(2, p.x.Ignored(id))
 	}
 }

@@ -53,7 +53,7 @@ func Find(a *analysis.Analysis) []analysis.Finding {
 	sort.SliceStable(found, func(i, j int) bool {
 		return found[i].Severity == analysis.Warning && found[j].Severity != analysis.Warning
 	})
-	return found
+	return a.Genuine(found)
 }
 
 // Report adds a finding. Its key, controller, time and site default to those of its example. Reports

@@ -2,6 +2,8 @@
 package analyze
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,8 +13,10 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -35,51 +39,128 @@ func recordingArgs(n int) cobra.PositionalArgs {
 	}
 }
 
+// formatFlags holds --format and its short form --json.
+type formatFlags struct {
+	format  string
+	asJSON  bool
+	formats []string
+}
+
+func (f *formatFlags) register(cmd *cobra.Command, formats ...string) {
+	f.formats = formats
+	cmd.Flags().BoolVar(&f.asJSON, "json", false, "print one JSON object")
+	cmd.Flags().StringVarP(&f.format, "format", "o", textFormat, "output `format`: "+strings.Join(formats, ", "))
+}
+
+func (f *formatFlags) check(cmd *cobra.Command) error {
+	switch {
+	case !slices.Contains(f.formats, f.format):
+		return cli.Usagef("--format %q: expected %s%s", f.format, strings.Join(f.formats, ", "), sim.Suggest(f.format, f.formats))
+	case f.asJSON && cmd.Flags().Changed("format") && f.format != jsonFormat:
+		return cli.Usagef("--json and --format %s ask for different output", f.format)
+	case f.asJSON:
+		f.format = jsonFormat
+	}
+	return nil
+}
+
+type analyzer struct {
+	source
+	formatFlags
+	failOn, kinds []string
+	finding       int
+}
+
 func analyzeCommand() *cobra.Command {
-	var (
-		in     source
-		asJSON bool
-		failOn []string
-	)
-	kinds := rules.Kinds()
+	a := analyzer{kinds: rules.Kinds()}
 	cmd := &cobra.Command{
 		Use:   "analyze RECORDING",
 		Short: "Find hot loops, stale reads and other problems in a recording",
 		Long: "Print the problems in a recording, with evidence and advice, and what triggered each controller.\n\n" + inputHelp +
-			"\n\n" + strings.Join(cli.Wrap("The kinds of finding are "+strings.Join(kinds, ", ")+".", 95), "\n"),
+			"\n\n" + strings.Join(cli.Wrap("The kinds of finding are "+strings.Join(a.kinds, ", ")+".", 95), "\n"),
 		Example: `  informerscope analyze rec
   informerscope analyze rec --json
+  informerscope analyze rec --format markdown --finding 1
   informerscope analyze rec --fail-on hot-loop,stale-read`,
 		Args: recordingArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			for i := range failOn {
-				if failOn[i] = strings.TrimSpace(failOn[i]); failOn[i] != "all" && !slices.Contains(kinds, failOn[i]) {
-					return cli.Usagef("--fail-on %q: expected all, %s%s", failOn[i], strings.Join(kinds, ", "), sim.Suggest(failOn[i], kinds))
-				}
-			}
-			if in.stuckAfter <= 0 {
-				return cli.Usagef("--stuck-after %s: expected a positive duration", in.stuckAfter)
-			}
-			r, err := in.report(cmd, args[0])
-			if err != nil {
-				return err
-			}
-			write := r.Text
-			if asJSON {
-				write = r.JSON
-			}
-			if err := write(cmd.OutOrStdout()); err != nil {
-				return err
-			}
-			return failure(r, failOn)
-		},
+		RunE: func(cmd *cobra.Command, args []string) error { return a.run(cmd, args[0]) },
 	}
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print one JSON object")
-	cmd.Flags().StringSliceVar(&failOn, "fail-on", nil, "exit with status 1 if there is a warning of these `kinds`, or of any kind with \"all\"")
-	cmd.Flags().DurationVar(&in.stuckAfter, "stuck-after", time.Duration(analysis.DefaultStuckAfter), "report reconciles that run longer than this")
-	_ = cmd.RegisterFlagCompletionFunc("fail-on", cobra.FixedCompletions(append([]string{"all"}, kinds...), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
-	in.reportFlags(cmd)
+	a.formatFlags.register(cmd, textFormat, jsonFormat, markdownFormat, githubFormat)
+	cmd.Flags().IntVar(&a.finding, "finding", 0, "in markdown or github, print only the finding with this `number`")
+	a.anonymiseFlag(cmd)
+	cmd.Flags().StringSliceVar(&a.failOn, "fail-on", nil, "exit with status 1 if there is a warning of these `kinds`, or of any kind with \"all\"")
+	cmd.Flags().DurationVar(&a.stuckAfter, "stuck-after", time.Duration(analysis.DefaultStuckAfter), "report reconciles that run longer than this")
+	_ = cmd.RegisterFlagCompletionFunc("fail-on", cobra.FixedCompletions(append([]string{"all"}, a.kinds...), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
+	a.reportFlags(cmd)
+	completeFlags(cmd, a.formats...)
 	return cmd
+}
+
+func (a *analyzer) checkFlags(cmd *cobra.Command) error {
+	if len(a.failOn) == 0 && cmd.Flags().Changed("fail-on") {
+		a.failOn = []string{""} // such as an unset variable, which must not pass silently
+	}
+	for i := range a.failOn {
+		if a.failOn[i] = strings.TrimSpace(a.failOn[i]); a.failOn[i] != "all" && !slices.Contains(a.kinds, a.failOn[i]) {
+			return cli.Usagef("--fail-on %q: expected all, %s%s", a.failOn[i], strings.Join(a.kinds, ", "), sim.Suggest(a.failOn[i], a.kinds))
+		}
+	}
+	if err := cmp.Or(a.formatFlags.check(cmd), checkFinding(cmd, a.finding)); err != nil {
+		return err
+	}
+	switch {
+	case a.stuckAfter <= 0:
+		return cli.Usagef("--stuck-after %s: expected a positive duration", a.stuckAfter)
+	case a.finding > 0 && !a.shares():
+		return cli.Usagef("--finding needs --format markdown or --format github")
+	}
+	return nil
+}
+
+// shares reports whether the format is rendered from the evidence alone.
+func (a *analyzer) shares() bool { return a.format == markdownFormat || a.format == githubFormat }
+
+func (a *analyzer) run(cmd *cobra.Command, name string) error {
+	if err := a.checkFlags(cmd); err != nil {
+		return err
+	}
+	r, err := a.report(cmd, name)
+	if errors.Is(err, load.ErrEmpty) && a.shares() {
+		return errors.Join(a.share(cmd, nil), err)
+	} else if err != nil {
+		return err
+	}
+	switch a.format {
+	case textFormat:
+		err = r.Text(coloured(cmd.OutOrStdout(), a.lang, a.noColor))
+	case jsonFormat:
+		err = r.JSON(cmd.OutOrStdout())
+	default:
+		err = a.share(cmd, r.Sections())
+	}
+	if err != nil {
+		return err
+	}
+	return failure(r, a.failOn)
+}
+
+// share prints Markdown or annotations.
+func (a *analyzer) share(cmd *cobra.Command, sections []report.Section) error {
+	var all []evidence.Finding
+	for _, section := range sections {
+		all = append(all, section.Findings...)
+	}
+	if err := noFinding(a.finding, all); err != nil {
+		return err
+	}
+	s := &shared{sections: sections, lang: a.lang, all: a.all, only: a.finding}
+	if !a.anonymise {
+		s.repo = openRepository()
+	}
+	if a.format == githubFormat {
+		return s.github(cmd.OutOrStdout())
+	}
+	return s.markdown(cmd.OutOrStdout())
 }
 
 // failure returns an error if the report has a warning of one of the kinds.
@@ -101,19 +182,22 @@ func failure(r *report.Report, kinds []string) error {
 
 func whyCommand() *cobra.Command {
 	in, q := source{stuckAfter: time.Duration(analysis.DefaultStuckAfter)}, report.Question{}
+	var output formatFlags
 	cmd := &cobra.Command{
 		Use:   "why RECORDING [KEY]",
 		Short: "Explain why a key was reconciled, or why it was not",
 		Long: `Print the causes of a key's last reconciles: the write, the changed fields, the predicate and the
 handler. Also print pending requests, and events that a predicate filtered or that mapped to no key.
 
-KEY is namespace/name, a name that is unique, or a reconcileID. It can also name a child object, to
+KEY is [KIND/][NAMESPACE/]NAME or a reconcileID. It can also name a child object, to
 see which reconcile wrote it. The default is the key with the most reconciles.
 
 ` + inputHelp,
 		Example: `  informerscope why rec shop/web
+  informerscope why rec widget/web -n shop
   informerscope why rec shop/web --controller widget --reconcile 12`,
-		Args: recordingArgs(2),
+		Args:              recordingArgs(3),
+		ValidArgsFunction: completeKey,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case q.Last < 1:
@@ -122,20 +206,28 @@ see which reconcile wrote it. The default is the key with the most reconciles.
 				return cli.Usagef("--depth %d: expected 0 or more", q.Depth)
 			case q.Reconcile < 1 && cmd.Flags().Changed("reconcile"):
 				return cli.Usagef("--reconcile %d: reconciles are numbered from 1", q.Reconcile)
-			case len(args) == 2:
-				q.Key = args[1]
 			}
+			if err := output.check(cmd); err != nil {
+				return err
+			}
+			q.Key = strings.Join(args[1:], "/") // kubectl also takes KIND NAME
 			r, err := in.report(cmd, args[0])
 			if err != nil {
 				return err
 			}
-			return r.Why(cmd.OutOrStdout(), q)
+			if output.format == jsonFormat {
+				return r.WhyJSON(cmd.OutOrStdout(), q)
+			}
+			return r.Why(coloured(cmd.OutOrStdout(), in.lang, in.noColor), q)
 		},
 	}
-	cmd.Flags().StringVar(&q.Controller, "controller", "", "show only the controller with this `name`")
+	cmd.Flags().StringVarP(&q.Namespace, "namespace", "n", "", "`namespace` of the key")
+	cmd.Flags().StringVar(&q.Controller, "controller", "", "show only the controller with this `name` or kind")
 	cmd.Flags().IntVar(&q.Last, "last", 3, "`number` of reconciles to show")
 	cmd.Flags().IntVar(&q.Reconcile, "reconcile", 0, "show only the key's reconcile with this `number`")
 	cmd.Flags().IntVar(&q.Depth, "depth", 4, "`number` of earlier reconciles to follow")
+	output.register(cmd, textFormat, jsonFormat)
 	in.reportFlags(cmd)
+	completeFlags(cmd, output.formats...)
 	return cmd
 }

@@ -26,11 +26,11 @@ import (
 type export struct {
 	source
 	output, format, mapping string
-	anonymise               bool
+	cutFlags
 }
 
 func exportCommand() *cobra.Command {
-	var e export
+	e := export{source: source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
 	cmd := &cobra.Command{
 		Use:   "export RECORDING -o FILE",
 		Short: "Write a recording as one file to share, or for Perfetto",
@@ -41,6 +41,7 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 
 ` + inputHelp,
 		Example: `  informerscope export rec -o bug.jsonl.gz
+  informerscope export rec -o bug.jsonl.gz --finding 1
   informerscope export rec -o bug.jsonl.gz --anonymise --mapping private.json
   informerscope export rec -o perfetto.json --format perfetto`,
 		Args: recordingArgs(1),
@@ -48,11 +49,11 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 	}
 	cmd.Flags().StringVarP(&e.output, "output", "o", "", "`file` to write, or - for standard output")
 	cmd.Flags().StringVar(&e.format, "format", "", "trace or perfetto (default: perfetto for .json and .json.gz, otherwise trace)")
-	cmd.Flags().BoolVar(&e.anonymise, "anonymise", false, "replace names, map keys, errors, values and source paths with pseudonyms")
-	cmd.Flags().BoolVar(&e.anonymise, "anonymize", false, "same as --anonymise")
-	cmd.Flags().Lookup("anonymize").Hidden = true
+	e.anonymiseFlag(cmd)
 	cmd.Flags().StringVar(&e.mapping, "mapping", "", "with --anonymise, write the original of each pseudonym to this `file`")
+	e.cutFlags.register(cmd)
 	e.flags(cmd)
+	completeFlags(cmd, "trace", "perfetto")
 	return cmd
 }
 
@@ -99,7 +100,7 @@ func sameFile(a, b string) bool {
 }
 
 func (e *export) run(cmd *cobra.Command, name string) error {
-	if err := e.check(); err != nil {
+	if err := cmp.Or(e.check(), e.checkCut(cmd)); err != nil {
 		return err
 	}
 	p := newProgress(cmd.ErrOrStderr(), "Reading")
@@ -122,11 +123,20 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
+	if e.cuts() {
+		r, err := e.analyze(cmd, name, files)
+		if err == nil {
+			files, err = e.cutRecording(cmd, r, files)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	return e.convert(cmd, files)
 }
 
 // unchanged reports whether the output has the lines of the input.
-func (e *export) unchanged() bool { return e.format == "trace" && !e.anonymise }
+func (e *export) unchanged() bool { return e.format == "trace" && !e.anonymise && !e.cuts() }
 
 // stream copies a recording without holding it in memory.
 func (e *export) stream(cmd *cobra.Command, in *load.Input) error {

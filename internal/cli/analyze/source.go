@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
@@ -24,7 +25,8 @@ import (
 // source holds the flags that say what to read and how to report it.
 type source struct {
 	process, lang string
-	all           bool
+	all, noColor  bool
+	anonymise     bool
 	stuckAfter    time.Duration
 }
 
@@ -37,6 +39,7 @@ func (s *source) reportFlags(cmd *cobra.Command) {
 	s.flags(cmd)
 	cmd.Flags().BoolVar(&s.all, "all", false, "do not shorten lists and notes")
 	cmd.Flags().StringVar(&s.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
+	cmd.Flags().BoolVar(&s.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
 	cli.CompleteFlags(cmd)
 }
 
@@ -48,6 +51,24 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 	if err != nil {
 		return nil, err
 	}
+	if s.anonymise {
+		names, processes := anonymise.New(), segments.Namer{}
+		for i, f := range files {
+			files[i] = names.Copy(f)
+			files[i].Name, files[i].TruncatedAt = processes.Name(files[i].Recorder.Process, ""), f.TruncatedAt
+		}
+		name = "RECORDING"
+	}
+	return s.analyze(cmd, name, files)
+}
+
+func (s *source) anonymiseFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&s.anonymise, "anonymise", false, "replace names, map keys, errors, values and source paths with pseudonyms")
+	cmd.Flags().BoolVar(&s.anonymise, "anonymize", false, "same as --anonymise")
+	cmd.Flags().Lookup("anonymize").Hidden = true
+}
+
+func (s *source) analyze(cmd *cobra.Command, name string, files []*trace.File) (*report.Report, error) {
 	p := newProgress(cmd.ErrOrStderr(), "Analyzing")
 	defer p.finish()
 	r, err := report.New(cmd.Context(), name, files, int64(s.stuckAfter), p.update)

@@ -84,6 +84,7 @@ Use "run" to record your own controller, and "analyze", "why" and "open" on the 
 		RunE:   func(cmd *cobra.Command, _ []string) error { return testcluster.Run(cmd.Context(), cmd.OutOrStdout()) },
 	})
 	root.AddCommand(recorderCommands(files.Index, app)...)
+	followHabits(root)
 	return root
 }
 

@@ -31,6 +31,7 @@ func TestCommandLinesInTheDocsAreTaken(t *testing.T) {
 			n++
 			line, _, _ := strings.Cut(m[1], " | ")
 			line, _, _ = strings.Cut(line, " #")
+			line, _, _ = strings.Cut(line, " >")
 			root := commands(serve.Page{})
 			root.InitDefaultCompletionCmd()
 			root.InitDefaultVersionFlag()

@@ -11,6 +11,9 @@ import (
 	"github.com/informerscope/informerscope/internal/input/segments"
 )
 
+// One row stands for the three events of a handler call that led to nothing.
+const idleCallRow, idleCallEvents = "[191,", 3
+
 // Copied describes the result of Copy.
 type Copied struct {
 	Events int
@@ -56,7 +59,9 @@ func (c *copier) segment(text io.Reader) error {
 		if line = bytes.Trim(bytes.TrimRight(line, "\x00"), " \t\r\n"); len(line) > 0 {
 			isHeader := segments.IsHeader(line) || number == 1
 			valid := isEvent(line)
-			if valid {
+			if valid && bytes.HasPrefix(line, []byte(idleCallRow)) {
+				c.Events += idleCallEvents
+			} else if valid {
 				c.Events++
 			} else if valid = json.Valid(line); valid && isHeader {
 				if err := c.header(line); err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // These limits bound the memory that a recording takes in the browser.
@@ -87,6 +88,9 @@ func (m *Model) inStream() (files []*trace.File, names []string) {
 func (m *Model) fileNotices(lang string) (notices []string) {
 	for _, skip := range m.skips {
 		notices = append(notices, skip.In(lang))
+	}
+	if m.process != nil && m.a.Rec.Process.Cut {
+		notices = append(notices, text.In(lang, "analysis.report.cut"))
 	}
 	if m.process != nil && m.file.Damaged > 0 {
 		current, _ := m.processes()

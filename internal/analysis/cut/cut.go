@@ -1,0 +1,162 @@
+// Package cut makes a smaller recording from a part of a larger one. A cut keeps whole reconciles and
+// handler calls, and the reconcile behind every change that it keeps, so that it blames no other writer.
+// It lists the findings of the original, and the rules report no others.
+package cut
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+)
+
+// Filter says what to keep.
+type Filter struct {
+	Since, Until int64 // ns since the start; both ends are included
+	// Controllers and Keys each select everything if they are nil.
+	Controllers []analysis.ControllerID
+	Keys        []analysis.KeyID
+	// Objects adds objects, by key, to those that the selected keys use.
+	Objects []trace.ID
+}
+
+// Apply returns the part of a recording that a filter selects. Found is the findings that it may show.
+func Apply(a *analysis.Analysis, f Filter, found []analysis.Finding) *trace.Recorder {
+	s := newSelection(a, f)
+	s.selectRows()
+	rec := a.Rec.Select(s.events)
+	rec.Process.Cut, rec.Process.Findings = true, strings.Join(signatures(a, found), " ")
+	return rec
+}
+
+func signatures(a *analysis.Analysis, found []analysis.Finding) (list []string) {
+	for i := range found {
+		list = append(append(list, a.Signature(&found[i])), signatures(a, found[i].Symptoms)...)
+	}
+	slices.Sort(list)
+	return slices.Compact(list)
+}
+
+// selection holds what is kept, by the rows of the analysis and by event.
+type selection struct {
+	*analysis.Analysis
+	Filter
+	everything  bool // no controller or key is left out
+	controllers []bool
+	keys        []bool
+	objects     map[trace.ID]bool
+	reconciles  []bool
+	changes     []bool
+	kept        []bool // by Seq
+	decided     []bool // by Seq: a row has decided, so the event does not follow its cause
+}
+
+func newSelection(a *analysis.Analysis, f Filter) *selection {
+	s := &selection{Analysis: a, Filter: f, everything: f.Controllers == nil && f.Keys == nil, objects: map[trace.ID]bool{},
+		controllers: make([]bool, len(a.Controllers)), keys: make([]bool, len(a.Keys)),
+		reconciles: make([]bool, len(a.Reconciles)), changes: make([]bool, len(a.Changes)),
+		kept: make([]bool, a.Rec.Len()+1), decided: make([]bool, a.Rec.Len()+1)}
+	for _, k := range f.Keys {
+		s.keys[k] = true
+	}
+	for k := 1; k < len(a.Keys); k++ {
+		key := &a.Keys[k]
+		s.keys[k] = (f.Keys == nil || s.keys[k]) && (f.Controllers == nil || slices.Contains(f.Controllers, key.Controller))
+		if s.keys[k] {
+			s.controllers[key.Controller], s.objects[key.Name] = true, true
+		}
+	}
+	for _, c := range f.Controllers {
+		s.controllers[c] = true
+	}
+	for _, object := range f.Objects {
+		s.objects[object] = true
+	}
+	return s
+}
+
+func (s *selection) within(at int64) bool { return at >= s.Since && at <= s.Filter.Until }
+
+func (s *selection) uses(object trace.ID) bool { return s.everything || s.objects[object] }
+
+func (s *selection) decide(seq analysis.Seq, keep bool) {
+	if seq != 0 {
+		s.kept[seq], s.decided[seq] = s.kept[seq] || keep, true
+	}
+}
+
+// selectRows keeps the selected reconciles with their causes, and then what explains the objects that
+// they use.
+func (s *selection) selectRows() {
+	a := s.Analysis
+	for id := 1; id < len(a.Reconciles); id++ {
+		r := &a.Reconciles[id]
+		s.reconciles[id] = s.keys[r.Key] && a.At(r.Start) <= s.Filter.Until && a.Until(r.End) >= s.Since
+	}
+	for _, read := range a.Reads {
+		s.objects[read.Object] = s.objects[read.Object] || s.reconciles[read.Reconcile] && !read.List
+	}
+	for _, w := range a.Writes {
+		s.objects[w.Object] = s.objects[w.Object] || s.reconciles[w.Reconcile]
+	}
+	selected, calls := slices.Clone(s.reconciles), make([]bool, len(a.Calls))
+	for _, c := range a.Causes[1:] {
+		unserved := c.Reconcile == 0 && c.Dropped == 0
+		keep := selected[c.Reconcile] || s.keys[c.Key] && (s.within(a.At(c.Seq)) || unserved)
+		if c.Seq != a.Reconciles[c.Reconcile].Start { // a reconcile without a request stands in for its own cause
+			s.decide(c.Seq, keep)
+		}
+		if keep {
+			calls[c.Call], s.reconciles[c.From] = true, true
+		}
+	}
+	s.selectCalls(calls)
+	s.selectChanges()
+	for id := 1; id < len(a.Reconciles); id++ {
+		s.decide(a.Reconciles[id].Start, s.reconciles[id])
+	}
+	for _, w := range a.Writes[1:] {
+		s.decide(w.Sent, w.Reconcile != 0 && s.reconciles[w.Reconcile] || w.Reconcile == 0 && s.uses(w.Object) && s.within(a.At(w.Sent)))
+	}
+}
+
+// selectCalls adds the handler calls that enqueued nothing to those that are needed.
+func (s *selection) selectCalls(needed []bool) {
+	a, feeds := s.Analysis, map[uint16]bool{}
+	for _, e := range a.Rec.Edges() {
+		feeds[e.Listener] = feeds[e.Listener] || s.controllers[a.ControllerOf(e.To)]
+	}
+	for id := 1; id < len(a.Calls); id++ {
+		call := &a.Calls[id]
+		relevant := s.everything || call.Enqueued == 0 && (feeds[call.Listener] && s.Filter.Keys == nil || s.objects[call.Object])
+		keep := needed[id] || relevant && s.within(a.At(call.Start))
+		s.decide(call.Start, keep)
+		if push := a.Rec.CauseOf(uint64(call.Start)); push != 0 {
+			s.decide(analysis.Seq(push), keep)
+		}
+		if keep {
+			s.changes[call.Change], s.objects[call.Object] = true, true
+		}
+	}
+	s.changes[0] = false
+}
+
+// selectChanges keeps an unbroken history of each object, and the writer of each change.
+func (s *selection) selectChanges() {
+	a := s.Analysis
+	for id := 1; id < len(a.Changes); id++ {
+		c := &a.Changes[id]
+		at := a.At(c.Seq)
+		keep := at <= s.Filter.Until && (s.changes[id] || s.changes[c.Previous] || at >= s.Since && s.uses(c.Object))
+		s.changes[id] = keep
+		s.decide(c.Seq, keep)
+		if !keep {
+			continue
+		}
+		if w, _ := a.Writer(analysis.ChangeID(id)); w != 0 {
+			s.reconciles[a.Writes[w].Reconcile] = true
+			s.decide(a.Writes[w].Sent, true)
+		}
+	}
+}

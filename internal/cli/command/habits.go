@@ -1,0 +1,142 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/gate"
+)
+
+// followHabits adds what users of kubectl expect of every command.
+func followHabits(root *cobra.Command) {
+	root.AddCommand(&cobra.Command{
+		Use:   "version",
+		Short: "Print the version",
+		Args:  cli.Args(cobra.NoArgs),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			_, err := fmt.Fprintln(cmd.OutOrStdout(), root.Version)
+			return err
+		},
+	})
+	for _, cmd := range root.Commands() {
+		if cmd.Flags().Lookup("context") != nil {
+			_ = cmd.RegisterFlagCompletionFunc("context", completeContexts) // a command can have its own
+		}
+		cmd.Args, cmd.RunE = withHint(cmd.Args), withHint(cmd.RunE)
+	}
+}
+
+func completeContexts(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath, _ = cmd.Flags().GetString("kubeconfig") // without the flag, the default applies
+	rules.MigrationRules = nil
+	config, err := rules.Load()
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return slices.Sorted(maps.Keys(config.Contexts)), cobra.ShellCompDirectiveNoFileComp
+}
+
+// withHint makes a command that fails on another command's input name that command.
+func withHint(step func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
+	if step == nil {
+		return nil
+	}
+	return func(cmd *cobra.Command, args []string) error {
+		err := step(cmd, args)
+		if err == nil || cmd.Context() == nil || cmd.Context().Err() != nil {
+			return err
+		}
+		if hint := hintFor(cmd, args); hint != "" {
+			return fmt.Errorf("%w\n%s", err, cli.Printable(strings.ReplaceAll(hint, "informerscope ", cmd.Root().DisplayName()+" ")))
+		}
+		return err
+	}
+}
+
+// inputKind is a kind of argument.
+type inputKind struct {
+	is      func(cmd *cobra.Command, arg string) bool
+	takenBy string // the commands that take it
+	hint    string
+}
+
+var inputKinds = []inputKind{
+	{isRecording, "analyze why export open", "%s is a recording. To see it, run: informerscope open %[1]s, or: informerscope analyze %[1]s"},
+	{isLesson, "analyze why export open play render check explore", "%s is a lesson or a scenario. To play it, run: informerscope play %[1]s"},
+	{isReplayable, "analyze why export open play render", "%s is a trace or kubectl output. To see it, run: informerscope serve --replay %[1]s, or: informerscope analyze %[1]s"},
+	{isResource, "record watch", "%s is a resource. To see its changes in a cluster, run: informerscope watch %[1]s"},
+}
+
+func hintFor(cmd *cobra.Command, args []string) string {
+	name := cmd.Name()
+	if dash := cmd.ArgsLenAtDash(); dash >= 0 && dash < len(args) && name != "run" && name != "build" {
+		return "To record a controller while a command runs, run: informerscope run -- " + strings.Join(args[dash:], " ")
+	}
+	if replay := cmd.Flags().Lookup("replay"); replay != nil && replay.Changed && isRecording(cmd, replay.Value.String()) {
+		args = []string{replay.Value.String()}
+	}
+	if len(args) == 0 || cmd.ArgsLenAtDash() >= 0 {
+		return ""
+	}
+	for _, kind := range inputKinds {
+		if kind.is(cmd, args[0]) {
+			if slices.Contains(strings.Fields(kind.takenBy), name) {
+				return ""
+			}
+			return fmt.Sprintf(kind.hint, args[0])
+		}
+	}
+	return ""
+}
+
+// isFile is false for a pipe, which a second reader would wait on.
+func isFile(path string) (exists, isDir bool) {
+	info, err := os.Stat(path)
+	return err == nil && (info.IsDir() || info.Mode().IsRegular()), err == nil && info.IsDir()
+}
+
+func isRecording(cmd *cobra.Command, path string) bool {
+	if exists, _ := isFile(path); !exists || path == "." {
+		return false
+	}
+	in, err := load.Find(cmd.Context(), path, nil)
+	if err != nil {
+		return false
+	}
+	defer in.Close()
+	return in.IsRecording() && in.Processes[0].Start != ""
+}
+
+func isLesson(_ *cobra.Command, name string) bool {
+	return scenarios.Find(name) != nil || strings.HasSuffix(name, cli.Extension)
+}
+
+func isReplayable(_ *cobra.Command, path string) bool {
+	if exists, isDir := isFile(path); !exists || isDir {
+		return false
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	in, err := input.Open(io.LimitReader(f, 1<<20), input.MaxCLI)
+	return err == nil && in.IsTrace()
+}
+
+func isResource(_ *cobra.Command, name string) bool {
+	exists, _ := isFile(name)
+	return !exists && slices.ContainsFunc(gate.BuiltIn, func(r gate.Resource) bool { return r.Resource == name })
+}
