@@ -34,7 +34,9 @@ func Finding(ctx context.Context, a *analysis.Analysis, f analysis.Finding) (*tr
 			rec := Apply(a, scope, only)
 			cut := analysis.New(rec)
 			cut.StuckAfter = a.StuckAfter
-			if cut.Update(); len(rules.Find(cut)) > 0 {
+			cut.Update()
+			isWanted := func(g analysis.Finding) bool { return cut.Signature(&g) == a.Signature(&f) } // and not only its symptom
+			if slices.ContainsFunc(rules.Find(cut), isWanted) {
 				return rec, nil
 			}
 			if scope.Since > 0 || scope.Until < a.End() {
