@@ -37,6 +37,13 @@ export interface Options {
   present?: boolean | "0" | "1";
   /** The URL of a scenario or a trace. The app asks the user before it loads one from another origin. */
   src?: string;
+  /** The URL of a recording, with the same rules as src. The component reads it and the next options when it starts. */
+  rec?: string;
+  /** The number or the kind of the recording's finding to show. */
+  finding?: number | string;
+  /** Instead of a finding: a key, and the start of its reconcile in seconds. */
+  item?: string;
+  reconcile?: number | string;
   /** Playground commands, such as "Add a; W1 Get". */
   z?: string;
   [parameter: string]: unknown;

@@ -1,7 +1,7 @@
 // The <informer-scope> web component. See embed.d.ts.
 export const PROTOCOL = "informerscope/1";
 
-export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range"];
+export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence"];
 
 // The app is beside this file on a site, and above it with make run.
 const PAGE = new URL(/\/web[^/]*\/embed\.js/.test(import.meta.url) ? "../" : "./", import.meta.url).href;

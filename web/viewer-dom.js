@@ -15,6 +15,7 @@
    */
 
   const SVG = "http://www.w3.org/2000/svg";
+  const SOURCE_ENDPOINT = "informerscope/v1/source";
   // How far a pointer moves before a click becomes a drag, in pixels.
   const DRAG_THRESHOLD = 4;
 
@@ -81,8 +82,19 @@
   function listenToPointer(root, host) {
     /** @type {{ action: string, box: DOMRect, start: number, moved: boolean } | null} */
     let drag = null;
+    let hovering = false;
+    /** @param {PointerEvent} event */
+    const hover = (event) => {
+      const el = event.pointerType === "touch" ? null : closest(event, "[data-hover]");
+      if (el) host.send("hover", el.dataset.value, ...position(event, el.getBoundingClientRect()));
+      else if (hovering) host.send("hover");
+      hovering = Boolean(el);
+    };
+    root.addEventListener("pointerleave", hover);
     root.addEventListener("click", (event) => {
       const el = closest(event, "[data-act]");
+      const copy = closest(event, "[data-copy]")?.dataset;
+      if (copy) Promise.resolve().then(() => navigator.clipboard.writeText(copy.copy ?? "")).then(() => host.send("copied", copy.value), () => host.send("not-copied"));
       if (el && el.ariaDisabled !== "true") host.send(el.dataset.act ?? "", el.dataset.value, ...position(event, el.getBoundingClientRect()));
     });
     root.addEventListener("pointerdown", (event) => {
@@ -93,7 +105,7 @@
     });
     root.addEventListener("pointermove", (event) => {
       if (!event.buttons) drag = null; // The button was released outside the viewer.
-      if (!drag) return;
+      if (!drag) return void hover(event);
       const [x] = position(event, drag.box);
       if (!drag.moved) {
         if (Math.abs(x - drag.start) * drag.box.width < DRAG_THRESHOLD) return;
@@ -134,12 +146,36 @@
       if (!root.isConnected) return document.removeEventListener("keydown", onKey);
       if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || closest(event, "select, dialog")) return;
       const key = (event.shiftKey && event.key.length > 1 ? "Shift+" : "") + event.key;
-      if (closest(event, "input")) {
-        if (key === "Enter" && closest(event, "[type=search]")) host.send("first-match");
+      const search = /** @type {HTMLInputElement | null} */ (root.querySelector("[type=search]"));
+      if (closest(event, "input, textarea")) {
+        if (event.key === "Enter" && event.target === search) host.send("next-match", event.shiftKey ? "-1" : "1");
+      } else if (key === "/" && search) {
+        event.preventDefault();
+        event.stopPropagation(); // The page would open its search for lessons.
+        search.focus();
+        search.select();
       } else if ((closest(event, "[data-keys]") || !/Arrow(Up|Down)/.test(key)) && host.send("press", key)) {
         event.preventDefault();
       }
     });
+  }
+
+  /**
+   * Sends the view's queries for source code to "informerscope open". A query that fails is not repeated.
+   * @param {HTMLElement} root
+   * @param {Host} host
+   * @param {Set<string>} sent
+   */
+  function requestSources(root, host, sent) {
+    for (const el of root.querySelectorAll("[data-source]")) {
+      const query = el.getAttribute("value") ?? "";
+      if (sent.has(query)) continue;
+      sent.add(query);
+      const headers = { Authorization: "Bearer " + sessionStorage.getItem("informerscope.token") };
+      fetch(SOURCE_ENDPOINT + "?" + new URLSearchParams({ query }), { headers }).then((response) => response.text()).then((answer) => {
+        if (host.send("source", answer)) sent.delete(query);
+      }, () => {}); // The viewer shows the function's name instead.
+    }
   }
 
   Object.assign(window, {
@@ -150,6 +186,8 @@
      */
     informerscopeViewer(root, host) {
       let frame = 0, size = "";
+      /** @type {Set<string>} */
+      const sent = new Set();
       const measure = () => {
         const width = root.querySelector("[data-keys]")?.clientWidth, now = width + "x" + innerHeight;
         if (!width || now === size) return false;
@@ -161,6 +199,7 @@
         patch(root, [JSON.parse(host.view())]);
         if (measure()) patch(root, [JSON.parse(host.view())]);
         if (focused && !root.contains(document.activeElement)) /** @type {HTMLElement | null} */ (root.querySelector("[data-keys]"))?.focus({ preventScroll: true });
+        requestSources(root, host, sent);
         frame = 0;
       };
       new ResizeObserver(measure).observe(root);

@@ -17,6 +17,12 @@
   /** @typedef {(bytes: Uint8Array, progress: number) => Promise<boolean>} Deliver Reports whether the viewer wants more. */
 
   const ENDPOINT = "informerscope/v1/recording";
+  /** @type {RequestInit} */
+  const ANONYMOUS = { credentials: "omit", referrerPolicy: "no-referrer" };
+  // The largest file from a URL, in bytes. It is the viewer's limit for uncompressed data.
+  const MAX_DOWNLOAD = 160 << 20;
+  // How long a browser can take to report that its Content-Security-Policy blocked a request, in ms.
+  const POLICY_DELAY = 500;
   // The most bytes that the viewer gets at once.
   const CHUNK = 256 << 10;
   // How long to read before the page gets a turn, and the shortest time between live updates, in ms.
@@ -94,13 +100,39 @@
   }
 
   /**
+   * Says why a request got no response: a missing CORS header, the page's policy, or the network.
+   * @param {Sink} sink
+   * @param {string} url
+   * @param {Error} err
+   */
+  async function explainFailure(sink, url, err) {
+    let barred = false;
+    document.addEventListener("securitypolicyviolation", () => { barred = true; }, { once: true, signal: sink.signal });
+    const answers = await fetch(url, { ...ANONYMOUS, mode: "no-cors", method: "HEAD", signal: sink.signal }).then(() => true, () => false);
+    if (answers) return sink.send("shut");
+    await sleep(POLICY_DELAY);
+    return barred ? sink.send("barred") : sink.send("failed", err.message);
+  }
+
+  /**
+   * Downloads a recording, and stops as soon as it is known to be too large.
    * @param {Sink} sink
    * @param {string} url
    */
-  async function sample(sink, url) {
-    const response = await fetch(url, { signal: sink.signal });
-    if (!response.ok) throw new Error("HTTP " + response.status);
-    await file(sink, [new File([await response.blob()], "sample")]);
+  async function remote(sink, url) {
+    const response = await fetch(url, { ...ANONYMOUS, signal: sink.signal }).catch((err) => explainFailure(sink, url, err));
+    if (typeof response === "boolean") return;
+    if (!response.ok || !response.body) throw new Error("HTTP " + response.status);
+    const total = Number(response.headers.get("Content-Length")), reader = response.body.getReader(), parts = [];
+    for (let size = 0; Math.max(size, total) <= MAX_DOWNLOAD;) {
+      const { done, value } = await reader.read();
+      if (done) return file(sink, [new File(parts, "recording")]);
+      parts.push(value);
+      size += value.length;
+      if (total) sink.send("progress", "", Math.min(1, size / total));
+    }
+    sink.send("large", (MAX_DOWNLOAD >> 20) + " MiB");
+    await reader.cancel();
   }
 
   /**
@@ -144,7 +176,7 @@
     informerscopeSource: {
       /**
        * Starts loading and returns a function that stops it. The sink gets nothing after that.
-       * @param {"file" | "sample" | "server"} kind
+       * @param {"file" | "remote" | "server"} kind
        * @param {any} from The files or the URL.
        * @param {Omit<Sink, "signal">} to
        */
@@ -157,7 +189,7 @@
           write: (bytes) => !signal.aborted && to.write(bytes),
           send: (...message) => !signal.aborted && to.send(...message),
         };
-        ({ file, sample, server })[kind](sink, from).then(() => sleep(REPLAY_DELAY)).then(() => replay(sink)).catch((err) => {
+        ({ file, remote, server })[kind](sink, from).then(() => sleep(REPLAY_DELAY)).then(() => replay(sink)).catch((err) => {
           sink.send(kind === "server" && err instanceof TypeError ? "disconnected" : "failed", err.message);
         });
         return () => controller.abort();

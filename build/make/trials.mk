@@ -20,5 +20,5 @@ trial-kuberay: ## record KubeRay before and after its fix for surplus Pods
 trial-kcm: ## record kube-controller-manager: accuracy, CPU and memory (half an hour)
 	$(TRIAL) -run TestRecorder ./tools/peers/kcm
 
-sample-recording: ## record the example operator as the web app's sample
-	$(TRIAL) -run TestWriteSample ./internal/testing/trials -sample "$(CURDIR)/web/samples/operator.rec"
+sample-recording: ## record the examples as the web app's sample and cases
+	$(TRIAL) -run TestWriteSample ./internal/testing/trials -samples "$(CURDIR)/web/samples"

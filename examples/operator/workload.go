@@ -18,24 +18,29 @@ var crds embed.FS
 // password is a Secret value that you can search a recording for.
 const password = "this-value-is-never-recorded"
 
+// longName is valid for a Secret, but too long for a label value.
+const longName = "search-index-credentials-for-the-production-cluster-in-europe-west"
+
 var api = "/apis/" + webv1.GroupVersion.String() + "/{ns}/"
 
 var websites = []struct{ name, spec string }{
 	{"web", "minReplicas: 2, secretName: database, reportSync: true"},
 	{"checkout", "minReplicas: 3, secretName: database"},
 	{"catalog", "minReplicas: 2, secretName: database"},
-	{"search", "minReplicas: 1, secretName: database"},
+	{"search", "minReplicas: 1, secretName: " + longName},
 	{"accounts", "minReplicas: 1, secretName: database"},
 	{"help-center", "minReplicas: 1, secretName: database"},
-	{"blog", "minReplicas: 1, secretName: missing-on-purpose"}, // every reconcile fails
+	{"blog", "minReplicas: 1, secretName: missing-on-purpose"}, // never becomes ready
 }
 
 func createWebsites(ctx context.Context, user *demo.User) error {
 	if err := errors.Join(install(ctx, user, "pools"), install(ctx, user, "websites")); err != nil {
 		return err
 	}
-	if err := user.Create(ctx, "/api/v1/{ns}/secrets", "{metadata: {name: database}, stringData: {password: "+password+"}}"); err != nil {
-		return err
+	for _, name := range []string{"database", longName} {
+		if err := user.Create(ctx, "/api/v1/{ns}/secrets", "{metadata: {name: "+name+"}, stringData: {password: "+password+"}}"); err != nil {
+			return err
+		}
 	}
 	for _, site := range websites {
 		object := fmt.Sprintf("{apiVersion: %s, kind: Website, metadata: {name: %s}, spec: {%s}}", webv1.GroupVersion, site.name, site.spec)

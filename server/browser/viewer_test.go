@@ -7,14 +7,18 @@ import (
 	"bytes"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strconv"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+	"github.com/spf13/cobra"
 
 	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/cli/analyze"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
@@ -49,12 +53,15 @@ func TestViewerOpensADroppedRecording(t *testing.T) {
 	if found := p.violations(); len(found) > 0 {
 		t.Errorf("axe: %q", found)
 	}
+	p.Click("explain")
 	const title = `document.querySelector('#v-why-title').textContent`
+	p.Wait(title + ` && location.hash.includes('reconcile=')`)
+	start := strconv.Quote(Eval[string](p, `location.hash`))
 	first := strconv.Quote(Eval[string](p, title))
 	p.Click("follow")
-	p.Wait(title + ` !== ` + first + ` && location.hash.includes('reconcile=')`)
+	p.Wait(title + ` !== ` + first + ` && location.hash !== ` + start)
 	Eval[bool](p, `(history.back(), true)`)
-	p.Wait(title + ` === ` + first + ` && !location.hash.includes('reconcile=')`)
+	p.Wait(title + ` === ` + first + ` && location.hash === ` + start)
 	p.Key(kb.ArrowLeft)
 	p.Wait(title + ` !== ` + first)
 	p.Click("moment")
@@ -114,4 +121,163 @@ func TestViewerFollowsAGrowingRecording(t *testing.T) {
 		t.Errorf("axe: %q", found)
 	}
 	rests(p, "the viewer")
+}
+
+// clickNth clicks the element with an index among those that match a selector, without scrolling.
+func (p *Page) clickNth(selector string, i int) {
+	p.T.Helper()
+	at := Eval[[]float64](p, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelectorAll(%q)[%d].getBoundingClientRect())`, selector, i))
+	p.ClickAt(at[0], at[1])
+}
+
+// bugInSight is true if a marked line with a BUG comment is wholly in the window, and nothing covers it.
+const bugInSight = `[...document.querySelectorAll('.v-code mark')].some(m => {
+	const r = m.getBoundingClientRect();
+	return m.textContent.includes('// BUG') && r.height > 0 && r.top >= 0 && r.bottom <= innerHeight && r.right <= innerWidth && m.contains(document.elementFromPoint(r.x + r.width/2, r.bottom - 2));
+})`
+
+func TestEachFindingOfTheSampleShowsItsLineWithOneClick(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=controller&rec=sample", Options{Width: 1366, Height: 768, Before: axeSource(t)})
+	p.Wait(bugInSight)
+	const cards = `document.querySelectorAll('.v-finding')`
+	for i := 0; i < Eval[int](p, cards+`.length`); i++ {
+		p.clickNth(".v-finding", i)
+		p.Wait(fmt.Sprintf(`%s[%d].ariaCurrent === 'true' && scrollY === 0`, cards, i))
+		if Eval[bool](p, fmt.Sprintf(`%s[%d].matches('.warning')`, cards, i)) {
+			p.Wait(bugInSight)
+		} else {
+			p.Wait(`document.querySelector('.v-code mark').getBoundingClientRect().bottom < innerHeight`)
+		}
+		if Eval[bool](p, `!!document.querySelector('.v-notes') && `+strconv.Itoa(i+1)+` === `+cards+`.length`) {
+			p.Click("notes")
+			p.Wait(`!document.querySelector('.v-notes')`)
+		}
+	}
+	p.clickNth(".v-finding", 0)
+	p.Click("share")
+	p.Wait(`document.querySelector('.v-snippet') && ` + cards + `[0].ariaCurrent === 'true'`)
+	if found := p.violations(); len(found) > 0 {
+		t.Errorf("axe: %q", found)
+	}
+	p.Click("share")
+
+	const tabs = `JSON.stringify([...document.querySelectorAll('.v-tab, .v-finding')].map(e => e.getBoundingClientRect()))`
+	places := strconv.Quote(Eval[string](p, tabs))
+	for i := range 5 {
+		p.clickNth(".v-tab", i)
+		p.Wait(fmt.Sprintf(`document.querySelectorAll('.v-tab')[%d].ariaPressed === 'true' && %s === %s`, i, tabs, places))
+	}
+	p.Key("?")
+	p.waitForText("dialog.help[open]", "Previous or next occurrence")
+	p.Key(kb.Escape)
+	p.Wait(`!document.querySelector('dialog[open]')`)
+	p.Key("/lastSyncTime")
+	p.waitForText(".v-matches", "reconciles match “lastSyncTime”")
+	row := Eval[[]float64](p, `(r => [r.x + r.width/2, r.bottom - 16])(document.querySelector('[data-hover]').getBoundingClientRect())`)
+	p.Move(row[0], row[1])
+	p.waitForText(".v-tip", "#")
+
+	p.clickNth(".v-finding", 0)
+	p.Emulate(Options{Width: 390, Height: 844})
+	p.Wait(bugInSight + ` && document.documentElement.scrollWidth === innerWidth`)
+}
+
+func TestViewerGetsSourceFromOpen(t *testing.T) {
+	t.Parallel()
+	plain := filepath.Join(t.TempDir(), "plain.jsonl")
+	export := informerscopeCommand(t, "export", filepath.Join(Root(t), "web/samples/operator.rec"), "-o", plain)
+	if data, err := os.ReadFile(plain); err != nil || bytes.Contains(data, []byte("// BUG")) {
+		t.Fatalf("want an export without source, got %v: %s", err, export)
+	}
+	server, err := viewserver.Start(viewserver.Config{Path: plain, Source: Root(t), Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web"))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	Open(t, server.URL+"&finding=stale-read.duplicate", Options{Width: 1366, Height: 768}).Wait(bugInSight)
+}
+
+// informerscopeCommand runs analyze, why or export in this process and returns its output.
+func informerscopeCommand(t *testing.T, args ...string) string {
+	t.Helper()
+	var out bytes.Buffer
+	root := &cobra.Command{}
+	root.AddCommand(analyze.Commands(htmlreport.App{Index: informerscope.IndexHTML, Web: os.DirFS(filepath.Join(Root(t), "web"))})...)
+	root.SetArgs(args)
+	root.SetOut(&out)
+	root.SetErr(&out)
+	if err := root.ExecuteContext(t.Context()); err != nil {
+		t.Fatalf("%q: %v", args, err)
+	}
+	return out.String()
+}
+
+// exportReport writes the sample as an HTML file and returns its URL.
+func exportReport(t *testing.T) string {
+	name := filepath.Join(t.TempDir(), "report.html")
+	informerscopeCommand(t, "export", filepath.Join(Root(t), "web/samples/operator.rec"), "--source", Root(t), "-o", name)
+	if info, err := os.Stat(name); err != nil || info.Size() > 10e6 {
+		t.Fatalf("want a file of at most 10 MB, got %v, %v", info, err)
+	}
+	return "file://" + name
+}
+
+func TestAReportOpensFromDiskWithoutANetwork(t *testing.T) {
+	t.Parallel()
+	url := exportReport(t)
+	p := Open(t, url, Options{Width: 1366, Height: 768})
+	p.Wait(`document.querySelector('.v-columns') && !document.querySelector('.v-report') && ` + bugInSight)
+	p.clickNth(".v-tab", 2)
+	p.Wait(`document.querySelector('.v-diagram svg text')`)
+	if requests := Eval[[]string](p, `performance.getEntriesByType('resource').map(e => e.name).filter(n => !/^(data|blob):/.test(n))`); len(requests) > 0 {
+		t.Errorf("the file requests %q", requests)
+	}
+	p = Open(t, url, Options{Width: 1366, Height: 768, Before: `delete window.WebAssembly`})
+	p.Wait(`document.querySelector('.v-report .v-sequence svg') && ` + bugInSight)
+}
+
+// embedPage serves a page whose web component shows the sample from a URL.
+func embedPage(t *testing.T, attributes string) string {
+	site := Serve(t)
+	return site.Page("/post.html", `<!doctype html><title>Post</title><body style="margin:0;width:640px"><informer-scope loading="eager" rec="web/samples/operator.rec" `+
+		attributes+`></informer-scope><script type="module" src="/web/embed.js"></script>`)
+}
+
+// inFrame returns JavaScript that evaluates an expression in the page's first frame.
+func inFrame(js string) string {
+	return `(({document, innerWidth, innerHeight}) => ` + js + `)(document.querySelector('iframe').contentWindow)`
+}
+
+func TestAnEmbedShowsOneFindingOrOneReconcile(t *testing.T) {
+	t.Parallel()
+	p := Open(t, embedPage(t, `finding="stale-read.duplicate"`), Options{})
+	p.Wait(inFrame(`innerWidth === 640 && innerHeight === 360 && document.querySelector('.v-embed .v-sequence svg') && ` + bugInSight))
+	p = Open(t, embedPage(t, `item="shop/web"`), Options{})
+	p.Wait(inFrame(`document.querySelector('.v-embed h1').textContent.includes('Why did reconcile') && document.documentElement.scrollHeight === innerHeight`))
+}
+
+func TestARecordingFromAnotherSite(t *testing.T) {
+	t.Parallel()
+	app, other, data := Serve(t), Serve(t), string(syntheticRecording(t, 20000))
+	index := app.Page("/plain.html", string(informerscope.IndexHTML)) // a static server sends no policy
+	large := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Access-Control-Allow-Origin", "*")
+		w.Header().Set("Content-Length", strconv.Itoa(1<<30))
+		w.(http.Flusher).Flush()
+		<-r.Context().Done()
+	}))
+	t.Cleanup(large.Close)
+	p := Open(t, index, Options{Allow: []string{"CORS", "ERR_FAILED", "404"}})
+	for address, want := range map[string]string{
+		other.Shared("/shared.jsonl", "text/plain", data):               synthetic.HotKey,
+		other.File("/private.jsonl", http.StatusOK, "text/plain", data): "Access-Control-Allow-Origin",
+		large.URL + "/large.jsonl":                                      "larger than the viewer's limit",
+	} {
+		p.Wait("informerscope.running > 0")
+		Eval[string](p, `location.hash = "#p=controller&rec=" + encodeURIComponent(`+strconv.Quote(address)+`)`)
+		p.waitForText(".v-root", "from another site")
+		p.Click("agree-recording")
+		p.waitForText(".v-root", want)
+	}
 }

@@ -60,6 +60,7 @@ type flags struct {
 	columns int
 	fonts   []string
 	loop    loopview.Selection
+	finding findingFlags
 
 	given func(flag string) bool
 	web   fs.FS
@@ -72,7 +73,7 @@ func Command(web fs.FS) *cobra.Command {
 		Use:   "render FILE|LESSON -o OUT",
 		Short: "Draw a step, every step, a contact sheet or an animation",
 		Long: `render draws the web app's diagram for a built-in lesson, a scenario, a trace, or the JSON
-or YAML output of kubectl get.
+or YAML output of kubectl get. With --finding, it draws a finding of a recording.
 
 By default it draws the last step. --step draws one step, --all writes one file per step,
 and --sheet draws the key steps with their captions on one page. The file extension selects
@@ -88,6 +89,7 @@ a warning; use --font to add a font.`,
   informerscope render two-fifos --engine classic --all -o steps/ --format png
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
+  informerscope render rec --finding 1 -o finding.svg
   informerscope render mine.iq -o - | rsvg-convert > mine.png`,
 		Args:              cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: cli.CompleteLessons,
@@ -120,6 +122,7 @@ a warning; use --font to add a font.`,
 	set.Float64Var(&f.scale, "scale", 2, "PNG scale factor, 0.25 to 8")
 	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
 	set.StringArrayVar(&f.fonts, "font", nil, "fallback font `file` for characters missing from the built-in fonts; can be repeated")
+	f.finding.add(cmd)
 	cli.CompleteFlags(cmd)
 	for name, values := range map[string][]string{"format": formats, "theme": themes, "layout": film.Layouts, "view": film.Views} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
@@ -202,8 +205,11 @@ func (f *flags) folder() bool {
 }
 
 func (f *flags) render(cmd *cobra.Command, name string) error {
-	if err := f.check(); err != nil {
+	if err := cmp.Or(f.check(), f.checkFinding()); err != nil {
 		return err
+	}
+	if f.given("finding") {
+		return f.renderFinding(cmd, name)
 	}
 	shown, _, err := cli.Film(cmd, name, f.engine, f.queue, f.lang)
 	if err != nil {

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -9,13 +10,16 @@ import (
 // stays inside, Escape closes it, and the page behind is inert.
 
 // help is the overlay with the keyboard map.
-func (p *Page) help() app.UI { return &helpSheet{Lang: p.Lang(), page: p} }
+func (p *Page) help() app.UI {
+	return &helpSheet{Lang: p.Lang(), Viewer: p.Hash.Page == link.Page, page: p}
+}
 
 // helpSheet renders when its language changes, and not with every step.
 type helpSheet struct {
 	app.Compo
-	Lang string
-	page *Page
+	Lang   string
+	Viewer bool // the recording viewer has its own keys
+	page   *Page
 }
 
 // Render implements app.Composer.
@@ -35,6 +39,9 @@ func (h *helpSheet) Render() app.UI {
 		}
 		groups = append(groups, app.Section().Body(app.H3().Text(p.T("keys."+group)), app.Dl().Body(rows...)))
 	}
+	if h.Viewer {
+		groups = p.viewerHelp()
+	}
 	return app.Elem("dialog").ID(player.HelpID).Attr("class", "help").Attr("aria-labelledby", "help-title").
 		On("click", func(ctx app.Context, e app.Event) {
 			if e.Get("target").Equal(ctx.JSSrc()) { // the backdrop
@@ -45,7 +52,7 @@ func (h *helpSheet) Render() app.UI {
 		app.Div().Class("sheet").Body(
 			app.H2().ID("help-title").Text(p.T("keys.title")),
 			app.Div().Class("groups").Body(groups...),
-			app.P().Class("quiet").Text(p.T("keys.touch")),
+			app.P().Class("quiet").Hidden(h.Viewer).Text(p.T("keys.touch")),
 			app.Button().Type("button").DataSet("act", "help-close").Text(p.T("page.close")).OnClick(p.on(player.Help{})),
 		),
 	)

@@ -23,7 +23,7 @@ func (p *Page) teach() []app.UI {
 			p.minutes(path),
 			plain("a", "class=plain|data-path="+path.ID+"|href="+p.Link(player.Hash{Page: "teach", Of: path.ID}), p.T("teach.open"))))
 	}
-	out = append(out, plain("h2", "", p.T("teach.each")))
+	out = append(out, p.diagnosisPlan(), plain("h2", "", p.T("teach.each")))
 	for i, part := range scenarios.Course() {
 		var rows []app.UI
 		for _, l := range part.Lessons {

@@ -16,9 +16,6 @@ import (
 const (
 	// viewerTag is the viewer's root element. go-app would reuse a div, with the viewer's children, on other pages.
 	viewerTag = "recording-viewer"
-	// sampleRecording is relative to the folder web. It is gzip data, but servers treat *.gz as a
-	// precompressed copy of another file.
-	sampleRecording = "samples/operator.rec"
 	// linkDelay batches changes of the URL during a drag, because browsers limit their rate.
 	linkDelay = 350 * time.Millisecond
 	// loadingGCPercent is the garbage collector's target during a load.
@@ -62,7 +59,7 @@ func (p *Page) withViewer(ready, failed func()) {
 	settled(window().Get("informerscope").Call("viewer"), func(app.Value) {
 		if v.model == nil {
 			v.model, v.api = viewer.New(), p.viewerAPI()
-			v.model.Hidden = true
+			v.model.Hidden, v.model.Base = true, base()
 		}
 		ready()
 	}, func(app.Value) {
@@ -102,7 +99,7 @@ func (p *Page) viewerAPI() map[string]any {
 			return nil
 		}),
 		"view": app.FuncOf(func(app.Value, []app.Value) any {
-			env := viewer.Env{Lang: p.Lang(), Palette: p.Palette(), SampleLink: p.viewerLink(link.Link{Source: link.Sample}), Lesson: p.lessonLink}
+			env := viewer.Env{Lang: p.Lang(), Palette: p.Palette(), Embed: p.Hash.Embed, Href: p.viewerLink, Share: p.ViewerSnippets, Lesson: p.lessonLink}
 			return string(v.model.View(env).AppendJSON(nil))
 		}),
 	}
@@ -155,16 +152,17 @@ func (p *Page) runViewer(effect viewer.Effect) bool {
 		if v.stop != nil {
 			v.stop.Invoke()
 		}
-		l, from := v.model.Link(), v.files
-		if l.Source != link.File {
-			from = p.Web() + sampleRecording
+		loader, address := v.model.Stream(p.Web())
+		from := v.files
+		if address != "" {
+			from = address
 		}
-		v.api["process"] = l.Process
-		v.stop = window().Get("informerscopeSource").Call("load", l.Source, from, v.api)
+		v.api["process"] = v.model.Link().Process
+		v.stop = window().Get("informerscopeSource").Call("load", loader, from, v.api)
 	}
-	if effect&viewer.PushLink != 0 {
+	if effect&viewer.PushLink != 0 && !p.Hash.Embed { // a frame shares the history of its host page
 		p.saveViewerLink(true)
-	} else if effect&viewer.SaveLink != 0 {
+	} else if effect&(viewer.SaveLink|viewer.PushLink) != 0 {
 		p.timers.set(player.Timer{Name: viewerTag, After: linkDelay}, func() { p.saveViewerLink(false) })
 	}
 	if effect&viewer.Redraw != 0 && !v.model.Hidden {

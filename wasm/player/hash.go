@@ -131,6 +131,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	} else if h.Inline != "" || h.Exercise != "" || h.Program != "" {
 		h.Page = "play"
 	}
+	if values["rec"] != "" {
+		h.Page = "controller"
+	}
 	one("p", pages, &h.Page)
 	h.Viewer = parseViewerLink(h.Page, values)
 	one("of", ofs(h.Page), &h.Of)

@@ -15,15 +15,16 @@ func parseViewerLink(page string, values map[string]string) viewerLink {
 // viewerParams describes the parameters of link.Link, in order.
 func viewerParams() []Param {
 	return []Param{
-		{"rec", nil, "With `p=controller`, the recording to open: `sample`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file)."},
+		{"rec", nil, "With `p=controller`, the recording to open: its URL (with the same rules as `src`), `sample`, `case-1` to `case-3`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file)."},
 		{"process", nil, "The process to show if a recording has several. By default, the newest."},
 		{"ctrl", nil, "The selected controller of a recording."},
 		{"item", nil, "The selected key of that controller."},
 		{"reconcile", nil, "The selected reconcile of that key, given as its start time in seconds."},
-		{"finding", nil, "The kind of the selected finding, such as `hot-loop`."},
-		{"tab", nil, "The view of a recording: `loop` or `pipeline`. By default, the timeline."},
+		{"finding", nil, "The selected finding: its number from 1, or its kind, such as `hot-loop`."},
+		{"tab", nil, "The view of a recording: `evidence`, `loop`, `pipeline` or `overview`. By default, a finding's evidence, or the timeline for a key."},
 		{"cache", nil, "The number of the informer that the pipeline diagram of a recording shows."},
 		{"time", nil, "The playhead in a recording, in seconds."},
 		{"range", nil, "The visible part of a recording's timeline in seconds, such as `1.5-2`."},
+		{"occurrence", nil, "The occurrence of the selected finding, from 1."},
 	}
 }

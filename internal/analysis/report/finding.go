@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -40,8 +41,9 @@ func (r *Report) firstNumber(of *Process) int {
 
 // FindingStyle says how to print findings on a terminal.
 type FindingStyle struct {
-	Lang string
-	All  bool // print the evidence of notes too
+	Lang   string
+	All    bool           // print the evidence of notes too
+	Source excerpt.Lookup // can be nil
 }
 
 // Lines returns a finding as indented lines. Its first line is the heading. Further commands, such as
@@ -72,6 +74,9 @@ func (s FindingStyle) Lines(number int, f evidence.Finding, further ...string) [
 				continue
 			}
 			add(3, " ^ "+say("report.fault", "fault", step.Fault, "place", position(step.Stack[0])))
+			for _, line := range s.sourceLines(step.Stack[0]) {
+				add(4, " "+line)
+			}
 			for _, caller := range step.Stack[1:min(len(step.Stack), 1+maxCallers)] {
 				add(4, " "+say("report.caller", "function", path.Base(caller.Func), "place", shortPosition(caller)))
 			}
@@ -114,7 +119,7 @@ func shortPosition(f trace.Frame) string {
 func (p *printer) finding(i int) {
 	f := p.Found[i]
 	p.line(0, "")
-	for _, line := range (FindingStyle{p.report.Lang, p.report.All}).Lines(p.report.firstNumber(p.Process)+i, p.x.Finding(f), p.example(f)...) {
+	for _, line := range (FindingStyle{Lang: p.report.Lang, All: p.report.All, Source: p.Source}).Lines(p.report.firstNumber(p.Process)+i, p.x.Finding(f), p.example(f)...) {
 		p.line(0, line)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -23,7 +24,8 @@ type Process struct {
 	*analysis.Analysis
 	Found     []analysis.Finding
 	Truncated bool
-	Name      string // see trace.File
+	Name      string         // see trace.File
+	Source    excerpt.Lookup // can be nil
 }
 
 // Report covers all processes of a recording.
@@ -52,7 +54,7 @@ func New(ctx context.Context, path string, files []*trace.File, stuckAfter int64
 				progress(done, total)
 			}
 		}
-		r.Processes = append(r.Processes, &Process{a, rules.Find(a), f.TruncatedAt != 0, f.Name})
+		r.Processes = append(r.Processes, &Process{Analysis: a, Found: rules.Find(a), Truncated: f.TruncatedAt != 0, Name: f.Name})
 	}
 	return r, nil
 }

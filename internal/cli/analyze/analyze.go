@@ -16,13 +16,14 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
-// Commands returns analyze, why and export.
-func Commands() []*cobra.Command {
-	return []*cobra.Command{analyzeCommand(), whyCommand(), exportCommand()}
+// Commands returns analyze, why and export. Export puts the app into HTML files.
+func Commands(app htmlreport.App) []*cobra.Command {
+	return []*cobra.Command{analyzeCommand(), whyCommand(), exportCommand(app)}
 }
 
 const inputHelp = `RECORDING is a directory from "informerscope run", which can still be growing, a file from
@@ -89,6 +90,7 @@ func analyzeCommand() *cobra.Command {
 	cmd.Flags().IntVar(&a.finding, "finding", 0, "in markdown or github, print only the finding with this `number`")
 	a.anonymiseFlag(cmd)
 	cmd.Flags().StringSliceVar(&a.failOn, "fail-on", nil, "exit with status 1 if there is a warning of these `kinds`, or of any kind with \"all\"")
+	cmd.Flags().StringVar(&a.codeDir, "source", "", "read source lines from this `directory` (default: the current Go module)")
 	cmd.Flags().DurationVar(&a.stuckAfter, "stuck-after", time.Duration(analysis.DefaultStuckAfter), "report reconciles that run longer than this")
 	_ = cmd.RegisterFlagCompletionFunc("fail-on", cobra.FixedCompletions(append([]string{"all"}, a.kinds...), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
 	a.reportFlags(cmd)

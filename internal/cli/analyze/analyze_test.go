@@ -14,6 +14,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/cli/clitest"
@@ -21,7 +22,7 @@ import (
 
 func run(t testing.TB, stdin string, args ...string) (code int, stdout, stderr string) {
 	root := &cobra.Command{Use: "informerscope"}
-	root.AddCommand(Commands()...)
+	root.AddCommand(Commands(htmlreport.App{})...)
 	var out, errs strings.Builder
 	code = cli.Run(t.Context(), root, args, strings.NewReader(stdin), &out, &errs)
 	return code, out.String(), errs.String()

@@ -19,6 +19,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/perfetto"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -27,45 +28,52 @@ type export struct {
 	source
 	output, format, mapping string
 	cutFlags
+	app htmlreport.App
 }
 
-func exportCommand() *cobra.Command {
-	e := export{source: source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
+func exportCommand(app htmlreport.App) *cobra.Command {
+	e := export{app: app, source: source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
 	cmd := &cobra.Command{
 		Use:   "export RECORDING -o FILE",
 		Short: "Write a recording as one file to share, or for Perfetto",
 		Long: `Write all processes and segments of a recording to one file. The web app, "open", "analyze" and
 "why" read it. A file whose name ends in .gz or .zip is compressed.
 
+The html format is one page with the whole viewer. It opens from a disk, without a network.
 The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 
 ` + inputHelp,
 		Example: `  informerscope export rec -o bug.jsonl.gz
   informerscope export rec -o bug.jsonl.gz --finding 1
   informerscope export rec -o bug.jsonl.gz --anonymise --mapping private.json
+  informerscope export rec -o report.html --source .
   informerscope export rec -o perfetto.json --format perfetto`,
 		Args: recordingArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return e.run(cmd, args[0]) },
 	}
 	cmd.Flags().StringVarP(&e.output, "output", "o", "", "`file` to write, or - for standard output")
-	cmd.Flags().StringVar(&e.format, "format", "", "trace or perfetto (default: perfetto for .json and .json.gz, otherwise trace)")
+	cmd.Flags().StringVar(&e.format, "format", "", "trace, html or perfetto (default: html for .html, perfetto for .json and .json.gz, otherwise trace)")
 	e.anonymiseFlag(cmd)
 	cmd.Flags().StringVar(&e.mapping, "mapping", "", "with --anonymise, write the original of each pseudonym to this `file`")
+	cmd.Flags().StringVar(&e.codeDir, "source", "", "include the source lines around recorded calls, from this `directory`")
+	cmd.Flags().StringVar(&e.lang, "lang", "en", "`language` of an HTML file, en or zh; without this flag, its viewer follows the browser")
 	e.cutFlags.register(cmd)
 	e.flags(cmd)
-	completeFlags(cmd, "trace", "perfetto")
+	completeFlags(cmd, "trace", "html", "perfetto")
 	return cmd
 }
 
 func (e *export) check() error {
 	if e.format == "" && strings.HasSuffix(uncompressedName(e.output), ".json") {
 		e.format = "perfetto"
+	} else if e.format == "" && strings.HasPrefix(strings.ToLower(filepath.Ext(uncompressedName(e.output))), ".htm") {
+		e.format = "html"
 	}
 	switch e.format = cmp.Or(e.format, "trace"); {
 	case e.output == "":
 		return cli.Usagef("specify the file to write, such as -o recording.jsonl.gz")
-	case e.format != "trace" && e.format != "perfetto":
-		return cli.Usagef("--format %q: expected trace or perfetto", e.format)
+	case e.format != "trace" && e.format != "perfetto" && e.format != "html":
+		return cli.Usagef("--format %q: expected trace, html or perfetto", e.format)
 	case e.mapping != "" && !e.anonymise:
 		return cli.Usagef("--mapping needs --anonymise")
 	case sameFile(e.mapping, e.output):
@@ -73,7 +81,7 @@ func (e *export) check() error {
 	case otherArchive.MatchString(e.output):
 		return cli.Usagef("--output %q: export writes .gz and .zip files, such as recording.jsonl.gz", e.output)
 	}
-	return nil
+	return e.checkCode()
 }
 
 var otherArchive = regexp.MustCompile(`(?i)\.(tar|tar\.gz|tgz|xz|zst|bz2|7z|rar)$`)
@@ -136,7 +144,9 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 }
 
 // unchanged reports whether the output has the lines of the input.
-func (e *export) unchanged() bool { return e.format == "trace" && !e.anonymise && !e.cuts() }
+func (e *export) unchanged() bool {
+	return e.format == "trace" && !e.anonymise && !e.cuts() && e.codeDir == ""
+}
 
 // stream copies a recording without holding it in memory.
 func (e *export) stream(cmd *cobra.Command, in *load.Input) error {
@@ -156,7 +166,7 @@ func (e *export) summarize(cmd *cobra.Command, events int, values bool) {
 	if e.output != "-" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (%s format).\n", cli.Count(events, "event"), e.output, e.format)
 	}
-	if values && e.format == "trace" {
+	if values && e.format != "perfetto" {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recording contains field values; use --anonymise to replace them")
 	}
 }
@@ -171,9 +181,15 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 		}
 		events, values = events+int(f.Recorder.Len()), values || files[i].Recorder.Process.Values
 	}
+	if err := e.setExcerpts(cmd, files); err != nil {
+		return err
+	}
 	write := writeTraces
-	if e.format == "perfetto" {
+	switch e.format {
+	case "perfetto":
 		write = writePerfetto
+	case "html":
+		write = func(w io.Writer, files []*trace.File) error { return e.writeHTML(cmd, w, files) }
 	}
 	err := save(cmd, e.output, func(w io.Writer) error { return write(w, files) })
 	if err == nil && e.mapping != "" {
@@ -191,7 +207,9 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 
 func writeTraces(w io.Writer, files []*trace.File) error {
 	for _, f := range files {
-		if err := trace.NewWriter(w, f.Recorder, f.Source).Flush(); err != nil {
+		out := trace.NewWriter(w, f.Recorder, f.Source)
+		out.Excerpts(f.Excerpts)
+		if err := out.Flush(); err != nil {
 			return err
 		}
 		if f.TruncatedAt == 0 {

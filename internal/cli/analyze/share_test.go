@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -57,7 +58,7 @@ func TestAnInterruptedExportLeavesNoFile(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	root, stderr := &cobra.Command{Use: "informerscope"}, &strings.Builder{}
-	root.AddCommand(Commands()...)
+	root.AddCommand(Commands(htmlreport.App{})...)
 	stdin := io.MultiReader(io.LimitReader(&file, int64(file.Len()/2)), interrupter(interrupt), &file)
 	code := cli.Run(ctx, root, []string{"export", "-", "-o", "bug.jsonl.gz"}, stdin, io.Discard, stderr)
 	if left, _ := os.ReadDir("."); code != 1 || len(left) > 0 || stderr.String() != "informerscope: interrupted\n" {

@@ -25,6 +25,7 @@ import (
 // source holds the flags that say what to read and how to report it.
 type source struct {
 	process, lang string
+	codeDir       string // --source
 	all, noColor  bool
 	anonymise     bool
 	stuckAfter    time.Duration
@@ -47,6 +48,10 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 	if _, err := cli.Lang(s.lang); err != nil {
 		return nil, err
 	}
+	tree, err := s.openCode()
+	if err != nil {
+		return nil, err
+	}
 	files, err := s.read(cmd, name)
 	if err != nil {
 		return nil, err
@@ -59,7 +64,14 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 		}
 		name = "RECORDING"
 	}
-	return s.analyze(cmd, name, files)
+	r, err := s.analyze(cmd, name, files)
+	if err != nil {
+		return nil, err
+	}
+	for i, f := range files {
+		r.Processes[i].Source = tree.Lookup(f)
+	}
+	return r, nil
 }
 
 func (s *source) anonymiseFlag(cmd *cobra.Command) {

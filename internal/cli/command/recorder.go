@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/cli/analyze"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 )
@@ -21,7 +22,11 @@ func recorderCommands(index []byte, app *webApp) []*cobra.Command {
 		server.OpenBrowser(stderr)
 		return server.URL, func() { server.Close() }, nil
 	}
-	return append(analyze.Commands(),
+	commands := analyze.Commands(htmlreport.App{Index: index, Web: app})
+	for _, cmd := range commands {
+		app.neededBy(cmd)
+	}
+	return append(commands,
 		app.neededBy(runcmd.Run(runcmd.Views{Live: live, Summary: report.Summary})),
 		runcmd.Build(),
 		app.neededBy(viewserver.Command(index, app)))

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/input/load"
+	code "github.com/informerscope/informerscope/internal/input/source"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -34,6 +35,9 @@ The server is read-only and listens on loopback. The URL includes an access toke
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			config.Path = args[0]
+			if _, err := code.Open(config.Source); err != nil {
+				return cli.Usagef("%v", err)
+			}
 			canGrow, err := inspect(cmd.Context(), config.Path, cmd.ErrOrStderr())
 			if err != nil {
 				return err
@@ -59,6 +63,7 @@ The server is read-only and listens on loopback. The URL includes an access toke
 		},
 	}
 	cmd.Flags().StringVar(&config.Listen, "listen", "", "loopback `host:port` to listen on (default: a free port on 127.0.0.1)")
+	cmd.Flags().StringVar(&config.Source, "source", "", "read source lines from this `directory` (default: the current Go module)")
 	cmd.Flags().BoolVar(&browser, "open", false, "open the viewer in a browser (default: true in a desktop terminal, false over SSH)")
 	return cmd
 }

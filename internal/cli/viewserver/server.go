@@ -36,6 +36,7 @@ const (
 // Config says what a Server serves.
 type Config struct {
 	Path   string // a recording file or directory; the directory may still be empty
+	Source string // the directory of the source code; "" is the current Go module
 	Listen string // a loopback HOST:PORT; "" picks a free port
 	Index  []byte
 	Web    fs.FS
@@ -75,7 +76,7 @@ func Start(c Config) (*Server, error) {
 	}
 	page := "/#p=" + link.Page + "&" + link.Link{Source: link.Server}.String() + "&token=" + token
 	s := &Server{URL: "http://" + address + page, http: app.Server(), feed: newFeed(c.Path)}
-	page, s.http.Handler = launch.RedirectOnce(route(app, s.feed, hosts, token), page)
+	page, s.http.Handler = launch.RedirectOnce(route(app, map[string]http.Handler{endpoint: s.feed, sourceEndpoint: excerpts(c.Source)}, hosts, token), page)
 	s.launchURL = "http://" + address + page
 	go s.http.Serve(listener)
 	return s, nil
@@ -86,19 +87,19 @@ func isLoopback(address string) bool {
 	return host == "localhost" || net.ParseIP(host).IsLoopback()
 }
 
-// route sends authorised requests for the recording to feed and the rest to app, which also
+// route sends authorised requests for the recording and its source to api and the rest to app, which also
 // rejects other hosts and methods.
-func route(app, feed http.Handler, hosts []string, token string) http.Handler {
+func route(app http.Handler, api map[string]http.Handler, hosts []string, token string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case !strings.HasPrefix(r.URL.Path, "/informerscope/"), r.Method != http.MethodGet, !slices.Contains(hosts, r.Host):
 			app.ServeHTTP(w, r)
-		case r.URL.Path != endpoint:
+		case api[r.URL.Path] == nil:
 			http.NotFound(w, r) // the Live view then explains how to connect to a cluster
 		case subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), []byte("Bearer "+token)) != 1:
 			http.Error(w, "missing or wrong token: open the URL that informerscope printed", http.StatusUnauthorized)
 		default:
-			feed.ServeHTTP(w, r)
+			api[r.URL.Path].ServeHTTP(w, r)
 		}
 	})
 }

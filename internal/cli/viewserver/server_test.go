@@ -159,6 +159,9 @@ func TestOpenServesTheRecordingOnlyWithTheToken(t *testing.T) {
 		{"GET", endpoint, "", "", 401},
 		{"GET", endpoint, token + "x", "", 401},
 		{"GET", endpoint, token, "other.example", 421},
+		{"GET", sourceEndpoint + "?query={}", token, "", 200},
+		{"GET", sourceEndpoint + "?query={}", "", "", 401},
+		{"GET", sourceEndpoint, token, "", 400},
 		{"POST", endpoint, token, "", 405},
 		{"GET", "/informerscope/v1/info", token, "", 404},
 	} {

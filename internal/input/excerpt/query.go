@@ -27,7 +27,7 @@ type Site struct {
 }
 
 // maxSites limits Query.Sites, so that a query fits in a URL.
-const maxSites = 60
+const maxSites = 40
 
 // Index holds what a recording knows about source files.
 type Index struct {

@@ -56,7 +56,7 @@ func (c *copier) segment(text io.Reader) error {
 		} else if err != nil && err != io.EOF && err != bufio.ErrBufferFull {
 			return err
 		}
-		if line = bytes.Trim(bytes.TrimRight(line, "\x00"), " \t\r\n"); len(line) > 0 {
+		if line = bytes.Trim(bytes.TrimRight(line, "\x00"), " \t\r\n"); len(line) > 0 && !isExcerpt(line) {
 			isHeader := segments.IsHeader(line) || number == 1
 			valid := isEvent(line)
 			if valid && bytes.HasPrefix(line, []byte(idleCallRow)) {
@@ -109,6 +109,11 @@ func (c *copier) header(line []byte) error {
 		return segments.ErrProcesses
 	}
 	return nil
+}
+
+// isExcerpt reports whether a line carries source code, which is exported only on request.
+func isExcerpt(line []byte) bool {
+	return line[0] == '{' && bytes.Contains(line, []byte(`"excerpt":`)) && bytes.Contains(line, []byte(`"frame":`))
 }
 
 // isEvent reports whether a line is an array of integers.

@@ -30,6 +30,7 @@ var bugs = map[analysis.Kind]struct{ program, line, path, key string }{
 	rules.StaleRead.Kind:       {"operator", "// BUG stale-read", "", ""},
 	rules.NoOpWrite.Kind:       {"operator", "// BUG no-op-write", "", ""},
 	rules.BackoffBypassed.Kind: {"operator", "// BUG backoff-bypassed", "status.lastFailureTime", "/blog"},
+	rules.KeepsFailing.Kind:    {"operator", "// BUG keeps-failing", "", "/search"},
 	rules.StuckWorker.Kind:     {"controller", "// BUG stuck-worker", "", "/page-2"},
 	rules.Saturated.Kind:       {"controller", "", "", ""},
 	rules.NeverForgotten.Kind:  {"controller", "AddRateLimited", "", ""},

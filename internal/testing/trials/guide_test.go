@@ -4,8 +4,6 @@ package trials
 
 import (
 	"bytes"
-	"compress/gzip"
-	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,8 +13,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 )
-
-var sample = flag.String("sample", "", "absolute path to write the web app's sample recording to")
 
 // run records a command in examples/ and returns the recording.
 func (t Trial) run(command ...string) string {
@@ -62,36 +58,4 @@ func TestGuide(test *testing.T) {
 		}
 		t.Do(".", t.Informerscope, "analyze", dir, "--fail-on", "all")
 	})
-}
-
-func TestWriteSample(test *testing.T) {
-	if *sample == "" {
-		test.Skip("make sample-recording runs this test")
-	}
-	t := New(test)
-	// With a running cluster, the recording does not begin with the wait for one.
-	kubeconfig := t.Cluster().AdminKubeconfig
-	t.Setenv("KUBECONFIG", kubeconfig)
-	a := t.checkRecording(t.run("go", "run", "./operator", "-context", t.contextOf(kubeconfig), "-bug", "hot-loop,stale-read", "-duration", "20s"))
-	if !t.pointsToBug(a, rules.HotLoop.Kind) || !t.pointsToBug(a, rules.StaleRead.Kind) {
-		t.Fatal("the recording does not show both bugs")
-	}
-	// Unlike -trimpath, this needs no second build of every dependency.
-	goroot := strings.TrimSpace(t.Do(".", "go", "env", "GOROOT"))
-	namespace, _, _ := strings.Cut(a.KeyName(1), "/")
-	trim := strings.NewReplacer(t.Root+"/", "", goroot+"/src/", "", namespace, "shop")
-	trimmed := a.Rec.Rewrite(func(role, text string) string {
-		if text = trim.Replace(text); filepath.IsAbs(text) {
-			t.Fatalf("the %s %q is a path of this machine", role, text)
-		}
-		return text
-	})
-	var file bytes.Buffer
-	zip, _ := gzip.NewWriterLevel(&file, gzip.BestCompression) // the level is valid
-	t.Must(trimmed.WriteJSON(zip))
-	t.Must(zip.Close())
-	if file.Len() > 300_000 {
-		t.Fatalf("the sample has %d bytes; record for a shorter time", file.Len())
-	}
-	t.Must(os.WriteFile(*sample, file.Bytes(), 0o644))
 }

@@ -123,7 +123,7 @@ func (p *painter) message(i int) {
 		return
 	}
 	if s.Action == evidence.Read {
-		p.y += 6
+		p.y += 9
 		p.arrow(to, p.y, from+direction*barWidth/2, p.y, ink(s), true)
 		p.y += 4
 	} else if direction > 0 && left > badge {

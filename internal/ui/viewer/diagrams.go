@@ -136,7 +136,7 @@ func (m *Model) showMoment(seq analysis.Seq) {
 		m.informer = int(id)
 	}
 	m.reveal(m.now())
-	if m.tab == timelineTab {
+	if m.tab != pipelineTab {
 		m.tab = loopTab
 	}
 }

@@ -7,6 +7,7 @@ func TestStaleReadOpensInBothDiagrams(t *testing.T) {
 	u.click("Stale read, then duplicates")
 	a := u.m.a
 	read := a.Reads[u.m.finding.Read]
+	u.click("Timeline")
 	u.click("List Pod")
 	for _, tab := range []string{"Control loop", "Pipeline"} {
 		u.click(tab)

@@ -2,6 +2,7 @@ package viewer
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -40,7 +41,10 @@ func (m *Model) Link() link.Link {
 		l.Time = seconds(m.now())
 	}
 	if f := m.currentFinding(); f != nil {
-		l.Finding = findingName(f)
+		l.Finding = m.linkName(f)
+		if i := m.occurrenceIndex(f); i != f.Example && m.tab == evidenceTab {
+			l.Occurrence = strconv.Itoa(i + 1)
+		}
 	}
 	if m.informer != 0 {
 		l.Informer = strconv.Itoa(m.informer)
@@ -76,9 +80,7 @@ func (m *Model) apply(l link.Link) {
 	if to, ok := parseSeconds(end); ok && fromOK && to > from {
 		m.setRange(from, to-from)
 	}
-	if l.Tab == loopTab || l.Tab == pipelineTab {
-		m.tab = l.Tab
-	}
+	m.applyTab(l)
 	m.following = following
 }
 
@@ -104,14 +106,67 @@ func findingName(f *analysis.Finding) string {
 	return strings.TrimSuffix(string(f.Kind)+"."+f.Variant, ".")
 }
 
-func (m *Model) applyFinding(l link.Link) {
-	for i := len(m.findings) - 1; i >= 0; i-- { // backwards, so that the first match wins
-		switch f := &m.findings[i]; {
-		case findingName(f) != l.Finding && (string(f.Kind) != l.Finding || l.Reconcile != ""):
-		case l.Controller == "" && l.Key == "":
-			m.selectFinding(i)
-		case f.Controller == m.controller || f.Informer != 0 && int(f.Informer) == m.informer:
-			m.finding = *f
+// linkName returns a finding's name, or its number if the name belongs to an earlier finding too.
+func (m *Model) linkName(f *analysis.Finding) string {
+	for i := range m.findings[:m.findingIndex()] {
+		if other := &m.findings[i]; findingName(other) == findingName(f) && (other.Controller == f.Controller || other.Informer == f.Informer && f.Informer != 0) {
+			return strconv.Itoa(m.findingIndex() + 1)
 		}
 	}
+	return findingName(f)
+}
+
+// findingOf returns the place of the finding that a link names, or -1.
+func (m *Model) findingOf(l link.Link) int {
+	if n, err := strconv.Atoi(l.Finding); err == nil && n >= 1 && n <= len(m.findings) {
+		return n - 1
+	}
+	for i := range m.findings {
+		f := &m.findings[i]
+		named := findingName(f) == l.Finding || string(f.Kind) == l.Finding && l.Reconcile == ""
+		anywhere := l.Controller == "" && l.Key == "" || f.Controller == 0 && f.Informer == 0
+		if named && (anywhere || f.Controller == m.controller || f.Informer != 0 && int(f.Informer) == m.informer) {
+			return i
+		}
+	}
+	return -1
+}
+
+// namesMoment reports whether a link selects a moment of its own, rather than that of its finding.
+func namesMoment(l link.Link) bool { return l.Key != "" || l.Reconcile != "" || l.Time != "" }
+
+func (m *Model) applyFinding(l link.Link) {
+	i := m.findingOf(l)
+	if i < 0 {
+		m.missing = m.missing || l.Finding != "" && !m.asking()
+		return
+	}
+	f := &m.findings[i]
+	occurrence := f.Example
+	if n, err := strconv.Atoi(l.Occurrence); err == nil && n >= 1 && n <= len(f.Occurrences) {
+		occurrence = n - 1
+	} else if l.Occurrence != "" {
+		m.missing = true
+	} else if m.reconcile != 0 && l.Reconcile != "" && l.Tab != evidenceTab {
+		if same := slices.IndexFunc(f.Occurrences, func(o analysis.Occurrence) bool { return o.Reconcile == m.reconcile }); same >= 0 {
+			occurrence = same
+		}
+	}
+	if !namesMoment(l) {
+		m.selectFinding(i)
+		m.selectOccurrence(occurrence)
+	} else if m.finding, m.occurrence = *f, (analysis.Occurrence{}); occurrence < len(f.Occurrences) {
+		m.occurrence = f.Occurrences[occurrence]
+	}
+}
+
+// applyTab opens the link's tab. Without one, a link to a moment opens the timeline.
+func (m *Model) applyTab(l link.Link) {
+	switch {
+	case l.Tab != timelineTab && slices.Contains(tabs, l.Tab):
+		m.tab = l.Tab
+	case namesMoment(l) || l.Range != "" || l.Controller != "" && l.Finding == "":
+		m.tab = timelineTab
+	}
+	m.checkTab()
 }

@@ -200,7 +200,7 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 			m.problem, m.detail = "failed", err.Error()
 		}
 		m.stop("", "")
-	case "failed", "disconnected", "unauthorized", "unserved":
+	case "failed", "disconnected", "unauthorized", "unserved", "shut", "barred", "large":
 		m.stop(msg.Action, msg.Value)
 	default:
 		return 0, false
@@ -232,6 +232,9 @@ func (m *Model) refresh() {
 	if m.examined != m.a.Rec.Len() {
 		m.a.Update()
 		m.findings, m.examined, m.triggersOf, m.ignoredOf = rules.Find(m.a), m.a.Rec.Len(), 0, 0
+	}
+	if m.asking() {
+		m.findings = nil
 	}
 	// The example of a finding stays, so that the user can read it while the recording grows.
 	if !m.applied || m.automatic && (len(m.findings) == 0 || m.currentFinding() != &m.findings[0]) {

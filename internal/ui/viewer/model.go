@@ -30,20 +30,31 @@ const (
 
 // The tabs, as links name them.
 const (
+	evidenceTab = "evidence"
 	timelineTab = ""
 	loopTab     = "loop"
 	pipelineTab = "pipeline"
+	overviewTab = "overview"
 )
+
+var tabs = []string{evidenceTab, timelineTab, loopTab, pipelineTab, overviewTab}
 
 // Model is the state of the viewer. Use New.
 type Model struct {
 	// Hidden postpones the search for findings while another page is shown.
 	Hidden bool
+	// Base is the URL of the page. The URL of a recording can be relative to it.
+	Base string
 
 	wanted link.Link // from the URL; applied as soon as there is data
 	loader
 	*process // nil until a recording is shown
 	selection
+	sharing
+	sources   sources
+	summary   summary
+	agreed    string            // the URL on another site that the user has agreed to fetch
+	diagnoses map[string]string // the learner's answer to each case
 
 	width, height float64 // of the middle column and of the window, in pixels
 	maxEvents     uint64
@@ -52,14 +63,14 @@ type Model struct {
 
 // New returns a viewer without a recording.
 func New() *Model {
-	return &Model{width: 632, height: 800, maxEvents: maxEvents, maxBytes: maxBytes}
+	return &Model{width: 632, height: 800, maxEvents: maxEvents, maxBytes: maxBytes, diagnoses: map[string]string{}}
 }
 
 // Navigate shows what a link names.
 func (m *Model) Navigate(to link.Link) Effect {
 	m.wanted = to
 	switch {
-	case to.Source != link.Sample && to.Source != link.Server && to.Source != m.source, to.Source == "":
+	case !m.canLoad(to.Source) && to.Source != m.source, to.Source == "":
 		// Show the instructions. The open recording stays, so that Back returns to it.
 	case to.Source != m.source, m.phase == stopped && m.process == nil && to.Source != link.File,
 		to.Process != m.requested && to.Process != m.folder && len(m.decoder.Files()) == 1:
@@ -94,17 +105,28 @@ func (m *Model) Update(msg Msg) Effect {
 		}
 		return Redraw
 	}
+	if msg.Action == "agree-recording" {
+		return m.agree()
+	}
 	if effect, ok := m.updateLoader(msg); ok || !m.shown() {
 		return effect
 	}
-	if msg.Action == "press" {
+	switch {
+	case msg.Action == "hover":
+		return m.updateHover(msg)
+	case msg.Action == "source":
+		return m.receiveSource(msg.Value)
+	case m.updateSharing(msg):
+		return Redraw
+	case msg.Action == "press":
 		msg = m.shortcut(msg.Value)
 	}
 	effect := m.act(msg)
 	if effect == 0 {
 		return 0
 	}
-	m.automatic, m.missing = false, false
+	m.automatic, m.missing, m.hover, m.copied = false, false, hover{}, ""
+	m.checkTab()
 	return effect | Redraw
 }
 
@@ -115,9 +137,30 @@ func (m *Model) act(msg Msg) Effect {
 	switch msg.Action {
 	case "finding":
 		m.selectFinding(n)
+		m.tab = evidenceTab
 		return PushLink
+	case "next-finding":
+		m.selectFinding(m.findingIndex() + n)
+	case "notes":
+		m.notesOpen = true
+	case "next-occurrence":
+		m.stepOccurrence(n)
+	case "occurrence-at":
+		from, to := m.whole()
+		m.selectOccurrenceNear(between(from, to, msg.X))
+	case "explain":
+		m.selectReconcile(analysis.ReconcileID(within(len(m.a.Reconciles))))
+		m.tab = timelineTab
+		return PushLink
+	case "diagnose":
+		m.diagnose(n)
+	case "trigger":
+		m.toggleTrigger(n)
 	case "controller":
 		m.selectController(analysis.ControllerID(within(len(m.a.Controllers))))
+		if m.tab == overviewTab {
+			m.tab = timelineTab
+		}
 		return PushLink
 	case "follow":
 		m.selectReconcile(analysis.ReconcileID(within(len(m.a.Reconciles))))
@@ -128,18 +171,18 @@ func (m *Model) act(msg Msg) Effect {
 		m.clickRow(analysis.KeyID(within(len(m.a.Keys))), m.timeAt(msg.X))
 	case "next-key":
 		m.selectRow(m.rowOf(m.key) + n)
-	case "first-match":
-		m.selectRow(0)
+	case "next-match":
+		m.stepMatch(n)
 	case "next-reconcile":
 		m.selectReconcile(m.neighbour(n))
 	case "cause":
 		m.cause = max(0, n)
 	case "search":
-		m.search(msg.Value)
+		m.setFilter(filter{query: msg.Value})
 	case "page":
 		m.top = max(0, min(m.top+n*m.pageSize(), len(m.rows)-1))
 	case "tab":
-		m.tab = msg.Value
+		m.openTab(msg.Value)
 	case "informer":
 		m.informer = n
 	case "moment":
@@ -160,19 +203,24 @@ func (m *Model) act(msg Msg) Effect {
 
 // shortcut returns the message that a key stands for, or the zero Msg.
 func (m *Model) shortcut(key string) Msg {
-	next := "next-event"
-	if m.tab == timelineTab {
-		next = "next-reconcile"
+	across, down := "next-event", "next-key"
+	switch m.tab {
+	case overviewTab:
+		return Msg{}
+	case evidenceTab:
+		across, down = "next-occurrence", "next-finding"
+	case timelineTab:
+		across = "next-reconcile"
 	}
 	switch key {
 	case "ArrowLeft":
-		return Msg{Action: next, Value: "-1"}
+		return Msg{Action: across, Value: "-1"}
 	case "ArrowRight":
-		return Msg{Action: next, Value: "1"}
+		return Msg{Action: across, Value: "1"}
 	case "ArrowUp":
-		return Msg{Action: "next-key", Value: "-1"}
+		return Msg{Action: down, Value: "-1"}
 	case "ArrowDown":
-		return Msg{Action: "next-key", Value: "1"}
+		return Msg{Action: down, Value: "1"}
 	case "Shift+ArrowLeft":
 		return Msg{Action: "pan", Y: .25}
 	case "Shift+ArrowRight":
@@ -184,6 +232,9 @@ func (m *Model) shortcut(key string) Msg {
 	case "0":
 		return Msg{Action: "fit"}
 	case "w", "W":
+		if m.tab == evidenceTab {
+			return Msg{Action: "explain", Value: strconv.Itoa(int(m.reconcile))}
+		}
 		if from := m.a.Link(m.shownCause()).From; from != 0 {
 			return Msg{Action: "follow", Value: strconv.Itoa(int(from))}
 		}

@@ -1,8 +1,6 @@
 package viewer
 
 import (
-	"cmp"
-
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
 )
@@ -15,6 +13,8 @@ type selection struct {
 	following bool // the range stays at the end of a live recording
 
 	finding    analysis.Finding // as it was when it was selected
+	occurrence analysis.Occurrence
+	notesOpen  bool // the list of findings includes the notes
 	controller analysis.ControllerID
 	key        analysis.KeyID
 	reconcile  analysis.ReconcileID
@@ -27,9 +27,13 @@ type selection struct {
 	slider   int          // the last position that the user gave the playhead slider; it can lie between events
 	picture  picture
 
-	query string
-	rows  []analysis.KeyID
-	top   int // the first visible row
+	hover    hover
+	hoverKey analysis.KeyID
+	hoverX   float64 // a fraction of the chart's width
+
+	filter
+	rows []analysis.KeyID
+	top  int // the first visible row
 }
 
 const (
@@ -42,22 +46,20 @@ func (m *Model) narrow() bool { return m.width < narrowWidth }
 
 // pageSize is the number of rows that fit the window.
 func (m *Model) pageSize() int {
-	const fewest, reserved = 4, 490
+	const fewest, reserved = 10, 440
 	if m.narrow() {
 		return fewest
 	}
 	return max(fewest, int(m.height-reserved)/(timeline.RowHeight+1))
 }
 
-// currentFinding returns the latest version of the selected finding, or nil.
-func (m *Model) currentFinding() *analysis.Finding {
-	for i := range m.findings {
-		f, was := &m.findings[i], &m.finding
-		if f.Kind == was.Kind && f.Controller == was.Controller && f.Informer == was.Informer && f.Listener == was.Listener && f.Variant == was.Variant {
-			return f
-		}
+// chartWidth is the width of the timeline without the column of key names, or of lane names in a narrow layout.
+func (m *Model) chartWidth() float64 {
+	const keyColumn, laneColumn = 190, 84
+	if m.narrow() {
+		return m.width - laneColumn
 	}
-	return nil
+	return m.width - keyColumn
 }
 
 func (m *Model) selectDefault() {
@@ -69,29 +71,16 @@ func (m *Model) selectDefault() {
 	}
 	m.selectController(analysis.ControllerID(busiest))
 	m.selectFinding(0)
-}
-
-func (m *Model) selectFinding(i int) {
-	if i < 0 || i >= len(m.findings) {
-		return
+	if len(m.findings) > 0 {
+		m.tab = evidenceTab
+	} else if len(m.a.Reconciles) == 1 {
+		m.tab = overviewTab
 	}
-	f := &m.findings[i]
-	m.query = ""
-	m.setKey(f.Key)
-	if f.Reconcile != 0 {
-		m.selectReconcile(f.Reconcile)
-		m.zoomTo(f.Reconcile)
-	} else {
-		m.setPlayhead(cmp.Or(f.Seq, m.playhead))
-		m.reveal(m.now())
-	}
-	m.listRows()
-	m.finding, m.informer = *f, int(f.Informer)
 }
 
 func (m *Model) selectController(id analysis.ControllerID) {
 	m.controller, m.key, m.reconcile, m.finding = id, 0, 0, analysis.Finding{}
-	m.query, m.top, m.from, m.to = "", 0, 0, 0
+	m.filter, m.top, m.from, m.to = filter{}, 0, 0, 0
 	m.listRows()
 	m.selectRow(0)
 }
@@ -163,7 +152,7 @@ func (m *Model) setKey(key analysis.KeyID) {
 	}
 	m.key, m.controller, m.reconcile, m.cause = key, m.a.Keys[key].Controller, 0, 0
 	if m.rowOf(key) < 0 {
-		m.query = ""
+		m.filter = filter{}
 		m.listRows()
 	}
 	m.scrollToKey()
@@ -180,11 +169,11 @@ func (m *Model) rowOf(key analysis.KeyID) int {
 	return -1
 }
 
-// listRows lists the controller's keys, with those that ran in the visible range first. During a search it
-// lists the matching keys of all controllers, and returns the reconcile whose reconcileID matches.
-func (m *Model) listRows() (match analysis.ReconcileID) {
+// listRows lists the controller's keys, with those that ran in the visible range first. With a filter, it
+// lists the keys that match.
+func (m *Model) listRows() {
 	was := m.rowOf(m.key)
-	if m.query == "" {
+	if !m.filtered() {
 		active, keys := m.activeKeys(), m.a.Busiest(m.controller)
 		m.rows = make([]analysis.KeyID, 0, len(keys))
 		for _, inRange := range [...]bool{true, false} {
@@ -195,21 +184,9 @@ func (m *Model) listRows() (match analysis.ReconcileID) {
 			}
 		}
 	} else {
-		m.rows, match = m.a.Search(m.query, len(m.a.Keys))
+		m.applyFilter()
 	}
 	if was >= m.top && was < m.top+m.pageSize() || m.top >= len(m.rows) {
-		m.scrollToKey()
-	}
-	return match
-}
-
-func (m *Model) search(query string) {
-	m.query, m.tab = query, timelineTab
-	if match := m.listRows(); match != 0 {
-		m.selectReconcile(match)
-		m.zoomTo(match)
-	}
-	if m.top = 0; query == "" {
 		m.scrollToKey()
 	}
 }

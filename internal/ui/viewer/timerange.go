@@ -86,7 +86,7 @@ func (m *Model) seek(at int64) {
 
 // showActivity seeks, and brings up the keys that were reconciled in the new range.
 func (m *Model) showActivity(at int64) {
-	if m.seek(at); m.tab != timelineTab || m.query != "" || len(m.rows) == 0 {
+	if m.seek(at); m.tab != timelineTab || m.filtered() || len(m.rows) == 0 {
 		return
 	}
 	m.listRows()

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -16,9 +16,13 @@ import (
 
 // Env is what the view needs from the page around it.
 type Env struct {
-	Lang       string
-	Palette    draw.Palette
-	SampleLink string
+	Lang    string
+	Palette draw.Palette
+	Embed   bool // the page is in a small frame
+	// Href returns the URL of a link to the viewer.
+	Href func(link.Link) string
+	// Share returns the snippets for a link. The title names what it shows.
+	Share func(to link.Link, title string) link.Snippets
 	// Lesson returns the title of a lesson and a link to it, or two empty strings.
 	Lesson func(id string) (title, href string)
 }
@@ -27,6 +31,8 @@ type view struct {
 	*Model
 	Env
 	x *explain.Explainer
+
+	unanswered []trace.Frame // whose source the server has not sent
 }
 
 // Limits on what the view lists.
@@ -96,24 +102,62 @@ func (m *Model) View(env Env) *dom.Node {
 		return root
 	}
 	v.x = explain.New(m.a, env.Lang)
-	v.headline(root.Add("h1", ""))
-	v.notices(root.Add("div", ""))
-	columns := root.Add("div.v-columns", "").Flag("data-diagram", m.tab != timelineTab)
-	left := columns.Add("div.v-left", "")
-	v.processPicker(left.Add("section", ""))
-	v.findingList(left.Add("section", ""))
-	v.controllerList(left.Add("section", ""))
-	v.triggerList(left.Add("section.v-triggers", ""))
-	v.middle(columns.Add("section.v-middle", ""))
-	announcement := v.why(columns.Add("section.v-why", "").Set("aria-labelledby", "v-why-title"))
-	if m.tab != timelineTab {
-		announcement = text.Plain(m.picture.caption)
+	if env.Embed && m.caseIndex() < 0 {
+		root = dom.New("div.v-root v-embed")
+		v.embedded(root)
+		return root
 	}
+	columns := root.Add("div.v-columns", "").Set("data-tab", m.tab)
+	v.left(columns.Add("div.v-left", ""))
+	announcement := v.main(columns.Add("div.v-main", ""))
 	if m.automatic || m.following {
 		announcement = "" // only the user's own moves are read aloud
 	}
 	root.Add("p.sr", announcement).Set("role", "status")
+	v.requestSources(root.Add("div", "").Set("hidden", ""))
 	return root
+}
+
+// main shows the headline, the tabs and the current tab. It returns their gist for screen readers.
+func (v *view) main(in *dom.Node) (announcement string) {
+	h1, f := in.Add("h1", ""), v.currentFinding()
+	if above := in.Add("div", ""); v.asking() {
+		v.question(h1, above)
+	} else {
+		v.headline(h1)
+		v.verdict(above)
+	}
+	v.notices(in.Add("div", ""))
+	bar := in.Add("div.v-bar v-tabs", "")
+	for _, tab := range tabs {
+		if tab != evidenceTab || len(v.findings) > 0 {
+			bar.Add("button.v-tab", v.t("tab."+cmp.Or(tab, "timeline"))).Set("data-act", "tab").Set("data-value", tab).Flag("aria-pressed", tab == v.tab)
+		}
+	}
+	if steps := bar.Add("div.v-bar v-occurrences", ""); f != nil {
+		announcement = explain.Join(h1.Children[0].Text, v.occurrences(steps, f))
+	}
+	v.shareButtons(bar.Add("div.v-bar v-sharing", ""))
+	if panel := in.Add("div.v-panel", ""); v.sharePanel {
+		v.share(panel)
+	}
+	panes := in.Add("div.v-panes", "")
+	middle := panes.Add("section.v-middle", "").Set("data-keys", "").Set("tabindex", "0").Set("aria-label", v.t("middle"))
+	if v.tab == overviewTab {
+		v.overview(middle)
+		return v.t("tab.overview")
+	}
+	middle.Set("aria-describedby", "v-keys")
+	if v.tab == evidenceTab && f != nil {
+		v.evidence(middle, panes.Add("section.v-side", "").Set("aria-label", v.t("side")), f)
+		return announcement
+	}
+	v.middle(middle)
+	announcement = v.why(panes.Add("section.v-why", "").Set("aria-labelledby", "v-why-title"))
+	if v.tab != timelineTab {
+		announcement = text.Plain(v.picture.caption)
+	}
+	return announcement
 }
 
 // start shows the progress of loading, or how to get a recording.
@@ -133,14 +177,20 @@ func (v *view) start(in *dom.Node) {
 	case current:
 		in.Add("p.v-notice", v.problemText()).Set("role", "alert")
 		v.processPicker(in)
+	case link.IsURL(v.wanted.Source):
+		v.consent(in)
+		return
 	case v.wanted.Source != "":
 		in.Add("p.v-notice", v.t("problem.gone")).Set("role", "alert")
 	case v.process != nil:
 		button(in, "v-link", v.t("resume"), "resume", 0)
 	}
+	if v.Embed {
+		return
+	}
 	in.Add("h1", v.t("start.title"))
 	in.Add("p.v-lead", v.t("start.lead"))
-	in.Add("a.v-primary", v.t("sample")).Set("href", v.SampleLink)
+	in.Add("a.v-primary", v.t("sample")).Set("href", v.Href(link.Link{Source: link.Sample}))
 	for i, command := range [...]string{"informerscope run -- make run", "informerscope open rec"} {
 		key := [...]string{"start.record", "start.open"}[i]
 		in.Add("h2", v.t(key))
@@ -152,17 +202,19 @@ func (v *view) start(in *dom.Node) {
 	choosers.Add("label.file", v.t("start.file")).Add("input", "").Set("type", "file").Set("multiple", "")
 	choosers.Add("label.file", v.t("start.folder")).Add("input", "").Set("type", "file").Set("webkitdirectory", "")
 	in.Add("p", "").Add("a", v.t("start.guide")).Set("href", v.guideURL()).Set("target", "_blank").Set("rel", "noopener")
+	v.caseLinks(in)
 }
 
 func (v *view) problemText() string {
+	if v.problem == "shut" || v.problem == "barred" {
+		return v.fileMessage(v.problem)
+	}
 	return v.t("problem."+cmp.Or(v.problem, "empty"), "why", name(strings.TrimPrefix(v.detail, "trace: ")))
 }
 
 func (v *view) headline(h1 *dom.Node) {
 	if f := v.currentFinding(); f != nil {
-		said := v.x.Summary(*f)
-		h1.Add("b", said.Headline)
-		h1.Add("", " "+said.Detail)
+		h1.Add("b", v.x.Summary(*f).Headline)
 	} else if c := &v.a.Controllers[v.controller]; v.controller != 0 {
 		h1.Add("b", name(c.Name))
 		h1.Add("", " "+v.t("headline", "reconciles", v.count("reconciles", len(c.Reconciles)), "keys", v.count("keys", len(c.Keys))))
@@ -210,71 +262,4 @@ func (v *view) notices(in *dom.Node) {
 		}
 		p.Add("", " · "+name(v.a.Rec.Text(g.Reason)))
 	}
-}
-
-func (v *view) processPicker(in *dom.Node) {
-	current, all := v.processes()
-	if len(all) < 2 {
-		return
-	}
-	menu := in.Add("label.v-process", v.count("processes", len(all))).Add("select", "").Set("data-input", "process").Set("data-shows", current)
-	for _, process := range all {
-		menu.Add("option", name(process)).Set("value", process)
-	}
-}
-
-func (v *view) findingList(in *dom.Node) {
-	in.Add("h2", v.t("findings"))
-	list, current := in.Add("div.v-findings", ""), v.currentFinding()
-	for i := range min(maxFindings, len(v.findings)) {
-		f, severity := &v.findings[i], "note"
-		if f.Severity == analysis.Warning {
-			severity = "warning"
-		}
-		said := v.x.Summary(*f)
-		card := button(list, "v-finding "+severity, "", "finding", i).Flag("aria-current", f == current)
-		card.Add("b", said.Title)
-		card.Add("small", v.t(severity))
-		card.Add("span", said.Brief)
-	}
-	v.more(in, len(v.findings)-maxFindings)
-	if len(v.findings) == 0 {
-		in.Add("p.v-small", v.t("findings.none"))
-	}
-}
-
-// more counts the items that a list leaves out.
-func (v *view) more(in *dom.Node, n int) {
-	if n > 0 {
-		in.Add("p.v-small", v.count("more", n))
-	}
-}
-
-func (v *view) controllerList(in *dom.Node) {
-	in.Add("h2.v-pair", v.t("controllers")).Add("span.v-small", v.t("lane.reconciles"))
-	list := in.Add("div.v-controllers", "")
-	for _, active := range [...]bool{true, false} { // idle controllers go last
-		for id := 1; id < len(v.a.Controllers); id++ {
-			if c := &v.a.Controllers[id]; len(c.Reconciles) > 0 == active {
-				button(list, "v-pair", name(c.Name), "controller", id).Flag("aria-current", id == int(v.controller)).Add("span", draw.Number(len(c.Reconciles)))
-			}
-		}
-	}
-}
-
-func (v *view) triggerList(in *dom.Node) {
-	if v.triggersOf != v.controller {
-		v.triggers, v.triggersOf = v.a.Triggers(v.controller), v.controller
-	}
-	if len(v.triggers) == 0 {
-		return
-	}
-	in.Add("h2", v.t("triggers", "controller", name(v.a.Controllers[v.controller].Name)))
-	list := in.Add("ul", "")
-	for _, t := range v.triggers[:min(maxTriggers, len(v.triggers))] {
-		item := list.Add("li", "")
-		item.Add("p.v-pair", v.x.Trigger(t)).Add("span", draw.Number(t.Count))
-		item.Add("div.v-share", "").Set("style", "width:"+strconv.Itoa(100*t.Count/v.triggers[0].Count)+"%")
-	}
-	v.more(in, len(v.triggers)-maxTriggers)
 }

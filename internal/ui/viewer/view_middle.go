@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
@@ -13,25 +14,14 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// The width of the column of key names, and of lane names in a narrow layout, in pixels.
-const keyColumn, laneColumn = 190, 84
-
-// middle shows the tabs, the overview, and the timeline or a diagram.
+// middle shows the reconcile rate, and the timeline or a diagram.
 func (v *view) middle(in *dom.Node) {
-	in.Set("data-keys", "").Set("tabindex", "0").Set("aria-label", v.t("middle")).Set("aria-describedby", "v-keys")
-	bar := in.Add("div.v-bar", "")
-	for _, tab := range [...]string{timelineTab, loopTab, pipelineTab} {
-		bar.Add("button.v-tab", v.t("tab."+cmp.Or(tab, "timeline"))).Set("data-act", "tab").Set("data-value", tab).Flag("aria-pressed", tab == v.tab)
-	}
-	bar.Add("input", "").Set("type", "search").Set("data-input", "search").Set("data-shows", v.query).
-		Set("placeholder", v.t("search")).Set("aria-label", v.t("search")).Flag("spellcheck", false)
-
-	chart := timeline.Chart{Analysis: v.a, Width: v.width, Playhead: v.now(), Selected: v.reconcile}
+	chart := v.chart()
 	chart.From, chart.To = v.whole()
 	from, to := v.visible()
 	chart.Overview(in.Add("div.v-overview v-chart", ""), v.controller, from, to).Set("data-act", "seek").Set("data-drag", "brush")
-	bar = in.Add("div.v-bar", "")
-	bar.Add("span.v-small v-grow", v.t("overview", "span", explain.Duration(to-from)))
+	bar := in.Add("div.v-bar", "")
+	bar.Add("span.v-small v-grow", v.t("rate", "span", explain.Duration(to-from)))
 	v.tool(bar, "−", "zoom.out", "zoom-out", 0, v.to != 0)
 	v.tool(bar, "+", "zoom.in", "zoom-in", 0, to-from > minSpan)
 	v.tool(bar, v.t("zoom.fit"), "zoom.fit", "fit", 0, v.to != 0)
@@ -61,15 +51,15 @@ func markup(in *dom.Node, message string) {
 }
 
 func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
-	if chart.Width -= keyColumn; v.narrow() {
-		chart.Width = v.width - laneColumn
-	}
+	v.matchBar(in.Add("div.v-bar", ""))
+	chart.Width = v.chartWidth()
+	chart.WriteLabel = func(id analysis.WriteID) string { return v.x.Write(id).Title }
 	chart.DueIn = func(ns int64) string { return v.t("due", "t", explain.Duration(ns)) }
 	chart.Axis(in.Add("div.v-row", ""))
 	list, end := in.Add("ul", ""), min(len(v.rows), v.top+v.pageSize())
 	for _, key := range v.rows[v.top:end] {
 		selected := key == v.key
-		ownLine, room := selected || v.narrow(), keyColumn-12.0
+		ownLine, room := selected || v.narrow(), v.width-chart.Width-12
 		if ownLine {
 			room = v.width
 		}
@@ -81,13 +71,14 @@ func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
 			about += " · " + label.Add("small", name(v.a.Controllers[v.a.Keys[key].Controller].Name)).Text
 		}
 		label.Set("title", about).Set("aria-label", about)
-		chart.Row(row, key, selected).Set("data-act", "row").Set("data-value", strconv.Itoa(int(key))).Set("data-drag", "pan")
+		chart.Row(row, key, selected).Set("data-act", "row").Set("data-value", strconv.Itoa(int(key))).Set("data-drag", "pan").Set("data-hover", "")
 		if selected {
 			lanes := row.Add("div.v-lanes v-small", "").Flag("aria-hidden", true)
 			for _, lane := range [...]string{"writes", "events", "reconciles"} {
 				lanes.Add("p", v.t("lane."+lane))
 			}
 		}
+		v.tooltip(row, key)
 	}
 	bar := in.Add("div.v-bar", "")
 	shown := v.t("rows", "from", draw.Number(v.top+1), "to", draw.Number(end), "total", draw.Number(len(v.rows)))
@@ -97,18 +88,37 @@ func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
 	if status := bar.Add("span.v-small v-grow", shown); v.query != "" {
 		status.Set("role", "status")
 	}
-	v.tool(bar, "‹", "rows.previous", "page", -1, v.top > 0)
-	v.tool(bar, "›", "rows.next", "page", 1, end < len(v.rows))
+	if len(v.rows) > v.pageSize() {
+		v.tool(bar, "‹", "rows.previous", "page", -1, v.top > 0)
+		v.tool(bar, "›", "rows.next", "page", 1, end < len(v.rows))
+	}
 	legend := in.Add("div.v-legend v-small", "").Flag("aria-hidden", true)
-	for _, class := range [...]string{"queued", "running", "failed", "delayed", "write", "gap"} {
+	for _, class := range [...]string{"queued", "running", "failed", "delayed", "write", "occurrence", "gap"} {
 		shape := "M1 1H15V13H1z"
 		if class == "delayed" {
 			shape = "M0 7H16"
+		} else if class == "occurrence" {
+			shape = "M8 7H8"
 		}
-		if class != "gap" || len(v.a.Gaps) > 0 {
+		if (class != "gap" || len(v.a.Gaps) > 0) && (class != "occurrence" || len(chart.Occurrences) > 0) {
 			legend.Add("span", v.t("legend."+class)).Add("svg", "").Add("path."+class, "").Set("d", shape)
 		}
 	}
+}
+
+// matchBar counts the reconciles that match the search or the trigger, and steps through them.
+func (v *view) matchBar(in *dom.Node) {
+	if len(v.matches) == 0 {
+		return
+	}
+	what := name(v.query)
+	if v.query == "" {
+		what = v.x.Trigger(v.trigger)
+	}
+	in.Add("b.v-grow v-matches", v.t("matches", "n", draw.Number(len(v.matches)), "what", what)).Set("role", "status")
+	v.tool(in, "‹", "match.previous", "next-match", -1, len(v.matches) > 1)
+	v.tool(in, "›", "match.next", "next-match", 1, len(v.matches) > 1)
+	v.tool(in, "✕", "match.clear", "trigger", -1, true)
 }
 
 func (v *view) diagram(in *dom.Node) {

@@ -1,7 +1,6 @@
 package viewer
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -17,21 +16,39 @@ const (
 	maxIgnored = 5
 )
 
+// answer says why the selected reconcile ran, or why the selected key will be reconciled.
+func (v *view) answer() explain.Answer {
+	switch {
+	case v.reconcile != 0:
+		return v.x.Why(v.reconcile)
+	case v.key != 0:
+		return v.x.WhyKey(v.key, v.playhead)
+	}
+	return explain.Answer{Title: v.t("why.none")}
+}
+
 // why fills the right column, and returns its gist for screen readers.
 func (v *view) why(in *dom.Node) (announcement string) {
-	var answer explain.Answer
-	if v.reconcile != 0 {
-		answer = v.x.Why(v.reconcile)
-	} else if v.key != 0 {
-		answer = v.x.WhyKey(v.key, v.playhead)
-	}
-	bar := in.Add("div.v-bar", "")
-	announcement = bar.Add("h2.v-grow", cmp.Or(answer.Title, v.t("why.none"))).Set("id", "v-why-title").Text
-	v.tool(bar, "‹", "reconcile.previous", "next-reconcile", -1, v.neighbour(-1) != 0)
-	v.tool(bar, "›", "reconcile.next", "next-reconcile", 1, v.neighbour(1) != 0)
+	answer, bar := v.answer(), in.Add("div.v-bar", "")
+	announcement = bar.Add("h2.v-grow", answer.Title).Set("id", "v-why-title").Text
+	v.reconcileButtons(bar)
 	announcement += " " + in.Add("p.v-small", name(v.a.KeyName(v.key))).Text
+	for _, step := range v.causeSteps(in, &answer) {
+		announcement += ". " + step.Title
+	}
+	v.actions(in.Add("div", ""))
+	v.ignored(in)
+	return announcement
+}
 
-	bar = in.Add("div.v-bar", "")
+func (v *view) reconcileButtons(in *dom.Node) {
+	v.tool(in, "‹", "reconcile.previous", "next-reconcile", -1, v.neighbour(-1) != 0)
+	v.tool(in, "›", "reconcile.next", "next-reconcile", 1, v.neighbour(1) != 0)
+}
+
+// causeSteps lists and returns the steps of the selected cause.
+func (v *view) causeSteps(in *dom.Node, answer *explain.Answer) []explain.Step {
+	bar := in.Add("div.v-bar", "")
 	causes := len(v.causes())
 	if i := min(v.cause, causes-1); causes > 1 {
 		bar.Add("span.v-grow", v.t("cause", "i", draw.Number(i+1), "total", draw.Number(causes)))
@@ -46,13 +63,7 @@ func (v *view) why(in *dom.Node) (announcement string) {
 		steps = append(steps, answer.Wait)
 	}
 	v.steps(in, steps)
-	for i := range steps {
-		announcement += ". " + steps[i].Title
-	}
-	v.advice(in.Add("div", ""))
-	v.actions(in.Add("div", ""))
-	v.ignored(in)
-	return announcement
+	return steps
 }
 
 func (v *view) steps(in *dom.Node, steps []explain.Step) {
@@ -76,6 +87,10 @@ func (v *view) steps(in *dom.Node, steps []explain.Step) {
 
 // moment adds a label that opens an event in the diagram.
 func (v *view) moment(in *dom.Node, class, label string, seq analysis.Seq) {
+	if v.Embed && v.caseIndex() < 0 {
+		in.Add("p."+class, label)
+		return
+	}
 	button(in, class, label, "moment", int(seq)).Set("title", v.t("moment")).Flag("aria-disabled", seq == 0)
 }
 
@@ -99,25 +114,6 @@ func (v *view) actions(in *dom.Node) {
 	v.more(in, len(actions)-1-maxActions)
 	if r.ID != 0 {
 		in.Add("p.v-small v-id", "reconcileID "+name(v.a.Rec.Text(r.ID)))
-	}
-}
-
-func (v *view) advice(in *dom.Node) {
-	f := v.currentFinding()
-	if f == nil {
-		return
-	}
-	said := v.x.Summary(*f)
-	box := in.Add("div.v-advice", "")
-	box.Add("h2", v.t("fix"))
-	box.Add("p", said.Advice)
-	if title, href := v.Lesson(f.Lesson); href != "" {
-		box.Add("a", v.t("lesson", "lesson", title)).Set("href", href)
-	}
-	if len(said.Facts) > 0 {
-		evidence := box.Add("details", "")
-		evidence.Add("summary", v.t("evidence"))
-		evidence.Add("p.v-small v-evidence", strings.Join(said.Facts, "\n"))
 	}
 }
 

@@ -24,8 +24,9 @@ import (
 // user drives a Model through the controls of its view.
 type user struct {
 	*testing.T
-	m    *Model
-	lang string
+	m     *Model
+	lang  string
+	embed bool
 }
 
 func encode(t *testing.T, rec *trace.Recorder) []byte {
@@ -38,7 +39,7 @@ func encode(t *testing.T, rec *trace.Recorder) []byte {
 }
 
 func visit(t *testing.T, query string) *user {
-	u := &user{t, New(), "en"}
+	u := &user{T: t, m: New(), lang: "en"}
 	u.m.Navigate(link.Parse(query))
 	return u
 }
@@ -61,7 +62,9 @@ func (u *user) send(action, value string) Effect {
 }
 
 func (u *user) view() *dom.Node {
-	return u.m.View(Env{Lang: u.lang, Palette: draw.Light(), Lesson: func(id string) (string, string) { return id, "#s=" + id }})
+	return u.m.View(Env{Lang: u.lang, Palette: draw.Light(), Embed: u.embed, Href: link.Link.String,
+		Share:  func(l link.Link, _ string) link.Snippets { return link.Snippets{Link: l.String(), Frame: l.String()} },
+		Lesson: func(id string) (string, string) { return id, "#s=" + id }})
 }
 
 func flatten(n *dom.Node) []*dom.Node {
@@ -129,9 +132,11 @@ func twoControllers(key string) *synthetic.Process {
 	return p
 }
 
-func sample(t *testing.T) []byte {
+func sample(t *testing.T) []byte { return shipped(t, link.Sample) }
+
+func shipped(t *testing.T, source string) []byte {
 	t.Helper()
-	packed, err := os.ReadFile("../../../web/samples/operator.rec")
+	packed, err := os.ReadFile("../../../web/" + link.Shipped(source))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,13 +170,14 @@ func TestOpensAtTheFirstFinding(t *testing.T) {
 	u := open(t, encode(t, synthetic.Workload(20000)))
 	u.sees("Hot loop", synthetic.HotKey, "status.lastSync", "How to fix it", "What triggered widget", "no events dropped")
 	was := u.m.a.Reconciles[u.m.reconcile]
+	u.click("Timeline")
 	u.send("press", "w")
 	if now := u.m.a.Reconciles[u.m.reconcile]; now.Key != was.Key || now.Number != was.Number-1 {
 		t.Errorf("the cause of #%d led to #%d", was.Number, now.Number)
 	}
 	u.click("kind01")
 	u.click("Next keys")
-	u.sees("Keys 8–")
+	u.sees("Keys 11–")
 	want := u.m.a.Controllers[5].Reconciles[0]
 	if u.send("search", u.m.a.Rec.Text(u.m.a.Reconciles[want].ID)); u.m.reconcile != want || u.m.controller != 5 {
 		t.Errorf("a reconcileID selected reconcile %d, want %d", u.m.reconcile, want)
@@ -184,7 +190,7 @@ func TestOpensAtTheFirstFinding(t *testing.T) {
 func TestFollowsACauseAcrossControllersAndBack(t *testing.T) {
 	u := open(t, encode(t, twoControllers("shop/web").Rec))
 	u.click("replicaset")
-	u.sees("No problems found", "quota <b>exceeded</b>")
+	u.sees("No rule matched", "Not checked", "quota <b>exceeded</b>")
 	before := u.m.Link()
 	if u.click("Why did deployment #1 run?")&PushLink == 0 {
 		t.Error("following a cause adds no history entry")
@@ -255,10 +261,11 @@ func TestTheSizeOfTheViewDoesNotDependOnTheRecording(t *testing.T) {
 		}
 	}
 	u := open(t, encode(t, p.Rec))
+	u.click("Timeline")
 	u.click("Show all")
 	page := string(u.view().AppendJSON(nil))
-	if failed := strings.Count(page, `"class":"failed"`); len(page) > 60_000 || failed != 2 {
-		t.Errorf("the view has %d bytes and %d failed layers, want one for the row and one for the legend", len(page), failed)
+	if failed := strings.Count(page, `"class":"failed"`); len(page) > 60_000 || failed != 3 {
+		t.Errorf("the view has %d bytes and %d failed layers, want one each for the rate, the row and the legend", len(page), failed)
 	}
 }
 
@@ -270,6 +277,7 @@ func TestLiveRecording(t *testing.T) {
 	u.stream(nil, "current").sees("Waiting for your controller")
 	u.send("processes", "a-1/a-1/b-2")
 	u.stream(slices.Concat(part[0], part[1]), "current").sees("live", "b-2")
+	u.click("Timeline")
 	u.click("Zoom in")
 	chosen := u.m.Link()
 	if u.stream(part[2], "current"); u.m.Link() != chosen {

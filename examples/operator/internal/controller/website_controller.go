@@ -42,7 +42,7 @@ func (r *WebsiteReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ct
 	if err == nil {
 		err = r.ensurePool(ctx, site)
 	}
-	return ctrl.Result{}, errors.Join(err, r.updateStatus(ctx, site, err == nil))
+	return ctrl.Result{}, errors.Join(r.retryable(err), r.updateStatus(ctx, site, err == nil))
 }
 
 func (r *WebsiteReconciler) updateStatus(ctx context.Context, site *webv1.Website, ready bool) error {
@@ -66,6 +66,14 @@ func (r *WebsiteReconciler) updateStatus(ctx context.Context, site *webv1.Websit
 	return r.Status().Patch(ctx, site, client.MergeFrom(before))
 }
 
+// retryable ignores a missing Secret, because the watch on Secrets reports when it is created.
+func (r *WebsiteReconciler) retryable(err error) error {
+	if r.Bugs["backoff-bypassed"] { // this bug needs a key that fails
+		return err
+	}
+	return client.IgnoreNotFound(err)
+}
+
 func (r *WebsiteReconciler) ensurePool(ctx context.Context, site *webv1.Website) error {
 	pool := &webv1.Pool{ObjectMeta: metav1.ObjectMeta{Namespace: site.Namespace, Name: site.Name}}
 	_, err := controllerutil.CreateOrUpdate(ctx, r.Client, pool, func() error {
@@ -86,10 +94,16 @@ func (r *WebsiteReconciler) copyCredentials(ctx context.Context, site *webv1.Web
 		return err
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: site.Namespace, Name: site.Name + "-credentials"}}
-	_, err := controllerutil.CreateOrPatch(ctx, r.Client, secret, func() error {
+	fill := func() error {
 		secret.Data = source.Data
 		return ctrl.SetControllerReference(site, secret, r.Scheme())
-	})
+	}
+	if r.Bugs["keeps-failing"] && r.Get(ctx, client.ObjectKeyFromObject(secret), secret) != nil && fill() == nil {
+		// A name can be longer than the 63 characters of a label value. Then no retry can succeed.
+		secret.Labels = map[string]string{"copied-from": source.Name}
+		return client.IgnoreAlreadyExists(r.Create(ctx, secret)) // BUG keeps-failing
+	}
+	_, err := controllerutil.CreateOrPatch(ctx, r.Client, secret, fill)
 	return client.IgnoreAlreadyExists(err)
 }
 

@@ -14,11 +14,16 @@ import (
 // Chart maps a time range to pixels.
 type Chart struct {
 	*analysis.Analysis
-	From, To int64 // ns; From < To
-	Width    float64
-	Playhead int64
-	Selected analysis.ReconcileID
-	DueIn    func(ns int64) string // labels a delay that ends after To
+	From, To   int64 // ns; From < To
+	Width      float64
+	Playhead   int64
+	Selected   analysis.ReconcileID
+	DueIn      func(ns int64) string // labels a delay that ends after To
+	WriteLabel func(analysis.WriteID) string
+
+	Occurrences []analysis.Seq         // of findings
+	Occurrence  analysis.Seq           // the selected one, or 0
+	Matches     []analysis.ReconcileID // to mark, in order
 }
 
 // margin is how far outside the chart a shape may reach, in pixels.
@@ -147,23 +152,68 @@ func (c *Chart) marks(svg *dom.Node, height float64) {
 	playhead.draw(svg, "playhead")
 }
 
-// Overview draws how often a controller reconciled, with a frame around the range from..to.
+// Overview draws how often a controller reconciled and failed, below the occurrences of findings and
+// the matches. It frames the range from..to unless that is empty.
 func (c *Chart) Overview(in *dom.Node, controller analysis.ControllerID, from, to int64) *dom.Node {
-	const height, pitch = 50, 5
+	const height, pitch, dotY, tallest = 56, 5, 8, 33
 	svg := c.svg(in, height)
 	counts, most := c.Histogram(controller, c.From, c.To, int(c.Width/pitch)), 1
 	for _, n := range counts {
 		most = max(most, n)
 	}
-	var bars, frame layer
+	failures := c.failures(controller, len(counts))
+	var bars, failed, frame, dots, chosen layer
 	for i, n := range counts {
-		if x, h := c.Width*float64(i)/float64(len(counts)), 3+37*float64(n)/float64(most); n > 0 {
-			bars.bar(x, x+pitch-1, height-3-h, h)
+		x := c.Width * float64(i) / float64(len(counts))
+		bar := func(l *layer, n int) {
+			if h := 3 + tallest*float64(n)/float64(most); n > 0 {
+				l.bar(x, x+pitch-1, height-3-h, h)
+			}
 		}
+		bar(&bars, n)
+		bar(&failed, min(n, failures[i]))
 	}
 	bars.draw(svg, "rate")
+	failed.draw(svg, "failed")
 	c.marks(svg, height)
-	frame.bar(max(1, c.x(from)-2), min(c.Width-1, c.x(to)+2), 1, height-2)
-	frame.draw(svg, "selected")
+	c.matches(svg, c.Matches, height-2)
+	for _, seq := range c.Occurrences {
+		dots.line(c.xOf(seq), dotY, c.xOf(seq), dotY)
+	}
+	dots.draw(svg, "occurrence")
+	if c.Occurrence != 0 {
+		x := max(dotY, min(c.Width-dotY, c.xOf(c.Occurrence)))
+		chosen.line(x, dotY, x, dotY)
+		chosen.draw(svg, "occurrence current")
+	}
+	if to > from {
+		frame.bar(max(1, c.x(from)-2), min(c.Width-1, c.x(to)+2), 1, height-2)
+		frame.draw(svg, "selected")
+	}
 	return svg
+}
+
+func hasFailed(r *analysis.Reconcile) bool {
+	return r.Outcome >= analysis.Failed && r.Outcome <= analysis.Panicked
+}
+
+// failures counts the failed reconciles in equal parts of the chart. Controller 0 means all.
+func (c *Chart) failures(controller analysis.ControllerID, parts int) []int {
+	counts := make([]int, parts)
+	for i := range c.Reconciles {
+		if r := &c.Reconciles[i]; hasFailed(r) && (controller == 0 || c.Keys[r.Key].Controller == controller) {
+			counts[max(0, min(parts-1, int(c.xOf(r.Start)/c.Width*float64(parts))))]++
+		}
+	}
+	return counts
+}
+
+// matches underlines reconciles.
+func (c *Chart) matches(svg *dom.Node, list []analysis.ReconcileID, y float64) {
+	var marks layer
+	for _, id := range list {
+		r := &c.Reconciles[id]
+		marks.bar(c.xOf(r.Start)-1, max(c.xOf(r.End), c.xOf(r.Start)+3), y-2, 4)
+	}
+	marks.draw(svg, "match")
 }

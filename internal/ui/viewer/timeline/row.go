@@ -2,8 +2,10 @@ package timeline
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
@@ -12,11 +14,11 @@ import (
 
 // The geometry of a row in pixels. web/viewer.css aligns the lane names with it.
 const (
-	RowHeight      = 40
-	expandedHeight = 100
+	RowHeight      = 32
+	expandedHeight = 96
 	barHeight      = 18
-	writeTop       = 10
-	writeHeight    = 12
+	writeTop       = 7
+	writeHeight    = 18
 	eventY         = 48
 	labelSize      = 12
 	// arrowRoom is the width per cause below which only the selected reconcile gets arrows.
@@ -24,6 +26,24 @@ const (
 	// maxArrows limits the arrows into the selected reconcile.
 	maxArrows = 20
 )
+
+// Lane is a part of a row.
+type Lane int
+
+// The lanes of an expanded row, from the top. Any other row has only reconciles.
+const (
+	Writes Lane = iota
+	Events
+	Reconciles
+)
+
+// LaneAt returns the lane at a fraction of a row's height.
+func LaneAt(y float64, expanded bool) Lane {
+	if !expanded {
+		return Reconciles
+	}
+	return max(Writes, min(Reconciles, Lane(y*expandedHeight/RowHeight)))
+}
 
 // Row draws a key's reconciles and waits. An expanded row also shows its writes and watch events.
 func (c *Chart) Row(in *dom.Node, key analysis.KeyID, expanded bool) *dom.Node {
@@ -45,6 +65,12 @@ func (c *Chart) Row(in *dom.Node, key analysis.KeyID, expanded bool) *dom.Node {
 		c.links(svg, causes[len(c.causesUntil(key, c.From-1)):], visible, top)
 	}
 	c.reconciles(svg, visible, top)
+	if len(c.Matches) > 0 {
+		c.matches(svg, slices.DeleteFunc(slices.Clone(visible), func(id analysis.ReconcileID) bool {
+			_, found := slices.BinarySearch(c.Matches, id)
+			return !found
+		}), top+barHeight+4)
+	}
 	return svg
 }
 
@@ -91,7 +117,7 @@ func (c *Chart) reconciles(svg *dom.Node, visible []analysis.ReconcileID, top fl
 	var covered, coveredBad analysis.Seq
 	for _, id := range visible {
 		r := &c.Reconciles[id]
-		until, bad := &covered, r.Outcome >= analysis.Failed && r.Outcome <= analysis.Panicked
+		until, bad := &covered, hasFailed(r)
 		if bad {
 			until = &coveredBad
 		}
@@ -141,6 +167,7 @@ func (c *Chart) caption(id analysis.ReconcileID, failed bool) string {
 // links draws the key's writes, the watch events that enqueued it, and arrows between them.
 func (c *Chart) links(svg *dom.Node, causes []analysis.CauseID, visible []analysis.ReconcileID, top float64) {
 	var writes, rejected, events, stems layer
+	below := svg.Add("g", "") // the labels
 	roomy := float64(max(len(causes), len(visible)))*arrowRoom <= c.Width
 	var covered analysis.Seq
 	for _, r := range visible {
@@ -153,8 +180,9 @@ func (c *Chart) links(svg *dom.Node, causes []analysis.CauseID, visible []analys
 			if w.Code >= 400 || w.Error != 0 {
 				bars = &rejected
 			}
-			x := c.xOf(w.Sent)
-			bars.bar(x, c.xOf(cmp.Or(w.Answered, c.Reconciles[r].End))-1, writeTop, writeHeight)
+			x, end := c.xOf(w.Sent), c.xOf(cmp.Or(w.Answered, c.Reconciles[r].End))-1
+			bars.bar(x, end, writeTop, writeHeight)
+			c.labelWrite(svg, id, max(0, x), min(c.Width, end))
 			if roomy && stems.advances(x) {
 				stems.line(x, top, x, writeTop+writeHeight)
 			}
@@ -178,8 +206,22 @@ func (c *Chart) links(svg *dom.Node, causes []analysis.CauseID, visible []analys
 			c.arrow(svg, id, top, " chosen")
 		}
 	}
-	writes.draw(svg, "write")
-	rejected.draw(svg, "failed")
+	writes.draw(below, "write")
+	rejected.draw(below, "failed")
+}
+
+// labelWrite puts as many words of a write's label on its bar as fit.
+func (c *Chart) labelWrite(svg *dom.Node, id analysis.WriteID, left, right float64) {
+	const padding = 4
+	if right-left < 3*labelSize {
+		return
+	}
+	for words := strings.Fields(c.WriteLabel(id)); len(words) > 0; words = words[:len(words)-1] {
+		if text := strings.Join(words, " "); draw.TextWidth(text, labelSize, false, false) <= right-left-2*padding {
+			label(svg, "on-bar", left+padding, writeTop+13, text)
+			return
+		}
+	}
 }
 
 // arrow draws one watch event with its way to a reconcile, and from the write behind it if that is in this row.
