@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -17,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -24,15 +26,55 @@ import (
 var hostileLabels = []string{"end", "a;b", "#35;", "%%{init: {}}%%", "%% x", "<b>x</b>", "<img src=x>", "a<br/>b", "$$x^2$$", "```", "wrap: x",
 	"style a:#f;", `"a" \n`, "a->>b: c", "@{shape}", "&amp;", "fa:fa-user", "[a](b) *c*", "ﬂ°°60¶ß", "</script>", "::error::x", "长名字：值"}
 
-// findingsToDraw returns a finding of each kind and variant in the lessons, and findings with hostile names.
+// unsimulated returns recordings with the kinds of finding that no lesson produces.
+func unsimulated() (all []*trace.Recorder) {
+	const key = "shop/web"
+	record := func(play func(*synthetic.Process, *synthetic.Informer, *synthetic.Controller)) {
+		p := synthetic.New()
+		widgets, c := p.Informer("Widget", ""), p.Controller("widget")
+		c.Watch("For", widgets)
+		widgets.Deliver(widgets.Put(key))
+		play(p, widgets, c)
+		p.Sleep(time.Second)
+		all = append(all, p.Rec)
+	}
+	record(func(_ *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
+		r := c.Start(key)
+		r.Reject(widgets, synthetic.Request{Verb: trace.VerbPatch, Key: key}, 429, "too many requests")
+		r.Succeed()
+	})
+	record(func(_ *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
+		for range 40 {
+			r := c.Start(key)
+			r.Update(widgets, key)
+			r.RequeueAfter(time.Second)
+			c.Fire(key)
+		}
+	})
+	record(func(p *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
+		p.Emit(trace.Event{Op: trace.ReflError, Part: widgets.Reflector, Val: p.Rec.Intern("connection refused")}, 0, 0)
+		for range 12 {
+			r := c.Start(key)
+			r.Update(widgets, key, synthetic.Field("status.lastSync"))
+			r.Fail("conflict")
+			c.Fire(key)
+		}
+	})
+	return all
+}
+
+// findingsToDraw returns a finding of each kind and variant in the traces, and findings with hostile names.
 func findingsToDraw(t *testing.T) (all []evidence.Finding) {
-	seen := map[string]bool{}
+	seen, traces := map[string]bool{}, unsimulated()
 	for _, l := range scenarios.List() {
 		run, err := l.Run(l.Engines[len(l.Engines)-1])
 		if err != nil {
 			t.Fatal(err)
 		}
-		a := analysis.Of(run.Recorder)
+		traces = append(traces, run.Recorder)
+	}
+	for _, rec := range traces {
+		a := analysis.Of(rec)
 		found := rules.Find(a)
 		for i := 0; i < len(found); i++ {
 			f := found[i]
@@ -44,7 +86,7 @@ func findingsToDraw(t *testing.T) (all []evidence.Finding) {
 	}
 	for _, rule := range rules.All {
 		if !rule.RecordedOnly && !seen[string(rule.Kind)] {
-			t.Errorf("no lesson has a finding of the kind %s", rule.Kind)
+			t.Errorf("no trace has a finding of the kind %s", rule.Kind)
 		}
 	}
 	for _, label := range hostileLabels {
