@@ -155,12 +155,14 @@ func TestEachFindingOfTheSampleShowsItsLineWithOneClick(t *testing.T) {
 		}
 	}
 	p.clickNth(".v-finding", 0)
-	p.Click("share")
+	p.clickNth(".v-sharing [data-act=share]", 0)
 	p.Wait(`document.querySelector('.v-snippet') && ` + cards + `[0].ariaCurrent === 'true'`)
 	if found := p.violations(); len(found) > 0 {
 		t.Errorf("axe: %q", found)
 	}
-	p.Click("share")
+	p.Wait(`(scrollTo(0, 0), scrollY === 0)`) // axe scrolls
+	p.clickNth(".v-sharing [data-act=share]", 0)
+	p.Wait(`!document.querySelector('.v-snippet')`)
 
 	const tabs = `JSON.stringify([...document.querySelectorAll('.v-tab, .v-finding')].map(e => e.getBoundingClientRect()))`
 	places := strconv.Quote(Eval[string](p, tabs))

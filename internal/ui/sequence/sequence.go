@@ -5,6 +5,7 @@ package sequence
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -21,6 +22,7 @@ const (
 	minWidth    = 240
 	compactFrom = 440 // a narrower diagram has smaller text
 	gutter      = 46  // left of the first lane, for the number of a reconcile
+	narrowHead  = 84  // a narrower lane has a smaller name
 	barWidth    = 12
 	badgeRadius = 10
 )
@@ -119,11 +121,12 @@ func (p *painter) heads() float64 {
 	}
 	width -= 4
 	size, rows := p.size-1, 1
+	if width < narrowHead {
+		size = 11
+	}
 	names := make([][]string, len(p.lanes))
 	for i, l := range p.lanes {
-		for _, line := range draw.Wrap(l.actor.Name, width-6, width-6, size, true, 3) {
-			names[i] = append(names[i], draw.Ellipsis(line, width-6, size, true, false))
-		}
+		names[i] = wrapName(l.actor.Name, width-2, size)
 		rows = max(rows, len(names[i]))
 	}
 	height := float64(rows)*(p.leading-2) + p.gap + 2
@@ -136,6 +139,26 @@ func (p *painter) heads() float64 {
 		}
 	}
 	return height
+}
+
+// wrapName breaks a lane's name after spaces and hyphens. Names often differ only in their middle, as in
+// "certificates-issuing controller".
+func wrapName(name string, width, size float64) (lines []string) {
+	const maxNameLines = 5
+	for word := range strings.SplitAfterSeq(name, " ") {
+		for part := range strings.SplitAfterSeq(word, "-") {
+			last := len(lines) - 1
+			if last >= 0 && (len(lines) == maxNameLines || draw.TextWidth(strings.TrimSpace(lines[last]+part), size, true, false) <= width) {
+				lines[last] += part
+			} else {
+				lines = append(lines, part)
+			}
+		}
+	}
+	for i := range lines {
+		lines[i] = draw.Ellipsis(strings.TrimSpace(lines[i]), width, size, true, false)
+	}
+	return lines
 }
 
 // reconciles draws a bar over the steps that an actor took in one reconcile.

@@ -45,6 +45,19 @@ func TestALateEventArrivesAfterTheStepsThatOvertakeIt(t *testing.T) {
 	}
 }
 
+func TestSimilarNamesStayDistinctInNarrowLanes(t *testing.T) {
+	var steps []evidence.Step
+	names := []string{"trigger", "issuing", "readiness", "approver", "metrics", "shim"}
+	for _, name := range names {
+		steps = append(steps, evidence.Step{Actor: evidence.Actor{Role: evidence.Controller, Name: "certificates-" + name + " controller"}, Target: server})
+	}
+	for _, name := range names {
+		if drawn := draw.Lines(Draw(steps, 535).Shapes); !strings.Contains(drawn, name) {
+			t.Errorf("no lane says %q:\n%s", name, drawn)
+		}
+	}
+}
+
 func TestTextStaysInsideAndApart(t *testing.T) {
 	actors := []evidence.Actor{pool, cache, server, {Role: evidence.Queue, Name: "certificates-readiness 工作队列"}, {Role: evidence.Client, Name: strings.Repeat("x", 60)}}
 	texts := []string{"", "200", "Create Pod web-x7k2p", strings.Repeat("status.conditions[type=Ready].", 9), strings.Repeat("缓存中没有这个对象 ", 12)}
