@@ -174,7 +174,10 @@ func TestEachFindingOfTheSampleShowsItsLineWithOneClick(t *testing.T) {
 	p.waitForText("dialog.help[open]", "Previous or next occurrence")
 	p.Key(kb.Escape)
 	p.Wait(`!document.querySelector('dialog[open]')`)
-	p.Key("/lastSyncTime")
+	p.Key("/")
+	// chromedp types the character even if the page has prevented that.
+	p.Wait(`document.activeElement.matches('.v-search input') && (document.activeElement.select(), true)`)
+	p.Key("lastSyncTime")
 	p.waitForText(".v-matches", "reconciles match “lastSyncTime”")
 	row := Eval[[]float64](p, `(r => [r.x + r.width/2, r.bottom - 16])(document.querySelector('[data-hover]').getBoundingClientRect())`)
 	p.Move(row[0], row[1])
