@@ -49,7 +49,7 @@ var areas = map[string]string{
 	"internal/suggest":     "",
 	"internal/testing":     "core/trace internal/analysis internal/input server/testcluster",
 	"internal/ui":          "core internal/analysis internal/controlloop internal/input internal/live scenarios wasm github.com/maxence-charriere/go-app",
-	"internal/webapp":      "scenarios wasm github.com/andybalholm/brotli",
+	"internal/webapp":      "internal/ui scenarios wasm github.com/andybalholm/brotli",
 
 	// A diagram depends only on a state and a view.
 	"wasm/scene":  "core/trace core/state wasm/draw wasm/outline wasm/scrubber wasm/text",
@@ -72,7 +72,7 @@ var pure = strings.Fields(`
 	internal/analysis internal/analysis/evidence internal/analysis/explain internal/analysis/markdown internal/live/activity internal/suggest
 	internal/live/changes internal/live/rawjson internal/live/watchfile
 	internal/controlloop/apiserver internal/controlloop/engine internal/controlloop/gocode internal/controlloop/script
-	internal/ui/loopplay internal/ui/loopview internal/ui/viewer/link
+	internal/ui/loopplay internal/ui/loopview internal/ui/start internal/ui/viewer/link
 	wasm/draw wasm/model wasm/orders wasm/outline wasm/player wasm/scene wasm/scrubber wasm/still wasm/tell wasm/text`)
 
 // impure names what a pure package may not touch, nor anything below it, with what to do instead.

@@ -107,7 +107,7 @@
   const pictured = (ms) => Promise.race([looked.then(() => shown), new Promise((done) => setTimeout(done, ms))]);
 
   // The first picture of what the address names: the still of its step with what is said there, the
-  // picture of the home page or of an empty playground, the lessons of the course.
+  // card of "Start here", the picture of an empty playground, the lessons of the course.
   const number = /^(S\d+|\d+\.\d+)$/i;
   const read = (file) => fetch(STILLS + file).then((r) => (r.ok ? r.json() : null)).catch(() => null);
   const own = (o) => (o ? o[zh ? "zh" : "en"] : null) || [];
@@ -148,6 +148,16 @@
     return painted(preview.image);
   }
 
+  // "Start here" is on the home page too.
+  const firstLesson = (page === "home" || page === "start") && !single ? read("start." + (zh ? "zh" : "en") + ".json") : null;
+  async function startHere(box) {
+    const data = await firstLesson;
+    if (!data || !box.isConnected) return;
+    preview = window.informerscopeStartPreview({ box, data, link: hash, home: page === "home" });
+    times.still = performance.now();
+    return new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  }
+
   async function course(box) {
     const list = document.createElement("ol");
     for (const [n, title] of own((await read("first.json"))?.course)) {
@@ -164,7 +174,8 @@
     switch (page) {
       case "lesson": shown = prerendered ? lesson(box) : shown; break;
       case "course": shown = course(box); break;
-      case "home": case "play": shown = paint(box, page + ".svg"); break;
+      case "home": case "start": shown = startHere(box); break;
+      case "play": shown = paint(box, page + ".svg"); break;
     }
   }
   const watch = new MutationObserver(() => {

@@ -149,5 +149,69 @@
     return { image, close };
   }
 
-  Object.assign(window, { informerscopePreview: preview });
+  /**
+   * An element of "Start here", as internal/ui/start defines it.
+   * @typedef {{ tag: string, attrs?: Record<string, string>, text?: string, action?: string, kids?: StartNode[] }} StartNode
+   */
+
+  /**
+   * Shows "Start here" in the layout of the app. Back and Next work; the other buttons need the simulator.
+   * @param {object} options
+   * @param {HTMLElement} options.box
+   * @param {{ title: string, homeTitle: string, homeLead: string, steps: StartNode[] }} options.data
+   * @param {URLSearchParams} options.link
+   * @param {boolean} options.home Whether the card is on the home page.
+   * @returns {{ close: () => void }} Call close when the app has mounted.
+   */
+  function startPreview({ box, data, link, home }) {
+    /** @type {Record<string, number>} */
+    const moves = { back: -1, next: 1 };
+    const card = element("div", { className: home ? "hero" : "" });
+    /** @param {number} step */
+    const nearest = (step) => Math.max(0, Math.min(step, data.steps.length - 1));
+    let current = nearest(parseInt(link.get("step") ?? "") || 0);
+
+    /**
+     * @param {StartNode} node
+     * @returns {HTMLElement}
+     */
+    function build({ tag, attrs = {}, text = "", action, kids = [] }) {
+      const built = document.createElement(tag);
+      for (const [name, value] of Object.entries(attrs)) built.setAttribute(name, value);
+      built.append(text, ...kids.map(build));
+      if (action && moves[action]) built.addEventListener("click", () => move(moves[action]));
+      else if (action) built.ariaDisabled = "true";
+      return built;
+    }
+
+    const focused = () => (card.contains(document.activeElement) ? document.activeElement?.getAttribute("data-act") : null);
+
+    /** @param {string | null | undefined} act Focuses the first control with this name. The app's comes before the preview's. */
+    function focus(act) {
+      const control = act && document.querySelector(`[data-act="${act}"]`);
+      if (control instanceof HTMLElement) control.focus({ preventScroll: true });
+    }
+
+    /** @param {number} by */
+    function move(by) {
+      const act = focused();
+      current = nearest(current + by);
+      saveStep(current);
+      card.replaceChildren(build(data.steps[current]));
+      focus(act);
+    }
+
+    card.append(build(data.steps[current]));
+    const title = element("h1", { textContent: home ? data.homeTitle : data.title });
+    const intro = element("div", {});
+    intro.append(title, home ? element("p", { className: "lead", textContent: data.homeLead }) : "");
+    const page = element("div", { className: home ? "home" : "home guided" });
+    page.append(intro, card);
+    box.removeAttribute("role");
+    box.removeAttribute("aria-label");
+    box.replaceChildren(page);
+    return { close: () => focus(focused()) };
+  }
+
+  Object.assign(window, { informerscopePreview: preview, informerscopeStartPreview: startPreview });
 })();

@@ -45,6 +45,7 @@ var screens = []screen{
 	{name: "edit", hash: "p=edit&s=first-light", ready: `document.querySelector('#edit-text')?.value`},
 	{name: "live", hash: "p=live", ready: `document.querySelector('h1[data-role=headline]').innerText !== ''`},
 	{name: "mistake", hash: "s=no-such-lesson", ready: `!document.querySelector('.notice').hidden`},
+	{name: "start", hash: "p=start&step=7", ready: `document.querySelector('.guided .start')`},
 	{name: "search", hash: "p=home", ready: `document.querySelector('[data-act=search]')`, js: `document.querySelector('[data-act=search]').click()`, done: `document.querySelector('#lookup').open`},
 	{name: "help", hash: "s=dirty-and-processing&step=3", ready: onStage, js: `document.querySelector('#help').showModal()`, done: `document.querySelector('#help').open`},
 	{name: "orders", hash: "s=done-without-get", ready: onStage, js: `document.querySelector('[data-act^=orders]:not([hidden])').click()`, done: `document.querySelector('#orders[open] [data-fault]')`},

@@ -45,6 +45,8 @@ func TestEveryAddressHasItsFirstPicture(t *testing.T) {
 			p := Open(t, site.URL+"/"+c.hash, c.o)
 			if c.name == "course" {
 				p.Wait("document.querySelectorAll('#boot-still li').length > 40")
+			} else if c.name == "home" {
+				p.Wait("document.querySelectorAll('#boot-still .start-pod').length === 3")
 			} else {
 				p.Wait("document.querySelector('#boot-still img')?.naturalWidth > 100")
 			}

@@ -44,7 +44,7 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 	const step, answer = "[data-act=step]", "[data-answer='1']"
 	// A screen without a link continues from the previous one.
 	screens := []struct{ name, link, click, shows string }{
-		{"home", "p=home", "", "#hero svg"},
+		{"home", "p=home", "", "#hero .start"},
 		{"home-zh", "p=home&lang=zh&theme=dark", "", "#hero:lang(zh)"},
 		{"search", "", "[data-act=search]", ".lookup[open] .hits"},
 		{"course", "p=course", "", ".course ol"},

@@ -16,6 +16,7 @@ type door struct {
 // doors returns the same starting points as the web app's home screen.
 func (p page) doors() []door {
 	basics, runtime, symptoms := door{Key: "front.basics"}, door{Key: "front.runtime"}, door{Key: "front.symptoms"}
+	basics.Links = append(basics.Links, link{p.T("start.title"), p.App("p=start")})
 	for _, l := range scenarios.Course()[0].Lessons {
 		basics.Links = append(basics.Links, p.lessonLink(l))
 	}

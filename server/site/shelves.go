@@ -83,7 +83,7 @@ func (s *site) fillHome(p *shelf) {
 	for _, l := range s.featured() {
 		p.Cards = append(p.Cards, s.card(l, p.page))
 	}
-	p.Start = p.App("s=" + scenarios.InOrder()[0].ID)
+	p.Start = p.App("p=start")
 	p.Hero = p.Root + s.app + heroImage
 	p.Doors = p.doors()
 	p.Ways = []way{

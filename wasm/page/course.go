@@ -41,6 +41,7 @@ func (p *Page) course() []app.UI {
 	if strings.TrimSpace(p.Find) != "" {
 		return out
 	}
+	out = append(out, plain("section", "", "", plain("h2", "", p.T("start.title")), plain("p", "class=quiet", p.T("start.about")), p.startList()))
 	for i, part := range scenarios.Course() {
 		var rows []app.UI
 		for _, l := range part.Lessons {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/search"
+	"github.com/informerscope/informerscope/internal/ui/start"
 	viewerlink "github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -23,6 +24,8 @@ func (p *Page) shelf() []app.UI {
 	switch p.Hash.Page {
 	case "home":
 		return p.home()
+	case start.Page:
+		return []app.UI{plain("h1", "", p.T("start.title")), p.startCard()}
 	case "course":
 		return p.course()
 	case "gallery":
@@ -43,18 +46,19 @@ func shelfClass(page string) string {
 	switch page {
 	case "course", "gallery", "language", "teach", "quiz", "result":
 		return "home " + page
+	case start.Page:
+		return "home guided"
 	case viewerlink.Page:
 		return "viewer"
 	}
 	return "home"
 }
 
-// home says what the product is and offers three ways in: the basics, controller-runtime, and symptoms.
+// home says what the product is, shows "Start here" and offers three ways in: the basics, controller-runtime, and symptoms.
 func (p *Page) home() []app.UI {
 	all := scenarios.InOrder()
-	p.later(p.drawHero)
-	start := func(class, key string, l *scenarios.Lesson) app.UI {
-		return app.A().Class(class).Href(p.Link(player.Hash{Page: "lesson", Lesson: l.ID})).Body(app.Span().Text(p.T(key)), icon("step"))
+	door := func(key string, to player.Hash) app.UI {
+		return app.A().Class("go second").Href(p.Link(to)).Body(app.Span().Text(p.T(key)), icon("step"))
 	}
 	column := func(key string, body ...app.UI) app.UI {
 		return app.Div().Body(append([]app.UI{app.H2().Text(p.T(key)), app.P().Class("quiet").Text(p.T(key + ".about"))}, body...)...)
@@ -72,15 +76,17 @@ func (p *Page) home() []app.UI {
 		app.Div().Body(
 			app.H1().Text(p.T("front.title")),
 			app.P().Class("lead").Text(p.T("front.lead")),
+		),
+		app.Div().Class("hero").ID("hero").Body(p.startCard()),
+		app.Div().Body(
 			app.P().Class("sub").Text(p.T("front.sub", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)),
-			app.Div().Class("starts").Body(start("go", "front.basics", all[0]), start("go second", "front.runtime", search.RuntimePath()[0]),
+			app.Div().Class("starts").Body(door("front.basics", player.Hash{Page: start.Page}), door("front.runtime", player.Hash{Page: "lesson", Lesson: search.RuntimePath()[0].ID}),
 				plain("a", "class=go second|data-to=sample|href="+p.viewerLink(viewerlink.Link{Source: viewerlink.Sample}), "", plain("span", "", p.T("viewer.home.sample")), icon("step"))),
 		),
-		app.Div().Class("hero").ID("hero").Aria("hidden", true),
 		app.Div().Class("cols").Body(
 			column("front.symptoms", p.symptoms()),
 			column("front.runtime", rows(search.RuntimePath(), sim.PriorityQueue)...),
-			column("front.basics", rows(all[:basicsOnHome], "")...),
+			column("front.basics", append([]app.UI{p.startList()}, rows(all[:basicsOnHome], "")...)...),
 			app.Div().Class("own").Body(
 				app.H2().Text(p.T("home.all")),
 				link("course", "course.title", "home.course", "n", strconv.Itoa(len(all))),
@@ -123,16 +129,6 @@ func (p *Page) tick(l *scenarios.Lesson) app.UI {
 		return app.Span().Class("tick")
 	}
 	return app.Span().Class("tick").Role("img").Aria("label", p.T("course.done")).Text("✓")
-}
-
-// drawHero draws the home page's picture: a pipeline caught in the middle of its work.
-func (p *Page) drawHero() {
-	el := element("hero")
-	if !el.Truthy() {
-		return
-	}
-	pic := p.Hero()
-	el.Call("replaceChildren", svg(pic.Shapes, pic.W, pic.H, p.Palette(), "hero"))
 }
 
 // nextOnRuntimePath returns a link to the lesson that follows l in the reading order for

@@ -45,6 +45,7 @@ type kind struct {
 // pages are of every kind.
 var pages = map[string]kind{
 	"home":          {"#", nil, []string{"Kubernetes controller", "Learn the basics", "I use kubebuilder", "endless loop"}},
+	"start":         {"#p=start&step=2", []player.Msg{player.StartAction{Action: "more"}}, []string{"wants 4 Pods", "missing"}},
 	"course":        {"#p=course", nil, []string{"Three adds, fewer reconciles"}},
 	"search":        {"#p=course", []player.Msg{player.Search{Text: "resync"}}, []string{"Resync"}},
 	"search dialog": {"#", []player.Msg{player.ShowLookup{Panel: player.SearchPanel}, player.SetQuery{Text: "server-side apply"}}, []string{"Not covered: Server-side apply", "Possibly related"}},

@@ -55,7 +55,7 @@ func (p *Page) minutes(path scenarios.Path) app.UI {
 	row := func(s scenarios.Span, what app.UI) {
 		rows = append(rows, plain("li", "", "", plain("span", "class=when", p.n("teach.minute", s.At)), what))
 	}
-	row(path.Opening, plain("span", "", p.T("teach.opening")))
+	row(path.Opening, p.startLink(1, app.Text(p.T("start.opening"))))
 	for _, s := range path.Stops {
 		row(s.Span, p.stopLink(s, path.ID))
 	}
@@ -113,7 +113,7 @@ func (p *Page) class(stops []scenarios.Stop) []app.UI {
 		n, _, _ := p.Note(path.ID)
 		own := player.Hash{Page: "lesson", Lesson: stops[0].Lesson.ID, Step: firstGet(stops[0].Lesson), Code: player.OwnCode, Of: path.ID}
 		out = append(out, p.minutes(*path))
-		part(plain("span", "", p.T("teach.opening")), path.Opening, p.replies("", n.Show),
+		part(p.startLink(1, app.Text(p.T("start.opening"))), path.Opening, p.replies("", n.Show),
 			plain("p", "", "", plain("a", "data-act=own|href="+p.Link(own), p.T("teach.own"))))
 	}
 	for _, s := range stops {

@@ -28,7 +28,7 @@ func (p *Page) tabTitle() string {
 		name = p.QuizTitle(p.Hash.Of)
 	case page == "language":
 		name = p.T("lang.title")
-	case page == "course", page == "gallery", page == "teach", page == "result":
+	case page == "course", page == "gallery", page == "teach", page == "result", page == "start":
 		name = p.T(page + ".title")
 	}
 	if name == "" {

@@ -65,7 +65,7 @@ type Hash struct {
 }
 
 var (
-	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller"}
+	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start"}
 	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
 	engines  = append([]string{"", "workqueue"}, sim.Engines()...)
 	queues   = append([]string{""}, sim.Queues()...)

@@ -113,6 +113,9 @@ func (p *Player) meaning(k Key) Msg {
 	if m := p.askKey(name); m != nil {
 		return m
 	}
+	if m := p.startKey(name); m != nil {
+		return m
+	}
 	if m := p.quizKey(name); m != nil {
 		return m
 	}

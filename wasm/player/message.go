@@ -1,5 +1,7 @@
 package player
 
+import "github.com/informerscope/informerscope/internal/ui/start"
+
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What
 // it does to the player stands beside it, in the file of what it is about.
 type Msg interface{ do(*Player) }
@@ -107,6 +109,8 @@ func (m Rang) do(p *Player) {
 		p.exploreOn()
 	case "class":
 		p.attend()
+	case start.Page:
+		p.tickStart()
 	case "hud":
 		p.Present.Key = ""
 	default:

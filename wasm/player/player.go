@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -77,7 +78,8 @@ type Player struct {
 	loop     loopState
 	source   *core.Source // of the machines, read when it is first shown
 
-	hero *state.State // of the home page
+	hero  *state.State // of the site's home page
+	start *start.Model
 
 	looked     look // after the message before
 	out        []Effect

@@ -9,7 +9,7 @@ import (
 
 // The pages for reading: home, course, gallery. Their pictures are states of their own.
 
-// Hero is the home page's picture: a pipeline caught in the middle of its work.
+// Hero is the picture on the static site's home page: a pipeline caught in the middle of its work.
 func (p *Player) Hero() Picture {
 	if p.hero == nil {
 		p.hero = heroState()

@@ -1,6 +1,6 @@
 // Package stills pre-renders the files that the web app shows before its WebAssembly binary runs:
-// every lesson step as LESSON/STEP.svg, the captions, and the diagrams of the home page and the
-// playground. It also writes the teacher notes, which the app fetches on demand.
+// every lesson step as LESSON/STEP.svg, the captions, "Start here", and the diagrams of the site's
+// home page and the playground. It also writes the teacher notes, which the app fetches on demand.
 package stills
 
 import (
@@ -44,6 +44,9 @@ func Write(dir string) (n int, err error) {
 		if err := writePreviews(folder, l); err != nil {
 			return n, err
 		}
+	}
+	if err := writeStart(dir); err != nil {
+		return n, err
 	}
 	return n, first(dir)
 }

@@ -1,0 +1,173 @@
+package start
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+func nodes(m *Model, lang string) (all []Node) {
+	var walk func(Node)
+	walk = func(n Node) {
+		all = append(all, n)
+		for _, kid := range n.Kids {
+			walk(kid)
+		}
+	}
+	walk(m.View(Env{Text: text.For(lang).Text}))
+	return all
+}
+
+// picture returns the words of the English picture.
+func picture(m *Model) string {
+	var words []string
+	inside := false
+	for _, n := range nodes(m, "en") {
+		class := n.Attrs["class"]
+		inside = (inside || strings.HasPrefix(class, "start-picture")) && class != "start-controls"
+		if inside && n.Text != "" {
+			words = append(words, n.Text)
+		}
+	}
+	return strings.Join(words, "|")
+}
+
+func open(t *testing.T, id string) *Model {
+	t.Helper()
+	m := Open(slices.IndexFunc(steps, func(s step) bool { return s.id == id }))
+	if m.id != id || m.err != nil {
+		t.Fatalf("open %s: got %s, error %v", id, m.id, m.err)
+	}
+	return m
+}
+
+// settle ticks until the step is idle, and returns every picture on the way.
+func settle(t *testing.T, m *Model) (seen string) {
+	t.Helper()
+	seen = picture(m)
+	for ticks := 0; m.Busy(); ticks++ {
+		if ticks > 100 {
+			t.Fatalf("%s is still busy:\n%s", m.id, seen)
+		}
+		m.Tick()
+		seen += "\n" + picture(m)
+	}
+	if m.err != nil {
+		t.Fatal(m.err)
+	}
+	return seen
+}
+
+func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
+	for _, c := range []struct {
+		id, opens string
+		action    string
+		passes    []string // in order
+		ends      string
+	}{
+		{"gap", "wants 3 Pods|Pod|Pod|missing", "", nil, "missing"},
+		{"controller", "Pod|Pod|Pod|reads|Controller|wants 3, has 2|creates a Pod", "delete 0", []string{"missing|Pod|Pod", "has 2", "creates a Pod"}, "has 3"},
+		{"reconcile", "Pod|Pod|Pod|reads|Reconcile|wants 3, has 3", Fewer, []string{"wants 2, has 3", "deletes a Pod"}, "wants 2, has 2"},
+		{"reconcile", "wants 3 Pods", More, []string{"Pod|Pod|Pod|missing", "wants 4, has 3"}, "wants 4, has 4"},
+		{"stopped", "missing|reads|Reconcile|stopped", "delete 0", nil, "missing|Pod|missing"},
+		{"stopped", "stopped", Power, []string{"has 2"}, "has 3"},
+		{"poll", "13 times|Reconcile|asks again in 5 s", "delete 0", []string{"missing|Pod|Pod|fetched all Pods 13 times|Reconcile|asks again in 1 s"}, "Pod|Pod|Pod|fetched all Pods 14 times"},
+		{"watch", "Pod|Pod|Pod|watch|fetched all Pods 3 times", "delete 0", []string{"4 times", "creates a Pod"}, "5 times"},
+		{"broken", "missing|broken|fetched all Pods once|Reconcile|idle", "delete 0", nil, "missing|Pod|missing|broken"},
+		{"informer", "missing|broken|Informer|knows 3 Pods", Connection, []string{"knows 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|knows 3 Pods"},
+		{"cache", "knows 2 Pods|reads|Reconcile|wants 3, has 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|knows 3 Pods", "knows 2 Pods"}, "has 3"},
+		{"queue", "Pod|missing|missing|watch|Informer|knows 1 Pod|×2|Queue|web|reads|Reconcile|idle", "delete 0", nil, "×3|Queue|web|reads|Reconcile|idle"},
+		{"name", "wants 3, has 1|creates 2 Pods", "delete 0", []string{"Queue|web", "has 2"}, "Queue|empty"},
+		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"has 1", "creates 2 Pods"}, "has 3"},
+	} {
+		m := open(t, c.id)
+		if got := picture(m); !strings.Contains(got, c.opens) || m.Busy() {
+			t.Errorf("%s opens as %s (busy: %t), want %s", c.id, got, m.Busy(), c.opens)
+		}
+		m.Do(c.action)
+		seen := settle(t, m)
+		rest := seen
+		for _, want := range c.passes {
+			var found bool
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Errorf("%s, %s: never shows %s:\n%s", c.id, c.action, want, seen)
+			}
+		}
+		if !strings.Contains(picture(m), c.ends) {
+			t.Errorf("%s, %s: want it to end with %s:\n%s", c.id, c.action, c.ends, seen)
+		}
+	}
+}
+
+func TestAnyClicksEndWithTheWantedPodsAndAtMostEightControls(t *testing.T) {
+	for seed := range uint64(8 * len(steps)) {
+		r, m := rand.New(rand.NewPCG(seed, 0)), Open(int(seed)%len(steps))
+		for range 25 {
+			controls := slices.DeleteFunc(nodes(m, "en"), func(n Node) bool { return n.Tag != "button" && n.Tag != "a" })
+			if len(controls) > 8 {
+				t.Fatalf("seed %d: %s has %d controls: %s", seed, m.id, len(controls), picture(m))
+			}
+			m.Do(controls[r.IntN(len(controls))].Action)
+			for range r.IntN(3) {
+				if m.Busy() {
+					m.Tick()
+				}
+			}
+		}
+		seen := settle(t, m)
+		unhindered := m.acted && m.engine().Running() && !m.held[podWatch] && !m.held[worker]
+		if unhindered && len(m.pods()) != m.wants() {
+			t.Errorf("seed %d: %s does not converge:\n%s", seed, m.id, seen)
+		}
+	}
+}
+
+func TestTheStepSurvivesTheSimulatorsRestartLimit(t *testing.T) {
+	m := open(t, "stopped")
+	for range 1000 {
+		m.Do(Power)
+	}
+	if !m.engine().Running() {
+		m.Do(Power)
+	}
+	if seen := settle(t, m); len(m.pods()) != m.wants() {
+		t.Errorf("the Pod is not replaced:\n%s", seen)
+	}
+}
+
+// A term is introduced where a caption sets it in bold. Lesson titles are questions about the terms.
+func TestNoTermIsUsedBeforeItIsIntroduced(t *testing.T) {
+	terms := map[string][]string{
+		"en": {"controller", "reconcile", "poll", "watch", "informer", "cache", "queue", "level-triggered"},
+		"zh": {"控制器", "reconcile", "轮询", "watch", "informer", "缓存", "队列", "水平触发"},
+	}
+	for lang, pending := range terms {
+		words := 0
+		for n := range steps {
+			said := ""
+			for _, node := range nodes(Open(n), lang) {
+				if node.Attrs["class"] != "start-lesson" {
+					said += " " + strings.ToLower(node.Text)
+				}
+			}
+			caption := strings.ToLower(text.In(lang, "start."+steps[n].id))
+			pending = slices.DeleteFunc(pending, func(term string) bool { return strings.Contains(caption, "**"+term+"**") })
+			for _, term := range append(pending, "start.") {
+				if strings.Contains(said, term) {
+					t.Errorf("%s, %s: %q is not introduced yet in%s", lang, steps[n].id, term, said)
+				}
+			}
+			words += len(strings.Fields(caption + " " + text.In(lang, "start."+steps[n].id+".more")))
+		}
+		if len(pending) > 0 || words > 350 {
+			t.Errorf("%s: the captions have %d words (at most 350) and never introduce %q", lang, words, pending)
+		}
+	}
+	if scenarios.Find(Onward) == nil {
+		t.Errorf("there is no lesson %s", Onward)
+	}
+}

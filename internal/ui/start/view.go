@@ -1,0 +1,230 @@
+package start
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
+	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Node is an HTML element. Its text comes before its children. web/start.css has the styles.
+type Node struct {
+	Tag    string            `json:"tag"`
+	Attrs  map[string]string `json:"attrs,omitempty"`
+	Text   string            `json:"text,omitempty"`
+	Action string            `json:"action,omitempty"` // of a button
+	Kids   []Node            `json:"kids,omitempty"`
+}
+
+// Env is what a view needs from its host.
+type Env struct {
+	Text func(key string, args ...string) string
+	// Onward is the link at the end of the last lesson.
+	Onward string
+}
+
+func node(tag, class, content string, kids ...Node) Node {
+	n := Node{Tag: tag, Attrs: map[string]string{}, Text: content, Kids: kids}
+	if class = strings.TrimSpace(class); class != "" {
+		n.Attrs["class"] = class
+	}
+	return n
+}
+
+func (n Node) with(name, value string) Node {
+	n.Attrs[name] = value
+	return n
+}
+
+// button returns a button. One that has the attribute "disabled" would lose the focus.
+func button(action, class, label string, enabled bool) Node {
+	n := node("button", class, label).with("type", "button").with("data-act", "start-"+strings.ReplaceAll(action, " ", "-"))
+	n.Action = action
+	if !enabled {
+		n.with("aria-disabled", "true")
+	}
+	return n
+}
+
+type view struct {
+	*Model
+	Env
+}
+
+// View returns the step as a card with a caption, a picture and controls.
+func (m *Model) View(env Env) Node {
+	v := view{m, env}
+	return node("section", "start about-"+m.subject, "", v.caption(), v.picture(), v.controls()).with("aria-label", env.Text("start.title"))
+}
+
+func (v view) count(key string, n int) string { return v.Text(key, "n", strconv.Itoa(n)) }
+
+func (v view) caption() Node {
+	headline := node("h2", "", "")
+	for _, span := range text.Spans(v.Text("start." + v.id)) {
+		tag := "span"
+		if span.Bold {
+			tag = "b"
+		}
+		headline.Kids = append(headline.Kids, node(tag, "", span.Text))
+	}
+	lesson := v.Text("start.lesson", "n", strconv.Itoa(v.lesson), "of", strconv.Itoa(len(Lessons())), "title", v.Text("start.lesson."+strconv.Itoa(v.lesson)))
+	return node("div", "start-caption", "", node("p", "start-lesson", lesson), headline, node("p", "", v.Text("start."+v.id+".more"))).with("aria-live", "polite")
+}
+
+func (v view) picture() Node {
+	layout := "start-picture"
+	switch {
+	case v.shows(informer):
+		layout += " informed"
+	case len(v.parts) == 0:
+		layout += " alone"
+	}
+	picture := node("div", layout, "", v.cluster())
+	for _, part := range v.parts {
+		picture.Kids = append(picture.Kids, v.part(part))
+	}
+	return picture
+}
+
+// classes returns the classes of a box or an arrow.
+func (v view) classes(shape, part string) string {
+	class := "start-" + shape + " is-" + part
+	if part == v.subject {
+		class += " subject"
+	}
+	if part == v.active {
+		class += " active"
+	}
+	stopped := part != cluster && !v.engine().Running()
+	if stopped {
+		class += " stopped"
+	}
+	if v.cut(part) {
+		class += " cut"
+	}
+	return class
+}
+
+func (v view) cut(part string) bool { return v.held[podWatch] && (part == watch || part == events) }
+
+func (v view) box(part, title string, body ...Node) Node {
+	return node("div", v.classes("box", part), "", append([]Node{node("b", "", v.Text(title))}, body...)...)
+}
+
+func (v view) cluster() Node {
+	wants := node("div", "start-wants", "", node("b", "", "web"), node("span", "", v.count("start.wants", v.wants())))
+	if slices.Contains(v.actions, More) {
+		wants.Kids = append(wants.Kids,
+			button(Fewer, "", "−", v.offers(Fewer)).with("aria-label", v.Text("start.fewer")),
+			button(More, "", "+", v.offers(More)).with("aria-label", v.Text("start.more")))
+	}
+	pods := node("div", "start-pods", "")
+	for i, name := range v.slots {
+		class, label := "start-pod", "Pod"
+		if name == "" {
+			class, label = class+" missing", v.Text("start.missing")
+		} else if slices.Contains(v.created, name) {
+			class += " new"
+		}
+		pod := node("span", class, label)
+		if slices.Contains(v.actions, Delete) {
+			pod = button(Delete+" "+strconv.Itoa(i), class, label, name != "")
+			if name != "" {
+				pod.with("aria-label", v.count("start.delete", i+1))
+			}
+		}
+		pods.Kids = append(pods.Kids, pod)
+	}
+	return v.box(cluster, "start.part.cluster", wants, pods)
+}
+
+func (v view) part(part string) Node {
+	stopped := node("span", "", v.Text("start.state.stopped"))
+	running := v.engine().Running()
+	switch {
+	case part == reconcile:
+		title := "start.part.reconcile"
+		if v.id == "controller" { // the next step introduces the name Reconcile
+			title = "start.part.controller"
+		}
+		return v.box(part, title, node("span", "", v.reconcileState()).with("aria-live", "polite"))
+	case (part == informer || part == queue) && !running:
+		return v.box(part, "start.part."+part, stopped)
+	case part == informer:
+		return v.box(part, "start.part.informer", node("span", "", v.count("start.state.cache", len(v.values("cache.Pod")))))
+	case part == queue && len(v.values("q")) == 0:
+		return v.box(part, "start.part.queue", node("span", "", v.Text("start.state.empty")))
+	case part == queue:
+		name, _, _ := strings.Cut(v.values("q")[0], ":") // without its priority
+		return v.box(part, "start.part.queue", node("span", "start-name", name))
+	}
+	return node("div", v.classes("arrow", part), "", node("span", "", v.arrowLabel(part)))
+}
+
+// values returns the items of one of the simulator's lists or sets.
+func (v view) values(name string) []string {
+	list, _ := engine.ParseView(v.engine().Program(), name) // the names are constants
+	return strings.Fields(strings.Trim(v.engine().Value(list, 0), "[]{}"))
+}
+
+func (v view) reconcileState() string {
+	switch {
+	case !v.engine().Running():
+		return v.Text("start.state.stopped")
+	case v.polls() && (v.awaitsPoll() || !v.acted):
+		_, due, _ := strings.Cut(strings.Join(v.values("heap"), ""), "@")
+		at, _ := time.ParseDuration(due)
+		return v.count("start.state.poll", int((at-time.Duration(v.world.Now()))/time.Second))
+	case !v.compared:
+		return v.Text("start.state.idle")
+	}
+	return v.Text("start.state.compared", "wants", strconv.Itoa(v.wanted), "has", strconv.Itoa(v.found))
+}
+
+func (v view) arrowLabel(part string) string {
+	switch {
+	case v.cut(part):
+		return v.Text("start.arrow.cut")
+	case part == watch || part == events:
+		return v.Text("start.arrow.watch")
+	case part == adds && v.changes > 1:
+		return "×" + strconv.Itoa(v.changes)
+	case part == direct && v.fetches > 0:
+		return v.count("start.arrow.fetches", v.fetches)
+	case part == direct || part == reads:
+		return v.Text("start.arrow.reads")
+	case part == writes && v.written > 0 && v.wrote == script.Create:
+		return v.count("start.arrow.creates", v.written)
+	case part == writes && v.written > 0:
+		return v.count("start.arrow.deletes", v.written)
+	case part == writes:
+		return v.Text("start.arrow.writes")
+	}
+	return ""
+}
+
+func (v view) controls() Node {
+	next := button(Next, "start-next", v.Text("start.next"), true)
+	if v.N == len(steps)-1 {
+		next = node("a", "start-next", v.Text("start.onward")).with("href", v.Onward).with("data-act", "start-onward")
+	}
+	position := v.Text("start.position", "n", strconv.Itoa(v.N+1), "of", strconv.Itoa(len(steps)))
+	row := node("div", "start-controls", "", button(Back, "", "‹", v.N > 0).with("aria-label", v.Text("page.back")), next, node("span", "", position))
+	toggle := func(action string, on bool, turnOff, turnOn string) {
+		label := turnOn
+		if on {
+			label = turnOff
+		}
+		if v.offers(action) {
+			row.Kids = append(row.Kids, button(action, "start-toggle", v.Text(label), true))
+		}
+	}
+	toggle(Power, v.engine().Running(), "start.stop", "start.start")
+	toggle(Connection, !v.held[podWatch], "start.cut", "start.restore")
+	return row
+}

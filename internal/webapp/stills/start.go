@@ -1,0 +1,32 @@
+package stills
+
+import (
+	"path/filepath"
+
+	"github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// startPreview is what web/preview.js needs to step through "Start here" in one language.
+type startPreview struct {
+	Title     string       `json:"title"`
+	HomeTitle string       `json:"homeTitle"`
+	HomeLead  string       `json:"homeLead"`
+	Steps     []start.Node `json:"steps"`
+}
+
+// writeStart writes start.LANG.json.
+func writeStart(dir string) error {
+	for _, lang := range scenarios.Languages {
+		say := text.For(lang).Text
+		v := startPreview{Title: say("start.title"), HomeTitle: say("front.title"), HomeLead: say("front.lead")}
+		for n := range start.Steps() {
+			v.Steps = append(v.Steps, start.Open(n).View(start.Env{Text: say, Onward: "#s=" + start.Onward}))
+		}
+		if err := save(filepath.Join(dir, "start."+lang+".json"), v); err != nil {
+			return err
+		}
+	}
+	return nil
+}
