@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -19,7 +20,8 @@ func edited(t *testing.T, text string, pairs ...string) string {
 
 func TestControlLoopLessonsAssertEveryStepAndDeployAFix(t *testing.T) {
 	_, part := PartOf(Find("control-loop"))
-	for _, l := range part.Lessons {
+	_, practice := PartOf(Find("shutdown"))
+	for _, l := range slices.Concat(part.Lessons, practice.Lessons) {
 		fixed := false
 		for _, it := range l.Items[1:] {
 			if it.Beat == "" || len(it.Expect) == 0 {

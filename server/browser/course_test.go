@@ -74,8 +74,8 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	const focused, closed = "document.activeElement.id === 'search'", "document.querySelector('#lookup').matches(':empty:not([open])')"
 	p.Key("/")
 	p.Wait(focused)
-	p.Key("server-side apply")
-	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Not covered: Server-side apply')")
+	p.Key("CreateOrUpdate")
+	p.Wait("document.querySelector('#lookup .gap')?.innerText.startsWith('Not covered: CreateOrUpdate')")
 	p.Click("lookup-close")
 	p.Wait(closed)
 
@@ -83,6 +83,7 @@ func TestHeaderSearchOpensTheMatchingStep(t *testing.T) {
 	p.Wait(focused)
 	p.Key("409") // replaces the selected query
 	p.Wait("document.querySelector('#lookup .hits a').href.includes('s=conflict&step=3') && document.activeElement.value === '409'")
+	has(p, "#lookup .hits mark", "409")
 	p.Shot("search-results")
 	Eval[bool](p, "(document.querySelector('#lookup .hits a').click(), true)")
 	p.Wait(closed + " && location.hash.includes('s=conflict&step=3') && document.title.startsWith('7.6 · ')")

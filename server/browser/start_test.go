@@ -57,7 +57,7 @@ func TestStartHereFitsAtEverySize(t *testing.T) {
 		link          string
 		width, height int64
 	}{{"lang=en", 1366, 650}, {"lang=en", 390, 844}, {"lang=zh&theme=dark", 390, 844}, {"lang=en&embed", 640, 360}} {
-		p.Emulate(Options{Width: c.width, Height: c.height, DPR: 1, ReducedMotion: true})
+		p.Emulate(Options{Width: c.width, Height: c.height, DPR: 2, ReducedMotion: true})
 		for n := range start.Steps() {
 			name := fmt.Sprintf("start-%d-%s-%d", c.width, c.link[5:7], n)
 			Eval[bool](p, fmt.Sprintf(`(location.hash = "p=start&step=%d&%s", true)`, n, c.link))

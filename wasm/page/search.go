@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/search"
@@ -71,19 +72,24 @@ func (p *Page) searchForm(id, initial string, changed func(string) player.Msg) a
 // searchResults lists what is not covered, then the matching steps, exercises and glossary entries.
 func (p *Page) searchResults(query string) app.UI {
 	r := search.Find(query)
+	marked := highlighted(query)
 	var status, steps, exercises []app.UI
+	for _, n := range r.Start {
+		steps = append(steps, plain("li", "", "", p.startLink(n,
+			plain("b", "", p.T("start.title")), plain("span", "class=quote", "", marked(p.T("start.lesson."+strconv.Itoa(n)))...))))
+	}
 	for _, gap := range r.Gaps {
 		status = append(status, plain("p", "class=gap|data-topic="+gap.ID, "",
 			plain("b", "", p.T("search."+string(gap.Coverage), "topic", gap.Title(p.Lang()))), app.Text(gap.Note(p.Lang()))))
 	}
 	for _, s := range r.Steps[:min(len(r.Steps), maxResults)] {
 		steps = append(steps, plain("li", "", "", p.stepLink(s,
-			plain("b", "", "", markup(p.lessonTitle(s.Lesson))...), plain("small", "", " "+p.n("search.step", s.N)),
-			plain("span", "class=quote", "", markup(cmp.Or(s.Caption(p.Lang()), s.Lesson.Text(p.Lang(), "question")))...))))
+			plain("b", "", "", marked(p.lessonTitle(s.Lesson))...), plain("small", "", " "+p.n("search.step", s.N)),
+			plain("span", "class=quote", "", marked(cmp.Or(s.Caption(p.Lang()), s.Lesson.Text(p.Lang(), "question")))...))))
 	}
 	for _, x := range r.Exercises {
 		exercises = append(exercises, plain("li", "", "", plain("a", "data-exercise="+x.ID, "",
-			plain("b", "", "", markup(x.Text(p.Lang(), "title"))...), plain("span", "class=quote", "", markup(x.Text(p.Lang(), "goal"))...)).
+			plain("b", "", "", marked(x.Text(p.Lang(), "title"))...), plain("span", "class=quote", "", marked(x.Text(p.Lang(), "goal"))...)).
 			Attr("href", p.Link(player.Hash{Page: "play", Exercise: x.ID}))))
 	}
 	heading := p.T("search.related")
@@ -101,6 +107,22 @@ func (p *Page) searchResults(query string) app.UI {
 		body = append(body, plain("h2", "", p.T("lookup.glossary")), p.entries(r.Terms))
 	}
 	return plain("div", "class=results", "", body...)
+}
+
+// highlighted returns a function that renders markup and marks the words that match query.
+func highlighted(query string) func(string) []app.UI {
+	split := search.Highlighter(query)
+	words := func(s string) (out []app.UI) {
+		for _, span := range split(s) {
+			if span.Match {
+				out = append(out, plain("mark", "", span.Text))
+			} else {
+				out = append(out, app.Text(span.Text))
+			}
+		}
+		return out
+	}
+	return func(s string) []app.UI { return rich(s, words) }
 }
 
 // symptoms links each common problem to the step that explains it.

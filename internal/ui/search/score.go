@@ -142,7 +142,7 @@ func (x *index) match(s *subject, text string, query []word) match {
 		switch {
 		case s.topic == nil || ofPassage < 1:
 		case strings.EqualFold(p.text, text):
-			score = verbatimScore
+			score, best.named = verbatimScore, best.named || p.name
 		case len(p.tokens) == 1 && !p.name && strings.Contains(p.text, " "):
 			continue // without its stop words, the phrase is too general
 		case p.name: // a pasted log line or call has many words besides the name

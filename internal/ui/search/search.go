@@ -33,6 +33,8 @@ const (
 type Results struct {
 	// Gaps are matching topics that the lessons cover partly or not at all.
 	Gaps []*Topic
+	// Start holds lessons of "Start here", counted from 1.
+	Start []int
 	// Steps has at most one step per lesson.
 	Steps     []Step
 	Terms     []*scenarios.Term
@@ -66,6 +68,9 @@ func Find(query string) Results {
 		case m.topic != nil:
 			if m.topic.Coverage != Covered && (i == 0 && m.whole || m.named) && len(r.Gaps) < maxGaps {
 				r.Gaps = append(r.Gaps, m.topic)
+			}
+			if m.topic.start != 0 && m.named {
+				r.Start = append(r.Start, m.topic.start)
 			}
 			if m.topic.Coverage != NotCovered {
 				steps = appendSteps(steps, m.score, m.topic.Steps)

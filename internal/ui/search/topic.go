@@ -5,6 +5,7 @@ import (
 	_ "embed" // topics.txt
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -47,6 +48,7 @@ type Topic struct {
 	// Steps explain the topic, best first. If it is not covered, they are only related.
 	Steps []Step
 
+	start   int // the lesson of "Start here" that answers it, counted from 1, or 0
 	symptom bool
 	names   []string          // API names and error messages, which identify the topic in any query
 	phrases []string          // ways to describe the topic
@@ -111,6 +113,10 @@ func (t *Topic) set(key, value string) error {
 		t.names = append(t.names, list...)
 	case "phrases":
 		t.phrases = append(t.phrases, list...)
+	case "start":
+		var err error
+		t.start, err = strconv.Atoi(value)
+		return err
 	case "steps":
 		for ref := range strings.FieldsSeq(value) {
 			step, err := parseStep(ref)

@@ -33,7 +33,9 @@ var idioms = strings.NewReplacer("n't", " not", "n’t", " not", "over and over"
 	"right away", "immediately", "at once", "immediately", "out of date", "stale", "shut down", "shutdown", "back off", "backoff",
 	"not found", "NotFound", "resource version", "resourceVersion", "work queue", "queue", "timed out", "timeout", "times out", "timeout",
 	"apiserver", "api server", "two controllers", "multicontroller", "multiple controllers", "multicontroller",
-	"several controllers", "multicontroller", "两个控制器", "multicontroller", "多个控制器", "multicontroller")
+	"several controllers", "multicontroller", "what is a controller", "controllerbasics", "what is a kubernetes controller", "controllerbasics",
+	"what is an operator", "controllerbasics", "什么是控制器", "controllerbasics", "控制器是什么", "controllerbasics",
+	"两个控制器", "multicontroller", "多个控制器", "multicontroller")
 
 // tokens returns the distinct tokens of text in order.
 func tokens(text string) []string {

@@ -1,0 +1,43 @@
+package search
+
+import (
+	"slices"
+	"testing"
+)
+
+func TestHighlighter(t *testing.T) {
+	for _, c := range []struct{ query, text, want string }{
+		{"why is the cache stale", "The caches are stale.", "The [caches] are [stale]."},
+		{"requeue", "Return RequeueAfter", "Return [Requeue]After"},
+		{"缓存", "它读取缓存，而不是 API server", "它读取[缓存]，而不是 API server"},
+		{"", "The cache", "The cache"},
+		{"cache", "\xff cache", "\xff [cache]"},
+	} {
+		got := ""
+		for _, span := range Highlighter(c.query)(c.text) {
+			if span.Match {
+				span.Text = "[" + span.Text + "]"
+			}
+			got += span.Text
+		}
+		if got != c.want {
+			t.Errorf("%q in %q: got %q, want %q", c.query, c.text, got, c.want)
+		}
+	}
+}
+
+func TestBeginnersQuestionsFindStartHere(t *testing.T) {
+	for query, want := range map[string]int{
+		"What is a controller?": 1, "什么是控制器": 1, "Why an informer and not a plain watch?": 2, "informer vs polling": 2,
+		"Is it level-triggered or edge-triggered?": 3,
+	} {
+		if r := Find(query); !slices.Contains(r.Start, want) || !r.Covered() {
+			t.Errorf("%q finds the lessons %v of Start here, want %d", query, r.Start, want)
+		}
+	}
+	for _, query := range []string{"409", "my controller creates the same child twice", "informer"} {
+		if got := Find(query).Start; len(got) > 0 {
+			t.Errorf("%q finds the lessons %v of Start here, want none", query, got)
+		}
+	}
+}
