@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/informerscope/informerscope/internal/ui/start"
+	starthere "github.com/informerscope/informerscope/internal/ui/start"
 )
 
 const startNext = `(({x, y, width, height}) => [x + width / 2, y + height / 2])(document.querySelector(".start-next").getBoundingClientRect())`
@@ -40,7 +40,7 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 			has(p, ".start .is-reconcile", "wants 3, has 3")
 			p.Wait(`document.querySelector(".start-pod").matches(".new") && document.activeElement.dataset.act === "start-delete-0"`)
 			p.Shot(fmt.Sprint("start-after-", o.Width))
-			for range start.Steps() {
+			for range starthere.Steps() {
 				p.Key(kb.ArrowRight)
 			}
 			has(p, ".start h2", "level-triggered")
@@ -58,7 +58,7 @@ func TestStartHereFitsAtEverySize(t *testing.T) {
 		width, height int64
 	}{{"lang=en", 1366, 650}, {"lang=en", 390, 844}, {"lang=zh&theme=dark", 390, 844}, {"lang=en&embed", 640, 360}} {
 		p.Emulate(Options{Width: c.width, Height: c.height, DPR: 2, ReducedMotion: true})
-		for n := range start.Steps() {
+		for n := range starthere.Steps() {
 			name := fmt.Sprintf("start-%d-%s-%d", c.width, c.link[5:7], n)
 			Eval[bool](p, fmt.Sprintf(`(location.hash = "p=start&step=%d&%s", true)`, n, c.link))
 			p.Wait(fmt.Sprintf(`parseInt(document.querySelector(".start-controls > span").textContent) === %d`, n+1))

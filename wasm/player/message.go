@@ -1,6 +1,6 @@
 package player
 
-import "github.com/informerscope/informerscope/internal/ui/start"
+import starthere "github.com/informerscope/informerscope/internal/ui/start"
 
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What
 // it does to the player stands beside it, in the file of what it is about.
@@ -109,7 +109,7 @@ func (m Rang) do(p *Player) {
 		p.exploreOn()
 	case "class":
 		p.attend()
-	case start.Page:
+	case starthere.Page:
 		p.tickStart()
 	case "hud":
 		p.Present.Key = ""

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/start"
+	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -79,7 +79,7 @@ type Player struct {
 	source   *core.Source // of the machines, read when it is first shown
 
 	hero  *state.State // of the site's home page
-	start *start.Model
+	start *starthere.Model
 
 	looked     look // after the message before
 	out        []Effect

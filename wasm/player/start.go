@@ -3,32 +3,32 @@ package player
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/start"
+	starthere "github.com/informerscope/informerscope/internal/ui/start"
 )
 
 // StartAction is a press of a button in "Start here". Action is one of package start's actions.
 type StartAction struct{ Action string }
 
 // StartStep returns the step of "Start here" that the URL names.
-func (p *Player) StartStep() *start.Model {
-	n := min(max(p.Hash.Step, 0), start.Steps()-1)
+func (p *Player) StartStep() *starthere.Model {
+	n := min(max(p.Hash.Step, 0), starthere.Steps()-1)
 	if p.start == nil || p.start.N != n {
-		p.start = start.Open(n)
+		p.start = starthere.Open(n)
 	}
 	return p.start
 }
 
-func (p *Player) showsStart() bool { return p.Hash.Page == "home" || p.Hash.Page == start.Page }
+func (p *Player) showsStart() bool { return p.Hash.Page == "home" || p.Hash.Page == starthere.Page }
 
 func (m StartAction) do(p *Player) {
 	if !p.showsStart() {
 		return
 	}
 	switch step := p.StartStep(); m.Action {
-	case start.Back:
+	case starthere.Back:
 		p.Hash.Step = max(step.N-1, 0)
-	case start.Next:
-		p.Hash.Step = min(step.N+1, start.Steps()-1)
+	case starthere.Next:
+		p.Hash.Step = min(step.N+1, starthere.Steps()-1)
 	default:
 		step.Do(m.Action)
 	}
@@ -37,9 +37,9 @@ func (m StartAction) do(p *Player) {
 
 func (p *Player) scheduleStart() {
 	if p.StartStep().Busy() {
-		p.timer(start.Page, start.Pace)
+		p.timer(starthere.Page, starthere.Pace)
 	} else {
-		p.untimer(start.Page)
+		p.untimer(starthere.Page)
 	}
 }
 
@@ -58,15 +58,15 @@ func (p *Player) tickStart() {
 // startKey returns the message of a key in "Start here". On the home page, the page keys still scroll.
 func (p *Player) startKey(name string) Msg {
 	back, next := []string{"ArrowLeft"}, []string{"ArrowRight"}
-	if p.Hash.Page == start.Page {
+	if p.Hash.Page == starthere.Page {
 		back, next = append(back, "PageUp"), append(next, "PageDown")
 	}
 	switch {
 	case !p.showsStart():
 	case slices.Contains(back, name):
-		return StartAction{start.Back}
+		return StartAction{starthere.Back}
 	case slices.Contains(next, name):
-		return StartAction{start.Next}
+		return StartAction{starthere.Next}
 	}
 	return nil
 }
