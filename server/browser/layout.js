@@ -5,7 +5,7 @@
  */
 function layoutFaults() {
   const selector = `.top > *, .notice, .classbar, .kick > *, .head h1, .stage, .ask, .ask button, .end, .side > *, .rest > *,
-    .editor > *, .buttons, .scrub, .home > *, .cols > *, .quiz button, dialog[open] > *`;
+    .editor > *, .buttons, .scrub, .home > *, .start > *, .cols > *, .quiz button, dialog[open] > *`;
   const slack = 2; // pixels of rounding
   /** @type {string[]} */
   const faults = [];
