@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
+
 const (
 	minFailures      = 5 // in a row
 	minFailing       = 3 * second
@@ -32,7 +33,7 @@ func findFailures(p *Pass) {
 		shut := p.Controllers[p.Keys[k].Controller].ShutDown()
 		for _, id := range p.Keys[k].Reconciles {
 			switch r := &p.Reconciles[id]; {
-			case r.End == 0, r.Outcome == analysis.Lost, shut != 0 && r.End > shut: // its result says nothing
+			case r.End == 0, r.Outcome == analysis.Lost, shut != 0 && r.End > shut, canceled(p, r.Error): // its result says nothing
 			case failed(p, id):
 				series = append(series, id)
 			default:
@@ -42,6 +43,11 @@ func findFailures(p *Pass) {
 		}
 		reportFailures(p, series, 0)
 	}
+}
+
+// canceled reports whether an error comes from a shutdown, which cancels contexts before it stops queues.
+func canceled(p *Pass, err trace.ID) bool {
+	return err != 0 && strings.HasSuffix(p.Rec.Text(err), "context canceled")
 }
 
 // failed reports whether a reconcile failed and will be tried again. That includes one that hides a

@@ -23,6 +23,15 @@ var _ = addCases([]findingCase{
 			o.Start(web).Succeed()
 		}
 	}},
+	{"a panic that a shutdown follows, or only the shutdown", "keeps-failing/panic 11 []", func(o *operator, bug bool) {
+		failOften(o, web, func(r *synthetic.Reconcile) {
+			if bug {
+				r.Emit(trace.Event{Op: trace.ReconcileEnd, After: trace.ResultError | trace.ResultPanic, Val: o.Rec.Intern("panic: nil map")}, 0)
+			}
+			r.Fail("context canceled")
+		})
+		o.Start(web).Fail("context canceled")
+	}},
 	{"one error for two keys, or a test that provokes it", "keeps-failing/error 22 []", func(o *operator, bug bool) {
 		o.Rec.Process.Program = choose(bug, "manager", "controller.test")
 		for i, key := range []string{web, "blog/news"} {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/scenarios"
 )
+
 
 func play(t *testing.T, l *scenarios.Lesson) *analysis.Analysis {
 	run, err := l.Run(l.Engines[len(l.Engines)-1])
@@ -49,6 +51,29 @@ func withSymptoms(a *analysis.Analysis) (all []analysis.Finding) {
 		all = append(append(all, f), f.Symptoms...)
 	}
 	return all
+}
+
+func TestLinkedLessonsProduceTheirFinding(t *testing.T) {
+	// The simulator has no handler that drops a tombstone silently, and its outages are too short.
+	shownOnly := map[string]bool{"dropped-event/tombstone": true, "watch-outage/": true}
+	for _, rule := range rules.All {
+		if rule.Lessons[""] == "" {
+			t.Errorf("%s links to no lesson", rule.Kind)
+		}
+		for variant, id := range rule.Lessons {
+			l := scenarios.Find(id)
+			if l == nil {
+				t.Errorf("%s links to the unknown lesson %s", rule.Kind, id)
+				continue
+			}
+			shown := slices.ContainsFunc(withSymptoms(play(t, l)), func(f analysis.Finding) bool {
+				return f.Kind == rule.Kind && (variant == "" || f.Variant == variant || f.Lesson == id)
+			})
+			if !shown && !rule.RecordedOnly && !shownOnly[string(rule.Kind)+"/"+variant] {
+				t.Errorf("%s/%s links to %s, which does not produce it", rule.Kind, variant, id)
+			}
+		}
+	}
 }
 
 // compareWithRecording hides the simulated server's events, which name each writer, and checks that the

@@ -15,7 +15,7 @@ const lostGrace = second / 4
 // LostWrite reports a rejected write after which the key never ran again.
 var LostWrite = &Rule{
 	Kind:     "lost-write",
-	Lessons:  map[string]string{"": "conflict"},
+	Lessons:  map[string]string{"": "lost-write"},
 	Run:      findLostWrites,
 	Evidence: lostEvidence,
 }
@@ -48,7 +48,11 @@ func findLostWrites(p *Pass) {
 	}
 	stored := lastStored(p)
 	for _, n := range lost {
-		if w := &p.Writes[n.Write]; stored[writeTarget{w.Resource, w.Object, w.Subresource}] < n.Write && !superseded(p, w) {
+		w := &p.Writes[n.Write]
+		later := stored[writeTarget{w.Resource, w.Object, w.Subresource}]
+		// A restart that repairs it is the usual way to notice this bug.
+		repeated := later > n.Write && !startedAfter(p, later, w.Sent)
+		if !repeated && !superseded(p, w) {
 			p.Report(n)
 		}
 	}
@@ -80,6 +84,12 @@ func lastStored(p *Pass) map[writeTarget]analysis.WriteID {
 		}
 	}
 	return last
+}
+
+// startedAfter reports whether a write comes from a controller whose first reconcile is later than seq.
+func startedAfter(p *Pass, id analysis.WriteID, seq analysis.Seq) bool {
+	reconciles := p.Controllers[p.Keys[p.Reconciles[p.Writes[id].Reconcile].Key].Controller].Reconciles
+	return len(reconciles) > 0 && p.Reconciles[reconciles[0]].Start > seq
 }
 
 // superseded reports whether the caches give a reason not to repeat a write: the object is gone, the
