@@ -59,7 +59,7 @@ func (p *Page) settingsPanel() app.UI {
 	body = append(body,
 		p.setting("workers", p.T("live.workers"), withValue([]string{"1", "2", "3", "4"}, workerCount(s)), workerCount(s), same,
 			change(func(s player.Settings, v string) player.Settings { return s.Workers(v) })),
-		p.setting("engine", p.T("page.engine"), sim.Engines(), pl.Engine, same,
+		p.setting("engine", p.T("page.engine"), sim.AllEngines(), pl.Engine, same,
 			func(v string) player.Msg { return player.Settle{Engine: v, Settings: p.Settings()} }),
 		p.queueSetting(p.Turns()),
 		p.besideButton(),

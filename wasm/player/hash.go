@@ -67,7 +67,7 @@ type Hash struct {
 var (
 	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start"}
 	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
-	engines  = append([]string{"", "workqueue"}, sim.Engines()...)
+	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
 	queues   = append([]string{""}, sim.Queues()...)
 	themes   = []string{"", "light", "dark", "hc"}
 	codes    = []string{"", "0", "1", OwnCode}

@@ -27,7 +27,7 @@ const (
 var ExcessRequests = &Rule{
 	Kind:         "excess-requests",
 	Thresholds:   map[string]any{"reads": minUncachedReads, "writes": minIdleWrites},
-	Lessons:      map[string]string{"": "control-loop", "events": "status-loop", "no-op": "status-loop"},
+	Lessons:      map[string]string{"": "control-loop", "events": "status-loop", "no-op": "needless-write"},
 	RecordedOnly: true,
 	Unit:         "requests",
 	Run: func(p *Pass) {

@@ -18,7 +18,7 @@ const minDroppedWrites = 3
 var IgnoredFields = &Rule{
 	Kind:         "ignored-fields",
 	Thresholds:   map[string]any{"least": minDroppedWrites},
-	Lessons:      map[string]string{"": "status-loop"},
+	Lessons:      map[string]string{"": "needless-write"},
 	RecordedOnly: true,
 	Unit:         "compared",
 	Run:          findIgnoredFields,

@@ -22,7 +22,7 @@ const (
 var KeepsFailing = &Rule{
 	Kind:       "keeps-failing",
 	Thresholds: map[string]any{"failures": minFailures, "span": minFailing},
-	Lessons:    map[string]string{"": "backoff-ladder"},
+	Lessons:    map[string]string{"": "backoff-ladder", "ignored": "reconcile-result"},
 	Run:        findFailures,
 	Evidence:   failureEvidence,
 }

@@ -21,7 +21,7 @@ const (
 var LargeCache = &Rule{
 	Kind:         "large-cache",
 	Thresholds:   map[string]any{"objects": minCachedObjects, "large": largeCacheMegabytes, "huge": hugeCacheMegabytes},
-	Lessons:      map[string]string{"": "get-hangs"},
+	Lessons:      map[string]string{"": "lazy-cache"},
 	RecordedOnly: true,
 	Unit:         "objects",
 	Run:          findLargeCaches,

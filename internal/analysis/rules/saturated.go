@@ -20,7 +20,7 @@ const (
 var Saturated = &Rule{
 	Kind:       "saturated",
 	Thresholds: map[string]any{"wait": longWait, "waits": minLongWaits, "sustained": sustained, "overtaken": overtaken},
-	Lessons:    map[string]string{"": "starved"},
+	Lessons:    map[string]string{"": "client-throttle", "starved": "starved"},
 	Run:        findSaturation,
 	Evidence:   saturationEvidence,
 }
