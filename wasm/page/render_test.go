@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -144,7 +145,7 @@ func TestEveryPageSaysWhatItShows(t *testing.T) {
 // Every step of every lesson stands in the table, the picture's keys with their rows.
 func TestTheTableShowsTheRowsOfTheStep(t *testing.T) {
 	for _, l := range scenarios.List() {
-		p := shownAt(1400, "#s="+l.ID+"&step=99")
+		p := shownAt(1400, "#s="+l.ID+"&step=99", player.LoopAction{Action: loopplay.ShowTab, Value: loopplay.StateTab})
 		html := app.HTMLString(p.Render())
 		if loop := p.Loop(); loop != nil {
 			for _, table := range loop.Diagram.Tables() {
