@@ -2,7 +2,6 @@ package rules
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -109,7 +108,7 @@ func reportElector(p *Pass, elector analysis.Lifecycle) {
 		}
 	}
 	for _, q := range p.Requests {
-		if isLease(q.Resource, q.Object, q.Sent) && q.Sent > last && n.Error == 0 && q.Error != 0 && q.Code != http.StatusNotFound {
+		if isLease(q.Resource, q.Object, q.Sent) && q.Sent > last && n.Error == 0 && q.Error != 0 && q.Code != statusNotFound {
 			n.Error, n.Code = q.Error, int(q.Code)
 		}
 	}

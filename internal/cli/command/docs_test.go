@@ -46,7 +46,7 @@ func TestCommandLinesInTheDocsAreTaken(t *testing.T) {
 				t.Errorf("%s: %s: %v", name, line, err)
 				continue
 			}
-			if args := c.Flags().Args(); (c.Name() == "play" || c.Name() == "render") && len(args) > 0 && !slices.Contains([]string{".iq", ".json", ".jsonl"}, path.Ext(args[0])) && scenarios.Find(args[0]) == nil {
+			if args := c.Flags().Args(); (c.Name() == "play" || c.Name() == "render" && !c.Flags().Changed("finding")) && len(args) > 0 && !slices.Contains([]string{".iq", ".json", ".jsonl"}, path.Ext(args[0])) && scenarios.Find(args[0]) == nil {
 				t.Errorf("%s: %s: there is no lesson %q", name, line, args[0])
 			}
 		}

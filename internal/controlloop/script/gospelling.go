@@ -3,7 +3,6 @@ package script
 import (
 	"regexp"
 	"strings"
-	"sync"
 )
 
 // goSpelling turns one way to write something in Go into this language. None of the patterns matches
@@ -13,7 +12,7 @@ type goSpelling struct {
 	replace string
 }
 
-var goSpellings = sync.OnceValue(func() (all []goSpelling) {
+var goSpellings = func() (all []goSpelling) {
 	for _, pair := range [][2]string{
 		{`\b(\w+)\.(?:ObjectMeta\.)?(?:Get)?Labels(?:\(\))?\["([\w.-]+)"\]`, "$1.labels.$2"},
 		{`\b(\w+)\.(?:ObjectMeta\.)?(?:Get)?Annotations(?:\(\))?\["([\w.-]+)"\]`, "$1.annotations.$2"},
@@ -45,28 +44,26 @@ var goSpellings = sync.OnceValue(func() (all []goSpelling) {
 		all = append(all, goSpelling{regexp.MustCompile(pair[0]), pair[1]})
 	}
 	return all
-})
+}()
 
-var goField = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(^|[ (!])[a-z]\w*\.((Spec|Status)\.[A-Z]|Generation\b|Name\b)`)
-})
+var goField = regexp.MustCompile(`(^|[ (!])[a-z]\w*\.((Spec|Status)\.[A-Z]|Generation\b|Name\b)`)
 
 // fromGo rewrites the Go spellings in a line of a reconciler. It leaves strings alone.
 func fromGo(line string) string {
 	if !mayBeGo(line) {
 		return line
 	}
-	for _, s := range goSpellings() {
+	for _, s := range goSpellings {
 		line = replaceOutsideStrings(line, s.pattern, func(line string, match []int) string {
 			return string(s.pattern.ExpandString(nil, s.replace, line, match))
 		})
 	}
-	return replaceOutsideStrings(line, goField(), func(line string, match []int) string {
+	return replaceOutsideStrings(line, goField, func(line string, match []int) string {
 		return line[match[0]:match[4]] + strings.ToLower(line[match[4]:match[1]])
 	})
 }
 
-// mayBeGo spares the built-in lessons the cost of compiling the patterns.
+// mayBeGo spares the built-in lessons the cost of trying every pattern.
 func mayBeGo(line string) bool {
 	for _, sign := range [...]string{`["`, "++", "+=", "-=", "(ctx", "(err)", ":= range", "time.", "controllerutil.", "Result{", "errors.", "fmt.",
 		".Spec.", ".Status.", ".Generation", ".Name", ".Items", ".DeletionTimestamp"} {
