@@ -24,7 +24,7 @@ func (p *Page) busiest() app.UI {
 		}
 		changed := strings.Join(fields, p.T("join.list"))
 		rows[i] = app.Li().Body(
-			app.Button().Type("button").Title(visible(o.Name)).Text(middle(visible(name), 36)).OnClick(p.on(player.Pick{Name: name})),
+			app.Button().Type("button").Title(visible(o.Name)).Text(middle(visible(o.Name), 36)).OnClick(p.on(player.Pick{Name: name})),
 			app.Span().Text(strconv.Itoa(o.N)),
 			app.Small().Text(changed),
 		)

@@ -68,6 +68,7 @@ type Live struct {
 
 	scope      serverScope
 	afterCount Effect // the request that waits for a count
+	loading    int    // the result of the last count
 	skipping   bool   // see LiveSkip
 	swept      uint64 // the last event before history was dropped
 	object     inspected
@@ -183,6 +184,7 @@ func (l *Live) start(how string) {
 	l.end()
 	p.runs++
 	l.run = p.runs
+	l.loading = 0
 	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
 	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{"h1=enqueue"},
 		Indexes: []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}, Seed: uint64(p.now.UnixNano()), MaxEvents: liveRing})

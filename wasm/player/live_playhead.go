@@ -241,7 +241,7 @@ func (l *Live) facts() tell.Live {
 	}
 	return tell.Live{State: l.state(), Now: l.moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
 		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.limit(),
-		Workers: l.Workers, Growing: l.growing()}
+		Loading: l.loading, Workers: l.Workers, Growing: l.growing()}
 }
 
 // Where is what the header says of the server.

@@ -26,6 +26,7 @@ type serverScope struct {
 		Namespace string `json:"namespace"`
 	} `json:"start"`
 	Namespaces []string `json:"namespaces"` // empty allows all
+	Warnings   int      `json:"warnings"`   // of the "Who changes what" screen
 	// Resources has the kinds, which [Resource] lacks.
 	Resources []trace.Source `json:"resources"`
 }
@@ -127,11 +128,13 @@ func (l *Live) counted(m Got) {
 	}
 	_ = json.Unmarshal(m.Body, &count) // if this is no count, the request itself reports the error
 	l.offer(slices.Collect(maps.Keys(count.Namespaces))...)
+	l.loading = count.Count
 	switch {
 	case count.Count > l.limit():
 		l.stopAt(count.Count)
 	case count.Count > maxStreamed && streams:
 		l.start("list")
+		l.loading = count.Count
 		l.p.quiet = false
 	default:
 		l.p.emit(request)

@@ -25,6 +25,7 @@ type Live struct {
 	Namespace      string // "" is all
 	Wide           bool   // it belongs to no namespace
 	TooMany, Most  int    // objects: how many there are, and how many may be
+	Loading        int    // the objects in the list that was requested last; 0 if that is unknown
 
 	Workers int
 	Growing bool // the queue is longer than it was ten seconds ago
@@ -47,6 +48,8 @@ func (t Teller) LiveHeadline(l Live) (kick, rest, line string) {
 	case !l.Ready || s == nil && l.TooMany == 0:
 	case l.TooMany > 0:
 		rest = l.Resource
+	case !s.FIFO.Synced && len(s.Store.Items) == 0 && s.Refl.Trouble == "":
+		rest = t.Say("live.scope", "res", l.Resource, "ns", t.Namespace(l))
 	default:
 		rest = t.Say("live.count", "res", l.Resource, "ns", t.Namespace(l), "n", strconv.Itoa(len(s.Store.Items)), "workers", strconv.Itoa(l.Workers))
 	}
@@ -82,8 +85,12 @@ func (l Live) News() (key string, news Saying) {
 		return say("live.refused", "res", l.Resource, "why", strings.TrimRight(text.Visible(s.Refl.Trouble), "."))
 	case l.Down != nil:
 		return say("live.stale", "time", TimeOfDay(l.DownAt), "why", l.Down)
+	case !s.FIFO.Synced && l.Loading > 0:
+		return say("live.loading", "n", strconv.Itoa(l.Loading), "state", Message("refl."+cmp.Or(s.Refl.State, "Idle")))
 	case !s.FIFO.Synced:
 		return say("live.syncing", "state", Message("refl."+cmp.Or(s.Refl.State, "Idle")))
+	case !s.Refl.Open && s.Refl.State == "Watching":
+		return say("live.opening")
 	case !s.Refl.Open:
 		return say("live.closed", "state", Message("refl."+s.Refl.State))
 	}
