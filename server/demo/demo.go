@@ -32,14 +32,15 @@ func builtIn(names ...string) []gate.Resource {
 
 // Demo is a hub.Upstream. Run makes it live; without Run its objects stand still.
 type Demo struct {
-	store *store
-	town  *workload
-	start time.Time // the workload's time 0 on the wall clock
+	store    *store
+	town     *workload
+	start    time.Time     // the workload's time 0 on the wall clock
+	switched chan struct{} // tells Run that a bug was switched
 }
 
 // New returns a demo that is ten minutes old now. Equal seeds and equal passing of time give equal objects.
 func New(seed uint64) *Demo {
-	d := &Demo{store: newStore(), start: time.Now().Add(-warmUp)}
+	d := &Demo{store: newStore(), start: time.Now().Add(-warmUp), switched: make(chan struct{}, 1)}
 	d.town = newWorkload(d.store, seed)
 	d.Advance(warmUp)
 	return d
@@ -67,6 +68,9 @@ func (d *Demo) Run(ctx context.Context) {
 		select {
 		case <-wait.C:
 			d.Advance(time.Since(d.start))
+		case <-d.switched:
+			wait.Stop()
+			d.startBugs(time.Since(d.start))
 		case <-ctx.Done():
 			wait.Stop()
 			return

@@ -26,6 +26,9 @@ func (g *Gate) serveReady(w http.ResponseWriter, r *http.Request, _ match) {
 func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	info := g.source.Info(r.Context())
 	info.Public = g.token == nil
+	if source, ok := g.source.(interface{ Warnings() int }); ok {
+		info.Warnings = source.Warnings()
+	}
 	info.Resources, info.Time = slices.Clone(g.source.Resources()), time.Now().UTC()
 	for i, res := range info.Resources {
 		api := g.describe(res) // a CRD may have been installed since startup

@@ -49,6 +49,8 @@ type Config struct {
 	Token string
 	// Class is the class that is held; nil is none.
 	Class *room.Class
+	// Bugs lets clients on this machine switch the bugs of a simulated cluster. It is nil for a real one.
+	Bugs Bugs
 	// Proxied says that a proxy stands before the gate, and nobody else connects: who asks is whom its X-Forwarded-For names last.
 	Proxied bool
 	// Log gets what clients are not told. nil discards it.
@@ -67,6 +69,7 @@ type Gate struct {
 	log     *slog.Logger
 	idle    time.Duration
 	class   *room.Class
+	bugs    Bugs
 	proxied bool
 	allowed map[[3]string]Resource
 
@@ -81,7 +84,7 @@ type Gate struct {
 // New returns a Gate. It fails if the page's files cannot be read.
 func New(c Config) (*Gate, error) {
 	g := &Gate{
-		source: c.Source, log: c.Log, idle: c.Idle, class: c.Class, proxied: c.Proxied, lessons: c.LessonFile,
+		source: c.Source, log: c.Log, idle: c.Idle, class: c.Class, bugs: c.Bugs, proxied: c.Proxied, lessons: c.LessonFile,
 		hosts: map[string]bool{}, allowed: map[[3]string]Resource{},
 		lists: make(chan struct{}, maxLists), open: map[*stream]struct{}{},
 	}

@@ -26,6 +26,8 @@ var routes = []route{
 	{"/healthz", true, false, (*Gate).serveHealth},
 	{"/readyz", true, false, (*Gate).serveReady},
 	{"/informerscope/v1/info", false, false, (*Gate).serveInfo},
+	{"/informerscope/v1/changes/{name}", false, false, (*Gate).serveChanges},
+	{"/informerscope/v1/demo/{name}", false, false, (*Gate).serveBug},
 	{"/informerscope/v1/class", true, false, (*Gate).serveClass},
 	{"/informerscope/v1/class/{name}", true, false, (*Gate).serveQR},
 	{"/version", false, true, (*Gate).serveVersion},

@@ -130,6 +130,8 @@ type Info struct {
 	Feeds        []Feed     `json:"feeds,omitempty"` // what is being followed in the cluster
 	Start        Start      `json:"start,omitzero"`
 	Namespaces   []string   `json:"namespaces,omitempty"` // if set, only these are served
+	// Warnings counts the current warnings of the "Who changes what" screen; filled in by the gate.
+	Warnings int `json:"warnings,omitempty"`
 }
 
 // Start is where Live mode opens if its link does not say.

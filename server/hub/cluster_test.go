@@ -180,13 +180,13 @@ func (w *fakeWatch) Next(ctx context.Context) (Event, error) {
 				if e.rv > w.rv {
 					w.rv = e.rv
 					w.c.mu.Unlock()
-					return Event{e.kind, e.o}, nil
+					return Event{Type: e.kind, Object: e.o}, nil
 				}
 			}
 			if w.c.marks && w.rv < w.c.rv {
 				w.rv = w.c.rv
 				w.c.mu.Unlock()
-				return Event{"BOOKMARK", made("", w.rv, "")}, nil
+				return Event{Type: "BOOKMARK", Object: made("", w.rv, "")}, nil
 			}
 		}
 		w.c.mu.Unlock()

@@ -133,6 +133,7 @@ func (f *feed) Replace(list []any, rv string) error {
 	at := number(rv)
 	if !f.synced || at < f.rv || !slices.EqualFunc(objects, f.objects, sameVersion) {
 		f.cut(at)
+		defer f.trackList(f.synced)
 	}
 	f.objects, f.lent, f.synced, f.trouble = objects, false, true, nil
 	f.advance(at)
@@ -161,6 +162,7 @@ func (f *feed) forget(why *gate.Problem) {
 func (f *feed) empty(why *gate.Problem) {
 	if f.synced {
 		f.cut(0)
+		f.untrack()
 	}
 	f.synced, f.objects, f.lists, f.trouble = false, nil, nil, why
 	f.tell()

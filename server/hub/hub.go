@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/live/changefeed"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -30,7 +31,8 @@ type Hub struct {
 	mu    sync.Mutex
 	feeds map[Collection]*feed
 
-	counts counts
+	counts  counts
+	tracked atomic.Pointer[changefeed.Feed] // see diagnosis
 
 	knowing  sync.Mutex
 	identity string
@@ -125,6 +127,7 @@ func (h *Hub) drop(f *feed) {
 	if f.users == 0 && h.feeds[f.what] == f {
 		delete(h.feeds, f.what)
 		f.end()
+		f.untrack()
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // lastApplied is where kubectl apply keeps the object as it was given, secrets and all.
@@ -35,23 +37,29 @@ func (o *Object) DeepCopyObject() runtime.Object { return o }
 // which are noise and may hold what the object itself does not show any more. It fails on what is no
 // object with metadata, and a resourceVersion that is no number.
 func ParseObject(raw []byte) (*Object, error) {
+	o, _, err := parseObject(raw)
+	return o, err
+}
+
+func parseObject(raw []byte) (*Object, []byte, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, raw); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	whole := compact.Bytes()
-	meta := lookup(whole, "metadata")
-	if !startsWith(meta, '{') {
-		return nil, errors.New("metadata is missing or is not an object")
+	meta := rawjson.Lookup(whole, "metadata")
+	if !rawjson.StartsWith(meta, '{') {
+		return nil, nil, errors.New("metadata is missing or is not an object")
 	}
-	annotations := lookup(meta, "annotations")
-	if annotations != nil && !startsWith(annotations, '{') {
-		return nil, errors.New("annotations is not an object")
+	annotations := rawjson.Lookup(meta, "annotations")
+	if annotations != nil && !rawjson.StartsWith(annotations, '{') {
+		return nil, nil, errors.New("annotations is not an object")
 	}
-	if annotations = rewrite(annotations, map[string][]byte{lastApplied: nil}); string(annotations) == "{}" {
+	if annotations = rawjson.Rewrite(annotations, map[string][]byte{lastApplied: nil}); string(annotations) == "{}" {
 		annotations = nil
 	}
-	meta = rewrite(meta, map[string][]byte{"managedFields": nil, "annotations": annotations})
+	managed := rawjson.Lookup(meta, "managedFields")
+	meta = rawjson.Rewrite(meta, map[string][]byte{"managedFields": nil, "annotations": annotations})
 	o := &Object{}
 	for _, field := range []struct {
 		name string
@@ -59,22 +67,22 @@ func ParseObject(raw []byte) (*Object, error) {
 	}{
 		{"namespace", &o.Namespace}, {"name", &o.Name}, {"resourceVersion", &o.ResourceVersion}, {"labels", &o.Labels},
 	} {
-		if raw := lookup(meta, field.name); raw != nil {
+		if raw := rawjson.Lookup(meta, field.name); raw != nil {
 			if err := json.Unmarshal(raw, field.into); err != nil {
-				return nil, fmt.Errorf("%s: %w", field.name, err)
+				return nil, nil, fmt.Errorf("%s: %w", field.name, err)
 			}
 		}
 	}
 	if _, err := strconv.ParseUint(o.ResourceVersion, 10, 64); err != nil {
-		return nil, fmt.Errorf("resourceVersion: %w", err)
+		return nil, nil, fmt.Errorf("resourceVersion: %w", err)
 	}
 	if o.key = o.Name; o.Namespace != "" {
 		o.key = o.Namespace + "/" + o.Name
 		o.Namespace, o.Name = o.key[:len(o.Namespace)], o.key[len(o.Namespace)+1:]
 	}
-	o.body = rewrite(whole, map[string][]byte{"kind": nil, "apiVersion": nil, "metadata": meta})
+	o.body = rawjson.Rewrite(whole, map[string][]byte{"kind": nil, "apiVersion": nil, "metadata": meta})
 	o.summary = summarize(o.body)
-	return o, nil
+	return o, managed, nil
 }
 
 // JSON is the object without its kind.
@@ -109,9 +117,9 @@ func (o *Object) At(rv string) *Object {
 	if rv == o.ResourceVersion {
 		return o
 	}
-	meta := rewrite(lookup(o.body, "metadata"), map[string][]byte{"resourceVersion": encode(rv)})
+	meta := rawjson.Rewrite(rawjson.Lookup(o.body, "metadata"), map[string][]byte{"resourceVersion": encode(rv)})
 	moved := *o
-	moved.ResourceVersion, moved.body = rv, rewrite(o.body, map[string][]byte{"metadata": meta})
+	moved.ResourceVersion, moved.body = rv, rawjson.Rewrite(o.body, map[string][]byte{"metadata": meta})
 	moved.summary = summarize(moved.body)
 	return &moved
 }
@@ -124,7 +132,7 @@ func (o *Object) field(path string) string {
 	case "metadata.namespace":
 		return o.Namespace
 	}
-	return string(unquote(lookup(o.body, strings.Split(path, ".")...)))
+	return string(rawjson.Unquote(rawjson.Lookup(o.body, strings.Split(path, ".")...)))
 }
 
 // encode is compact JSON that leaves < > & as they are, as API servers do.

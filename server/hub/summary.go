@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // Limits on the field paths reported for one event.
@@ -15,21 +17,23 @@ const (
 
 // summarize returns the fields of an object that the web app draws.
 func summarize(body []byte) []byte {
-	meta := lookup(body, "metadata")
+	meta := rawjson.Lookup(body, "metadata")
 	b := append(make([]byte, 0, 512), `{"metadata":{`...)
 	for _, name := range []string{"namespace", "name", "uid"} {
-		if value := lookup(meta, name); isNonEmptyString(value) {
+		if value := rawjson.Lookup(meta, name); isNonEmptyString(value) {
 			b = fmt.Appendf(b, `"%s":%s,`, name, value)
 		}
 	}
-	b = fmt.Appendf(b, `"resourceVersion":%s}`, lookup(meta, "resourceVersion"))
-	if node := lookup(body, "spec", "nodeName"); isNonEmptyString(node) {
+	b = fmt.Appendf(b, `"resourceVersion":%s}`, rawjson.Lookup(meta, "resourceVersion"))
+	if node := rawjson.Lookup(body, "spec", "nodeName"); isNonEmptyString(node) {
 		b = fmt.Appendf(b, `,"spec":{"nodeName":%s}`, node)
 	}
 	return bytes.Clone(append(b, '}'))
 }
 
-func isNonEmptyString(value []byte) bool { return startsWith(value, '"') && len(value) > len(`""`) }
+func isNonEmptyString(value []byte) bool {
+	return rawjson.StartsWith(value, '"') && len(value) > len(`""`)
+}
 
 // summaryLine returns a watch event in gate.ViewSummary. previous is used only for MODIFIED.
 func summaryLine(kind string, o, previous *Object) []byte {
@@ -56,7 +60,9 @@ type pathSet map[string]bool
 
 // diff adds the paths at which a and b differ. An absent value is nil.
 func (s pathSet) diff(path string, a, b []byte, depth int) {
-	both := func(c byte) bool { return depth < maxChangedDepth && startsWith(a, c) && startsWith(b, c) }
+	both := func(c byte) bool {
+		return depth < maxChangedDepth && rawjson.StartsWith(a, c) && rawjson.StartsWith(b, c)
+	}
 	switch {
 	case bytes.Equal(a, b):
 	case both('{'):
@@ -64,19 +70,19 @@ func (s pathSet) diff(path string, a, b []byte, depth int) {
 			path += "."
 		}
 		old := map[string][]byte{}
-		for m := range members(a) {
-			old[string(m.name())] = m.value
+		for m := range rawjson.Members(a) {
+			old[string(m.Name())] = m.Value
 		}
-		for m := range members(b) {
-			name := string(m.name())
-			s.diff(path+name, old[name], m.value, depth+1)
+		for m := range rawjson.Members(b) {
+			name := string(m.Name())
+			s.diff(path+name, old[name], m.Value, depth+1)
 			delete(old, name)
 		}
 		for name := range old {
 			s[path+name] = true
 		}
 	case both('['):
-		as, bs := elements(a), elements(b)
+		as, bs := rawjson.Elements(a), rawjson.Elements(b)
 		if len(as) != len(bs) { // positions no longer correspond
 			s[path] = true
 			return

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 func TestChangedPaths(t *testing.T) {
@@ -50,13 +52,13 @@ func FuzzScanner(f *testing.F) {
 		switch b[0] {
 		case '{':
 			object := map[string]any{}
-			for m := range members(rewrite(b, nil)) {
-				object[string(m.name())] = decode(m.value)
+			for m := range rawjson.Members(rawjson.Rewrite(b, nil)) {
+				object[string(m.Name())] = decode(m.Value)
 			}
 			return object
 		case '[':
 			array := []any{}
-			for _, e := range elements(b) {
+			for _, e := range rawjson.Elements(b) {
 				array = append(array, decode(e))
 			}
 			return array
@@ -80,7 +82,7 @@ func FuzzScanner(f *testing.F) {
 }
 
 func TestRelistReusesUnchangedObjects(t *testing.T) {
-	f, cached := newFeed(nil, Collection{}, ""), made("a", 1, "")
+	f, cached := newFeed(&Hub{}, Collection{}, ""), made("a", 1, "")
 	if err := f.Replace([]any{cached}, "1"); err != nil {
 		t.Fatal(err)
 	}

@@ -80,4 +80,12 @@ type Watch interface {
 type Event struct {
 	Type   string // ADDED, MODIFIED, DELETED or BOOKMARK
 	Object *Object
+	// ManagedFields is the JSON of the object's managedFields, or "". It names the writer of the change.
+	ManagedFields string
+}
+
+// ParseEvent is like ParseObject, but also returns the managedFields that it leaves out.
+func ParseEvent(eventType string, raw []byte) (Event, error) {
+	o, managed, err := parseObject(raw)
+	return Event{eventType, o, string(managed)}, err
 }

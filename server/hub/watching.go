@@ -35,6 +35,9 @@ func (w *watching) run() {
 	timer := time.AfterFunc(probation, func() { w.working(); close(recovered) })
 	for ; ; silent = false {
 		ev, err := w.next()
+		if err == nil {
+			w.source.feed.track(ev)
+		}
 		if err == nil && w.send(watch.Event{Type: watch.EventType(ev.Type), Object: ev.Object}) {
 			if ev.Type != string(watch.Bookmark) {
 				w.working()

@@ -159,8 +159,9 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 		hosts, listeners = append(hosts, secure.Addr().String()), append(listeners, secure)
 	}
 	class, invited := f.openClass()
+	bugs, _ := up.(gate.Bugs) // only the demo has any
 	g, err := gate.New(gate.Config{
-		Source: source, Index: files.Index, Web: files.Web, Hosts: hosts, Token: token, Class: class, Proxied: f.proxied, Log: log,
+		Source: source, Index: files.Index, Web: files.Web, Hosts: hosts, Token: token, Class: class, Bugs: bugs, Proxied: f.proxied, Log: log,
 		LessonFile: lessonfiles.NewLibrary(files.Web).Read,
 	})
 	if err != nil {

@@ -112,9 +112,14 @@ func (c *Cluster) resolveNames(ctx context.Context, names []string) (found []gat
 
 // discover fetches every group version. Like kubectl, it skips those that fail.
 func (c *Cluster) discover(ctx context.Context) (catalog, error) {
+	all, _, err := c.discoverAll(ctx) // failures are already logged
+	return all, err
+}
+
+func (c *Cluster) discoverAll(ctx context.Context) (all catalog, failed map[string]error, err error) {
 	var groups metav1.APIGroupList
 	if err := c.getJSON(ctx, "/apis", &groups); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	versions := []gate.Resource{{Version: "v1"}}
 	for _, g := range groups.Groups {
@@ -124,18 +129,24 @@ func (c *Cluster) discover(ctx context.Context) (catalog, error) {
 			}
 		}
 	}
-	found := make([]catalog, len(versions))
+	found, errs := make([]catalog, len(versions)), make([]error, len(versions))
 	slots := make(chan struct{}, maxDiscoveryRequests)
 	var requests sync.WaitGroup
 	for i, gv := range versions {
 		slots <- struct{}{}
 		requests.Go(func() {
-			found[i], _ = c.discoverVersion(ctx, gv) // the failure is already logged
+			found[i], errs[i] = c.discoverVersion(ctx, gv)
 			<-slots
 		})
 	}
 	requests.Wait()
-	return slices.Concat(found...), nil
+	failed = map[string]error{}
+	for i, err := range errs {
+		if err != nil {
+			failed[versions[i].APIVersion()] = err
+		}
+	}
+	return slices.Concat(found...), failed, nil
 }
 
 // discoverVersion fetches the resources in r's group and version, without subresources.

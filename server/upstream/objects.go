@@ -47,8 +47,13 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 // parse makes an object of what came. Of metadata alone nothing else is kept, whatever the cluster sent: what stands
 // between may pass over what was asked for.
 func (c *Cluster) parse(raw []byte) (*hub.Object, error) {
+	event, err := c.parseEvent("", raw)
+	return event.Object, err
+}
+
+func (c *Cluster) parseEvent(eventType string, raw []byte) (hub.Event, error) {
 	if !c.metadataOnly {
-		return hub.ParseObject(raw)
+		return hub.ParseEvent(eventType, raw)
 	}
 	var only struct {
 		Metadata json.RawMessage `json:"metadata"`
@@ -58,9 +63,9 @@ func (c *Cluster) parse(raw []byte) (*hub.Object, error) {
 		raw, err = json.Marshal(only)
 	}
 	if err != nil {
-		return nil, err
+		return hub.Event{}, err
 	}
-	return hub.ParseObject(raw)
+	return hub.ParseEvent(eventType, raw)
 }
 
 func set(q url.Values, name, value string) {

@@ -129,12 +129,12 @@ func (w *watch) convert(r read) (hub.Event, error) {
 		w.cluster.log.Info("the API server ended a watch with an error", "id", p.ID, "err", st.Message)
 		return hub.Event{}, p
 	}
-	o, err := w.cluster.parse(r.event.Object)
-	if err == nil && o.Name == "" {
+	event, err := w.cluster.parseEvent(r.event.Type, r.event.Object)
+	if err == nil && event.Object.Name == "" {
 		err = errors.New("object has no name")
 	}
 	if err != nil {
 		return hub.Event{}, w.cluster.failed(w.ctx, gate.ErrNotKubernetes, err)
 	}
-	return hub.Event{Type: r.event.Type, Object: o}, nil
+	return event, nil
 }

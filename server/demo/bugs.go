@@ -1,0 +1,102 @@
+package demo
+
+import (
+	"maps"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/core/cluster"
+)
+
+// The bugs that can be switched on. Their objects exist only from then on.
+const (
+	bugFight = "fight"
+	bugLoop  = "loop"
+)
+
+const (
+	fightEvery = 1200 * time.Millisecond
+	loopEvery  = 400 * time.Millisecond
+	lastSync   = "cache.example.com/last-sync"
+)
+
+// Bugs implements gate.Bugs.
+func (d *Demo) Bugs() map[string]bool {
+	d.store.mu.Lock()
+	defer d.store.mu.Unlock()
+	return maps.Clone(d.town.bugs)
+}
+
+// SetBug implements gate.Bugs. The bugs are "fight" and "loop". Run makes them happen.
+func (d *Demo) SetBug(name string, on bool) bool {
+	d.store.mu.Lock()
+	defer d.store.mu.Unlock()
+	if _, known := d.town.bugs[name]; !known {
+		return false
+	}
+	d.town.bugs[name] = on
+	select {
+	case d.switched <- struct{}{}:
+	default:
+	}
+	return true
+}
+
+// startBugs creates the objects of the bugs that are on for the first time.
+func (d *Demo) startBugs(now time.Duration) {
+	d.Advance(now)
+	d.store.at(now, func() {
+		w := d.town
+		w.now = now
+		if _, err := w.store.c.Get("deployments", "shop/web"); err != nil && w.bugs[bugFight] {
+			web := &app{namespace: "shop", name: "web", image: "registry.example/shop/web", tag: 4, want: 2}
+			w.apps = append(w.apps, web)
+			w.deploy(web)
+			w.after(fightEvery, func() { w.fight(web) })
+		}
+		if _, err := w.store.c.Get("services", "shop/sessions"); err != nil && w.bugs[bugLoop] {
+			w.store.create("services", cluster.Object{Kind: "Service", Namespace: "shop", Name: "sessions", Annotations: map[string]string{lastSync: "never"},
+				Fields: map[string]string{"app": "sessions", "ip": "10.96.0.40", "port": "6379"}})
+			w.loop(d.start)
+		}
+	})
+}
+
+// fight lets an autoscaler raise the replicas and a GitOps tool reset them. Once the bug is fixed, the
+// autoscaler wins.
+func (w *workload) fight(a *app) {
+	const manifest, needed = 2, 5
+	if a.want == manifest {
+		w.resize(a, needed, autoscaler)
+	} else if w.bugs[bugFight] {
+		w.resize(a, manifest, gitops)
+	}
+	w.after(fightEvery, func() { w.fight(a) })
+}
+
+func (w *workload) resize(a *app, replicas int, manager string) {
+	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
+		o.Fields["replicas"], o.Fields["scaler"] = strconv.Itoa(replicas), manager
+		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
+	})
+	for ; a.want < replicas; a.want++ {
+		w.addReplica(a, func() {})
+	}
+	for set := a.current; a.want > replicas; a.want-- {
+		pod := w.pods[set][len(w.pods[set])-1]
+		w.scale(set, -1)
+		w.forget(set, pod)
+		w.observe(a, set)
+		w.stopPod(pod, func() { w.observe(a, set) })
+	}
+}
+
+// loop lets an operator write the current time in every reconcile.
+func (w *workload) loop(start time.Time) {
+	if w.bugs[bugLoop] {
+		w.store.edit("services", "shop/sessions", func(o *cluster.Object) {
+			o.Annotations[lastSync] = start.Add(w.now).UTC().Format("2006-01-02T15:04:05.000Z")
+		})
+	}
+	w.after(loopEvery, func() { w.loop(start) })
+}

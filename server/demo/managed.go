@@ -1,0 +1,44 @@
+package demo
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/informerscope/informerscope/core/cluster"
+)
+
+// The field managers of the simulated cluster.
+const (
+	gitops      = "gitops-controller"
+	autoscaler  = "autoscaler"
+	controllers = "kube-controller-manager"
+)
+
+// managedFields returns who owns the parts of an object. A new object has only its creator. Clients never
+// get these; they tell the hub who made a change.
+func managedFields(o *cluster.Object, created bool) string {
+	entry := func(manager, subresource, fields string) string {
+		return fmt.Sprintf(`{"manager":%q,"operation":"Update","subresource":%q,"fieldsV1":%s}`, manager, subresource, fields)
+	}
+	creator, status, owned := controllers, controllers, `{"f:metadata":{"f:labels":{},"f:annotations":{}},"f:spec":{}}`
+	switch o.Kind {
+	case "Deployment":
+		creator = gitops
+	case "Service":
+		if creator = gitops; o.Annotations[lastSync] != "" {
+			creator = "cache-operator"
+		}
+	case "Node":
+		creator, status = "kubelet", "kubelet"
+	case "Pod":
+		status, owned = "kubelet", `{"f:spec":{"f:containers":{}}}`
+	}
+	all := entry(creator, "", owned)
+	if !created {
+		all += "," + entry(status, "status", `{"f:status":{}}`)
+	}
+	if !created && o.Kind == "Deployment" {
+		all += "," + entry(cmp.Or(o.Fields["scaler"], gitops), "", `{"f:spec":{"f:replicas":{}}}`)
+	}
+	return "[" + all + "]"
+}

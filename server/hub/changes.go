@@ -1,0 +1,153 @@
+package hub
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changefeed"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/server/gate"
+)
+
+// keepChanges is how long an object's history is kept after its last change.
+const keepChanges = 5 * time.Minute
+
+// diagnosis returns the tracker of changes. It starts on first use, so a hub that serves only API clients
+// does not pay for it.
+func (h *Hub) diagnosis() *changefeed.Feed {
+	if d := h.tracked.Load(); d != nil {
+		return d
+	}
+	if h.tracked.CompareAndSwap(nil, changefeed.Live(keepChanges)) {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		for _, f := range h.feeds {
+			f.mu.Lock()
+			if f.synced {
+				f.trackList(false)
+			}
+			f.mu.Unlock()
+		}
+	}
+	return h.tracked.Load()
+}
+
+// Warnings returns the number of current warnings about the resources that are being followed.
+func (h *Hub) Warnings() (n int) {
+	for _, f := range h.diagnosis().Summary(0).Findings {
+		if f.Severity == evidence.Warning && !f.Ended {
+			n++
+		}
+	}
+	return n
+}
+
+// Changes returns who changes what in all served resources, with the history of one object. It starts to
+// follow those resources, and does not wait for their lists.
+func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
+	s, info := h.diagnosis().Summary(object), h.up.Info(ctx)
+	s.Origin.Name, s.Origin.Resources = info.Context, map[string]string{}
+	problems := changes.New() // it joins notices
+	for _, n := range s.Notices {
+		problems.Notify(n)
+	}
+	namespaces := h.namespaces
+	if len(namespaces) == 0 {
+		namespaces = []string{info.Start.Namespace} // used only if all namespaces are forbidden
+	}
+	impatient, cancel := context.WithCancel(ctx)
+	cancel()
+	for _, r := range h.Resources() {
+		for _, namespace := range namespaces {
+			if !r.Namespaced {
+				namespace = ""
+			}
+			f, err := h.follow(impatient, gate.Request{Resource: r, Namespace: namespace})
+			if err == nil {
+				f.mu.Lock()
+				kind := f.kind()
+				s.Origin.Resources[kind.Group()+"/"+kind.Kind] = strings.TrimPrefix(r.APIVersion()+"/"+r.Resource, "v1/")
+				if f.trouble != nil {
+					err = f.trouble
+				}
+				f.mu.Unlock()
+				f.leave()
+			}
+			if p, ok := err.(*gate.Problem); ok {
+				problems.Notify(changes.Notice{Reason: changes.NoticeFailed, Subject: r.String(), Detail: p.Text})
+			}
+		}
+	}
+	s.Notices = problems.Summary(0).Notices
+	return s
+}
+
+// kind returns the type of the feed's objects, even if they are served as metadata.
+func (f *feed) kind() changes.Type {
+	r := f.what.Resource
+	if api, ok := f.hub.Describe(r); ok && r.Kind == "" {
+		r.Kind = api.Kind
+	}
+	return changes.Type{APIVersion: r.APIVersion(), Kind: r.Kind}
+}
+
+// trackList tells the tracker about a new list. The caller holds f.mu.
+func (f *feed) trackList(gap bool) {
+	d := f.hub.tracked.Load()
+	if d == nil {
+		return
+	}
+	kind := f.kind()
+	d.Do(func(t *changes.Tracker) {
+		t.Watching(kind)
+		t.Gap(kind, f.what.Namespace)
+		if gap {
+			t.Notify(changes.Notice{Reason: changes.NoticeGap, Subject: f.what.Resource.String()})
+		}
+		for _, o := range f.objects {
+			if !bytes.Contains(o.body, []byte(`"deletionTimestamp"`)) {
+				continue
+			}
+			if deleting, err := changes.ParseObject(o.body, kind); err == nil {
+				t.Listed(deleting)
+			}
+		}
+	})
+}
+
+// untrack makes the tracker forget the states of objects that are no longer followed.
+func (f *feed) untrack() {
+	if d := f.hub.tracked.Load(); d != nil {
+		kind := f.kind()
+		d.Do(func(t *changes.Tracker) { t.Gap(kind, f.what.Namespace) })
+	}
+}
+
+// track tells the tracker about an event that the feed has not stored yet.
+func (f *feed) track(e Event) {
+	d := f.hub.tracked.Load()
+	if d == nil || e.Type != added && e.Type != modified && e.Type != deleted {
+		return
+	}
+	body := e.Object.body
+	if e.ManagedFields != "" {
+		meta := slices.Concat([]byte(`{"managedFields":`+e.ManagedFields+`,`), rawjson.Lookup(body, "metadata")[1:])
+		body = rawjson.Rewrite(body, map[string][]byte{"metadata": meta})
+	}
+	object, err := changes.ParseObject(body, f.kind())
+	if err != nil {
+		return
+	}
+	event := changes.Event{Type: e.Type, At: time.Now(), Object: object}
+	f.mu.Lock()
+	if i, found := f.find(e.Object.key); found {
+		event.Previous = f.objects[i].body
+	}
+	f.mu.Unlock()
+	d.Do(func(t *changes.Tracker) { t.Add(event) })
+}
