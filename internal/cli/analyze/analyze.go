@@ -73,7 +73,7 @@ type analyzer struct {
 }
 
 func analyzeCommand() *cobra.Command {
-	a := analyzer{kinds: rules.Kinds()}
+	a := analyzer{kinds: withWatchKinds(rules.Kinds())}
 	cmd := &cobra.Command{
 		Use:   "analyze RECORDING",
 		Short: "Find hot loops, stale reads and other problems in a recording",
@@ -126,11 +126,15 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 	if err := a.checkFlags(cmd); err != nil {
 		return err
 	}
+	a.diagnose = true
 	r, err := a.report(cmd, name)
 	if errors.Is(err, load.ErrEmpty) && a.shares() {
 		return errors.Join(a.share(cmd, nil), err)
 	} else if err != nil {
 		return err
+	}
+	if a.watch != nil {
+		return a.runOnWatch(cmd, a.watchReport(name), r)
 	}
 	switch a.format {
 	case textFormat:
@@ -194,6 +198,8 @@ handler. Also print pending requests, and events that a predicate filtered or th
 KEY is [KIND/][NAMESPACE/]NAME or a reconcileID. It can also name a child object, to
 see which reconcile wrote it. The default is the key with the most reconciles.
 
+For a watch, why prints the changes of an object, with writers and diffs.
+
 ` + inputHelp,
 		Example: `  informerscope why rec shop/web
   informerscope why rec widget/web -n shop
@@ -213,9 +219,13 @@ see which reconcile wrote it. The default is the key with the most reconciles.
 				return err
 			}
 			q.Key = strings.Join(args[1:], "/") // kubectl also takes KIND NAME
+			in.diagnose = q.Controller == "" && q.Reconcile == 0
 			r, err := in.report(cmd, args[0])
 			if err != nil {
 				return err
+			}
+			if in.watch != nil {
+				return whyOnWatch(cmd, in.watchReport(args[0]), q, output.format)
 			}
 			if output.format == jsonFormat {
 				return r.WhyJSON(cmd.OutOrStdout(), q)

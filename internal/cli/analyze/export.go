@@ -122,6 +122,9 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 		if err := e.protect(in); err != nil {
 			return err
 		}
+		if done, err := e.exportWatch(cmd, in); done {
+			return err
+		}
 		if e.unchanged() && in.IsRecording() && (e.process == "" || !in.Once) {
 			p.w = io.Discard // writing shows its own progress
 			return e.stream(cmd, in)
@@ -192,17 +195,25 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 		write = func(w io.Writer, files []*trace.File) error { return e.writeHTML(cmd, w, files) }
 	}
 	err := save(cmd, e.output, func(w io.Writer) error { return write(w, files) })
-	if err == nil && e.mapping != "" {
-		err = save(cmd, e.mapping, func(w io.Writer) error {
-			out := json.NewEncoder(w)
-			out.SetIndent("", "  ")
-			return out.Encode(names.Mapping())
-		})
+	if err == nil {
+		err = e.saveMapping(cmd, names)
 	}
 	if err == nil {
 		e.summarize(cmd, events, values)
 	}
 	return err
+}
+
+// saveMapping writes the file of --mapping, if there is one.
+func (e *export) saveMapping(cmd *cobra.Command, names *anonymise.Anonymiser) error {
+	if e.mapping == "" {
+		return nil
+	}
+	return save(cmd, e.mapping, func(w io.Writer) error {
+		out := json.NewEncoder(w)
+		out.SetIndent("", "  ")
+		return out.Encode(names.Mapping())
+	})
 }
 
 func writeTraces(w io.Writer, files []*trace.File) error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -29,6 +31,9 @@ type source struct {
 	all, noColor  bool
 	anonymise     bool
 	stuckAfter    time.Duration
+
+	diagnose bool             // report on a watch itself, not on the simulated controller that plays it
+	watch    *changes.Tracker // the result, if the input is a watch
 }
 
 func (s *source) flags(cmd *cobra.Command) {
@@ -187,6 +192,9 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 			return nil, printable(err)
 		}
 		return simulate(lesson)
+	}
+	if s.diagnose && rec.Changes != nil {
+		s.watch, rec.Notices = rec.Changes, slices.DeleteFunc(rec.Notices, aboutSimulation)
 	}
 	s.notify(cmd, rec.Notices)
 	if s.process == "" {

@@ -64,7 +64,8 @@ store, event handlers, and the workqueue with its dirty and processing sets.
 
 Use "serve" to open the web app, which has lessons, a playground and a live view of a cluster.
 Use "play", "render", "check" and "explore" on the same lessons or on your own scenario files.
-Use "run" to record your own controller, and "analyze", "why" and "open" on the recording.`,
+Use "run" to record your own controller, and "analyze", "why" and "open" on the recording.
+Use "watch" to find what keeps changing in a cluster, and who changes it.`,
 		Example: `  informerscope serve --demo
   informerscope play dirty-and-processing
   informerscope render first-light --sheet -o first-light.png
@@ -84,6 +85,7 @@ Use "run" to record your own controller, and "analyze", "why" and "open" on the 
 		RunE:   func(cmd *cobra.Command, _ []string) error { return testcluster.Run(cmd.Context(), cmd.OutOrStdout()) },
 	})
 	root.AddCommand(recorderCommands(files.Index, app)...)
+	root.AddCommand(watchCommand(b.version, files.Index, app))
 	followHabits(root)
 	return root
 }

@@ -10,6 +10,8 @@ import (
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
+	"github.com/informerscope/informerscope/internal/cli/watch"
+	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
 // recorderCommands returns the commands that record a controller and read its recordings.
@@ -30,4 +32,16 @@ func recorderCommands(index []byte, app *webApp) []*cobra.Command {
 		app.neededBy(runcmd.Run(runcmd.Views{Live: live, Summary: report.Summary})),
 		runcmd.Build(),
 		app.neededBy(viewserver.Command(index, app)))
+}
+
+// watchCommand returns the command that finds what keeps changing in a cluster.
+func watchCommand(version string, index []byte, app *webApp) *cobra.Command {
+	return app.neededBy(watch.Command(version, func(stderr io.Writer, listen string, summary func(int) changes.Summary) (string, func(), error) {
+		server, err := viewserver.Start(viewserver.Config{Changes: summary, Listen: listen, Index: index, Web: app})
+		if err != nil {
+			return "", nil, err
+		}
+		server.OpenBrowser(stderr)
+		return server.URL, func() { server.Close() }, nil
+	}))
 }

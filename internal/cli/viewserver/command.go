@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -26,7 +27,7 @@ func Command(index []byte, web fs.FS) *cobra.Command {
 opens in your browser. Press Ctrl+C to stop.
 
 RECORDING is a directory from "informerscope run", a file from "informerscope export", or a zip or
-tar archive of either. If the controller is still running, the viewer follows it.
+tar archive of either. It can also be a watch. If the controller is still running, the viewer follows it.
 
 The server is read-only and listens on loopback. The URL includes an access token.`,
 		Example: `  informerscope open rec
@@ -34,11 +35,10 @@ The server is read-only and listens on loopback. The URL includes an access toke
   informerscope open rec --listen 127.0.0.1:8351 --open=false`,
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			config.Path = args[0]
 			if _, err := code.Open(config.Source); err != nil {
 				return cli.Usagef("%v", err)
 			}
-			canGrow, err := inspect(cmd.Context(), config.Path, cmd.ErrOrStderr())
+			canGrow, err := config.inspect(cmd.Context(), args[0], cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
@@ -68,8 +68,9 @@ The server is read-only and listens on loopback. The URL includes an access toke
 	return cmd
 }
 
-// inspect checks that path is a directory or holds a recording, and reports whether it can grow.
-func inspect(ctx context.Context, path string, stderr io.Writer) (canGrow bool, err error) {
+// inspect sets what to serve from a directory, a recording or a watch, and reports whether it can grow.
+func (c *Config) inspect(ctx context.Context, path string, stderr io.Writer) (canGrow bool, err error) {
+	c.Path = path
 	info, err := os.Stat(path)
 	switch {
 	case err != nil && scenarios.Find(path) != nil:
@@ -89,20 +90,21 @@ func inspect(ctx context.Context, path string, stderr io.Writer) (canGrow bool, 
 	}
 	defer in.Close()
 	if len(in.Processes) == 0 {
-		return false, notARecording(in, path)
+		return false, c.readWatch(in, path)
 	}
 	first := in.Processes[0].Segments[0]
 	return info.IsDir() || in.IsRecording() && !first.Encoded && isFile(first.File.Path), nil
 }
 
-// notARecording says what a file is instead, and which command takes it.
-func notARecording(in *load.Input, path string) error {
+// readWatch takes a file that is not a recording. Unless it is a watch, the error says which command takes it.
+func (c *Config) readWatch(in *load.Input, path string) error {
 	const takes = `open takes a directory from "informerscope run" or a file from "informerscope export"`
 	switch rec, err := in.Read(); {
 	case err != nil:
 		return fmt.Errorf("%s; %s", cli.Printable(err.Error()), takes)
-	case len(rec.Processes) > 0:
-		return fmt.Errorf("%s is kubectl output, not a recording; run: informerscope serve --replay %[1]s", path)
+	case rec.Changes != nil:
+		c.Changes = summaries(rec.Changes, filepath.Base(path))
+		return nil
 	}
 	return fmt.Errorf("%s is not a recording (expected a header in line 1); %s. For a scenario, run: informerscope play %[1]s", path, takes)
 }

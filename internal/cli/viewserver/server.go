@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
@@ -40,6 +41,8 @@ type Config struct {
 	Listen string // a loopback HOST:PORT; "" picks a free port
 	Index  []byte
 	Web    fs.FS
+	// Changes, if set, serves the "Who changes what" screen instead of Path.
+	Changes func(object int) changes.Summary
 }
 
 // Server is a running server.
@@ -67,14 +70,18 @@ func Start(c Config) (*Server, error) {
 	address = listener.Addr().String()
 	_, port, _ := net.SplitHostPort(address)
 	hosts, token := []string{address, "localhost:" + port}, rand.Text()
+	source, screen := gate.Source(noCluster{}), link.Page+"&"+link.Link{Source: link.Server}.String()
+	if c.Changes != nil {
+		source, screen = changeSource{summary: c.Changes}, "changes"
+	}
 	app, err := gate.New(gate.Config{
-		Source: noCluster{}, Index: c.Index, Web: c.Web, Hosts: hosts, Token: token, LessonFile: lessonfiles.NewLibrary(c.Web).Read,
+		Source: source, Index: c.Index, Web: c.Web, Hosts: hosts, Token: token, LessonFile: lessonfiles.NewLibrary(c.Web).Read,
 	})
 	if err != nil {
 		listener.Close()
 		return nil, err
 	}
-	page := "/#p=" + link.Page + "&" + link.Link{Source: link.Server}.String() + "&token=" + token
+	page := "/#p=" + screen + "&token=" + token
 	s := &Server{URL: "http://" + address + page, http: app.Server(), feed: newFeed(c.Path)}
 	page, s.http.Handler = launch.RedirectOnce(route(app, map[string]http.Handler{endpoint: s.feed, sourceEndpoint: excerpts(c.Source)}, hosts, token), page)
 	s.launchURL = "http://" + address + page
@@ -92,7 +99,7 @@ func isLoopback(address string) bool {
 func route(app http.Handler, api map[string]http.Handler, hosts []string, token string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
-		case !strings.HasPrefix(r.URL.Path, "/informerscope/"), r.Method != http.MethodGet, !slices.Contains(hosts, r.Host):
+		case !strings.HasPrefix(r.URL.Path, "/informerscope/"), strings.HasPrefix(r.URL.Path, changesPath), r.Method != http.MethodGet, !slices.Contains(hosts, r.Host):
 			app.ServeHTTP(w, r)
 		case api[r.URL.Path] == nil:
 			http.NotFound(w, r) // the Live view then explains how to connect to a cluster

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
 // Recording is the content of a directory or a file.
@@ -23,6 +24,8 @@ type Recording struct {
 	Processes []*trace.File // oldest first
 	// Notices say what was skipped or lost, and what had to be assumed.
 	Notices []*input.Message
+	// Changes is the diagnosis of kubectl output or of a saved watch, and otherwise nil.
+	Changes *changes.Tracker
 	// Text is the content of a file that can only be a scenario. Processes is then empty.
 	Text string
 }
@@ -238,6 +241,7 @@ func (rec *Recording) read(r io.Reader) error {
 	t, err := f.Trace()
 	if err == nil {
 		rec.Processes, rec.Notices = []*trace.File{{Recorder: t.Recorder, Source: t.Source}}, t.Notices
+		rec.Changes = t.Changes
 	}
 	return err
 }

@@ -1,0 +1,9 @@
+# See docs/guides/find-what-keeps-changing.md.
+.PHONY: bench-watch trial-watch
+
+bench-watch: ## measure the requests, memory and CPU of watch, and compare with the kubectl on PATH
+	$(GO) build -o .bin/informerscope-bench ./cmd/informerscope
+	$(GO) test -tags bench -count=1 -v -run BenchWatch ./internal/cli/watch -informerscope "$(CURDIR)/.bin/informerscope-bench"
+
+trial-watch: ## watch the example operator, a shell loop, API server faults and kube-controller-manager
+	$(TRIAL) -run TestWatch ./internal/testing/trials

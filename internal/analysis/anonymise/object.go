@@ -1,0 +1,141 @@
+package anonymise
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Words that the diagnosis of a watch relies on, in addition to allowList.
+var (
+	objectKeys = strings.Fields(`apiVersion kind uid generateName controller restartPolicy controller-revision-hash
+		control-plane.alpha.kubernetes.io/leader`)
+	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always`)
+	groups       = strings.Fields(`apps batch autoscaling policy coordination.k8s.io discovery.k8s.io events.k8s.io networking.k8s.io
+		rbac.authorization.k8s.io`)
+	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas
+		unavailableReplicas updatedReplicas restartCount`)
+)
+
+// Object returns an anonymised copy of an API object's JSON. It keeps the structure, timestamps, replica
+// counts and resourceVersions, and managedFields still match the fields that they own.
+func (n *Anonymiser) Object(raw []byte) ([]byte, error) {
+	object, err := decode(raw)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(n.value("", object))
+}
+
+// Type returns the pseudonyms of an API version and a kind.
+func (n *Anonymiser) Type(apiVersion, kind string) (string, string) {
+	return n.text("apiVersion", apiVersion), n.text("kind", kind)
+}
+
+func decode(raw []byte) (value any, err error) {
+	dec := json.NewDecoder(bytes.NewReader(raw))
+	dec.UseNumber()
+	err = dec.Decode(&value)
+	return value, err
+}
+
+func (n *Anonymiser) key(s string) string {
+	if slices.Contains(objectKeys, s) {
+		return s
+	}
+	return n.replace("path", s)
+}
+
+// value anonymises the value of a key.
+func (n *Anonymiser) value(key string, v any) any {
+	switch v := v.(type) {
+	case map[string]any:
+		masked := map[string]any{}
+		for _, inner := range slices.Sorted(maps.Keys(v)) {
+			if key == "managedFields" {
+				n.managed(masked, inner, v[inner])
+			} else {
+				masked[n.key(inner)] = n.value(inner, v[inner])
+			}
+		}
+		return masked
+	case []any:
+		for i := range v {
+			v[i] = n.value(key, v[i])
+		}
+	case json.Number:
+		if !slices.Contains(counters, key) {
+			number, _ := strconv.ParseInt(n.pseudonym(string(v))[1:], 36, 64)
+			return number
+		}
+	case string:
+		return n.text(key, v)
+	}
+	return v
+}
+
+func (n *Anonymiser) text(key, s string) string {
+	if _, err := time.Parse(time.RFC3339, s); err == nil || s == "" {
+		return s
+	}
+	switch key {
+	case "name", "generateName", "namespace":
+		return n.replace("key", s)
+	case "kind":
+		return n.replace("kind", s)
+	case "resourceVersion":
+		return n.replace("rv", s)
+	case "apiVersion":
+		group, _, named := strings.Cut(s, "/")
+		if !named {
+			return "v1"
+		}
+		if !slices.Contains(groups, group) {
+			group = n.pseudonym(group)
+		}
+		return group + "/v1"
+	case "type", "status", "phase", "restartPolicy":
+		if slices.Contains(objectValues, s) {
+			return s
+		}
+	}
+	return n.pseudonym(s)
+}
+
+// managed copies one member of an entry of managedFields, or drops it.
+func (n *Anonymiser) managed(to map[string]any, key string, v any) {
+	switch s, _ := v.(string); key {
+	case "manager", "subresource":
+		to[key] = n.replace(key, s)
+	case "operation":
+		if s == "Apply" || s == "Update" {
+			to[key] = s
+		}
+	case "time":
+		to[key] = n.text(key, s)
+	case "fieldsV1":
+		to[key] = n.fieldSet("", v)
+	}
+}
+
+// fieldSet anonymises the part of a FieldsV1 set below a key.
+func (n *Anonymiser) fieldSet(key string, v any) map[string]any {
+	set, _ := v.(map[string]any)
+	masked := map[string]any{}
+	for _, member := range slices.Sorted(maps.Keys(set)) {
+		name, inner := ".", key
+		if field, ok := strings.CutPrefix(member, "f:"); ok {
+			name, inner = "f:"+n.key(field), field
+		} else if strings.HasPrefix(member, "k:") || strings.HasPrefix(member, "v:") {
+			element, _ := decode([]byte(member[2:])) // a malformed element becomes null
+			encoded, _ := json.Marshal(n.value(key, element))
+			name = member[:2] + string(encoded)
+		}
+		masked[name] = n.fieldSet(inner, set[member])
+	}
+	return masked
+}

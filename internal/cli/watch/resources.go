@@ -1,0 +1,141 @@
+package watch
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/server/gate"
+	"github.com/informerscope/informerscope/server/upstream"
+)
+
+const (
+	// rediscoverEvery is how often the discovery document is checked for new resources.
+	rediscoverEvery = 10 * time.Second
+	// aggregated asks for one document with all resources. Older servers send only the groups.
+	aggregated = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"
+)
+
+// scope says what to watch.
+type scope struct {
+	names         []string // as in kubectl; none means everything
+	namespace     string   // "" is all
+	clusterScoped bool     // everything includes cluster-scoped resources
+	selector      string
+}
+
+// discover returns the resources in scope, and the names that the cluster does not know.
+func (w *watcher) discover(ctx context.Context) (found []gate.Resource, unknown []string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	all, failed, err := w.cluster.Discover(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, group := range slices.Sorted(maps.Keys(failed)) {
+		w.notify(changes.NoticeDiscovery, group, failed[group])
+	}
+	add := func(api metav1.APIResource) {
+		r := gate.Resource{Group: api.Group, Version: api.Version, Resource: api.Name, Kind: api.Kind, Namespaced: api.Namespaced}
+		if !slices.ContainsFunc(found, func(other gate.Resource) bool { return other.String() == r.String() }) {
+			found = append(found, r)
+		}
+	}
+	for _, name := range w.names {
+		if api, ok := upstream.Resolve(all, name); ok {
+			add(api)
+		} else {
+			unknown = append(unknown, name)
+		}
+	}
+	for _, api := range all {
+		isEvent := api.Kind == "Event" && (api.Group == "" || api.Group == "events.k8s.io")
+		if len(w.names) == 0 && slices.Contains(api.Verbs, "watch") && !isEvent && (api.Namespaced || w.clusterScoped) {
+			add(api)
+		}
+	}
+	return found, unknown, nil
+}
+
+// start opens a watch of each resource, and returns when each has opened or failed. Progress gets the
+// number of such resources.
+func (w *watcher) start(ctx context.Context, progress func(done, total int)) error {
+	fingerprint := w.fingerprint(ctx)
+	resources, unknown, err := w.discover(ctx)
+	if err != nil {
+		return fmt.Errorf("cannot list the cluster's resources: %s; check that kubectl api-resources works", describe(err))
+	}
+	if len(unknown) > 0 {
+		return cli.Usagef("the cluster has no resource type %q: see kubectl api-resources", unknown[0])
+	}
+	results := make(chan error, len(resources))
+	for _, r := range resources {
+		w.launch(ctx, r, func(err error) { results <- err })
+	}
+	opened, last := 0, errors.New("the cluster has no resources")
+	for i := range resources {
+		select {
+		case err := <-results:
+			if err == nil {
+				opened++
+			} else {
+				last = err
+			}
+			progress(i+1, len(resources))
+		case <-ctx.Done():
+			return nil
+		}
+	}
+	if opened == 0 {
+		return fmt.Errorf("cannot watch any resource: %s; check with kubectl auth can-i --list, or choose a namespace with -n", describe(last))
+	}
+	w.running.Go(func() { w.rediscover(ctx, fingerprint) })
+	return nil
+}
+
+// rediscover starts to watch the resources that appear.
+func (w *watcher) rediscover(ctx context.Context, last [sha256.Size]byte) {
+	for sleep(ctx, w.rediscoverEvery) {
+		current := w.fingerprint(ctx)
+		if current == [sha256.Size]byte{} || current == last && !w.lost.Swap(false) {
+			continue
+		}
+		resources, _, err := w.discover(ctx)
+		if err != nil {
+			continue // the watches report an unreachable API server
+		}
+		last = current
+		for _, r := range resources {
+			w.launch(ctx, r, func(err error) {
+				if err == nil {
+					w.notify(changes.NoticeAppeared, r.String(), nil)
+				}
+			})
+		}
+	}
+}
+
+// fingerprint returns a hash of the discovery document, or zero if it cannot be read.
+func (w *watcher) fingerprint(ctx context.Context) (sum [sha256.Size]byte) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	body, err := w.cluster.Open(ctx, "/apis", nil, aggregated)
+	if err != nil {
+		return sum
+	}
+	defer body.Close()
+	hash := sha256.New()
+	if _, err := io.Copy(hash, body); err == nil {
+		hash.Sum(sum[:0])
+	}
+	return sum
+}

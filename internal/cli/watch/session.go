@@ -1,0 +1,109 @@
+package watch
+
+import (
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/live/changefeed"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// logEvery is how often progress is printed if the output is not a terminal.
+const logEvery = 10 * time.Second
+
+// session takes the entries of a running watch and shows its progress. Only add and summary may be called
+// concurrently.
+type session struct {
+	name   string
+	feed   *changefeed.Feed
+	output *output // guarded by feed
+	words  changes.Words
+
+	stderr   io.Writer
+	terminal bool
+	shown    bool // the terminal's last line is a progress line
+	logged   time.Time
+	said     map[string]bool // notices, and the IDs of warnings
+}
+
+func newSession(stderr io.Writer, name, lang string) *session {
+	_, terminal := cli.Terminal(stderr)
+	return &session{name: name, feed: changefeed.Live(0), words: changes.Words{Lang: lang}, stderr: stderr, terminal: terminal, logged: time.Now(), said: map[string]bool{}}
+}
+
+func (s *session) add(e watchfile.Entry) {
+	s.feed.Do(func(t *changes.Tracker) {
+		e.Apply(t)
+		s.output.add(e)
+	})
+}
+
+func (s *session) summary(object int) changes.Summary {
+	summary := s.feed.Summary(object)
+	summary.Origin.Name = s.name
+	return summary
+}
+
+func (s *session) starting(done, total int) {
+	s.progress(fmt.Sprintf("starting watches: %d of %d", done, total))
+}
+
+func (s *session) begin() { s.feed.Do(func(*changes.Tracker) { s.output.begin() }) }
+
+// tick saves the latest events, and prints new notices and warnings.
+func (s *session) tick() {
+	var failed error
+	s.feed.Do(func(*changes.Tracker) {
+		if s.output.flush(); s.output != nil {
+			failed = s.output.err
+		}
+	})
+	if failed != nil {
+		s.sayOnce("output", "stopped saving: "+failed.Error())
+	}
+	summary := s.feed.Summary(0)
+	for _, n := range summary.Notices {
+		s.sayOnce(s.words.Notice(n), s.words.Notice(n))
+	}
+	for _, f := range summary.Findings {
+		if f.Severity == evidence.Warning {
+			s.sayOnce(f.ID(), "["+f.Kind+"] "+s.words.Explain(f, summary.Start).Headline)
+		}
+	}
+	s.progress(explain.Join(time.Since(summary.Start).Round(time.Second).String(), s.words.Count("changes", summary.Changes), s.words.Count("objects", summary.Objects)))
+}
+
+func (s *session) sayOnce(key, line string) {
+	if !s.said[key] {
+		s.said[key] = true
+		s.say("%s", line)
+	}
+}
+
+func (s *session) say(format string, args ...any) {
+	s.clearProgress()
+	fmt.Fprintln(s.stderr, "informerscope:", text.Visible(fmt.Sprintf(format, args...)))
+}
+
+func (s *session) progress(line string) {
+	if s.terminal {
+		fmt.Fprint(s.stderr, "\r\x1b[K"+line)
+		s.shown = true
+	} else if time.Since(s.logged) >= logEvery {
+		s.say("%s", line)
+		s.logged = time.Now()
+	}
+}
+
+func (s *session) clearProgress() {
+	if s.shown {
+		fmt.Fprint(s.stderr, "\r\x1b[K")
+		s.shown = false
+	}
+}

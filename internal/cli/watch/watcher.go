@@ -1,0 +1,292 @@
+package watch
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/time/rate"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/server/gate"
+	"github.com/informerscope/informerscope/server/upstream"
+)
+
+const (
+	// At most startBurst watches start at once, and then startRate per second.
+	startRate  = 20
+	startBurst = 50
+
+	requestTimeout = 30 * time.Second
+	watchTimeout   = 30 * time.Minute // after which the API server ends a watch, and it resumes
+	minPause       = 500 * time.Millisecond
+	maxPause       = 8 * time.Second
+
+	metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+	metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
+)
+
+// watcher follows resources from their current resourceVersion, without listing their objects.
+type watcher struct {
+	scope
+	cluster         *upstream.Cluster
+	emit            func(watchfile.Entry) // called concurrently
+	rediscoverEvery time.Duration
+
+	limiter *rate.Limiter
+	running sync.WaitGroup
+	active  sync.Map     // of resource names; a forbidden resource stays, so it is not tried again
+	open    atomic.Int64 // watches
+	lost    atomic.Bool  // a resource disappeared since the last discovery
+	down    atomic.Bool  // the API server is unreachable
+
+	probing sync.Mutex
+	probed  time.Time
+}
+
+func newWatcher(cluster *upstream.Cluster, s scope, emit func(watchfile.Entry)) *watcher {
+	return &watcher{scope: s, cluster: cluster, emit: emit, rediscoverEvery: rediscoverEvery, limiter: rate.NewLimiter(startRate, startBurst)}
+}
+
+func (w *watcher) mark(m watchfile.Mark) { w.emit(watchfile.Marked(time.Now(), m)) }
+
+func (w *watcher) notify(reason, subject string, err error) {
+	w.mark(watchfile.Mark{Notice: &changes.Notice{Reason: reason, Subject: subject, Detail: describe(err)}})
+}
+
+func describe(err error) string {
+	if p, ok := errors.AsType[*gate.Problem](err); ok {
+		return p.Text
+	}
+	if err == nil {
+		return ""
+	}
+	return err.Error()
+}
+
+// launch follows a resource unless it already does. It calls started with the result of the first attempt.
+func (w *watcher) launch(ctx context.Context, r gate.Resource, started func(error)) {
+	if _, known := w.active.LoadOrStore(r.String(), true); !known {
+		f := &follower{watcher: w, resource: r, kind: changes.Type{APIVersion: r.APIVersion(), Kind: r.Kind}, started: started}
+		w.running.Go(func() { f.run(ctx) })
+	}
+}
+
+// follower follows one resource.
+type follower struct {
+	*watcher
+	resource gate.Resource
+	kind     changes.Type
+	version  string // to resume from; "" if a current one is needed
+	started  func(error)
+	failing  bool
+}
+
+func (f *follower) run(ctx context.Context) {
+	for pause := minPause; f.limiter.Wait(ctx) == nil; pause = min(2*pause, maxPause) {
+		began := time.Now()
+		err := f.follow(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		again := f.handle(ctx, err)
+		f.report(err)
+		if time.Since(began) > maxPause {
+			pause = minPause
+		}
+		wait := pause
+		if p, ok := errors.AsType[*gate.Problem](err); ok && p.ID == gate.ErrThrottled.ID {
+			wait = max(wait, time.Duration(p.RetryAfter)*time.Second)
+		}
+		if !again || !sleep(ctx, wait) {
+			return
+		}
+	}
+}
+
+func (f *follower) report(err error) {
+	if f.started != nil {
+		f.started(err)
+		f.started = nil
+	}
+}
+
+// handle reports why a watch ended, and returns whether to try again.
+func (f *follower) handle(ctx context.Context, err error) (again bool) {
+	name := f.resource.String()
+	switch {
+	case err == nil:
+	case errors.Is(err, gate.ErrForbidden) && !f.down.Load(): // a starting API server has not loaded its RBAC rules yet
+		f.notify(changes.NoticeForbidden, name, nil)
+		return false
+	case errors.Is(err, gate.ErrNotWatchable):
+		f.notify(changes.NoticeFailed, name, err)
+		return false
+	case errors.Is(err, gate.ErrNotFound):
+		f.notify(changes.NoticeDisappeared, name, nil)
+		f.mark(watchfile.Mark{Gap: &f.kind})
+		f.active.Delete(name)
+		f.lost.Store(true)
+		return false
+	case errors.Is(err, gate.ErrExpired), errors.Is(err, gate.ErrTooLarge):
+		f.version = ""
+		f.mark(watchfile.Mark{Gap: &f.kind, Notice: &changes.Notice{Reason: changes.NoticeGap, Subject: name}})
+	case f.isDown(ctx):
+	case !f.failing && f.started == nil: // a single failure loses nothing, because the watch resumes
+		f.failing = true
+	default:
+		f.notify(changes.NoticeFailed, name, err)
+	}
+	return true
+}
+
+// isDown reports whether the API server as a whole is unreachable. It asks at most once per pause.
+func (w *watcher) isDown(ctx context.Context) bool {
+	w.probing.Lock()
+	defer w.probing.Unlock()
+	if time.Since(w.probed) > minPause {
+		probe, cancel := context.WithTimeout(ctx, maxPause)
+		defer cancel()
+		body, err := w.cluster.Open(probe, "/version", nil, "application/json")
+		if err == nil {
+			body.Close()
+		} else if ctx.Err() == nil && !w.down.Swap(true) {
+			w.notify(changes.NoticeUnreachable, "", err)
+		}
+		w.probed = time.Now()
+	}
+	return w.down.Load()
+}
+
+func (f *follower) path() string {
+	if f.namespace != "" && f.resource.Namespaced {
+		return f.resource.Root() + "/namespaces/" + f.namespace + "/" + f.resource.Resource
+	}
+	return f.resource.Root() + "/" + f.resource.Resource
+}
+
+// currentVersion asks for a list of one item. It leaves the selector out, because the API server would
+// search the whole collection for a match.
+func (f *follower) currentVersion(ctx context.Context) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	accept := metadataList
+	if !f.isSecret() {
+		accept += ",application/json" // not every aggregated API can send metadata alone
+	}
+	body, err := f.cluster.Open(ctx, f.path(), url.Values{"limit": {"1"}}, accept)
+	if err != nil {
+		return "", err
+	}
+	defer body.Close()
+	var list struct{ Metadata metav1.ListMeta }
+	if err := json.NewDecoder(body).Decode(&list); err != nil {
+		return "", gate.ErrIncomplete
+	}
+	if list.Metadata.ResourceVersion == "" {
+		return "", gate.ErrNotWatchable
+	}
+	return list.Metadata.ResourceVersion, nil
+}
+
+func (f *follower) isSecret() bool { return f.resource.String() == "secrets" }
+
+// follow runs one watch. It returns nil if the API server ended it normally.
+func (f *follower) follow(ctx context.Context) (err error) {
+	if f.version == "" {
+		if f.version, err = f.currentVersion(ctx); err != nil {
+			return err
+		}
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	deadline := time.AfterFunc(requestTimeout, func() { cancel(gate.ErrSlow) })
+	defer deadline.Stop()
+	query := url.Values{"watch": {"true"}, "allowWatchBookmarks": {"true"}, "resourceVersion": {f.version}, "timeoutSeconds": {strconv.Itoa(int(watchTimeout.Seconds()))}}
+	if f.selector != "" {
+		query.Set("labelSelector", f.selector)
+	}
+	accept := "application/json"
+	if f.isSecret() {
+		accept = metadataOnly
+	}
+	body, err := f.cluster.Open(ctx, f.path(), query, accept)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	deadline.Reset(watchTimeout + requestTimeout)
+	f.open.Add(1)
+	defer f.open.Add(-1)
+	if f.down.Swap(false) {
+		f.notify(changes.NoticeResumed, "", nil)
+	}
+	if f.started != nil && f.selector == "" { // a selector can hide an owner's changes
+		f.mark(watchfile.Mark{Watching: &f.kind})
+	}
+	f.report(nil)
+	return f.read(body)
+}
+
+func (f *follower) read(body io.Reader) error {
+	var event struct {
+		Type   string
+		Object json.RawMessage
+	}
+	for dec := json.NewDecoder(body); ; f.failing = false {
+		if err := dec.Decode(&event); err == io.EOF {
+			return nil
+		} else if err != nil {
+			return gate.ErrIncomplete
+		}
+		switch event.Type {
+		case changes.TypeAdded, changes.TypeModified, changes.TypeDeleted:
+			object, err := changes.ParseObject(event.Object, f.kind)
+			if err != nil {
+				f.notify(changes.NoticeFailed, f.resource.String(), err)
+				continue
+			}
+			f.version = object.Version()
+			f.emit(watchfile.Entry{Event: changes.Event{Type: event.Type, At: time.Now(), Object: object}})
+		case "BOOKMARK":
+			var bookmark metav1.PartialObjectMetadata
+			if json.Unmarshal(event.Object, &bookmark) == nil && bookmark.ResourceVersion != "" {
+				f.version = bookmark.ResourceVersion
+			}
+		case "ERROR":
+			return statusError(event.Object)
+		}
+	}
+}
+
+func statusError(raw []byte) error {
+	var status metav1.Status
+	switch {
+	case json.Unmarshal(raw, &status) != nil:
+		return gate.ErrNotKubernetes
+	case status.Code == http.StatusGone:
+		return gate.ErrExpired
+	case status.Code == http.StatusGatewayTimeout: // the version is from before a restore
+		return gate.ErrTooLarge
+	}
+	return errors.New(status.Message)
+}
+
+// sleep waits for d, and reports whether ctx is still running.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
