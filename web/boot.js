@@ -256,9 +256,9 @@
   let viewer = single ? Promise.resolve() : null;
   times.viewer = () => (viewer ??= Promise.all([
     ...["viewer-dom.js", "viewer-source.js"].map((name) => import(new URL(WEB + name, document.baseURI))),
-    new Promise((onload, onerror) => {
-      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: WEB + "viewer.css", onload, onerror }));
-    }),
+    ...["viewer.css", "changes.css"].map((name) => new Promise((onload, onerror) => {
+      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: WEB + name, onload, onerror }));
+    })),
   ]));
 
   // What is said before the program speaks; the program's own words stand in web/locales.

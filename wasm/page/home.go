@@ -26,6 +26,8 @@ func (p *Page) shelf() []app.UI {
 		return p.home()
 	case start.Page:
 		return []app.UI{plain("h1", "", p.T("start.title")), p.startCard()}
+	case "changes":
+		return p.changesPage()
 	case "course":
 		return p.course()
 	case "gallery":
@@ -48,7 +50,7 @@ func shelfClass(page string) string {
 		return "home " + page
 	case start.Page:
 		return "home guided"
-	case viewerlink.Page:
+	case viewerlink.Page, "changes":
 		return "viewer"
 	}
 	return "home"
@@ -97,6 +99,7 @@ func (p *Page) home() []app.UI {
 				app.H2().Text(p.T("home.own")),
 				link("play", "page.playground", "home.playground"),
 				link("live", "page.live", "home.live"),
+				plain("a", "data-to=changes|href="+p.changesLink(viewerlink.Sample), "", plain("b", "", p.T("changes.view.home")), app.Br(), plain("span", "", p.T("changes.view.home.about"))),
 				link(viewerlink.Page, "viewer.title", "viewer.home"),
 			),
 			app.Div().Class("own").Body(

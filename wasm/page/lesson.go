@@ -22,7 +22,7 @@ func (p *Page) head() []app.UI {
 		rest = at
 	}
 	return []app.UI{
-		app.Div().Class("kick").Body(app.Div().Class("titled").Body(app.B().Body(markup(kick)...), app.Text(" "), app.Span().Body(markup(rest)...)), p.ordersButton(), p.whatIfButton(), p.engineChoice(), p.queueChoice()),
+		app.Div().Class("kick").Body(app.Div().Class("titled").Body(app.B().Body(markup(kick)...), app.Text(" "), app.Span().Body(markup(rest)...)), p.changesTab(), p.ordersButton(), p.whatIfButton(), p.engineChoice(), p.queueChoice()),
 		app.H1().Class(captionClass(line)).DataSet("role", "headline").Body(rich(line, p.asked())...),
 		p.comparedTable(),
 	}

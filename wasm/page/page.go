@@ -35,6 +35,7 @@ type Page struct {
 	ctx  app.Context
 
 	viewer    viewerHost
+	changes   changesHost
 	stage     Stage
 	motion    animation
 	timers    timers
@@ -253,6 +254,8 @@ func (p *Page) top() app.UI {
 		}
 	case p.Hash.Page == "controller":
 		where = p.viewer.status
+	case p.Hash.Page == "changes":
+		where = p.changes.status
 	case p.Hash.Page == "edit":
 		where = p.T("page.edit")
 	case p.Hash.Page == "live":

@@ -24,6 +24,8 @@ func (p *Page) tabTitle() string {
 		name = p.T("page." + page)
 	case page == "controller":
 		name = p.T("viewer.title")
+	case page == "changes":
+		name = p.T("changes.view.title")
 	case page == "quiz":
 		name = p.QuizTitle(p.Hash.Of)
 	case page == "language":

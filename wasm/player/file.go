@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -30,12 +31,13 @@ type File struct {
 	Name, Text string
 	Lesson     *scenarios.Lesson // nil of a trace
 	rec        *trace.Recorder
-	loaded     *input.Trace // nil for a scenario
-	announced  bool         // its notices have been shown
-	Prose      string       // its translation, where there is one
-	from       string       // what the link said that brought it; "" is the reader's own
-	packs      int          // the number by which it was packed for a class; 0 is not
-	packed     string       // its text, as links carry it; "" until then, and of a trace
+	loaded     *input.Trace      // nil for a scenario
+	findings   []changes.Finding // of loaded.Changes
+	announced  bool              // its notices have been shown
+	Prose      string            // its translation, where there is one
+	from       string            // what the link said that brought it; "" is the reader's own
+	packs      int               // the number by which it was packed for a class; 0 is not
+	packed     string            // its text, as links carry it; "" until then, and of a trace
 }
 
 // ReadFile reads a scenario, a trace or kubectl output. text holds the file's bytes, which may be
@@ -56,6 +58,9 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 			return nil, err
 		}
 		f.rec = f.loaded.Recorder
+		if tracker := f.Changes(); tracker != nil {
+			f.findings = tracker.Findings()
+		}
 		return f, nil
 	}
 	if f.Text, err = in.Text(MaxFile + 1); err != nil {
@@ -219,6 +224,12 @@ func (m FileRead) do(p *Player) {
 	}
 	p.emit(keep)
 	h := p.Hash.elsewhere()
+	if p.opensAsChanges(m.File) {
+		h.Page, h.Viewer.Source = changesPage, "file"
+		p.say(nil, false)
+		p.visit(h)
+		return
+	}
 	h.Page, h.File = "trace", true
 	if m.File.Lesson != nil {
 		h.Page, h.Lesson = "lesson", m.File.Lesson.ID

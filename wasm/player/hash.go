@@ -65,7 +65,7 @@ type Hash struct {
 }
 
 var (
-	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start"}
+	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start", changesPage}
 	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
 	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
 	queues   = append([]string{""}, sim.Queues()...)
@@ -136,6 +136,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	}
 	one("p", pages, &h.Page)
 	h.Viewer = parseViewerLink(h.Page, values)
+	if h.Page == changesPage {
+		h.Viewer.Source = values["rec"]
+	}
 	one("of", ofs(h.Page), &h.Of)
 	one("view", views, &h.View)
 	one("engine", engines, &h.Engine)

@@ -1,0 +1,124 @@
+package changeview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+)
+
+// cluster feeds a tracker with writes to spec.replicas.
+type cluster struct {
+	*changes.Tracker
+	version int
+}
+
+func (c *cluster) write(t *testing.T, name, manager string, replicas int) {
+	c.version++
+	raw := fmt.Sprintf(`{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":%q,"namespace":"shop","resourceVersion":"%d",
+		"managedFields":[{"manager":%q,"fieldsV1":{"f:spec":{"f:replicas":{}}}}]},"spec":{"replicas":%d}}`, name, c.version, manager, replicas)
+	object, err := changes.ParseObject([]byte(raw), changes.Type{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Add(changes.Event{At: time.Unix(int64(c.version), 5), Object: object})
+}
+
+func fight(t *testing.T) (*cluster, *Model) {
+	c, m := &cluster{Tracker: changes.New()}, &Model{}
+	for range 5 {
+		c.write(t, "web", "<b>hpa\u202e", 5)
+		c.write(t, "web", "gitops", 2)
+	}
+	c.write(t, "cart", "helm", 1)
+	c.write(t, "cart", "helm", 3)
+	m.Show(c.Summary(0))
+	return c, m
+}
+
+// texts returns the text of each element whose name or class is wanted.
+func texts(m *Model, lang, wanted string) (found []string) {
+	var walk func(n *dom.Node) string
+	walk = func(n *dom.Node) string {
+		all := n.Text
+		for _, child := range n.Children {
+			all += walk(child)
+		}
+		i := slices.Index(n.Attrs, "class")
+		if n.Name == wanted || i >= 0 && slices.Contains(strings.Fields(n.Attrs[i+1]), wanted) {
+			found = append(found, all)
+		}
+		return all
+	}
+	walk(m.View(Env{Lang: lang, Lesson: func(id string) (string, string) { return id, "#" + id }, Diagram: func(changes.Ref) string { return "#live" }}))
+	return found
+}
+
+func wantText(t *testing.T, m *Model, element, want string) {
+	t.Helper()
+	if got := strings.Join(texts(m, "en", element), "|"); !strings.Contains(got, want) {
+		t.Errorf("%s shows %q, want %q", element, got, want)
+	}
+}
+
+func TestTheScreenLeadsWithTheFinding(t *testing.T) {
+	c, m := fight(t)
+	wantText(t, m, "h1", "and gitops keep overwriting spec.replicas of Deployment shop/web.")
+	wantText(t, m, "c-diff", "  spec: −   replicas: 5+   replicas: 2")
+	wantText(t, m, "c-graph", "sets 2")
+	for _, lang := range []string{"en", "zh"} {
+		if all := texts(m, lang, "c-root")[0]; strings.Contains(all, "changes.view") || strings.ContainsAny(all, "{\u202e") {
+			t.Errorf("a message is missing or unsafe in %s: %s", lang, all)
+		}
+	}
+
+	m.Update("press", "ArrowLeft", 0)
+	c.write(t, "web", "<b>hpa\u202e", 5)
+	m.Show(c.Summary(m.Object()))
+	wantText(t, m, "c-change", "8 of 10") // a new change does not move the selection
+	wantText(t, m, "ins", "replicas: 5")
+
+	if m.Update("object", "2", 0)&Refresh == 0 {
+		t.Error("selecting an object does not ask for its history")
+	}
+	m.Show(c.Summary(m.Object()))
+	wantText(t, m, "c-change", "probably by helm")
+	if advice := texts(m, "en", "c-advice"); advice != nil {
+		t.Errorf("an object without a finding has the advice %q", advice)
+	}
+}
+
+func TestOnlyLinksWithNewChangesMove(t *testing.T) {
+	c, m := fight(t)
+	for _, writes := range []int{0, 1, 0} {
+		for range writes {
+			c.write(t, "cart", "helm", 4)
+		}
+		m.Show(c.Summary(0))
+		if got := len(texts(m, "en", "pulse")); got != writes {
+			t.Errorf("%d links move after %d writes", got, writes)
+		}
+	}
+}
+
+func TestFortyWritersDoNotOverlap(t *testing.T) {
+	c := &cluster{Tracker: changes.New()}
+	for i := range 200 {
+		c.write(t, fmt.Sprint("app-", i%7), fmt.Sprint("writer-", i%40), i)
+	}
+	rows := c.Summary(0).Rows
+	l, bottom := place(rows, linksOf(rows), 358), 0.0
+	for _, name := range l.writers {
+		if l.writerY[name] < bottom {
+			t.Errorf("%s overlaps the writer above", name)
+		}
+		bottom = l.writerY[name] + boxHeight
+	}
+	if len(l.writers) != 40 || bottom > l.height {
+		t.Errorf("%d writers end at %v, in a graph of height %v", len(l.writers), bottom, l.height)
+	}
+}

@@ -1,0 +1,237 @@
+// Package changeview is the "Who changes what" screen: writers linked to the objects that they change, the
+// history of a field, and each change as a diff. It takes summaries and messages, and returns an element
+// tree that web/viewer-dom.js displays.
+package changeview
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+)
+
+// Page is the value of the URL parameter p that opens the screen.
+const Page = "changes"
+
+// Problem says why there is no current summary. It is part of a message's key.
+type Problem string
+
+// The problems.
+const (
+	NoSource     Problem = "start" // no server or file; the screen explains how to get one
+	Unauthorized Problem = "unauthorized"
+	Disconnected Problem = "disconnected"
+)
+
+// Effect is a set of things that the host must do after a message.
+type Effect int
+
+// The effects.
+const (
+	Redraw  Effect = 1 << iota
+	Refresh        // get a summary for Model.Object
+	Switch         // send the message's value to the demo cluster
+)
+
+// Model is the state of the screen. The zero Model waits for a summary.
+type Model struct {
+	summary *changes.Summary
+	problem Problem
+
+	// The selection. A zero value selects the default, which follows new changes.
+	object                          int
+	finding, writer, field, version string
+
+	width  float64 // of the graph, in pixels
+	copied string  // the key of the message about the last copy
+	// pulses counts the summaries in which each link had new changes, and moving holds the latest such links.
+	pulses map[linkKey]int
+	moving map[linkKey]bool
+}
+
+// linkKey identifies a link from one summary to the next.
+type linkKey struct {
+	writer string
+	object changes.Ref // without a name for a group
+	owner  string      // of a group
+}
+
+// Object returns the ID of the selected object, or 0 for the default.
+func (m *Model) Object() int { return m.object }
+
+// Origin returns where the summary comes from.
+func (m *Model) Origin() changes.Origin {
+	if m.summary == nil {
+		return changes.Origin{}
+	}
+	return m.summary.Origin
+}
+
+// Show replaces the summary.
+func (m *Model) Show(s *changes.Summary) {
+	before := map[linkKey]int{}
+	if m.summary != nil {
+		for _, l := range linksOf(m.summary.Rows) {
+			before[l.key] = l.count
+		}
+	}
+	pulses := map[linkKey]int{}
+	m.moving = map[linkKey]bool{}
+	for _, l := range linksOf(s.Rows) {
+		pulses[l.key] = m.pulses[l.key]
+		if m.summary != nil && l.count > before[l.key] {
+			pulses[l.key]++
+			m.moving[l.key] = true
+		}
+	}
+	m.summary, m.problem, m.pulses = s, "", pulses
+}
+
+// Fail says why no summary came, and reports whether that is news. An earlier summary stays.
+func (m *Model) Fail(p Problem) bool {
+	changed := m.problem != p
+	m.problem, m.moving = p, nil
+	return changed
+}
+
+// Update takes a message from web/viewer-dom.js.
+func (m *Model) Update(action, value string, x float64) Effect {
+	if action == "resize" {
+		m.width = x
+		return Redraw
+	}
+	if m.summary == nil {
+		return 0
+	}
+	switch action {
+	case "object":
+		id, _ := strconv.Atoi(value)
+		return m.selectObject(id, "")
+	case "finding":
+		if f := m.findingByID(value); f != nil {
+			return m.selectObject(f.ObjectID, value)
+		}
+	case "writer":
+		if m.writer == value {
+			value = ""
+		}
+		m.writer = value
+	case "field":
+		m.field, m.version = value, ""
+	case "change":
+		if m.summary.History == nil {
+			return 0
+		}
+		m.pinObject()
+		m.field, _ = m.shownField()
+		m.version = value
+	case "press":
+		if value != "ArrowLeft" && value != "ArrowRight" {
+			return 0
+		}
+		m.step(value == "ArrowRight")
+	case "bug":
+		return Switch
+	case "copied", "not-copied":
+		m.copied = action
+	default:
+		return 0
+	}
+	return Redraw
+}
+
+func (m *Model) selectObject(id int, finding string) Effect {
+	m.object, m.finding, m.writer, m.field, m.version, m.copied = id, finding, "", "", "", ""
+	return Redraw | Refresh
+}
+
+// pinObject keeps the default object selected, even if another becomes busier.
+func (m *Model) pinObject() {
+	if h := m.summary.History; h != nil {
+		m.object = h.ID
+	}
+}
+
+// step selects the next or the previous change. The last one follows new changes again.
+func (m *Model) step(forward bool) {
+	all, at := m.listed()
+	if forward {
+		at++
+	} else {
+		at--
+	}
+	m.pinObject()
+	if m.version = ""; at < len(all)-1 && len(all) > 0 {
+		m.version = all[max(at, 0)].To
+	}
+}
+
+// listed returns the changes that the diff steps through, and the index of the selected one. They are the
+// changes of the field that the user or the selected finding names, and otherwise all of the object's.
+func (m *Model) listed() (all []changes.Change, at int) {
+	h := m.summary.History
+	if h == nil {
+		return nil, -1
+	}
+	all = h.Changes
+	if path, chosen := m.shownField(); chosen {
+		touching := slices.DeleteFunc(slices.Clone(all), func(c changes.Change) bool {
+			return !slices.ContainsFunc(c.Fields, func(f changes.Field) bool { return f.Path == path })
+		})
+		if len(touching) > 0 {
+			all = touching
+		}
+	}
+	if m.version == "" {
+		return all, len(all) - 1
+	}
+	return all, min(max(slices.IndexFunc(all, func(c changes.Change) bool { return c.To == m.version }), 0), len(all)-1)
+}
+
+// shownField returns the field of the chart, and whether the user or a finding chose it.
+func (m *Model) shownField() (path string, chosen bool) {
+	h := m.summary.History
+	if h.Samples[m.field] != nil {
+		return m.field, true
+	}
+	if f := m.selectedFinding(); f != nil && len(f.Paths) > 0 && h.Samples[f.Paths[0]] != nil {
+		return f.Paths[0], true
+	}
+	if len(h.Fields) == 0 {
+		return "", false
+	}
+	return h.Fields[0].Name, false
+}
+
+func (m *Model) findingByID(id string) *changes.Finding {
+	for i := range m.summary.Findings {
+		if f := &m.summary.Findings[i]; f.ID() == id {
+			return f
+		}
+	}
+	return nil
+}
+
+// selectedRow returns the row of the object whose history is shown, or nil.
+func (m *Model) selectedRow() *changes.Row {
+	for i := range m.summary.Rows {
+		if row, h := &m.summary.Rows[i], m.summary.History; h != nil && row.ID == h.ID {
+			return row
+		}
+	}
+	return nil
+}
+
+// selectedFinding returns the finding that the user chose, or else that of the selected object, or nil.
+func (m *Model) selectedFinding() *changes.Finding {
+	if f := m.findingByID(m.finding); f != nil {
+		return f
+	}
+	if m.object == 0 && len(m.summary.Findings) > 0 {
+		return &m.summary.Findings[0]
+	}
+	if row := m.selectedRow(); row != nil {
+		return m.findingByID(row.Finding)
+	}
+	return nil
+}
