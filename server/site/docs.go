@@ -29,6 +29,7 @@ var docPages = []docPage{
 	{"viewer", "guides/viewer.md", ""},
 	{"troubleshooting", "guides/troubleshooting.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
+	{"changes", "guides/find-what-keeps-changing.md", ""},
 	{"operators", "guides/live-cluster.md", ""},
 	{"recording", "guides/recording.md", ""},
 	{"deployment", "guides/deployment.md", ""},
