@@ -31,7 +31,7 @@ func called(t *testing.T, stdin string, argv ...string) (code int, stdout, stder
 // Whichever command it is, a mistake is one line with what was seen and what to do.
 func TestMistakesOnTheCommandLine(t *testing.T) {
 	for args, says := range map[string]string{
-		"frob":                          `unknown command "frob": expected analyze, build, check, completion, explore, export, help, open, play, record, render, run, serve, site, version or why; see informerscope --help`,
+		"frob":                          `unknown command "frob": expected analyze, build, check, completion, explore, export, help, open, play, record, render, run, serve, site, version, watch or why; see informerscope --help`,
 		"play S01 S02":                  "2 arguments \"S01\" \"S02\": expected informerscope play [FILE|LESSON] [flags]; see informerscope play --help",
 		"rendr S02":                     `unknown command "rendr" (did you mean "render"?); see informerscope --help`,
 		"render S02 -o - --columns two": `--columns "two": expected a whole number; see informerscope render --help`,

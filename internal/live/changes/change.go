@@ -92,6 +92,7 @@ type Sample struct {
 	Version string    `json:"resourceVersion,omitempty"`
 
 	before, after uint64 // hashes of the whole values
+	follows       bool   // the field is in the status, and the same write changed the spec
 }
 
 func (c *Change) sample(value string) Sample {

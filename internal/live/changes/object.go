@@ -82,11 +82,13 @@ func (o *object) update(next Object, at time.Time, clock *clock) (Change, bool) 
 	case len(renewed(before, after)) > 0:
 		o.note(&c, Field{Path: managedPath}, timestamp, c.sample(""))
 	}
+	withSpec := setsSpec(edits)
 	for _, e := range edits {
 		f := Field{Path: e.name()}
 		f.Old, f.New = shorten(e)
 		s := c.sample(f.New)
 		s.before, s.after = sum(e.before), sum(e.after)
+		s.follows = withSpec && isStatus(f.Path)
 		var history []Sample
 		if known := o.fields[f.Path]; known != nil {
 			history = known.samples

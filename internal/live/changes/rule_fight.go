@@ -32,7 +32,9 @@ func findFights(_ *Tracker, o *object, _ []Finding) (fights []Finding) {
 		if !ok {
 			continue
 		}
-		i := slices.IndexFunc(fights, func(other Finding) bool { return slices.Equal(slices.Sorted(slices.Values(other.Writers)), slices.Sorted(slices.Values(f.Writers))) })
+		i := slices.IndexFunc(fights, func(other Finding) bool {
+			return slices.Equal(slices.Sorted(slices.Values(other.Writers)), slices.Sorted(slices.Values(f.Writers)))
+		})
 		if i < 0 {
 			fights = append(fights, f)
 		} else if len(fights[i].Paths) < maxPaths {
@@ -81,7 +83,9 @@ func fightOver(path string, history *field) (f Finding, ok bool) {
 
 // isSide reports whether a change can be one side of a fight. Its writer must be known, unless it removes
 // the field. A controller usually removes the fields of a status itself, because it omits empty values.
-func isSide(path string, s Sample) bool { return s.Writer != "" || s.Value == "" && !isStatus(path) }
+func isSide(path string, s Sample) bool {
+	return !s.follows && (s.Writer != "" || s.Value == "" && !isStatus(path))
+}
 
 // isRestored reports whether a removed field is usually set again as a reaction to the removal.
 func isRestored(path string, samples []Sample) bool {

@@ -100,6 +100,9 @@ func TestFightRule(t *testing.T) {
 		{"request annotation", ``, turns(8, annotation, "kubectl", same, 20*ms, "op", nil, second)},
 		{"request with a new value", ``, turns(8, annotation, "kubectl", func(i int) any { return fmt.Sprint(i) }, 20*ms, "op", nil, 20*ms)},
 		{"omitted status field", ``, turns(8, "status.unavailable", "op/status", same, second, "op/status", nil, second)},
+		{"status that follows the spec", ``, func(w *world, o *thing) {
+			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i, "status.odd", i%2) })
+		}},
 		{"handover", ``, func(w *world, o *thing) {
 			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i) })
 		}},

@@ -95,10 +95,9 @@ func identifies(key, element []byte) bool {
 // owner loses it no matter who removed it, so then only a new time names the writer.
 func writerOf(edits []edit, before, after []entry) entry {
 	votes := make([]int, len(after))
-	// If one write changes both the spec and the status, the spec names its writer.
-	setsSpec := slices.ContainsFunc(edits, func(e edit) bool { return e.path[0].name == "spec" && e.after != nil })
+	withSpec := setsSpec(edits) // then the spec names the writer
 	for _, e := range edits[:min(len(edits), maxFields)] {
-		if e.after == nil || setsSpec && e.path[0].name == "status" {
+		if e.after == nil || withSpec && e.path[0].name == "status" {
 			continue
 		}
 		depths := make([]int, len(after))
@@ -127,6 +126,10 @@ func writerOf(edits []edit, before, after []entry) entry {
 		return writer
 	}
 	return only(renewed(before, owners))
+}
+
+func setsSpec(edits []edit) bool {
+	return slices.ContainsFunc(edits, func(e edit) bool { return e.path[0].name == "spec" && e.after != nil })
 }
 
 // ownsWhole reports whether the entry owns the list at path as one value. Owning some elements of a

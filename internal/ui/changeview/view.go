@@ -50,12 +50,11 @@ func (m *Model) View(env Env) *dom.Node {
 	v.toolbar(main.Add("div.c-bar", ""))
 	v.graph(main)
 	v.history(main.Add("div.c-history", ""))
+	v.bugs(side.Add("div.c-bar", ""))
 	v.findings(side.Add("div.c-found", ""))
 	v.change(side.Add("div.c-change", ""))
 	v.advice(side.Add("div.c-fix", ""))
-	foot := side.Add("div.c-foot", "")
-	v.bugs(foot.Add("div.c-bar", ""))
-	foot.Add("p.c-small", v.Say("blind"))
+	side.Add("p.c-small", v.Say("blind"))
 	return root
 }
 
