@@ -25,6 +25,7 @@ var (
 
 // viewerLinks are the files that boot.js otherwise loads when the recording viewer opens.
 const viewerLinks = `<link rel="stylesheet" href="web/viewer.css">
+<link rel="stylesheet" href="web/changes.css">
 <script src="web/viewer-dom.js"></script>
 <script src="web/viewer-source.js"></script>
 `
