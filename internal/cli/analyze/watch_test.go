@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -18,7 +19,7 @@ const sampleWatch = "../../../web/samples/changes.rec"
 func onWatch(t *testing.T, wantCode int, args ...string) string {
 	t.Helper()
 	root, out := &cobra.Command{Use: "informerscope"}, new(bytes.Buffer)
-	root.AddCommand(Commands()...)
+	root.AddCommand(Commands(htmlreport.App{})...)
 	if code := cli.Run(t.Context(), root, args, nil, out, out); code != wantCode {
 		t.Fatalf("%q: exit code %d, want %d:\n%s", args, code, wantCode, out)
 	}
