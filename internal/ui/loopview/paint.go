@@ -100,7 +100,7 @@ func (p *painter) panel(r rect, exists bool) *draw.Shape {
 	if exists {
 		return p.box(r, 6, draw.Panel, draw.Line, 1)
 	}
-	s := p.box(r, 6, draw.None, draw.Soft, 1)
+	s := p.box(r, 6, draw.Plate, draw.Soft, 1)
 	s.Dash = dashed
 	return s
 }
