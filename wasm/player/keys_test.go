@@ -87,7 +87,8 @@ func TestThePageTakesOnlyItsOwnKeys(t *testing.T) {
 		{play, Key{Name: "Z", Meta: true, Shift: true}, true},
 		{play, Key{Name: "y", Ctrl: true}, true},
 		{play, Key{Name: "z", Ctrl: true, Alt: true}, false},
-		{home, Key{Name: "ArrowRight"}, false},
+		{home, Key{Name: "ArrowRight"}, true}, // steps through "Start here"
+		{home, Key{Name: "PageDown"}, false},
 		{home, Key{Name: "p"}, false},
 		{home, Key{Name: "t"}, true},
 	} {

@@ -9,7 +9,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
-
 const (
 	minFailures      = 5 // in a row
 	minFailing       = 3 * second

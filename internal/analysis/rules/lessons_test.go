@@ -15,7 +15,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-
 func play(t *testing.T, l *scenarios.Lesson) *analysis.Analysis {
 	run, err := l.Run(l.Engines[len(l.Engines)-1])
 	if err != nil {
