@@ -51,6 +51,9 @@ func (a *analyzer) runOnWatch(cmd *cobra.Command, watch watchreport.Report, simu
 	case textFormat:
 		err = watch.Text(coloured(cmd.OutOrStdout(), a.lang, a.noColor))
 	case jsonFormat:
+		for _, p := range simulated.Processes {
+			p.Found = nil // they are about simulated workers, not about the cluster
+		}
 		var base bytes.Buffer
 		if err = simulated.JSON(&base); err == nil {
 			err = watch.ExtendJSON(cmd.OutOrStdout(), base.Bytes())

@@ -2,6 +2,7 @@ package analyze
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -55,4 +56,16 @@ func TestAnAnonymisedWatchKeepsItsDiagnosis(t *testing.T) {
 			t.Errorf("the anonymised file contains %q", private)
 		}
 	}
+}
+
+func TestAListHasNoFindingsAboutSimulatedWorkers(t *testing.T) {
+	var items []string
+	for i := range 40 {
+		items = append(items, fmt.Sprintf(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p%d","uid":"u%d","resourceVersion":"%d"}}`, i, i, i+1))
+	}
+	file := filepath.Join(t.TempDir(), "pods.json")
+	if err := os.WriteFile(file, []byte(`{"apiVersion":"v1","kind":"List","items":[`+strings.Join(items, ",")+`]}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantAll(t, onWatch(t, 0, "analyze", file, "--json"), `"findings": \[\]`)
 }
