@@ -29,7 +29,8 @@
   }
 
   // The app runs either in this page or in the web component of a lesson page.
-  const cacheApp = (app) => app?.up.then(() => send({ app: true, gzip: String(app.wasm).endsWith(".gz") }));
+  // On a page of the manual, window.informerscope can be a heading with that id.
+  const cacheApp = (app) => app?.up?.then(() => send({ app: true, gzip: String(app.wasm).endsWith(".gz") }));
   cacheApp(window.informerscope);
   addEventListener("ready", (e) => cacheApp(e.target.client?.frame.contentDocument?.defaultView.informerscope));
 })();
