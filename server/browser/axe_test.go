@@ -69,10 +69,13 @@ func (p *Page) visit(s screen, more string) {
 }
 
 // violations is what axe-core finds on the page as it stands, scrolled to where nothing lies
-// under a phone's controls: whatever does elsewhere scrolls out from under them.
+// under a phone's controls: whatever does elsewhere scrolls out from under them. No position is free of
+// both those and a bar at the top, so that bar scrolls with the page during the check.
 func (p *Page) violations() []string {
 	p.T.Helper()
-	return Eval[[]string](p, `(scrollTo(0, document.body.scrollHeight), axe).run(document, {runOnly: ['wcag2a','wcag2aa','wcag21a','wcag21aa','wcag22aa','best-practice'], resultTypes: ['violations'], elementRef: false})
+	return Eval[[]string](p, `(window.stuck = [...document.querySelectorAll('.app.phone *')].filter(e => getComputedStyle(e).position === 'sticky' && getComputedStyle(e).top === '0px'),
+		stuck.forEach(e => e.style.position = 'relative'), scrollTo(0, document.body.scrollHeight), axe).run(document, {runOnly: ['wcag2a','wcag2aa','wcag21a','wcag21aa','wcag22aa','best-practice'], resultTypes: ['violations'], elementRef: false})
+		.finally(() => stuck.forEach(e => e.style.position = ''))
 		.then(r => r.violations.flatMap(v => v.nodes.slice(0, 3).map(n => v.id + ' at ' + n.target.join(' ') + ': ' + n.failureSummary.replace(/\s+/g, ' '))))`)
 }
 

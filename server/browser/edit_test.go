@@ -168,6 +168,7 @@ func TestTheEditorHasRoom(t *testing.T) {
 		p.Shot(name)
 		p.Click("more")
 		p.Click("theme")
+		p.Key(kb.Escape) // the menu stays open, and can cover the header
 		p.Click("lang")
 		at(p, 3, 10, "zh")
 		typesInto(p, "id: x\nworkers: W1\n\nAdd a\n----\nq=[b]")
