@@ -195,12 +195,12 @@
         return host.send("resize", "", width, innerHeight);
       };
       const draw = () => {
+        frame = 0; // Other goroutines run during a call of the host, and can ask for the next frame.
         const focused = root.contains(document.activeElement);
         patch(root, [JSON.parse(host.view())]);
         if (measure()) patch(root, [JSON.parse(host.view())]);
         if (focused && !root.contains(document.activeElement)) /** @type {HTMLElement | null} */ (root.querySelector("[data-keys]"))?.focus({ preventScroll: true });
         requestSources(root, host, sent);
-        frame = 0;
       };
       new ResizeObserver(measure).observe(root);
       listenToPointer(root, host);
