@@ -34,7 +34,7 @@ var areas = map[string]string{
 	"core/cache":         "core/trace core/machine k8s.io/apimachinery k8s.io/klog k8s.io/utils",
 	"core/cache/gated":   "core/cache k8s.io/apimachinery k8s.io/client-go",
 	"core/informers":     "core/cache k8s.io/apimachinery k8s.io/utils",
-	"core/sim":           "core/trace core/machine core/cluster core/state internal/controlloop internal/suggest",
+	"core/sim":           "core/trace core/machine core/cluster core/state internal/controlloop internal/sorting internal/suggest",
 	"core/chrome":        "core/trace core/state internal/analysis",
 	"core/conformance":   "core scenarios wasm/scene k8s.io sigs.k8s.io/controller-runtime github.com/prometheus",
 	"core":               "scenarios k8s.io golang.org/x/time go.uber.org/goleak",
@@ -45,6 +45,7 @@ var areas = map[string]string{
 	"internal/controlloop": "core/trace core/machine core/state internal/suggest",
 	"internal/input":       "core/trace core/machine core/cluster core/sim internal/live wasm/text golang.org/x/text sigs.k8s.io/yaml",
 	"internal/live":        "core/trace core/cluster core/sim internal/analysis wasm/text",
+	"internal/sorting":     "",
 	"internal/recorder":    "",
 	"internal/suggest":     "",
 	"internal/testing":     "core/trace internal/analysis internal/input server/testcluster",
@@ -139,6 +140,9 @@ func TestImportsFlowOnlyAsTheTableSays(t *testing.T) {
 		}
 		used[area] = true
 		allowed := append(strings.Fields(areas[area]), area)
+		if !within(area, "core") && area != "internal/recorder" {
+			allowed = append(allowed, "internal/sorting")
+		}
 		for _, f := range files {
 			for _, spec := range f.ast.Imports {
 				name, _ := strconv.Unquote(spec.Path.Value)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // The versions that the lessons are verified against.
@@ -266,7 +267,7 @@ func sorted() []*Lesson {
 		}
 		all = append(all, l)
 	}
-	slices.SortFunc(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })
+	sorting.Sort(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })
 	return all
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/internal/suggest"
 )
 
@@ -83,6 +84,6 @@ func Nearest(word string, words []string, most int) []string {
 			far[w], near = d, append(near, w)
 		}
 	}
-	slices.SortStableFunc(near, func(a, b string) int { return far[a] - far[b] })
+	sorting.Stable(near, func(a, b string) int { return far[a] - far[b] })
 	return near[:min(len(near), most)]
 }

@@ -32,9 +32,20 @@ type File struct {
 	Damage  string
 	// Name tells the processes of a recording apart. It is not stored in the file, and can be "".
 	Name string
-	// Excerpts is the source code that the file carries. A Writer copies it only on request.
-	Excerpts []Excerpt
+
+	excerpts *[]Excerpt // a pointer keeps File comparable
 }
+
+// Excerpts returns the source code that the file carries. A Writer copies it only on request.
+func (f *File) Excerpts() []Excerpt {
+	if f.excerpts == nil {
+		return nil
+	}
+	return *f.excerpts
+}
+
+// SetExcerpts replaces the source code that the file carries.
+func (f *File) SetExcerpts(list []Excerpt) { f.excerpts = &list }
 
 // ReadFile reads a trace whose beginning or end may be missing. Damage before the last line is an
 // error that names the line.

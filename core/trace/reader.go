@@ -217,7 +217,7 @@ func (d *reader) define(x entry, line []byte) error {
 		return d.take(x)
 	case "site":
 		if x.Excerpt != nil {
-			d.file.Excerpts = append(d.file.Excerpts, *x.Excerpt)
+			d.file.SetExcerpts(append(d.file.Excerpts(), *x.Excerpt))
 			break
 		}
 		d.sites.set(x.ID, d.r.AddSite(x.Frames...))

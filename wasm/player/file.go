@@ -10,7 +10,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
-	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -28,16 +27,16 @@ const (
 
 // File is the reader's own file: a scenario or a recorded trace.
 type File struct {
-	Name, Text string
-	Lesson     *scenarios.Lesson // nil of a trace
-	rec        *trace.Recorder
-	loaded     *input.Trace      // nil for a scenario
-	findings   []changes.Finding // of loaded.Changes
-	announced  bool              // its notices have been shown
-	Prose      string            // its translation, where there is one
-	from       string            // what the link said that brought it; "" is the reader's own
-	packs      int               // the number by which it was packed for a class; 0 is not
-	packed     string            // its text, as links carry it; "" until then, and of a trace
+	Name, Text         string
+	Lesson             *scenarios.Lesson // nil of a trace
+	rec                *trace.Recorder
+	loaded             *input.Trace // nil for a scenario
+	findings, warnings int          // of loaded.Changes
+	announced          bool         // its notices have been shown
+	Prose              string       // its translation, where there is one
+	from               string       // what the link said that brought it; "" is the reader's own
+	packs              int          // the number by which it was packed for a class; 0 is not
+	packed             string       // its text, as links carry it; "" until then, and of a trace
 }
 
 // ReadFile reads a scenario, a trace or kubectl output. text holds the file's bytes, which may be
@@ -59,7 +58,7 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 		}
 		f.rec = f.loaded.Recorder
 		if tracker := f.Changes(); tracker != nil {
-			f.findings = tracker.Findings()
+			f.countFindings(tracker)
 		}
 		return f, nil
 	}

@@ -20,16 +20,18 @@ func (f *File) Changes() *changes.Tracker {
 }
 
 // Warnings returns the number of warnings in the diagnosis of a file.
-func (f *File) Warnings() (n int) {
-	for _, found := range f.findings {
+func (f *File) Warnings() int { return f.warnings }
+
+func (f *File) countFindings(tracker *changes.Tracker) {
+	for _, found := range tracker.Findings() {
+		f.findings++
 		if found.Severity == evidence.Warning {
-			n++
+			f.warnings++
 		}
 	}
-	return n
 }
 
 // opensAsChanges reports whether a file that the user chose opens on the "Who changes what" screen.
 func (p *Player) opensAsChanges(f *File) bool {
-	return f.Changes() != nil && (f.loaded.Saved || len(f.findings) > 0 || p.Hash.Page == changesPage)
+	return f.Changes() != nil && (f.loaded.Saved || f.findings > 0 || p.Hash.Page == changesPage)
 }

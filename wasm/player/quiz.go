@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -145,7 +146,7 @@ func (p *Player) choose(of string, seed int) (chosen []Question) {
 		}
 	}
 	lot := func(q Question) uint32 { return scenarios.Lot(seed, q.Lesson.ID+"/"+q.Gate.ID) }
-	slices.SortStableFunc(others, func(a, b Question) int { return cmp.Compare(lot(a), lot(b)) })
+	sorting.Stable(others, func(a, b Question) int { return cmp.Compare(lot(a), lot(b)) })
 	chosen = append(chosen, others...)
 	return chosen[:min(len(chosen), MaxQuiz)]
 }

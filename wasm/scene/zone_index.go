@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -54,7 +55,7 @@ func (c *canvas) allRacks() (index string, racks []rack) {
 			}
 		}
 	}
-	slices.SortFunc(racks, func(a, b rack) int { return strings.Compare(a.value, b.value) })
+	sorting.Sort(racks, func(a, b rack) int { return strings.Compare(a.value, b.value) })
 	return index, racks
 }
 

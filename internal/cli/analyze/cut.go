@@ -97,7 +97,9 @@ func (c *cutFlags) period(start time.Time, length int64) (since, until int64, er
 // cutRecording returns the selected part of each process that has one.
 func (c *cutFlags) cutRecording(cmd *cobra.Command, r *report.Report, files []*trace.File) (parts []*trace.File, err error) {
 	part := func(process int, rec *trace.Recorder) *trace.File {
-		return &trace.File{Recorder: rec, Source: files[process].Source, Name: files[process].Name, Excerpts: files[process].Excerpts}
+		f := &trace.File{Recorder: rec, Source: files[process].Source, Name: files[process].Name}
+		f.SetExcerpts(files[process].Excerpts())
+		return f
 	}
 	if c.finding > 0 {
 		index := c.finding - 1

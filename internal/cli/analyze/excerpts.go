@@ -46,7 +46,7 @@ func (e *export) checkCode() error {
 func (e *export) setExcerpts(cmd *cobra.Command, files []*trace.File) error {
 	if e.codeDir == "" {
 		for _, f := range files {
-			f.Excerpts = nil
+			f.SetExcerpts(nil)
 		}
 		return nil
 	}
@@ -56,9 +56,9 @@ func (e *export) setExcerpts(cmd *cobra.Command, files []*trace.File) error {
 	}
 	included, changed := 0, 0
 	for _, f := range files {
-		var n int
-		f.Excerpts, n = tree.All(f)
-		included, changed = included+len(f.Excerpts), changed+n
+		list, n := tree.All(f)
+		f.SetExcerpts(list)
+		included, changed = included+len(list), changed+n
 	}
 	if included == 0 && changed == 0 {
 		fmt.Fprintf(cmd.ErrOrStderr(), "note: %s has none of the recorded source files; pass the directory of the controller's Go module\n", e.codeDir)

@@ -219,7 +219,7 @@ func (e *export) saveMapping(cmd *cobra.Command, names *anonymise.Anonymiser) er
 func writeTraces(w io.Writer, files []*trace.File) error {
 	for _, f := range files {
 		out := trace.NewWriter(w, f.Recorder, f.Source)
-		out.Excerpts(f.Excerpts)
+		out.Excerpts(f.Excerpts())
 		if err := out.Flush(); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // informer is the shared informer of one kind.
@@ -229,7 +230,7 @@ func (f *informer) markSynced() {
 func (e *Engine) matching(objects []object, match func(object) bool) []object {
 	e.work += len(objects)
 	objects = slices.DeleteFunc(objects, func(o object) bool { return !match(o) })
-	slices.SortFunc(objects, func(a, b object) int {
+	sorting.Sort(objects, func(a, b object) int {
 		e.work++
 		return strings.Compare(a.Name, b.Name)
 	})

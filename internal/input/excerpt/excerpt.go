@@ -24,8 +24,8 @@ type Lookup func(trace.Frame) trace.Excerpt
 // Carried returns a Lookup for the excerpts that a file carries.
 func Carried(f *trace.File) Lookup {
 	return func(frame trace.Frame) trace.Excerpt {
-		if i := slices.IndexFunc(f.Excerpts, func(e trace.Excerpt) bool { return e.Frame == frame }); i >= 0 {
-			return f.Excerpts[i]
+		if i := slices.IndexFunc(f.Excerpts(), func(e trace.Excerpt) bool { return e.Frame == frame }); i >= 0 {
+			return f.Excerpts()[i]
 		}
 		return trace.Excerpt{}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // Process is the recording of one run of a program.
@@ -102,7 +103,7 @@ func (f *Finder) group(set *Set, found []*Segment) error {
 			return err
 		}
 	}
-	slices.SortStableFunc(set.Processes, func(a, b *Process) int {
+	sorting.Stable(set.Processes, func(a, b *Process) int {
 		return cmp.Or(Older(a.Process, b.Process), cmp.Compare(a.Segments[0].File.Path, b.Segments[0].File.Path))
 	})
 	nameProcesses(set.Processes)
@@ -115,7 +116,7 @@ var ErrProcesses error = notice("processes", "max", strconv.Itoa(trace.MaxProces
 // dropCopies sorts the segments. It prefers the recorder's own files to an export, and the longest of
 // several copies of a segment.
 func (p *Process) dropCopies(set *Set) error {
-	slices.SortStableFunc(p.Segments, func(a, b *Segment) int { return cmp.Compare(a.From, b.From) })
+	sorting.Stable(p.Segments, func(a, b *Segment) int { return cmp.Compare(a.From, b.From) })
 	hasOriginal := slices.ContainsFunc(p.Segments, (*Segment).numbered)
 	var kept []*Segment
 	for _, s := range p.Segments {

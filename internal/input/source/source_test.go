@@ -147,7 +147,7 @@ func TestAFileCarriesItsExcerpts(t *testing.T) {
 		t.Fatal(err)
 	}
 	var none *Tree
-	if e := none.Lookup(read)(frame); recorded(e) != want || e.Path != web || len(read.Excerpts) != 2 {
-		t.Errorf("got %+v of %d excerpts", e, len(read.Excerpts))
+	if e := none.Lookup(read)(frame); recorded(e) != want || e.Path != web || len(read.Excerpts()) != 2 {
+		t.Errorf("got %+v of %d excerpts", e, len(read.Excerpts()))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 const (
@@ -152,7 +153,9 @@ func (d *differ) compareLists(before, after []byte) {
 }
 
 func sorted(elements [][]byte) [][]byte {
-	return slices.SortedFunc(slices.Values(elements), bytes.Compare)
+	sorted := slices.Clone(elements)
+	sorting.Sort(sorted, bytes.Compare)
+	return sorted
 }
 
 // index returns the elements by the value of key, or nil unless each has a value of its own.

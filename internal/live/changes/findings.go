@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // Rule is one kind of finding.
@@ -128,7 +129,7 @@ func (t *Tracker) hitsByObject() []Finding {
 			f.ObjectID = o.id
 		}
 	}
-	slices.SortFunc(hits, func(a, b Finding) int {
+	sorting.Sort(hits, func(a, b Finding) int {
 		if n := cmp.Or(compareUrgency(&a, &b), b.Count-a.Count, cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name)); n != 0 {
 			return n
 		}
@@ -179,7 +180,7 @@ func merge(hits []Finding) []Finding {
 		escalateLoop(&all[i])
 	}
 	kinds := Kinds()
-	slices.SortStableFunc(all, func(a, b Finding) int {
+	sorting.Stable(all, func(a, b Finding) int {
 		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
 	return all

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // loopRule finds an object that one writer keeps changing without progress: only timestamps, order,
@@ -39,7 +40,7 @@ func findLoops(t *Tracker, o *object, found []Finding) (loops []Finding) {
 			sources = append(sources, s)
 		}
 	}
-	slices.SortStableFunc(sources, func(a, b source) int { return min(len(b.writer), 1) - min(len(a.writer), 1) }) // unknown writers last
+	sorting.Stable(sources, func(a, b source) int { return min(len(b.writer), 1) - min(len(a.writer), 1) }) // unknown writers last
 	for _, s := range sources {
 		own := func(c *Change) bool { return len(c.Fields) > 0 && source{c.Writer, c.Subresource} == s }
 		f, ok := t.loopOf(o, own)

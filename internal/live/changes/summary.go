@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // Limits of a Summary.
@@ -125,7 +127,7 @@ func (t *Tracker) History(id int) *History {
 			h.Fields = append(h.Fields, c)
 		}
 	}
-	slices.SortFunc(h.Fields, compareCounts)
+	sorting.Sort(h.Fields, compareCounts)
 	for _, f := range h.Fields {
 		h.Samples[f.Name] = slices.Clone(o.fields[f.Name].samples)
 	}
@@ -134,7 +136,9 @@ func (t *Tracker) History(id int) *History {
 
 // Busiest returns one row for each remembered object, those with the most changes first.
 func (t *Tracker) Busiest() (rows []Row) {
-	for _, o := range slices.SortedFunc(maps.Values(t.objects), compareBusy) {
+	objects := slices.Collect(maps.Values(t.objects))
+	sorting.Sort(objects, compareBusy)
+	for _, o := range objects {
 		rows = append(rows, rowOf([]*object{o}))
 	}
 	return rows
@@ -146,7 +150,7 @@ func (t *Tracker) busiest() (changed []*object) {
 			changed = append(changed, o)
 		}
 	}
-	slices.SortFunc(changed, compareBusy)
+	sorting.Sort(changed, compareBusy)
 	return changed
 }
 
@@ -167,7 +171,7 @@ func top(counts map[string]int, limit int) (best []Count) {
 	for name, n := range counts {
 		best = append(best, Count{name, n})
 	}
-	slices.SortFunc(best, compareCounts)
+	sorting.Sort(best, compareCounts)
 	return best[:min(len(best), limit)]
 }
 

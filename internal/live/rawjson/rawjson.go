@@ -6,7 +6,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"iter"
-	"slices"
+
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
 // Member is one key and value of a JSON object. The key includes its quotes.
@@ -112,7 +113,7 @@ func Rewrite(object []byte, replace map[string][]byte) []byte {
 			size += len(m.key) + len(m.Value) + len(":,")
 		}
 	}
-	slices.SortStableFunc(kept, func(a, b Member) int { return bytes.Compare(a.Name(), b.Name()) })
+	sorting.Stable(kept, func(a, b Member) int { return bytes.Compare(a.Name(), b.Name()) })
 	b := append(make([]byte, 0, size), '{')
 	for i, m := range kept {
 		if i > 0 {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -103,7 +104,7 @@ func (v view) graph(parent *dom.Node) {
 	rows := v.summary.Rows
 	links := linksOf(rows)
 	// The writers at fault come first, so they stand next to their object.
-	slices.SortStableFunc(links, func(a, b link) int {
+	sorting.Stable(links, func(a, b link) int {
 		return cmp.Or(a.row-b.row, cmp.Compare(v.rank(a), v.rank(b)), cmp.Compare(a.key.writer, b.key.writer))
 	})
 	l := place(rows, links, cmp.Or(v.width, defaultWidth))

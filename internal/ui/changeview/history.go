@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -82,7 +83,7 @@ func levelsOf(samples []changes.Sample) (levels []string) {
 		}
 	}
 	if numeric {
-		slices.SortFunc(levels, func(a, b string) int {
+		sorting.Sort(levels, func(a, b string) int {
 			x, _ := strconv.ParseFloat(a, 64)
 			y, _ := strconv.ParseFloat(b, 64)
 			return cmp.Compare(x, y)

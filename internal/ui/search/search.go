@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/sorting"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -91,7 +92,7 @@ func Find(query string) Results {
 		r.Steps, r.Exercises, r.onlyRelated = slices.Clone(matches[0].topic.Steps), nil, true
 		return r
 	}
-	slices.SortStableFunc(steps, byScore)
+	sorting.Stable(steps, byScore)
 	for _, m := range steps {
 		if !slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Lesson == m.step.Lesson }) {
 			r.Steps = append(r.Steps, m.step)
@@ -120,7 +121,7 @@ func (x *index) rank(query string) (matches []match, bestStep map[string]Step) {
 		}
 		matches, top = append(matches, m), max(top, m.score)
 	}
-	slices.SortStableFunc(matches, byScore)
+	sorting.Stable(matches, byScore)
 	return slices.DeleteFunc(matches, func(m match) bool { return m.score < minShare*top }), bestStep
 }
 

@@ -59,7 +59,7 @@ func TestPostponedNotificationsLoseNothing(t *testing.T) {
 			r.heartbeat()
 		case rarely():
 			now += time.Second
-		case rarely() && rarely(), rv%1000 == 999:
+		case rarely() && rv%8 == 0, rv%1000 == 999:
 			r.rotate()
 		}
 		if rv < 5000 && random.IntN(5) < 2 {

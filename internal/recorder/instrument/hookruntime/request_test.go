@@ -1,6 +1,7 @@
 package hookruntime
 
 import (
+	"context"
 	"fmt"
 	"reflect"
 	"strings"
@@ -58,7 +59,7 @@ func TestReadsWaitsAndRetries(t *testing.T) {
 		succeed(r, request("https://h", "GET /api/v1/pods", nil), asProto(pods))
 		succeed(r, request("https://h", "GET "+podPath, nil), asJSON(testPod()))
 		for _, query := range []string{"", "?fieldManager=mine", ""} {
-			h := r.Request(nil, request("https://h", "PUT "+podPath+query, asJSON(testPod())))
+			h := r.Request(context.Background(), request("https://h", "PUT "+podPath+query, asJSON(testPod())))
 			h.Waited(time.Microsecond, nil)
 			h.Waited(time.Second, flowcontrol.NewTokenBucketRateLimiter(0.5, 1))
 			h.Attempted(500, "manager/v1 (linux)", true)
@@ -127,7 +128,7 @@ func TestWriteOfACachedObject(t *testing.T) {
 		update := func(object any, body []byte) {
 			q := request("https://h", "PUT "+podPath, body)
 			q.Object = object
-			r.Request(nil, q)
+			r.Request(context.Background(), q)
 		}
 		changed := testPod()
 		changed.Labels["app"] = "other"

@@ -2,6 +2,7 @@ package hookruntime
 
 import (
 	"bytes"
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -52,7 +53,7 @@ func request(base, line string, body []byte) hook.APIRequest {
 }
 
 func succeed(r *recorder, q hook.APIRequest, body []byte, warnings ...string) {
-	r.Request(nil, q).Done(hook.APIResponse{APIError: hook.APIError{Code: 200}, Body: body, Warnings: warnings})
+	r.Request(context.Background(), q).Done(hook.APIResponse{APIError: hook.APIError{Code: 200}, Body: body, Warnings: warnings})
 }
 
 var serverURLs = []string{"https://h", "https://h/", "https://h/k8s/clusters/c-1", "https://h/api/endpoints/1/kubernetes",
@@ -68,7 +69,9 @@ func secretSources(t *testing.T, r *recorder, base string, value []byte) map[str
 	applied.Annotations = map[string]string{lastApplied: string(asJSON(secret)) + "\n"}
 	table := &metav1.Table{Rows: []metav1.TableRow{{Object: runtime.RawExtension{Raw: asJSON(secret)}}}}
 	receive := func(line string, body []byte) func() { return func() { succeed(r, request(base, line, nil), body) } }
-	send := func(line string, body []byte) func() { return func() { r.Request(nil, request(base, line, body)) } }
+	send := func(line string, body []byte) func() {
+		return func() { r.Request(context.Background(), request(base, line, body)) }
+	}
 	return map[string]func(){
 		"get":                 receive("GET "+secretsPath+"/login", asJSON(secret)),
 		"get protobuf":        receive("GET "+secretsPath+"/login", asProto(secret)),
@@ -93,7 +96,7 @@ func secretSources(t *testing.T, r *recorder, base string, value []byte) map[str
 		"stream": func() {
 			q := request(base, "GET "+secretsPath, nil)
 			q.Mode = hook.Streamed
-			r.Request(nil, q)
+			r.Request(context.Background(), q)
 		},
 	}
 }
@@ -145,7 +148,7 @@ func TestNoSecretValueIsRecorded(t *testing.T) {
 			text, pod := "before "+secretEscapings[escaping](value)+" after", testPod()
 			pod.ResourceVersion, pod.Spec.Hostname = strconv.Itoa(n+2), text
 			deliver(pods, "Updated", "shop/web", pod)
-			r.Request(nil, request(base, "PUT /api/v1/nodes/n", nil)).Done(hook.APIResponse{APIError: hook.APIError{Code: 422, Err: errors.New(text)}, Warnings: []string{text}})
+			r.Request(context.Background(), request(base, "PUT /api/v1/nodes/n", nil)).Done(hook.APIResponse{APIError: hook.APIError{Code: 422, Err: errors.New(text)}, Warnings: []string{text}})
 		}
 		stop()
 		rec, _ := load(t, r)
