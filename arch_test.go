@@ -28,7 +28,7 @@ var areas = map[string]string{
 	"core/trace":         "",
 	"core/machine":       "core/trace",
 	"core/cluster":       "core/trace",
-	"core/state":         "core/trace core/machine",
+	"core/state":         "core/trace core/machine internal/sorting",
 	"core/workqueue":     "core/trace core/machine core/alarm core/meter k8s.io/apimachinery k8s.io/klog k8s.io/utils golang.org/x/time",
 	"core/priorityqueue": "core/trace core/machine core/alarm core/meter core/workqueue k8s.io/klog k8s.io/utils",
 	"core/cache":         "core/trace core/machine k8s.io/apimachinery k8s.io/klog k8s.io/utils",

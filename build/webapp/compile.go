@@ -41,10 +41,7 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"wasm/draw", "wasm/graph"} {
-		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
-	}
-	return flags
+	return append(flags, "-gcflags="+module+"/wasm/graph=")
 }
 
 // compile writes app.wasm and the wasm_exec.js that belongs to it.

@@ -183,6 +183,8 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 	if err != nil {
 		return nil, printable(err)
 	}
+	// The JSON output lists processes in the order of their folders.
+	slices.SortStableFunc(rec.Processes, func(a, b *trace.File) int { return strings.Compare(a.Name, b.Name) })
 	if len(rec.Processes) == 0 {
 		lesson, err := cli.Script{Name: in.Other.Path, Text: rec.Text}.Parse()
 		if err != nil && !strings.HasSuffix(name, cli.Extension) {

@@ -210,8 +210,6 @@ func (in *Input) Read() (*Recording, error) {
 			rec.Notices = append(rec.Notices, segments.Damaged(f.Name, f.Damaged, f.Damage))
 		}
 	}
-	// analyze --json lists processes in the order of their folders.
-	slices.SortStableFunc(rec.Processes, func(a, b *trace.File) int { return cmp.Compare(a.Name, b.Name) })
 	return rec, nil
 }
 
