@@ -120,6 +120,7 @@ func (t *Tracker) hitsByObject() []Finding {
 			hits = append(hits, rule.ofTracker(t)...)
 		}
 	}
+	hits = t.restricted(hits)
 	for i := range hits {
 		f := &hits[i]
 		if f.Rate > 0 && t.timed {
@@ -152,10 +153,10 @@ func compareUrgency(a, b *Finding) int {
 }
 
 // Findings returns what the rules have found so far, warnings first.
-func (t *Tracker) Findings() []Finding { return merge(t.hitsByObject()) }
+func (t *Tracker) Findings() []Finding { return t.merge(t.hitsByObject()) }
 
 // merge joins the findings that have the same kind of object, field and writers.
-func merge(hits []Finding) []Finding {
+func (t *Tracker) merge(hits []Finding) []Finding {
 	var all []Finding
 	place := map[string]int{}
 	for _, hit := range hits {
@@ -179,7 +180,7 @@ func merge(hits []Finding) []Finding {
 	for i := range all {
 		escalateLoop(&all[i])
 	}
-	kinds := Kinds()
+	all, kinds := t.restricted(all), Kinds()
 	sorting.Stable(all, func(a, b Finding) int {
 		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})

@@ -84,7 +84,7 @@ type History struct {
 func (t *Tracker) Summary(id int) *Summary {
 	hits := t.hitsByObject()
 	s := &Summary{Start: t.start, Changes: t.changes, Attributed: t.attributed, Forgotten: t.forgotten, Unmanaged: t.changes > 0 && !t.managed,
-		Findings: merge(hits), Notices: slices.Clone(t.notices)}
+		Findings: t.merge(hits), Notices: slices.Clone(t.notices)}
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()
 	s.Objects, s.Rows = len(busiest), t.rows(busiest, hits)

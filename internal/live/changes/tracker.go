@@ -30,6 +30,7 @@ type Tracker struct {
 	families map[familyKey]*family
 	deleting map[Ref]deletion
 	hits     map[hitKey]*Finding
+	genuine  map[hitKey]*Finding // see Restrict; nil allows all findings
 	notices  []Notice
 
 	changes, attributed, heartbeats, forgotten int

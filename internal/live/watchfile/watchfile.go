@@ -22,6 +22,8 @@ type Mark struct {
 	Watching *changes.Type   `json:"watching,omitempty"`
 	Gap      *changes.Type   `json:"gap,omitempty"`
 	Notice   *changes.Notice `json:"notice,omitempty"`
+	// Findings, unless it is nil, lists the only findings that the file may show.
+	Findings []changes.Genuine `json:"findings,omitzero"`
 }
 
 // Entry is one line: a mark, or else an event.
@@ -51,6 +53,9 @@ func (e Entry) Apply(t *changes.Tracker) {
 	}
 	if m.Notice != nil {
 		t.Notify(*m.Notice)
+	}
+	if m.Findings != nil {
+		t.Restrict(m.Findings)
 	}
 }
 
