@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"embed"
 	"fmt"
 	"slices"
 	"strconv"
@@ -322,9 +321,6 @@ func (x *Exercise) left(engine string, begin, s *state.State) string {
 	return strings.Join(left, "; ")
 }
 
-//go:embed exercises
-var exerciseFiles embed.FS
-
 var exercises = practised()
 
 // practised parses all embedded exercises, in the order of the lessons that they follow. A test
@@ -344,14 +340,7 @@ func practised() (all []*Exercise) {
 		if err != nil {
 			panic(err)
 		}
-		for _, lang := range Languages[1:] {
-			file := "exercises/" + name + "." + lang + ".md"
-			if prose, err := exerciseFiles.ReadFile(file); err == nil {
-				if err := x.Translate("scenarios/"+file, lang, string(prose)); err != nil {
-					panic(err)
-				}
-			}
-		}
+		translateBuiltIn(x.Lesson, "exercises/"+name)
 		all = append(all, x)
 	}
 	order := InOrder()

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/translations"
 )
 
 // Term is a word of the subject with what it means: once, in each language, with the lessons that
@@ -118,6 +120,9 @@ func written() []*Term {
 	for _, lang := range Languages {
 		name := "glossary.md"
 		if lang != "en" {
+			if !translations.Available() {
+				continue
+			}
 			name = "glossary." + lang + ".md"
 		}
 		text, err := Files(name)

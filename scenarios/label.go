@@ -1,16 +1,9 @@
 package scenarios
 
-import (
-	_ "embed"
-	"strings"
-)
+import "strings"
 
 // Labels of steps are short, and many lessons share them; so they are translated in one
 // file a language: "wait and LIST = …", with * for what differs.
-//
-//go:embed labels.zh.txt
-var labelsZH string
-
 var labels = map[string][][2]string{"zh": readLabels(labelsZH)}
 
 func readLabels(text string) (pairs [][2]string) {

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"cmp"
-	_ "embed"
 	"slices"
 	"strings"
 
@@ -13,10 +12,6 @@ import (
 // lines in parse.go, what can be held below. Each says in English what it is; other languages have a
 // file of their own, "Add = …", with a colon behind a header key, "line" behind a rule, an
 // equals sign behind a view, and the queue's name before a view that it has other words for.
-//
-//go:embed language.zh.txt
-var languageZH string
-
 var explanations = map[string]map[string]string{"zh": readExplanations(languageZH)}
 
 func readExplanations(text string) map[string]string {

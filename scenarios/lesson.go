@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"embed"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/sorting"
+	"github.com/informerscope/informerscope/internal/translations"
 )
 
 // The versions that the lessons are verified against.
@@ -226,14 +226,33 @@ func (l *Lesson) Config(engine string) sim.Config {
 	return c
 }
 
-//go:embed *.iq *.md
-var files embed.FS
-
 // Files returns the embedded source of a file, such as "first-light.iq"; it fails for a name
 // that is none.
 func Files(name string) (string, error) {
+	if content, ok := translations.Read("scenarios/" + name); ok {
+		return content, nil
+	}
 	b, err := files.ReadFile(name)
 	return string(b), err
+}
+
+// translateBuiltIn adds the available translations to a lesson or an exercise. name is the path of
+// its file in this folder, without the extension.
+func translateBuiltIn(l *Lesson, name string) {
+	for _, lang := range Languages[1:] {
+		file := name + "." + lang + ".md"
+		prose, err := Files(file)
+		if err != nil {
+			data, _ := exerciseFiles.ReadFile(file)
+			prose = string(data)
+		}
+		if prose == "" {
+			continue
+		}
+		if err := l.Translate("scenarios/"+file, lang, prose); err != nil {
+			panic(err)
+		}
+	}
 }
 
 var course = sorted()
@@ -256,15 +275,7 @@ func sorted() []*Lesson {
 		if err != nil {
 			panic(err)
 		}
-		for _, other := range entries {
-			lang, ok := strings.CutSuffix(other.Name(), ".md")
-			if lang, found := strings.CutPrefix(lang, name+"."); ok && found {
-				prose, _ := Files(other.Name())
-				if err := l.Translate("scenarios/"+other.Name(), lang, prose); err != nil {
-					panic(err)
-				}
-			}
-		}
+		translateBuiltIn(l, name)
 		all = append(all, l)
 	}
 	sorting.Sort(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })

@@ -5,6 +5,7 @@ import (
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
+	"github.com/informerscope/informerscope/internal/translations"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/graph"
 	"github.com/informerscope/informerscope/wasm/page"
@@ -13,6 +14,9 @@ import (
 
 func main() {
 	scope := js.Global().Get("informerscope") // boot.js
+	if bundle := scope.Get("translations"); bundle.Type() == js.TypeString {
+		_ = translations.Load(bundle.String()) // after an error, the page requests them again
+	}
 	host := page.Host{
 		StartPainter: func(id string) (page.Painter, error) {
 			p, err := graph.Start(js.Global().Get("document").Call("getElementById", id))

@@ -194,6 +194,10 @@
     window.informerscopeDownload({ url: PROGRAM, inline: single, after: pictured(150), onProgress: (part) => progress(part * 0.9) }) : null;
   program?.catch(() => {}); // start() tells
 
+  // A reader of Chinese gets the translations beside the binary. For others, the app requests them when needed.
+  const translations = zh || page === "edit" ? pictured(150).then(() => fetch(WEB + "dist/translations.txt"))
+    .then(async (r) => { if (r.ok) times.translations = await r.text(); }).catch(() => {}) : null;
+
   // Texts of links: packed with deflate, in base64 for addresses, as URL-safe as the rest of a hash.
   const piped = (bytes, through) => new Response(new Blob([bytes]).stream().pipeThrough(through));
   const MOST = 1 << 20; // of a scenario's text, once unpacked
@@ -383,6 +387,7 @@
       progress(0.02);
       const go = new Go();
       const wasm = await load(go.importObject);
+      await translations;
       times.fetched = performance.now();
       stopNoting();
       progress(1);

@@ -34,14 +34,17 @@ func (t toolchain) whyNoStubs() string {
 	return ""
 }
 
-// inlining returns flags that turn inlining off except in the code that determines the frame rate.
-// That makes the download about a tenth smaller.
+// inlining returns flags that turn inlining off except in the code that determines the frame rate
+// or the time to open a recording. That makes the download about a tenth smaller.
 func inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	return append(flags, "-gcflags="+module+"/wasm/graph=")
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph", "internal/analysis"} {
+		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
+	}
+	return flags
 }
 
 // compile writes app.wasm and the wasm_exec.js that belongs to it.
@@ -51,7 +54,7 @@ func compile(ctx context.Context, unpatched bool) error {
 		return err
 	}
 	built := filepath.Join(work, "app.wasm")
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built}, inlining()...)
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, inlining()...)
 	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {

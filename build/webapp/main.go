@@ -14,6 +14,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
+	"github.com/informerscope/informerscope/internal/translations"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/stills"
 )
@@ -40,7 +41,8 @@ func main() {
 	if !*noStills {
 		stages = append(stages, stage{"rendering the lesson steps", renderStills})
 	}
-	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"compressing", func() error { return pack(*quality) }})
+	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"bundling translations", bundleTranslations},
+		stage{"compressing", func() error { return pack(*quality) }})
 	if *vendor {
 		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}
 	}
@@ -83,9 +85,17 @@ func renderStills() error {
 	return err
 }
 
+func bundleTranslations() error {
+	bundle, err := translations.Bundle(os.DirFS("."))
+	if err != nil {
+		return err
+	}
+	return write(filepath.Join("web", translations.File), bundle)
+}
+
 // pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
 func pack(quality int) error {
-	for _, name := range []string{"app.wasm", "editor.js", "film.js"} {
+	for _, name := range []string{"app.wasm", "editor.js", "film.js", filepath.Base(translations.File)} {
 		if err := compress(filepath.Join(dist, name), quality); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/translations"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -83,6 +84,9 @@ func (s *site) cachedOnInstall(name string) bool {
 func (s *site) cachedWithApp(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app+"dist/stills/"); ok {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
+	}
+	if name == s.app+translations.File {
+		return true
 	}
 	ext := path.Ext(name)
 	return strings.HasPrefix(name, v1) && !packed(name) && ext != ".txt" && ext != ".ts" && ext != ".wasm" && ext != ".rec"

@@ -58,6 +58,10 @@ func (m Got) do(p *Player) {
 		p.noted(lang, m)
 		return
 	}
+	if m.What == translationsWhat {
+		p.gotTranslations(m)
+		return
+	}
 	if m.What == "class" {
 		p.classless(m)
 		return

@@ -78,6 +78,8 @@ type Player struct {
 	loop     loopState
 	source   *core.Source // of the machines, read when it is first shown
 
+	translations download
+
 	hero  *state.State // of the site's home page
 	start *starthere.Model
 
@@ -154,7 +156,10 @@ func (p *Player) settle() {
 	}
 	p.playOn()
 	p.wantNotes()
-	p.informs()
+	p.wantTranslations()
+	if !p.awaitsLang() {
+		p.informs()
+	}
 	p.inClass()
 	p.emit(Render{})
 }
@@ -200,14 +205,6 @@ func (p *Player) T(key string, args ...string) string {
 
 // plainT is T for a picture, which has the words of its own queue: beside the one shown may stand another.
 func (p *Player) plainT(key string, args ...string) string { return p.env.Text(p.Lang(), key, args...) }
-
-// Lang is the language of the link, or the reader's.
-func (p *Player) Lang() string {
-	if p.Hash.Lang != "" {
-		return p.Hash.Lang
-	}
-	return p.Prefs.Lang
-}
 
 // timer asks for a message after a while; one timer has a name, and a new one takes its place.
 func (p *Player) timer(name string, after time.Duration) {

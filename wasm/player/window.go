@@ -121,6 +121,10 @@ type (
 
 func (m Language) do(p *Player) {
 	p.Hash.Lang = m.To
+	if p.translations == downloadFailed {
+		p.translations = notRequested
+		p.say(nil, false)
+	}
 	p.emit(Keep{Name: languageKey, Text: m.To})
 	p.redraft()
 	p.besideIt()

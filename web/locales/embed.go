@@ -4,31 +4,37 @@ package locales
 
 import (
 	"bytes"
-	"embed"
 	"encoding/json"
 	"io/fs"
 	"slices"
+	"strings"
 	"sync"
-)
 
-// files holds LANG.json, with the messages that all screens share, and FEATURE/LANG.json,
-// with the messages of one feature.
-//
-//go:embed *.json */*.json
-var files embed.FS
+	"github.com/informerscope/informerscope/internal/translations"
+)
 
 // JSON returns the messages of lang; ok is false when the language is not there.
 func JSON(lang string) (data []byte, ok bool) {
-	data, err := files.ReadFile(lang + ".json")
-	if err != nil {
+	data = read(lang + ".json")
+	if data == nil {
 		return nil, false
 	}
-	names, _ := fs.Glob(files, "*/"+lang+".json")
+	names, _ := fs.Glob(files, "*/en.json")
 	for _, name := range names {
-		more, _ := files.ReadFile(name)
-		data = join(data, more)
+		if more := read(strings.TrimSuffix(name, "en.json") + lang + ".json"); more != nil {
+			data = join(data, more)
+		}
 	}
 	return data, true
+}
+
+// read returns the content of a file, or nil.
+func read(name string) []byte {
+	if content, ok := translations.Read("web/locales/" + name); ok {
+		return []byte(content)
+	}
+	data, _ := files.ReadFile(name)
+	return data
 }
 
 // join returns one JSON object with the members of a followed by those of b. Neither is empty.
@@ -56,4 +62,9 @@ var messages = func() map[string]func() map[string]string {
 }()
 
 // Messages returns what JSON does as a map, which is read only; lang is one of Langs.
-func Messages(lang string) map[string]string { return messages[lang]() }
+func Messages(lang string) map[string]string {
+	if lang != "en" && !translations.Available() {
+		return nil
+	}
+	return messages[lang]()
+}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
+	"github.com/informerscope/informerscope/internal/translations"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -67,8 +68,12 @@ func (r *Report) Write(w io.Writer, app App) error {
 	if err != nil {
 		return errors.Join(errNoApp, err)
 	}
+	files := []onefile.File{{Name: assets.Wasm, Gzip: wasm}, {Name: link.Shipped(link.Report), Gzip: assets.Gzip(r.Recording)}}
+	if bundle, err := fs.ReadFile(app.Web, translations.File); err == nil {
+		files = append(files, onefile.File{Name: translations.File, Gzip: assets.Gzip(bundle)})
+	}
 	// The recording's text is added last, so that nothing in it is taken for a part of the app.
-	page, err := onefile.Page(app.Index, app.Web, []onefile.File{{Name: assets.Wasm, Gzip: wasm}, {Name: link.Shipped(link.Report), Gzip: assets.Gzip(r.Recording)}})
+	page, err := onefile.Page(app.Index, app.Web, files)
 	if err != nil {
 		return err
 	}

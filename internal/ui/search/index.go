@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/informerscope/informerscope/internal/translations"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -50,6 +51,8 @@ type index struct {
 
 // courseIndex is built by the first search.
 var courseIndex = sync.OnceValue(newIndex)
+
+func init() { translations.OnLoad(func() { courseIndex = sync.OnceValue(newIndex) }) }
 
 func newIndex() *index {
 	x := &index{rarity: map[string]float64{}}

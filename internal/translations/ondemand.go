@@ -1,0 +1,5 @@
+//go:build ondemand
+
+package translations
+
+const embedded = false

@@ -1,0 +1,17 @@
+//go:build !ondemand
+
+package scenarios
+
+import "embed"
+
+//go:embed *.iq *.md
+var files embed.FS
+
+//go:embed exercises
+var exerciseFiles embed.FS
+
+//go:embed labels.zh.txt
+var labelsZH string
+
+//go:embed language.zh.txt
+var languageZH string

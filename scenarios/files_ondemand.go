@@ -1,0 +1,32 @@
+//go:build ondemand
+
+package scenarios
+
+import (
+	"embed"
+
+	"github.com/informerscope/informerscope/internal/translations"
+)
+
+//go:embed *.iq glossary.md
+var files embed.FS
+
+//go:embed exercises/*.iq
+var exerciseFiles embed.FS
+
+var labelsZH, languageZH string
+
+func init() {
+	translations.OnLoad(func() {
+		for _, l := range course {
+			translateBuiltIn(l, l.ID)
+		}
+		for _, x := range exercises {
+			translateBuiltIn(x.Lesson, "exercises/"+x.ID)
+		}
+		glossary = written()
+		labelsZH, _ = Files("labels.zh.txt")
+		languageZH, _ = Files("language.zh.txt")
+		labels["zh"], explanations["zh"] = readLabels(labelsZH), readExplanations(languageZH)
+	})
+}

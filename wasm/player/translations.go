@@ -1,0 +1,69 @@
+package player
+
+import (
+	"cmp"
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// translationsWhat names the request for the translations.
+const translationsWhat = "translations"
+
+// download is the state of the request for the translations.
+type download int
+
+const (
+	notRequested download = iota
+	requested
+	downloadFailed // choosing a language tries again
+)
+
+// chosenLang is the language of the link, or else the reader's.
+func (p *Player) chosenLang() string { return cmp.Or(p.Hash.Lang, p.Prefs.Lang) }
+
+// Lang is the language of the link, or the reader's. It is English until the translations arrive.
+func (p *Player) Lang() string {
+	if lang := p.chosenLang(); lang != translated || translations.Available() {
+		return lang
+	}
+	return "en"
+}
+
+// wantTranslations requests the translations if the page needs them. Search covers every language,
+// and the editor shows a lesson's translation.
+func (p *Player) wantTranslations() {
+	needed := p.chosenLang() == translated || p.Lookup.Panel != "" || p.Find != "" || p.Hash.Page == "edit"
+	if needed && !translations.Available() && p.translations == notRequested {
+		p.translations = requested
+		p.emit(Get{What: translationsWhat, URL: p.env.Web + translations.File})
+	}
+}
+
+// awaitsLang reports whether the page is about to change to the chosen language.
+func (p *Player) awaitsLang() bool {
+	return p.translations == requested && p.Lang() != p.chosenLang()
+}
+
+func (p *Player) gotTranslations(m Got) {
+	reason := cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code))
+	if m.Code == 200 {
+		if err := translations.Load(string(m.Body)); err != nil {
+			reason = err.Error()
+		}
+	}
+	if !translations.Available() {
+		p.translations = downloadFailed
+		if p.chosenLang() == translated {
+			p.say(tell.Message("translations.failed", "why", reason), true)
+		}
+		return
+	}
+	p.redraft()
+	p.besideIt()
+	if p.Hash.Page == "edit" && p.Edit.file != nil && p.Edit.Prose == "" {
+		p.translate()
+		p.emit(PutProse{p.Edit.Prose})
+	}
+}
