@@ -257,17 +257,32 @@ func (a *Analysis) reset(only trace.ComponentID, at Seq) {
 }
 
 func (a *Analysis) nameControllers() {
-	seen := map[string]int{}
+	seen, latest := map[string]int{}, map[string]ControllerID{}
 	for i := 1; i < len(a.Controllers); i++ {
 		c := &a.Controllers[i]
 		c.Name = cmp.Or(a.Rec.Components()[cmp.Or(c.namedBy, c.Component)].Name, "queue")
+		c.First = ControllerID(i)
 		if c.Hidden {
 			continue
 		}
+		if before := &a.Controllers[latest[c.Name]]; a.replaces(c, before) {
+			c.First = before.First
+		}
+		latest[c.Name] = ControllerID(i)
 		if seen[c.Name]++; seen[c.Name] > 1 {
 			c.Name += " (" + strconv.Itoa(seen[c.Name]) + ")"
 		}
 	}
+}
+
+// replaces reports whether c is a new instance of an earlier controller with the same name.
+func (a *Analysis) replaces(c, before *Controller) bool {
+	now, then := &a.Rec.Components()[c.Component], &a.Rec.Components()[before.Component]
+	stopped := before.ShutDown()
+	if stopped == 0 || now.ObjectKind != then.ObjectKind {
+		return false
+	}
+	return len(c.Reconciles) == 0 || a.Reconciles[c.Reconciles[0]].Start > stopped
 }
 
 // Recorded reports whether the trace comes from an instrumented process.

@@ -39,6 +39,7 @@ type Finding struct {
 	Key        KeyID
 	Keys       int     // the number of affected keys
 	Affected   []KeyID // the first MaxAffected of them
+	Repeats    int     // other instances of the controller with the same finding; see Controller.First
 
 	Count     int         // occurrences for all keys
 	KeyCount  int         // occurrences for Key

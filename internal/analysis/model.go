@@ -43,6 +43,9 @@ type Controller struct {
 	Workers    int           // the most reconciles that ran at once
 	// Hidden marks a layer of another controller's queue, or a library's own queue. It has no keys.
 	Hidden bool
+	// First is the first instance of a controller that was stopped and started again, as happens in a
+	// test suite. For any other controller, it is the controller itself.
+	First ControllerID
 
 	namedBy trace.ComponentID // the layer whose name it has, if any
 	controllerState

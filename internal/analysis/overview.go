@@ -16,9 +16,12 @@ type Overview struct {
 	Unchecked   []Unchecked
 }
 
-// ControllerSummary counts the failures of a controller.
+// ControllerSummary adds up all instances of a controller.
 type ControllerSummary struct {
-	Controller ControllerID
+	Controller ControllerID // the first instance
+	Instances  int
+	Keys       int // with different names
+	Reconciles []ReconcileID
 	Failed     int
 	Errors     []ErrorCount // most frequent first
 }
@@ -92,37 +95,55 @@ func hasName(word, name string) bool {
 }
 
 func (a *Analysis) summariseControllers() (list []ControllerSummary) {
+	instances := make([][]ControllerID, len(a.Controllers))
 	for id := ControllerID(1); int(id) < len(a.Controllers); id++ {
-		if a.Controllers[id].Hidden {
+		if c := &a.Controllers[id]; !c.Hidden {
+			instances[c.First] = append(instances[c.First], id)
+		}
+	}
+	for _, ids := range instances {
+		if len(ids) == 0 {
 			continue
 		}
-		s := ControllerSummary{Controller: id}
-		byClass, byText := map[string]int{}, map[trace.ID]int{} // to the index in s.Errors
-		for _, r := range a.Controllers[id].Reconciles {
-			if !a.Reconciles[r].Errored() {
-				continue
+		s, names := ControllerSummary{Controller: ids[0], Instances: len(ids)}, map[trace.ID]int{}
+		for _, id := range ids {
+			s.Reconciles = append(s.Reconciles, a.Controllers[id].Reconciles...)
+			for _, k := range a.Controllers[id].Keys {
+				names[a.Keys[k].Name]++
 			}
-			s.Failed++
-			text := a.ErrorOf(r)
-			if text == 0 {
-				continue
-			}
-			if _, known := byText[text]; !known {
-				class := ErrorClass(a.Rec.Text(text), a.KeyName(a.Reconciles[r].Key))
-				if _, known := byClass[class]; !known {
-					byClass[class] = len(s.Errors)
-					s.Errors = append(s.Errors, ErrorCount{Example: text})
-				}
-				byText[text] = byClass[class]
-			}
-			s.Errors[byText[text]].Count++
 		}
-		sort.SliceStable(s.Errors, func(i, j int) bool { return s.Errors[i].Count > s.Errors[j].Count })
+		s.Keys = len(names)
+		s.Failed, s.Errors = a.CountErrors(s.Reconciles)
 		list = append(list, s)
 	}
-	reconciles := func(i int) int { return len(a.Controllers[list[i].Controller].Reconciles) }
-	sort.SliceStable(list, func(i, j int) bool { return reconciles(i) > reconciles(j) })
+	sort.SliceStable(list, func(i, j int) bool { return len(list[i].Reconciles) > len(list[j].Reconciles) })
 	return list
+}
+
+// CountErrors returns the number of failed reconciles, and their errors with the most frequent first.
+func (a *Analysis) CountErrors(reconciles []ReconcileID) (failed int, errors []ErrorCount) {
+	byClass, byText := map[string]int{}, map[trace.ID]int{} // to the index in errors
+	for _, r := range reconciles {
+		if !a.Reconciles[r].Errored() {
+			continue
+		}
+		failed++
+		text := a.ErrorOf(r)
+		if text == 0 {
+			continue
+		}
+		if _, known := byText[text]; !known {
+			class := ErrorClass(a.Rec.Text(text), a.KeyName(a.Reconciles[r].Key))
+			if _, known := byClass[class]; !known {
+				byClass[class] = len(errors)
+				errors = append(errors, ErrorCount{Example: text})
+			}
+			byText[text] = byClass[class]
+		}
+		errors[byText[text]].Count++
+	}
+	sort.SliceStable(errors, func(i, j int) bool { return errors[i].Count > errors[j].Count })
+	return failed, errors
 }
 
 func (a *Analysis) summariseInformers() (list []InformerSummary) {

@@ -29,6 +29,7 @@ var signatures = sync.OnceValue(func() []signature {
 		{traceLines, re(`^\{([^{\n]|\{[^{\n]*\})*"format"\s*:\s*"informerscope-trace"`)},
 		{"input.reformatted", re(`^[\[\s]*\{[^{]*"format"\s*:\s*"informerscope-trace"`)},
 		{traceLines, re(`^\{\s*"(format|def|seq)"`)}, // the trace reader reports the bad header
+		{"input.report", re(`^\{\s*"reconciles"\s*:\s*\d+,\s*"unexplained"`)},
 		{"input.perfetto", re(`^\{[^{]*"traceEvents"`)},
 		{"input.audit", re(`^\{[^{]*("audit\.k8s\.io/|"auditID")`)},
 		{"input.log", re(`^\{[^{]*"(msg|level|ts|log|severity)"\s*:`)},

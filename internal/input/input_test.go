@@ -148,6 +148,7 @@ func TestSecretDataIsDropped(t *testing.T) {
 
 var unsupported = map[string]string{
 	`{"kind":"Event","apiVersion":"audit.k8s.io/v1","level":"Metadata"}`: "audit",
+	`{"reconciles": 3, "unexplained": 0, "events": 9}`:                   "report",
 	`{"level":"error","msg":"Reconciler error"}`:                         "log",
 	"2026-01-01T10:00:00Z\tERROR\tReconciler error":                      "log",
 	"I0101 10:00:00.000000 1 main.go:1] started":                         "log",

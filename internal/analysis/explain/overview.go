@@ -11,7 +11,7 @@ import (
 const maxErrors = 3
 
 // Overview describes an overview. Its sections are the controllers, the informers and the API requests,
-// with one row for each of their entries in o.
+// with one row for each of their entries in o. Informers of the same kind and scope share a row.
 func (x *Explainer) Overview(o analysis.Overview) evidence.Overview {
 	out := evidence.Overview{Sections: []evidence.Section{x.controllers(o.Controllers), x.informers(o.Informers), x.requests(o.Requests)},
 		NotChecked: evidence.Section{Title: x.say("overview.unchecked"), Total: x.say("overview.nothing")}}
@@ -25,14 +25,22 @@ func (x *Explainer) Overview(o analysis.Overview) evidence.Overview {
 func (x *Explainer) controllers(list []analysis.ControllerSummary) evidence.Section {
 	section := evidence.Section{Title: x.say("overview.controllers"), Total: Count(len(list))}
 	for _, s := range list {
-		c := &x.a.Controllers[s.Controller]
-		row := evidence.Row{Text: Join(Safe(c.Name), x.count("keys", len(c.Keys)), x.count("reconciles", len(c.Reconciles)), x.failed(s.Failed))}
+		name := Safe(x.a.Controllers[s.Controller].Name)
+		row := evidence.Row{Text: Join(name, x.Instances(s), x.count("keys", s.Keys), x.count("reconciles", len(s.Reconciles)), x.failed(s.Failed))}
 		for _, e := range s.Errors[:min(len(s.Errors), maxErrors)] {
 			row.Details = append(row.Details, x.say("overview.error", "n", Count(e.Count), "error", x.text(e.Example)))
 		}
 		section.Rows = append(section.Rows, row)
 	}
 	return section
+}
+
+// Instances says how often a controller was started, or returns "" if it was started once.
+func (x *Explainer) Instances(s analysis.ControllerSummary) string {
+	if s.Instances == 1 {
+		return ""
+	}
+	return x.count("overview.instances", s.Instances)
 }
 
 func (x *Explainer) failed(n int) string {
@@ -44,6 +52,7 @@ func (x *Explainer) failed(n int) string {
 
 func (x *Explainer) informers(list []analysis.InformerSummary) evidence.Section {
 	section, objects := evidence.Section{Title: x.say("overview.informers")}, 0
+	alike, scopes := map[string]int{}, []string(nil) // scopes has an entry for each row
 	for _, s := range list {
 		c := x.a.Rec.Components()[s.Informer]
 		parts := []string{x.kind(s.Informer), x.say("overview.everywhere"), Safe(c.Selector)}
@@ -53,14 +62,24 @@ func (x *Explainer) informers(list []analysis.InformerSummary) evidence.Section 
 		if c.MetadataOnly {
 			parts = append(parts, x.say("overview.metadata"))
 		}
-		if s.Bytes > 0 {
-			parts = append(parts, x.say("overview.size", "size", Count(int((s.Bytes+999)/1000))))
-		}
 		if !s.Synced {
 			parts = append(parts, x.say("overview.unsynced"))
 		}
 		objects += s.Objects
+		scope := Join(append(parts, c.Resource, c.Cluster)...)
+		if alike[scope]++; alike[scope] > 1 {
+			continue
+		}
+		if s.Bytes > 0 {
+			parts = append(parts, x.say("overview.size", "size", Count(int((s.Bytes+999)/1000))))
+		}
+		scopes = append(scopes, scope)
 		section.Rows = append(section.Rows, evidence.Row{Count: Count(s.Objects), Text: Join(parts...)})
+	}
+	for i, scope := range scopes {
+		if n := alike[scope]; n > 1 {
+			section.Rows[i].Text = Join(section.Rows[i].Text, x.count("overview.largest", n))
+		}
 	}
 	section.Total = Join(Count(len(list)), x.count("overview.objects", objects))
 	return section

@@ -139,7 +139,7 @@ func (r *Report) JSON(w io.Writer) error {
 				triggers = append(triggers, trigger)
 			}
 			out.Controllers = append(out.Controllers, jsonController{c.Name, i, len(c.Reconciles), p.failures(c.Reconciles), len(c.Keys), c.Workers, triggers,
-				p.errorsJSON(overview, analysis.ControllerID(id))})
+				p.errorsJSON(analysis.ControllerID(id))})
 		}
 	}
 	data, err := json.MarshalIndent(out, "", "  ")

@@ -27,12 +27,12 @@ func (p *printer) overview(o analysis.Overview) {
 		p.heading(p.say("report.controllers"))
 	}
 	busy := 0
-	for busy < len(o.Controllers) && len(p.Controllers[o.Controllers[busy].Controller].Reconciles) > 0 {
+	for busy < len(o.Controllers) && len(o.Controllers[busy].Reconciles) > 0 {
 		busy++
 	}
 	p.some(1, busy, maxControllers, func(i int) {
-		c := &p.Controllers[o.Controllers[i].Controller]
-		p.triggers(1, explain.Join(p.controllerLabel(o.Controllers[i].Controller), p.count("keys", len(c.Keys))), c.Reconciles)
+		c := o.Controllers[i]
+		p.triggers(1, explain.Join(p.controllerLabel(c.Controller), p.x.Instances(c), p.count("keys", c.Keys)), c.Reconciles)
 		for _, detail := range words.Sections[0].Rows[i].Details {
 			p.line(2, detail)
 		}
@@ -104,12 +104,11 @@ func (p *Process) overviewJSON(x *explain.Explainer, o analysis.Overview) jsonOv
 }
 
 // errorsJSON returns the most common errors of a controller.
-func (p *Process) errorsJSON(o analysis.Overview, id analysis.ControllerID) (list []jsonError) {
+func (p *Process) errorsJSON(id analysis.ControllerID) (list []jsonError) {
 	const most = 10
-	for _, s := range o.Controllers {
-		for i := 0; s.Controller == id && i < min(len(s.Errors), most); i++ {
-			list = append(list, jsonError{p.Rec.Text(s.Errors[i].Example), s.Errors[i].Count})
-		}
+	_, counts := p.CountErrors(p.Controllers[id].Reconciles)
+	for _, e := range counts[:min(len(counts), most)] {
+		list = append(list, jsonError{p.Rec.Text(e.Example), e.Count})
 	}
 	return list
 }

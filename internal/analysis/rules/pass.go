@@ -48,12 +48,12 @@ func Find(a *analysis.Analysis) []analysis.Finding {
 		p.adoptSymptoms(passes)
 	}
 	for _, p := range passes {
-		found = append(found, p.list...)
+		found = append(found, p.foldRepeats(a.Genuine(p.list))...)
 	}
 	sort.SliceStable(found, func(i, j int) bool {
 		return found[i].Severity == analysis.Warning && found[j].Severity != analysis.Warning
 	})
-	return a.Genuine(found)
+	return found
 }
 
 // Report adds a finding. Its key, controller, time and site default to those of its example. Reports
@@ -162,6 +162,28 @@ func (p *Pass) gatherEvidence(n *analysis.Finding) {
 			return s == analysis.Step{Fault: s.Fault} // its row is not in the trace
 		})
 	}
+}
+
+// foldRepeats keeps one of the findings that several instances of a controller have in common. The list
+// is sorted by count, so that is the worst one.
+func (p *Pass) foldRepeats(list []analysis.Finding) (kept []analysis.Finding) {
+	index := map[group]int{}
+	for _, n := range list {
+		g := group{variant: n.Variant, severity: n.Severity, controller: p.Controllers[n.Controller].First}
+		if n.Severity == analysis.Warning {
+			g.site, g.label = p.Frame(n.Site), analysis.ErrorClass(p.Rec.Text(n.Error), p.KeyName(n.Key))+" "+p.ObjectKind(p.Subject(n))
+		}
+		i, known := index[g]
+		if known && kept[i].Controller != n.Controller {
+			kept[i].Repeats++
+			continue
+		}
+		if !known {
+			index[g] = len(kept)
+		}
+		kept = append(kept, n)
+	}
+	return kept
 }
 
 // adoptSymptoms moves the findings that this pass explains under their causes.

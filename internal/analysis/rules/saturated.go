@@ -13,7 +13,8 @@ const (
 	longWait     = 2 * second // for a worker
 	minLongWaits = 5
 	sustained    = 15 * second // long waits that go on for this long are not a burst
-	overtaken    = 5 * second  // a warning needs a key to wait this long behind later keys
+	overtaken    = 5 * second  // behind later keys; one such wait that ends soon is only a note
+	minOvertaken = 3
 )
 
 // Saturated reports keys that wait long because all workers are busy.
@@ -41,6 +42,7 @@ type queueTally struct {
 
 	// An episode is a series of long waits that overlap, apart from those that a list causes.
 	episodeStart, episodeEnd, longestEpisode int64
+	overtakings                              int  // waits longer than overtaken
 	starving                                 bool // some key makes no progress
 }
 
@@ -52,7 +54,10 @@ func (t *queueTally) add(p *Pass, w longWaiter) {
 		w.starved = last.Priority > w.Priority && last.Ready > w.Ready
 		t.waiters = append(t.waiters, w)
 		// A list is meant to wait its turn, as long as some of its keys get one.
-		t.starving = t.starving || w.starved && w.Blocked > overtaken && (!listed || now-max(t.lowest, p.At(w.Ready)) > overtaken)
+		if w.starved && w.Blocked > overtaken && (!listed || now-max(t.lowest, p.At(w.Ready)) > overtaken) {
+			t.overtakings++
+			t.starving = t.starving || w.reconcile == 0 || w.Blocked > sustained || t.overtakings >= minOvertaken
+		}
 		if !listed {
 			if ready := p.At(w.Ready); t.episodeEnd == 0 || ready > t.episodeEnd {
 				t.episodeStart = now

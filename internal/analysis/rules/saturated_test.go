@@ -48,6 +48,17 @@ var _ = addCases([]findingCase{
 			r.Succeed()
 		}
 	}},
+	{"a low priority waits very long, or once for a few seconds", "saturated/starved 1 []", func(o *operator, bug bool) {
+		o.Emit(trace.Event{Op: trace.QueuePriority, Part: o.Queue, Key: o.Rec.Intern("low"), A: -100}, 0, 0)
+		o.Add("low")
+		for range choose(bug, 20, 6) {
+			r := o.Start(web)
+			o.Sleep(time.Second)
+			o.edit()
+			r.Succeed()
+		}
+		o.Start("low").Succeed()
+	}},
 	{"a low priority starves", "saturated/starved 1 []", func(o *operator, bug bool) {
 		o.Emit(trace.Event{Op: trace.QueuePriority, Part: o.Queue, Key: o.Rec.Intern("low"), A: -100}, 0, 0)
 		o.Add("low")

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -58,12 +59,26 @@ func withHint(step func(*cobra.Command, []string) error) func(*cobra.Command, []
 		if err == nil || cmd.Context() == nil || cmd.Context().Err() != nil {
 			return err
 		}
-		if hint := hintFor(cmd, args); hint != "" {
-			return fmt.Errorf("%w\n%s", err, cli.Printable(strings.ReplaceAll(hint, "informerscope ", cmd.Root().DisplayName()+" ")))
+		hint := cli.Printable(strings.ReplaceAll(hintFor(cmd, args), "informerscope ", cmd.Root().DisplayName()+" "))
+		var unreadable *input.Message
+		switch {
+		case hint == "":
+			return err
+		case errors.As(err, &unreadable): // its advice is for a file of an unknown kind
+			return reworded{err, hint}
 		}
-		return err
+		return fmt.Errorf("%w\n%s", err, hint)
 	}
 }
+
+// reworded is an error with another text and the same exit code.
+type reworded struct {
+	error
+	text string
+}
+
+func (e reworded) Error() string { return e.text }
+func (e reworded) Unwrap() error { return e.error }
 
 // inputKind is a kind of argument.
 type inputKind struct {

@@ -1,6 +1,9 @@
 package command
 
 import (
+	"archive/zip"
+	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -43,5 +46,13 @@ func TestHabitsOfKubectlUsers(t *testing.T) {
 		if fmt.Sprint(code) != want[:1] || !strings.Contains(stdout+stderr, want[2:]) || strings.Contains(stdout, "∗") {
 			t.Errorf("%s: got %d %.300s%s, want %s", line, code, stdout, stderr, want)
 		}
+	}
+	var archive bytes.Buffer
+	w := zip.NewWriter(&archive)
+	if err := errors.Join(w.AddFS(os.DirFS("rec")), w.Close(), os.WriteFile("rec.zip", archive.Bytes(), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if code, _, stderr := command(t, "", "play", "rec.zip"); code != 1 || !strings.HasPrefix(stderr, "informerscope: rec.zip is a recording") {
+		t.Errorf("play rec.zip: got %d %s", code, stderr)
 	}
 }

@@ -101,7 +101,7 @@ func (c *Config) readWatch(in *load.Input, path string) error {
 	const takes = `open takes a directory from "informerscope run" or a file from "informerscope export"`
 	switch rec, err := in.Read(); {
 	case err != nil:
-		return fmt.Errorf("%s; %s", cli.Printable(err.Error()), takes)
+		return fmt.Errorf("%s\n%s", cli.Printable(err.Error()), takes)
 	case rec.Changes != nil:
 		c.Changes = summaries(rec.Changes, filepath.Base(path))
 		return nil
