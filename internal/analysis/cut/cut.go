@@ -5,7 +5,6 @@ package cut
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -26,16 +25,8 @@ func Apply(a *analysis.Analysis, f Filter, found []analysis.Finding) *trace.Reco
 	s := newSelection(a, f)
 	s.selectRows()
 	rec := a.Rec.Select(s.events)
-	rec.Process.Cut, rec.Process.Findings = true, strings.Join(signatures(a, found), " ")
+	rec.Process.Cut, rec.Process.Findings = true, a.Signatures(found)
 	return rec
-}
-
-func signatures(a *analysis.Analysis, found []analysis.Finding) (list []string) {
-	for i := range found {
-		list = append(append(list, a.Signature(&found[i])), signatures(a, found[i].Symptoms)...)
-	}
-	slices.Sort(list)
-	return slices.Compact(list)
 }
 
 // selection holds what is kept, by the rows of the analysis and by event.

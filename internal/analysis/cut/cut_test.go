@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -89,9 +91,93 @@ func TestACutKeepsWritersAndCreatesNoFinding(t *testing.T) {
 			}
 		}
 		for _, g := range rules.Find(cut) {
-			if !slices.Contains(signatures(a, found), cut.Signature(&g)) || cut.End() > f.Until {
+			if !slices.ContainsFunc(found, func(h analysis.Finding) bool { return a.Signature(&h) == cut.Signature(&g) }) || cut.End() > f.Until {
 				t.Fatalf("%+v: new finding %s, or the end is %d", f, cut.Signature(&g), cut.End())
 			}
 		}
+	}
+}
+
+// loopWithSymptoms records a status loop whose reconciles also send a write that changes nothing. The loop
+// starts late, so the needless writes alone are a warning before it.
+func loopWithSymptoms() (*analysis.Analysis, int64) {
+	const key = "shop/web"
+	p := synthetic.New()
+	widgets, services, c := p.Informer("Widget", ""), p.Informer("Service", ""), p.Controller("widget")
+	c.Watch("For", widgets)
+	services.Deliver(services.Put(key))
+	widgets.Deliver(widgets.Put(key))
+	var loopStart int64
+	for i := range 2000 {
+		r := c.Start(key)
+		r.Update(services, key)
+		if i < 20 {
+			r.RequeueAfter(time.Second)
+			c.Fire(key)
+			loopStart = p.Rec.At
+			continue
+		}
+		written := r.Update(widgets, key, synthetic.Field("status.lastSync"))
+		r.Succeed()
+		widgets.Deliver(written)
+	}
+	return analysis.Of(p.Rec), loopStart
+}
+
+func TestASymptomStaysUnderItsCause(t *testing.T) {
+	a, loopStart := loopWithSymptoms()
+	found := rules.Find(a)
+	isLoop := func(found []analysis.Finding) bool {
+		return len(found) == 1 && found[0].Kind == "hot-loop" && len(found[0].Symptoms) == 1 && found[0].Symptoms[0].Kind == "no-op-write"
+	}
+	if !isLoop(found) {
+		t.Fatalf("the recording has %d findings, want a loop with one symptom", len(found))
+	}
+	small, err := Finding(t.Context(), a, found[0])
+	if err != nil || !isLoop(rules.Find(reopen(t, small))) || small.Len() > a.Rec.Len()/20 {
+		t.Errorf("the cut has %d of %d events, or other findings; error %v", small.Len(), a.Rec.Len(), err)
+	}
+	if before := rules.Find(reopen(t, Apply(a, Filter{Until: loopStart}, found))); len(before) > 0 {
+		t.Errorf("the cut before the loop has the finding %s", before[0].Kind)
+	}
+	// A symptom that would be a note anyway must not appear on its own either.
+	if alone := analysis.Of(small).Genuine(found[0].Symptoms); len(alone) > 0 {
+		t.Errorf("the symptom %s is accepted without its cause", alone[0].Kind)
+	}
+}
+
+// The example's key alone has too few needless writes, and all other keys run while that key waits.
+func TestAnotherOccurrenceReplacesAnExampleThatNeedsTooMuch(t *testing.T) {
+	p := synthetic.New()
+	widgets, c := p.Informer("Widget", ""), p.Controller("widget")
+	c.Watch("For", widgets)
+	reconcile := func(key string, writes bool) {
+		r := c.Start(key)
+		if writes {
+			r.Update(widgets, key)
+		}
+		r.RequeueAfter(time.Second)
+	}
+	const example = "shop/example"
+	widgets.Deliver(widgets.Put(example))
+	for i := range 60 {
+		reconcile(example, i%3 == 1)
+		for other := 0; i == 57 && other < 90; other++ {
+			key := "shop/" + strconv.Itoa(other)
+			widgets.Deliver(widgets.Put(key))
+			for range 15 {
+				reconcile(key, true)
+				c.Fire(key)
+			}
+			c.Start(key).Succeed()
+		}
+		c.Fire(example)
+	}
+	c.Start(example).Succeed()
+	a := analysis.Of(p.Rec)
+	f := rules.Find(a)[0]
+	small, err := Finding(t.Context(), a, f)
+	if err != nil || f.Kind != "no-op-write" || small.Len() > smallEnough || !shows(small, a, &f) {
+		t.Errorf("the cut for %s has %d of %d events; error %v", f.Kind, small.Len(), a.Rec.Len(), err)
 	}
 }

@@ -2,53 +2,115 @@ package cut
 
 import (
 	"context"
+	"math"
 	"slices"
 	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/sorting"
 )
 
-// firstReach is how many reconciles on each side of the example the smallest cut has.
-const firstReach = 12
+const (
+	// firstReach is how many reconciles on each side of the example the smallest cut has.
+	firstReach = 12
+	// If the cut around the example has more than smallEnough events, which take about 500 kB, then up to
+	// otherExamples occurrences are tried in its place.
+	smallEnough   = 8000
+	otherExamples = 6
+)
 
 // Finding returns a small cut that shows one finding. It tries more keys and a longer time around the
 // example until the rules report the finding for the cut.
 func Finding(ctx context.Context, a *analysis.Analysis, f analysis.Finding) (*trace.Recorder, error) {
 	only := []analysis.Finding{f}
-	e := exampleOf(a, &f)
-	scopes := []Filter{
+	var best *trace.Recorder
+	limit := math.MaxInt // only attempts with fewer reconciles can improve on best
+	for _, o := range occurrencesToTry(&f) {
+		for _, attempt := range attemptsAround(a, &f, o) {
+			if err := ctx.Err(); err != nil {
+				return nil, err
+			}
+			if attempt.reconciles >= limit {
+				break
+			}
+			if rec := Apply(a, attempt.Filter, only); (best == nil || rec.Len() < best.Len()) && shows(rec, a, &f) {
+				best, limit = rec, attempt.reconciles
+			}
+		}
+		if best == nil {
+			return Apply(a, Filter{Until: a.End()}, only), nil
+		} else if best.Len() <= smallEnough {
+			break
+		}
+	}
+	return best, nil
+}
+
+// occurrencesToTry returns a finding's example, and then other occurrences at even distances.
+func occurrencesToTry(f *analysis.Finding) []analysis.Occurrence {
+	list := []analysis.Occurrence{{Key: f.Key, Seq: f.Seq}}
+	if f.Example < len(f.Occurrences) {
+		list[0].Steps = f.Occurrences[f.Example].Steps
+	}
+	for i := 0; i < len(f.Occurrences); i += len(f.Occurrences)/otherExamples + 1 {
+		if i != f.Example {
+			list = append(list, f.Occurrences[i])
+		}
+	}
+	return list
+}
+
+// shows reports whether a cut of a has a finding itself, and not only as a symptom.
+func shows(rec *trace.Recorder, a *analysis.Analysis, f *analysis.Finding) bool {
+	cut := analysis.New(rec)
+	cut.StuckAfter = a.StuckAfter
+	cut.Update()
+	found := rules.Find(cut)
+	return len(found) > 0 && cut.Signature(&found[0]) == a.Signature(f)
+}
+
+// attempt is a filter with the number of reconciles that it selects.
+type attempt struct {
+	Filter
+	reconciles int
+}
+
+// attemptsAround returns ever larger parts around an occurrence. The last one is the whole recording.
+func attemptsAround(a *analysis.Analysis, f *analysis.Finding, o analysis.Occurrence) (list []attempt) {
+	e := exampleOf(a, f, o)
+	for _, scope := range []Filter{
 		{Keys: e.keys, Objects: e.objects},
 		{Keys: slices.Concat(e.keys, f.Affected), Objects: e.objects},
 		{Controllers: e.controllers, Objects: e.objects},
 		{},
-	}
-	for reach := firstReach; len(scopes) > 0; reach *= 3 {
-		var unfinished []Filter
-		for _, scope := range scopes {
-			if err := ctx.Err(); err != nil {
-				return nil, err
-			}
-			scope.Since, scope.Until = e.window(newSelection(a, scope), reach)
-			rec := Apply(a, scope, only)
-			cut := analysis.New(rec)
-			cut.StuckAfter = a.StuckAfter
-			cut.Update()
-			isWanted := func(g analysis.Finding) bool { return cut.Signature(&g) == a.Signature(&f) } // and not only its symptom
-			if slices.ContainsFunc(rules.Find(cut), isWanted) {
-				return rec, nil
-			}
-			if scope.Since > 0 || scope.Until < a.End() {
-				unfinished = append(unfinished, scope)
+	} {
+		var starts []int64
+		keys := newSelection(a, scope).keys
+		for _, r := range a.Reconciles[1:] {
+			if keys[r.Key] {
+				starts = append(starts, a.At(r.Start))
 			}
 		}
-		scopes = unfinished
+		for reach, whole := firstReach, false; !whole; reach *= 3 {
+			first := max(0, sort.Search(len(starts), func(i int) bool { return starts[i] >= e.from })-reach)
+			last := min(len(starts), sort.Search(len(starts), func(i int) bool { return starts[i] > e.to })+reach)
+			scope.Since, scope.Until = 0, a.End()
+			if first > 0 {
+				scope.Since = starts[first]
+			}
+			if last < len(starts) {
+				scope.Until = starts[last] - 1
+			}
+			list, whole = append(list, attempt{scope, last - first}), last-first == len(starts)
+		}
 	}
-	return Apply(a, Filter{Until: a.End()}, only), nil
+	sorting.Stable(list, func(x, y attempt) int { return x.reconciles - y.reconciles })
+	return list
 }
 
-// example is what takes part in a finding's example.
+// example is what takes part in an occurrence of a finding.
 type example struct {
 	keys        []analysis.KeyID
 	controllers []analysis.ControllerID
@@ -56,14 +118,10 @@ type example struct {
 	from, to    int64
 }
 
-func exampleOf(a *analysis.Analysis, f *analysis.Finding) example {
+func exampleOf(a *analysis.Analysis, f *analysis.Finding, o analysis.Occurrence) example {
 	// The lists start with the empty row, because a nil list would select everything.
-	e := example{keys: []analysis.KeyID{0, f.Key, f.Other}, controllers: []analysis.ControllerID{f.Controller}, from: a.At(f.Seq), to: a.At(f.Seq)}
-	var steps []analysis.Step
-	if f.Example < len(f.Occurrences) {
-		steps = f.Occurrences[f.Example].Steps
-	}
-	for _, s := range steps {
+	e := example{keys: []analysis.KeyID{0, o.Key, f.Other}, controllers: []analysis.ControllerID{f.Controller}, from: a.At(o.Seq), to: a.At(o.Seq)}
+	for _, s := range o.Steps {
 		w, read, cause := &a.Writes[s.Write], &a.Reads[s.Read], &a.Causes[s.Cause]
 		change, call := &a.Changes[max(s.Change, s.Writer)], &a.Calls[s.Call]
 		seqs := []analysis.Seq{w.Sent, w.Answered, read.Seq, cause.Seq, change.Seq, call.Start, a.Reconciles[s.Result].End}
@@ -85,25 +143,4 @@ func exampleOf(a *analysis.Analysis, f *analysis.Finding) example {
 		e.controllers = append(e.controllers, a.Keys[k].Controller)
 	}
 	return e
-}
-
-// window returns the time of the example with up to reach selected reconciles on each side.
-func (e *example) window(s *selection, reach int) (since, until int64) {
-	a := s.Analysis
-	var starts []int64
-	for _, r := range a.Reconciles[1:] {
-		if s.keys[r.Key] {
-			starts = append(starts, a.At(r.Start))
-		}
-	}
-	first := sort.Search(len(starts), func(i int) bool { return starts[i] >= e.from }) - reach
-	last := sort.Search(len(starts), func(i int) bool { return starts[i] > e.to }) + reach
-	until = a.End()
-	if first > 0 {
-		since = starts[first]
-	}
-	if last < len(starts) {
-		until = starts[last] - 1
-	}
-	return since, until
 }
