@@ -73,7 +73,7 @@ func (w *watchReader) add(doc fields) (bool, error) {
 	switch e.Type {
 	case changes.TypeListed:
 	case changes.TypeAdded:
-		if e.At.IsZero() && !w.listed[e.Object.Type] {
+		if e.At.IsZero() && !w.saved && !w.listed[e.Object.Type] {
 			e.Type = changes.TypeListed
 		}
 	case changes.TypeModified, changes.TypeDeleted:

@@ -1,33 +1,25 @@
 package render
 
 import (
-	"cmp"
-	"errors"
-	"io/fs"
 	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/rules"
-	"github.com/informerscope/informerscope/internal/input/load"
-	"github.com/informerscope/informerscope/internal/input/segments"
-	"github.com/informerscope/informerscope/internal/input/source"
+	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 
-// findingFlags select a finding of a recording.
+// findingFlags select a finding of a recording or a watch.
 type findingFlags struct {
 	number          int
 	process, source string
 }
 
 func (f *findingFlags) add(cmd *cobra.Command) {
-	cmd.Flags().IntVar(&f.number, "finding", 0, "draw the finding of a recording with this `number`, as analyze numbers them")
+	cmd.Flags().IntVar(&f.number, "finding", 0, "draw the finding of a recording or a watch with this `number`, as analyze numbers them")
 	cmd.Flags().StringVar(&f.process, "process", "", "with --finding, use only the process with this folder `name`, program or pid")
 	cmd.Flags().StringVar(&f.source, "source", "", "with --finding, read source lines from this `directory` (default: the current Go module)")
 }
@@ -54,10 +46,11 @@ func (f *flags) checkFinding() error {
 }
 
 func (f *flags) renderFinding(cmd *cobra.Command, name string) error {
-	view, err := f.finding.read(cmd, name, f.lang)
+	found, code, err := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Source: f.finding.source, Lang: f.lang}.Finding(cmd, name)
 	if err != nil {
 		return err
 	}
+	view := &findingview.View{Finding: found, Steps: found.Steps(), Lang: f.lang, Source: code}
 	picture, d := view.Picture(), &drawer{f: f, stderr: cmd.ErrOrStderr()}
 	err = d.write(cmd.OutOrStdout(), f.path("finding-"+strconv.Itoa(f.finding.number)),
 		film.Picture{Shapes: picture.Shapes, W: picture.W, H: picture.H, Title: view.Finding.Headline, Desc: view.Finding.Detail})
@@ -65,36 +58,4 @@ func (f *flags) renderFinding(cmd *cobra.Command, name string) error {
 		warn(d.stderr, d.fonts.Missing())
 	}
 	return err
-}
-
-func (f *findingFlags) read(cmd *cobra.Command, name, lang string) (*findingview.View, error) {
-	tree, err := source.Open(f.source)
-	if err != nil {
-		return nil, cli.Usagef("%v", err)
-	}
-	var rec *load.Recording
-	if name == "-" {
-		rec, err = load.Read(cmd.Context(), cmd.InOrStdin())
-	} else {
-		rec, err = load.Open(cmd.Context(), name, nil)
-	}
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, cli.NotThere(name, err)
-	} else if err != nil {
-		return nil, errors.New(cli.Printable(err.Error()))
-	}
-	count := 0
-	for _, file := range rec.Processes {
-		if f.process != "" && !segments.IsNamed(file.Recorder.Process, file.Name, f.process) {
-			continue
-		}
-		a := analysis.Of(file.Recorder)
-		for _, found := range rules.Find(a) {
-			if count++; count == f.number {
-				said := explain.New(a, lang).Finding(found)
-				return &findingview.View{Finding: &said, Steps: said.Steps(), Lang: lang, Source: tree.Lookup(file)}, nil
-			}
-		}
-	}
-	return nil, cli.Usagef("--finding %d: %s has %s; informerscope analyze lists them", f.number, cmp.Or(f.process, name), cli.Count(count, "finding"))
 }

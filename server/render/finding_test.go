@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 )
 
@@ -23,9 +24,16 @@ func TestRenderDrawsAFinding(t *testing.T) {
 	if _, png, _ := render("--finding 2 --format png --scale 0.5"); !strings.HasPrefix(png, "\x89PNG") {
 		t.Errorf("got %.20q, want a PNG", png)
 	}
-	for args, want := range map[string]string{"--finding 99": "findings; ", "--finding 0": "findings; ", "--finding 1 --sheet": "cannot be used", "--source .": "needs --finding", "--finding 1 --format gif": "still image"} {
+	for args, want := range map[string]string{"--finding 99": "1. [", "--finding 0": "numbered from 1", "--finding 1 --sheet": "cannot be used", "--source .": "needs --finding", "--finding 1 --format gif": "still image"} {
 		if code, _, stderr := render(args); code != 2 || !strings.Contains(stderr, want) {
 			t.Errorf("%s: got %d %s, want %q", args, code, stderr, want)
 		}
+	}
+}
+
+func TestRenderDrawsAFindingOfAWatch(t *testing.T) {
+	code, svg, stderr := command(t, synthetic.Watch(false), "render", "-", "--finding", "1", "-o", "-")
+	if code != 0 || !strings.Contains(clitest.WellFormed(t, svg), "keep overwriting spec.replicas") {
+		t.Errorf("exit %d: %s%.300s", code, stderr, svg)
 	}
 }

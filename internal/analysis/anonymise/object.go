@@ -36,6 +36,9 @@ func (n *Anonymiser) Type(apiVersion, kind string) (string, string) {
 	return n.text("apiVersion", apiVersion), n.text("kind", kind)
 }
 
+// Name returns the pseudonym of an object's name or namespace.
+func (n *Anonymiser) Name(name string) string { return n.text("name", name) }
+
 func decode(raw []byte) (value any, err error) {
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.UseNumber()

@@ -23,6 +23,9 @@ func Text(s string) string {
 			end = len(s)
 		}
 		word := strings.TrimRight(s[:end], ".,;")
+		if label := strings.TrimSuffix(word, ":"); isActive(label) {
+			word = label
+		}
 		if isActive(word) || b.Len() == 0 && startsBlock(s[:end]) {
 			b.WriteString(Code(word) + s[len(word):end])
 		} else {

@@ -4,29 +4,35 @@
 package markdown
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// maxCallers limits the callers that are listed for one line.
-const maxCallers = 2
+const (
+	maxCallers   = 2 // of a line at fault
+	contextLines = 2 // of source, on each side of such a line
+)
 
-// Options says how to write a finding. The zero value writes English, and the base names of files.
+// Options says how to write a finding. The zero value writes English, without source code.
 type Options struct {
 	Lang       string
 	Number     int           // the finding's number in a report, or 0
 	Occurrence int           // the number of the occurrence to draw, from 1; 0 is the finding's example
 	Process    trace.Process // the recorded program and its versions; zero for a watch
-	// Path returns the name to show for a source file, or "" for its base name. It can be nil.
+	// Path returns the name to show for a source file, or "" for its package and base name. It can be nil.
 	Path func(file string) string
+	// Source adds the code of the lines at fault. It can be nil.
+	Source excerpt.Lookup
 }
 
-// Finding returns a section that states the problem, draws one occurrence, and lists the lines at fault,
-// the fix and the versions.
+// Finding returns a section that states the problem, its cause and the fix. A diagram of one occurrence,
+// its steps as text, and the versions follow.
 func Finding(f *evidence.Finding, o Options) string {
 	d := &document{Options: o}
 	title := d.say(string(f.Severity), "title", Text(f.Title))
@@ -34,32 +40,39 @@ func Finding(f *evidence.Finding, o Options) string {
 		title = strconv.Itoa(o.Number) + ". " + title
 	}
 	d.block("### " + title + " (" + Code(f.Kind) + ")")
-	d.block(Text(f.Brief))
 	d.block(Text(Message(f, o.Lang)))
-	var facts []string
-	for _, fact := range f.Facts {
-		facts = append(facts, Text(fact))
-	}
-	d.list("", facts)
 
 	steps := f.Steps()
 	if o.Occurrence > 0 && o.Occurrence <= len(f.Occurrences) {
 		steps = f.Occurrences[o.Occurrence-1].Steps
 	}
-	if len(steps) > 0 {
-		d.block("```mermaid\n" + Mermaid(steps) + "```")
+	cause := d.faults(steps)
+	for _, fact := range f.Facts {
+		cause = append(cause, Text(fact))
 	}
-	d.list(d.say("lines"), d.lines(steps))
+	d.list(d.say("cause"), cause)
 	if f.Advice != "" {
 		d.block("**" + d.say("fix") + "**")
 		d.block(Text(f.Advice))
 	}
+	if len(steps) > 0 {
+		d.block("```mermaid\n" + Mermaid(steps, o.Lang) + "```")
+		d.block("<details><summary>" + d.say("steps") + "</summary>")
+		d.block(d.steps(steps))
+		d.block("</details>")
+	}
 	var symptoms []string
 	for i := range f.Symptoms {
-		symptoms = append(symptoms, Text(f.Symptoms[i].Headline))
+		if s := Text(f.Symptoms[i].Headline); !slices.Contains(symptoms, s) {
+			symptoms = append(symptoms, s)
+		}
 	}
 	d.list(d.say("symptoms"), symptoms)
-	d.block("<sub>" + strings.Join(append(Versions(o.Process), d.say("credit")), " · ") + "</sub>")
+	footer := append(Versions(o.Process), d.say("credit"))
+	if f.Brief != "" {
+		footer = append([]string{Text(f.Brief)}, footer...)
+	}
+	d.block("<sub>" + strings.Join(footer, " · ") + "</sub>")
 	return strings.TrimSuffix(d.out.String(), "\n")
 }
 
@@ -104,29 +117,20 @@ func (d *document) list(heading string, items []string) {
 	if len(items) == 0 {
 		return
 	}
-	if heading != "" {
-		d.block("**" + heading + "**")
-	}
+	d.block("**" + heading + "**")
 	d.block("- " + strings.Join(items, "\n- "))
 }
 
-// lines describes the steps that are at fault, and the other steps that have a call site. Mermaid
-// numbers the same steps from 1.
-func (d *document) lines(steps []evidence.Step) (items []string) {
-	seen := map[trace.Frame]bool{}
-	for i, s := range steps {
-		hasSite := len(s.Stack) > 0 && s.Stack[0].File != ""
-		if s.Fault == "" && (!hasSite || seen[s.Stack[0]]) {
+// faults describes the steps that are at fault, with their lines and callers.
+func (d *document) faults(steps []evidence.Step) (items []string) {
+	for i := range steps {
+		s := &steps[i]
+		if s.Fault == "" {
 			continue
 		}
-		what := Text(describe(s))
-		if s.Fault != "" {
-			what = "**" + Text(s.Fault) + "** · " + what
-		}
-		item := d.say("step", "number", strconv.Itoa(i+1), "what", what)
-		if hasSite {
-			seen[s.Stack[0]] = true
-			item += "\n  - " + d.frame(s.Stack[0])
+		item := d.say("fault", "fault", "**"+Text(s.Fault)+"**", "number", strconv.Itoa(i+1), "what", d.describe(s))
+		if hasSite(s) {
+			item += "\n  - " + d.say("at", "frame", d.frame(s.Stack[0])) + d.code(s.Stack[0])
 			for _, caller := range s.Stack[1:min(len(s.Stack), 1+maxCallers)] {
 				item += "\n  - " + d.say("caller", "frame", d.frame(caller))
 			}
@@ -136,25 +140,84 @@ func (d *document) lines(steps []evidence.Step) (items []string) {
 	return items
 }
 
+// steps returns a numbered list for readers who do not see the diagram, with the line of each step.
+func (d *document) steps(steps []evidence.Step) string {
+	var lines []string
+	for i := range steps {
+		line := strconv.Itoa(i+1) + ". " + d.describe(&steps[i])
+		if hasSite(&steps[i]) {
+			line += " · " + d.position(steps[i].Stack[0])
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func hasSite(s *evidence.Step) bool { return len(s.Stack) > 0 && s.Stack[0].File != "" }
+
+func (d *document) describe(s *evidence.Step) string {
+	who, what := s.Actor.Name, s.Label
+	if s.Reconcile != 0 {
+		who = d.say("reconcile", "actor", who, "number", strconv.Itoa(s.Reconcile))
+	}
+	if s.Result != "" {
+		what += " → " + s.Result
+	}
+	return Text(d.say("step", "who", who, "what", what))
+}
+
+// code returns the source around a line as a block inside a nested list item, or "". Every line starts
+// with its number, so none can end the block or be a workflow command.
+func (d *document) code(f trace.Frame) string {
+	if d.Source == nil {
+		return ""
+	}
+	block := ""
+	for _, line := range excerpt.Lines(d.Source(f), contextLines, contextLines) {
+		gutter := "   "
+		if line.Recorded {
+			gutter = " → "
+		}
+		block += "\n    " + strconv.Itoa(line.Number) + gutter + strings.ReplaceAll(line.Text, "##[", "## [")
+	}
+	if block == "" {
+		return ""
+	}
+	return "\n    ```go" + block + "\n    ```"
+}
+
 func (d *document) frame(f trace.Frame) string {
-	name := baseName(f.File)
+	if f.Func == "" {
+		return d.position(f)
+	}
+	return d.position(f) + " · " + Code(baseName(f.Func))
+}
+
+// position returns a line with the path of its file in the repository. If that is unknown, the package
+// tells files such as controller.go apart, and shows which of them belong to a library.
+func (d *document) position(f trace.Frame) string {
+	name := ""
 	if d.Path != nil {
-		if path := d.Path(f.File); path != "" {
-			name = path
+		name = d.Path(f.File)
+	}
+	if name == "" {
+		name = packageOf(f.Func) + baseName(f.File)
+		if module := d.Process.Module; module != "" {
+			name = strings.TrimPrefix(name, module+"/")
 		}
 	}
-	position := Code(name + ":" + strconv.Itoa(f.Line))
-	if f.Func == "" {
-		return position
+	return Code(name + ":" + strconv.Itoa(f.Line))
+}
+
+// packageOf returns the import path of a function with a final slash, or "" if it has a single element.
+func packageOf(function string) string {
+	function, _, _ = strings.Cut(function, "[") // type arguments have paths of their own
+	slash := strings.LastIndexByte(function, '/') + 1
+	if slash == 0 {
+		return ""
 	}
-	return position + " · " + Code(baseName(f.Func))
+	name, _, _ := strings.Cut(function[slash:], ".")
+	return function[:slash] + strings.ReplaceAll(strings.TrimSuffix(name, "_test"), "%2e", ".") + "/"
 }
 
 func baseName(path string) string { return path[strings.LastIndexAny(path, `/\`)+1:] }
-
-func describe(s evidence.Step) string {
-	if s.Result == "" {
-		return s.Label
-	}
-	return s.Label + " → " + s.Result
-}

@@ -17,28 +17,39 @@ import (
 
 func TestFinding(t *testing.T) {
 	pool, cache := evidence.Actor{Role: evidence.Controller, Name: "pool controller"}, evidence.Actor{Role: evidence.Cache, Name: "Pod cache"}
-	stack := []trace.Frame{{Func: "example.com/pool.list", File: "/src/pool/list.go", Line: 7}, {Func: "example.com/pool.Reconcile", File: "/src/pool/pool.go", Line: 31}}
+	stack := []trace.Frame{{Func: "example.com/pool.list", File: "/src/pool/list.go", Line: 7}, {Func: "example.org/lib/v2/run.Reconcile", File: "/src/pool/pool.go", Line: 31}}
 	f := &evidence.Finding{Kind: "stale-read", Severity: evidence.Warning, Title: "Stale read", Brief: "pool · 1 key",
 		Headline: "Reconcile #2 missed a Pod.", Detail: "It happened once.", Advice: "Use expectations.", Facts: []string{"Missed: web-1"},
 		Occurrences: []evidence.Occurrence{{Steps: []evidence.Step{
-			{Actor: pool, Target: cache, Action: evidence.Read, Label: "List Pod", Result: "0 items", Stack: stack, Fault: "The stale read"},
+			{Actor: pool, Target: cache, Action: evidence.Read, Reconcile: 2, Label: "List Pod", Result: "0 items", Stack: stack, Fault: "The stale read"},
 			{Actor: cache, Target: pool, Action: evidence.Event, Label: "ADDED web-1"},
-			{Actor: pool, Action: evidence.Local, Label: "Returns"},
+			{Actor: pool, Action: evidence.Local, Reconcile: 2, Label: "Returns"},
 		}}}}
 	want := strings.ReplaceAll(`### 2. Warning: Stale read ('stale-read')
 
-pool · 1 key
-
 Reconcile '#2' missed a Pod. It happened once.
 
+**Cause**
+
+- **The stale read** (step 1): pool controller, reconcile 2: List Pod → 0 items
+  - at 'pool/list.go:7' · 'pool.list'
+    '''go
+    6   // ::error::'''
+    7 → c.List(ctx, &pods)
+    '''
+  - called from 'example.org/lib/v2/run/pool.go:31' · 'run.Reconcile'
 - Missed: web-1
+
+**How to fix it**
+
+Use expectations.
 
 '''mermaid
 sequenceDiagram
     participant P1 as pool controller
     participant P2 as Pod cache
     rect rgba(229, 72, 77, 0.16)
-    P1->>P2: 1. List Pod
+    P1->>P2: 1. List Pod<br/>(reconcile 2)
     P2-->>P1: 0 items
     Note over P1: The stale read<br/>list.go:7
     end
@@ -46,19 +57,20 @@ sequenceDiagram
     Note over P1: 3. Returns
 '''
 
-**Where**
+<details><summary>The steps as text</summary>
 
-- Step 1: **The stale read** · List Pod → 0 items
-  - 'list.go:7' · 'pool.list'
-  - called from 'pool.go:31' · 'pool.Reconcile'
+1. pool controller, reconcile 2: List Pod → 0 items · 'pool/list.go:7'
+2. Pod cache: ADDED web-1
+3. pool controller, reconcile 2: Returns
 
-**How to fix it**
+</details>
 
-Use expectations.
-
-<sub>'manager' · client-go v0.37.2 · Found by Informerscope</sub>
+<sub>pool · 1 key · 'manager' · client-go v0.37.2 · Found by Informerscope</sub>
 `, "'", "`")
-	if got := Finding(f, Options{Number: 2, Process: trace.Process{Program: "manager", ClientGo: "v0.37.2"}}); got != want {
+	source := func(f trace.Frame) trace.Excerpt {
+		return trace.Excerpt{Frame: f, First: 6, Lines: []string{"\t// ::error::```", "\tc.List(ctx, &pods)"}}
+	}
+	if got := Finding(f, Options{Number: 2, Source: source, Process: trace.Process{Program: "manager", Module: "example.com", ClientGo: "v0.37.2"}}); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }

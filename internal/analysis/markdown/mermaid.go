@@ -21,7 +21,7 @@ const (
 )
 
 // Mermaid returns the source of a sequence diagram. It numbers the steps from 1 and tints those at fault.
-func Mermaid(steps []evidence.Step) string {
+func Mermaid(steps []evidence.Step, lang string) string {
 	var head, body strings.Builder
 	var actors []evidence.Actor
 	lane := func(a evidence.Actor) string {
@@ -32,8 +32,15 @@ func Mermaid(steps []evidence.Step) string {
 		return "P" + strconv.Itoa(slices.Index(actors, a)+1)
 	}
 	line := func(s string) { body.WriteString("    " + s + "\n") }
+	reconciles := map[string]int{} // the last one that each lane has shown
 	for i, s := range steps {
 		from, title := lane(s.Actor), label(strconv.Itoa(i+1)+". "+s.Label)
+		if number := strconv.Itoa(s.Reconcile); s.Reconcile != 0 && s.Reconcile != reconciles[from] {
+			reconciles[from] = s.Reconcile
+			if !strings.Contains(s.Label, "#"+number) {
+				title += "<br/>" + label(text.In(lang, "markdown.in", "number", number))
+			}
+		}
 		if s.Fault != "" {
 			line("rect " + faultTint)
 		}
@@ -53,7 +60,7 @@ func Mermaid(steps []evidence.Step) string {
 		default:
 			line(from + "-)" + lane(s.Target) + ": " + withResult)
 		}
-		if len(s.Stack) > 0 && s.Stack[0].File != "" && s.Fault != "" {
+		if hasSite(&s) && s.Fault != "" {
 			position := baseName(s.Stack[0].File) + ":" + strconv.Itoa(s.Stack[0].Line)
 			line("Note over " + from + ": " + label(s.Fault) + "<br/>" + label(position))
 		} else if s.Fault != "" {

@@ -129,7 +129,7 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 	a.diagnose = true
 	r, err := a.report(cmd, name)
 	if errors.Is(err, load.ErrEmpty) && a.shares() {
-		return errors.Join(a.share(cmd, nil), err)
+		return errors.Join(a.share(cmd, nil, nil), err)
 	} else if err != nil {
 		return err
 	}
@@ -142,7 +142,7 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 	case jsonFormat:
 		err = r.JSON(cmd.OutOrStdout())
 	default:
-		err = a.share(cmd, r.Sections())
+		err = a.share(cmd, r.Sections(), r.Processes)
 	}
 	if err != nil {
 		return err
@@ -151,7 +151,7 @@ func (a *analyzer) run(cmd *cobra.Command, name string) error {
 }
 
 // share prints Markdown or annotations.
-func (a *analyzer) share(cmd *cobra.Command, sections []report.Section) error {
+func (a *analyzer) share(cmd *cobra.Command, sections []report.Section, processes []*report.Process) error {
 	var all []evidence.Finding
 	for _, section := range sections {
 		all = append(all, section.Findings...)
@@ -162,6 +162,11 @@ func (a *analyzer) share(cmd *cobra.Command, sections []report.Section) error {
 	s := &shared{sections: sections, lang: a.lang, all: a.all, only: a.finding}
 	if !a.anonymise {
 		s.repo = openRepository()
+	}
+	for _, p := range processes {
+		if a.codeDir != "" && !a.anonymise {
+			s.code = append(s.code, p.Source)
+		}
 	}
 	if a.format == githubFormat {
 		return s.github(cmd.OutOrStdout())

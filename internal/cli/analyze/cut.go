@@ -28,8 +28,8 @@ func (c *cutFlags) register(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&c.finding, "finding", 0, "keep only what shows the finding with this `number` in analyze")
 	cmd.Flags().StringVar(&c.since, "since", "", "start at this `time`: 30s after the start, -5m before the end, or RFC 3339")
 	cmd.Flags().StringVar(&c.until, "until", "", "end at this `time`")
-	cmd.Flags().StringVar(&c.controller, "controller", "", "keep only the controller with this `name`")
-	cmd.Flags().StringVar(&c.key, "key", "", "keep only this `key`, and the objects that it uses")
+	cmd.Flags().StringVar(&c.controller, "controller", "", "keep only the controller with this `name`; in a watch, the objects that this writer changed")
+	cmd.Flags().StringVar(&c.key, "key", "", "keep only this `key`, and the objects that it uses or owns")
 }
 
 func (c *cutFlags) cuts() bool { return *c != cutFlags{} }

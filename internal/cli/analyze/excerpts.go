@@ -35,7 +35,7 @@ func (e *export) checkCode() error {
 		return nil
 	case e.anonymise:
 		return cli.Usagef("--source cannot be used with --anonymise, because source code cannot be anonymised")
-	case e.format == "perfetto":
+	case e.format == perfettoFormat:
 		return cli.Usagef("--source applies only to the formats trace and html")
 	}
 	_, err := e.openCode()
@@ -73,9 +73,6 @@ func (e *export) setExcerpts(cmd *cobra.Command, files []*trace.File) error {
 
 // writeHTML writes the processes and the viewer as one page, which opens at the first finding.
 func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File) error {
-	if _, err := cli.Lang(e.lang); err != nil {
-		return err
-	}
 	var recording bytes.Buffer
 	if err := writeTraces(&recording, files); err != nil {
 		return err
@@ -84,10 +81,7 @@ func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File)
 	if err != nil {
 		return err
 	}
-	page := htmlreport.Report{Recording: recording.Bytes()}
-	if cmd.Flags().Changed("lang") {
-		page.Lang = e.lang
-	}
+	page := htmlreport.Report{Lang: e.pageLang(cmd), Recording: recording.Bytes()}
 	names, first := processNames(files), analysis.Severity("")
 	for i, p := range r.Processes {
 		x := explain.New(p.Analysis, e.lang)
@@ -102,6 +96,14 @@ func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File)
 		}
 	}
 	return page.Write(w, e.app)
+}
+
+// pageLang returns the language of an HTML file, or "" if its viewer follows the browser.
+func (e *export) pageLang(cmd *cobra.Command) string {
+	if cmd.Flags().Changed("lang") {
+		return e.lang
+	}
+	return ""
 }
 
 // processNames returns the names that the viewer gives the processes of one file.

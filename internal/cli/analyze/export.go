@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,6 +25,16 @@ import (
 	"github.com/informerscope/informerscope/server/cli"
 )
 
+// The values of export --format.
+const (
+	traceFormat    = "trace"
+	watchFormat    = "watch"
+	htmlFormat     = "html"
+	perfettoFormat = "perfetto"
+)
+
+var exportFormats = []string{traceFormat, watchFormat, htmlFormat, perfettoFormat}
+
 type export struct {
 	source
 	output, format, mapping string
@@ -35,10 +46,11 @@ func exportCommand(app htmlreport.App) *cobra.Command {
 	e := export{app: app, source: source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
 	cmd := &cobra.Command{
 		Use:   "export RECORDING -o FILE",
-		Short: "Write a recording as one file to share, or for Perfetto",
+		Short: "Write a recording or a watch as one file to share, or for Perfetto",
 		Long: `Write all processes and segments of a recording to one file. The web app, "open", "analyze" and
 "why" read it. A file whose name ends in .gz or .zip is compressed.
 
+The watch format is that of "informerscope watch -o". It also takes kubectl's watch output.
 The html format is one page with the whole viewer. It opens from a disk, without a network.
 The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 
@@ -52,39 +64,44 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 		RunE: func(cmd *cobra.Command, args []string) error { return e.run(cmd, args[0]) },
 	}
 	cmd.Flags().StringVarP(&e.output, "output", "o", "", "`file` to write, or - for standard output")
-	cmd.Flags().StringVar(&e.format, "format", "", "trace, html or perfetto (default: html for .html, perfetto for .json and .json.gz, otherwise trace)")
+	cmd.Flags().StringVar(&e.format, "format", "", "trace, watch, html or perfetto (default: html for .html, watch for a saved or cut watch, perfetto for .json and .json.gz, otherwise trace)")
 	e.anonymiseFlag(cmd)
 	cmd.Flags().StringVar(&e.mapping, "mapping", "", "with --anonymise, write the original of each pseudonym to this `file`")
 	cmd.Flags().StringVar(&e.codeDir, "source", "", "include the source lines around recorded calls, from this `directory`")
 	cmd.Flags().StringVar(&e.lang, "lang", "en", "`language` of an HTML file, en or zh; without this flag, its viewer follows the browser")
 	e.cutFlags.register(cmd)
 	e.flags(cmd)
-	completeFlags(cmd, "trace", "html", "perfetto")
+	completeFlags(cmd, exportFormats...)
 	return cmd
 }
 
 func (e *export) check() error {
 	if e.format == "" && strings.HasSuffix(uncompressedName(e.output), ".json") {
-		e.format = "perfetto"
+		e.format = perfettoFormat
 	} else if e.format == "" && strings.HasPrefix(strings.ToLower(filepath.Ext(uncompressedName(e.output))), ".htm") {
-		e.format = "html"
+		e.format = htmlFormat
 	}
-	switch e.format = cmp.Or(e.format, "trace"); {
+	switch e.format = cmp.Or(e.format, traceFormat); {
 	case e.output == "":
 		return cli.Usagef("specify the file to write, such as -o recording.jsonl.gz")
-	case e.format != "trace" && e.format != "perfetto" && e.format != "html":
-		return cli.Usagef("--format %q: expected trace, html or perfetto", e.format)
+	case !slices.Contains(exportFormats, e.format):
+		return cli.Usagef("--format %q: expected trace, watch, html or perfetto", e.format)
 	case e.mapping != "" && !e.anonymise:
 		return cli.Usagef("--mapping needs --anonymise")
 	case sameFile(e.mapping, e.output):
 		return cli.Usagef("--mapping and --output must be different files")
 	case otherArchive.MatchString(e.output):
-		return cli.Usagef("--output %q: export writes .gz and .zip files, such as recording.jsonl.gz", e.output)
+		extension := otherArchive.FindString(e.output)
+		stem := strings.TrimSuffix(strings.TrimSuffix(e.output, extension), ".jsonl")
+		return cli.Usagef("--output %q: export cannot write the %s format; use %q or %q", e.output, extension, stem+".jsonl.gz", stem+".zip")
+	}
+	if _, err := cli.Lang(e.lang); err != nil {
+		return err
 	}
 	return e.checkCode()
 }
 
-var otherArchive = regexp.MustCompile(`(?i)\.(tar|tar\.gz|tgz|xz|zst|bz2|7z|rar)$`)
+var otherArchive = regexp.MustCompile(`(?i)\.(tar(\.\w+)?|tgz|xz|zst|bz2|7z|rar)$`)
 
 // protect refuses to replace a file that is being read.
 func (e *export) protect(in *load.Input) error {
@@ -115,6 +132,8 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 	in, err := e.find(cmd, name, p)
 	var files []*trace.File
 	switch {
+	case errors.Is(err, fs.ErrNotExist) && e.format == watchFormat:
+		err = cli.NotThere(name, err)
 	case errors.Is(err, fs.ErrNotExist):
 		files, err = e.read(cmd, name) // a lesson
 	case err == nil:
@@ -122,8 +141,10 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 		if err := e.protect(in); err != nil {
 			return err
 		}
-		if done, err := e.exportWatch(cmd, in); done {
+		if keeps, err := e.keepsWatch(cmd, in); err != nil {
 			return err
+		} else if keeps {
+			return e.exportWatch(cmd, in, p)
 		}
 		if e.unchanged() && in.IsRecording() && (e.process == "" || !in.Once) {
 			p.w = io.Discard // writing shows its own progress
@@ -148,7 +169,7 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 
 // unchanged reports whether the output has the lines of the input.
 func (e *export) unchanged() bool {
-	return e.format == "trace" && !e.anonymise && !e.cuts() && e.codeDir == ""
+	return e.format == traceFormat && !e.anonymise && !e.cuts() && e.codeDir == ""
 }
 
 // stream copies a recording without holding it in memory.
@@ -169,7 +190,7 @@ func (e *export) summarize(cmd *cobra.Command, events int, values bool) {
 	if e.output != "-" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (%s format).\n", cli.Count(events, "event"), e.output, e.format)
 	}
-	if values && e.format != "perfetto" {
+	if values && e.format != perfettoFormat {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recording contains field values; use --anonymise to replace them")
 	}
 }
@@ -189,9 +210,9 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 	}
 	write := writeTraces
 	switch e.format {
-	case "perfetto":
+	case perfettoFormat:
 		write = writePerfetto
-	case "html":
+	case htmlFormat:
 		write = func(w io.Writer, files []*trace.File) error { return e.writeHTML(cmd, w, files) }
 	}
 	err := save(cmd, e.output, func(w io.Writer) error { return write(w, files) })

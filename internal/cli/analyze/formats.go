@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -32,8 +33,9 @@ type shared struct {
 	sections []report.Section
 	lang     string
 	all      bool
-	only     int         // the number of the only finding to print, or 0
-	repo     *repository // nil if paths must not be shown
+	only     int              // the number of the only finding to print, or 0
+	repo     *repository      // nil if paths must not be shown
+	code     []excerpt.Lookup // of each section, if Markdown may show source code
 }
 
 func (s *shared) say(key string, args ...string) string { return text.In(s.lang, key, args...) }
@@ -83,20 +85,23 @@ func (s *shared) markdown(w io.Writer) error {
 			}
 			drawn++
 			o := markdown.Options{Lang: s.lang, Number: number, Process: section.Process, Path: s.repo.pathOfFile(f)}
+			if i < len(s.code) {
+				o.Source = s.code[i]
+			}
 			full = append(full, strings.TrimSpace(markdown.Finding(f, o)))
 		})
 		if s.only != 0 && len(full) == 0 {
 			continue
 		}
 		blocks = append(blocks, "**"+markdown.Text(section.Title)+"**")
-		for _, limit := range section.Limits {
-			blocks = append(blocks, "> "+markdown.Text(limit))
-		}
 		if blocks = append(blocks, full...); len(brief) > 0 {
 			blocks = append(blocks, strings.Join(brief, "\n"))
 		}
 		if len(section.Findings) == 0 && !section.Idle {
 			blocks = append(blocks, markdown.Text(section.Verdict))
+		}
+		for _, limit := range section.Limits {
+			blocks = append(blocks, "> "+markdown.Text(limit))
 		}
 	}
 	_, err := io.WriteString(w, strings.Join(blocks, "\n\n")+"\n")

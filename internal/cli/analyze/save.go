@@ -32,11 +32,12 @@ func save(cmd *cobra.Command, name string, write func(io.Writer) error) error {
 		return encode(cmd, cmd.OutOrStdout(), name, write)
 	}
 	var f *os.File
-	info, err := os.Lstat(name)
-	inPlace := err == nil && !info.Mode().IsRegular() // a pipe, a device or a link
+	target := linkTarget(name)
+	info, err := os.Lstat(target)
+	inPlace := err == nil && !info.Mode().IsRegular() // a pipe or a device
 	if inPlace {
 		f, err = os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	} else if f, err = os.CreateTemp(filepath.Dir(name), ".export-*"); err == nil {
+	} else if f, err = os.CreateTemp(filepath.Dir(target), ".export-*"); err == nil {
 		defer os.Remove(f.Name())
 	}
 	if err != nil {
@@ -45,7 +46,24 @@ func save(cmd *cobra.Command, name string, write func(io.Writer) error) error {
 	if err = errors.Join(encode(cmd, f, name, write), f.Close()); err != nil || inPlace {
 		return err
 	}
-	return os.Rename(f.Name(), name)
+	return os.Rename(f.Name(), target)
+}
+
+// linkTarget follows symbolic links to a file, which need not exist. It stops at a link such as
+// /dev/stdout, which stands for an open file.
+func linkTarget(name string) string {
+	const maxLinks = 40
+	for range maxLinks {
+		dir, err := filepath.EvalSymlinks(filepath.Dir(name))
+		target, notLink := os.Readlink(name)
+		if err != nil || notLink != nil || dir == "/dev" || dir == "/dev/fd" || strings.HasPrefix(dir, "/proc/") {
+			break
+		}
+		if name = target; !filepath.IsAbs(target) {
+			name = filepath.Join(dir, target)
+		}
+	}
+	return name
 }
 
 func encode(cmd *cobra.Command, w io.Writer, name string, write func(io.Writer) error) (err error) {

@@ -89,7 +89,7 @@ func TestAnnotationsPointIntoTheRepository(t *testing.T) {
 	t.Chdir(filepath.Dir(source))
 	for format, want := range map[string]string{
 		"github":   `(?m)^::warning file=internal/a%2Cb/widget.go,line=\d+,title=1\. .*\[hot-loop\]::.*status\.lastSync.*%0AFix: `,
-		"markdown": "(?s)### 1\\. Warning: .*```mermaid\nsequenceDiagram\n.*`internal/a,b/widget.go:\\d+`.*How to fix it",
+		"markdown": "(?s)### 1\\. Warning: .*Cause.*`internal/a,b/widget.go:\\d+`.*How to fix it.*```mermaid\nsequenceDiagram\n",
 	} {
 		code, got, _ := run(t, file.String(), "analyze", "-", "--format", format, "--fail-on", "hot-loop")
 		if code != 1 || !regexp.MustCompile(want).MatchString(got) || strings.Contains(got, root) {

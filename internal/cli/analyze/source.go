@@ -108,6 +108,11 @@ func (s *source) read(cmd *cobra.Command, name string) ([]*trace.File, error) {
 		return nil, err
 	}
 	defer in.Close()
+	if s.anonymise && s.diagnose {
+		if in, err = anonymiseWatch(cmd, in); err != nil {
+			return nil, err
+		}
+	}
 	return s.decode(cmd, name, in, p)
 }
 

@@ -3,8 +3,7 @@ package analyze
 import (
 	"bytes"
 	"cmp"
-	"fmt"
-	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,8 +15,6 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
-	"github.com/informerscope/informerscope/server/cli"
 )
 
 // defaultChanges is how many changes "why" shows of a watch.
@@ -39,14 +36,14 @@ func (s *source) watchReport(name string) watchreport.Report {
 	if name == "-" {
 		r.Name, r.Path = "stdin", ""
 	}
+	if s.anonymise {
+		r.Name, r.Path = anonymousWatch, ""
+	}
 	return r
 }
 
 // runOnWatch prints the diagnosis of a watch. Its JSON also has the fields of the simulated controller.
 func (a *analyzer) runOnWatch(cmd *cobra.Command, watch watchreport.Report, simulated *report.Report) (err error) {
-	if a.anonymise {
-		return cli.Usagef("--anonymise does not apply to a watch: save one with informerscope watch -o, run export --anonymise on it, and analyze the copy")
-	}
 	switch a.format {
 	case textFormat:
 		err = watch.Text(coloured(cmd.OutOrStdout(), a.lang, a.noColor))
@@ -59,7 +56,8 @@ func (a *analyzer) runOnWatch(cmd *cobra.Command, watch watchreport.Report, simu
 			err = watch.ExtendJSON(cmd.OutOrStdout(), base.Bytes())
 		}
 	default:
-		err = a.share(cmd, []report.Section{watch.Section()})
+		watch.Name = filepath.Base(watch.Name) // other people read it
+		err = a.share(cmd, []report.Section{watch.Section()}, nil)
 	}
 	return cmp.Or(err, watch.Failure(a.failOn))
 }
@@ -78,66 +76,14 @@ func whyOnWatch(cmd *cobra.Command, watch watchreport.Report, q report.Question,
 	return watch.Why(cmd.OutOrStdout(), q.Key, q.Last)
 }
 
-// exportWatch copies the input if "informerscope watch" wrote it, and reports whether it did.
-func (e *export) exportWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
-	if in.Other == nil || in.Once || e.format != "trace" {
-		return false, nil
+// anonymiseWatch returns an input with pseudonyms if in is a watch, and otherwise in.
+func anonymiseWatch(cmd *cobra.Command, in *load.Input) (*load.Input, error) {
+	if isWatch, _ := in.IsWatch(); !isWatch {
+		return in, nil
 	}
-	r, err := in.Other.Open()
-	if err != nil {
-		return false, nil // reading it again reports the error
+	var file bytes.Buffer
+	if _, err := writeWatch(&file, anonymised(in.Watch, anonymise.New()), nil); err != nil {
+		return nil, err
 	}
-	defer r.Close()
-	file, err := input.Open(r, input.MaxCLI)
-	if err != nil || !file.IsSavedWatch() {
-		return false, nil
-	}
-	if e.cuts() {
-		return true, cli.Usagef("a saved watch can only be exported whole")
-	}
-	names, events := anonymise.New(), 0
-	err = save(cmd, e.output, func(w io.Writer) error {
-		var failed error
-		err := file.Watch(func(entry watchfile.Entry) {
-			if e.anonymise && failed == nil {
-				entry, failed = anonymiseEntry(names, entry)
-			}
-			if entry.Mark == nil {
-				events++
-			}
-			if failed == nil {
-				_, failed = w.Write(entry.Append(nil))
-			}
-		})
-		return printable(cmp.Or(err, failed))
-	})
-	if err == nil {
-		err = e.saveMapping(cmd, names)
-	}
-	if err == nil && e.output != "-" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (a saved watch).\n", cli.Count(events, "event"), e.output)
-	}
-	if err == nil && !e.anonymise {
-		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file contains whole objects; use --anonymise to replace names and values")
-	}
-	return true, err
-}
-
-func anonymiseEntry(names *anonymise.Anonymiser, e watchfile.Entry) (watchfile.Entry, error) {
-	if e.Mark == nil {
-		masked, err := names.Object(e.Object.JSON())
-		if err == nil {
-			e.Object, err = changes.ParseObject(masked, changes.Type{})
-		}
-		return e, err
-	}
-	for _, t := range []*changes.Type{e.Mark.Watching, e.Mark.Gap} {
-		if t != nil {
-			t.APIVersion, t.Kind = names.Type(t.APIVersion, t.Kind)
-		}
-	}
-	if n := e.Mark.Notice; n != nil {
-		n.Subject, n.Detail = "…", "…"
-	}
-	return e, nil
+	return load.FindIn(cmd.Context(), anonymousWatch, &file, nil)
 }

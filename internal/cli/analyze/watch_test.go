@@ -42,7 +42,6 @@ func TestAWatchIsDiagnosed(t *testing.T) {
 	wantAll(t, onWatch(t, 0, "why", sampleWatch, "deployments/web"), `probably by autoscaler.*\n  spec.replicas\n    - 2\n    \+ 5`)
 	wantAll(t, onWatch(t, 0, "why", sampleWatch, "service", "sessions", "-n", "shop", "--json"), `"writer": "cache-operator"`)
 	wantAll(t, onWatch(t, 0, "analyze", sampleWatch, "--format", "markdown"), "sequenceDiagram", "Fight over")
-	wantAll(t, onWatch(t, 2, "analyze", sampleWatch, "--anonymise"), "export --anonymise")
 	wantAll(t, onWatch(t, 1, "why", sampleWatch, "missing"), "the busiest objects are: ")
 }
 

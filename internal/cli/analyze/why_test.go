@@ -155,7 +155,7 @@ func TestRestartedProcessesCanBeToldApart(t *testing.T) {
 		"why bug.zip --process manager-7":           "0 widget · shop/old",
 		"why bug.zip --process manager-7-2":         "0 widget · shop/new",
 		"export bug.zip -o - --process manager-7-2": "0 shop/new",
-		"export bug.zip -o bug.tar.gz":              "2 .gz and .zip",
+		"export bug.zip -o bug.tar.gz":              "2 cannot write the .tar.gz format",
 	})
 }
 

@@ -16,14 +16,14 @@ const idleCallRow, idleCallEvents = "[191,", 3
 
 // Copied describes the result of Copy.
 type Copied struct {
-	Events int
+	Events int  // as a reader of the copy counts them, with one gap for each place where events are lost
 	Values bool // some process has field values
 }
 
 // Copy writes the segments of a recording one after another, which is a valid file. It holds one line
 // in memory. It keeps damaged and incomplete lines, so that a reader of the copy reports the same loss.
 func (in *Input) Copy(w io.Writer) (Copied, error) {
-	c := &copier{w: w, lines: bufio.NewReaderSize(nil, trace.MaxLine), processes: map[trace.Process]bool{}}
+	c := &copier{w: w, lines: bufio.NewReaderSize(nil, trace.MaxLine), next: map[trace.Process]*uint64{}, current: new(uint64)}
 	err := in.each(func(s *segments.Segment, text io.Reader) error {
 		if err := c.segment(text); err != nil {
 			return &segments.FileError{Path: s.File.Path, Err: err}
@@ -38,9 +38,10 @@ func (in *Input) Copy(w io.Writer) (Copied, error) {
 
 type copier struct {
 	Copied
-	w         io.Writer
-	lines     *bufio.Reader
-	processes map[trace.Process]bool
+	w       io.Writer
+	lines   *bufio.Reader
+	next    map[trace.Process]*uint64 // the number of each process's next event, or 0 after damage
+	current *uint64
 
 	damaged, firstDamage int // in the current segment
 }
@@ -60,15 +61,16 @@ func (c *copier) segment(text io.Reader) error {
 			isHeader := segments.IsHeader(line) || number == 1
 			valid := isEvent(line)
 			if valid && bytes.HasPrefix(line, []byte(idleCallRow)) {
-				c.Events += idleCallEvents
+				c.count(idleCallEvents)
 			} else if valid {
-				c.Events++
+				c.count(1)
 			} else if valid = json.Valid(line); valid && isHeader {
 				if err := c.header(line); err != nil {
 					return err
 				}
 			}
 			if invalid != 0 && valid && !isHeader {
+				c.Events, *c.current = c.Events+1, 0
 				if c.damaged++; c.damaged == 1 {
 					c.firstDamage = invalid
 				}
@@ -83,6 +85,13 @@ func (c *copier) segment(text io.Reader) error {
 		if err == io.EOF {
 			return nil
 		}
+	}
+}
+
+func (c *copier) count(events int) {
+	c.Events += events
+	if *c.current > 0 {
+		*c.current += uint64(events)
 	}
 }
 
@@ -104,8 +113,16 @@ func (c *copier) header(line []byte) error {
 	if err := d.Close(); err != nil {
 		return err
 	}
-	c.processes[p.Process.Identity()], c.Values = true, c.Values || p.Process.Values
-	if len(c.processes) > trace.MaxProcesses {
+	c.Values = c.Values || p.Process.Values
+	id, from := p.Process.Identity(), d.File().Skipped+1
+	if c.next[id] == nil {
+		c.next[id] = new(uint64(1))
+	}
+	if c.current = c.next[id]; *c.current > 0 && from > *c.current {
+		c.Events++
+	}
+	*c.current = from
+	if len(c.next) > trace.MaxProcesses {
 		return segments.ErrProcesses
 	}
 	return nil

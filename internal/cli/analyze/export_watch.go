@@ -1,0 +1,248 @@
+package analyze
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/cli/watchreport"
+	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/watchcut"
+	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// entries passes the entries of a watch to a function, in order.
+type entries func(each func(watchfile.Entry)) error
+
+// keepsWatch reports whether the output is the watch in the input. The formats trace and perfetto instead
+// hold a simulated controller that plays the watch.
+func (e *export) keepsWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
+	isWatch, saved := in.IsWatch()
+	if isWatch && (saved || e.cuts()) && e.format != htmlFormat && !cmd.Flags().Changed("format") {
+		e.format = watchFormat
+	}
+	keeps := e.format == watchFormat || e.format == htmlFormat
+	switch {
+	case !isWatch && e.format == watchFormat:
+		return false, cli.Usagef(`--format watch needs kubectl's output or a file from "informerscope watch -o"`)
+	case !isWatch:
+		return false, nil
+	case !keeps && e.cuts():
+		return false, cli.Usagef("--format %s: a cut of a watch has the format watch or html", e.format)
+	case !keeps:
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: use --format watch to keep the writers and the findings")
+		return false, nil
+	case e.codeDir != "" || e.process != "":
+		return false, cli.Usagef("--source and --process apply only to a recording of a controller, not to a watch")
+	}
+	return true, nil
+}
+
+func (e *export) exportWatch(cmd *cobra.Command, in *load.Input, p *progress) error {
+	read := entries(in.Watch)
+	if e.cuts() {
+		whole := watchcut.New()
+		err := read(whole.Add)
+		if p.finish(); err != nil {
+			return printable(err)
+		}
+		part, err := e.cutWatch(whole, watchreport.Report{Tracker: whole.Tracker, Name: in.Other.Path, Lang: "en"})
+		if err != nil {
+			return err
+		}
+		read = func(each func(watchfile.Entry)) error {
+			for _, entry := range part {
+				each(entry)
+			}
+			return nil
+		}
+	}
+	p.w = io.Discard // writing shows its own progress
+	names, events := anonymise.New(), 0
+	if e.anonymise {
+		read = anonymised(read, names)
+	}
+	err := save(cmd, e.output, func(w io.Writer) (err error) {
+		if e.format == htmlFormat {
+			events, err = e.writeWatchHTML(cmd, w, read, filepath.Base(in.Other.Path))
+		} else {
+			events, err = writeWatch(w, read, nil)
+		}
+		return err
+	})
+	if err == nil {
+		err = e.saveMapping(cmd, names)
+	}
+	if err != nil {
+		return err
+	}
+	e.summarize(cmd, events, false)
+	if !e.anonymise {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file contains whole objects; use --anonymise to replace names and values")
+	}
+	return nil
+}
+
+// cutWatch returns the selected part of a watch. A controller is a writer, and stands for the objects that
+// it changed.
+func (c *cutFlags) cutWatch(whole *watchcut.Watch, r watchreport.Report) ([]watchfile.Entry, error) {
+	if c.finding > 0 {
+		if err := noFinding(c.finding, r.Findings()); err != nil {
+			return nil, err
+		}
+		return whole.Finding(whole.Tracker.Findings()[c.finding-1]), nil
+	}
+	var objects watchcut.Objects
+	if c.key != "" {
+		object, err := r.Object(c.key)
+		if err != nil {
+			return nil, err
+		}
+		objects = whole.WithDependents(watchcut.Objects{object: true})
+	}
+	if c.controller != "" {
+		written, err := r.ChangedBy(c.controller)
+		if err != nil {
+			return nil, err
+		}
+		both := watchcut.Objects{}
+		for _, object := range written {
+			if c.key == "" || objects[object] {
+				both[object] = true
+			}
+		}
+		if objects = both; len(both) == 0 {
+			return nil, fmt.Errorf("%q did not change %q or its dependents; it changed %s", c.controller, c.key, text.Visible(written[0].String()))
+		}
+	}
+	start, end := whole.Tracker.Period()
+	if start.IsZero() && (c.since != "" || c.until != "") {
+		return nil, fmt.Errorf("%s has no changes with a time, so --since and --until select nothing; with kubectl, add --show-managed-fields", r.Name)
+	}
+	from, to, err := c.period(start, int64(end.Sub(start)))
+	if err != nil {
+		return nil, err
+	}
+	var since, until time.Time
+	if from > 0 {
+		since = start.Add(time.Duration(from))
+	}
+	if to < math.MaxInt64 {
+		until = start.Add(time.Duration(to))
+	}
+	if part := whole.Between(objects, since, until); part != nil && to >= 0 {
+		return part, nil
+	}
+	return nil, fmt.Errorf("nothing that you selected happened in that time. The watch has: %s", describePeriod("", start.UTC(), int64(end.Sub(start))))
+}
+
+// writeWatch writes a saved watch and returns the number of its events. It also passes the entries to a
+// tracker, unless that is nil.
+func writeWatch(w io.Writer, read entries, tracker *changes.Tracker) (events int, failed error) {
+	var line []byte
+	err := read(func(entry watchfile.Entry) {
+		isFirst := line == nil
+		if line = line[:0]; isFirst && (entry.Mark == nil || entry.Mark.Version == 0) { // kubectl's output
+			line = watchfile.Marked(time.Time{}, watchfile.Mark{Version: watchfile.Version}).Append(line)
+		}
+		if entry.Mark == nil {
+			events++
+		}
+		if tracker != nil {
+			entry.Apply(tracker)
+		}
+		if line = entry.Append(line); failed == nil {
+			_, failed = w.Write(line)
+		}
+	})
+	return events, printable(cmp.Or(err, failed))
+}
+
+func (e *export) writeWatchHTML(cmd *cobra.Command, w io.Writer, read entries, name string) (events int, err error) {
+	var file bytes.Buffer
+	r := watchreport.Report{Tracker: changes.New(), Name: name, Lang: e.lang}
+	if e.anonymise {
+		r.Name = anonymousWatch
+	}
+	if events, err = writeWatch(&file, read, r.Tracker); err != nil {
+		return 0, err
+	}
+	s := r.Section()
+	limits := evidence.Section{Title: text.In(e.lang, "analysis.overview.unchecked")}
+	for _, limit := range s.Limits {
+		limits.Rows = append(limits.Rows, evidence.Row{Text: limit})
+	}
+	section := htmlreport.Section{Title: s.Title, Findings: s.Findings, Overview: evidence.Overview{NotChecked: limits}}
+	if len(s.Findings) == 0 {
+		section.Title += " · " + s.Verdict
+	}
+	page := htmlreport.Report{Lang: e.pageLang(cmd), Recording: file.Bytes(), Sections: []htmlreport.Section{section}}
+	return events, page.Write(w, e.app)
+}
+
+// anonymousWatch replaces the file name of an anonymised watch.
+const anonymousWatch = "WATCH"
+
+// anonymised returns a watch with pseudonyms. Pseudonyms can look like hashes to the rules, so the last
+// entry lists the findings of the original.
+func anonymised(read entries, names *anonymise.Anonymiser) entries {
+	return func(each func(watchfile.Entry)) error {
+		original := changes.New()
+		var failed error
+		err := read(func(entry watchfile.Entry) {
+			entry.Apply(original)
+			if failed == nil {
+				entry, failed = anonymiseEntry(names, entry)
+			}
+			if failed == nil {
+				each(entry)
+			}
+		})
+		found := original.Genuine("")
+		for i := range found {
+			ref := &found[i].Object
+			masked := anonymiseType(names, &changes.Type{APIVersion: ref.Group + "/v1", Kind: ref.Kind})
+			if ref.Group != "" {
+				ref.Group = masked.Group()
+			}
+			ref.Kind, ref.Namespace, ref.Name = masked.Kind, names.Name(ref.Namespace), names.Name(ref.Name)
+		}
+		each(watchfile.Marked(time.Time{}, watchfile.Mark{Findings: found}))
+		return cmp.Or(err, failed)
+	}
+}
+
+func anonymiseEntry(names *anonymise.Anonymiser, e watchfile.Entry) (watchfile.Entry, error) {
+	if e.Mark == nil {
+		masked, err := names.Object(e.Object.JSON())
+		if err == nil {
+			e.Object, err = changes.ParseObject(masked, changes.Type{})
+		}
+		return e, err
+	}
+	mark := watchfile.Mark{Version: e.Mark.Version, Watching: anonymiseType(names, e.Mark.Watching), Gap: anonymiseType(names, e.Mark.Gap)}
+	if n := e.Mark.Notice; n != nil {
+		mark.Notice = &changes.Notice{Reason: n.Reason, Subject: "…", Detail: "…"}
+	}
+	return watchfile.Marked(e.At, mark), nil
+}
+
+func anonymiseType(names *anonymise.Anonymiser, t *changes.Type) *changes.Type {
+	if t == nil {
+		return nil
+	}
+	apiVersion, kind := names.Type(t.APIVersion, t.Kind)
+	return &changes.Type{APIVersion: apiVersion, Kind: kind}
+}

@@ -1,0 +1,46 @@
+package analyze
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
+	"github.com/informerscope/informerscope/server/cli"
+)
+
+// Selector names a finding of a recording or a watch with the flags of analyze.
+type Selector struct {
+	Number                int
+	Process, Source, Lang string
+}
+
+// Finding reads the input and returns the finding, with its source lines if there are any.
+func (q Selector) Finding(cmd *cobra.Command, name string) (*evidence.Finding, excerpt.Lookup, error) {
+	if err := checkFinding(cmd, q.Number); err != nil {
+		return nil, nil, err
+	}
+	in := source{process: q.Process, codeDir: q.Source, lang: q.Lang, stuckAfter: time.Duration(analysis.DefaultStuckAfter), diagnose: true}
+	r, err := in.report(cmd, name)
+	if err != nil {
+		return nil, nil, err
+	}
+	var all []evidence.Finding
+	if in.watch != nil {
+		all = in.watchReport(name).Findings()
+	} else {
+		all = r.Findings()
+	}
+	if err := noFinding(q.Number, all); err != nil {
+		return nil, nil, cli.Usagef("%v", err)
+	}
+	index := q.Number - 1
+	for _, p := range r.Processes {
+		if index -= len(p.Found); index < 0 && in.watch == nil {
+			return &all[q.Number-1], p.Source, nil
+		}
+	}
+	return &all[q.Number-1], nil, nil
+}
