@@ -160,6 +160,7 @@ type APIResponse struct {
 	APIError
 	Body     []byte
 	Warnings []string
+	Fields   []string // that the error's status names as its causes
 }
 
 // APIError is an error with its HTTP status. Code is 0 if there was no response.

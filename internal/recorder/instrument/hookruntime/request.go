@@ -140,9 +140,11 @@ func (m *requestMirror) Attempted(code int, userAgent string, retry bool) {
 func (m *requestMirror) Done(response hook.APIResponse) {
 	r := m.r
 	defer r.recoverSecrets()
-	hidden := m.target.secrets && m.addReceivedSecret(response)
-	text := response.Reason
-	if !hidden {
+	var text string
+	if m.target.secrets && m.addReceivedSecret(response) {
+		text = m.summariseError(response)
+		r.secrets.addSummarised(response.Err.Error(), text)
+	} else {
 		text = r.errorText(response.Err)
 	}
 	for n, warning := range response.Warnings {
@@ -170,9 +172,29 @@ func (m *requestMirror) addReceivedSecret(response hook.APIResponse) bool {
 	if response.Code == 403 && strings.Contains(response.Err.Error(), ` is forbidden: User "`) {
 		return false // authorization does not look at the object
 	}
-	m.r.secrets.add(response.Err.Error())
 	return true
 }
+
+// summariseError returns what is safe to say about an error that can quote a Secret: its reason and the
+// fields that it names. A webhook can put any text into a field, so only the fields of a Secret count.
+func (m *requestMirror) summariseError(response hook.APIResponse) string {
+	text := m.r.secrets.redact(response.Reason, maxKeyBytes)
+	if text == "" {
+		text = "Rejected"
+	}
+	for _, known := range secretFields {
+		for _, field := range response.Fields {
+			if field == known || strings.HasPrefix(field, known+"[") || strings.HasPrefix(field, known+".") {
+				text += " " + known
+				break
+			}
+		}
+	}
+	return text + " (the message is hidden, because it can quote a Secret)"
+}
+
+var secretFields = []string{"metadata.name", "metadata.generateName", "metadata.labels", "metadata.annotations",
+	"metadata.ownerReferences", "metadata.finalizers", "type", "immutable", "data", "stringData"}
 
 func (m *requestMirror) warn(text string) {
 	defer m.r.lock().unlock()

@@ -14,6 +14,7 @@ const (
 	minSecretBytes   = 8
 	maxSecretEntries = 1 << 19
 	maxPublicNames   = 1 << 16
+	maxSummaries     = 1 << 12
 	// searchedTimesLimit is how much of a text is read, relative to what is kept. Redaction shortens it.
 	searchedTimesLimit = 8
 	redactedText       = "[redacted]"
@@ -30,7 +31,8 @@ type secretSet struct {
 	entries map[uint64]int32
 	// incomplete means that the process has a value that the set lacks, so no text is safe.
 	incomplete bool
-	names      map[uint64]bool // that the recording holds anyway
+	names      map[uint64]bool   // that the recording holds anyway
+	summaries  map[uint64]string // what stands for an entry instead of redactedText
 }
 
 func secretHash(s string) uint64 { return maphash.String(secretSeed, s) }
@@ -85,6 +87,28 @@ func (s *secretSet) add(text string) bool {
 	}
 	s.entries[hash], s.entries[slot] = length, length
 	return true
+}
+
+// addSummarised adds a text that is to be replaced with its summary.
+func (s *secretSet) addSummarised(text, summary string) {
+	s.add(text)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.summaries == nil {
+		s.summaries = map[uint64]string{}
+	}
+	if len(s.summaries) < maxSummaries {
+		s.summaries[secretHash(text)] = summary
+	}
+}
+
+func (s *secretSet) replacement(text string) string {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if summary := s.summaries[secretHash(text)]; summary != "" {
+		return summary
+	}
+	return redactedText
 }
 
 // addUnreadable notes a Secret in a form that the recorder cannot parse.
@@ -145,7 +169,7 @@ func (s *secretSet) redactExcept(text string, limit int, isName func(string) boo
 		}
 		if span.from >= at {
 			out.WriteString(text[at:span.from])
-			out.WriteString(redactedText)
+			out.WriteString(s.replacement(text[span.from:span.to]))
 		}
 		at = span.to
 	}

@@ -204,3 +204,18 @@ func TestTooManySecretsHideAllErrors(t *testing.T) {
 		t.Errorf("got %q and\n%s", got, rec.WriteText())
 	}
 }
+
+func TestARejectedSecretKeepsItsReasonAndFields(t *testing.T) {
+	r := testRecorder(t, 1)
+	rejection := errors.New(`Secret "tls" is invalid: data[pin]: Invalid value: "4711"`)
+	h := r.Request(context.Background(), request("https://h", "PUT /api/v1/namespaces/shop/secrets/tls", asJSON(&corev1.Secret{})))
+	h.Done(hook.APIResponse{APIError: hook.APIError{Code: 422, Reason: "Invalid", Err: rejection}, Fields: []string{"data[pin]", "4711", "metadata.labels"}})
+	const want = "Invalid metadata.labels data (the message is hidden, because it can quote a Secret)"
+	a := analyze(t, r)
+	if got := a.Rec.Text(a.Writes[1].Error); got != want {
+		t.Errorf("the write's error is %q, want %q", got, want)
+	}
+	if got := r.errorText(fmt.Errorf("copy: %w", rejection)); got != "copy: "+want {
+		t.Errorf("the wrapped error is %q", got)
+	}
+}
