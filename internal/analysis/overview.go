@@ -199,8 +199,10 @@ func (a *Analysis) unchecked() (list []Unchecked) {
 	case !a.Recorded():
 	case idle && len(a.Calls) > 1 && len(a.Causes) == 1 && !a.IsTest():
 		add("own-queue", outside)
-	case idle && len(a.Calls) == 1 && (a.IsTest() || len(a.informers) == 0):
+	case idle && len(a.Calls) == 1 && a.IsTest():
 		add("no-manager", outside)
+	case idle && len(a.Calls) == 1 && len(a.informers) == 0:
+		add("no-informer", outside)
 	case idle:
 		add("idle", outside)
 	case outside > 0 && !a.IsTest():

@@ -258,6 +258,8 @@ func (x *Explainer) Writer(id analysis.ChangeID, k analysis.KeyID) Step {
 			verb = "updated"
 		} else if !simulated && c.Type != analysis.Updated && x.a.Rec.Components()[c.Informer].Selector != "" {
 			verb += ".selector"
+		} else if c.Type == analysis.Updated && x.a.Rec.Meta(c.Value).Deleting && !x.a.Rec.Meta(x.a.Changes[c.Previous].Value).Deleting {
+			verb = "deleting"
 		}
 	}
 	step.Title = x.say("wrote."+verb, "who", who, "kind", x.kind(c.Informer), "object", x.text(c.Object))

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -14,11 +15,22 @@ var DroppedEvent = &Rule{
 	Lessons: map[string]string{"": "fan-out", "tombstone": "delete-never-seen"},
 	Run: func(p *Pass) {
 		findDroppedCalls(p)
+		findUnownedChildren(p)
+		findKeysWithoutNamespace(p)
 		findUnwatchedReads(p)
 	},
+	Explains: []analysis.Kind{"keeps-failing"},
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return cause.Variant == "namespace" && cause.Controller == symptom.Controller && !strings.Contains(p.KeyName(symptom.Key), "/")
+	},
 	Evidence: func(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {
-		if n.Variant == "unwatched" {
+		switch n.Variant {
+		case "unwatched":
 			return []analysis.Step{{Read: o.Read, Fault: "unwatched"}, {Result: o.Reconcile}, {Writer: o.Change}, {Change: o.Change}}
+		case "unowned":
+			return []analysis.Step{{Write: o.Write, Fault: "unowned"}, {Writer: o.Change}, {Change: o.Change}, {Call: o.Call}}
+		case "namespace":
+			return []analysis.Step{{Change: o.Change}, {Cause: o.Cause, Fault: "namespace"}, {Read: o.Read}, {Result: o.Reconcile}}
 		}
 		steps := []analysis.Step{{Read: o.Read}, {Writer: o.Change}, {Change: o.Change}, {Call: o.Call, Fault: n.Variant}}
 		if n.Variant == "tombstone" { // compare it with an ordinary delete
@@ -111,6 +123,18 @@ func confirmDrops(p *Pass, suspects []analysis.Finding, ignoresDeletes map[uint1
 	}
 }
 
+// droppedCall returns a call of one of a controller's handlers that enqueued nothing for a change, or 0.
+func droppedCall(p *Pass, change analysis.ChangeID, c analysis.ControllerID) analysis.CallID {
+	const reach = 1000 // calls after the change; a handler that lags further is not found
+	first := sort.Search(len(p.Calls), func(i int) bool { return p.Calls[i].Start >= p.Changes[change].Seq })
+	for id := first; id < min(len(p.Calls), first+reach); id++ {
+		if call := &p.Calls[id]; call.Change == change && call.End != 0 && call.Enqueued == 0 && p.Edge(call.Listener, c).To == p.Controllers[c].Component {
+			return analysis.CallID(id)
+		}
+	}
+	return 0
+}
+
 // contentPaths returns the fields outside metadata and status that a change modified.
 func contentPaths(p *Pass, id analysis.ChangeID) (paths []string) {
 	d, _ := p.Diff(id)
@@ -145,8 +169,13 @@ func findUnwatchedReads(p *Pass) {
 			w, confidence := p.Writer(change)
 			paths := contentPaths(p, change)
 			if len(paths) > 0 && confidence != analysis.Unknown && p.Reconciles[p.Writes[w].Reconcile].Key != k && len(p.Pending(k, analysis.Latest)) == 0 {
-				p.Report(analysis.Finding{Variant: "unwatched", Severity: analysis.Note, Count: 1, Reconcile: last, Read: id, Change: change,
-					Informer: read.Informer, Paths: paths, Site: read.Site})
+				n := analysis.Finding{Variant: "unwatched", Severity: analysis.Note, Count: 1, Reconcile: last, Read: id, Change: change,
+					Informer: read.Informer, Paths: paths, Site: read.Site}
+				if n.Call = droppedCall(p, change, p.Keys[k].Controller); n.Call != 0 {
+					n.Variant, n.Listener = "filtered", p.Calls[n.Call].Listener
+					n.Site = p.Edge(n.Listener, p.Keys[k].Controller).Site
+				}
+				p.Report(n)
 				break
 			}
 		}

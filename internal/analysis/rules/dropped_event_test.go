@@ -29,6 +29,22 @@ var _ = addCases([]findingCase{
 	}},
 })
 
+func TestAnIgnoredUpdateMarksItsHandler(t *testing.T) {
+	o := newOperator("Widget", "")
+	r := o.Start(web)
+	r.Get(o.objects, web)
+	r.Succeed()
+	o.handler.Filter = "sameVersion"
+	o.edit()
+	o.Sleep(2 * time.Second)
+	a := analysis.Of(o.Rec)
+	checkSentences(t, a)
+	checkEvidence(t, "filtered", a)
+	if got, want := outline(a), "note dropped-event/filtered"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestChangeOfAnUnwatchedObjectIsANote(t *testing.T) {
 	for _, rerun := range []bool{false, true} {
 		o := newOperator("Widget", "")

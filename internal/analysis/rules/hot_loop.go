@@ -139,12 +139,29 @@ func (c *chain) finding(p *Pass) analysis.Finding {
 	case p.Rec.Text(p.Writes[link.Write].Subresource) == "status":
 		n.Variant = "status"
 	}
-	if values := len(top.values); len(c.others) == 0 && !top.reordered && values > 1 && values <= maxCycleValues && top.changes >= 2*values {
+	values := len(top.values)
+	fewValues := len(c.others) == 0 && !top.reordered && values > 0 && values <= maxCycleValues && top.changes >= 2*values
+	switch {
+	case fewValues && changesTwice(p, link, top.path):
+		n.Variant = "flip"
+	case fewValues && values > 1:
 		n.Hints, n.Args = []string{"values"}, []string{"values", explain.Count(values)}
-	} else if n.Variant == "status" && usesRuntime(p, p.Keys[c.key].Controller) {
+	case n.Variant == "status" && usesRuntime(p, p.Keys[c.key].Controller):
 		n.Hints = []string{"predicate"}
 	}
 	return n
+}
+
+// changesTwice reports whether the reconcile behind a link changed a field of the object in two writes.
+func changesTwice(p *Pass, link analysis.Link, path string) bool {
+	first, times := &p.Writes[link.Write], 0
+	for id := range p.LatestWrites(first.Reconcile) {
+		if w := &p.Writes[id]; w.Resource == first.Resource && w.Object == first.Object &&
+			slices.ContainsFunc(p.ChangesOf(id), func(c analysis.ChangeID) bool { return slices.Contains(p.Paths(c), path) }) {
+			times++
+		}
+	}
+	return times > 1
 }
 
 // describeCycle makes a finding count the rounds of a loop across controllers. A round begins with the

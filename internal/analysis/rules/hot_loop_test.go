@@ -152,3 +152,15 @@ func TestInterruptedHotLoopHasOneCountAndATypicalExample(t *testing.T) {
 		t.Errorf("got %+v, whose example %v", f, a.Reconciles[f.Reconcile].Outcome)
 	}
 }
+
+var _ = addCases([]findingCase{
+	{"a condition is reset on every reconcile, or once", "hot-loop/flip 29 [status.ready]", func(o *operator, bug bool) {
+		for range choose(bug, 30, 2) {
+			r := o.Start(web)
+			unknown := r.Update(o.objects, web, trace.Change{Path: []string{"status", "ready"}, OldHash: "t", NewHash: "u"})
+			o.objects.Deliver(unknown)
+			o.objects.Deliver(r.Update(o.objects, web, trace.Change{Path: []string{"status", "ready"}, OldHash: "u", NewHash: "t"}))
+			r.Succeed()
+		}
+	}},
+})

@@ -78,6 +78,8 @@ func findIgnoredFields(p *Pass) {
 			futile[p.Frame(p.Writes[d.Write].Site)]++
 		}
 	}
+	var found []analysis.Finding
+	warned := map[string]bool{} // by variant and line
 	for _, d := range p.WriteDiffs {
 		w := &p.Writes[d.Write]
 		if strings.HasSuffix(p.Frame(w.Site).File, "_test.go") && w.Reconcile == 0 {
@@ -88,7 +90,8 @@ func findIgnoredFields(p *Pass) {
 			if variant == "pruned" {
 				n.Facts = []analysis.Fact{{Label: "warning", Value: p.Rec.Text(unknown[d.Write])}}
 			}
-			p.ReportAs(p.Site(w.Site), n)
+			found = append(found, n)
+			warned[variant+p.Site(w.Site)] = warned[variant+p.Site(w.Site)] || bad
 		}
 		dropped, _, misplaced := splitChanges(p, d)
 		neverStored := lastWrite[writtenPart{w.Resource, w.Object, !writesStatus(p, w)}] < d.Write
@@ -104,6 +107,11 @@ func findIgnoredFields(p *Pass) {
 			report("spec", inMetadata && w.SentRV != 0 && isNoOp(p, d.Write), misplaced)
 		default:
 			report("status", p.Keys[p.Reconciles[w.Reconcile].Key].Name == w.Object && isNoOp(p, d.Write), misplaced)
+		}
+	}
+	for _, n := range found {
+		if line := p.Site(p.Writes[n.Write].Site); n.Severity == analysis.Warning || !warned[n.Variant+line] {
+			p.ReportAs(line, n)
 		}
 	}
 }

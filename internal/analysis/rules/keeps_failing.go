@@ -102,6 +102,21 @@ func missingRead(p *Pass, r analysis.ReconcileID) analysis.ReadID {
 	return 0
 }
 
+// isTerminating reports whether a reconcile read its own object, and that object now waits for a finalizer.
+func isTerminating(p *Pass, r analysis.ReconcileID) bool {
+	for id := range p.LatestReads(r) {
+		read := &p.Reads[id]
+		if read.List || read.Object != p.Keys[p.Reconciles[r].Key].Name {
+			continue
+		}
+		c := &p.Changes[p.Cached(read.Informer, read.Object)]
+		if meta := p.Rec.Meta(c.Value); c.Type != analysis.Deleted && c.Seq < read.Seq && meta.Deleting && meta.Finalizers != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // reportFailures reports a series of failures. The reconcile that ended it is 0 if none did.
 func reportFailures(p *Pass, series []analysis.ReconcileID, recovery analysis.ReconcileID) {
 	if len(series) < minFailures {
@@ -139,6 +154,9 @@ func reportFailures(p *Pass, series []analysis.ReconcileID, recovery analysis.Re
 		if n.Write == 0 {
 			n.Read = missingRead(p, last)
 			n.Site = p.Reads[n.Read].Site
+		}
+		if isTerminating(p, last) {
+			n.Variant = "deleting"
 		}
 	}
 	// Without an error, AddRateLimited can also be a way to poll. Tests provoke errors on purpose.

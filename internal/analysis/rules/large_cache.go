@@ -14,7 +14,7 @@ const (
 	largeCacheMegabytes = 10
 	// hugeCacheMegabytes applies to an informer with handlers, which needs every object that might matter.
 	hugeCacheMegabytes = 100
-	megabyte           = 1 << 20
+	megabyte           = 1_000_000
 )
 
 // LargeCache reports an informer that holds many objects, of which the controllers use at most a tenth.

@@ -13,12 +13,15 @@ import (
 // longStart is how long a controller or a leader elector may take before it is reported.
 const longStart = 30 * second
 
+// minForbidden is the same for an elector that may not use its Lease. A new role takes a moment to apply.
+const minForbidden = 5 * second
+
 // ManagerFailure reports a controller that never starts, a lost leader election and a manager that exits
 // with an error.
 var ManagerFailure = &Rule{
 	Kind:         "manager-failure",
 	Thresholds:   map[string]any{"start": longStart},
-	Lessons:      map[string]string{"": "lost-lease", "source": "get-hangs", "sync": "forbidden", "controller": "get-hangs", "standby": "warm-standby"},
+	Lessons:      map[string]string{"": "lost-lease", "source": "get-hangs", "sync": "forbidden", "controller": "get-hangs", "setup": "get-hangs", "standby": "warm-standby"},
 	RecordedOnly: true,
 	Run:          findManagerFailures,
 	Evidence:     managerEvidence,
@@ -45,8 +48,7 @@ func findManagerFailures(p *Pass) {
 	}
 	for _, c := range p.ManagedControllers {
 		if c.Failed != 0 && !explained(c.Created, analysis.Latest) {
-			p.ReportAs(p.Rec.Text(c.Name), analysis.Finding{Variant: "controller", Severity: analysis.Warning, Count: 1, Seq: c.Failed,
-				Error: c.Error, Site: c.Site, Args: []string{"name", p.Rec.Text(c.Name)}})
+			reportController(p, c)
 		}
 	}
 	for _, m := range p.Managers {
@@ -55,6 +57,20 @@ func findManagerFailures(p *Pass) {
 				Duration: p.At(m.Ended) - p.At(m.Started)})
 		}
 	}
+}
+
+func reportController(p *Pass, c analysis.Lifecycle) {
+	name := p.Rec.Text(c.Name)
+	n := analysis.Finding{Variant: "controller", Severity: analysis.Warning, Count: 1, Seq: c.Failed, Error: c.Error, Site: c.Site, Args: []string{"name", name}}
+	if c.Started == 0 {
+		// A program can treat a controller as optional, and a test can expect the error.
+		wentOn := slices.ContainsFunc(p.Managers, func(m analysis.Lifecycle) bool { return m.Started > c.Failed })
+		n.Variant, n.Severity = "setup", warnIf(!wentOn && !p.IsTest())
+		if strings.Contains(p.Rec.Text(c.Error), "no kind is registered") {
+			n.Hints = []string{"scheme"}
+		}
+	}
+	p.ReportAs(name, n)
 }
 
 func reportUnreadySource(p *Pass, source, controller analysis.Lifecycle) {
@@ -89,7 +105,7 @@ func reportUnreadySource(p *Pass, source, controller analysis.Lifecycle) {
 
 func reportElector(p *Pass, elector analysis.Lifecycle) {
 	waited := p.End() - p.At(elector.Started)
-	if elector.Failed == 0 && (elector.Ready != 0 || waited < longStart) {
+	if elector.Failed == 0 && elector.Ready != 0 {
 		return
 	}
 	lock := p.Rec.Text(elector.Name)
@@ -113,10 +129,12 @@ func reportElector(p *Pass, elector analysis.Lifecycle) {
 		}
 	}
 	if elector.Failed == 0 {
-		if last == 0 && !slices.ContainsFunc(p.Requests, func(q analysis.Request) bool {
+		stillTrying := waited >= longStart && (last != 0 || slices.ContainsFunc(p.Requests, func(q analysis.Request) bool {
 			return isLease(q.Resource, q.Object, q.Sent) && p.At(q.Sent)-p.At(elector.Started) >= longStart
-		}) {
-			return // it stopped trying
+		}))
+		forbidden := n.Code == statusForbidden && waited >= minForbidden
+		if !stillTrying && !forbidden {
+			return
 		}
 		n.Variant, n.Severity, n.Seq, n.Duration = "standby", warnIf(n.Code == statusForbidden), elector.Started, waited
 	}
@@ -136,7 +154,7 @@ func managerEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) (steps
 	switch n.Variant {
 	case "exit":
 		return []analysis.Step{{Remark: remark("manager-exit", o.Seq, n.Error, n.Site), Fault: "manager-exit"}}
-	case "controller":
+	case "controller", "setup":
 		steps = []analysis.Step{{Remark: remark("controller-failed", o.Seq, n.Error, n.Site), Fault: "no-start"}}
 	case "standby":
 		return []analysis.Step{{Remark: remark("standby", o.Seq, n.Error, n.Site), Fault: "standby"}}

@@ -67,3 +67,23 @@ var _ = addCases([]findingCase{
 		}
 	}},
 })
+
+var _ = addCases([]findingCase{
+	{"a controller cannot be built, or is optional", "manager-failure/setup 1 []", func(o *operator, bug bool) {
+		o.state(trace.ControllerState, trace.StateCreated, "gadget", "")
+		o.state(trace.ControllerState, trace.StateFailed, "gadget", "no kind is registered for the type v1.Gadget")
+		if !bug {
+			o.state(trace.ManagerState, trace.StateStarted, "", "")
+		}
+	}},
+	{"the Lease is forbidden, or another replica has it", "manager-failure/standby 1 []", func(o *operator, bug bool) {
+		const lock = "shop/lock"
+		leases := o.Rec.AddPartTo(o.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Resource: "leases.coordination.k8s.io"}), "leases", "server")
+		o.state(trace.LeaderState, trace.StateStarted, lock, "")
+		for range 4 {
+			sent := o.Emit(trace.Event{Op: trace.ReadSend, Part: leases.Part(), Key: o.Rec.Intern(lock)}, 0, 0)
+			o.Emit(trace.Event{Op: trace.ReadDone, Part: leases.Part(), A: choose[int64](bug, 403, 200), Val: o.Rec.Intern(choose(bug, "forbidden", ""))}, sent, 0)
+			o.Sleep(2 * time.Second)
+		}
+	}},
+})

@@ -23,7 +23,8 @@ var RelistStorm = &Rule{
 	Evidence:   relistEvidence,
 	Explains:   []analysis.Kind{"stuck-worker", "keeps-failing"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
-		return cause.Variant == "unsynced" && p.Reconciles[symptom.Reconcile].WaitsFor == cause.Informer
+		startedIt := symptom.Site != 0 && p.Frame(symptom.Site) == p.Frame(cause.Site) // the read that starts an informer waits for it
+		return cause.Variant == "unsynced" && (startedIt || p.Reconciles[symptom.Reconcile].WaitsFor == cause.Informer)
 	},
 }
 

@@ -113,19 +113,38 @@ func reportStuckDeletion(p *Pass, k analysis.KeyID, change analysis.ChangeID, fi
 	r, c := &p.Reconciles[last], &p.Changes[change]
 	idle := p.Until(stopped) - max(p.At(r.End), p.At(c.Seq))
 	lostEvents := len(p.Gaps) > 0 && p.Gaps[len(p.Gaps)-1].Seq > c.Seq
-	if last == 0 || r.End == 0 || idle < stuckDeletionAfter || lostEvents || len(p.Pending(k, end)) > 0 {
+	if last == 0 || r.End == 0 || lostEvents {
 		return
 	}
 	n := analysis.Finding{Variant: "returned", Severity: warnIf(confidence == analysis.Exact), Confidence: confidence, Count: 1,
 		Reconcile: last, Change: deletionStart(p, change), Duration: idle, Error: r.Error, Site: lastSite(p, last),
 		Args: []string{"finalizer", finalizer}}
-	switch {
-	case r.End < p.Changes[n.Change].Seq:
-		n.Variant, n.Site = "unseen", edgeFrom(p, c.Informer, p.Keys[k].Controller).Site
+	start, write := p.Changes[n.Change].Seq, lastWriteTo(p, last, c.Object)
+	switch terminating := p.Until(stopped) - p.At(start); {
+	case r.Outcome == analysis.RequeueAfter && r.Start > start && terminating >= stuckDeletionAfter:
+		n.Variant, n.Severity, n.Duration = "polling", analysis.Note, terminating
+	case idle < stuckDeletionAfter || len(p.Pending(k, end)) > 0:
+		return
+	case r.End < start:
+		n.Variant, n.Seq, n.Site = "unseen", start, edgeFrom(p, c.Informer, p.Keys[k].Controller).Site
+		n.Call = droppedCall(p, n.Change, p.Keys[k].Controller)
 	case len(finalizersOf(p, change)) > 1, awaitsWatchedObject(p, last, c):
 		n.Variant, n.Severity = "waiting", analysis.Note
+	case write != 0 && isNoOp(p, write) && p.Writes[write].Subresource == 0:
+		n.Variant, n.Write = "unchanged", write
 	}
 	p.ReportAs(finalizer, n)
+}
+
+// lastWriteTo returns a reconcile's last write if that is to the object, or 0.
+func lastWriteTo(p *Pass, r analysis.ReconcileID, object trace.ID) analysis.WriteID {
+	for id := range p.LatestWrites(r) {
+		if p.Writes[id].Object == object {
+			return id
+		}
+		break
+	}
+	return 0
 }
 
 // edgeFrom returns the first edge from an informer to a controller, or to any controller for 0.
@@ -186,6 +205,9 @@ func stuckDeletionEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) 
 	steps := []analysis.Step{{Writer: o.Change}, {Change: o.Change}}
 	end := &analysis.Remark{Message: "finalizer-kept", Args: n.Args, Actor: evidence.Controller, Reconcile: o.Reconcile,
 		Seq: p.Reconciles[o.Reconcile].End, Site: lastSite(p, o.Reconcile)}
+	if o.Call != 0 {
+		return append(steps, analysis.Step{Call: o.Call, Fault: "deletion-ignored"})
+	}
 	if n.Variant == "unseen" {
 		c := &p.Changes[o.Change]
 		end = &analysis.Remark{Message: "deletion-ignored", Actor: evidence.Cache, Informer: c.Informer, Seq: c.Seq, Site: n.Site}
@@ -195,6 +217,12 @@ func stuckDeletionEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) 
 	for id := range p.LatestReads(o.Reconcile) {
 		steps = append(steps, analysis.Step{Read: id})
 		break
+	}
+	switch n.Variant {
+	case "unchanged":
+		return append(steps, analysis.Step{Write: o.Write, Fault: "no-op"}, analysis.Step{Result: o.Reconcile})
+	case "polling":
+		end.Message = "finalizer-polls"
 	}
 	return append(steps, analysis.Step{Result: o.Reconcile}, analysis.Step{Remark: end, Fault: "finalizer-kept"})
 }

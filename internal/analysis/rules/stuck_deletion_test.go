@@ -1,9 +1,11 @@
 package rules_test
 
 import (
+	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -58,3 +60,43 @@ var _ = addCases([]findingCase{
 		o.Sleep(20 * time.Second)
 	}},
 })
+
+var _ = addCases([]findingCase{
+	{"the patch is empty, or removes the finalizer", "stuck-deletion/unchanged 1 []", func(o *operator, bug bool) {
+		deleteWithFinalizer(o, "")
+		r := o.Start(web)
+		r.Send(o.objects, request{Verb: trace.VerbUpdate, Key: web, RV: o.objects.Cache[web].RV})(200, o.objects.Cache[web], 0)
+		if r.Succeed(); !bug {
+			o.objects.Deliver(o.objects.Remove(web))
+			o.Start(web).Succeed()
+		}
+		o.Sleep(20 * time.Second)
+	}},
+	{"the cleanup keeps failing, or recovers", "keeps-failing/deleting 11 []", func(o *operator, bug bool) {
+		deleteWithFinalizer(o, "")
+		failOften(o, web, func(r *synthetic.Reconcile) {
+			r.Get(o.objects, web)
+			r.Fail("no credentials")
+		})
+		if !bug {
+			o.Start(web).Succeed()
+		}
+	}},
+})
+
+func TestAFinalizerThatPollsIsANote(t *testing.T) {
+	for polls, want := range map[int]string{3: "", 15: "note stuck-deletion/polling"} {
+		o := newOperator("Widget", "")
+		deleteWithFinalizer(o, "")
+		for range polls {
+			o.Start(web).RequeueAfter(time.Second)
+			o.Fire(web)
+		}
+		a := analysis.Of(o.Rec)
+		checkSentences(t, a)
+		checkEvidence(t, "polling", a)
+		if got := outline(a); got != want {
+			t.Errorf("%d polls: got %q, want %q", polls, got, want)
+		}
+	}
+}

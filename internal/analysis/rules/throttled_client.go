@@ -84,7 +84,7 @@ func reportThrottling(p *Pass, c *analysis.Controller, waits []analysis.LimiterW
 		if kind := p.Causes[firstCause(p, id)].Kind; kind == analysis.ByInitialList || kind == analysis.ByResync {
 			limit = longInitialDelay
 		}
-		if own > 0 && r.Blocked+own > limit {
+		if own > throttledDelay || own > 0 && r.Blocked+own > limit {
 			delayed++
 		}
 	}

@@ -5,6 +5,7 @@ package runcmd
 import (
 	"encoding/base64"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -31,6 +32,11 @@ func TestOperatorOnRealAPIServer(t *testing.T) {
 	add := func(format string, args ...any) { facts = append(facts, fmt.Sprintf(format, args...)) }
 	for _, edge := range rec.Edges() {
 		add("%s %s %v", edge.Kind, edge.Mapper, edge.Predicates)
+		if frames := rec.Frames(edge.Site); len(frames) > 0 {
+			line := strings.Split(p.read(filepath.Join(p.dir, "operator/main.go")), "\n")[frames[0].Line-1]
+			method, _, _ := strings.Cut(strings.TrimSpace(line), "(")
+			add("%s is at the line of %s", edge.Kind, method)
+		}
 	}
 	for _, e := range events(rec, trace.WriteDone) {
 		send := rec.Event(rec.CauseOf(e.Seq))
@@ -55,13 +61,17 @@ func TestOperatorOnRealAPIServer(t *testing.T) {
 	}
 	for _, op := range []trace.Op{trace.ManagerState, trace.ControllerState, trace.SourceState, trace.WriteManager} {
 		for _, e := range events(rec, op) {
-			add("%s %q %d %q", op, rec.Text(e.Key), e.After, rec.Text(e.Val))
+			reason, _, _ := strings.Cut(rec.Text(e.Val), " for the type")
+			add("%s %q %d %q", op, rec.Text(e.Key), e.After, reason)
 		}
 	}
 	for _, want := range []string{
 		`manager.state "" 16 ""`,
 		`controller.state "configmap" 4 ""`,
+		`controller.state "unregistered" 8 "no kind is registered"`,
 		`source.state "Secret" 1 ""`,
+		"For is at the line of For",
+		"Owns is at the line of Owns",
 		`write.manager "" 0 "manager"`,
 		"For EnqueueRequestForObject [Funcs Or]",
 		"Owns EnqueueRequestForOwner(ConfigMap) []",

@@ -41,11 +41,13 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 			after: onStep("Manager", "Started", "Of: cm") + "; defer func() { " + onStep("Manager", "Ended", "Of: cm, Err: err") + " }()"},
 	}},
 	{path: "pkg/builder/controller.go", optional: true, rules: []rule{
-		{in: doWatch, optional: true, before: `hookMethod := ""; _ = hookMethod`},
-		{in: doWatch, at: "blder.project(blder.forInput.object)", optional: true, before: `hookMethod = "For"`},
-		{in: doWatch, at: "blder.project(own.object)", optional: true, before: `hookMethod = "Owns"`},
-		{in: doWatch, at: "blder.project(w.obj)", optional: true, before: `hookMethod = "Watches"`},
-		{in: doWatch, at: "source.TypedKind()", optional: true, wrap: "hook.ReportDeclared(hookMethod, $0)"},
+		{in: "TypedBuilder.For|TypedBuilder.Owns|TypedBuilder.Watches", optional: true, before: on("hook.Active", "Watching(object)")},
+		{in: "TypedBuilder.Build", at: "blder.doController()|blder.doWatch()", optional: true, wrap: "hook.ReportBuilt(blder, blder.name, blder.forInput.object, $0)"},
+		{in: doWatch, optional: true, before: `var hookWatch hook.Watch; _ = hookWatch`},
+		{in: doWatch, at: "blder.project(blder.forInput.object)", optional: true, before: `hookWatch = hook.Watch{Method: "For", Object: blder.forInput.object}`},
+		{in: doWatch, at: "blder.project(own.object)", optional: true, before: `hookWatch = hook.Watch{Method: "Owns", Object: own.object}`},
+		{in: doWatch, at: "blder.project(w.obj)", optional: true, before: `hookWatch = hook.Watch{Method: "Watches", Object: w.obj}`},
+		{in: doWatch, at: "source.TypedKind()", optional: true, wrap: "hook.ReportDeclared(hookWatch, $0)"},
 	}},
 	{path: "pkg/internal/source/event_handler.go", rules: []rule{
 		{in: "EventHandler.OnAdd", at: "p.Create()", wrap: "hook.ReportVerdict(p, false, $0)"},

@@ -32,8 +32,12 @@ type ProcessHooks interface {
 	Selected(selector interface{ String() string }, count int)
 	// Lifecycle reports a step of a manager, a controller, an event source or a leader elector.
 	Lifecycle(step Step)
-	// Declared reports the builder method that created a source: "For", "Owns" or "Watches".
-	Declared(source any, method string)
+	// Watching reports the user's call of For, Owns or Watches with an example object.
+	Watching(object any)
+	// Declared reports the source that a builder created for that call.
+	Declared(source any, watch Watch)
+	// BuildFailed reports that a builder could not create its controller.
+	BuildFailed(step Step, example any)
 	// Registering follows Source, and names the source that called it.
 	Registering(source any)
 	// Panicked is called while a reconcile panics, and again with fatal if the panic is not recovered.
@@ -218,11 +222,25 @@ func ReportCreated[T any](manager T) T {
 }
 
 // ReportDeclared reports and returns a builder's source.
-func ReportDeclared[T any](method string, source T) T {
+func ReportDeclared[T any](watch Watch, source T) T {
 	if Active != nil {
-		Active.Declared(source, method)
+		Active.Declared(source, watch)
 	}
 	return source
+}
+
+// Watch is a call of a builder's method "For", "Owns" or "Watches".
+type Watch struct {
+	Method string
+	Object any
+}
+
+// ReportBuilt reports and returns the error of a builder. The example is the object given to For, or nil.
+func ReportBuilt(builder any, name string, example any, err error) error {
+	if Active != nil && err != nil {
+		Active.BuildFailed(Step{Subject: Controller, Of: builder, Name: name, Err: err}, example)
+	}
+	return err
 }
 
 // ReportDelay calls a rate limiter, and reports and returns its delay.

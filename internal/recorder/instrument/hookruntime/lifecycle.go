@@ -3,6 +3,7 @@ package hookruntime
 import (
 	"fmt"
 	"reflect"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
@@ -11,7 +12,7 @@ import (
 const maxDeclaredSources = 1 << 12
 
 type lifecycleState struct {
-	declared map[int64]declaredSource // by address
+	declared map[int64]declaredSource // by the address of the source, or of the object that a builder is to watch
 	// beatUntil is when an idle process stops recording heartbeats.
 	beatUntil int64
 }
@@ -45,6 +46,9 @@ func (r *recorder) Lifecycle(step hook.Step) {
 	defer r.lock().unlock()
 	if step.State == hook.Created || step.State == hook.Started {
 		site := r.caller()
+		if declared := r.declared[id]; step.Subject == hook.EventSource && declared.method != "" && declared.site != nil {
+			site = declared.site
+		}
 		if e.site = r.siteID(site); step.Subject == hook.EventSource {
 			r.declare(id, declaredSource{r.declared[id].method, site})
 		}
@@ -63,9 +67,25 @@ func watchedKind(source any) string {
 	return kind
 }
 
-func (r *recorder) Declared(source any, method string) {
+func (r *recorder) Watching(object any) {
 	defer r.lock().unlock()
-	r.declare(addressOf(source), declaredSource{method: method})
+	r.declare(addressOf(object), declaredSource{site: r.caller()})
+}
+
+func (r *recorder) Declared(source any, watch hook.Watch) {
+	defer r.lock().unlock()
+	r.declare(addressOf(source), declaredSource{watch.Method, r.declared[addressOf(watch.Object)].site})
+}
+
+func (r *recorder) BuildFailed(step hook.Step, example any) {
+	if step.Name == "" && isPointer(example) {
+		kind, _ := kindOf(example)
+		step.Name = strings.ToLower(kind) // as the builder names it
+	}
+	step.State = hook.Created
+	r.Lifecycle(step)
+	step.State = hook.Failed
+	r.Lifecycle(step)
 }
 
 func (r *recorder) declare(id int64, source declaredSource) {

@@ -1,7 +1,9 @@
 package hookruntime
 
 import (
+	"bytes"
 	"encoding/base64"
+	"encoding/json"
 	"hash/maphash"
 	"sort"
 	"strings"
@@ -38,10 +40,14 @@ type secretSet struct {
 func secretHash(s string) uint64 { return maphash.String(secretSeed, s) }
 func prefixHash(s string) uint64 { return maphash.String(prefixSeed, s[:minSecretBytes]) }
 
-// addValue adds a value, its lines and its base64 encoding.
+// addValue adds a value, its lines, its base64 encoding and, if it is JSON, the strings in it.
 func (s *secretSet) addValue(value []byte) {
 	if !s.add(base64.StdEncoding.EncodeToString(value)) {
 		return
+	}
+	var document any
+	if trimmed := bytes.TrimSpace(value); len(trimmed) > 0 && (trimmed[0] == '{' || trimmed[0] == '[') && json.Unmarshal(trimmed, &document) == nil {
+		s.addStrings(document)
 	}
 	forms := []string{string(value)}
 	if !utf8.Valid(value) {
@@ -53,6 +59,21 @@ func (s *secretSet) addValue(value []byte) {
 			var line string
 			line, text, more = strings.Cut(text, "\n")
 			s.add(strings.TrimSpace(line))
+		}
+	}
+}
+
+func (s *secretSet) addStrings(document any) {
+	switch document := document.(type) {
+	case string:
+		s.add(document)
+	case []any:
+		for _, item := range document {
+			s.addStrings(item)
+		}
+	case map[string]any:
+		for _, member := range document {
+			s.addStrings(member)
 		}
 	}
 }

@@ -219,3 +219,11 @@ func TestARejectedSecretKeepsItsReasonAndFields(t *testing.T) {
 		t.Errorf("the wrapped error is %q", got)
 	}
 }
+
+func TestTheStringsInAJSONValueAreRedacted(t *testing.T) {
+	var s secretSet
+	s.addValue([]byte(`{"auths": {"registry": {"auth": "dXNlcjpwYXNz", "tokens": ["a \"quoted\" one"]}}}`))
+	if got, want := s.redact(`registry refused dXNlcjpwYXNz and a "quoted" one`, 100), "registry refused [redacted] and [redacted]"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

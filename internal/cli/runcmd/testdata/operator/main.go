@@ -79,6 +79,10 @@ func main() {
 	ctx, stop := context.WithTimeout(context.Background(), 2*time.Minute)
 	defer stop()
 	named := predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetName() == "web" })
+	type Unregistered struct{ corev1.ConfigMap }
+	if ctrl.NewControllerManagedBy(manager).For(&Unregistered{}).Complete(&reconciler{}) == nil {
+		panic("the scheme knows Unregistered")
+	}
 	must(ctrl.NewControllerManagedBy(manager).
 		For(&corev1.ConfigMap{}, builder.WithPredicates(named, predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
 		Owns(&corev1.Secret{}).
