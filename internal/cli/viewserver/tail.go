@@ -18,6 +18,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/ui/viewer"
 )
 
 const (
@@ -79,7 +80,7 @@ type source struct {
 }
 
 func newSource(path string) *source {
-	return &source{path: path, finder: segments.Finder{SplitAbove: splitAbove}}
+	return &source{path: path, finder: segments.Finder{SplitAbove: splitAbove, PieceBytes: viewer.TailBytes}}
 }
 
 func (s *source) close() {

@@ -48,6 +48,9 @@ type Finder struct {
 	// SplitAbove makes Find read through a file that holds more than about this many bytes, and return
 	// each segment in it. Otherwise, or if it is 0, a file counts as one segment of its first process.
 	SplitAbove int64
+	// PieceBytes, unless it is 0, also divides each larger segment of such a file into segments of up to
+	// twice this size. A Decoder needs Repair to read several of them in a row.
+	PieceBytes int64
 
 	known, current map[fileID]*result
 	entries        int

@@ -123,7 +123,7 @@ func (s *Segment) scan(each func(line []byte, offset int64) error) error {
 		return err
 	}
 	defer r.Close()
-	b := bufio.NewReaderSize(r, 256<<10)
+	b := bufio.NewReaderSize(r, int(min(max(s.Size, 256<<10), trace.MaxLine)))
 	for offset := int64(0); ; {
 		line, err := b.ReadSlice('\n')
 		if failed := each(line, offset); failed != nil {
@@ -156,13 +156,18 @@ func (f *Finder) split(whole *Segment) ([]*Segment, error) {
 		return whole.parts, nil
 	}
 	parts, starts, end := []*Segment{{Process: whole.Process, From: whole.From, isRecording: whole.isRecording}}, []int64{0}, int64(0)
+	dividers, divides := []*divider{newDivider(0, f.PieceBytes)}, f.PieceBytes > 0 && whole.isRecording
 	err := whole.scan(func(line []byte, offset int64) error {
 		if end = offset + int64(len(line)); offset == 0 || !IsHeader(line) {
+			if divides {
+				dividers[len(dividers)-1].take(line, end)
+			}
 			return nil
 		}
 		s, err := parseHeader(line)
 		if s != nil {
 			parts, starts = append(parts, s), append(starts, offset)
+			dividers = append(dividers, newDivider(offset, f.PieceBytes))
 			err = f.count(1)
 		}
 		return err
@@ -171,7 +176,7 @@ func (f *Finder) split(whole *Segment) ([]*Segment, error) {
 		return nil, inFile(whole.File, err)
 	}
 	if len(parts) == 1 {
-		whole.parts = []*Segment{whole}
+		whole.parts = dividers[0].divide(whole, whole, end, true)
 		return whole.parts, nil
 	}
 	text := f.newSequence(whole.openFile)
@@ -183,7 +188,7 @@ func (f *Finder) split(whole *Segment) ([]*Segment, error) {
 		}
 		s.File, s.Encoded = whole.File, true
 		s.part = func() (io.ReadCloser, error) { return text.section(starts[i], limit) }
+		whole.parts = append(whole.parts, dividers[i].divide(whole, s, starts[i]+s.Size, i+1 == len(parts))...)
 	}
-	whole.parts = parts
-	return parts, nil
+	return whole.parts, nil
 }
