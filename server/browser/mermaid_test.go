@@ -3,11 +3,14 @@
 package browser
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +21,9 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/cli/watchreport"
+	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -26,69 +32,98 @@ import (
 var hostileLabels = []string{"end", "a;b", "#35;", "%%{init: {}}%%", "%% x", "<b>x</b>", "<img src=x>", "a<br/>b", "$$x^2$$", "```", "wrap: x",
 	"style a:#f;", `"a" \n`, "a->>b: c", "@{shape}", "&amp;", "fa:fa-user", "[a](b) *c*", "ﬂ°°60¶ß", "</script>", "::error::x", "长名字：值"}
 
-// unsimulated returns recordings with the kinds of finding that no lesson produces.
-func unsimulated() (all []*trace.Recorder) {
-	const key = "shop/web"
-	record := func(play func(*synthetic.Process, *synthetic.Informer, *synthetic.Controller)) {
-		p := synthetic.New()
-		widgets, c := p.Informer("Widget", ""), p.Controller("widget")
-		c.Watch("For", widgets)
-		widgets.Deliver(widgets.Put(key))
-		play(p, widgets, c)
-		p.Sleep(time.Second)
-		all = append(all, p.Rec)
+// testedFindings returns the findings of the rules' own test cases, which include the kinds that need a recorder.
+func testedFindings(t *testing.T) (all []evidence.Finding) {
+	name := filepath.Join(t.TempDir(), "examples.json")
+	cmd := exec.Command("go", "test", "./internal/analysis/rules", "-count=1", "-run", "TestEveryCaseCanBeShared", "-examples", name)
+	cmd.Dir = Root(t)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
 	}
-	record(func(_ *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
-		r := c.Start(key)
-		r.Reject(widgets, synthetic.Request{Verb: trace.VerbPatch, Key: key}, 429, "too many requests")
-		r.Succeed()
-	})
-	record(func(_ *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
-		for range 40 {
-			r := c.Start(key)
-			r.Update(widgets, key)
-			r.RequeueAfter(time.Second)
-			c.Fire(key)
-		}
-	})
-	record(func(p *synthetic.Process, widgets *synthetic.Informer, c *synthetic.Controller) {
-		p.Emit(trace.Event{Op: trace.ReflError, Part: widgets.Reflector, Val: p.Rec.Intern("connection refused")}, 0, 0)
-		for range 12 {
-			r := c.Start(key)
-			r.Update(widgets, key, synthetic.Field("status.lastSync"))
-			r.Fail("conflict")
-			c.Fire(key)
-		}
-	})
+	data, err := os.ReadFile(name)
+	if err = cmp.Or(err, json.Unmarshal(data, &all)); err != nil {
+		t.Fatal(err)
+	}
 	return all
 }
 
-// findingsToDraw returns a finding of each kind and variant in the traces, and findings with hostile names.
+// outage returns a recording with a watch outage, which is never a warning and so has no test case.
+func outage() *trace.Recorder {
+	const key = "shop/web"
+	p := synthetic.New()
+	widgets, c := p.Informer("Widget", ""), p.Controller("widget")
+	c.Watch("For", widgets)
+	widgets.Deliver(widgets.Put(key))
+	p.Emit(trace.Event{Op: trace.ReflError, Part: widgets.Reflector, Val: p.Rec.Intern("connection refused")}, 0, 0)
+	for range 12 {
+		r := c.Start(key)
+		r.Update(widgets, key, synthetic.Field("status.lastSync"))
+		r.Fail("conflict")
+		c.Fire(key)
+	}
+	p.Sleep(time.Second)
+	return p.Rec
+}
+
+func recordedFindings(rec *trace.Recorder) (all []evidence.Finding) {
+	a := analysis.Of(rec)
+	for _, f := range rules.Find(a) {
+		all = append(all, explain.New(a, "en").Finding(f))
+	}
+	return all
+}
+
+func watchFindings(t *testing.T, file string) []evidence.Finding {
+	rec, err := load.Read(t.Context(), strings.NewReader(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return watchreport.Report{Tracker: rec.Changes, Lang: "en"}.Findings()
+}
+
+// findingsToDraw returns a finding of each kind and variant, and findings with hostile names.
 func findingsToDraw(t *testing.T) (all []evidence.Finding) {
-	seen, traces := map[string]bool{}, unsimulated()
+	seen, found := map[string]bool{}, append(testedFindings(t), recordedFindings(outage())...)
 	for _, l := range scenarios.List() {
 		run, err := l.Run(l.Engines[len(l.Engines)-1])
 		if err != nil {
 			t.Fatal(err)
 		}
-		traces = append(traces, run.Recorder)
+		found = append(found, recordedFindings(run.Recorder)...)
 	}
-	for _, rec := range traces {
-		a := analysis.Of(rec)
-		found := rules.Find(a)
-		for i := 0; i < len(found); i++ {
-			f := found[i]
-			if found = append(found, f.Symptoms...); !seen[string(f.Kind)+"/"+f.Variant] {
-				all = append(all, explain.New(a, []string{"en", "zh"}[len(all)%2]).Finding(f))
-			}
-			seen[string(f.Kind)+"/"+f.Variant], seen[string(f.Kind)] = true, true
+	for i := 0; i < len(found); i++ {
+		f := found[i]
+		if found = append(found, f.Symptoms...); !seen[f.Kind+"/"+f.Variant] {
+			all = append(all, f)
+		}
+		seen[f.Kind+"/"+f.Variant], seen[f.Kind] = true, true
+	}
+	for _, f := range watchFindings(t, synthetic.Watch(true)) {
+		all, seen["watch "+f.Kind] = append(all, f), true
+	}
+	for _, kind := range rules.Kinds() {
+		if !seen[kind] {
+			t.Errorf("no recording has a finding of the kind %s", kind)
 		}
 	}
-	for _, rule := range rules.All {
-		if !rule.RecordedOnly && !seen[string(rule.Kind)] {
-			t.Errorf("no trace has a finding of the kind %s", rule.Kind)
+	for _, kind := range changes.Kinds() {
+		if !seen["watch "+kind] {
+			t.Errorf("no watch has a finding of the kind %s", kind)
 		}
 	}
+
+	const hostile = "end;%%{x}%%<b>#35;```"
+	recorded := recordedFindings(synthetic.Workload(20_000).Rewrite(func(role, s string) string {
+		if role == "rv" {
+			return s
+		}
+		return hostile + s
+	}))
+	watched := watchFindings(t, regexp.MustCompile(`gitops|replicas|lastSync|settings|shop|widget-`).ReplaceAllString(synthetic.Watch(true), hostile+"$0"))
+	if len(recorded) == 0 || len(watched) == 0 {
+		t.Errorf("the files with hostile names have %d and %d findings", len(recorded), len(watched))
+	}
+	all = slices.Concat(all, recorded, watched)
 	for _, label := range hostileLabels {
 		from, to := evidence.Actor{Role: evidence.Controller, Name: label}, evidence.Actor{Role: evidence.Server, Name: label}
 		steps := []evidence.Step{{Actor: from, Action: evidence.Local, Label: label, Result: label, Fault: label, Stack: []trace.Frame{{File: "a.go", Line: 1}}}}
@@ -112,7 +147,9 @@ func TestMermaidDrawsEveryFinding(t *testing.T) {
 	p := Open(t, site.Page("/mermaid", `<!doctype html><link rel="icon" href="data:,"><script src="`+script+`"></script><main></main>`), Options{})
 	p.Wait("window.mermaid")
 	fence, squeeze := regexp.MustCompile("(?s)\n```mermaid\n(.*?)\n```\n"), func(s string) string { return strings.Join(strings.Fields(s), "") }
-	for _, f := range findingsToDraw(t) {
+	all := findingsToDraw(t)
+	t.Logf("%d diagrams", len(all))
+	for _, f := range all {
 		block := fence.FindStringSubmatch(markdown.Finding(&f, markdown.Options{}))
 		if block == nil {
 			t.Errorf("%s has no diagram", f.Kind)
