@@ -126,7 +126,7 @@
     const total = Number(response.headers.get("Content-Length")), reader = response.body.getReader(), parts = [];
     for (let size = 0; Math.max(size, total) <= MAX_DOWNLOAD;) {
       const { done, value } = await reader.read();
-      if (done) return file(sink, [new File(parts, "recording")]);
+      if (done) return file(sink, [new File(parts, new URL(url, document.baseURI).pathname.replace(/.*\//, "") || "recording")]);
       parts.push(value);
       size += value.length;
       if (total) sink.send("progress", "", Math.min(1, size / total));

@@ -6,9 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/internal/ui/changeview"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -31,7 +29,9 @@ type changesHost struct {
 	api          map[string]any
 	root, redraw app.Value
 
-	source  string           // link.Sample, link.File, or "" for the server
+	source  string // as in link.Link, or "" for the server
+	finding string // the one in the link that has been selected
+	loaded  *loadedWatch
 	tracker *changes.Tracker // of the sample or the file
 	request int              // the number of the latest request; answers to others are dropped
 	paused  bool             // polling stopped because the page is hidden
@@ -81,20 +81,20 @@ func (p *Page) syncChanges() {
 	source := p.Hash.Viewer.Source
 	opened := h.root == nil || !h.root.Equal(root)
 	switch {
-	case opened || source != h.source || source == link.File && h.tracker != p.File.Changes():
+	case opened || source != h.source || source != "" && h.tracker != p.trackerOf(source):
 		// viewer-dom.js reports the size only once per element.
 		width := 0.0
 		if graph := root.Call("querySelector", "[data-keys]"); graph.Truthy() {
 			width = graph.Get("clientWidth").Float()
 		}
-		h.model, h.source, h.tracker, h.answer = &changeview.Model{}, source, nil, ""
+		h.model, h.source, h.tracker, h.answer, h.finding = &changeview.Model{}, source, nil, "", ""
 		h.model.Update("resize", "", width)
 		if opened {
 			h.root, h.redraw = root, window().Call("informerscopeViewer", root, h.api)
 		}
 		window().Call("scrollTo", 0, 0)
 		p.loadChanges()
-	case h.paused:
+	case h.paused, h.finding != p.Hash.Viewer.Finding && h.tracker != nil:
 		p.loadChanges()
 	}
 	h.redraw.Invoke()
@@ -111,6 +111,9 @@ func (p *Page) changesAPI() map[string]any {
 			}
 			if len(args) > 2 {
 				x = args[2].Float()
+			}
+			if action := args[0].String(); p.saveImage(action, h.model.Image) || p.saveCut(action) {
+				return true
 			}
 			effect := h.model.Update(args[0].String(), value, x)
 			if effect&changeview.Switch != 0 {
@@ -129,7 +132,7 @@ func (p *Page) changesAPI() map[string]any {
 			return nil
 		}),
 		"view": app.FuncOf(func(app.Value, []app.Value) any {
-			env := changeview.Env{Lang: p.Lang(), Sample: h.source == link.Sample, SampleLink: p.changesLink(link.Sample), Lesson: p.lessonLink, Diagram: p.diagramLink}
+			env := changeview.Env{Lang: p.Lang(), Sample: h.source == link.Sample, SampleLink: p.changesLink(link.Sample), Lesson: p.lessonLink, Diagram: p.diagramLink, Sharing: p.watchSharing()}
 			return string(h.model.View(env).AppendJSON(nil))
 		}),
 	}
@@ -139,7 +142,7 @@ func (p *Page) changesAPI() map[string]any {
 func (p *Page) diagramLink(object changes.Ref) string {
 	resources := p.changes.model.Origin().Resources
 	switch resource := resources[object.Group+"/"+object.Kind]; {
-	case p.changes.source == link.File && object.Name == "":
+	case p.changes.source == link.File && p.watchOf(link.File) == nil && object.Name == "":
 		return p.Link(player.Hash{Page: "trace", File: true})
 	case len(resources) > 0 && object.Name == "":
 		return p.pageLink("live")
@@ -154,26 +157,34 @@ func (p *Page) loadChanges() {
 	h := &p.changes
 	h.request++
 	h.paused = false
-	if h.source == link.File {
-		h.tracker = p.File.Changes()
-	}
+	h.tracker = p.trackerOf(h.source)
 	switch request := h.request; {
 	case p.Hash.Page != changeview.Page:
 	case h.tracker != nil:
 		s := h.tracker.Summary(h.model.Object())
-		if s.Origin.Name = p.T("changes.view.sample.name"); h.source == link.File {
+		switch w := p.watchOf(h.source); {
+		case w == nil:
 			s.Origin.Name = p.File.Name
+		case h.source == link.Sample:
+			s.Origin.Name = p.T("changes.view.sample.name")
+		case h.source != link.Report:
+			s.Origin.Name = w.name
 		}
 		p.showChanges(s)
 	case h.source == link.File:
 		p.failChanges(changeview.NoSource)
 	case h.source == link.Sample:
 		fetchText(p.Web()+sampleWatch, func(data string) {
-			if request == h.request {
-				h.tracker = readSample(data)
+			w, _ := readWatch(strings.NewReader(data)) // a test reads the same file
+			if w == nil {
+				p.failChanges(changeview.NoSource)
+			} else if request == h.request {
+				w.source, h.loaded = link.Sample, w
 				p.loadChanges()
 			}
 		}, func(int, string) { p.failChanges(changeview.NoSource) })
+	case link.IsURL(h.source), h.source == link.Report:
+		p.replaceLink(player.Hash{Page: link.Page, Viewer: p.Hash.Viewer})
 	case p.Window.Hidden:
 		h.paused = true
 	default:
@@ -183,15 +194,6 @@ func (p *Page) loadChanges() {
 			}
 		})
 	}
-}
-
-// readSample returns as much of the sample as can be read.
-func readSample(data string) *changes.Tracker {
-	tracker := changes.New()
-	if f, err := input.Open(strings.NewReader(data), player.MaxFile); err == nil {
-		_ = f.Watch(func(e watchfile.Entry) { e.Apply(tracker) }) // a test reads the same file
-	}
-	return tracker
 }
 
 func (p *Page) answeredChanges(status int, body string) {
@@ -218,6 +220,11 @@ func (p *Page) answeredChanges(status int, body string) {
 func (p *Page) showChanges(s *changes.Summary) {
 	h := &p.changes
 	h.model.Show(s)
+	if name := p.Hash.Viewer.Finding; name != h.finding {
+		if h.finding = name; h.model.Select(name) != 0 {
+			defer p.loadChanges() // for the history of the finding's object
+		}
+	}
 	h.redraw.Invoke()
 	if status := visible(s.Origin.Name); status != h.status {
 		p.ctx.Dispatch(func(app.Context) { h.status = status })

@@ -37,7 +37,8 @@ type viewerHost struct {
 	inURL  link.Link // as last read
 	saved  link.Link // as last written
 
-	gcPercent int // the setting to restore after a load, or 0
+	gcPercent  int  // the setting to restore after a load, or 0
+	readsWatch bool // the load keeps little of what it allocates
 }
 
 // viewerPage returns the element that the viewer draws into.
@@ -81,7 +82,7 @@ func (p *Page) viewerAPI() map[string]any {
 			if len(args) > 2 {
 				msg.X, msg.Y = args[2].Float(), args[len(args)-1].Float()
 			}
-			return p.runViewer(v.model.Update(msg))
+			return p.saveImage(msg.Action, v.model.Image) || p.runViewer(v.model.Update(msg))
 		}),
 		"write": app.FuncOf(func(_ app.Value, args []app.Value) any {
 			if n := args[0].Length(); n > len(v.buffer) {
@@ -135,7 +136,7 @@ func (p *Page) syncViewer() {
 
 // paceCollector collects garbage less often during a load, which keeps most of what it allocates.
 func (v *viewerHost) paceCollector() {
-	switch loading := v.model.Loading(); {
+	switch loading := v.model.Loading() && !v.readsWatch; {
 	case loading && v.gcPercent == 0:
 		v.gcPercent = debug.SetGCPercent(loadingGCPercent)
 	case !loading && v.gcPercent != 0:
@@ -208,7 +209,7 @@ func (p *Page) choose(file app.Value) {
 	readBlob(file.Call("slice", 0, headSize), func(head string) {
 		switch {
 		case !p.chosen.Equal(file): // a later file wins
-		case isRecording(head):
+		case isRecording(head), isLargeWatch(head, file.Get("size").Int()):
 			p.openRecording([]any{file})
 		default:
 			other()

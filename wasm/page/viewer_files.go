@@ -45,6 +45,7 @@ type blobReader struct {
 	blob, signal app.Value
 	size, start  int64
 	window       []byte
+	progress     func(done float64)
 }
 
 func (b *blobReader) ReadAt(p []byte, offset int64) (n int, _ error) {
@@ -71,6 +72,9 @@ func (b *blobReader) move(to int64) error {
 	if to == b.start+int64(len(b.window)) {
 		size = min(max(2*len(b.window), minBlobRead), maxBlobRead)
 	}
+	if size == maxBlobRead {
+		b.progress(float64(to) / float64(b.size))
+	}
 	size = int(min(int64(size), b.size-to))
 	buffer, err := await(b.blob.Call("slice", to, to+int64(size)).Call("arrayBuffer"))
 	if err != nil {
@@ -91,17 +95,23 @@ func (openBlob) Close() error { return nil }
 // readFiles implements Sink.read of web/viewer-source.js.
 func (p *Page) readFiles(_ app.Value, args []app.Value) any {
 	entries, sink, deliver, done, lang := args[0], args[1], args[2], args[3], p.Lang()
+	stream := &fileStream{deliver: deliver, buffer: make([]byte, 256<<10)}
+	progress := func(done float64) {
+		if stream.done == 0 { // afterwards, the stream knows better
+			sink.Call("send", "progress", "", done)
+		}
+	}
 	files := make([]segments.File, entries.Length())
 	for i := range files {
 		blob := entries.Index(i).Get("file")
 		size := int64(blob.Get("size").Float())
 		files[i] = segments.File{Path: entries.Index(i).Get("path").String(), Size: size, Open: func() (io.ReadCloser, error) {
-			return openBlob{io.NewSectionReader(&blobReader{blob: blob, signal: sink.Get("signal"), size: size}, 0, size)}, nil
+			return openBlob{io.NewSectionReader(&blobReader{blob: blob, signal: sink.Get("signal"), size: size, progress: progress}, 0, size)}, nil
 		}}
 	}
 	go func() {
 		var message *input.Message
-		switch err := streamFiles(files, sink, deliver); {
+		switch err := p.streamFiles(files, sink, stream); {
 		case errors.As(err, &message):
 			done.Invoke(strings.TrimRight(message.In(lang), ".。"))
 		case err != nil:
@@ -114,11 +124,16 @@ func (p *Page) readFiles(_ app.Value, args []app.Value) any {
 }
 
 // streamFiles passes the process that the sink asks for to the viewer.
-func streamFiles(files []segments.File, sink, deliver app.Value) error {
-	finder := &segments.Finder{SplitAbove: splitAbove}
+func (p *Page) streamFiles(files []segments.File, sink app.Value, s *fileStream) error {
+	finder := &segments.Finder{SplitAbove: splitAbove, PieceBytes: viewer.TailBytes}
 	set, err := finder.Find(files, len(files) != 1)
 	if err != nil {
 		return err
+	}
+	if set.Other != nil {
+		if passed, err := p.passWatch(set.Other, sink); passed || err != nil {
+			return err
+		}
 	}
 	if choices := set.Choices(viewer.TailBytes); len(choices) > 0 {
 		choice, _ := segments.Choose(choices, sink.Get("process").String())
@@ -130,7 +145,6 @@ func streamFiles(files []segments.File, sink, deliver app.Value) error {
 		if choice.Partial {
 			sink.Call("send", "skipped")
 		}
-		s := &fileStream{deliver: deliver, buffer: make([]byte, 256<<10)}
 		for _, segment := range choice.Segments {
 			s.total += segment.Size
 		}

@@ -137,7 +137,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	one("p", pages, &h.Page)
 	h.Viewer = parseViewerLink(h.Page, values)
 	if h.Page == changesPage {
-		h.Viewer.Source = values["rec"]
+		h.Viewer = viewerLink{Source: values["rec"], Finding: values["finding"]}
 	}
 	one("of", ofs(h.Page), &h.Of)
 	one("view", views, &h.View)

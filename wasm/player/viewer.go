@@ -15,7 +15,7 @@ func parseViewerLink(page string, values map[string]string) viewerLink {
 // viewerParams describes the parameters of link.Link, in order.
 func viewerParams() []Param {
 	return []Param{
-		{"rec", nil, "With `p=controller`, the recording to open: its URL (with the same rules as `src`), `sample`, `case-1` to `case-3`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file). With `p=changes`, `sample` or `file`."},
+		{"rec", nil, "With `p=controller`, the recording or watch to open: its URL (with the same rules as `src`), `sample`, `case-1` to `case-3`, `server` (served by `informerscope open` or `run`) or `file` (asks for the file). With `p=changes`, a URL, `sample` or `file`."},
 		{"process", nil, "The process to show if a recording has several. By default, the newest."},
 		{"ctrl", nil, "The selected controller of a recording."},
 		{"item", nil, "The selected key of that controller."},

@@ -33,6 +33,9 @@ const (
 	perfettoFormat = "perfetto"
 )
 
+// largeReport is the size from which an HTML file is hard to attach to an issue, in bytes.
+const largeReport = 10e6
+
 var exportFormats = []string{traceFormat, watchFormat, htmlFormat, perfettoFormat}
 
 type export struct {
@@ -189,6 +192,9 @@ func (e *export) stream(cmd *cobra.Command, in *load.Input) error {
 func (e *export) summarize(cmd *cobra.Command, events int, values bool) {
 	if e.output != "-" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Wrote %s to %s (%s format).\n", cli.Count(events, "event"), e.output, e.format)
+	}
+	if info, err := os.Stat(e.output); err == nil && e.format == htmlFormat && info.Size() > largeReport {
+		fmt.Fprintf(cmd.ErrOrStderr(), "note: the file has %d MB; --finding or --since makes it smaller\n", info.Size()/1e6)
 	}
 	if values && e.format != perfettoFormat {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recording contains field values; use --anonymise to replace them")

@@ -1,4 +1,4 @@
-// Package htmlreport writes a recording and the whole viewer as one HTML file. The file also has the
+// Package htmlreport writes a recording or a watch and the whole viewer as one HTML file. The file also has the
 // findings as plain HTML, which shows until the viewer has started, and without scripts.
 package htmlreport
 
@@ -48,8 +48,9 @@ type Section struct {
 }
 
 const (
-	maxFindings  = 50 // of a section
-	diagramWidth = 560
+	maxFindings    = 50 // of a section
+	diagramWidth   = 560
+	largeRecording = 64 << 20 // bytes
 )
 
 var (
@@ -68,7 +69,7 @@ func (r *Report) Write(w io.Writer, app App) error {
 	if err != nil {
 		return errors.Join(errNoApp, err)
 	}
-	files := []onefile.File{{Name: assets.Wasm, Gzip: wasm}, {Name: link.Shipped(link.Report), Gzip: assets.Gzip(r.Recording)}}
+	files := []onefile.File{{Name: assets.Wasm, Gzip: wasm}, {Name: link.Shipped(link.Report), Gzip: r.packed()}}
 	if bundle, err := fs.ReadFile(app.Web, translations.File); err == nil {
 		files = append(files, onefile.File{Name: translations.File, Gzip: assets.Gzip(bundle)})
 	}
@@ -88,6 +89,16 @@ func (r *Report) Write(w io.Writer, app App) error {
 		}
 	}
 	return nil
+}
+
+// packed returns the recording as the page carries it. The page undoes one layer of compression, and the
+// viewer limits the size of the result, so a large recording gets a second layer.
+func (r *Report) packed() []byte {
+	data := assets.Gzip(r.Recording)
+	if len(r.Recording) > largeRecording {
+		return assets.Gzip(data)
+	}
+	return data
 }
 
 // head returns the title, and a script that opens the recording unless the URL names something else.

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/ui/sharepanel"
 )
 
 // Page is the value of the URL parameter p that opens the screen.
@@ -42,8 +43,8 @@ type Model struct {
 	object                          int
 	finding, writer, field, version string
 
-	width  float64 // of the graph, in pixels
-	copied string  // the key of the message about the last copy
+	width   float64 // of the graph, in pixels
+	sharing sharepanel.State
 	// pulses counts the summaries in which each link had new changes, and moving holds the latest such links.
 	pulses map[linkKey]int
 	moving map[linkKey]bool
@@ -132,16 +133,16 @@ func (m *Model) Update(action, value string, x float64) Effect {
 		m.step(value == "ArrowRight")
 	case "bug":
 		return Switch
-	case "copied", "not-copied":
-		m.copied = action
 	default:
-		return 0
+		if !m.sharing.Update(action, value) {
+			return 0
+		}
 	}
 	return Redraw
 }
 
 func (m *Model) selectObject(id int, finding string) Effect {
-	m.object, m.finding, m.writer, m.field, m.version, m.copied = id, finding, "", "", "", ""
+	m.object, m.finding, m.writer, m.field, m.version, m.sharing.Copied = id, finding, "", "", "", ""
 	return Redraw | Refresh
 }
 

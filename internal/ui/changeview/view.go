@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -22,6 +21,7 @@ type Env struct {
 	// Diagram returns the link to the informer and queue diagram, with an object selected unless it is the
 	// zero Ref. It returns "" if there is no such diagram.
 	Diagram func(changes.Ref) string
+	Sharing Sharing
 }
 
 // view draws one frame.
@@ -43,11 +43,16 @@ func (m *Model) View(env Env) *dom.Node {
 		v.start(root.Add("div.c-start", ""))
 		return root
 	}
+	if frame := v.embedded(); frame != nil {
+		return frame
+	}
 	root.Add("h1", v.headline())
 	v.notices(root.Add("div.c-notices", ""))
 	columns := root.Add("div.c-columns", "")
 	main, side := columns.Add("section.c-main", ""), columns.Add("aside.c-side", "").Set("aria-label", v.Say("view.findings"))
-	v.toolbar(main.Add("div.c-bar", ""))
+	bar := main.Add("div.c-bar", "")
+	v.toolbar(bar)
+	v.share(bar, main.Add("div", ""))
 	v.graph(main)
 	v.history(main.Add("div.c-history", ""))
 	v.bugs(side.Add("div.c-bar", ""))
@@ -101,6 +106,9 @@ func (v view) headline() string {
 func (v view) notices(box *dom.Node) {
 	if v.problem != "" {
 		box.Add("p.c-notice", v.Say("view.disconnected")).Set("role", "alert")
+	}
+	if v.missing() {
+		box.Add("p.c-notice", text.In(v.Lang, "viewer.missing"))
 	}
 	if v.env.Sample {
 		box.Add("p.c-notice", v.Say("view.sample")+" ").Add("code", watchCommand)
@@ -229,11 +237,6 @@ func (v view) advice(box *dom.Node) {
 	card.Add("p", worded.Advice)
 	if title, href := v.env.Lesson(worded.Lesson); href != "" {
 		card.Add("a", v.Say("view.lesson", "title", title)).Set("href", href)
-	}
-	bar := box.Add("div.c-bar", "")
-	bar.Add("button.c-tool", v.Say("view.copy")).Set("type", "button").Set("data-copy", markdown.Finding(&worded, markdown.Options{Lang: v.Lang}))
-	if status := bar.Add("span.c-small", "").Set("role", "status"); v.copied != "" {
-		status.Text = v.Say("view." + v.copied)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/ui/sharepanel"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
@@ -50,7 +51,7 @@ type Model struct {
 	loader
 	*process // nil until a recording is shown
 	selection
-	sharing
+	sharing   sharepanel.State
 	sources   sources
 	summary   summary
 	agreed    string            // the URL on another site that the user has agreed to fetch
@@ -116,7 +117,7 @@ func (m *Model) Update(msg Msg) Effect {
 		return m.updateHover(msg)
 	case msg.Action == "source":
 		return m.receiveSource(msg.Value)
-	case m.updateSharing(msg):
+	case m.sharing.Update(msg.Action, msg.Value):
 		return Redraw
 	case msg.Action == "press":
 		msg = m.shortcut(msg.Value)
@@ -125,7 +126,7 @@ func (m *Model) Update(msg Msg) Effect {
 	if effect == 0 {
 		return 0
 	}
-	m.automatic, m.missing, m.hover, m.copied = false, false, hover{}, ""
+	m.automatic, m.missing, m.hover, m.sharing.Copied = false, false, hover{}, ""
 	m.checkTab()
 	return effect | Redraw
 }

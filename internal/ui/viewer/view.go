@@ -137,9 +137,9 @@ func (v *view) main(in *dom.Node) (announcement string) {
 	if steps := bar.Add("div.v-bar v-occurrences", ""); f != nil {
 		announcement = explain.Join(h1.Children[0].Text, v.occurrences(steps, f))
 	}
-	v.shareButtons(bar.Add("div.v-bar v-sharing", ""))
-	if panel := in.Add("div.v-panel", ""); v.sharePanel {
-		v.share(panel)
+	v.panel().Buttons(bar.Add("div.v-bar v-sharing", ""), v.markdown(f))
+	if panel := in.Add("div.v-panel", ""); v.sharing.Open {
+		v.panel().Show(panel, v.subject())
 	}
 	panes := in.Add("div.v-panes", "")
 	middle := panes.Add("section.v-middle", "").Set("data-keys", "").Set("tabindex", "0").Set("aria-label", v.t("middle"))
