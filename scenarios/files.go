@@ -15,3 +15,6 @@ var labelsZH string
 
 //go:embed language.zh.txt
 var languageZH string
+
+//go:embed errors.zh.txt
+var errorsZH string

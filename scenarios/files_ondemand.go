@@ -14,7 +14,7 @@ var files embed.FS
 //go:embed exercises/*.iq
 var exerciseFiles embed.FS
 
-var labelsZH, languageZH string
+var labelsZH, languageZH, errorsZH string
 
 func init() {
 	translations.OnLoad(func() {
@@ -27,6 +27,8 @@ func init() {
 		glossary = written()
 		labelsZH, _ = Files("labels.zh.txt")
 		languageZH, _ = Files("language.zh.txt")
+		errorsZH, _ = Files("errors.zh.txt")
+		errorClauses["zh"] = readLabels(errorsZH)
 		labels["zh"], explanations["zh"] = readLabels(labelsZH), readExplanations(languageZH)
 	})
 }

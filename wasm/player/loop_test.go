@@ -53,7 +53,7 @@ func TestLoopPlaygroundShowsDuplicatesUnderLag(t *testing.T) {
 	for _, p := range []*Player{p, opened("#program=" + url.QueryEscape(broken))} {
 		if e := p.Loop().Editor; e.Err == nil || e.Text != broken {
 			t.Fatalf("the editor has error %v and text %q", e.Err, e.Text)
-		} else if line, text := loopplay.Locate(e.Err); line != 6 || !strings.Contains(text, "Pdo") {
+		} else if line, text := loopplay.Locate(e.Err, "en"); line != 6 || !strings.Contains(text, "Pdo") {
 			t.Errorf("line %d: %s; want line 6", line, text)
 		}
 	}

@@ -11,9 +11,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// What was refused is told in the reader's language; what the program itself says about it is
-// quoted, since its words are those of scripts, links and the terminal.
-
 // maxWhy bounds what is quoted, in characters.
 const maxWhy = 500
 
@@ -26,7 +23,7 @@ func (t Teller) Refusal(err error) string {
 	if engine != "" {
 		key = "error.line.engine"
 	}
-	return t.Say(key, "line", strconv.Itoa(line), "engine", engine, "why", quoted(why))
+	return t.Say(key, "line", strconv.Itoa(line), "engine", engine, "why", quoted(scenarios.ErrorText(t.Lang, why)))
 }
 
 func quoted(why string) string { return Middle(text.Visible(sim.PlainText(why)), maxWhy) }

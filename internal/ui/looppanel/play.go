@@ -67,7 +67,7 @@ func (p Panels) Attempt(run *scenarios.Run) app.UI {
 // editor leaves the text area empty, because the browser owns what is typed there. See Sync.
 func (p Panels) editor(apply string, results ...app.UI) app.HTMLElem {
 	if p.Editor.Err != nil {
-		line, message := loopplay.Locate(p.Editor.Err)
+		line, message := loopplay.Locate(p.Editor.Err, p.Lang)
 		if message = text.Visible(message); line > 0 {
 			message = p.say("play.line", "n", strconv.Itoa(line), "text", message)
 		}
@@ -98,7 +98,7 @@ func (p Panels) Sync(element func(id string) app.Value, enrich func(area, host a
 	}
 	marks := "0" // no line belongs to the current step
 	if p.Editor != nil && p.Editor.Err != nil {
-		line, message := loopplay.Locate(p.Editor.Err)
+		line, message := loopplay.Locate(p.Editor.Err, p.Lang)
 		marks += "\n" + strconv.Itoa(line) + " " + message
 	}
 	if changed(host, marks) {

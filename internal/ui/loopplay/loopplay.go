@@ -75,15 +75,15 @@ func Start(source string) (*sim.World, error) {
 	return w, nil
 }
 
-// Locate splits an error in a user's declarations into its line, or 0, and its text.
-func Locate(err error) (line int, text string) {
+// Locate splits an error in a user's declarations into its line, or 0, and its text in a language.
+func Locate(err error, lang string) (line int, text string) {
 	if at := (*scenarios.Error)(nil); errors.As(err, &at) {
-		return at.Line, at.Text
+		return at.Line, scenarios.ErrorText(lang, at.Text)
 	}
 	if at := (*script.Error)(nil); errors.As(err, &at) {
-		return at.Line, at.Text
+		return at.Line, scenarios.ErrorText(lang, at.Text)
 	}
-	return 0, sim.PlainText(err.Error())
+	return 0, scenarios.ErrorText(lang, sim.PlainText(err.Error()))
 }
 
 // Option is a button or a menu item.
