@@ -48,10 +48,17 @@ type subjectPart struct {
 }
 
 var (
-	pipelineParts = map[string]subjectPart{"key": {1, 1, "key a"}}
-	loopParts     = map[string]subjectPart{
+	pipelineParts = map[string]subjectPart{
+		"server": {0, 1, "server p1"}, "reflector": {0, 0, "reflector"}, "fifo": {0, 1, "fifo p1"}, "store": {0, 1, "store p1"},
+		"index": {0, 1, "index n1"}, "handler": {0, 1, "handler h1"}, "key": {1, 1, "key a"}, "queue": {0, 0, "queue"},
+		"dirty": {0, 0, "dirty"}, "processing": {0, 0, "processing"}, "worker": {0, 1, "worker W1"}, "read": {0, 0, "read"},
+		"heap": {0, 1, "heap a"}, "failures": {0, 0, "failures"}, "bucket": {0, 0, "bucket"}, "error": {0, 0, "error"},
+		"adds": {0, 0, "adds"}, "metric": {1, 1, "metric workqueue_depth"},
+	}
+	loopParts = map[string]subjectPart{
 		"object": {1, 2, "object Pod web-1"}, "watch": {1, 1, "watch Pod"}, "cache": {1, 1, "cache Pod"}, "handler": {1, 1, "handler Pod"},
 		"queue": {0, 0, "queue"}, "worker": {0, 0, "worker"}, "write": {0, 0, "write"}, "manager": {0, 0, "manager"},
+		"channel": {0, 0, "channel"},
 	}
 )
 

@@ -15,6 +15,12 @@ import (
 //go:embed layout.js
 var layoutScript string
 
+// Without WebGL the diagram is an SVG in the same box, which is much quicker to resize.
+const noWebGL = `{ const get = HTMLCanvasElement.prototype.getContext;
+	HTMLCanvasElement.prototype.getContext = function (kind, ...rest) { return kind.includes('webgl') ? null : get.call(this, kind, ...rest) } }`
+
+const settled = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))"
+
 // longestText returns the link to the step for which text returns the longest string.
 func longestText(text func(l *scenarios.Lesson, step int) string) (link string) {
 	longest := 0
@@ -64,10 +70,6 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 		{"embed", "embed&" + caption("en"), "", ".app.embed"},
 		{"embed-zh", "embed&" + caption("zh"), "", ".app.embed:lang(zh)"},
 	}
-	// Without WebGL the diagram is an SVG in the same box, which is much quicker to resize.
-	const noWebGL = `{ const get = HTMLCanvasElement.prototype.getContext;
-		HTMLCanvasElement.prototype.getContext = function (kind, ...rest) { return kind.includes('webgl') ? null : get.call(this, kind, ...rest) } }`
-	const settled = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))"
 	p := live(t, "", Options{ReducedMotion: true, Before: layoutScript + noWebGL})
 	for _, s := range screens {
 		if s.link != "" {

@@ -120,6 +120,9 @@ func shorten(s string, width, size float64, bold, mono bool) string {
 			word = w
 		}
 	}
+	if isProse(s) && !mono && !bold {
+		return Leading(s, width, size)
+	}
 	name := word
 	if i := strings.IndexByte(word, '('); i > 0 && strings.HasSuffix(word, ")") {
 		name = word[i+1 : len(word)-1]
@@ -131,6 +134,11 @@ func shorten(s string, width, size float64, bold, mono bool) string {
 		return framed
 	}
 	return Ellipsis(s, width, size, bold, mono)
+}
+
+// isProse reports whether s is several words without a name or a number among them.
+func isProse(s string) bool {
+	return len(strings.Fields(s)) > 1 && strings.Trim(s, " ,:abcdefghijklmnopqrstuvwxyz") == ""
 }
 
 // Leading is as many whole words of s as fit into width, an ellipsis after them when some

@@ -53,6 +53,7 @@ type Shape struct {
 	// The empty ID is scenery.
 	ID   string
 	Zone string // of a title: the zone that it names
+	Part string // the part of the diagram that it shows, such as "bucket", if its ID does not say so
 	Kind Kind
 	// Piece names a part of the thing that motion treats apart; a painter ignores it.
 	Piece Piece

@@ -3,6 +3,7 @@ package film
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -95,7 +96,22 @@ func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Mov
 	s := line.At(n)
 	v.Now = max(s.At, v.Now)
 	v.Prev = line.At(n - 1)
-	return scene.Build(s, v), scene.Moves(v.Prev, s, line.Events(n), v)
+	return Stage(line, n, v).Shapes, scene.Moves(v.Prev, s, line.Events(n), v)
+}
+
+// Stage draws the pipeline after step n and emphasises the step's subject.
+func Stage(line *model.Timeline, n int, v scene.View) emphasis.Diagram {
+	step := emphasis.Step{State: line.At(n)}
+	shapes := scene.Build(step.State, v)
+	if n <= line.First() {
+		return emphasis.Diagram{Shapes: shapes}
+	}
+	step.Events = line.Events(n)
+	if !line.Source().IsLoop() {
+		step.Subject = line.Step(n).Subject
+	}
+	step.W, step.H = v.Size()
+	return emphasis.Apply(shapes, step)
 }
 
 func (f *Film) title(lang string) string {

@@ -106,7 +106,7 @@ func TestWhatWaitsIsNamed(t *testing.T) {
 		for _, w := range s.Heap {
 			heap := map[string]string{"en": "heap  ", "zh": "延迟堆  "}[lang]
 			if s.Priorities() {
-				heap = "waiting  "
+				heap = map[string]string{"en": "delayed  ", "zh": "延迟中  "}[lang]
 			}
 			if layout == "phone" && !strings.Contains(lines, heap) || !strings.Contains(lines, s.Name(w.Key)) {
 				t.Errorf("%s, step %d, %s in %s: %s waits, and nothing says so", f.Lesson.ID, n, layout, lang, s.Name(w.Key))

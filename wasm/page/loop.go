@@ -24,7 +24,7 @@ func (p *Page) loopClass() string {
 	case l.Pipeline != "":
 		return " loop"
 	}
-	class := " loop tone-" + l.Diagram.Tone.String() // the caption takes the subject's colour
+	class := " loop"
 	if l.Editor != nil && p.Head.Exercise != nil {
 		class += " fixing"
 	}
@@ -36,8 +36,11 @@ func (p *Page) loopClass() string {
 
 // loopNavigation belongs beside the controls in an embed, and below the caption elsewhere.
 func (p *Page) loopNavigation(embed bool) []app.UI {
-	if p.Loop() == nil || embed != (p.Layout() == "embed") {
+	if embed != (p.Layout() == "embed") {
 		return nil
+	}
+	if p.Loop() == nil {
+		return p.embedStrip(embed)
 	}
 	commands := plain("div", "class=tools loop-strip", "").Attr("hidden", true)
 	if embed && p.Loop().Commands != nil && !p.Hash.Frame.ReadOnly {

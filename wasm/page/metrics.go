@@ -69,7 +69,7 @@ func (p *Page) metricRow(m tell.Metric, all []state.Metrics, at, span int) app.U
 		}
 		name = append(name, app.Text(part))
 	}
-	return app.Tr().Role("row").DataSet("metric", m.Name).Body(
+	return app.Tr().Role("row").DataSet("metric", m.Name).DataSet("subject", p.AboutMetric(m.Name)).Body(
 		app.Th().Scope("row").Role("rowheader").Body(app.Code().Body(name...), app.Span().Text(p.T("metrics."+m.Name))),
 		app.Td().Role("cell").Class("curve").Aria("hidden", true).Body(sparkline(all, at, span, m.Curve)),
 		app.Td().Role("cell").Class("value").Body(app.B().Text(value), app.Small().Hidden(more == "").Text(more)),

@@ -162,6 +162,9 @@ func (p *Page) Render() app.UI {
 		class += " coded"
 	}
 	class += p.compareClass() + p.loopClass()
+	if tone := p.Tone(); playing && tone != draw.None {
+		class += " tone-" + tone.String() // the caption takes the subject's colour
+	}
 	if f := p.Hash.Frame; playing {
 		if f.Controls != "" {
 			class += " controls-" + f.Controls

@@ -17,9 +17,12 @@ func (p *Page) playControls() []app.UI {
 	group := func(label string, body []app.UI) app.UI {
 		return app.Div().Class("tools").Role("group").Aria("label", p.T(label)).Hidden(len(body) == 0).Body(body...)
 	}
-	queue, workers := p.queueControls(), p.workerControls()
-	if p.Layout() == "phone" { // they are in the strip
+	queue, workers, server := p.queueControls(), p.workerControls(), p.serverControls()
+	switch p.Layout() { // the strip has these
+	case "phone":
 		queue, workers = nil, nil
+	case "embed":
+		queue, workers, server = nil, nil, nil
 	}
 	settings := p.settingsPanel()
 	if pl.Exercise != nil {
@@ -30,7 +33,7 @@ func (p *Page) playControls() []app.UI {
 		group("play.view", p.viewButtons(p.Plans()...)),
 		group("play.queue", queue),
 		group("play.workers", workers),
-		group("play.server", p.serverControls()),
+		group("play.server", server),
 		app.P().Text(p.T("play.hint")),
 	), p.futuresPanel(), p.commands(), settings}
 }
@@ -45,6 +48,21 @@ func (p *Page) strip() app.UI {
 	if l := p.Loop(); l != nil {
 		return box.Aria("label", p.T("loop.play.command")).Hidden(l.Commands == nil).Body(p.loopStrip()...)
 	}
+	commands := p.stripCommands()
+	return box.Hidden(len(commands) == 0).Body(commands...)
+}
+
+// embedStrip returns the commands of an embedded playground or exercise that shows a single pipeline.
+func (p *Page) embedStrip(embed bool) []app.UI {
+	if !embed || p.Hash.Page != "play" || p.Head == nil || p.Head.Session == nil || p.Hash.Frame.ReadOnly {
+		return nil
+	}
+	commands := append(p.stripCommands(), p.serverControls()...)
+	return []app.UI{app.Div().Class("tools loop-strip").Role("group").Aria("label", p.T("play.queue")).Hidden(len(commands) == 0).Body(commands...)}
+}
+
+// stripCommands returns the commands of the queue and the workers, most used first.
+func (p *Page) stripCommands() []app.UI {
 	queue, workers := p.queueControls(), p.workerControls()
 	for _, row := range []*[]app.UI{&queue, &workers} {
 		if len(*row) > 0 {
@@ -52,7 +70,7 @@ func (p *Page) strip() app.UI {
 		}
 	}
 	first := min(2, len(queue))
-	return box.Hidden(len(queue)+len(workers) == 0).Body(slices.Concat(queue[:first], workers, queue[first:])...)
+	return slices.Concat(queue[:first], workers, queue[first:])
 }
 
 // buttons are those of a group that are offered.

@@ -59,6 +59,17 @@ func (h Hash) selection() loopview.Selection {
 	return loopview.Selection{Informer: h.Informer, Controller: h.Controller, Key: h.Token, Plan: h.View}
 }
 
+// sideBySideEmbed is the width, in px, from which an embed shows an exercise's editor beside the diagram.
+// page.css has the same limit.
+const sideBySideEmbed = 900
+
+// revealDiagram closes an exercise's editor if it has replaced the diagram.
+func (p *Player) revealDiagram() {
+	if p.Head.fixing() && p.Layout() == "embed" && p.Window.W < sideBySideEmbed {
+		p.loop.whyOpen = false
+	}
+}
+
 // followSelection puts the playhead on the timeline that the link selects.
 func (p *Player) followSelection() {
 	if !p.hasLoop() {

@@ -270,6 +270,7 @@ func (l play) next() {
 		return
 	}
 	l.say(nil, false)
+	l.revealDiagram()
 	if l.Head.Last() && (l.Head.Playing && l.Practice.Told || !l.act()) {
 		l.Head.Playing = false
 		return

@@ -81,10 +81,10 @@ func (p *Player) passing(w walk) Move {
 	h, speed := p.Head, p.Head.Speed
 	v := p.view(w.from)
 	width, height := v.Size()
-	at := h.Line.Step(h.Step - 1).At
+	at, before := h.Line.Step(h.Step-1).At, p.subjectOf(h.Step-1, 0)
 	return Move{What: "time", Ms: timeMs / speed, W: width, H: height, Title: p.Spoken(), Frame: func(ms float64) []draw.Shape {
 		v.Now = at + int64(min(ms*speed/timeMs, 1)*float64(w.wait))
-		return scene.Build(w.from, v)
+		return p.emphasised(w.from, v, before).Shapes
 	}}
 }
 
@@ -102,7 +102,7 @@ func (p *Player) moves(k pictureKey) Move {
 		before := p.Head.Now
 		v := p.view(w.from)
 		v.Prev = before
-		moves, shapes := scene.Moves(before, w.from, w.events, v), scene.Build(w.from, v)
+		moves, shapes := scene.Moves(before, w.from, w.events, v), p.emphasised(w.from, v, k.subject).Shapes
 		length := scene.Total(moves)
 		width, height := v.Size()
 		return Move{What: w.what, Ms: length / 2, W: width, H: height, Title: p.Spoken(),

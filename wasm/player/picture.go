@@ -28,6 +28,7 @@ type drawn struct {
 	key pictureKey
 	Picture
 	bare []draw.Shape
+	tone draw.Ink // of the step's subject, or None
 }
 
 // pictureKey is all that a picture follows from. Pages without one have the zero key.
@@ -50,6 +51,7 @@ type pictureKey struct {
 	boxW, boxH  float64
 	reduced     bool
 	loop        *loopview.Diagram
+	subject     subject
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -60,7 +62,7 @@ func (p *Player) pictureKey() pictureKey {
 	v := p.view(s)
 	k := pictureKey{page: p.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
 		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), pin: v.Detail.Pin, adds: v.Detail.Adds, gets: v.Detail.Gets,
-		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop()}
+		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop(), subject: p.subject()}
 	if p.Hash.Page == "live" && !p.Live.moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
@@ -97,8 +99,8 @@ func (p *Player) draw(k pictureKey) drawn {
 		d.Shapes, d.W, d.H = p.comparison(v)
 	} else {
 		d.W, d.H = v.Size()
-		d.bare = scene.Build(s, v)
-		d.Shapes = d.bare
+		marked := p.emphasised(s, v, k.subject)
+		d.Shapes, d.bare, d.tone = marked.Shapes, marked.Shapes, marked.Tone
 		if p.still() && p.Head != nil && p.Hash.Page != "live" && v.Prev != nil {
 			d.Shapes = scene.Trail(d.Shapes, scene.Moves(v.Prev, s, p.Head.Events(), v))
 		}

@@ -171,8 +171,8 @@ func TestAPlaygroundIsShownOnBothQueues(t *testing.T) {
 	if got := strings.Join(columns(q), ", "); got != "client-go [b] [], priority [a] []" {
 		t.Errorf("with priorities: %s", got)
 	}
-	if pic, _ := q.Picture(); !strings.Contains(wordsIn(pic), "dirty") || !strings.Contains(wordsIn(pic), "locked") {
-		t.Errorf("each picture has the words of its own queue; they say %q", wordsIn(pic))
+	if pic, _ := q.Picture(); strings.Count(wordsIn(pic), "processing and dirty") != 2 || strings.Contains(wordsIn(pic), "locked") {
+		t.Errorf("both pictures use the same names for the queue's parts; they say %q", wordsIn(pic))
 	}
 	if always := q.T("page.invariant"); !strings.Contains(always, "never returns a locked key") {
 		t.Errorf("beside the queue with priorities stands %q", always)

@@ -4,6 +4,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -91,7 +92,7 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
 	v.Detail.Asked = h.Run.Asks(h.Step)
 	pic.W, pic.H = v.Size()
-	pic.Shapes = scene.Build(h.Now, v)
+	pic.Shapes = film.Stage(h.Line, h.Step, v).Shapes
 	return pic, true
 }
 

@@ -94,6 +94,7 @@ func (c *canvas) andBucket(runs []draw.Run, size float64) []draw.Run {
 
 // bucket draws the vessel with its tokens, a dot each, and beside it those that are owed.
 func (c *canvas) bucket(r rect4) {
+	defer c.mark("bucket", len(c.Out))
 	const pitch, cols, least = 10.0, 20, 4
 	b := c.s.Bucket
 	in, owed := c.tokens()
@@ -145,6 +146,7 @@ func (c *canvas) bucket(r rect4) {
 
 // bucketBox is the bucket in a row of counters.
 func (c *canvas) bucketBox(r rect4) {
+	defer c.mark("bucket", len(c.Out))
 	c.As("zone:heap", func() {
 		c.Box(r.x0, r.y0, r.w(), 28, 4, draw.Panel, draw.Line, 1.5)
 		runs := c.bucketRuns(14)

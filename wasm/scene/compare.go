@@ -364,9 +364,9 @@ func (c *canvas) frameNotes(r rect4, notes []state.Note, told int) int {
 		name, key := noteName(n), c.name(n.Key)
 		texts := []string{name + " " + key, noteGlyphs[n.Kind] + " " + key}
 		if n.Flags&trace.NoteUnknown != 0 {
-			texts = []string{noteGlyphs[n.Kind] + " tombstone " + key, noteGlyphs[n.Kind] + " " + key}
+			texts = slices.Insert(texts, 0, name+" tombstone "+key)
 		}
-		if full := texts[0]; !c.sm && draw.TextWidth(full, z, ink == draw.Text, false) > r.w() {
+		if full := texts[len(texts)-2]; !c.sm && draw.TextWidth(full, z, ink == draw.Text, false) > r.w() {
 			c.Words(r.cx(), y, z, draw.Middle, ink, draw.Run{Text: name, Bold: ink == draw.Text})
 			c.Words(r.cx(), y+pitch, z, draw.Middle, ink, draw.Run{Text: full[len(name)+1:], Bold: ink == draw.Text})
 			line++

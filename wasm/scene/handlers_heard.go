@@ -52,7 +52,9 @@ func (c *canvas) noticeLane(box rect4) {
 			} else {
 				runs = append(runs, draw.Inked("  "+c.Msg("stage.note.pending", "n", draw.Number(len(hs[i].Pending))), draw.Text2))
 			}
+			from := len(c.Out)
 			c.As(id, func() { c.Plate(266, lane(i)+5, 14, 340, draw.Start, draw.Bg, runs...) })
+			c.mark("handler "+hs[i].Name, from)
 		}
 	}
 }
@@ -106,6 +108,7 @@ func (c *canvas) handlerList(top float64) {
 // in hand, and what waits. One handler alone has four lines; each of several has one for the
 // calls and one for what waits.
 func (c *canvas) noteList(l *state.Listener, x, y float64, tall bool) {
+	defer c.mark("handler "+l.Name, len(c.Out))
 	most := mostHeard
 	if !tall {
 		most = 2 - int(b2f(l.Busy)) // the box counts those before
@@ -180,6 +183,7 @@ func lane(i int) func(*canvas, rect4) {
 
 // lane is a handler in one line: what it hears in this step, then what waits for it.
 func (c *canvas) lane(r rect4, l *state.Listener, named bool) {
+	defer c.mark("handler "+l.Name, len(c.Out))
 	c.As("zone:handler:"+l.Name, func() {
 		c.Box(r.x0, r.y0, r.w(), r.h(), 4, draw.Panel, draw.Line, 1.5)
 		title := c.Say(draw.Text2, 14, "zone.handler.name")
@@ -283,6 +287,7 @@ func (c *canvas) storeLane(box rect4) {
 		return
 	}
 	l := &hs[0]
+	defer c.mark("handler "+l.Name, len(c.Out))
 	c.As("zone:handler:"+l.Name, func() {
 		c.Box(box.x0, box.y0, box.w(), box.h(), 4, draw.Panel, draw.Line, 1.5)
 		c.title("handlers").Fitted(14, 416, 16, 156, draw.Start, draw.Text, append(c.Say(draw.Text2, 16, "zone.handler.name"), draw.Inked("  "+draw.Plain(l.Name), draw.Text2))...)

@@ -31,7 +31,7 @@ func (c *canvas) raised() (out []int) {
 // noteCalled says what handlers called, and at the end of the line what the limiter has counted.
 func (c *canvas) noteCalled(_ *cross, n caption) {
 	if runs := c.failures(n.size); len(runs) > 0 {
-		c.Words(n.x+n.w, n.y, n.size, draw.End, draw.Text, runs...)
+		c.Words(n.x+n.w, n.y, n.size, draw.End, draw.Text, runs...).Part = "failures"
 		n.w -= draw.Width(runs, n.size) + 16
 	}
 	c.called(n.x, n.y, n.size, n.w)
@@ -53,10 +53,12 @@ func (c *canvas) failures(size float64) []draw.Run {
 	more := 0
 	for i := range c.s.Keys {
 		k := &c.s.Keys[i]
-		switch {
-		case k.Failures == 0:
+		switch before := c.failuresBefore(k.ID); {
+		case k.Failures == 0 && before == 0:
 		case len(list) == countedMost:
 			more++
+		case k.Failures == 0:
+			list = append(list, c.brief(k.ID, max(countedName, min(c.nameW, 96)), size)+" "+draw.Int(before)+" → 0")
 		default:
 			list = append(list, c.brief(k.ID, max(countedName, min(c.nameW, 96)), size)+" "+draw.Int(k.Failures))
 		}
@@ -68,6 +70,15 @@ func (c *canvas) failures(size float64) []draw.Run {
 		return nil
 	}
 	return c.Say(draw.Text2, size, "stage.counted", "list", strings.Join(list, c.Msg("join.list")))
+}
+
+// failuresBefore returns a key's failure count before this step, so that a reset is visible.
+func (c *canvas) failuresBefore(id trace.ID) int64 {
+	if c.v.Prev == nil || len(c.s.Keys) > countedMost {
+		return 0
+	}
+	k, _ := c.v.Prev.Key(id)
+	return k.Failures
 }
 
 func (c *canvas) noteDirty(_ *cross, n caption) {
@@ -277,6 +288,7 @@ const calledMax = 3
 // called says what the event handlers called: "event handlers  called Add(a) 12 times,
 // then Add(b)", keys in the order met, the one of this step bold.
 func (c *canvas) called(x, y, size, room float64) {
+	defer c.mark("adds", len(c.Out))
 	if !c.s.Walked(trace.QueueAdd) {
 		c.Fitted(x, y, size, room, draw.Start, draw.Text, c.Say(draw.Text2, size, "stage.handlers")...)
 		return
@@ -405,6 +417,7 @@ func (c *canvas) oneWorker(g *cross, h held) {
 
 // listerReads is the short vertical line that decides what a worker works from.
 func (c *canvas) listerReads(g *cross) {
+	defer c.mark("read", len(c.Out))
 	lanes := c.lanes(g)
 	var readers []int
 	for i, w := range c.s.Workers {

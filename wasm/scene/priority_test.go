@@ -201,7 +201,7 @@ func TestTheLifeOfAKeyWithAnEntry(t *testing.T) {
 			got = append(got, step+": "+strings.Join(scene.LifeStates(l), ", ")+" by"+strong)
 		}
 	})
-	want := "Add x: ready by Add\nAdd x prio=5: both by Add\nAddAfter z 5s: waiting by AddAfter AddRateLimited\nAdd z: ready by Add"
+	want := "Add x: queued by Add\nAdd x prio=5: both by Add\nAddAfter z 5s: waiting by AddAfter AddRateLimited\nAdd z: queued by Add"
 	if strings.Join(got, "\n") != want {
 		t.Errorf("the lives are\n%s\nwant\n%s", strings.Join(got, "\n"), want)
 	}

@@ -20,6 +20,15 @@ func (c *canvas) title(zone string) *canvas {
 	return c
 }
 
+// mark sets the Part of the shapes from an index on, unless they have one.
+func (c *canvas) mark(part string, from int) {
+	for i := from; i < len(c.Out); i++ {
+		if c.Out[i].Part == "" {
+			c.Out[i].Part = part
+		}
+	}
+}
+
 // Titles lists the titles among shapes by the number of their zone; of a zone that has several
 // the first one.
 func Titles(shapes []draw.Shape) (all []Title) {

@@ -45,6 +45,7 @@ func (c *canvas) tell(key string, args ...string) {
 		c.alarm(t.x-2, t.x+t.w, t.y+10)
 		return
 	}
+	defer c.mark("failures", len(c.Out))
 	for j, runs := range c.Lines(draw.Text2, t.size, key, args...) {
 		switch {
 		case j > 0 && c.v.Detail.Asked && (key == "stage.heap.running" || key == "stage.heap.forgotten"):
@@ -105,6 +106,7 @@ func (c *canvas) heapLines(k state.Key, ok bool) (string, []string) {
 
 // rungs draws the ruler with the failures that choose them.
 func (c *canvas) rungs(k state.Key, r rect4) {
+	defer c.mark("heap", len(c.Out))
 	d := c.v.Detail
 	y := r.y1
 	if !c.sm {
@@ -177,12 +179,13 @@ func (c *canvas) rungLabels(k state.Key, r rect4, d Detail) {
 				label = draw.Int(k.Failures)
 			}
 		}
+		part := "" // the current failure and its delay belong to the key
 		if cur {
-			ink = draw.Bg
+			part, ink = "heap "+c.unique(k.ID), draw.Bg
 			c.Box(x-17, y+10, 34, 24, 3, draw.Text, draw.None, 0)
 		}
 		if !beside {
-			c.Words(x, y+27, 14, draw.Middle, ink, draw.Run{Text: label, Bold: past})
+			c.Words(x, y+27, 14, draw.Middle, ink, draw.Run{Text: label, Bold: past}).Part = part
 			last = x
 		}
 		text := draw.Short(wait)
@@ -204,18 +207,19 @@ func (c *canvas) rungLabels(k state.Key, r rect4, d Detail) {
 			if low < 60 && !cur && !math.IsInf(here, 1) && here > r.x1-140 { // there stands the wait of this failure
 				break
 			}
-			c.Words(r.x1, y+low, 13, draw.End, draw.Text2, draw.Run{Text: c.Msg("stage.heap.cap", "t", draw.Exact(wait)), Bold: cur})
+			c.Words(r.x1, y+low, 13, draw.End, draw.Text2, draw.Run{Text: c.Msg("stage.heap.cap", "t", draw.Exact(wait)), Bold: cur}).Part = part
 			break
 		}
 		if tight && !cur && (n%4 != 1 || math.Abs(x-here) < 48 || x > r.x1-110) {
 			continue
 		}
-		c.Words(x, y+58, 13, draw.Middle, waitInk, draw.Run{Text: text, Bold: cur})
+		c.Words(x, y+58, 13, draw.Middle, waitInk, draw.Run{Text: text, Bold: cur}).Part = part
 	}
 }
 
 // heapTickets draws what waits over the ruler: one large ticket with its way, or many.
 func (c *canvas) heapTickets(k state.Key, r rect4) {
+	defer c.mark("heap", len(c.Out))
 	w, ok := c.s.Waiting(k.ID)
 	if len(c.s.Heap) > 1 || !ok {
 		h := 34.0
@@ -248,6 +252,7 @@ func (c *canvas) heapTickets(k state.Key, r rect4) {
 	c.As(id, func() {
 		c.token(at, y, 48, c.name(k.ID), tok{w: 88, hasRing: true, ring: c.waited(w), focus: c.v.Focus == id || c.v.Focus == c.keyID(k.ID)})
 	})
+	defer c.mark("heap "+c.unique(k.ID), len(c.Out))
 	runs := append(c.Say(draw.Text2, 18, "stage.due.of", "t", draw.Due(c.left(w))), draw.Run{Text: "  " + c.Msg("stage.due.total", "t", draw.Exact(total)), Size: 15, Ink: draw.Text2})
 	if at-64-draw.Width(runs, 18) > r.x0+50 {
 		c.Words(at-64, y-12, 18, draw.End, draw.Text, runs...)

@@ -204,6 +204,7 @@ func (c *canvas) waitFocus(w state.Wait, id string) bool {
 // cells draws the array: the entries in their places, the indices under them, and the swaps
 // of the step over them.
 func (c *canvas) cells(p *treePlan, h heapStep) {
+	defer c.mark("heap", len(c.Out))
 	n := len(c.s.Heap)
 	if c.plan.tree.array {
 		c.Words(p.cellX-60, (p.cellY0+p.y1)/2+5, 14, draw.Start, draw.Text, draw.Bold(c.Msg("stage.tree.array")))

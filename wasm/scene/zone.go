@@ -127,6 +127,7 @@ func (c *canvas) counters(r rect4, ids ...string) {
 		z := ZoneOf(id)
 		x, y := r.x0+float64(i)*(w+8), r.y0
 		c.As("zone:"+id, func() {
+			defer c.mark("counter "+id, len(c.Out))
 			c.Box(x, y, w, 28, 4, draw.Panel, draw.Line, 1.5)
 			num := []draw.Run{draw.Bold(draw.Number(z.count(c)))}
 			c.Words(x+w-10, y+19, 14, draw.End, draw.Text, num...)

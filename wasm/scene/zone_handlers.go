@@ -169,6 +169,7 @@ func (c *canvas) handler(r rect4, l *state.Listener) {
 	id := "handler"
 	if l != nil {
 		id = "handler:" + l.Name
+		defer c.mark("handler "+l.Name, len(c.Out))
 	}
 	c.As("zone:"+id, func() {
 		box := c.Box(r.x0, r.y0, r.w(), r.h(), 4, draw.Panel, draw.Line, 1.5)

@@ -91,6 +91,7 @@ func (c *canvas) rulerX(r rect4, ns int64) float64 {
 }
 
 func (c *canvas) emptyRuler(g *cross) {
+	defer c.mark("heap", len(c.Out))
 	r := g.ruler
 	c.As("zone:heap", func() { c.Line(r.x0, r.y1, r.x1, r.y1, draw.Line, 2) })
 	n := 10
@@ -120,6 +121,7 @@ func (c *canvas) emptyRuler(g *cross) {
 // waitingLine says before x what waits, where no ruler shows it, and returns how wide that is: one key with
 // its time, unless the queue is shut; of several the keys alone.
 func (c *canvas) waitingLine(x, y, size float64) float64 {
+	defer c.mark("heap", len(c.Out))
 	const most = 2
 	var list []string
 	for i, w := range c.s.Sorted() {
@@ -140,6 +142,7 @@ func (c *canvas) waitingLine(x, y, size float64) float64 {
 
 // tickets draws what waits: tokens with their stems, chips on sticks, or a histogram.
 func (c *canvas) tickets(g *cross) {
+	defer c.mark("heap", len(c.Out))
 	heap := c.s.Heap
 	first, last := ends(heap)
 	title := c.Say(draw.Text2, 16, "stage.heap.count", "n", draw.Number(len(heap)), "t", draw.Due(c.left(first)))
@@ -188,6 +191,12 @@ func (c *canvas) sticks(r rect4, heap []state.Wait, h float64) {
 	step := h + 4
 	rows := max(1, int((r.h()-8)/step))
 	w = max(w, min(c.nameW, 130, r.w()/2*float64(rows)/float64(len(heap))))
+	name := func(wait state.Wait) string { return c.name(wait.Key) }
+	roomy := len(heap) <= 2 && c.nameW == 0
+	if roomy && (c.priority(heap[0].Key) != 0 || c.priority(heap[len(heap)-1].Key) != 0) {
+		name = func(wait state.Wait) string { return c.name(wait.Key) + ": " + draw.Int(c.priority(wait.Key)) }
+		w += 40
+	}
 	last := make([]float64, rows)
 	for i := range last {
 		last[i] = math.Inf(-1)
@@ -238,7 +247,7 @@ func (c *canvas) sticks(r rect4, heap []state.Wait, h float64) {
 			if h < ringToken {
 				o.size, o.hasRing = 12, false
 			}
-			c.token(s.x, s.y, h, c.name(s.w.Key), o)
+			c.token(s.x, s.y, h, name(s.w), o)
 			if h < ringToken {
 				c.Box(s.x-w/2+1, s.y-7, 3.5, 14, 0, draw.Wait, draw.None, 0)
 			}
@@ -246,6 +255,7 @@ func (c *canvas) sticks(r rect4, heap []state.Wait, h float64) {
 	}
 	if len(heap) == 1 && h >= ringToken && !c.ended() {
 		s := spots[0]
+		defer c.mark("heap "+c.unique(s.w.Key), len(c.Out))
 		runs := []draw.Run{draw.Bold(c.Msg("stage.due.in", "t", draw.Due(c.left(s.w))))}
 		if x := s.x + w/2 + 12; x+draw.Width(runs, 15) < r.x1+20 {
 			c.Words(x, s.y+5, 15, draw.Start, draw.Text, runs...)

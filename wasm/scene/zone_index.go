@@ -165,6 +165,7 @@ func (c *canvas) moves(racks []rack) {
 }
 
 func (c *canvas) smallRacks(racks rect4) {
+	defer c.mark("index", len(c.Out))
 	index, all := c.allRacks()
 	if index == "" {
 		c.panel(racks, "index", "zone.index.none")

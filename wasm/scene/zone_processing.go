@@ -102,6 +102,9 @@ func (c *canvas) gaveBack(g *cross, w state.Worker, h held) {
 	if key == 0 {
 		return
 	}
+	if k, _ := c.s.Key(key); k.Bits == 0 { // otherwise its token shows it
+		defer c.mark("key "+c.unique(key), len(c.Out))
+	}
 	c.Box(h.x-h.w/2, at-h.h/2, h.w, h.h, 8, draw.None, draw.Neutral, 1.5).Dash = [2]float64{4, 4}
 	size := math.Round(h.h * .4)
 	if h.h < largeToken {
@@ -146,6 +149,7 @@ func (c *canvas) twice(id trace.ID) bool {
 
 // workerNote says what a worker does, beside its disc or beneath it.
 func (c *canvas) workerNote(g *cross, w state.Worker, h held, base float64, i, n int) {
+	defer c.mark("worker "+w.Name, len(c.Out))
 	room := g.proc.x1 - 10 - h.x - 24
 	if i+1 < n {
 		room = c.lanes(g)[i+1].x - h.x - 44

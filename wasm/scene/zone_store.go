@@ -62,9 +62,11 @@ func (c *canvas) halfBox(r rect4) {
 
 // storeFrame holds store and index at full size.
 func (c *canvas) storeFrame(r rect4) {
-	c.As("zone:store", func() { c.Box(r.x0, r.y0, r.w(), r.h(), 6, draw.Panel, draw.Line, 1.5) })
+	c.As("zone:store", func() { c.Box(r.x0, r.y0, r.w(), r.h(), 6, draw.Panel, draw.Line, 1.5).Part = "store and index" })
+	c.Box(r.x0+6, r.y0+3, 468, r.h()-6, 0, draw.None, draw.None, 0).Part = "store"
+	c.Box(486, r.y0+3, r.w()-492, r.h()-6, 0, draw.None, draw.None, 0).Part = "index"
 	c.title("store").Fitted(20, 32, 18, 440, draw.Start, draw.Text, c.Say(draw.Text2, 18, c.storeTitle("zone.store.key"))...)
-	c.As("zone:index", func() { c.Line(480, r.y0, 480, r.y1, draw.Line, 1.5) })
+	c.As("zone:index", func() { c.Line(480, r.y0, 480, r.y1, draw.Line, 1.5).Part = "store and index" })
 }
 
 // storeNews is what is broken, or else what comes in.
@@ -93,7 +95,7 @@ func (c *canvas) incoming() {
 	if f.From == "" {
 		key, args = "stage.incoming.only", args[:4]
 	}
-	c.Fitted(0, 482, 14, 860, draw.Start, draw.Text3, draw.Regular(c.Msg(key, args...)))
+	c.Fitted(0, 482, 14, 860, draw.Start, draw.Text3, draw.Regular(c.Msg(key, args...))).Part = "reflector"
 }
 
 // onTheWay says what has come from the API server and is not stored: with the reflector, or in the FIFO.
@@ -113,18 +115,20 @@ func (c *canvas) onTheWay() bool {
 	if len(names) >= MostNamed { // shortening a line takes time quadratic in its length
 		names = append(names[:2], "…")
 	}
+	part := "fifo"
 	runs := c.Say(draw.Text3, 14, "stage.store.fifo", "list", strings.Join(names, c.Msg("join.list")))
 	if f := &c.s.Refl; len(names) == 0 && f.InHand > 0 && !c.ended() {
-		runs = c.Say(draw.Text3, 14, "stage.store.reflector", "n", draw.Number(f.InHand))
+		part, runs = "reflector", c.Say(draw.Text3, 14, "stage.store.reflector", "n", draw.Number(f.InHand))
 	} else if len(names) == 0 {
 		return false
 	}
-	c.Fitted(0, 482, 14, 860, draw.Start, draw.Text3, runs...)
+	c.Fitted(0, 482, 14, 860, draw.Start, draw.Text3, runs...).Part = part
 	return true
 }
 
 // ahead names the writes that the reflector has not read.
 func (c *canvas) ahead() {
+	defer c.mark("server", len(c.Out))
 	seen, err := strconv.ParseInt(c.s.Refl.RV, 10, 64)
 	if err != nil {
 		return

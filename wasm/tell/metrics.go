@@ -60,7 +60,7 @@ func (t Teller) Reading(m Metric, now state.Metrics) (value, more string) {
 	return strconv.FormatFloat(m.value(now), 'f', -1, 64), more
 }
 
-// maxDepths is how many labels are all named; of more, those that are not 0.
+// maxDepths is how many labels are all named; of more, those at 0 are listed together.
 const maxDepths = 4
 
 // depths are the depth by its label, as Prometheus writes it: the highest priority first, and what has no
@@ -79,10 +79,10 @@ func (t Teller) depths(all []state.Depth) string {
 		return cmp.Compare(n, m)
 	})
 	var told []string
-	rest := 0
+	var rest []string
 	for _, d := range of {
 		if d.N == 0 && len(of) > maxDepths {
-			rest++
+			rest = append(rest, strconv.Quote(d.Priority))
 			continue
 		}
 		told = append(told, strconv.Quote(d.Priority)+" "+draw.Int(d.N))
@@ -90,8 +90,8 @@ func (t Teller) depths(all []state.Depth) string {
 	if len(told) > 0 {
 		told[0] = "priority=" + told[0]
 	}
-	if rest > 0 {
-		told = append(told, t.Say("metrics.rest", "n", strconv.Itoa(rest)))
+	if len(rest) > 0 {
+		told = append(told, t.Say("metrics.rest", "n", strconv.Itoa(len(rest)))+t.Say("join.colon")+strings.Join(rest, " "))
 	}
 	return strings.Join(told, " · ")
 }

@@ -27,14 +27,15 @@ func TestTheDepthIsToldByItsLabel(t *testing.T) {
 	if got, want := read("en"), `priority="0" 2 · "-100" 1`; got != want {
 		t.Errorf("two labels: %s, want %s", got, want)
 	}
+	const zeros = `"23" "22" "21" "20" "19" "18" "17" "16" "15" "14" "13" "12" "11" "10" "9" "8" "7" "6" "5" "4" "3" "2" "1"`
 	for i := range 23 {
 		depths = append(depths, state.Depth{Priority: strconv.Itoa(i + 1)})
 	}
 	depths = append(depths, state.Depth{Priority: "exceeded_cardinality_limit", N: -1})
-	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 other priority levels have depth 0`; got != want {
+	if got, want := read("en"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 23 other priority levels have depth 0: `+zeros; got != want {
 		t.Errorf("with the placeholder: %s, want %s", got, want)
 	}
-	if got, want := read("zh"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 另有 23 行为 0`; got != want {
+	if got, want := read("zh"), `priority="0" 2 · "-100" 1 · "exceeded_cardinality_limit" −1 · 另有 23 行为 0：`+zeros; got != want {
 		t.Errorf("in Chinese: %s, want %s", got, want)
 	}
 	if depths = nil; read("en") != "" {

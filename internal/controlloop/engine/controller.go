@@ -58,6 +58,9 @@ func (e *Engine) addController(spec *script.Controller, earlierWorkers int) {
 	for _, w := range c.Watches {
 		c.addHandler(w)
 	}
+	if c.Channel != 0 {
+		annotate(c.tap, "", "source.Channel", 0, 0)
+	}
 	e.addActor(c.Name+".timer", Timer, c.nextTimer, c.fire).Periodic = c.onlyRepeats
 	for i := range c.Workers {
 		w := &worker{c: c, e: e, name: "W" + strconv.Itoa(earlierWorkers+i+1)}

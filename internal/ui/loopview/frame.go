@@ -62,9 +62,14 @@ type controller struct {
 	added    trace.Event // the last Enqueue by a handler in this step, or zero
 	returned trace.Event // the last ReconcileEnd in this step, or zero
 	lastRead trace.Event // by a reconcile that is running or ended in this step, or zero
+	received int         // events from a source.Channel in this step
 
-	readLabelled bool // the arrow of lastRead has a label
+	readLabelled bool    // the arrow of lastRead has a label
+	queueBottom  float64 // of the queue as it is drawn
 }
+
+// onlyDelayed reports whether there are delayed keys and no queued keys.
+func (c *controller) onlyDelayed() bool { return len(c.Queue) == 0 && len(c.Heap) > 0 }
 
 func newFrame(m Moment, v View) *frame {
 	rec := m.System.Recorder()
@@ -239,6 +244,9 @@ func (f *frame) markStep() {
 		case trace.Annotation:
 			if uncached(f.rec, &e) {
 				f.read[ref] = true
+			}
+			if i := f.controllerIndex(ref.component); i >= 0 && f.rec.Text(e.Val) == "channel" {
+				f.controllers[i].received++
 			}
 		case trace.ReconcileEnd:
 			if i := f.controllerIndex(ref.component); i >= 0 {

@@ -22,6 +22,9 @@ type componentHistory struct {
 	pending []trace.Event // watch events that have not been delivered
 	looping bool
 
+	hasChannel  bool // a controller watches a source.Channel
+	terminating bool // its manager has received SIGTERM
+
 	lastRead trace.Event // by a controller's workers
 }
 
@@ -57,7 +60,7 @@ func readHistory(m Moment) history {
 		case trace.CacheGet, trace.CacheList, trace.CacheWait, trace.WriteSend:
 			h.actions[rec.CauseOf(seq)] = e
 		case trace.Annotation:
-			if c.annotate(rec.Text(e.Val), e); uncached(rec, &e) {
+			if c.annotate(rec.Text(e.Val), e); uncached(rec, &e) || isThrottled(rec, &e) {
 				h.actions[rec.CauseOf(seq)] = e
 			}
 		}
@@ -76,9 +79,18 @@ func (c *componentHistory) annotate(what string, e trace.Event) {
 		c.paused = what == "paused"
 	case "loop":
 		c.looping = true
+	case "source.Channel":
+		c.hasChannel = true
+	case "terminate":
+		c.terminating = true
 	}
 }
 
 func isRead(rec *trace.Recorder, e *trace.Event) bool {
 	return e.Op == trace.CacheGet || e.Op == trace.CacheList || e.Op == trace.CacheWait || uncached(rec, e)
+}
+
+// isThrottled reports whether e is the simulator's record of a wait in the client's rate limiter.
+func isThrottled(rec *trace.Recorder, e *trace.Event) bool {
+	return e.Op == trace.Annotation && rec.Text(e.Val) == "throttled"
 }

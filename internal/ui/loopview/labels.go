@@ -61,6 +61,8 @@ func fitField(note string, width float64) string {
 	path, value, ok := strings.Cut(note, ": ")
 	if fits(note) {
 		return note
+	} else if !ok && strings.HasPrefix(note, "Δ ") {
+		return "Δ " + note[max(strings.IndexByte(note, '.')+1, len("Δ ")):]
 	} else if !ok {
 		return strings.Replace(note, "generation ", "gen. ", 1)
 	}
@@ -71,7 +73,9 @@ func fitField(note string, width float64) string {
 	case fits(value) && strings.ContainsFunc(value, unicode.IsLetter): // a word says more than its field
 		return value
 	case len(value) <= 4: // a small number needs its field
-		return shortPath(path, width-draw.TextWidth("…: "+value, minText, false, false)) + "…: " + value
+		return shortPath(path, width-draw.TextWidth(": "+value, minText, false, false)) + ": " + value
+	case !strings.ContainsFunc(value, unicode.IsDigit): // the end of a word means nothing, but that of a time does
+		return wholeWords(value, width)
 	}
 	for rest := []rune(value); !fits(path+value) && len(rest) > 4; {
 		rest = rest[1:]
@@ -83,13 +87,31 @@ func fitField(note string, width float64) string {
 	return path + value
 }
 
-// shortPath returns as much of the start of a field's name as fits.
+// shortPath abbreviates the last words of a field's name until it fits, as in "observedGen.".
 func shortPath(path string, width float64) string {
-	r := []rune(strings.TrimSuffix(path, ": "))
-	for len(r) > 1 && draw.TextWidth(string(r), minText, false, false) > width {
-		r = r[:len(r)-1]
+	path = strings.TrimSuffix(path, ": ")
+	if at := strings.LastIndexFunc(path, unicode.IsUpper); at > 0 && len(path) > at+3 {
+		if short := path[:at+3] + "."; draw.TextWidth(short, minText, false, false) <= width {
+			return short
+		}
 	}
-	return string(r)
+	return wholeWords(path, width)
+}
+
+// wholeWords shortens a name such as "example.com/cleanup" to its last word, or else its first, if that
+// fits. It returns s if neither does.
+func wholeWords(s string, width float64) string {
+	last := s[strings.LastIndexAny(s, "/.- ")+1:]
+	first := last
+	if at := strings.IndexFunc(last[min(1, len(last)):], unicode.IsUpper); at >= 0 {
+		first = last[:at+1] + "…"
+	}
+	for _, short := range []string{last, first} {
+		if draw.TextWidth(short, minText, false, false) <= width {
+			return short
+		}
+	}
+	return s
 }
 
 // informerStatus says why an informer is not simply watching everything, and whether that is an error.
@@ -124,6 +146,8 @@ func (f *frame) controllerStatus(c *controller) string {
 	switch {
 	case f.components[c.id].looping:
 		return f.say("looping")
+	case f.components[c.id].terminating:
+		return f.say("terminating")
 	case !f.System.Complete(c.id, f.To):
 		return f.say("incomplete")
 	}
@@ -237,6 +261,8 @@ func (f *frame) activity(c *controller, key trace.ID) (note string, blocked bool
 	switch {
 	case e.Op == trace.CacheWait && e.A == 0:
 		return f.say("blocked", "kind", kind), true
+	case isThrottled(f.rec, &e):
+		return f.say("throttled"), true
 	case e.Op == trace.CacheGet && e.A == 0:
 		return "Get: NotFound", false
 	case e.Op == trace.CacheGet:
@@ -247,6 +273,24 @@ func (f *frame) activity(c *controller, key trace.ID) (note string, blocked bool
 		return "List: " + draw.Int(e.A), false
 	}
 	return "", false
+}
+
+// throttled describes the requests that wait in the client's rate limiter, or returns "".
+func (f *frame) throttled(c *controller) string {
+	var workers []string
+	var longest int64
+	for _, w := range c.Workers {
+		if e := f.actions[uint64(f.reconcileOf(c.id, w.Key).Start)]; w.Busy && isThrottled(f.rec, &e) {
+			workers, longest = append(workers, clean(w.Name)), max(longest, e.At+e.A-f.Now)
+		}
+	}
+	switch len(workers) {
+	case 0:
+		return ""
+	case 1:
+		return f.say("throttled.worker", "actor", workers[0], "t", draw.Exact(longest))
+	}
+	return f.count("throttled.workers", len(workers))
 }
 
 // resultText returns what a ReconcileEnd returned, in Go's terms.

@@ -88,6 +88,16 @@ func (p *painter) paintWrites() {
 	if len(routes) == 0 {
 		return
 	}
+	subject := p.about(writePart, "")
+	for i := range p.controllers {
+		if wait := p.throttled(&p.controllers[i]); wait != "" && (subject || writer < 0) {
+			p.emphasise(subject, part{what: writePart}, func() {
+				p.arrow(routes[i][:2], p.inkIf(subject, draw.Neutral))
+				p.paintWriteLabel(routes[i][1], subject, draw.Regular(p.say("throttled.where")+" "), draw.Run{Text: wait, Bold: true, Ink: p.inkIf(subject, draw.Text)})
+			})
+			return
+		}
+	}
 	if writer < 0 {
 		p.paintWriteLabel(routes[0][1], false, draw.Inked(p.say("writes"), draw.Text3))
 		return
@@ -96,7 +106,9 @@ func (p *painter) paintWrites() {
 	if p.writes > 1 {
 		call = draw.Number(p.writes) + "× " + call
 	}
-	subject := p.about(writePart, "")
+	if effect == analysis.NoResponse && p.components[p.controllers[writer].id].terminating {
+		outcome = "context canceled"
+	}
 	ink := p.inkIf(subject, draw.Text)
 	if effect == analysis.Rejected && !subject {
 		ink = draw.Err

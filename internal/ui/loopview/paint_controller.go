@@ -46,7 +46,32 @@ func (p *painter) paintController(c *controller, area rect) {
 			p.paintBriefQueue(c, area.inset(processing.w+min(area.w*.06, 40), 0, 0, 0), processing)
 		})
 	}
+	if p.components[c.id].hasChannel {
+		p.paintChannel(c, area)
+	}
 	p.anchors = append(p.anchors, a)
+}
+
+// paintChannel draws a source.Channel below the queue, with the number of events that it sent in this step.
+func (p *painter) paintChannel(c *controller, area rect) {
+	subject, size := p.about(channelPart, ""), p.size(15, minText)
+	name := draw.Run{Text: "source.Channel", Bold: subject}
+	if c.received > 1 {
+		name.Text += " ×" + draw.Number(c.received)
+	}
+	w, h := draw.Width([]draw.Run{name}, size)+p.size(20, 4), p.size(32, 17)
+	at := rect{area.right() - w, area.bottom() - h, w, h}
+	tip := point{at.right() - p.size(24, 12), c.queueBottom + 2}
+	p.emphasise(subject, part{what: channelPart}, func() {
+		if box := p.box(at, 5, draw.Panel, draw.Neutral, 1); subject {
+			box.Fill = draw.Lit
+			p.outline(box)
+		}
+		p.centred(at, size, draw.Text, name)
+		if tip.y < at.y-4 {
+			p.arrow(route{{tip.x, at.y}, tip}, p.inkIf(subject, draw.Neutral))
+		}
+	})
 }
 
 // paintControllerName writes the link to the detailed view above the queue, and returns its left edge.
@@ -77,6 +102,9 @@ func (p *painter) paintSets(c *controller, area, processing rect) point {
 	p.box(processing, radius, draw.ProcTint, draw.None, 0)
 	hatch := p.box(dirty, radius, draw.None, draw.Dirty, 2)
 	hatch.Hatch, hatch.HatchPitch, hatch.HatchWidth, hatch.HatchAlpha = draw.Dirty, 12, 1, .25
+	if p.about(queuePart, "") { // the keys are the subject, and the sets are their background
+		hatch.StrokeWidth, hatch.HatchAlpha = 1, .15
+	}
 	if s := p.box(processing, radius, draw.None, draw.Proc, 2); p.about(queuePart, "") && !p.about(workerPart, "") {
 		s.StrokeWidth = 1 // it has the subject's colour
 	}
@@ -91,6 +119,7 @@ func (p *painter) paintSets(c *controller, area, processing rect) point {
 	p.Box(queue.x, baseline-size+2, draw.Width(title, size), size+1, 2, draw.DirtyTint, draw.None, 0) // hides the hatch
 	p.text(queue.x, baseline, size, queue.w, draw.Text, title...)
 	p.paintQueue(c, queue)
+	c.queueBottom = dirty.bottom()
 	delayed := rect{queue.x, dirty.bottom() + p.size(6, 2), queue.w, area.h - dirty.h - p.size(6, 2)}
 	p.paintDelayed(c, delayed)
 	p.legs = append(p.legs,
@@ -120,6 +149,7 @@ func (p *painter) paintBriefQueue(c *controller, area, processing rect) {
 	area.h = queue.bottom() - area.y + float64(len(counts))*(size+2) + p.size(16, 7)
 	p.box(area, p.size(12, 7), draw.DirtyTint, draw.Dirty, 2)
 	p.paintQueue(c, queue)
+	c.queueBottom = area.bottom()
 	for i, line := range counts {
 		p.text(queue.x, queue.bottom()+p.size(5, 1)+float64(i+1)*(size+2), size, queue.w, draw.Text2, draw.Regular(line))
 	}
@@ -155,7 +185,9 @@ func (p *painter) paintToken(c *controller, key trace.ID, at rect, note string) 
 	id := Hit{"key", c.id, p.rec.Text(key)}.ID()
 	p.track(item{id: id, component: c.id, at: at.centre()}, func() {
 		edge, left, right := p.size(10, 6), 2.0, 2.0
-		p.box(at, 4, draw.Plate, draw.None, 0)
+		if plate := p.box(at, 4, draw.Plate, draw.None, 0); p.about(queuePart, "") && k.Bits&trace.Dirty != 0 {
+			plate.Fill = draw.Lit
+		}
 		if k.Bits&trace.Dirty != 0 {
 			s := p.Box(at.x+1, at.y+1, edge, at.h-2, 2, draw.Plate, draw.Dirty, 1)
 			s.Hatch, s.HatchPitch, s.HatchWidth = draw.Dirty, 5, 2.6
@@ -245,12 +277,17 @@ func (p *painter) paintDelayed(c *controller, area rect) {
 	}
 	size := p.size(14, minText)
 	title := []draw.Run{draw.Bold(p.say("delayed")), draw.Inked("  "+count, draw.Text2)}
+	if len(c.Heap) == 0 && draw.Width(title, size) > area.w {
+		title[1].Text = "  0"
+	}
 	if draw.Width(title, size) > area.w-16 && len(c.Heap) == 1 {
 		title = title[:1]
 	}
 	p.text(area.x, area.y+size+1, size, area.w, draw.Text, title...)
 	free := area.inset(0, size+p.size(10, 6), 0, 0)
-	free.h = min(free.h, 30)
+	if free.h = min(free.h, 30); p.about(queuePart, "") && len(c.Heap) == 1 && !p.small {
+		free.h, size = min(area.h-26, 42), 20
+	}
 	for i, wait := range c.Sorted() {
 		runs := []draw.Run{draw.Bold(clean(c.Name(wait.Key))), draw.Regular(" " + draw.Due(wait.Due-p.Now))}
 		at := rect{free.x, free.y, draw.Width(runs, size) + 10, free.h}
@@ -264,6 +301,7 @@ func (p *painter) paintDelayed(c *controller, area rect) {
 		}
 		p.track(item{id: id, component: c.id, at: at.centre()}, func() {
 			if box := p.box(at, 4, draw.WaitTint, draw.Wait, 1.5); p.about(queuePart, "") {
+				box.Fill = draw.Lit
 				p.outline(box)
 			}
 			p.Fitted(at.centre().x, at.centre().y+size*.34, size, at.w-4, draw.Middle, draw.Text, runs...)

@@ -1,6 +1,8 @@
 package loopview
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -82,7 +84,7 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 	}
 	p.legs = append(p.legs, take, add, leg{op: trace.HandlerMap, listener: h.Listener, badge: point{mapper.right() - 2, mapper.y + 1}})
 	p.arrow(in, p.inkOf(take))
-	enqueued := h.call.Enqueued > 0 && (p.about(handlerPart, r.kind) || p.about(queuePart, "") && p.controllers[h.target].added.Op != trace.None)
+	enqueued := h.call.Enqueued > 0 && (p.about(handlerPart, r.kind) || p.about(queuePart, "") && p.controllers[h.target].added.Op != trace.None && !p.controllers[h.target].onlyDelayed())
 	if p.inkOf(add) != draw.Neutral || enqueued {
 		p.rails = append(p.rails, out)
 	} else {
@@ -102,6 +104,9 @@ func (p *painter) paintHandler(r *row, h *handler, panel, informer rect, cache p
 	unmapped := h.call.Start != 0 && !filtered && h.call.Enqueued == 0
 	if unmapped {
 		mapping = p.say("map.nothing")
+	}
+	if draw.TextWidth(halves(predicates)[0], minText, false, false) > filter.w {
+		predicates = strings.ReplaceAll(predicates, "Changed", "") // "Or(Generation, Label)"
 	}
 	p.paintStage(filter, predicates, len(h.Predicates) > 0 || filtered, filtered)
 	p.paintStage(mapper, mapping, true, unmapped)

@@ -92,7 +92,11 @@ func (p *painter) paintInformerPanel(r *row, panel rect, subject bool) (point, p
 	p.arrow(pop, p.inkOf(leg{op: trace.FIFOPush, component: r.informer}))
 	p.paintFIFO(r, fifo, panel.h < labelled || p.vertical)
 	p.boxLabel(panel, fifo, "FIFO")
-	p.boxLabel(panel, cache, p.say("cache"))
+	if n := len(r.cache.Store.Items); n > 4 {
+		p.boxLabel(panel, cache, p.say("cache")+" × "+draw.Number(n))
+	} else {
+		p.boxLabel(panel, cache, p.say("cache"))
+	}
 	if len(items) > 0 {
 		p.paintCards(r, r.informer, r.cache, items, cache)
 	} else {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -18,6 +19,7 @@ const (
 	workerPart  = "worker"
 	writePart   = "write"
 	managerPart = "manager"
+	channelPart = "channel"
 )
 
 // part is a part of the diagram. An object without a name stands for all objects of its kind.
@@ -39,19 +41,12 @@ type Emphasis struct {
 // parseSubject reads Moment.Subject.
 func parseSubject(text string) subject {
 	text, fault := strings.CutPrefix(text, "!")
-	s := subject{tone: toneOf(fault)}
+	s := subject{tone: emphasis.Tone(fault)}
 	for name := range strings.SplitSeq(text, ",") {
 		words := append(strings.Fields(name), "", "", "")
 		s.parts = append(s.parts, part{words[0], words[1], words[2]})
 	}
 	return s
-}
-
-func toneOf(fault bool) draw.Ink {
-	if fault {
-		return draw.Err
-	}
-	return draw.Proc
 }
 
 // chooseSubject returns the subject that the scenario names, or else the part where the step's most
@@ -68,9 +63,9 @@ func (f *frame) chooseSubject() subject {
 	}
 	kind, name := label(f.rec, f.rec.ComponentOf(top.Part)), keyName(f.rec, top.Key)
 	faults := []string{"loop", "timeout", "write.failed", "list.failed", "read.blocked", "return.error", "return.panic", "return.terminal"}
-	s := subject{tone: toneOf(slices.Contains(faults, top.message))}
+	s := subject{tone: emphasis.Tone(slices.Contains(faults, top.message))}
 	switch family, _, _ := strings.Cut(top.message, "."); family {
-	case "stop", "timeout":
+	case "stop", "timeout", "terminate":
 		s.parts = []part{{what: managerPart}}
 	case "created", "updated", "deleting", "deleted", "gc":
 		s.parts = []part{{objectPart, kind, name}}
@@ -84,6 +79,10 @@ func (f *frame) chooseSubject() subject {
 		s.parts = []part{{handlerPart, kind, ""}}
 	case "add", "raised", "done", "delayed", "due", "loop":
 		s.parts = []part{{what: queuePart}}
+	case "channel":
+		s.parts = []part{{what: channelPart}, {what: queuePart}}
+	case "throttled":
+		s.parts = []part{{what: writePart}}
 	case "get", "reconciles", "return", "sleep":
 		s.parts = []part{{what: workerPart}}
 	case "send", "write":
@@ -144,9 +143,14 @@ func (p *painter) quieten() {
 		}
 		s := &p.Out[i]
 		s.StrokeWidth = min(s.StrokeWidth, 1)
+		if s.Stroke == draw.Err {
+			s.Stroke = draw.Neutral
+		}
 		switch {
-		case s.Kind == draw.Words && s.Fill == draw.Text:
+		case s.Kind == draw.Words && (s.Fill == draw.Text || s.Fill == draw.Err):
 			s.Fill = draw.Text3
+		case s.Fill == draw.Err:
+			s.Fill = draw.Neutral
 		case s.Fill == draw.Body:
 			s.Fill = draw.Plate
 		case s.Fill == draw.Lit: // a change that is not the subject
@@ -157,7 +161,9 @@ func (p *painter) quieten() {
 			s.Stroke = draw.Neutral
 		}
 		for j := range s.Runs {
-			s.Runs[j].Bold = false
+			if s.Runs[j].Bold = false; s.Runs[j].Ink == draw.Err {
+				s.Runs[j].Ink = draw.Text3
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package loopview_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -82,6 +83,12 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		{"controller-fight", 7, "× Patch(web)", "no change"},
 		{"conflict", 8, "7× Status().Update(web): 409 Conflict", "return nil"},
 		{"finalizers", 8, "manager stopped", "processing"},
+		{"client-throttle", 2, "client rate limiter|W1 waits 200 ms", "Patch(w20)"},
+		{"client-throttle", 5, "4 workers wait", "Patch("},
+		{"source-channel", 2, "empty queue", "source.Channel"},
+		{"source-channel", 4, "source.Channel ×3", "empty queue"},
+		{"shutdown", 3, "got SIGTERM|context canceled", "no response"},
+		{"lazy-cache", 3, "cache × 301", "not synced"},
 		{"get-hangs", 4, "waits for Secret", "stopped"},
 	} {
 		got := words(loopview.Build(lesson(t, c.id).Loop(c.step, 0), loopview.View{}).Shapes, "")
@@ -94,6 +101,39 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 	phone := loopview.Build(lesson(t, "fan-out").Loop(8, 0), loopview.View{Layout: scene.Phone})
 	if got := words(phone.Shapes, "key:"); !strings.Contains(got, "web") {
 		t.Errorf("a phone shows the keys %s, want the new one among them", got)
+	}
+}
+
+// A label such as "de…d" means nothing. Only the start of a time or a number may be left out.
+func TestNoLabelIsCutInsideAWord(t *testing.T) {
+	cut := regexp.MustCompile(`…\pL|\pL…\S*\pL`)
+	for _, l := range scenarios.List() {
+		if l.Program() == nil {
+			continue
+		}
+		line := lesson(t, l.ID)
+		var steps loopview.Steps
+		for n := range line.Last() + 1 {
+			steps.Ends, steps.Times, steps.Current = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At), n
+		}
+		timeline := loopview.Build(line.Loop(line.Last(), 0), loopview.View{}).Timeline(steps, 374, 104)
+		if got := words(timeline, ""); cut.MatchString(got) {
+			t.Errorf("%s: a phone's timeline says %s", l.ID, got)
+		}
+		for n := 1; n <= line.Last(); n++ {
+			for _, layout := range layouts {
+				for _, why := range []bool{false, true} {
+					v := loopview.View{Layout: layout, Lang: "en", Why: why}
+					for _, s := range loopview.Build(line.Loop(n, 0), v).Shapes {
+						for _, run := range s.Runs {
+							if cut.MatchString(run.Text) {
+								t.Errorf("%s@%d, layout %d, why %t: %q", l.ID, n, layout, why, run.Text)
+							}
+						}
+					}
+				}
+			}
+		}
 	}
 }
 

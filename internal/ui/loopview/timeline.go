@@ -36,6 +36,7 @@ type timeline struct {
 // timelineRow holds the events of an informer, or the reconciles of a controller or of one of its keys.
 type timelineRow struct {
 	name      string
+	short     string // replaces name if that does not fit
 	component trace.ComponentID
 	key       trace.ID
 }
@@ -54,6 +55,9 @@ func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 	t.paintRestarts()
 	for i, r := range t.lines {
 		y := t.area.band(i, len(t.lines), 0).centre().y
+		if draw.TextWidth(r.name, minText, false, false) > left-10 {
+			r.name = r.short
+		}
 		t.Fitted(0, y+4, min(13, t.area.h/float64(len(t.lines))-2), left-10, draw.Start, draw.Text2, draw.Regular(r.name))
 		t.Line(left, y, t.area.right(), y, draw.Line, 1)
 	}
@@ -68,17 +72,19 @@ func (t *timeline) chooseRows(room int) {
 	a := t.Analysis
 	for _, r := range t.rows {
 		if r.informer != 0 && len(t.lines)+len(t.controllers) < room {
-			t.lines = append(t.lines, timelineRow{name: t.say("timeline.events", "kind", r.kind), component: r.informer})
+			t.lines = append(t.lines, timelineRow{name: t.say("timeline.events", "kind", r.kind), short: r.kind, component: r.informer})
 		}
 	}
 	for _, c := range t.controllers {
 		keys := a.Controllers[a.ControllerOf(c.id)].Keys
 		if len(t.controllers) > 1 || len(keys) == 0 || len(t.lines)+len(keys) > room {
-			t.lines = append(t.lines, timelineRow{name: t.say("timeline.controller", "name", label(t.rec, c.id)), component: c.id})
+			name := label(t.rec, c.id)
+			t.lines = append(t.lines, timelineRow{name: t.say("timeline.controller", "name", name), short: name, component: c.id})
 			continue
 		}
 		for _, key := range keys {
-			t.lines = append(t.lines, timelineRow{t.say("timeline.key", "key", keyName(t.rec, a.Keys[key].Name)), c.id, a.Keys[key].Name})
+			name := keyName(t.rec, a.Keys[key].Name)
+			t.lines = append(t.lines, timelineRow{t.say("timeline.key", "key", name), name, c.id, a.Keys[key].Name})
 		}
 	}
 }
