@@ -29,7 +29,8 @@ type session struct {
 	terminal bool
 	shown    bool // the terminal's last line is a progress line
 	logged   time.Time
-	said     map[string]bool // notices, and the IDs of warnings
+	said     map[string]bool         // the IDs of warnings
+	noticed  map[changes.Notice]bool // the current notices, one for each subject
 }
 
 func newSession(stderr io.Writer, name, lang string) *session {
@@ -68,15 +69,32 @@ func (s *session) tick() {
 		s.sayOnce("output", "stopped saving: "+failed.Error())
 	}
 	summary := s.feed.Summary(0)
-	for _, n := range summary.Notices {
-		s.sayOnce(s.words.Notice(n), s.words.Notice(n))
-	}
+	s.sayNotices(summary.Notices)
 	for _, f := range summary.Findings {
 		if f.Severity == evidence.Warning {
 			s.sayOnce(f.ID(), "["+f.Kind+"] "+s.words.Explain(f, summary.Start).Headline)
 		}
 	}
-	s.progress(explain.Join(time.Since(summary.Start).Round(time.Second).String(), s.words.Count("changes", summary.Changes), s.words.Count("objects", summary.Objects)))
+	s.progress(explain.Join(time.Since(summary.Start).Round(time.Second).String(), s.words.Totals(&summary)))
+}
+
+// sayNotices prints what is new in the notices.
+func (s *session) sayNotices(notices []changes.Notice) {
+	current := map[changes.Notice]bool{}
+	for _, n := range notices {
+		var fresh []string
+		for _, subject := range n.Subjects() {
+			single := n.WithSubjects([]string{subject})
+			current[single] = true
+			if !s.noticed[single] {
+				fresh = append(fresh, subject)
+			}
+		}
+		if len(fresh) > 0 {
+			s.say("%s", s.words.Notice(n.WithSubjects(fresh)))
+		}
+	}
+	s.noticed = current
 }
 
 func (s *session) sayOnce(key, line string) {

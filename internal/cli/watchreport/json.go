@@ -27,15 +27,16 @@ type (
 		Watch       jsonWatch         `json:"watch"`
 	}
 	jsonWatch struct {
-		Start      time.Time        `json:"start,omitzero"`
-		Seconds    float64          `json:"seconds"`
-		Changes    int              `json:"changes"`
-		Attributed int              `json:"attributed"`
-		Heartbeats int              `json:"heartbeats"`
-		Objects    int              `json:"objects"`
-		Busiest    []changes.Row    `json:"busiest"`
-		Notices    []changes.Notice `json:"notices,omitempty"`
-		Limits     []string         `json:"limits"`
+		Start      time.Time         `json:"start,omitzero"`
+		Seconds    float64           `json:"seconds"`
+		Changes    int               `json:"changes"`
+		Attributed int               `json:"attributed"`
+		Heartbeats int               `json:"heartbeats"`
+		Objects    int               `json:"objects"`
+		Busiest    []changes.Row     `json:"busiest"`
+		Notices    []changes.Notice  `json:"notices,omitempty"`
+		Snapshot   *changes.Snapshot `json:"snapshot,omitempty"`
+		Limits     []string          `json:"limits"`
 	}
 	jsonFinding struct {
 		Number     int               `json:"number"`
@@ -80,7 +81,7 @@ func (r Report) ExtendJSON(w io.Writer, base []byte) error {
 	start, end := r.Tracker.Period()
 	rows := append([]changes.Row{}, r.changed()...)
 	out.Watch = jsonWatch{start, end.Sub(start).Seconds(), s.Changes, s.Attributed, r.Tracker.Heartbeats(), s.Objects,
-		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, append(words.Notices(s), words.Say("blind"))}
+		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, append(words.Notices(s), words.Say("blind"))}
 	findings := []any{}
 	for i, f := range r.Tracker.Findings() {
 		t, writer := worded[i], ""

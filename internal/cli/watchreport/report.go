@@ -41,8 +41,9 @@ func (r Report) Findings() (all []evidence.Finding) {
 
 // Section returns the diagnosis for Markdown and CI annotations.
 func (r Report) Section() report.Section {
-	limits := append(r.words().Notices(r.Tracker.Summary(0)), r.words().Say("blind"))
-	return report.Section{Title: text.Visible(r.Name), Limits: limits, Verdict: r.words().Say("view.none"), Findings: r.Findings()}
+	s := r.Tracker.Summary(0)
+	limits := append(r.words().Notices(s), r.words().Say("blind"))
+	return report.Section{Title: text.Visible(r.Name), Limits: limits, Verdict: r.words().NoFindings(s), Findings: r.Findings()}
 }
 
 // Failure returns an error if there is a warning of one of the kinds, or of any kind with "all".
@@ -60,7 +61,7 @@ func (r Report) Failure(kinds []string) error {
 	return fmt.Errorf("--fail-on: found %s", strings.Join(slices.Compact(found), ", "))
 }
 
-func (r Report) words() changes.Words { return changes.Words{Lang: r.Lang} }
+func (r Report) words() changes.Words { return changes.Words{Lang: r.Lang, All: r.All} }
 
 // changed returns the objects that changed, the busiest first.
 func (r Report) changed() []changes.Row {
@@ -97,7 +98,7 @@ func (r Report) Text(w io.Writer) error {
 	r.header(p, s)
 	found, worded := r.Tracker.Findings(), r.Findings()
 	if len(found) == 0 {
-		p.heading(p.Say("view.none"))
+		p.heading(p.NoFindings(s))
 	}
 	shown := r.limit(len(found), maxFindings)
 	for i, f := range found[:shown] {
@@ -108,6 +109,10 @@ func (r Report) Text(w io.Writer) error {
 	}
 	if shown < len(found) {
 		p.heading(p.Count("report.more", len(found)-shown))
+	}
+	if s.Snapshot != nil {
+		p.latest(s.Snapshot.Latest)
+		return p.out.Flush()
 	}
 	rows := r.changed()
 	if len(rows) > 0 {
@@ -133,11 +138,11 @@ func (r Report) header(p printer, s *changes.Summary) {
 	if n := r.Tracker.Heartbeats(); n > 0 {
 		heartbeats = p.Count("report.heartbeats", n)
 	}
-	p.line(0, explain.Join(r.Name, period, p.Count("changes", s.Changes), p.Count("objects", s.Objects), heartbeats))
+	p.line(0, explain.Join(r.Name, period, p.Totals(s), heartbeats))
 	for _, notice := range p.Notices(s) {
 		p.line(1, notice)
 	}
-	if s.Changes == 0 {
+	if s.Changes == 0 && s.Snapshot == nil {
 		p.line(1, p.Say("report.quiet"))
 	}
 }
@@ -149,6 +154,15 @@ func (r Report) example(f changes.Finding) []string {
 		return nil
 	}
 	return []string{text.In(r.Lang, "analysis.report.example", "value", report.Command("why", r.Path, qualified(h.Object)))}
+}
+
+func (p printer) latest(writes []changes.Write) {
+	if len(writes) > 0 {
+		p.heading(p.Say("report.latest"))
+	}
+	for _, last := range writes {
+		p.line(1, p.Write(last))
+	}
 }
 
 // counts prints the writers and fields of an object.

@@ -92,11 +92,12 @@ type Sample struct {
 	Version string    `json:"resourceVersion,omitempty"`
 
 	before, after uint64 // hashes of the whole values
+	scales        bool   // the write used the scale subresource
 	follows       bool   // the field is in the status, and the same write changed the spec
 }
 
 func (c *Change) sample(value string) Sample {
-	return Sample{At: c.At, Untimed: c.Untimed, Op: c.Op, Writer: c.Writer, Value: value, Version: c.To}
+	return Sample{At: c.At, Untimed: c.Untimed, Op: c.Op, Writer: c.Writer, Value: value, Version: c.To, scales: c.Subresource == "scale"}
 }
 
 // SplitPath returns the parts of a Field's path, such as "status", "conditions" and "[type=Ready]".

@@ -198,16 +198,3 @@ func rate(n int, first, last time.Time) float64 {
 func lastSamples(samples []Sample) []Sample {
 	return slices.Clone(samples[max(len(samples)-maxExample, 0):])
 }
-
-// addToList appends an item to a comma-separated list of limited length.
-func addToList(list, item string) string {
-	switch {
-	case item == "" || slices.Contains(strings.Split(list, ", "), item) || strings.HasSuffix(list, "…"):
-		return list
-	case list == "":
-		return item
-	case len(list)+len(item) > maxPath/2:
-		return list + ", …"
-	}
-	return list + ", " + item
-}

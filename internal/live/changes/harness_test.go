@@ -140,7 +140,7 @@ func (w *world) verdict() string {
 	for _, f := range w.Findings() {
 		lines = append(lines, fmt.Sprintf("%s %s/%s %s %q", f.Severity, f.Kind, f.Variant, strings.Join(f.Paths, ","), f.Writers))
 		for _, lang := range []string{"en", "zh"} {
-			worded := Words{lang}.Explain(f, time.Time{})
+			worded := Words{Lang: lang}.Explain(f, time.Time{})
 			if all := fmt.Sprint(worded.Title, worded.Brief, worded.Headline, worded.Detail, worded.Advice, worded.Facts); strings.Contains(all, "changes."+f.Kind) || strings.Contains(all, "{") {
 				w.tb.Errorf("a message is missing or incomplete in %s: %s", lang, all)
 			}

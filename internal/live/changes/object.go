@@ -33,6 +33,7 @@ type object struct {
 	apiVersion string
 	state      Object // its json is nil after a deletion or a gap
 	born       birth
+	deletedUID string
 
 	changes          []Change
 	total            int
@@ -164,6 +165,12 @@ func (o *object) trim() {
 		o.size -= o.changes[i].size()
 	}
 	o.changes = slices.Delete(o.changes, 0, old)
+}
+
+// returns reports whether an added object is the one that was deleted. A watch with a label selector
+// reports a deletion when an object stops matching.
+func (o *object) returns(added Object) bool {
+	return o.deletedUID != "" && o.deletedUID == name(added.meta, "uid")
 }
 
 func (o *object) setState(state Object) {

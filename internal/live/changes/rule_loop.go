@@ -29,7 +29,9 @@ const (
 	minSlow  = 5               // changes for a note
 	minBusy  = 30              // changes that can be progress
 	// A client's rate limit slows each object's loop down if there are many, so this total rate is also fast.
+	// If each object waits longer than maxRound, the writer is as likely to poll a large cluster.
 	minTotalRate = 10
+	maxRound     = 9 * time.Second
 )
 
 func findLoops(t *Tracker, o *object, found []Finding) (loops []Finding) {
@@ -169,14 +171,15 @@ func (t *Tracker) isFollowing(o *object, run []*Change, f Finding) bool {
 	}
 	first, owner := run[0], t.find(o.owner)
 	countsReplicas := isStatus(f.Paths[0]) && strings.HasSuffix(strings.ToLower(f.Paths[0]), "replicas")
-	return first.Subresource == "scale" || first.Writer == "kube-controller-manager" || countsReplicas ||
+	return first.Subresource == "scale" || isBuiltIn(first.Writer) || countsReplicas ||
 		owner != nil && owner.specChangesSince(first.At) > 1
 }
 
 // escalateLoop makes a slow loop over many objects a warning if its total rate is high.
 func escalateLoop(f *Finding) {
 	certain := f.Variant != patternNames[progress] && f.Variant != patternNames[hidden]
-	if f.Kind == KindLoop && certain && f.ObjectCount >= minTotalRate && f.Rate >= minTotalRate && f.Last.Sub(f.First) >= minSpan {
+	fast := f.Rate >= minTotalRate && f.Rate*maxRound.Seconds() >= float64(f.ObjectCount)
+	if f.Kind == KindLoop && certain && fast && f.ObjectCount >= minTotalRate && f.Last.Sub(f.First) >= minSpan {
 		f.Severity = evidence.Warning
 	}
 }

@@ -35,6 +35,7 @@ type familyKey struct {
 // family is the recent history of objects that replace each other.
 type family struct {
 	first   time.Time // of the current series
+	last    time.Time // of its latest round
 	rounds  int
 	name    string // of the last deleted object
 	renamed bool   // the series has several names
@@ -96,10 +97,10 @@ func (t *Tracker) noteBirth(o *object, created Object, c *Change) {
 	f.steps = lastSamples(append(f.steps, c.sample(o.ref.Name)))
 	owner := t.find(key.owner)
 	switch {
-	case !recent, owner != nil && owner.specChangesSince(f.first) > 0:
+	case !recent, f.rounds > 0 && c.At.Sub(f.last) > maxLifetime+maxReplace, owner != nil && owner.specChangesSince(f.first) > 0:
 		f.rounds, f.renamed = 0, false
 	case f.waiting && f.shortLived:
-		f.rounds++
+		f.rounds, f.last = f.rounds+1, c.At
 		f.renamed = f.renamed || f.name != o.ref.Name
 	}
 	f.waiting = false

@@ -64,6 +64,14 @@ func TestLoopRule(t *testing.T) {
 		}},
 		{"rate-limited loop over many objects", `warning hot-loop/timestamp status.at ["op"]`, many(60, 50*ms)},
 		{"polling of many objects", `note hot-loop/timestamp status.at ["op"]`, many(60, 500*ms)},
+		{"polling of a large cluster", `note hot-loop/timestamp status.at ["op"]`, many(120, 90*ms)},
+		{"phases with long names", ``, loop(second, 12, "op/status", "status.reason", func(_ *world, i int) any { return fmt.Sprintf("WaitingForDependencyNamed%c", 'A'+i) })},
+		{"password", `warning hot-loop/hash spec.password ["op"]`, loop(second, 12, "op", "spec.password", func(_ *world, i int) any { return fmt.Sprintf("qZkRwPxLmBvTnHsJdGfY%c", 'a'+i) })},
+		{"heartbeat in a condition", `note hot-loop/timestamp status.conditions[type=Ready].lastHeartbeatTime ["op"]`, loop(10*second, 30, "op/status", "status.conditions",
+			func(w *world, i int) any {
+				return []any{map[string]any{"type": "Ready", "lastHeartbeatTime": now(w, i)}}
+			})},
+		{"quota usage in k3s", ``, loop(100*ms, 100, "k3s/status", "status.used.pods", func(_ *world, i int) any { return fmt.Sprint(5 + i%2) })},
 		{"heartbeats", ``, func(w *world, _ *thing) {
 			lease, node := w.create("op", "Lease.coordination.k8s.io", "l", nil), w.create("kubelet", "Node", "n", nil)
 			w.every(500*ms, 40, func(i int) {
@@ -103,6 +111,25 @@ func TestFightRule(t *testing.T) {
 		{"status that follows the spec", ``, func(w *world, o *thing) {
 			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i, "status.odd", i%2) })
 		}},
+		{"quota usage", ``, turns(20, "status.used.pods", "kube-apiserver/status", same, second, "kube-controller-manager/status", "4", second)},
+		{"flapping node", ``, turns(5, "status.ready", "kube-controller-manager/status", same, 5*second, "kubelet/status", "True", time.Minute)},
+		{"a person edits and applies", `note fight/overwrite spec.replicas ["kubectl-client-side-apply" "kubectl-edit"]`, turns(5, "spec.replicas", "kubectl-edit", same, 20*second, "kubectl-client-side-apply", 2, 30*second)},
+		{"a person is reverted", `note fight/overwrite spec.replicas ["gitops" "kubectl-edit"]`, turns(5, "spec.replicas", "kubectl-edit", same, second, "gitops", 2, 30*second)},
+		{"a script is reverted", `warning fight/overwrite spec.replicas ["gitops" "kubectl"]`, turns(5, "spec.replicas", "kubectl/scale", same, second, "gitops", 2, 5*second)},
+		{"day and night", `note fight/overwrite spec.replicas ["evening" "morning"]`, turns(5, "spec.replicas", "morning", same, 10*time.Hour, "evening", 0, 14*time.Hour)},
+		{"autoscaler that needs two steps", `warning fight/overwrite spec.replicas ["gitops" "hpa"]`, func(w *world, o *thing) {
+			w.every(15*second, 15, func(i int) { o.set([]string{"gitops", "hpa/scale", "hpa/scale"}[i%3], "spec.replicas", 2+2*(i%3)) })
+		}},
+		{"scaling to zero beside an autoscaler", ``, func(w *world, o *thing) {
+			w.every(15*second, 30, func(i int) {
+				o.set([]string{"keda/scale", "keda/scale", "hpa/scale"}[i%3], "spec.replicas", []int{0, 1, 4}[i%3])
+			})
+		}},
+		{"phases of two controllers", ``, func(w *world, o *thing) {
+			w.every(20*second, 12, func(i int) {
+				o.set([]string{"a/status", "b/status", "a/status"}[i%3], "status.phase", []string{"Pending", "Running", "Done"}[i%3])
+			})
+		}},
 		{"handover", ``, func(w *world, o *thing) {
 			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i) })
 		}},
@@ -132,6 +159,17 @@ func TestRecreateRule(t *testing.T) {
 		{"owner is not watched", `note recreate-loop/prefix  ["op"]`, churn("Pod", random, func(w *world, _ *thing) *thing {
 			return newWorld(w.tb).create("user", "ReplicaSet.apps", "r", nil)
 		}, nothing)},
+		{"a label that a selector hides", ``, func(w *world, o *thing) {
+			w.every(second, 20, func(i int) { o.send([]string{TypeDeleted, TypeAdded}[i%2]) })
+		}},
+		{"a short-lived Pod every hour", ``, func(w *world, o *thing) {
+			pod := w.create("op", "Pod", random(0), o)
+			for i := range 20 {
+				w.wait([]time.Duration{time.Hour, 10 * second}[i%2])
+				pod.send(TypeDeleted)
+				pod = w.create("op", "Pod", random(i+1), o)
+			}
+		}},
 		{"each Pod is replaced once", ``, func(w *world, o *thing) {
 			var pods []*thing
 			w.every(ms, 10, func(i int) { pods = append(pods, w.create("op", "Pod", random(i), o)) })

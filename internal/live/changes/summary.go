@@ -33,6 +33,7 @@ type Summary struct {
 	Findings  []Finding `json:"findings"`
 	Notices   []Notice  `json:"notices,omitempty"`
 	History   *History  `json:"history,omitempty"`
+	Snapshot  *Snapshot `json:"snapshot,omitempty"` // nil for a watch
 	Origin    Origin    `json:"origin"`
 }
 
@@ -84,7 +85,7 @@ type History struct {
 func (t *Tracker) Summary(id int) *Summary {
 	hits := t.hitsByObject()
 	s := &Summary{Start: t.start, Changes: t.changes, Attributed: t.attributed, Forgotten: t.forgotten, Unmanaged: t.changes > 0 && !t.managed,
-		Findings: t.merge(hits), Notices: slices.Clone(t.notices)}
+		Findings: t.merge(hits), Notices: slices.Clone(t.notices), Snapshot: t.snapshot()}
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()
 	s.Objects, s.Rows = len(busiest), t.rows(busiest, hits)

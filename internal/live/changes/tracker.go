@@ -2,7 +2,6 @@ package changes
 
 import (
 	"container/list"
-	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
@@ -12,7 +11,6 @@ import (
 const (
 	MaxObjects = 20_000
 	MaxBytes   = 32 << 20 // of objects and their histories
-	maxNotices = 50
 )
 
 // Tracker turns watch events into changes and findings. It is not safe for concurrent use.
@@ -32,30 +30,11 @@ type Tracker struct {
 	hits     map[hitKey]*Finding
 	genuine  map[hitKey]*Finding // see Restrict; nil allows all findings
 	notices  []Notice
+	listed   Snapshot
 
 	changes, attributed, heartbeats, forgotten int
 	managed                                    bool // some object had managedFields
 }
-
-// Notice says that part of the cluster was not seen.
-type Notice struct {
-	Reason string `json:"reason"` // one of the Notice constants
-	// Subject names resources or API groups, and Detail is an error message.
-	Subject string `json:"subject,omitempty"`
-	Detail  string `json:"detail,omitempty"`
-}
-
-// The reasons for a Notice.
-const (
-	NoticeForbidden   = "forbidden"
-	NoticeDiscovery   = "discovery"
-	NoticeAppeared    = "appeared"
-	NoticeDisappeared = "disappeared"
-	NoticeGap         = "gap"
-	NoticeFailed      = "failed"
-	NoticeUnreachable = "unreachable"
-	NoticeResumed     = "resumed"
-)
 
 // New returns an empty Tracker.
 func New() *Tracker {
@@ -74,18 +53,6 @@ func (t *Tracker) Advance(now time.Time) {
 		t.timed, t.start = true, now
 	}
 	t.clock.passed(now)
-}
-
-// Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined.
-func (t *Tracker) Notify(n Notice) {
-	n.Subject, n.Detail = clip(n.Subject, maxPath), clip(n.Detail, maxPath)
-	i := slices.IndexFunc(t.notices, func(old Notice) bool { return old.Reason == n.Reason && old.Detail == n.Detail })
-	switch {
-	case i >= 0:
-		t.notices[i].Subject = addToList(t.notices[i].Subject, n.Subject)
-	case len(t.notices) < maxNotices:
-		t.notices = append(t.notices, n)
-	}
 }
 
 // Gap says that events of a kind were lost in a namespace, or in all if it is "". The next event of each
@@ -120,10 +87,8 @@ func (t *Tracker) Add(e Event) {
 		t.Advance(e.At)
 	}
 	next := e.Object
-	if isSilent(next.Ref) {
-		if e.Type != TypeListed {
-			t.heartbeats++
-		}
+	if isSilent(next.Ref) && (e.Type != TypeListed || t.objects[next.Ref] != nil) {
+		t.heartbeats++
 		return
 	}
 	t.watched[next.Ref.kind()] = true
@@ -168,17 +133,14 @@ func (t *Tracker) apply(o *object, e Event) {
 		} else {
 			t.heartbeats++
 		}
-	case e.Type == TypeAdded:
+	case e.Type == TypeAdded && !o.returns(next):
 		t.recordCreation(o, next, e.At)
-	case e.Type == TypeModified:
+	case e.Type != TypeListed:
 		c := Change{Op: FirstSeen, To: next.Version()}
 		t.clock.stamp(&c, e.At, time.Time{}, nil)
 		t.record(o, c)
 	case !t.timed:
-		t.clock.passed(timeAt(next.meta, "creationTimestamp"))
-		for _, written := range entries(next.meta) {
-			t.clock.passed(written.at)
-		}
+		t.noteListed(next)
 	}
 	o.setState(next)
 }
@@ -194,7 +156,7 @@ func (t *Tracker) recordCreation(o *object, created Object, at time.Time) {
 func (t *Tracker) recordDeletion(o *object, last Object, at time.Time) {
 	c := Change{Op: Deleted, To: last.Version()}
 	t.clock.stamp(&c, at, time.Time{}, nil)
-	o.deleted++
+	o.deleted, o.deletedUID = o.deleted+1, name(last.meta, "uid")
 	t.record(o, c)
 	t.noteDeath(o, last, &c)
 }

@@ -162,3 +162,38 @@ func TestMemoryIsBoundedUnderChurn(t *testing.T) {
 		t.Errorf("the tracker uses %d MB and forgot %d objects", used>>20, tracker.forgotten)
 	}
 }
+
+func TestNoticesKeepEverySubjectAndTheStateOfTheConnection(t *testing.T) {
+	tracker := New()
+	for i := range 600 {
+		tracker.Notify(Notice{Reason: NoticeForbidden, Subject: fmt.Sprintf("r%d.example.com", i%300)})
+	}
+	for _, reason := range []string{NoticeUnreachable, NoticeResumed, NoticeUnreachable} {
+		tracker.Notify(Notice{Reason: reason})
+	}
+	all := tracker.Summary(0).Notices
+	if len(all) != 2 || len(all[0].Subjects()) != 300 || all[1].Reason != NoticeUnreachable {
+		t.Fatalf("got %+v", all)
+	}
+	if line := (Words{Lang: "en"}).Notice(all[0]); !strings.HasSuffix(line, "r5.example.com and 294 more.") {
+		t.Errorf("got %q", line)
+	}
+}
+
+func TestAListIsASnapshotUntilSomethingChanges(t *testing.T) {
+	tracker := New()
+	add := func(name string, version, second int) {
+		const object = `{"metadata":{"name":%q,"resourceVersion":"%d","managedFields":[{"manager":"m%[3]d","time":"2026-01-01T00:00:%02[3]dZ","fieldsV1":{}}]},"spec":%[2]d}`
+		tracker.Add(Event{Object: parse(t, fmt.Sprintf(object, name, version, second))})
+	}
+	for i := range 30 {
+		add(fmt.Sprint("o", i), 1, i*7%30)
+	}
+	s := tracker.Summary(0).Snapshot
+	if s.Objects != 30 || len(s.Latest) != maxWrites || s.Latest[0].Writer != "m29" || s.Latest[maxWrites-1].Writer != "m20" {
+		t.Errorf("got %+v", s)
+	}
+	if add("o1", 2, 31); tracker.Summary(0).Snapshot != nil {
+		t.Error("a file with a change is no snapshot")
+	}
+}

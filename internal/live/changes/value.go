@@ -62,17 +62,21 @@ func classify(e edit, history []Sample, after uint64) pattern {
 	return progress
 }
 
-// maskRandom removes a token that looks like a hash: letters and digits alternate several times, unlike
-// in "replica12" or "1500Mi".
+// maskRandom removes a token that looks like a hash. Letters and digits alternate several times, unlike
+// in "replica12" or "1500Mi", or it is long and has more capitals than "WaitingForDependencies".
 func maskRandom(token []byte) []byte {
-	turns := 0
+	turns, capitals := 0, 0
 	for i := 1; i < len(token); i++ {
 		if isDigit(token[i]) != isDigit(token[i-1]) {
 			turns++
 		}
+		if 'A' <= token[i] && token[i] <= 'Z' {
+			capitals++
+		}
 	}
 	hex := len(bytes.Trim(token, "0123456789abcdef")) == 0
-	if turns >= 4 || hex && turns > 0 || len(token) >= 20 && !isNumber(token) && !bytes.ContainsAny(token, `/\`) {
+	long := len(token) >= 20 && (turns > 1 || 5*capitals > len(token)) && !bytes.ContainsAny(token, `/\`)
+	if turns >= 4 || hex && turns > 0 || long {
 		return nil
 	}
 	return token

@@ -12,7 +12,10 @@ import (
 )
 
 // Words describes changes and findings in one language. Names and values stay plain text.
-type Words struct{ Lang string }
+type Words struct {
+	Lang string
+	All  bool // do not shorten notices
+}
 
 // Say returns the message "changes."+key. It makes control characters in args visible.
 func (w Words) Say(key string, args ...string) string {
@@ -86,6 +89,9 @@ func (w Words) Notices(s *Summary) (lines []string) {
 	for _, n := range s.Notices {
 		lines = append(lines, w.Notice(n))
 	}
+	if s.Snapshot != nil {
+		lines = append(lines, w.Count("notice.snapshot", s.Snapshot.Objects), w.Say("notice.capture"))
+	}
 	if s.Unmanaged {
 		lines = append(lines, w.Say("notice.unmanaged"))
 	}
@@ -95,9 +101,37 @@ func (w Words) Notices(s *Summary) (lines []string) {
 	return lines
 }
 
+// maxNamed is how many subjects of a notice are named.
+const maxNamed = 6
+
 // Notice returns one notice.
 func (w Words) Notice(n Notice) string {
-	return w.Say("notice."+n.Reason, "subject", n.Subject, "detail", strings.TrimRight(n.Detail, "."))
+	subject := n.Subject
+	if all := n.Subjects(); len(all) > maxNamed && !w.All {
+		subject = w.Say("notice.more", "list", n.WithSubjects(all[:maxNamed]).Subject, "n", explain.Count(len(all)-maxNamed))
+	}
+	return w.Say("notice."+n.Reason, "subject", subject, "detail", strings.TrimRight(n.Detail, "."))
+}
+
+// NoFindings says that the rules found nothing in a summary.
+func (w Words) NoFindings(s *Summary) string {
+	if s.Snapshot != nil {
+		return w.Say("view.none.snapshot")
+	}
+	return w.Say("view.none")
+}
+
+// Totals returns the numbers of changes and objects.
+func (w Words) Totals(s *Summary) string {
+	if s.Snapshot != nil {
+		return w.Count("objects", s.Snapshot.Objects)
+	}
+	return explain.Join(w.Count("changes", s.Changes), w.Count("objects", s.Objects))
+}
+
+// Write returns one line about the last write to an object of a snapshot.
+func (w Words) Write(last Write) string {
+	return explain.Join(text.Visible(last.Object.String()), last.At.UTC().Format(time.RFC3339), w.Say("writer.probably", "writer", last.Writer))
 }
 
 func (w Words) list(items []string, name func(string) string, separator string) string {
@@ -140,6 +174,10 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	if f.Kind == KindLoop && f.Severity == evidence.Note && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {
 		out.Title = w.Say("hot-loop.slow.title", args...)
 		out.Detail = w.sentences(out.Detail, w.Say("hot-loop.slow.detail"))
+	}
+	if f.Kind == KindFight && f.Severity == evidence.Note {
+		out.Title = w.Say("fight.slow.title", args...)
+		out.Detail = w.sentences(out.Detail, w.Say("fight.slow.detail"))
 	}
 	if f.Kind == KindRecreate && f.Severity == evidence.Note {
 		out.Detail = w.sentences(out.Detail, w.Say("recreate-loop.owner"))

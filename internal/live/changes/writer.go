@@ -18,6 +18,11 @@ type entry struct {
 	fields                          []byte // in the FieldsV1 format
 }
 
+// isBuiltIn reports whether a manager is a part of Kubernetes. In k3s, all parts have one name.
+func isBuiltIn(manager string) bool {
+	return slices.Contains([]string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "k3s"}, manager)
+}
+
 // entries returns the well-formed entries of an object's managedFields.
 func entries(meta []byte) (all []entry) {
 	for _, raw := range rawjson.Elements(rawjson.Lookup(meta, "managedFields")) {

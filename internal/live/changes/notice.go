@@ -1,0 +1,67 @@
+package changes
+
+import (
+	"slices"
+	"strings"
+)
+
+const (
+	maxNotices  = 50
+	maxSubjects = 32 << 10 // bytes of a notice's subjects
+	separator   = ", "
+)
+
+// Notice says that part of the cluster was not seen.
+type Notice struct {
+	Reason string `json:"reason"` // one of the Notice constants
+	// Subject lists resources or API groups, separated by commas. Detail is an error message.
+	Subject string `json:"subject,omitempty"`
+	Detail  string `json:"detail,omitempty"`
+}
+
+// The reasons for a Notice.
+const (
+	NoticeForbidden   = "forbidden"
+	NoticeDiscovery   = "discovery"
+	NoticeAppeared    = "appeared"
+	NoticeDisappeared = "disappeared"
+	NoticeGap         = "gap"
+	NoticeFailed      = "failed"
+	NoticeUnreachable = "unreachable"
+	NoticeResumed     = "resumed"
+)
+
+// Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined, and a
+// notice about the connection replaces the previous one.
+func (t *Tracker) Notify(n Notice) {
+	n.Subject, n.Detail = clip(n.Subject, maxSubjects), clip(n.Detail, maxPath)
+	if n.isAboutConnection() {
+		t.notices = slices.DeleteFunc(t.notices, Notice.isAboutConnection)
+	}
+	i := slices.IndexFunc(t.notices, func(old Notice) bool { return old.Reason == n.Reason && old.Detail == n.Detail })
+	switch {
+	case i >= 0:
+		t.notices[i].add(n.Subject)
+	case len(t.notices) < maxNotices || n.isAboutConnection():
+		t.notices = append(t.notices, n)
+	}
+}
+
+func (n Notice) isAboutConnection() bool {
+	return n.Reason == NoticeUnreachable || n.Reason == NoticeResumed
+}
+
+// Subjects returns the parts of Subject.
+func (n Notice) Subjects() []string { return strings.Split(n.Subject, separator) }
+
+// WithSubjects returns the notice with other subjects.
+func (n Notice) WithSubjects(subjects []string) Notice {
+	n.Subject = strings.Join(subjects, separator)
+	return n
+}
+
+func (n *Notice) add(subject string) {
+	if subject != "" && len(n.Subject) < maxSubjects && !slices.Contains(n.Subjects(), subject) {
+		n.Subject = strings.TrimPrefix(n.Subject+separator+subject, separator)
+	}
+}
