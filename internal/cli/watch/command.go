@@ -174,7 +174,9 @@ func (o *options) follow(ctx context.Context, w *watcher, s *session, url string
 		s.clearProgress()
 	}()
 	w.mark(watchfile.Mark{Version: watchfile.Version})
-	if err := w.start(ctx, s.starting); err != nil {
+	if err := w.start(ctx, s.starting); ctx.Err() != nil {
+		return errors.New("interrupted before all watches had started")
+	} else if err != nil {
 		return err
 	}
 	s.begin()

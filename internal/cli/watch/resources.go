@@ -92,7 +92,7 @@ func (w *watcher) start(ctx context.Context, progress func(done, total int)) err
 			}
 			progress(i+1, len(resources))
 		case <-ctx.Done():
-			return nil
+			return ctx.Err()
 		}
 	}
 	if opened == 0 {

@@ -89,6 +89,9 @@ type follower struct {
 	version  string // to resume from; "" if a current one is needed
 	started  func(error)
 	failing  bool
+	// opened is set once a watch has opened. A refusal is then retried like any other error, because an API
+	// server that has just restarted may not have loaded its RBAC rules yet.
+	opened bool
 }
 
 func (f *follower) run(ctx context.Context) {
@@ -125,7 +128,7 @@ func (f *follower) handle(ctx context.Context, err error) (again bool) {
 	name := f.resource.String()
 	switch {
 	case err == nil:
-	case errors.Is(err, gate.ErrForbidden) && !f.down.Load(): // a starting API server has not loaded its RBAC rules yet
+	case errors.Is(err, gate.ErrForbidden) && !f.opened:
 		f.notify(changes.NoticeForbidden, name, nil)
 		return false
 	case errors.Is(err, gate.ErrNotWatchable):
@@ -233,6 +236,7 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	if f.started != nil && f.selector == "" { // a selector can hide an owner's changes
 		f.mark(watchfile.Mark{Watching: &f.kind})
 	}
+	f.opened = true
 	f.report(nil)
 	return f.read(body)
 }
