@@ -56,6 +56,7 @@ type mesh struct {
 	scale  float64
 	to     outline.To
 	labels labels
+	reuse  reuse
 
 	pts, pts2, pts3 []point // scratch
 	clean           []point
@@ -73,9 +74,20 @@ func (m *mesh) build(shapes []draw.Shape, pal draw.Palette, scale, offX, offY fl
 		m.batches[i].indices = m.batches[i].indices[:0]
 	}
 	m.batches = m.batches[:0]
-	m.pal, m.scale, m.to, m.labels = pal, scale, outline.To{Scale: scale, X: offX, Y: offY, Stray: stray}, find
+	to := outline.To{Scale: scale, X: offX, Y: offY, Stray: stray}
+	m.reuse.next(pal == m.pal && to == m.to)
+	m.pal, m.scale, m.to, m.labels = pal, scale, to, find
 	for i := range shapes {
-		m.shape(&shapes[i])
+		s := &shapes[i]
+		verts, tris, known := m.reuse.find(s)
+		if !known {
+			m.shape(s)
+			verts, tris = m.verts, m.tris
+		}
+		if s.Kind != draw.Words { // a label can move in the atlas
+			m.reuse.keep(s, verts, tris)
+		}
+		m.add(verts, tris)
 	}
 	return m.batches
 }
@@ -140,7 +152,9 @@ func (m *mesh) shape(s *draw.Shape) {
 	case draw.Words:
 		m.words(s, alpha)
 	}
-	m.flush()
+	if len(m.clip) > 2 && m.whole < len(m.tris) {
+		m.cut()
+	}
 }
 
 // outline fills, hatches and strokes one contour.
@@ -164,27 +178,24 @@ func (m *mesh) outline(s *draw.Shape, alpha float64, pts []point, closed, convex
 	m.line(s, alpha, pts, closed, miter)
 }
 
-// flush cuts the shape to its clip and moves it into the batches.
-func (m *mesh) flush() {
-	if len(m.tris) == 0 {
+// add appends the triangles of one shape to the batches.
+func (m *mesh) add(verts []vertex, tris []uint32) {
+	if len(tris) == 0 {
 		return
 	}
-	if len(m.clip) > 2 && m.whole < len(m.tris) {
-		m.cut()
-	}
-	if len(m.verts) <= maxVertices && len(m.tris) <= maxIndices {
-		b := m.room(len(m.verts), len(m.tris))
+	if len(verts) <= maxVertices && len(tris) <= maxIndices {
+		b := m.room(len(verts), len(tris))
 		base := len(b.vertices)
-		b.vertices = append(b.vertices, m.verts...)
-		for _, i := range m.tris {
+		b.vertices = append(b.vertices, verts...)
+		for _, i := range tris {
 			b.indices = append(b.indices, uint16(base+int(i)))
 		}
 		return
 	}
-	for i := 0; i+2 < len(m.tris); i += 3 {
+	for i := 0; i+2 < len(tris); i += 3 {
 		b := m.room(3, 3)
 		base := uint16(len(b.vertices))
-		b.vertices = append(b.vertices, m.verts[m.tris[i]], m.verts[m.tris[i+1]], m.verts[m.tris[i+2]])
+		b.vertices = append(b.vertices, verts[tris[i]], verts[tris[i+1]], verts[tris[i+2]])
 		b.indices = append(b.indices, base, base+1, base+2)
 	}
 }

@@ -112,7 +112,6 @@ const scrubID = "scrub"
 // scrubber is the biography of the keys over the steps: a picture to click into, and a
 // range input for keyboard and screen reader.
 func (p *Page) scrubber() app.UI {
-	first, last, at := p.Span()
 	return app.Div().Class("scrub").OnClick(func(_ app.Context, e app.Event) {
 		box := element(scrubID).Call("getBoundingClientRect")
 		u := p.Unit()
@@ -121,10 +120,15 @@ func (p *Page) scrubber() app.UI {
 	}).Body(
 		app.Div().ID(scrubID).Style("position", "absolute").Style("inset", "0").Aria("hidden", true),
 		app.Small().Hidden(p.embedTitle() == "").Text(p.embedTitle()),
-		app.Input().Type("range").DataSet("act", "scrub").Min(first).Max(last).Step(1).Value(strconv.Itoa(at)).DataSet("at", at).Aria("label", p.T("page.scrub")).
-			Aria("valuetext", p.T("page.stepOf", "n", strconv.Itoa(at), "of", strconv.Itoa(last))).
-			OnInput(p.number("scrub", func(v float64) player.Msg { return player.Seek{N: int(v)} })),
+		p.livePart("scrub", p.spanKey, p.scrubInput),
 	)
+}
+
+func (p *Page) scrubInput() app.UI {
+	first, last, at := p.Span()
+	return app.Input().Type("range").DataSet("act", "scrub").Min(first).Max(last).Step(1).Value(strconv.Itoa(at)).DataSet("at", at).Aria("label", p.T("page.scrub")).
+		Aria("valuetext", p.T("page.stepOf", "n", strconv.Itoa(at), "of", strconv.Itoa(last))).
+		OnInput(p.number("scrub", func(v float64) player.Msg { return player.Seek{N: int(v)} }))
 }
 
 // restoreSliders sets each slider to its data-at value. go-app sets attributes in random order, and

@@ -61,7 +61,7 @@ func (p *Page) details() []app.UI {
 	if p.Hash.Page != "live" {
 		out = append(out, p.inspector())
 	}
-	out = append(out, p.table())
+	out = append(out, p.livePart("table", p.stateKey, p.table))
 	if p.Hash.Page != "lesson" {
 		out = append(out, p.changed())
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -34,6 +35,15 @@ func (p *Page) busiest() app.UI {
 		app.Ol().Class("busiest").Body(rows...),
 		app.P().Class("quiet").Hidden(len(rows) > 0).Text(p.T("live.busiest.none")),
 	)
+}
+
+func (p *Page) busiestKey() any {
+	ranking, period := p.Live.Busiest()
+	var first *activity.Object // the log returns the same ranking until it changes
+	if len(ranking) > 0 {
+		first = &ranking[0]
+	}
+	return [...]any{first, period.Round(time.Second), p.Live.TooMany}
 }
 
 // liveObject is the part of the inspector that shows the body fetched from the server.

@@ -36,6 +36,7 @@ type Page struct {
 
 	viewer    viewerHost
 	changes   changesHost
+	live      liveParts
 	stage     Stage
 	motion    animation
 	timers    timers
@@ -145,6 +146,7 @@ func (p *Page) expose() {
 // Render implements app.Composer. The children of the root and of the player keep their
 // places, so that the stage element stays the same one for good.
 func (p *Page) Render() app.UI {
+	p.beginRender()
 	p.later(p.updateTitle)
 	p.later(p.rewindSide)
 	class := "app " + p.Layout()
@@ -186,7 +188,9 @@ func (p *Page) Render() app.UI {
 		p.classBar(),
 		app.Main().Class(shelfClass(p.Hash.Page)).Hidden(playing).Body(p.shelf()...),
 		app.Main().Class("player").Hidden(!playing).Body(
-			app.Div().Class("head").Body(append(p.head(), p.loopNavigation(false)...)...),
+			p.livePart("head", p.headlineKey, func() app.UI {
+				return app.Div().Class("head").Body(append(p.head(), p.loopNavigation(false)...)...)
+			}),
 			app.Div().Class("over").Body(p.zoneButtons(), p.tokens()),
 			app.Div().ID(stageID).Class("stage").Aria("hidden", true).
 				On("pointermove", p.hover).On("pointerleave", p.unhover).OnClick(p.click).

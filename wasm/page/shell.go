@@ -81,7 +81,7 @@ func (p *Page) take(m player.Msg) (render bool) {
 		p.carry(e)
 	}
 	p.lookForPicture()
-	return render
+	return render && !p.renderLiveParts(m)
 }
 
 // carry does what the player wants done.

@@ -158,7 +158,7 @@ func (l *Live) stay() {}
 // stop ends all that is under way.
 func (l *Live) stop() {
 	l.end()
-	l.p.untimer("live.tick")
+	l.p.untimer(LiveTick)
 	l.p.untimer("live.retry")
 }
 

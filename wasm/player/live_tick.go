@@ -7,6 +7,9 @@ import (
 
 // Time in live mode: ticks, what they fold and note, and when nothing moves.
 
+// LiveTick is the name of the timer that shows what has happened in the Live view.
+const LiveTick = "live.tick"
+
 func (m Hidden) do(p *Player) {
 	p.Window.Hidden = m.On
 	if p.timers["class"] && !m.On {
@@ -16,7 +19,7 @@ func (m Hidden) do(p *Player) {
 	if l == nil {
 		return
 	}
-	p.untimer("live.tick")
+	p.untimer(LiveTick)
 	p.untimer("live.retry")
 	l.tick = time.Time{}
 	if !m.On {
@@ -31,7 +34,7 @@ func (l *Live) rang(name string) {
 	case "live.retry":
 		l.p.quiet = true
 		l.hello()
-	case "live.tick":
+	case LiveTick:
 		l.tick = time.Time{}
 		l.ticked()
 	}
@@ -44,7 +47,7 @@ func (l *Live) tickIn(d time.Duration) {
 		return
 	}
 	l.tick = at
-	l.p.timer("live.tick", d)
+	l.p.timer(LiveTick, d)
 }
 
 // ticked lets time pass, shows it, and asks for the next tick: soon while something moves.

@@ -1,0 +1,119 @@
+package page
+
+import (
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/maxence-charriere/go-app/v10/pkg/app"
+)
+
+// liveParts lets a tick of the Live view render only the parts of the page that the cluster has changed.
+// That view ticks several times a second, and most of the page depends only on what the user does.
+type liveParts struct {
+	renders int      // of the whole page
+	rest    liveRest // at the last of those
+	parts   map[string]*livePartState
+}
+
+// liveRest is what a tick can change outside the parts. It changes rarely.
+type liveRest struct {
+	where, notice, heard string
+	controls             player.Controls
+	canSkip, empty       bool
+}
+
+type livePartState struct {
+	key    func() any
+	render func() app.UI
+	shown  any // the key at the last render
+	ctx    app.Context
+}
+
+// livePart is the component of a part. go-app renders it with the page, because Renders differs.
+type livePart struct {
+	app.Compo
+	Name    string
+	Renders int
+	parts   map[string]*livePartState
+}
+
+// OnMount implements app.Mounter.
+func (c *livePart) OnMount(ctx app.Context) { c.OnUpdate(ctx) }
+
+// OnUpdate implements app.Updater. Another part can take over the component.
+func (c *livePart) OnUpdate(ctx app.Context) { c.parts[c.Name].ctx = ctx }
+
+// Render implements app.Composer.
+func (c *livePart) Render() app.UI {
+	part := c.parts[c.Name]
+	part.shown = part.key()
+	return part.render()
+}
+
+// livePart returns an element that a tick renders when its key changes. The key must be comparable, and hold
+// everything that render reads and that a tick can change. Parts must not be nested.
+func (p *Page) livePart(name string, key func() any, render func() app.UI) app.UI {
+	l := &p.live
+	if p.Hash.Page != "live" || p.Live == nil {
+		return render()
+	}
+	if l.parts == nil {
+		l.parts = map[string]*livePartState{}
+	}
+	if l.parts[name] == nil {
+		l.parts[name] = &livePartState{}
+	}
+	l.parts[name].key, l.parts[name].render = key, render
+	return &livePart{Name: name, Renders: l.renders, parts: l.parts}
+}
+
+// liveRest returns false if the page shows details that can change with any tick.
+func (p *Page) liveRest() (rest liveRest, ok bool) {
+	s := p.Shown()
+	if p.Hash.Page != "live" || p.Live == nil || s == nil || len(s.Broken) > 0 || p.Hash.Token != "" || p.Hash.Zone != "" || p.MetricsOpen() || p.Followed() != 0 {
+		return rest, false
+	}
+	controls, _ := p.Controls()
+	return liveRest{p.Live.Where(), p.Notice(), p.Heard(), controls, p.Live.CanSkip(), len(s.Workers)+len(s.Keys) == 0}, true
+}
+
+// beginRender starts a render of the whole page.
+func (p *Page) beginRender() {
+	p.live.renders++
+	p.live.rest, _ = p.liveRest()
+}
+
+// renderLiveParts renders the changed parts after a tick, and reports whether that is enough.
+func (p *Page) renderLiveParts(m player.Msg) bool {
+	if rang, _ := m.(player.Rang); rang.Name != player.LiveTick {
+		return false
+	}
+	if rest, ok := p.liveRest(); !ok || rest != p.live.rest {
+		return false
+	}
+	for _, part := range p.live.parts {
+		if part.ctx.Context == nil {
+			return false
+		}
+		if part.key() != part.shown && part.ctx.Src().Mounted() {
+			// A dispatch updates a component and its parents, and the page withdraws its own update.
+			part.ctx.Dispatch(func(app.Context) { p.ctx.PreventUpdate() })
+		}
+	}
+	return true
+}
+
+func (p *Page) headlineKey() any {
+	kick, rest, line := p.Headline()
+	return [...]string{kick, rest, line}
+}
+
+func (p *Page) stateKey() any {
+	if s := p.Shown(); s != nil {
+		return [...]uint64{s.Seq, uint64(len(s.Keys))}
+	}
+	return nil
+}
+
+func (p *Page) spanKey() any {
+	first, last, at := p.Span()
+	return [...]int{first, last, at}
+}
