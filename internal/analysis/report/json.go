@@ -88,19 +88,7 @@ type (
 		Error       string        `json:"error,omitempty"`
 		Stack       []trace.Frame `json:"stack,omitempty"`
 		Lines       []string      `json:"lines,omitempty"`
-		Steps       []jsonStep    `json:"steps,omitempty"`
-	}
-	jsonStep struct {
-		Actor     evidence.Actor  `json:"actor"`
-		Target    evidence.Actor  `json:"target,omitzero"`
-		Action    evidence.Action `json:"action"`
-		Object    string          `json:"object,omitempty"`
-		Label     string          `json:"label"`
-		Result    string          `json:"result,omitempty"`
-		At        float64         `json:"at"`
-		Reconcile int             `json:"reconcile,omitempty"`
-		Stack     []trace.Frame   `json:"stack,omitempty"`
-		Fault     string          `json:"fault,omitempty"`
+		Steps       []JSONStep    `json:"steps,omitempty"`
 	}
 )
 
@@ -188,11 +176,8 @@ func (p *Process) evidence(f analysis.Finding, t evidence.Finding) jsonEvidence 
 	r := &p.Reconciles[f.Reconcile]
 	e := jsonEvidence{Confidence: f.Confidence.String(), Count: f.Count, At: seconds(p.At(f.Seq)), Seconds: seconds(f.Duration), KeyCount: f.Keys,
 		Reconcile: r.Number, ReconcileID: p.Rec.Text(r.ID), Resource: p.Rec.Components()[p.Subject(f)].Resource, Object: p.Rec.Text(p.Writes[f.Write].Object),
-		Paths: f.Paths, Site: position(p.Frame(f.Site)), Error: p.Rec.Text(f.Error), Stack: p.Rec.Frames(f.Stack), Lines: t.Facts}
-	for _, s := range t.Steps() {
-		e.Lines = append(e.Lines, StepLine(s))
-		e.Steps = append(e.Steps, jsonStep{s.Actor, s.Target, s.Action, s.Object, s.Label, s.Result, seconds(s.At), s.Reconcile, s.Stack, s.Fault})
-	}
+		Paths: f.Paths, Site: position(p.Frame(f.Site)), Error: p.Rec.Text(f.Error), Stack: p.Rec.Frames(f.Stack)}
+	e.Lines, e.Steps = Steps(t)
 	for _, k := range f.Affected {
 		e.Keys = append(e.Keys, p.KeyName(k))
 	}

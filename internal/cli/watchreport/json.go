@@ -52,19 +52,20 @@ type (
 		Evidence   jsonEvidence      `json:"evidence"`
 	}
 	jsonEvidence struct {
-		Confidence string           `json:"confidence"`
-		Count      int              `json:"count"`
-		At         float64          `json:"at"`
-		Seconds    float64          `json:"seconds,omitempty"`
-		KeyCount   int              `json:"keyCount"`
-		Keys       []string         `json:"keys"`
-		ObjectKind string           `json:"objectKind"`
-		Object     string           `json:"object"`
-		Paths      []string         `json:"paths,omitempty"`
-		Writers    []string         `json:"writers,omitempty"`
-		Ended      bool             `json:"ended,omitempty"`
-		Lines      []string         `json:"lines,omitempty"`
-		Changes    []changes.Sample `json:"changes,omitempty"`
+		Confidence string            `json:"confidence"`
+		Count      int               `json:"count"`
+		At         float64           `json:"at"`
+		Seconds    float64           `json:"seconds,omitempty"`
+		KeyCount   int               `json:"keyCount"`
+		Keys       []string          `json:"keys"`
+		ObjectKind string            `json:"objectKind"`
+		Object     string            `json:"object"`
+		Paths      []string          `json:"paths,omitempty"`
+		Writers    []string          `json:"writers,omitempty"`
+		Ended      bool              `json:"ended,omitempty"`
+		Lines      []string          `json:"lines,omitempty"`
+		Steps      []report.JSONStep `json:"steps,omitempty"`
+		Changes    []changes.Sample  `json:"changes,omitempty"`
 	}
 )
 
@@ -96,7 +97,7 @@ func (r Report) ExtendJSON(w io.Writer, base []byte) error {
 
 func evidenceOf(f changes.Finding, t evidence.Finding, start time.Time) jsonEvidence {
 	e := jsonEvidence{Confidence: "probable", Count: f.Count, KeyCount: f.ObjectCount, ObjectKind: f.Object.Kind, Object: f.Object.Key(),
-		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Lines: t.Facts, Changes: f.Example}
+		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Changes: f.Example}
 	if !start.IsZero() && f.First.After(start) {
 		e.At = f.First.Sub(start).Seconds()
 	}
@@ -106,8 +107,6 @@ func evidenceOf(f changes.Finding, t evidence.Finding, start time.Time) jsonEvid
 	for _, ref := range f.Objects {
 		e.Keys = append(e.Keys, ref.Key())
 	}
-	for _, step := range t.Steps() {
-		e.Lines = append(e.Lines, report.StepLine(step))
-	}
+	e.Lines, e.Steps = report.Steps(t)
 	return e
 }
