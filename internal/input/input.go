@@ -50,6 +50,7 @@ type File struct {
 
 	kind      kind
 	recording bool
+	carrier   bool // a trace that carries a watch
 	text      *bufio.Reader
 }
 
@@ -83,6 +84,7 @@ func Open(r io.Reader, limit int) (*File, error) {
 	skipped, err := f.text.Discard(len(head) - len(start))
 	f.BOM, f.kind = skipped > 0, identify(start)
 	f.recording = f.kind == traceLines && formatVersion(start) > trace.Version
+	f.carrier = f.kind == traceLines && !f.recording && carriesWatch(start)
 	return f, err
 }
 
@@ -145,7 +147,7 @@ type Trace struct {
 	Source   trace.Source
 	// Notices say what is missing from the file or had to be assumed. Show them to the user.
 	Notices []*Message
-	// Changes holds the diagnosis of kubectl output or of a saved watch, and is nil for a trace file.
+	// Changes holds the diagnosis of kubectl output or of a saved watch, and is nil for a trace that carries none.
 	Changes *changes.Tracker
 	// Saved reports whether "informerscope watch" wrote the file.
 	Saved bool
@@ -155,6 +157,9 @@ type Trace struct {
 func (f *File) Trace() (*Trace, error) {
 	switch f.kind {
 	case traceLines:
+		if f.carrier {
+			return f.readCarrier()
+		}
 		return readTrace(f.text)
 	case objectsJSON:
 		return importObjects(f.text, (*importer).readJSON)

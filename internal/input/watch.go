@@ -13,17 +13,21 @@ import (
 )
 
 // IsWatch reports whether the file holds API objects or watch events.
-func (f *File) IsWatch() bool { return f.kind == objectsJSON || f.kind == objectsYAML }
+func (f *File) IsWatch() bool { return f.kind == objectsJSON || f.kind == objectsYAML || f.carrier }
 
 // IsSavedWatch reports whether "informerscope watch" wrote the file. Call it before reading.
 func (f *File) IsSavedWatch() bool {
 	head, _ := f.text.Peek(256) // a shorter file is returned whole
-	return f.IsWatch() && bytes.Contains(head, []byte(`"`+watchfile.MarkKey+`":{"watch":`))
+	return f.IsWatch() && !f.carrier && bytes.Contains(head, []byte(`"`+watchfile.MarkKey+`":{"watch":`))
 }
 
 // Watch calls each for the objects and events of a file for which IsWatch is true. Use it instead of Trace.
 // It ignores a truncated last event.
 func (f *File) Watch(each func(watchfile.Entry)) error {
+	if f.carrier {
+		_, err := f.readCarried(each)
+		return err
+	}
 	im := &importer{watch: watchReader{each: each}, watchOnly: true}
 	read := im.readJSON
 	if f.kind == objectsYAML {

@@ -42,7 +42,8 @@ type export struct {
 	source
 	output, format, mapping string
 	cutFlags
-	app htmlreport.App
+	app     htmlreport.App
+	carried entries // the watch that a trace is made from, or nil
 }
 
 func exportCommand(app htmlreport.App) *cobra.Command {
@@ -215,6 +216,13 @@ func (e *export) convert(cmd *cobra.Command, files []*trace.File) error {
 		return err
 	}
 	write := writeTraces
+	if watch := e.carried; watch != nil {
+		if e.anonymise {
+			watch = anonymised(watch, names)
+		}
+		write = func(w io.Writer, files []*trace.File) error { return writeCarrier(w, files, watch) }
+		e.warnOfObjects(cmd)
+	}
 	switch e.format {
 	case perfettoFormat:
 		write = writePerfetto

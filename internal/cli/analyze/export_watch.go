@@ -26,8 +26,17 @@ import (
 // entries passes the entries of a watch to a function, in order.
 type entries func(each func(watchfile.Entry)) error
 
+func listed(list []watchfile.Entry) entries {
+	return func(each func(watchfile.Entry)) error {
+		for _, entry := range list {
+			each(entry)
+		}
+		return nil
+	}
+}
+
 // keepsWatch reports whether the output is the watch in the input. The formats trace and perfetto instead
-// hold a simulated controller that plays the watch.
+// hold a simulated controller that plays the watch, and a trace also carries the watch itself.
 func (e *export) keepsWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
 	isWatch, saved := in.IsWatch()
 	if isWatch && (saved || e.cuts()) && e.format != htmlFormat && !cmd.Flags().Changed("format") {
@@ -41,6 +50,9 @@ func (e *export) keepsWatch(cmd *cobra.Command, in *load.Input) (bool, error) {
 		return false, nil
 	case !keeps && e.cuts():
 		return false, cli.Usagef("--format %s: a cut of a watch has the format watch or html", e.format)
+	case e.format == traceFormat:
+		e.carried = watchToCarry(in)
+		return false, nil
 	case !keeps:
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: use --format watch to keep the writers and the findings")
 		return false, nil
@@ -62,12 +74,7 @@ func (e *export) exportWatch(cmd *cobra.Command, in *load.Input, p *progress) er
 		if err != nil {
 			return err
 		}
-		read = func(each func(watchfile.Entry)) error {
-			for _, entry := range part {
-				each(entry)
-			}
-			return nil
-		}
+		read = listed(part)
 	}
 	p.w = io.Discard // writing shows its own progress
 	names, events := anonymise.New(), 0
@@ -89,10 +96,14 @@ func (e *export) exportWatch(cmd *cobra.Command, in *load.Input, p *progress) er
 		return err
 	}
 	e.summarize(cmd, events, false)
+	e.warnOfObjects(cmd)
+	return nil
+}
+
+func (e *export) warnOfObjects(cmd *cobra.Command) {
 	if !e.anonymise {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file contains whole objects; use --anonymise to replace names and values")
 	}
-	return nil
 }
 
 // cutWatch returns the selected part of a watch. A controller is a writer, and stands for the objects that

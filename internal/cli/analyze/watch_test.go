@@ -11,7 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -67,4 +69,42 @@ func TestAListHasNoFindingsAboutSimulatedWorkers(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantAll(t, onWatch(t, 0, "analyze", file, "--json"), `"findings": \[\]`)
+}
+
+func TestAListSaysWhatItCanShow(t *testing.T) {
+	const kyaml = `---
+{
+  apiVersion: "v1",
+  kind: "List",
+  items: [{apiVersion: "v1", kind: "ConfigMap", metadata: {name: "a", managedFields: [{manager: "helm", time: "2026-01-02T03:04:05Z", fieldsV1: {}}]}},
+    {apiVersion: "v1", kind: "Event", metadata: {name: "b"}}],
+}
+`
+	_, got, _ := run(t, kyaml, "analyze", "-")
+	wantAll(t, got, "^stdin · 2 objects\n", "one version of each of 2 objects", "informerscope watch -o", "No stuck deletion", "ConfigMap a · 2026-01-02T03:04:05Z · probably by helm")
+}
+
+func TestATraceFromKubectlKeepsTheDiagnosis(t *testing.T) {
+	watch := synthetic.Watch(false)
+	_, report, _ := run(t, watch, "analyze", "-")
+	_, exported, _ := run(t, watch, "export", "-", "-o", "-")
+	_, again, _ := run(t, exported, "export", "-", "-o", "-")
+	for _, file := range []string{exported, again} {
+		if _, got, stderr := run(t, file, "analyze", "-"); got != report {
+			t.Errorf("got:\n%s%s\nwant:\n%s", got, stderr, report)
+		}
+		if _, err := trace.ReadJSON(strings.NewReader(file)); err != nil {
+			t.Errorf("a reader of traces fails: %v", err)
+		}
+	}
+	_, masked, _ := run(t, watch, "export", "-", "--anonymise", "-o", "-")
+	_, ofMasked, _ := run(t, masked, "analyze", "-")
+	_, maskedReport, _ := run(t, exported, "analyze", "-", "--anonymise")
+	if private := regexp.MustCompile(`shop|example\.com|gitops|-operator`).FindString(masked + maskedReport); private != "" {
+		t.Errorf("--anonymise left %q", private)
+	}
+	wantAll(t, ofMasked, `\[fight\]`)
+	wantAll(t, maskedReport, `\[fight\]`)
+	_, asJSON, _ := run(t, exported, "analyze", "-", "--json")
+	wantAll(t, asJSON, `"steps": \[\s+\{\s+"actor"`)
 }

@@ -1,6 +1,7 @@
 package load
 
 import (
+	"bytes"
 	"io"
 
 	"github.com/informerscope/informerscope/internal/input"
@@ -11,6 +12,9 @@ import (
 // IsWatch reports whether the input holds API objects or watch events, and whether "informerscope watch"
 // saved them. The input can still be read, and reading it reports any error.
 func (in *Input) IsWatch() (watch, saved bool) {
+	if len(in.Processes) == 1 && len(in.Processes[0].Segments) == 1 && !in.IsRecording() {
+		in.Other = &in.Processes[0].Segments[0].File // a trace can carry a watch
+	}
 	if in.Other == nil {
 		return false, false
 	}
@@ -47,4 +51,16 @@ func (in *Input) Watch(each func(watchfile.Entry)) error {
 		return &segments.FileError{Path: in.Other.Path, Err: err}
 	}
 	return nil
+}
+
+// Buffer reads a pipe for which IsWatch is true into memory, so that it can be read several times. It
+// reports false if that fails or the pipe has more than limit bytes. The input can then still be read once.
+func (in *Input) Buffer(limit int64) bool {
+	r, err := in.Other.Open()
+	if err != nil {
+		return false
+	}
+	data, err := io.ReadAll(io.LimitReader(r, limit))
+	in.Other.Open = func() (io.ReadCloser, error) { return io.NopCloser(io.MultiReader(bytes.NewReader(data), r)), nil }
+	return err == nil && int64(len(data)) < limit
 }
