@@ -37,3 +37,22 @@ func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
 	Eval[bool](p, `(document.querySelector('.c-tabs a').click(), true)`)
 	p.waitForText(".changes-tab", "2 warnings")
 }
+
+// quietChanges answers the requests for a summary with one that never changes, and counts them.
+const quietChanges = `{
+	const real = fetch;
+	window.polls = 0;
+	window.fetch = (url, ...rest) => !String(url).includes('v1/changes/') ? real(url, ...rest) : (polls++, Promise.resolve(new Response(JSON.stringify({
+		changes: 1, objects: 1, findings: [], origin: {live: true}, rows: [{id: 1, object: {kind: 'Pod', name: 'web'}, changes: 1, writers: [{name: 'kubelet', count: 1}]}]}))));
+}`
+
+func TestChangesDrawsNoFramesForAQuietCluster(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=changes", Options{Before: quietChanges})
+	p.Wait(`document.querySelector('.c-object') && polls > 2 && meter.pending === 0`)
+	frames, polls := p.Meter().Frames, Eval[int](p, `polls`)
+	p.Wait(`polls > ` + strconv.Itoa(polls+2))
+	if n := p.Meter().Frames - frames; n > 0 || Eval[int](p, `document.getAnimations().length`) > 0 {
+		t.Errorf("%d frames or an animation during three requests", n)
+	}
+}

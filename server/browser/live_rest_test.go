@@ -66,3 +66,16 @@ func TestLiveRestsInAHiddenTab(t *testing.T) {
 	show()
 	has(p, ".kick", "25 objects")
 }
+
+// A tick renders only some parts of the page, so each of them has to follow the cluster by itself.
+func TestLivePartsFollowTheCluster(t *testing.T) {
+	t.Parallel()
+	p := quiet(t, 5)
+	steps := Eval[string](p, `document.querySelector('[data-act=scrub]').max`)
+	Eval[bool](p, `new Promise(done => {
+		window.fetch = () => new Promise(() => {}); // an answer to the poll would render the whole page
+		setTimeout(() => { quiet.tell('ADDED', 5); done(true) }, 500) })`)
+	has(p, ".kick", "6 objects")
+	p.Wait(`document.querySelectorAll('table.state [data-row]').length === 6 && document.querySelectorAll('.busiest li').length === 1`)
+	p.Wait(`/[2-9]s ago/.test(document.querySelector('[data-role=freshness]').textContent) && document.querySelector('[data-act=scrub]').max > ` + steps)
+}

@@ -131,10 +131,10 @@ func (p *Page) scrubInput() app.UI {
 		OnInput(p.number("scrub", func(v float64) player.Msg { return player.Seek{N: int(v)} }))
 }
 
-// restoreSliders sets each slider to its data-at value. go-app sets attributes in random order, and
-// the browser clamps a value that is set before the new maximum.
-func restoreSliders() {
-	sliders := window().Get("document").Call("querySelectorAll", "input[data-at]:not(:active)")
+// restoreSliders sets each slider below a selector to its data-at value. go-app sets attributes in
+// random order, and the browser clamps a value that is set before the new maximum.
+func restoreSliders(below string) {
+	sliders := window().Get("document").Call("querySelectorAll", below+"input[data-at]:not(:active)")
 	for i := range sliders.Length() {
 		slider := sliders.Index(i)
 		slider.Set("value", slider.Get("dataset").Get("at").String())
@@ -146,8 +146,13 @@ func (p *Page) drawScrubber() {
 	if !el.Truthy() {
 		return
 	}
-	restoreSliders()
-	width := el.Get("clientWidth").Float() / p.Unit()
+	if p.live.scrubWidth == 0 || p.Hash.Page != "live" { // reading the width forces a layout
+		restoreSliders("")
+		p.live.scrubWidth = el.Get("clientWidth").Float()
+	} else {
+		restoreSliders(".scrub ")
+	}
+	width := p.live.scrubWidth / p.Unit()
 	shapes, h := p.Scrubber(width)
 	if h == 0 {
 		return

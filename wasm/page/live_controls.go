@@ -22,7 +22,7 @@ func (p *Page) liveControls() []app.UI {
 	}
 	out := []app.UI{
 		p.liveForm(),
-		p.livePart("busiest", p.busiestKey, p.busiest),
+		p.busiest(),
 		p.livePart("freshness", func() any { return p.liveAges() }, p.freshness),
 		p.liveFind(),
 	}

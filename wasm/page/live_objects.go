@@ -5,14 +5,32 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
 
 // busiest lists the objects that changed most often, each with the fields that changed.
 func (p *Page) busiest() app.UI {
-	ranking, period := p.Live.Busiest()
+	period := func() any {
+		_, period := p.Live.Busiest()
+		return period.Round(time.Second)
+	}
+	ranked := func() any {
+		if ranking, _ := p.Live.Busiest(); len(ranking) > 0 {
+			return &ranking[0] // the log returns the same slice until the ranking changes
+		}
+		return nil
+	}
+	return app.Section().DataSet("role", "busiest").Hidden(p.Shown() == nil || p.Live.TooMany > 0).Body(
+		p.livePart("period", period, func() app.UI {
+			return app.H2().Body(app.Text(p.T("live.busiest")), app.Span().Text(p.T("live.busiest.period", "t", waits(period().(time.Duration)))))
+		}),
+		p.livePart("ranking", ranked, p.ranking),
+	)
+}
+
+func (p *Page) ranking() app.UI {
+	ranking, _ := p.Live.Busiest()
 	rows := make([]app.UI, len(ranking))
 	for i, o := range ranking {
 		var fields []string
@@ -30,20 +48,7 @@ func (p *Page) busiest() app.UI {
 			app.Small().Text(changed),
 		)
 	}
-	return app.Section().DataSet("role", "busiest").Hidden(p.Shown() == nil || p.Live.TooMany > 0).Body(
-		app.H2().Body(app.Text(p.T("live.busiest")), app.Span().Text(p.T("live.busiest.period", "t", waits(period.Round(time.Second))))),
-		app.Ol().Class("busiest").Body(rows...),
-		app.P().Class("quiet").Hidden(len(rows) > 0).Text(p.T("live.busiest.none")),
-	)
-}
-
-func (p *Page) busiestKey() any {
-	ranking, period := p.Live.Busiest()
-	var first *activity.Object // the log returns the same ranking until it changes
-	if len(ranking) > 0 {
-		first = &ranking[0]
-	}
-	return [...]any{first, period.Round(time.Second), p.Live.TooMany}
+	return app.Div().Body(app.Ol().Class("busiest").Body(rows...), app.P().Class("quiet").Hidden(len(rows) > 0).Text(p.T("live.busiest.none")))
 }
 
 // liveObject is the part of the inspector that shows the body fetched from the server.

@@ -8,9 +8,10 @@ import (
 // liveParts lets a tick of the Live view render only the parts of the page that the cluster has changed.
 // That view ticks several times a second, and most of the page depends only on what the user does.
 type liveParts struct {
-	renders int      // of the whole page
-	rest    liveRest // at the last of those
-	parts   map[string]*livePartState
+	renders    int      // of the whole page
+	rest       liveRest // at the last of those
+	parts      map[string]*livePartState
+	scrubWidth float64 // in pixels; 0 if it was not read since then
 }
 
 // liveRest is what a tick can change outside the parts. It changes rarely.
@@ -18,6 +19,7 @@ type liveRest struct {
 	where, notice, heard string
 	controls             player.Controls
 	canSkip, empty       bool
+	tooMany              int
 }
 
 type livePartState struct {
@@ -72,12 +74,12 @@ func (p *Page) liveRest() (rest liveRest, ok bool) {
 		return rest, false
 	}
 	controls, _ := p.Controls()
-	return liveRest{p.Live.Where(), p.Notice(), p.Heard(), controls, p.Live.CanSkip(), len(s.Workers)+len(s.Keys) == 0}, true
+	return liveRest{p.Live.Where(), p.Notice(), p.Heard(), controls, p.Live.CanSkip(), len(s.Workers)+len(s.Keys) == 0, p.Live.TooMany}, true
 }
 
 // beginRender starts a render of the whole page.
 func (p *Page) beginRender() {
-	p.live.renders++
+	p.live.renders, p.live.scrubWidth = p.live.renders+1, 0
 	p.live.rest, _ = p.liveRest()
 }
 
