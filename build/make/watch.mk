@@ -6,4 +6,4 @@ bench-watch: ## measure the requests, memory and CPU of watch, and compare with 
 	$(GO) test -tags bench -count=1 -v -run BenchWatch ./internal/cli/watch -informerscope "$(CURDIR)/.bin/informerscope-bench"
 
 trial-watch: ## watch the example operator, a shell loop, API server faults and kube-controller-manager
-	$(TRIAL) -run TestWatch ./internal/testing/trials
+	$(TRIAL) -run 'TestWatch|TestServeDiagnoses' ./internal/testing/trials

@@ -22,10 +22,22 @@ type fakeServer struct {
 
 	mu       sync.Mutex
 	requests []string
+	crds     int           // resources in the group example.com
+	refusal  int           // if it is not 0, the status of every response
+	ended    chan struct{} // closing it ends all watches
+}
+
+// change alters the server and ends all watches.
+func (f *fakeServer) change(alter func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	alter()
+	close(f.ended)
+	f.ended = make(chan struct{})
 }
 
 func newFakeServer(tb testing.TB) *fakeServer {
-	f := &fakeServer{events: make(chan string), kubeconfig: filepath.Join(tb.TempDir(), "kubeconfig")}
+	f := &fakeServer{events: make(chan string), ended: make(chan struct{}), kubeconfig: filepath.Join(tb.TempDir(), "kubeconfig")}
 	server := httptest.NewServer(f)
 	tb.Cleanup(server.Close)
 	config := "apiVersion: v1\nkind: Config\ncurrent-context: test\ncontexts: [{name: test, context: {cluster: test}}]\nclusters: [{name: test, cluster: {server: %q}}]\n"
@@ -70,22 +82,40 @@ func (f *fakeServer) modify(name string, version int) {
 func (f *fakeServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f.mu.Lock()
 	f.requests = append(f.requests, r.Method+" "+r.URL.RequestURI()+" "+r.Header.Get("Accept"))
+	crds, refusal, ended := f.crds, f.refusal, f.ended
 	f.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
 	resource := func(name, kind string) string {
 		return fmt.Sprintf(`{"name":%q,"kind":%q,"namespaced":true,"verbs":["list","watch"]}`, name, kind)
 	}
 	switch path := r.URL.Path; {
+	case refusal != 0:
+		w.WriteHeader(refusal)
 	case path == "/version":
 		fmt.Fprint(w, `{}`)
 	case path == "/api":
 		fmt.Fprint(w, `{"kind":"APIVersions","versions":["v1"]}`)
 	case path == "/apis":
-		fmt.Fprint(w, `{"kind":"APIGroupList","groups":[{"name":"metrics.example.com","versions":[{"groupVersion":"metrics.example.com/v1","version":"v1"}]}]}`)
+		groups := `{"name":"metrics.example.com","versions":[{"groupVersion":"metrics.example.com/v1","version":"v1"}]}`
+		if crds > 0 {
+			groups += `,{"name":"example.com","versions":[{"groupVersion":"example.com/v1","version":"v1"}]}`
+		}
+		fmt.Fprintf(w, `{"kind":"APIGroupList","groups":[%s]}`, groups)
+	case path == "/apis/example.com/v1":
+		all := make([]string, crds)
+		for i := range all {
+			all[i] = resource(fmt.Sprintf("w%ds", i), fmt.Sprint("W", i))
+		}
+		fmt.Fprintf(w, `{"kind":"APIResourceList","groupVersion":"example.com/v1","resources":[%s]}`, strings.Join(all, ","))
+	case strings.HasPrefix(path, "/apis/example.com/") && crds == 0:
+		w.WriteHeader(http.StatusNotFound)
 	case path == "/api/v1":
 		fmt.Fprintf(w, `{"kind":"APIResourceList","groupVersion":"v1","resources":[%s,%s,%s,%s]}`,
 			resource("configmaps", "ConfigMap"), resource("secrets", "Secret"), resource("events", "Event"), resource("pods", "Pod"))
-	case strings.HasPrefix(path, "/apis/"):
+	case strings.HasSuffix(path, "/w0s") && f.count("/w0s") == 2: // its watch cache is not filled yet
+		w.Header().Set("Retry-After", "1")
+		w.WriteHeader(http.StatusTooManyRequests)
+	case strings.HasPrefix(path, "/apis/metrics."):
 		w.WriteHeader(http.StatusServiceUnavailable)
 	case strings.HasSuffix(path, "/pods"):
 		w.WriteHeader(http.StatusForbidden)
@@ -100,11 +130,11 @@ func (f *fakeServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		fmt.Fprintf(w, `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"1"},"items":[%s]}`, strings.Join(items, ","))
 	default:
-		f.watch(w, r)
+		f.watch(w, r, ended)
 	}
 }
 
-func (f *fakeServer) watch(w http.ResponseWriter, r *http.Request) {
+func (f *fakeServer) watch(w http.ResponseWriter, r *http.Request, ended chan struct{}) {
 	events := f.events
 	if !strings.HasSuffix(r.URL.Path, "/configmaps") {
 		events = nil
@@ -117,6 +147,8 @@ func (f *fakeServer) watch(w http.ResponseWriter, r *http.Request) {
 			if event == "" || strings.Contains(event, `"ERROR"`) {
 				return
 			}
+		case <-ended:
+			return
 		case <-r.Context().Done():
 			return
 		}

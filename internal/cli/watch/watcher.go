@@ -30,6 +30,7 @@ const (
 	watchTimeout   = 30 * time.Minute // after which the API server ends a watch, and it resumes
 	minPause       = 500 * time.Millisecond
 	maxPause       = 8 * time.Second
+	maxWarmUps     = 3 // attempts
 
 	metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 	metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
@@ -88,7 +89,9 @@ type follower struct {
 	kind     changes.Type
 	version  string // to resume from; "" if a current one is needed
 	started  func(error)
-	failing  bool
+	attempts int
+	failing  bool // the last attempt failed
+	failed   bool // and that was reported
 	// opened is set once a watch has opened. A refusal is then retried like any other error, because an API
 	// server that has just restarted may not have loaded its RBAC rules yet.
 	opened bool
@@ -101,19 +104,33 @@ func (f *follower) run(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		again := f.handle(ctx, err)
-		f.report(err)
+		again := true
+		if !f.isWarmingUp(err) {
+			again = f.handle(ctx, err)
+			f.report(err)
+		}
 		if time.Since(began) > maxPause {
 			pause = minPause
 		}
-		wait := pause
-		if p, ok := errors.AsType[*gate.Problem](err); ok && p.ID == gate.ErrThrottled.ID {
-			wait = max(wait, time.Duration(p.RetryAfter)*time.Second)
-		}
-		if !again || !sleep(ctx, wait) {
+		if !again || !sleep(ctx, max(pause, throttledFor(err))) {
 			return
 		}
 	}
+}
+
+// throttledFor returns how long the API server asked the client to wait, or 0.
+func throttledFor(err error) time.Duration {
+	if p, ok := errors.AsType[*gate.Problem](err); ok && p.ID == gate.ErrThrottled.ID {
+		return time.Duration(p.RetryAfter) * time.Second
+	}
+	return 0
+}
+
+// isWarmingUp reports whether an error is one of the first refusals of a resource that nobody has read
+// yet. The API server answers 429 until it has filled the resource's watch cache.
+func (f *follower) isWarmingUp(err error) bool {
+	f.attempts++
+	return throttledFor(err) > 0 && !f.opened && f.attempts <= maxWarmUps
 }
 
 func (f *follower) report(err error) {
@@ -147,6 +164,7 @@ func (f *follower) handle(ctx context.Context, err error) (again bool) {
 	case !f.failing && f.started == nil: // a single failure loses nothing, because the watch resumes
 		f.failing = true
 	default:
+		f.failed = true
 		f.notify(changes.NoticeFailed, name, err)
 	}
 	return true
@@ -233,7 +251,11 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	if f.down.Swap(false) {
 		f.notify(changes.NoticeResumed, "", nil)
 	}
-	if f.started != nil && f.selector == "" { // a selector can hide an owner's changes
+	if f.failed {
+		f.failed = false
+		f.notify(changes.NoticeRecovered, f.resource.String(), nil)
+	}
+	if !f.opened && f.selector == "" { // a selector can hide an owner's changes
 		f.mark(watchfile.Mark{Watching: &f.kind})
 	}
 	f.opened = true

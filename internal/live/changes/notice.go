@@ -27,16 +27,23 @@ const (
 	NoticeDisappeared = "disappeared"
 	NoticeGap         = "gap"
 	NoticeFailed      = "failed"
+	NoticeRecovered   = "recovered"
 	NoticeUnreachable = "unreachable"
 	NoticeResumed     = "resumed"
 )
 
-// Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined, and a
-// notice about the connection replaces the previous one.
+// Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined. A
+// notice about the connection replaces the previous one, and a recovery and a failure replace each other.
 func (t *Tracker) Notify(n Notice) {
 	n.Subject, n.Detail = clip(n.Subject, maxSubjects), clip(n.Detail, maxPath)
 	if n.isAboutConnection() {
 		t.notices = slices.DeleteFunc(t.notices, Notice.isAboutConnection)
+	}
+	switch n.Reason {
+	case NoticeRecovered:
+		t.withdraw(NoticeFailed, n.Subject)
+	case NoticeFailed:
+		t.withdraw(NoticeRecovered, n.Subject)
 	}
 	i := slices.IndexFunc(t.notices, func(old Notice) bool { return old.Reason == n.Reason && old.Detail == n.Detail })
 	switch {
@@ -45,6 +52,16 @@ func (t *Tracker) Notify(n Notice) {
 	case len(t.notices) < maxNotices || n.isAboutConnection():
 		t.notices = append(t.notices, n)
 	}
+}
+
+// withdraw removes a subject from the notices with a reason.
+func (t *Tracker) withdraw(reason, subject string) {
+	for i, n := range t.notices {
+		if n.Reason == reason {
+			t.notices[i] = n.WithSubjects(slices.DeleteFunc(n.Subjects(), func(s string) bool { return s == subject }))
+		}
+	}
+	t.notices = slices.DeleteFunc(t.notices, func(n Notice) bool { return n.Reason == reason && n.Subject == "" })
 }
 
 func (n Notice) isAboutConnection() bool {

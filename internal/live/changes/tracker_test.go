@@ -168,11 +168,15 @@ func TestNoticesKeepEverySubjectAndTheStateOfTheConnection(t *testing.T) {
 	for i := range 600 {
 		tracker.Notify(Notice{Reason: NoticeForbidden, Subject: fmt.Sprintf("r%d.example.com", i%300)})
 	}
+	tracker.Notify(Notice{Reason: NoticeFailed, Subject: "pods", Detail: "timeout"})
+	if tracker.Notify(Notice{Reason: NoticeRecovered, Subject: "pods"}); tracker.notices[1].Reason != NoticeRecovered {
+		t.Errorf("the failure outlived the recovery: %+v", tracker.notices[1:])
+	}
 	for _, reason := range []string{NoticeUnreachable, NoticeResumed, NoticeUnreachable} {
 		tracker.Notify(Notice{Reason: reason})
 	}
 	all := tracker.Summary(0).Notices
-	if len(all) != 2 || len(all[0].Subjects()) != 300 || all[1].Reason != NoticeUnreachable {
+	if len(all) != 3 || len(all[0].Subjects()) != 300 || all[2].Reason != NoticeUnreachable {
 		t.Fatalf("got %+v", all)
 	}
 	if line := (Words{Lang: "en"}).Notice(all[0]); !strings.HasSuffix(line, "r5.example.com and 294 more.") {

@@ -4,10 +4,12 @@ package trials
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"os"
@@ -58,7 +60,7 @@ func (t Trial) auditedCluster() (c *testcluster.Cluster, log string) {
 	t.Must(os.WriteFile(policy, []byte(`apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
-rules: [{level: RequestResponse, verbs: [create, update, patch, delete]}]`), 0o600))
+rules: [{level: RequestResponse, verbs: [create, update, patch, delete]}, {level: Metadata, verbs: [list, watch]}]`), 0o600))
 	options := testcluster.Options{Log: t.Output(), APIServerArgs: []string{"--audit-policy-file=" + policy, "--audit-log-path=" + log}}
 	if given("etcd") != "" {
 		options.Binaries = testcluster.Binaries{Etcd: given("etcd"), APIServer: given("kube-apiserver")}
@@ -145,6 +147,7 @@ func TestWatchContinuesAfterFaults(test *testing.T) {
 	w.waitFor("The connection was lost")
 	t.Must(c.StartAPIServer(t.Context()))
 	w.waitFor("reachable again")
+	w.waitFor("the watch expired (410)") // the new watch cache starts at the current version
 	const configMaps = "/api/v1/namespaces/default/configmaps"
 	t.request(c, http.MethodPost, configMaps, `{metadata: {name: after}, data: {at: never}}`)
 	t.WaitFor("a loop after the restart", func() bool {
@@ -154,6 +157,116 @@ func TestWatchContinuesAfterFaults(test *testing.T) {
 		return strings.Contains(w.output(), "late keeps changing data.at")
 	})
 	w.stop()
+}
+
+// requestTimes returns when informerscope's lists and watches reached the API server.
+func (t Trial) requestTimes(audit string) (lists, watches []time.Time) {
+	log, err := os.ReadFile(audit)
+	t.Must(err)
+	for line := range bytes.Lines(log) {
+		var e struct {
+			Verb, UserAgent, Stage, RequestURI string
+			RequestReceivedTimestamp           time.Time
+		}
+		t.Must(json.Unmarshal(line, &e))
+		switch {
+		case !strings.HasPrefix(e.UserAgent, "informerscope"):
+		case e.Verb == "list" && strings.HasSuffix(e.RequestURI, "?limit=1"):
+			lists = append(lists, e.RequestReceivedTimestamp)
+		case e.Verb == "watch" && e.Stage == "ResponseStarted":
+			watches = append(watches, e.RequestReceivedTimestamp)
+		case e.Verb != "watch" && e.Verb != "get":
+			t.Errorf("unexpected request: %s %s", e.Verb, e.RequestURI)
+		}
+	}
+	return lists, watches
+}
+
+func TestWatchStartsHundredsOfCRDsPolitely(test *testing.T) {
+	const count = 300
+	t := New(test)
+	c, audit := t.auditedCluster()
+	for i := range count {
+		t.request(c, http.MethodPost, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", fmt.Sprintf(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
+  metadata: {name: w%ds.g%d.example.com}, spec: {group: g%[2]d.example.com, scope: Namespaced, names: {plural: w%[1]ds, kind: W%[1]d},
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`, i, i/10))
+	}
+	last := fmt.Sprintf("/apis/g%d.example.com/v1/namespaces/default/w%ds", (count-1)/10, count-1)
+	t.request(c, http.MethodPost, last, fmt.Sprintf(`{apiVersion: g%d.example.com/v1, kind: W%d, metadata: {name: a}, spec: {at: never}}`, (count-1)/10, count-1))
+	w := t.watch(c.AdminKubeconfig)
+	t.WaitFor("a loop in the last resource", func() bool {
+		for range 20 {
+			t.request(c, http.MethodPatch, last+"/a?fieldManager=late", fmt.Sprintf(`{"spec":{"at":%q}}`, time.Now().Format(time.RFC3339Nano)))
+		}
+		return strings.Contains(w.output(), "late keeps changing spec.at")
+	})
+	w.stop()
+	if strings.Contains(w.output(), "Cannot watch") {
+		t.Error("a watch cache that was being filled was reported as a failure")
+	}
+	lists, watches := t.requestTimes(audit)
+	took := slices.MaxFunc(lists, time.Time.Compare).Sub(slices.MinFunc(lists, time.Time.Compare))
+	t.Logf("%d lists and %d watches in %v", len(lists), len(watches), took)
+	if len(watches) < count || float64(len(lists)) > 50+20*(took.Seconds()+1) {
+		t.Error("expected a watch of each resource, and at most 20 lists a second after the first 50")
+	}
+}
+
+func TestServeDiagnosesOnlyWhatItServes(test *testing.T) {
+	t := New(test)
+	c := t.Cluster()
+	var paths []string
+	for _, namespace := range []string{"shop", "hidden"} {
+		t.request(c, http.MethodPost, "/api/v1/namespaces", "{metadata: {name: "+namespace+"}}")
+		for _, resource := range []string{"configmaps", "secrets", "serviceaccounts"} {
+			collection := "/api/v1/namespaces/" + namespace + "/" + resource
+			t.request(c, http.MethodPost, collection, "{metadata: {name: a, labels: {a: b}}}")
+			paths = append(paths, collection+"/a?fieldManager=looper")
+		}
+	}
+	serve := exec.CommandContext(t.Context(), t.Informerscope, "serve", "--kubeconfig", c.AdminKubeconfig, "--listen", "127.0.0.1:0", "--public",
+		"--resources", "configmaps,secrets", "--only-namespaces", "shop", "--metadata-only")
+	serve.Dir, serve.Stderr = t.Root, t.Output()
+	stdout, err := serve.StdoutPipe()
+	t.Must(err)
+	t.Must(serve.Start())
+	t.Cleanup(func() { _ = serve.Wait() }) // the test's context kills it
+	printed, err := bufio.NewReader(stdout).ReadString('\n')
+	t.Must(err)
+	base, _, _ := strings.Cut(strings.TrimSpace(printed), "#")
+	get := func(path string) string {
+		response, err := http.Get(base + "informerscope/v1/" + path)
+		t.Must(err)
+		defer response.Body.Close()
+		body, err := io.ReadAll(response.Body)
+		t.Must(err)
+		return string(body)
+	}
+	t.WaitFor("a loop in both served resources", func() bool {
+		for i := range 10 * len(paths) {
+			value := fmt.Sprint("PRIVATE", time.Now().UnixNano())
+			patch := `{"metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":%q}},"data":{"password":%[1]q}}`
+			if path := paths[i%len(paths)]; strings.Contains(path, "secrets") {
+				patch = `{"metadata":{"annotations":{"note":%q}},"stringData":{"password":%[1]q}}`
+			} else if strings.Contains(path, "serviceaccounts") {
+				patch = `{"metadata":{"annotations":{"note":%q}}}`
+			}
+			t.request(c, http.MethodPatch, paths[i%len(paths)], fmt.Sprintf(patch, value))
+		}
+		return strings.Count(get("changes/0"), `"kind":"hot-loop"`) == 2
+	})
+	all := get("info") + get("demo/fight:on")
+	for id := range 10 {
+		all += get(fmt.Sprint("changes/", id))
+	}
+	for _, private := range []string{"PRIVATE", "password", "hidden", "ServiceAccount", `"bugs"`} {
+		if strings.Contains(all, private) {
+			t.Errorf("the server reveals %q:\n%.2000s", private, all)
+		}
+	}
+	if !strings.Contains(all, `"looper"`) {
+		t.Error("the writer is not named")
+	}
 }
 
 // runPods plays the kubelet once: it makes new Pods ready, and completes those of Jobs.
@@ -211,6 +324,11 @@ func TestWatchIsQuietAboutKubeControllerManager(test *testing.T) {
 			until(deployments+"/"+name, fmt.Sprintf(`"observedGeneration":%d,"replicas":%d,"updatedReplicas":%[2]d,"readyReplicas":%[2]d,`, generation, replicas))
 		}
 	}
+	const quotas = "/api/v1/namespaces/default/resourcequotas" // admission raises its usage, and the controller lowers it
+	t.request(c, http.MethodPost, quotas, `{metadata: {name: pods}, spec: {hard: {pods: "1000"}}}`)
+	until(quotas+"/pods", `"used"`)
+	t.request(c, http.MethodPost, "/api/v1/namespaces/default/services", `{metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}`)
+	t.request(c, http.MethodPost, "/apis/policy/v1/namespaces/default/poddisruptionbudgets", `{metadata: {name: web}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}}`)
 	for _, name := range names {
 		t.request(c, http.MethodPost, deployments+"?fieldManager=helm", fmt.Sprintf(`{metadata: {name: %s}, spec: {replicas: 8, selector: {matchLabels: {app: %[1]s}},
   template: {metadata: {labels: {app: %[1]s}}, spec: {containers: [{name: app, image: "app:0"}]}}}}`, name))
