@@ -32,6 +32,7 @@ type Finding struct {
 	Severity   Severity
 	Confidence Confidence
 	Lesson     string // the id of the lesson that shows it
+	LessonStep int
 
 	Controller ControllerID
 	Informer   trace.ComponentID

@@ -24,6 +24,8 @@ type Finding struct {
 	Severity Severity
 	Lesson   string // the id of the lesson that shows the problem
 
+	LessonStep int // the step of that lesson
+
 	Title    string // "Hot loop"
 	Brief    string // "widget · 1 key · 4,212 reconciles"
 	Headline string // one sentence that states the problem

@@ -55,7 +55,7 @@ func (x *Explainer) Summary(f analysis.Finding) evidence.Finding {
 	if f.Repeats > 0 {
 		repeats = x.count("repeats", f.Repeats)
 	}
-	out := evidence.Finding{Kind: string(f.Kind), Variant: f.Variant, Severity: f.Severity, Lesson: f.Lesson, Count: f.Count,
+	out := evidence.Finding{Kind: string(f.Kind), Variant: f.Variant, Severity: f.Severity, Lesson: f.Lesson, LessonStep: f.LessonStep, Count: f.Count,
 		Title: part(".title"), Brief: Join(subject, keys, x.count(f.Unit, f.Count), repeats),
 		Headline: part(".headline"), Detail: part(".detail"), Advice: part(".advice"), Facts: x.facts(&f)}
 	for _, hint := range f.Hints {

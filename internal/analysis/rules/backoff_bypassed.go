@@ -11,7 +11,7 @@ const (
 var BackoffBypassed = &Rule{
 	Kind:       "backoff-bypassed",
 	Thresholds: map[string]any{"retries": minBypasses, "backoff": longBackoff},
-	Lessons:    map[string]string{"": "the-bypass"},
+	Lessons:    map[string]string{"": "the-bypass@5"},
 	Unit:       "reconciles",
 	Run:        findBypasses,
 	Evidence:   bypassEvidence,

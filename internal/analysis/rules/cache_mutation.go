@@ -12,7 +12,7 @@ import (
 // CacheMutation reports that the program changed an object in an informer's cache.
 var CacheMutation = &Rule{
 	Kind:         "cache-mutation",
-	Lessons:      map[string]string{"": "touching-the-cache"},
+	Lessons:      map[string]string{"": "touching-the-cache@3"},
 	RecordedOnly: true,
 	Run:          findMutations,
 	Evidence:     mutationEvidence,

@@ -12,7 +12,7 @@ import (
 // DroppedEvent reports an event that should have enqueued a key and did not.
 var DroppedEvent = &Rule{
 	Kind:    "dropped-event",
-	Lessons: map[string]string{"": "fan-out", "tombstone": "delete-never-seen"},
+	Lessons: map[string]string{"": "fan-out@4", "tombstone": "delete-never-seen@5", "unwatched": "fan-out@2"},
 	Run: func(p *Pass) {
 		findDroppedCalls(p)
 		findUnownedChildren(p)

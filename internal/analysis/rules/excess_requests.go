@@ -27,7 +27,7 @@ const (
 var ExcessRequests = &Rule{
 	Kind:         "excess-requests",
 	Thresholds:   map[string]any{"reads": minUncachedReads, "writes": minIdleWrites},
-	Lessons:      map[string]string{"": "control-loop", "events": "status-loop", "no-op": "needless-write"},
+	Lessons:      map[string]string{"": "get-hangs@7", "events": "status-loop@6", "no-op": "needless-write@2"},
 	RecordedOnly: true,
 	Unit:         "requests",
 	Run: func(p *Pass) {

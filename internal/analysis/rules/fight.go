@@ -18,7 +18,7 @@ const (
 var Fight = &Rule{
 	Kind:       "fight",
 	Thresholds: map[string]any{"reverts": minReverts, "pause": fightWindow, "prompt": promptly},
-	Lessons:    map[string]string{"": "controller-fight"},
+	Lessons:    map[string]string{"": "controller-fight@7"},
 	Run:        findFights,
 	Explains:   []analysis.Kind{"hot-loop", "stale-read", "saturated", "throttled-client"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {

@@ -23,7 +23,7 @@ const (
 var HotLoop = &Rule{
 	Kind:       "hot-loop",
 	Thresholds: map[string]any{"chain": minLoop, "settled": minSettledLoop, "many": minLoopingKeys},
-	Lessons:    map[string]string{"": "status-loop", "mutual": "controller-fight", "cycle": "controller-fight"},
+	Lessons:    map[string]string{"": "status-loop@6", "mutual": "controller-fight@7", "cycle": "controller-fight@7"},
 	Unit:       "reconciles",
 	Run:        findHotLoops,
 	Evidence:   loopEvidence,

@@ -18,7 +18,7 @@ const minDroppedWrites = 3
 var IgnoredFields = &Rule{
 	Kind:         "ignored-fields",
 	Thresholds:   map[string]any{"least": minDroppedWrites},
-	Lessons:      map[string]string{"": "needless-write"},
+	Lessons:      map[string]string{"": "control-loop@6"},
 	RecordedOnly: true,
 	Unit:         "compared",
 	Run:          findIgnoredFields,

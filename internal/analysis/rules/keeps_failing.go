@@ -21,7 +21,7 @@ const (
 var KeepsFailing = &Rule{
 	Kind:       "keeps-failing",
 	Thresholds: map[string]any{"failures": minFailures, "span": minFailing},
-	Lessons:    map[string]string{"": "backoff-ladder", "ignored": "reconcile-result"},
+	Lessons:    map[string]string{"": "backoff-ladder@15", "ignored": "reconcile-result@2"},
 	Run:        findFailures,
 	Evidence:   failureEvidence,
 }

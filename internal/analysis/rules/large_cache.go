@@ -21,7 +21,7 @@ const (
 var LargeCache = &Rule{
 	Kind:         "large-cache",
 	Thresholds:   map[string]any{"objects": minCachedObjects, "large": largeCacheMegabytes, "huge": hugeCacheMegabytes},
-	Lessons:      map[string]string{"": "lazy-cache"},
+	Lessons:      map[string]string{"": "lazy-cache@3"},
 	RecordedOnly: true,
 	Unit:         "objects",
 	Run:          findLargeCaches,

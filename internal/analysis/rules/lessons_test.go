@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -54,22 +55,34 @@ func withSymptoms(a *analysis.Analysis) (all []analysis.Finding) {
 
 func TestLinkedLessonsProduceTheirFinding(t *testing.T) {
 	// The simulator has no handler that drops a tombstone silently, and its outages are too short.
-	shownOnly := map[string]bool{"dropped-event/tombstone": true, "watch-outage/": true}
+	// fan-out changes an unwatched input, but the rule does not report that change.
+	shownOnly := map[string]bool{"dropped-event/tombstone": true, "dropped-event/unwatched": true, "watch-outage/": true}
+	// In their lessons, these are the fix or the intended behaviour.
+	harmless := map[string]bool{"stale-read/exists": true, "excess-requests/": true, "manager-failure/standby": true}
 	for _, rule := range rules.All {
 		if rule.Lessons[""] == "" {
 			t.Errorf("%s links to no lesson", rule.Kind)
 		}
-		for variant, id := range rule.Lessons {
+		for variant, ref := range rule.Lessons {
+			id, step := evidence.SplitLesson(ref)
 			l := scenarios.Find(id)
-			if l == nil {
-				t.Errorf("%s links to the unknown lesson %s", rule.Kind, id)
+			if l == nil || step == 0 || step >= len(l.Items) || l.Items[step].Beat == "" {
+				t.Errorf("%s links to %s, want a lesson's step with a caption, such as conflict@7", rule.Kind, ref)
 				continue
 			}
-			shown := slices.ContainsFunc(withSymptoms(play(t, l)), func(f analysis.Finding) bool {
-				return f.Kind == rule.Kind && (variant == "" || f.Variant == variant || f.Lesson == id)
+			if name := string(rule.Kind) + "/" + variant; !strings.HasPrefix(l.Items[step].Subject, "!") && !harmless[name] {
+				t.Errorf("%s links to %s, whose subject is not marked as a fault", name, ref)
+			}
+			run, err := l.Run(l.Engines[len(l.Engines)-1])
+			if err != nil {
+				t.Fatal(err)
+			}
+			begun := func(o analysis.Occurrence) bool { return uint64(o.Seq) <= run.Steps[step].To }
+			shown := slices.ContainsFunc(withSymptoms(analysis.Of(run.Recorder)), func(f analysis.Finding) bool {
+				return f.Kind == rule.Kind && (variant == "" || f.Variant == variant || f.Lesson == id) && slices.ContainsFunc(f.Occurrences, begun)
 			})
 			if !shown && !rule.RecordedOnly && !shownOnly[string(rule.Kind)+"/"+variant] {
-				t.Errorf("%s/%s links to %s, which does not produce it", rule.Kind, variant, id)
+				t.Errorf("%s/%s links to %s, where it has not happened", rule.Kind, variant, ref)
 			}
 		}
 	}

@@ -15,7 +15,7 @@ const lostGrace = second / 4
 // LostWrite reports a rejected write after which the key never ran again.
 var LostWrite = &Rule{
 	Kind:     "lost-write",
-	Lessons:  map[string]string{"": "lost-write"},
+	Lessons:  map[string]string{"": "lost-write@3"},
 	Run:      findLostWrites,
 	Evidence: lostEvidence,
 }

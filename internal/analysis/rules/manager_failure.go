@@ -21,7 +21,7 @@ const minForbidden = 5 * second
 var ManagerFailure = &Rule{
 	Kind:         "manager-failure",
 	Thresholds:   map[string]any{"start": longStart},
-	Lessons:      map[string]string{"": "lost-lease", "source": "get-hangs", "sync": "forbidden", "controller": "get-hangs", "setup": "get-hangs", "standby": "warm-standby"},
+	Lessons:      map[string]string{"": "lost-lease@3", "source": "get-hangs@2", "sync": "forbidden@1", "controller": "get-hangs@2", "setup": "get-hangs@2", "standby": "warm-standby@1"},
 	RecordedOnly: true,
 	Run:          findManagerFailures,
 	Evidence:     managerEvidence,

@@ -9,7 +9,7 @@ import (
 // NeverForgotten reports a key whose failure count survives a success.
 var NeverForgotten = &Rule{
 	Kind:     "never-forgotten",
-	Lessons:  map[string]string{"": "never-forgotten"},
+	Lessons:  map[string]string{"": "never-forgotten@6"},
 	Unit:     "reconciles",
 	Run:      findMissingForgets,
 	Evidence: forgetEvidence,

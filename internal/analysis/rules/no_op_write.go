@@ -16,7 +16,7 @@ const minNoOps = 10 // reconciles
 var NoOpWrite = &Rule{
 	Kind:       "no-op-write",
 	Thresholds: map[string]any{"least": minNoOps},
-	Lessons:    map[string]string{"": "needless-write"},
+	Lessons:    map[string]string{"": "needless-write@2"},
 	Unit:       "reconciles",
 	Run: func(p *Pass) {
 		findNoOpWrites(p)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 )
 
 // Pass is one run of one rule. It merges the findings of keys that have the same problem.
@@ -132,7 +133,7 @@ func (p *Pass) finish() {
 		n := &p.list[i]
 		n.Kind = p.rule.Kind
 		n.Unit = cmp.Or(p.rule.Unit, "times")
-		n.Lesson = cmp.Or(p.rule.Lessons[n.Variant], p.rule.Lessons[""])
+		n.Lesson, n.LessonStep = evidence.SplitLesson(cmp.Or(p.rule.Lessons[n.Variant], p.rule.Lessons[""]))
 		n.Confidence = cmp.Or(n.Confidence, analysis.Exact)
 		if n.Key != 0 {
 			n.KeyCount = p.totals[groupKey{i, n.Key}]

@@ -18,7 +18,7 @@ const (
 var RelistStorm = &Rule{
 	Kind:       "relist-storm",
 	Thresholds: map[string]any{"lists": minLists, "window": relistWindow, "sync": longSync},
-	Lessons:    map[string]string{"": "forbidden", "unsynced": "get-hangs"},
+	Lessons:    map[string]string{"": "forbidden@5", "unsynced": "get-hangs@2"},
 	Run:        findRelists,
 	Evidence:   relistEvidence,
 	Explains:   []analysis.Kind{"stuck-worker", "keeps-failing"},

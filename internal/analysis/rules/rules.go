@@ -42,7 +42,8 @@ type Rule struct {
 	// Thresholds are the values for the placeholders of the message "rule". An int is a count, and an
 	// int64 is a duration in ns.
 	Thresholds map[string]any
-	// Lessons maps a variant to the lesson that shows it. The entry "" covers the other variants.
+	// Lessons maps a variant to the step of a lesson that shows it, such as "conflict@7". The entry ""
+	// covers the other variants.
 	Lessons map[string]string
 	// RecordedOnly says that the rule needs events that the simulator does not write. Its lessons show
 	// the problem, but do not produce the finding.

@@ -21,7 +21,7 @@ const (
 var Saturated = &Rule{
 	Kind:       "saturated",
 	Thresholds: map[string]any{"wait": longWait, "waits": minLongWaits, "sustained": sustained, "overtaken": overtaken},
-	Lessons:    map[string]string{"": "client-throttle", "starved": "starved"},
+	Lessons:    map[string]string{"": "client-throttle@2", "starved": "starved@6"},
 	Run:        findSaturation,
 	Evidence:   saturationEvidence,
 }

@@ -16,7 +16,7 @@ const (
 var SlowHandler = &Rule{
 	Kind:       "slow-handler",
 	Thresholds: map[string]any{"backlog": minBacklog, "lag": longLag, "limit": analysis.DefaultStuckAfter},
-	Lessons:    map[string]string{"": "slow-handler"},
+	Lessons:    map[string]string{"": "slow-handler@3"},
 	Unit:       "notifications",
 	Run:        findSlowHandlers,
 	Evidence: func(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {

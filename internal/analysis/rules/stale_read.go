@@ -18,7 +18,7 @@ const (
 var StaleRead = &Rule{
 	Kind:       "stale-read",
 	Thresholds: map[string]any{"conflicts": minConflicts, "many": manyConflicts, "harmless": minHarmless},
-	Lessons:    map[string]string{"": "conflict", "duplicate": "duplicate-children", "exists": "duplicate-children"},
+	Lessons:    map[string]string{"": "conflict@7", "duplicate": "duplicate-children@5", "exists": "duplicate-children@12"},
 	Run:        findStaleReads,
 	Evidence:   staleEvidence,
 	Explains:   []analysis.Kind{"keeps-failing"},

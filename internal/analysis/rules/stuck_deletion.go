@@ -17,7 +17,7 @@ const stuckDeletionAfter = 10 * second
 var StuckDeletion = &Rule{
 	Kind:         "stuck-deletion",
 	Thresholds:   map[string]any{"idle": stuckDeletionAfter},
-	Lessons:      map[string]string{"": "finalizers"},
+	Lessons:      map[string]string{"": "finalizers@8"},
 	RecordedOnly: true,
 	Unit:         "objects",
 	Run:          findStuckDeletions,

@@ -14,7 +14,7 @@ const (
 var StuckWorker = &Rule{
 	Kind:       "stuck-worker",
 	Thresholds: map[string]any{"limit": analysis.DefaultStuckAfter, "grace": doneGrace},
-	Lessons:    map[string]string{"": "get-hangs", "done": "forgotten-done"},
+	Lessons:    map[string]string{"": "get-hangs@4", "done": "forgotten-done@7"},
 	Unit:       "reconciles",
 	Run:        findStuckWorkers,
 	Evidence:   stuckEvidence,

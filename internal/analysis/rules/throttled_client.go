@@ -25,7 +25,7 @@ const (
 var ThrottledClient = &Rule{
 	Kind:         "throttled-client",
 	Thresholds:   map[string]any{"total": minThrottled, "delay": throttledDelay, "reconciles": minThrottledKeys},
-	Lessons:      map[string]string{"": "client-throttle"},
+	Lessons:      map[string]string{"": "client-throttle@2"},
 	RecordedOnly: true,
 	Unit:         "requests",
 	Run:          findThrottling,

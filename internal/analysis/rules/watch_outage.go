@@ -17,7 +17,7 @@ const minOutage = 5 * second
 var WatchOutage = &Rule{
 	Kind:       "watch-outage",
 	Thresholds: map[string]any{"span": minOutage},
-	Lessons:    map[string]string{"": "watch-again"},
+	Lessons:    map[string]string{"": "watch-again@3"},
 	Run:        findOutages,
 	Evidence:   outageEvidence,
 	Explains:   []analysis.Kind{"stale-read", "keeps-failing", "relist-storm", "stuck-worker", "backoff-bypassed"},

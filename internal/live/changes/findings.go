@@ -14,7 +14,7 @@ import (
 // Rule is one kind of finding.
 type Rule struct {
 	Kind   string
-	Lesson string // the id of the lesson that shows the problem
+	Lesson string // the step of a lesson that shows the problem, such as "owns@12"
 
 	// ofObject examines one object's history, given what earlier rules found in it. ofTracker examines
 	// anything else. A rule has one of the two.

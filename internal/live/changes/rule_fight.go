@@ -13,7 +13,7 @@ import (
 // may only remove the field. A single writer that goes up and down is no fight. Neither is a request
 // annotation that a controller removes, nor a field that Kubernetes' own components share, such as a
 // ResourceQuota's usage. If no writer reacts to the other, or one is probably a person, the finding is a note.
-var fightRule = Rule{Kind: KindFight, Lesson: "controller-fight", ofObject: findFights}
+var fightRule = Rule{Kind: KindFight, Lesson: "controller-fight@7", ofObject: findFights}
 
 // KindFight is the kind of a finding about writers that undo each other's changes.
 const KindFight = "fight"

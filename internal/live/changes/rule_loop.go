@@ -13,7 +13,7 @@ import (
 // hashes or attempt counters change, or a field cycles through a few values. About once a second or
 // faster is a warning. A slower loop is a note, because a watch cannot tell it from polling. So is a
 // fast series of other changes, which can be progress.
-var loopRule = Rule{Kind: KindLoop, Lesson: "status-loop", ofObject: findLoops}
+var loopRule = Rule{Kind: KindLoop, Lesson: "status-loop@6", ofObject: findLoops}
 
 // KindLoop is the kind of a finding about an object that keeps changing.
 const KindLoop = "hot-loop"

@@ -13,7 +13,7 @@ import (
 // deleted again and again while the owner's spec does not change. Objects that run to completion and
 // rollouts do not count. If the owner is not watched and the names differ, the finding is a note,
 // because the owner may have been scaled.
-var recreateRule = Rule{Kind: KindRecreate, Lesson: "owns", ofTracker: findRecreations}
+var recreateRule = Rule{Kind: KindRecreate, Lesson: "owns@12", ofTracker: findRecreations}
 
 // KindRecreate is the kind of a finding about objects that are created and deleted repeatedly.
 const KindRecreate = "recreate-loop"

@@ -10,7 +10,7 @@ import (
 
 // stuckRule finds an object that has waited for its finalizers for minutes after its grace period. A file
 // may not show how long an object has waited, and then the finding is a note.
-var stuckRule = Rule{Kind: KindStuck, Lesson: "finalizers", ofTracker: findStuckDeletions}
+var stuckRule = Rule{Kind: KindStuck, Lesson: "finalizers@8", ofTracker: findStuckDeletions}
 
 // KindStuck is the kind of a finding about a deletion that does not finish.
 const KindStuck = "stuck-deletion"

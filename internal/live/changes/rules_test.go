@@ -3,9 +3,11 @@ package changes
 import (
 	"crypto/sha256"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -16,8 +18,9 @@ const (
 
 func TestEveryRuleHasALesson(t *testing.T) {
 	for _, r := range Rules() {
-		if scenarios.Find(r.Lesson) == nil {
-			t.Errorf("%s links to the unknown lesson %q", r.Kind, r.Lesson)
+		id, step := evidence.SplitLesson(r.Lesson)
+		if l := scenarios.Find(id); l == nil || step == 0 || step >= len(l.Items) || !strings.Contains(l.Items[step].Subject, "object ") {
+			t.Errorf("%s links to %q, which is not a step about an object", r.Kind, r.Lesson)
 		}
 	}
 }

@@ -168,7 +168,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	out := evidence.Finding{Kind: f.Kind, Variant: f.Variant, Severity: f.Severity, Count: f.Count,
 		Title: say("title"), Headline: say("headline"), Advice: say("advice"), Detail: say("detail")}
 	if i := slices.Index(Kinds(), f.Kind); i >= 0 {
-		out.Lesson = Rules()[i].Lesson
+		out.Lesson, out.LessonStep = evidence.SplitLesson(Rules()[i].Lesson)
 	}
 	w.addExtent(&out, f, say("count"))
 	if f.Kind == KindLoop && f.Severity == evidence.Note && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {

@@ -236,7 +236,7 @@ func (v view) advice(box *dom.Node) {
 	card.Add("p.c-small", worded.Detail)
 	card.Add("p", worded.Advice)
 	if title, href := v.env.Lesson(worded.Lesson); href != "" {
-		card.Add("a", v.Say("view.lesson", "title", title)).Set("href", href)
+		card.Add("a", v.Say("view.lesson", "title", title)).Set("href", worded.AtLessonStep(href))
 	}
 }
 

@@ -176,7 +176,7 @@ func (v *View) Fix(in *dom.Node) {
 		return
 	}
 	if title, href := v.Lesson(v.Finding.Lesson); href != "" {
-		box.Add("a", v.t("lesson", "lesson", title)).Set("href", href)
+		box.Add("a", v.t("lesson", "lesson", title)).Set("href", v.Finding.AtLessonStep(href))
 	}
 }
 
