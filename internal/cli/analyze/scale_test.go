@@ -4,8 +4,10 @@ package analyze
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
@@ -27,17 +29,7 @@ func cpuSeconds(b *testing.B) float64 {
 // BenchmarkAnalyzeScaling runs analyze --json on files of 10⁶ and 10⁷ events in turn. The target is a
 // ratio of at most 12.
 func BenchmarkAnalyzeScaling(b *testing.B) {
-	var files []string
-	for _, events := range []int{1e6, 1e7} {
-		f, err := os.Create(filepath.Join(b.TempDir(), fmt.Sprint(events, ".jsonl")))
-		if err == nil {
-			err = errors.Join(synthetic.Write(f, events), f.Close())
-		}
-		if err != nil {
-			b.Fatal(err)
-		}
-		files = append(files, f.Name())
-	}
+	files := []string{writeSynthetic(b, 1e6), writeSynthetic(b, 1e7)}
 	var wall, cpu [2]float64
 	for b.Loop() {
 		for i, file := range files {
@@ -54,4 +46,47 @@ func BenchmarkAnalyzeScaling(b *testing.B) {
 	b.ReportMetric(cpu[1]/float64(b.N), "cpu-s/1e7")
 	b.ReportMetric(cpu[1]/cpu[0], "cpu-ratio")
 	b.ReportMetric(wall[1]/wall[0], "wall-ratio")
+}
+
+var (
+	release   = flag.String("release", "", "the informerscope binary of a release, for BenchmarkAnalyzeBesideARelease")
+	recording = flag.String("recording", "", "a recording that the release can read (default: a synthetic one)")
+)
+
+// BenchmarkAnalyzeBesideARelease compares the CPU time of analyze --json with that of a release. The
+// target is a ratio of at most 1.3.
+func BenchmarkAnalyzeBesideARelease(b *testing.B) {
+	if *release == "" {
+		b.Skip("set -release")
+	}
+	current, file := filepath.Join(b.TempDir(), "informerscope"), *recording
+	if out, err := exec.Command("go", "build", "-o", current, "../../../cmd/informerscope").CombinedOutput(); err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	if file == "" {
+		file = writeSynthetic(b, 5e6)
+	}
+	var cpu [2]float64
+	for b.Loop() {
+		for i, program := range []string{*release, current} {
+			cmd := exec.Command(program, "analyze", file, "--json")
+			if err := cmd.Run(); err != nil {
+				b.Fatalf("%s: %v", program, err)
+			}
+			cpu[i] += (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+		}
+	}
+	b.ReportMetric(cpu[0]/float64(b.N), "release-cpu-s")
+	b.ReportMetric(cpu[1]/cpu[0], "cpu-ratio")
+}
+
+func writeSynthetic(b *testing.B, events int) string {
+	f, err := os.Create(filepath.Join(b.TempDir(), fmt.Sprint(events, ".jsonl")))
+	if err == nil {
+		err = errors.Join(synthetic.Write(f, events), f.Close())
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	return f.Name()
 }
