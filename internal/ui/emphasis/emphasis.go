@@ -51,7 +51,8 @@ const (
 
 // Apply marks the subject of a step. It modifies shapes.
 func Apply(shapes []draw.Shape, step Step) Diagram {
-	chosen, fault := choose(findParts(shapes), step)
+	all := findParts(shapes)
+	chosen, fault := choose(all, step)
 	if len(chosen) == 0 {
 		return Diagram{Shapes: shapes}
 	}
@@ -64,6 +65,9 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 		}
 	}
 	joinRows(d.Marks)
+	inSets := slices.ContainsFunc(all, func(set *part) bool {
+		return (set.name == "dirty" || set.name == "processing") && slices.ContainsFunc(d.Marks, set.holds)
+	})
 	for i, s := range shapes {
 		if s.Piece == draw.Focus && s.Dash == [2]float64{} {
 			continue // the subject's outline replaces it
@@ -71,6 +75,9 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 		isDelay := strings.HasPrefix(s.Part, "heap ") // it stays bold, because it marks a place on an axis
 		if !isDelay && !slices.ContainsFunc(d.Marks, func(m Mark) bool { return m.holds(&s) || m.Part == s.Part }) {
 			quieten(&s)
+			if !inSets && (s.Fill == draw.DirtyTint || s.Fill == draw.ProcTint) {
+				s.Fill = draw.Panel // the sets keep their colours only around the subject
+			}
 		}
 		for j, p := range chosen {
 			if i == firstLabel && p.style == label {
@@ -105,6 +112,12 @@ func (p *part) mark(w, h float64) Mark {
 	}
 	const bleed = outlineWidth / 2
 	return Mark{p.name, max(p.x0-dx, -bleed), max(p.y0-dy, -bleed), min(p.x1+dx, w+bleed), min(p.y1+dy, h+bleed)}
+}
+
+// holds reports whether the centre of a mark lies inside the part.
+func (p *part) holds(m Mark) bool {
+	x, y := (m.X0+m.X1)/2, (m.Y0+m.Y1)/2
+	return p.x0 < x && x < p.x1 && p.y0 < y && y < p.y1
 }
 
 // joinRows gives neighbouring handlers one outline, which crosses none of their text.

@@ -158,6 +158,13 @@ func TestSubjectsShowWhatTheirCaptionsSay(t *testing.T) {
 	}
 }
 
+func TestEachCopyOfAKeyHasItsOwnOutline(t *testing.T) {
+	f := play(t, scenarios.Find("done-without-get"), "workqueue")
+	if got := marked(film.Stage(f.Line, 3, view(f, 3, scene.Wide, "en"))); !slices.Equal(got, []string{"key a", "key a"}) {
+		t.Errorf("the subject is %q, want both copies of a", got)
+	}
+}
+
 func luminance(c color.RGBA) (sum float64) {
 	for i, v := range []uint8{c.R, c.G, c.B} {
 		sum += []float64{.2126, .7152, .0722}[i] * math.Pow((float64(v)/255+.055)/1.055, 2.4)

@@ -46,7 +46,8 @@ func findParts(shapes []draw.Shape) (all parts) {
 		}
 		x0, y0, x1, y1 := s.Bounds()
 		p := known[key]
-		if p == nil {
+		isCopy := p != nil && style == token && s.Fill == draw.Plate && (x0 >= p.x1 || x1 <= p.x0 || y0 >= p.y1 || y1 <= p.y0)
+		if p == nil || isCopy {
 			p = &part{name: name, id: s.ID, style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect && s.Fill != draw.None}
 			known[key], all = p, append(all, p)
 		}

@@ -99,7 +99,10 @@ func (p *painter) paintSets(c *controller, area, processing rect) point {
 	dirty := area.inset(p.size(28, 18), 0, 0, area.h*.5)
 	radius, size, pad := p.size(12, 7), p.size(14, minText), p.size(12, 5)
 	p.box(dirty, radius, draw.DirtyTint, draw.None, 0)
-	p.box(processing, radius, draw.ProcTint, draw.None, 0)
+	idle := !slices.ContainsFunc(c.Workers, func(w state.Worker) bool { return w.Busy })
+	if s := p.box(processing, radius, draw.ProcTint, draw.None, 0); idle && p.about(queuePart, "") {
+		s.Fill = draw.Panel // it holds nothing, so it must not outweigh the keys
+	}
 	hatch := p.box(dirty, radius, draw.None, draw.Dirty, 2)
 	hatch.Hatch, hatch.HatchPitch, hatch.HatchWidth, hatch.HatchAlpha = draw.Dirty, 12, 1, .25
 	if p.about(queuePart, "") { // the keys are the subject, and the sets are their background
