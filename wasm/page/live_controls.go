@@ -32,14 +32,22 @@ func (p *Page) liveControls() []app.UI {
 	return out
 }
 
-func (p *Page) liveForm() app.UI {
-	l := p.Live
-	resources, barred := []string{}, map[string]string{}
+// barredResources returns why the server cannot follow some resources, by their names.
+func (p *Page) barredResources() map[string]string {
+	l, barred := p.Live, map[string]string{}
 	for _, r := range l.Info.Resources {
-		resources = append(resources, r.String())
 		if why := l.Trouble(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: l.Res.Namespace}); slices.Contains(lasting, why) {
 			barred[r.String()] = p.T("live.barred." + why)
 		}
+	}
+	return barred
+}
+
+func (p *Page) liveForm() app.UI {
+	l := p.Live
+	resources, barred := []string{}, p.barredResources()
+	for _, r := range l.Info.Resources {
+		resources = append(resources, r.String())
 	}
 	if !slices.Contains(resources, l.Res.String()) {
 		resources = append([]string{l.Res.String()}, resources...)

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"fmt"
+
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
@@ -11,6 +13,7 @@ type liveParts struct {
 	renders    int      // of the whole page
 	rest       liveRest // at the last of those
 	parts      map[string]*livePartState
+	info       string  // the result of liveInfo
 	scrubWidth float64 // in pixels; 0 if it was not read since then
 }
 
@@ -81,11 +84,24 @@ func (p *Page) liveRest() (rest liveRest, ok bool) {
 func (p *Page) beginRender() {
 	p.live.renders, p.live.scrubWidth = p.live.renders+1, 0
 	p.live.rest, _ = p.liveRest()
+	p.live.info = p.liveInfo()
 }
 
-// renderLiveParts renders the changed parts after a tick, and reports whether that is enough.
+// liveInfo returns what the page shows of the server's info outside the parts.
+func (p *Page) liveInfo() string {
+	l := p.Live
+	if l == nil || !l.Ready {
+		return ""
+	}
+	return fmt.Sprint(l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), p.barredResources())
+}
+
+// renderLiveParts renders the changed parts after a tick or a poll of the server, and reports whether that is enough.
 func (p *Page) renderLiveParts(m player.Msg) bool {
-	if rang, _ := m.(player.Rang); rang.Name != player.LiveTick {
+	rang, _ := m.(player.Rang)
+	got, _ := m.(player.Got)
+	sameInfo := got.What == "info" && p.liveInfo() == p.live.info
+	if rang.Name != player.LiveTick && !sameInfo {
 		return false
 	}
 	if rest, ok := p.liveRest(); !ok || rest != p.live.rest {
