@@ -139,6 +139,7 @@ func (im *importer) readYAML(r io.Reader) error {
 	tooLarge := message("input.yaml", "max", strconv.Itoa(maxYAML>>20))
 	scan := bufio.NewScanner(r)
 	scan.Buffer(nil, maxYAML)
+	scan.Split(yamlLines)
 	var doc []byte
 	start := 1
 	for n := 1; scan.Scan(); n++ {
@@ -167,6 +168,14 @@ func (im *importer) readYAML(r io.Reader) error {
 		return io.ErrUnexpectedEOF // YAML has no end marker, so an unreadable last document counts as cut off
 	}
 	return err
+}
+
+// yamlLines is like bufio.ScanLines, but a carriage return alone also ends a line, as it does in YAML.
+func yamlLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
+	if end := bytes.IndexAny(data, "\r\n"); end >= 0 && data[end] == '\r' && end+1 < len(data) && data[end+1] != '\n' {
+		return end + 1, data[:end], nil
+	}
+	return bufio.ScanLines(data, atEOF)
 }
 
 func (im *importer) readYAMLDocument(doc []byte, line int) error {

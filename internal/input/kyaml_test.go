@@ -18,3 +18,16 @@ func TestKYAML(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryLineEndSeparatesYAMLDocuments(t *testing.T) {
+	const object = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  k: "
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		f, err := Open(strings.NewReader(strings.ReplaceAll(object+"x\n---\n"+object+"z\n", "\n", end)), MaxCLI)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if read, err := f.Trace(); err != nil || read.Changes.Summary(0).Changes != 1 {
+			t.Errorf("%q: the second document was not read: %v", end, err)
+		}
+	}
+}
