@@ -122,3 +122,30 @@ func TestFortyWritersDoNotOverlap(t *testing.T) {
 		t.Errorf("%d writers end at %v, in a graph of height %v", len(l.writers), bottom, l.height)
 	}
 }
+
+func TestWritersAtFaultStayAboveFortyOthers(t *testing.T) {
+	c, m := fight(t)
+	for i := range 30 {
+		c.write(t, "web", fmt.Sprint("another-", i), 10+i)
+	}
+	for i := range 10 {
+		c.write(t, "cart", []string{"x", "y"}[i%2], i%2)
+	}
+	m.Show(c.Summary(0))
+	if got := texts(m, "en", "c-writer"); !slices.Equal(got[1:4], []string{"gitops", "x", "y"}) {
+		t.Errorf("the writers start with %q", got[:4])
+	}
+	if chosen := texts(m, "en", "chosen"); len(chosen) > 3 { // two links and a marker
+		t.Errorf("%d links and markers are emphasised", len(chosen))
+	}
+	if got := texts(m, "en", "b"); got[2] != "spec.replicas" {
+		t.Errorf("the headline emphasises %q", got[:3])
+	}
+}
+
+func TestAListSaysThatItHasNoChanges(t *testing.T) {
+	m := &Model{}
+	m.Show(&changes.Summary{Snapshot: &changes.Snapshot{Objects: 2, Latest: []changes.Write{{Object: changes.Ref{Kind: "Pod", Name: "a"}, Writer: "kubelet"}}}})
+	wantText(t, m, "h1", "This file is a list")
+	wantText(t, m, "c-main", "probably by kubelet")
+}

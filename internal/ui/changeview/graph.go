@@ -22,6 +22,7 @@ const (
 	indent       = 18
 	defaultWidth = 860
 	narrowWidth  = 560 // below it, links have no labels
+	wrapWidth    = 700 // below it, names have two lines
 	// With more links than this, those of other objects and writers fade.
 	maxClearLinks = 24
 	maxLabel      = 26 // characters
@@ -91,6 +92,15 @@ func place(rows []changes.Row, links []link, width float64) layout {
 	return l
 }
 
+// nameLength returns about how many characters of a writer's name fit. A narrow box has two lines.
+func (l layout) nameLength() int {
+	const padding, charWidth = 24, 7
+	if l.width < wrapWidth {
+		return 2 * int((l.writerRight-padding/2)/charWidth)
+	}
+	return int((l.writerRight - padding) / charWidth)
+}
+
 func (l layout) left(row changes.Row) float64 { return l.objectLeft + l.step*float64(row.Depth) }
 
 func box(x, y, width float64) string {
@@ -103,9 +113,10 @@ func writerValue(name string) string { return "w" + name }
 func (v view) graph(parent *dom.Node) {
 	rows := v.summary.Rows
 	links := linksOf(rows)
-	// The writers at fault come first, so they stand next to their object.
+	// The writers at fault come first, so they stand next to their objects however many others there are.
 	sorting.Stable(links, func(a, b link) int {
-		return cmp.Or(a.row-b.row, cmp.Compare(v.rank(a), v.rank(b)), cmp.Compare(a.key.writer, b.key.writer))
+		first, second := v.rank(a), v.rank(b)
+		return cmp.Or(min(first, 1)-min(second, 1), a.row-b.row, first-second, cmp.Compare(a.key.writer, b.key.writer))
 	})
 	l := place(rows, links, cmp.Or(v.width, defaultWidth))
 	heads := parent.Add("div.c-heads c-small", "")
@@ -113,6 +124,9 @@ func (v view) graph(parent *dom.Node) {
 	heads.Add("span", v.Say("view.objects"))
 	heads.Add("span", v.Say("view.changes"))
 	graph := parent.Add("div.c-scroll", "").Add("div.c-graph", "").Set("data-keys", "").Set("tabindex", "-1").Set("style", fmt.Sprintf("height:%.0fpx", l.height))
+	if l.width < wrapWidth {
+		graph.Set("data-wrap", "")
+	}
 	svg := graph.Add("svg", "").Set("aria-hidden", "true").Set("width", "100%").Set("height", fmt.Sprint(l.height))
 	lines, labels := svg.Add("g", ""), svg.Add("g", "")
 	v.links(lines, labels, l, links)
@@ -133,7 +147,7 @@ func (v view) graph(parent *dom.Node) {
 			class += " unknown"
 		}
 		item := button(writers, "c-writer "+class, "", "writer", writerValue(name)).Flag("aria-pressed", v.writer == writerValue(name))
-		item.Set("title", v.Label(name)).Set("style", box(0, l.writerY[name], l.writerRight)).Add("span", v.Label(name))
+		item.Set("title", v.Label(name)).Set("style", box(0, l.writerY[name], l.writerRight)).Add("span", shorten(v.Label(name), l.nameLength()))
 	}
 }
 
@@ -164,10 +178,12 @@ func (v view) links(lines, labels *dom.Node, l layout, links []link) {
 		middle := (l.writerRight + l.objectLeft) / 2
 		path := fmt.Sprintf("M%.0f %.0fC%.0f %.0f %.0f %.0f %.0f %.0fH%.0f", l.writerRight, from, middle, from, middle, to, l.objectLeft, to, l.left(*row))
 		class := tone(fault)
+		crowded := len(links) > maxClearLinks && fault == nil
+		beside := crowded && row.Finding != "" // other writers must not hide those at fault
 		switch {
-		case v.writer == writerValue(link.key.writer), v.writer == "" && row == selected:
+		case v.writer == writerValue(link.key.writer), v.writer == "" && row == selected && !beside:
 			class += " chosen"
-		case v.writer != "", len(links) > maxClearLinks && fault == nil:
+		case v.writer != "", crowded:
 			class += " faded"
 		}
 		group := lines.Add("g."+class, "")

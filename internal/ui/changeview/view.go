@@ -46,14 +46,17 @@ func (m *Model) View(env Env) *dom.Node {
 	if frame := v.embedded(); frame != nil {
 		return frame
 	}
-	root.Add("h1", v.headline())
+	v.title(root)
 	v.notices(root.Add("div.c-notices", ""))
 	columns := root.Add("div.c-columns", "")
 	main, side := columns.Add("section.c-main", ""), columns.Add("aside.c-side", "").Set("aria-label", v.Say("view.findings"))
 	bar := main.Add("div.c-bar", "")
 	v.toolbar(bar)
 	v.share(bar, main.Add("div", ""))
-	v.graph(main)
+	if s := v.summary; s.Snapshot == nil || len(s.Rows) > 0 {
+		v.graph(main)
+	}
+	v.latest(main)
 	v.history(main.Add("div.c-history", ""))
 	v.bugs(side.Add("div.c-bar", ""))
 	v.findings(side.Add("div.c-found", ""))
@@ -85,16 +88,44 @@ func (v view) start(page *dom.Node) {
 	page.Add("a", v.Say("view.start.sample")).Set("href", v.env.SampleLink)
 }
 
-func (v view) headline() string {
-	s, f := v.summary, v.selectedFinding()
-	if f == nil && len(s.Findings) > 0 {
-		f = &s.Findings[0]
+// title adds the headline. The writers and the field of a warning have the colour of their links.
+func (v view) title(root *dom.Node) {
+	f := v.selectedFinding()
+	if f == nil && len(v.summary.Findings) > 0 {
+		f = &v.summary.Findings[0]
 	}
+	h1, rest := root.Add("h1."+tone(f), ""), v.headline(f)
+	var names []string
+	if tone(f) != "plain" {
+		for _, name := range slices.Concat(f.Writers, f.Paths[:min(len(f.Paths), 1)]) {
+			names = append(names, text.Visible(name))
+		}
+	}
+	for {
+		at, next := len(rest), 0
+		for i, name := range names {
+			if found := strings.Index(rest, name); name != "" && found >= 0 && (found < at || found == at && len(name) > len(names[next])) {
+				at, next = found, i
+			}
+		}
+		h1.Add("span", rest[:at])
+		if at == len(rest) {
+			return
+		}
+		h1.Add("b", names[next])
+		rest, names[next] = rest[at+len(names[next]):], ""
+	}
+}
+
+func (v view) headline(f *changes.Finding) string {
+	s := v.summary
 	switch {
 	case f != nil && f.Ended:
 		return v.Say("view.ended", "title", v.Explain(*f, s.Start).Title, "time", changes.Time(f.Last))
 	case f != nil && (f.Severity == evidence.Warning || v.finding != ""):
 		return v.Explain(*f, s.Start).Headline
+	case s.Snapshot != nil:
+		return v.Say("view.snapshot")
 	case s.Changes > 0:
 		return v.Say("view.healthy")
 	case s.Origin.Live:
@@ -134,7 +165,19 @@ func (v view) toolbar(bar *dom.Node) {
 	if !s.Start.IsZero() {
 		since = v.Say("view.since", "time", changes.Time(s.Start))
 	}
-	bar.Add("span.c-small c-totals", explain.Join(since, v.Count("changes", s.Changes), v.Count("objects", s.Objects)))
+	bar.Add("span.c-small c-totals", explain.Join(since, v.Totals(s)))
+}
+
+// latest lists the objects of a snapshot that were written last.
+func (v view) latest(parent *dom.Node) {
+	s := v.summary.Snapshot
+	if s == nil || len(s.Latest) == 0 {
+		return
+	}
+	parent.Add("h2", v.Say("report.latest"))
+	for _, last := range s.Latest {
+		parent.Add("p", v.Write(last))
+	}
 }
 
 // tone returns the class that colours something by its finding.
@@ -151,7 +194,7 @@ func tone(f *changes.Finding) string {
 func (v view) findings(box *dom.Node) {
 	box.Add("h2", v.Say("view.findings"))
 	if len(v.summary.Findings) == 0 {
-		box.Add("p.c-small", v.Say("view.none"))
+		box.Add("p.c-small", v.NoFindings(v.summary))
 		return
 	}
 	list, selected := box.Add("div.c-findings", ""), v.selectedFinding()
