@@ -127,7 +127,7 @@ func TestExportCountsEventsAsAnalyzeDoes(t *testing.T) {
 
 func TestNamesInAWatchStayText(t *testing.T) {
 	watch := regexp.MustCompile(`gitops|replicas|settings|cleanup`).ReplaceAllString(synthetic.Watch(true), `\n::error::@ann ##[error]\n`+"```$0")
-	active := regexp.MustCompile("(?m)^\\s*::error|##\\[")
+	active := regexp.MustCompile(`(?m)^\s*::error|##\[`)
 	for _, format := range []string{"github", "markdown"} {
 		_, got, stderr := run(t, watch, "analyze", "-", "--format", format)
 		if active.MatchString(got) || !strings.Contains(got, "stuck-deletion") || strings.Count(got, "\n```") != 2*strings.Count(got, "\n```mermaid\n") {
