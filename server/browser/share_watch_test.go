@@ -22,14 +22,19 @@ import (
 // loopInSight is true in JavaScript if the page shows the second finding of synthetic.Watch.
 const loopInSight = `document.querySelector('h1').textContent.includes('keeps changing status.lastSync')`
 
-// exportWatchReport returns the URL of an HTML file with one finding of kubectl's output.
-func exportWatchReport(t *testing.T) string {
-	watch, name := filepath.Join(t.TempDir(), "watch.json"), filepath.Join(t.TempDir(), "report.html")
+// exportWatch exports kubectl's output to a file with a name, and returns its path.
+func exportWatch(t *testing.T, name string, flags ...string) string {
+	watch, name := filepath.Join(t.TempDir(), "watch.json"), filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(watch, []byte(synthetic.Watch(false)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	informerscopeCommand(t, "export", watch, "--finding", "2", "-o", name)
-	return "file://" + name
+	informerscopeCommand(t, append([]string{"export", watch, "-o", name}, flags...)...)
+	return name
+}
+
+// exportWatchReport returns the URL of an HTML file with one finding.
+func exportWatchReport(t *testing.T) string {
+	return "file://" + exportWatch(t, "report.html", "--finding", "2")
 }
 
 // staticPost serves the app, a watch and a page that embeds it, as plain files without special headers.
@@ -75,6 +80,16 @@ func TestAnEmbedShowsOneFindingOfAWatch(t *testing.T) {
 	p.Wait(inFrame(`innerWidth === 640 && innerHeight === 360 && document.documentElement.scrollHeight === 360 && document.querySelector('.v-embed .v-sequence svg') && ` + loopInSight))
 	Eval[bool](p, `(document.querySelector('informer-scope').setAttribute('finding', 'fight'), true)`)
 	p.Wait(inFrame(`document.querySelector('.v-embed h1').textContent.includes('keep overwriting')`))
+
+	// The default export of kubectl's output is a trace that carries the watch.
+	trace, err := os.ReadFile(exportWatch(t, "watch.jsonl"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	site := Serve(t)
+	site.File("/watch.jsonl", http.StatusOK, "text/plain", string(trace))
+	p.Do(chromedp.Navigate(site.URL + "/#embed&rec=watch.jsonl&finding=2"))
+	p.Wait(`document.querySelector('.v-embed') && ` + loopInSight)
 }
 
 func TestShareSavesAFindingOfAWatch(t *testing.T) {

@@ -130,6 +130,9 @@ func (p *Page) streamFiles(files []segments.File, sink app.Value, s *fileStream)
 	if err != nil {
 		return err
 	}
+	if all := set.Processes; len(all) == 1 && !all[0].Segments[0].IsRecording() {
+		set.Other = &all[0].Segments[0].File // a trace can carry a watch
+	}
 	if set.Other != nil {
 		if passed, err := p.passWatch(set.Other, sink); passed || err != nil {
 			return err
