@@ -69,7 +69,7 @@ func TestNothingCoversTheDiagramOrTheCaption(t *testing.T) {
 		}
 		p.Emulate(Options{Width: c.w, Height: c.h, DPR: 1, ReducedMotion: true})
 		Eval[bool](p, `(location.hash = 's=owns&`+c.link+`') !== ''`)
-		p.Wait(`document.querySelector('.app.tone-none')`)
+		p.Wait(`document.querySelector('.app.loop:not(.tone-proc, .tone-err)')`)
 		Eval[bool](p, `(location.hash = 's=duplicate-children&step=3&`+c.link+`') !== ''`)
 		p.Wait(`document.querySelector('.app.tone-proc')`)
 		check("step")
