@@ -1,23 +1,12 @@
 package core
 
 import (
-	"embed"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 )
-
-// files are those with an anchor: a test holds that none is missing and none too many.
-//
-//go:embed cluster/cluster.go cluster/skip.go cluster/trouble.go cluster/watch.go
-//go:embed machine/delay.go machine/deltafifo.go machine/index.go machine/informer_handlers.go machine/limiter.go machine/limiter_bucket.go
-//go:embed machine/limiter_exponential.go machine/limiter_maxof.go machine/listener.go
-//go:embed machine/population.go machine/priority.go machine/priority_wait.go machine/queue.go machine/realfifo.go
-//go:embed machine/reflector_list.go machine/reflector_pages.go machine/reflector_step.go machine/reflector_watch.go
-//go:embed sim/detector.go sim/restart.go sim/transform.go sim/worker.go sim/world.go
-var files embed.FS
 
 // Func is one function of the source.
 type Func struct {
@@ -49,19 +38,7 @@ const anchor = "// trace: "
 // an anchor names no op or stands outside a function.
 func Read() *Source {
 	s := &Source{of: map[trace.Op][]Place{}}
-	for _, dir := range []string{"cluster", "machine", "sim"} {
-		entries, err := files.ReadDir(dir)
-		if err != nil {
-			panic("core: the embedded source: " + err.Error())
-		}
-		for _, e := range entries {
-			text, err := files.ReadFile(dir + "/" + e.Name())
-			if err != nil {
-				panic("core: the embedded source: " + err.Error())
-			}
-			s.read("core/"+dir+"/"+e.Name(), string(text))
-		}
-	}
+	eachFile(s.read)
 	s.sort()
 	return s
 }

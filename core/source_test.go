@@ -106,7 +106,7 @@ func TestTheFunctionIsShownLetterByLetter(t *testing.T) {
 		}
 		places := shown["core/"+filepath.ToSlash(name)]
 		if len(places) == 0 {
-			t.Errorf("%s has anchors and is not embedded: add it to source.go", name)
+			t.Errorf("%s has anchors and is not embedded: add it to source_files.go", name)
 			continue
 		}
 		fset := token.NewFileSet()
@@ -161,7 +161,7 @@ func TestTheFunctionIsShownLetterByLetter(t *testing.T) {
 
 // The page carries what is embedded: no file that shows nothing.
 func TestEveryEmbeddedFileHasAnAnchor(t *testing.T) {
-	text, err := os.ReadFile("source.go")
+	text, err := os.ReadFile("source_files.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -175,12 +175,12 @@ func TestEveryEmbeddedFileHasAnAnchor(t *testing.T) {
 		for _, name := range strings.Fields(names) {
 			embedded++
 			if !slices.ContainsFunc(places, func(p core.Place) bool { return p.Func.File == "core/"+name }) {
-				t.Errorf("%s is embedded and has no anchor: take it out of source.go", name)
+				t.Errorf("%s is embedded and has no anchor: take it out of source_files.go", name)
 			}
 		}
 	}
 	if embedded == 0 {
-		t.Error("source.go embeds nothing")
+		t.Error("source_files.go embeds nothing")
 	}
 }
 

@@ -5,7 +5,7 @@ package scenarios
 import (
 	"embed"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
 //go:embed *.iq glossary.md
@@ -17,7 +17,7 @@ var exerciseFiles embed.FS
 var labelsZH, languageZH, errorsZH string
 
 func init() {
-	translations.OnLoad(func() {
+	ondemand.Translations.OnLoad(func() {
 		for _, l := range course {
 			translateBuiltIn(l, l.ID)
 		}

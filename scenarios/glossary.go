@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
 // Term is a word of the subject with what it means: once, in each language, with the lessons that
@@ -120,7 +120,7 @@ func written() []*Term {
 	for _, lang := range Languages {
 		name := "glossary.md"
 		if lang != "en" {
-			if !translations.Available() {
+			if !ondemand.Translations.Available() {
 				continue
 			}
 			name = "glossary." + lang + ".md"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/sorting"
-	"github.com/informerscope/informerscope/internal/translations"
 )
 
 // The versions that the lessons are verified against.
@@ -229,7 +229,7 @@ func (l *Lesson) Config(engine string) sim.Config {
 // Files returns the embedded source of a file, such as "first-light.iq"; it fails for a name
 // that is none.
 func Files(name string) (string, error) {
-	if content, ok := translations.Read("scenarios/" + name); ok {
+	if content, ok := ondemand.Translations.Read("scenarios/" + name); ok {
 		return content, nil
 	}
 	b, err := files.ReadFile(name)

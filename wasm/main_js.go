@@ -5,7 +5,7 @@ import (
 
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/graph"
 	"github.com/informerscope/informerscope/wasm/page"
@@ -14,8 +14,10 @@ import (
 
 func main() {
 	scope := js.Global().Get("informerscope") // boot.js
-	if bundle := scope.Get("translations"); bundle.Type() == js.TypeString {
-		_ = translations.Load(bundle.String()) // after an error, the page requests them again
+	for _, b := range ondemand.All {
+		if packed := scope.Get("bundles").Get(b.File); packed.Type() == js.TypeString {
+			_ = b.Load(packed.String()) // after an error, the page requests it again
+		}
 	}
 	host := page.Host{
 		StartPainter: func(id string) (page.Painter, error) {

@@ -194,9 +194,13 @@
     window.informerscopeDownload({ url: PROGRAM, inline: single, after: pictured(150), onProgress: (part) => progress(part * 0.9) }) : null;
   program?.catch(() => {}); // start() tells
 
-  // A reader of Chinese gets the translations beside the binary. For others, the app requests them when needed.
-  const translations = zh || page === "edit" ? pictured(150).then(() => fetch(WEB + "dist/translations.txt"))
-    .then(async (r) => { if (r.ok) times.translations = await r.text(); }).catch(() => {}) : null;
+  // The texts that this page needs at once come beside the binary. The app requests the others when it needs them.
+  times.bundles = {};
+  const bundles = Promise.all([
+    (zh || page === "edit") && "dist/translations.txt",
+    (page === "lesson" || page === "play") && (!embed || hash.has("code")) && "dist/source.txt",
+  ].filter(Boolean).map((file) => pictured(150).then(() => fetch(WEB + file))
+    .then(async (r) => { if (r.ok) times.bundles[file] = await r.text(); }).catch(() => {})));
 
   // Texts of links: packed with deflate, in base64 for addresses, as URL-safe as the rest of a hash.
   const piped = (bytes, through) => new Response(new Blob([bytes]).stream().pipeThrough(through));
@@ -387,7 +391,7 @@
       progress(0.02);
       const go = new Go();
       const wasm = await load(go.importObject);
-      await translations;
+      await bundles;
       times.fetched = performance.now();
       stopNoting();
       progress(1);

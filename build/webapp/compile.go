@@ -41,7 +41,7 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph", "internal/analysis"} {
+	for _, pkg := range []string{"core/trace", "core/state", "wasm/draw", "wasm/graph", "internal/analysis"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return flags

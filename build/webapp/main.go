@@ -14,7 +14,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/stills"
 )
@@ -41,7 +41,7 @@ func main() {
 	if !*noStills {
 		stages = append(stages, stage{"rendering the lesson steps", renderStills})
 	}
-	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"bundling translations", bundleTranslations},
+	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"bundling texts", bundleTexts},
 		stage{"compressing", func() error { return pack(*quality) }})
 	if *vendor {
 		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}
@@ -85,17 +85,22 @@ func renderStills() error {
 	return err
 }
 
-func bundleTranslations() error {
-	bundle, err := translations.Bundle(os.DirFS("."))
-	if err != nil {
-		return err
+func bundleTexts() error {
+	for _, b := range ondemand.All {
+		packed, err := b.Pack(os.DirFS("."))
+		if err != nil {
+			return err
+		}
+		if err := write(filepath.Join("web", b.File), packed); err != nil {
+			return err
+		}
 	}
-	return write(filepath.Join("web", translations.File), bundle)
+	return nil
 }
 
 // pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
 func pack(quality int) error {
-	for _, name := range []string{"app.wasm", "editor.js", "film.js", filepath.Base(translations.File)} {
+	for _, name := range []string{"app.wasm", "editor.js", "film.js", filepath.Base(ondemand.Translations.File), filepath.Base(ondemand.Source.File)} {
 		if err := compress(filepath.Join(dist, name), quality); err != nil {
 			return err
 		}

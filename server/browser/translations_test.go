@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -17,7 +17,7 @@ const translationRequests = `performance.getEntriesByType('resource').filter((e)
 func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	site.File("/web/"+translations.File, http.StatusBadGateway, "text/plain", "sorry")
+	site.File("/web/"+ondemand.Translations.File, http.StatusBadGateway, "text/plain", "sorry")
 	p := Open(t, site.URL+"/#s=first-light&lang=en", Options{ReducedMotion: true, Allow: []string{"Failed to load resource"}}).Ready()
 	lesson := scenarios.Find("first-light")
 	has(p, ".kick", lesson.Text("en", "title"))
@@ -29,11 +29,11 @@ func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 	has(p, "body", "The Chinese texts could not be loaded: HTTP 502")
 	has(p, ".kick", lesson.Text("en", "title"))
 
-	bundle, err := os.ReadFile(filepath.Join(Root(t), "web", translations.File))
+	bundle, err := os.ReadFile(filepath.Join(Root(t), "web", ondemand.Translations.File))
 	if err != nil {
 		t.Fatal(err)
 	}
-	site.File("/web/"+translations.File, http.StatusOK, "text/plain", string(bundle))
+	site.File("/web/"+ondemand.Translations.File, http.StatusOK, "text/plain", string(bundle))
 	p.Click("lang")
 	has(p, ".kick", lesson.Text("zh", "title"))
 	p.Wait(`document.documentElement.lang === 'zh-Hans' && !document.body.innerText.includes('HTTP 502')`)

@@ -9,7 +9,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -85,7 +85,7 @@ func (s *site) cachedWithApp(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app+"dist/stills/"); ok {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
-	if name == s.app+translations.File {
+	if name == s.app+ondemand.Translations.File || name == s.app+ondemand.Source.File {
 		return true
 	}
 	ext := path.Ext(name)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 )
 
@@ -13,7 +13,7 @@ import (
 // left out.
 func carried(web fs.FS) ([]string, error) {
 	all := []string{"dist/app.wasm"}
-	for _, pattern := range []string{translations.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec"} {
+	for _, pattern := range []string{ondemand.Translations.File, ondemand.Source.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec"} {
 		names, err := fs.Glob(web, pattern)
 		if err != nil {
 			return nil, err

@@ -15,7 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/raster"
@@ -137,7 +137,7 @@ func strange(web fs.FS) (names []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	bundle, _ := fs.ReadFile(web, translations.File) // if it is missing, its texts are reported
+	bundle, _ := fs.ReadFile(web, ondemand.Translations.File) // if it is missing, its texts are reported
 	program = append(program, bundle...)
 	has := func(name, text string) {
 		if !bytes.Contains(program, []byte(text)) {

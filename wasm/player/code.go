@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -73,6 +74,9 @@ func (p *Player) sidePx() float64 {
 // Code returns what stands beside the step that is shown. While time passes to that step it is
 // still the code of the step before, and nothing of it is lit.
 func (p *Player) Code() (model.Code, []model.Row) {
+	if !ondemand.Source.Available() {
+		return model.Code{}, nil
+	}
 	if p.source == nil {
 		p.source = core.Read()
 	}

@@ -62,6 +62,10 @@ func (m Got) do(p *Player) {
 		p.gotTranslations(m)
 		return
 	}
+	if m.What == sourceWhat {
+		p.gotSource(m)
+		return
+	}
 	if m.What == "class" {
 		p.classless(m)
 		return

@@ -78,7 +78,7 @@ type Player struct {
 	loop     loopState
 	source   *core.Source // of the machines, read when it is first shown
 
-	translations download
+	translations, sourceDownload download
 
 	hero  *state.State // of the site's home page
 	start *starthere.Model
@@ -157,6 +157,7 @@ func (p *Player) settle() {
 	p.playOn()
 	p.wantNotes()
 	p.wantTranslations()
+	p.wantSource()
 	if !p.awaitsLang() {
 		p.informs()
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
 // JSON returns the messages of lang; ok is false when the language is not there.
@@ -30,7 +30,7 @@ func JSON(lang string) (data []byte, ok bool) {
 
 // read returns the content of a file, or nil.
 func read(name string) []byte {
-	if content, ok := translations.Read("web/locales/" + name); ok {
+	if content, ok := ondemand.Translations.Read("web/locales/" + name); ok {
 		return []byte(content)
 	}
 	data, _ := files.ReadFile(name)
@@ -63,7 +63,7 @@ var messages = func() map[string]func() map[string]string {
 
 // Messages returns what JSON does as a map, which is read only; lang is one of Langs.
 func Messages(lang string) map[string]string {
-	if lang != "en" && !translations.Available() {
+	if lang != "en" && !ondemand.Translations.Available() {
 		return nil
 	}
 	return messages[lang]()

@@ -4,7 +4,7 @@ package locales
 
 import "embed"
 
-// files holds only English. Package translations has the other languages.
+// files holds only English. Package ondemand has the other languages.
 //
 //go:embed en.json */en.json
 var files embed.FS

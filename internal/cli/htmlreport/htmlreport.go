@@ -16,7 +16,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -70,8 +70,10 @@ func (r *Report) Write(w io.Writer, app App) error {
 		return errors.Join(errNoApp, err)
 	}
 	files := []onefile.File{{Name: assets.Wasm, Gzip: wasm}, {Name: link.Shipped(link.Report), Gzip: r.packed()}}
-	if bundle, err := fs.ReadFile(app.Web, translations.File); err == nil {
-		files = append(files, onefile.File{Name: translations.File, Gzip: assets.Gzip(bundle)})
+	for _, b := range ondemand.All {
+		if packed, err := fs.ReadFile(app.Web, b.File); err == nil {
+			files = append(files, onefile.File{Name: b.File, Gzip: assets.Gzip(packed)})
+		}
 	}
 	// The recording's text is added last, so that nothing in it is taken for a part of the app.
 	page, err := onefile.Page(app.Index, app.Web, files)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -52,7 +52,7 @@ type index struct {
 // courseIndex is built by the first search.
 var courseIndex = sync.OnceValue(newIndex)
 
-func init() { translations.OnLoad(func() { courseIndex = sync.OnceValue(newIndex) }) }
+func init() { ondemand.Translations.OnLoad(func() { courseIndex = sync.OnceValue(newIndex) }) }
 
 func newIndex() *index {
 	x := &index{rarity: map[string]float64{}}

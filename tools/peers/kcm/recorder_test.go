@@ -224,6 +224,8 @@ func checkCounts(t trials.Trial, a *analysis.Analysis, metrics map[string]int) {
 			recorded["adds_total "+queue]++
 		case e.Op == trace.Enqueue && e.Before != 0: // AddAfter or AddRateLimited
 			recorded["retries_total "+queue]++
+		case e.Op == trace.QueueDone && a.Controllers[a.ControllerOf(a.Rec.ComponentOf(e.Part))].Hidden: // it has no reconciles
+			recorded["work_duration_seconds_count "+queue]++
 		}
 	}
 	for _, r := range a.Reconciles {

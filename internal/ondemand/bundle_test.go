@@ -1,23 +1,48 @@
-package translations
+package ondemand
 
 import (
 	"io/fs"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 )
 
+func roundTrip(t *testing.T, b *Bundle) *Bundle {
+	packed, err := b.Pack(os.DirFS("../.."))
+	if err != nil {
+		t.Fatal(err)
+	}
+	unpacked := &Bundle{}
+	if err := unpacked.unpack(string(packed)); err != nil {
+		t.Fatal(err)
+	}
+	return unpacked
+}
+
+func TestTheSourceBundleHasTheFilesThatOtherBuildsEmbed(t *testing.T) {
+	directives, err := os.ReadFile("../../core/source_files.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var want []string
+	for line := range strings.Lines(string(directives)) {
+		if names, ok := strings.CutPrefix(line, "//go:embed "); ok {
+			for _, name := range strings.Fields(names) {
+				want = append(want, "core/"+name)
+			}
+		}
+	}
+	slices.Sort(want)
+	if got := roundTrip(t, Source).Names(); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestTheBundleHasEveryTranslatedFileOfTheApp(t *testing.T) {
 	module := os.DirFS("../..")
-	bundle, err := Bundle(module)
-	if err != nil {
-		t.Fatal(err)
-	}
-	got, err := parse(string(bundle))
-	if err != nil {
-		t.Fatal(err)
-	}
+	got := roundTrip(t, Translations).files
 	count := 0
 	for _, root := range []string{"scenarios", "web/locales"} {
 		err := fs.WalkDir(module, root, func(name string, _ fs.DirEntry, err error) error {
@@ -44,8 +69,8 @@ func TestTheBundleHasEveryTranslatedFileOfTheApp(t *testing.T) {
 
 func TestADamagedBundleIsRefused(t *testing.T) {
 	for _, bundle := range []string{"", "\f", "<!doctype html>", "\fa\ntext\fb\ncut he", "x\fa\ntext\f"} {
-		if _, err := parse(bundle); err == nil {
-			t.Errorf("parse(%q) succeeded", bundle)
+		if err := new(Bundle).unpack(bundle); err == nil {
+			t.Errorf("unpack(%q) succeeded", bundle)
 		}
 	}
 }

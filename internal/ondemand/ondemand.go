@@ -1,5 +1,5 @@
 //go:build ondemand
 
-package translations
+package ondemand
 
 const embedded = false

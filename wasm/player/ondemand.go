@@ -4,20 +4,23 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/translations"
+	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// translationsWhat names the request for the translations.
-const translationsWhat = "translations"
+// The names of the requests for the bundles.
+const (
+	translationsWhat = "translations"
+	sourceWhat       = "source"
+)
 
-// download is the state of the request for the translations.
+// download is the state of the request for a bundle.
 type download int
 
 const (
 	notRequested download = iota
 	requested
-	downloadFailed // choosing a language tries again
+	downloadFailed // choosing a language requests the translations again
 )
 
 // chosenLang is the language of the link, or else the reader's.
@@ -25,7 +28,7 @@ func (p *Player) chosenLang() string { return cmp.Or(p.Hash.Lang, p.Prefs.Lang) 
 
 // Lang is the language of the link, or the reader's. It is English until the translations arrive.
 func (p *Player) Lang() string {
-	if lang := p.chosenLang(); lang != translated || translations.Available() {
+	if lang := p.chosenLang(); lang != translated || ondemand.Translations.Available() {
 		return lang
 	}
 	return "en"
@@ -35,9 +38,17 @@ func (p *Player) Lang() string {
 // and the editor shows a lesson's translation.
 func (p *Player) wantTranslations() {
 	needed := p.chosenLang() == translated || p.Lookup.Panel != "" || p.Find != "" || p.Hash.Page == "edit"
-	if needed && !translations.Available() && p.translations == notRequested {
+	if needed && !ondemand.Translations.Available() && p.translations == notRequested {
 		p.translations = requested
-		p.emit(Get{What: translationsWhat, URL: p.env.Web + translations.File})
+		p.emit(Get{What: translationsWhat, URL: p.env.Web + ondemand.Translations.File})
+	}
+}
+
+// wantSource requests the source for the code panel, which stays hidden until it arrives.
+func (p *Player) wantSource() {
+	if p.HasCode() && !ondemand.Source.Available() && p.sourceDownload == notRequested {
+		p.sourceDownload = requested
+		p.emit(Get{What: sourceWhat, URL: p.env.Web + ondemand.Source.File})
 	}
 }
 
@@ -49,11 +60,11 @@ func (p *Player) awaitsLang() bool {
 func (p *Player) gotTranslations(m Got) {
 	reason := cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code))
 	if m.Code == 200 {
-		if err := translations.Load(string(m.Body)); err != nil {
+		if err := ondemand.Translations.Load(string(m.Body)); err != nil {
 			reason = err.Error()
 		}
 	}
-	if !translations.Available() {
+	if !ondemand.Translations.Available() {
 		p.translations = downloadFailed
 		if p.chosenLang() == translated {
 			p.say(tell.Message("translations.failed", "why", reason), true)
@@ -65,5 +76,11 @@ func (p *Player) gotTranslations(m Got) {
 	if p.Hash.Page == "edit" && p.Edit.file != nil && p.Edit.Prose == "" {
 		p.translate()
 		p.emit(PutProse{p.Edit.Prose})
+	}
+}
+
+func (p *Player) gotSource(m Got) {
+	if m.Code != 200 || ondemand.Source.Load(string(m.Body)) != nil {
+		p.sourceDownload = downloadFailed // the lesson works without the panel
 	}
 }
