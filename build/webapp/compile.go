@@ -34,14 +34,14 @@ func (t toolchain) whyNoStubs() string {
 	return ""
 }
 
-// inlining returns flags that turn inlining off except in the code that determines the frame rate
-// or the time to open a recording. That makes the download about a tenth smaller.
+// inlining returns flags that turn inlining off except in the code that determines the frame rate.
+// That makes the download about a tenth smaller.
 func inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "wasm/draw", "wasm/graph", "internal/analysis"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
 	return flags
