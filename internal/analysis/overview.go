@@ -150,7 +150,8 @@ func (a *Analysis) summariseInformers() (list []InformerSummary) {
 	for id := range a.components {
 		if inf := a.components[id].informer; inf != nil {
 			objects, bytes := a.CacheSize(inf.id)
-			list = append(list, InformerSummary{inf.id, objects, bytes, inf.synced})
+			// If the trace starts after an informer's list, an empty cache has no event that shows the sync.
+			list = append(list, InformerSummary{inf.id, objects, bytes, inf.synced || len(inf.lists) == 0 && inf.failure == 0 && (a.Rec.Process.Cut || len(a.Gaps) > 0)})
 		}
 	}
 	sort.SliceStable(list, func(i, j int) bool { return list[i].Objects > list[j].Objects })

@@ -161,7 +161,7 @@ func (a *analyzer) share(cmd *cobra.Command, sections []report.Section, processe
 	}
 	s := &shared{sections: sections, lang: a.lang, all: a.all, only: a.finding}
 	if !a.anonymise {
-		s.repo = openRepository()
+		s.repo = openRepository(a.codeDir)
 	}
 	for _, p := range processes {
 		if a.codeDir != "" && !a.anonymise {

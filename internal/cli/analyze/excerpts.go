@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/input/segments"
 	code "github.com/informerscope/informerscope/internal/input/source"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // openCode checks --source. Without the flag, it opens the current module.
@@ -87,6 +88,9 @@ func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File)
 		x := explain.New(p.Analysis, e.lang)
 		s := htmlreport.Section{Title: explain.Join(explain.Safe(names[i]), explain.Duration(p.End())), Source: excerpt.Carried(files[i])}
 		s.Overview = x.Overview(p.Overview())
+		if p.Rec.Process.Cut {
+			s.Title = explain.Join(s.Title, text.In(e.lang, "analysis.report.cut"))
+		}
 		for _, f := range p.Found {
 			s.Findings = append(s.Findings, x.Finding(f))
 		}

@@ -12,17 +12,21 @@ import (
 	sourcetree "github.com/informerscope/informerscope/internal/input/source"
 )
 
-// repository finds recorded files in the checkout that contains the working directory. The nil
+// repository finds recorded files in the checkout of the controller. The nil
 // repository has no files.
 type repository struct {
 	root string
 	tree *sourcetree.Tree
 }
 
-// openRepository returns nil outside a Git checkout and a GitHub workspace.
-func openRepository() *repository {
+// openRepository returns the Git checkout that contains the directory of --source, or else the working
+// directory. Without one, it falls back to the GitHub workspace, to that directory, and then to nil.
+func openRepository(source string) *repository {
 	root := os.Getenv("GITHUB_WORKSPACE")
-	for dir, err := os.Getwd(); err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+	if root == "" && source != "" {
+		root, _ = filepath.Abs(source) // it has been opened
+	}
+	for dir, err := filepath.Abs(source); err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
 			root = dir
 			break

@@ -116,6 +116,9 @@ func (p *painter) message(i int) {
 		p.text(s.Result, to-14-resultWidth, 0, p.width, resultInk(s), false)
 	}
 	y := p.y + 4
+	if direction > 0 && left < from { // the label crosses the lane, so the reconcile's bar and number start below it
+		p.top[i] = y - badgeRadius + 2
+	}
 	p.arrow(from+direction*barWidth/2, y, to-direction*edge(s.Target), y, ink(s), s.Action == evidence.Event)
 	p.badge(i, badge, y)
 	p.y = y + badgeRadius

@@ -93,3 +93,16 @@ func TestTextStaysInsideAndApart(t *testing.T) {
 		}
 	}
 }
+
+func TestAReconcileNumberIsBelowALabelThatCrossesItsLane(t *testing.T) {
+	const label = "Update Certificate shop/web status"
+	var steps []evidence.Step
+	for i, name := range []string{"a", "b", "c", "d", "e"} {
+		steps = append(steps, evidence.Step{Actor: evidence.Actor{Role: evidence.Controller, Name: name}, Target: server, Action: evidence.Request, Reconcile: 1 + i})
+	}
+	steps[4].Label = label
+	d := Draw(steps, 560)
+	if number, text := find(t, d, "#5"), find(t, d, label); text.X < number.X && number.Y < text.Y+12 {
+		t.Errorf("the number at y=%.0f overprints the label at y=%.0f", number.Y, text.Y)
+	}
+}
