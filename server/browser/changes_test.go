@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
@@ -36,6 +38,18 @@ func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
 	p.waitForText(".c-root h1", "keep overwriting")
 	Eval[bool](p, `(document.querySelector('.c-tabs a').click(), true)`)
 	p.waitForText(".changes-tab", "2 warnings")
+}
+
+func TestKubectlOutputThatIsDroppedGetsADiagnosis(t *testing.T) {
+	t.Parallel()
+	site := Serve(t)
+	url := site.File("/watch", http.StatusOK, "application/octet-stream", synthetic.Watch(false))
+	p := Open(t, site.URL+"/", Options{})
+	p.Wait("informerscope.running > 0")
+	Eval[bool](p, `fetch(`+strconv.Quote(url)+`).then(r => r.blob()).then(b => `+dropFile+`(b, 'watch.json'))`)
+	p.waitForText(".where", "watch.json")
+	p.waitForText(".c-root h1", "keep")
+	p.Shot("dropped-kubectl")
 }
 
 // quietChanges answers the requests for a summary with one that never changes, and counts them.
