@@ -27,12 +27,12 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 				t.Errorf("Next is below the first screen, at %v", next)
 			}
 			p.ClickAt(next[0], next[1])
-			has(p, ".start h2", "closes the gap")
+			has(p, ".start h2", "makes what exists match")
 			p.Shot(fmt.Sprint("start-before-", o.Width))
 
 			Eval[bool](p, "releaseWasm(), true")
 			p.Wait(`!document.getElementById("boot") && document.activeElement.dataset.act === "start-next"`)
-			has(p, ".start h2", "closes the gap")
+			has(p, ".start h2", "makes what exists match")
 			if after := Eval[[]float64](p, startNext); !slices.EqualFunc(next, after, func(a, b float64) bool { return max(a-b, b-a) < 8 }) {
 				t.Errorf("Next moves from %v to %v when the app takes over", next, after)
 			}

@@ -78,9 +78,9 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		{"poll", "13 times|Reconcile|asks again in 5 s", "delete 0", []string{"missing|Pod|Pod|fetched all Pods 13 times|Reconcile|asks again in 1 s"}, "Pod|Pod|Pod|fetched all Pods 14 times"},
 		{"watch", "Pod|Pod|Pod|watch|fetched all Pods 3 times", "delete 0", []string{"4 times", "creates a Pod"}, "5 times"},
 		{"broken", "missing|broken|fetched all Pods once|Reconcile|idle", "delete 0", nil, "missing|Pod|missing|broken"},
-		{"informer", "missing|broken|Informer|knows 3 Pods", Connection, []string{"knows 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|knows 3 Pods"},
-		{"cache", "knows 2 Pods|reads|Reconcile|wants 3, has 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|knows 3 Pods", "knows 2 Pods"}, "has 3"},
-		{"queue", "Pod|missing|missing|watch|Informer|knows 1 Pod|×2|Queue|web|reads|Reconcile|idle", "delete 0", nil, "×3|Queue|web|reads|Reconcile|idle"},
+		{"informer", "missing|broken|Informer|cache: 3 Pods", Connection, []string{"cache: 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|cache: 3 Pods"},
+		{"cache", "cache: 2 Pods|reads|Reconcile|wants 3, has 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|cache: 3 Pods", "cache: 2 Pods"}, "has 3"},
+		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|×2|Queue|web|reads|Reconcile|idle", "delete 0", nil, "×3|Queue|web|reads|Reconcile|idle"},
 		{"name", "wants 3, has 1|creates 2 Pods", "delete 0", []string{"Queue|web", "has 2"}, "Queue|empty"},
 		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"has 1", "creates 2 Pods"}, "has 3"},
 	} {
