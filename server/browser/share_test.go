@@ -151,14 +151,14 @@ func TestABadFileIsAnsweredInWordsAndThePictureStays(t *testing.T) {
 	}
 }
 
-// The frame of a message is the reader's language; what the program says is quoted.
+// A message and the error that it quotes are in the reader's language.
 func TestRefusalsSpeakTheReadersLanguage(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	p := Open(t, site.URL+"/#p=play&lang=zh&z=Add+a%3BW1+frob%3BAdd+b", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
-	has(p, ".notice", text.In("zh", "play.link.refused", "n", "2", "command", "W1 frob", "why", `错误：“unknown verb "frob": expected a verb such as Add,`))
+	has(p, ".notice", text.In("zh", "play.link.refused", "n", "2", "command", "W1 frob", "why", `错误：“模拟器：未知的命令 "frob"：应为命令，例如 Add,`))
 	open(p, "x.iq", "id: x\nroot: y\n\nAdd a\n", false)
-	has(p, ".notice", `无法打开 x.iq。第 2 行：“unknown header key "root": expected id, number, title,`)
+	has(p, ".notice", `无法打开 x.iq。第 2 行：“未知的头部键 "root"：应为 id, number, title,`)
 	for hash, want := range map[string]string{
 		"#lang=zh&s=three-adds-one-job&view=top":  text.In("zh", "link.other", "name", "view", "value", `"top"`, "want", "all、workqueue、fifo、store、heap、tree") + text.In("zh", "link.rest"),
 		"#lang=zh&s=three-adds-one-job&step=x":    `链接中有 step="x"，但本课没有这个步骤 ID。`,
