@@ -81,7 +81,7 @@ func TestOperatorOnRealAPIServer(t *testing.T) {
 		"delete secrets-server 200 in a reconcile: true, at main.(*reconciler).Reconcile",
 		`[metadata annotations example.com/count] "29" to "30" by manager`,
 		`[data password] "" to "" by manager`,
-		`result 0 "cannot log in with [redacted]\n[redacted]"`,
+		`result 0 "cannot log in with [redacted]\nInvalid (the message is hidden, because it can quote a Secret)"`,
 		`result 10000000 ""`,
 		"main.main.func1 passed 1 depth 0",
 		"GenerationChangedPredicate passed 0 depth 1",
