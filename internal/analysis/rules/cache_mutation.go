@@ -16,6 +16,7 @@ var CacheMutation = &Rule{
 	RecordedOnly: true,
 	Run:          findMutations,
 	Evidence:     mutationEvidence,
+	HoldsInPart:  func(*analysis.Analysis, *analysis.Finding) bool { return true },
 }
 
 func findMutations(p *Pass) {

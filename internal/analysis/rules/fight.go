@@ -24,6 +24,7 @@ var Fight = &Rule{
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
 		return symptom.Variant != "cycle" && sameKeys(p, cause, symptom)
 	},
+	HoldsInPart: func(_ *analysis.Analysis, f *analysis.Finding) bool { return f.KeyCount >= minProven },
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		undone := p.Changes[o.Change].Previous
 		steps := []analysis.Step{{Writer: undone}, {Change: undone}}

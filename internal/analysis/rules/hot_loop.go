@@ -31,6 +31,18 @@ var HotLoop = &Rule{
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
 		return (symptom.Kind != "fight" || cause.Variant == "cycle") && sameKeys(p, cause, symptom)
 	},
+	HoldsInPart: isEndless,
+}
+
+// isEndless reports whether a loop is a warning even if it ends later: it is long, has one key, and does not
+// steadily create or delete objects.
+func isEndless(a *analysis.Analysis, f *analysis.Finding) bool {
+	created := 0
+	for _, o := range f.Occurrences {
+		created += growth(&Pass{Analysis: a}, o.Reconcile)
+	}
+	progress := max(created, -created)*2 >= len(f.Occurrences)
+	return f.KeyCount >= minProven && len(f.Others) == 0 && !progress
 }
 
 func findHotLoops(p *Pass) {

@@ -23,7 +23,10 @@ var IgnoredFields = &Rule{
 	Unit:         "compared",
 	Run:          findIgnoredFields,
 	Evidence:     ignoredFieldsEvidence,
-	Explains:     []analysis.Kind{"no-op-write"},
+	HoldsInPart: func(_ *analysis.Analysis, f *analysis.Finding) bool {
+		return f.Variant == "pruned" || f.Variant == "dropped"
+	},
+	Explains: []analysis.Kind{"no-op-write"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
 		return cause.Severity == analysis.Warning && p.Frame(cause.Site) == p.Frame(symptom.Site)
 	},

@@ -25,6 +25,7 @@ var ManagerFailure = &Rule{
 	RecordedOnly: true,
 	Run:          findManagerFailures,
 	Evidence:     managerEvidence,
+	HoldsInPart:  func(_ *analysis.Analysis, f *analysis.Finding) bool { return f.Variant == "lease" },
 	Explains:     []analysis.Kind{"relist-storm"},
 	Covers: func(_ *Pass, cause, symptom *analysis.Finding) bool {
 		return cause.Severity == analysis.Warning && cause.Informer == symptom.Informer

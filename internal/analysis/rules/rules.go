@@ -61,6 +61,9 @@ type Rule struct {
 	// Covers says whether a finding explains a symptom of such a kind. If it is nil, a warning explains
 	// the symptoms of its controller, or of every controller if it has none.
 	Covers func(p *Pass, cause, symptom *analysis.Finding) bool
+	// HoldsInPart says whether a warning about a part of a recording holds whatever the rest contains. If
+	// it is nil, no warning does; see FindInPart.
+	HoldsInPart func(*analysis.Analysis, *analysis.Finding) bool
 }
 
 // Kinds returns the names of the kinds of finding, in the order of All.

@@ -225,6 +225,11 @@ func (m *Model) replay() Effect {
 	return Repeat
 }
 
+// isPart reports whether the recording has events that were not loaded.
+func (m *Model) isPart() bool {
+	return m.skipped || !m.caughtUp && (m.problem == "full" || m.problem == "disconnected")
+}
+
 // refresh brings the findings and the selection up to date with the data.
 func (m *Model) refresh() {
 	if !m.applied {
@@ -235,7 +240,11 @@ func (m *Model) refresh() {
 	}
 	if m.examined != m.a.Rec.Len() {
 		m.a.Update()
-		m.findings, m.examined, m.triggersOf, m.ignoredOf = rules.Find(m.a), m.a.Rec.Len(), 0, 0
+		find := rules.Find
+		if m.isPart() {
+			find = rules.FindInPart
+		}
+		m.findings, m.examined, m.triggersOf, m.ignoredOf = find(m.a), m.a.Rec.Len(), 0, 0
 	}
 	if m.asking() {
 		m.findings = nil

@@ -240,6 +240,9 @@ func (v *view) notices(in *dom.Node) {
 	if v.skipped {
 		alerts.Add("p.v-notice", v.t("skipped"))
 	}
+	if v.isPart() && len(v.findings) > 0 {
+		alerts.Add("p.v-notice", v.t("unproven"))
+	}
 	if v.missing {
 		alerts.Add("p.v-notice", v.t("missing"))
 	}
