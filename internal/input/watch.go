@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes"
@@ -49,15 +50,18 @@ type watchReader struct {
 	saved bool // "informerscope watch" wrote the file
 	// listed holds the kinds whose initial list has ended. kubectl prints that list as ADDED events.
 	listed map[changes.Type]bool
+	// ignored lists the fields whose malformed timestamps have been reported.
+	ignored []string
 }
 
 // add passes a document on and reports whether it was an object or an event about one. It leaves anything
 // else to the importer, which knows how to explain it.
 func (w *watchReader) add(doc fields) (bool, error) {
 	var e watchfile.Entry
+	var arrived []byte
 	raw := []byte(doc["object"])
 	if raw != nil && doc["metadata"] == nil {
-		e.Type = doc.text("type")
+		e.Type, arrived = doc.text("type"), doc["time"]
 		e.At, _ = time.Parse(time.RFC3339, doc.text("time")) // kubectl prints none
 	} else {
 		raw, _ = json.Marshal(doc) // it was just decoded
@@ -67,7 +71,7 @@ func (w *watchReader) add(doc fields) (bool, error) {
 			return false, fmt.Errorf("the watch has format %d, but this release reads format %d: use a newer informerscope", e.Mark.Version, watchfile.Version)
 		}
 		w.saved = true
-		w.each(e)
+		w.pass(e, arrived)
 		return false, nil
 	}
 	var err error
@@ -88,6 +92,17 @@ func (w *watchReader) add(doc fields) (bool, error) {
 	default:
 		return false, nil
 	}
-	w.each(e)
+	w.pass(e, arrived)
 	return true, nil
+}
+
+// pass passes an entry on, and then a notice for each field that has its first malformed timestamp.
+func (w *watchReader) pass(e watchfile.Entry, arrived []byte) {
+	w.each(e)
+	for _, n := range changes.IgnoredTimes(arrived, e.Object) {
+		if !slices.Contains(w.ignored, n.Subject) {
+			w.ignored = append(w.ignored, n.Subject)
+			w.each(watchfile.Marked(e.At, watchfile.Mark{Notice: &n}))
+		}
+	}
 }

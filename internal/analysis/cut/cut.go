@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/rules"
 )
 
 // Filter says what to keep.
@@ -20,12 +21,15 @@ type Filter struct {
 	Objects []trace.ID
 }
 
-// Apply returns the part of a recording that a filter selects. Found is the findings that it may show.
+// Apply returns the part of a recording that a filter selects. Found is the findings that it may show. If
+// the filter leaves nothing out, the result does not say that it was cut.
 func Apply(a *analysis.Analysis, f Filter, found []analysis.Finding) *trace.Recorder {
 	s := newSelection(a, f)
 	s.selectRows()
 	rec := a.Rec.Select(s.events)
-	rec.Process.Cut, rec.Process.Findings = true, a.Signatures(found)
+	if leavesOut := slices.Contains(s.kept[1:], false) || len(found) < len(rules.Find(a)); leavesOut {
+		rec.Process.Cut, rec.Process.Findings = true, a.Signatures(found)
+	}
 	return rec
 }
 

@@ -23,8 +23,9 @@ func reopen(t *testing.T, rec *trace.Recorder) *analysis.Analysis {
 	if err := rec.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
+	wasCut := rec.Process.Cut
 	rec, err := trace.ReadJSON(&file)
-	if err != nil || !rec.Process.Cut {
+	if err != nil || rec.Process.Cut != wasCut {
 		t.Fatalf("the cut is invalid or does not say that it was cut: %v", err)
 	}
 	system := state.NewSystem(rec)
@@ -179,5 +180,25 @@ func TestAnotherOccurrenceReplacesAnExampleThatNeedsTooMuch(t *testing.T) {
 	small, err := Finding(t.Context(), a, f)
 	if err != nil || f.Kind != "no-op-write" || small.Len() > smallEnough || !shows(small, a, &f) {
 		t.Errorf("the cut for %s has %d of %d events; error %v", f.Kind, small.Len(), a.Rec.Len(), err)
+	}
+}
+
+func TestOnlyAPartSaysThatItWasCut(t *testing.T) {
+	a := analysis.Of(synthetic.Workload(5000))
+	found := rules.Find(a)
+	for name, c := range map[string]struct {
+		filter Filter
+		found  []analysis.Finding
+		want   bool
+	}{
+		"everything":     {Filter{Until: a.End()}, found, false},
+		"fewer findings": {Filter{Until: a.End()}, found[1:], true},
+		"the first half": {Filter{Until: a.End() / 2}, found, true},
+		"the last half":  {Filter{Since: a.End() / 2, Until: a.End()}, found, true},
+		"one key":        {Filter{Until: a.End(), Keys: []analysis.KeyID{1}}, found, true},
+	} {
+		if got := reopen(t, Apply(a, c.filter, c.found)).Rec.Process.Cut; got != c.want {
+			t.Errorf("%s: Cut = %t, want %t", name, got, c.want)
+		}
 	}
 }

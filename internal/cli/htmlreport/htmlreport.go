@@ -142,8 +142,8 @@ func (r *Report) body() *dom.Node {
 
 func finding(in *dom.Node, number int, v *findingview.View) {
 	f := v.Finding
-	in.Add("h1", "").Add("b", strconv.Itoa(number)+". "+f.Headline)
-	in.Add("p.v-small", text.In(v.Lang, "viewer."+string(f.Severity))+" · "+f.Title+" · "+f.Brief)
+	in.Add("h1", "").Add("b", f.Headline) // it can start with a number of its own
+	in.Add("p.v-small", strconv.Itoa(number)+". "+text.In(v.Lang, "viewer."+string(f.Severity))+" · "+f.Title+" · "+f.Brief)
 	panes := in.Add("div.v-panes", "")
 	left, right := panes.Add("div", ""), panes.Add("div", "")
 	left.Add("p.v-detail", f.Detail)

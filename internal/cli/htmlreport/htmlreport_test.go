@@ -30,7 +30,10 @@ func TestTextStaysText(t *testing.T) {
 	if strings.Contains(page, "<img") || strings.Count(page, "<script") != strings.Count(page, "</script") || strings.Count(page, "</title") != 1 {
 		t.Errorf("text has become markup:\n%s", page)
 	}
-	if !strings.Contains(page, "<mark><i>1</i><code>"+html.EscapeString(s)) || !strings.Contains(page, "<b>1. "+html.EscapeString(s)) {
+	if !strings.Contains(page, "<mark><i>1</i><code>"+html.EscapeString(s)) || !strings.Contains(page, "<h1><b>"+html.EscapeString(s)) {
 		t.Errorf("the page lacks the finding or its line:\n%s", page)
+	}
+	if !strings.Contains(page, ">1. warning · ") {
+		t.Errorf("the finding's number does not precede its severity:\n%s", page)
 	}
 }

@@ -30,6 +30,8 @@ const (
 	NoticeRecovered   = "recovered"
 	NoticeUnreachable = "unreachable"
 	NoticeResumed     = "resumed"
+	// NoticeTimestamp lists the fields with a timestamp that is not in RFC 3339 format. Its Detail is the first one.
+	NoticeTimestamp = "timestamp"
 )
 
 // Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined. A
@@ -45,7 +47,9 @@ func (t *Tracker) Notify(n Notice) {
 	case NoticeFailed:
 		t.withdraw(NoticeRecovered, n.Subject)
 	}
-	i := slices.IndexFunc(t.notices, func(old Notice) bool { return old.Reason == n.Reason && old.Detail == n.Detail })
+	i := slices.IndexFunc(t.notices, func(old Notice) bool {
+		return old.Reason == n.Reason && (old.Detail == n.Detail || n.Reason == NoticeTimestamp)
+	})
 	switch {
 	case i >= 0:
 		t.notices[i].add(n.Subject)

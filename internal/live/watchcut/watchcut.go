@@ -1,5 +1,5 @@
 // Package watchcut makes a smaller watch file from a part of a larger one, or of kubectl's output. A cut
-// says that it is one, and lists the findings of the original, so that the rules report no others.
+// says if it leaves events out, and lists the findings of the original, so that the rules report no others.
 package watchcut
 
 import (
@@ -101,10 +101,11 @@ func (w *Watch) cut(p part, found []changes.Genuine) []watchfile.Entry {
 		}
 	}
 	start, end := w.period(p)
-	list := []watchfile.Entry{
-		watchfile.Marked(start, watchfile.Mark{Version: watchfile.Version}),
-		watchfile.Marked(start, watchfile.Mark{Notice: &changes.Notice{Reason: changes.NoticeCut}, Findings: found}),
+	limits := watchfile.Mark{Findings: found}
+	if w.leavesOut(p) {
+		limits.Notice = &changes.Notice{Reason: changes.NoticeCut}
 	}
+	list := []watchfile.Entry{watchfile.Marked(start, watchfile.Mark{Version: watchfile.Version}), watchfile.Marked(start, limits)}
 	for i, e := range w.Entries[:p.to] {
 		if i < p.from && !e.At.IsZero() {
 			e.At = start
@@ -123,6 +124,19 @@ func (w *Watch) cut(p part, found []changes.Genuine) []watchfile.Entry {
 		}
 	}
 	return append(list, watchfile.Marked(end, watchfile.Mark{}))
+}
+
+// leavesOut reports whether a part lacks an event of the watch, or of a watch that this one was cut from.
+func (w *Watch) leavesOut(p part) bool {
+	for i := range w.Entries {
+		e := &w.Entries[i]
+		wasCut := e.Mark != nil && e.Mark.Notice != nil && e.Mark.Notice.Reason == changes.NoticeCut
+		kept := p.objects.has(e) && p.from <= i && i < p.to
+		if wasCut || e.Mark == nil && !kept {
+			return true
+		}
+	}
+	return false
 }
 
 // period returns when a part starts and ends. Both times are zero for kubectl's output, whose times stay
