@@ -133,7 +133,7 @@ func (o *options) run(cmd *cobra.Command, s scope, serve Serve) (err error) {
 		if session.output, err = openOutput(o.output); err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, session.output.close()) }()
+		defer func() { err = errors.Join(err, session.closeOutput()) }()
 	}
 	url := ""
 	if o.serve {

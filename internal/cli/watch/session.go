@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/live/changefeed"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
@@ -56,6 +57,16 @@ func (s *session) starting(done, total int) {
 }
 
 func (s *session) begin() { s.feed.Do(func(*changes.Tracker) { s.output.begin() }) }
+
+// closeOutput closes the file that -o names, and says how to open it if it is complete.
+func (s *session) closeOutput() error {
+	if err := s.output.close(); err != nil || !s.output.begun {
+		return err
+	}
+	name := s.output.file.Name()
+	s.say("saved the watch to %s; to view it, run: %s", name, report.Command("open", name))
+	return nil
+}
 
 // tick saves the latest events, and prints new notices and warnings.
 func (s *session) tick() {

@@ -3,6 +3,7 @@ package watch
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -80,9 +81,13 @@ func TestWatchFindsALoopAndReportsWhatItCannotSee(t *testing.T) {
 }
 
 func TestAQuietClusterPasses(t *testing.T) {
-	code, stdout, stderr := runWatch(t.Context(), newFakeServer(t), "configmaps", "--for", "10ms", "--json", "--fail-on", "all")
-	if code != 0 || !strings.Contains(stdout, `"findings": []`) {
+	t.Chdir(t.TempDir())
+	code, stdout, stderr := runWatch(t.Context(), newFakeServer(t), "configmaps", "--for", "10ms", "--json", "--fail-on", "all", "-o", "my watch.gz")
+	if code != 0 || !strings.Contains(stdout, `"findings": []`) || !json.Valid([]byte(stdout)) {
 		t.Errorf("exit code %d: %s%s", code, stdout, stderr)
+	}
+	if want := "saved the watch to my watch.gz; to view it, run: informerscope open 'my watch.gz'\n"; !strings.HasSuffix(stderr, want) {
+		t.Errorf("got %q, want it to end with %q", stderr, want)
 	}
 }
 
@@ -101,7 +106,7 @@ func TestAWatchThatCannotStartKeepsTheOutputFile(t *testing.T) {
 		"--fail-on loop": "expected all, fight",
 	} {
 		code, _, stderr := runWatch(t.Context(), f, append(strings.Fields(args), "-o", saved)...)
-		if data, _ := os.ReadFile(saved); code == 0 || !strings.Contains(stderr, want) || string(data) != "old" {
+		if data, _ := os.ReadFile(saved); code == 0 || !strings.Contains(stderr, want) || strings.Contains(stderr, "saved") || string(data) != "old" {
 			t.Errorf("%s: exit code %d, file %q, error %q; want %q", args, code, data, stderr, want)
 		}
 	}
