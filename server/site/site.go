@@ -234,6 +234,10 @@ func (s *site) program() error {
 	if err != nil {
 		return err
 	}
+	index := join(s.Index, all)
+	for _, j := range joins {
+		sum.Write(all[j.name]) // their content also depends on the index
+	}
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
 	for name, data := range all {
@@ -249,7 +253,7 @@ func (s *site) program() error {
 	}
 	// The browser decompresses this copy itself if the server does not compress responses.
 	s.tree.Put(s.app+wasmFile+".gz", s.gzippedWasm(all[wasmFile]))
-	index := bytes.ReplaceAll(s.Index, []byte(serveFolder), []byte(folder))
+	index = bytes.ReplaceAll(index, []byte(serveFolder), []byte(folder))
 	if !s.EmbedOnly {
 		index = bytes.Replace(index, []byte("</head>"), []byte(`<script src="`+up(v1)+s.assetPaths["offline.js"]+`" defer></script>`+"\n</head>"), 1)
 	}

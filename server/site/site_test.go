@@ -167,7 +167,7 @@ func TestAnotherProgramLiesInAnotherFolder(t *testing.T) {
 		if err := s.program(); err != nil {
 			t.Fatal(err)
 		}
-		if page := string(s.tree.Get("v1/index.html")); !strings.Contains(page, `src="`+strings.TrimPrefix(s.app, v1)+"boot.js") || strings.Contains(page, `"web/`) {
+		if page := string(s.tree.Get("v1/index.html")); !strings.Contains(page, `src="`+strings.TrimPrefix(s.app, v1)+"joined.js") || strings.Contains(page, `"web/`) {
 			t.Error("the page does not ask for the files of its folder")
 		}
 		folders[s.app] = true

@@ -1,0 +1,35 @@
+package site
+
+import (
+	"fmt"
+	"regexp"
+)
+
+// joins are the runs of tags in index.html that a site replaces with one file. A browser opens at most
+// six HTTP/1.1 connections, so more files would delay the first picture by a round trip.
+var joins = []struct {
+	name, tag string
+	run       *regexp.Regexp
+}{
+	{"joined.js", `<script src="%s"></script>`, regexp.MustCompile(`(<script src="web/[^"/]+"></script>\r?\n)+`)},
+	{"joined.css", `<link rel="stylesheet" href="%s">`, regexp.MustCompile(`(<link rel="stylesheet" href="web/[^"/]+">\r?\n)+`)},
+}
+
+var linkedFile = regexp.MustCompile(`"web/([^"]+)"`)
+
+// join adds the joined files to files, and returns an index that links to them.
+func join(index []byte, files map[string][]byte) []byte {
+	for _, j := range joins {
+		at := j.run.FindIndex(index)
+		if at == nil {
+			continue
+		}
+		var joined []byte
+		for _, link := range linkedFile.FindAllSubmatch(index[at[0]:at[1]], -1) {
+			joined = append(append(joined, files[string(link[1])]...), '\n')
+		}
+		files[j.name] = joined
+		index = fmt.Appendf(nil, "%s"+j.tag+"\n%s", index[:at[0]], serveFolder+j.name, index[at[1]:])
+	}
+	return index
+}

@@ -1,0 +1,31 @@
+package site
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestTheAppsScriptsAndStylesAreJoinedInOrder(t *testing.T) {
+	index, err := os.ReadFile("../../index.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := map[string][]byte{}
+	for _, link := range linkedFile.FindAllSubmatch(index, -1) {
+		files[string(link[1])] = link[1]
+	}
+	var linked []string
+	head, _, _ := strings.Cut(string(join(index, files)), "</head>")
+	for _, link := range linkedFile.FindAllStringSubmatch(head, -1) {
+		linked = append(linked, link[1])
+	}
+	if len(linked) > 6 {
+		t.Errorf("the page links to %q, which needs more than six connections", linked)
+	}
+	for name, want := range map[string]string{"joined.js": "link.js preview.js download.js boot.js", "joined.css": "app.css page.css access.css start.css"} {
+		if got := strings.Join(strings.Fields(string(files[name])), " "); got != want {
+			t.Errorf("%s holds %q, want %q", name, got, want)
+		}
+	}
+}
