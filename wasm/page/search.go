@@ -78,6 +78,13 @@ func (p *Page) searchResults(query string) app.UI {
 		steps = append(steps, plain("li", "", "", p.startLink(n,
 			plain("b", "", p.T("start.title")), plain("span", "class=quote", "", marked(p.T("start.lesson."+strconv.Itoa(n)))...))))
 	}
+	if r.Topic != nil {
+		topic := p.T("search.topic", "topic", r.Topic.Title(p.Lang()))
+		if r.Matched != r.Topic.Title(p.Lang()) {
+			topic = p.T("search.topic.as", "topic", r.Topic.Title(p.Lang()), "as", r.Matched)
+		}
+		status = append(status, plain("p", "class=topic", "", marked(topic)...))
+	}
 	for _, gap := range r.Gaps {
 		status = append(status, plain("p", "class=gap|data-topic="+gap.ID, "",
 			plain("b", "", p.T("search."+string(gap.Coverage), "topic", gap.Title(p.Lang()))), app.Text(gap.Note(p.Lang()))))

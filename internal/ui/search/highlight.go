@@ -16,6 +16,9 @@ func Highlighter(query string) func(text string) []Span {
 	var words []word
 	if len(query) <= maxQuery && strings.TrimSpace(query) != "" {
 		words = courseIndex().parse(query)
+		for _, run := range runs(query) { // an idiom is one token, but a text shows its words
+			words = append(words, word{forms: tokens(run)})
+		}
 	}
 	matches := func(text string) bool {
 		all := tokens(text)

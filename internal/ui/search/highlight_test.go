@@ -10,6 +10,7 @@ func TestHighlighter(t *testing.T) {
 		{"why is the cache stale", "The caches are stale.", "The [caches] are [stale]."},
 		{"requeue", "Return RequeueAfter", "Return [Requeue]After"},
 		{"缓存", "它读取缓存，而不是 API server", "它读取[缓存]，而不是 API server"},
+		{"What is a controller?", "What is a controller?", "What is a [controller]?"},
 		{"", "The cache", "The cache"},
 		{"cache", "\xff cache", "\xff [cache]"},
 	} {
@@ -38,6 +39,15 @@ func TestBeginnersQuestionsFindStartHere(t *testing.T) {
 	for _, query := range []string{"409", "my controller creates the same child twice", "informer"} {
 		if got := Find(query).Start; len(got) > 0 {
 			t.Errorf("%q finds the lessons %v of Start here, want none", query, got)
+		}
+	}
+}
+
+func TestATopicShowsTheWordsThatMatched(t *testing.T) {
+	for _, query := range []string{"OOMKilled", "level-triggered", "What is a controller?", "memory keeps growing"} {
+		r := Find(query)
+		if r.Topic == nil || !slices.ContainsFunc(Highlighter(query)(r.Matched), func(s Span) bool { return s.Match }) {
+			t.Errorf("%q matches %q of the topic %v, with no word highlighted", query, r.Matched, r.Topic)
 		}
 	}
 }

@@ -96,6 +96,7 @@ type match struct {
 	named bool    // the query contains one of the subject's names
 	whole bool    // the query contains all of one passage
 	step  Step    // of the best passage
+	text  string  // of the best passage
 }
 
 // match scores a subject by its best passage. The score is mostly the share of the query that
@@ -152,7 +153,7 @@ func (x *index) match(s *subject, text string, query []word) match {
 		}
 		best.whole = best.whole || ofPassage == 1
 		if score > best.score {
-			best.score, best.step = score, p.step
+			best.score, best.step, best.text = score, p.step, p.text
 		}
 	}
 	return best

@@ -34,6 +34,10 @@ const (
 type Results struct {
 	// Gaps are matching topics that the lessons cover partly or not at all.
 	Gaps []*Topic
+	// Topic is the best match if that is a covered topic, and Matched is its name, phrase or title that
+	// matched. They explain results whose own text does not contain the query.
+	Topic   *Topic
+	Matched string
 	// Start holds lessons of "Start here", counted from 1.
 	Start []int
 	// Steps has at most one step per lesson.
@@ -69,6 +73,9 @@ func Find(query string) Results {
 		case m.topic != nil:
 			if m.topic.Coverage != Covered && (i == 0 && m.whole || m.named) && len(r.Gaps) < maxGaps {
 				r.Gaps = append(r.Gaps, m.topic)
+			}
+			if m.topic.Coverage == Covered && i == 0 && m.whole {
+				r.Topic, r.Matched = m.topic, m.text
 			}
 			if m.topic.start != 0 && m.named {
 				r.Start = append(r.Start, m.topic.start)
