@@ -53,7 +53,10 @@ func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 	t.Parallel()
 	p := live(t, "", Options{})
 	p.Wait(`document.querySelector('.busiest small')?.innerText.includes('×')`)
-	Eval[bool](p, `(document.querySelector('table.state').scrollIntoView(), document.querySelector('table.state [data-key]').click(), true)`)
+	// The demo deletes its other pods sooner or later, and a deleted pod has no body to show.
+	choose(p, "selector", "app=coredns")
+	has(p, ".kick", ": 2 objects")
+	Eval[bool](p, `(document.querySelector('table.state').scrollIntoView(), document.querySelector('table.state [data-key*=coredns]').click(), true)`)
 	p.Wait(`document.querySelector('.side > .rest').scrollTop === 0`)
 	p.Wait(`document.querySelector('[data-role=object] pre')?.innerText.includes('"labels"')`)
 	choose(p, "selector", "app in (")

@@ -136,6 +136,7 @@ func Close() {
 	for _, f := range closers {
 		f()
 	}
+	os.RemoveAll(built.dir)
 }
 
 // Open opens url in a new tab with its own storage, and closes it with the test. A console
