@@ -44,7 +44,7 @@ func Own(with ...string) *Source {
 		in[slices.Index(in, declared(in))] = strings.Replace(declared(in), slip, name, 1)
 		lines = slices.Replace(lines, from, to, in...)
 	}
-	s.cut(OwnFile, lines)
+	s.cut(OwnFile, lines, 0)
 	s.sort()
 	s.Places[0].Func.Name = "controller.go"
 	return s

@@ -13,6 +13,8 @@ type Func struct {
 	File  string   // "core/machine/queue.go"
 	Name  string   // "Queue.Add", "NewListener"
 	Lines []string // with its doc comment, without its anchors; indented with tabs
+
+	Numbers []int // of Lines, in File; only Read sets them
 }
 
 // Place is where the machines do what an op says.
@@ -69,15 +71,16 @@ func (s *Source) read(file, text string) {
 		for !strings.HasSuffix(line, "}") && lines[to] != "}" {
 			to++
 		}
-		s.cut(file, lines[doc:to+1])
+		s.cut(file, lines[doc:to+1], doc+1)
 		from = to
 	}
 }
 
-// cut takes the places of one function, doc comment first.
-func (s *Source) cut(file string, lines []string) {
+// cut takes the places of one function, doc comment first. first is the number of its first line
+// in the file, or 0 if the lines are not those of the file.
+func (s *Source) cut(file string, lines []string, first int) {
 	f := &Func{File: file}
-	for _, line := range lines {
+	for i, line := range lines {
 		names, ok := strings.CutPrefix(strings.TrimSpace(line), anchor)
 		if !ok {
 			if strings.HasPrefix(line, "func ") {
@@ -85,6 +88,9 @@ func (s *Source) cut(file string, lines []string) {
 			}
 			if !strings.HasPrefix(line, "//go:") {
 				f.Lines = append(f.Lines, line)
+				if first > 0 {
+					f.Numbers = append(f.Numbers, first+i)
+				}
 			}
 			continue
 		}

@@ -223,12 +223,27 @@ func TestASlipStandsInThePlaceOfAFunction(t *testing.T) {
 	for slip, c := range map[string]struct{ in, out string }{
 		core.DoneLast:    {"\n\tc.queue.Done(key)\n\treturn true\n}", "defer c.queue.Done"},
 		core.GoesOn:      {"work(ctx context.Context) {\n\tfor c.next(ctx) {", "ctx.Err()"},
-		core.DoneSkipped: {"Reconcile failed\", \"key\", key)\n\t\treturn false\n", "AddRateLimited"},
+		core.DoneSkipped: {"reconcile failed\", \"key\", key)\n\t\treturn false\n", "AddRateLimited"},
 		core.Unwraps:     {"OnDelete(obj any) {\n\tpod, ok := obj.(*v1.Pod)\n", "OnDelete(obj any) {\n\tc.enqueue(obj)"},
 		core.Asserts:     {"OnDelete(obj any) {\n\tpod := obj.(*v1.Pod)\n", "OnDelete(obj any) {\n\tc.enqueue(obj)"},
 	} {
 		if got := whole(slip); !strings.Contains(got, c.in) || strings.Contains(got, c.out) || strings.Contains(got, slip) || strings.Count(got, "\nfunc ") != strings.Count(whole(), "\nfunc ") {
 			t.Errorf("with %s the controller is\n%s\nwant %q in it, and no %q", slip, got, c.in, c.out)
+		}
+	}
+}
+
+func TestAFunctionIsNumberedAsInItsFile(t *testing.T) {
+	for _, p := range core.Read().Places {
+		text, err := os.ReadFile(filepath.Join("..", filepath.FromSlash(p.Func.File)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		lines := strings.Split(string(text), "\n")
+		for i, line := range p.Func.Lines {
+			if got := lines[p.Func.Numbers[i]-1]; got != line {
+				t.Fatalf("%s:%d is %q, want %q", p.Func.File, p.Func.Numbers[i], got, line)
+			}
 		}
 	}
 }

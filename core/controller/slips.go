@@ -14,15 +14,13 @@ import (
 // What lessons run instead of the controller's own: a slip that they are about, or what they show
 // in its place. Each stands in the place of the function by whose name its name begins.
 
-// work processes keys for as long as the queue returns
-// them. Bug: it never checks whether ctx is canceled.
+// work processes keys for as long as the queue returns them.
 func (c *Controller) workGoesOn(ctx context.Context) {
 	for c.next(ctx) {
 	}
 }
 
-// next reconciles one key. Bug: Done is not deferred, so a panic
-// leaves the key in processing.
+// next takes one key from the queue and reconciles it.
 func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
@@ -48,8 +46,7 @@ func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	return true
 }
 
-// next reconciles one key. Bug: an error returns without
-// calling Done, so the key stays in processing.
+// next takes one key from the queue and reconciles it.
 func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
@@ -58,7 +55,7 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	}
 	result, err := c.Reconcile(ctx, key)
 	if err != nil {
-		klog.ErrorS(err, "Reconcile failed", "key", key)
+		klog.ErrorS(err, "reconcile failed", "key", key)
 		// trace: worker.end quit
 		return false
 	}
@@ -74,8 +71,7 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	return true
 }
 
-// next reconciles one key. Bug: it never calls Forget, so
-// earlier failures still count after a success.
+// next takes one key from the queue and reconciles it.
 func (c *Controller) nextNeverForgets(ctx context.Context) bool {
 	// trace: queue.get, queue.blocked, queue.over, queue.blocked since
 	key, shutdown := c.queue.Get()
@@ -101,8 +97,8 @@ func (c *Controller) nextNeverForgets(ctx context.Context) bool {
 	return true
 }
 
-// Run starts the informer and the workers. Bug: it does not
-// wait for the cache to sync.
+// Run starts the informer and the workers. It returns when
+// ctx is canceled and the workers have finished.
 func (c *Controller) RunTooEarly(ctx context.Context, workers int) {
 	var running sync.WaitGroup
 	// trace: step start

@@ -12,7 +12,7 @@ import (
 )
 
 // lit is the text of the rows that are lit, and of their margin.
-const lit = `[...document.querySelectorAll('.lines .lit')].map(r=>r.innerText.replace(/\s+/g,' ').trim()).join('|')`
+const lit = `[...document.querySelectorAll('.lines .lit')].map(r=>[...r.children].slice(1).map(c=>c.innerText).join(' ').replace(/\s+/g,' ').trim()).join('|')`
 
 // inView says that the lit row lies inside the panel that scrolls.
 const inView = `(()=>{const b=document.querySelector('.lines').getBoundingClientRect(),r=document.querySelector('.lines .lit').getBoundingClientRect();return r.top>=b.top-1&&r.bottom<=b.bottom+1})()`
@@ -118,6 +118,10 @@ func TestTheReadersControllerIsATabBesideTheMachine(t *testing.T) {
 	p.Wait(inView)
 	if got := Eval[string](p, lit); got != "c.queue.Add(key) a" {
 		t.Errorf("step 3 lights %q, want the Add of a", got)
+	}
+	columns := `(()=>{const code=document.querySelector('.lines .lit code'),char=code.getBoundingClientRect().width/code.textContent.length;return Math.floor((code.parentNode.getBoundingClientRect().right-code.getBoundingClientRect().left)/char)})()`
+	if n, number := Eval[int](p, columns), Eval[string](p, `document.querySelector('.lines .lit small').innerText`); n < 60 || number == "" {
+		t.Errorf("the pane has %d columns and the line number %q, want at least 60 and a number", n, number)
 	}
 	origin := `document.querySelector('.origin a').href`
 	if got := Eval[string](p, origin); !strings.Contains(got, "/"+scenarios.ClientGo+"/util/workqueue/queue.go#L") {

@@ -11,7 +11,7 @@ import (
 // keywords are the words of the language that stand in functions.
 var keywords = []string{"break", "case", "continue", "default", "else", "fallthrough", "for", "func", "if", "interface", "map", "range", "return", "struct", "switch", "type", "var"}
 
-// CodeColumns is how many characters a row of code has at most.
+// CodeColumns is how many characters fit in a row of code on a phone.
 const CodeColumns = 41
 
 // Row is one row of code as it is shown: a line of the source, or a part of a long one.
@@ -52,6 +52,7 @@ func Rows(f *core.Func, columns int) []Row {
 				to = len(text)
 			} else {
 				to = breakAt(text, from, to, prose)
+				last = to == len(text)
 			}
 			row := Row{Line: i, Last: last}
 			if indent > 0 {
@@ -62,7 +63,7 @@ func Rows(f *core.Func, columns int) []Row {
 			if last {
 				break
 			}
-			for from = to; text[from] == ' '; from++ {
+			for from = to; from < len(text) && text[from] == ' '; from++ {
 			}
 			indent = hang
 		}
@@ -141,8 +142,13 @@ func breakAt(text []rune, from, most int, prose bool) int {
 	if at := last(from, func(at int) bool { return strings.ContainsRune(".([", text[at-1]) }); at > 0 {
 		return at // rather than inside a name
 	}
+	for most < len(text) && inName(text[most-1]) && inName(text[most]) {
+		most++ // the pane scrolls sideways for a name that is longer than a row
+	}
 	return most
 }
+
+func inName(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) || c == '_' }
 
 func operator(c rune) bool { return strings.ContainsRune("+-*/=<>!&|", c) }
 

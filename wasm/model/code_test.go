@@ -237,3 +237,20 @@ func TestEachEndHasItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestRowsNeverBreakAName(t *testing.T) {
+	f := core.Own().Places[0].Func
+	names := func(code string) []string { return strings.FieldsFunc(code, func(c rune) bool { return !inName(c) }) }
+	for columns := 20; columns <= 80; columns++ {
+		shown := ""
+		for _, r := range Rows(f, columns) {
+			for _, s := range r.Spans {
+				shown += s.Text
+			}
+			shown += "\n"
+		}
+		if got, want := names(shown), names(strings.Join(f.Lines, "\n")); strings.Join(got, " ") != strings.Join(want, " ") {
+			t.Fatalf("at %d columns, the rows are\n%s", columns, shown)
+		}
+	}
+}

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/ui/looppanel"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -22,7 +24,7 @@ func (p *Page) codeOn(layouts ...string) app.UI {
 	if !p.HasCode() || !slices.Contains(layouts, p.Layout()) {
 		return app.Section().Hidden(true)
 	}
-	f, body := p.codeShown()
+	f := p.litNow().of
 	if f == nil {
 		return app.Section().Hidden(true)
 	}
@@ -34,7 +36,7 @@ func (p *Page) codeOn(layouts ...string) app.UI {
 	head := app.H2().Body(
 		app.Button().Type("button").Class(fold).DataSet("act", "code").Aria("expanded", open).Aria("controls", codeID).
 			Body(icon("step"), app.Text(p.T("code.title", "func", f.Name))).OnClick(p.on(player.Fold{What: "code"})),
-		app.Span().Title(f.File).Text(f.File),
+		app.Span().Title(f.File).Text(f.File).Hidden(p.OwnCode()),
 	)
 	if !open {
 		p.seen = litLine{} // the pane loses its scroll position
@@ -47,71 +49,43 @@ func (p *Page) codeOn(layouts ...string) app.UI {
 		return app.Button().Type("button").ID(player.CodeTabID+tab).Role("tab").DataSet("act", "code-tab").Aria("selected", chosen).Aria("controls", codeID).
 			TabIndex(map[bool]int{true: 0, false: -1}[chosen]).Text(p.T("code.tab." + tab)).OnClick(p.on(player.ChooseCode{Tab: tab}))
 	}))
-	class := "code unfolded"
+	pane := looppanel.Panels{Panel: &loopplay.Panel{Code: p.Listing()}, Lang: p.Lang(), Do: func(action loopplay.Action, _ string) bool {
+		return p.take(player.Fold{What: string(action)})
+	}}
+	class, mark, tools := "code unfolded", p.markSource, app.UI(nil)
 	if p.OwnCode() {
-		class += " own"
+		class, mark, tools = class+" own", p.markController(&pane.Code), pane.CodeTools()
 	}
-	return app.Section().Class(class).Body(head, tabs, p.origin(),
-		app.Div().ID(codeID).Class("lines").TabIndex(0).Role("tabpanel").Aria("label", p.T("code.region", "func", f.Name, "file", f.File)).Body(body...))
+	lines := app.Div().ID(codeID).Class("lines").TabIndex(0).Role("tabpanel").Aria("label", p.T("code.region", "func", f.Name, "file", f.File))
+	return app.Section().Class(class).Body(head, tabs, p.origin(), lines.Body(pane.CodeRows(mark)...), tools)
 }
 
-// codeShown are the function of the tab that is chosen, and its rows.
-func (p *Page) codeShown() (f *core.Func, body []app.UI) {
-	if p.OwnCode() {
-		o, rows := p.Own()
-		for _, r := range rows {
-			ran := slices.IndexFunc(o.Ran, func(ran model.Run) bool { return ran.Runs(r.Line) })
-			class := ""
-			switch {
-			case r.Line >= o.Line && r.Line < o.Line+o.Count:
-				class = lit + tell.Role(o.Event)
-			case ran >= 0:
-				class = " lit also"
-			case strings.HasPrefix(o.Func.Lines[r.Line], "func (c *Controller) Reconcile("):
-				class = " entry" // where the pane opens if no line is running
-			}
-			body = append(body, codeRow(r, class, p.Teller().OwnMargin(p.Here(), o, r.Line)))
+// markController returns a function that gives the class and the margin of a line of the sample controller.
+func (p *Page) markController(code *loopplay.Code) func(int) (class, margin string) {
+	o, _ := p.Own()
+	return func(shown int) (class, margin string) {
+		line := code.Running(shown) - 1
+		switch {
+		case line < 0:
+			return "", ""
+		case line >= o.Line && line < o.Line+o.Count:
+			class = looppanel.Current + tell.Role(o.Event)
+		case slices.ContainsFunc(o.Ran, func(ran model.Run) bool { return ran.Runs(line) }):
+			class = " lit also"
+		case strings.HasPrefix(o.Func.Lines[line], "func (c *Controller) Reconcile("):
+			class = " entry" // where the pane opens if no line is running
 		}
-		return o.Func, body
+		return class, p.Teller().OwnMargin(p.Here(), o, line)
 	}
-	c, rows := p.Code()
-	for _, r := range rows {
-		class := ""
-		if r.Line >= c.Line && r.Line < c.Line+c.Count {
-			class = lit + tell.Role(c.Event)
-		}
-		body = append(body, codeRow(r, class, p.Teller().Margin(p.Here(), c, r.Line)))
-	}
-	return c.Func, body
 }
 
-// lit is the class of the row that tells most; others that run are lit, too.
-const lit = " lit main "
-
-// codeRow is one row; what is to be said of a line stands in the margin of its last row.
-func codeRow(r model.Row, class, mark string) app.UI {
-	row := app.Div().Class("row")
-	if strings.HasPrefix(class, lit) {
-		row = row.Aria("current", "step")
+// markSource returns the class and the margin of a line of the simulator's function.
+func (p *Page) markSource(line int) (class, margin string) {
+	c, _ := p.Code()
+	if line >= c.Line && line < c.Line+c.Count {
+		class = looppanel.Current + tell.Role(c.Event)
 	}
-	class = "row" + class
-	var text []app.UI
-	for _, s := range r.Spans {
-		switch s.Style {
-		case model.Word:
-			text = append(text, app.B().Text(s.Text))
-		case model.Note:
-			text = append(text, app.I().Text(s.Text))
-		default:
-			text = append(text, app.Span().Text(s.Text))
-		}
-	}
-	body := []app.UI{app.Code().Body(text...)}
-	if r.Last && mark != "" {
-		class += " met"
-		body = append(body, app.Span().Class("mark").Text(mark))
-	}
-	return row.Class(class).Body(body...)
+	return class, p.Teller().Margin(p.Here(), c, line)
 }
 
 // origin is the way from what is lit to client-go's line that does it, or what is said where
@@ -156,13 +130,17 @@ func (p *Page) showLit() {
 	if seen.of == nil {
 		return
 	}
-	seen.height = height
-	if seen == p.seen || seen.count == 0 && p.seen.of == seen.of && el.Get("scrollTop").Float() > 0 {
+	code := p.Listing()
+	seen.height, seen.rows, seen.bug = height, len(code.Rows), (code.Bug >= 0 || code.Diff) && p.AboutBug()
+	if seen == p.seen || seen.count == 0 && !seen.bug && p.seen.of == seen.of && el.Get("scrollTop").Float() > 0 {
 		return
 	}
 	p.seen = seen
-	top := 0.0
-	if row := el.Call("querySelector", ".lit.main"); row.Truthy() {
+	top, target := 0.0, ".lit.main"
+	if seen.bug {
+		target = ".faulty, .added, .removed"
+	}
+	if row := el.Call("querySelector", target); row.Truthy() {
 		if at := row.Get("offsetTop").Float(); at+3*codeRowPx > height {
 			top = math.Floor((at-height/2)/codeRowPx)*codeRowPx + codeTopPx // no row is cut in two
 		}
@@ -186,5 +164,7 @@ func (p *Page) litNow() litLine {
 type litLine struct {
 	of          *core.Func
 	line, count int
+	rows        int
+	bug         bool // the pane shows the bug or its fix instead of the line
 	height      float64
 }

@@ -160,6 +160,9 @@ func (p *Page) Render() app.UI {
 	if p.Narrow() {
 		class += " narrow"
 	}
+	if p.WideCode() {
+		class += " wide-code"
+	}
 	if p.Layout() == "embed" && p.HasCode() {
 		class += " coded"
 	}

@@ -31,10 +31,13 @@ type pinned struct {
 	step, part int
 }
 
-// Of the code's panel: pixels of a character, and of the panel beside its text.
+// Sizes of the code pane, in px. page.css has the same figures.
 const (
-	codeCharPx = 7.2
-	codePadPx  = 24
+	codeCharPx       = 7.2
+	codePadPx        = 58  // the line numbers, the padding and a scrollbar
+	codeSidePx       = 492 // the side column, with 60 columns of code
+	narrowCodeSidePx = 400
+	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
 // HasCode reports whether there is code to be shown here at all.
@@ -49,26 +52,51 @@ const codeRoom = 960
 
 // CodeOpen reports whether the code is unfolded: as the link says, else where there is room.
 func (p *Player) CodeOpen() bool {
-	if p.Hash.Code != "" {
-		return p.Hash.Code != "0"
-	}
-	if p.Ask.Open && !p.Stacked() && p.Window.H < codeRoom {
+	if p.Hash.Code == "" && p.Ask.Open && !p.Stacked() && p.Window.H < codeRoom {
 		return false // the question and the state table need the side column
 	}
-	return !p.MetricsOpen() && p.Layout() == "wide" && (p.Plan() != scene.All && p.Hash.Page == "lesson" || p.Window.H >= codeRoom)
+	return p.codeWanted()
 }
 
-// sidePx is how wide the side column is: page.css says the same.
+// codeWanted reports whether the code is unfolded when no question is open.
+func (p *Player) codeWanted() bool {
+	switch {
+	case p.Hash.Code != "":
+		return p.Hash.Code != "0"
+	case p.MetricsOpen() || p.Layout() != "wide":
+		return false
+	}
+	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.HasCode() && p.bugAt(0) != nil)
+}
+
+// WideCode reports whether a pipeline's side column is widened for the code. A question does not
+// change that, so that the diagram keeps its size.
+func (p *Player) WideCode() bool {
+	return p.Layout() == "wide" && !p.Stacked() && p.HasCode() && !p.hasLoop() && p.Compared() == nil && p.codeWanted()
+}
+
+// codeColumns returns how many characters fit in a row of the code pane.
+func (p *Player) codeColumns() int {
+	width := p.sidePx()
+	switch {
+	case p.Layout() != "wide" || p.Stacked():
+	case p.Window.W >= wideCodeWindow && p.Hash.Page != "edit":
+		width = codeSidePx
+	default:
+		width = narrowCodeSidePx
+	}
+	return min(int((width-codePadPx)/codeCharPx), 80)
+}
+
+// sidePx is how wide the side column is in an embed or below the diagram: page.css says the same.
 func (p *Player) sidePx() float64 {
 	switch {
 	case p.Layout() == "phone":
 		return p.Window.W - 32
 	case p.Stacked():
 		return (p.Window.W - 24 - 32) / 2
-	case p.Narrow():
-		return 288
 	}
-	return 320
+	return 288
 }
 
 // Code returns what stands beside the step that is shown. While time passes to that step it is
@@ -102,7 +130,7 @@ func (p *Player) Code() (model.Code, []model.Row) {
 // passes to the step.
 func (p *Player) codeKey(src *core.Source) (k codeKey, a model.Asked, passing bool) {
 	h := p.Head
-	k = codeKey{line: h.Line, step: h.Step, part: h.Part, last: h.Line.Last(), view: p.Plan(), cols: min(int((p.sidePx()-codePadPx)/codeCharPx), model.CodeColumns)}
+	k = codeKey{line: h.Line, step: h.Step, part: h.Part, last: h.Line.Last(), view: p.Plan(), cols: p.codeColumns()}
 	a = model.Asked{Source: src, View: k.view}
 	if h.World.Config().QPS != 0 {
 		k.limiter = 1

@@ -6,14 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 )
 
-// The side column of a control loop, in px. page.css has the same figures.
-const (
-	loopSidePx       = 492 // 60 columns of code
-	narrowLoopSidePx = 400
-	wideLoopWindow   = 1280 // the narrowest window that has room for loopSidePx
-	loopCodePadPx    = 58   // the line numbers, the padding and a scrollbar
-)
-
 func (p *Player) hasLoopCode() bool { return p.Head.World != nil && p.Hash.Code != "0" }
 
 func (p *Player) loopTabs() []string {
@@ -54,15 +46,7 @@ func (p *Player) loopCodeOptions() loopplay.CodeOptions {
 	if !p.hasLoopCode() {
 		return loopplay.CodeOptions{}
 	}
-	width := p.sidePx()
-	switch {
-	case p.Layout() != "wide" || p.Stacked():
-	case p.Window.W >= wideLoopWindow && p.Hash.Page != "edit":
-		width = loopSidePx
-	default:
-		width = narrowLoopSidePx
-	}
-	o := loopplay.CodeOptions{Columns: min(int((width-loopCodePadPx)/codeCharPx), 80), Unfolded: p.loop.unfolded, Flipped: p.loop.flipped}
+	o := loopplay.CodeOptions{Columns: p.codeColumns(), Unfolded: p.loop.unfolded, Flipped: p.loop.flipped}
 	if l := p.Head.Lesson; l != nil {
 		if bug := l.BugAt(p.Head.Step); bug != nil {
 			o.BugLine, o.BugText = bug.Line, l.Text(p.Lang(), bug.ID)

@@ -20,7 +20,7 @@ type download int
 const (
 	notRequested download = iota
 	requested
-	downloadFailed // choosing a language requests the translations again
+	downloadFailed // choosing the language or the source's tab requests the bundle again
 )
 
 // chosenLang is the language of the link, or else the reader's.
@@ -44,7 +44,7 @@ func (p *Player) wantTranslations() {
 	}
 }
 
-// wantSource requests the source for the code panel, which stays hidden until it arrives.
+// wantSource requests the simulator's source for the code pane.
 func (p *Player) wantSource() {
 	if p.HasCode() && !ondemand.Source.Available() && p.sourceDownload == notRequested {
 		p.sourceDownload = requested
@@ -81,6 +81,9 @@ func (p *Player) gotTranslations(m Got) {
 
 func (p *Player) gotSource(m Got) {
 	if m.Code != 200 || ondemand.Source.Load(string(m.Body)) != nil {
-		p.sourceDownload = downloadFailed // the lesson works without the panel
+		if p.HasCode() && !p.OwnCode() {
+			p.say(tell.Message("code.failed"), true)
+		}
+		p.sourceDownload = downloadFailed // the pane shows the sample controller instead
 	}
 }

@@ -31,6 +31,9 @@ func (p *Player) OwnCode() bool { return p.CodeTab() == OwnCode }
 
 // CodeTab is the tab that is chosen.
 func (p *Player) CodeTab() string {
+	if p.sourceDownload == downloadFailed {
+		return OwnCode
+	}
 	if slices.Contains(CodeTabs, p.Hash.Code) {
 		return p.Hash.Code
 	}
@@ -57,6 +60,10 @@ type ChooseCode struct{ Tab string }
 
 func (m ChooseCode) do(p *Player) {
 	p.Hash.Code, p.own.chosen = m.Tab, m.Tab
+	if m.Tab != OwnCode && p.sourceDownload == downloadFailed {
+		p.sourceDownload = notRequested
+		p.say(nil, false)
+	}
 	p.emit(Keep{Name: codeTabKey, Text: m.Tab})
 	p.emit(Focus{ID: CodeTabID + m.Tab, Stay: true})
 }
@@ -91,7 +98,7 @@ const CodeTabID = "code-tab-"
 // nobody runs a line of it.
 func (p *Player) Own() (model.Own, []model.Row) {
 	k, asked, passing := p.codeKey(nil)
-	slips := k.line.Slips(k.step, p.Head.World.Config().Handlers)
+	slips := p.versionsAt(k.step)
 	k.slips = strings.Join(slips, " ")
 	if asked.Source = p.own.sources[k.slips]; asked.Source == nil {
 		if asked.Source = core.Own(slips...); p.own.sources == nil {

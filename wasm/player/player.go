@@ -75,6 +75,7 @@ type Player struct {
 	meter    *model.Meter
 	code     codePanel
 	own      ownPanel
+	listing  listing
 	loop     loopState
 	source   *core.Source // of the machines, read when it is first shown
 

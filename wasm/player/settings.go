@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -417,6 +418,10 @@ func (m Fold) do(p *Player) {
 		p.Tools.Form = Form{Shown: !p.Tools.Form.Shown, Header: p.Tools.Form.Header, first: p.Tools.Form.first, values: p.Tools.Form.values}
 	case "code":
 		p.foldCode()
+	case string(loopplay.ToggleFold):
+		p.listing.unfolded = !p.listing.unfolded
+	case string(loopplay.ToggleDiff):
+		p.flipDiff()
 	case "metrics":
 		p.foldMetrics()
 	}

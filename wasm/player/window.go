@@ -79,7 +79,7 @@ func (p *Player) Stacked() bool {
 
 // Narrow gives the pipeline of a lesson its width: the side column has less.
 func (p *Player) Narrow() bool {
-	return p.Layout() == "embed" || p.Layout() == "wide" && p.Hash.Page == "lesson" && p.Plan() == scene.All
+	return p.Layout() == "embed" || p.Layout() == "wide" && p.Hash.Page == "lesson" && p.Plan() == scene.All && !p.WideCode()
 }
 
 // Unit is the factor by which the embed's chrome is scaled, as --u in access.css.

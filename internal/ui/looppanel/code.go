@@ -38,14 +38,38 @@ func (p Panels) Tabbed() app.UI {
 // Listing returns the controller as Go, with the current line, the faulty line and the fix marked.
 // The element has a tag of its own, so that go-app never reuses another panel's scroll position for it.
 func (p Panels) Listing() app.UI {
+	rows := p.CodeRows(func(line int) (class, margin string) {
+		if line == p.Code.Line {
+			class = Current + "proc"
+		}
+		return class, ""
+	})
+	return el("loop-code", "loop-code", "",
+		el("div", "lines", "", rows...).Attr("id", loopplay.CodeID).Attr("tabindex", "0").Attr("role", "region").Attr("aria-label", p.say("code")),
+		p.CodeTools(),
+	).Attr("hidden", p.Code.Rows == nil)
+}
+
+// Current starts the class of the current line. A colour follows it.
+const Current = " lit main "
+
+// CodeRows returns the rows of the code. mark returns a line's further classes, each after a space,
+// and the text for its margin.
+func (p Panels) CodeRows(mark func(line int) (class, margin string)) (rows []app.UI) {
 	c := &p.Code
-	var rows []app.UI
 	for i, r := range c.Rows {
-		rows = append(rows, p.codeRow(r, i == 0 || c.Rows[i-1].Last))
+		class, margin := mark(r.Line)
+		rows = append(rows, p.codeRow(r, i == 0 || c.Rows[i-1].Last, class, margin))
 		if r.Line == c.Bug && r.Last {
 			rows = append(rows, el("p", "bug", text.Plain(c.BugText)))
 		}
 	}
+	return rows
+}
+
+// CodeTools returns the buttons that unfold the error checks and show the diff.
+func (p Panels) CodeTools() app.UI {
+	c := &p.Code
 	fold, diff := "code.unfold", "code.compare"
 	if c.Unfolded {
 		fold = "code.fold"
@@ -55,15 +79,12 @@ func (p Panels) Listing() app.UI {
 	} else if c.IsFix {
 		diff = "code.changes"
 	}
-	return el("loop-code", "loop-code", "",
-		el("div", "lines", "", rows...).Attr("id", loopplay.CodeID).Attr("tabindex", "0").Attr("role", "region").Attr("aria-label", p.say("code")),
-		el("div", "code-tools", "", el("span", "", p.say("code.folded")).Attr("hidden", c.Unfolded),
-			p.button("", p.say(fold), loopplay.ToggleFold, ""), p.button("", p.say(diff), loopplay.ToggleDiff, "").Attr("hidden", !c.HasDiff)),
-	).Attr("hidden", c.Rows == nil)
+	return el("div", "code-tools", "", el("span", "", p.say("code.folded")).Attr("hidden", c.Unfolded),
+		p.button("", p.say(fold), loopplay.ToggleFold, ""), p.button("", p.say(diff), loopplay.ToggleDiff, "").Attr("hidden", !c.HasDiff))
 }
 
 // codeRow returns one row. Only the first row of a line has its number, or the sign of a diff.
-func (p Panels) codeRow(r model.Row, first bool) app.UI {
+func (p Panels) codeRow(r model.Row, first bool, marked, margin string) app.UI {
 	line := p.Code.Lines[r.Line]
 	class, gutter, tag := "row", strconv.Itoa(line.Number), "code"
 	switch {
@@ -92,12 +113,16 @@ func (p Panels) codeRow(r model.Row, first bool) app.UI {
 	if line.Folded && r.Last {
 		spans = append(spans, el("i", "", " …").Attr("title", p.say("code.folded")))
 	}
-	row := el("div", "", "", el("small", "", gutter), el(tag, "", "", spans...))
-	if r.Line == p.Code.Line {
-		class += " lit"
+	body := []app.UI{el("small", "", gutter), el(tag, "", "", spans...)}
+	if r.Last && margin != "" {
+		marked += " met"
+		body = append(body, el("span", "mark", margin))
+	}
+	row := el("div", class+marked, "", body...)
+	if strings.HasPrefix(marked, Current) {
 		row.Attr("aria-current", "step")
 	}
-	return row.Attr("class", class)
+	return row
 }
 
 // withStrings returns code with each string literal in an element of its own.

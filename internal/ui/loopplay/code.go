@@ -53,13 +53,8 @@ func CodeAt(program *script.Program, d *loopview.Diagram, o CodeOptions) Code {
 	if c.Lines = running.Show(!o.Unfolded); c.Diff {
 		c.Lines = gocode.Diff(original.Show(!o.Unfolded), fix.Show(!o.Unfolded))
 	}
-	f := &core.Func{}
-	for i, line := range c.Lines {
-		f.Lines = append(f.Lines, line.Text)
-		number := line.OldNumber // in the running variant
-		if c.IsFix {
-			number = line.Number
-		}
+	for i := range c.Lines {
+		number := c.Running(i)
 		if number != 0 && number == at.Line {
 			c.Line = i
 		}
@@ -67,6 +62,23 @@ func CodeAt(program *script.Program, d *loopview.Diagram, o CodeOptions) Code {
 			c.Bug = i
 		}
 	}
-	c.Rows = model.Rows(f, o.Columns)
+	c.Wrap(o.Columns)
 	return c
+}
+
+// Running returns the number of Lines[i] in the running variant, or 0 if only the other variant has it.
+func (c *Code) Running(i int) int {
+	if c.IsFix {
+		return c.Lines[i].Number
+	}
+	return c.Lines[i].OldNumber
+}
+
+// Wrap lays Lines out as Rows.
+func (c *Code) Wrap(columns int) {
+	f := &core.Func{}
+	for _, line := range c.Lines {
+		f.Lines = append(f.Lines, line.Text)
+	}
+	c.Rows = model.Rows(f, columns)
 }

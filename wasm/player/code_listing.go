@@ -1,0 +1,88 @@
+package player
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/controlloop/gocode"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/samplecode"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// listing is the state of a pipeline's code pane.
+type listing struct {
+	unfolded bool
+	flipped  *core.Func // the controller whose diff the user toggled
+	key      listingKey
+	code     loopplay.Code
+}
+
+// listingKey is what a listing depends on.
+type listingKey struct {
+	line              *model.Timeline
+	function          *core.Func
+	columns           int
+	unfolded, flipped bool
+}
+
+// Listing returns the lines that a pipeline's code pane shows in the selected tab. It has no lines
+// while the simulator's source is loading.
+func (p *Player) Listing() loopplay.Code {
+	if !p.OwnCode() {
+		return p.sourceListing()
+	}
+	own, _ := p.Own()
+	l := &p.listing
+	key := listingKey{p.Head.Line, own.Func, p.codeColumns(), l.unfolded, l.flipped == own.Func}
+	if key != l.key {
+		l.key = key
+		l.code = samplecode.Listing(samplecode.Options{
+			Versions: p.versionsAt(p.own.key.step), Original: p.versionsAt(0), Informer: p.Head.World.Cluster() != nil,
+			Columns: key.columns, Unfolded: key.unfolded, Flipped: key.flipped,
+		})
+	}
+	if bug := p.bugAt(p.own.key.step); bug != nil {
+		l.code.BugText = p.T("code.bug." + bug.Version)
+	}
+	return l.code
+}
+
+// sourceListing returns the simulator's function, numbered as in its file.
+func (p *Player) sourceListing() loopplay.Code {
+	c, rows := p.Code()
+	code := loopplay.Code{Line: -1, Bug: -1, Rows: rows}
+	if c.Func != nil {
+		for _, number := range c.Func.Numbers {
+			code.Lines = append(code.Lines, gocode.ShownLine{Number: number, OldNumber: number})
+		}
+	}
+	return code
+}
+
+// versionsAt returns the versions of the sample controller's functions that run at a step.
+func (p *Player) versionsAt(step int) []string {
+	return p.Head.Line.Slips(step, p.Head.World.Config().Handlers)
+}
+
+func (p *Player) bugAt(step int) *samplecode.Bug {
+	return samplecode.BugIn(p.versionsAt(step), p.Head.World.Cluster() != nil)
+}
+
+// AboutBug reports whether the code pane should show the bug or its fix rather than the running
+// line: when a lesson introduces that code, when something goes wrong, and when the user compares.
+func (p *Player) AboutBug() bool {
+	step := p.own.key.step
+	introduced := step <= 1 || strings.Join(p.versionsAt(step-1), " ") != p.own.key.slips
+	return introduced || p.listing.key.flipped || p.Tone() == draw.Err
+}
+
+// flipDiff shows or hides the diff of the controller that runs now.
+func (p *Player) flipDiff() {
+	if function := p.listing.key.function; p.listing.flipped != function {
+		p.listing.flipped = function
+	} else {
+		p.listing.flipped = nil
+	}
+}
