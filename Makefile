@@ -41,7 +41,7 @@ RACE_NOT      = server/render$$
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
 TAGS  = browser cluster bench gallery install others snippets release soak versions
 
-.PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help run test test-all test-slow waiting-suites computing-suites test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-modules lint-js unit oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 help: ## show this list
@@ -61,10 +61,16 @@ test: wasm check smoke ## run the linters, the unit tests and a browser smoke te
 
 test-all: test test-slow ## run make test, compat, and the race, Node, browser and real-cluster tests
 
-# The real-cluster tests mostly wait, so they run beside the suites that only compute, which use nice.
-test-slow: wasm compat oracles race browser-rest
-	@tools/need node npm chromium
-	$(MAKE) -j2 -o wasm test-cluster weight node lint-modules
+# The browser and real-cluster tests often wait, so the suites that only compute run beside them, with nice.
+test-slow: wasm compat oracles race
+	@tools/need node npm chromium axe mermaid
+	$(MAKE) -j2 -o wasm waiting-suites computing-suites
+
+waiting-suites:
+	$(MAKE) -j1 -o wasm browser-rest test-cluster
+
+computing-suites:
+	nice -n 19 $(MAKE) -j1 -o wasm node weight lint-modules
 
 check: fmt vet lint lint-js unit ## run the linters and the unit tests
 
@@ -183,7 +189,7 @@ lint: $(STATICCHECK) $(ACTIONLINT)
 # The modules that hold only tests and tools. Their dependencies make a first run too slow for make test.
 lint-modules: $(STATICCHECK)
 	for module in core/conformance/priority deploy server/clients tools/bench; do \
-		(cd $$module && nice $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
+		(cd $$module && $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
 	done
 
 lint-js:
@@ -212,14 +218,14 @@ race:
 
 node:
 	@tools/need node
-	GOOS=js GOARCH=wasm nice $(GO) test -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
+	GOOS=js GOARCH=wasm $(GO) test -timeout 45m -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
 npm:
 	@tools/need npm
 
 # The size budgets, and the vendored npm packages.
 weight: npm wasm
-	nice $(GO) test -tags browser -count=1 -v -run 'Budget|Vendored' ./web ./build/webapp
+	$(GO) test -tags browser -count=1 -timeout 45m -v -run 'Budget|Vendored' ./web ./build/webapp
 
 browser: smoke browser-rest
 

@@ -35,6 +35,7 @@ var screens = []screen{
 	{name: "question", hash: "s=dirty-and-processing&step=2", ready: onStage, js: `document.querySelector('[data-act=step]').click()`, done: `document.querySelector('.ask [data-answer]')`},
 	{name: "inspector", hash: "s=dirty-and-processing&step=5&key=a", ready: onStage, done: `document.querySelector('.inspect h2')`},
 	{name: "zone", hash: "s=dirty-and-processing&step=5&zone=dirty", ready: onStage, done: `document.querySelector('#explain h2')`},
+	{name: "bug and fix", hash: "s=forgotten-done&step=3&code=own", ready: `document.querySelector('.lines .bug')`, js: `document.querySelector('.added') || document.querySelector('[data-act=loop-diff]').click()`, done: `document.querySelector('.lines .added')`},
 	{name: "store", hash: "s=late-index&step=3", ready: onStage},
 	{name: "playground", hash: "p=play&z=Add+a%3BW1+Get%3BAdd+a", ready: `document.querySelector('[data-act=add]')`},
 	{name: "both queues", hash: "p=play&set=queue:priority&compare=client-go,priority&z=Add+a%3BAdd+b+prio=3%3BW1+Get", ready: `document.querySelector('table.compared [data-queue=priority]')`},
@@ -162,7 +163,7 @@ func TestEveryTextFitsAtEveryWidth(t *testing.T) {
 		return [...new Set(bad)].slice(0, 12);
 	})()`
 	site := Serve(t)
-	p := Open(t, site.URL+"/#p=home", Options{Width: 1280, Height: 800, DPR: 1, ReducedMotion: true, Allow: []string{"informerscope/v1/info"}})
+	p := Open(t, site.URL+"/#p=home", Options{Width: 1280, Height: 800, DPR: 1, ReducedMotion: true, Before: noWebGL, Allow: []string{"informerscope/v1/info"}})
 	p.Wait("window.informerscope.running > 0")
 	for _, size := range [][2]int64{{1280, 800}, {1024, 768}, {900, 700}, {760, 700}, {640, 360}, {390, 844}, {360, 740}} {
 		p.Emulate(Options{Width: size[0], Height: size[1], DPR: 1, ReducedMotion: true, Touch: size[0] < 500})

@@ -98,8 +98,8 @@ var softwareCompositing = chromedp.Flag("disable-gpu-compositing", true)
 // cpuSavers let a browser run on about one core. Benchmarks run without them.
 var cpuSavers = []chromedp.ExecAllocatorOption{
 	softwareCompositing,
-	// Most pages close before optimizing their WebAssembly would pay off.
-	chromedp.Flag("js-flags", "--wasm-tiering-budget=500000000"),
+	// Most pages close before optimizing their WebAssembly would pay off, and call few of its functions.
+	chromedp.Flag("js-flags", "--wasm-tiering-budget=500000000 --wasm-lazy-validation"),
 }
 
 // start starts a browser, which ends with the process.
