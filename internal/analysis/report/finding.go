@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"path"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -90,7 +91,7 @@ func (s FindingStyle) Lines(number int, f evidence.Finding, further ...string) [
 		for _, line := range further {
 			add(1, line)
 		}
-		add(1, say("report.lesson", "value", command("play", f.Lesson)))
+		add(1, say("report.lesson", "value", command("play", f.Lesson), "n", strconv.Itoa(f.LessonStep)))
 	}
 	return lines
 }

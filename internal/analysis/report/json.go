@@ -70,6 +70,7 @@ type (
 		Message    string            `json:"message"`
 		Advice     string            `json:"advice"`
 		Lesson     string            `json:"lesson"`
+		LessonStep int               `json:"lessonStep"`
 		Evidence   jsonEvidence      `json:"evidence"`
 	}
 	jsonEvidence struct {
@@ -105,7 +106,7 @@ func (r *Report) JSON(w io.Writer) error {
 		add := func(f analysis.Finding, number, symptomOf int) {
 			t := x.Finding(f)
 			out.Findings = append(out.Findings, jsonFinding{number, symptomOf, f.Kind, f.Variant, f.Severity, i, p.Controllers[f.Controller].Name,
-				p.KeyName(f.Key), x.Sentences(t.Headline, t.Detail), t.Advice, f.Lesson, p.evidence(f, t)})
+				p.KeyName(f.Key), x.Sentences(t.Headline, t.Detail), t.Advice, f.Lesson, f.LessonStep, p.evidence(f, t)})
 		}
 		for j, f := range p.Found {
 			number := r.firstNumber(p) + j

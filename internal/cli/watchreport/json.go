@@ -49,6 +49,7 @@ type (
 		Message    string            `json:"message"`
 		Advice     string            `json:"advice"`
 		Lesson     string            `json:"lesson"`
+		LessonStep int               `json:"lessonStep"`
 		Evidence   jsonEvidence      `json:"evidence"`
 	}
 	jsonEvidence struct {
@@ -89,7 +90,7 @@ func (r Report) ExtendJSON(w io.Writer, base []byte) error {
 		if len(f.Writers) > 0 {
 			writer = f.Writers[0]
 		}
-		findings = append(findings, jsonFinding{i + 1, f.Kind, f.Variant, f.Severity, 0, writer, f.Object.Key(), words.Message(t), t.Advice, t.Lesson, evidenceOf(f, t, start)})
+		findings = append(findings, jsonFinding{i + 1, f.Kind, f.Variant, f.Severity, 0, writer, f.Object.Key(), words.Message(t), t.Advice, t.Lesson, t.LessonStep, evidenceOf(f, t, start)})
 	}
 	out.Findings = append(findings, out.Findings...)
 	return report.WriteJSON(w, out)
