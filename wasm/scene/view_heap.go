@@ -85,7 +85,8 @@ func (c *canvas) subject() (state.Key, bool) {
 func (c *canvas) heapLines(k state.Key, ok bool) (string, []string) {
 	key, args := "stage.heap.start", []string(nil)
 	name, next := c.name(k.ID), draw.Exact(c.nextWait(k))
-	_, waits := c.s.Waiting(k.ID)
+	w, waits := c.s.Waiting(k.ID)
+	inBackoff := k.Failures > 0 && w.Due-w.Since == k.Delay
 	switch {
 	case !ok || !c.s.Walked(trace.LimitWhen) && !waits && k.Bits == 0:
 	case k.Bits&trace.Processing != 0:
@@ -94,6 +95,8 @@ func (c *canvas) heapLines(k state.Key, ok bool) (string, []string) {
 		key, args = "stage.heap.queued.fresh", []string{"key", name}
 	case k.Bits != 0:
 		key, args = "stage.heap.queued", []string{"key", name, "n", draw.Int(k.Failures)}
+	case waits && !inBackoff && c.s.Walked(trace.LimitWhen): // the delay does not show the count
+		key, args = "stage.heap.requeued", []string{"key", name, "n", draw.Int(k.Failures)}
 	case waits:
 		key, args = "stage.heap.idle", []string{"key", name}
 	case k.Failures == 0:

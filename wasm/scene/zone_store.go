@@ -25,10 +25,13 @@ func (c *canvas) shelf(r rect4) {
 	c.panel(r, "store", c.storeTitle("zone.store"))
 	items := c.s.Store.Items
 	room := rect4{r.x0 + 12, r.y0 + 40, r.x1 - 12, r.y1 - 12}
+	roomy := r.w() > 240 && r.h() > 100 && c.nameW == 0
 	switch {
+	case len(items) == 0 && roomy && c.v.Prev != nil && len(c.v.Prev.Store.Items) == 1:
+		c.removedObject(rect4{r.x0 + 76, r.y0 + 40, r.x1 - 16, r.y0 + 76}, c.v.Prev.Store.Items[0])
 	case len(items) == 0:
 		c.quiet(r, "stage.store.empty")
-	case len(items) == 1 && r.w() > 240 && r.h() > 100 && c.nameW == 0:
+	case len(items) == 1 && roomy:
 		it := items[0]
 		o := c.s.Recorder().Object(it.Object)
 		id := "obj:store:" + c.s.Text(it.Key)
@@ -154,19 +157,44 @@ func (c *canvas) old(key trace.ID) (trace.Object, bool) {
 	return c.s.Recorder().Object(it.Object), ok
 }
 
+// removed returns at most n of the objects that this step removed from the store.
+func (c *canvas) removed(n int) (items []state.Item) {
+	if c.v.Prev == nil {
+		return nil
+	}
+	for _, it := range c.v.Prev.Store.Items {
+		if len(items) >= n {
+			break
+		}
+		if _, still := c.s.Store.Get(it.Key); !still {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// removedObject draws the outline of an object that this step removed, with a note below it.
+func (c *canvas) removedObject(r rect4, it state.Item) {
+	defer c.mark("removed "+c.s.Text(it.Key), len(c.Out))
+	c.object(r.x0, r.y0, r.w(), r.h(), c.name(it.Key), c.s.Recorder().Object(it.Object).RV, obj{ghost: true})
+	c.Words(r.x0, r.y1+16, 13, draw.Start, draw.Text3, draw.Regular(c.Msg("stage.removed")))
+}
+
 func (c *canvas) shelfRows(rect4) {
+	const maxRows = 4
 	items := c.s.Store.Items
-	if len(items) == 0 {
+	removed := c.removed(maxRows - len(items))
+	if len(items)+len(removed) == 0 {
 		c.Fitted(20, 110, 15, 440, draw.Start, draw.Text3, draw.Regular(c.Msg("stage.store.empty")))
 		return
 	}
 	pitch, h := 132.0, 80.0
 	switch {
-	case len(items) > 4:
+	case len(items) > maxRows:
 		c.halfBox(rect4{8, 48, 472, 316})
 		c.items(rect4{20, 60, 460, 310}, "store", items, 84, 28, 140, 44)
 		return
-	case len(items) > 2:
+	case len(items)+len(removed) > 2:
 		pitch, h = 66, 46
 	}
 	for i, it := range items {
@@ -178,6 +206,10 @@ func (c *canvas) shelfRows(rect4) {
 		c.Arrow(151, y+h/2, draw.Right, draw.Neutral, 6)
 		c.As(id, func() { c.bigObject(160, y, 292, h, it, o, id) })
 		c.Line(16, y+h+12, 460, y+h+12, draw.Neutral, 3)
+	}
+	for i, it := range removed {
+		y := 64 + float64(len(items)+i)*pitch
+		c.removedObject(rect4{160, y, 452, y + 40}, it)
 	}
 	c.halfBox(rect4{8, 48, 472, 316})
 	key, args := c.storeCaption()
@@ -238,10 +270,8 @@ func (c *canvas) storeCaption() (key string, args []string) {
 			return "stage.store.took", []string{"new", c.name(it.Key) + "@" + o.RV, "old", c.name(it.Key) + "@" + old.RV}
 		}
 	}
-	for _, it := range c.v.Prev.Store.Items {
-		if _, still := c.s.Store.Get(it.Key); !still {
-			return "stage.store.gone", []string{"old", c.name(it.Key) + "@" + c.s.Recorder().Object(it.Object).RV}
-		}
+	if gone := c.removed(1); gone != nil {
+		return "stage.store.gone", []string{"old", c.name(gone[0].Key) + "@" + c.s.Recorder().Object(gone[0].Object).RV}
 	}
 	switch len(fresh) {
 	case 0:
@@ -321,13 +351,10 @@ func (c *canvas) shelfColumn(r rect4) {
 		}
 		y += pitch
 	}
-	if c.v.Prev != nil && len(items) < most {
-		for _, it := range c.v.Prev.Store.Items {
-			if _, still := c.s.Store.Get(it.Key); !still && y < r.y1-60 {
-				c.object(r.x0+12, y, r.w()-24, 36, c.name(it.Key), c.s.Recorder().Object(it.Object).RV, obj{ghost: true})
-				c.Words(r.x0+12, y+52, 13, draw.Start, draw.Text3, draw.Regular(c.Msg("stage.removed")))
-				y += 66
-			}
+	for _, it := range c.removed(most - len(items)) {
+		if y < r.y1-60 {
+			c.removedObject(rect4{r.x0 + 12, y, r.x1 - 12, y + 36}, it)
+			y += 66
 		}
 	}
 	c.halfBox(rect4{r.x0 + 6, r.y0 + 34, r.x1 - 6, r.y1 - 6})

@@ -50,7 +50,11 @@ func happened(all parts, step Step) (found parts, fault bool) {
 	slices.Reverse(events) // of equally important events, the last one comes first
 	for _, e := range events {
 		name := s.partOf(e)
-		if found = all.named(name); found == nil {
+		found = all.named(name)
+		if found == nil && e.Op == trace.StoreDel { // the layout has no room for removed objects
+			found = all.named("store")
+		}
+		if found == nil {
 			continue
 		}
 		for _, other := range events {
@@ -83,9 +87,13 @@ func happened(all parts, step Step) (found parts, fault bool) {
 }
 
 // weight is the importance of an event. A violated invariant outweighs the call that violated it.
+// Storing the same version again, as a resync does up to client-go 0.35, changes nothing visible.
 func weight(e trace.Event) int {
-	if e.Op == trace.Broken {
+	switch {
+	case e.Op == trace.Broken:
 		return 100
+	case e.Op == trace.StorePut && e.A != 0 && e.A == e.B:
+		return 0
 	}
 	return e.Op.Weight()
 }
@@ -119,7 +127,7 @@ func (s stepState) partOf(e trace.Event) string {
 		return "failures"
 	case trace.LimitToken:
 		return "bucket"
-	case trace.FIFOEnd, trace.FIFOInit, trace.FIFOSynced, trace.StoreRV, trace.StoreDel:
+	case trace.FIFOEnd, trace.FIFOInit, trace.FIFOSynced, trace.StoreRV:
 		return "store"
 	case trace.FIFOTransform, trace.FIFORefuse, trace.FIFOSkip:
 		return "fifo"

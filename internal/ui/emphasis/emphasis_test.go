@@ -138,7 +138,11 @@ func TestSubjectsShowWhatTheirCaptionsSay(t *testing.T) {
 		c, ok := map[string]struct {
 			step int
 			want string
-		}{"worker-panics": {6, "p1"}, "forget-and-done": {6, "a 1 → 0"}, "retry-keeps-priority": {5, "b: 0"}}[l.ID]
+		}{
+			"worker-panics": {6, "p1"}, "forget-and-done": {6, "a 1 → 0"}, "retry-keeps-priority": {5, "b: 0"},
+			"first-light": {7, "p2@7removed"}, "pipeline-under-load": {10, "p1@13removed"}, "resync-is-not-relist": {6, "p3@8removed"},
+			"never-forgotten": {5, "failure count of key a is 12"},
+		}[l.ID]
 		if !ok {
 			continue
 		}
@@ -154,6 +158,16 @@ func TestSubjectsShowWhatTheirCaptionsSay(t *testing.T) {
 		}
 		if len(d.Marks) != 1 || !strings.Contains(got, c.want) {
 			t.Errorf("%s@%d: the subject %q says %q, want %q", l.ID, c.step, marked(d), got, c.want)
+		}
+	}
+}
+
+func TestAResyncIsAboutTheHandlerOnEveryVersion(t *testing.T) {
+	l := scenarios.Find("resync-periods")
+	for _, engine := range l.Engines {
+		f := play(t, l, engine)
+		if got := marked(film.Stage(f.Line, 2, view(f, 2, scene.Wide, "en"))); !slices.Equal(got, []string{"handler A"}) {
+			t.Errorf("%s: the subject is %q, want handler A", engine, got)
 		}
 	}
 }

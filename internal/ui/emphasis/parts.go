@@ -91,6 +91,8 @@ func partOf(s *draw.Shape) (string, style) {
 		return "", region
 	case s.Kind == draw.Path && (what == "handler" || what == "read" || what == "heap" && s.Fill == draw.None): // an arrow to another zone
 		return "", region
+	case what == "removed": // the outline of an object that left the store
+		return "store " + which, label
 	case what == "key", what == "failures", what == "read", what == "handler", what == "bucket", what == "worker", what == "counter":
 		return s.Part, label
 	case what != "":

@@ -235,7 +235,7 @@ func (f *frame) markStep() {
 		e := f.rec.Event(seq)
 		ref := objectRef{f.rec.ComponentOf(e.Part), e.Key}
 		switch e.Op {
-		case trace.ServerPut, trace.StorePut, trace.NoteTake:
+		case trace.ServerPut, trace.StorePut, trace.StoreDel, trace.NoteTake:
 			f.changed[ref] = e.Flag&trace.Restated == 0
 		case trace.ServerDel:
 			f.deleted, f.changed[ref] = append(f.deleted, ref), true

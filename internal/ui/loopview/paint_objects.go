@@ -48,17 +48,24 @@ func (p *painter) removed(r *row) (items []state.Item) {
 }
 
 // missing returns an item without an object for each object that a synced cache has not received yet.
+// A cache with a selector lacks objects on purpose, so it gets only those that this step removed or asked for.
 func (p *painter) missing(r *row) (items []state.Item) {
-	if !r.server.Server.Known || !r.cache.FIFO.Synced || p.rec.Components()[r.informer].Selector != "" {
+	if !r.server.Server.Known || !r.cache.FIFO.Synced {
 		return nil
 	}
 	for _, it := range r.server.Server.Objects.Items {
+		if ref := (objectRef{r.informer, it.Key}); p.selects(r) && !p.changed[ref] && !p.read[ref] {
+			continue
+		}
 		if _, cached := r.cache.Store.Get(it.Key); !cached && len(items) < maxAbsent {
 			items = append(items, state.Item{Key: it.Key})
 		}
 	}
 	return items
 }
+
+// selects reports whether an informer has a selector.
+func (p *painter) selects(r *row) bool { return p.rec.Components()[r.informer].Selector != "" }
 
 func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 	title := r.kind
@@ -157,7 +164,7 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 		subject := !cached && p.aboutObject(r.kind, name)
 		p.emphasise(subject, part{objectPart, r.kind, name}, func() {
 			if it.Object == 0 {
-				p.track(item{id: id, component: owner, at: at.centre()}, func() { p.paintAbsent(at, name, cached) })
+				p.track(item{id: id, component: owner, at: at.centre()}, func() { p.paintAbsent(r, at, name, cached) })
 				return
 			}
 			p.track(item{id: id, look: p.rec.Object(it.Object).RV, component: owner, at: at.centre()}, func() {
@@ -168,14 +175,20 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 			p.Out[first].Fill = draw.Lit
 			p.outline(&p.Out[first])
 		}
+		if cached && p.about(cachePart, r.kind) && (it.Object == 0 || p.stale(r, it) || p.read[objectRef{owner, it.Key}]) {
+			p.Out[first].Fill = draw.Lit
+		}
 	}
 }
 
 // paintAbsent draws an object that a cache lacks, or that the API server has deleted.
-func (p *painter) paintAbsent(at rect, name string, cached bool) {
+func (p *painter) paintAbsent(r *row, at rect, name string, cached bool) {
 	note, ink := p.say("deleted"), draw.Neutral
 	if cached {
 		note, ink = p.say("missing"), draw.Err
+	}
+	if cached && p.selects(r) {
+		note = p.say("uncached")
 	}
 	at.h = min(at.h, p.size(42, 38))
 	p.box(at, 2, draw.Plate, ink, 1.5).Dash = dashed

@@ -89,6 +89,8 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		{"source-channel", 4, "source.Channel ×3", "empty queue"},
 		{"shutdown", 3, "got SIGTERM|context canceled", "no response"},
 		{"lazy-cache", 3, "cache × 301", "not synced"},
+		{"lazy-cache", 6, "not cached|Get other1: NotFound", "stale"},
+		{"leaving-a-selector", 2, "not cached", "stale"},
 		{"get-hangs", 4, "waits for Secret", "stopped"},
 	} {
 		got := words(loopview.Build(lesson(t, c.id).Loop(c.step, 0), loopview.View{}).Shapes, "")
