@@ -101,5 +101,9 @@ func (x *Explainer) Outcome(id analysis.ReconcileID) string {
 	if !r.Reported && r.Outcome != analysis.Running && r.Outcome != analysis.Lost {
 		key += ".inferred"
 	}
-	return Join(x.say(key, "time", Duration(r.After)), x.text(r.Error))
+	reason := x.text(r.Error)
+	if r.Outcome == analysis.Panicked {
+		reason = strings.TrimPrefix(reason, "panic: ") // the outcome already says so
+	}
+	return Join(x.say(key, "time", Duration(r.After)), reason)
 }

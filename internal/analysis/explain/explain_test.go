@@ -4,6 +4,10 @@ import (
 	"math"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
 func TestFormatting(t *testing.T) {
@@ -17,5 +21,17 @@ func TestFormatting(t *testing.T) {
 		if c[0] != c[1] {
 			t.Errorf("got %q, want %q", c[0], c[1])
 		}
+	}
+}
+
+func TestAnOutcomeSaysPanicOnce(t *testing.T) {
+	p := synthetic.New()
+	c := p.Controller("app")
+	c.Add("shop/web")
+	r := c.Start("shop/web")
+	r.Emit(trace.Event{Op: trace.ReconcileEnd, After: trace.ResultError | trace.ResultPanic, Val: p.Rec.Intern("panic: nil map")}, 0)
+	r.Fail("")
+	if got, want := New(analysis.Of(p.Rec), "en").Outcome(1), "panic · nil map"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
