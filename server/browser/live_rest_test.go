@@ -78,4 +78,16 @@ func TestLivePartsFollowTheCluster(t *testing.T) {
 	has(p, ".kick", "6 objects")
 	p.Wait(`document.querySelectorAll('table.state [data-row]').length === 6 && document.querySelectorAll('.busiest li').length === 1`)
 	p.Wait(`/[2-9]s ago/.test(document.querySelector('[data-role=freshness]').textContent) && document.querySelector('[data-act=scrub]').max > ` + steps)
+
+	// The table is out of sight, where it is rendered rarely. In sight, it is never behind the headline.
+	const rows = `document.querySelectorAll('table.state [data-row]').length`
+	Eval[bool](p, `(quiet.tell('ADDED', 6), true)`)
+	has(p, ".kick", "7 objects")
+	Eval[bool](p, `(document.querySelector('table.state').scrollIntoView(), true)`)
+	p.Wait(rows + ` === 7`)
+	Eval[bool](p, `(quiet.tell('ADDED', 7), true)`)
+	has(p, ".kick", "8 objects")
+	if got := Eval[int](p, rows); got != 8 {
+		t.Errorf("the visible table has %d rows, want 8", got)
+	}
 }

@@ -56,7 +56,9 @@ func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 	// The demo deletes its other pods sooner or later, and a deleted pod has no body to show.
 	choose(p, "selector", "app=coredns")
 	has(p, ".kick", ": 2 objects")
-	Eval[bool](p, `(document.querySelector('table.state').scrollIntoView(), document.querySelector('table.state [data-key*=coredns]').click(), true)`)
+	Eval[bool](p, `(document.querySelector('table.state').scrollIntoView(), true)`)
+	p.Wait(`document.querySelector('table.state [data-key*=coredns]') !== null`)
+	Eval[bool](p, `(document.querySelector('table.state [data-key*=coredns]').click(), true)`)
 	p.Wait(`document.querySelector('.side > .rest').scrollTop === 0`)
 	p.Wait(`document.querySelector('[data-role=object] pre')?.innerText.includes('"labels"')`)
 	choose(p, "selector", "app in (")

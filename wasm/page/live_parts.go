@@ -2,10 +2,15 @@ package page
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/maxence-charriere/go-app/v10/pkg/app"
 )
+
+// offScreenEvery is how often a tick renders a part that is scrolled out of sight. Screen readers and the
+// browser's search still read such a part.
+const offScreenEvery = 5 * time.Second
 
 // liveParts lets a tick of the Live view render only the parts of the page that the cluster has changed.
 // That view ticks several times a second, and most of the page depends only on what the user does.
@@ -13,8 +18,9 @@ type liveParts struct {
 	renders    int      // of the whole page
 	rest       liveRest // at the last of those
 	parts      map[string]*livePartState
-	info       string  // the result of liveInfo
-	scrubWidth float64 // in pixels; 0 if it was not read since then
+	observer   app.Value // an IntersectionObserver of the parts
+	info       string    // the result of liveInfo
+	scrubWidth float64   // in pixels; 0 if it was not read since then
 }
 
 // liveRest is what a tick can change outside the parts. It changes rarely.
@@ -30,6 +36,10 @@ type livePartState struct {
 	render func() app.UI
 	shown  any // the key at the last render
 	ctx    app.Context
+
+	rendered  time.Time
+	element   app.Value // that the observer watches
+	offScreen bool
 }
 
 // livePart is the component of a part. go-app renders it with the page, because Renders differs.
@@ -37,19 +47,23 @@ type livePart struct {
 	app.Compo
 	Name    string
 	Renders int
-	parts   map[string]*livePartState
+	page    *Page
 }
 
 // OnMount implements app.Mounter.
 func (c *livePart) OnMount(ctx app.Context) { c.OnUpdate(ctx) }
 
 // OnUpdate implements app.Updater. Another part can take over the component.
-func (c *livePart) OnUpdate(ctx app.Context) { c.parts[c.Name].ctx = ctx }
+func (c *livePart) OnUpdate(ctx app.Context) {
+	part := c.page.live.parts[c.Name]
+	part.ctx = ctx
+	c.page.observePart(part)
+}
 
 // Render implements app.Composer.
 func (c *livePart) Render() app.UI {
-	part := c.parts[c.Name]
-	part.shown = part.key()
+	part := c.page.live.parts[c.Name]
+	part.shown, part.rendered = part.key(), time.Now()
 	return part.render()
 }
 
@@ -67,7 +81,49 @@ func (p *Page) livePart(name string, key func() any, render func() app.UI) app.U
 		l.parts[name] = &livePartState{}
 	}
 	l.parts[name].key, l.parts[name].render = key, render
-	return &livePart{Name: name, Renders: l.renders, parts: l.parts}
+	return &livePart{Name: name, Renders: l.renders, page: p}
+}
+
+// observePart keeps part.offScreen up to date.
+func (p *Page) observePart(part *livePartState) {
+	l, element := &p.live, part.ctx.JSSrc()
+	if !app.IsClient || part.element != nil && part.element.Equal(element) {
+		return
+	}
+	if l.observer == nil {
+		l.observer = window().Get("IntersectionObserver").New(app.FuncOf(func(_ app.Value, args []app.Value) any {
+			for i := range args[0].Length() {
+				p.partScrolled(args[0].Index(i))
+			}
+			return nil
+		}))
+	}
+	if part.element != nil {
+		l.observer.Call("unobserve", part.element)
+	}
+	part.element, part.offScreen = element, false
+	l.observer.Call("observe", element)
+}
+
+// partScrolled takes an IntersectionObserverEntry. A part that comes into sight catches up at once.
+func (p *Page) partScrolled(entry app.Value) {
+	for _, part := range p.live.parts {
+		if part.element != nil && part.element.Equal(entry.Get("target")) {
+			part.offScreen = !entry.Get("isIntersecting").Bool()
+			if p.Hash.Page == "live" && p.Live != nil {
+				p.renderPart(part)
+			}
+		}
+	}
+}
+
+// renderPart renders a part if it has changed, unless that can wait.
+func (p *Page) renderPart(part *livePartState) {
+	canWait := part.offScreen && time.Since(part.rendered) < offScreenEvery
+	if !canWait && part.key() != part.shown && part.ctx.Src().Mounted() {
+		// A dispatch updates a component and its parents, and the page withdraws its own update.
+		part.ctx.Dispatch(func(app.Context) { p.ctx.PreventUpdate() })
+	}
 }
 
 // liveRest returns false if the page shows details that can change with any tick.
@@ -111,10 +167,7 @@ func (p *Page) renderLiveParts(m player.Msg) bool {
 		if part.ctx.Context == nil {
 			return false
 		}
-		if part.key() != part.shown && part.ctx.Src().Mounted() {
-			// A dispatch updates a component and its parents, and the page withdraws its own update.
-			part.ctx.Dispatch(func(app.Context) { p.ctx.PreventUpdate() })
-		}
+		p.renderPart(part)
 	}
 	return true
 }

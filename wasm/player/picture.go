@@ -61,8 +61,11 @@ func (p *Player) pictureKey() pictureKey {
 	}
 	v := p.view(s)
 	k := pictureKey{page: p.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
-		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), pin: v.Detail.Pin, adds: v.Detail.Adds, gets: v.Detail.Gets,
+		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), pin: v.Detail.Pin,
 		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop(), subject: p.subject()}
+	if v.Layout == scene.Live { // no other layout shows a rate
+		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
+	}
 	if p.Hash.Page == "live" && !p.Live.moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}

@@ -1,0 +1,36 @@
+package player
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// The rates keep changing for some seconds after the last reconcile, but only one view shows any.
+func TestLivePaintsOnlyWhatChanged(t *testing.T) {
+	for _, plan := range []string{scene.All, scene.Workqueue, scene.Store} {
+		s := (&liveSession{pods: 3}).connect(t, "#p=live&view="+plan)
+		s.deliver(LiveKnob{Name: "failure", V: 0})
+		s.elapse(20 * time.Second)
+		// The second Add waits for the first reconcile, so the two rates end at different times.
+		s.deliver(LiveKnob{Name: "duration", V: 2})
+		s.event("MODIFIED", 1)
+		s.elapse(time.Second)
+		s.event("MODIFIED", 1)
+		s.elapse(4 * time.Second)
+		if s.Plan() != plan || s.Live.moving() {
+			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.Live.moving())
+		}
+		for range 10 {
+			key, before := s.painted, scene.Build(s.Shown(), s.view(s.Shown()))
+			s.elapse(time.Second)
+			changed := !reflect.DeepEqual(before, scene.Build(s.Shown(), s.view(s.Shown())))
+			showsRates := plan == scene.Workqueue // it rounds them
+			if painted := s.painted != key; changed && !painted || painted && !changed && !showsRates {
+				t.Errorf("%s: painted=%t, but changed=%t", plan, painted, changed)
+			}
+		}
+	}
+}
