@@ -121,7 +121,7 @@ func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
 		p.Shot("live-" + name)
 		if pods == 50_000 {
 			busy = p.Busy()
-			p.Click("skip")
+			Eval[bool](p, `(document.querySelector('.side [data-act=skip]').click(), true)`) // the first one is "Skip to the content"
 			has(p, headline, "All caught up")
 			t.Logf("skipping the backlog: %v", p.Busy()-busy)
 		}
