@@ -34,6 +34,7 @@ type Stage struct {
 	w, h       float64 // of the picture, stage pixels
 	boxW, boxH float64 // of the element, CSS pixels
 	still      *drawn  // the SVG; nil while the painter paints
+	unpainted  bool    // the picture arrived while the element was hidden
 	waits      func()  // for the picture to stand; nil until somebody does
 }
 
@@ -51,6 +52,9 @@ func (s *Stage) Measure() bool {
 	w, h := box.Get("width").Float(), box.Get("height").Float()
 	changed := w != s.boxW || h != s.boxH
 	s.boxW, s.boxH = w, h
+	if s.unpainted {
+		s.repaint()
+	}
 	return changed && w > 0 && h > 0
 }
 
@@ -108,7 +112,7 @@ func (s *Stage) Show(shapes []draw.Shape, pal draw.Palette, w, h float64, title 
 }
 
 func (s *Stage) repaint() {
-	if s.shapes == nil || s.boxW <= 0 {
+	if s.unpainted = s.shapes != nil && s.boxW <= 0; s.shapes == nil || s.unpainted {
 		return
 	}
 	if s.painter != nil {
