@@ -37,7 +37,7 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 				t.Errorf("Next moves from %v to %v when the app takes over", next, after)
 			}
 			p.Click("start-delete-0")
-			has(p, ".start .is-reconcile", "wants 3, has 3")
+			has(p, ".start .is-reconcile", "wants 3, found 3")
 			p.Wait(`document.querySelector(".start-pod").matches(".new") && document.activeElement.dataset.act === "start-delete-0"`)
 			p.Shot(fmt.Sprint("start-after-", o.Width))
 			for range starthere.Steps() {

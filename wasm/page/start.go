@@ -10,7 +10,7 @@ import (
 
 // startCard shows the current step of "Start here".
 func (p *Page) startCard() app.UI {
-	onward := p.Link(player.Hash{Page: "lesson", Lesson: start.Onward})
+	onward := p.Link(player.Hash{Page: "lesson", Lesson: start.Onward, Step: start.OnwardStep})
 	return p.startNode(p.StartStep().View(start.Env{Text: p.T, Onward: onward}))
 }
 

@@ -29,7 +29,7 @@ func TestHighlighter(t *testing.T) {
 
 func TestBeginnersQuestionsFindStartHere(t *testing.T) {
 	for query, want := range map[string]int{
-		"What is a controller?": 1, "什么是控制器": 1, "Why an informer and not a plain watch?": 2, "informer vs polling": 2,
+		"What is a controller?": 1, "Why does my deleted pod come back?": 1, "什么是控制器": 1, "Why an informer and not a plain watch?": 2, "informer vs polling": 2,
 		"Is it level-triggered or edge-triggered?": 3,
 	} {
 		if r := Find(query); !slices.Contains(r.Start, want) || !r.Covered() {

@@ -21,8 +21,11 @@ import (
 // Page is the value of the URL parameter p that opens the lessons.
 const Page = "start"
 
-// Onward is the lesson with the full diagram that the last step opens.
-const Onward = "control-loop"
+// The last step opens the lesson with the full diagram, at the step that introduces its parts.
+const (
+	Onward     = "control-loop"
+	OnwardStep = 1
+)
 
 // Pace is the time between two calls of Tick.
 const Pace = 800 * time.Millisecond

@@ -70,19 +70,19 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		ends      string
 	}{
 		{"gap", "wants 3 Pods|Pod|Pod|missing", "", nil, "missing"},
-		{"controller", "Pod|Pod|Pod|reads|Controller|wants 3, has 2|creates a Pod", "delete 0", []string{"missing|Pod|Pod", "has 2", "creates a Pod"}, "has 3"},
-		{"reconcile", "Pod|Pod|Pod|reads|Reconcile|wants 3, has 3", Fewer, []string{"wants 2, has 3", "deletes a Pod"}, "wants 2, has 2"},
-		{"reconcile", "wants 3 Pods", More, []string{"Pod|Pod|Pod|missing", "wants 4, has 3"}, "wants 4, has 4"},
+		{"controller", "Pod|Pod|Pod|reads|Controller|wants 3, found 2|creates a Pod", "delete 0", []string{"missing|Pod|Pod", "found 2", "creates a Pod"}, "found 3"},
+		{"reconcile", "Pod|Pod|Pod|reads|Reconcile|wants 3, found 3", Fewer, []string{"wants 2, found 3", "deletes a Pod"}, "wants 2, found 2"},
+		{"reconcile", "wants 3 Pods", More, []string{"Pod|Pod|Pod|missing", "wants 4, found 3"}, "wants 4, found 4"},
 		{"stopped", "missing|reads|Reconcile|stopped", "delete 0", nil, "missing|Pod|missing"},
-		{"stopped", "stopped", Power, []string{"has 2"}, "has 3"},
+		{"stopped", "stopped", Power, []string{"found 2"}, "found 3"},
 		{"poll", "13 times|Reconcile|asks again in 5 s", "delete 0", []string{"missing|Pod|Pod|fetched all Pods 13 times|Reconcile|asks again in 1 s"}, "Pod|Pod|Pod|fetched all Pods 14 times"},
 		{"watch", "Pod|Pod|Pod|watch|fetched all Pods 3 times", "delete 0", []string{"4 times", "creates a Pod"}, "5 times"},
 		{"broken", "missing|broken|fetched all Pods once|Reconcile|idle", "delete 0", nil, "missing|Pod|missing|broken"},
 		{"informer", "missing|broken|Informer|cache: 3 Pods", Connection, []string{"cache: 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|cache: 3 Pods"},
-		{"cache", "cache: 2 Pods|reads|Reconcile|wants 3, has 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|cache: 3 Pods", "cache: 2 Pods"}, "has 3"},
+		{"cache", "cache: 2 Pods|reads|Reconcile|wants 3, found 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|cache: 3 Pods", "cache: 2 Pods"}, "found 3"},
 		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|×2|Queue|web|reads|Reconcile|idle", "delete 0", nil, "×3|Queue|web|reads|Reconcile|idle"},
-		{"name", "wants 3, has 1|creates 2 Pods", "delete 0", []string{"Queue|web", "has 2"}, "Queue|empty"},
-		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"has 1", "creates 2 Pods"}, "has 3"},
+		{"name", "wants 3, found 1|creates 2 Pods", "delete 0", []string{"Queue|web", "found 2"}, "Queue|empty"},
+		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"found 1", "creates 2 Pods"}, "found 3"},
 	} {
 		m := open(t, c.id)
 		if got := picture(m); !strings.Contains(got, c.opens) || m.Busy() {
@@ -167,7 +167,7 @@ func TestNoTermIsUsedBeforeItIsIntroduced(t *testing.T) {
 			t.Errorf("%s: the captions have %d words (at most 350) and never introduce %q", lang, words, pending)
 		}
 	}
-	if scenarios.Find(Onward) == nil {
-		t.Errorf("there is no lesson %s", Onward)
+	if l := scenarios.Find(Onward); l == nil || l.Items[OnwardStep].Beat != "intro" {
+		t.Errorf("step %d of the lesson %s is not its introduction", OnwardStep, Onward)
 	}
 }

@@ -2,6 +2,7 @@ package stills
 
 import (
 	"path/filepath"
+	"strconv"
 
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
@@ -22,7 +23,7 @@ func writeStart(dir string) error {
 		say := text.For(lang).Text
 		v := startPreview{Title: say("start.title"), HomeTitle: say("front.title"), HomeLead: say("front.lead")}
 		for n := range start.Steps() {
-			v.Steps = append(v.Steps, start.Open(n).View(start.Env{Text: say, Onward: "#s=" + start.Onward}))
+			v.Steps = append(v.Steps, start.Open(n).View(start.Env{Text: say, Onward: "#s=" + start.Onward + "&step=" + strconv.Itoa(start.OnwardStep)}))
 		}
 		if err := save(filepath.Join(dir, "start."+lang+".json"), v); err != nil {
 			return err
