@@ -124,13 +124,13 @@ func (c *Controller) OnDeleteAsserts(obj any) {
 func (c *Controller) OnDeleteUnwraps(obj any) {
 	pod, ok := obj.(*v1.Pod)
 	if !ok {
-		t, is := obj.(cache.DeletedFinalStateUnknown)
-		if !is {
+		t, ok := obj.(cache.DeletedFinalStateUnknown)
+		if !ok {
 			return
 		}
-		pod, ok = t.Obj.(*v1.Pod)
+		if pod, ok = t.Obj.(*v1.Pod); !ok {
+			return
+		}
 	}
-	if ok {
-		c.enqueue(pod)
-	}
+	c.enqueue(pod)
 }

@@ -140,7 +140,9 @@ func (p *Page) showLit() {
 	if seen.bug {
 		target = ".faulty, .added, .removed"
 	}
-	if row := el.Call("querySelector", target); row.Truthy() {
+	if row := el.Call("querySelector", target); row.Truthy() && code.Diff {
+		top = row.Get("offsetTop").Float() - codeRowPx // further changes follow the first
+	} else if row.Truthy() {
 		if at := row.Get("offsetTop").Float(); at+3*codeRowPx > height {
 			top = math.Floor((at-height/2)/codeRowPx)*codeRowPx + codeTopPx // no row is cut in two
 		}

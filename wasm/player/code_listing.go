@@ -71,11 +71,12 @@ func (p *Player) bugAt(step int) *samplecode.Bug {
 }
 
 // AboutBug reports whether the code pane should show the bug or its fix rather than the running
-// line: when a lesson introduces that code, when something goes wrong, and when the user compares.
+// line: at the start and the end of a lesson, when the code changes, when something goes wrong, and in a diff.
 func (p *Player) AboutBug() bool {
 	step := p.own.key.step
-	introduced := step <= 1 || strings.Join(p.versionsAt(step-1), " ") != p.own.key.slips
-	return introduced || p.listing.key.flipped || p.Tone() == draw.Err
+	changed := step <= 1 || strings.Join(p.versionsAt(step-1), " ") != p.own.key.slips
+	concludes := p.Hash.Page == "lesson" && p.Head.Last()
+	return changed || concludes || p.listing.code.Diff || p.Tone() == draw.Err
 }
 
 // flipDiff shows or hides the diff of the controller that runs now.

@@ -69,6 +69,9 @@ func Listing(o Options) loopplay.Code {
 			c.Bug = i
 		}
 	}
+	if c.Diff && c.Bug >= 0 && c.Lines[c.Bug].Number != 0 {
+		c.Bug = -1 // the fix keeps the line, and the lines around it now make it right
+	}
 	c.Wrap(o.Columns)
 	return c
 }

@@ -33,7 +33,7 @@ func TestEachBugIsMarkedAndComparedWithItsFix(t *testing.T) {
 		core.NeverForgets: {"next", "+c.queue.Forget(key)"},
 		core.TooEarly:     {"Run", "+if cache.WaitForCacheSync(ctx.Done(), c.synced) {"},
 		core.GoesOn:       {"work", "+for ctx.Err() == nil && c.next(ctx) {"},
-		core.Asserts:      {"OnDelete", "+t, is := obj.(cache.DeletedFinalStateUnknown)"},
+		core.Asserts:      {"OnDelete", "+t, ok := obj.(cache.DeletedFinalStateUnknown)"},
 	}
 	for _, bug := range bugs {
 		want, o := wants[bug.Version], Options{Versions: []string{bug.Version}, Informer: true, Columns: 60}
@@ -56,8 +56,11 @@ func TestEachBugIsMarkedAndComparedWithItsFix(t *testing.T) {
 
 		o.Flipped = true
 		compared := Listing(o)
-		if !slices.Contains(changes(compared), want.fix) || compared.Running(compared.Bug) != c.Running(c.Bug) {
-			t.Errorf("%s: the comparison is %q and marks line %d, want %q and line %d", bug.Version, changes(compared), compared.Running(compared.Bug), want.fix, c.Running(c.Bug))
+		if !slices.Contains(changes(compared), want.fix) {
+			t.Errorf("%s: the comparison is %q, want %q", bug.Version, changes(compared), want.fix)
+		}
+		if removed := slices.Contains(changes(compared), "-"+bug.Line); removed != (compared.Bug >= 0) {
+			t.Errorf("%s: the fix removes the faulty line: %v, but the comparison marks line %d", bug.Version, removed, compared.Bug)
 		}
 		fixed := Listing(Options{Versions: bug.fixed(o.Versions), Original: o.Versions, Informer: true, Columns: 60})
 		if fixed.Bug >= 0 || !slices.Equal(changes(fixed), changes(compared)) {
