@@ -161,8 +161,13 @@ func (a *Analysis) apply(e *trace.Event) {
 		a.beginCall(e)
 	case trace.NoteDone, trace.HandlerPredicate, trace.HandlerMap:
 		a.continueCall(e)
+	case trace.HandlerAdd:
+		l := a.listener(e.Part)
+		l.added = cmp.Or(l.added, a.seq)
 	case trace.HandlerDel:
-		a.clearBacklog(a.listener(e.Part))
+		l := a.listener(e.Part)
+		l.added = 0
+		a.clearBacklog(l)
 	case trace.CacheGet, trace.CacheList, trace.WorkerRead:
 		a.read(e)
 	case trace.WriteSend:

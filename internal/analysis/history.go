@@ -150,6 +150,7 @@ type Backlog struct {
 	Slowest  Seq      // that notification
 	EventLag int64    // Lag without the initial list and resyncs
 	Stack    trace.ID // of a long call, if recorded
+	Added    Seq      // when the handler was added; 0 if it has been removed
 }
 
 // Backlogs returns the backlog of each event handler, including notifications that are still pending.
@@ -157,7 +158,7 @@ func (a *Analysis) Backlogs() (list []Backlog) {
 	for _, live := range a.listeners {
 		l := *live
 		a.clearBacklog(&l)
-		list = append(list, Backlog{l.part, l.peak, l.lag, l.slowest, l.eventLag, l.stack})
+		list = append(list, Backlog{l.part, l.peak, l.lag, l.slowest, l.eventLag, l.stack, l.added})
 	}
 	return list
 }

@@ -28,6 +28,7 @@ type informer struct {
 // listener is one event handler.
 type listener struct {
 	part    uint16
+	added   Seq   // 0 after its removal
 	pending []Seq // its notifications, oldest first
 	open    CallID
 	stack   trace.ID

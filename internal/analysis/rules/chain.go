@@ -128,6 +128,7 @@ type chain struct {
 	sampled     int
 	fields      []loopField // most frequent first
 	growth      int         // how many more objects the key created than it deleted
+	rollout     bool        // most laps update a child that the chain has not updated before
 	others      []analysis.KeyID
 	controllers []analysis.ControllerID // those of key and others
 }
@@ -155,6 +156,7 @@ func (all laps) chain(p *Pass, end analysis.ReconcileID) chain {
 		}
 	}
 	c.sampled = min(len(c.causes), loopSample)
+	c.rollout = c.visitsChildren(p)
 	c.countFields(p)
 	c.findOthers(p, all)
 	return c
@@ -172,6 +174,30 @@ func growth(p *Pass, r analysis.ReconcileID) (n int) {
 		}
 	}
 	return n
+}
+
+// visitsChildren reports whether the chain works through its children, as a rolling update does.
+func (c *chain) visitsChildren(p *Pass) bool {
+	const maxUpdates = 3 // of one child, such as to drain, replace and restore it
+	updates, laps := map[writeTarget]int{}, 0
+	for _, cause := range c.causes[:c.sampled] {
+		found := false
+		for id := range p.LatestWrites(p.Link(cause).From) {
+			w := &p.Writes[id]
+			if effect, _ := p.Effect(id); effect != analysis.Changed || w.Object == p.Keys[c.key].Name || w.Verb == trace.VerbCreate || w.Verb == trace.VerbDelete {
+				continue
+			}
+			child := writeTarget{resource: w.Resource, object: w.Object}
+			if updates[child]++; updates[child] > maxUpdates {
+				return false
+			}
+			found = true
+		}
+		if found {
+			laps++
+		}
+	}
+	return len(updates) > 1 && laps*2 >= c.sampled
 }
 
 func (c *chain) countFields(p *Pass) {

@@ -139,6 +139,9 @@ func reportFights(p *Pass, found []*analysis.Finding) {
 		if worst[n.Key] != n {
 			continue
 		}
+		if n.Other != 0 && p.Keys[n.Other].Controller == p.Keys[n.Key].Controller {
+			n.Variant, n.Args = "shared", []string{"sibling", p.KeyName(n.Other)}
+		}
 		p.Report(*n)
 		if mirror := worst[n.Other]; mirror != nil && mirror.Other == n.Key {
 			delete(worst, n.Other)

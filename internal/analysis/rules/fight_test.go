@@ -13,6 +13,20 @@ var _ = addCases([]findingCase{
 			write(o.Controller, o.objects, web, choose(bug, replicas(5, 2), replicas(2*i+1, 2*i+2)))
 		}
 	}},
+	{"two keys share a child, or each has its own", "fight/shared 6 [spec.replicas]", func(o *operator, bug bool) {
+		children := o.Informer("ConfigMap", "")
+		for i := range 13 {
+			key := choose(i%2 == 0, web, "shop/blog")
+			child := choose(bug, "shop/settings", key)
+			if i < 2 {
+				children.Deliver(children.Put(child))
+			}
+			o.Add(key)
+			r := o.Start(key)
+			children.Deliver(r.Update(children, child, choose(i%2 == 0, replicas(2, 5), replicas(5, 2))))
+			r.Succeed()
+		}
+	}},
 	{"an annotation comes back at once, or is a request", "fight/field 5 [metadata.annotations.refresh]", func(o *operator, bug bool) {
 		path := []string{"metadata", "annotations", "refresh"}
 		for range 6 {

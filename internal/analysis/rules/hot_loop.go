@@ -23,7 +23,7 @@ const (
 var HotLoop = &Rule{
 	Kind:       "hot-loop",
 	Thresholds: map[string]any{"chain": minLoop, "settled": minSettledLoop, "many": minLoopingKeys},
-	Lessons:    map[string]string{"": "status-loop@6", "mutual": "controller-fight@7", "cycle": "controller-fight@7"},
+	Lessons:    map[string]string{"": "status-loop@6", "mutual": "controller-fight@7", "undo": "controller-fight@7", "cycle": "controller-fight@7"},
 	Unit:       "reconciles",
 	Run:        findHotLoops,
 	Evidence:   loopEvidence,
@@ -53,7 +53,7 @@ func findHotLoops(p *Pass) {
 		case laps[end].count >= minLoop:
 			long = append(long, laps.chain(p, end))
 		case end == last[len(last)-1] || end == p.Before(last[len(last)-1]):
-			if c := laps.chain(p, end); len(c.fields) > 0 && len(c.others) == 0 && !c.settled(p) {
+			if c := laps.chain(p, end); len(c.fields) > 0 && len(c.others) == 0 && !c.rollout && !c.settled(p) {
 				short = append(short, c)
 			}
 		}
@@ -66,7 +66,7 @@ func findHotLoops(p *Pass) {
 func reportLongLoops(p *Pass, chains []chain) {
 	partOf := map[analysis.KeyID]analysis.KeyID{}
 	for _, c := range chains {
-		if len(c.fields) == 0 || c.fields[0].count*4 < c.sampled && c.count < minVariedLoop { // each step changes something else
+		if len(c.fields) == 0 || c.rollout || c.fields[0].count*4 < c.sampled && c.count < minVariedLoop { // each step changes something else
 			continue
 		}
 		n := c.finding(p)
@@ -126,10 +126,17 @@ func (c *chain) finding(p *Pass) analysis.Finding {
 	if top.path == "" && len(c.fields) > 1 && p.Changes[p.Link(top.cause).Change].Type == analysis.Updated {
 		top = c.fields[1]
 	}
+	undo := c.undoneCreate(p)
+	if undo != 0 {
+		top = loopField{cause: undo}
+	}
 	link := p.Link(top.cause)
 	n := analysis.Finding{Variant: "self", Severity: analysis.Warning, Confidence: link.Confidence, Count: c.count, Duration: c.duration,
 		Reconcile: p.Causes[top.cause].Reconcile, Cause: top.cause, Write: link.Write, Change: link.Change, Others: c.others}
 	for _, cause := range sample(c.causes, analysis.MaxOccurrences) {
+		if undo != 0 && len(pathFrom(p, cause)) != 2 {
+			continue // only the key's own write triggered it
+		}
 		n.Occurrences = append(n.Occurrences, analysis.Occurrence{Reconcile: p.Causes[cause].Reconcile, Cause: cause, Write: p.Link(cause).Write})
 	}
 	for _, field := range c.fields {
@@ -142,6 +149,12 @@ func (c *chain) finding(p *Pass) analysis.Finding {
 		n.Variant = "order"
 	case len(c.controllers) > 2:
 		c.describeCycle(p, &n)
+	case undo != 0:
+		n.Variant, n.Other, n.Paths = "undo", c.others[0], nil
+		if p.Writes[link.Write].Verb == trace.VerbCreate { // the headline names the creator first
+			n.Key, n.Other, n.Others = n.Other, c.key, []analysis.KeyID{c.key}
+			n.Reconcile = link.From
+		}
 	case len(c.others) > 0:
 		n.Variant, n.Other = "mutual", c.others[0]
 	case p.Changes[link.Change].Type != analysis.Updated:
@@ -162,6 +175,29 @@ func (c *chain) finding(p *Pass) analysis.Finding {
 		n.Hints = []string{"predicate"}
 	}
 	return n
+}
+
+// undoneCreate returns the latest lap in which one of two keys creates an object and the other deletes
+// it, if most laps do. Otherwise it returns 0.
+func (c *chain) undoneCreate(p *Pass) (latest analysis.CauseID) {
+	laps := 0
+	for _, cause := range c.causes[:c.sampled] {
+		path := pathFrom(p, cause)
+		if len(path) != 2 || len(c.others) != 1 {
+			continue
+		}
+		a, b := &p.Writes[p.Link(path[0]).Write], &p.Writes[p.Link(path[1]).Write]
+		if a.Verb == trace.VerbDelete {
+			a, b = b, a
+		}
+		if a.Verb == trace.VerbCreate && b.Verb == trace.VerbDelete && a.Resource == b.Resource && a.Object == b.Object {
+			latest, laps = cmp.Or(latest, cause), laps+1
+		}
+	}
+	if laps*2 < c.sampled {
+		return 0
+	}
+	return latest
 }
 
 // changesTwice reports whether the reconcile behind a link changed a field of the object in two writes.

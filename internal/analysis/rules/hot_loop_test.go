@@ -40,6 +40,38 @@ var _ = addCases([]findingCase{
 			}
 		}
 	}},
+	{"updates that go round the children, or a rollout that is under way", "hot-loop/child 29 [spec.image]", func(o *operator, bug bool) {
+		pods := o.owned()
+		for i := range 30 {
+			pods.Deliver(pods.Put(fmt.Sprint(web, "-", i)))
+		}
+		for i := range 30 {
+			write(o.Controller, pods, fmt.Sprint(web, "-", choose(bug, i%3, i)), synthetic.Field("spec.image"))
+		}
+	}},
+	{"one controller deletes what another creates, or a user does", "hot-loop/undo 20 []", func(o *operator, bug bool) {
+		pods, other, child := o.owned(), o.Process.Controller("janitor"), web+"-0"
+		if bug {
+			other.Watch("Owns", pods)
+		}
+		for range 20 {
+			r, created := o.Start(web), pods.Put(child)
+			r.Send(pods, request{Verb: trace.VerbCreate, Key: child})(201, created, 0)
+			r.Succeed()
+			pods.Deliver(created)
+			o.Start(web).Succeed()
+			deleted := pods.Remove(child)
+			if bug {
+				r = other.Start(web)
+				r.Send(pods, request{Verb: trace.VerbDelete, Key: child})(200, deleted, 0)
+				r.Succeed()
+			}
+			pods.Deliver(deleted)
+			if bug {
+				other.Start(web).Succeed()
+			}
+		}
+	}},
 	{"unsorted list, or a growing one", "hot-loop/order 12 [status.nodes]", func(o *operator, bug bool) {
 		for range 12 {
 			write(o.Controller, o.objects, web, trace.Change{Path: []string{"status", "nodes"}, Kind: choose(bug, "reordered", "")})

@@ -21,7 +21,7 @@ const (
 var KeepsFailing = &Rule{
 	Kind:       "keeps-failing",
 	Thresholds: map[string]any{"failures": minFailures, "span": minFailing},
-	Lessons:    map[string]string{"": "backoff-ladder@15", "ignored": "reconcile-result@2"},
+	Lessons:    map[string]string{"": "backoff-ladder@15", "ignored": "reconcile-result@2", "negative": "reconcile-result@2"},
 	Run:        findFailures,
 	Evidence:   failureEvidence,
 }
@@ -41,6 +41,15 @@ func findFailures(p *Pass) {
 			}
 		}
 		reportFailures(p, series, 0)
+		reportNegativeRequeue(p, p.ReconcileAt(analysis.KeyID(k), analysis.Latest))
+	}
+}
+
+// reportNegativeRequeue notes a key's last reconcile if it asked for a delay that has already passed,
+// which controller-runtime ignores.
+func reportNegativeRequeue(p *Pass, last analysis.ReconcileID) {
+	if r := &p.Reconciles[last]; r.Reported && r.Outcome == analysis.Succeeded && r.After < 0 {
+		p.Report(analysis.Finding{Variant: "negative", Severity: analysis.Note, Count: 1, Reconcile: last, Args: []string{"after", "-" + explain.Duration(-r.After)}})
 	}
 }
 
@@ -117,6 +126,13 @@ func isTerminating(p *Pass, r analysis.ReconcileID) bool {
 	return false
 }
 
+// isGone reports whether a reconcile's only read looked for the key's own object, which has been deleted.
+func isGone(p *Pass, r analysis.ReconcileID, missing analysis.ReadID) bool {
+	read := &p.Reads[missing]
+	return missing != 0 && len(p.ReadsOf(r)) == 1 && read.Object == p.Keys[p.Reconciles[r].Key].Name &&
+		p.Changes[p.Cached(read.Informer, read.Object)].Type == analysis.Deleted
+}
+
 // reportFailures reports a series of failures. The reconcile that ended it is 0 if none did.
 func reportFailures(p *Pass, series []analysis.ReconcileID, recovery analysis.ReconcileID) {
 	if len(series) < minFailures {
@@ -157,6 +173,8 @@ func reportFailures(p *Pass, series []analysis.ReconcileID, recovery analysis.Re
 		}
 		if isTerminating(p, last) {
 			n.Variant = "deleting"
+		} else if isGone(p, last, n.Read) {
+			n.Variant = "gone"
 		}
 	}
 	// Without an error, AddRateLimited can also be a way to poll. Tests provoke errors on purpose.
@@ -186,8 +204,8 @@ func failureEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []anal
 		result.Fault = "panic"
 	case hidden != 0:
 		steps = append(steps, analysis.Step{Read: hidden, Fault: "hidden"}, analysis.Step{Write: o.Write, Fault: "failed"})
-	case n.Variant == "ignored":
-		result.Fault = "ignored"
+	case n.Variant == "ignored", n.Variant == "negative":
+		result.Fault = n.Variant
 	case o.Write != 0:
 		steps = append(steps, analysis.Step{Write: o.Write, Fault: "failed"})
 	case missing != 0:

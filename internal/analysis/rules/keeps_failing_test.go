@@ -2,11 +2,14 @@ package rules_test
 
 import (
 	"fmt"
+	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
+
 
 // failOften fails a key until its backoff has taken several seconds.
 func failOften(o *operator, key string, reconcile func(*synthetic.Reconcile)) {
@@ -22,6 +25,17 @@ var _ = addCases([]findingCase{
 		if !bug {
 			o.Start(web).Succeed()
 		}
+	}},
+	{"NotFound for the deleted object, or no error", "keeps-failing/gone 11 []", func(o *operator, bug bool) {
+		o.objects.Deliver(o.objects.Remove(web))
+		if !bug {
+			o.Start(web).Succeed()
+			return
+		}
+		failOften(o, web, func(r *synthetic.Reconcile) {
+			r.Get(o.objects, web)
+			r.Fail(`Widget "web" not found`)
+		})
 	}},
 	{"a panic that a shutdown follows, or only the shutdown", "keeps-failing/panic 11 []", func(o *operator, bug bool) {
 		failOften(o, web, func(r *synthetic.Reconcile) {
@@ -84,3 +98,16 @@ var _ = addCases([]findingCase{
 		})
 	}},
 })
+
+func TestANegativeRequeueAfterIsANote(t *testing.T) {
+	for delay, want := range map[time.Duration]string{-time.Second: "note keeps-failing/negative", 0: "", time.Second: ""} {
+		o := newOperator("Widget", "")
+		o.Start(web).RequeueAfter(delay)
+		a := analysis.Of(o.Rec)
+		checkSentences(t, a)
+		checkEvidence(t, "negative", a)
+		if got := outline(a); got != want {
+			t.Errorf("RequeueAfter %v: got %q, want %q", delay, got, want)
+		}
+	}
+}

@@ -65,7 +65,7 @@ func reportNoOps(p *Pass, writes []analysis.WriteID) {
 			if site := byFrame[frame]; !slices.Contains(counted, site) {
 				site.count, site.last, counted = site.count+1, id, append(counted, site)
 			}
-			updated = updated || p.Writes[id].Verb != trace.VerbApply
+			updated = updated || p.Writes[id].Verb != trace.VerbApply && (p.Writes[id].Verb != trace.VerbPatch || p.Writes[id].Subresource == 0)
 		}
 		if updated {
 			updates++
@@ -77,7 +77,7 @@ func reportNoOps(p *Pass, writes []analysis.WriteID) {
 		lines = append(lines, p.Site(p.Writes[site.last].Site)+" ×"+explain.Count(site.count))
 	}
 
-	// Server-side apply is meant to be sent on every reconcile.
+	// Server-side apply is meant to be sent on every reconcile, and many operators end each one with a status patch.
 	n := analysis.Finding{Variant: "write", Severity: warnIf(updates*2 > len(writes))}
 	if len(sites) > 1 {
 		n.Facts = []analysis.Fact{{Label: "sites", Value: strings.Join(lines, ", ")}}

@@ -2,6 +2,8 @@ package rules_test
 
 import (
 	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
 )
 
 var _ = addCases([]findingCase{
@@ -11,6 +13,15 @@ var _ = addCases([]findingCase{
 			if bug || i%3 == 0 {
 				r.Update(o.objects, web)
 			}
+			r.RequeueAfter(time.Second)
+			o.Fire(web)
+		}
+	}},
+	{"unconditional patch, or one of the status", "no-op-write/write 20 []", func(o *operator, bug bool) {
+		for range 20 {
+			r := o.Start(web)
+			r.Get(o.objects, web)
+			r.Send(o.objects, request{Verb: trace.VerbPatch, Key: web, Subresource: choose(bug, "", "status")})(200, o.objects.Cache[web], 0)
 			r.RequeueAfter(time.Second)
 			o.Fire(web)
 		}

@@ -24,6 +24,7 @@ var All = []*Rule{
 	ExcessRequests,
 	ThrottledClient,
 	LargeCache,
+	Leak,
 	StuckWorker,
 	BackoffBypassed,
 	NeverForgotten,

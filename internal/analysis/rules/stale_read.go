@@ -17,17 +17,23 @@ const (
 // StaleRead reports reads of a cache that lacks the controller's own write, by their consequence.
 var StaleRead = &Rule{
 	Kind:       "stale-read",
-	Thresholds: map[string]any{"conflicts": minConflicts, "many": manyConflicts, "harmless": minHarmless},
+	Thresholds: map[string]any{"conflicts": minConflicts, "many": manyConflicts, "harmless": minHarmless, "retries": minBlindRetries},
 	Lessons:    map[string]string{"": "conflict@7", "duplicate": "duplicate-children@5", "exists": "duplicate-children@12"},
-	Run:        findStaleReads,
-	Evidence:   staleEvidence,
-	Explains:   []analysis.Kind{"keeps-failing"},
+	Run: func(p *Pass) {
+		findStaleReads(p)
+		findBlindRetries(p)
+	},
+	Evidence: staleEvidence,
+	Explains: []analysis.Kind{"keeps-failing"},
 	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
-		return cause.Variant == "conflict" && p.Writes[symptom.Write].Code == statusConflict && sameKeys(p, cause, symptom)
+		return (cause.Variant == "conflict" || cause.Variant == "retry") && p.Writes[symptom.Write].Code == statusConflict && sameKeys(p, cause, symptom)
 	},
 }
 
 func staleEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {
+	if n.Variant == "retry" {
+		return blindRetryEvidence(p, o)
+	}
 	read := &p.Reads[o.Read]
 	steps := []analysis.Step{{Write: read.Missed}, {Read: o.Read, Fault: "stale-read"}, {Write: o.Write}}
 	if n.Variant == "duplicate" || n.Variant == "conflict" {

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 )
@@ -18,6 +20,11 @@ var StuckWorker = &Rule{
 	Unit:       "reconciles",
 	Run:        findStuckWorkers,
 	Evidence:   stuckEvidence,
+	Explains:   []analysis.Kind{"manager-failure"}, // a shutdown waits for the worker until its timeout
+	Covers: func(p *Pass, cause, symptom *analysis.Finding) bool {
+		return cause.Severity == analysis.Warning && p.Reconciles[cause.Reconcile].End == 0 &&
+			strings.HasPrefix(p.Rec.Text(symptom.Error), "failed waiting for all runnables to end")
+	},
 }
 
 func findStuckWorkers(p *Pass) {

@@ -1,9 +1,11 @@
 package rules_test
 
 import (
+	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 )
 
 var _ = addCases([]findingCase{
@@ -33,3 +35,20 @@ var _ = addCases([]findingCase{
 		o.Sleep(3 * time.Second)
 	}},
 })
+
+func TestAShutdownTimeoutIsASymptomOfAStuckWorker(t *testing.T) {
+	for reason, want := range map[string]string{
+		"failed waiting for all runnables to end within grace period of 30s": "warning stuck-worker/running (manager-failure/exit)",
+		"address already in use": "warning manager-failure/exit; warning stuck-worker/running",
+	} {
+		o := newOperator("Widget", "")
+		o.startManager("Widget")
+		o.endStart(false)
+		o.Start(web)
+		o.Sleep(time.Minute)
+		o.state(trace.ManagerState, trace.StateEnded, "", reason)
+		if got := outline(analysis.Of(o.Rec)); got != want {
+			t.Errorf("%s: got %q, want %q", reason, got, want)
+		}
+	}
+}
