@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
-
 // failOften fails a key until its backoff has taken several seconds.
 func failOften(o *operator, key string, reconcile func(*synthetic.Reconcile)) {
 	for range 11 {
