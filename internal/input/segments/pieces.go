@@ -191,7 +191,7 @@ func (d *divider) divide(whole, s *Segment, end int64, isLast bool) (list []*Seg
 			if err != nil {
 				return nil, err
 			}
-			text := bufio.NewReaderSize(r, trace.MaxLine)
+			text := bufio.NewReaderSize(r, int(min(p.start+1, trace.MaxLine))) // it must hold any line before the piece
 			head, err := d.head(p, text, part.From)
 			if err != nil {
 				r.Close()
