@@ -73,9 +73,13 @@ func (p *Player) gotTranslations(m Got) {
 	}
 	p.redraft()
 	p.besideIt()
-	if p.Hash.Page == "edit" && p.Edit.file != nil && p.Edit.Prose == "" {
-		p.translate()
-		p.emit(PutProse{p.Edit.Prose})
+	// If the user has already opened the translation, it holds the English until they type.
+	if e := &p.Edit; p.Hash.Page == "edit" && e.file != nil && (e.Prose == "" || e.Prose == e.begun) {
+		if prose := p.proseOf(e.file.ID); prose != "" {
+			e.Prose, e.begun = prose, ""
+			p.lacks()
+			p.emit(PutProse{prose})
+		}
 	}
 }
 
