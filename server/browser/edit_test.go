@@ -137,9 +137,9 @@ func TestATranslationIsWrittenBeside(t *testing.T) {
 	p.Click("beside")
 	const prose = `document.querySelector('#edit-prose')`
 	p.Wait(prose + `.value.includes('# listed')`)
-	Eval[bool](p, `(e => (e.value = e.value.replace('# list\n初始列表\n', '').replace('**LIST 返回', '**看：LIST 返回'), e.dispatchEvent(new Event('input', {bubbles: true})), true))(`+prose+`)`)
+	Eval[bool](p, `(e => (e.value = e.value.replace('# list\n初始列表\n', '').replace('# listed\n**', '# listed\n**看：'), e.dispatchEvent(new Event('input', {bubbles: true})), true))(`+prose+`)`)
 	has(p, ".editor > .said", "还没有翻译：list。")
-	has(p, headline, "看：LIST 返回")
+	has(p, headline, "看：")
 	p.Shot("edit-translation")
 }
 

@@ -34,9 +34,9 @@ type pinned struct {
 // Sizes of the code pane, in px. page.css has the same figures.
 const (
 	codeCharPx       = 7.2
-	codePadPx        = 58  // the line numbers, the padding and a scrollbar
-	codeSidePx       = 492 // the side column, with 60 columns of code
-	narrowCodeSidePx = 400
+	codePadPx        = 58   // the line numbers, the padding and a scrollbar
+	codeSidePx       = 492  // the side column, with 60 columns of code
+	narrowCodeSidePx = 400  // of a control loop in a narrower window
 	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
@@ -66,13 +66,13 @@ func (p *Player) codeWanted() bool {
 	case p.MetricsOpen() || p.Layout() != "wide":
 		return false
 	}
-	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.HasCode() && p.bugAt(0) != nil)
+	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.Window.W >= wideCodeWindow && p.HasCode() && p.bugAt(0) != nil)
 }
 
 // WideCode reports whether a pipeline's side column is widened for the code. A question does not
 // change that, so that the diagram keeps its size.
 func (p *Player) WideCode() bool {
-	return p.Layout() == "wide" && !p.Stacked() && p.HasCode() && !p.hasLoop() && p.Compared() == nil && p.codeWanted()
+	return p.Layout() == "wide" && p.Window.W >= wideCodeWindow && p.HasCode() && !p.hasLoop() && p.Compared() == nil && p.codeWanted()
 }
 
 // codeColumns returns how many characters fit in a row of the code pane.
@@ -82,21 +82,23 @@ func (p *Player) codeColumns() int {
 	case p.Layout() != "wide" || p.Stacked():
 	case p.Window.W >= wideCodeWindow && p.Hash.Page != "edit":
 		width = codeSidePx
-	default:
+	case p.hasLoop():
 		width = narrowCodeSidePx
 	}
 	return min(int((width-codePadPx)/codeCharPx), 80)
 }
 
-// sidePx is how wide the side column is in an embed or below the diagram: page.css says the same.
+// sidePx is how wide the side column is unless the code widens it: page.css says the same.
 func (p *Player) sidePx() float64 {
 	switch {
 	case p.Layout() == "phone":
 		return p.Window.W - 32
 	case p.Stacked():
 		return (p.Window.W - 24 - 32) / 2
+	case p.Narrow():
+		return 288
 	}
-	return 288
+	return 320
 }
 
 // Code returns what stands beside the step that is shown. While time passes to that step it is
