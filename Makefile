@@ -41,7 +41,7 @@ RACE_NOT      = server/render$$
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveShowsTheWholeStateTable)$$
 TAGS  = browser cluster bench gallery install others snippets release soak versions
 
-.PHONY: help run test test-all test-slow waiting-suites computing-suites test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help run test test-all test-slow go-suites computing-suites test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-modules lint-js unit oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 help: ## show this list
@@ -61,13 +61,14 @@ test: wasm check smoke ## run the linters, the unit tests and a browser smoke te
 
 test-all: test test-slow ## run make test, compat, and the race, Node, browser and real-cluster tests
 
-# The browser and real-cluster tests often wait, so the suites that only compute run beside them, with nice.
-test-slow: wasm compat oracles race
-	@tools/need node npm chromium axe mermaid
-	$(MAKE) -j2 -o wasm waiting-suites computing-suites
+# The real-cluster and browser tests often wait, so other suites run beside each of them.
+test-slow: wasm
+	@tools/need node npm chromium axe mermaid gcc
+	$(MAKE) -j2 -o wasm test-cluster go-suites
+	$(MAKE) -j2 -o wasm browser-rest computing-suites
 
-waiting-suites:
-	$(MAKE) -j1 -o wasm browser-rest test-cluster
+go-suites:
+	$(MAKE) -j1 -o wasm compat oracles race recorder next
 
 computing-suites:
 	nice -n 19 $(MAKE) -j1 -o wasm node weight lint-modules

@@ -2,8 +2,6 @@
 
 TAGS += recorder trials
 
-test-slow: recorder next
-
 recorder: ## test run and build in every build mode, and type-check the hooks for every version
 	$(GO) test -count=1 -timeout 30m -tags recorder ./internal/cli/runcmd
 
