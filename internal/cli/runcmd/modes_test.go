@@ -135,7 +135,7 @@ func TestMakefile(t *testing.T) {
 	go mod vendor
 	GOFLAGS=-mod=readonly go run ./tiny a
 `)
-	stdout, names := p.record("make", "-s", "run")
+	stdout, names := p.record("make", "-s", "--no-print-directory", "run") // an outer make can ask for those lines
 	p.wantKeys(names, "a")
 	if stdout != "k8s.io/client-go "+scenarios.ClientGo+"\n" || strings.Contains(p.read(p.dir+"/vendor/modules.txt")+fmt.Sprint(p.listing()), "informerscope") {
 		t.Errorf("the hooks leaked into go list or the vendor directory; output %q", stdout)
