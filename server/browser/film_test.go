@@ -201,6 +201,7 @@ func TestAWebMOfSomeStepsIsTakenAlong(t *testing.T) {
 
 func TestAFilmCanBeStopped(t *testing.T) {
 	p := filming(t, Serve(t).URL, Options{Width: 1280, Height: 800, ReducedMotion: true, Before: `Image.prototype.decode = new Proxy(Image.prototype.decode, {apply: async (f, i, args) => { await Reflect.apply(f, i, args); await new Promise(done => { window.go = done }) }});`}, 0, 10)
+	Eval[bool](p, `(window.go = null, true)`) // the preview's image was decoded too
 	p.Click("film-gif")
 	for n := range 3 {
 		p.Wait(fmt.Sprintf(`window.go && document.querySelector('#share progress')?.value === %d`, n+1))
