@@ -128,7 +128,7 @@ type chain struct {
 	sampled     int
 	fields      []loopField // most frequent first
 	growth      int         // how many more objects the key created than it deleted
-	rollout     bool        // most laps update a child that the chain has not updated before
+	rollout     bool        // most laps update a child, and no child keeps being updated
 	others      []analysis.KeyID
 	controllers []analysis.ControllerID // those of key and others
 }
@@ -179,7 +179,7 @@ func growth(p *Pass, r analysis.ReconcileID) (n int) {
 // visitsChildren reports whether the chain works through its children, as a rolling update does.
 func (c *chain) visitsChildren(p *Pass) bool {
 	const maxUpdates = 3 // of one child, such as to drain, replace and restore it
-	updates, laps := map[writeTarget]int{}, 0
+	updates, most, laps := map[writeTarget]int{}, 0, 0
 	for _, cause := range c.causes[:c.sampled] {
 		found := false
 		for id := range p.LatestWrites(p.Link(cause).From) {
@@ -188,16 +188,14 @@ func (c *chain) visitsChildren(p *Pass) bool {
 				continue
 			}
 			child := writeTarget{resource: w.Resource, object: w.Object}
-			if updates[child]++; updates[child] > maxUpdates {
-				return false
-			}
-			found = true
+			updates[child]++
+			most, found = max(most, updates[child]), true
 		}
 		if found {
 			laps++
 		}
 	}
-	return len(updates) > 1 && laps*2 >= c.sampled
+	return most <= maxUpdates && most < laps && laps*2 >= c.sampled
 }
 
 func (c *chain) countFields(p *Pass) {

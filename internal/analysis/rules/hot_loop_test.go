@@ -49,6 +49,26 @@ var _ = addCases([]findingCase{
 			write(o.Controller, pods, fmt.Sprint(web, "-", choose(bug, i%3, i)), synthetic.Field("spec.image"))
 		}
 	}},
+	{"many keys stamp the same two children, or each child once", "hot-loop/child 24 [data.updatedAt]", func(o *operator, bug bool) {
+		children, stamp := o.Informer("ConfigMap", ""), synthetic.Field("data.updatedAt")
+		for i := range 12 * 6 {
+			children.Deliver(children.Put(fmt.Sprint("shop/app", i/6, "-", i%6)))
+		}
+		o.Watch("Owns", children)
+		for round := range 3 {
+			for i := range 12 {
+				key, first := fmt.Sprint("shop/app", i), choose(bug, 0, 2*round)
+				if round == 0 {
+					o.Add(key)
+				}
+				r := o.Start(key)
+				a, b := r.Update(children, fmt.Sprint(key, "-", first), stamp), r.Update(children, fmt.Sprint(key, "-", first+1), stamp)
+				r.Succeed()
+				children.Deliver(a)
+				children.Deliver(b)
+			}
+		}
+	}},
 	{"one controller deletes what another creates, or a user does", "hot-loop/undo 20 []", func(o *operator, bug bool) {
 		pods, other, child := o.owned(), o.Process.Controller("janitor"), web+"-0"
 		if bug {
