@@ -52,6 +52,10 @@ type Finding struct {
 	Ended bool      `json:"ended,omitempty"` // it has not happened for much longer than usual
 	// Example holds the latest steps in Object.
 	Example []Sample `json:"example,omitempty"`
+	// Cascade lists the first cause and what it probably sets off, in order. It is empty, or has several links.
+	Cascade []Link `json:"cascade,omitempty"`
+	// Symptoms are the findings that this one explains. Each is a note.
+	Symptoms []Finding `json:"symptoms,omitempty"`
 
 	futile     bool // it is a loop whose changes cannot be progress
 	lastChange int  // the number of a loop's latest Change

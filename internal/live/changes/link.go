@@ -1,0 +1,110 @@
+package changes
+
+import (
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Link is one step of a cascade: an object, or a group of objects, and how it keeps changing.
+type Link struct {
+	Object   Ref     `json:"object"`             // of a group, its busiest member
+	ObjectID int     `json:"objectID,omitempty"` // for Tracker.Summary
+	Group    []Count `json:"group,omitempty"`    // the number of objects of each kind, if the link is a group
+	Writer   string  `json:"writer,omitempty"`   // the field manager, or "" if it is unknown
+	// Controller names the part of kube-controller-manager that writes, such as "Deployment".
+	Controller string `json:"controller,omitempty"`
+	// Change says what happens: "replaced", "created", "evicted", "updated", or else how Path changes, as the
+	// Variant of a loop does.
+	Change string `json:"change"`
+	Path   string `json:"path,omitempty"`
+	Count  int    `json:"count"` // of changes
+
+	// Relation connects the link to the one before it, and is "" in the first link. Via is the kind of reference
+	// for RelationUses, such as "envFrom", and else the name of the owner, the Service or the autoscaler.
+	Relation string `json:"relation,omitempty"`
+	Via      string `json:"via,omitempty"`
+	// The link changed after Followed of Of changes of the link before it, after at most Within seconds.
+	Followed int     `json:"followed,omitempty"`
+	Of       int     `json:"of,omitempty"`
+	Within   float64 `json:"within,omitempty"`
+
+	Times []time.Time `json:"times,omitempty"` // of at most maxTimes of the latest changes, the oldest first
+}
+
+// The relations of a Link to the one before it.
+const (
+	RelationUses     = "uses"     // its Pod template refers to that object
+	RelationOwned    = "owned"    // that object owns it
+	RelationSelected = "selected" // it lists the Pods for a Service that selects them
+	RelationScaled   = "scaled"   // it is the scale target of that object
+)
+
+const maxTimes = 120
+
+// TopOwner returns the last known owner in the chain above an object, or the object itself if it has no
+// owner. An owner that never changed ends the chain, because its own owner is unknown.
+func (t *Tracker) TopOwner(ref Ref) Ref {
+	for range maxNesting { // the limit also ends a cycle of owners
+		o := t.find(ref)
+		if o == nil {
+			break
+		}
+		if ref = o.ref; o.owner.Name == "" {
+			break
+		}
+		ref = o.owner
+	}
+	return ref
+}
+
+// LinkText is a Link in words. A group has no Kind, and the first link has no Relation and no Evidence.
+type LinkText struct {
+	Writer     string // such as "Deployment controller"
+	Kind, Name string // such as "Secret" and "app-env", or "" and "8 ReplicaSets, 16 Pods"
+	Change     string // such as "its content changes (values are never read)"
+	Relation   string // such as "web uses it in envFrom"
+	Evidence   string // such as "8 of 8 times, within 1 s"
+}
+
+// Link puts one step of a cascade into words.
+func (w Words) Link(l Link) LinkText {
+	out := LinkText{Writer: w.Label(l.Writer), Kind: text.Visible(l.Object.Kind), Name: text.Visible(l.Object.Name)}
+	if l.Controller != "" {
+		out.Writer = w.Say("link.controller", "name", l.Controller)
+	}
+	if len(l.Group) > 0 {
+		var parts []string
+		for _, c := range l.Group {
+			parts = append(parts, w.kinds(c))
+		}
+		out.Kind, out.Name = "", strings.Join(parts, w.Say("comma"))
+	}
+	out.Change = w.Say("link."+l.Change, "field", w.Path(l.Path), "n", explain.Count(l.Count))
+	if l.Relation != "" {
+		out.Relation = w.Say("link."+l.Relation, "name", l.Object.Name, "via", l.Via)
+	}
+	if l.Of > 0 {
+		within := time.Duration(l.Within*float64(time.Second)).Truncate(time.Second) + time.Second
+		out.Evidence = w.Say("link.followed", "times", explain.Count(l.Followed), "all", explain.Count(l.Of), "time", explain.Duration(int64(within)))
+	}
+	return out
+}
+
+// kinds returns a number of objects of one kind, such as "16 Pods".
+func (w Words) kinds(c Count) string {
+	kind := c.Name
+	if c.N != 1 && w.Lang != "zh" {
+		switch {
+		case strings.HasSuffix(kind, "ss"):
+			kind += "es"
+		case strings.HasSuffix(kind, "cy"), strings.HasSuffix(kind, "ry"):
+			kind = strings.TrimSuffix(kind, "y") + "ies"
+		case !strings.HasSuffix(kind, "s"):
+			kind += "s"
+		}
+	}
+	return w.Say("link.kinds", "count", explain.Count(c.N), "kind", kind)
+}
