@@ -46,6 +46,18 @@ const (
 	// TestEnd is the end of the test A, which is named Val, with the Test flags in After. Its site is where
 	// the test failed, if that is known. B is how many ns earlier it failed or its body returned.
 	TestEnd
+	// FaultPlan states a part of what run --provoke was asked for. A is 1 if Val is the user's command, 2 if it
+	// is the server that the user named, and 3 if it is a call site. After holds the Fault flags that apply.
+	FaultPlan
+	// FaultInject is the fault in After, at the WriteSend that is its cause. Part and Key are those of the
+	// reconcile. A FaultStale is the cause of the Enqueue that runs the key again.
+	FaultInject
+	// FaultRelease ends the hold of the FaultInject that is its cause. A is 1 after the next reconcile of the
+	// key, 2 at the time limit and 3 at shutdown. B is the number of watch events that were held.
+	FaultRelease
+	// FaultSkip says why the WriteSend that is its cause got no fault, once for each call site. A is 1 if the
+	// server Val is not allowed, 2 if other call sites were named, and 3 if the key had another fault.
+	FaultSkip
 
 	supplementOpsEnd
 )
@@ -60,6 +72,13 @@ const (
 const (
 	TestFailed uint8 = 1 << iota
 	TestSkipped
+)
+
+// Flags of FaultPlan and FaultInject, in After.
+const (
+	FaultStale uint8 = 1 << iota
+	FaultErrors
+	FaultThorough // the budget, in a FaultPlan
 )
 
 // The states in After of ManagerState, ControllerState, SourceState and LeaderState.
@@ -91,6 +110,10 @@ var supplementInfos = [supplementOpsEnd - ReadSend]Info{
 	{Name: "lines.state", Val: "package"},
 	{Name: "test.begin", A: "id", B: "parent", Val: "test"},
 	{Name: "test.end", A: "id", B: "cleanup", Val: "test", After: "failed skipped"},
+	{Name: "fault.plan", A: "item", Val: "plan", After: "stale errors thorough"},
+	{Name: "fault.inject", After: "stale errors"},
+	{Name: "fault.release", A: "why", B: "count"},
+	{Name: "fault.skip", A: "why", Val: "server"},
 }
 
 // hasDiff reports whether A of op's events is the number of a Diff.

@@ -43,7 +43,8 @@ func (s *selection) events(yield func(trace.Event) bool) {
 
 // isSetting reports whether an event still applies to the events long after it.
 func isSetting(e *trace.Event) bool {
-	return e.Op == trace.HandlerAdd || e.Op == trace.HandlerDel || e.Op == trace.WriteManager || e.Op == trace.LinesState
+	return e.Op == trace.HandlerAdd || e.Op == trace.HandlerDel || e.Op == trace.WriteManager || e.Op == trace.LinesState ||
+		e.Op == trace.FaultPlan
 }
 
 // keeps decides on an event. Versions holds the versions that have been kept so far.
