@@ -22,6 +22,7 @@ type informerMirror struct {
 
 	// versions describes the objects in the FIFO and the store, by pointer.
 	versions map[any]*objectVersion
+	heldType reflect.Type // of the latest of them
 	fifoMirror
 	storeMirror
 	inspection
@@ -52,6 +53,9 @@ func (i *informerMirror) Run(fifo any) func() {
 		defer r.lock().unlock()
 		i.setState("Stopped")
 		delete(r.informers, i)
+		for _, holders := range r.holders {
+			delete(holders, i)
+		}
 		for _, v := range i.items {
 			r.outlines.take(v)
 		}
@@ -184,8 +188,15 @@ func tombstoneKey(object any) (string, bool) {
 
 // hold keeps a version in informerMirror.versions while a delta or the store refers to it.
 func (i *informerMirror) hold(v *objectVersion) {
-	if v.holders++; v.object != nil {
-		i.versions[v.object] = v
+	if v.holders++; v.object == nil {
+		return
+	}
+	i.versions[v.object] = v
+	if t, r := reflect.TypeOf(v.object), i.r; t != i.heldType && r.informers[i] {
+		if i.heldType = t; r.holders[t] == nil {
+			r.holders[t] = map[*informerMirror]bool{}
+		}
+		r.holders[t][i] = true
 	}
 }
 

@@ -24,8 +24,9 @@ type sourceFile struct {
 
 const (
 	maxPathBlocks = 1 << 12
-	seenBits      = 13 // the hash table stays half empty
-	blockBits     = 18 // of a block's id; the others are its file's id
+	seenBits      = 13   // the hash table stays half empty
+	probeStep     = 5063 // odd, and long enough to leave a run of another file's blocks
+	blockBits     = 18   // of a block's id; the others are its file's id
 	bucketBits    = 10
 )
 
@@ -81,7 +82,11 @@ func markBlock(file *sourceFile, block uint32) {
 	heedSynchronization()
 }
 
-func seenIndex(id uint32) uint32 { return id * 0x9e3779b1 >> (32 - seenBits) }
+// seenIndex keeps the blocks of a file next to each other, so that a function touches few cache lines.
+func seenIndex(id uint32) uint32 {
+	start := (id >> blockBits) * 0x9e3779b1 >> (32 - seenBits)
+	return (start + id) % (1 << seenBits)
+}
 
 func (p *pathSet) add(state uint64, file *sourceFile, block uint32) {
 	if file.id.Load() == 0 && int(fileIDs.Load()) < len(markedFiles) {
@@ -95,7 +100,7 @@ func (p *pathSet) add(state uint64, file *sourceFile, block uint32) {
 		return
 	}
 	word := generation<<32 | uint64(id)
-	for i := seenIndex(id); !claim(&p.seen[i], word); i = (i + 1) % uint32(len(p.seen)) {
+	for i := seenIndex(id); !claim(&p.seen[i], word); i = (i + probeStep) % uint32(len(p.seen)) {
 		if other := p.seen[i].Load(); other == word || other>>32 > generation {
 			return
 		}

@@ -1,6 +1,10 @@
 package hookruntime
 
-import "github.com/informerscope/informerscope/internal/recorder/instrument/hook"
+import (
+	"reflect"
+
+	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
+)
 
 // checkSentObject records a mutation if a write sends an object that is in a cache, and its body differs
 // from what the cache received. It reads the body, because other goroutines may be changing the object.
@@ -29,7 +33,7 @@ func (r *recorder) findCached(object any) (i *informerMirror, v *objectVersion, 
 		return nil, nil, nil, false
 	}
 	defer r.lock().unlock()
-	for i := range r.informers {
+	for i := range r.holders[reflect.TypeOf(object)] {
 		if v := i.versions[object]; v != nil {
 			return i, v, v.outline, i.valuesAllowed()
 		}

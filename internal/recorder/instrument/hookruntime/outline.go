@@ -127,13 +127,7 @@ func (o *outliner) ignores(parent, name string) bool {
 func (o *outliner) members(parent string, v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
-		for _, f := range planOf(v.Type()).fields {
-			if field := v.Field(f.index); f.name == "" {
-				o.members(parent, indirect(field))
-			} else if !(f.omitEmpty && isEmptyValue(field)) && !o.ignores(parent, f.name) {
-				o.node(f.name, field)
-			}
-		}
+		o.fields(parent, v, planOf(v.Type()))
 	case reflect.Map:
 		if o.commonMap(parent, v) {
 			return
@@ -144,6 +138,16 @@ func (o *outliner) members(parent string, v reflect.Value) {
 			if name := itemText(key, false); !o.ignores(parent, name) {
 				o.node(shortKey(name), v.MapIndex(key))
 			}
+		}
+	}
+}
+
+func (o *outliner) fields(parent string, v reflect.Value, plan *typePlan) {
+	for _, f := range plan.fields {
+		if field := v.Field(f.index); f.name == "" {
+			o.members(parent, indirect(field))
+		} else if !(f.omitEmpty && isEmptyValue(field)) && !o.ignores(parent, f.name) {
+			o.node(f.name, field)
 		}
 	}
 }
@@ -218,12 +222,16 @@ func (o *outliner) body(name string, v reflect.Value) byte {
 			o.node(o.itemName(indirect(v.Index(n))), v.Index(n))
 		}
 		return listNode
-	case kind == reflect.Struct && planOf(v.Type()).marshaler:
+	case kind == reflect.Struct:
+		if plan := planOf(v.Type()); !plan.marshaler {
+			o.fields(name, v, plan)
+			return mapNode
+		}
 		private := reflect.New(v.Type()) // a method may cache its result in the value
 		private.Elem().Set(v)
 		encoded, _ := private.Interface().(json.Marshaler).MarshalJSON() // an invalid value counts as empty
 		text = strings.Trim(string(encoded), `"`)
-	case kind == reflect.Struct || kind == reflect.Map:
+	case kind == reflect.Map:
 		o.members(name, v)
 		return mapNode
 	default:

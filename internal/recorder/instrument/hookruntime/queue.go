@@ -11,8 +11,11 @@ import (
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hook"
 )
 
-// maxWorkers limits the worker names of a queue whose items are never marked Done.
-const maxWorkers = 4096
+const (
+	// maxWorkers limits the worker names of a queue whose items are never marked Done.
+	maxWorkers      = 4096
+	maxSpareEntries = 16
+)
 
 // queueMirror records a workqueue with its delay heap and rate limiter.
 type queueMirror struct {
@@ -26,7 +29,8 @@ type queueMirror struct {
 
 	itemType    reflect.Type // of the first item
 	entries     map[any]*queueEntry
-	busy        []bool // by worker
+	spare       []*queueEntry // released, and kept for their memory
+	busy        []bool        // by worker
 	shut, drain bool
 	paused      bool
 }
@@ -115,11 +119,27 @@ func (q *queueMirror) key(item any) string {
 func (q *queueMirror) entry(item any) *queueEntry {
 	e := q.entries[item]
 	if e == nil {
-		e = &queueEntry{item: item, key: q.key(item)}
+		e = q.newEntry(item)
 		q.entries[item] = e
 	}
 	if q.part.id == 0 {
 		q.register()
+	}
+	return e
+}
+
+func (q *queueMirror) newEntry(item any) (e *queueEntry) {
+	if last := len(q.spare) - 1; last >= 0 {
+		e, q.spare = q.spare[last], q.spare[:last]
+	} else {
+		e = &queueEntry{}
+	}
+	if key := q.key(item); key != e.key {
+		e.key, e.keyText = key, definition{}
+	}
+	// A pointer's text is rarely used again, and would push the others out of the table of texts.
+	if e.item = item; isPointer(item) && q.r.needs(&e.keyText) {
+		e.keyText.id = q.r.uncachedText(e.key)
 	}
 	return e
 }
@@ -136,6 +156,10 @@ func (q *queueMirror) register() bool {
 func (q *queueMirror) release(e *queueEntry) {
 	if e.bits() == 0 && e.delayed == nil && e.failures == 0 && len(e.reconciles)+len(e.limited) == 0 {
 		delete(q.entries, e.item)
+		if len(q.spare) < maxSpareEntries {
+			*e = queueEntry{key: e.key, keyText: e.keyText, turns: e.turns, reconciles: e.reconciles}
+			q.spare = append(q.spare, e)
+		}
 	}
 }
 
@@ -236,7 +260,9 @@ func (q *queueMirror) endReconcile(e *queueEntry) *workScope {
 		}
 	}
 	s := e.reconciles[at]
-	e.reconciles = append(e.reconciles[:at], e.reconciles[at+1:]...)
+	last := len(e.reconciles) - 1
+	copy(e.reconciles[at:], e.reconciles[at+1:])
+	e.reconciles[last], e.reconciles = nil, e.reconciles[:last]
 	if s.actor != 0 {
 		q.busy[s.actor-1] = false
 	}

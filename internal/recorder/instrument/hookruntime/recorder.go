@@ -15,6 +15,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"reflect"
 	"runtime/debug"
 	"strconv"
 	"strings"
@@ -56,7 +57,8 @@ type recorder struct {
 	scopeIDs   int64
 	queues     map[*queueMirror]bool
 	informers  map[*informerMirror]bool
-	servers    map[[2]string]*tracePart // by cluster and resource
+	holders    map[reflect.Type]map[*informerMirror]bool // the running informers, by the types of their objects
+	servers    map[[2]string]*tracePart                  // by cluster and resource
 	outlines   outlineCache
 	requestState
 	lifecycleState
@@ -120,6 +122,7 @@ func newRecorder(dir string, budget int64, stderr io.Writer) *recorder {
 		scopes:     map[unsafe.Pointer]*workScope{},
 		queues:     map[*queueMirror]bool{},
 		informers:  map[*informerMirror]bool{},
+		holders:    map[reflect.Type]map[*informerMirror]bool{},
 		servers:    map[[2]string]*tracePart{},
 		outlines:   outlineCache{budget: maxOutlineBytes},
 	}

@@ -260,3 +260,24 @@ func BenchmarkReconcile(b *testing.B) {
 		reconcile(q, "shop/web", func() { q.Forget("shop/web") })
 	}
 }
+
+func TestReusedQueueEntriesKeepTheirKeys(t *testing.T) {
+	r := testRecorder(t, 16)
+	q, first, second := r.NewQueue("web", false), new(int), new(int)
+	var want, got []string
+	for n, item := range []any{first, first, second, first, second, second} {
+		if n == 5 {
+			r.lock().rotate()
+			r.unlock()
+		}
+		reconcile(q, item, func() {})
+		want = append(want, fmt.Sprintf("*int@%x", item))
+	}
+	rec, _ := load(t, r)
+	for _, e := range events(rec, trace.QueueDone) {
+		got = append(got, rec.Text(e.Key))
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got the keys %q, want %q", got, want)
+	}
+}
