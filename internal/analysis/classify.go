@@ -16,7 +16,7 @@ const (
 	StatusConflict        = 409
 	StatusInvalid         = 422
 	statusTooManyRequests = 429
-	statusServerError     = 500
+	StatusServerError     = 500
 )
 
 // shutdownLag is how long after its context is cancelled a controller's queue can shut down.
@@ -60,6 +60,18 @@ func (a *Analysis) IsLease(resource trace.ComponentID) bool {
 	return a.Rec.Components()[resource].Resource == "leases.coordination.k8s.io"
 }
 
+// IsState reports whether a write is to an object that holds state. Events and Leases are best effort, and a review
+// or a token is only a question.
+func (a *Analysis) IsState(w *Write) bool {
+	return w.Object != 0 && w.flags&trace.WriteDryRun == 0 && !a.IsEvent(w.Resource) && !a.IsLease(w.Resource) && a.Rec.Text(w.Subresource) != "token"
+}
+
+// ChangedState reports whether a write changed an object that holds state.
+func (a *Analysis) ChangedState(id WriteID) bool {
+	effect, _ := a.Effect(id)
+	return effect == Changed && a.IsState(&a.Writes[id])
+}
+
 // Failed reports whether a write ended with an error. Deleting an object that is already gone is not one.
 func (w *Write) Failed() bool {
 	if w.Code == StatusNotFound && w.Verb == trace.VerbDelete {
@@ -71,7 +83,7 @@ func (w *Write) Failed() bool {
 // Transient reports whether a write failed for a reason that passes: a server error, a timeout, a broken
 // connection or too many requests.
 func (w *Write) Transient() bool {
-	return w.Failed() && (w.Code == 0 || w.Code == statusTimeout || w.Code == statusTooManyRequests || w.Code >= statusServerError)
+	return w.Failed() && (w.Code == 0 || w.Code == statusTimeout || w.Code == statusTooManyRequests || w.Code >= StatusServerError)
 }
 
 // FailedWrite returns the last write of a reconcile that failed, or 0.

@@ -47,6 +47,19 @@ func (a *Analysis) keyIdleSince(k KeyID, since Seq) (Idle, bool) {
 	return idle, false
 }
 
+// RestsAfter reports whether the key of a finished reconcile was seen not to run again for longer than an event
+// can take, and no request for it was waiting for a worker.
+func (a *Analysis) RestsAfter(id ReconcileID) bool {
+	r := &a.Reconciles[id]
+	key := &a.Keys[r.Key]
+	if int(r.Number) < len(key.Reconciles) {
+		next := &a.Reconciles[key.Reconciles[r.Number]]
+		return a.At(next.Ready)-a.At(r.End) >= idleAfter
+	}
+	_, queued := a.Waiting(r.Key)
+	return !queued && a.ObservedAfter(key.Controller, r.End) >= idleAfter
+}
+
 // handlerLags reports whether one of a controller's handlers has yet to handle a notification from before a time.
 func (a *Analysis) handlerLags(c ControllerID, before int64) bool {
 	for _, l := range a.listeners {

@@ -217,6 +217,7 @@ type Write struct {
 	Code           int32 // HTTP status
 	Resource       trace.ComponentID
 	Verb           uint8 // trace.VerbCreate and so on
+	Injected       bool  // Informerscope failed the request without sending it
 	Subresource    trace.ID
 	SentRV, RV     int64
 	Manager        trace.ID // the field manager, if it was recorded

@@ -18,6 +18,29 @@ type Target struct {
 // Target returns the object that a write addresses.
 func (w *Write) Target() Target { return Target{w.Resource, w.Object} }
 
+// TargetOf returns the object of a change.
+func (a *Analysis) TargetOf(c *Change) Target { return Target{a.ResourceOf(c.Informer), c.Object} }
+
+// ChangeAfter returns the first change after an event, which can be the end of the table.
+func (a *Analysis) ChangeAfter(seq Seq) ChangeID {
+	return ChangeID(sort.Search(len(a.Changes), func(i int) bool { return a.Changes[i].Seq > seq }))
+}
+
+// ChangeOf returns the version that a write returned as a change in a cache, or 0. It prefers an informer that
+// sees whole objects.
+func (a *Analysis) ChangeOf(id WriteID) ChangeID {
+	change := a.version(a.Writes[id].object, a.Writes[id].RV).change
+	for c := &a.Changes[change]; c.sibling != 0 && a.Rec.Components()[c.Informer].MetadataOnly; c = &a.Changes[change] {
+		change = c.sibling
+	}
+	return change
+}
+
+// IsWatched reports whether some informer caches a resource.
+func (a *Analysis) IsWatched(resource trace.ComponentID) bool {
+	return slices.ContainsFunc(a.informers, func(inf *informer) bool { return a.ResourceOf(inf.id) == resource })
+}
+
 // Dropped reports whether a handler has finished with a notification and enqueued nothing.
 func (c *Call) Dropped() bool { return c.End != 0 && c.Enqueued == 0 && !c.Panicked }
 
@@ -72,7 +95,7 @@ func (a *Analysis) Births() map[Target]Seq {
 	note := func(t Target, seq Seq) { births[t] = min(seq, cmp.Or(births[t], seq)) }
 	for i := range a.Changes {
 		if c := &a.Changes[i]; c.Previous == 0 {
-			note(Target{a.ResourceOf(c.Informer), c.Object}, c.Seq)
+			note(a.TargetOf(c), c.Seq)
 		}
 	}
 	for i := range a.Writes {

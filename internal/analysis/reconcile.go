@@ -1,6 +1,10 @@
 package analysis
 
 import (
+	"cmp"
+	"slices"
+	"sort"
+
 	"github.com/informerscope/informerscope/core/trace"
 )
 
@@ -73,6 +77,23 @@ func (a *Analysis) WritesStatus(w *Write) bool { return a.Rec.Text(w.Subresource
 // SameLine reports whether one line made two writes to one resource.
 func (a *Analysis) SameLine(first, second *Write) bool {
 	return first.Resource == second.Resource && a.Frame(first.Site) == a.Frame(second.Site)
+}
+
+// SameCall is like SameLine, but the callers must be the same too. One helper can write many kinds of child.
+func (a *Analysis) SameCall(first, second *Write) bool {
+	return first.Resource == second.Resource && first.Verb == second.Verb && slices.Equal(a.UserFrames(first.Site), a.UserFrames(second.Site))
+}
+
+// RequestsOf returns the Get and List calls of a reconcile that went to the API server.
+func (a *Analysis) RequestsOf(id ReconcileID) (list []*Request) {
+	r, all := &a.Reconciles[id], a.Requests
+	first := sort.Search(len(all), func(i int) bool { return all[i].Sent >= r.Start })
+	for i := first; i < len(all) && all[i].Sent <= cmp.Or(r.End, Latest); i++ {
+		if all[i].Reconcile == id && !all[i].ByInformer {
+			list = append(list, &all[i])
+		}
+	}
+	return list
 }
 
 // WriteLike returns a reconcile's successful write from the same line as another write, or 0.

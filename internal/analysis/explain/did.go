@@ -26,7 +26,7 @@ func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
 	for _, read := range reads[:min(len(reads), maxActions)] {
 		actions = append(actions, x.read(read))
 	}
-	requests := x.requestsOf(id)
+	requests := x.a.RequestsOf(id)
 	for _, q := range requests[:min(len(requests), maxActions)] {
 		actions = append(actions, x.uncachedRead(q))
 	}
@@ -63,18 +63,6 @@ func (x *Explainer) read(id analysis.ReadID) Action {
 		action.Detail = Join(detail, x.say("did.stale"))
 	}
 	return action
-}
-
-// requestsOf returns the Get and List calls of a reconcile that went to the API server.
-func (x *Explainer) requestsOf(id analysis.ReconcileID) (list []*analysis.Request) {
-	r, all := &x.a.Reconciles[id], x.a.Requests
-	first := sort.Search(len(all), func(i int) bool { return all[i].Sent >= r.Start })
-	for i := first; i < len(all) && all[i].Sent <= cmp.Or(r.End, analysis.Latest); i++ {
-		if all[i].Reconcile == id && !all[i].ByInformer {
-			list = append(list, &all[i])
-		}
-	}
-	return list
 }
 
 func (x *Explainer) uncachedRead(q *analysis.Request) Action {

@@ -56,9 +56,11 @@ func withSymptoms(a *analysis.Analysis) (all []analysis.Finding) {
 func TestLinkedLessonsProduceTheirFinding(t *testing.T) {
 	// The simulator has no handler that drops a tombstone silently, and its outages are too short.
 	// fan-out changes an unwatched input, but the rule does not report that change.
-	shownOnly := map[string]bool{"dropped-event/tombstone": true, "dropped-event/unwatched": true, "watch-outage/": true}
+	shownOnly := map[string]bool{"dropped-event/tombstone": true, "dropped-event/unwatched": true, "watch-outage/": true,
+		// These lessons show the same harm after a crash, with a new input, or in a field that the controller owns.
+		"repeated-write/": true, "repeated-write/retry": true, "abandoned-write/": true, "overwritten-change/": true}
 	// In their lessons, these are the fix or the intended behaviour.
-	harmless := map[string]bool{"stale-read/exists": true, "excess-requests/": true, "manager-failure/standby": true}
+	harmless := map[string]bool{"stale-read/exists": true, "excess-requests/": true, "manager-failure/standby": true, "overwritten-change/": true}
 	// The process has exited, so the step has no subject.
 	wholeDiagram := map[string]bool{"crash/": true, "crash/handler": true}
 	for _, rule := range rules.All {

@@ -87,6 +87,7 @@ func findStaleReads(p *Pass) {
 		}
 		const lag = harmLoad | harmOutage
 		unresolved := t.streak >= minConflicts && !mayHaveResolved(p, t.conflict.Reconcile)
+		t.duplicate.Explains = harmDuplicate
 		report(t.duplicate, variantDuplicate, true, 0) // it needs a fix of its own, whatever made the cache lag
 		report(t.conflict, variantConflict, t.longest >= manyConflicts || unresolved, lag)
 		report(t.exists, "exists", false, lag)

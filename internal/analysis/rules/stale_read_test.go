@@ -99,7 +99,7 @@ func TestCreatesThatAreNoDuplicates(t *testing.T) {
 			}
 		}
 	}, map[string]string{
-		"":             "warning stale-read/duplicate ~ probable",
+		"":             "warning stale-read/duplicate (repeated-write/stale) ~ probable",
 		"a fixed name": "note stale-read/exists ~ !^ The conflict",
 		"numbers":      "", "in one reconcile": "", "it lists later": "", "the create is rejected": "", "an update": "",
 		"the first was another kind": "", "the cache has the first": "",

@@ -20,6 +20,7 @@ const (
 	harmNoShutdown                           // a worker outlasts the manager's shutdown
 	harmNoSync                               // an informer cannot list; cause and symptom name that informer
 	harmFutile                               // a write has no effect; cause and symptom name its line
+	harmDuplicate                            // a line creates an object twice; cause and symptom name that line
 )
 
 // aftermath is how long a symptom can go on after its cause has ended.
@@ -57,6 +58,8 @@ func explains(a *analysis.Analysis, cause, symptom *analysis.Finding) bool {
 		return false
 	case harm == harmNoSync:
 		return cause.Informer == symptom.Informer
+	case harm == harmDuplicate:
+		return a.Frame(cause.Site) == a.Frame(symptom.Site)
 	case harm == harmFutile && a.Frame(cause.Site) != a.Frame(symptom.Site):
 		return false
 	}

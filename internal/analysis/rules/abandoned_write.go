@@ -1,0 +1,123 @@
+package rules
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+)
+
+// AbandonedWrite reports a write that got a 5xx after another write of its reconcile had succeeded, and that the
+// retry left out. The retry saw the first write and took the work for done.
+var AbandonedWrite = &Rule{
+	Kind:    "abandoned-write",
+	Lessons: map[string]string{"": "crash-between-writes@2"},
+	Run:     findAbandonedWrites,
+	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
+		retry := settledAfter(p, o.Reconcile)
+		return []analysis.Step{{Write: changeBefore(p, o.Write)}, {Write: o.Write, Fault: "lost"}, {Result: o.Reconcile}, {Result: retry, Fault: "skipped"}}
+	},
+}
+
+func findAbandonedWrites(p *Pass) {
+	for id := range analysis.WriteID(len(p.Writes)) {
+		w := &p.Writes[id]
+		// A conflict does not count: the object had changed, so the write may no longer be needed.
+		if w.Code < analysis.StatusServerError || w.Reconcile == 0 || !p.IsState(w) {
+			continue
+		}
+		first := changeBefore(p, id)
+		if first == 0 || isMadeUpFor(p, id) {
+			continue
+		}
+		mayBeStored := !w.Injected && !p.IsWatched(w.Resource)
+		if retry := settledAfter(p, w.Reconcile); retry != 0 && !mayBeStored && !othersInterfered(p, id, retry) {
+			p.Report(analysis.Finding{Variant: "retry", Severity: analysis.Warning, Confidence: analysis.Probable, Count: 1, Reconcile: w.Reconcile, Write: id,
+				Args: []string{"first", p.ObjectKind(p.Writes[first].Resource) + " " + p.Rec.Text(p.Writes[first].Object)}})
+		}
+	}
+}
+
+// changeBefore returns the last write that changed something before a failed write of the same reconcile. It returns
+// 0 if a failure came in between, because the later write then only reports or cleans up that failure.
+func changeBefore(p *Pass, failure analysis.WriteID) analysis.WriteID {
+	for id := range p.LatestWrites(p.Writes[failure].Reconcile) {
+		switch w := &p.Writes[id]; {
+		case id >= failure:
+		case w.Failed() && p.IsState(w):
+			return 0
+		case p.ChangedState(id):
+			return id
+		}
+	}
+	return 0
+}
+
+// isMadeUpFor reports whether the key of a failed write ever tries it again.
+func isMadeUpFor(p *Pass, id analysis.WriteID) bool {
+	failed := &p.Writes[id]
+	r := &p.Reconciles[failed.Reconcile]
+	for _, later := range p.Keys[r.Key].Reconciles[r.Number-1:] {
+		for again := range p.LatestWrites(later) {
+			w := &p.Writes[again]
+			sameLine, samePart := p.SameLine(w, failed), w.Target() == failed.Target() && w.Subresource == failed.Subresource
+			switch {
+			case again <= id:
+			case sameLine && (samePart || failed.Verb == trace.VerbCreate): // a new name can be random
+				return true
+			case samePart && p.WritesStatus(w): // any line can write the whole status
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// settledAfter returns the first later reconcile of a key that had nothing left to do, or 0. It succeeded, had
+// seen the key's writes, and changed nothing that leads to another step.
+func settledAfter(p *Pass, failed analysis.ReconcileID) analysis.ReconcileID {
+	r := &p.Reconciles[failed]
+	for _, id := range p.Keys[r.Key].Reconciles[r.Number:] {
+		if !p.Reconciles[id].OK() || p.Inconclusive(id) || slices.ContainsFunc(p.ReadsOf(id), p.Stale) {
+			continue
+		}
+		if !slices.ContainsFunc(p.WritesOf(id), p.ChangedState) || p.RestsAfter(id) {
+			return id
+		}
+	}
+	return 0
+}
+
+// othersInterfered reports whether something other than the failure can explain why a retry left a write out: events
+// are missing, the object changed or went away, or another writer changed what the reconciles use.
+func othersInterfered(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) bool {
+	failed := &p.Writes[id]
+	r, end := &p.Reconciles[failed.Reconcile], p.Reconciles[retry].End
+	used := map[analysis.Target]bool{failed.Target(): true}
+	for _, each := range p.Keys[r.Key].Reconciles[r.Number-1 : p.Reconciles[retry].Number] {
+		for read := range p.LatestReads(each) {
+			used[analysis.Target{Resource: p.ResourceOf(p.Reads[read].Informer), Object: p.Reads[read].Object}] = true
+		}
+		for cause := range p.LatestCauses(each) {
+			if c := &p.Changes[p.Link(cause).Change]; c.Seq > r.Start {
+				used[p.TargetOf(c)] = true
+			}
+		}
+	}
+	for later := id + 1; int(later) < len(p.Writes) && p.Writes[later].Sent < end; later++ {
+		w := &p.Writes[later]
+		replaces := w.Target() == failed.Target() && (w.Subresource == failed.Subresource || w.Verb == trace.VerbDelete)
+		if p.ChangedState(later) && (replaces || used[w.Target()] && p.KeyOfWrite(later) != r.Key) {
+			return true
+		}
+	}
+	for change := p.ChangeAfter(r.Start); change < p.ChangeAfter(end); change++ {
+		c := &p.Changes[change]
+		writer, _ := p.Writer(change)
+		gone := c.Type == analysis.Deleted && (p.TargetOf(c) == failed.Target() || c.Object == p.Keys[r.Key].Name && used[p.TargetOf(c)])
+		if gone || used[p.TargetOf(c)] && (writer == id || p.KeyOfWrite(writer) != r.Key) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(p.Gaps, func(g analysis.Gap) bool { return g.Seq > r.Start })
+}

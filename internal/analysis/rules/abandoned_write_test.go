@@ -1,0 +1,136 @@
+package rules_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+)
+
+var _ = addCases([]findingCase{
+	{"a retry skips the second write, or makes it", "abandoned-write/retry 1 []", func(o *operator, bug bool) {
+		pods := o.owned()
+		r := o.Start(web)
+		pods.Deliver(send(r, pods, trace.VerbCreate, web+"-0"))
+		o.WriteAt(99)
+		r.Reject(o.objects, request{Verb: trace.VerbPatch, Key: web}, 500, "etcd is down")
+		r.Fail("etcd is down")
+		r = o.Start(web)
+		if r.Get(pods, web+"-0"); !bug {
+			send(r, o.objects, trace.VerbPatch, web, lastSync)
+		}
+		r.Succeed()
+	}},
+})
+
+func TestWritesThatAreNotAbandoned(t *testing.T) {
+	const abandoned, config, marker = "warning abandoned-write/retry", "shop/config", "shop/marker"
+	vary(t, func(o *operator, is func(string) bool) {
+		configs, nodes := o.Informer("ConfigMap", ""), o.Informer("Node", "")
+		markers := o.InformerLike(trace.Component{ObjectKind: "Marker", Resource: choose(is("an Event"), "events", "markers")})
+		o.Watch("Watches", nodes).Map = func(string) string { return choose(is("for another key"), "", web) }
+		if configs.Deliver(configs.Put(config)); !is("unwatched") {
+			markers.Deliver(markers.Put(marker))
+		}
+		q := request{Verb: choose(is("create"), trace.VerbCreate, trace.VerbPatch), Key: marker, Subresource: choose(is("status"), "status", "")}
+		r := o.Start(web)
+		r.Get(o.objects, web)
+		first := r.Update(configs, config, choose(is("no change before"), nil, []trace.Change{synthetic.Field("data.a")})...)
+		if is("reports a failure") {
+			r.Reject(configs, request{Verb: trace.VerbUpdate, Key: config}, 422, "invalid")
+		}
+		o.WriteAt(99)
+		r.Send(markers, q)(choose[int64](is("conflict"), 409, 500), version{}, 0)
+		if is("retried at once") {
+			send(r, markers, q.Verb, marker)
+		}
+		r.Fail("failed")
+		if !is("stale") && !is("no change before") {
+			configs.Deliver(first)
+		}
+		switch {
+		case is("edited"):
+			o.edit()
+		case is("deleted"):
+			o.objects.Deliver(o.objects.Remove(web))
+		case is("deleted, not yet cached"):
+			o.objects.Write(trace.VerbDelete, 0, o.objects.Remove(web))
+		case is("stored anyway"):
+			markers.Deliver(markers.Put(marker, lastSync))
+		case is("a node changes"):
+			nodes.Deliver(nodes.Put("a"))
+		case is("gap"):
+			o.gap()
+		}
+		if is("ends") {
+			return
+		}
+		o.Add(web)
+		r = o.Start(web)
+		r.Get(o.objects, web)
+		r.Get(configs, config)
+		o.WriteAt(choose(is("the same line"), 99, 70))
+		switch {
+		case is("no-op"):
+			r.Send(markers, q)(200, markers.Server[marker], 0)
+		case is("writes it"):
+			send(r, markers, trace.VerbPatch, marker, lastSync)
+		case is("deletes it"):
+			r.Send(markers, request{Verb: trace.VerbDelete, Key: marker})(200, markers.Remove(marker), 0)
+		case is("writes another"):
+			send(r, markers, q.Verb, marker+"2")
+		}
+		if is("fails") {
+			r.Fail("failed")
+		} else {
+			r.Succeed()
+		}
+		if is("rests") {
+			o.Sleep(time.Second)
+		}
+		if is("edited later") {
+			o.edit()
+			r = o.Start(web)
+			if o.WriteAt(99); is("and written") {
+				send(r, markers, q.Verb, marker)
+			}
+			r.Succeed()
+		}
+	}, map[string]string{
+		"":                                       abandoned + " ~ The write to ConfigMap shop/config before it",
+		"status":                                 abandoned,
+		"no-op":                                  abandoned,
+		"edited later":                           abandoned,
+		"a node changes + for another key":       abandoned,
+		"writes another + rests":                 abandoned,
+		"writes another + rests + edited later":  abandoned,
+		"writes another + rests + the same line": abandoned,
+		"writes another + rests + create":        abandoned,
+		"status + writes it + rests":             abandoned,
+
+		"writes another + rests + the same line + create": "",
+		"writes another":                "",
+		"writes another + edited later": "",
+		"an Event":                      "",
+		"unwatched":                     "",
+		"no change before":              "",
+		"reports a failure":             "",
+		"conflict":                      "",
+		"retried at once":               "",
+		"stale":                         "",
+		"edited":                        "",
+		"deleted":                       "",
+		"deleted, not yet cached":       "",
+		"stored anyway":                 "",
+		"a node changes":                "",
+		"gap":                           "",
+		"ends":                          "",
+		"fails":                         "",
+		"no-op + the same line":         "",
+		"no-op + status":                "",
+		"writes it + rests":             "",
+		"status + deletes it + rests":   "",
+		"edited later + and written":    "",
+	})
+}
