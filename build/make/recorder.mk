@@ -1,4 +1,4 @@
-.PHONY: recorder recorder-versions bench-hooks bench-hot-loop next newest
+.PHONY: recorder recorder-versions bench-hooks bench-hot-loop bench-provoke next newest
 
 TAGS += recorder trials
 
@@ -13,6 +13,9 @@ bench-hooks: ## measure the cost of recording a reconcile and an update
 
 bench-hot-loop: ## measure the CPU time, file size and build time of recording a small operator on a real API server
 	$(GO) test -tags trials -run '^$$' -bench 'HotLoop|Rebuild' -benchtime 5x ./internal/cli/runcmd
+
+bench-provoke: ## compare the time of the example's tests with and without --provoke
+	$(GO) test -tags trials -run '^$$' -bench ProvokedSuite -benchtime 3x -timeout 30m ./internal/cli/runcmd
 
 # The module's own Go and client-go stay as they are. This uses the next ones with a copy of go.mod.
 NEXT_GO        = go1.27.3

@@ -57,7 +57,7 @@ func startsWithProgram(args []string) bool {
 
 func runBuild(cmd *cobra.Command, args []string) error {
 	stderr := cmd.ErrOrStderr()
-	l, err := newLaunch(cmd, args)
+	l, err := newLaunch(cmd, args, "")
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
+	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
 // A launch is the user's command, set up so that its Go builds are instrumented.
@@ -41,9 +42,10 @@ func addLinesFlag(cmd *cobra.Command) {
 	cmd.Flags().Bool("lines", true, "record the lines of your module that each reconcile runs, and your tests")
 }
 
-func newLaunch(cmd *cobra.Command, args []string) (*launch, error) {
+// newLaunch links the code that injects faults only if faultPlan is not empty.
+func newLaunch(cmd *cobra.Command, args []string, faultPlan string) (*launch, error) {
 	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
-	l := &launch{args: args, environ: append(os.Environ(), gobuild.EnvLines+"="+cmd.Flag("lines").Value.String())}
+	l := &launch{args: args, environ: append(os.Environ(), gobuild.EnvLines+"="+cmd.Flag("lines").Value.String(), hookruntime.EnvFaultPlan+"="+faultPlan)}
 	prepare := l.prepareScript
 	if isGo(args[0]) {
 		prepare = l.prepareGo

@@ -36,6 +36,7 @@ type runOptions struct {
 	output, listen string
 	serve, values  bool
 	maxMB          int32
+	provoke        provocation
 }
 
 // Run returns the run command.
@@ -48,10 +49,15 @@ func Run(views Views) *cobra.Command {
 reconciles and API writes. Go builds inside the command use instrumented copies of your own
 versions of client-go and controller-runtime. Your files do not change.
 
-The command keeps its standard streams, signals and exit code. A summary follows on stderr.`,
+The command keeps its standard streams, signals and exit code. A summary follows on stderr.
+
+--provoke injects faults, so the controller can create duplicates. They apply only to envtest's API
+server, or to --provoke-server. If no fault was injected, run fails.`,
 		Example: `  informerscope run -- make run
   informerscope run -o rec -- go run ./cmd
-  informerscope run -o rec --serve=false -- go test ./...`,
+  informerscope run -o rec --serve=false -- go test ./...
+  informerscope run --provoke stale -- make test
+  informerscope run --provoke errors@controller.go:52 -- make test`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := flagsFromEnvironment(cmd); err != nil {
 				return err
@@ -61,6 +67,9 @@ The command keeps its standard streams, signals and exit code. A summary follows
 				return cli.Usagef("name the command to record, for example: informerscope run -- go run ./cmd")
 			case o.maxMB < 1:
 				return cli.Usagef("--max-mb must be at least 1")
+			}
+			if err := o.provoke.parse(cmd, args); err != nil {
+				return err
 			}
 			return passGoError(cmd.ErrOrStderr(), o.run(cmd, args))
 		},
@@ -73,6 +82,7 @@ The command keeps its standard streams, signals and exit code. A summary follows
 	f.BoolVar(&o.values, "values", false, "also record the old and new values of changed fields, except in Secrets")
 	f.Int32Var(&o.maxMB, "max-mb", hookruntime.DefaultMaxMB, "disk budget of each process in `megabytes`; older events are deleted")
 	addLinesFlag(cmd)
+	o.provoke.addFlags(cmd)
 	return cmd
 }
 
@@ -107,7 +117,12 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	if err := checkWritable(dir); err != nil {
 		return fmt.Errorf("cannot write the recording to %s: %w; choose another directory with -o", dir, err)
 	}
-	l, err := newLaunch(cmd, args)
+	plan, err := o.provoke.begin()
+	if err != nil {
+		return fmt.Errorf("cannot prepare the faults: %w", err)
+	}
+	defer o.provoke.close()
+	l, err := newLaunch(cmd, args, plan)
 	if err != nil {
 		return err
 	}
@@ -142,6 +157,9 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 			say(stderr, "nothing was recorded: cannot write to %s: %v", dir, err)
 			return max(status, 1)
 		}
+		if plan != "" {
+			say(stderr, "no fault was injected, because no controller ran")
+		}
 		return l.nothingRecorded(stderr, status)
 	}
 	trim(recorded, signaled)
@@ -149,6 +167,9 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 		say(stderr, "cannot summarize the recording: %v", err)
 	}
 	say(stderr, "for details, run: informerscope analyze %[1]s, or: informerscope open %[1]s", dir)
+	if !o.provoke.report(stderr) {
+		status = max(status, 1)
+	}
 	return status.err()
 }
 

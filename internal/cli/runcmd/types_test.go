@@ -19,6 +19,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
 	"github.com/informerscope/informerscope/internal/recorder/instrument"
+	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
 // A release is a version of client-go with its controller-runtime, if that is supported.
@@ -64,7 +65,7 @@ func (v release) project(t *testing.T) project {
 }
 
 func (p project) prepare() *gobuild.Build {
-	b, err := gobuild.Prepare(p.Context(), "go", []string{"-C", p.dir, "list"}, p.command("go").Env)
+	b, err := gobuild.Prepare(p.Context(), "go", []string{"-C", p.dir, "list"}, append(p.command("go").Env, hookruntime.EnvFaultPlan+"={}")) // with all the code
 	p.must(err)
 	return b
 }

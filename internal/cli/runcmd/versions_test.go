@@ -12,13 +12,14 @@ import (
 func TestVersions(t *testing.T) {
 	for _, v := range supported {
 		t.Run(v.clientGo, func(t *testing.T) {
-			p := v.project(t).with("queue").with("informer")
+			p := v.project(t).with("queue").with("informer").with("provoked")
 			p.do("go", "list", "-mod=mod", "-deps", "./...")
 			run := func(name string, check func(project)) {
 				t.Run(name, func(t *testing.T) { check(project{TB: t, dir: p.dir, env: p.env}) })
 			}
 			run("queue", func(p project) { p.checkQueueReplay() })
 			run("queue-race", func(p project) { p.checkQueueReplay("-race") })
+			run("provoked", func(p project) { p.checkFaults() })
 			if v.fifo != "" {
 				run("informer", func(p project) {
 					p.checkInformerReplay("shared", v.fifo)
@@ -28,15 +29,20 @@ func TestVersions(t *testing.T) {
 			if v.fifo == "atomic" || v.fifo == "coalesced" {
 				run("informer-race", func(p project) { p.checkInformerReplay("shared", v.fifo, "-race") })
 			}
+			if v.fifo == "atomic" {
+				run("provoked-race", func(p project) { p.checkFaults("-race") })
+			}
 			if v.controllerRuntime >= "v0.20" {
 				p.trimControllerRuntime()
 				p.do("go", "list", "-mod=mod", "-deps", "-tags=priority", "./queue")
 				run("priority", func(p project) { p.checkQueueReplay("-tags=priority") })
+				run("priority-provoked", func(p project) { p.checkFaults("-tags=priority") })
 				run("priority-race", func(p project) { p.checkQueueReplay("-tags=priority", "-race") })
 			}
 			// The merged layout must not collide with any version's names.
 			run("vendored", func(p project) {
 				p.must(os.Remove(filepath.Join(p.dir, "queue/priority.go")))
+				p.must(os.Remove(filepath.Join(p.dir, "provoked/priority.go")))
 				p.do("go", "mod", "vendor", "-e") // go.sum lacks the imports of other platforms
 				newTypeChecker().check(p)
 			})

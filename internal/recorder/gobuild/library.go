@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/recorder/instrument"
+	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 )
 
 const onlyClientGo = "so only client-go is instrumented: predicates, reconcileID and Result are not recorded"
@@ -41,7 +42,11 @@ func (b *Build) addLibrary(ctx context.Context, l *instrument.Library) error {
 			b.layout = instrument.Separate
 		}
 	}
-	files, err := l.Instrument(overlaidDir{b.overlay, m.Dir}, b.layout)
+	hooks := l
+	if flagValue(b.environ, hookruntime.EnvFaultPlan) != "" {
+		hooks = l.WithFaults()
+	}
+	files, err := hooks.Instrument(overlaidDir{b.overlay, m.Dir}, b.layout)
 	switch {
 	case err != nil && required:
 		return fmt.Errorf("cannot instrument %s, which is a fork or an untested version (%s): %w", m, tested(l), err)

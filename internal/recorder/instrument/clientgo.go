@@ -6,6 +6,11 @@ func on(hooks, call string) string { return "if h := " + hooks + "; h != nil { h
 func onQueue(call string) string     { return on("q.hooks", call) }
 func onReflector(call string) string { return on("hooksOf(r.store)", call) }
 
+// onBegin returns a statement that reports the start of a worker's reconcile. The copy keeps the item off the heap.
+func onBegin(queue, item string) string {
+	return on(queue+".hooks", "Begin("+item+"); if hook.Faults != nil { again := "+item+"; hook.Faults.Begin(func() { "+queue+".Add(again) }) }")
+}
+
 func onPop(deltas string) string {
 	return on("f.hooks", "Pop("+deltas+"); defer func() { h.Processed(f.initialPopulationCount) }()")
 }
@@ -41,7 +46,7 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "newQueueWithConfig", at: "newQueue()", wrap: "hookQueue(config.Name, nil, $0)"},
 		{in: "Type.Add|Typed.Add", at: "q.cond.L.Unlock()",
 			after: "if q.hooks != nil { _, d := q.dirty[item]; _, p := q.processing[item]; q.hooks.Add(item, d, p, q.shuttingDown) }"},
-		{in: "Type.Get|Typed.Get", at: "q.metrics.get(item)", after: onQueue("Get(item); h.Begin(item)")},
+		{in: "Type.Get|Typed.Get", at: "q.metrics.get(item)", after: onQueue("Get(item)") + "; " + onBegin("q", "item")},
 		{in: "Type.Done|Typed.Done", at: "q.metrics.done(item)", after: "if q.hooks != nil { _, d := q.dirty[item]; q.hooks.Done(item, d) }"},
 		{in: "Type.*|Typed.*", at: "q.shuttingDown =", after: onQueue("ShutDown(q.drain)")},
 		{in: "Typed.*", at: "q.paused =", only: "Pausable", after: onQueue("Pause(q.paused)")},
@@ -73,6 +78,7 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "Request.newStreamWatcher", at: "restclientwatch.NewDecoder()|r.newWatchEventDecoder()", wrap: "r.hookDecoder($0)"},
 		{in: "Request.Body", at: "runtime.Encode(encoder)", optional: true, before: "r.hookObject = t"},
 		{in: "Request.*", at: "r.rateLimiter.Wait(ctx)", optional: true, wrap: "r.hookWait(ctx, func() error { return $0 })"},
+		{in: "Request.request", at: "client.Do(req)", optional: true, replace: "r.hookDo(ctx, client, req)"},
 		{in: "Request.request", at: "retry.IsNextRetry(ctx)", optional: true, wrap: "r.hookAttempt(ctx, resp, $0)"},
 	}},
 	{path: "tools/leaderelection/leaderelection.go", optional: true, rules: []rule{

@@ -42,6 +42,12 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		{in: "controllerManager.Start", at: "cm.started =", optional: true,
 			after: onStep("Manager", "Started", "Of: cm") + "; defer func() { " + onStep("Manager", "Ended", "Of: cm, Err: err") + " }()"},
 	}},
+	// envtest does not come here for an existing cluster.
+	{path: "pkg/internal/testing/controlplane/apiserver.go", optional: true, rules: []rule{
+		{in: "APIServer.Start", at: "s.processState.Start()", optional: true,
+			wrap: "func(err error) error { " + on("hook.Faults", "Server(s.SecureServing.HostPort(), err == nil)") + "; return err }($0)"},
+		{in: "APIServer.Stop", optional: true, before: on("hook.Faults", "Server(s.SecureServing.HostPort(), false)")},
+	}},
 	{path: "pkg/builder/controller.go", optional: true, rules: []rule{
 		{in: "TypedBuilder.For|TypedBuilder.Owns|TypedBuilder.Watches", optional: true, before: on("hook.Active", "Watching(object)")},
 		{in: "TypedBuilder.Build", at: "blder.doController()|blder.doWatch()", optional: true, wrap: "hook.ReportBuilt(blder, blder.name, blder.forInput.object, $0)"},
@@ -107,7 +113,7 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 			after: on("w.hooks", "Apply(w.hookCall, key, item.Priority, item.ReadyAt, w.now())")},
 		{in: "priorityqueue.spin|priorityqueue.handleWaitingItems", at: "w.metrics.add()", after: on("w.hooks", "Ready($1)")},
 		{in: "priorityqueue.spin|priorityqueue.handleReadyItems", at: "w.locked.Insert()", after: on("w.hooks", "Get($1)")},
-		{in: "priorityqueue.GetWithPriority", at: "return item.Key", before: on("w.hooks", "Begin(item.Key)")},
+		{in: "priorityqueue.GetWithPriority", at: "return item.Key", before: onBegin("w", "item.Key")},
 		{in: "priorityqueue.Done", at: "w.locked.Delete(item)", after: on("w.hooks", "Done(item, false)")},
 		{in: "priorityqueue.Forget", at: "w.rateLimiter.Forget(item)", before: "if w.hooks != nil { defer w.hooks.LockLimiter()() }", after: on("w.hooks", "Forget(item)")},
 		{in: "priorityqueue.ShutDown", at: "w.shutdown.Store()", after: on("w.hooks", "ShutDown(false)")},

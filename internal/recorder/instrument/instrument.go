@@ -34,6 +34,14 @@ type Library struct {
 	// Oldest and Newest are the supported minor versions of major version 0.
 	Oldest, Newest int
 	files          []file
+	faults         bool
+}
+
+// WithFaults returns the library with the code that injects faults. Only the runtime differs, so unless the
+// library is vendored, no other package is compiled again.
+func (l Library) WithFaults() *Library {
+	l.faults = true
+	return &l
 }
 
 type file struct {
@@ -84,7 +92,7 @@ func (l *Library) Instrument(module fs.FS, layout Layout) (map[string][]byte, er
 		}
 	}
 	if l.Module == clientGoModule {
-		if err := addRuntime(out, layout); err != nil {
+		if err := addRuntime(out, layout, l.faults); err != nil {
 			return nil, err
 		}
 	}
@@ -103,7 +111,7 @@ func (l *Library) Instrument(module fs.FS, layout Layout) (map[string][]byte, er
 }
 
 // addRuntime adds the hook packages and the code that starts recording.
-func addRuntime(out map[string][]byte, layout Layout) error {
+func addRuntime(out map[string][]byte, layout Layout, faults bool) error {
 	add := func(name string, text []byte) {
 		if layout == Merged {
 			name = workqueueDir + "/informerscope_" + path.Base(name)
@@ -112,16 +120,21 @@ func addRuntime(out map[string][]byte, layout Layout) error {
 	}
 	names, _ := fs.Glob(sources, "hook*/*") // the pattern is valid
 	for _, name := range names {
-		if strings.HasSuffix(name, "_test.go") {
+		if strings.HasSuffix(name, "_test.go") || !faults && strings.HasPrefix(name, "hookruntime/provoke") {
 			continue
 		}
 		text, err := sources.ReadFile(name)
 		if err != nil {
 			return err
 		}
-		add(path.Join(path.Dir(hookDir), name), text)
+		// The export data lists imports in the order of their first use, so the fault code must sort last.
+		add(path.Join(path.Dir(hookDir), strings.Replace(name, "/provoke", "/z_provoke", 1)), text)
 	}
-	add(runtimeDir+"/init.go", []byte("package hookruntime\n\nfunc init() { hook.Active = StartRecording() }\n"))
+	start := "hook.Active = StartRecording()"
+	if faults {
+		start += "; hook.Faults = startProvoking(hook.Active)"
+	}
+	add(runtimeDir+"/init.go", []byte("package hookruntime\n\nfunc init() { "+start+" }\n"))
 	if layout == Separate {
 		const importer = "package %s\n\nimport _ \"" + clientGoModule + "/%s\"\n"
 		add(linkDir+"/link.go", fmt.Appendf(nil, importer, "link", runtimeDir))

@@ -78,6 +78,10 @@ const (
 	opLinesState       = 222
 	opTestBegin        = 223
 	opTestEnd          = 224
+	opFaultPlan        = 225
+	opFaultInject      = 226
+	opFaultRelease     = 227
+	opFaultSkip        = 228
 )
 
 // hooksRevision tells readers that the supplementary ops and the status of objects are recorded.

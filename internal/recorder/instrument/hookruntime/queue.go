@@ -246,6 +246,9 @@ func (q *queueMirror) Done(item any, requeued bool) {
 	}
 	site := q.r.pathID(s)
 	q.r.emit(traceEvent{op: op, part: &q.part, key: e.key, keyText: &e.keyText, before: before, after: e.bits(), cause: s.seq, actor: s.actor, site: site})
+	if q.r.faults != nil {
+		q.r.faults.reconciled(s)
+	}
 }
 
 // endReconcile ends and returns the caller's reconcile of the key, or else the oldest.
@@ -275,6 +278,9 @@ func (q *queueMirror) ShutDown(drain bool) {
 	defer q.r.lock().unlock()
 	if q.shut, q.drain = true, drain; q.part.id != 0 {
 		q.r.emit(traceEvent{op: opQueueShut, part: &q.part, a: bitIf(drain, 1)})
+	}
+	if q.r.faults != nil {
+		q.r.faults.shutDown(q)
 	}
 }
 

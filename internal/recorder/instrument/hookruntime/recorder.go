@@ -64,6 +64,7 @@ type recorder struct {
 	lifecycleState
 	pathState
 	testState
+	faults faultObserver // nil unless faults are on
 }
 
 type processHeader struct {

@@ -32,6 +32,7 @@ type requestMirror struct {
 	sent      traceEvent
 	seq       int64 // of sent; 0 if the request is not recorded
 	site      *callSite
+	scope     *workScope
 	userAgent string
 }
 
@@ -105,7 +106,7 @@ func (m *requestMirror) send() (test *testRun, before int64) {
 		query = target.selector
 		e.after |= bitIf(s.informer != nil, readByInformer)
 	}
-	m.site = r.caller()
+	m.site, m.scope = r.caller(), s
 	e.cause, e.actor, e.val, e.site = s.seq, s.actor, r.text(query), r.siteID(m.site)
 	if test = r.testOf(s, m.site); test != nil {
 		e.b = test.id

@@ -32,6 +32,7 @@ type workScope struct {
 	shadows         []*shadow // of the cached objects that a reconcile has read
 	path            *pathSet  // of a reconcile
 	slot            *pathSlot // while the markers add to path
+	addAgain        func()    // adds the key of a reconcile, if faults are on
 
 	// At most one of these is set.
 	queue    *queueMirror    // a reconcile
