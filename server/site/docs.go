@@ -26,6 +26,7 @@ var docPages = []docPage{
 	{"upgrading", "upgrading.md", ""},
 
 	{"debug-controller", "guides/debug-controller.md", "docs.group.guides"},
+	{"provoke", "guides/provoke.md", ""},
 	{"viewer", "guides/viewer.md", ""},
 	{"troubleshooting", "guides/troubleshooting.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
