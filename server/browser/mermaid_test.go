@@ -102,7 +102,7 @@ func findingsToDraw(t *testing.T) (all []evidence.Finding) {
 		}
 		seen[f.Kind+"/"+f.Variant], seen[f.Kind] = true, true
 	}
-	for _, f := range watchFindings(t, synthetic.Watch(true)) {
+	for _, f := range append(watchFindings(t, synthetic.Watch(true)), watchFindings(t, synthetic.Harms(true))...) {
 		all, seen["watch "+f.Kind] = append(all, f), true
 	}
 	for _, kind := range rules.Kinds() {

@@ -1,7 +1,9 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -35,6 +37,12 @@ func (t *Tracker) Genuine(id string) []Genuine {
 		}
 		if id == "" || id == f.ID() {
 			list = append(list, g)
+			for _, s := range f.Symptoms {
+				if s.Demoted {
+					s.Severity = g.Severity
+				}
+				list = append(list, Genuine{s.Kind, s.Severity, s.subject()})
+			}
 		}
 	}
 	if id == "" {
@@ -44,8 +52,8 @@ func (t *Tracker) Genuine(id string) []Genuine {
 }
 
 func (f *Finding) subject() Ref {
-	ref := f.Object
-	if f.Kind == KindRecreate && f.Variant == variantPrefix {
+	ref := cmp.Or(f.Harmed, f.Object)
+	if strings.HasSuffix(ref.Name, "*") {
 		ref.Name = ""
 	}
 	return ref
@@ -87,8 +95,10 @@ func (t *Tracker) missing(found []Finding) (missing []Genuine) {
 	}
 	covered := map[Genuine]bool{}
 	for _, f := range found {
-		covered[class(f.Kind, f.Severity, f.Object)] = true
-		covered[class(f.Kind, evidence.Note, f.Object)] = true
+		for _, part := range append([]Finding{f}, f.Symptoms...) {
+			covered[class(part.Kind, f.Severity, part.subject())] = true
+			covered[class(part.Kind, evidence.Note, part.subject())] = true
+		}
 	}
 	for _, g := range t.named {
 		key := class(g.Kind, g.Severity, g.Object)
@@ -102,7 +112,13 @@ func (t *Tracker) missing(found []Finding) (missing []Genuine) {
 
 // Warnings returns the sorted kinds of the warnings, including those in Summary.Missing.
 func (t *Tracker) Warnings() (kinds []string) {
-	for _, g := range t.Genuine("") {
+	found := t.Findings()
+	for _, f := range found {
+		if f.Severity == evidence.Warning {
+			kinds = append(kinds, f.Kind)
+		}
+	}
+	for _, g := range t.missing(found) {
 		if g.Severity == evidence.Warning {
 			kinds = append(kinds, g.Kind)
 		}

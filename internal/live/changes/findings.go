@@ -16,13 +16,15 @@ type Rule struct {
 	Lesson string // the step of a lesson that shows the problem, such as "owns@12"
 
 	// ofObject examines one object's history, given what earlier rules found in it. ofTracker examines
-	// anything else. A rule has one of the two.
+	// anything else. A rule has at most one of the two.
 	ofObject  func(t *Tracker, o *object, found []Finding) []Finding
 	ofTracker func(t *Tracker) []Finding
 }
 
 // Rules returns the rules, in the order in which their findings are listed.
-func Rules() []Rule { return []Rule{fightRule, loopRule, recreateRule, stuckRule} }
+func Rules() []Rule {
+	return []Rule{fightRule, loopRule, rolloutRule, recreateRule, pileRule, leaderRule, stuckRule}
+}
 
 // Kinds returns the kinds of the rules.
 func Kinds() (kinds []string) {
@@ -44,6 +46,14 @@ type Finding struct {
 	ObjectCount int      `json:"objectCount"`
 	Paths       []string `json:"paths,omitempty"`   // the fields, or the finalizers
 	Writers     []string `json:"writers,omitempty"` // "" is an unknown client
+	// Controller names the part of kube-controller-manager that is among the Writers, if the field tells.
+	Controller string `json:"controller,omitempty"`
+	// Harmed is the workload whose Pods restart, or the objects that pile up or are evicted, whose name can
+	// end in "*". Object is then the first cause, or their owner.
+	Harmed Ref    `json:"harmed,omitzero"`
+	Reason string `json:"reason,omitempty"` // of an eviction
+	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.
+	Unwatched []Ref `json:"unwatched,omitempty"`
 
 	Count int       `json:"count"`
 	Rate  float64   `json:"rate,omitempty"` // per second, of all objects; 0 if it is unknown
@@ -56,9 +66,15 @@ type Finding struct {
 	Cascade []Link `json:"cascade,omitempty"`
 	// Symptoms are the findings that this one explains. Each is a note.
 	Symptoms []Finding `json:"symptoms,omitempty"`
+	// Demoted is set in a symptom that would be a warning by itself.
+	Demoted bool `json:"demoted,omitempty"`
 
-	futile     bool // it is a loop whose changes cannot be progress
-	lastChange int  // the number of a loop's latest Change
+	futile     bool     // it is a loop whose changes cannot be progress
+	slow       bool     // it is a loop that is a warning despite its rate
+	lastChange int      // the number of a loop's latest Change
+	anchor     Ref      // the object in which the rule found the problem, if that is not Object
+	steps      []step   // from the first cause of rollouts to the workload
+	members    []member // of Cascade
 }
 
 const (
@@ -71,7 +87,11 @@ const (
 
 // ID identifies a finding while it grows.
 func (f *Finding) ID() string {
-	return strings.Join(slices.Concat([]string{f.Kind, f.Object.Group, f.Object.Kind}, f.Paths[:min(len(f.Paths), 1)], f.Writers), " ")
+	parts := slices.Concat([]string{f.Kind, f.Object.Group, f.Object.Kind}, f.Paths[:min(len(f.Paths), 1)], f.Writers)
+	if f.Harmed.Kind != "" {
+		parts = append(parts, f.Harmed.Kind)
+	}
+	return strings.Join(parts, " ")
 }
 
 type hitKey struct {
@@ -94,7 +114,7 @@ func (h hits) keep(found []Finding) {
 		if f.Severity == evidence.Note {
 			limit /= 2 // leave room for warnings
 		}
-		key := hitKey{f.ID(), f.Object}
+		key := hitKey{f.ID(), cmp.Or(f.Harmed, f.Object)}
 		fits := h[key] != nil || len(h) < limit
 		if fits && f.replaces(h[key]) {
 			h[key] = f
@@ -109,7 +129,7 @@ func (t *Tracker) examine(o *object) []Finding {
 	}
 	o.examined, o.found = true, nil
 	for _, rule := range Rules() {
-		if rule.ofObject == nil {
+		if rule.ofObject == nil || o.ref.isLease() != (rule.Kind == KindLeader) {
 			continue
 		}
 		for _, f := range rule.ofObject(t, o, o.found) {
@@ -132,6 +152,7 @@ func (t *Tracker) hitsByObject() []Finding {
 	current := maps.Clone(t.hits)
 	for e := t.recent.Back(); e != nil; e = e.Prev() {
 		current.keep(t.examine(e.Value.(*object)))
+		current.keep(t.findRollouts(e.Value.(*object)))
 	}
 	var hits []Finding
 	for _, f := range current {
@@ -156,9 +177,9 @@ func (t *Tracker) hitsByObject() []Finding {
 		if n := cmp.Or(compareUrgency(&a, &b), b.Count-a.Count, cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name)); n != 0 {
 			return n
 		}
-		return cmp.Or(cmp.Compare(a.ID(), b.ID()), a.First.Compare(b.First))
+		return cmp.Or(cmp.Compare(a.ID(), b.ID()), a.First.Compare(b.First), cmp.Compare(a.Harmed.Name, b.Harmed.Name))
 	})
-	return hits
+	return t.traceAll(hits)
 }
 
 // hasEnded reports whether a finding has not happened for much longer than usual. A loop goes on while its
@@ -208,11 +229,19 @@ func (t *Tracker) merge(hits []Finding) []Finding {
 			continue
 		}
 		f := &all[i]
-		f.ObjectCount++
 		f.Count += hit.Count
+		for _, s := range hit.Symptoms { // one example of each sort is enough
+			if len(f.Symptoms) < maxListed && !slices.ContainsFunc(f.Symptoms, func(known Finding) bool { return known.ID() == s.ID() }) {
+				f.Symptoms = append(f.Symptoms, s)
+			}
+		}
 		if overlaps := !hit.Last.Before(f.First) && !hit.First.After(f.Last); overlaps && hit.Ended == f.Ended {
 			f.Rate += hit.Rate
 		}
+		if f.Harmed.Kind != "" && slices.Contains(f.Objects, hit.Object) { // an owner with a second pile
+			continue
+		}
+		f.ObjectCount++
 		if len(f.Objects) < maxListed {
 			f.Objects = append(f.Objects, hit.Object)
 		}

@@ -14,6 +14,7 @@ type Link struct {
 	ObjectID int     `json:"objectID,omitempty"` // for Tracker.Summary
 	Group    []Count `json:"group,omitempty"`    // the number of objects of each kind, if the link is a group
 	Writer   string  `json:"writer,omitempty"`   // the field manager, or "" if it is unknown
+	Opponent string  `json:"opponent,omitempty"` // a second writer of the field
 	// Controller names the part of kube-controller-manager that writes, such as "Deployment".
 	Controller string `json:"controller,omitempty"`
 	// Change says what happens: "replaced", "created", "evicted", "updated", or else how Path changes, as the
@@ -31,7 +32,7 @@ type Link struct {
 	Of       int     `json:"of,omitempty"`
 	Within   float64 `json:"within,omitempty"`
 
-	Times []time.Time `json:"times,omitempty"` // of at most maxTimes of the latest changes, the oldest first
+	Times []time.Time `json:"times,omitempty"` // of at most maxTimes changes, spread over the period, the oldest first
 }
 
 // The relations of a Link to the one before it.
@@ -71,9 +72,9 @@ type LinkText struct {
 
 // Link puts one step of a cascade into words.
 func (w Words) Link(l Link) LinkText {
-	out := LinkText{Writer: w.Label(l.Writer), Kind: text.Visible(l.Object.Kind), Name: text.Visible(l.Object.Name)}
-	if l.Controller != "" {
-		out.Writer = w.Say("link.controller", "name", l.Controller)
+	out := LinkText{Writer: w.writerIn(l.Writer, l.Controller, w.Label), Kind: text.Visible(l.Object.Kind), Name: text.Visible(l.Object.Name)}
+	if l.Opponent != "" {
+		out.Writer += w.Say("and") + w.writerIn(l.Opponent, l.Controller, w.Label)
 	}
 	if len(l.Group) > 0 {
 		var parts []string
@@ -91,6 +92,14 @@ func (w Words) Link(l Link) LinkText {
 		out.Evidence = w.Say("link.followed", "times", explain.Count(l.Followed), "all", explain.Count(l.Of), "time", explain.Duration(int64(within)))
 	}
 	return out
+}
+
+// writerIn names a writer, or the controller inside it if that is known.
+func (w Words) writerIn(writer, controller string, name func(string) string) string {
+	if writer == controllerManager && controller != "" {
+		return w.Say("link.controller", "name", controller)
+	}
+	return name(writer)
 }
 
 // kinds returns a number of objects of one kind, such as "16 Pods".

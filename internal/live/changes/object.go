@@ -19,7 +19,7 @@ const (
 
 // Estimates of the memory that the parts of a history need besides their strings, in bytes.
 const (
-	objectSize = 900
+	objectSize = 1000
 	changeSize = 400
 	fieldSize  = 160
 	sampleSize = 160
@@ -33,6 +33,13 @@ type object struct {
 	state      Object // its json is nil after a deletion or a gap
 	born       birth
 	deletedUID string
+	prefix     string    // of a generated name
+	serves     string    // see servedPod
+	since      time.Time // of the creation or the first event
+	rollouts   []rollout
+	uses       []use    // of the Pod template after the latest rollout
+	lineage    *lineage // of a Pod that replaces an evicted one
+	evicted    bool
 
 	changes          []Change
 	total            int
@@ -87,6 +94,7 @@ func (o *object) update(next Object, number int, at time.Time, clock *clock) (Ch
 		o.note(&c, Field{Path: managedPath}, timestamp, unseen)
 	}
 	withSpec := setsSpec(edits)
+	var roll rollout
 	for _, e := range edits {
 		f := Field{Path: e.name()}
 		f.Old, f.New = shorten(e)
@@ -95,10 +103,19 @@ func (o *object) update(next Object, number int, at time.Time, clock *clock) (Ch
 		s.follows = withSpec && isStatus(f.Path)
 		s.unowned = c.Writer == "" && isUnownedNumber(e, after)
 		p := progress
-		if c.pattern != progress { // one field that makes progress is enough
+		if c.pattern != progress || e.inTemplate() { // one field that makes progress is enough
 			p = classify(e, o.samplesOf(f.Path), s)
 		}
+		if p >= hash && p != hidden && copiesOwnVersion(e, c.From) {
+			p = version
+		}
+		if e.inTemplate() {
+			roll.add(e, p, o.samplesOf(f.Path), s)
+		}
 		o.note(&c, f, p, s)
+	}
+	if roll.pattern != 0 {
+		o.noteRollout(roll, next)
 	}
 	return c, true
 }
@@ -126,8 +143,11 @@ func (o *object) record(c Change, owner *object) {
 	o.size += c.size()
 	o.total++
 	o.lastChange, o.examined = c.number, false
-	if _, known := o.writers[c.Writer]; known || len(o.writers) < maxWriters {
+	if _, known := o.writers[c.Writer]; c.Op != FirstSeen && (known || len(o.writers) < maxWriters) {
 		o.writers[c.Writer]++
+	}
+	if c.Op == FirstSeen || c.Op == Created {
+		o.since = c.At
 	}
 	if c.spec || c.Op == FirstSeen {
 		o.lastSpec, o.specChanged = c.number, c.At

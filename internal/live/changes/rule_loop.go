@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +13,7 @@ import (
 // hashes or attempt counters change, or a field cycles through a few values.
 //
 // About once a second or faster is a warning. A slower loop is a note, because a watch cannot tell it from
-// polling. So are values that return in no regular order, and a fast series of other changes, which can be
+// polling (but see judgeSlowLoop and findFlap). So are values that return in no regular order, and a fast series of other changes, which can be
 // progress. Measurements (isSampling) and changes that follow something else (isFollowing) are no loop.
 var loopRule = Rule{Kind: KindLoop, Lesson: "status-loop@6", ofObject: findLoops}
 
@@ -84,11 +85,27 @@ func findLoops(t *Tracker, o *object, fights []Finding) (loops []Finding) {
 		inFight := slices.ContainsFunc(fights, hasField)
 		// The unknown writer is probably the known one, whose removals leave no name.
 		inKnownLoop := s.writer == "" && slices.ContainsFunc(loops, hasField)
-		if !inFight && !inKnownLoop {
+		if !inFight && !inKnownLoop && (f.Severity == evidence.Warning || !isEffect(s, sources)) {
 			loops = append(loops, f)
 		}
 	}
+	warnings := slices.DeleteFunc(slices.Clone(loops), func(f Finding) bool { return f.Severity == evidence.Note })
+	if flap, found := findFlap(o, append(warnings, fights...)); found {
+		loops = slices.DeleteFunc(loops, func(f Finding) bool {
+			return f.Severity == evidence.Note && (f.Writers[0] == flap.Writers[0] || slices.Contains(flap.Paths, f.Paths[0]))
+		})
+		loops = append(loops, flap)
+	}
 	return loops
+}
+
+// isEffect reports whether a source is one of Kubernetes' own controllers, which only respond to other changes.
+// An unknown writer is taken for one if the object has no others.
+func isEffect(s source, all []source) bool {
+	if s.writer != "" {
+		return isBuiltIn(s.writer)
+	}
+	return isBuiltIn(all[0].writer) && !slices.ContainsFunc(all, func(other source) bool { return other.writer != "" && !isBuiltIn(other.writer) })
 }
 
 // loopOf returns the latest of a source's most serious loops.
@@ -119,6 +136,7 @@ func (t *Tracker) loopOf(o *object, s source) (Finding, bool) {
 			if shape.fast && f.futile {
 				f.Severity = evidence.Warning
 			}
+			judgeSlowLoop(&f, o, r)
 			t.addEarlierChanges(o, &f, r)
 			return f, true
 		}
@@ -234,7 +252,7 @@ func (r run) describe() Finding {
 		}
 	}
 	last := r[len(r)-1]
-	f := Finding{Kind: KindLoop, Variant: patternNames[best.pattern], Severity: evidence.Note, Paths: []string{best.lead}, Writers: []string{last.Writer},
+	f := Finding{Kind: KindLoop, Variant: patternNames[cmp.Or(best.pattern, hidden)], Severity: evidence.Note, Paths: []string{cmp.Or(best.lead, HiddenPath)}, Writers: []string{last.Writer},
 		Count: len(r), Rate: r.rate(), First: r[0].At, Last: last.At, lastChange: last.number}
 	counts := map[string]int{}
 	for _, c := range r {

@@ -13,7 +13,8 @@ import (
 // recreateRule finds objects with the same name, or the same owner and name prefix, whose replacements
 // are soon deleted and replaced again.
 //
-// Objects that run to completion do not count (isFinite). A change of the owner's spec explains the
+// Objects that run to completion do not count (isFinite), except for a Job that a program keeps running again
+// under one name. A change of the owner's spec explains the
 // replacements so far, and so does a new revision. If the names differ and the owner is not watched, the
 // finding is a note, because the owner may have been scaled.
 var recreateRule = Rule{Kind: KindRecreate, Lesson: "owns@12", ofTracker: findRecreations}
@@ -53,6 +54,9 @@ type family struct {
 	// vacant is set from the deletion of a short-lived replacement to the next creation.
 	vacant bool
 	found  *Finding
+
+	vacancies []*lineage // of the evicted Pods that have no replacement yet
+	evicted   *Finding
 }
 
 // birth is what the recreate rule remembers about the creation of an object.
@@ -73,7 +77,7 @@ func familyOf(state Object) familyKey {
 
 // isFinite reports whether a deleted object was meant to come and go.
 func isFinite(last Object) bool {
-	job := last.Kind == "Job" || last.owner().Kind == "Job"
+	job := last.owner().Kind == "Job" || last.owner().Kind == "CronJob"
 	phase := rawjson.Text(last.json, "status", "phase")
 	completed := phase == "Succeeded" || phase == "Completed"
 	// A Pod that is deleted also ends as Succeeded, even if it was meant to keep running.
@@ -88,7 +92,7 @@ func (t *Tracker) family(key familyKey) *family {
 		return f
 	}
 	if len(t.families) == maxFamilies {
-		maps.DeleteFunc(t.families, func(_ familyKey, f *family) bool { return f.rounds == 0 && f.found == nil })
+		maps.DeleteFunc(t.families, func(_ familyKey, f *family) bool { return f.rounds == 0 && f.found == nil && f.evicted == nil })
 	}
 	if len(t.families) < maxFamilies {
 		t.families[key] = &family{}
@@ -115,8 +119,12 @@ func (t *Tracker) noteDeath(o *object, last Object, c *Change) {
 func (t *Tracker) noteBirth(o *object, created Object, c *Change) {
 	key := familyOf(created)
 	f := t.families[key]
+	o.lineage, o.evicted = nil, false
 	if f == nil {
 		return
+	}
+	if len(f.vacancies) > 0 {
+		o.lineage, f.vacancies = f.vacancies[0], f.vacancies[1:]
 	}
 	undated := f.deleted.IsZero() // a deletion at the start of kubectl's output
 	replaces := undated || c.At.Sub(f.deleted) <= maxReplace
@@ -136,7 +144,9 @@ func (t *Tracker) noteBirth(o *object, created Object, c *Change) {
 	if f.rounds == 0 {
 		f.first = c.At
 	}
-	if f.rounds >= minRounds {
+	// A pipeline or a hook also runs a Job again, but only once for each release.
+	task := o.ref.Kind == "Job" && (f.renamed || isKubectl(c.Writer) || c.At.Sub(f.first) > time.Duration(f.rounds)*maxFlapPace)
+	if f.rounds >= minRounds && !task {
 		f.found = t.describeFamily(key, o, c)
 	}
 }
@@ -144,22 +154,22 @@ func (t *Tracker) noteBirth(o *object, created Object, c *Change) {
 // describeFamily returns the finding about a series that ends with the creation c of o.
 func (t *Tracker) describeFamily(key familyKey, o *object, c *Change) *Finding {
 	f := t.families[key]
-	found := &Finding{Kind: KindRecreate, Variant: variantName, Severity: evidence.Warning, Object: o.ref, ObjectID: o.id, Writers: []string{c.Writer},
+	found := &Finding{Kind: KindRecreate, Variant: variantName, Severity: evidence.Warning, Object: o.ref, anchor: o.ref, ObjectID: o.id, Writers: []string{c.Writer},
 		Count: f.rounds + 1, First: f.first, Last: c.At, Rate: rate(f.rounds+1, f.first, c.At), Example: lastSamples(f.steps)}
 	if !f.renamed {
 		return found
 	}
 	found.Variant, found.Object.Name = variantPrefix, key.ref.Name+"*"
 	if !t.watched[key.owner.kind()] {
-		found.Severity = evidence.Note
+		found.Severity, found.Unwatched = evidence.Note, []Ref{key.owner}
 	}
 	return found
 }
 
 func findRecreations(t *Tracker) (found []Finding) {
 	for _, f := range t.families {
-		if f.found != nil {
-			found = append(found, *f.found)
+		if latest := cmp.Or(f.evicted, f.found); latest != nil {
+			found = append(found, *latest)
 		}
 	}
 	return found

@@ -48,7 +48,8 @@ func TestRecreateRule(t *testing.T) {
 				w.create("op", "Pod", random(i+10), o)
 			})
 		}},
-		{"Jobs", ``, churn("Job.batch", fixed, widget, nothing)},
+		{"Jobs", ``, churn("Job.batch", random, widget, nothing)},
+		{"one Job", `warning recreate-loop/name  ["op"]`, churn("Job.batch", fixed, widget, nothing)},
 		{"same name, and the owner is not watched", `warning recreate-loop/name  ["op"]`, churn("Pod", fixed, func(w *world, _ *thing) *thing {
 			return newWorld(w.tb).create("user", "ReplicaSet.apps", "r", nil)
 		}, nothing)},

@@ -17,7 +17,11 @@ const (
 func TestEveryRuleHasALesson(t *testing.T) {
 	for _, r := range Rules() {
 		id, step := evidence.SplitLesson(r.Lesson)
-		if l := scenarios.Find(id); l == nil || step == 0 || step >= len(l.Items) || !strings.Contains(l.Items[step].Subject, "object ") {
+		subject := "object "
+		if r.Kind == KindLeader { // that lesson draws no objects
+			subject = "server"
+		}
+		if l := scenarios.Find(id); l == nil || step == 0 || step >= len(l.Items) || !strings.Contains(l.Items[step].Subject, subject) {
 			t.Errorf("%s links to %q, which is not a step about an object", r.Kind, r.Lesson)
 		}
 	}

@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"container/list"
 	"time"
 
@@ -28,6 +29,8 @@ type Tracker struct {
 	unlisted bool
 	watched  map[Ref]bool // by kind
 	families map[familyKey]*family
+	piles    map[kin]*pile
+	holders  map[Ref]string // of Leases
 	deleting map[Ref]deletion
 	hits     hits                         // see settle
 	expired  time.Time                    // see Expire
@@ -44,7 +47,7 @@ type Tracker struct {
 func New() *Tracker {
 	return &Tracker{
 		objects: map[Ref]*object{}, byID: map[int]*object{}, watched: map[Ref]bool{},
-		families: map[familyKey]*family{}, deleting: map[Ref]deletion{}, hits: hits{},
+		families: map[familyKey]*family{}, piles: map[kin]*pile{}, holders: map[Ref]string{}, deleting: map[Ref]deletion{}, hits: hits{},
 	}
 }
 
@@ -85,7 +88,7 @@ func (t *Tracker) Gap(kind Type, namespace string) {
 
 // isSilent reports whether objects of a kind change all the time by design.
 func isSilent(ref Ref) bool {
-	return ref.kind() == Ref{Group: "coordination.k8s.io", Kind: "Lease"} || ref.kind() == Ref{Group: "coordination.k8s.io", Kind: "LeaseCandidate"} ||
+	return ref.isLease() || ref.kind() == Ref{Group: "coordination.k8s.io", Kind: "LeaseCandidate"} ||
 		ref.Kind == "Event" && (ref.Group == "" || ref.Group == "events.k8s.io")
 }
 
@@ -96,6 +99,9 @@ func (t *Tracker) Add(e Event) {
 		t.Advance(e.At)
 	}
 	next := e.Object
+	if t.noteHolder(e) {
+		return
+	}
 	if isSilent(next.Ref) && (e.Type != TypeListed || t.objects[next.Ref] != nil) {
 		t.heartbeats++
 		return
@@ -106,6 +112,12 @@ func (t *Tracker) Add(e Event) {
 	o := t.touch(next)
 	t.size -= o.size
 	t.apply(o, e)
+	t.noteEviction(o, next)
+	t.limit(o)
+}
+
+// limit counts the size of an object that has changed, and drops what exceeds the limits.
+func (t *Tracker) limit(o *object) {
 	if len(o.changes) >= 2*keptChanges {
 		t.settle(o)
 		o.trim()
@@ -160,6 +172,7 @@ func (t *Tracker) recordCreation(o *object, created Object, at time.Time) {
 	o.created++
 	t.record(o, c)
 	t.noteBirth(o, created, &c)
+	t.growPile(o, created, c)
 }
 
 func (t *Tracker) recordDeletion(o *object, last Object, at time.Time) {
@@ -168,6 +181,7 @@ func (t *Tracker) recordDeletion(o *object, last Object, at time.Time) {
 	o.deleted, o.deletedUID = o.deleted+1, name(last.meta, "uid")
 	t.record(o, c)
 	t.noteDeath(o, last, &c)
+	t.shrinkPile(o)
 }
 
 func (t *Tracker) record(o *object, c Change) {
@@ -187,12 +201,12 @@ func (t *Tracker) touch(state Object) *object {
 	o := t.objects[state.Ref]
 	if o == nil {
 		t.lastID++
-		o = &object{id: t.lastID, ref: state.Ref, writers: map[string]int{}, fields: map[string]*field{}, size: objectSize}
+		o = &object{id: t.lastID, ref: state.Ref, prefix: prefixOf(state), writers: map[string]int{}, fields: map[string]*field{}, size: objectSize}
 		o.place = t.recent.PushFront(o)
 		t.objects[o.ref], t.byID[o.id] = o, o
 		t.size += o.size
 	}
-	o.owner, o.apiVersion = state.owner(), state.APIVersion
+	o.owner, o.apiVersion, o.serves = state.owner(), state.APIVersion, cmp.Or(servedPod(state), o.serves)
 	t.recent.MoveToFront(o.place)
 	return o
 }
@@ -200,6 +214,10 @@ func (t *Tracker) touch(state Object) *object {
 // forget drops an object's history. Its findings stay.
 func (t *Tracker) forget(o *object) {
 	t.settle(o)
+	for _, f := range t.findRollouts(o) {
+		f.steps = nil // they refer to the history
+		t.hits.keep([]Finding{f})
+	}
 	t.recent.Remove(o.place)
 	t.size -= o.size
 	delete(t.objects, o.ref)
@@ -219,6 +237,11 @@ func (t *Tracker) Expire(before time.Time) {
 	for key, f := range t.hits {
 		if f.Last.Before(before) {
 			delete(t.hits, key)
+		}
+	}
+	for key, p := range t.piles {
+		if p.last.At.Before(before) {
+			delete(t.piles, key)
 		}
 	}
 	for key, f := range t.families {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // pattern says how a value changed. The patterns are ordered by how much they look like progress.
@@ -18,18 +20,20 @@ const (
 	order
 	hash
 	attempts // a counter of reconciles or retries
+	version  // a copy of a resourceVersion
 	hidden   // the content is not read
 	cycle    // back to a recent value
 	progress
 )
 
-var patternNames = [...]string{timestamp: "timestamp", order: "order", hash: "hash", attempts: "attempts", cycle: "cycle", hidden: "content", progress: "busy"}
+var patternNames = [...]string{timestamp: "timestamp", order: "order", hash: "hash", attempts: "attempts", version: "version", cycle: "cycle", hidden: "content", progress: "busy"}
 
 const (
 	maxValue      = 160     // bytes of a value that are kept
 	maxClassified = 8 << 10 // bytes of a changed part that are searched for timestamps and hashes
 	context       = 40      // bytes around a changed part, which is enough for a timestamp or a UUID
 	cycleLength   = 4       // values
+	minVersion    = 3       // digits of a resourceVersion that a value does not contain by chance
 )
 
 var tokens = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9A-Za-z+/=\\]{8,}`)
@@ -49,7 +53,7 @@ func classify(e edit, history []Sample, s Sample) pattern {
 	recent := history[max(len(history)-cycleLength+1, 0):]
 	returns := slices.ContainsFunc(recent, func(earlier Sample) bool { return earlier.before == s.after })
 	switch {
-	case e.reordered:
+	case e.reordered || isShuffled(e.before, e.after):
 		return order
 	case e.opaque:
 		return hidden
@@ -57,12 +61,48 @@ func classify(e edit, history []Sample, s Sample) pattern {
 		return timestamp
 	case returns && len(history) > 1: // to undo one change is no cycle
 		return cycle
-	case sameWithout(tokens, maskRandom):
+	case sameWithout(tokens, maskRandom) && e.leaf() != "image": // a new image is progress, whatever its tag
 		return hash
 	case isNumber(e.after) && containsAny(strings.ToLower(e.leaf()), attemptNames...):
 		return attempts
 	}
 	return progress
+}
+
+// isShuffled reports whether two strings have the same lines or items in a different order.
+func isShuffled(before, after []byte) bool {
+	total := func(value []byte) (n int) {
+		for _, c := range value {
+			n += int(c)
+		}
+		return n
+	}
+	if len(before) != len(after) || !rawjson.StartsWith(before, '"') || total(before) != total(after) {
+		return false
+	}
+	old, now := rawjson.Text(before), rawjson.Text(after)
+	sameItems := func(separators string) bool {
+		items := func(s string) []string {
+			all := strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(separators, c) })
+			for i := range all {
+				all[i] = strings.TrimSpace(all[i])
+			}
+			slices.Sort(all)
+			return all
+		}
+		return slices.Equal(items(old), items(now))
+	}
+	// Where a space can separate a key from its value, swapped words are a real change.
+	return old != now && (sameItems("\n,;|&{}[]") || !containsAny(old, "\n", ": ") && sameItems(" ,[]"))
+}
+
+// copiesOwnVersion reports whether an edit writes the resourceVersion that its writer read, and changes nothing
+// else but numbers. Such a value is out of date as soon as it is written.
+func copiesOwnVersion(e edit, read string) bool {
+	if len(read) < minVersion || len(e.after) > maxClassified || !bytes.Contains(e.after, []byte(read)) {
+		return false
+	}
+	return slices.Contains(numbers.FindAllString(string(e.after), -1), read) && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
 }
 
 // maskRandom removes a token that looks like a hash or a random value.

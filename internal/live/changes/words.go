@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -178,14 +179,21 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	if len(f.Paths) > 0 {
 		field = w.Path(f.Paths[0])
 	}
-	writers := w.list(f.Writers, w.Writer, "and")
+	named := func(writer string) string {
+		if writer == controllerManager && f.Controller != "" {
+			return w.Say("writer.builtin", "name", f.Controller, "writer", writer)
+		}
+		return w.Writer(writer)
+	}
+	writers := w.list(f.Writers, named, "and")
 	if n := len(f.Writers); f.Variant == variantRemoval {
-		writers, writer = w.list(f.Writers[:n-1], w.Writer, "and"), w.Writer(f.Writers[n-1])
+		writers, writer = w.list(f.Writers[:n-1], named, "and"), named(f.Writers[n-1])
 	} else if slices.Equal(f.Writers, []string{""}) {
 		writers = w.Say("writer.some")
 	}
 	args := []string{"object", object, "field", field, "fields", w.list(f.Paths, w.Path, "comma"), "writers", writers, "remover", writer,
 		"n", explain.Count(f.Count), "time", explain.Duration(int64(f.Last.Sub(f.First))), "since", f.First.UTC().Format(time.RFC3339)}
+	args = append(args, w.harmArgs(f)...)
 	say := func(part string) string {
 		if key := f.Kind + "." + f.Variant + "." + part; text.For("en").Has("changes." + key) {
 			return w.Say(key, args...)
@@ -198,7 +206,11 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 		out.Lesson, out.LessonStep = evidence.SplitLesson(Rules()[i].Lesson)
 	}
 	w.addExtent(&out, f, say("count"))
-	if f.Kind == KindLoop && f.Severity == evidence.Note && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {
+	w.addHarm(&out, f, args)
+	for _, symptom := range f.Symptoms {
+		out.Symptoms = append(out.Symptoms, w.Explain(symptom, start))
+	}
+	if f.Kind == KindLoop && f.Severity == evidence.Note && !f.Demoted && f.Variant != variantFlap && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {
 		out.Title = w.Say("hot-loop.slow.title", args...)
 		out.Detail = w.sentences(out.Detail, w.Say("hot-loop.slow.detail"))
 	}
@@ -208,9 +220,6 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	}
 	if f.Variant == variantRemoval && f.Writers[len(f.Writers)-1] == "" {
 		out.Detail = w.sentences(out.Detail, w.Say("fight.removal.unknown"))
-	}
-	if f.Kind == KindRecreate && f.Severity == evidence.Note {
-		out.Detail = w.sentences(out.Detail, w.Say("recreate-loop.owner"))
 	}
 	if len(f.Example) > 0 {
 		steps := w.steps(f, start)
@@ -222,6 +231,9 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 // addExtent adds how often and where a finding happened.
 func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 	where, ended := text.Visible(f.Object.String()), ""
+	if f.Kind == KindRollout {
+		where = text.Visible(f.Harmed.String())
+	}
 	if f.ObjectCount > 1 {
 		where = w.Say("objects.kind", "n", explain.Count(f.ObjectCount), "kind", f.Object.Kind)
 		var keys []string
@@ -234,6 +246,7 @@ func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 		out.Facts = append(out.Facts, w.Say("fact.objects", "list", w.list(keys, text.Visible, "comma")))
 	}
 	switch {
+	case f.Kind == KindRollout: // its title has the rate
 	case f.Rate >= 1.5:
 		out.Detail = w.sentences(out.Detail, w.Say("rate.fast", "rate", strconv.FormatFloat(f.Rate, 'f', 0, 64)))
 	case f.Rate > 0:
@@ -263,6 +276,7 @@ func (w Words) sentences(a, b string) string {
 }
 
 func (w Words) steps(f Finding, start time.Time) (steps []evidence.Step) {
+	fault := f.Kind + ".fault"
 	for i, s := range f.Example {
 		step := evidence.Step{Actor: evidence.Actor{Role: evidence.Client, Name: w.Writer(s.Writer)}, Action: evidence.Request,
 			Target: evidence.Actor{Role: evidence.Server, Name: w.Say("server")}, Object: text.Visible(f.Object.Key())}
@@ -271,8 +285,12 @@ func (w Words) steps(f Finding, start time.Time) (steps []evidence.Step) {
 		}
 		step.Until = step.At
 		switch {
+		case f.Variant == variantEvicted:
+			step.Label, fault = w.Say("step.evicted", "name", s.Value), "recreate-loop.evicted.fault"
+		case s.Op != Updated && f.Kind == KindRollout:
+			step.Label = w.Say("step."+string(s.Op), "object", f.Object.String())
 		case s.Op != Updated:
-			step.Label = w.Say("step."+string(s.Op), "object", f.Object.Kind+" "+s.Value)
+			step.Label = w.Say("step."+string(s.Op), "object", cmp.Or(f.Harmed, f.Object).Kind+" "+s.Value)
 		case s.Value != "":
 			step.Label = w.Say("step.set", "field", f.Paths[0], "value", s.Value)
 		case f.Paths[0] == HiddenPath || f.Paths[0] == managedPath:
@@ -284,7 +302,7 @@ func (w Words) steps(f Finding, start time.Time) (steps []evidence.Step) {
 			step.Result = "rv " + text.Visible(s.Version)
 		}
 		if i == len(f.Example)-1 && f.Severity == evidence.Warning {
-			step.Fault = w.Say(f.Kind + ".fault")
+			step.Fault = w.Say(fault)
 		}
 		steps = append(steps, step)
 	}

@@ -15,7 +15,7 @@ const firstReach = 24
 // before the example, until the rules report the finding for the cut.
 func (w *Watch) Finding(f changes.Finding) []watchfile.Entry {
 	only := w.Tracker.Genuine(f.ID())
-	example, listed := w.objectsOf(f.Object), w.objectsOf(f.Objects...)
+	example, listed := w.objectsOf(append(f.Involved(), f.Object, f.Harmed)...), w.objectsOf(slices.Concat(f.Involved(), f.Objects, []changes.Ref{f.Harmed})...)
 	scopes := []Objects{example, listed, w.withClock(w.objectsOf(f.Object)), nil}
 	end := w.endOf(f, example)
 	for reach := firstReach; len(scopes) > 0; reach *= 2 {
@@ -41,22 +41,30 @@ func (w *Watch) Finding(f changes.Finding) []watchfile.Entry {
 
 func shows(list []watchfile.Entry, f changes.Finding) bool {
 	found := replay(list).Findings()
-	return len(found) > 0 && found[0].ID() == f.ID() && found[0].Severity == f.Severity && found[0].Variant == f.Variant
+	if len(found) == 0 {
+		return false
+	}
+	sameLinks := slices.EqualFunc(found[0].Cascade, f.Cascade, func(a, b changes.Link) bool {
+		return a.Relation == b.Relation && a.Writer == b.Writer && a.Change == b.Change && len(a.Group) == len(b.Group)
+	})
+	return sameLinks && found[0].ID() == f.ID() && found[0].Severity == f.Severity && found[0].Variant == f.Variant
 }
 
 // objectsOf returns the objects that a finding names, and their owners. A name can end in "*".
 func (w *Watch) objectsOf(names ...changes.Ref) Objects {
-	objects := Objects{}
+	objects, named := Objects{}, Objects{}
+	for _, name := range names {
+		named[name] = true
+	}
+	prefixes := slices.DeleteFunc(slices.Clone(names), func(name changes.Ref) bool { return !strings.HasSuffix(name.Name, "*") })
 	for i := range w.Entries {
 		object := &w.Entries[i].Object
-		isNamed := func(name changes.Ref) bool {
-			prefix, several := strings.CutSuffix(name.Name, "*")
-			if several && strings.HasPrefix(object.Ref.Name, prefix) {
-				name.Name = object.Ref.Name
-			}
-			return name == object.Ref
+		hasPrefix := func(name changes.Ref) bool {
+			prefix := strings.TrimSuffix(name.Name, "*")
+			name.Name = object.Ref.Name
+			return name == object.Ref && strings.HasPrefix(name.Name, prefix)
 		}
-		if !objects[object.Ref] && slices.ContainsFunc(names, isNamed) {
+		if named[object.Ref] || !objects[object.Ref] && slices.ContainsFunc(prefixes, hasPrefix) {
 			owner := object.Owner()
 			objects[object.Ref], objects[owner], objects[clusterScoped(owner)] = true, true, true
 		}
@@ -77,8 +85,9 @@ func (w *Watch) withClock(objects Objects) Objects {
 }
 
 // endOf returns the index that follows the last step of a finding's example, or else the end of the watch.
+// The effects in a cascade come after the example.
 func (w *Watch) endOf(f changes.Finding, objects Objects) int {
-	if n := len(f.Example); n > 0 && f.Example[n-1].Version != "" {
+	if n := len(f.Example); n > 0 && f.Example[n-1].Version != "" && len(f.Cascade) == 0 {
 		for i := len(w.Entries) - 1; i >= 0; i-- {
 			if e := &w.Entries[i]; objects.has(e) && e.Object.Version() == f.Example[n-1].Version {
 				return i + 1

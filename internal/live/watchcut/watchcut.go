@@ -118,6 +118,12 @@ func (w *Watch) cut(p part, found []changes.Genuine) []watchfile.Entry {
 			needed[e.Object.Ref] = true
 		}
 	}
+	// Some rules depend on objects that did not change, so the cut must say that they were watched.
+	for _, g := range found {
+		if g.Kind == changes.KindRollout || g.Kind == changes.KindRecreate && g.Object.Kind == "Pod" {
+			kinds[changes.Ref{Kind: "ConfigMap"}], kinds[changes.Ref{Kind: "Secret"}], kinds[changes.Ref{Kind: "Node"}] = true, true, true
+		}
+	}
 	start, end := w.period(p)
 	limits := watchfile.Mark{Findings: found}
 	if w.leavesOut(p) {

@@ -1,0 +1,133 @@
+package changes
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// These variants of the loop rule are too slow to be a warning by their rate, but polling does not explain them.
+const (
+	variantFlap        = "flap"        // a value goes back and forth under one writer's name
+	variantCertificate = "certificate" // a certificate is issued again and again
+)
+
+const (
+	minFlaps    = 6
+	maxFlapPace = 25 * time.Second
+)
+
+// judgeSlowLoop makes a loop a warning if its changes are never needed, however slow it is.
+func judgeSlowLoop(f *Finding, o *object, r run) {
+	if f.Severity == evidence.Warning || f.Rate == 0 || pace(r.times()) > maxRepeatPace || isKubectl(f.Writers[0]) || isBuiltIn(f.Writers[0]) {
+		return
+	}
+	certificate := f.Variant == patternNames[hash] && containsAny(f.Paths[0], "caBundle", ".crt", ".pem") ||
+		f.Paths[0] == HiddenPath && o.ref.isSecret() && strings.Contains(string(rawjson.Lookup(o.state.meta, "managedFields")), `"f:tls.crt"`)
+	if certificate {
+		f.Variant = variantCertificate
+	}
+	if certificate || f.Variant == patternNames[order] || f.Variant == patternNames[version] {
+		f.Severity, f.slow = evidence.Warning, true
+	}
+}
+
+// findFlap returns the fields of an object that one writer keeps changing back, except those of warnings and fights.
+func findFlap(o *object, found []Finding) (flap Finding, ok bool) {
+	var paths []string
+	for path, f := range o.fields {
+		if len(f.samples) >= minFlaps {
+			paths = append(paths, path)
+		}
+	}
+	// A condition's status says more than its message.
+	rank := func(path string) int { return strings.Count(path, ".message") + strings.Count(path, ".reason") }
+	slices.SortFunc(paths, func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) })
+	for _, path := range paths {
+		series, writer := flapsOf(o.samplesOf(path))
+		reported := slices.ContainsFunc(found, func(f Finding) bool {
+			return slices.Contains(f.Paths, path) || f.Severity == evidence.Warning && slices.Contains(f.Writers, writer)
+		})
+		switch {
+		case series == nil || reported || isExpected(o, path, series, writer):
+		case !ok && rank(path) == 0:
+			first, last := series[0].At, series[len(series)-1].At
+			flap, ok = Finding{Variant: variantFlap, Severity: evidence.Warning, Paths: []string{path}, Writers: []string{writer},
+				Count: len(series), First: first, Last: last, Rate: rate(len(series), first, last), Example: lastSamples(series), slow: true}, true
+		case ok && flap.Writers[0] == writer && len(flap.Paths) < maxPaths:
+			flap.Paths = append(flap.Paths, path)
+		}
+	}
+	return flap, ok
+}
+
+// flapsOf returns the latest long series of changes that each undo the previous one, if it has one known writer.
+func flapsOf(samples []Sample) (series []Sample, writer string) {
+	start := 0
+	for i, s := range samples {
+		if i > 0 && (s.after != samples[i-1].before || s.At.Sub(samples[i-1].At) > 2*maxFlapPace) {
+			start = i
+		}
+		if i+1-start >= minFlaps {
+			series = samples[start : i+1]
+		}
+	}
+	writers := map[string]bool{}
+	for _, s := range series {
+		if s.opaque || s.follows || s.scales {
+			return nil, ""
+		}
+		if s.Writer != "" || !s.isRemoval() {
+			writers[s.Writer] = true
+		}
+	}
+	if len(writers) != 1 || writers[""] {
+		return nil, ""
+	}
+	return series, slices.Collect(maps.Keys(writers))[0]
+}
+
+var (
+	// activity matches the names and values that say whether work is in progress, such as Syncing.
+	activity = regexp.MustCompile(`(?i)ing\b|active|idle|busy|progress|unknown`)
+	reading  = regexp.MustCompile(`^"?-?[\d.]+ ?[A-Za-z%/]{0,4}"?$`)
+)
+
+// isExpected reports whether a value has a healthy reason to go back and forth.
+func isExpected(o *object, path string, series []Sample, writer string) bool {
+	a, b := series[len(series)-2], series[len(series)-1]
+	each := b.At.Sub(series[0].At) / time.Duration(len(series)-1)
+	removed := a.isRemoval() || b.isRemoval()
+	follows, measures := 0, 0
+	for i := range o.changes {
+		c := &o.changes[i]
+		if c.At.Before(series[0].At) || c.At.After(b.At) {
+			continue
+		}
+		if c.followsOwner || c.spec && isStatus(path) {
+			follows++
+		}
+		if c.Writer == writer && slices.ContainsFunc(c.Fields, func(f Field) bool { return isStatus(f.Path) && reading.MatchString(f.New) }) {
+			measures++
+		}
+	}
+	switch {
+	case each > maxFlapPace || series[0].At.IsZero() || b.At.Sub(series[0].At) < minPileSpan: // a schedule, or a controller that settles
+		return true
+	case isBuiltIn(writer) || isKubectl(writer) && each > maxScripted || follows > 1:
+		return true
+	case strings.HasSuffix(strings.ToLower(path), "replicas"): // load
+		return true
+	case isStatus(path): // a gauge, the steps of a periodic task, or something that is present only during one
+		element := strings.HasSuffix(path, "]") && !strings.Contains(path, "conditions")
+		return 2*measures >= len(series) || activity.MatchString(path+a.Value+b.Value) || removed && !element
+	}
+	// Elsewhere, a request or a lock can come and go.
+	return removed && !strings.HasPrefix(path, "metadata.labels") && !strings.HasPrefix(path, "spec.")
+}
