@@ -11,6 +11,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/faults"
 )
 
 // Analysis holds the tables that are derived from one trace. The tables are read only, and Advance can
@@ -26,7 +27,10 @@ type Analysis struct {
 	Changes     []Change
 	Writes      []Write
 	Reads       []Read
+	Faults      []Fault
 	Supplement
+
+	Provoked faults.Log // the plan and the skips of run --provoke
 
 	WatchOutages []WatchOutage // has no empty first row
 
@@ -84,7 +88,7 @@ func New(rec *trace.Recorder) *Analysis {
 	return &Analysis{
 		Rec: rec, StuckAfter: DefaultStuckAfter,
 		Controllers: []Controller{{}}, Keys: []Key{{}}, Reconciles: []Reconcile{{}}, Causes: []Cause{{}},
-		Calls: []Call{{}}, Changes: []Change{{}}, Writes: []Write{{}}, Reads: []Read{{}},
+		Calls: []Call{{}}, Changes: []Change{{}}, Writes: []Write{{}}, Reads: []Read{{}}, Faults: []Fault{{}},
 		keys: map[uint64]uint32{}, scopes: map[uint16]Seq{}, objects: []object{{}}, objectOf: map[string]objectID{},
 		components: []component{{}}, inLane: map[laneKey][]CauseID{}, Supplement: newSupplement(),
 	}

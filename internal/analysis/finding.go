@@ -111,7 +111,8 @@ type Occurrence struct {
 	Change    ChangeID
 	Cause     CauseID
 	Call      CallID
-	Steps     []Step // the evidence, in order
+	Steps     []Step  // the evidence, in order
+	Injected  FaultID // that led to it
 }
 
 // Step is one step of a finding's evidence. Set one of its first eight fields.

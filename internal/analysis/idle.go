@@ -37,7 +37,7 @@ func (a *Analysis) keyIdleSince(k KeyID, since Seq) (Idle, bool) {
 	idle := Idle{last, a.ObservedAfter(controller, since)}
 	switch {
 	case a.Reconciles[last].End == 0: // it never ran, or it still runs
-	case idle.Duration < idleAfter:
+	case idle.Duration-a.HeldTime(since, 0) < idleAfter: // an event can also be held
 	case len(a.Gaps) > 0 && a.Gaps[len(a.Gaps)-1].Seq > since: // it may have run in the gap
 	case len(a.Pending(k, end)) > 0:
 	case a.handlerLags(controller, a.At(since)+idleAfter):
@@ -54,10 +54,10 @@ func (a *Analysis) RestsAfter(id ReconcileID) bool {
 	key := &a.Keys[r.Key]
 	if int(r.Number) < len(key.Reconciles) {
 		next := &a.Reconciles[key.Reconciles[r.Number]]
-		return a.At(next.Ready)-a.At(r.End) >= idleAfter
+		return a.At(next.Ready)-a.At(r.End)-a.HeldTime(r.End, next.Ready) >= idleAfter
 	}
 	_, queued := a.Waiting(r.Key)
-	return !queued && a.ObservedAfter(key.Controller, r.End) >= idleAfter
+	return !queued && a.ObservedAfter(key.Controller, r.End)-a.HeldTime(r.End, 0) >= idleAfter
 }
 
 // handlerLags reports whether one of a controller's handlers has yet to handle a notification from before a time.

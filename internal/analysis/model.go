@@ -120,10 +120,11 @@ const (
 	ByRetry
 	ByAdd    // any other call of Add or AddAfter
 	ByRelist // a relist replayed an object that had not changed
+	ByFault  // run --provoke stale ran the key again
 )
 
 func (k CauseKind) String() string {
-	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add", "relisted"}[k]
+	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add", "relisted", "provoked"}[k]
 }
 
 // Cause is one request to reconcile a key. The queue merges requests, so a reconcile can have many.

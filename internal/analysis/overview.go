@@ -226,6 +226,9 @@ func (a *Analysis) unchecked() (list []Unchecked) {
 	if n := a.Inconsistent(); n > 0 {
 		add("inconsistent", n)
 	}
+	if a.Provoked.Plan.Kinds != 0 {
+		add("unprovoked", 0)
+	}
 	if a.Recorded() && !a.HasSupplement() {
 		add("older", 0)
 	}

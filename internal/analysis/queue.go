@@ -97,6 +97,10 @@ func (a *Analysis) request(e *trace.Event, k KeyID, method uint8, wait int64) Ca
 		}
 		return a.newCause(c)
 	}
+	if fault := FaultID(a.row(scope, trace.FaultInject)); fault != 0 {
+		c.Kind, c.From, c.Site = ByFault, a.ReconcileOfFault(fault), 0
+		return a.newCause(c)
+	}
 	c.From = ReconcileID(a.row(scope, trace.QueueGet))
 	switch r := &a.Reconciles[c.From]; {
 	case r.Key == k && c.Backoff:

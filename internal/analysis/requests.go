@@ -150,6 +150,8 @@ func (a *Analysis) applySupplement(e *trace.Event) {
 		id := a.Rec.ComponentOf(e.Part)
 		sample := a.sizes[id]
 		a.sizes[id] = sizeSample{sample.bytes + float64(e.A)*float64(e.B), sample.objects + float64(e.B)}
+	case trace.FaultPlan, trace.FaultInject, trace.FaultRelease, trace.FaultSkip:
+		a.applyFault(e)
 	case trace.ManagerState:
 		a.changeState(&a.Managers, e)
 	case trace.ControllerState:

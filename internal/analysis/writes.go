@@ -150,7 +150,7 @@ func (a *Analysis) answer(e *trace.Event) {
 	w.RV = trace.Number(a.Rec.Object(e.Val).RV)
 	// A write can be stored although the server reports an error of its own. If client-go then repeats
 	// the request, the rejection can be that of a write that has already happened.
-	unknown := w.Code >= 500 || w.RetriedCode >= 500
+	unknown := (w.Code >= 500 || w.RetriedCode >= 500) && !w.Injected
 	switch {
 	case w.effect == Changed: // see commit
 	case w.Code >= 300 && !unknown:

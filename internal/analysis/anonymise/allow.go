@@ -60,7 +60,7 @@ var ownMessages = []string{
 // messageClasses are phrases of the operating system, Kubernetes and controller-runtime that say what
 // kind of error or warning a text is.
 var messageClasses = []string{
-	"no space left on device", "read-only file system", "permission denied", "internal error",
+	"informerscope injected this error", "no space left on device", "read-only file system", "permission denied", "internal error",
 	"unknown field", "leader election lost", "no matches for kind", "no kind is registered", "is forbidden",
 	"being terminated", "failed waiting for all runnables to end", "client rate limiter", "connection refused", "already exists", "not found", "the object has been modified",
 }

@@ -31,6 +31,7 @@ type Finding struct {
 	Headline string // one sentence that states the problem
 	Detail   string // its extent
 	Advice   string
+	Provoke  string   // the command that injects only the fault that led to it, or ""
 	Facts    []string // labelled facts, such as "Changed fields: status.lastSync"
 
 	Count       int          // all occurrences, including those that Occurrences leaves out
@@ -65,7 +66,8 @@ const (
 	Cache      Role = "cache" // an informer
 	Limiter    Role = "limiter"
 	Server     Role = "server"
-	Client     Role = "client" // another client of the API server
+	Client     Role = "client"   // another client of the API server
+	Injector   Role = "injector" // Informerscope, when it injects a fault
 )
 
 // Actor is one lane of a sequence diagram. Equal actors share a lane.

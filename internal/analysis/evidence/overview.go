@@ -4,6 +4,7 @@ package evidence
 // proof that nothing is wrong.
 type Overview struct {
 	Sections []Section
+	Faults   Section // which call sites run --provoke reached; it has no rows for any other recording
 	// NotChecked says why findings can be missing. Its Rows are sentences without a Count.
 	NotChecked Section
 }

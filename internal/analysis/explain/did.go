@@ -32,6 +32,10 @@ func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
 	}
 	for _, w := range writes[:min(len(writes), maxActions)] {
 		actions = append(actions, x.Write(w))
+		if id := x.a.FaultAt(w); id != 0 && !x.a.Writes[w].Injected {
+			span := x.a.HoldSpan(id)
+			actions[len(actions)-1].Detail += " · " + x.say("step.injected.stale", "time", Duration(span.To-span.From))
+		}
 	}
 	sort.Slice(actions, func(i, j int) bool { return actions[i].Seq < actions[j].Seq })
 	if more := len(reads) + len(requests) + len(writes) - len(actions); more > 0 {
@@ -93,6 +97,7 @@ func (x *Explainer) Write(id analysis.WriteID) Action {
 	w := &x.a.Writes[id]
 	effect, confidence := x.a.Effect(id)
 	var code, detail, took string
+	reason := x.text(w.Error)
 	if w.Code != 0 {
 		code = number(int64(w.Code))
 	}
@@ -100,6 +105,8 @@ func (x *Explainer) Write(id analysis.WriteID) Action {
 		took = Duration(d)
 	}
 	switch {
+	case w.Injected:
+		detail, reason, took = x.say("step.injected.errors"), "", ""
 	case effect == analysis.Changed:
 		detail = versions(w.SentRV, w.RV)
 	case effect == analysis.NoOp && confidence != analysis.Exact:
@@ -110,7 +117,7 @@ func (x *Explainer) Write(id analysis.WriteID) Action {
 		detail = x.say("effect." + effect.String())
 	}
 	title := w.Method() + " " + x.kind(w.Resource) + " " + x.text(w.Object) + " " + x.text(w.Subresource)
-	return Action{strings.TrimSpace(title), Join(code, detail, x.text(w.Error), took), x.site(w.Site), w.Sent,
+	return Action{strings.TrimSpace(title), Join(code, detail, reason, took), x.site(w.Site), w.Sent,
 		effect == analysis.Rejected || effect == analysis.NoResponse}
 }
 

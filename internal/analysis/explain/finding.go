@@ -64,6 +64,11 @@ func (x *Explainer) Summary(f analysis.Finding) evidence.Finding {
 	out := evidence.Finding{Kind: string(f.Kind), Variant: f.Variant, Severity: f.Severity, Lesson: f.Lesson, LessonStep: f.LessonStep, Count: f.Count,
 		Title: part(".title"), Brief: Join(subject, keys, x.count(f.Unit, f.Count), repeats),
 		Headline: part(".headline"), Detail: part(".detail"), Advice: part(".advice"), Facts: x.facts(&f)}
+	for i, o := range f.Occurrences {
+		if o.Injected != 0 && (out.Provoke == "" || i == f.Example) {
+			out.Provoke = x.provokeCommand(o.Injected)
+		}
+	}
 	for _, hint := range f.Hints {
 		out.Advice = x.Sentences(out.Advice, x.say(kind+".hint."+hint, args...))
 	}

@@ -14,7 +14,7 @@ const maxErrors = 3
 // with one row for each of their entries in o. Informers of the same kind and scope share a row.
 func (x *Explainer) Overview(o analysis.Overview) evidence.Overview {
 	out := evidence.Overview{Sections: []evidence.Section{x.controllers(o.Controllers), x.informers(o.Informers), x.requests(o.Requests)},
-		NotChecked: evidence.Section{Title: x.say("overview.unchecked"), Total: x.say("overview.nothing")}}
+		Faults: x.Faults(), NotChecked: evidence.Section{Title: x.say("overview.unchecked"), Total: x.say("overview.nothing")}}
 	for _, u := range o.Unchecked {
 		out.NotChecked.Rows = append(out.NotChecked.Rows, evidence.Row{Text: x.say("unchecked."+u.Reason, append(safeArgs(u.Args), "n", Count(u.Count))...)})
 		out.NotChecked.Total = Count(len(o.Unchecked))
@@ -34,6 +34,8 @@ func (x *Explainer) Verdict(o analysis.Overview) string {
 			return x.say("report.unchecked")
 		case u.Reason == "unfinished", u.Reason == "unanswered", u.Reason == "lost":
 			key = "report.partly"
+		case u.Reason == "unprovoked" && key == "report.healthy":
+			key = "report.provoked"
 		}
 	}
 	return x.count(key, reconciles)

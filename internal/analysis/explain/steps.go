@@ -79,6 +79,9 @@ func (x *Explainer) writeStep(id analysis.WriteID) evidence.Step {
 	s := x.during(w.Reconcile, evidence.Request, w.Sent)
 	s.Target, s.Object, s.Label, s.Result = x.actor(evidence.Server), x.text(w.Object), action.Title, action.Detail
 	s.Until, s.Stack = x.a.At(w.Answered), x.stack(w.Site)
+	if w.Injected {
+		s.Target, s.Result = x.actor(evidence.Injector), Count(int(w.Code))
+	}
 	return s
 }
 
@@ -152,6 +155,9 @@ func (x *Explainer) causeStep(id analysis.CauseID) evidence.Step {
 		return s
 	}
 	s.Label = x.request(c).Title
+	if c.Kind == analysis.ByFault {
+		s.Actor, s.Reconcile = x.actor(evidence.Injector), 0
+	}
 	if wait := c.Due - s.At; wait > 0 {
 		s.Result = x.say("step.delayed", "time", Duration(wait))
 	}

@@ -116,6 +116,7 @@ func (x *Explainer) request(c *analysis.Cause) Step {
 	switch {
 	case c.Kind == analysis.ByUnknown:
 		step.Detail = x.say("request.unknown.detail")
+	case c.Kind == analysis.ByFault:
 	case c.Kind == analysis.ByAdd, !from.Reported, x.a.Controllers[x.a.Keys[c.Key].Controller].Component == 0:
 		key, step.Detail = "add", x.site(c.Site)
 	case from.Outcome == analysis.Requeued:

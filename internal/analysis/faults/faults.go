@@ -21,6 +21,11 @@ func (k Kind) String() string {
 	return [...]string{"", "stale", "errors", "stale,errors"}[k&(Stale|Errors)]
 }
 
+// Each returns the faults of a set.
+func (k Kind) Each() []Kind {
+	return [...][]Kind{nil, {Stale}, {Errors}, {Stale, Errors}}[k&(Stale|Errors)]
+}
+
 // Plan is what the user asked for.
 type Plan struct {
 	Kinds    Kind // 0 if the process was not provoked
@@ -74,6 +79,11 @@ const (
 	KeyBusy // the key had another fault; the call site may have got its own before or later
 )
 
+// String returns a word for the reason, or "" if it is unknown.
+func (r Reason) String() string {
+	return [...]string{"", "server", "unnamed", "busy", ""}[min(r, KeyBusy+1)]
+}
+
 // Skip is the first write of a call site that got no fault for a reason.
 type Skip struct {
 	Reason Reason
@@ -93,11 +103,7 @@ type Log struct {
 func Read(rec *trace.Recorder) (log Log) {
 	var open []int // the holds whose rerun or release has not been seen
 	for e := range rec.Range(rec.Oldest(), rec.Len()) {
-		switch e.Op {
-		case trace.FaultPlan:
-			log.Plan.add(&e, rec.Text(e.Val))
-		case trace.FaultSkip:
-			log.Skips = append(log.Skips, Skip{Reason(e.A), rec.CauseOf(e.Seq), rec.SiteOf(e.Seq), rec.Text(e.Val)})
+		switch log.Apply(rec, &e); e.Op {
 		case trace.FaultInject:
 			f := Fault{Kind: Kind(e.After), Seq: e.Seq, Write: rec.CauseOf(e.Seq), Site: rec.SiteOf(e.Seq)}
 			if f.Write != 0 && f.Write >= rec.Oldest() {
@@ -112,6 +118,16 @@ func Read(rec *trace.Recorder) (log Log) {
 		}
 	}
 	return log
+}
+
+// Apply reads an event into the plan and the skips, but not into Faults.
+func (log *Log) Apply(rec *trace.Recorder, e *trace.Event) {
+	switch e.Op {
+	case trace.FaultPlan:
+		log.Plan.add(e, rec.Text(e.Val))
+	case trace.FaultSkip:
+		log.Skips = append(log.Skips, Skip{Reason(e.A), rec.CauseOf(e.Seq), rec.SiteOf(e.Seq), rec.Text(e.Val)})
+	}
 }
 
 func (p *Plan) add(e *trace.Event, text string) {

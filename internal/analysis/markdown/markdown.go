@@ -55,6 +55,9 @@ func Finding(f *evidence.Finding, o Options) string {
 		d.block("**" + d.say("fix") + "**")
 		d.block(Text(f.Advice))
 	}
+	if f.Provoke != "" {
+		d.block(text.In(o.Lang, "analysis.report.provoke", "value", Code(f.Provoke)))
+	}
 	if len(steps) > 0 {
 		d.block("```mermaid\n" + Mermaid(steps, o.Lang) + "```")
 		d.block("<details><summary>" + d.say("steps") + "</summary>")
@@ -74,6 +77,25 @@ func Finding(f *evidence.Finding, o Options) string {
 	}
 	d.block("<sub>" + strings.Join(footer, " · ") + "</sub>")
 	return strings.TrimSuffix(d.out.String(), "\n")
+}
+
+// Section returns the title of a section and at most limit of its rows, each with as many details.
+func Section(s evidence.Section, limit int, lang string) string {
+	out := "**" + Text(s.Title+" · "+s.Total) + "**\n"
+	more := func(indent string, n int) {
+		if n > limit {
+			out += indent + text.In(lang, "analysis.report.hidden", "n", strconv.Itoa(n-limit))
+		}
+	}
+	for _, row := range s.Rows[:min(len(s.Rows), limit)] {
+		out += "\n- " + Text(row.Text)
+		for _, detail := range row.Details[:min(len(row.Details), limit)] {
+			out += "\n  - " + Text(detail)
+		}
+		more("\n  - ", len(row.Details))
+	}
+	more("\n- ", len(s.Rows))
+	return out
 }
 
 // Message returns the headline and the detail of a finding as plain text.
@@ -162,6 +184,9 @@ func (d *document) describe(s *evidence.Step) string {
 	}
 	if s.Result != "" {
 		what += " → " + s.Result
+	}
+	if s.Actor.Role == evidence.Injector { // its labels name it
+		return Text(what)
 	}
 	return Text(d.say("step", "who", who, "what", what))
 }

@@ -32,7 +32,8 @@ type Section struct {
 	Warnings []string // the kinds that fail --fail-on
 	Unseen   []string // sentences about what could not be examined, which fail any --fail-on
 	Overview evidence.Overview
-	Details  func(*Page) // writes what follows the findings in a text report
+	Leads    evidence.Section // the tests that failed under injected faults
+	Details  func(*Page)      // writes what follows the findings in a text report
 
 	Process trace.Process  // zero for a watch
 	Source  excerpt.Lookup // can be nil

@@ -35,6 +35,7 @@ type (
 		Advice     string            `json:"advice"`
 		Lesson     string            `json:"lesson"`
 		LessonStep int               `json:"lessonStep"`
+		Provoke    string            `json:"provoke,omitempty"`
 		Subject
 	}
 )
@@ -47,7 +48,7 @@ func (d *Document) JSON(w io.Writer, recording *Report, watch any) error {
 	for process, s := range d.Sections {
 		add := func(f *evidence.Finding, subject Subject, number, symptomOf int) {
 			out.Findings = append(out.Findings, jsonFinding{number, symptomOf, f.Kind, f.Variant, f.Severity, process,
-				message(f, d.Lang), f.Advice, f.Lesson, f.LessonStep, subject})
+				message(f, d.Lang), f.Advice, f.Lesson, f.LessonStep, f.Provoke, subject})
 		}
 		for _, f := range s.Findings {
 			number++

@@ -42,6 +42,9 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 	for _, symptom := range f.Symptoms {
 		p.Line(1, p.say("report.symptom", "kind", symptom.Kind, "value", message(&symptom, p.lang)))
 	}
+	if full && f.Provoke != "" {
+		p.Line(1, p.say("report.provoke", "value", f.Provoke))
+	}
 	if full && f.Command != "" {
 		p.Line(1, p.say("report.example", "value", f.Command))
 	}
@@ -96,6 +99,9 @@ func StepLine(s evidence.Step) string {
 	site := ""
 	if len(s.Stack) > 0 && s.Fault == "" {
 		site = shortPosition(s.Stack[0])
+	}
+	if s.Actor.Role == evidence.Injector { // its labels name it
+		return explain.Join(s.Label, s.Result, site)
 	}
 	return who + ": " + explain.Join(s.Label, s.Result, site)
 }

@@ -27,7 +27,8 @@ type (
 		Links     map[string]int `json:"links"`
 		Notices   []string       `json:"notices,omitempty"`
 
-		Inconsistent int `json:"inconsistent,omitempty"`
+		Inconsistent int           `json:"inconsistent,omitempty"`
+		Provoked     *jsonProvoked `json:"provoked,omitempty"`
 		jsonOverview
 	}
 	jsonController struct {
@@ -77,6 +78,7 @@ func (r *Report) addProcesses(out *jsonReport) {
 	for i, p := range r.Processes {
 		x, process := explain.New(p.Analysis, r.Lang), p.describe()
 		process.jsonOverview = p.overviewJSON(x, p.overviewOnce())
+		process.Provoked = r.provokedJSON(p)
 		out.Processes = append(out.Processes, process)
 		out.jsonCounts = jsonCounts{out.Reconciles + process.Reconciles, out.Unexplained + process.Unexplained,
 			out.Events + process.Events, out.Dropped + process.Dropped, out.Gaps + process.Gaps}

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -61,16 +60,5 @@ func (p *Page) say(key string, args ...string) string {
 
 func (p *Page) count(key string, n int) string { return p.say(key, "n", explain.Count(n)) }
 
-var shellWord = regexp.MustCompile(`^[\w./:@+-]+$`)
-
 // Command returns an informerscope command line that is safe to paste into a POSIX shell.
-func Command(args ...string) string {
-	line := "informerscope"
-	for _, arg := range args {
-		if !shellWord.MatchString(arg) {
-			arg = "'" + strings.NewReplacer("'", `'\''`, "##", "#''#").Replace(arg) + "'" // see evidence.LogLine
-		}
-		line += " " + arg
-	}
-	return line
-}
+func Command(args ...string) string { return evidence.Command(args...) }

@@ -144,6 +144,7 @@ func (p *printer) header() (title string, caveats []string) {
 
 // details writes what follows the findings.
 func (p *printer) details() {
+	p.provoked()
 	if len(p.Reconciles) == 1 && len(p.Writes) > 1 {
 		p.Heading(p.say("report.direct"))
 		p.Some(1, len(p.Writes)-1, maxWrites, func(i int) { p.Line(1, p.x.Write(analysis.WriteID(i+1)).String()) })
@@ -190,6 +191,9 @@ func (r *Report) Summary(w io.Writer) error {
 			if where := explain.Join(strings.Join(f.Paths, ", "), p.Site(f.Site)); where != "" {
 				p.Line(2, explain.Safe(where))
 			}
+			if command := p.x.Summary(f).Provoke; command != "" {
+				p.Line(2, p.say("report.provoke", "value", command))
+			}
 		}
 		if n := len(warnings) - maxSummary; n > 0 {
 			p.Line(1, p.count("report.more", n))
@@ -199,6 +203,7 @@ func (r *Report) Summary(w io.Writer) error {
 		} else if len(p.Found) == 0 {
 			p.Line(1, p.x.Verdict(o))
 		}
+		p.provoked()
 		particular := slices.DeleteFunc(o.Unchecked, func(u analysis.Unchecked) bool { return u.Reason == analysis.OtherServices })
 		for _, row := range p.x.Overview(analysis.Overview{Unchecked: particular}).NotChecked.Rows {
 			p.Line(1, row.Text)

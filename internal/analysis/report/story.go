@@ -192,7 +192,7 @@ func (r *Report) others(page *Page, title string, stories []*story.Story) {
 
 // unfinished lists the tests that failed and the objects that are not finished.
 func (r *Report) unfinished(page *Page) {
-	failures := r.Teller().Failures()
+	failures := r.failedTests((*Process).wasOnlyRecorded)
 	page.Some(0, len(failures), maxOthers, func(i int) {
 		page.Heading(r.Teller().Result(failures[i]))
 		page.Line(1, page.tell("open", "command", Command("why", r.Path, "--test", failures[i].Name)))
@@ -204,6 +204,11 @@ func (r *Report) unfinished(page *Page) {
 // whyTest writes the result of a test and the stories of the objects that it touched.
 func (r *Report) whyTest(page *Page, test story.Test, stories []*story.Story) {
 	page.Heading(r.Teller().Result(test))
+	if r.process(test.Process).wasProvoked() && test.Bad() {
+		for _, line := range r.Teller().LeadLines(test, r.Teller().Lead(test)) {
+			page.Line(1, line)
+		}
+	}
 	if len(stories) == 0 {
 		page.Line(1, page.tell("test.untouched"))
 	}
@@ -218,10 +223,10 @@ func (r *Report) whyTest(page *Page, test story.Test, stories []*story.Story) {
 }
 
 // Failures prints the stories of the first failed test, and the command for each failed test. It prints
-// nothing if no test failed.
+// nothing if no test failed. Summary has the failed tests of a provoked process.
 func (r *Report) Failures(w io.Writer) error {
 	page, t := NewPage(w, r.Lang, r.All), r.Teller()
-	failures := t.Failures()
+	failures := r.failedTests((*Process).wasOnlyRecorded)
 	if len(failures) > 0 {
 		r.whyTest(page, failures[0], t.Touched(failures[0]))
 		page.Line(0, "")

@@ -27,7 +27,7 @@ func findAbandonedWrites(p *Pass) {
 			continue
 		}
 		first := changeBefore(p, id)
-		if first == 0 || isMadeUpFor(p, id) {
+		if first == 0 || isMadeUpFor(p, id) || gaveUpOnFault(p, w) { // that is a lost write
 			continue
 		}
 		mayBeStored := !w.Injected && !p.IsWatched(w.Resource)

@@ -33,8 +33,9 @@ func findBypasses(p *Pass) {
 			}
 			// After a conflict or Requeue, the event is what the reconcile was waiting for.
 			awaited := previous.Outcome == analysis.Requeued || p.Writes[p.FailedWrite(before)].Code == analysis.StatusConflict
+			provoked := p.IsExtra(id) // a fault caused the backoff, or the rerun
 			cause := undelayedCause(p, id)
-			if cause != 0 && !awaited && !p.Inconclusive(id) && p.At(p.Reconciles[id].Start) < previous.RetryAt {
+			if cause != 0 && !awaited && !provoked && !p.Inconclusive(id) && p.At(p.Reconciles[id].Start) < previous.RetryAt {
 				early = append(early, analysis.Occurrence{Reconcile: id, Cause: cause})
 				delay = max(delay, previous.RetryAt-p.At(previous.End))
 			}

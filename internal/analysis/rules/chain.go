@@ -93,7 +93,7 @@ func (all laps) walkBack(p *Pass, from analysis.ReconcileID, key analysis.KeyID,
 // continues the chain but does not count, so a busy, healthy controller never builds a long one.
 func (all laps) extend(p *Pass, id analysis.ReconcileID) lap {
 	l := lap{first: id}
-	ownWrite, wouldRunAnyway := false, false
+	ownWrite, wouldRunAnyway := false, p.IsExtra(id)
 	for cause := range p.LatestCauses(id) {
 		trigger := triggeredBy(p, cause)
 		l.external = l.external || trigger == 0

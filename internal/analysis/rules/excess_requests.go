@@ -52,7 +52,7 @@ func findUncachedReads(p *Pass) {
 	for i := range p.Requests {
 		q := &p.Requests[i]
 		subresource := !q.List && q.Query != 0 // no cache holds one
-		if q.Reconcile != 0 && !q.ByInformer && !subresource {
+		if q.Reconcile != 0 && !q.ByInformer && !subresource && !p.IsExtra(q.Reconcile) {
 			lines.add(readLine{p.ControllerOfReconcile(q.Reconcile), q.Resource, p.Frame(q.Site), q.List}, q)
 		}
 	}
@@ -70,7 +70,7 @@ func reportUncachedReads(p *Pass, line readLine, requests []*analysis.Request) {
 		occurrences = append(occurrences, analysis.Occurrence{Seq: q.Sent, Reconcile: q.Reconcile})
 		items += int(q.Count)
 	}
-	total, count := len(p.Controllers[line.controller].Reconciles), len(requests)
+	total, count := len(withoutExtras(p, p.Controllers[line.controller].Reconciles)), len(requests)
 	if count < minUncachedReads || !most(len(reconciles), total) {
 		return
 	}
@@ -158,7 +158,7 @@ func longestIdleEvents(p *Pass, k analysis.KeyID, events []analysis.WriteID, cha
 		r := cmp.Or(w.Reconcile, p.ReconcileAt(k, w.Sent))
 		if p.Reconciles[r].Key != k || !didNothing(p, r) {
 			streak = nil
-		} else if r != previous {
+		} else if r != previous && !p.IsExtra(r) {
 			streak = append(streak, analysis.Occurrence{Reconcile: r, Write: id})
 		}
 		previous = r

@@ -90,7 +90,7 @@ func reverts(p *Pass, versions []analysis.Version) (found []*analysis.Finding) {
 				e.undoes, e.prompt = undoes(e.Change, before.Change), e.at-before.at <= promptly
 			}
 			last[field] = e
-			if e.writer == 0 || !e.isRevert(&before) {
+			if e.writer == 0 || !e.isRevert(&before) || p.IsExtra(p.Writes[v.Write].Reconcile) {
 				continue
 			}
 			n := sides[side{field, e.writer}]

@@ -33,6 +33,7 @@ func findFailures(p *Pass) {
 		for _, id := range p.Keys[k].Reconciles {
 			switch {
 			case p.Inconclusive(id):
+			case p.FailedBy(id) != 0 && p.Reconciles[id].Outcome != analysis.Panicked:
 			case failed(p, id):
 				series = append(series, id)
 			default:

@@ -15,11 +15,16 @@ import (
 // LostWrite reports an idle key whose last reconcile ended as a success although a write failed. It is a
 // note if a retry would fail too and the controller may have stopped on purpose.
 var LostWrite = &Rule{
-	Kind:     "lost-write",
-	Lessons:  map[string]string{"": "lost-write@3"},
-	Run:      findLostWrites,
+	Kind:    "lost-write",
+	Lessons: map[string]string{"": "lost-write@3"},
+	Run: func(p *Pass) {
+		findLostWrites(p)
+		findSwallowedFaults(p)
+	},
 	Evidence: lostEvidence,
 }
+
+const variantSwallowed = "swallowed"
 
 // part is an object, or one of its subresources.
 type part struct {
@@ -59,6 +64,32 @@ func findLostWrites(p *Pass) {
 	}
 }
 
+// findSwallowedFaults finds injected errors that a reconcile did not retry, although its key ran again later. A test
+// soon deletes or changes its objects, so few of its keys stay idle to the end.
+func findSwallowedFaults(p *Pass) {
+	for _, f := range p.Faults {
+		w := &p.Writes[f.Write]
+		r := &p.Reconciles[w.Reconcile]
+		wasJudged := r.Outcome == analysis.Succeeded && p.ReconcileAt(r.Key, analysis.Latest) == w.Reconcile
+		if !gaveUpOnFault(p, w) || wasJudged || undoneWrite(p, w.Reconcile) != f.Write || isMadeUpFor(p, f.Write) {
+			continue
+		}
+		last := w.Reconcile
+		if !p.RestsAfter(last) {
+			last = settledAfter(p, last)
+		}
+		if last != 0 && len(p.Pending(r.Key, p.Reconciles[last].End)) == 0 && !othersInterfered(p, f.Write, last) {
+			p.Report(analysis.Finding{Variant: variantSwallowed, Severity: analysis.Warning, Count: 1, Reconcile: w.Reconcile, Write: f.Write})
+		}
+	}
+}
+
+// gaveUpOnFault reports whether a write got an injected error, and its reconcile asked for no retry.
+func gaveUpOnFault(p *Pass, w *analysis.Write) bool {
+	outcome := p.Reconciles[w.Reconcile].Outcome
+	return w.Injected && (outcome == analysis.Succeeded || outcome == analysis.Terminal)
+}
+
 // undoneWrite returns the last failed write of a reconcile that left something undone, or 0.
 func undoneWrite(p *Pass, r analysis.ReconcileID) analysis.WriteID {
 	for id := range p.LatestWrites(r) {
@@ -68,6 +99,8 @@ func undoneWrite(p *Pass, r analysis.ReconcileID) analysis.WriteID {
 		case p.IsEvent(w.Resource): // Events are best effort
 		case w.Code == analysis.StatusNotFound: // the object is gone
 		case w.Code == analysis.StatusConflict && analysis.ObjectsAdded(w) != 0: // it exists, or a precondition protects its successor
+		case w.Code == analysis.StatusConflict && p.HoldOver(r, w.Sent) != 0 && p.Stale(p.ReadBefore(id)): // a rerun repeats a write that succeeded
+		case w.Injected && w.Verb == trace.VerbDelete && p.Births()[w.Target()] == 0: // there may have been nothing to delete
 		case strings.Contains(p.Rec.Text(w.Error), "being terminated"): // its namespace is going
 		default:
 			return id
@@ -113,13 +146,16 @@ func superseded(p *Pass, id analysis.WriteID) bool {
 	return false
 }
 
-func lostEvidence(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
+func lostEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 	r := &p.Reconciles[o.Reconcile]
 	idle := p.End() - p.At(r.End)
-	return []analysis.Step{{Cause: p.FirstCause(o.Reconcile)}, {Read: p.ReadBefore(o.Write)}, {Write: o.Write, Fault: "lost"},
-		{Remark: swallowed(p, o.Write), Fault: "swallowed"}, {Result: o.Reconcile},
-		{Remark: &analysis.Remark{Message: "idle", Args: append(timeArg(idle), "key", p.KeyName(r.Key)), Actor: evidence.Controller,
-			Controller: p.Keys[r.Key].Controller, Seq: r.End, Duration: idle}}}
+	steps := []analysis.Step{{Cause: p.FirstCause(o.Reconcile)}, {Read: p.ReadBefore(o.Write)}, {Write: o.Write, Fault: "lost"},
+		{Remark: swallowed(p, o.Write), Fault: "swallowed"}, {Result: o.Reconcile}}
+	if n.Variant == variantSwallowed {
+		return steps
+	}
+	return append(steps, analysis.Step{Remark: &analysis.Remark{Message: "idle", Args: append(timeArg(idle), "key", p.KeyName(r.Key)), Actor: evidence.Controller,
+		Controller: p.Keys[r.Key].Controller, Seq: r.End, Duration: idle}})
 }
 
 // maxCheckDistance is how many lines after a call the check of its error can be.

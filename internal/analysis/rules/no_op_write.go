@@ -23,7 +23,7 @@ var NoOpWrite = &Rule{
 	Unit:       "reconciles",
 	Run: func(p *Pass) {
 		for _, c := range p.Controllers {
-			findNoOpWrites(p, c.Reconciles)
+			findNoOpWrites(p, withoutExtras(p, c.Reconciles))
 		}
 	},
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {

@@ -190,6 +190,9 @@ func (p *Pass) gatherEvidence(n *analysis.Finding) {
 		o.Steps = slices.DeleteFunc(p.rule.Evidence(p, n, *o), func(s analysis.Step) bool {
 			return s == analysis.Step{Fault: s.Fault} // its row is not in the trace
 		})
+		if len(p.Faults) > 1 {
+			addFault(p, o)
+		}
 	}
 }
 

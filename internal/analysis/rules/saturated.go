@@ -50,6 +50,9 @@ type queueTally struct {
 }
 
 func (t *queueTally) add(p *Pass, w waiter) {
+	if w.Blocked-p.HeldTime(w.Ready, p.Reconciles[w.reconcile].Start) <= longWait { // a worker may poll a cache that is held
+		return
+	}
 	now, ready := p.Until(p.Reconciles[w.reconcile].Start), p.At(w.Ready)
 	last := &p.Reconciles[t.last]
 	w.overtaken = last.Priority > w.Priority && last.Ready > w.Ready

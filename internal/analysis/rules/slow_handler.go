@@ -34,7 +34,8 @@ func findSlowHandlers(p *Pass) {
 	for _, b := range p.Backlogs() {
 		fallsBehind := b.Peak >= minBacklog && b.Lag >= longLag
 		stuck := b.Lag > p.StuckAfter
-		if !fallsBehind && !stuck {
+		released := p.HoldOver(0, b.Slowest) != 0 // the end of a hold delivers its events at once
+		if (!fallsBehind || released) && !stuck {
 			continue
 		}
 		edge := p.Edge(b.Listener, 0)

@@ -133,8 +133,12 @@ func (t *staleTally) add(p *Pass, id analysis.ReconcileID) {
 		n.Occurrences = append(n.Occurrences, example(n))
 	}
 	reads := slices.DeleteFunc(p.ReadsOf(id), func(read analysis.ReadID) bool { return !p.Stale(read) })
+	// A hold makes reads stale and writes conflict in any controller. Only a duplicate is the controller's doing.
+	held := slices.ContainsFunc(reads, func(read analysis.ReadID) bool { return p.HoldOver(id, p.Reads[read].Seq) != 0 })
 	for _, read := range reads {
-		count(&t.harmless, read, 0)
+		if !held {
+			count(&t.harmless, read, 0)
+		}
 	}
 	missed := map[analysis.Target]analysis.ReadID{}
 	lacksChild := map[trace.ComponentID]analysis.ReadID{} // a List without a child that an earlier reconcile created
@@ -152,6 +156,7 @@ func (t *staleTally) add(p *Pass, id analysis.ReconcileID) {
 		read, list := missed[w.Target()], lacksChild[w.Resource]
 		creates, conflicts := w.Verb == trace.VerbCreate, w.Code == analysis.StatusConflict
 		switch {
+		case conflicts && held:
 		case creates && conflicts && cmp.Or(read, list) != 0: // a fixed name prevented a duplicate
 			count(&t.exists, cmp.Or(read, list), write)
 		case conflicts && read != 0:

@@ -5,11 +5,11 @@ import "github.com/informerscope/informerscope/internal/analysis"
 const minBlindRetries = 3 // conflicts in one reconcile
 
 // findBlindRetries reports reconciles that send one resourceVersion again and again after a conflict,
-// without reading the object. No such retry can succeed.
+// without reading the object. No such retry can succeed. During a hold, a read would not have helped.
 func findBlindRetries(p *Pass) {
 	var conflicts grouped[analysis.ReconcileID, analysis.WriteID]
 	for id := range analysis.WriteID(len(p.Writes)) {
-		if w := &p.Writes[id]; w.Code == analysis.StatusConflict && w.SentRV != 0 && w.Reconcile != 0 {
+		if w := &p.Writes[id]; w.Code == analysis.StatusConflict && w.SentRV != 0 && w.Reconcile != 0 && p.HoldOver(w.Reconcile, w.Sent) == 0 {
 			conflicts.add(w.Reconcile, id)
 		}
 	}

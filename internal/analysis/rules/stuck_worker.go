@@ -69,7 +69,7 @@ func reportStuckWorker(p *Pass, id analysis.ReconcileID, t pace) {
 	if r.End == 0 {
 		n.Explains = harmNoShutdown
 	}
-	tooLong := n.Duration > p.StuckAfter
+	tooLong := n.Duration-p.HeldTime(r.Start, r.End) > p.StuckAfter // it may poll a cache that is held
 	doneIsLate := r.Returned != 0 && p.Until(r.End)-p.At(r.Returned) > doneGrace
 	// Without controller-runtime, Forget stands in for the return. A worker can also call it first and then work.
 	neverCallsDone := r.End == 0 && (t.finished == 0 || tooLong)

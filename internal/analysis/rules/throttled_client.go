@@ -44,7 +44,7 @@ func reportThrottling(p *Pass, c *analysis.Controller, waits []analysis.LimiterW
 	var work, throttled int64
 	var spans []analysis.Span
 	delayed := 0
-	for _, id := range c.Reconciles {
+	for _, id := range withoutExtras(p, c.Reconciles) {
 		d := p.delays.Of(id)
 		work, throttled = work+d.Work, throttled+d.Limiter
 		if d.Limiter == 0 {

@@ -21,7 +21,7 @@ const (
 
 // Event is one line of a history. It stands for Count similar events from At to Until, and describes the last.
 type Event struct {
-	Kind          string // change, write, reconcile, process, gap or test
+	Kind          string // change, write, reconcile, process, gap, fault or test
 	Title, Detail string
 	At, Until     int64
 	Count         int
@@ -52,6 +52,11 @@ func (s *telling) history() []Event {
 			}
 		}
 		s.addWrites(add, p, end)
+		for id, f := range p.Faults {
+			if s.isOwn(p.Analysis, f.Write) && f.Seq <= end {
+				add("fault", p.at(f.Seq), fmt.Sprint(f.Kind, p.Frame(p.Writes[f.Write].Site)), func(e *Event) { e.Title = s.short(p.x.Fault(analysis.FaultID(id))) })
+			}
+		}
 		for _, k := range p.keys {
 			for _, id := range p.Keys[k].Reconciles {
 				if start := p.Reconciles[id].Start; start <= end {

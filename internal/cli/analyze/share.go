@@ -29,6 +29,8 @@ const (
 	maxDrawn = 10
 	// maxQuiet limits the processes without findings in a report that is too long.
 	maxQuiet = 10
+	// maxProvoked limits the failed tests, and the call sites that got no fault.
+	maxProvoked = 10
 	// maxIssue leaves room for a user's own words in a GitHub issue, which takes 65,536 characters.
 	maxIssue = 60_000
 )
@@ -121,6 +123,10 @@ func (s *shared) markdown(w io.Writer) error {
 // quiet processes without findings.
 func (s *shared) page(drawn, listed, quiet int) (page string, shown int) {
 	var blocks []string
+	rows := maxProvoked
+	if s.All {
+		rows = math.MaxInt
+	}
 	if s.unchecked() {
 		blocks = append(blocks, "### "+s.say("shared.unchecked.title"), s.say("shared.unchecked"), "```go\n"+startManager+"\n```")
 	}
@@ -161,6 +167,11 @@ func (s *shared) page(drawn, listed, quiet int) (page string, shown int) {
 		}
 		if len(section.Findings) == 0 && !section.Idle {
 			blocks = append(blocks, markdown.Text(section.Verdict))
+		}
+		for _, provoked := range []evidence.Section{section.Leads, section.Overview.Faults} {
+			if len(provoked.Rows) > 0 && s.only == 0 {
+				blocks = append(blocks, markdown.Section(provoked, rows, s.Lang))
+			}
 		}
 		for _, limit := range section.Limits() {
 			blocks = append(blocks, "> "+markdown.Text(limit))

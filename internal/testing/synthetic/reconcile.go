@@ -16,6 +16,7 @@ type Reconcile struct {
 	scope  uint64
 	worker int
 	actor  uint16
+	onSend func(sent uint64)
 }
 
 // Emit records an event of the worker. Its part defaults to the queue, and its key to the reconciled one.
@@ -48,6 +49,9 @@ func (r *Reconcile) Send(inf *Informer, q Request) (respond func(code int64, ret
 	p := r.c.p
 	sent := r.Emit(trace.Event{Op: trace.WriteSend, Part: inf.server, Key: p.Rec.Intern(q.Key), Val: p.Rec.Intern(q.Subresource),
 		Before: q.Verb, After: q.Flags, A: q.RV}, r.c.writeSite)
+	if r.onSend != nil {
+		r.onSend(sent)
+	}
 	p.now += int64(2 * time.Millisecond)
 	return func(code int64, v Version, flags uint8) {
 		p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Actor: r.actor, Key: p.Rec.Intern(cmp.Or(v.Key, q.Key)), Val: p.object(v), A: code, After: flags}, sent, 0)

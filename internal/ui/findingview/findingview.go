@@ -172,6 +172,9 @@ func (v *View) Fix(in *dom.Node) {
 	box := in.Add("div.v-advice", "")
 	box.Add("h2", v.t("fix"))
 	box.Add("p", v.Finding.Advice)
+	if v.Finding.Provoke != "" {
+		box.Add("p.v-small", text.In(v.Lang, "analysis.report.provoke", "value", "")).Add("code", v.Finding.Provoke)
+	}
 	if v.Lesson == nil {
 		return
 	}

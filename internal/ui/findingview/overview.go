@@ -14,7 +14,11 @@ const maxRows = 200
 // Overview adds what was not checked, and then what was.
 func Overview(in *dom.Node, o *evidence.Overview, lang string) {
 	sections := in.Add("div.v-sections", "")
-	for _, s := range append([]evidence.Section{o.NotChecked}, o.Sections...) {
+	first := []evidence.Section{o.NotChecked}
+	if len(o.Faults.Rows) > 0 {
+		first = append(first, o.Faults)
+	}
+	for _, s := range append(first, o.Sections...) {
 		box := sections.Add("div", "")
 		box.Add("h2.v-pair", s.Title).Add("span.v-small", s.Total)
 		list := box.Add("ul", "")

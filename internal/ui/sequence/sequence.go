@@ -35,7 +35,7 @@ const (
 const maxLines = 4
 
 // laneOrder places the roles from left to right.
-var laneOrder = []evidence.Role{evidence.Controller, evidence.Queue, evidence.Handler, evidence.Cache, evidence.Limiter, evidence.Server, evidence.Client}
+var laneOrder = []evidence.Role{evidence.Controller, evidence.Queue, evidence.Handler, evidence.Cache, evidence.Limiter, evidence.Injector, evidence.Server, evidence.Client}
 
 type lane struct {
 	actor evidence.Actor

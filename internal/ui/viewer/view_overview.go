@@ -25,7 +25,10 @@ func (v *view) overviewWords() *evidence.Overview {
 // totals lists the overview's sections in the left column, which has the controllers already.
 func (v *view) totals(in *dom.Node) {
 	o := v.overviewWords()
-	for _, s := range append(o.Sections[1:len(o.Sections):len(o.Sections)], o.NotChecked) {
+	for _, s := range append(o.Sections[1:len(o.Sections):len(o.Sections)], o.Faults, o.NotChecked) {
+		if s.Title == "" {
+			continue
+		}
 		in.Add("button.v-pair v-total", s.Title).Set("data-act", "tab").Set("data-value", overviewTab).Add("span.v-small", s.Total)
 	}
 }

@@ -96,6 +96,9 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 		notice := middle.Add("p.v-notice", v.count("story.apart", len(all))+" ")
 		notice.Add("button.v-link", v.t("story.join")).Set("data-act", "join")
 	}
+	if t := v.teller(); t.test.Process != nil && t.test.Bad() && t.test.Process.Provoked.Plan.Kinds != 0 {
+		middle.Add("p.v-notice", strings.Join(t.LeadLines(t.test, t.Lead(t.test)), " · "))
+	}
 	s := v.story()
 	if s == nil {
 		return ""

@@ -1,0 +1,70 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/analysis/faults"
+)
+
+// faultBehind returns the injected fault that led to a step of the evidence, or 0. A step that merely happened
+// during a hold has none.
+func faultBehind(p *Pass, s analysis.Step) analysis.FaultID {
+	w, read, cause := &p.Writes[s.Write], &p.Reads[s.Read], &p.Causes[s.Cause]
+	switch {
+	case w.Injected:
+		return p.FaultAt(s.Write)
+	case w.Code == analysis.StatusConflict:
+		return p.HoldOver(w.Reconcile, w.Sent)
+	case p.Stale(s.Read), s.Read != 0 && s.Fault != "":
+		return p.HoldOver(read.Reconcile, read.Seq)
+	case cause.Kind == analysis.ByRetry:
+		return p.FailedBy(cause.From)
+	}
+	return p.FailedBy(s.Result)
+}
+
+// addFault adds the injected fault that led to an occurrence to its steps. An error follows the write that got
+// it. A hold comes before the write at which it began, or else before the first step that it affected.
+func addFault(p *Pass, o *analysis.Occurrence) {
+	at := slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return p.Writes[s.Write].Injected })
+	if at < 0 {
+		at = slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return faultBehind(p, s) != 0 })
+	}
+	if at < 0 {
+		return
+	}
+	o.Injected = faultBehind(p, o.Steps[at])
+	f, r := &p.Faults[o.Injected], p.ReconcileOfFault(o.Injected)
+	remark := &analysis.Remark{Message: "injected." + f.Kind.String(), Actor: evidence.Injector, Reconcile: r, Seq: f.Seq, Site: p.Writes[f.Write].Site}
+	added := []analysis.Step{{Remark: remark}}
+	if f.Kind == faults.Stale {
+		span := p.HoldSpan(o.Injected)
+		remark.Args = timeArg(span.To - span.From)
+		affected := o.Steps[at]
+		for cause := range p.LatestCauses(cmp.Or(p.Writes[affected.Write].Reconcile, p.Reads[affected.Read].Reconcile, affected.Result)) {
+			if rerun := (analysis.Step{Cause: cause}); p.Causes[cause].Kind == analysis.ByFault && !slices.Contains(o.Steps, rerun) {
+				o.Steps = slices.Insert(o.Steps, at, rerun)
+			}
+		}
+		if first := slices.IndexFunc(o.Steps[:at], func(s analysis.Step) bool { return s.Write >= f.Write }); first >= 0 {
+			at = first
+		}
+	} else if o.Steps[at].Write == f.Write {
+		at++
+	} else {
+		added = slices.Insert(added, 0, analysis.Step{Write: f.Write})
+	}
+	o.Steps = slices.Insert(o.Steps, at, added...)
+}
+
+// withoutExtras leaves out the reconciles that faults added or changed, so that a rule which counts work counts
+// only the controller's own.
+func withoutExtras(p *Pass, reconciles []analysis.ReconcileID) []analysis.ReconcileID {
+	if len(p.Faults) == 1 {
+		return reconciles
+	}
+	return slices.DeleteFunc(slices.Clone(reconciles), p.IsExtra)
+}

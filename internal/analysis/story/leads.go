@@ -1,0 +1,140 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
+)
+
+const (
+	maxLeadFaults = 3 // the last ones before the failure
+	maxTwice      = 5 // places
+)
+
+// Lead is what the injected faults may have to do with a failed test.
+type Lead struct {
+	Test     string   `json:"test"`
+	Result   string   `json:"result"`
+	Faults   []string `json:"faults"`             // that hit the test's objects
+	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again
+	Conflict string   `json:"conflict,omitempty"` // the line at which the test's own write met a conflict
+	Others   int      `json:"otherFaults"`        // that were injected elsewhere while it ran
+}
+
+// Lead relates a failed test to the faults that were injected before its result was known.
+func (t *Teller) Lead(test Test) Lead {
+	a, touched := test.Process, t.Touched(test)
+	x := explain.New(a, t.lang)
+	lead := Lead{Test: test.Name, Result: t.Result(test), Faults: []string{}}
+	for id := analysis.FaultID(1); int(id) < len(a.Faults); id++ {
+		f, r := &a.Faults[id], a.ReconcileOfFault(id)
+		w := &a.Writes[f.Write]
+		isHit := func(s *Story) bool {
+			return s.Object == objectOf(a, w.Resource, a.Rec.Text(w.Object)) || slices.Contains(t.Keys(s.Object, a), a.Reconciles[r].Key)
+		}
+		switch {
+		case a.Offset+a.At(f.Seq) > test.Until():
+		case slices.ContainsFunc(touched, isHit) && (uint64(f.Seq) > test.Begin || !createdSince(a, r, analysis.Seq(test.Begin))):
+			lead.Faults = appendNew(lead.Faults, x.Fault(id))
+			lead.Twice = appendNew(lead.Twice, ranTwice(a, id)...)
+		case uint64(f.Seq) > test.Begin:
+			lead.Others++
+		}
+	}
+	if w := lastWriteOf(test); w.Code == analysis.StatusConflict && w.Verb != trace.VerbCreate {
+		_, line := codepath.TestOf(a.Rec, uint64(w.Sent))
+		lead.Conflict = excerpt.Position(line)
+	}
+	return lead
+}
+
+// LeadLines puts a lead into a few sentences.
+func (t *Teller) LeadLines(test Test, lead Lead) (lines []string) {
+	if lead.Conflict != "" {
+		lines = append(lines, t.say("lead.conflict", "place", lead.Conflict))
+	}
+	if earlier := len(lead.Faults) - maxLeadFaults; earlier > 0 {
+		lines = append(lines, t.say("lead.earlier", "n", explain.Count(earlier)))
+	}
+	lines = append(lines, lead.Faults[max(0, len(lead.Faults)-maxLeadFaults):]...)
+	switch {
+	case len(lead.Twice) > 0:
+		return append(lines, t.say("lead.twice", "lines", explain.New(test.Process, t.lang).List(lead.Twice, maxTwice)))
+	case len(lead.Faults) > 0:
+		return lines
+	case lead.Others > 0:
+		return append(lines, t.say("lead.others", "n", explain.Count(lead.Others)))
+	}
+	return append(lines, t.say("lead.none"))
+}
+
+func appendNew(list []string, items ...string) []string {
+	for _, item := range items {
+		if !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
+}
+
+// createdSince reports whether the object of a reconcile was created again after an event. Tests reuse names.
+func createdSince(a *analysis.Analysis, r analysis.ReconcileID, seq analysis.Seq) bool {
+	name := a.Keys[a.Reconciles[r].Key].Name
+	return slices.ContainsFunc(a.Writes, func(w analysis.Write) bool {
+		return w.Sent > seq && w.Verb == trace.VerbCreate && w.Object == name && w.Reconcile == 0
+	})
+}
+
+// lastWriteOf returns the last write that a test made before its result was known, or the empty one. A conflict
+// before that did not stop the test.
+func lastWriteOf(test Test) *analysis.Write {
+	a := test.Process
+	for i := len(a.Writes) - 1; i > 0; i-- {
+		w := &a.Writes[i]
+		if by, _ := codepath.TestOf(a.Rec, uint64(w.Sent)); by == test.ID && a.Offset+a.At(w.Sent) <= test.Until() {
+			return w
+		}
+	}
+	return &a.Writes[0]
+}
+
+// ranTwice returns the lines that ran in the reconcile that got a fault and again in the next. They come from the
+// functions that led to the fault's write, without those that also ran in the reconcile after that. If no lines
+// were recorded, they are those of the writes.
+func ranTwice(a *analysis.Analysis, id analysis.FaultID) (places []string) {
+	first := a.ReconcileOfFault(id)
+	r := &a.Reconciles[first]
+	later := slices.Concat(a.Keys[r.Key].Reconciles[r.Number:], []analysis.ReconcileID{0, 0})
+	again, usual := Reconcile{a, later[0]}.Path(), Reconcile{a, later[1]}.Path()
+	callers := a.UserFrames(a.Writes[a.Faults[id].Write].Site)
+	path := Reconcile{a, first}.Path()
+	for _, f := range path.Funcs() {
+		from, to := f.End, 0
+		for _, b := range path.Blocks {
+			if b.Func == f && b.Index != 0 && slices.Contains(again.Blocks, b) && !slices.Contains(usual.Blocks, b) {
+				from, to = min(from, b.First), max(to, b.Last)
+			}
+		}
+		if to > 0 && slices.ContainsFunc(callers, func(c trace.Frame) bool { return c.File == f.File && f.First <= c.Line && c.Line <= f.End }) {
+			place := excerpt.Position(trace.Frame{File: f.File, Line: from})
+			if to > from {
+				place += fmt.Sprint("-", to)
+			}
+			places = append(places, place)
+		}
+	}
+	if len(places) > 0 {
+		return places
+	}
+	for _, w := range a.WritesOf(later[0]) {
+		if slices.ContainsFunc(a.WritesOf(first), func(before analysis.WriteID) bool { return a.SameLine(&a.Writes[before], &a.Writes[w]) }) {
+			places = append(places, explain.Safe(a.Site(a.Writes[w].Site)))
+		}
+	}
+	return places
+}

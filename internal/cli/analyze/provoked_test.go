@@ -1,0 +1,84 @@
+package analyze
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+)
+
+// provokedSuite has a test that fails after a rerun, one that fails at its own conflict, and one without faults.
+func provokedSuite() *synthetic.Shop {
+	s := synthetic.NewShop()
+	s.Provoke("make test", "")
+	s.Test(1, "TestRerun", "shop/web", trace.TestFailed, func() {
+		s.Create("shop/web")
+		r := s.Widget.Start("shop/web")
+		release := r.Hold()
+		v := r.Update(s.Widgets, "shop/web", synthetic.Field("status.phase"))
+		r.Path = s.Writes
+		r.Succeed()
+		r = s.Widget.Start("shop/web")
+		r.Update(s.Widgets, "shop/web", synthetic.Field("status.phase"))
+		r.Path = s.Writes
+		r.Succeed()
+		release()
+		s.Widgets.Deliver(v)
+		s.ReturnEarly("shop/web", 0)
+	})
+	s.Test(2, "TestConflict", "shop/api", trace.TestFailed, func() {
+		line := s.Rec.AddSite(trace.Frame{Func: "example.com/operator.Test", File: "/src/widget_test.go", Line: 90})
+		server := s.Widgets.Reflector - 1
+		sent := s.Emit(trace.Event{Op: trace.WriteSend, Part: server, Key: s.Rec.Intern("shop/api"), Before: trace.VerbUpdate, B: 2}, 0, line)
+		s.Emit(trace.Event{Op: trace.WriteDone, Part: server, A: 409}, sent, 0)
+	})
+	s.Test(3, "TestPasses", "shop/db", 0, func() {
+		s.Create("shop/db")
+		s.Widget.WriteAt(9)
+		s.SetStatus("shop/db", "1,Ready")
+		s.Emit(trace.Event{Op: trace.FaultSkip, A: 2}, 0, s.Rec.AddSite(trace.Frame{Func: "example.com/operator.(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: 9}))
+	})
+	return s
+}
+
+func TestReportOfAProvokedSuite(t *testing.T) {
+	record(t, provokedSuite().Rec)
+	const want = `
+No rule matched in 8 reconciles. That covers only the faults that were injected.
+
+Failed tests, which are leads and not verdicts · 2
+  Test failed: TestRerun · widget_test.go:75
+    Informerscope held the watch events from Update Widget shop/web status · widget_controller.go:7
+    These lines ran twice: widget_controller.go:7-11
+  Test failed: TestConflict · widget_test.go:75
+    The test's own write met a conflict at widget_test.go:90. That is usually the test's problem: read and write again in a retry loop.
+    No fault was injected while it ran. Check whether it passes without --provoke.
+`
+	const sites = `
+Injected faults · 1
+  stale: 1 of 2 write call sites were provoked
+    Not provoked: widget_controller.go:9 · Update Widget shop/db status · you named other call sites
+  errors: 0 of 2 write call sites were provoked
+    Not provoked: widget_controller.go:7 · Update Widget shop/web status
+`
+	if _, stdout, _ := run(t, "", "analyze", "rec"); !strings.Contains(stdout, want) || !strings.Contains(stdout, sites) || strings.Count(stdout, "Test failed") != 2 {
+		t.Errorf("got\n%s\nwant%s\nand%s", stdout, want, sites)
+	}
+	run(t, "", "export", "rec", "-o", "anonymous.jsonl", "--anonymise")
+	run(t, "", "export", "rec", "-o", "cut.jsonl", "--key", "shop/web")
+	expect(t, map[string]string{
+		"analyze rec":                     "0 1  rerun by Informerscope",
+		"analyze rec --lang zh":           "0 这些行运行了两次",
+		"analyze rec --json":              `0 "reason": "unnamed"`,
+		"analyze rec --format json":       `0 "conflict": "widget_test.go:90"`,
+		"analyze rec --format markdown":   "0 \n  - These lines ran twice",
+		"why rec --test TestRerun":        "0 These lines ran twice",
+		"why rec shop/web":                "0 Informerscope held the watch events from",
+		"why rec shop/web --reconcile 1":  "0 Informerscope held the watch events here",
+		"why rec shop/web --reconcile 2":  "0 Informerscope ran shop/web again",
+		"analyze anonymous.jsonl":         "0 stale: 1 of 2 write call sites",
+		"why cut.jsonl web --reconcile 2": "0 Informerscope ran shop/web again",
+	})
+	refute(t, map[string]string{"analyze cut.jsonl": "write call sites", "analyze rec": "no known cause"})
+}
