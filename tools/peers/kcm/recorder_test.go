@@ -35,6 +35,7 @@ const (
 var (
 	trialRuns        = flag.Int("runs", 3, "runs of each build")
 	trialDeployments = flag.Int("deployments", 100, "number of Deployments")
+	trialBaseline    = flag.String("baseline", "", "absolute path of an earlier informerscope, whose recorder is measured too")
 )
 
 func trialWork() work { return work{*trialDeployments, 60} }
@@ -72,13 +73,20 @@ func TestRecorderCost(test *testing.T) {
 	t.Setenv("INFORMERSCOPE_LINES", "false")
 	withoutLines := t.Build(module, managerPackage)
 	t.Do(module, "go", "build", "-ldflags=-s -w", "-o", plain, managerPackage)
-	builds := []struct {
+	type build struct {
 		name, program string
 		record        bool
 		cpu, peak     []float64
-	}{
+	}
+	builds := []build{
 		{name: "uninstrumented", program: plain}, {name: "recording on", program: instrumented, record: true},
 		{name: "without lines", program: withoutLines, record: true}, {name: "recording off", program: instrumented},
+	}
+	var baseline string
+	if earlier := t; *trialBaseline != "" {
+		earlier.Informerscope = *trialBaseline
+		baseline = earlier.Build(module, managerPackage)
+		builds = append(builds, build{name: "baseline", program: baseline, record: true})
 	}
 	var first ends
 	for n := range *trialRuns * len(builds) {
@@ -97,7 +105,7 @@ func TestRecorderCost(test *testing.T) {
 			}
 			t.Must(first.same(r.ends))
 			t.Logf("CPU %.1f s, peak %.0f MB, %.0f s elapsed", r.cpu.Seconds(), r.peak, (r.create + r.roll + r.remove).Seconds())
-			if b.cpu, b.peak = append(b.cpu, r.cpu.Seconds()), append(b.peak, r.peak); b.record {
+			if b.cpu, b.peak = append(b.cpu, r.cpu.Seconds()), append(b.peak, r.peak); b.record && b.program != baseline {
 				a := t.Analyze(rec)
 				checkCauses(t, a)
 				if state, skipped := codepath.Lines(a.Rec); (state == codepath.Off) != (b.program == withoutLines) || len(skipped) > 0 {
