@@ -2,7 +2,9 @@ package anonymise
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -14,12 +16,15 @@ import (
 var (
 	objectKeys = strings.Fields(`apiVersion kind uid generateName controller restartPolicy controller-revision-hash
 		control-plane.alpha.kubernetes.io/leader`)
-	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always`)
+	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always
+		DisruptionTarget EvictionByEvictionAPI PreemptionByScheduler TerminationByKubelet DeletionByTaintManager DeletionByPodGC`)
 	// userMaps are the fields whose keys users choose, so that a key such as "password" is not a field name.
 	userMaps = strings.Fields(`labels annotations data binaryData stringData matchLabels nodeSelector parameters`)
 	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas
 		unavailableReplicas updatedReplicas restartCount`)
 )
+
+const minChecksum = 16 // digits
 
 // Object returns an anonymised copy of an API object's JSON. It keeps the structure, timestamps, replica
 // counts and resourceVersions, and managedFields still match the fields that they own.
@@ -89,7 +94,7 @@ func (n *Anonymiser) text(key, s string) string {
 		return s
 	}
 	switch key {
-	case "name", "generateName", "namespace":
+	case "name", "generateName", "namespace", "secretName", "nodeName":
 		return n.replace("key", s)
 	case "kind":
 		return n.replace("kind", s)
@@ -104,10 +109,13 @@ func (n *Anonymiser) text(key, s string) string {
 			group = n.pseudonym(group)
 		}
 		return group + "/v1"
-	case "type", "status", "phase", "restartPolicy":
+	case "type", "status", "phase", "reason", "restartPolicy":
 		if slices.Contains(objectValues, s) {
 			return s
 		}
+	}
+	if len(s) >= minChecksum && strings.Trim(s, "0123456789abcdef") == "" { // a checksum must still look like one
+		return fmt.Sprintf("%x", sha256.Sum224([]byte(n.pseudonym(s))))
 	}
 	return n.pseudonym(s)
 }

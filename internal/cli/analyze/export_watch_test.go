@@ -24,12 +24,12 @@ func TestEveryFindingOfAWatchCanBeShared(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds; make unit-slow runs it")
 	}
-	for _, timed := range []bool{true, false} {
-		watch := synthetic.Watch(timed)
+	for i, watch := range []string{synthetic.Watch(true), synthetic.Watch(false), synthetic.Harms(true), synthetic.Harms(false)} {
+		timed := i%2 == 0
 		_, report, _ := run(t, watch, "analyze", "-")
 		all := findingLines(report)
 		if len(all) != 4 {
-			t.Fatalf("want one finding of each kind:\n%s", report)
+			t.Fatalf("want four findings:\n%s", report)
 		}
 		for i, want := range all {
 			number := fmt.Sprint(i + 1)

@@ -10,8 +10,8 @@ import (
 )
 
 // A Pod whose replacement is evicted, and then that one's replacement too, is a variant of the recreate rule.
-// An eviction from a cordoned Node is a drain. If Nodes are not watched, evictions from a new Node each time
-// can be drains too, so they are a note.
+// An eviction from a cordoned Node is a drain. If Nodes are not watched, the finding is a note unless
+// something rules drains out (lineage.undrained).
 const variantEvicted = "evicted"
 
 const (
@@ -26,7 +26,8 @@ type lineage struct {
 	first, last time.Time
 	nodes       []uint64 // hashes of the latest ones
 	steps       []Sample
-	returned    bool // two evictions were from one Node
+	// undrained is set if a replacement ran on the same Node, or was soon evicted from an earlier one.
+	undrained bool
 }
 
 // disruption returns the reason of a Pod's DisruptionTarget condition, or "" if it is not being evicted.
@@ -68,7 +69,9 @@ func (t *Tracker) noteEviction(o *object, pod Object) {
 	if l == nil || c.At.Sub(l.last) > maxEvictionGap {
 		l = &lineage{first: c.At}
 	}
-	l.count, l.last, l.returned = l.count+1, c.At, l.returned || slices.Contains(l.nodes, node)
+	stayed := l.count > 0 && l.nodes[len(l.nodes)-1] == node
+	returned := slices.Contains(l.nodes, node) && c.At.Sub(l.last) <= maxRepeatPace
+	l.count, l.last, l.undrained = l.count+1, c.At, l.undrained || stayed || returned
 	l.nodes = append(l.nodes[max(len(l.nodes)-maxPeriod, 0):], node)
 	f.vacancies = append(f.vacancies[max(len(f.vacancies)-maxVacancies, 0):], l)
 	l.steps = lastSamples(append(l.steps, Sample{At: c.At, Untimed: c.Untimed, Op: Deleted, Writer: evictors[reason], Value: o.ref.Name, Version: c.To}))
@@ -82,7 +85,7 @@ func (t *Tracker) noteEviction(o *object, pod Object) {
 	}
 	f.evicted = &Finding{Kind: KindRecreate, Variant: variantEvicted, Severity: evidence.Warning, Object: t.TopOwner(o.ref), Harmed: pods, anchor: o.ref, Reason: reason,
 		Writers: []string{evictors[reason]}, Count: l.count, First: l.first, Last: c.At, Rate: rate(l.count, l.first, c.At), Example: l.steps}
-	if !l.returned && !t.watched[Ref{Kind: "Node"}] {
+	if !l.undrained && !t.watched[Ref{Kind: "Node"}] {
 		f.evicted.Severity, f.evicted.Unwatched = evidence.Note, []Ref{{Kind: "Node", Name: nodeName}}
 	}
 }

@@ -20,6 +20,7 @@ const (
 
 const (
 	minFlaps    = 6
+	minFlapSpan = 30 * time.Second // longer than a controller needs to settle
 	maxFlapPace = 25 * time.Second
 )
 
@@ -101,33 +102,27 @@ var (
 
 // isExpected reports whether a value has a healthy reason to go back and forth.
 func isExpected(o *object, path string, series []Sample, writer string) bool {
-	a, b := series[len(series)-2], series[len(series)-1]
-	each := b.At.Sub(series[0].At) / time.Duration(len(series)-1)
+	first, a, b := series[0], series[len(series)-2], series[len(series)-1]
+	span := b.At.Sub(first.At)
+	each := span / time.Duration(len(series)-1)
+	// A person, or a program that scales with load, takes longer.
+	deliberate := isKubectl(writer) || strings.HasSuffix(strings.ToLower(path), "replicas")
+	if isBuiltIn(writer) || first.At.IsZero() || span < minFlapSpan || each > maxFlapPace || deliberate && each > maxScripted {
+		return true
+	}
+	follows := o.between(first.At, b.At, func(c *Change) bool { return c.followsOwner || c.spec && isStatus(path) })
+	if len(follows) > 1 {
+		return true
+	}
 	removed := a.isRemoval() || b.isRemoval()
-	follows, measures := 0, 0
-	for i := range o.changes {
-		c := &o.changes[i]
-		if c.At.Before(series[0].At) || c.At.After(b.At) {
-			continue
-		}
-		if c.followsOwner || c.spec && isStatus(path) {
-			follows++
-		}
-		if c.Writer == writer && slices.ContainsFunc(c.Fields, func(f Field) bool { return isStatus(f.Path) && reading.MatchString(f.New) }) {
-			measures++
-		}
+	if !isStatus(path) { // outside the spec and the labels, a request or a lock can come and go
+		return removed && !strings.HasPrefix(path, "metadata.labels") && !strings.HasPrefix(path, "spec.")
 	}
-	switch {
-	case each > maxFlapPace || series[0].At.IsZero() || b.At.Sub(series[0].At) < minPileSpan: // a schedule, or a controller that settles
-		return true
-	case isBuiltIn(writer) || isKubectl(writer) && each > maxScripted || follows > 1:
-		return true
-	case strings.HasSuffix(strings.ToLower(path), "replicas"): // load
-		return true
-	case isStatus(path): // a gauge, the steps of a periodic task, or something that is present only during one
-		element := strings.HasSuffix(path, "]") && !strings.Contains(path, "conditions")
-		return 2*measures >= len(series) || activity.MatchString(path+a.Value+b.Value) || removed && !element
-	}
-	// Elsewhere, a request or a lock can come and go.
-	return removed && !strings.HasPrefix(path, "metadata.labels") && !strings.HasPrefix(path, "spec.")
+	readings := o.between(first.At, b.At, func(c *Change) bool {
+		return c.Writer == writer && slices.ContainsFunc(c.Fields, func(f Field) bool { return reading.MatchString(f.New) })
+	})
+	gauge := 2*len(readings) >= len(series)
+	task := activity.MatchString(path+a.Value+b.Value) && !containsAny(a.Value+b.Value, "Fail", "Error", "Degraded")
+	transient := removed && (!strings.HasSuffix(path, "]") || strings.Contains(path, "conditions")) // unlike an element of a list
+	return gauge || task || transient
 }

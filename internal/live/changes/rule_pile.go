@@ -30,6 +30,7 @@ const (
 
 const (
 	minPile     = 8 // more creations than deletions
+	minGrowths  = 5 // seconds in which the pile reached a new peak; a scale-up can arrive before its cause
 	minPileSpan = 30 * time.Second
 	maxPileGap  = 5 * time.Minute
 	maxLevel    = 3 // creations without a new peak that show a bounded history
@@ -55,6 +56,9 @@ func prefixOf(state Object) string {
 	if prefix := name(state.meta, "generateName"); prefix != "" {
 		return prefix
 	}
+	if strings.HasPrefix(state.Ref.Name, "sh.helm.release.") { // one for each revision
+		return strings.TrimRight(state.Ref.Name, "0123456789")
+	}
 	end := generated.FindString(state.Ref.Name)
 	// Without an owner, a counter is how people and pipelines name different things.
 	if end == "" || state.owner().Name == "" && len(end) < len("-12345") {
@@ -71,6 +75,8 @@ func prefixOf(state Object) string {
 type pile struct {
 	created, size, peak int
 	level               int // creations since the peak
+	growths             int
+	grown               time.Time // the latest growth
 	first               time.Time
 	last                Change
 	steps               []Sample
@@ -103,11 +109,14 @@ func (t *Tracker) growPile(o *object, created Object, c Change) {
 	p.steps = lastSamples(append(p.steps, c.sample(o.ref.Name)))
 	if p.size > p.peak {
 		p.peak, p.level = p.size, 0
+		if c.At.Sub(p.grown) >= time.Second {
+			p.growths, p.grown = p.growths+1, c.At
+		}
 	}
 	switch {
 	case p.level >= maxLevel:
 		p.found = nil
-	case p.size >= minPile && c.At.Sub(p.first) >= minPileSpan && p.size > wanted(owner):
+	case p.size >= minPile && p.growths >= minGrowths && c.At.Sub(p.first) >= minPileSpan && p.size > wanted(owner):
 		p.found = t.describePile(p, o, created)
 	}
 }
@@ -154,7 +163,7 @@ func isWork(o, owner *object, created Object) bool {
 		return true
 	}
 	if o.owner.Name == "" {
-		return containsAny(o.ref.Kind, "Pod", "Job", "Run", "Workflow", "Namespace", "Volume")
+		return containsAny(o.ref.Kind, "Pod", "Job", "Run", "Workflow", "Namespace", "Volume", "SigningRequest")
 	}
 	return o.ref.Kind == "Pod" && rawjson.Text(created.json, "spec", "restartPolicy") == "Never" || strings.HasSuffix(o.ref.Kind, "Run")
 }

@@ -12,6 +12,7 @@ import (
 // Pod template gets a new order, hash, timestamp or resourceVersion, or returns to an earlier state.
 //
 // A real change of a ConfigMap that the template uses, or of the owner's spec, explains a rollout (isExplained).
+// So does kubectl rollout restart, unless a script runs it.
 // A new order or resourceVersion is never intended. The others can stand for a change that a watch does not
 // see, so they are a warning only if they come too often for that (limitOf).
 var rolloutRule = Rule{Kind: KindRollout, Lesson: "status-loop@6"} // see Tracker.findRollouts
@@ -48,7 +49,8 @@ func (t *Tracker) findRollouts(o *object) []Finding {
 			series = nil
 		}
 		series = append(series, r)
-		if r.pattern == progress || isExplained(previous, r.At, inputs) {
+		requested := isKubectl(r.Writer) && strings.HasSuffix(r.path, "restartedAt]") && r.At.Sub(previous) > maxScripted
+		if r.pattern == progress || requested || isExplained(previous, r.At, inputs) {
 			series = nil
 		}
 		if len(series) >= minRollouts || len(series) == minReorders && series[0].pattern == order && r.pattern == order {
@@ -116,14 +118,15 @@ func (t *Tracker) describeRollouts(o *object, series []rollout) Finding {
 
 // limitOf returns the longest usual time between rollouts that makes them a warning.
 func limitOf(f *Finding, o *object, rollouts run) time.Duration {
-	last := rollouts[len(rollouts)-1]
-	oneWriter := slices.Equal(f.Writers, []string{last.Writer})
+	oneWriter := len(f.Writers) == 1 && slices.Equal(f.Writers, rollouts.writers())
+	byHand := slices.ContainsFunc(f.Writers, isKubectl)
+	deployed := byHand || o.owner.Name == "" && oneWriter
 	switch {
 	case f.Variant == patternNames[order] || f.Variant == patternNames[version]:
 		return maxRolloutGap
-	case isKubectl(last.Writer) && strings.HasSuffix(last.lead, "restartedAt]"): // someone asks for each restart
-		return maxScripted
-	case oneWriter && o.owner.Name == "" || isKubectl(f.Writers[0]):
+	case deployed && f.Variant == patternNames[cycle]:
+		return maxFlapPace
+	case deployed:
 		return maxDeployPace
 	}
 	return maxRepeatPace

@@ -61,7 +61,8 @@ func classify(e edit, history []Sample, s Sample) pattern {
 		return timestamp
 	case returns && len(history) > 1: // to undo one change is no cycle
 		return cycle
-	case sameWithout(tokens, maskRandom) && e.leaf() != "image": // a new image is progress, whatever its tag
+	case e.leaf() == "image": // a new image is progress, whatever its tag
+	case sameWithout(tokens, maskRandom) || searched && sameButForRandom(before, after):
 		return hash
 	case isNumber(e.after) && containsAny(strings.ToLower(e.leaf()), attemptNames...):
 		return attempts
@@ -103,6 +104,24 @@ func copiesOwnVersion(e edit, read string) bool {
 		return false
 	}
 	return slices.Contains(numbers.FindAllString(string(e.after), -1), read) && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
+}
+
+// sameButForRandom reports whether two texts of one length differ only where one of them has a random token. A
+// short password does not always look random, but the one before or after it usually does.
+func sameButForRandom(before, after []byte) bool {
+	if len(before) != len(after) {
+		return false
+	}
+	a, b := bytes.Clone(before), bytes.Clone(after)
+	for _, value := range [][]byte{before, after} {
+		for _, at := range tokens.FindAllIndex(value, -1) {
+			if maskRandom(value[at[0]:at[1]]) == nil {
+				clear(a[at[0]:at[1]])
+				clear(b[at[0]:at[1]])
+			}
+		}
+	}
+	return bytes.Equal(a, b)
 }
 
 // maskRandom removes a token that looks like a hash or a random value.

@@ -14,6 +14,11 @@ const firstReach = 24
 // Finding returns a small cut that shows one finding of the watch. It tries more objects, and more events
 // before the example, until the rules report the finding for the cut.
 func (w *Watch) Finding(f changes.Finding) []watchfile.Entry {
+	for _, own := range w.Tracker.Findings() {
+		if own.ID() == f.ID() {
+			f = own // a finding that was sent as JSON does not list all objects of its cascade
+		}
+	}
 	only := w.Tracker.Genuine(f.ID())
 	example, listed := w.objectsOf(append(f.Involved(), f.Object, f.Harmed)...), w.objectsOf(slices.Concat(f.Involved(), f.Objects, []changes.Ref{f.Harmed})...)
 	scopes := []Objects{example, listed, w.withClock(w.objectsOf(f.Object)), nil}

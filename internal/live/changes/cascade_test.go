@@ -1,0 +1,235 @@
+package changes
+
+import (
+	"encoding/json"
+	"fmt"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func TestCascades(t *testing.T) {
+	const pods = `
+Deployment controller|8 ReplicaSets, 9 Pods|replaced again and again|owned by web|8 of 8 times, within 1 s
+Endpoints controller|Endpoints web|8 changes|Service web selects these Pods|8 of 8 times, within 1 s
+symptoms: `
+	const reloaded = `
+reloader|Deployment web|a hash or random value changes in spec.template.metadata.annotations.sum|`
+	for _, c := range []struct {
+		name, want string
+		findings   int
+		story      func(w *world, widget *thing)
+	}{
+		{"a Secret", `sync|Secret web|its content changes (values are never read)||` + reloaded + `web uses it in envFrom|8 of 8 times, within 3 s` + pods +
+			`note hot-loop Secret, note hot-loop Deployment`, 1, func(w *world, _ *thing) {
+			a := newApp(w, "web", nil)
+			w.every(13*second, 8, func(i int) {
+				a.secret.set("sync", "data.password", i)
+				w.wait(2 * second)
+				a.annotate("reloader", "sum", checksum(i))
+			})
+		}},
+		{"a custom resource", `gitops|Widget a|a timestamp changes in spec.at||` + reloaded + `owned by a|8 of 8 times, within 1 s` + pods +
+			`note hot-loop Widget, note hot-loop Deployment`, 1, func(w *world, widget *thing) {
+			widget.set("user", "spec.at", w.now)
+			a := newApp(w, "web", widget)
+			w.every(15*second, 8, func(i int) {
+				widget.set("gitops", "spec.at", w.now)
+				a.annotate("reloader", "sum", checksum(i))
+			})
+		}},
+		{"a fight over a ConfigMap", `a and b|ConfigMap web|data.mode goes back and forth||` + reloaded + `web uses it in volumes|8 of 8 times, within 1 s` + pods +
+			`note rollout-loop ConfigMap, note hot-loop Deployment`, 1, func(w *world, _ *thing) {
+			a := newApp(w, "web", nil)
+			w.every(15*second, 2, func(i int) { a.config.set([]string{"a", "b"}[i], "data.mode", i) })
+			a.annotate("user", "n", "real")
+			w.every(15*second, 8, func(i int) {
+				a.config.set([]string{"a", "b"}[i%2], "data.mode", i%2)
+				a.annotate("reloader", "sum", checksum(i))
+			})
+		}},
+		{"a fight over an autoscaler", `a and b|HorizontalPodAutoscaler web|spec.minReplicas goes back and forth||
+HorizontalPodAutoscaler controller|Deployment web|spec.replicas goes back and forth|scale target of web|8 of 8 times, within 1 s
+symptoms: `, 1, func(w *world, _ *thing) {
+			a, scaler := newApp(w, "web", nil), w.create("user", "HorizontalPodAutoscaler.autoscaling", "web", nil)
+			scaler.set("user", "spec.scaleTargetRef", fields{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"})
+			w.every(15*second, 8, func(i int) {
+				scaler.set([]string{"a", "b"}[i%2], "spec.minReplicas", i%2)
+				a.deployment.set(kcm+"/scale", "spec.replicas", i%2)
+			})
+		}},
+		{"tokens", `gitops|ServiceAccount app|secrets changes||
+kube-controller-manager|8 Secrets|created, and not removed|owned by app|8 of 8 times, within 1 s
+symptoms: `, 1, func(w *world, _ *thing) {
+			account := w.create("user", "ServiceAccount", "app", nil)
+			w.every(10*second, 8, func(i int) {
+				account.set("gitops", "secrets", []int{i})
+				w.create(kcm, "Secret", fmt.Sprint("app-token-bcdf", i), nil)
+			})
+		}},
+		{"a child that changes at other times", `symptoms: `, 2, func(w *world, widget *thing) {
+			child := w.create("op", "ConfigMap", "c", widget)
+			w.every(4*second, 8, func(i int) {
+				widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+				w.wait(16 * second)
+				child.set("op", "data.at", w.now)
+			})
+		}},
+		{"a child with a fight of its own", `a and b|Widget a|spec.size goes back and forth||
+a|ConfigMap c|8 changes|owned by a|8 of 8 times, within 1 s
+symptoms: `, 2, func(w *world, widget *thing) {
+			child := w.create("op", "ConfigMap", "c", widget)
+			w.every(10*second, 8, func(i int) {
+				widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+				child.set([]string{"a", "b"}[i%2], "data.size", i%2)
+			})
+		}},
+		{"a child that is recreated", `op|Widget a|a timestamp changes in status.at||
+op|ConfigMap c|replaced again and again|owned by a|12 of 12 times, within 1 s
+symptoms: note recreate-loop ConfigMap`, 1, func(w *world, widget *thing) {
+			widget.set("op/status", "status.at", w.now)
+			w.every(second, 12, func(int) {
+				widget.set("op/status", "status.at", w.now)
+				w.create("op", "ConfigMap", "c", widget).send(TypeDeleted)
+			})
+		}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorld(t)
+			c.story(w, w.create("user", "Widget.example.com", "a", nil))
+			if got := w.links(); got != c.want || len(w.Findings()) != c.findings {
+				t.Errorf("got:\n%s\nwant:\n%s\nof:\n%s", got, c.want, w.verdict())
+			}
+		})
+	}
+}
+
+func TestOneCauseOfTwoWorkloadsIsOneFinding(t *testing.T) {
+	w := newWorld(t)
+	first, other := newApp(w, "web", nil), newApp(w, "worker", nil)
+	other.roll("user", "spec.template.spec.volumes", []any{fields{"name": "v", "secret": fields{"secretName": "web"}}})
+	w.every(15*second, 4, func(i int) {
+		first.secret.set("sync", "data.password", i)
+		first.annotate("reloader", "sum", checksum(i))
+		other.annotate("reloader", "sum", checksum(i))
+	})
+	found := w.Findings()
+	if len(found) != 1 || found[0].ObjectCount != 1 || len(found[0].Symptoms) != 1 {
+		t.Fatalf("got:\n%s", w.verdict())
+	}
+	said := Words{Lang: "en"}.Explain(found[0], time.Time{})
+	got := strings.Join([]string{said.Title, said.Brief, said.Headline, said.Symptoms[0].Brief}, "\n")
+	if want := `Pods restart every 15 s
+Deployment shop/web · 4 rollouts
+sync keeps rewriting Secret shop/web, which probably restarts the Pods of Deployment shop/web.
+Deployment shop/worker · 4 rollouts`; got != want {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
+func TestACascadeEndsAtACycleOfOwners(t *testing.T) {
+	w := newWorld(t)
+	widget := w.create("user", "Widget.example.com", "a", nil)
+	a := newApp(w, "web", widget)
+	widget.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "Deployment", Name: "web"}})
+	widget.set("user", "spec.sum", checksum(-1))
+	w.every(15*second, 5, func(i int) {
+		widget.set("op", "spec.sum", checksum(i))
+		a.annotate("op", "sum", checksum(i))
+	})
+	if found := w.Findings(); len(found) != 1 || len(found[0].Cascade) != 4 || w.TopOwner(found[0].Object).Name == "" {
+		t.Errorf("got:\n%s\n%s", w.verdict(), w.links())
+	}
+}
+
+func TestTopOwner(t *testing.T) {
+	w := newWorld(t)
+	a := newApp(w, "web", newWorld(t).create("user", "Widget.example.com", "unseen", nil))
+	if got := w.TopOwner(Ref{Kind: "Pod", Namespace: "shop", Name: a.pod.GetName()}); got.String() != "Widget shop/unseen" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestTheFirstEventOfAnObjectHasNoWriter(t *testing.T) {
+	w, o := newWorld(t), newWorld(t).create("user", "Widget.example.com", "a", nil)
+	o.w = w
+	w.every(second, 3, func(i int) { o.set("op", "spec.size", i+2) })
+	if row := w.Busiest()[0]; row.Changes != 3 || fmt.Sprint(row.Writers) != "[{op 2}]" {
+		t.Errorf("got %+v", row)
+	}
+}
+
+func TestAskingForFindingsDoesNotChangeThem(t *testing.T) {
+	var results [2][]byte
+	for i := range results {
+		w := newWorld(t)
+		a := newApp(w, "web", nil)
+		w.every(15*second, 10, func(n int) {
+			a.annotate("reloader", "sum", checksum(n))
+			if i == 1 {
+				w.Summary(0)
+			}
+			a.secret.set("sync", "data.password", n)
+		})
+		results[i], _ = json.Marshal(w.Findings())
+	}
+	if string(results[0]) != string(results[1]) || !strings.Contains(string(results[0]), `"relation":"uses"`) {
+		t.Errorf("got:\n%s\n%s", results[0], results[1])
+	}
+}
+
+// BenchmarkCascadeScaling compares ten times the changes with the base case, once in more workloads and once in
+// a longer watch. It reports the ratio of the times, and the memory that the larger tracker keeps.
+func BenchmarkCascadeScaling(b *testing.B) {
+	const object = `{"apiVersion":%q,"kind":%q,"metadata":{"name":%q,"namespace":"shop","resourceVersion":"%d","generation":%[4]d,%s` +
+		`"managedFields":[{"manager":"op","time":%q,"fieldsV1":{"f:spec":{}}}]},"spec":%s}`
+	const template = `{"template":{"metadata":{"annotations":{"sum":%q}},"spec":{"containers":[{"name":"app","envFrom":[{"secretRef":{"name":%q}}]}]}}}`
+	watch := func(workloads, rounds int) (*Tracker, time.Duration) {
+		t, now, version, spent := New(), time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC), 0, time.Duration(0)
+		send := func(event, apiVersion, kind, name, ownerKind, owner, spec string) {
+			if version++; owner != "" {
+				owner = fmt.Sprintf(`"ownerReferences":[{"apiVersion":"apps/v1","kind":%q,"name":%q}],`, ownerKind, owner)
+			}
+			raw := fmt.Sprintf(object, apiVersion, kind, name, version, owner, now.Format(time.RFC3339), spec)
+			start := time.Now()
+			t.Add(Event{Type: event, At: now, Object: parse(b, raw)})
+			spent += time.Since(start)
+		}
+		for round := range rounds {
+			now = now.Add(15 * second)
+			for i := range workloads {
+				name, set := fmt.Sprint("web", i), fmt.Sprint("web", i, "-", round)
+				send(TypeModified, "v1", "Secret", name, "", "", "{}")
+				send(TypeModified, "apps/v1", "Deployment", name, "", "", fmt.Sprintf(template, checksum(round), name))
+				send(TypeAdded, "apps/v1", "ReplicaSet", set, "Deployment", name, "{}")
+				send(TypeAdded, "v1", "Pod", set+"-1", "ReplicaSet", set, "{}")
+			}
+		}
+		start := time.Now()
+		if found := t.Summary(0).Findings; len(found) != 1 || found[0].ObjectCount != workloads {
+			b.Fatalf("%d workloads gave %d findings", workloads, len(found))
+		}
+		return t, spent + time.Since(start)
+	}
+	for name, size := range map[string][2]int{"wider": {500, 20}, "longer": {50, 200}} {
+		b.Run(name, func(b *testing.B) {
+			var small, large time.Duration
+			var kept *Tracker
+			for b.Loop() {
+				kept = nil
+				_, base := watch(50, 20)
+				t, spent := watch(size[0], size[1])
+				kept, small, large = t, small+base, large+spent
+			}
+			var memory runtime.MemStats
+			runtime.GC()
+			runtime.ReadMemStats(&memory)
+			runtime.KeepAlive(kept)
+			b.ReportMetric(float64(large)/float64(small), "x-time")
+			b.ReportMetric(float64(memory.HeapAlloc)/(1<<20), "MiB")
+		})
+	}
+}

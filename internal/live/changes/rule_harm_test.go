@@ -1,0 +1,309 @@
+package changes
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+func TestPileRule(t *testing.T) {
+	type spawn struct {
+		n            int
+		pause        time.Duration
+		writer, kind string
+		name         string // a format
+		owner        string // a kind, "" for the Widget, or "none"
+		before       func(owner *thing, i int)
+		after        func(all []*thing)
+	}
+	story := func(change func(*spawn)) func(*world, *thing) {
+		return func(w *world, owner *thing) {
+			s := spawn{n: minPile, pause: 10 * second, writer: "op", kind: "Job.batch", name: "a-x%d", before: func(*thing, int) {}, after: func([]*thing) {}}
+			switch change(&s); s.owner {
+			case "":
+			case "none":
+				owner = nil
+			case "unwatched":
+				owner = newWorld(w.tb).create("user", "Gadget.example.com", "a", nil)
+			default:
+				owner = w.create("user", s.owner, "a", nil)
+			}
+			var all []*thing
+			w.every(s.pause, s.n, func(i int) {
+				s.before(owner, i)
+				all = append(all, w.create(s.writer, s.kind, fmt.Sprintf(s.name, i), owner))
+				s.after(all)
+			})
+		}
+	}
+	spec := func(field string, value any) func(*thing, int) {
+		return func(owner *thing, i int) {
+			if i == 0 {
+				owner.set("user", "spec."+field, value)
+			}
+		}
+	}
+	ownerless := func(kind, name string, pause time.Duration) func(*world, *thing) {
+		return story(func(s *spawn) { s.owner, s.kind, s.name, s.pause = "none", kind, name, pause })
+	}
+	const warning, note = `warning pile-up/owned  ["op"]`, `note pile-up/owned  ["op"]`
+	checkHarm(t, []ruleCase{
+		{"Jobs", warning, story(func(*spawn) {})},
+		{"Jobs in a file", warning, story(func(*spawn) {})},
+		{"too few", ``, story(func(s *spawn) { s.n-- })},
+		{"one batch", ``, story(func(s *spawn) { s.n, s.pause = 30, second })},
+		{"a longer batch", warning, story(func(s *spawn) { s.n, s.pause = 31, second })},
+		{"a few bursts", ``, story(func(s *spawn) {
+			s.n, s.pause, s.before = 16, 0, func(owner *thing, i int) { owner.w.wait([]time.Duration{time.Minute, 0, 0, 0}[i%4]) }
+		})},
+		{"five bursts", warning, story(func(s *spawn) {
+			s.n, s.pause, s.before = 17, 0, func(owner *thing, i int) { owner.w.wait([]time.Duration{time.Minute, 0, 0, 0}[i%4]) }
+		})},
+		{"every 89 seconds", warning, story(func(s *spawn) { s.pause = 89 * second })},
+		{"every five minutes", note, story(func(s *spawn) { s.pause = 5 * time.Minute })},
+		{"every hour", ``, story(func(s *spawn) { s.pause = time.Hour })},
+		{"fixed names", ``, story(func(s *spawn) { s.name = "tenant%d" })},
+		{"the owner keeps changing", ``, story(func(s *spawn) { s.before = func(owner *thing, i int) { owner.set("user", "spec.version", i) } })},
+		{"a slow scale-up", ``, story(func(s *spawn) { s.before = spec("replicas", minPile-1) })},
+		{"more than the owner wants", warning, story(func(s *spawn) { s.before = spec("replicas", minPile-2) })},
+		{"a schedule", note, story(func(s *spawn) { s.before = spec("schedule", "@every 10s") })},
+		{"a bounded history", ``, story(func(s *spawn) {
+			s.n, s.after = 14, func(all []*thing) {
+				if len(all) > 10 {
+					all[len(all)-11].send(TypeDeleted)
+				}
+			}
+		})},
+		{"a Job's Pods", ``, story(func(s *spawn) { s.owner, s.kind = "Job.batch", "Pod" })},
+		{"EndpointSlices", ``, story(func(s *spawn) { s.kind = "EndpointSlice.discovery.k8s.io" })},
+		{"the runs of a pipeline", note, story(func(s *spawn) { s.kind = "TaskRun.tekton.dev" })},
+		{"a person", `note pile-up/owned  ["kubectl-create"]`, story(func(s *spawn) { s.writer = "kubectl-create" })},
+		{"the owner is not watched", note, story(func(s *spawn) { s.owner = "unwatched" })},
+		{"collisions", `warning pile-up/collision  ["kube-controller-manager"]`, story(func(s *spawn) {
+			s.owner, s.kind, s.writer = "Deployment.apps", "ReplicaSet.apps", kcm
+			s.before = func(owner *thing, i int) { owner.set(kcm+"/status", collisionPath, i) }
+		})},
+		{"no owner", `warning pile-up/ownerless  ["op"]`, ownerless("Secret", "a-token-bcdf%d", 14*second)},
+		{"no owner, slowly", `note pile-up/ownerless  ["op"]`, ownerless("Secret", "a-token-bcdf%d", 16*second)},
+		{"no owner, and numbered", ``, ownerless("Secret", "team-%d", 10*second)},
+		{"submitted Jobs", `note pile-up/ownerless  ["op"]`, ownerless("Job.batch", "build-bcdf%d", 10*second)},
+		{"Helm releases", `warning pile-up/ownerless  ["op"]`, ownerless("Secret", "sh.helm.release.v1.web.v%d", 10*second)},
+	})
+}
+
+func TestPrefixes(t *testing.T) {
+	const owned = `,"ownerReferences":[{"name":"db-1"}]`
+	for meta, want := range map[string]string{
+		`"web"`: "", `"web-frontend"`: "", `"web-bcdfg"`: "web-", `"web-12"`: "", `"web-12"` + owned: "web-", `"db-1-7"` + owned: "db-1-",
+		`"run-0b7c2d1e-9f3a-4c5d-8e6f-1a2b3c4d5e6f"`: "run-", `"webabcde","generateName":"web"`: "web",
+	} {
+		if got := prefixOf(parse(t, `{"metadata":{"name":`+meta+`}}`)); got != want {
+			t.Errorf("%s has the prefix %q, want %q", meta, got, want)
+		}
+	}
+}
+
+func TestPilesAndLeasesHaveALimit(t *testing.T) {
+	w := newWorld(t)
+	owner := w.create("user", "Widget.example.com", "a", nil)
+	w.every(10*second, minPile, func(i int) { w.create("op", "Job.batch", fmt.Sprint("a-", i), owner) })
+	for i := range max(maxPiles, maxLeases) + 10 {
+		w.Add(Event{Type: TypeAdded, At: w.now, Object: parse(t, fmt.Sprintf(`{"metadata":{"name":"o%dx","generateName":"o%[1]d"}}`, i))})
+		w.Add(Event{Type: TypeAdded, At: w.now, Object: parse(t, fmt.Sprintf(`{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"l%d"},"spec":{"holderIdentity":"a"}}`, i))})
+	}
+	if len(w.piles) > maxPiles || len(w.holders) > maxLeases || len(w.Findings()) != 1 {
+		t.Errorf("%d piles, %d holders and the findings %+v", len(w.piles), len(w.holders), w.Findings())
+	}
+	if w.Expire(w.now.Add(second)); len(w.piles) > 0 {
+		t.Errorf("%d piles did not expire", len(w.piles))
+	}
+}
+
+func TestLeaderRule(t *testing.T) {
+	holders := func(pause time.Duration, names ...string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			lease := w.create("op", "Lease.coordination.k8s.io", "leader", nil)
+			w.every(pause, len(names), func(i int) {
+				lease.set("op", holderPath, names[i], "spec.renewTime", w.now)
+				lease.set("op", "spec.renewTime", w.now.Add(ms))
+			})
+		}
+	}
+	const found = ` leader-flap/holder spec.holderIdentity ["op"]`
+	checkRule(t, []ruleCase{
+		{"two holders", `warning` + found, holders(10*time.Minute, "a", "b", "a", "b", "a")},
+		{"two holders in a file", `warning` + found, holders(second, "a", "b", "a", "b", "a")},
+		{"a process that restarts", `warning` + found, holders(time.Minute, "a_1", "a_2", "a_3", "b_4", "c_5")},
+		{"one comeback", `note` + found, holders(second, "a", "b", "c", "a", "d")},
+		{"three takeovers", ``, holders(second, "a", "b", "a", "b")},
+		{"far apart", ``, holders(11*time.Minute, "a", "b", "a", "b", "a")},
+		{"rollouts", `note` + found, holders(26*second, "a", "b", "c", "d", "e", "f")},
+		{"new holders, too fast for rollouts", `warning` + found, holders(25*second, "a", "b", "c", "d", "e", "f")},
+		{"renewals", ``, holders(second, "a", "a", "a", "a", "a", "a")},
+		{"a lock", ``, holders(second, "a", "", "b", "", "a", "", "b", "", "a", "", "b")},
+	})
+}
+
+func TestEvictionRule(t *testing.T) {
+	// evictions evicts the Pod on each Node in turn. Its replacement appears before it goes.
+	evictions := func(pause time.Duration, reason string, node fields, nodes ...string) func(*world, *thing) {
+		return func(w *world, owner *thing) {
+			pod := w.create("op", "Pod", "a-0", owner)
+			w.every(pause, len(nodes), func(i int) {
+				if node != nil {
+					w.create("kubelet", "Node", nodes[i], nil).write(TypeModified, "op", func(u *unstructured.Unstructured) {
+						u.SetNamespace("")
+						u.Object["spec"] = node
+					})
+				}
+				pod.set("kubelet", "spec.nodeName", nodes[i], "status.conditions", []any{fields{"type": "DisruptionTarget", "status": fmt.Sprint(map[bool]string{true: "True", false: "False"}[reason != ""]), "reason": reason}})
+				next := w.create("op", "Pod", fmt.Sprint("a-", i+1), owner)
+				pod.send(TypeDeleted)
+				pod = next
+			})
+		}
+	}
+	const api = "EvictionByEvictionAPI"
+	checkHarm(t, []ruleCase{
+		{"back to one Node", `warning recreate-loop/evicted  [""]`, evictions(90*second, api, nil, "a", "b", "a")},
+		{"twice on one Node", `warning recreate-loop/evicted  [""]`, evictions(15*time.Minute, api, nil, "a", "a", "b")},
+		{"a Node that may be drained again", `note recreate-loop/evicted  [""]`, evictions(91*second, api, nil, "a", "b", "a")},
+		{"preemption", `warning recreate-loop/evicted  ["kube-scheduler"]`, evictions(second, "PreemptionByScheduler", nil, "a", "a", "a", "a", "a", "a", "a", "a")},
+		{"twice", ``, evictions(second, api, nil, "a", "a")},
+		{"far apart", ``, evictions(16*time.Minute, api, nil, "a", "a", "a")},
+		{"cancelled", ``, evictions(second, "", nil, "a", "a", "a")},
+		{"Nodes that may be drained", `note recreate-loop/evicted  [""]`, evictions(time.Minute, api, nil, "a", "b", "c")},
+		{"Nodes that are not drained", `warning recreate-loop/evicted  [""]`, evictions(time.Minute, api, fields{"podCIDR": "x"}, "a", "b", "c")},
+		{"drains", ``, evictions(time.Minute, api, fields{"unschedulable": true}, "a", "b", "a")},
+		{"each Pod once", ``, func(w *world, owner *thing) {
+			var pods []*thing
+			w.every(ms, 5, func(i int) { pods = append(pods, w.create("op", "Pod", fmt.Sprint("a-", i), owner)) })
+			w.every(second, 5, func(i int) {
+				pods[i].set("kubelet", "status.conditions", []any{fields{"type": "DisruptionTarget", "status": "True", "reason": api}})
+				pods[i].send(TypeDeleted)
+				w.create("op", "Pod", fmt.Sprint("a-", 10+i), owner)
+			})
+		}},
+	})
+}
+
+func TestAJobThatRunsAgain(t *testing.T) {
+	runs := func(writer string, pause time.Duration, owner string) func(*world, *thing) {
+		return func(w *world, parent *thing) {
+			if owner != "" {
+				parent = w.create("user", owner, "a", nil)
+			}
+			w.every(pause, 7, func(int) { w.create(writer, "Job.batch", "migrate", parent).send(TypeDeleted) })
+		}
+	}
+	checkRule(t, []ruleCase{
+		{"without end", `warning recreate-loop/name  ["gitops"]`, runs("gitops", 25*second, "")},
+		{"for each release", ``, runs("helm", 26*second, "")},
+		{"by a script", ``, runs("kubectl-create", second, "")},
+		{"on a schedule", ``, runs(kcm, second, "CronJob.batch")},
+	})
+}
+
+func TestSlowLoopsThatDoHarm(t *testing.T) {
+	values := func(pause time.Duration, n int, writer, path string, all ...any) func(*world, *thing) {
+		return func(w *world, o *thing) { w.every(pause, n, func(i int) { o.set(writer, path, all[i%len(all)]) }) }
+	}
+	condition := func(kind, status string) any {
+		return []any{fields{"type": kind, "status": status, "reason": "Is" + status}}
+	}
+	addresses := func(ips ...string) (all []any) {
+		for _, ip := range ips {
+			all = append(all, fields{"ip": ip})
+		}
+		return all
+	}
+	hashes := func(pause time.Duration, path string) func(*world, *thing) {
+		return func(w *world, o *thing) { w.every(pause, 6, func(i int) { o.set("op", path, checksum(i)) }) }
+	}
+	secret := func(key string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			s := w.create("op", "Secret", "s", nil)
+			w.every(30*second, 6, func(i int) { s.set("op", "data", fields{key: fmt.Sprint(i)}) })
+		}
+	}
+	checkHarm(t, []ruleCase{
+		{"two values", `warning hot-loop/flap spec.class ["op"]`, values(25*second, 7, "op", "spec.class", "a", "b")},
+		{"two values in a file", `warning hot-loop/flap spec.class ["op"]`, values(6*second, 7, "op", "spec.class", "a", "b")},
+		{"too few changes", ``, values(25*second, 6, "op", "spec.class", "a", "b")},
+		{"a schedule", ``, values(26*second, 12, "op", "spec.class", "a", "b")},
+		{"a controller that settles", ``, values(5*second, 7, "op", "spec.class", "a", "b")},
+		{"three values", ``, values(10*second, 12, "op", "spec.class", "a", "b", "c")},
+		{"a person", ``, values(11*second, 12, "kubectl-edit", "spec.class", "a", "b")},
+		{"Kubernetes", ``, values(10*second, 12, kcm, "spec.class", "a", "b")},
+		{"replicas", `warning hot-loop/flap spec.replicas ["op"]`, values(10*second, 8, "op", "spec.replicas", 1, 3)},
+		{"replicas that follow load", ``, values(11*second, 12, "op", "spec.replicas", 0, 1)},
+		{"an autoscaler", ``, values(5*second, 12, "op/scale", "spec.replicas", 1, 3)},
+		{"a label that is removed", `warning hot-loop/flap metadata.labels.zone ["op"]`, values(10*second, 8, "op", "metadata.labels.zone", "a", nil)},
+		{"a lock", ``, values(10*second, 12, "op", "metadata.annotations.lock", "a", nil)},
+		{"a condition", `warning hot-loop/flap status.conditions[type=Ready].status,status.conditions[type=Ready].reason ["op"]`,
+			values(10*second, 12, "op/status", "status.conditions", condition("Ready", "True"), condition("Ready", "False"))},
+		{"a condition about work", ``, values(10*second, 12, "op/status", "status.conditions", condition("Reconciling", "True"), condition("Reconciling", "False"))},
+		{"a condition that comes and goes", ``, values(10*second, 12, "op/status", "status.conditions", condition("A", "True"), condition("B", "True"))},
+		{"phases of a task", ``, values(10*second, 12, "op/status", "status.phase", "Syncing", "Ready")},
+		{"a task that fails", `warning hot-loop/flap status.phase ["op"]`, values(10*second, 12, "op/status", "status.phase", "Running", "Failed")},
+		{"addresses", `warning hot-loop/flap status.to[ip=a],status.to[ip=b] ["op"]`, values(10*second, 8, "op/status", "status.to", addresses("a"), addresses("b"))},
+		{"a gauge", ``, values(10*second, 12, "op/status", "status.memory", "10Mi", "12Mi")},
+		{"the level of a gauge", ``, func(w *world, o *thing) {
+			w.every(10*second, 12, func(i int) { o.set("op/status", "status.level", []string{"low", "high"}[i%2], "status.load", i) })
+		}},
+		{"a status that follows the spec", ``, func(w *world, o *thing) {
+			w.every(10*second, 12, func(i int) {
+				o.set("user", "spec.size", i+2)
+				o.set("op/status", "status.parity", []string{"even", "odd"}[i%2])
+			})
+		}},
+		{"order", `warning hot-loop/order data.hosts ["op"]`, values(90*second, 6, "op", "data.hosts", "a,b,c", "c,a,b", "b,a,c")},
+		{"a rare new order", ``, values(91*second, 6, "op", "data.hosts", "a,b,c", "c,a,b", "b,a,c")},
+		{"order by hand", ``, values(time.Minute, 6, "kubectl-edit", "data.hosts", "a,b,c", "c,a,b", "b,a,c")},
+		{"a CA bundle", `warning hot-loop/certificate spec.caBundle ["op"]`, hashes(30*second, "spec.caBundle")},
+		{"commits", ``, hashes(30*second, "spec.commit")},
+		{"a TLS Secret", `warning hot-loop/certificate (content) ["op"]`, secret("tls.crt")},
+		{"a token", ``, secret("token")},
+		{"its own resourceVersion", `warning hot-loop/version metadata.annotations.seen ["op"]`, func(w *world, o *thing) {
+			w.version = 1000
+			w.every(10*second, 8, func(int) { o.set("op", "metadata.annotations.seen", "op,"+o.GetResourceVersion()) })
+		}},
+		{"a counter", ``, func(w *world, o *thing) {
+			w.version = 1000
+			w.every(10*second, 8, func(i int) { o.set("op", "metadata.annotations.seen", fmt.Sprint("op,", 10010+10*i)) })
+		}},
+	})
+}
+
+func TestKubernetesOwnChangesAreNoNotes(t *testing.T) {
+	marks := func(setter string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			o := w.create(kcm, "Endpoints", "web", nil)
+			w.every(20*second, 12, func(int) {
+				o.set(setter, "metadata.annotations.at", w.now)
+				w.wait(20 * second)
+				o.set(setter, "metadata.annotations.at", nil)
+			})
+		}
+	}
+	checkRule(t, []ruleCase{
+		{"an annotation that comes and goes", ``, marks(kcm)},
+		{"the same from an operator", `note hot-loop/cycle metadata.annotations.at [""]`, marks("op")},
+		{"a timestamp", ``, func(w *world, o *thing) {
+			w.every(10*second, 12, func(int) { o.set(kcm+"/status", "status.at", w.now) })
+		}},
+	})
+}
+
+func TestShuffledAndRandomText(t *testing.T) {
+	for pair, want := range map[[2]string]pattern{
+		{`"-Xa -Db"`, `"-Db -Xa"`}: order, {`"{a:1,b:2}"`, `"{b:2,a:1}"`}: order, {`"a: 1\nb: 2"`, `"a: 2\nb: 1"`}: progress,
+		{`"12"`, `"21"`}: progress, {`"pw: a1b2c3d4e5"`, `"pw: qwertzuiop"`}: hash, {`"pw: a1b2c3d4e5"`, `"id: qwertzuiop"`}: progress,
+	} {
+		if got := classify(edit{path: []segment{{name: "x"}}, before: []byte(pair[0]), after: []byte(pair[1])}, nil, Sample{}); got != want {
+			t.Errorf("%s is %s, want %s", pair, patternNames[got], patternNames[want])
+		}
+	}
+}

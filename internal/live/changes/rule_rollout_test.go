@@ -1,0 +1,167 @@
+package changes
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestRolloutRule(t *testing.T) {
+	const annotation = "spec.template.metadata.annotations."
+	story := func(owned bool) func(time.Duration, int, func(*app, *thing, int)) func(*world, *thing) {
+		return func(pause time.Duration, n int, step func(*app, *thing, int)) func(*world, *thing) {
+			return func(w *world, widget *thing) {
+				a := newApp(w, "web", map[bool]*thing{true: widget}[owned])
+				w.every(pause, n, func(i int) { step(a, widget, i) })
+			}
+		}
+	}
+	alone, owned := story(false), story(true)
+	hashes := func(a *app, _ *thing, i int) { a.annotate("op", "sum", checksum(i)) }
+	nonce := func(values ...string) func(*app, *thing, int) {
+		return func(a *app, _ *thing, i int) { a.annotate("op", "nonce", values[i]) }
+	}
+	reorder := func(a *app, _ *thing, i int) {
+		a.roll("op", "spec.template.spec.args", [][]string{{"a", "b", "c"}, {"b", "a", "c"}, {"c", "b", "a"}}[i%3])
+	}
+	secret := func(writer, roller string) func(*app, *thing, int) {
+		return func(a *app, _ *thing, i int) {
+			a.secret.set(writer, "data.password", i)
+			a.annotate(roller, "sum", checksum(i))
+		}
+	}
+	config := func(value func(int) string) func(*app, *thing, int) {
+		return func(a *app, _ *thing, i int) {
+			a.config.set("op", "data.mode", value(i))
+			a.annotate("op", "sum", checksum(i))
+		}
+	}
+	image := func(writers []string, tag func(int) string) func(*app, *thing, int) {
+		return func(a *app, _ *thing, i int) {
+			a.roll(writers[i%len(writers)], "spec.template.spec.containers", []any{fields{"name": "app", "image": "app:" + tag(i)}})
+		}
+	}
+	toggle := func(i int) string { return fmt.Sprint(i % 2) }
+	hash := func(severity string) string { return severity + ` rollout-loop/hash ` + annotation + `sum ["op"]` }
+	const back = ` rollout-loop/cycle spec.template.spec.containers[name=app].image `
+	checkHarm(t, []ruleCase{
+		{"hash", hash("warning"), alone(35*second, 3, hashes)},
+		{"hash in a file", hash("warning"), alone(10*second, 3, hashes)},
+		{"two hashes", ``, alone(second, 2, hashes)},
+		{"hashes at the pace of a pipeline", hash("note"), alone(36*second, 3, hashes)},
+		{"an operator is no pipeline", hash("warning"), owned(90*second, 3, hashes)},
+		{"a rotation", hash("note"), owned(91*second, 3, hashes)},
+		{"every two hours", hash("note"), owned(2*time.Hour, 3, hashes)},
+		{"every night", ``, owned(24*time.Hour, 5, hashes)},
+		{"random letters", `warning rollout-loop/hash ` + annotation + `nonce ["op"]`, alone(second, 3, nonce("xYzQw", "qwert", "9kLm2"))},
+		{"random numbers", `warning rollout-loop/hash ` + annotation + `nonce ["op"]`, alone(second, 3, nonce("83620471", "83629999", "55102938"))},
+		{"words", ``, alone(second, 5, nonce("debug", "Error", "TRACE", "12345", "fatal"))},
+		{"names of releases", ``, alone(second, 5, nonce("build1", "build2", "build3", "build4", "build5"))},
+		{"timestamp", `warning rollout-loop/timestamp ` + annotation + `at ["op"]`, alone(10*second, 4, func(a *app, _ *thing, _ int) { a.annotate("op", "at", a.w.now) })},
+		{"order", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(time.Hour, 3, reorder)},
+		{"one new order", ``, alone(second, 2, reorder)},
+		{"order, long enough for a loop", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(15*second, 10, reorder)},
+		{"new images", ``, alone(second, 8, image([]string{"ci"}, checksum))},
+		{"images named after the time", ``, alone(second, 8, image([]string{"ci"}, func(i int) string { return fmt.Sprint(1772366460 + i) }))},
+		{"a rollback", ``, alone(second, 3, image([]string{"ci"}, toggle))},
+		{"two images", `warning` + back + `["op"]`, alone(25*second, 5, image([]string{"op"}, toggle))},
+		{"blue and green", `note` + back + `["ci"]`, alone(26*second, 5, image([]string{"ci"}, toggle))},
+		{"two images from two writers", `warning` + back + `["a" "b"]`, alone(time.Minute, 5, image([]string{"a", "b"}, toggle))},
+		{"two images, one from a person", `note` + back + `["a" "kubectl-set"]`, alone(time.Minute, 5, image([]string{"a", "kubectl-set"}, toggle))},
+		{"an annotation that is removed and set again", `warning rollout-loop/cycle ` + annotation + `new ["op"]`, alone(12*second, 4, func(a *app, _ *thing, i int) {
+			a.annotate("op", "new", []any{checksum(i), nil}[i%2])
+		})},
+		{"kubectl rollout restart", ``, alone(11*second, 8, func(a *app, _ *thing, _ int) { a.restart("kubectl-rollout") })},
+		{"a script that restarts", `warning rollout-loop/timestamp spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt] ["kubectl-rollout"]`,
+			alone(10*second, 4, func(a *app, _ *thing, _ int) { a.restart("kubectl-rollout") })},
+		{"an operator that restarts", `warning rollout-loop/timestamp spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt] ["op"]`,
+			alone(30*second, 4, func(a *app, _ *thing, _ int) { a.restart("op") })},
+		{"a Secret and a reloader", `warning rollout-loop/content (content) ["sync"]`, alone(90*second, 3, secret("sync", "reloader"))},
+		{"a person changes a Secret", `note rollout-loop/content (content) ["kubectl-edit"]`, alone(time.Minute, 3, secret("kubectl-edit", "reloader"))},
+		{"a chart with a random password", `warning rollout-loop/content (content) ["helm"]`, alone(30*second, 3, secret("helm", "helm"))},
+		{"a chart with new passwords", `note rollout-loop/content (content) ["helm"]`, alone(40*second, 8, secret("helm", "helm"))},
+		{"real changes of a ConfigMap", ``, alone(5*second, 8, config(func(i int) string { return fmt.Sprint("level=", i) }))},
+		{"a ConfigMap that changes after the checksum", ``, alone(5*second, 8, func(a *app, _ *thing, i int) {
+			a.annotate("op", "sum", checksum(i))
+			a.w.wait(second)
+			a.config.set("op", "data.mode", i)
+		})},
+		{"a ConfigMap with a long history", ``, alone(5*second, 8, func(a *app, _ *thing, i int) {
+			a.w.every(ms, 33, func(j int) { a.config.set("op", "data.mode", 100*i+j) })
+			a.annotate("op", "sum", checksum(i))
+		})},
+		{"one real change of a ConfigMap", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
+			if i == 0 {
+				a.config.set("op", "data.mode", "second")
+			}
+			hashes(a, widget, i)
+		})},
+		{"the lines of a ConfigMap", `warning rollout-loop/order data.mode ["op"]`, alone(10*time.Minute, 4, config(func(i int) string {
+			return []string{"a: 1\nb: 2\nc: 3", "b: 2\na: 1\nc: 3", "c: 3\nb: 2\na: 1"}[i%3]
+		}))},
+		{"generated ConfigMaps", ``, alone(5*second, 6, func(a *app, _ *thing, i int) {
+			a.roll("op", "spec.template.spec.volumes", []any{fields{"name": "v", "configMap": fields{"name": "web-" + checksum(i)[:10]}}})
+		})},
+		{"real changes of the owner", ``, owned(5*second, 6, func(a *app, widget *thing, i int) {
+			widget.set("user", "spec.size", i+2)
+			hashes(a, widget, i)
+		})},
+		{"the owner's status explains nothing", hash("warning"), owned(5*second, 3, func(a *app, widget *thing, i int) {
+			widget.set("op/status", "status.step", i)
+			hashes(a, widget, i)
+		})},
+		{"the owner's resourceVersion", `warning rollout-loop/version ` + annotation + `n ["op"]`, owned(10*time.Minute, 3, func(a *app, widget *thing, i int) {
+			a.w.version += 1000
+			widget.set("op/status", "status.step", i)
+			a.annotate("op", "n", widget.GetResourceVersion())
+		})},
+		{"a build number", ``, owned(second, 6, func(a *app, _ *thing, i int) { a.annotate("op", "n", fmt.Sprint(5000+i)) })},
+		{"paused", ``, alone(second, 4, func(a *app, _ *thing, i int) { a.roll("op", "spec.paused", true, annotation+"sum", checksum(i)) })},
+		{"OnDelete", ``, alone(second, 4, func(a *app, _ *thing, i int) {
+			a.roll("op", "spec.updateStrategy.type", "OnDelete", annotation+"sum", checksum(i))
+		})},
+		{"a template of something else", ``, func(w *world, o *thing) {
+			w.every(second, 5, func(i int) { o.set("op", annotation+"sum", checksum(i)) })
+		}},
+	})
+}
+
+func TestARolloutSaysWhatWasNotWatched(t *testing.T) {
+	for kind, want := range map[string]string{"ConfigMap": "note", "Secret": "warning"} {
+		w := newWorld(t)
+		a := newApp(w, "web", nil)
+		delete(w.watched, Ref{Kind: kind})
+		w.every(second, 3, func(i int) { a.annotate("op", "sum", checksum(i)) })
+		f := w.Findings()[0]
+		if detail := (Words{Lang: "en"}).Explain(f, time.Time{}).Detail; string(f.Severity) != want || !strings.Contains(detail, "not watched, and a change in them could explain it: "+kind+" shop/web.") {
+			t.Errorf("without %s, got a %s: %s", kind, f.Severity, detail)
+		}
+	}
+}
+
+func TestRolloutsOutliveTheirWorkloadInBoundedMemory(t *testing.T) {
+	w := newWorld(t)
+	a := newApp(w, "web", nil)
+	w.every(10*second, maxRollouts+5, func(i int) { a.deployment.set("op", "spec.template.metadata.annotations.sum", checksum(i)) })
+	for w.recent.Len() > 0 {
+		w.forget(w.recent.Back().Value.(*object))
+	}
+	if f := w.Findings()[0]; f.Kind != KindRollout || f.Count != maxRollouts || f.Rate != 0.1 || w.size != 0 {
+		t.Errorf("%d bytes remain, and the finding is %+v", w.size, f)
+	}
+}
+
+func TestReferencesOfAPodTemplate(t *testing.T) {
+	var got []string
+	for _, u := range usesOf([]byte(`{"initContainers":[{"env":[{"valueFrom":{"secretKeyRef":{"name":"c"}}},{"valueFrom":{"fieldRef":{}}},{"value":"x"}]}],`+
+		`"containers":[{"envFrom":[{"configMapRef":{"name":"a"}},{"secretRef":{"name":"a"}}],"env":[{"valueFrom":{"configMapKeyRef":{"name":"b"}}}]}],`+
+		`"volumes":[{"name":"v","secret":{"secretName":"d"}},{"configMap":{"name":"a"}},{"projected":{"sources":[{"configMap":{"name":"e"}},{"secret":{"name":"f"}}]}}]}`), "n") {
+		got = append(got, u.ref.String()+" "+u.via)
+	}
+	want := []string{"ConfigMap n/a envFrom", "Secret n/a envFrom", "ConfigMap n/b env", "Secret n/c env", "Secret n/d volumes", "ConfigMap n/e volumes", "Secret n/f volumes"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+}
