@@ -14,7 +14,7 @@ var AbandonedWrite = &Rule{
 	Lessons: map[string]string{"": "crash-between-writes@2"},
 	Run:     findAbandonedWrites,
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
-		retry := settledAfter(p, o.Reconcile)
+		retry := settledAfter(p, o.Write)
 		return []analysis.Step{{Write: changeBefore(p, o.Write)}, {Write: o.Write, Fault: "lost"}, {Result: o.Reconcile}, {Result: retry, Fault: "skipped"}}
 	},
 }
@@ -27,11 +27,11 @@ func findAbandonedWrites(p *Pass) {
 			continue
 		}
 		first := changeBefore(p, id)
-		if first == 0 || isMadeUpFor(p, id) || gaveUpOnFault(p, w) { // that is a lost write
+		if first == 0 || gaveUpOnFault(p, w) { // that is a lost write
 			continue
 		}
 		mayBeStored := !w.Injected && !p.IsWatched(w.Resource)
-		if retry := settledAfter(p, w.Reconcile); retry != 0 && !mayBeStored && !othersInterfered(p, id, retry) {
+		if retry := settledAfter(p, id); retry != 0 && !mayBeStored && !isMadeUpFor(p, id, retry) && !othersInterfered(p, id, retry) {
 			p.Report(analysis.Finding{Variant: "retry", Severity: analysis.Warning, Confidence: analysis.Probable, Count: 1, Reconcile: w.Reconcile, Write: id,
 				Args: []string{"first", p.ObjectKind(p.Writes[first].Resource) + " " + p.Rec.Text(p.Writes[first].Object)}})
 		}
@@ -44,6 +44,7 @@ func changeBefore(p *Pass, failure analysis.WriteID) analysis.WriteID {
 	for id := range p.LatestWrites(p.Writes[failure].Reconcile) {
 		switch w := &p.Writes[id]; {
 		case id >= failure:
+		case w.Code == analysis.StatusConflict && w.Verb == trace.VerbCreate: // AlreadyExists is routine
 		case w.Failed() && p.IsState(w):
 			return 0
 		case p.ChangedState(id):
@@ -53,11 +54,15 @@ func changeBefore(p *Pass, failure analysis.WriteID) analysis.WriteID {
 	return 0
 }
 
-// isMadeUpFor reports whether the key of a failed write ever tries it again.
-func isMadeUpFor(p *Pass, id analysis.WriteID) bool {
+// isMadeUpFor reports whether the key of a failed write tries it again. After the retry has settled, an edit of the
+// key's object asks for new work, so later writes do not count.
+func isMadeUpFor(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) bool {
 	failed := &p.Writes[id]
 	r := &p.Reconciles[failed.Reconcile]
 	for _, later := range p.Keys[r.Key].Reconciles[r.Number-1:] {
+		if later > retry && editedByAnother(p, later) {
+			break
+		}
 		for again := range p.LatestWrites(later) {
 			w := &p.Writes[again]
 			sameLine, samePart := p.SameLine(w, failed), w.Target() == failed.Target() && w.Subresource == failed.Subresource
@@ -73,19 +78,31 @@ func isMadeUpFor(p *Pass, id analysis.WriteID) bool {
 	return false
 }
 
-// settledAfter returns the first later reconcile of a key that had nothing left to do, or 0. It succeeded, had
-// seen the key's writes, and changed nothing that leads to another step.
-func settledAfter(p *Pass, failed analysis.ReconcileID) analysis.ReconcileID {
-	r := &p.Reconciles[failed]
+// settledAfter returns the first reconcile after a failed write that would have had to make it, or 0. It succeeded
+// and had seen the key's writes. It changed nothing that leads to another step, or it wrote from a later line.
+func settledAfter(p *Pass, failure analysis.WriteID) analysis.ReconcileID {
+	r := &p.Reconciles[p.Writes[failure].Reconcile]
+	isFurther := func(id analysis.WriteID) bool { return isLaterLine(p, p.Writes[id].Site, p.Writes[failure].Site) }
 	for _, id := range p.Keys[r.Key].Reconciles[r.Number:] {
 		if !p.Reconciles[id].OK() || p.Inconclusive(id) || slices.ContainsFunc(p.ReadsOf(id), p.Stale) {
 			continue
 		}
-		if !slices.ContainsFunc(p.WritesOf(id), p.ChangedState) || p.RestsAfter(id) {
+		if !slices.ContainsFunc(p.WritesOf(id), p.ChangedState) || p.RestsAfter(id) || slices.ContainsFunc(p.WritesOf(id), isFurther) {
 			return id
 		}
 	}
 	return 0
+}
+
+// isLaterLine reports whether one call comes after another in the function in which their stacks part.
+func isLaterLine(p *Pass, site, other trace.ID) bool {
+	a, b := p.UserFrames(site), p.UserFrames(other)
+	for i, j := len(a)-1, len(b)-1; i >= 0 && j >= 0; i, j = i-1, j-1 {
+		if a[i] != b[j] {
+			return a[i].Func == b[j].Func && a[i].Line > b[j].Line
+		}
+	}
+	return false
 }
 
 // othersInterfered reports whether something other than the failure can explain why a retry left a write out: events

@@ -40,6 +40,9 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		if is("reports a failure") {
 			r.Reject(configs, request{Verb: trace.VerbUpdate, Key: config}, 422, "invalid")
 		}
+		if is("AlreadyExists") {
+			r.Reject(configs, request{Verb: trace.VerbCreate, Key: config}, 409, "already exists")
+		}
 		o.WriteAt(99)
 		r.Send(markers, q)(choose[int64](is("conflict"), 409, 500), version{}, 0)
 		if is("retried at once") {
@@ -70,7 +73,7 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		r = o.Start(web)
 		r.Get(o.objects, web)
 		r.Get(configs, config)
-		o.WriteAt(choose(is("the same line"), 99, 70))
+		o.WriteAt(choose(is("the same line"), 99, choose(is("a later line"), 100, 70)))
 		switch {
 		case is("no-op"):
 			r.Send(markers, q)(200, markers.Server[marker], 0)
@@ -89,8 +92,10 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		if is("rests") {
 			o.Sleep(time.Second)
 		}
-		if is("edited later") {
-			o.edit()
+		if is("edited later") || is("runs later") {
+			if o.Add(web); is("edited later") {
+				o.edit()
+			}
 			r = o.Start(web)
 			if o.WriteAt(99); is("and written") {
 				send(r, markers, q.Verb, marker)
@@ -100,6 +105,8 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 	}, map[string]string{
 		"":                                       abandoned + " ~ The write to ConfigMap shop/config before it",
 		"status":                                 abandoned,
+		"AlreadyExists":                          abandoned,
+		"writes another + a later line":          abandoned,
 		"no-op":                                  abandoned,
 		"edited later":                           abandoned,
 		"a node changes + for another key":       abandoned,
@@ -110,27 +117,29 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		"status + writes it + rests":             abandoned,
 
 		"writes another + rests + the same line + create": "",
-		"writes another":                "",
-		"writes another + edited later": "",
-		"an Event":                      "",
-		"unwatched":                     "",
-		"no change before":              "",
-		"reports a failure":             "",
-		"conflict":                      "",
-		"retried at once":               "",
-		"stale":                         "",
-		"edited":                        "",
-		"deleted":                       "",
-		"deleted, not yet cached":       "",
-		"stored anyway":                 "",
-		"a node changes":                "",
-		"gap":                           "",
-		"ends":                          "",
-		"fails":                         "",
-		"no-op + the same line":         "",
-		"no-op + status":                "",
-		"writes it + rests":             "",
-		"status + deletes it + rests":   "",
-		"edited later + and written":    "",
+		"writes another":                 "",
+		"writes another + edited later":  "",
+		"writes another + the same line": "",
+		"an Event":                       "",
+		"unwatched":                      "",
+		"no change before":               "",
+		"reports a failure":              "",
+		"conflict":                       "",
+		"retried at once":                "",
+		"stale":                          "",
+		"edited":                         "",
+		"deleted":                        "",
+		"deleted, not yet cached":        "",
+		"stored anyway":                  "",
+		"a node changes":                 "",
+		"gap":                            "",
+		"ends":                           "",
+		"fails":                          "",
+		"no-op + the same line":          "",
+		"no-op + status":                 "",
+		"writes it + rests":              "",
+		"status + deletes it + rests":    "",
+		"edited later + and written":     abandoned,
+		"runs later + and written":       "",
 	})
 }

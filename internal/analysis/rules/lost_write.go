@@ -71,14 +71,14 @@ func findSwallowedFaults(p *Pass) {
 		w := &p.Writes[f.Write]
 		r := &p.Reconciles[w.Reconcile]
 		wasJudged := r.Outcome == analysis.Succeeded && p.ReconcileAt(r.Key, analysis.Latest) == w.Reconcile
-		if !gaveUpOnFault(p, w) || wasJudged || undoneWrite(p, w.Reconcile) != f.Write || isMadeUpFor(p, f.Write) {
+		if !gaveUpOnFault(p, w) || wasJudged || undoneWrite(p, w.Reconcile) != f.Write {
 			continue
 		}
 		last := w.Reconcile
 		if !p.RestsAfter(last) {
-			last = settledAfter(p, last)
+			last = settledAfter(p, f.Write)
 		}
-		if last != 0 && len(p.Pending(r.Key, p.Reconciles[last].End)) == 0 && !othersInterfered(p, f.Write, last) {
+		if last != 0 && len(p.Pending(r.Key, p.Reconciles[last].End)) == 0 && !isMadeUpFor(p, f.Write, last) && !othersInterfered(p, f.Write, last) {
 			p.Report(analysis.Finding{Variant: variantSwallowed, Severity: analysis.Warning, Count: 1, Reconcile: w.Reconcile, Write: f.Write})
 		}
 	}
