@@ -144,6 +144,13 @@ func (w *watchReader) addMark(e watchfile.Entry, mark, arrived []byte, line int)
 	if e.Mark.Version > watchfile.Version {
 		return fmt.Errorf("the watch has format %d, but this release reads format %d: use a newer informerscope", e.Mark.Version, watchfile.Version)
 	}
+	if e.Mark.Scanned {
+		if e.Object.APIVersion == "" || !utf8.Valid(e.Object.JSON()) {
+			w.reject(line, errNotObject)
+			return nil
+		}
+		e.Type, e.Mark = changes.TypeScanned, nil
+	}
 	w.saved = true
 	w.pass(e, arrived)
 	return nil

@@ -135,6 +135,8 @@ func findingsToDraw(t *testing.T) (all []evidence.Finding) {
 			steps = append(steps, evidence.Step{Actor: from, Target: to, Action: action, Label: label, Result: label})
 		}
 		all = append(all, evidence.Finding{Kind: label, Occurrences: []evidence.Occurrence{{Steps: steps}}})
+		link := evidence.Link{Writer: label, Name: label, Change: label, Relation: label}
+		all = append(all, evidence.Finding{Kind: label, Chain: evidence.Chain{Links: []evidence.Link{link, link}}})
 	}
 	return all
 }
@@ -163,13 +165,21 @@ func TestMermaidDrawsEveryFinding(t *testing.T) {
 		drawn := Eval[string](p, `mermaid.render('diagram', `+string(source)+`).then(({svg}) => {
 			const main = document.querySelector('main');
 			main.innerHTML = svg;
-			return main.querySelector('a, img, b, script, math') ? 'markup' : [...main.querySelectorAll('text')].map(e => e.textContent).join('');
+			return main.querySelector('a, img, b, script, math') ? 'markup' : [...main.querySelectorAll('text, foreignObject')].map(e => e.textContent).join('');
 		}, String)`)
+		var texts []string
+		for _, l := range f.Chain.Links {
+			texts = append(texts, l.Writer, l.Object(), l.Change, l.Relation)
+		}
 		for _, step := range f.Steps() {
-			for _, text := range []string{step.Actor.Name, step.Label, step.Result, step.Fault} {
-				if start := []rune(squeeze(text)); !strings.Contains(squeeze(drawn), string(start[:min(len(start), 40)])) {
-					t.Fatalf("%s: the diagram lacks %q: %s\n%s", f.Kind, text, drawn, block[1])
-				}
+			if len(f.Chain.Links) == 0 {
+				texts = append(texts, step.Actor.Name, step.Label, step.Result, step.Fault)
+			}
+		}
+		for _, text := range texts {
+			if start := []rune(squeeze(text)); !strings.Contains(squeeze(drawn), string(start[:min(len(start), 40)])) {
+				t.Errorf("%s: the diagram lacks %q: %s\n%s", f.Kind, text, drawn, block[1])
+				break
 			}
 		}
 	}

@@ -6,7 +6,11 @@
 // users' names and errors, so a renderer must escape them.
 package evidence
 
-import "github.com/informerscope/informerscope/core/trace"
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
 
 // Severity says whether a finding needs a fix.
 type Severity string
@@ -38,7 +42,46 @@ type Finding struct {
 	Occurrences []Occurrence // a sample, in order of time
 	Example     int          // the index of the occurrence to show first
 	Symptoms    []Finding    // notes that this finding explains
+
+	// Chain is the first cause and what it sets off. If there is one, it is shown instead of the steps.
+	Chain Chain
 }
+
+// Chain is a list of objects in which each affects the next.
+type Chain struct {
+	Links []Link
+	// The labels of the time axis, and how often the first link changed. They are "" without times.
+	From, To, Total string
+}
+
+// Context returns the relation of link i to the one before it, or how often the first link changed.
+func (c Chain) Context(i int) string {
+	if i == 0 {
+		return c.Total
+	}
+	return c.Links[i].Relation
+}
+
+// Line returns link i and its context as one line.
+func (c Chain) Line(i int) string {
+	return strings.TrimSuffix(c.Links[i].String()+" · "+c.Context(i), " · ")
+}
+
+// Link is one object, or a group of objects, in a Chain.
+type Link struct {
+	Writer     string
+	Kind, Name string    // a group has no Kind
+	Change     string    // "its content changes"
+	Relation   string    // to the link before it: "web uses it in envFrom · 8 of 8 times"
+	Times      []float64 // of its changes, from 0 to 1 on the time axis
+	Minor      bool      // it does no harm of its own
+}
+
+// Object returns the kind and the name.
+func (l Link) Object() string { return strings.TrimSpace(l.Kind + " " + l.Name) }
+
+// String returns the link without its relation, as one line.
+func (l Link) String() string { return l.Writer + " → " + l.Object() + ": " + l.Change }
 
 // Steps returns the steps of the example occurrence, or nil if there is none.
 func (f *Finding) Steps() []Step {

@@ -46,7 +46,11 @@ func Finding(f *evidence.Finding, o Options) string {
 	if o.Occurrence > 0 && o.Occurrence <= len(f.Occurrences) {
 		steps = f.Occurrences[o.Occurrence-1].Steps
 	}
-	cause := d.faults(steps)
+	var cause []string
+	for i := range f.Chain.Links { // a chain replaces the steps
+		cause, steps = append(cause, Text(f.Chain.Line(i))), nil
+	}
+	cause = append(cause, d.faults(steps)...)
 	for _, fact := range f.Facts {
 		cause = append(cause, Text(fact))
 	}
@@ -57,6 +61,9 @@ func Finding(f *evidence.Finding, o Options) string {
 	}
 	if f.Provoke != "" {
 		d.block(text.In(o.Lang, "analysis.report.provoke", "value", Code(f.Provoke)))
+	}
+	if len(f.Chain.Links) > 0 {
+		d.block("```mermaid\n" + flowchart(f.Chain) + "```")
 	}
 	if len(steps) > 0 {
 		d.block("```mermaid\n" + Mermaid(steps, o.Lang) + "```")

@@ -73,6 +73,19 @@ func Mermaid(steps []evidence.Step, lang string) string {
 	return "sequenceDiagram\n" + head.String() + body.String()
 }
 
+// flowchart returns the source of a chain's diagram. It tints the first link.
+func flowchart(c evidence.Chain) string {
+	source := "flowchart TD\n"
+	for i, l := range c.Links {
+		node := "L" + strconv.Itoa(i+1)
+		source += "    " + node + `["` + label(l.Writer+" → "+l.Object()) + "<br/>" + label(l.Change) + "\"]\n"
+		if i > 0 {
+			source += "    L" + strconv.Itoa(i) + ` -->|"` + label(l.Relation) + `"| ` + node + "\n"
+		}
+	}
+	return source + "    style L1 fill:#e5484d29,stroke:#e5484d,stroke-width:2px\n"
+}
+
 // label wraps and escapes text for a participant, a message or a note.
 func label(s string) string {
 	lines := wrap(text.Visible(s))

@@ -30,10 +30,15 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 		for _, fact := range f.Facts {
 			p.Line(2, fact)
 		}
-		if len(f.Steps()) > 0 {
+		steps := f.Steps()
+		if len(f.Chain.Links) > 0 {
+			p.chain(f.Chain)
+			steps = nil
+		}
+		if len(steps) > 0 {
 			p.Line(1, p.say("report.evidence", "at", explain.Duration(f.Occurrences[f.Example].At)))
 		}
-		for i, step := range f.Steps() {
+		for i, step := range steps {
 			p.Line(2, fmt.Sprintf("%d. %s", i+1, StepLine(step)))
 			p.fault(step, source)
 		}
@@ -50,6 +55,16 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 	}
 	if full {
 		p.Line(1, p.say("report.lesson", "value", Command("play", f.Lesson), "n", strconv.Itoa(f.LessonStep)))
+	}
+}
+
+// chain writes each link below an arrow with its relation.
+func (p *Page) chain(c evidence.Chain) {
+	p.Line(1, p.say("report.chain"))
+	p.Line(2, c.Line(0))
+	for _, l := range c.Links[1:] {
+		p.Line(3, "↓ "+l.Relation)
+		p.Line(2, l.String())
 	}
 }
 

@@ -214,6 +214,9 @@ func anonymiseEntry(names *anonymise.Anonymiser, e watchfile.Entry) (watchfile.E
 		masked.Subject, masked.Detail = "…", "…"
 		mark.Notice = &masked
 	}
+	if n := e.Mark.Scan; n != nil { // each resource keeps a name of its own
+		mark.Scan = &changes.Notice{Reason: n.Reason, Subject: names.Name(n.Subject), Detail: "…", Needed: n.Needed}
+	}
 	return watchfile.Marked(e.At, mark), nil
 }
 

@@ -22,7 +22,7 @@ var (
 type usage struct {
 	cpu      time.Duration
 	memoryMB float64 // the peak of its resident memory
-	requests int     // for ConfigMaps, before the first event
+	pages    int     // that the scan read
 }
 
 // measure runs a program against a fake API server that has some unchanging objects, and sends it events
@@ -37,7 +37,9 @@ func measure(t *testing.T, objects, events, names int, program string, args ...s
 	}
 	defer cmd.Process.Kill()
 	f.modify("first", 2)
-	u.requests = f.count("/configmaps")
+	for ; u.pages < objects/scanPageSize; time.Sleep(100 * time.Millisecond) {
+		u.pages = f.count("/configmaps", "limit="+strconv.Itoa(scanPageSize))
+	}
 	for i := range events {
 		f.modify(fmt.Sprint("busy-", i%names), 3+i)
 	}
@@ -68,10 +70,10 @@ func TestBenchWatch(t *testing.T) {
 	}
 	empty, full, busy, churn := ours(0, 0, 1), ours(50_000, 0, 1), ours(0, events, 100), ours(0, 5*events, 5*events)
 	perEvent, kubectlPerEvent := (busy.cpu-empty.cpu)/events, (theirs(events).cpu-theirs(0).cpu)/events
-	t.Logf("requests at the start: %d with no objects, %d with 50,000", empty.requests, full.requests)
-	t.Logf("memory: %.1f MB with no objects, %.1f MB with 50,000 (ratio %.2f), %.0f MB while %d objects change", empty.memoryMB, full.memoryMB, full.memoryMB/empty.memoryMB, churn.memoryMB, 5*events)
+	t.Logf("the scan of 50,000 objects: %d pages, %v of CPU", full.pages, full.cpu-empty.cpu)
+	t.Logf("peak memory after the scan: %.1f MB with no objects, %.1f MB with 50,000 (ratio %.2f), %.0f MB while %d objects change", empty.memoryMB, full.memoryMB, full.memoryMB/empty.memoryMB, churn.memoryMB, 5*events)
 	t.Logf("CPU per event: %v, kubectl %v (ratio %.2f)", perEvent, kubectlPerEvent, float64(perEvent)/float64(kubectlPerEvent))
-	if full.requests > 2 || full.memoryMB > 1.2*empty.memoryMB || perEvent > 2*kubectlPerEvent {
-		t.Error("the targets are 2 requests, a memory ratio of 1.2 and a CPU ratio of 2")
+	if full.memoryMB > 1.3*empty.memoryMB || 10*perEvent > 6*kubectlPerEvent {
+		t.Error("the targets are a memory ratio of 1.3 and a CPU ratio of 0.6")
 	}
 }

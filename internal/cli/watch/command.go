@@ -33,14 +33,14 @@ import (
 type Serve func(stderr io.Writer, listen string, summary func(object int) changes.Summary) (url string, stop func(), err error)
 
 type options struct {
-	cluster              upstream.Options
-	namespace, selector  string
-	allNamespaces        bool
-	duration             time.Duration
-	output, listen, lang string
-	serve, json, all     bool
-	failOn               []string
-	page                 Page
+	cluster                upstream.Options
+	namespace, selector    string
+	allNamespaces          bool
+	duration               time.Duration
+	output, listen, lang   string
+	serve, json, all, scan bool
+	failOn                 []string
+	page                   Page
 }
 
 // Command returns the watch command. The cluster's audit log sees the version.
@@ -53,7 +53,8 @@ func Command(version string, page Page, serve Serve) *cobra.Command {
 objects, with their fields and writers.
 
 With no RESOURCE, it watches everything that you may watch, except Events. It only reads, and
-reads only the metadata of Secrets.`,
+reads only the metadata of Secrets. To find deletions that are already stuck, it lists metadata
+once, at up to 10 pages of 250 objects a second.`,
 		Example: `  informerscope watch -A
   informerscope watch deploy,widgets -n shop -o shop.jsonl.gz
   informerscope watch -A --for 30s --serve=false --fail-on all`,
@@ -76,6 +77,7 @@ reads only the metadata of Secrets.`,
 	f.BoolVar(&o.cluster.AllowInsecure, "allow-insecure", false, "accept insecure-skip-tls-verify")
 	f.DurationVar(&o.duration, "for", 0, "stop after this time")
 	f.StringVarP(&o.output, "output", "o", "", "save the events to this `file`; .gz and .zip compress it, and .html adds the viewer")
+	f.BoolVar(&o.scan, "scan", true, "look for deletions that are already stuck")
 	f.BoolVar(&o.serve, "serve", true, "serve the live view")
 	f.StringVar(&o.listen, "listen", "", "loopback `address` of the live view")
 	f.BoolVar(&o.json, "json", false, "print one JSON object")
@@ -162,6 +164,10 @@ func (o *options) run(cmd *cobra.Command, s scope, serve Serve) (err error) {
 		defer stop()
 	}
 	w := newWatcher(cluster, s, session.add)
+	if o.scan {
+		w.scanner = newScanner(slices.Contains(o.failOn, "all") || slices.Contains(o.failOn, changes.KindStuck))
+		session.scanner = w.scanner
+	}
 	if err := o.follow(ctx, w, session, url); errors.As(err, new(cli.UsageError)) {
 		return err
 	} else if err != nil {
@@ -218,6 +224,9 @@ func (o *options) follow(ctx context.Context, w *watcher, s *session, url string
 		s.clearProgress()
 	}()
 	w.mark(watchfile.Mark{Version: watchfile.Version})
+	if !o.scan {
+		w.mark(watchfile.Mark{Scan: &changes.Notice{Reason: changes.ScanSkipped}})
+	}
 	if err := w.start(ctx, s.starting); ctx.Err() != nil {
 		return errors.New("interrupted before all watches had started")
 	} else if err != nil {
@@ -237,7 +246,11 @@ func (o *options) follow(ctx context.Context, w *watcher, s *session, url string
 		case <-tick:
 			s.tick()
 		case <-end:
-			return nil
+			if w.scanner.progress() == "" || !w.scanner.needed {
+				return nil
+			}
+			s.sayOnce("scan", "--fail-on waits for the scan to finish; use --scan=false to skip it")
+			end = time.After(time.Second / scanRate)
 		case <-ctx.Done():
 			return nil
 		}

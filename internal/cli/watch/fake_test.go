@@ -126,15 +126,20 @@ func (f *fakeServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case strings.HasSuffix(path, "/pods"):
 		w.WriteHeader(http.StatusForbidden)
 	case r.URL.Query().Get("watch") == "":
-		n := f.objects
-		if limit, _ := strconv.Atoi(r.URL.Query().Get("limit")); limit > 0 {
-			n = min(n, limit)
+		from, _ := strconv.Atoi(r.URL.Query().Get("continue"))
+		n, next := f.objects-from, ""
+		if limit, _ := strconv.Atoi(r.URL.Query().Get("limit")); 0 < limit && limit < n {
+			n, next = limit, strconv.Itoa(from+limit)
 		}
 		items := make([]string, n)
 		for i := range items {
-			items[i] = f.configMap(fmt.Sprint("idle-", i), 1)
+			items[i] = f.configMap(fmt.Sprint("idle-", from+i), 1)
+			if strings.HasPrefix(r.Header.Get("Accept"), metadataList) {
+				metadata, _, _ := strings.Cut(items[i], `,"data":`)
+				items[i] = metadata + "}"
+			}
 		}
-		fmt.Fprintf(w, `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"1"},"items":[%s]}`, strings.Join(items, ","))
+		fmt.Fprintf(w, `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"1","continue":%q},"items":[%s]}`, next, strings.Join(items, ","))
 	default:
 		f.watch(w, r, ended)
 	}

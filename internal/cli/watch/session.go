@@ -22,10 +22,11 @@ const logEvery = 10 * time.Second
 // session takes the entries of a running watch and shows its progress. Only add and summary may be called
 // concurrently.
 type session struct {
-	name   string
-	feed   *changefeed.Feed
-	output *output // guarded by feed
-	words  changes.Words
+	name    string
+	feed    *changefeed.Feed
+	output  *output // guarded by feed
+	words   changes.Words
+	scanner *scanner // can be nil
 
 	stderr   io.Writer
 	terminal bool
@@ -100,13 +101,16 @@ func (s *session) tick() {
 			s.sayOnce(f.ID(), "["+f.Kind+"] "+s.words.Explain(f, summary.Start).Headline)
 		}
 	}
-	s.progress(explain.Join(time.Since(summary.Start).Round(time.Second).String(), s.words.Totals(&summary)))
+	s.progress(explain.Join(time.Since(summary.Start).Round(time.Second).String(), s.words.Totals(&summary), s.scanner.progress()))
 }
 
 // sayNotices prints what is new in the notices.
 func (s *session) sayNotices(notices []changes.Notice) {
 	current := map[changes.Notice]bool{}
 	for _, n := range notices {
+		if n.Reason == changes.ScanPending || n.Reason == changes.ScanSkipped { // only the report says so
+			continue
+		}
 		var fresh []string
 		for _, subject := range n.Subjects() {
 			single := n.WithSubjects([]string{subject})

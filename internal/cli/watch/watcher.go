@@ -37,12 +37,13 @@ const (
 	metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 )
 
-// watcher follows resources from their current resourceVersion, without listing their objects.
+// watcher follows resources from their current resourceVersion, without keeping a list of their objects.
 type watcher struct {
 	scope
 	cluster         *upstream.Cluster
 	emit            func(watchfile.Entry) // called concurrently
 	rediscoverEvery time.Duration
+	scanner         *scanner // nil skips the scan
 
 	limiter     *rate.Limiter
 	running     sync.WaitGroup
@@ -101,6 +102,10 @@ type follower struct {
 	// opened is set once a watch has opened. A refusal is then retried like any other error, because an API
 	// server that has just restarted may not have loaded its RBAC rules yet.
 	opened bool
+
+	empty   bool  // the resource had no objects at the latest list
+	scanned bool  // a scan has started since then
+	scan    *scan // the latest one, or nil
 }
 
 func (f *follower) run(ctx context.Context) {
@@ -162,12 +167,17 @@ func (f *follower) handle(ctx context.Context, err error) (again bool) {
 		return false
 	case errors.Is(err, gate.ErrNotFound):
 		f.notifyNeeded(f.isNeeded(err), changes.NoticeDisappeared, name, nil)
+		f.scan.stop()
 		f.mark(watchfile.Mark{Gap: &f.kind})
+		if f.scan != nil {
+			f.markScan(changes.ScanDone, nil) // its objects are gone
+		}
 		f.active.Delete(name)
 		f.lost.Store(true)
 		return false
 	case errors.Is(err, gate.ErrExpired), errors.Is(err, gate.ErrTooLarge):
-		f.version = ""
+		f.scan.stop()
+		f.version, f.scanned = "", false // a deletion can start or end in the gap
 		f.mark(watchfile.Mark{Gap: &f.kind, Notice: &changes.Notice{Reason: changes.NoticeGap, Subject: name}})
 	case f.isDown(ctx):
 		f.failure, f.cutOff = err, true
@@ -191,25 +201,41 @@ func (f *follower) path() string {
 // currentVersion asks for a list of one item. It leaves the selector out, because the API server would
 // search the whole collection for a match.
 func (f *follower) currentVersion(ctx context.Context) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	accept := metadataList
-	if !f.isSecret() {
-		accept += ",application/json" // not every aggregated API can send metadata alone
+	var list struct {
+		Metadata metav1.ListMeta
+		Items    []struct{}
 	}
-	body, err := f.cluster.Open(ctx, f.path(), url.Values{"limit": {"1"}}, accept)
-	if err != nil {
+	if err := f.decode(ctx, f.path(), url.Values{"limit": {"1"}}, f.listFormat(), &list); err != nil {
 		return "", err
-	}
-	defer body.Close()
-	var list struct{ Metadata metav1.ListMeta }
-	if err := json.NewDecoder(body).Decode(&list); err != nil {
-		return "", gate.ErrIncomplete
 	}
 	if list.Metadata.ResourceVersion == "" {
 		return "", gate.ErrNotWatchable
 	}
+	f.empty = len(list.Items) == 0 && list.Metadata.Continue == ""
 	return list.Metadata.ResourceVersion, nil
+}
+
+// listFormat returns the Accept header of a list.
+func (f *follower) listFormat() string {
+	if f.isSecret() {
+		return metadataList
+	}
+	return metadataList + ",application/json" // not every aggregated API can send metadata alone
+}
+
+// decode makes a request and decodes the response.
+func (w *watcher) decode(ctx context.Context, path string, query url.Values, accept string, into any) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	body, err := w.cluster.Open(ctx, path, query, accept)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	if json.NewDecoder(body).Decode(into) != nil {
+		return gate.ErrIncomplete
+	}
+	return nil
 }
 
 func (f *follower) isSecret() bool { return f.resource.String() == "secrets" }
@@ -221,7 +247,7 @@ func (f *follower) follow(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	ctx, cancel := context.WithCancelCause(ctx)
+	watching, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	deadline := time.AfterFunc(requestTimeout, func() { cancel(gate.ErrSlow) })
 	defer deadline.Stop()
@@ -233,7 +259,7 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	if f.isSecret() {
 		accept = metadataOnly
 	}
-	body, err := f.cluster.Open(ctx, f.path(), query, accept)
+	body, err := f.cluster.Open(watching, f.path(), query, accept)
 	if err != nil {
 		return err
 	}
@@ -245,7 +271,10 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	if !f.opened && f.selector == "" { // a selector can hide an owner's changes
 		f.mark(watchfile.Mark{Watching: &f.kind})
 	}
-	f.opened, f.cutOff = true, false
+	if f.scanner != nil && !f.scanned {
+		f.startScan(ctx)
+	}
+	f.opened, f.cutOff, f.scanned = true, false, true
 	f.report(nil)
 
 	var settled sync.Once
@@ -279,6 +308,7 @@ func (f *follower) read(body io.Reader, works func()) error {
 			if f.resource.Namespaced {
 				f.foundNamespace()
 			}
+			f.scan.supersede(object.Ref)
 			f.emit(watchfile.Entry{Event: changes.Event{Type: event.Type, At: time.Now(), Object: object}})
 		case "BOOKMARK":
 			var bookmark metav1.PartialObjectMetadata

@@ -27,20 +27,22 @@ type (
 		Limits     []string          `json:"limits"`
 	}
 	jsonEvidence struct {
-		Confidence string            `json:"confidence"`
-		Count      int               `json:"count"`
-		At         float64           `json:"at"`
-		Seconds    float64           `json:"seconds,omitempty"`
-		KeyCount   int               `json:"keyCount"`
-		Keys       []string          `json:"keys"`
-		ObjectKind string            `json:"objectKind"`
-		Object     string            `json:"object"`
-		Paths      []string          `json:"paths,omitempty"`
-		Writers    []string          `json:"writers,omitempty"`
-		Ended      bool              `json:"ended,omitempty"`
-		Lines      []string          `json:"lines,omitempty"`
-		Steps      []report.JSONStep `json:"steps,omitempty"`
-		Changes    []changes.Sample  `json:"changes,omitempty"`
+		Confidence string             `json:"confidence"`
+		Count      int                `json:"count"`
+		At         float64            `json:"at"`
+		Seconds    float64            `json:"seconds,omitempty"`
+		KeyCount   int                `json:"keyCount"`
+		Keys       []string           `json:"keys"`
+		ObjectKind string             `json:"objectKind"`
+		Object     string             `json:"object"`
+		Paths      []string           `json:"paths,omitempty"`
+		Writers    []string           `json:"writers,omitempty"`
+		Ended      bool               `json:"ended,omitempty"`
+		Lines      []string           `json:"lines,omitempty"`
+		Steps      []report.JSONStep  `json:"steps,omitempty"`
+		Changes    []changes.Sample   `json:"changes,omitempty"`
+		Cascade    []changes.Link     `json:"cascade,omitempty"`
+		Obstacles  *changes.Obstacles `json:"obstacles,omitempty"`
 	}
 )
 
@@ -56,7 +58,7 @@ func (r Report) JSON(w io.Writer) error {
 
 func subjectOf(f changes.Finding, t evidence.Finding, start time.Time) report.Subject {
 	e := jsonEvidence{Confidence: "probable", Count: f.Count, KeyCount: f.ObjectCount, ObjectKind: f.Object.Kind, Object: f.Object.Key(),
-		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Changes: f.Example}
+		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Changes: f.Example, Cascade: f.Cascade, Obstacles: f.Obstacles}
 	if !start.IsZero() && f.First.After(start) {
 		e.At = f.First.Sub(start).Seconds()
 	}

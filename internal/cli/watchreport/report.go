@@ -39,7 +39,11 @@ func (r Report) Document() *report.Document {
 	start, _ := r.Tracker.Period()
 	for _, f := range r.Tracker.Findings() {
 		worded := words.Explain(f, start)
-		s.Findings = append(s.Findings, report.Finding{Finding: worded, Command: r.example(f), Subject: subjectOf(f, worded, start)})
+		found := report.Finding{Finding: worded, Command: r.example(f), Subject: subjectOf(f, worded, start)}
+		for i, symptom := range worded.Symptoms {
+			found.SymptomSubjects = append(found.SymptomSubjects, subjectOf(f.Symptoms[i], symptom, start))
+		}
+		s.Findings = append(s.Findings, found)
 	}
 	return &report.Document{Lang: r.Lang, All: r.All, HasValues: true, Sections: []report.Section{s}}
 }
@@ -65,18 +69,26 @@ func (r Report) limit(n, most int) int {
 	return min(n, most)
 }
 
-// details writes the busiest objects, or the last writes of a list.
+// details writes the objects of warnings and the busiest ones, or the last writes of a list. Report.All unfolds
+// the groups.
 func (r Report) details(p printer, s *changes.Summary) {
 	if s.Snapshot != nil {
 		p.latest(s.Snapshot.Latest)
 		return
 	}
-	rows := r.changed()
+	rows := r.Tracker.Ranked()
+	if r.All {
+		rows = r.changed()
+	}
 	if len(rows) > 0 {
-		p.Heading(p.Say("report.busiest"))
+		p.Heading(p.Say("view.title"))
 	}
 	p.Some(1, len(rows), maxObjects, func(i int) {
-		p.Line(1, explain.Join(rows[i].Object.String(), p.Count("changes", rows[i].Changes)))
+		name := rows[i].Object.String()
+		if rows[i].Group > 0 {
+			name = p.Say("report.group", "group", p.Group(rows[i]), "owner", rows[i].Owner.String())
+		}
+		p.Line(1, explain.Join(name, p.Count("changes", rows[i].Changes)))
 		p.counts(2, rows[i])
 	})
 	p.Heading(p.Say("blind"))

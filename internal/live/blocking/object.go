@@ -4,7 +4,6 @@ package blocking
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -134,20 +133,9 @@ func (o Object) deletionFacts() (facts []Fact) {
 		facts = append(facts, Fact{Kind: "deleting", Since: since, Unfinished: true})
 	}
 	for _, name := range rawjson.Elements(o.field("metadata", "finalizers")) {
-		facts = append(facts, Fact{Kind: "finalizer", Name: rawjson.Text(name), Value: o.finalizerManager(name), Unfinished: o.deleting()})
+		facts = append(facts, Fact{Kind: "finalizer", Name: rawjson.Text(name), Value: o.FinalizerManager(name), Unfinished: o.deleting()})
 	}
 	return facts
-}
-
-// finalizerManager returns the field manager that added a finalizer, given as JSON, or "".
-func (o Object) finalizerManager(name []byte) string {
-	for _, entry := range rawjson.Elements(o.field("metadata", "managedFields")) {
-		var owned map[string]json.RawMessage
-		if json.Unmarshal(rawjson.Lookup(entry, "fieldsV1", "f:metadata", "f:finalizers"), &owned) == nil && owned["v:"+string(name)] != nil {
-			return rawjson.Text(entry, "manager")
-		}
-	}
-	return ""
 }
 
 // succeeded reports whether the object is a Pod that ran to completion, and is rightly not Ready.

@@ -68,6 +68,8 @@ type Finding struct {
 	Symptoms []Finding `json:"symptoms,omitempty"`
 	// Demoted is set in a symptom that would be a warning by itself.
 	Demoted bool `json:"demoted,omitempty"`
+	// Obstacles says what blocks the deletion of a Namespace. It is nil if that is unknown.
+	Obstacles *Obstacles `json:"obstacles,omitempty"`
 
 	futile     bool     // it is a loop whose changes cannot be progress
 	slow       bool     // it is a loop that is a warning despite its rate
@@ -87,6 +89,9 @@ const (
 
 // ID identifies a finding while it grows.
 func (f *Finding) ID() string {
+	if f.Obstacles != nil {
+		return f.Kind + " " + f.Obstacles.id(f.Object)
+	}
 	parts := slices.Concat([]string{f.Kind, f.Object.Group, f.Object.Kind}, f.Paths[:min(len(f.Paths), 1)], f.Writers)
 	if f.Harmed.Kind != "" {
 		parts = append(parts, f.Harmed.Kind)

@@ -65,12 +65,12 @@ func (t *Tracker) Notify(n Notice) {
 
 // Unwatched returns the notices about what a check needs, but was not watched.
 func (t *Tracker) Unwatched() []Notice {
-	return slices.DeleteFunc(slices.Clone(t.notices), func(n Notice) bool { return !n.Needed })
+	return slices.DeleteFunc(t.allNotices(), func(n Notice) bool { return !n.Needed })
 }
 
 // isPartial reports whether changes can have gone unseen.
 func (s *Summary) isPartial() bool {
-	harmless := []string{NoticeAppeared, NoticeRecovered, NoticeResumed, NoticeTimestamp, NoticeCut}
+	harmless := []string{NoticeAppeared, NoticeRecovered, NoticeResumed, NoticeTimestamp, NoticeCut, ScanSkipped, ScanPending, ScanFailed}
 	return s.Forgotten > 0 || slices.ContainsFunc(s.Notices, func(n Notice) bool { return !slices.Contains(harmless, n.Reason) })
 }
 

@@ -14,120 +14,208 @@ type node struct {
 	parent   *node
 	children []*node
 	finding  *Finding
+	effectOf *Finding // whose cascade has the node after its first link
 	changes  int
 	shown    bool
-	order    int // the smallest object ID in the subtree, which keeps rows in place while counts change
-	urgency  int // the highest in the subtree
+	rank     rank // its own, and once it is shown the best one in its subtree
 }
+
+// rank orders rows without their counts, so that they stay in place while the counts change.
+type rank struct {
+	urgency int
+	order   int // the ID of the object, or of the first cause of its cascade
+	step    int // its place in that cascade
+}
+
+func (a rank) compare(b rank) int { return cmp.Or(b.urgency-a.urgency, a.order-b.order, a.step-b.step) }
+
+// The values of rank.urgency above 0.
+const (
+	urgencyNote    = 1 // also a warning that has ended
+	urgencyWarning = 2
+)
 
 // rows arranges the changed objects by owner, and keeps the rows that matter most.
 func (t *Tracker) rows(busiest []*object, hits []Finding) []Row {
-	tree := &tree{tracker: t, nodes: map[Ref]*node{}, findings: map[int]*Finding{}}
-	for i := len(hits) - 1; i >= 0; i-- {
-		tree.findings[hits[i].ObjectID] = &hits[i]
-	}
-	candidates := tree.build(busiest)
-	for i := range hits {
-		if f := &hits[i]; f.Kind == KindStuck && tree.nodes[f.Object] == nil {
-			n := tree.node(f.Object, 0)
-			n.finding, candidates = f, append(candidates, n)
-		}
-	}
-	slices.SortStableFunc(candidates, func(a, b *node) int { return cmp.Or(urgency(b.finding)-urgency(a.finding), b.changes-a.changes) })
+	root, candidates := t.arrange(busiest, hits)
+	slices.SortStableFunc(candidates, func(a, b *node) int {
+		return cmp.Or(b.rank.urgency-a.rank.urgency, a.rank.step-b.rank.step, b.changes-a.changes)
+	})
 	shown := 0
 	for _, n := range candidates {
 		if shown >= maxRows {
 			break
 		}
-		order := t.lastID + shown + 1
-		if len(n.objects) > 0 {
-			order = slices.MinFunc(n.objects, func(a, b *object) int { return a.id - b.id }).id
-		}
-		for up := n; up != &tree.root; up = up.parent {
+		for up := n; up != root; up = up.parent {
 			if !up.shown {
-				up.shown, up.order, up.parent.children = true, order, append(up.parent.children, up)
+				up.shown, up.parent.children = true, append(up.parent.children, up)
 				shown++
 			}
-			up.order, up.urgency = min(up.order, order), max(up.urgency, urgency(n.finding))
+			if up.rank.order == 0 || n.rank.compare(up.rank) < 0 {
+				up.rank = n.rank
+			}
 		}
 	}
-	return tree.root.flatten([]Row{}, 0)
+	return root.flatten([]Row{}, 0)
 }
 
-func urgency(f *Finding) int {
-	switch {
-	case f == nil:
-		return 0
-	case f.Severity == evidence.Note || f.Ended:
-		return 1
+// Ranked returns the rows of all changed objects as a flat list: those of warnings first, each cause before its
+// effects, and then the busiest.
+func (t *Tracker) Ranked() (rows []Row) {
+	_, nodes := t.arrange(t.busiest(), t.hitsByObject())
+	slices.SortStableFunc(nodes, func(a, b *node) int {
+		if max(a.rank.urgency, b.rank.urgency) == urgencyWarning {
+			return a.rank.compare(b.rank)
+		}
+		return b.changes - a.changes
+	})
+	for _, n := range nodes {
+		if n.changes > 0 {
+			rows = append(rows, n.row())
+		}
 	}
-	return 2
+	return rows
+}
+
+// arrange returns the root of the tree, and the ranked nodes of the changed objects and of stuck deletions.
+func (t *Tracker) arrange(busiest []*object, hits []Finding) (root *node, all []*node) {
+	tree := &tree{tracker: t, nodes: map[nodeKey]*node{}, findings: map[int]*Finding{}, siblings: map[nodeKey]int{}}
+	for i := len(hits) - 1; i >= 0; i-- {
+		tree.findings[hits[i].ObjectID] = &hits[i]
+	}
+	for _, o := range busiest {
+		tree.siblings[nodeKey{o.owner, o.ref.kind()}]++
+	}
+	for _, o := range busiest {
+		n := tree.node(o.ref, 0)
+		if len(n.objects) == 0 {
+			all, n.rank.order = append(all, n), o.id
+		}
+		n.objects, n.changes, n.rank.order = append(n.objects, o), n.changes+o.total, min(n.rank.order, o.id)
+	}
+	for i := range hits { // the most urgent first
+		f := &hits[i]
+		if o := t.byID[f.ObjectID]; o != nil && o.total > 0 {
+			all = tree.mark(all, f, o.ref)
+		} else if f.Kind == KindStuck || len(f.Cascade) > 0 {
+			all = tree.mark(all, f, f.Object)
+		}
+	}
+	return &tree.root, all
+}
+
+// mark ranks the rows of a finding about an object. It adds the object's node to all if it did not change.
+func (t *tree) mark(all []*node, f *Finding, object Ref) []*node {
+	urgency := urgencyWarning
+	if f.Severity == evidence.Note || f.Ended {
+		urgency = urgencyNote
+	}
+	cause := t.node(object, 0)
+	if cause.rank.order == 0 {
+		all, cause.rank.order = append(all, cause), t.tracker.lastID+len(all)+1
+	}
+	cause.finding, cause.rank.urgency = cmp.Or(cause.finding, f), max(cause.rank.urgency, urgency)
+	for step, l := range f.Cascade {
+		if n := t.node(l.Object, 0); n.changes > 0 && n.rank.urgency < urgency {
+			n.effectOf, n.rank = f, rank{urgency, cause.rank.order, step}
+		}
+	}
+	return all
 }
 
 type tree struct {
 	tracker  *Tracker
 	root     node
-	nodes    map[Ref]*node
+	nodes    map[nodeKey]*node
 	findings map[int]*Finding // by object ID
+	siblings map[nodeKey]int  // the number of changed objects of each owner and kind
 }
 
-// build returns a node for each object or group of siblings.
-func (t *tree) build(busiest []*object) (all []*node) {
-	type siblings struct{ owner, kind Ref }
-	sizes, groups, owners := map[siblings]int{}, map[siblings]*node{}, map[*object]bool{}
-	for _, o := range busiest {
-		sizes[siblings{o.owner, o.ref.kind()}]++
-		owners[t.tracker.find(o.owner)] = true
+// nodeKey names the node of an object, or with a kind the group of that object's dependents.
+type nodeKey struct{ object, kind Ref }
+
+// replicas is the kind of the group that holds an owner's ReplicaSets and Pods.
+var replicas = Ref{Kind: "Pod"}
+
+// groupOf returns the group that an object, which can be nil, shares with its siblings.
+func (t *tree) groupOf(o *object) (key nodeKey, folded bool) {
+	if o == nil || o.owner.Name == "" {
+		return key, false
 	}
-	for _, o := range busiest {
-		key, f := siblings{o.owner, o.ref.kind()}, t.findings[o.id]
-		many := sizes[key] > maxSiblings || sizes[key] > 1 && o.ref.Kind == "Pod"
-		n := groups[key]
-		if o.owner.Name == "" || !many || owners[o] || f != nil && f.Kind != KindRecreate {
-			n = t.node(o.ref, 0)
-		} else if n == nil {
-			n = &node{ref: o.ref, parent: t.node(o.owner, 1)}
-			groups[key] = n
-		}
-		if len(n.objects) == 0 {
-			all = append(all, n)
-		}
-		n.objects, n.changes, n.finding = append(n.objects, o), n.changes+o.total, cmp.Or(n.finding, f)
+	if f := t.findings[o.id]; f != nil && f.Kind != KindRecreate {
+		return key, false
 	}
-	return all
+	key = nodeKey{o.owner, o.ref.kind()}
+	if key.kind == replicas || key.kind == (Ref{Group: "apps", Kind: "ReplicaSet"}) {
+		return nodeKey{o.owner, replicas}, true
+	}
+	return key, t.siblings[key] > maxSiblings
 }
 
-// node returns the node of an object, and creates it and its owners if needed. The limit on depth also
-// ends a cycle of owners.
+// node returns the node of an object, and creates it and its owners if needed. Pods join the group of their
+// owner. The limit on depth also ends a cycle of owners.
 func (t *tree) node(ref Ref, depth int) *node {
 	o := t.tracker.find(ref)
 	if o != nil {
 		ref = o.ref
 	}
-	if n := t.nodes[ref]; n != nil {
+	key, folded := t.groupOf(o)
+	if !folded {
+		key = nodeKey{object: ref}
+	} else if outer, ok := t.groupOf(t.tracker.find(o.owner)); ok && key.kind == replicas {
+		key, o = outer, t.tracker.find(o.owner)
+	}
+	if n := t.nodes[key]; n != nil {
 		return n
 	}
 	parent := &t.root
 	if o != nil && o.owner.Name != "" && depth < maxNesting {
 		parent = t.node(o.owner, depth+1)
 	}
-	if t.nodes[ref] == nil {
-		t.nodes[ref] = &node{ref: ref, parent: parent}
+	if t.nodes[key] == nil {
+		t.nodes[key] = &node{ref: ref, parent: parent}
 	}
-	return t.nodes[ref]
+	return t.nodes[key]
+}
+
+func (n *node) row() Row {
+	row := Row{Object: n.ref}
+	if len(n.objects) > 0 {
+		row = rowOf(n.objects)
+	}
+	if row.Group > 0 {
+		kinds := map[string]int{}
+		for _, o := range n.objects {
+			kinds[o.ref.Kind]++
+		}
+		row.Owner, row.Kinds = n.parent.ref, top(kinds, maxNesting)
+		slices.SortFunc(row.Kinds, func(a, b Count) int { return cmp.Or(isPod(a)-isPod(b), cmp.Compare(a.Name, b.Name)) })
+	}
+	if n.finding != nil {
+		row.Finding = n.finding.ID()
+	}
+	if n.effectOf != nil {
+		row.EffectOf = n.effectOf.ID()
+	}
+	return row
+}
+
+func isPod(kind Count) int {
+	if kind.Name == replicas.Kind {
+		return 1
+	}
+	return 0
 }
 
 func (n *node) flatten(rows []Row, depth int) []Row {
-	slices.SortStableFunc(n.children, func(a, b *node) int { return cmp.Or(b.urgency-a.urgency, a.order-b.order) })
+	slices.SortStableFunc(n.children, func(a, b *node) int { return a.rank.compare(b.rank) })
 	for _, child := range n.children {
-		row := Row{Object: child.ref}
-		if len(child.objects) > 0 {
-			row = rowOf(child.objects)
-		}
-		if row.Depth = min(depth, maxNesting); child.finding != nil {
-			row.Finding = child.finding.ID()
-		}
+		row := child.row()
+		row.Depth = min(depth, maxNesting)
 		rows = child.flatten(append(rows, row), depth+1)
 	}
 	return rows
 }
+
+// Group names the objects of a row that is a group, such as "8 ReplicaSets, 16 Pods".
+func (w Words) Group(row Row) string { return w.Link(Link{Group: row.Kinds, Change: "updated"}).Name }

@@ -11,7 +11,7 @@ import (
 // stuckRule finds an object that has waited for its finalizers for minutes after its grace period.
 //
 // kubectl's output may not show how long an object has waited. The finding is then a note, unless the
-// object can still be in its grace period.
+// object can still be in its grace period. The finding of a Namespace includes what blocks it.
 var stuckRule = Rule{Kind: KindStuck, Lesson: "finalizers@8", ofTracker: findStuckDeletions}
 
 // KindStuck is the kind of a finding about a deletion that does not finish.
@@ -32,6 +32,8 @@ type deletion struct {
 	due        time.Time // the deletionTimestamp, which includes the grace period
 	graceful   bool      // it has a grace period
 	finalizers []string
+	manager    string   // that added the first finalizer, or ""
+	conditions []string // of a Namespace: the messages that name an obstacle
 }
 
 // Listed takes an object from a list without keeping it as a baseline, for a caller that has a cache of
@@ -45,8 +47,11 @@ func (t *Tracker) noteDeletion(o Object, gone bool) {
 		return
 	}
 	finalizers := rawjson.Elements(rawjson.Lookup(o.meta, "finalizers"))
-	if o.Ref.kind() == (Ref{Kind: "Namespace"}) {
-		finalizers = append(finalizers, rawjson.Elements(rawjson.Lookup(o.json, "spec", "finalizers"))...)
+	if len(finalizers) > 0 {
+		d.manager = o.FinalizerManager(finalizers[0])
+	}
+	if o.Ref.isNamespace() {
+		finalizers, d.conditions = append(finalizers, namespaceFinalizers(o)...), obstacles(o)
 	}
 	for _, finalizer := range finalizers[:min(len(finalizers), maxPaths)] {
 		d.finalizers = append(d.finalizers, name(finalizer))
@@ -55,6 +60,18 @@ func (t *Tracker) noteDeletion(o Object, gone bool) {
 	if len(d.finalizers) > 0 {
 		t.deleting[o.Ref] = d
 	}
+}
+
+// FinalizerManager returns the field manager that added a finalizer, given as JSON, or "".
+func (o Object) FinalizerManager(finalizer []byte) string {
+	for _, e := range entries(o.meta) {
+		for m := range rawjson.Members(rawjson.Lookup(e.fields, "f:metadata", "f:finalizers")) {
+			if string(m.Name()) == "v:"+string(finalizer) {
+				return e.manager
+			}
+		}
+	}
+	return ""
 }
 
 func findStuckDeletions(t *Tracker) (found []Finding) {
@@ -73,5 +90,5 @@ func findStuckDeletions(t *Tracker) (found []Finding) {
 		}
 		found = append(found, f)
 	}
-	return found
+	return t.followNamespaces(found)
 }

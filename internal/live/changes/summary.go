@@ -28,7 +28,9 @@ type Summary struct {
 	// Unmanaged is set if objects changed, but none had managedFields.
 	Unmanaged bool `json:"unmanaged,omitempty"`
 	// Unlisted is set if objects that did not change are unknown.
-	Unlisted bool      `json:"unlisted,omitempty"`
+	Unlisted bool `json:"unlisted,omitempty"`
+	// Scanned is set if a scan has checked those objects for stuck deletions.
+	Scanned  bool      `json:"scanned,omitempty"`
 	Rows     []Row     `json:"rows"`
 	Findings []Finding `json:"findings"`
 	// Missing lists the findings that a cut or an anonymised copy names, but the rules do not report.
@@ -57,7 +59,7 @@ type Count struct {
 	N    int    `json:"count"`
 }
 
-// Row is an object, or all objects of one kind and owner. An owner's row comes before those of its
+// Row is an object, or a group of an owner's dependents, such as its ReplicaSets and their Pods. An owner's row comes before those of its
 // dependents, even if the owner did not change.
 type Row struct {
 	ID         int    `json:"id,omitempty"` // of the object, or of the group's busiest one; 0 if it did not change
@@ -72,6 +74,11 @@ type Row struct {
 	Writers []Count `json:"writers,omitempty"`
 	Fields  []Count `json:"fields,omitempty"`
 	Finding string  `json:"finding,omitempty"` // the ID of its most serious finding
+	// EffectOf is the ID of a finding whose cascade has the row as an effect.
+	EffectOf string `json:"effectOf,omitempty"`
+	// A group has the number of its objects of each kind, and their common owner.
+	Kinds []Count `json:"kinds,omitempty"`
+	Owner Ref     `json:"owner,omitzero"`
 }
 
 // History is the latest changes of one object.
@@ -89,7 +96,7 @@ type History struct {
 func (t *Tracker) Summary(id int) *Summary {
 	hits := t.hitsByObject()
 	s := &Summary{Start: t.start, Changes: t.changes, Attributed: t.attributed, Forgotten: t.forgotten, Unmanaged: t.changes > 0 && !t.managed,
-		Unlisted: t.unlisted, Findings: t.merge(hits), Notices: slices.Clone(t.notices), Snapshot: t.snapshot()}
+		Unlisted: t.unlisted, Findings: t.merge(hits), Notices: t.allNotices(), Scanned: t.isScanned(), Snapshot: t.snapshot()}
 	s.Missing = t.missing(s.Findings)
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()

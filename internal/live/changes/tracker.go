@@ -39,6 +39,8 @@ type Tracker struct {
 	notices  []Notice
 	listed   Snapshot
 
+	unscanned map[string]Notice // by resource; nil if nothing is known about a scan
+
 	changes, attributed, heartbeats, forgotten int
 	managed                                    bool // some object had managedFields
 }
@@ -97,6 +99,10 @@ func (t *Tracker) Add(e Event) {
 	e.At = e.At.UTC() // a file has no monotonic clock, so a live watch must not use it
 	if !e.At.IsZero() {
 		t.Advance(e.At)
+	}
+	if e.Type == TypeScanned {
+		t.Listed(e.Object)
+		return
 	}
 	next := e.Object
 	if t.noteHolder(e) {

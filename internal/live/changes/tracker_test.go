@@ -108,10 +108,10 @@ func TestRowsGroupByOwnerAndStayTheSameWhileQuiet(t *testing.T) {
 	w.every(ms, 500, func(i int) { w.create("user", "ConfigMap", fmt.Sprint("c", i), nil) })
 	s := w.Summary(0)
 	var got []string
-	for _, r := range s.Rows[:3] {
+	for _, r := range s.Rows[:2] {
 		got = append(got, fmt.Sprint(r.Depth, r.Object.Kind, r.Group, r.Changes))
 	}
-	if want := "[0Deployment0 0 1ReplicaSet0 1 2Pod500 500]"; fmt.Sprint(got) != want || len(s.Rows) != maxRows {
+	if want := "[0Deployment0 0 1ReplicaSet501 501]"; fmt.Sprint(got) != want || len(s.Rows) != maxRows {
 		t.Errorf("got %d rows that start with %s, want %s", len(s.Rows), got, want)
 	}
 	w.Advance(w.now.Add(time.Minute))
@@ -217,7 +217,7 @@ func TestAnAllClearSaysWhatItLeavesOpen(t *testing.T) {
 				t.Errorf("%s: got %q", reason, line)
 			}
 		}
-		if line := words.NoFindings(s); !strings.HasSuffix(line, "Objects that did not change were not checked.") {
+		if line := words.NoFindings(s); !strings.HasSuffix(line, "Objects that did not change may have a stuck deletion.") {
 			t.Errorf("%s: got %q", reason, line)
 		}
 	}

@@ -132,7 +132,7 @@ func (w Words) NoFindings(s *Summary) string {
 	case s.isPartial():
 		verdict = w.Say("view.none.partial")
 	}
-	if s.Unlisted {
+	if s.Unlisted && !s.Scanned {
 		return w.sentences(verdict, w.Say("view.none.unlisted"))
 	}
 	return verdict
@@ -221,6 +221,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	if f.Variant == variantRemoval && f.Writers[len(f.Writers)-1] == "" {
 		out.Detail = w.sentences(out.Detail, w.Say("fight.removal.unknown"))
 	}
+	w.addChain(&out, f)
 	if len(f.Example) > 0 {
 		steps := w.steps(f, start)
 		out.Occurrences = []evidence.Occurrence{{At: steps[0].At, Key: text.Visible(f.Object.Key()), Steps: steps}}

@@ -143,7 +143,9 @@ func (w *Watch) cut(p part, found []changes.Genuine) []watchfile.Entry {
 		case i >= p.from:
 			list = append(list, e)
 		case baseline[ref] == i && needed[ref] && e.Type != changes.TypeDeleted:
-			e.Type, e.At = changes.TypeListed, time.Time{}
+			if e.Type != changes.TypeScanned { // that is no baseline
+				e.Type, e.At = changes.TypeListed, time.Time{}
+			}
 			list = append(list, e)
 		}
 	}

@@ -22,6 +22,11 @@ type Mark struct {
 	Watching *changes.Type   `json:"watching,omitempty"`
 	Gap      *changes.Type   `json:"gap,omitempty"`
 	Notice   *changes.Notice `json:"notice,omitempty"`
+	// Scan is the state of the scan for stuck deletions in one resource.
+	Scan *changes.Notice `json:"scan,omitempty"`
+	// Scanned says that the line's object is an event of the type changes.TypeScanned. Only a line has it:
+	// the Entry is that event.
+	Scanned bool `json:"scanned,omitempty"`
 	// Findings, unless it is nil, lists the only findings that the file may show.
 	Findings []changes.Genuine `json:"findings,omitzero"`
 }
@@ -57,6 +62,9 @@ func (e Entry) Apply(t *changes.Tracker) {
 	if m.Notice != nil {
 		t.Notify(*m.Notice)
 	}
+	if m.Scan != nil {
+		t.NoteScan(*m.Scan)
+	}
 	if m.Findings != nil {
 		t.Restrict(m.Findings)
 	}
@@ -68,6 +76,8 @@ func (e Entry) Append(b []byte) []byte {
 	switch {
 	case e.Mark != nil:
 		kind, object = "BOOKMARK", []byte("{}")
+	case kind == changes.TypeScanned:
+		kind, e.Mark = "BOOKMARK", &Mark{Scanned: true}
 	case kind == changes.TypeListed:
 		return append(append(b, object...), '\n')
 	}

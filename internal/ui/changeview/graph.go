@@ -36,8 +36,8 @@ func linksOf(rows []changes.Row) (links []link) {
 	for i, row := range rows {
 		for _, w := range row.Writers {
 			key := linkKey{writer: w.Name, object: row.Object}
-			if row.Group > 0 {
-				key.object.Name, key.owner = "", rows[max(parentOf(rows, i), 0)].Object.Name
+			if len(row.Kinds) > 0 {
+				key.object, key.owner = changes.Ref{Kind: row.Kinds[0].Name}, row.Owner
 			}
 			links = append(links, link{key, i, w.N})
 		}
@@ -225,12 +225,15 @@ func shorten(s string, most int) string {
 }
 
 func (v view) row(parent *dom.Node, row changes.Row) *dom.Node {
-	class, name := "c-object "+tone(v.findingByID(row.Finding)), text.Visible(row.Object.Name)
-	switch {
-	case row.Group > 0 && row.Created+row.Deleted > 0:
-		name = v.Say("lifecycle", "created", explain.Count(row.Created), "deleted", explain.Count(row.Deleted))
-	case row.Group > 0:
-		name = v.Count("objects", row.Group)
+	class := "c-object " + tone(v.findingByID(row.Finding))
+	kind, name, aside := text.Visible(row.Object.Kind)+" ", text.Visible(row.Object.Name), ""
+	if row.Group > 0 {
+		kind, name = "", v.Group(row)
+	}
+	if row.Group > 0 && row.Created+row.Deleted > 0 {
+		aside = v.Say("lifecycle", "created", explain.Count(row.Created), "deleted", explain.Count(row.Deleted))
+	} else if row.Depth == 0 {
+		aside = text.Visible(row.Object.Namespace)
 	}
 	var item *dom.Node
 	switch selected := v.selectedRow(); {
@@ -247,10 +250,10 @@ func (v view) row(parent *dom.Node, row changes.Row) *dom.Node {
 	}
 	item.Set("title", explain.Join(append([]string{text.Visible(row.Object.String())}, writers...)...))
 	label := item.Add("span", "")
-	label.Add("span", text.Visible(row.Object.Kind)+" ")
+	label.Add("span", kind)
 	label.Add("b", name)
-	if row.Depth == 0 && row.Object.Namespace != "" {
-		label.Add("small", " "+text.Visible(row.Object.Namespace))
+	if aside != "" {
+		label.Add("small", " "+aside)
 	}
 	item.Add("b", explain.Count(row.Changes))
 	return item

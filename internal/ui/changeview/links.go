@@ -35,6 +35,9 @@ func (m *Model) Link() viewerlink.Link {
 	if f := m.findingByID(m.finding); f != nil {
 		l.Finding, l.Key = m.findingName(f), ""
 	}
+	if f := m.selectedFinding(); l.Tab == graphTab && f != nil && opensOnEvidence(f) {
+		l.Tab = namedGraphTab
+	}
 	// A live history drops its oldest changes, and a link does not name the field.
 	if _, at := m.listed(); (m.version != "" || m.occurrence > 0) && m.field == "" && !m.summary.Origin.Live {
 		l.Occurrence = strconv.Itoa(at + 1)
@@ -54,7 +57,7 @@ func (m *Model) Apply(l viewerlink.Link) Effect {
 	default:
 		m.selectObject(0, "")
 	}
-	m.tab = l.Tab
+	m.tab, m.tabChosen = l.Tab, l.Tab != "" || l.Key != "" || l.Occurrence != ""
 	m.occurrence, _ = strconv.Atoi(l.Occurrence)
 	if m.object != before {
 		return Redraw | Refresh

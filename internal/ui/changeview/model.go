@@ -4,9 +4,11 @@
 package changeview
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
@@ -17,6 +19,8 @@ const OpenDiagram = "open-diagram"
 const (
 	graphTab    = ""
 	evidenceTab = "evidence"
+	// namedGraphTab is the graph in the link of a finding that would open on its evidence.
+	namedGraphTab = "graph"
 )
 
 // Problem says why there is no current summary. It is part of a message's key.
@@ -52,6 +56,7 @@ type Model struct {
 	item                            string // the object, as links name it
 	occurrence                      int    // the change that a link names, from 1, until the user selects another
 	tab, query                      string
+	tabChosen                       bool // by the user or a link; otherwise the selected finding decides
 	notesOpen                       bool
 
 	width   float64  // of the graph, in pixels
@@ -64,8 +69,8 @@ type Model struct {
 // linkKey identifies a link from one summary to the next.
 type linkKey struct {
 	writer string
-	object changes.Ref // without a name for a group
-	owner  string      // of a group
+	object changes.Ref // only a kind for a group
+	owner  changes.Ref // of a group
 }
 
 // Object returns the ID of the selected object, or 0 for the default.
@@ -123,6 +128,9 @@ func (m *Model) Update(action, value string, x float64) Effect {
 		action, value = m.shortcut(value)
 	}
 	n, _ := strconv.Atoi(value)
+	if slices.Contains([]string{"object", "writer", "field", "change", "next-change"}, action) {
+		m.tabChosen = true // the user works with the graph, so a new finding must not replace it
+	}
 	switch action {
 	case "object":
 		return m.selectObject(n, "") | PushLink
@@ -135,13 +143,13 @@ func (m *Model) Update(action, value string, x float64) Effect {
 	case "notes":
 		m.notesOpen = true
 	case "tab":
-		if m.tab = value; value == evidenceTab && m.selectedFinding() == nil && len(m.summary.Findings) > 0 {
+		if m.tab, m.tabChosen = value, true; value == evidenceTab && m.selectedFinding() == nil && len(m.summary.Findings) > 0 {
 			first := &m.summary.Findings[0]
 			return m.selectObject(first.ObjectID, first.ID()) | SaveLink
 		}
 		return Redraw | SaveLink
 	case "search":
-		m.query, m.tab = value, graphTab
+		m.query, m.tab, m.tabChosen = value, graphTab, true
 	case "writer":
 		if m.writer == value {
 			value = ""
@@ -211,12 +219,17 @@ func (m *Model) selectObject(id int, finding string) Effect {
 	return Redraw | Refresh
 }
 
-// shownTab returns the current tab. The evidence needs a finding.
+// shownTab returns the current tab. The evidence needs a finding. A warning with a chain opens on its evidence.
 func (m *Model) shownTab() string {
-	if m.tab == evidenceTab && m.selectedFinding() != nil {
+	f := m.selectedFinding()
+	if f != nil && (m.tab == evidenceTab || !m.tabChosen && opensOnEvidence(f)) {
 		return evidenceTab
 	}
 	return graphTab
+}
+
+func opensOnEvidence(f *changes.Finding) bool {
+	return f.Severity == evidence.Warning && (len(f.Cascade) > 0 || f.Obstacles != nil)
 }
 
 // pinObject keeps the default object selected, even if another becomes busier.
@@ -321,7 +334,7 @@ func (m *Model) selectedFinding() *changes.Finding {
 		return &m.summary.Findings[0]
 	}
 	if row := m.selectedRow(); row != nil {
-		return m.findingByID(row.Finding)
+		return m.findingByID(cmp.Or(row.Finding, row.EffectOf))
 	}
 	return nil
 }

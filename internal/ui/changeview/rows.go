@@ -23,7 +23,7 @@ func busiestFirst(s *changes.Summary) []changes.Row {
 		}
 		t := &trees[len(trees)-1]
 		t.rows, t.changes = append(t.rows, row), t.changes+row.Changes
-		if slices.ContainsFunc(s.Findings, func(f changes.Finding) bool { return f.ID() == row.Finding && isFault(&f) }) {
+		if slices.ContainsFunc(s.Findings, func(f changes.Finding) bool { return isFault(&f) && (f.ID() == row.Finding || f.ID() == row.EffectOf) }) {
 			t.warning = 1
 		}
 	}

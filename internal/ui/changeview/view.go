@@ -56,7 +56,7 @@ func (m *Model) View(env Env) *dom.Node {
 	if small := v.embedded(); small != nil {
 		return small
 	}
-	layout, f := frame.New(root, env.Lang, cmp.Or(v.shownTab(), "graph")), v.selectedFinding()
+	layout, f := frame.New(root, env.Lang, cmp.Or(v.shownTab(), namedGraphTab)), v.selectedFinding()
 	v.left(layout)
 	v.title(layout.Headline)
 	v.notices(layout.Notices.Set("class", "c-notices"))

@@ -31,16 +31,32 @@ const maxCallers = 4
 
 func (v *View) t(key string, args ...string) string { return text.In(v.Lang, "finding."+key, args...) }
 
-// Diagram adds the sequence diagram, and its steps as a list for screen readers.
+// HasChain reports whether the diagram is the finding's chain instead of its steps.
+func (v *View) HasChain() bool { return len(v.Finding.Chain.Links) > 0 }
+
+func (v *View) draw(width float64) sequence.Diagram {
+	if v.HasChain() {
+		return sequence.DrawChain(v.Finding.Chain, width)
+	}
+	return sequence.Draw(v.Steps, width)
+}
+
+// Diagram adds the diagram, and its content as a list for screen readers.
 func (v *View) Diagram(in *dom.Node, width float64) {
-	if len(v.Steps) == 0 {
+	if len(v.Steps) == 0 && !v.HasChain() {
 		return
 	}
-	d := sequence.Draw(v.Steps, width)
+	d := v.draw(width)
 	drawing := still.Tree(d.Shapes, still.Options{W: d.W, H: d.H, Inherit: true})
 	box := in.Add("div.v-sequence", "")
 	box.AddSVG(&drawing).Flag("aria-hidden", true)
 	list := box.Add("ol.sr", "").Set("aria-label", v.t("steps"))
+	if v.HasChain() {
+		for i := range v.Finding.Chain.Links {
+			list.Add("li", v.Finding.Chain.Line(i))
+		}
+		return
+	}
 	for i := range v.Steps {
 		list.Add("li", Describe(&v.Steps[i]))
 	}

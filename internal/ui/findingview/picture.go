@@ -40,19 +40,25 @@ func (v *View) Picture() sequence.Diagram {
 	s.y += 4
 	s.paragraph(v.Finding.Detail, margin, pictureWidth-2*margin, 15, false, draw.Text3)
 	s.y += margin
-	top, d := s.y, sequence.Draw(v.Steps, diagramWidth)
+	top, d := s.y, v.draw(diagramWidth)
+	left, width := float64(codeLeft), float64(codeWidth) // of the fix
+	if v.HasChain() {                                    // its time axis needs the whole width
+		left, width = margin, pictureWidth-2*margin
+		d = v.draw(width)
+		s.y += d.H + margin/2
+	}
 	for _, shape := range d.Shapes {
 		s.Add(shape.Shifted(margin, top))
 	}
 	for _, i := range Faults(v.Steps) {
 		v.drawFault(s, i)
 	}
-	s.paragraph(v.t("fix"), codeLeft, codeWidth, 16, true, draw.Text)
+	s.paragraph(v.t("fix"), left, width, 16, true, draw.Text)
 	s.y += 2
-	s.paragraph(v.Finding.Advice, codeLeft, codeWidth, 14.5, false, draw.Text)
+	s.paragraph(v.Finding.Advice, left, width, 14.5, false, draw.Text)
 	s.y += 12
 	for _, fact := range v.Finding.Facts {
-		s.paragraph(fact, codeLeft, codeWidth, 13, false, draw.Text3)
+		s.paragraph(fact, left, width, 13, false, draw.Text3)
 	}
 	return sequence.Diagram{Shapes: s.Out, W: pictureWidth, H: max(s.y, top+d.H) + margin}
 }

@@ -22,8 +22,9 @@ const wideFigure, narrowFigure = 600, 344
 // evidence, and the fix. If app is the URL of the web app, the fix links to the finding's lesson.
 func (v *View) Standalone(app string) *standalone.Doc {
 	f := v.Finding
-	doc := &standalone.Doc{Lang: v.Lang, Title: f.Title, Last: len(v.Steps) + 1}
-	wide, narrow := sequence.Draw(v.Steps, wideFigure), sequence.Draw(v.Steps, narrowFigure)
+	doc := &standalone.Doc{Lang: v.Lang, Title: f.Title}
+	wide, narrow := v.draw(wideFigure), v.draw(narrowFigure)
+	doc.Last = len(wide.Rows) + 1
 	add := func(bold, rest string, tone draw.Ink) *standalone.Step {
 		n := len(doc.Steps)
 		doc.Steps = append(doc.Steps, standalone.Step{Number: n, Tone: tone, Dwell: scenarios.Reading(bold + rest),
@@ -31,7 +32,10 @@ func (v *View) Standalone(app string) *standalone.Doc {
 		return &doc.Steps[n]
 	}
 	add(f.Headline, f.Detail, draw.None)
-	for i := range v.Steps {
+	for i, l := range f.Chain.Links {
+		add(strconv.Itoa(i+1)+". "+l.String(), f.Chain.Context(i), draw.None)
+	}
+	for i := range len(wide.Rows) - len(f.Chain.Links) { // a chain replaces the steps
 		s, tone := &v.Steps[i], draw.None
 		if s.Fault != "" {
 			tone = draw.Err
