@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"fmt"
 	"maps"
 	"strconv"
 	"time"
@@ -10,14 +11,18 @@ import (
 
 // The bugs that can be switched on. Their objects exist only from then on.
 const (
-	bugFight = "fight"
-	bugLoop  = "loop"
+	bugFight   = "fight"
+	bugLoop    = "loop"
+	bugCascade = "cascade"
 )
 
 const (
-	fightEvery = 1200 * time.Millisecond
-	loopEvery  = 400 * time.Millisecond
-	lastSync   = "cache.example.com/last-sync"
+	fightEvery   = 1200 * time.Millisecond
+	loopEvery    = 400 * time.Millisecond
+	cascadeEvery = 6 * time.Second
+	reloadAfter  = 300 * time.Millisecond
+	secretHash   = "reloader.example.com/secret-hash"
+	lastSync     = "cache.example.com/last-sync"
 )
 
 // Bugs implements gate.Bugs.
@@ -27,7 +32,7 @@ func (d *Demo) Bugs() map[string]bool {
 	return maps.Clone(d.town.bugs)
 }
 
-// SetBug implements gate.Bugs. The bugs are "fight" and "loop". Run makes them happen.
+// SetBug implements gate.Bugs. The bugs are "fight", "loop" and "cascade". Run makes them happen.
 func (d *Demo) SetBug(name string, on bool) bool {
 	d.store.mu.Lock()
 	defer d.store.mu.Unlock()
@@ -58,6 +63,13 @@ func (d *Demo) startBugs(now time.Duration) {
 			w.store.create("services", cluster.Object{Kind: "Service", Namespace: "shop", Name: "sessions", Annotations: map[string]string{lastSync: "never"},
 				Fields: map[string]string{"app": "sessions", "ip": "10.96.0.40", "port": "6379"}})
 			w.loop(d.start)
+		}
+		if _, err := w.store.c.Get("deployments", "shop/search"); err != nil && w.bugs[bugCascade] {
+			search := &app{namespace: "shop", name: "search", image: "registry.example/shop/search", tag: 7, want: 1, secret: "search-env"}
+			w.store.create("secrets", cluster.Object{Kind: "Secret", Namespace: search.namespace, Name: search.secret, Fields: map[string]string{"written": w.stamp()}})
+			w.apps = append(w.apps, search)
+			w.deploy(search)
+			w.after(cascadeEvery, func() { w.cascade(search) })
 		}
 	})
 }
@@ -99,4 +111,16 @@ func (w *workload) loop(start time.Time) {
 		})
 	}
 	w.after(loopEvery, func() { w.loop(start) })
+}
+
+// cascade lets a sync tool rewrite a Secret on a timer. Each time, a reloader restarts the Pods that use it.
+func (w *workload) cascade(a *app) {
+	if w.bugs[bugCascade] && !a.rolling {
+		w.store.edit("secrets", a.namespace+"/"+a.secret, func(o *cluster.Object) { o.Fields["written"] = w.stamp() })
+		w.after(reloadAfter, func() {
+			a.secretHash = fmt.Sprintf("%016x%016x", w.rng.Uint64(), w.rng.Uint64())
+			w.replacePods(a)
+		})
+	}
+	w.after(cascadeEvery, func() { w.cascade(a) })
 }

@@ -86,6 +86,9 @@ func (d *Demo) Run(ctx context.Context) {
 // Resources implements hub.Upstream.
 func (d *Demo) Resources() []gate.Resource { return resources }
 
+// Unserved returns the resources that the hub diagnoses, but API clients do not see.
+func (d *Demo) Unserved() []gate.Resource { return builtIn("secrets") }
+
 // Info implements hub.Upstream.
 func (d *Demo) Info(context.Context) gate.Info {
 	return gate.Info{Source: "demo", Context: "demo", Version: kubernetesVersion, Upstream: gate.State{State: "up", Since: d.start.Add(warmUp).UTC()}}

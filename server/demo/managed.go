@@ -3,6 +3,7 @@ package demo
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
 )
@@ -16,12 +17,15 @@ const (
 
 // managedFields returns who owns the parts of an object. A new object has only its creator. Clients never
 // get these; they tell the hub who made a change.
-func managedFields(o *cluster.Object, created bool) string {
+func (d *Demo) managedFields(o *cluster.Object, created bool) string {
 	entry := func(manager, subresource, fields string) string {
 		return fmt.Sprintf(`{"manager":%q,"operation":"Update","subresource":%q,"fieldsV1":%s}`, manager, subresource, fields)
 	}
 	creator, status, owned := controllers, controllers, `{"f:metadata":{"f:labels":{},"f:annotations":{}},"f:spec":{}}`
 	switch o.Kind {
+	case "Secret": // its content is hidden, so only the time shows who wrote it
+		written, _ := renderer{o, d.start}.stamp("written")
+		return fmt.Sprintf(`[{"manager":"secret-sync","operation":"Update","time":%q,"fieldsV1":{"f:data":{"f:API_TOKEN":{}}}}]`, written.Format(time.RFC3339))
 	case "Deployment":
 		creator = gitops
 	case "Service":
@@ -39,6 +43,9 @@ func managedFields(o *cluster.Object, created bool) string {
 	}
 	if !created && o.Kind == "Deployment" {
 		all += "," + entry(cmp.Or(o.Fields["scaler"], gitops), "", `{"f:spec":{"f:replicas":{}}}`)
+	}
+	if o.Kind == "Deployment" && o.Fields["secretHash"] != "" {
+		all += "," + entry("reloader", "", `{"f:spec":{"f:template":{"f:metadata":{"f:annotations":{".":{},"f:`+secretHash+`":{}}}}}}`)
 	}
 	return "[" + all + "]"
 }

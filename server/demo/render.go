@@ -29,6 +29,8 @@ func (d *Demo) render(o *cluster.Object) []byte {
 	case "Namespace":
 		v = &corev1.Namespace{ObjectMeta: r.meta(),
 			Spec: corev1.NamespaceSpec{Finalizers: []corev1.FinalizerName{"kubernetes"}}, Status: corev1.NamespaceStatus{Phase: corev1.NamespacePhase(o.Phase)}}
+	case "Secret":
+		v = &corev1.Secret{ObjectMeta: r.meta()}
 	case "Service":
 		v = r.service()
 	case "Deployment":
@@ -97,10 +99,17 @@ func (r renderer) number64(field string) int64 { return int64(count(r.Fields[fie
 
 // template is the pod that a deployment, replica set or job makes.
 func (r renderer) template(labels map[string]string, container string, restart corev1.RestartPolicy) corev1.PodTemplateSpec {
-	return corev1.PodTemplateSpec{
+	t := corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: labels},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: container, Image: r.Fields["image"]}}, RestartPolicy: restart},
 	}
+	if name := r.Fields["secret"]; name != "" {
+		t.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: name}}}}
+	}
+	if hash := r.Fields["secretHash"]; hash != "" {
+		t.Annotations = map[string]string{secretHash: hash}
+	}
+	return t
 }
 
 func (r renderer) deployment() any {

@@ -40,7 +40,7 @@ func (s *stream) Next(ctx context.Context) (hub.Event, error) {
 			case ev.Type == cluster.Error:
 				return hub.Event{}, problem(ev.Fault)
 			case ev.Type != cluster.Bookmark && (s.namespace == "" || s.namespace == ev.Obj.Namespace):
-				return hub.Event{Type: ev.Type.String(), Object: s.demo.object(ev.Obj), ManagedFields: managedFields(ev.Obj, ev.Type == cluster.Added)}, nil
+				return hub.Event{Type: ev.Type.String(), Object: s.demo.object(ev.Obj), ManagedFields: s.demo.managedFields(ev.Obj, ev.Type == cluster.Added)}, nil
 			}
 		case cluster.Closed:
 			return hub.Event{}, io.EOF

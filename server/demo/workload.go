@@ -32,7 +32,7 @@ var nodeNames = []string{"node-1", "node-2", "node-3", "node-4"}
 // newWorkload builds the town and puts down what happens first.
 func newWorkload(s *store, seed uint64) *workload {
 	w := &workload{store: s, rng: rand.New(rand.NewPCG(seed, 0x696e666f726d6572)), pods: map[string][]string{}}
-	w.bugs = map[string]bool{bugFight: false, bugLoop: false}
+	w.bugs = map[string]bool{bugFight: false, bugLoop: false, bugCascade: false}
 	s.at(0, func() {
 		for _, name := range []string{"default", "kube-system", "shop", "batch"} {
 			s.create("namespaces", cluster.Object{Kind: "Namespace", Name: name, Phase: "Active", Labels: map[string]string{"kubernetes.io/metadata.name": name}})

@@ -18,6 +18,8 @@ type app struct {
 	want            int // replicas
 	rolls           bool
 	crashes         bool
+	secret          string // that the Pods get their environment from, or ""
+	secretHash      string // that a reloader has put in the Pod template, or ""
 
 	rolling  bool
 	revision int
@@ -37,7 +39,7 @@ func (w *workload) deploy(a *app) {
 	})
 	w.store.create("deployments", cluster.Object{
 		Kind: "Deployment", Namespace: a.namespace, Name: a.name, Labels: labels,
-		Fields: map[string]string{"app": a.name, "image": a.imageOf(a.tag), "replicas": strconv.Itoa(a.want), "generation": "1"},
+		Fields: map[string]string{"app": a.name, "image": a.imageOf(a.tag), "replicas": strconv.Itoa(a.want), "generation": "1", "secret": a.secret},
 	})
 	w.newReplicaSet(a)
 	for range a.want {
@@ -53,7 +55,7 @@ func (w *workload) newReplicaSet(a *app) {
 		Kind: "ReplicaSet", Namespace: a.namespace, Name: a.name + "-" + hash, Owner: a.name, OwnerKind: "Deployment",
 		Labels:      map[string]string{"app": a.name, "pod-template-hash": hash},
 		Annotations: map[string]string{"deployment.kubernetes.io/revision": strconv.Itoa(a.revision)},
-		Fields:      map[string]string{"app": a.name, "hash": hash, "image": a.imageOf(a.tag), "replicas": "0", "generation": "1"},
+		Fields:      map[string]string{"app": a.name, "hash": hash, "image": a.imageOf(a.tag), "replicas": "0", "generation": "1", "secret": a.secret, "secretHash": a.secretHash},
 	})
 	a.current = rs.Key()
 }
@@ -82,12 +84,19 @@ func (w *workload) addReplica(a *app, ready func()) {
 	w.observe(a, set)
 }
 
-// rollout gives a a new image: one pod more, when it is ready one old pod less, until all are new.
+// rollout gives a a new image.
 func (w *workload) rollout(a *app) {
-	a.rolling, a.tag = true, a.tag+1
+	a.tag++
+	w.replacePods(a)
+}
+
+// replacePods writes the app's Pod template. It then adds a Pod, removes an old one when the new one is ready,
+// and repeats that until all are new.
+func (w *workload) replacePods(a *app) {
+	a.rolling = true
 	a.old = append(a.old, a.current)
 	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
-		o.Fields["image"] = a.imageOf(a.tag)
+		o.Fields["image"], o.Fields["secretHash"] = a.imageOf(a.tag), a.secretHash
 		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
 	})
 	w.newReplicaSet(a)

@@ -62,7 +62,8 @@ func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
 	}
 	impatient, cancel := context.WithCancel(ctx)
 	cancel()
-	for _, r := range h.Resources() {
+	served := h.Resources()
+	for _, r := range slices.Concat(served, h.unserved()) {
 		for _, namespace := range namespaces {
 			if !r.Namespaced {
 				namespace = ""
@@ -70,8 +71,9 @@ func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
 			f, err := h.follow(impatient, gate.Request{Resource: r, Namespace: namespace})
 			if err == nil {
 				f.mu.Lock()
-				kind := f.kind()
-				s.Origin.Resources[kind.Group()+"/"+kind.Kind] = strings.TrimPrefix(r.APIVersion()+"/"+r.Resource, "v1/")
+				if kind := f.kind(); slices.Contains(served, r) {
+					s.Origin.Resources[kind.Group()+"/"+kind.Kind] = strings.TrimPrefix(r.APIVersion()+"/"+r.Resource, "v1/")
+				}
 				if f.trouble != nil {
 					err = f.trouble
 				}
@@ -80,11 +82,21 @@ func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
 			}
 			if p, ok := err.(*gate.Problem); ok {
 				problems.Notify(changes.Notice{Reason: changes.NoticeFailed, Subject: r.String(), Detail: p.Text})
+			} else if err != nil { // the first list has not arrived
+				problems.Notify(changes.Notice{Reason: changes.ScanPending, Subject: r.String()})
 			}
 		}
 	}
 	s.Notices = problems.Summary(0).Notices
 	return s
+}
+
+// unserved returns the resources that the Upstream offers only for the diagnosis, if it has an Unserved method.
+func (h *Hub) unserved() []gate.Resource {
+	if up, ok := h.up.(interface{ Unserved() []gate.Resource }); ok {
+		return up.Unserved()
+	}
+	return nil
 }
 
 // kind returns the type of the feed's objects, even if they are served as metadata.
