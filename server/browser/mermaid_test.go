@@ -136,7 +136,7 @@ func findingsToDraw(t *testing.T) (all []evidence.Finding) {
 		}
 		all = append(all, evidence.Finding{Kind: label, Occurrences: []evidence.Occurrence{{Steps: steps}}})
 		link := evidence.Link{Writer: label, Name: label, Change: label, Relation: label}
-		all = append(all, evidence.Finding{Kind: label, Chain: evidence.Chain{Links: []evidence.Link{link, link}}})
+		all = append(all, evidence.Finding{Kind: label, Chain: evidence.Chain{Links: []evidence.Link{link, link}, Leads: true}})
 	}
 	return all
 }
@@ -169,10 +169,12 @@ func TestMermaidDrawsEveryFinding(t *testing.T) {
 		}, String)`)
 		var texts []string
 		for _, l := range f.Chain.Links {
-			texts = append(texts, l.Writer, l.Object(), l.Change, l.Relation)
+			if f.Chain.Leads {
+				texts = append(texts, l.Writer, l.Object(), l.Change, l.Relation)
+			}
 		}
 		for _, step := range f.Steps() {
-			if len(f.Chain.Links) == 0 {
+			if !f.Chain.Leads {
 				texts = append(texts, step.Actor.Name, step.Label, step.Result, step.Fault)
 			}
 		}

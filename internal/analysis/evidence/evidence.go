@@ -43,13 +43,14 @@ type Finding struct {
 	Example     int          // the index of the occurrence to show first
 	Symptoms    []Finding    // notes that this finding explains
 
-	// Chain is the first cause and what it sets off. If there is one, it is shown instead of the steps.
+	// Chain is the first cause and what it sets off.
 	Chain Chain
 }
 
 // Chain is a list of objects in which each affects the next.
 type Chain struct {
 	Links []Link
+	Leads bool // it is shown instead of the steps, and otherwise after them
 	// The labels of the time axis, and how often the first link changed. They are "" without times.
 	From, To, Total string
 }

@@ -46,11 +46,13 @@ func Finding(f *evidence.Finding, o Options) string {
 	if o.Occurrence > 0 && o.Occurrence <= len(f.Occurrences) {
 		steps = f.Occurrences[o.Occurrence-1].Steps
 	}
-	var cause []string
-	for i := range f.Chain.Links { // a chain replaces the steps
-		cause, steps = append(cause, Text(f.Chain.Line(i))), nil
+	if f.Chain.Leads {
+		steps = nil
 	}
-	cause = append(cause, d.faults(steps)...)
+	cause := d.faults(steps)
+	for i := range f.Chain.Links {
+		cause = append(cause, Text(f.Chain.Line(i)))
+	}
 	for _, fact := range f.Facts {
 		cause = append(cause, Text(fact))
 	}
@@ -62,7 +64,7 @@ func Finding(f *evidence.Finding, o Options) string {
 	if f.Provoke != "" {
 		d.block(text.In(o.Lang, "analysis.report.provoke", "value", Code(f.Provoke)))
 	}
-	if len(f.Chain.Links) > 0 {
+	if f.Chain.Leads {
 		d.block("```mermaid\n" + flowchart(f.Chain) + "```")
 	}
 	if len(steps) > 0 {

@@ -31,8 +31,7 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 			p.Line(2, fact)
 		}
 		steps := f.Steps()
-		if len(f.Chain.Links) > 0 {
-			p.chain(f.Chain)
+		if f.Chain.Leads {
 			steps = nil
 		}
 		if len(steps) > 0 {
@@ -41,6 +40,9 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 		for i, step := range steps {
 			p.Line(2, fmt.Sprintf("%d. %s", i+1, StepLine(step)))
 			p.fault(step, source)
+		}
+		if len(f.Chain.Links) > 0 {
+			p.chain(f.Chain)
 		}
 		p.Line(1, p.say("report.fix", "value", f.Advice))
 	}

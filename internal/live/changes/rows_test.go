@@ -53,18 +53,17 @@ func TestRowsFoldDependentsAndPutCausesFirst(t *testing.T) {
 	}
 }
 
-func TestTheTimeAxisOfAChainLeavesOutDroppedTimes(t *testing.T) {
+func TestTheLinksOfAChainShareATimeAxis(t *testing.T) {
 	at := func(seconds int) time.Time { return time.Date(2026, 3, 1, 12, 0, seconds, 0, time.UTC) }
-	root, effect := Link{Change: "content", Times: []time.Time{at(0), at(100), at(150)}}, Link{Change: "updated"}
-	for i := range maxTimes - 1 {
-		effect.Times = append(effect.Times, at(100+min(i, 100)))
-	}
-	for _, want := range []string{"12:00:00 12:03:20 [0 0.5 0.75]", "12:01:40 12:03:20 [0 0.5]"} {
+	root := Link{Change: "content", Count: 3, Times: []time.Time{at(10), at(20)}}
+	effect := Link{Change: "updated", Relation: RelationSelected, Times: []time.Time{{}, at(0), at(40)}}
+	for kind, leads := range map[string]bool{KindRollout: true, KindFight: false, KindLoop: false} {
 		var out evidence.Finding
-		Words{Lang: "en"}.addChain(&out, Finding{Cascade: []Link{root, effect}})
-		if got := fmt.Sprint(out.Chain.From, " ", out.Chain.To, " ", out.Chain.Links[0].Times); got != want {
-			t.Errorf("with %d times: got %s, want %s", len(effect.Times), got, want)
+		Words{Lang: "en"}.addChain(&out, Finding{Kind: kind, Cascade: []Link{root, effect}})
+		c := out.Chain
+		got := fmt.Sprintln(c.From, c.To, c.Total, c.Links[0].Times, c.Links[1].Times, c.Links[0].Minor, c.Links[1].Minor)
+		if want := "12:00:00 12:00:40 3 changes in 40 s [0.25 0.5] [0 1] false true\n"; got != want || c.Leads != leads {
+			t.Errorf("%s: got %s, want %s; leads: %v", kind, got, want, c.Leads)
 		}
-		effect.Times = append(effect.Times, at(200))
 	}
 }

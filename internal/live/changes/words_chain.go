@@ -7,8 +7,15 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
+// LeadsWithChain reports whether a finding's chain is its main evidence. In a fight or a loop, that is the values
+// of the field.
+func (f *Finding) LeadsWithChain() bool {
+	return len(f.Cascade) > 0 && f.Kind != KindFight && f.Kind != KindLoop || f.Obstacles != nil && len(f.Obstacles.Blockers) > 0
+}
+
 // addChain adds a finding's cascade, or what blocks its Namespace.
 func (w Words) addChain(out *evidence.Finding, f Finding) {
+	out.Chain.Leads = f.LeadsWithChain()
 	if f.Obstacles != nil {
 		w.addObstacles(out, f.Object, f.Obstacles)
 		return
@@ -24,7 +31,7 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 		}
 		if i == 0 && len(link.Times) > 0 {
 			out.Chain.From, out.Chain.To = Time(from), Time(to)
-			out.Chain.Total = w.Say("chain.total", "n", explain.Count(len(link.Times)), "time", explain.Duration(int64(span.Round(time.Second))))
+			out.Chain.Total = w.Say("chain.total", "n", explain.Count(l.Count), "time", explain.Duration(int64(span.Round(time.Second))))
 		}
 		out.Chain.Links = append(out.Chain.Links, link)
 	}
@@ -36,18 +43,11 @@ func (w Words) chainLink(l Link) evidence.Link {
 		Relation: explain.Join(said.Relation, said.Evidence), Minor: l.Relation == RelationSelected}
 }
 
-// periodOf returns the time axis of a cascade. It leaves out the period for which a link has dropped its times,
-// because that link would seem to have been quiet.
+// periodOf returns the time axis of a cascade.
 func periodOf(links []Link) (from, to time.Time) {
-	var complete time.Time
-	for _, l := range links {
-		if len(l.Times) == maxTimes && l.Times[0].After(complete) {
-			complete = l.Times[0]
-		}
-	}
 	for _, l := range links {
 		for _, at := range l.Times {
-			if !at.IsZero() && !at.Before(complete) && (from.IsZero() || at.Before(from)) {
+			if !at.IsZero() && (from.IsZero() || at.Before(from)) {
 				from = at
 			}
 			if at.After(to) {

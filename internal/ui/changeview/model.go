@@ -229,7 +229,7 @@ func (m *Model) shownTab() string {
 }
 
 func opensOnEvidence(f *changes.Finding) bool {
-	return f.Severity == evidence.Warning && (len(f.Cascade) > 0 || f.Obstacles != nil)
+	return f.Severity == evidence.Warning && f.LeadsWithChain()
 }
 
 // pinObject keeps the default object selected, even if another becomes busier.

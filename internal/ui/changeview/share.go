@@ -58,13 +58,13 @@ func (m *Model) Subject(lang, source string) *sharepanel.Subject {
 func (v view) evidenceOf(f *changes.Finding, panes *dom.Node) (side *dom.Node) {
 	shown := v.evidence(f, v.Lang)
 	shown.Lesson = v.env.Lesson
-	if shown.HasChain() {
+	if f.LeadsWithChain() {
 		panes.Set("data-chain", "")
 	}
 	middle := panes.Add("section.v-middle", "").Set("data-keys", "").Set("tabindex", "0").Set("aria-label", text.In(v.Lang, "finding.steps"))
 	shown.Diagram(middle, max(v.width, minEmbedWidth))
 	side = panes.Add("section.v-side", "").Set("tabindex", "0").Set("aria-label", v.Say("view.fix"))
-	if shown.HasChain() { // the chain has already given the extent
+	if f.LeadsWithChain() { // the chain has already given the extent
 		shown.Fix(side)
 		side.Add("p.v-detail", shown.Finding.Detail)
 	} else {

@@ -31,19 +31,26 @@ const maxCallers = 4
 
 func (v *View) t(key string, args ...string) string { return text.In(v.Lang, "finding."+key, args...) }
 
-// HasChain reports whether the diagram is the finding's chain instead of its steps.
-func (v *View) HasChain() bool { return len(v.Finding.Chain.Links) > 0 }
-
-func (v *View) draw(width float64) sequence.Diagram {
-	if v.HasChain() {
-		return sequence.DrawChain(v.Finding.Chain, width)
+// steps returns the steps that the diagram has.
+func (v *View) steps() []evidence.Step {
+	if v.Finding.Chain.Leads {
+		return nil
 	}
-	return sequence.Draw(v.Steps, width)
+	return v.Steps
+}
+
+// draw returns the diagram of the steps, and below it that of the chain. Its rows are those of both.
+func (v *View) draw(width float64) sequence.Diagram {
+	d := sequence.Draw(v.steps(), width)
+	if len(v.Finding.Chain.Links) > 0 {
+		d.AddChain(v.Finding.Chain)
+	}
+	return d
 }
 
 // Diagram adds the diagram, and its content as a list for screen readers.
 func (v *View) Diagram(in *dom.Node, width float64) {
-	if len(v.Steps) == 0 && !v.HasChain() {
+	if len(v.Steps) == 0 && !v.Finding.Chain.Leads {
 		return
 	}
 	d := v.draw(width)
@@ -51,14 +58,11 @@ func (v *View) Diagram(in *dom.Node, width float64) {
 	box := in.Add("div.v-sequence", "")
 	box.AddSVG(&drawing).Flag("aria-hidden", true)
 	list := box.Add("ol.sr", "").Set("aria-label", v.t("steps"))
-	if v.HasChain() {
-		for i := range v.Finding.Chain.Links {
-			list.Add("li", v.Finding.Chain.Line(i))
-		}
-		return
-	}
-	for i := range v.Steps {
+	for i := range v.steps() {
 		list.Add("li", Describe(&v.Steps[i]))
+	}
+	for i := range v.Finding.Chain.Links {
+		list.Add("li", v.Finding.Chain.Line(i))
 	}
 }
 

@@ -42,7 +42,7 @@ func (v *View) Picture() sequence.Diagram {
 	s.y += margin
 	top, d := s.y, v.draw(diagramWidth)
 	left, width := float64(codeLeft), float64(codeWidth) // of the fix
-	if v.HasChain() {                                    // its time axis needs the whole width
+	if v.Finding.Chain.Leads {                           // its time axis needs the whole width
 		left, width = margin, pictureWidth-2*margin
 		d = v.draw(width)
 		s.y += d.H + margin/2

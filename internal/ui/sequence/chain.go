@@ -26,11 +26,14 @@ type chainPainter struct {
 	y                   float64
 }
 
-// DrawChain returns the diagram of a chain: each writer, its object, the relations between the objects, and
+// AddChain draws a chain below the diagram: each writer, its object, the relations between the objects, and
 // their changes on a time axis. The first link has the colour of a fault.
-func DrawChain(c evidence.Chain, width float64) Diagram {
-	width = min(max(width, minWidth), maxChainWidth)
-	p := &chainPainter{size: 14.5, leading: 18, y: 2}
+func (d *Diagram) AddChain(c evidence.Chain) {
+	width := min(d.W, maxChainWidth)
+	p := &chainPainter{size: 14.5, leading: 18, y: d.H + 2}
+	if d.H > 0 {
+		p.y += boxPadding
+	}
 	if width >= writerAboveTo {
 		p.writerWidth = min(190, width*.3)
 		p.left = p.writerWidth + arrowLength
@@ -50,7 +53,6 @@ func DrawChain(c evidence.Chain, width float64) Diagram {
 		p.inside = true
 	}
 	p.axisLabels("", c.Total)
-	d := Diagram{W: width}
 	for i, l := range c.Links {
 		if i > 0 {
 			p.relation(l)
@@ -60,8 +62,7 @@ func DrawChain(c evidence.Chain, width float64) Diagram {
 		d.Rows = append(d.Rows, Row{top, p.y})
 	}
 	p.axisLabels(c.From, c.To)
-	d.Shapes, d.H = p.Out, p.y+2
-	return d
+	d.Shapes, d.H = append(d.Shapes, p.Out...), p.y+2
 }
 
 func (p *chainPainter) axisLabels(start, end string) {
