@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
 
@@ -30,10 +32,11 @@ func verdicts(findings []changes.Finding) (all []string) {
 	return all
 }
 
-func bothBugs(ended bool) []string {
+func allBugs(ended bool) []string {
 	return []string{
 		fmt.Sprint("warning fight Deployment shop/web [autoscaler gitops-controller] ended=", ended),
 		fmt.Sprint("warning hot-loop Service shop/sessions [cache-operator] ended=", ended),
+		fmt.Sprint("warning rollout-loop Secret shop/search-env [secret-sync] ended=", ended),
 	}
 }
 
@@ -51,16 +54,17 @@ func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 			}
 		}
 		after(4*time.Minute, nil)
-		if d.SetBug("other", true) || !d.SetBug(bugFight, true) || !d.SetBug(bugLoop, true) {
+		if d.SetBug("other", true) || !d.SetBug(bugFight, true) || !d.SetBug(bugLoop, true) || !d.SetBug(bugCascade, true) {
 			t.Error("SetBug does not know which bugs exist")
 		}
-		after(time.Minute, bothBugs(false))
-		if n := h.Warnings(); n != 2 {
-			t.Errorf("%d warnings, want 2", n)
+		after(time.Minute, allBugs(false))
+		if n := h.Warnings(); n != 3 {
+			t.Errorf("%d warnings, want 3", n)
 		}
 		d.SetBug(bugFight, false)
 		d.SetBug(bugLoop, false)
-		after(15*time.Second, bothBugs(true))
+		d.SetBug(bugCascade, false)
+		after(30*time.Second, allBugs(true))
 		after(6*time.Minute, nil)
 	})
 }
@@ -80,7 +84,7 @@ func TestChangesStayInsideTheServedNamespaces(t *testing.T) {
 	})
 }
 
-func TestTheSampleShowsBothBugs(t *testing.T) {
+func TestTheSampleShowsEveryBug(t *testing.T) {
 	if *updateSample {
 		synctest.Test(t, writeSample)
 	}
@@ -88,6 +92,12 @@ func TestTheSampleShowsBothBugs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if got := verdicts(findingsIn(t, data)); !slices.Equal(got, allBugs(false)) {
+		t.Errorf("got %q; run go test ./server/demo -run Sample -update-sample", got)
+	}
+}
+
+func findingsIn(t *testing.T, data []byte) []changes.Finding {
 	file, err := input.Open(bytes.NewReader(data), input.MaxCLI)
 	if err != nil {
 		t.Fatal(err)
@@ -96,21 +106,63 @@ func TestTheSampleShowsBothBugs(t *testing.T) {
 	if err := file.Watch(func(e watchfile.Entry) { e.Apply(tracker) }); err != nil {
 		t.Fatal(err)
 	}
-	if got := verdicts(tracker.Findings()); !slices.Equal(got, bothBugs(false)) {
-		t.Errorf("got %q; run go test ./server/demo -run Sample -update-sample", got)
-	}
+	return tracker.Findings()
 }
 
-// writeSample saves half a minute of the demo as "informerscope watch" would.
+func TestLiveAndASavedFileShowTheSameCascade(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := New(1)
+		go d.Run(t.Context())
+		h := hub.New(t.Context(), d, nil)
+		h.Changes(t.Context(), 0)
+		synctest.Wait()
+		time.AfterFunc(time.Second, func() { d.SetBug(bugCascade, true) })
+		saved := findingsIn(t, watchDemo(t, d, 40*time.Second))
+		live := h.Changes(t.Context(), 0)
+		chain := func(found []changes.Finding) (lines []string) {
+			for _, f := range found {
+				worded := changes.Words{Lang: "en"}.Explain(f, time.Time{})
+				lines = append(lines, worded.Headline)
+				for i := range worded.Chain.Links {
+					lines = append(lines, worded.Chain.Line(i))
+				}
+			}
+			return lines
+		}
+		want := []string{"", "secret-sync → Secret search-env", "reloader → Deployment search", "Deployment controller → "}
+		if got := chain(live.Findings); !slices.Equal(got, chain(saved)) || !slices.EqualFunc(got, want, strings.HasPrefix) {
+			t.Errorf("Live shows\n%q\nand the file\n%q", got, chain(saved))
+		}
+		isSecret := func(r gate.Resource) bool { return r.Kind == "Secret" }
+		if slices.ContainsFunc(h.Resources(), isSecret) || live.Origin.Resources["/Secret"] != "" {
+			t.Error("API clients see Secrets")
+		}
+	})
+}
+
+// writeSample saves half a minute of the demo.
 func writeSample(t *testing.T) {
 	time.Sleep(time.Until(time.Date(2026, 3, 2, 12, 4, 0, 0, time.UTC)))
 	d := New(1)
-	d.SetBug(bugFight, true)
-	d.SetBug(bugLoop, true)
-	ctx, cancel := context.WithTimeout(t.Context(), 32*time.Second)
-	defer cancel()
-	go d.Run(ctx)
+	for name := range d.Bugs() {
+		d.SetBug(name, true)
+	}
+	go d.Run(t.Context())
 	time.Sleep(time.Second)
+	var packed bytes.Buffer
+	zip, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+	zip.Write(watchDemo(t, d, 33*time.Second))
+	zip.Close()
+	if err := os.WriteFile(samplePath, packed.Bytes(), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// watchDemo returns the file that "informerscope watch" would save.
+func watchDemo(t *testing.T, d *Demo, period time.Duration) []byte {
+	ctx, cancel := context.WithTimeout(t.Context(), period)
+	defer cancel()
+	resources := slices.Concat(d.Resources(), d.Unserved())
 	entries := make(chan watchfile.Entry)
 	for _, r := range resources {
 		kind := changes.Type{APIVersion: r.APIVersion(), Kind: r.Kind}
@@ -133,11 +185,5 @@ func writeSample(t *testing.T) {
 			open--
 		}
 	}
-	var packed bytes.Buffer
-	zip, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression)
-	zip.Write(lines)
-	zip.Close()
-	if err := os.WriteFile(samplePath, packed.Bytes(), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	return lines
 }
