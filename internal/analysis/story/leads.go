@@ -3,6 +3,7 @@ package story
 import (
 	"fmt"
 	"slices"
+	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
@@ -85,9 +86,8 @@ func appendNew(list []string, items ...string) []string {
 // createdSince reports whether the object of a reconcile was created again after an event. Tests reuse names.
 func createdSince(a *analysis.Analysis, r analysis.ReconcileID, seq analysis.Seq) bool {
 	name := a.Keys[a.Reconciles[r].Key].Name
-	return slices.ContainsFunc(a.Writes, func(w analysis.Write) bool {
-		return w.Sent > seq && w.Verb == trace.VerbCreate && w.Object == name && w.Reconcile == 0
-	})
+	since := a.Writes[sort.Search(len(a.Writes), func(i int) bool { return a.Writes[i].Sent > seq }):]
+	return slices.ContainsFunc(since, func(w analysis.Write) bool { return w.Verb == trace.VerbCreate && w.Object == name && w.Reconcile == 0 })
 }
 
 // lastWriteOf returns the last write that a test made before its result was known, or the empty one. A conflict
@@ -114,17 +114,18 @@ func ranTwice(a *analysis.Analysis, id analysis.FaultID) (places []string) {
 	callers := a.UserFrames(a.Writes[a.Faults[id].Write].Site)
 	path := Reconcile{a, first}.Path()
 	for _, f := range path.Funcs() {
+		if !slices.ContainsFunc(callers, func(c trace.Frame) bool { return c.File == f.File && f.First <= c.Line && c.Line <= f.End }) {
+			continue
+		}
 		from, to := f.End, 0
 		for _, b := range path.Blocks {
 			if b.Func == f && b.Index != 0 && slices.Contains(again.Blocks, b) && !slices.Contains(usual.Blocks, b) {
 				from, to = min(from, b.First), max(to, b.Last)
 			}
 		}
-		if to > 0 && slices.ContainsFunc(callers, func(c trace.Frame) bool { return c.File == f.File && f.First <= c.Line && c.Line <= f.End }) {
-			place := excerpt.Position(trace.Frame{File: f.File, Line: from})
-			if to > from {
-				place += fmt.Sprint("-", to)
-			}
+		if place := excerpt.Position(trace.Frame{File: f.File, Line: from}); to > from {
+			places = append(places, fmt.Sprint(place, "-", to))
+		} else if to == from {
 			places = append(places, place)
 		}
 	}
