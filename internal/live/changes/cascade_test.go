@@ -24,16 +24,20 @@ reloader|Deployment web|a hash or random value changes in spec.template.metadata
 		story      func(w *world, widget *thing)
 	}{
 		{"a Secret", `sync|Secret web|its content changes (values are never read)||` + reloaded + `web uses it in envFrom|8 of 8 times, within 3 s` + pods +
-			`note hot-loop Secret, note hot-loop Deployment`, 1, func(w *world, _ *thing) {
+			`note hot-loop Widget`, 1, func(w *world, widget *thing) {
 			a := newApp(w, "web", nil)
+			a.secret.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "example.com/v1", Kind: "Widget", Name: "a"}})
+			a.secret.send(TypeModified)
+			w.wait(time.Minute)
 			w.every(13*second, 8, func(i int) {
 				a.secret.set("sync", "data.password", i)
+				widget.set("sync/status", "status.at", w.now)
 				w.wait(2 * second)
 				a.annotate("reloader", "sum", checksum(i))
 			})
 		}},
 		{"a custom resource", `gitops|Widget a|a timestamp changes in spec.at||` + reloaded + `owned by a|8 of 8 times, within 1 s` + pods +
-			`note hot-loop Widget, note hot-loop Deployment`, 1, func(w *world, widget *thing) {
+			``, 1, func(w *world, widget *thing) {
 			widget.set("user", "spec.at", w.now)
 			a := newApp(w, "web", widget)
 			w.every(15*second, 8, func(i int) {
@@ -42,7 +46,7 @@ reloader|Deployment web|a hash or random value changes in spec.template.metadata
 			})
 		}},
 		{"a fight over a ConfigMap", `a and b|ConfigMap web|data.mode goes back and forth||` + reloaded + `web uses it in volumes|8 of 8 times, within 1 s` + pods +
-			`note rollout-loop ConfigMap, note hot-loop Deployment`, 1, func(w *world, _ *thing) {
+			`note rollout-loop ConfigMap`, 1, func(w *world, _ *thing) {
 			a := newApp(w, "web", nil)
 			w.every(15*second, 2, func(i int) { a.config.set([]string{"a", "b"}[i], "data.mode", i) })
 			a.annotate("user", "n", "real")

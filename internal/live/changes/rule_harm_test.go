@@ -1,11 +1,14 @@
 package changes
 
 import (
+	"encoding/json"
 	"fmt"
 	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 func TestPileRule(t *testing.T) {
@@ -297,9 +300,25 @@ func TestKubernetesOwnChangesAreNoNotes(t *testing.T) {
 	})
 }
 
+func FuzzShuffled(f *testing.F) {
+	f.Add("--gates=a=1,b=2", "--gates=b=2,a=1")
+	f.Add("a\n\u00e9<", "<\u00e9\na")
+	f.Fuzz(func(t *testing.T, a, b string) {
+		before, _ := json.Marshal(a)
+		after, _ := json.Marshal(b)
+		if isShuffled(before, after) && len(rawjson.Text(before)) != len(rawjson.Text(after)) {
+			t.Errorf("%q is no new order of %q", b, a)
+		}
+	})
+}
+
 func TestShuffledAndRandomText(t *testing.T) {
 	for pair, want := range map[[2]string]pattern{
 		{`"-Xa -Db"`, `"-Db -Xa"`}: order, {`"{a:1,b:2}"`, `"{b:2,a:1}"`}: order, {`"a: 1\nb: 2"`, `"a: 2\nb: 1"`}: progress,
+		{`"# 10:00:00\na\nb"`, `"# 10:00:07\nb\na"`}: order, {`"# 10:00:00\na\nb"`, `"# 10:00:07\nb\nc"`}: progress,
+		{`["-v","--gates=a=1,b=2","-x"]`, `["-v","--gates=b=2,a=1","-x"]`}: order, {`"--gates=a=1,b=2"`, `"--gates=a=2,b=1"`}: progress,
+		{`"hosts: a,b,c\nd"`, `"hosts: b,a,c\nd"`}: order, {`[{"a":1,"b":2}]`, `[{"a":2,"b":1}]`}: progress, {`"\u0041b"`, `"b\u0041"`}: progress,
+		{`"a1b2c3d4e5 at 10:00:00"`, `"f6a7b8c9d0 at 10:00:07"`}: hash,
 		{`"12"`, `"21"`}: progress, {`"pw: a1b2c3d4e5"`, `"pw: qwertzuiop"`}: hash, {`"pw: a1b2c3d4e5"`, `"id: qwertzuiop"`}: progress,
 	} {
 		if got := classify(edit{path: []segment{{name: "x"}}, before: []byte(pair[0]), after: []byte(pair[1])}, nil, Sample{}); got != want {

@@ -85,7 +85,9 @@ func findLoops(t *Tracker, o *object, fights []Finding) (loops []Finding) {
 		inFight := slices.ContainsFunc(fights, hasField)
 		// The unknown writer is probably the known one, whose removals leave no name.
 		inKnownLoop := s.writer == "" && slices.ContainsFunc(loops, hasField)
-		if !inFight && !inKnownLoop && (f.Severity == evidence.Warning || !isEffect(s, sources)) {
+		// The rollout rule knows more about a Pod template.
+		judged := isEffect(s, sources) || o.rollouts != nil && strings.HasPrefix(f.Paths[0], "spec.template.")
+		if !inFight && !inKnownLoop && (f.Severity == evidence.Warning || !judged) {
 			loops = append(loops, f)
 		}
 	}

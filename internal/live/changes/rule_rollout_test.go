@@ -61,6 +61,9 @@ func TestRolloutRule(t *testing.T) {
 		{"names of releases", ``, alone(second, 5, nonce("build1", "build2", "build3", "build4", "build5"))},
 		{"timestamp", `warning rollout-loop/timestamp ` + annotation + `at ["op"]`, alone(10*second, 4, func(a *app, _ *thing, _ int) { a.annotate("op", "at", a.w.now) })},
 		{"order", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(time.Hour, 3, reorder)},
+		{"an order and its checksum", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(time.Hour, 3, func(a *app, _ *thing, i int) {
+			a.roll("op", annotation+"sum", checksum(i), "spec.template.spec.args", [][]int{{1, 2, 3}, {2, 1, 3}, {3, 2, 1}}[i], "spec.template.spec.sum", checksum(i))
+		})},
 		{"one new order", ``, alone(second, 2, reorder)},
 		{"order, long enough for a loop", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(15*second, 10, reorder)},
 		{"new images", ``, alone(second, 8, image([]string{"ci"}, checksum))},

@@ -115,6 +115,10 @@ func (f *Finding) adopt(symptom *Finding) {
 	s.Demoted = s.Severity == evidence.Warning
 	s.Severity, s.Cascade, s.Symptoms, s.members = evidence.Note, nil, nil, nil
 	s.Objects, s.ObjectCount = []Ref{s.Object}, 1
-	f.Symptoms = append(append(f.Symptoms, s), nested...)
+	// A loop in the first link says nothing new.
+	if repeats := s.Kind == KindLoop && s.Object == f.Object && slices.Contains(f.Paths, s.Paths[0]); !repeats {
+		f.Symptoms = append(f.Symptoms, s)
+	}
+	f.Symptoms = append(f.Symptoms, nested...)
 	f.Symptoms, *symptom = f.Symptoms[:min(len(f.Symptoms), maxListed)], Finding{}
 }

@@ -57,7 +57,8 @@ func (r *rollout) add(e edit, p pattern, history []Sample, s Sample) {
 	if p == progress {
 		r.numbers = r.pattern != progress && !names && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
 	}
-	if p > r.pattern {
+	// A checksum that changes together with an order probably depends on it.
+	if p > r.pattern && (p != hash || r.pattern != order) || p == order && r.pattern == hash {
 		r.Sample, r.path, r.pattern = s, path, p
 	}
 }

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // pattern says how a value changed. The patterns are ordered by how much they look like progress.
@@ -52,6 +50,7 @@ func classify(e edit, history []Sample, s Sample) pattern {
 	}
 	recent := history[max(len(history)-cycleLength+1, 0):]
 	returns := slices.ContainsFunc(recent, func(earlier Sample) bool { return earlier.before == s.after })
+	isFile := searched && len(e.before) == len(e.after) && len(e.after) <= maxClassified && bytes.Contains(before, []byte(`\n`))
 	switch {
 	case e.reordered || isShuffled(e.before, e.after):
 		return order
@@ -59,6 +58,8 @@ func classify(e edit, history []Sample, s Sample) pattern {
 		return hidden
 	case sameWithout(timestamps, func([]byte) []byte { return nil }) && followsClock(before, after, history, s):
 		return timestamp
+	case isFile && isShuffled(timestamps.ReplaceAll(e.before, nil), timestamps.ReplaceAll(e.after, nil)):
+		return order // a generated file often says when it was made
 	case returns && len(history) > 1: // to undo one change is no cycle
 		return cycle
 	case e.leaf() == "image": // a new image is progress, whatever its tag
@@ -68,60 +69,6 @@ func classify(e edit, history []Sample, s Sample) pattern {
 		return attempts
 	}
 	return progress
-}
-
-// isShuffled reports whether two strings have the same lines or items in a different order.
-func isShuffled(before, after []byte) bool {
-	total := func(value []byte) (n int) {
-		for _, c := range value {
-			n += int(c)
-		}
-		return n
-	}
-	if len(before) != len(after) || !rawjson.StartsWith(before, '"') || total(before) != total(after) {
-		return false
-	}
-	old, now := rawjson.Text(before), rawjson.Text(after)
-	sameItems := func(separators string) bool {
-		items := func(s string) []string {
-			all := strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(separators, c) })
-			for i := range all {
-				all[i] = strings.TrimSpace(all[i])
-			}
-			slices.Sort(all)
-			return all
-		}
-		return slices.Equal(items(old), items(now))
-	}
-	// Where a space can separate a key from its value, swapped words are a real change.
-	return old != now && (sameItems("\n,;|&{}[]") || !containsAny(old, "\n", ": ") && sameItems(" ,[]"))
-}
-
-// copiesOwnVersion reports whether an edit writes the resourceVersion that its writer read, and changes nothing
-// else but numbers. Such a value is out of date as soon as it is written.
-func copiesOwnVersion(e edit, read string) bool {
-	if len(read) < minVersion || len(e.after) > maxClassified || !bytes.Contains(e.after, []byte(read)) {
-		return false
-	}
-	return slices.Contains(numbers.FindAllString(string(e.after), -1), read) && bytes.Equal(numbers.ReplaceAll(e.before, nil), numbers.ReplaceAll(e.after, nil))
-}
-
-// sameButForRandom reports whether two texts of one length differ only where one of them has a random token. A
-// short password does not always look random, but the one before or after it usually does.
-func sameButForRandom(before, after []byte) bool {
-	if len(before) != len(after) {
-		return false
-	}
-	a, b := bytes.Clone(before), bytes.Clone(after)
-	for _, value := range [][]byte{before, after} {
-		for _, at := range tokens.FindAllIndex(value, -1) {
-			if maskRandom(value[at[0]:at[1]]) == nil {
-				clear(a[at[0]:at[1]])
-				clear(b[at[0]:at[1]])
-			}
-		}
-	}
-	return bytes.Equal(a, b)
 }
 
 // maskRandom removes a token that looks like a hash or a random value.
