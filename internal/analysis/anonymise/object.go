@@ -21,7 +21,7 @@ var (
 	// userMaps are the fields whose keys users choose, so that a key such as "password" is not a field name.
 	userMaps = strings.Fields(`labels annotations data binaryData stringData matchLabels nodeSelector parameters`)
 	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas
-		unavailableReplicas updatedReplicas restartCount`)
+		unavailableReplicas updatedReplicas restartCount revisionHistoryLimit collisionCount`)
 )
 
 const minChecksum = 16 // digits

@@ -28,6 +28,7 @@ reloader|Deployment web|a hash or random value changes in spec.template.metadata
 			a := newApp(w, "web", nil)
 			a.secret.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "example.com/v1", Kind: "Widget", Name: "a"}})
 			a.secret.send(TypeModified)
+			a.annotate("user", "n", "real")
 			w.wait(time.Minute)
 			w.every(13*second, 8, func(i int) {
 				a.secret.set("sync", "data.password", i)
