@@ -41,7 +41,7 @@ func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
 	p.waitForText(".where", "shop.jsonl.gz")
 	p.waitForText(".c-root h1", "keep overwriting")
 	p.Click("open-diagram")
-	p.waitForText(".changes-tab", "2 warnings")
+	p.waitForText(".changes-tab", "3 warnings")
 	p.Click("changes")
 	p.waitForText(".c-root h1", "keep overwriting")
 }

@@ -21,7 +21,7 @@ func viewerParams() []Param {
 		{"item", nil, "The selected key of that controller. In a watch, the object, as `KIND/NAMESPACE/NAME`."},
 		{"reconcile", nil, "The selected reconcile of that key, given as its start time in seconds."},
 		{"finding", nil, "The selected finding: its number from 1, or its kind, such as `hot-loop`."},
-		{"tab", nil, "The view of a recording: `evidence`, `story`, `loop`, `pipeline` or `overview`. By default, a finding's evidence, or the timeline for a key. A watch takes `evidence`."},
+		{"tab", nil, "The view of a recording: `evidence`, `story`, `loop`, `pipeline` or `overview`. By default, a finding's evidence, or the timeline for a key. A watch takes `evidence` or `graph`."},
 		{"cache", nil, "The number of the informer that the pipeline diagram of a recording shows."},
 		{"time", nil, "The playhead in a recording, in seconds."},
 		{"range", nil, "The visible part of a recording's timeline in seconds, such as `1.5-2`."},

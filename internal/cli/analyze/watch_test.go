@@ -108,3 +108,34 @@ func TestATraceFromKubectlKeepsTheDiagnosis(t *testing.T) {
 	_, asJSON, _ := run(t, exported, "analyze", "-", "--json")
 	wantAll(t, asJSON, `"steps": \[\s+\{\s+"actor"`)
 }
+
+func TestEveryFormatShowsACascade(t *testing.T) {
+	wantAll(t, onWatch(t, 0, "analyze", sampleWatch),
+		`secret-sync → Secret search-env: .*\n +↓ search uses it in envFrom · \d of \d times.*\n +reloader → Deployment search: `,
+		`(?s)Who changes what\n.*Secret shop/search-env · .*Deployment shop/search · .*\d ReplicaSets, \d Pods of Deployment shop/search · `,
+		`Summary: 3 warnings\n.*\n.*\n.*Pods restart.*\n$`)
+	wantAll(t, onWatch(t, 0, "analyze", sampleWatch, "--format", "markdown", "--finding", "3"), "- secret-sync → Secret search-env", `flowchart TD`, `L1 -->\|"search uses it`)
+	wantAll(t, onWatch(t, 0, "analyze", sampleWatch, "--json"), `"cascade": \[`, `"relation": "uses"`)
+}
+
+func TestCopiesKeepWhatTheScanFound(t *testing.T) {
+	const scanned = `{"type":"BOOKMARK","time":"2026-03-01T12:00:00Z","informerscope":{"watch":1},"object":{}}
+{"type":"BOOKMARK","informerscope":{"scan":{"reason":"scan-pending","subject":"shops.example.com"}},"object":{}}
+{"type":"BOOKMARK","informerscope":{"scan":{"reason":"scan-done","subject":"carts.example.com"}},"object":{}}
+{"type":"BOOKMARK","informerscope":{"scanned":true},"object":{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"2026-03-01T11:00:00Z"}}}
+{"type":"BOOKMARK","informerscope":{"scanned":true},"object":{"apiVersion":"v1","kind":"Pod","metadata":{"namespace":"shop","name":"a","deletionTimestamp":"2026-03-01T11:00:00Z","finalizers":["example.com/x"]}}}
+`
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("watch.jsonl", []byte(scanned), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	onWatch(t, 0, "export", "watch.jsonl", "--anonymise", "-o", "shared.jsonl")
+	onWatch(t, 0, "export", "watch.jsonl", "--finding", "1", "-o", "cut.jsonl")
+	const blocked = `The deletion of Namespace \w+ waits for Pod \w+, which`
+	wantAll(t, onWatch(t, 0, "analyze", "shared.jsonl"), blocked, "has not finished", "Summary: 1 warning")
+	wantAll(t, onWatch(t, 0, "analyze", "cut.jsonl"), blocked)
+	wantAll(t, onWatch(t, 0, "why", "watch.jsonl", "namespace/shop"), "Namespace shop", "Pod shop/a")
+	if data, _ := os.ReadFile("shared.jsonl"); strings.Contains(string(data), "shop") || strings.Contains(string(data), "example") {
+		t.Errorf("the anonymised file has a name:\n%s", data)
+	}
+}

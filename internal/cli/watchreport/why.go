@@ -1,6 +1,7 @@
 package watchreport
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -23,7 +24,7 @@ func (r Report) Why(w io.Writer, q report.Question) error {
 	if err != nil {
 		return err
 	}
-	p, h := printer{r.words(), report.NewPage(w, r.Lang, r.All)}, r.Tracker.History(row.ID)
+	p, h := printer{r.words(), report.NewPage(w, r.Lang, r.All)}, r.history(row)
 	p.Header(r.header(r.Tracker.Summary(0)))
 	if story := r.story(row.Object); story != nil {
 		story.Print(p.Page, r.Lang, time.Time{})
@@ -32,7 +33,7 @@ func (r Report) Why(w io.Writer, q report.Question) error {
 	p.counts(1, row)
 	start, _ := r.Tracker.Period()
 	for _, f := range r.Tracker.Findings() {
-		if f.ObjectID == row.ID || slices.Contains(f.Objects, row.Object) {
+		if row.ID != 0 && f.ObjectID == row.ID || slices.Contains(f.Objects, row.Object) {
 			p.Line(1, fmt.Sprintf("[%s] %s", f.Kind, p.Explain(f, start).Headline))
 		}
 	}
@@ -68,13 +69,18 @@ func (r Report) WhyJSON(w io.Writer, q report.Question) error {
 	return report.WriteJSON(w, struct {
 		*changes.History
 		State *blocking.Story `json:"state,omitempty"`
-	}{r.Tracker.History(row.ID), r.story(row.Object)})
+	}{r.history(row), r.story(row.Object)})
+}
+
+// history returns the history of a row. It is empty if only the scan has seen the object.
+func (r Report) history(row changes.Row) *changes.History {
+	return cmp.Or(r.Tracker.History(row.ID), &changes.History{Object: row.Object, Changes: []changes.Change{}})
 }
 
 // story returns the last known state of an object, or nil after its deletion or a gap in the watch.
 func (r Report) story(ref changes.Ref) *blocking.Story {
 	var objects blocking.Snapshot
-	for _, o := range r.Tracker.Current() {
+	for _, o := range slices.Concat(r.Tracker.Current(), r.Tracker.Scanned()) {
 		objects = append(objects, blocking.Wrap(o))
 	}
 	if o, found, _ := objects.Get(ref); found {
@@ -112,6 +118,9 @@ func isNamed(ref changes.Ref, name string) bool {
 
 func (r Report) resolve(name string) (changes.Row, error) {
 	rows := r.Tracker.Busiest()
+	for _, o := range r.Tracker.Scanned() {
+		rows = append(rows, changes.Row{Object: o.Ref})
+	}
 	if len(rows) == 0 {
 		return changes.Row{}, fmt.Errorf("%s has no changed objects", r.Name)
 	}

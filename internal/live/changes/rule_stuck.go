@@ -34,6 +34,7 @@ type deletion struct {
 	finalizers []string
 	manager    string   // that added the first finalizer, or ""
 	conditions []string // of a Namespace: the messages that name an obstacle
+	scanned    Object   // as the scan found it; its json is nil after an event
 }
 
 // Listed takes an object from a list without keeping it as a baseline, for a caller that has a cache of

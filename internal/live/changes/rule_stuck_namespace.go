@@ -95,7 +95,7 @@ func (w Words) addObstacles(out *evidence.Finding, namespace Ref, o *Obstacles) 
 	case len(o.Blockers) > 0:
 		first := o.Blockers[0]
 		out.Headline = say("contents", "object", namespace.String(), "blocker", first.Object.Kind+" "+first.Object.Name, "fields", fields(first))
-		root, last := w.chainLink(Link{Object: first.Object, Writer: first.Manager}), w.chainLink(Link{Object: namespace, Controller: "Namespace"})
+		root, last := w.chainLink(Link{Object: first.Object, Writer: first.Manager}), w.chainLink(Link{Object: namespace, Writer: controllerManager, Controller: "Namespace"})
 		root.Change = say("link.blocker", "fields", fields(first))
 		last.Change, last.Relation = say("link.namespace"), say("link.relation")
 		out.Chain.Links = []evidence.Link{root, last}

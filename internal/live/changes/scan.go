@@ -3,6 +3,7 @@ package changes
 import (
 	"maps"
 	"slices"
+	"strings"
 )
 
 // TypeScanned is the type of an Event with an object that a scan found to be in deletion. Such an object has
@@ -30,6 +31,25 @@ func (t *Tracker) NoteScan(n Notice) {
 	if n.Reason != ScanDone && len(t.unscanned) < maxUnscanned {
 		t.unscanned[n.Subject] = n
 	}
+}
+
+func (t *Tracker) noteScanned(o Object) {
+	t.noteDeletion(o, false)
+	if d, waits := t.deleting[o.Ref]; waits {
+		d.scanned = o
+		t.deleting[o.Ref] = d
+	}
+}
+
+// Scanned returns the objects that wait for their finalizers, and that only the scan has seen.
+func (t *Tracker) Scanned() (all []Object) {
+	for ref, d := range t.deleting {
+		if d.scanned.json != nil && t.objects[ref] == nil {
+			all = append(all, d.scanned)
+		}
+	}
+	slices.SortFunc(all, func(a, b Object) int { return strings.Compare(a.Ref.String(), b.Ref.String()) })
+	return all
 }
 
 // allNotices returns the notices about the watches, and then those about the scan.

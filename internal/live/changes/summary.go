@@ -196,8 +196,8 @@ func top(counts map[string]int, limit int) (best []Count) {
 
 // rowOf returns the row of objects, the busiest of which comes first.
 func rowOf(objects []*object) Row {
-	first, writers := objects[0], map[string]int{}
-	row := Row{ID: first.id, Object: first.ref, APIVersion: first.apiVersion, Fields: top(first.fieldCounts(), rowFields)}
+	first, writers, fields := objects[0], map[string]int{}, map[string]int{}
+	row := Row{ID: first.id, Object: first.ref, APIVersion: first.apiVersion}
 	if len(objects) > 1 {
 		row.Group = len(objects)
 	}
@@ -206,8 +206,11 @@ func rowOf(objects []*object) Row {
 		for writer, n := range o.writers {
 			writers[writer] += n
 		}
+		for path, f := range o.fields {
+			fields[path] += f.count
+		}
 	}
-	row.Writers = top(writers, maxWriters)
+	row.Writers, row.Fields = top(writers, maxWriters), top(fields, rowFields)
 	return row
 }
 

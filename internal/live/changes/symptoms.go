@@ -21,6 +21,11 @@ func (f *Finding) Involved() (all []Ref) {
 	for _, m := range f.members {
 		all = append(all, m.ref)
 	}
+	if f.Obstacles != nil {
+		for _, b := range f.Obstacles.Blockers {
+			all = append(all, b.Object)
+		}
+	}
 	return all
 }
 

@@ -101,7 +101,7 @@ func (t *Tracker) Add(e Event) {
 		t.Advance(e.At)
 	}
 	if e.Type == TypeScanned {
-		t.Listed(e.Object)
+		t.noteScanned(e.Object)
 		return
 	}
 	next := e.Object

@@ -114,6 +114,9 @@ func (w *Watch) cut(p part, found []changes.Genuine) []watchfile.Entry {
 		kinds[kindOf(e.Object.Ref)], kinds[kindOf(e.Object.Owner())] = true, true
 		if i < p.from {
 			baseline[e.Object.Ref] = i
+			if namespace := (changes.Ref{Kind: "Namespace", Name: e.Object.Ref.Namespace}); needed[namespace] {
+				needed[e.Object.Ref] = true // it can block the deletion of the Namespace
+			}
 		} else {
 			needed[e.Object.Ref] = true
 		}

@@ -160,6 +160,9 @@ func (a *App) update(m Msg) {
 		a.hostSays(m.Value)
 	case m.Action == "resize":
 		a.changes.resize(m.X)
+		if a.showsChanges() {
+			a.redraw()
+		}
 		a.runViewer(a.viewer.Update(viewer.Msg{Action: m.Action, X: m.X, Y: m.Y}))
 	case a.page.Hidden, a.updateHeader(m), a.updateSharing(m):
 	case a.showsChanges():

@@ -148,3 +148,17 @@ func TestTheServerCutsTheWatchThatItServes(t *testing.T) {
 		t.Errorf("the report does not use the cut that the browser has: %v", b.effects)
 	}
 }
+
+func TestACascadeOpensOnItsChain(t *testing.T) {
+	const link, row = "secret-sync → Secret search-env", "Objects, by owner"
+	b := open(t, "#p=changes&rec=sample&finding=rollout-loop")
+	b.sees(link)
+	b.send(Msg{Action: "resize", X: 1049, Y: 768})
+	b.sees("0 0 1049 ") // the viewBox
+	b.send(Msg{Action: "tab"})
+	b.sees(row)
+	b.isAt("#p=changes&rec=sample&finding=3&tab=graph")
+	open(t, b.page.Hash).sees(row)
+	open(t, "#p=changes&rec=sample&item=Deployment/shop/search").sees(row)
+	open(t, "#p=changes&rec=sample&finding=fight").sees(row)
+}
