@@ -115,9 +115,13 @@ func (t *tree) mark(all []*node, f *Finding, object Ref) []*node {
 		all, cause.rank.order = append(all, cause), t.tracker.lastID+len(all)+1
 	}
 	cause.finding, cause.rank.urgency = cmp.Or(cause.finding, f), max(cause.rank.urgency, urgency)
-	for step, l := range f.Cascade {
-		if n := t.node(l.Object, 0); n.changes > 0 && n.rank.urgency < urgency {
-			n.effectOf, n.rank = f, rank{urgency, cause.rank.order, step}
+	var effects []Ref
+	for _, l := range f.Cascade {
+		effects = append(effects, l.Object)
+	}
+	for step, ref := range append(effects, f.Involved()...) { // a link names only one object of its group
+		if n := t.node(ref, 0); n.changes > 0 && n.rank.urgency < urgency {
+			n.effectOf, n.rank = f, rank{urgency, cause.rank.order, min(step, len(effects))}
 		}
 	}
 	return all

@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -38,6 +39,9 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 }
 
 func (w Words) chainLink(l Link) evidence.Link {
+	if inPod, ok := strings.CutPrefix(l.Path, "spec.template.spec."); ok { // the whole path does not fit in a box
+		l.Path = "…" + inPod
+	}
 	said := w.Link(l)
 	return evidence.Link{Writer: said.Writer, Kind: said.Kind, Name: said.Name, Change: said.Change,
 		Relation: explain.Join(said.Relation, said.Evidence), Minor: l.Relation == RelationSelected}

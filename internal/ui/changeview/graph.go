@@ -230,7 +230,7 @@ func (v view) row(parent *dom.Node, row changes.Row) *dom.Node {
 	if row.Group > 0 {
 		kind, name = "", v.Group(row)
 	}
-	if row.Group > 0 && row.Created+row.Deleted > 0 {
+	if len(row.Kinds) == 1 && row.Created+row.Deleted > 0 { // several kinds leave no room
 		aside = v.Say("lifecycle", "created", explain.Count(row.Created), "deleted", explain.Count(row.Deleted))
 	} else if row.Depth == 0 {
 		aside = text.Visible(row.Object.Namespace)

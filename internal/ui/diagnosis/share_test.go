@@ -153,8 +153,9 @@ func TestACascadeOpensOnItsChain(t *testing.T) {
 	const link, row = "secret-sync → Secret search-env", "Objects, by owner"
 	b := open(t, "#p=changes&rec=sample&finding=rollout-loop")
 	b.sees(link)
-	b.send(Msg{Action: "resize", X: 1049, Y: 768})
-	b.sees("0 0 1049 ") // the viewBox
+	if !b.send(Msg{Action: "resize", X: 1049, Y: 768}).Redraw {
+		t.Error("the chain keeps its width")
+	}
 	b.send(Msg{Action: "tab"})
 	b.sees(row)
 	b.isAt("#p=changes&rec=sample&finding=3&tab=graph")

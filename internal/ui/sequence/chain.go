@@ -118,6 +118,12 @@ func (p *chainPainter) link(l evidence.Link, root bool) {
 	}
 	y = p.lines(Wrap(l.Change, room, p.size-1, false, maxLines), x, y+2, p.size-1, draw.Start, draw.Text3, false)
 	p.y = y + boxPadding - 2
+	var name []string
+	if p.writerWidth > 0 {
+		name = Wrap(l.Writer, p.writerWidth-2*boxPadding, p.size, root, maxLines)
+	}
+	height := float64(len(name))*p.leading + 18
+	p.y = max(p.y, top+height)
 	middle := (top + p.y) / 2
 	if p.inside {
 		p.times(l.Times, y+stripHeight*.7, dots)
@@ -131,8 +137,6 @@ func (p *chainPainter) link(l evidence.Link, root bool) {
 	if p.writerWidth == 0 {
 		return
 	}
-	name := Wrap(l.Writer, p.writerWidth-2*boxPadding, p.size, root, 2)
-	height := float64(len(name))*p.leading + 18
 	p.Box(1, middle-height/2, p.writerWidth, height, 18, draw.Bg, ink, stroke)
 	p.lines(name, 1+p.writerWidth/2, middle-height/2+9, p.size, draw.Middle, words, root)
 	p.Line(p.writerWidth+3, middle, p.left-2, middle, ink, 2)
