@@ -26,14 +26,20 @@ func (a *Analysis) ChangeAfter(seq Seq) ChangeID {
 	return ChangeID(sort.Search(len(a.Changes), func(i int) bool { return a.Changes[i].Seq > seq }))
 }
 
-// ChangeOf returns the version that a write returned as a change in a cache, or 0. It prefers an informer that
-// sees whole objects.
+// ChangeOf returns the version that a write returned as a change in a cache, or 0. See FirstSight.
 func (a *Analysis) ChangeOf(id WriteID) ChangeID {
-	change := a.version(a.Writes[id].object, a.Writes[id].RV).change
-	for c := &a.Changes[change]; c.sibling != 0 && a.Rec.Components()[c.Informer].MetadataOnly; c = &a.Changes[change] {
-		change = c.sibling
+	return a.FirstSight(a.version(a.Writes[id].object, a.Writes[id].RV).change)
+}
+
+// FirstSight returns the same version as a change in the first informer that saw the whole object, or else the
+// change itself. A test suite starts many informers, and later ones only list the version.
+func (a *Analysis) FirstSight(id ChangeID) ChangeID {
+	for other := a.Changes[id].sibling; other != 0; other = a.Changes[other].sibling {
+		if !a.Rec.Components()[a.Changes[other].Informer].MetadataOnly {
+			id = other
+		}
 	}
-	return change
+	return id
 }
 
 // IsWatched reports whether some informer caches a resource.

@@ -203,10 +203,10 @@ func (r *Report) Summary(w io.Writer) error {
 		} else if len(p.Found) == 0 {
 			p.Line(1, p.x.Verdict(o))
 		}
-		p.provoked()
 		particular := slices.DeleteFunc(o.Unchecked, func(u analysis.Unchecked) bool { return u.Reason == analysis.OtherServices })
 		for _, row := range p.x.Overview(analysis.Overview{Unchecked: particular}).NotChecked.Rows {
 			p.Line(1, row.Text)
 		}
+		p.provoked()
 	})
 }

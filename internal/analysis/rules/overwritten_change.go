@@ -85,11 +85,15 @@ func seenVersion(p *Pass, id analysis.WriteID) (last analysis.ReadID, rv int64) 
 	return last, rv
 }
 
-// mayBeBy reports whether a change is that of a controller or of another instance of it, or its writer is unknown.
+// mayBeBy reports whether a change is a controller's, or its writers are unknown.
 func mayBeBy(p *Pass, id analysis.ChangeID, c analysis.ControllerID) bool {
 	w, confidence := p.Writer(id)
-	by := p.Controllers[p.Keys[p.KeyOfWrite(w)].Controller].First
-	return confidence == analysis.Unknown || p.Changes[id].Relist || by == p.Controllers[c].First
+	return confidence == analysis.Unknown || p.Changes[id].Relist || p.Changes[id].Initial || isBy(p, w, c)
+}
+
+// isBy reports whether a controller or another instance of it made a write.
+func isBy(p *Pass, w analysis.WriteID, c analysis.ControllerID) bool {
+	return p.Controllers[p.ControllerOfReconcile(p.Writes[w].Reconcile)].First == p.Controllers[c].First
 }
 
 // droppedFinalizer returns a finalizer that one change added and a later one removed, or "".
@@ -124,9 +128,12 @@ func mayOwn(p *Pass, c analysis.ControllerID, path []string, before analysis.Cha
 	holdsField := func(e trace.Change) bool { return len(e.Path) <= len(path) && slices.Equal(e.Path, path[:len(e.Path)]) }
 	id := before
 	for range maxHistory {
-		id = p.Changes[id].Previous
+		id = p.FirstSight(p.Changes[id].Previous)
+		if w, _ := p.Writer(id); p.Writes[w].Verb == trace.VerbCreate {
+			return isBy(p, w, c)
+		}
 		if p.Changes[id].Type != analysis.Updated {
-			return p.EnteredSelector(id) || mayBeBy(p, id, c) || p.Changes[id].Initial
+			return p.EnteredSelector(id) || mayBeBy(p, id, c)
 		}
 		if d, recorded := p.Diff(id); (!recorded || d.Incomplete != "" || slices.ContainsFunc(d.Changes, holdsField)) && mayBeBy(p, id, c) {
 			return true

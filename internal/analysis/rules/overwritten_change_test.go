@@ -1,6 +1,7 @@
 package rules_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -52,11 +53,15 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 		switch {
 		case is("it created the object"):
 			children.Deliver(change(o.Controller, trace.VerbCreate))
-		case is("older than the recording"):
-			o.Emit(trace.Event{Op: trace.ReflListed, Part: children.Reflector, Val: o.Rec.Intern("200")}, 0, 0)
-			fallthrough
 		default:
-			children.Deliver(children.Put(key))
+			v := children.Put(key)
+			if is("but a test created it") {
+				children.Write(trace.VerbCreate, 0, v)
+			}
+			if is("older than the recording") {
+				o.Emit(trace.Event{Op: trace.ReflListed, Part: children.Reflector, Val: o.Rec.Intern(fmt.Sprint(v.RV))}, 0, 0)
+			}
+			children.Deliver(v)
 		}
 		switch {
 		case is("it set the field"):
@@ -111,11 +116,15 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 			children.Deliver(v)
 		}
 		r.Get(children, key)
-		r.Succeed()
+		if r.Succeed(); is("a later informer lists it") {
+			o.Informer("Child", "").Deliver(v)
+		}
 	}, map[string]string{
-		"":                           overwritten + " ~ the cached value of spec.replicas",
-		"by a controller":            overwritten + " ~ scaler controller: Patch",
-		"a change in between":        overwritten,
+		"":                          overwritten + " ~ the cached value of spec.replicas",
+		"by a controller":           overwritten + " ~ scaler controller: Patch",
+		"a change in between":       overwritten,
+		"a later informer lists it": overwritten,
+		"older than the recording + but a test created it": overwritten,
 		"listed":                     overwritten,
 		"it set another field":       overwritten,
 		"a client set the field":     overwritten,

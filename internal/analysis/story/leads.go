@@ -22,7 +22,7 @@ type Lead struct {
 	Test     string   `json:"test"`
 	Result   string   `json:"result"`
 	Faults   []string `json:"faults"`             // that hit the test's objects
-	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again
+	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again, latest first
 	Conflict string   `json:"conflict,omitempty"` // the line at which the test's own write met a conflict
 	Others   int      `json:"otherFaults"`        // that were injected elsewhere while it ran
 }
@@ -42,7 +42,7 @@ func (t *Teller) Lead(test Test) Lead {
 		case a.Offset+a.At(f.Seq) > test.Until():
 		case slices.ContainsFunc(touched, isHit) && (uint64(f.Seq) > test.Begin || !createdSince(a, r, analysis.Seq(test.Begin))):
 			lead.Faults = appendNew(lead.Faults, x.Fault(id))
-			lead.Twice = appendNew(lead.Twice, ranTwice(a, id)...)
+			lead.Twice = appendNew(ranTwice(a, id), lead.Twice...)
 		case uint64(f.Seq) > test.Begin:
 			lead.Others++
 		}
@@ -113,7 +113,7 @@ func ranTwice(a *analysis.Analysis, id analysis.FaultID) (places []string) {
 	again, usual := Reconcile{a, later[0]}.Path(), Reconcile{a, later[1]}.Path()
 	callers := a.UserFrames(a.Writes[a.Faults[id].Write].Site)
 	path := Reconcile{a, first}.Path()
-	for _, f := range path.Funcs() {
+	for _, f := range slices.Backward(path.Funcs()) { // the function that writes comes first
 		if !slices.ContainsFunc(callers, func(c trace.Frame) bool { return c.File == f.File && f.First <= c.Line && c.Line <= f.End }) {
 			continue
 		}
@@ -134,7 +134,7 @@ func ranTwice(a *analysis.Analysis, id analysis.FaultID) (places []string) {
 	}
 	for _, w := range a.WritesOf(later[0]) {
 		if slices.ContainsFunc(a.WritesOf(first), func(before analysis.WriteID) bool { return a.SameLine(&a.Writes[before], &a.Writes[w]) }) {
-			places = append(places, explain.Safe(a.Site(a.Writes[w].Site)))
+			places = appendNew(places, explain.Safe(a.Site(a.Writes[w].Site)))
 		}
 	}
 	return places
