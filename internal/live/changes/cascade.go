@@ -192,7 +192,11 @@ func (g *graph) trace(f *Finding) {
 	}
 	last = c.addScaleTarget(last)
 	owned := c.below(last, func(o *object) []*object { return g.dependents[o] }, maxNesting)
-	if c.addGroup(owned, Link{Relation: RelationOwned, Via: f.Cascade[len(f.Cascade)-1].Object.Name}) {
+	owner := last[0].ref.Name
+	if len(last) > 1 {
+		owner = last[0].prefix + "*"
+	}
+	if c.addGroup(owned, Link{Relation: RelationOwned, Via: owner}) {
 		last = append(last, owned...)
 	}
 	if endpoints := c.below(last, func(o *object) []*object { return g.endpoints[o] }, 1); len(endpoints) > 0 {

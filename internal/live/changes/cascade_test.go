@@ -75,6 +75,35 @@ symptoms: `, 1, func(w *world, _ *thing) {
 				w.create(kcm, "Secret", fmt.Sprint("app-token-bcdf", i), nil)
 			})
 		}},
+		{"collisions", `Deployment controller|Deployment web|status.collisionCount changes||
+Deployment controller|8 ReplicaSets|created, and not removed|owned by web|8 of 8 times, within 1 s
+ReplicaSet controller|8 Pods|8 changes|owned by web-*|8 of 8 times, within 1 s
+symptoms: `, 1, func(w *world, _ *thing) {
+			deployment := w.create("user", "Deployment.apps", "web", nil)
+			w.every(10*second, 8, func(i int) {
+				deployment.set(kcm+"/status", collisionPath, i)
+				w.create(kcm, "Pod", fmt.Sprint("web-", i, "-1"), w.create(kcm, "ReplicaSet.apps", fmt.Sprint("web-", i), deployment))
+			})
+		}},
+		{"evictions", `writer unknown|4 Pods|evicted again and again||
+Endpoints controller|Endpoints web|4 changes|Service web selects these Pods|4 of 4 times, within 1 s
+symptoms: `, 1, func(w *world, widget *thing) {
+			endpoints := w.create(kcm, "Endpoints", "web", nil)
+			w.every(10*second, 4, func(i int) {
+				pod := w.create("op", "Pod", fmt.Sprint("a-", i), widget)
+				endpoints.set(kcm, "subsets", []any{fields{"targetRef": fields{"name": pod.GetName()}}})
+				pod.set("kubelet", "status.conditions", []any{fields{"type": "DisruptionTarget", "status": "True", "reason": "EvictionByEvictionAPI"}})
+			})
+		}},
+		{"a recreated Secret", `sync|Secret web|its content changes (values are never read)||` + reloaded + `web uses it in envFrom|8 of 8 times, within 1 s` + pods +
+			`note rollout-loop Secret`, 1, func(w *world, _ *thing) {
+			a := newApp(w, "web", nil)
+			w.every(15*second, 8, func(i int) {
+				a.secret.send(TypeDeleted)
+				a.secret = w.create("sync", "Secret", "web", nil)
+				a.annotate("reloader", "sum", checksum(i))
+			})
+		}},
 		{"a child that changes at other times", `symptoms: `, 2, func(w *world, widget *thing) {
 			child := w.create("op", "ConfigMap", "c", widget)
 			w.every(4*second, 8, func(i int) {
@@ -236,5 +265,50 @@ func BenchmarkCascadeScaling(b *testing.B) {
 			b.ReportMetric(float64(large)/float64(small), "x-time")
 			b.ReportMetric(float64(memory.HeapAlloc)/(1<<20), "MiB")
 		})
+	}
+}
+
+func TestWhatACascadeExplains(t *testing.T) {
+	start := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+	for name, c := range map[string]struct {
+		want   bool
+		change func(cause, f *Finding, isEffect *bool)
+	}{
+		"a loop in an effect":       {true, func(_, _ *Finding, _ *bool) {}},
+		"a much faster loop":        {false, func(_, f *Finding, _ *bool) { f.Rate = 3.1 }},
+		"faster recreations":        {true, func(_, f *Finding, _ *bool) { f.Kind, f.Rate = KindRecreate, 10 }},
+		"a warning in the root":     {false, func(_, _ *Finding, isEffect *bool) { *isEffect = false }},
+		"a note in the root":        {true, func(_, f *Finding, isEffect *bool) { *isEffect, f.Severity = false, "note" }},
+		"a warning below a note":    {false, func(cause, _ *Finding, _ *bool) { cause.Severity = "note" }},
+		"a fight":                   {false, func(_, f *Finding, _ *bool) { f.Kind = KindFight }},
+		"a stuck deletion":          {false, func(_, f *Finding, _ *bool) { f.Kind = KindStuck }},
+		"evictions":                 {false, func(_, f *Finding, _ *bool) { f.Variant = variantEvicted }},
+		"a pile below a fight":      {true, func(_, f *Finding, _ *bool) { f.Kind = KindPile }},
+		"a pile below a loop":       {false, func(cause, f *Finding, _ *bool) { cause.Kind, f.Kind = KindLoop, KindPile }},
+		"something that was before": {false, func(_, f *Finding, _ *bool) { f.Last = start.Add(-second) }},
+		"something that goes on":    {false, func(_, f *Finding, _ *bool) { f.Last = f.Last.Add(second) }},
+	} {
+		cause := Finding{Kind: KindFight, Severity: "warning", Rate: 1, First: start, Last: start.Add(2 * time.Minute)}
+		f, isEffect := Finding{Kind: KindLoop, Severity: "warning", Rate: 3, First: start, Last: start.Add(4 * time.Minute)}, true
+		if c.change(&cause, &f, &isEffect); explains(&cause, &f, isEffect) != c.want {
+			t.Errorf("%s: want %t", name, c.want)
+		}
+	}
+}
+
+func TestACauseComesFirstThreeTimesInFour(t *testing.T) {
+	for skipped, want := range map[int]string{2: "Secret", 3: "Deployment"} {
+		w := newWorld(t)
+		a := newApp(w, "web", nil)
+		w.every(15*second, 8, func(i int) {
+			if i >= skipped {
+				a.secret.set("sync", "data.password", i)
+			}
+			w.wait(second)
+			a.annotate("reloader", "sum", checksum(i))
+		})
+		if got := w.Findings()[0].Object.Kind; got != want {
+			t.Errorf("with %d rollouts before the Secret changes, the root is a %s", skipped, got)
+		}
 	}
 }

@@ -75,7 +75,8 @@ func flapsOf(samples []Sample) (series []Sample, writer string) {
 		if i > 0 && (s.after != samples[i-1].before || s.At.Sub(samples[i-1].At) > 2*maxFlapPace) {
 			start = i
 		}
-		if i+1-start >= minFlaps {
+		// A gauge with a few values also alternates for a while, so the series must be most of the history.
+		if n := i + 1 - start; n >= minFlaps && 4*n >= 3*len(samples) {
 			series = samples[start : i+1]
 		}
 	}

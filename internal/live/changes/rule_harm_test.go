@@ -237,6 +237,8 @@ func TestSlowLoopsThatDoHarm(t *testing.T) {
 		{"too few changes", ``, values(25*second, 6, "op", "spec.class", "a", "b")},
 		{"a schedule", ``, values(26*second, 12, "op", "spec.class", "a", "b")},
 		{"a controller that settles", ``, values(5*second, 7, "op", "spec.class", "a", "b")},
+		{"a gauge that alternates by chance", ``, values(10*second, 11, "op", "data.load", 4, 5, 6, 1, 2, 1, 2, 1, 2, 1, 3)},
+		{"two values after two others", `warning hot-loop/flap data.load ["op"]`, values(10*second, 8, "op", "data.load", 4, 1, 2, 1, 2, 1, 2, 1)},
 		{"three values", ``, values(10*second, 12, "op", "spec.class", "a", "b", "c")},
 		{"a person", ``, values(11*second, 12, "kubectl-edit", "spec.class", "a", "b")},
 		{"Kubernetes", ``, values(10*second, 12, kcm, "spec.class", "a", "b")},
