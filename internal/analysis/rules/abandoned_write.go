@@ -97,9 +97,9 @@ func settledAfter(p *Pass, failure analysis.WriteID) analysis.ReconcileID {
 // isLaterLine reports whether one call comes after another in the function in which their stacks part.
 func isLaterLine(p *Pass, site, other trace.ID) bool {
 	a, b := p.UserFrames(site), p.UserFrames(other)
-	for i, j := len(a)-1, len(b)-1; i >= 0 && j >= 0; i, j = i-1, j-1 {
-		if a[i] != b[j] {
-			return a[i].Func == b[j].Func && a[i].Line > b[j].Line
+	for i := range min(len(a), len(b)) {
+		if x, y := a[len(a)-1-i], b[len(b)-1-i]; x != y {
+			return x.Func == y.Func && x.Line > y.Line
 		}
 	}
 	return false
@@ -116,9 +116,7 @@ func othersInterfered(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) 
 			used[analysis.Target{Resource: p.ResourceOf(p.Reads[read].Informer), Object: p.Reads[read].Object}] = true
 		}
 		for cause := range p.LatestCauses(each) {
-			if c := &p.Changes[p.Link(cause).Change]; c.Seq > r.Start {
-				used[p.TargetOf(c)] = true
-			}
+			used[p.TargetOf(&p.Changes[p.Link(cause).Change])] = true
 		}
 	}
 	for later := id + 1; int(later) < len(p.Writes) && p.Writes[later].Sent < end; later++ {
@@ -131,7 +129,7 @@ func othersInterfered(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) 
 	for change := p.ChangeAfter(r.Start); change < p.ChangeAfter(end); change++ {
 		c := &p.Changes[change]
 		writer, _ := p.Writer(change)
-		gone := c.Type == analysis.Deleted && (p.TargetOf(c) == failed.Target() || c.Object == p.Keys[r.Key].Name && used[p.TargetOf(c)])
+		gone := c.Type == analysis.Deleted && p.TargetOf(c) == failed.Target()
 		if gone || used[p.TargetOf(c)] && (writer == id || p.KeyOfWrite(writer) != r.Key) {
 			return true
 		}

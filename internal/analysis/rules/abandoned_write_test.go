@@ -34,6 +34,11 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 			markers.Deliver(markers.Put(marker))
 		}
 		q := request{Verb: choose(is("create"), trace.VerbCreate, trace.VerbPatch), Key: marker, Subresource: choose(is("status"), "status", "")}
+		if is("an earlier gap") {
+			o.gap()
+			o.Add(web)
+			markers.Deliver(markers.Put(marker))
+		}
 		r := o.Start(web)
 		r.Get(o.objects, web)
 		first := r.Update(configs, config, choose(is("no change before"), nil, []trace.Change{synthetic.Field("data.a")})...)
@@ -43,8 +48,22 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		if is("AlreadyExists") {
 			r.Reject(configs, request{Verb: trace.VerbCreate, Key: config}, 409, "already exists")
 		}
-		o.WriteAt(99)
-		r.Send(markers, q)(choose[int64](is("conflict"), 409, 500), version{}, 0)
+		if is("reports a conflict") {
+			r.Reject(configs, request{Verb: trace.VerbUpdate, Key: config}, 409, "modified")
+		}
+		if is("an Event fails first") {
+			r.Reject(o.InformerLike(trace.Component{Resource: "events"}), request{Verb: trace.VerbCreate, Key: web}, 403, "forbidden")
+		}
+		var removed version
+		if doomed := choose(is("it deletes the object first"), markers, configs); doomed == markers || is("it deletes a child first") {
+			removed = doomed.Remove(choose(doomed == markers, marker, config))
+			r.Send(doomed, request{Verb: trace.VerbDelete, Key: removed.Key})(200, version{Key: removed.Key, UID: removed.UID}, 0)
+		}
+		if o.WriteAt(99); is("injected") {
+			r.InjectError(markers, q)
+		} else {
+			r.Send(markers, q)(choose[int64](is("conflict"), 409, 500), version{}, 0)
+		}
 		if is("retried at once") {
 			send(r, markers, q.Verb, marker)
 		}
@@ -53,6 +72,12 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 			configs.Deliver(first)
 		}
 		switch {
+		case removed.Removed:
+			choose(removed.Key == marker, markers, configs).Deliver(removed)
+		case is("a test writes another object"):
+			configs.Write(trace.VerbCreate, 0, configs.Put("shop/unrelated"))
+		case is("shuts down"):
+			o.shutDown()
 		case is("edited"):
 			o.edit()
 		case is("deleted"):
@@ -81,6 +106,8 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 			send(r, markers, trace.VerbPatch, marker, lastSync)
 		case is("deletes it"):
 			r.Send(markers, request{Verb: trace.VerbDelete, Key: marker})(200, markers.Remove(marker), 0)
+		case is("writes another status"):
+			r.Update(o.objects, web, lastSync)
 		case is("writes another"):
 			send(r, markers, q.Verb, marker+"2")
 		}
@@ -117,29 +144,39 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		"status + writes it + rests":             abandoned,
 
 		"writes another + rests + the same line + create": "",
-		"writes another":                 "",
-		"writes another + edited later":  "",
-		"writes another + the same line": "",
-		"an Event":                       "",
-		"unwatched":                      "",
-		"no change before":               "",
-		"reports a failure":              "",
-		"conflict":                       "",
-		"retried at once":                "",
-		"stale":                          "",
-		"edited":                         "",
-		"deleted":                        "",
-		"deleted, not yet cached":        "",
-		"stored anyway":                  "",
-		"a node changes":                 "",
-		"gap":                            "",
-		"ends":                           "",
-		"fails":                          "",
-		"no-op + the same line":          "",
-		"no-op + status":                 "",
-		"writes it + rests":              "",
-		"status + deletes it + rests":    "",
-		"edited later + and written":     abandoned,
-		"runs later + and written":       "",
+		"writes another":                             "",
+		"writes another + edited later":              "",
+		"writes another + the same line":             "",
+		"an earlier gap":                             abandoned,
+		"an Event fails first":                       abandoned,
+		"it deletes a child first":                   abandoned,
+		"a test writes another object":               abandoned,
+		"unwatched + injected":                       abandoned + " ~ it was not sent",
+		"writes another status + rests":              abandoned,
+		"status + writes it + the same line + rests": abandoned,
+		"it deletes the object first":                "",
+		"reports a conflict":                         "",
+		"shuts down":                                 "",
+		"an Event":                                   "",
+		"unwatched":                                  "",
+		"no change before":                           "",
+		"reports a failure":                          "",
+		"conflict":                                   "",
+		"retried at once":                            "",
+		"stale":                                      "",
+		"edited":                                     "",
+		"deleted":                                    "",
+		"deleted, not yet cached":                    "",
+		"stored anyway":                              "",
+		"a node changes":                             "",
+		"gap":                                        "",
+		"ends":                                       "",
+		"fails":                                      "",
+		"no-op + the same line":                      "",
+		"no-op + status":                             "",
+		"writes it + rests":                          "",
+		"status + deletes it + rests":                "",
+		"edited later + and written":                 abandoned,
+		"runs later + and written":                   "",
 	})
 }

@@ -18,20 +18,24 @@ func faultBehind(p *Pass, s analysis.Step) analysis.FaultID {
 		return p.FaultAt(s.Write)
 	case w.Code == analysis.StatusConflict:
 		return p.HoldOver(w.Reconcile, w.Sent)
-	case p.Stale(s.Read), s.Read != 0 && s.Fault != "":
+	case s.Read != 0 && s.Fault != "":
 		return p.HoldOver(read.Reconcile, read.Seq)
 	case cause.Kind == analysis.ByRetry:
 		return p.FailedBy(cause.From)
+	case cause.Kind == analysis.ByFault:
+		return p.HoldOver(cause.Reconcile, cause.Seq)
+	case p.Reconciles[s.Result].Errored():
+		return p.FailedBy(s.Result)
 	}
-	return p.FailedBy(s.Result)
+	return 0
 }
 
 // addFault adds the injected fault that led to an occurrence to its steps. An error follows the write that got
-// it. A hold comes before the write at which it began, or else before the first step that it affected.
+// it. A hold comes before the write at which it began, its rerun and the first step that it affected.
 func addFault(p *Pass, o *analysis.Occurrence) {
-	at := slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return p.Writes[s.Write].Injected })
-	if at < 0 {
-		at = slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return faultBehind(p, s) != 0 })
+	at := slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return faultBehind(p, s) != 0 })
+	if own := slices.IndexFunc(o.Steps, func(s analysis.Step) bool { return p.Writes[s.Write].Injected }); own >= 0 {
+		at = own // and not an earlier fault that this reconcile retries
 	}
 	if at < 0 {
 		return
@@ -49,7 +53,7 @@ func addFault(p *Pass, o *analysis.Occurrence) {
 				o.Steps = slices.Insert(o.Steps, at, rerun)
 			}
 		}
-		if first := slices.IndexFunc(o.Steps[:at], func(s analysis.Step) bool { return s.Write >= f.Write }); first >= 0 {
+		if first := slices.IndexFunc(o.Steps[:at], func(s analysis.Step) bool { return s.Write >= f.Write || p.Causes[s.Cause].Kind == analysis.ByFault }); first >= 0 {
 			at = first
 		}
 	} else if o.Steps[at].Write == f.Write {

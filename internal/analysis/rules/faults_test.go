@@ -87,6 +87,88 @@ func TestAFindingNamesItsFaultAlsoInACutAndWithoutNames(t *testing.T) {
 	}
 }
 
+func TestWhereAFaultAppearsInTheEvidence(t *testing.T) {
+	job := func(o *operator, r *synthetic.Reconcile) { send(r, o.Informer("Job", ""), trace.VerbCreate, web) }
+	// underHold gives a hold to web's first reconcile, or to another key, and runs web while an edit is held.
+	underHold := func(key string, body func(*operator, *synthetic.Reconcile)) func(*operator) {
+		return func(o *operator) {
+			o.Add(key)
+			r := o.Start(key)
+			release := r.Hold()
+			job(o, r)
+			r.Succeed()
+			edited := o.objects.Put(web, replicas(1, 2))
+			r = o.Start(web)
+			body(o, r)
+			r.Succeed()
+			release()
+			o.handler.Filter = "nothing"
+			o.objects.Deliver(edited)
+			if last := o.objects.Server[web]; last.RV > edited.RV {
+				o.objects.Deliver(last)
+			}
+			o.Sleep(time.Second)
+		}
+	}
+	throttled := func(o *operator, r *synthetic.Reconcile) {
+		r.Get(o.objects, web)
+		r.Reject(o.objects, request{Verb: trace.VerbPatch, Key: web}, 429, "no hold causes this")
+	}
+	overwrite := func(o *operator, r *synthetic.Reconcile) {
+		r.Get(o.objects, web)
+		send(r, o.objects, trace.VerbApply, web, replicas(2, 1))
+	}
+	for _, c := range []struct {
+		want string // the first word of each step, and the second of Informerscope's
+		play func(*operator)
+	}{
+		{"Change held ran Get Apply MODIFIED", underHold(web, overwrite)},
+		{"Change held Get Apply MODIFIED", underHold("shop/other", overwrite)},
+		{"held ran Get Update Result: Nothing", underHold(web, func(o *operator, r *synthetic.Reconcile) { r.Update(o.objects, web, lastSync) })},
+		{"For(Widget) Get held Update Result: Nothing", underHold("shop/other", func(o *operator, r *synthetic.Reconcile) { r.Update(o.objects, web, lastSync) })},
+		{"held ran Get Patch Result: Nothing", underHold(web, throttled)},
+		{"For(Widget) Get Patch Result: Nothing", underHold("shop/other", throttled)},
+		{"For(Widget) Get held Result:", func(o *operator) {
+			o.Add("shop/other")
+			other := o.Start("shop/other")
+			other.Hold()
+			job(o, other)
+			r := o.Start(web)
+			r.Get(o.objects, web)
+			r.Emit(trace.Event{Op: trace.ReconcileEnd, After: trace.ResultPanic}, 0)
+		}},
+		{"Patch failed Reconcile Result: Done", func(o *operator) {
+			o.Plain = true
+			r := o.Start(web)
+			r.InjectError(o.objects, request{Verb: trace.VerbPatch, Key: web})
+			r.Fail("")
+			o.Fire(web)
+			o.Start(web).Done()
+		}},
+		{"Reconcile Delete failed Result: Nothing", func(o *operator) {
+			r := o.Start(web)
+			r.InjectError(o.objects, request{Verb: trace.VerbPatch, Key: web})
+			r.Fail("injected")
+			o.Fire(web)
+			r = o.Start(web)
+			r.InjectError(o.objects, request{Verb: trace.VerbDelete, Key: web})
+			r.Succeed()
+			o.Sleep(time.Second)
+		}},
+	} {
+		o := newOperator("Widget", "")
+		c.play(o)
+		a, got := analysis.Of(o.Rec), ""
+		f := explain.New(a, "en").Finding(rules.Find(a)[0])
+		for _, s := range f.Steps() {
+			got += " " + strings.Fields(strings.TrimPrefix(s.Label, "Informerscope"))[0]
+		}
+		if got[1:] != c.want {
+			t.Errorf("got %q, want %q in\n%s", got[1:], c.want, report(a))
+		}
+	}
+}
+
 // stage makes trouble for a story: either Informerscope injects it, or it happens by itself.
 type stage struct {
 	*operator

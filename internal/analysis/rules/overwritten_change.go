@@ -25,7 +25,7 @@ var OverwrittenChange = &Rule{
 func findOverwrites(p *Pass) {
 	for id := range analysis.WriteID(len(p.Writes)) {
 		w := &p.Writes[id]
-		if w.SentRV != 0 || w.Reconcile == 0 || !w.Accepted() || analysis.ObjectsAdded(w) != 0 {
+		if w.SentRV != 0 || w.Reconcile == 0 {
 			continue
 		}
 		// Only a change that reached the cache after the reconcile began can be unseen. Few writes have one.

@@ -70,13 +70,20 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 			children.Deliver(change(o.Controller, trace.VerbPatch, synthetic.Field("spec")))
 		case is("it set another field"):
 			children.Deliver(change(o.Controller, trace.VerbPatch, synthetic.Field("spec.paused")))
+		case is("it set a deeper field"):
+			children.Deliver(change(o.Controller, trace.VerbPatch, synthetic.Field("spec.template.spec")))
 		case is("a client set the field"):
 			children.Deliver(children.Put(key, replicas(0, 1)))
 		}
+		children.Deliver(children.Put("shop/sibling"))
 		var lost version
 		switch {
 		case is("by itself"):
 			lost = change(o.Controller, trace.VerbPatch, replicas(1, 2))
+		case is("by an unanswered write"):
+			other.Add(web)
+			other.Start(web).Send(children, request{Verb: trace.VerbPatch, Key: key})
+			lost = children.Put(key, replicas(1, 2))
 		case is("by a controller"):
 			lost = change(other, trace.VerbPatch, replicas(1, 2))
 		default:
@@ -93,8 +100,8 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 		case is("listed"):
 			r.List(children)
 		case is("no read"):
-			r.Get(children, "shop/other")
-			r.Get(o.objects, web)
+			r.Get(children, "shop/sibling")
+			r.List(o.objects)
 		default:
 			r.Get(children, key)
 		}
@@ -104,18 +111,26 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 		if is("in a response") {
 			pending = append(pending, send(r, children, trace.VerbPatch, key, lastSync))
 		}
+		if is("writes another object") {
+			send(r, children, trace.VerbPatch, "shop/sibling", lastSync)
+		}
 		if is("a change in between") {
 			pending = append(pending, children.Put(key, lastSync))
 		}
 		back := replicas(2, choose(is("a third value"), 3, 1))
 		back.Kind = choose(is("reordered"), "reordered", "")
+		back.Path = choose(is("another field"), lastSync.Path, back.Path)
 		q := request{Verb: trace.VerbPatch, Key: key, RV: choose(is("locked"), lost.RV, 0)}
 		v := children.Put(key, back)
 		r.Send(children, q)(200, v, 0)
-		for _, v := range append(pending, v) {
-			children.Deliver(v)
+		for _, each := range append(pending, v) {
+			if is("the change is relisted") && each.RV == lost.RV || is("the write is relisted") && each.RV == v.RV {
+				o.Emit(trace.Event{Op: trace.ReflListed, Part: children.Reflector, Val: o.Rec.Intern(fmt.Sprint(each.RV))}, 0, 0)
+			}
+			children.Deliver(each)
 		}
 		r.Get(children, key)
+		r.Fetch(children, key, 1)
 		if r.Succeed(); is("a later informer lists it") {
 			o.Informer("Child", "").Deliver(v)
 		}
@@ -129,6 +144,12 @@ func TestChangesThatAreNotOverwritten(t *testing.T) {
 		"it set another field":       overwritten,
 		"a client set the field":     overwritten,
 		"uncached + of its own kind": overwritten,
+		"it set a deeper field":      overwritten,
+		"writes another object":      overwritten,
+		"by an unanswered write":     "",
+		"another field":              "",
+		"the change is relisted":     "",
+		"the write is relisted":      "",
 		"a Lease":                    "",
 		"it created the object":      "",
 		"older than the recording":   "",

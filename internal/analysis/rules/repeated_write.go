@@ -21,7 +21,7 @@ var RepeatedWrite = &Rule{
 func findRepeatedWrites(p *Pass) {
 	for id := range analysis.ReconcileID(len(p.Reconciles)) {
 		before := p.Before(id)
-		if p.FinalWrite(id) == 0 || p.FinalWrite(before) == 0 {
+		if min(p.FinalWrite(id), p.FinalWrite(before)) == 0 {
 			continue
 		}
 		unseen, failure := unseenWrite(p, id), serverError(p, before)
@@ -42,10 +42,10 @@ func findRepeatedWrites(p *Pass) {
 	}
 }
 
-// unseenWrite returns the first read of a reconcile that lacked a write of the reconcile before it, or 0.
+// unseenWrite returns the first read of a reconcile that lacked a write of its controller, or 0.
 func unseenWrite(p *Pass, r analysis.ReconcileID) (first analysis.ReadID) {
 	for id := range p.LatestReads(r) {
-		if missed := p.Reads[id].Missed; missed != 0 && p.Writes[missed].Reconcile == p.Before(r) && p.Stale(id) {
+		if p.Stale(id) {
 			first = id
 		}
 	}
@@ -151,7 +151,7 @@ func sameInput(p *Pass, a, b *analysis.Write) bool {
 	}
 	same := func(earlier, later analysis.ReadID) bool {
 		x, y := &p.Reads[earlier], &p.Reads[later]
-		if x.Informer != y.Informer || x.List != y.List || x.Count != y.Count {
+		if x.Informer != y.Informer || x.Count != y.Count {
 			return false
 		}
 		if x.List {
@@ -171,7 +171,7 @@ func sameInput(p *Pass, a, b *analysis.Write) bool {
 // the key made, or one that enqueued it.
 func listChanged(p *Pass, earlier, later *analysis.Read) bool {
 	for id := range p.LatestCauses(later.Reconcile) {
-		if c := &p.Changes[p.Link(id).Change]; c.Informer == later.Informer && earlier.Seq < c.Seq {
+		if c := &p.Changes[p.Link(id).Change]; c.Informer == later.Informer {
 			return true
 		}
 	}

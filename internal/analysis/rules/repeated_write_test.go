@@ -72,16 +72,27 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 			one, two = web+"-0", web+"-1"
 		case is("named after the time"):
 			one, two = web+"-170001", web+"-170002"
+		case is("the first is random"):
+			one = web + "-bcdfg"
+		case is("the second is random"):
+			two = web + "-bcdfg"
+		case is("the first is numbered"):
+			one = web + "-0"
+		case is("the second is numbered"):
+			two = web + "-1"
 		case is("two groups"):
 			one, two = web+"-head-bcdfg", web+"-worker-hjklm"
 		}
 		if is("patches") {
 			jobs.Deliver(jobs.Put(one))
 		}
+		listed := choose(is("lists widgets"), o.objects, nodes)
 		read := func(r *synthetic.Reconcile) {
-			if !is("no reads") {
+			if !is("no reads") && !is("only lists") {
 				r.Get(o.objects, web)
-				r.List(nodes)
+			}
+			if !is("no reads") {
+				r.List(listed)
 			}
 			if is("lists its objects") {
 				r.List(jobs)
@@ -91,13 +102,19 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 		read(r)
 		fail := func() {
 			o.WriteAt(99)
-			r.Reject(o.objects, request{Verb: trace.VerbUpdate, Key: web}, choose[int64](is("499"), 499, 500), "failed")
+			failing := choose(is("an Event fails"), o.InformerLike(trace.Component{Resource: "events"}), o.objects)
+			r.Reject(failing, request{Verb: trace.VerbUpdate, Key: web}, choose[int64](is("499"), 499, 500), "failed")
 			o.WriteAt(88)
 		}
 		if is("fails first") {
 			fail()
 		}
-		first := send(r, jobs, verb, one)
+		first := jobs.Server[one]
+		if is("no-op") {
+			r.Send(jobs, request{Verb: verb, Key: one})(200, first, 0)
+		} else {
+			first = send(r, jobs, verb, one)
+		}
 		if is("loop fails") {
 			r.Reject(jobs, request{Verb: verb, Key: web + "-three"}, 500, "failed")
 		}
@@ -130,6 +147,13 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 		case is("deleted by a client"):
 			jobs.Deliver(first)
 			jobs.Deliver(jobs.Remove(one))
+		case is("patched by a test"):
+			jobs.Write(trace.VerbPatch, 0, jobs.Put(one))
+		case is("cached in place of another"):
+			jobs.Deliver(first)
+			jobs.Deliver(jobs.Remove("shop/old"))
+		case is("lists another kind"):
+			listed = o.objects
 		case is("another is deleted"):
 			gone := jobs.Remove("shop/old")
 			jobs.Write(trace.VerbDelete, 0, gone)
@@ -151,6 +175,7 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 			r.Reject(jobs, request{Verb: verb, Key: one}, 409, "already exists")
 		}
 		if is("reads late") {
+			r.Fetch(jobs, "shop/", 1)
 			r.Get(o.objects, web)
 		}
 		if is("fails again") {
@@ -163,10 +188,24 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 		}
 		o.Sleep(time.Millisecond)
 	}, map[string]string{
-		"":                                     repeated + " ~ for Job shop/web-one, and then for shop/web-two ~ 500",
-		"status":                               stale + " ~ ^ The stale read",
-		"status + fails again":                 stale,
-		"status + no reads + reads late":       "",
+		"":                                  repeated + " ~ for Job shop/web-one, and then for shop/web-two ~ 500",
+		"status":                            stale + " ~ ^ The stale read",
+		"status + fails again":              stale,
+		"status + no reads + reads late":    "",
+		"status + only lists + reads late":  "",
+		"reads late":                        repeated,
+		"an Event fails":                    "",
+		"patches + no-op":                   "",
+		"the first is random":               repeated,
+		"the first is random + fails again": "",
+		"the second is random":              repeated,
+		"the first is numbered":             repeated,
+		"the second is numbered":            repeated,
+		"patched by a test":                 repeated,
+		"lists its objects + cached in place of another": repeated,
+		"lists another kind":                             "",
+		"lists widgets":                                  repeated,
+		"status + a node changes + for another key":      stale,
 		"499":                                  "",
 		"fails first":                          "",
 		"Events":                               "",
