@@ -72,8 +72,8 @@ func isExplained(previous, at time.Time, inputs []input) bool {
 		}
 		for i := range in.changes {
 			c := &in.changes[i]
-			real := in.counts(c) && c.pattern == progress || c.Op == FirstSeen && in.relation == RelationUses
-			if real && c.At.After(previous.Add(maxSkew)) && !c.At.After(at.Add(maxSkew)) {
+			progressed := in.counts(c) && c.pattern == progress || c.Op == FirstSeen && in.relation == RelationUses
+			if progressed && c.At.After(previous.Add(maxSkew)) && !c.At.After(at.Add(maxSkew)) {
 				return true
 			}
 		}
