@@ -23,9 +23,11 @@ import (
 	"github.com/informerscope/informerscope/internal/input/load"
 )
 
-// bugs says what each finding must point to: text on a line of its call site or stack, a changed
+// bugMark says what a finding must point to: text on a line of its call site or stack, a changed
 // field, and the key.
-var bugs = map[analysis.Kind]struct{ program, line, path, key string }{
+type bugMark struct{ program, line, path, key string }
+
+var bugs = map[analysis.Kind]bugMark{
 	rules.HotLoop.Kind:         {"operator", "// BUG hot-loop", "status.lastSyncTime", "/web"},
 	rules.Fight.Kind:           {"operator", "// BUG fight", "spec.replicas", "/web"},
 	rules.StaleRead.Kind:       {"operator", "// BUG stale-read", "", ""},
@@ -58,6 +60,7 @@ func TestExamples(test *testing.T) {
 	for _, name := range []string{"operator", "controller"} {
 		programs[name] = t.Build(t.examples(), "./"+name)
 	}
+	t.checkProvokedBugs() // it shares the compiled packages
 	kubeconfig := t.Cluster().AdminKubeconfig
 	kubeContext := t.contextOf(kubeconfig)
 
@@ -110,7 +113,10 @@ func (t Trial) contextOf(kubeconfig string) string {
 }
 
 func (t Trial) pointsToBug(a *analysis.Analysis, kind analysis.Kind) bool {
-	want := bugs[kind]
+	return t.warnsAt(a, kind, bugs[kind])
+}
+
+func (t Trial) warnsAt(a *analysis.Analysis, kind analysis.Kind, want bugMark) bool {
 	hasText := func(frame trace.Frame) bool {
 		source, _ := os.ReadFile(frame.File) // instrumented library files are not on disk
 		lines := strings.Split("\n"+string(source), "\n")

@@ -51,6 +51,11 @@ func TestGuide(test *testing.T) {
 			}
 		})
 	}
+	for _, fault := range []string{"stale", "errors"} {
+		t.Run("healthy under "+fault, func(t Trial) {
+			t.Do(".", t.Informerscope, "analyze", t.provoke(fault, ""), "--fail-on", "all")
+		})
+	}
 	t.Run("healthy envtest", func(t Trial) {
 		dir := t.run("go", "test", "-vet=off", "./operator")
 		if len(t.checkRecording(dir).Reconciles) < 10 {
