@@ -2,7 +2,6 @@ package runcmd
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"maps"
 	"net/url"
@@ -112,8 +111,8 @@ func (p *provocation) begin() (string, error) {
 
 func (p *provocation) close() { _ = os.Remove(p.plan.Tally) } // a temporary file, or none
 
-// tally counts the lines of hookruntime.FaultPlan.Tally by word and text.
-type tally map[string]map[string]int
+// tally holds the lines of hookruntime.FaultPlan.Tally by word and text.
+type tally map[string]map[string]bool
 
 func readTally(name string) tally {
 	text, _ := os.ReadFile(name) // without the file, no fault is known
@@ -121,26 +120,20 @@ func readTally(name string) tally {
 	for line := range strings.Lines(string(text)) {
 		word, rest, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "\t")
 		if t[word] == nil {
-			t[word] = map[string]int{}
+			t[word] = map[string]bool{}
 		}
-		t[word][rest]++
+		t[word][rest] = true
 	}
 	return t
 }
 
-// report says what was injected. It returns false if that is nothing, or nothing at a named call site.
+// report says what could not be injected. It returns false if there was no fault, or none at a named call site.
 func (p *provocation) report(w io.Writer) (ok bool) {
 	if p.faults == nil {
 		return true
 	}
 	t := readTally(p.plan.Tally)
-	var counts []string
-	for i, fault := range p.faults {
-		counts = append(counts, fmt.Sprintf("%d × %s", t[hookruntime.TallyFault][strconv.Itoa(i)], fault))
-	}
-	if ok = len(t[hookruntime.TallyFault]) > 0; ok {
-		say(w, "injected faults: %s", strings.Join(counts, ", "))
-	} else {
+	if ok = t[hookruntime.TallyFault] != nil; !ok {
 		say(w, "no fault was injected%s", t.whyNone())
 	}
 	for _, server := range slices.Sorted(maps.Keys(t[hookruntime.TallyServer])) {
@@ -149,9 +142,9 @@ func (p *provocation) report(w io.Writer) (ok bool) {
 	}
 	for i, planned := range p.plan.Faults {
 		switch {
-		case planned.Site == "", t[hookruntime.TallyWrite] == nil, t[hookruntime.TallyFault][strconv.Itoa(i)] > 0:
+		case planned.Site == "", t[hookruntime.TallyWrite] == nil, t[hookruntime.TallyFault][strconv.Itoa(i)]:
 			continue
-		case t[hookruntime.TallyNamed][planned.Site] == 0:
+		case !t[hookruntime.TallyNamed][planned.Site]:
 			say(w, "no reconcile wrote from %s; choose one of these call sites:%s", planned.Site, t.callSites())
 		case t[hookruntime.TallyServer] == nil:
 			say(w, "%s was not injected, because its key always had another fault; provoke it alone", p.faults[i])

@@ -24,10 +24,13 @@ func (p project) withEnvtest() project {
 
 func TestOnlyTheServerThatEnvtestStartedGetsFaults(t *testing.T) {
 	p := pinned(t).with("envtest").withEnvtest()
-	second, created := p.podServer()
-	stdout, stderr, code := p.try(runArgs(t.TempDir(), "--provoke=errors", "--provoke-budget=thorough", "go", "run", "-mod=mod", "./envtest", second)...)
-	if code != 0 || stdout != "true\nfalse\n" || created() != 1 || !strings.Contains(stderr, "add --provoke-server "+second) {
-		t.Errorf("exit code %d, and %d writes to the second server:\n%s%s", code, created(), stdout, stderr)
+	second, err := testcluster.Start(t.Context(), testcluster.Options{})
+	p.must(err)
+	defer second.Stop()
+	p.env = append(p.env, "KUBECONFIG="+second.AdminKubeconfig)
+	stdout, stderr, code := p.try(runArgs(t.TempDir(), "--provoke=errors", "--provoke-budget=thorough", "go", "run", "-mod=mod", "./envtest")...)
+	if code != 0 || stdout != "500\n201\n" || !strings.Contains(stderr, "add --provoke-server "+second.AdminConfig().Host) {
+		t.Errorf("exit code %d:\n%s%s", code, stdout, stderr)
 	}
 }
 

@@ -54,7 +54,7 @@ func TestRunSaysWhyItInjectedNoFault(t *testing.T) {
 		{"stale", "started\n", "no controller took a key", false},
 		{"stale@a.go:7", "started\nreconcile\n", "no reconcile wrote to an API server", false},
 		{"stale", wrote + "server\thttps://s\n", "add --provoke-server https://s", false},
-		{"stale,errors", wrote + "fault\t1\nfault\t1\n", "0 × errors, 2 × stale", true},
+		{"stale,errors", wrote + "fault\t1\nserver\thttps://s\n", "https://s gets no faults", true},
 		{"errors,stale@a.go:8", wrote + "fault\t0\n", "choose one of these call sites:\n  /src/a.go:7\n", false},
 		{"errors,stale@a.go:7", wrote + "named\ta.go:7\nfault\t0\n", "provoke it alone", false},
 	} {

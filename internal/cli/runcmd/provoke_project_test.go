@@ -67,8 +67,8 @@ func (p project) checkFaults(flags ...string) {
 	if code != 0 || stdout != want || created() != 3 {
 		p.Fatalf("exit code %d after %d writes:\n%s%s", code, created(), stdout, stderr)
 	}
-	if !strings.Contains(stderr, "1 × errors, 1 × stale") || !strings.Contains(stderr, "add --provoke-server "+second+"\n") {
-		p.Errorf("the counts or the second server are missing:\n%s", stderr)
+	if !strings.Contains(stderr, "add --provoke-server "+second+"\n") {
+		p.Errorf("the second server is not named:\n%s", stderr)
 	}
 	log := faults.Read(p.load(segments(dir)...))
 	if log.Plan.Command != strings.Join(command, " ") || len(log.Faults) != 2 {

@@ -29,7 +29,7 @@ type PlannedFault struct {
 	Site string // the end of a path, a colon and a line; empty for all call sites
 }
 
-// The words of FaultPlan.Tally. A process repeats only TallyFault lines.
+// The words of FaultPlan.Tally. A process writes each line once.
 const (
 	TallyStarted   = "started"
 	TallyReconcile = "reconcile"

@@ -143,7 +143,7 @@ func (p *provoker) statePlan() {
 
 func (p *provoker) tally(word, text string) {
 	line := word + "\t" + text + "\n"
-	if p.tallied[line] && word != TallyFault {
+	if p.tallied[line] {
 		return
 	}
 	p.tallied[line] = true

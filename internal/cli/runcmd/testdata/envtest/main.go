@@ -1,14 +1,12 @@
-// This program gives envtest the existing server in its argument, and also lets envtest start one. A
-// reconcile then writes to each, and prints whether the write got a 500.
+// This program gives envtest the existing server in KUBECONFIG, and also lets envtest start one. A
+// reconcile then writes to each, and prints the HTTP status.
 package main
 
 import (
 	"context"
 	"fmt"
-	"os"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/workqueue"
@@ -18,7 +16,7 @@ import (
 func main() {
 	started := &envtest.Environment{UseExistingCluster: new(false), ControlPlaneStartTimeout: 2 * time.Minute}
 	started.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
-	existing := &envtest.Environment{UseExistingCluster: new(true), Config: &rest.Config{Host: os.Args[1]}}
+	existing := &envtest.Environment{UseExistingCluster: new(true)}
 	var clients []rest.Interface
 	for _, env := range []*envtest.Environment{started, existing} {
 		config, err := env.Start()
@@ -32,8 +30,9 @@ func main() {
 	for i, client := range clients {
 		q.Add(i)
 		q.Get()
-		_, err := client.Post().Resource("namespaces").Body([]byte(`{"metadata":{"name":"shop"}}`)).DoRaw(context.Background())
-		fmt.Println(apierrors.IsInternalError(err))
+		var code int
+		client.Post().Resource("namespaces").SetHeader("Content-Type", "application/json").Body([]byte(`{"metadata":{"name":"shop"}}`)).Do(context.Background()).StatusCode(&code)
+		fmt.Println(code)
 		q.Done(i)
 	}
 }
