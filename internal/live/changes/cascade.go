@@ -153,14 +153,8 @@ func (t *Tracker) graph() *graph {
 	g := &graph{t, map[*object][]*object{}, map[*object][]*object{}, map[kin][]*object{}}
 	for e := t.recent.Back(); e != nil; e = e.Prev() {
 		o := e.Value.(*object)
-		if o.owner.Name != "" {
-			owner := t.find(o.owner)
-			g.dependents[owner] = append(g.dependents[owner], o)
-		}
-		if o.serves != "" {
-			pod := t.objects[Ref{Kind: "Pod", Namespace: o.ref.Namespace, Name: o.serves}]
-			g.endpoints[pod] = append(g.endpoints[pod], o)
-		}
+		owner, pod := t.find(o.owner), t.objects[Ref{Kind: "Pod", Namespace: o.ref.Namespace, Name: o.serves}]
+		g.dependents[owner], g.endpoints[pod] = append(g.dependents[owner], o), append(g.endpoints[pod], o)
 		if o.prefix != "" {
 			g.kin[o.kin()] = append(g.kin[o.kin()], o)
 		}
@@ -243,14 +237,14 @@ func (c *chain) addCauses(o *object) []*object {
 // of its token Secrets.
 func (c *chain) addTrigger(member *object) bool {
 	owner := c.find(member.owner)
-	if account, token := strings.CutSuffix(member.prefix, "-token-"); token && owner == nil {
-		owner = c.objects[Ref{Kind: "ServiceAccount", Namespace: member.ref.Namespace, Name: account}]
+	if account, token := strings.CutSuffix(member.prefix, "-token-"); token {
+		owner = cmp.Or(owner, c.objects[Ref{Kind: "ServiceAccount", Namespace: member.ref.Namespace, Name: account}])
 	}
 	if owner == nil {
 		return false
 	}
 	writes := owner.between(c.from, c.f.Last, func(change *Change) bool {
-		return change.lead == collisionPath || change.lead != "" && !isStatus(change.lead) && change.Writer != c.f.Writers[0]
+		return change.lead == collisionPath || change.Op == Updated && !isStatus(change.lead) && change.Writer != c.f.Writers[0]
 	})
 	if len(writes) < minPile/2 {
 		return false
@@ -264,7 +258,7 @@ func (c *chain) addScaleTarget(last []*object) []*object {
 	ref := rawjson.Lookup(last[0].state.json, "spec", "scaleTargetRef")
 	group := Type{APIVersion: cmp.Or(name(ref, "apiVersion"), "apps/v1")}.Group()
 	target := c.objects[Ref{group, cmp.Or(name(ref, "kind"), "Deployment"), last[0].ref.Namespace, name(ref, "name")}]
-	if target == nil || c.seen[target] {
+	if target == nil {
 		return last
 	}
 	writes := target.between(c.from, c.to, func(change *Change) bool { return change.lead == "spec.replicas" })
@@ -318,9 +312,9 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 			continue
 		}
 		i := slices.IndexFunc(l.Group, func(kind Count) bool { return kind.Name == o.ref.Kind })
-		if i < 0 && len(l.Group) < maxPaths {
+		if i < 0 {
 			l.Group = append(l.Group, Count{o.ref.Kind, 1})
-		} else if i >= 0 {
+		} else {
 			l.Group[i].N++
 		}
 		writes, members = append(writes, own...), append(members, o)
@@ -344,7 +338,7 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 	case count(writes, func(change *Change) bool { return change.Op == Deleted }) > 1:
 		l.Change = "replaced"
 	}
-	if len(creations) > 1 {
+	if len(creations) > 0 {
 		l.Writer = creations.writers()[0]
 	}
 	c.add(l, writes, members, c.lag)
@@ -357,21 +351,18 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 // add completes a link and appends it.
 func (c *chain) add(l Link, writes run, members []*object, lag time.Duration) {
 	writers, times := writes.writers(), writes.times()
-	if l.Relation == "" && len(c.f.Cascade) == 0 && (c.f.Kind != KindPile || l.Change == "created") {
+	if l.Relation == "" && c.f.Kind != KindPile {
 		writers, l.Writer = c.f.Writers, ""
 	}
-	if l.Writer == "" && l.Path != "" && len(writers) > 1 {
+	if l.Path != "" && len(writers) > 1 {
 		l.Opponent = writers[1]
 	}
 	l.Writer, l.Count = cmp.Or(l.Writer, writers[0]), len(writes)
 	if l.Writer == controllerManager || l.Opponent == controllerManager {
 		l.Controller = controllerOf(members[0].ref, members[0].owner, l.Path)
 	}
-	if l.Relation != "" {
-		var within time.Duration
-		l.Followed, within = follow(c.times, times, maxSkew, lag)
-		l.Of, l.Within = len(c.times), within.Seconds()
-	}
+	followed, within := follow(c.times, times, maxSkew, lag)
+	l.Followed, l.Of, l.Within = followed, len(c.times), within.Seconds()
 	apart := times[len(times)-1].Sub(times[0]) / (maxTimes - 1)
 	for _, at := range times {
 		if len(l.Times) == 0 || at.Sub(l.Times[len(l.Times)-1]) > apart {

@@ -104,6 +104,60 @@ symptoms: `, 1, func(w *world, widget *thing) {
 				a.annotate("reloader", "sum", checksum(i))
 			})
 		}},
+		{"a recreated owner", `op|Gadget g|replaced again and again||
+other|ConfigMap c|replaced again and again|owned by g|6 of 6 times, within 1 s
+symptoms: note recreate-loop ConfigMap`, 1, func(w *world, _ *thing) {
+			w.every(10*second, 7, func(i int) {
+				gadget := w.create("op", "Gadget.example.com", "g", nil)
+				w.create("other", "ConfigMap", "c", gadget)
+				gadget.send(TypeDeleted)
+			})
+		}},
+		{"an autoscaler whose target does not follow", `symptoms: `, 1, func(w *world, _ *thing) {
+			a, scaler := newApp(w, "web", nil), w.create("user", "ScaledObject.keda.sh", "web", nil)
+			scaler.set("user", "spec.scaleTargetRef.name", "web")
+			w.every(15*second, 8, func(i int) {
+				scaler.set([]string{"a", "b"}[i%2], "spec.min", i%2)
+				a.deployment.set("user", "metadata.labels.n", fmt.Sprint(i))
+				a.deployment.set(kcm+"/scale", "spec.replicas", min(i, 2))
+			})
+		}},
+		{"a pile whose owner only reports it", `symptoms: `, 1, func(w *world, widget *thing) {
+			w.every(10*second, 8, func(i int) {
+				w.create("op", "ConfigMap", fmt.Sprint("a-", i), widget)
+				widget.set("other/status", "status.n", i)
+				widget.set("op", "metadata.labels.n", fmt.Sprint(i))
+			})
+		}},
+		{"Pods that do not follow", `symptoms: `, 1, func(w *world, widget *thing) {
+			pod, slice := w.create("op", "Pod", "p", widget), w.create(kcm, "EndpointSlice.discovery.k8s.io", "web", nil)
+			w.every(10*second, 8, func(i int) {
+				widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+				pod.set("kubelet", "status.n", min(i, 2), "status.phase", "Running")
+				slice.set(kcm, "endpoints", []any{fields{"targetRef": fields{"name": "p"}, "n": i}})
+				if i > 1 {
+					pod.w = newWorld(w.tb)
+				}
+			})
+		}},
+		{"a fight with the autoscaler", `gitops and HorizontalPodAutoscaler controller|Deployment web|spec.replicas goes back and forth||
+Deployment controller|1 ReplicaSet, 8 Pods|16 changes|owned by web|8 of 8 times, within 1 s
+EndpointSlice controller|EndpointSlice web-x|8 changes|Service web selects these Pods|8 of 8 times, within 1 s
+symptoms: `, 1, func(w *world, _ *thing) {
+			deployment := w.create("user", "Deployment.apps", "web", nil)
+			set, slice := w.create(kcm, "ReplicaSet.apps", "web-1", deployment), w.create(kcm, "EndpointSlice.discovery.k8s.io", "web-x", w.create("user", "Service", "web", nil))
+			w.every(10*second, 8, func(i int) {
+				deployment.set([]string{"gitops", kcm + "/scale"}[i%2], "spec.replicas", i%2+2)
+				deployment.set("user", "metadata.labels.n", fmt.Sprint(i))
+				set.set(kcm, "spec.replicas", i%2+2)
+				pod := w.create(kcm, "Pod", fmt.Sprint("web-1-", i), set)
+				slice.set(kcm, "endpoints", []any{fields{"targetRef": fields{"name": pod.GetName()}}})
+			})
+			if f := w.Findings()[0]; f.Controller != "HorizontalPodAutoscaler" {
+				w.tb.Errorf("the controller is %q", f.Controller)
+			}
+			w.every(time.Minute, 1, func(int) { set.set(kcm, "spec.replicas", 9) })
+		}},
 		{"a child that changes at other times", `symptoms: `, 2, func(w *world, widget *thing) {
 			child := w.create("op", "ConfigMap", "c", widget)
 			w.every(4*second, 8, func(i int) {
@@ -310,5 +364,104 @@ func TestACauseComesFirstThreeTimesInFour(t *testing.T) {
 		if got := w.Findings()[0].Object.Kind; got != want {
 			t.Errorf("with %d rollouts before the Secret changes, the root is a %s", skipped, got)
 		}
+	}
+}
+
+func TestTheControllerOfAField(t *testing.T) {
+	apps, batch := Ref{Group: "apps", Kind: "Deployment"}, Ref{Group: "batch", Kind: "Job"}
+	got := []string{controllerOf(apps, Ref{}, "status.x"), controllerOf(batch, Ref{}, "status.x"), controllerOf(Ref{Kind: "Node"}, Ref{}, "status.x"), controllerOf(Ref{Kind: "Pod"}, batch, "")}
+	if fmt.Sprint(got) != "[Deployment Job  Job]" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestTheWritersOfChanges(t *testing.T) {
+	for writers, want := range map[string]string{"a,,,,": "[a]", "a,a,a,b": "[a b]", "a,a,a,a,b": "[a]", ",": "[]"} {
+		var r run
+		for writer := range strings.SplitSeq(writers, ",") {
+			r = append(r, &Change{Writer: writer})
+		}
+		if got := fmt.Sprint(r.writers()); got != want {
+			t.Errorf("%s: got %s", writers, got)
+		}
+	}
+}
+
+func TestOneChangeIsNoCause(t *testing.T) {
+	w := newWorld(t)
+	a := newApp(w, "web", nil)
+	a.roll("op", "spec.template.spec.args", []int{1, 2, 3})
+	w.every(time.Minute, 1, func(int) { a.secret.set("sync", "data.password", 1) })
+	w.every(100*ms, 3, func(i int) { a.annotate("op", "sum", checksum(i)) })
+	if got := w.Findings()[0].Object.Kind; got != "Deployment" {
+		t.Errorf("the root is a %s", got)
+	}
+}
+
+func TestOnlyWarningsAndRolloutsHaveCascades(t *testing.T) {
+	w := newWorld(t)
+	widget := w.create("user", "Widget.example.com", "a", nil)
+	child := w.create("op", "ConfigMap", "c", widget)
+	w.every(10*second, 8, func(i int) {
+		widget.set("op/status", "status.at", w.now)
+		child.set("op", "data.n", i)
+	})
+	if f := w.Findings()[0]; f.Cascade != nil || f.Controller != "" {
+		t.Errorf("got %+v", f)
+	}
+}
+
+func TestWhichFindingLeadsToRollouts(t *testing.T) {
+	start, root := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC), Ref{Kind: "ConfigMap", Name: "a"}
+	for want, change := range map[string]func(cause, rollouts *Finding){
+		"hot-loop with 3 links and [rollout-loop]": func(_, _ *Finding) {},
+		"hot-loop with 4 links and [rollout-loop]": func(cause, _ *Finding) { cause.Cascade = make([]Link, 4) },
+		"rollout-loop with 3 links and []":         func(cause, _ *Finding) { cause.slow = true },
+		"hot-loop with 5 links and [rollout-loop]": func(cause, f *Finding) { cause.slow, f.Severity, f.Cascade = true, "note", make([]Link, 5) },
+		"2 findings: another field":                func(cause, _ *Finding) { cause.Paths = []string{"data.b"} },
+		"2 findings: another time":                 func(cause, _ *Finding) { cause.First = start.Add(time.Hour) },
+		"2 findings: earlier rollouts":             func(cause, _ *Finding) { cause.Kind, cause.First = KindRollout, start.Add(time.Hour) },
+	} {
+		cause := Finding{Kind: KindLoop, Severity: "warning", Object: root, Paths: []string{"data.a"}, First: start, Last: start.Add(time.Hour)}
+		rollouts := cause
+		rollouts.Kind, rollouts.anchor, rollouts.Last, rollouts.Cascade = KindRollout, Ref{Kind: "Deployment"}, start.Add(time.Minute), make([]Link, 3)
+		change(&cause, &rollouts)
+		found := New().adoptSymptoms([]Finding{cause, rollouts})
+		var kinds []string
+		for _, s := range found[0].Symptoms {
+			kinds = append(kinds, s.Kind)
+		}
+		got := fmt.Sprint(found[0].Kind, " with ", len(found[0].Cascade), " links and ", kinds)
+		if len(found) == 2 {
+			got = "2 findings"
+		}
+		if !strings.HasPrefix(want, got) {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestNotesAroundTheRoot(t *testing.T) {
+	w := newWorld(t)
+	widget := w.create("user", "Widget.example.com", "a", nil)
+	a := newApp(w, "web", widget)
+	w.every(15*second, 8, func(i int) {
+		widget.set("other/status", "status.at", w.now)
+		a.deployment.set("other", "metadata.labels.at", w.now)
+		a.annotate("op", "sum", checksum(i))
+	})
+	if found := w.Findings(); len(found) != 2 || len(found[0].Symptoms) != 1 || found[1].Object.Kind != "Widget" {
+		t.Errorf("got:\n%s\n%s", w.verdict(), w.links())
+	}
+}
+
+func TestTheTimesOfALinkCoverItsPeriod(t *testing.T) {
+	c, writes := chain{f: &Finding{Writers: []string{"op"}}, seen: map[*object]bool{}}, run{}
+	for i := range 1000 {
+		writes = append(writes, &Change{At: time.Unix(int64(i), 0)})
+	}
+	c.add(Link{}, writes, []*object{{}}, 0)
+	if times := c.f.Cascade[0].Times; len(times) > maxTimes || times[len(times)-1].Unix() < 990 {
+		t.Errorf("got %v", times)
 	}
 }

@@ -30,7 +30,7 @@ func judgeSlowLoop(f *Finding, o *object, r run) {
 		return
 	}
 	certificate := f.Variant == patternNames[hash] && containsAny(f.Paths[0], "caBundle", ".crt", ".pem") ||
-		f.Paths[0] == HiddenPath && o.ref.isSecret() && strings.Contains(string(rawjson.Lookup(o.state.meta, "managedFields")), `"f:tls.crt"`)
+		f.Paths[0] == HiddenPath && strings.Contains(string(rawjson.Lookup(o.state.meta, "managedFields")), `"f:tls.crt"`)
 	if certificate {
 		f.Variant = variantCertificate
 	}
@@ -82,7 +82,7 @@ func flapsOf(samples []Sample) (series []Sample, writer string) {
 	}
 	writers := map[string]bool{}
 	for _, s := range series {
-		if s.opaque || s.follows || s.scales {
+		if s.opaque || s.scales {
 			return nil, ""
 		}
 		if s.Writer != "" || !s.isRemoval() {

@@ -3,6 +3,7 @@ package changes
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -79,6 +80,11 @@ func TestPileRule(t *testing.T) {
 				}
 			}
 		})},
+		{"two creators", ``, story(func(s *spawn) {
+			s.before = func(owner *thing, i int) { owner.w.create("other", s.kind, fmt.Sprint("a-y", i), owner) }
+		})},
+		{"Nodes", ``, story(func(s *spawn) { s.kind = "Node" })},
+		{"Pods", warning, story(func(s *spawn) { s.kind = "Pod" })},
 		{"a Job's Pods", ``, story(func(s *spawn) { s.owner, s.kind = "Job.batch", "Pod" })},
 		{"EndpointSlices", ``, story(func(s *spawn) { s.kind = "EndpointSlice.discovery.k8s.io" })},
 		{"the runs of a pipeline", note, story(func(s *spawn) { s.kind = "TaskRun.tekton.dev" })},
@@ -99,7 +105,7 @@ func TestPileRule(t *testing.T) {
 func TestPrefixes(t *testing.T) {
 	const owned = `,"ownerReferences":[{"name":"db-1"}]`
 	for meta, want := range map[string]string{
-		`"web"`: "", `"web-frontend"`: "", `"web-bcdfg"`: "web-", `"web-12"`: "", `"web-12"` + owned: "web-", `"db-1-7"` + owned: "db-1-",
+		`"web"`: "", `"web-frontend"`: "", `"web-bcdfg"`: "web-", `"web-12"`: "", `"web"` + owned: "", `"db-1-part-7"` + owned: "db-1-part-", `"web-12"` + owned: "web-", `"db-1-7"` + owned: "db-1-",
 		`"run-0b7c2d1e-9f3a-4c5d-8e6f-1a2b3c4d5e6f"`: "run-", `"webabcde","generateName":"web"`: "web",
 	} {
 		if got := prefixOf(parse(t, `{"metadata":{"name":`+meta+`}}`)); got != want {
@@ -144,6 +150,19 @@ func TestLeaderRule(t *testing.T) {
 		{"far apart", ``, holders(11*time.Minute, "a", "b", "a", "b", "a")},
 		{"rollouts", `note` + found, holders(26*second, "a", "b", "c", "d", "e", "f")},
 		{"new holders, too fast for rollouts", `warning` + found, holders(25*second, "a", "b", "c", "d", "e", "f")},
+		{"a Lease that is deleted", ``, func(w *world, _ *thing) {
+			w.every(second, 8, func(i int) {
+				lease := w.create("op", "Lease.coordination.k8s.io", "leader", nil)
+				lease.Object["spec"] = fields{"holderIdentity": fmt.Sprint(i % 2)}
+				lease.send(TypeDeleted)
+				w.version++
+			})
+		}},
+		{"the Lease of a Node", ``, func(w *world, _ *thing) {
+			lease := w.create("op", "Lease.coordination.k8s.io", "node", nil)
+			lease.SetNamespace("kube-node-lease")
+			w.every(second, 8, func(i int) { lease.set("op", holderPath, fmt.Sprint(i%2)) })
+		}},
 		{"renewals", ``, holders(second, "a", "a", "a", "a", "a", "a")},
 		{"a lock", ``, holders(second, "a", "", "b", "", "a", "", "b", "", "a", "", "b")},
 	})
@@ -161,7 +180,8 @@ func TestEvictionRule(t *testing.T) {
 						u.Object["spec"] = node
 					})
 				}
-				pod.set("kubelet", "spec.nodeName", nodes[i], "status.conditions", []any{fields{"type": "DisruptionTarget", "status": fmt.Sprint(map[bool]string{true: "True", false: "False"}[reason != ""]), "reason": reason}})
+				pod.set("kubelet", "spec.nodeName", nodes[i], "status.conditions", []any{fields{"type": "Ready", "status": "True", "reason": "Other"},
+					fields{"type": "DisruptionTarget", "status": map[bool]string{true: "False", false: "True"}[reason == "Cancelled"], "reason": reason}})
 				next := w.create("op", "Pod", fmt.Sprint("a-", i+1), owner)
 				pod.send(TypeDeleted)
 				pod = next
@@ -176,7 +196,7 @@ func TestEvictionRule(t *testing.T) {
 		{"preemption", `warning recreate-loop/evicted  ["kube-scheduler"]`, evictions(second, "PreemptionByScheduler", nil, "a", "a", "a", "a", "a", "a", "a", "a")},
 		{"twice", ``, evictions(second, api, nil, "a", "a")},
 		{"far apart", ``, evictions(16*time.Minute, api, nil, "a", "a", "a")},
-		{"cancelled", ``, evictions(second, "", nil, "a", "a", "a")},
+		{"cancelled", ``, evictions(second, "Cancelled", nil, "a", "a", "a")},
 		{"Nodes that may be drained", `note recreate-loop/evicted  [""]`, evictions(time.Minute, api, nil, "a", "b", "c")},
 		{"Nodes that are not drained", `warning recreate-loop/evicted  [""]`, evictions(time.Minute, api, fields{"podCIDR": "x"}, "a", "b", "c")},
 		{"drains", ``, evictions(time.Minute, api, fields{"unschedulable": true}, "a", "b", "a")},
@@ -275,6 +295,73 @@ func TestSlowLoopsThatDoHarm(t *testing.T) {
 			w.version = 1000
 			w.every(10*second, 8, func(int) { o.set("op", "metadata.annotations.seen", "op,"+o.GetResourceVersion()) })
 		}},
+		{"a hash beside its own resourceVersion", ``, func(w *world, o *thing) {
+			w.version = 1000
+			w.every(10*second, 8, func(i int) { o.set("op", "status.step", strings.Repeat("x", i)+o.GetResourceVersion()) })
+		}},
+		{"a counter that contains its resourceVersion", ``, func(w *world, o *thing) {
+			w.version = 1000
+			w.every(10*second, 8, func(int) { o.set("op", "status.step", "1"+o.GetResourceVersion()) })
+		}},
+		{"a counter that equals a short resourceVersion", ``, func(w *world, o *thing) {
+			w.every(10*second, 8, func(int) { o.set("op", "status.step", o.GetResourceVersion()) })
+		}},
+		{"a new order by Kubernetes", ``, values(time.Minute, 6, kcm, "data.hosts", "a,b,c", "c,a,b", "b,a,c")},
+		{"a fast CA bundle", `warning hot-loop/hash spec.caBundle ["op"]`, func(w *world, o *thing) {
+			w.every(second, 12, func(i int) { o.set("op", "spec.caBundle", checksum(i)) })
+		}},
+		{"two CA bundles by turns", ``, values(time.Minute, 14, "op", "spec.caBundle", "a", "b")},
+		{"a timestamp in a TLS Secret", ``, func(w *world, _ *thing) {
+			s := w.create("op", "Secret", "s", nil)
+			s.set("op", "data", fields{"tls.crt": "x"})
+			w.every(30*second, 7, func(int) { s.set("op", "metadata.labels.at", w.now) })
+		}},
+		{"a field of the spec that is removed", `warning hot-loop/flap spec.class ["op"]`, values(10*second, 8, "op", "spec.class", "a", nil)},
+		{"a status that is present during a task", ``, func(w *world, o *thing) {
+			w.every(10*second, 12, func(i int) { o.set("op/status", "status.item", []any{"a", nil}[i%2], "status.at", w.now) })
+		}},
+		{"a reason alone", ``, values(10*second, 12, "op/status", "status.reason", "A", "B")},
+		{"pairs of changes that are far apart", ``, func(w *world, o *thing) {
+			for i := range 9 {
+				w.wait([]time.Duration{51 * second, second, second}[i%3])
+				o.set("op", "spec.class", i%2)
+			}
+		}},
+		{"a child that follows its owner", ``, func(w *world, o *thing) {
+			child := w.create("op", "ConfigMap", "c", o)
+			w.every(10*second, 12, func(i int) {
+				o.set("user", "spec.size", i+2)
+				child.set("op", "data.odd", i%2)
+			})
+		}},
+		{"beside another writer's gauge", `warning hot-loop/flap status.zone ["op"]`, func(w *world, o *thing) {
+			w.every(10*second, 8, func(i int) {
+				o.set("meter/status", "status.load", i)
+				o.set("op/status", "status.zone", []string{"a", "b"}[i%2])
+			})
+		}},
+		{"beside another writer's loop", `warning hot-loop/flap data.a ["op"]
+warning hot-loop/order data.hosts ["other"]`, func(w *world, o *thing) {
+			w.every(10*second, 8, func(i int) {
+				o.set("other", "data.hosts", []int{i % 3, (i + 1) % 3, (i + 2) % 3})
+				o.set("op", "data.a", i%2)
+				o.set("third", "data.b", i%2)
+			})
+		}},
+		{"a fast cycle is one finding", `warning hot-loop/cycle data.a,data.b,data.c,data.d,data.e ["op"]`,
+			values(second, 35, "op", "data", fields{"a": 1, "b": 1, "c": 1, "d": 1, "e": 1, "f": 1}, fields{"a": 2, "b": 2, "c": 2, "d": 2, "e": 2, "f": 2})},
+		{"many fields", `warning hot-loop/flap data.a,data.b,data.c,data.d,data.e ["op"]`,
+			values(10*second, 8, "op", "data", fields{"a": 1, "b": 1, "c": 1, "d": 1, "e": 1, "f": 1}, fields{"a": 2, "b": 2, "c": 2, "d": 2, "e": 2, "f": 2})},
+		{"two named writers are a fight", `warning fight/overwrite data.a ["a" "b"]`, func(w *world, o *thing) {
+			w.every(10*second, 8, func(i int) { o.set([]string{"a", "b"}[i%2], "data.a", i%2) })
+		}},
+		{"no writer", ``, func(w *world, o *thing) {
+			o.SetManagedFields(nil)
+			w.every(10*second, 12, func(i int) {
+				o.Object["spec"] = fields{"class": fmt.Sprint(i % 2)}
+				o.send(TypeModified)
+			})
+		}},
 		{"a counter", ``, func(w *world, o *thing) {
 			w.version = 1000
 			w.every(10*second, 8, func(i int) { o.set("op", "metadata.annotations.seen", fmt.Sprint("op,", 10010+10*i)) })
@@ -321,10 +408,51 @@ func TestShuffledAndRandomText(t *testing.T) {
 		{`["-v","--gates=a=1,b=2","-x"]`, `["-v","--gates=b=2,a=1","-x"]`}: order, {`"--gates=a=1,b=2"`, `"--gates=a=2,b=1"`}: progress,
 		{`"hosts: a,b,c\nd"`, `"hosts: b,a,c\nd"`}: order, {`[{"a":1,"b":2}]`, `[{"a":2,"b":1}]`}: progress, {`"\u0041b"`, `"b\u0041"`}: progress,
 		{`"a1b2c3d4e5 at 10:00:00"`, `"f6a7b8c9d0 at 10:00:07"`}: hash,
+		{`"x a b\nc"`, `"x b a\nc"`}:                             progress, {`"k=a,b x"`, `"k=b,a x"`}: order, {`"a1b2c3d4e5 at 10:00:00"`, `"a1b2c3d4e5 at 11:00:00"`}: timestamp,
+		{`"a1b2c3d4e5 at 2020-01-01T10:00:00Z, 1500000000"`, `"a1b2c3d4e5 at 2020-01-01T10:00:00Z, 1500000001"`}: progress,
 		{`"12"`, `"21"`}: progress, {`"pw: a1b2c3d4e5"`, `"pw: qwertzuiop"`}: hash, {`"pw: a1b2c3d4e5"`, `"id: qwertzuiop"`}: progress,
 	} {
 		if got := classify(edit{path: []segment{{name: "x"}}, before: []byte(pair[0]), after: []byte(pair[1])}, nil, Sample{}); got != want {
 			t.Errorf("%s is %s, want %s", pair, patternNames[got], patternNames[want])
 		}
+	}
+}
+
+func TestPodsThatRunOnceCanBeWork(t *testing.T) {
+	for kind, want := range map[string]bool{"Pod": true, "Gadget": false} {
+		created := parse(t, fmt.Sprintf(`{"kind":%q,"metadata":{"name":"a"},"spec":{"restartPolicy":"Never"}}`, kind))
+		if isWork(&object{ref: created.Ref, owner: Ref{Name: "a"}}, nil, created) != want {
+			t.Errorf("%s: want %t", kind, want)
+		}
+	}
+}
+
+func TestEvictionsOfAFixedName(t *testing.T) {
+	w := newWorld(t)
+	const evicted = `{"apiVersion":"v1","kind":%q,"metadata":{"name":"a","uid":"%d"},"status":{"conditions":[{"type":"DisruptionTarget","status":"True","reason":"R"}]}}`
+	w.Add(Event{Object: parse(t, fmt.Sprintf(evicted, "Pod", -1))}) // a list has no changes
+	w.every(second, 3, func(i int) {
+		for _, kind := range []string{"Pod", "Gadget"} {
+			w.Add(Event{Type: TypeAdded, At: w.now, Object: parse(t, fmt.Sprintf(evicted, kind, i))})
+		}
+	})
+	if found := w.Findings(); len(found) != 1 || found[0].Harmed.String() != "Pod a" || found[0].Reason != "R" {
+		t.Errorf("got %+v", found)
+	}
+}
+
+func TestTakeoversNeedALeaseAndNameTheirWriter(t *testing.T) {
+	w := newWorld(t)
+	lease, other := newWorld(t).create("op", "Lease.coordination.k8s.io", "a", nil), w.create("op", "Lock.example.com", "a", nil)
+	lease.w, w.Tracker = w, New()
+	w.every(second, 6, func(i int) {
+		lease.set("op", holderPath, fmt.Sprint(i%2))
+		w.Add(Event{Type: TypeAdded, At: w.now, Object: parse(t, fmt.Sprintf(`{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"l%d"},"spec":{"holderIdentity":"a"}}`, i))})
+	})
+	if s := w.Summary(0); len(s.Findings) != 1 || s.Unmanaged {
+		t.Errorf("got %+v", s)
+	}
+	if other.set("op", holderPath, "a"); len(w.holders) != 7 {
+		t.Errorf("the holders are %v", w.holders)
 	}
 }

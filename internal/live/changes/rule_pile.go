@@ -97,11 +97,11 @@ func (t *Tracker) growPile(o *object, created Object, c Change) {
 		t.dropSmallPiles()
 	}
 	if p == nil {
-		p = &pile{}
+		p = &pile{first: c.At, last: c}
 		t.piles[o.kin()] = p
 	}
 	newSpec := owner != nil && owner.lastSpec > p.last.number
-	if p.created == 0 || newSpec || c.Writer != p.last.Writer || c.At.Sub(p.last.At) > maxPileGap {
+	if newSpec || c.Writer != p.last.Writer || c.At.Sub(p.last.At) > maxPileGap {
 		*p = pile{first: c.At, found: p.found}
 	}
 	c.number = t.changes

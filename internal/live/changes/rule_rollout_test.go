@@ -121,6 +121,65 @@ func TestRolloutRule(t *testing.T) {
 			a.annotate("op", "n", widget.GetResourceVersion())
 		})},
 		{"a build number", ``, owned(second, 6, func(a *app, _ *thing, i int) { a.annotate("op", "n", fmt.Sprint(5000+i)) })},
+		{"a resourceVersion beside a real change", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+			a.w.version += 1000
+			widget.set("op/status", "status.step", i)
+			a.roll("op", annotation+"build", i, annotation+"n", widget.GetResourceVersion(), "spec.template.spec.priority", i)
+		})},
+		{"a resourceVersion in a real change", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+			a.w.version += 1000
+			widget.set("op/status", "status.step", i)
+			a.annotate("op", "n", strings.Repeat("x ", i+1)+widget.GetResourceVersion())
+		})},
+		{"a number that is no resourceVersion", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+			a.w.version += 1000
+			widget.set("op/status", "status.step", i)
+			a.annotate("op", "n", fmt.Sprint(i+2))
+		})},
+		{"an order and then a hash", ``, alone(second, 3, func(a *app, widget *thing, i int) {
+			[]func(*app, *thing, int){reorder, reorder, hashes}[i](a, widget, i)
+		})},
+		{"a hash and then an order", ``, alone(second, 3, func(a *app, widget *thing, i int) {
+			[]func(*app, *thing, int){reorder, hashes, reorder}[i](a, widget, i)
+		})},
+		{"a real change of a ConfigMap afterwards", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
+			if i < 3 {
+				hashes(a, widget, i)
+				return
+			}
+			a.config.set("op", "data.mode", "second")
+		})},
+		{"changes of ConfigMaps that were not seen before", ``, alone(5*second, 4, func(a *app, widget *thing, i int) {
+			a.w.Gap(Type{"v1", "ConfigMap"}, "")
+			a.config.set("op", "data.mode", i)
+			hashes(a, widget, i)
+		})},
+		{"an owner that was not seen before", hash("warning"), owned(5*second, 3, func(a *app, widget *thing, i int) {
+			a.w.Gap(Type{"example.com/v1", "Widget"}, "")
+			widget.set("op/status", "status.step", i)
+			hashes(a, widget, i)
+		})},
+		{"an owner with a long history", hash("warning"), owned(5*second, 3, func(a *app, widget *thing, i int) {
+			hashes(a, widget, i)
+			a.w.every(ms, 70*(i/2)*2, func(j int) { widget.set("op/status", "status.readyReplicas", j) })
+		})},
+		{"a ConfigMap with a long history before", hash("warning"), alone(time.Minute, 1, func(a *app, widget *thing, _ int) {
+			a.w.every(ms, 2*keptChanges, func(j int) { a.config.set(kcm, "data.mode", j) })
+			a.w.every(5*second, 4, func(i int) { hashes(a, widget, i) })
+		})},
+		{"a ConfigMap that appears afterwards", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
+			if i == 0 {
+				a.w.forget(a.w.objects[Ref{Kind: "ConfigMap", Namespace: "shop", Name: "web"}])
+			}
+			if i < 3 {
+				hashes(a, widget, i)
+				return
+			}
+			a.w.create("op", "ConfigMap", "web", nil)
+		})},
+		{"other fields of the workload", ``, alone(second, 4, func(a *app, _ *thing, i int) {
+			a.deployment.set("op", "spec.other.sum", checksum(i), "status.template.sum", checksum(i))
+		})},
 		{"paused", ``, alone(second, 4, func(a *app, _ *thing, i int) { a.roll("op", "spec.paused", true, annotation+"sum", checksum(i)) })},
 		{"OnDelete", ``, alone(second, 4, func(a *app, _ *thing, i int) {
 			a.roll("op", "spec.updateStrategy.type", "OnDelete", annotation+"sum", checksum(i))
@@ -144,7 +203,7 @@ func TestARolloutSaysWhatWasNotWatched(t *testing.T) {
 	}
 }
 
-func TestRolloutsOutliveTheirWorkloadInBoundedMemory(t *testing.T) {
+func TestTheLatestRolloutsOutliveTheirWorkload(t *testing.T) {
 	w := newWorld(t)
 	a := newApp(w, "web", nil)
 	w.every(10*second, maxRollouts+5, func(i int) { a.deployment.set("op", "spec.template.metadata.annotations.sum", checksum(i)) })
@@ -166,5 +225,86 @@ func TestReferencesOfAPodTemplate(t *testing.T) {
 	want := []string{"ConfigMap n/a envFrom", "Secret n/a envFrom", "ConfigMap n/b env", "Secret n/c env", "Secret n/d volumes", "ConfigMap n/e volumes", "Secret n/f volumes"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestWhatARolloutChanges(t *testing.T) {
+	type change struct {
+		path, before, after string
+		pattern             pattern
+	}
+	reordered, summed := change{"spec.args", "[1,2]", "[2,1]", order}, change{"spec.sum", `"a"`, `"b"`, hash}
+	for i, c := range []struct {
+		want    pattern
+		numbers bool
+		changes []change
+	}{
+		{progress, false, []change{{"spec.secretName", `"a1"`, `"a2"`, hash}}},
+		{cycle, false, []change{{"spec.image", `"a1"`, `"a2"`, cycle}}},
+		{progress, false, []change{{"spec.value", `"aB3dE"`, `"9kLm2"`, progress}}},
+		{progress, false, []change{{"metadata.x", `"a B3d"`, `"9kLm2"`, progress}}},
+		{progress, false, []change{{"metadata.x", `"9kLm2"`, `"a B3d"`, progress}}},
+		{timestamp, false, []change{{"metadata.x", "1772366400", "1772366401", timestamp}}},
+		{timestamp, false, []change{{"metadata.x", `"1772366400"`, `"1772366401"`, timestamp}}},
+		{progress, true, []change{{"spec.n", "1", "2", progress}, summed}},
+		{progress, false, []change{{"spec.n", "1", "2", progress}, {"spec.m", "1", "2", progress}}},
+		{progress, false, []change{{"spec.n", `"a1"`, `"b2"`, progress}}},
+		{progress, true, []change{{"spec.n", "1", "2", progress}, reordered}},
+		{progress, true, []change{reordered, {"spec.n", "1", "2", progress}}},
+		{hash, false, []change{summed, {"spec.at", "1", "2", timestamp}}},
+		{order, false, []change{summed, reordered}},
+		{order, false, []change{reordered, summed}},
+	} {
+		var r rollout
+		for _, change := range c.changes {
+			e := edit{before: []byte(change.before), after: []byte(change.after)}
+			for name := range strings.SplitSeq("spec.template."+change.path, ".") {
+				e.path = append(e.path, segment{name: name})
+			}
+			r.add(e, change.pattern, nil, Sample{})
+		}
+		if r.pattern != c.want || r.numbers != c.numbers {
+			t.Errorf("case %d: got %s, numbers=%t", i, patternNames[r.pattern], r.numbers)
+		}
+	}
+}
+
+func TestManyReferencesAreLimited(t *testing.T) {
+	w := newWorld(t)
+	a := newApp(w, "web", nil)
+	volumes := []any{fields{"name": "c", "configMap": fields{"name": "unseen"}}}
+	for i := range 2 * maxUses {
+		volumes = append(volumes, fields{"name": fmt.Sprint(i), "secret": fields{"secretName": fmt.Sprint(i)}})
+	}
+	a.roll("op", "spec.template.spec.volumes", volumes)
+	clear(w.watched)
+	w.every(second, 3, func(i int) { a.annotate("op", "sum", checksum(i)) })
+	if f := w.Findings()[0]; len(f.Unwatched) != maxPaths || f.Severity != "note" || len(f.Cascade) != 3 || len(w.objects[f.Object].uses) != maxUses {
+		t.Errorf("got %+v", f)
+	}
+}
+
+func TestAKnownCauseNeedsNoOtherWatch(t *testing.T) {
+	for name, step := range map[string]func(*app, int){
+		"order":  func(a *app, i int) { a.roll("op", "spec.template.spec.args", []int{i % 3, (i + 1) % 3, (i + 2) % 3}) },
+		"Secret": func(a *app, i int) { a.secret.set("op", "data.password", i); a.annotate("op", "sum", checksum(i)) },
+	} {
+		w := newWorld(t)
+		a := newApp(w, "web", nil)
+		delete(w.watched, Ref{Kind: "ConfigMap"})
+		w.every(second, 4, func(i int) { step(a, i) })
+		if f := w.Findings()[0]; f.Severity != "warning" || f.Unwatched != nil || len(f.Example) < 3 {
+			t.Errorf("%s: got %+v", name, f)
+		}
+	}
+}
+
+func TestRolloutsWithoutTimesAreANote(t *testing.T) {
+	tracker := New()
+	for i := range 5 {
+		tracker.Add(Event{Type: TypeModified, Object: parse(t, fmt.Sprintf(`{"metadata":{"name":"a"},"spec":{"template":{"sum":%q,"spec":{"containers":[]}}}}`, checksum(i)))})
+	}
+	if f := tracker.Findings()[0]; f.Severity != "note" || (Words{Lang: "en"}).Explain(f, time.Time{}).Title != "Pods keep restarting" {
+		t.Errorf("got %+v", f)
 	}
 }

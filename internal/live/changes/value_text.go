@@ -16,7 +16,7 @@ func isShuffled(before, after []byte) bool {
 		}
 		return n
 	}
-	if len(before) != len(after) || isNumber(before) || total(before) != total(after) {
+	if len(before) != len(after) || total(before) != total(after) {
 		return false
 	}
 	old, now := rawjson.Text(before), rawjson.Text(after)
@@ -40,7 +40,7 @@ func isShuffled(before, after []byte) bool {
 	}
 	// A list can also be the value of one flag or key, as in --gates=a=true,b=false.
 	start, end := commonPrefix([]byte(old), []byte(now)), len(old)
-	for end > start && old[end-1] == now[end-1] {
+	for old[end-1] == now[end-1] {
 		end--
 	}
 	start = strings.LastIndexAny(old[:start], `=: "`) + 1
