@@ -3,6 +3,7 @@ package changes
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"runtime"
 	"strings"
 	"testing"
@@ -463,5 +464,76 @@ func TestTheTimesOfALinkCoverItsPeriod(t *testing.T) {
 	c.add(Link{}, writes, []*object{{}}, 0)
 	if times := c.f.Cascade[0].Times; len(times) > maxTimes || times[len(times)-1].Unix() < 990 {
 		t.Errorf("got %v", times)
+	}
+}
+
+// Objects own and use each other at random, and times are missing or run backwards.
+func TestAnyEventsGiveTheSameFindingsTwice(t *testing.T) {
+	kinds := []string{"Secret", "ConfigMap", "Deployment", "Pod", "Endpoints"}
+	const format = `{"apiVersion":"v1","kind":%q,"metadata":{"name":"n-%d","resourceVersion":"%d","generation":%[3]d,"ownerReferences":[{"kind":%q,"name":"n-%d"}],` +
+		`"managedFields":[{"manager":"m%d","fieldsV1":{"f:spec":{}}}]},"spec":{"scaleTargetRef":{"apiVersion":"v1","name":"n-0"},"replicas":%d,"template":{"sum":%q,` +
+		`"spec":{"containers":[{"envFrom":[{"secretRef":{"name":"n-0"}}]}]}},"targetRef":{"name":"n-1"}},"status":{"conditions":[{"type":"DisruptionTarget","status":"True","reason":"R"}]}}`
+	cascades := 0
+	for seed := range uint64(12) {
+		var results [2][]byte
+		for i := range results {
+			random, tracker, now := rand.New(rand.NewPCG(seed, 0)), New(), time.Unix(1772366400, 0)
+			for n := range 400 {
+				kind, name := random.IntN(len(kinds)), random.IntN(2+int(seed%3)*20)
+				e := Event{Type: []string{TypeAdded, TypeDeleted, TypeModified}[min(random.IntN(3+int(seed)), 2)],
+					Object: parse(t, fmt.Sprintf(format, kinds[kind], name, n, kinds[(kind+int(seed))%len(kinds)], name%2, random.IntN(1+int(seed%2)), n/40%2, checksum(n)))}
+				if now = now.Add(time.Duration(random.IntN(4)-1) * second); seed%4 > 0 {
+					e.At = now
+				}
+				if tracker.Add(e); n%97 == 0 {
+					tracker.forget(tracker.recent.Back().Value.(*object))
+				}
+			}
+			s := tracker.Summary(0)
+			for _, f := range s.Findings {
+				cascades += len(Words{Lang: "en"}.Explain(f, s.Start).Chain.Links)
+				if len(f.Cascade) == 1 {
+					t.Errorf("seed %d: a cascade has one link: %+v", seed, f)
+				}
+			}
+			results[i], _ = json.Marshal(s)
+		}
+		if string(results[0]) != string(results[1]) {
+			t.Errorf("seed %d gives two results", seed)
+		}
+	}
+	if cascades == 0 {
+		t.Error("no seed gives a cascade")
+	}
+}
+
+func TestAFindingOutlivesItsObjectsWithoutItsCascade(t *testing.T) {
+	w := newWorld(t)
+	widget := w.create("user", "Widget.example.com", "a", nil)
+	w.every(10*second, 8, func(i int) {
+		widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+		w.create("op", "ConfigMap", "c", widget)
+	})
+	ref := w.Findings()[0].Object
+	for _, step := range []func(){func() { w.forget(w.objects[ref]) }, func() { widget.send(TypeModified) }} {
+		step()
+		if f := w.Findings()[0]; f.Kind != KindFight || f.Cascade != nil {
+			t.Errorf("got %+v", f)
+		}
+	}
+}
+
+func TestTheCreatorWritesAGroup(t *testing.T) {
+	w := newWorld(t)
+	widget := w.create("user", "Widget.example.com", "a", nil)
+	w.every(10*second, 8, func(i int) {
+		widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+		set := w.create("op", "Set.example.com", fmt.Sprint("set", i), widget)
+		w.every(0, 2, func(j int) {
+			w.create("another", "Pod", fmt.Sprint("pod", i, "x", j), set).set("kubelet", "status.n", 1)
+		})
+	})
+	if links := w.Findings()[0].Cascade; len(links) != 2 || links[1].Writer != "op" {
+		t.Errorf("got:\n%s", w.links())
 	}
 }

@@ -355,6 +355,19 @@ warning hot-loop/order data.hosts ["other"]`, func(w *world, o *thing) {
 		{"two named writers are a fight", `warning fight/overwrite data.a ["a" "b"]`, func(w *world, o *thing) {
 			w.every(10*second, 8, func(i int) { o.set([]string{"a", "b"}[i%2], "data.a", i%2) })
 		}},
+		{"a named removal, and an unnamed value", ``, func(w *world, o *thing) {
+			w.every(10*second, 12, func(i int) {
+				o.set("op", "spec.class", nil, "spec.n", i)
+				o.Object["spec"].(map[string]any)["class"] = "a"
+				o.send(TypeModified)
+			})
+		}},
+		{"a second writer who removes", `warning fight/removal spec.class ["op" "other"]`, func(w *world, o *thing) {
+			w.every(10*second, 5, func(i int) {
+				o.set("op", "spec.class", "a")
+				o.set("other", "spec.class", nil, "spec.n", i)
+			})
+		}},
 		{"no writer", ``, func(w *world, o *thing) {
 			o.SetManagedFields(nil)
 			w.every(10*second, 12, func(i int) {
