@@ -65,7 +65,7 @@ func (d *Demo) startBugs(now time.Duration) {
 			w.loop(d.start)
 		}
 		if _, err := w.store.c.Get("deployments", "shop/search"); err != nil && w.bugs[bugCascade] {
-			search := &app{namespace: "shop", name: "search", image: "registry.example/shop/search", tag: 7, want: 1, secret: "search-env"}
+			search := &app{namespace: "shop", name: "search", image: "registry.example/shop/search", tag: 7, want: 1, secret: "search-env", secretHash: w.hash()}
 			w.store.create("secrets", cluster.Object{Kind: "Secret", Namespace: search.namespace, Name: search.secret, Fields: map[string]string{"written": w.stamp()}})
 			w.apps = append(w.apps, search)
 			w.deploy(search)
@@ -118,9 +118,11 @@ func (w *workload) cascade(a *app) {
 	if w.bugs[bugCascade] && !a.rolling {
 		w.store.edit("secrets", a.namespace+"/"+a.secret, func(o *cluster.Object) { o.Fields["written"] = w.stamp() })
 		w.after(reloadAfter, func() {
-			a.secretHash = fmt.Sprintf("%016x%016x", w.rng.Uint64(), w.rng.Uint64())
+			a.secretHash = w.hash()
 			w.replacePods(a)
 		})
 	}
 	w.after(cascadeEvery, func() { w.cascade(a) })
 }
+
+func (w *workload) hash() string { return fmt.Sprintf("%016x%016x", w.rng.Uint64(), w.rng.Uint64()) }

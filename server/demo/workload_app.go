@@ -39,7 +39,7 @@ func (w *workload) deploy(a *app) {
 	})
 	w.store.create("deployments", cluster.Object{
 		Kind: "Deployment", Namespace: a.namespace, Name: a.name, Labels: labels,
-		Fields: map[string]string{"app": a.name, "image": a.imageOf(a.tag), "replicas": strconv.Itoa(a.want), "generation": "1", "secret": a.secret},
+		Fields: map[string]string{"app": a.name, "image": a.imageOf(a.tag), "replicas": strconv.Itoa(a.want), "generation": "1", "secret": a.secret, "secretHash": a.secretHash},
 	})
 	w.newReplicaSet(a)
 	for range a.want {

@@ -39,8 +39,10 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 }
 
 func (w Words) chainLink(l Link) evidence.Link {
-	if inPod, ok := strings.CutPrefix(l.Path, "spec.template.spec."); ok { // the whole path does not fit in a box
-		l.Path = "…" + inPod
+	for _, template := range [...]string{"spec.template.spec.", "spec.template.metadata."} {
+		if rest, ok := strings.CutPrefix(l.Path, template); ok { // the whole path does not fit in a box
+			l.Path = "…" + rest
+		}
 	}
 	said := w.Link(l)
 	return evidence.Link{Writer: said.Writer, Kind: said.Kind, Name: said.Name, Change: said.Change,

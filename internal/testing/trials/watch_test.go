@@ -173,6 +173,7 @@ func (t Trial) requestTimes(audit string) (lists, watches []time.Time) {
 		case !strings.HasPrefix(e.UserAgent, "informerscope"):
 		case e.Verb == "list" && strings.HasSuffix(e.RequestURI, "?limit=1"):
 			lists = append(lists, e.RequestReceivedTimestamp)
+		case e.Verb == "list" && strings.HasSuffix(e.RequestURI, "limit=250"): // a page of the scan, which has its own rate limit
 		case e.Verb == "watch" && e.Stage == "ResponseStarted":
 			watches = append(watches, e.RequestReceivedTimestamp)
 		case e.Verb != "watch" && e.Verb != "get":
