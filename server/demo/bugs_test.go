@@ -151,7 +151,7 @@ func writeSample(t *testing.T) {
 	time.Sleep(time.Second)
 	var packed bytes.Buffer
 	zip, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression)
-	zip.Write(watchDemo(t, d, 33*time.Second))
+	zip.Write(watchDemo(t, d, 31*time.Second))
 	zip.Close()
 	if err := os.WriteFile(samplePath, packed.Bytes(), 0o644); err != nil {
 		t.Fatal(err)
