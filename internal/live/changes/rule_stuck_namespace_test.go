@@ -51,6 +51,10 @@ func TestANamespaceLeadsToWhatBlocksIt(t *testing.T) {
 		{"one cause in two Namespaces", []string{namespace("a", 9, "Discovery failed"), namespace("b", 9, "Discovery failed")}, nil,
 			"The deletion of Namespace a is blocked: Discovery failed. Objects: a, b"},
 		{"two causes", []string{namespace("a", 9, "One"), namespace("b", 9, "Two")}, nil, "The deletion of Namespace a is blocked: One.|The deletion of Namespace b is blocked: Two."},
+		{"contents of two Namespaces", []string{namespace("shop", 9), widget("shop", "a", 9), namespace("web", 9), widget("web", "a", 9)}, nil,
+			blocked + "|" + strings.Replace(blocked, "shop", "web", 1)},
+		{"many conditions", []string{namespace("shop", 9, "1", "2", "3", "4", "5", "6")}, nil,
+			"The deletion of Namespace shop is blocked: 5. The Namespace reports: 1 The Namespace reports: 2 The Namespace reports: 3 The Namespace reports: 4"},
 		{"only metadata", []string{`{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"` + due(9) + `"}}`, widget("shop", "a", 9)}, nil, blocked},
 		{"a cut that names both", []string{namespace("shop", 9), widget("shop", "a", 9)},
 			[]Genuine{{KindStuck, evidence.Warning, Ref{Kind: "Namespace", Name: "shop"}}, {KindStuck, evidence.Warning, Ref{"example.com", "Widget", "shop", "a"}}}, blocked + "|" + own},
@@ -83,7 +87,7 @@ func sameSet(a, b []string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-func TestAListShowsANamespaceAndItsContentsAsOneNote(t *testing.T) {
+func TestAListShowsANamespaceAndItsContentsAsOneFinding(t *testing.T) {
 	tracker := New()
 	for _, o := range []string{`{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"2026-03-01T12:00:00Z"}}`,
 		`{"metadata":{"namespace":"shop","name":"a","deletionTimestamp":"2026-03-01T12:00:00Z","finalizers":["x/a"]}}`} {
@@ -91,6 +95,10 @@ func TestAListShowsANamespaceAndItsContentsAsOneNote(t *testing.T) {
 	}
 	if found := tracker.Findings(); len(found) != 1 || found[0].Severity != evidence.Note || found[0].Obstacles == nil {
 		t.Errorf("got %+v", found)
+	}
+	tracker.Add(Event{Object: parse(t, `{"metadata":{"namespace":"shop","name":"b","creationTimestamp":"2026-03-01T13:00:00Z","deletionTimestamp":"2026-03-01T13:00:00Z","finalizers":["x/b"]}}`)})
+	if found := tracker.Findings(); len(found) != 1 || found[0].Severity != evidence.Warning {
+		t.Errorf("after an hour, with another object that has just been deleted: %+v", found)
 	}
 }
 
@@ -113,5 +121,26 @@ func TestOnlyAFinishedScanClearsUnchangedObjects(t *testing.T) {
 		if fmt.Sprint(s.Notices) != step.notices || allClear != (step.notices == "[]") || len(tracker.Unwatched()) != strings.Count(step.notices, "true") {
 			t.Errorf("after %v: %v, %s", step.state, s.Notices, words.NoFindings(s))
 		}
+	}
+}
+
+func TestScannedHoldsOnlyWaitingObjectsWithoutEvents(t *testing.T) {
+	tracker := New()
+	object := func(name, finalizers string) Object {
+		return parse(t, `{"metadata":{"name":"`+name+`","deletionTimestamp":"2026-03-01T12:00:00Z","finalizers":[`+finalizers+`]}}`)
+	}
+	tracker.Listed(object("listed", `"x"`))
+	tracker.Add(Event{Type: TypeModified, Object: object("changed", `"x"`)})
+	for _, o := range []Object{object("changed", `"x"`), object("free", ""), object("waits", `"x"`)} {
+		tracker.Add(Event{Type: TypeScanned, Object: o})
+	}
+	if got := tracker.Scanned(); len(got) != 1 || got[0].Ref.Name != "waits" {
+		t.Errorf("got %v", got)
+	}
+	for i := range maxUnscanned + 1 {
+		tracker.NoteScan(Notice{Reason: ScanPending, Subject: fmt.Sprint(i)})
+	}
+	if len(tracker.unscanned) != maxUnscanned {
+		t.Errorf("%d resources are kept", len(tracker.unscanned))
 	}
 }
