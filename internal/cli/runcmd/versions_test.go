@@ -45,6 +45,9 @@ func TestVersions(t *testing.T) {
 				p.must(os.Remove(filepath.Join(p.dir, "provoked/priority.go")))
 				p.do("go", "mod", "vendor", "-e") // go.sum lacks the imports of other platforms
 				newTypeChecker().check(p)
+				if v == supported[0] { // a vendor directory shares no compiled packages
+					p.checkFaults()
+				}
 			})
 		})
 	}
