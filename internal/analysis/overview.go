@@ -252,7 +252,7 @@ func (a *Analysis) unfinished() (list []Unchecked) {
 	open := 0
 	for k := range a.Keys {
 		id := a.Keys[k].open
-		if id == 0 {
+		if id == 0 || a.NeverBegan(id) {
 			continue
 		}
 		open++

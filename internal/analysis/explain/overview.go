@@ -34,6 +34,8 @@ func (x *Explainer) Verdict(o analysis.Overview) string {
 			return x.say("report.unchecked")
 		case u.Reason == "unfinished", u.Reason == "unanswered", u.Reason == "lost":
 			key = "report.partly"
+		case u.Reason == "unprovoked" && len(x.a.Faults) == 1:
+			return x.say("report.no-faults")
 		case u.Reason == "unprovoked" && key == "report.healthy":
 			key = "report.provoked"
 		}

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -19,6 +20,9 @@ var AbandonedWrite = &Rule{
 	},
 }
 
+// variantNoError is for a reconcile that did not return the error, and so may have ignored it.
+const variantNoError = "no-error"
+
 func findAbandonedWrites(p *Pass) {
 	for id := range analysis.WriteID(len(p.Writes)) {
 		w := &p.Writes[id]
@@ -32,7 +36,12 @@ func findAbandonedWrites(p *Pass) {
 		}
 		mayBeStored := !w.Injected && !p.IsWatched(w.Resource)
 		if retry := settledAfter(p, id); retry != 0 && !mayBeStored && !isMadeUpFor(p, id, retry) && !othersInterfered(p, id, retry) {
-			p.Report(analysis.Finding{Variant: "retry", Severity: analysis.Warning, Confidence: analysis.Probable, Count: 1, Reconcile: w.Reconcile, Write: id,
+			variant := variantRetry
+			if p.Reconciles[w.Reconcile].OK() {
+				variant = variantNoError
+			}
+			// Each caller of a shared helper decides for itself when to write each kind.
+			p.ReportAs(fmt.Sprint(w.Resource, p.UserFrames(w.Site)), analysis.Finding{Variant: variant, Severity: analysis.Warning, Confidence: analysis.Probable, Count: 1, Reconcile: w.Reconcile, Write: id,
 				Args: []string{"first", p.ObjectKind(p.Writes[first].Resource) + " " + p.Rec.Text(p.Writes[first].Object)}})
 		}
 	}

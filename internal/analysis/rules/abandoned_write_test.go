@@ -1,10 +1,12 @@
 package rules_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 )
 
@@ -67,7 +69,12 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		if is("retried at once") {
 			send(r, markers, q.Verb, marker)
 		}
-		r.Fail("failed")
+		if is("returns no error") {
+			r.RequeueAfter(time.Minute)
+			o.Add(web)
+		} else {
+			r.Fail("failed")
+		}
 		if !is("stale") && !is("no change before") {
 			configs.Deliver(first)
 		}
@@ -132,6 +139,7 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 	}, map[string]string{
 		"":                                       abandoned + " ~ The write to ConfigMap shop/config before it",
 		"status":                                 abandoned,
+		"returns no error":                       "warning abandoned-write/no-error ~ Either it ignores the error",
 		"AlreadyExists":                          abandoned,
 		"writes another + a later line":          abandoned,
 		"no-op":                                  abandoned,
@@ -179,4 +187,27 @@ func TestWritesThatAreNotAbandoned(t *testing.T) {
 		"edited later + and written":                 abandoned,
 		"runs later + and written":                   "",
 	})
+}
+
+func TestEachCallerOfAHelperHasItsOwnAbandonedWrite(t *testing.T) {
+	const one = "warning abandoned-write/retry"
+	for second, want := range map[int]string{20: one, 30: one + "; " + one} {
+		o := newOperator("Widget", "")
+		pods := o.owned()
+		for i, caller := range []int{20, second} {
+			key := web + strings.Repeat("x", i+1)
+			o.objects.Deliver(o.objects.Put(key))
+			r := o.Start(key)
+			pods.Deliver(send(r, pods, trace.VerbCreate, key+"-0"))
+			site := o.Rec.AddSite(trace.Frame{Func: "main.update", File: "/src/util.go", Line: 5}, trace.Frame{Func: "main.sync", File: "/src/main.go", Line: caller})
+			patch := trace.Event{Op: trace.WriteSend, Part: o.objects.Reflector - 1, Before: trace.VerbPatch}
+			sent := r.Emit(patch, site)
+			o.Emit(trace.Event{Op: trace.WriteDone, Part: patch.Part, A: 500}, sent, 0)
+			r.Fail("etcd is down")
+			o.Start(key).Succeed()
+		}
+		if got := outline(analysis.Of(o.Rec)); got != want {
+			t.Errorf("a second caller on line %d: got %q, want %q", second, got, want)
+		}
+	}
 }

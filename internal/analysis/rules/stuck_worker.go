@@ -40,7 +40,7 @@ func findStuckWorkers(p *Pass) {
 		var suspects []analysis.ReconcileID
 		for _, id := range c.Reconciles {
 			took := p.WorkTime(id)
-			if took > min(p.StuckAfter, doneGrace) {
+			if took > min(p.StuckAfter, doneGrace) && !p.NeverBegan(id) {
 				suspects = append(suspects, id)
 			}
 			if isUnfinished(&p.Reconciles[id]) {

@@ -99,3 +99,22 @@ func TestAMissingDone(t *testing.T) {
 		"work first + a second": "", "a Result + work first + a second": "",
 	})
 }
+
+func TestAKeyThatNoWorkerReceivedIsNotStuck(t *testing.T) {
+	const stuck = "warning stuck-worker/running"
+	vary(t, func(o *operator, is func(string) bool) {
+		if r := o.Start(web); is("client-go") {
+			r.Done()
+		} else {
+			r.Succeed()
+		}
+		if o.Add(web); !is("running") && !is("taken first") {
+			o.shutDown()
+		}
+		choose(is("begins"), o.Start, o.Take)(web)
+		if is("taken first") {
+			o.shutDown()
+		}
+		o.Sleep(time.Minute)
+	}, map[string]string{"": "", "begins": stuck, "running": stuck, "taken first": stuck, "client-go": stuck})
+}

@@ -82,3 +82,12 @@ Injected faults · 1
 	})
 	refute(t, map[string]string{"analyze cut.jsonl": "write call sites", "analyze rec": "no known cause"})
 }
+
+func TestARunWithoutFaultsIsNotAnAllClear(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Provoke("make test", "")
+	s.Create("shop/web")
+	s.SetStatus("shop/web", "1,Ready")
+	record(t, s.Rec)
+	expect(t, map[string]string{"analyze rec": "0 No fault was injected, so this run does not show"})
+}

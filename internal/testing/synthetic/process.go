@@ -261,6 +261,13 @@ func (c *Controller) Fire(key string) {
 
 // Start hands a key to a free worker.
 func (c *Controller) Start(key string) *Reconcile {
+	r := c.Take(key)
+	r.Emit(trace.Event{Op: trace.ReconcileBegin, Val: c.p.Rec.Intern(strconv.FormatUint(r.scope*0x9e3779b97f4a7c15, 16))}, 0)
+	return r
+}
+
+// Take takes a key from the queue, but does not call Reconcile.
+func (c *Controller) Take(key string) *Reconcile {
 	worker := slices.Index(c.busy, false)
 	if worker < 0 {
 		worker, c.busy = len(c.busy), append(c.busy, false)
@@ -268,6 +275,5 @@ func (c *Controller) Start(key string) *Reconcile {
 	c.busy[worker] = true
 	r := &Reconcile{c: c, key: c.p.Rec.Intern(key), worker: worker, actor: c.p.Rec.ActorID("W" + strconv.Itoa(worker+1))}
 	r.scope = c.move(trace.Event{Op: trace.QueueGet, Key: r.key, Actor: r.actor}, 0, trace.Processing, trace.Queued|trace.Dirty)
-	r.Emit(trace.Event{Op: trace.ReconcileBegin, Val: c.p.Rec.Intern(strconv.FormatUint(r.scope*0x9e3779b97f4a7c15, 16))}, 0)
 	return r
 }

@@ -162,11 +162,11 @@ func (p *provoker) Send(request hook.RequestHooks) []byte {
 	if !recorded || m.seq == 0 || m.sent.op != opWriteSend || m.sent.after&writeDryRun != 0 || isExempt(m.target.resource) {
 		return nil
 	}
-	switch f := p.choose(m); {
-	case f == nil:
-	case f.kind == FaultErrors:
+	f := p.choose(m)
+	if m.unsent = f != nil && f.kind == FaultErrors; m.unsent {
 		return []byte(injectedStatus)
-	default:
+	}
+	if f != nil {
 		p.rerun(f)
 	}
 	return nil

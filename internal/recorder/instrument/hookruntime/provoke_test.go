@@ -306,3 +306,17 @@ func TestWatchesThatAreNotHeld(t *testing.T) {
 		c.q.ShutDown(false)
 	})
 }
+
+func TestAnInjectedErrorOfASecretIsNotHidden(t *testing.T) {
+	c, injected := provoke(t, false, failing), errors.New("informerscope injected this error")
+	c.reconcile("a", func() {
+		h := c.r.Request(context.Background(), request(allowed, "DELETE /api/v1/namespaces/shop/secrets/tls", nil))
+		if c.Send(h) == nil {
+			t.Fatal("the write got no fault")
+		}
+		h.Done(hook.APIResponse{APIError: hook.APIError{Code: 500, Reason: "InternalError", Err: injected}})
+	})
+	if got := c.r.errorText(injected); got != injected.Error() {
+		t.Errorf("the error is recorded as %q", got)
+	}
+}

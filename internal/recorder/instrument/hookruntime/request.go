@@ -34,6 +34,7 @@ type requestMirror struct {
 	site      *callSite
 	scope     *workScope
 	userAgent string
+	unsent    bool // the error is an injected one, so it quotes no Secret
 }
 
 func (r *recorder) Request(ctx context.Context, request hook.APIRequest) hook.RequestHooks {
@@ -147,7 +148,7 @@ func (m *requestMirror) Done(response hook.APIResponse) {
 	r := m.r
 	defer r.recoverSecrets()
 	var text string
-	if m.target.secrets && m.addReceivedSecret(response) {
+	if m.target.secrets && !m.unsent && m.addReceivedSecret(response) {
 		text = m.summariseError(response)
 		r.secrets.addSummarised(response.Err.Error(), text)
 	} else {
