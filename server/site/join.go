@@ -1,6 +1,7 @@
 package site
 
 import (
+	"bytes"
 	"fmt"
 	"regexp"
 )
@@ -16,6 +17,16 @@ var joins = []struct {
 }
 
 var linkedFile = regexp.MustCompile(`"web/([^"]+)"`)
+
+// isJoined reports whether join puts a file into another one, and no page links to it by itself.
+func isJoined(index []byte, name string) bool {
+	for _, j := range joins {
+		if bytes.Contains(j.run.Find(index), []byte(`"web/`+name+`"`)) {
+			return name != "app.css" // see page.AppCSS
+		}
+	}
+	return false
+}
 
 // join adds the joined files to files, and returns an index that links to them.
 func join(index []byte, files map[string][]byte) []byte {

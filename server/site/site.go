@@ -246,6 +246,9 @@ func (s *site) program() error {
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
 	for name, data := range all {
+		if s.onlyGzip() && path.Dir(name) == "." && isJoined(s.Index, name) {
+			continue
+		}
 		if s.onlyGzip() && fetchedByApp(name) {
 			if path.Ext(name) != ".wasm" {
 				s.tree.Put(s.app+name+".gz", gzipped(data, gzip.BestCompression))

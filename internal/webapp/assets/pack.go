@@ -34,8 +34,8 @@ func brotliSource(files fs.FS, name string) (source string, derived bool) {
 // Gzip returns the content of the .gz copy of a file.
 func Gzip(data []byte) []byte {
 	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
-	_, _ = w.Write(data) // writing to memory does not fail
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // every HTML report holds such a copy
+	_, _ = w.Write(data)                                    // writing to memory does not fail
 	_ = w.Close()
 	return out.Bytes()
 }
