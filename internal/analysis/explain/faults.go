@@ -55,3 +55,14 @@ func (x *Explainer) SkipReason(r faults.Reason) string {
 	}
 	return x.say("provoked.skipped." + r.String())
 }
+
+// ownReconciles counts the reconciles that no fault added or changed, as the rules do.
+func (x *Explainer) ownReconciles(all []analysis.ReconcileID) int {
+	n := len(all)
+	for i := 0; len(x.a.Faults) > 1 && i < len(all); i++ {
+		if x.a.IsExtra(all[i]) {
+			n--
+		}
+	}
+	return n
+}

@@ -36,7 +36,7 @@ func (x *Explainer) Summary(f analysis.Finding) evidence.Finding {
 	object := cmp.Or(a.Writes[f.Write].Object, a.Changes[f.Change].Object, a.Calls[f.Call].Object, a.Reads[f.Read].Object)
 	args := append(safeArgs(f.Args), "n", Count(f.KeyCount), "count", Count(f.Count), "key", x.key(f.Key), "controller", Safe(c.Name),
 		"kind", objects, "other", other, "object", x.text(object), "time", Duration(f.Duration), "paths", x.list(f.Paths),
-		"total", Count(len(c.Reconciles)), "handler", x.Handler(f.Listener, a.Edge(f.Listener, f.Controller)), "error", x.text(f.Error))
+		"total", Count(x.ownReconciles(c.Reconciles)), "handler", x.Handler(f.Listener, a.Edge(f.Listener, f.Controller)), "error", x.text(f.Error))
 	if change := a.Changes[f.Change].Type; change != 0 {
 		args = append(args, "changed", x.say("fields.became."+change.String()))
 	}

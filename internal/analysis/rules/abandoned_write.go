@@ -31,7 +31,7 @@ func findAbandonedWrites(p *Pass) {
 			continue
 		}
 		first := changeBefore(p, id)
-		if first == 0 || gaveUpOnFault(p, w) { // that is a lost write
+		if first == 0 || gaveUpOnFault(p, w) || wasAlreadyDone(p, id) { // to give up is a lost write
 			continue
 		}
 		mayBeStored := !w.Injected && !p.IsWatched(w.Resource)
@@ -61,6 +61,25 @@ func changeBefore(p *Pass, failure analysis.WriteID) analysis.WriteID {
 		}
 	}
 	return 0
+}
+
+// wasAlreadyDone reports whether a Create or Delete only repeats one that its key had made. A stale cache causes
+// that, and the retry is right to leave it out.
+func wasAlreadyDone(p *Pass, id analysis.WriteID) bool {
+	failed := &p.Writes[id]
+	r := failed.Reconcile
+	for range maxHistory {
+		for earlier := range p.LatestWrites(r) {
+			w := &p.Writes[earlier]
+			if earlier < id && w.Accepted() && w.Target() == failed.Target() && (w.Verb == trace.VerbCreate || w.Verb == trace.VerbDelete) {
+				return w.Verb == failed.Verb
+			}
+		}
+		if r = p.Before(r); r == 0 {
+			break
+		}
+	}
+	return false
 }
 
 // isMadeUpFor reports whether the key of a failed write tries it again. After the retry has settled, an edit of the

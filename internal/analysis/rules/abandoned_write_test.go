@@ -211,3 +211,27 @@ func TestEachCallerOfAHelperHasItsOwnAbandonedWrite(t *testing.T) {
 		}
 	}
 }
+
+func TestARepeatedCreateOrDeleteIsNotAbandoned(t *testing.T) {
+	const abandoned = "warning abandoned-write/retry"
+	vary(t, func(o *operator, is func(string) bool) {
+		pods, pod := o.owned(), web+"-1"
+		verb := choose[uint8](is("delete"), trace.VerbDelete, trace.VerbCreate)
+		r := o.Start(web)
+		if !is("first attempt") {
+			r.Send(pods, request{Verb: trace.VerbCreate, Key: pod})(201, pods.Put(pod), 0)
+		}
+		if is("deleted") {
+			r.Send(pods, request{Verb: trace.VerbDelete, Key: pod})(200, pods.Remove(pod), 0)
+		}
+		r.Succeed()
+		o.Add(web)
+		r = o.Start(web)
+		o.WriteAt(80)
+		pods.Deliver(send(r, pods, trace.VerbCreate, web+"-0"))
+		o.WriteAt(99)
+		r.Reject(pods, request{Verb: verb, Key: pod}, 500, "etcd is down")
+		r.Fail("etcd is down")
+		o.Start(web).Succeed()
+	}, map[string]string{"": "", "delete + deleted": "", "first attempt": abandoned, "deleted": abandoned, "delete": abandoned})
+}

@@ -71,7 +71,7 @@ func findSwallowedFaults(p *Pass) {
 		w := &p.Writes[f.Write]
 		r := &p.Reconciles[w.Reconcile]
 		wasJudged := r.Outcome == analysis.Succeeded && p.ReconcileAt(r.Key, analysis.Latest) == w.Reconcile
-		if !gaveUpOnFault(p, w) || wasJudged || undoneWrite(p, w.Reconcile) != f.Write {
+		if !gaveUpOnFault(p, w) || wasJudged || wasAlreadyDone(p, f.Write) || undoneWrite(p, w.Reconcile) != f.Write {
 			continue
 		}
 		last := w.Reconcile
