@@ -13,22 +13,25 @@
   const report = document.currentScript.dataset.single === "report";
   if (single) {
     const far = window.fetch;
-    // The reverse of base85 in internal/ui/reportpage.
-    const fromBase85 = (/** @type {string} */ text, /** @type {number} */ size) => {
-      const digits = text.replaceAll("~", "<"), out = new DataView(new ArrayBuffer(size + 4));
-      for (let at = 0; at < size; at += 4) {
-        let n = 0;
-        for (let i = 4; i >= 0; i--) n = n * 85 + digits.charCodeAt(at / 4 * 5 + i) - 35;
-        out.setUint32(at, n, true);
+    // The reverse of base91 in internal/ui/reportpage.
+    const fromBase91 = (/** @type {string} */ text, /** @type {number} */ size) => {
+      const digits = text.replaceAll("~", "<"), out = new Uint8Array(size);
+      for (let at = 0, read = 0, bits = 0, count = 0; at < size; at++, bits >>= 8, count -= 8) {
+        if (count < 8) {
+          bits |= (digits.charCodeAt(read) - 35 + (digits.charCodeAt(read + 1) - 35) * 91) << count;
+          read += 2;
+          count += 13;
+        }
+        out[at] = bits;
       }
-      return new Uint8Array(out.buffer, 0, size);
+      return out;
     };
     const parsed = new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
     window.fetch = async (url, how) => {
       await parsed;
       const file = document.querySelector('script[data-file="' + CSS.escape(String(url)) + '"]');
       if (!file) return far.call(window, url, how);
-      const bytes = file.dataset.size ? fromBase85(file.textContent, Number(file.dataset.size)) : Uint8Array.from(atob(file.textContent), (c) => c.charCodeAt(0));
+      const bytes = file.dataset.size ? fromBase91(file.textContent, Number(file.dataset.size)) : Uint8Array.from(atob(file.textContent), (c) => c.charCodeAt(0));
       return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
     };
   }

@@ -272,9 +272,15 @@
       async report() {
         const gzip = (/** @type {Blob} */ blob) => new Response(blob.stream().pipeThrough(new CompressionStream("gzip"))).blob();
         const part = async (/** @type {string} */ path) => ({ path, file: await (await get(page.web + path)).blob() });
+        // The server's copy is smaller than the browser's. A gzip file ends with the size of its content.
+        const packed = async (/** @type {Blob} */ blob) => {
+          const copy = await get(page.web + "dist/diagnosis.wasm.gz").then((response) => response.arrayBuffer()).catch(() => new ArrayBuffer(0));
+          const view = new DataView(copy), size = copy.byteLength;
+          return size > 4 && view.getUint16(0) === 0x1f8b && view.getUint32(size - 4, true) === blob.size ? new Blob([copy]) : gzip(blob);
+        };
         const answer = await Promise.all([
           part("dist/report.txt"),
-          program?.then(gzip).then((file) => ({ path: "dist/diagnosis.wasm", file })),
+          program?.then(packed).then((file) => ({ path: "dist/diagnosis.wasm", file })),
           part("dist/translations.txt"),
         ]).then((files) => ({ files }), (error) => ({ value: error.message }));
         tell({ action: "report", draw: true, ...answer }, "call");
