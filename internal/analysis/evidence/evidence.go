@@ -50,7 +50,7 @@ type Finding struct {
 // Chain is a list of objects in which each affects the next.
 type Chain struct {
 	Links []Link
-	Leads bool // it is shown instead of the steps, and otherwise after them
+	Leads bool // it is shown instead of the steps, and otherwise with them
 	// The labels of the time axis, and how often the first link changed. They are "" without times.
 	From, To, Total string
 }
@@ -94,6 +94,8 @@ func (f *Finding) Steps() []Step {
 
 // Occurrence is one time that a problem happened.
 type Occurrence struct {
+	Earlier bool // it happened before the start, so At is 0
+
 	At    int64  // ns since the start
 	Key   string // the reconciled key or the watched object; can be ""
 	Steps []Step // in order

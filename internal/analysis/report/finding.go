@@ -34,7 +34,9 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 		if f.Chain.Leads {
 			steps = nil
 		}
-		if len(steps) > 0 {
+		if len(steps) > 0 && f.Occurrences[f.Example].Earlier {
+			p.Line(1, p.say("report.evidence.earlier"))
+		} else if len(steps) > 0 {
 			p.Line(1, p.say("report.evidence", "at", explain.Duration(f.Occurrences[f.Example].At)))
 		}
 		for i, step := range steps {

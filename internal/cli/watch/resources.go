@@ -116,10 +116,26 @@ func (w *watcher) start(ctx context.Context, progress func(done, total int)) err
 		}
 	}
 	if opened == 0 {
-		return fmt.Errorf("cannot watch any resource: %s; check with kubectl auth can-i --list, or choose a namespace with -n", describe(last))
+		return w.cannotStart(last)
 	}
 	w.running.Go(func() { w.rediscover(ctx, fingerprint) })
 	return nil
+}
+
+// cannotStart explains why no watch has opened, given the error of one of them.
+func (w *watcher) cannotStart(err error) error {
+	reason, next := describe(err), ", or choose a namespace with -n"
+	if errors.Is(err, gate.ErrForbidden) {
+		verb := "list"
+		if w.listed.Load() {
+			verb = "watch"
+		}
+		reason = fmt.Sprintf("the kubeconfig's user lacks the verb %q (both list and watch are needed)", verb)
+	}
+	if w.namespace != "" {
+		next = " -n " + w.namespace
+	}
+	return fmt.Errorf("cannot watch any resource: %s; check with kubectl auth can-i --list%s", reason, next)
 }
 
 // rediscover starts to watch the resources that appear.

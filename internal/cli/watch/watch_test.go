@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"net/http"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -96,8 +97,14 @@ func TestAWatchThatCannotStartKeepsTheOutputFile(t *testing.T) {
 	if err := os.WriteFile(saved, []byte("old"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	f.mu.Lock()
+	f.faults = map[string]http.HandlerFunc{"watch " + namespacePath + "/secrets": statuses(403)}
+	f.mu.Unlock()
 	for args, want := range map[string]string{
-		"pods":           "cannot watch any resource",
+		"pods":           `cannot watch any resource: the kubeconfig's user lacks the verb "list"`,
+		"pods -n shop":   "can-i --list -n shop\n",
+		"pods -A":        "or choose a namespace with -n",
+		"secrets":        `lacks the verb "watch"`,
 		"widgets":        `no resource type "widgets"`,
 		"-n a -A":        "cannot be used together",
 		"-n ../a":        "not a valid namespace",

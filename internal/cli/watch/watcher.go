@@ -52,6 +52,7 @@ type watcher struct {
 	open        atomic.Int64 // watches
 	lost        atomic.Bool  // a resource disappeared since the last discovery
 	down        atomic.Bool  // the API server is unreachable
+	listed      atomic.Bool  // some list has succeeded
 	noNamespace atomic.Bool  // the namespace does not exist
 
 	probing sync.Mutex
@@ -211,6 +212,7 @@ func (f *follower) currentVersion(ctx context.Context) (string, error) {
 	if list.Metadata.ResourceVersion == "" {
 		return "", gate.ErrNotWatchable
 	}
+	f.listed.Store(true)
 	f.empty = len(list.Items) == 0 && list.Metadata.Continue == ""
 	return list.Metadata.ResourceVersion, nil
 }

@@ -51,8 +51,12 @@ func (r Report) JSON(w io.Writer) error {
 	s, words := r.Tracker.Summary(0), r.words()
 	start, end := r.Tracker.Period()
 	rows := append([]changes.Row{}, r.changed()...)
+	limits := append(words.Notices(s), words.Say("blind"))
+	if s.Deleting > 0 {
+		limits = append(limits, words.Deleting(s))
+	}
 	totals := jsonWatch{start, end.Sub(start).Seconds(), s.Changes, s.Attributed, r.Tracker.Heartbeats(), s.Objects,
-		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, append(words.Notices(s), words.Say("blind"))}
+		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, limits}
 	return r.Document().JSON(w, r.Simulated, totals)
 }
 

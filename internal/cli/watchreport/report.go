@@ -106,6 +106,9 @@ func (r Report) header(s *changes.Summary) (title string, caveats []string) {
 	if s.Changes == 0 && s.Snapshot == nil {
 		caveats = append(caveats, words.NoChanges(s))
 	}
+	if s.Deleting > 0 && len(s.Findings) > 0 { // otherwise the verdict says so
+		caveats = append(caveats, words.Deleting(s))
+	}
 	return explain.Join(text.Visible(r.Name), period, words.Totals(s), heartbeats), caveats
 }
 

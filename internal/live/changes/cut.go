@@ -18,6 +18,8 @@ type Genuine struct {
 	Kind     string            `json:"kind"`
 	Severity evidence.Severity `json:"severity"`
 	Object   Ref               `json:"object"` // without a name for objects that replace each other
+	// Symptom is set if another finding explains this one. A file that shows only that cause misses nothing.
+	Symptom bool `json:"symptom,omitempty"`
 }
 
 // Genuine returns the findings with an ID, once for each of their objects. If id is "", it returns all
@@ -31,7 +33,7 @@ func (t *Tracker) Genuine(id string) []Genuine {
 	list := []Genuine{}
 	for i := range hits {
 		f := &hits[i]
-		g := Genuine{f.Kind, evidence.Note, f.subject()}
+		g := Genuine{f.Kind, evidence.Note, f.subject(), false}
 		if warned[f.ID()] {
 			g.Severity = evidence.Warning
 		}
@@ -41,7 +43,7 @@ func (t *Tracker) Genuine(id string) []Genuine {
 				if s.Demoted {
 					s.Severity = g.Severity
 				}
-				list = append(list, Genuine{s.Kind, s.Severity, s.subject()})
+				list = append(list, Genuine{s.Kind, s.Severity, s.subject(), true})
 			}
 		}
 	}
@@ -91,7 +93,7 @@ func (t *Tracker) restricted(found []Finding) (allowed []Finding) {
 // severity. One object stands for all objects of its kind, because a cut needs only one example.
 func (t *Tracker) missing(found []Finding) (missing []Genuine) {
 	class := func(kind string, severity evidence.Severity, object Ref) Genuine {
-		return Genuine{kind, severity, object.kind()}
+		return Genuine{kind, severity, object.kind(), false}
 	}
 	covered := map[Genuine]bool{}
 	for _, f := range found {
@@ -102,7 +104,7 @@ func (t *Tracker) missing(found []Finding) (missing []Genuine) {
 	}
 	for _, g := range t.named {
 		key := class(g.Kind, g.Severity, g.Object)
-		if !covered[key] && len(missing) < maxFindings {
+		if !g.Symptom && !covered[key] && len(missing) < maxFindings {
 			covered[key] = true
 			missing = append(missing, g)
 		}

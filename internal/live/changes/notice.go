@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -98,7 +99,24 @@ func (n Notice) WithSubjects(subjects []string) Notice {
 }
 
 func (n *Notice) add(subject string) {
-	if subject != "" && len(n.Subject) < maxSubjects && !slices.Contains(n.Subjects(), subject) {
-		n.Subject = strings.TrimPrefix(n.Subject+separator+subject, separator)
+	if subject == "" || len(n.Subject) >= maxSubjects || slices.Contains(n.Subjects(), subject) {
+		return
 	}
+	n.Subject = strings.TrimPrefix(n.Subject+separator+subject, separator)
+	if n.Reason == NoticeForbidden { // the refusals arrive in any order
+		subjects := n.Subjects()
+		slices.SortFunc(subjects, func(a, b string) int { return cmp.Or(familiarity(b)-familiarity(a), cmp.Compare(a, b)) })
+		*n = n.WithSubjects(subjects)
+	}
+}
+
+// familiarity ranks a resource: the most common ones, then the rest of the core and apps groups, then all others.
+func familiarity(resource string) int {
+	switch _, group, _ := strings.Cut(resource, "."); {
+	case slices.Contains([]string{"configmaps", "deployments.apps", "pods", "secrets", "services", "statefulsets.apps"}, resource):
+		return 2
+	case group == "" || group == "apps":
+		return 1
+	}
+	return 0
 }

@@ -141,14 +141,13 @@ type nodeKey struct{ object, kind Ref }
 // replicas is the kind of the group that holds an owner's ReplicaSets and Pods.
 var replicas = Ref{Kind: "Pod"}
 
-// groupOf returns the group that an object, which can be nil, shares with its siblings.
+// canFold reports whether an object, which can be nil, has an owner and no finding that needs its own row.
+func (t *tree) canFold(o *object) bool {
+	return o != nil && o.owner.Name != "" && (t.findings[o.id] == nil || t.findings[o.id].Kind == KindRecreate)
+}
+
+// groupOf returns the group that an object with an owner shares with its siblings.
 func (t *tree) groupOf(o *object) (key nodeKey, folded bool) {
-	if o == nil || o.owner.Name == "" {
-		return key, false
-	}
-	if f := t.findings[o.id]; f != nil && f.Kind != KindRecreate {
-		return key, false
-	}
 	key = nodeKey{o.owner, o.ref.kind()}
 	if key.kind == replicas || key.kind == (Ref{Group: "apps", Kind: "ReplicaSet"}) {
 		return nodeKey{o.owner, replicas}, true
@@ -156,18 +155,18 @@ func (t *tree) groupOf(o *object) (key nodeKey, folded bool) {
 	return key, t.siblings[key] > maxSiblings
 }
 
-// node returns the node of an object, and creates it and its owners if needed. Pods join the group of their
-// owner. The limit on depth also ends a cycle of owners.
+// node returns the node of an object, and creates it and its owners if needed. An object joins the group of
+// its highest owner that is in one. The limits on depth also end a cycle of owners.
 func (t *tree) node(ref Ref, depth int) *node {
 	o := t.tracker.find(ref)
 	if o != nil {
 		ref = o.ref
 	}
-	key, folded := t.groupOf(o)
-	if !folded {
-		key = nodeKey{object: ref}
-	} else if outer, ok := t.groupOf(t.tracker.find(o.owner)); ok && key.kind == replicas {
-		key, o = outer, t.tracker.find(o.owner)
+	key := nodeKey{object: ref}
+	for up, n := o, 0; n < maxNesting && t.canFold(up); up, n = t.tracker.find(up.owner), n+1 {
+		if group, folded := t.groupOf(up); folded {
+			key, o = group, up
+		}
 	}
 	if n := t.nodes[key]; n != nil {
 		return n

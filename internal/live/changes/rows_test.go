@@ -33,11 +33,11 @@ func TestRowsFoldDependentsAndPutCausesFirst(t *testing.T) {
 	}
 	w.create("cni", "Port.example.com", "p", pod)
 	w.create("sync", "Secret", "env", nil)
-	const app, jobs = "App shop|>Deployment web|>>4 ReplicaSets, 4 Pods of web|>>>Port p", "CronJob report|>4 Jobs, 4 Pods of report"
+	const app, jobs = "App shop|>Deployment web|>>1 Port, 4 ReplicaSets, 4 Pods of web", "CronJob report|>4 Jobs, 4 Pods of report"
 	if got, want := rowLines(w.Summary(0).Rows), "ConfigMap other|"+app+"|"+jobs+"|Secret env"; got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	if got, want := rowLines(w.Ranked()[:3]), "4 ReplicaSets, 4 Pods of web|4 Jobs, 4 Pods of report|ConfigMap other"; !sameSet(strings.Split(got, "|"), strings.Split(want, "|")) {
+	if got, want := rowLines(w.Ranked()[:3]), "1 Port, 4 ReplicaSets, 4 Pods of web|4 Jobs, 4 Pods of report|ConfigMap other"; !sameSet(strings.Split(got, "|"), strings.Split(want, "|")) {
 		t.Errorf("the busiest are\n%s\nwant\n%s", got, want)
 	}
 
@@ -50,6 +50,23 @@ func TestRowsFoldDependentsAndPutCausesFirst(t *testing.T) {
 	}
 	if rows[0].Finding != f.ID() || rows[0].EffectOf != "" || rows[3].EffectOf != f.ID() || rows[3].Finding != "" {
 		t.Errorf("the cause is %+v, and an effect is %+v", rows[0], rows[3])
+	}
+}
+
+func TestDependentsOfAnyKindJoinTheGroupOfTheirOwner(t *testing.T) {
+	w := newWorld(t)
+	cert := w.create("user", "Cert.example.com", "shop", nil)
+	for i := range maxSiblings + 1 {
+		name := fmt.Sprint("shop-", i)
+		w.create("op", "Challenge.example.com", name, w.create("op", "Order.example.com", name, w.create("op", "Request.example.com", name, cert)))
+	}
+	if got, want := rowLines(w.Summary(0).Rows), "Cert shop|>4 Challenges, 4 Orders, 4 Requests of shop"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	order := w.objects[Ref{"example.com", "Order", "shop", "shop-2"}]
+	rows := w.rows(w.busiest(), []Finding{{Kind: KindLoop, Severity: evidence.Warning, Object: order.ref, ObjectID: order.id}})
+	if got, want := rowLines(rows), "Cert shop|>3 Challenges, 3 Orders, 4 Requests of shop|>>Order shop-2|>>>Challenge shop-2"; got != want {
+		t.Errorf("with a finding: got %s, want %s", got, want)
 	}
 }
 

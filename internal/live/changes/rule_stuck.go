@@ -1,10 +1,12 @@
 package changes
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
@@ -25,6 +27,7 @@ const (
 const (
 	minStuck    = 5 * time.Minute
 	maxDeleting = 5000
+	maxRecent   = 3 // deletions that a summary names
 )
 
 // deletion is an object that waits for its finalizers.
@@ -92,4 +95,42 @@ func findStuckDeletions(t *Tracker) (found []Finding) {
 		found = append(found, f)
 	}
 	return t.followNamespaces(found)
+}
+
+// recentDeletions returns how many objects are past their grace period, but have waited for less than minStuck,
+// and those that have waited longest. Without times, such an object has a note instead.
+func (t *Tracker) recentDeletions() (n int, oldest []Ref) {
+	for ref, d := range t.deleting {
+		waited := t.clock.now.Sub(d.due)
+		if t.timed && waited < minStuck && (waited >= 0 || !d.graceful) {
+			oldest = append(oldest, ref)
+		}
+	}
+	slices.SortFunc(oldest, func(a, b Ref) int {
+		return cmp.Or(t.deleting[a].due.Compare(t.deleting[b].due), cmp.Compare(a.String(), b.String()))
+	})
+	return len(oldest), oldest[:min(len(oldest), maxRecent)]
+}
+
+// Deleting names the objects of a summary that cannot be called stuck yet, or returns "".
+func (w Words) Deleting(s *Summary) string {
+	if s.Deleting == 0 {
+		return ""
+	}
+	var names []string
+	for _, ref := range s.DeletingObjects {
+		names = append(names, ref.String())
+	}
+	list := w.list(names, w.Path, "comma")
+	if more := s.Deleting - len(names); more > 0 {
+		list = w.Say("notice.more", "list", list, "n", explain.Count(more))
+	}
+	return w.Say("deleting", "n", explain.Count(s.Deleting), "list", list, "time", explain.Duration(int64(minStuck)))
+}
+
+// dateDeletion gives the time of a deletion that was due before start, which the times of steps cannot express.
+func (w Words) dateDeletion(o *evidence.Occurrence, f Finding, start time.Time) {
+	if f.Kind == KindStuck && (start.IsZero() || f.First.Before(start)) {
+		o.Earlier, o.Steps[0].Result = true, w.Say("stuck-deletion.due", "since", f.First.UTC().Format(time.RFC3339))
+	}
 }

@@ -97,6 +97,13 @@ func (w Words) addObstacles(out *evidence.Finding, namespace Ref, o *Obstacles) 
 		out.Headline = say("contents", "object", namespace.String(), "blocker", first.Object.Kind+" "+first.Object.Name, "fields", fields(first))
 		root, last := w.chainLink(Link{Object: first.Object, Writer: first.Manager}), w.chainLink(Link{Object: namespace, Writer: controllerManager, Controller: "Namespace"})
 		root.Change = say("link.blocker", "fields", fields(first))
+		if first.Manager != "" {
+			root.Change = say("link.added", "fields", fields(first), "writer", first.Manager)
+		}
+		// These tools only apply a manifest that has the finalizer. Another program must remove it.
+		if first.Manager == "" || isKubectl(first.Manager) || strings.EqualFold(first.Manager, "helm") {
+			root.Writer = say("link.controller")
+		}
 		last.Change, last.Relation = say("link.namespace"), say("link.relation")
 		out.Chain.Links = []evidence.Link{root, last}
 		for _, b := range o.Blockers[1:] {

@@ -26,7 +26,7 @@ func TestANamespaceLeadsToWhatBlocksIt(t *testing.T) {
 			{"manager":"other","fieldsV1":{"f:metadata":{"f:finalizers":{"v:\"x/other\"":{}}}}},
 			{"manager":"op","fieldsV1":{"f:metadata":{"f:finalizers":{"v:\"x/%[2]s\"":{}}}}}]}}`, namespace, name, due(minutes))
 	}
-	const blocked = "The deletion of Namespace shop waits for Widget a, which waits for x/a. (op → Widget a: its finalizer x/a is not removed)"
+	const blocked = "The deletion of Namespace shop waits for Widget a, which waits for x/a. (op → Widget a: its finalizer x/a is not removed; op added the finalizer)"
 	const own = "The deletion of Widget shop/a waits for x/a."
 	many := []string{namespace("shop", 9)}
 	for _, name := range strings.Split("gfedcba", "") {
@@ -57,7 +57,7 @@ func TestANamespaceLeadsToWhatBlocksIt(t *testing.T) {
 			"The deletion of Namespace shop is blocked: 5. The Namespace reports: 1 The Namespace reports: 2 The Namespace reports: 3 The Namespace reports: 4"},
 		{"only metadata", []string{`{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"` + due(9) + `"}}`, widget("shop", "a", 9)}, nil, blocked},
 		{"a cut that names both", []string{namespace("shop", 9), widget("shop", "a", 9)},
-			[]Genuine{{KindStuck, evidence.Warning, Ref{Kind: "Namespace", Name: "shop"}}, {KindStuck, evidence.Warning, Ref{"example.com", "Widget", "shop", "a"}}}, blocked + "|" + own},
+			[]Genuine{{KindStuck, evidence.Warning, Ref{Kind: "Namespace", Name: "shop"}, false}, {KindStuck, evidence.Warning, Ref{"example.com", "Widget", "shop", "a"}, false}}, blocked + "|" + own},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tracker := New()

@@ -1,6 +1,8 @@
 package changes
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 )
@@ -37,4 +39,52 @@ func TestStuckRule(t *testing.T) {
 			}
 		}},
 	})
+}
+
+var scanTime = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+
+// scanDeletions returns a Tracker whose scan found the Widgets w0, w1 and so on, which have waited for these times.
+func scanDeletions(t *testing.T, manager string, waited ...time.Duration) *Tracker {
+	tracker := New()
+	for i, d := range waited {
+		tracker.Add(Event{Type: TypeScanned, At: scanTime, Object: parse(t, fmt.Sprintf(`{"metadata":{"namespace":"shop","name":"w%d",
+			"deletionTimestamp":%q,"deletionGracePeriodSeconds":30,"finalizers":["x/a"],
+			"managedFields":[{"manager":%q,"fieldsV1":{"f:metadata":{"f:finalizers":{"v:\"x/a\"":{}}}}}]}}`, i, scanTime.Add(-d).Format(time.RFC3339), manager))})
+	}
+	return tracker
+}
+
+func TestARecentDeletionIsNoAllClear(t *testing.T) {
+	const soFar = "No problem was found so far. "
+	for want, waited := range map[string][]time.Duration{
+		"No problem was found.": {-time.Second, minStuck},
+		soFar + "Widget shop/w0 is still being deleted. It is too early to call it stuck: that takes 5 min.": {0},
+		soFar + "4 objects are still being deleted: Widget shop/w3, Widget shop/w0, Widget shop/w1 and 1 more. " +
+			"It is too early to call them stuck: that takes 5 min.": {time.Minute, time.Minute, time.Second, minStuck - time.Second},
+	} {
+		if got := (Words{Lang: "en"}).NoFindings(scanDeletions(t, "op", waited...).Summary(0)); got != want {
+			t.Errorf("after %v: got %q, want %q", waited, got, want)
+		}
+	}
+}
+
+func TestADeletionBeforeTheStartHasItsOwnTime(t *testing.T) {
+	f := scanDeletions(t, "op", time.Hour).Findings()[0]
+	for start, want := range map[time.Time]string{{}: "due at 2026-03-01T11:00:00Z", scanTime: "due at 2026-03-01T11:00:00Z", f.First: ""} {
+		if o := (Words{Lang: "en"}).Explain(f, start).Occurrences[0]; o.Steps[0].Result != want || o.Earlier != (want != "") {
+			t.Errorf("with the start at %v: %+v", start, o)
+		}
+	}
+}
+
+func TestAToolThatAppliedAFinalizerIsNotAtFault(t *testing.T) {
+	const unknown = "the finalizer's controller"
+	for manager, want := range map[string]string{"kubectl-client-side-apply": unknown, "helm": unknown, "": unknown, "helm-controller": "helm-controller"} {
+		tracker := scanDeletions(t, manager, time.Hour)
+		tracker.Add(Event{Type: TypeScanned, At: scanTime, Object: parse(t, `{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"2026-03-01T11:00:00Z"}}`)})
+		root := Words{Lang: "en"}.Explain(tracker.Findings()[0], scanTime).Chain.Links[0]
+		if root.Writer != want || strings.HasSuffix(root.Change, manager+" added the finalizer") != (manager != "") {
+			t.Errorf("%q: got %s", manager, root)
+		}
+	}
 }

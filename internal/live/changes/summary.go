@@ -33,6 +33,10 @@ type Summary struct {
 	Scanned  bool      `json:"scanned,omitempty"`
 	Rows     []Row     `json:"rows"`
 	Findings []Finding `json:"findings"`
+	// Deleting counts the objects that wait for finalizers, but not yet for long enough to be stuck.
+	// DeletingObjects lists those that have waited longest.
+	Deleting        int   `json:"deleting,omitempty"`
+	DeletingObjects []Ref `json:"deletingObjects,omitempty"`
 	// Missing lists the findings that a cut or an anonymised copy names, but the rules do not report.
 	Missing  []Genuine `json:"missing,omitempty"`
 	Notices  []Notice  `json:"notices,omitempty"`
@@ -98,6 +102,7 @@ func (t *Tracker) Summary(id int) *Summary {
 	s := &Summary{Start: t.start, Changes: t.changes, Attributed: t.attributed, Forgotten: t.forgotten, Unmanaged: t.changes > 0 && !t.managed,
 		Unlisted: t.unlisted, Findings: t.merge(hits), Notices: t.allNotices(), Scanned: t.isScanned(), Snapshot: t.snapshot()}
 	s.Missing = t.missing(s.Findings)
+	s.Deleting, s.DeletingObjects = t.recentDeletions()
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()
 	s.Objects, s.Rows = len(busiest), t.rows(busiest, hits)

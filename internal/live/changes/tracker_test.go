@@ -182,7 +182,7 @@ func TestNoticesKeepEverySubjectAndTheStateOfTheConnection(t *testing.T) {
 	if len(all) != 3 || len(all[0].Subjects()) != 300 || all[2].Reason != NoticeUnreachable {
 		t.Fatalf("got %+v", all)
 	}
-	if line := (Words{Lang: "en"}).Notice(all[0]); !strings.HasSuffix(line, "r5.example.com and 294 more.") {
+	if line := (Words{Lang: "en"}).Notice(all[0]); !strings.Contains(line, "r102.example.com and 294 more.") {
 		t.Errorf("got %q", line)
 	}
 }

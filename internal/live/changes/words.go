@@ -131,6 +131,11 @@ func (w Words) NoFindings(s *Summary) string {
 		return w.Say("view.none.snapshot")
 	case s.isPartial():
 		verdict = w.Say("view.none.partial")
+	case s.Deleting > 0:
+		verdict = w.Say("view.none.yet")
+	}
+	if s.Deleting > 0 {
+		verdict = w.sentences(verdict, w.Deleting(s))
 	}
 	if s.Unlisted && !s.Scanned {
 		return w.sentences(verdict, w.Say("view.none.unlisted"))
@@ -225,6 +230,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	if len(f.Example) > 0 {
 		steps := w.steps(f, start)
 		out.Occurrences = []evidence.Occurrence{{At: steps[0].At, Key: text.Visible(f.Object.Key()), Steps: steps}}
+		w.dateDeletion(&out.Occurrences[0], f, start)
 	}
 	return out
 }

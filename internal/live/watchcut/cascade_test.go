@@ -40,6 +40,11 @@ func TestACutKeepsTheLinksOfACascade(t *testing.T) {
 		t.Fatalf("%v: %s", err, encoded)
 	}
 	for _, f := range sent {
+		for _, g := range w.Tracker.Genuine(f.ID()) {
+			if isCause := g.Kind == f.Kind; !isCause && !g.Symptom {
+				t.Errorf("%s does not name %+v as a symptom", f.ID(), g)
+			}
+		}
 		cut := w.Finding(f)
 		s := replay(cut).Summary(0)
 		if len(s.Findings) != 1 || describe(s.Findings[0]) != describe(f) || len(s.Missing) > 0 || len(cut) > len(w.Entries)/4 {

@@ -54,6 +54,16 @@ func TestACutSaysWhenItsFindingIsNoLongerFound(t *testing.T) {
 	}
 }
 
+func TestACutDoesNotMissASymptom(t *testing.T) {
+	for symptom, missing := range map[bool]int{true: 0, false: 1} {
+		w := loop(t)
+		named := append(w.Tracker.Genuine(""), changes.Genuine{Kind: changes.KindRecreate, Severity: "warning", Object: changes.Ref{Kind: "Pod", Name: "p"}, Symptom: symptom})
+		if s := replay(w.cut(part{to: len(w.Entries)}, named)).Summary(0); len(s.Findings) != 1 || len(s.Missing) != missing {
+			t.Errorf("symptom %v: the cut has %d findings and misses %+v", symptom, len(s.Findings), s.Missing)
+		}
+	}
+}
+
 func TestAPeriodNamesOnlyTheFindingsThatItShows(t *testing.T) {
 	for seconds, want := range map[int]string{2: "", 7: "note", 30: "warning"} {
 		s := replay(loop(t).Between(nil, start, start.Add(time.Duration(seconds)*time.Second))).Summary(0)

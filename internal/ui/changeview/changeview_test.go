@@ -209,3 +209,72 @@ func TestSelectingAnObjectWithANoteKeepsTheWarningInTheHeadline(t *testing.T) {
 	}
 	wantText(t, m, "h1", "keep overwriting spec.replicas of Deployment shop/web.")
 }
+
+// twoFights returns a summary in which the object web has two fights. Each has a chain, and cart has the second one too.
+func twoFights() *changes.Summary {
+	ref := func(name string) changes.Ref { return changes.Ref{Kind: "Widget", Name: name} }
+	fight := func(path string, writers []string, objects ...changes.Ref) changes.Finding {
+		return changes.Finding{Kind: changes.KindFight, Severity: "warning", Object: objects[0], Objects: objects, Paths: []string{path}, Writers: writers,
+			Cascade: []changes.Link{{Object: objects[0], Change: "cycle"}, {Object: ref("effect"), Change: "updated"}}}
+	}
+	s := &changes.Summary{Findings: []changes.Finding{fight("a", []string{"w", "x"}, ref("web")), fight("b", []string{"y", "z"}, ref("cart"), ref("web"))}}
+	writers := []changes.Count{{Name: "w", N: 1}, {Name: "x", N: 1}, {Name: "y", N: 1}, {Name: "z", N: 1}}
+	for i, name := range []string{"other", "cart", "web"} {
+		s.Rows = append(s.Rows, changes.Row{ID: i + 1, Object: ref(name), Changes: 4, Writers: writers, Finding: s.Findings[0].ID()})
+	}
+	s.Rows[0].Finding, s.Rows[0].Changes = "", 100
+	return s
+}
+
+func TestAFightWithAChainOpensOnTheGraphAndLeadsIt(t *testing.T) {
+	m := &Model{}
+	if m.Show(twoFights()); m.shownTab() != graphTab || m.summary.Rows[0].Object.Name != "web" {
+		t.Errorf("the tab is %q, and the rows are %v", m.shownTab(), m.summary.Rows)
+	}
+	m.Update("finding", m.summary.Findings[1].ID(), 0)
+	m.Show(twoFights())
+	if got := texts(m, "en", "c-writer"); !strings.HasSuffix(got[0], "y") || !strings.HasSuffix(got[1], "z") {
+		t.Errorf("the writers are %q", got)
+	}
+	m.Update("object", "1", 0) // the rows must not move under the pointer
+	m.Show(twoFights())
+	wantText(t, m, "c-object", "Widget cart4|Widget web4|Widget other100")
+}
+
+func TestALinkTellsTwoFindingsOfOneKindApart(t *testing.T) {
+	for _, f := range twoFights().Findings {
+		sender, reader := &Model{}, &Model{}
+		sender.Show(twoFights())
+		sender.Update("finding", f.ID(), 0)
+		reader.Show(twoFights())
+		if reader.Apply(sender.Subject("en", "file").InCut); reader.Shared().ID() != f.ID() {
+			t.Errorf("the link to %s opens %s", f.ID(), reader.Shared().ID())
+		}
+	}
+}
+
+func TestTheDemoSaysThatFindingsTakeTime(t *testing.T) {
+	m := &Model{}
+	m.Show(&changes.Summary{Origin: changes.Origin{Bugs: map[string]bool{"cascade": true}}})
+	wantText(t, m, "p", "to appear or end")
+}
+
+func TestRecentDeletionsAreNamedOnceWithOrWithoutFindings(t *testing.T) {
+	for _, s := range []*changes.Summary{twoFights(), {}} {
+		s.Deleting, s.DeletingObjects = 1, []changes.Ref{{Kind: "Widget", Name: "old"}}
+		m := &Model{}
+		m.Show(s)
+		if all := texts(m, "en", "c-root")[0]; strings.Count(all, "Widget old is still being deleted") != 1 {
+			t.Errorf("with %d findings, the page says %s", len(s.Findings), all)
+		}
+	}
+}
+
+func TestACardCanBreakAPathBetweenItsParts(t *testing.T) {
+	s, m := twoFights(), &Model{}
+	s.Findings[0].Paths = []string{"metadata.annotations[example.com/last-sync]"}
+	m.Show(s)
+	if wantText(t, m, "v-finding", "Fight over "+s.Findings[0].Paths[0]); len(texts(m, "en", "wbr")) != 2 {
+		t.Errorf("the title can break in %d places, want before [ and after /", len(texts(m, "en", "wbr")))
+	}
+}

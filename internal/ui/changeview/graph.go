@@ -153,7 +153,11 @@ func (v view) graph(parent *dom.Node) {
 
 // faultOf returns the finding that blames a link's writer for its row, or nil.
 func (v view) faultOf(l link) *changes.Finding {
-	if f := v.findingByID(v.rows[l.row].Finding); tone(f) != "plain" && slices.Contains(f.Writers, l.key.writer) {
+	f := v.findingByID(v.rows[l.row].Finding)
+	if selected := v.selectedFinding(); isFault(selected) && slices.Contains(selected.Objects, v.rows[l.row].Object) {
+		f = selected // an object can have several findings
+	}
+	if isFault(f) && slices.Contains(f.Writers, l.key.writer) {
 		return f
 	}
 	return nil

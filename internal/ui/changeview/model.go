@@ -55,6 +55,7 @@ type Model struct {
 	finding, writer, field, version string
 	item                            string // the object, as links name it
 	occurrence                      int    // the change that a link names, from 1, until the user selects another
+	lead                            string // the finding that was last selected; its rows stay first while the user selects objects
 	tab, query                      string
 	tabChosen                       bool // by the user or a link; otherwise the selected finding decides
 	notesOpen                       bool
@@ -104,8 +105,8 @@ func (m *Model) Show(s *changes.Summary) {
 			m.moving[l.key] = true
 		}
 	}
-	s.Rows = busiestFirst(s)
 	m.summary, m.problem, m.pulses = s, "", pulses
+	s.Rows = busiestFirst(s, m.findingByID(m.lead))
 }
 
 // Fail says why no summary came, and reports whether that is news. An earlier summary stays.
@@ -213,6 +214,7 @@ func (m *Model) selectNext(n int) Effect {
 
 func (m *Model) selectObject(id int, finding string) Effect {
 	m.object, m.finding, m.writer, m.field, m.version, m.item, m.occurrence = id, finding, "", "", "", "", 0
+	m.lead = cmp.Or(finding, m.lead)
 	if i := slices.IndexFunc(m.summary.Rows, func(row changes.Row) bool { return row.ID == id }); i >= 0 && id != 0 {
 		m.item = itemName(m.summary.Rows[i].Object)
 	}
@@ -228,6 +230,7 @@ func (m *Model) shownTab() string {
 	return graphTab
 }
 
+// opensOnEvidence is false for a fight or a loop, even with a chain, because only the graph shows the field's values.
 func opensOnEvidence(f *changes.Finding) bool {
 	return f.Severity == evidence.Warning && f.LeadsWithChain()
 }

@@ -10,8 +10,12 @@ import (
 )
 
 // busiestFirst returns the rows with the trees of warnings first, and then those with the most changes.
+// The objects of lead, or if it is nil of the first warning, come before all others.
 // A live summary compares only the magnitude of the counts, so that its rows rarely move.
-func busiestFirst(s *changes.Summary) []changes.Row {
+func busiestFirst(s *changes.Summary, lead *changes.Finding) []changes.Row {
+	if lead == nil && len(s.Findings) > 0 && isFault(&s.Findings[0]) {
+		lead = &s.Findings[0]
+	}
 	type tree struct {
 		rows             []changes.Row
 		warning, changes int
@@ -24,12 +28,19 @@ func busiestFirst(s *changes.Summary) []changes.Row {
 		t := &trees[len(trees)-1]
 		t.rows, t.changes = append(t.rows, row), t.changes+row.Changes
 		if slices.ContainsFunc(s.Findings, func(f changes.Finding) bool { return isFault(&f) && (f.ID() == row.Finding || f.ID() == row.EffectOf) }) {
-			t.warning = 1
+			t.warning = max(t.warning, 1)
+		}
+		switch {
+		case lead == nil:
+		case row.Object == lead.Object:
+			t.warning = 3
+		case row.Finding == lead.ID() || row.EffectOf == lead.ID() || slices.Contains(lead.Objects, row.Object):
+			t.warning = max(t.warning, 2)
 		}
 	}
 	slices.SortStableFunc(trees, func(a, b tree) int {
 		switch {
-		case a.warning+b.warning > 0: // warnings keep the order of the summary
+		case a.warning+b.warning > 0: // warnings of one rank keep the order of the summary
 			return b.warning - a.warning
 		case s.Origin.Live:
 			return cmp.Compare(bits.Len(uint(b.changes)), bits.Len(uint(a.changes)))

@@ -46,6 +46,9 @@ func (m *Model) Subject(lang, source string) *sharepanel.Subject {
 	live := m.summary.Origin.Live
 	s := &sharepanel.Subject{Title: m.evidence(f, lang).Finding.Headline, Markdown: m.markdown(f, lang), Arguments: "WATCH", Live: live, CanRender: !live,
 		Link: viewerlink.Link{Source: source, Finding: m.findingName(f)}, InCut: viewerlink.Link{Finding: f.Kind}}
+	if m.named(f.Kind) != f { // the link must also work for the whole watch
+		s.InCut.Finding = f.ID()
+	}
 	if !live {
 		s.Arguments += " --finding " + s.Link.Finding
 	} else if !strings.HasSuffix(f.Object.Name, "*") {

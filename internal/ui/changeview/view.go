@@ -105,6 +105,9 @@ func (v view) left(in *frame.Frame) {
 	in.Left.Add("section.v-lower", "").Add("p.v-small", explain.Join(since, v.Totals(s)))
 	unchecked := in.Left.Add("section.v-lower", "")
 	unchecked.Add("h2", text.In(v.Lang, "analysis.overview.unchecked"))
+	if s.Deleting > 0 && len(s.Findings) > 0 { // otherwise the empty list says so
+		unchecked.Add("p.v-small", v.Deleting(s))
+	}
 	unchecked.Add("p.v-small", v.Say("blind"))
 }
 
@@ -333,4 +336,5 @@ func (v view) bugs(in *dom.Node) {
 		}
 		button(bar, "v-tool", v.Say("view.bug."+name+"."+next), "bug", name+":"+next)
 	}
+	in.Add("p.v-small", v.Say("view.bug.delay"))
 }

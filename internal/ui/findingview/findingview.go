@@ -39,7 +39,7 @@ func (v *View) steps() []evidence.Step {
 	return v.Steps
 }
 
-// draw returns the diagram of the steps, and below it that of the chain. Its rows are those of both.
+// draw returns the diagram of the chain, and below it that of the steps. Its rows are those of both.
 func (v *View) draw(width float64) sequence.Diagram {
 	d := sequence.Draw(v.steps(), width)
 	if len(v.Finding.Chain.Links) > 0 {
@@ -58,11 +58,11 @@ func (v *View) Diagram(in *dom.Node, width float64) {
 	box := in.Add("div.v-sequence", "")
 	box.AddSVG(&drawing).Flag("aria-hidden", true)
 	list := box.Add("ol.sr", "").Set("aria-label", v.t("steps"))
-	for i := range v.steps() {
-		list.Add("li", Describe(&v.Steps[i]))
-	}
 	for i := range v.Finding.Chain.Links {
 		list.Add("li", v.Finding.Chain.Line(i))
+	}
+	for i := range v.steps() {
+		list.Add("li", Describe(&v.Steps[i]))
 	}
 }
 

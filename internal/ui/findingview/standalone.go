@@ -32,6 +32,9 @@ func (v *View) Standalone(app string) *standalone.Doc {
 		return &doc.Steps[n]
 	}
 	add(f.Headline, f.Detail, draw.None)
+	for i, l := range f.Chain.Links {
+		add(l.String(), f.Chain.Context(i), draw.None)
+	}
 	for i := range v.steps() {
 		s, tone := &v.Steps[i], draw.None
 		if s.Fault != "" {
@@ -41,9 +44,6 @@ func (v *View) Standalone(app string) *standalone.Doc {
 		if len(s.Stack) > 0 {
 			step.Code = v.standaloneCode(s.Stack[0])
 		}
-	}
-	for i, l := range f.Chain.Links {
-		add(l.String(), f.Chain.Context(i), draw.None)
 	}
 	fix := add(v.t("fix"), f.Advice, draw.None)
 	if app != "" && f.Lesson != "" {

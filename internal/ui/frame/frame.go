@@ -85,7 +85,7 @@ func (f *Frame) Findings(l List) {
 	for i := range min(maxFindings, listed) {
 		said, value := l.Card(i)
 		card := cards.Add("button.v-finding "+string(said.Severity), "").Set("data-act", "finding").Set("data-value", value).Flag("aria-current", i == l.Current)
-		card.Add("b", said.Title)
+		breakable(card.Add("b", ""), said.Title)
 		card.Add("small", f.t(string(said.Severity)))
 		card.Add("span", said.Brief)
 	}
@@ -98,6 +98,19 @@ func (f *Frame) Findings(l List) {
 	if l.Total == 0 {
 		f.Found.Add("p.v-small", l.None)
 	}
+}
+
+// breakable adds text with a field's path. Browsers would otherwise break a long path in the middle of a word.
+func breakable(in *dom.Node, s string) {
+	from := 0
+	for i := 1; i < len(s); i++ {
+		if s[i] == '[' || s[i-1] == '/' {
+			in.Add("", s[from:i])
+			in.Add("wbr", "")
+			from = i
+		}
+	}
+	in.Add("", s[from:])
 }
 
 // Tool adds a button that shows a symbol, has a name for screen readers, and sends an action with a number.

@@ -26,14 +26,11 @@ type chainPainter struct {
 	y                   float64
 }
 
-// AddChain draws a chain below the diagram: each writer, its object, the relations between the objects, and
+// AddChain draws a chain above the diagram: each writer, its object, the relations between the objects, and
 // their changes on a time axis. The first link has the colour of a fault.
 func (d *Diagram) AddChain(c evidence.Chain) {
 	width := min(d.W, maxChainWidth)
-	p := &chainPainter{size: 14.5, leading: 18, y: d.H + 2}
-	if d.H > 0 {
-		p.y += boxPadding
-	}
+	p := &chainPainter{size: 14.5, leading: 18, y: 2}
 	if width >= writerAboveTo {
 		p.writerWidth = min(190, width*.3)
 		p.left = p.writerWidth + arrowLength
@@ -53,16 +50,26 @@ func (d *Diagram) AddChain(c evidence.Chain) {
 		p.inside = true
 	}
 	p.axisLabels("", c.Total)
+	var rows []Row
 	for i, l := range c.Links {
 		if i > 0 {
 			p.relation(l)
 		}
 		top := p.y
 		p.link(l, i == 0)
-		d.Rows = append(d.Rows, Row{top, p.y})
+		rows = append(rows, Row{top, p.y})
 	}
 	p.axisLabels(c.From, c.To)
-	d.Shapes, d.H = append(d.Shapes, p.Out...), p.y+2
+	if d.H > 0 {
+		p.y += 2 * boxPadding
+	}
+	for _, shape := range d.Shapes {
+		p.Add(shape.Shifted(0, p.y))
+	}
+	for _, row := range d.Rows {
+		rows = append(rows, Row{row.Top + p.y, row.Bottom + p.y})
+	}
+	d.Shapes, d.Rows, d.H = p.Out, rows, d.H+p.y+2
 }
 
 func (p *chainPainter) axisLabels(start, end string) {
@@ -108,7 +115,7 @@ func (p *chainPainter) link(l evidence.Link, root bool) {
 	p.Box(p.left+1, top, p.width, 0, 8, draw.Panel, border, stroke)
 	y := top + boxPadding - 2
 	if p.writerWidth == 0 {
-		y = p.lines(Wrap(l.Writer+" →", room, p.size, root, 2), x, y, p.size, draw.Start, words, root)
+		y = p.lines(Wrap(l.Writer+" →", room, p.size, root, maxLines), x, y, p.size, draw.Start, words, root)
 	}
 	if l.Kind != "" && draw.TextWidth(l.Object(), p.size, true, false) <= room {
 		p.Words(x, y+p.leading/2+p.size*.36, p.size, draw.Start, words, draw.Regular(l.Kind+" "), draw.Bold(l.Name))
@@ -120,7 +127,7 @@ func (p *chainPainter) link(l evidence.Link, root bool) {
 	p.y = y + boxPadding - 2
 	var name []string
 	if p.writerWidth > 0 {
-		name = Wrap(l.Writer, p.writerWidth-2*boxPadding, p.size, root, maxLines)
+		name = Wrap(l.Writer, p.writerWidth-2*boxPadding, p.size, root, 2*maxLines) // a fight has two writers
 	}
 	height := float64(len(name))*p.leading + 18
 	p.y = max(p.y, top+height)

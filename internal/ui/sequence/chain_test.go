@@ -37,3 +37,28 @@ func TestAChainFitsEveryWidth(t *testing.T) {
 		}
 	}
 }
+
+func TestAChainComesBeforeTheSteps(t *testing.T) {
+	d := Draw([]evidence.Step{{Actor: evidence.Actor{Role: evidence.Client, Name: "op"}, Label: "step"}}, 600)
+	d.AddChain(evidence.Chain{Links: []evidence.Link{{Name: "cause"}, {Name: "effect"}}})
+	for _, s := range d.Shapes {
+		if s.Kind != draw.Words {
+			continue
+		}
+		if i, ok := map[string]int{"cause": 0, "effect": 1, "step": 2}[s.Runs[0].Text]; ok && (s.Y < d.Rows[i].Top || s.Y > d.Rows[i].Bottom) {
+			t.Errorf("%s is at %v, outside %v", s.Runs[0].Text, s.Y, d.Rows[i])
+		}
+	}
+	if len(d.Rows) != 3 || d.Rows[1].Bottom > d.Rows[2].Top || d.Rows[2].Bottom > d.H {
+		t.Errorf("the rows are %v in a height of %v", d.Rows, d.H)
+	}
+}
+
+func TestNamesBreakAtPunctuation(t *testing.T) {
+	for fits, want := range map[string]string{"kubectl-client-side-ap": "kubectl-client-side-|apply", "status.conditions[ty": "status.conditions|[type=Ready]", "a-bcdefghijk": "a-bcdefghijk|lm"} {
+		lines := Wrap(strings.ReplaceAll(want, "|", ""), draw.TextWidth(fits, 14, false, false), 14, false, 3)
+		if got := strings.Join(lines, "|"); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

@@ -3,6 +3,7 @@ package sequence
 import (
 	"math"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -221,7 +222,7 @@ func (p *painter) text(s string, x, left, right float64, color draw.Ink, bold bo
 }
 
 // Wrap breaks text into at most limit lines of a width. It also breaks words that are longer than a
-// line, and shortens the last line.
+// line, at punctuation if it can, and shortens the last line.
 func Wrap(s string, width, size float64, bold bool, limit int) (lines []string) {
 	for s != "" && len(lines) < limit-1 && draw.TextWidth(s, size, bold, false) > width {
 		parts := draw.Wrap(s, width, width, size, bold, 2)
@@ -230,6 +231,12 @@ func Wrap(s string, width, size float64, bold bool, limit int) (lines []string) 
 			n := 1
 			for n < len(runes) && draw.TextWidth(string(runes[:n+1]), size, bold, false) <= width {
 				n++
+			}
+			for at := n; at > n/3 && n < len(runes); at-- {
+				if strings.ContainsRune("-_./:,=]", runes[at-1]) || runes[at] == '[' {
+					n = at
+					break
+				}
 			}
 			parts = []string{string(runes[:n]), string(runes[n:])}
 		}
