@@ -11,7 +11,10 @@ import (
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 )
 
-const maxChoices = 20 // the tests that an error lists
+const (
+	maxChoices = 20           // the tests that an error lists
+	redacted   = "[redacted]" // what the recorder writes in place of a Secret's value
+)
 
 // Test is one run of a test.
 type Test struct {
@@ -51,8 +54,8 @@ func (t *Teller) Failures() []Test {
 	})
 }
 
-// FindTest returns the test with a name, or else the only one that contains it. Of several runs, it returns
-// the last bad one, or else the last. The error lists the choices.
+// FindTest returns the test with a name, or else the only one that contains it, or else the one that had the name
+// before it was redacted. Of several runs, it returns the last bad one, or else the last. The error lists the choices.
 func (t *Teller) FindTest(name string) (Test, error) {
 	if len(t.Tests()) == 0 {
 		return Test{}, fmt.Errorf("--test %q: the recording has no tests; record go test with this version of informerscope run, without --lines=false", name)
@@ -60,10 +63,17 @@ func (t *Teller) FindTest(name string) (Test, error) {
 	plain := func(s string) string { return strings.ToLower(strings.ReplaceAll(s, "_", " ")) } // go test replaces spaces
 	candidates := t.Tests()
 	problem := "there is no such test"
+	longest := 0 // the redacted name of a test can also stand for those of its subtests
+	for _, test := range candidates {
+		if test.Name != redacted && standsFor(plain(test.Name), plain(name)) {
+			longest = max(longest, len(test.Name))
+		}
+	}
 	for _, matches := range []func(string) bool{
 		func(its string) bool { return its == name },
 		func(its string) bool { return plain(its) == plain(name) },
 		func(its string) bool { return strings.Contains(plain(its), plain(name)) },
+		func(its string) bool { return len(its) == longest && standsFor(plain(its), plain(name)) },
 	} {
 		found := slices.DeleteFunc(slices.Clone(t.Tests()), func(test Test) bool { return !matches(test.Name) })
 		if len(found) == 0 {
@@ -83,6 +93,22 @@ func (t *Teller) FindTest(name string) (Test, error) {
 		list += fmt.Sprintf("\n  … and %d more; give a part of the name", len(runs)-maxChoices)
 	}
 	return Test{}, fmt.Errorf("--test %q: %s. Choose one of:%s", name, problem, list)
+}
+
+// standsFor reports whether a recorded name can be the redacted form of a name.
+func standsFor(recorded, name string) bool {
+	parts := strings.Split(recorded, redacted)
+	name, ok := strings.CutPrefix(name, parts[0])
+	if !ok || len(parts) == 1 {
+		return false
+	}
+	name, ok = strings.CutSuffix(name, parts[len(parts)-1])
+	for _, part := range parts[1 : len(parts)-1] {
+		if ok {
+			_, name, ok = strings.Cut(name, part)
+		}
+	}
+	return ok
 }
 
 // lastRuns returns one run for each name, with the bad ones first.

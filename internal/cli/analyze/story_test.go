@@ -309,3 +309,25 @@ func TestStartFromATest(t *testing.T) {
 		t.Errorf("%v: the summary is\n%s", err, &summary)
 	}
 }
+
+func TestARedactedTestIsFoundByItsRealName(t *testing.T) {
+	s := synthetic.NewShop()
+	for i, name := range []string{"[redacted]", "TestDB/[redacted]", "TestDB/[redacted]/restarts", "Sets [redacted] in spec.[redacted].config", "TestDB/plain_one"} {
+		s.Test(int64(i+1), name, "shop/web", 0, func() { s.Create("shop/web") })
+	}
+	record(t, s.Rec)
+	run(t, "", "export", "rec", "--test", "TestDB/postgres/restarts", "-o", "cut.jsonl")
+	expect(t, map[string]string{
+		"why rec --test TestDB/postgres --json":                `0 "name": "TestDB/[redacted]",`,
+		"why cut.jsonl --test TestDB/postgres/restarts":        "0 TestDB/[redacted]/restarts",
+		"why rec --test TestDB/postgres/restarts":              "0 TestDB/[redacted]/restarts",
+		"why rec --test TestDB/plain":                          "0 TestDB/plain_one",
+		"why rec --test sets_postgres_in_spec.postgres.config": "0 Sets [redacted] in",
+		"why rec --test Sets_postgres_in_spec.postgres.image":  "1 no such test",
+		"why rec --test Sets_postgres_of_spec.postgres.config": "1 no such test",
+		"why rec --test Gets_postgres_in_spec.postgres.config": "1 no such test",
+	})
+	if cut, _ := os.ReadFile("cut.jsonl"); strings.Contains(string(cut), "postgres") {
+		t.Error("the cut has the redacted word")
+	}
+}
