@@ -37,7 +37,7 @@ func (p *printer) leads() evidence.Section {
 	section := evidence.Section{Title: p.say("provoked.leads"), Total: explain.Count(len(tests))}
 	for _, test := range tests {
 		t := p.report.Teller()
-		lead := t.Lead(test)
+		lead := t.Lead(test, p.Found)
 		section.Rows = append(section.Rows, evidence.Row{Text: lead.Result, Details: t.LeadLines(test, lead)})
 	}
 	return section
@@ -89,7 +89,7 @@ func (r *Report) provokedJSON(p *Process) *jsonProvoked {
 		}
 	}
 	for _, test := range r.leadTests(p) {
-		out.Leads = append(out.Leads, r.Teller().Lead(test))
+		out.Leads = append(out.Leads, r.Teller().Lead(test, p.Found))
 	}
 	return out
 }

@@ -204,8 +204,8 @@ func (r *Report) unfinished(page *Page) {
 // whyTest writes the result of a test and the stories of the objects that it touched.
 func (r *Report) whyTest(page *Page, test story.Test, stories []*story.Story) {
 	page.Heading(r.Teller().Result(test))
-	if r.process(test.Process).wasProvoked() && test.Bad() {
-		for _, line := range r.Teller().LeadLines(test, r.Teller().Lead(test)) {
+	if p := r.process(test.Process); p.wasProvoked() && test.Bad() {
+		for _, line := range r.Teller().LeadLines(test, r.Teller().Lead(test, p.Found)) {
 			page.Line(1, line)
 		}
 	}

@@ -25,10 +25,12 @@ type Lead struct {
 	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again, latest first
 	Conflict string   `json:"conflict,omitempty"` // the line at which the test's own write met a conflict
 	Others   int      `json:"otherFaults"`        // that were injected elsewhere while it ran
+	Warnings []string `json:"warnings,omitempty"` // that a fault at the call site of one of Faults led to
 }
 
-// Lead relates a failed test to the faults that were injected before its result was known.
-func (t *Teller) Lead(test Test) Lead {
+// Lead relates a failed test to the faults that were injected before its result was known, and to the findings of
+// its process.
+func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 	a, touched := test.Process, t.Touched(test)
 	x := explain.New(a, t.lang)
 	lead := Lead{Test: test.Name, Result: t.Result(test), Faults: []string{}}
@@ -43,6 +45,11 @@ func (t *Teller) Lead(test Test) Lead {
 		case slices.ContainsFunc(touched, isHit) && (uint64(f.Seq) > test.Begin || !createdSince(a, r, analysis.Seq(test.Begin))):
 			lead.Faults = appendNew(lead.Faults, x.Fault(id))
 			lead.Twice = appendNew(ranTwice(a, id), lead.Twice...)
+			for i := range found {
+				if warning := &found[i]; warning.Severity == analysis.Warning && followsFaultLike(a, warning, f) {
+					lead.Warnings = appendNew(lead.Warnings, "["+string(warning.Kind)+"] "+x.Summary(*warning).Headline)
+				}
+			}
 		case uint64(f.Seq) > test.Begin:
 			lead.Others++
 		}
@@ -54,6 +61,14 @@ func (t *Teller) Lead(test Test) Lead {
 	return lead
 }
 
+// followsFaultLike reports whether a fault, or another of its kind at its call site, led to a finding.
+func followsFaultLike(a *analysis.Analysis, f *analysis.Finding, fault *analysis.Fault) bool {
+	return slices.ContainsFunc(f.Occurrences, func(o analysis.Occurrence) bool {
+		its := &a.Faults[o.Injected]
+		return o.Injected != 0 && its.Kind == fault.Kind && a.SameLine(&a.Writes[its.Write], &a.Writes[fault.Write])
+	})
+}
+
 // LeadLines puts a lead into a few sentences.
 func (t *Teller) LeadLines(test Test, lead Lead) (lines []string) {
 	if lead.Conflict != "" {
@@ -63,6 +78,9 @@ func (t *Teller) LeadLines(test Test, lead Lead) (lines []string) {
 		lines = append(lines, t.say("lead.earlier", "n", explain.Count(earlier)))
 	}
 	lines = append(lines, lead.Faults[max(0, len(lead.Faults)-maxLeadFaults):]...)
+	for _, warning := range lead.Warnings {
+		lines = append(lines, t.say("lead.warning", "warning", warning))
+	}
 	switch {
 	case len(lead.Twice) > 0:
 		return append(lines, t.say("lead.twice", "lines", explain.New(test.Process, t.lang).List(lead.Twice, maxTwice)))

@@ -3,6 +3,7 @@ package analyze
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
@@ -90,4 +91,39 @@ func TestARunWithoutFaultsIsNotAnAllClear(t *testing.T) {
 	s.SetStatus("shop/web", "1,Ready")
 	record(t, s.Rec)
 	expect(t, map[string]string{"analyze rec": "0 No fault was injected, so this run does not show"})
+}
+
+func TestALeadNamesTheWarningOfItsCallSite(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Provoke("make test", "")
+	for i, c := range []struct {
+		name     string
+		line     int
+		swallows bool
+	}{{"same-fault", 7, true}, {"same-line", 7, false}, {"other-line", 9, false}} {
+		key := "shop/" + c.name
+		s.Test(int64(i+1), c.name, key, trace.TestFailed, func() {
+			s.Create(key)
+			s.Widget.WriteAt(c.line)
+			r := s.Widget.Start(key)
+			if r.InjectError(s.Widgets, synthetic.Request{Verb: trace.VerbUpdate, Key: key}); c.swallows {
+				r.Succeed()
+			} else {
+				r.Fail("injected")
+				s.Widget.Fire(key)
+				s.SetStatus(key, "1,Ready")
+			}
+			s.Sleep(time.Minute)
+		})
+	}
+	record(t, s.Rec)
+	const see = "See the warning for the same call site: [lost-write] "
+	expect(t, map[string]string{
+		"analyze rec":               "0 " + see,
+		"analyze rec --json":        `0 "[lost-write] `,
+		"why rec --test same-fault": "0 " + see,
+		"why rec --test same-line":  "0 " + see,
+		"why rec --test other-line": "0 Informerscope failed Update",
+	})
+	refute(t, map[string]string{"why rec --test other-line": see})
 }

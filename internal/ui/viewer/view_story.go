@@ -97,7 +97,11 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 		notice.Add("button.v-link", v.t("story.join")).Set("data-act", "join")
 	}
 	if t := v.teller(); t.test.Process != nil && t.test.Bad() && t.test.Process.Provoked.Plan.Kinds != 0 {
-		middle.Add("p.v-notice", strings.Join(t.LeadLines(t.test, t.Lead(t.test)), " · "))
+		var found []analysis.Finding
+		if t.test.Process == v.a {
+			found = v.findings
+		}
+		middle.Add("p.v-notice", strings.Join(t.LeadLines(t.test, t.Lead(t.test, found)), " · "))
 	}
 	s := v.story()
 	if s == nil {
