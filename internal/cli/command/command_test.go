@@ -94,6 +94,12 @@ func TestTheCommandAloneSaysWhatThereIs(t *testing.T) {
 	}
 }
 
+func TestTheHelpOfTestclusterSaysWhereToRunIt(t *testing.T) {
+	if code, out, _ := command(t, "", "testcluster", "--help"); code != 0 || !strings.Contains(out, "inside a checkout of Informerscope") {
+		t.Errorf("exit %d, said %q", code, out)
+	}
+}
+
 // As a plugin of kubectl's it speaks of itself as people call it there, and kubectl's shell completion is answered.
 func TestKubectlRunsItAsAPlugin(t *testing.T) {
 	const plugin, completer = "/home/x/.krew/bin/kubectl-informerscope", "/home/x/.krew/bin/kubectl_complete-informerscope"
