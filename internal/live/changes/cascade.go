@@ -147,10 +147,11 @@ type graph struct {
 	*Tracker
 	dependents, endpoints map[*object][]*object
 	kin                   map[kin][]*object
+	series                []*series
 }
 
-func (t *Tracker) graph() *graph {
-	g := &graph{t, map[*object][]*object{}, map[*object][]*object{}, map[kin][]*object{}}
+func (t *Tracker) graph(all []*series) *graph {
+	g := &graph{t, map[*object][]*object{}, map[*object][]*object{}, map[kin][]*object{}, all}
 	for e := t.recent.Back(); e != nil; e = e.Prev() {
 		o := e.Value.(*object)
 		owner, pod := t.find(o.owner), t.objects[Ref{Kind: "Pod", Namespace: o.ref.Namespace, Name: o.serves}]
@@ -169,12 +170,13 @@ type chain struct {
 	from, to time.Time
 	lag      time.Duration
 	times    []time.Time // of the changes that the next link must follow
+	first    []time.Time // those of the first link
 	seen     map[*object]bool
 }
 
-// trace fills in the cascade of a finding.
-func (g *graph) trace(f *Finding) {
-	o := g.objects[cmp.Or(f.anchor, f.Object)]
+// trace fills in the cascade of a finding. If seek is set, it also looks for what precedes the finding.
+func (g *graph) trace(f *Finding, seek bool) {
+	o := g.objects[f.at()]
 	if o == nil || f.Rate == 0 {
 		return
 	}
@@ -183,6 +185,11 @@ func (g *graph) trace(f *Finding) {
 	last := c.addCauses(o)
 	if len(f.Cascade) == 0 {
 		return
+	}
+	if seek && isStatus(f.path()) { // a status can report on the dependents, so they can be its cause
+		c.addPreceding()
+	} else if seek && (f.Kind == KindLoop || f.Kind == KindFight) {
+		last = c.addSharers(o)
 	}
 	last = c.addScaleTarget(last)
 	owned := c.below(last, func(o *object) []*object { return g.dependents[o] }, maxNesting)
@@ -195,6 +202,12 @@ func (g *graph) trace(f *Finding) {
 	}
 	if endpoints := c.below(last, func(o *object) []*object { return g.endpoints[o] }, 1); len(endpoints) > 0 {
 		c.addGroup(endpoints, Link{Relation: RelationSelected, Via: cmp.Or(endpoints[0].owner.Name, endpoints[0].ref.Name)})
+	}
+	if f.Variant == variantDeleting {
+		f.Cascade[0].Relation, f.Cascade[0].Via = RelationOwned, f.Object.Name
+		f.Cascade = slices.Insert(f.Cascade, 0, Link{Object: f.Object, Change: variantDeleting, Path: f.Paths[0]})
+	} else if seek && !isStatus(f.path()) && f.NamedBy == nil && f.Variant != variantCollision {
+		c.addPreceding()
 	}
 	if len(f.Cascade) == 1 {
 		f.Cascade = nil
@@ -213,8 +226,9 @@ func (c *chain) addCauses(o *object) []*object {
 		}
 	case strings.HasSuffix(cmp.Or(f.Harmed, f.Object).Name, "*"):
 		var link Link
-		if f.Kind == KindPile && c.addTrigger(o) {
-			link = Link{Relation: RelationOwned, Via: f.Cascade[0].Object.Name}
+		if owner := c.find(o.owner); f.Variant == variantCollision && owner != nil && len(owner.writesOf(collisionPath, c.from, f.Last)) > 1 {
+			c.addStep(step{input{object: owner}, owner.writesOf(collisionPath, c.from, f.Last)}, Link{Path: collisionPath})
+			link = Link{Relation: RelationOwned, Via: owner.ref.Name}
 		}
 		if !c.addGroup(c.kin[o.kin()], link) {
 			f.Cascade = nil
@@ -223,34 +237,11 @@ func (c *chain) addCauses(o *object) []*object {
 	case f.Kind == KindRecreate:
 		c.addGroup([]*object{o}, Link{})
 	default:
-		writes := o.between(f.First, f.Last, func(change *Change) bool {
-			return slices.ContainsFunc(change.Fields, func(field Field) bool { return field.Path == f.Paths[0] })
-		})
-		if len(writes) > 1 {
+		if writes := o.writesOf(f.Paths[0], f.First, f.Last); len(writes) > 1 {
 			c.addStep(step{input{object: o}, writes}, Link{Path: f.Paths[0]})
 		}
 	}
 	return []*object{o}
-}
-
-// addTrigger adds the owner of a pile if its changes precede the creations. A ServiceAccount counts as the owner
-// of its token Secrets.
-func (c *chain) addTrigger(member *object) bool {
-	owner := c.find(member.owner)
-	if account, token := strings.CutSuffix(member.prefix, "-token-"); token {
-		owner = cmp.Or(owner, c.objects[Ref{Kind: "ServiceAccount", Namespace: member.ref.Namespace, Name: account}])
-	}
-	if owner == nil {
-		return false
-	}
-	writes := owner.between(c.from, c.f.Last, func(change *Change) bool {
-		return change.lead == collisionPath || change.Op == Updated && !isStatus(change.lead) && change.Writer != c.f.Writers[0]
-	})
-	if len(writes) < minPile/2 {
-		return false
-	}
-	c.addStep(step{input{object: owner}, writes}, Link{})
-	return true
 }
 
 // addScaleTarget adds the workload that an autoscaler scales, if its replicas follow, and returns the last link's objects.
@@ -295,11 +286,15 @@ func (c *chain) follows(writes run) bool {
 func (c *chain) addStep(s step, l Link) {
 	lead := s.writes.describe()
 	l.Object, l.ObjectID, l.Path, l.Change = s.ref, s.id, cmp.Or(l.Path, lead.Paths[0]), lead.Variant
-	if c.f.Kind == KindFight && l.Relation == "" {
+	if other := l.Path != lead.Paths[0]; l.Relation == "" && (c.f.Kind == KindFight || (other || l.Change == patternNames[progress]) && undone(s.samplesOf(l.Path)) > 1) {
 		l.Change = patternNames[cycle]
+	} else if other {
+		l.Change = patternNames[progress]
 	}
 	c.add(l, s.writes, []*object{s.object}, c.lag*2)
-	c.times = s.writes.times()
+	if c.times = s.writes.times(); c.first == nil {
+		c.first = c.times
+	}
 }
 
 // addGroup adds those of some objects that changed as one link, if they follow the last link or are the first.
@@ -329,21 +324,24 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 	if l.Object, l.ObjectID = busiest.ref, busiest.id; len(members) == 1 {
 		l.Group = nil
 	}
+	created, deleted := count(writes, func(c *Change) bool { return c.Op == Created }), count(writes, func(c *Change) bool { return c.Op == Deleted })
 	own := slices.Contains(members, c.objects[c.f.anchor])
 	switch l.Change = "updated"; {
 	case own && c.f.Kind == KindPile:
 		l.Change = "created"
 	case own && c.f.Variant == variantEvicted:
 		l.Change = variantEvicted
-	case count(writes, func(change *Change) bool { return change.Op == Deleted }) > 1:
+	case !own && created >= minRepeats && 5*deleted < 2*created: // a rollout deletes Pods, but keeps ReplicaSets
+		l.Change = "added"
+	case deleted > 1:
 		l.Change = "replaced"
 	}
 	if len(creations) > 0 {
-		l.Writer = creations.writers()[0]
+		l.Writer, l.Others = creations.writers()[0], len(creations.writers())-1
 	}
 	c.add(l, writes, members, c.lag)
 	if own {
-		c.times = creations.times()
+		c.times, c.first = creations.times(), creations.times()
 	}
 	return true
 }
@@ -351,18 +349,20 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 // add completes a link and appends it.
 func (c *chain) add(l Link, writes run, members []*object, lag time.Duration) {
 	writers, times := writes.writers(), writes.times()
-	if l.Relation == "" && c.f.Kind != KindPile {
-		writers, l.Writer = c.f.Writers, ""
-	}
 	if l.Path != "" && len(writers) > 1 {
 		l.Opponent = writers[1]
 	}
 	l.Writer, l.Count = cmp.Or(l.Writer, writers[0]), len(writes)
+	if l.Relation == "" && c.f.Kind != KindPile {
+		l.setWriters(c.f)
+	}
 	if l.Writer == controllerManager || l.Opponent == controllerManager {
 		l.Controller = controllerOf(members[0].ref, members[0].owner, l.Path)
 	}
 	followed, within := follow(c.times, times, maxSkew, lag)
 	l.Followed, l.Of, l.Within = followed, len(c.times), within.Seconds()
+	trimmed := slices.ContainsFunc(members, func(o *object) bool { return o.total > len(o.changes) && o.changes[0].At.After(c.f.First) })
+	l.Recent = len(c.f.Cascade) == 0 && trimmed || len(c.f.Cascade) > 0 && c.f.Cascade[0].Recent
 	apart := times[len(times)-1].Sub(times[0]) / (maxTimes - 1)
 	for _, at := range times {
 		if len(l.Times) == 0 || at.Sub(l.Times[len(l.Times)-1]) > apart {
@@ -393,21 +393,24 @@ func controllerOf(object, owner Ref, path string) string {
 	return ""
 }
 
-// traceAll gives each warning and each series of rollouts its cascade, and moves effects below their causes.
-func (t *Tracker) traceAll(hits []Finding) []Finding {
+// traceAll gives findings their cascades, and moves effects below their causes.
+func (t *Tracker) traceAll(hits []Finding, all []*series) []Finding {
 	var g *graph
+	t.joinDeleted(hits)
 	for i := range hits {
 		f := &hits[i]
-		if slices.Contains(f.Writers, controllerManager) {
-			f.Controller = controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(cmp.Or(f.anchor, f.Object)), strings.Join(f.Paths[:min(len(f.Paths), 1)], ""))
+		if t.addSuspects(f); slices.Contains(f.Writers, controllerManager) {
+			f.Controller = controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(f.at()), f.path())
 		}
-		if f.Kind == KindStuck || f.Severity != evidence.Warning && f.Kind != KindRollout {
+		// A note gets no cascade if it has ended, or if it can be polling.
+		minor := f.Ended || f.Kind == KindLoop && isStatus(f.path()) && f.steady == routine
+		if f.Kind == "" || f.Kind == KindStuck || f.Severity != evidence.Warning && f.Kind != KindRollout && minor {
 			continue
 		}
 		if g == nil {
-			g = t.graph()
+			g = t.graph(all)
 		}
-		g.trace(f)
+		g.trace(f, i < maxSought)
 	}
 	return t.adoptSymptoms(hits)
 }

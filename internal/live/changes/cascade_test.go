@@ -68,17 +68,18 @@ symptoms: `, 1, func(w *world, _ *thing) {
 			})
 		}},
 		{"tokens", `gitops|ServiceAccount app|secrets changes||
-kube-controller-manager|8 Secrets|created, and not removed|owned by app|8 of 8 times, within 1 s
+kube-controller-manager|8 Secrets|created, and not removed|refers to it in metadata.name|8 of 8 times, within 1 s
 symptoms: `, 1, func(w *world, _ *thing) {
 			account := w.create("user", "ServiceAccount", "app", nil)
 			w.every(10*second, 8, func(i int) {
 				account.set("gitops", "secrets", []int{i})
+				w.wait(ms)
 				w.create(kcm, "Secret", fmt.Sprint("app-token-bcdf", i), nil)
 			})
 		}},
 		{"collisions", `Deployment controller|Deployment web|status.collisionCount changes||
 Deployment controller|8 ReplicaSets|created, and not removed|owned by web|8 of 8 times, within 1 s
-ReplicaSet controller|8 Pods|8 changes|owned by web-*|8 of 8 times, within 1 s
+ReplicaSet controller|8 Pods|created again and again|owned by web-*|8 of 8 times, within 1 s
 symptoms: `, 1, func(w *world, _ *thing) {
 			deployment := w.create("user", "Deployment.apps", "web", nil)
 			w.every(10*second, 8, func(i int) {
@@ -119,11 +120,11 @@ symptoms: note recreate-loop ConfigMap`, 1, func(w *world, _ *thing) {
 			scaler.set("user", "spec.scaleTargetRef.name", "web")
 			w.every(15*second, 8, func(i int) {
 				scaler.set([]string{"a", "b"}[i%2], "spec.min", i%2)
-				a.deployment.set("user", "metadata.labels.n", fmt.Sprint(i))
+				a.deployment.set(kcm, "metadata.labels.n", fmt.Sprint(i))
 				a.deployment.set(kcm+"/scale", "spec.replicas", min(i, 2))
 			})
 		}},
-		{"a pile whose owner only reports it", `symptoms: `, 1, func(w *world, widget *thing) {
+		{"a pile whose owner only reports it", `symptoms: `, 2, func(w *world, widget *thing) {
 			w.every(10*second, 8, func(i int) {
 				w.create("op", "ConfigMap", fmt.Sprint("a-", i), widget)
 				widget.set("other/status", "status.n", i)
@@ -142,7 +143,7 @@ symptoms: note recreate-loop ConfigMap`, 1, func(w *world, _ *thing) {
 			})
 		}},
 		{"a fight with the autoscaler", `gitops and HorizontalPodAutoscaler controller|Deployment web|spec.replicas goes back and forth||
-Deployment controller|1 ReplicaSet, 8 Pods|16 changes|owned by web|8 of 8 times, within 1 s
+Deployment controller|1 ReplicaSet, 8 Pods|created again and again|owned by web|8 of 8 times, within 1 s
 EndpointSlice controller|EndpointSlice web-x|8 changes|Service web selects these Pods|8 of 8 times, within 1 s
 symptoms: `, 1, func(w *world, _ *thing) {
 			deployment := w.create("user", "Deployment.apps", "web", nil)

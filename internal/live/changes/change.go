@@ -100,10 +100,12 @@ type Sample struct {
 	scales        bool   // the write used the scale subresource
 	follows       bool   // the field is in the status, and the same write changed the spec
 	opaque        bool   // the value is hidden, and an empty Value is no removal
+	shrunk        bool   // an unknown client took elements out of a list, such as a finalizer
+	guest         bool   // the removal took the last field of a manager
 	unowned       bool   // no manager owns the number that the write set
 }
 
-func (s Sample) isRemoval() bool { return s.Value == "" }
+func (s Sample) isRemoval() bool { return s.Value == "" || s.shrunk }
 
 func (c *Change) sample(value string) Sample {
 	return Sample{At: c.At, Untimed: c.Untimed, Op: c.Op, Writer: c.Writer, Value: value, Version: c.To, scales: c.Subresource == "scale"}

@@ -52,6 +52,14 @@ type Finding struct {
 	// end in "*". Object is then the first cause, or their owner.
 	Harmed Ref    `json:"harmed,omitzero"`
 	Reason string `json:"reason,omitempty"` // of an eviction
+	// Removed is set if a client that leaves no name keeps removing the field. Suspects are the other programs that
+	// manage the object or its owners. They are only a guess at who removes a field or deletes an object.
+	Removed  bool     `json:"removed,omitempty"`
+	Suspects []string `json:"suspects,omitempty"`
+	// Before is what changes just before most rounds of the finding. If it is a probable cause, Cascade starts with it.
+	Before *Link `json:"before,omitempty"`
+	// NamedBy lists the objects that share Object and change in step with it. They are the second link of Cascade.
+	NamedBy []string `json:"namedBy,omitempty"`
 	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.
 	Unwatched []Ref `json:"unwatched,omitempty"`
 
@@ -77,11 +85,15 @@ type Finding struct {
 	anchor     Ref      // the object in which the rule found the problem, if that is not Object
 	steps      []step   // from the first cause of rollouts to the workload
 	members    []member // of Cascade
+	cause      *series  // of Before
+	earliest   bool     // it precedes another finding, and nothing precedes it
+	steady     weight   // of its series, if it is from findSteady
 }
 
 const (
 	maxHits     = 5000 // findings about single objects that are kept
 	maxListed   = 20   // objects of a finding
+	maxSought   = 20   // findings for which all series are searched, which keeps the work linear
 	maxExample  = 4    // steps
 	maxPaths    = 5
 	minEndedFor = 10 * time.Second
@@ -98,6 +110,9 @@ func (f *Finding) ID() string {
 	}
 	return strings.Join(parts, " ")
 }
+
+// path returns the first of the Paths, or "".
+func (f *Finding) path() string { return strings.Join(f.Paths[:min(len(f.Paths), 1)], "") }
 
 type hitKey struct {
 	finding string
@@ -133,6 +148,7 @@ func (t *Tracker) examine(o *object) []Finding {
 		return o.found
 	}
 	o.examined, o.found = true, nil
+	o.repeated, o.weight = o.repeatedField()
 	for _, rule := range Rules() {
 		if rule.ofObject == nil || o.ref.isLease() != (rule.Kind == KindLeader) {
 			continue
@@ -161,7 +177,8 @@ func (t *Tracker) hitsByObject() []Finding {
 	}
 	var hits []Finding
 	for _, f := range current {
-		if !f.Last.Before(t.expired) {
+		finished := f.Variant == patternNames[progress] && f.Kind == KindLoop && t.genuine == nil && t.hasEnded(f) // so it was progress
+		if !f.Last.Before(t.expired) && !finished {
 			hits = append(hits, *f)
 		}
 	}
@@ -170,7 +187,9 @@ func (t *Tracker) hitsByObject() []Finding {
 			hits = append(hits, rule.ofTracker(t)...)
 		}
 	}
+	all := t.allSeries()
 	hits = t.restricted(hits)
+	hits = append(hits, t.findSteady(all, hits)...)
 	for i := range hits {
 		f := &hits[i]
 		f.Ended = t.hasEnded(f)
@@ -184,7 +203,7 @@ func (t *Tracker) hitsByObject() []Finding {
 		}
 		return cmp.Or(cmp.Compare(a.ID(), b.ID()), a.First.Compare(b.First), cmp.Compare(a.Harmed.Name, b.Harmed.Name))
 	})
-	return t.traceAll(hits)
+	return t.traceAll(hits, all)
 }
 
 // hasEnded reports whether a finding has not happened for much longer than usual. A loop goes on while its
@@ -205,15 +224,22 @@ func (t *Tracker) hasEnded(f *Finding) bool {
 	return f.Last.Before(quietSince) && recent < 2
 }
 
+// compareUrgency puts warnings before notes, and what goes on before what has ended. Among notes, the start of a
+// sequence comes first, and what can be a report or a heartbeat last.
 func compareUrgency(a, b *Finding) int {
 	rank := func(f *Finding) (n int) {
-		if f.Severity == evidence.Note {
-			n += 2
-		}
 		if f.Ended {
-			n++
+			n = 3
 		}
-		return n
+		switch {
+		case f.Severity != evidence.Note:
+			return n
+		case f.earliest || f.NamedBy != nil:
+			return n + 6
+		case f.Kind == KindLoop && (isStatus(f.path()) || f.Variant == patternNames[timestamp] || f.steady == alternating):
+			return n + 8
+		}
+		return n + 7
 	}
 	return rank(a) - rank(b)
 }

@@ -159,11 +159,13 @@ func (converter) New(kind schema.GroupVersionKind) (runtime.Object, error) {
 	return u, nil
 }
 
-// verdict returns one line per finding.
+// verdict returns one line per finding, except for the notes about steady series, which have their own tests.
 func (w *world) verdict() string {
 	var lines []string
 	for _, f := range w.Findings() {
-		lines = append(lines, fmt.Sprintf("%s %s/%s %s %q", f.Severity, f.Kind, f.Variant, strings.Join(f.Paths, ","), f.Writers))
+		if f.steady == routine || f.Severity == "warning" {
+			lines = append(lines, fmt.Sprintf("%s %s/%s %s %q", f.Severity, f.Kind, f.Variant, strings.Join(f.Paths, ","), f.Writers))
+		}
 		for _, lang := range []string{"en", "zh"} {
 			worded := Words{Lang: lang}.Explain(f, time.Time{})
 			if all := fmt.Sprint(worded.Title, worded.Brief, worded.Headline, worded.Detail, worded.Advice, worded.Facts); strings.Contains(all, "changes."+f.Kind) || strings.Contains(all, "{") {

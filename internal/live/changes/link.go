@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -15,10 +16,11 @@ type Link struct {
 	Group    []Count `json:"group,omitempty"`    // the number of objects of each kind, if the link is a group
 	Writer   string  `json:"writer,omitempty"`   // the field manager, or "" if it is unknown
 	Opponent string  `json:"opponent,omitempty"` // a second writer of the field
+	Others   int     `json:"others,omitempty"`   // how many more writers there are
 	// Controller names the part of kube-controller-manager that writes, such as "Deployment".
 	Controller string `json:"controller,omitempty"`
-	// Change says what happens: "replaced", "created", "evicted", "updated", or else how Path changes, as the
-	// Variant of a loop does.
+	// Change says what happens: "replaced", "created", "added", "evicted", "deleting", "updated", or else how Path
+	// changes, as the Variant of a loop does.
 	Change string `json:"change"`
 	Path   string `json:"path,omitempty"`
 	Count  int    `json:"count"` // of changes
@@ -31,6 +33,8 @@ type Link struct {
 	Followed int     `json:"followed,omitempty"`
 	Of       int     `json:"of,omitempty"`
 	Within   float64 `json:"within,omitempty"`
+	// Recent is set if the counts cover only the end of the finding, because older changes were dropped.
+	Recent bool `json:"recent,omitempty"`
 
 	Times []time.Time `json:"times,omitempty"` // of at most maxTimes changes, spread over the period, the oldest first
 }
@@ -41,7 +45,19 @@ const (
 	RelationOwned    = "owned"    // that object owns it
 	RelationSelected = "selected" // it lists the Pods for a Service that selects them
 	RelationScaled   = "scaled"   // it is the scale target of that object
+	RelationNames    = "names"    // it, or an owner of it, names that object in the field Via
+	RelationNamed    = "named"    // that object names it, or an owner of it, in the field Via
 )
+
+// setWriters gives the first link the writers of its finding. An unknown opponent counts among the Others.
+func (l *Link) setWriters(f *Finding) {
+	l.Writer, l.Opponent, l.Others = f.Writers[0], "", 0
+	if slices.Index(f.Writers, "") > 0 {
+		l.Others = 1
+	} else if len(f.Writers) > 1 {
+		l.Opponent = f.Writers[1]
+	}
+}
 
 const maxTimes = 120
 
@@ -76,6 +92,9 @@ func (w Words) Link(l Link) LinkText {
 	if l.Opponent != "" {
 		out.Writer += w.Say("and") + w.writerIn(l.Opponent, l.Controller, w.Label)
 	}
+	if l.Others > 0 {
+		out.Writer = w.Say("link.others", "writer", out.Writer, "n", explain.Count(l.Others))
+	}
 	if len(l.Group) > 0 {
 		var parts []string
 		for _, c := range l.Group {
@@ -84,15 +103,20 @@ func (w Words) Link(l Link) LinkText {
 		out.Kind, out.Name = "", strings.Join(parts, w.Say("comma"))
 	}
 	out.Change = w.Say("link."+l.Change, "field", w.Path(l.Path), "n", explain.Count(l.Count))
-	if l.Relation != "" {
+	if l.Relation == RelationOwned && l.Via == "*" {
+		out.Relation = w.Say("link.dependents")
+	} else if l.Relation != "" {
 		out.Relation = w.Say("link."+l.Relation, "name", l.Object.Name, "via", l.Via)
 	}
 	if l.Of > 0 {
 		within := time.Duration(l.Within*float64(time.Second)).Truncate(time.Second) + time.Second
-		out.Evidence = w.Say("link.followed", "times", explain.Count(l.Followed), "all", explain.Count(l.Of), "time", explain.Duration(int64(within)))
+		out.Evidence = w.Say("link.followed"+extents[l.Recent], "times", explain.Count(l.Followed), "all", explain.Count(l.Of), "time", explain.Duration(int64(within)))
 	}
 	return out
 }
+
+// extents holds the end of the key of a message with counts, by Link.Recent.
+var extents = map[bool]string{true: ".recent"}
 
 // writerIn names a writer, or the controller inside it if that is known.
 func (w Words) writerIn(writer, controller string, name func(string) string) string {

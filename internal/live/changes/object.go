@@ -53,6 +53,8 @@ type object struct {
 	specChanged      time.Time // its time
 
 	found    []Finding // what the rules find in the history, if examined is set
+	repeated string    // see repeatedField, if examined is set
+	weight   weight    // of repeated
 	examined bool
 	size     int
 	place    *list.Element
@@ -96,11 +98,13 @@ func (o *object) update(next Object, number int, at time.Time, clock *clock) (Ch
 	withSpec := setsSpec(edits)
 	var roll rollout
 	for _, e := range edits {
-		f := Field{Path: e.name()}
+		f := Field{Path: e.slot()}
 		f.Old, f.New = shorten(e)
 		s := c.sample(f.New)
 		s.before, s.after, s.opaque = sum(e.before), sum(e.after), e.opaque
 		s.follows = withSpec && isStatus(f.Path)
+		s.shrunk = c.Writer == "" && rawjson.StartsWith(e.after, '[') && len(e.after) < len(e.before)
+		s.guest = e.after == nil && len(after) < len(before)
 		s.unowned = c.Writer == "" && isUnownedNumber(e, after)
 		p := progress
 		if c.pattern != progress || e.inTemplate() { // one field that makes progress is enough
@@ -118,6 +122,17 @@ func (o *object) update(next Object, number int, at time.Time, clock *clock) (Ch
 		o.noteRollout(roll, next)
 	}
 	return c, true
+}
+
+// slot returns the path of an edit. List elements with generated names take each other's place, so they share one.
+func (e edit) slot() string {
+	path := e.name()
+	if strings.HasPrefix(e.leaf(), "name=") && !isStatus(path) && !e.inTemplate() {
+		if end := generated.FindString(e.leaf()); len(end) >= len("-12345") {
+			return strings.Replace(path, end+"]", "-*]", 1)
+		}
+	}
+	return path
 }
 
 // note adds a field to a change and to the field's history.

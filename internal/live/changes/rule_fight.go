@@ -227,13 +227,18 @@ func (r removal) hasTwoSides() bool {
 	case r.removed.Untimed: // kubectl's output has only the seconds of the two other changes
 		return r.again.At.Sub(r.set.At) <= time.Second
 	}
-	return min(r.present(), r.absent()) <= atOnce
+	return min(r.present(), r.absent()) <= atOnce || r.isInsisted()
+}
+
+// isInsisted reports whether a program that manages nothing else in the object soon sets the field again.
+func (r removal) isInsisted() bool {
+	return r.removed.guest && r.absent() <= minLag && !isKubectl(r.again.Writer)
 }
 
 // isRequest reports whether an annotation asks a controller for something, and the controller removes it
 // when it is done. The next request has a new value, such as the time, or comes later than a reaction would.
 func (r removal) isRequest(path string) bool {
 	newValue := r.again.after != r.set.after
-	later := r.absent() > max(atOnce, r.present())
+	later := r.absent() > max(atOnce, r.present()) && !r.isInsisted()
 	return strings.HasPrefix(path, "metadata.annotations") && (newValue || later)
 }

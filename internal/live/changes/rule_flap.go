@@ -47,9 +47,7 @@ func findFlap(o *object, found []Finding) (flap Finding, ok bool) {
 			paths = append(paths, path)
 		}
 	}
-	// A condition's status says more than its message.
-	rank := func(path string) int { return strings.Count(path, ".message") + strings.Count(path, ".reason") }
-	slices.SortFunc(paths, func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) })
+	slices.SortFunc(paths, func(a, b string) int { return cmp.Or(wordiness(a)-wordiness(b), cmp.Compare(a, b)) })
 	for _, path := range paths {
 		series, writer := flapsOf(o.samplesOf(path))
 		reported := slices.ContainsFunc(found, func(f Finding) bool {
@@ -57,7 +55,7 @@ func findFlap(o *object, found []Finding) (flap Finding, ok bool) {
 		})
 		switch {
 		case series == nil || reported || isExpected(o, path, series, writer):
-		case !ok && rank(path) == 0:
+		case !ok && wordiness(path) == 0:
 			first, last := series[0].At, series[len(series)-1].At
 			flap, ok = Finding{Variant: variantFlap, Severity: evidence.Warning, Paths: []string{path}, Writers: []string{writer},
 				Count: len(series), First: first, Last: last, Rate: rate(len(series), first, last), Example: lastSamples(series), slow: true}, true
@@ -66,6 +64,11 @@ func findFlap(o *object, found []Finding) (flap Finding, ok bool) {
 		}
 	}
 	return flap, ok
+}
+
+// wordiness is above 0 for the message and the reason of a condition, whose status says more.
+func wordiness(path string) int {
+	return strings.Count(path, ".message") + strings.Count(path, ".reason")
 }
 
 // flapsOf returns the latest long series of changes that each undo the previous one, if it has one known writer.

@@ -395,7 +395,7 @@ func TestKubernetesOwnChangesAreNoNotes(t *testing.T) {
 	}
 	checkRule(t, []ruleCase{
 		{"an annotation that comes and goes", ``, marks(kcm)},
-		{"the same from an operator", `note hot-loop/cycle metadata.annotations.at [""]`, marks("op")},
+		{"the same from an operator", `note hot-loop/cycle metadata.annotations.at ["op"]`, marks("op")},
 		{"a timestamp", ``, func(w *world, o *thing) {
 			w.every(10*second, 12, func(int) { o.set(kcm+"/status", "status.at", w.now) })
 		}},

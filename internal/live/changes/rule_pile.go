@@ -159,13 +159,17 @@ func wanted(owner *object) (n int) {
 // isWork reports whether each object of a pile can be a task of its own: a step of a workflow, a run that
 // someone submits, or the result of a schedule.
 func isWork(o, owner *object, created Object) bool {
-	if owner != nil && rawjson.Lookup(owner.state.json, "spec", "schedule") != nil {
+	if isScheduled(owner) {
 		return true
 	}
 	if o.owner.Name == "" {
 		return containsAny(o.ref.Kind, "Pod", "Job", "Run", "Workflow", "Namespace", "Volume", "SigningRequest")
 	}
 	return o.ref.Kind == "Pod" && rawjson.Text(created.json, "spec", "restartPolicy") == "Never" || strings.HasSuffix(o.ref.Kind, "Run")
+}
+
+func isScheduled(o *object) bool {
+	return o != nil && rawjson.Lookup(o.state.json, "spec", "schedule") != nil
 }
 
 func (t *Tracker) describePile(p *pile, o *object, created Object) *Finding {

@@ -23,8 +23,9 @@ var recreateRule = Rule{Kind: KindRecreate, Lesson: "owns@12", ofTracker: findRe
 const KindRecreate = "recreate-loop"
 
 const (
-	variantName   = "name"
-	variantPrefix = "prefix"
+	variantName     = "name"
+	variantPrefix   = "prefix"
+	variantDeleting = "deleting" // the objects are dependents of one that is being deleted
 )
 
 const (

@@ -3,6 +3,7 @@ package changes
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 )
@@ -29,14 +30,22 @@ func (f *Finding) Involved() (all []Ref) {
 	return all
 }
 
-// adoptSymptoms moves each finding under the first one that explains it, as a note.
-func (t *Tracker) adoptSymptoms(hits []Finding) []Finding {
+// at returns the object in which a rule found the problem.
+func (f *Finding) at() Ref { return cmp.Or(f.anchor, f.Object) }
+
+func byAnchor(hits []Finding) map[Ref][]*Finding {
 	at := map[Ref][]*Finding{}
 	for i := range hits {
-		ref := cmp.Or(hits[i].anchor, hits[i].Object)
-		at[ref] = append(at[ref], &hits[i])
+		at[hits[i].at()] = append(at[hits[i].at()], &hits[i])
 	}
+	return at
+}
+
+// adoptSymptoms moves each finding under the first one that explains it, as a note.
+func (t *Tracker) adoptSymptoms(hits []Finding) []Finding {
+	at := byAnchor(hits)
 	joinRollouts(hits, at)
+	joinCauses(hits, at)
 	for i := range hits {
 		cause := &hits[i]
 		if len(cause.Cascade) == 0 {
@@ -82,7 +91,7 @@ func joinRollouts(hits []Finding, at map[Ref][]*Finding) {
 			if cause.slow && f.Severity == evidence.Warning { // the rollouts are its harm
 				f.adopt(cause)
 			} else {
-				if len(f.Cascade) > len(cause.Cascade) {
+				if len(f.Cascade) > len(cause.Cascade) && cause.NamedBy == nil {
 					cause.Cascade, cause.members = f.Cascade, f.members
 				}
 				first[f.Object] = cause
@@ -102,15 +111,16 @@ func overlap(cause, symptom *Finding) bool {
 // explains reports whether a cascade accounts for a finding about one of its objects.
 func explains(cause, f *Finding, isEffect bool) bool {
 	switch {
-	case f == cause || f.Kind == "" || f.Kind == KindStuck || f.Variant == variantEvicted || !overlap(cause, f):
+	case f == cause || f.Kind == "" || f.Variant == variantDeleting || f.NamedBy != nil || f.Kind == KindStuck || f.Variant == variantEvicted || !overlap(cause, f):
 		return false
 	case f.Kind == KindLoop && f.Rate > maxAmplification*cause.Rate:
 		return false
 	case f.Severity == evidence.Note:
-		return true
+		return isEffect || cause.Severity == evidence.Warning || cause.Kind == KindRollout || f.Kind == KindLoop && isStatus(f.path())
 	}
 	// A fight has a second writer, and no loop makes an owner forget what it created.
-	ownCause := f.Kind == KindFight || f.Kind == KindPile && cause.Kind == KindLoop
+	// Controllers that set conditions in turn only report the steps of their work.
+	ownCause := f.Kind == KindFight && !strings.HasPrefix(f.path(), "status.conditions") || f.Kind == KindPile && cause.Kind == KindLoop && cause.NamedBy == nil
 	return isEffect && cause.Severity == evidence.Warning && !ownCause
 }
 
@@ -119,9 +129,11 @@ func (f *Finding) adopt(symptom *Finding) {
 	s, nested := *symptom, symptom.Symptoms
 	s.Demoted = s.Severity == evidence.Warning
 	s.Severity, s.Cascade, s.Symptoms, s.members = evidence.Note, nil, nil, nil
+	s.Before, s.cause, s.NamedBy = nil, nil, nil
 	s.Objects, s.ObjectCount = []Ref{s.Object}, 1
-	// A loop in the first link says nothing new.
-	if repeats := s.Kind == KindLoop && s.Object == f.Object && slices.Contains(f.Paths, s.Paths[0]); !repeats {
+	// A loop in the first link says nothing new, and neither does a series that the cascade shows.
+	shown := s.steady != routine && s.Kind != KindPile && slices.Contains(f.Involved(), s.at())
+	if repeats := s.Kind == KindLoop && s.Object == f.Object && slices.Contains(f.Paths, s.Paths[0]); !repeats && !shown {
 		f.Symptoms = append(f.Symptoms, s)
 	}
 	f.Symptoms = append(f.Symptoms, nested...)

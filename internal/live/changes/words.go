@@ -193,6 +193,9 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	writers := w.list(f.Writers, named, "and")
 	if n := len(f.Writers); f.Variant == variantRemoval {
 		writers, writer = w.list(f.Writers[:n-1], named, "and"), named(f.Writers[n-1])
+		if f.Suspects != nil {
+			writer = w.Say("writer.suspect", "list", w.list(f.Suspects, text.Visible, "or"))
+		}
 	} else if slices.Equal(f.Writers, []string{""}) {
 		writers = w.Say("writer.some")
 	}
@@ -219,7 +222,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 		out.Title = w.Say("hot-loop.slow.title", args...)
 		out.Detail = w.sentences(out.Detail, w.Say("hot-loop.slow.detail"))
 	}
-	if f.Kind == KindFight && f.Severity == evidence.Note {
+	if f.Kind == KindFight && f.Severity == evidence.Note && !f.Demoted {
 		out.Title = w.Say("fight.slow.title", args...)
 		out.Detail = w.sentences(out.Detail, w.Say("fight.slow.detail"))
 	}
@@ -264,7 +267,7 @@ func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 		out.Detail = w.sentences(out.Detail, w.Say("ended.at", "time", Time(f.Last)))
 	}
 	out.Brief = explain.Join(where, count, ended)
-	if len(f.Paths) > 1 && f.Kind != KindStuck {
+	if len(f.Paths) > 1 && f.Kind != KindStuck && f.Variant != variantDeleting {
 		out.Facts = append(out.Facts, w.Say("fact.fields", "list", w.list(f.Paths, w.Path, "comma")))
 	}
 	if slices.ContainsFunc(f.Writers, func(name string) bool { return name != "" }) {

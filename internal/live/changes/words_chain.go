@@ -9,9 +9,10 @@ import (
 )
 
 // LeadsWithChain reports whether a finding's chain is its main evidence. In a fight or a loop, that is the values
-// of the field.
+// of the field, and in a plain recreate loop the deletions and creations.
 func (f *Finding) LeadsWithChain() bool {
-	return len(f.Cascade) > 0 && f.Kind != KindFight && f.Kind != KindLoop || f.Obstacles != nil && len(f.Obstacles.Blockers) > 0
+	hasSteps := f.Kind == KindFight || f.Kind == KindLoop || f.Kind == KindRecreate && f.Harmed.Kind == ""
+	return len(f.Cascade) > 0 && !hasSteps || f.Obstacles != nil && len(f.Obstacles.Blockers) > 0
 }
 
 // addChain adds a finding's cascade, or what blocks its Namespace.
@@ -30,9 +31,11 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 				link.Times = append(link.Times, float64(at.Sub(from))/float64(span))
 			}
 		}
-		if i == 0 && len(link.Times) > 0 {
+		if out.Chain.From == "" && len(link.Times) > 0 {
 			out.Chain.From, out.Chain.To = Time(from), Time(to)
-			out.Chain.Total = w.Say("chain.total", "n", explain.Count(l.Count), "time", explain.Duration(int64(span.Round(time.Second))))
+		}
+		if i == 0 && len(link.Times) > 0 {
+			out.Chain.Total = w.Say("chain.total"+extents[l.Recent], "n", explain.Count(l.Count), "time", explain.Duration(int64(span.Round(time.Second))))
 		}
 		out.Chain.Links = append(out.Chain.Links, link)
 	}

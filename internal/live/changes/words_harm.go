@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -19,16 +20,50 @@ func (w Words) harmArgs(f Finding) []string {
 	return []string{"harmed", f.Harmed.String(), "kind", f.Harmed.Kind, "reason", f.Reason, "every", explain.Duration(int64(every))}
 }
 
+// addRoot adds what a finding knows about its first cause.
+func (w Words) addRoot(out *evidence.Finding, f Finding) {
+	switch suspects := w.list(f.Suspects, w.Path, "or"); {
+	case f.Variant == variantRemoval: // its headline names them
+	case f.Removed:
+		out.Headline = w.sentences(out.Headline, w.Say("root.removed", "list", cmp.Or(suspects, w.Writer(""))))
+	case suspects != "":
+		out.Headline = w.sentences(out.Headline, w.Say("root.deleted.suspects", "list", suspects))
+	}
+	if f.Before != nil {
+		l := w.Link(*f.Before)
+		args := []string{"writer", l.Writer, "object", f.Before.Object.String(), "change", l.Change, "evidence", l.Evidence}
+		if f.isCaused() {
+			out.Headline, out.Advice = w.sentences(out.Headline, w.Say("root.cause", args...)), w.Say("root.cause.advice", args...)
+		} else {
+			out.Detail = w.sentences(out.Detail, w.Say("root.before", args...))
+		}
+	}
+	if f.NamedBy != nil {
+		out.Headline = w.sentences(out.Headline, w.Say("root.shared", "list", w.list(f.NamedBy, w.Path, "and"), "field", f.Cascade[1].Via))
+		out.Advice = w.Say("root.shared.advice", "kind", f.Object.Kind)
+	}
+	if n := len(f.Example); n > 1 && f.Kind == KindRollout && f.Variant == patternNames[cycle] {
+		last, absent := f.Example[n-2:], w.Say("value.absent")
+		out.Detail = w.sentences(out.Detail, w.Say("value.latest", "old", cmp.Or(last[0].Value, absent), "new", cmp.Or(last[1].Value, absent)))
+	}
+}
+
 // addHarm adds the evidence for a cascade, and what the finding leaves open.
 func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	if f.Kind == KindRollout && f.Rate == 0 {
 		out.Title = w.Say("rollout-loop.untimed.title")
 	}
+	key := f.Kind
 	if f.Kind == KindRollout && f.Object != f.Harmed {
-		out.Headline = w.Say("rollout-loop.caused.headline", args...)
+		key += ".caused"
+		out.Headline = w.Say(key+".headline", args...)
 	}
+	if len(f.Writers) > 1 && (f.Kind == KindRollout || f.Kind == KindLoop) {
+		out.Headline = w.Say(key+".several.headline", args...)
+	}
+	w.addRoot(out, f)
 	for _, l := range f.Cascade {
-		if l.Relation != "" && l.Path != "" {
+		if l.Relation != "" && l.Path != "" && f.Before == nil {
 			link := w.Link(l)
 			out.Detail = w.sentences(out.Detail, w.Say("rollout-loop.followed", "writer", link.Writer, "object", l.Object.String(), "evidence", link.Evidence))
 		}

@@ -1,0 +1,139 @@
+package changes
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func TestWhatPrecedesAFinding(t *testing.T) {
+	type plan struct {
+		lag              time.Duration
+		n, skipped       int
+		writer, path, ns string
+		value            func(int) any
+		link             []any
+		creator          string
+	}
+	// In each round of 20 seconds, a Policy changes, and then the Pod of the Widget is replaced.
+	story := func(change func(*plan)) func(*world, *thing) {
+		return func(w *world, widget *thing) {
+			p := plan{lag: second, n: 8, writer: "tuner", path: "spec.level", ns: "shop", value: letters, creator: kcm, link: []any{"spec.targetRef.name", "a"}}
+			change(&p)
+			owner, policy := w.create("kubectl", "Set.example.com", "set", widget), w.existing("kubectl", "Policy.example.com", "p", nil)
+			widget.SetManagedFields(nil)
+			widget.send(TypeModified)
+			policy.SetNamespace(p.ns)
+			policy.set("kubectl", p.link...)
+			pod := w.create(p.creator, "Pod", "set-0", owner)
+			w.every(20*second-p.lag, p.n, func(i int) {
+				if i >= p.skipped {
+					policy.set(p.writer, p.path, p.value(i))
+				}
+				w.wait(p.lag)
+				pod.send(TypeDeleted)
+				pod = w.create(p.creator, "Pod", "set-0", owner)
+			})
+		}
+	}
+	const (
+		pods     = "warning name: kube-controller-manager keeps recreating Pod shop/set-0."
+		caused   = pods + " The probable cause is Policy shop/p, which tuner writes just before: spec.level changes."
+		policy   = "note steady: tuner keeps changing spec.level of Policy shop/p."
+		separate = pods + "\n" + policy
+	)
+	label, gauge := []any{"metadata.labels.for", "a"}, func(p *plan) { p.path, p.value = "status.cpu", func(i int) any { return i } }
+	checkHeadlines(t, []ruleCase{
+		{"a reference", caused, story(func(*plan) {})},
+		{"a reference, and a client that polls", caused, story(func(p *plan) { p.lag = 15 * second })},
+		{"almost a round earlier", separate + " (after Pod shop/set-0, 8 of 9)", story(func(p *plan) { p.lag = 16 * second })},
+		{"a label", caused, story(func(p *plan) { p.link = label })},
+		{"a label, and a long delay", separate, story(func(p *plan) { p.link, p.lag = label, 7*second })},
+		{"three times in four", caused, story(func(p *plan) { p.skipped = 2 })},
+		{"less often", separate, story(func(p *plan) { p.skipped = 3 })},
+		{"no link", pods + " (after Policy shop/p, 8 of 8)\n" + policy, story(func(p *plan) { p.link = nil })},
+		{"no link, in another namespace", pods + "\nnote steady: tuner keeps changing spec.level of Policy other/p.", story(func(p *plan) { p.link, p.ns = nil, "other" })},
+		{"a recommendation", pods + " The probable cause is Policy shop/p, which tuner writes just before: status.cpu changes.", story(gauge)},
+		{"a gauge with a label", pods, story(func(p *plan) { gauge(p); p.link = label })},
+		{"one program writes both", "warning name: tuner keeps recreating Pod shop/set-0. (after Policy shop/p, 8 of 8)\n" + policy, story(func(p *plan) { p.creator = "tuner" })},
+		{"too few rounds for a warning", policy, story(func(p *plan) { p.n = 3 })},
+		{"too few rounds, and no link", policy + "\nnote steady: kube-controller-manager keeps recreating Pod shop/set-0. (after Policy shop/p, 3 of 3)", story(func(p *plan) { p.n, p.link = 3, nil })},
+	})
+}
+
+func TestAFightLeadsToNewObjects(t *testing.T) {
+	w := newWorld(t)
+	account := w.create("op", "ServiceAccount", "app", nil)
+	account.set("injector", "pull", "first")
+	w.every(20*second, 5, func(i int) {
+		account.set("op", "pull", nil)
+		w.wait(100 * ms)
+		w.create("injector", "Secret", fmt.Sprint("app-pull-bcdf", i), nil)
+		account.set("injector", "pull", letters(i))
+	})
+	const want = `injector and 1 more|ServiceAccount app|pull goes back and forth||
+injector|5 Secrets|created, and not removed|refers to it in metadata.name|5 of 6 times, within 1 s
+symptoms: note pile-up Secret`
+	if got := w.links(); got != want || len(w.Findings()) != 1 {
+		t.Errorf("got:\n%s\nof:\n%s", got, w.headlines())
+	}
+}
+
+func TestDependentsOfADeletedOwner(t *testing.T) {
+	story := func(deletedAt int, creator string) func(*world, *thing) {
+		return func(w *world, widget *thing) {
+			w.every(2*second, 10, func(i int) {
+				if i == deletedAt {
+					widget.SetDeletionTimestamp(&metav1.Time{Time: w.now})
+					widget.set("kubectl", "metadata.finalizers", []any{"foregroundDeletion"})
+				}
+				w.create(creator, "Service", "web", widget).send(TypeDeleted)
+				w.wait(ms)
+				w.create(creator, "ConfigMap", "web", widget).send(TypeDeleted)
+			})
+		}
+	}
+	separate := func(writer, guess string) string {
+		return fmt.Sprintf("warning name: %s keeps recreating ConfigMap shop/web.%s\nwarning name: %[1]s keeps recreating Service shop/web.%[2]s", writer, guess)
+	}
+	checkHeadlines(t, []ruleCase{
+		{"from the start", "warning deleting: Widget shop/a is being deleted, but op keeps recreating its dependents.", story(0, "op")},
+		{"only at the end", strings.Replace(separate("op", ""), "\n", " (after Service shop/web, 9 of 9)\n", 1), story(8, "op")},
+		{"by Kubernetes", separate(kcm, " The deletions name no client. One guess is user, which manages the owner."), story(0, kcm)},
+	})
+}
+
+func TestAnObjectThatOthersShare(t *testing.T) {
+	story := func(pause time.Duration, n int, field, second string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			secret := w.create("issuer", "Secret", "tls", nil)
+			secret.set("issuer", "data.key", "first")
+			users := []*thing{w.create("kubectl", "Gadget.example.com", "x", nil), w.create("kubectl", "Gadget.example.com", "y", nil)}
+			users[0].set("kubectl", field, "tls")
+			users[1].set("kubectl", field, second)
+			w.every(pause, n, func(i int) {
+				secret.set("issuer", "data.key", letters(i))
+				w.wait(ms)
+				for j, user := range users {
+					user.set("issuer/status", "status.state", []string{"Good", "Bad"}[(i+j)%2])
+				}
+			})
+		}
+	}
+	const (
+		secret = "content: issuer keeps changing the content of Secret shop/tls."
+		shared = secret + " Gadget shop/x and Gadget shop/y share it: each names it in spec.secretName."
+		apart  = "warning flap: issuer keeps changing status.state of 2 Gadget objects, such as shop/x back and forth. " +
+			"The probable cause is Secret shop/tls, which issuer writes just before: its content changes (values are never read)."
+	)
+	checkHeadlines(t, []ruleCase{
+		{"with warnings", apart + "\nnote " + shared, story(10*second, 8, "spec.secretName", "tls")},
+		{"slowly", "note " + shared, story(30*second, 4, "spec.secretName", "tls")},
+		{"two Secrets", apart, story(10*second, 8, "spec.secretName", "other")},
+		{"workloads that read it", apart, story(10*second, 8, "spec.template.secretName", "tls")},
+		{"a label", apart, story(10*second, 8, "spec.selector.app", "tls")},
+	})
+}
