@@ -274,6 +274,7 @@
         const part = async (/** @type {string} */ path) => ({ path, file: await (await get(page.web + path)).blob() });
         // The server's copy is smaller than the browser's. A gzip file ends with the size of its content.
         const packed = async (/** @type {Blob} */ blob) => {
+          if (page.single) return gzip(blob); // a single file has no server
           const copy = await get(page.web + "dist/diagnosis.wasm.gz").then((response) => response.arrayBuffer()).catch(() => new ArrayBuffer(0));
           const view = new DataView(copy), size = copy.byteLength;
           return size > 4 && view.getUint16(0) === 0x1f8b && view.getUint32(size - 4, true) === blob.size ? new Blob([copy]) : gzip(blob);
