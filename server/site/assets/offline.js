@@ -24,7 +24,12 @@
   // The first page of a visit loads before the worker can see its requests.
   if (!navigator.serviceWorker?.controller) {
     const visited = () => send({ visited: [location.href, ...performance.getEntriesByType("resource").map((e) => e.name)] });
-    navigator.serviceWorker?.addEventListener("controllerchange", visited, { once: true });
+    navigator.serviceWorker?.addEventListener("controllerchange", () => {
+      visited();
+      // The worker does not see the requests that are still running either.
+      const controlled = performance.now();
+      new PerformanceObserver((ended) => ended.getEntries().some((e) => e.startTime <= controlled) && visited()).observe({ type: "resource" });
+    }, { once: true });
     registered.then(visited);
   }
 
