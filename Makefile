@@ -196,8 +196,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(GO) vet -tags trials ./internal/testing/trials ./tools/peers/kcm
 	GOOS=js GOARCH=wasm $(GO) vet ./wasm/...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
-	$(GO) vet -tags ondemand ./core ./internal/ondemand ./scenarios ./web/locales
-	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./scenarios ./web/locales
+	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
+	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
 	for module in core/conformance/priority deploy examples server/clients tools/bench tools/compat; do \
 		(cd $$module && $(GO) vet -tags '$(TAGS)' ./... && $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \

@@ -110,8 +110,6 @@ func unseen(text string) (bad []string) {
 // Course returns all lessons, in the parts and the order in which to take them.
 func Course() []Part { return parts }
 
-var parts = placed(planned(course))
-
 func planned(course []*Lesson) []Part {
 	var parts []Part
 	done := map[string]bool{}

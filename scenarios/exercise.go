@@ -320,8 +320,6 @@ func (x *Exercise) left(engine string, begin, s *state.State) string {
 	return strings.Join(left, "; ")
 }
 
-var exercises = practised()
-
 // practised parses all embedded exercises, in the order of the lessons that they follow. A test
 // holds that they parse.
 func practised() (all []*Exercise) {

@@ -18,3 +18,11 @@ var languageZH string
 
 //go:embed errors.zh.txt
 var errorsZH string
+
+var (
+	course    = sorted()
+	parts     = placed(planned(course))
+	exercises = practised()
+	paths     = walked()
+	glossary  = written()
+)

@@ -16,7 +16,22 @@ var exerciseFiles embed.FS
 
 var labelsZH, languageZH, errorsZH string
 
-func init() {
+// These are empty until LoadCourse runs.
+var (
+	course    []*Lesson
+	parts     []Part
+	exercises []*Exercise
+	paths     []Path
+	glossary  []*Term
+)
+
+// LoadCourse parses the lessons, exercises and glossary. The linker leaves them out of a program that does not call it.
+func LoadCourse() {
+	course = sorted()
+	parts = placed(planned(course))
+	exercises = practised()
+	paths = walked()
+	glossary = written()
 	ondemand.Translations.OnLoad(func() {
 		for _, l := range course {
 			translateBuiltIn(l, l.ID)
@@ -25,9 +40,14 @@ func init() {
 			translateBuiltIn(x.Lesson, "exercises/"+x.ID)
 		}
 		glossary = written()
-		labelsZH, _ = Files("labels.zh.txt")
-		languageZH, _ = Files("language.zh.txt")
-		errorsZH, _ = Files("errors.zh.txt")
+	})
+}
+
+func init() {
+	ondemand.Translations.OnLoad(func() {
+		labelsZH, _ = ondemand.Translations.Read("scenarios/labels.zh.txt")
+		languageZH, _ = ondemand.Translations.Read("scenarios/language.zh.txt")
+		errorsZH, _ = ondemand.Translations.Read("scenarios/errors.zh.txt")
 		errorClauses["zh"] = readLabels(errorsZH)
 		labels["zh"], explanations["zh"] = readLabels(labelsZH), readExplanations(languageZH)
 	})

@@ -112,8 +112,6 @@ func Terms(query string) (found []*Term) {
 	return found
 }
 
-var glossary = written()
-
 // written reads the embedded files. A test holds that they can be read.
 func written() []*Term {
 	var terms []*Term

@@ -254,8 +254,6 @@ func translateBuiltIn(l *Lesson, name string) {
 	}
 }
 
-var course = sorted()
-
 // sorted parses all embedded lessons. A test holds that they parse; so a failure here is a
 // broken build.
 func sorted() []*Lesson {

@@ -70,8 +70,6 @@ func PathNamed(id string) *Path {
 	return nil
 }
 
-var paths = walked()
-
 // walked makes the paths. What names nothing is no stop; a test holds that there is none.
 func walked() (all []Path) {
 	for _, c := range classes {

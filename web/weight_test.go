@@ -91,6 +91,22 @@ func TestLessonsSpendNoBudgetOnWatches(t *testing.T) {
 	}
 }
 
+func TestDiagnosisSpendsNoBudgetOnLessons(t *testing.T) {
+	lesson, err := os.ReadFile("../scenarios/first-light.iq")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{"app.wasm": true, "diagnosis.wasm": false} {
+		wasm, err := os.ReadFile("dist/" + name)
+		if err != nil {
+			t.Fatalf("%v; run make wasm", err)
+		}
+		if got := bytes.Contains(wasm, lesson); got != want {
+			t.Errorf("%s contains a lesson: %t, want %t", name, got, want)
+		}
+	}
+}
+
 func TestBinaryIsWithinBudget(t *testing.T) {
 	t.Parallel()
 	app, err := os.ReadFile("dist/.packed.zip")

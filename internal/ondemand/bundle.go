@@ -61,11 +61,11 @@ func (b *Bundle) Pack(module fs.FS) ([]byte, error) {
 	return append(packed, separator...), nil
 }
 
-// WithoutLessons returns the file of Translations without the lessons and exercises, for an HTML report.
+// WithoutLessons returns the file of Translations without the lessons, exercises and glossary, for an HTML report.
 func WithoutLessons(packed string) string {
 	return strings.Join(slices.DeleteFunc(strings.Split(packed, separator), func(member string) bool {
 		name, _, _ := strings.Cut(member, "\n")
-		return strings.HasSuffix(name, ".md") && !strings.HasPrefix(name, "scenarios/glossary.")
+		return strings.HasSuffix(name, ".md")
 	}), separator)
 }
 

@@ -76,8 +76,8 @@ func TestADamagedBundleIsRefused(t *testing.T) {
 }
 
 func TestAReportsTranslationsHaveNoLessons(t *testing.T) {
-	kept := "\fweb/locales/zh.json\n{}\fscenarios/glossary.zh.md\n# key"
-	if got := WithoutLessons(kept + "\fscenarios/owns.zh.md\n# title\f"); got != kept+"\f" {
-		t.Errorf("got %q, want the messages and the glossary", got)
+	kept := "\fweb/locales/zh.json\n{}\fscenarios/labels.zh.txt\na = b"
+	if got := WithoutLessons(kept + "\fscenarios/glossary.zh.md\n# key\fscenarios/owns.zh.md\n# title\f"); got != kept+"\f" {
+		t.Errorf("got %q, want the messages and the labels", got)
 	}
 }

@@ -3,10 +3,12 @@
 package browser
 
 import (
+	"context"
 	leb "encoding/binary"
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -19,6 +21,7 @@ import (
 
 	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -118,6 +121,11 @@ func TestALessonNeverRequestsTheDiagnosisProgram(t *testing.T) {
 
 	p.goTo("p=controller&rec=sample")
 	p.Wait(diagnosisShown + ` && workers === 1`)
+	// The diagnosis program has no lessons, but it knows their titles.
+	link := Eval[[]string](p, `(a => [new URLSearchParams(a.hash.slice(1)).get('s'), a.textContent])(document.querySelector('#diagnosis a[href*="s="][href*="step="]'))`)
+	if l := scenarios.Find(link[0]); l == nil || !strings.Contains(link[1], l.Place()+" · "+l.Text("en", "title")) {
+		t.Errorf("the link to the lesson %s reads %q", link[0], link[1])
+	}
 	Eval[bool](p, `(history.back(), true)`)
 	p.Wait(lessonShown)
 }
@@ -303,10 +311,24 @@ func TestDiagnosisWorksOfflineAndInTheSingleFile(t *testing.T) {
 	t.Parallel()
 	tree, err := today()
 	f := &flaky{dir: writtenTo(t, tree, err)}
-	server := httptest.NewServer(f)
+	// The request for the sample starts before the worker takes control, and ends afterwards.
+	requested, request := context.WithCancel(t.Context())
+	released, release := context.WithCancel(t.Context())
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch path.Base(r.URL.Path) {
+		case "sw.js":
+			<-requested.Done()
+		case "operator.rec":
+			request()
+			<-released.Done()
+		}
+		f.ServeHTTP(w, r)
+	}))
 	t.Cleanup(server.Close)
 	app := server.URL + "/docs/iq/v1/"
 	p := Open(t, app+"#rec=sample", Options{Before: taken, Allow: []string{"Failed to load resource", "ERR_"}})
+	p.Wait(controlled)
+	release()
 	waitCached(p, "diagnosis.wasm.gz$")
 	waitCached(p, "operator.rec$")
 	f.set(func() {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	_ "github.com/informerscope/informerscope/internal/ui/builtincourse" // for Stages
 	"github.com/informerscope/informerscope/scenarios"
 )
 

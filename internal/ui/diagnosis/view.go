@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/frame"
+	"github.com/informerscope/informerscope/internal/ui/lessontitle"
 	"github.com/informerscope/informerscope/internal/ui/sharepanel"
 	"github.com/informerscope/informerscope/internal/ui/viewer"
 	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -76,13 +76,12 @@ func (a *App) snippets(to link.Link, title string) link.Snippets {
 
 // lessonLink returns the title of a lesson and a link to it. An HTML report has no lessons.
 func (a *App) lessonLink(id string) (title, href string) {
-	lesson := scenarios.Find(id)
-	if lesson == nil || a.page.Report {
+	if title = lessontitle.Of(id, a.lang()); title == "" || a.page.Report {
 		return "", ""
 	}
 	to := a.place.To("lesson", link.Link{})
-	to.Lesson = lesson.ID
-	return lesson.Place() + " · " + lesson.Text(a.lang(), "title"), to.String()
+	to.Lesson = id
+	return title, to.String()
 }
 
 func (a *App) palette() draw.Palette {
