@@ -103,7 +103,7 @@ func (o *object) weigh(path string) weight {
 func (o *object) repeatedField() (best string, most weight) {
 	for path, f := range o.fields {
 		w := o.weigh(path)
-		if w > most || w == most && w != routine && cmp.Or(wordiness(best)-wordiness(path), f.count-o.fields[best].count, cmp.Compare(best, path)) > 0 {
+		if w > most || w == most && w != routine && cmp.Or(wordiness(best)-wordiness(path), undone(f.samples)-undone(o.samplesOf(best)), f.count-o.fields[best].count, cmp.Compare(best, path)) > 0 {
 			best, most = path, w
 		}
 	}
@@ -182,7 +182,7 @@ func (t *Tracker) isSteady(s *series) bool {
 	last, gap := times[len(times)-1], longestGap(times)
 	span := last.Sub(times[0])
 	spread := !times[0].IsZero() && span >= minSteadySpan && gap <= span*3/5
-	overdue := t.clock.now.Sub(last) > gap*3/2+minLag && t.genuine == nil // a cut can end later
+	overdue := t.clock.now.Sub(last) > 2*gap+minLag && t.genuine == nil // a cut can end later
 	return spread && !overdue && (gap <= maxRepeatPace || len(times) >= minSlowSteady)
 }
 

@@ -75,8 +75,8 @@ func TestSteadyChanges(t *testing.T) {
 		{"in two bursts", ``, func(w *world, o *thing) {
 			w.every(time.Minute, 2, func(i int) { changes(second, 3, "op", "spec.args", func(j int) any { return letters(3*i + j) })(w, o) })
 		}},
-		{"the next change is due", args, quiet(32 * second)},
-		{"it has stopped", ``, quiet(33 * second)},
+		{"the next change is due", args, quiet(42 * second)},
+		{"it has stopped", ``, quiet(43 * second)},
 		{"every 90 seconds", args, changes(90*second, 3, "op", "spec.args", letters)},
 		{"a few releases", ``, changes(91*second, 7, "op", "spec.args", letters)},
 		{"slowly, and without end", args, changes(10*time.Minute, 8, "op", "spec.args", letters)},
@@ -123,6 +123,9 @@ func TestSteadyChanges(t *testing.T) {
 			w.every(20*second, 4, func(i int) {
 				o.set("op", "metadata.labels.at", w.now, "spec.a.message", letters(i), "spec.args", letters(i), "spec.b", letters(i), "status.a", letters(i))
 			})
+		}},
+		{"a value that returns tells more", `note cycle: op keeps changing spec.class of Widget shop/a.`, func(w *world, o *thing) {
+			w.every(20*second, 4, func(i int) { o.set("op", "spec.args", letters(i), "spec.class", i%2) })
 		}},
 		{"beside polling", args + "\nnote timestamp: poller keeps changing status.at of Widget shop/b.", func(w *world, o *thing) {
 			other := w.create("user", "Widget.example.com", "b", nil)
