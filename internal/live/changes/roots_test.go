@@ -137,3 +137,21 @@ func TestAnObjectThatOthersShare(t *testing.T) {
 		{"a label", apart, story(10*second, 8, "spec.selector.app", "tls")},
 	})
 }
+
+func TestCountsSayWhenTheyCoverOnlyTheLatestChanges(t *testing.T) {
+	for n, want := range map[int]string{
+		20:  "20 changes in 19 s|owned by a · 20 of 20 times, within 1 s",
+		130: "the last 67 changes, in 1 min 6 s|owned by a · 67 of the last 67 times, within 1 s",
+	} {
+		w := newWorld(t)
+		widget := w.create("user", "Widget.example.com", "a", nil)
+		w.every(second, n, func(i int) {
+			widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
+			w.create(kcm, "Pod", fmt.Sprint("a-", i), widget)
+		})
+		chain := Words{Lang: "en"}.Explain(w.Findings()[0], time.Time{}).Chain
+		if got := chain.Total + "|" + chain.Links[1].Relation; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

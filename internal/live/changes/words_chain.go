@@ -52,11 +52,11 @@ func (w Words) chainLink(l Link) evidence.Link {
 		Relation: explain.Join(said.Relation, said.Evidence), Minor: l.Relation == RelationSelected}
 }
 
-// periodOf returns the time axis of a cascade.
+// periodOf returns the time axis of a cascade. It starts with the first link if that has lost its older changes.
 func periodOf(links []Link) (from, to time.Time) {
 	for _, l := range links {
 		for _, at := range l.Times {
-			if !at.IsZero() && (from.IsZero() || at.Before(from)) {
+			if !at.IsZero() && (from.IsZero() || at.Before(from) && !links[0].Recent) {
 				from = at
 			}
 			if at.After(to) {
