@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -16,11 +15,11 @@ import (
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/informerscope/informerscope/examples/internal/demo"
 	webv1 "github.com/informerscope/informerscope/examples/operator/api/v1"
+	"github.com/informerscope/informerscope/examples/operator/internal/testenv"
 )
 
 var bug = flag.String("bug", "", "the bug to switch on: repeated-write or abandoned-write")
@@ -28,56 +27,38 @@ var bug = flag.String("bug", "", "the bug to switch on: repeated-write or abando
 // This test passes with either bug. "informerscope run --provoke stale" reveals repeated-write, and
 // "--provoke errors" reveals abandoned-write.
 func TestChangeIsRolledOut(t *testing.T) {
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	ctx := t.Context()
 	ctrl.SetLogger(klog.Background())
-	must(webv1.AddToScheme(scheme.Scheme))
-	binaries, err := demo.Binaries(ctx)
-	must(err)
-	env := &envtest.Environment{
-		BinaryAssetsDirectory:    filepath.Dir(binaries.APIServer),
-		CRDDirectoryPaths:        []string{"../../config"},
-		UseExistingCluster:       new(false),
-		ControlPlaneStartTimeout: 2 * time.Minute,
-	}
-	// These flags let the API server start on a machine without a default route.
-	env.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
-	config, err := env.Start()
-	must(err)
-	t.Cleanup(func() { must(env.Stop()) })
+	testenv.Must(t, webv1.AddToScheme(scheme.Scheme))
+	config := testenv.Start(t, "../../config")
 	mgr, err := ctrl.NewManager(config, ctrl.Options{Metrics: metricsserver.Options{BindAddress: "0"}})
-	must(err)
-	must((&RolloutReconciler{Client: mgr.GetClient(), Bugs: demo.Bugs{*bug: true}}).SetupWithManager(mgr))
+	testenv.Must(t, err)
+	testenv.Must(t, (&RolloutReconciler{Client: mgr.GetClient(), Bugs: demo.Bugs{*bug: true}}).SetupWithManager(mgr))
 	stopped := make(chan error, 1)
 	go func() { stopped <- mgr.Start(ctx) }()
-	t.Cleanup(func() { must(<-stopped) })
+	t.Cleanup(func() { testenv.Must(t, <-stopped) })
 
 	c, err := client.New(config, client.Options{})
-	must(err)
+	testenv.Must(t, err)
 	meta := metav1.ObjectMeta{Namespace: "default", Name: "web"}
 	site, pool := &webv1.Website{ObjectMeta: meta, Spec: webv1.WebsiteSpec{SecretName: "old"}}, &webv1.Pool{ObjectMeta: meta}
 	key := client.ObjectKeyFromObject(site)
 	awaitRollout := func() {
 		t.Helper()
-		must(wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, false, func(ctx context.Context) (bool, error) {
+		testenv.Must(t, wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, false, func(ctx context.Context) (bool, error) {
 			err := c.Get(ctx, key, site)
 			return site.Annotations[rolledOut] == fmt.Sprint(site.Generation), err
 		}))
 	}
-	must(errors.Join(c.Create(ctx, pool), c.Create(ctx, site)))
+	testenv.Must(t, errors.Join(c.Create(ctx, pool), c.Create(ctx, site)))
 	awaitRollout()
 
 	patch := client.MergeFrom(site.DeepCopy())
 	site.Spec.SecretName = "new"
-	must(c.Patch(ctx, site, patch))
+	testenv.Must(t, c.Patch(ctx, site, patch))
 	awaitRollout()
 	var settings corev1.ConfigMap
-	must(errors.Join(c.Get(ctx, key, &settings), c.Get(ctx, key, pool)))
+	testenv.Must(t, errors.Join(c.Get(ctx, key, &settings), c.Get(ctx, key, pool)))
 	if settings.Data["secretName"] != "new" || pool.Annotations[rolledOut] != fmt.Sprint(site.Generation) {
 		t.Errorf("the ConfigMap has %v, and the Pool has %v", settings.Data, pool.Annotations)
 	}
