@@ -278,3 +278,14 @@ func TestACardCanBreakAPathBetweenItsParts(t *testing.T) {
 		t.Errorf("the title can break in %d places, want before [ and after /", len(texts(m, "en", "wbr")))
 	}
 }
+
+func TestALongWriterHasTwoLinesAndKeepsItsEnd(t *testing.T) {
+	for name, wraps := range map[string]int{"gitops-controller": 0, "cert-manager-certificates-readiness": 1} {
+		m := &Model{}
+		m.Show(&changes.Summary{Rows: []changes.Row{{ID: 1, Changes: 1, Writers: []changes.Count{{Name: name, N: 1}}}}})
+		wantText(t, m, "c-writer", name)
+		if page := m.View(Env{Lang: "en", Diagram: func(changes.Ref) string { return "" }}).HTML(); strings.Count(page, "data-wrap") != wraps {
+			t.Errorf("%s: want %d boxes with two lines in %s", name, wraps, page)
+		}
+	}
+}

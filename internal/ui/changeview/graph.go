@@ -90,13 +90,10 @@ func place(rows []changes.Row, links []link, width float64) layout {
 	return l
 }
 
-// nameLength returns about how many characters of a writer's name fit. A narrow box has two lines.
-func (l layout) nameLength() int {
-	const padding, charWidth = 40, 7
-	if l.width < wrapWidth {
-		return 2 * int((l.writerRight-padding/2)/charWidth)
-	}
-	return int((l.writerRight - padding) / charWidth)
+// nameLengths returns about how many bold characters of a writer's name fit on one line, and on two smaller lines.
+func (l layout) nameLengths() (oneLine, twoLines int) {
+	const padding, charWidth, smallCharWidth = 40, 8, 7
+	return int((l.writerRight - padding) / charWidth), 2 * int((l.writerRight-padding)/smallCharWidth)
 }
 
 func (l layout) left(row changes.Row) float64 { return l.objectLeft + l.step*float64(row.Depth) }
@@ -147,7 +144,11 @@ func (v view) graph(parent *dom.Node) {
 		}
 		item := button(writers, "c-writer "+class, "", "writer", writerValue(name)).Flag("aria-pressed", v.writer == writerValue(name))
 		item.Set("title", v.Label(name)).Set("style", box(0, l.writerY[name], l.writerRight)).Add("i", symbols[shape]).Flag("aria-hidden", true)
-		item.Add("span", shorten(v.Label(name), l.nameLength()))
+		oneLine, twoLines := l.nameLengths()
+		if len([]rune(v.Label(name))) > oneLine {
+			item.Set("data-wrap", "")
+		}
+		item.Add("span", shorten(v.Label(name), twoLines))
 	}
 }
 

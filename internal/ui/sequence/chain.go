@@ -130,12 +130,13 @@ func (p *chainPainter) link(l evidence.Link, root bool) {
 		name = Wrap(l.Writer, p.writerWidth-2*boxPadding, p.size, root, 2*maxLines) // a fight has two writers
 	}
 	height := float64(len(name))*p.leading + 18
-	p.y = max(p.y, top+height)
-	middle := (top + p.y) / 2
 	if p.inside {
 		p.times(l.Times, y+stripHeight*.7, dots)
 		p.y += stripHeight
-	} else if len(l.Times) > 0 {
+	}
+	p.y = max(p.y, top+height)
+	middle := (top + p.y) / 2
+	if !p.inside && len(l.Times) > 0 {
 		p.times(l.Times, middle, dots)
 	}
 	if p.Out[box].H = p.y - top; root {
