@@ -256,7 +256,7 @@ func TestALinkTellsTwoFindingsOfOneKindApart(t *testing.T) {
 func TestTheDemoSaysThatFindingsTakeTime(t *testing.T) {
 	m := &Model{}
 	m.Show(&changes.Summary{Origin: changes.Origin{Bugs: map[string]bool{"cascade": true}}})
-	wantText(t, m, "p", "to appear or end")
+	wantText(t, m, "p", "within 30 s")
 }
 
 func TestRecentDeletionsAreNamedOnceWithOrWithoutFindings(t *testing.T) {

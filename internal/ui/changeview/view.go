@@ -98,11 +98,11 @@ func (v view) left(in *frame.Frame) {
 	list.Card = func(i int) (evidence.Finding, string) { return v.Explain(s.Findings[i], s.Start), s.Findings[i].ID() }
 	in.Findings(list)
 	in.SearchBox(v.query, v.Say("view.search"), v.Say("view.search"))
-	since := ""
+	extent := in.Left.Add("section.v-lower", "")
+	extent.Add("p.v-small", v.Totals(s))
 	if !s.Start.IsZero() {
-		since = v.Say("view.since", "time", changes.Time(s.Start))
+		extent.Add("p.v-small", v.Say("view.since", "time", changes.Time(s.Start)))
 	}
-	in.Left.Add("section.v-lower", "").Add("p.v-small", explain.Join(since, v.Totals(s)))
 	unchecked := in.Left.Add("section.v-lower", "")
 	unchecked.Add("h2", text.In(v.Lang, "analysis.overview.unchecked"))
 	if s.Deleting > 0 && len(s.Findings) > 0 { // otherwise the empty list says so
@@ -336,5 +336,5 @@ func (v view) bugs(in *dom.Node) {
 		}
 		button(bar, "v-tool", v.Say("view.bug."+name+"."+next), "bug", name+":"+next)
 	}
-	in.Add("p.v-small", v.Say("view.bug.delay"))
+	bar.Add("p.v-small", v.Say("view.bug.delay"))
 }
