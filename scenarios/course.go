@@ -26,7 +26,7 @@ var plan = []struct {
 	{"informer-more", "informer", []string{"S16", "S60", "S28", "S65", "S51", "S48", "S66", "S67", "S29", "S61", "S62", "S64", "S63", "S49", "S47", "S21", "S33", "S50", "S68", "S54"}},
 	{"priority", "", []string{"S70", "S71", "S73", "S72", "S74", "S75", "S76", "S77"}},
 	{"loop", "", []string{"S80", "S81", "S82", "S83", "S84", "S85", "S86", "S87", "S88", "S89", "S90", "S91", "S92"}},
-	{"practice", "", []string{"S58", "S59", "S78", "S79", "S93", "S94", "S95", "S96", "S97", "S56", "S57", "S55", "S98"}},
+	{"practice", "", []string{"S58", "S59", "S78", "S79", "S93", "S94", "S95", "S96", "S97", "S56", "S57", "S55", "S98", "S39"}},
 }
 
 // Place is where the lesson stands in the course, its part and its place in it: "2.3". It is what

@@ -12,7 +12,7 @@ import (
 // retry left out. The retry saw the first write and took the work for done.
 var AbandonedWrite = &Rule{
 	Kind:    "abandoned-write",
-	Lessons: map[string]string{"": "crash-between-writes@2"},
+	Lessons: map[string]string{"": "skipped-retry@3"},
 	Run:     findAbandonedWrites,
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		retry := settledAfter(p, o.Write)

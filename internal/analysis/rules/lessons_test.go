@@ -58,7 +58,9 @@ func TestLinkedLessonsProduceTheirFinding(t *testing.T) {
 	// fan-out changes an unwatched input, but the rule does not report that change.
 	shownOnly := map[string]bool{"dropped-event/tombstone": true, "dropped-event/unwatched": true, "watch-outage/": true,
 		// These lessons show the same harm after a crash, with a new input, or in a field that the controller owns.
-		"repeated-write/": true, "repeated-write/retry": true, "abandoned-write/": true, "overwritten-change/": true}
+		"repeated-write/": true, "repeated-write/retry": true, "overwritten-change/": true,
+		// The simulated server never answers with a 5xx, so the lesson uses a 403.
+		"abandoned-write/": true}
 	// In their lessons, these are the fix or the intended behaviour.
 	harmless := map[string]bool{"stale-read/exists": true, "excess-requests/": true, "manager-failure/standby": true, "overwritten-change/": true}
 	// The process has exited, so the step has no subject.
