@@ -289,3 +289,11 @@ func TestALongWriterHasTwoLinesAndKeepsItsEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestAFightWithSeveralEffectsOpensOnItsChain(t *testing.T) {
+	s, m := twoFights(), &Model{}
+	s.Findings[0].Cascade = append(s.Findings[0].Cascade, changes.Link{Change: "updated"})
+	if m.Show(s); m.shownTab() != evidenceTab {
+		t.Errorf("the tab is %q", m.shownTab())
+	}
+}

@@ -230,9 +230,9 @@ func (m *Model) shownTab() string {
 	return graphTab
 }
 
-// opensOnEvidence is false for a fight or a loop, even with a chain, because only the graph shows the field's values.
+// opensOnEvidence is false for a fight or a loop with one effect: the graph shows that too, and charts the field.
 func opensOnEvidence(f *changes.Finding) bool {
-	return f.Severity == evidence.Warning && f.LeadsWithChain()
+	return f.Severity == evidence.Warning && (f.LeadsWithChain() || len(f.Cascade) > 2)
 }
 
 // pinObject keeps the default object selected, even if another becomes busier.
