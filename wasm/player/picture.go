@@ -42,6 +42,7 @@ type pictureKey struct {
 	plan        string
 	focus       string
 	dress       string
+	prefs       Prefs
 	pin         trace.ID
 	adds, gets  float64
 	other       *model.Branch // the future that was left
@@ -61,7 +62,7 @@ func (p *Player) pictureKey() pictureKey {
 	}
 	v := p.view(s)
 	k := pictureKey{page: p.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
-		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), pin: v.Detail.Pin,
+		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), prefs: p.Prefs, pin: v.Detail.Pin,
 		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop(), subject: p.subject()}
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets

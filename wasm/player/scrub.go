@@ -126,6 +126,7 @@ func (p *Player) ScrubHeight() float64 {
 // scrubKey is all that the scrubber follows from.
 type scrubKey struct {
 	page, layout, plan, dress string
+	prefs                     Prefs
 	line                      *model.Timeline
 	first, last, step         int
 	futures, branch           int
@@ -140,7 +141,7 @@ func (p *Player) scrubKey() scrubKey {
 	if !p.Hash.Stage() || p.Head == nil && p.Live == nil {
 		return scrubKey{}
 	}
-	k := scrubKey{page: p.Hash.Page, layout: p.Layout(), plan: p.Plan(), dress: p.chosen() + " " + p.Lang(), width: p.Window.W, height: p.Window.H, engines: p.Compared() != nil}
+	k := scrubKey{page: p.Hash.Page, layout: p.Layout(), plan: p.Plan(), dress: p.chosen() + " " + p.Lang(), prefs: p.Prefs, width: p.Window.W, height: p.Window.H, engines: p.Compared() != nil}
 	if p.Hash.Page == "live" {
 		if p.Live != nil {
 			p.Live.scrubKey(&k)
