@@ -225,8 +225,8 @@ func (t *Tracker) describeSeries(s *series) (Finding, bool) {
 	alike := count(s.writes, func(c *Change) bool { return c.lead == s.path && patternNames[c.pattern] == f.Variant })
 	f.Object, f.Paths, f.Writers, f.Example = s.ref, []string{s.path}, s.writes.writers(), lastSamples(samples)
 	switch turns := countTurns(s.path, samples); {
-	case turns.undone > 1 && turns.removals == 0 && turns.taken[""] == 0 && len(turns.taken) > 1:
-		f.Kind, f.Variant, f.Writers = KindFight, variantOverwrite, slices.Sorted(maps.Keys(turns.taken))
+	case turns.undone > 1 && turns.removals == 0 && len(turns.taken) > 1:
+		f.Kind, f.Variant, f.Writers = KindFight, variantOverwrite, slices.SortedFunc(maps.Keys(turns.taken), func(a, b string) int { return cmp.Or(knownFirst(a, b), cmp.Compare(a, b)) })
 	case alike == len(s.writes) && f.Variant != patternNames[progress]:
 	case undone(samples) > 1:
 		f.Variant = patternNames[cycle]

@@ -236,3 +236,144 @@ func TestAClientThatRemovesAField(t *testing.T) {
 		{"one of its fields", ``, rounds(second, 2*second, "metadata.labels.x", same, nil, "spec.other", 1)},
 	})
 }
+
+func TestSteadyWeights(t *testing.T) {
+	const first, second = `"2026-03-01T12:00:00Z"`, `"2026-03-01T12:00:20Z"`
+	for _, c := range []struct {
+		kind, path, manager string
+		writers             string // one letter for each value: a program, Kubernetes or unknown
+		values              []string
+		want                weight
+	}{
+		{"Widget", "status.at", "op", "pp", []string{first, second}, routine},
+		{"Widget", "data.at", "op", "pp", []string{first, second}, stamped},
+		{"Widget", "data.at", "op", "pp", []string{first, `"never"`}, written},
+		{"Widget", "status.state", "op", "pp", []string{`"a"`, `"a"`}, reported},
+		{"Widget", "status.state", "op", "pp", []string{`"try 1"`, `"done"`}, reported},
+		{"Widget", "data.x", "op", "k?k?", []string{"1", "", "2", ""}, written},
+		{"Widget", "data.x", kcm, "k?k?", []string{"1", "", "2", ""}, routine},
+		{"Widget", "data.x", "op", "kkkk", []string{"1", "", "2", ""}, routine},
+		{"Widget", "data.x", "op", "k?k?", []string{"1", "2", "3", "4"}, routine},
+		{"Widget", "data.x", "op", "kkkkk", []string{"1", "2", "1", "2", "1"}, alternating},
+		{"Endpoints", "subsets", "op", "kkkkk", []string{"1", "2", "1", "2", "1"}, routine},
+		{"Secret", HiddenPath, "op", "?????", []string{"", "", "", "", ""}, routine},
+	} {
+		f, before := &field{}, ""
+		for i, value := range c.values {
+			writer := map[byte]string{'p': "op", 'k': kcm}[c.writers[i]]
+			f.samples = append(f.samples, Sample{Writer: writer, Value: value, before: sum([]byte(before)), after: sum([]byte(value)), opaque: c.path == HiddenPath})
+			before = value
+		}
+		state := parse(t, fmt.Sprintf(`{"metadata":{"name":"a","managedFields":[{"manager":%q,"fieldsV1":{"f:spec":{}}}]}}`, c.manager))
+		if got := (&object{ref: Ref{Kind: c.kind}, state: state, fields: map[string]*field{c.path: f}}).weigh(c.path); got != c.want {
+			t.Errorf("%+v: got %d", c, got)
+		}
+	}
+}
+
+func TestSteadySeriesThatAFindingCovers(t *testing.T) {
+	for _, c := range []struct {
+		path string
+		f    Finding
+		want int
+	}{
+		{"", Finding{Kind: KindPile, Severity: "note"}, 1},
+		{"", Finding{Kind: KindLoop, Severity: "warning"}, 0},
+		{"data.a", Finding{Kind: KindRollout, Severity: "note"}, 1},
+		{"data.a", Finding{Kind: KindLoop, Severity: "warning"}, 1},
+		{"data.a", Finding{Kind: KindLoop, Severity: "note", Paths: []string{"status.at"}}, 0},
+		{"data.a", Finding{Kind: KindStuck, Severity: "warning"}, 0},
+		{"data.a", Finding{Severity: "warning"}, 0},
+	} {
+		if got := (&series{path: c.path, members: []*object{{}}}).findings(map[Ref][]*Finding{{}: {&c.f}}); len(got) != c.want {
+			t.Errorf("%q and %+v: got %d findings", c.path, c.f, len(got))
+		}
+	}
+}
+
+func TestSteadyCreationsEndWithTheLatestObject(t *testing.T) {
+	w := newWorld(t)
+	var all []*thing
+	w.every(20*second, 4, func(i int) { all = append(all, w.create("op", "Secret", fmt.Sprint("s-bcdf", i), nil)) })
+	all[0].set("op", "data.a", 1)
+	w.every(second, 1, func(int) {
+		old := w.existing("op", "Secret", "s-bcdfg", nil)
+		old.send(TypeModified)
+		old.send(TypeDeleted)
+	})
+	if found := w.Findings(); len(found) != 1 || found[0].at().Name != "s-bcdf3" {
+		t.Errorf("got %+v", found)
+	}
+}
+
+func TestSteadyEdges(t *testing.T) {
+	const args = "note steady: op keeps changing spec.args of Widget shop/a."
+	grow := func(w *world, o *thing) { w.every(20*second, 3, func(i int) { o.set("op", "spec.args", letters(i)) }) }
+	// replace creates objects, and deletes the oldest one after each creation from the given one on.
+	replace := func(n, from int, writer, kind, ownerKind string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			owner, all := w.create("kubectl", ownerKind, "o", nil), []*thing{}
+			w.every(20*second, n, func(i int) {
+				if all = append(all, w.create(writer, kind, fmt.Sprint("o-", i), owner)); i >= from {
+					all[i-from].send(TypeDeleted)
+				}
+			})
+		}
+	}
+	turns := func(writers string, values ...any) func(*world, *thing) {
+		return func(w *world, o *thing) {
+			w.every(20*second, len(values), func(i int) { o.set(writers[i:i+1], "spec.x", values[i], "status.n", i) })
+		}
+	}
+	const (
+		secrets = "note steady: op keeps recreating Secret shop/o-*."
+		both    = "a and b keep changing spec.x of Widget shop/a."
+	)
+	checkHeadlines(t, []ruleCase{
+		{"a first event long before", ``, func(w *world, _ *thing) {
+			o := w.existing("user", "Widget.example.com", "b", nil)
+			o.send(TypeModified)
+			w.wait(20 * second)
+			w.every(40*second, 2, func(i int) { o.set("op", "spec.args", letters(i)) })
+		}},
+		{"in a cut", args, func(w *world, o *thing) {
+			grow(w, o)
+			w.Restrict(w.Genuine(""))
+			w.Advance(w.now.Add(time.Hour))
+		}},
+		{"after a loop has ended", "warning timestamp: op keeps changing status.at of Widget shop/a.\n" + args, func(w *world, o *thing) {
+			w.every(second, 12, func(int) { o.set("op/status", "status.at", w.now) })
+			w.wait(time.Hour)
+			grow(w, o)
+		}},
+		{"each new object is set up", `note steady: op keeps recreating Service shop/web.`, func(w *world, _ *thing) {
+			w.every(20*second, 3, func(i int) {
+				o := w.create("op", "Service", "web", nil)
+				o.set("op", "spec.args", letters(i))
+				o.send(TypeDeleted)
+			})
+		}},
+		{"a name returns among others", `note steady: op keeps recreating Pod shop/a-*.`, func(w *world, o *thing) {
+			w.every(20*second, 3, func(i int) { w.create("op", "Pod", fmt.Sprint("a-", i%2), o).send(TypeDeleted) })
+		}},
+		{"the Pods of a Job", ``, replace(4, 9, kcm, "Pod", "Job.batch")},
+		{"the Pods of a DaemonSet", `note steady: kube-controller-manager (DaemonSet controller) keeps recreating Pod shop/o-*.`, replace(3, 1, kcm, "Pod", "DaemonSet.apps")},
+		{"scheduled Jobs whose owner is unknown", ``, replace(3, 1, kcm, "Job.batch", "Gadget.example.com")},
+		{"two more", secrets, replace(3, 2, "op", "Secret", "Gadget.example.com")},
+		{"three more", `note owned: op keeps creating Secret objects for Gadget shop/o.`, replace(4, 3, "op", "Secret", "Gadget.example.com")},
+		{"a bounded history", secrets, replace(9, 5, "op", "Secret", "Gadget.example.com")},
+		{"half are deleted", secrets, replace(6, 3, "op", "Secret", "Gadget.example.com")},
+		{"only a deletion", ``, func(w *world, _ *thing) { w.existing("op", "Secret", "old", nil).send(TypeDeleted) }},
+		{"an unknown client scales to zero", `note overwrite: gitops and an unknown client keep overwriting spec.replicas of Widget shop/a.`, func(w *world, o *thing) {
+			w.every(30*second, 2, func(int) {
+				o.setUnowned("spec", "replicas", 0)
+				w.wait(30 * second)
+				o.set("gitops", "spec.replicas", 1)
+			})
+			w.every(30*second, 1, func(int) { o.setUnowned("spec", "replicas", 0) })
+		}},
+		{"one change is undone", "note steady: " + both, turns("ababa", 1, 2, 1, 3, 4)},
+		{"one side wrote once", "note cycle: " + both, turns("aaba", 1, 2, 1, 2)},
+		{"one side removes", "note cycle: " + both, turns("ababa", 1, nil, 1, nil, 1)},
+	})
+}
