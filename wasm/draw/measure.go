@@ -212,7 +212,7 @@ func Wrap(s string, first, width, size float64, bold bool, most int) (lines []st
 	for len(lines) < most-1 && TextWidth(s, size, bold, false) > room {
 		cut, before := 0, ' '
 		for i, r := range s {
-			if i > 0 && (r == ' ' || wide(r) || wide(before)) {
+			if i > 0 && (r == ' ' || wide(r) || wide(before)) && !strings.ContainsRune("，。、：；！？）”", r) {
 				if TextWidth(strings.TrimRight(s[:i], " "), size, bold, false) > room {
 					break
 				}
