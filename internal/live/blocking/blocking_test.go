@@ -100,6 +100,9 @@ func TestStories(t *testing.T) {
 		"dependents hold a foreground deletion":      {Snapshot{o(widgets+" Widget w", deleting+`"finalizers":["foregroundDeletion"],`, ""), o("v1 Pod p Widget/w", deleting, "")}, "p", nil},
 		"a cycle":                                    {Snapshot{o(widgets+" Widget a Widget/b", "", pending), o(widgets+" Widget b Widget/a", "", pending)}, "b", []string{"Owned by Widget shop/b"}},
 		"an owner outside the file":                  {Snapshot{o("v1 Pod p ReplicaSet/rs", "", "")}, "", []string{"shows no unfinished work", "whose state is unknown", "not in the file"}},
+		"a conventional condition":                   {Snapshot{o(widgets+" Widget w", "", condition("Ready", "True"))}, "", []string{"shows no unfinished work"}},
+		"an unknown condition":                       {Snapshot{o(widgets+" Widget w", "", condition("Released", "False"))}, "", []string{"Check what its other conditions mean", "Released is False"}},
+		"a condition of a workload":                  {Snapshot{o("v1 Pod p", "", condition("Initialized", "True"))}, "", []string{"shows no unfinished work"}},
 		"a replaced owner":                           {Snapshot{o("v1 Pod p Widget/w", "", ""), Object{o(widgets+" Widget w", "", "").Object, "new"}}, "", []string{"another UID"}},
 		"a crowd":                                    {append(Snapshot{o("apps/v1 ReplicaSet rs", "", "")}, crowd...), "p0 p1 p2 p3 p4 p5 p6 p7 p8 p9", []string{"Further unfinished objects: 15"}},
 	} {

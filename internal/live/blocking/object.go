@@ -104,6 +104,15 @@ type Fact struct {
 // Unfinished reports whether a fact shows that the object has not reached its desired state.
 func (s State) Unfinished() bool { return len(s.Facts) > 0 && s.Facts[0].Unfinished }
 
+// hasUnknownConditions reports whether a condition has no conventional meaning, so that either status can be bad.
+// The conditions of the built-in workloads are all known.
+func (s State) hasUnknownConditions() bool {
+	isWorkload := s.Object.Group == "apps" || s.Object.Group == "batch" || s.Object.Group == "" && s.Object.Kind == "Pod"
+	return !isWorkload && slices.ContainsFunc(s.Facts, func(f Fact) bool {
+		return f.Kind == "condition" && !analysis.IsAbnormal(f.Name, "True") && !analysis.IsAbnormal(f.Name, "False")
+	})
+}
+
 func (o Object) state() State {
 	facts := slices.Concat(o.deletionFacts(), o.containerFacts(), o.conditionFacts(), o.progressFacts())
 	slices.SortStableFunc(facts, func(a, b Fact) int { return cmp.Compare(rank(a), rank(b)) })

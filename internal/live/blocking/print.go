@@ -20,6 +20,8 @@ func (s *Story) Print(page *report.Page, lang string, now time.Time) {
 		p.Heading(p.say("waits", "object", name, "blocker", s.Blocking[0].Object.String()))
 	case s.Unfinished():
 		p.Heading(p.say("unfinished", "object", name))
+	case s.hasUnknownConditions():
+		p.Heading(p.say("unjudged", "object", name))
 	default:
 		p.Heading(p.say("quiet", "object", name))
 	}
