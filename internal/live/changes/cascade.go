@@ -331,7 +331,7 @@ func (c *chain) addGroup(objects []*object, l Link) bool {
 		l.Change = "created"
 	case own && c.f.Variant == variantEvicted:
 		l.Change = variantEvicted
-	case !own && created >= minRepeats && 5*deleted < 2*created: // a rollout deletes Pods, but keeps ReplicaSets
+	case (!own || c.f.Kind == "") && created >= minRepeats && 5*deleted < 2*created: // a rollout deletes Pods, but keeps ReplicaSets
 		l.Change = "added"
 	case deleted > 1:
 		l.Change = "replaced"
@@ -396,21 +396,35 @@ func controllerOf(object, owner Ref, path string) string {
 // traceAll gives findings their cascades, and moves effects below their causes.
 func (t *Tracker) traceAll(hits []Finding, all []*series) []Finding {
 	var g *graph
-	t.joinDeleted(hits)
 	for i := range hits {
 		f := &hits[i]
 		if t.addSuspects(f); slices.Contains(f.Writers, controllerManager) {
 			f.Controller = controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(f.at()), f.path())
 		}
+	}
+	t.joinDeleted(hits)
+	for i := range hits {
+		f := &hits[i]
 		// A note gets no cascade if it has ended, or if it can be polling.
 		minor := f.Ended || f.Kind == KindLoop && isStatus(f.path()) && f.steady == routine
-		if f.Kind == "" || f.Kind == KindStuck || f.Severity != evidence.Warning && f.Kind != KindRollout && minor {
+		if f.Kind == "" || f.Kind == KindStuck {
 			continue
 		}
 		if g == nil {
 			g = t.graph(all)
 		}
-		g.trace(f, i < maxSought)
+		if f.Severity == evidence.Warning || f.Kind == KindRollout || !minor {
+			g.trace(f, i < maxSought)
+		}
+		if f.starts = g.startsOf(f); i < maxSought {
+			g.addDriver(f)
+		}
+		if f.role() == roleActs && (f.Harmed.Kind == "" || f.Kind == KindRollout) && slices.ContainsFunc(f.Writers, isProgram) {
+			f.Owner = t.ownerOf(f.Object)
+			if strings.HasSuffix(f.Object.Name, "*") {
+				f.Owner = t.ownerOf(f.at())
+			}
+		}
 	}
 	return t.adoptSymptoms(hits)
 }

@@ -213,9 +213,9 @@ func TestOneCauseOfTwoWorkloadsIsOneFinding(t *testing.T) {
 	said := Words{Lang: "en"}.Explain(found[0], time.Time{})
 	got := strings.Join([]string{said.Title, said.Brief, said.Headline, said.Symptoms[0].Brief}, "\n")
 	if want := `Pods restart every 15 s
-Deployment shop/web · 4 rollouts
+Secret shop/web → Deployment shop/web · 4 rollouts
 sync keeps rewriting Secret shop/web, which probably restarts the Pods of Deployment shop/web.
-Deployment shop/worker · 4 rollouts`; got != want {
+Secret shop/web → Deployment shop/worker · 4 rollouts`; got != want {
 		t.Errorf("got:\n%s", got)
 	}
 }

@@ -70,6 +70,7 @@ type Change struct {
 	lead         string  // the path of a field with that pattern
 	spec         bool    // the generation changed
 	values       uint64  // a hash of the values that returned
+	early        bool    // it took a Lease that had not expired
 	followsOwner bool    // the owner's spec changed since the object's previous change
 }
 

@@ -58,16 +58,24 @@ type Finding struct {
 	Suspects []string `json:"suspects,omitempty"`
 	// Before is what changes just before most rounds of the finding. If it is a probable cause, Cascade starts with it.
 	Before *Link `json:"before,omitempty"`
+	// Owner is the owner of the dependent that a program recreates or rewrites.
+	Owner Ref `json:"owner,omitzero"`
+	// Driver is a related custom resource that the same writer updates in the same rounds.
+	Driver *Link `json:"driver,omitempty"`
+	// Finished is set if the Jobs finish before they are deleted, and Unexpired if a Lease is taken before it expires.
+	Finished  bool `json:"finished,omitempty"`
+	Unexpired bool `json:"unexpired,omitempty"`
 	// NamedBy lists the objects that share Object and change in step with it. They are the second link of Cascade.
 	NamedBy []string `json:"namedBy,omitempty"`
 	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.
 	Unwatched []Ref `json:"unwatched,omitempty"`
 
-	Count int       `json:"count"`
-	Rate  float64   `json:"rate,omitempty"` // per second, of all objects; 0 if it is unknown
-	First time.Time `json:"first,omitzero"`
-	Last  time.Time `json:"last,omitzero"`
-	Ended bool      `json:"ended,omitempty"` // it has not happened for much longer than usual
+	Count  int       `json:"count"`
+	Rate   float64   `json:"rate,omitempty"`   // per second, of all objects; 0 if it is unknown
+	Period float64   `json:"period,omitempty"` // in seconds, of Object alone, if there are several objects
+	First  time.Time `json:"first,omitzero"`
+	Last   time.Time `json:"last,omitzero"`
+	Ended  bool      `json:"ended,omitempty"` // it has not happened for much longer than usual
 	// Example holds the latest steps in Object.
 	Example []Sample `json:"example,omitempty"`
 	// Cascade lists the first cause and what it probably sets off, in order. It is empty, or has several links.
@@ -79,15 +87,16 @@ type Finding struct {
 	// Obstacles says what blocks the deletion of a Namespace. It is nil if that is unknown.
 	Obstacles *Obstacles `json:"obstacles,omitempty"`
 
-	futile     bool     // it is a loop whose changes cannot be progress
-	slow       bool     // it is a loop that is a warning despite its rate
-	lastChange int      // the number of a loop's latest Change
-	anchor     Ref      // the object in which the rule found the problem, if that is not Object
-	steps      []step   // from the first cause of rollouts to the workload
-	members    []member // of Cascade
-	cause      *series  // of Before
-	earliest   bool     // it precedes another finding, and nothing precedes it
-	steady     weight   // of its series, if it is from findSteady
+	futile     bool        // it is a loop whose changes cannot be progress
+	slow       bool        // it is a loop that is a warning despite its rate
+	lastChange int         // the number of a loop's latest Change
+	anchor     Ref         // the object in which the rule found the problem, if that is not Object
+	steps      []step      // from the first cause of rollouts to the workload
+	members    []member    // of Cascade
+	cause      *series     // of Before
+	starts     []time.Time // of its rounds
+	earliest   bool        // it precedes another finding, and nothing precedes it
+	steady     weight      // of its series, if it is from findSteady
 }
 
 const (
@@ -260,7 +269,9 @@ func (t *Tracker) merge(hits []Finding) []Finding {
 			continue
 		}
 		f := &all[i]
-		f.Count += hit.Count
+		if f.Count += hit.Count; f.Period == 0 && f.Rate > 0 {
+			f.Period = 1 / f.Rate
+		}
 		for _, s := range hit.Symptoms { // one example of each sort is enough
 			if len(f.Symptoms) < maxListed && !slices.ContainsFunc(f.Symptoms, func(known Finding) bool { return known.ID() == s.ID() }) {
 				f.Symptoms = append(f.Symptoms, s)
@@ -284,7 +295,7 @@ func (t *Tracker) merge(hits []Finding) []Finding {
 	slices.SortStableFunc(all, func(a, b Finding) int {
 		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
-	return all
+	return t.joinRounds(all)
 }
 
 // rate returns how many of n evenly spaced events happen per second, or 0 if no time passed.

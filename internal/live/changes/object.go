@@ -51,6 +51,7 @@ type object struct {
 	lastChange       int       // the number of the latest Change
 	lastSpec         int       // the number of the latest Change of the spec
 	specChanged      time.Time // its time
+	specWriter       string    // its writer, if it set a field of the spec
 
 	found    []Finding // what the rules find in the history, if examined is set
 	repeated string    // see repeatedField, if examined is set
@@ -165,7 +166,10 @@ func (o *object) record(c Change, owner *object) {
 		o.since = c.At
 	}
 	if c.spec || c.Op == FirstSeen {
-		o.lastSpec, o.specChanged = c.number, c.At
+		o.lastSpec, o.specChanged, o.specWriter = c.number, c.At, ""
+		if slices.ContainsFunc(c.Fields, func(f Field) bool { return strings.HasPrefix(f.Path, "spec.") }) && c.Subresource == "" {
+			o.specWriter = c.Writer
+		}
 	}
 }
 
@@ -192,6 +196,11 @@ func (o *object) setState(state Object) {
 // specChangedSince reports whether the spec changed at or after a time. It returns false for nil.
 func (o *object) specChangedSince(at time.Time) bool {
 	return o != nil && o.lastSpec > 0 && !o.specChanged.Before(at)
+}
+
+// isRewrittenBy reports whether a program other than kubectl made the latest change of the spec. It returns false for nil.
+func (o *object) isRewrittenBy(writer string) bool {
+	return o != nil && o.specWriter == writer && isProgram(writer) && !isKubectl(writer)
 }
 
 func (c *Change) size() int {

@@ -89,7 +89,8 @@ func (c *chain) precedes(s *series, effect *object, times []time.Time, period ti
 	reports := isStatus(f.path()) && !isStatus(s.path) // a program also reports its own work
 	other := unnamedRemovals(s.path, s.samplesOf(s.path)) > 1 ||
 		slices.ContainsFunc(writers, func(w string) bool { return isProgram(w) && (reports || !slices.Contains(f.Writers, w)) })
-	if !other || f.Kind == KindFight && !reports || strings.HasPrefix(s.path, "status.conditions") || s.weight == measured && !l.isStrong() {
+	labelled := s.path == "" && l.Relation == RelationNamed && strings.Contains(l.Via, "abels.") && !reports // as the records of a history are
+	if !other || labelled || f.Kind == KindFight && !reports || strings.HasPrefix(s.path, "status.conditions") || s.weight == measured && !l.isStrong() {
 		l = Link{}
 	}
 	near := s.ref.Namespace == effect.ref.Namespace || s.ref.Namespace == "" || effect.ref.Namespace == ""

@@ -70,8 +70,11 @@ func (t *Tracker) addSuspects(f *Finding) {
 	// Kubernetes only replaces what someone else deletes, often the operator of the workload.
 	if f.Kind == KindRecreate && f.Variant != variantEvicted && isBuiltIn(f.Writers[0]) {
 		for _, ref := range t.ancestors(f.at()) {
-			if o := t.find(ref); o != nil {
-				f.Suspects = suspects(o, nil)
+			if o := t.find(ref); o != nil && o.deleted > 1 { // the garbage collector deletes its dependents
+				f.Suspects = nil
+				return
+			} else if o != nil {
+				f.Suspects = suspects(o, []string{"helm"}) // like kubectl, it only installs a manifest
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,13 +29,20 @@ const (
 
 func (r Ref) isLease() bool { return r.kind() == Ref{Group: "coordination.k8s.io", Kind: "Lease"} }
 
+// tenure is who holds a Lease, and until when.
+type tenure struct {
+	holder  string
+	expires time.Time
+}
+
 // noteHolder records a change if an event gives a Lease to another holder, and reports whether it did.
 func (t *Tracker) noteHolder(e Event) bool {
 	lease := e.Object
 	if !lease.Ref.isLease() || lease.Ref.Namespace == "kube-node-lease" {
 		return false
 	}
-	previous, holder := t.holders[lease.Ref], clip(string(rawjson.Lookup(lease.json, "spec", "holderIdentity")), maxValue)
+	previous, expires := t.holders[lease.Ref].holder, t.holders[lease.Ref].expires
+	holder := clip(string(rawjson.Lookup(lease.json, "spec", "holderIdentity")), maxValue)
 	if e.Type == TypeDeleted || len(holder) <= len(`""`) {
 		delete(t.holders, lease.Ref)
 		return false
@@ -42,7 +50,9 @@ func (t *Tracker) noteHolder(e Event) bool {
 	if previous == "" && len(t.holders) == maxLeases {
 		clear(t.holders) // the next renewal names each holder again
 	}
-	t.holders[lease.Ref] = holder
+	renewed := timeAt(lease.json, "spec", "renewTime")
+	seconds, _ := strconv.Atoi(string(rawjson.Lookup(lease.json, "spec", "leaseDurationSeconds"))) // or else it has expired
+	t.holders[lease.Ref] = tenure{holder, renewed.Add(time.Duration(seconds) * time.Second)}
 	if previous == "" || previous == holder {
 		return false
 	}
@@ -51,7 +61,8 @@ func (t *Tracker) noteHolder(e Event) bool {
 	t.size -= o.size
 	writer := writerOf([]edit{{path: []segment{{name: "spec"}, {name: "holderIdentity"}}, after: []byte(holder)}}, nil, entries(lease.meta))
 	c := Change{Op: Updated, Writer: writer.manager, To: lease.Version(), number: t.changes + 1}
-	t.clock.stamp(&c, e.At, timeAt(lease.json, "spec", "renewTime"), nil)
+	c.early = !renewed.IsZero() && expires.Sub(renewed) > minLag // the holders' clocks can differ
+	t.clock.stamp(&c, e.At, renewed, nil)
 	o.note(&c, Field{holderPath, previous, holder}, progress, c.sample(holder))
 	t.record(o, c)
 	t.limit(o)
@@ -74,6 +85,7 @@ func findLeaderChanges(_ *Tracker, o *object, _ []Finding) []Finding {
 	}
 	f := series.describe()
 	f.Variant, f.Writers = "holder", series.writers()
+	f.Unexpired = 2*count(series, func(c *Change) bool { return c.early }) > len(series)
 	var hosts []string
 	comebacks := 0
 	for _, c := range series {

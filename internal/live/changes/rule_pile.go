@@ -15,8 +15,9 @@ import (
 
 // pileRule finds objects with generated names that one writer keeps creating, and that nobody removes.
 //
-// A change of the owner's spec explains the objects so far, and a number in it explains that many (wanted). A
-// history is bounded once deletions keep up. Objects that can be separate pieces of work are a note (isWork).
+// A change of the owner's spec explains the objects so far, unless their creator makes it. A number in the spec
+// explains that many (wanted). A history is bounded once deletions keep up. Objects that can be separate pieces
+// of work are a note (isWork).
 var pileRule = Rule{Kind: KindPile, Lesson: "duplicate-children@5", ofTracker: findPiles}
 
 // KindPile is the kind of a finding about objects that pile up.
@@ -26,6 +27,7 @@ const (
 	variantOwned     = "owned"
 	variantOwnerless = "ownerless"
 	variantCollision = "collision"
+	variantRewritten = "rewritten" // their creator also changes the owner's spec
 )
 
 const (
@@ -100,7 +102,7 @@ func (t *Tracker) growPile(o *object, created Object, c Change) {
 		p = &pile{first: c.At, last: c}
 		t.piles[o.kin()] = p
 	}
-	newSpec := owner != nil && owner.lastSpec > p.last.number
+	newSpec := owner != nil && owner.lastSpec > p.last.number && !owner.isRewrittenBy(c.Writer)
 	if newSpec || c.Writer != p.last.Writer || c.At.Sub(p.last.At) > maxPileGap {
 		*p = pile{first: c.At, found: p.found}
 	}
@@ -187,6 +189,8 @@ func (t *Tracker) describePile(p *pile, o *object, created Object) *Finding {
 		f.Object = owner.ref
 		if len(owner.samplesOf(collisionPath)) > 1 {
 			f.Variant = variantCollision
+		} else if owner.specChangedSince(p.first) && owner.isRewrittenBy(p.last.Writer) {
+			f.Variant = variantRewritten
 		}
 	}
 	if f.Rate*limit.Seconds() >= 1 && f.Unwatched == nil && !isKubectl(p.last.Writer) && !isWork(o, owner, created) {

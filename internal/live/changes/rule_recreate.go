@@ -26,6 +26,7 @@ const (
 	variantName     = "name"
 	variantPrefix   = "prefix"
 	variantDeleting = "deleting" // the objects are dependents of one that is being deleted
+	variantReplaced = "replaced" // a program keeps replacing the dependents of an owner
 )
 
 const (
@@ -53,8 +54,9 @@ type family struct {
 
 	deleted time.Time // of the last deletion
 	// vacant is set from the deletion of a short-lived replacement to the next creation.
-	vacant bool
-	found  *Finding
+	vacant   bool
+	finished bool // the last deleted object was a Job that had finished
+	found    *Finding
 
 	vacancies []*lineage // of the evicted Pods that have no replacement yet
 	evicted   *Finding
@@ -113,6 +115,7 @@ func (t *Tracker) noteDeath(o *object, last Object, c *Change) {
 	shortLived := o.born.replacement && c.At.Sub(o.born.at) <= maxLifetime
 	f.vacant = f.vacant || shortLived
 	f.deleted, f.name = c.At, o.ref.Name
+	f.finished = o.ref.Kind == "Job" && containsAny(string(rawjson.Lookup(last.json, "status")), `"completionTime"`, `"type":"Failed"`)
 	f.steps = lastSamples(append(f.steps, c.sample(o.ref.Name)))
 	o.born = birth{}
 }
@@ -156,7 +159,7 @@ func (t *Tracker) noteBirth(o *object, created Object, c *Change) {
 func (t *Tracker) describeFamily(key familyKey, o *object, c *Change) *Finding {
 	f := t.families[key]
 	found := &Finding{Kind: KindRecreate, Variant: variantName, Severity: evidence.Warning, Object: o.ref, anchor: o.ref, ObjectID: o.id, Writers: []string{c.Writer},
-		Count: f.rounds + 1, First: f.first, Last: c.At, Rate: rate(f.rounds+1, f.first, c.At), Example: lastSamples(f.steps)}
+		Count: f.rounds + 1, First: f.first, Last: c.At, Rate: rate(f.rounds+1, f.first, c.At), Example: lastSamples(f.steps), Finished: f.finished}
 	if !f.renamed {
 		return found
 	}

@@ -326,7 +326,7 @@ func TestSteadyEdges(t *testing.T) {
 		}
 	}
 	const (
-		secrets = "note steady: op keeps recreating Secret shop/o-*."
+		secrets = "note replaced: op keeps replacing the Secret objects of Gadget shop/o."
 		both    = "a and b keep changing spec.x of Widget shop/a."
 	)
 	checkHeadlines(t, []ruleCase{
@@ -353,7 +353,7 @@ func TestSteadyEdges(t *testing.T) {
 				o.send(TypeDeleted)
 			})
 		}},
-		{"a name returns among others", `note steady: op keeps recreating Pod shop/a-*.`, func(w *world, o *thing) {
+		{"a name returns among others", `note replaced: op keeps replacing the Pod objects of Widget shop/a.`, func(w *world, o *thing) {
 			w.every(20*second, 3, func(i int) { w.create("op", "Pod", fmt.Sprint("a-", i%2), o).send(TypeDeleted) })
 		}},
 		{"the Pods of a Job", ``, replace(4, 9, kcm, "Pod", "Job.batch")},

@@ -115,6 +115,8 @@ func explains(cause, f *Finding, isEffect bool) bool {
 		return false
 	case f.Kind == KindLoop && f.Rate > maxAmplification*cause.Rate:
 		return false
+	case cause.role() == roleReports && (f.Kind == KindRecreate || f.Kind == KindPile) && isProgram(f.Writers[0]) && !cause.isCaused() && f.Severity == cause.Severity:
+		return false // an owner's status reports what a program does to its dependents
 	case f.Severity == evidence.Note:
 		return isEffect || cause.Severity == evidence.Warning || cause.Kind == KindRollout || f.Kind == KindLoop && isStatus(f.path())
 	}
@@ -129,8 +131,10 @@ func (f *Finding) adopt(symptom *Finding) {
 	s, nested := *symptom, symptom.Symptoms
 	s.Demoted = s.Severity == evidence.Warning
 	s.Severity, s.Cascade, s.Symptoms, s.members = evidence.Note, nil, nil, nil
-	s.Before, s.cause, s.NamedBy = nil, nil, nil
-	s.Objects, s.ObjectCount = []Ref{s.Object}, 1
+	s.Before, s.cause, s.NamedBy, s.Driver, s.Owner = nil, nil, nil, nil, Ref{}
+	if s.ObjectCount == 0 {
+		s.Objects, s.ObjectCount = []Ref{s.Object}, 1
+	}
 	// A loop in the first link says nothing new, and neither does a series that the cascade shows.
 	shown := s.steady != routine && s.Kind != KindPile && slices.Contains(f.Involved(), s.at())
 	if repeats := s.Kind == KindLoop && s.Object == f.Object && slices.Contains(f.Paths, s.Paths[0]); !repeats && !shown {

@@ -30,7 +30,7 @@ type Tracker struct {
 	watched  map[Ref]bool // by kind
 	families map[familyKey]*family
 	piles    map[kin]*pile
-	holders  map[Ref]string // of Leases
+	holders  map[Ref]tenure // of Leases
 	deleting map[Ref]deletion
 	hits     hits                         // see settle
 	expired  time.Time                    // see Expire
@@ -49,7 +49,7 @@ type Tracker struct {
 func New() *Tracker {
 	return &Tracker{
 		objects: map[Ref]*object{}, byID: map[int]*object{}, watched: map[Ref]bool{},
-		families: map[familyKey]*family{}, piles: map[kin]*pile{}, holders: map[Ref]string{}, deleting: map[Ref]deletion{}, hits: hits{},
+		families: map[familyKey]*family{}, piles: map[kin]*pile{}, holders: map[Ref]tenure{}, deleting: map[Ref]deletion{}, hits: hits{},
 	}
 }
 
@@ -213,6 +213,9 @@ func (t *Tracker) touch(state Object) *object {
 		t.size += o.size
 	}
 	o.owner, o.apiVersion, o.serves = state.owner(), state.APIVersion, cmp.Or(servedPod(state), o.serves)
+	if o.owner.Name == "" && o.ref.kind() == (Ref{Kind: "Endpoints"}) && isBuiltIn(only(entries(state.meta)).manager) {
+		o.owner = Ref{Kind: "Service", Namespace: o.ref.Namespace, Name: o.ref.Name} // Kubernetes sets no owner reference
+	}
 	t.recent.MoveToFront(o.place)
 	return o
 }

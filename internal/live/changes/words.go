@@ -24,7 +24,15 @@ func (w Words) Say(key string, args ...string) string {
 	for i, arg := range args {
 		safe[i] = text.Visible(arg)
 	}
-	return text.In(w.Lang, "changes."+key, safe...)
+	said := text.In(w.Lang, "changes."+key, safe...)
+	if w.Lang == "zh" { // a message has spaces around a name, but Chinese words need none
+		for _, key := range [...]string{"changes.path.hidden", "changes.writer.other", "changes.writer.some"} {
+			if word := text.In(w.Lang, key); slices.Contains(args, word) {
+				said = strings.ReplaceAll(strings.ReplaceAll(said, " "+word, word), word+" ", word)
+			}
+		}
+	}
+	return said
 }
 
 // Count returns a message whose argument n is a count.
@@ -241,8 +249,8 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 // addExtent adds how often and where a finding happened.
 func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 	where, ended := text.Visible(f.Object.String()), ""
-	if f.Kind == KindRollout {
-		where = text.Visible(f.Harmed.String())
+	if f.Kind == KindRollout && f.Object != f.Harmed {
+		where += " → " + text.Visible(f.Harmed.String())
 	}
 	if f.ObjectCount > 1 {
 		where = w.Say("objects.kind", "n", explain.Count(f.ObjectCount), "kind", f.Object.Kind)
@@ -259,6 +267,8 @@ func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 	case f.Kind == KindRollout: // its title has the rate
 	case f.Rate >= 1.5:
 		out.Detail = w.sentences(out.Detail, w.Say("rate.fast", "rate", strconv.FormatFloat(f.Rate, 'f', 0, 64)))
+	case f.Period > 0:
+		out.Detail = w.sentences(out.Detail, w.Say("rate.each", "time", explain.Duration(int64(f.Period*float64(time.Second)))))
 	case f.Rate > 0:
 		out.Detail = w.sentences(out.Detail, w.Say("rate.slow", "time", explain.Duration(int64(float64(time.Second)/f.Rate))))
 	}

@@ -34,7 +34,7 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 		if out.Chain.From == "" && len(link.Times) > 0 {
 			out.Chain.From, out.Chain.To = Time(from), Time(to)
 		}
-		if i == 0 && len(link.Times) > 0 {
+		if i == 0 && len(link.Times) > 0 && l.Change != "updated" { // that link has the count
 			out.Chain.Total = w.Say("chain.total"+extents[l.Recent], "n", explain.Count(l.Count), "time", explain.Duration(int64(span.Round(time.Second))))
 		}
 		out.Chain.Links = append(out.Chain.Links, link)

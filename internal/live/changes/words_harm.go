@@ -2,6 +2,7 @@ package changes
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -12,7 +13,7 @@ import (
 func (w Words) harmArgs(f Finding) []string {
 	var every time.Duration
 	if f.Rate > 0 {
-		every = time.Duration(float64(time.Second) / f.Rate)
+		every = time.Duration(float64(time.Second) * cmp.Or(f.Period, 1/f.Rate))
 	}
 	if every > 2*time.Second {
 		every = every.Round(time.Second)
@@ -31,7 +32,11 @@ func (w Words) addRoot(out *evidence.Finding, f Finding) {
 	}
 	if f.Before != nil {
 		l := w.Link(*f.Before)
-		args := []string{"writer", l.Writer, "object", f.Before.Object.String(), "change", l.Change, "evidence", l.Evidence}
+		object := f.Before.Object.String()
+		if len(f.Before.Group) > 0 {
+			object = w.Say("root.group", "group", l.Name, "key", f.Before.Object.Key())
+		}
+		args := []string{"writer", l.Writer, "object", object, "change", l.Change, "evidence", l.Evidence}
 		if f.isCaused() {
 			out.Headline, out.Advice = w.sentences(out.Headline, w.Say("root.cause", args...)), w.Say("root.cause.advice", args...)
 		} else {
@@ -48,6 +53,23 @@ func (w Words) addRoot(out *evidence.Finding, f Finding) {
 	}
 }
 
+// addRelatives adds the owner, the custom resource and the dependents that take part in a finding.
+func (w Words) addRelatives(out *evidence.Finding, f Finding) {
+	if d := f.Driver; d != nil {
+		out.Detail = w.sentences(w.Say("root.driver", "writer", d.Writer, "field", w.Path(d.Path), "object", d.Object.String()), out.Detail)
+	}
+	if f.Owner.Name != "" {
+		out.Detail = w.sentences(w.Say("root.owner", "name", f.Object.Name, "owner", f.Owner.String()), out.Detail)
+	}
+	for _, l := range f.Cascade {
+		hidden := f.Severity == evidence.Note || !f.LeadsWithChain()
+		if hidden && l.Relation == RelationOwned && l.Via == f.Object.Name && (l.Change == "added" || l.Change == "replaced") && f.Kind != KindRecreate {
+			link := w.Link(l)
+			out.Detail = w.sentences(out.Detail, w.Say("root.dependents", "change", link.Change, "list", strings.TrimSpace(link.Kind+" "+link.Name)))
+		}
+	}
+}
+
 // addHarm adds the evidence for a cascade, and what the finding leaves open.
 func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	if f.Kind == KindRollout && f.Rate == 0 {
@@ -61,6 +83,17 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	if len(f.Writers) > 1 && (f.Kind == KindRollout || f.Kind == KindLoop) {
 		out.Headline = w.Say(key+".several.headline", args...)
 	}
+	switch {
+	case f.Finished:
+		out.Advice = w.Say("recreate-loop.finished.advice")
+	case f.Unexpired:
+		out.Advice = w.Say("leader-flap.unexpired.advice")
+	case f.Kind == KindRollout && f.Variant == patternNames[cycle] && len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed:
+		out.Advice = w.Say("rollout-loop.alone.advice", args...)
+	case f.Variant == variantReplaced && f.Severity == evidence.Note && !f.Demoted:
+		out.Detail = w.sentences(out.Detail, w.Say("recreate-loop.replaced.slow"))
+	}
+	w.addRelatives(out, f)
 	w.addRoot(out, f)
 	for _, l := range f.Cascade {
 		if l.Relation != "" && l.Path != "" && f.Before == nil {

@@ -1,0 +1,155 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+)
+
+// startsOf returns when each round of a finding starts. The round of a replacement starts with the request to delete.
+func (g *graph) startsOf(f *Finding) []time.Time {
+	if f.Kind != KindRecreate && f.Kind != KindPile {
+		if o := g.objects[f.Object]; o != nil {
+			return rounds(o.writesOf(f.path(), f.First, f.Last).times())
+		}
+		return nil
+	}
+	var writes run
+	members := []*object{g.objects[f.at()]}
+	if members[0] != nil && strings.HasSuffix(cmp.Or(f.Harmed, f.Object).Name, "*") {
+		members = g.kin[members[0].kin()]
+	}
+	for _, o := range members {
+		if o != nil {
+			writes = append(writes, o.between(time.Time{}, f.Last, func(c *Change) bool { return c.Op == Created || c.Op == Deleted })...)
+			writes = append(writes, o.writesOf("metadata.deletionTimestamp", time.Time{}, f.Last)...)
+		}
+	}
+	return rounds(writes.times())
+}
+
+// What a finding does in a round, in the order in which it probably causes the rest.
+const (
+	roleActs    = iota
+	roleKeeps   // a pile can be the history of other work
+	roleReports // a status or a timestamp
+)
+
+func (f *Finding) role() int {
+	note, alternates := f.Severity == evidence.Note, f.Variant == variantFlap || f.Variant == patternNames[cycle]
+	switch {
+	case f.Kind == KindPile:
+		return roleKeeps
+	case isStatus(f.path()) && (note || alternates || f.Kind == KindFight): // any other status loop triggers itself
+		return roleReports
+	case f.Kind == KindLoop && f.Variant == patternNames[timestamp] && note:
+		return roleReports
+	}
+	return roleActs
+}
+
+// reportsOn reports whether a finding is a status of the owner or the Driver of another one, at a similar pace. A
+// status can change several times in a round.
+func (f *Finding) reportsOn(work *Finding) bool {
+	status := f.Kind == KindLoop && isStatus(f.path()) && f.role() == roleReports && work.role() != roleReports
+	ofOwner := f.Object == work.Owner && slices.Equal(f.Writers, work.Writers) || f.Object == work.Object && work.Harmed.Kind != "" && work.Kind != KindRollout
+	drives := work.Driver != nil && f.Object == work.Driver.Object && slices.Contains(f.Writers, work.Driver.Writer)
+	return status && (ofOwner || drives) && overlap(work, f) && f.Rate <= 2*maxAmplification*work.Rate
+}
+
+// inRounds returns a link with counts if two findings have one period, and three in four rounds of the second start
+// in the half period after a round of the first. The other half is the quiet part of the cycle.
+func inRounds(first, second *Finding) (l Link) {
+	if len(first.starts) < minRepeats || len(second.starts) < minRepeats || first.Ended != second.Ended {
+		return l
+	}
+	period := pace(first.starts)
+	n, _ := follow(second.starts, first.starts, period/2, maxSkew)
+	if period < 2*minLag || (period-pace(second.starts)).Abs() > period/5 || n < minRepeats || 4*n < 3*len(second.starts) {
+		return l
+	}
+	followed, within := follow(first.starts, second.starts, maxSkew, period/2)
+	return Link{Followed: followed, Of: len(first.starts), Within: within.Seconds()}
+}
+
+// joinRounds orders the findings that repeat in the same rounds. The one that starts a round leads. A later one is its
+// symptom if their objects are related, and otherwise says what it comes after.
+func (t *Tracker) joinRounds(all []Finding) []Finding {
+	sought := all[:min(len(all), maxSought)]
+	for i := range sought {
+		for j := i + 1; j < len(sought); j++ {
+			a, b := &sought[i], &sought[j]
+			after, before := inRounds(a, b).Of > 0, inRounds(b, a).Of > 0
+			starts := b.role() < a.role() && (after || before || a.reportsOn(b)) || b.role() == a.role() && before && !after
+			// A fight has its own cause, and so has a finding that leads with one.
+			if starts && a.Severity == b.Severity && (a.Kind != KindFight || a.role() == roleReports) && !a.isCaused() && !b.isCaused() && a.NamedBy == nil {
+				moved := *b
+				copy(sought[i+1:j+1], sought[i:j])
+				sought[i] = moved
+			}
+		}
+	}
+	for j := range sought {
+		for i := 0; i < j && sought[j].Kind != ""; i++ {
+			t.joinRound(&sought[i], &sought[j])
+		}
+	}
+	return slices.DeleteFunc(all, func(f Finding) bool { return f.Kind == "" })
+}
+
+func (t *Tracker) joinRound(lead, f *Finding) {
+	l, cause, effect := inRounds(lead, f), t.objects[lead.at()], t.objects[f.at()]
+	if l.Of == 0 && !f.reportsOn(lead) || cause == nil || effect == nil || f.isCaused() || f.role() < lead.role() {
+		return
+	}
+	related := t.relate(effect, cause).Relation != ""
+	ownWork := f.role() > lead.role() && (slices.Equal(f.Writers, lead.Writers) || !slices.ContainsFunc(f.Writers, isProgram))
+	switch {
+	case (related && ownWork || f.reportsOn(lead)) && (f.Severity == evidence.Note || lead.Severity == evidence.Warning):
+		if lead.Before != nil && !lead.isCaused() && lead.Before.Object.kind() == effect.ref.kind() {
+			lead.Before = nil
+		}
+		lead.adopt(f)
+	case l.Of > 0 && f.Before == nil && effect.ref.Namespace == cause.ref.Namespace:
+		l.Object, l.Writer, l.Controller, l.Path, l.Change = lead.Object, lead.Writers[0], lead.Controller, lead.path(), patternNames[progress]
+		if l.Path == "" || lead.Variant == variantDeleting {
+			l.Object, l.Path, l.Change = cmp.Or(lead.Harmed, lead.Object), "", "added"
+		}
+		f.Before = &l
+	}
+}
+
+// addDriver finds a custom resource that a finding's writer updates in the same rounds, and whose name the object
+// shares or holds. A program reports its work in the object that asks for it.
+func (g *graph) addDriver(f *Finding) {
+	o := g.objects[f.at()]
+	if o == nil || len(f.starts) < minRepeats || f.role() == roleReports || f.NamedBy != nil {
+		return
+	}
+	for _, s := range g.series {
+		custom := strings.Contains(s.ref.Group, ".") && !strings.HasSuffix(s.ref.Group, ".k8s.io") && s.ref.Kind != o.ref.Kind
+		known := s.ref == f.Object || s.owner == o.ref || s.ref == o.owner && isStatus(s.path) || f.isCaused() && s.ref == f.Before.Object
+		if !custom || known || s.path == "" {
+			continue
+		}
+		writer := s.writes.writers()[0]
+		times := s.between(time.Time{}, g.clock.now, func(c *Change) bool { return c.Writer == writer }).times()
+		n, _ := follow(f.starts, times, minLag, minLag)
+		inStep := 4*n >= 3*len(f.starts) && len(rounds(times)) <= 2*len(f.starts)+1
+		if inStep && isProgram(writer) && slices.Contains(f.Writers, writer) && holdsName(o, s.ref) {
+			f.Driver = &Link{Object: s.ref, ObjectID: s.id, Writer: writer, Path: s.path, Change: patternNames[progress], Count: len(times)}
+			return
+		}
+	}
+}
+
+// holdsName reports whether an object has the name of another in its namespace, or has that name in its metadata.
+func holdsName(o *object, other Ref) bool {
+	if other.Name == o.ref.Name {
+		return other.Namespace == o.ref.Namespace
+	}
+	return mention(o.state.meta, other.Name, "", 0) != ""
+}
