@@ -401,29 +401,26 @@ func (t *Tracker) traceAll(hits []Finding, all []*series) []Finding {
 		if t.addSuspects(f); slices.Contains(f.Writers, controllerManager) {
 			f.Controller = controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(f.at()), f.path())
 		}
+		if f.role() == roleActs && (f.Harmed.Kind == "" || f.Kind == KindRollout) && slices.ContainsFunc(f.Writers, isProgram) {
+			f.Owner = cmp.Or(t.objects[f.Object], t.objects[f.at()], &object{}).owner
+		}
 	}
 	t.joinDeleted(hits)
 	for i := range hits {
 		f := &hits[i]
-		// A note gets no cascade if it has ended, or if it can be polling.
-		minor := f.Ended || f.Kind == KindLoop && isStatus(f.path()) && f.steady == routine
 		if f.Kind == "" || f.Kind == KindStuck {
 			continue
 		}
 		if g == nil {
 			g = t.graph(all)
 		}
+		// A note gets no cascade if it has ended, or if it can be polling.
+		minor := f.Ended || f.Kind == KindLoop && isStatus(f.path()) && f.steady == routine
 		if f.Severity == evidence.Warning || f.Kind == KindRollout || !minor {
 			g.trace(f, i < maxSought)
 		}
 		if f.starts = g.startsOf(f); i < maxSought {
 			g.addDriver(f)
-		}
-		if f.role() == roleActs && (f.Harmed.Kind == "" || f.Kind == KindRollout) && slices.ContainsFunc(f.Writers, isProgram) {
-			f.Owner = t.ownerOf(f.Object)
-			if strings.HasSuffix(f.Object.Name, "*") {
-				f.Owner = t.ownerOf(f.at())
-			}
 		}
 	}
 	return t.adoptSymptoms(hits)

@@ -57,14 +57,11 @@ type Finding struct {
 	Removed  bool     `json:"removed,omitempty"`
 	Suspects []string `json:"suspects,omitempty"`
 	// Before is what changes just before most rounds of the finding. If it is a probable cause, Cascade starts with it.
-	Before *Link `json:"before,omitempty"`
-	// Owner is the owner of the dependent that a program recreates or rewrites.
-	Owner Ref `json:"owner,omitzero"`
-	// Driver is a related custom resource that the same writer updates in the same rounds.
-	Driver *Link `json:"driver,omitempty"`
-	// Finished is set if the Jobs finish before they are deleted, and Unexpired if a Lease is taken before it expires.
-	Finished  bool `json:"finished,omitempty"`
-	Unexpired bool `json:"unexpired,omitempty"`
+	Before    *Link `json:"before,omitempty"`
+	Owner     Ref   `json:"owner,omitzero"`      // of the dependent that a program recreates or rewrites
+	Driver    *Link `json:"driver,omitempty"`    // a related custom resource that the writer updates in the same rounds
+	Finished  bool  `json:"finished,omitempty"`  // the Job finishes before it is deleted
+	Unexpired bool  `json:"unexpired,omitempty"` // the Lease is taken before it expires
 	// NamedBy lists the objects that share Object and change in step with it. They are the second link of Cascade.
 	NamedBy []string `json:"namedBy,omitempty"`
 	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.

@@ -28,7 +28,7 @@ func (t *Tracker) joinDeleted(hits []Finding) {
 		f := &hits[i]
 		if owner := t.deletedOwner(f); owner.Name != "" && roots[owner] == nil && isProgram(f.Writers[0]) {
 			f.Variant, f.Severity, f.Unwatched, f.Paths = variantDeleting, evidence.Warning, nil, t.deleting[owner].finalizers
-			roots[owner], f.Object, f.Harmed, f.ObjectID = f, owner, f.Object, 0
+			roots[owner], f.Object, f.Harmed, f.ObjectID, f.Owner = f, owner, f.Object, 0, Ref{}
 		}
 	}
 	for i := range hits {

@@ -11,22 +11,14 @@ import (
 
 // startsOf returns when each round of a finding starts. The round of a replacement starts with the request to delete.
 func (g *graph) startsOf(f *Finding) []time.Time {
-	if f.Kind != KindRecreate && f.Kind != KindPile {
-		if o := g.objects[f.Object]; o != nil {
-			return rounds(o.writesOf(f.path(), f.First, f.Last).times())
-		}
-		return nil
-	}
 	var writes run
-	members := []*object{g.objects[f.at()]}
-	if members[0] != nil && strings.HasSuffix(cmp.Or(f.Harmed, f.Object).Name, "*") {
-		members = g.kin[members[0].kin()]
+	members, creations := []*object{cmp.Or(g.objects[f.Object], &object{})}, f.Kind == KindRecreate || f.Kind == KindPile
+	if o := g.objects[f.at()]; o != nil && strings.HasSuffix(cmp.Or(f.Harmed, f.Object).Name, "*") {
+		members = g.kin[o.kin()]
 	}
 	for _, o := range members {
-		if o != nil {
-			writes = append(writes, o.between(time.Time{}, f.Last, func(c *Change) bool { return c.Op == Created || c.Op == Deleted })...)
-			writes = append(writes, o.writesOf("metadata.deletionTimestamp", time.Time{}, f.Last)...)
-		}
+		writes = append(writes, o.writesOf(cmp.Or(f.path(), "metadata.deletionTimestamp"), time.Time{}, f.Last)...)
+		writes = append(writes, o.between(time.Time{}, f.Last, func(c *Change) bool { return creations && (c.Op == Created || c.Op == Deleted) })...)
 	}
 	return rounds(writes.times())
 }
@@ -35,17 +27,15 @@ func (g *graph) startsOf(f *Finding) []time.Time {
 const (
 	roleActs    = iota
 	roleKeeps   // a pile can be the history of other work
-	roleReports // a status or a timestamp
+	roleReports // a status or a timestamp, unless it is a loop that triggers itself
 )
 
 func (f *Finding) role() int {
-	note, alternates := f.Severity == evidence.Note, f.Variant == variantFlap || f.Variant == patternNames[cycle]
+	note, alternates := f.Severity == evidence.Note, f.Variant == variantFlap || f.Variant == patternNames[cycle] || f.Kind == KindFight
 	switch {
 	case f.Kind == KindPile:
 		return roleKeeps
-	case isStatus(f.path()) && (note || alternates || f.Kind == KindFight): // any other status loop triggers itself
-		return roleReports
-	case f.Kind == KindLoop && f.Variant == patternNames[timestamp] && note:
+	case isStatus(f.path()) && (note || alternates), f.Kind == KindLoop && f.Variant == patternNames[timestamp] && note:
 		return roleReports
 	}
 	return roleActs
@@ -68,11 +58,11 @@ func inRounds(first, second *Finding) (l Link) {
 	}
 	period := pace(first.starts)
 	n, _ := follow(second.starts, first.starts, period/2, maxSkew)
-	if period < 2*minLag || (period-pace(second.starts)).Abs() > period/5 || n < minRepeats || 4*n < 3*len(second.starts) {
-		return l
+	if period >= 2*minLag && (period-pace(second.starts)).Abs() <= period/5 && n >= minRepeats && 4*n >= 3*len(second.starts) {
+		followed, within := follow(first.starts, second.starts, maxSkew, period/2)
+		l = Link{Followed: followed, Of: len(first.starts), Within: within.Seconds()}
 	}
-	followed, within := follow(first.starts, second.starts, maxSkew, period/2)
-	return Link{Followed: followed, Of: len(first.starts), Within: within.Seconds()}
+	return l
 }
 
 // joinRounds orders the findings that repeat in the same rounds. The one that starts a round leads. A later one is its
@@ -86,29 +76,25 @@ func (t *Tracker) joinRounds(all []Finding) []Finding {
 			starts := b.role() < a.role() && (after || before || a.reportsOn(b)) || b.role() == a.role() && before && !after
 			// A fight has its own cause, and so has a finding that leads with one.
 			if starts && a.Severity == b.Severity && (a.Kind != KindFight || a.role() == roleReports) && !a.isCaused() && !b.isCaused() && a.NamedBy == nil {
-				moved := *b
-				copy(sought[i+1:j+1], sought[i:j])
-				sought[i] = moved
+				copy(sought[i:], append([]Finding{*b}, sought[i:j]...))
 			}
 		}
 	}
 	for j := range sought {
-		for i := 0; i < j && sought[j].Kind != ""; i++ {
-			t.joinRound(&sought[i], &sought[j])
+		for i := range sought {
+			t.joinRound(&sought[i], &sought[j], i < j)
 		}
 	}
 	return slices.DeleteFunc(all, func(f Finding) bool { return f.Kind == "" })
 }
 
-func (t *Tracker) joinRound(lead, f *Finding) {
+// joinRound links a finding to its lead, which can be a note that is listed after the warning about a status.
+func (t *Tracker) joinRound(lead, f *Finding, listedFirst bool) {
 	l, cause, effect := inRounds(lead, f), t.objects[lead.at()], t.objects[f.at()]
-	if l.Of == 0 && !f.reportsOn(lead) || cause == nil || effect == nil || f.isCaused() || f.role() < lead.role() {
-		return
-	}
-	related := t.relate(effect, cause).Relation != ""
 	ownWork := f.role() > lead.role() && (slices.Equal(f.Writers, lead.Writers) || !slices.ContainsFunc(f.Writers, isProgram))
 	switch {
-	case (related && ownWork || f.reportsOn(lead)) && (f.Severity == evidence.Note || lead.Severity == evidence.Warning):
+	case cause == nil || effect == nil || f.isCaused() || f.role() < lead.role() || !listedFirst && f.role() == lead.role():
+	case listedFirst && (l.Of > 0 && ownWork && t.relate(effect, cause).Relation != "" || f.reportsOn(lead)) && (f.Severity == evidence.Note || lead.Severity == evidence.Warning):
 		if lead.Before != nil && !lead.isCaused() && lead.Before.Object.kind() == effect.ref.kind() {
 			lead.Before = nil
 		}
@@ -130,26 +116,14 @@ func (g *graph) addDriver(f *Finding) {
 		return
 	}
 	for _, s := range g.series {
-		custom := strings.Contains(s.ref.Group, ".") && !strings.HasSuffix(s.ref.Group, ".k8s.io") && s.ref.Kind != o.ref.Kind
+		custom := s.path != "" && strings.Contains(s.ref.Group, ".") && !strings.HasSuffix(s.ref.Group, ".k8s.io") && s.ref.Kind != o.ref.Kind
 		known := s.ref == f.Object || s.owner == o.ref || s.ref == o.owner && isStatus(s.path) || f.isCaused() && s.ref == f.Before.Object
-		if !custom || known || s.path == "" {
+		if !custom || known || !slices.Contains(f.Writers, s.writes.writers()[0]) || s.ref.Key() != o.ref.Key() && (s.ref.Name == o.ref.Name || mention(o.state.meta, s.ref.Name, "", 0) == "") {
 			continue
 		}
-		writer := s.writes.writers()[0]
-		times := s.between(time.Time{}, g.clock.now, func(c *Change) bool { return c.Writer == writer }).times()
-		n, _ := follow(f.starts, times, minLag, minLag)
-		inStep := 4*n >= 3*len(f.starts) && len(rounds(times)) <= 2*len(f.starts)+1
-		if inStep && isProgram(writer) && slices.Contains(f.Writers, writer) && holdsName(o, s.ref) {
-			f.Driver = &Link{Object: s.ref, ObjectID: s.id, Writer: writer, Path: s.path, Change: patternNames[progress], Count: len(times)}
-			return
+		own := s.between(time.Time{}, g.clock.now, func(c *Change) bool { return isProgram(c.Writer) && slices.Contains(f.Writers, c.Writer) })
+		if n, _ := follow(f.starts, own.times(), minLag, minLag); 4*n >= 3*len(f.starts) && len(rounds(own.times())) <= 2*len(f.starts)+1 && f.Driver == nil {
+			f.Driver = &Link{Object: s.ref, ObjectID: s.id, Writer: own.writers()[0], Path: s.path, Change: patternNames[progress], Count: len(own)}
 		}
 	}
-}
-
-// holdsName reports whether an object has the name of another in its namespace, or has that name in its metadata.
-func holdsName(o *object, other Ref) bool {
-	if other.Name == o.ref.Name {
-		return other.Namespace == o.ref.Namespace
-	}
-	return mention(o.state.meta, other.Name, "", 0) != ""
 }

@@ -38,14 +38,15 @@ func TestEndlessRollout(t *testing.T) {
 		story
 		want []string
 	}{
-		"endless":                {story{5, 1, "Machine", "op", ""}, []string{"1. warning " + replaced, "Symptom: status keeps", "!2. ", "!one rollout"}},
-		"one new one is gone":    {story{4, 1, "Machine", "op", ""}, []string{"1. note " + replaced, "one rollout", "!2. "}},
-		"the whole set once":     {story{3, 1, "Machine", "op", ""}, []string{"1. note " + replaced}},
-		"a history":              {story{5, 0, "Machine", "op", ""}, []string{"1. note " + replaced}},
-		"by hand":                {story{5, 1, "Machine", "kubectl", ""}, []string{"!warning"}},
-		"tasks":                  {story{5, 1, "TaskRun", "op", ""}, []string{"!warning", "!replacing"}},
-		"a schedule":             {story{5, 1, "Machine", "op", "spec.schedule"}, []string{"!warning", "!replacing"}},
-		"after a change of spec": {story{5, 1, "Machine", "op", "spec.version"}, []string{"!warning", "!replacing"}},
+		"endless":                  {story{5, 1, "Machine", "op", ""}, []string{"1. warning " + replaced, "Symptom: status keeps", "!2. ", "!one rollout"}},
+		"one new one is gone":      {story{4, 1, "Machine", "op", ""}, []string{"1. note " + replaced, "one rollout", "!2. "}},
+		"the whole set once":       {story{3, 1, "Machine", "op", ""}, []string{"1. note " + replaced}},
+		"a history":                {story{5, 0, "Machine", "op", ""}, []string{"1. note " + replaced}},
+		"by hand":                  {story{5, 1, "Machine", "kubectl", ""}, []string{"!warning"}},
+		"workers that come and go": {story{5, -1, "Runner", "op", ""}, []string{"!warning"}},
+		"tasks":                    {story{5, 1, "TaskRun", "op", ""}, []string{"!warning", "!replacing"}},
+		"a schedule":               {story{5, 1, "Machine", "op", "spec.schedule"}, []string{"!warning", "!replacing"}},
+		"after a change of spec":   {story{5, 1, "Machine", "op", "spec.version"}, []string{"!warning", "!replacing"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -86,7 +87,7 @@ func TestDependentsOfARewrittenOwner(t *testing.T) {
 }
 
 func TestFindingsInTheSameRounds(t *testing.T) {
-	story := func(owned bool, statusEvery int) *world {
+	story := func(owned bool, statusEvery, seconds int) *world {
 		w := newWorld(t)
 		volume, set := w.create("user", "Disk.example.com", "v", nil), w.create("helm", "StatefulSet.apps", "db", nil)
 		owner := w.create("user", "Widget.example.com", "m", nil)
@@ -94,7 +95,7 @@ func TestFindingsInTheSameRounds(t *testing.T) {
 			owner = volume
 		}
 		a, b, db := w.create("op", "Pod", "left", owner), w.create("op", "Pod", "right", owner), w.create(kcm, "Pod", "db-0", set)
-		w.every(second, 160, func(i int) {
+		w.every(second, seconds, func(i int) {
 			switch i % 20 {
 			case 1:
 				a.send(TypeDeleted)
@@ -111,9 +112,10 @@ func TestFindingsInTheSameRounds(t *testing.T) {
 		return w
 	}
 	const pods, after = "warning op keeps recreating 2 Pod objects", "It comes just after op writes Pod shop/left"
-	story(false, 20).says("1. "+pods, "The owner of left is Widget shop/m.", "once every 20 s for each object", "2. warning kube-controller-manager", after, "3. warning op keeps changing status.health", "!helm")
-	story(true, 20).says("1. "+pods, "Symptom: op keeps changing status.health", "!3. ")
-	story(false, 13).says("1. warning op keeps changing status.health", "2. "+pods)
+	story(false, 20, 160).says("1. "+pods, "The owner of left is Widget shop/m.", "once every 20 s for each object", "2. warning kube-controller-manager", after, "3. warning op keeps changing status.health", "!helm")
+	story(true, 20, 160).says("1. "+pods, "Symptom: op keeps changing status.health", "!3. ")
+	story(false, 20, 70).says("1. warning op keeps changing status.health", "s. "+after, "2. note op keeps recreating")
+	story(false, 13, 160).says("1. warning op keeps changing status.health", "2. "+pods)
 }
 
 func TestTheStartOfARoundLeads(t *testing.T) {

@@ -41,19 +41,18 @@ func (t *Tracker) noteHolder(e Event) bool {
 	if !lease.Ref.isLease() || lease.Ref.Namespace == "kube-node-lease" {
 		return false
 	}
-	previous, expires := t.holders[lease.Ref].holder, t.holders[lease.Ref].expires
-	holder := clip(string(rawjson.Lookup(lease.json, "spec", "holderIdentity")), maxValue)
+	previous, holder := t.holders[lease.Ref], clip(string(rawjson.Lookup(lease.json, "spec", "holderIdentity")), maxValue)
 	if e.Type == TypeDeleted || len(holder) <= len(`""`) {
 		delete(t.holders, lease.Ref)
 		return false
 	}
-	if previous == "" && len(t.holders) == maxLeases {
+	if previous.holder == "" && len(t.holders) == maxLeases {
 		clear(t.holders) // the next renewal names each holder again
 	}
 	renewed := timeAt(lease.json, "spec", "renewTime")
 	seconds, _ := strconv.Atoi(string(rawjson.Lookup(lease.json, "spec", "leaseDurationSeconds"))) // or else it has expired
 	t.holders[lease.Ref] = tenure{holder, renewed.Add(time.Duration(seconds) * time.Second)}
-	if previous == "" || previous == holder {
+	if previous.holder == "" || previous.holder == holder {
 		return false
 	}
 	t.managed = t.managed || rawjson.Lookup(lease.meta, "managedFields") != nil
@@ -61,9 +60,9 @@ func (t *Tracker) noteHolder(e Event) bool {
 	t.size -= o.size
 	writer := writerOf([]edit{{path: []segment{{name: "spec"}, {name: "holderIdentity"}}, after: []byte(holder)}}, nil, entries(lease.meta))
 	c := Change{Op: Updated, Writer: writer.manager, To: lease.Version(), number: t.changes + 1}
-	c.early = !renewed.IsZero() && expires.Sub(renewed) > minLag // the holders' clocks can differ
+	c.early = !renewed.IsZero() && previous.expires.Sub(renewed) > minLag // the holders' clocks can differ
 	t.clock.stamp(&c, e.At, renewed, nil)
-	o.note(&c, Field{holderPath, previous, holder}, progress, c.sample(holder))
+	o.note(&c, Field{holderPath, previous.holder, holder}, progress, c.sample(holder))
 	t.record(o, c)
 	t.limit(o)
 	return true

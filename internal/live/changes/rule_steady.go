@@ -20,8 +20,6 @@ const (
 	minSteadySpan = 30 * time.Second
 	minSlowSteady = 8  // changes, if they come less often than maxRepeatPace
 	maxSteady     = 10 // objects
-
-	minReplacedAgain = 2 // new dependents that are replaced too, which one rollout does not do
 )
 
 // weight says how much the repeated changes of a field can tell about a problem.
@@ -190,8 +188,7 @@ func (t *Tracker) isSteady(s *series) bool {
 	return spread && !overdue && (gap <= maxRepeatPace || len(times) >= minSlowSteady)
 }
 
-// findSteady returns notes about the steady series that no other finding covers, those that tell most first. Only
-// an endless rollout is a warning.
+// findSteady returns findings about the steady series that no other finding covers, those that tell most first.
 func (t *Tracker) findSteady(all []*series, hits []Finding) (notes []Finding) {
 	at := byAnchor(hits)
 	for _, s := range all {
@@ -199,9 +196,7 @@ func (t *Tracker) findSteady(all []*series, hits []Finding) (notes []Finding) {
 			continue
 		}
 		if f, ok := t.describeSeries(s); ok {
-			if f.steady = s.weight; f.Variant != variantReplaced {
-				f.Severity = evidence.Note
-			}
+			f.steady = s.weight
 			notes = append(notes, f)
 		}
 	}
@@ -251,38 +246,32 @@ func (t *Tracker) describeCreations(s *series) (Finding, bool) {
 		p.size, shortLived = p.size-o.deleted, shortLived+min(o.created, o.deleted)
 	}
 	f := *t.describePile(&p, s.object, s.state)
+	f.Severity = evidence.Note
 	bounded := t.piles[s.kin()] != nil && t.piles[s.kin()].level >= maxLevel
-	asked := owner.specChangedSince(times[0].Add(minLag))
 	// The owner's first event can hide a change of its spec, which does not explain two more rounds.
-	if asked && owner.specChanged.Equal(owner.since) && owner.created == 0 && isProgram(p.last.Writer) {
-		asked = owner.specChangedSince(times[len(times)-2].Add(minLag))
-	}
+	unsure := owner != nil && owner.specChanged.Equal(owner.since) && owner.created == 0 && isProgram(p.last.Writer)
+	asked := owner.specChangedSince(times[0].Add(minLag)) && (!unsure || owner.specChangedSince(times[len(times)-2].Add(minLag)))
 	switch {
 	case asked && !owner.isRewrittenBy(p.last.Writer) || isScheduled(owner):
 		return f, false
 	case p.size >= minRepeats && p.size > shortLived && !bounded:
 		return f, p.size > wanted(owner)
-	case asked:
-		return f, false
 	case len(s.members) == 1:
 		f.Harmed = s.ref
-	case s.owner.Name != "" && isProgram(p.last.Writer) && p.size < p.created && s.ref.Kind != "Job" && !isWork(s.object, owner, s.state):
-		f.Kind, f.Variant, f.Count, f.Severity = KindRecreate, variantReplaced, p.created, evidence.Note
-		if shortLived >= minReplacedAgain && surges(owner, times[0]) >= minRepeats && !isKubectl(p.last.Writer) {
-			f.Severity = evidence.Warning
+	case !asked && s.owner.Name != "" && isProgram(p.last.Writer) && p.size < p.created && s.ref.Kind != "Job" && !isWork(s.object, owner, s.state):
+		f.Kind, f.Variant, f.Count = KindRecreate, variantReplaced, p.created
+		if shortLived > 1 && owner != nil && surges(owner, times[0]) >= minRepeats && !isKubectl(p.last.Writer) {
+			f.Severity = evidence.Warning // one rollout does not replace its own new dependents
 		}
 		return f, true
 	}
 	f.Kind, f.Variant, f.Count, f.Object, f.Harmed = KindRecreate, variantSteady, p.created, f.Harmed, Ref{}
-	return f, isProgram(p.last.Writer) || shortLived > 1 && s.ref.Kind != "Job" // Kubernetes creates Jobs only on a schedule
+	return f, !asked && (isProgram(p.last.Writer) || shortLived > 1 && s.ref.Kind != "Job") // Kubernetes creates Jobs only on a schedule
 }
 
 // surges returns how often an owner's status has reported more replicas than its spec asks for since a time. A
 // rollout does that. A history is not counted as replicas, and a worker is replaced only after it has gone.
 func surges(owner *object, since time.Time) (n int) {
-	if owner == nil {
-		return 0
-	}
 	desired, err := strconv.Atoi(string(rawjson.Lookup(owner.state.json, "spec", "replicas")))
 	for _, s := range owner.samplesOf("status.replicas") {
 		if replicas, _ := strconv.Atoi(s.Value); err == nil && replicas > desired && !s.At.Before(since) {

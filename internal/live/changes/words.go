@@ -25,11 +25,9 @@ func (w Words) Say(key string, args ...string) string {
 		safe[i] = text.Visible(arg)
 	}
 	said := text.In(w.Lang, "changes."+key, safe...)
-	if w.Lang == "zh" { // a message has spaces around a name, but Chinese words need none
-		for _, key := range [...]string{"changes.path.hidden", "changes.writer.other", "changes.writer.some"} {
-			if word := text.In(w.Lang, key); slices.Contains(args, word) {
-				said = strings.ReplaceAll(strings.ReplaceAll(said, " "+word, word), word+" ", word)
-			}
+	for _, key := range [...]string{"changes.path.hidden", "changes.writer.other", "changes.writer.some"} {
+		if word := text.In(w.Lang, key); w.Lang == "zh" && slices.Contains(args, word) { // unlike a name, it needs no spaces
+			said = strings.ReplaceAll(strings.ReplaceAll(said, " "+word, word), word+" ", word)
 		}
 	}
 	return said

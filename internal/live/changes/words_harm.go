@@ -62,9 +62,8 @@ func (w Words) addRelatives(out *evidence.Finding, f Finding) {
 		out.Detail = w.sentences(w.Say("root.owner", "name", f.Object.Name, "owner", f.Owner.String()), out.Detail)
 	}
 	for _, l := range f.Cascade {
-		hidden := f.Severity == evidence.Note || !f.LeadsWithChain()
+		hidden, link := f.Severity == evidence.Note || !f.LeadsWithChain(), w.Link(l)
 		if hidden && l.Relation == RelationOwned && l.Via == f.Object.Name && (l.Change == "added" || l.Change == "replaced") && f.Kind != KindRecreate {
-			link := w.Link(l)
 			out.Detail = w.sentences(out.Detail, w.Say("root.dependents", "change", link.Change, "list", strings.TrimSpace(link.Kind+" "+link.Name)))
 		}
 	}
@@ -90,8 +89,6 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 		out.Advice = w.Say("leader-flap.unexpired.advice")
 	case f.Kind == KindRollout && f.Variant == patternNames[cycle] && len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed:
 		out.Advice = w.Say("rollout-loop.alone.advice", args...)
-	case f.Variant == variantReplaced && f.Severity == evidence.Note && !f.Demoted:
-		out.Detail = w.sentences(out.Detail, w.Say("recreate-loop.replaced.slow"))
 	}
 	w.addRelatives(out, f)
 	w.addRoot(out, f)
@@ -111,7 +108,7 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	switch {
 	case len(unwatched) > 0:
 		out.Detail = w.sentences(out.Detail, w.Say("unwatched", "list", w.list(unwatched, w.Path, "comma")))
-	case f.Severity == evidence.Note && !f.Demoted && (f.Kind == KindRollout || f.Kind == KindPile || f.Kind == KindLeader):
+	case f.Severity == evidence.Note && !f.Demoted && (f.Kind == KindRollout || f.Kind == KindPile || f.Kind == KindLeader || f.Variant == variantReplaced):
 		out.Detail = w.sentences(out.Detail, w.Say(f.Kind+".slow"))
 	}
 }
