@@ -106,13 +106,13 @@ func (a *Analysis) WriteLike(r ReconcileID, like WriteID) WriteID {
 	return 0
 }
 
-// NeverBegan reports whether no worker received the key of a reconcile. After a shutdown, controller-runtime's
-// priority queue can take a key for a worker that has already left.
+// NeverBegan reports whether no worker received the key of a reconcile. Around a shutdown, controller-runtime's
+// priority queue can take a key for a worker that is leaving.
 func (a *Analysis) NeverBegan(id ReconcileID) bool {
 	r := &a.Reconciles[id]
 	controller := a.Keys[r.Key].Controller
 	shut := a.Controllers[controller].shut
-	return r.End == 0 && r.ID == 0 && shut != 0 && r.Start > shut && a.UsesRuntime(controller)
+	return r.End == 0 && r.ID == 0 && shut != 0 && a.At(shut)-a.At(r.Start) < shutdownLag && a.UsesRuntime(controller)
 }
 
 // UsesRuntime reports whether controller-runtime runs a controller, so that advice can name its API.

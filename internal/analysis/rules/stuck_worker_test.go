@@ -112,9 +112,13 @@ func TestAKeyThatNoWorkerReceivedIsNotStuck(t *testing.T) {
 			o.shutDown()
 		}
 		choose(is("begins"), o.Start, o.Take)(web)
+		if is("long before") {
+			o.Sleep(time.Second)
+		}
 		if is("taken first") {
 			o.shutDown()
 		}
 		o.Sleep(time.Minute)
-	}, map[string]string{"": "", "begins": stuck, "running": stuck, "taken first": stuck, "client-go": stuck})
+	}, map[string]string{"": "", "begins": stuck, "running": stuck, "taken first": "", "taken first + long before": stuck,
+		"taken first + begins": stuck, "client-go": stuck})
 }
