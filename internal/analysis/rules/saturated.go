@@ -110,6 +110,9 @@ func reportSaturation(p *Pass, c analysis.ControllerID, t *queueTally) {
 	} else if len(t.waiters) < minLongWaits {
 		return
 	}
+	if slices.ContainsFunc(p.Controllers[c].Reconciles, p.IsExtra) { // the work that faults add can cause the backlog
+		n.Severity = analysis.Note
+	}
 	if p.UsesRuntime(c) {
 		n.Hints = []string{"runtime"}
 	}

@@ -146,3 +146,27 @@ func TestWhetherKeysAreStarvedOrOnlyWait(t *testing.T) {
 		})
 	}, map[string]string{"": "note saturated/busy", "one long wait in turn": "note saturated/starved", "one is overtaken for long": "note saturated/starved"})
 }
+
+func TestABacklogUnderFaultsIsOnlyANote(t *testing.T) {
+	vary(t, func(o *operator, is func(string) bool) {
+		o.Provoke("go test ./...", "")
+		if r := o.Start(web); is("a fault") {
+			r.InjectError(o.objects, request{Verb: trace.VerbUpdate, Key: web})
+			r.Fail("injected")
+			o.Fire(web)
+			r = o.Start(web)
+			r.Update(o.objects, web, lastSync)
+			r.Succeed()
+		} else {
+			r.Succeed()
+		}
+		for i := range 20 {
+			o.Add(fmt.Sprint(i))
+		}
+		for i := range 20 {
+			r := o.Start(fmt.Sprint(i))
+			o.Sleep(990 * time.Millisecond)
+			r.Succeed()
+		}
+	}, map[string]string{"": "warning saturated/busy", "a fault": "note saturated/busy"})
+}
