@@ -65,7 +65,7 @@ func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 func followsFaultLike(a *analysis.Analysis, f *analysis.Finding, fault *analysis.Fault) bool {
 	return slices.ContainsFunc(f.Occurrences, func(o analysis.Occurrence) bool {
 		its := &a.Faults[o.Injected]
-		return o.Injected != 0 && its.Kind == fault.Kind && a.SameLine(&a.Writes[its.Write], &a.Writes[fault.Write])
+		return o.Injected != 0 && its.Kind == fault.Kind && a.SameCall(&a.Writes[its.Write], &a.Writes[fault.Write])
 	})
 }
 

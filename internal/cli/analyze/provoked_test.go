@@ -100,13 +100,16 @@ func TestALeadNamesTheWarningOfItsCallSite(t *testing.T) {
 		name     string
 		line     int
 		swallows bool
-	}{{"same-fault", 7, true}, {"same-line", 7, false}, {"other-line", 9, false}} {
+	}{{"same-fault", 7, true}, {"same-line", 7, false}, {"other-line", 9, false}, {"other-verb", 7, false}} {
 		key := "shop/" + c.name
 		s.Test(int64(i+1), c.name, key, trace.TestFailed, func() {
 			s.Create(key)
 			s.Widget.WriteAt(c.line)
-			r := s.Widget.Start(key)
-			if r.InjectError(s.Widgets, synthetic.Request{Verb: trace.VerbUpdate, Key: key}); c.swallows {
+			r, request := s.Widget.Start(key), synthetic.Request{Verb: trace.VerbUpdate, Key: key}
+			if c.name == "other-verb" { // one helper can serve several call sites
+				request.Verb = trace.VerbPatch
+			}
+			if r.InjectError(s.Widgets, request); c.swallows {
 				r.Succeed()
 			} else {
 				r.Fail("injected")
@@ -125,5 +128,5 @@ func TestALeadNamesTheWarningOfItsCallSite(t *testing.T) {
 		"why rec --test same-line":  "0 " + see,
 		"why rec --test other-line": "0 Informerscope failed Update",
 	})
-	refute(t, map[string]string{"why rec --test other-line": see})
+	refute(t, map[string]string{"why rec --test other-line": see, "why rec --test other-verb": see})
 }
