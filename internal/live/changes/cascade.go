@@ -358,6 +358,9 @@ func (c *chain) add(l Link, writes run, members []*object, lag time.Duration) {
 	}
 	if l.Writer == controllerManager || l.Opponent == controllerManager {
 		l.Controller = controllerOf(members[0].ref, members[0].owner, l.Path)
+		if l.Change == variantEvicted {
+			l.Controller = c.f.Controller
+		}
 	}
 	followed, within := follow(c.times, times, maxSkew, lag)
 	l.Followed, l.Of, l.Within = followed, len(c.times), within.Seconds()
@@ -399,7 +402,7 @@ func (t *Tracker) traceAll(hits []Finding, all []*series) []Finding {
 	for i := range hits {
 		f := &hits[i]
 		if t.addSuspects(f); slices.Contains(f.Writers, controllerManager) {
-			f.Controller = controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(f.at()), f.path())
+			f.Controller = cmp.Or(evictingControllers[f.Reason], controllerOf(cmp.Or(f.Harmed, f.Object), t.ownerOf(f.at()), f.path()))
 		}
 		if f.role() == roleActs && (f.Harmed.Kind == "" || f.Kind == KindRollout) && slices.ContainsFunc(f.Writers, isProgram) {
 			f.Owner = cmp.Or(t.objects[f.Object], t.objects[f.at()], &object{}).owner

@@ -330,15 +330,18 @@ func TestWhatACascadeExplains(t *testing.T) {
 		want   bool
 		change func(cause, f *Finding, isEffect *bool)
 	}{
-		"a loop in an effect":       {true, func(_, _ *Finding, _ *bool) {}},
-		"a much faster loop":        {false, func(_, f *Finding, _ *bool) { f.Rate = 3.1 }},
-		"faster recreations":        {true, func(_, f *Finding, _ *bool) { f.Kind, f.Rate = KindRecreate, 10 }},
-		"a warning in the root":     {false, func(_, _ *Finding, isEffect *bool) { *isEffect = false }},
-		"a note in the root":        {true, func(_, f *Finding, isEffect *bool) { *isEffect, f.Severity = false, "note" }},
-		"a warning below a note":    {false, func(cause, _ *Finding, _ *bool) { cause.Severity = "note" }},
-		"a fight":                   {false, func(_, f *Finding, _ *bool) { f.Kind = KindFight }},
-		"a stuck deletion":          {false, func(_, f *Finding, _ *bool) { f.Kind = KindStuck }},
-		"evictions":                 {false, func(_, f *Finding, _ *bool) { f.Variant = variantEvicted }},
+		"a loop in an effect":    {true, func(_, _ *Finding, _ *bool) {}},
+		"a much faster loop":     {false, func(_, f *Finding, _ *bool) { f.Rate = 3.1 }},
+		"faster recreations":     {true, func(_, f *Finding, _ *bool) { f.Kind, f.Rate = KindRecreate, 10 }},
+		"a warning in the root":  {false, func(_, _ *Finding, isEffect *bool) { *isEffect = false }},
+		"a note in the root":     {true, func(_, f *Finding, isEffect *bool) { *isEffect, f.Severity = false, "note" }},
+		"a warning below a note": {false, func(cause, _ *Finding, _ *bool) { cause.Severity = "note" }},
+		"a fight":                {false, func(_, f *Finding, _ *bool) { f.Kind = KindFight }},
+		"a stuck deletion":       {false, func(_, f *Finding, _ *bool) { f.Kind = KindStuck }},
+		"evictions":              {false, func(_, f *Finding, _ *bool) { f.Variant = variantEvicted }},
+		"a program's write below a status": {false, func(cause, f *Finding, _ *bool) {
+			cause.Kind, cause.Variant, cause.Paths, f.Paths, f.Writers = KindLoop, variantFlap, []string{"status.x"}, []string{"spec.x"}, []string{"op"}
+		}},
 		"a pile below a fight":      {true, func(_, f *Finding, _ *bool) { f.Kind = KindPile }},
 		"a pile below a loop":       {false, func(cause, f *Finding, _ *bool) { cause.Kind, f.Kind = KindLoop, KindPile }},
 		"something that was before": {false, func(_, f *Finding, _ *bool) { f.Last = start.Add(-second) }},

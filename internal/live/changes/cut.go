@@ -89,6 +89,26 @@ func (t *Tracker) restricted(found []Finding) (allowed []Finding) {
 	return allowed
 }
 
+// keepSymptomsDown makes a note of each finding that was only a symptom in the original. A copy can lose the link
+// to the cause, and must not blame the effect then.
+func (t *Tracker) keepSymptomsDown(found []Finding) []Finding {
+	if t.genuine == nil {
+		return found
+	}
+	own := map[hitKey]bool{}
+	for _, g := range t.named {
+		key := hitKey{g.Kind, g.Object}
+		own[key] = own[key] || !g.Symptom
+	}
+	for i := range found {
+		if f := &found[i]; !own[hitKey{f.Kind, f.subject()}] {
+			f.Severity = evidence.Note
+		}
+	}
+	slices.SortStableFunc(found, func(a, b Finding) int { return cmp.Compare(b.Severity, a.Severity) }) // "warning" sorts after "note"
+	return found
+}
+
 // missing returns the findings that the file names and the rules do not report, or report with a lower
 // severity. One object stands for all objects of its kind, because a cut needs only one example.
 func (t *Tracker) missing(found []Finding) (missing []Genuine) {

@@ -292,7 +292,7 @@ func (t *Tracker) merge(hits []Finding) []Finding {
 	slices.SortStableFunc(all, func(a, b Finding) int {
 		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
-	return t.joinRounds(all)
+	return t.keepSymptomsDown(t.joinRounds(all))
 }
 
 // rate returns how many of n evenly spaced events happen per second, or 0 if no time passed.

@@ -41,13 +41,23 @@ func (f *Finding) role() int {
 	return roleActs
 }
 
-// reportsOn reports whether a finding is a status of the owner or the Driver of another one, at a similar pace. A
-// status can change several times in a round.
-func (f *Finding) reportsOn(work *Finding) bool {
+// isStatusDuring reports whether a finding is a status that changes during another one, at a similar pace. A status
+// can change several times in a round.
+func (f *Finding) isStatusDuring(work *Finding) bool {
 	status := f.Kind == KindLoop && isStatus(f.path()) && f.role() == roleReports && work.role() != roleReports
+	return status && overlap(work, f) && f.Rate <= 2*maxAmplification*work.Rate
+}
+
+// reportsOn reports whether a finding is a status of the owner or the Driver of another one.
+func (f *Finding) reportsOn(work *Finding) bool {
 	ofOwner := f.Object == work.Owner && slices.Equal(f.Writers, work.Writers) || f.Object == work.Object && work.Harmed.Kind != "" && work.Kind != KindRollout
 	drives := work.Driver != nil && f.Object == work.Driver.Object && slices.Contains(f.Writers, work.Driver.Writer)
-	return status && (ofOwner || drives) && overlap(work, f) && f.Rate <= 2*maxAmplification*work.Rate
+	return (ofOwner || drives) && f.isStatusDuring(work)
+}
+
+// mayReportOn also accepts an owner's status from another writer, because one program can use two manager names.
+func (f *Finding) mayReportOn(work *Finding) bool {
+	return f.reportsOn(work) || f.Object == work.Owner && f.isStatusDuring(work)
 }
 
 // inRounds returns a link with counts if two findings have one period, and three in four rounds of the second start
@@ -73,7 +83,7 @@ func (t *Tracker) joinRounds(all []Finding) []Finding {
 		for j := i + 1; j < len(sought); j++ {
 			a, b := &sought[i], &sought[j]
 			after, before := inRounds(a, b).Of > 0, inRounds(b, a).Of > 0
-			starts := b.role() < a.role() && (after || before || a.reportsOn(b)) || b.role() == a.role() && before && !after
+			starts := b.role() < a.role() && (after || before || a.mayReportOn(b)) || b.role() == a.role() && before && !after
 			// A fight has its own cause, and so has a finding that leads with one.
 			if starts && a.Severity == b.Severity && (a.Kind != KindFight || a.role() == roleReports) && !a.isCaused() && !b.isCaused() && a.NamedBy == nil {
 				copy(sought[i:], append([]Finding{*b}, sought[i:j]...))

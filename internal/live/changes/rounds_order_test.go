@@ -89,7 +89,7 @@ func TestOrderOfRounds(t *testing.T) {
 		})},
 
 		"the owner":                    {adopted, owner},
-		"the owner, by another writer": {unchanged, both(owner, func(_, s *Finding) { s.Writers = []string{"other"} })},
+		"the owner, by another writer": {"recreate-loop, hot-loop", both(owner, func(_, s *Finding) { s.Writers = []string{"other"} })},
 		"the owner, six times as fast": {adopted, both(owner, func(_, s *Finding) { s.Rate = 6 })},
 		"the owner, faster":            {unchanged, both(owner, func(_, s *Finding) { s.Rate = 7 })},
 		"the owner, later":             {unchanged, both(owner, func(_, s *Finding) { s.Last = s.Last.Add(time.Hour) })},

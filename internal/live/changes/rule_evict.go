@@ -45,7 +45,12 @@ func disruption(pod Object) string {
 
 // evictors are the components that set a reason. The Eviction API does not name its caller.
 var evictors = map[string]string{"PreemptionByScheduler": "kube-scheduler", "TerminationByKubelet": "kubelet",
-	"DeletionByTaintManager": "kube-controller-manager", "DeletionByPodGC": "kube-controller-manager"}
+	reasonTaint: "kube-controller-manager", "DeletionByPodGC": "kube-controller-manager"}
+
+// evictingControllers are the parts of kube-controller-manager that set a reason.
+var evictingControllers = map[string]string{reasonTaint: "taint eviction", "DeletionByPodGC": "Pod garbage collection"}
+
+const reasonTaint = "DeletionByTaintManager"
 
 // noteEviction takes each state of an object after its change was recorded. It does not wait for the deletion,
 // because the replacement can appear first.

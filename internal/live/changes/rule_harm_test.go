@@ -210,6 +210,16 @@ func TestEvictionRule(t *testing.T) {
 			})
 		}},
 	})
+	for reason, want := range map[string][2]string{
+		reasonTaint:       {"(taint eviction controller) keeps evicting", "NoExecute taint"},
+		"DeletionByPodGC": {"(Pod garbage collection controller) keeps evicting", "For other reasons"},
+	} {
+		w := newWorld(t)
+		evictions(second, reason, nil, "a", "a", "a")(w, w.create("user", "ReplicaSet.apps", "a", nil))
+		if got := (Words{Lang: "en"}).Explain(w.Findings()[0], w.now); !strings.Contains(got.Headline, want[0]) || !strings.Contains(got.Advice, want[1]) {
+			t.Errorf("%s: got %q and %q, want %q", reason, got.Headline, got.Advice, want)
+		}
+	}
 }
 
 func TestAJobThatRunsAgain(t *testing.T) {
@@ -467,5 +477,28 @@ func TestTakeoversNeedALeaseAndNameTheirWriter(t *testing.T) {
 	}
 	if other.set("op", holderPath, "a"); len(w.holders) != 7 {
 		t.Errorf("the holders are %v", w.holders)
+	}
+}
+
+func TestACopyDoesNotPromoteASymptom(t *testing.T) {
+	for symptom, want := range map[bool]string{false: "a warning, b warning", true: "b warning, a note"} {
+		w := newWorld(t)
+		a, b := w.create("op", "Widget.example.com", "a", nil), w.create("op", "Gadget.example.com", "b", nil)
+		w.every(100*ms, 60, func(i int) {
+			a.set("op", "status.at", w.now)
+			b.set("other", "status.at", w.now)
+		})
+		named := w.Genuine("")
+		for i := range named {
+			named[i].Symptom = symptom && named[i].Object.Name == "a"
+		}
+		w.Restrict(named)
+		var got []string
+		for _, f := range w.Findings() {
+			got = append(got, fmt.Sprint(f.Object.Name, " ", f.Severity))
+		}
+		if !sameSet(got, strings.Split(want, ", ")) || symptom && got[0] != "b warning" {
+			t.Errorf("as a symptom %t: got %q, want %s", symptom, got, want)
+		}
 	}
 }

@@ -115,7 +115,7 @@ func explains(cause, f *Finding, isEffect bool) bool {
 		return false
 	case f.Kind == KindLoop && f.Rate > maxAmplification*cause.Rate:
 		return false
-	case cause.role() == roleReports && (f.Kind == KindRecreate || f.Kind == KindPile) && isProgram(f.Writers[0]) && !cause.isCaused() && f.Severity == cause.Severity:
+	case cause.role() == roleReports && f.role() != roleReports && isProgram(f.Writers[0]) && !cause.isCaused() && f.Severity == cause.Severity:
 		return false // an owner's status reports what a program does to its dependents
 	case f.Severity == evidence.Note:
 		return isEffect || cause.Severity == evidence.Warning || cause.Kind == KindRollout || f.Kind == KindLoop && isStatus(f.path())

@@ -85,6 +85,8 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	switch {
 	case f.Finished:
 		out.Advice = w.Say("recreate-loop.finished.advice")
+	case f.Reason == reasonTaint:
+		out.Advice = w.Say("recreate-loop.taint.advice")
 	case f.Unexpired:
 		out.Advice = w.Say("leader-flap.unexpired.advice")
 	case f.Kind == KindRollout && f.Variant == patternNames[cycle] && len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed:
