@@ -131,7 +131,7 @@ func (p *painter) paintWatch(r *row, box rect) {
 	pending := p.components[r.informer].pending
 	if status := p.watchStatus(r); status != "" {
 		p.centred(name, size, draw.Err, draw.Bold(status))
-	} else if box.y == p.informers.y || box.h >= titled {
+	} else if box.y == p.informers.y || box.h >= titled && (!p.vertical || len(p.rows) <= 2) { // more rows leave no gap for it
 		p.centred(name, size, draw.Text2, draw.Regular("watch"))
 	}
 	if len(pending) > 0 {
