@@ -1,5 +1,5 @@
-# Building needs only Go. Tests also need Node, npm, a C compiler and Chromium; tools/need installs
-# the missing ones with apt-get, using sudo unless you are root.
+# Building needs only Go. Tests also need Node, npm, a C compiler and Chrome or Chromium ($CHROME
+# selects one). tools/need installs the missing ones with Homebrew, or with apt-get and sudo.
 
 GO         ?= go
 # Set to true to skip rendering the lesson steps in make wasm.
@@ -35,7 +35,7 @@ STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
-                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/ui/search internal/ui/viewer)
+                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/ui/pipeline internal/ui/search internal/ui/viewer)
 # Packages with goroutines. server/render has none and is a hundred times slower with -race. server/site has one
 # pool of workers, which one test covers.
 RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/cli/command internal/webapp/firstuse internal/recorder/instrument/hookruntime internal/cli/viewserver)
@@ -55,12 +55,16 @@ LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits.
 GO_TEST = $(GO) test -vet=off -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 
-.PHONY: help run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
 
-help: ## show this list
+MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|site|cluster|help-all
+# $(call list-targets,PATTERN) describes the targets whose names match.
+list-targets = awk -F':.*[\#] ' '/^($(1)):.*[\#][\#] / { printf "  make %-19s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+help:
 	@echo "Informerscope shows how a Kubernetes controller works. Targets:"
-	@awk -F':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@$(call list-targets,$(MAIN_TARGETS))
 	@echo "To start, run make run and open the URL that it prints."
 
 run: wasm ## build the web app and serve it with a simulated cluster
@@ -199,9 +203,15 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
-	for module in core/conformance/priority deploy examples server/clients tools/bench tools/compat; do \
+	cd lab && $(GO) mod tidy -diff
+	for module in core/conformance/priority deploy examples lab server/clients tools/bench tools/compat; do \
 		(cd $$module && $(GO) vet -tags '$(TAGS)' ./... && $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
 	done
+
+# The command is tested only on Linux, but it is released for these platforms too.
+vet-platforms:
+	GOOS=darwin GOARCH=arm64 $(GO) vet ./cmd/informerscope
+	GOOS=windows GOARCH=amd64 $(GO) vet ./cmd/informerscope
 
 lint-js:
 	@tools/need node lint
@@ -253,6 +263,9 @@ smoke: wasm
 browser-rest: wasm
 	@tools/need chromium axe mermaid
 	$(GO_TEST) -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
+
+help-all: ## list the benchmarks, trials and release targets too
+	@$(call list-targets,[a-z-]+)
 
 clean:
 	rm -rf .bin web/dist/stills

@@ -91,6 +91,7 @@ func TestExercisesAcceptOtherFixesAndRejectPartialOnes(t *testing.T) {
 		{"follow-the-child", "only the filter", false, []string{"WithEventFilter GenerationChanged", ""}},
 		{"follow-the-child", "polling", false, []string{"name=name", "name=name owner=w", "Status.Patch w", "Status.Patch w\nreturn RequeueAfter 100ms"}},
 		{"follow-the-child", "no predicate", true, []string{"name=name", "name=name owner=w", "WithEventFilter GenerationChanged", ""}},
+		{"follow-the-child", "predicate only on the Widget", true, []string{"name=name", "name=name owner=w", "WithEventFilter GenerationChanged", "", "For Widget", "For Widget with GenerationChanged"}},
 		{"follow-the-child", "as in the lesson", true, []string{"Create Pod", "controllerutil.SetControllerReference(w, p, r.Scheme)\nCreate Pod", "WithEventFilter GenerationChanged", ""}},
 		{"follow-the-child", "as in the hint", true, []string{"Create Pod", "SetControllerReference(w)\nCreate Pod", "WithEventFilter GenerationChanged", ""}},
 		{"follow-the-child", "plain owner", false, []string{"Create Pod", "SetOwnerReference w\nCreate Pod", "WithEventFilter GenerationChanged", ""}},

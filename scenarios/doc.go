@@ -12,7 +12,4 @@
 // solution, so it is checked, and compared with client-go, in the same way.
 //
 // The grammar is told in full at the top of parse.go, what exercises add to it in exercise.go.
-//
-// Size: the parser, the runner and the course share the unexported fields of Lesson, and their
-// exported names are released, so they cannot move to other packages.
 package scenarios

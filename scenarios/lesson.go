@@ -100,6 +100,8 @@ type Item struct {
 	Subject string // the parts of the diagram to emphasise, separated by commas, after a ! if they show a fault
 	Bug     *Bug
 	Expect  []Expect
+
+	subjectLine int
 }
 
 // Call is one command of a step.

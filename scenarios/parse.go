@@ -458,6 +458,9 @@ func (p *parser) toggle(words []string) error {
 // finish sees that the lesson is whole.
 func (p *parser) finish() error {
 	l := p.l
+	if p.header["engines"] == 0 && l.program == nil && l.needsInformer() {
+		l.Engines = []string{sim.Newest()}
+	}
 	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
 		l.View = "all"
 	}

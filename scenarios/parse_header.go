@@ -97,6 +97,9 @@ func (p *parser) set(key, value string) (err error) {
 		l.config.Handlers = words
 		return p.names(key, words, MaxActs, sim.CheckHandler)
 	case "indexes":
+		for i := range words {
+			words[i] = fullIndex(words[i])
+		}
 		l.config.Indexes = words
 		return p.names(key, words, MaxActs, sim.CheckIndex)
 	case "transform":
@@ -199,39 +202,3 @@ func (p *parser) limiter(words []string) (err error) {
 
 // maxQPS bounds the limiter's bucket: a token a nanosecond.
 const maxQPS = 1e9
-
-// server reads "rv=10 p1@5/n1 p2@7/n2/u2": what the API server has before step 0.
-func (p *parser) server(words []string) error {
-	last := ""
-	for _, w := range words {
-		text := ""
-		if rv, ok := strings.CutPrefix(w, "rv="); ok {
-			last = "rv " + rv
-			continue
-		}
-		parts := strings.Split(w, "/")
-		if len(parts) > 1 && !strings.Contains(parts[0], "@") {
-			if strings.Contains(parts[1], "@") { // namespace/name@rv
-				parts = slices.Replace(parts, 0, 2, parts[0]+"/"+parts[1])
-			} else if stem := strings.TrimRight(parts[1], "-0123456789"); stem != "n" && stem != "node" {
-				p.warn("namespace", w)
-			}
-		}
-		for i, part := range parts {
-			text += []string{"create ", " ", " uid=", " "}[min(i, 3)] + part
-		}
-		c, err := sim.ParseCommand(text)
-		if err != nil {
-			return p.fail("server: %q: expected name@rv/node/uid, as in p1@5/n1: %w", w, sim.Plain(err))
-		}
-		p.l.Server = append(p.l.Server, c)
-	}
-	if last != "" {
-		c, err := sim.ParseCommand(last)
-		if err != nil {
-			return p.fail("server: rv=%s: expected a number, as in rv=10", strings.TrimPrefix(last, "rv "))
-		}
-		p.l.Server = append(p.l.Server, c)
-	}
-	return nil
-}

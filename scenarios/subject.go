@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 )
 
@@ -84,6 +85,7 @@ func (p *parser) annotation(line string) error {
 		parts = append(parts, strings.Join(words, " "))
 	}
 	p.last().Subject = strings.TrimPrefix(word, "@@") + strings.Join(parts, ",")
+	p.last().subjectLine = p.line
 	return p.fits("a subject", p.last().Subject, MaxText)
 }
 
@@ -152,4 +154,45 @@ func (p *parser) linesWith(v *script.Variant, code string) (lines []int) {
 		script.Walk(c.Body, func(s *script.Stmt) { add(s.Line) })
 	}
 	return lines
+}
+
+// SubjectWarnings returns a warning for each @@ line that names a key or an index value that the
+// scenario never has. Unlike Warnings, it may run the scenario.
+func (l *Lesson) SubjectWarnings(lang string) []*Error {
+	if l.program != nil {
+		return nil
+	}
+	var unseen []warning
+	for _, item := range l.Items {
+		for subject := range strings.SplitSeq(strings.TrimPrefix(item.Subject, "!"), ",") {
+			part, _, isNamed := strings.Cut(subject, " ")
+			if isNamed && slices.Contains([]string{"server", "fifo", "store", "index", "key", "heap"}, part) {
+				unseen = append(unseen, warning{item.subjectLine, "subject", subject})
+			}
+		}
+	}
+	for _, side := range l.Sides() {
+		if len(unseen) == 0 {
+			return nil
+		}
+		_, err := l.On(side.Queue).Play(side.Engine, func(_ int, s *state.State, _, _ int, _ *Run) {
+			unseen = slices.DeleteFunc(unseen, func(w warning) bool { return hasSubject(s, w.word) })
+		})
+		if err != nil {
+			return nil // the later steps are unknown
+		}
+	}
+	return l.describeWarnings(unseen, lang)
+}
+
+func hasSubject(s *state.State, subject string) bool {
+	if subject == "fifo list" { // a whole list in the FIFO has no key
+		return true
+	}
+	part, name, _ := strings.Cut(subject, " ")
+	if part == "index" {
+		return slices.ContainsFunc(s.Index, func(p state.Posting) bool { return strings.HasSuffix(p.Name, "="+name) })
+	}
+	_, found := s.Find(name)
+	return found
 }

@@ -15,6 +15,8 @@ type warning struct {
 
 var warningTexts = map[string]string{
 	"finalizers": "{word} has no effect: delete removes the object immediately; to simulate finalizers, declare a controller and use kubectl create Pod p1 finalizers=NAME",
+	"unchecked":  "Go would discard this call's error, but the simulator returns it: check it with if err := …; err != nil, or discard it with _ = …",
+	"subject":    "the subject {word} matches no key or index value in this scenario: check the name",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }
@@ -22,8 +24,12 @@ var warningTexts = map[string]string{
 // Warnings returns, in file order and in the given language, the valid lines that probably do not do
 // what the author intends.
 func (l *Lesson) Warnings(lang string) []*Error {
+	return l.describeWarnings(l.warnings, lang)
+}
+
+func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 	var all []*Error
-	for _, w := range l.warnings {
+	for _, w := range warnings {
 		text := explained(lang, w.kind+" warning", warningTexts[w.kind])
 		all = append(all, &Error{File: l.File, Line: w.line, Text: strings.ReplaceAll(text, "{word}", shorten(w.word))})
 	}

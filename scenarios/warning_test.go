@@ -28,3 +28,28 @@ func TestWarnings(t *testing.T) {
 		}
 	}
 }
+
+func TestSubjectWarnings(t *testing.T) {
+	const scenario = "id: x\nindexes: nodeName\nserver: shop/web@1/n1\n\nstart\nrun until idle\ndelete shop/web\nrun until idle\n@@ "
+	for subject, warns := range map[string]bool{
+		"index n1": false, "store web": false, "store shop/web": false, "index": false, "fifo list": false,
+		"index n2": true, "index web": true, "store wbe": true, "queue, key other/web": true,
+		"index n2\ndelete missing": false, // the run fails
+	} {
+		l, err := Parse("x.iq", scenario+subject)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := l.SubjectWarnings("en")
+		if (len(got) > 0) != warns {
+			t.Errorf("%q: got the warnings %v", subject, got)
+		} else if warns && (got[0].Line != 9 || l.SubjectWarnings("zh")[0].Text == got[0].Text) {
+			t.Errorf("%v: want line 9 and a translation", got[0])
+		}
+	}
+	for _, l := range List() {
+		if got := l.SubjectWarnings("en"); got != nil {
+			t.Error(got)
+		}
+	}
+}

@@ -184,7 +184,7 @@
      */
     function dropped(transfer) {
       const items = [...transfer.items].map((item) => (item.webkitGetAsEntry()?.isDirectory ? item.webkitGetAsEntry() : item.getAsFile())).filter((item) => item !== null);
-      const data = items.filter((item) => !(item instanceof File) || /\.jsonl|\.(ndjson|json|rec|txt|gz|zip|tar|tgz)$/i.test(item.name));
+      const data = items.filter((item) => !(item instanceof File) || /\.jsonl|\.(ndjson|json|ya?ml|rec|txt|gz|zip|tar|tgz)$/i.test(item.name));
       return data.length > 1 || data.some((item) => !(item instanceof File)) ? data : items.slice(0, 1);
     }
 

@@ -11,7 +11,17 @@
   // The frames that have room for the code beside or below the diagram.
   const roomy = matchMedia("(min-width: 1000px), (min-width: 520px) and (min-height: 520px)");
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  let current = 0, playing = false, asking = false, coding = roomy.matches, timer = 0;
+  const opening = Number(main.dataset.opening);
+  let current = 0, playing = false, asking = false, coding = opensCode(), timer = 0;
+
+  /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
+  function opensCode() {
+    const captionAndControls = 130, shortestCode = 112, legibleScale = 0.93;
+    const tallest = Math.max(0, ...all("svg.wide").map((svg) => Number(svg.getAttribute("height"))));
+    const fits = innerWidth >= 1000 || tallest * legibleScale + shortestCode + captionAndControls <= innerHeight;
+    const followsCode = main.dataset.coding === "true", codeFirst = main.dataset.codeFirst === "true";
+    return roomy.matches && (codeFirst || followsCode && fits);
+  }
 
   /**
    * Returns the keyframes of a move. See Figure.animated for the arguments.
@@ -56,6 +66,8 @@
     code.ariaPressed = String(coding && !asking);
     code.ariaDisabled = String(!all(".code", step).length);
     code.hidden = !hasCode;
+    const canAdvance = steps.length > 1 || all(".ask", step).length > 0;
+    for (const control of [back, next, play, position]) control.hidden = !canAdvance;
   }
 
   /** Scrolls to the step's subject and to its current line. */
@@ -139,7 +151,7 @@
   play.onclick = () => {
     if (playing) return pause();
     playing = true;
-    if (current === steps.length - 1) show(0);
+    if (current === steps.length - 1) show(Math.min(opening, current - 1));
     else advance();
   };
   code.onclick = () => {
@@ -172,7 +184,7 @@
   });
   document.addEventListener("visibilitychange", pause);
   roomy.addEventListener("change", () => {
-    coding = roomy.matches;
+    coding = opensCode();
     render();
   });
   // The observer also runs after the first layout, so loading the file forces none.
@@ -181,7 +193,8 @@
 
   function linkedStep() {
     const name = new URLSearchParams(location.hash.slice(1)).get("step");
-    return Math.max(0, steps.findIndex(({ dataset }) => name && (dataset.step === name || dataset.name === name)));
+    const linked = steps.findIndex(({ dataset }) => name && (dataset.step === name || dataset.name === name));
+    return linked < 0 ? opening : linked;
   }
   addEventListener("hashchange", () => show(linkedStep()));
   current = linkedStep();

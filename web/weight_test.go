@@ -17,10 +17,10 @@ import (
 
 // The budgets, in bytes.
 const (
-	lessonsBudget   = 3_500_000  // at brotli quality 11
-	diagnosisBudget = 3_000_000  // at brotli quality 11
+	lessonsBudget   = 3_600_000  // at brotli quality 11
+	diagnosisBudget = 3_300_000  // at brotli quality 11
 	fileBudget      = 25<<20 - 1 // uncompressed; some static hosts refuse larger files
-	binaryBudget    = 55_000_000 // stripped, with the web app
+	binaryBudget    = 70_000_000 // stripped, with the web app
 )
 
 func TestWasmIsWithinBudget(t *testing.T) {

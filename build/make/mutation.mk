@@ -1,5 +1,6 @@
 .PHONY: mutation
-MUTATE ?= internal/analysis/rules $(wildcard internal/live/changes/rule_*.go internal/live/changes/value*.go internal/live/changes/secret.go)
+MUTATE ?= internal/analysis/rules internal/live/changes/detect internal/live/changes/link \
+	$(wildcard internal/live/changes/history/value*.go) internal/live/changes/history/secret.go
 
 mutation: ## disable each condition of the rules in turn, and list those that no test needs; MUTATE names directories or files
-	$(GO) run ./tools/mutation $(MUTATE)
+	$(GO) run ./tools/mutation -parent internal/live/changes $(MUTATE)

@@ -70,9 +70,16 @@ func New(tap trace.Tap, window int) *Cluster {
 // RV is the cluster's resourceVersion: that of the last write, "1" before the first.
 func (c *Cluster) RV() string { return strconv.FormatInt(c.rv, 10) }
 
-// SetRV makes the next write get resourceVersion rv, which must lie ahead.
+// CanSetRV reports whether the next write can get resourceVersion rv. The version must lie ahead, except
+// that the first write can get 1 if no client has listed or watched yet.
+func (c *Cluster) CanSetRV(rv int64) bool {
+	unused := c.rv == 1 && len(c.resources) == 0
+	return rv > c.rv || rv == 1 && unused
+}
+
+// SetRV makes the next write get resourceVersion rv. It fails unless CanSetRV allows rv.
 func (c *Cluster) SetRV(rv int64) error {
-	if rv <= c.rv {
+	if !c.CanSetRV(rv) {
 		return fmt.Errorf("cluster: resourceVersion %d is not after %d", rv, c.rv)
 	}
 	c.next = rv
@@ -84,7 +91,7 @@ func (c *Cluster) SetTime(now int64) { c.now = now }
 
 // tick takes the resourceVersion of a write.
 func (c *Cluster) tick() int64 {
-	if c.next > c.rv {
+	if c.next >= c.rv {
 		c.rv = c.next
 	} else {
 		c.rv++

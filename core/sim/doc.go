@@ -16,7 +16,4 @@
 //
 // With Config.Program, the actors are those of a controller-runtime manager instead: several informers
 // and controllers, whose reconcilers write to the API server.
-//
-// Size: whoever explores has to know everything that the World remembers, so that is here, too, in the files
-// explore*.go; the rest is a file for each kind of actor and of verbs.
 package sim

@@ -181,7 +181,7 @@ func (w *World) allowsWrite(c Command, bad badly) error {
 		return bad("expected a name")
 	case c.RV != "" && trace.Number(c.RV) == 0:
 		return bad("%q is not a resourceVersion: expected a number", c.RV)
-	case c.RV != "" && trace.Number(c.RV) <= trace.Number(informerOf(w).server.RV()):
+	case c.RV != "" && !informerOf(w).server.CanSetRV(trace.Number(c.RV)):
 		return bad("rv %s is not greater than the server's %s: use a greater value or omit it", c.RV, informerOf(w).server.RV())
 	}
 	return nil

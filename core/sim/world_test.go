@@ -109,7 +109,6 @@ func TestARefusedCommandSaysWhyAndChangesNothing(t *testing.T) {
 		{queue, Command{Verb: "run", Text: "synced"}, `sim: run until synced: the workqueue engine has no informer: use idle or t=10s`},
 		{queue, Command{Verb: "run", Text: "call"}, `sim: run until call: the workqueue engine has no informer: use idle or t=10s`},
 		{full, Command{Verb: "update", Name: "p9"}, `sim: update p9: p9 does not exist on the API server: create it first`},
-		{full, Command{Verb: "create", Name: "p1", RV: "1"}, `sim: create p1@1: rv 1 is not greater than the server's 1: use a greater value or omit it`},
 		{full, Command{Verb: "pop", Actor: "controller"}, `sim: controller pop: controller has nothing to do: add a step that gives it work first`},
 		{full, Command{Verb: "add-handler", Text: "h1"}, `sim: handler "h1" already exists: choose another name`},
 		{full, Command{Verb: "resync"}, `sim: resync: the informer is not running: use start first`},
@@ -133,6 +132,19 @@ func TestARefusedCommandSaysWhyAndChangesNothing(t *testing.T) {
 		if w.Recorder().Len() != before || len(w.Log()) != commands {
 			t.Errorf("Do(%+v) was refused, yet something changed", c.command)
 		}
+	}
+}
+
+func TestOnlyTheFirstWriteCanHaveVersionOne(t *testing.T) {
+	w := mustWorld(t, Config{Engine: "atomic", Cluster: true})
+	play(t, w, "create p0@1")
+	before, commands := w.Recorder().Len(), len(w.Log())
+	const want = "sim: create p1@1: rv 1 is not greater than the server's 1: use a greater value or omit it"
+	if err := w.Do(Command{Verb: "create", Name: "p1", RV: "1"}); err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
+	}
+	if w.Recorder().Len() != before || len(w.Log()) != commands {
+		t.Error("the refused command changed something")
 	}
 }
 

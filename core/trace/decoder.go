@@ -95,7 +95,7 @@ func (d *Decoder) compactLines(p []byte) []byte {
 			if size == 0 {
 				return p
 			}
-			r.diffs.set(id, ID(r.r.AddDiff(diff)))
+			r.addDiff(id, diff)
 			d.line++
 			p = p[size:]
 			continue

@@ -114,7 +114,7 @@ func TestSavedFormat2File(t *testing.T) {
 func TestFormat2PageMatchesTheCode(t *testing.T) {
 	page := fileText(t, "../../docs/reference/trace-format-2.md")
 	whole, _ := fixture(t)
-	whole += fileText(t, "testdata/supplement.jsonl") + fileText(t, "testdata/faults.jsonl")
+	whole += fileText(t, "testdata/supplement.jsonl") + fileText(t, "testdata/faults.jsonl") + fileText(t, "testdata/direct.jsonl")
 	for op := trace.Op(1); op != 0; op++ {
 		if op.String() == "unknown" {
 			continue

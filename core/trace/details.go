@@ -15,7 +15,7 @@ type Process struct {
 	ControllerRuntime string `json:"controllerRuntime,omitempty"` // "" if it is absent or has no hooks
 	Values            bool   `json:"values,omitempty"`            // changes include field values
 	Module            string `json:"module,omitempty"`            // the path of the main module, if known
-	Hooks             int    `json:"hooks,omitempty"`             // 2 if the recorder writes the supplementary ops; 3 adds Meta.Status, and can add lines and tests
+	Hooks             int    `json:"hooks,omitempty"`             // 2 if the recorder writes the supplementary ops; 3 adds Meta.Status, and can add lines and tests; 4 adds fakes and direct calls
 
 	// Cut says that the trace is a part of a longer one. Findings then identifies the findings of the
 	// longer trace, separated by spaces.

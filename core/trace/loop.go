@@ -130,7 +130,7 @@ var loopInfos = [loopOpsEnd - Gap]Info{
 	{Name: "cache.list", A: "count", B: "store", Val: "selector"},
 	{Name: "cache.wait", A: "over", Val: "error"},
 	{Name: "write.send", A: "rv", Val: "subresource", Before: "verb", After: "dryRun generateName"},
-	{Name: "write.done", A: "code", B: "error", Val: "object", Object: true, After: "finalized"},
+	{Name: "write.done", A: "code", B: "error", Val: "object", Object: true, After: "finalized unchanged"},
 	{Name: "expectation", A: "creations", B: "deletions", Val: "what"},
 	{Name: "stack", Val: "state"},
 	{Name: "reflector.error", A: "code", Val: "error"},

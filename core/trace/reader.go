@@ -3,6 +3,7 @@ package trace
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"sort"
 )
 
@@ -103,6 +104,14 @@ func (d *reader) begin(h *header, from uint64) {
 		d.run.file = from
 	}
 	d.version, d.next, d.at = h.Version, from, 0
+}
+
+// addDiff defines a diff. Older recorders did not say in their first segment's header that they recorded values.
+func (d *reader) addDiff(id int64, diff Diff) {
+	d.diffs.set(id, ID(d.r.AddDiff(diff)))
+	if p := &d.r.Process; p.PID != 0 && p.Hooks < 4 && !d.file.Source.Anonymised {
+		p.Values = p.Values || slices.ContainsFunc(diff.Changes, func(c Change) bool { return c.New != "" && c.NewHash != "" })
+	}
 }
 
 // markMissing records a Gap for the events between two segments.
@@ -229,7 +238,7 @@ func (d *reader) define(x entry, line []byte) error {
 		}
 		d.sites.set(x.ID, site)
 	case "diff":
-		d.diffs.set(x.ID, ID(d.r.AddDiff(x.Diff)))
+		d.addDiff(x.ID, x.Diff)
 	case "part":
 		if _, ok := d.parts.get(x.ID); !ok {
 			if err := d.take(x); err != nil {

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"math"
 	mathbits "math/bits"
+
+	"github.com/informerscope/informerscope/internal/commandline"
 )
 
 // The columns of an event row. The ones that are most often zero come last.
@@ -205,8 +207,12 @@ func (d *reader) eventRow() error {
 		key, val, site = d.lookup(&d.texts, "text", c[colKey]), d.lookup(vals, what, c[colVal]), d.lookup(&d.sites, "site", c[colSite])
 	}
 	switch op {
-	case ObjectDiff, WriteDiff, CacheMutation:
+	case ObjectDiff, WriteDiff, CacheMutation, ObjectSeen:
 		c[colA] = int64(d.lookup(&d.diffs, "diff", c[colA]))
+	case FaultPlan:
+		if c[colA] == 1 && d.err == nil { // older releases stored the command with its values
+			val = r.Intern(commandline.WithoutValues(r.Text(val)))
+		}
 	case WriteDone:
 		c[colB] = int64(d.lookup(&d.texts, "text", c[colB]))
 	case FIFOReplace, ReflPage:

@@ -58,6 +58,18 @@ const (
 	// FaultSkip says why the WriteSend that is its cause got no fault, once for each call site. A is 1 if the
 	// server Val is not allowed, 2 if other call sites were named, and 3 if the key had another fault.
 	FaultSkip
+	// DirectBegin is a call of Reconcile for Key by the test B, and the scope of what it does. Its site is the test's
+	// line. A counts the earlier attempts, which an injected error made fail. Part has the kind "direct".
+	DirectBegin
+	// DirectEnd ends the DirectBegin that is its cause. Val, A and After are as in ReconcileEnd, and its site is the
+	// path. B is 1 if Reconcile did not return.
+	DirectEnd
+	// ObjectSeen says that the request that is its cause showed the object Key of the server Part as Val, which differs
+	// from the last such version by Recorder.Diff(A). After holds the Seen flags.
+	ObjectSeen
+	// TestDetail precedes the end of the test A. Val is the message of its first failure, and its site is the path of
+	// the code that it ran outside reconciles.
+	TestDetail
 
 	supplementOpsEnd
 )
@@ -67,6 +79,15 @@ const (
 	ReadList       uint8 = 1 << iota
 	ReadByInformer       // a reflector fills its cache
 )
+
+// Flags of ObjectSeen, in After.
+const (
+	SeenRemoved uint8 = 1 << iota
+	SeenWritten       // the request made the change
+)
+
+// WriteUnchanged, in After of a WriteDone, says that a fake's object has the same content as before.
+const WriteUnchanged uint8 = 2
 
 // Flags of TestEnd, in After. A test that passed has none.
 const (
@@ -114,7 +135,13 @@ var supplementInfos = [supplementOpsEnd - ReadSend]Info{
 	{Name: "fault.inject", After: "stale errors"},
 	{Name: "fault.release", A: "why", B: "count"},
 	{Name: "fault.skip", A: "why", Val: "server"},
+	{Name: "direct.begin", A: "retries", B: "test"},
+	{Name: "direct.end", A: "wait", B: "aborted", Val: "error", After: "failed terminal panicked requeue"},
+	{Name: "object.seen", A: "diff", Val: "object", Object: true, After: "removed written"},
+	{Name: "test.detail", A: "id", Val: "error"},
 }
 
 // hasDiff reports whether A of op's events is the number of a Diff.
-func (op Op) hasDiff() bool { return op == ObjectDiff || op == WriteDiff || op == CacheMutation }
+func (op Op) hasDiff() bool {
+	return op == ObjectDiff || op == WriteDiff || op == CacheMutation || op == ObjectSeen
+}

@@ -1,6 +1,7 @@
 package trace_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -14,6 +15,25 @@ func TestSavedSupplementaryOps(t *testing.T) {
 		finalizers := r.Text(r.Meta(r.Event(9).Val).Finalizers)
 		if got := r.WriteText(); got != want || finalizers != "a.io/b,c" || r.Process.Module != "example.com/shop" {
 			t.Errorf("%s: %+v, finalizers %q\n%s", name, r.Process, finalizers, got)
+		}
+	}
+}
+
+func TestSavedDirectCall(t *testing.T) {
+	saved := mustRead(t, fileText(t, "testdata/direct.jsonl")).Recorder
+	for _, r := range []*trace.Recorder{saved, mustRead(t, written(t, saved)).Recorder, saved.Select(saved.Range(1, saved.Len()))} {
+		seen := r.Event(3)
+		if r.Object(seen.Val).RV != "2" || len(r.Diff(seen.A).Changes) != 1 || r.CauseOf(5) != 1 || r.Text(r.Event(6).Val) != "wrong node" {
+			t.Errorf("got\n%s", r.WriteText())
+		}
+	}
+}
+
+func TestValuesThatAnOlderHeaderOmits(t *testing.T) {
+	older := strings.Replace(fileText(t, "testdata/direct.jsonl"), `"hooks":4`, `"hooks":3`, 1)
+	for change, want := range map[string]bool{`"newHash":"x"`: false, `"new":"a","newHash":"x"`: true} {
+		if got := mustRead(t, strings.Replace(older, `"nodeName"]`, `"nodeName"],`+change, 1)).Recorder.Process.Values; got != want {
+			t.Errorf("%s: Values is %t", change, got)
 		}
 	}
 }

@@ -66,7 +66,7 @@ func Play(l *scenarios.Lesson, engine string) (*scenarios.Run, []Rested, error) 
 		x.Calls, x.API = map[string][]string{}, words(x.Views["api"])
 		for i, c := range s.Calls {
 			if s.CallCount-len(s.Calls)+i >= calls {
-				x.Calls[c.Handler] = append(x.Calls[c.Handler], s.CallText(c.Note))
+				x.Calls[c.Handler] = append(x.Calls[c.Handler], callWithWholeKey(s, c.Note))
 			}
 		}
 		steps = append(steps, x)
@@ -115,7 +115,9 @@ func words(list string) []string {
 
 // against drives a real client-go through the lesson and compares.
 // order sorts, in a row of calls, what has no order: anyOrder where a lesson says what happens.
-func against(say Complain, l *scenarios.Lesson, engine string, steps []Rested, theirs *driver, seen Seen, order func([]string) []string) {
+func against(say Complain, run *scenarios.Run, steps []Rested, theirs *driver, seen Seen, order func([]string) []string) {
+	l, engine := run.Lesson, run.Engine
+	ours := state.New(run.Recorder)
 	calls, api := map[string][]string{}, []string(nil) // ours, since the last rest
 	before := time.Duration(0)
 	for n := range l.Items {
@@ -130,7 +132,7 @@ func against(say Complain, l *scenarios.Lesson, engine string, steps []Rested, t
 			}
 			if want := it.Calls[i].Result; want != "" {
 				seen[it.Calls[i].Command.Verb]++
-				if got := theirs.result(); got != want {
+				if got := theirs.result(); !resultMatches(it.Calls[i].Command.Verb, got, want) {
 					say("%s:%d: %s: %s => %s, the lesson says %s", l.File, it.Calls[i].Line, l.Library().Name, it.Calls[i].Command, got, want)
 				}
 			}
@@ -141,6 +143,9 @@ func against(say Complain, l *scenarios.Lesson, engine string, steps []Rested, t
 			calls[handler] = append(calls[handler], made...)
 		}
 		api = append(api, steps[n].API...)
+		for seq := steps[n].Step.From; seq <= steps[n].Step.To; seq++ {
+			ours.Apply(run.Recorder.Event(seq))
+		}
 		if !steps[n].Step.Rest {
 			continue
 		}
@@ -149,7 +154,7 @@ func against(say Complain, l *scenarios.Lesson, engine string, steps []Rested, t
 				continue
 			}
 			for _, w := range x.Wants {
-				compareWant(say, l, engine, x, w, theirs, seen)
+				compareWant(say, l, engine, x, w, ours, theirs, seen)
 			}
 		}
 		if got, ok := theirs.view("metrics"); ok {
@@ -241,7 +246,7 @@ func handlersOf(l *scenarios.Lesson) map[string]bool {
 	return names
 }
 
-func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.Expect, w scenarios.Want, theirs *driver, seen Seen) {
+func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.Expect, w scenarios.Want, ours *state.State, theirs *driver, seen Seen) {
 	switch w.View {
 	case "calls", "api", "nothing":
 		return // compared as histories
@@ -262,6 +267,7 @@ func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.E
 		return
 	}
 	seen[w.View]++
+	got = shortKeys(ours, got)
 	if w.View == "I" { // client-go's postings are sets
 		set := strings.NewReplacer("[", "{", "]", "}")
 		w.Value, got = set.Replace(w.Value), set.Replace(got)

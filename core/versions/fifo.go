@@ -47,12 +47,12 @@ func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, se
 				ours := s.Clone()
 				ours.FIFO.Tape, ours.FIFO.Trays = ours.FIFO.Out, nil
 				seen["handed out"]++
-				if want := ours.View("F", 0, 0); f.popped != want {
+				if want := ours.View("F", 0, 0); shortKeys(s, f.popped) != want {
 					complain("%s on %s: handed out\n\tours      %s\n\tclient-go %s", run.Lesson.File, run.Engine, want, f.popped)
 				}
 			}
 		}
-		got := f.tell("view", "name", "F")
+		got := shortKeys(s, f.tell("view", "name", "F"))
 		if f.err != nil {
 			break
 		}

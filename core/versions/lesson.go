@@ -106,7 +106,7 @@ func (o *Oracle) both(complain Complain, run *scenarios.Run, steps []Rested, see
 	if err != nil {
 		return err
 	}
-	against(complain, run.Lesson, run.Engine, steps, d, seen, order)
+	against(complain, run, steps, d, seen, order)
 	if o.over != nil {
 		return o.over
 	}
@@ -118,15 +118,23 @@ var (
 	// ofSome are the expectations and the words of some engines.
 	ofSome = regexp.MustCompile(`(?m)^(?:(?:[a-z]+,?)+: |@[a-z0-9-]+/).*\n`)
 	blank  = regexp.MustCompile(`\n\s*\n`)
+	// preamble matches the comments and blank lines before the header.
+	preamble = regexp.MustCompile(`^\x{feff}?(?:\s|#.*)*`)
 )
 
 // Unlisted is a lesson on an engine that it does not list: what it says of all engines. A lesson lists
 // those that its pictures and words are about.
 func Unlisted(l *scenarios.Lesson, text, engine string) (*scenarios.Lesson, error) {
 	header, body := text, ""
-	if at := blank.FindStringIndex(text); at != nil {
-		header, body = text[:at[0]], text[at[0]:]
+	start := len(preamble.FindString(text))
+	if at := blank.FindStringIndex(text[start:]); at != nil {
+		header, body = text[:start+at[0]], text[start+at[0]:]
 	}
 	header = enginesLine.ReplaceAllString(header, "engines: "+engine)
-	return scenarios.Parse(l.File, header+ofSome.ReplaceAllString(strings.ReplaceAll(body, "\r\n", "\n"), ""))
+	l, err := scenarios.Parse(l.File, header+ofSome.ReplaceAllString(strings.ReplaceAll(body, "\r\n", "\n"), ""))
+	if err != nil {
+		return nil, err
+	}
+	l.Engines = []string{engine} // the header need not have that line
+	return l, nil
 }

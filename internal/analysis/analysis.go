@@ -298,6 +298,9 @@ func (a *Analysis) nameControllers() {
 // replaces reports whether c is a new instance of an earlier controller with the same name.
 func (a *Analysis) replaces(c, before *Controller) bool {
 	now, then := &a.Rec.Components()[c.Component], &a.Rec.Components()[before.Component]
+	if c.Direct || before.Direct { // each test has its own
+		return c.Direct == before.Direct
+	}
 	stopped := before.ShutDown()
 	if stopped == 0 || now.ObjectKind != then.ObjectKind {
 		return false

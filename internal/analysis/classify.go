@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/conventions"
 )
 
 // HTTP status codes. Package net/http has them too, but would add megabytes to the web app.
@@ -29,7 +30,7 @@ func IsCanceled(message string) bool { return strings.HasSuffix(message, "contex
 // trace, or a shutdown caused it. A context that is cancelled at any other time is the controller's bug.
 func (a *Analysis) Inconclusive(id ReconcileID) bool {
 	r := &a.Reconciles[id]
-	if r.End == 0 || r.Outcome == Lost {
+	if r.End == 0 || r.Outcome == Lost || r.Outcome == Aborted {
 		return true
 	}
 	shut := a.Controllers[a.Keys[r.Key].Controller].shut
@@ -46,7 +47,7 @@ func (a *Analysis) IsTest() bool {
 
 // ByTest reports whether a test made a write itself, rather than the controller under test.
 func (a *Analysis) ByTest(w *Write) bool {
-	return w.Reconcile == 0 && strings.HasSuffix(a.Frame(w.Site).File, "_test.go")
+	return w.Reconcile == 0 && (a.TestOf(w.Sent) != 0 || strings.HasSuffix(a.Frame(w.Site).File, "_test.go"))
 }
 
 // IsEvent reports whether a resource is one of the two that hold Kubernetes Events.
@@ -112,22 +113,5 @@ func (a *Analysis) FromList(id CauseID) bool {
 // IsCustom reports whether Kubernetes itself does not define a resource, such as "widgets.example.com".
 func IsCustom(resource string) bool {
 	_, group, _ := strings.Cut(resource, ".")
-	return strings.Contains(group, ".") && !strings.HasSuffix(group, ".k8s.io")
-}
-
-// IsAbnormal reports whether a condition shows unfinished work. It judges only the types whose polarity is
-// a convention.
-func IsAbnormal(condition, status string) bool {
-	switch condition {
-	case "Ready", "Available", "PodScheduled", "Established":
-		return status != "True"
-	case "Failed", "Degraded", "Stalled", "ReplicaFailure":
-		return status == "True"
-	}
-	return false
-}
-
-// IsAbnormalPhase reports whether a status.phase shows unfinished work.
-func IsAbnormalPhase(phase string) bool {
-	return slices.Contains([]string{"Pending", "Failed", "Error", "Lost", "Unknown"}, phase)
+	return conventions.IsCustom(group)
 }

@@ -37,6 +37,7 @@ func (a *Analysis) keyIdleSince(k KeyID, since Seq) (Idle, bool) {
 	idle := Idle{last, a.ObservedAfter(controller, since)}
 	switch {
 	case a.Reconciles[last].End == 0: // it never ran, or it still runs
+	case a.Controllers[controller].Direct: // no event could have run it
 	case idle.Duration-a.HeldTime(since, 0) < idleAfter: // an event can also be held
 	case len(a.Gaps) > 0 && a.Gaps[len(a.Gaps)-1].Seq > since: // it may have run in the gap
 	case len(a.Pending(k, end)) > 0:
@@ -52,6 +53,9 @@ func (a *Analysis) keyIdleSince(k KeyID, since Seq) (Idle, bool) {
 func (a *Analysis) RestsAfter(id ReconcileID) bool {
 	r := &a.Reconciles[id]
 	key := &a.Keys[r.Key]
+	if a.IsDirect(id) {
+		return false
+	}
 	if int(r.Number) < len(key.Reconciles) {
 		next := &a.Reconciles[key.Reconciles[r.Number]]
 		return a.At(next.Ready)-a.At(r.End)-a.HeldTime(r.End, next.Ready) >= idleAfter

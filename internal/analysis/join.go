@@ -26,6 +26,12 @@ func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
 		return 0, Unknown
 	}
 	c := &a.Changes[id]
+	if c.Observed {
+		if w := a.observedWriter(c); w != 0 {
+			return w, Exact
+		}
+		return 0, Unknown
+	}
 	o, v := &a.objects[c.object], a.version(c.object, c.RV)
 	// With a selector, DELETED can also mean that some update made the object stop matching.
 	gone := c.Type == Deleted && !c.Relist && a.Rec.Components()[c.Informer].Selector == ""
@@ -186,6 +192,9 @@ func (a *Analysis) ChangesOf(id WriteID) []ChangeID {
 			found = append(found, c)
 		}
 	}
+	if w.observed != 0 {
+		try(w.observed)
+	}
 	for c := a.version(w.object, w.RV).change; c != 0; c = a.Changes[c].sibling {
 		try(c)
 	}
@@ -214,7 +223,7 @@ func (a *Analysis) Diff(id ChangeID) (trace.Diff, bool) {
 			break
 		}
 	}
-	return d, e.Op == trace.ObjectDiff
+	return d, e.Op == trace.ObjectDiff || e.Op == trace.ObjectSeen
 }
 
 func bookkeeping(path []string) bool {

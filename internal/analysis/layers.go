@@ -144,6 +144,8 @@ func (a *Analysis) nextLayer(id trace.ComponentID, from Seq) (trace.ComponentID,
 			if other, ok := sibling(&e); ok {
 				return other, delayQueue, Seq(seq)
 			}
+		case e.Op == trace.QueueShut && mine, e.Op == trace.TestEnd && len(taken) > 0: // the next queue is a successor
+			return 0, 0, 0
 		case e.Op == trace.QueueGet && mine && len(taken) == maxInTransit:
 			return 0, 0, 0
 		case e.Op == trace.QueueGet && mine:

@@ -116,3 +116,19 @@ func TestServerErrorLeavesTheWriterUnknown(t *testing.T) {
 		}
 	}
 }
+
+func TestSuccessiveQueuesAreNotLayers(t *testing.T) {
+	for _, end := range []trace.Op{trace.QueueShut, trace.TestEnd} {
+		p := synthetic.New()
+		site, key := p.Rec.AddSite(trace.Frame{Func: "main.newQueue"}), p.Rec.Intern("a")
+		for range 3 {
+			part := p.Rec.AddPartTo(p.Rec.AddComponent(trace.Component{Kind: trace.ControllerComponent, Site: site}), "q", "queue").Part()
+			for _, op := range []trace.Op{trace.Enqueue, trace.QueueAdd, trace.QueueGet, trace.QueueDone, end} {
+				p.Emit(trace.Event{Op: op, Part: part, Key: key}, 0, 0)
+			}
+		}
+		if n := len(analysis.Of(p.Rec).Reconciles) - 1; n != 3 {
+			t.Errorf("after %s: %d reconciles, want 3", end, n)
+		}
+	}
+}

@@ -43,6 +43,8 @@ type Controller struct {
 	Workers    int           // the most reconciles that ran at once
 	// Hidden marks a layer of another controller's queue, or a library's own queue. It has no keys.
 	Hidden bool
+	// Direct marks a reconciler that one test calls itself. It has no queue.
+	Direct bool
 	// First is the first instance of a controller that was stopped and started again, as happens in a
 	// test suite. For any other controller, it is the controller itself.
 	First ControllerID
@@ -73,11 +75,12 @@ const (
 	Failed                      // returned an error, or called AddRateLimited
 	Terminal                    // returned a TerminalError
 	Panicked
-	Lost // the end is missing because of a gap or a restart
+	Lost    // the end is missing because of a gap or a restart
+	Aborted // the test that called it stopped, as in t.Fatal
 )
 
 func (o Outcome) String() string {
-	return [...]string{"running", "succeeded", "requeue-after", "requeued", "failed", "terminal", "panicked", "lost"}[o]
+	return [...]string{"running", "succeeded", "requeue-after", "requeued", "failed", "terminal", "panicked", "lost", "aborted"}[o]
 }
 
 // Reconcile is the time between Get and Done for one key.
@@ -118,13 +121,15 @@ const (
 	ByResync
 	ByRequeueAfter
 	ByRetry
-	ByAdd    // any other call of Add or AddAfter
-	ByRelist // a relist replayed an object that had not changed
-	ByFault  // run --provoke stale ran the key again
+	ByAdd       // any other call of Add or AddAfter
+	ByRelist    // a relist replayed an object that had not changed
+	ByFault     // run --provoke stale ran the key again
+	ByTestCall  // a test called Reconcile
+	ByTestRetry // run --provoke errors repeated that call
 )
 
 func (k CauseKind) String() string {
-	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add", "relisted", "provoked"}[k]
+	return [...]string{"unknown", "watch-event", "initial-list", "resync", "requeue-after", "retry", "add", "relisted", "provoked", "test", "test-retry"}[k]
 }
 
 // Cause is one request to reconcile a key. The queue merges requests, so a reconcile can have many.
@@ -183,6 +188,7 @@ type Change struct {
 	Previous  ChangeID // of the same object in the same informer
 	Relist    bool     // found by a list, so versions may have been skipped
 	Initial   bool     // in the informer's first list, or in the cache when the trace began
+	Observed  bool     // a request showed it, and no cache; Informer is then the resource
 	Value     trace.ID // the trace object
 	RV, OldRV int64    // RV is 0 for a removal whose version is unknown
 
@@ -228,6 +234,7 @@ type Write struct {
 	confidence Confidence
 	flags      uint8 // of the write.send event
 	object     objectID
+	observed   ChangeID
 	next       WriteID
 }
 

@@ -169,7 +169,12 @@ func (a *Analysis) countRequests() (list []RequestCount) {
 		code        int32
 	}
 	index := map[class]int{}
+	firstFake := map[string]trace.ComponentID{} // by resource; all fakes share a row
 	count := func(c class) {
+		if name := a.Rec.Components()[c.resource].Resource; a.IsFake(c.resource) {
+			c.resource = cmp.Or(firstFake[name], c.resource)
+			firstFake[name] = c.resource
+		}
 		i, known := index[c]
 		if !known {
 			resource := a.Rec.Components()[c.resource]
@@ -214,6 +219,9 @@ func (a *Analysis) unchecked() (list []Unchecked) {
 		add("idle", outside)
 	case outside > 0 && !a.IsTest():
 		add("outside", outside)
+	}
+	if n := a.directCalls(); n > 0 {
+		add("direct", n)
 	}
 	if len(a.Gaps) > 0 {
 		lost := int(max(a.Dropped, 1))

@@ -68,7 +68,13 @@ func (a *Analysis) SeqAt(at int64) Seq {
 }
 
 // UID returns the UID of a change's object, or "".
-func (a *Analysis) UID(id ChangeID) string { return a.objects[a.Changes[id].object].uid }
+func (a *Analysis) UID(id ChangeID) string {
+	c := &a.Changes[id]
+	if c.Observed && !a.IsFake(c.Informer) {
+		return a.Rec.Object(c.Value).UID
+	}
+	return a.objects[c.object].uid
+}
 
 // PeerWrite is a write by another process. The zero PeerWrite means none.
 type PeerWrite struct {

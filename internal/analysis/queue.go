@@ -101,7 +101,7 @@ func (a *Analysis) request(e *trace.Event, k KeyID, method uint8, wait int64) Ca
 		c.Kind, c.From, c.Site = ByFault, a.ReconcileOfFault(fault), 0
 		return a.newCause(c)
 	}
-	c.From = ReconcileID(a.row(scope, trace.QueueGet))
+	c.From = a.scopeReconcile(e)
 	switch r := &a.Reconciles[c.From]; {
 	case r.Key == k && c.Backoff:
 		c.Kind = ByRetry
@@ -249,7 +249,7 @@ func (a *Analysis) get(e *trace.Event) {
 
 // running returns the open reconcile that an event about its key belongs to, or 0.
 func (a *Analysis) running(e *trace.Event) ReconcileID {
-	id, controller := ReconcileID(a.row(a.scope(e), trace.QueueGet)), a.ControllerOf(a.Rec.ComponentOf(e.Part))
+	id, controller := a.scopeReconcile(e), a.ControllerOf(a.Rec.ComponentOf(e.Part))
 	r := &a.Reconciles[id]
 	if key := &a.Keys[r.Key]; r.End == 0 && (e.Op == trace.CacheWait || key.Name == e.Key && key.Controller == controller) {
 		return id

@@ -32,7 +32,7 @@ func (a *Analysis) rememberWrite(id WriteID) {
 }
 
 func (a *Analysis) read(e *trace.Event) {
-	id := ReconcileID(a.row(a.scope(e), trace.QueueGet))
+	id := a.scopeReconcile(e)
 	if id == 0 {
 		return
 	}
@@ -61,7 +61,7 @@ func (a *Analysis) read(e *trace.Event) {
 }
 
 func (a *Analysis) liveRead(e *trace.Event, list bool) {
-	id := ReconcileID(a.row(a.scope(e), trace.QueueGet))
+	id := a.scopeReconcile(e)
 	if id == 0 {
 		return
 	}

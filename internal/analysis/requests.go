@@ -18,13 +18,14 @@ type Supplement struct {
 	// The managers, their controllers and sources, and the leader electors, in order of first appearance.
 	Managers, ManagedControllers, Sources, Electors []Lifecycle
 
+	seen          map[Target]ChangeID // the last observed change
 	lifecycles    map[lifecycleID]int // indexes one of the four tables
 	fieldManagers map[uint16]trace.ID // by server part
 	sizes         map[trace.ComponentID]sizeSample
 }
 
 func newSupplement() Supplement {
-	return Supplement{Requests: []Request{{}}, lifecycles: map[lifecycleID]int{},
+	return Supplement{Requests: []Request{{}}, seen: map[Target]ChangeID{}, lifecycles: map[lifecycleID]int{},
 		fieldManagers: map[uint16]trace.ID{}, sizes: map[trace.ComponentID]sizeSample{}}
 }
 
@@ -137,6 +138,12 @@ func (a *Analysis) applySupplement(e *trace.Event) {
 		})
 	case trace.ReadDone, trace.RequestWait, trace.RequestRetry, trace.RequestWarning, trace.WriteDiff:
 		a.continueRequest(e)
+	case trace.DirectBegin:
+		a.beginDirect(e)
+	case trace.DirectEnd:
+		a.endDirect(e)
+	case trace.ObjectSeen:
+		a.see(e)
 	case trace.WriteManager:
 		a.fieldManagers[e.Part] = e.Val
 	case trace.CacheSelect:
@@ -164,7 +171,11 @@ func (a *Analysis) applySupplement(e *trace.Event) {
 }
 
 func (a *Analysis) scopeReconcile(e *trace.Event) ReconcileID {
-	return ReconcileID(a.row(a.scope(e), trace.QueueGet))
+	scope := a.scope(e)
+	if id := a.row(scope, trace.QueueGet); id != 0 {
+		return ReconcileID(id)
+	}
+	return ReconcileID(a.row(scope, trace.DirectBegin))
 }
 
 // continueRequest reads an event whose cause is a write or an uncached read.

@@ -105,7 +105,7 @@ func (a *Analysis) addVersion(id objectID, rv int64) *version {
 
 func (a *Analysis) send(e *trace.Event) {
 	id := WriteID(len(a.Writes))
-	w := Write{Sent: a.seq, Reconcile: ReconcileID(a.row(a.scope(e), trace.QueueGet)), Object: e.Key, Site: a.Rec.SiteOf(e.Seq),
+	w := Write{Sent: a.seq, Reconcile: a.scopeReconcile(e), Object: e.Key, Site: a.Rec.SiteOf(e.Seq),
 		Resource: a.Rec.ComponentOf(e.Part), Verb: e.Before, Subresource: e.Val, SentRV: e.A, flags: e.After}
 	if r := &a.Reconciles[w.Reconcile]; w.Reconcile != 0 {
 		w.next, r.write = r.write, id
@@ -153,6 +153,8 @@ func (a *Analysis) answer(e *trace.Event) {
 	unknown := (w.Code >= 500 || w.RetriedCode >= 500) && !w.Injected
 	switch {
 	case w.effect == Changed: // see commit
+	case a.IsFake(w.Resource):
+		w.effect, w.confidence = fakeEffect(w, e)
 	case w.Code >= 300 && !unknown:
 		w.effect, w.confidence = Rejected, Exact
 	case w.flags&trace.WriteDryRun != 0:

@@ -1,21 +1,11 @@
 package input
 
 import (
-	"bufio"
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
-	"strings"
-	"unicode/utf8"
-
-	"sigs.k8s.io/yaml"
 )
-
-// maxYAML limits one YAML document, in bytes, because parsing needs many times its size in memory.
-const maxYAML = 8 << 20
 
 // fields is a JSON object whose values have not been decoded.
 type fields map[string]json.RawMessage
@@ -105,14 +95,7 @@ func endsEarly(err error) bool {
 // a truncated list keeps its complete items.
 func (w *watchReader) readDocument(s *jsonStream) error {
 	doc, isList, line := fields{}, false, s.entryLine()
-	var untyped []fields // the API server puts the kind only on the list, possibly after the items
-	addItem := func(item fields, line int) error {
-		if item["kind"] == nil && item["metadata"] != nil {
-			item.set("kind", strings.TrimSuffix(doc.text("kind"), "List"))
-			item.set("apiVersion", doc.text("apiVersion"))
-		}
-		return w.add(item, line)
-	}
+	list := &listReader{watchReader: w, head: doc}
 	for {
 		token, err := s.Token()
 		if err != nil {
@@ -128,16 +111,11 @@ func (w *watchReader) readDocument(s *jsonStream) error {
 			doc[key] = value
 		} else if token, err = s.Token(); token == json.Delim('[') {
 			isList = true
-			err = readArray(s, func(item fields, line int) error {
-				listHasType := doc["kind"] != nil && doc["apiVersion"] != nil
-				if item["kind"] != nil || item["metadata"] == nil || listHasType {
-					return addItem(item, line)
-				}
-				untyped = append(untyped, item)
-				return checkCount(len(untyped))
-			})
+			err = readArray(s, list.addItem)
 		} else if token != nil {
 			err = errNotObject
+		} else {
+			isList = true // an empty one
 		}
 		if err != nil {
 			return err
@@ -146,12 +124,7 @@ func (w *watchReader) readDocument(s *jsonStream) error {
 	if !isList {
 		return w.add(doc, line)
 	}
-	for _, item := range untyped {
-		if err := addItem(item, line); err != nil {
-			return err
-		}
-	}
-	return nil
+	return list.finish(line)
 }
 
 func readArray(s *jsonStream, each func(item fields, line int) error) error {
@@ -167,80 +140,4 @@ func readArray(s *jsonStream, each func(item fields, line int) error) error {
 	}
 	_, err := s.Token()
 	return err
-}
-
-// readYAML reads documents separated by --- lines.
-func (w *watchReader) readYAML(r io.Reader) error {
-	tooLong := message("input.yaml", "max", strconv.Itoa(maxYAML>>20))
-	scan := bufio.NewScanner(r)
-	scan.Buffer(nil, maxYAML)
-	scan.Split(yamlLines)
-	var doc []byte
-	start := 1
-	for n := 1; scan.Scan(); n++ {
-		line := scan.Bytes()
-		if bytes.HasPrefix(line, []byte("```")) { // a Markdown fence
-			line = nil
-		}
-		if bytes.HasPrefix(line, []byte("---")) {
-			if err := w.readYAMLDocument(doc, start, false); err != nil {
-				return err
-			}
-			doc, start = doc[:0], n
-		}
-		if doc = append(append(doc, line...), '\n'); len(doc) > maxYAML {
-			return tooLong
-		}
-	}
-	if err := scan.Err(); errors.Is(err, bufio.ErrTooLong) {
-		return tooLong
-	} else if err != nil {
-		return err
-	}
-	return w.readYAMLDocument(doc, start, true)
-}
-
-// yamlLines is like bufio.ScanLines, but a carriage return alone also ends a line, as it does in YAML.
-func yamlLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
-	if end := bytes.IndexAny(data, "\r\n"); end >= 0 && data[end] == '\r' && end+1 < len(data) && data[end+1] != '\n' {
-		return end + 1, data[:end], nil
-	}
-	return bufio.ScanLines(data, atEOF)
-}
-
-// readYAMLDocument reads one document. YAML has no end marker, so an unreadable last document counts as cut off.
-func (w *watchReader) readYAMLDocument(doc []byte, line int, isLast bool) error {
-	data, err := yamlToJSON(doc, line)
-	if err != nil {
-		w.loss.blame(err)
-	}
-	switch {
-	case err == nil && !(isLast && w.loss.cut):
-	case isLast && utf8.Valid(doc):
-		w.loss.cut = true
-		data, _ = yamlToJSON(completeItems(doc), line) // the loss is already noted
-	default:
-		w.loss.skip(line, bytes.Count(doc, []byte("\n")))
-	}
-	return w.readJSON(bytes.NewReader(data), line)
-}
-
-// completeItems returns a list without its last item, and nothing for another document.
-func completeItems(doc []byte) []byte {
-	if !bytes.Contains(doc, []byte("items:\n- ")) {
-		return nil
-	}
-	return doc[:bytes.LastIndex(doc, []byte("\n- "))+1]
-}
-
-func yamlToJSON(doc []byte, line int) ([]byte, error) {
-	if !utf8.Valid(doc) {
-		return nil, message("input.encoding")
-	}
-	// Strict mode rejects duplicate keys, which would merge documents that have no separator.
-	data, err := yaml.YAMLToJSONStrict(doc)
-	if err != nil {
-		return nil, fmt.Errorf("invalid YAML in the document that starts on line %d: %.200s", line, strings.Join(strings.Fields(err.Error()), " "))
-	}
-	return data, nil
 }

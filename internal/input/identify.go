@@ -56,7 +56,7 @@ var signatures = sync.OnceValue(func() []signature {
 
 // identify returns the kind of the file that starts with head.
 func identify(head string) kind {
-	head = strings.TrimSpace(head)
+	head, _, _ = strings.Cut(strings.TrimSpace(head), "\n"+logsStart)
 	for _, s := range signatures() {
 		if s.pattern.MatchString(head) {
 			return s.kind
@@ -64,6 +64,11 @@ func identify(head string) kind {
 	}
 	return plainText
 }
+
+var watchEvent = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`"type"\s*:\s*"(ADDED|MODIFIED|DELETED|BOOKMARK)"`) })
+
+// HasWatchEvents reports whether JSON that starts with head holds watch events.
+func HasWatchEvents(head []byte) bool { return watchEvent().Match(head) }
 
 // binaryFormat returns the message key for a binary format that cannot be read, or "".
 func binaryFormat(head string) string {

@@ -51,8 +51,12 @@ type lineFilter struct {
 	pending          []byte
 	line             int
 	inside, dropping bool // the last piece did not end its line, and that line is stray
+	inLogs           bool
 	err              error
 }
+
+// kubectl cluster-info dump prints the log of each container between these lines.
+const logsStart, logsEnd = "==== START logs for ", "==== END logs for "
 
 func (f *lineFilter) Read(p []byte) (n int, _ error) {
 	for n < len(p) && (len(f.pending) > 0 || f.err == nil) {
@@ -74,10 +78,15 @@ func (f *lineFilter) next() {
 	if !f.inside {
 		f.line++
 		piece = bytes.TrimPrefix(piece, []byte(bom)) // files can be joined
-		f.dropping = f.isStray(piece)
-		if f.dropping && !isDecoration(piece) {
+		f.inLogs = f.inLogs || bytes.HasPrefix(piece, []byte(logsStart))
+		f.dropping = f.inLogs || f.isStray(piece)
+		if f.dropping && !f.inLogs && !isDecoration(piece) {
 			f.loss.skip(f.line, 1)
 		}
+	}
+	if f.inLogs {
+		f.inLogs = !bytes.Contains(piece, []byte(logsEnd)) // a log need not end with a line break
+		f.loss.cut = f.loss.cut || f.inLogs && err == io.EOF
 	}
 	f.pending, f.inside = piece, err == bufio.ErrBufferFull
 	if f.dropping {

@@ -37,6 +37,28 @@ func (f *File) Watch(each func(watchfile.Entry)) error {
 	return err
 }
 
+// Objects is like Watch for one of the files of a dump. An empty list is no error, and neither is a file that
+// has nothing to do with API objects.
+func (f *File) Objects(each func(watchfile.Entry)) error {
+	head, _ := f.text.Peek(sniffBytes) // a shorter file is returned whole
+	if f.kind != objectsJSON && f.kind != objectsYAML {
+		if bytes.IndexByte(head, 0) >= 0 {
+			return message("input.encoding")
+		}
+		return nil
+	}
+	hasType := bytes.Contains(head, []byte("apiVersion"))
+	w := &watchReader{each: each}
+	err := w.read(f)
+	isUnrelated := err == errNotObject || w.count == 0 && !hasType
+	if !w.loss.cut && (err == errEmpty || isUnrelated) {
+		return nil
+	}
+	return err
+}
+
+var errEmpty error = message("input.empty")
+
 // watchReader turns the documents of a file into entries.
 type watchReader struct {
 	each func(watchfile.Entry)
@@ -53,6 +75,8 @@ type watchReader struct {
 	versions map[changes.Ref]string
 	// ignored lists the fields whose malformed timestamps have been reported.
 	ignored []string
+	// inLastItem is true while the last item of an unfinished YAML list is read.
+	inLastItem bool
 }
 
 // read reads a whole file. It fails if the file has nothing to use.
@@ -66,7 +90,7 @@ func (w *watchReader) read(f *File) (err error) {
 		return err
 	}
 	if w.count == 0 && !w.saved {
-		return cmp.Or(w.loss.cause, error(message("input.empty")))
+		return cmp.Or(w.loss.cause, errEmpty)
 	}
 	if w.loss.skipped > 0 {
 		w.notices = append(w.notices, w.loss.skippedNotice())
@@ -95,7 +119,7 @@ func (w *watchReader) notice(key string, args ...string) {
 
 // add passes on the document that starts on a line, or notes why it cannot.
 func (w *watchReader) add(doc fields, line int) (err error) {
-	var e watchfile.Entry
+	e := watchfile.Entry{MayBeCut: w.inLastItem}
 	var arrived []byte
 	raw := []byte(doc["object"])
 	isEvent := raw != nil && doc["metadata"] == nil

@@ -335,7 +335,7 @@ func TestBenchPage(t *testing.T) {
 	fmt.Printf("Measured on %s.\n\n%s", hardware.Describe(), &out)
 }
 
-// writeBenchTable prints a table and writes it between its markers in docs/web-performance.md.
+// writeBenchTable prints a table and writes it between its markers in docs/benchmarks.md.
 func writeBenchTable(t *testing.T, marker, table string) {
 	t.Helper()
 	load := "unknown"
@@ -344,7 +344,7 @@ func writeBenchTable(t *testing.T, marker, table string) {
 	}
 	text := fmt.Sprintf("Measured with `make bench-page` on %s, headless Chromium with software WebGL, load average %s.\n\n%s", hardware.Describe(), load, table)
 	fmt.Print(text)
-	if err := page.Write(filepath.Join(Root(t), "docs/web-performance.md"), marker, text); err != nil {
+	if err := page.Write(filepath.Join(Root(t), "docs/benchmarks.md"), marker, text); err != nil {
 		t.Error(err)
 	}
 }

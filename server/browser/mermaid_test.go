@@ -102,7 +102,11 @@ func findingsToDraw(t *testing.T) (all []evidence.Finding) {
 		}
 		seen[f.Kind+"/"+f.Variant], seen[f.Kind] = true, true
 	}
-	for _, f := range append(watchFindings(t, synthetic.Watch(true)), watchFindings(t, synthetic.Harms(true))...) {
+	crashes, err := os.ReadFile(filepath.Join(Root(t), "internal", "cli", "watchreport", "testdata", "memory.jsonl.gz"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range slices.Concat(watchFindings(t, synthetic.Watch(true)), watchFindings(t, synthetic.Harms(true)), watchFindings(t, string(crashes))) {
 		all, seen["watch "+f.Kind] = append(all, f), true
 	}
 	for _, kind := range rules.Kinds() {

@@ -131,11 +131,14 @@ func start(t testing.TB) context.Context {
 		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,"+
 			"PreloadTopChromeWebUI,InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 	)
+	if path := os.Getenv("CHROME"); path != "" {
+		opts = append(opts, chromedp.ExecPath(path))
+	}
 	ctx, _ := chromedp.NewExecAllocator(context.Background(), append(opts, cpuSavers...)...)
 	ctx, stop := chromedp.NewContext(ctx)
 	if err := chromedp.Do(ctx); err != nil {
 		stop()
-		t.Fatalf("browser: chromium did not start (apt-get install chromium fonts-noto-cjk): %v", err)
+		t.Fatalf("browser: chromium did not start (run tools/need chromium, or set CHROME): %v", err)
 	}
 	closers = append(closers, func() { chromedp.Cancel(ctx); stop(); os.RemoveAll(dir) })
 	return ctx

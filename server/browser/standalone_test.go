@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp/kb"
-
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/render"
@@ -97,6 +96,37 @@ func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	p.Wait(`(skipTime(1000), document.querySelectorAll(".shown .start-pod:not(.missing)").length === 4)`)
 }
 
+func TestAFileOfOneStepHasNoPlaybackButtons(t *testing.T) {
+	t.Parallel()
+	for last, buttons := range map[string]string{"1": "0", "2": "3"} {
+		path, _, _ := standaloneFile(t, "indexer", "--from", "1", "--to", last)
+		p := Open(t, "file://"+path, Options{Width: 390, Height: 600})
+		p.Wait(shownStep(1) + ` && [...document.querySelectorAll("#back, #next, #play")].filter((e) => e.checkVisibility()).length === ` + buttons)
+	}
+}
+
+func TestAStandaloneFileGivesItsRoomToWhatMatters(t *testing.T) {
+	t.Parallel()
+	const codeIsOpen = `document.querySelector(".shown .code").checkVisibility()`
+	const diagramFills = `[...document.querySelectorAll(".shown svg")].some((svg) => svg.checkVisibility() &&
+		svg.viewBox.baseVal.height * svg.getScreenCTM().d >= 0.75 * svg.parentElement.clientHeight)`
+	const faultInView = `(([line, pane]) => line.height > 0 && line.top >= pane.top - 1 && line.bottom <= pane.bottom + 1 && pane.bottom <= innerHeight)(
+		[".shown .faulty", ".shown .lines"].map((s) => document.querySelector(s).getBoundingClientRect()))`
+	path, _, _ := standaloneFile(t, "two-fifos")
+	p := Open(t, "file://"+path+"#step=5", Options{Width: 700, Height: 600})
+	p.Wait(shownStep(5) + ` && !` + codeIsOpen + ` && ` + diagramFills)
+
+	path, _, _ = standaloneFile(t, "owns")
+	p = Open(t, "file://"+path, Options{Width: 700, Height: 600})
+	p.Wait(shownStep(1))
+	p.Key(kb.ArrowRight + kb.ArrowRight + "1" + kb.ArrowRight)
+	p.Wait(shownStep(3) + ` && ` + faultInView + ` && ` + diagramFills)
+	press(p, "#code")
+	p.Wait(`!` + codeIsOpen + ` && ` + diagramFills)
+	press(p, "#code")
+	p.Wait(faultInView)
+}
+
 func TestAStandaloneFileWorksInASandboxAndWithoutScripts(t *testing.T) {
 	t.Parallel()
 	_, content, _ := standaloneFile(t, "status-loop")
@@ -104,9 +134,9 @@ func TestAStandaloneFileWorksInASandboxAndWithoutScripts(t *testing.T) {
 	blog.Page("/lesson.html", reporting(content))
 	p := Open(t, blog.Page("/post", `<!doctype html><title>Post</title><body style="margin:0"><iframe src="lesson.html" sandbox="allow-scripts" width="640" height="600"></iframe>
 <iframe src="lesson.html" sandbox="allow-same-origin"></iframe>`), Options{Before: hearsPosition, Allow: []string{"Blocked script execution"}})
-	p.Wait(`window.position?.startsWith("step 0 ")`)
+	p.Wait(`window.position?.startsWith("step 1 ")`)
 	p.ClickAt(90, 574) // Step
-	p.Wait(`window.position.startsWith("step 1 ")`)
+	p.Wait(`window.position.startsWith("step 2 ")`)
 	p.Wait(`[...frames[1].document.querySelectorAll("li .caption, li svg.narrow")].filter((e) => e.checkVisibility()).length === ` + strconv.Itoa(2*len(scenarios.Find("status-loop").Items)))
 }
 

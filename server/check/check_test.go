@@ -225,3 +225,10 @@ func TestSyntaxIsSeparateFromHelp(t *testing.T) {
 		t.Errorf("check --syntax mine.iq = %d, want a usage error instead of an unchecked file", code)
 	}
 }
+
+func TestCheckWarnsOfASubjectThatMatchesNothing(t *testing.T) {
+	code, stdout, _ := command(t, "id: x\n\nAdd web\n@@ key wbe\n", "check", "-")
+	if code != 0 || !strings.Contains(stdout, ":4: the subject key wbe matches no key") {
+		t.Errorf("exit code %d with %q", code, stdout)
+	}
+}

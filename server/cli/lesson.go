@@ -12,14 +12,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/spf13/cobra"
 )
 
 // Lesson finds what a person named: a lesson of the course by its id, place or number, a file, or -
@@ -124,7 +123,7 @@ func CompleteLessons(_ *cobra.Command, args []string, start string) ([]string, c
 // CompleteFlags offers the values of --engine, --queue and --lang.
 func CompleteFlags(cmd *cobra.Command) {
 	// These fail only for a flag that is not there, which the tests would show.
-	_ = cmd.RegisterFlagCompletionFunc("engine", cobra.FixedCompletions(append([]string{"workqueue"}, sim.Engines()...), cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("engine", cobra.FixedCompletions(append([]string{"workqueue"}, sim.AllEngines()...), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("queue", cobra.FixedCompletions(sim.Queues(), cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("lang", cobra.FixedCompletions(text.Langs(), cobra.ShellCompDirectiveNoFileComp))
 }
@@ -139,7 +138,7 @@ func Lang(lang string) (string, error) {
 
 // Warn prints the scenario's warnings.
 func Warn(w io.Writer, l *scenarios.Lesson, lang string) {
-	for _, warning := range l.Warnings(lang) {
+	for _, warning := range slices.Concat(l.Warnings(lang), l.SubjectWarnings(lang)) {
 		fmt.Fprintln(w, "warning:", text.Visible(warning.Error()))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +41,9 @@ func allBugs(ended bool) []string {
 	}
 }
 
+// The recommender always crashes, whichever bugs are on.
+var recommenderCrashes = regexp.MustCompile(`^warning crash-loop Pod shop/recommender-.* ended=false$`)
+
 func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := New(1)
@@ -49,8 +53,10 @@ func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 			t.Helper()
 			h.Changes(t.Context(), 0)
 			time.Sleep(wait)
-			if got := verdicts(h.Changes(t.Context(), 0).Findings); !slices.Equal(got, want) {
-				t.Errorf("with %v: got %q, want %q", d.Bugs(), got, want)
+			all := verdicts(h.Changes(t.Context(), 0).Findings)
+			switched := slices.DeleteFunc(slices.Clone(all), recommenderCrashes.MatchString)
+			if !slices.Equal(switched, want) || len(all) != len(want)+1 {
+				t.Errorf("with %v: got %q, want the recommender's crashes and %q", d.Bugs(), all, want)
 			}
 		}
 		after(4*time.Minute, nil)
@@ -58,8 +64,8 @@ func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 			t.Error("SetBug does not know which bugs exist")
 		}
 		after(time.Minute, allBugs(false))
-		if n := h.Warnings(); n != 3 {
-			t.Errorf("%d warnings, want 3", n)
+		if n := h.Warnings(); n != 4 {
+			t.Errorf("%d warnings, want 4", n)
 		}
 		d.SetBug(bugFight, false)
 		d.SetBug(bugLoop, false)

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -59,7 +60,7 @@ lessons.
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
-	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.Engines(), ", ")+" (default: the lesson's newest engine)")
+	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.AllEngines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.StringVar(&f.lang, "lang", "en", "caption `language`: "+strings.Join(text.Langs(), ", "))
 	set.BoolVar(&f.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
@@ -90,9 +91,12 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		}
 		return p.list()
 	}
-	shown, source, refused := cli.Film(cmd, args[0], f.engine, f.queue, lang)
+	shown, source, refused := cli.Film(cmd, sample.AsStdin(cmd, args[0]), f.engine, f.queue, lang)
 	if shown == nil {
 		return refused
+	}
+	if sample.Is(args[0]) {
+		shown.Lesson.ID = args[0]
 	}
 	if f.trace != "" {
 		return cmp.Or(f.write(cmd.Context(), shown, source, lang), refused)

@@ -2,7 +2,6 @@ package record
 
 import (
 	"context"
-	"errors"
 	"io"
 	"log/slog"
 	"os/signal"
@@ -13,30 +12,30 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
+	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
-	"github.com/informerscope/informerscope/server/upstream"
 )
 
 type flags struct {
-	out        string
-	namespace  string
-	kubeconfig string
-	context    string
-	demo       bool
-	metadata   bool
-	anonymise  bool
-	insecure   bool
-	length     time.Duration
-	version    string
+	out       string
+	cluster   clusterflags.Connection
+	scope     clusterflags.Scope
+	demo      bool
+	metadata  bool
+	anonymise bool
+	length    time.Duration
+	version   string
 }
 
 // Command is record. The cluster's audit log sees the version.
 func Command(version string) *cobra.Command {
-	f := flags{version: version}
+	f := flags{version: version, cluster: clusterflags.Connection{HasDemo: true}}
 	cmd := &cobra.Command{
 		Use:   "record RESOURCE -o FILE.jsonl",
 		Short: "Record the changes to a resource as a trace",
@@ -54,25 +53,26 @@ the last-applied-configuration annotation. Review it before you share it, even w
   informerscope serve --replay rollout.jsonl --speed 4`,
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if flag := clusterflags.Given(cmd); flag != "" && f.demo {
+				terminal.Warn(cmd.ErrOrStderr(), "--demo records a simulated cluster, so --"+flag+" has no effect")
+			}
 			return f.record(cmd.Context(), args[0], cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
 	set := cmd.Flags()
 	set.SortFlags = false
 	set.StringVarP(&f.out, "output", "o", "", "trace `file` to write: .jsonl, .jsonl.gz, or - for standard output")
-	set.StringVarP(&f.namespace, "namespace", "n", "", "`namespace` to record (default: all namespaces)")
+	f.scope.Register(cmd, &f.cluster, "`namespace` to record (default: all namespaces)")
+	f.cluster.Register(cmd)
 	set.DurationVar(&f.length, "for", 0, "`time` to record, such as 10m (default: until interrupted)")
-	set.BoolVar(&f.anonymise, "anonymise", false, "replace names and strings with consistent pseudonyms")
-	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig `file` (default: $KUBECONFIG, then ~/.kube/config)")
-	set.StringVar(&f.context, "context", "", "kubeconfig `context` to use (default: the current context)")
+	reportflags.Anonymise(cmd, &f.anonymise)
 	set.BoolVar(&f.metadata, "metadata-only", false, "record only the objects' metadata")
-	set.BoolVar(&f.insecure, "allow-insecure", false, "accept a kubeconfig that skips TLS certificate verification")
 	set.BoolVar(&f.demo, "demo", false, "record the simulated demo cluster")
 	return cmd
 }
 
 func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Writer) error {
-	log := slog.New(slog.NewTextHandler(stderr, nil))
+	log := terminal.Logger(stderr)
 	switch {
 	case resource == "":
 		return cli.Usagef("specify a resource, such as pods")
@@ -83,6 +83,10 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	case f.length < 0:
 		return cli.Usagef("--for %v: expected a positive duration such as 10m", f.length)
 	}
+	if err := f.scope.Check(); err != nil {
+		return err
+	}
+	reportflags.WarnIfFormat(stderr, f.out)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	up, err := f.upstream(ctx, resource, log)
@@ -106,7 +110,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 		ctx, cancel = context.WithTimeout(ctx, f.length)
 		defer cancel()
 	}
-	req := gate.Request{Resource: up.Resources()[0], Namespace: f.namespace}
+	req := gate.Request{Resource: up.Resources()[0], Namespace: f.scope.Namespace, Query: gate.Query{LabelSelector: f.scope.Selector}}
 	if req.Namespace != "" && !req.Resource.Namespaced {
 		log.Warn("ignoring -n because the resource is cluster-scoped")
 		req.Namespace = ""
@@ -115,8 +119,23 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	if f.anonymise {
 		r.mask = newAnonymiser(req.Resource)
 	}
-	log.Info("recording; press Ctrl+C to stop", "resource", req.Resource.String())
+	log.Info("recording " + describe(req) + "; press Ctrl+C to stop")
 	return r.run(ctx, out)
+}
+
+// describe says which objects a request selects.
+func describe(req gate.Request) string {
+	what := req.Resource.String()
+	if req.Query.LabelSelector != "" {
+		what += " with " + req.Query.LabelSelector
+	}
+	switch {
+	case req.Namespace != "":
+		return what + " in namespace " + req.Namespace
+	case req.Resource.Namespaced:
+		return what + " in all namespaces"
+	}
+	return what
 }
 
 func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger) (hub.Upstream, error) {
@@ -134,12 +153,19 @@ func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger) 
 		}
 		return nil, cli.Usagef("--demo has no %s: it has pods, nodes, namespaces, services, deployments.apps, replicasets.apps and jobs.batch", resources[0])
 	}
-	c, err := upstream.Load(upstream.Options{Kubeconfig: f.kubeconfig, Context: f.context, ResourceNames: []string{resource}, MetadataOnly: f.metadata,
-		AllowInsecure: f.insecure, UserAgent: "informerscope/" + f.version, Log: log})
-	if errors.As(err, new(*upstream.ConfigError)) {
-		return nil, cli.UsageError{Err: err}
+	f.cluster.ResourceNames = []string{resource}
+	f.cluster.MetadataOnly = f.metadata
+	f.cluster.UserAgent = "informerscope/" + f.version
+	f.cluster.Log = log
+	c, err := f.cluster.Load()
+	if err != nil {
+		return nil, err
 	}
-	return c, err
+	hasScope := f.scope.Namespace != "" || f.scope.AllNamespaces
+	if !hasScope && c.Namespace() != "" && c.Resources()[0].Namespaced {
+		log.Warn("unlike kubectl, record ignores the context's namespace; add -n " + c.Namespace() + " or -A")
+	}
+	return c, nil
 }
 
 // only is an Upstream of which not all is asked for.

@@ -153,7 +153,7 @@ func (f *follower) decodeObject(raw []byte) (*cluster.Object, error) {
 
 func (f *follower) watch(ctx context.Context, gen uint32, rv string) {
 	req := f.req
-	req.Query = gate.Query{Watch: true, AllowWatchBookmarks: true, ResourceVersion: rv}
+	req.Query = gate.Query{Watch: true, AllowWatchBookmarks: true, ResourceVersion: rv, LabelSelector: req.Query.LabelSelector}
 	s, err := f.source.Watch(ctx, req)
 	if err != nil {
 		code, status := refusal(err, req)

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/replay"
+	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 var pods = gate.Request{Resource: gate.BuiltIn[0]}
@@ -220,5 +221,31 @@ func TestARecordingIsWrittenWhenItsTimeIsOver(t *testing.T) {
 	}
 	if left, _ := filepath.Glob(filepath.Join(filepath.Dir(out), ".informerscope*")); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
+	}
+}
+
+// selectorSpy passes on the label selector of each request.
+type selectorSpy struct {
+	gate.Source
+	selectors chan string
+}
+
+func (s selectorSpy) Watch(_ context.Context, req gate.Request) (gate.Stream, error) {
+	s.selectors <- req.Query.LabelSelector
+	return nil, gate.ErrForbidden
+}
+
+func TestSelectorAppliesToTheListAndTheWatch(t *testing.T) {
+	for selector, hasPods := range map[string]bool{"app": true, "app=none": false} {
+		code, file, said := clitest.Run(t, Command("dev"), "", "record", "pods", "--demo", "--for", "300ms", "-A", "-l", selector, "-o", "-")
+		if code != 0 || strings.Contains(file, "containers") != hasPods {
+			t.Errorf("-l %s: exit code %d and %d bytes: %s", selector, code, len(file), said)
+		}
+	}
+	spy := selectorSpy{selectors: make(chan string, 1)}
+	f := follower{recorder: &recorder{source: spy, req: gate.Request{Query: gate.Query{LabelSelector: "app"}}}, in: make(chan feed.Answer, 1)}
+	f.watch(t.Context(), 1, "1")
+	if got := <-spy.selectors; got != "app" {
+		t.Errorf("the watch has the selector %q", got)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -52,7 +53,7 @@ func (r *recorder) run(ctx context.Context, out *output) error {
 			return err
 		}
 		if out.size > 0 {
-			r.log.Info("recorded", "file", out.name, "bytes", out.size)
+			r.log.Info(fmt.Sprintf("recorded %s bytes in %s", explain.Count(out.size), out.name))
 		}
 		if !errors.Is(err, errFull) || !out.isRegular() {
 			return err
@@ -60,7 +61,7 @@ func (r *recorder) run(ctx context.Context, out *output) error {
 		if out, err = openPart(first); err != nil {
 			return err
 		}
-		r.log.Info("the trace reached its size limit; continuing in a new file", "file", out.name)
+		r.log.Info("the trace reached its size limit; continuing in " + out.name)
 	}
 }
 

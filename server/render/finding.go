@@ -31,6 +31,9 @@ func (f *flags) checkFinding() error {
 			return cli.Usagef("--%s needs --finding", name)
 		}
 	}
+	if f.anonymise && f.given("source") {
+		return cli.Usagef("--source cannot be used with --anonymise, because source code cannot be anonymised")
+	}
 	if !f.given("finding") {
 		return nil
 	}
@@ -46,7 +49,7 @@ func (f *flags) checkFinding() error {
 }
 
 func (f *flags) renderFinding(cmd *cobra.Command, name string) error {
-	found, code, err := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Source: f.finding.source, Lang: f.lang}.Finding(cmd, name)
+	found, code, err := analyze.Selector{Number: f.finding.number, Process: f.finding.process, Source: f.finding.source, Lang: f.lang, Anonymise: f.anonymise}.Finding(cmd, name)
 	if err != nil {
 		return err
 	}

@@ -1,28 +1,23 @@
 package render
 
 import (
-	"bytes"
 	"cmp"
-	"compress/flate"
-	"encoding/base64"
 	"fmt"
-	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/start"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/text"
+	"github.com/spf13/cobra"
 )
 
 const htmlFormat = "html"
@@ -61,16 +56,6 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// openSample lets the name of one of the web app's recordings stand for standard input.
-func (f *flags) openSample(cmd *cobra.Command, name string) string {
-	data, err := fs.ReadFile(f.web, link.Shipped(name))
-	if err != nil || exists(name) {
-		return name
-	}
-	cmd.SetIn(bytes.NewReader(data))
-	return "-"
-}
-
 // steps returns the range of --from and --to.
 func (f *flags) steps(run *scenarios.Run, what string, limit int) (from, to int, err error) {
 	from, err = cli.Step(run, "from", cmp.Or(f.from, "0"))
@@ -95,7 +80,7 @@ func (f *flags) renderStart(cmd *cobra.Command) error {
 		return cli.Usagef("%s is available only as HTML: use -o with an .html file", start.Page)
 	}
 	from, to, err := f.steps(&scenarios.Run{Steps: make([]scenarios.Step, start.Steps())}, "an HTML file", standalone.MaxSteps)
-	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key"), err); err != nil {
+	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "anonymise", "anonymize"), err); err != nil {
 		return err
 	}
 	return f.writeHTML(cmd, start.Page, start.Standalone(from, to, f.lang, f.app()))
@@ -107,6 +92,7 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) er
 		return err
 	}
 	hash := player.Hash{Lang: f.lang, View: f.view, Engine: f.engine, Informer: f.loop.Informer, Controller: f.loop.Controller, Token: f.loop.Key}
+	hash.Packed = lessonfiles.Pack(f.figure)
 	if f.queue != "" {
 		hash.Queue = shown.Lesson.Queue()
 	}
@@ -116,25 +102,13 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) er
 			return err
 		}
 		translation, _ := os.ReadFile(strings.TrimSuffix(name, cli.Extension) + "." + f.lang + ".md") // it is optional
-		hash.Packed, hash.Prose = pack(script.Text), pack(string(translation))
+		hash.Packed, hash.Prose = lessonfiles.Pack(script.Text), lessonfiles.Pack(string(translation))
 	}
 	doc := lessonfiles.Standalone(shown, from, to, hash, f.app())
 	if f.base != "" && doc.Steps[0].Link == "" {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no link to the site, because a link cannot hold a trace or standard input")
 	}
 	return f.writeHTML(cmd, shown.Lesson.ID, doc)
-}
-
-// pack encodes a text for the URL parameters iq and md.
-func pack(content string) string {
-	if content == "" {
-		return ""
-	}
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.BestCompression) // the level is valid, and writing to memory does not fail
-	_, _ = w.Write([]byte(content))
-	_ = w.Close()
-	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }
 
 // writeHTML writes the file, and prints the snippet that shows it.
@@ -148,7 +122,7 @@ func (f *flags) writeHTML(cmd *cobra.Command, id string, doc *standalone.Doc) er
 	}
 	d, name := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}, f.path(id)
 	if err = d.finish(d.save(cmd.OutOrStdout(), name, []byte(doc.HTML(assets)))); err == nil && name != "-" {
-		fmt.Fprintln(d.stderr, "Upload the file, and paste this into your page. Change src if the file is not beside the page.")
+		fmt.Fprintln(d.stderr, text.In(f.lang, "standalone.note"))
 		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title))
 	}
 	return err

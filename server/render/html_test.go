@@ -6,18 +6,18 @@ import (
 	"compress/gzip"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
-
-	"golang.org/x/net/html"
 
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
+	"golang.org/x/net/html"
 )
 
 func renderHTML(t *testing.T, stdin string, args ...string) (file string, doc *html.Node) {
@@ -101,8 +101,8 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 	median, largest := sizes[len(sizes)/2], sizes[len(sizes)-1]
 	t.Logf("%d files, gzipped: median %d kB, largest %d kB; uncompressed: median %d kB, largest %d kB",
 		len(sizes), median/1000, largest/1000, plainSizes[len(sizes)/2]/1000, plainSizes[len(sizes)-1]/1000)
-	if median > 100_000 || largest > 200_000 {
-		t.Error("want at most 100 kB for the median and 200 kB for the largest")
+	if median > 60_000 || largest > 200_000 {
+		t.Error("want at most 60 kB for the median and 200 kB for the largest")
 	}
 }
 
@@ -113,9 +113,9 @@ func stepProblems(l *scenarios.Lesson, n int, lang string, step *html.Node) (pro
 		problems = append(problems, "the caption is "+strconv.Quote(caption)+", want "+strconv.Quote(want))
 	}
 	subject, isFault := strings.CutPrefix(item.Subject, "!")
-	ink, isDrawn := map[bool]string{false: "proc", true: "err"}[isFault], false
+	ink, isDrawn := map[bool]string{false: "text", true: "err"}[isFault], false
 	if first, _, _ := strings.Cut(strings.ReplaceAll(subject, ",", " "), " "); l.Program() != nil && !isFault { // the colours of "Start here"
-		ink = cmp.Or(map[string]string{"object": "text", "watch": "ok", "cache": "ok", "handler": "dirty", "channel": "dirty", "queue": "dirty"}[first], ink)
+		ink = cmp.Or(map[string]string{"object": "text", "watch": "ok", "cache": "ok", "handler": "dirty", "channel": "dirty", "queue": "dirty"}[first], "proc")
 	}
 	for part := range strings.SplitSeq(subject, ",") {
 		if metric, ok := strings.CutPrefix(part, "metric "); !ok {
@@ -219,5 +219,32 @@ func TestHTMLRefusesWhatItCannotHold(t *testing.T) {
 	}
 	if _, doc := renderHTML(t, "", "sample", "--from", "20", "--to", "22"); len(find(doc, "svg.wide")) != 3 {
 		t.Error("a range of a trace does not have three diagrams")
+	}
+}
+
+func TestAFileOpensOnItsFirstStepWithContent(t *testing.T) {
+	for _, c := range []struct{ scenario, args, want string }{
+		{"Add a\nAdd b", "-", "1"},
+		{"Add a\nAdd b", "- --from 1", "0"},
+		{"Add a", "- --to 0", "0"},
+		{"@empty The queue is empty.\nAdd a", "-", "0"},
+		{"? guess What happens? => this | that\nAdd a", "-", "0"},
+	} {
+		_, doc := renderHTML(t, "id: x\n\n"+c.scenario, strings.Fields(c.args)...)
+		if got := attr(find(doc, "main")[0], "data-opening"); got != c.want {
+			t.Errorf("%q with %s opens at index %s, want %s", c.scenario, c.args, got, c.want)
+		}
+	}
+}
+
+// Captions also appear in files, images and handouts, which lack the web app's controls.
+func TestNoLessonNamesAControl(t *testing.T) {
+	control := regexp.MustCompile(`(?i)\b(select|choose|open) “|\b(click|press|tap|drag|hover|button|panel|tab|inspector)\b|(选择|打开|按)“|点击|按钮|面板|标签页`)
+	for _, l := range scenarios.List() {
+		for _, lang := range scenarios.Languages {
+			if found := control.FindString(l.Prose(lang)); found != "" {
+				t.Errorf("%s (%s) says %q", l.ID, lang, found)
+			}
+		}
 	}
 }

@@ -12,7 +12,7 @@ func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
 		code       int
 	}{
 		{trip + "--step 9", "Owns(Pod)", 0},
-		{trip + "--step 9 --informer Pod", "reflector", 0},
+		{trip + "--step 9 --informer Pod", "Reflector", 0},
 		{trip + "--from 5 --to 6 --format gif --width 160", "GIF89a", 0},
 		{"../../core/trace/testdata/format2.jsonl", "audit", 0},
 		{trip + "--informer Pdo", "expected Widget, Pod", 2},

@@ -20,7 +20,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
+	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/outfile"
+	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/server/cli"
@@ -66,8 +71,11 @@ type flags struct {
 	loop    loopview.Selection
 	finding findingFlags
 
-	given func(flag string) bool
-	web   fs.FS
+	anonymise bool
+
+	figure string // the scenario, if the input is one of the gallery's figures
+	given  func(flag string) bool
+	web    fs.FS
 }
 
 // Command is render; web is where the page's fonts are.
@@ -92,6 +100,7 @@ SVG output keeps text as text. Other formats use the built-in fonts, and fall ba
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
 a warning; use --font to add a font.`,
 		Example: `  informerscope render status-loop -o lesson.html
+  informerscope render indexer -o indexer.gif
   informerscope render dirty-and-processing --step 3 -o both.svg
   informerscope render two-fifos --engine classic --all -o steps/ --format png
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
@@ -131,6 +140,7 @@ a warning; use --font to add a font.`,
 	set.IntVar(&f.columns, "columns", 0, "panels per row of a contact sheet (default: depends on the layout)")
 	set.StringArrayVar(&f.fonts, "font", nil, "fallback font `file` for characters missing from the built-in fonts; can be repeated")
 	f.finding.add(cmd)
+	reportflags.Anonymise(cmd, &f.anonymise)
 	cli.CompleteFlags(cmd)
 	for name, values := range map[string][]string{"format": formats, "theme": themes, "layout": film.Layouts, "view": film.Views} {
 		_ = cmd.RegisterFlagCompletionFunc(name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
@@ -218,13 +228,21 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err := cmp.Or(f.check(), f.checkFinding()); err != nil {
 		return err
 	}
-	switch name = f.openSample(cmd, name); {
+	name, err := f.openFigure(cmd, name)
+	if err != nil {
+		return err
+	}
+	switch {
 	case f.given("finding"):
 		return f.renderFinding(cmd, name)
 	case name == start.Page && !exists(name):
 		return f.renderStart(cmd)
 	}
+	name = sample.AsStdin(cmd, name)
 	shown, _, err := cli.Film(cmd, name, f.engine, f.queue, f.lang)
+	if err == nil && f.anonymise {
+		shown, err = anonymised(shown)
+	}
 	if err != nil {
 		return err
 	}
@@ -251,6 +269,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		err = f.reel(cmd.Context(), d, cmd.OutOrStdout(), shown, look)
 	default:
 		n := shown.Last()
+		if f.figure != "" {
+			n = figures.Cover(shown.Lesson)
+		}
 		if f.given("step") {
 			if n, err = cli.Step(shown.Run, "step", f.step); err != nil {
 				return err
@@ -262,6 +283,15 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		fmt.Fprintf(d.stderr, "wrote %d images\n", shown.Last()+1)
 	}
 	return err
+}
+
+// anonymised returns the film of a trace with pseudonyms.
+func anonymised(shown *film.Film) (*film.Film, error) {
+	if shown.Run.World != nil {
+		return nil, cli.Usagef("--anonymise applies only to a recording, a trace or kubectl output; edit the names in a scenario instead")
+	}
+	masked := anonymise.New().Copy(&trace.File{Recorder: shown.Run.Recorder})
+	return film.FromTrace("trace", masked.Recorder), nil
 }
 
 // path is the one file to write: in a folder it is called after the lesson.

@@ -31,8 +31,8 @@ func TestRenderDrawsAStepAsSVG(t *testing.T) {
 		"S02 --step 3":                                  {"912 528", "another reconcile"},
 		"S02 --step 3 --layout embed":                   {"656 284", "another reconcile"},
 		"S02 --step 3 --layout phone":                   {"406 480", "another reconcile"},
-		"S14 --view all":                                {"952 536", "delay heap"},
-		"S14 --lang zh --view all":                      {"952 536", "延迟堆"},
+		"S14 --view all":                                {"952 536", "in both"},
+		"S14 --lang zh --view all":                      {"952 536", "两个集合"},
 		"S17 --engine classic --step 4":                 {"912 528", "deltas grouped by key"},
 		"../check/testdata/check/holds.iq --theme dark": {"912 528", "#10151c"},
 	} {

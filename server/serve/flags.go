@@ -5,13 +5,11 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"fmt"
-	"io"
-	"os"
 	"regexp"
-	"runtime"
+	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/room"
 )
@@ -40,14 +38,15 @@ func (f *flags) tokenFrom(getenv func(string) string) {
 
 // check finds what is wrong with the flags before anything is opened.
 func (f flags) check() (address, error) {
+	needCluster := slices.Concat(clusterflags.Names, []string{"in-cluster", "resources", "metadata-only"})
 	if f.demo {
-		for _, other := range []string{"kubeconfig", "context", "in-cluster", "resources", "metadata-only", "allow-insecure"} {
+		for _, other := range needCluster {
 			if f.given(other) {
 				return address{}, cli.Usagef("--demo and --%s cannot be used together: --demo uses a simulated cluster; remove one of them", other)
 			}
 		}
 	}
-	for _, other := range []string{"demo", "kubeconfig", "context", "in-cluster", "resources", "metadata-only", "allow-insecure"} {
+	for _, other := range append(needCluster, "demo") {
 		if f.replay != "" && f.given(other) {
 			return address{}, cli.Usagef("--replay and --%s cannot be used together: --replay reads a file instead of a cluster; remove one of them", other)
 		}
@@ -60,7 +59,7 @@ func (f flags) check() (address, error) {
 	case f.speed < 0.01 || f.speed > 1000:
 		return address{}, cli.Usagef("--speed %g: expected 0.01 to 1000", f.speed)
 	}
-	for _, other := range []string{"kubeconfig", "context"} {
+	for _, other := range []string{"kubeconfig", "context", "as", "as-group"} {
 		if f.inCluster && f.given(other) {
 			return address{}, cli.Usagef("--in-cluster and --%s cannot be used together: --in-cluster uses the pod's ServiceAccount; remove one of them", other)
 		}
@@ -87,12 +86,13 @@ func (f flags) check() (address, error) {
 		return address{}, cli.Usagef("--listen %s can be reached from other machines: add --token TOKEN to require a token, or --public to allow anyone to read", f.listen)
 	case f.given("resources") && f.resources == "":
 		return address{}, cli.Usagef("--resources is empty: specify at least one, such as pods, or omit the flag")
-	case f.given("kubeconfig") && f.kubeconfig == "":
+	case f.given("kubeconfig") && f.cluster.Kubeconfig == "":
 		return address{}, cli.Usagef("--kubeconfig is empty: specify a file, or omit the flag to use $KUBECONFIG or ~/.kube/config")
-	case f.given("context") && f.context == "":
+	case f.given("context") && f.cluster.Context == "":
 		return address{}, cli.Usagef("--context is empty: specify a context, or omit the flag to use the current context")
-	case f.given("namespace") && !namespaceForm.MatchString(f.namespace):
-		return address{}, cli.Usagef("--namespace %q is not a valid namespace: expected lower case letters, digits and -, such as kube-system", f.namespace)
+	}
+	if err := clusterflags.CheckNamespace(f.namespace); err != nil && f.given("namespace") {
+		return address{}, err
 	}
 	if err := f.checkNamespaces(); err != nil {
 		return address{}, err
@@ -156,13 +156,4 @@ func (f flags) fragment(token, lead string) string {
 		return ""
 	}
 	return "#" + strings.Join(parts, "&")
-}
-
-// opens reports whether a browser is to be started.
-func (f flags) opens(stdout io.Writer) bool {
-	if f.given("open") {
-		return f.open
-	}
-	_, terminal := cli.Terminal(stdout)
-	return terminal && launch.OnDesktop(runtime.GOOS, os.Getenv)
 }

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/cli/launch"
@@ -30,14 +31,13 @@ func TestABrowserIsStartedWhereItIsSeen(t *testing.T) {
 
 func TestOpenIsOffWhereNoTerminalIs(t *testing.T) {
 	t.Setenv("DISPLAY", ":0")
-	for given, want := range map[bool]bool{true: true, false: false} {
-		f := flags{open: given, given: func(string) bool { return given }}
-		if got := f.opens(&bytes.Buffer{}); got != want {
-			t.Errorf("into a pipe with --open given: %t = %t, want %t", given, got, want)
+	for args, want := range map[string]bool{"": false, "--open": true, "--open=false": false} {
+		cmd := Command("dev", Page{})
+		if err := cmd.ParseFlags(strings.Fields(args)); err != nil {
+			t.Fatal(err)
 		}
-	}
-	no := flags{given: func(string) bool { return true }}
-	if no.opens(&bytes.Buffer{}) {
-		t.Error("--open=false opens")
+		if got := launch.Wanted(cmd, &bytes.Buffer{}); got != want {
+			t.Errorf("into a pipe with %q = %t, want %t", args, got, want)
+		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/server/cli"
@@ -22,14 +23,12 @@ import (
 	"github.com/informerscope/informerscope/server/hub"
 	"github.com/informerscope/informerscope/server/metrics"
 	"github.com/informerscope/informerscope/server/replay"
-	"github.com/informerscope/informerscope/server/upstream"
 )
 
 // flags are the flags of serve, as given.
 type flags struct {
 	demo            bool
-	kubeconfig      string
-	context         string
+	cluster         clusterflags.Connection
 	inCluster       bool
 	listen          string
 	hosts           []string
@@ -40,7 +39,6 @@ type flags struct {
 	proxied         bool
 	resources       string
 	metadataOnly    bool
-	allowInsecure   bool
 	replay          string
 	speed           float64
 	metrics         string
@@ -57,7 +55,7 @@ type flags struct {
 
 // Command is serve. The cluster's audit log sees the version.
 func Command(version string, files Page) *cobra.Command {
-	f := flags{version: version}
+	f := flags{version: version, cluster: clusterflags.Connection{HasDemo: true}}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the web app and a read-only Kubernetes API proxy",
@@ -77,6 +75,7 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			f.given = cmd.Flags().Changed
+			f.open = launch.Wanted(cmd, cmd.OutOrStdout())
 			f.tokenFrom(os.Getenv)
 			return serve(cmd.Context(), f, cmd.OutOrStdout(), cmd.ErrOrStderr(), files)
 		},
@@ -86,8 +85,7 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	set.BoolVar(&f.demo, "demo", false, "use a simulated cluster")
 	set.StringVar(&f.replay, "replay", "", "replay a trace or kubectl get output from `file` as a cluster")
 	set.Float64Var(&f.speed, "speed", 1, "playback speed `factor` for --replay")
-	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig `file` (default: $KUBECONFIG, then ~/.kube/config)")
-	set.StringVar(&f.context, "context", "", "`name` of the kubeconfig context (default: the current context)")
+	f.cluster.Register(cmd)
 	set.BoolVar(&f.inCluster, "in-cluster", false, "connect with the pod's ServiceAccount instead of a kubeconfig")
 	set.StringVarP(&f.namespace, "namespace", "n", "", "open the Live view at this `namespace`; does not restrict access")
 	set.StringSliceVar(&f.onlyNamespaces, "only-namespaces", nil, "fetch and serve only this comma-separated `list` of namespaces, and no cluster-scoped resources")
@@ -101,10 +99,9 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	set.BoolVar(&f.proxied, "behind-proxy", false, "rate-limit by the last X-Forwarded-For address; use only if all traffic comes through a reverse proxy")
 	set.StringVar(&f.resources, "resources", "", "comma-separated `list` of resources to serve, named as in kubectl, such as po,deploy,widgets.example.com")
 	set.BoolVar(&f.metadataOnly, "metadata-only", false, "fetch only object metadata, without spec, status or data")
-	set.BoolVar(&f.allowInsecure, "allow-insecure", false, "accept a kubeconfig that sets insecure-skip-tls-verify")
 	set.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics at /metrics on this `host:port`")
 	set.BoolVar(&f.pprof, "pprof", false, "serve Go profiles at /debug/pprof/ on the --metrics address (loopback only)")
-	set.BoolVar(&f.open, "open", false, "open the web app in a browser (default: true in a desktop terminal, false over SSH)")
+	launch.AddFlag(cmd)
 	set.BoolVar(&f.verbose, "verbose", false, "log every request")
 	return cmd
 }
@@ -189,7 +186,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if f.proxied {
 		logProxied(log, origin, f.hosts)
 	}
-	if f.opens(stdout) {
+	if f.open {
 		if token != "" || class != nil {
 			page, server.Handler = launch.RedirectOnce(server.Handler, page)
 		}
@@ -270,18 +267,15 @@ func (f flags) upstream(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	if f.replay != "" {
 		return f.replayed(log)
 	}
-	var names []string
 	if f.given("resources") {
-		names = strings.Split(f.resources, ",")
+		f.cluster.ResourceNames = strings.Split(f.resources, ",")
 	}
-	c, err := upstream.Load(upstream.Options{
-		Kubeconfig: f.kubeconfig, Context: f.context, InCluster: f.inCluster, ResourceNames: names, MetadataOnly: f.metadataOnly,
-		AllowInsecure: f.allowInsecure, UserAgent: "informerscope/" + f.version, Log: log,
-	})
-	switch {
-	case errors.As(err, new(*upstream.ConfigError)):
-		return nil, nil, cli.UsageError{Err: err}
-	case err != nil:
+	f.cluster.InCluster = f.inCluster
+	f.cluster.MetadataOnly = f.metadataOnly
+	f.cluster.UserAgent = "informerscope/" + f.version
+	f.cluster.Log = log
+	c, err := f.cluster.Load()
+	if err != nil {
 		return nil, nil, err
 	}
 	return c, func(context.Context) {}, nil

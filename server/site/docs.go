@@ -12,7 +12,7 @@ import (
 
 // docPage is one page of the manual.
 type docPage struct {
-	name  string // published as docs/<name>.html; never changes once released
+	name  string // published as docs/<name>.html; a released name stays here or in movedPages
 	file  string // source, relative to docs/ or docs/<language>/
 	group string // message key of the sidebar group that starts at this page
 }
@@ -21,7 +21,9 @@ type docPage struct {
 var docPages = []docPage{
 	{"quick-start", "getting-started.md", "docs.group.start"},
 	{"install", "install.md", ""},
+	{"lab", "guides/lab.md", ""},
 	{"faq", "faq.md", ""},
+	{answersPage, "answers.md", ""},
 	{"glossary", "glossary.md", ""},
 	{"upgrading", "upgrading.md", ""},
 
@@ -32,15 +34,13 @@ var docPages = []docPage{
 	{"control-loop", "guides/control-loop.md", ""},
 	{"changes", "guides/find-what-keeps-changing.md", ""},
 	{"operators", "guides/live-cluster.md", ""},
-	{"recording", "guides/recording.md", ""},
+	{"traces", "guides/traces.md", ""},
 	{"deployment", "guides/deployment.md", ""},
 	{"teachers", "guides/teaching.md", ""},
 	{"writing-scenarios", "guides/writing-scenarios.md", ""},
 	{"authors", "guides/embedding.md", ""},
-	{"examples", "guides/embed-examples.md", ""},
 	{"hosting", "guides/hosting.md", ""},
 	{"developers", "guides/go-library.md", ""},
-	{"drop-in", "guides/drop-in.md", ""},
 
 	{"commands", "reference/cli.md", "docs.group.reference"},
 	{"recorder", "reference/recorder.md", ""},
@@ -61,7 +61,6 @@ var docPages = []docPage{
 	{"deviations", "deviations.md", ""},
 	{"upstream-tests", "upstream-tests.md", ""},
 	{"benchmarks", "benchmarks.md", ""},
-	{"weight", "web-performance.md", ""},
 }
 
 // source returns the path of the page's Markdown in the repository.
@@ -73,8 +72,9 @@ func (d docPage) url(lang string) string { return langFolder(lang) + "docs/" + d
 // doc is the data of templates/doc.html.
 type doc struct {
 	page
-	List []docLink
-	Body template.HTML
+	List    []docLink
+	Body    template.HTML
+	Answers []answerGroup
 }
 
 // docLink is a sidebar entry.
@@ -116,7 +116,7 @@ func (s *site) docs() error {
 			}
 		}
 	}
-	return nil
+	return s.redirectMovedDocs()
 }
 
 // docSidebar returns one link per page. A page without a translation links to the English page.
@@ -149,6 +149,9 @@ func (s *site) writeDoc(d docPage, p doc) error {
 	p.Nav, p.Title, p.Description = "docs", docTitle(text), docSummary(text)
 	if p.Body, err = docHTML(p.page, d, text); err != nil {
 		return err
+	}
+	if d.name == answersPage {
+		p.Answers = p.answers()
 	}
 	if err := s.render(p.Name, "doc.html", p); err != nil || d != docPages[0] {
 		return err

@@ -3,6 +3,7 @@ package site_test
 import (
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/golden"
@@ -12,6 +13,9 @@ import (
 
 func TestDocsAreCurrent(t *testing.T) {
 	for file, want := range site.CurrentDocs(t, command.Root()) {
+		if !strings.Contains(want, "<!-- generated: ") {
+			continue // make docs updates such a page from another package, at the same time
+		}
 		if golden.Was(t, filepath.Join("..", "..", file), want) != want {
 			t.Errorf("%s has an outdated generated section; run make docs", file)
 		}

@@ -91,6 +91,8 @@ func siteHref(p page, from docPage, href string) string {
 		return p.Home + "s/" + id + "/"
 	case isScenario && dir == "scenarios/exercises/":
 		return p.App("ex=" + id)
+	case file == serveFolder+labFile:
+		return p.Root + file
 	case dir == "server/site/assets/examples/":
 		return p.Root + examplesFolder + name
 	}

@@ -48,6 +48,12 @@ func TestEveryTextIsAPage(t *testing.T) {
 		if file == "README.md" {
 			continue
 		}
+		if slices.ContainsFunc(movedPages, func(d docPage) bool { return d.file == file }) {
+			if strings.Count(text, "\n") != 1 {
+				t.Errorf("%s is published as a redirect, so it must hold only a link", name)
+			}
+			continue
+		}
 		if index := strings.TrimSuffix(name, file) + "README.md"; !strings.Contains(all[index], "("+file+")") {
 			t.Errorf("%s does not link to %s", index, name)
 		}
@@ -274,7 +280,10 @@ func TestKeysOfALinkAreExplainedInChinese(t *testing.T) {
 	}
 }
 
+var renderInChinese = regexp.MustCompile(`(?m)^(informerscope render .*) --lang zh`)
+
 // Only the English examples are run, so translations must have the same code and generated sections.
+// A render command differs by --lang zh, which the tests of server/render require.
 func TestDocsShowTheSameCodeInEachLanguage(t *testing.T) {
 	all := texts(t)
 	if n := len(blocks.FindAllString(all["docs/zh/guides/hosting.md"], -1)); n < 4 {
@@ -282,6 +291,7 @@ func TestDocsShowTheSameCodeInEachLanguage(t *testing.T) {
 	}
 	for _, d := range docPages {
 		translation, ok := all[d.source("zh")]
+		translation = renderInChinese.ReplaceAllString(translation, "$1")
 		for _, part := range []*regexp.Regexp{blocks, generatedSection} {
 			if en, zh := part.FindAllString(all[d.source("en")], -1), part.FindAllString(translation, -1); ok && !slices.Equal(en, zh) {
 				t.Errorf("%s shows\n%s\nwant\n%s", d.source("zh"), strings.Join(zh, "\n"), strings.Join(en, "\n"))

@@ -12,10 +12,11 @@ import (
 type redirectPage struct {
 	page
 	Target string
+	Moved  bool // Target is a page of the manual instead, which has the sections of the old page
 }
 
 func (s *site) redirect(p page, target string) error {
-	return s.render(p.Name, "redirect.html", redirectPage{p, target})
+	return s.render(p.Name, "redirect.html", redirectPage{page: p, Target: target})
 }
 
 // embedHome writes the home page of an embed-only folder.

@@ -25,11 +25,13 @@ func (r reference) Findings() (kinds []findingKind) {
 	section := func(kind, lesson string) *findingKind {
 		i := slices.IndexFunc(kinds, func(k findingKind) bool { return k.Kind == kind })
 		if i < 0 {
-			id, step := evidence.SplitLesson(lesson)
-			link := "[" + scenarios.Find(id).Place() + "](" + r.scenarioFile(id) + ")"
 			i = len(kinds)
 			kinds = append(kinds, findingKind{Kind: kind, Symptom: r.T("finding." + kind + ".symptom"), Reason: r.T("finding." + kind + ".reason"),
-				Fix: r.T("finding." + kind + ".fix"), Lesson: r.T("docs.finding.lesson", "lesson", link, "step", strconv.Itoa(step))})
+				Fix: r.T("finding." + kind + ".fix")})
+		}
+		if id, step := evidence.SplitLesson(lesson); id != "" && kinds[i].Lesson == "" {
+			link := "[" + scenarios.Find(id).Place() + "](" + r.scenarioFile(id) + ")"
+			kinds[i].Lesson = r.T("docs.finding.lesson", "lesson", link, "step", strconv.Itoa(step))
 		}
 		return &kinds[i]
 	}

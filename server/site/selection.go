@@ -58,6 +58,9 @@ func (s *site) omitsLanguageOf(name string) bool {
 
 // omitsWebFile reports whether an embed-only folder can do without a file of the web app.
 func (s *site) omitsWebFile(name string) bool {
+	if name == labFile {
+		return s.EmbedOnly
+	}
 	rest, isStill := strings.CutPrefix(name, "dist/stills/")
 	id, _, _ := strings.Cut(rest, "/")
 	return s.EmbedOnly && isStill && scenarios.Find(id) != nil && !hasLesson(s.lessons, id)

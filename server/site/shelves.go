@@ -19,12 +19,13 @@ type card struct {
 // shelf is a page that lists lessons.
 type shelf struct {
 	page
-	Cards []card
-	Parts []part
-	Start string // link to the first lesson
-	Hero  string
-	Ways  []way
-	Doors []door
+	Cards   []card
+	Figures []figure
+	Parts   []part
+	Start   string // link to the first lesson
+	Hero    string
+	Ways    []way
+	Doors   []door
 }
 
 type part struct {
@@ -55,6 +56,11 @@ func (s *site) shelves() error {
 				p.Picture = folder + cover.PNG
 			}
 			kind.fill(&p)
+			if p.Nav == "gallery" {
+				if err := s.figures(&p); err != nil {
+					return err
+				}
+			}
 			if err := s.render(p.Name, kind.template, p); err != nil {
 				return err
 			}

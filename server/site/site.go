@@ -54,6 +54,7 @@ const serveFolder = "web/"
 // Paths within the web app's folder.
 const (
 	wasmFile  = "dist/app.wasm"
+	labFile   = "lab.zip"
 	heroImage = "dist/stills/home.svg"
 )
 
@@ -230,6 +231,10 @@ func (s *site) program() error {
 		data, err := fs.ReadFile(s.Web, name)
 		if err != nil {
 			return err
+		}
+		if name == labFile { // a download with a stable URL, which the app does not load
+			s.tree.Put(serveFolder+name, data)
+			return nil
 		}
 		fmt.Fprintf(sum, "%s %d\n", name, len(data))
 		sum.Write(data)

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
 	apiversion "k8s.io/apimachinery/pkg/version"
 
 	"github.com/informerscope/informerscope/server/gate"
@@ -39,6 +40,7 @@ type Cluster struct {
 	log          *slog.Logger
 	listTime     time.Duration
 	headersTime  time.Duration
+	limiter      *rate.Limiter // nil if there is no limit
 
 	mu         sync.Mutex
 	state      gate.State
@@ -93,6 +95,8 @@ func (c *Cluster) probe(ctx context.Context) {
 
 // getJSON gets a path that no client chose.
 func (c *Cluster) getJSON(ctx context.Context, p string, into any) error {
+	ctx, cancel := context.WithTimeout(ctx, c.headersTime)
+	defer cancel()
 	resp, err := c.get(ctx, p, "", "application/json")
 	if err != nil {
 		return err
@@ -126,6 +130,11 @@ func (c *Cluster) accept(list bool) string {
 
 // get is every request to the cluster there is. It returns an answer with status 200 and a JSON body.
 func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Response, error) {
+	if c.limiter != nil {
+		if err := c.limiter.Wait(ctx); err != nil {
+			return nil, err
+		}
+	}
 	u := *c.base
 	u.Path, u.RawQuery = path.Join("/", c.base.Path, p), query
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, u.String(), nil)

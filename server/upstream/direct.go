@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net/url"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -15,6 +16,9 @@ func (c *Cluster) Context() string { return c.context }
 
 // Address returns the URL of the API server, without any credentials in it.
 func (c *Cluster) Address() string { return c.base.Scheme + "://" + c.base.Host + c.base.Path }
+
+// RequestTimeout returns the time that a caller of Open should allow for a response.
+func (c *Cluster) RequestTimeout() time.Duration { return c.headersTime }
 
 // Open sends a GET request and returns the body of a successful JSON response. An error is a
 // *gate.Problem, unless ctx ended.
@@ -29,6 +33,8 @@ func (c *Cluster) Open(ctx context.Context, path string, query url.Values, accep
 // Discover returns the cluster's resources, with Group and Version set and preferred versions first, and
 // the errors of the group versions that did not answer.
 func (c *Cluster) Discover(ctx context.Context) (found []metav1.APIResource, failed map[string]error, err error) {
+	ctx, cancel := context.WithTimeout(ctx, c.discoveryTime())
+	defer cancel()
 	return c.discoverAll(ctx)
 }
 

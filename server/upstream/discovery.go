@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -50,7 +51,7 @@ func parseOffline(name string) gate.Resource {
 // resolve sets c.resources from names, or completes c.resources if there are no names. A resource
 // that the cluster lacks is an error only if no other resource is available.
 func (c *Cluster) resolve(names []string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), headersTime)
+	ctx, cancel := context.WithTimeout(context.Background(), c.discoveryTime())
 	defer cancel()
 	wanted, missing, err := slices.Clone(c.resources), []string(nil), error(nil)
 	if len(names) > 0 {
@@ -78,6 +79,9 @@ func (c *Cluster) resolve(names []string) error {
 	c.log.Warn("resource type not found; if written as plural.version.group, it is served as soon as it is installed", "names", strings.Join(missing, ","))
 	return nil
 }
+
+// discoveryTime limits all the requests of one discovery together.
+func (c *Cluster) discoveryTime() time.Duration { return max(headersTime, c.headersTime) }
 
 func lookupError(name string, err error) error {
 	return fmt.Errorf("look up %s in the cluster: %w; check that kubectl api-resources works", name, err)

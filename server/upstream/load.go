@@ -1,6 +1,7 @@
 package upstream
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +14,9 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
+	"golang.org/x/time/rate"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // OIDC and the like, as kubectl has them
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -37,6 +40,13 @@ type Options struct {
 	// ResourceNames, if set, replaces Resources. It takes the names that kubectl does: plurals,
 	// singulars, kinds and short names, with an optional version and group.
 	ResourceNames []string
+	// RequestsPerSecond limits all requests, including discovery, after a burst of that many. 0 is no limit.
+	RequestsPerSecond int
+	// As and AsGroups are the user and the groups to impersonate. They do not apply with InCluster.
+	As       string
+	AsGroups []string
+	// RequestTimeout limits each request, and the time until a watch is open. 0 is 30 s, or 60 s for List.
+	RequestTimeout time.Duration
 }
 
 // ConfigError is a kubeconfig that cannot be used: what was seen, what was expected, what to do.
@@ -79,7 +89,8 @@ func Load(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := clientcmd.NewNonInteractiveClientConfig(*raw, name, &clientcmd.ConfigOverrides{}, rules).ClientConfig()
+	overrides := &clientcmd.ConfigOverrides{AuthInfo: api.AuthInfo{Impersonate: o.As, ImpersonateGroups: o.AsGroups}}
+	cfg, err := clientcmd.NewNonInteractiveClientConfig(*raw, name, overrides, rules).ClientConfig()
 	if err != nil {
 		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
@@ -110,7 +121,11 @@ func connect(cfg *rest.Config, o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{client: client, base: base, resources: o.Resources, metadataOnly: o.MetadataOnly, log: o.Log, listTime: listTime, headersTime: headersTime}
+	c := &Cluster{client: client, base: base, resources: o.Resources, metadataOnly: o.MetadataOnly, log: o.Log,
+		listTime: cmp.Or(o.RequestTimeout, listTime), headersTime: cmp.Or(o.RequestTimeout, headersTime)}
+	if o.RequestsPerSecond > 0 {
+		c.limiter = rate.NewLimiter(rate.Limit(o.RequestsPerSecond), o.RequestsPerSecond)
+	}
 	if c.resources == nil {
 		c.resources = gate.Default()
 	}

@@ -142,6 +142,7 @@ func TestCommand(t *testing.T) {
 		{"behaviour", "files.zip", cli.behaviour},
 		{"cuts", "shared.zip", cli.cuts},
 		{"watches", "shared.zip", cli.watches},
+		{"evidence", "evidence.zip", cli.evidence},
 	} {
 		t.Run(check.name, func(t *testing.T) {
 			compare(t, check.name+".txt", func(release string) (string, error) {

@@ -20,11 +20,14 @@
 //	shared.zip      cuts of recordings, saved watches and their cuts, as the release wrote them
 //	cuts.txt        the finding of each cut, by kind and severity
 //	watches.txt     the contents of the saved watches, and the JSON fields and exit codes for watches
+//	evidence.zip    recordings with lines, tests and faults, a watch with a scan, and kubectl's output
+//	evidence.txt    their events and exit codes, and the fields of "why --json" and "analyze --json"
+//	names.txt.gz    the exported names of wasm/ and server/; testdata/new-names.txt lists later ones
 //	accepted.txt    changes that are allowed; this file is not generated
 //
 // With -data-only, the generated files from app.txt on are left out. Use it for a release whose links
 // and commands a later release supersedes. Records hold identifiers and events, never wording. They
-// hold a finding only for a cut that was made to show it.
+// hold a finding only for a file that was made to show it.
 package main
 
 import (
@@ -89,7 +92,10 @@ func record(dir, out string, dataOnly bool) error {
 			file{"behaviour.txt", func() (string, error) { return command.observe(out, "files.zip", cli.behaviour) }},
 			file{"shared.zip", command.storeShared},
 			file{"cuts.txt", func() (string, error) { return command.observe(out, "shared.zip", cli.cuts) }},
-			file{"watches.txt", func() (string, error) { return command.observe(out, "shared.zip", cli.watches) }})
+			file{"watches.txt", func() (string, error) { return command.observe(out, "shared.zip", cli.watches) }},
+			file{"evidence.zip", command.storeEvidence},
+			file{"evidence.txt", func() (string, error) { return command.observe(out, "evidence.zip", cli.evidence) }},
+			file{"names.txt.gz", c.exportedNames})
 	}
 	for _, f := range files {
 		text, err := f.make()

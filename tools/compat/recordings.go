@@ -100,10 +100,14 @@ func (c checkout) find(dirs ...string) (string, error) {
 	return "", fmt.Errorf("%s has none of %v: add the package's new directory", c.dir, dirs)
 }
 
-// recordings lists the events and the counts of each stored recording, but no findings.
 func (c cli) recordings(facts *strings.Builder) error {
+	return c.listRecordings(facts, storedRecordings)
+}
+
+// listRecordings lists the events and the counts of stored recordings, but no findings.
+func (c cli) listRecordings(facts *strings.Builder, names []string) error {
 	var paths []string
-	for _, name := range storedRecordings {
+	for _, name := range names {
 		paths = append(paths, filepath.Join(c.files, name))
 		out, err := c.call(nil, "analyze --json $F/"+name)
 		if err != nil {

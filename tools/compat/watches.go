@@ -20,7 +20,7 @@ const sampleWatch = "web/samples/changes.rec"
 // storeWatches saves a watch of a fake API server, and exports the sample watch in every way that can be
 // opened again.
 func (c cli) storeWatches() error {
-	if _, err := c.watchFight("-o", filepath.Join(c.files, "watches", "live.jsonl.gz")); err != nil {
+	if _, err := c.watch(fightServer, "-o", filepath.Join(c.files, "watches", "live.jsonl.gz")); err != nil {
 		return err
 	}
 	for _, flags := range []string{
@@ -70,7 +70,7 @@ func (c cli) watches() (string, error) {
 		fmt.Fprintf(&facts, "%s\t%+v\n", name, report.Watch)
 		reports = append(reports, out)
 	}
-	live, err := c.watchFight("--json")
+	live, err := c.watch(fightServer, "--json")
 	if err != nil {
 		return "", err
 	}
@@ -89,11 +89,11 @@ func (c cli) watches() (string, error) {
 	return facts.String(), err
 }
 
-// watchFight runs "watch" against fightServer, interrupts it after the last event, and returns its output.
-func (c cli) watchFight(flags ...string) (string, error) {
+// watch runs "watch" against a fake API server, interrupts it if the server calls done, and returns its output.
+func (c cli) watch(newServer func(done func()) http.Handler, flags ...string) (string, error) {
 	ctx, interrupt := context.WithTimeout(context.Background(), time.Minute)
 	defer interrupt()
-	server := httptest.NewServer(fightServer(interrupt))
+	server := httptest.NewServer(newServer(interrupt))
 	defer server.Close()
 	kubeconfig := filepath.Join(c.work, "kubeconfig")
 	config := "apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts: [{name: a, context: {cluster: a}}]\nclusters: [{name: a, cluster: {server: %q}}]\n"
@@ -144,6 +144,25 @@ func fightServer(done func()) http.Handler {
 			for version := 2; version <= lastVersion; version++ {
 				fmt.Fprintf(w, `{"type":"MODIFIED","object":%s}`+"\n", configMap(version))
 			}
+		}
+	})
+}
+
+// stuckServer is an API server with one ConfigMap whose deletion has long been stuck. Only a scan finds it.
+func stuckServer(done func()) http.Handler {
+	const list = `{"apiVersion":"v1","kind":"ConfigMapList","metadata":{"resourceVersion":"1"},"items":[{"metadata":{"name":"old",` +
+		`"namespace":"default","uid":"1","resourceVersion":"1","deletionTimestamp":"2025-01-01T00:00:00Z","finalizers":["example.com/cleanup"]}}]}`
+	discovery := fightServer(done)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		switch {
+		case !strings.HasSuffix(r.URL.Path, "/configmaps"):
+			discovery.ServeHTTP(w, r)
+		case r.URL.Query().Get("watch") == "":
+			fmt.Fprint(w, list)
+		default:
+			w.(http.Flusher).Flush()
+			<-r.Context().Done()
 		}
 	})
 }

@@ -28,14 +28,16 @@ import (
 const minKilled = 90
 
 type options struct {
-	jobs int
-	skip string
+	jobs   int
+	skip   string
+	parent string
 }
 
 func main() {
 	var o options
 	flag.IntVar(&o.jobs, "j", runtime.NumCPU(), "number of tests to run at once")
 	flag.StringVar(&o.skip, "skip", "", "`regexp` of tests to leave out")
+	flag.StringVar(&o.parent, "parent", "", "`directory` whose tests also count for the packages directly below it")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -89,14 +91,24 @@ func check(ctx context.Context, out io.Writer, o options, dir string, files []st
 		return err
 	}
 	defer os.RemoveAll(work)
-	s := &suite{dir: dir, work: work, skip: o.skip}
-	mutations, err := s.build(ctx, files)
-	if err != nil {
-		return err
+	suites := []*suite{{dir: dir, skip: o.skip}}
+	if o.parent != "" && filepath.Dir(dir) == filepath.Clean(o.parent) {
+		suites = append(suites, &suite{dir: o.parent, below: filepath.Base(dir), skip: o.skip})
+	}
+	var mutations []mutation
+	for _, s := range suites {
+		if s.work, err = os.MkdirTemp(work, "suite"); err != nil {
+			return err
+		}
+		if mutations, err = s.build(ctx, files); err != nil {
+			return err
+		}
 	}
 	fmt.Fprintf(out, "%s: trying %d mutations\n", dir, len(mutations))
-	if err := s.survey(ctx); err != nil {
-		return err
+	for _, s := range suites {
+		if err := s.survey(ctx); err != nil {
+			return err
+		}
 	}
 	verdicts, pending := make([]chan bool, len(mutations)), make(chan int, len(mutations))
 	for id := range mutations {
@@ -107,7 +119,7 @@ func check(ctx context.Context, out io.Writer, o options, dir string, files []st
 	for range max(o.jobs, 1) {
 		go func() {
 			for id := range pending {
-				verdicts[id] <- s.kills(ctx, id)
+				verdicts[id] <- slices.ContainsFunc(suites, func(s *suite) bool { return s.kills(ctx, id) })
 			}
 		}()
 	}

@@ -38,6 +38,7 @@ var (
 type suite struct {
 	dir, work string
 	skip      string
+	below     string // the directory of the mutated package in dir, or ""
 	// affected holds the tests in which each mutation changes the value of its condition. No other test
 	// can fail.
 	affected map[int][]selection
@@ -78,7 +79,7 @@ func (s *suite) build(ctx context.Context, files []string) (all []mutation, err 
 	sources["mutation_switch.go"] = []byte(strings.NewReplacer("PACKAGE", name, "COUNT", strconv.Itoa(len(all))).Replace(switchSource))
 	replace := map[string]string{}
 	for file := range sources {
-		replace[file] = filepath.Join(s.work, file)
+		replace[filepath.Join(s.below, file)] = filepath.Join(s.work, file)
 	}
 	sources["overlay.json"], _ = json.Marshal(map[string]any{"Replace": replace}) // strings always encode
 	for file, source := range sources {

@@ -22,7 +22,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if len(os.Args) < 2 {
-		fail(fmt.Errorf("say what: dropin, run or lay; make help names what uses them"))
+		fail(fmt.Errorf("say what: dropin, run or lay; make help-all names what uses them"))
 	}
 	var err error
 	switch verb, args := os.Args[1], os.Args[2:]; verb {

@@ -50,6 +50,9 @@ func (s *Shape) outline() {
 	if s.Hatch != None && s.HatchAlpha > 0 && s.HatchAlpha < 1 { // of a region: type stands on it
 		s.HatchAlpha, s.HatchWidth = 1, s.HatchWidth/2
 	}
+	if s.FillAlpha > 0 && s.FillAlpha < .1 { // a tint, which would hide the text on it
+		s.Fill = None
+	}
 	s.FillAlpha, s.StrokeAlpha = 0, 0
 	switch {
 	case s.Kind == Rect && s.Stroke == Proc && s.Fill == None && s.StrokeWidth == 2:

@@ -35,9 +35,6 @@ func TestDeltasOfASmallFIFOAreNamed(t *testing.T) {
 						lots = append(lots, tray.Deltas)
 					}
 					for _, lot := range lots {
-						if len(lot) > 2 && layout == "embed" && strings.Contains(drawn, "+") {
-							continue // a stack of three is "+2"
-						}
 						for _, d := range lot {
 							want := trace.DeltaNames[d.Type]
 							if d.Unknown {

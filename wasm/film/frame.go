@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -80,7 +81,7 @@ func (f *Film) Panel(n int, k Look) Picture {
 func (f *Film) view(n int, k Look) scene.View {
 	v := k.view(f.Lesson)
 	if k.View == "" {
-		v.Plan = emphasis.Plan(f.Lesson, n)
+		v.Plan = emphasis.Plan(f.Lesson)
 	}
 	if f.Line.IsLoop() && !k.selection().Detailed() {
 		v.Plan = loopview.Plan
@@ -91,6 +92,11 @@ func (f *Film) view(n int, k Look) scene.View {
 		v.Detail.Base, v.Detail.Cap = f.Run.World.Ladder()
 	}
 	v.Detail.Asked = f.Run.Asks(n)
+	if !f.Line.IsLoop() {
+		w, _ := v.Size()
+		v.Options = pipeline.Options{W: w, H: f.Line.FullHeight(v), Sizer: f.Line.Sizer(n)}
+		v.Subject = f.Line.Step(n).Subject
+	}
 	return v
 }
 
@@ -99,20 +105,24 @@ func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Mov
 	s := line.At(n)
 	v.Now = max(s.At, v.Now)
 	v.Prev = line.At(n - 1)
+	if v.Options.Sizer == nil {
+		v.Options.Sizer = line.Sizer(n)
+	}
 	return Stage(line, n, v).Shapes, scene.Moves(v.Prev, s, line.Events(n), v)
 }
 
 // Stage draws the pipeline after step n and emphasises the step's subject.
 func Stage(line *model.Timeline, n int, v scene.View) emphasis.Diagram {
 	step := emphasis.Step{State: line.At(n)}
+	if !line.Source().IsLoop() {
+		step.Subject = line.Step(n).Subject
+	}
+	v.Subject = step.Subject
 	shapes := scene.Build(step.State, v)
 	if n <= line.First() {
 		return emphasis.Diagram{Shapes: shapes}
 	}
 	step.Events = line.Events(n)
-	if !line.Source().IsLoop() {
-		step.Subject = line.Step(n).Subject
-	}
 	step.W, step.H = v.Size()
 	return emphasis.Apply(shapes, step)
 }

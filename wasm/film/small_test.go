@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // A small picture leaves something out, and never what the step is about.
@@ -61,7 +62,7 @@ func TestACallThatRunsIsAlwaysNamed(t *testing.T) {
 				busy++
 			}
 		}
-		if got := strings.Count(strings.Join(said(f, n, layout, lang), "\n"), "●"); got != busy {
+		if got := strings.Count(strings.Join(said(f, n, layout, lang), "\n"), text.In(lang, "stage.note.running")); got != busy {
 			t.Errorf("%s, step %d, %s in %s: %d calls run, %d are named", f.Lesson.ID, n, layout, lang, busy, got)
 		}
 		return busy > 0
@@ -77,7 +78,7 @@ func TestAHandlerIsCalledTheSameThroughoutALesson(t *testing.T) {
 				continue
 			}
 			one = true
-			if lines := "\n" + strings.Join(said(f, n, layout, lang), "\n") + "\n"; !strings.Contains(lines, "\n"+l.Name+"\n") {
+			if lines := "\n" + strings.Join(said(f, n, layout, lang), "\n") + "\n"; !strings.Contains(lines, "\nHandler "+l.Name+"\n") {
 				t.Errorf("%s, step %d, %s in %s: no row is that of %s", f.Lesson.ID, n, layout, lang, l.Name)
 			}
 		}
@@ -104,9 +105,9 @@ func TestWhatWaitsIsNamed(t *testing.T) {
 	small(t, scene.Workqueue, func(f *film.Film, n int, layout, lang string) bool {
 		s, lines := f.At(n), strings.Join(said(f, n, layout, lang), "\n")
 		for _, w := range s.Heap {
-			heap := map[string]string{"en": "heap  ", "zh": "延迟堆  "}[lang]
+			heap := map[string]string{"en": "heap", "zh": "延迟堆"}[lang]
 			if s.Priorities() {
-				heap = map[string]string{"en": "delayed  ", "zh": "延迟中  "}[lang]
+				heap = map[string]string{"en": "delayed", "zh": "延迟中"}[lang]
 			}
 			if layout == "phone" && !strings.Contains(lines, heap) || !strings.Contains(lines, s.Name(w.Key)) {
 				t.Errorf("%s, step %d, %s in %s: %s waits, and nothing says so", f.Lesson.ID, n, layout, lang, s.Name(w.Key))
@@ -125,7 +126,7 @@ func TestTheWaitOfTheLastFailureIsWritten(t *testing.T) {
 		}
 		bold := 0
 		for _, sh := range f.Panel(n, film.Look{Layout: layout, Lang: lang}).Shapes {
-			if sh.Kind == draw.Words && sh.Size == 13 && len(sh.Runs) == 1 && sh.Runs[0].Bold {
+			if sh.Kind == draw.Words && len(sh.Runs) == 1 && sh.Runs[0] == draw.Bold(draw.Exact(s.Keys[0].Delay)) {
 				bold++
 			}
 		}

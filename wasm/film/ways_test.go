@@ -51,7 +51,7 @@ func TestWaysLieOnTheZonesThatTheyCross(t *testing.T) {
 								t.Errorf("%s, %s, step %d: a way runs through %q", l.ID, layout, n, words.Runs[0].Text)
 							}
 						}
-					case s.Kind == draw.Rect && s.Dash != [2]float64{} && s.Fill == draw.None && s.ID == "":
+					case s.Kind == draw.Rect && s.Dash != [2]float64{} && s.Fill == draw.None && s.ID == "" && s.Part == "" && s.Piece == draw.Whole:
 						ghosts++
 						for _, other := range shapes[i+1:] {
 							if other.Kind == s.Kind && other.ID == "" && other.Dash == s.Dash && math.Hypot(other.X+other.W/2-s.X-s.W/2, other.Y+other.H/2-s.Y-s.H/2) < 8 {

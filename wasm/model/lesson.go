@@ -20,6 +20,7 @@ func Played(run *scenarios.Run) *Timeline {
 			t.steps[n+1].Subject = items[n+1].Subject
 		}
 	}
+	t.findChapters(run)
 	if t.IsLoop() {
 		var subjects, captions string
 		for _, item := range run.Lesson.Items {

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 )
 
 // distance is how many events lie between two checkpoints at least; the entries of a large
@@ -50,6 +51,10 @@ type Timeline struct {
 
 	loop   *loop     // nil unless the trace has components
 	source *Timeline // see Source
+
+	chapters []*pipeline.Sizer // by step, if the timeline is a lesson's
+	sizer    pipeline.Sizer    // for a long trace
+	recent   recentSizer
 }
 
 // ResetFailures reports whether event seq is a Forget of a key that had failed. Unlike a seek, it

@@ -15,6 +15,4 @@
 // Below 1100 px the side column stands beneath the picture. On a phone the buttons and a question
 // stay at the foot, the scrubber lies beneath the picture, and the picture shrinks to four fifths at
 // most (phone.go, --above). High contrast has two colours and hatches.
-//
-// Size: an element of the page, and a kind of input, is a file that a newcomer finds by its name.
 package page

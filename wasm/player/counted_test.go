@@ -45,8 +45,8 @@ func TestWhatIsCountedIsNotForgotten(t *testing.T) {
 				drawn += r.Text
 			}
 		}
-		total := text.Plain(p.T("stage.live.total", "n", draw.Number(adds), "m", draw.Number(len(state.Keys))))
-		if !strings.Contains(drawn, total) {
+		total := text.Plain(p.T("diagram.adds", "n", draw.Number(adds), "m", draw.Number(len(state.Keys))))
+		if !strings.Contains(strings.ReplaceAll(drawn, " ", ""), strings.ReplaceAll(total, " ", "")) {
 			t.Fatalf("after %d s the picture does not say %q: %s", s, total, drawn)
 		}
 		if last := p.Live.samples[len(p.Live.samples)-1]; last.adds != adds || last.gets != gets {

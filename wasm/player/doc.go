@@ -20,7 +20,4 @@
 // the embed's composition, scaled.
 //
 // Scripts in testdata are messages with the effects that came of them.
-//
-// Size: more than thirty files, since a newcomer looks for a control by its name: one file a
-// subject, each with its messages.
 package player

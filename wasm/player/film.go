@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -49,7 +50,7 @@ func (p *Player) filmed() (of film.Story, ok bool) {
 		return of, false
 	}
 	v := p.view(p.Shown())
-	v.Layout = p.layoutForWidth(v.Plan)
+	v.Options = pipeline.Options{} // an animation has the natural size
 	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: p.Lang()}
 	if p.hasLoop() {
 		look.View, look.Informer, look.Controller, look.Key = p.Hash.View, p.Hash.Informer, p.Hash.Controller, p.Hash.Token

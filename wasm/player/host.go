@@ -13,6 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -327,7 +328,9 @@ func (p *Player) natural() Size {
 	if !p.Hash.Embed || p.toldOf() == nil || w.BoxW <= 0 || w.BoxH <= 0 {
 		return Size{}
 	}
-	wide, high := p.view(p.Shown()).Size()
+	v := p.view(p.Shown())
+	v.Options = pipeline.Options{} // the natural size must not depend on the frame's
+	wide, high := v.Size()
 	if p.Compared() != nil {
 		pic, _ := p.Picture()
 		wide, high = pic.W, pic.H

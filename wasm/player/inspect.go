@@ -61,6 +61,7 @@ func (m Click) do(p *Player) {
 	switch {
 	case p.showsLoop():
 		p.selectInLoop(m.Hit)
+	case p.followLink(m.Hit):
 	case strings.HasPrefix(m.Hit, "key:"):
 		p.pick(p.Called(m.Hit))
 	case m.Title != "":

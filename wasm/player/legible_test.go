@@ -3,7 +3,6 @@ package player
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -40,7 +39,7 @@ func tooSmall(shapes []draw.Shape, scale, least float64) string {
 // absent matches the labels that say that a part does not exist.
 var absent = regexp.MustCompile(`^no (predicate|handler|\w+ informer)|none registered|^(无|没有) ?(predicate|handler|\w+ informer)|还没有注册`)
 
-// placeholder describes a box that stands for a part that does not exist, or an empty FIFO that takes the
+// placeholder describes a box that stands for a part that does not exist, or an unused FIFO that takes the
 // room of the store. It returns "" if there is none.
 func placeholder(p *Player, shapes []draw.Shape) string {
 	area := map[string]float64{}
@@ -57,10 +56,12 @@ func placeholder(p *Player, shapes []draw.Shape) string {
 			}
 		}
 	}
-	holds := slices.ContainsFunc(shapes, func(s draw.Shape) bool {
-		return strings.HasPrefix(s.ID, "delta:") || strings.HasPrefix(s.ID, "refused:")
-	})
-	if !holds && p.Plan() != scene.Store && area["zone:fifo"] > area["zone:store"] {
+	holds := false // the boxes stay still, so the FIFO keeps the room that any step needs
+	for n := 0; n <= p.Head.Line.Last() && area["zone:fifo"] > 0; n++ {
+		fifo := p.Head.Line.At(n).FIFO
+		holds = holds || len(fifo.Tape)+len(fifo.Trays)+len(fifo.Out)+fifo.Refusals > 0
+	}
+	if !holds && p.Plan() != scene.Store && area["zone:fifo"] > area["zone:store"]+area["zone:index"] {
 		return "the empty FIFO is larger than the store"
 	}
 	return ""

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -27,6 +28,8 @@ const (
 // Live is the mode that drives the World's reflector with real LIST and WATCH. The player's
 // playhead shows it.
 type Live struct {
+	sizer pipeline.Sizer
+
 	p     *Player
 	Info  Info
 	Res   feed.Resource

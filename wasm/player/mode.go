@@ -238,7 +238,7 @@ func (l lesson) address(h *Hash) {
 func (l lesson) plan() string {
 	switch {
 	case l.Head.Lesson != nil && l.Head.Lesson.View != "":
-		return emphasis.Plan(l.Head.Lesson, l.lessonStep())
+		return emphasis.Plan(l.Head.Lesson)
 	}
 	return scene.Workqueue
 }

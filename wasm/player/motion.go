@@ -40,8 +40,10 @@ func (p *Player) stop() {
 // show lets the stage follow the playhead: along the way, where it walked, or at once. While
 // something moves, what else has changed waits for its end.
 func (p *Player) show(was, is look) {
+	isPipeline := is.picture.page != "" && is.picture.loop == nil
+	resized := is.picture.boxW != was.picture.boxW || is.picture.boxH != was.picture.boxH
 	switch opens := p.opens(was.picture, is.picture); {
-	case opens, p.motion.what == "open" && is.picture.page != "" && is.picture.loop == nil && is.picture.layout != was.picture.layout: // the new lesson's stage has another size
+	case opens, p.motion.what == "open" && isPipeline && resized: // the new lesson's stage has another size
 		p.emit(p.openingMove(is.picture))
 	case is.picture.page == "":
 		p.stop()
@@ -104,6 +106,15 @@ func (p *Player) moves(k pictureKey) Move {
 		before := p.Head.Now
 		v := p.view(w.from)
 		v.Prev = before
+		if w.what == "back" && p.Hash.Page != "live" { // draw the step that is undone as it was drawn
+			undone := p.Head.Step + 1
+			k.subject = p.subjectOf(undone, 0)
+			v.Subject = k.subject.named
+			v.Began = p.Head.Line.Step(undone - 1).At
+			v.Now = p.Head.Line.Step(undone).At
+			v.Detail.Asked = p.Head.Run != nil && p.Head.Run.Asks(undone)
+			v.Options.Sizer = p.Head.Line.Sizer(undone)
+		}
 		moves, shapes := scene.Moves(before, w.from, w.events, v), p.emphasised(w.from, v, k.subject).Shapes
 		length := scene.Total(moves)
 		width, height := v.Size()

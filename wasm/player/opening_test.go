@@ -1,10 +1,12 @@
 package player
 
 import (
+	"math"
 	"slices"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -37,11 +39,13 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 		} else if move == nil {
 			continue
 		}
+		last := move.Frame(move.Ms)
+		final := last[slices.IndexFunc(last, func(s draw.Shape) bool { return s.Stroke == c.box && s.Part == pipeline.BoxMark })]
 		width := func(ms float64) float64 {
 			shapes := move.Frame(ms)
 			return shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return s.Stroke == c.box && s.StrokeWidth > 2 })].W
 		}
-		if !slices.ContainsFunc(move.Frame(0), func(s draw.Shape) bool { return labelOf(s) == "Reconcile" }) || width(0) > move.W/2 || width(move.Ms) != move.W {
+		if !slices.ContainsFunc(move.Frame(0), func(s draw.Shape) bool { return labelOf(s) == "Reconcile" }) || width(0) > move.W/2 || math.Abs(width(move.Ms)-final.W) > 1 {
 			t.Errorf("%s: the box grows from %v to %v px of %v", c.link, width(0), width(move.Ms), move.W)
 		}
 	}

@@ -140,30 +140,20 @@ func (p *Player) Plan() string {
 // narrowStage is the width, in px, below which a stage shows the embed's composition.
 const narrowStage = 640
 
-// minLabel is the size, in px, below which a label is hard to read in a desktop window.
-const minLabel = 13
-
 // view is how a state is seen: in this layout and language, at this moment.
 func (p *Player) view(s *state.State) scene.View {
 	v := scene.View{Plan: p.Plan(), Text: p.plainT, Focus: p.Focus(), Now: s.At}
 	v.Layout = p.layoutFor(v.Plan)
 	p.mode().detail(&v)
+	if v.Plan != loopview.Plan && p.Compared() == nil {
+		v.Subject = p.subject().named
+		v.Options = p.diagramOptions(v)
+	}
 	return v
 }
 
 // layoutFor returns the layout in which the stage draws a plan.
 func (p *Player) layoutFor(plan string) scene.Layout {
-	l := p.layoutForWidth(plan)
-	if l == scene.Wide && plan != loopview.Plan && p.Hash.Page == "lesson" && p.Hash.View == "" && p.Compared() == nil && p.Window.BoxW > 0 && p.Window.BoxH > 0 {
-		if wide := p.smallestLabel(plan, scene.Wide); wide < minLabel && wide < p.smallestLabel(plan, scene.Embed) {
-			return scene.Embed // it is flatter and has fewer details, so its type is larger
-		}
-	}
-	return l
-}
-
-// layoutForWidth returns the layout of a plan if its height is not limited, as in an exported animation.
-func (p *Player) layoutForWidth(plan string) scene.Layout {
 	switch {
 	case p.Layout() == "embed", p.Sideways():
 		return scene.Embed
@@ -176,13 +166,6 @@ func (p *Player) layoutForWidth(plan string) scene.Layout {
 		return scene.Embed // beside the column of a narrow window its type is half as large again
 	}
 	return scene.Wide
-}
-
-// smallestLabel returns the size of the smallest label, in px, when the stage shows a plan in a layout.
-func (p *Player) smallestLabel(plan string, l scene.Layout) float64 {
-	v := scene.View{Layout: l, Plan: plan}
-	w, h := v.Size()
-	return v.MinText() * min(p.Window.BoxW/(w+2*scene.Margin), p.Window.BoxH/(h+2*scene.Margin))
 }
 
 // Focus is the token the headline names: the one that was picked, or else what the step's last
@@ -217,7 +200,7 @@ func (p *Player) Focus() string {
 // PictureSVG is the moment as a document of its own, in the colours that are shown.
 func (p *Player) PictureSVG() (svg string, w, h float64) {
 	stageH := p.Window.BoxH
-	if !p.hasLoop() { // a file needs no flatter layout for a short stage
+	if !p.hasLoop() { // a file is as high as its contents
 		p.Window.BoxH = 0
 	}
 	pic, _ := p.Picture()

@@ -171,7 +171,7 @@ func TestAPlaygroundIsShownOnBothQueues(t *testing.T) {
 	if got := strings.Join(columns(q), ", "); got != "client-go [b] [], priority [a] []" {
 		t.Errorf("with priorities: %s", got)
 	}
-	if pic, _ := q.Picture(); strings.Count(wordsIn(pic), "processing and dirty") != 2 || strings.Contains(wordsIn(pic), "locked") {
+	if pic, _ := q.Picture(); strings.Count(wordsIn(pic), "processing") != 2 || strings.Contains(wordsIn(pic), "locked") {
 		t.Errorf("both pictures use the same names for the queue's parts; they say %q", wordsIn(pic))
 	}
 	if always := q.T("page.invariant"); !strings.Contains(always, "never returns a locked key") {

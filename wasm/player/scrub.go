@@ -31,6 +31,9 @@ func (p *Player) biography(width float64) scrubber.Bio {
 		b.Rows = scrubber.RowsIndex
 	case scene.FIFO:
 		b.Rows = scrubber.RowsObjects
+		if l := p.Head.Lesson; l != nil && l.View == scene.Store && p.Hash.View == "" {
+			b.Rows = scrubber.RowsIndex
+		}
 	case scene.All:
 		b.Rows = scrubber.RowsAll
 		if h.Run != nil && !b.Long() {

@@ -91,7 +91,7 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 		d := loopview.Build(h.Line.Loop(h.Step, 0), loopview.View{Lang: p.Lang(), Layout: scene.Wide, Closed: true})
 		return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 	}
-	v := scene.View{Plan: emphasis.Plan(l, h.Step), Text: p.plainT, Now: max(h.Now.At, h.At()), Prev: h.Before}
+	v := scene.View{Plan: emphasis.Plan(l), Text: p.plainT, Now: max(h.Now.At, h.At()), Prev: h.Before}
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
 	v.Detail.Asked = h.Run.Asks(h.Step)
 	pic.W, pic.H = v.Size()

@@ -56,7 +56,13 @@ func TestTheTableHasEveryKeyOfThePicture(t *testing.T) {
 					_, ok := names[spot.ID]
 					if second, is := strings.CutSuffix(spot.ID, "+"); is && !ok { // pushed a second time, or in the line while a worker holds it
 						r := names[second]
-						ok = r.Twice || r.Queue > 0 && r.Key.Bits&trace.Processing != 0
+						holders := 0
+						for _, w := range s.Workers {
+							if w.Busy && w.Key == r.ID {
+								holders++
+							}
+						}
+						ok = r.Twice || holders > 1 || r.Queue > 0 && r.Key.Bits&trace.Processing != 0
 					}
 					if !ok && !strings.Contains(spot.ID, "#") { // # numbers keys that print alike
 						t.Errorf("%s, step %d: the picture shows %s, the table has no row for it", l.ID, n, spot.ID)

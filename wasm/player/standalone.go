@@ -23,8 +23,15 @@ import (
 func (p *Player) Standalone(from, to int, app string) *standalone.Doc {
 	doc := &standalone.Doc{Lang: p.Lang(), Title: visible(plain(p.Title())), Last: p.Head.Line.Last()}
 	wide, narrow, link := p.recorder(from, true), p.recorder(from, false), p.standaloneHash()
+	tall := p.recorder(from, true)
+	tall.Window.BoxW, tall.Window.BoxH = tallFigureW, tallFigureH
 	for n := from; n <= to; n++ {
 		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}
+		if step.Wide.H < shortFigureH {
+			step.Tall = tall.figure(n)
+		} else {
+			tall.goTo(n)
+		}
 		_, _, caption := wide.Headline()
 		step.Caption, step.Tone, step.Dwell = append(standalone.Spans(caption), wide.subjectMetrics()...), wide.Tone(), scenarios.Reading(plain(caption))
 		step.ID, step.Code = stepID(p.Head.Lesson, n), wide.standaloneCode()
@@ -36,7 +43,19 @@ func (p *Player) Standalone(from, to int, app string) *standalone.Doc {
 		}
 		doc.Steps = append(doc.Steps, step)
 	}
+	if from == 0 && to > 0 && !p.captionsStepZero() && doc.Steps[0].Question == nil {
+		doc.Opening = 1
+	}
 	return doc
+}
+
+// The room of a diagram in a blog's column while the code is closed, and the height below which a diagram
+// gets a second layout that fills this room, in px.
+const tallFigureW, tallFigureH, shortFigureH = 632, 396, 320
+
+// captionsStepZero reports whether a scenario has a caption for its initial state, which is otherwise empty.
+func (p *Player) captionsStepZero() bool {
+	return p.Head.Lesson != nil && p.Head.Lesson.Items[0].Beat != ""
 }
 
 // standaloneHash returns the link to what is shown, without the user's preferences.
@@ -63,7 +82,7 @@ func (p *Player) recorder(step int, embed bool) *Player {
 // figure goes to step n, and returns its diagram with the motion from the step before.
 func (p *Player) figure(n int) standalone.Figure {
 	p.followSelection()
-	before := p.shownLoop()
+	before := p.figureLoop()
 	p.walked = walk{}
 	p.goTo(n)
 	p.followSelection()
@@ -71,7 +90,8 @@ func (p *Player) figure(n int) standalone.Figure {
 	pic, _ := p.Picture()
 	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: p.Title()}
 	walked := p.walked.what != ""
-	if d := p.shownLoop(); d != nil {
+	if d := p.figureLoop(); d != nil {
+		f.Shapes, f.W, f.H = d.Shapes, d.W, d.H
 		if f.Label = d.Summary(); walked {
 			f.Moves = loopview.Moves(before, d)
 		}
@@ -84,6 +104,16 @@ func (p *Player) figure(n int) standalone.Figure {
 		f.Moves = scene.Moves(p.walked.from, p.Head.Now, p.walked.events, p.view(p.Head.Now))
 	}
 	return f
+}
+
+// figureLoop is like shownLoop, but fills the recorder's room if it has one.
+func (p *Player) figureLoop() *loopview.Diagram {
+	if !p.showsLoop() || p.Window.BoxH == 0 {
+		return p.shownLoop()
+	}
+	m, v := p.Head.Line.Loop(p.Head.Step, p.Head.Part), p.loopView()
+	v.W, v.H = p.Window.BoxW-2*scene.Margin, p.Window.BoxH-2*scene.Margin
+	return loopview.Build(m, p.Hash.selection().Apply(m, v))
 }
 
 // subjectMetrics returns a line for each metric that the step is about. The file has no panel for them.

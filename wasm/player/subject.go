@@ -41,6 +41,7 @@ func (p *Player) subjectOf(step, part int) subject {
 
 // emphasised draws a state with a subject.
 func (p *Player) emphasised(s *state.State, v scene.View, about subject) emphasis.Diagram {
+	v.Subject = about.named
 	shapes := scene.Build(s, v)
 	if about.step == 0 {
 		return emphasis.Diagram{Shapes: shapes}

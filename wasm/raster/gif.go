@@ -133,8 +133,14 @@ func palette(seen map[color.RGBA]int, most int) (color.Palette, map[color.RGBA]u
 	for c, n := range seen {
 		all = append(all, shade{[3]uint8{c.R, c.G, c.B}, n})
 	}
-	slices.SortFunc(all, func(a, b shade) int { return slices.Compare(a.c[:], b.c[:]) })
-	boxes := []box{boxOf(all)}
+	slices.SortFunc(all, func(a, b shade) int { return cmp.Or(cmp.Compare(b.n, a.n), slices.Compare(a.c[:], b.c[:])) })
+	// The commonest colours are the areas. Each gets its own group, or a pale one would merge with white.
+	var boxes []box
+	for len(boxes) < most/8 && len(all) > 1 {
+		boxes = append(boxes, boxOf(all[:1]))
+		all = all[1:]
+	}
+	boxes = append(boxes, boxOf(all))
 	for len(boxes) < most {
 		widest := 0
 		for i, b := range boxes {

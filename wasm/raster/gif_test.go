@@ -103,3 +103,17 @@ func TestAReelRefusesWhatDoesNotFit(t *testing.T) {
 		t.Errorf("one picture too many: %v", err)
 	}
 }
+
+func TestAPaleAreaKeepsItsColourBesideWhite(t *testing.T) {
+	white, tint := color.RGBA{255, 255, 255, 255}, color.RGBA{246, 250, 248, 255}
+	seen := map[color.RGBA]int{white: 500_000, tint: 20_000}
+	for i := range 4096 { // the edges of letters
+		seen[color.RGBA{uint8(i % 16 * 16), uint8(i / 16 % 16 * 16), uint8(i / 256 * 16), 255}] = 3
+	}
+	colours, index := palette(seen, 255)
+	for _, want := range []color.RGBA{white, tint} {
+		if got := colours[index[want]]; got != want {
+			t.Errorf("%v became %v", want, got)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -19,7 +20,7 @@ func TestTheClockNamesTheCheckThatCalls(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := state.New(run.Recorder)
-	named := map[string]string{} // by handler, the time in bold
+	named := map[string]string{} // by handler, the last time in its line
 	calls := 0
 	for _, step := range run.Steps {
 		called := map[string]bool{} // in this step: only its first call is named by the picture before
@@ -40,8 +41,8 @@ func TestTheClockNamesTheCheckThatCalls(t *testing.T) {
 			alone := s.Clone()
 			alone.Listeners = []state.Listener{l}
 			for _, shape := range scene.Build(alone, scene.View{Plan: scene.FIFO, Text: text.For("en").Text, Now: step.At}) {
-				if shape.Kind == draw.Words && shape.Size == 14 && shape.Anchor == draw.Middle && shape.Y > 400 && len(shape.Runs) == 1 && shape.Runs[0].Bold {
-					named[l.Name] = shape.Runs[0].Text
+				if line := said(shape); l.Synced && strings.HasPrefix(line, "resync every") {
+					named[l.Name] = line[strings.LastIndex(line, " at ")+4:]
 				}
 			}
 		}

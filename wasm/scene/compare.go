@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -58,7 +59,6 @@ func Compare(engines []Engine, v View) []draw.Shape {
 		e, v := engines[i], v
 		v.Plan, v.Prev, v.Focus = FIFO, e.Prev, ""
 		c := newCanvas(e.State, &v)
-		c.col = true
 		c.engine(r, e, keys)
 		return e.Name, c.Out
 	})
@@ -106,9 +106,9 @@ func abreast(n int, w, h float64, l Layout, under bool, column func(i int, r rec
 
 // CompareMoves are the ways from one comparison to the next.
 func CompareMoves(before, after []draw.Shape) []Move {
-	m := &mover{a: anchors(before), b: anchors(after), done: map[string]bool{}}
+	m := newMover(before, after)
 	m.rest()
-	return m.finish(1)
+	return m.finish()
 }
 
 // compareRows is how many objects have room for type of 14 px, three times that on a projector.
@@ -181,14 +181,13 @@ func (c *canvas) engineTitle(name string, size, width float64) []draw.Run {
 // engine is one column: its name, its FIFO, and the frames.
 func (c *canvas) engine(r rect4, e Engine, keys []string) {
 	if c.sm {
-		c.title("fifo").Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
-		c.fifo(rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, r.y0 + 112})
+		c.Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
+		c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, r.y0 + 112})
 		c.frames(rect4{r.x0 + 1, r.y0 + 116, r.x1 - 1, r.y1}, e, keys)
 		return
 	}
 	c.Fitted(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)
-	c.title("fifo").Fitted(r.x0+2, 40, 15, r.w()-4, draw.Start, draw.Text, c.Say(draw.Text2, 15, "zone.fifo."+e.Name)...)
-	c.fifo(rect4{r.x0 + 1, 50, r.x1 - 1, 252})
+	c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, 30, r.x1 - 1, 252})
 	title := c.Say(draw.Text2, 15, "compare.title")
 	if len(title) > 1 && draw.Width(title, 15) > r.w()-4 { // a narrow column says what it is, and no more
 		title = title[:1]
@@ -218,7 +217,7 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 		list[0].name = c.Msg("compare.now")
 	}
 	for i, p := range e.Pops {
-		list = append(list, frame{p.State, c.Msg("compare.pop", "n", draw.Number(i+1)), p.Notes, len(p.Notes) > 0 && listLeft(p.State), p.Open})
+		list = append(list, frame{p.State, c.Msg("compare.pop", "n", draw.Number(i+1)), p.Notes, len(p.Notes) > 0 && pipeline.ListRemains(p.State), p.Open})
 	}
 	width := 72.0
 	if c.v.Layout == Embed {
@@ -361,7 +360,7 @@ func (c *canvas) frameNotes(r rect4, notes []state.Note, told int) int {
 			ink = draw.Text
 		}
 		told--
-		name, key := noteName(n), c.name(n.Key)
+		name, key := pipeline.MethodName(n), c.name(n.Key)
 		texts := []string{name + " " + key, noteGlyphs[n.Kind] + " " + key}
 		if n.Flags&trace.NoteUnknown != 0 {
 			texts = slices.Insert(texts, 0, name+" tombstone "+key)
@@ -381,21 +380,4 @@ func (c *canvas) frameNotes(r rect4, notes []state.Note, told int) int {
 		c.Fitted(r.cx(), y, z, r.w(), draw.Middle, ink, draw.Run{Text: text, Bold: ink == draw.Text})
 	}
 	return told
-}
-
-// listLeft reports whether a part of a list is still in the FIFO that is handed over piece
-// by piece.
-func listLeft(s *state.State) bool {
-	c := &canvas{s: s}
-	if c.s.Engine().Atomic {
-		return false
-	}
-	for _, l := range c.lots() {
-		for _, d := range l.deltas {
-			if !l.out && (d.Type == trace.DeltaReplaced || d.Unknown) {
-				return true
-			}
-		}
-	}
-	return false
 }

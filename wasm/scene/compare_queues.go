@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -45,10 +46,6 @@ func QueuesSize(l Layout, n int, under bool) (w, h float64) {
 	return queuesW, queuesH
 }
 
-// crossColumn is a crossing without lifts and ruler, for half an article's width.
-var crossColumn = cross{dirty: rect4{0, 0, 290, 84}, proc: rect4{196, 16, 306, 116}, trough: rect4{10, 30, 188, 74},
-	rail: 52, slot0: 156, slotW: 58, slots: 3, tok: 34, tall: [2]float64{26, 80}, most: 3}
-
 // stands is a key as a row of the comparison says it.
 type stands struct{ where, passes string }
 
@@ -67,7 +64,6 @@ func Queues(queues []Queue, v View, under bool) []draw.Shape {
 		v := v
 		v.Prev, v.Focus, v.Now, v.Trails = q.Prev, "", q.Now, false
 		c := newCanvas(q.State, &v)
-		c.col = true
 		columns[i], at[i], handed[i] = c, c.standing(), c.handed()
 	}
 	return abreast(len(queues), w, h, layout, under, func(i int, r rect4) (string, []draw.Shape) {
@@ -94,24 +90,11 @@ func (c *canvas) queueColumn(r rect4, q Queue, wide bool) float64 {
 		c.Words(r.x1-2, r.y0+18, 14, draw.End, draw.Text2, draw.Regular(version))
 	}
 	c.Words(r.x0+2, r.y0+18, z, draw.Start, draw.Text, name)
-	from := len(c.Out)
+	w, h := r.w(), 116.0
 	if wide {
-		c.stage()
-	} else {
-		g := crossColumn
-		by := r.w() - g.proc.x1 // the sets reach as far as there is room
-		g.dirty.x1, g.proc.x1, g.proc.x0 = g.dirty.x1+by, g.proc.x1+by, g.proc.x0+by/2
-		g.trough.x1, g.slot0 = g.trough.x1+by/2, g.slot0+by/2
-		c.plan = &plan{cross: c.classed(&g)}
-		c.miniCross(r)
+		w, h = View{Layout: Embed}.Size()
 	}
-	for i := range c.Out[from:] {
-		c.Out[from+i] = c.Out[from+i].Shifted(r.x0, r.y0+top)
-	}
-	_, h := View{Layout: Embed, Plan: Workqueue}.Size()
-	if !wide {
-		h = crossColumn.proc.y1
-	}
+	c.part(pipeline.OnlySets, rect4{r.x0, r.y0 + top, r.x0 + w, r.y0 + top + h})
 	return r.y0 + top + h
 }
 

@@ -153,3 +153,8 @@ func (l Layout) Size() (w, h float64) {
 	}
 	return View{Layout: l, Plan: Workqueue}.Size()
 }
+
+// MaxLanes was the number of workers that got a column of their own.
+//
+// Deprecated: The number now depends on the room.
+const MaxLanes = 12

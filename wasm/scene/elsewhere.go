@@ -1,10 +1,11 @@
 package scene
 
 import (
-	"github.com/informerscope/informerscope/wasm/draw"
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // ghostRoom is how far a ghost's outline stands off the place it marks, so that it is seen
@@ -19,7 +20,7 @@ func Elsewhere(shapes, other []draw.Shape, future string) []draw.Shape {
 	out := slices.Clone(shapes)
 	for _, g := range bodies(other) {
 		i := slices.IndexFunc(here, func(b body) bool { return b.id == g.id })
-		if i >= 0 && math.Hypot(here[i].x-g.x, here[i].y-g.y) < 8 {
+		if i >= 0 && math.Abs(here[i].x-g.x) < max(g.w, here[i].w)/2 && math.Abs(here[i].y-g.y) < g.h/2 { // a note can change its width
 			continue
 		}
 		taken := slices.ContainsFunc(here, func(b body) bool {

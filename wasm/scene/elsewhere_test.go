@@ -7,8 +7,10 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scrubber"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 func after(t *testing.T, script string) *state.State {
@@ -22,6 +24,8 @@ func TestGhostsStandWhereTheOtherFutureHasTheKeys(t *testing.T) {
 	here, there := after(t, "Add a; Add b; W1 Get; W1 fail"), after(t, "Add a; Add b; W1 Get; Add a; Add c")
 	for _, v := range []View{{}, {Plan: All}, {Layout: Embed}, {Layout: Phone}} {
 		l := v.Layout
+		v.Options.Sizer = (&pipeline.Sizer{}).With(pipeline.Step{State: here}).With(pipeline.Step{State: there})
+		v.Text = text.For("en").Text
 		shapes, other := Build(here, v), Build(there, v)
 		got := Elsewhere(shapes, other, "original")
 		if len(got) <= len(shapes) {
@@ -119,6 +123,7 @@ func TestAGhostOnTheRulerKeepsOffTheCaption(t *testing.T) {
 	here, there, said := after(t, "Add a"), after(t, "Add a; AddRateLimited b"), 0
 	for _, v := range []View{{}, {Plan: All}, {Layout: Embed}, {Layout: Phone}} {
 		v.Detail.Ghosts = true
+		v.Options.Sizer = (&pipeline.Sizer{}).With(pipeline.Step{State: here}).With(pipeline.Step{State: there})
 		l := v.Layout
 		shapes := Build(here, v)
 		ghosts := Elsewhere(shapes, Build(there, v), "original")[len(shapes):]

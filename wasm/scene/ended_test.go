@@ -31,9 +31,11 @@ func TestAProgramThatHasEndedIsGreyAndItsClocksStand(t *testing.T) {
 			if len(then) != len(later) || !slices.EqualFunc(then, later, func(a, b draw.Shape) bool { return a.X == b.X && a.Y == b.Y && a.Frac == b.Frac && said(a) == said(b) }) {
 				t.Errorf("layout %v, %s: half a minute after the end the picture is another", layout, plan)
 			}
-			server, panicked := false, false
+			server, alarm := false, ""
 			for i, x := range then {
-				panicked = panicked || strings.Contains(said(x), "nil map")
+				if x.ID == "broken" {
+					alarm += said(x) + " "
+				}
 				switch {
 				case strings.HasPrefix(x.ID, "zone:"):
 					server = x.ID == "zone:server"
@@ -45,7 +47,7 @@ func TestAProgramThatHasEndedIsGreyAndItsClocksStand(t *testing.T) {
 					t.Errorf("layout %v, %s: shape %d, %q %q, is drawn as alive", layout, plan, i, x.ID, said(x))
 				}
 			}
-			if !panicked && plan != scene.Heap && plan != scene.Tree { // these show one zone, and no alarm
+			if !strings.Contains(alarm, "nil map") {
 				t.Errorf("layout %v, %s: the picture does not say what the program died of", layout, plan)
 			}
 			again := simtest.Fold(simtest.Play(t, cfg, story+"; restart; start; run until idle"))
@@ -96,9 +98,9 @@ func TestAStepWithoutATraceInThePictureIsTold(t *testing.T) {
 	const story = "create p1 n1; start; run until idle; add-index byNode=.spec.nodeName"
 	for last, want := range map[string]string{
 		"update p1": "API server: p1@", "delete p1": "API server: ✕ p1@",
-		"add-index byName=.metadata.name": "AddIndexers(byName) ", "add-index byNode=.metadata.name": "AddIndexers(byNode) fails", "add-handler h2": "AddEventHandler(h2)",
+		"add-index byName=.metadata.name": "AddIndexers(byName)|", "add-index byNode=.metadata.name": "AddIndexers(byNode) fails", "add-handler h2": "AddEventHandler(h2)",
 	} {
-		if got := step(t, cfg, story, last, scene.Wide, scene.Store); !strings.Contains(got, want) {
+		if got := step(t, cfg, story, last, scene.Wide, scene.Store); !strings.Contains(got+"|", want) {
 			t.Errorf("after %s the picture says %q, want %q", last, got, want)
 		}
 	}

@@ -7,10 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -174,9 +173,9 @@ func TestAThingGoesOneWayAtATime(t *testing.T) {
 	}
 }
 
-// stood is where a thing was: with priorities a key that had two tokens is the one in the line once it has one.
-func stood(s *state.State, was, is map[string]*anchor, id string) *anchor {
-	if second := was[id+"+"]; s.Priorities() && second != nil && is[id+"+"] == nil {
+// stood is where a thing was: a key that had two tokens is the one in the line once it has one.
+func stood(was, is map[string]*anchor, id string) *anchor {
+	if second := was[id+"+"]; second != nil && is[id+"+"] == nil {
 		return second
 	}
 	return was[id]
@@ -206,6 +205,7 @@ func oneWay(t *testing.T, m moment) (carried int) {
 	}
 	for id, list := range ways {
 		carried++
+		replaced := list[0].fresh && ways[id+"-"] != nil // a new version arrives while the old one fades
 		slices.SortStableFunc(list, func(a, b Move) int { return int(a.StartMs*1000) - int(b.StartMs*1000) })
 		for i, mv := range list {
 			from := mv.Path[0]
@@ -217,7 +217,7 @@ func oneWay(t *testing.T, m moment) (carried int) {
 				if end := last.Path[len(last.Path)-1]; math.Hypot(end.X-from.X, end.Y-from.Y) > 1 {
 					t.Errorf("%s: %s jumps from %.0f, %.0f to %.0f, %.0f", m.name, id, end.X, end.Y, from.X, from.Y)
 				}
-			} else if a := stood(m.now, was, is, id); a != nil && math.Hypot(a.x-from.X, a.y-from.Y) > 1 {
+			} else if a := stood(was, is, id); a != nil && !replaced && !samePlace(was[id], from) && math.Hypot(a.x-from.X, a.y-from.Y) > 1 {
 				t.Errorf("%s: %s stands at %.0f, %.0f and sets out from %.0f, %.0f", m.name, id, a.x, a.y, from.X, from.Y)
 			}
 		}
@@ -240,7 +240,6 @@ func TestWhatAnEventMovesSetsOutAfterItsCause(t *testing.T) {
 		if m.view.Prev == nil {
 			return
 		}
-		c := newCanvas(m.now, &m.view)
 		moves := Moves(m.view.Prev, m.now, m.events, m.view)
 		last := map[trace.ID]int{} // a key goes the way of its last call
 		for i, e := range m.events {
@@ -253,11 +252,11 @@ func TestWhatAnEventMovesSetsOutAfterItsCause(t *testing.T) {
 			id := ""
 			switch {
 			case e.Op == trace.HeapAdd:
-				id = "ticket:" + c.unique(e.Key)
+				id = "ticket:" + pipeline.UniqueName(m.now, e.Key)
 			case e.Op == trace.IndexAdd:
 				id = "tag:" + m.now.Text(e.Val) + ":" + m.now.Text(e.Key)
 			case last[e.Key] == i && (e.Op == trace.QueueAdd || e.Op == trace.QueueGet || e.Op == trace.QueueDone):
-				id = c.keyID(e.Key)
+				id = KeyID(m.now, e.Key)
 			}
 			j := slices.IndexFunc(moves, func(mv Move) bool { return mv.ID == id && carries(mv) && !mv.quiet })
 			if id != "" && j >= 0 && !slices.ContainsFunc(told, func(mv Move) bool { return mv.ID == id }) {
@@ -274,63 +273,6 @@ func TestWhatAnEventMovesSetsOutAfterItsCause(t *testing.T) {
 	})
 	if pairs < 20 {
 		t.Errorf("only %d pairs of moves", pairs)
-	}
-}
-
-// A lift goes with the key that it holds: it sets out and arrives with it.
-func TestALiftGoesWithItsKey(t *testing.T) {
-	together := 0
-	everyMoment(t, func(m moment) {
-		if m.view.Prev == nil {
-			return
-		}
-		c := newCanvas(m.now, &m.view)
-		moves := Moves(m.view.Prev, m.now, m.events, m.view)
-		find := func(id string) *Move {
-			i := slices.IndexFunc(moves, func(mv Move) bool { return mv.ID == id && carries(mv) && len(mv.Path) > 0 })
-			if i < 0 {
-				return nil
-			}
-			return &moves[i]
-		}
-		for i, w := range m.now.Workers {
-			key := w.Key
-			if i < len(m.view.Prev.Workers) && !w.Busy {
-				key = m.view.Prev.Workers[i].Key // it gave it back
-			}
-			lift, held := find("lift:"+w.Name), find(c.keyID(key))
-			if lift == nil || held == nil {
-				continue
-			}
-			together++
-			if math.Abs(lift.StartMs-held.StartMs) > 1 || lift.DurMs > held.DurMs+1 {
-				t.Errorf("%s: %s goes from %.0f ms for %.0f ms, its key from %.0f ms for %.0f ms", m.name, lift.ID, lift.StartMs, lift.DurMs, held.StartMs, held.DurMs)
-			}
-		}
-	})
-	if together < 20 {
-		t.Errorf("only %d lifts went with a key", together)
-	}
-	// A key that is raised after another came goes second, and so does its lift.
-	w := simtest.Play(t, sim.Config{Workers: []string{"W1", "W2"}}, "Add a; W1 Get; Add b; Add a")
-	s, events := state.New(w.Recorder()), w.Recorder().Since(1)
-	got := slices.IndexFunc(events, func(e trace.Event) bool { return e.Op == trace.QueueGet })
-	for _, e := range events[:got+1] {
-		s.Apply(e)
-	}
-	now := s.Clone()
-	for _, e := range events[got+1:] {
-		now.Apply(e)
-	}
-	for _, mv := range Moves(s, now, events[got+1:], View{}) {
-		if mv.ID == "lift:W1" && mv.StartMs < 100 {
-			t.Errorf("%s sets out at %.0f ms, its key after b", mv.ID, mv.StartMs)
-		} else if mv.ID == "lift:W1" {
-			together = 0
-		}
-	}
-	if together != 0 {
-		t.Error("the lift of a key that is owed again does not rise")
 	}
 }
 
@@ -370,4 +312,9 @@ func noJump(t *testing.T, m moment) {
 			}
 		}
 	}
+}
+
+// samePlace reports whether a way starts at a card. A second card can also vanish by being counted.
+func samePlace(a *anchor, start draw.Seg) bool {
+	return a != nil && math.Hypot(a.x-start.X, a.y-start.Y) <= 1
 }

@@ -17,7 +17,7 @@ func TestEverySizeSaysWhatAHandlerHears(t *testing.T) {
 		for _, l := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
 			lines := draw.Lines(scene.Build(p.s, scene.View{Layout: l, Plan: scene.FIFO, Prev: p.prev, Text: text.For("en").Text}))
 			for _, h := range p.s.Listeners {
-				if !strings.Contains(lines, "zone:handler:"+h.Name) {
+				if !strings.Contains(lines, "Handler "+h.Name) {
 					t.Errorf("%s, layout %v: no handler %s in the picture", kind, l, h.Name)
 				}
 				if n := len(h.Pending); n > 0 && !strings.Contains(lines, "#note:") {
@@ -37,10 +37,10 @@ func TestEachHandlerHasItsOwnNotices(t *testing.T) {
 	for _, l := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
 		owner := map[string]float64{}
 		for _, s := range scene.Build(p.s, scene.View{Layout: l, Plan: scene.FIFO, Prev: p.prev, Text: text.For("en").Text}) {
-			if !strings.HasPrefix(s.ID, "note:") {
+			if !strings.HasPrefix(s.ID, "note:") || s.Kind != draw.Rect {
 				continue
 			}
-			if y, seen := owner[s.ID]; seen && s.Y-y > 20 {
+			if _, seen := owner[s.ID]; seen {
 				t.Errorf("layout %v: %s stands in two rows", l, s.ID)
 			}
 			owner[s.ID] = s.Y

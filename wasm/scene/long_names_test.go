@@ -35,7 +35,7 @@ func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 				}
 			}
 			for i := range pods {
-				if got := drawn["key:"+pod(i)]; !strings.HasPrefix(got, "frontend") || !strings.HasSuffix(got, fmt.Sprint("xk2t", i)) {
+				if got := drawn["key:"+pod(i)]; !strings.HasPrefix(got, "frontend") || !strings.Contains(got, fmt.Sprint("xk2t", i)) {
 					t.Errorf("%d pods, layout %d, %q: %s is drawn as %q", pods, v.Layout, v.Plan, pod(i), got)
 				}
 			}
@@ -89,7 +89,7 @@ func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 						t.Errorf("layout %d, %s: no pod is drawn", layout, plan)
 					}
 					for id, got := range drawn {
-						version := strings.HasPrefix(got, "@482133") // under a shared name
+						version := engine == "classic" && strings.HasPrefix(id, "delta:") // its row names the key
 						if !version && (!strings.Contains(got, "fro") || !strings.Contains(got, "xk2t")) {
 							t.Errorf("%s queue, %d workers, layout %d, %s: %s is drawn as %q", queue, workers, layout, plan, id, got)
 						}

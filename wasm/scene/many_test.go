@@ -89,7 +89,7 @@ func TestAPinnedKeyStandsAtItsPlace(t *testing.T) {
 	for _, place := range []int{1, 2, 20, 60, 110, 150, 200, 250, len(p.s.Queue)} {
 		v := scene.View{Layout: scene.Live, Plan: scene.Workqueue, Text: text.For("en").Text, Prev: p.prev}
 		v.Detail.Pin = p.s.Queue[place-1]
-		want := fmt.Sprintf("position %d,", place)
+		want := fmt.Sprintf("position %d ", place)
 		shapes := scene.Build(p.s, v)
 		width, _ := v.Size()
 		for _, s := range shapes {

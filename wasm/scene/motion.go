@@ -26,7 +26,6 @@ const (
 	slideMs  = 350.0
 	fillMs   = 180.0
 	dropMs   = 250.0
-	tearMs   = 400.0
 	shakeMs  = 250.0
 	MaxMs    = 900.0 // of one step
 	shakePx  = 5.0
@@ -154,8 +153,8 @@ func phase(m Move, ms float64) float64 {
 // ease is an ease-out.
 func ease(t float64) float64 { return 1 - math.Pow(1-t, 3) }
 
-// WayDash are the dots of a way that something came, railDash those of one that things may go.
-var WayDash, railDash = [2]float64{1, 7}, [2]float64{2, 6}
+// WayDash are the dots of a way that something came.
+var WayDash = [2]float64{1, 7}
 
 // Trail returns shapes with what a reader needs who sees no motion: where each thing of
 // the step came from, as a ghost, and its way, dotted. Stills and reduced motion show this.
@@ -171,7 +170,7 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 		}
 	}
 	for _, m := range moves {
-		if m.quiet || m.Kind != Slide && m.Kind != Leave || len(m.Path) < 2 || strings.HasPrefix(m.ID, "lift:") {
+		if m.quiet || m.Kind != Slide && m.Kind != Leave || len(m.Path) < 2 {
 			continue
 		}
 		start, end := m.Path[0], m.Path[len(m.Path)-1]
@@ -195,7 +194,6 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 			under[at] = append(under[at], draw.Shape{Kind: draw.Path, Segs: way, Stroke: draw.Neutral, StrokeWidth: 2, Dash: WayDash, RoundCap: true})
 		}
 		if !m.fresh && !drawnAlready(shapes, left) && !taken(words, left) {
-			left = besideStem(left, shapes)
 			under[at] = append(under[at], left...)
 			if len(left) > 0 {
 				ghosts = append(ghosts, around(left[0], 2))
@@ -207,14 +205,18 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 	}
 	var out []draw.Shape
 	for i := range len(shapes) + 1 {
-		out = append(out, under[i]...)
+		for _, s := range under[i] {
+			if s.Kind == draw.Path { // a way does not run through the ghost of another item
+				if s.Segs = behind(s.Segs, ghosts); len(s.Segs) == 0 {
+					continue
+				}
+			}
+			out = append(out, s)
+		}
 		if i == len(shapes) {
 			break
 		}
 		s := shapes[i]
-		if s.Kind == draw.Path && (s.Dash == WayDash || s.Dash == railDash) && s.RoundCap { // dots do not run through a ghost
-			s.Segs = behind(s.Segs, ghosts)
-		}
 		if head(s) && slices.ContainsFunc(ghosts, func(g rect4) bool { return g.holds(around(s, 0)) }) {
 			continue // what it pointed at has gone, and its outline would be read as another name
 		}
@@ -245,26 +247,6 @@ func head(s draw.Shape) bool {
 // holds reports whether o lies in r.
 func (r rect4) holds(o rect4) bool {
 	return r.x0 <= o.x0 && o.x1 <= r.x1 && r.y0 <= o.y0 && o.y1 <= r.y1
-}
-
-// besideStem moves the name of a ghost beside the stem of the lift that passes before it, or leaves it out
-// where it is too long: the lift holds the key itself up.
-func besideStem(ghost, shapes []draw.Shape) []draw.Shape {
-	if len(ghost) < 2 {
-		return ghost
-	}
-	box, name := around(ghost[0], 0), around(ghost[1], 2)
-	for _, s := range shapes {
-		if stem := around(s, 0); s.Piece != draw.Stem || stem.x1 < name.x0 || name.x1 < stem.x0 || stem.y1 < name.y0 || name.y1 < stem.y0 {
-			continue
-		} else if room := stem.x0 - box.x0 - 8; room < name.w()-4 {
-			return ghost[:1]
-		} else {
-			ghost[1].X, ghost[1].Anchor = (box.x0+stem.x0)/2, draw.Middle
-			return ghost
-		}
-	}
-	return ghost
 }
 
 // drawnAlready reports whether the picture has the ghost by itself, as of a key that was done.
@@ -304,7 +286,7 @@ func aboveZones(shapes []draw.Shape, way []draw.Seg) int {
 
 func movable(id string) bool {
 	kind, _, _ := strings.Cut(id, ":")
-	return slices.Contains([]string{"key", "ticket", "stick", "slot", "obj", "delta", "note", "tag", "lift"}, kind)
+	return slices.Contains([]string{"key", "ticket", "stick", "slot", "obj", "delta", "note", "tag"}, kind)
 }
 
 // around is the box of s and by px more.

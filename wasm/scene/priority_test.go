@@ -22,7 +22,7 @@ var priorities = sim.Config{Queue: sim.PriorityQueue, Workers: []string{"W1", "W
 // at its edge there and a bar before it, and nothing is wrong.
 func TestAHeldKeyInTheLineIsNothingWrong(t *testing.T) {
 	s := simtest.Fold(simtest.Play(t, priorities, "Add a; W1 Get; Add a; Add b"))
-	edges, bars := 0, 0
+	edges, locked := 0, 0
 	for _, shape := range scene.Build(s, scene.View{Plan: scene.Workqueue, Text: text.For("en").Text, Now: s.At}) {
 		if shape.Stroke == draw.Err {
 			t.Errorf("something is drawn as wrong: %+v", shape)
@@ -30,12 +30,12 @@ func TestAHeldKeyInTheLineIsNothingWrong(t *testing.T) {
 		if shape.Piece == draw.RightShoulder && shape.Fill == draw.Proc {
 			edges++
 		}
-		if shape.Piece == draw.RightShoulder && shape.Kind == draw.Path && shape.ID == "key:a+" {
-			bars++
+		if strings.Contains(said(shape), "locked") && shape.ID == "key:a+" {
+			locked++
 		}
 	}
-	if edges != 2 || bars != 1 { // in the line, and in work
-		t.Errorf("%d edges in the worker's colour and %d bars, want 2 and 1", edges, bars)
+	if edges != 2 || locked != 1 { // in the line, and in work
+		t.Errorf("%d edges in the worker's colour and %d locked labels, want 2 and 1", edges, locked)
 	}
 }
 
@@ -147,9 +147,9 @@ func TestAStepOfAQueueWithPrioritiesIsTold(t *testing.T) {
 	var told []string
 	played(t, priorities, prioritySteps+"\nAdd q", func(step string, before, now *state.State, _ []trace.Event) {
 		for _, shape := range scene.Build(now, scene.View{Prev: before, Text: text.For("en").Text}) {
-			if shape.Kind == draw.Words && len(shape.Runs) > 2 && shape.Runs[0].Text == "this step" {
+			if shape.Kind == draw.Words && len(shape.Runs) > 1 && shape.Runs[0].Text == "this step" {
 				line := ""
-				for _, r := range shape.Runs[2:] {
+				for _, r := range shape.Runs[1:] {
 					line += r.Text
 				}
 				told = append(told, step+": "+strings.TrimSpace(line))
@@ -212,13 +212,14 @@ func TestAWaitThatEndsIsNoCallOfAdd(t *testing.T) {
 	played(t, priorities, "Add a; AddAfter b 1s\nrun until idle", func(step string, before, now *state.State, _ []trace.Event) {
 		said := ""
 		for _, shape := range scene.Build(now, scene.View{Prev: before, Text: text.For("en").Text}) {
-			if shape.Kind == draw.Words && len(shape.Runs) > 1 && shape.Runs[0].Text == "event handlers" {
-				for _, r := range shape.Runs[1:] {
+			if shape.Part == "adds" {
+				said += " "
+				for _, r := range shape.Runs {
 					said += r.Text
 				}
 			}
 		}
-		if strings.TrimSpace(said) != "called Add(a)" {
+		if strings.Join(strings.Fields(said), " ") != "event handlers called Add(a)" {
 			t.Errorf("%s: event handlers %s", step, said)
 		}
 	})

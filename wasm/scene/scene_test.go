@@ -2,6 +2,7 @@ package scene_test
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Goldens: shapes as text. Read the diff after -update as if a stranger wrote it.
@@ -76,41 +78,6 @@ func TestNoTextLeavesTheStage(t *testing.T) {
 	}
 }
 
-// A rail is drawn once a key has walked it: before the first Get the picture has no door.
-func TestRailsAreDrawnOnceWalked(t *testing.T) {
-	p := newScript("atomic")
-	p.s.AddWorker("W1")
-	p.add("a").step("Add a")
-	door := func() bool {
-		for _, s := range scene.Build(p.s, scene.View{}) {
-			if s.Kind == draw.Circle && s.X == 456 && s.Y == 284 {
-				return true
-			}
-		}
-		return false
-	}
-	if door() {
-		t.Errorf("Build before any Get draws the door of Get, want none")
-	}
-	p.get("W1").step("Get")
-	if !door() {
-		t.Errorf("Build after a Get draws no door, want one at the corner")
-	}
-}
-
-func TestHitPrefersTheTokenToItsZone(t *testing.T) {
-	p := s02()
-	shapes := scene.Build(p.s, scene.View{})
-	for _, c := range []struct {
-		x, y float64
-		want string
-	}{{576, 196, "key:a"}, {376, 188, "key:b"}, {120, 188, "zone:queue"}, {820, 60, "zone:dirty"}, {860, 440, "zone:processing"}, {200, 320, ""}, {576, 424, "base:W1"}} {
-		if got := draw.Hit(shapes, c.x, c.y); got != c.want {
-			t.Errorf("Hit(%v, %v) = %q, want %q", c.x, c.y, got, c.want)
-		}
-	}
-}
-
 // steps plays a script and gives what Moves needs for each of its steps.
 func eachStep(p *script, do func(i int, events []trace.Event)) {
 	from := uint64(1)
@@ -159,31 +126,6 @@ func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 	}
 }
 
-// Get crosses both borders through the one point where they meet.
-func TestGetGoesThroughTheCorner(t *testing.T) {
-	p := s02()
-	eachStep(p, func(i int, events []trace.Event) {
-		if i != 2 {
-			return
-		}
-		v := scene.View{Prev: p.steps[1]}
-		moves := scene.Moves(p.steps[1], p.steps[2], events, v)
-		after := scene.Build(p.steps[2], v)
-		best := 1e9
-		for ms := 0.0; ms <= scene.Total(moves); ms += 2 {
-			for _, s := range scene.At(after, moves, ms) {
-				if s.ID == "key:a" && s.Kind == draw.Rect && s.W == 96 {
-					dx, dy := s.X+s.W/2-456, s.Y+s.H/2-284
-					best = min(best, dx*dx+dy*dy)
-				}
-			}
-		}
-		if best > 100 {
-			t.Errorf("the token's centre comes within %.0f px² of the corner 456,284, want less than 100", best)
-		}
-	})
-}
-
 // Stills and reduced motion show the ghost of the key and its way.
 func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	p := s02()
@@ -195,7 +137,8 @@ func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	if got != want {
 		t.Errorf("Build with Trails differs from Trail of Moves\n%s", firstDiff(got, want))
 	}
-	if ghost := "rect 328,156 96x64 stroke=neutral dashed"; !strings.Contains(got, ghost) {
+	card := shapeOf(scene.Build(p.steps[1], scene.View{}), "key:a")
+	if ghost := strings.Split(card.String(), " fill")[0] + " stroke=neutral dashed"; !strings.Contains(got, ghost) {
 		t.Errorf("Build with Trails lacks the ghost in the line, %q", ghost)
 	}
 }
@@ -246,5 +189,42 @@ func TestEveryQueuedKeyHasAPlace(t *testing.T) {
 		if len(got) != n+1 {
 			t.Errorf("%d keys in the line and one in work: %d tokens, want %d", n, len(got), n+1)
 		}
+	}
+}
+
+func shapeOf(shapes []draw.Shape, id string) draw.Shape {
+	return shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return s.ID == id })]
+}
+
+// The arrow back into the queue would answer a lesson's question.
+func TestTheDoneArrowIsDrawnOnceAKeyTookIt(t *testing.T) {
+	for p, want := range map[*script]bool{s02(): false, s02done(): true} {
+		if got := slices.Contains(diagramLabels(p.s, scene.View{}), "Done"); got != want {
+			t.Errorf("the arrow is drawn: %v, want %v", got, want)
+		}
+	}
+}
+
+func TestHitPrefersTheTokenToItsZone(t *testing.T) {
+	shapes := scene.Build(s02().s, scene.View{Text: text.For("en").Text})
+	for _, id := range []string{"key:a", "key:b", "zone:queue", "zone:dirty", "zone:processing", "base:W1"} {
+		s := shapeOf(shapes, id)
+		if got := draw.Hit(shapes, s.X+3, s.Y+s.H-3); got != id {
+			t.Errorf("a corner of %s hits %q", id, got)
+		}
+	}
+}
+
+func TestGetFollowsItsArrow(t *testing.T) {
+	p := s02()
+	v := scene.View{Prev: p.steps[1], Text: text.For("en").Text}
+	moves := scene.Moves(p.steps[1], p.steps[2], p.rec.Since(p.steps[1].Seq + 1)[:p.steps[2].Seq-p.steps[1].Seq], v)
+	way := moves[slices.IndexFunc(moves, func(m scene.Move) bool { return m.ID == "key:a" && m.Kind == scene.Slide })].Path
+	samePoint := func(a, b draw.Seg) bool { return a.X == b.X && a.Y == b.Y }
+	isArrow := func(s draw.Shape) bool {
+		return s.Kind == draw.Path && slices.EqualFunc(s.Segs, way[1:len(way)-1], samePoint)
+	}
+	if !slices.ContainsFunc(scene.Build(p.steps[2], v), isArrow) {
+		t.Errorf("no arrow lies along %v", way)
 	}
 }

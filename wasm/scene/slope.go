@@ -51,7 +51,7 @@ func Holders(s *state.State, key trace.ID, text func(key string, args ...string)
 		h.RV = trace.Number(s.Recorder().Object(it.Object).RV)
 	}
 	add(h, "slope.store", "slope.store.none")
-	for i, l := range c.live() {
+	for i, l := range slices.DeleteFunc(slices.Clone(s.Listeners), func(l state.Listener) bool { return l.Gone && !l.Busy }) {
 		if i < 3 {
 			add(c.heard(l.Name, key), "slope.handler", "slope.handler.none", "name", draw.Plain(l.Name))
 		}
@@ -89,8 +89,12 @@ func (c *canvas) written(key trace.ID, rv int64) (h Holder) {
 
 // inFIFO is the newest version of an object that waits to be popped or is being worked in.
 func (c *canvas) inFIFO(key trace.ID) (h Holder) {
-	for _, l := range slices.Backward(c.lots()) { // lots has the next to pop first
-		for _, d := range slices.Backward(l.deltas) {
+	lists := [][]state.Delta{c.s.FIFO.Out, c.s.FIFO.Tape} // oldest first
+	for _, t := range c.s.FIFO.Trays {
+		lists = append(lists, t.Deltas)
+	}
+	for _, deltas := range slices.Backward(lists) {
+		for _, d := range slices.Backward(deltas) {
 			if d.Key == key {
 				return Holder{RV: trace.Number(d.RV), Deleted: d.Type == trace.DeltaDeleted}
 			}
@@ -145,7 +149,7 @@ func columns(holders []Holder, versions []int64) []int64 {
 // Slope draws holders at a width, over columns for them and for other versions; h is the
 // height it takes.
 func Slope(holders []Holder, versions []int64, width float64) (shapes []draw.Shape, h float64) {
-	c := &canvas{names: map[string]int{}}
+	c := &draw.Canvas{}
 	const row, top, z = 30.0, 28.0, 15.0
 	h = top + row*float64(len(holders)) + 4
 	rvs, label := columns(holders, versions), 0.0

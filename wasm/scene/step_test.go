@@ -14,7 +14,7 @@ import (
 func TestOnlyCallsOfThisStepAreHandled(t *testing.T) {
 	p := s04()
 	v := scene.View{Plan: scene.All, Text: text.For("en").Text}
-	said := func() bool { return strings.Contains(draw.Lines(scene.Build(p.s, v)), "  handled #note:") }
+	said := func() bool { return strings.Contains(draw.Lines(scene.Build(p.s, v)), "✓ #note:") }
 	if !said() {
 		t.Error("without a step before, the last call is not shown")
 	}

@@ -1,8 +1,9 @@
 package scene
 
 import (
-	"github.com/informerscope/informerscope/wasm/draw"
 	"strings"
+
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Title is the title of a zone in a picture: of engines side by side Zone is "fifo|classic".
@@ -18,15 +19,6 @@ func (c *canvas) title(zone string) *canvas {
 		c.Zone = "handlers"
 	}
 	return c
-}
-
-// mark sets the Part of the shapes from an index on, unless they have one.
-func (c *canvas) mark(part string, from int) {
-	for i := from; i < len(c.Out); i++ {
-		if c.Out[i].Part == "" {
-			c.Out[i].Part = part
-		}
-	}
 }
 
 // Titles lists the titles among shapes by the number of their zone; of a zone that has several

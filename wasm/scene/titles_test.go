@@ -15,8 +15,8 @@ func TestTitlesNameTheZonesOfAPicture(t *testing.T) {
 		name string
 		want []string
 	}{
-		{"s02", sets}, {"s02-phone", sets[:3]}, {"s02-embed", sets},
-		{"s04", append([]string{"server", "reflector", "fifo", "store", "handlers"}, sets...)},
+		{"s02", sets[:3]}, {"s02-phone", sets[:3]}, {"s02-embed", sets[:3]}, {"s07", sets},
+		{"s04", append([]string{"server", "reflector", "fifo", "store", "handlers"}, sets[:3]...)},
 		{"s14", []string{"store", "handlers", "index"}},
 		{"compare", []string{"fifo|classic", "fifo|ordered", "fifo|atomic", "store|classic", "store|ordered", "store|atomic"}},
 	} {

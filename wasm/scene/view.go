@@ -1,13 +1,11 @@
 package scene
 
 import (
-	"cmp"
 	"math"
-	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 )
 
 // Layout is how the plan is laid out.
@@ -25,13 +23,10 @@ const (
 // edge, and a torn set reaches over it.
 const Margin = 4.0
 
-// MinText returns the size of the smallest text in px, unless keys have long names. On the stage of a
-// lesson, it becomes at least 13 px in the wide layout and 12 px in the small layouts.
+// MinText returns the size of the smallest text in px. On the stage of a lesson, it becomes at least 13 px
+// in the wide layout and 12 px in the small layouts.
 func (v View) MinText() float64 {
-	if v.Layout == Wide && v.Plan == All { // the widest diagram shrinks most
-		return 14.4
-	}
-	return [...]float64{Wide: 14, Embed: 13, Phone: 13, Live: 12}[v.Layout]
+	return [...]float64{Wide: 14, Embed: 13, Phone: 13, Live: 14}[v.Layout]
 }
 
 // View says what to show of a state and how. The zero View shows the work queue at 880×496
@@ -56,6 +51,11 @@ type View struct {
 	// reduced motion. It needs Prev, whose events to State must still be recorded.
 	Trails bool
 	Detail Detail
+	// Subject names the parts that get their detail first, as in scenarios.Item. "" selects what happened.
+	Subject string
+	// Options replace the natural size, and keep the layout from step to step. The type is internal to this
+	// module, and its API can change.
+	Options pipeline.Options
 }
 
 // Detail is what captions need and a state does not hold.
@@ -73,18 +73,6 @@ type Detail struct {
 	Recent bool
 }
 
-// Build returns the picture of s, painted first to last.
-func Build(s *state.State, v View) []draw.Shape {
-	c := newCanvas(s, &v)
-	c.stage()
-	shapes := v.scaled(c.Out)
-	if !v.Trails || v.Prev == nil || v.Prev.Seq >= s.Seq {
-		return shapes
-	}
-	v.Trails = false
-	return Trail(shapes, Moves(v.Prev, s, between(v.Prev, s), v))
-}
-
 // between are the recorded events that lead from a to b.
 func between(a, b *state.State) (events []trace.Event) {
 	rec := b.Recorder()
@@ -92,68 +80,6 @@ func between(a, b *state.State) (events []trace.Event) {
 		events = append(events, rec.Event(seq))
 	}
 	return events
-}
-
-// canvas is what the zones of a state are drawn on.
-type canvas struct {
-	draw.Canvas
-	s    *state.State
-	v    View
-	plan *plan
-	sm   bool // a small layout: thinner strokes, shorter captions
-	col  bool // a column of a comparison: what its head says is not said again
-
-	names map[string]int // how many keys print alike
-
-	limiter string  // see limiterMessage
-	nameW   float64 // see longNameWidth
-	width   float64 // of the layout, px
-}
-
-func newCanvas(s *state.State, v *View) *canvas {
-	if v.Plan == "" {
-		v.Plan = Workqueue
-	}
-	if v.Now = max(v.Now, s.At); s.Crash != "" { // the clocks of a program stand when it ends
-		v.Now = s.CrashedAt
-	}
-	if v.Prev != nil && slices.ContainsFunc(between(v.Prev, s), func(e trace.Event) bool { return e.Op == trace.Restart }) {
-		v.Prev = v.Prev.Restarted()
-	}
-	if s.Priorities() && v.Plan == Tree { // its waiting entries are no heap in an array
-		v.Plan = Heap
-	}
-	c := &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v, sm: v.Layout == Embed || v.Layout == Phone, names: map[string]int{}}
-	c.limiter = limiterMessage(s, v.Detail)
-	c.v.Detail.Base, c.v.Detail.Cap = cmp.Or(v.Detail.Base, defaultBase), cmp.Or(v.Detail.Cap, defaultCap)
-	if s.Recorder().Alike() {
-		for _, k := range s.Keys {
-			c.names[s.Text(k.ID)]++
-		}
-	}
-	c.width, _ = v.Size()
-	c.nameW = c.longNameWidth()
-	c.plan = v.row().plan(c)
-	if g := c.plan.cross; g != nil {
-		laned := *c.plan
-		laned.cross = c.classed(c.widened(g))
-		c.plan = &laned
-	}
-	return c
-}
-
-// stage draws the spots of the plan.
-func (c *canvas) stage() {
-	if c.nameW == 0 { // long names need the smallest type
-		c.MinText = c.v.MinText()
-	}
-	for _, s := range c.plan.spots {
-		from := len(c.Out)
-		s.draw(c, s.at)
-		if c.ended() {
-			ashes(c.Out[from:])
-		}
-	}
 }
 
 // Scale is the factor from natural px to the view's px.
@@ -172,17 +98,35 @@ func (v View) Scale() float64 {
 	return k
 }
 
-func (v View) scaled(shapes []draw.Shape) []draw.Shape {
-	if k := v.Scale(); k != 1 {
-		for i := range shapes {
-			shapes[i] = shapes[i].Scaled(k)
-		}
-	}
-	return shapes
-}
+// Names of the plans that a View can ask for. A plan says which boxes are open.
+const (
+	All       = pipeline.All
+	Workqueue = pipeline.Workqueue
+	FIFO      = pipeline.FIFO
+	Store     = pipeline.Store
+	Heap      = pipeline.Heap
+	Tree      = pipeline.Tree // the delay heap as array and tree
+)
 
-// shortens reports whether runs are wider than room even in the smallest type.
-func (c *canvas) shortens(runs []draw.Run, size, room float64) bool {
-	kept, _ := c.Fit(runs, size, room)
-	return !slices.EqualFunc(kept, runs, func(a, b draw.Run) bool { return a.Text == b.Text })
+// Plans lists the names, the whole first.
+var Plans = []string{All, Workqueue, FIFO, Store, Heap, Tree}
+
+// MostNamed is the length of the longest list that can be drawn whole.
+const MostNamed = pipeline.MaxNamed
+
+// Size returns the natural width and height of the view in px.
+func (v View) Size() (w, h float64) {
+	switch {
+	case v.Options.W > 0 && v.Options.H > 0:
+		return v.Options.W, v.Options.H
+	case v.Layout == Embed:
+		return 624, 252
+	case v.Layout == Phone:
+		return 374, 448
+	case v.Layout == Live:
+		return 920, 560
+	case v.Plan == All:
+		return 920, 504
+	}
+	return 880, 496
 }

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -22,11 +23,11 @@ func TestAWorkerThatWaitsInsideGetIsNotIdle(t *testing.T) {
 	said := map[string]int{}
 	for _, shape := range scene.Build(p.s, scene.View{Layout: scene.Wide, Plan: scene.Workqueue, Text: text.For("en").Text, Now: p.s.At}) {
 		for _, r := range shape.Runs {
-			said[r.Text]++
+			said[strings.TrimSpace(r.Text)]++
 		}
 	}
-	if said["waiting"] != 1 || said["idle"] != 1 {
-		t.Errorf("W1 works, W2 waits, W3 is idle; the picture says waits %d times, idle %d times", said["waiting"], said["idle"])
+	if said["blocked in Get"] != 1 || said["idle"] != 1 {
+		t.Errorf("W1 works, W2 waits, W3 is idle; the picture says waits %d times, idle %d times", said["blocked in Get"], said["idle"])
 	}
 }
 
@@ -54,7 +55,7 @@ func TestKeysThatAreDueAtOnceStandInOneOrder(t *testing.T) {
 						continue
 					}
 					slices.SortStableFunc(at, func(a, b draw.Shape) int {
-						if a.X-b.X > 1 || b.X-a.X > 1 {
+						if math.Abs(a.Y-b.Y) < 1 {
 							return int(a.X - b.X)
 						}
 						over++

@@ -1,20 +1,15 @@
 package scene_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// A zone is one file, and two messages in each language: what it is called, and what it is for.
-func TestEveryZoneHasItsFileAndItsMessages(t *testing.T) {
+func TestEveryZoneHasItsMessages(t *testing.T) {
 	p := newScript("atomic")
 	for _, z := range scene.Zones {
-		if _, err := os.Stat("zone_" + z.Name + ".go"); err != nil {
-			t.Errorf("%s: %v", z.Name, err)
-		}
 		for _, lang := range text.Langs() {
 			for _, key := range []string{z.Title, z.Explain(p.s)} {
 				if said := text.For(lang).Text(key); said == "" || said == key {
@@ -39,7 +34,7 @@ func TestEveryPartHasAPlan(t *testing.T) {
 			v := scene.View{Layout: l, Plan: plan}
 			w, h := v.Size()
 			sizes[[2]float64{w, h}] = true
-			shapes := scene.Build(p.s, v)
+			shapes := append(scene.Build(p.s, v), scene.Build(s14().s, v)...)
 			for _, title := range scene.Titles(shapes) {
 				met[title.Zone] = true
 			}

@@ -271,7 +271,7 @@ func (l *Listing) Called(s *state.State, token string) string {
 // drawn is Find for a token of the picture: the second of a key that is drawn twice has a "+" behind.
 func (l *Listing) drawn(s *state.State, name string) (id trace.ID, ok bool) {
 	if id, ok = l.Find(s, name); !ok {
-		id, ok = l.Find(s, strings.TrimSuffix(name, "+"))
+		id, ok = l.Find(s, strings.TrimRight(name, "+"))
 	}
 	return id, ok
 }

@@ -10,9 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	_ "unsafe" // for go:linkname
+	_ "unsafe"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/cache"
 )
 
@@ -54,7 +53,7 @@ func (d *detector) fail(message string) {
 	objects := field(d.value, "cachedObjs")
 	for _, m := range alteredLine.FindAllStringSubmatch(d.printed(), -1) {
 		i, _ := strconv.Atoi(m[1])
-		name := field(objects.Index(i), "cached").Interface().(*metav1.PartialObjectMetadata).Name
+		name := keyOf(field(objects.Index(i), "cached").Interface())
 		if !slices.Contains(d.altered, name) {
 			d.altered = append(d.altered, name)
 		}

@@ -25,7 +25,6 @@ type informer struct {
 	config   line
 	ctx      context.Context
 	stop     context.CancelFunc
-	index    string
 	start    time.Time
 	step     time.Time   // when the step of the lesson began
 	asked    chan string // "list" or "watch" was answered
@@ -56,7 +55,7 @@ func (r *informer) boot() (err error) {
 	r.restore()
 	r.restore, err = c.engine()
 	r.ctx, r.stop = context.WithCancel(context.Background())
-	r.program, r.handlers, r.index, r.queue = &program{}, nil, "", nil
+	r.program, r.handlers, r.queue = &program{}, nil, nil
 	running = r.program
 	if err != nil {
 		return err
@@ -73,13 +72,10 @@ func (r *informer) boot() (err error) {
 	indexers := cache.Indexers{}
 	for _, spec := range c.words("indexes") {
 		name, f, err := indexOf(spec)
-		if err == nil && r.index != "" {
-			err = errors.New("only one index can be compared with client-go")
-		}
 		if err != nil {
 			return err
 		}
-		r.index, indexers[name] = name, f
+		indexers[name] = f
 	}
 	r.SharedIndexInformer = cache.NewSharedIndexInformerWithOptions(r, &metav1.PartialObjectMetadata{},
 		cache.SharedIndexInformerOptions{ResyncPeriod: c.lasts("resync"), Indexers: indexers})
@@ -229,19 +225,7 @@ func (r *informer) view(name string) (string, bool) {
 		}
 		return set(out), true
 	case "I":
-		if r.index == "" {
-			return "", false
-		}
-		var out []string
-		for _, v := range r.GetIndexer().ListIndexFuncValues(r.index) {
-			keys, err := r.GetIndexer().IndexKeys(r.index, v)
-			if err != nil {
-				return err.Error(), true
-			}
-			slices.Sort(keys)
-			out = append(out, v+":["+strings.Join(keys, " ")+"]")
-		}
-		return set(out), true
+		return r.indexes()
 	case "node":
 		return r.nodes(), true
 	case "panic":
@@ -301,12 +285,15 @@ func (r *informer) fifo() (waiting int, kind string) {
 }
 
 func show(o any) string {
-	m := o.(*metav1.PartialObjectMetadata)
-	key, err := cache.MetaNamespaceKeyFunc(m)
+	return keyOf(o) + "@" + o.(*metav1.PartialObjectMetadata).ResourceVersion
+}
+
+func keyOf(o any) string {
+	key, err := cache.MetaNamespaceKeyFunc(o)
 	if err != nil {
 		panic(err)
 	}
-	return key + "@" + m.ResourceVersion
+	return key
 }
 
 // mutate writes into the object that the lister gives.
@@ -324,10 +311,27 @@ func (r *informer) nodes() string {
 	var out []string
 	for _, o := range r.GetStore().List() {
 		if m := o.(*metav1.PartialObjectMetadata); m.Labels["node"] != "" {
-			out = append(out, m.Name+":"+m.Labels["node"])
+			out = append(out, keyOf(m)+":"+m.Labels["node"])
 		}
 	}
 	return set(out)
+}
+
+// indexes prints the values of every index with their keys. It returns false if there is no index.
+func (r *informer) indexes() (string, bool) {
+	indexer := r.GetIndexer()
+	var out []string
+	for name := range indexer.GetIndexers() {
+		for _, value := range indexer.ListIndexFuncValues(name) {
+			keys, err := indexer.IndexKeys(name, value)
+			if err != nil {
+				return err.Error(), true
+			}
+			slices.Sort(keys)
+			out = append(out, value+":["+strings.Join(keys, " ")+"]")
+		}
+	}
+	return set(out), len(indexer.GetIndexers()) > 0
 }
 
 // addIndex adds an index to the running informer.
@@ -338,7 +342,6 @@ func (r *informer) addIndex(spec string) (string, error) {
 	}
 	switch err := r.AddIndexers(cache.Indexers{name: f}); {
 	case err == nil:
-		r.index = name
 		return "added", nil
 	case strings.HasPrefix(err.Error(), "indexer conflict"):
 		return "conflict", nil
@@ -353,13 +356,14 @@ func (r *informer) addIndex(spec string) (string, error) {
 func indexOf(spec string) (name string, f cache.IndexFunc, err error) {
 	name, list, _ := strings.Cut(spec, "=")
 	read := map[string]func(*metav1.PartialObjectMetadata) string{
-		".spec.nodeName": func(o *metav1.PartialObjectMetadata) string { return o.Labels["node"] },
-		".metadata.name": func(o *metav1.PartialObjectMetadata) string { return o.Name },
+		".spec.nodeName":      func(o *metav1.PartialObjectMetadata) string { return o.Labels["node"] },
+		".metadata.name":      func(o *metav1.PartialObjectMetadata) string { return o.Name },
+		".metadata.namespace": func(o *metav1.PartialObjectMetadata) string { return o.Namespace },
 	}
 	paths := strings.Split(list, ",")
 	for _, path := range paths {
 		if read[strings.TrimSuffix(path, "!")] == nil {
-			return "", nil, fmt.Errorf("an index of %s: want .spec.nodeName or .metadata.name", path)
+			return "", nil, fmt.Errorf("an index of %s: want .spec.nodeName, .metadata.name or .metadata.namespace", path)
 		}
 	}
 	return name, func(o any) (values []string, err error) {

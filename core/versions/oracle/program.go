@@ -49,7 +49,7 @@ func (p *program) view() string {
 	text := fmt.Sprint(p.by)
 	if _, failed, ok := strings.Cut(text, `unable to calculate an index entry for key "`); ok {
 		key, _, _ := strings.Cut(failed, `"`)
-		return "[" + key[strings.LastIndexByte(key, '/')+1:] + "]"
+		return "[" + key + "]"
 	}
 	if strings.HasPrefix(text, "interface conversion: interface {} is cache.DeletedFinalStateUnknown, not *v1.") {
 		return "[" + p.key + "]"

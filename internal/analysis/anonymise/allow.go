@@ -48,6 +48,7 @@ var ownMessages = []string{
 	"the previous version was not kept, to limit memory",
 	"more than 32 fields changed",
 	"[redacted]",
+	"The message is hidden, because the test was reading a Secret.",
 	"The program created too many queues, informers and handlers. Later ones are not recorded.",
 	"A list is too long to show in the FIFO. The store has all of its objects.",
 	"A queue has a custom implementation, so its keys and reconciles are not recorded.",

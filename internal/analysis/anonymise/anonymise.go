@@ -79,6 +79,9 @@ func (n *Anonymiser) cutList(s string) string {
 	return list.String()
 }
 
+// Text returns what Copy makes of a string with a role; see trace.Recorder.Rewrite.
+func (n *Anonymiser) Text(role, s string) string { return n.replace(role, s) }
+
 // Mapping returns the original of every pseudonym.
 func (n *Anonymiser) Mapping() map[string]string {
 	originals := map[string]string{}
@@ -174,6 +177,10 @@ func (n *Anonymiser) replace(role, s string) string {
 		return s
 	}
 	switch role {
+	case "cluster":
+		if number, isFake := strings.CutPrefix(s, analysis.FakeCluster); isFake && trace.Number(number) != 0 {
+			return s
+		}
 	case "status":
 		return n.status(s)
 	case "test": // a subtest keeps its parent's prefix

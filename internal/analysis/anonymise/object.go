@@ -17,11 +17,12 @@ var (
 	objectKeys = strings.Fields(`apiVersion kind uid generateName controller restartPolicy controller-revision-hash
 		control-plane.alpha.kubernetes.io/leader`)
 	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always
-		DisruptionTarget EvictionByEvictionAPI PreemptionByScheduler TerminationByKubelet DeletionByTaintManager DeletionByPodGC`)
+		DisruptionTarget EvictionByEvictionAPI PreemptionByScheduler TerminationByKubelet DeletionByTaintManager DeletionByPodGC
+		Never PodScheduled Unschedulable ContainerCreating PodInitializing CrashLoopBackOff ImagePullBackOff ErrImagePull OOMKilled Error`)
 	// userMaps are the fields whose keys users choose, so that a key such as "password" is not a field name.
 	userMaps = strings.Fields(`labels annotations data binaryData stringData matchLabels nodeSelector parameters`)
 	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas
-		unavailableReplicas updatedReplicas restartCount revisionHistoryLimit collisionCount`)
+		unavailableReplicas updatedReplicas restartCount revisionHistoryLimit collisionCount exitCode ttlSecondsAfterFinished`)
 )
 
 const minChecksum = 16 // digits

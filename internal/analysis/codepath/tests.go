@@ -1,6 +1,7 @@
 package codepath
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -33,6 +34,8 @@ type Test struct {
 	// Callers holds the lines in test files that led to FailedAt, innermost first. After t.Helper, go test
 	// prints one of them.
 	Callers []trace.Frame
+	Message string // of its first failure, if that was recorded
+	Detail  uint64 // the event whose path has the lines that it ran outside reconciles, or 0
 }
 
 // Tests returns the tests of a process in the order of their start. It reads every event.
@@ -41,7 +44,15 @@ func Tests(rec *trace.Recorder) (tests []Test) {
 		return nil
 	}
 	index := map[int64]int{}
+	details := map[int64]trace.Event{}
+	cleanups := map[int64]int64{} // by test: when its deferred calls began, which older recorders did not notice
 	for e := range rec.Range(rec.Oldest(), rec.Len()) {
+		if e.Op == trace.TestDetail {
+			details[e.A] = e
+		}
+		if isRequest := e.Op == trace.WriteSend || e.Op == trace.ReadSend; isRequest && e.B != 0 && cleanups[e.B] == 0 && followsFail(rec, e.Seq) {
+			cleanups[e.B] = e.At
+		}
 		if e.Op != trace.TestBegin && e.Op != trace.TestEnd {
 			continue
 		}
@@ -52,12 +63,16 @@ func Tests(rec *trace.Recorder) (tests []Test) {
 		t := &tests[index[e.A]]
 		if e.Op == trace.TestEnd {
 			t.Decided = e.At - min(max(e.B, 0), e.At)
+			t.Message, t.Detail = rec.Text(details[e.A].Val), details[e.A].Seq
 		}
 		switch {
 		case e.Op == trace.TestBegin:
 			t.Begin, t.Parent, t.Declared = e.Seq, e.B, testLine(rec, e.Seq)
 		case e.After&trace.TestFailed != 0:
 			t.End, t.Result, t.FailedAt = e.Seq, Failed, testLine(rec, e.Seq)
+			if at := cleanups[e.A]; at != 0 {
+				t.Decided = min(t.Decided, at-1)
+			}
 			if frames := rec.Frames(rec.SiteOf(e.Seq)); len(frames) > 1 {
 				t.Callers = frames[1:]
 			}
@@ -68,6 +83,11 @@ func Tests(rec *trace.Recorder) (tests []Test) {
 		}
 	}
 	return tests
+}
+
+// followsFail reports whether an event comes from a call that was deferred until after Ginkgo's Fail.
+func followsFail(rec *trace.Recorder, seq uint64) bool {
+	return slices.ContainsFunc(rec.Frames(rec.SiteOf(seq)), func(f trace.Frame) bool { return f.Func == "github.com/onsi/ginkgo/v2.Fail" })
 }
 
 // TestOf returns the ID of the test that made a request, and the line in its test file. Sent is the

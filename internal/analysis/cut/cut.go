@@ -156,6 +156,7 @@ func (s *selection) selectTests() {
 		keep := wrote[t.ID] || a.At(begin) <= s.Filter.Until && a.Until(end) >= s.Since
 		s.decide(begin, keep)
 		s.decide(end, keep)
+		s.decide(analysis.Seq(t.Detail), keep)
 	}
 }
 

@@ -88,7 +88,7 @@ func (s *selection) earlierVersions() (events []trace.Event) {
 		superseded[a.Changes[id].Previous] = isEarlier(id)
 	}
 	for id := 1; id < len(a.Changes); id++ {
-		if c := &a.Changes[id]; isEarlier(id) && !superseded[id] && c.Type != analysis.Deleted && s.uses(c.Object) {
+		if c := &a.Changes[id]; isEarlier(id) && !superseded[id] && c.Type != analysis.Deleted && !c.Observed && s.uses(c.Object) {
 			e := a.Rec.Event(uint64(c.Seq))
 			e.Seq, e.At, e.B, e.Flag = 0, 0, 0, trace.First|trace.Restated
 			events = append(events, e)

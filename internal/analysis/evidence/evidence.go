@@ -53,6 +53,8 @@ type Chain struct {
 	Leads bool // it is shown instead of the steps, and otherwise with them
 	// The labels of the time axis, and how often the first link changed. They are "" without times.
 	From, To, Total string
+	Legend          string // says what the marks on the time axis are
+	Open            bool   // the first cause was not seen, so the first link is not at fault
 }
 
 // Context returns the relation of link i to the one before it, or how often the first link changed.

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"cmp"
+	"math"
 	"sort"
 	"strings"
 
@@ -23,14 +24,18 @@ const maxActions = 50
 // Did returns the reads and writes of a reconcile in order, and then its outcome.
 func (x *Explainer) Did(id analysis.ReconcileID) (actions []Action) {
 	r, reads, writes := &x.a.Reconciles[id], x.a.ReadsOf(id), x.a.WritesOf(id)
-	for _, read := range reads[:min(len(reads), maxActions)] {
+	limit := maxActions
+	if x.All {
+		limit = math.MaxInt
+	}
+	for _, read := range reads[:min(len(reads), limit)] {
 		actions = append(actions, x.read(read))
 	}
 	requests := x.a.RequestsOf(id)
-	for _, q := range requests[:min(len(requests), maxActions)] {
-		actions = append(actions, x.uncachedRead(q))
+	for _, q := range requests[:min(len(requests), limit)] {
+		actions = append(actions, x.Request(q))
 	}
-	for _, w := range writes[:min(len(writes), maxActions)] {
+	for _, w := range writes[:min(len(writes), limit)] {
 		actions = append(actions, x.Write(w))
 		if id := x.a.FaultAt(w); id != 0 && !x.a.Writes[w].Injected {
 			span := x.a.HoldSpan(id)
@@ -69,7 +74,8 @@ func (x *Explainer) read(id analysis.ReadID) Action {
 	return action
 }
 
-func (x *Explainer) uncachedRead(q *analysis.Request) Action {
+// Request describes a read that went to the API server or to a fake.
+func (x *Explainer) Request(q *analysis.Request) Action {
 	var code, items, took string
 	if q.Code != 0 {
 		code = number(int64(q.Code))
@@ -82,7 +88,11 @@ func (x *Explainer) uncachedRead(q *analysis.Request) Action {
 	}
 	title := strings.Join(strings.Fields(q.Method()+" "+x.kind(q.Resource)+" "+x.text(q.Object)+" "+x.text(q.Query)), " ")
 	failed := q.Code >= 400 && q.Code != 404 || q.Answered != 0 && q.Code == 0
-	return Action{title, Join(x.say("did.uncached"), code, items, x.text(q.Error), took), x.site(q.Site), q.Sent, failed}
+	uncached := ""
+	if q.Reconcile != 0 && !x.a.IsDirect(q.Reconcile) {
+		uncached = x.say("did.uncached")
+	}
+	return Action{title, Join(uncached, code, items, x.text(q.Error), took), x.site(q.Site), q.Sent, failed}
 }
 
 // WriteBy is like Write, but it also says who made the request.
@@ -108,7 +118,7 @@ func (x *Explainer) Write(id analysis.WriteID) Action {
 	case w.Injected:
 		detail, reason, took = x.say("step.injected.errors"), "", ""
 	case effect == analysis.Changed:
-		detail = versions(w.SentRV, w.RV)
+		detail = Join(versions(w.SentRV, w.RV), x.changed(w.ObservedChange()))
 	case effect == analysis.NoOp && confidence != analysis.Exact:
 		detail = x.say("effect.no-op.probable")
 	case effect == analysis.NoResponse && w.Code != 0:

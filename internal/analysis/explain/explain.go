@@ -15,12 +15,16 @@ import (
 
 // Explainer describes one analysis in one language.
 type Explainer struct {
+	All bool // do not shorten lists
+
 	a       *analysis.Analysis
 	catalog *text.Catalog
 }
 
 // New returns an Explainer. It follows the analysis as it grows.
-func New(a *analysis.Analysis, lang string) *Explainer { return &Explainer{a, text.For(lang)} }
+func New(a *analysis.Analysis, lang string) *Explainer {
+	return &Explainer{a: a, catalog: text.For(lang)}
+}
 
 // maxText limits a key, path or error inside a sentence, in bytes.
 const maxText = 400
@@ -157,11 +161,26 @@ func (x *Explainer) list(items []string) string { return x.List(items, maxListed
 
 // List joins the first items, and counts the others.
 func (x *Explainer) List(items []string, limit int) string {
+	if x.All {
+		return text.Visible(strings.Join(items, x.say("comma")))
+	}
 	s := Safe(strings.Join(items[:min(len(items), limit)], x.say("comma")))
 	if len(items) > limit {
 		return x.say("more", "list", s, "n", Count(len(items)-limit))
 	}
 	return s
+}
+
+// Field names a changed field, with its values if they were recorded.
+func (x *Explainer) Field(change trace.Change) string {
+	switch path := change.String(); {
+	case change.Kind == "reordered":
+		return x.say("fields.order", "path", path)
+	case change.Old != change.New && x.a.Rec.Process.Values:
+		return path + " (" + cmp.Or(change.Old, `""`) + " → " + cmp.Or(change.New, `""`) + ")"
+	default:
+		return path
+	}
 }
 
 // changed says which fields an update changed.
@@ -181,13 +200,7 @@ func (x *Explainer) changed(id analysis.ChangeID) string {
 	}
 	var paths []string
 	for _, change := range d.Changes {
-		path := change.String()
-		if change.Kind == "reordered" {
-			path = x.say("fields.order", "path", path)
-		} else if change.Old != change.New && x.a.Rec.Process.Values {
-			path += " (" + cmp.Or(change.Old, `""`) + " → " + cmp.Or(change.New, `""`) + ")"
-		}
-		paths = append(paths, path)
+		paths = append(paths, x.Field(change))
 	}
 	if d.Incomplete != "" {
 		return x.say("fields.partial", "paths", x.list(paths))

@@ -61,6 +61,9 @@ func (x *Explainer) Instances(s analysis.ControllerSummary) string {
 	if s.Instances == 1 {
 		return ""
 	}
+	if x.a.Controllers[s.Controller].Direct {
+		return x.count("overview.tests", s.Instances)
+	}
 	return x.count("overview.instances", s.Instances)
 }
 

@@ -79,6 +79,9 @@ func (x *Explainer) writeStep(id analysis.WriteID) evidence.Step {
 	s := x.during(w.Reconcile, evidence.Request, w.Sent)
 	s.Target, s.Object, s.Label, s.Result = x.actor(evidence.Server), x.text(w.Object), action.Title, action.Detail
 	s.Until, s.Stack = x.a.At(w.Answered), x.stack(w.Site)
+	if x.a.IsFake(w.Resource) {
+		s.Target.Name = x.say("actor.fake")
+	}
 	if w.Injected {
 		s.Target, s.Result = x.actor(evidence.Injector), Count(int(w.Code))
 	}
@@ -155,7 +158,7 @@ func (x *Explainer) causeStep(id analysis.CauseID) evidence.Step {
 		return s
 	}
 	s.Label = x.request(c).Title
-	if c.Kind == analysis.ByFault {
+	if c.Kind == analysis.ByFault || c.Kind == analysis.ByTestRetry {
 		s.Actor, s.Reconcile = x.actor(evidence.Injector), 0
 	}
 	if wait := c.Due - s.At; wait > 0 {
@@ -201,6 +204,10 @@ func (x *Explainer) remarkStep(m *analysis.Remark) evidence.Step {
 		switch role {
 		case evidence.Controller:
 			return x.controllerActor(controller)
+		case evidence.Server:
+			if x.a.IsFake(x.a.Rec.ComponentOf(x.a.Event(m.Seq).Part)) {
+				return evidence.Actor{Role: role, Name: x.say("actor.fake")}
+			}
 		case evidence.Cache:
 			return x.cacheActor(m.Informer)
 		case evidence.Handler:

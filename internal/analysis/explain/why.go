@@ -37,7 +37,7 @@ type Answer struct {
 	Title  string
 	Causes [][]Step // at most MaxCauses
 	More   int      // causes that are left out
-	Wait   Step     // the time in the queue; zero if the reconcile has not started
+	Wait   Step     // the time in the queue; zero if the reconcile has not started, or had no queue
 }
 
 // MaxCauses limits Answer.Causes.
@@ -47,6 +47,9 @@ const MaxCauses = 20
 func (x *Explainer) Why(id analysis.ReconcileID) Answer {
 	r, causes := &x.a.Reconciles[id], x.a.CausesOf(id)
 	answer := x.answer(x.say("why.ran", "number", number(int64(r.Number))), causes, r.Start)
+	if x.a.IsDirect(id) {
+		return answer
+	}
 	answer.Wait = Step{Stage: StageQueue, Title: x.say("wait.none"), Detail: x.count("wait.merged", len(causes)), Confidence: analysis.Exact, Seq: r.Start}
 	if wait := x.a.At(r.Start) - x.a.At(r.Ready); wait > 0 {
 		answer.Wait.Title = x.say("wait", "time", Duration(wait))
@@ -117,6 +120,8 @@ func (x *Explainer) request(c *analysis.Cause) Step {
 	case c.Kind == analysis.ByUnknown:
 		step.Detail = x.say("request.unknown.detail")
 	case c.Kind == analysis.ByFault:
+	case c.Kind == analysis.ByTestCall, c.Kind == analysis.ByTestRetry:
+		step.Detail = x.site(c.Site)
 	case c.Kind == analysis.ByAdd, !from.Reported, x.a.Controllers[x.a.Keys[c.Key].Controller].Component == 0:
 		key, step.Detail = "add", x.site(c.Site)
 	case from.Outcome == analysis.Requeued:
@@ -144,6 +149,10 @@ func (x *Explainer) who(id analysis.ReconcileID, k analysis.KeyID) string {
 
 // writerOf is who for the maker of a write, which can be a test.
 func (x *Explainer) writerOf(w *analysis.Write, k analysis.KeyID) string {
+	if x.a.ByHelper(w) {
+		function := x.a.Frame(w.Site).Func
+		return x.say("who.helper", "function", Safe(function[strings.LastIndexByte(function, '/')+1:]))
+	}
 	if x.a.ByTest(w) {
 		return x.say("who.test")
 	}
@@ -257,6 +266,8 @@ func (x *Explainer) Writer(id analysis.ChangeID, k analysis.KeyID) Step {
 	case peer.Process != nil:
 		who, verb = x.peer(peer, "who.peer"), x.verb(peer.Process, peer.Write, id)
 		step.Confidence, step.Detail = peerConfidence, Join(step.Detail, Safe(peer.Process.Site(peer.Process.Writes[peer.Write].Site)))
+	case c.Initial && c.Observed:
+		verb, step.Confidence = "seen", analysis.Exact
 	case c.Initial && x.a.Rec.Process.Start != "":
 		verb, step.Confidence = "listed", analysis.Exact
 	case confidence == analysis.Unknown:
@@ -289,7 +300,7 @@ func (x *Explainer) verb(process *analysis.Analysis, write analysis.WriteID, id 
 		return "deleted"
 	case subresource == "status":
 		return "status"
-	case subresource == "" && (w.Verb == trace.VerbCreate || w.Code == 201):
+	case subresource == "" && (w.Verb == trace.VerbCreate || w.Code == 201 || x.a.Changes[id].Observed && x.a.Changes[id].Type == analysis.Added):
 		return "added"
 	case x.a.Changes[id].Type == analysis.Deleted && !x.a.LeftSelector(id):
 		return "finalized"

@@ -83,6 +83,9 @@ func flowchart(c evidence.Chain) string {
 			source += "    L" + strconv.Itoa(i) + ` -->|"` + label(l.Relation) + `"| ` + node + "\n"
 		}
 	}
+	if c.Open {
+		return source
+	}
 	return source + "    style L1 fill:#e5484d29,stroke:#e5484d,stroke-width:2px\n"
 }
 

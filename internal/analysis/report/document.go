@@ -28,12 +28,15 @@ type Section struct {
 	Caveats  []string // what is missing from it
 	Verdict  string   // what to say if there are no findings
 	Idle     bool     // nothing happened that the rules could check
+	Provoked bool     // faults were asked for
+	Faults   int      // that were injected
 	Findings []Finding
 	Warnings []string // the kinds that fail --fail-on
 	Unseen   []string // sentences about what could not be examined, which fail any --fail-on
 	Overview evidence.Overview
-	Leads    evidence.Section // the tests that failed under injected faults
-	Details  func(*Page)      // writes what follows the findings in a text report
+	Leads    evidence.Section   // the tests that failed under injected faults
+	Activity []evidence.Section // what happened, for a summary without findings
+	Details  func(*Page)        // writes what follows the findings in a text report
 
 	Process trace.Process  // zero for a watch
 	Source  excerpt.Lookup // can be nil
@@ -95,6 +98,25 @@ func (d *Document) Locate(number int) (section, index int, err error) {
 	return 0, 0, fmt.Errorf("--finding %d: there is no such finding. Choose one of:%s", number, list)
 }
 
+// Unchecked is the value of --fail-on for a run that checked nothing. "all" does not include it.
+const Unchecked = "unchecked"
+
+// unchecked says why the lack of warnings means nothing, or returns "". One busy process is enough, because
+// each package's tests are a process.
+func (d *Document) unchecked() string {
+	busy, provoked, faults := false, false, 0
+	for _, s := range d.Sections {
+		busy, provoked, faults = busy || !s.Idle, provoked || s.Provoked, faults+s.Faults
+	}
+	switch {
+	case !busy:
+		return "no reconcile was recorded"
+	case provoked && faults == 0:
+		return "no fault was injected"
+	}
+	return ""
+}
+
 // Failure returns an error if there is a warning of one of the kinds, or of any kind with "all". It
 // also does if there are kinds to check and a section has something in Unseen.
 func (d *Document) Failure(kinds []string) error {
@@ -106,6 +128,9 @@ func (d *Document) Failure(kinds []string) error {
 				found = append(found, kind)
 			}
 		}
+	}
+	if reason := d.unchecked(); reason != "" && slices.Contains(kinds, Unchecked) {
+		reasons = append(reasons, reason)
 	}
 	slices.Sort(found)
 	if len(found) > 0 {
@@ -136,6 +161,20 @@ func (d *Document) Text(w io.Writer) error {
 		d.Epilogue(p)
 	}
 	p.summary(d.Findings())
+	return p.Flush()
+}
+
+// FindingText prints only the finding with a number. It does not shorten a note.
+func (d *Document) FindingText(w io.Writer, number int) error {
+	section, index, err := d.Locate(number)
+	if err != nil {
+		return err
+	}
+	s := &d.Sections[section]
+	f := &s.Findings[index]
+	p := NewPage(w, d.Lang, d.All || f.Severity == evidence.Note)
+	p.Header(s.Title, s.Caveats)
+	p.finding(number, f, s.Source)
 	return p.Flush()
 }
 

@@ -57,7 +57,7 @@ func (p *Page) finding(number int, f *Finding, source excerpt.Lookup) {
 	if full && f.Command != "" {
 		p.Line(1, p.say("report.example", "value", f.Command))
 	}
-	if full {
+	if full && f.Lesson != "" {
 		p.Line(1, p.say("report.lesson", "value", Command("play", f.Lesson), "n", strconv.Itoa(f.LessonStep)))
 	}
 }

@@ -16,10 +16,17 @@ type Page struct {
 	w    *bufio.Writer
 	lang string
 	all  bool
+	rows func(lines string) int // how many rows some lines take
 }
 
 // NewPage returns a page in a language. With all, it does not shorten lists.
-func NewPage(w io.Writer, lang string, all bool) *Page { return &Page{bufio.NewWriter(w), lang, all} }
+func NewPage(w io.Writer, lang string, all bool) *Page {
+	p := &Page{bufio.NewWriter(w), lang, all, func(lines string) int { return strings.Count(lines, "\n") }}
+	if terminal, wraps := w.(interface{ Rows(string) int }); wraps {
+		p.rows = terminal.Rows
+	}
+	return p
+}
 
 // Line is the only way out, so no text from a file or a cluster can control a terminal or a CI runner.
 func (p *Page) Line(indent int, s string) {

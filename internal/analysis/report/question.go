@@ -25,6 +25,7 @@ type Question struct {
 	Depth      int    // how many earlier reconciles to follow
 	Causes     bool   // after the story, explain each of the last reconciles
 	Test       string // in place of Key: the objects that this test touched
+	Field      string // in place of the story: the statements that computed this field
 
 	kind string // that Key began with
 }
@@ -55,6 +56,9 @@ var shortNames = map[string]string{"po": "pod", "svc": "service", "cm": "configm
 // reconcilesKind reports whether a word names the kind of object that a controller's keys stand for.
 func (p *Process) reconcilesKind(c analysis.ControllerID, word string) bool {
 	component := p.Controllers[c].Component
+	if its := &p.Controllers[c]; its.Direct {
+		return slices.ContainsFunc(its.Reconciles, func(r analysis.ReconcileID) bool { return p.meansKind(word, p.RequestedResource(r)) })
+	}
 	if about := p.Rec.Components()[component]; about.Resource != "" || about.ObjectKind != "" {
 		return p.meansKind(word, component)
 	}
@@ -117,7 +121,7 @@ func (p *Process) names(q Question) map[string]int {
 		}
 	}
 	for _, w := range p.Writes[1:] {
-		if w.Object != 0 && ofKind(w.Resource) {
+		if w.Object != 0 && w.Verb != trace.VerbDeleteCollection && ofKind(w.Resource) {
 			names[p.Rec.Text(w.Object)] = 0
 		}
 	}

@@ -115,7 +115,9 @@ func (r *Report) each(w io.Writer, processes []*Process, write func(*printer)) e
 }
 
 func (r *Report) printer(process *Process, page *Page) *printer {
-	return &printer{process, page, r, explain.New(process.Analysis, r.Lang)}
+	x := explain.New(process.Analysis, r.Lang)
+	x.All = r.All
+	return &printer{process, page, r, x}
 }
 
 func (p *printer) header() (title string, caveats []string) {
@@ -145,9 +147,15 @@ func (p *printer) header() (title string, caveats []string) {
 // details writes what follows the findings.
 func (p *printer) details() {
 	p.provoked()
-	if len(p.Reconciles) == 1 && len(p.Writes) > 1 {
+	var outside []analysis.WriteID
+	for id := analysis.WriteID(1); int(id) < len(p.Writes); id++ {
+		if w := &p.Writes[id]; len(p.Reconciles) == 1 || p.IsFake(w.Resource) && p.ByHelper(w) {
+			outside = append(outside, id)
+		}
+	}
+	if len(outside) > 0 {
 		p.Heading(p.say("report.direct"))
-		p.Some(1, len(p.Writes)-1, maxWrites, func(i int) { p.Line(1, p.x.Write(analysis.WriteID(i+1)).String()) })
+		p.Some(1, len(outside), maxWrites, func(i int) { p.Line(1, p.x.Write(outside[i]).String()) })
 	}
 	p.overview(p.overviewOnce())
 }
@@ -190,6 +198,11 @@ func (r *Report) Summary(w io.Writer) error {
 			p.Line(1, fmt.Sprintf("%s [%s] %s", f.Severity, f.Kind, p.x.Summary(f).Headline))
 			if where := explain.Join(strings.Join(f.Paths, ", "), p.Site(f.Site)); where != "" {
 				p.Line(2, explain.Safe(where))
+			}
+			for _, fact := range f.Facts {
+				if fact.Label == rules.FactEarlyReturn { // the write itself is often in a shared helper
+					p.Line(2, p.say("evidence."+fact.Label, "value", explain.Safe(fact.Value)))
+				}
 			}
 			if command := p.x.Summary(f).Provoke; command != "" {
 				p.Line(2, p.say("report.provoke", "value", command))

@@ -26,7 +26,7 @@ func (r *Report) section(process *Process) Section {
 	p, overview := r.printer(process, NewPage(io.Discard, r.Lang, r.All)), process.overviewOnce()
 	s := Section{Verdict: p.x.Verdict(overview), Idle: len(p.Reconciles) == 1, Overview: p.x.Overview(overview), Process: p.Rec.Process, Source: p.Source}
 	s.Title, s.Caveats = p.header()
-	s.Leads = p.leads()
+	s.Leads, s.Provoked, s.Faults = p.leads(), p.wasProvoked(), len(p.Faults)-1
 	s.Details = func(page *Page) { r.printer(process, page).details() }
 	for _, f := range p.Found {
 		words := p.x.Finding(f)

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -14,18 +13,22 @@ import (
 
 // Limits of a story without Report.All.
 const (
-	firstEvents, lastEvents = 2, 10
-	maxStoryActions         = 5
-	maxOthers               = 5
-	maxFailures             = 3
-	maxTestStories          = 2
-	maxStoryControllers     = 2
+	maxEvents           = 12
+	maxRow              = 120 // bytes of an event on one line
+	maxStoryActions     = 5
+	maxOthers           = 5
+	maxFailures         = 3
+	maxTestStories      = 2
+	maxStoryControllers = 2
 )
 
 // Teller returns the stories of the recording. Set Lang before the first call.
 func (r *Report) Teller() *story.Teller {
 	if r.teller == nil {
 		r.teller = story.New(r.analyses(), r.Lang)
+		if r.All {
+			r.teller.ShowAll()
+		}
 	}
 	return r.teller
 }
@@ -69,9 +72,12 @@ func (r *Report) whyCommand(s *story.Story, more ...string) string {
 	if s.Kind != "" {
 		args[2] = strings.ToLower(s.Kind) + "/" + s.Key
 	}
-	twins := r.Teller().Objects(func(o story.Object) bool { return o.Key == s.Key && o.Resource == s.Resource })
-	if len(twins) > 1 && s.Last.Process != nil {
+	twins := r.Teller().Objects(func(o story.Object) bool { return o.Key == s.Key && o.Resource == s.Resource && o.First != s.First })
+	if len(twins) > 0 && s.Last.Process != nil {
 		args = append(args, "--process", r.printer(r.process(s.Last.Process), nil).selector())
+	}
+	if s.Last.Process != nil && (s.Fake != "" || s.Last.Process.IsDirect(s.Last.ID)) && !slices.Contains(more, "--controller") { // each test has its own
+		args = append(args, "--controller", r.whichJSON(s.Last).Controller)
 	}
 	return Command(append(args, more...)...)
 }
@@ -108,29 +114,41 @@ func (r *Report) facts(page *Page, s *story.Story) {
 
 // story writes the facts, the history and each controller's last reconcile.
 func (r *Report) story(page *Page, s *story.Story) {
-	s = r.Teller().Tell(s.Object, s.Until)
+	s = r.Teller().Tell(s)
 	r.facts(page, s)
-	if len(s.History) > 0 {
-		page.Heading(page.tell("history"))
-	}
-	hidden := len(s.History) - firstEvents - lastEvents
-	for i, e := range s.History {
-		if hidden > 1 && !r.All && i >= firstEvents && i < firstEvents+hidden {
-			if i == firstEvents {
-				page.Line(1, page.count("report.hidden", hidden))
-			}
-			continue
-		}
-		repeats := ""
-		if e.Count > 1 {
-			repeats = page.tell("repeats", "n", explain.Count(e.Count), "at", story.Clock(e.Until))
-		}
-		page.Line(1, fmt.Sprintf("%8s  %s", story.Clock(e.At), explain.Join(e.Title, repeats, e.Detail)))
-	}
+	r.history(page, page.tell("history"), s.History, maxEvents)
 	for i, last := range s.Lasts {
 		if i < maxStoryControllers || r.All {
 			r.printer(r.process(last.Process), page).lastReconcile(last.ID, s.Until)
 		}
+	}
+}
+
+// history writes about limit events of a story.
+func (r *Report) history(page *Page, title string, events []story.Event, limit int) {
+	if len(events) > 0 {
+		page.Heading(title)
+	}
+	hidden := 0
+	for i, isShown := range story.Shown(events, limit) {
+		if !isShown && !r.All {
+			hidden++
+			continue
+		}
+		e, repeats := &events[i], ""
+		if e.Count > 1 {
+			repeats = page.tell("repeats", "n", explain.Count(e.Count), "at", story.Clock(e.Until))
+		}
+		row := fmt.Sprintf("%8s  %s", story.Clock(e.At), explain.Join(e.Title, repeats))
+		if len(row)+len(e.Detail) > maxRow && e.Detail != "" {
+			page.Line(1, row)
+			page.Line(7, e.Detail)
+		} else {
+			page.Line(1, explain.Join(row, e.Detail))
+		}
+	}
+	if hidden > 0 {
+		page.Line(1, page.count("report.hidden", hidden))
 	}
 }
 
@@ -199,40 +217,4 @@ func (r *Report) unfinished(page *Page) {
 	})
 	stories := r.Teller().Unfinished()
 	r.others(page, page.tell("unfinished", "n", explain.Count(len(stories))), stories)
-}
-
-// whyTest writes the result of a test and the stories of the objects that it touched.
-func (r *Report) whyTest(page *Page, test story.Test, stories []*story.Story) {
-	page.Heading(r.Teller().Result(test))
-	if p := r.process(test.Process); p.wasProvoked() && test.Bad() {
-		for _, line := range r.Teller().LeadLines(test, r.Teller().Lead(test, p.Found)) {
-			page.Line(1, line)
-		}
-	}
-	if len(stories) == 0 {
-		page.Line(1, page.tell("test.untouched"))
-	}
-	told := 0
-	for ; told < len(stories) && (r.All || told == 0 || told < maxTestStories && stories[told].Unfinished); told++ {
-		r.story(page, stories[told])
-	}
-	if rest := stories[told:]; len(rest) > 0 {
-		page.Heading(page.tell("others"))
-		page.Some(1, len(rest), maxOthers, func(i int) { page.Line(1, rest[i].Headline) })
-	}
-}
-
-// Failures prints the stories of the first failed test, and the command for each failed test. It prints
-// nothing if no test failed. Summary has the failed tests of a provoked process.
-func (r *Report) Failures(w io.Writer) error {
-	page, t := NewPage(w, r.Lang, r.All), r.Teller()
-	failures := r.failedTests((*Process).wasOnlyRecorded)
-	if len(failures) > 0 {
-		r.whyTest(page, failures[0], t.Touched(failures[0]))
-		page.Line(0, "")
-	}
-	page.Some(0, len(failures), maxFailures, func(i int) {
-		page.Line(0, page.tell("open", "command", Command("why", r.Path, "--test", failures[i].Name)))
-	})
-	return page.Flush()
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 )
 
@@ -45,9 +46,12 @@ type (
 		Notice   string `json:"notice,omitempty"`
 	}
 	jsonTest struct {
-		Name   string `json:"name"`
-		Result string `json:"result"`
-		Site   string `json:"site,omitempty"`
+		Name    string       `json:"name"`
+		Result  string       `json:"result"`
+		Site    string       `json:"site,omitempty"`
+		Message string       `json:"message,omitempty"`
+		Facts   []story.Fact `json:"facts,omitempty"`
+		Marks   []jsonMark   `json:"marks,omitempty"`
 	}
 )
 
@@ -59,7 +63,7 @@ func (r *Report) storiesJSON(stories []*story.Story) []jsonStory {
 	list := []jsonStory{}
 	for _, s := range stories {
 		out := briefJSON(s)
-		for _, e := range r.Teller().Tell(s.Object, s.Until).History {
+		for _, e := range r.Teller().Tell(s).History {
 			out.History = append(out.History, jsonEvent{e.Kind, seconds(e.At), seconds(e.Until), e.Count, e.Title, e.Detail})
 		}
 		if s.Last.Process != nil {
@@ -77,17 +81,32 @@ func (r *Report) whichJSON(id story.Reconcile) jsonWhich {
 
 func (r *Report) pathJSON(id story.Reconcile) *jsonPath {
 	l := r.Teller().Lines(id, story.Reconcile{})
-	out := &jsonPath{jsonWhich: r.whichJSON(id), Notice: l.Notice, Marks: []jsonMark{}}
+	out := &jsonPath{jsonWhich: r.whichJSON(id), Notice: l.Notice, Marks: r.marksJSON(l, id.Process)}
 	if l.Compared.Process != nil {
 		out.Compared = new(r.whichJSON(l.Compared))
 	}
+	return out
+}
+
+func (r *Report) testJSON(test story.Test) (*jsonTest, []jsonStory) {
+	f := r.Teller().Failure(test)
+	out := &jsonTest{Name: test.Name, Result: test.Result.String(), Site: position(test.FailedAt), Message: test.Message, Facts: f.Facts}
+	if f.Lines != nil {
+		out.Marks = r.marksJSON(f.Lines, test.Process)
+	}
+	return out, r.storiesJSON(r.Teller().Touched(test))
+}
+
+func (r *Report) marksJSON(l *story.Lines, a *analysis.Analysis) []jsonMark {
+	r.Teller().MarkErrorText(l, r.process(a).Source)
+	marks := []jsonMark{}
 	for _, m := range l.Marks {
-		source, notice := r.Teller().Source(l, m.Func, r.process(id.Process).Source)
+		source, notice := r.Teller().Source(l, m.Func, r.process(a).Source)
 		mark := jsonMark{Kind: m.Kind, Function: m.Func.Name, Site: position(m.Frame()), Text: m.Text, Notice: notice}
 		if i := m.Line - m.Func.First; i >= 0 && i < len(source) {
 			mark.Source = source[i].Text
 		}
-		out.Marks = append(out.Marks, mark)
+		marks = append(marks, mark)
 	}
-	return out
+	return marks
 }

@@ -1,7 +1,9 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -18,13 +20,29 @@ const (
 
 // lines writes the marked lines of a reconcile, after the lines that ran just before them.
 func (p *printer) lines(r story.Reconcile) {
+	p.markedLines(p.tell("lines"), p.report.Teller().Lines(r, story.Reconcile{}), math.MaxInt, linesBeforeReturn)
+}
+
+// markedLines writes the marks of a limited number of functions with their source, and the places of the others.
+func (p *printer) markedLines(title string, lines *story.Lines, functions, before int) {
 	t := p.report.Teller()
-	l := t.Lines(r, story.Reconcile{})
+	t.MarkErrorText(lines, p.Source)
+	l := new(*lines)
 	if len(l.Marks) == 0 {
-		p.Heading(l.Notice)
+		p.Heading(cmp.Or(l.Notice, p.tell("lines.none")))
 		return
 	}
-	p.Heading(p.tell("lines"))
+	p.Heading(title)
+	first := l.Marked()
+	first = first[:min(len(first), functions)]
+	var others []string
+	l.Marks = slices.DeleteFunc(slices.Clone(l.Marks), func(m story.Mark) bool {
+		isOther := !p.all && !slices.Contains(first, m.Func)
+		if isOther && m.Kind != "branch" {
+			others = append(others, excerpt.Position(m.Frame()))
+		}
+		return isOther
+	})
 	funcs := slices.DeleteFunc(l.Path.Funcs(), func(f codepath.Func) bool {
 		marked := slices.ContainsFunc(l.Marks, func(m story.Mark) bool { return m.Func == f })
 		return !marked && (!p.all || strings.Contains(f.Name, ".DeepCopy"))
@@ -50,7 +68,10 @@ func (p *printer) lines(r story.Reconcile) {
 		if notice != "" && len(notices) == 0 {
 			notices = append(notices, notice)
 		}
-		p.function(l, f, source)
+		p.function(l, f, source, before)
+	}
+	if len(others) > 0 {
+		p.Line(1, p.tell("lines.others", "places", p.x.List(others, maxOthers)))
 	}
 	for _, line := range append(notices, l.Comparison, l.Notice) {
 		if line != "" {
@@ -60,7 +81,7 @@ func (p *printer) lines(r story.Reconcile) {
 }
 
 // function writes the part of a function around its marks, or only their places if it has no source.
-func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line) {
+func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line, before int) {
 	if len(source) == 0 {
 		for _, m := range l.Marks {
 			if m.Func == f {
@@ -79,8 +100,8 @@ func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line)
 	p.Line(1, explain.Join(excerpt.Position(place.Frame()), explain.Safe(f.Name)))
 	shown := false // the line before
 	for i, line := range source {
-		near := slices.ContainsFunc(source[i:min(len(source), i+1+linesBeforeReturn)], func(next story.Line) bool {
-			return next.Mark.Kind == "return" || next.Mark.Kind != "" && next.Number-line.Number <= 2
+		near := slices.ContainsFunc(source[i:min(len(source), i+1+before)], func(next story.Line) bool {
+			return slices.Contains([]string{"return", "write", "call"}, next.Mark.Kind) || next.Mark.Kind != "" && next.Number-line.Number <= 2
 		})
 		if !near && !p.all {
 			if shown && line.Number < place.Line {

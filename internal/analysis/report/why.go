@@ -23,17 +23,16 @@ const (
 // or on request, it prints the causes of the reconciles.
 func (r *Report) Why(w io.Writer, q Question) error {
 	page := NewPage(w, r.Lang, r.All)
+	if q.Field != "" {
+		return r.whyField(page, q)
+	}
 	if q.Test != "" {
 		test, err := r.Teller().FindTest(q.Test)
 		if err != nil {
 			return err
 		}
 		page.Header(r.printer(r.process(test.Process), page).header())
-		stories := r.Teller().Touched(test)
-		if r.whyTest(page, test, stories); len(stories) > 0 && len(stories[0].Lasts) > 0 {
-			page.Line(0, "")
-			r.hints(page, stories[0])
-		}
+		r.whyTest(page, test)
 		return page.Flush()
 	}
 	processes, err := r.Resolve(&q)
@@ -167,7 +166,9 @@ func (p *printer) reconcileTitle(id analysis.ReconcileID) string {
 func (p *printer) reconcile(id analysis.ReconcileID, printed []analysis.ReconcileID, depth int) {
 	p.Heading(p.reconcileTitle(id))
 	p.causes(p.CausesOf(id))
-	p.Line(1, p.x.Why(id).Wait.Title)
+	if wait := p.x.Why(id).Wait.Title; wait != "" {
+		p.Line(1, wait)
+	}
 	if from := p.Link(p.Chain(id, 1)[0]).From; !slices.Contains(printed, from) {
 		p.chain(1, from, depth)
 	}

@@ -17,6 +17,7 @@ type (
 		Writes  []jsonLine  `json:"writes"`  // to an object that is no key and was never cached
 		Ignored []jsonCause `json:"ignored"`
 		Test    *jsonTest   `json:"test,omitempty"`
+		Field   *jsonField  `json:"field,omitempty"`
 		Stories []jsonStory `json:"stories"`
 	}
 	jsonKey struct {
@@ -58,13 +59,17 @@ type (
 
 // WhyJSON prints the answer of Why as one JSON object.
 func (r *Report) WhyJSON(w io.Writer, q Question) error {
-	out := jsonWhy{Keys: []jsonKey{}, Changes: []jsonLine{}, Writes: []jsonLine{}, Ignored: []jsonCause{}}
+	field, err := r.fieldJSON(q)
+	if err != nil {
+		return err
+	}
+	out := jsonWhy{Field: field, Keys: []jsonKey{}, Changes: []jsonLine{}, Writes: []jsonLine{}, Ignored: []jsonCause{}}
 	if q.Test != "" {
 		test, err := r.Teller().FindTest(q.Test)
 		if err != nil {
 			return err
 		}
-		out.Test, out.Stories = &jsonTest{test.Name, test.Result.String(), position(test.FailedAt)}, r.storiesJSON(r.Teller().Touched(test))
+		out.Test, out.Stories = r.testJSON(test)
 		return WriteJSON(w, out)
 	}
 	processes, err := r.Resolve(&q)

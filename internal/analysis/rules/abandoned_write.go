@@ -1,22 +1,28 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
 )
 
 // AbandonedWrite reports a write that got a 5xx after another write of its reconcile had succeeded, and that the
 // retry left out. The retry saw the first write and took the work for done.
 var AbandonedWrite = &Rule{
-	Kind:    "abandoned-write",
-	Lessons: map[string]string{"": "skipped-retry@3"},
-	Run:     findAbandonedWrites,
+	Kind:        "abandoned-write",
+	JudgesTests: true,
+	Lessons:     map[string]string{"": "skipped-retry@3"},
+	Run:         findAbandonedWrites,
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		retry := settledAfter(p, o.Write)
-		return []analysis.Step{{Write: changeBefore(p, o.Write)}, {Write: o.Write, Fault: "lost"}, {Result: o.Reconcile}, {Result: retry, Fault: "skipped"}}
+		return []analysis.Step{{Write: changeBefore(p, o.Write)}, {Write: o.Write, Fault: "lost"}, {Result: o.Reconcile},
+			{Remark: earlyReturn(p, o.Write, retry), Fault: "early"}, {Result: retry, Fault: "skipped"}}
 	},
 }
 
@@ -27,7 +33,7 @@ func findAbandonedWrites(p *Pass) {
 	for id := range analysis.WriteID(len(p.Writes)) {
 		w := &p.Writes[id]
 		// A conflict does not count: the object had changed, so the write may no longer be needed.
-		if w.Code < analysis.StatusServerError || w.Reconcile == 0 || !p.IsState(w) {
+		if w.Code < analysis.StatusServerError || w.Reconcile == 0 || !p.IsState(w) || isTestsOwnError(p, w) {
 			continue
 		}
 		first := changeBefore(p, id)
@@ -40,11 +46,39 @@ func findAbandonedWrites(p *Pass) {
 			if p.Reconciles[w.Reconcile].OK() {
 				variant = variantNoError
 			}
+			var facts []analysis.Fact
+			if early := earlyReturn(p, id, retry); early != nil {
+				facts = []analysis.Fact{{Label: FactEarlyReturn, Value: excerpt.Position(early.Line)}}
+			}
 			// Each caller of a shared helper decides for itself when to write each kind.
 			p.ReportAs(fmt.Sprint(w.Resource, p.UserFrames(w.Site)), analysis.Finding{Variant: variant, Severity: analysis.Warning, Confidence: analysis.Probable, Count: 1, Reconcile: w.Reconcile, Write: id,
-				Args: []string{"first", p.ObjectKind(p.Writes[first].Resource) + " " + p.Rec.Text(p.Writes[first].Object)}})
+				Facts: facts, Args: []string{"first", p.ObjectKind(p.Writes[first].Resource) + " " + p.Rec.Text(p.Writes[first].Object)}})
 		}
 	}
+}
+
+// FactEarlyReturn labels the line at which a retry left the way to a write.
+const FactEarlyReturn = "early-return"
+
+// earlyReturn returns the line at which a retry returned before the outermost call that it skipped on the way to a
+// write, or nil if no lines show one.
+func earlyReturn(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) *analysis.Remark {
+	r := &p.Reconciles[retry]
+	path := codepath.Of(p.Rec, uint64(r.End))
+	for _, call := range slices.Backward(p.UserFrames(p.Writes[id].Site)) {
+		if path.Ran(call.File, call.Line) {
+			continue
+		}
+		function := path.FuncAt(call)
+		for _, b := range slices.Backward(path.Blocks) {
+			if b.Kind == trace.BlockReturn && b.Func == function && b.First < call.Line {
+				return &analysis.Remark{Message: "early-return", Args: []string{"place", excerpt.Position(call)}, Actor: evidence.Controller,
+					Reconcile: retry, Seq: cmp.Or(r.Returned, r.End), Line: b.Frame()}
+			}
+		}
+		break
+	}
+	return nil
 }
 
 // changeBefore returns the last write that changed something before a failed write of the same reconcile. It returns
@@ -71,7 +105,8 @@ func wasAlreadyDone(p *Pass, id analysis.WriteID) bool {
 	for range maxHistory {
 		for earlier := range p.LatestWrites(r) {
 			w := &p.Writes[earlier]
-			if earlier < id && w.Accepted() && w.Target() == failed.Target() && (w.Verb == trace.VerbCreate || w.Verb == trace.VerbDelete) {
+			changedExistence := w.Accepted() && (w.Verb == trace.VerbCreate || w.Verb == trace.VerbDelete)
+			if earlier < id && changedExistence && w.Target() == failed.Target() {
 				return w.Verb == failed.Verb
 			}
 		}
@@ -143,6 +178,9 @@ func othersInterfered(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) 
 		for read := range p.LatestReads(each) {
 			used[analysis.Target{Resource: p.ResourceOf(p.Reads[read].Informer), Object: p.Reads[read].Object}] = true
 		}
+		for _, q := range p.RequestsOf(each) {
+			used[analysis.Target{Resource: q.Resource, Object: q.Object}] = true
+		}
 		for cause := range p.LatestCauses(each) {
 			used[p.TargetOf(&p.Changes[p.Link(cause).Change])] = true
 		}
@@ -150,17 +188,45 @@ func othersInterfered(p *Pass, id analysis.WriteID, retry analysis.ReconcileID) 
 	for later := id + 1; int(later) < len(p.Writes) && p.Writes[later].Sent < end; later++ {
 		w := &p.Writes[later]
 		replaces := w.Target() == failed.Target() && (w.Subresource == failed.Subresource || w.Verb == trace.VerbDelete)
-		if p.ChangedState(later) && (replaces || used[w.Target()] && p.KeyOfWrite(later) != r.Key) {
+		otherWroteInput := used[w.Target()] && p.KeyOfWrite(later) != r.Key && !isSiblingsStatus(p, later, id)
+		if p.ChangedState(later) && (replaces || otherWroteInput) {
 			return true
 		}
 	}
 	for change := p.ChangeAfter(r.Start); change < p.ChangeAfter(end); change++ {
 		c := &p.Changes[change]
 		writer, _ := p.Writer(change)
+		isFirstSight := c.Observed && c.Initial
+		if isFirstSight || wasKnownTo(p, failed, c) || isSiblingsStatus(p, writer, id) {
+			continue
+		}
 		gone := c.Type == analysis.Deleted && p.TargetOf(c) == failed.Target()
-		if gone || used[p.TargetOf(c)] && (writer == id || p.KeyOfWrite(writer) != r.Key) {
+		inputChanged := used[p.TargetOf(c)] && (writer == id || p.KeyOfWrite(writer) != r.Key)
+		if gone || inputChanged {
 			return true
 		}
 	}
 	return slices.ContainsFunc(p.Gaps, func(g analysis.Gap) bool { return g.Seq > r.Start })
+}
+
+// wasKnownTo reports whether a reconcile first read an object after a change had reached the cache, and before one
+// of its writes. That write and its retry then had the same input.
+func wasKnownTo(p *Pass, w *analysis.Write, c *analysis.Change) bool {
+	for _, id := range p.ReadsOf(w.Reconcile) {
+		if read := &p.Reads[id]; read.Informer == c.Informer && (read.List || read.Object == c.Object) {
+			return c.Seq < read.Seq && read.Seq < w.Sent
+		}
+	}
+	return false
+}
+
+// isSiblingsStatus reports whether a write only sets the status of an object that a reconcile had created before it
+// failed to create another. Every new child gets a status, and that does not make its siblings unnecessary.
+func isSiblingsStatus(p *Pass, id, failure analysis.WriteID) bool {
+	w, failed := &p.Writes[id], &p.Writes[failure]
+	createdIt := func(own analysis.WriteID) bool {
+		return p.Writes[own].Code == 201 && p.Writes[own].Target() == w.Target()
+	}
+	creates := failed.Subresource == 0 && (failed.Verb == trace.VerbCreate || failed.Verb == trace.VerbApply)
+	return creates && p.WritesStatus(w) && w.Resource != failed.Resource && slices.ContainsFunc(p.WritesOf(failed.Reconcile), createdIt)
 }

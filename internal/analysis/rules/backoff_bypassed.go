@@ -26,7 +26,7 @@ func findBypasses(p *Pass) {
 		for _, id := range key.Reconciles {
 			before := p.Before(id)
 			previous := &p.Reconciles[before]
-			if previous.RetryAt == 0 {
+			if previous.RetryAt == 0 || followsDeletion(p, id) {
 				reportBypass(p, early, delay)
 				early, delay = nil, 0
 				continue

@@ -13,6 +13,4 @@
 //
 // To add a kind, write the file, add its rule to All, add its messages to web/locales and write its
 // test. docs/development/extending.md has an example.
-//
-// Size: each kind has one file, and a few have a second. They share Pass, so they are one package.
 package rules

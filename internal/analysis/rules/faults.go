@@ -72,3 +72,8 @@ func withoutExtras(p *Pass, reconciles []analysis.ReconcileID) []analysis.Reconc
 	}
 	return slices.DeleteFunc(slices.Clone(reconciles), p.IsExtra)
 }
+
+// isTestsOwnError reports whether the failure of a write is one that a test has probably arranged.
+func isTestsOwnError(p *Pass, w *analysis.Write) bool {
+	return !w.Injected && (p.IsFake(w.Resource) || p.IsDirect(w.Reconcile))
+}

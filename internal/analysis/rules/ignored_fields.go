@@ -18,6 +18,7 @@ const minDroppedWrites = 3
 // controller must have meant to store them.
 var IgnoredFields = &Rule{
 	Kind:         "ignored-fields",
+	JudgesTests:  true,
 	Thresholds:   map[string]any{"least": minDroppedWrites},
 	Lessons:      map[string]string{"": "control-loop@6"},
 	RecordedOnly: true,

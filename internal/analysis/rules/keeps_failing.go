@@ -2,10 +2,12 @@ package rules
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
 
@@ -117,16 +119,22 @@ func reportFailures(p *Pass, series []analysis.ReconcileID, next analysis.Reconc
 	}
 	n.Spans = p.Lasting(began, r.End)
 	isBug := describeFailure(p, &n)
+	if followsDeletion(p, next) && n.Variant == "deleting" { // it failed before that
+		n.Variant = "error"
+	}
 
 	gaveUp := p.Reconciles[next].Outcome == analysis.Terminal
-	recovered := next != 0 && !gaveUp
+	deleted := followsDeletion(p, next)
+	recovered := next != 0 && !gaveUp && !deleted
 	polls := n.Error == 0            // AddRateLimited without an error is also a way to wait
 	provoked := p.IsTest() && !isBug // tests cause errors on purpose
-	n.Severity = warnIf(!recovered && !polls && !provoked)
+	n.Severity = warnIf(!recovered && (!deleted && !polls && !provoked || failedItsTest(p, series, next)))
 	switch {
 	case gaveUp:
 		n.Variant, n.Code = "gave-up", 0
 		n.Facts = []analysis.Fact{{Label: "terminal", Value: p.Rec.Text(p.Reconciles[next].Error)}}
+	case deleted:
+		n.Facts = []analysis.Fact{{Label: "deleted", Value: explain.Duration(ended)}}
 	case recovered:
 		n.Facts = []analysis.Fact{{Label: "recovered", Value: explain.Duration(ended)}}
 		if n.Variant != variantIgnored { // that mistake remains
@@ -140,6 +148,38 @@ func reportFailures(p *Pass, series []analysis.ReconcileID, next analysis.Reconc
 		label = analysis.ErrorClass(p.Rec.Text(n.Error), p.KeyName(r.Key))
 	}
 	p.ReportAs(label, n)
+}
+
+// followsDeletion reports whether the deletion of its key's object is among the causes of a reconcile. That
+// replaces the work that had failed.
+func followsDeletion(p *Pass, id analysis.ReconcileID) bool {
+	key := &p.Keys[p.Reconciles[id].Key]
+	for cause := range p.LatestCauses(id) {
+		call := &p.Calls[p.Causes[cause].Call]
+		c := &p.Changes[call.Change]
+		if c.Object != key.Name || c.Previous == 0 || p.Rec.Meta(p.Changes[c.Previous].Value).Deleting {
+			continue
+		}
+		edge := p.Edge(call.Listener, key.Controller).Kind // a child can have its owner's name
+		if (c.Type == analysis.Deleted || p.Rec.Meta(c.Value).Deleting) && (edge == "For" || edge == "") {
+			return true
+		}
+	}
+	return false
+}
+
+// failedItsTest reports whether a write that can never succeed was failing when a test that wrote the key's object
+// failed. That test did not cause the error on purpose.
+func failedItsTest(p *Pass, series []analysis.ReconcileID, next analysis.ReconcileID) bool {
+	first, code := &p.Reconciles[series[0]], p.Writes[p.FailedWrite(series[len(series)-1])].Code
+	if !p.IsTest() || code != analysis.StatusInvalid && code != analysis.StatusBadRequest {
+		return false
+	}
+	return slices.ContainsFunc(p.tests(), func(test codepath.Test) bool {
+		meanwhile := p.At(first.Start) <= test.Decided && test.Decided <= p.Until(p.Reconciles[next].Start)
+		wroteIt := func(w analysis.Write) bool { return w.Object == p.Keys[first.Key].Name && p.TestOf(w.Sent) == test.ID }
+		return test.Result == codepath.Failed && meanwhile && slices.ContainsFunc(p.Writes, wroteIt)
+	})
 }
 
 // describeFailure sets the variant of a finding. It reports whether the failure is a bug whatever the input was.

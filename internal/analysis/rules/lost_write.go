@@ -15,8 +15,9 @@ import (
 // LostWrite reports an idle key whose last reconcile ended as a success although a write failed. It is a
 // note if a retry would fail too and the controller may have stopped on purpose.
 var LostWrite = &Rule{
-	Kind:    "lost-write",
-	Lessons: map[string]string{"": "lost-write@3"},
+	Kind:        "lost-write",
+	JudgesTests: true,
+	Lessons:     map[string]string{"": "lost-write@3"},
 	Run: func(p *Pass) {
 		findLostWrites(p)
 		findSwallowedFaults(p)
@@ -24,7 +25,10 @@ var LostWrite = &Rule{
 	Evidence: lostEvidence,
 }
 
-const variantSwallowed = "swallowed"
+const (
+	variantSwallowed = "swallowed"
+	variantDirect    = "direct"
+)
 
 // part is an object, or one of its subresources.
 type part struct {
@@ -37,7 +41,7 @@ func findLostWrites(p *Pass) {
 	for k := range analysis.KeyID(len(p.Keys)) {
 		id := p.ReconcileAt(k, analysis.Latest)
 		r, failure := &p.Reconciles[id], undoneWrite(p, id)
-		if failure == 0 || r.Outcome != analysis.Succeeded {
+		if failure == 0 || r.Outcome != analysis.Succeeded || isTestsOwnError(p, &p.Writes[failure]) {
 			continue
 		}
 		w := &p.Writes[failure]
@@ -70,6 +74,10 @@ func findSwallowedFaults(p *Pass) {
 	for _, f := range p.Faults {
 		w := &p.Writes[f.Write]
 		r := &p.Reconciles[w.Reconcile]
+		if p.IsDirect(w.Reconcile) {
+			judgeAtReturn(p, f.Write)
+			continue
+		}
 		wasJudged := r.Outcome == analysis.Succeeded && p.ReconcileAt(r.Key, analysis.Latest) == w.Reconcile
 		if !gaveUpOnFault(p, w) || wasJudged || wasAlreadyDone(p, f.Write) || undoneWrite(p, w.Reconcile) != f.Write {
 			continue
@@ -82,6 +90,32 @@ func findSwallowedFaults(p *Pass) {
 			p.Report(analysis.Finding{Variant: variantSwallowed, Severity: analysis.Warning, Count: 1, Reconcile: w.Reconcile, Write: f.Write})
 		}
 	}
+}
+
+// judgeAtReturn reports an injected error that a directly called Reconcile neither repaired nor returned. What the
+// test does next says nothing about what a manager would do.
+func judgeAtReturn(p *Pass, id analysis.WriteID) {
+	w := &p.Writes[id]
+	own := analysis.Target{Resource: p.RequestedResource(w.Reconcile), Object: p.Keys[p.KeyOfWrite(id)].Name}
+	repairs := func(later analysis.WriteID) bool {
+		again := &p.Writes[later]
+		samePart := again.Target() == w.Target() && again.Subresource == w.Subresource
+		deletesOwner := again.Verb == trace.VerbDelete && again.Target() == own // the garbage collector takes its children
+		return later > id && !again.Failed() && (samePart || deletesOwner && isOwned(p, w) || w.GeneratesName() && p.SameCall(again, w))
+	}
+	if gaveUpOnFault(p, w) && !wasAlreadyDone(p, id) && undoneWrite(p, w.Reconcile) == id && !slices.ContainsFunc(p.WritesOf(w.Reconcile), repairs) {
+		p.Report(analysis.Finding{Variant: variantDirect, Severity: analysis.Warning, Count: 1, Reconcile: w.Reconcile, Write: id})
+	}
+}
+
+// isOwned reports whether the object of a write was last seen with a controlling owner.
+func isOwned(p *Pass, w *analysis.Write) bool {
+	for id := p.ChangeAfter(w.Answered) - 1; id > 0; id-- {
+		if c := &p.Changes[id]; c.Object == w.Object && p.TargetOf(c) == w.Target() {
+			return p.Rec.Meta(c.Value).OwnerName != 0
+		}
+	}
+	return false
 }
 
 // gaveUpOnFault reports whether a write got an injected error, and its reconcile asked for no retry.
@@ -151,7 +185,7 @@ func lostEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysi
 	idle := p.End() - p.At(r.End)
 	steps := []analysis.Step{{Cause: p.FirstCause(o.Reconcile)}, {Read: p.ReadBefore(o.Write)}, {Write: o.Write, Fault: "lost"},
 		{Remark: swallowed(p, o.Write), Fault: "swallowed"}, {Result: o.Reconcile}}
-	if n.Variant == variantSwallowed {
+	if n.Variant == variantSwallowed || n.Variant == variantDirect {
 		return steps
 	}
 	return append(steps, analysis.Step{Remark: &analysis.Remark{Message: "idle", Args: append(timeArg(idle), "key", p.KeyName(r.Key)), Actor: evidence.Controller,

@@ -29,7 +29,7 @@ var NoOpWrite = &Rule{
 	Evidence: func(p *Pass, _ *analysis.Finding, o analysis.Occurrence) []analysis.Step {
 		return []analysis.Step{{Cause: p.FirstCause(o.Reconcile)}, {Read: p.ReadBefore(o.Write)}, {Write: o.Write, Fault: "no-op"}}
 	},
-	ExplainedBy: harmLoad | harmFutile,
+	ExplainedBy: harmLoad,
 }
 
 // shouldCompareFirst reports whether a write is one to skip if nothing differs. Server-side apply is meant
@@ -64,6 +64,9 @@ func findNoOpWrites(p *Pass, reconciles []analysis.ReconcileID) {
 	sort.SliceStable(lines.keys, func(i, j int) bool { return len(lines.values[lines.keys[i]]) > len(lines.values[lines.keys[j]]) })
 	top := lines.keys[0]
 	n := analysis.Finding{Variant: "write", Severity: warnIf(most(len(avoidable), len(affected))), Paths: restoredFields(p, top)}
+	if shouldCompareFirst(&p.Writes[slices.Max(lines.values[top])]) { // a field that is not stored makes the comparison fail
+		n.ExplainedBy = harmFutile
+	}
 	if n.Paths != nil {
 		n.Hints = []string{"restored"}
 	}

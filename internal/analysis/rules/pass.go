@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"sync"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 )
 
@@ -14,6 +16,7 @@ import (
 type Pass struct {
 	*analysis.Analysis
 	delays *analysis.Delays
+	tests  func() []codepath.Test
 	rule   *Rule
 	list   []analysis.Finding
 	groups map[group]int // to the index in list
@@ -43,8 +46,9 @@ type groupKey struct {
 func Find(a *analysis.Analysis) []analysis.Finding {
 	var found []analysis.Finding
 	delays := a.Delays()
+	tests := sync.OnceValue(func() []codepath.Test { return codepath.Tests(a.Rec) })
 	for _, rule := range All {
-		p := &Pass{Analysis: a, delays: delays, rule: rule, groups: map[group]int{}, totals: map[groupKey]int{}}
+		p := &Pass{Analysis: a, delays: delays, tests: tests, rule: rule, groups: map[group]int{}, totals: map[groupKey]int{}}
 		rule.Run(p)
 		p.finish()
 		found = append(found, p.list...)
@@ -118,6 +122,10 @@ func (p *Pass) withDefaults(n analysis.Finding) analysis.Finding {
 
 // merge adds a report to its group. The worst report becomes the group's example.
 func (p *Pass) merge(n analysis.Finding, label string, site trace.Frame) {
+	isArranged := p.Controllers[n.Controller].Direct || p.IsFake(p.Writes[n.Write].Resource) || p.IsFake(n.Informer) || p.Changes[n.Change].Observed
+	if isArranged && !p.rule.JudgesTests {
+		return
+	}
 	g := group{p.rule.Kind, n.Variant, n.Severity, n.Controller, n.Informer, n.Listener, n.ExplainedBy, label, site}
 	i, known := p.groups[g]
 	if !known {

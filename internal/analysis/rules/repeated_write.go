@@ -12,6 +12,7 @@ import (
 // object from the same line. An idempotent reconciler would have written the same object again.
 var RepeatedWrite = &Rule{
 	Kind:        "repeated-write",
+	JudgesTests: true,
 	Lessons:     map[string]string{"": "duplicate-children@5", variantRetry: "crash-between-writes@3"},
 	Run:         findRepeatedWrites,
 	Evidence:    repeatedEvidence,
@@ -36,7 +37,7 @@ func findRepeatedWrites(p *Pass) {
 		case failure > first:
 			n.Variant = variantRetry
 			p.Report(n)
-		case unseen != 0 && p.Reads[unseen].Seq < p.Writes[second].Sent:
+		case unseen != 0 && !p.IsDirect(id) && p.Reads[unseen].Seq < p.Writes[second].Sent:
 			p.Report(n)
 		}
 	}
@@ -55,7 +56,7 @@ func unseenWrite(p *Pass, r analysis.ReconcileID) (first analysis.ReadID) {
 // serverError returns the last write of a reconcile that got a 5xx, or 0.
 func serverError(p *Pass, r analysis.ReconcileID) analysis.WriteID {
 	for id := range p.LatestWrites(r) {
-		if w := &p.Writes[id]; w.Code >= analysis.StatusServerError && p.IsState(w) {
+		if w := &p.Writes[id]; w.Code >= analysis.StatusServerError && p.IsState(w) && !isTestsOwnError(p, w) {
 			return id
 		}
 	}
@@ -118,6 +119,9 @@ func sameRandomName(p *Pass, a, b *analysis.Write) bool {
 // ordinal matches a name that ends in an index. A longer number is a time.
 var ordinal = regexp.MustCompile(`-\d{1,5}$`)
 
+// maxOrdinalStep is how far one batch can advance an index. Numbers that are further apart are ports, or random.
+const maxOrdinalStep = 500
+
 // areSiblings reports whether the names of two new objects say that both are wanted: they are numbered, or they
 // belong to different groups.
 func areSiblings(p *Pass, a, b *analysis.Write) bool {
@@ -125,7 +129,12 @@ func areSiblings(p *Pass, a, b *analysis.Write) bool {
 	if first != "" && second != "" {
 		return first != second
 	}
-	return ordinal.MatchString(p.Rec.Text(a.Object)) && ordinal.MatchString(p.Rec.Text(b.Object))
+	first, second = ordinal.FindString(p.Rec.Text(a.Object)), ordinal.FindString(p.Rec.Text(b.Object))
+	if first == "" || second == "" {
+		return false
+	}
+	step := trace.Number(second[1:]) - trace.Number(first[1:])
+	return max(step, -step) <= maxOrdinalStep
 }
 
 // wasRemoved reports whether anyone deleted the object of a write before an event.
@@ -164,6 +173,12 @@ func sameInput(p *Pass, a, b *analysis.Write) bool {
 	sawFirst := slices.ContainsFunc(p.RequestsOf(b.Reconcile), func(q *analysis.Request) bool {
 		return q.Sent < b.Sent && q.Resource == a.Resource && q.Count > 0
 	})
+	if p.Causes[p.FirstCause(b.Reconcile)].Kind == analysis.ByTestRetry && len(reads) == 0 {
+		changedInput := slices.ContainsFunc(p.WritesOf(a.Reconcile), func(id analysis.WriteID) bool {
+			return p.ChangedState(id) && p.Writes[id].Verb != trace.VerbCreate
+		})
+		return !sawFirst && !changedInput // the test has done nothing in between
+	}
 	return len(reads) > 0 && !sawFirst && slices.EqualFunc(readsBefore(a), reads, same)
 }
 

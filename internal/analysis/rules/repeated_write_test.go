@@ -68,6 +68,8 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 		verb := choose(is("patches"), trace.VerbPatch, trace.VerbCreate)
 		one, two := web+choose(is("random"), "-bcdfg", "-one"), web+choose(is("random"), "-hjklm", "-two")
 		switch {
+		case is("ports"):
+			one, two = web+"-8081", web+"-27887"
 		case is("numbered"):
 			one, two = web+"-0", web+"-1"
 		case is("named after the time"):
@@ -199,6 +201,7 @@ func TestWritesThatAreNotRepeated(t *testing.T) {
 		"the first is random":               repeated,
 		"the first is random + fails again": "",
 		"the second is random":              repeated,
+		"ports":                             repeated,
 		"the first is numbered":             repeated,
 		"the second is numbered":            repeated,
 		"patched by a test":                 repeated,

@@ -49,6 +49,9 @@ type Rule struct {
 	// RecordedOnly says that the rule needs events that the simulator does not write. Its lessons show
 	// the problem, but do not produce the finding.
 	RecordedOnly bool
+	// JudgesTests says that the rule also holds for a Reconcile that a test calls itself, and for a fake client.
+	// The other rules need a queue, a cache or a real API server, so such reports of theirs are dropped.
+	JudgesTests bool
 	// Unit is the message for what a finding's Count counts. The default is "times".
 	Unit string
 

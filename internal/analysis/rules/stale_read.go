@@ -3,11 +3,11 @@ package rules
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/conventions"
 )
 
 const (
@@ -188,10 +188,6 @@ func unseenPrefixes(p *Pass, list *analysis.Read) map[string]bool {
 	return prefixes
 }
 
-// randomName matches a name that ends in the output of apimachinery's rand.String. A longer suffix is usually
-// a hash of the content.
-var randomName = regexp.MustCompile(`^(.*-)([bcdfghjklmnpqrstvwxz2456789]{5,7})$`)
-
 // randomPrefix returns the fixed part of the name if a write created an object with a random name, and otherwise "".
 func randomPrefix(a *analysis.Analysis, w *analysis.Write) string {
 	if w.Verb != trace.VerbCreate || !w.Accepted() {
@@ -201,9 +197,5 @@ func randomPrefix(a *analysis.Analysis, w *analysis.Write) string {
 	if w.GeneratesName() {
 		return name
 	}
-	match := randomName.FindStringSubmatch(name)
-	if match == nil || trace.Number(match[2]) != 0 { // a number is an index or a time
-		return ""
-	}
-	return match[1]
+	return conventions.RandomPrefix(name)
 }

@@ -149,7 +149,8 @@ func TestIgnoredFieldsExplainOnlyTheirOwnLine(t *testing.T) {
 				return
 			}
 			o.WriteAt(choose(is("another line"), 99, 88))
-			r.Update(o.objects, web)
+			r.Send(o.objects, request{Verb: choose(is("apply"), trace.VerbApply, trace.VerbUpdate), Key: web})(200, o.objects.Server[web], 0)
 		})
-	}, map[string]string{"": "warning ignored-fields/pruned (no-op-write/write)", "another line": "warning ignored-fields/pruned; warning no-op-write/write"})
+	}, map[string]string{"": "warning ignored-fields/pruned (no-op-write/write)", "apply": "warning ignored-fields/pruned; note no-op-write/write",
+		"another line": "warning ignored-fields/pruned; warning no-op-write/write"})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
@@ -26,6 +27,7 @@ type Event struct {
 	At, Until     int64
 	Count         int
 	Bad           bool      // an error, a rejected write or a failed test
+	Idle          bool      // reconciles that neither wrote nor failed
 	Reconcile     Reconcile // that the event is, or that made it
 
 	like     string // equal for similar events
@@ -36,6 +38,9 @@ type Event struct {
 func (s *telling) history() []Event {
 	var events []Event
 	add := func(kind string, at int64, like string, describe func(*Event)) {
+		if at < s.Since {
+			return
+		}
 		events = append(events, Event{Kind: kind, At: at, Until: at, Count: 1, like: kind + like, describe: describe})
 	}
 	for i, v := range s.versions {
@@ -59,7 +64,7 @@ func (s *telling) history() []Event {
 		}
 		for _, k := range p.keys {
 			for _, id := range p.Keys[k].Reconciles {
-				if start := p.Reconciles[id].Start; start <= end {
+				if start := p.Reconciles[id].Start; start <= end && s.includes(p, id) {
 					add("reconcile", p.at(start), fmt.Sprint(i, signature(p.Analysis, id)), func(e *Event) { s.describeReconcile(e, p, id) })
 					events[len(events)-1].first = p.Reconciles[id].Number
 				}
@@ -94,6 +99,10 @@ func (s *telling) addVersion(add adder, v version, reborn bool) {
 		return
 	}
 	w, at := &by.Process.Writes[by.Write], v.seen
+	if v.Observed && v.Initial { // it was there before the first request, and its reconcile
+		request := v.Rec.CauseOf(uint64(v.Seq))
+		at = v.at(cmp.Or(analysis.Seq(v.Rec.CauseOf(request)), analysis.Seq(request), v.Seq))
+	}
 	if by.Write != 0 && !v.removed() {
 		at = min(at, by.Process.Offset+by.Process.At(w.Sent))
 	}
@@ -128,12 +137,12 @@ func (s *telling) addWrites(add adder, p *share, end analysis.Seq) {
 	tests := map[int64]bool{}
 	for id := range analysis.WriteID(len(p.Writes)) {
 		w := &p.Writes[id]
-		if w.Object != name || id == 0 || w.Sent > end || p.Rec.Components()[w.Resource].Resource != s.Resource {
+		if w.Object != name || id == 0 || w.Sent > end || objectOf(p.Analysis, w.Resource, s.Key) != s.Object {
 			continue
 		}
 		test, _ := codepath.TestOf(p.Rec, uint64(w.Sent))
 		tests[test] = true
-		if !s.isOwn(p.Analysis, id) && (w.Failed() || len(s.versions) == 0) {
+		if !s.isOwn(p.Analysis, id) && (w.Failed() || len(s.versions) == 0 || s.Fake != "" && w.ObservedChange() == 0) {
 			add("write", p.at(w.Sent), fmt.Sprint(w.Verb, w.Code, p.Frame(w.Site)), func(e *Event) {
 				action := p.x.WriteBy(id)
 				e.Title, e.Detail, e.Bad = action.Title, explain.Join(action.Detail, action.Site), action.Bad
@@ -149,7 +158,7 @@ func signature(a *analysis.Analysis, id analysis.ReconcileID) string {
 	like := fmt.Sprint(a.Keys[r.Key].Controller, r.Outcome, Reconcile{a, id}.pathID(), analysis.ErrorClass(a.Rec.Text(r.Error), ""))
 	for write := range a.LatestWrites(id) {
 		w := &a.Writes[write]
-		like += fmt.Sprint(" ", w.Resource, w.Verb, w.Subresource, w.Code, a.IsNoOp(write), changedPaths(a, write))
+		like += fmt.Sprint(" ", w.Resource, w.Verb, w.Subresource, w.Code, a.IsNoOp(write), changedPaths(a, write, trace.Change.String))
 	}
 	return like
 }
@@ -166,6 +175,7 @@ func (s *telling) describeReconcile(e *Event, p *share, id analysis.ReconcileID)
 			wrote = append(wrote, words)
 		}
 	}
+	e.Idle = len(wrote) == 0 && !e.Bad
 	if noOps > 0 {
 		wrote = append(wrote, s.say("wrote.no-op", "n", explain.Count(noOps)))
 	}
@@ -176,7 +186,7 @@ func (s *telling) describeReconcile(e *Event, p *share, id analysis.ReconcileID)
 	if r.Outcome != analysis.Succeeded {
 		e.Detail = p.x.Outcome(id)
 	}
-	if letters := []rune(e.Detail); len(letters) > maxOutcome {
+	if letters := []rune(e.Detail); len(letters) > maxOutcome && !p.x.All {
 		e.Detail = string(letters[:maxOutcome]) + "…"
 	}
 	if call := &p.Calls[p.Causes[p.FirstCause(id)].Call]; call.Kind == analysis.ByEvent && e.Count == 1 {
@@ -199,7 +209,7 @@ func (s *telling) describeWrite(p *share, id analysis.WriteID) string {
 	case effect != analysis.Changed:
 		note = s.say("effect." + effect.String())
 	default:
-		paths := changedPaths(p.Analysis, id)
+		paths := changedPaths(p.Analysis, id, p.x.Field)
 		if note = p.x.List(paths, 2); len(note) > maxPaths {
 			note = p.x.List(paths, 1)
 		}
@@ -213,14 +223,20 @@ func (s *telling) describeWrite(p *share, id analysis.WriteID) string {
 
 // changedPaths returns the fields that an update is known to have changed. Transitions come first, and replace
 // the paths of the phase and the conditions.
-func changedPaths(a *analysis.Analysis, id analysis.WriteID) []string {
+func changedPaths(a *analysis.Analysis, id analysis.WriteID, name func(trace.Change) string) []string {
 	for _, change := range a.ChangesOf(id) {
-		if paths := a.Paths(change); len(paths) > 0 && analysis.ObjectsAdded(&a.Writes[id]) == 0 {
-			changed := transitions(a, change)
-			return append(changed, slices.DeleteFunc(slices.Clone(paths), func(path string) bool {
-				return len(changed) > 0 && (path == "status.phase" || strings.HasPrefix(path, "status.conditions"))
-			})...)
+		diff, _ := a.Diff(change)
+		if len(diff.Changes) == 0 || analysis.ObjectsAdded(&a.Writes[id]) != 0 {
+			continue
 		}
+		paths := transitions(a, change)
+		hasTransitions := len(paths) > 0
+		for _, c := range diff.Changes {
+			if path := c.String(); !hasTransitions || path != "status.phase" && !strings.HasPrefix(path, "status.conditions") {
+				paths = append(paths, name(c))
+			}
+		}
+		return paths
 	}
 	return nil
 }
@@ -267,6 +283,27 @@ func (s *telling) who(e *Event) string {
 		who += " (" + explain.Safe(strings.Join(extra, ", ")) + ")"
 	}
 	return who
+}
+
+// Shown says which events of a history fit in about limit rows. It keeps the first and the last, and then the
+// latest. Idle reconciles get only the rows that are left.
+func Shown(history []Event, limit int) []bool {
+	shown := make([]bool, len(history))
+	if len(history) <= limit+1 { // a row about one hidden event saves nothing
+		limit = len(history)
+	}
+	for _, wanted := range []func(int) bool{
+		func(i int) bool { return i == 0 || i == len(history)-1 },
+		func(i int) bool { return !history[i].Idle },
+		func(int) bool { return true },
+	} {
+		for i := len(history) - 1; i >= 0 && limit > 0; i-- {
+			if !shown[i] && wanted(i) {
+				shown[i], limit = true, limit-1
+			}
+		}
+	}
+	return shown
 }
 
 // fold replaces the rounds of each cycle of the given length with one round.

@@ -23,6 +23,7 @@ type Lead struct {
 	Result   string   `json:"result"`
 	Faults   []string `json:"faults"`             // that hit the test's objects
 	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again, latest first
+	Repaired int      `json:"repaired,omitempty"` // of Faults: the retry of a direct call made the write
 	Conflict string   `json:"conflict,omitempty"` // the line at which the test's own write met a conflict
 	Others   int      `json:"otherFaults"`        // that were injected elsewhere while it ran
 	Warnings []string `json:"warnings,omitempty"` // that a fault at the call site of one of Faults led to
@@ -42,9 +43,14 @@ func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 		}
 		switch {
 		case a.Offset+a.At(f.Seq) > test.Until():
+		case a.IsDirect(r) && !slices.ContainsFunc(touched, isHit): // another test's call affects only that test
 		case slices.ContainsFunc(touched, isHit) && (uint64(f.Seq) > test.Begin || !createdSince(a, r, analysis.Seq(test.Begin))):
 			lead.Faults = appendNew(lead.Faults, x.Fault(id))
-			lead.Twice = appendNew(ranTwice(a, id), lead.Twice...)
+			if !a.IsDirect(r) { // a retry is meant to run the same lines
+				lead.Twice = appendNew(ranTwice(a, id), lead.Twice...)
+			} else if next := a.Keys[a.Reconciles[r].Key].Reconciles[a.Reconciles[r].Number:]; len(next) > 0 && repeats(a, next[0], w) {
+				lead.Repaired++
+			}
 			for i := range found {
 				if warning := &found[i]; warning.Severity == analysis.Warning && followsFaultLike(a, warning, f) {
 					lead.Warnings = appendNew(lead.Warnings, "["+string(warning.Kind)+"] "+x.Summary(*warning).Headline)
@@ -59,6 +65,11 @@ func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 		lead.Conflict = excerpt.Position(line)
 	}
 	return lead
+}
+
+// repeats reports whether a reconcile succeeded with a write that had failed.
+func repeats(a *analysis.Analysis, r analysis.ReconcileID, failed *analysis.Write) bool {
+	return slices.ContainsFunc(a.WritesOf(r), func(id analysis.WriteID) bool { return !a.Writes[id].Failed() && a.SameCall(&a.Writes[id], failed) })
 }
 
 // followsFaultLike reports whether a fault, or another of its kind at its call site, led to a finding.
@@ -84,6 +95,8 @@ func (t *Teller) LeadLines(test Test, lead Lead) (lines []string) {
 	switch {
 	case len(lead.Twice) > 0:
 		return append(lines, t.say("lead.twice", "lines", explain.New(test.Process, t.lang).List(lead.Twice, maxTwice)))
+	case len(lead.Faults) > 0 && lead.Repaired >= len(lead.Faults) && len(lead.Warnings) == 0:
+		return append(lines, t.say("lead.repaired"))
 	case len(lead.Faults) > 0:
 		return lines
 	case lead.Others > 0:

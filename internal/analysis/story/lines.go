@@ -21,13 +21,15 @@ type Lines struct {
 	// Marks has the returns, the branches that led to them, and the forks, in the order of their lines.
 	Marks []Mark
 
+	failure string // the reconcile's error, or ""
+
 	Compared   Reconcile
 	Comparison string // a sentence, or "" if there is no Compared
 }
 
 // Mark is a remark on one line of source code.
 type Mark struct {
-	Kind string // return, branch or fork
+	Kind string // return, branch, fork, write or call
 	Func codepath.Func
 	Line int
 	Text string
@@ -66,12 +68,54 @@ func (t *Teller) returnedAt(r Reconcile) string {
 	if len(places) == 0 {
 		return ""
 	}
-	return t.say("returned", "place", strings.Join(places, " → "))
+	returned := t.say("returned", "place", strings.Join(places, " → "))
+	if origins := r.origins(); len(origins) > 0 {
+		return t.say("returned.after", "fact", returned, "place", excerpt.Position(origins[len(origins)-1].Frame()))
+	}
+	return returned
+}
+
+// origins returns the earlier returns at which an error or a requeue can have begun, outermost first.
+func (r Reconcile) origins() []codepath.Block {
+	its, path := &r.Process.Reconciles[r.ID], r.Path()
+	returns, origins := path.Returns(), path.Origins()
+	switch {
+	case its.Outcome == analysis.Succeeded, len(returns) == 0:
+		return nil
+	case its.Errored() && !path.BranchTo(returns[len(returns)-1]).Taken(): // that last call made the error
+		return nil
+	case !its.Errored(): // a function that only computes a condition or a delay returns at its end
+		return slices.DeleteFunc(origins, func(b codepath.Block) bool { return !path.BranchTo(b).Taken() })
+	}
+	if failed := r.Process.FailedWrite(r.ID); failed != 0 { // the error begins in the function that wrote
+		wrote := path.FuncAt(r.Process.Frame(r.Process.Writes[failed].Site))
+		isIn := func(b codepath.Block) bool { return b.Func == wrote }
+		if i := slices.IndexFunc(origins, isIn); i >= 0 || slices.ContainsFunc(returns, isIn) {
+			return origins[:i+1]
+		}
+	}
+	return origins
 }
 
 // Lines returns the lines that a reconcile ran. If other is the zero Reconcile, it chooses one to compare with.
 func (t *Teller) Lines(r, other Reconcile) *Lines {
-	l := &Lines{Path: r.Path()}
+	l := t.resultLines(r)
+	if len(l.Path.Blocks) == 0 {
+		return l
+	}
+	if other.Process == nil {
+		other = t.further(r, l.Path)
+	}
+	if other.Process != nil {
+		t.compare(l, r, other)
+	}
+	slices.SortStableFunc(l.Marks, func(a, b Mark) int { return cmp.Or(strings.Compare(a.Func.File, b.Func.File), a.Line-b.Line) })
+	return l
+}
+
+// resultLines returns the path of a reconcile, with marks on the lines that led to its result.
+func (t *Teller) resultLines(r Reconcile) *Lines {
+	l := &Lines{Path: r.Path(), failure: r.Process.Rec.Text(r.Process.Reconciles[r.ID].Error)}
 	state, skipped := codepath.Lines(r.Process.Rec)
 	switch {
 	case state == codepath.TooOld:
@@ -87,18 +131,51 @@ func (t *Teller) Lines(r, other Reconcile) *Lines {
 	case len(l.Path.Blocks) == 0:
 		l.Notice = t.say("lines.none")
 	}
-	if len(l.Path.Blocks) == 0 {
-		return l
-	}
 	t.markReturns(l)
-	if other.Process == nil {
-		other = t.further(r, l.Path)
+	for _, b := range r.origins() {
+		l.mark(Mark{"return", b.Func, b.First, t.say("mark.origin")})
 	}
-	if other.Process != nil {
-		t.compare(l, r, other)
-	}
-	slices.SortStableFunc(l.Marks, func(a, b Mark) int { return cmp.Or(strings.Compare(a.Func.File, b.Func.File), a.Line-b.Line) })
 	return l
+}
+
+// mark adds a mark, unless its line has one or is in no function of the path.
+func (l *Lines) mark(m Mark) {
+	if m.Func.First != 0 && !slices.ContainsFunc(l.Marks, func(old Mark) bool { return old.Func == m.Func && old.Line == m.Line }) {
+		l.Marks = append(l.Marks, m)
+	}
+}
+
+// markWrite marks the line of a write and the calls that led to it.
+func (t *Teller) markWrite(l *Lines, a *analysis.Analysis, id analysis.WriteID) {
+	kind := "write"
+	for _, frame := range a.UserFrames(a.Writes[id].Site) {
+		if f := l.Path.FuncAt(frame); f.First != 0 {
+			l.mark(Mark{kind, f, frame.Line, t.say("mark." + kind)})
+			kind = "call"
+		}
+	}
+}
+
+// Marked returns the functions with marks. A write and its callers come first, and then the innermost return.
+func (l *Lines) Marked() (funcs []codepath.Func) {
+	add := func(f codepath.Func) {
+		if !slices.Contains(funcs, f) {
+			funcs = append(funcs, f)
+		}
+	}
+	for _, m := range l.Marks {
+		if m.Kind == "write" || m.Kind == "call" {
+			add(m.Func)
+		}
+	}
+	for _, isFork := range [...]bool{false, true} {
+		for _, f := range slices.Backward(l.Path.Funcs()) {
+			if slices.ContainsFunc(l.Marks, func(m Mark) bool { return m.Func == f && (m.Kind == "fork") == isFork }) {
+				add(f)
+			}
+		}
+	}
+	return funcs
 }
 
 func (t *Teller) markReturns(l *Lines) {

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -98,7 +99,10 @@ func (s *telling) addLasting(kind, words string, match func(version) bool) {
 	if first.Relist || first.Initial { // it can be older than the list
 		message = "for.least"
 	}
-	s.add("state", kind, s.say(message, "fact", words, "t", explain.Duration(s.now()-first.seen)))
+	if !first.Observed { // without a manager, waiting changes nothing
+		words = s.say(message, "fact", words, "t", explain.Duration(s.now()-first.seen))
+	}
+	s.add("state", kind, words)
 	s.markUnfinished(first.seen)
 }
 
@@ -167,14 +171,13 @@ func (t *Teller) statusOf(v version, resource string) (facts []Fact) {
 		if c.ObservedGeneration != 0 && c.ObservedGeneration < meta.Generation {
 			words = t.say("condition.old", "fact", words, "number", number(c.ObservedGeneration))
 		}
-		add("condition", words, analysis.IsAbnormal(c.Type, c.Status) && !ended)
+		add("condition", words, conventions.ConditionSignal(c.Type, c.Status) == conventions.Bad && !ended)
 	}
 	if status.Phase != "" {
-		add("phase", t.state("phase", "value", explain.Safe(status.Phase)), analysis.IsAbnormalPhase(status.Phase))
+		add("phase", t.state("phase", "value", explain.Safe(status.Phase)), conventions.StateSignal(status.Phase) == conventions.Bad)
 	}
 	if observed := status.ObservedGeneration; observed > 0 && meta.Generation > 0 {
-		// A deletion raises the generation, and most controllers no longer report it.
-		add("generation", t.state("generation", "wanted", number(meta.Generation), "value", number(observed)), observed < meta.Generation && !meta.Deleting)
+		add("generation", t.state("generation", "wanted", number(meta.Generation), "value", number(observed)), conventions.IsStale(observed, meta.Generation, meta.Deleting))
 	} else if meta.Generation > 0 {
 		add("generation", t.say("generation", "number", number(meta.Generation)), false)
 	}

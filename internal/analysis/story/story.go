@@ -25,6 +25,7 @@ type Object struct {
 	Key      string             // "namespace/name", or "name"
 	Resource string             // such as "deployments.apps"; "" for a queue key that names no known object
 	First    *analysis.Analysis // the first process that used the API server
+	Fake     string             // the cluster of a fake client in that process, or ""
 }
 
 // Reconcile is a reconcile of one process. The zero Reconcile means none.
@@ -45,7 +46,10 @@ type Story struct {
 	History    []Event     // nil from Brief
 	Until      int64       // the time that the story was told for
 
+	Since int64 // if it is not 0, earlier events belong to another test's object with this name
+
 	owned bool
+	test  Test // that used its fake
 }
 
 // Fact is one statement about an object.
@@ -89,7 +93,11 @@ func New(processes []*analysis.Analysis, lang string) *Teller {
 }
 
 func objectOf(a *analysis.Analysis, component trace.ComponentID, key string) Object {
-	return Object{key, a.Rec.Components()[component].Resource, cmp.Or(a.FirstPeer, a)}
+	c := &a.Rec.Components()[component]
+	if a.IsFake(component) {
+		return Object{key, c.Resource, a, c.Cluster}
+	}
+	return Object{key, c.Resource, cmp.Or(a.FirstPeer, a), ""}
 }
 
 func (t *Teller) index(a *analysis.Analysis) {
@@ -122,12 +130,14 @@ func (t *Teller) index(a *analysis.Analysis) {
 	}
 	for k := analysis.KeyID(1); int(k) < len(a.Keys); k++ {
 		name, _ := a.KeyObject(k)
-		s := shareOf(componentOfKey(a, k, name), name)
-		s.keys = append(s.keys, k)
+		for _, component := range componentsOfKey(a, k, name) {
+			s := shareOf(component, name)
+			s.keys = append(s.keys, k)
+		}
 	}
 	written := map[analysis.Target]bool{{}: true}
 	for i := range a.Writes {
-		if w := &a.Writes[i]; !written[w.Target()] && w.Object != 0 {
+		if w := &a.Writes[i]; !written[w.Target()] && w.Object != 0 && w.Verb != trace.VerbDeleteCollection {
 			written[w.Target()] = true
 			shareOf(w.Resource, a.Rec.Text(w.Object))
 		}
@@ -141,6 +151,9 @@ func componentOfKey(a *analysis.Analysis, k analysis.KeyID, name string) trace.C
 		return own
 	}
 	for _, r := range key.Reconciles[:min(1, len(key.Reconciles))] {
+		if resource := a.RequestedResource(r); a.IsFake(resource) || resource != 0 && a.IsDirect(r) {
+			return resource
+		}
 		for _, id := range a.ReadsOf(r) {
 			if read := &a.Reads[id]; !read.List && a.Rec.Text(read.Object) == name {
 				return read.Informer
@@ -164,7 +177,8 @@ func componentOfKey(a *analysis.Analysis, k analysis.KeyID, name string) trace.C
 func (t *Teller) Objects(match func(Object) bool) []Object {
 	list := slices.DeleteFunc(slices.Collect(maps.Keys(t.objects)), func(o Object) bool { return !match(o) })
 	slices.SortFunc(list, func(a, b Object) int {
-		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Resource, b.Resource), a.First.Started().Compare(b.First.Started()), a.First.Rec.Process.PID-b.First.Rec.Process.PID)
+		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Resource, b.Resource), a.First.Started().Compare(b.First.Started()), a.First.Rec.Process.PID-b.First.Rec.Process.PID,
+			len(a.Fake)-len(b.Fake), strings.Compare(a.Fake, b.Fake))
 	})
 	return list
 }
@@ -205,20 +219,27 @@ type telling struct {
 }
 
 // Brief returns a story without its history. It takes time in proportion to the object's own events.
-func (t *Teller) Brief(o Object, until int64) *Story { return t.begin(o, until).Story }
+func (t *Teller) Brief(o Object, until int64) *Story { return t.begin(o, 0, until).Story }
 
-// Tell returns the story of an object up to a time, which can be End.
-func (t *Teller) Tell(o Object, until int64) *Story {
-	s := t.begin(o, until)
+// Tell returns a brief story with its history.
+func (t *Teller) Tell(brief *Story) *Story {
+	s := t.begin(brief.Object, brief.Since, brief.Until)
 	s.History = s.history()
 	return s.Story
 }
 
-func (t *Teller) begin(o Object, until int64) *telling {
-	s := &telling{Teller: t, Story: &Story{Object: o, Kind: explain.Safe(t.Kind(o)), Until: until}, shares: t.objects[o], unfinishedSince: End}
+func (t *Teller) begin(o Object, since, until int64) *telling {
+	s := &telling{Teller: t, Story: &Story{Object: o, Kind: explain.Safe(t.Kind(o)), Since: since, Until: until}, shares: t.objects[o], unfinishedSince: End}
 	s.versions = s.joinVersions()
+	s.versions = slices.DeleteFunc(s.versions, func(v version) bool { return v.seen < since })
+	if o.Fake != "" && until == End {
+		s.test = s.testOfFake()
+	}
 	s.stateFacts()
 	s.nameFact()
+	if since != 0 {
+		s.add("name", "reused", s.say("reused.test"))
+	}
 	activity := s.workFacts()
 	s.Headline = s.say("fact", "label", s.Title(), "fact", activity)
 	// A generation or a finalizer says little, unless it shows unfinished work.
@@ -233,7 +254,22 @@ func (t *Teller) begin(o Object, until int64) *telling {
 }
 
 // Title names the object, as in "Widget shop/web".
-func (s *Story) Title() string { return strings.TrimSpace(s.Kind + " " + explain.Safe(s.Key)) }
+func (s *Story) Title() string {
+	title := strings.TrimSpace(s.Kind + " " + explain.Safe(s.Key))
+	if s.test.Name != "" {
+		title += " (" + explain.Safe(s.test.Name) + ")"
+	}
+	return title
+}
+
+// ShowAll stops stories from shortening their lists of writes and fields.
+func (t *Teller) ShowAll() {
+	for _, shares := range t.objects {
+		for _, s := range shares {
+			s.x.All = true
+		}
+	}
+}
 
 func (t *Teller) say(key string, args ...string) string {
 	return text.In(t.lang, "story."+key, args...)

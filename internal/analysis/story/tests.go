@@ -1,10 +1,12 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
@@ -134,9 +136,20 @@ func (t *Teller) Result(test Test) string {
 	return explain.Join(t.say("test."+test.Result.String(), "name", explain.Safe(test.Name)), place)
 }
 
-// Touched returns the brief stories, at the end of a test, of the objects that it wrote or read from the API
-// server. Its parents' and subtests' requests count too. They are in the order of Rank, and then its own come first.
-func (t *Teller) Touched(test Test) (stories []*Story) {
+// act is a request of a test, or its call of Reconcile.
+type act struct {
+	seq    analysis.Seq
+	object Object
+	own    bool // and not of a parent test
+
+	// One of these is set.
+	read  *analysis.Request
+	write analysis.WriteID
+	call  analysis.ReconcileID
+}
+
+// acts returns what a test, its parents and its subtests did before its result was known, in order.
+func (t *Teller) acts(test Test) (acts []act) {
 	a, parents := test.Process, map[int64]int64{}
 	for _, other := range t.Tests() {
 		if other.Process == a && other.Parent < other.ID {
@@ -149,34 +162,62 @@ func (t *Teller) Touched(test Test) (stories []*Story) {
 		}
 		return id != 0
 	}
+	add := func(x act, resource trace.ComponentID, key trace.ID) {
+		by := a.TestOf(x.seq)
+		if by != 0 && a.Offset+a.At(x.seq) <= test.Until() && (within(by, test.ID) || within(test.ID, by)) {
+			x.object, x.own = objectOf(a, resource, a.Rec.Text(key)), within(by, test.ID)
+			acts = append(acts, x)
+		}
+	}
+	for id := range analysis.WriteID(len(a.Writes)) {
+		add(act{seq: a.Writes[id].Sent, write: id}, a.Writes[id].Resource, a.Writes[id].Object)
+	}
+	for i := range a.Requests {
+		q := &a.Requests[i]
+		add(act{seq: q.Sent, read: q}, q.Resource, q.Object)
+	}
+	for id := range analysis.ReconcileID(len(a.Reconciles)) {
+		if r := &a.Reconciles[id]; a.IsDirect(id) {
+			add(act{seq: r.Start, call: id}, cmp.Or(a.RequestedResource(id), componentOfKey(a, r.Key, a.KeyName(r.Key))), a.Keys[r.Key].Name)
+		}
+	}
+	slices.SortFunc(acts, func(x, y act) int { return cmp.Compare(x.seq, y.seq) })
+	return acts
+}
+
+// Touched returns the brief stories, at the end of a test, of the objects that it wrote, read or reconciled. Its
+// parents and subtests count too. They are in the order of Rank, and then its own come first.
+func (t *Teller) Touched(test Test) (stories []*Story) {
 	own := map[Object]bool{} // false for an object that only a parent touched
-	touch := func(sent analysis.Seq, target analysis.Target) {
-		by, _ := codepath.TestOf(a.Rec, uint64(sent))
-		if by == 0 || a.Offset+a.At(sent) > test.Until() || !within(by, test.ID) && !within(test.ID, by) {
-			return
+	for _, x := range t.acts(test) {
+		if _, seen := own[x.object]; !seen && t.objects[x.object] != nil {
+			stories = append(stories, t.BriefIn(test, x.object))
 		}
-		o := objectOf(a, target.Resource, a.Rec.Text(target.Object))
-		if _, seen := own[o]; !seen && t.objects[o] != nil {
-			stories = append(stories, t.Brief(o, test.Until()))
-		}
-		own[o] = own[o] || within(by, test.ID)
-	}
-	for _, w := range a.Writes[1:] {
-		touch(w.Sent, w.Target())
-	}
-	for _, q := range a.Requests[1:] {
-		if !q.ByInformer && q.Reconcile == 0 {
-			touch(q.Sent, analysis.Target{Resource: q.Resource, Object: q.Object})
-		}
+		own[x.object] = own[x.object] || x.own
 	}
 	slices.SortStableFunc(stories, func(a, b *Story) int { return oneIf(own[b.Object]) - oneIf(own[a.Object]) })
 	Rank(stories)
 	return stories
 }
 
-// Rank sorts stories: reconciled objects first, and among them the unfinished, and then those without an owner.
+// BriefIn returns the brief story of an object at the end of a test. If the object was created during the test, it
+// leaves out the earlier tests that used its name.
+func (t *Teller) BriefIn(test Test, o Object) *Story {
+	s := t.begin(o, 0, test.Until())
+	began := test.Process.Offset + test.Process.At(analysis.Seq(test.Begin))
+	first := slices.IndexFunc(s.versions, func(v version) bool { return v.seen >= began && v.Type == analysis.Added })
+	if first <= 0 || s.versions[0].seen >= began || s.versions[first].uid == s.versions[first-1].uid && !s.versions[first-1].removed() {
+		return s.Story
+	}
+	return t.begin(o, began, test.Until()).Story
+}
+
+// Rank sorts stories: reconciled objects first, and among them those in a failed test's fake, those in any fake,
+// the unfinished, and then those without an owner.
 func Rank(stories []*Story) {
-	score := func(s *Story) []int { return []int{oneIf(s.Last.Process != nil), oneIf(s.Unfinished), oneIf(!s.owned)} }
+	score := func(s *Story) []int {
+		return []int{oneIf(s.Last.Process != nil), oneIf(s.test.Result == codepath.Failed), oneIf(s.Fake != ""), oneIf(s.Unfinished), oneIf(!s.owned)}
+	}
 	slices.SortStableFunc(stories, func(a, b *Story) int { return slices.Compare(score(b), score(a)) })
 }
 

@@ -21,7 +21,7 @@ func (t *Teller) Unfinished() (stories []*Story) {
 		}
 	}
 	for _, o := range t.Objects(t.mayBeUnfinished) {
-		if s := t.begin(o, End); s.Story.Unfinished && s.now()-s.unfinishedSince >= settleTime {
+		if s := t.begin(o, 0, End); s.Story.Unfinished && s.now()-s.unfinishedSince >= settleTime {
 			stories = append(stories, s.Story)
 		}
 	}

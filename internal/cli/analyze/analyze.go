@@ -7,17 +7,18 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/origin"
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
@@ -31,7 +32,8 @@ func Commands(app htmlreport.App) []*cobra.Command {
 }
 
 const inputHelp = `RECORDING is a directory from "informerscope run" (even a growing one), an exported file, a zip or
-tar archive of either, a trace, a scenario, a lesson, or - for standard input.`
+tar archive of either, a trace, a scenario, a lesson, or - for standard input.
+The name sample is a built-in recording of an operator with bugs.`
 
 // recordingArgs requires a recording and allows at most n arguments.
 func recordingArgs(n int) cobra.PositionalArgs {
@@ -43,113 +45,81 @@ func recordingArgs(n int) cobra.PositionalArgs {
 	}
 }
 
-// formatFlags holds --format and its short form --json.
-type formatFlags struct {
-	format  string
-	asJSON  bool
-	formats []string
-}
-
-func (f *formatFlags) register(cmd *cobra.Command, formats ...string) {
-	f.formats = formats
-	cmd.Flags().BoolVar(&f.asJSON, "json", false, "print one JSON object")
-	cmd.Flags().StringVarP(&f.format, "format", "o", textFormat, "output `format`: "+strings.Join(formats, ", "))
-}
-
-func (f *formatFlags) check(cmd *cobra.Command) error {
-	switch {
-	case !slices.Contains(f.formats, f.format):
-		return cli.Usagef("--format %q: expected %s%s", f.format, strings.Join(f.formats, ", "), sim.Suggest(f.format, f.formats))
-	case f.asJSON && cmd.Flags().Changed("format") && f.format != jsonFormat:
-		return cli.Usagef("--json and --format %s ask for different output", f.format)
-	case f.asJSON:
-		f.format = jsonFormat
-	}
-	return nil
-}
-
 type analyzer struct {
 	source
-	formatFlags
-	failOn, kinds []string
-	finding       int
+	failOn  reportflags.FailOn
+	finding int
 }
 
 func analyzeCommand() *cobra.Command {
-	a := analyzer{kinds: withWatchKinds(rules.Kinds())}
+	var a analyzer
+	kinds := withWatchKinds(rules.Kinds())
 	cmd := &cobra.Command{
 		Use:   "analyze RECORDING",
 		Short: "Find hot loops, stale reads and other problems in a recording",
 		Long: "Print the problems in a recording, with evidence and advice, and what triggered each controller.\n\n" + inputHelp +
-			"\n\n" + strings.Join(cli.Wrap("The kinds of finding are "+strings.Join(a.kinds, ", ")+".", 95), "\n"),
-		Example: `  informerscope analyze rec
+			"\n\n" + strings.Join(cli.Wrap("The kinds of finding are "+strings.Join(kinds, ", ")+".", 95), "\n"),
+		Example: `  informerscope analyze sample
   informerscope analyze rec --json
   informerscope analyze rec --format markdown --finding 1
   informerscope analyze rec --fail-on hot-loop,stale-read`,
 		Args: recordingArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error { return a.run(cmd, args[0]) },
 	}
-	a.formatFlags.register(cmd, textFormat, jsonFormat, markdownFormat, githubFormat)
-	cmd.Flags().IntVar(&a.finding, "finding", 0, "in markdown or github, print only the finding with this `number`")
-	a.anonymiseFlag(cmd)
-	cmd.Flags().StringSliceVar(&a.failOn, "fail-on", nil, "exit with status 1 if there is a warning of these `kinds`, or of any kind with \"all\"")
+	a.Register(cmd, reportflags.Text, reportflags.JSON, reportflags.Markdown, reportflags.GitHub)
+	cmd.Flags().IntVar(&a.finding, "finding", 0, "print only the finding with this `number`")
+	reportflags.Anonymise(cmd, &a.anonymise)
+	a.failOn.Register(cmd, append(kinds, report.Unchecked))
 	cmd.Flags().StringVar(&a.codeDir, "source", "", "read source lines from this `directory` (default: the current Go module)")
 	cmd.Flags().DurationVar(&a.stuckAfter, "stuck-after", time.Duration(analysis.DefaultStuckAfter), "report reconciles that run longer than this")
-	_ = cmd.RegisterFlagCompletionFunc("fail-on", cobra.FixedCompletions(append([]string{"all"}, a.kinds...), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
-	a.reportFlags(cmd)
-	completeFlags(cmd, a.formats...)
+	a.flags(cmd)
+	completeFlags(cmd)
 	return cmd
 }
 
 func (a *analyzer) checkFlags(cmd *cobra.Command) error {
-	if len(a.failOn) == 0 && cmd.Flags().Changed("fail-on") {
-		a.failOn = []string{""} // such as an unset variable, which must not pass silently
+	if a.failOn.IsEmpty(cmd) {
+		a.failOn.Kinds = []string{""} // it must not pass silently
 	}
-	for i := range a.failOn {
-		if a.failOn[i] = strings.TrimSpace(a.failOn[i]); a.failOn[i] != "all" && !slices.Contains(a.kinds, a.failOn[i]) {
-			return cli.Usagef("--fail-on %q: expected all, %s%s", a.failOn[i], strings.Join(a.kinds, ", "), sim.Suggest(a.failOn[i], a.kinds))
-		}
-	}
-	if err := cmp.Or(a.formatFlags.check(cmd), checkFinding(cmd, a.finding)); err != nil {
+	if err := cmp.Or(a.failOn.Check(), a.Check(cmd), checkFinding(cmd, a.finding)); err != nil {
 		return err
 	}
 	switch {
 	case a.stuckAfter <= 0:
 		return cli.Usagef("--stuck-after %s: expected a positive duration", a.stuckAfter)
-	case a.finding > 0 && !a.shares():
-		return cli.Usagef("--finding needs --format markdown or --format github")
+	case a.finding > 0 && a.Format == reportflags.JSON:
+		return cli.Usagef("--finding needs --format text, markdown or github; in JSON, each finding has its number")
 	}
 	return nil
 }
-
-// shares reports whether the format is rendered from the evidence alone.
-func (a *analyzer) shares() bool { return a.format == markdownFormat || a.format == githubFormat }
 
 func (a *analyzer) run(cmd *cobra.Command, name string) error {
 	if err := a.checkFlags(cmd); err != nil {
 		return err
 	}
 	a.simulate = input.SimulateNone
-	if a.format == jsonFormat {
+	if a.Format == reportflags.JSON {
 		a.simulate = input.SimulateStart // for the fields that count reconciles
 	}
-	a.forOthers = a.shares()
+	a.forOthers = a.ForOthers()
 	found, err := a.diagnose(cmd, name)
-	if errors.Is(err, load.ErrEmpty) && a.shares() {
-		return errors.Join(a.share(cmd, &report.Document{Lang: a.lang}), err)
+	if errors.Is(err, load.ErrEmpty) && a.ForOthers() {
+		return errors.Join(a.share(cmd, cmd.OutOrStdout(), &report.Document{Lang: a.Lang}), err)
 	} else if err != nil {
 		return err
 	}
 	d := found.Document()
-	switch a.format {
-	case textFormat:
-		err = d.Text(terminal.Report(cmd.OutOrStdout(), a.lang, a.noColor))
-	case jsonFormat:
+	switch {
+	case a.Format == reportflags.Text && a.finding > 0:
+		err = d.FindingText(a.Terminal(cmd.OutOrStdout()), a.finding)
+	case a.Format == reportflags.Text:
+		err = d.Text(a.Terminal(cmd.OutOrStdout()))
+	case a.Format == reportflags.JSON:
 		err = found.JSON(cmd.OutOrStdout())
 	default:
-		err = a.share(cmd, d)
+		err = a.share(cmd, cmd.OutOrStdout(), d)
 	}
-	return cmp.Or(err, d.Failure(a.failOn))
+	return cmp.Or(err, d.Failure(a.failOn.Kinds))
 }
 
 // Summary prints a few lines about each process in a recording directory, and the story of a failed test. If
@@ -175,9 +145,10 @@ func Summary(w io.Writer, dir string) error {
 	return cmp.Or(r.Summary(out), r.Failures(out))
 }
 
+var errFieldInWatch = cli.Usagef("--field applies only to a recording of a controller")
+
 func whyCommand() *cobra.Command {
 	in, q := source{stuckAfter: time.Duration(analysis.DefaultStuckAfter)}, report.Question{}
-	var output formatFlags
 	var live liveQuestion
 	cmd := &cobra.Command{
 		Use:   "why RECORDING [KEY]",
@@ -189,58 +160,65 @@ fields, the predicate and the handler, and the events that enqueued nothing.
 KEY is [KIND/][NAMESPACE/]NAME or a reconcileID. It can also name a child object, to
 see which reconcile wrote it. The default is the key with the most reconciles.
 
-With KIND/NAME instead of a recording, why reads the current cluster. It prints the object's state,
-and follows owners, dependents and Events to what blocks it. It does the same for kubectl's output
-or a watch, and adds the object's changes, with writers and diffs.
+With KIND/NAME or KIND NAME instead of a recording, why reads the current cluster. It says whether
+the object is ready, blocked or unknown, and prints its status, Events and related objects. It does
+the same for kubectl's output or a dump, where no KEY lists the blocked objects by root cause.
+For a watch, it adds the object's changes.
 
 ` + inputHelp,
-		Example: `  informerscope why rec shop/web
+		Example: `  informerscope why sample
+  informerscope why rec shop/web
   informerscope why rec widget/web -n shop
   informerscope why rec shop/web --controller widget --reconcile 12
   informerscope why rec --test TestReusedName
   informerscope why deploy/web -n shop`,
 		Args:              recordingArgs(3),
-		ValidArgsFunction: completeKey,
+		ValidArgsFunction: live.completeArgument,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case q.Last < 1:
 				return cli.Usagef("--last %d: expected 1 or more", q.Last)
+			case cmd.Flags().Changed("field") && len(origin.Names(q.Field)) == 0:
+				return cli.Usagef("--field %q: expected a name such as replicas or status.phase", q.Field)
 			case q.Depth < 0:
 				return cli.Usagef("--depth %d: expected 0 or more", q.Depth)
 			case q.Reconcile < 1 && cmd.Flags().Changed("reconcile"):
 				return cli.Usagef("--reconcile %d: reconciles are numbered from 1", q.Reconcile)
 			}
-			if err := output.check(cmd); err != nil {
+			if err := in.Check(cmd); err != nil {
 				return err
 			}
 			if err := checkTest(cmd, q.Test, len(args) > 1, "namespace", "controller", "last", "reconcile", "depth"); err != nil {
 				return err
 			}
-			q.Causes = in.all || cmd.Flags().Changed("last") || cmd.Flags().Changed("depth")
-			if live.parse(args) {
-				return live.run(cmd, args[0], q.Namespace, &in, output.format == jsonFormat)
+			q.Causes = in.All || cmd.Flags().Changed("last") || cmd.Flags().Changed("depth")
+			if live.parse(cmd, args) {
+				return live.run(cmd, args[0], q.Namespace, &in)
 			}
-			if err := rejectFlags(cmd, "applies only to a cluster: give KIND/NAME and no file", "context", "kubeconfig", "allow-insecure"); err != nil {
+			if err := rejectFlags(cmd, "applies only to a cluster: give KIND/NAME and no file", clusterflags.Names...); err != nil {
 				return err
 			}
 			q.Key = strings.Join(args[1:], "/")         // kubectl also takes KIND NAME
 			if q.Controller == "" && q.Reconcile == 0 { // only the simulated controller has these
 				in.simulate = input.SimulateNone
 			}
-			found, err := in.diagnose(cmd, args[0])
+			found, err := in.answerer(cmd, args[0], &q)
 			if err != nil {
 				return err
 			}
 			if in.watch != nil && q.Test != "" {
 				return errTestInWatch
 			}
+			if in.watch != nil && q.Field != "" {
+				return errFieldInWatch
+			}
 			if in.watch != nil && !cmd.Flags().Changed("last") {
 				q.Last = defaultChanges
 			}
-			if output.format == jsonFormat {
+			if in.Format == reportflags.JSON {
 				return found.WhyJSON(cmd.OutOrStdout(), q)
 			}
-			return found.Why(terminal.Report(cmd.OutOrStdout(), in.lang, in.noColor), q)
+			return found.Why(in.Terminal(cmd.OutOrStdout()), q)
 		},
 	}
 	cmd.Flags().StringVarP(&q.Namespace, "namespace", "n", "", "`namespace` of the key")
@@ -248,11 +226,14 @@ or a watch, and adds the object's changes, with writers and diffs.
 	cmd.Flags().IntVar(&q.Last, "last", 3, "`number` of reconciles to show")
 	cmd.Flags().IntVar(&q.Reconcile, "reconcile", 0, "show only the key's reconcile with this `number`")
 	cmd.Flags().IntVar(&q.Depth, "depth", 4, "`number` of earlier reconciles to follow")
+	cmd.Flags().StringVar(&q.Field, "field", "", "list the statements that computed the field with this `name`")
 	cmd.Flags().StringVar(&q.Test, "test", "", "in place of KEY, explain the objects that the test with this `name` touched")
 	cmd.Flags().StringVar(&in.codeDir, "source", "", "read source lines from this `directory` (default: the current Go module)")
-	live.flags(cmd)
-	output.register(cmd, textFormat, jsonFormat)
-	in.reportFlags(cmd)
-	completeFlags(cmd, output.formats...)
+	in.flags(cmd)
+	live.Register(cmd)
+	in.Register(cmd, reportflags.Text, reportflags.JSON)
+	reportflags.Anonymise(cmd, &in.anonymise)
+	_ = cmd.RegisterFlagCompletionFunc("namespace", live.completeNamespace) // the flag exists
+	completeFlags(cmd)
 	return cmd
 }

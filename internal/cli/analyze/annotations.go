@@ -23,7 +23,7 @@ const maxAnnotations = 10
 func (s *shared) github(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	if s.unchecked() {
-		fmt.Fprintln(out, annotation("warning", s.say("shared.unchecked")+"\n\n"+startManager, "title", s.say("shared.unchecked.title")))
+		fmt.Fprintln(out, annotation("warning", s.say("shared.unchecked"), "title", s.say("shared.unchecked.title")))
 		return out.Flush()
 	}
 	var warnings, notices [][]string // the annotations of each finding

@@ -13,6 +13,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -36,7 +37,7 @@ func fromRecording(names func(cmd *cobra.Command, r *report.Report) []string) co
 		quiet := &cobra.Command{}
 		quiet.SetContext(ctx)
 		quiet.SetErr(io.Discard)
-		in := source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}
+		in := source{Flags: reportflags.Flags{Lang: "en"}, stuckAfter: time.Duration(analysis.DefaultStuckAfter)}
 		r, err := in.report(quiet, args[0])
 		if err != nil {
 			return nil, cobra.ShellCompDirectiveNoFileComp
@@ -91,22 +92,46 @@ var flagNames = map[string]func(*cobra.Command, *report.Report) []string{
 	},
 }
 
-// completeFlags offers formats, and names from the recording for the flags that cmd has.
-func completeFlags(cmd *cobra.Command, formats ...string) {
-	// Registering fails only for a flag that the command does not have.
-	_ = cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
+// completeFlags offers names from the recording for the flags that cmd has.
+func completeFlags(cmd *cobra.Command) {
+	// Registering fails only for a flag that the command does not have, or that it completes itself.
 	for flag, names := range flagNames {
 		_ = cmd.RegisterFlagCompletionFunc(flag, fromRecording(names))
 	}
 }
 
-// completeKey offers files for the recording, and then its keys.
-func completeKey(cmd *cobra.Command, args []string, start string) ([]string, cobra.ShellCompDirective) {
-	switch len(args) {
-	case 0:
-		return nil, cobra.ShellCompDirectiveDefault
-	case 1:
-		return fromRecording(keyNames)(cmd, args, start)
+// completeArgument offers files or the cluster's objects, and after a recording its keys.
+func (l *liveQuestion) completeArgument(cmd *cobra.Command, args []string, start string) ([]string, cobra.ShellCompDirective) {
+	switch {
+	case len(args) == 0:
+		return l.completeFirst(cmd, start)
+	case len(args) > 1:
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	case l.isKind(cmd, args[0]):
+		return l.ObjectNames(cmd, args[0], start), cobra.ShellCompDirectiveNoFileComp
 	}
-	return nil, cobra.ShellCompDirectiveNoFileComp
+	return fromRecording(keyNames)(cmd, args, start)
+}
+
+// completeFirst offers the objects that match KIND/NAME, or else files.
+func (l *liveQuestion) completeFirst(cmd *cobra.Command, start string) ([]string, cobra.ShellCompDirective) {
+	if kind, _, ok := strings.Cut(start, "/"); ok && l.isKind(cmd, kind) {
+		if objects, directive := l.CompleteObjects(cmd, nil, start); len(objects) > 0 {
+			return objects, directive
+		}
+	}
+	return nil, cobra.ShellCompDirectiveDefault
+}
+
+// isKind reports whether why would read the cluster if a name followed the word.
+func (l *liveQuestion) isKind(cmd *cobra.Command, word string) bool {
+	return l.parse(cmd, []string{word, "name"})
+}
+
+// completeNamespace offers the namespaces of the recording or the cluster that the command line names.
+func (l *liveQuestion) completeNamespace(cmd *cobra.Command, args []string, start string) ([]string, cobra.ShellCompDirective) {
+	if len(args) == 0 || l.parse(cmd, args) || l.isKind(cmd, args[0]) {
+		return l.CompleteNamespaces(cmd, args, start)
+	}
+	return fromRecording(flagNames["namespace"])(cmd, args, start)
 }

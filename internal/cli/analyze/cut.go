@@ -188,7 +188,7 @@ func testFilter(t *story.Teller, test story.Test, touched []*story.Story, a *ana
 // hasActivity reports whether a cut has more than the state of the caches and their watches.
 func hasActivity(rec *trace.Recorder, f cut.Filter) bool {
 	for e := range rec.Range(1, rec.Len()) {
-		isWork := e.Op == trace.QueueGet || e.Op == trace.QueueDone || e.Op == trace.StorePut || e.Op == trace.StoreDel || e.Op == trace.WriteSend
+		isWork := e.Op == trace.QueueGet || e.Op == trace.QueueDone || e.Op == trace.DirectBegin || e.Op == trace.StorePut || e.Op == trace.StoreDel || e.Op == trace.WriteSend
 		isAnything := f.Keys == nil && f.Controllers == nil && e.Op != trace.Heartbeat && e.Op != trace.HandlerAdd && e.Op != trace.WriteManager
 		if (isWork || isAnything) && e.Flag&trace.Restated == 0 && e.At >= f.Since {
 			return true

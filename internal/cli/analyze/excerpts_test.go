@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-const sample = "../../../web/samples/operator.rec"
+const sampleRecording = "../../../web/samples/operator.rec"
 
 func TestSourceIsPrintedAndExportedOnlyOnRequest(t *testing.T) {
 	const line = "return r.Create(ctx, pod) // BUG stale-read"
@@ -18,9 +18,9 @@ func TestSourceIsPrintedAndExportedOnlyOnRequest(t *testing.T) {
 		code       int
 		want, none string
 	}{
-		{[]string{"export", sample, "-o", "-"}, 0, "pool_controller.go", "BUG"},
-		{[]string{"export", sample, "-o", "-", "--anonymise"}, 0, "informerscope-trace", "BUG"},
-		{[]string{"export", sample, "-o", plain}, 0, "Wrote", "source code"},
+		{[]string{"export", sampleRecording, "-o", "-"}, 0, "pool_controller.go", "BUG"},
+		{[]string{"export", sampleRecording, "-o", "-", "--anonymise"}, 0, "informerscope-trace", "BUG"},
+		{[]string{"export", sampleRecording, "-o", plain}, 0, "Wrote", "source code"},
 		{[]string{"analyze", plain}, 0, line, "pool_controller.go:89 was not found"}, // the test runs in the module
 		{[]string{"analyze", plain, "--source", empty}, 0, "was not found", line},
 		{[]string{"export", plain, "-o", carried, "--source", "../../../examples"}, 0, "contains the source code", "has none"},

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/perfetto"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
@@ -42,7 +43,7 @@ type export struct {
 }
 
 func exportCommand(app htmlreport.App) *cobra.Command {
-	e := export{app: app, names: anonymise.New(), source: source{lang: "en", stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
+	e := export{app: app, names: anonymise.New(), source: source{stuckAfter: time.Duration(analysis.DefaultStuckAfter)}}
 	cmd := &cobra.Command{
 		Use:   "export RECORDING -o FILE",
 		Short: "Write a recording or a watch as one file to share, or for Perfetto",
@@ -64,13 +65,14 @@ The perfetto format is for ui.perfetto.dev, which shows causes as flow arrows.
 	}
 	cmd.Flags().StringVarP(&e.output, "output", "o", "", "`file` to write, or - for standard output")
 	cmd.Flags().StringVar(&e.format, "format", "", "trace, watch, html or perfetto (default: html for .html, watch for a saved or cut watch, perfetto for .json and .json.gz, otherwise trace)")
-	e.anonymiseFlag(cmd)
+	reportflags.Anonymise(cmd, &e.anonymise)
 	cmd.Flags().StringVar(&e.mapping, "mapping", "", "with --anonymise, write the original of each pseudonym to this `file`")
 	cmd.Flags().StringVar(&e.codeDir, "source", "", "include the source lines around recorded calls and the functions that reconciles ran, from this `directory`")
-	cmd.Flags().StringVar(&e.lang, "lang", "en", "`language` of an HTML file, en or zh; without this flag, its viewer follows the browser")
+	cmd.Flags().StringVar(&e.Lang, "lang", "en", "`language` of an HTML file, en or zh; without this flag, its viewer follows the browser")
 	e.cutFlags.register(cmd)
 	e.flags(cmd)
-	completeFlags(cmd, exportFormats...)
+	_ = cmd.RegisterFlagCompletionFunc("format", cobra.FixedCompletions(exportFormats, cobra.ShellCompDirectiveNoFileComp)) // the flag exists
+	completeFlags(cmd)
 	return cmd
 }
 
@@ -93,7 +95,7 @@ func (e *export) check() error {
 	if err := outfile.CheckFormat(e.output); err != nil {
 		return cli.Usagef("--output %q: %v", e.output, err)
 	}
-	if _, err := cli.Lang(e.lang); err != nil {
+	if _, err := cli.Lang(e.Lang); err != nil {
 		return err
 	}
 	return e.checkCode()
@@ -124,6 +126,7 @@ func (e *export) run(cmd *cobra.Command, name string) error {
 	if err := cmp.Or(e.check(), e.checkCut(cmd)); err != nil {
 		return err
 	}
+	reportflags.WarnIfFormat(cmd.ErrOrStderr(), e.output)
 	p := newProgress(cmd.ErrOrStderr(), "Reading")
 	in, err := e.find(cmd, name, p)
 	var files []*trace.File

@@ -51,7 +51,7 @@ func (e *export) writeHTML(cmd *cobra.Command, w io.Writer, files []*trace.File)
 	if err != nil {
 		return err
 	}
-	r.Lang = e.lang
+	r.Lang = e.Lang
 	names, opened, first := processNames(files), "", analysis.Severity("")
 	for i, p := range r.Processes {
 		p.Source = excerpt.Carried(files[i])
@@ -89,7 +89,7 @@ func WatchPage(app htmlreport.App) func(w io.Writer, watch io.Reader, name, lang
 // pageLang returns the language of an HTML file, or "" if its viewer follows the browser.
 func (e *export) pageLang(cmd *cobra.Command) string {
 	if cmd.Flags().Changed("lang") {
-		return e.lang
+		return e.Lang
 	}
 	return ""
 }

@@ -188,6 +188,7 @@ func anonymised(read entries, names *anonymise.Anonymiser) entries {
 		})
 		found := original.Genuine("")
 		for i := range found {
+			found[i].Anonymised = true
 			ref := &found[i].Object
 			masked := anonymiseType(names, &changes.Type{APIVersion: ref.Group + "/v1", Kind: ref.Kind})
 			if ref.Group != "" {

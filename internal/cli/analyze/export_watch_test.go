@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -96,7 +97,10 @@ func TestCuttingAWatch(t *testing.T) {
 func TestAFailedExportLeavesTheTargetOfALink(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.Symlink("target.jsonl", "link.jsonl"); err != nil {
-		t.Skip(err)
+		if runtime.GOOS == "windows" {
+			t.Skip("creating a symbolic link needs a privilege:", err)
+		}
+		t.Fatal(err)
 	}
 	watch := synthetic.Watch(true)
 	run(t, watch, "export", "-", "-o", "link.jsonl")

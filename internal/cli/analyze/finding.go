@@ -16,6 +16,7 @@ import (
 type Selector struct {
 	Number                int
 	Process, Source, Lang string
+	Anonymise             bool
 }
 
 // Finding reads the input and returns the finding, with its source lines if there are any.
@@ -23,7 +24,8 @@ func (q Selector) Finding(cmd *cobra.Command, name string) (*evidence.Finding, e
 	if err := checkFinding(cmd, q.Number); err != nil {
 		return nil, nil, err
 	}
-	in := source{process: q.Process, codeDir: q.Source, lang: q.Lang, stuckAfter: time.Duration(analysis.DefaultStuckAfter), simulate: input.SimulateNone}
+	in := source{process: q.Process, codeDir: q.Source, anonymise: q.Anonymise, stuckAfter: time.Duration(analysis.DefaultStuckAfter), simulate: input.SimulateNone}
+	in.Lang = q.Lang
 	found, err := in.diagnose(cmd, name)
 	if err != nil {
 		return nil, nil, err

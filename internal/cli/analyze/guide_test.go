@@ -12,11 +12,11 @@ import (
 // The guides show the first finding of the sample recording, and a story. make docs updates them.
 func TestDocsAreCurrent(t *testing.T) {
 	t.Chdir("../../..")
-	const recording = "web/samples/operator.rec"
+	const recording = "sample"
 	for line, bug := range map[string]string{"analyze " + recording: "// BUG hot-loop", "why " + recording + " help-center": "// BUG never-ready"} {
 		args := append(strings.Fields(line), "--source", "examples")
 		code, report, errs := run(t, "", args...)
-		paragraphs := strings.Split(strings.ReplaceAll(report, recording, "rec"), "\n\n")
+		paragraphs := strings.Split(report, "\n\n")
 		at := slices.IndexFunc(paragraphs, func(p string) bool { return strings.Contains(p, bug) })
 		if code != 0 || at < 1 {
 			t.Fatalf("%s: want %q in\n%s%s", line, bug, report, errs)

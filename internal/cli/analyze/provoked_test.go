@@ -130,3 +130,22 @@ func TestALeadNamesTheWarningOfItsCallSite(t *testing.T) {
 	})
 	refute(t, map[string]string{"why rec --test other-line": see, "why rec --test other-verb": see})
 }
+
+func TestValuesInAStoredCommandAreNotShared(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Provoke("env API_TOKEN=hunter2 make test", "")
+	s.Create("shop/web")
+	r := s.Widget.Start("shop/web")
+	r.InjectError(s.Widgets, synthetic.Request{Verb: trace.VerbUpdate, Key: "shop/web"})
+	r.Succeed()
+	s.Sleep(time.Minute)
+	s.Create("shop/api")
+	record(t, s.Rec)
+	for _, command := range []string{"analyze rec", "analyze rec --json", "analyze rec --format markdown",
+		"export rec -o -", "export rec -o - --finding 1", "export rec -o - --source ."} {
+		_, stdout, stderr := run(t, "", strings.Fields(command)...)
+		if strings.Contains(stdout, "hunter2") || !strings.Contains(stdout, "env API_TOKEN=… make test") {
+			t.Errorf("%s printed\n%s%s", command, stdout, stderr)
+		}
+	}
+}

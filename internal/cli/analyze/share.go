@@ -13,15 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/wasm/text"
-)
-
-// The values of analyze --format.
-const (
-	textFormat     = "text"
-	jsonFormat     = "json"
-	markdownFormat = "markdown"
-	githubFormat   = "github"
 )
 
 const (
@@ -43,8 +36,15 @@ type shared struct {
 	showsCode bool
 }
 
+// Share prints a report in the format markdown or github.
+func Share(cmd *cobra.Command, w io.Writer, d *report.Document, format string) error {
+	var a analyzer
+	a.Format = format
+	return a.share(cmd, w, d)
+}
+
 // share prints Markdown or annotations.
-func (a *analyzer) share(cmd *cobra.Command, d *report.Document) error {
+func (a *analyzer) share(cmd *cobra.Command, w io.Writer, d *report.Document) error {
 	if a.finding > 0 {
 		if _, _, err := d.Locate(a.finding); err != nil {
 			return err
@@ -57,10 +57,10 @@ func (a *analyzer) share(cmd *cobra.Command, d *report.Document) error {
 	if !a.anonymise && d.HasValues && len(d.Findings()) > 0 {
 		defer noteValues(cmd, "the report contains field values")
 	}
-	if a.format == githubFormat {
-		return s.github(cmd.OutOrStdout())
+	if a.Format == reportflags.GitHub {
+		return s.github(w)
 	}
-	return s.markdown(cmd.OutOrStdout())
+	return s.markdown(w)
 }
 
 func (s *shared) say(key string, args ...string) string { return text.In(s.Lang, key, args...) }
@@ -87,12 +87,6 @@ func (s *shared) unchecked() bool {
 	}
 	return true
 }
-
-// startManager is the code that Kubebuilder's test suite lacks.
-const startManager = `mgr, err := ctrl.NewManager(cfg, ctrl.Options{Scheme: scheme.Scheme, Metrics: metricsserver.Options{BindAddress: "0"}})
-Expect(err).NotTo(HaveOccurred())
-Expect((&WidgetReconciler{Client: mgr.GetClient(), Scheme: mgr.GetScheme()}).SetupWithManager(mgr)).To(Succeed())
-go func() { defer GinkgoRecover(); Expect(mgr.Start(ctx)).To(Succeed()) }()`
 
 // markdown prints a report that fits in an issue. If it is too long, it leaves out processes without findings,
 // then the findings that are only listed, and then those that are drawn.
@@ -128,7 +122,7 @@ func (s *shared) page(drawn, listed, quiet int) (page string, shown int) {
 		rows = math.MaxInt
 	}
 	if s.unchecked() {
-		blocks = append(blocks, "### "+s.say("shared.unchecked.title"), s.say("shared.unchecked"), "```go\n"+startManager+"\n```")
+		blocks = append(blocks, "### "+s.say("shared.unchecked.title"), s.say("shared.unchecked"))
 	}
 	room, hidden := map[evidence.Severity]int{evidence.Warning: listed, evidence.Note: listed}, 0
 	for _, section := range s.Sections {
@@ -167,6 +161,9 @@ func (s *shared) page(drawn, listed, quiet int) (page string, shown int) {
 		}
 		if len(section.Findings) == 0 && !section.Idle {
 			blocks = append(blocks, markdown.Text(section.Verdict))
+			for _, activity := range section.Activity {
+				blocks = append(blocks, markdown.Section(activity, rows, s.Lang))
+			}
 		}
 		for _, provoked := range []evidence.Section{section.Leads, section.Overview.Faults} {
 			if len(provoked.Rows) > 0 && s.only == 0 {

@@ -128,8 +128,8 @@ func TestCISaysWhenNothingWasChecked(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(t, map[string]string{
-		"analyze rec --format github":     "0 ::warning title=Nothing was checked::No controller ran",
-		"analyze rec --format markdown":   "0 mgr.Start(ctx)",
+		"analyze rec --format github":     "0 ::warning title=Nothing was checked::No reconcile was recorded",
+		"analyze rec --format markdown":   "0 No reconcile was recorded",
 		"analyze empty --format markdown": "1 ### Nothing was checked",
 	})
 }

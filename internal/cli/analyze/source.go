@@ -15,11 +15,14 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
+	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
 	"github.com/informerscope/informerscope/internal/cli/watchreport"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -29,25 +32,27 @@ import (
 
 // source holds the flags that say what to read and how to report it.
 type source struct {
-	process, lang string
-	codeDir       string // --source
-	all, noColor  bool
-	anonymise     bool
-	stuckAfter    time.Duration
+	reportflags.Flags
+	process    string
+	codeDir    string // --source
+	anonymise  bool
+	stuckAfter time.Duration
 
 	// Unless simulate is input.SimulateAll, the report on a watch is about the watch itself, and not about
 	// the simulated controller that plays it.
 	simulate  input.Simulation
 	forOthers bool             // the report does not show the user's folders
 	watch     *changes.Tracker // the result, if the report is about a watch
+
+	wantsObjects bool               // keep every object of a list, a dump or a watch
+	objects      *blocking.Snapshot // the result
 }
 
 // diagnosis is the result for a recording or for a watch.
 type diagnosis interface {
 	Document() *report.Document
 	JSON(io.Writer) error
-	Why(io.Writer, report.Question) error
-	WhyJSON(io.Writer, report.Question) error
+	answerer
 }
 
 func (s *source) diagnose(cmd *cobra.Command, name string) (diagnosis, error) {
@@ -55,7 +60,7 @@ func (s *source) diagnose(cmd *cobra.Command, name string) (diagnosis, error) {
 	if err != nil || s.watch == nil {
 		return r, err
 	}
-	watch := watchreport.Report{Tracker: s.watch, Name: name, Path: name, Lang: s.lang, All: s.all, Simulated: r}
+	watch := watchreport.Report{Tracker: s.watch, Name: name, Path: name, Lang: s.Lang, All: s.All, Simulated: r}
 	switch {
 	case s.anonymise:
 		watch.Name, watch.Path = anonymousWatch, ""
@@ -72,18 +77,7 @@ func (s *source) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&s.process, "process", "", "use only the process with this folder `name`, program or pid")
 }
 
-func (s *source) reportFlags(cmd *cobra.Command) {
-	s.flags(cmd)
-	cmd.Flags().BoolVar(&s.all, "all", false, "do not shorten lists and notes")
-	cmd.Flags().StringVar(&s.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	cmd.Flags().BoolVar(&s.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
-	cli.CompleteFlags(cmd)
-}
-
 func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error) {
-	if _, err := cli.Lang(s.lang); err != nil {
-		return nil, err
-	}
 	tree, err := s.openCode()
 	if err != nil {
 		return nil, err
@@ -93,12 +87,8 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 		return nil, err
 	}
 	if s.anonymise {
-		names, processes := anonymise.New(), segments.Namer{}
-		for i, f := range files {
-			files[i] = names.Copy(f)
-			files[i].Name, files[i].TruncatedAt = processes.Name(files[i].Recorder.Process, ""), f.TruncatedAt
-		}
-		name = "RECORDING"
+		anonymiseProcesses(anonymise.New(), files)
+		name = anonymousRecording
 	}
 	r, err := s.analyze(cmd, name, files)
 	if err != nil {
@@ -110,10 +100,16 @@ func (s *source) report(cmd *cobra.Command, name string) (*report.Report, error)
 	return r, nil
 }
 
-func (s *source) anonymiseFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&s.anonymise, "anonymise", false, "replace names, map keys, errors, values and source paths with pseudonyms")
-	cmd.Flags().BoolVar(&s.anonymise, "anonymize", false, "same as --anonymise")
-	cmd.Flags().Lookup("anonymize").Hidden = true
+// anonymousRecording replaces the path of an anonymised recording.
+const anonymousRecording = "RECORDING"
+
+// anonymiseProcesses replaces each element of files with an anonymised copy.
+func anonymiseProcesses(names *anonymise.Anonymiser, files []*trace.File) {
+	processes := segments.Namer{}
+	for i, f := range files {
+		files[i] = names.Copy(f)
+		files[i].Name, files[i].TruncatedAt = processes.Name(files[i].Recorder.Process, ""), f.TruncatedAt
+	}
 }
 
 func (s *source) analyze(cmd *cobra.Command, name string, files []*trace.File) (*report.Report, error) {
@@ -121,7 +117,7 @@ func (s *source) analyze(cmd *cobra.Command, name string, files []*trace.File) (
 	defer p.finish()
 	r, err := report.New(cmd.Context(), name, files, int64(s.stuckAfter), p.update)
 	if err == nil {
-		r.Lang, r.All = s.lang, s.all
+		r.Lang, r.All = s.Lang, s.All
 	}
 	return r, err
 }
@@ -139,6 +135,9 @@ func (s *source) read(cmd *cobra.Command, name string) ([]*trace.File, error) {
 		return nil, err
 	}
 	defer in.Close()
+	if s.wantsObjects && in.HasObjects() {
+		return nil, s.readObjects(cmd, in, p)
+	}
 	if s.anonymise && s.simulate != input.SimulateAll {
 		if isWatch, _ := in.IsWatch(); isWatch {
 			return s.decodeAnonymised(cmd, in, p)
@@ -149,10 +148,16 @@ func (s *source) read(cmd *cobra.Command, name string) ([]*trace.File, error) {
 
 // find searches the input. If it can, it also applies --process, so that other processes are never read.
 func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *load.Input, err error) {
-	if name == "-" {
-		in, err = load.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update)
+	var options []load.Option
+	if s.wantsObjects {
+		options = append(options, load.OrObjects)
+	}
+	if recording, ok := sample.Open(name); ok {
+		in, err = load.FindIn(cmd.Context(), name, recording, p.update, options...)
+	} else if name == "-" {
+		in, err = load.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update, options...)
 	} else {
-		in, err = load.Find(cmd.Context(), name, p.update)
+		in, err = load.Find(cmd.Context(), name, p.update, options...)
 	}
 	if err != nil {
 		return nil, printable(err)
@@ -234,7 +239,7 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 	}
 	if s.simulate != input.SimulateAll && rec.Changes != nil {
 		if s.process != "" {
-			return nil, cli.Usagef("--process applies only to a recording of a controller, not to a watch")
+			return nil, errProcessInWatch
 		}
 		s.watch, rec.Notices = rec.Changes, slices.DeleteFunc(rec.Notices, aboutSimulation)
 	}
@@ -247,7 +252,7 @@ func (s *source) decode(cmd *cobra.Command, name string, in *load.Input, p *prog
 
 func (s *source) notify(cmd *cobra.Command, notices []*input.Message) {
 	for _, notice := range notices {
-		note(cmd, notice.In(s.lang))
+		note(cmd, notice.In(s.Lang))
 	}
 }
 
@@ -255,7 +260,11 @@ func note(cmd *cobra.Command, what string) { terminal.Say(cmd.ErrOrStderr(), "no
 
 // noteValues warns before a user shares private data.
 func noteValues(cmd *cobra.Command, what string) {
-	note(cmd, what+"; use --anonymise to replace names and values")
+	how := "use --anonymise"
+	if cmd.Flags().Lookup("anonymise") == nil {
+		how = "save the watch with -o, and use analyze --anonymise"
+	}
+	note(cmd, what+"; "+how+" to replace names and values")
 }
 
 func simulate(lesson *scenarios.Lesson) ([]*trace.File, error) {

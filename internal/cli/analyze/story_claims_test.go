@@ -92,7 +92,7 @@ func TestOwnObjectsComeBeforeTheParents(t *testing.T) {
 		s.Emit(trace.Event{Op: trace.TestEnd, A: 2, After: trace.TestFailed}, 0, 0)
 	})
 	record(t, s.Rec)
-	expect(t, map[string]string{"why rec --test spec": "0 Test failed: spec\n\nWidget shop/web"})
+	expect(t, map[string]string{"why rec --test spec": "0 Test failed: spec\n  Its last step: Create Widget shop/web · no response yet\n  Last write: The code under test sent no recorded write to it.\n\nWidget shop/web"})
 }
 
 func TestFailureInATestHelper(t *testing.T) {

@@ -287,11 +287,13 @@ func TestStartFromATest(t *testing.T) {
 	s.Test(2, "TestWeb/reuses_a_name", "shop/web", trace.TestFailed, s.ReuseName)
 	s.Test(3, "TestWeb/reuses_a_name", "shop/web", 0, func() { s.Create("shop/web") })
 	record(t, s.Rec)
-	const state = "Test failed: TestWeb/reuses_a_name · widget_test.go:75\n\nWidget shop/web: No phase"
+	const state = "returned at widget_controller.go:11\n\nWidget shop/web: No phase"
 	run(t, "", "export", "rec", "--test", "reuses a name", "-o", "cut.jsonl")
 	expect(t, map[string]string{
 		"why rec --test TestWeb/reuses_a_name": "0 " + state,
 		"why cut.jsonl --test web":             "0 " + state,
+		"why rec --test reuses":                "0 Test failed: TestWeb/reuses_a_name · widget_test.go:75\n",
+		"why rec --test web":                   "0 widget_controller.go:5 · returned here",
 		"why cut.jsonl cart":                   "1 no queue, informer or write saw",
 		"why rec --test web --json":            `0 "result": "failed"`,
 		"why rec --test cart":                  "0 Phase Pending",

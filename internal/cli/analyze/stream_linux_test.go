@@ -66,7 +66,7 @@ func BenchmarkWatchMemory(b *testing.B) {
 	if err := errors.Join(w.Flush(), f.Close()); err != nil {
 		b.Fatal(err)
 	}
-	for _, format := range []string{textFormat, jsonFormat} {
+	for _, format := range []string{"text", "json"} {
 		b.Run(format, func(b *testing.B) { reportPeak(b, "analyze", f.Name(), "--format", format) })
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -138,4 +139,27 @@ func TestCopiesKeepWhatTheScanFound(t *testing.T) {
 	if data, _ := os.ReadFile("shared.jsonl"); strings.Contains(string(data), "shop") || strings.Contains(string(data), "example") {
 		t.Errorf("the anonymised file has a name:\n%s", data)
 	}
+}
+
+func TestAnonymisingKeepsTheWarningsOfRecordedWatches(t *testing.T) {
+	paths, _ := filepath.Glob("../watchreport/testdata/*.jsonl.gz")
+	warnings, found := regexp.MustCompile(`warning \[.*?]|OOMKilled|ImagePullBackOff|original watch`), 0
+	for _, path := range paths {
+		want := warnings.FindAllString(onWatch(t, 0, "analyze", path), -1)
+		got := warnings.FindAllString(onWatch(t, 0, "analyze", path, "--anonymise"), -1)
+		if found += len(want); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", path, got, want)
+		}
+	}
+	if found == 0 {
+		t.Error("no watch has a warning")
+	}
+}
+
+func TestAnAllClearSaysWhatHappened(t *testing.T) {
+	const quiet = "../watchreport/testdata/healthy-releases.jsonl.gz"
+	for _, format := range []string{"text", "markdown"} {
+		wantAll(t, onWatch(t, 0, "analyze", quiet, "--format", format), "No problem was found", "Deployment healthy-releases/web", "Fields: ", "Writers: .*helm", "rollouts bring new images")
+	}
+	wantAll(t, onWatch(t, 0, "analyze", quiet, "--json"), `"setAside"`, `"exemption": "release"`)
 }

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,40 +12,18 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/clusterreader"
-	"github.com/informerscope/informerscope/internal/cli/terminal"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/live/blocking"
-	"github.com/informerscope/informerscope/internal/live/resourcename"
 	"github.com/informerscope/informerscope/server/cli"
-	"github.com/informerscope/informerscope/server/upstream"
 )
 
 // liveQuestion is a question about an object in the current cluster.
 type liveQuestion struct {
-	upstream.Options
+	clusterflags.Connection
 	resource, namespace, name string
-}
-
-func (l *liveQuestion) flags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&l.Context, "context", "", "`name` of the kubeconfig context")
-	cmd.Flags().StringVar(&l.Kubeconfig, "kubeconfig", "", "kubeconfig `file`")
-	cmd.Flags().BoolVar(&l.AllowInsecure, "allow-insecure", false, "accept insecure-skip-tls-verify")
-}
-
-// parse reports whether the arguments are KIND/[NAMESPACE/]NAME, and not a path that exists.
-func (l *liveQuestion) parse(args []string) bool {
-	parts := strings.Split(args[0], "/")
-	resource, err := resourcename.Normalize(parts[0])
-	if len(args) > 1 || len(parts) < 2 || len(parts) > 3 || err != nil {
-		return false
-	}
-	if l.resource, l.name = resource, parts[len(parts)-1]; len(parts) == 3 {
-		l.namespace = parts[1]
-	}
-	if _, err := os.Stat(args[0]); !errors.Is(err, fs.ErrNotExist) {
-		return false
-	}
-	return l.name != ""
+	pathExists                bool // the first argument is also a path, which holds no input
 }
 
 // rejectFlags returns an error for the first of some flags that was given.
@@ -60,51 +36,61 @@ func rejectFlags(cmd *cobra.Command, why string, names ...string) error {
 	return nil
 }
 
-func (l *liveQuestion) run(cmd *cobra.Command, arg, namespace string, in *source, asJSON bool) error {
-	if _, err := cli.Lang(in.lang); err != nil {
-		return err
-	}
+func (l *liveQuestion) run(cmd *cobra.Command, arg, namespace string, in *source) error {
 	if l.namespace != "" && namespace != "" && l.namespace != namespace {
 		return cli.Usagef("%s and -n %s name different namespaces", arg, namespace)
 	}
 	// The argument can also be a mistyped path.
 	notFile := func(err error) error {
+		if l.pathExists {
+			return printable(fmt.Errorf("%s holds no recording and no kubectl output, and it is not an object in a cluster: %w", arg, err))
+		}
 		return printable(fmt.Errorf("%w, and it is not an object in a cluster: %v", cli.NotThere(arg, fs.ErrNotExist), err))
 	}
 	if namespace = cmp.Or(l.namespace, namespace); namespace != "" && len(validation.IsDNS1123Label(namespace)) > 0 {
 		return notFile(fmt.Errorf("%q is not a valid namespace", namespace))
 	}
+	if in.anonymise {
+		return cli.Usagef("%s is not a file, and %w", cli.Printable(arg), errAnonymiseObjects)
+	}
 	l.UserAgent = "informerscope"
-	cluster, err := upstream.Load(l.Options)
+	l.RequestsPerSecond = clusterreader.RequestsPerSecond
+	cluster, err := l.Load()
 	if err != nil {
-		return notFile(errors.New(strings.Replace(err.Error(), ", or use --demo for a simulated cluster", "", 1)))
+		return notFile(errors.New(err.Error())) // a mistyped path is not a usage error
 	}
 	p := newProgress(cmd.ErrOrStderr(), "Reading")
 	defer p.finish()
 	reader, err := clusterreader.New(cmd.Context(), cluster, func(bytes int64) { p.update(bytes, 0) })
 	if err != nil {
-		return printable(fmt.Errorf("%s is not a file; context %q at %s: %w", arg, cluster.Context(), cluster.Address(), err))
+		return printable(fmt.Errorf("%s is not a file; context %q at %s: %w", arg, cluster.Context(), cluster.Address(), l.DiscoveryError(err)))
 	}
 	resource, known := reader.Resolve(l.resource)
-	if !known {
+	if unavailable := reader.Unavailable(); !known && unavailable != "" {
+		return notFile(fmt.Errorf("context %q does not list %q, which may belong to an unavailable API: %s; check with kubectl get apiservices", cluster.Context(), l.resource, unavailable))
+	} else if !known {
 		return notFile(fmt.Errorf("context %q has no resource type %q; see kubectl api-resources", cluster.Context(), l.resource))
 	}
-	if err := rejectFlags(cmd, "applies only to a recording", "controller", "last", "reconcile", "depth", "process", "test", "source"); err != nil {
+	if err := rejectFlags(cmd, "applies only to a recording", recordingFlags...); err != nil {
 		return err
+	}
+	reader.Connection = l.Connection
+	if !in.All {
+		reader.LimitFor(resource)
 	}
 	object, err := reader.Named(resource, cmp.Or(namespace, cluster.Namespace(), "default"), l.name)
 	if err != nil {
 		return printable(fmt.Errorf("context %q: %w", cluster.Context(), err))
 	}
-	story := blocking.Follow(reader, object)
+	story := blocking.Follow(reader, object, in.All)
 	if p.finish(); cmd.Context().Err() != nil {
 		return cmd.Context().Err()
 	}
-	if asJSON {
-		return report.WriteJSON(cmd.OutOrStdout(), map[string]any{"state": story})
+	if in.Format == reportflags.JSON {
+		return report.WriteJSON(cmd.OutOrStdout(), map[string]any{"verdict": story.Verdict, "state": story})
 	}
-	page := report.NewPage(terminal.Report(cmd.OutOrStdout(), in.lang, in.noColor), in.lang, in.all)
+	page := report.NewPage(in.Terminal(cmd.OutOrStdout()), in.Lang, in.All)
 	page.Header(explain.Join(cluster.Context(), object.Ref.String()), nil)
-	story.Print(page, in.lang, time.Now())
+	blocking.Print(page, story.Lines(in.Lang, time.Now(), in.All))
 	return page.Flush()
 }

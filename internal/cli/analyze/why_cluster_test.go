@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"k8s.io/client-go/rest"
@@ -63,11 +64,15 @@ func TestWhyOnARealAPIServer(t *testing.T) {
 	// The proxy sees every request of the command.
 	var mu sync.Mutex
 	var wrong []string
+	var requests atomic.Int64 // after discovery
 	target, err := url.Parse(c.URL)
 	check(err)
 	forward := &httputil.ReverseProxy{Transport: admin.Transport, Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) }}
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		clusterWide := r.URL.Query().Has("limit") && !strings.Contains(r.URL.Path, "/namespaces/")
+		clusterWide := r.URL.Query().Has("limit") && !strings.Contains(r.URL.Path, "/namespaces/") && r.URL.Query().Get("fieldSelector") != "spec.nodeName=n1"
+		if strings.HasPrefix(r.URL.Path, "/api/v1/") || strings.Contains(r.URL.Path, "/namespaces/") {
+			requests.Add(1)
+		}
 		readsSecrets := strings.Contains(r.URL.Path, "/secrets") && !strings.Contains(r.Header.Get("Accept"), "PartialObjectMetadata")
 		if r.Method != "GET" || clusterWide || readsSecrets {
 			mu.Lock()
@@ -90,11 +95,40 @@ func TestWhyOnARealAPIServer(t *testing.T) {
 		}
 	}
 	expect(proxied, "cm/top", 0, "Look first at Secret shop/z", "Finalizer example.com/hold", "CleanupFailed")
-	expect(proxied, "secret/shop/z", 0, "Secret shop/z is not finished", "Owned by ConfigMap shop/top")
+	expect(proxied, "secret/shop/z", 0, "Secret shop/z is blocked", "Owned by ConfigMap shop/top")
 	expect(proxied, "cm/other", 1, `there is no ConfigMap "other" in namespace shop`)
 	expect(proxied, "recordings/monday", 1, "no such file", `no resource type "recordings"`)
 	expect(c.ReadOnlyKubeconfig, "cm/top -n shop", 0, "You may not read", "secrets")
-	expect(c.ReadOnlyKubeconfig, "secret/z -n shop", 1, "you may not read")
+	expect(c.ReadOnlyKubeconfig, "secret/z -n shop", 1, "you may not read", "can-i get secrets -n shop --context ")
+
+	// A Deployment with 11 ReplicaSets, each with a Pod that lacks another ConfigMap.
+	const apps = "/apis/apps/v1/namespaces/shop/"
+	ownedBy := func(kind, name, uid string) string {
+		return fmt.Sprintf(`"ownerReferences":[{"apiVersion":"apps/v1","kind":%q,"name":%q,"uid":%q}]`, kind, name, uid)
+	}
+	spec := func(labels string) string {
+		return fmt.Sprintf(`"spec":{"selector":{"matchLabels":%s},"template":{"metadata":{"labels":%[1]s},"spec":{"containers":[{"name":"c","image":"i"}]}}}`, labels)
+	}
+	web := send("POST", apps+"deployments", `{"metadata":{"name":"web"},`+spec(`{"app":"web"}`)+`}`)
+	for i := range 11 {
+		name := fmt.Sprint("web-", i)
+		labels := fmt.Sprintf(`{"app":"web","pod-template-hash":%q}`, name)
+		set := send("POST", apps+"replicasets", fmt.Sprintf(`{"metadata":{"name":%q,"labels":%s,%s},%s}`, name, labels, ownedBy("Deployment", "web", web), spec(labels)))
+		send("POST", core+"pods", fmt.Sprintf(`{"metadata":{"name":%q,"labels":%s,%s},"spec":{"nodeName":"n1","automountServiceAccountToken":false,
+			"containers":[{"name":"c","image":"i","envFrom":[{"configMapRef":{"name":%[1]q}}]}]}}`, name, labels, ownedBy("ReplicaSet", name, set)))
+	}
+	send("POST", core+"services", `{"metadata":{"name":"web"},"spec":{"selector":{"app":"web"},"ports":[{"port":80}]}}`)
+	send("POST", "/api/v1/nodes", `{"metadata":{"name":"n1"}}`)
+	send("POST", "/api/v1/namespaces/default/events", `{"metadata":{"name":"e"},"reason":"Rebooted","involvedObject":{"kind":"Node","name":"n1","uid":"n1"}}`)
+	for object, want := range map[string]string{"deploy web": "Look first at ConfigMap shop/web-", "svc/web": "does not exist", "node/n1": "Rebooted"} {
+		requests.Store(0)
+		expect(proxied, object, 0, want, "Pod shop/web-")
+		if n := requests.Load(); n > 15 {
+			t.Errorf("why %s sent %d requests after discovery", object, n)
+		}
+	}
+	expect(proxied, "deploy/web --json", 0, "\n"+`  "verdict": "blocked"`)
+
 	send("DELETE", core+"configmaps/top", "")
 	expect(proxied, "secret/z", 0, "ConfigMap shop/top, which does not exist")
 	send("DELETE", "/api/v1/namespaces/shop", "")

@@ -10,40 +10,45 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"net/url"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
 )
 
+// RequestsPerSecond is the rate limit for the cluster that a Reader gets.
+const RequestsPerSecond = 50
+
 const (
-	pageSize       = 250
-	maxPage        = 256 << 20 // bytes
-	requestTimeout = 30 * time.Second
+	usualBudget = 15 // requests
+	pageSize    = 250
+	maxPage     = 256 << 20 // bytes
 
 	wholeObjects = "application/json"
 	metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 	metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 )
 
-// ownedBy gives the resource that each built-in workload owns, which spares a search of all resources.
-var ownedBy = map[changes.Ref]string{
-	{Group: "apps", Kind: "Deployment"}: "replicasets.apps", {Group: "apps", Kind: "ReplicaSet"}: "pods", {Group: "apps", Kind: "StatefulSet"}: "pods",
-	{Group: "apps", Kind: "DaemonSet"}: "pods", {Group: "batch", Kind: "Job"}: "pods", {Group: "batch", Kind: "CronJob"}: "jobs.batch",
-}
+var (
+	errBudget      = errors.New("too many requests")
+	errUnavailable = errors.New("this API is unavailable; check with kubectl get apiservices")
+)
 
 // Reader is a blocking.Source.
 type Reader struct {
+	// Connection has the flags for the kubectl commands that the Reader suggests.
+	Connection clusterflags.Connection
+
 	ctx      context.Context
 	cluster  *upstream.Cluster
 	progress func(bytes int64)
@@ -51,24 +56,42 @@ type Reader struct {
 	all       []metav1.APIResource
 	resources []gate.Resource // one version of each resource that can be listed, except Events
 	failed    map[string]error
-	// owned has, by namespace and then by an owner's UID, the resources of its dependents.
-	owned map[string]map[string][]gate.Resource
-	gaps  []blocking.Gap
-	bytes int64
+	owned     map[string]*ownership // by namespace
+	lists     map[string]*listing   // by URL
+	objects   map[changes.Ref]response
+	gaps      []blocking.Gap
+	bytes     int64
+	budget    int // the requests that are left, apart from further pages
+}
+
+// ownership has the resources of each owner's dependents, by its UID.
+type ownership struct {
+	resources map[string][]gate.Resource
+	coverage  blocking.Coverage
+}
+
+type listing struct {
+	blocking.Snapshot
+	coverage blocking.Coverage
+}
+
+type response struct {
+	object blocking.Object
+	err    error
 }
 
 // New discovers the cluster's resources. Progress gets the number of bytes read so far.
 func New(ctx context.Context, cluster *upstream.Cluster, progress func(bytes int64)) (r *Reader, err error) {
-	r = &Reader{ctx: ctx, cluster: cluster, progress: progress, owned: map[string]map[string][]gate.Resource{}}
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
+	r = &Reader{ctx: ctx, cluster: cluster, progress: progress, budget: math.MaxInt,
+		owned: map[string]*ownership{}, lists: map[string]*listing{}, objects: map[changes.Ref]response{}}
 	if r.all, r.failed, err = cluster.Discover(ctx); err != nil {
-		return nil, fmt.Errorf("cannot list the cluster's resources: %s; check that kubectl api-resources works", describe(err))
+		return nil, err
 	}
 	for _, api := range r.all {
 		isEvent := api.Kind == "Event" && (api.Group == "" || api.Group == "events.k8s.io")
 		known := slices.ContainsFunc(r.resources, func(have gate.Resource) bool { return have.String() == resourceOf(api).String() })
-		if slices.Contains(api.Verbs, "list") && slices.Contains(api.Verbs, "delete") && !isEvent && !known { // the others are not stored
+		isStored := slices.Contains(api.Verbs, "list") && slices.Contains(api.Verbs, "delete")
+		if isStored && !isEvent && !known {
 			r.resources = append(r.resources, resourceOf(api))
 		}
 	}
@@ -92,6 +115,17 @@ func (r *Reader) Resolve(name string) (gate.Resource, bool) {
 	return resourceOf(api), ok
 }
 
+// Unavailable names the API groups that did not answer discovery, or returns "".
+func (r *Reader) Unavailable() string { return strings.Join(slices.Sorted(maps.Keys(r.failed)), ", ") }
+
+// LimitFor limits the number of requests if a question about a resource needs no search of all resources.
+func (r *Reader) LimitFor(of gate.Resource) {
+	isWorkload := of.Group == "apps" && ownedBy["apps/"+of.Kind] != ""
+	if isWorkload || of.String() == "services" || of.String() == "nodes" {
+		r.budget = usualBudget
+	}
+}
+
 // Named reads the object that the user asked about. The error says what to check.
 func (r *Reader) Named(of gate.Resource, namespace, name string) (blocking.Object, error) {
 	o, err := r.get(of, namespace, name)
@@ -103,7 +137,7 @@ func (r *Reader) Named(of gate.Resource, namespace, name string) (blocking.Objec
 	case errors.Is(err, gate.ErrNotFound):
 		return o, fmt.Errorf("there is no %s", what)
 	case errors.Is(err, gate.ErrForbidden):
-		return o, fmt.Errorf("you may not read %s; check with kubectl auth can-i get %s", what, of)
+		return o, fmt.Errorf("you may not read %s; check with %s", what, r.canI("get", of, namespace))
 	case err != nil:
 		return o, fmt.Errorf("cannot read %s: %s", what, describe(err))
 	}
@@ -118,7 +152,13 @@ func collection(of gate.Resource, namespace string) string {
 }
 
 func (r *Reader) read(path string, query url.Values, accept string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(r.ctx, requestTimeout)
+	if !query.Has("continue") {
+		if r.budget == 0 {
+			return nil, errBudget
+		}
+		r.budget--
+	}
+	ctx, cancel := context.WithTimeout(r.ctx, r.cluster.RequestTimeout())
 	defer cancel()
 	body, err := r.cluster.Open(ctx, path, query, accept)
 	if err != nil {
@@ -136,8 +176,12 @@ func parse(raw []byte, of gate.Resource) (blocking.Object, error) {
 	return blocking.Wrap(o), err
 }
 
+func isPathSegment(s string) bool {
+	return s != "" && s != "." && s != ".." && !strings.ContainsAny(s, "/%")
+}
+
 func (r *Reader) get(of gate.Resource, namespace, name string) (blocking.Object, error) {
-	if name == "" || name == "." || name == ".." || strings.Contains(name, "/") { // an owner reference can hold any text
+	if !isPathSegment(name) || of.Namespaced && !isPathSegment(namespace) { // a reference can hold any text
 		return blocking.Object{}, gate.ErrNotFound
 	}
 	accept := wholeObjects
@@ -151,7 +195,7 @@ func (r *Reader) get(of gate.Resource, namespace, name string) (blocking.Object,
 	return parse(raw, of)
 }
 
-func (r *Reader) list(of gate.Resource, namespace string, query url.Values, accept string, each func(blocking.Object)) {
+func (r *Reader) list(of gate.Resource, namespace string, query url.Values, accept string, each func(blocking.Object)) blocking.Coverage {
 	if of.String() == "secrets" {
 		accept = metadataList
 	}
@@ -170,105 +214,45 @@ func (r *Reader) list(of gate.Resource, namespace string, query url.Values, acce
 				each(o)
 			}
 		}
-		if err != nil || page.Metadata.Continue == "" {
-			r.note(of.String(), err)
-			return
+		if err != nil {
+			r.note(of.String(), err, r.canI("list", of, namespace))
+			return blocking.Partial
+		}
+		if page.Metadata.Continue == "" {
+			return blocking.Complete
 		}
 		query.Set("continue", page.Metadata.Continue)
 	}
 }
 
-// note adds the gap that an error leaves. Resources with the same problem share one gap.
-func (r *Reader) note(what string, err error) {
-	if err == nil {
-		return
-	}
-	gap := blocking.Gap{Kind: "failed", What: what, Detail: describe(err)}
+// note adds the gap that an error leaves. Resources with the same problem share one gap. Check is the command
+// that tests the permission.
+func (r *Reader) note(what string, err error, check string) {
+	gap := blocking.Gap{Kind: blocking.GapFailed, What: what, Detail: describe(err)}
 	if errors.Is(err, gate.ErrForbidden) {
-		gap.Kind, gap.Detail = "forbidden", ""
+		gap.Kind, gap.Detail = blocking.GapForbidden, check
+	} else if err == errBudget {
+		gap = blocking.Gap{Kind: blocking.GapLimit}
 	}
-	i := slices.IndexFunc(r.gaps, func(g blocking.Gap) bool { return g.Kind == gap.Kind && g.Detail == gap.Detail })
+	i := slices.IndexFunc(r.gaps, func(g blocking.Gap) bool {
+		return g.Kind == gap.Kind && (g.Kind != blocking.GapFailed || g.Detail == gap.Detail)
+	})
 	if i < 0 {
 		r.gaps = append(r.gaps, gap)
-	} else if !slices.Contains(strings.Split(r.gaps[i].What, ", "), what) {
+	} else if !slices.Contains(strings.Split(r.gaps[i].What, ", "), gap.What) {
 		r.gaps[i].What += ", " + what
 	}
 }
 
-// Gaps implements blocking.Source.
-func (r *Reader) Gaps() []blocking.Gap { return r.gaps }
-
-// Get implements blocking.Source.
-func (r *Reader) Get(ref changes.Ref) (o blocking.Object, found, certain bool) {
-	i := slices.IndexFunc(r.resources, func(of gate.Resource) bool { return of.Group == ref.Group && of.Kind == ref.Kind })
-	if i < 0 || r.resources[i].Namespaced && ref.Namespace == "" {
-		return o, false, false
+// canI returns the kubectl command that tests a permission.
+func (r *Reader) canI(verb string, of gate.Resource, namespace string) string {
+	args := []string{"auth", "can-i", verb, of.String()}
+	if of.Namespaced && namespace != "" {
+		args = append(args, "-n", namespace)
+	} else {
+		args = append(args, "-A")
 	}
-	o, err := r.get(r.resources[i], ref.Namespace, ref.Name)
-	if errors.Is(err, gate.ErrNotFound) {
-		return o, false, true
-	}
-	r.note(r.resources[i].String(), err)
-	return o, err == nil, err == nil
-}
-
-// scan lists the metadata of every resource in a namespace, or in the cluster if it is "".
-func (r *Reader) scan(namespace string, each func(gate.Resource, blocking.Object)) {
-	for _, group := range slices.Sorted(maps.Keys(r.failed)) {
-		r.note(group, r.failed[group])
-	}
-	for _, of := range r.resources {
-		if of.Namespaced || namespace == "" {
-			r.list(of, namespace, url.Values{}, metadataList, func(o blocking.Object) { each(of, o) })
-		}
-	}
-}
-
-// Dependents implements blocking.Source. A dependent is in its owner's namespace, if that has one.
-func (r *Reader) Dependents(owner blocking.Object, each func(blocking.Object)) {
-	namespace := owner.Ref.Namespace
-	name, isWorkload := ownedBy[changes.Ref{Group: owner.Ref.Group, Kind: owner.Ref.Kind}]
-	if of, served := r.Resolve(name); isWorkload && served {
-		r.list(of, namespace, selectorOf(owner), wholeObjects, each)
-		return
-	}
-	if r.owned[namespace] == nil {
-		owned := map[string][]gate.Resource{}
-		r.scan(namespace, func(of gate.Resource, o blocking.Object) {
-			for _, uid := range o.OwnerUIDs() {
-				if !slices.Contains(owned[uid], of) {
-					owned[uid] = append(owned[uid], of)
-				}
-			}
-		})
-		r.owned[namespace] = owned
-	}
-	for _, of := range r.owned[namespace][owner.UID] {
-		r.list(of, namespace, url.Values{}, wholeObjects, each)
-	}
-}
-
-// selectorOf returns the query for a workload's label selector, if it has one.
-func selectorOf(workload blocking.Object) url.Values {
-	var spec metav1.LabelSelector
-	_ = json.Unmarshal(rawjson.Lookup(workload.JSON(), "spec", "selector"), &spec) // an empty one selects everything
-	if selector, err := metav1.LabelSelectorAsSelector(&spec); err == nil && !selector.Empty() {
-		return url.Values{"labelSelector": {selector.String()}}
-	}
-	return url.Values{}
-}
-
-// List implements blocking.Source. For all kinds, it reads only metadata.
-func (r *Reader) List(kind, namespace string, each func(blocking.Object)) {
-	if kind == "" {
-		r.scan(namespace, func(_ gate.Resource, o blocking.Object) { each(o) })
-	} else if of, ok := r.Resolve(kind); ok {
-		r.list(of, namespace, url.Values{}, wholeObjects, each)
-	}
-}
-
-// Events implements blocking.Source. The Events of a cluster-scoped object are in the default namespace.
-func (r *Reader) Events(about blocking.Object, each func(blocking.Object)) {
-	events := gate.Resource{Version: "v1", Resource: "events", Kind: "Event", Namespaced: true}
-	r.list(events, cmp.Or(about.Ref.Namespace, metav1.NamespaceDefault), url.Values{"fieldSelector": {"type=Warning,involvedObject.uid=" + about.UID}}, wholeObjects, each)
+	connection := r.Connection
+	connection.Context = r.cluster.Context()
+	return connection.Kubectl(args...)
 }

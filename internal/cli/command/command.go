@@ -62,17 +62,15 @@ func commands(files serve.Page) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "informerscope",
 		Short: "See how a Kubernetes controller works, step by step",
-		Long: `Informerscope shows, step by step, how a Kubernetes controller works: the reflector, FIFO,
-store, event handlers, and the workqueue with its dirty and processing sets.
+		Long: `Informerscope shows what a Kubernetes controller does, and why.
 
-Use "serve" to open the web app, which has lessons, a playground and a live view of a cluster.
-Use "play", "render", "check" and "explore" on the same lessons or on your own scenario files.
-Use "run" to record your own controller, and "analyze", "why" and "open" on the recording.
-Use "watch" to find what keeps changing in a cluster, and who changes it.`,
+"serve" opens the web app, which has lessons, a playground and a live view of a cluster.
+"why" explains an object in a cluster or in a recording. The name sample is a built-in recording.`,
 		Example: `  informerscope serve --demo
   informerscope play dirty-and-processing
-  informerscope render first-light --sheet -o first-light.png
-  informerscope check mine.iq
+  informerscope watch -A
+  informerscope why deploy/web -n shop
+  informerscope analyze sample
   informerscope run -- make run
   source <(informerscope completion bash)`,
 		Version: b.String(),
@@ -90,6 +88,7 @@ Use "watch" to find what keeps changing in a cluster, and who changes it.`,
 	})
 	root.AddCommand(recorderCommands(files.Index, app)...)
 	root.AddCommand(watchCommand(b.version, files.Index, app))
+	addGroups(root)
 	followHabits(root)
 	return root
 }

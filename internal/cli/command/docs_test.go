@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/serve"
 )
@@ -44,6 +45,9 @@ func TestCommandLinesInTheDocsAreTaken(t *testing.T) {
 			}
 			if err != nil {
 				t.Errorf("%s: %s: %v", name, line, err)
+				continue
+			}
+			if _, isFigure := figures.Find(c.Flags().Arg(0)); isFigure && c.Name() == "render" || c.Flags().Arg(0) == "sample" {
 				continue
 			}
 			if args := c.Flags().Args(); (c.Name() == "play" || c.Name() == "render" && !c.Flags().Changed("finding")) && len(args) > 0 && !slices.Contains([]string{".iq", ".json", ".jsonl"}, path.Ext(args[0])) && scenarios.Find(args[0]) == nil {

@@ -4,14 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/scenarios"
@@ -31,22 +31,8 @@ func followHabits(root *cobra.Command) {
 		},
 	})
 	for _, cmd := range root.Commands() {
-		if cmd.Flags().Lookup("context") != nil {
-			_ = cmd.RegisterFlagCompletionFunc("context", completeContexts) // a command can have its own
-		}
 		cmd.Args, cmd.RunE = withHint(cmd.Args), withHint(cmd.RunE)
 	}
-}
-
-func completeContexts(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath, _ = cmd.Flags().GetString("kubeconfig") // without the flag, the default applies
-	rules.MigrationRules = nil
-	config, err := rules.Load()
-	if err != nil {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	return slices.Sorted(maps.Keys(config.Contexts)), cobra.ShellCompDirectiveNoFileComp
 }
 
 // withHint makes a command that fails on another command's input name that command.
@@ -87,8 +73,11 @@ type inputKind struct {
 	hint    string
 }
 
+const recordingHint = "%s is a recording. To see it, run: informerscope open %[1]s, or: informerscope analyze %[1]s"
+
 var inputKinds = []inputKind{
-	{isRecording, "analyze why export open", "%s is a recording. To see it, run: informerscope open %[1]s, or: informerscope analyze %[1]s"},
+	{isSample, "analyze why export open play render record watch", recordingHint}, // a CRD can have the name
+	{isRecording, "analyze why export open", recordingHint},
 	{isLesson, "analyze why export open play render check explore", "%s is a lesson or a scenario. To play it, run: informerscope play %[1]s"},
 	{isReplayable, "analyze why export open play render", "%s is a trace or kubectl output. To see it, run: informerscope serve --replay %[1]s, or: informerscope analyze %[1]s"},
 	{isResource, "record watch", "%s is a resource. To see its changes in a cluster, run: informerscope watch %[1]s"},
@@ -97,10 +86,10 @@ var inputKinds = []inputKind{
 func hintFor(cmd *cobra.Command, args []string) string {
 	name := cmd.Name()
 	if dash := cmd.ArgsLenAtDash(); dash >= 0 && dash < len(args) && name != "run" && name != "build" {
-		return "To record a controller while a command runs, run: informerscope run -- " + strings.Join(args[dash:], " ")
+		return "To record a controller while a command runs, run: " + evidence.Command(append([]string{"run", "--"}, args[dash:]...)...)
 	}
-	if replay := cmd.Flags().Lookup("replay"); replay != nil && replay.Changed && isRecording(cmd, replay.Value.String()) {
-		args = []string{replay.Value.String()}
+	if replay, _ := cmd.Flags().GetString("replay"); sample.Is(replay) || isRecording(cmd, replay) {
+		args = []string{replay}
 	}
 	if len(args) == 0 || cmd.ArgsLenAtDash() >= 0 {
 		return ""
@@ -110,7 +99,7 @@ func hintFor(cmd *cobra.Command, args []string) string {
 			if slices.Contains(strings.Fields(kind.takenBy), name) {
 				return ""
 			}
-			return fmt.Sprintf(kind.hint, args[0])
+			return fmt.Sprintf(kind.hint, evidence.Quote(args[0]))
 		}
 	}
 	return ""
@@ -133,6 +122,8 @@ func isRecording(cmd *cobra.Command, path string) bool {
 	defer in.Close()
 	return in.IsRecording() && in.Processes[0].Start != ""
 }
+
+func isSample(_ *cobra.Command, name string) bool { return sample.Is(name) }
 
 func isLesson(_ *cobra.Command, name string) bool {
 	return scenarios.Find(name) != nil || strings.HasSuffix(name, cli.Extension)

@@ -1,12 +1,11 @@
 package command
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
 	"github.com/informerscope/informerscope/internal/cli/htmlreport"
+	"github.com/informerscope/informerscope/internal/cli/launch"
 	"github.com/informerscope/informerscope/internal/cli/runcmd"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 	"github.com/informerscope/informerscope/internal/cli/watch"
@@ -15,13 +14,8 @@ import (
 
 // recorderCommands returns the commands that record a controller and read its recordings.
 func recorderCommands(index []byte, app *webApp) []*cobra.Command {
-	live := func(stderr io.Writer, dir, listen string) (string, func(), error) {
-		server, err := viewserver.Start(viewserver.Config{Path: dir, Listen: listen, Index: index, Web: app})
-		if err != nil {
-			return "", nil, err
-		}
-		server.OpenBrowser(stderr)
-		return server.URL, func() { server.Close() }, nil
+	live := func(cmd *cobra.Command, dir, listen string) (string, func(), error) {
+		return startViewer(cmd, viewserver.Config{Path: dir, Listen: listen, Index: index, Web: app})
 	}
 	commands := analyze.Commands(htmlreport.App{Index: index, Web: app})
 	for _, cmd := range commands {
@@ -36,12 +30,19 @@ func recorderCommands(index []byte, app *webApp) []*cobra.Command {
 // watchCommand returns the command that finds what keeps changing in a cluster.
 func watchCommand(version string, index []byte, app *webApp) *cobra.Command {
 	page := analyze.WatchPage(htmlreport.App{Index: index, Web: app})
-	return app.neededBy(watch.Command(version, page, func(stderr io.Writer, listen string, summary func(int) changes.Summary) (string, func(), error) {
-		server, err := viewserver.Start(viewserver.Config{Changes: summary, Listen: listen, Index: index, Web: app})
-		if err != nil {
-			return "", nil, err
-		}
-		server.OpenBrowser(stderr)
-		return server.URL, func() { server.Close() }, nil
+	return app.neededBy(watch.Command(version, page, func(cmd *cobra.Command, listen string, summary func(int) changes.Summary) (string, func(), error) {
+		return startViewer(cmd, viewserver.Config{Changes: summary, Listen: listen, Index: index, Web: app})
 	}))
+}
+
+// startViewer serves the viewer beside a command, and applies --open.
+func startViewer(cmd *cobra.Command, config viewserver.Config) (url string, stop func(), err error) {
+	server, err := viewserver.Start(config)
+	if err != nil {
+		return "", nil, err
+	}
+	if launch.Wanted(cmd, cmd.ErrOrStderr()) {
+		server.OpenBrowser(cmd.ErrOrStderr())
+	}
+	return server.URL, func() { server.Close() }, nil
 }

@@ -2,13 +2,13 @@ package command
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"io/fs"
 	"sync"
 
-	"github.com/spf13/cobra"
-
 	"github.com/informerscope/informerscope/internal/webapp/assets"
+	"github.com/spf13/cobra"
 )
 
 // webApp is the file system of the web app. If the binary does not include the built files, they
@@ -29,10 +29,14 @@ func (w *webApp) neededBy(cmd *cobra.Command) *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		w.running = cmd
 		err := run(cmd, args)
-		if w.err != nil {
-			return w.err
+		if w.err == nil {
+			return err
 		}
-		return err
+		canSkipViewer, _ := cmd.Flags().GetBool("serve") // false if the command has no such flag
+		if canSkipViewer && cmd.Context().Err() == nil {
+			return fmt.Errorf("%w\nTo get the report in the terminal without the web app, add --serve=false", w.err)
+		}
+		return w.err
 	}
 	return cmd
 }

@@ -1,9 +1,14 @@
 package command
 
 import (
+	"context"
+	"errors"
+	"io"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/server/serve"
 )
@@ -23,6 +28,24 @@ func TestTheWebAppIsBuiltOnlyWhenACommandNeedsIt(t *testing.T) {
 		run(t.Context(), strings.Fields("informerscope "+args), strings.NewReader(""), &out, &out, commands(serve.Page{Web: fstest.MapFS{}}))
 		if tried := strings.Contains(out.String(), "install Go"); tried != builds {
 			t.Errorf("%s: tried to build = %t, want %t:\n%s", args, tried, builds, out.String())
+		}
+	}
+}
+
+func TestAFailedBuildNamesTheFlagThatAvoidsIt(t *testing.T) {
+	failure := errors.New("no network")
+	for _, hasFlag := range []bool{true, false} {
+		app := &webApp{embedded: fstest.MapFS{}, build: func(context.Context, io.Writer) ([]byte, error) { return nil, failure }}
+		cmd := app.neededBy(&cobra.Command{RunE: func(*cobra.Command, []string) error {
+			_, err := app.Stat("app.css")
+			return err
+		}})
+		cmd.SetContext(t.Context())
+		if hasFlag {
+			cmd.Flags().Bool("serve", true, "")
+		}
+		if err := cmd.RunE(cmd, nil); !errors.Is(err, failure) || strings.Contains(err.Error(), "add --serve=false") != hasFlag {
+			t.Errorf("with the flag %t: got %v", hasFlag, err)
 		}
 	}
 }

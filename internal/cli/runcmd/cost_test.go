@@ -3,7 +3,9 @@
 package runcmd
 
 import (
+	"flag"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -68,4 +70,39 @@ func BenchmarkRebuild(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(median(without), "without-lines-s")
 	b.ReportMetric(median(with)/median(without), "time-ratio")
+}
+
+var suite = flag.String("suite", "", "the directory of a package with fake-client tests, for BenchmarkFakeClientTests")
+
+// BenchmarkFakeClientTests compares the CPU time of a package's tests when they are recorded with that of a plain
+// build. The target is a ratio of at most 1.3.
+func BenchmarkFakeClientTests(b *testing.B) {
+	if *suite == "" {
+		b.Skip("set -suite")
+	}
+	p := project{TB: b, dir: *suite}
+	plain := filepath.Join(b.TempDir(), "plain.test")
+	instrumented := filepath.Join(b.TempDir(), "instrumented.test")
+	p.do("go", "test", "-c", "-vet=off", "-o", plain)
+	p.do("informerscope", "build", "--", "go", "test", "-c", "-vet=off", "-o", instrumented)
+	cpuSeconds := func(program, recording string) float64 {
+		p.env = []string{"INFORMERSCOPE_RECORD=" + recording}
+		cmd := p.command(program)
+		if out, err := cmd.CombinedOutput(); err != nil {
+			b.Fatalf("%s: %v\n%s", program, err, out)
+		}
+		return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+	}
+	var off, on []float64
+	for b.Loop() {
+		recording := b.TempDir()
+		off = append(off, cpuSeconds(plain, ""))
+		on = append(on, cpuSeconds(instrumented, recording))
+		if len(segments(recording)) == 0 {
+			b.Fatal("nothing was recorded")
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(median(off), "plain-cpu-s")
+	b.ReportMetric(median(on)/median(off), "cpu-ratio")
 }

@@ -162,10 +162,9 @@ func (l *launch) nothingRecorded(stderr io.Writer, status exitStatus) error {
 	case l.skipped != nil && !l.built():
 		say(stderr, "nothing was recorded: %v", l.skipped)
 	case status != 0:
-		say(stderr, "nothing was recorded: the command failed before it used an informer or a workqueue")
+		say(stderr, "nothing was recorded: the command failed, and had used no informer, workqueue, API client or Reconcile method")
 	default:
-		say(stderr, `nothing was recorded: no instrumented program used an informer or a workqueue, created a manager or called an API server.
-A test that calls Reconcile with a fake client does none of these; record one that starts the manager.
+		say(stderr, `nothing was recorded: no instrumented program used an informer or a workqueue, created a manager, or called an API server or a fake client.
 The command must both build and start the controller. If it only builds, as ko and make build do, use "informerscope build -- COMMAND".`)
 	}
 	return max(status, 1)

@@ -100,7 +100,10 @@ func TestLinesAndTestsWithCoverageAndRaceDetector(t *testing.T) {
 	_, stderr, code := p.try(runArgs(dir, test...)...)
 	got := describeTests(p.load(segments(dir)...))
 	p.compare("tests", got, []string{"TestWeb failed 10 0", "TestWeb/parallel passed 11 0", "TestWeb/skipped skipped 15 0", "TestWeb/fatal failed 17 18"}, false)
-	if code != 1 || !strings.Contains(stderr, "summary of") {
+	if message := codepath.Tests(p.load(segments(dir)...))[3].Message; message != "planned" {
+		t.Errorf("the failure has the message %q", message)
+	}
+	if _, afterSummary, _ := strings.Cut(stderr, "summary of"); code != 1 || !strings.Contains(afterSummary, "--lines=false") {
 		t.Errorf("exit %d with %s", code, stderr)
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/commandline"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -38,6 +39,20 @@ func (p *provocation) addFlags(cmd *cobra.Command) {
 	f.StringSliceVar(&p.faults, "provoke", nil, "inject `faults`: stale (delay watch events) or errors (fail writes); add @FILE.go:LINE for one call site")
 	f.StringVar(&p.budget, "provoke-budget", "light", "`amount` of faults for each call site: light or thorough")
 	f.StringVar(&p.server, "provoke-server", "", "also allow faults for the test cluster at this `URL`, which envtest did not start")
+	// Registering fails only for a flag that does not exist.
+	_ = cmd.RegisterFlagCompletionFunc("provoke", completeFaults)
+	_ = cmd.RegisterFlagCompletionFunc("provoke-budget", cobra.FixedCompletions([]string{"light", "thorough"}, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// completeFaults completes the last fault of a comma-separated list.
+func completeFaults(_ *cobra.Command, _ []string, start string) (lists []string, _ cobra.ShellCompDirective) {
+	earlier := start[:strings.LastIndex(start, ",")+1]
+	for _, fault := range slices.Sorted(maps.Keys(faultKinds)) {
+		if strings.HasPrefix(earlier+fault, start) {
+			lists = append(lists, earlier+fault)
+		}
+	}
+	return lists, cobra.ShellCompDirectiveNoFileComp
 }
 
 // parse checks the flags and makes the plan for a command.
@@ -80,7 +95,7 @@ func (p *provocation) parse(cmd *cobra.Command, args []string) error {
 	if cmd.Flags().Changed("provoke-server") && !isServer {
 		return cli.Usagef("--provoke-server must be the server's URL as your kubeconfig has it, such as https://127.0.0.1:6443")
 	}
-	p.plan.Thorough, p.plan.Server, p.plan.Command = p.budget == "thorough", p.server, shellCommand(args)
+	p.plan.Thorough, p.plan.Server, p.plan.Command = p.budget == "thorough", p.server, commandline.WithoutValues(shellCommand(args))
 	return nil
 }
 
@@ -134,7 +149,7 @@ func (p *provocation) report(w io.Writer) (ok bool) {
 	}
 	t := readTally(p.plan.Tally)
 	if ok = t[hookruntime.TallyFault] != nil; !ok {
-		say(w, "no fault was injected%s", t.whyNone())
+		say(w, "no fault was injected%s", t.whyNone(p.plan))
 	}
 	for _, server := range slices.Sorted(maps.Keys(t[hookruntime.TallyServer])) {
 		say(w, "%[1]s gets no faults, because the controller's own process did not start it with envtest (controller-runtime v0.19 or later). "+
@@ -144,6 +159,8 @@ func (p *provocation) report(w io.Writer) (ok bool) {
 		switch {
 		case planned.Site == "", t[hookruntime.TallyWrite] == nil, t[hookruntime.TallyFault][strconv.Itoa(i)]:
 			continue
+		case planned.Kind == hookruntime.FaultStale && t[hookruntime.TallyReconcile] == nil:
+			say(w, "%s needs a manager", p.faults[i])
 		case !t[hookruntime.TallyNamed][planned.Site]:
 			say(w, "no reconcile wrote from %s; choose one of these call sites:%s", planned.Site, t.callSites())
 		case t[hookruntime.TallyServer] == nil:
@@ -155,14 +172,20 @@ func (p *provocation) report(w io.Writer) (ok bool) {
 }
 
 // whyNone returns the first step that no process reached, as the end of a sentence.
-func (t tally) whyNone() string {
+func (t tally) whyNone(plan hookruntime.FaultPlan) string {
+	failsWrites := slices.ContainsFunc(plan.Faults, func(f hookruntime.PlannedFault) bool { return f.Kind == hookruntime.FaultErrors })
+	hasWorker, hasCall := t[hookruntime.TallyReconcile] != nil, t[hookruntime.TallyDirect] != nil
 	switch {
 	case t[hookruntime.TallyStarted] == nil:
 		return ": the command started no controller that it had built. A binary from an earlier build has no fault code, so make the command build it again"
-	case t[hookruntime.TallyReconcile] == nil:
-		return ": no controller took a key from a workqueue. A test that calls Reconcile itself cannot be provoked; run one that starts the manager"
+	case hasCall && !hasWorker && !failsWrites:
+		return ": the tests call Reconcile themselves, so there is no watch to delay. Use --provoke errors"
+	case !hasCall && t[hookruntime.TallyFake] != nil && t[hookruntime.TallyWrite] == nil:
+		return ": a fake client has no watch to delay, and nothing would retry a failed write. It gets errors only in a Reconcile method that a test calls"
+	case !hasCall && !hasWorker:
+		return ": no controller took a key from a workqueue, and no test called Reconcile (which --lines=false does not record)"
 	case t[hookruntime.TallyWrite] == nil:
-		return ": no reconcile wrote to an API server. Fake clients, dry runs, Leases and Events get no faults"
+		return ": no reconcile wrote to an API server. Dry runs, Leases and Events get no faults"
 	}
 	return ""
 }

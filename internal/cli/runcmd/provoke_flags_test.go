@@ -39,7 +39,7 @@ func TestProvokeFlags(t *testing.T) {
 	if got := strings.Join(p.faults, " "); err != nil || got != "errors stale@a/b.go:52 stale" || !p.plan.Thorough {
 		t.Errorf("got %q, %+v and %v", got, p.plan, err)
 	}
-	if want := `make test 'ARGS=-run '\''a b'\''' ''`; p.plan.Command != want {
+	if want := "make test ARGS=… …"; p.plan.Command != want {
 		t.Errorf("got the command %s, want %s", p.plan.Command, want)
 	}
 }
@@ -52,6 +52,8 @@ func TestRunSaysWhyItInjectedNoFault(t *testing.T) {
 	}{
 		{"stale", "", "has no fault code", false},
 		{"stale", "started\n", "no controller took a key", false},
+		{"stale", "started\ndirect\nwrite\t/src/a.go:7\n", "Use --provoke errors", false},
+		{"errors", "started\nreconcile\nfake\n", "nothing would retry", false},
 		{"stale@a.go:7", "started\nreconcile\n", "no reconcile wrote to an API server", false},
 		{"stale", wrote + "server\thttps://s\n", "add --provoke-server https://s", false},
 		{"stale,errors", wrote + "fault\t1\nserver\thttps://s\n", "https://s gets no faults", true},

@@ -71,7 +71,7 @@ func (p project) checkFaults(flags ...string) {
 		p.Errorf("the second server is not named:\n%s", stderr)
 	}
 	log := faults.Read(p.load(segments(dir)...))
-	if log.Plan.Command != strings.Join(command, " ") || len(log.Faults) != 2 {
+	if log.Plan.Command != strings.Join(command[:len(command)-3], " ")+" … … …" || len(log.Faults) != 2 {
 		p.Fatalf("recorded %+v", log)
 	}
 	if hold := log.Faults[1]; hold.Ending != faults.AfterRerun || hold.Held == 0 || hold.Added == 0 || hold.Rerun == 0 || hold.Rerun > hold.Released {

@@ -2,6 +2,7 @@
 package runcmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,11 +14,13 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/spf13/cobra"
-
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	browser "github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/recorder/gobuild"
 	"github.com/informerscope/informerscope/internal/recorder/instrument/hookruntime"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/spf13/cobra"
 )
 
 // shutdownWait is how long a controller may outlive a command that a signal ended, such as go run.
@@ -26,7 +29,7 @@ const shutdownWait = 10 * time.Second
 // Views presents the recording in a directory.
 type Views struct {
 	// Live serves the viewer on the listen address until stop is called.
-	Live func(stderr io.Writer, dir, listen string) (url string, stop func(), err error)
+	Live func(cmd *cobra.Command, dir, listen string) (url string, stop func(), err error)
 	// Summary prints the main results.
 	Summary func(w io.Writer, dir string) error
 }
@@ -51,13 +54,13 @@ versions of client-go and controller-runtime. Your files do not change.
 
 The command keeps its standard streams, signals and exit code. A summary follows on stderr.
 
---provoke injects faults, so the controller can create duplicates. They apply only to envtest's API
-server, or to --provoke-server. If no fault was injected, run fails.`,
+--provoke injects faults, so the controller can create duplicates. They apply only to a fake client,
+envtest's API server or --provoke-server. If no fault was injected, run fails.`,
 		Example: `  informerscope run -- make run
   informerscope run -o rec -- go run ./cmd
   informerscope run -o rec --serve=false -- go test ./...
-  informerscope run --provoke stale -- make test
-  informerscope run --provoke errors@controller.go:52 -- make test`,
+  informerscope run --provoke errors -- make test
+  informerscope run --provoke stale@controller.go:52 -- make test`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := flagsFromEnvironment(cmd); err != nil {
 				return err
@@ -68,9 +71,10 @@ server, or to --provoke-server. If no fault was injected, run fails.`,
 			case o.maxMB < 1:
 				return cli.Usagef("--max-mb must be at least 1")
 			}
-			if err := o.provoke.parse(cmd, args); err != nil {
+			if err := cmp.Or(o.provoke.parse(cmd, args), browser.CheckFlag(cmd, o.serve)); err != nil {
 				return err
 			}
+			reportflags.WarnIfFormat(cmd.ErrOrStderr(), o.output)
 			return passGoError(cmd.ErrOrStderr(), o.run(cmd, args))
 		},
 	}
@@ -81,6 +85,7 @@ server, or to --provoke-server. If no fault was injected, run fails.`,
 	f.StringVar(&o.listen, "listen", "", "loopback `address` of the viewer (default: a free port)")
 	f.BoolVar(&o.values, "values", false, "also record the old and new values of changed fields, except in Secrets")
 	f.Int32Var(&o.maxMB, "max-mb", hookruntime.DefaultMaxMB, "disk budget of each process in `megabytes`; older events are deleted")
+	browser.AddFlag(cmd)
 	addLinesFlag(cmd)
 	o.provoke.addFlags(cmd)
 	return cmd
@@ -133,7 +138,7 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	}
 	say(stderr, "recording to %s", dir)
 	if o.serve {
-		url, stop, err := o.views.Live(stderr, dir, o.listen)
+		url, stop, err := o.views.Live(cmd, dir, o.listen)
 		if err != nil {
 			return err
 		}
@@ -147,6 +152,12 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	status, signaled, err := supervise(child)
 	if err != nil {
 		return err
+	}
+	hasLines, _ := cmd.Flags().GetBool("lines")
+	failedByItself := status != 0 && !signaled && plan == ""
+	if hasLines && failedByItself && l.built() {
+		// This cause is rare, so it comes after the summary.
+		defer say(stderr, "if a test fails only when recorded, try --lines=false: line markers can add allocations")
 	}
 	recorded := slices.DeleteFunc(segments(dir), func(name string) bool { return slices.Contains(earlier, name) })
 	if len(recorded) == 0 {
@@ -166,7 +177,7 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	if err := o.views.Summary(stderr, dir); err != nil {
 		say(stderr, "cannot summarize the recording: %v", err)
 	}
-	say(stderr, "for details, run: informerscope analyze %[1]s, or: informerscope open %[1]s", dir)
+	say(stderr, "for details, run: %s, or: %s", evidence.Command("analyze", dir), evidence.Command("open", dir))
 	if !o.provoke.report(stderr) {
 		status = max(status, 1)
 	}

@@ -95,6 +95,18 @@ func (p *painter) Write(data []byte) (int, error) {
 	}
 }
 
+// Rows returns how many rows of the terminal some lines would take.
+func (p *painter) Rows(lines string) (rows int) {
+	for line := range strings.Lines(lines) {
+		for _, piece := range wrap(strings.TrimSuffix(line, "\n"), p.width) {
+			if rows++; p.width > 0 { // the terminal breaks a long source line itself
+				rows += max(0, cli.Columns(piece)-1) / p.width
+			}
+		}
+	}
+	return rows
+}
+
 func (p *painter) paint(line string) string {
 	wrapped := strings.Join(wrap(line, p.width), "\n")
 	for _, s := range p.styles {

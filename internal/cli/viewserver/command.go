@@ -11,6 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/cli/launch"
+	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	code "github.com/informerscope/informerscope/internal/input/source"
@@ -20,7 +23,7 @@ import (
 
 // Command returns the open command.
 func Command(index []byte, web fs.FS) *cobra.Command {
-	config, browser := Config{Index: index, Web: web}, false
+	config := Config{Index: index, Web: web}
 	cmd := &cobra.Command{
 		Use:   "open RECORDING",
 		Short: "Show a recording of your controller in the browser",
@@ -31,7 +34,8 @@ RECORDING is a directory from "informerscope run", a file from "informerscope ex
 tar archive of either. It can also be a watch. If the controller is still running, the viewer follows it.
 
 The server is read-only and listens on loopback. The URL includes an access token.`,
-		Example: `  informerscope open rec
+		Example: `  informerscope open sample
+  informerscope open rec
   informerscope open bug.jsonl.gz
   informerscope open rec --listen 127.0.0.1:8351 --open=false`,
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -54,10 +58,8 @@ The server is read-only and listens on loopback. The URL includes an access toke
 			if _, err := fmt.Fprintln(cmd.OutOrStdout(), s.URL); err != nil {
 				return fmt.Errorf("print the URL: %w", err)
 			}
-			if browser {
-				s.launch(cmd.ErrOrStderr())
-			} else if !cmd.Flags().Changed("open") {
-				s.OpenBrowser(cmd.OutOrStdout())
+			if launch.Wanted(cmd, cmd.OutOrStdout()) {
+				s.OpenBrowser(cmd.ErrOrStderr())
 			}
 			<-cmd.Context().Done()
 			return nil
@@ -65,12 +67,16 @@ The server is read-only and listens on loopback. The URL includes an access toke
 	}
 	cmd.Flags().StringVar(&config.Listen, "listen", "", "loopback `host:port` to listen on (default: a free port on 127.0.0.1)")
 	cmd.Flags().StringVar(&config.Source, "source", "", "read source lines from this `directory` (default: the current Go module)")
-	cmd.Flags().BoolVar(&browser, "open", false, "open the viewer in a browser (default: true in a desktop terminal, false over SSH)")
+	launch.AddFlag(cmd)
 	return cmd
 }
 
 // inspect sets what to serve from a directory, a recording or a watch, and reports whether it can grow.
 func (c *Config) inspect(ctx context.Context, path string, stderr io.Writer) (canGrow bool, err error) {
+	if sample.Is(path) {
+		c.Sample = path
+		return false, nil
+	}
 	c.Path = path
 	info, err := os.Stat(path)
 	switch {
@@ -108,5 +114,5 @@ func (c *Config) readWatch(in *load.Input, path string) error {
 		c.Changes = summaries(rec.Changes, filepath.Base(path))
 		return nil
 	}
-	return fmt.Errorf("%s is not a recording (expected a header in line 1); %s. For a scenario, run: informerscope play %[1]s", path, takes)
+	return fmt.Errorf("%s is not a recording (expected a header in line 1); %s. For a scenario, run: %s", path, takes, evidence.Command("play", path))
 }

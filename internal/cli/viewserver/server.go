@@ -13,8 +13,6 @@ import (
 	"io/fs"
 	"net"
 	"net/http"
-	"os"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -37,6 +35,7 @@ const (
 // Config says what a Server serves.
 type Config struct {
 	Path   string // a recording file or directory; the directory may still be empty
+	Sample string // in place of Path, the name of a recording that comes with the web app
 	Source string // the directory of the source code; "" is the current Go module
 	Listen string // a loopback HOST:PORT; "" picks a free port
 	Index  []byte
@@ -70,7 +69,7 @@ func Start(c Config) (*Server, error) {
 	address = listener.Addr().String()
 	_, port, _ := net.SplitHostPort(address)
 	hosts, token := []string{address, "localhost:" + port}, rand.Text()
-	source, screen := gate.Source(noCluster{}), link.Page+"&"+link.Link{Source: link.Server}.String()
+	source, screen := gate.Source(noCluster{}), link.Page+"&"+link.Link{Source: cmp.Or(c.Sample, link.Server)}.String()
 	if c.Changes != nil {
 		source, screen = changeSource{summary: c.Changes}, "changes"
 	}
@@ -115,14 +114,8 @@ func route(app http.Handler, api map[string]http.Handler, hosts []string, token 
 	})
 }
 
-// OpenBrowser opens the viewer if out is a terminal on a desktop. It reports failures to out.
+// OpenBrowser opens the viewer. It reports failures to out.
 func (s *Server) OpenBrowser(out io.Writer) {
-	if _, terminal := cli.Terminal(out); terminal && launch.OnDesktop(runtime.GOOS, os.Getenv) {
-		s.launch(out)
-	}
-}
-
-func (s *Server) launch(out io.Writer) {
 	launch.Browser(s.launchURL, func(err error) { fmt.Fprintf(out, "could not start a browser (%v); open the URL above\n", err) })
 }
 

@@ -217,3 +217,18 @@ func TestOnlyLoopbackAddressesAreAccepted(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenSampleLinksToTheWebAppsCopy(t *testing.T) {
+	c := Config{Index: []byte("page"), Web: web}
+	if _, err := c.inspect(t.Context(), "sample", io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	s, err := Start(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	if !strings.Contains(s.URL, "&rec=sample&") {
+		t.Errorf("the URL is %s", s.URL)
+	}
+}

@@ -73,7 +73,7 @@ func (w *watcher) reached() {
 
 // get makes a request and returns only its error.
 func (w *watcher) get(ctx context.Context, path string) error {
-	ctx, cancel := context.WithTimeout(ctx, maxPause)
+	ctx, cancel := context.WithTimeout(ctx, min(maxPause, w.cluster.RequestTimeout()))
 	defer cancel()
 	body, err := w.cluster.Open(ctx, path, nil, "application/json")
 	if err == nil {

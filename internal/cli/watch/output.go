@@ -5,10 +5,9 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/internal/outfile"
@@ -18,12 +17,8 @@ import (
 // Page converts a saved watch to an HTML file. An empty lang follows the browser.
 type Page func(w io.Writer, watch io.Reader, name, lang string) error
 
-// kubectlFormats are the values of kubectl's -o, some of which take a template after "=".
-var kubectlFormats = strings.Fields(`json yaml kyaml wide name jsonpath jsonpath-as-json jsonpath-file go-template
-	go-template-file template templatefile custom-columns custom-columns-file`)
-
 func checkOutput(name string) error {
-	if format, _, _ := strings.Cut(name, "="); name == "-" || slices.Contains(kubectlFormats, format) {
+	if name == "-" || reportflags.IsKubectlFormat(name) {
 		return cli.Usagef("-o %s: -o names a file to save, such as watch.jsonl.gz; for a JSON report, use --json", name)
 	}
 	if err := outfile.CheckFormat(name); err != nil {

@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -28,15 +29,14 @@ const (
 // scope says what to watch.
 type scope struct {
 	names         []string // as in kubectl; none means everything
+	objects       []string // for KIND/NAME, the object of each element of names
 	namespace     string   // "" is all
 	clusterScoped bool     // everything includes cluster-scoped resources
 	selector      string
 }
 
 // discover returns the resources in scope, and the names that the cluster does not know.
-func (w *watcher) discover(ctx context.Context) (found []gate.Resource, unknown []string, err error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
+func (w *watcher) discover(ctx context.Context) (found []target, unknown []string, err error) {
 	all, failed, err := w.cluster.Discover(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -46,19 +46,26 @@ func (w *watcher) discover(ctx context.Context) (found []gate.Resource, unknown 
 			w.notify(changes.NoticeDiscovery, group, failed[group])
 		}
 	}
-	add := func(api metav1.APIResource) {
+	add := func(api metav1.APIResource, only ...string) {
 		r := gate.Resource{Group: api.Group, Version: api.Version, Resource: api.Name, Kind: api.Kind, Namespaced: api.Namespaced}
-		if !slices.ContainsFunc(found, func(other gate.Resource) bool { return other.String() == r.String() }) {
-			found = append(found, r)
+		i := slices.IndexFunc(found, func(other target) bool { return other.resource.String() == r.String() })
+		if i < 0 {
+			found = append(found, target{r, only})
+		} else {
+			found[i].only = append(found[i].only, only...)
 		}
 	}
-	for _, name := range w.names {
+	for i, name := range w.names {
 		named := resolve(all, name)
 		if len(named) == 0 {
 			unknown = append(unknown, name)
 		}
 		for _, api := range named {
-			add(api)
+			if len(w.objects) > 0 {
+				add(api, w.objects[i])
+			} else {
+				add(api)
+			}
 		}
 	}
 	for _, api := range all {
@@ -89,12 +96,17 @@ func (w *watcher) start(ctx context.Context, progress func(done, total int)) err
 	fingerprint := w.fingerprint(ctx)
 	resources, unknown, err := w.discover(ctx)
 	if err != nil {
-		return fmt.Errorf("cannot list the cluster's resources: %s; check that kubectl api-resources works", describe(err))
+		return w.connection.DiscoveryError(err)
 	}
 	if len(unknown) > 0 {
-		return cli.Usagef("the cluster has no resource type %q: see kubectl api-resources", unknown[0])
+		return w.unknownResource(unknown[0])
 	}
-	if w.namespace != "" && slices.ContainsFunc(resources, func(r gate.Resource) bool { return r.Namespaced }) {
+	for _, t := range resources {
+		if err := w.checkObjects(ctx, t); err != nil {
+			return err
+		}
+	}
+	if w.namespace != "" && slices.ContainsFunc(resources, func(t target) bool { return t.resource.Namespaced }) {
 		w.checkNamespace(ctx)
 	}
 	results := make(chan error, len(resources))
@@ -122,6 +134,14 @@ func (w *watcher) start(ctx context.Context, progress func(done, total int)) err
 	return nil
 }
 
+func (w *watcher) unknownResource(name string) error {
+	hint := ""
+	if name != w.names[0] && len(w.objects) == 0 { // kubectl takes KIND NAME
+		hint = "; to watch one object, write " + w.names[0] + "/" + name
+	}
+	return cli.Usagef("the cluster has no resource type %q: see kubectl api-resources%s", name, hint)
+}
+
 // cannotStart explains why no watch has opened, given the error of one of them.
 func (w *watcher) cannotStart(err error) error {
 	reason, next := describe(err), ", or choose a namespace with -n"
@@ -130,12 +150,12 @@ func (w *watcher) cannotStart(err error) error {
 		if w.listed.Load() {
 			verb = "watch"
 		}
-		reason = fmt.Sprintf("the kubeconfig's user lacks the verb %q (both list and watch are needed)", verb)
+		reason = fmt.Sprintf("%s lacks the verb %q (both list and watch are needed)", cmp.Or(w.connection.As, "the kubeconfig's user"), verb)
 	}
 	if w.namespace != "" {
 		next = " -n " + w.namespace
 	}
-	return fmt.Errorf("cannot watch any resource: %s; check with kubectl auth can-i --list%s", reason, next)
+	return fmt.Errorf("cannot watch any resource: %s; check with %s auth can-i --list%s", reason, w.connection.Kubectl(), next)
 }
 
 // rediscover starts to watch the resources that appear.
@@ -153,7 +173,7 @@ func (w *watcher) rediscover(ctx context.Context, last [sha256.Size]byte) {
 		for _, r := range resources {
 			w.launch(ctx, r, func(err error) {
 				if err == nil {
-					w.notify(changes.NoticeAppeared, r.String(), nil)
+					w.notify(changes.NoticeAppeared, r.resource.String(), nil)
 				}
 			})
 		}
@@ -162,7 +182,7 @@ func (w *watcher) rediscover(ctx context.Context, last [sha256.Size]byte) {
 
 // fingerprint returns a hash of the discovery document, or zero if it cannot be read.
 func (w *watcher) fingerprint(ctx context.Context) (sum [sha256.Size]byte) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, w.cluster.RequestTimeout())
 	defer cancel()
 	body, err := w.cluster.Open(ctx, "/apis", nil, aggregated)
 	if err != nil {

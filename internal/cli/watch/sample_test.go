@@ -58,7 +58,7 @@ func TestAWatchOfTheDemoFindsWhatItsFileShows(t *testing.T) {
 		}
 	}
 	for _, resource := range resources {
-		r.launch(r.ctx, resource, nil)
+		r.launch(r.ctx, target{resource: resource}, nil)
 	}
 	saved, watched := changes.New(), changes.New()
 	err = file.Watch(func(e watchfile.Entry) {

@@ -129,7 +129,7 @@ func (s *scan) list(ctx context.Context) error {
 	s.mu.Lock()
 	s.reported = map[changes.Ref]bool{}
 	s.mu.Unlock()
-	query := url.Values{"limit": {strconv.Itoa(scanPageSize)}}
+	query := s.narrow(url.Values{"limit": {strconv.Itoa(scanPageSize)}})
 	if s.selector != "" {
 		query.Set("labelSelector", s.selector)
 	}
@@ -176,7 +176,7 @@ func (s *scan) keep(ctx context.Context, item scannedItem) error {
 		return nil
 	}
 	object, err := changes.ParseObject(item, s.kind)
-	if err != nil {
+	if err != nil || !s.includes(object.Ref.Name) {
 		return err
 	}
 	if s.resource.String() == "namespaces" { // its conditions say what blocks it

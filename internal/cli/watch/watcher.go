@@ -16,7 +16,9 @@ import (
 	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/upstream"
@@ -27,11 +29,11 @@ const (
 	startRate  = 20
 	startBurst = 50
 
-	requestTimeout = 30 * time.Second
-	watchTimeout   = 30 * time.Minute // after which the API server ends a watch, and it resumes
-	minPause       = 500 * time.Millisecond
-	maxPause       = 8 * time.Second
-	maxWarmUps     = 3 // attempts
+	watchTimeout = 30 * time.Minute // after which the API server ends a watch, and it resumes
+	watchGrace   = 30 * time.Second // after which the client ends it
+	minPause     = 500 * time.Millisecond
+	maxPause     = 8 * time.Second
+	maxWarmUps   = 3 // attempts
 
 	metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 	metadataOnly = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
@@ -41,7 +43,8 @@ const (
 type watcher struct {
 	scope
 	cluster         *upstream.Cluster
-	emit            func(watchfile.Entry) // called concurrently
+	connection      clusterflags.Connection // for the kubectl commands in errors
+	emit            func(watchfile.Entry)   // called concurrently
 	rediscoverEvery time.Duration
 	scanner         *scanner // nil skips the scan
 
@@ -80,9 +83,10 @@ func describe(err error) string {
 }
 
 // launch follows a resource unless it already does. It calls started with the result of the first attempt.
-func (w *watcher) launch(ctx context.Context, r gate.Resource, started func(error)) {
+func (w *watcher) launch(ctx context.Context, t target, started func(error)) {
+	r := t.resource
 	if _, known := w.active.LoadOrStore(r.String(), true); !known {
-		f := &follower{watcher: w, resource: r, kind: changes.Type{APIVersion: r.APIVersion(), Kind: r.Kind}, started: started}
+		f := &follower{watcher: w, target: t, kind: changes.Type{APIVersion: r.APIVersion(), Kind: r.Kind}, started: started}
 		w.running.Go(func() { f.run(ctx) })
 	}
 }
@@ -90,7 +94,7 @@ func (w *watcher) launch(ctx context.Context, r gate.Resource, started func(erro
 // follower follows one resource.
 type follower struct {
 	*watcher
-	resource gate.Resource
+	target
 	kind     changes.Type
 	version  string // to resume from; "" if a current one is needed
 	started  func(error)
@@ -199,14 +203,14 @@ func (f *follower) path() string {
 	return f.resource.Root() + "/" + f.resource.Resource
 }
 
-// currentVersion asks for a list of one item. It leaves the selector out, because the API server would
+// currentVersion asks for a list of one item. It leaves the label selector out, because the API server would
 // search the whole collection for a match.
 func (f *follower) currentVersion(ctx context.Context) (string, error) {
 	var list struct {
 		Metadata metav1.ListMeta
 		Items    []struct{}
 	}
-	if err := f.decode(ctx, f.path(), url.Values{"limit": {"1"}}, f.listFormat(), &list); err != nil {
+	if err := f.decode(ctx, f.path(), f.narrow(url.Values{"limit": {"1"}}), f.listFormat(), &list); err != nil {
 		return "", err
 	}
 	if list.Metadata.ResourceVersion == "" {
@@ -227,7 +231,7 @@ func (f *follower) listFormat() string {
 
 // decode makes a request and decodes the response.
 func (w *watcher) decode(ctx context.Context, path string, query url.Values, accept string, into any) error {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, w.cluster.RequestTimeout())
 	defer cancel()
 	body, err := w.cluster.Open(ctx, path, query, accept)
 	if err != nil {
@@ -251,7 +255,7 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	}
 	watching, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	deadline := time.AfterFunc(requestTimeout, func() { cancel(gate.ErrSlow) })
+	deadline := time.AfterFunc(f.cluster.RequestTimeout(), func() { cancel(gate.ErrSlow) })
 	defer deadline.Stop()
 	query := url.Values{"watch": {"true"}, "allowWatchBookmarks": {"true"}, "resourceVersion": {f.version}, "timeoutSeconds": {strconv.Itoa(int(watchTimeout.Seconds()))}}
 	if f.selector != "" {
@@ -261,16 +265,16 @@ func (f *follower) follow(ctx context.Context) (err error) {
 	if f.isSecret() {
 		accept = metadataOnly
 	}
-	body, err := f.cluster.Open(watching, f.path(), query, accept)
+	body, err := f.cluster.Open(watching, f.path(), f.narrow(query), accept)
 	if err != nil {
 		return err
 	}
 	defer body.Close()
-	deadline.Reset(watchTimeout + requestTimeout)
+	deadline.Reset(watchTimeout + watchGrace)
 	f.open.Add(1)
 	defer f.open.Add(-1)
 	f.reached()
-	if !f.opened && f.selector == "" { // a selector can hide an owner's changes
+	if !f.opened && f.selector == "" && len(f.only) == 0 { // a selector can hide an owner's changes
 		f.mark(watchfile.Mark{Watching: &f.kind})
 	}
 	if f.scanner != nil && !f.scanned {
@@ -301,7 +305,7 @@ func (f *follower) read(body io.Reader, works func()) error {
 		}
 		switch event.Type {
 		case changes.TypeAdded, changes.TypeModified, changes.TypeDeleted:
-			object, err := changes.ParseObject(event.Object, f.kind)
+			object, err := history.ParseDecoded(event.Object, f.kind)
 			if err != nil {
 				f.notifyNeeded(true, changes.NoticeFailed, f.resource.String(), err)
 				continue
@@ -309,6 +313,9 @@ func (f *follower) read(body io.Reader, works func()) error {
 			f.version = object.Version()
 			if f.resource.Namespaced {
 				f.foundNamespace()
+			}
+			if !f.includes(object.Ref.Name) {
+				continue
 			}
 			f.scan.supersede(object.Ref)
 			f.emit(watchfile.Entry{Event: changes.Event{Type: event.Type, At: time.Now(), Object: object}})

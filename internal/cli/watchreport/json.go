@@ -25,6 +25,7 @@ type (
 		Notices    []changes.Notice  `json:"notices,omitempty"`
 		Snapshot   *changes.Snapshot `json:"snapshot,omitempty"`
 		Limits     []string          `json:"limits"`
+		SetAside   []changes.Aside   `json:"setAside,omitempty"`
 	}
 	jsonEvidence struct {
 		Confidence string             `json:"confidence"`
@@ -43,6 +44,8 @@ type (
 		Changes    []changes.Sample   `json:"changes,omitempty"`
 		Cascade    []changes.Link     `json:"cascade,omitempty"`
 		Obstacles  *changes.Obstacles `json:"obstacles,omitempty"`
+		Reasons    []changes.Reason   `json:"reasons,omitempty"`
+		Exemption  string             `json:"exemption,omitempty"`
 	}
 )
 
@@ -56,13 +59,14 @@ func (r Report) JSON(w io.Writer) error {
 		limits = append(limits, words.Deleting(s))
 	}
 	totals := jsonWatch{start, end.Sub(start).Seconds(), s.Changes, s.Attributed, r.Tracker.Heartbeats(), s.Objects,
-		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, limits}
+		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, limits, s.SetAside}
 	return r.Document().JSON(w, r.Simulated, totals)
 }
 
 func subjectOf(f changes.Finding, t evidence.Finding, start time.Time) report.Subject {
 	e := jsonEvidence{Confidence: "probable", Count: f.Count, KeyCount: f.ObjectCount, ObjectKind: f.Object.Kind, Object: f.Object.Key(),
-		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Changes: f.Example, Cascade: f.Cascade, Obstacles: f.Obstacles}
+		Paths: f.Paths, Writers: f.Writers, Ended: f.Ended, Changes: f.Example, Cascade: f.Cascade, Obstacles: f.Obstacles,
+		Reasons: f.Reasons, Exemption: f.Exemption}
 	if !start.IsZero() && f.First.After(start) {
 		e.At = f.First.Sub(start).Seconds()
 	}

@@ -11,7 +11,7 @@ import (
 
 // Object returns the object with a name as Why takes it. The error lists other names.
 func (r Report) Object(name string) (changes.Ref, error) {
-	row, err := r.resolve(name)
+	row, err := r.resolve(name, "")
 	return row.Object, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -17,6 +18,9 @@ const maxObjects = 10
 
 // Report is the diagnosis of one watch.
 type Report struct {
+	// Objects, unless it is nil, has the last state of every object for Why.
+	Objects *blocking.Snapshot
+
 	Tracker *changes.Tracker
 	Name    string // what was watched
 	Path    string // the file that holds the watch, for suggested commands; can be ""
@@ -36,6 +40,9 @@ func (r Report) Document() *report.Document {
 	s.Title, s.Caveats = r.header(summary)
 	s.Overview.NotChecked = evidence.Section{Title: text.In(r.Lang, "analysis.overview.unchecked"), Rows: []evidence.Row{{Text: words.Say("blind")}}}
 	s.Details = func(page *report.Page) { r.details(printer{words, page}, summary) }
+	if len(summary.Findings) == 0 {
+		s.Activity = r.activity(summary)
+	}
 	start, _ := r.Tracker.Period()
 	for _, f := range r.Tracker.Findings() {
 		worded := words.Explain(f, start)
@@ -84,14 +91,40 @@ func (r Report) details(p printer, s *changes.Summary) {
 		p.Heading(p.Say("view.title"))
 	}
 	p.Some(1, len(rows), maxObjects, func(i int) {
-		name := rows[i].Object.String()
-		if rows[i].Group > 0 {
-			name = p.Say("report.group", "group", p.Group(rows[i]), "owner", rows[i].Owner.String())
-		}
-		p.Line(1, explain.Join(name, p.Count("changes", rows[i].Changes)))
+		p.Line(1, p.title(rows[i]))
 		p.counts(2, rows[i])
 	})
+	if r.All || len(r.Tracker.Warnings()) == 0 {
+		p.setAside(s.SetAside)
+	}
 	p.Heading(p.Say("blind"))
+}
+
+// activity returns the busiest objects and what was set aside, for reports that have no details.
+func (r Report) activity(s *changes.Summary) []evidence.Section {
+	p := printer{Words: r.words()}
+	busiest, aside := evidence.Section{Title: p.Say("view.title"), Total: p.Totals(s)}, evidence.Section{Title: p.Say("aside.title")}
+	rows := r.Tracker.Ranked()
+	for _, row := range rows[:r.limit(len(rows), maxObjects)] {
+		busiest.Rows = append(busiest.Rows, evidence.Row{Text: p.title(row), Details: p.countLines(row)})
+	}
+	series := 0
+	for _, a := range s.SetAside {
+		series += a.Count
+		reason, lines := p.Aside(a)
+		aside.Rows = append(aside.Rows, evidence.Row{Text: reason, Details: lines})
+	}
+	aside.Total = explain.Count(series)
+	return slices.DeleteFunc([]evidence.Section{busiest, aside}, func(section evidence.Section) bool { return section.Rows == nil })
+}
+
+// title names the objects of a row, and counts their changes.
+func (p printer) title(row changes.Row) string {
+	name := text.Visible(row.Object.String())
+	if row.Group > 0 {
+		name = p.Say("report.group", "group", p.Group(row), "owner", row.Owner.String())
+	}
+	return explain.Join(name, p.Count("changes", row.Changes))
 }
 
 func (r Report) header(s *changes.Summary) (title string, caveats []string) {
@@ -114,11 +147,24 @@ func (r Report) header(s *changes.Summary) (title string, caveats []string) {
 
 // example returns the command that lists the changes of a finding's object, or "".
 func (r Report) example(f changes.Finding) string {
-	h := r.Tracker.History(f.ObjectID)
-	if r.Path == "" || h == nil || h.Total == 0 {
+	o := r.Tracker.ByID(f.ObjectID)
+	if r.Path == "" || o == nil || o.Total == 0 {
 		return ""
 	}
-	return report.Command("why", r.Path, qualified(h.Object))
+	return report.Command("why", r.Path, blocking.Qualified(o.Ref))
+}
+
+func (p printer) setAside(all []changes.Aside) {
+	if len(all) > 0 {
+		p.Heading(p.Say("aside.title"))
+	}
+	for _, a := range all {
+		reason, lines := p.Aside(a)
+		p.Line(1, reason)
+		for _, line := range lines {
+			p.Line(2, line)
+		}
+	}
 }
 
 func (p printer) latest(writes []changes.Write) {
@@ -132,6 +178,12 @@ func (p printer) latest(writes []changes.Write) {
 
 // counts prints the writers and fields of an object.
 func (p printer) counts(indent int, row changes.Row) {
+	for _, line := range p.countLines(row) {
+		p.Line(indent, line)
+	}
+}
+
+func (p printer) countLines(row changes.Row) (lines []string) {
 	list := func(counts []changes.Count, name func(string) string) string {
 		var parts []string
 		for _, c := range counts {
@@ -140,12 +192,13 @@ func (p printer) counts(indent int, row changes.Row) {
 		return strings.Join(parts, p.Say("comma"))
 	}
 	if row.Created+row.Deleted > 0 {
-		p.Line(indent, p.Say("lifecycle", "created", explain.Count(row.Created), "deleted", explain.Count(row.Deleted)))
+		lines = append(lines, p.Say("lifecycle", "created", explain.Count(row.Created), "deleted", explain.Count(row.Deleted)))
 	}
 	if len(row.Fields) > 0 {
-		p.Line(indent, p.Say("report.fields", "list", list(row.Fields, p.Path)))
+		lines = append(lines, p.Say("report.fields", "list", list(row.Fields, p.Path)))
 	}
 	if len(row.Writers) > 0 {
-		p.Line(indent, p.Say("report.writers", "list", list(row.Writers, p.Label)))
+		lines = append(lines, p.Say("report.writers", "list", list(row.Writers, p.Label)))
 	}
+	return lines
 }

@@ -10,9 +10,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/live/resourcename"
 )
 
 const maxSuggestions = 8
@@ -20,14 +20,14 @@ const maxSuggestions = 8
 // Why prints the state and the last changes of an object, with their writers and diffs. The key is [KIND/][NAMESPACE/]NAME,
 // or "" for the busiest object.
 func (r Report) Why(w io.Writer, q report.Question) error {
-	row, err := r.resolve(keyOf(q))
+	row, err := r.resolve(q.Key, q.Namespace)
 	if err != nil {
 		return err
 	}
 	p, h := printer{r.words(), report.NewPage(w, r.Lang, r.All)}, r.history(row)
 	p.Header(r.header(r.Tracker.Summary(0)))
 	if story := r.story(row.Object); story != nil {
-		story.Print(p.Page, r.Lang, time.Time{})
+		blocking.Print(p.Page, story.Lines(r.Lang, time.Time{}, r.All))
 	}
 	p.Heading(explain.Join(row.Object.String(), p.Count("changes", row.Changes)))
 	p.counts(1, row)
@@ -62,14 +62,19 @@ func (r Report) Why(w io.Writer, q report.Question) error {
 
 // WhyJSON prints the state and the kept changes of an object as one JSON object.
 func (r Report) WhyJSON(w io.Writer, q report.Question) error {
-	row, err := r.resolve(keyOf(q))
+	row, err := r.resolve(q.Key, q.Namespace)
 	if err != nil {
 		return err
 	}
+	story, verdict := r.story(row.Object), conventions.Unknown
+	if story != nil {
+		verdict = story.Verdict
+	}
 	return report.WriteJSON(w, struct {
+		Verdict conventions.Verdict `json:"verdict"`
 		*changes.History
 		State *blocking.Story `json:"state,omitempty"`
-	}{r.history(row), r.story(row.Object)})
+	}{verdict, r.history(row), story})
 }
 
 // history returns the history of a row. It is empty if only the scan has seen the object.
@@ -79,56 +84,41 @@ func (r Report) history(row changes.Row) *changes.History {
 
 // story returns the last known state of an object, or nil after its deletion or a gap in the watch.
 func (r Report) story(ref changes.Ref) *blocking.Story {
-	var objects blocking.Snapshot
-	for _, o := range slices.Concat(r.Tracker.Current(), r.Tracker.Scanned()) {
-		objects = append(objects, blocking.Wrap(o))
+	objects := r.Objects
+	if objects == nil {
+		objects = &blocking.Snapshot{}
+		for _, o := range slices.Concat(r.Tracker.Current(), r.Tracker.Scanned()) {
+			objects.Add(blocking.Wrap(o))
+		}
 	}
-	if o, found, _ := objects.Get(ref); found {
-		return blocking.Follow(objects, o)
+	if o, found := objects.Object(ref); found {
+		return blocking.Follow(objects, o, r.All)
 	}
 	return nil
 }
 
-// keyOf returns the key of a question with its namespace.
-func keyOf(q report.Question) string {
-	if q.Namespace == "" || q.Key == "" {
-		return q.Key
-	}
-	name := strings.LastIndexByte(q.Key, '/') + 1
-	return q.Key[:name] + q.Namespace + "/" + q.Key[name:]
-}
-
-// qualified returns the name that selects an object in Why.
-func qualified(ref changes.Ref) string {
-	return strings.TrimSuffix(strings.ToLower(ref.Kind)+"."+ref.Group, ".") + "/" + ref.Key()
-}
-
-// isNamed reports whether a name can mean an object.
-func isNamed(ref changes.Ref, name string) bool {
-	if name == ref.Name || name == ref.Key() {
-		return true
-	}
-	kind, rest, _ := strings.Cut(name, "/")
-	_, group, _ := strings.Cut(strings.ToLower(kind), ".")
-	if version, after, _ := strings.Cut(group, "."); resourcename.Version.MatchString(version) {
-		group = after // deployments.v1.apps
-	}
-	return report.MeansKind(kind, ref.Kind, "") && (group == "" || group == ref.Group) && (rest == ref.Name || rest == ref.Key())
-}
-
-func (r Report) resolve(name string) (changes.Row, error) {
+func (r Report) resolve(name, namespace string) (changes.Row, error) {
 	rows := r.Tracker.Busiest()
 	for _, o := range r.Tracker.Scanned() {
 		rows = append(rows, changes.Row{Object: o.Ref})
 	}
-	if len(rows) == 0 {
-		return changes.Row{}, fmt.Errorf("%s has no changed objects", r.Name)
+	matches := slices.DeleteFunc(slices.Clone(rows), func(row changes.Row) bool { return name != "" && !blocking.IsNamed(row.Object, name, namespace) })
+	if r.Objects != nil { // it also has the objects that the tracker has dropped
+		for _, ref := range r.Objects.Find(name, namespace) {
+			if !slices.ContainsFunc(matches, func(row changes.Row) bool { return row.Object == ref }) {
+				matches = append(matches, changes.Row{Object: ref})
+			}
+		}
 	}
-	matches := slices.DeleteFunc(slices.Clone(rows), func(row changes.Row) bool { return name != "" && !isNamed(row.Object, name) })
+	exact := slices.IndexFunc(matches, func(row changes.Row) bool { return blocking.Qualified(row.Object) == name })
 	switch {
+	case exact >= 0:
+		return matches[exact], nil
+	case len(matches)+len(rows) == 0:
+		return changes.Row{}, fmt.Errorf("%s has no changed objects", r.Name)
 	case len(matches) == 0:
 		return changes.Row{}, fmt.Errorf("the watch has no object %q; the busiest objects are: %s", name, suggest(rows))
-	case len(matches) > 1 && name != "" && matches[1].Changes > 0 && qualified(matches[0].Object) != name:
+	case len(matches) > 1 && name != "" && (matches[0].Changes == 0 || matches[1].Changes > 0): // unless only one changed
 		return changes.Row{}, fmt.Errorf("several objects are named %q; specify one of: %s", name, suggest(matches))
 	}
 	return matches[0], nil
@@ -137,7 +127,7 @@ func (r Report) resolve(name string) (changes.Row, error) {
 func suggest(rows []changes.Row) string {
 	var names []string
 	for _, row := range rows[:min(len(rows), maxSuggestions)] {
-		names = append(names, qualified(row.Object))
+		names = append(names, blocking.Qualified(row.Object))
 	}
 	return explain.Safe(strings.Join(names, ", "))
 }

@@ -59,6 +59,11 @@ func (e *simulation) ref(o object) trace.ID {
 		return id
 	}
 	var body strings.Builder
+	for _, owner := range o.Owners {
+		if !owner.Controller { // Meta has the controlling owner
+			body.WriteString("ownerReferences: " + owner.Name + "\n")
+		}
+	}
 	for _, f := range o.Fields {
 		body.WriteString(strings.TrimPrefix(f.Path, "metadata.") + ": " + f.Value + "\n")
 	}

@@ -38,8 +38,7 @@ func (g *generator) reconcile() {
 func (g *generator) block(body []*script.Stmt) {
 	outer, created := g.source, map[string]bool{}
 	for _, s := range body {
-		g.source = s.Line
-		g.mark()
+		g.begin(s)
 		switch s.Op {
 		case script.Get, script.List:
 			g.read(s, body)
@@ -70,9 +69,16 @@ func (g *generator) block(body []*script.Stmt) {
 	g.source = outer
 }
 
-func (g *generator) branch(s *script.Stmt, keyword string) {
+// begin maps a statement's source line to the next Go line. In "if err := CALL; …", the call keeps the line.
+func (g *generator) begin(s *script.Stmt) {
 	g.source = s.Line
-	g.mark()
+	if s.Op != script.If || g.calls[s.Line] == 0 {
+		g.mark()
+	}
+}
+
+func (g *generator) branch(s *script.Stmt, keyword string) {
+	g.begin(s)
 	g.print("%s %s {", keyword, expr(s.X))
 	g.block(s.Body)
 	if len(s.Else) == 1 && s.Else[0].Op == script.If {

@@ -30,6 +30,10 @@ func TestGoSpellingsMeanTheSame(t *testing.T) {
 		"if w.Generation != w.Spec.N {\n}":                            "if w.generation != w.spec.n {\n}",
 		"for _, p := range pods.Items {\nr.Delete(ctx, &p)\n}":        "for p in pods {\nDelete p\n}",
 		`w.Status.Tier = req.Name + " w.Spec.N req.Name time.Second"`: `w.status.tier = name + " w\x2eSpec\x2eN req\x2eName time\x2eSecond"`,
+
+		"if err := r.Status().Update(ctx, w); err != nil {\nreturn ctrl.Result{}, err\n}": "Status.Update w",
+		"if err = r.Delete(ctx, w); client.IgnoreNotFound(err) != nil {\nreturn err\n}":   "try Delete w\nif err && !NotFound {\nreturn err\n}",
+		"if NotFound {\n} else if err := r.Update(ctx, w); err != nil {\nreturn err\n}":   "if NotFound {\n} else {\nUpdate w\n}",
 	} {
 		if got, want := listing(goLine), listing(line); got != want {
 			t.Errorf("%s becomes\n%s\nwant\n%s", goLine, got, want)

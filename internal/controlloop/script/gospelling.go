@@ -24,6 +24,7 @@ var goSpellings = func() (all []goSpelling) {
 		{`\b(\w+)\.(?:ObjectMeta\.)?DeletionTimestamp != nil`, "deleting($1)"},
 		{`\b(\w+)\.(?:ObjectMeta\.)?DeletionTimestamp(?:\.IsZero\(\)| == nil)`, "!deleting($1)"},
 		{`\b(?:apierrors|errors)\.Is(NotFound|Conflict|AlreadyExists|Forbidden)\(err\)`, "$1"},
+		{`\bclient\.Ignore(NotFound|AlreadyExists)\(err\) != nil`, "(err && !$1)"},
 		{`\bcontrollerutil\.ContainsFinalizer\(&?`, "hasFinalizer("},
 		{`^controllerutil\.(\w+Finalizer)\(&?(\w+), *(.+)\)$`, "$1 $2 $3"},
 		{`^(?:_ = |err :?= )(r\.(?:Status\(\)\.)?(?:Update|Patch|Delete)\(ctx,)`, "try $1"},

@@ -28,6 +28,10 @@ type Program struct {
 	Kinds    []*Kind    // the declared kinds, then the built-in kinds
 	Objects  []Edit     // created in order before the first step
 	Variants []*Variant // Original first
+
+	// UncheckedWrites has the lines of writes that are spelled as bare Go calls. They return their error,
+	// like any write without try, although Go would discard it.
+	UncheckedWrites []int
 }
 
 // Kind is a resource type and the fields that a scenario can use.

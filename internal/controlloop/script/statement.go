@@ -45,7 +45,7 @@ func (p *parser) body() (body []*Stmt) {
 			p.fail("this line can never run: move it above the %s, or add a missing }", body[len(body)-1].Op)
 		}
 		if !p.setOwner() {
-			body = append(body, p.statement())
+			body = append(body, p.statements()...)
 		}
 	})
 	p.checkOwnerUsed()
@@ -75,7 +75,7 @@ func (p *parser) statement() *Stmt {
 			break
 		}
 		if p.peek() == "if" {
-			s.Else = []*Stmt{p.statement()}
+			s.Else = p.statements()
 		} else {
 			s.Else = p.body()
 		}

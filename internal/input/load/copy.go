@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/commandline"
 	"github.com/informerscope/informerscope/internal/input/segments"
 )
 
@@ -17,7 +18,7 @@ type Copied struct {
 	Values bool // some process has field values
 }
 
-// Copy writes the segments of a recording one after another, which is a valid file. It holds one line
+// Copy writes the segments of a recording one after another, which is a valid file. It holds two lines
 // in memory. It keeps damaged and incomplete lines, so that a reader of the copy reports the same loss.
 func (in *Input) Copy(w io.Writer) (Copied, error) {
 	c := &copier{w: w, lines: bufio.NewReaderSize(nil, trace.MaxLine), next: map[trace.Process]*uint64{}, current: new(uint64)}
@@ -39,6 +40,9 @@ type copier struct {
 	lines   *bufio.Reader
 	next    map[trace.Process]*uint64 // the number of each process's next event, or 0 after damage
 	current *uint64
+	text    []byte // the definition of a text, which is held until the next line shows its use
+
+	mayHideValues bool // an older recorder's first header did not say that it recorded values
 
 	damaged, firstDamage int // in the current segment
 }
@@ -65,6 +69,7 @@ func (c *copier) segment(text io.Reader) error {
 					return err
 				}
 			}
+			c.Values = c.Values || c.mayHideValues && hasValue(line)
 			if invalid != 0 && valid && !isHeader {
 				c.Events, *c.current = c.Events+1, 0
 				if c.damaged++; c.damaged == 1 {
@@ -79,7 +84,7 @@ func (c *copier) segment(text io.Reader) error {
 			}
 		}
 		if err == io.EOF {
-			return nil
+			return c.releaseText()
 		}
 	}
 }
@@ -93,7 +98,46 @@ func (c *copier) count(events int) {
 
 var newline = []byte("\n")
 
+// planRow starts a trace.FaultPlan event.
+var planRow = fmt.Appendf(nil, "[%d,", uint8(trace.FaultPlan))
+
 func (c *copier) write(line []byte) error {
+	if bytes.HasPrefix(line, planRow) {
+		c.hideValues(line)
+	}
+	if err := c.releaseText(); err != nil {
+		return err
+	}
+	if bytes.HasPrefix(line, []byte(`["t",`)) {
+		c.text = append(c.text, line...)
+		return nil
+	}
+	return c.writeLine(line)
+}
+
+// hideValues removes the values that older releases stored with a provoked command, as a decoder does.
+func (c *copier) hideValues(plan []byte) {
+	var row [11]int64
+	var id int64
+	var command string
+	if json.Unmarshal(plan, &row) != nil || json.Unmarshal(c.text, &[]any{nil, &id, &command}) != nil {
+		return
+	}
+	if val, item := row[9], row[10]; val == id && item == 1 {
+		c.text, _ = json.Marshal([]any{"t", id, commandline.WithoutValues(command)}) // strings and numbers
+	}
+}
+
+func (c *copier) releaseText() error {
+	text := c.text
+	if len(text) == 0 {
+		return nil
+	}
+	c.text = text[:0]
+	return c.writeLine(text)
+}
+
+func (c *copier) writeLine(line []byte) error {
 	if _, err := c.w.Write(line); err != nil {
 		return err
 	}
@@ -110,6 +154,7 @@ func (c *copier) header(line []byte) error {
 		return err
 	}
 	c.Values = c.Values || p.Process.Values
+	c.mayHideValues = p.Process.PID != 0 && !d.File().Source.Anonymised
 	id, from := p.Process.Identity(), d.File().Skipped+1
 	if c.next[id] == nil {
 		c.next[id] = new(uint64(1))
@@ -122,6 +167,11 @@ func (c *copier) header(line []byte) error {
 		return segments.ErrProcesses
 	}
 	return nil
+}
+
+// hasValue reports whether a line is a recorder's diff with the value of a field.
+func hasValue(line []byte) bool {
+	return bytes.HasPrefix(line, []byte(`{"def":"diff"`)) && bytes.Contains(line, []byte(`"new":`)) && bytes.Contains(line, []byte(`"newHash":`))
 }
 
 // isExcerpt reports whether a line carries source code, which is exported only on request.

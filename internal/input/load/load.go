@@ -64,33 +64,36 @@ func Open(ctx context.Context, path string, progress Progress) (*Recording, erro
 }
 
 // Find searches a directory or a file. Progress can be nil.
-func Find(ctx context.Context, path string, progress Progress) (*Input, error) {
+func Find(ctx context.Context, path string, progress Progress, options ...Option) (*Input, error) {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		pipe, err := os.Open(path)
 		if err != nil {
 			return nil, err
 		}
-		return FindIn(ctx, path, pipe, progress) // the garbage collector closes the pipe
+		return FindIn(ctx, path, pipe, progress, options...) // the garbage collector closes the pipe
 	}
 	files, isDir, notices, err := Files(path)
 	if err != nil {
 		return nil, err
 	}
 	in := &Input{path: path, files: files, isDir: isDir, meter: meter{ctx: ctx, progress: progress}}
-	return in, in.find(notices)
+	return in, in.find(notices, options)
 }
 
 // FindIn searches a stream with a name.
-func FindIn(ctx context.Context, name string, r io.Reader, progress Progress) (*Input, error) {
+func FindIn(ctx context.Context, name string, r io.Reader, progress Progress, options ...Option) (*Input, error) {
 	file, isArchive, err := segments.Stream(name, r)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	in := &Input{Once: !isArchive, path: name, files: []segments.File{file}, meter: meter{ctx: ctx, progress: progress}}
-	return in, in.find(nil)
+	return in, in.find(nil, options)
 }
 
-func (in *Input) find(notices []*input.Message) (err error) {
+func (in *Input) find(notices []*input.Message, options []Option) (err error) {
+	for _, option := range options {
+		option(&in.finder)
+	}
 	for i := range in.files {
 		in.files[i] = in.meter.watch(in.files[i])
 	}
@@ -98,7 +101,7 @@ func (in *Input) find(notices []*input.Message) (err error) {
 	if err == nil {
 		in.Notices = append(notices, in.Notices...)
 	}
-	if err == nil && len(in.Processes) == 0 && in.Other == nil {
+	if err == nil && len(in.Processes) == 0 && in.Other == nil && len(in.Objects) == 0 {
 		err = fmt.Errorf("%s: %w", in.path, ErrEmpty)
 		for _, notice := range in.Notices {
 			err = fmt.Errorf("%w\n%v", err, notice)

@@ -109,7 +109,7 @@ func listZip(f *Finder, archive File) ([]File, bool, error) {
 		if !entry.Mode().IsRegular() {
 			continue
 		}
-		if Plausible(entry.Name) || len(z.File) == 1 {
+		if Plausible(entry.Name) || f.Objects && canHoldObjects(entry.Name) || len(z.File) == 1 {
 			const encrypted = 1
 			switch {
 			case entry.Flags&encrypted != 0, entry.Method != zip.Store && entry.Method != zip.Deflate:

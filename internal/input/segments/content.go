@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"io"
 	"math"
+	"regexp"
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/input"
@@ -87,8 +88,11 @@ func (c *content) text() (io.Reader, error) {
 // neither, and has no resourceVersion.
 func isWatch(head []byte) bool {
 	f, err := input.Open(bytes.NewReader(head), maxBytes)
-	return err == nil && f.IsWatch() && (f.IsSavedWatch() || bytes.Contains(head, []byte("resourceVersion")))
+	return err == nil && f.IsWatch() && (f.IsSavedWatch() || versionField.Match(head))
 }
+
+// versionField matches a resourceVersion with a value. A CRD's schema or a dashboard can mention the name alone.
+var versionField = regexp.MustCompile(`resourceVersion["']?\s*:[ \t]*["'\d]`)
 
 // textHead returns the start of text, or nothing if the content is binary.
 func (c *content) textHead() []byte {

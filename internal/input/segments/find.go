@@ -41,6 +41,8 @@ type Set struct {
 	// Other is set if there is no recording. It is the only file of the input or of its archive, or else the
 	// only watch.
 	Other *File
+	// Objects holds the files of a dump, in place of Other, if Finder.Objects is set.
+	Objects []File
 }
 
 // Finder searches for recordings. It remembers what it found in files that do not change, so it can
@@ -52,6 +54,8 @@ type Finder struct {
 	// PieceBytes, unless it is 0, also divides each larger segment of such a file into segments of up to
 	// twice this size. A Decoder needs Repair to read several of them in a row.
 	PieceBytes int64
+	// Objects makes Find accept a folder or an archive of JSON and YAML files.
+	Objects bool
 
 	known, current map[fileID]*result
 	entries        int
@@ -72,6 +76,9 @@ type result struct {
 	notices  []*input.Message
 	other    *File
 	watches  []File // saved watches and kubectl output
+
+	hasEvents bool   // one of the watches is not just a list
+	objects   []File // files that can hold API objects
 }
 
 // Close releases the files that were left open to read their next part.
@@ -89,7 +96,9 @@ func (f *Finder) Find(files []File, inFolder bool) (*Set, error) {
 		return nil, err
 	}
 	set := &Set{Notices: found.notices, Other: found.other}
-	if err := set.chooseWatch(found); err != nil {
+	if f.Objects && found.isDump() {
+		set.Objects = found.objects
+	} else if err := set.chooseWatch(found); err != nil {
 		return nil, err
 	}
 	if err := f.group(set, found.segments); err != nil {
@@ -158,13 +167,16 @@ func (f *Finder) search(files []File, inFolder bool, nesting int) (*result, erro
 		if err == nil && found.archive != nil {
 			err = f.expand(files[0], found, nesting)
 		} else if err == nil && len(found.segments) == 0 {
-			found = &result{other: &files[0], watches: found.watches}
+			found = &result{other: &files[0], watches: found.watches, hasEvents: found.hasEvents}
 		}
 		return found, inFile(files[0], err)
 	}
 	all := &result{}
 	var archives []File
 	for _, file := range files {
+		if canHoldObjects(file.Path) {
+			all.objects = append(all.objects, file)
+		}
 		if !Plausible(file.Path) {
 			continue
 		}
@@ -202,6 +214,8 @@ func (f *Finder) search(files []File, inFolder bool, nesting int) (*result, erro
 func (r *result) add(other *result) {
 	r.segments, r.notices = append(r.segments, other.segments...), append(r.notices, other.notices...)
 	r.watches = append(r.watches, other.watches...)
+	r.objects = append(r.objects, other.objects...)
+	r.hasEvents = r.hasEvents || other.hasEvents
 }
 
 func isUnreadable(err error) bool {
@@ -272,6 +286,7 @@ func (f *Finder) inspect(file File) (*result, error) {
 		s, err := parseHeader(head)
 		if s == nil && isWatch(head) {
 			found.watches = []File{file}
+			found.hasEvents = hasEvents(file.Path, head)
 		}
 		switch written := bytes.Trim(head, "\x00"); {
 		case err != nil:

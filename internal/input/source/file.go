@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/informerscope/informerscope/internal/goname"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 )
 
@@ -69,7 +70,7 @@ func parse(data []byte, saved time.Time) *file {
 			case nil:
 			case *ast.CallExpr:
 				l := at(n.Lparen)
-				l.call, l.callees = true, append(l.callees, strings.ToLower(calleeName(n.Fun)))
+				l.call, l.callees = true, append(l.callees, strings.ToLower(goname.Last(n.Fun)))
 			case *ast.RangeStmt, *ast.GoStmt, *ast.DeferStmt: // a range can call an iterator
 				at(n.Pos()).call = true
 			case *ast.ReturnStmt: // deferred calls run here
@@ -85,20 +86,6 @@ func parse(data []byte, saved time.Time) *file {
 		})
 	}
 	return f
-}
-
-func calleeName(e ast.Expr) string {
-	switch e := e.(type) {
-	case *ast.Ident:
-		return e.Name
-	case *ast.SelectorExpr:
-		return e.Sel.Name
-	case *ast.IndexExpr:
-		return calleeName(e.X)
-	case *ast.IndexListExpr:
-		return calleeName(e.X)
-	}
-	return ""
 }
 
 // matches reports whether every recorded line is in its recorded function, and makes a call if it made one.

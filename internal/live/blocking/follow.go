@@ -1,207 +1,250 @@
 package blocking
 
 import (
-	"cmp"
 	"slices"
-	"time"
 
+	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
-// Limits of one story.
-const (
-	maxDepth    = 6   // levels of owners, and of dependents
-	maxFollowed = 10  // dependents of one object
-	maxObjects  = 100 // objects whose dependents are read
-	maxEvents   = 3   // of one object
+// limits bound one story.
+type limits struct {
+	depth    int // levels of owners, and of related objects
+	objects  int // objects whose related objects are read
+	kept     int // related objects of one object
+	blockers int // of those, the ones in WaitsFor
+	alike    int // of those in the same state, the ones whose Events and optional references are read
+}
+
+var (
+	usualLimits = limits{depth: 8, objects: 500, kept: 200, blockers: 10, alike: 1}
+	widest      = limits{depth: 32, objects: 100_000, kept: 100_000, blockers: 100_000, alike: 100_000}
 )
 
-// Source supplies objects. It says through Gaps what it could not read.
-type Source interface {
-	// Get returns an object. If there is none, certain says whether it is known not to exist.
-	Get(ref changes.Ref) (o Object, found, certain bool)
-	// Dependents calls each for at least the objects that have an owner reference to owner.
-	Dependents(owner Object, each func(Object))
-	// List calls each for the objects of a core kind in a namespace, or of every kind if kind is "".
-	List(kind, namespace string, each func(Object))
-	// Events calls each for at least the core Events about an object.
-	Events(about Object, each func(Object))
-	Gaps() []Gap
-}
-
-// Gap is something that a story does not cover.
-type Gap struct {
-	Kind   string `json:"kind"` // forbidden, failed, limit or file
-	What   string `json:"what,omitempty"`
-	Detail string `json:"detail,omitempty"`
-}
-
-// Story is the state of an object and of what it waits for.
+// Story is the state of an object and of the objects around it.
 type Story struct {
 	Node
-	Owners []Owner `json:"owners,omitempty"` // the nearest first
+	Owners []State `json:"owners,omitempty"` // the chain of controllers, the nearest first, and then other owners
 	// Blocking lists the ends of the chains in WaitsFor, or the object itself if only it is unfinished.
 	Blocking []State `json:"blocking"`
 	Gaps     []Gap   `json:"notChecked,omitempty"`
 }
 
-// Node is an object with the unfinished objects that it owns, contains or uses.
+// Node is an object with the objects that it owns, contains, selects or names.
 type Node struct {
 	State
-	Events   []Event `json:"events,omitempty"` // the latest warnings
-	WaitsFor []Node  `json:"waitsFor,omitempty"`
-	Related  int     `json:"related"`        // all such objects, finished or not
-	More     int     `json:"more,omitempty"` // unfinished ones that are not in WaitsFor
+	Relation string `json:"relation,omitempty"` // to the Node above
+	Via      string `json:"via,omitempty"`      // the field of a reference
+	// Past is true for a failed Pod or Job that no longer matters to the Node above.
+	Past         bool    `json:"past,omitempty"`
+	Events       []Event `json:"events,omitempty"` // warnings
+	NormalEvents []Event `json:"normalEvents,omitempty"`
+	WaitsFor     []Node  `json:"waitsFor,omitempty"` // the related objects that block it
+	Others       []Node  `json:"others,omitempty"`
+	Related      int     `json:"related"`        // all related objects, listed or not
+	More         int     `json:"more,omitempty"` // blocking ones that are not in WaitsFor
+
+	partial     bool // some dependents could not be read
+	idleService bool // it or a dependent owns a Service without endpoints, which can be intended
+	unknownKind bool // the kind is only a guess from the name of a field
 }
 
-// Owner is an owner of the object, or of its owner.
-type Owner struct {
-	State
-	Missing string `json:"missing,omitempty"` // gone, replaced (by an object with another UID) or unknown
+// The values of Node.Relation.
+const (
+	owned      = "owned"
+	selected   = "selected"
+	contained  = "contained" // in a Namespace, or an instance of a CustomResourceDefinition
+	hosted     = "hosted"    // a Pod on a Node
+	user       = "user"      // a Pod that uses a claim
+	needed     = "needed"    // an API that a Namespace's deletion must list
+	referenced = "referenced"
+)
+
+// Follow returns the story of an object. With all, it follows far more objects.
+func Follow(source Source, o Object, all bool) *Story { return newFollower(source, all).story(o) }
+
+type follower struct {
+	Source
+	limits
+	// brief leaves out what cannot change a verdict or a blocker.
+	brief bool
+	// targets holds the referenced objects that have been followed.
+	targets map[changes.Ref]Node
+
+	path     []changes.Ref // from the first object to the current one
+	owners   []State
+	followed int
+	limited  bool
 }
 
-// Event is a warning Event.
-type Event struct {
-	Reason  string    `json:"reason"`
-	Message string    `json:"message"`
-	Count   int64     `json:"count"`
-	Last    time.Time `json:"last,omitzero"`
+func newFollower(source Source, all bool) *follower {
+	f := &follower{Source: source, limits: usualLimits, targets: map[changes.Ref]Node{}}
+	if all {
+		f.limits = widest
+	}
+	return f
 }
 
-// Follow returns the story of an object.
-func Follow(source Source, o Object) *Story {
-	f := follower{Source: source, seen: map[changes.Ref]bool{}}
-	s := &Story{Node: f.node(o, 0), Owners: f.owners(o), Blocking: []State{}}
-	s.collect(s.Node)
-	if s.Gaps = source.Gaps(); f.limited {
-		s.Gaps = append(s.Gaps, Gap{Kind: "limit"})
+func (f *follower) story(o Object) *Story {
+	f.followed, f.limited = 0, false
+	f.owners = f.ownersOf(o)
+	s := &Story{Node: Node{State: o.state()}, Owners: f.owners, Blocking: []State{}}
+	if owners := conventions.Owners(o.JSON()); len(owners) > 0 && owners[0].Kind == "StatefulSet" && s.isBlocked() {
+		set, _ := f.resolve(owners[0])
+		s.compareRevision(o, set)
+	}
+	f.follow(&s.Node, o, !f.brief)
+	if s.isBlocked() || s.Unfinished() {
+		s.collect(s.Node, map[changes.Ref]bool{})
+	}
+	s.Gaps = f.Gaps()
+	if limit := (Gap{Kind: GapLimit}); f.limited && !slices.Contains(s.Gaps, limit) {
+		s.Gaps = append(slices.Clip(s.Gaps), limit)
 	}
 	return s
 }
 
-func (s *Story) collect(n Node) {
-	if len(n.WaitsFor) == 0 && (n.Unfinished() || n.Object != s.Object) {
+func (s *Story) collect(n Node, seen map[changes.Ref]bool) {
+	if seen[n.Object] {
+		return
+	}
+	seen[n.Object] = true
+	if len(n.WaitsFor) == 0 {
 		s.Blocking = append(s.Blocking, n.State)
 	}
 	for _, next := range n.WaitsFor {
-		s.collect(next)
+		s.collect(next, seen)
 	}
 }
 
-type follower struct {
-	Source
-	seen    map[changes.Ref]bool // owner references can form a cycle
-	limited bool
+// follow adds the related objects to the node of o, and corrects its verdict.
+func (f *follower) follow(n *Node, o Object, inDetail bool) {
+	f.followed++
+	if len(f.path) == f.depth || f.followed > f.objects {
+		f.limited, n.partial = true, true
+		n.settle()
+		return
+	}
+	f.path = append(f.path, o.Ref)
+	wantsAll := f.limits == widest
+	needsEvents := f.atTop() || wantsAll || n.Verdict != conventions.Ready
+	if inDetail && needsEvents {
+		n.Events, n.NormalEvents = eventsOf(f, o)
+	}
+	alike := map[string]int{}
+	for _, r := range f.relatives(n, o) {
+		child := r.Node
+		hasRoom := len(n.WaitsFor) < f.blockers
+		canHideBlocker := !r.object.isLeaf() && !child.ended && child.Relation != contained
+		isBlocker := child.isBlocked() && r.role != bystander
+		if hasRoom && (canHideBlocker || isBlocker) {
+			signature := child.signature()
+			alike[signature]++
+			f.follow(&child, r.object, inDetail && (canHideBlocker || alike[signature] <= f.alike))
+		} else if inDetail && wantsAll {
+			child.Events, child.NormalEvents = eventsOf(f, r.object)
+		}
+		blocks := r.role.blocks(child.State)
+		if r.role == part && !blocks && r.object.is("", "Service") {
+			f.judgeService(&child, r.object)
+		}
+		n.partial = n.partial || child.partial
+		n.idleService = n.idleService || child.idleService
+		f.attach(n, child, blocks)
+	}
+	f.followReferences(n, o, inDetail)
+	if inDetail && f.atTop() {
+		f.listStatusReferences(n, o)
+	}
+	f.path = f.path[:len(f.path)-1]
+	n.settle()
 }
 
-func (f *follower) node(o Object, depth int) Node {
-	n := Node{State: o.state()}
-	if f.seen[o.Ref] = true; depth == maxDepth || len(f.seen) > maxObjects {
-		f.limited = true
-		return n
+// judgeService gives an owned Service its verdict. It leaves out the Pods, which appear below their own owner.
+func (f *follower) judgeService(n *Node, service Object) {
+	f.followed++
+	if f.followed > f.objects {
+		f.limited, n.partial = true, true
+		return
 	}
-	isClaim := o.is("", "PersistentVolumeClaim")
-	var unfinished, custom []Object // a custom resource can hide an unfinished dependent behind a missing status
-	f.related(o, func(next Object) {
-		n.Related++
-		// A claim's deletion waits for every Pod that uses it, healthy or not.
-		switch waiting := next.state().Unfinished() || isClaim; {
-		case f.seen[next.Ref]:
-		case waiting && len(unfinished) < maxFollowed:
-			unfinished = append(unfinished, next)
-		case waiting:
-			n.More++
-		case next.isCustom() && len(custom) < maxFollowed:
-			custom = append(custom, next)
-		case next.isCustom():
-			f.limited = true
-		}
-	})
-	for _, next := range slices.Concat(unfinished, custom) {
-		if f.seen[next.Ref] { // as a dependent of an earlier one
-			continue
-		}
-		if child := f.node(next, depth+1); child.Unfinished() || len(child.WaitsFor) > 0 || isClaim {
-			n.WaitsFor = append(n.WaitsFor, child)
-		}
-	}
-	if depth == 0 || n.Unfinished() {
-		n.Events = f.warnings(o)
-	}
-	return n
+	f.relatives(n, service)
+	n.Related, n.More = 0, 0
+	n.idleService = n.isBlocked()
 }
 
-// related calls each for the objects that o can wait for.
-func (f *follower) related(o Object, each func(Object)) {
+// atTop reports whether the current object is the one that the story is about.
+func (f *follower) atTop() bool { return len(f.path) == 1 }
+
+func (f *follower) attach(n *Node, child Node, blocks bool) {
 	switch {
-	case o.is("", "Namespace"):
-		if o.deleting() {
-			f.List("", o.Ref.Name, func(inside Object) {
-				if inside.deleting() { // the others are about to be deleted
-					each(inside)
-				}
-			})
-		}
-	case o.is("", "PersistentVolumeClaim"):
-		if o.deleting() {
-			f.List("Pod", o.Ref.Namespace, func(pod Object) {
-				if slices.Contains(pod.claims(), o.Ref.Name) && pod.text("spec", "nodeName") != "" { // an unscheduled Pod does not protect it
-					each(pod)
-				}
-			})
-		}
-	case o.is("", "Pod"):
-		if o.text("status", "phase") != "Pending" || o.deleting() { // it no longer waits for its claims
-			return
-		}
-		for _, name := range o.claims() {
-			if claim, found, _ := f.Get(changes.Ref{Kind: "PersistentVolumeClaim", Namespace: o.Ref.Namespace, Name: name}); found {
-				each(claim)
-			}
-		}
-	case o.deleting() && !slices.ContainsFunc(o.deletionFacts(), func(f Fact) bool { return f.Name == "foregroundDeletion" }):
-		// The garbage collector deletes its dependents afterwards, so only its finalizers hold it.
-	case o.UID != "":
-		f.Dependents(o, func(next Object) {
-			if slices.Contains(next.OwnerUIDs(), o.UID) {
-				each(next)
-			}
-		})
+	case !blocks:
+		n.Others = append(n.Others, child)
+	case len(n.WaitsFor) < f.blockers:
+		n.WaitsFor = append(n.WaitsFor, child)
+	default:
+		n.More++
 	}
 }
 
-func (f *follower) warnings(o Object) (latest []Event) {
-	f.Events(o, func(e Object) {
-		if e.text("type") != "Warning" || e.text("involvedObject", "uid") != o.UID || o.UID == "" {
-			return
-		}
-		count, _ := e.number("count")
-		series, _ := e.number("series", "count")
-		last := cmp.Or(timeAt(e.JSON(), "series", "lastObservedTime"), timeAt(e.JSON(), "lastTimestamp"), timeAt(e.JSON(), "eventTime"))
-		latest = append(latest, Event{e.text("reason"), e.text("message"), max(1, count, series), last})
-		slices.SortStableFunc(latest, func(a, b Event) int { return b.Last.Compare(a.Last) })
-		latest = latest[:min(len(latest), maxEvents)]
-	})
-	return latest
+func (n *Node) settle() {
+	slices.SortStableFunc(n.Others, func(a, b Node) int { return a.rank() - b.rank() })
+	if len(n.WaitsFor)+n.More > 0 {
+		n.Verdict = conventions.Blocked
+	} else if (n.partial || n.idleService) && n.Verdict == conventions.Ready {
+		n.Verdict = conventions.Unknown
+	}
 }
 
-// owners follows the controller, or else the first owner, of each object.
-func (f *follower) owners(o Object) (chain []Owner) {
+// rank is lower for a node that is more likely to explain a problem.
+func (n Node) rank() int {
+	lead := n.lead()
+	switch {
+	case lead.Kind == conventions.FactDeleting: // nothing holds it, so it is probably about to go
+		return 1
+	case n.isBlocked() && !n.ended, n.Missing == Gone, n.Missing == Replaced:
+		return 0
+	case n.isBlocked() && !n.Past, lead.Signal == conventions.Doubt, !n.ended && n.lastExit().Restarts > 0:
+		return 1
+	case n.Missing != "":
+		return 5
+	case n.ended, lead.Kind == conventions.FactReplicas && lead.Wanted == "0":
+		return 4
+	case n.Verdict == conventions.Unknown && len(n.Facts) == 0:
+		return 3
+	}
+	return 2
+}
+
+// ownersOf follows the controller, or else the first owner, of each object. It then adds o's other owners.
+func (f *follower) ownersOf(o Object) (all []State) {
 	seen := []string{o.UID}
-	for len(o.owners()) > 0 && len(chain) < maxDepth && !slices.Contains(seen, o.owners()[0].uid) {
-		ref := o.owners()[0]
-		owner, found, certain := f.Get(ref.Ref)
-		missing := Owner{State{ref.Ref, ref.uid, []Fact{}}, "unknown"}
-		switch {
-		case found && owner.UID == ref.uid:
-			o, seen, chain = owner, append(seen, owner.UID), append(chain, Owner{State: owner.state()})
-			continue
-		case found:
-			missing.Missing = "replaced"
-		case certain:
-			missing.Missing = "gone"
+	read := func(r conventions.Reference) (above []conventions.Reference) {
+		if len(all) == f.depth || slices.Contains(seen, r.UID) {
+			return nil
 		}
-		return append(chain, missing)
+		seen = append(seen, r.UID)
+		owner, state := f.resolve(r)
+		all = append(all, state)
+		return conventions.Owners(owner.JSON())
 	}
-	return chain
+	for i, r := range conventions.Owners(o.JSON()) {
+		for above := read(r); i == 0 && len(above) > 0; {
+			above = read(above[0])
+		}
+	}
+	return all
+}
+
+// resolve returns the target of a reference. If that is missing, it returns the zero Object.
+func (f *follower) resolve(r conventions.Reference) (Object, State) {
+	o, missing := f.Get(r)
+	hasOtherUID := r.UID != "" && o.UID != "" && o.UID != r.UID
+	if missing == "" && hasOtherUID {
+		missing = Replaced
+	}
+	if missing != "" {
+		r.Ref = conventions.Ref(o.Ref)
+		return Object{}, missingState(r, missing)
+	}
+	return o, o.state()
 }

@@ -1,95 +1,266 @@
 package blocking
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// shownDependents is how many dependents of an object a page shows unless it shows all.
-const shownDependents = 2
+// What an answer shows unless it shows all.
+const (
+	shownBlockers = 3 // groups below one object
+	shownOthers   = 5 // groups below the first object
+	shownBelow    = 2 // groups below any other object
+	shownGaps     = 4
+	shownLines    = 20 // after this many, only the way to the first blocker is unfolded
+)
 
-// Print writes the story. If now is zero, it gives times instead of ages.
-func (s *Story) Print(page *report.Page, lang string, now time.Time) {
-	p := printer{page, lang, now}
-	switch name := s.Object.String(); {
-	case len(s.WaitsFor) > 0:
-		p.Heading(p.say("waits", "object", name, "blocker", s.Blocking[0].Object.String()))
-	case s.Unfinished():
-		p.Heading(p.say("unfinished", "object", name))
-	case s.hasUnknownConditions():
-		p.Heading(p.say("unjudged", "object", name))
-	default:
-		p.Heading(p.say("quiet", "object", name))
-	}
-	p.node(s.Node, 1)
-	for _, owner := range s.Owners {
-		key := "owner"
-		if owner.Missing != "" {
-			key += "." + owner.Missing
+// Line is one line of an answer, for a terminal or a screen.
+type Line struct {
+	Indent int // 0 is a heading
+	Text   string
+	Object changes.Ref // an object that the line names and that was read, or zero
+	Folded bool        // the line counts what was left out
+}
+
+// Print writes an answer.
+func Print(page *report.Page, lines []Line) {
+	for _, l := range lines {
+		if l.Indent == 0 {
+			page.Line(0, "")
 		}
-		p.Heading(p.say(key, "object", owner.Object.String()))
-		p.facts(owner.State, 1, false)
+		if l.Folded {
+			l.Text += " (--all)"
+		}
+		page.Line(l.Indent, l.Text)
 	}
-	if len(s.Gaps) > 0 {
-		p.Heading(p.say("gaps"))
+}
+
+// Lines puts the story into words. If now is zero, it gives times instead of ages.
+func (s *Story) Lines(lang string, now time.Time, all bool) []Line {
+	p := newPrinter(lang, now, all)
+	headline := "is." + string(s.Verdict)
+	if len(s.WaitsFor) > 0 {
+		headline, p.blocker = "waits", s.Blocking[0].Object
+	} else if s.partial && s.Verdict == conventions.Unknown {
+		headline = "is.partial"
 	}
-	for _, gap := range s.Gaps {
-		p.Line(1, p.say("gap."+gap.Kind, "what", gap.What, "detail", gap.Detail))
+	p.line(0, p.say(headline, "object", s.Object.String(), "blocker", p.blocker.String()))
+	if len(s.Facts) == 0 {
+		p.line(1, p.say("no-facts"))
 	}
+	p.details(s.Node, 1, true)
+	if len(s.Owners)+s.Related > 0 {
+		p.line(0, p.say("related"))
+	}
+	for _, owner := range s.Owners {
+		if owner.Missing != "" {
+			p.line(1, p.say("owner."+string(owner.Missing), "object", owner.Object.String()))
+		} else {
+			p.link(1, owner.Object, explain.Join(p.say("owner", "object", owner.Object.String()), p.summary(owner)))
+		}
+	}
+	p.below(s.Node, 1)
+	p.gaps(s.Gaps)
+	return p.lines
 }
 
 type printer struct {
-	*report.Page
-	lang string
-	now  time.Time
+	lang    string
+	now     time.Time
+	all     bool
+	blocker changes.Ref // the object to look at first
+	lines   []Line
+	said    []string             // the gists of the messages so far
+	listed  map[changes.Ref]bool // the objects in the tree so far
 }
 
-func (p printer) say(key string, args ...string) string {
+func newPrinter(lang string, now time.Time, all bool) *printer {
+	return &printer{lang: lang, now: now, all: all, listed: map[changes.Ref]bool{}}
+}
+
+func (p *printer) say(key string, args ...string) string {
 	return text.In(p.lang, "state."+key, args...)
 }
 
-func (p printer) node(n Node, indent int) {
-	p.facts(n.State, indent, indent == 1)
-	for _, e := range n.Events {
-		p.Line(indent, explain.Join(p.say("event", "reason", e.Reason, "n", explain.Count(int(e.Count))), p.when("last", e.Last), oneLine(e.Message)))
-	}
-	p.Some(indent, len(n.WaitsFor), shownDependents, func(i int) {
-		p.Line(indent, "→ "+n.WaitsFor[i].Object.String())
-		p.node(n.WaitsFor[i], indent+2)
-	})
-	if n.More > 0 {
-		p.Line(indent, p.say("more", "n", explain.Count(n.More)))
+func (p *printer) count(key string, n int) string { return p.say(key, "n", explain.Count(n)) }
+
+func (p *printer) line(indent int, s string) { p.link(indent, changes.Ref{}, s) }
+
+func (p *printer) link(indent int, to changes.Ref, s string) {
+	if s != "" {
+		p.lines = append(p.lines, Line{Indent: indent, Text: s, Object: to})
 	}
 }
 
-// facts writes the facts that show unfinished work, and with all also the others.
-func (p printer) facts(s State, indent int, all bool) {
-	for _, f := range s.Facts {
-		key := f.Kind
-		switch {
-		case !all && !f.Unfinished:
-			continue
-		case f.Kind == "replicas":
-			key += "." + f.Name
-		case f.Kind == "finalizer" && f.Value != "":
-			key += ".by"
+func (p *printer) fold(indent int, key string, n int) {
+	if n > 0 {
+		p.lines = append(p.lines, Line{Indent: indent, Text: p.count(key, n), Folded: !p.all})
+	}
+}
+
+// limit returns how many of n items to show.
+func (p *printer) limit(n, most int) int {
+	if p.all {
+		return n
+	}
+	return min(n, most)
+}
+
+func (p *printer) some(indent, n, most int, write func(i int)) {
+	for i := range p.limit(n, most) {
+		write(i)
+	}
+	p.fold(indent, "folded", n-p.limit(n, most))
+}
+
+func (p *printer) names(refs []changes.Ref, most int) string {
+	var names []string
+	for _, ref := range refs {
+		names = append(names, ref.String())
+	}
+	return p.list(names, most)
+}
+
+func (p *printer) list(names []string, most int) string {
+	shown := p.limit(len(names), most)
+	list := strings.Join(names[:shown], ", ")
+	if shown < len(names) {
+		return p.say("and", "list", list, "n", explain.Count(len(names)-shown))
+	}
+	return list
+}
+
+// groups puts together the nodes that would have the same lines but for their names.
+func (p *printer) groups(nodes []Node) (all [][]Node) {
+	index := map[string]int{}
+	for _, n := range nodes {
+		signature := n.Relation + n.signature()
+		if exit := n.lastExit(); exit.Restarts > 0 {
+			signature += exit.Name + exit.Reason
 		}
-		p.Line(indent, explain.Join(p.say(key, "name", f.Name, "value", f.Value, "wanted", f.Wanted), p.when("since", f.Since), f.Reason, oneLine(f.Message)))
+		for below := n; len(below.WaitsFor) > 0; below = below.WaitsFor[0] {
+			signature += below.WaitsFor[0].signature()
+		}
+		if n.Missing == Unread && !n.unknownKind {
+			signature = string(Unread)
+		}
+		if i, ok := index[signature]; ok && !p.all {
+			all[i] = append(all[i], n)
+			continue
+		}
+		index[signature] = len(all)
+		all = append(all, []Node{n})
 	}
+	return all
 }
 
-func (p printer) when(key string, at time.Time) string {
+// below writes the tree of a node's related objects.
+func (p *printer) below(n Node, indent int) {
+	write := func(nodes []Node, most int, blocks bool) (written int) {
+		groups := p.groups(nodes)
+		for _, group := range groups[:p.limit(len(groups), most)] {
+			p.branch(group, indent, blocks)
+			written += len(group)
+		}
+		return written
+	}
+	blockers := len(n.WaitsFor) + n.More
+	p.fold(indent, "more", blockers-write(n.WaitsFor, shownBlockers, true))
+	others := slices.DeleteFunc(slices.Clone(n.Others), func(other Node) bool { return p.listed[other.Object] && !p.all })
+	repeated := len(n.Others) - len(others)
+	most := shownBelow
+	if indent == 1 {
+		most = shownOthers
+	}
+	p.fold(indent, "folded", n.Related-blockers-repeated-write(others, most, false))
+}
+
+// branch writes the line of a group, and what is below its first node.
+func (p *printer) branch(group []Node, indent int, blocks bool) {
+	n, mark := group[0], "- "
+	if blocks {
+		mark = "→ "
+	}
+	isBlocker := n.Object == p.blocker && !p.listed[n.Object]
+	var refs []changes.Ref
+	for _, member := range group {
+		refs = append(refs, member.Object)
+		p.listed[member.Object] = true
+	}
+	relation := ""
+	isChild := n.Relation == owned || n.Relation == contained
+	if !isChild && (n.Via == "" || len(group) == 1) {
+		relation = p.say("relation."+n.Relation, "field", n.Via)
+	}
+	if n.Relation == user && n.owner.Name != "" && len(group) == 1 {
+		relation = explain.Join(relation, p.say("owner", "object", changes.Ref(n.owner.Ref).String()))
+	}
+	if n.Missing != "" {
+		names := p.names(refs, shownNames)
+		if n.unknownKind {
+			names = n.Object.Name
+		}
+		p.line(indent, explain.Join(mark+names, relation, p.say("missing."+string(n.Missing))))
+		return
+	}
+	verdict := p.say("verdict." + string(n.Verdict))
 	switch {
-	case at.IsZero():
-		return ""
-	case p.now.IsZero():
-		return p.say(key, "t", at.UTC().Format(time.RFC3339))
+	case n.Past:
+		verdict = p.say("past")
+	case n.ended && n.Verdict == conventions.Ready:
+		verdict = p.say("completed")
+	case n.isBlocked():
+	case len(n.Facts) == 0, n.Object.Kind == "Service" && n.lead().Kind == "": // there is nothing to judge by
+		verdict = ""
 	}
-	return p.say(key+".age", "t", explain.Duration(int64(max(time.Second, p.now.Sub(at).Round(time.Second))))) // the API has whole seconds
+	head := explain.Join(mark+p.names(refs, 1), relation, verdict)
+	// That a reference is the cause is a guess, so the object that has the reference gives its own reasons too.
+	namesBlocker := len(n.WaitsFor) > 0 && n.WaitsFor[0].Object == p.blocker && n.WaitsFor[0].Relation == referenced && !p.listed[p.blocker]
+	if isBlocker || namesBlocker || p.all {
+		p.link(indent, n.Object, head)
+		p.details(n, indent+2, p.all)
+	} else {
+		p.link(indent, n.Object, explain.Join(head, p.summary(n.State)))
+		p.latestEvent(n, indent+2)
+	}
+	takesOneLine := n.Related == 1 && len(n.Others) == 1 && n.Others[0].Related == 0 // as its count would
+	leadsToBlocker := len(n.WaitsFor) > 0 && !p.listed[p.blocker]
+	hasRoom := p.all || len(p.lines) < shownLines
+	if hasRoom || takesOneLine || leadsToBlocker {
+		p.below(n, indent+1)
+	} else {
+		p.foldBranch(n, indent+1)
+	}
 }
 
-func oneLine(message string) string { return strings.Join(strings.Fields(message), " ") }
+// foldBranch sums up in one line what is below a node.
+func (p *printer) foldBranch(n Node, indent int) {
+	if len(n.WaitsFor) == 0 {
+		p.fold(indent, "folded", n.Related)
+		return
+	}
+	for len(n.WaitsFor) > 0 {
+		n = n.WaitsFor[0]
+	}
+	reason := p.summary(n.State)
+	if n.Missing != "" {
+		reason = p.say("missing." + string(n.Missing))
+	}
+	p.lines = append(p.lines, Line{Indent: indent, Text: explain.Join("… → "+n.Object.String(), reason), Folded: true})
+}
+
+func (p *printer) gaps(gaps []Gap) {
+	if len(gaps) > 0 {
+		p.line(0, p.say("gaps"))
+	}
+	p.some(1, len(gaps), shownGaps, func(i int) {
+		p.line(1, p.say("gap."+gaps[i].Kind, "what", gaps[i].What, "detail", gaps[i].Detail))
+	})
+}

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
 )
 
 func TestCascades(t *testing.T) {
@@ -47,7 +49,8 @@ reloader|Deployment web|a hash or random value changes in spec.template.metadata
 				a.annotate("reloader", "sum", checksum(i))
 			})
 		}},
-		{"a fight over a ConfigMap", `a and b|ConfigMap web|data.mode goes back and forth||` + reloaded + `web uses it in volumes|8 of 8 times, within 1 s` + pods +
+		{"a fight over a ConfigMap", `a and b|ConfigMap web|data.mode goes back and forth||` + reloaded + `web uses it in volumes|8 of 8 times, within 1 s` +
+			strings.NewReplacer("8 ReplicaSets, 9", "10 ReplicaSets, 10", "8 changes", "11 changes").Replace(pods) +
 			`note rollout-loop ConfigMap`, 1, func(w *world, _ *thing) {
 			a := newApp(w, "web", nil)
 			w.every(15*second, 2, func(i int) { a.config.set([]string{"a", "b"}[i], "data.mode", i) })
@@ -67,12 +70,12 @@ symptoms: `, 1, func(w *world, _ *thing) {
 				a.deployment.set(kcm+"/scale", "spec.replicas", i%2)
 			})
 		}},
-		{"tokens", `gitops|ServiceAccount app|secrets changes||
+		{"tokens", `gitops|ServiceAccount app|secrets[name=app-token-*] goes back and forth||
 kube-controller-manager|8 Secrets|created, and not removed|refers to it in metadata.name|8 of 8 times, within 1 s
 symptoms: `, 1, func(w *world, _ *thing) {
 			account := w.create("user", "ServiceAccount", "app", nil)
 			w.every(10*second, 8, func(i int) {
-				account.set("gitops", "secrets", []int{i})
+				account.set("gitops", "secrets", []any{fields{"name": fmt.Sprint("app-token-bcdf", i)}})
 				w.wait(ms)
 				w.create(kcm, "Secret", fmt.Sprint("app-token-bcdf", i), nil)
 			})
@@ -83,7 +86,7 @@ ReplicaSet controller|8 Pods|created again and again|owned by web-*|8 of 8 times
 symptoms: `, 1, func(w *world, _ *thing) {
 			deployment := w.create("user", "Deployment.apps", "web", nil)
 			w.every(10*second, 8, func(i int) {
-				deployment.set(kcm+"/status", collisionPath, i)
+				deployment.set(kcm+"/status", detect.CollisionPath, i)
 				w.create(kcm, "Pod", fmt.Sprint("web-", i, "-1"), w.create(kcm, "ReplicaSet.apps", fmt.Sprint("web-", i), deployment))
 			})
 		}},
@@ -97,7 +100,7 @@ symptoms: `, 1, func(w *world, widget *thing) {
 				pod.set("kubelet", "status.conditions", []any{fields{"type": "DisruptionTarget", "status": "True", "reason": "EvictionByEvictionAPI"}})
 			})
 		}},
-		{"a recreated Secret", `sync|Secret web|its content changes (values are never read)||` + reloaded + `web uses it in envFrom|8 of 8 times, within 1 s` + pods +
+		{"a recreated Secret", `sync|Secret web|replaced again and again||` + reloaded + `web uses it in envFrom|8 of 8 times, within 1 s` + pods +
 			`note rollout-loop Secret`, 1, func(w *world, _ *thing) {
 			a := newApp(w, "web", nil)
 			w.every(15*second, 8, func(i int) {
@@ -230,7 +233,7 @@ func TestACascadeEndsAtACycleOfOwners(t *testing.T) {
 		widget.set("op", "spec.sum", checksum(i))
 		a.annotate("op", "sum", checksum(i))
 	})
-	if found := w.Findings(); len(found) != 1 || len(found[0].Cascade) != 4 || w.TopOwner(found[0].Object).Name == "" {
+	if found := w.Findings(); len(found) != 1 || len(found[0].Cascade) != 3 || w.TopOwner(found[0].Object).Name == "" {
 		t.Errorf("got:\n%s\n%s", w.verdict(), w.links())
 	}
 }
@@ -324,37 +327,6 @@ func BenchmarkCascadeScaling(b *testing.B) {
 	}
 }
 
-func TestWhatACascadeExplains(t *testing.T) {
-	start := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
-	for name, c := range map[string]struct {
-		want   bool
-		change func(cause, f *Finding, isEffect *bool)
-	}{
-		"a loop in an effect":    {true, func(_, _ *Finding, _ *bool) {}},
-		"a much faster loop":     {false, func(_, f *Finding, _ *bool) { f.Rate = 3.1 }},
-		"faster recreations":     {true, func(_, f *Finding, _ *bool) { f.Kind, f.Rate = KindRecreate, 10 }},
-		"a warning in the root":  {false, func(_, _ *Finding, isEffect *bool) { *isEffect = false }},
-		"a note in the root":     {true, func(_, f *Finding, isEffect *bool) { *isEffect, f.Severity = false, "note" }},
-		"a warning below a note": {false, func(cause, _ *Finding, _ *bool) { cause.Severity = "note" }},
-		"a fight":                {false, func(_, f *Finding, _ *bool) { f.Kind = KindFight }},
-		"a stuck deletion":       {false, func(_, f *Finding, _ *bool) { f.Kind = KindStuck }},
-		"evictions":              {false, func(_, f *Finding, _ *bool) { f.Variant = variantEvicted }},
-		"a program's write below a status": {false, func(cause, f *Finding, _ *bool) {
-			cause.Kind, cause.Variant, cause.Paths, f.Paths, f.Writers = KindLoop, variantFlap, []string{"status.x"}, []string{"spec.x"}, []string{"op"}
-		}},
-		"a pile below a fight":      {true, func(_, f *Finding, _ *bool) { f.Kind = KindPile }},
-		"a pile below a loop":       {false, func(cause, f *Finding, _ *bool) { cause.Kind, f.Kind = KindLoop, KindPile }},
-		"something that was before": {false, func(_, f *Finding, _ *bool) { f.Last = start.Add(-second) }},
-		"something that goes on":    {false, func(_, f *Finding, _ *bool) { f.Last = f.Last.Add(second) }},
-	} {
-		cause := Finding{Kind: KindFight, Severity: "warning", Rate: 1, First: start, Last: start.Add(2 * time.Minute)}
-		f, isEffect := Finding{Kind: KindLoop, Severity: "warning", Rate: 3, First: start, Last: start.Add(4 * time.Minute)}, true
-		if c.change(&cause, &f, &isEffect); explains(&cause, &f, isEffect) != c.want {
-			t.Errorf("%s: want %t", name, c.want)
-		}
-	}
-}
-
 func TestACauseComesFirstThreeTimesInFour(t *testing.T) {
 	for skipped, want := range map[int]string{2: "Secret", 3: "Deployment"} {
 		w := newWorld(t)
@@ -377,18 +349,6 @@ func TestTheControllerOfAField(t *testing.T) {
 	got := []string{controllerOf(apps, Ref{}, "status.x"), controllerOf(batch, Ref{}, "status.x"), controllerOf(Ref{Kind: "Node"}, Ref{}, "status.x"), controllerOf(Ref{Kind: "Pod"}, batch, "")}
 	if fmt.Sprint(got) != "[Deployment Job  Job]" {
 		t.Errorf("got %q", got)
-	}
-}
-
-func TestTheWritersOfChanges(t *testing.T) {
-	for writers, want := range map[string]string{"a,,,,": "[a]", "a,a,a,b": "[a b]", "a,a,a,a,b": "[a]", ",": "[]"} {
-		var r run
-		for writer := range strings.SplitSeq(writers, ",") {
-			r = append(r, &Change{Writer: writer})
-		}
-		if got := fmt.Sprint(r.writers()); got != want {
-			t.Errorf("%s: got %s", writers, got)
-		}
 	}
 }
 
@@ -416,43 +376,13 @@ func TestOnlyWarningsAndRolloutsHaveCascades(t *testing.T) {
 	}
 }
 
-func TestWhichFindingLeadsToRollouts(t *testing.T) {
-	start, root := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC), Ref{Kind: "ConfigMap", Name: "a"}
-	for want, change := range map[string]func(cause, rollouts *Finding){
-		"hot-loop with 3 links and [rollout-loop]": func(_, _ *Finding) {},
-		"hot-loop with 4 links and [rollout-loop]": func(cause, _ *Finding) { cause.Cascade = make([]Link, 4) },
-		"rollout-loop with 3 links and []":         func(cause, _ *Finding) { cause.slow = true },
-		"hot-loop with 5 links and [rollout-loop]": func(cause, f *Finding) { cause.slow, f.Severity, f.Cascade = true, "note", make([]Link, 5) },
-		"2 findings: another field":                func(cause, _ *Finding) { cause.Paths = []string{"data.b"} },
-		"2 findings: another time":                 func(cause, _ *Finding) { cause.First = start.Add(time.Hour) },
-		"2 findings: earlier rollouts":             func(cause, _ *Finding) { cause.Kind, cause.First = KindRollout, start.Add(time.Hour) },
-	} {
-		cause := Finding{Kind: KindLoop, Severity: "warning", Object: root, Paths: []string{"data.a"}, First: start, Last: start.Add(time.Hour)}
-		rollouts := cause
-		rollouts.Kind, rollouts.anchor, rollouts.Last, rollouts.Cascade = KindRollout, Ref{Kind: "Deployment"}, start.Add(time.Minute), make([]Link, 3)
-		change(&cause, &rollouts)
-		found := New().adoptSymptoms([]Finding{cause, rollouts})
-		var kinds []string
-		for _, s := range found[0].Symptoms {
-			kinds = append(kinds, s.Kind)
-		}
-		got := fmt.Sprint(found[0].Kind, " with ", len(found[0].Cascade), " links and ", kinds)
-		if len(found) == 2 {
-			got = "2 findings"
-		}
-		if !strings.HasPrefix(want, got) {
-			t.Errorf("got %s, want %s", got, want)
-		}
-	}
-}
-
 func TestNotesAroundTheRoot(t *testing.T) {
 	w := newWorld(t)
 	widget := w.create("user", "Widget.example.com", "a", nil)
 	a := newApp(w, "web", widget)
 	w.every(15*second, 8, func(i int) {
 		widget.set("other/status", "status.at", w.now)
-		a.deployment.set("other", "metadata.labels.at", w.now)
+		a.deployment.set("third", "metadata.labels.at", w.now)
 		a.annotate("op", "sum", checksum(i))
 	})
 	if found := w.Findings(); len(found) != 2 || len(found[0].Symptoms) != 1 || found[1].Object.Kind != "Widget" {
@@ -461,12 +391,11 @@ func TestNotesAroundTheRoot(t *testing.T) {
 }
 
 func TestTheTimesOfALinkCoverItsPeriod(t *testing.T) {
-	c, writes := chain{f: &Finding{Writers: []string{"op"}}, seen: map[*object]bool{}}, run{}
+	var all []time.Time
 	for i := range 1000 {
-		writes = append(writes, &Change{At: time.Unix(int64(i), 0)})
+		all = append(all, time.Unix(int64(i), 0))
 	}
-	c.add(Link{}, writes, []*object{{}}, 0)
-	if times := c.f.Cascade[0].Times; len(times) > maxTimes || times[len(times)-1].Unix() < 990 {
+	if times := spread(all); len(times) > maxTimes || times[len(times)-1].Unix() < 990 {
 		t.Errorf("got %v", times)
 	}
 }
@@ -490,7 +419,7 @@ func TestAnyEventsGiveTheSameFindingsTwice(t *testing.T) {
 					e.At = now
 				}
 				if tracker.Add(e); n%97 == 0 {
-					tracker.forget(tracker.recent.Back().Value.(*object))
+					tracker.store.Expire(now.Add(-10 * second))
 				}
 			}
 			s := tracker.Summary(0)
@@ -518,8 +447,7 @@ func TestAFindingOutlivesItsObjectsWithoutItsCascade(t *testing.T) {
 		widget.set([]string{"a", "b"}[i%2], "spec.size", i%2+2)
 		w.create("op", "ConfigMap", "c", widget)
 	})
-	ref := w.Findings()[0].Object
-	for _, step := range []func(){func() { w.forget(w.objects[ref]) }, func() { widget.send(TypeModified) }} {
+	for _, step := range []func(){w.forgetAll, func() { widget.send(TypeModified) }} {
 		step()
 		if f := w.Findings()[0]; f.Kind != KindFight || f.Cascade != nil {
 			t.Errorf("got %+v", f)

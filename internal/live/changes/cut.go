@@ -3,10 +3,9 @@ package changes
 import (
 	"cmp"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
 )
 
 // NoticeCut is the reason of the Notice in a part of a longer watch.
@@ -20,21 +19,19 @@ type Genuine struct {
 	Object   Ref               `json:"object"` // without a name for objects that replace each other
 	// Symptom is set if another finding explains this one. A file that shows only that cause misses nothing.
 	Symptom bool `json:"symptom,omitempty"`
+	// Anonymised is set if the file has the changes, but not the values by which the rules judged them.
+	Anonymised bool `json:"anonymised,omitempty"`
 }
 
 // Genuine returns the findings with an ID, once for each of their objects. If id is "", it returns all
 // findings, including those in Summary.Missing, so that a copy of a cut still names them.
 func (t *Tracker) Genuine(id string) []Genuine {
-	hits, warned := t.hitsByObject(), map[string]bool{}
-	found := t.merge(hits)
-	for _, f := range found {
-		warned[f.ID()] = f.Severity == evidence.Warning
-	}
+	hits, _ := t.analyze()
 	list := []Genuine{}
 	for i := range hits {
 		f := &hits[i]
-		g := Genuine{f.Kind, evidence.Note, f.subject(), false}
-		if warned[f.ID()] {
+		g := Genuine{Kind: f.Kind, Severity: evidence.Note, Object: f.subject()}
+		if f.Severity == evidence.Warning {
 			g.Severity = evidence.Warning
 		}
 		if id == "" || id == f.ID() {
@@ -43,77 +40,88 @@ func (t *Tracker) Genuine(id string) []Genuine {
 				if s.Demoted {
 					s.Severity = g.Severity
 				}
-				list = append(list, Genuine{s.Kind, s.Severity, s.subject(), true})
+				list = append(list, Genuine{Kind: s.Kind, Severity: s.Severity, Object: s.subject(), Symptom: true})
 			}
 		}
 	}
 	if id == "" {
-		list = append(list, t.missing(found)...)
+		list = append(list, t.missing(hits)...)
 	}
 	return list
 }
 
-func (f *Finding) subject() Ref {
-	ref := cmp.Or(f.Harmed, f.Object)
-	if strings.HasSuffix(ref.Name, "*") {
-		ref.Name = ""
+func (f *Finding) subject() Ref { return keyOf(f.Kind, cmp.Or(f.Harmed, f.Object)).object }
+
+// genuineKey is the kind and the object of a Genuine.
+type genuineKey struct {
+	kind   string
+	object Ref
+}
+
+func keyOf(kind string, subject Ref) genuineKey {
+	if subject.IsGroup() {
+		subject.Name = ""
 	}
-	return ref
+	return genuineKey{kind, subject}
+}
+
+// allowance is what a file's list says about one genuineKey.
+type allowance struct {
+	level      detect.Level
+	leads      bool // it was more than a symptom
+	anonymised bool
 }
 
 // Restrict makes the Tracker report no other findings than these, and none with a higher severity. If the
 // rules do not report one of them, Summary.Missing says so.
 func (t *Tracker) Restrict(list []Genuine) {
-	t.named, t.genuine = list, map[hitKey]evidence.Severity{}
+	t.named = list
+	t.allowed = map[genuineKey]allowance{}
 	for _, g := range list {
-		if key := (hitKey{g.Kind, g.Object}); t.genuine[key] != evidence.Warning {
-			t.genuine[key] = g.Severity
+		key := genuineKey{g.Kind, g.Object}
+		level, old := detect.Note, t.allowed[key]
+		if g.Severity == evidence.Warning {
+			level = detect.Warning
 		}
+		t.allowed[key] = allowance{max(level, old.level), old.leads || !g.Symptom, g.Anonymised}
 	}
 }
 
-// restricted applies Restrict to a list.
-func (t *Tracker) restricted(found []Finding) (allowed []Finding) {
-	if t.genuine == nil {
-		return found
+// restricted applies Restrict to observations, of which the most serious come first. The whole watch has shown that no
+// exemption applies to the first one of each key, even if a part of it suggests so.
+func (t *Tracker) restricted(all []detect.Observation) (allowed []detect.Observation) {
+	if t.allowed == nil {
+		return all
 	}
-	for _, f := range found {
-		severity, named := t.genuine[hitKey{f.Kind, f.subject()}]
-		if severity != evidence.Warning {
-			f.Severity = evidence.Note
+	restored := map[genuineKey]bool{}
+	for _, o := range all {
+		key := keyOf(o.Kind, o.Subject)
+		a := t.allowed[key]
+		if !restored[key] && a.level > o.Level && (a.anonymised || o.Found() >= a.level) {
+			o.Level = a.level
+			o.Exemption = ""
 		}
-		if named {
-			allowed = append(allowed, f)
+		o.Level = min(o.Level, a.level)
+		restored[key] = restored[key] || o.Level == a.level
+		if o.Level != detect.SetAside {
+			allowed = append(allowed, o)
 		}
 	}
 	return allowed
 }
 
-// keepSymptomsDown makes a note of each finding that was only a symptom in the original. A copy can lose the link
-// to the cause, and must not blame the effect then.
-func (t *Tracker) keepSymptomsDown(found []Finding) []Finding {
-	if t.genuine == nil {
-		return found
-	}
-	own := map[hitKey]bool{}
-	for _, g := range t.named {
-		key := hitKey{g.Kind, g.Object}
-		own[key] = own[key] || !g.Symptom
-	}
-	for i := range found {
-		if f := &found[i]; !own[hitKey{f.Kind, f.subject()}] {
-			f.Severity = evidence.Note
-		}
-	}
-	slices.SortStableFunc(found, func(a, b Finding) int { return cmp.Compare(b.Severity, a.Severity) }) // "warning" sorts after "note"
-	return found
+// wasOnlySymptom reports whether another finding explained this one in the original. A copy can lose the link to the
+// cause, and must not blame the effect then.
+func (t *Tracker) wasOnlySymptom(f *Finding) bool {
+	leads := func(part Finding) bool { return t.allowed[keyOf(part.Kind, part.subject())].leads }
+	return t.allowed != nil && !leads(*f) && !slices.ContainsFunc(f.Symptoms, leads)
 }
 
 // missing returns the findings that the file names and the rules do not report, or report with a lower
 // severity. One object stands for all objects of its kind, because a cut needs only one example.
 func (t *Tracker) missing(found []Finding) (missing []Genuine) {
 	class := func(kind string, severity evidence.Severity, object Ref) Genuine {
-		return Genuine{kind, severity, object.kind(), false}
+		return Genuine{Kind: kind, Severity: severity, Object: object.GroupKind()}
 	}
 	covered := map[Genuine]bool{}
 	for _, f := range found {
@@ -148,10 +156,3 @@ func (t *Tracker) Warnings() (kinds []string) {
 	slices.Sort(kinds)
 	return slices.Compact(kinds)
 }
-
-// Now returns the latest time that the events have shown, or the zero time.
-func (t *Tracker) Now() time.Time { return t.clock.now }
-
-// Owner returns the object's controller, or else its first owner, or the zero Ref. The result has the
-// object's own namespace, even if the owner is cluster-scoped.
-func (o Object) Owner() Ref { return o.owner() }

@@ -1,9 +1,10 @@
-// Package changes finds out who changes what from watch events alone.
+// Package changes finds out who changes what from watch events alone. A [Tracker] runs four stages:
 //
-// A [Tracker] compares each event with the previous state of its object, names the probable writer
-// from managedFields, and applies the [Rules] to the history. It reads no clock and does no I/O, so
-// the command line, the server and the web app all use it.
+//  1. Package history turns events into series of changes.
+//  2. Package detect turns series into observations.
+//  3. Package link groups observations into problems, each with its first cause.
+//  4. This package presents the problems as findings, rows and words.
 //
-// Size: the rules, the cascades and the rows all read the unexported history of each object. A separate
-// package would have to export that history. Each rule has a file of its own.
+// No stage changes the results of an earlier one, reads a clock or does I/O. The command line, the server and the web
+// app all use them.
 package changes

@@ -2,28 +2,33 @@ package changes
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 // Rule is one kind of finding.
 type Rule struct {
 	Kind   string
-	Lesson string // the step of a lesson that shows the problem, such as "owns@12"
-
-	// ofObject examines one object's history, given what earlier rules found in it. ofTracker examines
-	// anything else. A rule has at most one of the two.
-	ofObject  func(t *Tracker, o *object, found []Finding) []Finding
-	ofTracker func(t *Tracker) []Finding
+	Lesson string // the step of a lesson that shows the problem, such as "owns@12"; "" if none does
 }
 
 // Rules returns the rules, in the order in which their findings are listed.
 func Rules() []Rule {
-	return []Rule{fightRule, loopRule, rolloutRule, recreateRule, pileRule, leaderRule, stuckRule}
+	return []Rule{
+		{KindFight, "controller-fight@7"},
+		{KindLoop, "status-loop@6"},
+		{KindRollout, ""},
+		{KindRestart, ""},
+		{KindRecreate, "owns@12"},
+		{KindPile, "duplicate-children@5"},
+		{KindLeader, "lost-lease@2"},
+		{KindStuck, "finalizers@8"},
+	}
 }
 
 // Kinds returns the kinds of the rules.
@@ -62,7 +67,7 @@ type Finding struct {
 	Driver    *Link `json:"driver,omitempty"`    // a related custom resource that the writer updates in the same rounds
 	Finished  bool  `json:"finished,omitempty"`  // the Job finishes before it is deleted
 	Unexpired bool  `json:"unexpired,omitempty"` // the Lease is taken before it expires
-	// NamedBy lists the objects that share Object and change in step with it. They are the second link of Cascade.
+	// NamedBy lists the objects that share the first link's object, and change in step with it.
 	NamedBy []string `json:"namedBy,omitempty"`
 	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.
 	Unwatched []Ref `json:"unwatched,omitempty"`
@@ -83,26 +88,19 @@ type Finding struct {
 	Demoted bool `json:"demoted,omitempty"`
 	// Obstacles says what blocks the deletion of a Namespace. It is nil if that is unknown.
 	Obstacles *Obstacles `json:"obstacles,omitempty"`
+	// Reasons say why the affected objects ended or wait, in their own words.
+	Reasons []Reason `json:"reasons,omitempty"`
+	// Exemption names the reason why the finding is only a note.
+	Exemption string `json:"exemption,omitempty"`
+	// PodsStay is set if the rollouts were not seen to replace a Pod that had been ready.
+	PodsStay bool `json:"podsStay,omitempty"`
 
-	futile     bool        // it is a loop whose changes cannot be progress
-	slow       bool        // it is a loop that is a warning despite its rate
-	lastChange int         // the number of a loop's latest Change
-	anchor     Ref         // the object in which the rule found the problem, if that is not Object
-	steps      []step      // from the first cause of rollouts to the workload
-	members    []member    // of Cascade
-	cause      *series     // of Before
-	starts     []time.Time // of its rounds
-	earliest   bool        // it precedes another finding, and nothing precedes it
-	steady     weight      // of its series, if it is from findSteady
+	involved []Ref
 }
 
 const (
-	maxHits     = 5000 // findings about single objects that are kept
-	maxListed   = 20   // objects of a finding
-	maxSought   = 20   // findings for which all series are searched, which keeps the work linear
-	maxExample  = 4    // steps
-	maxPaths    = 5
-	minEndedFor = 10 * time.Second
+	maxListed = 20 // objects or symptoms of a finding
+	maxPaths  = history.MaxNamed
 )
 
 // ID identifies a finding while it grows.
@@ -120,189 +118,83 @@ func (f *Finding) ID() string {
 // path returns the first of the Paths, or "".
 func (f *Finding) path() string { return strings.Join(f.Paths[:min(len(f.Paths), 1)], "") }
 
-type hitKey struct {
-	finding string
-	object  Ref
+// Involved returns the objects of all links of a finding from Tracker.Findings.
+func (f *Finding) Involved() []Ref { return slices.Clone(f.involved) }
+
+// isCaused reports whether Before is the first link.
+func (f *Finding) isCaused() bool {
+	return f.Before != nil && len(f.Cascade) > 0 && f.Cascade[0].Object == f.Before.Object
 }
 
-// replaces reports whether a finding takes the place of an earlier one, which can be nil. A note does not
-// replace a warning.
-func (f *Finding) replaces(old *Finding) bool {
-	return old == nil || f.Severity == evidence.Warning || old.Severity == evidence.Note
-}
+// CauseIsUnseen reports whether the first cause of rollouts can be an object that was not watched.
+func (f *Finding) CauseIsUnseen() bool { return f.Kind == KindRollout && len(f.Unwatched) > 0 }
 
-// hits holds findings about single objects.
-type hits map[hitKey]*Finding
-
-func (h hits) keep(found []Finding) {
-	for i := range found {
-		f, limit := &found[i], maxHits
-		if f.Severity == evidence.Note {
-			limit /= 2 // leave room for warnings
-		}
-		key := hitKey{f.ID(), cmp.Or(f.Harmed, f.Object)}
-		fits := h[key] != nil || len(h) < limit
-		if fits && f.replaces(h[key]) {
-			h[key] = f
+// rank puts warnings before notes, and what goes on before what has ended. What only comes after another finding,
+// or can be a report or a heartbeat, is last among its equals.
+func (f *Finding) rank() (n int) {
+	isNote := f.Severity == evidence.Note
+	reports := f.Kind == KindLoop && (history.IsStatus(f.path()) || f.Variant == history.Timestamp.String())
+	follows := f.Before != nil && !f.isCaused()
+	for _, later := range []bool{isNote, f.Ended, reports && (isNote || f.Variant == detect.VariantFlap), follows} {
+		n *= 2
+		if later {
+			n++
 		}
 	}
-}
-
-// examine returns what the rules find in an object's history. The result is read-only.
-func (t *Tracker) examine(o *object) []Finding {
-	if o.examined {
-		return o.found
-	}
-	o.examined, o.found = true, nil
-	o.repeated, o.weight = o.repeatedField()
-	for _, rule := range Rules() {
-		if rule.ofObject == nil || o.ref.isLease() != (rule.Kind == KindLeader) {
-			continue
-		}
-		for _, f := range rule.ofObject(t, o, o.found) {
-			f.Kind, f.Object, f.ObjectID = rule.Kind, o.ref, o.id
-			o.found = append(o.found, f)
-		}
-	}
-	return o.found
-}
-
-// settle keeps the findings of an object before a part of its history is dropped. Only events lead here,
-// never a request for findings, so a live watch and its saved file give the same results.
-func (t *Tracker) settle(o *object) {
-	t.hits.keep(t.examine(o))
-	o.examined = false
-}
-
-// hitsByObject returns the findings about single objects, those with the highest count first.
-func (t *Tracker) hitsByObject() []Finding {
-	current := maps.Clone(t.hits)
-	for e := t.recent.Back(); e != nil; e = e.Prev() {
-		current.keep(t.examine(e.Value.(*object)))
-		current.keep(t.findRollouts(e.Value.(*object)))
-	}
-	var hits []Finding
-	for _, f := range current {
-		finished := f.Variant == patternNames[progress] && f.Kind == KindLoop && t.genuine == nil && t.hasEnded(f) // so it was progress
-		if !f.Last.Before(t.expired) && !finished {
-			hits = append(hits, *f)
-		}
-	}
-	for _, rule := range Rules() {
-		if rule.ofTracker != nil {
-			hits = append(hits, rule.ofTracker(t)...)
-		}
-	}
-	all := t.allSeries()
-	hits = t.restricted(hits)
-	hits = append(hits, t.findSteady(all, hits)...)
-	for i := range hits {
-		f := &hits[i]
-		f.Ended = t.hasEnded(f)
-		if o := t.objects[f.Object]; o != nil {
-			f.ObjectID = o.id
-		}
-	}
-	slices.SortFunc(hits, func(a, b Finding) int {
-		if n := cmp.Or(compareUrgency(&a, &b), b.Count-a.Count, cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name)); n != 0 {
-			return n
-		}
-		return cmp.Or(cmp.Compare(a.ID(), b.ID()), a.First.Compare(b.First), cmp.Compare(a.Harmed.Name, b.Harmed.Name))
-	})
-	return t.traceAll(hits, all)
-}
-
-// hasEnded reports whether a finding has not happened for much longer than usual. A loop goes on while its
-// writer keeps changing the field at about the same pace, even if those changes are no loop by themselves.
-func (t *Tracker) hasEnded(f *Finding) bool {
-	if f.Rate == 0 || !t.timed {
-		return false
-	}
-	quietSince := t.clock.now.Add(-max(minEndedFor, time.Duration(4*float64(time.Second)/f.Rate)))
-	recent := 0
-	if o := t.objects[f.Object]; o != nil && f.Kind == KindLoop {
-		for _, s := range o.samplesOf(f.Paths[0]) {
-			if s.Writer == f.Writers[0] && s.At.After(quietSince) {
-				recent++
-			}
-		}
-	}
-	return f.Last.Before(quietSince) && recent < 2
-}
-
-// compareUrgency puts warnings before notes, and what goes on before what has ended. Among notes, the start of a
-// sequence comes first, and what can be a report or a heartbeat last.
-func compareUrgency(a, b *Finding) int {
-	rank := func(f *Finding) (n int) {
-		if f.Ended {
-			n = 3
-		}
-		switch {
-		case f.Severity != evidence.Note:
-			return n
-		case f.earliest || f.NamedBy != nil:
-			return n + 6
-		case f.Kind == KindLoop && (isStatus(f.path()) || f.Variant == patternNames[timestamp] || f.steady == alternating):
-			return n + 8
-		}
-		return n + 7
-	}
-	return rank(a) - rank(b)
+	return n
 }
 
 // Findings returns what the rules have found so far, warnings first.
-func (t *Tracker) Findings() []Finding { return t.merge(t.hitsByObject()) }
+func (t *Tracker) Findings() []Finding {
+	hits, _ := t.analyze()
+	return merge(hits)
+}
 
 // merge joins the findings that have the same kind of object, field and writers.
-func (t *Tracker) merge(hits []Finding) []Finding {
-	var all []Finding
+func merge(hits []Finding) (all []Finding) {
 	place := map[string]int{}
 	for _, hit := range hits {
-		i, known := place[hit.ID()]
-		if !known {
+		if i, known := place[hit.ID()]; known {
+			all[i].include(hit)
+		} else {
 			place[hit.ID()] = len(all)
-			hit.Objects, hit.ObjectCount = []Ref{hit.Object}, 1
 			all = append(all, hit)
-			continue
-		}
-		f := &all[i]
-		if f.Count += hit.Count; f.Period == 0 && f.Rate > 0 {
-			f.Period = 1 / f.Rate
-		}
-		for _, s := range hit.Symptoms { // one example of each sort is enough
-			if len(f.Symptoms) < maxListed && !slices.ContainsFunc(f.Symptoms, func(known Finding) bool { return known.ID() == s.ID() }) {
-				f.Symptoms = append(f.Symptoms, s)
-			}
-		}
-		if overlaps := !hit.Last.Before(f.First) && !hit.First.After(f.Last); overlaps && hit.Ended == f.Ended {
-			f.Rate += hit.Rate
-		}
-		if f.Harmed.Kind != "" && slices.Contains(f.Objects, hit.Object) { // an owner with a second pile
-			continue
-		}
-		f.ObjectCount++
-		if len(f.Objects) < maxListed {
-			f.Objects = append(f.Objects, hit.Object)
 		}
 	}
-	for i := range all {
-		escalateLoop(&all[i])
-	}
-	all, kinds := t.restricted(all), Kinds()
+	kinds := Kinds()
 	slices.SortStableFunc(all, func(a, b Finding) int {
-		return cmp.Or(compareUrgency(&a, &b), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
+		return cmp.Or(a.rank()-b.rank(), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
-	return t.keepSymptomsDown(t.joinRounds(all))
+	return all
 }
 
-// rate returns how many of n evenly spaced events happen per second, or 0 if no time passed.
-func rate(n int, first, last time.Time) float64 {
-	if first.IsZero() || !last.After(first) {
-		return 0
+// include adds another object to a finding. What is not true of both objects is dropped.
+func (f *Finding) include(hit Finding) {
+	f.Count += hit.Count
+	if f.Period == 0 && f.Rate > 0 {
+		f.Period = 1 / f.Rate
 	}
-	return float64(n-1) / last.Sub(first).Seconds()
-}
-
-func lastSamples(samples []Sample) []Sample {
-	return slices.Clone(samples[max(len(samples)-maxExample, 0):])
+	if f.Controller != hit.Controller {
+		f.Controller = ""
+	}
+	for _, s := range hit.Symptoms { // one example of each sort is enough
+		if len(f.Symptoms) < maxListed && !slices.ContainsFunc(f.Symptoms, func(known Finding) bool { return known.ID() == s.ID() }) {
+			f.Symptoms = append(f.Symptoms, s)
+		}
+	}
+	f.Reasons = appendReasons(f.Reasons, hit.Reasons...)
+	if overlaps := !hit.Last.Before(f.First) && !hit.First.After(f.Last); overlaps && hit.Ended == f.Ended {
+		f.Rate += hit.Rate
+	}
+	if f.Kind != KindStuck { // the period must hold all that is counted
+		f.First = slices.MinFunc([]time.Time{f.First, hit.First}, time.Time.Compare)
+		f.Last = slices.MaxFunc([]time.Time{f.Last, hit.Last}, time.Time.Compare)
+	}
+	if slices.Contains(f.Objects, hit.Object) { // an owner with a second pile
+		return
+	}
+	f.ObjectCount++
+	if len(f.Objects) < maxListed {
+		f.Objects = append(f.Objects, hit.Object)
+	}
 }

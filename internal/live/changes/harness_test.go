@@ -3,6 +3,8 @@ package changes
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,11 +20,12 @@ import (
 // world sends a Tracker the events of writes, with managedFields from the API server's own field manager.
 type world struct {
 	*Tracker
-	tb       testing.TB
-	now      time.Time
-	version  int
-	managers map[string]*managedfields.FieldManager
-	file     bool // events have no times, as in kubectl's output
+	tb        testing.TB
+	now       time.Time
+	version   int
+	managers  map[string]*managedfields.FieldManager
+	file      bool     // events have no times, as in kubectl's output
+	unwatched []string // kinds whose events are not sent
 }
 
 func newWorld(tb testing.TB) *world {
@@ -127,6 +130,9 @@ func (w *world) fieldManager(kind schema.GroupVersionKind, subresource string) *
 }
 
 func (o *thing) send(event string) {
+	if slices.Contains(o.w.unwatched, o.GetKind()) {
+		return
+	}
 	o.w.version++
 	o.SetResourceVersion(fmt.Sprint(o.w.version))
 	raw, _ := o.MarshalJSON()
@@ -159,22 +165,35 @@ func (converter) New(kind schema.GroupVersionKind) (runtime.Object, error) {
 	return u, nil
 }
 
-// verdict returns one line per finding, except for the notes about steady series, which have their own tests.
+// verdict returns one line for each finding, with the exemption that lowered it. Without findings, it names the
+// exemptions that set something aside.
 func (w *world) verdict() string {
 	var lines []string
-	for _, f := range w.Findings() {
-		if f.steady == routine || f.Severity == "warning" {
-			lines = append(lines, fmt.Sprintf("%s %s/%s %s %q", f.Severity, f.Kind, f.Variant, strings.Join(f.Paths, ","), f.Writers))
-		}
-		for _, lang := range []string{"en", "zh"} {
-			worded := Words{Lang: lang}.Explain(f, time.Time{})
-			if all := fmt.Sprint(worded.Title, worded.Brief, worded.Headline, worded.Detail, worded.Advice, worded.Facts); strings.Contains(all, "changes."+f.Kind) || strings.Contains(all, "{") {
-				w.tb.Errorf("a message is missing or incomplete in %s: %s", lang, all)
-			}
+	s := w.Summary(0)
+	for _, f := range s.Findings {
+		lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s %s/%s %s %q %s", f.Severity, f.Kind, f.Variant, strings.Join(f.Paths, ","), f.Writers, f.Exemption)))
+		w.checkWords(f)
+	}
+	if lines == nil {
+		for _, a := range s.SetAside {
+			lines = append(lines, "aside "+a.Exemption)
 		}
 	}
 	return strings.Join(lines, "\n")
 }
+
+var unworded = regexp.MustCompile(`changes\.[a-z]|\{[a-z]+}`)
+
+func (w *world) checkWords(f Finding) {
+	for _, lang := range []string{"en", "zh"} {
+		if all := fmt.Sprintf("%+v", Words{Lang: lang}.Explain(f, time.Time{})); unworded.MatchString(all) {
+			w.tb.Errorf("a message is missing or incomplete in %s: %s", lang, all)
+		}
+	}
+}
+
+// forgetAll drops all histories, as the limit on memory does.
+func (w *world) forgetAll() { w.store.Expire(w.now.Add(time.Hour)) }
 
 // ruleCase is a story and the findings that it must give.
 type ruleCase struct {
@@ -182,14 +201,16 @@ type ruleCase struct {
 	story      func(w *world, widget *thing)
 }
 
-func checkRule(t *testing.T, cases []ruleCase) {
+func checkRule(t *testing.T, cases []ruleCase) { check(t, (*world).verdict, cases) }
+
+func check(t *testing.T, describe func(*world) string, cases []ruleCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorld(t)
 			w.file = strings.HasSuffix(c.name, "in a file")
 			c.story(w, w.create("user", "Widget.example.com", "a", nil))
-			if got := w.verdict(); got != c.want {
-				t.Errorf("got:\n%s\nwant:\n%s", got, c.want)
+			if got := describe(w); got != c.want {
+				t.Errorf("%q: got %q, want %q", c.name, got, c.want)
 			}
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -19,14 +20,19 @@ type Link struct {
 	Others   int     `json:"others,omitempty"`   // how many more writers there are
 	// Controller names the part of kube-controller-manager that writes, such as "Deployment".
 	Controller string `json:"controller,omitempty"`
-	// Change says what happens: "replaced", "created", "added", "evicted", "deleting", "updated", or else how Path
+	// Change says what happens: "replaced", "created", "added", "evicted", "deleting", "restarted", "updated", or else how Path
 	// changes, as the Variant of a loop does.
 	Change string `json:"change"`
 	Path   string `json:"path,omitempty"`
 	Count  int    `json:"count"` // of changes
+	// Total and Among are like Count and Group, but cover all fields and the whole watch, as a Row does.
+	Total int     `json:"total,omitempty"`
+	Among []Count `json:"among,omitempty"`
+	// Names lists the first objects of a group whose members change in the same field.
+	Names []string `json:"names,omitempty"`
 
 	// Relation connects the link to the one before it, and is "" in the first link. Via is the kind of reference
-	// for RelationUses, such as "envFrom", and else the name of the owner, the Service or the autoscaler.
+	// for link.Uses, such as "envFrom", and else the name of the owner, the Service or the autoscaler.
 	Relation string `json:"relation,omitempty"`
 	Via      string `json:"via,omitempty"`
 	// The link changed after Followed of Of changes of the link before it, after at most Within seconds.
@@ -39,43 +45,17 @@ type Link struct {
 	Times []time.Time `json:"times,omitempty"` // of at most maxTimes changes, spread over the period, the oldest first
 }
 
-// The relations of a Link to the one before it.
-const (
-	RelationUses     = "uses"     // its Pod template refers to that object
-	RelationOwned    = "owned"    // that object owns it
-	RelationSelected = "selected" // it lists the Pods for a Service that selects them
-	RelationScaled   = "scaled"   // it is the scale target of that object
-	RelationNames    = "names"    // it, or an owner of it, names that object in the field Via
-	RelationNamed    = "named"    // that object names it, or an owner of it, in the field Via
-)
-
-// setWriters gives the first link the writers of its finding. An unknown opponent counts among the Others.
-func (l *Link) setWriters(f *Finding) {
-	l.Writer, l.Opponent, l.Others = f.Writers[0], "", 0
-	if slices.Index(f.Writers, "") > 0 {
+// setWriters sets the writers of a field. An unknown opponent counts among the Others.
+func (l *Link) setWriters(writers []string) {
+	l.Writer = writers[0]
+	if slices.Index(writers, "") > 0 {
 		l.Others = 1
-	} else if len(f.Writers) > 1 {
-		l.Opponent = f.Writers[1]
+	} else if len(writers) > 1 {
+		l.Opponent = writers[1]
 	}
 }
 
 const maxTimes = 120
-
-// TopOwner returns the last known owner in the chain above an object, or the object itself if it has no
-// owner. An owner that never changed ends the chain, because its own owner is unknown.
-func (t *Tracker) TopOwner(ref Ref) Ref {
-	for range maxNesting { // the limit also ends a cycle of owners
-		o := t.find(ref)
-		if o == nil {
-			break
-		}
-		if ref = o.ref; o.owner.Name == "" {
-			break
-		}
-		ref = o.owner
-	}
-	return ref
-}
 
 // LinkText is a Link in words. A group has no Kind, and the first link has no Relation and no Evidence.
 type LinkText struct {
@@ -102,9 +82,14 @@ func (w Words) Link(l Link) LinkText {
 		}
 		out.Kind, out.Name = "", strings.Join(parts, w.Say("comma"))
 	}
+	if len(l.Names) > 0 {
+		out.Name = w.Say("link.group", "group", out.Name, "list", w.list(l.Names, text.Visible, "comma"))
+	}
 	out.Change = w.Say("link."+l.Change, "field", w.Path(l.Path), "n", explain.Count(l.Count))
-	if l.Relation == RelationOwned && l.Via == "*" {
+	if l.Relation == link.Owned && l.Via == "*" {
 		out.Relation = w.Say("link.dependents")
+	} else if len(l.Names) > 0 {
+		out.Relation = w.Say("link.users")
 	} else if l.Relation != "" {
 		out.Relation = w.Say("link."+l.Relation, "name", l.Object.Name, "via", l.Via)
 	}

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 const (
+	maxDetail   = 400 // bytes
 	maxNotices  = 50
 	maxSubjects = 32 << 10 // bytes of a notice's subjects
 	separator   = ", "
@@ -41,7 +44,7 @@ const (
 // Notify adds a notice, unless it repeats one. Notices that differ only in their subject are joined. A
 // notice about the connection replaces the previous one, and a recovery and a failure replace each other.
 func (t *Tracker) Notify(n Notice) {
-	n.Subject, n.Detail = clip(n.Subject, maxSubjects), clip(n.Detail, maxPath)
+	n.Subject, n.Detail = history.Clip(n.Subject, maxSubjects), history.Clip(n.Detail, maxDetail)
 	if n.isAboutConnection() {
 		t.notices = slices.DeleteFunc(t.notices, Notice.isAboutConnection)
 	}

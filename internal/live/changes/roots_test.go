@@ -2,7 +2,6 @@ package changes
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -49,9 +48,9 @@ func TestWhatPrecedesAFinding(t *testing.T) {
 	checkHeadlines(t, []ruleCase{
 		{"a reference", caused, story(func(*plan) {})},
 		{"a reference, and a client that polls", caused, story(func(p *plan) { p.lag = 15 * second })},
-		{"almost a round earlier", separate + " (after Pod shop/set-0, 8 of 9)", story(func(p *plan) { p.lag = 16 * second })},
-		{"a label", caused, story(func(p *plan) { p.link = label })},
-		{"a label, and a long delay", separate, story(func(p *plan) { p.link, p.lag = label, 7*second })},
+		{"almost a round earlier", separate + " (after Pod shop/set-0, 7 of 8)", story(func(p *plan) { p.lag = 16 * second })},
+		{"a label", pods + " (after Policy shop/p, 8 of 8)\n" + policy, story(func(p *plan) { p.link = label })},
+		{"a label, and a long delay", separate, story(func(p *plan) { p.link, p.lag = label, 10*second })},
 		{"three times in four", caused, story(func(p *plan) { p.skipped = 2 })},
 		{"less often", separate, story(func(p *plan) { p.skipped = 3 })},
 		{"no link", pods + " (after Policy shop/p, 8 of 8)\n" + policy, story(func(p *plan) { p.link = nil })},
@@ -67,15 +66,15 @@ func TestWhatPrecedesAFinding(t *testing.T) {
 func TestAFightLeadsToNewObjects(t *testing.T) {
 	w := newWorld(t)
 	account := w.create("op", "ServiceAccount", "app", nil)
-	account.set("injector", "pull", "first")
+	account.set("injector", "pull", []any{fields{"name": "app-pull-bcdfg"}})
 	w.every(20*second, 5, func(i int) {
 		account.set("op", "pull", nil)
 		w.wait(100 * ms)
 		w.create("injector", "Secret", fmt.Sprint("app-pull-bcdf", i), nil)
-		account.set("injector", "pull", letters(i))
+		account.set("injector", "pull", []any{fields{"name": fmt.Sprint("app-pull-bcdf", i)}})
 	})
-	const want = `injector and 1 more|ServiceAccount app|pull goes back and forth||
-injector|5 Secrets|created, and not removed|refers to it in metadata.name|5 of 6 times, within 1 s
+	const want = `injector and 1 more|ServiceAccount app|pull[name=app-pull-*] goes back and forth||
+injector|5 Secrets|created, and not removed|named in its pull|10 of 10 times, within 1 s
 symptoms: note pile-up Secret`
 	if got := w.links(); got != want || len(w.Findings()) != 1 {
 		t.Errorf("got:\n%s\nof:\n%s", got, w.headlines())
@@ -101,7 +100,7 @@ func TestDependentsOfADeletedOwner(t *testing.T) {
 	}
 	checkHeadlines(t, []ruleCase{
 		{"from the start", "warning deleting: Widget shop/a is being deleted, but op keeps recreating its dependents.", story(0, "op")},
-		{"only at the end", strings.Replace(separate("op", ""), "\n", " (after Service shop/web, 9 of 9)\n", 1), story(8, "op")},
+		{"only at the end", separate("op", ""), story(8, "op")},
 		{"by Kubernetes", separate(kcm, " The deletions name no client. One guess is user, which manages the owner."), story(0, kcm)},
 	})
 }
@@ -125,14 +124,15 @@ func TestAnObjectThatOthersShare(t *testing.T) {
 	}
 	const (
 		secret = "content: issuer keeps changing the content of Secret shop/tls."
-		shared = secret + " Gadget shop/x and Gadget shop/y share it: each names it in spec.secretName."
-		apart  = "warning flap: issuer keeps changing status.state of 2 Gadget objects, such as shop/x back and forth. " +
-			"The probable cause is Secret shop/tls, which issuer writes just before: its content changes (values are never read)."
+		shared = " Gadget shop/x and Gadget shop/y share it: each names it in spec.secretName."
+		flaps  = "warning flap: issuer keeps changing status.state of 2 Gadget objects, such as shop/x back and forth."
+		caused = flaps + " The probable cause is Secret shop/tls, which issuer writes just before: its content changes (values are never read)."
+		apart  = flaps + " (after Secret shop/tls, 7 of 7)\nnote " + secret
 	)
 	checkHeadlines(t, []ruleCase{
-		{"with warnings", apart + "\nnote " + shared, story(10*second, 8, "spec.secretName", "tls")},
-		{"slowly", "note " + shared, story(30*second, 4, "spec.secretName", "tls")},
-		{"two Secrets", apart, story(10*second, 8, "spec.secretName", "other")},
+		{"with warnings", caused + shared, story(10*second, 8, "spec.secretName", "tls")},
+		{"slowly", "note " + secret + shared, story(30*second, 4, "spec.secretName", "tls")},
+		{"two Secrets", caused, story(10*second, 8, "spec.secretName", "other")},
 		{"workloads that read it", apart, story(10*second, 8, "spec.template.secretName", "tls")},
 		{"a label", apart, story(10*second, 8, "spec.selector.app", "tls")},
 	})
@@ -140,7 +140,7 @@ func TestAnObjectThatOthersShare(t *testing.T) {
 
 func TestCountsSayWhenTheyCoverOnlyTheLatestChanges(t *testing.T) {
 	for n, want := range map[int]string{
-		20:  "20 changes in 19 s|owned by a · 20 of 20 times, within 1 s",
+		20:  "20 of its 21 changes, in 19 s|owned by a · 20 of 20 times, within 1 s",
 		130: "the last 67 changes, in 1 min 6 s|owned by a · 67 of the last 67 times, within 1 s",
 	} {
 		w := newWorld(t)

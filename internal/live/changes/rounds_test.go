@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 // says checks that the words of the findings and their symptoms have each part. A part that starts with "!" must be absent.
@@ -44,7 +46,7 @@ func TestEndlessRollout(t *testing.T) {
 		"a history":                {story{5, 0, "Machine", "op", ""}, []string{"1. note " + replaced}},
 		"by hand":                  {story{5, 1, "Machine", "kubectl", ""}, []string{"!warning"}},
 		"workers that come and go": {story{5, -1, "Runner", "op", ""}, []string{"!warning"}},
-		"tasks":                    {story{5, 1, "TaskRun", "op", ""}, []string{"!warning", "!replacing"}},
+		"tasks":                    {story{5, 1, "TaskRun", "op", ""}, []string{"!warning", "the name of the kind suggests"}},
 		"a schedule":               {story{5, 1, "Machine", "op", "spec.schedule"}, []string{"!warning", "!replacing"}},
 		"after a change of spec":   {story{5, 1, "Machine", "op", "spec.version"}, []string{"!warning", "!replacing"}},
 	} {
@@ -115,7 +117,7 @@ func TestFindingsInTheSameRounds(t *testing.T) {
 	story(false, 20, 160).says("1. "+pods, "The owner of left is Widget shop/m.", "once every 20 s for each object", "2. warning kube-controller-manager", after, "3. warning op keeps changing status.health", "!helm")
 	story(true, 20, 160).says("1. "+pods, "Symptom: op keeps changing status.health", "!3. ")
 	story(false, 20, 70).says("1. warning op keeps changing status.health", "s. "+after, "2. note op keeps recreating")
-	story(false, 13, 160).says("1. warning op keeps changing status.health", "2. "+pods)
+	story(false, 13, 160).says("1. "+pods, "3. warning op keeps changing status.health")
 }
 
 func TestTheStartOfARoundLeads(t *testing.T) {
@@ -135,7 +137,6 @@ func TestACustomResourceThatDrivesRollouts(t *testing.T) {
 	story := func(name, writer string) *world {
 		w := newWorld(t)
 		a, release := newApp(w, "web", nil), w.create("user", "Release.example.com", name, nil)
-		a.deployment.set("op", "metadata.labels.release", "shop-front")
 		w.every(10*second, 12, func(i int) {
 			w.create("op", "Secret", fmt.Sprint("record-bcdf", i), nil).set("op", "metadata.labels.name", "web")
 			a.annotate("op", "mode", []string{"old", "new"}[i%2])
@@ -144,9 +145,8 @@ func TestACustomResourceThatDrivesRollouts(t *testing.T) {
 		return w
 	}
 	const driver = "In the same rounds, op changes status.state of Release shop/"
-	story("web", "op").says(driver+"web", "op sets both values", "Symptom: op keeps creating Secret", "!2. ", "!just after", "!probable cause")
-	story("shop-front", "op").says(driver + "shop-front")
-	story("other", "op").says("!In the same rounds")
+	story("web", "op").says(driver+"web", "op sets both values", "2. warning op keeps creating Secret", "!just after", "!probable cause")
+	story("other", "op").says(driver + "other")
 	story("web", "monitor").says("!In the same rounds")
 }
 
@@ -184,7 +184,7 @@ func TestAdviceFollowsTheData(t *testing.T) {
 }
 
 func TestChineseWordsHaveNoSpaces(t *testing.T) {
-	f := Finding{Kind: KindLoop, Variant: "content", Object: Ref{Kind: "Secret", Name: "s"}, Paths: []string{HiddenPath}, Writers: []string{""}}
+	f := Finding{Kind: KindLoop, Variant: "content", Object: Ref{Kind: "Secret", Name: "s"}, Paths: []string{history.HiddenPath}, Writers: []string{""}}
 	if got := (Words{Lang: "zh"}).Explain(f, time.Time{}).Headline; got != "某个客户端不断修改 Secret s 的内容。" {
 		t.Errorf("got %q", got)
 	}

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 // node is a row in the tree of owners.
 type node struct {
 	ref      Ref
-	objects  []*object // none for an owner that did not change
+	objects  []*history.Record // none for an owner that did not change
 	parent   *node
 	children []*node
 	finding  *Finding
@@ -29,6 +30,9 @@ type rank struct {
 
 func (a rank) compare(b rank) int { return cmp.Or(b.urgency-a.urgency, a.order-b.order, a.step-b.step) }
 
+// afterAllIDs is where the order of objects without a history starts.
+const afterAllIDs = 1 << 30
+
 // The values of rank.urgency above 0.
 const (
 	urgencyNote    = 1 // also a warning that has ended
@@ -36,7 +40,7 @@ const (
 )
 
 // rows arranges the changed objects by owner, and keeps the rows that matter most.
-func (t *Tracker) rows(busiest []*object, hits []Finding) []Row {
+func (t *Tracker) rows(busiest []*history.Record, hits []Finding) []Row {
 	root, candidates := t.arrange(busiest, hits)
 	slices.SortStableFunc(candidates, func(a, b *node) int {
 		return cmp.Or(b.rank.urgency-a.rank.urgency, a.rank.step-b.rank.step, b.changes-a.changes)
@@ -62,7 +66,8 @@ func (t *Tracker) rows(busiest []*object, hits []Finding) []Row {
 // Ranked returns the rows of all changed objects as a flat list: those of warnings first, each cause before its
 // effects, and then the busiest.
 func (t *Tracker) Ranked() (rows []Row) {
-	_, nodes := t.arrange(t.busiest(), t.hitsByObject())
+	hits, _ := t.analyze()
+	_, nodes := t.arrange(t.busiest(), hits)
 	slices.SortStableFunc(nodes, func(a, b *node) int {
 		if max(a.rank.urgency, b.rank.urgency) == urgencyWarning {
 			return a.rank.compare(b.rank)
@@ -78,25 +83,25 @@ func (t *Tracker) Ranked() (rows []Row) {
 }
 
 // arrange returns the root of the tree, and the ranked nodes of the changed objects and of stuck deletions.
-func (t *Tracker) arrange(busiest []*object, hits []Finding) (root *node, all []*node) {
+func (t *Tracker) arrange(busiest []*history.Record, hits []Finding) (root *node, all []*node) {
 	tree := &tree{tracker: t, nodes: map[nodeKey]*node{}, findings: map[int]*Finding{}, siblings: map[nodeKey]int{}}
 	for i := len(hits) - 1; i >= 0; i-- {
 		tree.findings[hits[i].ObjectID] = &hits[i]
 	}
 	for _, o := range busiest {
-		tree.siblings[nodeKey{o.owner, o.ref.kind()}]++
+		tree.siblings[nodeKey{o.Owner, o.Ref.GroupKind()}]++
 	}
 	for _, o := range busiest {
-		n := tree.node(o.ref, 0)
+		n := tree.node(o.Ref, 0)
 		if len(n.objects) == 0 {
-			all, n.rank.order = append(all, n), o.id
+			all, n.rank.order = append(all, n), o.ID
 		}
-		n.objects, n.changes, n.rank.order = append(n.objects, o), n.changes+o.total, min(n.rank.order, o.id)
+		n.objects, n.changes, n.rank.order = append(n.objects, o), n.changes+o.Total, min(n.rank.order, o.ID)
 	}
 	for i := range hits { // the most urgent first
 		f := &hits[i]
-		if o := t.byID[f.ObjectID]; o != nil && o.total > 0 {
-			all = tree.mark(all, f, o.ref)
+		if o := t.store.ByID(f.ObjectID); o != nil && o.Total > 0 {
+			all = tree.mark(all, f, o.Ref)
 		} else if f.Kind == KindStuck || len(f.Cascade) > 0 {
 			all = tree.mark(all, f, f.Object)
 		}
@@ -112,7 +117,7 @@ func (t *tree) mark(all []*node, f *Finding, object Ref) []*node {
 	}
 	cause := t.node(object, 0)
 	if cause.rank.order == 0 {
-		all, cause.rank.order = append(all, cause), t.tracker.lastID+len(all)+1
+		all, cause.rank.order = append(all, cause), afterAllIDs+len(all)
 	}
 	cause.finding, cause.rank.urgency = cmp.Or(cause.finding, f), max(cause.rank.urgency, urgency)
 	var effects []Ref
@@ -142,15 +147,15 @@ type nodeKey struct{ object, kind Ref }
 var replicas = Ref{Kind: "Pod"}
 
 // canFold reports whether an object, which can be nil, has an owner and no finding that needs its own row.
-func (t *tree) canFold(o *object) bool {
-	return o != nil && o.owner.Name != "" && (t.findings[o.id] == nil || t.findings[o.id].Kind == KindRecreate)
+func (t *tree) canFold(o *history.Record) bool {
+	return o != nil && o.Owner.Name != "" && (t.findings[o.ID] == nil || t.findings[o.ID].Kind == KindRecreate)
 }
 
 // groupOf returns the group that an object with an owner shares with its siblings.
-func (t *tree) groupOf(o *object) (key nodeKey, folded bool) {
-	key = nodeKey{o.owner, o.ref.kind()}
+func (t *tree) groupOf(o *history.Record) (key nodeKey, folded bool) {
+	key = nodeKey{o.Owner, o.Ref.GroupKind()}
 	if key.kind == replicas || key.kind == (Ref{Group: "apps", Kind: "ReplicaSet"}) {
-		return nodeKey{o.owner, replicas}, true
+		return nodeKey{o.Owner, replicas}, true
 	}
 	return key, t.siblings[key] > maxSiblings
 }
@@ -158,12 +163,12 @@ func (t *tree) groupOf(o *object) (key nodeKey, folded bool) {
 // node returns the node of an object, and creates it and its owners if needed. An object joins the group of
 // its highest owner that is in one. The limits on depth also end a cycle of owners.
 func (t *tree) node(ref Ref, depth int) *node {
-	o := t.tracker.find(ref)
+	o := t.tracker.store.Find(ref)
 	if o != nil {
-		ref = o.ref
+		ref = o.Ref
 	}
 	key := nodeKey{object: ref}
-	for up, n := o, 0; n < maxNesting && t.canFold(up); up, n = t.tracker.find(up.owner), n+1 {
+	for up, n := o, 0; n < maxNesting && t.canFold(up); up, n = t.tracker.store.Find(up.Owner), n+1 {
 		if group, folded := t.groupOf(up); folded {
 			key, o = group, up
 		}
@@ -172,8 +177,8 @@ func (t *tree) node(ref Ref, depth int) *node {
 		return n
 	}
 	parent := &t.root
-	if o != nil && o.owner.Name != "" && depth < maxNesting {
-		parent = t.node(o.owner, depth+1)
+	if o != nil && o.Owner.Name != "" && depth < maxNesting {
+		parent = t.node(o.Owner, depth+1)
 	}
 	if t.nodes[key] == nil {
 		t.nodes[key] = &node{ref: ref, parent: parent}
@@ -189,7 +194,7 @@ func (n *node) row() Row {
 	if row.Group > 0 {
 		kinds := map[string]int{}
 		for _, o := range n.objects {
-			kinds[o.ref.Kind]++
+			kinds[o.Ref.Kind]++
 		}
 		row.Owner, row.Kinds = n.parent.ref, top(kinds, maxNesting)
 		slices.SortFunc(row.Kinds, func(a, b Count) int { return cmp.Or(isPod(a)-isPod(b), cmp.Compare(a.Name, b.Name)) })

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
 )
 
 func rowLines(rows []Row) string {
@@ -41,9 +42,9 @@ func TestRowsFoldDependentsAndPutCausesFirst(t *testing.T) {
 		t.Errorf("the busiest are\n%s\nwant\n%s", got, want)
 	}
 
-	secret := Ref{"", "Secret", "shop", "env"}
-	f := Finding{Kind: KindLoop, Severity: evidence.Warning, Object: secret, ObjectID: w.objects[secret].id,
-		Cascade: []Link{{Object: secret}, {Object: Ref{"apps", "Deployment", "shop", "web"}}, {Object: Ref{"", "Pod", "shop", "web-1"}}}}
+	secret := Ref{Kind: "Secret", Namespace: "shop", Name: "env"}
+	f := Finding{Kind: KindLoop, Severity: evidence.Warning, Object: secret, ObjectID: w.Find(secret).ID,
+		Cascade: []Link{{Object: secret}, {Object: Ref{Group: "apps", Kind: "Deployment", Namespace: "shop", Name: "web"}}, {Object: Ref{Kind: "Pod", Namespace: "shop", Name: "web-1"}}}}
 	rows := w.rows(w.busiest(), []Finding{f})
 	if got, want := rowLines(rows), "Secret env|"+app+"|ConfigMap other|"+jobs; got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -63,8 +64,8 @@ func TestDependentsOfAnyKindJoinTheGroupOfTheirOwner(t *testing.T) {
 	if got, want := rowLines(w.Summary(0).Rows), "Cert shop|>4 Challenges, 4 Orders, 4 Requests of shop"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
-	order := w.objects[Ref{"example.com", "Order", "shop", "shop-2"}]
-	rows := w.rows(w.busiest(), []Finding{{Kind: KindLoop, Severity: evidence.Warning, Object: order.ref, ObjectID: order.id}})
+	order := w.Find(Ref{Group: "example.com", Kind: "Order", Namespace: "shop", Name: "shop-2"})
+	rows := w.rows(w.busiest(), []Finding{{Kind: KindLoop, Severity: evidence.Warning, Object: order.Ref, ObjectID: order.ID}})
 	if got, want := rowLines(rows), "Cert shop|>3 Challenges, 3 Orders, 4 Requests of shop|>>Order shop-2|>>>Challenge shop-2"; got != want {
 		t.Errorf("with a finding: got %s, want %s", got, want)
 	}
@@ -73,7 +74,7 @@ func TestDependentsOfAnyKindJoinTheGroupOfTheirOwner(t *testing.T) {
 func TestTheLinksOfAChainShareATimeAxis(t *testing.T) {
 	at := func(seconds int) time.Time { return time.Date(2026, 3, 1, 12, 0, seconds, 0, time.UTC) }
 	root := Link{Change: "content", Count: 3, Times: []time.Time{at(10), at(20)}}
-	effect := Link{Change: "updated", Relation: RelationSelected, Times: []time.Time{{}, at(0), at(40)}}
+	effect := Link{Change: "updated", Relation: link.Selected, Times: []time.Time{{}, at(0), at(40)}}
 	for kind, leads := range map[string]bool{KindRollout: true, KindFight: false, KindLoop: false} {
 		var out evidence.Finding
 		Words{Lang: "en"}.addChain(&out, Finding{Kind: kind, Cascade: []Link{root, effect}})

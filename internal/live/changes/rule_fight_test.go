@@ -25,27 +25,27 @@ func TestFightRule(t *testing.T) {
 		{"reverted once", ``, turns(2, "spec.replicas", "kubectl", same, second, "gitops", 2, second)},
 		{"removed label", `warning fight/removal metadata.labels.team ["labeler" ""]`, turns(5, "metadata.labels.team", "labeler", same, 10*ms, "op", nil, second)},
 		{"removed annotation", `warning fight/removal metadata.annotations.sync ["injector" ""]`, turns(5, annotation, "injector", same, 3*second, "op", nil, 20*ms)},
-		{"request annotation", ``, turns(8, annotation, "kubectl", same, 20*ms, "op", nil, second)},
-		{"request with a new value", ``, turns(8, annotation, "kubectl", func(i int) any { return fmt.Sprint(i) }, 20*ms, "op", nil, 20*ms)},
+		{"request annotation", `aside unfought`, turns(8, annotation, "kubectl", same, 20*ms, "op", nil, second)},
+		{"request with a new value", `aside unfought`, turns(8, annotation, "kubectl", func(i int) any { return fmt.Sprint(i) }, 20*ms, "op", nil, 20*ms)},
 		{"omitted status field", ``, turns(8, "status.unavailable", "op/status", same, second, "op/status", nil, second)},
 		{"status that follows the spec", ``, func(w *world, o *thing) {
 			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i, "status.odd", i%2) })
 		}},
-		{"quota usage", ``, turns(20, "status.used.pods", "kube-apiserver/status", same, second, "kube-controller-manager/status", "4", second)},
-		{"flapping node", ``, turns(5, "status.ready", "kube-controller-manager/status", same, 5*second, "kubelet/status", "True", time.Minute)},
-		{"a person edits and applies", `note fight/overwrite spec.replicas ["kubectl-client-side-apply" "kubectl-edit"]`, turns(5, "spec.replicas", "kubectl-edit", same, 20*second, "kubectl-client-side-apply", 2, 30*second)},
-		{"a person is reverted", `note fight/overwrite spec.replicas ["gitops" "kubectl-edit"]`, turns(5, "spec.replicas", "kubectl-edit", same, second, "gitops", 2, 30*second)},
+		{"quota usage", `aside kubernetes`, turns(20, "status.used.pods", "kube-apiserver/status", same, second, "kube-controller-manager/status", "4", second)},
+		{"flapping node", `aside routine`, turns(5, "status.ready", "kube-controller-manager/status", same, 5*second, "kubelet/status", "True", time.Minute)},
+		{"a person edits and applies", `note fight/overwrite spec.replicas ["kubectl-client-side-apply" "kubectl-edit"] slow`, turns(5, "spec.replicas", "kubectl-edit", same, 20*second, "kubectl-client-side-apply", 2, 30*second)},
+		{"a person is reverted", `note fight/overwrite spec.replicas ["gitops" "kubectl-edit"] slow`, turns(5, "spec.replicas", "kubectl-edit", same, second, "gitops", 2, 30*second)},
 		{"a script is reverted", `warning fight/overwrite spec.replicas ["gitops" "kubectl"]`, turns(5, "spec.replicas", "kubectl/scale", same, second, "gitops", 2, 5*second)},
-		{"day and night", `note fight/overwrite spec.replicas ["evening" "morning"]`, turns(5, "spec.replicas", "morning", same, 10*time.Hour, "evening", 0, 14*time.Hour)},
+		{"day and night", `note fight/overwrite spec.replicas ["evening" "morning"] slow`, turns(5, "spec.replicas", "morning", same, 10*time.Hour, "evening", 0, 14*time.Hour)},
 		{"autoscaler that needs two steps", `warning fight/overwrite spec.replicas ["gitops" "hpa"]`, func(w *world, o *thing) {
 			w.every(15*second, 15, func(i int) { o.set([]string{"gitops", "hpa/scale", "hpa/scale"}[i%3], "spec.replicas", 2+2*(i%3)) })
 		}},
-		{"scaling to zero beside an autoscaler", ``, func(w *world, o *thing) {
+		{"scaling to zero beside an autoscaler", `aside scaling`, func(w *world, o *thing) {
 			w.every(15*second, 30, func(i int) {
 				o.set([]string{"keda/scale", "keda/scale", "hpa/scale"}[i%3], "spec.replicas", []int{0, 1, 4}[i%3])
 			})
 		}},
-		{"phases of two controllers", ``, func(w *world, o *thing) {
+		{"phases of two controllers", `note hot-loop/steady status.phase ["a" "b"]`, func(w *world, o *thing) {
 			w.every(20*second, 12, func(i int) {
 				o.set([]string{"a/status", "b/status", "a/status"}[i%3], "status.phase", []string{"Pending", "Running", "Done"}[i%3])
 			})
@@ -54,7 +54,7 @@ func TestFightRule(t *testing.T) {
 			w.every(second, 10, func(i int) { o.set([]string{"a", "b"}[i%2], "spec.step", i) })
 		}},
 		{"two autoscalers", `warning fight/overwrite spec.replicas ["hpa" "keda"]`, turns(4, "spec.replicas", "hpa/scale", same, second, "keda/scale", 2, second)},
-		{"a busy writer is interrupted twice", ``, func(w *world, o *thing) {
+		{"a busy writer is interrupted twice", `aside brief`, func(w *world, o *thing) {
 			w.every(second, 12, func(i int) { o.set([]string{"a", "a", "a", "a", "b"}[i%5], "spec.size", 5+i%2) })
 		}},
 		{"a label is restored last", `warning fight/removal metadata.labels.team ["labeler" ""]`, func(w *world, o *thing) {
@@ -92,11 +92,11 @@ func TestFightRule(t *testing.T) {
 				o.set("op/status", "status.phase", "Done")
 			})
 		}},
-		{"a fight that slows down", `warning fight/overwrite spec.size ["a" "b"]`, func(w *world, o *thing) {
+		{"a fight that slows down", "warning fight/overwrite spec.size [\"a\" \"b\"]\nnote hot-loop/cycle spec.size [\"a\"] polling\nnote hot-loop/cycle spec.size [\"b\"] polling", func(w *world, o *thing) {
 			turns(5, "spec.size", "a", same, second, "b", 2, second)(w, o)
 			turns(20, "spec.size", "a", same, time.Hour, "b", 2, time.Hour)(w, o)
 		}},
-		{"a fight that later changes bury", `warning fight/overwrite spec.size ["a" "b"]`, func(w *world, o *thing) {
+		{"a fight that later changes bury", "warning fight/overwrite spec.size [\"a\" \"b\"]\nnote hot-loop/steady spec.size [\"a\"]", func(w *world, o *thing) {
 			turns(4, "spec.size", "a", same, second, "b", 2, second)(w, o)
 			w.every(10*second, 60, func(i int) { o.set("a", "spec.size", 10+i) })
 		}},
@@ -121,25 +121,25 @@ func TestFightRule(t *testing.T) {
 				o.set("gitops", "spec.replicas", 1)
 			})
 		}},
-		{"an autoscaler scales to zero and back", ``, func(w *world, o *thing) {
+		{"an autoscaler scales to zero and back", `note hot-loop/cycle spec.replicas ["keda"]`, func(w *world, o *thing) {
 			w.every(10*second, 5, func(int) {
 				o.setUnowned("spec", "replicas", 0)
 				o.set("keda/scale", "spec.replicas", 1)
 			})
 		}},
-		{"an unknown writer of a status", ``, func(w *world, o *thing) {
+		{"an unknown writer of a status", `note hot-loop/cycle status.ready ["op"]`, func(w *world, o *thing) {
 			w.every(10*second, 5, func(int) {
 				o.setUnowned("status", "ready", 0)
 				o.set("op/status", "status.ready", 1)
 			})
 		}},
-		{"Kubernetes empties what it computes", ``, turns(6, "subsets", "kube-controller-manager", same, 30*second, "kube-controller-manager", nil, 100*ms)},
+		{"Kubernetes empties what it computes", `note hot-loop/cycle subsets ["kube-controller-manager"]`, turns(6, "subsets", "kube-controller-manager", same, 30*second, "kube-controller-manager", nil, 100*ms)},
 		{"a status is emptied at once", ``, turns(6, "status.error", "op/status", same, 10*ms, "op/status", nil, second)},
 		{"Kubernetes restores its annotation", `warning fight/removal metadata.annotations.sync ["kube-controller-manager" ""]`, turns(5, annotation, "kube-controller-manager", same, 3*second, "op", nil, 20*ms)},
-		{"a writer removes its own field", ``, turns(6, "data.leader", "op", same, 20*second, "op", nil, 3*second)},
-		{"a writer removes its own field in a file", ``, turns(6, "data.leader", "op", same, 2*second, "op", nil, 3*second)},
+		{"a writer removes its own field", `note hot-loop/flap data.leader ["op"] marker`, turns(6, "data.leader", "op", same, 20*second, "op", nil, 3*second)},
+		{"a writer removes its own field in a file", `aside unfought`, turns(6, "data.leader", "op", same, 2*second, "op", nil, 3*second)},
 		{"removed label in a file", `warning fight/removal metadata.labels.team ["labeler" ""]`, turns(5, "metadata.labels.team", "labeler", same, 100*ms, "op", nil, 100*ms)},
-		{"a label is set again much later", ``, turns(6, "metadata.labels.team", "labeler", same, 10*ms, "op", nil, time.Minute)},
+		{"a label is set again much later", `note hot-loop/cycle metadata.labels.team ["labeler"]`, turns(6, "metadata.labels.team", "labeler", same, 10*ms, "op", nil, time.Minute)},
 		{"a remover that is known", `warning fight/removal metadata.labels.team ["labeler" "cleaner"]`, func(w *world, o *thing) {
 			w.every(3*second, 5, func(i int) {
 				o.set("labeler", "metadata.labels.team", "shop")
@@ -157,23 +157,4 @@ func numbered(first, n, value int) map[string]int {
 		m[fmt.Sprint("k", first+i)] = value
 	}
 	return m
-}
-
-func TestATurnNeedsTwoProgramsInEitherOrder(t *testing.T) {
-	known := Sample{Writer: "a", Value: "1"}
-	for _, c := range []struct {
-		other Sample
-		want  bool
-	}{
-		{Sample{Writer: "b", Value: "2"}, true},
-		{Sample{Writer: "a", Value: "2"}, false},
-		{Sample{Writer: "b", opaque: true}, false},
-		{Sample{Writer: "b", Value: "2", follows: true}, false},
-		{Sample{Value: "2"}, false},
-		{Sample{Value: "0", unowned: true}, true},
-	} {
-		if isTurn("spec.size", known, c.other) != c.want || isTurn("spec.size", c.other, known) != c.want {
-			t.Errorf("%+v: want %t", c.other, c.want)
-		}
-	}
 }

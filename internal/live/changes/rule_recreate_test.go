@@ -25,8 +25,8 @@ func TestRecreateRule(t *testing.T) {
 		{"same name in a file", `warning recreate-loop/name  ["op"]`, churn("ConfigMap", fixed, widget, nothing)},
 		{"same prefix", `warning recreate-loop/prefix  ["op"]`, churn("Pod", random, widget, nothing)},
 		{"owner changes", ``, churn("Pod", random, widget, func(o *thing, i int) { o.set("user", "spec.size", i+2) })},
-		{"Job", ``, churn("Pod", random, func(w *world, _ *thing) *thing { return w.create("user", "Job.batch", "j", nil) }, nothing)},
-		{"owner is not watched", `note recreate-loop/prefix  ["op"]`, churn("Pod", random, func(w *world, _ *thing) *thing {
+		{"Job", `aside batch`, churn("Pod", random, func(w *world, _ *thing) *thing { return w.create("user", "Job.batch", "j", nil) }, nothing)},
+		{"owner is not watched", `note recreate-loop/prefix  ["op"] unwatched`, churn("Pod", random, func(w *world, _ *thing) *thing {
 			return newWorld(w.tb).create("user", "ReplicaSet.apps", "r", nil)
 		}, nothing)},
 		{"a label that a selector hides", ``, func(w *world, o *thing) {
@@ -48,15 +48,44 @@ func TestRecreateRule(t *testing.T) {
 				w.create("op", "Pod", random(i+10), o)
 			})
 		}},
-		{"Jobs", ``, churn("Job.batch", random, widget, nothing)},
+		{"Jobs", `note recreate-loop/prefix  ["op"] tasks`, churn("Job.batch", random, widget, nothing)},
 		{"one Job", `warning recreate-loop/name  ["op"]`, churn("Job.batch", fixed, widget, nothing)},
 		{"same name, and the owner is not watched", `warning recreate-loop/name  ["op"]`, churn("Pod", fixed, func(w *world, _ *thing) *thing {
 			return newWorld(w.tb).create("user", "ReplicaSet.apps", "r", nil)
 		}, nothing)},
 		{"different objects without an owner", ``, churn("ConfigMap", random, func(*world, *thing) *thing { return nil }, nothing)},
-		{"Pods that succeed", ``, lives(10, second, second, "status.phase", "Succeeded")},
-		{"backups that complete", ``, lives(10, second, second, "status.phase", "Completed")},
+		{"Pods that succeed", `aside completed`, lives(10, second, second, "status.phase", "Succeeded")},
+		{"backups that complete", `note recreate-loop/prefix  ["op"] phase`, func(w *world, o *thing) {
+			w.every(second, 10, func(i int) {
+				backup := w.create("op", "Backup.example.com", random(i), o)
+				backup.set("op/status", "status.phase", "Completed")
+				backup.send(TypeDeleted)
+			})
+		}},
 		{"servers that exit when they are deleted", `warning recreate-loop/prefix  ["op"]`, lives(10, second, second, "status.phase", "Succeeded", "spec.restartPolicy", "Always")},
+		{"a short-lived Pod every ten minutes", `note recreate-loop/replaced  ["op"]`, func(w *world, o *thing) {
+			w.every(10*time.Minute, 5, func(int) { lives(3, second, second)(w, o) })
+		}},
+		{"one Job that succeeds", `warning recreate-loop/name  ["op"]`, func(w *world, o *thing) {
+			w.every(second, 6, func(int) {
+				job := w.create("op", "Job.batch", "j", o)
+				job.set(kcm+"/status", "status.completionTime", w.now)
+				job.send(TypeDeleted)
+			})
+		}},
+		{"the creator changes the owner", `note hot-loop/steady spec.n ["op"]`, func(w *world, o *thing) {
+			w.every(20*second, 4, func(i int) {
+				o.set("op", "spec.n", i)
+				w.wait(time.Minute + 5*second)
+				w.create("op", "Pod", random(i), o).send(TypeDeleted)
+			})
+		}},
+		{"generated names without an owner", `note recreate-loop/steady  ["op"]`, func(w *world, _ *thing) {
+			w.every(20*second, 4, func(i int) { w.create("op", "Secret", fmt.Sprint("s-bcdf", i), nil).send(TypeDeleted) })
+		}},
+		{"Kubernetes adds a few Pods", `note pile-up/owned  ["kube-controller-manager"]`, func(w *world, o *thing) {
+			w.every(20*second, 4, func(i int) { w.create(kcm, "Pod", random(i), o) })
+		}},
 		{"five creations", ``, lives(5, second, second)},
 		{"five creations long after a deletion", ``, func(w *world, o *thing) {
 			lives(1, second, second)(w, o)
@@ -64,10 +93,10 @@ func TestRecreateRule(t *testing.T) {
 			lives(5, second, second)(w, o)
 		}},
 		{"six creations", `warning recreate-loop/prefix  ["op"]`, lives(6, second, second)},
-		{"long lives", ``, lives(10, 150*second, second)},
-		{"long gaps", ``, lives(10, second, 90*second)},
-		{"a gap after every third round", ``, func(w *world, o *thing) { w.every(70*second, 3, func(int) { lives(4, second, second)(w, o) }) }},
-		{"a rolling update in each round", ``, func(w *world, o *thing) {
+		{"long lives", `note recreate-loop/replaced  ["op"]`, lives(10, 150*second, second)},
+		{"long gaps", `note recreate-loop/replaced  ["op"]`, lives(10, second, 90*second)},
+		{"two pauses", `warning recreate-loop/prefix  ["op"]`, func(w *world, o *thing) { w.every(70*second, 3, func(int) { lives(4, second, second)(w, o) }) }},
+		{"a rolling update in each round", `aside brief`, func(w *world, o *thing) {
 			w.every(second, 10, func(i int) {
 				pod := w.create("op", "Pod", "a-0", o)
 				pod.set("op", "metadata.labels.controller-revision-hash", fmt.Sprint(i))
@@ -119,30 +148,14 @@ func TestALoopIsFoundAmongManyDeletions(t *testing.T) {
 		w.Add(Event{Type: TypeDeleted, At: w.now, Object: parse(t, fmt.Sprintf(`{"metadata":{"name":"o%d"}}`, i))})
 	}
 	lives(2, second, second)(w, owner)
-	if found := w.Findings(); len(found) != 1 || found[0].Count != 5 || found[0].Rate != 0.5 || len(w.families) > maxFamilies {
-		t.Errorf("%d families, and the findings %+v", len(w.families), found)
-	}
-}
-
-func TestFamiliesHaveALimit(t *testing.T) {
-	w := newWorld(t)
-	owner := w.create("user", "Widget.example.com", "a", nil)
-	lives(6, second, second)(w, owner)
-	w.every(time.Hour, 1, func(int) { lives(1, second, second)(w, owner) }) // the series has ended
-	for i := range maxFamilies {
-		if f := w.family(familyKey{revision: fmt.Sprint(i)}); f != nil {
-			f.rounds = 1
-		}
-	}
-	w.create("op", "ConfigMap", "one too many", nil).send(TypeDeleted)
-	if len(w.families) != maxFamilies || len(w.Findings()) != 1 {
-		t.Errorf("%d families, and the findings %+v", len(w.families), w.Findings())
+	if found := w.Findings(); len(found) != 1 || found[0].Count != 5 || found[0].Rate != 0.5 {
+		t.Errorf("got %+v", found)
 	}
 }
 
 func TestAFileCanStartWithADeletion(t *testing.T) {
 	tracker := New()
-	for i := range minRounds + 1 {
+	for i := range 5 {
 		object := parse(t, fmt.Sprintf(`{"metadata":{"name":"a","uid":"%d","creationTimestamp":"2026-03-01T12:00:0%[1]dZ"}}`, i))
 		if i == 0 {
 			tracker.Add(Event{Type: TypeDeleted, Object: parse(t, `{"metadata":{"name":"a"}}`)})

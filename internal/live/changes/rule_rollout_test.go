@@ -2,7 +2,6 @@ package changes
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -43,55 +42,56 @@ func TestRolloutRule(t *testing.T) {
 			a.roll(writers[i%len(writers)], "spec.template.spec.containers", []any{fields{"name": "app", "image": "app:" + tag(i)}})
 		}
 	}
+	counter := func(a *app, _ *thing, i int) { a.annotate("op", "n", fmt.Sprint(i+2)) }
 	toggle := func(i int) string { return fmt.Sprint(i % 2) }
 	hash := func(severity string) string { return severity + ` rollout-loop/hash ` + annotation + `sum ["op"]` }
 	const back = ` rollout-loop/cycle spec.template.spec.containers[name=app].image `
-	checkHarm(t, []ruleCase{
+	checkRule(t, []ruleCase{
 		{"hash", hash("warning"), alone(35*second, 3, hashes)},
 		{"hash in a file", hash("warning"), alone(10*second, 3, hashes)},
-		{"two hashes", ``, alone(second, 2, hashes)},
-		{"hashes at the pace of a pipeline", hash("note"), alone(36*second, 3, hashes)},
+		{"two hashes", `aside release`, alone(second, 2, hashes)},
+		{"hashes at the pace of a pipeline", hash("note") + ` slow`, alone(36*second, 3, hashes)},
 		{"an operator is no pipeline", hash("warning"), owned(90*second, 3, hashes)},
-		{"a rotation", hash("note"), owned(91*second, 3, hashes)},
-		{"every two hours", hash("note"), owned(2*time.Hour, 3, hashes)},
-		{"every night", ``, owned(24*time.Hour, 5, hashes)},
+		{"a rotation", hash("note") + ` slow`, owned(91*second, 3, hashes)},
+		{"every two hours", hash("note") + ` slow`, owned(2*time.Hour, 3, hashes)},
+		{"every night", `note hot-loop/hash spec.template.metadata.annotations.sum ["op"] polling`, owned(24*time.Hour, 5, hashes)},
 		{"random letters", `warning rollout-loop/hash ` + annotation + `nonce ["op"]`, alone(second, 3, nonce("xYzQw", "qwert", "9kLm2"))},
 		{"random numbers", `warning rollout-loop/hash ` + annotation + `nonce ["op"]`, alone(second, 3, nonce("83620471", "83629999", "55102938"))},
-		{"words", ``, alone(second, 5, nonce("debug", "Error", "TRACE", "12345", "fatal"))},
-		{"names of releases", ``, alone(second, 5, nonce("build1", "build2", "build3", "build4", "build5"))},
+		{"words", `aside release`, alone(second, 5, nonce("debug", "Error", "TRACE", "12345", "fatal"))},
+		{"names of releases", `aside release`, alone(second, 5, nonce("build1", "build2", "build3", "build4", "build5"))},
 		{"timestamp", `warning rollout-loop/timestamp ` + annotation + `at ["op"]`, alone(10*second, 4, func(a *app, _ *thing, _ int) { a.annotate("op", "at", a.w.now) })},
 		{"order", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(time.Hour, 3, reorder)},
 		{"an order and its checksum", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(time.Hour, 3, func(a *app, _ *thing, i int) {
 			a.roll("op", annotation+"sum", checksum(i), "spec.template.spec.args", [][]int{{1, 2, 3}, {2, 1, 3}, {3, 2, 1}}[i], "spec.template.spec.sum", checksum(i))
 		})},
-		{"one new order", ``, alone(second, 2, reorder)},
+		{"one new order", `aside release`, alone(second, 2, reorder)},
 		{"order, long enough for a loop", `warning rollout-loop/order spec.template.spec.args ["op"]`, alone(15*second, 10, reorder)},
-		{"new images", ``, alone(second, 8, image([]string{"ci"}, checksum))},
-		{"images named after the time", ``, alone(second, 8, image([]string{"ci"}, func(i int) string { return fmt.Sprint(1772366460 + i) }))},
-		{"a rollback", ``, alone(second, 3, image([]string{"ci"}, toggle))},
+		{"new images", `aside release`, alone(second, 8, image([]string{"ci"}, checksum))},
+		{"images named after the time", `note hot-loop/timestamp spec.template.spec.containers[name=app].image ["ci"] polling`, alone(second, 8, image([]string{"ci"}, func(i int) string { return fmt.Sprint(1772366460 + i) }))},
+		{"a rollback", `aside release`, alone(second, 3, image([]string{"ci"}, toggle))},
 		{"two images", `warning` + back + `["op"]`, alone(25*second, 5, image([]string{"op"}, toggle))},
-		{"blue and green", `note` + back + `["ci"]`, alone(26*second, 5, image([]string{"ci"}, toggle))},
+		{"blue and green", `note` + back + `["ci"] slow`, alone(26*second, 5, image([]string{"ci"}, toggle))},
 		{"two images from two writers", `warning` + back + `["a" "b"]`, alone(time.Minute, 5, image([]string{"a", "b"}, toggle))},
-		{"two images, one from a person", `note` + back + `["a" "kubectl-set"]`, alone(time.Minute, 5, image([]string{"a", "kubectl-set"}, toggle))},
+		{"two images, one from a person", `note` + back + `["a" "kubectl-set"] slow`, alone(time.Minute, 5, image([]string{"a", "kubectl-set"}, toggle))},
 		{"an annotation that is removed and set again", `warning rollout-loop/cycle ` + annotation + `new ["op"]`, alone(12*second, 4, func(a *app, _ *thing, i int) {
 			a.annotate("op", "new", []any{checksum(i), nil}[i%2])
 		})},
-		{"kubectl rollout restart", ``, alone(11*second, 8, func(a *app, _ *thing, _ int) { a.restart("kubectl-rollout") })},
+		{"kubectl rollout restart", `note hot-loop/timestamp spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt] ["kubectl-rollout"] polling`, alone(11*second, 8, func(a *app, _ *thing, _ int) { a.restart("kubectl-rollout") })},
 		{"a script that restarts", `warning rollout-loop/timestamp spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt] ["kubectl-rollout"]`,
 			alone(10*second, 4, func(a *app, _ *thing, _ int) { a.restart("kubectl-rollout") })},
 		{"an operator that restarts", `warning rollout-loop/timestamp spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt] ["op"]`,
 			alone(30*second, 4, func(a *app, _ *thing, _ int) { a.restart("op") })},
 		{"a Secret and a reloader", `warning rollout-loop/content (content) ["sync"]`, alone(90*second, 3, secret("sync", "reloader"))},
-		{"a person changes a Secret", `note rollout-loop/content (content) ["kubectl-edit"]`, alone(time.Minute, 3, secret("kubectl-edit", "reloader"))},
+		{"a person changes a Secret", `note rollout-loop/content (content) ["kubectl-edit"] slow`, alone(time.Minute, 3, secret("kubectl-edit", "reloader"))},
 		{"a chart with a random password", `warning rollout-loop/content (content) ["helm"]`, alone(30*second, 3, secret("helm", "helm"))},
-		{"a chart with new passwords", `note rollout-loop/content (content) ["helm"]`, alone(40*second, 8, secret("helm", "helm"))},
-		{"real changes of a ConfigMap", ``, alone(5*second, 8, config(func(i int) string { return fmt.Sprint("level=", i) }))},
-		{"a ConfigMap that changes after the checksum", ``, alone(5*second, 8, func(a *app, _ *thing, i int) {
+		{"a chart with new passwords", `note rollout-loop/content (content) ["helm"] slow`, alone(40*second, 8, secret("helm", "helm"))},
+		{"real changes of a ConfigMap", `note rollout-loop/busy data.mode ["op"] input`, alone(5*second, 8, config(func(i int) string { return fmt.Sprint("level=", i) }))},
+		{"a ConfigMap that changes after the checksum", "note rollout-loop/hash spec.template.metadata.annotations.sum [\"op\"] input\nnote hot-loop/steady data.mode [\"op\"]", alone(5*second, 8, func(a *app, _ *thing, i int) {
 			a.annotate("op", "sum", checksum(i))
 			a.w.wait(second)
 			a.config.set("op", "data.mode", i)
 		})},
-		{"a ConfigMap with a long history", ``, alone(5*second, 8, func(a *app, _ *thing, i int) {
+		{"a ConfigMap with a long history", `note rollout-loop/busy data.mode ["op"] input`, alone(5*second, 8, func(a *app, _ *thing, i int) {
 			a.w.every(ms, 33, func(j int) { a.config.set("op", "data.mode", 100*i+j) })
 			a.annotate("op", "sum", checksum(i))
 		})},
@@ -104,10 +104,10 @@ func TestRolloutRule(t *testing.T) {
 		{"the lines of a ConfigMap", `warning rollout-loop/order data.mode ["op"]`, alone(10*time.Minute, 4, config(func(i int) string {
 			return []string{"a: 1\nb: 2\nc: 3", "b: 2\na: 1\nc: 3", "c: 3\nb: 2\na: 1"}[i%3]
 		}))},
-		{"generated ConfigMaps", ``, alone(5*second, 6, func(a *app, _ *thing, i int) {
+		{"generated ConfigMaps", `note hot-loop/hash spec.template.spec.volumes[name=v].configMap.name ["op"] polling`, alone(5*second, 6, func(a *app, _ *thing, i int) {
 			a.roll("op", "spec.template.spec.volumes", []any{fields{"name": "v", "configMap": fields{"name": "web-" + checksum(i)[:10]}}})
 		})},
-		{"real changes of the owner", ``, owned(5*second, 6, func(a *app, widget *thing, i int) {
+		{"real changes of the owner", `note hot-loop/hash spec.template.metadata.annotations.sum ["op"] polling`, owned(5*second, 6, func(a *app, widget *thing, i int) {
 			widget.set("user", "spec.size", i+2)
 			hashes(a, widget, i)
 		})},
@@ -120,26 +120,28 @@ func TestRolloutRule(t *testing.T) {
 			widget.set("op/status", "status.step", i)
 			a.annotate("op", "n", widget.GetResourceVersion())
 		})},
-		{"a build number", ``, owned(second, 6, func(a *app, _ *thing, i int) { a.annotate("op", "n", fmt.Sprint(5000+i)) })},
-		{"a resourceVersion beside a real change", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+		{"a counter", `warning rollout-loop/busy ` + annotation + `n ["op"]`, alone(15*second, 8, counter)},
+		{"a slower counter", `note hot-loop/steady ` + annotation + `n ["op"]`, alone(16*second, 8, counter)},
+		{"a build number", `aside release`, owned(second, 6, func(a *app, _ *thing, i int) { a.annotate("op", "n", fmt.Sprint(5000+i)) })},
+		{"a resourceVersion beside a real change", `aside release`, owned(second, 4, func(a *app, widget *thing, i int) {
 			a.w.version += 1000
 			widget.set("op/status", "status.step", i)
 			a.roll("op", annotation+"build", i, annotation+"n", widget.GetResourceVersion(), "spec.template.spec.priority", i)
 		})},
-		{"a resourceVersion in a real change", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+		{"a resourceVersion in a real change", `aside release`, owned(second, 4, func(a *app, widget *thing, i int) {
 			a.w.version += 1000
 			widget.set("op/status", "status.step", i)
 			a.annotate("op", "n", strings.Repeat("x ", i+1)+widget.GetResourceVersion())
 		})},
-		{"a number that is no resourceVersion", ``, owned(second, 4, func(a *app, widget *thing, i int) {
+		{"a number that is no resourceVersion", `aside release`, owned(second, 4, func(a *app, widget *thing, i int) {
 			a.w.version += 1000
 			widget.set("op/status", "status.step", i)
 			a.annotate("op", "n", fmt.Sprint(i+2))
 		})},
-		{"an order and then a hash", ``, alone(second, 3, func(a *app, widget *thing, i int) {
+		{"an order and then a hash", `aside release`, alone(second, 3, func(a *app, widget *thing, i int) {
 			[]func(*app, *thing, int){reorder, reorder, hashes}[i](a, widget, i)
 		})},
-		{"a hash and then an order", ``, alone(second, 3, func(a *app, widget *thing, i int) {
+		{"a hash and then an order", `aside release`, alone(second, 3, func(a *app, widget *thing, i int) {
 			[]func(*app, *thing, int){reorder, hashes, reorder}[i](a, widget, i)
 		})},
 		{"a real change of a ConfigMap afterwards", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
@@ -149,17 +151,17 @@ func TestRolloutRule(t *testing.T) {
 			}
 			a.config.set("op", "data.mode", "second")
 		})},
-		{"changes of ConfigMaps that were not seen before", ``, alone(5*second, 4, func(a *app, widget *thing, i int) {
-			a.w.Gap(Type{"v1", "ConfigMap"}, "")
+		{"changes of ConfigMaps that were not seen before", `aside release`, alone(5*second, 4, func(a *app, widget *thing, i int) {
+			a.w.Gap(Type{APIVersion: "v1", Kind: "ConfigMap"}, "")
 			a.config.set("op", "data.mode", i)
 			hashes(a, widget, i)
 		})},
 		{"an owner that was not seen before", hash("warning"), owned(5*second, 3, func(a *app, widget *thing, i int) {
-			a.w.Gap(Type{"example.com/v1", "Widget"}, "")
+			a.w.Gap(Type{APIVersion: "example.com/v1", Kind: "Widget"}, "")
 			widget.set("op/status", "status.step", i)
 			hashes(a, widget, i)
 		})},
-		{"an owner with a long history", hash("warning"), owned(5*second, 3, func(a *app, widget *thing, i int) {
+		{"an owner with a long history", "warning rollout-loop/hash spec.template.metadata.annotations.sum [\"op\"]\nnote hot-loop/attempts status.readyReplicas [\"op\"] progress", owned(5*second, 3, func(a *app, widget *thing, i int) {
 			hashes(a, widget, i)
 			a.w.every(ms, 70*(i/2)*2, func(j int) { widget.set("op/status", "status.readyReplicas", j) })
 		})},
@@ -167,10 +169,7 @@ func TestRolloutRule(t *testing.T) {
 			a.w.every(ms, 2*keptChanges, func(j int) { a.config.set(kcm, "data.mode", j) })
 			a.w.every(5*second, 4, func(i int) { hashes(a, widget, i) })
 		})},
-		{"a ConfigMap that appears afterwards", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
-			if i == 0 {
-				a.w.forget(a.w.objects[Ref{Kind: "ConfigMap", Namespace: "shop", Name: "web"}])
-			}
+		{"a ConfigMap that is recreated afterwards", hash("warning"), alone(5*second, 4, func(a *app, widget *thing, i int) {
 			if i < 3 {
 				hashes(a, widget, i)
 				return
@@ -193,12 +192,15 @@ func TestRolloutRule(t *testing.T) {
 func TestARolloutSaysWhatWasNotWatched(t *testing.T) {
 	for kind, want := range map[string]string{"ConfigMap": "note", "Secret": "warning"} {
 		w := newWorld(t)
+		w.unwatched = []string{kind}
 		a := newApp(w, "web", nil)
-		delete(w.watched, Ref{Kind: kind})
 		w.every(second, 3, func(i int) { a.annotate("op", "sum", checksum(i)) })
 		f := w.Findings()[0]
 		if detail := (Words{Lang: "en"}).Explain(f, time.Time{}).Detail; string(f.Severity) != want || !strings.Contains(detail, "not watched, and a change in them could explain it: "+kind+" shop/web.") {
 			t.Errorf("without %s, got a %s: %s", kind, f.Severity, detail)
+		}
+		if said := (Words{Lang: "en"}).Explain(f, time.Time{}); !said.Chain.Open || !strings.HasPrefix(said.Advice, "The first cause is unknown") {
+			t.Errorf("without %s, the writer is blamed: %+v", kind, said)
 		}
 	}
 }
@@ -207,79 +209,23 @@ func TestTheLatestRolloutsOutliveTheirWorkload(t *testing.T) {
 	w := newWorld(t)
 	a := newApp(w, "web", nil)
 	w.every(10*second, maxRollouts+5, func(i int) { a.deployment.set("op", "spec.template.metadata.annotations.sum", checksum(i)) })
-	for w.recent.Len() > 0 {
-		w.forget(w.recent.Back().Value.(*object))
-	}
-	if f := w.Findings()[0]; f.Kind != KindRollout || f.Count != maxRollouts || f.Rate != 0.1 || w.size != 0 {
-		t.Errorf("%d bytes remain, and the finding is %+v", w.size, f)
-	}
-}
-
-func TestReferencesOfAPodTemplate(t *testing.T) {
-	var got []string
-	for _, u := range usesOf([]byte(`{"initContainers":[{"env":[{"valueFrom":{"secretKeyRef":{"name":"c"}}},{"valueFrom":{"fieldRef":{}}},{"value":"x"}]}],`+
-		`"containers":[{"envFrom":[{"configMapRef":{"name":"a"}},{"secretRef":{"name":"a"}}],"env":[{"valueFrom":{"configMapKeyRef":{"name":"b"}}}]}],`+
-		`"volumes":[{"name":"v","secret":{"secretName":"d"}},{"configMap":{"name":"a"}},{"projected":{"sources":[{"configMap":{"name":"e"}},{"secret":{"name":"f"}}]}}]}`), "n") {
-		got = append(got, u.ref.String()+" "+u.via)
-	}
-	want := []string{"ConfigMap n/a envFrom", "Secret n/a envFrom", "ConfigMap n/b env", "Secret n/c env", "Secret n/d volumes", "ConfigMap n/e volumes", "Secret n/f volumes"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q", got)
-	}
-}
-
-func TestWhatARolloutChanges(t *testing.T) {
-	type change struct {
-		path, before, after string
-		pattern             pattern
-	}
-	reordered, summed := change{"spec.args", "[1,2]", "[2,1]", order}, change{"spec.sum", `"a"`, `"b"`, hash}
-	for i, c := range []struct {
-		want    pattern
-		numbers bool
-		changes []change
-	}{
-		{progress, false, []change{{"spec.secretName", `"a1"`, `"a2"`, hash}}},
-		{cycle, false, []change{{"spec.image", `"a1"`, `"a2"`, cycle}}},
-		{progress, false, []change{{"spec.value", `"aB3dE"`, `"9kLm2"`, progress}}},
-		{progress, false, []change{{"metadata.x", `"a B3d"`, `"9kLm2"`, progress}}},
-		{progress, false, []change{{"metadata.x", `"9kLm2"`, `"a B3d"`, progress}}},
-		{timestamp, false, []change{{"metadata.x", "1772366400", "1772366401", timestamp}}},
-		{timestamp, false, []change{{"metadata.x", `"1772366400"`, `"1772366401"`, timestamp}}},
-		{progress, true, []change{{"spec.n", "1", "2", progress}, summed}},
-		{progress, false, []change{{"spec.n", "1", "2", progress}, {"spec.m", "1", "2", progress}}},
-		{progress, false, []change{{"spec.n", `"a1"`, `"b2"`, progress}}},
-		{progress, true, []change{{"spec.n", "1", "2", progress}, reordered}},
-		{progress, true, []change{reordered, {"spec.n", "1", "2", progress}}},
-		{hash, false, []change{summed, {"spec.at", "1", "2", timestamp}}},
-		{order, false, []change{summed, reordered}},
-		{order, false, []change{reordered, summed}},
-	} {
-		var r rollout
-		for _, change := range c.changes {
-			e := edit{before: []byte(change.before), after: []byte(change.after)}
-			for name := range strings.SplitSeq("spec.template."+change.path, ".") {
-				e.path = append(e.path, segment{name: name})
-			}
-			r.add(e, change.pattern, nil, Sample{})
-		}
-		if r.pattern != c.want || r.numbers != c.numbers {
-			t.Errorf("case %d: got %s, numbers=%t", i, patternNames[r.pattern], r.numbers)
-		}
+	w.forgetAll()
+	if f := w.Findings()[0]; f.Kind != KindRollout || f.Count != maxRollouts || f.Rate != 0.1 {
+		t.Errorf("got %+v", f)
 	}
 }
 
 func TestManyReferencesAreLimited(t *testing.T) {
 	w := newWorld(t)
+	w.unwatched = []string{"ConfigMap", "Secret"}
 	a := newApp(w, "web", nil)
 	volumes := []any{fields{"name": "c", "configMap": fields{"name": "unseen"}}}
 	for i := range 2 * maxUses {
 		volumes = append(volumes, fields{"name": fmt.Sprint(i), "secret": fields{"secretName": fmt.Sprint(i)}})
 	}
 	a.roll("op", "spec.template.spec.volumes", volumes)
-	clear(w.watched)
 	w.every(second, 3, func(i int) { a.annotate("op", "sum", checksum(i)) })
-	if f := w.Findings()[0]; len(f.Unwatched) != maxPaths || f.Severity != "note" || len(f.Cascade) != 3 || len(w.objects[f.Object].uses) != maxUses {
+	if f := w.Findings()[0]; len(f.Unwatched) != maxPaths || f.Severity != "note" || len(f.Cascade) != 3 || len(w.Find(f.Object).Uses) != maxUses {
 		t.Errorf("got %+v", f)
 	}
 }
@@ -290,8 +236,8 @@ func TestAKnownCauseNeedsNoOtherWatch(t *testing.T) {
 		"Secret": func(a *app, i int) { a.secret.set("op", "data.password", i); a.annotate("op", "sum", checksum(i)) },
 	} {
 		w := newWorld(t)
+		w.unwatched = []string{"ConfigMap"}
 		a := newApp(w, "web", nil)
-		delete(w.watched, Ref{Kind: "ConfigMap"})
 		w.every(second, 4, func(i int) { step(a, i) })
 		if f := w.Findings()[0]; f.Severity != "warning" || f.Unwatched != nil || len(f.Example) < 3 {
 			t.Errorf("%s: got %+v", name, f)
@@ -304,7 +250,7 @@ func TestRolloutsWithoutTimesAreANote(t *testing.T) {
 	for i := range 5 {
 		tracker.Add(Event{Type: TypeModified, Object: parse(t, fmt.Sprintf(`{"metadata":{"name":"a"},"spec":{"template":{"sum":%q,"spec":{"containers":[]}}}}`, checksum(i)))})
 	}
-	if f := tracker.Findings()[0]; f.Severity != "note" || (Words{Lang: "en"}).Explain(f, time.Time{}).Title != "Pods keep restarting" {
+	if f := tracker.Findings()[0]; f.Severity != "note" || (Words{Lang: "en"}).Explain(f, time.Time{}).Title != "Rollouts keep starting" {
 		t.Errorf("got %+v", f)
 	}
 }

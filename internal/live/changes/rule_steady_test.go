@@ -18,28 +18,12 @@ func (w *world) headlines() string {
 			line += fmt.Sprintf(" (after %s, %d of %d)", f.Before.Object, f.Before.Followed, f.Before.Of)
 		}
 		lines = append(lines, line)
-		for _, lang := range []string{"en", "zh"} {
-			said := Words{Lang: lang}.Explain(f, time.Time{})
-			if all := fmt.Sprint(said.Title, said.Brief, said.Headline, said.Detail, said.Advice); strings.Contains(all, "changes."+f.Kind) || strings.Contains(all, "changes.root") || strings.Contains(all, "{") {
-				w.tb.Errorf("a message is missing or incomplete in %s: %s", lang, all)
-			}
-		}
+		w.checkWords(f)
 	}
 	return strings.Join(lines, "\n")
 }
 
-func checkHeadlines(t *testing.T, cases []ruleCase) {
-	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) {
-			w := newWorld(t)
-			w.file = strings.HasSuffix(c.name, "in a file")
-			c.story(w, w.create("user", "Widget.example.com", "a", nil))
-			if got := w.headlines(); got != c.want {
-				t.Errorf("got:\n%s\nwant:\n%s", got, c.want)
-			}
-		})
-	}
-}
+func checkHeadlines(t *testing.T, cases []ruleCase) { check(t, (*world).headlines, cases) }
 
 // existing returns an object that was created before the watch started.
 func (w *world) existing(manager, kind, name string, owner *thing) *thing {
@@ -103,7 +87,7 @@ func TestSteadyChanges(t *testing.T) {
 		{"a transition that is none", `note steady: op keeps changing status.lastTransitionTime of Widget shop/a.`, func(w *world, o *thing) {
 			changes(30*second, 4, "op/status", "status.lastTransitionTime", func(int) any { return w.now })(w, o)
 		}},
-		{"new images", ``, changes(30*second, 6, "ci", "spec.image", letters)},
+		{"new images", `note steady: ci keeps changing spec.image of Widget shop/a.`, changes(30*second, 6, "ci", "spec.image", letters)},
 		{"two images", `note cycle: ci keeps changing spec.image of Widget shop/a.`, changes(30*second, 4, "ci", "spec.image", turns("a", "b"))},
 		{"an autoscaler", ``, changes(30*second, 6, "op/scale", "spec.replicas", turns(2, 4, 7, 3))},
 		{"two autoscalers with one name", `note cycle: kube-controller-manager (HorizontalPodAutoscaler controller) keeps changing spec.replicas of Widget shop/a.`, changes(15*second, 5, kcm+"/scale", "spec.replicas", turns(2, 4))},
@@ -169,10 +153,10 @@ func TestSteadyCreations(t *testing.T) {
 		{"two Secrets", ``, creations(2, 9, "op", "Secret", "token-bcdf#", none)},
 		{"names without a pattern", `note ownerless: op keeps creating Secret shop/*, without an owner.`, creations(3, 9, "op", "Secret", "f00#", none)},
 		{"dependents", `note owned: op keeps creating Secret objects for Widget shop/a.`, creations(4, 9, "op", "Secret", "a-#", widget)},
-		{"as many as the owner wants", ``, creations(4, 9, "op", "Secret", "a-#", with("replicas", 3))},
-		{"a schedule", ``, creations(4, 1, "op", "Job.batch", "a-#", with("schedule", "@every 30s"))},
+		{"as many as the owner wants", `note owned: op keeps creating Secret objects for Widget shop/a.`, creations(4, 9, "op", "Secret", "a-#", with("replicas", 3))},
+		{"a schedule", `note steady: op keeps creating Job shop/a-*.`, creations(4, 1, "op", "Job.batch", "a-#", with("schedule", "@every 30s"))},
 		{"a CronJob", ``, creations(4, 1, kcm, "Job.batch", "a-#", func(o *thing) *thing { return o.w.create("user", "CronJob.batch", "a", nil) })},
-		{"Jobs", `note steady: op keeps recreating Job shop/a-*.`, creations(4, 1, "op", "Job.batch", "a-#", widget)},
+		{"Jobs", `note steady: op keeps creating Job shop/a-*.`, creations(4, 1, "op", "Job.batch", "a-#", widget)},
 		{"one Service", `note steady: op keeps recreating Service shop/web.`, creations(3, 1, "op", "Service", "web", none)},
 		{"Pods that someone deletes", `note steady: kube-controller-manager keeps recreating Pod shop/a-*. The deletions name no client. One guess is user, which manages the owner.`,
 			creations(3, 1, kcm, "Pod", "a-#", widget)},
@@ -189,20 +173,6 @@ func TestSteadyCreations(t *testing.T) {
 			})
 		}},
 	})
-}
-
-func TestSteadyNotesHaveALimit(t *testing.T) {
-	w := newWorld(t)
-	var all []*thing
-	w.every(0, maxSteady+1, func(i int) { all = append(all, w.create("user", "Widget.example.com", fmt.Sprint("w", i), nil)) })
-	w.every(20*second, 3, func(i int) {
-		for j, o := range all {
-			o.set("op", fmt.Sprint("spec.field", j), letters(i))
-		}
-	})
-	if found := w.Findings(); len(found) != maxSteady {
-		t.Errorf("got:\n%s", w.headlines())
-	}
 }
 
 func TestAClientThatRemovesAField(t *testing.T) {
@@ -235,75 +205,6 @@ func TestAClientThatRemovesAField(t *testing.T) {
 		{"its only field, later", ``, rounds(second, 3*second, "metadata.labels.x", same, nil)},
 		{"one of its fields", ``, rounds(second, 2*second, "metadata.labels.x", same, nil, "spec.other", 1)},
 	})
-}
-
-func TestSteadyWeights(t *testing.T) {
-	const first, second = `"2026-03-01T12:00:00Z"`, `"2026-03-01T12:00:20Z"`
-	for _, c := range []struct {
-		kind, path, manager string
-		writers             string // one letter for each value: a program, Kubernetes or unknown
-		values              []string
-		want                weight
-	}{
-		{"Widget", "status.at", "op", "pp", []string{first, second}, routine},
-		{"Widget", "data.at", "op", "pp", []string{first, second}, stamped},
-		{"Widget", "data.at", "op", "pp", []string{first, `"never"`}, written},
-		{"Widget", "status.state", "op", "pp", []string{`"a"`, `"a"`}, reported},
-		{"Widget", "status.state", "op", "pp", []string{`"try 1"`, `"done"`}, reported},
-		{"Widget", "data.x", "op", "k?k?", []string{"1", "", "2", ""}, written},
-		{"Widget", "data.x", kcm, "k?k?", []string{"1", "", "2", ""}, routine},
-		{"Widget", "data.x", "op", "kkkk", []string{"1", "", "2", ""}, routine},
-		{"Widget", "data.x", "op", "k?k?", []string{"1", "2", "3", "4"}, routine},
-		{"Widget", "data.x", "op", "kkkkk", []string{"1", "2", "1", "2", "1"}, alternating},
-		{"Endpoints", "subsets", "op", "kkkkk", []string{"1", "2", "1", "2", "1"}, routine},
-		{"Secret", HiddenPath, "op", "?????", []string{"", "", "", "", ""}, routine},
-	} {
-		f, before := &field{}, ""
-		for i, value := range c.values {
-			writer := map[byte]string{'p': "op", 'k': kcm}[c.writers[i]]
-			f.samples = append(f.samples, Sample{Writer: writer, Value: value, before: sum([]byte(before)), after: sum([]byte(value)), opaque: c.path == HiddenPath})
-			before = value
-		}
-		state := parse(t, fmt.Sprintf(`{"metadata":{"name":"a","managedFields":[{"manager":%q,"fieldsV1":{"f:spec":{}}}]}}`, c.manager))
-		if got := (&object{ref: Ref{Kind: c.kind}, state: state, fields: map[string]*field{c.path: f}}).weigh(c.path); got != c.want {
-			t.Errorf("%+v: got %d", c, got)
-		}
-	}
-}
-
-func TestSteadySeriesThatAFindingCovers(t *testing.T) {
-	for _, c := range []struct {
-		path string
-		f    Finding
-		want int
-	}{
-		{"", Finding{Kind: KindPile, Severity: "note"}, 1},
-		{"", Finding{Kind: KindLoop, Severity: "warning"}, 0},
-		{"data.a", Finding{Kind: KindRollout, Severity: "note"}, 1},
-		{"data.a", Finding{Kind: KindLoop, Severity: "warning"}, 1},
-		{"data.a", Finding{Kind: KindLoop, Severity: "note", Paths: []string{"status.at"}}, 0},
-		{"data.a", Finding{Kind: KindStuck, Severity: "warning"}, 0},
-		{"data.a", Finding{Severity: "warning"}, 0},
-	} {
-		if got := (&series{path: c.path, members: []*object{{}}}).findings(map[Ref][]*Finding{{}: {&c.f}}); len(got) != c.want {
-			t.Errorf("%q and %+v: got %d findings", c.path, c.f, len(got))
-		}
-	}
-}
-
-func TestSteadyCreationsEndWithTheLatestObject(t *testing.T) {
-	w := newWorld(t)
-	var all []*thing
-	w.every(20*second, 4, func(i int) { all = append(all, w.create("op", "Secret", fmt.Sprint("s-bcdf", i), nil)) })
-	all[0].set("op", "data.a", 1)
-	w.every(second, 1, func(int) {
-		old := w.existing("op", "Secret", "s-bcdfg", nil)
-		old.send(TypeModified)
-		old.send(TypeDeleted)
-	})
-	if found := w.Findings(); len(found) != 1 || found[0].at().Name != "s-bcdf3" {
-		t.Errorf("got %+v", found)
-	}
 }
 
 func TestSteadyEdges(t *testing.T) {

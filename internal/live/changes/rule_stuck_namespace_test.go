@@ -57,7 +57,7 @@ func TestANamespaceLeadsToWhatBlocksIt(t *testing.T) {
 			"The deletion of Namespace shop is blocked: 5. The Namespace reports: 1 The Namespace reports: 2 The Namespace reports: 3 The Namespace reports: 4"},
 		{"only metadata", []string{`{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","deletionTimestamp":"` + due(9) + `"}}`, widget("shop", "a", 9)}, nil, blocked},
 		{"a cut that names both", []string{namespace("shop", 9), widget("shop", "a", 9)},
-			[]Genuine{{KindStuck, evidence.Warning, Ref{Kind: "Namespace", Name: "shop"}, false}, {KindStuck, evidence.Warning, Ref{"example.com", "Widget", "shop", "a"}, false}}, blocked + "|" + own},
+			[]Genuine{{Kind: KindStuck, Severity: evidence.Warning, Object: Ref{Kind: "Namespace", Name: "shop"}}, {Kind: KindStuck, Severity: evidence.Warning, Object: Ref{Group: "example.com", Kind: "Widget", Namespace: "shop", Name: "a"}}}, blocked + "|" + own},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tracker := New()

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
 )
 
 func TestStuckRule(t *testing.T) {
@@ -57,10 +59,10 @@ func scanDeletions(t *testing.T, manager string, waited ...time.Duration) *Track
 func TestARecentDeletionIsNoAllClear(t *testing.T) {
 	const soFar = "No problem was found so far. "
 	for want, waited := range map[string][]time.Duration{
-		"No problem was found.": {-time.Second, minStuck},
+		"No problem was found.": {-time.Second, detect.MinStuck},
 		soFar + "Widget shop/w0 is still being deleted. It is too early to call it stuck: that takes 5 min.": {0},
 		soFar + "4 objects are still being deleted: Widget shop/w3, Widget shop/w0, Widget shop/w1 and 1 more. " +
-			"It is too early to call them stuck: that takes 5 min.": {time.Minute, time.Minute, time.Second, minStuck - time.Second},
+			"It is too early to call them stuck: that takes 5 min.": {time.Minute, time.Minute, time.Second, detect.MinStuck - time.Second},
 	} {
 		if got := (Words{Lang: "en"}).NoFindings(scanDeletions(t, "op", waited...).Summary(0)); got != want {
 			t.Errorf("after %v: got %q, want %q", waited, got, want)

@@ -3,6 +3,8 @@ package changes
 import (
 	"fmt"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 func TestSecretsAreJudgedByTheirKeys(t *testing.T) {
@@ -18,16 +20,16 @@ func TestSecretsAreJudgedByTheirKeys(t *testing.T) {
 			s.set("users", fmt.Sprint("data.user", i), "x")
 			s.set("backup", fmt.Sprint("metadata.annotations.saved", i), "x")
 		})},
-		{"two writers change their own keys", "note hot-loop/content (content) [\"a\"]\nnote hot-loop/content (content) [\"b\"]", secret(7, func(s *thing, i int) {
+		{"two writers change their own keys", "note hot-loop/content (content) [\"a\"] polling\nnote hot-loop/content (content) [\"b\"] polling", secret(7, func(s *thing, i int) {
 			for _, manager := range []string{"a", "b"} {
 				s.w.wait(second)
 				s.set(manager, "data."+manager, i)
 			}
 		})},
-		{"two writers change one key", "note hot-loop/content data.k0 [\"a\"]\nnote hot-loop/content data.k0 [\"b\"]", secret(12, func(s *thing, i int) {
+		{"two writers change one key", "note hot-loop/content data.k0 [\"a\"] polling\nnote hot-loop/content data.k0 [\"b\"] polling", secret(12, func(s *thing, i int) {
 			s.set([]string{"a", "b"}[i%2], "data.k0", i+1)
 		})},
-		{"keys are removed", ``, secret(25, func(s *thing, i int) { s.set("pruner", fmt.Sprint("data.k", i), nil) })},
+		{"keys are removed", `aside brief`, secret(25, func(s *thing, i int) { s.set("pruner", fmt.Sprint("data.k", i), nil) })},
 		{"two keys replace each other", `warning hot-loop/cycle data.one,data.two ["sync"]`, secret(30, func(s *thing, i int) {
 			keys := []string{"data.one", "data.two"}
 			s.set("sync", keys[i%2], "x", keys[1-i%2], nil)
@@ -50,12 +52,12 @@ func TestTheWriterOfHiddenContent(t *testing.T) {
 		wantWriter, wantKey string
 	}{
 		{true, "pruner", "data.a", nil, "", "data.a"},
-		{true, "pruner", "metadata.annotations", nil, "", HiddenPath},
+		{true, "pruner", "metadata.annotations", nil, "", history.HiddenPath},
 		{true, "sync", "data.c", 1, "sync", "data.c"},
-		{false, "sync", "data.c", 2, "sync", HiddenPath},
-		{true, "creator", "data.b", 2, "creator", HiddenPath},
-		{false, "sync", "data.c", 3, "sync", HiddenPath},
-		{false, "creator", "data.b", 3, "", HiddenPath}, // both have written in this second
+		{false, "sync", "data.c", 2, "sync", history.HiddenPath},
+		{true, "creator", "data.b", 2, "creator", history.HiddenPath},
+		{false, "sync", "data.c", 3, "sync", history.HiddenPath},
+		{false, "creator", "data.b", 3, "", history.HiddenPath}, // both have written in this second
 	} {
 		if c.later {
 			w.wait(second)
@@ -64,16 +66,6 @@ func TestTheWriterOfHiddenContent(t *testing.T) {
 		all := w.History(1).Changes
 		if got := all[len(all)-1]; got.Writer != c.wantWriter || len(got.Fields) != 1 || got.Fields[0].Path != c.wantKey {
 			t.Errorf("%+v: got %+v", c, got)
-		}
-	}
-}
-
-func TestAKeyThatOnlyChangesOwnersIsNoEdit(t *testing.T) {
-	owner := func(manager string) entry { return entry{manager: manager, fields: []byte(`{"f:data":{"f:key":{}}}`)} }
-	one, both := []entry{owner("a")}, []entry{owner("b"), owner("a")}
-	for name, c := range map[string][2][]entry{"shared": {one, both}, "given up": {both, one}, "cleared": {one, nil}, "started": {nil, one}} {
-		if edits := secretEdits(c[0], c[1]); len(edits) > 0 {
-			t.Errorf("%s: got %+v", name, edits)
 		}
 	}
 }

@@ -2,18 +2,20 @@ package changes
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 // Limits of a Summary.
 const (
 	maxRows     = 60
 	maxSiblings = 3 // objects of one kind and owner that get a row each
-	maxNesting  = 4
+	maxNesting  = history.MaxNesting
 	maxFindings = 100
 	rowFields   = 3
+	maxWriters  = 32
 )
 
 // Summary is what a Tracker knows, in a size that does not depend on the cluster. It stays the same while
@@ -33,6 +35,8 @@ type Summary struct {
 	Scanned  bool      `json:"scanned,omitempty"`
 	Rows     []Row     `json:"rows"`
 	Findings []Finding `json:"findings"`
+	// SetAside lists what a rule found and an exemption explains, the busiest first.
+	SetAside []Aside `json:"setAside,omitempty"`
 	// Deleting counts the objects that wait for finalizers, but not yet for long enough to be stuck.
 	// DeletingObjects lists those that have waited longest.
 	Deleting        int   `json:"deleting,omitempty"`
@@ -98,79 +102,74 @@ type History struct {
 // Summary returns the current results, with the history of the object with an ID. If there is no such
 // object, it is the history of the first finding's object, or else of the busiest object.
 func (t *Tracker) Summary(id int) *Summary {
-	hits := t.hitsByObject()
-	s := &Summary{Start: t.start, Changes: t.changes, Attributed: t.attributed, Forgotten: t.forgotten, Unmanaged: t.changes > 0 && !t.managed,
-		Unlisted: t.unlisted, Findings: t.merge(hits), Notices: t.allNotices(), Scanned: t.isScanned(), Snapshot: t.snapshot()}
+	hits, aside := t.analyze()
+	s := &Summary{Start: t.store.Start, Changes: t.store.Changes, Attributed: t.store.Attributed, Forgotten: t.store.Forgotten, Unmanaged: t.store.Changes > 0 && !t.store.Managed,
+		Unlisted: t.unlisted, Findings: merge(hits), Notices: t.allNotices(), Scanned: t.isScanned(), Snapshot: t.store.Snapshot()}
+	s.SetAside = asidesOf(aside)
 	s.Missing = t.missing(s.Findings)
 	s.Deleting, s.DeletingObjects = t.recentDeletions()
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()
 	s.Objects, s.Rows = len(busiest), t.rows(busiest, hits)
-	if t.byID[id] == nil && len(s.Findings) > 0 {
+	if t.store.ByID(id) == nil && len(s.Findings) > 0 {
 		id = s.Findings[0].ObjectID
 	}
-	if t.byID[id] == nil && len(s.Findings) == 0 && len(busiest) > 0 {
-		id = busiest[0].id
+	if t.store.ByID(id) == nil && len(s.Findings) == 0 && len(busiest) > 0 {
+		id = busiest[0].ID
 	}
-	s.History = t.History(id)
+	s.History = t.historyOf(id, hits)
 	return s
 }
 
-// Period returns the first and the last known time. Both are zero if the events had no times.
-func (t *Tracker) Period() (start, end time.Time) {
-	if t.start.IsZero() {
-		return t.start, t.start
-	}
-	if t.clock.now.Before(t.start) {
-		return t.start, t.clock.last
-	}
-	return t.start, t.clock.now
-}
-
 // Heartbeats returns the number of changes to Leases, Events and node heartbeats, which are ignored.
-func (t *Tracker) Heartbeats() int { return t.heartbeats }
+func (t *Tracker) Heartbeats() int { return t.store.Heartbeats }
 
 // History returns the history of an object, or nil if the ID is unknown.
 func (t *Tracker) History(id int) *History {
-	o := t.byID[id]
+	hits, _ := t.analyze()
+	return t.historyOf(id, hits)
+}
+
+// historyOf returns the history of an object, including the fields of the findings about it.
+func (t *Tracker) historyOf(id int, hits []Finding) *History {
+	o := t.store.ByID(id)
 	if o == nil {
 		return nil
 	}
-	h := &History{ID: id, Object: o.ref, Total: o.total, Changes: slices.Clone(o.changes), Fields: top(o.fieldCounts(), maxPaths), Samples: map[string][]Sample{}}
-	found := slices.Clone(t.examine(o))
-	for key, f := range t.hits {
-		if key.object == o.ref {
-			found = append(found, *f)
-		}
+	counts := map[string]int{}
+	for path, f := range o.Fields {
+		counts[path] = f.Count
 	}
-	for _, f := range found {
-		if o.fields[f.Paths[0]] == nil {
-			continue
-		}
-		if c := (Count{f.Paths[0], o.fields[f.Paths[0]].count}); !slices.Contains(h.Fields, c) {
+	h := &History{ID: id, Object: o.Ref, Total: o.Total, Fields: top(counts, maxPaths), Samples: map[string][]Sample{}}
+	for _, c := range o.Changes {
+		h.Changes = append(h.Changes, *c)
+		h.Changes[len(h.Changes)-1].Life = nil // later events change it
+	}
+	for _, f := range hits {
+		if c := (Count{f.path(), counts[f.path()]}); f.ObjectID == id && c.N > 0 && !slices.Contains(h.Fields, c) {
 			h.Fields = append(h.Fields, c)
 		}
 	}
 	slices.SortFunc(h.Fields, compareCounts)
 	for _, f := range h.Fields {
-		h.Samples[f.Name] = slices.Clone(o.fields[f.Name].samples)
+		h.Samples[f.Name] = slices.Clone(o.SamplesOf(f.Name))
 	}
 	return h
 }
 
 // Busiest returns one row for each remembered object, those with the most changes first.
 func (t *Tracker) Busiest() (rows []Row) {
-	objects := slices.Collect(maps.Values(t.objects))
+	objects := t.store.Records()
 	slices.SortFunc(objects, compareBusy)
 	for _, o := range objects {
-		rows = append(rows, rowOf([]*object{o}))
+		rows = append(rows, rowOf([]*history.Record{o}))
 	}
 	return rows
 }
 
-func (t *Tracker) busiest() (changed []*object) {
-	for _, o := range t.objects {
-		if o.total > 0 {
+func (t *Tracker) busiest() (changed []*history.Record) {
+	for _, o := range t.store.Records() {
+		if o.Total > 0 {
 			changed = append(changed, o)
 		}
 	}
@@ -178,15 +177,7 @@ func (t *Tracker) busiest() (changed []*object) {
 	return changed
 }
 
-func compareBusy(a, b *object) int { return cmp.Or(b.total-a.total, a.id-b.id) }
-
-func (o *object) fieldCounts() map[string]int {
-	counts := map[string]int{}
-	for path, f := range o.fields {
-		counts[path] = f.count
-	}
-	return counts
-}
+func compareBusy(a, b *history.Record) int { return cmp.Or(b.Total-a.Total, a.ID-b.ID) }
 
 func compareCounts(a, b Count) int { return cmp.Or(b.N-a.N, cmp.Compare(a.Name, b.Name)) }
 
@@ -200,19 +191,19 @@ func top(counts map[string]int, limit int) (best []Count) {
 }
 
 // rowOf returns the row of objects, the busiest of which comes first.
-func rowOf(objects []*object) Row {
+func rowOf(objects []*history.Record) Row {
 	first, writers, fields := objects[0], map[string]int{}, map[string]int{}
-	row := Row{ID: first.id, Object: first.ref, APIVersion: first.apiVersion}
+	row := Row{ID: first.ID, Object: first.Ref, APIVersion: first.APIVersion}
 	if len(objects) > 1 {
 		row.Group = len(objects)
 	}
 	for _, o := range objects {
-		row.Changes, row.Created, row.Deleted = row.Changes+o.total, row.Created+o.created, row.Deleted+o.deleted
-		for writer, n := range o.writers {
+		row.Changes, row.Created, row.Deleted = row.Changes+o.Total, row.Created+o.Created, row.Deleted+o.Deleted
+		for writer, n := range o.Writers {
 			writers[writer] += n
 		}
-		for path, f := range o.fields {
-			fields[path] += f.count
+		for path, f := range o.Fields {
+			fields[path] += f.Count
 		}
 	}
 	row.Writers, row.Fields = top(writers, maxWriters), top(fields, rowFields)
@@ -221,9 +212,9 @@ func rowOf(objects []*object) Row {
 
 // Current returns the last known state of each object that still exists, in the order of their first events.
 func (t *Tracker) Current() (all []Object) {
-	for _, id := range slices.Sorted(maps.Keys(t.byID)) {
-		if state := t.byID[id].state; state.json != nil {
-			all = append(all, state)
+	for _, o := range t.store.Records() {
+		if o.State.JSON() != nil {
+			all = append(all, o.State)
 		}
 	}
 	return all

@@ -16,7 +16,7 @@ func IgnoredTimes(arrived []byte, o Object) (notices []Notice) {
 		}
 	}
 	check("time", arrived)
-	for m := range rawjson.Members(o.meta) {
+	for m := range rawjson.Members(o.Metadata()) {
 		switch field := string(m.Name()); field {
 		case "creationTimestamp", "deletionTimestamp":
 			check("metadata."+field, m.Value)

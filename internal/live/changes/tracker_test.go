@@ -11,51 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
-
-func TestDiffNamesFields(t *testing.T) {
-	for _, c := range []struct{ before, after, want string }{
-		{`{"spec":{"a":1,"b":2}}`, `{"spec":{"b":2,"a":1}}`, ``},
-		{`{"spec":{"a":"<"}}`, `{"spec":{"a":"\u003c","b":null}}`, ``},
-		{`{"metadata":{"generation":1}}`, `{"metadata":{"generation":2,"labels":{"a.io/b":"c"}}}`, `metadata.labels[a.io/b]`},
-		{`{"c":[{"type":"A","s":1},{"type":"B","s":1}]}`, `{"c":[{"type":"B","s":2},{"type":"C"}]}`, `c[type=B].s c[type=C] c[type=A]`},
-		{`{"c":[{"x":1},{"x":2}]}`, `{"c":[{"x":1},{"x":3}]}`, `c[1].x`},
-		{`{"c":["a"],"d":{}}`, `{"c":["a","b"]}`, `c d`},
-	} {
-		var got []string
-		for _, e := range diff([]byte(c.before), []byte(c.after)) {
-			got = append(got, e.name())
-		}
-		if strings.Join(got, " ") != c.want {
-			t.Errorf("%s to %s: got %q, want %q", c.before, c.after, got, c.want)
-		}
-	}
-}
-
-func TestOwnershipAgreesWithStructuredMergeDiff(t *testing.T) {
-	const seed = 7
-	random := rand.New(rand.NewPCG(seed, 0))
-	pick := func() (fieldpath.Path, []segment) {
-		field, name, leaf := []string{"ports", "a.b/c", `q"<`}[random.IntN(3)], []string{"web", `x"y`, "<é>"}[random.IntN(3)], fmt.Sprint("f", random.IntN(3))
-		port := random.IntN(2)
-		element, _ := json.Marshal(map[string]any{"name": name, "port": port, "other": true})
-		return fieldpath.MakePathOrDie("spec", field, fieldpath.KeyByFields("name", name, "port", port), leaf),
-			[]segment{{name: "spec"}, {name: field}, {"name=" + name, element}, {name: leaf}}
-	}
-	for range 200 {
-		set := fieldpath.NewSet()
-		for range 12 {
-			path, _ := pick()
-			set.Insert(path)
-		}
-		encoded, _ := set.ToJSON()
-		path, segments := pick()
-		if got := (entry{fields: encoded}).owns(segments) > 0; got != set.Has(path) {
-			t.Fatalf("seed %d: owns(%s) = %v in %s", seed, path, got, encoded)
-		}
-	}
-}
 
 func TestWriterIsNeverWrong(t *testing.T) {
 	const seed = 11
@@ -69,7 +26,7 @@ func TestWriterIsNeverWrong(t *testing.T) {
 		w.wait(time.Duration(random.IntN(1500)) * ms)
 		o.set(manager, path, value)
 		all := w.History(1).Changes
-		if c := all[len(all)-1]; len(c.Fields) > 0 && c.Fields[0].Path != managedPath && c.Writer != manager && (value != nil || c.Writer != "") {
+		if c := all[len(all)-1]; len(c.Fields) > 0 && c.Fields[0].Path != history.ManagedPath && c.Writer != manager && (value != nil || c.Writer != "") {
 			t.Fatalf("seed %d: %s set %s to %v, but the writer is %q", seed, manager, path, value, c.Writer)
 		}
 	}
@@ -141,8 +98,8 @@ func TestAFindingEndsAndExpires(t *testing.T) {
 		t.Error("the loop has not ended after a quiet minute")
 	}
 	w.Expire(w.now.Add(second))
-	if s := w.Summary(0); len(s.Findings)+len(s.Rows) > 0 || w.size != 0 {
-		t.Errorf("after Expire: %d bytes, %+v", w.size, s)
+	if s := w.Summary(0); len(s.Findings)+len(s.Rows) > 0 {
+		t.Errorf("after Expire: %+v", s)
 	}
 }
 
@@ -161,8 +118,8 @@ func TestMemoryIsBoundedUnderChurn(t *testing.T) {
 		raw := fmt.Sprintf(`{"metadata":{"name":"o%d","resourceVersion":"%d"},"spec":{"n":%d,"padding":%q}}`, i/6, i, i, padding)
 		tracker.Add(Event{Type: TypeModified, At: time.Unix(int64(i), 0), Object: parse(t, raw)})
 	}
-	if used := heap() - before; used > MaxBytes*3/2 || tracker.Summary(0).Forgotten == 0 {
-		t.Errorf("the tracker uses %d MB and forgot %d objects", used>>20, tracker.forgotten)
+	if used := heap() - before; used > history.MaxBytes*3/2 || tracker.Summary(0).Forgotten == 0 {
+		t.Errorf("the tracker uses %d MB and forgot %d objects", used>>20, tracker.Forgotten)
 	}
 }
 
@@ -197,7 +154,7 @@ func TestAListIsASnapshotUntilSomethingChanges(t *testing.T) {
 		add(fmt.Sprint("o", i), 1, i*7%30)
 	}
 	s := tracker.Summary(0).Snapshot
-	if s.Objects != 30 || len(s.Latest) != maxWrites || s.Latest[0].Writer != "m29" || s.Latest[maxWrites-1].Writer != "m20" {
+	if s.Objects != 30 || len(s.Latest) != 10 || s.Latest[0].Writer != "m29" || s.Latest[9].Writer != "m20" {
 		t.Errorf("got %+v", s)
 	}
 	if add("o1", 2, 31); tracker.Summary(0).Snapshot != nil {
@@ -220,18 +177,5 @@ func TestAnAllClearSaysWhatItLeavesOpen(t *testing.T) {
 		if line := words.NoFindings(s); !strings.HasSuffix(line, "Objects that did not change may have a stuck deletion.") {
 			t.Errorf("%s: got %q", reason, line)
 		}
-	}
-}
-
-func TestManyFieldsNeedBoundedMemory(t *testing.T) {
-	w := newWorld(t)
-	o := w.create("user", "Widget.example.com", "a", nil)
-	w.every(second, 8, func(i int) { o.set("op", "spec.busy", numbered(0, 2*maxLong, i)) })
-	if got := w.byID[1].longFields; got != maxLong {
-		t.Errorf("%d fields have a long history", got)
-	}
-	o.set("op", "spec.many", numbered(0, maxEdits, 0))
-	if got := len(w.byID[1].fields); got > maxTracked {
-		t.Errorf("%d fields have a history", got)
 	}
 }

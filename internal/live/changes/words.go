@@ -9,6 +9,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -54,7 +56,7 @@ func (w Words) Label(name string) string {
 
 // Path names a field.
 func (w Words) Path(path string) string {
-	if path == HiddenPath {
+	if path == history.HiddenPath {
 		return w.Say("path.hidden")
 	}
 	return text.Visible(path)
@@ -74,7 +76,7 @@ func (w Words) Change(c Change) string {
 	if c.Untimed && at != "" {
 		at = w.Say("after", "time", at)
 	}
-	if c.Op != Updated {
+	if c.Op != history.Updated {
 		op = w.Say("op." + string(c.Op))
 	}
 	if c.Writer != "" {
@@ -197,7 +199,7 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 		return w.Writer(writer)
 	}
 	writers := w.list(f.Writers, named, "and")
-	if n := len(f.Writers); f.Variant == variantRemoval {
+	if n := len(f.Writers); f.Variant == detect.VariantRemoval {
 		writers, writer = w.list(f.Writers[:n-1], named, "and"), named(f.Writers[n-1])
 		if f.Suspects != nil {
 			writer = w.Say("writer.suspect", "list", w.list(f.Suspects, text.Visible, "or"))
@@ -216,23 +218,20 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	}
 	out := evidence.Finding{Kind: f.Kind, Variant: f.Variant, Severity: f.Severity, Count: f.Count,
 		Title: say("title"), Headline: say("headline"), Advice: say("advice"), Detail: say("detail")}
-	if i := slices.Index(Kinds(), f.Kind); i >= 0 {
+	if i := slices.Index(Kinds(), f.Kind); i >= 0 && f.hasLesson() {
 		out.Lesson, out.LessonStep = evidence.SplitLesson(Rules()[i].Lesson)
+	}
+	if separateJobs := f.Object.IsJob() && f.Object.IsGroup(); separateJobs && f.Kind == KindRecreate {
+		out.Headline = w.Say("recreate-loop.tasks.headline", args...)
 	}
 	w.addExtent(&out, f, say("count"))
 	w.addHarm(&out, f, args)
 	for _, symptom := range f.Symptoms {
 		out.Symptoms = append(out.Symptoms, w.Explain(symptom, start))
 	}
-	if f.Kind == KindLoop && f.Severity == evidence.Note && !f.Demoted && f.Variant != variantFlap && f.Variant != patternNames[progress] && f.Variant != patternNames[hidden] {
-		out.Title = w.Say("hot-loop.slow.title", args...)
-		out.Detail = w.sentences(out.Detail, w.Say("hot-loop.slow.detail"))
-	}
-	if f.Kind == KindFight && f.Severity == evidence.Note && !f.Demoted {
-		out.Title = w.Say("fight.slow.title", args...)
-		out.Detail = w.sentences(out.Detail, w.Say("fight.slow.detail"))
-	}
-	if f.Variant == variantRemoval && f.Writers[len(f.Writers)-1] == "" {
+	w.addDoubt(&out, f, args)
+	w.addReasons(&out, f)
+	if f.Variant == detect.VariantRemoval && f.Writers[len(f.Writers)-1] == "" {
 		out.Detail = w.sentences(out.Detail, w.Say("fight.removal.unknown"))
 	}
 	w.addChain(&out, f)
@@ -275,7 +274,7 @@ func (w Words) addExtent(out *evidence.Finding, f Finding, count string) {
 		out.Detail = w.sentences(out.Detail, w.Say("ended.at", "time", Time(f.Last)))
 	}
 	out.Brief = explain.Join(where, count, ended)
-	if len(f.Paths) > 1 && f.Kind != KindStuck && f.Variant != variantDeleting {
+	if len(f.Paths) > 1 && f.Kind != KindStuck && f.Variant != detect.VariantDeleting {
 		out.Facts = append(out.Facts, w.Say("fact.fields", "list", w.list(f.Paths, w.Path, "comma")))
 	}
 	if slices.ContainsFunc(f.Writers, func(name string) bool { return name != "" }) {
@@ -303,15 +302,15 @@ func (w Words) steps(f Finding, start time.Time) (steps []evidence.Step) {
 		}
 		step.Until = step.At
 		switch {
-		case f.Variant == variantEvicted:
+		case f.Variant == detect.VariantEvicted:
 			step.Label, fault = w.Say("step.evicted", "name", s.Value), "recreate-loop.evicted.fault"
-		case s.Op != Updated && f.Kind == KindRollout:
+		case s.Op != history.Updated && f.Kind == KindRollout:
 			step.Label = w.Say("step."+string(s.Op), "object", f.Object.String())
-		case s.Op != Updated:
+		case s.Op != history.Updated:
 			step.Label = w.Say("step."+string(s.Op), "object", cmp.Or(f.Harmed, f.Object).Kind+" "+s.Value)
 		case s.Value != "":
 			step.Label = w.Say("step.set", "field", f.Paths[0], "value", s.Value)
-		case f.Paths[0] == HiddenPath || f.Paths[0] == managedPath:
+		case f.Paths[0] == history.HiddenPath || f.Paths[0] == history.ManagedPath:
 			step.Label = w.Say("step.changed", "field", w.Path(f.Paths[0]))
 		default:
 			step.Label = w.Say("step.removed", "field", f.Paths[0])

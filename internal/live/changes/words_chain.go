@@ -1,11 +1,13 @@
 package changes
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
 )
 
 // LeadsWithChain reports whether a finding's chain is its main evidence. In a fight or a loop, that is the values
@@ -22,22 +24,31 @@ func (w Words) addChain(out *evidence.Finding, f Finding) {
 		w.addObstacles(out, f.Object, f.Obstacles)
 		return
 	}
+	out.Chain.Open = f.CauseIsUnseen()
 	from, to := periodOf(f.Cascade)
 	span := to.Sub(from)
 	for i, l := range f.Cascade {
-		link := w.chainLink(l)
+		drawn := w.chainLink(l)
+		if l.Relation == link.Selected && slices.ContainsFunc(f.Cascade, func(l Link) bool { return l.Names != nil }) { // the Pods of several workloads
+			drawn.Relation = explain.Join(w.Say("link.selected.some", "via", l.Via), w.Link(l).Evidence)
+		}
 		for _, at := range l.Times {
 			if span > 0 && !at.Before(from) {
-				link.Times = append(link.Times, float64(at.Sub(from))/float64(span))
+				drawn.Times = append(drawn.Times, float64(at.Sub(from))/float64(span))
 			}
 		}
-		if out.Chain.From == "" && len(link.Times) > 0 {
+		if out.Chain.From == "" && len(drawn.Times) > 0 {
 			out.Chain.From, out.Chain.To = Time(from), Time(to)
+			out.Chain.Legend = w.Say("chain.legend")
 		}
-		if i == 0 && len(link.Times) > 0 && l.Change != "updated" { // that link has the count
-			out.Chain.Total = w.Say("chain.total"+extents[l.Recent], "n", explain.Count(l.Count), "time", explain.Duration(int64(span.Round(time.Second))))
+		if i == 0 && len(drawn.Times) > 0 && l.Change != "updated" { // that link has the count
+			key := "chain.total" + extents[l.Recent]
+			if l.Total > l.Count && !l.Recent {
+				key = "chain.part"
+			}
+			out.Chain.Total = w.Say(key, "n", explain.Count(l.Count), "all", explain.Count(l.Total), "time", explain.Duration(int64(span.Round(time.Second))))
 		}
-		out.Chain.Links = append(out.Chain.Links, link)
+		out.Chain.Links = append(out.Chain.Links, drawn)
 	}
 }
 
@@ -48,8 +59,15 @@ func (w Words) chainLink(l Link) evidence.Link {
 		}
 	}
 	said := w.Link(l)
+	// The rows of a summary count the whole watch, so a smaller count says what it is a part of.
+	if l.Change == "updated" && l.Total > l.Count {
+		said.Change = w.Say("link.part", "part", explain.Count(l.Count), "whole", w.Count("changes", l.Total))
+	}
+	if l.Among != nil && !sameCounts(l.Group, l.Among) {
+		said.Name = w.Say("link.among", "part", said.Name, "whole", w.Group(Row{Kinds: l.Among}))
+	}
 	return evidence.Link{Writer: said.Writer, Kind: said.Kind, Name: said.Name, Change: said.Change,
-		Relation: explain.Join(said.Relation, said.Evidence), Minor: l.Relation == RelationSelected}
+		Relation: explain.Join(said.Relation, said.Evidence), Minor: l.Relation == link.Selected}
 }
 
 // periodOf returns the time axis of a cascade. It starts with the first link if that has lost its older changes.
@@ -65,4 +83,8 @@ func periodOf(links []Link) (from, to time.Time) {
 		}
 	}
 	return from, to
+}
+
+func sameCounts(a, b []Count) bool {
+	return slices.Equal(slices.SortedFunc(slices.Values(a), compareCounts), slices.SortedFunc(slices.Values(b), compareCounts))
 }

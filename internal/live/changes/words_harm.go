@@ -2,11 +2,15 @@ package changes
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
 )
 
 // harmArgs returns the arguments of messages about what a finding harms.
@@ -24,7 +28,7 @@ func (w Words) harmArgs(f Finding) []string {
 // addRoot adds what a finding knows about its first cause.
 func (w Words) addRoot(out *evidence.Finding, f Finding) {
 	switch suspects := w.list(f.Suspects, w.Path, "or"); {
-	case f.Variant == variantRemoval: // its headline names them
+	case f.Variant == detect.VariantRemoval: // its headline names them
 	case f.Removed:
 		out.Headline = w.sentences(out.Headline, w.Say("root.removed", "list", cmp.Or(suspects, w.Writer(""))))
 	case suspects != "":
@@ -45,9 +49,9 @@ func (w Words) addRoot(out *evidence.Finding, f Finding) {
 	}
 	if f.NamedBy != nil {
 		out.Headline = w.sentences(out.Headline, w.Say("root.shared", "list", w.list(f.NamedBy, w.Path, "and"), "field", f.Cascade[1].Via))
-		out.Advice = w.Say("root.shared.advice", "kind", f.Object.Kind)
+		out.Advice = w.Say("root.shared.advice", "kind", f.Cascade[0].Object.Kind)
 	}
-	if n := len(f.Example); n > 1 && f.Kind == KindRollout && f.Variant == patternNames[cycle] {
+	if n := len(f.Example); n > 1 && f.Kind == KindRollout && f.Variant == history.Cycle.String() {
 		last, absent := f.Example[n-2:], w.Say("value.absent")
 		out.Detail = w.sentences(out.Detail, w.Say("value.latest", "old", cmp.Or(last[0].Value, absent), "new", cmp.Or(last[1].Value, absent)))
 	}
@@ -62,42 +66,44 @@ func (w Words) addRelatives(out *evidence.Finding, f Finding) {
 		out.Detail = w.sentences(w.Say("root.owner", "name", f.Object.Name, "owner", f.Owner.String()), out.Detail)
 	}
 	for _, l := range f.Cascade {
-		hidden, link := f.Severity == evidence.Note || !f.LeadsWithChain(), w.Link(l)
-		if hidden && l.Relation == RelationOwned && l.Via == f.Object.Name && (l.Change == "added" || l.Change == "replaced") && f.Kind != KindRecreate {
-			out.Detail = w.sentences(out.Detail, w.Say("root.dependents", "change", link.Change, "list", strings.TrimSpace(link.Kind+" "+link.Name)))
+		hidden, said := f.Severity == evidence.Note || !f.LeadsWithChain(), w.Link(l)
+		dependents := l.Relation == link.Owned && l.Via == f.Object.Name && f.Kind != KindRecreate
+		areNew := l.Change == "added" || l.Change == "replaced"
+		if hidden && dependents && areNew {
+			out.Detail = w.sentences(out.Detail, w.Say("root.dependents", "change", said.Change, "list", strings.TrimSpace(said.Kind+" "+said.Name)))
 		}
 	}
 }
 
 // addHarm adds the evidence for a cascade, and what the finding leaves open.
 func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
-	if f.Kind == KindRollout && f.Rate == 0 {
-		out.Title = w.Say("rollout-loop.untimed.title")
+	if f.Kind == KindRollout {
+		w.addRollouts(out, f, args)
 	}
-	key := f.Kind
-	if f.Kind == KindRollout && f.Object != f.Harmed {
-		key += ".caused"
-		out.Headline = w.Say(key+".headline", args...)
+	if f.Kind == KindLoop && len(f.Writers) > 1 {
+		out.Headline = w.Say("hot-loop.several.headline", args...)
 	}
-	if len(f.Writers) > 1 && (f.Kind == KindRollout || f.Kind == KindLoop) {
-		out.Headline = w.Say(key+".several.headline", args...)
-	}
+	alone := len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed
 	switch {
 	case f.Finished:
 		out.Advice = w.Say("recreate-loop.finished.advice")
 	case f.Reason == reasonTaint:
 		out.Advice = w.Say("recreate-loop.taint.advice")
+	case f.Kind == KindLoop && f.isByKubernetes():
+		out.Advice = w.Say("builtin.advice", args...)
+	case f.Kind == KindPile && f.Variant == detect.VariantOwned && f.isByKubernetes():
+		out.Advice = w.Say("builtin.advice", args...)
 	case f.Unexpired:
 		out.Advice = w.Say("leader-flap.unexpired.advice")
-	case f.Kind == KindRollout && f.Variant == patternNames[cycle] && len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed:
+	case f.Kind == KindRollout && f.Variant == history.Cycle.String() && alone:
 		out.Advice = w.Say("rollout-loop.alone.advice", args...)
 	}
 	w.addRelatives(out, f)
 	w.addRoot(out, f)
 	for _, l := range f.Cascade {
 		if l.Relation != "" && l.Path != "" && f.Before == nil {
-			link := w.Link(l)
-			out.Detail = w.sentences(out.Detail, w.Say("rollout-loop.followed", "writer", link.Writer, "object", l.Object.String(), "evidence", link.Evidence))
+			said := w.Link(l)
+			out.Detail = w.sentences(out.Detail, w.Say("rollout-loop.followed", "writer", said.Writer, "object", l.Object.String(), "evidence", said.Evidence))
 		}
 	}
 	if len(f.Cascade) > 0 {
@@ -107,10 +113,63 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	for _, ref := range f.Unwatched {
 		unwatched = append(unwatched, ref.String())
 	}
-	switch {
-	case len(unwatched) > 0:
-		out.Detail = w.sentences(out.Detail, w.Say("unwatched", "list", w.list(unwatched, w.Path, "comma")))
-	case f.Severity == evidence.Note && !f.Demoted && (f.Kind == KindRollout || f.Kind == KindPile || f.Kind == KindLeader || f.Variant == variantReplaced):
-		out.Detail = w.sentences(out.Detail, w.Say(f.Kind+".slow"))
+	list := w.list(unwatched, w.Path, "comma")
+	if list != "" {
+		out.Detail = w.sentences(out.Detail, w.Say("unwatched", "list", list))
 	}
+	if f.CauseIsUnseen() {
+		out.Advice = w.sentences(w.Say("unwatched.advice", "list", list), out.Advice)
+	}
+}
+
+// addRollouts words a finding about rollouts. It says that Pods restart only if the watch saw that.
+func (w Words) addRollouts(out *evidence.Finding, f Finding, args []string) {
+	title, headline := KindRollout, KindRollout
+	if f.Rate == 0 {
+		title += ".untimed"
+	}
+	if f.Object != f.Harmed {
+		headline += ".caused"
+	}
+	if len(f.Writers) > 1 {
+		headline += ".several"
+	}
+	if f.PodsStay {
+		title += ".stay"
+		headline += ".stay"
+	}
+	out.Title = w.Say(title+".title", args...)
+	out.Headline = w.Say(headline+".headline", args...)
+}
+
+// addDoubt says why a finding is only a note.
+func (w Words) addDoubt(out *evidence.Finding, f Finding, args []string) {
+	if f.Severity != evidence.Note || f.Demoted {
+		return
+	}
+	var doubt string
+	hasOwnTitle := slices.Contains([]string{detect.VariantFlap, history.Progress.String(), history.Hidden.String()}, f.Variant)
+	switch {
+	case f.Kind == KindFight, f.Kind == KindLoop && !hasOwnTitle:
+		out.Title = w.Say(f.Kind+".slow.title", args...)
+		doubt = f.Kind + ".slow.detail"
+	case f.Kind == KindPile, f.Variant == detect.VariantReplaced:
+		doubt = f.Kind + ".slow"
+	}
+	if f.Exemption != "" {
+		doubt = "exempt." + f.Exemption
+	}
+	if doubt != "" {
+		out.Detail = w.sentences(out.Detail, w.Say(doubt))
+	}
+}
+
+// isByKubernetes reports whether the only writer is a part of Kubernetes, whose code the user cannot fix.
+func (f *Finding) isByKubernetes() bool {
+	return len(f.Writers) == 1 && history.IsBuiltIn(f.Writers[0])
+}
+
+// hasLesson reports whether the lesson of the finding's kind, which is about a controller's code, applies.
+func (f *Finding) hasLesson() bool {
+	return !f.isByKubernetes() && !f.Finished && f.Variant != detect.VariantEvicted
 }

@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
-	"testing"
 	"time"
 )
 
@@ -70,28 +69,4 @@ func (w *world) links() string {
 		symptoms = append(symptoms, fmt.Sprint(s.Severity, " ", s.Kind, " ", s.Object.Kind))
 	}
 	return strings.Join(append(lines, "symptoms: "+strings.Join(symptoms, ", ")), "\n")
-}
-
-// warnings is like verdict, but leaves out the notes of the loop rule.
-func (w *world) warnings() string {
-	var lines []string
-	for line := range strings.SplitSeq(w.verdict(), "\n") {
-		if !strings.HasPrefix(line, "note hot-loop") {
-			lines = append(lines, line)
-		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-func checkHarm(t *testing.T, cases []ruleCase) {
-	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) {
-			w := newWorld(t)
-			w.file = strings.HasSuffix(c.name, "in a file")
-			c.story(w, w.create("user", "Widget.example.com", "a", nil))
-			if got := w.warnings(); got != c.want {
-				t.Errorf("got:\n%s\nwant:\n%s", got, c.want)
-			}
-		})
-	}
 }

@@ -36,11 +36,7 @@ func valueLen(b []byte) int {
 	for i, depth := 0, 0; i < len(b); i++ {
 		switch b[i] {
 		case '"':
-			for i++; b[i] != '"'; i++ {
-				if b[i] == '\\' {
-					i++
-				}
-			}
+			i = closingQuote(b, i)
 		case '{', '[':
 			depth++
 		case '}', ']':
@@ -54,6 +50,24 @@ func valueLen(b []byte) int {
 		}
 	}
 	return len(b)
+}
+
+// closingQuote returns the index of the end of the string that starts at b[i].
+func closingQuote(b []byte, i int) int {
+	for {
+		next := bytes.IndexByte(b[i+1:], '"')
+		if next < 0 {
+			return len(b)
+		}
+		i += 1 + next
+		escaped := false
+		for j := i - 1; b[j] == '\\'; j-- {
+			escaped = !escaped
+		}
+		if !escaped {
+			return i
+		}
+	}
 }
 
 // Members yields the members of an object, and nothing for any other value.
@@ -133,4 +147,16 @@ func Compact(data []byte) ([]byte, bool) {
 		return nil, false
 	}
 	return b.Bytes(), true
+}
+
+// IsCompact reports whether valid JSON has no white space outside its strings.
+func IsCompact(valid []byte) bool {
+	for i := 0; i < len(valid); i++ {
+		if valid[i] == '"' {
+			i = closingQuote(valid, i)
+		} else if valid[i] <= ' ' {
+			return false
+		}
+	}
+	return true
 }

@@ -35,10 +35,12 @@ type Mark struct {
 type Entry struct {
 	changes.Event
 	Mark *Mark
+	// MayBeCut is true for the last item of a YAML list that ends early. It can lack any of its fields.
+	MayBeCut bool
 }
 
 // Marked returns the entry for a mark.
-func Marked(at time.Time, m Mark) Entry { return Entry{changes.Event{At: at}, &m} }
+func Marked(at time.Time, m Mark) Entry { return Entry{Event: changes.Event{At: at}, Mark: &m} }
 
 // Apply passes the entry to a tracker.
 func (e Entry) Apply(t *changes.Tracker) {

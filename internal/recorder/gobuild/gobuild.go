@@ -175,8 +175,10 @@ func (b *Build) GOFLAGS() (own, added string) {
 	if b.option("count") == "" {
 		added = "-count=1 "
 	}
-	for _, flag := range b.lineFlags(splitFlags(b.env.GOFLAGS)) {
-		added += quoteFlag(flag) + " "
+	if b.linesFitGOFLAGS() {
+		for _, flag := range b.lineFlags(splitFlags(b.env.GOFLAGS)) {
+			added += quoteFlag(flag) + " "
+		}
 	}
 	return b.env.GOFLAGS, added + quoteFlag(b.flag)
 }

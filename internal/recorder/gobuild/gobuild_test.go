@@ -31,10 +31,30 @@ func TestLineFlagsKeepTheUsersFlags(t *testing.T) {
 	b := Build{args: parseArguments([]string{"test", "-toolexec", "time -p", ".", "-gcflags", "all=-N -l", "-gcflags=-m", "-args", "-gcflags"}),
 		flag: "X", self: "/my bin/is", modules: []string{"a.io/op"}}
 	b.env.GOFLAGS = "-gcflags=./api=-B -count=2"
-	want := `test|X|-toolexec="/my bin/is" -informerscope-toolexec time -p|-gcflags=a.io/op/...=S|-gcflags=./api=-B S|` +
-		`-gcflags=all=-N -l|-gcflags=a.io/op/...=-N -l S|-gcflags=-m S|.|-args|-gcflags`
-	if got := strings.ReplaceAll(strings.Join(b.Args(), "|"), lines.CompilerFlag(b.modules), "S"); got != want {
+	want := `test|X|-toolexec="/my bin/is" -informerscope-toolexec time -p|-gcflags=testing=T|-gcflags=a.io/op/...=S|-gcflags=./api=-B S|` +
+		`-gcflags=all=-N -l|-gcflags=testing=-N -l T|-gcflags=a.io/op/...=-N -l S|-gcflags=-m S|.|-args|-gcflags`
+	if got := strings.NewReplacer(lines.CompilerFlag(b.modules), "S", lines.CompilerFlag(nil), "T").Replace(strings.Join(b.Args(), "|")); got != want {
 		t.Errorf(" got %s\nwant %s", got, want)
+	}
+}
+
+func TestGOFLAGSWithSpacesInBothTools(t *testing.T) {
+	both := []string{"/my bin/is", lines.ToolFlag, "/own tool"}
+	for _, c := range []struct {
+		self, own string
+		want      []string
+	}{
+		{"/my bin/is", `"-toolexec='/own tool'"`, both},
+		{"/my bin/is", `'-toolexec="/own tool"'`, both},
+		{"/Jo's bin/is", "", nil},
+	} {
+		b := Build{flag: "-overlay=x", self: c.self, modules: []string{"a.io/op"}}
+		b.env.GOFLAGS = c.own
+		_, added := b.GOFLAGS()
+		words := splitFlags(added)
+		if !slices.Equal(splitFlags(flagValue(words, "toolexec")), c.want) || flagValue(words, "overlay") != "x" {
+			t.Errorf("%s with %s: GOFLAGS gets %s", c.self, c.own, added)
+		}
 	}
 }
 

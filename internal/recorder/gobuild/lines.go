@@ -20,11 +20,31 @@ func (b *Build) prepareLines(ctx context.Context) (err error) {
 	if b.self, err = os.Executable(); err != nil {
 		return err
 	}
+	if !b.linesFitGOFLAGS() {
+		b.Notices = append(b.Notices, "builds that bypass the go wrapper on PATH record no lines, because GOFLAGS cannot quote "+b.self)
+	}
 	out, err := b.output(ctx, slices.Concat([]string{"list", "-m", "-f={{.Path}}"}, b.queryFlags())...)
 	if err == nil {
 		b.modules = append(strings.Fields(string(out)), "command-line-arguments") // as in go run main.go
 	}
 	return err
+}
+
+// toolexecFlag returns the flag that runs the rewriter, and then the user's own -toolexec. It uses the same kind
+// of quote as the user, so that GOFLAGS can put the other kind around the whole flag.
+func (b *Build) toolexecFlag(user []string) string {
+	own, self := flagValue(user, "toolexec"), quoteFlag(b.self)
+	if strings.Contains(own, "'") && !strings.Contains(b.self, "'") {
+		self = "'" + b.self + "'"
+	}
+	return "-toolexec=" + strings.TrimSpace(self+" "+lines.ToolFlag+" "+own)
+}
+
+// linesFitGOFLAGS reports whether GOFLAGS can hold the -toolexec flag. It has no escapes, so a word cannot
+// contain both kinds of quote.
+func (b *Build) linesFitGOFLAGS() bool {
+	flag := b.toolexecFlag(splitFlags(b.env.GOFLAGS))
+	return !strings.Contains(flag, "'") || !strings.Contains(flag, `"`)
 }
 
 // lineFlags returns the flags that add the markers. They replace -toolexec and -gcflags among the user's flags.
@@ -33,8 +53,10 @@ func (b *Build) lineFlags(user []string) []string {
 		return nil
 	}
 	selector := lines.CompilerFlag(b.modules)
-	flags := []string{"-toolexec=" + strings.TrimSpace(quoteFlag(b.self)+" "+lines.ToolFlag+" "+flagValue(user, "toolexec"))}
+	flags := []string{b.toolexecFlag(user)}
 	selectModules := func(gcflags string) {
+		// The flag names no module, so all projects share the compiled package.
+		flags = append(flags, "-gcflags="+lines.TestingPackage+"="+strings.TrimSpace(gcflags+" "+lines.CompilerFlag(nil)))
 		for _, module := range b.modules {
 			flags = append(flags, "-gcflags="+module+"/...="+strings.TrimSpace(gcflags+" "+selector))
 		}

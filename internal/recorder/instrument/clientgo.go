@@ -81,6 +81,14 @@ var ClientGo = &Library{Module: clientGoModule, Package: workqueueDir, Oldest: 2
 		{in: "Request.request", at: "client.Do(req)", optional: true, replace: "r.hookDo(ctx, client, req)"},
 		{in: "Request.request", at: "retry.IsNextRetry(ctx)", optional: true, wrap: "r.hookAttempt(ctx, resp, $0)"},
 	}},
+	{path: "testing/fake.go", glue: "testing", rules: []rule{
+		{in: "Fake", before: "hookServer int64"},
+		{in: "Fake.Invokes", optional: true, wrap: "return c.hookInvokes(action, func() (runtime.Object, error) { $0 })"},
+	}},
+	{path: "testing/fixture.go", optional: true, rules: []rule{
+		{in: "ObjectReaction", optional: true, wrap: "return hookReaction(tracker, func() ReactionFunc { $0 }())"},
+		{in: "tracker.add", optional: true, before: `if hook.Active != nil && gvr.Resource == "secrets" { hook.Active.Watched(obj) }`},
+	}},
 	{path: "tools/leaderelection/leaderelection.go", optional: true, rules: []rule{
 		{in: runElector, at: "le.acquire(ctx)", optional: true, before: onElector("Started")},
 		{in: runElector, at: "le.renew(ctx)|le.renewWithRecovery(ctx)", optional: true, before: onElector("Ready")},

@@ -1,5 +1,7 @@
 package instrument
 
+import "strings"
+
 const (
 	addEntry   = "priorityqueue.AddWithOpts|priorityqueue.lockedAddWithOpts"
 	addRequest = "var hookCall any; if w.hooks != nil { keys := make([]any, len(items)); for i := range items { keys[i] = items[i] }; " +
@@ -18,6 +20,16 @@ func onController(state, fields string) string {
 	return onStep("Controller", state, "Of: c, Name: c.Name, "+fields)
 }
 
+// onFake records methods of the fake client, with some more fields of hookArguments.
+func onFake(methods, httpMethod, fields string) rule {
+	client := "c"
+	if strings.HasPrefix(methods, "fakeSubResourceClient.") {
+		client, fields = "sw.client", "subresource: sw.subResource, "+fields
+	}
+	arguments := `hookArguments{method: "` + httpMethod + `", object: obj, options: opts, ` + fields + "}"
+	return rule{in: methods, optional: true, wrap: "return " + client + ".hookCall(ctx, " + arguments + ", func(ctx context.Context) error { $0 })"}
+}
+
 // ControllerRuntime describes the hooks in sigs.k8s.io/controller-runtime.
 var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Package: "pkg/internal/controller", Oldest: 19, Newest: 25, files: []file{
 	{path: "pkg/internal/controller/controller.go", rules: []rule{
@@ -34,6 +46,24 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		{in: "Controller.Start", at: "return err", optional: true,
 			before: "if ctx.Err() == nil { " + onController("Failed", "Err: err") + " } else { " + onController("Ended", "") + " }"},
 		{in: "Controller.Start", at: "wg.Wait()", optional: true, after: onController("Ended", "")},
+	}},
+	{path: "pkg/client/fake/client.go", glue: "fake", optional: true, rules: []rule{
+		{in: "fakeClient", before: "hookedFake"},
+		{in: "ClientBuilder.Build", at: "fakeClient{}", element: "hookedFake: hookedFake{hookCustomTracker: testing.HookIsCustom(f.objectTracker)}"},
+		{in: "ClientBuilder.Build", at: "&fakeClient{}", only: "schemeLock",
+			wrap: "func(c *fakeClient) *fakeClient { c.hookSchemeLock = c.schemeLock.RLocker(); return c }($0)"},
+		onFake("fakeClient.Get", "GET", "key: &key"),
+		onFake("fakeClient.List", "GET", ""),
+		onFake("fakeClient.Create", "POST", ""),
+		onFake("fakeClient.Update", "PUT", ""),
+		onFake("fakeClient.Patch", "PATCH", "patch: patch"),
+		onFake("fakeClient.Apply", "PATCH", ""),
+		onFake("fakeClient.Delete|fakeClient.DeleteAllOf", "DELETE", ""),
+		onFake("fakeSubResourceClient.Get", "GET", ""),
+		onFake("fakeSubResourceClient.Create", "POST", ""),
+		onFake("fakeSubResourceClient.Update", "PUT", ""),
+		onFake("fakeSubResourceClient.Patch", "PATCH", "patch: patch"),
+		onFake("fakeSubResourceClient.Apply", "PATCH", ""),
 	}},
 	{path: "pkg/manager/manager.go", optional: true, rules: []rule{
 		{in: "New", at: "&controllerManager{}", optional: true, wrap: "hook.ReportCreated($0)"},

@@ -16,7 +16,8 @@ type rule struct {
 	// in names the declarations to search: "Func", "Type.Method", "Type.*" or a struct type.
 	in string
 	// at selects nodes by the names that source.names gives them. If it is empty, the code goes
-	// at the start of the function or struct. In both fields "|" separates alternatives.
+	// at the start of the function or struct, or wrap goes around the function's statements. In both
+	// fields "|" separates alternatives.
 	at string
 	// before and after go around the enclosing statement, wrap around the node itself ($0), replace
 	// in its place, and element into a composite literal. $1 is the first argument of a call.
@@ -165,7 +166,9 @@ func (s *source) apply(r rule) error {
 	}
 	for _, body := range bodies {
 		if r.at == "" {
-			s.insert(body.Pos()+1, r.before+";")
+			prefix, suffix, _ := strings.Cut(r.wrap, "$0")
+			s.insert(body.Pos()+1, r.before+";"+prefix)
+			s.insert(body.End()-1, suffix)
 			continue
 		}
 		ast.PreorderStack(body, nil, func(n ast.Node, parents []ast.Node) bool {

@@ -50,6 +50,12 @@ func _informerscope_mark(file int, block uint32) {
 	}
 }
 
+//go:linkname _informerscope_isDirect informerscope.isDirect
+var _informerscope_isDirect func(ctx interface{}) bool
+
+//go:linkname _informerscope_direct informerscope.direct
+var _informerscope_direct func(controller string, method, ctx, request, result interface{}, err *error)
+
 //go:linkname _informerscope_tester informerscope.test
 var _informerscope_tester func(interface{}) func()
 

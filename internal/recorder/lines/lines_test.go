@@ -78,10 +78,6 @@ func TestBlocks(t *testing.T) {
 	}
 }
 
-type unsafeOnly struct{}
-
-func (unsafeOnly) Import(string) (*types.Package, error) { return types.Unsafe, nil }
-
 func typeCheck(t *testing.T, texts ...string) {
 	t.Helper()
 	positions := token.NewFileSet()
@@ -93,7 +89,7 @@ func typeCheck(t *testing.T, texts ...string) {
 		}
 		files = append(files, file)
 	}
-	if _, err := (&types.Config{Importer: unsafeOnly{}}).Check("p", positions, files, nil); err != nil {
+	if _, err := (&types.Config{Importer: libraryImporter{}}).Check("p", positions, files, nil); err != nil {
 		t.Errorf("%v\n%s", err, texts[1])
 	}
 }
@@ -171,5 +167,47 @@ func TestCompilationSkipsGeneratedFiles(t *testing.T) {
 		if !strings.Contains(string(added), want) {
 			t.Errorf("no %s in\n%s", want, added)
 		}
+	}
+}
+
+// libraryImporter gives every path a package with the types of a reconciler.
+type libraryImporter struct{}
+
+func (libraryImporter) Import(path string) (*types.Package, error) {
+	p := types.NewPackage(path, path)
+	for _, name := range []string{"Context", "Request", "Result"} {
+		p.Scope().Insert(types.NewTypeName(0, p, name, types.Typ[types.Int]))
+	}
+	p.MarkComplete()
+	return p, nil
+}
+
+func TestDirectCalls(t *testing.T) {
+	for signature, want := range map[string]bool{
+		"(r *T[K]) Reconcile(ctx c.Context, req c.Request) (c.Result, error)":     true,
+		"(T[_]) Reconcile(c.Context, c.Request) (_ c.Result, err error)":          true,
+		"(_ T[_]) Reconcile(_ c.Context, _ c.Request) (c.Result, error)":          true,
+		"(c *T[K]) Reconcile(ctx c.Context, req c.Request) (c.Result, error)":     true,
+		"(r *T[K]) Reconcile(ctx c.Context, object *c.Request) (c.Result, error)": false,
+		"(r *T[K]) Reconcile(a, b c.Context) (c.Result, error)":                   false,
+		"Reconcile(ctx c.Context, req c.Request) (c.Result, error)":               false,
+	} {
+		s := mustParse(t, `package p; import "c"; type T[K any] int; func `+signature+" {return 0, nil}")
+		table := s.markBlocks(0, "")
+		if got := bytes.Contains(s.edited(), []byte(`_direct("T"`)); got != want {
+			t.Errorf("got %s", s.edited())
+		}
+		typeCheck(t, string(declarations("p", []markedFile{{"a.go", table}}, false)), string(s.edited()))
+	}
+}
+
+func TestPackageTestingReportsFailures(t *testing.T) {
+	s, err := new(compilation).parse(filepath.Join(build.Default.GOROOT, "src/testing/testing.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.markFailures()
+	if n := bytes.Count(s.edited(), []byte("c.log(_informerscope_fail(")); n != 4 {
+		t.Errorf("%d methods report their message, want 4", n)
 	}
 }

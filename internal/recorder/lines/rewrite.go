@@ -14,6 +14,8 @@ import (
 	"go/token"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/goname"
 )
 
 // The kinds of block, as in core/trace, which this package cannot import.
@@ -103,6 +105,7 @@ func (s *source) markBlocks(number int, hash string) (table string) {
 				kind = kindReconcile
 			}
 			name = functionName(d)
+			s.markDirect(d)
 			m.function(name, kind, d.Type, d.Body)
 		}
 		for n := range ast.Preorder(declaration) {
@@ -146,7 +149,7 @@ func typeName(e ast.Expr) string {
 	case *ast.SelectorExpr:
 		return typeName(e.X) + "." + e.Sel.Name
 	default:
-		return calleeName(e)
+		return goname.Last(e)
 	}
 }
 
@@ -191,25 +194,11 @@ func (m *marker) function(name string, kind int, signature *ast.FuncType, body *
 // isWorker reports whether a function looks like the worker of a queue, or like its error handler.
 func isWorker(body *ast.BlockStmt) bool {
 	for n := range ast.Preorder(body) {
-		if call, ok := n.(*ast.CallExpr); ok && len(call.Args) == 1 && slices.Contains([]string{"Done", "Forget"}, calleeName(call.Fun)) {
+		if call, ok := n.(*ast.CallExpr); ok && len(call.Args) == 1 && slices.Contains([]string{"Done", "Forget"}, goname.Last(call.Fun)) {
 			return true
 		}
 	}
 	return false
-}
-
-func calleeName(e ast.Expr) string {
-	switch e := e.(type) {
-	case *ast.Ident:
-		return e.Name
-	case *ast.SelectorExpr:
-		return e.Sel.Name
-	case *ast.IndexExpr:
-		return calleeName(e.X)
-	case *ast.IndexListExpr:
-		return calleeName(e.X)
-	}
-	return ""
 }
 
 // begin starts a block with a marker.
@@ -344,7 +333,7 @@ func (m *marker) returnedCall(ret *ast.ReturnStmt) string {
 		return ""
 	}
 	if name, ok := call.Fun.(*ast.Ident); !ok || !m.locals[name.Name] {
-		return calleeName(call.Fun)
+		return goname.Last(call.Fun)
 	}
 	for n := range ast.Preorder(ret) {
 		if other, ok := n.(*ast.CallExpr); ok && other != call {

@@ -3,6 +3,8 @@ package lines
 import (
 	"go/ast"
 	"slices"
+
+	"github.com/informerscope/informerscope/internal/goname"
 )
 
 const ginkgoPackage = "github.com/onsi/ginkgo/v2"
@@ -32,15 +34,7 @@ func (s *source) markTests() (runsSpecs bool) {
 		if testingT == "" || typeName(parameter.Type) != testingT {
 			return
 		}
-		name := "_" + addedName
-		switch {
-		case parameter.Names == nil:
-			s.insert(parameter.Pos(), name+" ")
-		case parameter.Names[0].Name == "_":
-			s.insert(parameter.Names[0].End(), addedName)
-		default:
-			name = parameter.Names[0].Name
-		}
+		name := s.nameOf(parameter, "")
 		s.insert(body.Lbrace+1, "defer "+testFunc+"("+name+")();")
 	}
 	for n := range ast.Preorder(s.file) {
@@ -50,7 +44,7 @@ func (s *source) markTests() (runsSpecs bool) {
 		case *ast.FuncLit:
 			mark(n.Type, n.Body)
 		case *ast.CallExpr:
-			runsSpecs = runsSpecs || ginkgo && slices.Contains([]string{"RunSpecs", "RunSpecsWithDefaultAndCustomReporters"}, calleeName(n.Fun))
+			runsSpecs = runsSpecs || ginkgo && slices.Contains([]string{"RunSpecs", "RunSpecsWithDefaultAndCustomReporters"}, goname.Last(n.Fun))
 		}
 	}
 	return runsSpecs

@@ -15,6 +15,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/goname"
 )
 
 // ToolFlag, as the first argument, makes any program that imports this package act as the -toolexec wrapper.
@@ -24,7 +26,7 @@ const ToolFlag = "-informerscope-toolexec"
 // of the build cache's key, so a build without it never gets a rewritten package.
 const flagPrefix = "-I=informerscope-lines-"
 
-//go:embed declarations.go rewrite.go tests.go toolexec.go
+//go:embed declarations.go direct.go failures.go rewrite.go tests.go toolexec.go
 var sources embed.FS
 
 // The go command starts the wrapper for every package. Running it from init skips the initialization of
@@ -40,7 +42,8 @@ func init() {
 func CompilerFlag(modules []string) string {
 	version := sha256.New()
 	version.Write([]byte(runtime.Version())) // of the parser
-	files, _ := sources.ReadDir(".")         // embedded files can be read
+	version.Write([]byte(goname.Source))
+	files, _ := sources.ReadDir(".") // embedded files can be read
 	for _, f := range files {
 		text, _ := sources.ReadFile(f.Name())
 		version.Write(text)
@@ -59,6 +62,9 @@ func wrap(command []string, importPath string) int {
 		return ok
 	})
 	importPath, _, _ = strings.Cut(importPath, " ") // as in "p [p.test]"
+	if importPath == TestingPackage && modules != nil {
+		return compileTesting(command)
+	}
 	if !isSelected(importPath, modules) {
 		return run(command)
 	}
@@ -170,8 +176,7 @@ func (c *compilation) rewrite() ([]string, error) {
 			marked = append(marked, markedFile{shown, s.markBlocks(len(marked), hash(text))})
 		}
 		if len(s.edits) > 0 {
-			files[i] = filepath.Join(c.workDir, fmt.Sprintf("informerscope_%d.go", i))
-			if err := os.WriteFile(files[i], fmt.Appendf(nil, "//line %s:1:1\n%s", name, s.edited()), 0o600); err != nil {
+			if files[i], err = c.save(i, name, s); err != nil {
 				return nil, err
 			}
 		}
@@ -180,6 +185,12 @@ func (c *compilation) rewrite() ([]string, error) {
 		return nil, nil
 	}
 	return c.with(files, declarations(c.name, marked, ginkgo))
+}
+
+// save writes the edited form of the file with an index and a name, and returns its path.
+func (c *compilation) save(i int, name string, s *source) (string, error) {
+	path := filepath.Join(c.workDir, fmt.Sprintf("informerscope_%d.go", i))
+	return path, os.WriteFile(path, fmt.Appendf(nil, "//line %s:1:1\n%s", name, s.edited()), 0o600)
 }
 
 // with returns the command that compiles the files and a first file with the given text.

@@ -28,7 +28,7 @@ import (
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 
-var programs = flag.String("programs", "", "absolute path of a folder with kubectl, kube-controller-manager, operator, or etcd and kube-apiserver (default: build them)")
+var programs = flag.String("programs", "", "absolute path of a folder with kubectl, kube-controller-manager, kube-scheduler, operator, or etcd and kube-apiserver (default: build them)")
 
 // given returns the path of a program in the -programs folder, or "".
 func given(name string) string {

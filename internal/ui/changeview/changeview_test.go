@@ -297,3 +297,15 @@ func TestAFightWithSeveralEffectsOpensOnItsChain(t *testing.T) {
 		t.Errorf("the tab is %q", m.shownTab())
 	}
 }
+
+func TestAQuietScreenListsWhatWasSetAside(t *testing.T) {
+	c, m := &cluster{Tracker: changes.New()}, &Model{}
+	for i := range 12 {
+		c.write(t, "web", "kube-controller-manager", i)
+	}
+	m.Show(c.Summary(0))
+	const want = "Kubernetes responds to other changes.Deployment shop/web · spec.replicas · kube-controller-manager · 11 changes"
+	if got := texts(m, "en", "c-aside"); len(got) != 1 || !strings.HasSuffix(got[0], want) {
+		t.Errorf("got %q", got)
+	}
+}

@@ -158,7 +158,7 @@ func (v view) faultOf(l link) *changes.Finding {
 	if selected := v.selectedFinding(); isFault(selected) && slices.Contains(selected.Objects, v.rows[l.row].Object) {
 		f = selected // an object can have several findings
 	}
-	if isFault(f) && slices.Contains(f.Writers, l.key.writer) {
+	if isFault(f) && !f.CauseIsUnseen() && slices.Contains(f.Writers, l.key.writer) {
 		return f
 	}
 	return nil

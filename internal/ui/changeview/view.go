@@ -103,12 +103,30 @@ func (v view) left(in *frame.Frame) {
 	if !s.Start.IsZero() {
 		extent.Add("p.v-small", v.Say("view.since", "time", changes.Time(s.Start)))
 	}
+	v.setAside(in.Left)
 	unchecked := in.Left.Add("section.v-lower", "")
 	unchecked.Add("h2", text.In(v.Lang, "analysis.overview.unchecked"))
 	if s.Deleting > 0 && len(s.Findings) > 0 { // otherwise the empty list says so
 		unchecked.Add("p.v-small", v.Deleting(s))
 	}
 	unchecked.Add("p.v-small", v.Say("blind"))
+}
+
+// setAside lists the series that exemptions explain, unless there is a warning to read first.
+func (v view) setAside(parent *dom.Node) {
+	warned := len(v.summary.Findings) > 0 && isFault(&v.summary.Findings[0])
+	if len(v.summary.SetAside) == 0 || warned {
+		return
+	}
+	box := parent.Add("section.v-lower c-aside", "")
+	box.Add("h2", v.Say("aside.title"))
+	for _, a := range v.summary.SetAside {
+		reason, lines := v.Aside(a)
+		box.Add("p", reason)
+		for _, line := range lines {
+			box.Add("p.v-small", line)
+		}
+	}
 }
 
 // waiting says what is being watched, and what will appear, until the first change.
@@ -153,7 +171,7 @@ func (v view) title(h1 *dom.Node) {
 	rest := v.headline(f)
 	h1.Set("class", tone(f))
 	var names []string
-	if tone(f) != "plain" {
+	if isFault(f) && !f.CauseIsUnseen() {
 		for _, name := range slices.Concat(f.Writers, f.Paths[:min(len(f.Paths), 1)]) {
 			names = append(names, text.Visible(name))
 		}

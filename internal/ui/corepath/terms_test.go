@@ -54,7 +54,10 @@ var definitions = map[string]string{
 	"backoff":                "the delay, called the backoff",
 	"store":                  "Its cache, called the store",
 	"reflector":              "The reflector is the part that lists and watches the API server",
-	"FIFO":                   "the FIFO, a queue of changes, or deltas, between the reflector and the store",
+	"FIFO":                   "the FIFO, a queue of changes, or deltas",
+	"DeltaFIFO":              "a queue of changes, or deltas, named DeltaFIFO",
+	"RealFIFO":               "a queue of changes, or deltas, named DeltaFIFO or RealFIFO",
+	"indexer":                "Its cache, called the store or Indexer",
 	"OnAdd":                  "OnAdd reports a new object",
 	"isInInitialList":        "isInInitialList marks one from the first list",
 	"synced":                 "which means that the first list is in its store",
@@ -71,6 +74,7 @@ var definitions = map[string]string{
 	"delta":                  "a queue of changes, or deltas",
 	"deltas":                 "a queue of changes, or deltas",
 	"SyncAll":                "SyncAll stands for a whole resync",
+	"finalizer":              "a finalizer, which delays the deletion",
 	"tombstone":              "A tombstone has only the last known state",
 	"ReplacedAll":            "ReplacedAll is a whole list",
 	"bookmark":               "a bookmark event marks the end of that list",
@@ -84,7 +88,7 @@ var everyday = []string{"version", "stop", "restart", "recreated", "merge", "lim
 
 // notTerms matches labels that a reader can pass over: the client's Get, which is not the queue's; the sign
 // for a modified object in a list of changes; a call of ByIndex with its result; and the title of the delay heap while it is empty.
-var notTerms = regexp.MustCompile(`^ByIndex\(|^Get [\w-]+(:|：)|^Δ |^(delay heap|延迟堆)[:： ]+(empty|空)$`)
+var notTerms = regexp.MustCompile(`^ByIndex\(|^Get [\w-]+(:|：)|^Δ\x{a0}|^(delay heap|延迟堆)[:： ]+(empty|空)$`)
 
 // screen is the text that a reader meets at one moment.
 type screen struct {

@@ -165,6 +165,10 @@ func (a *App) update(m Msg) {
 		}
 		a.runViewer(a.viewer.Update(viewer.Msg{Action: m.Action, X: m.X, Y: m.Y}))
 	case a.page.Hidden, a.updateHeader(m), a.updateSharing(m):
+	case a.shownObjects() != nil:
+		if a.shownObjects().Update(m.Action, m.Value) {
+			a.redraw()
+		}
 	case a.showsChanges():
 		a.updateChanges(m)
 	default:
@@ -201,6 +205,9 @@ func (a *App) navigate(arrived bool) {
 	}
 	if a.viewer.Hidden = a.showsChanges(); a.viewer.Hidden {
 		a.openChanges(arrived)
+		if objects := a.shownObjects(); objects != nil {
+			objects.Select(a.place.Object)
+		}
 		return
 	}
 	a.changes.request++

@@ -158,6 +158,9 @@ func (a *App) updateChanges(m Msg) {
 		}
 		c.applied = c.model.Link()
 		c.applied.Source = c.source
+		if c.watch != nil && c.watch.objects != nil && c.applied.Tab == "" { // that link shows the objects
+			c.applied.Tab = changesTab
+		}
 		a.setLink(link.ChangesPage, c.applied, how)
 	}
 	if effect&changeview.Switch != 0 {

@@ -10,10 +10,12 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/input/dump"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
+	"github.com/informerscope/informerscope/internal/ui/objectview"
 	"github.com/informerscope/informerscope/internal/ui/viewer"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
@@ -135,13 +137,18 @@ func (s scanning) ReadAt(p []byte, offset int64) (int, error) {
 
 // run returns a watch, or else delivers a recording.
 func (r *reading) run(files []segments.File) (*watch, error) {
-	finder := &segments.Finder{SplitAbove: splitAbove, PieceBytes: viewer.TailBytes}
+	finder := &segments.Finder{SplitAbove: splitAbove, PieceBytes: viewer.TailBytes, Objects: true}
 	set, err := finder.Find(files, len(files) != 1)
 	if err != nil {
 		return nil, err
 	}
 	if all := set.Processes; len(all) == 1 && !all[0].Segments[0].IsRecording() {
 		set.Other = &all[0].Segments[0].File // a trace can carry a watch
+	}
+	if len(set.Objects) > 0 {
+		if w, err := r.readDump(set); w != nil || err != nil {
+			return w, err
+		}
 	}
 	if set.Other != nil {
 		if w, err := r.readOther(set.Other); w != nil || err != nil {
@@ -212,7 +219,11 @@ func (r *reading) readOther(file *segments.File) (*watch, error) {
 	defer in.Close()
 	r.scanned, r.readsWatch = 0, true
 	defer func() { r.readsWatch = false }()
-	return readWatch(in, path.Base(file.Path), r.turn)
+	w, err := readWatch(in, path.Base(file.Path), r.turn)
+	if err == nil && w != nil && w.list != nil {
+		w.objects = objectview.New(w.list.Objects, r.goesOn)
+	}
+	return w, err
 }
 
 // watch is a watch that has been read from a file.
@@ -221,6 +232,11 @@ type watch struct {
 	alone        bool // it is the only file, is in no archive, and is small enough for the player
 	tracker      *changes.Tracker
 	entries      []watchfile.Entry // nil if they would take more than maxKept bytes
+
+	// These are nil unless there is one version of each object.
+	list    *dump.File
+	objects *objectview.Model
+	isDump  bool // it has several files, and the tracker is empty
 }
 
 // readWatch returns nil and no error if the content is not a watch.
@@ -229,10 +245,15 @@ func readWatch(r io.Reader, name string, turn func()) (*watch, error) {
 	if err != nil || !f.IsWatch() {
 		return nil, err
 	}
-	w, size := &watch{name: name, tracker: changes.New()}, 0
+	w, size := &watch{name: name, tracker: changes.New(), list: dump.NewFile(name)}, 0
 	err = f.Watch(func(e watchfile.Entry) {
 		turn()
 		e.Apply(w.tracker)
+		if w.list != nil && w.list.Lists(e) {
+			w.list.Add(e)
+		} else {
+			w.list = nil
+		}
 		w.entries = append(w.entries, e)
 		if size += len(e.Object.JSON()); size > maxKept {
 			w.entries = nil

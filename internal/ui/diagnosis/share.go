@@ -22,7 +22,7 @@ import (
 // canShare reports whether there is a subject.
 func (a *App) canShare() bool {
 	if a.showsChanges() {
-		return a.changes.model != nil && a.changes.model.Shared() != nil
+		return a.shownObjects() == nil && a.changes.model != nil && a.changes.model.Shared() != nil
 	}
 	return a.viewer.CanShare()
 }

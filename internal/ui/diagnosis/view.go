@@ -29,7 +29,9 @@ func (a *App) View() *dom.Node {
 	}
 	var screen *dom.Node
 	title, keys := a.t("viewer.title"), []string{"t", "T", "?"}
-	if c := &a.changes; a.showsChanges() && c.model != nil {
+	if objects := a.shownObjects(); objects != nil {
+		screen, title = a.objectsView(objects), a.t("state.view.title")
+	} else if c := &a.changes; a.showsChanges() && c.model != nil {
 		screen, title, keys = c.model.View(a.changesEnv()), a.t("changes.view.title"), append(keys, c.model.Shortcuts()...)
 	} else {
 		href := func(l link.Link) string { return a.href(link.Page, l) }

@@ -56,14 +56,16 @@ func happened(all parts, step Step) (found parts, fault bool) {
 		if found == nil {
 			continue
 		}
+		alike := map[string]bool{} // some of them may be counted rather than drawn
 		for _, other := range events {
 			if other.Op == e.Op && e.Op != trace.QueueGet && e.Op != trace.QueueDone {
 				found = found.with(all.named(s.partOf(other)))
+				alike[s.partOf(other)] = true
 			}
 		}
-		if what, which, _ := strings.Cut(name, " "); len(found) > maxTokens && what == "key" {
+		if what, which, _ := strings.Cut(name, " "); max(len(found), len(alike)) > maxTokens && what == "key" {
 			found = all.nearest(s.zoneOfKey(which), s)
-		} else if len(found) > maxTokens {
+		} else if max(len(found), len(alike)) > maxTokens {
 			found = all.nearest(what, s)
 		}
 		return found, isFault(e)

@@ -1,11 +1,10 @@
-// Package emphasis marks a step's subject in a pipeline diagram and quietens the rest.
+// Package emphasis marks a step's subject in a pipeline diagram.
 //
 // It works on the shapes that scene.Build returns, so it serves every plan and layout.
 // Package loopview does the same for the control loop diagram.
 package emphasis
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -39,14 +38,14 @@ func Tone(fault bool) draw.Ink {
 	if fault {
 		return draw.Err
 	}
-	return draw.Proc
+	return draw.Text
 }
 
 // The outline of a subject, in pixels.
 const (
-	outlineWidth = 4.0
-	tokenGap     = 2.0 // around a key or an object
-	labelGap     = 6.0 // around text and lines
+	outlineWidth = 2.5
+	tokenGap     = 0.5 // around a key or an object
+	labelGap     = 4.0 // around text and lines
 )
 
 // Apply marks the subject of a step. It modifies shapes.
@@ -65,32 +64,28 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 		}
 	}
 	joinRows(d.Marks)
-	inSets := slices.ContainsFunc(all, func(set *part) bool {
-		return (set.name == "dirty" || set.name == "processing") && slices.ContainsFunc(d.Marks, set.holds)
-	})
 	for i, s := range shapes {
 		if s.Piece == draw.Focus && s.Dash == [2]float64{} {
 			continue // the subject's outline replaces it
-		}
-		isDelay := strings.HasPrefix(s.Part, "heap ") // it stays bold, because it marks a place on an axis
-		if !isDelay && !slices.ContainsFunc(d.Marks, func(m Mark) bool { return m.holds(&s) || m.Part == s.Part }) {
-			quieten(&s)
-			if !inSets && (s.Fill == draw.DirtyTint || s.Fill == draw.ProcTint) {
-				s.Fill = draw.Panel // the sets keep their colours only around the subject
-			}
 		}
 		for j, p := range chosen {
 			if i == firstLabel && p.style == label {
 				d.Shapes = append(d.Shapes, d.Marks[j].box(draw.Lit, draw.None))
 			}
-			if p.style != region && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
+			if (p.style == token || p.style == label && p.framed) && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
 				light(&s)
+			} else if i == p.first && p.style == region && p.framed {
+				s.Fill = draw.Lit
+				s.FillAlpha = .55 // the cards in it must still stand out
 			}
 		}
 		d.Shapes = append(d.Shapes, s)
 	}
 	for j, p := range chosen {
 		outline := d.Marks[j].box(draw.None, d.Tone)
+		if p.framed {
+			outline.Dash = shapes[p.first].Dash // a removed item must not look present
+		}
 		if p.style == token {
 			outline.ID = p.id // it moves with the token
 		}
@@ -108,16 +103,10 @@ func (p *part) mark(w, h float64) Mark {
 	case p.framed:
 		dx, dy = 0, 0
 	case strings.HasPrefix(p.name, "handler"): // the rows are close together
-		dy = 0
+		dy = 2
 	}
 	const bleed = outlineWidth / 2
 	return Mark{p.name, max(p.x0-dx, -bleed), max(p.y0-dy, -bleed), min(p.x1+dx, w+bleed), min(p.y1+dy, h+bleed)}
-}
-
-// holds reports whether the centre of a mark lies inside the part.
-func (p *part) holds(m Mark) bool {
-	x, y := (m.X0+m.X1)/2, (m.Y0+m.Y1)/2
-	return p.x0 < x && x < p.x1 && p.y0 < y && y < p.y1
 }
 
 // joinRows gives neighbouring handlers one outline, which crosses none of their text.
@@ -152,43 +141,8 @@ func (m Mark) box(fill, stroke draw.Ink) draw.Shape {
 func light(s *draw.Shape) {
 	switch s.Fill {
 	case draw.Bg, draw.Plate, draw.Panel, draw.Body, draw.ProcTint, draw.DirtyTint:
-		if s.Piece == draw.Whole {
+		if s.Piece == draw.Whole && s.Kind != draw.Words {
 			s.Fill = draw.Lit
 		}
-	}
-}
-
-// quieten gives a shape thin lines and regular type. It fades no text, so text keeps its contrast.
-// The name of a zone stays bold, which separates it from its explanation.
-func quieten(s *draw.Shape) {
-	if s.Kind == draw.Words {
-		if s.Fill == draw.Text || s.Fill == draw.Text2 {
-			s.Fill = draw.Text3
-		}
-		s.Runs = slices.Clone(s.Runs) // labels can share their runs
-		for i := range s.Runs {
-			r := &s.Runs[i]
-			r.Bold = r.Bold && s.Zone != ""
-			if r.Ink == draw.Text || r.Ink == draw.Text2 {
-				r.Ink = draw.Text3
-			}
-		}
-		return
-	}
-	if !s.RoundCap || s.Dash == [2]float64{} { // thin dots would vanish
-		s.StrokeWidth = min(s.StrokeWidth, max(1, s.StrokeWidth/2))
-	}
-	if s.Stroke == draw.Text {
-		s.Stroke = draw.Neutral
-	}
-	switch {
-	case s.Fill == draw.Body && s.Stroke != draw.None:
-		s.Fill = draw.Plate
-	case s.Fill == draw.BodyEdge && strings.HasPrefix(s.ID, "obj:"):
-		s.Fill = draw.Soft
-	case s.Fill == draw.Proc:
-		s.FillAlpha = .55
-	case s.HatchAlpha > 0 && s.Hatch == draw.Dirty:
-		s.HatchWidth /= 2
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -46,9 +47,8 @@ func findParts(shapes []draw.Shape) (all parts) {
 		}
 		x0, y0, x1, y1 := s.Bounds()
 		p := known[key]
-		isCopy := p != nil && style == token && s.Fill == draw.Plate && (x0 >= p.x1 || x1 <= p.x0 || y0 >= p.y1 || y1 <= p.y0)
-		if p == nil || isCopy {
-			p = &part{name: name, id: s.ID, style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect && s.Fill != draw.None}
+		if p == nil {
+			p = &part{name: name, id: s.ID, style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect}
 			known[key], all = p, append(all, p)
 		}
 		if p.last = i; style == region { // a single line of text needs a background
@@ -68,7 +68,7 @@ func partOf(s *draw.Shape) (string, style) {
 	kind, rest, _ := strings.Cut(s.ID, ":")
 	switch kind {
 	case "key":
-		return "key " + strings.TrimSuffix(rest, "+"), token
+		return "key " + strings.TrimRight(rest, "+"), token
 	case "ticket":
 		return "heap " + rest, token
 	case "delta":
@@ -78,25 +78,24 @@ func partOf(s *draw.Shape) (string, style) {
 		if where, key, _ := strings.Cut(rest, ":"); where == "server" || where == "store" {
 			return where + " " + key, token
 		}
-	case "rack":
-		_, value, _ := strings.Cut(rest, "=")
-		return "index " + value, region
 	case "base":
 		return "worker " + rest, label
 	case "broken":
-		return "error", token
+		return "error", label
 	}
 	switch what, which, _ := strings.Cut(s.Part, " "); {
 	case what == "heap" && which != "": // a note beside a delayed key
 		return "", region
-	case s.Kind == draw.Path && (what == "handler" || what == "read" || what == "heap" && s.Fill == draw.None): // an arrow to another zone
+	case what == pipeline.BoxMark:
 		return "", region
 	case what == "removed": // the outline of an object that left the store
 		return "store " + which, label
-	case what == "key", what == "failures", what == "read", what == "handler", what == "bucket", what == "worker", what == "counter":
+	case what == "key", what == "failures", what == "read", what == "handler", what == "bucket", what == "worker", what == "counter", what == "adds", what == "index":
 		return s.Part, label
 	case what != "":
 		return s.Part, region
+	case s.ID == "zone:handlers":
+		return "counter handlers", region
 	case kind == "zone":
 		return rest, region
 	}

@@ -22,7 +22,7 @@ const wideFigure, narrowFigure = 600, 344
 // evidence, and the fix. If app is the URL of the web app, the fix links to the finding's lesson.
 func (v *View) Standalone(app string) *standalone.Doc {
 	f := v.Finding
-	doc := &standalone.Doc{Lang: v.Lang, Title: f.Title}
+	doc := &standalone.Doc{CodeFirst: true, Lang: v.Lang, Title: f.Title}
 	wide, narrow := v.draw(wideFigure), v.draw(narrowFigure)
 	doc.Last = len(wide.Rows) + 1
 	add := func(bold, rest string, tone draw.Ink) *standalone.Step {

@@ -33,6 +33,15 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 	if f.simulated { // the body has one "path: value" line per field
 		fields = strings.Split(strings.TrimSpace(f.rec.Object(it.Object).Body), "\n")
 	}
+	var owners []string
+	if meta.OwnerName != 0 {
+		owners = f.ownerNotes(f.rec.Text(meta.OwnerName), true)
+	}
+	for i, field := range fields {
+		if name, ok := strings.CutPrefix(field, "ownerReferences: "); ok {
+			owners, fields[i] = append(owners, f.ownerNotes(name, false)...), ""
+		}
+	}
 	for _, change := range f.rec.Diff(f.diffs[f.rv(it)].id).Changes {
 		path := strings.TrimPrefix(change.String(), "metadata.")
 		if i := slices.Index(fields, path+": "+change.New); i >= 0 {
@@ -41,8 +50,8 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 			notes = append(notes, clean(path)+": "+f.say(changeWord(change)))
 		}
 	}
-	if at := min(afterFirstChange, len(notes)); meta.OwnerName != 0 {
-		notes = slices.Insert(notes, at, f.say("owner", "name", clean(f.rec.Text(meta.OwnerName))))
+	if at := min(afterFirstChange, len(notes)); owners != nil {
+		notes = slices.Insert(notes, at, owners...)
 	} else if meta.Generation != 0 && !f.Detail.NoGeneration {
 		notes = slices.Insert(notes, at, "generation "+draw.Int(meta.Generation))
 	}
@@ -50,6 +59,15 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 		if field != "" {
 			notes = append(notes, clean(field))
 		}
+	}
+	return notes
+}
+
+// ownerNotes describes an owner reference. Most owners are controllers, so only the others say what they are.
+func (f *frame) ownerNotes(name string, isController bool) []string {
+	notes := []string{f.say("owner", "name", clean(name))}
+	if !isController {
+		notes = append(notes, f.say("owner.plain"))
 	}
 	return notes
 }

@@ -151,3 +151,21 @@ func TestTheTimelineNamesTheCurrentChapterInFull(t *testing.T) {
 		}
 	})
 }
+
+func TestACardShowsAnOwnerThatIsNotTheController(t *testing.T) {
+	line := lesson(t, "owns")
+	for _, lang := range scenarios.Languages {
+		for _, layout := range layouts {
+			labels := func(n int) string {
+				return words(loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang}).Shapes, "")
+			}
+			owner, plain := text.In(lang, "loop.owner", "name", "web"), text.In(lang, "loop.owner.plain")
+			if created := labels(2); !strings.Contains(created, owner) || !strings.Contains(created, plain) {
+				t.Errorf("layout %d: want %q and %q in %s", layout, owner, plain, created)
+			}
+			if fixed := labels(line.Last() - 1); !strings.Contains(fixed, owner) || strings.Contains(fixed, plain) {
+				t.Errorf("layout %d: after the fix, want %q without %q in %s", layout, owner, plain, fixed)
+			}
+		}
+	}
+}

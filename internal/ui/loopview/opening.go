@@ -1,6 +1,9 @@
 package loopview
 
 import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -17,8 +20,11 @@ func Opening(plan string, v View, inside []draw.Shape) func(t float64) []draw.Sh
 	l := fourBoxes(v, v.W, v.H, false)
 	informer, queue := Inside(plan)
 	opened := [2]rect{{0, 0, v.W, v.H}, {0, 0, v.W, v.H}} // the informer and the queue
-	if informer && queue {
-		opened = [2]rect{{v.W * .21, 0, v.W * .79, v.H * .38}, {0, v.H * .42, v.W, v.H * .58}}
+	for i, colour := range []draw.Ink{draw.OK, draw.Dirty} {
+		isBox := func(s draw.Shape) bool { return s.Part == pipeline.BoxMark && s.Stroke == colour }
+		if at := slices.IndexFunc(inside, isBox); at >= 0 {
+			opened[i] = rect{inside[at].X, inside[at].Y, inside[at].W, inside[at].H}
+		}
 	}
 	return func(t float64) []draw.Shape {
 		grow, reveal := min(max(t/.6, 0), 1), max(t-.6, 0)/.4
@@ -38,7 +44,7 @@ func Opening(plan string, v View, inside []draw.Shape) func(t float64) []draw.Sh
 		}
 		box(l.server, p.say("server"), draw.Panel, draw.Line, false)
 		if !informer {
-			box(l.informers, p.say("part.informer"), draw.Plate, draw.OK, false)
+			box(l.informers, p.say("part.informer"), draw.OK, draw.OK, false)
 		}
 		if !queue {
 			box(l.queue, p.say("part.queue"), draw.DirtyTint, draw.Dirty, false)
@@ -56,7 +62,7 @@ func Opening(plan string, v View, inside []draw.Shape) func(t float64) []draw.Sh
 		fade(0, 1-grow)
 		first := len(p.Out)
 		if informer {
-			box(l.informers.towards(opened[0], grow), p.say("part.informer"), draw.Plate, draw.OK, true)
+			box(l.informers.towards(opened[0], grow), p.say("part.informer"), draw.OK, draw.OK, true)
 		}
 		if queue {
 			box(l.queue.towards(opened[1], grow), p.say("part.queue"), draw.DirtyTint, draw.Dirty, true)

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -89,6 +90,9 @@ func (p *painter) box(r rect, radius float64, fill, stroke draw.Ink, width float
 // partBox draws the box of a part in its colours, or outlines it if it is the subject.
 func (p *painter) partBox(r rect, fill, stroke draw.Ink, subject bool) *draw.Shape {
 	s := p.box(r, p.size(10, 7), fill, stroke, thin)
+	if fill == stroke {
+		s.FillAlpha = pipeline.Tint
+	}
 	if subject {
 		p.outline(s)
 	}

@@ -27,7 +27,7 @@ type chainPainter struct {
 }
 
 // AddChain draws a chain above the diagram: each writer, its object, the relations between the objects, and
-// their changes on a time axis. The first link has the colour of a fault.
+// their changes on a time axis. The first link has the colour of a fault, unless the chain is open.
 func (d *Diagram) AddChain(c evidence.Chain) {
 	width := min(d.W, maxChainWidth)
 	p := &chainPainter{size: 14.5, leading: 18, y: 2}
@@ -56,10 +56,11 @@ func (d *Diagram) AddChain(c evidence.Chain) {
 			p.relation(l)
 		}
 		top := p.y
-		p.link(l, i == 0)
+		p.link(l, i == 0 && !c.Open)
 		rows = append(rows, Row{top, p.y})
 	}
 	p.axisLabels(c.From, c.To)
+	p.axisLabels("", c.Legend)
 	if d.H > 0 {
 		p.y += 2 * boxPadding
 	}

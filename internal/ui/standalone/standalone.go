@@ -4,6 +4,7 @@ package standalone
 
 import (
 	"html"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +23,8 @@ type Doc struct {
 	Lang, Title string
 	Theme       string // "light", "dark" or "hc"; otherwise the file follows the reader's system
 	Last        int    // the number of the last step of the whole lesson
+	Opening     int    // the index of the step that the file shows first
+	CodeFirst   bool   // the code starts open even if the diagram then has to scroll
 	Steps       []Step
 }
 
@@ -35,6 +38,7 @@ type Step struct {
 	Link    string        // to the web app
 
 	Wide, Narrow Figure
+	Tall         Figure    // takes the place of Wide while the code is closed, if Wide would leave that room empty
 	Card         *dom.Node // takes the place of the figures in "Start here"
 	Code         Code
 	Question     *Question // asked before the next step
@@ -84,7 +88,7 @@ func (d *Doc) HTML(a Assets) string {
 	if d.Steps[0].Card != nil {
 		style += a.startStyle
 	}
-	main := dom.New("main")
+	main := dom.New("main").Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-coding", d.followsCode()).Flag("data-code-first", d.CodeFirst)
 	main.Add("h1", d.Title)
 	list := main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
 	for i := range d.Steps {
@@ -102,6 +106,18 @@ func (d *Doc) HTML(a Assets) string {
 <style>` + style + `</style>
 <script>document.documentElement.className = "loading"</script>
 ` + main.HTML() + "\n<script>\n" + a.script + "</script>\n<style>" + a.fonts + "</style>\n</html>\n"
+}
+
+// followsCode reports whether several steps mark a line, and at least three in four. Otherwise the code starts
+// closed. The choice holds for the whole file, so that the diagram keeps its size from step to step.
+func (d *Doc) followsCode() bool {
+	steps, marked := d.Steps[d.Opening:], 0
+	for _, s := range steps {
+		if slices.ContainsFunc(s.Code.Lines, func(l Line) bool { return l.Class != "" }) {
+			marked++
+		}
+	}
+	return marked > 1 && 4*marked >= 3*len(steps)
 }
 
 func (d *Doc) t(key string, args ...string) string { return text.In(d.Lang, key, args...) }
@@ -130,6 +146,9 @@ func (d *Doc) step(list *dom.Node, s *Step) {
 	if s.Card != nil {
 		figure.Children = append(figure.Children, s.Card)
 	} else {
+		if s.Tall.Shapes != nil {
+			s.Tall.add(figure, "tall", "t"+number)
+		}
 		s.Wide.add(figure, "wide", "w"+number)
 		s.Narrow.add(figure, "narrow", "n"+number)
 	}

@@ -190,7 +190,7 @@ func pipelineText(lang string) func(key string, args ...string) string {
 			return ""
 		case "stage.server.none":
 			key = "viewer.pipeline.server"
-		case "stage.handler.short", "stage.handler.calls":
+		case "stage.handler.short":
 			key = "viewer.pipeline.handler"
 		}
 		return text.In(lang, key, args...)
@@ -205,6 +205,7 @@ func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)
 	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now(), Detail: scene.Detail{Recent: true}}
+	view.Options.Sizer = &m.sizer
 	if informer == 0 {
 		view.Plan = scene.Workqueue
 	}

@@ -2,6 +2,7 @@ package viewer
 
 import (
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
 )
 
@@ -28,6 +29,7 @@ type selection struct {
 	from, to int64        // the visible range in ns; both 0 for the whole recording
 	slider   int          // the last position that the user gave the playhead slider; it can lie between events
 	picture  picture
+	sizer    pipeline.Sizer
 
 	hover    hover
 	hoverKey analysis.KeyID

@@ -18,6 +18,7 @@ type told struct {
 	reconcile, compared story.Reconcile // the zero values let the story choose
 	function            int             // one of the path's functions, from 1, shown whole; 0 shows the marked ones
 	allLines, allEvents bool
+	field               string // whose statements are shown in place of the marked lines, or ""
 
 	timeline analysis.ReconcileID // what the other tabs had selected when the story was chosen
 }
@@ -31,6 +32,7 @@ type stories struct {
 	testName string
 	test     story.Test
 	touched  []*story.Story
+	failure  *story.Failure // nil unless the test failed, or called only helpers
 
 	current *story.Story
 	linesOf [2]story.Reconcile
@@ -45,9 +47,12 @@ func (m *Model) teller() *stories {
 		s.unfinished = s.Unfinished()
 	}
 	if s.testName != m.told.test {
-		s.testName, s.test, s.touched = m.told.test, story.Test{}, nil
+		s.testName, s.test, s.touched, s.failure, s.current = m.told.test, story.Test{}, nil, nil, nil
 		if test, err := s.FindTest(s.testName); err == nil && s.testName != "" {
 			s.test, s.touched = test, s.Touched(test)
+			if f := s.Failure(test); test.Bad() || f.Reconcile.Process == nil {
+				s.failure, s.touched = f, f.Stories
+			}
 		}
 	}
 	return s
@@ -55,21 +60,31 @@ func (m *Model) teller() *stories {
 
 // story returns the story of the selected object, or nil.
 func (m *Model) story() *story.Story {
-	s, until := m.teller(), story.End
-	if m.told.object.First == nil {
+	s, o := m.teller(), m.told.object
+	switch {
+	case o.First == nil:
 		return nil
-	}
-	if s.test.Process != nil {
-		until = s.test.Until()
-	}
-	if s.current == nil || s.current.Object != m.told.object || s.current.Until != until {
-		s.current = s.Tell(m.told.object, until)
+	case s.current != nil && s.current.Object == o:
+	case s.test.Process != nil:
+		s.current = s.Tell(s.BriefIn(s.test, o))
+	default:
+		s.current = s.Tell(s.Brief(o, story.End))
 	}
 	return s.current
 }
 
+// showsFailure reports whether the lines are those that explain a test's failure, because the user chose no others.
+func (m *Model) showsFailure() bool {
+	f, chosen := m.teller().failure, m.told.reconcile
+	isFirst := f != nil && (len(f.Stories) == 0 || f.Stories[0].Object == m.told.object)
+	return isFirst && (chosen.Process == nil || chosen == f.Reconcile)
+}
+
 // toldReconcile returns the reconcile whose lines are shown.
 func (m *Model) toldReconcile() story.Reconcile {
+	if m.showsFailure() {
+		return m.teller().failure.Reconcile
+	}
 	if s := m.story(); s != nil && m.told.reconcile.Process == nil {
 		return s.Last
 	}
@@ -77,6 +92,9 @@ func (m *Model) toldReconcile() story.Reconcile {
 }
 
 func (m *Model) toldLines() *story.Lines {
+	if m.showsFailure() && m.told.compared.Process == nil {
+		return m.teller().failure.Lines
+	}
 	s, of := m.teller(), [2]story.Reconcile{m.toldReconcile(), m.told.compared}
 	if s.lines == nil || s.linesOf != of {
 		s.linesOf, s.lines = of, s.Lines(of[0], of[1])
@@ -197,11 +215,13 @@ func (m *Model) actOnStory(msg Msg, n int) Effect {
 		n = places[i]
 		fallthrough
 	case "told":
-		t.reconcile, t.compared, t.function = m.reconcileOf(n), story.Reconcile{}, 0
+		t.reconcile, t.compared, t.function, t.field = m.reconcileOf(n), story.Reconcile{}, 0, ""
 	case "compare":
 		t.compared = m.reconcileOf(n)
 	case "function":
 		t.function = n
+	case "field":
+		t.field = msg.Value
 	case "all-lines":
 		t.allLines = true
 	case "all-events":
@@ -250,6 +270,11 @@ func (m *Model) applyStory(l link.Link) {
 	if len(named) == 0 {
 		m.missing = true
 		return
+	}
+	if i := slices.IndexFunc(s.touched, func(its *story.Story) bool { return slices.Contains(named, its.Object) }); i >= 0 {
+		named = []story.Object{s.touched[i].Object} // other tests' fakes have the name too
+	} else if i := slices.IndexFunc(named, func(o story.Object) bool { return o.Fake != "" && slices.Contains(s.Keys(o, m.a), m.key) }); i >= 0 {
+		named = named[i : i+1]
 	}
 	// Test binaries with an API server each can have objects with the same name.
 	near := cmp.Or(s.test.Process, m.a).FirstPeer

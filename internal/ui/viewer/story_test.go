@@ -106,3 +106,41 @@ func TestACaseDoesNotTellTheStoryBeforeItsAnswer(t *testing.T) {
 		t.Errorf("the question shows the story: %s", page)
 	}
 }
+
+func TestTheViewerShowsAFailureWithoutAManager(t *testing.T) {
+	s := synthetic.NewShop()
+	helper, direct := s.BeginFakeTest(1, "TestHelper"), s.BeginFakeTest(2, "TestDirect")
+	helper.Write(trace.VerbUpdate, "shop/web", "spec.other")
+	helper.End("", s.Writes)
+	direct.Call(0, s.Writes, "", func() { direct.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+	direct.Call(0, s.Early, "", func() {})
+	direct.Get("shop/web")
+	direct.End("size 1, want 2", 0)
+	data := encode(t, s.Rec)
+	u := open(t, data)
+	u.sees("Test failed: TestDirect", "size 1, want 2", "spec.size changed", "widget_controller.go:7 · sent the write")
+	u.reopens(data)
+	u.click("Reconcile #2")
+	u.sees("widget_controller.go:5 · returned here")
+	u.click("Timeline")
+	u.sees("The test called Reconcile for shop/web")
+	u.send("tab", loopTab)
+	u.sees("no informer or queue to draw")
+	u.send("test", "TestHelper")
+	u.sees("spec.other changed", "widget_controller.go:7 · sent the write")
+	u.reopens(data)
+}
+
+func TestAChangedFieldLeadsToItsStatements(t *testing.T) {
+	s := synthetic.NewShop()
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Writes, "", func() { test.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	test.End("wrong", 0)
+	u := visit(t, "rec=server").stream(encode(t, s.Rec), "loaded")
+	u.sees("Trace a changed field status.registered")
+	frame := trace.Frame{Func: "(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: 3}
+	answer, _ := json.Marshal(trace.Excerpt{Frame: frame, First: 3, Lines: strings.Split(synthetic.WidgetSource, "\n")[2:12]})
+	u.send("source", string(answer))
+	u.send("field", "status.registered")
+	u.sees("10 r.registered[name] = true sets this name")
+}

@@ -109,6 +109,10 @@ func (v *view) matchBar(in *dom.Node) {
 }
 
 func (v *view) diagram(in *dom.Node) {
+	if v.a.Controllers[v.controller].Direct {
+		in.Add("p.v-notice", v.t("diagram.direct"))
+		return
+	}
 	v.draw(v.Lang)
 	bar := in.Add("div.v-bar", "")
 	v.tool(bar, "‹", "event.previous", "next-event", -1, v.playhead > 1)

@@ -1,6 +1,7 @@
 package viewer
 
 import (
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,8 +23,9 @@ import (
 const (
 	maxCards                = 50
 	maxMenu                 = 2000 // tests or events
-	firstEvents, lastEvents = 2, 8
+	maxHistory              = 10
 	linesBefore, linesAfter = 12, 4 // around a marked line
+	linesBeforeFailure      = 5     // so that the marked line is on the first screen
 )
 
 func (v *view) tell(key string, args ...string) string { return text.In(v.Lang, "story."+key, args...) }
@@ -80,11 +82,10 @@ func (v *view) storyLists(in *dom.Node) {
 
 func (v *view) storyHeadline(h1 *dom.Node) {
 	switch s, test := v.story(), v.teller().test; {
+	case v.teller().failure != nil:
+		h1.Add("b", v.teller().Result(test))
 	case s != nil:
 		h1.Add("b", s.Headline)
-	case test.Process != nil:
-		h1.Add("b", v.teller().Result(test))
-		h1.Add("", " "+v.tell("test.untouched"))
 	default:
 		h1.Add("b", v.t("story.none"))
 	}
@@ -103,18 +104,50 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 		}
 		middle.Add("p.v-notice", strings.Join(t.LeadLines(t.test, t.Lead(t.test, found)), " · "))
 	}
-	s := v.story()
+	s, failure := v.story(), v.teller().failure
+	if failure != nil {
+		v.failure(middle, failure)
+	}
+	r := v.toldReconcile()
+	hasOnlyFailureLines := r.Process == nil && v.showsFailure() && failure.Lines != nil
+	if r.Process == v.a || hasOnlyFailureLines {
+		v.storyLines(panes.Add("section.v-ran", "").Set("aria-labelledby", "v-ran-title").Set("tabindex", "0"), r)
+	}
 	if s == nil {
 		return ""
 	}
+	if failure != nil {
+		middle.Add("p.v-subject", s.Headline)
+	}
 	v.storyFacts(middle.Add("dl.v-state", ""), s)
 	announcement = v.history(middle, s)
-	if r := v.toldReconcile(); r.Process == v.a {
-		v.storyLines(panes.Add("section.v-ran", "").Set("aria-labelledby", "v-ran-title"), r)
-	}
 	frame.Markup(middle.Add("p.v-small", "").Set("id", "v-keys"), v.t("keys.story"))
 	middle.Set("aria-describedby", "v-keys")
 	return explain.Join(s.Title(), announcement)
+}
+
+// failure shows a test's message, its last step, the last write, and what the reconciled object missed.
+func (v *view) failure(in *dom.Node, f *story.Failure) {
+	if len(f.Message) > 0 {
+		in.Add("pre.v-message", strings.Join(f.Message, "\n")).Set("translate", "no").Set("tabindex", "0")
+	}
+	if len(f.Facts) == 0 {
+		in.Add("p", v.tell("test.untouched"))
+		return
+	}
+	facts := slices.Clone(f.Facts)
+	for _, s := range f.Stories[:f.Main] {
+		for _, fact := range s.Facts {
+			if fact.Topic == "missed" && s.Object != v.told.object {
+				facts = append(facts, fact)
+			}
+		}
+	}
+	list := in.Add("dl.v-state", "")
+	for _, fact := range facts {
+		list.Add("dt", fact.Label)
+		list.Add("dd", fact.Text)
+	}
 }
 
 // storyFacts lists the facts, with one line for the state, and the warnings about the object.
@@ -143,19 +176,14 @@ func (v *view) history(in *dom.Node, s *story.Story) (selected string) {
 	}
 	in.Add("h2", v.tell("history"))
 	list, current := in.Add("ol.v-history", ""), v.toldEvent()
-	resume := len(s.History) - lastEvents
-	if current >= firstEvents {
-		resume = min(resume, current)
-	}
+	limit, hidden := maxHistory, 0
 	if v.told.allEvents {
-		resume = len(s.History) - maxMenu
+		limit = maxMenu
 	}
-	resume = max(resume, len(s.History)-maxMenu)
+	shown := story.Shown(s.History, limit)
 	for i, e := range s.History {
-		if resume > firstEvents+1 && i >= firstEvents && i < resume {
-			if i == firstEvents {
-				button(list.Add("li", ""), "v-link v-hidden", v.count("more", resume-firstEvents), "all-events", 0).Flag("aria-disabled", v.told.allEvents)
-			}
+		if !shown[i] && i != current {
+			hidden++
 			continue
 		}
 		item := list.Add("li", "").Set("data-kind", e.Kind).Flag("data-bad", e.Bad)
@@ -175,6 +203,9 @@ func (v *view) history(in *dom.Node, s *story.Story) (selected string) {
 			selected = explain.Join(e.Title, e.Detail)
 		}
 	}
+	if hidden > 0 {
+		button(list.Add("li", ""), "v-link v-hidden", v.count("more", hidden), "all-events", 0).Flag("aria-disabled", v.told.allEvents)
+	}
 	return selected
 }
 
@@ -182,15 +213,17 @@ func (v *view) history(in *dom.Node, s *story.Story) (selected string) {
 func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	l, number := v.toldLines(), strconv.Itoa(int(v.a.Reconciles[r.ID].Number))
 	controller := &v.a.Controllers[v.a.Keys[v.a.Reconciles[r.ID].Key].Controller]
-	in.Add("h2.v-pair", v.t("story.lines", "number", number)).Set("id", "v-ran-title").Add("span.v-small", name(controller.Name))
-	all := l.Path.Funcs()
-	marks := map[codepath.Func]int{}
-	for _, m := range l.Marks {
-		marks[m.Func]++
+	title := v.t("story.lines", "number", number)
+	if v.showsFailure() {
+		title = v.teller().failure.LinesTitle
 	}
-	// A function with a branch and a return made the decision, so it comes first.
-	shown := slices.DeleteFunc(slices.Clone(all), func(f codepath.Func) bool { return marks[f] == 0 })
-	slices.SortStableFunc(shown, func(a, b codepath.Func) int { return marks[b] - marks[a] })
+	in.Add("h2.v-pair", title).Set("id", "v-ran-title").Add("span.v-small", name(controller.Name))
+	if v.fieldMenu(in, r); v.told.field != "" {
+		v.field(in, l.Path)
+		return
+	}
+	v.teller().MarkErrorText(l, v.excerpt)
+	all, shown := l.Path.Funcs(), l.Marked()
 	whole := v.told.function >= 1 && v.told.function <= len(all)
 	if whole {
 		shown = all[v.told.function-1 : v.told.function]
@@ -212,9 +245,16 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	if len(all) > 1 {
 		functions := menu(in, "function", v.t("story.function"), strconv.Itoa(v.told.function))
 		functions.Add("option", v.count("story.functions", len(all))).Set("value", "0")
+		files := map[string]*dom.Node{}
 		for i, f := range all {
-			functions.Add("option", name(f.Name)).Set("value", strconv.Itoa(i+1))
+			if files[f.File] == nil {
+				files[f.File] = functions.Add("optgroup", "").Set("label", name(path.Base(f.File)))
+			}
+			files[f.File].Add("option", name(f.Name)).Set("value", strconv.Itoa(i+1))
 		}
+	}
+	if r.Process == nil {
+		return
 	}
 	if len(all) > 0 {
 		v.compareMenu(in, r)
@@ -253,8 +293,14 @@ func (v *view) function(in *dom.Node, l *story.Lines, f codepath.Func, whole boo
 		in.Add("p.v-small", notice)
 		return false
 	}
+	before, signature := linesBefore, true
+	if v.showsFailure() {
+		before, signature = linesBeforeFailure, false
+	}
 	near := func(i int) bool {
-		return whole || i == 0 || slices.ContainsFunc(lines[max(0, i-linesAfter):min(len(lines), i+linesBefore+1)], func(line story.Line) bool { return line.Mark.Kind != "" })
+		isSignature := i == 0 && signature
+		around := lines[max(0, i-linesAfter):min(len(lines), i+before+1)]
+		return whole || isSignature || slices.ContainsFunc(around, func(line story.Line) bool { return line.Mark.Kind != "" })
 	}
 	box := in.Add("div.v-code", "").Set("translate", "no")
 	for i := 0; i < len(lines); i++ {

@@ -26,7 +26,9 @@ type ProcessHooks interface {
 	NewInformer(example any) InformerHooks
 	// Request returns nil if the response is not recorded.
 	Request(ctx context.Context, request APIRequest) RequestHooks
-	// Watched reports an object from a watch of Secrets, before the program receives it.
+	// FakeRequest is like Request for the call of a fake.
+	FakeRequest(ctx context.Context, call *FakeCall) RequestHooks
+	// Watched reports an object from a watch of Secrets or in a fake's store, before the program receives it.
 	Watched(object any)
 	// Selected reports how many objects of the goroutine's last cache List a label selector kept.
 	Selected(selector interface{ String() string }, count int)
@@ -165,6 +167,9 @@ type APIResponse struct {
 	Body     []byte
 	Warnings []string
 	Fields   []string // that the error's status names as its causes
+	// Decode returns the JSON form of Body, or nil. It can be nil.
+	Decode func() map[string]any
+	Fake   FakeResult
 }
 
 // APIError is an error with its HTTP status. Code is 0 if there was no response.

@@ -177,7 +177,7 @@ func (r *recorder) emit(e traceEvent) int64 {
 	} else if e.key != "" {
 		key = r.text(shortKey(e.key))
 	}
-	r.active = r.active || e.op != opTestBegin && e.op != opTestEnd
+	r.active = r.active || e.op != opTestBegin && e.op != opTestEnd && e.op != opTestDetail
 	r.seq++
 	seq := r.seq
 	if e.op == opIdleCall {

@@ -33,6 +33,8 @@ type PlannedFault struct {
 const (
 	TallyStarted   = "started"
 	TallyReconcile = "reconcile"
+	TallyDirect    = "direct" // a test called Reconcile
+	TallyFake      = "fake"   // a fake got a write outside such a call
 	TallyWrite     = "write"  // in a reconcile; the text is the call site
 	TallyServer    = "server" // the URL is not allowed
 	TallyNamed     = "named"  // a write came from the call site that the user named
@@ -41,6 +43,7 @@ const (
 
 // faultObserver receives calls under the recorder's lock.
 type faultObserver interface {
+	calledDirectly()
 	reconciled(s *workScope)
 	shutDown(q *queueMirror)
 }

@@ -82,10 +82,14 @@ const (
 	opFaultInject      = 226
 	opFaultRelease     = 227
 	opFaultSkip        = 228
+	opDirectBegin      = 229
+	opDirectEnd        = 230
+	opObjectSeen       = 231
+	opTestDetail       = 232
 )
 
-// hooksRevision tells readers that the supplementary ops and the status of objects are recorded.
-const hooksRevision = 3
+// hooksRevision tells readers that the supplementary ops, the status of objects, direct calls and fakes are recorded.
+const hooksRevision = 4
 
 // Flags and enumerations of the format.
 const (
@@ -107,7 +111,9 @@ const (
 
 	verbCreate, verbUpdate, verbPatch, verbApply, verbDelete, verbDeleteCollection = 1, 2, 3, 4, 5, 6
 
-	writeDryRun, writeGenerateName, writeFinalized = 1, 2, 1
+	writeDryRun, writeGenerateName, writeFinalized, writeUnchanged = 1, 2, 1, 2
+
+	seenRemoved, seenWritten = 1, 2
 
 	readList, readByInformer = 1, 2
 

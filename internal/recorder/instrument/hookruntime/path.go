@@ -61,22 +61,27 @@ func (r *recorder) closePath(s *workScope) {
 	}
 }
 
+// discardPath closes a path, and keeps its set for another.
+func (r *recorder) discardPath(s *workScope) {
+	r.closePath(s)
+	if s.path != nil && len(r.idleSets) < maxIdleSets && s.path.state.Load()>>32 < 1<<32-3 {
+		r.idleSets = append(r.idleSets, s.path)
+	}
+	s.path = nil
+}
+
 // pathID ends the path of a reconcile, and returns its site or 0.
 func (r *recorder) pathID(s *workScope) int64 {
 	set := s.path
 	if set == nil {
 		return 0
 	}
-	r.closePath(s)
-	s.path = nil
+	r.discardPath(s) // nothing reuses the set while the caller holds the lock
 	state, key := set.state.Load(), r.pathKey[:0]
 	for n := uint32(0); n < uint32(state) && n < maxPathBlocks; n++ {
 		if word := set.order[n].Load(); word>>32 == state>>32 {
 			key = binary.LittleEndian.AppendUint32(key, uint32(word))
 		}
-	}
-	if len(r.idleSets) < maxIdleSets && state>>32 < 1<<32-3 {
-		r.idleSets = append(r.idleSets, set)
 	}
 	truncated := uint32(state) > maxPathBlocks
 	r.pathKey = append(key, byte(bitIf(truncated, 1)))

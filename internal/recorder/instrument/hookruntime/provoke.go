@@ -19,8 +19,10 @@ const (
 	skipServer, skipSite, skipBusy = 1, 2, 3
 )
 
+const injectedMessage = "informerscope injected this error (run --provoke errors)"
+
 const injectedStatus = `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"InternalError","code":500,` +
-	`"message":"Internal error occurred: informerscope injected this error (run --provoke errors)"}`
+	`"message":"Internal error occurred: ` + injectedMessage + `"}`
 
 // faultBudget limits the faults of one kind at one call site: in all, for one key, and the holds that
 // reach maxHold, as they do if a controller polls its cache.
@@ -57,6 +59,20 @@ type writeSite struct {
 	planned []int // indexes of the plan's faults that apply
 	skipped [skipBusy + 1]bool
 	spent   [FaultErrors + 1]spentBudget
+	// tests counts the tests that reached it, up to lastTest. The light budget is renewed in the 2nd, 4th, 8th and
+	// so on, so that the first tests of a suite do not get all the faults.
+	tests, lastTest int64
+	renewals        int
+}
+
+func (site *writeSite) reachedIn(test int64) {
+	if test <= site.lastTest {
+		return
+	}
+	site.tests, site.lastTest = site.tests+1, test
+	if site.tests == 2<<site.renewals {
+		site.renewals++
+	}
 }
 
 type spentBudget struct {
@@ -121,6 +137,11 @@ func (p *provoker) Begin(add func()) {
 	}
 }
 
+func (p *provoker) calledDirectly() {
+	p.tally(TallyDirect, "")
+	p.statePlan()
+}
+
 // statePlan records the plan once per segment.
 func (p *provoker) statePlan() {
 	if !p.r.needs(&p.stated) {
@@ -176,11 +197,25 @@ func (p *provoker) Send(request hook.RequestHooks) []byte {
 func (p *provoker) choose(m *requestMirror) *injectedFault {
 	r, s := p.r, m.scope
 	defer r.lock().unlock()
-	if s.addAgain == nil || r.scopes[s.labels] != s || s.queue.shut || r.broken {
+	if m.fake != nil && s.direct == nil { // a test of a fake often takes one key, and would not take its retry
+		p.tally(TallyFake, "")
+		p.statePlan()
+		return nil
+	}
+	canRunAgain := s.addAgain != nil || s.direct != nil && s.direct.attempts < maxDirectAttempts
+	if !canRunAgain || r.scopes[s.labels] != s || s.queue.shut || r.broken {
 		return nil // not in a reconcile, or no longer
 	}
 	p.statePlan()
-	site, key, server := p.siteOf(m), faultKey{s.queue, s.key}, serverName(m.request.URL, m.target.cluster)
+	site, key, server := p.siteOf(m), faultKey{s.queue, s.key}, m.target.cluster
+	if m.fake == nil {
+		server = serverName(m.request.URL, m.target.cluster)
+	}
+	test := r.testIDs // the latest, because a manager's reconcile belongs to none
+	if s.direct != nil {
+		test = s.direct.test.id
+	}
+	site.reachedIn(test)
 	event := func(e traceEvent) int64 {
 		e.part, e.key, e.actor, e.cause, e.site = &s.queue.part, s.key, s.actor, m.seq, r.siteID(m.site)
 		return r.emit(e)
@@ -196,7 +231,7 @@ func (p *provoker) choose(m *requestMirror) *injectedFault {
 	last := p.current[key]
 	isRetry := last != nil && last.kind == FaultErrors && last.reconcile != s && last.site == site && last.object == m.sent.key
 	switch {
-	case !p.allows(server):
+	case m.fake == nil && !p.allows(server):
 		p.tally(TallyServer, server)
 		return skip(skipServer, server)
 	case len(site.planned) == 0:
@@ -207,12 +242,17 @@ func (p *provoker) choose(m *requestMirror) *injectedFault {
 	delete(p.current, key)
 	for _, index := range site.planned {
 		planned := p.plan.Faults[index]
-		if isRetry && planned.Kind == FaultErrors || !p.spend(site, planned, key) {
+		hasNoWatch := s.direct != nil && planned.Kind == FaultStale
+		wouldFailTwice := isRetry && planned.Kind == FaultErrors
+		if hasNoWatch || wouldFailTwice || !p.spend(site, planned, key) {
 			continue
 		}
 		f := &injectedFault{kind: planned.Kind, reconcile: s, site: site, object: m.sent.key}
 		f.seq = event(traceEvent{op: opFaultInject, after: f.kind})
 		p.current[key] = f
+		if s.direct != nil {
+			s.direct.injected = injectedMessage
+		}
 		p.tally(TallyFault, strconv.Itoa(index))
 		if f.kind == FaultStale {
 			p.hold(f, server)
@@ -225,6 +265,8 @@ func (p *provoker) choose(m *requestMirror) *injectedFault {
 // spend takes one fault from the budget of a call site, if any is left.
 func (p *provoker) spend(site *writeSite, planned PlannedFault, key faultKey) bool {
 	budget, spent := lightBudgets[planned.Kind], &site.spent[planned.Kind]
+	budget.total *= 1 + site.renewals
+	budget.perKey *= 1 + site.renewals // tests reuse names
 	if p.plan.Thorough || planned.Site != "" {
 		budget = thoroughBudgets[planned.Kind]
 	}

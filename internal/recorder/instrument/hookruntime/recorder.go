@@ -4,9 +4,6 @@
 // One mutex orders all events. The recorder mirrors the state of each queue and informer, so it
 // can write a snapshot without taking client-go's locks. It reads an object only before the
 // object enters the store, because a controller may mutate it afterwards.
-//
-// Size: a vendored client-go cannot gain packages, so the runtime must be one package that can be
-// merged into util/workqueue.
 package hookruntime
 
 import (
@@ -64,6 +61,7 @@ type recorder struct {
 	lifecycleState
 	pathState
 	testState
+	seenState
 	faults faultObserver // nil unless faults are on
 }
 
@@ -101,8 +99,10 @@ func StartRecording() hook.ProcessHooks {
 			fmt.Fprintf(os.Stderr, "informerscope: %s=%q is neither true nor false; field values are not recorded\n", EnvValues, text)
 		}
 	}
+	r.beginSegment() // again, because the header says whether values are recorded
 	markHook, testHook, specHook = markBlock, r.test, r.reportSpec
-	go r.watchdog()
+	failureHook, isDirectHook, directHook = r.reportFailure, r.isDirect, r.callDirectly
+	r.scheduleWatchdog(1)
 	return r
 }
 

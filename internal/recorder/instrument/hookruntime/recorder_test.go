@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/goleak"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -279,5 +280,13 @@ func TestReusedQueueEntriesKeepTheirKeys(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got the keys %q, want %q", got, want)
+	}
+}
+
+func TestRecordingLeavesNoGoroutine(t *testing.T) {
+	defer goleak.VerifyNone(t, goleak.IgnoreCurrent())
+	t.Setenv(EnvRecord, t.TempDir())
+	if StartRecording() == nil {
+		t.Error("recording did not start")
 	}
 }

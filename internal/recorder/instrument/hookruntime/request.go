@@ -34,7 +34,10 @@ type requestMirror struct {
 	site      *callSite
 	scope     *workScope
 	userAgent string
-	unsent    bool // the error is an injected one, so it quotes no Secret
+	unsent    bool         // the error is an injected one, so it quotes no Secret
+	fake      *fakeRequest // nil for a real API server
+	test      *testRun     // that makes the request outside a reconcile, or nil
+	uncached  bool         // see standsInForInformer
 }
 
 func (r *recorder) Request(ctx context.Context, request hook.APIRequest) hook.RequestHooks {
@@ -63,7 +66,7 @@ func (r *recorder) Request(ctx context.Context, request hook.APIRequest) hook.Re
 	case write:
 		m.sent = describeWrite(*target, request)
 	default:
-		m.sent = traceEvent{op: opReadSend, key: objectKey(target.namespace, target.name), after: bitIf(target.name == "", readList)}
+		m.sent = describeRead(*target)
 	}
 	defer r.Adopt(ctx)()
 	if write && request.Object != nil {
@@ -98,6 +101,9 @@ func (m *requestMirror) send() (test *testRun, before int64) {
 	if e.part = r.servers[id]; e.part == nil {
 		name, _, _ := strings.Cut(target.resource, ".")
 		e.part = &tracePart{kind: "server", suffix: "-server", component: &traceComponent{Kind: "resource", Name: name, Resource: target.resource, Cluster: target.cluster}}
+		if m.fake != nil {
+			m.learnKind(m.fake.Kind)
+		}
 		if r.definePart(e.part) {
 			r.servers[id] = e.part
 		}
@@ -110,8 +116,10 @@ func (m *requestMirror) send() (test *testRun, before int64) {
 	m.site, m.scope = r.caller(), s
 	e.cause, e.actor, e.val, e.site = s.seq, s.actor, r.text(query), r.siteID(m.site)
 	if test = r.testOf(s, m.site); test != nil {
-		e.b = test.id
+		e.b, m.test = test.id, test
+		test.noteRequest(m.site, r.now-1)
 	}
+	m.uncached = m.fake == nil && r.standsInForInformer(e.part, target)
 	m.seq = r.emit(*e)
 	return test, r.now - 1
 }
@@ -159,10 +167,16 @@ func (m *requestMirror) Done(response hook.APIResponse) {
 			m.warn(r.redactMessage(warning))
 		}
 	}
-	if m.sent.op == opWriteSend {
-		m.endWrite(response, text)
-	} else {
+	switch {
+	case m.sent.op != opWriteSend:
 		m.endRead(response, text)
+	case m.fake != nil:
+		m.endFakeWrite(response, text)
+	default:
+		m.endWrite(response, text)
+	}
+	if m.uncached {
+		m.seeResponse(response)
 	}
 }
 
@@ -171,6 +185,7 @@ func (m *requestMirror) Done(response hook.APIResponse) {
 func (m *requestMirror) addReceivedSecret(response hook.APIResponse) bool {
 	if response.Err == nil {
 		m.r.secrets.addBody(response.Body)
+		m.addFakeSecrets(response.Fake)
 		return false
 	}
 	if m.request.Method == "GET" || response.Code == 0 || response.Code == 404 || response.Code == 409 {
@@ -211,9 +226,12 @@ func (m *requestMirror) warn(text string) {
 func (m *requestMirror) endRead(response hook.APIResponse, errorText string) {
 	count := bitIf(response.Err == nil, 1)
 	if count == 1 && m.sent.after&readList != 0 {
-		count = countItems(response.Body)
+		count = countItems(response.Body) + int64(len(response.Fake.Items))
 	}
 	defer m.r.lock().unlock()
+	if m.test != nil && m.test.message == "" && m.test.unwinding == 0 {
+		m.test.readsSecret = m.target.secrets && count > 0
+	}
 	m.emit(traceEvent{op: opReadDone, key: m.sent.key, a: int64(response.Code), b: count, val: m.r.text(errorText)})
 }
 
@@ -255,6 +273,10 @@ func (m *requestMirror) emitManager() {
 	}
 	r.fieldManagers[m.sent.part] = manager
 	m.emit(traceEvent{op: opWriteManager, val: r.text(shortKey(name))})
+}
+
+func describeRead(target apiTarget) traceEvent {
+	return traceEvent{op: opReadSend, key: objectKey(target.namespace, target.name), after: bitIf(target.name == "", readList)}
 }
 
 func describeWrite(target apiTarget, request hook.APIRequest) traceEvent {

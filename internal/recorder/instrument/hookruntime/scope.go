@@ -29,10 +29,11 @@ type workScope struct {
 	seq, actor      int64 // of the event that began a reconcile or handler call
 	since, sampleAt int64
 	key             string
-	shadows         []*shadow // of the cached objects that a reconcile has read
-	path            *pathSet  // of a reconcile
-	slot            *pathSlot // while the markers add to path
-	addAgain        func()    // adds the key of a reconcile, if faults are on
+	shadows         []*shadow   // of the cached objects that a reconcile has read
+	path            *pathSet    // of a reconcile
+	slot            *pathSlot   // while the markers add to path
+	addAgain        func()      // adds the key of a reconcile, if faults are on
+	direct          *directCall // of a reconcile that a test called
 
 	// At most one of these is set.
 	queue    *queueMirror    // a reconcile
@@ -122,11 +123,14 @@ func (r *recorder) Reconcile(ctx context.Context, id string, workers int) (conte
 		setGoroutineLabels(s.labels) // pprof.Do does not restore them
 		r.stopPath(s)
 		text := r.errorText(result.Err)
-		flags := bitIf(result.Err != nil, resultError) | bitIf(result.Terminal, resultTerminal) |
-			bitIf(strings.HasPrefix(text, "panic: "), resultPanic) | bitIf(result.Requeue, resultRequeue)
 		defer r.lock().unlock()
-		r.emit(traceEvent{op: opReconcileEnd, part: &s.queue.part, key: s.key, cause: s.seq, actor: s.actor, val: r.text(text), a: int64(result.RequeueAfter), after: flags})
+		r.emit(traceEvent{op: opReconcileEnd, part: &s.queue.part, key: s.key, cause: s.seq, actor: s.actor, val: r.text(text), a: int64(result.RequeueAfter), after: resultFlags(result, text)})
 	}
+}
+
+func resultFlags(result hook.ReconcileResult, errorText string) int64 {
+	return bitIf(result.Err != nil, resultError) | bitIf(result.Terminal, resultTerminal) |
+		bitIf(strings.HasPrefix(errorText, "panic: "), resultPanic) | bitIf(result.Requeue, resultRequeue)
 }
 
 // stopPath keeps an Error method and a rate limiter out of the path of a reconcile that has returned.

@@ -104,10 +104,20 @@ func (s *secretSet) addObject(object any) {
 		for name := range data {
 			s.addEncoded(textIn(data, name))
 		}
+		plain := mapIn(u.UnstructuredContent(), "stringData") // a fake keeps it
+		for name := range plain {
+			s.addValue([]byte(textIn(plain, name)))
+		}
 	} else if field := fieldOf(reflect.ValueOf(object), "Data"); field.IsValid() {
 		data, _ := field.Interface().(map[string][]byte)
 		for _, value := range data {
 			s.addValue(value)
+		}
+	}
+	if field := fieldOf(reflect.ValueOf(object), "StringData"); field.IsValid() {
+		plain, _ := field.Interface().(map[string]string)
+		for _, value := range plain {
+			s.addValue([]byte(value))
 		}
 	}
 }
@@ -115,6 +125,9 @@ func (s *secretSet) addObject(object any) {
 // Watched sees an object before an informer's transform does, and also without an informer.
 func (r *recorder) Watched(object any) {
 	defer r.recoverSecrets()
+	if !indirect(reflect.ValueOf(object)).IsValid() {
+		return
+	}
 	r.secrets.addObject(object)
 	if meta, ok := object.(interface{ GetAnnotations() map[string]string }); ok {
 		r.secrets.addJSON([]byte(meta.GetAnnotations()[lastApplied]), 1)

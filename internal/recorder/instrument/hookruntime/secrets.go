@@ -8,6 +8,7 @@ import (
 	"sort"
 	"strings"
 	"sync"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -84,11 +85,25 @@ func (s *secretSet) addEncoded(encoded string) {
 	s.add(encoded)
 }
 
+// foldSpaces makes white space equal to "_", which stands for it in the name of a subtest.
+var foldSpaces = strings.NewReplacer(" ", "_", "\t", "_", "\n", "_", "\v", "_", "\f", "_", "\r", "_")
+
+func underscoreSpace(c rune) rune {
+	if unicode.IsSpace(c) {
+		return '_'
+	}
+	return c
+}
+
 // add reports whether the text is new.
 func (s *secretSet) add(text string) bool {
 	if len(text) < minSecretBytes {
 		return false
 	}
+	if inTestName := strings.Map(underscoreSpace, text); len(inTestName) < len(text) { // it has a space beyond ASCII
+		s.add(inTestName)
+	}
+	text = foldSpaces.Replace(text)
 	hash := secretHash(text)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -213,6 +228,7 @@ func (s *secretSet) find(text string, end int) (spans []textSpan, ok bool) {
 		return nil, !s.incomplete || text == ""
 	}
 	eachUnescaping(text, func(u unescapedText) {
+		u.text = foldSpaces.Replace(u.text)
 		for i := 0; i+minSecretBytes <= len(u.text) && u.origin(i) < end; i++ {
 			if n := s.longestAt(u.text[i:]); n > 0 {
 				spans = append(spans, textSpan{u.origin(i), u.origin(i + n)})

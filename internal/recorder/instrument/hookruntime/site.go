@@ -27,6 +27,7 @@ type callSite struct {
 	own    int          // the index of the first frame in the user's module, or 0
 	panics bool         // the code runs as a deferred call during a panic
 	exits  bool         // or during runtime.Goexit
+	fails  bool         // or during Ginkgo's Fail
 	inTest *callSite    // only the frames in test files, or nil
 }
 
@@ -100,8 +101,13 @@ func (r *recorder) siteOf(frames *runtime.Frames) *callSite {
 	for more := true; more; {
 		var f runtime.Frame
 		f, more = frames.Next()
+		if strings.HasSuffix(f.Function, attemptFunction) {
+			s.trimDirectCall()
+			break
+		}
 		s.panics = s.panics || f.Function == panicFunction
 		s.exits = s.exits || f.Function == "runtime.Goexit"
+		s.fails = s.fails || f.Function == "github.com/onsi/ginkgo/v2.Fail"
 		// An Add from source.Channel has no frame of the user's.
 		fromChannel := len(s.Frames) == 0 && strings.Contains(f.Function, "/pkg/source.(*channel")
 		if !fromChannel && (f.Function == "" || isLibraryCode(f.Function, f.File)) {
@@ -122,6 +128,22 @@ func (r *recorder) siteOf(frames *runtime.Frames) *callSite {
 		}
 	}
 	return s
+}
+
+// trimDirectCall leaves the frames that a manager's reconcile would have, so that a call site is the same in every
+// test. It removes the call through package reflect, and the test's wrappers around the client.
+func (s *callSite) trimDirectCall() {
+	var kept []stackFrame
+	for _, f := range s.Frames {
+		if strings.HasSuffix(f.File, "_test.go") {
+			kept, s.own = nil, 0
+		} else if !strings.HasPrefix(f.Func, "reflect.") {
+			kept = append(kept, f)
+		}
+	}
+	if s.own < len(kept) {
+		s.Frames = kept
+	}
 }
 
 // inModule reports whether a function is in package main or in a package of the module.

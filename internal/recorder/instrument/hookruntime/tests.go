@@ -3,6 +3,7 @@ package hookruntime
 import (
 	"fmt"
 	"reflect"
+	"sync/atomic"
 	"time"
 	_ "unsafe" // for go:linkname
 )
@@ -19,9 +20,11 @@ var specHook func(report any, ended bool)
 const maxHeldBytes = 4 << 20
 
 type testState struct {
-	tests   map[testingT]bool // that are running
-	testIDs int64
-	spec    *testRun // Ginkgo runs one spec at a time in each process
+	tests     map[testingT]*testRun // that are running
+	hasTests  atomic.Bool
+	testIDs   int64
+	testPaths int      // that are open
+	spec      *testRun // Ginkgo runs one spec at a time in each process
 	// active is false while there are only events of tests. Such a process, which runs unit tests, writes no files.
 	active bool
 }
@@ -35,12 +38,14 @@ type testingT interface {
 }
 
 type testRun struct {
-	t        testingT // nil for a spec
-	id       int64
-	name     string
-	failed   bool
-	decided  int64 // when it was seen to have failed, or when its body returned
-	failedAt *callSite
+	t           testingT // nil for a spec
+	id          int64
+	name        string
+	failed      bool
+	decided     int64 // when it was seen to have failed, or when its body returned
+	failedAt    *callSite
+	controllers map[string]*queueMirror // that it has called directly, by name
+	testDetail
 }
 
 func (r *recorder) beginTest(run *testRun, at *callSite) {
@@ -72,6 +77,7 @@ func (r *recorder) test(value any) (returned func()) {
 	t.Cleanup(func() { // the first cleanup runs last, after all subtests
 		r.checkFailure(run, r.clock())
 		skipped := t.Skipped()
+		r.emitDetail(run)
 		defer r.lock().unlock()
 		delete(r.tests, t)
 		r.leave(s)
@@ -84,7 +90,7 @@ func (r *recorder) test(value any) (returned func()) {
 		if !run.failed {
 			run.failed, run.decided = site.panics, r.now
 		}
-		if run.failed && (site.panics || site.exits) {
+		if run.failed && run.failedAt == nil && (site.panics || site.exits) {
 			run.failedAt = site.inTest
 		}
 	}
@@ -94,16 +100,18 @@ func (r *recorder) test(value any) (returned func()) {
 func (r *recorder) enterTest(t testingT, name string) *workScope {
 	defer r.lock().unlock()
 	outer := r.peekScope().test
-	if r.tests[t] || outer != nil && outer.name == name { // synctest.Test makes a second T with the same name
+	if r.tests[t] != nil || outer != nil && outer.name == name { // synctest.Test makes a second T with the same name
 		return nil
 	}
 	if r.tests == nil {
-		r.tests = map[testingT]bool{}
+		r.tests = map[testingT]*testRun{}
 	}
-	r.tests[t] = true
 	s := &workScope{test: &testRun{t: t, name: name}}
 	r.beginTest(s.test, r.caller().inTest)
 	r.enter(s)
+	r.tests[t] = s.test
+	r.hasTests.Store(true)
+	r.openTestPath(s.test, s)
 	return s
 }
 
@@ -130,17 +138,31 @@ func (r *recorder) testOf(s *workScope, site *callSite) *testRun {
 	return s.test
 }
 
+// runningTest returns the test of the goroutine, or nil.
+func (r *recorder) runningTest() *testRun {
+	if r.spec != nil {
+		return r.spec
+	}
+	return r.peekScope().test
+}
+
 // reportSpec takes Ginkgo's SpecReport before and after each spec.
 func (r *recorder) reportSpec(report any, ended bool) {
 	v := reflect.ValueOf(report)
 	state := fmt.Sprint(fieldOf(v, "State"))
 	skipped := state == "skipped" || state == "pending"
 	name := r.secrets.redact(report.(interface{ FullText() string }).FullText(), maxErrorBytes)
+	if ended {
+		r.endSpecDetail(fieldOf(v, "Failure"), !skipped && state != "passed")
+	}
 	defer r.lock().unlock()
 	switch run := r.spec; {
 	case !ended && !skipped:
 		r.spec = &testRun{name: name}
 		r.beginTest(r.spec, specSite(fieldOf(v, "LeafNodeLocation")))
+		if suite := r.peekScope(); suite.test != nil { // a spec's goroutines have the labels of its suite
+			r.openTestPath(r.spec, suite)
+		}
 	case ended && run != nil:
 		r.spec, run.decided = nil, r.now
 		if run.failed = !skipped && state != "passed"; run.failed {
@@ -148,6 +170,9 @@ func (r *recorder) reportSpec(report any, ended bool) {
 			run.failedAt = specSite(fieldOf(failure, "Location"))
 			if at := fieldOf(fieldOf(failure, "TimelineLocation"), "Time"); at.IsValid() && !at.IsZero() {
 				run.decided -= int64(time.Since(at.Interface().(time.Time)))
+			}
+			if run.unwinding != 0 && run.unwinding < run.decided { // Ginkgo takes the time after the deferred calls
+				run.decided = run.unwinding
 			}
 		}
 		r.endTest(run, skipped)

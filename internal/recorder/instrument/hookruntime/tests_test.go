@@ -5,6 +5,7 @@ import (
 	"os"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -120,5 +121,17 @@ func TestSpecs(t *testing.T) {
 	}
 	if spec := codepath.Tests(rec)[1]; spec.Declared.Line != 5 || spec.Decided >= events(rec, trace.WriteSend)[0].At {
 		t.Errorf("%+v does not fail before its cleanup", spec)
+	}
+}
+
+func TestSecretInTheNameOfASubtest(t *testing.T) {
+	for _, value := range []string{"open the door", "open_the door\tnow", "open\u3000the door", "open the\x01door"} {
+		var secrets secretSet
+		secrets.addValue([]byte(value))
+		t.Run(value, func(t *testing.T) {
+			if got := secrets.redact(t.Name(), maxErrorBytes); strings.Contains(got, "door") {
+				t.Errorf("recorded %q", got)
+			}
+		})
 	}
 }

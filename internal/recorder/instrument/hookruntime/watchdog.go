@@ -16,15 +16,16 @@ const (
 	maxStackFrames = 32
 )
 
-func (r *recorder) watchdog() {
-	for tick := 1; ; tick++ {
-		time.Sleep(time.Second)
+// scheduleWatchdog uses a timer, because a goroutine that sleeps would fail a test's check for leaked goroutines.
+func (r *recorder) scheduleWatchdog(tick int) {
+	time.AfterFunc(time.Second, func() {
 		r.heartbeat()
 		if tick%slowTicks == 0 {
 			r.resume()
 			r.sampleStacks()
 		}
-	}
+		r.scheduleWatchdog(tick + 1)
+	})
 }
 
 // heartbeat shows how long unfinished work or a deletion has lasted. An idle process records nothing.

@@ -25,18 +25,24 @@ type writeClass struct {
 
 // compareResponse returns how the stored object differs from what a write sent, or nil.
 func (m *requestMirror) compareResponse(response hook.APIResponse, stored *objectVersion) *objectDiff {
-	verb, warned := m.sent.before, len(response.Warnings) > 0
-	switch {
-	case m.target.secrets, stored.rv == "", len(response.Body) > maxComparedBytes:
-		return nil
-	case verb == verbDelete, verb == verbCreate && !warned:
-		return nil
-	case m.target.subresource != "" && m.target.subresource != "status":
-		return nil
-	case !m.r.sample(writeClass{m.site, m.sent.part, rvNumber(stored.rv) == m.sent.a, warned}):
+	if stored.rv == "" || len(response.Body) > maxComparedBytes || !m.isCompared(rvNumber(stored.rv) == m.sent.a, len(response.Warnings) > 0) {
 		return nil
 	}
-	sent, returned := m.fieldsOf(m.request.Body), m.fieldsOf(response.Body)
+	return m.compareBodies(response.Body)
+}
+
+func (m *requestMirror) isCompared(noOp, warned bool) bool {
+	switch verb := m.sent.before; {
+	case m.target.secrets, verb == verbDelete, verb == verbCreate && !warned:
+		return false
+	case m.target.subresource != "" && m.target.subresource != "status":
+		return false
+	}
+	return m.r.sample(writeClass{m.site, m.sent.part, noOp, warned})
+}
+
+func (m *requestMirror) compareBodies(stored []byte) *objectDiff {
+	verb, sent, returned := m.sent.before, m.fieldsOf(m.request.Body), m.fieldsOf(stored)
 	if sent == nil || returned == nil { // such as a JSON patch
 		return nil
 	}

@@ -1,0 +1,71 @@
+package origin
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
+)
+
+const code = `func sync(web *Web) {
+	label := web.Name
+	limit := web.Spec.Max
+	ready, name := count(web.Pods, limit, label)
+	if web.Paused {
+		ready = 0 // did not run
+	}
+	web.Status.Ready = ready
+	child := apply().
+		WithName(name)
+	set(&web.Status.Conditions, Condition{
+		Ready: true,
+	})
+}
+func count(pods []Pod, most int, label string) (n int, name string) {
+	for _, pod := range pods {
+		if pod.Index > most {
+			continue
+		}
+		n++
+	}
+	name = label + "-child"
+	return
+}`
+
+func TestOf(t *testing.T) {
+	sync, count := codepath.Func{First: 1, End: 14}, codepath.Func{First: 15, End: 24}
+	path := codepath.Path{Blocks: []codepath.Block{{Func: sync, Block: trace.Block{First: 1, Last: 5}},
+		{Func: count, Block: trace.Block{First: 15, Last: 24}}, {Func: sync, Index: 2, Block: trace.Block{First: 8, Last: 14}}}}
+	source := func(f codepath.Func) []string { return strings.Split(code, "\n")[f.First-1 : f.End] }
+	for field, want := range map[string]string{
+		"status.ready":                       "[8 12 4 23 20 17 16 3]",
+		"NAME":                               "[10 4 23 22 2]",
+		"status.conditions[type=a.b].reason": "[11 12]",
+		"limit":                              "[]", // a variable is not a field
+		".":                                  "[]",
+	} {
+		lines, missing := Of(path, field, source)
+		var got []int
+		for _, line := range lines {
+			got = append(got, line.Number)
+		}
+		if fmt.Sprint(got) != want || missing != 0 {
+			t.Errorf("%s: got %v, want %s; %d functions are missing", field, got, want, missing)
+		}
+	}
+	for _, text := range [][]string{nil, {"func cut() {"}} {
+		if lines, missing := Of(path, "ready", func(codepath.Func) []string { return text }); len(lines) != 0 || missing != 2 {
+			t.Errorf("%q: got %v, and %d missing", text, lines, missing)
+		}
+	}
+}
+
+func TestLiteralWithoutItsFunction(t *testing.T) {
+	path := codepath.Path{Blocks: []codepath.Block{{Func: codepath.Func{First: 7, End: 9}, Block: trace.Block{First: 7, Last: 9}}}}
+	lines, missing := Of(path, "ready", func(codepath.Func) []string { return []string{"register(func(w *Web) {", "w.Ready = 1", "})"} })
+	if len(lines) != 1 || lines[0].Number != 8 || missing != 0 {
+		t.Errorf("got %v, and %d missing", lines, missing)
+	}
+}

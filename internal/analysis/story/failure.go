@@ -1,0 +1,281 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+)
+
+// Failure is the story of a test that failed or did not end. It goes back from the assertion to the object that the
+// test was reading, to the last write to that object, and to the lines that led to it.
+type Failure struct {
+	Message []string // the lines of the assertion's message
+	Facts   []Fact   // the test's last step, the last write, and what followed
+	// Stories has the brief stories of the test's objects. The first Main of them are the object that it was reading,
+	// and the reconciled object if that is another.
+	Stories []*Story
+	Main    int
+
+	Reconcile  Reconcile        // whose lines are shown; zero for those of a function that the test called
+	Write      analysis.WriteID // the last one to the object by the code under test, or 0
+	Lines      *Lines           // nil if no code is known to have run
+	LinesTitle string
+}
+
+// inquiry is one Failure while it is put together.
+type inquiry struct {
+	*Teller
+	*Failure
+	test Test
+	a    *analysis.Analysis
+	x    *explain.Explainer
+	acts []act
+	end  analysis.Seq // the last event before the failure
+	// reconciles says that the code under test runs in reconciles. If not, the test calls its functions.
+	reconciles bool
+}
+
+// Failure explains the end of a test.
+func (t *Teller) Failure(test Test) *Failure {
+	a := test.Process
+	q := &inquiry{Teller: t, Failure: &Failure{Stories: t.Touched(test)}, test: test, a: a, x: explain.New(a, t.lang),
+		acts: t.acts(test), end: a.SeqAt(test.Until() - a.Offset)}
+	q.Message = messageLines(test.Message)
+	last := q.lastAct(func(x act) bool { return x.own })
+	if last.seq == 0 { // its parents can have set up anything
+		return q.Failure
+	}
+	q.reconciles = slices.ContainsFunc(q.Stories, func(s *Story) bool { return s.Last.Process != nil })
+	q.describeAct(last)
+	subject := last.object
+	if q.Write = q.lastWriteTo(last); q.Write != 0 {
+		subject = q.objectOfWrite(q.Write)
+	}
+	if q.objects[subject] != nil && len(q.objects[subject][0].latest) > 0 { // otherwise the facts say all that is known
+		q.promote(subject)
+	}
+	if q.reconciles || a.Writes[q.Write].Reconcile != 0 {
+		q.explainReconcile(last)
+	} else {
+		q.explainHelper(last)
+	}
+	return q.Failure
+}
+
+// messageLines removes empty lines, and the lines in which testify repeats the test's name and place.
+func messageLines(message string) (lines []string) {
+	if _, rest, isTestify := strings.Cut(message, "\n\tError: "); isTestify {
+		message = rest
+	}
+	for line := range strings.Lines(message) {
+		if words := strings.Fields(line); len(words) > 0 && !strings.HasPrefix(line, "\tTest: ") {
+			lines = append(lines, explain.Safe(strings.Join(words, " ")))
+		}
+	}
+	return lines
+}
+
+func (q *inquiry) add(topic, kind, words string) {
+	q.Facts = append(q.Facts, Fact{Topic: topic, Label: q.say("topic." + topic), Kind: kind, Text: words})
+}
+
+func (q *inquiry) lastAct(match func(act) bool) act {
+	for _, x := range slices.Backward(q.acts) {
+		if match(x) {
+			return x
+		}
+	}
+	return act{}
+}
+
+func (q *inquiry) objectOfWrite(id analysis.WriteID) Object {
+	return objectOf(q.a, q.a.Writes[id].Resource, q.a.Rec.Text(q.a.Writes[id].Object))
+}
+
+func (q *inquiry) describeAct(x act) {
+	switch {
+	case x.read != nil:
+		q.add("step", "read", q.x.Request(x.read).String())
+	case x.write != 0:
+		q.add("step", "write", q.x.Write(x.write).String())
+	default:
+		q.add("step", "call", explain.Join("Reconcile "+explain.Safe(x.object.Key), explain.Safe(q.a.Site(q.a.Causes[q.a.FirstCause(x.call)].Site))))
+	}
+}
+
+// isUnderTest reports whether the code under test made a write, and not the test.
+func (q *inquiry) isUnderTest(w *analysis.Write) bool {
+	return !q.a.ByTest(w) || !q.reconciles && q.a.ByHelper(w)
+}
+
+// lastWriteTo returns the last write of the code under test to the object of an act, or to any object of a List. It
+// passes over writes that changed nothing, unless there is no other since the test's own last write.
+func (q *inquiry) lastWriteTo(x act) (noOp analysis.WriteID) {
+	since := q.a.Offset + q.a.At(analysis.Seq(q.test.Begin))
+	if q.objects[x.object] != nil { // an earlier test can have left it on purpose
+		since = q.BriefIn(q.test, x.object).Since
+	}
+	for id := analysis.WriteID(len(q.a.Writes) - 1); id > 0 && q.a.Offset+q.a.At(q.a.Writes[id].Sent) >= since; id-- {
+		w, o := &q.a.Writes[id], q.objectOfWrite(id)
+		if x.read != nil && x.read.List && strings.HasPrefix(o.Key, x.object.Key) {
+			o.Key = x.object.Key
+		}
+		switch {
+		case w.Sent > q.end, o != x.object, !q.isUnderTest(w):
+		case q.a.IsNoOp(id), w.Code == analysis.StatusConflict:
+			noOp = max(noOp, id)
+		case w.Sent < q.lastEdit().seq && q.lastEdit().seq < q.a.Writes[noOp].Sent:
+			return noOp
+		default:
+			return id
+		}
+	}
+	return noOp
+}
+
+// lastEdit returns the test's own last write.
+func (q *inquiry) lastEdit() act {
+	return q.lastAct(func(x act) bool {
+		return x.write != 0 && !q.isUnderTest(&q.a.Writes[x.write]) && !q.a.Writes[x.write].Failed()
+	})
+}
+
+// promote makes an object the next of the main stories.
+func (q *inquiry) promote(o Object) {
+	isIt := func(s *Story) bool { return s.Object == o }
+	if q.objects[o] != nil && !slices.ContainsFunc(q.Stories[:q.Main], isIt) {
+		q.Stories = slices.Insert(slices.DeleteFunc(q.Stories, isIt), q.Main, q.BriefIn(q.test, o))
+		q.Main++
+	}
+}
+
+func (q *inquiry) describeWrite() {
+	if q.Write == 0 {
+		q.add("write", "none", q.say("write.none"))
+		return
+	}
+	action := q.x.WriteBy(q.Write)
+	if w := &q.a.Writes[q.Write]; w.ObservedChange() == 0 {
+		action.Detail = explain.Join(action.Detail, q.x.List(changedPaths(q.a, q.Write, q.x.Field), maxWrites))
+	}
+	q.add("write", "last", action.String())
+}
+
+// latestReconcile returns the last reconcile of the key that wrote the object, or else of the most likely key.
+func (q *inquiry) latestReconcile(last act) Reconcile {
+	if k := q.a.KeyOfWrite(q.Write); k != 0 && last.call == 0 && !q.a.Controllers[q.a.Keys[k].Controller].Direct {
+		q.promote(q.ObjectOfKey(q.a, k))
+		return Reconcile{q.a, q.a.ReconcileAt(k, q.end)}
+	}
+	if call := q.lastAct(func(x act) bool { return x.call != 0 }); call.call != 0 {
+		q.promote(call.object)
+		return Reconcile{q.a, call.call}
+	}
+	for _, s := range q.Stories {
+		if s.Last.Process != nil {
+			q.promote(s.Object)
+			return s.Last
+		}
+	}
+	return Reconcile{q.a, q.a.Writes[q.Write].Reconcile}
+}
+
+func (q *inquiry) explainReconcile(last act) {
+	latest, w, edit := q.latestReconcile(last), &q.a.Writes[q.Write], q.lastEdit()
+	r, writer := &latest.Process.Reconciles[latest.ID], Reconcile{q.a, w.Reconcile}
+	checksResult := last.call != 0 // the test has not looked at any object since the call
+	if !checksResult || q.Write != 0 {
+		q.describeWrite()
+	}
+	wasLeftOut := w.Failed() && writer != latest
+	isAnswered := w.Sent > edit.seq && w.Reconcile != 0 && !wasLeftOut && !q.wasReplaced()
+	ranSince := latest.Process.Offset+latest.Process.Until(r.End) >= q.a.Offset+q.a.At(edit.seq)
+	if edit.seq > w.Sent && !checksResult && edit.seq != last.seq {
+		action := q.x.Write(edit.write)
+		q.add("since", "edit", explain.Join(q.say("since.edit", "write", action.Title), action.Site))
+	}
+	switch {
+	case q.a.Writes[last.write].Failed(): // the test failed at its own write, and not for a reconcile's lines
+	case !ranSince && !r.Errored():
+		q.add("result", "none", q.say("since.nothing"))
+		return
+	case r.Errored(), checksResult:
+		q.showResult(latest, q.resultLines(latest))
+		if failed := latest.Process.FailedWrite(latest.ID); failed != 0 {
+			q.markWrite(q.Failure.Lines, latest.Process, failed)
+		}
+	case isAnswered:
+		q.showWrite(writer, q.resultLines(writer))
+	default: // the expected write is missing, so a reconcile that made one is worth a comparison
+		if w.Reconcile == 0 || writer == latest {
+			writer = Reconcile{}
+		}
+		q.showResult(latest, q.Teller.Lines(latest, writer))
+	}
+}
+
+// wasReplaced reports whether the object of the last write was deleted or created again afterwards.
+func (q *inquiry) wasReplaced() bool {
+	w := &q.a.Writes[q.Write]
+	for id := q.a.ChangeAfter(w.Sent); id < q.a.ChangeAfter(q.end); id++ {
+		c := &q.a.Changes[id]
+		if c.Type == analysis.Updated || c.Initial || q.a.TargetOf(c) != w.Target() {
+			continue
+		}
+		if writer, _ := q.a.Writer(id); writer == 0 || writer > q.Write {
+			return true
+		}
+	}
+	return false
+}
+
+func (q *inquiry) showResult(r Reconcile, lines *Lines) {
+	who := q.say("reconcile", "number", number(int64(r.Process.Reconciles[r.ID].Number)))
+	q.add("result", "last", explain.Join(who, explain.New(r.Process, q.lang).Outcome(r.ID), q.returnedAt(r)))
+	q.Reconcile, q.Failure.Lines, q.LinesTitle = r, lines, q.say("lines.result")
+}
+
+func (q *inquiry) showWrite(r Reconcile, lines *Lines) {
+	lines.Marks = nil
+	q.markWrite(lines, q.a, q.Write)
+	q.Reconcile, q.Failure.Lines, q.LinesTitle = r, lines, q.say("lines.write")
+}
+
+// explainHelper shows the functions that a test called outside any reconcile.
+func (q *inquiry) explainHelper(last act) {
+	if q.Write != last.write || q.Write == 0 {
+		q.describeWrite()
+	}
+	lines := &Lines{Path: codepath.Of(q.a.Rec, q.test.Detail)}
+	switch {
+	case len(lines.Path.Blocks) == 0:
+	case q.Write != 0 && q.a.Writes[q.Write].Sent > q.lastEdit().seq:
+		q.showWrite(Reconcile{}, lines)
+	default:
+		q.markHelperReturns(lines)
+		q.Failure.Lines, q.LinesTitle = lines, q.say("lines.helper")
+	}
+}
+
+// markHelperReturns marks where the functions that made the test's last request returned. A path does not tell
+// several calls apart, so it takes the return that was new last.
+func (q *inquiry) markHelperReturns(lines *Lines) {
+	for _, x := range slices.Backward(q.acts) {
+		for _, frame := range q.a.UserFrames(q.a.Rec.SiteOf(uint64(x.seq))) {
+			f := lines.Path.FuncAt(frame)
+			for _, b := range slices.Backward(lines.Path.Blocks) {
+				if b.Func == f && b.Kind == trace.BlockReturn {
+					lines.mark(Mark{"return", f, b.First, q.say("mark.return")})
+					break
+				}
+			}
+		}
+		if len(lines.Marks) > 0 {
+			return
+		}
+	}
+}

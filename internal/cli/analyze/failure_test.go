@@ -1,0 +1,119 @@
+package analyze
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/synthetic"
+)
+
+func TestAStoryStartsFromTheFailure(t *testing.T) {
+	s := synthetic.NewShop()
+	value, other, result, helper := s.BeginFakeTest(1, "TestValue"), s.BeginFakeTest(2, "TestOther"), s.BeginFakeTest(3, "TestResult"), s.BeginFakeTest(4, "TestHelper")
+	value.Call(0, s.Writes, "", func() { value.Write(trace.VerbCreate, "shop/child", "spec") })
+	other.Call(0, s.Writes, "", func() { other.Write(trace.VerbUpdate, "shop/child", "spec.other") })
+	value.Call(0, s.Writes, "", func() { value.Write(trace.VerbUpdate, "shop/child", "spec.size") })
+	value.Call(0, s.Early, "", func() {})
+	value.Get("shop/child")
+	result.Call(0, s.Early, "not registered", func() {})
+	helper.Write(trace.VerbUpdate, "shop/web", "spec.size")
+	value.End("private size\n"+strings.Repeat("more\n", 100), 0)
+	other.End("", 0)
+	result.End("Error Trace:\ta.go:1\n\tError:      \tunexpected\n\tTest:       \tTestResult", 0)
+	helper.End("wrong", s.Writes)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	run(t, "", "export", "rec", "-o", "cut.jsonl", "--test", "TestValue")
+	run(t, "", "export", "rec", "-o", "anonymous.jsonl", "--anonymise")
+	const write = "0 >    7 |   if err := r.Update(name); err != nil {  ← sent the write"
+	expect(t, map[string]string{
+		"why rec --test TestValue":                                 "0 Test failed: TestValue · widget_test.go:75\n  | private size\n",
+		"why rec --test Value":                                     "0 (shop/web #2): Update Widget shop/child · 200 · spec.size changed",
+		"why rec --test Value --json":                              `0 "kind": "write"`,
+		"why rec --test Value --source .":                          write,
+		"why cut.jsonl --test Value --source .":                    write,
+		"why cut.jsonl --test Value":                               "0 | private size",
+		"why rec --test Helper --source .":                         write,
+		"why rec --test Helper":                                    "0 The test (through operator.(*Reconciler).Reconcile) updated",
+		"why rec --test Result":                                    "0 :75\n  | unexpected\n  Its last step: Reconcile shop/web · widget_test.go:75\n  Result: Reconcile #1 · error · not registered",
+		"why rec widget/child":                                     "0 \n\nWidget shop/child (TestValue): ",
+		"why rec widget/web --controller Reconciler --reconcile 2": "0 The test called Reconcile for shop/web · widget_test.go:75\n  What it did",
+		"analyze rec --fail-on all,unchecked":                      "0 Reconciler · in 3 tests · 1 key · 5 reconciles",
+		"analyze anonymous.jsonl":                                  "0 not checked for loops",
+	})
+	refute(t, map[string]string{"why rec --test Value --all": "spec.other", "why rec --test Value": "queued", "why rec --test Result": "Compared"})
+	if _, out, _ := run(t, "", "why", "rec", "--test", "Value", "--source", "."); strings.Count(out, "\n") > 45 {
+		t.Errorf("the story is too long:\n%s", out)
+	}
+	if text, _ := os.ReadFile("anonymous.jsonl"); strings.Contains(string(text), "private") || !strings.Contains(string(text), `"fake 2"`) {
+		t.Errorf("the anonymised copy is\n%s", text)
+	}
+}
+
+func TestAStoryLeavesOutCleanupAndEarlierTests(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Test(1, "TestFirst", "shop/web", 0, func() {
+		s.Create("shop/web")
+		s.SetStatus("shop/web", "1,Earlier")
+	})
+	s.Test(2, "TestSecond", "shop/web", trace.TestFailed, func() {
+		s.Create("shop/web")
+		s.SetStatus("shop/web", "1,Pending")
+		deferred := s.Rec.AddSite(trace.Frame{File: "/src/util.go", Line: 9}, trace.Frame{Func: "github.com/onsi/ginkgo/v2.Fail"})
+		s.Emit(trace.Event{Op: trace.WriteSend, Part: s.Widgets.Reflector - 1, Key: s.Rec.Intern("shop/"), Before: trace.VerbDeleteCollection, B: 2}, 0, deferred)
+		s.Edit("shop/web", func(v *synthetic.Version) { v.Deleting = true })
+	})
+	record(t, s.Rec)
+	expect(t, map[string]string{"why rec --test Second": "0 Widget shop/web: Phase Pending", "why rec --test Second --all": "0 Its events are left out"})
+	refute(t, map[string]string{"why rec --test Second --all": "Earlier"})
+}
+
+func TestFailOnUnchecked(t *testing.T) {
+	idle, busy, spared, hit := synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop()
+	spared.Provoke("make test", "")
+	hit.Provoke("make test", "")
+	for _, s := range []*synthetic.Shop{busy, spared, hit} {
+		test := s.BeginFakeTest(1, "TestWeb")
+		test.Call(0, s.Early, "failed", func() { test.FailUpdate("shop/web", s == hit) })
+	}
+	for want, processes := range map[string][]*trace.Recorder{
+		"1 no reconcile was recorded": {idle.Rec}, "0 1 reconcile": {idle.Rec, busy.Rec},
+		"1 no fault was injected": {spared.Rec}, "0 Injected faults · 1": {spared.Rec, hit.Rec},
+	} {
+		record(t, processes...)
+		expect(t, map[string]string{"analyze rec --fail-on unchecked": want, "analyze rec --fail-on all": "0 reconcile"})
+	}
+}
+
+func TestAllListsEveryField(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Create("shop/web")
+	r := s.Widget.Start("shop/web")
+	s.Widgets.Deliver(r.Update(s.Widgets, "shop/web", synthetic.Field("a"), synthetic.Field("b"), synthetic.Field("c"),
+		trace.Change{Path: []string{"d"}, Old: "4", New: "2", NewHash: "x"}))
+	r.Succeed()
+	record(t, s.Rec)
+	expect(t, map[string]string{"why rec": "0 (a, b and 2 more)", "why rec --all": "0 (a, b, c, d (4 → 2))"})
+}
+
+func TestField(t *testing.T) {
+	s := synthetic.NewShop()
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Writes, "", func() { test.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	test.Call(0, s.Early, "", func() { test.Write(trace.VerbUpdate, "shop/web", "status.other") })
+	test.End("wrong", 0)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	const sets = "0 >   10 | r.registered[name] = true  ← sets this name"
+	expect(t, map[string]string{
+		"why rec --test Web --field registered --source .":        sets,
+		"why rec web --field status.registered --source .":        sets,
+		"why rec web --field registered --source . --json":        `0 "kind": "sets"`,
+		"why rec web --field registered --source . --reconcile 2": "0 No statement that ran sets",
+		"why rec web --field registered":                          "0 source is missing or has changed: 1",
+		"why status-loop --field phase":                           "1 no recorded reconcile wrote",
+		"why rec web --field=":                                    "2 expected a name",
+	})
+}

@@ -1,0 +1,79 @@
+package analyze
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
+	"github.com/informerscope/informerscope/internal/cli/sample"
+	"github.com/informerscope/informerscope/internal/input/load"
+	"github.com/informerscope/informerscope/internal/input/segments"
+	"github.com/informerscope/informerscope/internal/live/resourcename"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/server/cli"
+)
+
+var (
+	recordingFlags = []string{"controller", "last", "reconcile", "depth", "process", "test", "field", "source"}
+	// Repositories often have a folder or a script that is named like one of these kinds.
+	commonKinds = strings.Fields(`Deployment StatefulSet DaemonSet Job CronJob Pod Service Ingress Node Namespace ConfigMap Secret
+		PersistentVolume PersistentVolumeClaim CustomResourceDefinition HorizontalPodAutoscaler`)
+)
+
+// parse reports whether the arguments name an object in a cluster, as KIND/[NAMESPACE/]NAME or KIND NAME.
+// A lesson, a sample or a path with that name comes first.
+func (l *liveQuestion) parse(cmd *cobra.Command, args []string) bool {
+	parts := strings.Split(strings.Join(args, "/"), "/")
+	resource, err := resourcename.Normalize(parts[0])
+	if err != nil || len(parts) < 2 || len(parts) > 3 || parts[len(parts)-1] == "" {
+		return false
+	}
+	if len(args) > 1 && (isNamedLikeInput(args[0]) || slices.ContainsFunc(recordingFlags, cmd.Flags().Changed)) {
+		return false
+	}
+	namesCluster := clusterflags.Given(cmd) != ""
+	if sample.Is(args[0]) && !namesCluster {
+		return false
+	}
+	l.resource, l.name = resource, parts[len(parts)-1]
+	if len(parts) == 3 {
+		l.namespace = parts[1]
+	}
+	info, err := os.Stat(args[0])
+	if err != nil {
+		return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
+	}
+	l.pathExists = true
+	meansCluster := isCommonKind(resource) || namesCluster
+	isStored := info.IsDir() || info.Mode().IsRegular() // a pipe can be read only once
+	return meansCluster && isStored && !isNamedLikeInput(filepath.Base(args[0])) && holdsNoInput(cmd.Context(), args[0])
+}
+
+func isCommonKind(resource string) bool {
+	return slices.ContainsFunc(commonKinds, func(kind string) bool { return report.MeansKind(resource, kind, "") })
+}
+
+func isNamedLikeInput(arg string) bool {
+	hasExtension := segments.Plausible(arg) || slices.Contains([]string{".yaml", ".yml", ".kyaml", cli.Extension}, filepath.Ext(arg))
+	return hasExtension || strings.Contains(arg, "/") || scenarios.Find(arg) != nil
+}
+
+// holdsNoInput reports whether a path is a script, a folder of manifests or anything else that why cannot explain.
+func holdsNoInput(ctx context.Context, path string) bool {
+	in, err := load.Find(ctx, path, nil, load.OrObjects)
+	if err != nil {
+		return errors.Is(err, load.ErrEmpty)
+	}
+	defer in.Close()
+	isWatch, _ := in.IsWatch()
+	return !isWatch && len(in.Processes) == 0 && !slices.ContainsFunc(in.Objects, segments.IsFromCluster)
+}

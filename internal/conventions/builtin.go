@@ -1,0 +1,147 @@
+package conventions
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// meanings gives the signal of conditions, as "Type=Status".
+type meanings map[string]Signal
+
+// readBuiltIn applies the rules of a built-in kind, and reports whether there are any.
+func (r *reading) readBuiltIn() bool {
+	switch r.kind {
+	case "Pod":
+		r.readPod()
+	case "Deployment.apps", "ReplicaSet.apps", "ReplicationController", "StatefulSet.apps", "DaemonSet.apps":
+		r.judge(meanings{"Available=True": Normal, "Progressing=False": Bad})
+		r.readWorkload()
+	case "Job.batch":
+		r.judge(meanings{"FailureTarget=True": Bad})
+		r.specFlag("suspend", badIf(!r.isTrue("Complete"), Normal))
+		r.Ended = r.isTrue("Complete") || r.isTrue("Failed")
+		if !r.Ended {
+			active, _ := number(r.status, "active")
+			r.add(Fact{Kind: FactRunning, Signal: badIf(active == 0, Doubt)})
+		}
+	case "Service":
+		for _, port := range list(r.spec, "ports") {
+			from := rawjson.Text(port, "port")
+			r.add(Fact{Kind: FactField, Name: "spec.ports", Value: from + " → " + cmp.Or(rawjson.Text(port, "targetPort"), from)})
+		}
+		if rawjson.Text(r.spec, "type") == "LoadBalancer" {
+			r.readAddress(Bad, Normal) // its endpoints decide whether it is ready
+		}
+	case "Ingress.networking.k8s.io", "Ingress.extensions":
+		r.readAddress(Doubt, Good) // some ingress controllers publish no address
+	case "Node":
+		// The Node Problem Detector sets these conditions, and leaves Ready true.
+		r.judge(meanings{"ReadonlyFilesystem=True": Doubt, "FrequentKubeletRestart=True": Doubt, "FrequentContainerdRestart=True": Doubt,
+			"FrequentDockerRestart=True": Doubt, "FrequentUnregisterNetDevice=True": Doubt})
+		r.specFlag("unschedulable", Doubt)
+		for _, taint := range list(r.spec, "taints") {
+			r.add(Fact{Kind: FactField, Name: "spec.taints", Value: stringAt(taint, "key") + ":" + stringAt(taint, "effect"), Signal: Normal})
+		}
+	case "Namespace":
+		r.judge(meanings{"NamespaceContentRemaining=True": Bad, "NamespaceFinalizersRemaining=True": Bad,
+			"NamespaceContentRemaining=False": Normal, "NamespaceFinalizersRemaining=False": Normal})
+	case "PersistentVolumeClaim":
+		r.judge(meanings{"Resizing=True": Bad, "FileSystemResizePending=True": Bad})
+	case "VolumeAttachment.storage.k8s.io":
+		r.judgeField("attached", badIf(rawjson.Text(r.status, "attached") != "true", Good))
+		r.judgeField("attachError.message", Bad)
+		r.judgeField("detachError.message", Bad)
+	case "HorizontalPodAutoscaler.autoscaling":
+		// Version 1 of the API keeps the conditions in an annotation.
+		conditions, _ := rawjson.Compact([]byte(stringAt(r.meta, "annotations", "autoscaling.alpha.kubernetes.io/conditions")))
+		r.walk(conditions, place{}.member("conditions"))
+		r.judge(meanings{"AbleToScale=False": Bad, "ScalingActive=True": Good})
+	case "PodDisruptionBudget.policy":
+		r.judge(meanings{"DisruptionAllowed=True": Good, "DisruptionAllowed=False": Doubt})
+		if wanted, ok := number(r.status, "desiredHealthy"); ok {
+			r.replicas("ready", "currentHealthy", wanted, Normal)
+		}
+	case "CustomResourceDefinition.apiextensions.k8s.io":
+		r.judge(meanings{"NonStructuralSchema=True": Doubt, "Terminating=True": Bad})
+	case "APIService.apiregistration.k8s.io", "PersistentVolume":
+	default:
+		return false
+	}
+	return true
+}
+
+// judge replaces the general conventions: fields get no signal, and some conditions get another.
+func (r *reading) judge(known meanings) {
+	for i := range r.Facts {
+		f := &r.Facts[i]
+		if f.Kind == FactField {
+			f.Signal = Neutral
+		} else if signal, ok := known[f.Name+"="+f.Value]; ok {
+			f.Signal = signal
+		}
+	}
+}
+
+func (r *reading) judgeField(path string, signal Signal) {
+	if i := slices.IndexFunc(r.Facts, func(f Fact) bool { return f.Kind == FactField && f.Name == path }); i >= 0 {
+		r.Facts[i].Signal = signal
+	}
+}
+
+func (r *reading) isTrue(condition string) bool {
+	return slices.ContainsFunc(r.Facts, func(f Fact) bool { return f.Kind == FactCondition && f.Name == condition && f.Value == "True" })
+}
+
+func (r *reading) readAddress(without, with Signal) {
+	addresses := list(r.status, "loadBalancer", "ingress")
+	if len(addresses) == 0 {
+		r.add(Fact{Kind: FactNoAddress, Signal: without})
+	}
+	r.judgeField("loadBalancer.ingress[0].ip", with)
+	r.judgeField("loadBalancer.ingress[0].hostname", with)
+}
+
+// replicas compares a count in the status with the wanted number. If that is reached, the fact gets the given
+// signal, or is left to the plain field if that is Neutral.
+func (r *reading) replicas(name, field string, wanted int64, reached Signal) (isReached bool) {
+	have, _ := number(r.status, field)
+	if signal := badIf(have < wanted, reached); signal != Neutral {
+		r.add(Fact{Kind: FactReplicas, Name: name, Value: decimal(have), Wanted: decimal(wanted), Signal: signal})
+	}
+	return have >= wanted
+}
+
+func (r *reading) readWorkload() {
+	r.specFlag("paused", Doubt)
+	ready, available, updated := "readyReplicas", "availableReplicas", "updatedReplicas"
+	wanted, known := number(r.spec, "replicas")
+	if r.kind == "DaemonSet.apps" {
+		ready, available, updated = "numberReady", "numberAvailable", "updatedNumberScheduled"
+		wanted, known = number(r.status, "desiredNumberScheduled")
+	}
+	if !known {
+		return
+	}
+	allReady := r.replicas("ready", ready, wanted, Good)
+	delay, _ := number(r.spec, "minReadySeconds")
+	if _, reported := number(r.status, available); allReady && (reported || delay > 0) {
+		r.replicas("available", available, wanted, Neutral)
+	}
+	revision := stringAt(r.status, "currentRevision")
+	isSettled := revision != "" && revision == cmp.Or(stringAt(r.status, "updateRevision"), revision)
+	rollsOut := r.kind != "ReplicaSet.apps" && r.kind != "ReplicationController" && stringAt(r.spec, "updateStrategy", "type") != "OnDelete"
+	if _, reported := number(r.status, updated); rollsOut && (reported || !isSettled) {
+		partition, _ := number(r.spec, "updateStrategy", "rollingUpdate", "partition")
+		r.replicas("updated", updated, wanted-partition, Neutral)
+	}
+	if total, _ := number(r.status, "replicas"); total > wanted {
+		r.add(Fact{Kind: FactReplicas, Name: "total", Value: decimal(total), Wanted: decimal(wanted), Signal: Bad})
+	}
+	for _, field := range []string{"strategy", "updateStrategy"} {
+		if strategy := stringAt(r.spec, field, "type"); strategy != "" {
+			r.add(Fact{Kind: FactField, Name: "spec." + field + ".type", Value: strategy})
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package conventions
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+func (r *reading) readPod() {
+	r.judge(meanings{"DisruptionTarget=True": Doubt})
+	phase := rawjson.Text(r.status, "phase")
+	r.Ended = phase == "Succeeded" || phase == "Failed"
+	for i, f := range r.Facts {
+		// A Pod that ran to completion is rightly not Ready.
+		isAboutReadiness := f.Kind == FactCondition || f.Kind == FactContainer || f.Kind == FactGeneration
+		if phase == "Succeeded" && isAboutReadiness {
+			r.Facts[i].Signal = Normal
+		}
+	}
+	if !r.Ended {
+		r.readRunningContainers()
+	}
+	if slices.ContainsFunc(r.Facts, func(f Fact) bool { return f.Reason == "Unschedulable" }) {
+		r.readDemands()
+	}
+	for _, gate := range list(r.spec, "schedulingGates") {
+		r.add(Fact{Kind: FactField, Name: "spec.schedulingGates", Value: stringAt(gate, "name"), Signal: Bad})
+	}
+}
+
+func (r *reading) readContainers() {
+	for _, c := range slices.Concat(list(r.status, "initContainerStatuses"), list(r.status, "containerStatuses")) {
+		restarts, _ := number(c, "restartCount")
+		fact := func(kind string, state []byte) Fact {
+			return Fact{Kind: kind, Name: stringAt(c, "name"), Reason: stringAt(state, "reason"), Message: stringAt(state, "message"),
+				ExitCode: rawjson.Text(state, "exitCode"), Since: Time(state, "finishedAt")}
+		}
+		isDown := rawjson.Text(c, "ready") == "false"
+		for _, name := range []string{"waiting", "terminated"} {
+			if state := rawjson.Lookup(c, "state", name); state != nil {
+				f := fact(FactContainer, state)
+				isDown = f.ExitCode != "0"
+				f.Signal = badIf(isDown, Normal)
+				r.add(f)
+			}
+		}
+		if last := rawjson.Lookup(c, "lastState", "terminated"); last != nil || restarts > 0 {
+			f := fact(FactLastExit, last)
+			f.Restarts = restarts
+			f.Signal = badIf(isDown && rawjson.Text(r.status, "phase") != "Succeeded", Normal)
+			r.add(f)
+		}
+	}
+}
+
+// readRunningContainers adds the running containers that keep a Pod from being ready or from ending.
+func (r *reading) readRunningContainers() {
+	isRunning := func(c []byte) bool { return rawjson.Lookup(c, "state", "running") != nil }
+	containers := list(r.status, "containerStatuses")
+	for _, c := range slices.Concat(list(r.status, "initContainerStatuses"), containers) {
+		if isRunning(c) && rawjson.Text(c, "ready") == "false" {
+			r.add(Fact{Kind: FactUnready, Name: stringAt(c, "name"), Signal: Doubt})
+		}
+	}
+	completed := slices.IndexFunc(containers, func(c []byte) bool { return rawjson.Text(c, "state", "terminated", "exitCode") == "0" })
+	if completed < 0 || cmp.Or(stringAt(r.spec, "restartPolicy"), "Always") == "Always" {
+		return
+	}
+	for _, c := range containers {
+		if isRunning(c) {
+			r.add(Fact{Kind: FactOutlives, Name: stringAt(c, "name"), Value: stringAt(containers[completed], "name"), Signal: Bad})
+		}
+	}
+}
+
+// readDemands adds what a Pod asks of a Node, because the scheduler's message names only the failed check.
+func (r *reading) readDemands() {
+	add := func(name string, values []byte) {
+		if terms := equalities(values); len(terms) > 0 {
+			r.add(Fact{Kind: FactField, Name: name, Value: terms.String()})
+		}
+	}
+	add("spec.nodeSelector", rawjson.Lookup(r.spec, "nodeSelector"))
+	for _, field := range []string{"initContainers", "containers"} {
+		for _, c := range list(r.spec, field) {
+			add("spec."+field+"["+clip(stringAt(c, "name"))+"].resources.requests", rawjson.Lookup(c, "resources", "requests"))
+		}
+	}
+}

@@ -1,0 +1,184 @@
+package conventions
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// Reference is a field that names another object. Namespace is that of the referring object unless the field
+// gives one, or the target is of a built-in kind without namespaces.
+type Reference struct {
+	Ref
+	Path string // without list indexes, such as "spec.volumes.secret"
+	UID  string
+	// AnyGroup is true if the field does not say to which API group the kind belongs.
+	AnyGroup bool
+	// Guessed is true if Kind comes only from the field's name, as Issuer does from issuerRef.
+	Guessed bool
+	// Required is true if Kubernetes cannot start or serve the referring object without the target.
+	Required bool
+}
+
+// Owners returns an object's owner references, with the controller first.
+func Owners(raw []byte) (all []Reference) {
+	meta := rawjson.Lookup(raw, "metadata")
+	for _, r := range list(meta, "ownerReferences") {
+		ref := Ref{groupOf(stringAt(r, "apiVersion")), stringAt(r, "kind"), stringAt(meta, "namespace"), stringAt(r, "name")}
+		at := len(all)
+		if rawjson.Text(r, "controller") == "true" {
+			at = 0
+		}
+		all = slices.Insert(all, at, Reference{Ref: ref, Path: "metadata.ownerReferences", UID: rawjson.Text(r, "uid")})
+	}
+	return all
+}
+
+// namedKinds gives the target of the fields that mean the same in every API.
+var namedKinds = map[string]Ref{
+	"secret": {Kind: "Secret"}, "secretName": {Kind: "Secret"}, "secretRef": {Kind: "Secret"}, "secretKeyRef": {Kind: "Secret"},
+	"configMap": {Kind: "ConfigMap"}, "configMapName": {Kind: "ConfigMap"}, "configMapRef": {Kind: "ConfigMap"}, "configMapKeyRef": {Kind: "ConfigMap"},
+	"service": {Kind: "Service"}, "serviceName": {Kind: "Service"}, "backendRefs": {Kind: "Service"},
+
+	"imagePullSecrets":     {Kind: "Secret"},
+	"claimName":            {Kind: "PersistentVolumeClaim"},
+	"persistentVolumeName": {Kind: "PersistentVolume"},
+	"serviceAccountName":   {Kind: "ServiceAccount"},
+	"nodeName":             {Kind: "Node"},
+	"storageClassName":     {Group: "storage.k8s.io", Kind: "StorageClass"},
+	"ingressClassName":     {Group: "networking.k8s.io", Kind: "IngressClass"},
+	"priorityClassName":    {Group: "scheduling.k8s.io", Kind: "PriorityClass"},
+	"runtimeClassName":     {Group: "node.k8s.io", Kind: "RuntimeClass"},
+	"gatewayClassName":     {Group: "gateway.networking.k8s.io", Kind: "GatewayClass"},
+	"parentRefs":           {Group: "gateway.networking.k8s.io", Kind: "Gateway"},
+}
+
+var clusterScoped = wordsOf("Node Namespace PersistentVolume ClusterRole StorageClass IngressClass PriorityClass RuntimeClass GatewayClass")
+
+// These fields hold free-form keys.
+var unreferring = wordsOf("metadata labels annotations matchLabels selector nodeSelector openAPIV3Schema")
+
+// References returns the objects that an object names outside its metadata, status and data. Each appears once.
+func References(raw []byte) []Reference {
+	o := split(raw)
+	c := collector{from: o.kind, namespace: stringAt(o.meta, "namespace"), index: map[Ref]int{}}
+	c.walk(o.spec, "spec", "spec", 0)
+	if !IsCustom(o.group) {
+		for _, key := range []string{"webhooks", "roleRef", "imagePullSecrets"} {
+			c.walk(rawjson.Lookup(raw, key), key, key, 0)
+		}
+	}
+	for _, volume := range list(o.spec, "volumes") {
+		if o.kind == "Pod" && rawjson.Lookup(volume, "ephemeral") != nil {
+			claim := Ref{Kind: "PersistentVolumeClaim", Namespace: c.namespace, Name: stringAt(o.meta, "name") + "-" + stringAt(volume, "name")}
+			c.add(Reference{Ref: claim, Path: "spec.volumes.ephemeral", Required: true})
+		}
+	}
+	return c.found
+}
+
+// StatusReferences returns the objects that a custom resource's status names, such as those that it has applied.
+// They can be history, or be in another cluster.
+func StatusReferences(raw []byte) []Reference {
+	o := split(raw)
+	c := collector{from: o.kind, namespace: stringAt(o.meta, "namespace"), index: map[Ref]int{}}
+	if IsCustom(o.group) {
+		c.walk(o.status, "status", "status", 0)
+	}
+	return c.found
+}
+
+type collector struct {
+	from, namespace string
+	found           []Reference
+	index           map[Ref]int // into found
+}
+
+func (c *collector) walk(value []byte, key, path string, depth int) {
+	if depth > maxDepth || unreferring.has(key) {
+		return
+	}
+	for _, element := range rawjson.Elements(value) {
+		c.walk(element, key, path, depth+1)
+	}
+	if r := c.reference(value, key); r.Kind != "" && r.Name != "" && !strings.ContainsAny(r.Name, "/ \n{$*") {
+		r.Path = path
+		if clusterScoped.has(r.Kind) && !IsCustom(r.Group) {
+			r.Namespace = ""
+		}
+		// With this port, an Ingress backend on AWS names an action in an annotation, and no Service has to exist.
+		isPlaceholder := stringAt(value, "port", "name") == "use-annotation"
+		r.Required = c.requires(r) && !isPlaceholder && rawjson.Text(value, "optional") != "true"
+		c.add(r)
+		return
+	}
+	for m := range rawjson.Members(value) {
+		name := string(m.Name())
+		c.walk(m.Value, name, path+"."+clip(name), depth+1)
+	}
+}
+
+func (c *collector) add(r Reference) {
+	if i, seen := c.index[r.Ref]; !seen {
+		c.index[r.Ref] = len(c.found)
+		c.found = append(c.found, r)
+	} else if r.Required && !c.found[i].Required {
+		c.found[i] = r
+	}
+}
+
+// reference returns what the value of a key names. The result lacks a kind or a name if that is nothing.
+func (c *collector) reference(value []byte, key string) Reference {
+	r := Reference{Ref: namedKinds[key]}
+	stem, isRef := strings.CutSuffix(strings.TrimSuffix(key, "s"), "Ref")
+	switch {
+	case key == "volumeName" && c.from == "PersistentVolumeClaim":
+		r.Kind = "PersistentVolume"
+	case strings.HasSuffix(key, "SecretName"), isRef && strings.Contains(stem, "Secret") && !strings.HasSuffix(stem, "Store"):
+		r.Kind = "Secret"
+	case r.Kind == "" && isRef && stem != "":
+		r.Kind = strings.ToUpper(stem[:1]) + stem[1:]
+		r.Guessed, r.AnyGroup = true, true
+	}
+	r.Namespace = c.namespace
+	if !rawjson.StartsWith(value, '{') {
+		if strings.HasSuffix(key, "Name") || isRef && !r.Guessed { // a string in "secret" can be the secret itself
+			r.Name = stringAt(value)
+		}
+		return r
+	}
+	if kind := stringAt(value, "kind"); kind != "" && kind != r.Kind && key != "spec" {
+		r = Reference{Ref: Ref{Kind: kind}, AnyGroup: true}
+	} else if kind != "" {
+		r.Guessed = false
+	}
+	if r.Kind == "" {
+		return r
+	}
+	version := stringAt(value, "apiVersion")
+	if group := cmp.Or(stringAt(value, "apiGroup"), stringAt(value, "group"), groupOf(version)); group != "" || version != "" {
+		r.Group, r.AnyGroup = group, false
+	}
+	r.Namespace = cmp.Or(stringAt(value, "namespace"), c.namespace)
+	r.Name, r.UID = stringAt(value, "name"), stringAt(value, "uid")
+	if r.Kind == "Secret" {
+		r.Name = cmp.Or(r.Name, stringAt(value, "secretName"))
+	}
+	return r
+}
+
+func (c *collector) requires(r Reference) bool {
+	switch c.from {
+	case "Pod":
+		isNeededSecret := r.Kind == "Secret" && r.Path != "spec.imagePullSecrets"
+		return r.Kind == "PersistentVolumeClaim" || r.Kind == "ConfigMap" || isNeededSecret
+	case "PersistentVolumeClaim":
+		return r.Kind == "PersistentVolume" || r.Kind == "StorageClass"
+	case "HorizontalPodAutoscaler.autoscaling":
+		return r.Path == "spec.scaleTargetRef"
+	}
+	routesTraffic := strings.HasSuffix(c.from, ".k8s.io") // an Ingress, a route, a webhook or an APIService
+	return routesTraffic && r.Kind == "Service"
+}

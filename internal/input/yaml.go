@@ -1,0 +1,205 @@
+package input
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"sigs.k8s.io/yaml"
+)
+
+const (
+	// maxYAML limits one object in YAML, in bytes, because parsing needs many times its size in memory.
+	maxYAML = 8 << 20
+	// maxAnchored limits the items of a list that are kept because later items can refer to their anchors.
+	maxAnchored = 256 << 10
+)
+
+// yamlDocument is the document that is being read. The items of a list are parsed one by one.
+type yamlDocument struct {
+	*watchReader
+	start    int    // its first line
+	text     []byte // without the items
+	firstKey string
+	rejected int // bytes of the items since the last object
+
+	list     *listReader // nil until the first item
+	inItems  bool
+	dash     string // the indentation and the dash that start an item
+	item     []byte
+	itemLine int
+	anchored []byte
+}
+
+// readYAML reads documents that are separated by --- lines, or that were appended to each other.
+func (w *watchReader) readYAML(r io.Reader) error {
+	tooLong := message("input.yaml", "max", strconv.Itoa(maxYAML>>20))
+	scan := bufio.NewScanner(r)
+	scan.Buffer(nil, maxYAML)
+	scan.Split(yamlLines)
+	d := &yamlDocument{watchReader: w, start: 1}
+	for n := 1; scan.Scan(); n++ {
+		line := scan.Bytes()
+		if bytes.HasPrefix(line, []byte("```")) { // a Markdown fence
+			line = nil
+		}
+		key := topLevelKey(line)
+		if bytes.HasPrefix(line, []byte("---")) || key != "" && key == d.firstKey {
+			if err := d.finish(false); err != nil {
+				return err
+			}
+			d = &yamlDocument{watchReader: w, start: n}
+		}
+		if err := d.addLine(line, key, n); err != nil {
+			return err
+		}
+		if len(d.text)+len(d.item)+d.rejected > maxYAML {
+			return tooLong
+		}
+	}
+	if err := scan.Err(); errors.Is(err, bufio.ErrTooLong) {
+		return tooLong
+	} else if err != nil {
+		return err
+	}
+	return d.finish(true)
+}
+
+// yamlLines is like bufio.ScanLines, but a carriage return alone also ends a line, as it does in YAML.
+func yamlLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
+	if end := bytes.IndexAny(data, "\r\n"); end >= 0 && data[end] == '\r' && end+1 < len(data) && data[end+1] != '\n' {
+		return end + 1, data[:end], nil
+	}
+	return bufio.ScanLines(data, atEOF)
+}
+
+// topLevelKey returns the key that starts a line, or "".
+func topLevelKey(line []byte) string {
+	if len(line) == 0 || bytes.IndexByte([]byte(" \t-#{["), line[0]) >= 0 {
+		return ""
+	}
+	if key, _, ok := bytes.Cut(line, []byte(":")); ok {
+		return string(key)
+	}
+	return ""
+}
+
+func (d *yamlDocument) addLine(line []byte, key string, n int) error {
+	d.firstKey = cmp.Or(d.firstKey, key)
+	content := bytes.TrimLeft(line, " ")
+	hasDash := bytes.HasPrefix(content, []byte("- ")) || string(content) == "-"
+	switch {
+	case key != "":
+		if err := d.finishItem(false); err != nil {
+			return err
+		}
+		d.inItems = string(bytes.TrimSpace(line)) == "items:"
+	case d.inItems && hasDash && bytes.HasPrefix(line, []byte(d.dash)):
+		if d.list == nil {
+			d.dash = string(line[:len(line)-len(content)+1])
+			d.list = &listReader{watchReader: d.watchReader}
+			d.list.head, _ = d.head() // finish reports an error
+		}
+		if err := d.finishItem(false); err != nil {
+			return err
+		}
+		d.itemLine = n
+	case d.list == nil && len(content) > 0 && content[0] != '#':
+		d.inItems = false
+	}
+	if d.inItems && d.list != nil {
+		d.item = append(append(d.item, line...), '\n')
+	} else if len(line) > 0 || d.list == nil { // each line of a log after a list arrives as an empty line
+		d.text = append(append(d.text, line...), '\n')
+	}
+	return nil
+}
+
+// head returns the fields of a list other than its items.
+func (d *yamlDocument) head() (head fields, err error) {
+	data, err := yamlToJSON(d.text, d.start)
+	_ = json.Unmarshal(data, &head) // another type has no fields
+	return head, err
+}
+
+// finishItem reads the current item. YAML has no end marker, so an unreadable last one counts as cut off.
+func (d *yamlDocument) finishItem(isLast bool) error {
+	text := d.item
+	d.item = d.item[:0]
+	if len(text) == 0 || isLast && d.loss.cut {
+		return nil
+	}
+	data, err := yamlToJSON(text, d.itemLine)
+	if err != nil && strings.Contains(err.Error(), "unknown anchor") {
+		data, err = yamlToJSON(append(d.anchored, text...), d.itemLine)
+	}
+	var items []fields
+	if err == nil && (json.Unmarshal(data, &items) != nil || len(items) == 0) {
+		err = errNotObject
+	}
+	if err != nil {
+		d.rejected += len(text)
+		d.noteDamage(err, text, d.itemLine, isLast)
+		return nil
+	}
+	d.rejected = 0
+	if bytes.Contains(text, []byte(" &")) && len(d.anchored)+len(text) <= maxAnchored {
+		d.anchored = append(d.anchored, text...)
+	}
+	return d.list.addItem(items[len(items)-1], d.itemLine)
+}
+
+func (d *yamlDocument) noteDamage(err error, text []byte, line int, isLast bool) {
+	d.loss.blame(err)
+	if isLast && utf8.Valid(text) {
+		d.loss.cut = true
+	} else {
+		d.loss.skip(line, bytes.Count(text, []byte("\n")))
+	}
+}
+
+func (d *yamlDocument) finish(isLast bool) error {
+	if d.list == nil {
+		data, err := yamlToJSON(d.text, d.start)
+		if err != nil {
+			d.noteDamage(err, d.text, d.start, isLast)
+		}
+		if err != nil || isLast && d.loss.cut {
+			return nil
+		}
+		return d.readJSON(bytes.NewReader(data), d.start)
+	}
+	head, err := d.head()
+	endsEarly := isLast && head["apiVersion"] != nil && head["kind"] == nil // kubectl prints the kind after the items
+	d.inLastItem = endsEarly
+	if err := d.finishItem(isLast); err != nil {
+		return err
+	}
+	d.inLastItem = false
+	if err != nil {
+		d.noteDamage(err, d.text, d.start, isLast)
+	} else if endsEarly {
+		d.loss.cut = true
+	}
+	d.list.head = head
+	return d.list.finish(d.start)
+}
+
+func yamlToJSON(doc []byte, line int) ([]byte, error) {
+	if !utf8.Valid(doc) {
+		return nil, message("input.encoding")
+	}
+	// Strict mode rejects duplicate keys, which would merge documents that have no separator.
+	data, err := yaml.YAMLToJSONStrict(doc)
+	if err != nil {
+		return nil, fmt.Errorf("invalid YAML in the document that starts on line %d: %.200s", line, strings.Join(strings.Fields(err.Error()), " "))
+	}
+	return data, nil
+}

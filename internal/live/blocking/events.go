@@ -1,0 +1,88 @@
+package blocking
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// Event is an Event, or several that differ only in generated names.
+type Event struct {
+	Reason  string    `json:"reason"`
+	Message string    `json:"message"`
+	Count   int64     `json:"count"`
+	Last    time.Time `json:"last,omitzero"`
+}
+
+// subject returns a field of the reference to the object that an Event of either API is about.
+func (o Object) subject(field string) string {
+	if ref := o.field("involvedObject"); ref != nil {
+		return rawjson.Text(ref, field)
+	}
+	return o.text("regarding", field)
+}
+
+// EventUID returns the UID that Events about the object have. The kubelet has its own for a static Pod.
+func (o Object) EventUID() string {
+	return cmp.Or(o.text("metadata", "annotations", "kubernetes.io/config.mirror"), o.UID)
+}
+
+func isAbout(event, o Object) bool {
+	// The kubelet gives a Node's name as its UID.
+	if uid := event.subject("uid"); uid != "" && uid != event.subject("name") && o.UID != "" {
+		return uid == o.UID || uid == o.EventUID()
+	}
+	inNamespace := o.Ref.Namespace == "" || o.Ref.Namespace == cmp.Or(event.subject("namespace"), event.Ref.Namespace)
+	return inNamespace && event.subject("kind") == o.Ref.Kind && event.subject("name") == o.Ref.Name
+}
+
+func readEvent(o Object) Event {
+	message := strings.TrimPrefix(cmp.Or(o.text("message"), o.text("note")), "(combined from similar events): ")
+	e := Event{Reason: o.text("reason"), Message: conventions.HideCredentials(message), Count: 1}
+	for _, path := range [][]string{{"count"}, {"deprecatedCount"}, {"series", "count"}} {
+		count, _ := strconv.ParseInt(o.text(path...), 10, 64) // 0 if it is absent
+		e.Count = max(e.Count, count)
+	}
+	for _, path := range [][]string{{"series", "lastObservedTime"}, {"lastTimestamp"}, {"deprecatedLastTimestamp"}, {"eventTime"}} {
+		e.Last = cmp.Or(e.Last, conventions.Time(o.JSON(), path...))
+	}
+	return e
+}
+
+// eventsOf returns the Events about an object, the latest first.
+func eventsOf(source Source, o Object) (warnings, normal []Event) {
+	seen := map[string]bool{} // a file can have an Event from both APIs
+	source.Events(o, func(e Object) {
+		if seen[e.Ref.Key()] || !isAbout(e, o) {
+			return
+		}
+		seen[e.Ref.Key()] = true
+		if e.text("type") == "Warning" {
+			warnings = append(warnings, readEvent(e))
+		} else {
+			normal = append(normal, readEvent(e))
+		}
+	})
+	return merged(warnings), merged(normal)
+}
+
+func merged(events []Event) (distinct []Event) {
+	slices.Reverse(events) // within a second, the last one listed is the latest
+	slices.SortStableFunc(events, func(a, b Event) int { return b.Last.Compare(a.Last) })
+	index := map[string]int{}
+	for _, e := range events {
+		key := e.Reason + " " + gist(e.Message)
+		if i, ok := index[key]; ok {
+			distinct[i].Count += e.Count
+			continue
+		}
+		index[key] = len(distinct)
+		distinct = append(distinct, e)
+	}
+	return distinct
+}

@@ -1,0 +1,174 @@
+package blocking
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/live/changes"
+)
+
+// Overview lists the blocked objects of a file by root cause. It does not count Events.
+type Overview struct {
+	Ready   int     `json:"ready"`
+	Blocked int     `json:"blocked"`
+	Unknown int     `json:"unknown"`
+	Past    int     `json:"past"`   // failed Pods and Jobs that their owners no longer wait for
+	Causes  []Cause `json:"causes"` // the one with the most objects first
+	// Doubtful lists the objects whose verdict is unknown and whose status hints at a problem.
+	Doubtful []changes.Ref `json:"doubtful,omitempty"`
+	// First is the first root cause, or else the first object. It is zero if there is none.
+	First changes.Ref `json:"-"`
+
+	source *Snapshot
+}
+
+// Cause is a reason why objects are blocked.
+type Cause struct {
+	Roots   []changes.Ref `json:"roots"`             // objects of one kind and namespace that give the same reason
+	Waiting []changes.Ref `json:"waiting,omitempty"` // the objects that they block
+}
+
+// Total returns the number of objects.
+func (v *Overview) Total() int { return v.Ready + v.Blocked + v.Unknown + v.Past }
+
+// Verdict is Blocked if any object is, and Ready only if all are and no file is damaged.
+func (v *Overview) Verdict() conventions.Verdict {
+	switch {
+	case v.Blocked > 0:
+		return conventions.Blocked
+	case v.Unknown == 0 && v.Ready > 0 && len(v.source.Damaged) == 0:
+		return conventions.Ready
+	}
+	return conventions.Unknown
+}
+
+// Overview judges the objects in a namespace, or all if that is "". It calls progress before each object, and
+// stops if that returns false.
+func (s *Snapshot) Overview(namespace string, progress func(done, total int) bool) *Overview {
+	v := &Overview{source: s, Causes: []Cause{}}
+	f := newFollower(s, false)
+	f.brief = true
+	causes, filed := map[string]int{}, map[changes.Ref]int{} // indexes of v.Causes
+	var failed []changes.Ref
+	done := 0
+	for o := range s.All() {
+		done++
+		if !progress(done, s.Len()) {
+			break
+		}
+		if o.isEvent() || namespace != "" && o.Ref.Namespace != namespace {
+			continue
+		}
+		if v.First.Name == "" {
+			v.First = o.Ref
+		}
+		story := f.story(o)
+		switch {
+		case story.Verdict == conventions.Ready:
+			v.Ready++
+		case story.Verdict == conventions.Unknown:
+			v.Unknown++
+			if lead := story.lead(); lead.Signal == conventions.Doubt && !slices.Contains(meansNoEvidence, lead.Kind) {
+				v.Doubtful = append(v.Doubtful, o.Ref)
+			}
+		case story.ended && len(story.Owners) > 0 && story.Owners[0].Missing == "":
+			failed = append(failed, o.Ref) // its owner decides whether it matters
+		default:
+			v.Blocked++
+			v.file(story.Node, causes, filed)
+		}
+	}
+	for _, ref := range failed {
+		if _, matters := filed[ref]; matters {
+			v.Blocked++
+		} else {
+			v.Past++
+		}
+	}
+	slices.SortStableFunc(v.Causes, func(a, b Cause) int { return len(b.Roots) + len(b.Waiting) - len(a.Roots) - len(a.Waiting) })
+	if len(v.Causes) > 0 {
+		v.First = v.Causes[0].Roots[0]
+	}
+	return v
+}
+
+var meansNoEvidence = []string{factEndpoints, factCut, conventions.FactUnversioned, conventions.FactRunning}
+
+// causeKey is the same for roots with one cause. A state such as CrashLoopBackOff or Pending has many causes, so
+// it joins only the objects of one owner.
+func (s State) causeKey() string {
+	lead, scope := s.lead(), s.Object.Namespace
+	givesCause := lead.Message != "" && s.Object.Kind != "Pod" && s.Object.Group != "apps"
+	if !givesCause && lead.Kind != conventions.FactFinalizer && lead.Name != "PodScheduled" {
+		scope += "/" + cmp.Or(s.owner.UID, s.Object.Name)
+	}
+	return scope + "/" + s.signature()
+}
+
+// file puts a node and all that it waits for under their causes, and returns the node's cause.
+func (v *Overview) file(n Node, causes map[string]int, filed map[changes.Ref]int) int {
+	if i, ok := filed[n.Object]; ok {
+		return i
+	}
+	if len(n.WaitsFor) == 0 {
+		signature := n.causeKey()
+		i, ok := causes[signature]
+		if !ok {
+			i = len(v.Causes)
+			v.Causes = append(v.Causes, Cause{})
+		}
+		causes[signature], filed[n.Object] = i, i
+		v.Causes[i].Roots = append(v.Causes[i].Roots, n.Object)
+		return i
+	}
+	i := v.file(n.WaitsFor[0], causes, filed)
+	filed[n.Object] = i
+	v.Causes[i].Waiting = append(v.Causes[i].Waiting, n.Object)
+	for _, next := range n.WaitsFor[1:] {
+		v.file(next, causes, filed)
+	}
+	return i
+}
+
+const (
+	shownCauses = 8
+	shownNames  = 3
+)
+
+// Lines puts the overview into words.
+func (v *Overview) Lines(lang string, all bool) []Line {
+	p := newPrinter(lang, time.Time{}, all)
+	counts := p.say("overview", "blocked", explain.Count(v.Blocked), "ready", explain.Count(v.Ready), "unknown", explain.Count(v.Unknown))
+	if v.Past > 0 {
+		counts = explain.Join(counts, p.count("overview.past", v.Past))
+	}
+	p.line(0, counts)
+	p.some(0, len(v.Causes), shownCauses, func(i int) {
+		cause := v.Causes[i]
+		root, _ := v.source.Object(cause.Roots[0])
+		f := newFollower(v.source, false)
+		f.depth = 1
+		n := f.story(root).Node
+		p.said = nil
+		p.link(0, root.Ref, explain.Count(i+1)+". "+p.names(cause.Roots, 1))
+		p.line(1, p.summary(n.State))
+		p.latestEvent(n, 1)
+		if len(cause.Waiting) > 0 {
+			waiting := slices.Clone(cause.Waiting)
+			slices.Reverse(waiting) // owners first
+			p.link(1, waiting[0], p.say("overview.waiting", "objects", p.names(waiting, shownNames)))
+		}
+	})
+	if len(v.Doubtful) > 0 {
+		p.line(0, p.say("overview.doubtful"))
+	}
+	p.some(1, len(v.Doubtful), shownNames, func(i int) {
+		o, _ := v.source.Object(v.Doubtful[i])
+		p.link(1, o.Ref, explain.Join(o.Ref.String(), p.summary(o.state())))
+	})
+	p.gaps(v.source.Gaps())
+	return p.lines
+}

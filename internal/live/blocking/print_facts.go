@@ -1,0 +1,222 @@
+package blocking
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/conventions"
+)
+
+// What an answer shows of one object unless it shows all.
+const (
+	shownFacts   = 12 // with a line of their own
+	shownRows    = 3  // of short fields
+	shownEvents  = 4  // warnings; Normal Events fill up to one less
+	rowWidth     = 110
+	shownMessage = 1000 // bytes
+	minRepeated  = 24   // bytes of a message that is worth printing only once
+)
+
+// details writes the facts and Events of an object. Unless whole is set, it leaves out those that look normal.
+func (p *printer) details(n Node, indent int, whole bool) {
+	var long, short []Fact
+	lead := n.lead()
+	for _, f := range n.Facts {
+		isField := f.Kind == conventions.FactField
+		isBare := f.Kind == conventions.FactCondition && f.Signal != conventions.Good && f.Reason+f.Message == ""
+		switch {
+		case p.all, f.Signal >= conventions.Doubt, f.Kind == conventions.FactLastExit, !whole && f == lead:
+			long = append(long, f)
+		case isField && n.Object.Kind == "Pod" && strings.Contains(f.Name, "ontainerStatuses["): // other facts sum these up
+		case isField && isExplanation(f), f.Signal == conventions.Neutral && f.Message != "":
+			long = append(long, f)
+		case !whole && !strings.HasPrefix(f.Name, "spec."):
+		case isField, isBare:
+			short = append(short, f)
+		default:
+			long = append(long, f)
+		}
+	}
+	// What cannot be judged says more than what is known to be normal.
+	slices.SortStableFunc(long, func(a, b Fact) int {
+		return oneIf(a.Signal == conventions.Normal) - oneIf(b.Signal == conventions.Normal)
+	})
+	shown := p.limit(len(long), shownFacts)
+	for _, f := range long[:shown] {
+		p.line(indent, p.fact(f, true))
+	}
+	hidden := len(long) - shown + p.rows(short, indent)
+	warnings := p.limit(len(n.Events), shownEvents)
+	normal := p.limit(len(n.NormalEvents), max(1, shownEvents-1-warnings))
+	for _, e := range n.Events[:warnings] {
+		p.event(e, "event", indent)
+	}
+	for _, e := range n.NormalEvents[:normal] {
+		p.event(e, "event.normal", indent)
+	}
+	p.fold(indent, "folded.facts", hidden+len(n.Events)-warnings+len(n.NormalEvents)-normal)
+}
+
+func oneIf(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
+}
+
+// isExplanation reports whether a field is meant for people.
+func isExplanation(f Fact) bool {
+	name := strings.ToLower(f.Name)
+	return strings.HasSuffix(name, "message") || strings.HasSuffix(name, "reason") || strings.Count(f.Value, " ") >= 4
+}
+
+// rows writes several facts to a line, with the least nested first. It returns how many did not fit.
+func (p *printer) rows(facts []Fact, indent int) (hidden int) {
+	nesting := func(f Fact) int {
+		if f.Signal != conventions.Neutral || strings.HasPrefix(f.Name, "spec.") {
+			return 0
+		}
+		return strings.Count(f.Name, ".") + strings.Count(f.Name, "[")
+	}
+	slices.SortStableFunc(facts, func(a, b Fact) int { return nesting(a) - nesting(b) })
+	var rows []string
+	for _, f := range facts {
+		words, last := p.statement(f), len(rows)-1
+		switch {
+		case last >= 0 && len(rows[last])+len(words) < rowWidth:
+			rows[last] = explain.Join(rows[last], words)
+		case len(rows) < shownRows && len(words) < rowWidth:
+			rows = append(rows, words)
+		default:
+			hidden++
+		}
+	}
+	for _, row := range rows {
+		p.line(indent, row)
+	}
+	return hidden
+}
+
+// summary returns an object's state in one line.
+func (p *printer) summary(s State) string {
+	switch lead := s.lead(); {
+	case lead.Kind == conventions.FactFinalizer:
+		words := explain.Join(p.say(conventions.FactDeleting), p.fact(lead, false))
+		if i := slices.IndexFunc(s.Facts, func(f Fact) bool { return f.Unfinished && f.Message != "" }); i >= 0 {
+			return explain.Join(words, p.fact(s.Facts[i], false))
+		}
+		return words
+	case lead.Kind != "":
+		words, exit := p.fact(lead, false), s.lastExit()
+		for _, f := range s.Facts {
+			isRestart := f == exit && lead.Kind != conventions.FactLastExit // a container is ready between two crashes
+			if isRestart || f.Kind == factRevision || f.Name == "accessModes[0]" {
+				words = explain.Join(words, p.fact(f, false))
+			}
+		}
+		return words
+	case len(s.Facts) > 0:
+		return p.fact(s.Facts[0], false)
+	}
+	return ""
+}
+
+// statement returns a fact without its reason and time.
+func (p *printer) statement(f Fact) string {
+	key := f.Kind
+	hasBareForm := f.Kind == conventions.FactCondition || f.Kind == factSelector || f.Kind == factEndpoints || f.Kind == factPort
+	switch {
+	case f.Kind == conventions.FactField:
+		return f.Name + ": " + p.clip(f.Value)
+	case f.Kind == conventions.FactReplicas:
+		key += "." + f.Name
+	case f.Kind == conventions.FactFinalizer && f.Value != "":
+		key += ".by"
+	case f.Value == "" && hasBareForm:
+		key += ".bare"
+	}
+	words := p.say(key, "name", p.clip(f.Name), "value", p.clip(f.Value), "wanted", f.Wanted, "restarts", explain.Count(int(f.Restarts)))
+	if f.Path != "" {
+		words = f.Path + ": " + words
+	}
+	if f.OldGeneration > 0 {
+		words = p.say("old", "fact", words, "number", strconv.FormatInt(f.OldGeneration, 10))
+	}
+	return words
+}
+
+func (p *printer) fact(f Fact, withTime bool) string {
+	exit, tense, when := "", "since", ""
+	if f.ExitCode != "" {
+		exit, tense = p.say("exit", "code", p.clip(f.ExitCode)), "last"
+	}
+	if withTime {
+		when = p.when(tense, f.Since)
+	}
+	return explain.Join(p.statement(f), p.clip(f.Reason), exit, when, p.message(f.Message))
+}
+
+func (p *printer) event(e Event, key string, indent int) {
+	p.line(indent, explain.Join(p.say(key, "reason", p.clip(e.Reason), "n", explain.Count(int(e.Count))), p.when("last", e.Last), p.message(e.Message)))
+}
+
+// latestEvent writes an object's latest warning, unless that repeats a message. If the object gives no reason
+// at all, a Normal Event will do.
+func (p *printer) latestEvent(n Node, indent int) {
+	if slices.ContainsFunc(n.Facts, func(f Fact) bool { return f.Name == "PodScheduled" && f.Value == "True" }) {
+		n.Events = slices.DeleteFunc(slices.Clone(n.Events), func(e Event) bool { return e.Reason == "FailedScheduling" }) // that is over
+	}
+	// After the cause, the kubelet reports only the container's state, as in "Error: ImagePullBackOff".
+	for len(n.Events) > 1 && n.Events[0].Reason == n.Events[1].Reason && len(strings.Fields(n.Events[0].Message)) <= 2 {
+		n.Events = n.Events[1:]
+	}
+	lead := n.lead()
+	givesReason := lead.Reason != "" || lead.Kind == conventions.FactOutlives
+	isUnexplained := len(n.Events)+len(n.WaitsFor) == 0 && !givesReason && n.Verdict != conventions.Ready
+	if len(n.Events) > 0 && !p.wasSaid(n.Events[0].Message) {
+		p.event(n.Events[0], "event", indent)
+	} else if isUnexplained && len(n.NormalEvents) > 0 {
+		p.event(n.NormalEvents[0], "event.normal", indent)
+	}
+}
+
+// wasSaid reports whether a message has been written, apart from a short prefix such as "Error creating:".
+func (p *printer) wasSaid(message string) bool {
+	message = gist(message)
+	return len(message) >= minRepeated && slices.ContainsFunc(p.said, func(said string) bool {
+		return strings.HasSuffix(said, message) || strings.HasSuffix(message, said) && len(message)-len(said) < minRepeated
+	})
+}
+
+// message returns a message the first time, and afterwards refers to it.
+func (p *printer) message(message string) string {
+	if p.wasSaid(message) {
+		return p.say("repeated")
+	}
+	if !p.all && len(message) >= minRepeated {
+		p.said = append(p.said, gist(message))
+	}
+	return p.clip(message)
+}
+
+// clip shortens a text in the middle, because a wrapped error ends with its cause.
+func (p *printer) clip(s string) string {
+	s = oneLine(s)
+	if p.all || len(s) <= shownMessage {
+		return s
+	}
+	return strings.ToValidUTF8(s[:shownMessage/2]+" … "+s[len(s)-shownMessage/2:], "")
+}
+
+func (p *printer) when(key string, at time.Time) string {
+	switch {
+	case at.IsZero():
+		return ""
+	case p.now.IsZero():
+		return p.say(key, "t", at.UTC().Format(time.RFC3339))
+	}
+	return p.say(key+".age", "t", explain.Duration(int64(max(time.Second, p.now.Sub(at).Round(time.Second))))) // the API has whole seconds
+}

@@ -1,0 +1,244 @@
+package blocking
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/live/rawjson"
+)
+
+// role says when a related object blocks the object above it.
+type role int
+
+const (
+	obstacle  role = iota // as long as it exists
+	part                  // if it is blocked
+	bystander             // never
+)
+
+func (r role) blocks(s State) bool { return r == obstacle || r == part && s.isBlocked() }
+
+type relative struct {
+	Node
+	object Object
+	role   role
+	order  int
+}
+
+// The kinds of the facts that come from related objects.
+const (
+	factSelector  = "selector"    // Name selects Value live Pods
+	factEndpoints = "endpoints"   // Value of Wanted are ready
+	factPort      = "target-port" // no selected Pod has a port named Name; Value lists their ports
+	factRevision  = "revision"    // a Pod has revision Value, and its StatefulSet's template has Wanted
+)
+
+// family collects the objects below one object. It keeps only the most telling ones.
+type family struct {
+	*follower
+	node    *Node
+	parent  Object
+	members []relative
+	newest  map[string]time.Time // the latest creation of each kind
+	hasLive map[string]bool      // by kind
+}
+
+// relatives returns the objects that o owns, contains or selects, with live and new ones first.
+func (f *follower) relatives(n *Node, o Object) []relative {
+	m := &family{follower: f, node: n, parent: o, newest: map[string]time.Time{}, hasLive: map[string]bool{}}
+	if m.gather() == Partial {
+		n.partial = true
+	}
+	for i := range m.members {
+		if r := &m.members[i]; r.role == part && m.isSuperseded(r.State) {
+			r.Past, r.role = true, bystander
+		}
+	}
+	m.trim()
+	return m.members
+}
+
+func (m *family) gather() Coverage {
+	o, deleting := m.parent, m.parent.deleting()
+	listsBystanders := m.atTop() && !m.brief
+	switch {
+	case o.is("", "Namespace") && deleting:
+		m.gatherUnavailableAPIs()
+		return m.List(Query{Namespace: o.Ref.Name}, func(inside Object) {
+			m.add(inside, contained, roleIf(inside.deleting(), part)) // the others are about to be deleted
+		})
+	case o.is("apiextensions.k8s.io", "CustomResourceDefinition") && deleting && o.text("spec", "names", "kind") != "":
+		instances := Query{Group: o.text("spec", "group"), Kind: o.text("spec", "names", "kind")}
+		return m.List(instances, func(instance Object) { m.add(instance, contained, obstacle) })
+	case o.is("", "PersistentVolumeClaim") && (deleting || listsBystanders):
+		return m.List(Query{Kind: "Pod", Namespace: o.Ref.Namespace, Claim: o.Ref.Name}, func(pod Object) {
+			m.add(pod, user, roleIf(deleting && pod.text("spec", "nodeName") != "", obstacle)) // an unscheduled Pod does not protect it
+		})
+	case o.is("", "Node") && listsBystanders:
+		return m.List(Query{Kind: "Pod", Node: o.Ref.Name}, func(pod Object) { m.add(pod, hosted, bystander) })
+	case o.is("", "Service"):
+		return max(m.countEndpoints(), m.gatherSelected())
+	case o.is("policy", "PodDisruptionBudget"):
+		return m.gatherSelected()
+	case o.UID == "", o.isLeaf() && (!m.atTop() || o.Ref.Namespace == ""):
+		return Complete
+	}
+	// Unless a deletion is in the foreground, the garbage collector deletes the dependents afterwards.
+	inForeground := slices.ContainsFunc(m.node.Facts, func(f Fact) bool { return f.Name == "foregroundDeletion" })
+	return m.Dependents(o, func(next Object) { m.add(next, owned, roleIf(!deleting || inForeground || next.deleting(), part)) })
+}
+
+// gatherUnavailableAPIs adds the APIServices that keep the namespace controller from listing a Namespace's content.
+func (m *family) gatherUnavailableAPIs() {
+	if !slices.ContainsFunc(m.node.Facts, func(f Fact) bool { return f.Name == "NamespaceDeletionDiscoveryFailure" && f.Unfinished }) {
+		return
+	}
+	m.List(Query{Group: "apiregistration.k8s.io", Kind: "APIService"}, func(api Object) {
+		if api.state().isBlocked() {
+			m.add(api, needed, part)
+		}
+	})
+}
+
+func roleIf(matters bool, r role) role {
+	if matters {
+		return r
+	}
+	return bystander
+}
+
+func (m *family) add(o Object, relation string, as role) State {
+	r := relative{Node: Node{State: o.state(), Relation: relation}, object: o, role: as}
+	if slices.Contains(m.path, o.Ref) {
+		return r.State
+	}
+	r.compareRevision(o, m.parent)
+	// These parents ignore or replace a Pod that has ended.
+	isOver := m.node.Verdict == conventions.Ready || m.parent.Ref.Group == "apps" || relation == selected || relation == hosted
+	if r.hasFailed() && isOver && as != obstacle {
+		r.Past, r.role = true, bystander
+	}
+	kind := o.Ref.Kind
+	m.hasLive[kind] = m.hasLive[kind] || !r.ended
+	if r.created.After(m.newest[kind]) {
+		m.newest[kind] = r.created
+	}
+	r.order = r.rank()
+	m.node.Related++
+	m.members = append(m.members, r)
+	if len(m.members) == 2*m.kept {
+		m.trim()
+	}
+	return r.State
+}
+
+// compareRevision notes that a blocked Pod is older than its StatefulSet's template. A rolling update waits for
+// such a Pod, so a corrected template does not reach it.
+func (s *State) compareRevision(pod, set Object) {
+	if !s.isBlocked() || !set.is("apps", "StatefulSet") {
+		return
+	}
+	have, wanted := pod.text("metadata", "labels", "controller-revision-hash"), set.text("status", "updateRevision")
+	if have != "" && wanted != "" && have != wanted {
+		s.add(Fact{Kind: factRevision, Value: have, Wanted: wanted, Signal: conventions.Doubt})
+	}
+}
+
+// isSuperseded reports whether another attempt has followed a failed one. The Jobs or Pods of a blocked custom
+// resource can be separate steps, so none of them supersedes another.
+func (m *family) isSuperseded(s State) bool {
+	areAttempts := m.parent.Ref.Group == "batch" || !m.node.isBlocked()
+	isFollowed := m.hasLive[s.Object.Kind] || m.newest[s.Object.Kind].After(s.created)
+	return s.hasFailed() && areAttempts && isFollowed
+}
+
+func (m *family) trim() {
+	slices.SortStableFunc(m.members, func(a, b relative) int {
+		return cmp.Or(cmp.Compare(a.role, b.role), a.order-b.order, b.created.Compare(a.created))
+	})
+	kept := min(len(m.members), m.kept)
+	for _, r := range m.members[kept:] {
+		switch {
+		case r.role == part && m.isSuperseded(r.State):
+		case r.role.blocks(r.State):
+			m.node.More++
+		case r.role == part && !r.ended && !r.object.isLeaf():
+			m.limited, m.node.partial = true, true
+		}
+	}
+	m.members = m.members[:kept]
+}
+
+func (m *family) gatherSelected() Coverage {
+	selector, ok := conventions.PodSelector(m.parent.JSON())
+	if !ok {
+		return Complete
+	}
+	live, ports := 0, podPorts{}
+	coverage := m.List(Query{Kind: "Pod", Namespace: m.parent.Ref.Namespace, Labels: selector}, func(pod Object) {
+		state := m.add(pod, selected, roleIf(!m.parent.deleting() && !pod.deleting(), part))
+		if !state.ended && !pod.deleting() {
+			live++
+			ports.add(pod)
+		}
+	})
+	if live > 0 && coverage != Partial {
+		for _, f := range ports.missing(m.parent) {
+			m.node.add(f)
+		}
+	}
+	f := Fact{Kind: factSelector, Name: selector.String(), Value: strconv.Itoa(live), Signal: conventions.Normal}
+	switch {
+	case live > 0:
+	case coverage != Complete:
+		f.Value = ""
+	case m.parent.is("", "Service"):
+		f.Signal = conventions.Bad
+	}
+	m.node.add(f)
+	return coverage
+}
+
+// countEndpoints judges a Service by its EndpointSlices, or else by its Endpoints.
+func (m *family) countEndpoints() Coverage {
+	service := m.parent.Ref
+	if m.parent.text("spec", "type") == "ExternalName" {
+		return Complete
+	}
+	ready, total, found := 0, 0, false
+	label := conventions.Selector{{Key: serviceLabel, Operator: "In", Values: []string{service.Name}}}
+	coverage := m.List(Query{Group: "discovery.k8s.io", Kind: "EndpointSlice", Namespace: service.Namespace, Labels: label}, func(slice Object) {
+		found = true
+		m.add(slice, owned, bystander)
+		// A slice has no ports if its Pods lack the port that the Service names.
+		hasPorts := len(rawjson.Elements(slice.field("ports"))) > 0 || m.parent.field("spec", "ports") == nil
+		for _, endpoint := range rawjson.Elements(slice.field("endpoints")) {
+			total++
+			if hasPorts && rawjson.Text(endpoint, "conditions", "ready") != "false" {
+				ready++
+			}
+		}
+	})
+	if !found {
+		endpoints, missing := m.Get(conventions.Reference{Ref: conventions.Ref{Kind: "Endpoints", Namespace: service.Namespace, Name: service.Name}})
+		found = missing == ""
+		for _, subset := range rawjson.Elements(endpoints.field("subsets")) {
+			addresses := len(rawjson.Elements(rawjson.Lookup(subset, "addresses")))
+			ready += addresses
+			total += addresses + len(rawjson.Elements(rawjson.Lookup(subset, "notReadyAddresses")))
+		}
+	}
+	f := Fact{Kind: factEndpoints, Value: strconv.Itoa(ready), Wanted: strconv.Itoa(total), Signal: conventions.Bad}
+	if ready > 0 {
+		f.Signal = conventions.Good
+	} else if !found && coverage != Complete {
+		f = Fact{Kind: factEndpoints, Signal: conventions.Doubt}
+	}
+	m.node.add(f)
+	return coverage
+}
+
+const serviceLabel = "kubernetes.io/service-name"

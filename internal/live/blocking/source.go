@@ -1,0 +1,64 @@
+package blocking
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/conventions"
+)
+
+// Source supplies objects. It says through Gaps what it could not read.
+type Source interface {
+	// Get returns an object, or else why not. If r.AnyGroup is set, r.Group is only a preference.
+	// If the object is missing, only its Ref is set.
+	Get(r conventions.Reference) (Object, Missing)
+	// Dependents calls each for the objects that have an owner reference to owner.
+	Dependents(owner Object, each func(Object)) Coverage
+	// List calls each for the objects that match a query.
+	List(q Query, each func(Object)) Coverage
+	// Events calls each for at least the Events about an object.
+	Events(about Object, each func(Object))
+	Gaps() []Gap
+}
+
+// Coverage says whether a Source gave all the objects that were asked for.
+type Coverage int
+
+// The values of Coverage.
+const (
+	Complete Coverage = iota
+	InFile            // all that a file has
+	Partial           // a request was forbidden or failed
+)
+
+// Query selects objects. An empty field selects all, except that Group belongs to Kind.
+type Query struct {
+	Group, Kind, Namespace string
+	Labels                 conventions.Selector
+	Node, Claim            string // that a Pod uses
+}
+
+func (q Query) matches(o Object) bool {
+	switch {
+	case q.Kind != "" && !o.is(q.Group, q.Kind), q.Namespace != "" && o.Ref.Namespace != q.Namespace:
+		return false
+	case q.Node != "" && o.text("spec", "nodeName") != q.Node, q.Claim != "" && !slices.Contains(o.claims(), q.Claim):
+		return false
+	}
+	return q.Labels.Matches(o.field("metadata", "labels"))
+}
+
+// Gap is something that a story does not cover.
+type Gap struct {
+	Kind   string `json:"kind"`
+	What   string `json:"what,omitempty"`
+	Detail string `json:"detail,omitempty"`
+}
+
+// The kinds of Gap.
+const (
+	GapForbidden = "forbidden" // Detail is the command that checks the permission
+	GapFailed    = "failed"
+	GapLimit     = "limit"
+	GapFile      = "file"
+	GapDamaged   = "damaged" // What is a file
+)

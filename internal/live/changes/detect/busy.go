@@ -1,0 +1,68 @@
+package detect
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// busyRule finds an object that one writer changes about once a second or faster, whatever the values.
+var busyRule = &rule{ofRecord: findBusy, keptAt: changes}
+
+// VariantCounter is a number that grows by one with each write, too fast for a report of progress.
+const VariantCounter = "attempts"
+
+const (
+	minBusy        = 30 // changes
+	minCounted     = 200
+	minCounterRate = 10 // changes per second
+)
+
+func findBusy(_ *history.Store, o *history.Record) (found []candidate) {
+	for _, r := range runsUpTo(o, history.Progress, minFast) {
+		c := describeFields(KindLoop, r)
+		c.Variant = history.Progress.String()
+		if c.Rate >= minCounterRate && countsWrites(o.SamplesOf(c.Path())) {
+			c.Variant = VariantCounter
+		}
+		if c.isFast() {
+			found = append(found, c)
+		}
+	}
+	return found
+}
+
+// countsWrites reports whether each value is the previous one plus one.
+func countsWrites(all history.Samples) bool {
+	values := numbersIn(all)
+	for i := range values {
+		if values[i] != values[0]+i {
+			return false
+		}
+	}
+	return values != nil
+}
+
+// numbersIn returns the values of a field, or nil unless all of them are whole numbers.
+func numbersIn(all history.Samples) (values []int) {
+	for _, s := range all {
+		n, err := strconv.Atoi(strings.Trim(s.Value, `"`))
+		if err != nil {
+			return nil
+		}
+		values = append(values, n)
+	}
+	return values
+}
+
+// isBrief reports whether there are too few changes to tell the series from one piece of work.
+func isBrief(c *candidate) bool { return c.Count < minBusy }
+
+// canBeProgress is true unless a counter has counted hundreds of its own writes.
+func canBeProgress(c *candidate) bool { return c.Variant != VariantCounter || c.Count < minCounted }
+
+// namesReplicas reports whether the field seems to count replicas.
+func namesReplicas(c *candidate) bool {
+	return strings.HasSuffix(strings.ToLower(c.Path()), "replicas")
+}

@@ -1,0 +1,51 @@
+package detect
+
+import "github.com/informerscope/informerscope/internal/live/changes/history"
+
+// cycleRule finds an object in which one writer returns to recent values ten times, with no progress in between.
+var cycleRule = &rule{ofRecord: findCycles, keptAt: changes}
+
+const (
+	minCycle  = 10 // changes
+	maxPeriod = 8  // changes in one round
+)
+
+func findCycles(_ *history.Store, o *history.Record) (found []candidate) {
+	for _, r := range runsUpTo(o, history.Cycle, minCycle) {
+		returns := r.Where(func(c *history.Change) bool { return c.Pattern == history.Cycle })
+		if len(returns) >= minCycle {
+			found = append(found, describeFields(KindLoop, returns))
+		}
+	}
+	return found
+}
+
+// isScaling reports whether the writer uses the scale subresource, so it follows a load.
+func isScaling(c *candidate) bool { return c.run.Last().Subresource == "scale" }
+
+// followsSpec reports whether the owner's spec keeps changing, or for a status the object's own spec.
+func followsSpec(c *candidate) bool {
+	asked := c.changes().Where(func(change *history.Change) bool {
+		ownSpec := change.Spec && !history.IsStatus(change.Lead)
+		return change.FollowsOwner || ownSpec && history.IsStatus(c.Path())
+	})
+	return len(asked) > 1
+}
+
+// isIrregular reports whether the values return in no fixed order, as those of a gauge do. In a loop, nine in ten
+// changes repeat the change of one round earlier.
+func isIrregular(c *candidate) bool {
+	r := c.changes().Where(func(change *history.Change) bool { return sourceOf(change) == sourceOf(c.run[0]) })
+	for period := 2; period <= maxPeriod; period++ {
+		repeated := 0
+		for i := period; i < len(r); i++ {
+			if r[i].Values == r[i-period].Values {
+				repeated++
+			}
+		}
+		if 10*repeated >= 9*(len(r)-period) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,90 @@
+package detect
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// key identifies a series while it grows.
+type key struct {
+	rule           *rule
+	subject, owner history.Ref
+	path, writers  string
+}
+
+func (o *Observation) key() key {
+	return key{o.rule, o.Subject, o.Owner, o.Path(), strings.Join(o.Writers, " ")}
+}
+
+// set holds the latest of each series' most serious observations.
+type set map[key]Observation
+
+func (s set) add(o Observation) {
+	if k := o.key(); o.Level >= s[k].Level {
+		s[k] = o
+	}
+}
+
+// compare orders observations by level, then by rule, and then with known writers and the most changes first.
+func compare(a, b *Observation) int {
+	// A note that rests on a guess must be the one that is reported, because it says so.
+	if guessed := a.basis == guess; a.Level == b.Level && guessed != (b.basis == guess) {
+		return int(b.basis - a.basis)
+	}
+	if n := cmp.Or(int(b.Level-a.Level), slices.Index(rules, a.rule)-slices.Index(rules, b.rule), a.Subject.Compare(b.Subject)); n != 0 {
+		return n
+	}
+	return cmp.Or(
+		history.KnownFirst(strings.Join(a.Writers, ""), strings.Join(b.Writers, "")),
+		slices.Compare(a.Writers, b.Writers),
+		b.Count-a.Count,
+		wordiness(a.Path())-wordiness(b.Path()),
+		slices.Compare(a.Paths, b.Paths),
+		a.Owner.Compare(b.Owner),
+	)
+}
+
+// distinct drops each of the sorted observations that says nothing beyond an earlier one.
+func distinct(sorted []Observation) (all []Observation) {
+	earlier := map[history.Ref][]*Observation{}
+	for i := range sorted {
+		o := &sorted[i]
+		places := []history.Ref{o.Subject, o.Object}
+		if slices.ContainsFunc(slices.Concat(earlier[o.Subject], earlier[o.Object]), o.repeats) {
+			continue
+		}
+		for _, place := range slices.Compact(places) {
+			earlier[place] = append(earlier[place], o)
+		}
+		all = append(all, *o)
+	}
+	return all
+}
+
+// repeats reports whether an observation is about the same changes as another one of its objects.
+func (o *Observation) repeats(first *Observation) bool {
+	sameField := slices.Contains(first.Paths, o.Path())
+	switch {
+	case first.Ended && !o.Ended:
+		return false
+	case o.IsAboutCreations():
+		return first.IsAboutCreations() && (first.Kind == o.Kind || o.rule == turnoverRule)
+	case o.Kind == KindRollout:
+		return first.Kind == KindRollout
+	case o.rule == fightRule:
+		return first.rule == fightRule && slices.Contains(o.Paths, first.Path())
+	case o.rule == steadyRule:
+		return sameField || first.Level == Warning && first.Kind != KindStuck
+	case o.Kind != KindLoop:
+		return false
+	case first.Kind == KindRollout: // a fast loop is a problem even without its rollouts
+		return sameField && o.Level != Warning
+	case first.Kind != KindLoop, o.Writers[0] == "": // the unknown writer is probably the known one, which removes the field
+		return sameField
+	}
+	sameRequests := history.IsStatus(first.Path()) == history.IsStatus(o.Path())
+	return sameRequests && slices.Equal(first.Writers, o.Writers)
+}

@@ -1,0 +1,143 @@
+package detect
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// pileRule finds a population that grows by eight, in at least five steps over at least 30 seconds, with a new
+// object every five minutes or faster.
+var pileRule = &rule{ofFamily: findPiles, keptAt: whole}
+
+// The variants of the pile rule.
+const (
+	VariantOwned     = "owned"
+	VariantOwnerless = "ownerless"
+	VariantCollision = "collision" // the owner's CollisionPath grows too
+	VariantRewritten = "rewritten" // the creator also changes the owner's spec
+)
+
+// CollisionPath counts how often a workload's controller found its latest revision changed by someone else.
+const CollisionPath = "status.collisionCount"
+
+const (
+	minPile          = 8
+	minRises         = 5 // a scale-up can arrive before its cause
+	minPileSpan      = 30 * time.Second
+	maxPilePace      = 5 * time.Minute
+	maxOwnerlessPace = 15 * time.Second
+	minLevelled      = 3 // creations without a new peak that show a bounded history
+)
+
+func findPiles(s *history.Store, f *history.Family) []candidate {
+	grew := f.Peak >= minPile && f.Rises >= minRises
+	creations := f.Changes.With(history.Created)
+	if f.Succession || !grew || creations == nil {
+		return nil
+	}
+	c := describePile(s, f, creations)
+	if c.Last.Sub(c.First) < minPileSpan || !c.rhythm.ComesEvery(maxPilePace) {
+		return nil
+	}
+	return []candidate{c}
+}
+
+func describePile(s *history.Store, f *history.Family, creations history.Run) candidate {
+	c := describeFamily(KindPile, VariantOwned, f, creations)
+	c.Count = f.Peak
+	c.First = f.Since
+	c.Unwatched = unwatchedOwner(s, f)
+	switch owner := s.Find(f.Owner); {
+	case f.Owner.Name == "":
+		c.Variant = VariantOwnerless
+	case owner != nil && len(owner.SamplesOf(CollisionPath)) > 1:
+		c.Variant = VariantCollision
+	case f.Rewritten:
+		c.Variant = VariantRewritten
+	}
+	return c
+}
+
+// isPerNode reports whether the number of objects follows that of Nodes or of a Service's Pods.
+func isPerNode(c *candidate) bool {
+	owner := c.family.Owner
+	growsWithNodes := c.Kind == KindPile && owner.Is("apps", "DaemonSet") && c.Object.IsPod()
+	isNode := c.Object.Is("", "Node") || owner.Is("", "Node")
+	return growsWithNodes || isNode || c.Object.IsEndpoints()
+}
+
+// isBounded reports whether deletions keep up with the creations.
+func isBounded(c *candidate) bool { return c.family.SincePeak >= minLevelled }
+
+// amounts matches the fields that say how many objects an owner needs or keeps. A size or a count does so only if
+// it is not that of something else, such as a buffer.
+var amounts = regexp.MustCompile(`(?i)"(?:\w*(?:replicas|instances|shards|workers|members|nodes|runners|parallelism|completions|history|historyLimit)` +
+	`|(?:cluster|pool|node|replica|instance|shard|worker|member)?(?:size|count)|(?:keep|retain)(?:last)?)":(\d{1,6})\b`)
+
+// namesAmount reports whether the owner's spec seems to ask for at least as many objects.
+func namesAmount(c *candidate) bool {
+	wanted := 0
+	for _, match := range amounts.FindAllSubmatch(c.store.Find(c.Owner).Spec(), -1) {
+		amount, _ := strconv.Atoi(string(match[1])) // it is a short number
+		wanted += amount
+	}
+	return c.Count <= wanted
+}
+
+// isWanted reports whether a built-in workload asks for at least as many objects.
+func isWanted(c *candidate) bool {
+	return c.Kind == KindPile && c.Owner.Group == "apps" && namesAmount(c)
+}
+
+// isUnwatched reports whether an object that could explain the changes was not watched. To watch a Secret would
+// not tell whether its change is real.
+func isUnwatched(c *candidate) bool {
+	return slices.ContainsFunc(c.Unwatched, func(ref history.Ref) bool { return !ref.IsSecret() })
+}
+
+// isSlowPile reports whether the objects come slowly enough for a schedule, or without an owner for a pipeline.
+func isSlowPile(c *candidate) bool {
+	limit := maxRepeatPace
+	if c.Variant == VariantOwnerless {
+		limit = maxOwnerlessPace
+	}
+	return c.Rate*limit.Seconds() < 1
+}
+
+// submitted lists the built-in kinds that people and pipelines create one by one.
+var submitted = strings.Fields("Pod Job Namespace PersistentVolume PersistentVolumeClaim VolumeAttachment VolumeSnapshot CertificateSigningRequest")
+
+// isWork reports whether each object can be a task of its own: it is submitted, succeeds, expires, or is a Pod
+// that runs once. An owner's tasks that fail are retries.
+func isWork(c *candidate) bool {
+	if c.Owner.Name == "" && slices.Contains(submitted, c.Object.Kind) {
+		return true
+	}
+	return c.mostly(func(l *history.Life) bool {
+		isStep := l.RunsOnce && c.Object.IsPod()
+		isTask := l.Succeeded || l.Expires || isStep
+		return isTask && !l.Failed
+	})
+}
+
+func hasSeveralCreators(c *candidate) bool { return len(c.Writers) > 1 }
+
+func isByKubectl(c *candidate) bool { return slices.ContainsFunc(c.Writers, history.IsKubectl) }
+
+// namesSchedule reports whether the owner has the field spec.schedule.
+func namesSchedule(c *candidate) bool { return c.store.Find(c.Owner).Spec("schedule") != nil }
+
+var submittedKind = regexp.MustCompile(`Pod|Job|Run|Workflow|Volume`)
+
+// namesTask reports whether the kind sounds like one run of a pipeline.
+func namesTask(c *candidate) bool {
+	return strings.HasSuffix(c.Object.Kind, "Run") || c.Owner.Name == "" && submittedKind.MatchString(c.Object.Kind)
+}
+
+// hasFixedNames reports whether the names do not look generated, so the objects can be different things.
+func hasFixedNames(c *candidate) bool { return usualPrefix(c.run) == "" }

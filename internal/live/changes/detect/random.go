@@ -1,0 +1,48 @@
+package detect
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// randomRule finds a number in a spec that keeps getting new values, now higher and now lower, so it neither counts
+// nor settles. It needs twenty changes, one every five seconds. A Service's node port breaks connections when it
+// changes, so five changes, one every 90 seconds, are enough.
+var randomRule = &rule{ofRecord: findRandomNumbers, keptAt: samples}
+
+// VariantRandom is a number that is chosen again and again.
+const VariantRandom = "random"
+
+const minRandom = 20 // changes
+
+func findRandomNumbers(_ *history.Store, o *history.Record) (found []candidate) {
+	for _, path := range o.Paths(minLoop) {
+		all := o.SamplesOf(path)
+		pace := maxFastGap
+		if o.Ref.Is("", "Service") && strings.HasSuffix(strings.ToLower(path), "nodeport") {
+			pace = maxRepeatPace
+		} else if !strings.HasPrefix(path, "spec.") || !isErratic(numbersIn(all)) {
+			continue
+		}
+		c := describeFields(KindLoop, all.Run(path))
+		c.Variant = VariantRandom
+		if c.rhythm.ComesEvery(pace) && 2*all.Undone() < len(all) {
+			found = append(found, c)
+		}
+	}
+	return found
+}
+
+// isErratic reports whether three in four values are new, and a third of them reverse the direction.
+func isErratic(values []int) bool {
+	reversals := 0
+	for i := 2; i < len(values); i++ {
+		if (values[i] > values[i-1]) != (values[i-1] > values[i-2]) {
+			reversals++
+		}
+	}
+	different := len(slices.Compact(slices.Sorted(slices.Values(values))))
+	return len(values) >= minRandom && 3*reversals >= len(values) && 4*different >= 3*len(values)
+}

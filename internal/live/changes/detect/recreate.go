@@ -1,0 +1,116 @@
+package detect
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// recreateRule finds a succession with four rounds. In a round, an object that replaced another is deleted within
+// two minutes, and replaced in turn. The first deletion of each member is no round, so that a drain or a rolling
+// restart is no loop.
+var recreateRule = &rule{ofFamily: findRecreations, keptAt: changes}
+
+// The variants of the recreate rule.
+const (
+	VariantName     = "name"
+	VariantPrefix   = "prefix"
+	VariantDeleting = "deleting" // a program recreates the dependents of an owner that is being deleted
+)
+
+// CauseFinished says that a Job finishes before it is deleted.
+const CauseFinished = "finished"
+
+const (
+	minRecreations = 5 // the first replacement, and one for each round
+	maxLifetime    = 2 * time.Minute
+)
+
+func findRecreations(s *history.Store, f *history.Family) []candidate {
+	r := recreations(f.Changes)
+	if !f.Succession || len(r) < minRecreations {
+		return nil
+	}
+	c := describeFamily(KindRecreate, VariantName, f, r)
+	if !c.rhythm.ComesEvery(maxLifetime + time.Minute) {
+		return nil
+	}
+	c.Example = f.Changes[:slices.Index(f.Changes, r.Last())+1].Example("")
+	if c.Subject.IsGroup() { // the owner may have been scaled
+		c.Variant = VariantPrefix
+		c.Unwatched = unwatchedOwner(s, f)
+	}
+	if c.Object.IsJob() && c.mostly(func(l *history.Life) bool { return l.Succeeded || l.Failed }) {
+		c.Cause = CauseFinished
+	}
+	return []candidate{duringDeletion(s, c)}
+}
+
+// recreations returns the creations that end a round, after the last one before the first round.
+func recreations(all history.Run) (r history.Run) {
+	vacant := false
+	for _, c := range all {
+		if c.Op == history.Deleted {
+			shortLived := c.Life.Replacement && c.At.Sub(c.Life.Born) <= maxLifetime
+			vacant = vacant || shortLived
+			continue
+		}
+		if vacant && c.Life.Replacement {
+			r = append(r, c)
+		} else if len(r) <= 1 {
+			r = history.Run{c}
+		}
+		vacant = false
+	}
+	return r
+}
+
+// duringDeletion attributes a program's creations to the top owner that was being deleted for at least their
+// second half. An owner that is itself replaced in each round does not count.
+func duringDeletion(s *history.Store, c candidate) candidate {
+	middle := c.First.Add(c.Last.Sub(c.First) / 2)
+	for _, owner := range s.Owners(c.Object) {
+		for _, namespace := range []string{owner.Namespace, ""} {
+			owner.Namespace = namespace
+			if d, waits := s.Deleting[owner]; waits && !d.Due.After(middle) && history.IsProgram(c.Writers[0]) {
+				c.Variant = VariantDeleting
+				c.Level = Warning
+				c.Owner = owner
+				c.Paths = d.Finalizers
+				c.Unwatched = nil
+			}
+		}
+	}
+	return c
+}
+
+// isBatch reports whether Kubernetes creates the objects for a Job or a CronJob.
+func isBatch(c *candidate) bool {
+	return c.family.Owner.Group == "batch" || c.Object.IsJob() && history.IsBuiltIn(c.Writers[0])
+}
+
+func succeeded(l *history.Life) bool { return l.Succeeded }
+
+// hasCompleted reports whether the objects are Pods that ran to completion.
+func hasCompleted(c *candidate) bool { return c.Object.IsPod() && c.mostly(succeeded) }
+
+// namesCompletion reports whether custom resources reach a phase such as Completed.
+func namesCompletion(c *candidate) bool { return !c.Object.IsJob() && c.mostly(succeeded) }
+
+// isDrain reports whether most deleted Pods were evicted from a cordoned Node.
+func isDrain(c *candidate) bool {
+	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Drained })
+}
+
+// isEvicted reports whether most deleted Pods were evicted. The evict rule judges those.
+func isEvicted(c *candidate) bool {
+	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Eviction != "" })
+}
+
+// isRerun reports whether the objects are Jobs that can each be asked for: they have different names, come from
+// kubectl, or are slow enough to be the hook of one release each.
+func isRerun(c *candidate) bool {
+	requested := c.Subject.IsGroup() || isByKubectl(c) || !c.rhythm.ComesEvery(maxFlapPace)
+	return c.Object.IsJob() && requested
+}

@@ -1,0 +1,100 @@
+package changes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
+)
+
+const (
+	maxReasons         = 3   // of a finding
+	maxHeadlineMessage = 100 // bytes
+)
+
+// reasonsOf returns what some objects and the owners of a problem's lead reported while it lasted.
+func (t *Tracker) reasonsOf(p *link.Problem, records []*history.Record) []Reason {
+	if p.Lead.Is(KindStuck) {
+		return nil
+	}
+	for _, ref := range t.Owners(p.Lead.Object) {
+		if owner := t.Find(ref); owner != nil {
+			records = append(records, owner)
+		}
+	}
+	from, to := p.Period()
+	var all []Reason
+	for _, o := range records {
+		later := p.Lead.Seen.Ended && o.Reason.At.After(to)
+		during := !o.Reason.At.Before(from) && !later
+		if o.Reason.Kind != "" && during && !o.Life.Drained {
+			all = append(all, o.Reason)
+		}
+	}
+	// The garbage collector only explains the deletion of the lead's own objects.
+	all = slices.DeleteFunc(all, func(r Reason) bool { return r.Kind == history.ReasonCollected && r.Object.Kind != p.Lead.Object.Kind })
+	slices.SortStableFunc(all, func(a, b Reason) int {
+		return cmp.Or(slices.Index(reasonOrder, a.Kind)-slices.Index(reasonOrder, b.Kind), b.At.Compare(a.At))
+	})
+	return appendReasons(nil, all...)
+}
+
+// reasonOrder lists the most specific kinds of reason first.
+var reasonOrder = []string{
+	history.ReasonExit, history.ReasonFailed, history.ReasonWaiting, history.ReasonEvicted,
+	history.ReasonExpired, history.ReasonCondition, history.ReasonCollected,
+}
+
+// appendReasons adds one example of each reason that a list lacks.
+func appendReasons(list []Reason, more ...Reason) []Reason {
+	for _, r := range more {
+		known := slices.ContainsFunc(list, func(old Reason) bool { return old.Kind == r.Kind && old.Reason == r.Reason })
+		if !known && len(list) < maxReasons {
+			list = append(list, r)
+		}
+	}
+	return list
+}
+
+func (w Words) reason(r Reason) string {
+	quote := cmp.Or(r.Reason, w.Say("reason.unknown"))
+	if r.Message != "" {
+		quote = w.Say("reason.message", "reason", quote, "message", strings.TrimRight(r.Message, "."))
+	}
+	return w.Say("reason."+r.Kind, "object", r.Object.String(), "name", r.Name, "reason", quote, "code", r.ExitCode)
+}
+
+// addReasons puts the first recorded reason in a finding's headline, which every format shows before the advice. The
+// reason's advice comes before or in place of the finding's own.
+func (w Words) addReasons(out *evidence.Finding, f Finding) {
+	if len(f.Reasons) == 0 {
+		return
+	}
+	first, rest := f.Reasons[0], f.Reasons[1:]
+	if len(first.Message) > maxHeadlineMessage {
+		first.Message = ""
+		rest = f.Reasons
+	}
+	out.Headline = w.sentences(out.Headline, w.reason(first))
+	for _, r := range slices.Backward(rest) {
+		out.Detail = w.sentences(w.reason(r), out.Detail)
+	}
+	key := first.Kind
+	if first.Reason == "OOMKilled" {
+		key = "memory"
+	}
+	advice := w.Say("reason."+key+".advice", "object", first.Object.String(), "name", first.Name)
+	namesDeleter := slices.Contains([]string{history.ReasonExpired, history.ReasonCollected, history.ReasonEvicted}, first.Kind)
+	switch {
+	case f.Variant == detect.VariantEvicted, f.Variant == detect.VariantDeleting, f.Variant == detect.VariantCollision: // their advice is specific
+	case namesDeleter && f.Kind != KindRecreate:
+	case namesDeleter, f.Kind == KindRestart, f.isByKubernetes() && !f.isCaused():
+		out.Advice = advice
+	default:
+		out.Advice = w.sentences(advice, out.Advice)
+	}
+}

@@ -1,0 +1,104 @@
+package hookruntime
+
+import (
+	"reflect"
+	"strings"
+	_ "unsafe" // for go:linkname
+)
+
+// Package lines makes Error and Fatal of package testing call failureHook.
+//
+//go:linkname failureHook informerscope.failure
+var failureHook func(test, message string)
+
+const (
+	// maxTestPaths limits the tests that record their lines at once, so that reconciles still find a slot.
+	maxTestPaths = 256
+	// An assertion prints parts and differences of values, which cannot be recognized.
+	hiddenFailure = "The message is hidden, because the test was reading a Secret."
+)
+
+// testDetail is what a test records besides its result.
+type testDetail struct {
+	message     string     // of its first failure, not yet redacted
+	readsSecret bool       // its last read before that returned a Secret
+	unwinding   int64      // just before the first request of a deferred call during Ginkgo's Fail, or 0
+	lines       *workScope // whose path holds the lines that it runs outside reconciles, or nil
+	callsCode   bool       // it made a request through code outside the test files
+}
+
+// noteRequest takes a request that the test makes outside a reconcile. The caller holds the lock.
+func (run *testRun) noteRequest(site *callSite, before int64) {
+	run.callsCode = run.callsCode || !strings.HasSuffix(site.Frames[site.own].File, "_test.go")
+	if site.fails && run.unwinding == 0 {
+		run.unwinding = before
+	}
+}
+
+func (r *recorder) openTestPath(run *testRun, s *workScope) {
+	if r.testPaths < maxTestPaths {
+		r.testPaths++
+		run.lines = s
+		r.openPath(s)
+	}
+}
+
+// reportFailure takes the first failure of a test, or of a subtest that a framework runs for it.
+func (r *recorder) reportFailure(name, message string) {
+	defer r.lock().unlock()
+	var run *testRun
+	for t, its := range r.tests {
+		if strings.HasPrefix(name+"/", t.Name()+"/") && (run == nil || its.id > run.id) {
+			run = its
+		}
+	}
+	if run == nil || run.message != "" {
+		return
+	}
+	run.failed, run.decided, run.message, run.failedAt = true, r.now, message, r.caller().inTest
+	if run.lines != nil {
+		r.closePath(run.lines)
+	}
+}
+
+// endSpecDetail takes the Failure of Ginkgo's report.
+func (r *recorder) endSpecDetail(failure reflect.Value, failed bool) {
+	var message string
+	for _, name := range [...]string{"Message", "ForwardedPanic"} {
+		if text := fieldOf(failure, name); failed && text.Kind() == reflect.String {
+			message += text.String() + "\n"
+		}
+	}
+	r.lock()
+	run := r.spec
+	if run != nil {
+		run.message = message
+	}
+	r.unlock()
+	if run != nil {
+		r.emitDetail(run)
+	}
+}
+
+// emitDetail must be called without the lock. At the end of a test, all of its Secrets are known.
+func (r *recorder) emitDetail(run *testRun) {
+	r.lock()
+	detail := run.testDetail
+	r.unlock()
+	message := r.redactMessage(strings.TrimSpace(detail.message))
+	if message != "" && detail.readsSecret {
+		message = hiddenFailure
+	}
+	defer r.lock().unlock()
+	e := traceEvent{op: opTestDetail, a: run.id, val: r.text(message)}
+	if s := run.lines; s != nil {
+		r.testPaths--
+		if run.callsCode || message != "" && r.active {
+			e.site = r.pathID(s)
+		}
+		r.discardPath(s)
+	}
+	if e.val != 0 || e.site != 0 {
+		r.emit(e)
+	}
+}

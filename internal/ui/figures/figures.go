@@ -1,0 +1,102 @@
+// Package figures holds a short scenario for each part of client-go, to illustrate a walk-through of its
+// source. Captions name no object, so they stay true when an author changes the names.
+package figures
+
+import (
+	"embed"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+//go:embed scenarios
+var files embed.FS
+
+// Figure is one illustration. Its scenario marks the step for a still image with "!".
+type Figure struct {
+	ID     string
+	Lesson string // the id of the lesson that explains more
+}
+
+// All lists the figures in the order of a walk-through.
+var All = []Figure{
+	{"indexer", "late-index"},
+	{"lister", "own-write"},
+	{"deltafifo", "two-fifos"},
+	{"deltafifo-replace", "gone-relist"},
+	{"deltafifo-resync", "resync-is-not-relist"},
+	{"reflector", "watch-ends"},
+	{"listeners", "slow-handler"},
+	{"factory", "late-handler"},
+	{"workqueue", "dirty-and-processing"},
+	{"delaying-queue", "inside-the-heap"},
+	{"rate-limiting-queue", "backoff-ladder"},
+}
+
+// FirstStep is the step at which a figure starts. Step 0 is empty.
+const FirstStep = 1
+
+// Find returns the figure with an id, in any letter case.
+func Find(id string) (Figure, bool) {
+	for _, f := range All {
+		if strings.EqualFold(f.ID, id) {
+			return f, true
+		}
+	}
+	return Figure{}, false
+}
+
+// Cover returns the step of a figure's scenario that a still image shows.
+func Cover(l *scenarios.Lesson) int {
+	return slices.IndexFunc(l.Items, func(item scenarios.Item) bool { return item.Marker })
+}
+
+// load returns the figure's file, and its scenario with assertions and translations.
+func (f Figure) load() (string, *scenarios.Lesson, error) {
+	source, err := files.ReadFile("scenarios/" + f.ID + ".iq")
+	if err != nil {
+		return "", nil, err
+	}
+	l, err := scenarios.Parse(f.ID+".iq", string(source))
+	if err != nil {
+		return "", nil, err
+	}
+	for _, lang := range scenarios.Languages[1:] {
+		name := "scenarios/" + f.ID + "." + lang + ".md"
+		translation, err := files.ReadFile(name)
+		if err == nil {
+			err = l.Translate(name, lang, string(translation))
+		}
+		if err != nil {
+			return "", nil, err
+		}
+	}
+	return string(source), l, nil
+}
+
+// Source returns the scenario for an author to edit. It has its texts in one language, and no assertions,
+// which other objects would fail.
+func (f Figure) Source(lang string) (string, error) {
+	source, l, err := f.load()
+	if err != nil {
+		return "", err
+	}
+	var out strings.Builder
+	inAssertions := false
+	for line := range strings.Lines(source) {
+		inAssertions = line == "----\n" || inAssertions && line != "\n"
+		word, rest, _ := strings.Cut(line, " ")
+		isCaption := strings.HasPrefix(word, "@") && !strings.HasPrefix(word, "@@")
+		switch {
+		case inAssertions:
+			continue
+		case isCaption || word == "title:":
+			line = word + " " + l.Text(lang, strings.Trim(word, "@!:")) + "\n"
+		case word == "step":
+			line = "step " + scenarios.Label(lang, strings.TrimSuffix(rest, " {\n")) + " {\n"
+		}
+		out.WriteString(line)
+	}
+	return out.String(), nil
+}

@@ -1,0 +1,34 @@
+package layout
+
+// Rect is a rectangle, in px.
+type Rect struct{ X, Y, W, H float64 }
+
+// Point is a position, in px.
+type Point struct{ X, Y float64 }
+
+// Insets are distances from the sides of a rectangle, in px.
+type Insets struct{ Left, Top, Right, Bottom float64 }
+
+// Even returns insets with x at the left and right, and y at the top and bottom.
+func Even(x, y float64) Insets { return Insets{x, y, x, y} }
+
+// Right returns the x of the right side.
+func (r Rect) Right() float64 { return r.X + r.W }
+
+// Bottom returns the y of the bottom side.
+func (r Rect) Bottom() float64 { return r.Y + r.H }
+
+// Centre returns the middle of r.
+func (r Rect) Centre() Point { return Point{r.X + r.W/2, r.Y + r.H/2} }
+
+// Inset returns r without its margins. Negative insets enlarge it.
+func (r Rect) Inset(by Insets) Rect {
+	return Rect{r.X + by.Left, r.Y + by.Top, r.W - by.Left - by.Right, r.H - by.Top - by.Bottom}
+}
+
+// Union returns the smallest rectangle that contains r and other.
+func (r Rect) Union(other Rect) Rect {
+	x := min(r.X, other.X)
+	y := min(r.Y, other.Y)
+	return Rect{x, y, max(r.Right(), other.Right()) - x, max(r.Bottom(), other.Bottom()) - y}
+}

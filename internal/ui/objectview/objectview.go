@@ -1,0 +1,157 @@
+// Package objectview shows what "informerscope why" prints for a list or a dump of API objects.
+package objectview
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/live/blocking"
+	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+const (
+	maxMatches = 30
+	maxLines   = 5000
+)
+
+// Model is the state of the screen. The URL names the selected object.
+type Model struct {
+	objects  *blocking.Snapshot
+	overview *blocking.Overview
+	names    []string // as blocking.Qualified gives them
+
+	selected, query string
+	all             bool
+}
+
+// New judges the objects. It often calls turn, and stops early if that returns false.
+func New(objects *blocking.Snapshot, turn func() bool) *Model {
+	m := &Model{objects: objects, overview: objects.Overview("", func(_, _ int) bool { return turn() })}
+	for o := range objects.All() {
+		if !turn() {
+			break
+		}
+		if o.Kind != "Event" {
+			m.names = append(m.names, blocking.Qualified(o.Ref))
+		}
+	}
+	return m
+}
+
+// Select shows the object with a name, or the overview for "".
+func (m *Model) Select(name string) { m.selected, m.query, m.all = name, "", false }
+
+// Update handles a control, and reports whether it belongs to the screen.
+func (m *Model) Update(action, value string) bool {
+	switch action {
+	case "search":
+		m.query = value
+	case "all":
+		m.all = !m.all
+	default:
+		return false
+	}
+	return true
+}
+
+// Env is what the screen needs from its host.
+type Env struct {
+	Lang    string
+	Href    func(name string) string // the link that selects a name
+	Changes string                   // the link to "Who changes what", or ""
+}
+
+func (e Env) say(key string, args ...string) string {
+	return text.In(e.Lang, "state.view."+key, args...)
+}
+
+// View returns the screen.
+func (m *Model) View(env Env) *dom.Node {
+	root := dom.New("div.v-root o-root")
+	bar := root.Add("div.v-bar v-search", "")
+	bar.Add("input.v-grow", "").Set("type", "search").Set("data-input", "search").Set("data-shows", m.query).
+		Set("placeholder", env.say("search")).Set("aria-label", env.say("search")).Flag("spellcheck", false)
+	bar.Add("button.v-button", env.say("all")).Set("data-act", "all").Flag("aria-pressed", m.all)
+	if m.selected != "" {
+		bar.Add("a", env.say("overview")).Set("href", env.Href(""))
+	}
+	if env.Changes != "" {
+		bar.Add("a", text.In(env.Lang, "changes.view.title")).Set("href", env.Changes)
+	}
+	m.showMatches(root.Add("ul.o-matches", ""), env)
+	lines := m.lines(env)
+	root.Add("h1", text.Visible(lines[0].Text))
+	for _, l := range lines[1:min(len(lines), maxLines)] {
+		showLine(root, l, env)
+	}
+	if len(lines) > maxLines {
+		root.Add("p.v-notice", env.say("long"))
+	}
+	return root
+}
+
+func (m *Model) lines(env Env) []blocking.Line {
+	if m.selected == "" && m.overview.Total() != 1 {
+		return m.overview.Lines(env.Lang, m.all)
+	}
+	found := []changes.Ref{m.overview.First}
+	if m.selected != "" {
+		found = m.objects.Find(m.selected, "")
+	}
+	if len(found) == 1 {
+		o, _ := m.objects.Object(found[0])
+		return blocking.Follow(m.objects, o, m.all).Lines(env.Lang, time.Time{}, m.all)
+	}
+	lines := []blocking.Line{{Text: env.say("named", "name", m.selected, "count", strconv.Itoa(len(found)))}}
+	for _, ref := range found {
+		lines = append(lines, blocking.Line{Indent: 1, Text: ref.String(), Object: ref})
+	}
+	return lines
+}
+
+func (m *Model) showMatches(list *dom.Node, env Env) {
+	query := strings.Join(strings.Fields(strings.ToLower(m.query)), "/") // kubectl also takes KIND NAME
+	if query == "" {
+		return
+	}
+	var matches []string
+	exact := map[string]bool{}
+	for _, ref := range m.objects.Find(query, "") {
+		matches = append(matches, blocking.Qualified(ref))
+		exact[blocking.Qualified(ref)] = true
+	}
+	for _, name := range m.names {
+		if strings.Contains(name, query) && !exact[name] {
+			matches = append(matches, name)
+		}
+	}
+	for _, name := range matches[:min(len(matches), maxMatches)] {
+		list.Add("li", "").Add("a", text.Visible(name)).Set("href", env.Href(name))
+	}
+	list.Add("li.v-small", env.say("matches", "count", strconv.Itoa(len(matches))))
+}
+
+// maxIndent is the deepest level that web/viewer.css styles.
+const maxIndent = 7
+
+func showLine(root *dom.Node, l blocking.Line, env Env) {
+	element := "p"
+	if l.Indent == 0 && !l.Folded {
+		element = "h2"
+	}
+	line := root.Add(element, "").Set("data-indent", strconv.Itoa(min(l.Indent, maxIndent)))
+	before, after, _ := strings.Cut(l.Text, l.Object.String())
+	switch {
+	case l.Folded:
+		line.Add("button.v-link", l.Text).Set("data-act", "all")
+	case l.Object.Name != "":
+		line.Add("", text.Visible(before))
+		line.Add("a", text.Visible(l.Object.String())).Set("href", env.Href(blocking.Qualified(l.Object)))
+		line.Add("", text.Visible(after))
+	default:
+		line.Text = text.Visible(l.Text)
+	}
+}

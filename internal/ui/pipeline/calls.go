@@ -1,0 +1,193 @@
+package pipeline
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// call is an entry of the footer's list of calls. A Done, a Forget or an ignored call leaves nothing else to see.
+type call struct {
+	text string
+	who  string // the worker that called, where there are several
+	n    int    // how often, one after the other
+	op   trace.Op
+}
+
+// calls are what the step called, oldest first; idle reports that it did nothing but wait.
+func (d *description) calls() (list []call, idle bool) {
+	if d.Prev == nil {
+		return nil, false
+	}
+	at, idle := d.began(), true
+	adds := trace.ID(0) // by the delay heap, which says so itself
+	put := func(e trace.Event, text string) {
+		if passed := e.At - at; passed >= 1e6 {
+			list = append(list, call{text: d.say("stage.told.time", "t", draw.Exact(passed))})
+		}
+		at = e.At
+		who := d.caller(e)
+		if n := len(list); n > 0 && list[n-1].text == text && list[n-1].who == who {
+			list[n-1].n++
+			return
+		}
+		list = append(list, call{text, who, 1, e.Op})
+	}
+	var of entryCall
+	add := func(e trace.Event, name string) { put(e, of.told(d, e, d.call(e, name))) }
+	heard := map[int64]bool{} // the versions of the API server that came in this step
+	for _, e := range d.events {
+		heard[e.RV()] = heard[e.RV()] || e.Op == trace.ReflEvent
+	}
+	link := d.Prev.Server.Link
+	var limited trace.Event // a failure was counted, and the key is on no heap yet
+	for _, e := range d.events {
+		if of.heard(d, e) {
+			idle = false
+			continue
+		}
+		name := callNames[e.Op]
+		listFailed := e.Op == trace.ReflListed && e.Code() > 0
+		if n := len(list); listFailed && n > 0 && list[n-1].op == trace.ReflList {
+			last := list[n-1] // is refused
+			if list = list[:n-1]; last.n > 1 {
+				last.n--
+				list = append(list, last)
+			}
+			add(e, "list.failed")
+		}
+		heap := e.Op.Group() == trace.GroupHeap
+		if limited.Op != trace.None && heap && name != "" {
+			name += ".limited"
+		} else if limited.Op != trace.None {
+			add(limited, "limited") // after ShutDown nobody puts it there
+		}
+		switch limited = (trace.Event{}); {
+		case e.Op == trace.LimitWhen:
+			limited = e
+		case e.Op == trace.QueueShut && e.Drain() && !slices.ContainsFunc(d.Prev.Keys, inWork) && !slices.ContainsFunc(d.s.Keys, inWork):
+			name = "drain.once"
+		case e.Op == trace.QueueShut && e.Drain():
+			name = "drain"
+		case e.Op == trace.ServerLink:
+			was := link
+			if link = d.s.Text(e.Val); link == "partition" || was == "partition" && link == "up" { // what it will answer stands in its zone
+				name = "link." + link
+			}
+		case e.Op == trace.HeapIgnored:
+			name = of.ignored(d, e, name)
+		case e.Op.Group() == trace.GroupServer && e.Key == 0: // what it did beside its objects
+			name = e.Op.String()
+		case e.Op == trace.ReflClosed && d.s.Text(e.Val) == "stop":
+			name = "stopped"
+		case e.Op == trace.FIFOPush && e.Type() == trace.DeltaSync, e.Op == trace.FIFOMark && e.Type() == trace.DeltaSyncAll:
+			name = "resync"
+		case (e.Op == trace.ServerPut || e.Op == trace.ServerDel) && !heard[e.RV()]:
+			name = "write"
+		case e.Op == trace.Step && registers(d.s.Text(e.Val)) != "":
+			name = registers(d.s.Text(e.Val))
+		case e.Op == trace.Step && d.Prev.Waits && !d.s.Waits && d.s.Recorder().ActorName(e.Actor) == "main":
+			name = "returns"
+		}
+		idle = idle && e.Op == trace.Step
+		if name != "" && (e.Op != trace.QueueAdd || e.Key != adds) {
+			add(e, name)
+		}
+		if adds = 0; e.Op == trace.HeapDue {
+			adds = e.Key
+		}
+	}
+	if limited.Op != trace.None {
+		add(limited, "limited")
+	}
+	return list, idle
+}
+
+// callNames are the calls that are told, by what follows "stage.told." in their messages.
+var callNames = map[trace.Op]string{
+	trace.QueueAdd: "add", trace.QueueFetch: "add", trace.QueueGet: "get", trace.QueueDone: "done", trace.QueueStray: "done", trace.QueueBlocked: "blocked",
+	trace.QueueOver: "over", trace.QueueDropped: "dropped", trace.QueueShut: "shut",
+	trace.HeapAdd: "after", trace.HeapEarlier: "earlier", trace.HeapIgnored: "ignored", trace.HeapDue: "due", trace.LimitForget: "forget",
+	trace.ReflList: "list", trace.ReflWatch: "watch", trace.ReflEvent: "event", trace.ReflClosed: "closed", trace.HandlerDel: "remove",
+	trace.WorkerPanic: "panic", trace.Restart: "restart",
+}
+
+// inWork reports whether a key is in processing.
+func inWork(k state.Key) bool { return k.Bits&trace.Processing != 0 }
+
+// registers is the call of a step that leaves no event of its own, or none that says who called: it is
+// told by what the step was; "" of another step.
+func registers(step string) string {
+	switch verb, _, _ := strings.Cut(step, " "); verb {
+	case "add-handler":
+		return "handler"
+	case "add-index":
+		return "index"
+	}
+	return ""
+}
+
+// indexRefused reports whether an index of that name could not be added: it is there, or the informer has
+// stopped.
+func (d *description) indexRefused(index string) bool {
+	return d.s.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Index, func(p state.Posting) bool { return strings.HasPrefix(p.Name, index+"=") })
+}
+
+// call is the text of e.
+func (d *description) call(e trace.Event, name string) string {
+	key, rv, handler, rec := "", "", "", d.s.Recorder()
+	if e.Key != 0 {
+		key = d.name(e.Key)
+	}
+	switch {
+	case e.Op.Group() == trace.GroupReflector:
+		rv = draw.Plain(d.s.Text(e.Val))
+	case e.Op.Group() == trace.GroupServer:
+		rv = strconv.FormatInt(e.RV(), 10)
+	}
+	if parts := rec.Parts(); e.Op == trace.HandlerDel && int(e.Part) < len(parts) {
+		handler = draw.Plain(parts[e.Part].Name)
+	}
+	switch {
+	case name == "write":
+		mark := map[trace.Op]string{trace.ServerPut: "", trace.ServerDel: "✕ "}[e.Op]
+		return d.say("stage.told.write", "object", mark+key+"@"+strconv.FormatInt(e.RV(), 10))
+	case name == "handler" || name == "index":
+		_, spec, _ := strings.Cut(d.s.Text(e.Val), " ")
+		spec, _, _ = strings.Cut(spec, "=")
+		if handler = draw.Plain(spec); name == "index" && d.indexRefused(spec) {
+			name = "index.refused"
+		}
+	case rv == "" && name == "watch":
+		name = "stream"
+	case e.Op == trace.ReflEvent:
+		kind, _ := e.TypeName()
+		if rv = strconv.FormatInt(e.RV(), 10); key != "" {
+			return kind + " " + key + "@" + rv
+		}
+		return strings.TrimSuffix(kind+" rv "+rv, " rv 0")
+	}
+	text := d.say("stage.told."+name, "key", key, "t", draw.Exact(max(0, e.Due()-e.At)), "rv", rv, "name", handler, "code", strconv.Itoa(e.Code()))
+	return text
+}
+
+// caller is the worker that e is a call of; "" where there is no other.
+func (d *description) caller(e trace.Event) string {
+	i := slices.IndexFunc(d.s.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
+	if i < 0 || len(d.s.Workers) < 2 || e.Op == trace.HeapDue {
+		return ""
+	}
+	return draw.Plain(d.s.Workers[i].Name)
+}
+
+// shared is how much of a call's text another repeats before its key.
+func shared(a, b string) int {
+	if i := strings.IndexByte(a, '('); i > 0 && strings.HasPrefix(b, a[:i]) {
+		return i
+	}
+	return 0
+}

@@ -1,0 +1,73 @@
+package pipeline
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// drawnStep is a diagram with everything that it depends on. An animation needs each diagram several times.
+type drawnStep struct {
+	key     stepKey
+	focus   string
+	diagram *Diagram
+}
+
+type stepKey struct {
+	layoutKey
+	recorder     *trace.Recorder
+	seq, prevSeq uint64
+	now, began   int64
+	subject      string
+	asked        bool
+	pin          trace.ID
+}
+
+func stepKeyOf(step Step, v View) stepKey {
+	s := step.State
+	key := stepKey{keyOf(v), s.Recorder(), s.Seq, math.MaxUint64, max(step.Now, s.At), step.Began, step.Subject, step.Asked, v.Pin}
+	if step.Prev != nil {
+		key.prevSeq = step.Prev.Seq
+	}
+	return key
+}
+
+// Draw lays out and paints a step. Do not modify the result, because the view's Sizer can return it again.
+func Draw(step Step, v View) *Diagram {
+	if v.Sizer == nil {
+		v.Sizer = &Sizer{}
+	}
+	z := v.Sizer
+	if z.Steps == nil { // a running system changes its state in place
+		return paint(z.place(step, v))
+	}
+	key := stepKeyOf(step, v)
+	for _, drawn := range z.drawn {
+		if drawn.key == key && drawn.focus == v.Focus {
+			return drawn.diagram
+		}
+	}
+	copy(z.drawn[1:], z.drawn[:])
+	z.drawn[0] = drawnStep{key, v.Focus, paint(z.place(step, v))}
+	return z.drawn[0].diagram
+}
+
+// DrawBefore returns the diagram from which the motion of a step starts.
+func DrawBefore(step Step, v View) *Diagram {
+	before := Step{State: step.Prev}
+	if v.Sizer == nil {
+		return Draw(before, v)
+	}
+	for _, earlier := range v.Sizer.chapter() {
+		if earlier.State.Seq == step.Prev.Seq && earlier.Now <= max(step.Began, step.Prev.At) {
+			before = earlier
+		}
+	}
+	key := stepKeyOf(before, v)
+	for _, drawn := range v.Sizer.drawn {
+		if drawn.key == key {
+			return drawn.diagram
+		}
+	}
+	return Draw(before, v)
+}

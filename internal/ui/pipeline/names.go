@@ -1,0 +1,93 @@
+package pipeline
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// maxScanned is the number of keys up to which a diagram looks for a namespace that they all share.
+const maxScanned = 500
+
+// sharedNamespace returns the namespace of all keys of the steps, or "" if there are several or if it is not known.
+func sharedNamespace(steps ...Step) string {
+	namespaces := map[string]bool{}
+	for _, step := range steps {
+		s := step.State
+		if max(len(s.Keys), len(s.Store.Items), len(s.Server.Objects.Items), s.Refl.InHand) > maxScanned {
+			return ""
+		}
+		meet := func(key trace.ID) {
+			text := s.Text(key)
+			namespaces[text[:strings.IndexByte(text, '/')+1]] = true
+		}
+		for i := range s.Keys {
+			meet(s.Keys[i].ID)
+		}
+		for _, items := range [][]state.Item{s.Store.Items, s.Server.Objects.Items, s.Refl.Collected.Items} {
+			for _, item := range items {
+				meet(item.Key)
+			}
+		}
+	}
+	for prefix := range namespaces {
+		if len(namespaces) == 1 {
+			return strings.TrimSuffix(prefix, "/")
+		}
+	}
+	return ""
+}
+
+// fullName returns a key as a card shows it. The footer states the namespace that is left out.
+func (d *description) fullName(key trace.ID) string {
+	name := UniqueName(d.s, key)
+	if namespace, rest, found := strings.Cut(name, "/"); found && namespace == d.namespace && rest != "" {
+		name = rest
+	}
+	return draw.Plain(name)
+}
+
+// name returns a key for use inside a sentence.
+func (d *description) name(key trace.ID) string { return d.brief(d.fullName(key)) }
+
+// brief makes a user's text safe and short enough for a sentence.
+func (d *description) brief(text string) string {
+	const room = 230
+	return d.style.Names.Fit(draw.Regular(draw.Plain(text)), d.style.Size, room)
+}
+
+// UniqueName returns the text of a key, with a number if another key has the same text.
+func UniqueName(s *state.State, key trace.ID) string {
+	text := s.Text(key)
+	if !s.Recorder().Alike() {
+		return text
+	}
+	var alike, number int
+	for i := range s.Keys {
+		if id := s.Keys[i].ID; s.Text(id) == text {
+			alike++
+			if id == key {
+				number = alike
+			}
+		}
+	}
+	if alike < 2 || number == 0 {
+		return text
+	}
+	return text + "#" + strconv.Itoa(number)
+}
+
+// KeyID returns the ID of a key's card in the queue or the sets.
+func KeyID(s *state.State, key trace.ID) string { return "key:" + UniqueName(s, key) }
+
+// handlerName quotes a name such as x52, which would read as a count.
+func handlerName(name string) string {
+	digits := strings.TrimLeft(name, "xX×")
+	if digits != "" && digits != name && strings.Trim(digits, "0123456789") == "" {
+		return "“" + draw.Plain(name) + "”"
+	}
+	return draw.Plain(name)
+}

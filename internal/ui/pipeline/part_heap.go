@@ -1,0 +1,171 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// heap describes the delayed keys and the rate limiter.
+func (d *description) heap() {
+	p := d.part(HeapPart)
+	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
+	switch d.v.Plan {
+	case Tree:
+		d.explain(d.heapTale())
+		p.Add(d.heapTitle("diagram.heap.tree"), d.tree())
+	case Heap:
+		key, args, decided := d.verdict()
+		k, found := d.limiterSubject()
+		if !decided {
+			key, args = d.heapLines(k, found)
+		}
+		d.explain(key, args)
+		p.Add(d.heapTitle("diagram.heap.axis"), d.axis(k))
+		if d.hasBucket() {
+			p.Add(d.forSubject("bucket", layout.OneLine, d.bucket()))
+		} else if bar := d.linearDelays(k); bar != nil {
+			p.Add(flow.From(layout.Names, bar))
+		} else if d.limiter != "" && !d.axisIsTimeOnly(k) && !d.Asked {
+			p.Add(d.extra("stage.heap.doubles", "base", draw.Exact(d.v.Base)))
+		}
+	default:
+		d.unused[HeapPart] = !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
+		p.Add(d.heapTitle("diagram.heap"), d.delayed())
+		if failures := d.failures(); failures != nil {
+			p.Add(d.forSubject("failures", layout.Compact, failures))
+		}
+		if d.hasBucket() && d.s.Walked(trace.LimitWhen) {
+			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
+		}
+	}
+	if d.limiter != "" && d.s.Walked(trace.LimitWhen) {
+		level := layout.Plain
+		if d.v.Plan == Heap {
+			level = layout.TwoLines
+		}
+		p.Add(flow.From(level, d.limiterName()))
+	}
+}
+
+func (d *description) heapTitle(usual string) *flow.Text {
+	key := "stage.heap.empty"
+	switch {
+	case len(d.s.Heap) == 0:
+	case d.ended():
+		key = "stage.heap.ended"
+	case d.s.Shut:
+		key = "stage.heap.lost"
+	default:
+		return d.title(HeapPart, usual)
+	}
+	t := d.text(key, "n", draw.Number(len(d.s.Heap)))
+	t.Zone = HeapPart
+	return t
+}
+
+// limiterName names the rate limiter, in full if that takes one line.
+func (d *description) limiterName() flow.Block {
+	long := d.text(d.limiter)
+	short := d.text(d.limiter + ".short")
+	return flow.Func(func(f *flow.Flow) {
+		if long.Width(f) <= f.Room.W {
+			long.Set(f)
+		} else {
+			short.Set(f)
+		}
+	})
+}
+
+// explain describes the sentences beside a large heap. Bars separate them in the message.
+func (d *description) explain(key string, args []string) {
+	lines := strings.Split(strings.TrimRight(d.say(key, args...), "|"), "|")
+	if d.Asked && (key == "stage.heap.running" || key == "stage.heap.forgotten") {
+		lines = lines[:1] // the rest gives the next delay
+	}
+	var blocks []flow.Block
+	levels := []layout.Level{layout.Count, layout.Compact, layout.Names}
+	for i, line := range lines[:min(len(lines), len(levels))] {
+		blocks = append(blocks, flow.From(levels[i], &flow.Text{Runs: rich(line)}))
+	}
+	wide := flow.Func(func(f *flow.Flow) { f.Ask(150, 220, 300) })
+	d.part(limiterPart).Add(wide, flow.Named("failures", blocks...))
+}
+
+// soonest returns the delayed keys that are due first, and the pinned ones.
+func (d *description) soonest() []state.Wait {
+	heap := d.s.Heap
+	if len(heap) <= MaxNamed {
+		return d.s.Sorted()
+	}
+	var first []state.Wait
+	frontier := []int{0} // the entries whose parents are in first
+	for len(first) < sampled {
+		i := slices.MinFunc(frontier, func(a, b int) int {
+			return cmp.Or(cmp.Compare(heap[a].Due, heap[b].Due), cmp.Compare(heap[a].Order, heap[b].Order))
+		})
+		first = append(first, heap[i])
+		frontier = slices.DeleteFunc(append(frontier, 2*i+1, 2*i+2), func(j int) bool { return j == i || j >= len(heap) })
+	}
+	for _, key := range d.pinned {
+		if w, ok := d.s.Waiting(key); ok && !slices.Contains(first, w) {
+			first = append(first, w)
+		}
+	}
+	return first
+}
+
+// delayed lists the delayed keys in the order in which they are due.
+func (d *description) delayed() *flow.List {
+	list := &flow.List{Total: len(d.s.Heap), Unit: "diagram.keys", Squares: draw.Wait}
+	for _, w := range d.soonest() {
+		list.Cards = append(list.Cards, d.ticket(w))
+	}
+	return list
+}
+
+// ticket returns the card of a delayed key.
+func (d *description) ticket(w state.Wait) flow.Card {
+	c := d.card("ticket:"+UniqueName(d.s, w.Key), w.Key)
+	c.Edge = draw.Wait
+	if !d.ended() && !d.s.Shut {
+		c.Status = d.say("diagram.due", "t", draw.Due(d.remaining(w)))
+	}
+	if d.s.Priorities() && d.s.Walked(trace.QueuePriority) {
+		c.Note = d.say("compare.queue.priority.of", "n", draw.Int(d.priority(w.Key)))
+	}
+	if k, _ := d.s.Key(w.Key); k.Bits == 0 && d.v.Focus == KeyID(d.s, w.Key) {
+		c.Focus = true
+	}
+	return c
+}
+
+func (d *description) remaining(w state.Wait) int64 { return max(0, w.Due-d.Now) }
+
+// failures lists the rate limiter's counts, and those that this step reset. It returns nil if there are none.
+func (d *description) failures() *flow.Text {
+	if d.keys.failing > maxListed || d.keys.failing > 0 && d.v.Recent {
+		return d.text("diagram.failing", "n", draw.Number(d.keys.failing))
+	}
+	var counts []string
+	for _, key := range d.keys.firstFailing {
+		counts = append(counts, d.name(key)+" "+draw.Int(d.s.Look(key).Failures))
+	}
+	if d.Prev != nil && len(d.s.Keys) <= maxListed {
+		for _, k := range d.s.Keys {
+			if before, _ := d.Prev.Key(k.ID); before.Failures > 0 && k.Failures == 0 {
+				counts = append(counts, d.name(k.ID)+" "+draw.Int(before.Failures)+" → 0")
+			}
+		}
+	}
+	if counts == nil {
+		return nil
+	}
+	return d.text("stage.counted", "list", strings.Join(counts, d.say("join.list")))
+}

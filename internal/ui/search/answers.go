@@ -1,0 +1,14 @@
+package search
+
+// Answers returns the topics that have a short answer about controllers, in the order of topics.txt.
+// It omits the topics that only describe a screen or say where else to look.
+func Answers() []*Topic {
+	var answers []*Topic
+	for _, t := range topics() {
+		isPointer := t.Screen != "" || t.Coverage == NotCovered
+		if t.Note("en") != "" && !isPointer {
+			answers = append(answers, t)
+		}
+	}
+	return answers
+}

@@ -1,0 +1,6 @@
+apiVersion: lab.example.com/v1
+kind: Widget
+metadata:
+  name: web
+spec:
+  replicas: 2

@@ -1,0 +1,62 @@
+package render
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/figures"
+)
+
+func TestRenderTakesAFiguresName(t *testing.T) {
+	_, doc := renderHTML(t, "", "DeltaFIFO", "--lang", "zh", "--base", "https://docs.example.org/")
+	first := find(doc, "li")[0]
+	if caption := textOf(find(first, "p.caption")...); !strings.HasPrefix(caption, "DeltaFIFO 把 key") {
+		t.Errorf("the first caption is %q", caption)
+	}
+	if links := find(first, "a"); len(links) != 1 || !strings.Contains(attr(links[0], "href"), "&iq=") {
+		t.Error("want a link that holds the scenario")
+	}
+	if code, svg, stderr := command(t, "", "render", "indexer", "-o", "-"); code != 0 || !strings.Contains(svg, "ByIndex finds") {
+		t.Errorf("want an image of the lookup; got exit code %d, %s", code, stderr)
+	}
+}
+
+func TestTheGuidesListEveryFigure(t *testing.T) {
+	for _, name := range []string{"guides/embedding.md", "zh/guides/embedding.md"} {
+		guide, err := os.ReadFile("../../docs/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, f := range figures.All {
+			if !strings.Contains(string(guide), "`"+f.ID+"`") {
+				t.Errorf("%s does not list %s", name, f.ID)
+			}
+		}
+	}
+}
+
+func TestTheChineseManualRendersInChinese(t *testing.T) {
+	pages, _ := filepath.Glob("../../docs/zh/*.md") // the patterns are valid
+	guides, _ := filepath.Glob("../../docs/zh/guides/*.md")
+	commands := 0
+	for _, name := range append(pages, guides...) {
+		page, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.Lines(string(page)) {
+			if !strings.HasPrefix(strings.TrimSpace(line), "informerscope render ") {
+				continue
+			}
+			commands++
+			if !strings.Contains(line, "--lang zh") {
+				t.Errorf("%s: add --lang zh to %s", name, line)
+			}
+		}
+	}
+	if commands == 0 {
+		t.Error("found no command")
+	}
+}

@@ -1,0 +1,31 @@
+//go:build cluster
+
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/informerscope/informerscope/server/testcluster"
+)
+
+// The lab does not depend on this module, so this test starts the API server for it.
+func TestLabOnARealAPIServer(t *testing.T) {
+	options := testcluster.Options{Log: os.Stderr}
+	if dir := os.Getenv("KUBEBUILDER_ASSETS"); dir != "" {
+		options.Binaries = testcluster.Binaries{Etcd: filepath.Join(dir, "etcd"), APIServer: filepath.Join(dir, "kube-apiserver")}
+	}
+	cluster, err := testcluster.Start(t.Context(), options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer cluster.Stop()
+	cmd := exec.Command("go", "test", "-vet=off", "-v", "-tags", "cluster", "-run", "TestRealAPIServer", "-test-cluster", cluster.AdminKubeconfig)
+	cmd.Dir = "../../lab/selftest"
+	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
+	if err := cmd.Run(); err != nil {
+		t.Fatal(err)
+	}
+}

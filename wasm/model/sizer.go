@@ -1,0 +1,96 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// Limits on the steps that share a layout. Each of them costs a copy of the state.
+const (
+	maxSharedSteps   = 32
+	maxSharedEvents  = 50_000 // in a whole run
+	maxSessionEvents = 5_000  // in a whole session, whose layout is made again at each step
+	quietSteps       = 8
+)
+
+// Sizer returns what keeps the diagram's layout around step n. The steps of a lesson share one. The
+// type is internal to this module, and its API can change.
+func (t *Timeline) Sizer(n int) *pipeline.Sizer {
+	if n >= 0 && n < len(t.chapters) {
+		return t.chapters[n]
+	}
+	if t.rec.Len() > maxSessionEvents {
+		return &t.sizer
+	}
+	n = max(t.First(), min(n, t.Last()))
+	if t.recent.sizer == nil || t.recent.n != n || t.recent.step != t.Step(n) {
+		first := max(t.First(), (n/quietSteps-1)*quietSteps)
+		steps := t.diagramSteps(first, n+1)
+		t.recent = recentSizer{n, t.Step(n), &pipeline.Sizer{Steps: func() []pipeline.Step { return steps }}}
+	}
+	return t.recent.sizer
+}
+
+// recentSizer sizes a step without a chapter for the steps just before it. A part grows at once, shrinks after
+// quietSteps, and has the same size when a link replays the session.
+type recentSizer struct {
+	n     int
+	step  Step
+	sizer *pipeline.Sizer
+}
+
+// diagramSteps returns the steps from first up to, but not including, end.
+func (t *Timeline) diagramSteps(first, end int) (steps []pipeline.Step) {
+	for n := first; n < end; n++ {
+		step := pipeline.Step{Now: t.Step(n).At, Subject: t.Step(n).Subject}
+		if n > t.First() {
+			step.Prev = t.At(n - 1)
+			step.Began = t.Step(n - 1).At
+		}
+		step.State = t.At(n)
+		steps = append(steps, step)
+	}
+	return steps
+}
+
+// findChapters divides a run into stretches that share a Sizer. A lesson's own chapters often have only three
+// steps, and the boxes would move too often.
+func (t *Timeline) findChapters(run *scenarios.Run) {
+	if t.IsLoop() || t.rec.Len() > maxSharedEvents {
+		return
+	}
+	var indexes []string
+	if run.World != nil {
+		indexes = run.World.Config().Indexes
+	}
+	for len(t.chapters) < len(run.Steps) {
+		first := len(t.chapters)
+		end := min(len(run.Steps), first+maxSharedSteps)
+		sizer := &pipeline.Sizer{Indexes: indexes, Enlarge: true, Steps: func() []pipeline.Step {
+			start := max(0, first-1) // the motion into a chapter starts at the step before it
+			steps := t.diagramSteps(start, end)
+			for i := range steps {
+				steps[i].Asked = run.Asks(start + i)
+			}
+			return steps
+		}}
+		t.chapters = append(t.chapters, slices.Repeat([]*pipeline.Sizer{sizer}, end-first)...)
+	}
+}
+
+// FullHeight returns the height at which a view shows all items at every step. A long timeline keeps the
+// natural height.
+func (t *Timeline) FullHeight(v scene.View) float64 {
+	const maxSteps = 200
+	_, h := v.Size()
+	if len(t.chapters) > maxSteps {
+		return h
+	}
+	for _, v.Options.Sizer = range slices.Compact(slices.Clone(t.chapters)) {
+		h = max(h, v.FullHeight())
+	}
+	return h
+}

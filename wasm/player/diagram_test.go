@@ -1,0 +1,98 @@
+package player
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/testing/stages"
+	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+func shapesWith(p *Player, prefix string) (found []draw.Shape) {
+	pic, _ := p.Picture()
+	for _, s := range pic.Shapes {
+		if strings.HasPrefix(s.ID, prefix) && (s.Kind == draw.Rect || strings.HasPrefix(s.ID, "open:")) && s.Piece == draw.Whole {
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+func TestBoxesStayStillThroughALesson(t *testing.T) {
+	w := stages.Windows[0]
+	samePlace := func(a, b draw.Shape) bool { return [4]float64{a.X, a.Y, a.W, a.H} == [4]float64{b.X, b.Y, b.W, b.H} }
+	for _, l := range scenarios.List() {
+		if l.Program() != nil {
+			continue
+		}
+		p := opened("#s="+l.ID, Resized{W: w.W, H: w.H, BoxW: w.StageW, BoxH: w.StageH})
+		first := shapesWith(p, "zone:")
+		for n := range p.Head.Line.Last() + 1 {
+			p.Update(noon, Seek{N: n})
+			if len(first) == 0 || !slices.EqualFunc(first, shapesWith(p, "zone:"), samePlace) {
+				t.Errorf("%s: the boxes move at step %d", l.ID, n)
+			}
+		}
+	}
+}
+
+func TestASmallEmbedDrawsEveryItemOfTheSubject(t *testing.T) {
+	for _, c := range []struct {
+		link, prefix string
+		want         int
+	}{
+		{"s=two-fifos&step=5&engine=classic", "delta:", 4},
+		{"s=two-fifos&step=5&engine=atomic", "delta:", 4},
+		{"s=slow-handler&step=3", "note:slow:", 6}, // one running, five pending
+	} {
+		p := opened("#embed&"+c.link, Resized{W: 640, H: 360, BoxW: 632, BoxH: 240})
+		if got := len(shapesWith(p, c.prefix)); got != c.want {
+			t.Errorf("%s draws %d items, want %d", c.link, got, c.want)
+		}
+	}
+}
+
+func TestTheAPIServerNamesEtcdAndTheWatchCache(t *testing.T) {
+	for _, w := range stages.Windows {
+		pic, _ := opened("#s=watch-cache&step=1"+w.Link, Resized{W: w.W, H: w.H, BoxW: w.StageW, BoxH: w.StageH}).Picture()
+		if got := wordsIn(pic); !strings.Contains(got, "etcd") || !strings.Contains(got, "watch cache") {
+			t.Errorf("%v×%v: the diagram says %q", w.W, w.H, got)
+		}
+	}
+}
+
+func TestLinksInTheDiagramOpenBoxesAndLists(t *testing.T) {
+	stage := Resized{W: 1366, H: 768, BoxW: 840, BoxH: 476}
+	click := func(p *Player, prefix string) {
+		pic, _ := p.Picture()
+		x0, y0, x1, y1 := shapesWith(p, prefix)[0].Bounds()
+		p.Update(noon, Click{Hit: draw.Hit(pic.Shapes, (x0+x1)/2, (y0+y1)/2)})
+	}
+	p := opened("#s=pipeline-under-load&step=5", stage)
+	for _, want := range []int{0, 1} { // close the Informer, and open it again
+		click(p, pipeline.PlanPrefix)
+		if got := len(shapesWith(p, "zone:store")); got != want {
+			t.Errorf("the plan %s has %d Indexers, want %d", p.Plan(), got, want)
+		}
+	}
+	p = opened("#s=everyone-waits&step=5", stage)
+	click(p, flow.MorePrefix)
+	if p.Hash.Zone != "queue" {
+		t.Errorf("the count of hidden keys opens %q, want the queue", p.Hash.Zone)
+	}
+}
+
+// BenchmarkFirstPicture opens a lesson, which lays out all its steps.
+func BenchmarkFirstPicture(b *testing.B) {
+	for _, id := range []string{"dirty-and-processing", "gone-relist", "pipeline-under-load"} {
+		b.Run(id, func(b *testing.B) {
+			for b.Loop() {
+				opened("#s="+id, Resized{W: 1366, H: 768, BoxW: 842, BoxH: 478}).Picture()
+			}
+		})
+	}
+}

@@ -1,0 +1,58 @@
+package scene
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// rect4 is a zone: left, top, right, bottom.
+type rect4 struct{ x0, y0, x1, y1 float64 }
+
+func (r rect4) w() float64  { return r.x1 - r.x0 }
+func (r rect4) h() float64  { return r.y1 - r.y0 }
+func (r rect4) cx() float64 { return (r.x0 + r.x1) / 2 }
+func (r rect4) cy() float64 { return (r.y0 + r.y1) / 2 }
+
+func b2f(b bool) float64 {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// fitted reports whether runs have room when they are set as small as Fitted sets them.
+func fitted(room, size float64, runs ...draw.Run) bool {
+	return draw.Width(runs, size)*math.Max(.88, 12/size) <= room
+}
+
+// canvas is what the tables of a comparison are drawn on.
+type canvas struct {
+	draw.Canvas
+	s  *state.State
+	v  View
+	sm bool // a small layout
+}
+
+func newCanvas(s *state.State, v *View) *canvas {
+	v.Now = max(v.Now, s.At)
+	return &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v, sm: v.Layout == Embed || v.Layout == Phone}
+}
+
+func (c *canvas) name(id trace.ID) string { return draw.Plain(c.s.Name(id)) }
+
+// part draws one structure of the pipeline in a rectangle.
+func (c *canvas) part(plan string, r rect4) {
+	v := c.v
+	v.Plan = plan
+	v.Options = pipeline.Options{W: r.w(), H: r.h()}
+	v.W, v.H = 0, 0
+	v.Subject = ""
+	v.Trails = false
+	for _, s := range Build(c.s, v) {
+		c.Add(s.Shifted(r.x0, r.y0))
+	}
+}
