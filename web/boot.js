@@ -1,5 +1,5 @@
-// What the page does before its program is there: a first picture, a progress bar, the
-// names go-app expects, and words when something fails. Every script is a file, so that the
+// What the page does before its program is there: a first picture, a progress bar,
+// and words when something fails. Every script is a file, so that the
 // Content-Security-Policy needs no exception.
 (() => {
   "use strict";
@@ -36,8 +36,8 @@
     };
   }
 
-  // A frame sandboxed without allow-same-origin throws at the very name localStorage, which
-  // go-app reads at start; there a stand-in lives as long as the page.
+  // A frame sandboxed without allow-same-origin throws at the very name localStorage.
+  // There a stand-in lives as long as the page.
   for (const name of ["localStorage", "sessionStorage"]) {
     try {
       const s = window[name];
@@ -57,8 +57,8 @@
     }
   }
 
-  // A "%" that begins no escape would end the program: go-app cannot read such an address.
-  // It stays a percent sign. This listener is the first, so it runs before go-app's.
+  // People type "%" in links without escaping it. One that begins no escape stays a percent sign.
+  // These listeners are the first, so both programs read the corrected URL.
   function readable() {
     try {
       decodeURIComponent(location.hash);
@@ -72,14 +72,6 @@
   readable();
   addEventListener("popstate", readable, true);
   addEventListener("hashchange", readable, true);
-
-  // The names go-app's own loader would define; we serve neither it nor its service worker.
-  window.goappGetenv = () => "";
-  window.goappUpdatedBeforeWasmLoaded = false;
-  window.goappAppInstallChangedBeforeWasmLoaded = false;
-  window.goappOnUpdate = () => {};
-  window.goappOnAppInstallChange = () => {};
-  window.goappKeepBodyClean = () => () => {};
 
   // A token leaves the address bar, the history and whatever copies the link; so does what a class is
   // joined by. It is this tab's, and is there when the page is loaded again.

@@ -217,7 +217,7 @@
       // Back to a link with a file would fetch the file again and return here.
       if (to !== location.hash) history[push && (parameters().get("src") ?? "file") === "file" ? "pushState" : "replaceState"](null, "", to);
       hash = location.hash;
-      if (page.running()) dispatchEvent(new PopStateEvent("popstate")); // That is how go-app learns of a URL.
+      if (page.running()) dispatchEvent(new PopStateEvent("popstate")); // The lessons program reads the URL on this event.
     }
 
     function writeLater() {

@@ -67,11 +67,11 @@ func TestTheWebAppImportsNoStubbedPackage(t *testing.T) {
 	}
 	for line := range strings.Lines(string(out)) {
 		pkg, imports, _ := strings.Cut(line, " ")
-		if strings.HasPrefix(pkg, ebitengine) || strings.Contains(pkg, "/go-app/") || pkg == "github.com/google/uuid" {
+		if strings.HasPrefix(pkg, ebitengine) {
 			continue
 		}
 		for name := range strings.FieldsSeq(imports) {
-			if stubs[name] != "" && name != "crypto/rand" { // the stub of crypto/rand works
+			if stubs[name] != "" {
 				t.Errorf("%s imports %s, which is a stub in the web app", pkg, name)
 			}
 		}

@@ -1,7 +1,7 @@
 //go:build !js
 
 // Command diagnosis is the web app's second WebAssembly program. It connects internal/ui/diagnosis to
-// web/worker/diagnosis.js, and uses neither the DOM, go-app nor Ebitengine.
+// web/worker/diagnosis.js, and uses neither the DOM nor Ebitengine.
 package main
 
 import "log"
