@@ -21,6 +21,7 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
 // Options say how a Page is opened; the zero value is 1280×800, pixel ratio 1, light theme.
@@ -323,6 +324,22 @@ func (p *Page) Move(x, y float64) {
 
 // Key presses keys, as chromedp/kb names them.
 func (p *Page) Key(keys string) { p.T.Helper(); p.do(chromedp.KeyEvent(keys)) }
+
+// Shortcut presses a character's key as a keyboard does: the character is typed only if the page does
+// not prevent the default action. Key always types it.
+func (p *Page) Shortcut(key rune) {
+	p.T.Helper()
+	events := kb.Encode(key)
+	down, up := events[0], events[len(events)-1]
+	down.Text = string(key)
+	p.do(chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
+		if _, err := cdp.Call(ctx, t, input.DispatchKeyEvent, *down); err != nil {
+			return err
+		}
+		_, err := cdp.Call(ctx, t, input.DispatchKeyEvent, *up)
+		return err
+	}))
+}
 
 // Wheel turns the wheel over a point of the viewport, dy pixels down.
 func (p *Page) Wheel(x, y, dy float64) {
