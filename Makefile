@@ -54,6 +54,7 @@ endif
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits.
 GO_TEST = $(GO) test -vet=off -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
+RACE_TEST = $(GO_TEST) -race -exec '"$(CURDIR)/tools/retry-detector-crash"'
 
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
@@ -200,6 +201,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(GO) vet -tags trials ./internal/testing/trials ./tools/peers/kcm
 	GOOS=js GOARCH=wasm $(GO) vet ./wasm/...
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
+	GOOS=js GOARCH=wasm $(GO) vet -tags browser ./internal/ui/app
+	GOOS=js GOARCH=wasm $(STATICCHECK) -tags browser ./internal/ui/app
 	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
@@ -239,8 +242,8 @@ oracles:
 
 race:
 	@tools/need gcc
-	$(GO_TEST) -race -tags slow $$($(GO) list $(RACE_PACKAGES) | grep -v $(RACE_NOT))
-	$(GO_TEST) -race -run TestOwnLessonsBecomePages ./server/site
+	$(RACE_TEST) -tags slow $$($(GO) list $(RACE_PACKAGES) | grep -v $(RACE_NOT))
+	$(RACE_TEST) -run TestOwnLessonsBecomePages ./server/site
 
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
 node:
