@@ -56,6 +56,21 @@ func TestASmallEmbedDrawsEveryItemOfTheSubject(t *testing.T) {
 	}
 }
 
+func TestASmallEmbedDrawsTheHeapAsATree(t *testing.T) {
+	for _, lang := range scenarios.Languages {
+		p := opened("#embed&s=inside-the-heap&predict=0&lang="+lang, Resized{W: 640, H: 360, BoxW: 632, BoxH: 240})
+		for n := range p.Head.Line.Last() + 1 {
+			p.Update(noon, Seek{N: n})
+			if got, want := len(shapesWith(p, "slot:")), len(p.Shown().Heap); got != want {
+				t.Errorf("%s, step %d: the array has %d entries, want %d", lang, n, got, want)
+			}
+		}
+		if got := len(shapesWith(p, "key:")); got != 5 {
+			t.Errorf("%s: the last step is about the queue, and draws %d of its 5 keys", lang, got)
+		}
+	}
+}
+
 func TestTheAPIServerNamesEtcdAndTheWatchCache(t *testing.T) {
 	for _, w := range stages.Windows {
 		pic, _ := opened("#s=watch-cache&step=1"+w.Link, Resized{W: w.W, H: w.H, BoxW: w.StageW, BoxH: w.StageH}).Picture()

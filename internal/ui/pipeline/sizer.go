@@ -83,7 +83,8 @@ func (z *Sizer) Height(v View) float64 {
 		return max(v.H, shared.fullHeight)
 	}
 	shared.fullHeight = max(v.H, shared.root.Rect.H)
-	if hides(shared.root) {
+	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
+	if lacksSubject || hides(shared.root) {
 		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, 2*v.H))
 	}
 	return shared.fullHeight
