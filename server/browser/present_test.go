@@ -13,13 +13,18 @@ const headlineSize = `parseFloat(getComputedStyle(document.querySelector('h1[dat
 // At 1080p everything is as large as a room needs: the picture three times the embed's.
 func TestTheProjectorIsTheEmbedScaledToTheScreen(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#s=dirty-and-processing&predict=0&step=4&present=1", Options{Width: 1920, Height: 1080, ReducedMotion: true}).Ready()
+	keyWidth := func(p *Page) float64 {
+		p.Wait(`document.querySelectorAll('.tokens button').length === 1`)
+		return Eval[float64](p, `document.querySelector('.tokens button').offsetWidth`)
+	}
+	step := Serve(t).URL + "/#s=dirty-and-processing&predict=0&step=4"
+	inEmbed := keyWidth(Open(t, step+"&embed", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready())
+	p := Open(t, step+"&present=1", Options{Width: 1920, Height: 1080, ReducedMotion: true}).Ready()
 	if got := Eval[float64](p, headlineSize); got < 36 {
 		t.Errorf("the headline is %v px, want at least 36", got)
 	}
-	p.Wait(`document.querySelectorAll('.tokens button').length === 1`)
-	if w := Eval[float64](p, `document.querySelector('.tokens button').offsetWidth`); w < 63*2.9 {
-		t.Errorf("a key is %v px wide, want three times 63", w)
+	if w := keyWidth(p); w < inEmbed*2.9 {
+		t.Errorf("a key is %v px wide, want three times %v", w, inEmbed)
 	}
 	if got := Eval[bool](p, `document.documentElement.scrollHeight <= innerHeight && document.documentElement.scrollWidth <= innerWidth`); !got {
 		t.Error("the page scrolls on the projector")

@@ -11,17 +11,17 @@ import (
 )
 
 // A Done without Get breaks promises: the lesson and the playground say which do not hold
-// at this step, and the picture tears the set open.
+// at this step, and the picture shows the duplicate key and the violation.
 func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	broken := func(p *Page) []string {
 		return Eval[[]string](p, `[...document.querySelectorAll('.promises li.broken')].map(x=>x.dataset.promise)`)
 	}
-	torn := `informerscope.where('tear') !== null && informerscope.where('twice') !== null`
+	marked := `informerscope.where('key:a+') !== null && informerscope.where('broken') !== null`
 
 	p := Open(t, site.URL+"/#s=done-without-get&predict=0&step=2&code=0", Options{ReducedMotion: true}).Ready()
-	p.Wait(torn)
+	p.Wait(marked)
 	if got := broken(p); !slices.Equal(got, []string{"a key stands in the queue once"}) {
 		t.Errorf("step 2: broken are %q", got)
 	}
@@ -39,7 +39,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 	}
 	p.Key(kb.ArrowRight)
 	at(p, 5, 8, "en")
-	p.Wait(`document.querySelector('.promises') !== null && informerscope.where('tear') === null`)
+	p.Wait(`document.querySelector('.promises') !== null && informerscope.where('key:a+') === null`)
 	if got := broken(p); len(got) != 0 {
 		t.Errorf("step 5: broken are %q, want none", got)
 	}
@@ -47,7 +47,7 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 	q := Open(t, site.URL+"/#p=play", Options{ReducedMotion: true}).Ready()
 	q.Click("add")
 	q.Click("done")
-	q.Wait(torn)
+	q.Wait(marked)
 	if got := broken(q); len(got) != 1 {
 		t.Errorf("playground: broken are %q, want one", got)
 	}
