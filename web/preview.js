@@ -10,7 +10,7 @@
    * @property {string} [id]
    * @property {Span[]} caption
    * @property {boolean} [asks] Whether the lesson asks a question before the next step.
-   * @property {number[]} [svg] The diagram, as indexes of the lesson's pieces. Without it, the diagram is the file N.svg.
+   * @property {string} [svg] The diagram. Without it, the diagram is the file N.svg.
    */
 
   /**
@@ -19,7 +19,6 @@
    * @property {string} engine
    * @property {string} queue
    * @property {Step[]} steps
-   * @property {string[]} [pieces] The tags and texts of all diagrams.
    * @property {Record<"back" | "next" | "position" | "question", string>} labels
    */
 
@@ -86,7 +85,7 @@
    * @returns {{ image: HTMLImageElement, close: () => void }} Call close when the app has mounted.
    */
   function preview({ box, lesson, folder, link, embed }) {
-    const { steps, labels, pieces = [] } = lesson;
+    const { steps, labels } = lesson;
     const asksQuestions = link.get("predict") !== "0" && (!embed || link.get("predict") === "1" || link.get("present") === "1");
     const image = element("img", { alt: "" });
     const caption = element("p", { id: "boot-said", ariaLive: "polite" });
@@ -103,9 +102,8 @@
 
     function render() {
       const step = steps[current];
-      const svg = step.svg?.map((i) => pieces[i]).join("");
-      image.src = svg ? "data:image/svg+xml," + encodeURIComponent(svg) : `${folder}${current}.svg`;
-      if (!svg && canMove(1)) element("img", { src: `${folder}${current + 1}.svg` }); // Preloads the next diagram.
+      image.src = step.svg ? "data:image/svg+xml," + encodeURIComponent(step.svg) : `${folder}${current}.svg`;
+      if (!step.svg && canMove(1)) element("img", { src: `${folder}${current + 1}.svg` }); // Preloads the next diagram.
       box.ariaLabel = labels.position.replace("{n}", String(current));
       caption.replaceChildren(...step.caption.map(styled));
       caption.classList.toggle("long", (caption.textContent ?? "").replace(/\p{Script=Han}/gu, "..").length > LONG_CAPTION);

@@ -3,9 +3,7 @@ package stills
 import (
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -21,28 +19,13 @@ type preview struct {
 	Queue  string            `json:"queue"`
 	Steps  []previewStep     `json:"steps"`
 	Labels map[string]string `json:"labels"`
-	// Pieces are the tags and texts of all diagrams. Steps share most of them.
-	Pieces []string `json:"pieces,omitempty"`
 }
 
 type previewStep struct {
 	ID      string      `json:"id,omitempty"`
 	Caption []text.Span `json:"caption"`
 	Asks    bool        `json:"asks,omitempty"` // a question comes before the next step
-	SVG     []int       `json:"svg,omitempty"`  // indexes of Pieces
-}
-
-// addDiagram adds the new pieces of a diagram, and returns the indexes of all its pieces.
-func (v *preview) addDiagram(svg string) (indexes []int) {
-	for piece := range strings.SplitAfterSeq(svg, ">") {
-		i := slices.Index(v.Pieces, piece)
-		if i < 0 {
-			i = len(v.Pieces)
-			v.Pieces = append(v.Pieces, piece)
-		}
-		indexes = append(indexes, i)
-	}
-	return indexes
+	SVG     string      `json:"svg,omitempty"`
 }
 
 // embedPreview plays a lesson in a 640×360 embed and records what the app shows. The diagrams are
@@ -70,8 +53,7 @@ func embedPreview(l *scenarios.Lesson, lang string) (preview, error) {
 		_, _, caption := p.Headline()
 		pic, _ := p.Picture()
 		svg := still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: pic.Title, Theme: "auto", Bg: true})
-		step := previewStep{ID: item.Beat, Caption: text.Spans(caption), Asks: p.Gate() != nil, SVG: out.addDiagram(svg)}
-		out.Steps = append(out.Steps, step)
+		out.Steps = append(out.Steps, previewStep{ID: item.Beat, Caption: text.Spans(caption), Asks: p.Gate() != nil, SVG: svg})
 	}
 	return out, nil
 }
@@ -87,9 +69,8 @@ func writePreviews(folder string, l *scenarios.Lesson) error {
 		if err := save(filepath.Join(folder, "embed."+lang+".json"), v); err != nil {
 			return err
 		}
-		v.Pieces = nil
 		for i := range v.Steps {
-			v.Steps[i].SVG = nil
+			v.Steps[i].SVG = ""
 		}
 		if err := save(filepath.Join(folder, "page."+lang+".json"), v); err != nil {
 			return err
