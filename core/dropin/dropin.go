@@ -22,9 +22,9 @@ const (
 	Folder = ".informerscope"
 
 	clientGo = "k8s.io/client-go"
-	ourPath  = "github.com/informerscope/informerscope/core/"
-	// within is where the core lies in a copy of client-go.
-	within = "informerscope/core/"
+	ourPath  = "github.com/informerscope/informerscope/"
+	// within is the folder of this module's packages in a copy of client-go.
+	within = "informerscope/"
 )
 
 // replaced are the packages of client-go that become aliases, each of one of ours, and what goes by
@@ -276,9 +276,9 @@ func Copy(from, into string) error {
 func core(root, into string) error {
 	var todo []string
 	for _, r := range replaced {
-		todo = append(todo, r.ours)
+		todo = append(todo, "core/"+r.ours)
 		if r.gated != "" {
-			todo = append(todo, r.gated)
+			todo = append(todo, "core/"+r.gated)
 		}
 	}
 	done := map[string]bool{}
@@ -288,7 +288,7 @@ func core(root, into string) error {
 			continue
 		}
 		done[p] = true
-		dir := filepath.Join(root, "core", filepath.FromSlash(p))
+		dir := filepath.Join(root, filepath.FromSlash(p))
 		s, err := read(dir)
 		if err != nil {
 			return fmt.Errorf("the core: %w", err)
@@ -331,7 +331,8 @@ func replace(root, into, name, our, gate string) error {
 			return err
 		}
 	}
-	text, err := aliases(filepath.Base(name), theirs, ours, gated, clientGo+"/"+within+our, clientGo+"/"+within+gate)
+	const corePath = clientGo + "/" + within + "core/"
+	text, err := aliases(filepath.Base(name), theirs, ours, gated, corePath+our, corePath+gate)
 	if err != nil {
 		return err
 	}

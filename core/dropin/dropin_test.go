@@ -104,7 +104,7 @@ func TestAProgramRunsOnTheCoreWithoutAnEdit(t *testing.T) {
 		t.Fatal(err)
 	}
 	did := "added default/a, updated default/a, deleted default/a, worked on default/a\n"
-	core := clientGo + "/" + within
+	core := clientGo + "/informerscope/core/"
 	if got, want := goRun(t, dir, work), did+core+"cache "+core+"workqueue\n"; got != want {
 		t.Errorf("on the core it says\n%s\nwant\n%s", got, want)
 	}
