@@ -83,7 +83,7 @@ func TestLessonsSpendNoBudgetOnWatches(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%v; run make wasm", err)
 		}
-		for _, function := range []string{"input.(*File).importObjects", "changes.(*Tracker).Add"} {
+		for _, function := range []string{"input.(*File).importObjects", "history.(*Store).Add", "detect.findLoops"} {
 			if got := bytes.Contains(wasm, []byte(function)); got != want {
 				t.Errorf("%s links %s: %t, want %t", name, function, got, want)
 			}

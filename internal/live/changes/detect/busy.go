@@ -8,7 +8,7 @@ import (
 )
 
 // busyRule finds an object that one writer changes about once a second or faster, whatever the values.
-var busyRule = &rule{ofRecord: findBusy, keptAt: changes}
+var busyRule = rule{ofRecord: findBusy, keptAt: changes}
 
 // VariantCounter is a number that grows by one with each write, too fast for a report of progress.
 const VariantCounter = "attempts"

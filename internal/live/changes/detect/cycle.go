@@ -3,7 +3,7 @@ package detect
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
 // cycleRule finds an object in which one writer returns to recent values ten times, with no progress in between.
-var cycleRule = &rule{ofRecord: findCycles, keptAt: changes}
+var cycleRule = rule{ofRecord: findCycles, keptAt: changes}
 
 const (
 	minCycle  = 10 // changes

@@ -18,9 +18,9 @@ func seen(r *rule, kind string, level Level, path, writer string) *Observation {
 }
 
 func TestWhatRepeatsAnotherObservation(t *testing.T) {
-	loop, slow := seen(loopRule, KindLoop, Warning, "spec.x", "op"), seen(loopRule, KindLoop, Note, "spec.x", "op")
-	steady, rollouts := seen(steadyRule, KindLoop, Note, "spec.y", "op"), seen(rolloutRule, KindRollout, Warning, "spec.x", "op")
-	recreations := seen(recreateRule, KindRecreate, Warning, "", "op")
+	loop, slow := seen(&loopRule, KindLoop, Warning, "spec.x", "op"), seen(&loopRule, KindLoop, Note, "spec.x", "op")
+	steady, rollouts := seen(&steadyRule, KindLoop, Note, "spec.y", "op"), seen(&rolloutRule, KindRollout, Warning, "spec.x", "op")
+	recreations := seen(&recreateRule, KindRecreate, Warning, "", "op")
 	ended := *loop
 	ended.Ended = true
 	for name, c := range map[string]struct {
@@ -29,18 +29,18 @@ func TestWhatRepeatsAnotherObservation(t *testing.T) {
 	}{
 		"both have ended":              {true, &ended, &ended},
 		"only the first has ended":     {false, &ended, loop},
-		"creations beside a loop":      {false, loop, seen(turnoverRule, KindRecreate, Note, "", "op")},
-		"a pile beside recreations":    {false, recreations, seen(pileRule, KindPile, Warning, "", "op")},
-		"recreations after evictions":  {true, seen(evictRule, KindRecreate, Warning, "", ""), recreations},
-		"a fight beside a loop":        {false, loop, seen(fightRule, KindFight, Note, "spec.x", "op")},
-		"restarts beside a loop":       {false, loop, seen(restartRule, KindRestart, Warning, "spec.x", "op")},
+		"creations beside a loop":      {false, loop, seen(&turnoverRule, KindRecreate, Note, "", "op")},
+		"a pile beside recreations":    {false, recreations, seen(&pileRule, KindPile, Warning, "", "op")},
+		"recreations after evictions":  {true, seen(&evictRule, KindRecreate, Warning, "", ""), recreations},
+		"a fight beside a loop":        {false, loop, seen(&fightRule, KindFight, Note, "spec.x", "op")},
+		"restarts beside a loop":       {false, loop, seen(&restartRule, KindRestart, Warning, "spec.x", "op")},
 		"a field beside a warning":     {true, loop, steady},
 		"a field beside a note":        {false, slow, steady},
-		"a field during a deletion":    {false, seen(stuckRule, KindStuck, Warning, "finalizer", ""), steady},
+		"a field during a deletion":    {false, seen(&stuckRule, KindStuck, Warning, "finalizer", ""), steady},
 		"a slow loop in a template":    {true, rollouts, slow},
 		"a fast loop in a template":    {false, rollouts, loop},
-		"the removals of a loop":       {true, loop, seen(cycleRule, KindLoop, Note, "spec.x", "")},
-		"a second loop, in the status": {false, loop, seen(loopRule, KindLoop, Warning, "status.x", "op")},
+		"the removals of a loop":       {true, loop, seen(&cycleRule, KindLoop, Note, "spec.x", "")},
+		"a second loop, in the status": {false, loop, seen(&loopRule, KindLoop, Warning, "status.x", "op")},
 	} {
 		if got := c.later.repeats(c.first); got != c.want {
 			t.Errorf("%s: got %t", name, got)
@@ -49,7 +49,7 @@ func TestWhatRepeatsAnotherObservation(t *testing.T) {
 }
 
 func TestOnlyAShortNoteIsSteady(t *testing.T) {
-	for i, o := range []*Observation{seen(steadyRule, KindLoop, Note, "", ""), seen(turnoverRule, KindRecreate, Warning, "", ""), seen(stuckRule, KindStuck, Note, "", "")} {
+	for i, o := range []*Observation{seen(&steadyRule, KindLoop, Note, "", ""), seen(&turnoverRule, KindRecreate, Warning, "", ""), seen(&stuckRule, KindStuck, Note, "", "")} {
 		if o.IsSteady() != (i == 0) {
 			t.Errorf("got %t for %+v", o.IsSteady(), o)
 		}
@@ -201,7 +201,7 @@ func TestExpireKeepsWhatIsRecentOrStuck(t *testing.T) {
 	s.Advance(start.Add(time.Hour + 30*time.Second))
 	s.Deleting[history.Ref{Name: "a"}] = history.Deletion{Due: start}
 	for path, last := range map[string]time.Time{"old": start, "new": s.Now()} {
-		o := seen(loopRule, KindLoop, Warning, path, "op")
+		o := seen(&loopRule, KindLoop, Warning, path, "op")
 		o.Last = last
 		d.kept.add(*o)
 	}

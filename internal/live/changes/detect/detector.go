@@ -31,10 +31,13 @@ const (
 )
 
 // rules lists the more specific rules first. Of two observations of the same changes, the first one is reported.
+//
+// This table and that of the exemptions hold only constants and addresses. They need no code at start-up, so the
+// linker can leave the rules out of the lessons program.
 var rules = []*rule{
-	fightRule, rolloutRule, frequentRolloutRule, restartRule, leaderRule,
-	loopRule, cycleRule, flapRule, randomRule, busyRule, steadyRule,
-	evictRule, recreateRule, pileRule, turnoverRule, stuckRule,
+	&fightRule, &rolloutRule, &frequentRolloutRule, &restartRule, &leaderRule,
+	&loopRule, &cycleRule, &flapRule, &randomRule, &busyRule, &steadyRule,
+	&evictRule, &recreateRule, &pileRule, &turnoverRule, &stuckRule,
 }
 
 const (
@@ -111,7 +114,7 @@ func stamp(r *rule, found []candidate) []candidate {
 
 func (d *Detector) examine(o *history.Record, selects func(*rule) bool) (found []candidate) {
 	for _, r := range rules {
-		fits := o.Ref.IsLease() == (r == leaderRule)
+		fits := o.Ref.IsLease() == (r == &leaderRule)
 		if r.ofRecord == nil || !fits || !selects(r) {
 			continue
 		}

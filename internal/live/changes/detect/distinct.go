@@ -71,12 +71,12 @@ func (o *Observation) repeats(first *Observation) bool {
 	case first.Ended && !o.Ended:
 		return false
 	case o.IsAboutCreations():
-		return first.IsAboutCreations() && (first.Kind == o.Kind || o.rule == turnoverRule)
+		return first.IsAboutCreations() && (first.Kind == o.Kind || o.rule == &turnoverRule)
 	case o.Kind == KindRollout:
 		return first.Kind == KindRollout
-	case o.rule == fightRule:
-		return first.rule == fightRule && slices.Contains(o.Paths, first.Path())
-	case o.rule == steadyRule:
+	case o.rule == &fightRule:
+		return first.rule == &fightRule && slices.Contains(o.Paths, first.Path())
+	case o.rule == &steadyRule:
 		return sameField || first.Level == Warning && first.Kind != KindStuck
 	case o.Kind != KindLoop:
 		return false

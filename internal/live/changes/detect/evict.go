@@ -8,7 +8,7 @@ import (
 
 // evictRule finds a Pod that is evicted, and then its replacement, and then that one's replacement too. An
 // eviction from a cordoned Node is a drain, and does not count.
-var evictRule = &rule{ofFamily: findEvictions, keptAt: whole}
+var evictRule = rule{ofFamily: findEvictions, keptAt: whole}
 
 // VariantEvicted is a loop of evictions.
 const VariantEvicted = "evicted"

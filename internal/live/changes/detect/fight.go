@@ -11,7 +11,7 @@ import (
 
 // fightRule finds a field whose writers take six turns, three of which undo the previous change. One side may only
 // remove the field. Two changes are a turn only if two programs made them (isTurn).
-var fightRule = &rule{ofRecord: findFights, keptAt: samples}
+var fightRule = rule{ofRecord: findFights, keptAt: samples}
 
 // The variants of the fight rule.
 const (

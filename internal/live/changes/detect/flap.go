@@ -11,7 +11,7 @@ import (
 
 // flapRule finds a field that goes back and forth under one writer's name: six changes in a row each undo the
 // previous one, every 25 seconds or faster, for at least 30 seconds.
-var flapRule = &rule{ofRecord: findFlaps, keptAt: samples}
+var flapRule = rule{ofRecord: findFlaps, keptAt: samples}
 
 // VariantFlap is a value that goes back and forth.
 const VariantFlap = "flap"

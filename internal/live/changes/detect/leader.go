@@ -10,7 +10,7 @@ import (
 
 // leaderRule finds a Lease that is taken from its holder four times, at most ten minutes apart. A holder that
 // releases the Lease has not lost it.
-var leaderRule = &rule{ofRecord: findTakeovers, keptAt: changes}
+var leaderRule = rule{ofRecord: findTakeovers, keptAt: changes}
 
 // CauseUnexpired says that a Lease is usually taken before it expires.
 const CauseUnexpired = "unexpired"

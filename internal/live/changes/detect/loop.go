@@ -11,7 +11,7 @@ import (
 
 // loopRule finds an object that one writer changes five times in a row without progress: only timestamps, order,
 // hashes, a copy of its resourceVersion or content that is not read differ.
-var loopRule = &rule{ofRecord: findLoops, keptAt: changes}
+var loopRule = rule{ofRecord: findLoops, keptAt: changes}
 
 // VariantCertificate is a slow loop that issues a certificate again and again.
 const VariantCertificate = "certificate"
@@ -95,7 +95,7 @@ func (c *candidate) isFast() bool {
 // isResponse reports whether Kubernetes' own controllers make the changes. They only respond to other changes, unless
 // they write fast and without progress. An unknown writer is taken for one of them if the object has no others.
 func isResponse(c *candidate) bool {
-	if c.rule == loopRule && c.isFast() {
+	if c.rule == &loopRule && c.isFast() {
 		return false
 	}
 	writers := c.Writers

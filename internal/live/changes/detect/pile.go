@@ -12,7 +12,7 @@ import (
 
 // pileRule finds a population that grows by eight, in at least five steps over at least 30 seconds, with a new
 // object every five minutes or faster.
-var pileRule = &rule{ofFamily: findPiles, keptAt: whole}
+var pileRule = rule{ofFamily: findPiles, keptAt: whole}
 
 // The variants of the pile rule.
 const (

@@ -10,7 +10,7 @@ import (
 // randomRule finds a number in a spec that keeps getting new values, now higher and now lower, so it neither counts
 // nor settles. It needs twenty changes, one every five seconds. A Service's node port breaks connections when it
 // changes, so five changes, one every 90 seconds, are enough.
-var randomRule = &rule{ofRecord: findRandomNumbers, keptAt: samples}
+var randomRule = rule{ofRecord: findRandomNumbers, keptAt: samples}
 
 // VariantRandom is a number that is chosen again and again.
 const VariantRandom = "random"

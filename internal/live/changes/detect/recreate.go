@@ -10,7 +10,7 @@ import (
 // recreateRule finds a succession with four rounds. In a round, an object that replaced another is deleted within
 // two minutes, and replaced in turn. The first deletion of each member is no round, so that a drain or a rolling
 // restart is no loop.
-var recreateRule = &rule{ofFamily: findRecreations, keptAt: changes}
+var recreateRule = rule{ofFamily: findRecreations, keptAt: changes}
 
 // The variants of the recreate rule.
 const (

@@ -10,7 +10,7 @@ import (
 
 // restartRule finds a container that restarts three times. The kubelet waits up to five minutes between restarts,
 // so one is enough if it is at least the third and the container is in CrashLoopBackOff again.
-var restartRule = &rule{ofRecord: findRestarts, keptAt: samples}
+var restartRule = rule{ofRecord: findRestarts, keptAt: samples}
 
 func findRestarts(_ *history.Store, o *history.Record) (found []candidate) {
 	if !o.Ref.IsPod() {

@@ -14,7 +14,7 @@ import (
 //
 // A rollout is needed after a real change of an input: a ConfigMap that the template uses, or the owner's spec.
 // So is kubectl rollout restart, unless a script runs it.
-var rolloutRule = &rule{ofRecord: findRollouts, keptAt: whole, readsOthers: true}
+var rolloutRule = rule{ofRecord: findRollouts, keptAt: whole, readsOthers: true}
 
 const (
 	minReorders   = 2

@@ -8,7 +8,7 @@ import (
 
 // frequentRolloutRule finds a workload with repeated rollouts, whatever they change. Eight of them, one every
 // 15 seconds, leave its Pods no time to serve.
-var frequentRolloutRule = &rule{ofRecord: findFrequentRollouts, keptAt: whole, readsOthers: true}
+var frequentRolloutRule = rule{ofRecord: findFrequentRollouts, keptAt: whole, readsOthers: true}
 
 const (
 	minFrequent     = 8

@@ -11,7 +11,7 @@ import (
 
 // steadyRule notes the most telling field of an object if it changed three times, spread over at least 30 seconds.
 // Otherwise a report would call a cluster quiet while it is not. The note has the kind of the closest rule.
-var steadyRule = &rule{ofRecord: findSteadyField}
+var steadyRule = rule{ofRecord: findSteadyField}
 
 // VariantSteady is a series in which no rule sees a pattern.
 const VariantSteady = "steady"

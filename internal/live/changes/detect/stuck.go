@@ -10,7 +10,7 @@ import (
 //
 // kubectl's output may not show how long an object has waited. That is a note, unless the object can still be in
 // its grace period.
-var stuckRule = &rule{ofStore: findStuckDeletions}
+var stuckRule = rule{ofStore: findStuckDeletions}
 
 // MinStuck is how long a deletion can take.
 const MinStuck = 5 * time.Minute

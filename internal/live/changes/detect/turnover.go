@@ -11,7 +11,7 @@ import (
 // turnoverRule finds a population with a steady series of creations that is too short or too slow for another
 // rule. That is a note, except for an endless rollout: a program replaces the new dependents of an owner, whose
 // status keeps reporting more replicas than its spec asks for.
-var turnoverRule = &rule{ofFamily: findTurnover}
+var turnoverRule = rule{ofFamily: findTurnover}
 
 // VariantReplaced says that a program keeps replacing the dependents of an owner.
 const VariantReplaced = "replaced"
