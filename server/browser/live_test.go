@@ -119,7 +119,7 @@ func TestLiveOnAPhoneKeepsTheCallWhole(t *testing.T) {
 	p, cluster := liveDemo(t, "", Options{Width: 390, Height: 844})
 	p.Wait(`document.querySelector('#stage svg')`)
 	churn(p, cluster)
-	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add/.test(s))).length`)
+	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add\b/.test(s))).length`)
 	calls := Eval[[]string](p, "window.calls")
 	// If a step has several calls that do not fit, the totals replace them.
 	whole := regexp.MustCompile(`^(Add\(.*\)|Add calls: \d+, keys: \d+)$`)
