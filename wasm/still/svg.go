@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"image/color"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -278,8 +279,14 @@ func (d *drawing) clip(s draw.Shape) string {
 	return id
 }
 
+// hasLooseSpace reports whether a run has white space that a viewer would collapse or trim.
+func hasLooseSpace(r draw.Run) bool { return r.Text != strings.Join(strings.Fields(r.Text), " ") }
+
 func (d *drawing) words(s draw.Shape) Node {
-	n := node("text", "x", num(s.X), "y", num(s.Y), "font-size", num(s.Size), "xml:space", "preserve")
+	n := node("text", "x", num(s.X), "y", num(s.Y), "font-size", num(s.Size))
+	if slices.ContainsFunc(s.Runs, hasLooseSpace) {
+		n.set("xml:space", "preserve")
+	}
 	switch s.Anchor {
 	case draw.Middle:
 		n.set("text-anchor", "middle")

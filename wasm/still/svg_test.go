@@ -75,3 +75,12 @@ func TestFixedColoursNeedNoVariables(t *testing.T) {
 		t.Error("auto follows the reader's system, so it cannot be fixed")
 	}
 }
+
+func TestOnlyLooseSpaceIsPreserved(t *testing.T) {
+	for text, want := range map[string]bool{"queue": false, "not queued": false, " empty": true, "in ": true, "a  b": true} {
+		svg := still.SVG([]draw.Shape{{Kind: draw.Words, Size: 13, Runs: []draw.Run{{Text: "W1"}, {Text: text}}}}, still.Options{})
+		if got := strings.Contains(svg, `xml:space="preserve"`); got != want {
+			t.Errorf("%q is preserved: %t, want %t", text, got, want)
+		}
+	}
+}
