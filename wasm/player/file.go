@@ -162,8 +162,10 @@ func (m FileReading) do(p *Player) {
 func (m FileLost) do(p *Player) {
 	key := "file.unread"
 	switch {
+	case m.Cut && strings.TrimSpace(m.Read) == "":
+		key = "link.damaged"
 	case m.Cut:
-		lines := strings.Split(m.Read, "\n")
+		lines := strings.Split(strings.TrimRight(m.Read, " \t\r\n"), "\n")
 		p.say(tell.Message("link.cut", "line", strconv.Itoa(len(lines)), "text", visible(middle(lines[len(lines)-1], maxShown))), true)
 		return
 	case m.Barred:

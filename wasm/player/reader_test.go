@@ -78,6 +78,8 @@ func TestAFileOfTheReaderIsOpenedAndTold(t *testing.T) {
 		{FileRead{p.reading, "bad\u202e.iq", nil, &scenarios.Error{Line: 3, Text: "no such verb"}}, "bad‹U+202E›.iq"},
 		{FileLost{Name: "gone.iq", Why: "it is gone"}, "it is gone"},
 		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd"}, "cut off at line 3, after “Add”"},
+		{FileLost{Name: "link.iq", Why: "truncated", Cut: true, Read: "id: x\n\nAdd a\n\n"}, "cut off at line 3, after “Add a”"},
+		{FileLost{Name: "link.iq", Why: "truncated", Cut: true}, "Could not read the scenario in this link."},
 		{FileLost{Name: "far.iq", Why: "HTTP 404", Site: "far.example"}, "from far.example: HTTP 404"},
 		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true, Barred: true}, "blocks other servers"},
 		{FileLost{Name: "far.iq", Why: "Failed to fetch", Site: "far.example", Shut: true}, "far.example does not send the CORS header Access-Control-Allow-Origin"},
