@@ -68,7 +68,7 @@ help:
 	@$(call list-targets,$(MAIN_TARGETS))
 	@echo "To start, run make run and open the URL that it prints."
 
-run: wasm ## build the web app and serve it with a simulated cluster
+run: wasm ## build the web app and serve it with a simulated cluster; SERVE replaces the arguments "serve --demo"
 	$(GO) run ./cmd/informerscope $(SERVE)
 
 wasm: ## build the web app into web/dist
