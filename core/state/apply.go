@@ -109,7 +109,7 @@ func (s *State) queue(e *trace.Event) {
 		return
 	}
 	k := s.key(e.Key)
-	k.Bits = e.After
+	s.setBits(k, e.After)
 	pushed := e.Pushed()
 	switch e.Op {
 	case trace.QueuePriority:
@@ -117,12 +117,12 @@ func (s *State) queue(e *trace.Event) {
 	case trace.QueueRaise:
 		s.raise(k, e)
 	case trace.QueueFetch:
-		k.Adds++
+		s.setAdds(k, k.Adds+1)
 		h := heap{of: s.Heap, index: s.heapIndex}
 		h.take(e.Key)
 		s.Heap, s.heapIndex = h.of, h.index
 	case trace.QueueAdd:
-		k.Adds++
+		s.setAdds(k, k.Adds+1)
 		if k.due {
 			k.ByHeap, k.due = k.ByHeap+1, false
 		}
@@ -225,11 +225,9 @@ func (s *State) delay(e *trace.Event) {
 func (s *State) limiter(e *trace.Event) {
 	switch e.Op {
 	case trace.LimitWhen:
-		k := s.key(e.Key)
-		k.Failures, k.Delay = e.Failures(), e.Wait()
+		s.setFailures(s.key(e.Key), e.Failures(), e.Wait())
 	case trace.LimitForget:
-		k := s.key(e.Key)
-		k.Failures, k.Delay = 0, 0
+		s.setFailures(s.key(e.Key), 0, 0)
 	case trace.LimitToken:
 		s.Bucket = Bucket{Every: e.Every(), Last: e.Token()}
 		s.Bucket.Burst, _ = strconv.Atoi(s.Text(e.Val)) // no number: a bucket without room

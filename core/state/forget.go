@@ -73,6 +73,9 @@ func (s *State) Forget(live *trace.Live) {
 	for _, k := range s.Keys {
 		if gone(k) {
 			s.Past.Adds, s.Past.Passes = s.Past.Adds+k.Adds, s.Past.Passes+k.Passes
+			s.setAdds(&k, 0)
+			s.setBits(&k, 0)
+			s.setFailures(&k, 0, 0)
 		}
 	}
 	s.Keys = slices.DeleteFunc(s.Keys, gone)

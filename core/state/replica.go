@@ -103,7 +103,8 @@ func (r *replica) restore(e trace.Event) {
 	before, _ := r.state.Key(e.Key)
 	r.state.Apply(e)
 	if k := r.state.Look(e.Key); k != nil {
-		k.Adds, k.Passes, k.Merged = before.Adds, before.Passes, 0
+		r.state.setAdds(k, before.Adds)
+		k.Passes, k.Merged = before.Passes, 0
 	}
 	m := r.metrics
 	if e.Op == trace.QueueGet {
@@ -126,7 +127,8 @@ func (r *replica) empty(part uint16) {
 		}
 		for i := range s.Keys {
 			k := &s.Keys[i]
-			k.Bits, k.Actor, k.Priority, k.due = 0, 0, 0, false
+			s.setBits(k, 0)
+			k.Actor, k.Priority, k.due = 0, 0, false
 		}
 		for i, w := range s.Workers {
 			s.Workers[i] = Worker{Actor: w.Actor, Name: w.Name, Passes: w.Passes}
@@ -139,7 +141,7 @@ func (r *replica) empty(part uint16) {
 		s.Heap = nil
 	case kind == "limiter":
 		for i := range s.Keys {
-			s.Keys[i].Failures, s.Keys[i].Delay = 0, 0
+			s.setFailures(&s.Keys[i], 0, 0)
 		}
 	case kind == "store":
 		s.Store, s.Index, s.postings = Shelf{}, nil, positions[string]{}

@@ -52,6 +52,8 @@ type State struct {
 	walked   [4]uint64 // one bit an op, so that a rail is drawn once it was used
 	returned bool      // a Done sent a key to the back of the queue
 
+	totals Totals // of Keys
+
 	rec *trace.Recorder
 	// index is key → place in Keys. Copies share it, since they fold the same events, and it only
 	// grows: a place counts where the key stands there already.
@@ -146,8 +148,9 @@ type Tray struct {
 
 // Shelf maps keys to objects in insertion order.
 type Shelf struct {
-	Items []Item
-	place positions[trace.ID]
+	Items  []Item
+	place  positions[trace.ID]
+	writes writes
 }
 
 // Item is an object under its key, and what stood there before.
@@ -387,6 +390,7 @@ func (h *Shelf) Get(key trace.ID) (Item, bool) {
 }
 
 func (h *Shelf) put(key, object trace.ID, at int64) {
+	h.writes.add(key)
 	if i, ok := h.place.find(key); ok {
 		h.Items[i].Old, h.Items[i].Object, h.Items[i].At, h.Items[i].Touched = h.Items[i].Object, object, at, false
 		return
@@ -404,12 +408,15 @@ func (h *Shelf) drop(key trace.ID) {
 	h.place.remove(key, i)
 }
 
-func (h *Shelf) clone() Shelf { return Shelf{Items: slices.Clone(h.Items), place: h.place.clone()} }
+func (h *Shelf) clone() Shelf {
+	return Shelf{Items: slices.Clone(h.Items), place: h.place.clone(), writes: h.writes}
+}
 
 // Clone returns a copy that shares nothing that changes.
 func (s *State) Clone() *State {
 	c := *s
 	c.heapIndex = nil
+	c.totals.Processing = slices.Clone(s.totals.Processing)
 	c.Keys, c.Queue, c.Heap = slices.Clone(s.Keys), slices.Clone(s.Queue), slices.Clone(s.Heap)
 	c.FIFO.Tape, c.FIFO.Out = slices.Clone(s.FIFO.Tape), slices.Clone(s.FIFO.Out)
 	c.FIFO.Trays, c.FIFO.keys = slices.Clone(s.FIFO.Trays), s.FIFO.keys.clone()

@@ -32,7 +32,7 @@ type description struct {
 	namespace string          // left out of every key
 	subjects  map[string]bool // the parts that the step is about
 	pinned    []trace.ID      // the keys that it is about
-	keys      keyTotals
+	keys      state.Totals
 	limiter   string // the message that names the rate limiter
 	fits      map[*layout.Node]fitted
 }
@@ -41,7 +41,7 @@ func describe(step Step, v View, namespace string) *description {
 	d := newDescription(step, v)
 	d.namespace = namespace
 	d.findSubject()
-	d.keys = countKeys(d.s)
+	d.keys = d.s.Totals()
 	switch d.v.Plan {
 	case OnlyFIFO:
 		d.fifo()

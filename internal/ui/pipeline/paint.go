@@ -163,8 +163,8 @@ func (p *painter) setFrames() {
 	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
 	queue := p.nodes[QueuePart].Rect
 	title := p.title("", "stage.dirty")
-	if p.keys.dirty > longQueue {
-		title = p.title("", "stage.live.dirty", "n", draw.Number(p.keys.dirty))
+	if p.keys.Dirty > longQueue {
+		title = p.title("", "stage.live.dirty", "n", draw.Number(p.keys.Dirty))
 	}
 	const arrowRoom = 22 // for the arrow from a heap above
 	p.oneLine(queue.X+2, queue.Y-5.5, queue.W-arrowRoom, title).Zone = dirtyBox

@@ -69,8 +69,8 @@ func (d *description) counts(inline bool) (blocks []flow.Block) {
 		blocks = append(blocks, flow.Named("counter "+zone, &flow.Text{Runs: runs, Zone: zone, Inline: inline}))
 	}
 	add(QueuePart, len(d.s.Queue))
-	add(dirtyBox, d.keys.dirty)
-	add(ProcessingPart, len(d.keys.processing))
+	add(dirtyBox, d.keys.Dirty)
+	add(ProcessingPart, len(d.keys.Processing))
 	if d.s.Walked(trace.HeapAdd) && !inline {
 		add(HeapPart, len(d.s.Heap))
 	}
@@ -88,7 +88,7 @@ func (d *description) addsText() *flow.Text {
 		return d.text("diagram.rates", "n", perSecond(d.v.Adds), "m", perSecond(d.v.Gets))
 	}
 	const shortName = 12 // bytes
-	totals := d.text("diagram.adds", "n", draw.Number(d.keys.adds), "m", draw.Number(len(d.s.Keys)))
+	totals := d.text("diagram.adds", "n", draw.Number(d.keys.Adds), "m", draw.Number(len(d.s.Keys)))
 	if len(d.s.Keys) > maxListed || d.hasInformer() {
 		return totals
 	}

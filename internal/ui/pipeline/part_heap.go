@@ -150,12 +150,14 @@ func (d *description) remaining(w state.Wait) int64 { return max(0, w.Due-d.Now)
 
 // failures lists the rate limiter's counts, and those that this step reset. It returns nil if there are none.
 func (d *description) failures() *flow.Text {
-	if d.keys.failing > maxListed || d.keys.failing > 0 && d.v.Recent {
-		return d.text("diagram.failing", "n", draw.Number(d.keys.failing))
+	if d.keys.Failing > maxListed || d.keys.Failing > 0 && d.v.Recent {
+		return d.text("diagram.failing", "n", draw.Number(d.keys.Failing))
 	}
 	var counts []string
-	for _, key := range d.keys.firstFailing {
-		counts = append(counts, d.name(key)+" "+draw.Int(d.s.Look(key).Failures))
+	for i := 0; i < len(d.s.Keys) && len(counts) < d.keys.Failing; i++ {
+		if k := &d.s.Keys[i]; k.Failures > 0 {
+			counts = append(counts, d.name(k.ID)+" "+draw.Int(k.Failures))
+		}
 	}
 	if d.Prev != nil && len(d.s.Keys) <= maxListed {
 		for _, k := range d.s.Keys {

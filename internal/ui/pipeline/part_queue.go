@@ -101,8 +101,8 @@ func (d *description) queueTitle(priorities int) *flow.Text {
 	switch {
 	case d.ended():
 		return whole("stage.queue.ended.short")
-	case d.s.Shut && d.s.Waits && len(d.keys.processing) > 0:
-		return whole("stage.queue.drain", "n", draw.Number(len(d.keys.processing)))
+	case d.s.Shut && d.s.Waits && len(d.keys.Processing) > 0:
+		return whole("stage.queue.drain", "n", draw.Number(len(d.keys.Processing)))
 	case d.s.Shut && len(queue) > 0:
 		return whole("stage.queue.shut")
 	case d.s.Shut:

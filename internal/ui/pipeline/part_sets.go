@@ -11,36 +11,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// keyTotals is what one pass over all keys finds.
-type keyTotals struct {
-	dirty, adds, failing int
-	processing           []trace.ID
-	firstFailing         []trace.ID
-}
-
 // maxListed is how many keys a sentence names.
 const maxListed = 3
-
-func countKeys(s *state.State) keyTotals {
-	totals := keyTotals{adds: s.Past.Adds}
-	for i := range s.Keys {
-		k := &s.Keys[i]
-		totals.adds += k.Adds
-		if k.Bits&trace.Dirty != 0 {
-			totals.dirty++
-		}
-		if k.Bits&trace.Processing != 0 {
-			totals.processing = append(totals.processing, k.ID)
-		}
-		if k.Failures > 0 {
-			totals.failing++
-			if totals.failing <= maxListed {
-				totals.firstFailing = append(totals.firstFailing, k.ID)
-			}
-		}
-	}
-	return totals
-}
 
 // sets describes the queue, the keys that are both dirty and processing, and those that are only processing.
 func (d *description) sets() {
@@ -75,7 +47,7 @@ func (d *description) sets() {
 		seen[k.ID]++
 		add(c)
 	}
-	for _, key := range d.keys.processing {
+	for _, key := range d.keys.Processing {
 		if k, _ := d.s.Key(key); seen[key] == 0 {
 			c := d.keyCard(k, 0)
 			if !d.ended() {

@@ -3,7 +3,6 @@ package pipeline
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -63,7 +62,7 @@ func (d *description) objects(place string, objects *state.Shelf, finish func(*f
 	}
 	items := slices.Clip(objects.Items[:n])
 	if place == StorePart && d.recentFirst() {
-		items = mostRecent(objects.Items, n)
+		items = objects.Latest(n)
 	}
 	for _, key := range d.pinned {
 		if item, ok := objects.Get(key); ok && !slices.Contains(items, item) {
@@ -89,20 +88,6 @@ func (d *description) object(id string, item state.Item) flow.Card {
 		c.Version = "@" + draw.Plain(rv)
 	}
 	return c
-}
-
-// mostRecent returns the n items that were written last, newest first.
-func mostRecent(items []state.Item, n int) []state.Item {
-	recent := make([]state.Item, 0, n+1)
-	for i := len(items) - 1; i >= 0; i-- { // new objects are at the end
-		at := items[i].At
-		if len(recent) == n && at <= recent[n-1].At {
-			continue
-		}
-		recent = slices.Insert(recent, sort.Search(len(recent), func(j int) bool { return recent[j].At < at }), items[i])
-		recent = recent[:min(len(recent), n)]
-	}
-	return recent
 }
 
 // storeNote returns an object's node if the diagram is about indexes, or else what the step did to the object.
