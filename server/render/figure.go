@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/figures"
-	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 )
 
 // openFigure lets the name of one of the gallery's figures stand for standard input, with the gallery's
@@ -22,7 +22,7 @@ func (f *flags) openFigure(cmd *cobra.Command, name string) (string, error) {
 	source, err := figure.Source(f.lang)
 	f.figure = source
 	f.from = cmp.Or(f.from, strconv.Itoa(figures.FirstStep))
-	f.layout = cmp.Or(f.layout, lessonfiles.FigureLook(f.lang).Layout)
+	f.layout = cmp.Or(f.layout, export.FigureLayout)
 	cmd.SetIn(strings.NewReader(source))
 	return "-", err
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
@@ -104,7 +105,7 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) er
 		translation, _ := os.ReadFile(strings.TrimSuffix(name, cli.Extension) + "." + f.lang + ".md") // it is optional
 		hash.Packed, hash.Prose = lessonfiles.Pack(script.Text), lessonfiles.Pack(string(translation))
 	}
-	doc := lessonfiles.Standalone(shown, from, to, hash, f.app())
+	doc := export.Standalone(shown, from, to, hash, f.app())
 	if f.base != "" && doc.Steps[0].Link == "" {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no link to the site, because a link cannot hold a trace or standard input")
 	}

@@ -3,10 +3,10 @@ package site
 import (
 	"fmt"
 
+	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/player"
 )
 
 // figure is an illustration in the gallery. Its URLs are relative to the gallery's page.
@@ -39,37 +39,28 @@ func (s *site) figures(gallery *shelf) error {
 	return nil
 }
 
-func (s *site) figure(f figures.Figure, p page) (figure, error) {
-	source, err := f.Source(p.Lang)
+func (s *site) figure(of figures.Figure, p page) (figure, error) {
+	f, err := export.RunFigure(of, p.Lang)
 	if err != nil {
 		return figure{}, err
 	}
-	l, err := scenarios.Parse(f.ID+".iq", source)
-	if err != nil {
-		return figure{}, err
-	}
-	steps, err := lessonfiles.Record(l)
-	if err != nil {
-		return figure{}, err
-	}
-	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", lessonfiles.Pack(source)
+	folder, packed := langFolder(p.Lang)+"gallery/"+f.ID+"/", lessonfiles.Pack(f.Source)
 	fonts := <-s.fonts
 	defer func() { s.fonts <- fonts }()
-	for name, render := range lessonfiles.FigureImages(steps, p.Lang) {
+	for name, render := range lessonfiles.FigureImages(f) {
 		data, err := render(fonts, s.Scale)
 		if err != nil {
 			return figure{}, err
 		}
 		s.tree.Put(folder+name, data)
 	}
-	s.tree.Put(folder+f.ID+".iq", []byte(source))
-	s.standalone(folder, lessonfiles.Standalone(steps, figures.FirstStep, steps.Last(), player.Hash{Lang: p.Lang, Packed: packed}, s.appURL()))
+	s.tree.Put(folder+f.ID+".iq", []byte(f.Source))
+	s.standalone(folder, f.Standalone(packed, s.appURL()))
 
-	cover := figures.Cover(l)
-	pic, stem, html := steps.Frame(cover, lessonfiles.FigureLook(p.Lang)), f.ID+"/"+f.ID, f.ID+"/"+standaloneName
+	pic, stem, html := f.Still(), f.ID+"/"+f.ID, f.ID+"/"+standaloneName
 	return figure{
-		ID: f.ID, Title: l.Title, Caption: steps.Run.Beat(cover, p.Lang),
-		Pic: panel{SVG: stem + ".svg", Dark: stem + "-dark.svg", W: int(pic.W), H: int(pic.H), Alt: p.T("figures.play", "title", l.Title)},
+		ID: f.ID, Title: f.Title, Caption: f.Caption,
+		Pic: panel{SVG: stem + ".svg", Dark: stem + "-dark.svg", W: int(pic.W), H: int(pic.H), Alt: p.T("figures.play", "title", f.Title)},
 		Downloads: []download{
 			{"HTML", html, f.ID + ".html"},
 			{"GIF", stem + ".gif", f.ID + ".gif"},
@@ -77,7 +68,7 @@ func (s *site) figure(f figures.Figure, p page) (figure, error) {
 			{p.T("figures.scenario"), stem + ".iq", f.ID + ".iq"},
 		},
 		Play:   html,
-		Edit:   p.App(fmt.Sprintf("p=edit&step=%d&iq=%s", cover, packed)),
+		Edit:   p.App(fmt.Sprintf("p=edit&step=%d&iq=%s", f.Cover, packed)),
 		Lesson: p.lessonLink(scenarios.Find(f.Lesson)),
 	}, nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
@@ -115,7 +116,7 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 			}
 			continue
 		}
-		s.standalone(folder, lessonfiles.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), player.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL()))
+		s.standalone(folder, export.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), player.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL()))
 		s.panels(&p, f)
 		p.Picture = folder + p.Cover.PNG
 		p.OEmbed = s.oEmbed(&p)

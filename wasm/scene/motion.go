@@ -363,7 +363,13 @@ func ghost(own []draw.Shape) (out []draw.Shape) {
 			w := draw.Shape{Kind: draw.Words, X: s.X, Y: s.Y, Size: s.Size, Anchor: s.Anchor, Fill: draw.Text3}
 			for _, r := range s.Runs {
 				r.Ink = draw.None
-				w.Runs = append(w.Runs, r)
+				name, _, hasNote := strings.Cut(r.Text, "  ") // a note such as "next" is no longer true
+				if r.Text = name; name != "" {
+					w.Runs = append(w.Runs, r)
+				}
+				if hasNote {
+					break
+				}
 			}
 			return append(out, w)
 		}

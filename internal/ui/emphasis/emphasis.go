@@ -102,8 +102,6 @@ func (p *part) mark(w, h float64) Mark {
 		dx, dy = tokenGap, tokenGap
 	case p.framed:
 		dx, dy = 0, 0
-	case strings.HasPrefix(p.name, "handler"): // the rows are close together
-		dy = 2
 	}
 	const bleed = outlineWidth / 2
 	return Mark{p.name, max(p.x0-dx, -bleed), max(p.y0-dy, -bleed), min(p.x1+dx, w+bleed), min(p.y1+dy, h+bleed)}

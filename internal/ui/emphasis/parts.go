@@ -90,7 +90,7 @@ func partOf(s *draw.Shape) (string, style) {
 		return "", region
 	case what == "removed": // the outline of an object that left the store
 		return "store " + which, label
-	case what == "key", what == "failures", what == "read", what == "handler", what == "bucket", what == "worker", what == "counter", what == "adds", what == "index":
+	case what == "key", what == "failures", what == "read", what == "bucket", what == "worker", what == "counter", what == "adds", what == "index":
 		return s.Part, label
 	case what != "":
 		return s.Part, region

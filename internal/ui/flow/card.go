@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"math"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -18,10 +19,11 @@ type Card struct {
 	Name    string
 	Version string // directly after the name, such as "@12"
 	Status  string // always shown
-	Note    string // shown from the level Plain on
+	Note    string // shown from the level Plain on, or always with KeepNote
 
 	Edge, Fill draw.Ink // None selects the usual colour
 	Dashed     bool
+	KeepNote   bool
 	Ghost      bool // it was here before this step
 	IsKey      bool // a bare key, which is larger at the level Cards
 	Stacked    bool // at the level Cards, its verb and its note have their own lines
@@ -30,6 +32,7 @@ type Card struct {
 	Focus      bool // a second outline
 	Pinned     bool // it is drawn before any other item of its list
 
+	namespace             string          // in a line above Name; see split
 	em                    [fields]float64 // the width of each field at a size of 1 px
 	withNote, withoutNote form            // in one line
 }
@@ -37,6 +40,7 @@ type Card struct {
 // The fields of a card, in reading order.
 const (
 	verbField = iota
+	namespaceField
 	nameField
 	versionField
 	statusField
@@ -55,6 +59,8 @@ func (c *Card) run(field int) draw.Run {
 	switch field {
 	case verbField:
 		return draw.Inked(c.Verb, draw.Text2)
+	case namespaceField:
+		return draw.Regular(c.namespace)
 	case nameField:
 		return draw.Run{Text: c.Name, Bold: !c.Ghost}
 	case versionField:
@@ -71,6 +77,7 @@ type form struct {
 	pad      float64 // beside the text
 	nameSize float64
 	lines    int
+	split    bool         // it is the form of Card.split
 	line     [fields]int8 // of each field, from 1; 0 leaves it out
 }
 
@@ -87,7 +94,7 @@ func (c *Card) bands() (w float64) {
 // form returns how the card is set in a width.
 func (c *Card) form(f *Flow, room float64) form {
 	if f.Level == layout.Cards {
-		return c.breakLines(f, room)
+		return c.fitName(f, room)
 	}
 	line := &c.withNote
 	if f.Level < layout.Plain {
@@ -99,16 +106,41 @@ func (c *Card) form(f *Flow, room float64) form {
 	if line.w <= room {
 		return *line
 	}
-	return c.breakLines(f, room)
+	return c.fitName(f, room)
+}
+
+// fitName is like breakLines, but gives the namespace its own line if the name is too long with it.
+func (c *Card) fitName(f *Flow, room float64) form {
+	m := c.breakLines(f, room)
+	tooLong := c.em[nameField]*f.Style.Size > room-2*m.pad-c.bands()
+	if tooLong && f.Level >= layout.Compact && strings.Contains(c.Name, "/") {
+		split := c.split()
+		m = split.breakLines(f, room)
+		m.split = true
+	}
+	return m
+}
+
+// split returns the card with its namespace and its name in two fields.
+func (c *Card) split() Card {
+	split := *c
+	slash := strings.IndexByte(c.Name, '/') + 1
+	split.namespace, split.Name = c.Name[:slash], c.Name[slash:]
+	split.measure()
+	return split
+}
+
+func (c *Card) measure() {
+	for field := range fields {
+		run := c.run(field)
+		c.em[field] = draw.TextWidth(run.Text, 1, run.Bold, false)
+	}
 }
 
 // breakLines breaks a card into lines of at most room px.
 func (c *Card) breakLines(f *Flow, room float64) form {
 	if c.em == [fields]float64{} {
-		for field := range fields {
-			run := c.run(field)
-			c.em[field] = draw.TextWidth(run.Text, 1, run.Bold, false)
-		}
+		c.measure()
 	}
 	const shortKeyEm = 4
 	large := f.Level == layout.Cards
@@ -122,7 +154,8 @@ func (c *Card) breakLines(f *Flow, room float64) form {
 	frame := 2*m.pad + c.bands()
 	used := 0.0
 	for field, em := range c.em {
-		if em == 0 || field == noteField && f.Level < layout.Plain {
+		isLeftOut := field == noteField && f.Level < layout.Plain && !c.KeepNote
+		if em == 0 || isLeftOut {
 			continue
 		}
 		w := em * f.Style.Size
@@ -134,7 +167,7 @@ func (c *Card) breakLines(f *Flow, room float64) form {
 		space := float64(len(separator(field))) * spaceEm * f.Style.Size
 		isFull := used+space+w+following > room-frame
 		startsLine := field == nameField || field == noteField
-		ownLine := large && c.Stacked && startsLine
+		ownLine := large && c.Stacked && startsLine || field == nameField && c.namespace != ""
 		if m.lines == 0 || isFull || ownLine {
 			m.lines++
 			used = w
@@ -153,7 +186,7 @@ func (m form) lead() float64 { return max(cardLead, min(m.nameSize+3, 21)) }
 
 // separator returns what stands before a field inside a line.
 func separator(field int) string {
-	return [fields]string{nameField: " ", statusField: "  ", noteField: "  "}[field]
+	return [fields]string{namespaceField: " ", nameField: " ", statusField: "  ", noteField: "  "}[field]
 }
 
 // ask records the widths that the card needs.
@@ -189,6 +222,10 @@ func (c *Card) put(f *Flow, m form, r layout.Rect) {
 	if f.Canvas == nil && (m == c.withNote || m == c.withoutNote) {
 		return
 	}
+	if m.split {
+		split := c.split()
+		c = &split
+	}
 	var lines [fields][]draw.Run
 	room := r.W - 2*m.pad - c.bands()
 	for field, line := range m.line {
@@ -203,7 +240,7 @@ func (c *Card) put(f *Flow, m form, r layout.Rect) {
 			run.Size = m.nameSize
 		}
 		runs := lines[line-1]
-		if len(runs) > 0 && field == nameField {
+		if len(runs) > 0 && field <= nameField {
 			runs[0].Text += separator(field)
 		} else if len(runs) > 0 {
 			run.Text = separator(field) + run.Text
@@ -214,11 +251,7 @@ func (c *Card) put(f *Flow, m form, r layout.Rect) {
 		return
 	}
 	first := len(f.Canvas.Out)
-	c.paintFrame(f.Canvas, r)
-	x := r.X + m.pad
-	if c.Dirty {
-		x += bandW
-	}
+	x := c.PaintFrame(f.Canvas, r).X + m.pad
 	y := math.Round(r.Centre().Y - float64(m.lines-1)*m.lead()/2 + m.nameSize*0.3)
 	for i, runs := range lines[:m.lines] {
 		f.Canvas.Words(x, y+float64(i)*m.lead(), f.Style.Size, draw.Start, draw.Text, runs...)
@@ -232,8 +265,12 @@ func (c *Card) put(f *Flow, m form, r layout.Rect) {
 	}
 }
 
-func (c *Card) paintFrame(canvas *draw.Canvas, r layout.Rect) {
+// PaintFrame draws the card without its text, and returns the room between its bands. The first shape is
+// the card's box.
+func (c *Card) PaintFrame(canvas *draw.Canvas, r layout.Rect) (face layout.Rect) {
 	const radius = 4
+	face = r
+	face.W -= c.bands()
 	box := canvas.Box(r.X, r.Y, r.W, r.H, radius, cmp.Or(c.Fill, draw.Plate), cmp.Or(c.Edge, draw.Neutral), 1.25)
 	if c.Ghost {
 		box.Fill = draw.None
@@ -247,6 +284,7 @@ func (c *Card) paintFrame(canvas *draw.Canvas, r layout.Rect) {
 		band.Hatch = draw.Dirty
 		band.HatchPitch = 5
 		band.HatchWidth = 2.6
+		face.X += bandW
 	}
 	if c.Processing {
 		canvas.Box(r.Right()-1.5-bandW, r.Y+1.5, bandW, r.H-3, 2, draw.Proc, draw.None, 0).Piece = draw.RightShoulder
@@ -254,4 +292,5 @@ func (c *Card) paintFrame(canvas *draw.Canvas, r layout.Rect) {
 	if c.Focus {
 		canvas.Box(r.X, r.Y, r.W, r.H, radius, draw.None, draw.Text, 3).Piece = draw.Focus
 	}
+	return face
 }

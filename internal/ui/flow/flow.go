@@ -39,6 +39,17 @@ func From(level layout.Level, b Block) Block {
 	})
 }
 
+// Essential returns a block that is left out only below the level Compact. An image grows to show it.
+func Essential(b Block) Block {
+	return Func(func(f *Flow) {
+		if f.Level >= layout.Compact {
+			b.Set(f)
+		} else {
+			f.Omitted++
+		}
+	})
+}
+
 // AtMost limits the level of the blocks that follow it.
 func AtMost(level layout.Level) Block {
 	return Func(func(f *Flow) { f.Level = min(f.Level, level) })
@@ -49,6 +60,16 @@ type Style struct {
 	Size  float64 // of the smallest text, px
 	Say   func(key string, args ...string) string
 	Names Names
+	Links bool // the reader can click a count to see the items
+}
+
+// Count returns the message that counts n hidden items.
+func (s *Style) Count(key string, n int) string {
+	label := s.Say(key, "n", draw.Number(n))
+	if s.Links {
+		label += "\u00a0›"
+	}
+	return label
 }
 
 // Part is the contents of a part. It has no coordinates.
@@ -69,6 +90,7 @@ type Result struct {
 	Height    float64
 	Hidden    int // items that are only counted
 	Shortened int // names and words that are not whole
+	Omitted   int // essential blocks that are left out
 	Items     []Item
 }
 
@@ -84,10 +106,13 @@ type Flow struct {
 	Level  layout.Level
 	Room   layout.Rect
 	Canvas *draw.Canvas // nil while measuring
+	Spare  float64      // the height that a figure may add to what it measured, px
 	Result
 
 	x, y, lineH float64 // the end, top and height of the current line, relative to Room
 	afterCards  bool    // the current line has cards
+	lineStart   int     // its first shape
+	textDrop    float64 // how far its text stands below its top, beside large cards
 	inGroup     bool
 	giveUpAt    float64 // see Fits; 0 is never
 	mixedSizes  bool    // a name is too long for a large card
@@ -100,6 +125,7 @@ func (p *Part) run(start Flow) *Flow {
 	f := &p.flow
 	*f = start
 	f.Part = p
+	f.lineStart = len(f.shapes())
 	for _, b := range p.Blocks {
 		b.Set(f)
 	}
@@ -119,9 +145,9 @@ func (p *Part) Fits(w, h float64, level layout.Level) (Result, bool) {
 	return f.Result, f.Height <= h && !f.mixedSizes
 }
 
-// Paint draws the part in a room.
-func (p *Part) Paint(c *draw.Canvas, room layout.Rect, level layout.Level) Result {
-	return p.run(Flow{Level: level, Room: room, Canvas: c}).Result
+// Paint draws the part in a room. One of its figures may use the spare height.
+func (p *Part) Paint(c *draw.Canvas, room layout.Rect, level layout.Level, spare float64) Result {
+	return p.run(Flow{Level: level, Room: room, Canvas: c, Spare: spare}).Result
 }
 
 // Widths returns the widths that the part asks for.
@@ -159,6 +185,20 @@ func (f *Flow) Break() {
 	f.x = 0
 	f.lineH = 0
 	f.afterCards = false
+	f.lineStart = len(f.shapes())
+	f.textDrop = 0
+}
+
+// alignLine moves what is in the current line, and the text that follows, to the middle of a card of height h.
+func (f *Flow) alignLine(h float64) {
+	if f.afterCards || h <= CardH {
+		return
+	}
+	f.textDrop = math.Round((h - CardH) / 2)
+	line := f.shapes()[f.lineStart:]
+	for i := range line {
+		line[i] = line[i].Shifted(0, f.textDrop)
+	}
 }
 
 // Space ends the line and leaves h px free.
@@ -178,6 +218,14 @@ func (f *Flow) Place(w, h float64) layout.Rect {
 	r := layout.Rect{X: f.Room.X + f.x, Y: f.Room.Y + f.y, W: w, H: h}
 	f.x += w + wordGap
 	f.lineH = max(f.lineH, h)
+	return r
+}
+
+// PlaceRight is like Place, at the right end of the line.
+func (f *Flow) PlaceRight(w, h float64) layout.Rect {
+	r := f.Place(w, h)
+	r.X = f.Room.Right() - w
+	f.x = f.Room.W
 	return r
 }
 

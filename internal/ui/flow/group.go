@@ -82,7 +82,7 @@ func (g *Group) count(f *Flow, hidden int) *Text {
 		if g.counts == nil {
 			g.counts = map[int]*Text{}
 		}
-		label := draw.Run{Text: f.Style.Say(key, "n", draw.Number(hidden)), Bold: true, Ink: draw.Text2}
+		label := draw.Run{Text: f.Style.Count(key, hidden), Bold: true, Ink: draw.Text2}
 		g.counts[hidden] = &Text{Runs: []draw.Run{label}, ID: MorePrefix + f.Zone}
 	}
 	return g.counts[hidden]

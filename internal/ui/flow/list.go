@@ -14,6 +14,9 @@ const MorePrefix = "open:list:"
 // maxIndent is the share of the width that a label may take beside a list of several lines.
 const maxIndent = 0.45
 
+// columnW is the width of large cards in a column, px.
+const columnW = 280
+
 // List is a sequence of cards. The items that it does not draw are counted.
 type List struct {
 	Cards []Card
@@ -59,6 +62,9 @@ func (l *List) Set(f *Flow) {
 	room := f.rest()
 	p := l.choose(f, room)
 	widest := p.w
+	if l.Column && f.Level == layout.Cards {
+		widest = max(widest, min(room, columnW))
+	}
 	isColumn := p.lines > 1 && p.lines == len(p.slots)
 	mayHaveSquares := p.hidden > 0 && f.Level > layout.Count
 	if l.Reversed || p.lines > 1 || mayHaveSquares {
@@ -67,6 +73,9 @@ func (l *List) Set(f *Flow) {
 	r := f.Place(p.w, p.h)
 	if l.AtBottom {
 		r.Y = max(r.Y, f.Room.Bottom()-r.H)
+	}
+	if r.X > f.Room.X && !l.AtBottom {
+		f.alignLine(p.slots[0].form.h)
 	}
 	f.afterCards = true
 	f.Hidden += p.hidden
@@ -87,6 +96,12 @@ func (l *List) Set(f *Flow) {
 		}
 	}
 }
+
+// HasRoomBeside reports whether a list of several lines can stand beside a label of width w.
+func (f *Flow) HasRoomBeside(w float64) bool { return w+wordGap <= f.Room.W*maxIndent }
+
+// AskRoomBeside asks for a width at which HasRoomBeside(w) is true.
+func (f *Flow) AskRoomBeside(w float64) { f.Ask(0, (w+wordGap)/maxIndent, 0) }
 
 // fitsBeside reports whether the list should continue the current line.
 func (l *List) fitsBeside(f *Flow) bool {
@@ -173,9 +188,9 @@ func (l *List) pack(f *Flow, room float64, first int, pinned bool, limit int) pa
 
 func (l *List) count(f *Flow, n int, more bool) string {
 	if more {
-		return f.Style.Say("diagram.more", "n", draw.Number(n))
+		return f.Style.Count("diagram.more", n)
 	}
-	return f.Style.Say(l.Unit, "n", draw.Number(n))
+	return f.Style.Count(l.Unit, n)
 }
 
 // paintCount writes the number of hidden items, with a square for each if the rest of the line has room.

@@ -66,7 +66,7 @@ func (t *Text) line(f *Flow, w float64, zone string, runs, gloss []draw.Run) {
 	r := f.Place(w, LineH+t.Grow)
 	if f.Canvas != nil {
 		runs = append(runs[:len(runs):len(runs)], gloss...)
-		s := f.Canvas.Words(r.X, r.Y+baseline+t.Grow/2, f.Style.Size+t.Grow, draw.Start, draw.Text, runs...)
+		s := f.Canvas.Words(r.X, r.Y+f.textDrop+baseline+t.Grow/2, f.Style.Size+t.Grow, draw.Start, draw.Text, runs...)
 		s.ID = t.ID
 		s.Zone = zone
 	}

@@ -3,6 +3,7 @@ package loopview
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -35,21 +36,21 @@ func Opening(plan string, v View, inside []draw.Shape) func(t float64) []draw.Sh
 				p.Out[i] = draw.Faded(p.Out[i], alpha)
 			}
 		}
-		box := func(at rect, name string, fill, stroke draw.Ink, subject bool) {
-			p.tone = stroke
-			p.partBox(at, fill, stroke, subject)
+		box := func(at rect, name string, look flow.Box, subject bool) {
+			p.tone = look.Edge
+			p.partBox(at, look, subject)
 			title := len(p.Out)
 			p.title(at, subject, "", draw.Bold(name))
 			fade(title, max(1-4*reveal, 0)) // it is gone before the labels inside can be read
 		}
-		box(l.server, p.say("server"), draw.Panel, draw.Line, false)
+		box(l.server, p.say("server"), flow.ServerBox, false)
 		if !informer {
-			box(l.informers, p.say("part.informer"), draw.OK, draw.OK, false)
+			box(l.informers, p.say("part.informer"), flow.InformerBox, false)
 		}
 		if !queue {
-			box(l.queue, p.say("part.queue"), draw.DirtyTint, draw.Dirty, false)
+			box(l.queue, p.say("part.queue"), flow.QueueBox, false)
 		}
-		box(l.reconcile, "Reconcile", draw.ProcTint, draw.Proc, false)
+		box(l.reconcile, "Reconcile", flow.ReconcileBox, false)
 		from, to := l.informers.centre(), l.queue.centre()
 		watch := route{{l.server.right(), from.y}, {l.informers.x - 2, from.y}}
 		if l.vertical {
@@ -62,10 +63,10 @@ func Opening(plan string, v View, inside []draw.Shape) func(t float64) []draw.Sh
 		fade(0, 1-grow)
 		first := len(p.Out)
 		if informer {
-			box(l.informers.towards(opened[0], grow), p.say("part.informer"), draw.OK, draw.OK, true)
+			box(l.informers.towards(opened[0], grow), p.say("part.informer"), flow.InformerBox, true)
 		}
 		if queue {
-			box(l.queue.towards(opened[1], grow), p.say("part.queue"), draw.DirtyTint, draw.Dirty, true)
+			box(l.queue.towards(opened[1], grow), p.say("part.queue"), flow.QueueBox, true)
 		}
 		fade(first, 1-reveal)
 		if first = len(p.Out); reveal > 0 {

@@ -9,12 +9,15 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // minText is the size of the smallest text, in px.
 const minText = 13
+
+// twoLinesH is the height that two lines of that text need, in px.
+const twoLinesH = 28
 
 // thin is the width of the lines that are not the subject, in px.
 const thin = 1.5
@@ -27,6 +30,7 @@ type painter struct {
 	layout
 	items []item
 	legs  []leg
+	names flow.Names
 
 	emphases []Emphasis
 	loud     [][2]int // ranges of shapes that quieten skips
@@ -87,12 +91,12 @@ func (p *painter) box(r rect, radius float64, fill, stroke draw.Ink, width float
 	return p.Box(r.x, r.y, r.w, r.h, radius, fill, stroke, width)
 }
 
+// plainBox is the look of the parts outside the four boxes.
+var plainBox = flow.Box{Fill: draw.Plate, Edge: draw.Neutral}
+
 // partBox draws the box of a part in its colours, or outlines it if it is the subject.
-func (p *painter) partBox(r rect, fill, stroke draw.Ink, subject bool) *draw.Shape {
-	s := p.box(r, p.size(10, 7), fill, stroke, thin)
-	if fill == stroke {
-		s.FillAlpha = pipeline.Tint
-	}
+func (p *painter) partBox(r rect, look flow.Box, subject bool) *draw.Shape {
+	s := look.Paint(&p.Canvas, r.shared())
 	if subject {
 		p.outline(s)
 	}
@@ -143,7 +147,7 @@ func (p *painter) text(x, y, size, width float64, ink draw.Ink, runs ...draw.Run
 func (p *painter) centred(r rect, size float64, ink draw.Ink, run draw.Run) {
 	at, lines := r.centre(), []string{run.Text}
 	if draw.Width([]draw.Run{run}, minText) > r.w {
-		if size = minText; r.h >= 28 {
+		if size = minText; r.h >= twoLinesH {
 			lines = halves(run.Text)
 		}
 	} else {

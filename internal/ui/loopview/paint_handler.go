@@ -133,7 +133,7 @@ func (p *painter) paintHandlerBox(r *row, h *handler, area rect) rect {
 	box := area
 	box.h = min(area.h, float64(len(lines))*pitch+p.size(20, 10))
 	box.y = area.centre().y - box.h/2
-	p.partBox(box, draw.Plate, draw.Neutral, p.about(handlerPart, r.kind))
+	p.partBox(box, plainBox, p.about(handlerPart, r.kind))
 	if filtered || unmapped {
 		p.Box(box.right()+1, box.centre().y-10, 5, 20, 0, draw.Err, draw.None, 0)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -17,7 +18,7 @@ const titled = 44
 func (p *painter) paintInformer(r *row, box rect) {
 	subject := p.about(cachePart, r.kind)
 	p.emphasise(subject, part{cachePart, r.kind, ""}, func() {
-		p.partBox(box, draw.OK, draw.OK, subject)
+		p.partBox(box, flow.InformerBox, subject)
 		items := slices.Concat(r.cache.Store.Items, p.missing(r))
 		status, bad := p.informerStatus(r)
 		if subject && status == "" && slices.ContainsFunc(items, func(it state.Item) bool { return it.Object == 0 || p.stale(r, it) }) {

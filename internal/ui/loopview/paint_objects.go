@@ -8,15 +8,16 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // paintSources draws the API server, and the box of the kinds that are outside the cluster.
 func (p *painter) paintSources() {
-	p.partBox(p.server, draw.Panel, draw.Line, false)
+	p.partBox(p.server, flow.ServerBox, false)
 	p.title(p.server, false, p.say("cluster"), draw.Bold(p.say("server")))
 	if p.outside.h > 0 {
-		p.partBox(p.outside, draw.Plate, draw.Neutral, false)
+		p.partBox(p.outside, plainBox, false)
 		p.title(p.outside, false, "", draw.Bold(p.say("outside")))
 	}
 	for i, r := range p.rows {
@@ -227,13 +228,12 @@ func (p *painter) paintAbsent(r *row, at rect, name string, cached bool, size fl
 		note = p.say("uncached")
 	}
 	at.h = min(at.h, size*3.6)
-	p.box(at, p.size(7, 4), draw.Plate, ink, thin).Dash = dashed
-	face := at.inset(2, 0, 2, 0)
+	face := p.card(flow.Card{Edge: ink, Dashed: true}, at).inset(2, 0, 2, 0)
 	if at.h >= 31 && draw.TextWidth(note, minText, false, false) <= face.w {
 		p.centred(face.band(1, 2, 0).inset(0, -2, 0, 2), size, draw.Text2, draw.Regular(note))
 		face = face.band(0, 2, 0).inset(0, 1, 0, -1)
 	}
-	p.centred(face, size, draw.Text2, draw.Bold(name))
+	p.centredName(face, size, draw.Text2, name)
 }
 
 // cardNotes returns the lines below an object's name.
@@ -262,23 +262,23 @@ func (p *painter) paintCard(r *row, owner trace.ComponentID, it state.Item, name
 	if draw.Width(title, minText) > width {
 		title, notes = title[:1], append([]string{rv}, notes...)
 	}
-	wrapped := false
-	if parts := halves(name); draw.Width(title, minText) > width && len(parts) > 1 && room > 1 {
-		title[0].Text, notes, wrapped = parts[0], append(parts[1:], notes...), true
-	}
+	lines := p.nameLines(name, width, room > 1)
+	wrapped := len(lines) > 1
+	title[0].Text, notes = lines[0], append(lines[1:], notes...)
 	notes = notes[:min(len(notes), room-1)]
 	at.h = min(at.h, float64(len(notes)+1)*size*1.4+size)
 	pitch := min(size*1.4, (at.h-3)/float64(len(notes)+1))
 
-	card := p.box(at, p.size(7, 4), draw.Plate, draw.BodyEdge, thin)
+	card, first := flow.Card{Dashed: stale}, len(p.Out)
 	if p.changed[ref] {
 		card.Fill = draw.Lit
 	}
-	if p.read[ref] {
-		card.Stroke, card.StrokeWidth = draw.Proc, 2.5
-	}
 	if stale {
-		card.Stroke, card.StrokeWidth, card.Dash = draw.Err, thin, dashed
+		card.Edge = draw.Err
+	}
+	p.card(card, at)
+	if p.read[ref] && !stale {
+		p.Out[first].Stroke, p.Out[first].StrokeWidth = draw.Proc, 2.5
 	}
 	y := at.centre().y - float64(len(notes))*pitch/2 + size*.34
 	p.text(at.x+pad, y, size, width, draw.Text, title...)

@@ -1,9 +1,11 @@
 package loopview
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -22,7 +24,7 @@ func (p *painter) queueOf(i int) rect { return p.queue.band(i, len(p.controllers
 func (p *painter) paintQueue() {
 	subject, x := p.about(queuePart, ""), p.queue.centre().x
 	p.emphasise(subject, part{what: queuePart}, func() {
-		p.partBox(p.queue, draw.DirtyTint, draw.Dirty, subject)
+		p.partBox(p.queue, flow.QueueBox, subject)
 		for i := range p.controllers {
 			c, section := &p.controllers[i], p.queueOf(i)
 			name := []draw.Run{draw.Bold(p.say("part.queue"))}
@@ -60,7 +62,7 @@ func (p *painter) paintChannel() {
 		name.Text += " ×" + draw.Number(received)
 	}
 	p.emphasise(subject, part{what: channelPart}, func() {
-		p.partBox(p.channel, draw.Plate, draw.Neutral, subject)
+		p.partBox(p.channel, plainBox, subject)
 		p.centred(p.channel, p.size(17, minText), draw.Text, name)
 		p.arrow(route{{p.channel.right(), y}, {p.queue.x - 2, y}}, p.inkIf(subject, draw.Neutral))
 	})
@@ -141,24 +143,17 @@ func (p *painter) paintToken(c *controller, e entry, at rect) {
 		id = "again:" + id
 	}
 	p.track(item{id: id, component: c.id, at: at.centre()}, func() {
-		edge, face := p.size(9, 6), at.inset(2, 0, 2, 0)
-		fill, stroke := draw.Plate, draw.Text
+		card := flow.Card{Processing: e.held, Dirty: !e.held && !e.delayed}
 		if e.delayed {
-			fill, stroke = draw.WaitTint, draw.Wait
+			card.Edge = draw.Wait
 		} else if !e.held && p.about(queuePart, "") {
-			fill = draw.Lit
+			card.Fill = draw.Lit
 		}
-		p.box(at, 5, fill, draw.None, 0)
-		if e.held {
-			p.Box(at.right()-edge-1, at.y+1, edge, at.h-2, 2, draw.Proc, draw.None, 0)
-			face.w -= edge
-		} else if !e.delayed {
-			s := p.Box(at.x+1, at.y+1, edge, at.h-2, 2, draw.Plate, draw.Dirty, 1)
-			s.Hatch, s.HatchPitch, s.HatchWidth = draw.Dirty, 5, 2.6
-			face = face.inset(edge, 0, 0, 0)
-		}
-		if outline := p.box(at, 5, draw.None, stroke, thin); c.id == p.why.Controller && e.key == p.why.Key {
-			outline.StrokeWidth = 2.5
+		first := len(p.Out)
+		face := p.card(card, at).inset(3, 0, 3, 0)
+		if c.id == p.why.Controller && e.key == p.why.Key {
+			p.Out[first].Stroke = cmp.Or(card.Edge, draw.Text)
+			p.Out[first].StrokeWidth = 2.5
 		}
 		p.paintTokenText(draw.Bold(clean(c.Name(e.key))), e.note, face)
 	})
@@ -179,5 +174,5 @@ func (p *painter) paintTokenText(name draw.Run, note string, face rect) {
 			return
 		}
 	}
-	p.centred(face, min(face.h*.55, 20), draw.Text, name)
+	p.centredName(face, min(face.h*.55, 20), draw.Text, name.Text)
 }

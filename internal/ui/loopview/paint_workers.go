@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -44,7 +45,7 @@ func (p *painter) paintReconcile() {
 	restarted, busy := p.about(managerPart, ""), p.about(workerPart, "")
 	p.emphasise(restarted, part{what: managerPart}, func() {
 		p.emphasise(busy, part{what: workerPart}, func() {
-			p.partBox(p.reconcile, draw.ProcTint, draw.Proc, restarted || busy)
+			p.partBox(p.reconcile, flow.ReconcileBox, restarted || busy)
 			for i := range p.controllers {
 				c, column := &p.controllers[i], p.reconcile.column(i, len(p.controllers), 0)
 				workers, more := p.workers(c, max(int(column.w/p.size(112, 84)), 1))
@@ -100,7 +101,7 @@ func (p *painter) paintWorker(c *controller, w state.Worker, slot rect) {
 func (p *painter) paintStopped() {
 	subject, at := p.about(managerPart, ""), p.manager.centre()
 	p.emphasise(subject, part{what: managerPart}, func() {
-		p.partBox(p.manager, draw.Bg, draw.Neutral, subject).Dash = [2]float64{8, 6}
+		p.partBox(p.manager, flow.Box{Fill: draw.Bg, Edge: draw.Neutral}, subject).Dash = [2]float64{8, 6}
 		p.Fitted(at.x, at.y-4, p.size(26, 19), p.manager.w-12, draw.Middle, p.inkIf(subject, draw.Err), draw.Bold(p.say("stopped")))
 		p.Fitted(at.x, at.y+p.size(26, 18), p.size(17, 14), p.manager.w-12, draw.Middle, draw.Text2, draw.Regular(p.say("stopped.means")))
 	})

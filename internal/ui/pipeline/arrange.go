@@ -106,6 +106,11 @@ func (a *arranger) part(name string) *layout.Node {
 	case ServerPart, closedInformer, closedQueue:
 		n.Narrow = true
 		n.Short = a.v.narrow()
+		if !a.v.narrow() { // long names must not take the room of the open boxes
+			most := max(content.widths.Floor, a.v.W/4)
+			content.widths.Whole = min(content.widths.Whole, most)
+			content.widths.Want = min(content.widths.Want, most)
+		}
 	}
 	return n
 }

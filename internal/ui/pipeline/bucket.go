@@ -83,5 +83,6 @@ func (d *description) bucket() flow.Block {
 		if per > 1 {
 			d.text("stage.bucket.per", "per", draw.Number(per)).Set(f)
 		}
+		f.Space(4)
 	})
 }

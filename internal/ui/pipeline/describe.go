@@ -29,12 +29,13 @@ type description struct {
 	parts  map[string]*flow.Part
 	unused map[string]bool // parts that are drawn only if another step of the chapter uses them
 
-	namespace string          // left out of every key
-	subjects  map[string]bool // the parts that the step is about
-	pinned    []trace.ID      // the keys that it is about
-	keys      state.Totals
-	limiter   string // the message that names the rate limiter
-	fits      map[*layout.Node]fitted
+	namespace   string          // left out of every key
+	subjects    map[string]bool // the parts that the step is about
+	pinned      []trace.ID      // the keys that it is about
+	keys        state.Totals
+	limiter     string // the message that names the rate limiter
+	onlyHandler string // as a subject, if the Informer has exactly one
+	fits        map[*layout.Node]fitted
 }
 
 func describe(step Step, v View, namespace string) *description {
@@ -79,7 +80,7 @@ func newDescription(step Step, v View) *description {
 	s := step.State
 	d := &description{Step: step, s: s, v: v, parts: map[string]*flow.Part{}, unused: map[string]bool{}, subjects: map[string]bool{}}
 	d.fits = map[*layout.Node]fitted{}
-	d.style = flow.Style{Size: v.TextSize, Say: Wording(s, v.Text)}
+	d.style = flow.Style{Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
 	if v.Text == nil {
 		d.style.Say = func(key string, _ ...string) string { return key }
 	}

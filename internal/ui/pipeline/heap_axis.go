@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/gauge"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -57,7 +58,8 @@ func (a *axis) x(r layout.Rect, ns int64) float64 {
 
 // Set puts the keys above their moments. If they are too many, it draws a histogram and lists them.
 func (a *axis) Set(f *flow.Flow) {
-	const labelsH, stemH, histogramH = 45, 9, 40
+	const labelsH, shortestStem, histogramH = 45, 9, 40
+	stemH := shortestStem + min(f.Spare, 60)
 	f.Ask(260, 330, 330)
 	if f.Level == layout.Count {
 		a.list.Set(f)
@@ -71,7 +73,7 @@ func (a *axis) Set(f *flow.Flow) {
 		f.Level = min(level-1, layout.OneLine)
 		a.list.Set(f)
 		f.Level = level
-		h = histogramH - stemH
+		h = histogramH - shortestStem
 	}
 	f.Space(3)
 	f.Figure(h+stemH+labelsH, func(c *draw.Canvas, r layout.Rect) {
@@ -144,77 +146,56 @@ func (a *axis) histogram(c *draw.Canvas, r layout.Rect, y float64) {
 	}
 }
 
-// labelRow writes labels in one line, and leaves out any that would touch an earlier one.
-type labelRow struct {
-	canvas  *draw.Canvas
-	room    layout.Rect
-	y, size float64
-	taken   [][2]float64
-}
-
-// put centres a label on x, or as near as the room allows. It returns nil if the place is taken.
-func (l *labelRow) put(x float64, runs ...draw.Run) *draw.Shape {
-	const gap = 4
-	w := draw.Width(runs, l.size)
-	left := max(l.room.X, min(x-w/2, l.room.Right()-w))
-	touches := func(span [2]float64) bool { return left < span[1]+gap && span[0] < left+w+gap }
-	if w > l.room.W || slices.ContainsFunc(l.taken, touches) {
-		return nil
-	}
-	l.taken = append(l.taken, [2]float64{left, left + w})
-	return l.canvas.Words(left+w/2, l.y, l.size, draw.Middle, draw.Text2, runs...)
-}
-
 func (a *axis) timeLabels(c *draw.Canvas, r layout.Rect, y float64) {
-	times := labelRow{canvas: c, room: r, y: y + 21, size: a.style.Size}
+	times := gauge.NewLabels(c, r, y+21, a.style.Size)
 	for _, ns := range []int64{a.v.Cap, 1e9, 1e7, 1e8, 1e10, 6e10, 3e11} {
-		if ns <= a.v.Cap && times.put(a.x(r, ns), draw.Regular(draw.Exact(ns))) != nil {
+		if ns <= a.v.Cap && times.Put(a.x(r, ns), draw.Regular(draw.Exact(ns))) != nil {
 			c.Line(a.x(r, ns), y, a.x(r, ns), y+6, draw.Neutral, 2)
 		}
 	}
-	caption := labelRow{canvas: c, room: r, y: y + 40, size: a.style.Size}
-	caption.put(r.Centre().X, draw.Regular(a.say("stage.heap.remaining")))
+	caption := gauge.NewLabels(c, r, y+40, a.style.Size)
+	caption.Put(r.Centre().X, draw.Regular(a.say("stage.heap.remaining")))
 }
 
 // backoffLabels writes the number and the delay of each backoff step that has room, the current one first.
 func (a *axis) backoffLabels(c *draw.Canvas, r layout.Rect, y float64) {
 	const mostSteps = 40
-	numbers := labelRow{canvas: c, room: r, y: y + 20, size: a.style.Size}
-	delays := labelRow{canvas: c, room: r, y: y + 40, size: a.style.Size}
+	numbers := gauge.NewLabels(c, r, y+20, a.style.Size)
+	delays := gauge.NewLabels(c, r, y+40, a.style.Size)
 	if n := a.key.Failures; n > 0 {
 		x := a.x(r, a.backoff(n))
 		half := draw.TextWidth(draw.Int(n), a.style.Size, true, false)/2 + 5
 		c.Box(x-half, y+6, 2*half, 19, 3, draw.Text, draw.None, 0)
 		first := len(c.Out)
-		numbers.put(x, draw.Run{Text: draw.Int(n), Bold: true, Ink: draw.Bg})
-		numbers.taken = append(numbers.taken, [2]float64{x - half, x + half})
-		delays.put(x, draw.Bold(draw.Exact(a.backoff(n))))
+		numbers.Put(x, draw.Run{Text: draw.Int(n), Bold: true, Ink: draw.Bg})
+		numbers.Reserve(x-half, x+half)
+		delays.Put(x, draw.Bold(draw.Exact(a.backoff(n))))
 		for i := first; i < len(c.Out); i++ {
 			c.Out[i].Part = "heap " + UniqueName(a.s, a.key.ID)
 		}
 	}
-	numbers.put(r.X, draw.Regular(a.say("stage.heap.failure")))
-	delays.put(r.X, draw.Regular(a.say("stage.heap.wait")))
+	numbers.Put(r.X, draw.Regular(a.say("stage.heap.failure")))
+	delays.Put(r.X, draw.Regular(a.say("stage.heap.wait")))
 	if !a.Asked {
-		delays.put(r.Right(), draw.Regular(a.say("stage.heap.cap", "t", draw.Exact(a.v.Cap))))
+		delays.Put(r.Right(), draw.Regular(a.say("stage.heap.cap", "t", draw.Exact(a.v.Cap))))
 	}
 	last := int64(1)
 	for last < mostSteps && a.backoff(last) < a.v.Cap {
 		last++
 	}
-	numbers.put(a.x(r, a.backoff(last)), draw.Regular(draw.Int(last)+"+"))
+	numbers.Put(a.x(r, a.backoff(last)), draw.Regular(draw.Int(last)+"+"))
 	var nextUnit int64 // the first label from this delay on states its unit
 	for n := int64(1); n <= last; n++ {
 		delay := a.backoff(n)
 		x := a.x(r, delay)
 		c.Line(x, y-4, x, y+3, draw.Neutral, 2)
 		isAnswer := a.Asked && n > a.key.Failures
-		if numbers.put(x, draw.Regular(draw.Int(n))) != nil && !isAnswer {
+		if numbers.Put(x, draw.Regular(draw.Int(n))) != nil && !isAnswer {
 			label := draw.Short(delay)
 			if delay >= nextUnit || r.W < 600 { // a narrow axis has few labels, so each has its unit
 				label = draw.Exact(delay)
 			}
-			written := delays.put(x, draw.Regular(label)) != nil
+			written := delays.Put(x, draw.Regular(label)) != nil
 			if written && delay < 1e9 {
 				nextUnit = 1e9
 			} else if written {
@@ -262,10 +243,10 @@ func (d *description) linearDelays(k state.Key) flow.Block {
 				c.Box(x, r.Y+3, width(waited), 14, 0, draw.WaitTint, draw.None, 0)
 			}
 			c.Box(x, r.Y+3, r.Right()-x, 14, 0, draw.None, draw.Wait, 2).Dash = [2]float64{4, 3}
-			labels := labelRow{canvas: c, room: r, y: r.Y + 34, size: d.style.Size}
-			labels.put(r.Right(), rich(d.say("stage.heap.this", "n", draw.Int(n), "t", draw.Exact(k.Delay)))...)
+			labels := gauge.NewLabels(c, r, r.Y+34, d.style.Size)
+			labels.Put(r.Right(), rich(d.say("stage.heap.this", "n", draw.Int(n), "t", draw.Exact(k.Delay)))...)
 			if n > 1 {
-				labels.put(r.X, rich(d.say("stage.heap.before", "n", draw.Int(n-1), "t", draw.Precise(earlier, 3)))...)
+				labels.Put(r.X, rich(d.say("stage.heap.before", "n", draw.Int(n-1), "t", draw.Precise(earlier, 3)))...)
 			}
 		})
 	})

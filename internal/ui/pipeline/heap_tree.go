@@ -55,6 +55,7 @@ func (t *tree) Set(f *flow.Flow) {
 		f.Level = layout.Plain // large cards do not fit side by side
 	}
 	levels := bits.Len(uint(places))
+	edgeH += min(f.Spare/float64(levels-1), 30)
 	cardRoom := func(i int) float64 { return f.Room.W/float64(int(1)<<depth(i)) - 4 }
 	cards := make([]flow.Card, min(places, t.total))
 	cardH := flow.CardH
@@ -78,7 +79,7 @@ func (t *tree) Set(f *flow.Flow) {
 			t.numberSwaps(c, centre, places)
 		}
 	})
-	f.Level = layout.Plain
+	f.Level = layout.OneLine // a slot has room for one line
 	f.Figure(arrayH, func(c *draw.Canvas, r layout.Rect) { t.array(f, r, places) })
 	f.Level = level
 	rest := flow.List{Total: t.total - len(cards), Unit: "diagram.keys.more"}

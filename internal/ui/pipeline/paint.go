@@ -12,9 +12,6 @@ import (
 // BoxMark is the Part of the frames and titles of the four boxes and the two sets. They are never a subject.
 const BoxMark = "box"
 
-// Tint is the opacity of a box's colour as its background.
-const Tint = 0.06
-
 // painter paints one step in a layout.
 type painter struct {
 	*description
@@ -45,9 +42,11 @@ func paint(d *description, root *layout.Node) *Diagram {
 }
 
 func (p *painter) contents(n *layout.Node) {
-	level, _ := p.fit(n)
+	level, measured := p.fit(n)
+	fullest := n.Content.Height(n.Inner().W, n.Level) // a figure keeps its size from step to step
+	spare := max(0, n.Inner().H-max(fullest, measured.Height))
 	first := len(p.Out)
-	for _, item := range p.parts[n.Name].Paint(&p.Canvas, n.Inner(), level).Items {
+	for _, item := range p.parts[n.Name].Paint(&p.Canvas, n.Inner(), level, spare).Items {
 		p.out.Items = append(p.out.Items, Item{item, n.Name})
 	}
 	zone := ""
@@ -64,30 +63,25 @@ func (p *painter) rect(r layout.Rect, radius float64, fill, stroke draw.Ink) *dr
 	return p.Box(r.X, r.Y, r.W, r.H, radius, fill, stroke, 1.5)
 }
 
-// tinted paints a border, and a faint fill in the same colour.
-func (p *painter) tinted(r layout.Rect, radius float64, ink draw.Ink) {
-	s := p.rect(r, radius, ink, ink)
-	s.FillAlpha = Tint
-	s.Part = BoxMark
-}
+func (p *painter) box(r layout.Rect, look flow.Box) { look.Paint(&p.Canvas, r).Part = BoxMark }
 
 // frame paints the background of a box or a part.
 func (p *painter) frame(n *layout.Node) {
-	const boxRadius, panelRadius = 9, 6
+	const panelRadius = 6
 	switch n.Name {
 	case ServerPart:
-		p.rect(n.Rect, boxRadius, draw.Panel, draw.Line).ID = "zone:" + ServerPart
+		flow.ServerBox.Paint(&p.Canvas, n.Rect).ID = "zone:" + ServerPart
 	case WorkersPart:
-		p.rect(n.Rect, boxRadius, draw.ProcTint, draw.Proc).Part = BoxMark
+		p.box(n.Rect, flow.ReconcileBox)
 	case closedQueue:
-		p.rect(n.Rect, boxRadius, draw.DirtyTint, draw.Dirty).Part = BoxMark
+		p.box(n.Rect, flow.QueueBox)
 	case closedInformer:
-		p.tinted(n.Rect, boxRadius, draw.OK)
+		p.box(n.Rect, flow.InformerBox)
 	case QueueBox:
-		p.rect(n.Rect, boxRadius, draw.Plate, draw.Dirty).Part = BoxMark
+		p.box(n.Rect, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}) // the dirty set inside it has the tint
 		p.heading(n, "diagram.queue", FIFO)
 	case InformerBox:
-		p.tinted(n.Rect, boxRadius, draw.OK)
+		p.box(n.Rect, flow.InformerBox)
 		if p.v.Plan == Store {
 			p.heading(n, "diagram.indexer.box", "")
 		} else {
@@ -106,7 +100,11 @@ func (p *painter) frame(n *layout.Node) {
 		}
 	case dirtyBox:
 		p.setFrames()
-	case ReflectorPart, FIFOPart, HandlersPart, QueuePart, HeapPart:
+	case HandlersPart:
+		panel := p.rect(n.Rect, panelRadius, draw.Plate, draw.Line)
+		panel.ID = "zone:" + HandlersPart
+		panel.Part = p.onlyHandler
+	case ReflectorPart, FIFOPart, QueuePart, HeapPart:
 		p.rect(n.Rect, panelRadius, draw.Plate, draw.Line).ID = "zone:" + n.Name
 	}
 }
@@ -153,11 +151,11 @@ func (p *painter) setRects() (dirty, processing layout.Rect) {
 }
 
 func (p *painter) setFrames() {
-	const radius = 8
+	const radius = 9
 	dirty, processing := p.setRects()
 	p.rect(dirty, radius, draw.DirtyTint, draw.None).ID = "zone:" + dirtyBox
 	p.rect(processing, radius, draw.ProcTint, draw.None).ID = "zone:" + ProcessingPart
-	p.tinted(dirty, radius, draw.Dirty) // the overlap gets both colours
+	p.box(dirty, flow.Box{Fill: draw.Dirty, Edge: draw.Dirty}) // the overlap gets both colours
 	border := p.rect(processing, radius, draw.None, draw.Proc)
 	border.Part = BoxMark
 	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart

@@ -87,9 +87,9 @@ func (d *description) addsText() *flow.Text {
 		perSecond := func(rate float64) string { return draw.Number(int(math.Round(rate))) }
 		return d.text("diagram.rates", "n", perSecond(d.v.Adds), "m", perSecond(d.v.Gets))
 	}
-	const shortName = 12 // bytes
+	const mostKeys, shortName = 5, 12 // a name is in bytes
 	totals := d.text("diagram.adds", "n", draw.Number(d.keys.Adds), "m", draw.Number(len(d.s.Keys)))
-	if len(d.s.Keys) > maxListed || d.hasInformer() {
+	if len(d.s.Keys) > mostKeys || d.hasInformer() {
 		return totals
 	}
 	var calls []string

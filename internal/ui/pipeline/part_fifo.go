@@ -28,7 +28,7 @@ func (d *description) fifo() {
 	popped := d.deltas(fifo.Out, ids)
 	switch {
 	case len(fifo.Trays) > 0:
-		p.Add(d.fact("diagram.fifo.columns"), d.deltasByKey(ids))
+		p.Add(d.deltasByKey(ids))
 	case len(fifo.Tape) > 0:
 		waiting := d.deltas(fifo.Tape, ids)
 		if waiting.Total > 1 {
@@ -67,7 +67,7 @@ func (d *description) deltas(all []state.Delta, ids map[string]int) *flow.List {
 	for _, i := range d.sample(len(all), find) {
 		delta := all[i]
 		c := d.card(numbered(ids, "delta:"+d.s.Text(delta.Key)+"@"+delta.RV+":"+draw.Int(delta.Type)), delta.Key)
-		c.Verb = trace.DeltaNames[min(int(delta.Type), len(trace.DeltaNames)-1)]
+		c.Verb = DeltaName(delta)
 		c.Stacked = true
 		if delta.Key != 0 {
 			c.Version = "@" + draw.Plain(delta.RV)
@@ -78,14 +78,19 @@ func (d *description) deltas(all []state.Delta, ids map[string]int) *flow.List {
 		if delta.Type == trace.DeltaDeleted {
 			c.Edge = draw.Err
 		}
-		if delta.Unknown {
-			c.Verb = "tombstone"
-			c.Dashed = true
-		}
+		c.Dashed = delta.Unknown
 		list.Cards = append(list.Cards, c)
 	}
 	pinOnce(list.Cards)
 	return list
+}
+
+// DeltaName returns the type of a delta, or "tombstone" for a delete whose final state is unknown.
+func DeltaName(delta state.Delta) string {
+	if delta.Unknown {
+		return "tombstone"
+	}
+	return trace.DeltaNames[min(int(delta.Type), len(trace.DeltaNames)-1)]
 }
 
 // numbered returns id, with a number if it is already in use.
@@ -95,30 +100,6 @@ func numbered(ids map[string]int, id string) string {
 		return id + "#" + strconv.Itoa(ids[id])
 	}
 	return id
-}
-
-// deltasByKey describes a DeltaFIFO's queue of keys beside its items.
-func (d *description) deltasByKey(ids map[string]int) *flow.Group {
-	all := d.s.FIFO.Trays
-	group := &flow.Group{Total: len(all), Unit: "diagram.keys"}
-	find := func(key trace.ID) int {
-		return slices.IndexFunc(all, func(t state.Tray) bool { return t.Key == key })
-	}
-	var labels []*flow.Text
-	for _, i := range d.sample(len(all), find) {
-		label := &flow.Text{Runs: []draw.Run{draw.Inked(draw.Number(i+1)+". ", draw.Text2), draw.Bold(d.fullName(all[i].Key))}}
-		deltas := d.deltas(all[i].Deltas, ids)
-		deltas.Beside = true
-		for j := range deltas.Cards { // the row names the key
-			c := &deltas.Cards[j]
-			c.Name = c.Version
-			c.Version = ""
-		}
-		labels = append(labels, label)
-		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("", label, deltas), Pinned: d.isPinned(all[i].Key)})
-	}
-	d.align(labels)
-	return group
 }
 
 // align gives the labels of rows one width.

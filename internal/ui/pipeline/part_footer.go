@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/invariants"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -39,15 +40,15 @@ func (d *description) alarm() *flow.Text {
 		return nil
 	}
 	last := trace.Promise(d.s.Broken[len(d.s.Broken)-1].Sentence)
-	breaches := Breaches(d.s)
-	if len(breaches) > 0 && !slices.ContainsFunc(breaches, func(b Breach) bool { return b.Promise == last }) {
+	breaches := invariants.Breaches(d.s)
+	if len(breaches) > 0 && !slices.ContainsFunc(breaches, func(b invariants.Breach) bool { return b.Promise == last }) {
 		last = breaches[len(breaches)-1].Promise
 	}
 	sentence := bounded(string(last))
-	if key := PromiseKey(string(last)); key != "" {
+	if key := invariants.PromiseKey(string(last)); key != "" {
 		sentence = d.say(key)
 	}
-	if len(breaches) == 0 && slices.Contains(QueuePromises, last) {
+	if len(breaches) == 0 && slices.Contains(invariants.QueuePromises, last) {
 		return &flow.Text{Runs: []draw.Run{draw.Inked(d.say("broken.before")+"  "+sentence, draw.Text2)}}
 	}
 	return fault(draw.Bold(d.say("broken.title")), draw.Inked("  "+sentence, draw.Text2))

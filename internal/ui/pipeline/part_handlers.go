@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/gauge"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -29,12 +30,14 @@ func (d *description) handlers() {
 		d.unused[HandlersPart] = true
 		p.Add(title, d.text("diagram.handlers", "n", "0"))
 	case 1:
-		p.Add(d.listener(listeners[0], true))
+		d.onlyHandler = "handler " + listeners[0].Name
+		p.Add(flow.Named(d.onlyHandler, d.listener(listeners[0], true)...))
 	default:
 		group := &flow.Group{Total: len(listeners), Unit: "diagram.handlers"}
 		for i, l := range listeners {
 			if named := d.names("handler " + l.Name); named || i < MaxNamed {
-				group.Rows = append(group.Rows, flow.Row{Block: d.listener(l, false), Pinned: named})
+				row := flow.Named("handler "+l.Name, flow.Panel(d.listener(l, false)...))
+				group.Rows = append(group.Rows, flow.Row{Block: row, Pinned: named})
 			}
 		}
 		p.Add(flow.From(layout.Names, title), group)
@@ -52,7 +55,7 @@ func (d *description) listenerBefore(l *state.Listener) (state.Listener, bool) {
 	return state.Listener{}, false
 }
 
-func (d *description) listener(l *state.Listener, alone bool) flow.Block {
+func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	before, _ := d.listenerBefore(l)
 	name := d.title(HandlersPart, "diagram.handler", "name", d.brief(handlerName(l.Name)))
 	blocks := []flow.Block{name}
@@ -82,9 +85,13 @@ func (d *description) listener(l *state.Listener, alone bool) flow.Block {
 	}
 	blocks = append(blocks, calls)
 	if resync := d.resync(l); resync != nil {
-		inline(layout.Compact, resync)
+		inline(layout.TwoLines, resync)
 	}
-	return flow.Named("handler "+l.Name, blocks...)
+	getsResync := d.s.Refl.CheckEvery > 0 && l.Period > 0 && !l.Gone
+	if getsResync && d.v.Plan != All {
+		blocks = append(blocks, flow.Essential(d.resyncClock(l)))
+	}
+	return blocks
 }
 
 // notifications lists what a handler finished in this step, what it is running and what is pending.
@@ -164,14 +171,27 @@ func (d *description) resync(l *state.Listener) *flow.Text {
 		key = "stage.resync.raised"
 	}
 	message := d.say(key, "asked", draw.Exact(l.Asked), "t", draw.Exact(l.Period), "due", draw.Exact(l.Due))
-	if every := d.s.Refl.CheckEvery; every > 0 && !d.Asked { // a resync waits for the informer's next check
-		check := d.s.Refl.CheckAt
-		check += (max(0, l.Due-check) + every - 1) / every * every
-		if check != l.Due {
-			message += d.say("diagram.resync.check", "t", draw.Exact(check))
-		}
+	if check := d.resyncCheck(l); check != l.Due && !d.Asked {
+		message += d.say("diagram.resync.check", "t", draw.Exact(check))
 	}
 	return &flow.Text{Runs: rich(message)}
+}
+
+// resyncCheck returns the time of the informer's first check at which a handler is due, ns.
+func (d *description) resyncCheck(l *state.Listener) int64 {
+	next, every := d.s.Refl.CheckAt, d.s.Refl.CheckEvery
+	if every <= 0 {
+		return l.Due
+	}
+	return next + (max(0, l.Due-next)+every-1)/every*every
+}
+
+func (d *description) resyncClock(l *state.Listener) gauge.Clock {
+	clock := gauge.Clock{ID: "clock:" + l.Name, Now: d.Now, Next: d.s.Refl.CheckAt, Every: d.s.Refl.CheckEvery, Due: l.Due}
+	if !d.Asked {
+		clock.Resync = d.resyncCheck(l)
+	}
+	return clock
 }
 
 // MethodName returns the handler method that a notification calls.

@@ -37,7 +37,11 @@ func (d *description) heap() {
 		}
 	default:
 		d.unused[HeapPart] = !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
-		p.Add(d.heapTitle("diagram.heap"), d.delayed())
+		keys := d.delayed()
+		if d.v.Recent && keys.Total == 0 {
+			keys.Cards = d.lastRetry()
+		}
+		p.Add(d.heapTitle("diagram.heap"), keys)
 		if failures := d.failures(); failures != nil {
 			p.Add(d.forSubject("failures", layout.Compact, failures))
 		}
@@ -128,6 +132,25 @@ func (d *description) delayed() *flow.List {
 		list.Cards = append(list.Cards, d.ticket(w))
 	}
 	return list
+}
+
+// lastRetry returns the outline of the key that came back from the heap last, until its retry succeeds. In
+// Live, a first backoff is over before the next frame is drawn.
+func (d *description) lastRetry() []flow.Card {
+	if d.keys.Failing == 0 {
+		return nil
+	}
+	queued := d.s.Queue[max(0, len(d.s.Queue)-MaxNamed):]
+	for _, key := range slices.Backward(slices.Concat(d.keys.Processing, queued)) {
+		if k, _ := d.s.Key(key); k.Failures > 0 && k.ByHeap > 0 {
+			c := d.card("", key)
+			c.Status = d.say("stage.waited", "t", draw.Exact(k.Delay))
+			c.Edge = draw.Wait
+			c.Ghost = true
+			return []flow.Card{c}
+		}
+	}
+	return nil
 }
 
 // ticket returns the card of a delayed key.

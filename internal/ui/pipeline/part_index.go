@@ -39,8 +39,7 @@ func (d *description) indexes() {
 		blocks = append(blocks, flow.Func(separate), title, d.indexValues(in))
 	}
 	whole := flow.Named("", blocks[1:]...)
-	count := d.text("diagram.indexes", "n", draw.Number(len(all)))
-	count.ID = flow.MorePrefix + IndexPart
+	count := &flow.Text{Runs: rich(d.style.Count("diagram.indexes", len(all))), ID: flow.MorePrefix + IndexPart}
 	found := d.lookup()
 	p.Add(flow.Func(func(f *flow.Flow) {
 		if f.Level == layout.Count && len(all) > 2 && found.Name == "" {

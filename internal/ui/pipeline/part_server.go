@@ -1,11 +1,13 @@
 package pipeline
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/gauge"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -32,15 +34,39 @@ func (d *description) server() {
 		p.Add(d.text("stage.server.empty"))
 	}
 	p.Add(d.objects(ServerPart, &server.Objects, nil))
-	p.Add(d.fact("diagram.server.rv", "rv", draw.Int(max(server.RV, trace.Number(d.s.Refl.RV)))))
+	p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	if server.Compacted > 0 {
 		p.Add(d.fact("stage.told.server.compact", "rv", draw.Int(server.Compacted)))
+	}
+	if d.isAboutVersions() {
+		p.Add(flow.Essential(flow.Named("", flow.Func(separate), d.versionRuler(), flow.Func(separate))))
 	}
 	if refl := &d.s.Refl; refl.Lists+refl.Watches > 0 && d.v.Plan == FIFO {
 		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)),
 			d.fact("stage.server.most", "n", draw.Number(refl.Most)))
 	}
 	d.latestWrites(p)
+}
+
+// latestVersion returns the API server's resource version. A list can report one that no write in the trace has.
+func (d *description) latestVersion() int64 { return max(d.s.Server.RV, trace.Number(d.s.Refl.RV)) }
+
+// isAboutVersions reports whether it matters where the Reflector is in the API server's history: in this step
+// or another of its chapter, the history is compacted or a watch has to resume.
+func (d *description) isAboutVersions() bool {
+	matters := func(step Step) bool {
+		resumed := step.State.Refl.Watches > 1 && d.v.Plan == FIFO
+		return step.State.Server.Compacted > 0 || resumed
+	}
+	return matters(d.Step) || slices.ContainsFunc(d.v.Sizer.chapter(), matters)
+}
+
+func (d *description) versionRuler() gauge.Ruler {
+	ruler := gauge.Ruler{Latest: d.latestVersion(), Reflector: trace.Number(d.s.Refl.RV), Compacted: d.s.Server.Compacted}
+	for _, e := range d.s.Server.Log {
+		ruler.Writes = append(ruler.Writes, e.RV)
+	}
+	return ruler
 }
 
 // latestWrites lists the last events of the watch cache, and those that it no longer has.
@@ -87,7 +113,7 @@ func (d *description) watchEvents(p *flow.Part) {
 		return
 	}
 	kind := trace.WatchNames[min(max(refl.LastType, 0), int64(len(trace.WatchNames)-1))]
-	last := &flow.Text{Runs: []draw.Run{draw.Bold(kind), draw.Inked(" rv "+d.brief(refl.LastRV), draw.Text2)}}
+	last := &flow.Text{Runs: []draw.Run{draw.Bold(kind), draw.Inked(" rv\u00a0"+d.brief(refl.LastRV), draw.Text2)}}
 	p.Add(d.extra("stage.server.live"), last, d.extra("stage.server.events", "n", draw.Number(refl.Events)))
 }
 

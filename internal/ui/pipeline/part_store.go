@@ -26,6 +26,7 @@ func (d *description) store() {
 	found := d.lookup()
 	list := d.objects(StorePart, &d.s.Store, func(c *flow.Card, item state.Item) {
 		c.Note = d.storeNote(item)
+		c.KeepNote = d.v.Plan == Store && len(d.s.Index) > 0 // the node explains the index
 		if item.Touched {
 			c.Edge = draw.Err
 			c.Dashed = true
@@ -33,6 +34,7 @@ func (d *description) store() {
 		}
 		if slices.Contains(found.Keys, item.Key) {
 			c.Fill = draw.Lit
+			c.Pinned = c.Pinned || len(found.Keys) <= maxListed
 		}
 	})
 	list.Column = d.v.Plan == Store && list.Total <= 4

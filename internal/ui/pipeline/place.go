@@ -94,7 +94,11 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 // enlarged returns a layout for a smaller room if that loses nothing, so that a diagram with few items is
 // shown larger.
 func (a *arranger) enlarged(o option, whole *layout.Node) *layout.Node {
-	for _, zoom := range []float64{1.3, 1.15} {
+	zooms := []float64{1.3, 1.15}
+	if a.v.Plan == Store { // it has the fewest parts
+		zooms = []float64{1.5, 1.3, 1.15}
+	}
+	for _, zoom := range zooms {
 		root := o.build()
 		w := math.Round(a.v.W / zoom)
 		h := math.Round(a.v.H / zoom)
@@ -132,7 +136,7 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 		}
 		worst := 0.0
 		for i, r := range content.measure(n.Inner().W, n.Level) {
-			lost := 2 * float64(min(r.Shortened, 3))
+			lost := 2*float64(min(r.Shortened, 3)) + 3*float64(min(r.Omitted, 1))
 			if r.Hidden > 0 {
 				lost += float64(max(0, layout.ThreeLines-n.Level))
 			}

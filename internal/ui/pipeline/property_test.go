@@ -183,10 +183,14 @@ func labelFaults(d *Diagram) (faults []string) {
 		}
 		for _, r := range s.Runs {
 			if key := keys[s.ID]; r.Bold && key != "" {
-				if owner := owners[r.Text]; owner != "" && owner != key {
-					faults = append(faults, r.Text+" stands for two keys")
+				name := r.Text
+				if above := label(d.Shapes[i-1]); d.Shapes[i-1].ID == s.ID && d.Shapes[i-1].Kind == draw.Words && strings.HasSuffix(above, "/") {
+					name = above[strings.LastIndexByte(above, ' ')+1:] + name // the namespace has its own line
 				}
-				owners[r.Text] = key
+				if owner := owners[name]; owner != "" && owner != key {
+					faults = append(faults, name+" stands for two keys")
+				}
+				owners[name] = key
 			}
 		}
 	}
@@ -270,7 +274,7 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 		case len(rows) == 0:
 			expect(part, items, n)
 		case part == QueuePart:
-			expect(part, rows["pri"]+labelled(part, `^priority`), len(priorities))
+			expect(part, rows["pri"]+labelled(part, `^priority( [-−]?\d|$)`), len(priorities))
 		case part == FIFOPart:
 			expect(part, rows["key"]+labelled(part, `^\d+\.`), len(s.FIFO.Trays))
 		case part == HandlersPart:

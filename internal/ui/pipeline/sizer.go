@@ -90,14 +90,15 @@ func (z *Sizer) Height(v View) float64 {
 	return shared.fullHeight
 }
 
-// hides reports whether a layout counts items that more height would show.
+// hides reports whether a layout leaves out items, figures or parts of names that more height might show.
 func hides(root *layout.Node) (found bool) {
 	nodes := byName(root)
 	for _, n := range nodes {
 		if content, isPart := n.Content.(*samples); isPart {
 			for _, p := range content.parts {
 				_, r := fitLevel(p, n)
-				found = found || r.Hidden > 0 && p.Measure(n.Inner().W, layout.Compact).Hidden == 0
+				countsItems := r.Hidden > 0 && p.Measure(n.Inner().W, layout.Compact).Hidden == 0
+				found = found || countsItems || r.Omitted > 0 || r.Shortened > 0
 			}
 		}
 	}

@@ -3,24 +3,19 @@ package lessonfiles
 import (
 	"bytes"
 
-	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// FigureLook returns the look of a figure's images, which must be legible in a blog's column.
-func FigureLook(lang string) film.Look { return film.Look{Lang: lang, Layout: "embed"} }
-
 // FigureImages returns the images of a figure by file name: ID.svg, ID-dark.svg, ID.png and ID.gif.
-func FigureImages(f *film.Film, lang string) map[string]Renderer {
-	id, look := f.Lesson.ID, FigureLook(lang)
-	cover := func() film.Picture { return f.Frame(figures.Cover(f.Lesson), look) }
+func FigureImages(f *export.Figure) map[string]Renderer {
 	return map[string]Renderer{
-		id + ".svg":      asSVG(cover, "light"),
-		id + "-dark.svg": asSVG(cover, "dark"),
-		id + ".png":      asPNG(cover, 1),
-		id + ".gif":      asGIF(func() *film.Reel { return f.Reel(figures.FirstStep, f.Last(), look) }),
+		f.ID + ".svg":      asSVG(f.Still, "light"),
+		f.ID + "-dark.svg": asSVG(f.Still, "dark"),
+		f.ID + ".png":      asPNG(f.Still, 1),
+		f.ID + ".gif":      asGIF(f.Animation),
 	}
 }
 

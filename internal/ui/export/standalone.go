@@ -1,10 +1,7 @@
-package lessonfiles
+// Package export makes the content of files that authors put in their posts.
+package export
 
 import (
-	"bytes"
-	"compress/flate"
-	"encoding/base64"
-
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -29,16 +26,4 @@ func Standalone(f *film.Film, from, to int, hash player.Hash, app string) *stand
 	p.Hash = hash
 	p.Head.Seek(from)
 	return p.Standalone(from, to, app)
-}
-
-// Pack encodes a text for the URL parameters iq and md.
-func Pack(content string) string {
-	if content == "" {
-		return ""
-	}
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.BestCompression) // the level is valid, and writing to memory does not fail
-	_, _ = w.Write([]byte(content))
-	_ = w.Close()
-	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }

@@ -1,4 +1,5 @@
-package pipeline
+// Package invariants finds the invariants of the workqueue that a state violates, and names their messages.
+package invariants
 
 import (
 	"github.com/informerscope/informerscope/core/state"

@@ -1,0 +1,93 @@
+package gallery
+
+import (
+	"cmp"
+	"errors"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// forPost returns a picture as SVG. It is light in every theme, because most posts are.
+func forPost(pic film.Picture) string {
+	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Theme: "light", Bg: true})
+}
+
+func (g *Gallery) saved(file string) string { return g.Say("share.saved", "file", file) }
+
+func (g *Gallery) saveScenario(f *figure, file string) {
+	g.Save(file, "text/plain", f.Source)
+	f.status = g.saved(file)
+}
+
+func (g *Gallery) savePNG(f *figure, file string) {
+	pic := f.Still()
+	g.SavePNG(file, forPost(pic), pic.W, pic.H, func(saved bool) {
+		status := g.Say("share.noPNG")
+		if saved {
+			status = g.saved(file)
+		}
+		g.Change(func() { f.status = status })
+	})
+}
+
+func (g *Gallery) saveHTML(f *figure, file string) {
+	g.Assets(func(code int, body []byte, reason string) {
+		assets, err := standalone.ParseAssets(string(body))
+		if code != 200 {
+			err = errors.New(cmp.Or(reason, "HTTP "+strconv.Itoa(code)))
+		}
+		g.Change(func() {
+			if err != nil {
+				f.status = g.Say("standalone.failed", "file", file, "why", err.Error())
+				return
+			}
+			appURL := g.AppURL
+			if f.packed == "" { // a link could not open the figure
+				appURL = ""
+			}
+			g.Save(file, "text/html", f.Standalone(f.packed, appURL).HTML(assets))
+			f.status = g.saved(file)
+		})
+	})
+}
+
+// saveGIF starts to make a figure's GIF, which stops any other.
+func (g *Gallery) saveGIF(f *figure, file string) {
+	if g.encoding == f {
+		return
+	}
+	if g.encoding != nil {
+		g.encoding.status = g.Say("film.stopped")
+	}
+	g.encoding = f
+	f.done = 0
+	f.status = g.Say("film.making", "file", file)
+	frames := f.Animation()
+	next := func() (string, time.Duration, int, bool) {
+		pic, stays, ok := frames.Next()
+		return forPost(pic), stays, frames.Drawn(), ok
+	}
+	progress := func(steps int) { g.Change(func() { f.done = steps }) }
+	g.Encode(player.Shoot{Kind: "gif", File: file, W: frames.W, H: frames.H, Next: next}, progress, func(saved bool, why string) {
+		status := g.Say("film.stopped")
+		switch {
+		case saved:
+			status = g.saved(file)
+		case why == player.NoFilms:
+			status = g.Say("film.no." + why)
+		case why != "":
+			status = g.Say("film.failed", "why", why)
+		}
+		g.Change(func() {
+			if g.encoding == f {
+				g.encoding = nil
+				f.status = status
+			}
+		})
+	})
+}

@@ -1,0 +1,51 @@
+//go:build browser
+
+package browser
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=gallery&lang=zh", Options{Before: taken})
+	p.Wait(`document.querySelectorAll('.figures a.still[href] svg').length === 11`)
+	has(p, "[data-figure=indexer]", "换成我的名称")
+	click := func(act string) {
+		Eval[bool](p, `document.querySelector('[data-figure=indexer] [data-act=figure-`+act+`]').click() ?? true`)
+	}
+	click("html")
+	if name, html := file(p, 1); name != "indexer.html" || !strings.Contains(html, "kube-system/pod-3") || !strings.Contains(html, "不会遍历") {
+		t.Errorf("%s is not the Chinese figure: %.120q", name, html)
+	}
+	click("png")
+	p.Wait(`files.length === 2 && createImageBitmap(files[1].blob).then(image => image.width === 2 * 656)`)
+	click("gif")
+	has(p, "[data-figure=indexer] [role=status]", "indexer.gif")
+	p.Wait(`files.length === 3 && files[2].blob.type === 'image/gif' && files[2].blob.size > 10000`)
+	p.Wait(`document.querySelector('[data-figure=indexer] progress').hidden`)
+
+	click("edit")
+	p.Wait(`document.getElementById('edit-text')?.value.includes('server: default/pod-1@1/node1')`)
+	Eval[bool](p, `(() => {
+		const area = document.getElementById('edit-text');
+		area.value = area.value.replace('default/pod-1@1/node1', 'shop/cart-0@1/edge-7');
+		return area.dispatchEvent(new Event('input', {bubbles: true}));
+	})()`)
+	p.Wait(`informerscope.where('tag:nodeName=edge-7:shop/cart-0')`)
+}
+
+func TestACountOpensTheWholeList(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#s=everyone-waits&step=4&lang=en", Options{ReducedMotion: true}).Ready()
+	at := Eval[[2]float64](p, `(() => {
+		const [x, y] = informerscope.where('open:list:heap'), stage = document.querySelector('.stage').getBoundingClientRect();
+		return [stage.left + x, stage.top + y];
+	})()`)
+	p.ClickAt(at[0], at[1])
+	has(p, ".zone-list", "1 to 100 of 150")
+	p.Click("list-next")
+	has(p, ".zone-list", "101 to 150 of 150")
+	has(p, ".zone-list li:last-child", "k150")
+}

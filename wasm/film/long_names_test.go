@@ -1,0 +1,45 @@
+package film_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/film"
+)
+
+const longNames = `id: long
+title: Indexer
+view: store
+indexes: namespace nodeName
+server: production-payments/checkout-api-7d9f8b6c5d-x2k4p@1/ip-10-0-12-34.ec2.internal ` +
+	`production-payments/checkout-api-7d9f8b6c5d-9qwzt@2/ip-10-0-56-78.ec2.internal ` +
+	`kube-system/coredns-5d78c9869d-lm4bx@3/ip-10-0-56-78.ec2.internal
+
+step list {
+  start
+  run until idle
+}
+`
+
+func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
+	l, err := scenarios.Parse("long.iq", longNames)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := film.Record(l, l.Engines[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, layout := range film.Layouts {
+		for _, lang := range scenarios.Languages {
+			words := draw.Lines(f.Frame(1, film.Look{Layout: layout, Lang: lang}).Shapes)
+			nodes := strings.Count(words, "nodeName: ip-10-0-")
+			names := strings.Count(words, "*checkout-api-7d9f8b6c5d-x2k4p*") + strings.Count(words, "/checkout-api-7d9f8b6c5d-x2k4p*")
+			if nodes != 3 || names != 3 || strings.Contains(words, "…") {
+				t.Errorf("%s, %s: %d of 3 nodes, and the first Pod whole in %d of 3 places:\n%s", layout, lang, nodes, names, words)
+			}
+		}
+	}
+}
