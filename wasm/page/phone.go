@@ -1,5 +1,11 @@
 package page
 
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
 // On a phone the controls stay at the foot of the window. The picture takes the height that they
 // and the headline leave, down to four fifths of its size (page.css), so that at first sight
 // nothing lies over it.
@@ -30,4 +36,19 @@ func (p *Page) leaveRoom() {
 	}
 	p.above.height = height
 	doc.Get("documentElement").Get("style").Call("setProperty", "--above", px(height))
+}
+
+// stageRatio returns the ratio of height to width that the Indexer needs on a phone to show all its items, or
+// "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
+func (p *Page) stageRatio() string {
+	showsIndexer := p.Layout() == "phone" && p.Head != nil && p.Plan() == scene.Store && p.Compared() == nil
+	if !showsIndexer {
+		return "0"
+	}
+	v := scene.View{Plan: scene.Store, Layout: scene.Phone, Text: p.T}
+	w, usual := v.Size()
+	if h := p.Head.Line.FullHeight(v); h > usual {
+		return strconv.FormatFloat((h+4*scene.Margin)/w, 'f', 3, 64)
+	}
+	return "0"
 }

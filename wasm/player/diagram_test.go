@@ -47,6 +47,7 @@ func TestASmallEmbedDrawsEveryItemOfTheSubject(t *testing.T) {
 	}{
 		{"s=two-fifos&step=5&engine=classic", "delta:", 4},
 		{"s=two-fifos&step=5&engine=atomic", "delta:", 4},
+		{"s=two-fifos&step=5&compare=all", "delta:", 12},
 		{"s=slow-handler&step=3", "note:slow:", 6}, // one running, five pending
 	} {
 		p := opened("#embed&"+c.link, Resized{W: 640, H: 360, BoxW: 632, BoxH: 240})

@@ -55,11 +55,12 @@ func CompareSize(l Layout, n int) (w, h float64) {
 func Compare(engines []Engine, v View) []draw.Shape {
 	w, h := CompareSize(v.Layout, len(engines))
 	keys := compareKeys(engines, (&canvas{sm: v.Layout == Embed || v.Layout == Phone}).compareRows())
+	popped := slices.ContainsFunc(engines, func(e Engine) bool { return len(e.Pops) > 0 })
 	return abreast(len(engines), w, h, v.Layout, v.Layout == Phone, func(i int, r rect4) (string, []draw.Shape) {
 		e, v := engines[i], v
 		v.Plan, v.Prev, v.Focus = FIFO, e.Prev, ""
 		c := newCanvas(e.State, &v)
-		c.engine(r, e, keys)
+		c.engine(r, e, keys, popped)
 		return e.Name, c.Out
 	})
 }
@@ -178,12 +179,18 @@ func (c *canvas) engineTitle(name string, size, width float64) []draw.Run {
 	return []draw.Run{draw.Bold(c.Msg("version." + name))}
 }
 
-// engine is one column: its name, its FIFO, and the frames.
-func (c *canvas) engine(r rect4, e Engine, keys []string) {
+// engine is one column: its name, its FIFO, and the frames. Until some engine has popped, a small column
+// lists no handler calls, and gives their room to the FIFO.
+func (c *canvas) engine(r rect4, e Engine, keys []string, popped bool) {
 	if c.sm {
+		const headingH, rowH = 30, 20
+		fifoBottom := r.y0 + 112
+		if rows := min(len(keys), c.compareRows()); !popped {
+			fifoBottom = max(fifoBottom, r.y1-headingH-rowH*float64(max(rows, 1)))
+		}
 		c.Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
-		c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, r.y0 + 112})
-		c.frames(rect4{r.x0 + 1, r.y0 + 116, r.x1 - 1, r.y1}, e, keys)
+		c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, fifoBottom})
+		c.frames(rect4{r.x0 + 1, fifoBottom + 4, r.x1 - 1, r.y1}, e, keys)
 		return
 	}
 	c.Fitted(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)

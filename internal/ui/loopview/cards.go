@@ -2,6 +2,7 @@ package loopview
 
 import (
 	"slices"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	measured "github.com/informerscope/informerscope/internal/ui/layout"
@@ -16,6 +17,15 @@ func (r rect) shared() measured.Rect { return measured.Rect{X: r.x, Y: r.y, W: r
 func (p *painter) card(c flow.Card, at rect) (face rect) {
 	r := c.PaintFrame(&p.Canvas, at.shared())
 	return rect{r.X, r.Y, r.W, r.H}
+}
+
+// cardName is like clean, but keeps any valid key whole, so that nameLines can tell it from the others.
+func cardName(key string) string {
+	const longestKey = 63 + 1 + 253 // a namespace and a name
+	if utf8.RuneCountInString(key) > longestKey {
+		return clean(key)
+	}
+	return draw.Plain(key)
 }
 
 // nameLines returns a name in at most two lines of a width. If it has to shorten the name, the result differs

@@ -99,6 +99,42 @@ func problem(shapes []draw.Shape, w, h float64) string {
 	return ""
 }
 
+func TestDifferentNamesLookDifferent(t *testing.T) {
+	line := play(t, `id: alike
+title: Names that differ only in the middle
+kind Widget
+object Widget prometheus-kube-prometheus-shard{1..3}-stack-alertmanager-main-replica
+
+controller widget {
+  For Widget
+  Reconcile {
+    Sleep 1s
+  }
+}
+
+start
+run until synced
+`)
+	for _, layout := range layouts {
+		shapes := loopview.Build(line.Loop(line.Last(), 0), loopview.View{Layout: layout, Lang: "en"}).Shapes
+		owners := map[string]string{} // by the name as it is drawn
+		for _, s := range shapes {
+			at := strings.Index(s.ID, "shard")
+			if s.Kind != draw.Words || at < 0 || !s.Runs[0].Bold {
+				continue
+			}
+			drawn, _, _ := strings.Cut(words(shapes, s.ID), "@")
+			if owner := owners[drawn]; owner != "" && owner != s.ID[at:] {
+				t.Errorf("layout %d: %q stands for %s and %s", layout, drawn, owner, s.ID[at:])
+			}
+			owners[drawn] = s.ID[at:]
+		}
+		if len(owners) < 2 {
+			t.Errorf("layout %d draws only %v", layout, owners)
+		}
+	}
+}
+
 func TestEveryStepIsLegible(t *testing.T) {
 	lines := map[string]*model.Timeline{}
 	for _, path := range []string{"testdata/trip.iq", "testdata/crowd.iq", "../../../core/trace/testdata/format2.jsonl"} {

@@ -201,11 +201,11 @@ func (p *painter) paintCards(r *row, owner trace.ComponentID, s *state.State, it
 		subject := !cached && p.aboutObject(r.kind, name)
 		p.emphasise(subject, part{objectPart, r.kind, name}, func() {
 			if it.Object == 0 {
-				p.track(item{id: id, component: owner, at: at.centre()}, func() { p.paintAbsent(r, at, name, cached, size) })
+				p.track(item{id: id, component: owner, at: at.centre()}, func() { p.paintAbsent(r, at, cardName(s.Name(it.Key)), cached, size) })
 				return
 			}
 			p.track(item{id: id, look: p.rec.Object(it.Object).RV, component: owner, at: at.centre()}, func() {
-				p.paintCard(r, owner, it, name, at, size)
+				p.paintCard(r, owner, it, cardName(s.Name(it.Key)), at, size)
 			})
 		})
 		if subject {

@@ -155,7 +155,7 @@ func (p *painter) paintToken(c *controller, e entry, at rect) {
 			p.Out[first].Stroke = cmp.Or(card.Edge, draw.Text)
 			p.Out[first].StrokeWidth = 2.5
 		}
-		p.paintTokenText(draw.Bold(clean(c.Name(e.key))), e.note, face)
+		p.paintTokenText(draw.Bold(cardName(c.Name(e.key))), e.note, face)
 	})
 }
 

@@ -94,7 +94,7 @@ func (a *arranger) part(name string) *layout.Node {
 			n.Narrow = true
 			content.widths.Want = content.widths.Whole
 		}
-		if n.Narrow && a.v.Plan == FIFO {
+		if n.Narrow && a.v.Plan == FIFO && !a.v.narrow() {
 			content.widths.Want += 40 // for "initial list: processed" in two lines
 		}
 	case StorePart, IndexPart:
