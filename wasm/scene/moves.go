@@ -25,6 +25,7 @@ func Moves(before, after *state.State, events []trace.Event, v View) []Move {
 		old = scaled(old, k)
 	}
 	t.mover = newMover(old, t.to.Shapes)
+	t.dropFinishedCalls()
 	t.objects()
 	if view.Plan == Tree {
 		t.heapSwaps(before, events)
@@ -50,6 +51,16 @@ type transition struct {
 
 // next lets the next move start while the last is under way.
 func (t *transition) next() { t.cursor += slideMs * overlaps }
+
+// dropFinishedCalls removes the handler calls of the step before without a fade. They would cover the text that
+// takes their place.
+func (t *transition) dropFinishedCalls() {
+	for _, item := range t.from.Items {
+		if item.Part == pipeline.HandlersPart && t.after[item.ID] == nil {
+			t.done[item.ID] = true
+		}
+	}
+}
 
 // objectPath lists the parts that an object passes.
 var objectPath = []string{pipeline.ServerPart, pipeline.ReflectorPart, pipeline.FIFOPart, pipeline.StorePart, pipeline.HandlersPart}

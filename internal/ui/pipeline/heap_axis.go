@@ -41,7 +41,7 @@ func (d *description) axis(key state.Key) flow.Block {
 	}
 	if len(a.waits) == 1 {
 		a.list.Cards[0].IsKey = true
-		if w := a.waits[0]; draw.Due(d.remaining(w)) != draw.Exact(w.Due-w.Since) {
+		if w := a.waits[0]; draw.Due(d.remaining(w)) != draw.Due(w.Due-w.Since) {
 			a.list.Cards[0].Status += " " + d.say("stage.due.total", "t", draw.Exact(w.Due-w.Since))
 		}
 	}

@@ -62,7 +62,7 @@ func (t *tree) Set(f *flow.Flow) {
 	for i := range cards {
 		cards[i] = t.ticket(t.entries[i])
 		cards[i].Verb = "[" + strconv.Itoa(i) + "]"
-		cards[i].Status = "@" + strings.ReplaceAll(draw.Exact(t.entries[i].Due), " ", "")
+		cards[i].Status = readyTime(t.entries[i])
 		_, h := cards[i].Size(f, cardRoom(i))
 		cardH = max(cardH, h)
 	}
@@ -90,6 +90,8 @@ func (t *tree) Set(f *flow.Flow) {
 	}
 	rest.Set(f)
 }
+
+func readyTime(w state.Wait) string { return "@" + strings.ReplaceAll(draw.Exact(w.Due), " ", "") }
 
 // depth returns the level of entry i. The root has level 0.
 func depth(i int) int { return bits.Len(uint(i+1)) - 1 }
@@ -128,6 +130,11 @@ func (t *tree) array(f *flow.Flow, r layout.Rect, places int) {
 	for i, w := range t.entries[:min(places, t.total)] {
 		card := t.card("slot:"+UniqueName(t.s, w.Key), w.Key)
 		card.Edge = draw.Wait
+		timed := card
+		timed.Status = readyTime(w)
+		if _, h := timed.Size(f, pitch-2); h == flow.CardH {
+			card = timed
+		}
 		card.At(f, layout.Point{X: x(i), Y: top + flow.CardH/2 + 2}, pitch-2)
 	}
 	for _, swap := range t.step.swaps {

@@ -65,7 +65,7 @@ func (d *description) link(p *flow.Part, alone string) {
 // counts returns the sizes of the queue, the sets and the delay heap.
 func (d *description) counts(inline bool) (blocks []flow.Block) {
 	add := func(zone string, n int) {
-		runs := []draw.Run{draw.Inked(d.say("page."+zone)+"\u00a0", draw.Text2), draw.Bold(draw.Number(n))}
+		runs := []draw.Run{draw.Bold(d.say("page." + zone)), draw.Regular("\u00a0" + draw.Number(n))}
 		blocks = append(blocks, flow.Named("counter "+zone, &flow.Text{Runs: runs, Zone: zone, Inline: inline}))
 	}
 	add(QueuePart, len(d.s.Queue))

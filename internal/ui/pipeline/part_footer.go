@@ -84,7 +84,7 @@ func (d *description) summarise(calls []call) (texts []string) {
 // there are too many.
 func (d *description) callLine(calls []string) flow.Block {
 	const most = 12
-	const wideDot = 4              // px; the separator is wider in a Chinese font
+	const wideDot = 6              // px; the separator is wider in a Chinese font
 	var texts [most + 1]*flow.Text // by the number of calls shown
 	showing := func(n int) *flow.Text {
 		if texts[n] == nil {
@@ -109,7 +109,10 @@ func (d *description) callLine(calls []string) flow.Block {
 		for n > 0 && showing(n).Width(f)+float64(n)*wideDot > room {
 			n--
 		}
+		whole := f.Room.W
+		f.Room.W -= float64(n) * wideDot
 		showing(n).Set(f)
+		f.Room.W = whole
 	})
 }
 
