@@ -19,6 +19,7 @@ func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 	if name, html := file(p, 1); name != "indexer.html" || !strings.Contains(html, "kube-system/pod-3") || !strings.Contains(html, "不会遍历") {
 		t.Errorf("%s is not the Chinese figure: %.120q", name, html)
 	}
+	p.Wait(`document.querySelector('[data-figure=indexer] textarea').value.startsWith('<iframe src="indexer.html"')`)
 	click("png")
 	p.Wait(`files.length === 2 && createImageBitmap(files[1].blob).then(image => image.width === 2 * 656)`)
 	click("gif")
@@ -34,6 +35,12 @@ func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 		return area.dispatchEvent(new Event('input', {bubbles: true}));
 	})()`)
 	p.Wait(`informerscope.where('tag:nodeName=edge-7:shop/cart-0')`)
+	Eval[bool](p, `(() => {
+		const area = document.getElementById('edit-text');
+		area.value = area.value.replace('@@ index node2', '@@ index node9');
+		return area.dispatchEvent(new Event('input', {bubbles: true}));
+	})()`)
+	has(p, ".marks .warning", "node9")
 }
 
 func TestACountOpensTheWholeList(t *testing.T) {

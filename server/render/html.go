@@ -124,7 +124,7 @@ func (f *flags) writeHTML(cmd *cobra.Command, id string, doc *standalone.Doc) er
 	d, name := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}, f.path(id)
 	if err = d.finish(d.save(cmd.OutOrStdout(), name, []byte(doc.HTML(assets)))); err == nil && name != "-" {
 		fmt.Fprintln(d.stderr, text.In(f.lang, "standalone.note"))
-		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title))
+		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title, doc.Tallest()))
 	}
 	return err
 }

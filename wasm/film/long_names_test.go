@@ -15,7 +15,9 @@ view: store
 indexes: namespace nodeName
 server: production-payments/checkout-api-7d9f8b6c5d-x2k4p@1/ip-10-0-12-34.ec2.internal ` +
 	`production-payments/checkout-api-7d9f8b6c5d-9qwzt@2/ip-10-0-56-78.ec2.internal ` +
-	`kube-system/coredns-5d78c9869d-lm4bx@3/ip-10-0-56-78.ec2.internal
+	`kube-system/coredns-5d78c9869d-lm4bx@3/ip-10-0-56-78.ec2.internal ` +
+	`monitoring/prometheus-operator-7f8b9c6d4-lm5zt@4/ip-10-0-90-12.ec2.internal ` +
+	`monitoring/grafana-6c7d8f9b5c-q2v8n@5/ip-10-0-12-34.ec2.internal
 
 step list {
   start
@@ -37,8 +39,8 @@ func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
 			words := draw.Lines(f.Frame(1, film.Look{Layout: layout, Lang: lang}).Shapes)
 			nodes := strings.Count(words, "nodeName: ip-10-0-")
 			names := strings.Count(words, "*checkout-api-7d9f8b6c5d-x2k4p*") + strings.Count(words, "/checkout-api-7d9f8b6c5d-x2k4p*")
-			if nodes != 3 || names != 3 || strings.Contains(words, "…") {
-				t.Errorf("%s, %s: %d of 3 nodes, and the first Pod whole in %d of 3 places:\n%s", layout, lang, nodes, names, words)
+			if nodes != 5 || names != 3 || strings.Contains(words, "…") || strings.Contains(words, "open:list:") {
+				t.Errorf("%s, %s: %d of 5 nodes, and the first Pod whole in %d of 3 places:\n%s", layout, lang, nodes, names, words)
 			}
 		}
 	}

@@ -72,6 +72,23 @@ func TestASmallEmbedDrawsTheHeapAsATree(t *testing.T) {
 	}
 }
 
+func TestASmallEmbedKeepsWhatTheStepIsAbout(t *testing.T) {
+	for link, want := range map[string]string{
+		"s=retry-keeps-priority&step=kept": "priority −100",
+		"s=first-light&step=moved":         "entry deleted",
+	} {
+		p := opened("#embed&"+link, Resized{W: 640, H: 360, BoxW: 632, BoxH: 240})
+		pic, _ := p.Picture()
+		inCard := func(s draw.Shape) bool {
+			isFooter := strings.HasPrefix(labelOf(s), "this step")
+			return !isFooter && !strings.HasPrefix(labelOf(s), "queue") && strings.Contains(labelOf(s), want)
+		}
+		if !slices.ContainsFunc(pic.Shapes, inCard) {
+			t.Errorf("%s does not say %q: %s", link, want, wordsIn(pic))
+		}
+	}
+}
+
 func TestTheAPIServerNamesEtcdAndTheWatchCache(t *testing.T) {
 	for _, w := range stages.Windows {
 		pic, _ := opened("#s=watch-cache&step=1"+w.Link, Resized{W: w.W, H: w.H, BoxW: w.StageW, BoxH: w.StageH}).Picture()

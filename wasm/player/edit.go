@@ -44,6 +44,7 @@ type Editor struct {
 	unsure tell.Saying        // why it is not known whether there is a translation there
 
 	packedProse string // the translation, as links carry it
+	subjects    subjectWarnings
 }
 
 // Wrong is what is wrong in a line; 0 is the file as a whole.

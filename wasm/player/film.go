@@ -124,6 +124,10 @@ func (p *Player) filmAll() {
 		f := &p.Share.Film
 		f.To = of.Line.Last()
 		f.From = max(of.Line.First(), f.To-film.MaxReel+1)
+		startsEmpty := p.Head.Lesson != nil && !p.Head.Lesson.Ours() && !p.captionsStepZero()
+		if startsEmpty && f.From == 0 && f.To > 0 && p.Head.Lesson.Items[1].Gate == nil {
+			f.From = 1
+		}
 	}
 }
 

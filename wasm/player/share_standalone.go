@@ -6,9 +6,11 @@ import (
 	"net/url"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -32,7 +34,13 @@ func (p *Player) StandaloneOffer() (file, snippet, note string) {
 		}
 	}
 	file += ".html"
-	return file, standalone.Snippet(url.PathEscape(file), title), note
+	tallest := 0.0
+	if p.Hash.Page != starthere.Page && !p.hasLoop() {
+		v := p.view(p.Shown())
+		v.Layout, v.Options = scene.Phone, pipeline.Options{}
+		tallest = p.Head.Line.FullHeight(v)
+	}
+	return file, standalone.Snippet(url.PathEscape(file), title, tallest), note
 }
 
 // saveStandalone takes the answer to the request for the assets, and downloads the file.

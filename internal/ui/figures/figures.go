@@ -3,6 +3,7 @@
 package figures
 
 import (
+	"cmp"
 	"embed"
 	"slices"
 	"strings"
@@ -75,6 +76,12 @@ func (f Figure) load() (string, *scenarios.Lesson, error) {
 	return string(source), l, nil
 }
 
+// renamingHints start the scenario that an author edits, by language.
+var renamingHints = map[string]string{
+	"en": "# Change a name everywhere: in the header, in the steps and after @@.\n",
+	"zh": "# 改名时请同时修改文件头、各个步骤和 @@ 后面的名称。\n",
+}
+
 // Source returns the scenario for an author to edit. It has its texts in one language, and no assertions,
 // which other objects would fail.
 func (f Figure) Source(lang string) (string, error) {
@@ -83,6 +90,7 @@ func (f Figure) Source(lang string) (string, error) {
 		return "", err
 	}
 	var out strings.Builder
+	out.WriteString(cmp.Or(renamingHints[lang], renamingHints["en"]))
 	inAssertions := false
 	for line := range strings.Lines(source) {
 		inAssertions = line == "----\n" || inAssertions && line != "\n"

@@ -74,7 +74,7 @@ func (l *List) Set(f *Flow) {
 	if l.AtBottom {
 		r.Y = max(r.Y, f.Room.Bottom()-r.H)
 	}
-	if r.X > f.Room.X && !l.AtBottom {
+	if isBeside := r.X > f.Room.X && !l.AtBottom; isBeside && len(p.slots) > 0 {
 		f.alignLine(p.slots[0].form.h)
 	}
 	f.afterCards = true

@@ -50,7 +50,9 @@ func (g *Gallery) saveHTML(f *figure, file string) {
 			if f.packed == "" { // a link could not open the figure
 				appURL = ""
 			}
-			g.Save(file, "text/html", f.Standalone(f.packed, appURL).HTML(assets))
+			doc := f.Standalone(f.packed, appURL)
+			g.Save(file, "text/html", doc.HTML(assets))
+			f.snippet = standalone.Snippet(file, f.Title, doc.Tallest())
 			f.status = g.saved(file)
 		})
 	})

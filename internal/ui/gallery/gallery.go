@@ -47,9 +47,10 @@ type Gallery struct {
 // figure is a figure with the state of its downloads.
 type figure struct {
 	*export.Figure
-	packed string // its scenario for links; "" until the browser has compressed it
-	status string // of the last download
-	done   int    // the steps of its GIF that are drawn
+	packed  string // its scenario for links; "" until the browser has compressed it
+	status  string // of the last download
+	snippet string // shows its HTML file in a post; "" until that is downloaded
+	done    int    // the steps of its GIF that are drawn
 }
 
 // New runs the scenarios of all figures.
@@ -131,6 +132,7 @@ func (g *Gallery) card(f *figure) app.UI {
 			download("png", "PNG", g.savePNG),
 			download("iq", g.Say("figures.scenario"), g.saveScenario))),
 		app.P().Role("status").Body(progress, app.Text(f.status)),
+		app.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
 		app.P().Class("quiet").Body(app.Text(g.Say("figures.lesson")+" "),
 			app.A().Href(g.Link(player.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
 }

@@ -149,10 +149,10 @@ func (d *description) indexValues(in *index) flow.Block {
 	}
 	if _, value, ok := strings.Cut(deleted, "="); ok { // it keeps its row, so that its key is seen to leave
 		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(draw.Plain(value), `""`), draw.Text3)}}
-		ghost := flow.Card{Name: d.fullName(lastKey), Status: d.say("diagram.index.deleted"), Ghost: true}
+		ghost := flow.Card{Name: d.fullName(lastKey), Status: d.say("diagram.index.deleted"), Ghost: true, Pinned: d.isPinned(lastKey)}
 		row := flow.Named("index "+value, label, &flow.List{Cards: []flow.Card{ghost}, Beside: true})
 		at := sort.Search(len(in.first), func(i int) bool { return in.first[i].Name > deleted })
-		group.Rows = slices.Insert(group.Rows, at, flow.Row{Block: row, Ghost: true})
+		group.Rows = slices.Insert(group.Rows, at, flow.Row{Block: row, Ghost: true, Pinned: ghost.Pinned})
 		labels = append(labels, label)
 	}
 	d.align(labels)

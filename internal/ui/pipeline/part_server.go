@@ -21,7 +21,7 @@ func (d *description) server() {
 	}
 	p.Add(d.boxTitle(ServerPart, "loop.server"))
 	if link := server.Link; link != "up" && link != "" {
-		p.Add(fault(draw.Bold(d.linkText(link))))
+		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
 	}
 	if !server.Known {
 		d.watchEvents(p)

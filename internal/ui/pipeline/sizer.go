@@ -27,6 +27,7 @@ type Sizer struct {
 // Limits of a Sizer.
 const (
 	maxLayouts  = 4
+	maxHeight   = 1400 // px, of a diagram that grows to fit
 	maxPeaks    = 6    // states that a layout without a chapter is sized for
 	quietPeriod = 20e9 // ns
 )
@@ -75,7 +76,7 @@ func (z *Sizer) With(other Step) *Sizer {
 	return z.branched
 }
 
-// Height returns the height at which every step of the chapter shows all its items, up to twice the view's.
+// Height returns the height at which every step of the chapter shows all its items, up to maxHeight.
 func (z *Sizer) Height(v View) float64 {
 	v.Sizer = z
 	shared := z.layoutFor(v)
@@ -85,7 +86,7 @@ func (z *Sizer) Height(v View) float64 {
 	shared.fullHeight = max(v.H, shared.root.Rect.H)
 	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
 	if lacksSubject || hides(shared.root) {
-		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, 2*v.H))
+		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, maxHeight))
 	}
 	return shared.fullHeight
 }

@@ -73,10 +73,24 @@ type Option struct {
 // Spans parses the markup of a caption, and removes characters that hide or reorder text.
 func Spans(caption string) []text.Span { return text.Spans(text.Isolated(caption)) }
 
-// Snippet returns the HTML that shows a file in a post.
-func Snippet(file, title string) string {
+// Tallest returns the height of the tallest diagram, px.
+func (d *Doc) Tallest() (h float64) {
+	for _, step := range d.Steps {
+		h = max(h, step.Wide.H, step.Narrow.H)
+	}
+	return h
+}
+
+// Snippet returns the HTML that shows a file in a post. The iframe is higher than usual if the tallest
+// diagram, in px, would have to scroll.
+func Snippet(file, title string, tallest float64) string {
+	const usual, tallDiagram, aroundDiagram = 600, 560, 150
+	height := usual
+	if tallest > tallDiagram {
+		height = int(tallest) + aroundDiagram
+	}
 	return `<iframe src="` + link.Attribute.Replace(file) + `" title="` + link.Attribute.Replace(title) +
-		`" width="100%" height="600" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" style="border:0"></iframe>`
+		`" width="100%" height="` + strconv.Itoa(height) + `" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" style="border:0"></iframe>`
 }
 
 // policy lets the file make no request.
