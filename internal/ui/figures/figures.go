@@ -76,7 +76,7 @@ func (f Figure) load() (string, *scenarios.Lesson, error) {
 	return string(source), l, nil
 }
 
-// renamingHints start the scenario that an author edits, by language.
+// renamingHints go in the header of the scenario that an author edits, by language.
 var renamingHints = map[string]string{
 	"en": "# Change a name everywhere: in the header, in the steps and after @@.\n",
 	"zh": "# 改名时请同时修改文件头、各个步骤和 @@ 后面的名称。\n",
@@ -90,7 +90,6 @@ func (f Figure) Source(lang string) (string, error) {
 		return "", err
 	}
 	var out strings.Builder
-	out.WriteString(cmp.Or(renamingHints[lang], renamingHints["en"]))
 	inAssertions := false
 	for line := range strings.Lines(source) {
 		inAssertions = line == "----\n" || inAssertions && line != "\n"
@@ -101,6 +100,8 @@ func (f Figure) Source(lang string) (string, error) {
 			continue
 		case isCaption || word == "title:":
 			line = word + " " + l.Text(lang, strings.Trim(word, "@!:")) + "\n"
+		case word == "view:":
+			line += cmp.Or(renamingHints[lang], renamingHints["en"])
 		case word == "step":
 			line = "step " + scenarios.Label(lang, strings.TrimSuffix(rest, " {\n")) + " {\n"
 		}

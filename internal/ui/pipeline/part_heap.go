@@ -162,7 +162,7 @@ func (d *description) ticket(w state.Wait) flow.Card {
 	}
 	if d.s.Priorities() && d.s.Walked(trace.QueuePriority) {
 		c.Note = d.say("compare.queue.priority.of", "n", draw.Int(d.priority(w.Key)))
-		c.KeepNote = true
+		c.KeepNote = c.Pinned && d.subjects[HeapPart]
 	}
 	if k, _ := d.s.Key(w.Key); k.Bits == 0 && d.v.Focus == KeyID(d.s, w.Key) {
 		c.Focus = true
