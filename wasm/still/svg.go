@@ -187,7 +187,7 @@ func (d *drawing) shape(to *Node, s draw.Shape) {
 		if s.RoundCap {
 			n.set("stroke-linecap", "round")
 		}
-		if s.Kind == draw.Path {
+		if hasJoins := s.Kind == draw.Path && len(s.Segs) > 2; hasJoins {
 			n.set("stroke-linejoin", "round")
 		}
 	}
