@@ -122,7 +122,7 @@ func TestLiveOnAPhoneKeepsTheCallWhole(t *testing.T) {
 	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add\b/.test(s))).length`)
 	calls := Eval[[]string](p, "window.calls")
 	// If a step has several calls that do not fit, the totals replace them.
-	whole := regexp.MustCompile(`^(Add\(.*\)|Add calls: \d+, keys: \d+)$`)
+	whole := regexp.MustCompile(`^(Add\(.*\)|Add calls:\x{a0}\d+, keys:\x{a0}\d+)$`)
 	for _, c := range calls {
 		if !whole.MatchString(c) {
 			t.Errorf("a call is drawn as %q", c)
