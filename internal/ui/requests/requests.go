@@ -1,24 +1,25 @@
-package page
+// Package requests sends the requests of the player to the server, and keeps track of the open ones.
+package requests
 
 import (
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/player"
 )
 
-// calls are the lists and watches under way: what ends them, by run and number. Those that have
+// Set are the lists and watches under way: what ends them, by run and number. Those that have
 // ended by themselves are not in it.
-type calls map[call]func()
+type Set map[call]func()
 
 type call struct {
 	run int
 	gen uint32
 }
 
-// carry carries a question of live mode to the server, or takes questions back; what comes of it
+// Carry carries a question of live mode to the server, or takes questions back; what comes of it
 // is said.
-func (c *calls) carry(e player.Effect, server feed.Transport, say func(player.Msg)) {
+func (c *Set) Carry(e player.Effect, server feed.Transport, say func(player.Msg)) {
 	if *c == nil {
-		*c = calls{}
+		*c = Set{}
 	}
 	under := *c
 	switch e := e.(type) {
@@ -54,10 +55,10 @@ func (c *calls) carry(e player.Effect, server feed.Transport, say func(player.Ms
 	}
 }
 
-// attend opens a conversation with the class, and returns how something is said in it.
-func (c *calls) attend(e player.Attend, server feed.Transport, say func(player.Msg)) (send func(string)) {
+// Attend opens a conversation with the class, and returns how something is said in it.
+func (c *Set) Attend(e player.Attend, server feed.Transport, say func(player.Msg)) (send func(string)) {
 	if *c == nil {
-		*c = calls{}
+		*c = Set{}
 	}
 	under, id := *c, call{run: e.Run}
 	send, under[id] = server.Talk(e.URL,

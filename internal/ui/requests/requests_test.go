@@ -1,4 +1,4 @@
-package page
+package requests
 
 import (
 	"testing"
@@ -35,10 +35,10 @@ func (w *wire) Stream(path string, opened func(), event func([]byte), closed fun
 
 // A watch goes by the way that gets through.
 func TestAWatchGoesByItsWay(t *testing.T) {
-	var c calls
+	var c Set
 	w := &wire{}
 	for gen, chunked := range []bool{false, true} {
-		c.carry(player.Watch{Run: 1, Gen: uint32(gen) + 1, Chunked: chunked}, w, func(player.Msg) {})
+		c.Carry(player.Watch{Run: 1, Gen: uint32(gen) + 1, Chunked: chunked}, w, func(player.Msg) {})
 		if want := gen; w.streams != want {
 			t.Errorf("chunked %v: %d streams were opened, want %d", chunked, w.streams, want)
 		}
@@ -47,10 +47,10 @@ func TestAWatchGoesByItsWay(t *testing.T) {
 
 // A list or a watch that has ended leaves nothing behind, however it ended.
 func TestWhatHasEndedIsNotUnderWay(t *testing.T) {
-	var c calls
+	var c Set
 	w := &wire{}
 	said := 0
-	carry := func(e player.Effect) { c.carry(e, w, func(player.Msg) { said++ }) }
+	carry := func(e player.Effect) { c.Carry(e, w, func(player.Msg) { said++ }) }
 	for gen := range uint32(100) {
 		carry(player.Get{Run: 1, Gen: gen + 1, What: "list"})
 		w.got(200, nil, "")
