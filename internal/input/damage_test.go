@@ -57,6 +57,8 @@ func layouts() map[string]string {
 	all["indented list"] = indented(list(items...))
 	all["array"] = "[\n" + strings.Join(items, ",\n") + "\n]\n"
 	all["YAML list"] = string(must(yaml.JSONToYAML([]byte(list(items...)))))
+	all["indented page"] = indented(event("ADDED", page("", items...)))
+	all["YAML page"] = toYAML(event("ADDED", page("", items...)))
 	return all
 }
 

@@ -1,14 +1,34 @@
 package input
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 // fields is a JSON object whose values have not been decoded.
 type fields map[string]json.RawMessage
+
+// split returns the fields of compact JSON, without copying them. Only an object has any.
+func split(compact []byte) fields {
+	f := fields{}
+	for m := range rawjson.Members(compact) {
+		f[string(m.Name())] = m.Value
+	}
+	return f
+}
+
+// isEvent reports whether the fields are those of a watch event.
+func (f fields) isEvent() bool { return f["object"] != nil && f["metadata"] == nil }
+
+// isAPIObject reports whether the fields read so far are those of an object or a list, and not of a watch event.
+func (f fields) isAPIObject() bool {
+	return f["apiVersion"] != nil || f["kind"] != nil || f["metadata"] != nil || f["items"] != nil
+}
 
 // text returns a string field, or "" if it is missing or has another type.
 func (f fields) text(key string) (s string) {
@@ -39,7 +59,7 @@ func (w *watchReader) readJSON(r io.Reader, line int) error {
 		case token == json.Delim('{'):
 			err = w.readDocument(s)
 		case token == json.Delim('['):
-			err = readArray(s, w.add)
+			err = readArray(s, func() error { return w.readElement(s) })
 		case token != nil: // null is an empty YAML document
 			err = errNotObject
 		}
@@ -65,7 +85,7 @@ func (w *watchReader) recoverFrom(err error, s *jsonStream) error {
 	case errors.As(err, new(*json.SyntaxError)):
 		err = fmt.Errorf("invalid JSON in the entry that starts on line %d: %w", line, err)
 		w.loss.blame(err)
-	case err == errNotObject, errors.As(err, new(*json.UnmarshalTypeError)):
+	case err == errNotObject:
 		w.loss.blame(errNotObject)
 	default:
 		return err
@@ -91,49 +111,86 @@ func endsEarly(err error) bool {
 	return err == io.EOF || err == io.ErrUnexpectedEOF
 }
 
-// readDocument reads the rest of a JSON object. A list is read item by item, so limits apply early and
+// readDocument reads the rest of a JSON object. A list is read item by item, so limits apply to each item and
 // a truncated list keeps its complete items.
 func (w *watchReader) readDocument(s *jsonStream) error {
-	doc, isList, line := fields{}, false, s.entryLine()
-	list := &listReader{watchReader: w, head: doc}
-	for {
-		token, err := s.Token()
-		if err != nil {
-			return err
-		}
-		key, more := token.(string)
-		if !more {
-			break
-		}
-		if key != "items" {
-			var value json.RawMessage
-			err = s.Decode(&value)
-			doc[key] = value
-		} else if token, err = s.Token(); token == json.Delim('[') {
-			isList = true
-			err = readArray(s, list.addItem)
-		} else if token != nil {
-			err = errNotObject
-		} else {
-			isList = true // an empty one
-		}
-		if err != nil {
-			return err
-		}
+	d := &document{watchReader: w, line: s.entryLine(), object: fields{}}
+	if err := d.readFields(s); err != nil {
+		return cmp.Or(d.salvage(), err)
 	}
-	if !isList {
-		return w.add(doc, line)
-	}
-	return list.finish(line)
+	return d.finish()
 }
 
-func readArray(s *jsonStream, each func(item fields, line int) error) error {
-	for s.More() {
-		var item fields
-		if err := s.Decode(&item); err != nil {
+// readFields reads the rest of a JSON object into d.object. If that turns out to be an event, it becomes d.event.
+func (d *document) readFields(s *jsonStream) error {
+	into, isEvent := d.object, false
+	for {
+		token, err := s.Token()
+		key, more := token.(string)
+		switch {
+		case err != nil || !more:
+			return err
+		case key == "items" && !isEvent && s.peek() == '[':
+			into[key] = json.RawMessage("[]")
+			err = d.readItems(s)
+		case key == "object" && d.event == nil && !into.isAPIObject() && s.peek() == '{':
+			d.event, d.object, isEvent = into, fields{}, true
+			err = d.readEventObject(s)
+		default:
+			var value json.RawMessage
+			err = s.Decode(&value)
+			into[key] = value
+		}
+		if err != nil {
 			return err
 		}
-		if err := each(item, s.entryLine()); err != nil {
+	}
+}
+
+func (d *document) readEventObject(s *jsonStream) error {
+	if _, err := s.Token(); err != nil {
+		return err
+	}
+	start := s.InputOffset() - 1
+	err := d.readFields(s)
+	if err == nil && d.object["items"] == nil { // the stream keeps no items
+		d.event["object"] = s.since(start)
+	}
+	return err
+}
+
+func (d *document) readItems(s *jsonStream) error {
+	if _, err := s.Token(); err != nil {
+		return err
+	}
+	var raw json.RawMessage
+	return readArray(s, func() error {
+		if err := s.Decode(&raw); err != nil {
+			return err
+		}
+		return d.addItem(raw, s.entryLine())
+	})
+}
+
+// readElement reads an element of an array of documents.
+func (w *watchReader) readElement(s *jsonStream) error {
+	if s.peek() != '{' {
+		err := s.Decode(new(json.RawMessage))
+		if err == nil {
+			w.reject(s.entryLine(), errNotObject)
+		}
+		return err
+	}
+	if _, err := s.Token(); err != nil {
+		return err
+	}
+	return w.readDocument(s)
+}
+
+// readArray reads the rest of an array.
+func readArray(s *jsonStream, readElement func() error) error {
+	for s.More() {
+		if err := readElement(); err != nil {
 			return err
 		}
 		s.commit()

@@ -102,7 +102,7 @@ func (im *importer) simulate(doc fields, size int) error {
 		return nil
 	}
 	event := ""
-	if doc["object"] != nil && doc["metadata"] == nil {
+	if doc.isEvent() {
 		event, doc = doc.text("type"), doc.object("object")
 	}
 	kind, meta := doc.text("kind"), doc.object("metadata")

@@ -179,7 +179,8 @@ func TestUnsupportedFilesAreIdentified(t *testing.T) {
 		check(text, key)
 	}
 	check(zipped(`{"kind":"`+strings.Repeat("x", 9<<20)), "large")
-	check(list(strings.Repeat(`{"metadata":{}},`, maxImported+1)+"{}"), "many")
+	untyped := `{"metadata":{},"spec":"` + strings.Repeat("x", maxHeld/maxImported) + `"},`
+	check(list(strings.Repeat(untyped, maxImported+1)+"{}"), "many")
 }
 
 func FuzzImport(f *testing.F) {
@@ -187,6 +188,8 @@ func FuzzImport(f *testing.F) {
 		f.Add(text)
 	}
 	f.Add(list(pod("a", 1)) + event("DELETED", pod("a", 2)))
+	f.Add(event("ADDED", page("x", untypedPod("a", 1))))
+	f.Add(toYAML(event("ADDED", page("", pod("a", 1)))))
 	f.Add("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n---\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		got, err := load(text)

@@ -62,6 +62,8 @@ func TestEndlessInputIsRefusedUnderAMemoryCap(t *testing.T) {
 		"trace line":    {header + `{"op":"`, same(letters), MaxCLI, "line 2", 6},
 		"JSON field":    {`{"apiVersion":"v1","kind":"Pod","spec":"`, same(letters), MaxCLI, "16 M", 17},
 		"JSON item":     {items + `{"spec":"`, same(letters), MaxCLI, "16 M", 17},
+		"JSON page":     {`{"type":"ADDED","object":` + items + `{"spec":"`, same(letters), MaxCLI, "16 M", 17},
+		"JSON blanks":   {`{"type":"ADDED","object":`, same(blanks), MaxCLI, "16 M", 18},
 		"YAML line":     {"apiVersion: v1\nkind: ", same(letters), MaxCLI, "8 M", 9},
 		"YAML document": {"apiVersion: v1\nitems:\n", same("- " + letters + "\n"), MaxCLI, "8 M", 9},
 		"objects":       {items, func(i int) string { return pod(fmt.Sprint("p", i), i) + "," }, MaxCLI, "50000", 7},

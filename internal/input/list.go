@@ -4,78 +4,172 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/json"
-	"io"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
-// listReader passes on the items of a list. The API server puts the kind only on the list, and that can come
-// after the items. Such items wait in compressed form.
-type listReader struct {
+const (
+	// maxHeld limits the items that wait until it is known whether they belong to a list, in bytes. The API
+	// server accepts no object of that size, so a document with more is a list.
+	maxHeld = 4 << 20
+	// maxNesting limits the lists around an item.
+	maxNesting = 4
+)
+
+// isList reports whether a complete object is a list. A custom resource can have items, and its kind can end in
+// "List", but it also has a name.
+func isList(f fields) bool {
+	items := f["items"]
+	hasItems := rawjson.StartsWith(items, '[') || string(items) == "null"
+	omitsItems := items == nil && len(f) <= 3 && f["spec"] == nil && strings.HasSuffix(f.text("kind"), "List")
+	if !hasItems && !omitsItems {
+		return false
+	}
+	metadata := f.object("metadata")
+	isNamed := metadata.text("name") != "" || metadata.text("generateName") != ""
+	return !isNamed || f.text("apiVersion") == "v1" && f.text("kind") == "List"
+}
+
+// document is an object, a list, or a watch event with one of them. kubectl prints the kind and the name after
+// the items, so items are held at first. A long list is passed on item by item.
+type document struct {
 	*watchReader
-	head    fields // the fields of the list that have been read
+	line   int
+	object fields // as far as it has been read, without the elements of its items
+	event  fields // nil unless the object is in a watch event
+
+	held      bytes.Buffer // a compact array without its closing bracket
+	heldLines []int
+	released  bool // items are no longer held
+
+	// The API server puts the kind only on the list. Items that need it wait in compressed form.
 	waiting int
 	packed  chunks
 	packer  *flate.Writer
 }
 
-// chunks is a buffer that never copies its content to grow, and frees what has been read.
-type chunks []*bytes.Buffer
-
-const chunkSize = 64 << 10
-
-func (c *chunks) Write(p []byte) (int, error) {
-	if len(*c) == 0 || (*c)[len(*c)-1].Available() < len(p) {
-		*c = append(*c, bytes.NewBuffer(make([]byte, 0, chunkSize)))
+// addItem takes the valid JSON of the item that starts on a line.
+func (d *document) addItem(raw []byte, line int) error {
+	separator := byte(',')
+	if len(d.heldLines) == 0 {
+		separator = '['
 	}
-	return (*c)[len(*c)-1].Write(p)
+	d.held.WriteByte(separator)
+	d.heldLines = append(d.heldLines, line)
+	if err := json.Compact(&d.held, raw); err != nil {
+		return err
+	}
+	if d.released || d.held.Len() > maxHeld {
+		return d.release()
+	}
+	return nil
 }
 
-func (c *chunks) Read(p []byte) (int, error) {
-	for len(*c) > 0 && (*c)[0].Len() == 0 {
-		(*c)[0] = nil
-		*c = (*c)[1:]
+// release passes on the held items as those of a list.
+func (d *document) release() error {
+	d.held.WriteByte(']')
+	items, lines := rawjson.Elements(d.held.Bytes()), d.heldLines
+	d.held.Reset()
+	d.heldLines, d.released = lines[:0], true
+	for i, raw := range items {
+		if err := d.passItem(raw, lines[i]); err != nil {
+			return err
+		}
 	}
-	if len(*c) == 0 {
-		return 0, io.EOF
-	}
-	return (*c)[0].Read(p)
+	return nil
 }
 
 func isUntyped(item fields) bool { return item["kind"] == nil && item["metadata"] != nil }
 
-func (l *listReader) addItem(item fields, line int) error {
-	if !isUntyped(item) || l.head["kind"] != nil && l.head["apiVersion"] != nil {
-		return l.addTyped(item, line)
+func (d *document) passItem(raw []byte, line int) error {
+	item := split(raw)
+	knowsType := d.object["kind"] != nil && d.object["apiVersion"] != nil
+	switch {
+	case isList(item) || item.isEvent():
+		return d.passNested(raw, line)
+	case knowsType || !isUntyped(item):
+		return d.passObject(item, line)
 	}
-	if l.packer == nil {
-		l.packer, _ = flate.NewWriter(&l.packed, flate.BestSpeed) // the level is valid
+	if d.packer == nil {
+		d.packer, _ = flate.NewWriter(&d.packed, flate.BestSpeed) // the level is valid
 	}
-	l.waiting++
-	if err := checkCount(l.waiting); err != nil && l.play != nil {
+	if err := checkCount(d.waiting + 1); err != nil && d.play != nil {
 		return err
 	}
-	return json.NewEncoder(l.packer).Encode(item)
+	d.waiting++
+	_, err := d.packer.Write(raw)
+	return err
 }
 
-func (l *listReader) addTyped(item fields, line int) error {
-	if isUntyped(item) {
-		item.set("kind", strings.TrimSuffix(l.head.text("kind"), "List"))
-		item.set("apiVersion", l.head.text("apiVersion"))
-	}
-	return l.add(item, line)
-}
-
-// finish passes on the items that have waited. The list starts on a line.
-func (l *listReader) finish(line int) error {
-	if l.packer == nil {
+func (d *document) passNested(raw []byte, line int) error {
+	if d.nesting == maxNesting {
+		d.reject(line, errNotObject)
 		return nil
 	}
-	err := l.packer.Close()
-	items := json.NewDecoder(flate.NewReader(&l.packed))
-	for ; l.waiting > 0 && err == nil; l.waiting-- {
+	d.nesting++
+	defer func() { d.nesting-- }()
+	return d.readJSON(bytes.NewReader(raw), line)
+}
+
+// passObject gives an item the type of its list, and the event that the list is in.
+func (d *document) passObject(item fields, line int) error {
+	if isUntyped(item) {
+		item.set("kind", strings.TrimSuffix(d.object.text("kind"), "List"))
+		item.set("apiVersion", d.object.text("apiVersion"))
+	}
+	if d.event == nil {
+		return d.add(item, line)
+	}
+	event := fields{"type": d.event["type"], "time": d.event["time"]}
+	if event["type"] == nil { // it follows the items in YAML, and kubectl prints every page with this type
+		event.set("type", "ADDED")
+	}
+	event.set("object", item)
+	return d.add(event, line)
+}
+
+// finish passes on the rest of a document whose fields have been read.
+func (d *document) finish() error {
+	if isList(d.object) {
+		d.loss.lacksPage = d.object.object("metadata").text("continue") != ""
+		return d.finishList()
+	}
+	if d.released {
+		d.reject(d.line, errNotObject)
+		return nil
+	}
+	if d.held.Len() > 0 {
+		d.held.WriteByte(']')
+		d.object["items"] = d.held.Bytes()
+	}
+	if d.event == nil {
+		return d.add(d.object, d.line)
+	}
+	if d.object["items"] != nil {
+		d.event.set("object", d.object)
+	}
+	return d.add(d.event, d.line)
+}
+
+// salvage passes on the complete items of a damaged list.
+func (d *document) salvage() error {
+	if !isList(d.object) {
+		return nil
+	}
+	return d.finishList()
+}
+
+func (d *document) finishList() error {
+	if err := d.release(); err != nil || d.packer == nil {
+		return err
+	}
+	err := d.packer.Close()
+	items := json.NewDecoder(flate.NewReader(&d.packed))
+	for ; d.waiting > 0 && err == nil; d.waiting-- {
 		var item fields
 		if err = items.Decode(&item); err == nil {
-			err = l.addTyped(item, line)
+			err = d.passObject(item, d.line)
 		}
 	}
 	return err

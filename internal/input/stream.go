@@ -11,12 +11,14 @@ import (
 	"io"
 	"regexp"
 	"strconv"
+	"strings"
 	"sync"
 )
 
 // loss is what could not be read of a file.
 type loss struct {
 	cut       bool  // the file ends early
+	lacksPage bool  // the last list says that another page follows
 	skipped   int   // lines and entries
 	firstLine int   // of those
 	passed    bool  // the watch has a notice about it
@@ -174,6 +176,26 @@ func (s *jsonStream) fill(p []byte) error {
 		return nil
 	}
 	return err
+}
+
+// peek returns the first byte of the next value, or 0 if there is none. The decoder then reports why.
+func (s *jsonStream) peek() byte {
+	for at := int(s.InputOffset() - s.base); at < maxValue; at++ {
+		for at == len(s.kept) {
+			if s.fill(make([]byte, 512)) != nil {
+				return 0
+			}
+		}
+		if strings.IndexByte(" \t\r\n:,", s.kept[at]) < 0 {
+			return s.kept[at]
+		}
+	}
+	return 0
+}
+
+// since returns the text that was decoded from an offset on. The offset must not be before the last commit.
+func (s *jsonStream) since(offset int64) []byte {
+	return s.kept[offset-s.base : s.InputOffset()-s.base]
 }
 
 // advance drops the first n bytes of kept.

@@ -77,6 +77,8 @@ type watchReader struct {
 	ignored []string
 	// inLastItem is true while the last item of an unfinished YAML list is read.
 	inLastItem bool
+	// nesting counts the lists around the document that is being read.
+	nesting int
 }
 
 // read reads a whole file. It fails if the file has nothing to use.
@@ -97,6 +99,8 @@ func (w *watchReader) read(f *File) (err error) {
 	}
 	if w.loss.cut {
 		w.notice("input.cut")
+	} else if w.loss.lacksPage {
+		w.notice("input.page")
 	}
 	w.passLoss()
 	return nil
@@ -104,7 +108,7 @@ func (w *watchReader) read(f *File) (err error) {
 
 // passLoss adds the damage to the watch itself, so that every report and every copy mentions it.
 func (w *watchReader) passLoss() {
-	if !w.loss.passed && (w.loss.skipped > 0 || w.loss.cut) {
+	if !w.loss.passed && (w.loss.skipped > 0 || w.loss.cut || w.loss.lacksPage) {
 		w.loss.passed = true
 		w.each(watchfile.Marked(time.Time{}, watchfile.Mark{Notice: &changes.Notice{Reason: changes.NoticeDamaged}}))
 	}
@@ -122,7 +126,7 @@ func (w *watchReader) add(doc fields, line int) (err error) {
 	e := watchfile.Entry{MayBeCut: w.inLastItem}
 	var arrived []byte
 	raw := []byte(doc["object"])
-	isEvent := raw != nil && doc["metadata"] == nil
+	isEvent := doc.isEvent()
 	if isEvent {
 		e.Type, arrived = doc.text("type"), doc["time"]
 		e.At, _ = time.Parse(time.RFC3339, doc.text("time")) // kubectl prints none

@@ -8,11 +8,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
 const (
@@ -30,7 +33,12 @@ type yamlDocument struct {
 	firstKey string
 	rejected int // bytes of the items since the last object
 
-	list     *listReader // nil until the first item
+	// The keys of the object have this indentation. It is 0 except in a watch event, and -1 until it is known.
+	indent   int
+	inEvent  bool // the object is that of a watch event
+	isObject bool // the top level has a key that no watch event has
+
+	list     *document // nil until the first item
 	inItems  bool
 	dash     string // the indentation and the dash that start an item
 	item     []byte
@@ -80,6 +88,27 @@ func yamlLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	return bufio.ScanLines(data, atEOF)
 }
 
+// objectKey returns the key that starts a line, if it belongs to the top level or to the object of a watch event.
+// mayHoldItems reports whether it is a key of the object.
+func (d *yamlDocument) objectKey(line, content []byte, topKey string) (key string, mayHoldItems bool) {
+	if topKey != "" {
+		d.isObject = d.isObject || slices.Contains([]string{"apiVersion", "kind", "metadata", "items"}, topKey)
+		d.indent = 0
+		if !d.isObject && string(bytes.TrimSpace(line)) == "object:" {
+			d.indent, d.inEvent = -1, true
+		}
+		return topKey, !d.inEvent
+	}
+	indent := len(line) - len(content)
+	if d.indent < 0 && len(content) > 0 && content[0] != '#' {
+		d.indent = indent
+	}
+	if indent != d.indent {
+		return "", false
+	}
+	return topLevelKey(content), true
+}
+
 // topLevelKey returns the key that starts a line, or "".
 func topLevelKey(line []byte) string {
 	if len(line) == 0 || bytes.IndexByte([]byte(" \t-#{["), line[0]) >= 0 {
@@ -91,21 +120,22 @@ func topLevelKey(line []byte) string {
 	return ""
 }
 
-func (d *yamlDocument) addLine(line []byte, key string, n int) error {
-	d.firstKey = cmp.Or(d.firstKey, key)
+func (d *yamlDocument) addLine(line []byte, topKey string, n int) error {
+	d.firstKey = cmp.Or(d.firstKey, topKey)
 	content := bytes.TrimLeft(line, " ")
+	key, mayHoldItems := d.objectKey(line, content, topKey)
 	hasDash := bytes.HasPrefix(content, []byte("- ")) || string(content) == "-"
 	switch {
 	case key != "":
 		if err := d.finishItem(false); err != nil {
 			return err
 		}
-		d.inItems = string(bytes.TrimSpace(line)) == "items:"
+		d.inItems = mayHoldItems && string(bytes.TrimSpace(line)) == "items:"
 	case d.inItems && hasDash && bytes.HasPrefix(line, []byte(d.dash)):
 		if d.list == nil {
 			d.dash = string(line[:len(line)-len(content)+1])
-			d.list = &listReader{watchReader: d.watchReader}
-			d.list.head, _ = d.head() // finish reports an error
+			d.list = &document{watchReader: d.watchReader, line: d.start}
+			_ = d.readHead() // finish reports an error
 		}
 		if err := d.finishItem(false); err != nil {
 			return err
@@ -122,11 +152,19 @@ func (d *yamlDocument) addLine(line []byte, key string, n int) error {
 	return nil
 }
 
-// head returns the fields of a list other than its items.
-func (d *yamlDocument) head() (head fields, err error) {
+// readHead reads the fields other than the items. After an error, d.list keeps the fields that it had.
+func (d *yamlDocument) readHead() error {
 	data, err := yamlToJSON(d.text, d.start)
-	_ = json.Unmarshal(data, &head) // another type has no fields
-	return head, err
+	if err != nil && d.list.object != nil {
+		return err
+	}
+	d.list.object = split(data)
+	if d.inEvent {
+		d.list.event = d.list.object
+		d.list.object = split(d.list.event["object"])
+	}
+	d.list.object["items"] = json.RawMessage("[]")
+	return err
 }
 
 // finishItem reads the current item. YAML has no end marker, so an unreadable last one counts as cut off.
@@ -140,8 +178,8 @@ func (d *yamlDocument) finishItem(isLast bool) error {
 	if err != nil && strings.Contains(err.Error(), "unknown anchor") {
 		data, err = yamlToJSON(append(d.anchored, text...), d.itemLine)
 	}
-	var items []fields
-	if err == nil && (json.Unmarshal(data, &items) != nil || len(items) == 0) {
+	items := rawjson.Elements(data)
+	if err == nil && len(items) == 0 {
 		err = errNotObject
 	}
 	if err != nil {
@@ -149,11 +187,14 @@ func (d *yamlDocument) finishItem(isLast bool) error {
 		d.noteDamage(err, text, d.itemLine, isLast)
 		return nil
 	}
-	d.rejected = 0
+	item := items[len(items)-1]
+	if d.rejected += len(text); rawjson.StartsWith(item, '{') {
+		d.rejected = 0
+	}
 	if bytes.Contains(text, []byte(" &")) && len(d.anchored)+len(text) <= maxAnchored {
 		d.anchored = append(d.anchored, text...)
 	}
-	return d.list.addItem(items[len(items)-1], d.itemLine)
+	return d.list.addItem(item, d.itemLine)
 }
 
 func (d *yamlDocument) noteDamage(err error, text []byte, line int, isLast bool) {
@@ -176,20 +217,35 @@ func (d *yamlDocument) finish(isLast bool) error {
 		}
 		return d.readJSON(bytes.NewReader(data), d.start)
 	}
-	head, err := d.head()
-	endsEarly := isLast && head["apiVersion"] != nil && head["kind"] == nil // kubectl prints the kind after the items
-	d.inLastItem = endsEarly
-	if err := d.finishItem(isLast); err != nil {
-		return err
+	return d.finishList(isLast)
+}
+
+func (d *yamlDocument) finishList(isLast bool) error {
+	headErr := d.readHead()
+	// kubectl prints the kind after the items, and the type of an event after its object.
+	endsInItems := headErr == nil && d.list.object["apiVersion"] != nil && d.list.object["kind"] == nil
+	lacksType := d.inEvent && d.list.event["type"] == nil
+	if endsInItems && isList(d.list.object) {
+		if err := d.list.release(); err != nil {
+			return err
+		}
 	}
+	d.inLastItem = endsInItems
+	err := d.finishItem(isLast)
 	d.inLastItem = false
-	if err != nil {
-		d.noteDamage(err, d.text, d.start, isLast)
-	} else if endsEarly {
+	switch {
+	case err != nil:
+		return err
+	case headErr != nil:
+		d.noteDamage(headErr, d.text, d.start, isLast)
+	case !endsInItems && !lacksType:
+		return d.list.finish()
+	case isLast:
 		d.loss.cut = true
+	default:
+		d.loss.skip(d.itemLine, 1)
 	}
-	d.list.head = head
-	return d.list.finish(d.start)
+	return d.list.salvage()
 }
 
 func yamlToJSON(doc []byte, line int) ([]byte, error) {

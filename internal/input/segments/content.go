@@ -88,7 +88,7 @@ func (c *content) text() (io.Reader, error) {
 // neither, and has no resourceVersion.
 func isWatch(head []byte) bool {
 	f, err := input.Open(bytes.NewReader(head), maxBytes)
-	return err == nil && f.IsWatch() && (f.IsSavedWatch() || versionField.Match(head))
+	return err == nil && f.IsWatch() && (f.IsSavedWatch() || input.HasWatchEvents(head) || versionField.Match(head))
 }
 
 // versionField matches a resourceVersion with a value. A CRD's schema or a dashboard can mention the name alone.
