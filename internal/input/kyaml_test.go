@@ -31,3 +31,27 @@ func TestEveryLineEndSeparatesYAMLDocuments(t *testing.T) {
 		}
 	}
 }
+
+func TestAKYAMLListIsReadItemByItem(t *testing.T) {
+	kyaml := func(field, padding, rest string, names ...string) string {
+		var items []string
+		for _, name := range names {
+			items = append(items, "    apiVersion: \"v1\",\n    data: \""+padding+"\",\n    kind: \"Pod\",\n    metadata: {\n      name: \""+name+"\",\n    },\n")
+		}
+		return "---\n{\n  apiVersion: \"v1\",\n  " + field + ": [{\n" + strings.Join(items, "  }, {\n") + "  }],\n" + rest + "}\n"
+	}
+	const ofList, ofObject = "  kind: \"List\",\n", "  kind: \"Cart\",\n  metadata: {name: \"x\"},\n"
+	small := kyaml("items", "", ofList, "a", "b", "c")
+	for name, c := range map[string]struct{ text, want string }{
+		"two lists":       {small + small, "a b c a b c"},
+		"large":           {kyaml("items", strings.Repeat("x", maxYAML/3), ofList, "a", "b", "c"), "a b c"},
+		"cut":             {small[:strings.Index(small, `"c"`)], "a b damaged input.cut"},
+		"damaged item":    {strings.Replace(small, `"b"`, `["b"`, 1), "a c damaged input.damaged n 8 line 11"},
+		"custom resource": {kyaml("items", "", ofObject, "a", "b"), "x"},
+		"other array":     {kyaml("items", "", "  rules: [{\n  }, {\n  }],\n"+ofList, "a"), "a"},
+	} {
+		if got := entries(c.text); got != c.want {
+			t.Errorf("%s: got %.200q, want %q", name, got, c.want)
+		}
+	}
+}

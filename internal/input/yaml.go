@@ -44,6 +44,9 @@ type yamlDocument struct {
 	item     []byte
 	itemLine int
 	anchored []byte
+
+	kyamlAt int  // the offset in text of the first KYAML item while that is read, and otherwise 0
+	inKYAML bool // among the later items
 }
 
 // readYAML reads documents that are separated by --- lines, or that were appended to each other.
@@ -89,7 +92,7 @@ func yamlLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
 }
 
 // objectKey returns the key that starts a line, if it belongs to the top level or to the object of a watch event.
-// mayHoldItems reports whether it is a key of the object.
+// The keys of the event itself hold no items.
 func (d *yamlDocument) objectKey(line, content []byte, topKey string) (key string, mayHoldItems bool) {
 	if topKey != "" {
 		d.isObject = d.isObject || slices.Contains([]string{"apiVersion", "kind", "metadata", "items"}, topKey)
@@ -121,6 +124,9 @@ func topLevelKey(line []byte) string {
 }
 
 func (d *yamlDocument) addLine(line []byte, topKey string, n int) error {
+	if taken, err := d.addKYAML(line, n); taken {
+		return err
+	}
 	d.firstKey = cmp.Or(d.firstKey, topKey)
 	content := bytes.TrimLeft(line, " ")
 	key, mayHoldItems := d.objectKey(line, content, topKey)
@@ -134,8 +140,7 @@ func (d *yamlDocument) addLine(line []byte, topKey string, n int) error {
 	case d.inItems && hasDash && bytes.HasPrefix(line, []byte(d.dash)):
 		if d.list == nil {
 			d.dash = string(line[:len(line)-len(content)+1])
-			d.list = &document{watchReader: d.watchReader, line: d.start}
-			_ = d.readHead() // finish reports an error
+			d.startList()
 		}
 		if err := d.finishItem(false); err != nil {
 			return err
@@ -150,6 +155,11 @@ func (d *yamlDocument) addLine(line []byte, topKey string, n int) error {
 		d.text = append(append(d.text, line...), '\n')
 	}
 	return nil
+}
+
+func (d *yamlDocument) startList() {
+	d.list = &document{watchReader: d.watchReader, line: d.start}
+	_ = d.readHead() // finish reports an error
 }
 
 // readHead reads the fields other than the items. After an error, d.list keeps the fields that it had.
