@@ -163,7 +163,7 @@ release: ## write archives, checksums, an SBOM and a krew manifest for VERSION t
 	@rm -rf .bin/release
 	tools/release/run "$(VERSION)" .bin/release
 
-release-tag: ## create the tag VERSION on a commit that adds the built web app to HEAD
+release-tag: ## tag VERSION on a commit that adds the built web app, and merge it into main
 	tools/release/tag "$(VERSION)"
 
 release-check: ## test the output of make release: reproducibility, krew, container (installs buildah)

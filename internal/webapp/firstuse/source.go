@@ -61,7 +61,7 @@ func (s source) find(ctx context.Context, work string) (string, error) {
 		return s.compiledIn, nil
 	}
 	if s.version == "" {
-		return "", errors.New("this binary does not include the web app, and the checkout that it was built from cannot be found; reinstall it with: go install " + module + "/cmd/informerscope@latest")
+		return "", errors.New("this binary does not include the web app, and the checkout that it was built from cannot be found; reinstall it with: go install " + module + "/cmd/informerscope@main")
 	}
 	var out strings.Builder
 	err := runGo(ctx, work, &out, "mod", "download", "-json", module+"@"+s.version)
