@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -55,5 +56,27 @@ func TestKustomizeRendersIt(t *testing.T) {
 	want := []string{"ClusterRole", "ClusterRoleBinding", "Deployment", "NetworkPolicy", "PodDisruptionBudget", "Service", "ServiceAccount"}
 	if !slices.Equal(kinds, want) {
 		t.Errorf("rendered are %v, want %v", kinds, want)
+	}
+}
+
+// A policy can apply after address translation, so it must allow the port that the API server listens on.
+func TestEgressAllowsOnlyDNSAndTheUsualAPIServerPorts(t *testing.T) {
+	var allowed []string
+	for _, o := range rendered(t) {
+		rules, _, _ := unstructured.NestedSlice(o.Object, "spec", "egress")
+		for _, rule := range rules {
+			ports, _, _ := unstructured.NestedSlice(rule.(map[string]any), "ports")
+			if len(ports) == 0 {
+				t.Errorf("the rule %v allows every port", rule)
+			}
+			for _, port := range ports {
+				fields := port.(map[string]any)
+				allowed = append(allowed, fmt.Sprintf("%v/%v", fields["port"], fields["protocol"]))
+			}
+		}
+	}
+	want := []string{"53/UDP", "53/TCP", "443/TCP", "6443/TCP", "8443/TCP", "16443/TCP"}
+	if !slices.Equal(allowed, want) {
+		t.Errorf("egress is allowed to %v, want %v", allowed, want)
 	}
 }

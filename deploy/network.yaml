@@ -15,5 +15,9 @@ spec:
   - ports:
     - {port: 53, protocol: UDP}
     - {port: 53, protocol: TCP}
+    # A network plugin may see the API server's own port instead of its Service's.
+    # If `kubectl get endpointslices kubernetes -n default` shows another port, add it.
     - {port: 443, protocol: TCP}
-    - {port: 6443, protocol: TCP}
+    - {port: 6443, protocol: TCP} # kubeadm, kind, k3s
+    - {port: 8443, protocol: TCP} # minikube
+    - {port: 16443, protocol: TCP} # MicroK8s
