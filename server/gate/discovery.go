@@ -40,7 +40,11 @@ func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 func (g *Gate) serveVersion(w http.ResponseWriter, r *http.Request, _ match) {
 	info := g.source.Info(r.Context())
 	if info.Version == "" {
-		ErrUnreachable.write(w, "", "")
+		p := *ErrUnreachable
+		if up := info.Upstream; up.Reason != "" {
+			p.ID, p.Text, p.Next = up.Reason, up.Text, up.Next
+		}
+		p.write(w, "", "")
 		return
 	}
 	v := apiversion.Info{GitVersion: info.Version}

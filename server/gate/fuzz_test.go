@@ -42,7 +42,7 @@ func (n *noted) Watch(_ context.Context, r Request) (Stream, error) {
 func FuzzPathAndQuery(f *testing.F) {
 	for _, target := range []string{"/", "/api/v1/pods", "/api/v1/namespaces/d/pods/a?resourceVersion=5", "/apis/apps/v1/deployments?watch=1&labelSelector=a%3Db&resourceVersion=7",
 		"/api/v1/pods/../secrets", "/api/v1/namespaces/d/pods/a/log", "/api/v1/pods?fieldSelector=metadata.name%3Da&fieldSelector=b", "/api/v1/pods?continue=" + strings.Repeat("a", 50),
-		"/api//v1/pods", "/api/v1/secrets", "/healthz?x", "/informerscope/v1/info", "/api/v1/pods?sendInitialEvents=true&resourceVersionMatch=NotOlderThan&watch=true", "/%61pi/v1/pods", "/api/v1/pods;a=b", "/informerscope/v1/class", "*", "http://scope:1/api/v1/pods"} {
+		"/api//v1/pods", "/api/v1/secrets", "/healthz?x", "/informerscope/v1/info", "/api/v1/pods?sendInitialEvents=true&resourceVersionMatch=NotOlderThan&watch=true", "/%61pi/v1/pods", "/api/v1/nodes/a%23%20b", "/api/v1/nodes/%2e%2e", "/api/v1/nodes/a%2Fproxy", "/api/v1/pods;a=b", "/informerscope/v1/class", "*", "http://scope:1/api/v1/pods"} {
 		f.Add(target)
 	}
 	f.Fuzz(func(t *testing.T, target string) {
@@ -68,7 +68,7 @@ func FuzzPathAndQuery(f *testing.F) {
 			_, badLabels := labels.Parse(r.Query.LabelSelector)
 			switch {
 			case !slices.Contains(source.Resources(), r.Resource), path.Clean(u.Path) != u.Path, strings.Contains(target, "\\"),
-				!plainPath.MatchString(r.Namespace), !objectName.MatchString(r.Name), strings.Contains(r.Namespace+r.Name, "/"), len(r.Namespace) > maxName, len(r.Name) > maxName,
+				!plainPath.MatchString(r.Namespace), strings.ContainsAny(r.Namespace+r.Name, "/%"), r.Name == ".", r.Name == "..", len(r.Namespace) > maxSegment,
 				!r.Resource.Namespaced && r.Namespace != "", badLabels != nil, len(r.Query.Continue) > maxValue:
 				t.Errorf("GET %q asks the source for %+v", target, r)
 			}

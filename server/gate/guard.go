@@ -76,10 +76,6 @@ func (g *Gate) checkData(r *http.Request) (route, match, *Problem) {
 		return route{}, match{}, ErrOrigin
 	}
 	path := strings.SplitN(r.RequestURI, "?", 2)[0]
-	escaped := path
-	if path = nameEscapes.Replace(path); r.URL.RawPath != "" && path == escaped || strings.ContainsRune(path, '%') {
-		return g.afterToken(r, ErrPath)
-	}
 	rt, m, p := findRoute(path)
 	if p == nil && rt.open {
 		return rt, m, nil

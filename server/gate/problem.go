@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Problem is a reason to refuse or to fail a request. The ones below are all a client can ever be told;
+// Problem is a reason to refuse or to fail a request. A client is told nothing else;
 // each becomes a metav1.Status whose cause carries ID and Next.
 type Problem struct {
 	ID         string              // short and stable, for the page to translate and for people to search
@@ -22,6 +22,12 @@ type Problem struct {
 
 // Error is the ID and the text; it makes a *Problem an error that a Source can return.
 func (p *Problem) Error() string { return p.ID + ": " + p.Text }
+
+// Is reports whether target is a Problem with the same ID. The texts can differ.
+func (p *Problem) Is(target error) bool {
+	other, ok := target.(*Problem)
+	return ok && p != nil && other != nil && p.ID == other.ID
+}
 
 // Refusals of the gate itself.
 var (
@@ -44,7 +50,7 @@ var (
 	ErrToken = &Problem{"TokenRefused", http.StatusUnauthorized, metav1.StatusReasonUnauthorized,
 		"the token is missing or invalid (kubectl sends no token over plain HTTP: start informerscope with --write-kubeconfig)", "open the URL that informerscope printed: it ends in #token=…", 0}
 	ErrPath = &Problem{"PathRefused", http.StatusBadRequest, metav1.StatusReasonBadRequest,
-		"the path contains an escape, an empty or dot segment, or an invalid character", "use a Kubernetes API path such as /api/v1/namespaces/default/pods", 0}
+		"the path has an empty or dot segment, an invalid character, or an escape outside the object's name", "use a Kubernetes API path such as /api/v1/namespaces/default/pods", 0}
 	ErrNotServed = &Problem{"NotServed", http.StatusForbidden, metav1.StatusReasonForbidden,
 		"this path is not served; the proxy supports get, list and watch, without subresources", "see /informerscope/v1/info for the available resources", 0}
 	ErrNoFile = &Problem{"NoSuchFile", http.StatusNotFound, metav1.StatusReasonNotFound,
@@ -99,6 +105,8 @@ var (
 		"the API server is throttling requests", "wait and retry", 5}
 	ErrUnreachable = &Problem{"UpstreamUnreachable", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
 		"the API server is unreachable", "check the API server and your network connection; no restart is needed", 1}
+	ErrGroupUnavailable = &Problem{"UpstreamGroupUnavailable", http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
+		"the resource's API group is unavailable", "check with kubectl get apiservices", 5}
 	ErrSlow = &Problem{"UpstreamSlow", http.StatusGatewayTimeout, metav1.StatusReasonTimeout,
 		"the API server did not respond within a minute", "retry, or start informerscope with --only-namespaces or --metadata-only to fetch less data", 5}
 	ErrTLS = &Problem{"UpstreamTLS", http.StatusBadGateway, "UpstreamTLS",

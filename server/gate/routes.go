@@ -2,9 +2,12 @@ package gate
 
 import (
 	"net/http"
-	"path"
+	"net/url"
 	"regexp"
 	"strings"
+	"unicode/utf8"
+
+	validate "k8s.io/apimachinery/pkg/api/validate/content"
 )
 
 // route is a path the gate serves beside the page's files. Segments in braces take any name.
@@ -48,20 +51,17 @@ var routes = []route{
 
 var plainPath = regexp.MustCompile(`^[a-z0-9./-]*$`)
 
-// objectName is wider than plainPath because RBAC objects have names such as "system:node".
-var objectName = regexp.MustCompile(`^[A-Za-z0-9._:@-]*$`)
-
-// nameEscapes decodes the characters of an objectName that some clients percent-encode.
-var nameEscapes = strings.NewReplacer("%3A", ":", "%3a", ":", "%40", "@")
+// ownName matches the names in this server's own routes, such as "fight:on".
+var ownName = regexp.MustCompile(`^[A-Za-z0-9._:@-]*$`)
 
 // slashedDiscovery matches a discovery path with the trailing slash that generated clients send.
 var slashedDiscovery = regexp.MustCompile(`^/(version|api(/[^/]+)?|apis(/[^/]+){0,2})/$`)
 
-// maxName is the longest name of an API object.
-const maxName = 253
+// maxSegment is the longest path segment, apart from an object's name, which only maxURI limits.
+const maxSegment = 253
 
-// findRoute finds the route for p. The shape is looked at first, so that whatever has no route is
-// refused as such; then the characters, so that a name is only ever a name.
+// findRoute finds the route for p, a path that is still percent-encoded. Only a name is decoded, after the route
+// is chosen, so an escape cannot change the route.
 func findRoute(p string) (route, match, *Problem) {
 	if slashedDiscovery.MatchString(p) {
 		p = strings.TrimSuffix(p, "/")
@@ -72,17 +72,39 @@ func findRoute(p string) (route, match, *Problem) {
 		if !ok {
 			continue
 		}
-		if !plainPath.MatchString(strings.TrimSuffix(p, m.name)) || !objectName.MatchString(m.name) || path.Clean(p) != p {
-			return route{}, match{}, ErrPath
+		if m.name != "" {
+			segments = segments[:len(segments)-1]
+			if m.name, ok = m.decodeName(); !ok {
+				return route{}, match{}, ErrPath
+			}
 		}
 		for _, s := range segments {
-			if len(s) > maxName || strings.Trim(s, ".-") != s {
+			if !plainPath.MatchString(s) || !isTrimSegment(s) {
 				return route{}, match{}, ErrPath
 			}
 		}
 		return rt, m, nil
 	}
+	if strings.Contains(p, "%") {
+		return route{}, match{}, ErrPath
+	}
 	return route{}, match{}, ErrNotServed
+}
+
+// isTrimSegment reports whether s is short enough, and has no dot or hyphen at either end.
+func isTrimSegment(s string) bool { return len(s) <= maxSegment && strings.Trim(s, ".-") == s }
+
+// decodeName returns the decoded name, and whether it is valid. An object can have any name that Kubernetes allows
+// for a Role. The name is only looked up in the cache, and is never sent to the cluster.
+func (m match) decodeName() (name string, valid bool) {
+	name, err := url.PathUnescape(m.name)
+	if err != nil || strings.Contains(m.name, `\`) { // some proxies read an unescaped backslash as a slash
+		return "", false
+	}
+	if m.resource == "" {
+		return name, ownName.MatchString(name) && isTrimSegment(name)
+	}
+	return name, utf8.ValidString(name) && len(validate.IsPathSegmentName(name)) == 0
 }
 
 func (rt route) match(segments []string) (match, bool) {

@@ -145,7 +145,7 @@ func TestNoTwoProblemsShareAnID(t *testing.T) {
 	all := []*Problem{ErrURITooLong, ErrHeadersTooLarge, ErrHost, ErrBody, ErrTarget, ErrMethod, ErrCrossSite, ErrOrigin, ErrToken, ErrPath,
 		ErrNotServed, ErrNoFile, ErrNoClass, ErrResource, ErrParameter, ErrParameterValue, ErrFieldSelector, ErrCombination, ErrAccept, ErrUpgrade,
 		ErrTooManyStreams, ErrTooManyLists, ErrStopping, ErrInternal, ErrNotFound, ErrExpired, ErrTooLarge, ErrInvalid, ErrBadRequest,
-		ErrForbidden, ErrCredentials, ErrThrottled, ErrUnreachable, ErrSlow, ErrTLS, ErrNotKubernetes, ErrIncomplete, ErrUpstream, ErrNamespace, ErrNotWatchable}
+		ErrForbidden, ErrCredentials, ErrThrottled, ErrUnreachable, ErrGroupUnavailable, ErrSlow, ErrTLS, ErrNotKubernetes, ErrIncomplete, ErrUpstream, ErrNamespace, ErrNotWatchable}
 	seen := map[string]bool{}
 	for _, p := range all {
 		if seen[p.ID] || p.ID == "" || p.Text == "" || p.Next == "" || p.Code < 400 {

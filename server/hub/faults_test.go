@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -274,11 +275,11 @@ var faults = []fault{
 		wait(time.Hour) // what it gave has expired
 		s.reset()
 		wait(5 * time.Second)
-		if up := s.info().Upstream; up.Reason != gate.ErrCredentials.ID || s.trouble() != gate.ErrCredentials.ID {
+		if up := s.info().Upstream; up.Reason != execplugin.ErrFailed.ID || s.trouble() != execplugin.ErrFailed.ID {
 			t.Errorf("the cluster is said to be %+v, the trouble %q", up, s.trouble())
 		}
 		s.helper("read answer || exit 3; echo hunter2") // it asks, and there is nobody
-		s.refused("/api/v1/configmaps", gate.ErrCredentials)
+		s.refused("/api/v1/configmaps", execplugin.ErrFailed)
 		if _, body := s.get("/informerscope/v1/info"); strings.Contains(body+s.log.String(), "hunter2") {
 			t.Error("what the helper prints is told")
 		}

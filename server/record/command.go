@@ -89,7 +89,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	reportflags.WarnIfFormat(stderr, f.out)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	up, err := f.upstream(ctx, resource, log)
+	up, err := f.upstream(ctx, resource, log, stderr)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func describe(req gate.Request) string {
 	return what
 }
 
-func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger) (hub.Upstream, error) {
+func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger, stderr io.Writer) (hub.Upstream, error) {
 	if f.demo {
 		resources, err := gate.ParseResources(resource, f.metadata)
 		if err != nil {
@@ -157,7 +157,7 @@ func (f flags) upstream(ctx context.Context, resource string, log *slog.Logger) 
 	f.cluster.MetadataOnly = f.metadata
 	f.cluster.UserAgent = "informerscope/" + f.version
 	f.cluster.Log = log
-	c, err := f.cluster.Load()
+	c, err := f.cluster.Connect(ctx, stderr)
 	if err != nil {
 		return nil, err
 	}

@@ -55,7 +55,7 @@ type flags struct {
 
 // Command is serve. The cluster's audit log sees the version.
 func Command(version string, files Page) *cobra.Command {
-	f := flags{version: version, cluster: clusterflags.Connection{HasDemo: true}}
+	f := flags{version: version, cluster: clusterflags.Connection{HasDemo: true, Retries: true}}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the web app and a read-only Kubernetes API proxy",
@@ -125,7 +125,7 @@ func serve(ctx context.Context, f flags, stdout, stderr io.Writer, files Page) e
 	if _, err := fs.Stat(files.Web, "dist/app.wasm"); err != nil {
 		return errors.New("this binary was built without the web app: install a release binary, or see the installation guide to build from source")
 	}
-	up, start, err := f.upstream(log)
+	up, start, err := f.upstream(ctx, log, stderr)
 	if err != nil {
 		return err
 	}
@@ -259,7 +259,7 @@ func publicURL(host string) string {
 }
 
 // upstream makes what is shown, and what has to run for it until the server stops.
-func (f flags) upstream(log *slog.Logger) (hub.Upstream, func(context.Context), error) {
+func (f flags) upstream(ctx context.Context, log *slog.Logger, stderr io.Writer) (hub.Upstream, func(context.Context), error) {
 	if f.demo {
 		d := demo.New(uint64(time.Now().UnixNano()))
 		return d, d.Run, nil
@@ -274,7 +274,7 @@ func (f flags) upstream(log *slog.Logger) (hub.Upstream, func(context.Context), 
 	f.cluster.MetadataOnly = f.metadataOnly
 	f.cluster.UserAgent = "informerscope/" + f.version
 	f.cluster.Log = log
-	c, err := f.cluster.Load()
+	c, err := f.cluster.Connect(ctx, stderr)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -3,19 +3,17 @@ package upstream
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"log/slog"
 	"net/http"
-	"net/http/httptrace"
 	"net/url"
 	"path"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
 	apiversion "k8s.io/apimachinery/pkg/version"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/server/hub"
 )
@@ -40,7 +38,8 @@ type Cluster struct {
 	log          *slog.Logger
 	listTime     time.Duration
 	headersTime  time.Duration
-	limiter      *rate.Limiter // nil if there is no limit
+	limiter      *rate.Limiter      // nil if there is no limit
+	plugin       *execplugin.Plugin // nil if there is none
 
 	mu         sync.Mutex
 	state      gate.State
@@ -128,8 +127,8 @@ func (c *Cluster) accept(list bool) string {
 	return "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 }
 
-// get is every request to the cluster there is. It returns an answer with status 200 and a JSON body.
-func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Response, error) {
+// request returns a GET request, once the rate limit allows it.
+func (c *Cluster) request(ctx context.Context, p, query, accept string) (*http.Request, error) {
 	if c.limiter != nil {
 		if err := c.limiter.Wait(ctx); err != nil {
 			return nil, err
@@ -142,52 +141,23 @@ func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Respo
 		return nil, err
 	}
 	req.Header.Set("Accept", accept)
+	return req, nil
+}
+
+// get returns a response with status 200 and a JSON body. It logs any other result, and updates the state.
+func (c *Cluster) get(ctx context.Context, p, query, accept string) (*http.Response, error) {
+	req, err := c.request(ctx, p, query, accept)
+	if err != nil {
+		return nil, err
+	}
 	resp, err := c.do(req)
 	if err != nil {
-		return nil, c.failed(ctx, classify(err), err)
+		return nil, c.failedAt(ctx, p, classify(err), err)
 	}
 	if problem, detail := check(resp); problem != nil {
 		resp.Body.Close()
-		return nil, c.failed(ctx, problem, detail)
+		return nil, c.failedAt(ctx, p, problem, detail)
 	}
 	c.heardFrom(nil)
 	return resp, nil
-}
-
-// errHelper says that a request was given up before it got as far as a connection.
-var errHelper = errors.New("getting credentials: the exec credential plugin timed out")
-
-// do sends req, and gives up when its context ends. The client would not while a login helper runs.
-func (c *Cluster) do(req *http.Request) (*http.Response, error) {
-	type answer struct {
-		resp *http.Response
-		err  error
-	}
-	var out atomic.Bool // the credentials are there
-	ctx := httptrace.WithClientTrace(req.Context(), &httptrace.ClientTrace{GetConn: func(string) { out.Store(true) }})
-	answered := make(chan answer, 1)
-	go func() {
-		resp, err := c.client.Do(req.WithContext(ctx))
-		if err == nil && ctx.Err() != nil {
-			// A stalled server can react to the cancellation with an empty 200, which says nothing about the request.
-			resp.Body.Close()
-			resp, err = nil, ctx.Err()
-		}
-		answered <- answer{resp, err}
-	}()
-	select {
-	case a := <-answered:
-		return a.resp, a.err
-	case <-ctx.Done():
-	}
-	if out.Load() {
-		a := <-answered
-		return a.resp, a.err
-	}
-	go func() {
-		if a := <-answered; a.err == nil {
-			a.resp.Body.Close()
-		}
-	}()
-	return nil, errHelper
 }

@@ -1,9 +1,11 @@
 package upstream
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -12,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/live/resourcename"
 	"github.com/informerscope/informerscope/server/gate"
 )
@@ -49,34 +52,63 @@ func parseOffline(name string) gate.Resource {
 }
 
 // resolve sets c.resources from names, or completes c.resources if there are no names. A resource
-// that the cluster lacks is an error only if no other resource is available.
+// that the cluster lacks, or whose API group is unavailable, is an error only if no other resource is available.
 func (c *Cluster) resolve(names []string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), c.discoveryTime())
-	defer cancel()
-	wanted, missing, err := slices.Clone(c.resources), []string(nil), error(nil)
+	l := lookup{wanted: slices.Clone(c.resources)}
 	if len(names) > 0 {
-		if wanted, missing, err = c.resolveNames(ctx, names); err != nil {
+		var err error
+		if l, err = c.resolveNames(names); err != nil {
 			return err
 		}
 	}
+	var unavailable error
 	c.resources = nil
-	for _, r := range wanted {
-		if r, err = c.complete(ctx, r); errors.Is(err, gate.ErrNotFound) {
-			missing = append(missing, r.String())
-		} else if err != nil {
+	for _, r := range l.wanted {
+		err := l.failed[r.APIVersion()]
+		if r.Kind != "" || !errors.Is(err, gate.ErrGroupUnavailable) {
+			r, err = c.complete(context.Background(), r)
+		}
+		switch {
+		case errors.Is(err, gate.ErrNotFound):
+			l.missing = append(l.missing, r.String())
+		case errors.Is(err, gate.ErrGroupUnavailable):
+			unavailable = cmp.Or(unavailable, lookupError(r.String(), err))
+		case err != nil:
 			return lookupError(r.String(), err)
 		}
 		if !slices.ContainsFunc(c.resources, func(have gate.Resource) bool { return have.String() == r.String() }) {
 			c.resources = append(c.resources, r)
 		}
 	}
-	if len(missing) == 0 {
-		return nil
+	return c.reportUnusable(l, unavailable)
+}
+
+// lookup is the result of resolving names.
+type lookup struct {
+	wanted  []gate.Resource
+	missing []string
+	failed  map[string]error // by group version
+}
+
+// reportUnusable warns about the resources that cannot be read now, or returns an error if no other can.
+// unavailable is the error of a resource in an unavailable API group, or nil.
+func (c *Cluster) reportUnusable(l lookup, unavailable error) error {
+	usable := slices.ContainsFunc(c.resources, func(r gate.Resource) bool { return r.Kind != "" })
+	missing, groups := strings.Join(l.missing, ","), strings.Join(slices.Sorted(maps.Keys(l.failed)), ", ")
+	switch {
+	case !usable && unavailable != nil:
+		return unavailable
+	case missing == "":
+	case !usable && groups != "":
+		return configErrorf("the cluster does not list %q, which may belong to an unavailable API: %s; check with kubectl get apiservices", missing, groups)
+	case !usable:
+		return configErrorf("the cluster has no resource type %q: see kubectl api-resources", missing)
+	case groups != "":
+		c.log.Warn("resource type not found, perhaps because its API group is unavailable; if written as plural.version.group, it is served as soon as it appears",
+			"names", missing, "unavailable", groups)
+	default:
+		c.log.Warn("resource type not found; if written as plural.version.group, it is served as soon as it is installed", "names", missing)
 	}
-	if !slices.ContainsFunc(c.resources, func(r gate.Resource) bool { return r.Kind != "" }) {
-		return configErrorf("the cluster has no resource type %q: see kubectl api-resources", strings.Join(missing, ","))
-	}
-	c.log.Warn("resource type not found; if written as plural.version.group, it is served as soon as it is installed", "names", strings.Join(missing, ","))
 	return nil
 }
 
@@ -84,40 +116,40 @@ func (c *Cluster) resolve(names []string) error {
 func (c *Cluster) discoveryTime() time.Duration { return max(headersTime, c.headersTime) }
 
 func lookupError(name string, err error) error {
+	if p, ok := errors.AsType[*gate.Problem](err); ok && (execplugin.IsProblem(p) || errors.Is(p, gate.ErrGroupUnavailable)) {
+		return fmt.Errorf("look up %s in the cluster: %w; %s", name, err, p.Next)
+	}
 	return fmt.Errorf("look up %s in the cluster: %w; check that kubectl api-resources works", name, err)
 }
 
 // resolveNames uses discovery only for names that are not built in, so that the server can
-// usually start while the API server is unreachable.
-func (c *Cluster) resolveNames(ctx context.Context, names []string) (found []gate.Resource, missing []string, err error) {
-	discover := sync.OnceValues(func() (catalog, error) { return c.discover(ctx) })
+// usually start while the API server is unreachable. Like kubectl, it skips the group versions that fail.
+func (c *Cluster) resolveNames(names []string) (l lookup, err error) {
+	discover := sync.OnceValues(func() (all catalog, err error) {
+		all, l.failed, err = c.Discover(context.Background())
+		return all, err
+	})
 	for _, name := range names {
 		r := parseOffline(name)
 		if r.Kind == "" {
 			all, err := discover()
 			if err != nil {
-				return nil, nil, lookupError(name, err)
+				return l, lookupError(name, err)
 			}
 			if api, ok := all.resolve(name); ok {
 				r = c.remember(api)
 			}
 		}
 		if err := checkSecrets(r, c.metadataOnly); err != nil {
-			return nil, nil, err
+			return l, err
 		}
 		if r.Resource == "" {
-			missing = append(missing, name)
+			l.missing = append(l.missing, name)
 		} else {
-			found = append(found, r)
+			l.wanted = append(l.wanted, r)
 		}
 	}
-	return found, missing, nil
-}
-
-// discover fetches every group version. Like kubectl, it skips those that fail.
-func (c *Cluster) discover(ctx context.Context) (catalog, error) {
-	all, _, err := c.discoverAll(ctx) // failures are already logged
-	return all, err
+	return l, nil
 }
 
 func (c *Cluster) discoverAll(ctx context.Context) (all catalog, failed map[string]error, err error) {
@@ -146,6 +178,9 @@ func (c *Cluster) discoverAll(ctx context.Context) (all catalog, failed map[stri
 	requests.Wait()
 	failed = map[string]error{}
 	for i, err := range errs {
+		if p, ok := errors.AsType[*gate.Problem](err); ok && execplugin.IsProblem(p) { // no group is to blame
+			return nil, nil, err
+		}
 		if err != nil {
 			failed[versions[i].APIVersion()] = err
 		}

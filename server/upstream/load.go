@@ -22,6 +22,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -47,6 +48,10 @@ type Options struct {
 	AsGroups []string
 	// RequestTimeout limits each request, and the time until a watch is open. 0 is 30 s, or 60 s for List.
 	RequestTimeout time.Duration
+	// SignIn is called by Load, before any request, if the kubeconfig's user has an exec credential plugin. run runs
+	// the plugin without a time limit, and lets it prompt on the terminal. Load returns SignIn's error. If SignIn
+	// is nil, the first request runs the plugin, which then cannot prompt.
+	SignIn func(command string, run func() error) error
 }
 
 // ConfigError is a kubeconfig that cannot be used: what was seen, what was expected, what to do.
@@ -98,20 +103,28 @@ func Load(o Options) (*Cluster, error) {
 	cfg.UserAgent = o.UserAgent
 	cfg.Dial = o.Dial
 	cfg.Timeout = 0 // watches are long; each request has a limit of its own
-	if cfg.ExecProvider != nil {
-		cfg.ExecProvider.StdinUnavailable = true
-		cfg.ExecProvider.StdinUnavailableMessage = "informerscope cannot prompt for credentials: log in with kubectl first"
-	}
 	c, err := connect(cfg, o)
 	if err != nil {
 		return nil, configErrorf("kubeconfig %s, context %q: %v: check it with kubectl --context %s version", where, name, oneLine(err), name)
 	}
 	c.context, c.namespace, c.insecure = name, raw.Contexts[name].Namespace, cfg.Insecure
 	c.log.Info("using cluster", "context", name, "server", cfg.Host, "auth", auth, "insecure", cfg.Insecure)
+	if c.plugin != nil && o.SignIn != nil {
+		if err := o.SignIn(c.plugin.Command(), c.plugin.SignIn); err != nil {
+			return nil, err
+		}
+	}
 	return c, c.resolve(o.ResourceNames)
 }
 
 func connect(cfg *rest.Config, o Options) (*Cluster, error) {
+	plugin, err := execplugin.For(cfg)
+	if err != nil {
+		return nil, err
+	}
+	if plugin != nil {
+		cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return tripTimer{next} })
+	}
 	client, err := rest.HTTPClientFor(cfg)
 	if err != nil {
 		return nil, err
@@ -121,7 +134,7 @@ func connect(cfg *rest.Config, o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{client: client, base: base, resources: o.Resources, metadataOnly: o.MetadataOnly, log: o.Log,
+	c := &Cluster{client: client, plugin: plugin, base: base, resources: o.Resources, metadataOnly: o.MetadataOnly, log: o.Log,
 		listTime: cmp.Or(o.RequestTimeout, listTime), headersTime: cmp.Or(o.RequestTimeout, headersTime)}
 	if o.RequestsPerSecond > 0 {
 		c.limiter = rate.NewLimiter(rate.Limit(o.RequestsPerSecond), o.RequestsPerSecond)

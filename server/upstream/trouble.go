@@ -16,6 +16,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -26,16 +27,63 @@ func (c *Cluster) failed(ctx context.Context, p *gate.Problem, detail error) err
 		return ctx.Err()
 	}
 	c.heardFrom(p)
-	c.log.Warn("API server request failed", "id", p.ID, "err", oneLine(detail))
+	if failure, ok := errors.AsType[*execplugin.Error](detail); ok {
+		c.log.Warn(failure.Summary, "id", p.ID)
+		return p
+	}
+	message := "API server request failed"
+	if errors.Is(p, gate.ErrGroupUnavailable) {
+		message = p.Text
+	}
+	c.log.Warn(message, "id", p.ID, "err", oneLine(detail))
 	return p
 }
+
+// failedAt is failed for a request that got no usable response. If only the API group in its path is affected,
+// the error names that group.
+func (c *Cluster) failedAt(ctx context.Context, path string, p *gate.Problem, detail error) error {
+	timedOut := p == gate.ErrUnreachable && ctx.Err() != nil && !errors.Is(context.Cause(ctx), context.Canceled)
+	parts := strings.Split(path, "/") // "", "apis", group, version, ...
+	inGroup := len(parts) >= 4 && parts[1] == "apis"
+	discoveryFailed := len(parts) == 4 && p == gate.ErrUpstream
+	if inGroup && (p == errUnavailable || timedOut || discoveryFailed) && c.responds(ctx) {
+		named := *gate.ErrGroupUnavailable
+		named.Text = fmt.Sprintf("the API group %s/%s is unavailable", parts[2], parts[3])
+		p = &named
+	}
+	return c.failed(ctx, p, detail)
+}
+
+// responds reports whether the API server itself works. It waits for at most probeTime, even if ctx has ended.
+func (c *Cluster) responds(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), probeTime)
+	defer cancel()
+	req, err := c.request(ctx, "/version", "", "application/json")
+	if err != nil {
+		return false
+	}
+	resp, err := c.do(req)
+	if err != nil {
+		return false
+	}
+	resp.Body.Close()
+	return resp.StatusCode < http.StatusInternalServerError
+}
+
+// errUnavailable is a gate.ErrUnreachable for which the network is not to blame.
+var errUnavailable = func() *gate.Problem {
+	p := *gate.ErrUnreachable
+	p.Text, p.Next = "the API server is unavailable (503)", "check the API server; no restart is needed"
+	return &p
+}()
 
 // heardFrom notes how the cluster is. An answer to the request, even a refusal, shows that it is up.
 func (c *Cluster) heardFrom(p *gate.Problem) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := gate.State{State: "up"}
-	if p != nil && p.Code >= http.StatusInternalServerError && p != gate.ErrTooLarge {
+	serverWorks := p == nil || p.Code < http.StatusInternalServerError || p == gate.ErrTooLarge || errors.Is(p, gate.ErrGroupUnavailable)
+	if !serverWorks {
 		now = gate.State{State: "down", Reason: p.ID, Text: p.Text, Next: p.Next}
 	}
 	c.heard = time.Now()
@@ -48,6 +96,9 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 
 // classify says what kind of trouble kept a request from being answered.
 func classify(err error) *gate.Problem {
+	if failure, ok := errors.AsType[*execplugin.Error](err); ok {
+		return failure.Problem
+	}
 	var verify *tls.CertificateVerificationError
 	var authority x509.UnknownAuthorityError
 	var host x509.HostnameError
@@ -59,8 +110,6 @@ func classify(err error) *gate.Problem {
 		return gate.ErrTLS
 	case errors.As(err, &record), strings.Contains(err.Error(), "server gave HTTP response to HTTPS client"):
 		return gate.ErrNotKubernetes
-	case strings.Contains(err.Error(), "getting credentials"): // client-go's exec plugins; there is no type
-		return gate.ErrCredentials
 	}
 	return gate.ErrUnreachable
 }
@@ -117,7 +166,7 @@ func problemOf(code int, st metav1.Status) *gate.Problem {
 	case http.StatusTooManyRequests:
 		return gate.ErrThrottled
 	case http.StatusServiceUnavailable:
-		return gate.ErrUnreachable
+		return errUnavailable
 	}
 	return gate.ErrUpstream
 }

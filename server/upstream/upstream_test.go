@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/base64"
-	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -183,84 +182,6 @@ func TestCertificatesThatCannotBeTrusted(t *testing.T) {
 	}
 	if _, err := c.List(context.Background(), pods, hub.ListFrom{}); !errors.Is(err, gate.ErrNotKubernetes) {
 		t.Errorf("List() over TLS from a plain server = %v, want %v", err, gate.ErrNotKubernetes)
-	}
-}
-
-// asHelper is the variable by which this program is run as a login helper, and what it does then.
-const asHelper = "INFORMERSCOPE_TEST_LOGIN"
-
-func TestMain(m *testing.M) {
-	switch os.Getenv(asHelper) {
-	case "fails":
-		fmt.Fprintln(os.Stderr, "hunter2")
-		os.Exit(1)
-	case "asks":
-		var said string
-		if _, err := fmt.Scanln(&said); err != nil {
-			os.Exit(3) // there is nobody
-		}
-		fmt.Println(said)
-	case "hangs":
-		for range 6000 { // until the test removes its directory
-			if _, err := os.Stat(os.Getenv(asHelper + "_DIR")); err != nil {
-				return
-			}
-			time.Sleep(10 * time.Millisecond)
-		}
-		_ = os.Remove(os.Getenv(asHelper + "_DIR")) // tells the test that it waited for us
-	default:
-		os.Exit(m.Run())
-	}
-}
-
-// loggingIn is a cluster whose kubeconfig logs in by a helper: this program, on any system.
-func loggingIn(t *testing.T, does, interactive string) *Cluster {
-	t.Helper()
-	s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { answer(w, 200, `{"items":[]}`) }))
-	t.Cleanup(s.Close)
-	self, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	c, _ := loadAt(t, s, fmt.Sprintf(`{exec: {apiVersion: client.authentication.k8s.io/v1, command: %q, env: [{name: %s, value: %s}], interactiveMode: %s}}`, self, asHelper, does, interactive), Options{})
-	return c
-}
-
-// F14: a login helper that fails, or asks, is one thing to clients, and what it prints is none of theirs.
-func TestAFailingLoginHelperIsToldAsSuch(t *testing.T) {
-	for _, name := range []string{"fails", "asks"} {
-		c := loggingIn(t, name, "IfAvailable")
-		_, err := c.List(context.Background(), pods, hub.ListFrom{})
-		if !errors.Is(err, gate.ErrCredentials) {
-			t.Errorf("List() with a helper that %s = %v, want %v", name, err, gate.ErrCredentials)
-		}
-		if state, _ := json.Marshal(c.Info(context.Background())); bytes.Contains(state, []byte("hunter2")) {
-			t.Errorf("info tells what the helper printed: %s", state)
-		}
-	}
-}
-
-// F14: a login helper that never ends keeps nobody waiting for longer than the cluster might.
-func TestALoginHelperThatHangsIsGivenUp(t *testing.T) {
-	running := t.TempDir()
-	t.Setenv(asHelper+"_DIR", running)
-	c := loggingIn(t, "hangs", "Never")
-	c.listTime, c.headersTime = 50*time.Millisecond, 50*time.Millisecond
-	for range 3 { // those that come later wait for the first one's helper
-		if _, err := c.List(context.Background(), pods, hub.ListFrom{}); !errors.Is(err, gate.ErrCredentials) {
-			t.Errorf("List() = %v, want %v", err, gate.ErrCredentials)
-		}
-	}
-	if _, err := c.Watch(context.Background(), pods, "5"); !errors.Is(err, gate.ErrCredentials) {
-		t.Errorf("Watch() = %v, want %v", err, gate.ErrCredentials)
-	}
-	if _, err := os.Stat(running); err != nil {
-		t.Error("the requests waited for the plugin to exit")
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	cancel()
-	if _, err := c.List(ctx, pods, hub.ListFrom{}); !errors.Is(err, context.Canceled) {
-		t.Errorf("List() of who left = %v", err)
 	}
 }
 

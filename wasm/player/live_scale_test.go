@@ -196,6 +196,7 @@ func TestLiveJudgesHealthByItsOwnResource(t *testing.T) {
 		{`"current"`, "All caught up"},
 		{`"loading"`, "Showing stale data"},
 		{`"stale"`, "Showing stale data"},
+		{`"stale","trouble":"CredentialPluginPrompt"`, "credential plugin needs a prompt"},
 		{`"stale","trouble":"Other","message":"disk full"`, "disk full"},
 	} {
 		s.info = `,"upstream":{"state":"down","reason":"UpstreamFailed"},"feeds":[{"resource":"nodes","state":"failed"},{"resource":"pods","state":` + c[0] + `}]`

@@ -150,6 +150,14 @@ func (l *Live) feed(r feed.Resource) (of Feed) {
 // tried.
 func (l *Live) Trouble(r feed.Resource) string { return l.feed(r).Trouble }
 
+// explain describes a problem with the selected resource, given the server's ID and English text.
+func (l *Live) explain(id, english string) tell.Saying {
+	if id == "UpstreamGroupUnavailable" {
+		return tell.Message("live.groupUnavailable", "group", l.Res.Group+"/"+l.Res.Version)
+	}
+	return tell.Trouble(id, english)
+}
+
 // heed takes what the server says of the cluster: whether it answers, and when it last spoke of what is shown.
 // Times are told by the reader's clock.
 func (l *Live) heed() {
@@ -166,7 +174,7 @@ func (l *Live) heed() {
 	switch {
 	case f.State == "current":
 	case why != "":
-		l.away = tell.Trouble(why, f.Message)
+		l.away = l.explain(why, f.Message)
 	case f.State == "stale" || f.State != "" && synced:
 		l.away = tell.Message("live.reloading")
 	}
@@ -328,7 +336,7 @@ func (l *Live) probed(m Got) feed.Answer {
 	case m.Code == 0:
 		l.lost(m.Reason)
 	case m.Code != 200:
-		l.fail(tell.Trouble(feed.Cause(m.Body), a.Fault.Text))
+		l.fail(l.explain(feed.Cause(m.Body), a.Fault.Text))
 	default:
 		l.lost("refused")
 	}
@@ -346,7 +354,7 @@ func (l *Live) listed(m Got) (a feed.Answer) {
 	case m.Code == 0:
 		l.lost(m.Reason)
 	case m.Code != 200:
-		l.fail(tell.Trouble(feed.Cause(m.Body), a.Fault.Text))
+		l.fail(l.explain(feed.Cause(m.Body), a.Fault.Text))
 	case err != nil:
 		if many, ok := err.(feed.TooMany); ok {
 			l.stopAt(many.Count)

@@ -55,9 +55,11 @@ func (l *liveQuestion) run(cmd *cobra.Command, arg, namespace string, in *source
 	}
 	l.UserAgent = "informerscope"
 	l.RequestsPerSecond = clusterreader.RequestsPerSecond
-	cluster, err := l.Load()
-	if err != nil {
+	cluster, err := l.Connect(cmd.Context(), cmd.ErrOrStderr())
+	if errors.As(err, new(cli.UsageError)) {
 		return notFile(errors.New(err.Error())) // a mistyped path is not a usage error
+	} else if err != nil {
+		return fmt.Errorf("%s is not a file, and %w", cli.Printable(arg), err)
 	}
 	p := newProgress(cmd.ErrOrStderr(), "Reading")
 	defer p.finish()

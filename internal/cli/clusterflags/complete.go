@@ -61,7 +61,8 @@ func (c *Connection) ObjectNames(cmd *cobra.Command, kind, prefix string) []stri
 	if err != nil || cmd.Flags().Changed("demo") {
 		return nil
 	}
-	cluster, err := c.Load()
+	detachTerminal()
+	cluster, err := c.load(c.Options) // without SignIn, a plugin gets no input, and completionTime includes its time
 	if err != nil {
 		return nil
 	}

@@ -26,6 +26,9 @@ type Connection struct {
 	upstream.Options
 	// HasDemo lets errors suggest the flag --demo.
 	HasDemo bool
+	// Retries makes a failure of the exec credential plugin a warning, because the command is useful without the
+	// cluster and runs the plugin again.
+	Retries bool
 }
 
 // Register adds the flags to cmd.
@@ -48,12 +51,12 @@ func Given(cmd *cobra.Command) string {
 	return ""
 }
 
-// Load returns the cluster. A kubeconfig that cannot be used is a cli.UsageError.
-func (c *Connection) Load() (*upstream.Cluster, error) {
+// load returns the cluster. A kubeconfig that cannot be used is a cli.UsageError.
+func (c *Connection) load(options upstream.Options) (*upstream.Cluster, error) {
 	if c.As == "" && len(c.AsGroups) > 0 {
 		return nil, cli.Usagef("--as-group needs --as")
 	}
-	cluster, err := upstream.Load(c.Options)
+	cluster, err := upstream.Load(options)
 	switch {
 	case !errors.As(err, new(*upstream.ConfigError)):
 		return cluster, err

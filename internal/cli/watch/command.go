@@ -107,7 +107,7 @@ func (o *options) check(cmd *cobra.Command, args []string) (s scope, err error) 
 }
 
 func (o *options) run(cmd *cobra.Command, s scope, serve Serve) (err error) {
-	cluster, err := o.cluster.Load()
+	cluster, err := o.cluster.Connect(cmd.Context(), cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 	"github.com/informerscope/informerscope/server/gate"
@@ -20,6 +21,8 @@ const (
 	maxFailures = 3
 	// lastChecks limits the requests that are made after the watch has ended.
 	lastChecks = 5 * time.Second
+	// wholeCluster is the subject of a notice about the credentials.
+	wholeCluster = "the cluster"
 )
 
 var (
@@ -39,7 +42,7 @@ func (w *watcher) notifyNeeded(needed bool, reason, subject string, err error) {
 // API that is unavailable.
 func (w *watcher) isNeeded(err error) bool {
 	refused := errors.Is(err, gate.ErrForbidden) || errors.Is(err, gate.ErrNotWatchable)
-	absent := errors.Is(err, gate.ErrNotFound) || errors.Is(err, gate.ErrUnreachable)
+	absent := errors.Is(err, gate.ErrNotFound) || errors.Is(err, gate.ErrUnreachable) || errors.Is(err, gate.ErrGroupUnavailable)
 	return len(w.names) > 0 || !refused && !absent
 }
 
@@ -51,23 +54,35 @@ func (w *watcher) isDown(ctx context.Context) bool {
 		w.probe(ctx)
 		w.probed = time.Now()
 	}
-	return w.down.Load()
+	return w.isCutOff()
 }
 
 func (w *watcher) probe(ctx context.Context) {
 	err := w.get(ctx, "/version")
+	p, _ := errors.AsType[*gate.Problem](err)
 	switch {
 	case err == nil, errors.Is(err, gate.ErrThrottled): // a server that throttles is there
 		w.reached()
-	case !errors.Is(ctx.Err(), context.Canceled) && !w.down.Swap(true):
+	case errors.Is(ctx.Err(), context.Canceled):
+	case execplugin.IsProblem(p):
+		if !w.signedOut.Swap(true) {
+			w.notifyNeeded(true, changes.NoticeFailed, wholeCluster, errors.New(p.Text+"; "+p.Next))
+		}
+	case !w.down.Swap(true):
 		w.notifyNeeded(true, changes.NoticeUnreachable, "", err)
 	}
 }
+
+// isCutOff reports whether the latest probe failed.
+func (w *watcher) isCutOff() bool { return w.down.Load() || w.signedOut.Load() }
 
 // reached notes that the API server has answered.
 func (w *watcher) reached() {
 	if w.down.Swap(false) {
 		w.notify(changes.NoticeResumed, "", nil)
+	}
+	if w.signedOut.Swap(false) {
+		w.notify(changes.NoticeRecovered, wholeCluster, nil)
 	}
 }
 
@@ -108,7 +123,7 @@ func (w *watcher) finish() {
 	defer cancel()
 	// A watch stays open and silent while its server hangs or shuts down, so always ask.
 	w.probe(ctx)
-	if w.down.Load() {
+	if w.isCutOff() {
 		return
 	}
 	if w.noNamespace.Load() {

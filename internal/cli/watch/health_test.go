@@ -64,10 +64,12 @@ func TestFailOnFailsIfItCouldNotWatch(t *testing.T) {
 		{"watch that ends at once", "configmaps", faults{"watch " + configMapsPath: statuses(200)}, "ends the watch at once", partial},
 		{"unavailable named resource", "configmaps,secrets", faults{configMapsPath: statuses(503)}, "Cannot watch configmaps", partial},
 		{"all resources become unavailable", "", faults{configMapsPath: statuses(503), "watch " + namespacePath + "/secrets": statuses(200, 503)}, "Cannot watch any resource", partial},
-		{"named resource that an outage hides", "configmaps,secrets", faults{configMapsPath: statuses(503), "/version": statuses(500, 200)}, "Cannot watch configmaps", partial},
+		{"named resource in an unavailable group", "configmaps,samples.v1.metrics.example.com", nil, "the API group metrics.example.com/v1 is unavailable", partial},
+		// The first request for /version follows the failed discovery of metrics.example.com.
+		{"named resource that an outage hides", "configmaps,secrets", faults{configMapsPath: statuses(503), "/version": statuses(200, 500, 200)}, "Cannot watch configmaps", partial},
 		{"server that hangs with its watches open", "configmaps", faults{"/version": func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }}, "connection", partial},
-		{"throttled probe", "", faults{configMapsPath: statuses(503), "/version": statuses(429, 200)}, passes, "Cannot watch configmaps: its API is unavailable"},
-		{"probe that fails once", "", faults{configMapsPath: statuses(503), "/version": statuses(500, 200)}, passes, "reachable again"},
+		{"throttled probe", "", faults{configMapsPath: statuses(503), "/version": statuses(200, 429, 200)}, passes, "Cannot watch configmaps: its API is unavailable"},
+		{"probe that fails once", "", faults{configMapsPath: statuses(503), "/version": statuses(200, 500, 200)}, passes, "reachable again"},
 	} {
 		check := func(t *testing.T) {
 			f := newFakeServer(t)

@@ -17,7 +17,7 @@ import (
 // parseArguments takes resources, or objects as KIND/NAME. Like kubectl, it does not take both.
 func (s *scope) parseArguments(args []string) error {
 	for _, arg := range args {
-		for part := range strings.SplitSeq(arg, ",") {
+		for _, part := range splitArgument(arg) {
 			resource, err := resourcename.Normalize(part)
 			kind, name, _ := strings.Cut(part, "/")
 			isName := name != "" && !strings.Contains(name, "/")
@@ -35,6 +35,16 @@ func (s *scope) parseArguments(args []string) error {
 		return cli.Usagef("specify either resources, such as deploy,pods, or objects, such as deploy/web svc/web")
 	}
 	return nil
+}
+
+// splitArgument splits a list at its commas. A single KIND/NAME stays whole, because a name can contain a comma.
+func splitArgument(arg string) []string {
+	kind, _, _ := strings.Cut(arg, "/")
+	isObject := strings.Count(arg, "/") == 1 && !strings.Contains(kind, ",") && !resourcename.Version.MatchString(kind)
+	if isObject {
+		return []string{arg}
+	}
+	return strings.Split(arg, ",")
 }
 
 // target is a resource to watch.

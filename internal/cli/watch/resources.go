@@ -9,10 +9,12 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/informerscope/informerscope/internal/cli/execplugin"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/server/gate"
@@ -35,13 +37,15 @@ type scope struct {
 	selector      string
 }
 
-// discover returns the resources in scope, and the names that the cluster does not know.
-func (w *watcher) discover(ctx context.Context) (found []target, unknown []string, err error) {
+// discover returns the resources in scope, the names that the cluster does not know, and the group versions
+// that are unavailable.
+func (w *watcher) discover(ctx context.Context) (found []target, unknown, unavailable []string, err error) {
 	all, failed, err := w.cluster.Discover(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, nil, err
 	}
-	for _, group := range slices.Sorted(maps.Keys(failed)) {
+	unavailable = slices.Sorted(maps.Keys(failed))
+	for _, group := range unavailable {
 		if len(w.names) == 0 { // a named resource in such a group is unknown
 			w.notify(changes.NoticeDiscovery, group, failed[group])
 		}
@@ -74,7 +78,7 @@ func (w *watcher) discover(ctx context.Context) (found []target, unknown []strin
 			add(api)
 		}
 	}
-	return found, unknown, nil
+	return found, unknown, unavailable, nil
 }
 
 // resolve returns the resources that kubectl takes a name for. It can be a category, such as "all".
@@ -94,12 +98,16 @@ func resolve(all []metav1.APIResource, name string) (named []metav1.APIResource)
 // number of such resources.
 func (w *watcher) start(ctx context.Context, progress func(done, total int)) error {
 	fingerprint := w.fingerprint(ctx)
-	resources, unknown, err := w.discover(ctx)
+	resources, unknown, unavailable, err := w.discover(ctx)
 	if err != nil {
 		return w.connection.DiscoveryError(err)
 	}
-	if len(unknown) > 0 {
-		return w.unknownResource(unknown[0])
+	for _, name := range unknown {
+		group := groupOf(name, unavailable)
+		if canWait := group != "" && len(resources) > 0 && len(w.objects) == 0; !canWait {
+			return w.unknownResource(name, unavailable)
+		}
+		w.notifyNeeded(true, changes.NoticeFailed, name, fmt.Errorf("the API group %s is unavailable", group))
 	}
 	for _, t := range resources {
 		if err := w.checkObjects(ctx, t); err != nil {
@@ -130,14 +138,32 @@ func (w *watcher) start(ctx context.Context, progress func(done, total int)) err
 	if opened == 0 {
 		return w.cannotStart(last)
 	}
-	w.running.Go(func() { w.rediscover(ctx, fingerprint) })
+	w.running.Go(func() { w.rediscover(ctx, fingerprint, unknown) })
 	return nil
 }
 
-func (w *watcher) unknownResource(name string) error {
+// groupOf returns the group version that a name is qualified with, or "" if it is none of the given ones.
+func groupOf(name string, groupVersions []string) string {
+	_, qualifier, _ := strings.Cut(name, ".")
+	for _, groupVersion := range groupVersions {
+		group, version, _ := strings.Cut(groupVersion, "/")
+		if qualifier == group || qualifier == version+"."+group {
+			return groupVersion
+		}
+	}
+	return ""
+}
+
+func (w *watcher) unknownResource(name string, unavailable []string) error {
+	if group := groupOf(name, unavailable); group != "" {
+		return cli.Usagef("cannot watch %s: the API group %s is unavailable; check with %s", name, group, w.connection.Kubectl("get", "apiservices"))
+	}
 	hint := ""
 	if name != w.names[0] && len(w.objects) == 0 { // kubectl takes KIND NAME
 		hint = "; to watch one object, write " + w.names[0] + "/" + name
+	}
+	if len(unavailable) > 0 {
+		hint += "; it may belong to an unavailable API: " + strings.Join(unavailable, ", ")
 	}
 	return cli.Usagef("the cluster has no resource type %q: see kubectl api-resources%s", name, hint)
 }
@@ -145,6 +171,9 @@ func (w *watcher) unknownResource(name string) error {
 // cannotStart explains why no watch has opened, given the error of one of them.
 func (w *watcher) cannotStart(err error) error {
 	reason, next := describe(err), ", or choose a namespace with -n"
+	if p, ok := errors.AsType[*gate.Problem](err); ok && (execplugin.IsProblem(p) || errors.Is(p, gate.ErrGroupUnavailable)) {
+		return fmt.Errorf("cannot watch any resource: %s", reason) // permissions are not the cause
+	}
 	if errors.Is(err, gate.ErrForbidden) {
 		verb := "list"
 		if w.listed.Load() {
@@ -158,18 +187,28 @@ func (w *watcher) cannotStart(err error) error {
 	return fmt.Errorf("cannot watch any resource: %s; check with %s auth can-i --list%s", reason, w.connection.Kubectl(), next)
 }
 
-// rediscover starts to watch the resources that appear.
-func (w *watcher) rediscover(ctx context.Context, last [sha256.Size]byte) {
+// rediscover starts to watch the resources that appear. Awaited has the names whose API group was unavailable.
+func (w *watcher) rediscover(ctx context.Context, last [sha256.Size]byte, awaited []string) {
 	for sleep(ctx, w.rediscoverEvery) {
 		current := w.fingerprint(ctx)
-		if current == [sha256.Size]byte{} || current == last && !w.lost.Swap(false) {
+		if current == [sha256.Size]byte{} {
 			continue
 		}
-		resources, _, err := w.discover(ctx)
+		if lost := w.lost.Swap(false); current == last && !lost && len(awaited) == 0 {
+			continue
+		}
+		resources, unknown, _, err := w.discover(ctx)
 		if err != nil {
 			continue // the watches report an unreachable API server
 		}
 		last = current
+		awaited = slices.DeleteFunc(awaited, func(name string) bool {
+			isBack := !slices.Contains(unknown, name)
+			if isBack {
+				w.notify(changes.NoticeRecovered, name, nil)
+			}
+			return isBack
+		})
 		for _, r := range resources {
 			w.launch(ctx, r, func(err error) {
 				if err == nil {

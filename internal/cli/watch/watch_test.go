@@ -101,20 +101,23 @@ func TestAWatchThatCannotStartKeepsTheOutputFile(t *testing.T) {
 	f.faults = map[string]http.HandlerFunc{"watch " + namespacePath + "/secrets": statuses(403)}
 	f.mu.Unlock()
 	for args, want := range map[string]string{
-		"pods":           `cannot watch any resource: the kubeconfig's user lacks the verb "list"`,
-		"pods -n shop":   "can-i --list -n shop\n",
-		"pods -A":        "or choose a namespace with -n",
-		"secrets":        `lacks the verb "watch"`,
-		"widgets":        `no resource type "widgets"`,
-		"configmaps/a":   `there is no ConfigMap "a" in namespace default`,
-		"configmaps a":   "write configmaps/a",
-		"pods/a -A":      "cannot be used with -A",
-		"pods/a secrets": "either resources",
-		"-n a -A":        "cannot be used together",
-		"-n ../a":        "not a valid namespace",
-		"-l a=b=c":       "--selector",
-		"--for 0s":       "positive duration",
-		"--fail-on loop": "expected all, fight",
+		"pods":                  `cannot watch any resource: the kubeconfig's user lacks the verb "list"`,
+		"pods -n shop":          "can-i --list -n shop\n",
+		"pods -A":               "or choose a namespace with -n",
+		"secrets":               `lacks the verb "watch"`,
+		"widgets":               `no resource type "widgets"`,
+		"x.metrics.example.com": "the API group metrics.example.com/v1 is unavailable",
+		"samples":               "may belong to an unavailable API: metrics.example.com/v1",
+		"configmaps/a,b":        `there is no ConfigMap "a,b"`,
+		"configmaps/a":          `there is no ConfigMap "a" in namespace default`,
+		"configmaps a":          "write configmaps/a",
+		"pods/a -A":             "cannot be used with -A",
+		"pods/a secrets":        "either resources",
+		"-n a -A":               "cannot be used together",
+		"-n ../a":               "not a valid namespace",
+		"-l a=b=c":              "--selector",
+		"--for 0s":              "positive duration",
+		"--fail-on loop":        "expected all, fight",
 	} {
 		code, _, stderr := runWatch(t.Context(), f, append(strings.Fields(args), "-o", saved)...)
 		if data, _ := os.ReadFile(saved); code == 0 || !strings.Contains(stderr, want) || strings.Contains(stderr, "saved") || string(data) != "old" {

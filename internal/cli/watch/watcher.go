@@ -55,6 +55,7 @@ type watcher struct {
 	open        atomic.Int64 // watches
 	lost        atomic.Bool  // a resource disappeared since the last discovery
 	down        atomic.Bool  // the API server is unreachable
+	signedOut   atomic.Bool  // the exec credential plugin gives no credentials
 	listed      atomic.Bool  // some list has succeeded
 	noNamespace atomic.Bool  // the namespace does not exist
 
