@@ -100,3 +100,22 @@ func TestEveryResourceWaitsForTheRateLimit(t *testing.T) {
 		t.Errorf("%d lists before the limit allowed more than %d; error %v", lists, startBurst, err)
 	}
 }
+
+func TestANamedResourceIsWatchedWhenItsGroupIsBack(t *testing.T) {
+	t.Parallel()
+	f := newFakeServer(t)
+	f.change(func() { f.crds, f.faults = 2, map[string]http.HandlerFunc{"/apis/example.com/v1": statuses(503)} })
+	r := newRunning(t, f)
+	r.names = []string{"configmaps", "w1s.v1.example.com"}
+	if err := r.start(r.ctx, func(int, int) {}); err != nil {
+		t.Fatal(err)
+	}
+	r.prints("Cannot watch w1s.v1.example.com: the API group example.com/v1 is unavailable.")
+	f.change(func() { f.faults = nil })
+	r.prints("Started to watch new resources: w1s.example.com.")
+	for _, notice := range r.session.feed.Summary(0).Notices {
+		if notice.Needed {
+			t.Errorf("--fail-on would still fail because of %+v", notice)
+		}
+	}
+}

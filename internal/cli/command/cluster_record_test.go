@@ -1,6 +1,6 @@
-//go:build cluster
+//go:build cluster && unix
 
-package record
+package command
 
 import (
 	"encoding/json"
@@ -14,13 +14,12 @@ import (
 
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/hub"
+	"github.com/informerscope/informerscope/server/record"
 	"github.com/informerscope/informerscope/server/replay"
 	"github.com/informerscope/informerscope/server/testcluster"
 )
 
-func TestRecordAndReplayARealCluster(t *testing.T) {
-	c := must(testcluster.Start(t.Context(), testcluster.Options{Log: t.Output()}))
-	t.Cleanup(func() { must(0, c.Stop()) })
+func testRecordAndReplay(t *testing.T, c *testcluster.Cluster) {
 	client := must(dynamic.NewForConfig(c.AdminConfig()))
 	create := func(group, resource, namespace, fields string) {
 		o := &unstructured.Unstructured{}
@@ -31,7 +30,7 @@ func TestRecordAndReplayARealCluster(t *testing.T) {
 	}
 	check := func(args, resource, content string) {
 		t.Run(args, func(t *testing.T) {
-			code, file, said := clitest.Run(t, Command("dev"), "", append(strings.Fields("record --for 2s -o - "+args), "--kubeconfig", c.AdminKubeconfig)...)
+			code, file, said := clitest.Run(t, record.Command("dev"), "", append(strings.Fields("record --for 2s -o - "+args), "--kubeconfig", c.AdminKubeconfig)...)
 			if code != 0 {
 				t.Fatal(said)
 			}
