@@ -85,7 +85,7 @@ func findRoute(p string) (route, match, *Problem) {
 		}
 		return rt, m, nil
 	}
-	if strings.Contains(p, "%") {
+	if strings.ContainsAny(p, `%\`) {
 		return route{}, match{}, ErrPath
 	}
 	return route{}, match{}, ErrNotServed

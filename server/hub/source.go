@@ -169,7 +169,7 @@ func (s *source) failed(ctx context.Context, err error, resume bool) error {
 		}
 		return err
 	}
-	if p.ID == gate.ErrCredentials.ID {
+	if p.Reason == gate.ErrCredentials.Reason { // also a credential plugin's failure
 		s.feed.hub.barred.Store(false)
 	}
 	pause := time.Duration(p.RetryAfter) * time.Second
