@@ -5,25 +5,29 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"html/template"
+	"maps"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // headersFile configures response headers on Cloudflare Pages and Netlify.
 const headersFile = "_headers"
 
-// headerRules takes the site's path and the web app's folder. Hosts combine all matching
-// rules, so no header appears in two rules that can match the same URL.
-const headerRules = `%[1]s*
+// Hosts combine all matching rules, so no header appears in two rules that can match the same URL.
+const (
+	// sharingRule takes the site's path.
+	sharingRule = `%s*
   Access-Control-Allow-Origin: *
   Cross-Origin-Resource-Policy: cross-origin
   Cross-Origin-Embedder-Policy: require-corp
-%[1]s%[2]s*
-  Cache-Control: public, max-age=31536000, immutable
-%[1]sassets/*
+`
+	// immutableRule takes a path with a content hash.
+	immutableRule = `%s
   Cache-Control: public, max-age=31536000, immutable
 `
+)
 
 // hostFiles writes the files that static hosts read as configuration.
 func (s *site) hostFiles() error {
@@ -32,7 +36,11 @@ func (s *site) hostFiles() error {
 		return fmt.Errorf("--base: %w", err)
 	}
 	root := strings.TrimSuffix(u.EscapedPath(), "/") + "/"
-	s.tree.Put(headersFile, withChecksum(fmt.Appendf(nil, headerRules, root, s.app)))
+	rules := fmt.Appendf(nil, sharingRule+immutableRule, root, root+s.app+"*")
+	for _, asset := range slices.Sorted(maps.Values(s.assetPaths)) { // the owner's files can be in assets/ too
+		rules = fmt.Appendf(rules, immutableRule, root+asset)
+	}
+	s.tree.Put(headersFile, withChecksum(rules))
 	s.tree.Put(".nojekyll", nil) // without it, GitHub Pages runs Jekyll, which omits some files
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"path"
 	"strings"
 
@@ -45,6 +46,7 @@ func (s *site) offline() error {
 	for placeholder, value := range map[string]any{
 		`[/* install files */]`: install,
 		`[/* app files */]`:     app,
+		`{/* written files */}`: s.writtenFiles(),
 		`"" /* binaries */`:     s.app + "dist/",
 		`"" /* offline page */`: offlinePage.String(),
 		`"" /* version */`:      hex.EncodeToString(version.Sum(nil)[:8]),
@@ -57,6 +59,20 @@ func (s *site) offline() error {
 	}
 	s.tree.Put(worker, code)
 	return nil
+}
+
+// writtenFiles returns the names in each folder, separated by spaces. It omits the folder of the app, which
+// the worker knows by its hash, and the worker itself, which must never come from a cache.
+func (s *site) writtenFiles() map[string]string {
+	folders := map[string]string{}
+	for _, name := range s.tree.Names() {
+		if strings.HasPrefix(name, s.app) || packed(name) || name == worker {
+			continue
+		}
+		folder, base := path.Split((&url.URL{Path: name}).EscapedPath())
+		folders[folder] = strings.TrimSpace(folders[folder] + " " + base)
+	}
+	return folders
 }
 
 // offlineSections returns one section of the offline page per language.

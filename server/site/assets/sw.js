@@ -1,9 +1,11 @@
 // The site's service worker. It caches the home and course pages when it is installed, other pages
 // when they are visited, and each program of the web app on first use. Files with a content hash in
 // their path come from the cache. All others come from the network, with the cache as a fallback.
+// It handles only the files that "informerscope site" wrote, because the owner's can be in the same folder.
 "use strict";
 const FILES = [/* install files */];
 const APP_FILES = [/* app files */];
+const WRITTEN = {/* written files */}; // the names in each folder, separated by spaces
 const BINARIES = "" /* binaries */;
 const OFFLINE_PAGE = "" /* offline page */;
 const SCOPE = self.registration.scope;
@@ -12,33 +14,44 @@ const NAME = OURS + "" /* version */;
 const NETWORK_TIMEOUT_MS = 4000;
 
 const pathOf = (url) => new URL(url, SCOPE).pathname.slice(new URL(SCOPE).pathname.length);
-const isImmutable = (url) => /^(v1\/web-[0-9a-f]+|assets)\//.test(pathOf(url));
+// A newer version of the site has other hashes, and its pages can load before its worker takes over.
+const isImmutable = (url) => /^(v1\/web-[0-9a-f]{16}\/|assets\/(site|copy|forward|offline)-[0-9a-f]{12}\.(css|js)$)/.test(pathOf(url));
 const isWasm = (url) => /\.wasm(\.gz)?$/.test(pathOf(url));
 
-// isStatic excludes the routes of a Kubernetes API or of `informerscope serve` behind the same host.
-function isStatic(url) {
-  if (!url.startsWith(SCOPE)) return false;
-  const path = pathOf(url);
-  return /^(zh\/)?(docs|s)\//.test(path) || !/(^|\/)(apis?|informerscope\/v1|version|healthz|readyz)(\/|$)/.test(path);
-}
-
-// keyOf gives x/ and x/index.html one cache key, and likewise x and x.html.
+// keyOf gives x/ and x/index.html one cache key, and likewise x and x.html. A written file does not depend on the query.
 const keyOf = (url) => SCOPE + pathOf(url).replace(/\.html$/, "").replace(/(^|\/)index$/, "$1");
+
+const writtenKeys = new Set(Object.entries(WRITTEN).flatMap(([folder, names]) => names.split(" ").map((name) => keyOf(folder + name))));
+const isOurs = (url) => url.startsWith(SCOPE) && (isImmutable(url) || writtenKeys.has(keyOf(url)));
+
+let removed = false;
 
 self.addEventListener("install", (e) => e.waitUntil(install()));
 self.addEventListener("activate", (e) => e.waitUntil(activate()));
 self.addEventListener("message", (e) => {
   const { binary, visited = [] } = e.data;
-  const work = binary ? [cacheApp([binary])] : visited.filter((url) => isStatic(url) && !isWasm(url)).map(add);
+  const work = binary ? [cacheApp([binary])] : visited.filter((url) => isOurs(url) && !isWasm(url)).map(add);
   e.waitUntil(Promise.allSettled(work)); // the next visit tries again
 });
 self.addEventListener("fetch", (e) => {
   const r = e.request;
-  if (r.method !== "GET" || r.headers.has("range") || !isStatic(r.url)) return;
+  if (r.mode === "navigate" && !removed) e.waitUntil(removeIfDeleted().catch(() => {})); // an offline visit changes nothing
+  if (removed || r.method !== "GET" || r.headers.has("range") || !isOurs(r.url)) return;
   e.respondWith(isImmutable(r.url) ? cacheFirst(r) : networkFirst(r));
 });
 
 const olderCaches = async () => (await caches.keys()).filter((name) => name.startsWith(OURS) && name !== NAME);
+
+// removeIfDeleted removes the worker and its caches if the owner has deleted this file. A browser would keep both.
+// For a missing file, S3 can answer 403, and some hosts send their home page.
+async function removeIfDeleted() {
+  const { status, redirected, headers } = await fetch(self.location.href, { method: "HEAD", cache: "no-store" });
+  const isPage = status === 200 && !redirected && /html/.test(headers.get("Content-Type"));
+  if (!isPage && ![403, 404, 410].includes(status)) return;
+  removed = true;
+  await self.registration.unregister();
+  for (const name of [NAME, ...await olderCaches()]) await caches.delete(name);
+}
 
 // install also caches the app if the previous version had it, so that an update never ends offline use.
 async function install() {
@@ -62,7 +75,8 @@ async function cacheApp(binaries) {
   await Promise.all(binaries.map((url) => add(BINARIES + url.replace(/.*\//, ""))));
 }
 
-const find = (url, cacheName) => caches.match(keyOf(url), { cacheName, ignoreVary: true });
+// find returns nothing if the browser denies the storage.
+const find = (url, cacheName) => caches.match(keyOf(url), { cacheName, ignoreVary: true }).catch(() => undefined);
 
 // add puts a file into this version's cache unless it is already there.
 async function add(url) {
@@ -77,7 +91,7 @@ async function store(url, response) {
     if (keyOf(response.url) !== keyOf(url)) return; // a login page, for example
     response = new Response(response.body, response); // browsers refuse to navigate to a redirected response
   }
-  await (await caches.open(NAME)).put(keyOf(url), response);
+  if (!removed) await (await caches.open(NAME)).put(keyOf(url), response);
 }
 
 // download does not cache the binary: the page may cancel the request and load the .gz copy instead.
