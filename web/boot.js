@@ -36,37 +36,18 @@
     };
   }
 
-  // A frame sandboxed without allow-same-origin throws at the very name localStorage.
-  // There a stand-in lives as long as the page.
-  for (const name of ["localStorage", "sessionStorage"]) {
-    try {
-      const s = window[name];
-      s.setItem("informerscope.probe", "1");
-      s.removeItem("informerscope.probe");
-    } catch {
-      const kept = new Map();
-      const value = {
-        getItem: (k) => (kept.has(String(k)) ? kept.get(String(k)) : null),
-        setItem: (k, v) => void kept.set(String(k), String(v)),
-        removeItem: (k) => void kept.delete(String(k)),
-        clear: () => kept.clear(),
-        key: (i) => [...kept.keys()][i] ?? null,
-        get length() { return kept.size; },
-      };
-      Object.defineProperty(window, name, { value, configurable: true });
-    }
-  }
+  const address = window.informerscopeAddress, storage = window.informerscopeStorage;
 
   // People type "%" in links without escaping it. One that begins no escape stays a percent sign.
   // These listeners are the first, so both programs read the corrected URL.
   function readable() {
     try {
-      decodeURIComponent(location.hash);
+      decodeURIComponent(address.hash());
     } catch {
-      const fixed = location.hash.replace(/%(?![0-9A-Fa-f]{2})/g, "%25");
+      const fixed = address.hash().replace(/%(?![0-9A-Fa-f]{2})/g, "%25");
       let hash = fixed;
-      try { decodeURIComponent(fixed); } catch { hash = location.hash.replace(/%/g, "%25"); }
-      try { history.replaceState(history.state, "", hash); } catch { location.hash = ""; }
+      try { decodeURIComponent(fixed); } catch { hash = address.hash().replace(/%/g, "%25"); }
+      address.replace(hash);
     }
   }
   readable();
@@ -75,20 +56,17 @@
 
   // A token leaves the address bar, the history and whatever copies the link; so does what a class is
   // joined by. It is this tab's, and is there when the page is loaded again.
-  const hash = new URLSearchParams(location.hash.slice(1));
+  const hash = new URLSearchParams(address.hash().slice(1));
   function pocket(given) {
     const secret = ["token", "class", "lead"].filter((name) => given.has(name));
     if (!secret.length) return false;
-    if (given.has("class")) sessionStorage.removeItem("informerscope.lead"); // of another class
-    for (const name of secret) sessionStorage.setItem("informerscope." + name, given.get(name));
-    const rest = location.hash.slice(1).split("&").filter((p) => !/^(token|class|lead)(=|$)/.test(p)).join("&");
-    try {
-      history.replaceState(history.state, "", rest ? "#" + rest : location.pathname + location.search);
-    } catch { /* a page without an origin keeps it */ }
+    if (given.has("class")) storage.tab.set("informerscope.lead", ""); // of another class
+    for (const name of secret) storage.tab.set("informerscope." + name, given.get(name));
+    address.replace(address.hash().slice(1).split("&").filter((p) => !/^(token|class|lead)(=|$)/.test(p)).join("&"));
     return true;
   }
   pocket(hash);
-  addEventListener("hashchange", () => { if (pocket(new URLSearchParams(location.hash.slice(1)))) location.reload(); }, true);
+  addEventListener("hashchange", () => { if (pocket(new URLSearchParams(address.hash().slice(1)))) location.reload(); }, true);
 
   const root = document.documentElement;
   const theme = hash.get("theme");
@@ -98,8 +76,7 @@
   if (lang && lang !== "auto") root.lang = lang;
   const embed = hash.has("embed") && !["0", "false"].includes(hash.get("embed"));
   if (embed) root.dataset.embed = "";
-  let preferred = navigator.language;
-  try { preferred = localStorage.getItem("informerscope.lang") || preferred; } catch { /* a sandboxed frame has no storage */ }
+  const preferred = storage.local.get("informerscope.lang") || navigator.language;
   const zh = lang && lang !== "auto" ? lang.startsWith("zh") : /^zh/i.test(preferred);
 
   const times = (window.informerscope = { t0, web: WEB, still: 0, fetched: 0, running: 0 });
@@ -118,7 +95,7 @@
       else if (boot && !started) boot.hidden = true;
     },
   }));
-  const lessonsFirst = !programs.onDiagnosis() || !report && sessionStorage.getItem("informerscope.class") !== null;
+  const lessonsFirst = !programs.onDiagnosis() || !report && storage.tab.get("informerscope.class") !== "";
   const safe = (s) => (/^[A-Za-z0-9_-]+$/.test(s) ? s : "");
 
   // Resolved once the first picture is on the screen, or there is none to wait for.

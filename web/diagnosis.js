@@ -24,13 +24,14 @@
 
   /** @type {any} */
   const scope = window;
-  // Batches changes of the URL during a drag, because browsers limit their rate. In ms.
+  const { informerscopeAddress: address, informerscopeStorage: storage } = scope;
+  // Batches changes of the URL during a drag, in ms.
   const LINK_DELAY = 350;
   // How long a browser may need a file that it saves, in ms.
   const SAVE_DELAY = 10000;
   const MEDIA = { phone: "(max-width: 759.98px)", dark: "(prefers-color-scheme: dark)", contrast: "(prefers-contrast: more)", forced: "(forced-colors: active)" };
 
-  const parameters = () => new URLSearchParams(location.hash.slice(1));
+  const parameters = () => new URLSearchParams(address.hash().slice(1));
 
   /** @param {string} url */
   async function get(url) {
@@ -193,13 +194,13 @@
 
     /** Follows the URL. Leaving a page that is loading ends the program. */
     function sync() {
-      if (location.hash !== hash) {
+      if (address.hash() !== hash) {
         visits++;
         laterLink = "";
       }
       writeLater();
       const was = showing;
-      [hash, showing] = [location.hash, page.onDiagnosis()];
+      [hash, showing] = [address.hash(), page.onDiagnosis()];
       if (showing) return void describe().catch(fail);
       if (!was) return;
       root.remove();
@@ -215,14 +216,15 @@
     function writeLink(to, push) {
       laterLink = "";
       // Back to a link with a file would fetch the file again and return here.
-      if (to !== location.hash) history[push && (parameters().get("src") ?? "file") === "file" ? "pushState" : "replaceState"](null, "", to);
-      hash = location.hash;
+      const addsEntry = push && (parameters().get("src") ?? "file") === "file";
+      if (to !== address.hash()) address[addsEntry ? "push" : "replace"](to);
+      hash = address.hash();
       if (page.running()) dispatchEvent(new PopStateEvent("popstate")); // The lessons program reads the URL on this event.
     }
 
     function writeLater() {
       clearTimeout(linkTimer);
-      if (laterLink && location.hash === hash) writeLink(laterLink, false);
+      if (laterLink && address.hash() === hash) writeLink(laterLink, false);
     }
 
     /** @type {Record<string, (effect: Effect, data: Uint8Array<ArrayBuffer>) => void>} */
@@ -251,7 +253,7 @@
       ask({ value, n, stream }) {
         const ask = async () => {
           if (document.hidden) await new Promise((done) => { document.addEventListener("visibilitychange", done, { once: true }); });
-          const headers = { Authorization: "Bearer " + sessionStorage.getItem("informerscope.token") };
+          const headers = { Authorization: "Bearer " + storage.tab.get("informerscope.token") };
           const answer = await fetch("informerscope/v1/" + value, { headers, referrerPolicy: "no-referrer" })
             .then(async (response) => ({ x: response.status, value: await response.text() })).catch(() => ({}));
           tell({ action: "answer", stream, ...answer });
@@ -286,7 +288,7 @@
         ]).then((files) => ({ files }), (error) => ({ value: error.message }));
         tell({ action: "report", draw: true, ...answer }, "call");
       },
-      lang: ({ value }) => localStorage.setItem("informerscope.lang", value),
+      lang: ({ value }) => storage.local.set("informerscope.lang", value),
       lookup: ({ value }) => page.lessons().then((lessons) => lessons.lookup(value)),
       diagram: () => page.lessons().then((lessons) => lessons.open(files[0], "diagram")),
       post: ({ value }) => parent.postMessage(JSON.parse(value), "*"),
@@ -321,7 +323,7 @@
       convert: (/** @type {File} */ file) => inspect("convert", file),
       /** @param {(File | FileSystemEntry)[]} items */
       async open(items) {
-        if (location.hash !== hash) sync();
+        if (address.hash() !== hash) sync();
         await describe();
         [files, fileCount] = [items, fileCount + 1];
         await request({ action: "open-files", x: fileCount });

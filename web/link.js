@@ -4,6 +4,8 @@
 (() => {
   "use strict";
 
+  const address = /** @type {any} */ (window).informerscopeAddress;
+
   // Parameters whose values can contain an encoded "&".
   const FREE_TEXT = /^(z|if|key|src|token)=/;
   // A query string with one of these parameters was meant as the fragment.
@@ -53,7 +55,7 @@
 
   function repair() {
     const url = new URL(location.href);
-    let parts = split(url.hash);
+    let parts = split(address.hash());
     const query = split(url.search);
     if (!parts.some((part) => OPENS_PAGE.test(part)) && query.some((part) => OPENS_PAGE.test(part))) {
       parts = [...query.filter((part) => !HOST_PARAMETER.test(part)), ...parts.filter(Boolean)];
@@ -62,12 +64,10 @@
     // The URL of an iframe comes from markup, not from a sentence.
     if (window.parent === window) parts.push(trimPunctuation(parts.pop() ?? ""));
     url.hash = parts.join("&");
-    if (url.hash === location.hash && url.search === location.search) return;
     try {
-      history.replaceState(history.state, "", url.href);
-    } catch { // A document without an origin may only change its fragment.
-      location.replace(url.hash || "#");
-    }
+      if (url.search !== location.search) history.replaceState(history.state, "", url.href);
+    } catch { /* A document without an origin may only change its fragment. */ }
+    if (url.hash !== address.hash()) address.replace(url.hash);
   }
 
   repair();

@@ -65,13 +65,14 @@
   }
 
   /**
-   * Writes the step into the URL without adding a history entry. Unlike history.replaceState,
-   * location.replace also notifies an app that has just started.
+   * Writes the step into the URL without adding a history entry.
    * @param {number} step
    */
   function saveStep(step) {
-    const others = location.hash.slice(1).split("&").filter((part) => part && !/^(step|part|t)=/.test(part));
-    location.replace("#" + [...others, "step=" + step].join("&"));
+    const address = /** @type {any} */ (window).informerscopeAddress;
+    const others = String(address.hash()).slice(1).split("&").filter((part) => part && !/^(step|part|t)=/.test(part));
+    address.replace("#" + [...others, "step=" + step].join("&"));
+    dispatchEvent(new PopStateEvent("popstate")); // An app that has just started reads the URL on this event.
   }
 
   /**

@@ -41,11 +41,15 @@
     },
   };
 
-  const parameters = () => new URLSearchParams(location.hash.slice(1));
+  const { informerscopeAddress: address, informerscopeStorage: storage } = /** @type {any} */ (window);
+  const parameters = () => new URLSearchParams(address.hash().slice(1));
 
-  /** Returns the language of the link, or else the user's. */
+  /**
+   * Returns the language of the link, or else the user's.
+   * @returns {"en" | "zh"}
+   */
   function language() {
-    const chosen = [parameters().get("lang"), localStorage.getItem("informerscope.lang")].find((lang) => lang === "en" || lang === "zh");
+    const chosen = [parameters().get("lang"), storage.local.get("informerscope.lang")].find((lang) => lang === "en" || lang === "zh");
     return chosen ?? (/^zh/i.test(navigator.language) ? "zh" : "en");
   }
 
@@ -68,7 +72,7 @@
     /** Reports whether the URL names a page of the diagnosis program. */
     function onDiagnosis() {
       const page = parameters().get("p");
-      return boot.report || location.hash === claimed || (page ? page === "controller" || page === "changes" : Boolean(parameters().get("rec")));
+      return boot.report || address.hash() === claimed || (page ? page === "controller" || page === "changes" : Boolean(parameters().get("rec")));
     }
 
     const status = {
@@ -125,10 +129,10 @@
      * @param {unknown} [claim] True if the lessons program takes the URL for a diagnosis page.
      */
     function route(claim) {
-      if (claim === true) claimed = location.hash;
-      const hash = location.hash;
+      if (claim === true) claimed = address.hash();
+      const hash = address.hash();
       if (onDiagnosis()) {
-        host().then((d) => d.sync(), (error) => (hash === location.hash ? status.fail(error, route) : status.clear()));
+        host().then((d) => d.sync(), (error) => (hash === address.hash() ? status.fail(error, route) : status.clear()));
         return;
       }
       status.clear();

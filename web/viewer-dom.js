@@ -183,7 +183,7 @@
       const query = el.getAttribute("value") ?? "";
       if (sent.has(query)) continue;
       sent.add(query);
-      const headers = { Authorization: "Bearer " + sessionStorage.getItem("informerscope.token") };
+      const headers = { Authorization: "Bearer " + /** @type {any} */ (window).informerscopeStorage.tab.get("informerscope.token") };
       fetch(SOURCE_ENDPOINT + "?" + new URLSearchParams({ query }), { headers }).then((response) => response.text()).then(async (answer) => {
         if (await host.send("source", answer)) sent.delete(query);
       }, () => {}); // The viewer shows the function's name instead.

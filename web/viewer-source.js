@@ -15,6 +15,7 @@
    */
   /** @typedef {{ path: string, file: File }} Entry */
 
+  const { informerscopeAddress: address, informerscopeStorage: storage } = /** @type {any} */ (window);
   const ENDPOINT = "informerscope/v1/recording";
   /** @type {RequestInit} */
   const ANONYMOUS = { credentials: "omit", referrerPolicy: "no-referrer" };
@@ -132,9 +133,11 @@
    */
   function retriedBesideHostPage({ status, message }) {
     if (parent === window || !/^https?:/.test(window.name)) return false;
-    const rec = new URLSearchParams(location.hash.slice(1)).get("rec") ?? "", beside = new URL(rec, window.name).href;
+    const rec = new URLSearchParams(address.hash().slice(1)).get("rec") ?? "", beside = new URL(rec, window.name).href;
     if (status < 500 && /[./]/.test(rec) && beside !== new URL(rec, document.baseURI).href) {
-      location.replace(location.hash.replace(/([#&]rec=)[^&]*/, "$1" + encodeURIComponent(beside)));
+      address.replace(address.hash().replace(/([#&]rec=)[^&]*/, "$1" + encodeURIComponent(beside)));
+      dispatchEvent(new PopStateEvent("popstate"));
+      dispatchEvent(new HashChangeEvent("hashchange"));
       return true;
     }
     parent.postMessage({ protocol: "informerscope/1", type: "error", message, status }, "*");
@@ -142,14 +145,46 @@
   }
 
   /**
-   * Follows a recording on the server, which holds each request until it has something new.
+   * Requests the next chunk. A hidden tab holds no request, because a browser has only six connections to a
+   * server for all of its tabs. It waits until it is shown, or polls a server that may have stopped by then.
+   * @param {Sink} sink
+   * @param {URLSearchParams} cursor
+   * @param {{ caughtUp: boolean, transient: boolean }} known Whether the server may hold the request, and whether it stops with its command.
+   * @returns {Promise<Response>}
+   */
+  async function nextChunk(sink, cursor, { caughtUp, transient }) {
+    const headers = { Authorization: "Bearer " + storage.tab.get("informerscope.token") };
+    for (;;) {
+      const request = new AbortController(), abort = () => request.abort();
+      sink.signal.throwIfAborted();
+      if (document.hidden && caughtUp && !transient) {
+        sink.send("paused");
+        await new Promise((done) => { document.addEventListener("visibilitychange", done, { once: true }); });
+        continue;
+      }
+      const holds = caughtUp && !document.hidden;
+      sink.signal.addEventListener("abort", abort);
+      if (holds) document.addEventListener("visibilitychange", abort);
+      try {
+        return await fetch(ENDPOINT + "?" + cursor + (holds ? "" : "&wait=0"), { headers, signal: request.signal });
+      } catch (error) {
+        if (!request.signal.aborted) throw error;
+      } finally {
+        sink.signal.removeEventListener("abort", abort);
+        document.removeEventListener("visibilitychange", abort);
+      }
+    }
+  }
+
+  /**
+   * Follows a recording on the server, which holds a request until it has something new.
    * @param {Sink} sink
    */
   async function server(sink) {
-    const headers = { Authorization: "Bearer " + sessionStorage.getItem("informerscope.token") };
+    const known = { caughtUp: false, transient: false };
     let cursor = new URLSearchParams({ process: sink.process, tail: String(sink.tail) }), loaded = 0;
     for (;;) {
-      const response = await fetch(ENDPOINT + "?" + cursor, { headers, signal: sink.signal });
+      const response = await nextChunk(sink, cursor, known);
       const state = new URLSearchParams(response.headers.get("Informerscope-Recording") ?? "");
       if (response.status >= 500) throw new Error(await response.text());
       if (!state.has("cursor")) return sink.send(response.status === 401 ? "unauthorized" : "unserved");
@@ -157,6 +192,12 @@
       const bytes = new Uint8Array(await response.arrayBuffer()), remaining = Number(state.get("remaining"));
       const total = loaded + bytes.length + remaining;
       if (state.has("replaced")) return sink.send("reload");
+      const isNews = !known.caughtUp || state.has("final") || String(next) !== String(cursor);
+      if (!isNews && document.hidden) {
+        await sleep(LIVE_INTERVAL);
+        continue;
+      }
+      Object.assign(known, { caughtUp: remaining === 0, transient: state.has("transient") });
       if (state.has("skipped")) sink.send("skipped");
       if (cursor.get("segment") && cursor.get("segment") !== next.get("segment")) sink.send("segment");
       sink.send("processes", [next.get("process"), ...state.getAll("process")].join("/"));

@@ -35,7 +35,7 @@ func TestPatchFailsIfEbitengineChanges(t *testing.T) {
 	for _, r := range replacements {
 		refused(r.file, "package", "package ")
 	}
-	for _, e := range idleEdits {
+	for _, e := range loopEdits {
 		refused(frameLoop, e.from, "")
 		refused(frameLoop, e.from, e.from+e.from)
 	}

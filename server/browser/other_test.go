@@ -112,6 +112,22 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.position("step 10 of 10")
 				quiet(w)
 			})
+			part("300 quick steps end at the right URL", func(w *window) {
+				lesson(w, "predict=0&step=5")
+				value[bool](w, quickSteps(300))
+				w.key(arrowRight)
+				w.position("step 6 of 10")
+				// Another script of the page uses up the browser's limit of history writes.
+				value[any](w, `(() => { try { for (let i = 0; i < 2000; i++) history.replaceState(null, "", location.href); } catch {} })()`)
+				w.key(arrowRight)
+				w.position("step 7 of 10")
+				w.wait("location.hash === informerscopeAddress.hash()")
+				url := value[string](w, "location.href")
+				w.open("about:blank")
+				w.open(url)
+				w.position("step 7 of 10")
+				quiet(w)
+			})
 			part("in Chinese, and dark", func(w *window) {
 				lesson(w, "predict=0&step=6&lang=zh&theme=dark")
 				w.headline("a 是 dirty，所以 Done 把它排在 b 后面")

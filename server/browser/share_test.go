@@ -241,7 +241,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 	into("Embed")
 	p.Click("copy-snippet")
 	has(p, "#share [role=status]", "Copied.")
-	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=`+stepID) || !strings.Contains(got, `sandbox="allow-scripts allow-same-origin allow-popups allow-downloads"`) {
+	if got := Eval[string](p, "copied"); !strings.HasPrefix(got, `<iframe src="http://127.0.0.1`) || !strings.Contains(got, `#embed&amp;p=lesson&amp;s=dirty-and-processing&amp;step=`+stepID) || !strings.Contains(got, `sandbox="allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads"`) {
 		t.Errorf("the frame is %s", got)
 	}
 	into("Hugo")

@@ -10,6 +10,7 @@ import (
 	"path"
 	"strings"
 
+	viewerlink "github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -201,7 +202,7 @@ func (s *site) oEmbed(p *lessonPage) string {
 			"version": "1.0", "type": "rich", "title": p.Title, "provider_name": "Informerscope", "provider_url": s.Base,
 			"width": size[0], "height": size[1], "cache_age": 86400,
 			"thumbnail_url": s.address(p.Picture), "thumbnail_width": int(float64(p.Cover.W) * s.Scale), "thumbnail_height": int(float64(p.Cover.H) * s.Scale),
-			"html": fmt.Sprintf(`<iframe src="%s" title="%s" width="%d" height="%d" loading="lazy" sandbox="allow-scripts allow-same-origin allow-popups allow-downloads" allow="fullscreen; clipboard-write" style="border:0;max-width:100%%"></iframe>`,
+			"html": fmt.Sprintf(`<iframe src="%s" title="%s" width="%d" height="%d" loading="lazy" `+viewerlink.Sandbox+` allow="fullscreen; clipboard-write" style="border:0;max-width:100%%"></iframe>`,
 				template.HTMLEscapeString(frame), template.HTMLEscapeString(p.Title), size[0], size[1]),
 		}, "", " ")
 		if err != nil {

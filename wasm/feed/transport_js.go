@@ -5,6 +5,8 @@ import (
 	"strings"
 	"syscall/js"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/app"
 )
 
 // Browser is the Transport of a page: fetch for Get, the API server's own WebSocket watch
@@ -80,16 +82,12 @@ func (b Browser) Watch(path string, opened func(), event func([]byte), closed fu
 
 // Talk implements Transport.
 func (b Browser) Talk(path string, opened func(), event func([]byte), closed func(string)) (send func(string), cancel func()) {
-	base := js.Global().Get("document").Get("baseURI").String()
-	address := js.Global().Get("URL").New(path, base)
-	address.Set("hash", "")
-	address.Set("protocol", strings.Replace(address.Get("protocol").String(), "http", "ws", 1))
-	protocols := []any{}
-	if b.Token != "" {
-		protocols = append(protocols, "base64url.bearer.authorization.k8s.io."+base64.RawURLEncoding.EncodeToString([]byte(b.Token)), "base64.binary.k8s.io")
+	socket, allowed := b.openSocket(path)
+	if !allowed {
+		refusal := time.AfterFunc(0, func() { closed("refused") })
+		return func(string) {}, func() { refusal.Stop() }
 	}
 	over := false
-	var socket js.Value
 	var fns []js.Func
 	var idle *time.Timer
 	finish := func(reason string) {
@@ -109,7 +107,6 @@ func (b Browser) Talk(path string, opened func(), event func([]byte), closed fun
 		fns = append(fns, v)
 		socket.Call("addEventListener", name, v)
 	}
-	socket = js.Global().Get("WebSocket").New(address.Call("toString"), protocols)
 	live := false
 	on("open", func(js.Value) {
 		if live = true; !over {
@@ -152,6 +149,21 @@ func (b Browser) Talk(path string, opened func(), event func([]byte), closed fun
 		}
 	}
 	return send, cancel
+}
+
+// openSocket reports false if the browser throws, as some do under a Content-Security-Policy.
+func (b Browser) openSocket(path string) (socket js.Value, allowed bool) {
+	protocols := []any{}
+	if b.Token != "" {
+		protocols = append(protocols, "base64url.bearer.authorization.k8s.io."+base64.RawURLEncoding.EncodeToString([]byte(b.Token)), "base64.binary.k8s.io")
+	}
+	allowed = app.Try(func() {
+		address := js.Global().Get("URL").New(path, js.Global().Get("document").Get("baseURI"))
+		address.Set("hash", "")
+		address.Set("protocol", strings.Replace(address.Get("protocol").String(), "http", "ws", 1))
+		socket = js.Global().Get("WebSocket").New(address.Call("toString"), protocols)
+	})
+	return socket, allowed
 }
 
 // Stream implements Transport.

@@ -8,7 +8,8 @@ package graph
 //   - body.clientWidth and clientHeight are shadowed by the stage's size, in whole device
 //     pixels, from a ResizeObserver, and a resize event is sent when it changes;
 //   - the canvas takes neither pointer nor focus, so wheel, touch and Tab stay the page's;
-//   - webglcontextlost is stopped on the stage before Ebitengine hears of it;
+//   - webglcontextlost is stopped before Ebitengine hears of it, and a lost canvas leaves the stage;
+//   - navigator.getGamepads, which it calls in every frame and a Permissions-Policy can deny, returns none;
 //   - FPSModeVsyncOffMinimum with one ScheduleFrame a change leaves 0 redraws while idle; that its
 //     loop asks for no frame either, and its clock does not tick, is the build's (build/webapp/patch.go).
 // app.css has the rest: styles of html and body with !important, and no canvas outside a stage.
@@ -19,6 +20,8 @@ import (
 	"syscall/js"
 
 	"github.com/hajimehoshi/ebiten/v2"
+
+	"github.com/informerscope/informerscope/internal/ui/app"
 )
 
 type host struct {
@@ -26,7 +29,6 @@ type host struct {
 	canvas   js.Value
 	stage    js.Value
 	observer js.Value
-	lost     js.Func
 	ratio    float64 // device pixels in a CSS pixel
 	wPx, hPx int     // the canvas, in device pixels
 }
@@ -43,13 +45,14 @@ func newHost(stage js.Value, p *Painter) (*host, error) {
 	canvas.Call("setAttribute", "aria-hidden", "true")
 	canvas.Get("style").Set("pointerEvents", "none")
 
-	h.lost = js.FuncOf(func(_ js.Value, args []js.Value) any {
-		if args[0].Get("target").Equal(h.canvas) {
-			args[0].Call("stopImmediatePropagation")
-			p.lose()
-		}
+	shadow(js.Global().Get("navigator"), "getGamepads", js.Global().Get("Array")) // Array() is an empty list
+
+	const capture = true // runs before Ebitengine's listener
+	canvas.Call("addEventListener", "webglcontextlost", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		args[0].Call("stopImmediatePropagation")
+		p.lose()
 		return nil
-	})
+	}), capture)
 	resized := js.FuncOf(func(js.Value, []js.Value) any {
 		if h.measure() {
 			h.resize()
@@ -75,16 +78,20 @@ func newHost(stage js.Value, p *Painter) (*host, error) {
 func (h *host) move(stage js.Value) {
 	if h.stage.Truthy() {
 		h.observer.Call("unobserve", h.stage)
-		h.stage.Call("removeEventListener", "webglcontextlost", h.lost, true)
 	}
 	h.stage = stage
 	stage.Get("classList").Call("add", "stage") // app.css places the canvas in it
 	stage.Call("appendChild", h.canvas)
-	stage.Call("addEventListener", "webglcontextlost", h.lost, true)
 	h.observer.Call("observe", stage)
 	if h.measure() && h.painter.host != nil {
 		h.resize()
 	}
+}
+
+// remove takes the canvas out of the stage. A browser paints a lost canvas white.
+func (h *host) remove() {
+	h.observer.Call("disconnect")
+	h.canvas.Call("remove")
 }
 
 // watchRatio measures again when the pixel ratio changes, as when a window moves to another
@@ -108,6 +115,9 @@ func (h *host) watchRatio() {
 
 // measure reads the stage's size into the shadowed body size, and says whether it changed.
 func (h *host) measure() bool {
+	if h.painter.lost {
+		return false
+	}
 	rect := h.stage.Call("getBoundingClientRect")
 	ratio := js.Global().Get("devicePixelRatio").Float()
 	if ratio <= 0 {
@@ -133,11 +143,11 @@ func (h *host) body() js.Value { return js.Global().Get("document").Get("body") 
 
 func px(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) + "px" }
 
-func shadow(body js.Value, name string, v float64) {
+func shadow(object js.Value, name string, v any) {
 	desc := js.Global().Get("Object").New()
 	desc.Set("value", v)
 	desc.Set("configurable", true)
-	js.Global().Get("Object").Call("defineProperty", body, name, desc)
+	js.Global().Get("Object").Call("defineProperty", object, name, desc)
 }
 
 // resize tells Ebitengine, which listens on the window and repaints once.
@@ -179,10 +189,14 @@ func (h *host) run() {
 	//lint:ignore SA1019 the one way that gave 0 redraws while idle (measured)
 	ebiten.SetFPSMode(ebiten.FPSModeVsyncOffMinimum)
 	go func() {
-		err := ebiten.RunGameWithOptions(h.painter, &ebiten.RunGameOptions{InitUnfocused: true, ScreenTransparent: true})
+		var err error
+		// A browser can refuse a WebGL context, or take it away in the middle of a call.
+		app.Try(func() {
+			err = ebiten.RunGameWithOptions(h.painter, &ebiten.RunGameOptions{InitUnfocused: true, ScreenTransparent: true})
+		})
 		if err != nil {
 			js.Global().Get("console").Call("warn", "graph: "+err.Error())
-			h.painter.lose()
 		}
+		h.painter.lose()
 	}()
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -33,7 +34,7 @@ type Painter struct {
 var painter *Painter // Ebitengine runs once in a page
 
 // Start hosts Ebitengine in stage and returns its painter; nothing is painted before Show.
-// The error says that the browser has no WebGL 2, or that its context was lost before.
+// The error says that the browser has no WebGL 2, cannot read a canvas, or that its context was lost before.
 // A later call moves the picture to another stage.
 func Start(stage js.Value) (*Painter, error) {
 	if painter != nil {
@@ -44,8 +45,9 @@ func Start(stage js.Value) (*Painter, error) {
 		painter.repaint()
 		return painter, nil
 	}
-	if !hasWebGL() {
-		return nil, errors.New("graph: this browser has no WebGL 2")
+	usable := false
+	if app.Try(func() { usable = hasWebGL() && canReadCanvas() }); !usable {
+		return nil, errors.New("graph: this browser has no WebGL 2, or does not let the page read a canvas")
 	}
 	p := &Painter{stale: true}
 	h, err := newHost(stage, p)
@@ -108,6 +110,7 @@ func (p *Painter) lose() {
 		return
 	}
 	p.lost = true
+	p.host.remove()
 	defer p.stood()
 	for _, f := range p.onEnd {
 		f()
@@ -220,6 +223,23 @@ func hasWebGL() bool {
 	}
 	if ext := gl.Call("getExtension", "WEBGL_lose_context"); ext.Truthy() {
 		ext.Call("loseContext") // gives the context back at once
+	}
+	return true
+}
+
+// canReadCanvas reports whether the page can read back what it has drawn, as the atlas does with its
+// labels. A setting against fingerprinting returns white or random pixels instead.
+func canReadCanvas() bool {
+	const side, tolerance = 8, 8 // some browsers add a little noise
+	ctx := js.Global().Get("document").Call("createElement", "canvas").Call("getContext", "2d", map[string]any{"willReadFrequently": true})
+	ctx.Call("fillRect", 0, 0, side, side/2)
+	rgba := make([]byte, 4*side*side)
+	js.CopyBytesToGo(rgba, ctx.Call("getImageData", 0, 0, side, side).Get("data"))
+	for i := 3; i < len(rgba); i += 4 {
+		isFilled := i < len(rgba)/2
+		if isFilled && rgba[i] < 255-tolerance || !isFilled && rgba[i] > tolerance {
+			return false
+		}
 	}
 	return true
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // The page for teachers: paths, and notes beside lessons. Notes are no part of the program; they are asked
@@ -79,6 +80,11 @@ func (p *Player) Note(id string) (n scenarios.Note, here, lost bool) {
 type Print struct{}
 
 func (Print) do(p *Player) { p.emit(Paper{}) }
+
+// PrintIgnored says that the browser did not start printing.
+type PrintIgnored struct{}
+
+func (PrintIgnored) do(p *Player) { p.say(tell.Message("page.printIgnored"), false) }
 
 // StopHash is the link to a stop of a path; on the page that it opens, what comes next is the path's.
 func StopHash(s scenarios.Stop, of string) Hash {

@@ -5,7 +5,8 @@ import { runInNewContext } from "node:vm";
 
 const source = readFileSync(new URL("../link.js", import.meta.url), "utf8");
 for (const href of argv.slice(2)) {
-  const location = new URL(href), window = {};
+  const location = new URL(href);
+  const window = { informerscopeAddress: { hash: () => location.hash, replace(hash) { location.hash = hash; } } };
   window.parent = window;
   const history = { replaceState: (...args) => { location.href = args[2]; } };
   runInNewContext(source, { URL, window, location, history, addEventListener() {} });

@@ -15,7 +15,7 @@ import (
 // recorderCommands returns the commands that record a controller and read its recordings.
 func recorderCommands(index []byte, app *webApp) []*cobra.Command {
 	live := func(cmd *cobra.Command, dir, listen string) (string, func(), error) {
-		return startViewer(cmd, viewserver.Config{Path: dir, Listen: listen, Index: index, Web: app})
+		return startViewer(cmd, viewserver.Config{Path: dir, Transient: true, Listen: listen, Index: index, Web: app})
 	}
 	commands := analyze.Commands(htmlreport.App{Index: index, Web: app})
 	for _, cmd := range commands {

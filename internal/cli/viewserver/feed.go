@@ -19,12 +19,14 @@ const (
 	maxWait = 4 * time.Minute
 )
 
-// feed serves a recording in chunks. A request waits until there is something new, and nothing runs
+// feed serves a recording in chunks. Unless it has wait=0, a request waits for news, and nothing runs
 // between requests, so a slow browser delays only itself.
 type feed struct {
 	source  *source
 	closing chan struct{} // closed when the recording can no longer grow
 	finish  func()
+	// transient means that the server stops with a command, so a hidden tab cannot catch up later.
+	transient bool
 
 	mu       sync.Mutex
 	active   int       // requests
@@ -38,17 +40,21 @@ func newFeed(path string) *feed {
 }
 
 func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	more := false
-	f.track(1, false)
+	more := true // a tab that is being hidden cancels its request, and may send another
+	f.track(1, more)
 	defer func() { f.track(-1, more) }()
-	c, final, err := f.wait(r.Context(), parseCursor(r.URL.Query()))
+	query, patience := r.URL.Query(), maxWait
+	if query.Get("wait") == "0" {
+		patience = 0
+	}
+	c, final, err := f.wait(r.Context(), parseCursor(query), patience)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
 	more = !final && !c.complete || c.remaining > 0
 	state := url.Values{"cursor": {c.next.String()}, "process": c.processes, "remaining": {strconv.FormatInt(c.remaining, 10)}}
-	for name, set := range map[string]bool{"skipped": c.skipped, "replaced": c.replaced, "final": !more} {
+	for name, set := range map[string]bool{"skipped": c.skipped, "replaced": c.replaced, "final": !more, "transient": f.transient} {
 		if set {
 			state.Set(name, "1")
 		}
@@ -67,15 +73,17 @@ func (f *feed) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(c.data) // the browser notices a short body
 }
 
-// wait returns the next chunk that has news, or an empty one after maxWait.
-func (f *feed) wait(ctx context.Context, at cursor) (c chunk, final bool, err error) {
-	for deadline := time.Now().Add(maxWait); ; {
+// wait returns the next chunk that has news, or an empty one after patience.
+func (f *feed) wait(ctx context.Context, at cursor, patience time.Duration) (c chunk, final bool, err error) {
+	for deadline := time.Now().Add(patience); ; {
 		select {
 		case <-f.closing:
 			final = true
 		default:
 		}
-		if c, err = f.source.read(at); err != nil || final || c.complete || c.next != at || c.replaced || time.Now().After(deadline) {
+		c, err = f.source.read(at)
+		hasNews := final || c.complete || c.next != at || c.replaced
+		if err != nil || hasNews || !time.Now().Before(deadline) {
 			return c, final, err
 		}
 		select {

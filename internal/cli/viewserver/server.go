@@ -40,6 +40,8 @@ type Config struct {
 	Listen string // a loopback HOST:PORT; "" picks a free port
 	Index  []byte
 	Web    fs.FS
+	// Transient says that the server stops when a command ends, without the user asking for it.
+	Transient bool
 	// Changes, if set, serves the "Who changes what" screen instead of Path.
 	Changes func(object int) changes.Summary
 }
@@ -82,6 +84,7 @@ func Start(c Config) (*Server, error) {
 	}
 	page := "/#p=" + screen + "&token=" + token
 	s := &Server{URL: "http://" + address + page, http: app.Server(), feed: newFeed(c.Path)}
+	s.feed.transient = c.Transient
 	api := map[string]http.Handler{endpoint: s.feed, sourceEndpoint: excerpts(c.Source)}
 	if c.Changes != nil && c.Path != "" {
 		api[cutEndpoint] = cuts(c.Path)

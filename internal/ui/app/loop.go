@@ -70,7 +70,7 @@ func (l *Loop) turn() {
 	}
 	l.renderStaleParts()
 	for _, f := range takeAll(&l.mu, &l.deferred) {
-		f()
+		Guard(f)
 	}
 }
 
@@ -82,9 +82,9 @@ func (l *Loop) runQueued() (render bool) {
 			return render
 		}
 		for _, f := range batch {
-			if f() {
-				render = true
-			}
+			changed := true // a handler that the browser interrupts may have changed the state
+			Guard(func() { changed = f() })
+			render = render || changed
 		}
 	}
 }

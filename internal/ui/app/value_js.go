@@ -15,13 +15,16 @@ func Null() Value { return jsValue{js.Null()} }
 func Undefined() Value { return jsValue{js.Undefined()} }
 
 // FuncOf wraps f for JavaScript. f runs at once, outside the [Loop], and must not block.
+// If the browser refuses a call of f, the function returns null.
 func FuncOf(f func(this Value, args []Value) any) Func {
 	fn := js.FuncOf(func(this js.Value, args []js.Value) any {
 		wrapped := make([]Value, len(args))
 		for i, arg := range args {
 			wrapped[i] = jsValue{arg}
 		}
-		return unwrap(f(jsValue{this}, wrapped))
+		var result any
+		Guard(func() { result = f(jsValue{this}, wrapped) })
+		return unwrap(result)
 	})
 	return jsFunc{jsValue{fn.Value}, fn}
 }
@@ -31,6 +34,17 @@ func CopyBytesToGo(dst []byte, src Value) int { return js.CopyBytesToGo(dst, js.
 
 // CopyBytesToJS copies to a Uint8Array and returns the number of bytes copied.
 func CopyBytesToJS(dst Value, src []byte) int { return js.CopyBytesToJS(js.ValueOf(unwrap(dst)), src) }
+
+// refusal reports whether a recovered value comes from the browser.
+func refusal(recovered any) (cause any, ok bool) {
+	switch err := recovered.(type) {
+	case js.Error:
+		return err.Value, true
+	case *js.ValueError:
+		return err.Error(), true
+	}
+	return nil, false
+}
 
 type jsValue struct{ v js.Value }
 

@@ -23,6 +23,8 @@ func CopyBytesToGo([]byte, Value) int { return 0 }
 // CopyBytesToJS copies nothing.
 func CopyBytesToJS(Value, []byte) int { return 0 }
 
+func refusal(any) (cause any, ok bool) { return nil, false }
+
 // empty is every value outside a browser.
 type empty struct{}
 

@@ -129,7 +129,9 @@ func (r *Report) head() string {
 		title = r.Sections[0].Title + " – " + title
 	}
 	quoted, _ := json.Marshal(hash) // a string always encodes, and has no "<" then
-	return "<title>" + html.EscapeString(title) + "</title>\n<script>if (!location.hash) history.replaceState(null, \"\", " + string(quoted) + ");</script>"
+	// A browser refuses the history write in some iframes.
+	script := `if (!location.hash) try { history.replaceState(null, "", ` + string(quoted) + `); } catch { location.hash = ` + string(quoted) + `; }`
+	return "<title>" + html.EscapeString(title) + "</title>\n<script>" + script + "</script>"
 }
 
 // body returns the element that boot.js removes when the app has started.

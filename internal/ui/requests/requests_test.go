@@ -1,7 +1,10 @@
 package requests
 
 import (
+	"reflect"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -9,6 +12,7 @@ import (
 // wire is a server that answers when a test wants it to.
 type wire struct {
 	got       func(int, []byte, string)
+	opened    func()
 	closed    func(string)
 	cancelled int
 	streams   int
@@ -19,8 +23,8 @@ func (w *wire) Get(_ string, done func(int, []byte, string)) func() {
 	return func() { w.cancelled++ }
 }
 
-func (w *wire) Watch(_ string, _ func(), _ func([]byte), closed func(string)) func() {
-	w.closed = closed
+func (w *wire) Watch(_ string, opened func(), _ func([]byte), closed func(string)) func() {
+	w.opened, w.closed = opened, closed
 	return func() { w.cancelled++ }
 }
 
@@ -57,16 +61,54 @@ func TestWhatHasEndedIsNotUnderWay(t *testing.T) {
 		carry(player.Watch{Run: 1, Gen: gen + 1})
 		w.closed("closed")
 	}
-	if len(c) != 0 || said != 200 || w.cancelled != 0 {
-		t.Errorf("after 100 lists and 100 watches that ended: %d under way, %d answers, %d cancelled; want 0, 200, 0", len(c), said, w.cancelled)
+	if len(c.open) != 0 || said != 200 || w.cancelled != 0 {
+		t.Errorf("after 100 lists and 100 watches that ended: %d under way, %d answers, %d cancelled; want 0, 200, 0", len(c.open), said, w.cancelled)
 	}
 	carry(player.Watch{Run: 1, Gen: 7})
 	carry(player.Watch{Run: 1, Gen: 8})
 	carry(player.Watch{Run: 2, Gen: 7})
-	if carry(player.Cancel{Run: 1, Gen: 7}); len(c) != 2 || w.cancelled != 1 {
-		t.Errorf("one of three watches taken back: %d under way, %d cancelled; want 2, 1", len(c), w.cancelled)
+	if carry(player.Cancel{Run: 1, Gen: 7}); len(c.open) != 2 || w.cancelled != 1 {
+		t.Errorf("one of three watches taken back: %d under way, %d cancelled; want 2, 1", len(c.open), w.cancelled)
 	}
-	if carry(player.Cancel{Run: 1}); len(c) != 1 || w.cancelled != 2 {
-		t.Errorf("those of a run taken back: %d under way, %d cancelled; want 1, 2", len(c), w.cancelled)
+	if carry(player.Cancel{Run: 1}); len(c.open) != 1 || w.cancelled != 2 {
+		t.Errorf("those of a run taken back: %d under way, %d cancelled; want 1, 2", len(c.open), w.cancelled)
+	}
+}
+
+func TestAHiddenPageEndsItsWatchAndSaysSoWhenItIsShown(t *testing.T) {
+	for _, c := range []struct {
+		name               string
+		chunked, hiddenAt0 bool
+		hiddenFor          time.Duration
+		ended              bool
+	}{
+		{name: "a short absence", hiddenFor: socketGrace - time.Second},
+		{name: "a long absence", hiddenFor: socketGrace, ended: true},
+		{name: "a chunked watch", chunked: true, ended: true},
+		{name: "a tab that opened in the background", hiddenAt0: true, hiddenFor: socketGrace, ended: true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var s Set
+			var said []player.Msg
+			w := &wire{}
+			s.SetHidden(c.hiddenAt0)
+			s.Carry(player.Watch{Run: 1, Gen: 2, Chunked: c.chunked}, w, func(m player.Msg) { said = append(said, m) })
+			w.opened()
+			s.SetHidden(true)
+			time.Sleep(c.hiddenFor)
+			synctest.Wait()
+			if len(said) != 1 {
+				t.Errorf("%s: the hidden player was told %v, and would open another watch", c.name, said)
+			}
+			s.SetHidden(false)
+			time.Sleep(time.Hour)
+			want := []player.Msg{player.WatchOpened{Run: 1, Gen: 2}}
+			if c.ended {
+				want = append(want, player.WatchClosed{Run: 1, Gen: 2, Reason: "closed"})
+			}
+			if (w.cancelled == 1) != c.ended || !reflect.DeepEqual(said, want) {
+				t.Errorf("%s: %d watches ended, and the player was told %v, want %v", c.name, w.cancelled, said, want)
+			}
+		})
 	}
 }

@@ -47,6 +47,7 @@ type loader struct {
 	stories   stories
 	skipped   bool // older segments were left out
 	caughtUp  bool
+	paused    bool   // a hidden tab has stopped following the recording
 	grew      bool   // data arrived after the stream had caught up
 	problem   string // a message key
 	detail    string
@@ -194,7 +195,10 @@ func (m *Model) updateLoader(msg Msg) (Effect, bool) {
 		if err := m.decoder.EndSegment(); err != nil {
 			m.stop("failed", err.Error())
 		}
+	case "paused":
+		m.paused = true
 	case "current":
+		m.paused = false
 		if m.phase != stopped {
 			m.phase, m.caughtUp = live, true
 		}
@@ -229,7 +233,8 @@ func (m *Model) replay() Effect {
 
 // isPart reports whether the recording has events that were not loaded.
 func (m *Model) isPart() bool {
-	return m.skipped || !m.caughtUp && (m.problem == "full" || m.problem == "disconnected")
+	isBehind := !m.caughtUp || m.paused
+	return m.skipped || isBehind && (m.problem == "full" || m.problem == "disconnected")
 }
 
 // refresh brings the findings and the selection up to date with the data.

@@ -7,7 +7,8 @@ import (
 
 // Sandbox is the attribute of every iframe snippet, and matches the web component's. Without
 // allow-same-origin, the iframe could load the app only from a server that sends Access-Control-Allow-Origin.
-const Sandbox = `sandbox="allow-scripts allow-same-origin allow-popups allow-downloads"`
+// Without allow-popups-to-escape-sandbox, a tab that the iframe opens would stay sandboxed.
+const Sandbox = `sandbox="allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads"`
 
 // Snippets are the ways to put a link into another page.
 type Snippets struct {

@@ -1,0 +1,27 @@
+package page
+
+import (
+	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/wasm/player"
+)
+
+// printDelay is how long the browser has to start printing, in ms.
+const printDelay = 1000
+
+// print opens the print dialog. A sandboxed iframe ignores the call, and so does a tab that it has opened.
+func (p *Page) print() {
+	started := false
+	listener := app.FuncOf(func(app.Value, []app.Value) any {
+		started = true
+		return nil
+	})
+	window().Call("addEventListener", "beforeprint", listener)
+	app.Try(func() { window().Call("print") })
+	soon(func() {
+		window().Call("removeEventListener", "beforeprint", listener)
+		listener.Release()
+		if !started {
+			p.say(player.PrintIgnored{})
+		}
+	}, printDelay)
+}
