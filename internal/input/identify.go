@@ -44,8 +44,8 @@ var signatures = sync.OnceValue(func() []signature {
 		{objectsJSON, re(`^(\[\s*)?\{`)},
 		{plainText, re(`(?m)^(id[:：]|# title\s*$)`)},
 		{objectsYAML, re(`(?m)^((- )?(apiVersion|kind):\s|(items|metadata|object):\s*$)`)},
-		{objectsYAML, re(`^(#.*\n)*---\s*\n(#.*\n)*\{\s`)}, // KYAML
-		{objectsJSON, re(objectLine)},                      // after other text, such as a warning
+		{objectsYAML, re(`^((#|\x60{3}).*\n)*---\s*\n(#.*\n)*\{\s`)}, // KYAML
+		{objectsJSON, re(objectLine)},                                // after other text, such as a warning
 		{"input.metrics", re(`^(# (HELP|TYPE) \w+ |\w+_\w+(\{.*\})? [0-9])`)},
 		{"input.log", re(`^(\[?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4} \d\d:|\d\.\d+e\+09\s|(time|ts|level)=)`)},
 		{"input.table", re(`^((NAME|NAMESPACE|EVENT|LAST SEEN)\s+[A-Z]|Name: {2})`)},

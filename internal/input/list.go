@@ -131,7 +131,8 @@ func (d *document) passObject(item fields, line int) error {
 
 // finish passes on the rest of a document whose fields have been read.
 func (d *document) finish() error {
-	if isList(d.object) {
+	endsBeforeItems := string(d.object["items"]) == "null" && d.object["kind"] == nil // valid in YAML
+	if isList(d.object) && !endsBeforeItems {
 		d.loss.lacksPage = d.object.object("metadata").text("continue") != ""
 		return d.finishList()
 	}

@@ -143,3 +143,15 @@ func TestADumpWithLogsLoadsWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestAPagedWatchThatIsCutAnywhereSaysSo(t *testing.T) {
+	for format, text := range formats(event("ADDED", page("x", pod("a", 1))), event("ADDED", page("", pod("b", 2), pod("c", 3)))) {
+		for end := range len(text) {
+			got := entries(text[:end])
+			isSilent := got == "a" || got == "a b"
+			if isSilent {
+				t.Errorf("%s: got %q and no notice for:\n%s", format, got, text[:end])
+			}
+		}
+	}
+}
