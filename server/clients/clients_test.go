@@ -180,6 +180,7 @@ func TestOthersReadUsAsAnAPIServer(t *testing.T) {
 		create(t, admin, "watched")
 		within(t, "kubectl sees a new pod", func() bool { return strings.Contains(out.String(), "pod/watched") })
 	})
+	t.Run("kubectl's files load whole", func(t *testing.T) { checkKubectlsFiles(t, admin) })
 	t.Run("controller-runtime's cache", func(t *testing.T) {
 		c, err := cache.New(&rest.Config{Host: url, QPS: -1}, cache.Options{})
 		if err != nil {

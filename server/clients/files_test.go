@@ -21,11 +21,6 @@ import (
 	"github.com/informerscope/informerscope/internal/live/watchfile"
 )
 
-func TestKubectlsFilesLoadWhole(t *testing.T) {
-	_, admin := served(t)
-	checkKubectlsFiles(t, admin)
-}
-
 // checkKubectlsFiles reads what kubectl prints for three pages of ConfigMaps. It uses a namespace of its own.
 func checkKubectlsFiles(t *testing.T, admin *kubernetes.Clientset) {
 	const namespace, count, writers = "files", 1200, 8

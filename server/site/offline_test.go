@@ -63,3 +63,15 @@ func TestWorkerChangesOnlyWithTheSite(t *testing.T) {
 		t.Error("a changed app gives the same sw.js, so browsers would not update")
 	}
 }
+
+func TestDeletingOneFileRemovesTheWorker(t *testing.T) {
+	tree := madeSite(t)
+	if tree.Get("index.html.gz") == nil {
+		t.Fatal("the site is not precompressed")
+	}
+	for _, name := range tree.Names() {
+		if strings.HasPrefix(name, worker+".") {
+			t.Errorf("a server can send %s in place of a deleted %s", name, worker)
+		}
+	}
+}

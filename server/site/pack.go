@@ -66,7 +66,8 @@ func (s *site) staysUncompressed(name string) bool {
 	if s.EmbedOnly {
 		return !strings.HasPrefix(name, v1) || strings.HasPrefix(name, s.app+"dist/stills/")
 	}
-	return strings.HasPrefix(name, serveFolder)
+	// A server would still send a copy of the worker after its owner has deleted it.
+	return strings.HasPrefix(name, serveFolder) || name == worker
 }
 
 // compress adds the .br and .gz copies of one file.

@@ -43,6 +43,7 @@ type Cluster struct {
 
 	mu         sync.Mutex
 	state      gate.State
+	warned     string    // the plugin's failure that was logged since the last response
 	heard      time.Time // when the state was last confirmed
 	version    string
 	discovered catalog // only resources that are served

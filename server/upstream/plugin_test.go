@@ -122,6 +122,9 @@ func TestAPluginsFailureIsNotBlamedOnTheServer(t *testing.T) {
 		if err := c.list(t.Context()); err != row.want || !strings.Contains(c.log.String(), row.cause) {
 			t.Errorf("%+v: List() = %v, log: %s", row, err, c.log)
 		}
+		if _ = c.list(t.Context()); strings.Count(c.log.String(), row.cause) != 1 {
+			t.Errorf("%+v: the same failure is logged again: %s", row, c.log)
+		}
 		info, _ := json.Marshal(c.Info(t.Context()))
 		said := string(info) + c.log.String() + atStart.Error()
 		if strings.Contains(said, secret) || strings.Contains(said, "API server") || c.requests.Load() > 0 {

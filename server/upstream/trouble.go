@@ -28,7 +28,9 @@ func (c *Cluster) failed(ctx context.Context, p *gate.Problem, detail error) err
 	}
 	c.heardFrom(p)
 	if failure, ok := errors.AsType[*execplugin.Error](detail); ok {
-		c.log.Warn(failure.Summary, "id", p.ID)
+		if c.isNewWarning(failure.Summary) { // every resource's requests fail alike
+			c.log.Warn(failure.Summary, "id", p.ID)
+		}
 		return p
 	}
 	message := "API server request failed"
@@ -37,6 +39,14 @@ func (c *Cluster) failed(ctx context.Context, p *gate.Problem, detail error) err
 	}
 	c.log.Warn(message, "id", p.ID, "err", oneLine(detail))
 	return p
+}
+
+func (c *Cluster) isNewWarning(text string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	isNew := text != c.warned
+	c.warned = text
+	return isNew
 }
 
 // failedAt is failed for a request that got no usable response. If only the API group in its path is affected,
@@ -85,6 +95,9 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 	serverWorks := p == nil || p.Code < http.StatusInternalServerError || p == gate.ErrTooLarge || errors.Is(p, gate.ErrGroupUnavailable)
 	if !serverWorks {
 		now = gate.State{State: "down", Reason: p.ID, Text: p.Text, Next: p.Next}
+	}
+	if serverWorks {
+		c.warned = ""
 	}
 	c.heard = time.Now()
 	now.Since = c.heard.UTC()

@@ -79,7 +79,7 @@ func (l Live) News() (key string, news Saying) {
 		return say("live.connecting")
 	case l.TooMany > 0:
 		return say("live.tooMany", "n", strconv.Itoa(l.TooMany), "max", strconv.Itoa(l.Most))
-	case !s.FIFO.Synced && s.Refl.Trouble != "" && l.Down != nil:
+	case !s.FIFO.Synced && l.Down != nil:
 		return say("live.noList", "res", l.Resource, "why", l.Down)
 	case !s.FIFO.Synced && s.Refl.Trouble != "":
 		return say("live.refused", "res", l.Resource, "why", strings.TrimRight(text.Visible(s.Refl.Trouble), "."))

@@ -128,6 +128,7 @@ func TestTheNewsIsWhatIsMostInTheWay(t *testing.T) {
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("UpstreamForbidden", "no")}, "live.noList", "**Could not list pods yet.** Informerscope's Kubernetes account cannot read this resource. The account needs the get, list and watch permissions. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: refused, Resource: "pods", Down: Trouble("NewTrouble", "the moon is full")}, "live.noList", "**Could not list pods yet.** Server error: the moon is full. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: quiet, Down: Trouble("UpstreamCredentials", ""), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** The credentials have expired or were rejected. Log in to the cluster again; you do not need to restart anything."},
+		{Live{Ready: true, State: syncing, Resource: "pods", Down: Verbatim("Its group is down.")}, "live.noList", "**Could not list pods yet.** Its group is down. The reflector keeps retrying. You can also choose another resource or namespace."},
 		{Live{Ready: true, State: quiet, Down: Verbatim("It is away."), DownAt: at}, "live.stale", "**Showing stale data from 10:00:00.** It is away."},
 		{Live{Ready: true, State: syncing}, "live.syncing", "**Loading the initial list.** The reflector is watching."},
 		{Live{Ready: true, State: closed}, "live.closed", "**The watch is closed.** The reflector is backing off. The store keeps its cached objects."},

@@ -37,6 +37,8 @@ func TestAWatchOpensFromAFolderOrAnArchive(t *testing.T) {
 	}
 	writeFiles(t, map[string]string{"one/deep/watch.jsonl": watch, "one/pod.json": manifest, "one/log.jsonl": `{"msg":"started"}` + "\n",
 		"bug.zip": archive.String(), "cut.zip": archive.String()[:archive.Len()*2/3], "two/a.jsonl": watch, "two/b.jsonl": watch, "none/pod.json": manifest})
+	list := `{"apiVersion":"v1","kind":"List","items":[{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","resourceVersion":"1"}}]}`
+	writeFiles(t, map[string]string{"dump/a/pods.json": list, "dump/b/pods.json": list})
 	expect(t, map[string]string{
 		"analyze one":                        "0 [fight]",
 		"analyze bug.zip":                    "0 [fight]",
@@ -46,6 +48,7 @@ func TestAWatchOpensFromAFolderOrAnArchive(t *testing.T) {
 		"why one svc/web":                    "1 has no object",
 		"export one -o one/deep/watch.jsonl": "2 is the input",
 		"analyze two":                        "1 There are 2 watches, such as two/a.jsonl and two/b.jsonl",
+		"analyze dump":                       "1 This is a dump with 2 lists of objects. Run informerscope why",
 		"analyze none":                       "1 contains no recording",
 	})
 }

@@ -115,6 +115,9 @@ func (s *Set) chooseWatch(found *result) error {
 	if len(found.segments) > 0 || len(found.watches) == 0 {
 		return nil
 	}
+	if len(found.watches) > 1 && found.isDump() {
+		return notice("dump", "n", strconv.Itoa(len(found.watches)), "first", found.watches[0].Path)
+	}
 	if len(found.watches) > 1 {
 		return notice("watches", "n", strconv.Itoa(len(found.watches)), "first", found.watches[0].Path, "second", found.watches[1].Path)
 	}
