@@ -4,6 +4,8 @@ package analyze
 
 import (
 	"io"
+	"os"
+	"path/filepath"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -19,7 +21,7 @@ func BenchmarkPagedWatchScaling(b *testing.B) {
 	for _, command := range []string{"play", "analyze", "why"} {
 		for _, format := range []string{"json", "yaml"} {
 			b.Run(command+"/"+format, func(b *testing.B) {
-				small, large := synthetic.PagedWatch(format, 5000), synthetic.PagedWatch(format, 50_000)
+				small, large := savePaged(b, format, 5000), savePaged(b, format, 50_000)
 				var smallCPU, largeCPU float64
 				for b.Loop() {
 					smallCPU += meanCPU(b, command, small, 5) / 2
@@ -31,6 +33,16 @@ func BenchmarkPagedWatchScaling(b *testing.B) {
 			})
 		}
 	}
+}
+
+// savePaged returns the path of a watch. Input that stayed in memory would delay garbage collection, and so make
+// the small file cheaper than it is for a user.
+func savePaged(b *testing.B, format string, objects int) string {
+	path := filepath.Join(b.TempDir(), "watch."+format)
+	if err := os.WriteFile(path, []byte(synthetic.PagedWatch(format, objects)), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	return path
 }
 
 // meanCPU returns the seconds of CPU time that one of several runs takes.
@@ -48,10 +60,10 @@ func readPaged(b *testing.B, command, file string) {
 	code, stderr := 0, ""
 	if command == "play" {
 		var errs strings.Builder
-		code = cli.Run(b.Context(), play.Command(), []string{"-"}, strings.NewReader(file), io.Discard, &errs)
+		code = cli.Run(b.Context(), play.Command(), []string{file}, strings.NewReader(""), io.Discard, &errs)
 		stderr = errs.String()
 	} else {
-		code, _, stderr = run(b, file, command, "-")
+		code, _, stderr = run(b, "", command, file)
 	}
 	if code != 0 || strings.Contains(stderr, "damaged") {
 		b.Fatalf("exit %d: %s", code, stderr)
