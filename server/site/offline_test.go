@@ -65,7 +65,9 @@ func TestWorkerChangesOnlyWithTheSite(t *testing.T) {
 }
 
 func TestDeletingOneFileRemovesTheWorker(t *testing.T) {
-	tree := madeSite(t)
+	o := options(t)
+	o.NoPrecompress, o.Only = false, []string{}
+	tree := mustMake(t, o)
 	if tree.Get("index.html.gz") == nil {
 		t.Fatal("the site is not precompressed")
 	}

@@ -74,6 +74,7 @@ var messages = map[string]func(args string) Msg{
 	"anewquiz":   func(string) Msg { return QuizAnew{} },
 	"notes":      func(string) Msg { return LoadNotes{} },
 	"print":      func(string) Msg { return Print{} },
+	"unprinted":  func(string) Msg { return PrintIgnored{} },
 	"find-open":  func(string) Msg { return FindOpen{} },
 	"save":       func(string) Msg { return SaveResult{} },
 	"solve":      func(string) Msg { return Solve{} },
