@@ -127,13 +127,14 @@ func (d *document) readFields(s *jsonStream) error {
 	for {
 		token, err := s.Token()
 		key, more := token.(string)
+		mayBeEvent := d.event == nil && !into.isAPIObject()
 		switch {
 		case err != nil || !more:
 			return err
 		case key == "items" && !isEvent && s.peek() == '[':
 			into[key] = json.RawMessage("[]")
 			err = d.readItems(s)
-		case key == "object" && d.event == nil && !into.isAPIObject() && s.peek() == '{':
+		case key == "object" && mayBeEvent && s.peek() == '{':
 			d.event, d.object, isEvent = into, fields{}, true
 			err = d.readEventObject(s)
 		default:

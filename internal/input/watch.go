@@ -108,7 +108,8 @@ func (w *watchReader) read(f *File) (err error) {
 
 // passLoss adds the damage to the watch itself, so that every report and every copy mentions it.
 func (w *watchReader) passLoss() {
-	if !w.loss.passed && (w.loss.skipped > 0 || w.loss.cut || w.loss.lacksPage) {
+	isDamaged := w.loss.skipped > 0 || w.loss.cut || w.loss.lacksPage
+	if isDamaged && !w.loss.passed {
 		w.loss.passed = true
 		w.each(watchfile.Marked(time.Time{}, watchfile.Mark{Notice: &changes.Notice{Reason: changes.NoticeDamaged}}))
 	}

@@ -56,7 +56,8 @@ func (c *Cluster) failedAt(ctx context.Context, path string, p *gate.Problem, de
 	parts := strings.Split(path, "/") // "", "apis", group, version, ...
 	inGroup := len(parts) >= 4 && parts[1] == "apis"
 	discoveryFailed := len(parts) == 4 && p == gate.ErrUpstream
-	if inGroup && (p == errUnavailable || timedOut || discoveryFailed) && c.responds(ctx) {
+	isUnavailable := p == errUnavailable || timedOut || discoveryFailed
+	if inGroup && isUnavailable && c.responds(ctx) {
 		named := *gate.ErrGroupUnavailable
 		named.Text = fmt.Sprintf("the API group %s/%s is unavailable", parts[2], parts[3])
 		p = &named
@@ -92,7 +93,8 @@ func (c *Cluster) heardFrom(p *gate.Problem) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := gate.State{State: "up"}
-	serverWorks := p == nil || p.Code < http.StatusInternalServerError || p == gate.ErrTooLarge || errors.Is(p, gate.ErrGroupUnavailable)
+	affectsOneResource := p == gate.ErrTooLarge || errors.Is(p, gate.ErrGroupUnavailable)
+	serverWorks := p == nil || p.Code < http.StatusInternalServerError || affectsOneResource
 	if !serverWorks {
 		now = gate.State{State: "down", Reason: p.ID, Text: p.Text, Next: p.Next}
 	}

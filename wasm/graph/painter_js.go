@@ -236,8 +236,11 @@ func canReadCanvas() bool {
 	rgba := make([]byte, 4*side*side)
 	js.CopyBytesToGo(rgba, ctx.Call("getImageData", 0, 0, side, side).Get("data"))
 	for i := 3; i < len(rgba); i += 4 {
-		isFilled := i < len(rgba)/2
-		if isFilled && rgba[i] < 255-tolerance || !isFilled && rgba[i] > tolerance {
+		drawn := 0
+		if i < len(rgba)/2 {
+			drawn = 255
+		}
+		if noise := int(rgba[i]) - drawn; max(noise, -noise) > tolerance {
 			return false
 		}
 	}

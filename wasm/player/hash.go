@@ -16,7 +16,7 @@ import (
 )
 
 // Hash is all the state a link carries. The zero value is the home page in the reader's
-// own language and theme. This file alone reads and writes location.hash.
+// own language and theme. This file alone parses and formats the URL's fragment.
 type Hash struct {
 	Page      string // "home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "live", "trace"
 	Lesson    string // s
