@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -80,7 +81,7 @@ func TestAFormGivesItsCommand(t *testing.T) {
 		p.Update(noon, m)
 	}
 	b := p.Head.Session.Branch()
-	if got, want := inline(b.Commands(0, b.Last())), "+2s AddAfter b 1h30m0s; Add k1; Add k2; Add k3"; got != want {
+	if got, want := playlink.Inline(b.Commands(0, b.Last())), "+2s AddAfter b 1h30m0s; Add k1; Add k2; Add k3"; got != want {
 		t.Errorf("the forms gave %q, want %q", got, want)
 	}
 	if !p.Bad || !strings.Contains(p.Notice(), "Addd") || !strings.Contains(p.Misread(), "Addd") {

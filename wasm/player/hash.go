@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -113,7 +114,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.Informer, h.Controller, h.Program = values["informer"], values["controller"], values["program"]
 	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
 	for line := range strings.SplitSeq(h.If, "\n") {
-		if _, ok := parseFuture(line); !ok {
+		if _, ok := playlink.ParseFuture(line); !ok {
 			h.If = "" // a later line may leave what this one leads to
 			bad("link.future", "if", line, "5:W2 Get; Add b")
 			break

@@ -3,21 +3,12 @@ package player
 import (
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
-
-// A link holds a playground as the commands that lead there: z those of the original, and if
-// those of each other future, a line each, the first line the first future:
-//
-//	5:W2 Get; Add b     leaves the original after its step 5
-//	done:W2 Get         leaves a lesson after the step with that id
-//	1.6:Add c           leaves the first future after step 6
-//	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
-//	*                   the original is shown
 
 // maxShown bounds what is shown of a command in a link, in characters.
 const maxShown = 40
@@ -59,65 +50,43 @@ func (p *Player) carryOut(text string, fork int, either bool) bool {
 	return true
 }
 
-// future is a line of a link's if. Without commands it leads nowhere: the line is empty, or only says
-// that the original is shown.
-type future struct {
-	shown                  bool
-	parent, step, commands string
-}
-
-// parseFuture reads a line of a link's if. Whether there are such a future and such a step is takeFutures's to say.
-func parseFuture(line string) (f future, ok bool) {
-	line, f.shown = strings.CutPrefix(line, "*")
-	where, commands, colon := strings.Cut(line, ":")
-	if !colon {
-		return f, strings.TrimSpace(line) == ""
-	}
-	f.commands = commands
-	var nested bool
-	if f.parent, f.step, nested = strings.Cut(where, "."); !nested {
-		f.parent, f.step = "0", f.parent
-	}
-	return f, strings.Trim(commands, "; \t\r") != ""
-}
-
 // takeFutures brings up the other futures of a link, or of another queue.
 func (p *Player) takeFutures(text string, either bool) {
 	s, show := p.Head.Session, -1
 	for _, line := range strings.Split(text, "\n") {
-		f, ok := parseFuture(line)
+		f, ok := playlink.ParseFuture(line)
 		if !ok {
 			return // Parse has named it
 		}
-		if f.commands == "" {
-			if f.shown {
+		if f.Commands == "" {
+			if f.Shown {
 				show = 0
 			}
 			continue
 		}
-		if f.shown {
+		if f.Shown {
 			show = len(s.Branches())
 		}
-		i, err := strconv.Atoi(f.parent)
+		i, err := strconv.Atoi(f.Parent)
 		if err != nil || i < 0 || i >= len(s.Branches()) {
-			p.say(tell.Message("play.badFuture", "n", visible(f.parent), "of", strconv.Itoa(len(s.Branches())-1)), true)
+			p.say(tell.Message("play.badFuture", "n", visible(f.Parent), "of", strconv.Itoa(len(s.Branches())-1)), true)
 			return
 		}
 		s.Show(i)
-		if p.Head.Base != nil && i == 0 && isStepID(f.step) {
-			n, problems := findStep(p.Head.Base, "if", f.step)
+		if p.Head.Base != nil && i == 0 && isStepID(f.Step) {
+			n, problems := findStep(p.Head.Base, "if", f.Step)
 			if problems != nil {
 				p.reportLink(problems)
 				return
 			}
-			f.step = strconv.Itoa(n)
+			f.Step = strconv.Itoa(n)
 		}
-		at, err := strconv.Atoi(f.step)
+		at, err := strconv.Atoi(f.Step)
 		if err != nil || at < 0 || at > s.Branch().Last() {
-			p.say(tell.Message("play.badIf", "name", tell.Saying(func(tell.Teller) string { return p.BranchName(i) }), "at", visible(f.step), "of", strconv.Itoa(s.Branch().Last())), true)
+			p.say(tell.Message("play.badIf", "name", tell.Saying(func(tell.Teller) string { return p.BranchName(i) }), "at", visible(f.Step), "of", strconv.Itoa(s.Branch().Last())), true)
 			return
 		}
-		if !p.carryOut(f.commands, at, either) {
+		if !p.carryOut(f.Commands, at, either) {
 			return
 		}
 	}
@@ -138,7 +107,7 @@ func (p *Player) futuresOn(queue string) string {
 		if i == 0 {
 			continue
 		}
-		line := strconv.Itoa(b.Step) + ":" + inline(asked(b.Commands(b.Step, b.Last()), queue))
+		line := strconv.Itoa(b.Step) + ":" + playlink.Inline(playlink.Asked(b.Commands(b.Step, b.Last()), queue))
 		if b.Parent > 0 {
 			line = strconv.Itoa(b.Parent) + "." + line
 		}
@@ -162,38 +131,6 @@ func (p *Player) ranked() bool {
 	return false
 }
 
-// asked are the commands of steps as a queue is asked for them.
-func asked(steps [][]sim.Timed, queue string) [][]sim.Timed {
-	for _, step := range steps {
-		for i := range step {
-			step[i].Command = step[i].Command.On(queue)
-		}
-	}
-	return steps
-}
-
-// inline prints commands as links carry them, a step each. Time that passes with nothing
-// after it is a run until then.
-func inline(steps [][]sim.Timed) string {
-	var parts []string
-	for _, step := range steps {
-		var wait time.Duration
-		var end int64
-		for _, t := range step {
-			if t.Verb == "advance" {
-				wait, end = wait+t.After, t.At+int64(t.After)
-				continue
-			}
-			parts = append(parts, sim.Line{Wait: wait, Command: t.Command}.String())
-			wait = 0
-		}
-		if wait > 0 {
-			parts = append(parts, "run t="+time.Duration(end).String())
-		}
-	}
-	return strings.Join(parts, "; ")
-}
-
 // kept is what a playground's link was written from.
 type kept struct {
 	line            *model.Timeline
@@ -213,7 +150,7 @@ func (p *Player) keepPlay(h *Hash) {
 	h.Inline, h.If = "", p.futures()
 	if p.Head.Base == nil {
 		b := s.Branches()[0]
-		h.Inline = inline(b.Commands(0, b.Last()))
+		h.Inline = playlink.Inline(b.Commands(0, b.Last()))
 	}
 	if p.Tools.Lost = len(h.Inline) > maxValue || len(h.If) > maxValue; p.Tools.Lost {
 		h.Inline, h.If = "", ""

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 )
 
 // Step does not skip minutes unasked: it says first what it waits for, and what to do instead.
@@ -100,7 +101,7 @@ func TestALinkKeepsFuturesOfFutures(t *testing.T) {
 			if b.Parent != want.Parent || b.Step != want.Step || b.Name != want.Name || b.Last() != want.Last() || b.World.Now() != want.World.Now() {
 				t.Errorf("future %d of %q leaves %d at %d, has %d steps to %d ns; want %d at %d, %d to %d", i, link, b.Parent, b.Step, b.Last(), b.World.Now(), want.Parent, want.Step, want.Last(), want.World.Now())
 			}
-			if a, b := inline(b.Commands(0, b.Last())), inline(want.Commands(0, want.Last())); a != b {
+			if a, b := playlink.Inline(b.Commands(0, b.Last())), playlink.Inline(want.Commands(0, want.Last())); a != b {
 				t.Errorf("future %d of %q is %q, want %q", i, link, a, b)
 			}
 		}

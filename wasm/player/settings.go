@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -304,7 +305,7 @@ func newSandbox(engine string, s Settings) (*Playhead, error) {
 // such as a call by a worker who is not there, is passed over and returned. A queue without priorities is
 // asked without.
 func replay(s *model.Session, steps [][]sim.Timed) (passed []string) {
-	for part := range strings.SplitSeq(inline(asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
+	for part := range strings.SplitSeq(playlink.Inline(playlink.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
 		if part == "" {
 			continue
 		}

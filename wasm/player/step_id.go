@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -121,9 +122,9 @@ func (p *Player) withStepIDs(h Hash) Hash {
 	}
 	lines := strings.Split(h.If, "\n")
 	for i, line := range lines {
-		f, _ := parseFuture(line)
-		if n, err := strconv.Atoi(f.step); err == nil && f.parent == "0" {
-			lines[i] = strings.Replace(line, f.step+":", cmp.Or(stepID(l, n), f.step)+":", 1)
+		f, _ := playlink.ParseFuture(line)
+		if n, err := strconv.Atoi(f.Step); err == nil && f.Parent == "0" {
+			lines[i] = strings.Replace(line, f.Step+":", cmp.Or(stepID(l, n), f.Step)+":", 1)
 		}
 	}
 	h.If = strings.Join(lines, "\n")

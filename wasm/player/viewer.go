@@ -30,3 +30,12 @@ func viewerParams() []Param {
 		{"object", nil, "The object of the story, such as `deployments.apps/shop/web` or `web`."},
 	}
 }
+
+// ViewerSnippets returns the ways to put a selection of the recording viewer, or of "Who changes what", into another page.
+func (p *Player) ViewerSnippets(to link.Link, title string) link.Snippets {
+	place := link.Place{Page: link.Page, Link: to, Lang: p.Hash.Lang, Theme: p.Hash.Theme}
+	if p.Hash.Page == changesPage {
+		place.Page = changesPage
+	}
+	return place.Snippets(p.env.Base, p.env.Web, title)
+}

@@ -1,0 +1,72 @@
+// Package playlink reads and writes the commands in a link to a playground.
+//
+// A link holds a playground as the commands that lead there: z those of the original, and if
+// those of each other future, a line each, the first line the first future:
+//
+//	5:W2 Get; Add b     leaves the original after its step 5
+//	done:W2 Get         leaves a lesson after the step with that id
+//	1.6:Add c           leaves the first future after step 6
+//	*1.7:W1 Done        the same, and this one is shown; else it is the last line's
+//	*                   the original is shown
+package playlink
+
+import (
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+)
+
+// Future is a line of a link's if. Without commands it leads nowhere: the line is empty, or only says
+// that the original is shown.
+type Future struct {
+	Shown                  bool
+	Parent, Step, Commands string
+}
+
+// ParseFuture reads a line of a link's if. It does not check that the parent and the step exist.
+func ParseFuture(line string) (f Future, ok bool) {
+	line, f.Shown = strings.CutPrefix(line, "*")
+	where, commands, colon := strings.Cut(line, ":")
+	if !colon {
+		return f, strings.TrimSpace(line) == ""
+	}
+	f.Commands = commands
+	var nested bool
+	if f.Parent, f.Step, nested = strings.Cut(where, "."); !nested {
+		f.Parent, f.Step = "0", f.Parent
+	}
+	return f, strings.Trim(commands, "; \t\r") != ""
+}
+
+// Asked are the commands of steps as a queue is asked for them.
+func Asked(steps [][]sim.Timed, queue string) [][]sim.Timed {
+	for _, step := range steps {
+		for i := range step {
+			step[i].Command = step[i].Command.On(queue)
+		}
+	}
+	return steps
+}
+
+// Inline prints commands as links carry them, a step each. Time that passes with nothing
+// after it is a run until then.
+func Inline(steps [][]sim.Timed) string {
+	var parts []string
+	for _, step := range steps {
+		var wait time.Duration
+		var end int64
+		for _, t := range step {
+			if t.Verb == "advance" {
+				wait, end = wait+t.After, t.At+int64(t.After)
+				continue
+			}
+			parts = append(parts, sim.Line{Wait: wait, Command: t.Command}.String())
+			wait = 0
+		}
+		if wait > 0 {
+			parts = append(parts, "run t="+time.Duration(end).String())
+		}
+	}
+	return strings.Join(parts, "; ")
+}
