@@ -24,6 +24,7 @@ func Limits() []Limit {
 		{"request line", kib(maxURI)},
 		{"request headers", kib(maxHeaders)},
 		{"query parameter", kib(maxValue)},
+		{"paths in the parameter fields", n(maxFields)},
 		{"time for a client to read a response", s(answerPatience)},
 		{"time that a watch client may stall", s(writePatience)},
 		{"attendees per class", n(room.MaxFollowers)},

@@ -50,7 +50,8 @@ var parameters = map[string]func(q *Query, value string) *Problem{
 		q.View = v
 		return nil
 	},
-	"limit": func(q *Query, v string) *Problem { return readCount(&q.Limit, v) },
+	"fields": readFields,
+	"limit":  func(q *Query, v string) *Problem { return readCount(&q.Limit, v) },
 	"continue": func(q *Query, v string) *Problem {
 		for _, c := range []byte(v) {
 			if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '=' || c == '.') {
@@ -130,6 +131,8 @@ func (q Query) check() *Problem {
 		return ErrCombination
 	case q.Continue != "" && rv != "" && !isZero(rv):
 		return ErrParameter.seen("continue (%s) cannot be combined with resourceVersion (%s)", quoted(q.Continue), quoted(rv))
+	case q.Fields != "" && q.View != ViewSummary:
+		return ErrParameter.seen("fields is valid only with view=summary")
 	case q.Watch && q.View == ViewCount:
 		return ErrParameter.seen("view=count is valid only on a list, not on a watch")
 	case q.Watch && q.Continue != "":

@@ -102,6 +102,7 @@ type Query struct {
 	SendInitialEvents    *bool
 	TimeoutSeconds       int64
 	View                 string // one of the View constants, or "" for full objects
+	Fields               string // comma-separated paths; ViewSummary adds what they read to each object, as "fields"
 }
 
 // Alternative representations of a response. They are extensions to the Kubernetes API.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/objectpath"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -20,12 +21,20 @@ type snapshot struct {
 	rv      uint64
 	form    Form
 	view    string
+	fields  []objectpath.Path
 	heard   time.Time
 }
 
 func (s snapshot) body() *gate.Body {
 	if s.view == gate.ViewCount {
 		return gate.NewBody(s.count(), s.heard)
+	}
+	if len(s.fields) > 0 { // finding the fields is too slow to do it once more for the size
+		var b listBuffer
+		if s.write(&b) != nil {
+			return gate.NewStreamedBody(s.write, s.heard)
+		}
+		return gate.NewBody(b, s.heard)
 	}
 	size := 256
 	var item []byte
@@ -40,9 +49,20 @@ func (s snapshot) body() *gate.Body {
 	return gate.NewBody(b.Bytes(), s.heard)
 }
 
+// listBuffer is a writer that fails above maxBufferedList.
+type listBuffer []byte
+
+func (b *listBuffer) Write(p []byte) (int, error) {
+	if len(*b)+len(p) > maxBufferedList {
+		return 0, bytes.ErrTooLarge
+	}
+	*b = append(*b, p...)
+	return len(p), nil
+}
+
 func (s snapshot) appendItem(b []byte, o *Object) []byte {
 	if s.view == gate.ViewSummary {
-		return append(b, o.summary...)
+		return o.appendSummary(b, s.fields)
 	}
 	return o.listed(b, s.form)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/informerscope/informerscope/internal/objectpath"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -13,7 +14,7 @@ import (
 const maxLists = 64
 
 // listKey is what makes two requests for a list alike.
-type listKey struct{ namespace, labels, fields, view string }
+type listKey struct{ namespace, labels, fields, view, paths string }
 
 // madeList is a list that is made once.
 type madeList struct {
@@ -55,10 +56,14 @@ func (h *Hub) withSnapshot(ctx context.Context, req gate.Request, use func(snaps
 	case q.Continue != "":
 		return gate.ErrExpired // we gave no token
 	}
+	fields, err := objectpath.ParseList(q.Fields)
+	if err != nil {
+		return gate.ErrParameterValue
+	}
 	if err := f.reach(ctx, q.ResourceVersion); err != nil {
 		return err
 	}
-	key := listKey{req.Namespace, q.LabelSelector, q.FieldSelector, q.View}
+	key := listKey{req.Namespace, q.LabelSelector, q.FieldSelector, q.View, q.Fields}
 	if err := f.hold(ctx); err != nil {
 		return err
 	}
@@ -76,7 +81,7 @@ func (h *Hub) withSnapshot(ctx context.Context, req gate.Request, use func(snaps
 			f.lists[key] = made
 		}
 	}
-	s := snapshot{f.objects, f.rv, f.formFor(req), q.View, f.heard}
+	s := snapshot{f.objects, f.rv, f.formFor(req), q.View, fields, f.heard}
 	f.lent = true
 	f.mu.Unlock()
 	use(s, sel, made)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/objectpath"
 	"github.com/informerscope/informerscope/server/gate"
 )
 
@@ -17,6 +18,7 @@ type stream struct {
 	form      Form
 	bookmarks bool
 	view      string
+	fields    []objectpath.Path
 
 	initial []*Object // still to be sent as ADDED
 	end     string    // of the bookmark that ends them; "" is none
@@ -42,6 +44,10 @@ func (f *feed) watch(ctx context.Context, req gate.Request) (gate.Stream, error)
 	if err != nil {
 		return nil, err
 	}
+	fields, err := objectpath.ParseList(q.Fields)
+	if err != nil {
+		return nil, gate.ErrParameterValue
+	}
 	streaming := q.SendInitialEvents != nil && *q.SendInitialEvents
 	rv := number(q.ResourceVersion)
 	// A version that has not come is from another history, or from us before we were started anew.
@@ -54,7 +60,7 @@ func (f *feed) watch(ctx context.Context, req gate.Request) (gate.Stream, error)
 		return nil, err
 	}
 	defer f.mu.Unlock()
-	s := &stream{feed: f, selection: sel, resource: req.Resource, form: f.formFor(req), view: q.View, bookmarks: q.AllowWatchBookmarks, at: f.last}
+	s := &stream{feed: f, selection: sel, resource: req.Resource, form: f.formFor(req), view: q.View, fields: fields, bookmarks: q.AllowWatchBookmarks, at: f.last}
 	switch {
 	case streaming, q.SendInitialEvents == nil && rv == 0: // which are the same to an API server
 		s.initial, s.end = f.objects, strconv.FormatUint(f.rv, 10)
@@ -123,11 +129,11 @@ func (s *stream) Close() { s.feed.leave() }
 func (s *stream) convert(e *event) (gate.Event, bool) {
 	is, was := e.kind != deleted && s.selection.has(e.now), s.selection.has(e.was)
 	lines := &e.lines
-	switch s.view {
-	case gate.ViewSummary:
-		lines = &e.summaries
-	case gate.ViewTyped:
+	switch {
+	case s.view == gate.ViewTyped, len(s.fields) > 0:
 		lines = new([3]line) // too rare to share between clients
+	case s.view == gate.ViewSummary:
+		lines = &e.summaries
 	}
 	which, kind := &lines[0], added
 	switch {
@@ -151,7 +157,7 @@ func (s *stream) convert(e *event) (gate.Event, bool) {
 // line encodes an event in the stream's view.
 func (s *stream) line(kind string, o, previous *Object) []byte {
 	if s.view == gate.ViewSummary {
-		return summaryLine(kind, o, previous)
+		return summaryLine(kind, o, previous, s.fields)
 	}
 	return eventLine(kind, o, s.form)
 }

@@ -105,7 +105,7 @@ func BenchmarkEvent(b *testing.B) {
 			_ = f.Replace(list, "1")
 			for rv := 2; b.Loop(); rv++ {
 				_ = f.Update(made(fmt.Sprint(rv%100*(n/100)), uint64(rv), padding))
-				summaryLine(modified, f.last.now, f.last.was)
+				summaryLine(modified, f.last.now, f.last.was, nil)
 			}
 		})
 	}
