@@ -32,6 +32,7 @@ const (
 	realFile     = "tools/cache/the_real_fifo.go"
 	informerFile = "tools/cache/shared_informer.go"
 	storeFile    = "tools/cache/thread_safe_store.go"
+	listerFile   = "tools/cache/listers.go"
 	trackFile    = "tools/cache/synctrack/synctrack.go"
 	reflFile     = "tools/cache/reflector.go"
 )
@@ -126,6 +127,12 @@ var origins = []struct {
 	{"index.add", storeFile, 238, "storeIndex.addKeyToIndex"},
 	{"index.delete", storeFile, 246, "storeIndex.deleteKeyFromIndex"},
 	{"index.delete ReplacedAll", storeFile, 402, "threadSafeMap.Replace"},
+	{"index.declare", storeFile, 164, "storeIndex.addIndexers"},
+	{"index.lookup", storeFile, 466, "threadSafeMap.ByIndex"},
+	{"index.lookup keys", storeFile, 484, "threadSafeMap.IndexKeys"},
+	{"index.lookup values", storeFile, 495, "threadSafeMap.ListIndexFuncValues"},
+	{"index.lookup list", listerFile, 70, "ListAllByNamespace"},
+	{"index.lookup scan", listerFile, 40, "ListAll"},
 
 	{"handler.add", informerFile, 1198, "sharedProcessor.addListener"},
 	{"handler.period", informerFile, 990, "determineResyncPeriod"},

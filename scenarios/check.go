@@ -106,7 +106,12 @@ func (w Want) holds(x Expect, s *state.State, calls, api int) (got string, ok bo
 	if !own {
 		value = s.View(w.View, calls, api)
 	}
-	return w.View + "=" + value, w.Holds(value) || w.displayed(s).Holds(value)
+	matches := func(value string) bool { return w.Holds(value) || w.displayed(s).Holds(value) }
+	ok = matches(value)
+	if w.View == "I" && !ok { // an assertion may name the indexes or not, however many there are
+		ok = matches(s.IndexView(len(s.Indexers) < 2))
+	}
+	return w.View + "=" + value, ok
 }
 
 var namespacedKey = regexp.MustCompile(`[^\s\[\]{}()@:"]+/[^\s\[\]{}()@:"]+`)

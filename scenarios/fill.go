@@ -77,8 +77,8 @@ func stands(s *state.State, calls, api int) map[string]string {
 func (l *Lesson) end(it *Item) int {
 	last := it.Calls[len(it.Calls)-1]
 	at := last.Line
-	for at < len(l.lines) && strings.HasPrefix(ascii(trimSpace(l.lines[at]), nil), "|") {
-		at++
+	if yaml := l.yamlLines[at]; yaml != nil {
+		at = yaml[len(yaml)-1]
 	}
 	if it.Line == it.Calls[0].Line { // no group begins above it
 		return at

@@ -44,9 +44,9 @@ var headers = []Header{
 		Fields: []sim.Field{{Name: "worker", Usual: "W3", Must: true}}},
 	{Key: "handlers", Help: "event handlers registered before the informer starts, as name or name=action; the action is enqueue, observe, assert, unwrap or a duration", Example: "h1 slow=3s h3=observe,resync=30s", Many: true,
 		Fields: sim.HandlerFields},
-	{Key: "indexes", Help: "store indexes, each as name=fields, or as one of namespace, name, nodeName and phase", Example: "byNode=.spec.nodeName", Many: true,
+	{Key: "indexes", Help: "store indexes, each as name=PATH, or as one of namespace, name, nodeName and phase", Example: "image=.spec.containers[*].image", Many: true,
 		Fields: sim.IndexFields},
-	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=FIELD or fail=FIELD=VALUE", Example: "drop=.status.phase",
+	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=PATH or fail=PATH=VALUE", Example: "drop=.status.phase",
 		Fields: sim.TransformFields},
 	{Key: "server", Help: "initial objects on the API server, as [namespace/]name@rv/node/uid; rv= raises the server's resourceVersion", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
 		Fields: []sim.Field{

@@ -50,7 +50,7 @@ var held = []View{
 	{"rq", "{a:2}", "failure count per key in the rate limiter"},
 	{"F", "[p1:Added@5]", "FIFO contents; on classic, write p1:[Added@5]"},
 	{"S", "{p1@5}", "objects in the store"},
-	{"I", "{n1:[p1]}", "index entries"},
+	{"I", "{n1:[p1]}", "index entries; to name the index, write byNode=n1:[p1]"},
 	{"pend", "{h1:4}", "pending notifications per handler"},
 	{"heard", "{h1}", "handlers that have synced"},
 	{"resync", "{h1:30s@1m}", "each handler's effective resync period and next resync time"},
@@ -62,6 +62,8 @@ var held = []View{
 	{"api", "[LIST(10)->60]", "API requests in this step"},
 	{"node", "{p1:n1}", "the node of each cached object"},
 	{"panic", "", "the key that caused a panic"},
+	{"found", "{p1 p2}", "the keys or values that the last lookup returned"},
+	{"examined", "2", "the number of objects that the last lookup examined"},
 }
 
 // heldInPriority says what is otherwise in the queue with priorities: it has no dirty set, and none called processing.

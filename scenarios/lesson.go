@@ -64,22 +64,24 @@ type Lesson struct {
 	// Items are the script, as the queue is asked for it: item 0 is the state before the first step and has no calls.
 	Items []Item
 
-	place    string // in the course
-	config   sim.Config
-	program  *script.Program
-	warnings []warning
-	asserted map[int]string                 // line → its assertions, normalized
-	mayBreak []string                       // promises that the lesson breaks on purpose
-	texts    map[string]map[string]string   // lang → id → text
-	gates    map[string]map[string][]string // lang → gate id → options, the right one first
-	whys     map[string]map[string][]string // lang → gate id → why, by option; may be shorter
-	stands   map[string]map[string]standing // lang → id → where it is said
-	order    []string                       // ids of all texts, in order
-	lines    []string                       // of the source, for Update
-	headers  map[string]int                 // header key → its line
-	exercise *Exercise                      // that it belongs to
-	of       *Lesson                        // as it was read, of one that stands on another queue
-	script   []Item                         // as the file has it
+	place     string // in the course
+	config    sim.Config
+	program   *script.Program
+	warnings  []warning
+	fieldUses []fieldUse
+	yamlLines map[int][]int                  // by the line of their command
+	asserted  map[int]string                 // line → its assertions, normalized
+	mayBreak  []string                       // promises that the lesson breaks on purpose
+	texts     map[string]map[string]string   // lang → id → text
+	gates     map[string]map[string][]string // lang → gate id → options, the right one first
+	whys      map[string]map[string][]string // lang → gate id → why, by option; may be shorter
+	stands    map[string]map[string]standing // lang → id → where it is said
+	order     []string                       // ids of all texts, in order
+	lines     []string                       // of the source, for Update
+	headers   map[string]int                 // header key → its line
+	exercise  *Exercise                      // that it belongs to
+	of        *Lesson                        // as it was read, of one that stands on another queue
+	script    []Item                         // as the file has it
 }
 
 // standing is a line of a file.

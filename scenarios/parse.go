@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 // Rule is a kind of line that an .iq file can have.
@@ -27,12 +28,12 @@ var grammar = []Rule{
 	{"step", "[+time] command", "a step: advances the clock by the given time, then runs the command", "Add a"},
 	{"beat", "@id[!] text", "a caption for the step above, with a unique id; ! pauses playback, and **bold** marks the main point", "@queued! **`a` is in the queue.** No worker is processing it yet."},
 	{"said", "@id/engine{,engine} text", "a caption that replaces the one above on the given engines or queues", "@queued/atomic **`a` is in the queue,** and the FIFO is empty."},
-	{"subject", "@@[!] part {, part}", "what the diagram emphasises in the step above: key NAME, metric NAME, server, fifo, store or heap [key], index [value], handler or worker [name], reflector, queue, dirty, processing, adds, read, failures, bucket or error; in a control loop, object Kind [name], watch Kind, cache Kind, handler Kind, channel, queue, worker, write or manager; ! marks a fault", "@@ key a"},
+	{"subject", "@@[!] part {, part}", "what the diagram emphasises in the step above: key NAME, metric NAME, server, fifo, store or heap [key], index [[name=]value], handler or worker [name], reflector, queue, dirty, processing, adds, read, failures, bucket or error; in a control loop, object Kind [name], watch Kind, cache Kind, handler Kind, channel, queue, worker, write or manager; ! marks a fault", "@@ key a"},
 	{"expect", "---- {newline [engine{,engine}: ] field=value {field=value}}", "assertions about the state after the step above, optionally for some engines or queues only; a blank line ends them. field~=value ignores order, * matches any value, 1s..2s is a range and ... matches any items. Three assertions take no value: synced, full (all unlisted fields are empty) and nothing (no handler or API calls)", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
 	{"gate", "? id question => right | wrong {| wrong}", "a question asked before the next step; write the correct answer first (answers are shuffled when shown)", "? who Which worker gets `a`? => W1 | none"},
 	{"why", "?! why {| why}", "an explanation for each answer, in the same order", "?! W1 calls Get first. | W1 is idle."},
 	{"result", "[+time] command => result", "asserts the command's result: a key, a version or blocked", "+2s W1 Get => a"},
-	{"body", "| text", "a line of YAML for the object written above; it is shown in the inspector and does not affect the simulation", "create p1 n1\n| spec:\n|   nodeName: n1"},
+	{"body", "| text", "a line of YAML: the object's fields after create, or a merge patch after update", "create p1 n1\n| spec:\n|   nodeName: n1"},
 	{"group", "step label { {newline step} newline }", "several commands that are shown as one step", "step start and list {\n  start\n  run until list\n}"},
 	{"within", "run until condition within time..time", "asserts how much simulated time the run takes", "run until synced within 0s..1s"},
 	{"spread", "command k{1..3}", "repeats the command for k1, k2 and k3", "Add k{1..3}"},
@@ -63,6 +64,8 @@ type parser struct {
 	wait    time.Duration  // that passes before steps so far
 	x       *Exercise      // that the file is; nil in a lesson
 
+	readsFields bool // an index, the transform or a lookup needs the objects' YAML
+
 	nameChars map[rune]bool // characters used in non-Latin names, which are not converted to ASCII
 }
 
@@ -89,14 +92,16 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	p.l.Items = []Item{{}}
 	p.l.lines = strings.Split(text, "\n")
 	p.l.asserted, p.nameChars = map[int]string{}, map[rune]bool{}
-	declared := declarations(p.l.lines)
+	p.l.yamlLines = map[int][]int{}
+	lines := objectfields.MarkPasted(p.l.lines, isStep)
+	declared := declarations(lines)
 	if declared != nil {
 		if err := p.declare(declared); err != nil {
 			return nil, err
 		}
 	}
 	header := true
-	for i, line := range p.l.lines {
+	for i, line := range lines {
 		p.line, p.text = i+1, strings.TrimRight(line, " \t\r")
 		if i == 0 {
 			p.text = strings.TrimPrefix(p.text, byteOrderMark)
@@ -119,6 +124,9 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 		}
 	}
 	p.l.headers = p.header
+	if err := p.checkFields(); err != nil {
+		return nil, err
+	}
 	return p.l, p.finish()
 }
 
@@ -170,7 +178,9 @@ func (p *parser) bodyLine() error {
 			return p.fail("%q: put an object's YAML below the command that writes it, such as create p1", text)
 		}
 		p.checkBody(text)
-		calls[len(calls)-1].Command.Body += strings.TrimPrefix(strings.TrimPrefix(text, "|"), " ") + "\n"
+		call := &calls[len(calls)-1]
+		p.l.yamlLines[call.Line] = append(p.l.yamlLines[call.Line], p.line)
+		call.Command.Body += strings.TrimPrefix(strings.TrimPrefix(text, "|"), " ") + "\n"
 		return nil
 	case strings.HasPrefix(text, "! "):
 		return p.toggle(strings.Fields(text[2:]))
@@ -251,6 +261,9 @@ func (p *parser) step(text string) (err error) {
 	}
 	if p.wait += line.Wait; int64(p.wait) > sim.MaxTime {
 		return p.fail("simulated time exceeds the limit of 100 years: use shorter waits")
+	}
+	if err := p.useCommand(&line.Command); err != nil {
+		return p.fail("%w", err)
 	}
 	p.checkNode(command, line.Node)
 	c.Wait, c.Command = line.Wait, line.Command

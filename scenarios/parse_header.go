@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 func (p *parser) headerLine() (more bool, err error) {
@@ -98,12 +99,12 @@ func (p *parser) set(key, value string) (err error) {
 		return p.names(key, words, MaxActs, sim.CheckHandler)
 	case "indexes":
 		for i := range words {
-			words[i] = fullIndex(words[i])
+			words[i] = objectfields.ExpandIndex(words[i])
 		}
 		l.config.Indexes = words
-		return p.names(key, words, MaxActs, sim.CheckIndex)
+		return p.names(key, words, MaxActs, p.useIndex)
 	case "transform":
-		if l.config.Transform, err = value, sim.CheckTransform(value); err != nil {
+		if l.config.Transform, err = value, p.useTransform(value); err != nil {
 			return p.fail("%w", sim.Plain(err))
 		}
 	case "sources":

@@ -82,23 +82,6 @@ func (p *parser) orderObjects() (int64, error) {
 	return rv, nil
 }
 
-// indexFields are the fields that an index can use.
-var indexFields = []string{".metadata.namespace", ".metadata.name", ".spec.nodeName", ".status.phase"}
-
-// fullIndex expands the short forms of an index: nodeName, spec.nodeName and byNode=spec.nodeName.
-func fullIndex(spec string) string {
-	name, field, named := strings.Cut(spec, "=")
-	if !named {
-		field = name
-	}
-	for _, path := range indexFields {
-		if path == field || strings.HasSuffix(path, "."+field) {
-			return name + "=" + path
-		}
-	}
-	return spec
-}
-
 // needsInformer reports whether a scenario without controllers cannot run on the workqueue engine.
 func (l *Lesson) needsInformer() bool {
 	used := map[string]bool{}

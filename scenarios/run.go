@@ -124,7 +124,7 @@ func (l *Lesson) Begin(engine string, most uint64) (*Playing, error) {
 	p := &Playing{Run: &Run{Lesson: l, Engine: engine, World: w, Recorder: w.Recorder()}, most: most}
 	for _, c := range l.Server {
 		if err := w.Do(c); err != nil {
-			return p, failure(l.File, l.headers["server"], on, fmt.Errorf("server: %w", sim.Plain(err)))
+			return p, failure(l.File, l.lineOf(err, l.headers["server"]), on, fmt.Errorf("server: %w", sim.Plain(err)))
 		}
 	}
 	p.state = state.New(p.Recorder)
@@ -181,7 +181,7 @@ func (r *Run) call(n int, c *Call, most uint64) error {
 	w, l := r.World, r.Lesson
 	w.Advance(c.Wait)
 	if err := w.Do(c.Command); err != nil {
-		return failure(l.File, c.Line, r.On(), err)
+		return failure(l.File, l.lineOf(err, c.Line), r.On(), err)
 	}
 	if r.Recorder.Len() > most {
 		advice := "shorten the scenario"

@@ -156,8 +156,8 @@ func (p *parser) linesWith(v *script.Variant, code string) (lines []int) {
 	return lines
 }
 
-// SubjectWarnings returns a warning for each @@ line that names a key or an index value that the
-// scenario never has. Unlike Warnings, it may run the scenario.
+// SubjectWarnings returns a warning for each @@ line that names something that the scenario never has, or an index
+// value that exists neither before nor after its step. Unlike Warnings, it may run the scenario.
 func (l *Lesson) SubjectWarnings(lang string) []*Error {
 	if l.program != nil {
 		return nil
@@ -166,7 +166,9 @@ func (l *Lesson) SubjectWarnings(lang string) []*Error {
 	for _, item := range l.Items {
 		for subject := range strings.SplitSeq(strings.TrimPrefix(item.Subject, "!"), ",") {
 			part, _, isNamed := strings.Cut(subject, " ")
-			if isNamed && slices.Contains([]string{"server", "fifo", "store", "index", "key", "heap"}, part) {
+			if isNamed && part == "index" {
+				unseen = append(unseen, warning{item.subjectLine, "entry", subject})
+			} else if isNamed && part != "metric" {
 				unseen = append(unseen, warning{item.subjectLine, "subject", subject})
 			}
 		}
@@ -175,8 +177,11 @@ func (l *Lesson) SubjectWarnings(lang string) []*Error {
 		if len(unseen) == 0 {
 			return nil
 		}
-		_, err := l.On(side.Queue).Play(side.Engine, func(_ int, s *state.State, _, _ int, _ *Run) {
-			unseen = slices.DeleteFunc(unseen, func(w warning) bool { return hasSubject(s, w.word) })
+		_, err := l.On(side.Queue).Play(side.Engine, func(n int, s *state.State, _, _ int, _ *Run) {
+			unseen = slices.DeleteFunc(unseen, func(w warning) bool {
+				isNear := w.line == l.Items[n].subjectLine || w.line == l.Items[min(n+1, len(l.Items)-1)].subjectLine
+				return (isNear || w.kind != "entry") && hasSubject(s, w.word)
+			})
 		})
 		if err != nil {
 			return nil // the later steps are unknown
@@ -190,8 +195,14 @@ func hasSubject(s *state.State, subject string) bool {
 		return true
 	}
 	part, name, _ := strings.Cut(subject, " ")
-	if part == "index" {
-		return slices.ContainsFunc(s.Index, func(p state.Posting) bool { return strings.HasSuffix(p.Name, "="+name) })
+	switch part {
+	case "index":
+		_, found := s.FindEntry(name)
+		return found || slices.ContainsFunc(s.Indexers, func(x state.Indexer) bool { return x.Name == name })
+	case "handler":
+		return slices.ContainsFunc(s.Listeners, func(l state.Listener) bool { return l.Name == name })
+	case "worker":
+		return slices.ContainsFunc(s.Workers, func(w state.Worker) bool { return w.Name == name })
 	}
 	_, found := s.Find(name)
 	return found

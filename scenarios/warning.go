@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,7 +17,11 @@ type warning struct {
 var warningTexts = map[string]string{
 	"finalizers": "{word} has no effect: delete removes the object immediately; to simulate finalizers, declare a controller and use kubectl create Pod p1 finalizers=NAME",
 	"unchecked":  "Go would discard this call's error, but the simulator returns it: check it with if err := …; err != nil, or discard it with _ = …",
-	"subject":    "the subject {word} matches no key or index value in this scenario: check the name",
+	"subject":    "the subject {word} matches no key, handler or worker in this scenario: check the name",
+	"yaml":       "these lines set no fields: {word}",
+	"path":       "a path on this line matches no object: did you mean {word}?",
+	"identity":   "the command overrides the name, namespace or node in the YAML: to keep them, write {word}",
+	"entry":      "the subject {word} matches no index value at this step: check the value, or run until idle first",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }
@@ -31,7 +36,14 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 	var all []*Error
 	for _, w := range warnings {
 		text := explained(lang, w.kind+" warning", warningTexts[w.kind])
-		all = append(all, &Error{File: l.File, Line: w.line, Text: strings.ReplaceAll(text, "{word}", shorten(w.word))})
+		word := shorten(w.word)
+		switch w.kind {
+		case "yaml":
+			word = ErrorText(lang, w.word)
+		case "path", "identity": // a correction is useful only if it is whole
+			word = w.word
+		}
+		all = append(all, failure(l.File, w.line, "", errors.New(strings.ReplaceAll(text, "{word}", word))))
 	}
 	return all
 }

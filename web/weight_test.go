@@ -17,7 +17,7 @@ import (
 
 // The budgets, in bytes.
 const (
-	lessonsBudget   = 3_600_000  // at brotli quality 11
+	lessonsBudget   = 3_800_000  // at brotli quality 11
 	diagnosisBudget = 3_300_000  // at brotli quality 11
 	fileBudget      = 25<<20 - 1 // uncompressed; some static hosts refuse larger files
 	binaryBudget    = 70_000_000 // stripped, with the web app

@@ -281,7 +281,7 @@ func (c *Cluster) Rest(w *Watch) string {
 		r := c.resources[name]
 		fmt.Fprintln(&b, name, r.dropped, r.floor)
 		for _, o := range r.objects {
-			fmt.Fprintln(&b, o.Key(), o.RV, o.UID, o.Node, o.Phase)
+			fmt.Fprintln(&b, o.Key(), o.RV, o.UID, o.Node, o.Phase, o.Content)
 		}
 		for _, e := range r.log {
 			fmt.Fprintln(&b, e.rv, e.ev.Type, e.ev.RV, e.ev.Obj != nil && e.ev.Obj.Phase != "")

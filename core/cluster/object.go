@@ -30,6 +30,10 @@ type Object struct {
 	Fields map[string]string
 	Body   string
 
+	// Content is the compact JSON that the simulator's indexes, transforms and selectors read. If it is
+	// empty, they read a JSON Body. Namespace, Name, UID, RV, Node and Phase take precedence over both.
+	Content string `json:",omitempty"`
+
 	traced struct { // its place in a recorder's object table; a copy of an object has none
 		of  *Object
 		rec *trace.Recorder

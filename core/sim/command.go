@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 // Command is one thing to do, flat so that JSON, a log and a line of text can carry it.
@@ -24,9 +25,9 @@ type Command struct {
 	Node string `json:"node,omitempty"` // its spec.nodeName
 	RV   string `json:"rv,omitempty"`   // resourceVersion to write at
 	UID  string `json:"uid,omitempty"`
-	Body string `json:"body,omitempty"` // YAML of the object, shown by the inspector
+	Body string `json:"body,omitempty"` // YAML: the fields of a new object, or a merge patch
 
-	Text  string  `json:"text,omitempty"`  // script of a worker, knob, condition of run
+	Text  string  `json:"text,omitempty"`  // script of a worker, knob, condition of run, arguments of a lookup, one line of YAML
 	Value float64 `json:"value,omitempty"` // number of a knob
 	Code  int     `json:"code,omitempty"`  // HTTP status of a fault; 0 is none
 
@@ -42,6 +43,17 @@ type meant struct {
 // Object is the API object that the command is about, as far as it says.
 func (c Command) Object() *cluster.Object {
 	return &cluster.Object{Namespace: c.NS, Name: c.Name, UID: c.UID, Node: c.Node, Body: c.Body}
+}
+
+// patch returns o with the node and the fields that the command gives it.
+func (c Command) patch(o cluster.Object) cluster.Object {
+	if c.Text != "" {
+		objectfields.Patch(&o, c.Text, c.Node)
+	}
+	if c.Body != "" || c.Node != o.Node && c.Node != "" {
+		objectfields.Patch(&o, c.Body, c.Node)
+	}
+	return o
 }
 
 // String prints the command in the form that ParseCommand reads.

@@ -105,5 +105,5 @@ func marked(o *cluster.Object) string {
 	if o == nil {
 		return "-"
 	}
-	return " " + o.Key() + "@" + o.RV + " " + o.UID + " " + o.Node + " " + o.Phase
+	return " " + o.Key() + "@" + o.RV + " " + o.UID + " " + o.Node + " " + o.Phase + o.Content
 }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -166,16 +165,16 @@ var HandlerFields = []Field{
 // IndexFields make an index.
 var IndexFields = []Field{
 	{Name: "index", Usual: "byPhase", Must: true},
-	{Name: "path", Before: "=", Joined: true, Of: pathNames, Usual: ".status.phase", Must: true},
+	{Name: "path", Before: "=", Joined: true, Like: pathNames, Usual: ".status.phase", Must: true},
 	{Name: "strict", Joined: true, Of: []string{"!"}},
-	{Name: "path2", Before: ",", Joined: true, Of: pathNames},
+	{Name: "path2", Before: ",", Joined: true, Like: pathNames},
 }
 
 // TransformFields make a transform.
 var TransformFields = []Field{
 	{Name: "keep", Of: []string{"keep"}},
-	{Name: "drop", Before: "drop=", Of: slices.Sorted(maps.Keys(clears))},
-	{Name: "fail", Before: "fail=", Of: pathNames},
+	{Name: "drop", Before: "drop=", Like: []string{".spec.nodeName", ".status.phase", ".metadata.labels"}},
+	{Name: "fail", Before: "fail=", Like: pathNames},
 	{Name: "value", Before: "=", Joined: true, Needs: "fail"},
 }
 
@@ -185,9 +184,10 @@ var objectFields = []Field{
 	{Name: "rv", Kind: ANumber, Before: "@", Joined: true},
 	{Name: "node", Like: []string{"n1", "n2"}},
 	{Name: "uid", Before: "uid="},
+	{Name: "yaml", Before: "| ", Like: []string{"metadata: {labels: {app: web}}", "spec: {containers: [{image: nginx}]}", "status: {phase: Running}"}},
 }
 
-var pathNames = slices.Sorted(maps.Keys(paths))
+var pathNames = []string{".metadata.name", ".metadata.namespace", ".metadata.labels.app", ".spec.containers[*].image", ".spec.nodeName", ".status.phase"}
 
 func statusCodes() (codes []string) {
 	for _, c := range cluster.Statuses() {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 // form is which words follow a verb in the text form, how they are read and how printed.
@@ -156,6 +158,12 @@ var formObject = form{
 	object: true,
 	fields: objectFields,
 	read: func(c *Command, words []string, want func(string) error) error {
+		if bar := slices.Index(words, "|"); bar > 0 && (c.Verb == "create" || c.Verb == "update") {
+			words, c.Text = words[:bar], strings.Join(words[bar+1:], " ")
+			if err := objectfields.CheckYAML(c.Text); err != nil {
+				return err
+			}
+		}
 		if len(words) == 0 {
 			return want("an object, as in " + c.Verb + " p1 n1")
 		}
@@ -194,6 +202,9 @@ var formObject = form{
 		word(c.Node)
 		if c.UID != "" {
 			word("uid=" + c.UID)
+		}
+		if c.Text != "" {
+			word("| " + c.Text)
 		}
 	},
 }

@@ -59,7 +59,7 @@ var own = []string{"reflector", "controller", "resync", "delay", "detector", Mai
 // Reserved says what a name is already, "a verb" or "a built-in actor"; "" is free
 // for a worker or a handler.
 func Reserved(name string) string {
-	if _, ok := verbs[name]; ok {
+	if v := verbs[name]; v != nil && !v.late {
 		return "a verb"
 	}
 	if slices.Contains(own, name) {

@@ -42,8 +42,8 @@ func TestAnIndexFunctionGivesSeveralValuesOrEndsTheProgram(t *testing.T) {
 			}
 		}
 	}
-	for _, bad := range []string{"byNode", "byNode=", "byNode=.spec.nodeName,", "byNode=!", "byNode=.spec.node!"} {
-		if err := CheckIndex(bad); err == nil || !strings.Contains(err.Error(), "expected name=.spec.nodeName") {
+	for _, bad := range []string{"byNode", "byNode=", "byNode=.spec.nodeName,", "byNode=!", "byNode=.spec.node!!"} {
+		if err := CheckIndex(bad); err == nil || !strings.Contains(err.Error(), ".spec.containers[*].image") {
 			t.Errorf("CheckIndex(%q) = %v, want what is wanted", bad, err)
 		}
 	}
@@ -60,7 +60,7 @@ func TestATransformIsReadOrRefused(t *testing.T) {
 		}
 	}
 	for _, bad := range []string{"drop", "drop=", "drop=.metadata.name", "drop=.spec.nodeName=n1", "fail=.spec.nodeName", "fail=n9", "keep=all"} {
-		if err := CheckTransform(bad); err == nil || !strings.Contains(err.Error(), "expected keep, drop=.spec.nodeName or fail=.spec.nodeName=n9") {
+		if err := CheckTransform(bad); err == nil || !strings.Contains(err.Error(), "as in drop=.metadata.managedFields") {
 			t.Errorf("CheckTransform(%q) = %v, want what is wanted", bad, err)
 		}
 	}

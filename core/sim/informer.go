@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 type object = *cluster.Object
@@ -25,6 +26,7 @@ type informer struct {
 	meta     machine.Meta[object]
 	fifo     machine.FIFO[object]
 	index    *machine.Index[object]
+	readers  []objectfields.Index // the indexes, and the paths that the transform tests
 	shared   *machine.Informer[object]
 	handlers []*handler
 	joins    []Command // add-handler and remove-handler that wait for the batch under way
@@ -66,11 +68,7 @@ func (w *World) newInformer(e *machine.Engine, server *cluster.Cluster) error {
 	f.storeTap = w.rec.AddPart("store", "store")
 	f.index = machine.NewIndex(f.storeTap, f.meta)
 	for _, spec := range w.cfg.Indexes {
-		name, read, err := keyOf(spec)
-		if err == nil {
-			err = f.index.AddIndex(name, read)
-		}
-		if err != nil {
+		if err := f.declare(spec); err != nil {
 			return err
 		}
 	}
@@ -321,10 +319,7 @@ func (f *informer) addIndex(spec string) {
 		f.w.result = "stopped"
 		return
 	}
-	name, read, err := keyOf(spec)
-	if err == nil {
-		err = f.index.AddIndex(name, read)
-	}
+	err := f.declare(spec)
 	var failed machine.IndexError
 	switch f.w.result = "added"; {
 	case errors.As(err, &failed): // what is stored goes through it at once

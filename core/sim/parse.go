@@ -71,7 +71,7 @@ func parseCommand(text string) (Command, error) {
 	if words[0] == "resync" && len(words) == 2 && words[1] == "step" {
 		return Command{Verb: "step", Actor: "resync", Times: c.Times}, nil
 	}
-	if _, ok := verbs[words[0]]; !ok && len(words) > 1 {
+	if first := verbs[words[0]]; (first == nil || first.late) && len(words) > 1 {
 		if _, ok := verbs[words[1]]; ok {
 			c.Actor, words = words[0], words[1:]
 		}

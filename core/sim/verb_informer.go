@@ -60,7 +60,7 @@ var informerVerbs = []verb{
 		name: "add-index", form: formText("an index, as in add-index byNode=.spec.nodeName", IndexFields...), informer: true,
 		called: asIndex,
 		help:   "add an index to the store: byNode=.spec.nodeName",
-		allow:  func(_ *World, c Command, _ badly) error { return CheckIndex(c.Text) },
+		allow:  allowsIndex,
 		do:     func(w *World, c Command) error { informerOf(w).addIndex(c.Text); return nil },
 	},
 	{

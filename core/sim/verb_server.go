@@ -23,27 +23,20 @@ var serverVerbs = []verb{
 			return w.allowsWrite(c, bad)
 		},
 		serve: written(func(s *cluster.Cluster, c Command) error {
-			_, err := s.Create(resource, *c.Object())
+			_, err := s.Create(resource, c.patch(*c.Object()))
 			return err
 		}),
 		buttons: []Button{{Group: AtServer, Act: "create", Message: "play.create", When: Missing}},
 	},
 	{
-		name: "update", form: formObject.asking("object", "rv", "node"), server: true, help: "update an object; a second word sets its node", allow: changes,
+		name: "update", form: formObject.asking("object", "rv", "node", "yaml"), server: true, help: "update an object; a second word sets its node", allow: changes,
 		named: "{object} is changed",
 		serve: written(func(s *cluster.Cluster, c Command) error {
 			old, gone := s.Get(resource, c.Object().Key())
 			if gone != nil {
 				return gone
 			}
-			o := *old
-			if c.Node != "" {
-				o.Node = c.Node
-			}
-			if c.Body != "" {
-				o.Body = c.Body
-			}
-			_, err := s.Update(resource, o)
+			_, err := s.Update(resource, c.patch(*old))
 			return err
 		}),
 		buttons: []Button{{Group: AtServer, Act: "update", Message: "play.update", When: Exists}},
@@ -184,7 +177,7 @@ func (w *World) allowsWrite(c Command, bad badly) error {
 	case c.RV != "" && !informerOf(w).server.CanSetRV(trace.Number(c.RV)):
 		return bad("rv %s is not greater than the server's %s: use a greater value or omit it", c.RV, informerOf(w).server.RV())
 	}
-	return nil
+	return informerOf(w).allowsFields(c)
 }
 
 func isVersion(_ *World, c Command, bad badly) error {

@@ -27,6 +27,7 @@ type verb struct {
 	informer bool   // needs an informer
 	queue    string // needs this queue; "" is any
 	server   bool   // needs the API server inside
+	late     bool   // stored scenarios may have a worker or a handler with this name
 	always   bool   // is heard even after a panic has ended the program
 
 	// allow refuses what cannot be done, before anything changes; nil refuses nothing.
@@ -68,7 +69,7 @@ func init() { // not an initializer: what the rows do reads the table
 	for _, subject := range []struct {
 		list []verb
 		at   Group
-	}{{queueVerbs, AtQueue}, {serverVerbs, AtServer}, {informerVerbs, AtInformer}, {actorVerbs, InTime}} {
+	}{{queueVerbs, AtQueue}, {serverVerbs, AtServer}, {informerVerbs, AtInformer}, {lookupVerbs, AtInformer}, {actorVerbs, InTime}} {
 		for i := range subject.list {
 			v := &subject.list[i]
 			if v.at == 0 {

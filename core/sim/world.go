@@ -2,10 +2,8 @@ package sim
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
@@ -30,8 +28,8 @@ type Config struct {
 	// observe, assert (it panics on a DeletedFinalStateUnknown), unwrap (it takes the pod out of one),
 	// or a duration that each call takes. ",resync=25s" behind it is how often this one wants a resync.
 	Handlers []string
-	// Indexes are "byNode=.spec.nodeName"; also .metadata.namespace, .metadata.name and
-	// .status.phase. "byNode=.spec.nodeName!,.metadata.name" has both values of an object, and
+	// Indexes are a name and one of kubectl's paths, such as "image=.spec.containers[*].image".
+	// "byNode=.spec.nodeName!,.metadata.name" has both values of an object, and
 	// fails for one without a node: that ends the program.
 	Indexes []string
 	// Transform is what is done to each object before it is queued: "keep", or "drop=.spec.nodeName"
@@ -108,6 +106,8 @@ type World struct {
 	auto    bool
 	takes   time.Duration // how long a pass of the default script takes
 	fails   float64       // how often it fails
+
+	fieldError error
 
 	inf any // see informerOf; nil in a workqueue world
 
@@ -250,45 +250,4 @@ func (w *World) settle() {
 	if w.after != nil {
 		w.after()
 	}
-}
-
-// paths are the fields of an object that indices and transforms read.
-var paths = map[string]func(*cluster.Object) string{
-	".spec.nodeName":      func(o *cluster.Object) string { return o.Node },
-	".metadata.namespace": func(o *cluster.Object) string { return o.Namespace },
-	".metadata.name":      func(o *cluster.Object) string { return o.Name },
-	".status.phase":       func(o *cluster.Object) string { return o.Phase },
-}
-
-// keyOf reads "byNode=.spec.nodeName" into a name and a function. Of several paths with commas
-// between them it gives all values; one with ! behind it fails for an object without a value.
-func keyOf(spec string) (name string, f machine.IndexFunc[*cluster.Object], err error) {
-	name, list, ok := strings.Cut(spec, "=")
-	all := strings.Split(list, ",")
-	for _, path := range all {
-		if ok && paths[strings.TrimSuffix(path, "!")] == nil {
-			ok = false
-		}
-	}
-	if !ok {
-		return "", nil, fmt.Errorf("sim: index %q: expected name=.spec.nodeName, .metadata.namespace, .metadata.name or .status.phase; separate several fields with commas, and add ! after a required field", spec)
-	}
-	return name, func(o *cluster.Object) (values []string, err error) {
-		for _, path := range all {
-			path, must := strings.CutSuffix(path, "!")
-			switch v := paths[path](o); {
-			case v != "":
-				values = append(values, v)
-			case must:
-				return nil, errors.New("no " + path[strings.LastIndexByte(path, '.')+1:])
-			}
-		}
-		return values, nil
-	}, nil
-}
-
-// CheckIndex says what is wrong with the text of an index.
-func CheckIndex(spec string) error {
-	_, _, err := keyOf(spec)
-	return err
 }

@@ -294,7 +294,17 @@ func (s *State) fifo(e *trace.Event) {
 }
 
 func (s *State) store(e *trace.Event) {
+	if s.Lookup.Seq != 0 && e.Key != 0 {
+		s.Lookup.Outdated = true
+	}
 	switch e.Op {
+	case trace.IndexDeclare:
+		name, path, _ := strings.Cut(s.Text(e.Val), "=")
+		s.indexer(name).Path = path
+	case trace.IndexLookup:
+		s.lookup(e)
+	case trace.IndexResult:
+		s.Lookup.Selector, s.Lookup.Found = s.Text(e.Val), s.rec.Refs(e)
 	case trace.StorePut:
 		s.names.meet(e.Key, s.Text(e.Key))
 		s.Store.put(e.Key, e.Val, e.At)
@@ -311,6 +321,8 @@ func (s *State) store(e *trace.Event) {
 			i = len(s.Index)
 			s.Index = append(s.Index, Posting{Name: name})
 			s.postings.add(name)
+			index, _, _ := strings.Cut(name, "=")
+			s.indexer(index) // not every trace declares its indexes
 		}
 		s.Index[i].Keys = append(s.Index[i].Keys, e.Key)
 	case trace.IndexDel:

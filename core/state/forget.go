@@ -45,6 +45,7 @@ func (s *State) Mark(live *trace.Live) {
 		live.Named(p.Name) // the index has its number
 		live.Text(p.Keys...)
 	}
+	live.List(s.Lookup.Found)
 	note := func(n Note) { live.Text(n.Key); live.Object(n.Object) }
 	for _, l := range s.Listeners {
 		note(l.Hand)

@@ -315,9 +315,9 @@ func Check(view, want string) error {
 	}
 	need := byte('[')
 	switch view {
-	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node":
+	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node", "found":
 		need = '{'
-	case "rv", "synced":
+	case "rv", "synced", "examined":
 		need = 0
 	}
 	if t.open != need && want != "*" {

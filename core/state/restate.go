@@ -177,6 +177,9 @@ func (r restater) store() {
 	if s.StoreRV != "" {
 		r.note(s.At, trace.Event{Op: trace.StoreRV}, s.StoreRV)
 	}
+	for _, x := range s.Indexers {
+		r.note(s.At, trace.Event{Op: trace.IndexDeclare}, x.Name+"="+x.Path)
+	}
 	for _, p := range s.Index {
 		for _, key := range p.Keys {
 			r.note(s.At, trace.Event{Op: trace.IndexAdd, Key: key}, p.Name)

@@ -35,6 +35,8 @@ type State struct {
 	Store     Shelf
 	StoreRV   string
 	Index     []Posting // in the order the postings appeared
+	Indexers  []Indexer // in the order in which they were added
+	Lookup    Lookup    // the latest
 	Listeners []Listener
 	Refl      Reflector
 	Server    Server
@@ -429,6 +431,7 @@ func (s *State) Clone() *State {
 	for i := range c.Index {
 		c.Index[i].Keys = slices.Clone(c.Index[i].Keys)
 	}
+	c.Indexers = slices.Clone(s.Indexers)
 	c.Listeners = slices.Clone(s.Listeners)
 	for i := range c.Listeners {
 		c.Listeners[i].Pending = slices.Clone(c.Listeners[i].Pending)

@@ -11,7 +11,7 @@ import (
 
 // Views are the names of the aspects that View prints, in the order of a full line. heap is
 // what waits, soonest first; array is the same in the order of the binary heap.
-var Views = []string{"q", "d", "p", "heap", "array", "rq", "F", "S", "I", "pend", "heard", "resync", "list", "wire", "rv", "synced", "calls", "api", "node", "panic"}
+var Views = []string{"q", "d", "p", "heap", "array", "rq", "F", "S", "I", "pend", "heard", "resync", "list", "wire", "rv", "synced", "calls", "api", "node", "panic", "found", "examined"}
 
 // View prints one aspect without its name: "[a b]", "{a:W1}", "10". Sets are sorted by
 // text, lines keep their order. calls and api print what happened after the marks that a
@@ -23,6 +23,10 @@ func (s *State) View(name string, callMark, apiMark int) string {
 		return s.queueView(name)
 	case "F", "S", "node", "I", "pend", "heard", "resync", "list", "wire":
 		return s.informerView(name)
+	case "found":
+		return s.foundView()
+	case "examined":
+		return strconv.Itoa(s.Lookup.Examined)
 	case "rv":
 		return s.Refl.RV
 	case "synced":
@@ -149,15 +153,7 @@ func (s *State) informerView(name string) string {
 		}
 		return set(out)
 	case "I":
-		for _, p := range s.Index {
-			var keys []string
-			for _, k := range p.Keys {
-				keys = append(keys, s.Name(k))
-			}
-			_, value, _ := strings.Cut(p.Name, "=")
-			out = append(out, value+":"+list(keys))
-		}
-		return set(out)
+		return s.IndexView(len(s.Indexers) > 1)
 	case "pend":
 		for _, l := range s.Listeners {
 			if !l.Gone && len(l.Pending) > 0 {

@@ -34,6 +34,9 @@ const (
 	CasePage      Case = "page"      // LIST: of a page after the first
 	CaseUpdate    Case = "update"    // API server: the object was there before
 	CaseNothing   Case = "nothing"   // read: not found
+	CaseKeys      Case = "keys"      // lookup: IndexKeys
+	CaseValues    Case = "values"    // lookup: ListIndexFuncValues
+	CaseScan      Case = "scan"      // lookup: a List that tests every object. CaseList starts from the namespace index
 )
 
 // Case is how e ended, as far as its numbers say; see Recorder.Case.
@@ -74,6 +77,19 @@ func (e *Event) Case() Case {
 			return CaseList
 		case e.After&RefusedStream != 0:
 			return CaseStreaming
+		}
+	case IndexLookup:
+		switch noIndex := e.After&LookupNoIndex != 0; {
+		case e.Before == LookupValues:
+			return CaseValues
+		case e.Before == LookupList && noIndex:
+			return CaseScan
+		case e.Before == LookupList:
+			return CaseList
+		case noIndex:
+			return CaseFailed
+		case e.Before == LookupKeys:
+			return CaseKeys
 		}
 	case HandlerPeriod:
 		switch {
@@ -165,6 +181,7 @@ func (e *Event) Left() int64        { return e.A } // FIFOInit: to process
 func (e *Event) Outstanding() int64 { return e.A } // initial adds that the handler has not taken
 func (e *Event) Asked() int64       { return e.A } // HandlerPeriod: the resync period of its wish
 func (e *Event) Period() int64      { return e.B } // HandlerPeriod: and the one it gets; 0 is never
+func (e *Event) Examined() int64    { return e.A } // IndexLookup: objects
 func (e *Event) Drain() bool        { return e.A == 1 }
 func (e *Event) Populated() bool    { return e.B == 1 }
 func (e *Event) Page() int64        { return e.A }      // ReflList: its number; 0 is all in one

@@ -101,6 +101,14 @@ const (
 	Crash   // the program of the informer ends with the panic Val; Key is what it was about
 	Restart // the program begins anew: of what it had in memory nothing is left
 
+	IndexDeclare // the index Val ("name=path") was added
+	// IndexLookup fires when Actor queries the store by the method in Before. Val is "index=value", an index
+	// alone, or empty. It examined A objects and returned B results.
+	IndexLookup
+	// IndexResult follows an IndexLookup with the keys that it returned: list at A, length B in the arena.
+	// Val is its selector.
+	IndexResult
+
 	ops
 )
 
@@ -148,6 +156,17 @@ const (
 	RefusedList   uint8 = 1 << iota // the whole LIST is refused with the object
 	RefusedStream                   // the object is left out of a streaming list
 )
+
+// Methods of IndexLookup, in Before.
+const (
+	LookupByIndex uint8 = 0
+	LookupKeys    uint8 = 1 // IndexKeys
+	LookupValues  uint8 = 2 // ListIndexFuncValues
+	LookupList    uint8 = 4 // a lister's List
+)
+
+// LookupNoIndex, in After of IndexLookup, says that no index answered.
+const LookupNoIndex uint8 = 1
 
 // Notification kinds, in Before of NotePush.
 const (
@@ -247,6 +266,9 @@ var opInfos = [...]Info{
 	StoreTouch:    {Name: "store.touched", Group: GroupStore, Weight: 70, Folds: true, A: "rv", Val: "object", Object: true},
 	IndexAdd:      {Name: "index.add", Group: GroupIndex, Weight: 22, Folds: true, Val: "posting"},
 	IndexDel:      {Name: "index.delete", Group: GroupIndex, Weight: 22, Folds: true, Val: "posting"},
+	IndexDeclare:  {Name: "index.declare", Group: GroupIndex, Weight: 21, Folds: true, Val: "indexer"},
+	IndexLookup:   {Name: "index.lookup", Group: GroupIndex, Weight: 45, Folds: true, A: "examined", B: "count", Val: "posting", Before: "keys values list", After: "noIndex", Cases: []Case{CaseKeys, CaseValues, CaseList, CaseScan, CaseFailed}},
+	IndexResult:   {Name: "index.result", Group: GroupIndex, Weight: 1, Folds: true, A: "list", B: "count", Val: "selector"},
 	HandlerAdd:    {Name: "handler.add", Group: GroupHandler, Weight: 30, Folds: true, A: "outstanding"},
 	HandlerDel:    {Name: "handler.remove", Group: GroupHandler, Weight: 30, Folds: true},
 	HandlerPeriod: {Name: "handler.period", Group: GroupHandler, Weight: 31, Folds: true, A: "asked", B: "period", Cases: []Case{CaseRaised, CaseNever}},
@@ -291,7 +313,7 @@ func (op Op) String() string { return op.info().Name }
 func (op Op) Group() Group { return quick[op].group }
 
 // Lists reports whether op's events have a list in the arena, B entries at A.
-func (op Op) Lists() bool { return op == FIFOReplace || op == ReflPage }
+func (op Op) Lists() bool { return op == FIFOReplace || op == ReflPage || op == IndexResult }
 
 // Bits reports whether Before and After of op's events are membership bits of Key.
 func (op Op) Bits() bool { return quick[op].bits }

@@ -54,7 +54,7 @@ var words = map[string]func(*Event) int64{
 	"outstanding": (*Event).Outstanding, "asked": (*Event).Asked, "period": (*Event).Period, "token": (*Event).Token, "every": (*Event).Every,
 	"drain":     func(e *Event) int64 { return number(e.Drain()) },
 	"populated": func(e *Event) int64 { return number(e.Populated()) },
-	"priority":  (*Event).Priority, "from": (*Event).From,
+	"priority":  (*Event).Priority, "from": (*Event).From, "examined": (*Event).Examined,
 	"page":    (*Event).Page,
 	"initial": func(e *Event) int64 { return number(e.Initial()) },
 	"code":    func(e *Event) int64 { return int64(e.Code()) },

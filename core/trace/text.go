@@ -52,8 +52,11 @@ func (r *Recorder) AppendText(b []byte, e Event) []byte {
 	if e.Op.Lists() {
 		var objects []string
 		for _, ref := range r.Refs(&e) {
-			o := r.Object(ref.Object)
-			objects = append(objects, o.Key+"@"+o.RV)
+			if o := r.Object(ref.Object); e.Op == IndexResult && ref.Object == 0 {
+				objects = append(objects, r.Text(ref.Key))
+			} else {
+				objects = append(objects, o.Key+"@"+o.RV)
+			}
 		}
 		l.field("objects", strings.Join(objects, ","))
 	}

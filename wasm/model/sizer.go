@@ -62,14 +62,10 @@ func (t *Timeline) findChapters(run *scenarios.Run) {
 	if t.IsLoop() || t.rec.Len() > maxSharedEvents {
 		return
 	}
-	var indexes []string
-	if run.World != nil {
-		indexes = run.World.Config().Indexes
-	}
 	for len(t.chapters) < len(run.Steps) {
 		first := len(t.chapters)
 		end := min(len(run.Steps), first+maxSharedSteps)
-		sizer := &pipeline.Sizer{Indexes: indexes, Enlarge: true, Steps: func() []pipeline.Step {
+		sizer := &pipeline.Sizer{Enlarge: true, Steps: func() []pipeline.Step {
 			start := max(0, first-1) // the motion into a chapter starts at the step before it
 			steps := t.diagramSteps(start, end)
 			for i := range steps {

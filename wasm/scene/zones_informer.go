@@ -2,6 +2,7 @@ package scene
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -80,8 +81,18 @@ var storeZone = Zone{
 var indexZone = Zone{
 	Name: "index", Title: "zone.index.none", Groups: []trace.Group{trace.GroupIndex}, code: "Index.join",
 	behind: []Struct{{"tools/cache/thread_safe_store.go", 94, "cache.storeIndex", []Field{
-		{Name: "indices", Type: "Indices", of: noted("I")},
+		{Name: "indexers", Type: "Indexers", of: valued(indexers)},
+		{Name: "indices", Type: "Indices", of: valued(func(s *state.State) string { return s.IndexView(true) })},
 	}, nil}},
+}
+
+// indexers prints the name and the path of each index.
+func indexers(s *state.State) string {
+	var all []string
+	for _, x := range s.Indexers {
+		all = append(all, strings.TrimSuffix(x.Name+"="+x.Path, "="))
+	}
+	return "{" + strings.Join(all, " ") + "}"
 }
 
 var handlersZone = Zone{

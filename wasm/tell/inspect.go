@@ -45,6 +45,15 @@ func (t Teller) Inspect(s *state.State, r Row, at int64) []Entry {
 		if r.Store.Node != "" {
 			say("node", text.Visible(r.Store.Node))
 		}
+		var entries []string
+		for _, p := range s.Index {
+			if slices.Contains(p.Keys, r.ID) {
+				entries = append(entries, text.Visible(p.Name))
+			}
+		}
+		if entries != nil {
+			say("indexes", strings.Join(entries, t.Say("join.list")))
+		}
 	}
 	return out
 }

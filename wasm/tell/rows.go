@@ -1,6 +1,7 @@
 package tell
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -227,17 +228,17 @@ func notes(s *state.State, f func(key trace.ID, inHand bool)) {
 // postings calls f for each value of an index that a key stands under. Its namespace is not
 // said where there are other indices: the key begins with it.
 func postings(s *state.State, f func(keys []trace.ID, value string)) {
-	const namespace = "byNamespace="
-	others := false
+	const namespace = "byNamespace"
+	others := slices.DeleteFunc(slices.Clone(s.Indexers), func(x state.Indexer) bool { return x.Name == namespace })
+	hasOtherEntries := slices.ContainsFunc(s.Index, func(p state.Posting) bool { return !strings.HasPrefix(p.Name, namespace+"=") })
 	for _, p := range s.Index {
-		others = others || !strings.HasPrefix(p.Name, namespace)
-	}
-	for _, p := range s.Index {
-		if others && strings.HasPrefix(p.Name, namespace) {
-			continue
+		switch index, value, _ := strings.Cut(p.Name, "="); {
+		case hasOtherEntries && index == namespace:
+		case len(others) > 1:
+			f(p.Keys, p.Name)
+		default:
+			f(p.Keys, value)
 		}
-		_, value, _ := strings.Cut(p.Name, "=")
-		f(p.Keys, value)
 	}
 }
 

@@ -215,7 +215,7 @@ func (n *Anonymiser) replace(role, s string) string {
 		if name, argument, ok := strings.Cut(s, "("); ok && n.allowed[role][name] {
 			return name + "(" + n.replace("kind", strings.TrimSuffix(argument, ")")) + ")"
 		}
-	case "posting":
+	case "posting", "indexer":
 		index, value, _ := strings.Cut(s, "=")
 		return n.pseudonym(index) + "=" + n.pseudonym(value)
 	case "func":

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/lookup"
 )
 
 // complete continues after a client call. A response without a Reason is a success.
@@ -83,7 +84,8 @@ func (w *worker) read(s *script.Stmt) {
 	switch {
 	case r.Reason != "":
 	case s.Indexed && e.variant.Cache(s.Kind).Index != s.Path:
-		r = apiserver.Response{Reason: NoIndex, Message: "Index with name field:" + s.Path + " does not exist"}
+		r = apiserver.Response{Reason: NoIndex, Message: "Index with name " + fieldIndex(s.Path) + " does not exist"}
+		lookup.Record(f.storeTap, lookup.Query{Index: fieldIndex(s.Path), Value: w.eval(s.X)}, lookup.Result{NoIndex: true})
 	case s.Op == script.List:
 		w.list(s, f, v)
 		record.Outcome = strconv.Itoa(len(v.items))
@@ -135,6 +137,8 @@ func (w *worker) list(s *script.Stmt, f *informer, v *variable) {
 	switch {
 	case f == nil:
 		v.items = w.e.server.List(s.Kind, nil)
+	case s.Indexed:
+		v.items = f.store.AppendUnder(nil, fieldIndex(s.Path), want)
 	case s.Owner == "":
 		v.items = f.store.List()
 	default:
@@ -147,6 +151,7 @@ func (w *worker) list(s *script.Stmt, f *informer, v *variable) {
 	w.auditList(f, v, match)
 	if f != nil {
 		note(f.storeTap, trace.CacheList, "", selector, int64(len(v.items)), trace.Number(f.store.RV()))
+		f.recordList(s, want, selector, v.items)
 	}
 }
 

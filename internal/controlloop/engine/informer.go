@@ -66,6 +66,7 @@ func (e *simulation) informer(kind string) *informer {
 	f.storeTap = e.addPart(f.component, kind+"-store", "store")
 	annotate(f.storeTap, "", "created", 0, 0)
 	f.store = machine.NewIndex(f.storeTap, f.meta)
+	f.addFieldIndex()
 	f.fifo = machine.NewFIFO(e.cfg.Informer, machine.FIFOConfig[object]{Tap: fifoTap, Meta: f.meta, Known: f.store})
 	f.shared = machine.NewInformer(f.meta, f.store, int64(e.cfg.Resync))
 	e.informers = append(e.informers, f)

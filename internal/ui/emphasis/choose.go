@@ -132,6 +132,8 @@ func (s stepState) partOf(e trace.Event) string {
 		return "store"
 	case trace.FIFOTransform, trace.FIFORefuse, trace.FIFOSkip:
 		return "fifo"
+	case trace.IndexLookup:
+		return "lookup"
 	case trace.WorkerRead:
 		return "read"
 	}

@@ -113,6 +113,10 @@ func (all parts) named(name string) (found parts) {
 		}
 		text, _, _ := strings.Cut(pWhich, "#") // keys that print alike are numbered
 		every := which == "" && (what == "handler" || what == "worker")
+		if index, value, _ := strings.Cut(pWhich, "="); what == "index" && which != "" {
+			every = index == which || value == which
+			text = "" // a value has no namespace to leave out
+		}
 		if every || pWhich == which || which != "" && (text == which || strings.HasSuffix(text, "/"+which)) {
 			found = append(found, p)
 		}
@@ -123,7 +127,7 @@ func (all parts) named(name string) (found parts) {
 // around lists where a part would be if the layout had room for it, nearest first.
 var around = map[string][]string{
 	"key": {"queue"}, "worker": {"processing"}, "read": {"store"}, "failures": {"heap"}, "bucket": {"heap"},
-	"dirty": {"queue"}, "adds": {"queue"}, "index": {"store"}, "heap": {"queue"},
+	"dirty": {"queue"}, "adds": {"queue"}, "index": {"store"}, "lookup": {"store"}, "heap": {"queue"},
 }
 
 // nearest returns the parts with a name or, if they are not drawn, the zone that stands for them.

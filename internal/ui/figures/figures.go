@@ -23,7 +23,11 @@ type Figure struct {
 // All lists the figures in the order of a walk-through.
 var All = []Figure{
 	{"indexer", "late-index"},
+	{"indexers", "late-index"},
+	{"index-func", "late-index"},
+	{"by-index", "late-index"},
 	{"lister", "own-write"},
+	{"list-all", "late-index"},
 	{"deltafifo", "two-fifos"},
 	{"deltafifo-replace", "gone-relist"},
 	{"deltafifo-resync", "resync-is-not-relist"},

@@ -134,7 +134,7 @@ func registers(step string) string {
 // indexRefused reports whether an index of that name could not be added: it is there, or the informer has
 // stopped.
 func (d *description) indexRefused(index string) bool {
-	return d.s.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Index, func(p state.Posting) bool { return strings.HasPrefix(p.Name, index+"=") })
+	return d.s.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Indexers, func(x state.Indexer) bool { return x.Name == index })
 }
 
 // call is the text of e.

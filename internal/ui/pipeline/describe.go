@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/indexview"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -32,6 +33,7 @@ type description struct {
 	namespace   string          // left out of every key
 	subjects    map[string]bool // the parts that the step is about
 	pinned      []trace.ID      // the keys that it is about
+	lookup      indexview.Lookup
 	keys        state.Totals
 	limiter     string // the message that names the rate limiter
 	onlyHandler string // as a subject, if the Informer has exactly one

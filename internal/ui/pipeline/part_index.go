@@ -9,25 +9,16 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/indexview"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
 )
-
-// maxValues is how many values of one index are described.
-const maxValues = 12
-
-// index is an index with its first values in alphabetical order, and the values of the subject.
-type index struct {
-	name   string
-	total  int
-	first  []state.Posting
-	pinned []state.Posting
-}
 
 // indexes describes every index with its values and their keys.
 func (d *description) indexes() {
 	p := d.part(IndexPart)
-	all := d.collectIndexes()
+	all := indexview.Collect(d.s, d.lookup.Entry(), d.pinned)
 	if len(all) == 0 {
 		d.unused[IndexPart] = true
 		p.Add(d.title(IndexPart, "zone.index.none"))
@@ -35,14 +26,12 @@ func (d *description) indexes() {
 	}
 	var blocks []flow.Block
 	for _, in := range all {
-		title := d.title(IndexPart, "diagram.index", "name", d.brief(in.name))
-		blocks = append(blocks, flow.Func(separate), title, d.indexValues(in))
+		blocks = append(blocks, flow.Func(separate), d.indexTitle(in), d.indexValues(in))
 	}
 	whole := flow.Named("", blocks[1:]...)
 	count := &flow.Text{Runs: rich(d.style.Count("diagram.indexes", len(all))), ID: flow.MorePrefix + IndexPart}
-	found := d.lookup()
 	p.Add(flow.Func(func(f *flow.Flow) {
-		if f.Level == layout.Count && len(all) > 2 && found.Name == "" {
+		if f.Level == layout.Count && len(all) > 2 && d.lookup.Entry() == "" {
 			count.Set(f)
 			f.Hidden += 2 * len(all)
 			return
@@ -53,10 +42,8 @@ func (d *description) indexes() {
 		f.Ask(90, 130, 0) // a value beside its count
 		whole.Set(f)
 	}))
-	if name, value, ok := strings.Cut(found.Name, "="); ok {
-		call := "`ByIndex(\"" + d.brief(name) + "\", \"" + d.brief(value) + "\")`"
-		result := &flow.Text{Runs: rich(call + d.say("stage.index.find", "n", draw.Number(len(found.Keys))))}
-		p.Add(flow.From(layout.OneLine, flow.Named("", flow.Func(separate), result)))
+	if d.lookup.Shown && !d.lookup.NoIndex {
+		p.Add(d.lookupLine())
 	}
 }
 
@@ -68,109 +55,76 @@ func separate(f *flow.Flow) {
 	f.Break()
 }
 
-// lookup returns the index value that the step is about, or the zero value.
-func (d *description) lookup() state.Posting {
-	if !strings.Contains(d.Subject, "index ") {
-		return state.Posting{}
+// indexTitle returns the name of an index and its path. Only the Indexer's own diagram, and an empty index, give
+// the path more room than the title's line.
+func (d *description) indexTitle(in indexview.Index) flow.Block {
+	title := d.title(IndexPart, "diagram.index", "name", d.brief(in.Name))
+	if in.Path == "" {
+		return title
 	}
-	for _, p := range d.s.Index {
-		if _, value, _ := strings.Cut(p.Name, "="); d.names("index " + value) {
-			return p
-		}
+	path := draw.Inked(text.Visible(in.Path), draw.Text2)
+	if d.v.Plan != Store && !d.matchesNothing(in) {
+		title.Gloss = []draw.Run{draw.Regular("  "), path}
+		return title
 	}
-	return state.Posting{}
+	title.Gloss = nil
+	return flow.Named("", title, flow.Essential(&flow.Text{Runs: []draw.Run{path}, Inline: true}))
 }
 
-func (d *description) collectIndexes() (all []*index) {
-	byName := func(a, b state.Posting) int { return strings.Compare(a.Name, b.Name) }
-	named := func(name string) *index {
-		for _, in := range all {
-			if in.name == name {
-				return in
-			}
-		}
-		all = append(all, &index{name: name})
-		return all[len(all)-1]
-	}
-	for _, name := range d.v.Sizer.Indexes {
-		name, _, _ = strings.Cut(name, "=")
-		named(name)
-	}
-	declared := len(all)
-	found := d.lookup()
-	for _, p := range d.s.Index {
-		name, _, _ := strings.Cut(p.Name, "=")
-		in := named(name)
-		in.total++
-		hasSubject := slices.ContainsFunc(d.pinned, func(key trace.ID) bool { return slices.Contains(p.Keys, key) })
-		if p.Name == found.Name || hasSubject && len(in.pinned) < len(d.pinned) {
-			in.pinned = append(in.pinned, p)
-		} else if len(in.first) < maxValues || p.Name < in.first[maxValues-1].Name {
-			at, _ := slices.BinarySearchFunc(in.first, p, byName)
-			in.first = slices.Insert(in.first, at, p)
-			in.first = in.first[:min(len(in.first), maxValues)]
-		}
-	}
-	for _, in := range all {
-		in.first = append(in.first, in.pinned...)
-		slices.SortFunc(in.first, byName)
-	}
-	slices.SortFunc(all[declared:], func(a, b *index) int { return strings.Compare(a.name, b.name) })
-	return all
+func (d *description) matchesNothing(in indexview.Index) bool {
+	return in.Total == 0 && len(d.s.Store.Items) > 0 && !d.ended()
 }
 
-func (d *description) indexValues(in *index) flow.Block {
-	deleted, lastKey := d.deletedValue(in.name)
-	if in.total == 0 && deleted == "" {
+// lookupLine returns the step's lookup with its outcome.
+func (d *description) lookupLine() flow.Block {
+	call := &flow.Text{Runs: rich("`" + d.lookup.Call(d.brief) + "`")}
+	outcome := &flow.Text{Runs: rich(d.lookup.Outcome(d.say)), Inline: true}
+	line := flow.Named("lookup", flow.Func(separate), call, outcome)
+	if d.lookup.Called {
+		return line
+	}
+	return flow.From(layout.OneLine, line)
+}
+
+func (d *description) indexValues(in indexview.Index) flow.Block {
+	deleted, lastKey := indexview.Deleted(d.s, d.events, in.Name)
+	if in.Total == 0 && deleted == "" {
+		if d.matchesNothing(in) {
+			return d.text("diagram.index.unmatched")
+		}
 		return d.text("stage.index.empty")
 	}
-	group := &flow.Group{Total: in.total, Unit: "diagram.values", OneOfMany: true}
+	group := &flow.Group{Total: in.Total, Unit: "diagram.values", OneOfMany: true}
 	perValue := MaxNamed
 	if len(d.s.Store.Items) > MaxNamed {
 		perValue = 0 // a count says more than two of many names
 	}
-	found := d.lookup()
-	isAboutOneObject := d.subjects[StorePart] && !d.names(StorePart)
+	isAboutOneObject := d.subjects[StorePart] && !d.names(StorePart) && !d.lookup.Called
 	var labels []*flow.Text
-	for _, p := range in.first {
+	for _, p := range in.Entries {
 		_, value, _ := strings.Cut(p.Name, "=")
-		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(draw.Plain(value), `""`))}}
+		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(text.Visible(value), `""`))}}
+		label.Lit = p.Name == d.lookup.Entry() || in.Name == d.lookup.Index && slices.Contains(d.lookup.Values, value)
 		keys := &flow.List{Total: len(p.Keys), Unit: "diagram.keys", Beside: true, Squares: draw.Soft}
 		for _, i := range d.firstAndPinned(perValue, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
 			c := d.card("tag:"+p.Name+":"+d.s.Text(p.Keys[i]), p.Keys[i])
-			if p.Name == found.Name || c.Pinned && isAboutOneObject {
+			if p.Name == d.lookup.Entry() || c.Pinned && isAboutOneObject {
 				c.Fill = draw.Lit
 			}
 			keys.Cards = append(keys.Cards, c)
 		}
 		labels = append(labels, label)
-		pinned := slices.ContainsFunc(in.pinned, func(other state.Posting) bool { return other.Name == p.Name })
-		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+value, label, keys), Pinned: pinned})
+		pinned := slices.ContainsFunc(in.Pinned, func(other state.Posting) bool { return other.Name == p.Name })
+		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+p.Name, label, keys), Pinned: pinned})
 	}
 	if _, value, ok := strings.Cut(deleted, "="); ok { // it keeps its row, so that its key is seen to leave
-		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(draw.Plain(value), `""`), draw.Text3)}}
+		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(text.Visible(value), `""`), draw.Text3)}}
 		ghost := flow.Card{Name: d.fullName(lastKey), Status: d.say("diagram.index.deleted"), Ghost: true, Pinned: d.isPinned(lastKey)}
-		row := flow.Named("index "+value, label, &flow.List{Cards: []flow.Card{ghost}, Beside: true})
-		at := sort.Search(len(in.first), func(i int) bool { return in.first[i].Name > deleted })
+		row := flow.Named("index "+deleted, label, &flow.List{Cards: []flow.Card{ghost}, Beside: true})
+		at := sort.Search(len(in.Entries), func(i int) bool { return in.Entries[i].Name > deleted })
 		group.Rows = slices.Insert(group.Rows, at, flow.Row{Block: row, Ghost: true, Pinned: ghost.Pinned})
 		labels = append(labels, label)
 	}
 	d.align(labels)
 	return group
-}
-
-// deletedValue returns the first entry of an index that lost its last key in this step, with that key.
-func (d *description) deletedValue(index string) (posting string, key trace.ID) {
-	const searched = 64 // events
-	for _, e := range d.events[:min(len(d.events), searched)] {
-		if e.Op != trace.IndexDel {
-			continue
-		}
-		posting = d.s.Text(e.Val)
-		exists := slices.ContainsFunc(d.s.Index, func(p state.Posting) bool { return p.Name == posting })
-		if strings.HasPrefix(posting, index+"=") && !exists {
-			return posting, e.Key
-		}
-	}
-	return "", 0
 }

@@ -8,8 +8,10 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/indexview"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // store describes the Indexer's items.
@@ -23,19 +25,15 @@ func (d *description) store() {
 		title += ".recent"
 	}
 	p.Add(d.title(StorePart, title))
-	found := d.lookup()
 	list := d.objects(StorePart, &d.s.Store, func(c *flow.Card, item state.Item) {
 		c.Note = d.storeNote(item)
-		c.KeepNote = d.v.Plan == Store && len(d.s.Index) > 0 // the node explains the index
+		c.KeepNote = d.v.Plan == Store && len(d.s.Index) > 0 // the note explains the index
 		if item.Touched {
 			c.Edge = draw.Err
 			c.Dashed = true
 			c.Status = d.say("diagram.mutated")
 		}
-		if slices.Contains(found.Keys, item.Key) {
-			c.Fill = draw.Lit
-			c.Pinned = c.Pinned || len(found.Keys) <= maxListed
-		}
+		d.markLookup(c, item)
 	})
 	list.Column = d.v.Plan == Store && list.Total <= 4
 	list.Cards = append(list.Cards, d.removed()...)
@@ -43,12 +41,32 @@ func (d *description) store() {
 		p.Add(d.text("stage.store.empty"))
 	}
 	p.Add(list)
+	if d.lookup.NoIndex {
+		p.Add(d.lookupLine())
+	}
 	handlersRun := slices.ContainsFunc(d.s.Listeners, func(l state.Listener) bool { return l.Busy || len(l.Pending) > 0 })
 	if (d.s.FIFO.Busy || handlersRun) && ListRemains(d.s) {
 		p.Add(fault(rich(d.say("diagram.store.half"))...))
 	}
 	if d.v.Plan == Store {
 		d.upstream(p)
+	}
+}
+
+// markLookup shows whether the step's lookup examined an object, and whether it returned it.
+func (d *description) markLookup(c *flow.Card, item state.Item) {
+	verdict := "lookup.mismatch"
+	if d.lookup.Returned(item.Key) {
+		verdict = "lookup.match"
+		c.Fill = draw.Lit
+		c.Pinned = c.Pinned || len(d.lookup.Found) <= maxListed
+	}
+	if d.lookup.Tested(item.Key) {
+		c.Status = cmp.Or(c.Status, d.say(verdict))
+	}
+	if labels := d.lookup.Labels(item); labels != "" {
+		c.Note = draw.Plain(labels)
+		c.KeepNote = d.v.Plan == Store
 	}
 }
 
@@ -92,7 +110,7 @@ func (d *description) object(id string, item state.Item) flow.Card {
 	return c
 }
 
-// storeNote returns an object's node if the diagram is about indexes, or else what the step did to the object.
+// storeNote returns an object's indexed field or node if the diagram is about indexes, or else what the step did to the object.
 func (d *description) storeNote(item state.Item) string {
 	rec := d.s.Recorder()
 	now := rec.Object(item.Object)
@@ -105,9 +123,15 @@ func (d *description) storeNote(item state.Item) string {
 	}
 	isIndexed := d.v.Plan == FIFO && len(d.s.Index) > 0 && existed
 	showsNode := d.v.Plan == Store || isIndexed || item.Touched
+	fields := ""
+	if d.v.Plan == Store && !item.Touched && len(d.s.Store.Items) <= MaxNamed {
+		fields = indexview.FieldNote(d.s, item.Key)
+	}
 	switch {
 	case existed && old.UID != now.UID:
 		return d.say("stage.uid", "old", d.brief(old.UID), "new", d.brief(now.UID))
+	case fields != "":
+		return text.Visible(fields)
 	case showsNode && now.Node != "":
 		note := "nodeName: " + draw.Plain(now.Node)
 		if old.Node != "" && old.Node != now.Node {

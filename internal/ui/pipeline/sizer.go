@@ -13,7 +13,6 @@ import (
 // at once and shrinks only after a quiet period.
 type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
-	Indexes []string      // the informer's indexes; a state knows only those that have entries
 	Enlarge bool          // a diagram with few items is drawn larger
 
 	shapes   int          // in the last diagram; the next has about as many
@@ -71,7 +70,7 @@ func (z *Sizer) chapter() []Step {
 func (z *Sizer) With(other Step) *Sizer {
 	if z.branched == nil || z.other != other {
 		z.other = other
-		z.branched = &Sizer{Indexes: z.Indexes, Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
+		z.branched = &Sizer{Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
 	}
 	return z.branched
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/indexview"
 	"github.com/informerscope/informerscope/internal/ui/layout"
 )
 
@@ -27,6 +28,11 @@ var eventSubjects = map[trace.Group]string{
 
 // findSubject notes the parts that get their detail first, and the keys that must be drawn.
 func (d *description) findSubject() {
+	d.lookup = indexview.LookupOf(d.s, d.events, d.Subject)
+	if d.lookup.Called {
+		d.subjects[StorePart] = true
+		d.subjects[IndexPart] = !d.lookup.NoIndex
+	}
 	for name := range strings.SplitSeq(strings.TrimPrefix(d.Subject, "!"), ",") {
 		kind, which, _ := strings.Cut(name, " ")
 		key, _ := d.s.Find(which)

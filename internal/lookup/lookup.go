@@ -1,0 +1,143 @@
+// Package lookup reads the commands that query an Indexer, and records their events.
+package lookup
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// NamespaceIndex is the name of the index that a lister uses for one namespace.
+const NamespaceIndex = "namespace"
+
+var methods = map[string]uint8{
+	"ByIndex": trace.LookupByIndex, "IndexKeys": trace.LookupKeys, "ListIndexFuncValues": trace.LookupValues, "List": trace.LookupList,
+}
+
+// IsVerb reports whether a scenario's verb is a lookup.
+func IsVerb(verb string) bool {
+	_, ok := methods[verb]
+	return ok
+}
+
+// Query is one call.
+type Query struct {
+	Method uint8 // trace.LookupByIndex and so on
+	// A List in a namespace has that namespace as its Value in NamespaceIndex. Any other List has neither.
+	Index, Value string
+	Selector     string // of a List; "" selects everything
+
+	parsed labels.Selector
+}
+
+var (
+	namespaceFlag = regexp.MustCompile(`(?:^| )(?:-n|--namespace)[ =]([^-\s]\S*)`)
+	selectorFlag  = regexp.MustCompile(`^(?:-l|--selector)[ =]`)
+)
+
+// Parse reads the arguments of a lookup verb: "image nginx:1.27", or "-n shop -l app=web" for List.
+func Parse(verb, arguments string) (Query, error) {
+	q := Query{Method: methods[verb]}
+	if q.Method == trace.LookupList {
+		return parseList(arguments)
+	}
+	index, value, hasValue := strings.Cut(arguments, " ")
+	q.Index, q.Value = unquote(index), unquote(value)
+	switch {
+	case q.Method == trace.LookupValues && (hasValue || index == ""):
+		return q, fmt.Errorf("expected the name of an index, as in %s image", verb)
+	case q.Method != trace.LookupValues && !hasValue:
+		return q, fmt.Errorf("expected the name of an index and a value, as in %s image nginx:1.27", verb)
+	}
+	return q, nil
+}
+
+func parseList(arguments string) (q Query, err error) {
+	q.Method = trace.LookupList
+	if m := namespaceFlag.FindStringSubmatch(arguments); m != nil {
+		q.Index, q.Value = NamespaceIndex, unquote(m[1])
+		arguments = strings.TrimSpace(strings.Replace(arguments, m[0], "", 1))
+	}
+	const example = "List -n shop -l app=web,tier!=db"
+	flag := selectorFlag.FindString(arguments)
+	if flag == "" && arguments != "" {
+		return q, fmt.Errorf("expected -n NAMESPACE or -l SELECTOR, as in %s", example)
+	}
+	q.parsed, err = labels.Parse(unquote(arguments[len(flag):]))
+	if err != nil {
+		return q, fmt.Errorf("expected a label selector, as in %s (%w)", example, err)
+	}
+	q.Selector = q.parsed.String()
+	return q, nil
+}
+
+func unquote(text string) string {
+	startsWithQuote := len(text) > 1 && strings.IndexByte(`"'`, text[0]) >= 0
+	if startsWithQuote && text[0] == text[len(text)-1] {
+		return text[1 : len(text)-1]
+	}
+	return text
+}
+
+// Matches reports whether the selector of a parsed List matches an object's labels.
+func (q Query) Matches(set map[string]string) bool { return q.parsed.Matches(labels.Set(set)) }
+
+// TestedLabels returns the labels that a selector tests, such as "app=web,tier=db".
+func TestedLabels(selector string, set map[string]string) string {
+	requirements, _ := labels.ParseToRequirements(selector) // an invalid selector tests nothing
+	tested := labels.Set{}
+	for _, r := range requirements {
+		if value, ok := set[r.Key()]; ok {
+			tested[r.Key()] = value
+		}
+	}
+	return tested.String()
+}
+
+// String returns the call, such as ByIndex("image", "nginx:1.27") or Pods("shop").List(app=web).
+func (q Query) String() string {
+	switch {
+	case q.Method == trace.LookupByIndex:
+		return fmt.Sprintf("ByIndex(%q, %q)", q.Index, q.Value)
+	case q.Method == trace.LookupKeys:
+		return fmt.Sprintf("IndexKeys(%q, %q)", q.Index, q.Value)
+	case q.Method == trace.LookupValues:
+		return fmt.Sprintf("ListIndexFuncValues(%q)", q.Index)
+	case q.Index != "":
+		return fmt.Sprintf("Pods(%q).List(%s)", q.Value, q.Selector)
+	}
+	return "List(" + q.Selector + ")"
+}
+
+// Result is the outcome of a Query.
+type Result struct {
+	NoIndex  bool        // the index does not exist, so a List scans and the other calls find nothing
+	Examined int         // objects that were read from the store's items
+	Found    []trace.Ref // the keys or objects that were returned
+	Values   int         // that ListIndexFuncValues returned
+}
+
+// Count returns how many things the call returned.
+func (r Result) Count() int { return len(r.Found) + r.Values }
+
+// Record emits the events of a lookup to the store's tap.
+func Record(store trace.Tap, q Query, r Result) {
+	if !store.On() {
+		return
+	}
+	entry := q.Index
+	if entry != "" && q.Method != trace.LookupValues {
+		entry += "=" + q.Value
+	}
+	e := store.Emit(trace.IndexLookup, 0)
+	e.Val, e.Before = store.Intern(entry), q.Method
+	e.A, e.B = int64(r.Examined), int64(r.Count())
+	if r.NoIndex {
+		e.After = trace.LookupNoIndex
+	}
+	store.Note(trace.IndexResult, 0, q.Selector, store.Recorder().AddList(r.Found), int64(len(r.Found)))
+}

@@ -1,0 +1,101 @@
+// Package indexview chooses what a diagram says about the Indexer: which entries to draw, the lookup of a step,
+// and the fields that explain both. It has no coordinates.
+package indexview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// maxValues is how many values of one index are drawn, besides the pinned ones.
+const maxValues = 12
+
+// Index is an index with the entries to draw.
+type Index struct {
+	state.Indexer
+	Total   int             // entries
+	Entries []state.Posting // the first ones in alphabetical order, and the pinned ones
+	Pinned  []state.Posting
+}
+
+// Collect returns every index of s. It pins the entry with the given name, and the first entries of some keys.
+func Collect(s *state.State, entry string, keys []trace.ID) []Index {
+	const entriesPerKey = 3
+	byName := func(a, b state.Posting) int { return strings.Compare(a.Name, b.Name) }
+	all := make([]Index, len(s.Indexers))
+	for i, indexer := range s.Indexers {
+		in := Index{Indexer: indexer}
+		prefix := in.Name + "="
+		for _, p := range s.Index {
+			if !strings.HasPrefix(p.Name, prefix) {
+				continue
+			}
+			in.Total++
+			hasKey := slices.ContainsFunc(keys, func(key trace.ID) bool { return slices.Contains(p.Keys, key) })
+			if p.Name == entry || hasKey && len(in.Pinned) < max(len(keys), entriesPerKey) {
+				in.Pinned = append(in.Pinned, p)
+			} else if len(in.Entries) < maxValues || p.Name < in.Entries[maxValues-1].Name {
+				at, _ := slices.BinarySearchFunc(in.Entries, p, byName)
+				in.Entries = slices.Insert(in.Entries, at, p)
+				in.Entries = in.Entries[:min(len(in.Entries), maxValues)]
+			}
+		}
+		in.Entries = append(in.Entries, in.Pinned...)
+		slices.SortFunc(in.Entries, byName)
+		all[i] = in
+	}
+	return all
+}
+
+// Deleted returns the first entry of an index that lost its last key in the events, with that key.
+func Deleted(s *state.State, events []trace.Event, index string) (entry string, key trace.ID) {
+	const searched = 64 // events
+	for _, e := range events[:min(len(events), searched)] {
+		if e.Op != trace.IndexDel {
+			continue
+		}
+		entry = s.Text(e.Val)
+		exists := slices.ContainsFunc(s.Index, func(p state.Posting) bool { return p.Name == entry })
+		if strings.HasPrefix(entry, index+"=") && !exists {
+			return entry, e.Key
+		}
+	}
+	return "", 0
+}
+
+// FieldNote returns a key's values in the first index that its card does not otherwise explain, such as
+// "image: envoy:1.31, nginx:1.27". It returns "" if there are none.
+func FieldNote(s *state.State, key trace.ID) string {
+	for _, indexer := range s.Indexers {
+		if isOnCard(indexer.Path) {
+			continue
+		}
+		var values []string
+		for _, p := range s.Index {
+			if name, value, _ := strings.Cut(p.Name, "="); name == indexer.Name && slices.Contains(p.Keys, key) {
+				values = append(values, cmp.Or(value, `""`))
+			}
+		}
+		if values != nil {
+			slices.Sort(values)
+			return indexer.Name + ": " + strings.Join(values, ", ")
+		}
+	}
+	return ""
+}
+
+// isOnCard reports whether the paths of an index read only an object's key and node, or are unknown.
+func isOnCard(paths string) bool {
+	for path := range strings.SplitSeq(paths, ",") {
+		switch strings.TrimSuffix(path, "!") {
+		case "", ".metadata.name", ".metadata.namespace", ".spec.nodeName":
+		default:
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,109 @@
+package scenarios
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/objectfields"
+)
+
+// fieldUse is a path that an index or the transform reads.
+type fieldUse struct {
+	objectfields.Field
+	index string // "" for the transform
+	line  int
+}
+
+// useIndex notes the paths of an index that is declared on the current line.
+func (p *parser) useIndex(spec string) error {
+	index, err := objectfields.ParseIndex(spec)
+	p.useFields(index.Name, index.Fields)
+	return err
+}
+
+func (p *parser) useTransform(spec string) error {
+	transform, err := objectfields.ParseTransform(spec)
+	p.useFields("", slices.Concat(transform.Tested, transform.Dropped))
+	return err
+}
+
+func (p *parser) useFields(index string, fields []objectfields.Field) {
+	for _, f := range fields {
+		p.l.fieldUses = append(p.l.fieldUses, fieldUse{f, index, p.line})
+		p.readsFields = p.readsFields || !f.IsBasic()
+	}
+}
+
+// useCommand notes what the command on the current line reads.
+func (p *parser) useCommand(c *sim.Command) error {
+	p.readsFields = p.readsFields || lookup.IsVerb(c.Verb)
+	if c.Verb != "add-index" {
+		return nil
+	}
+	c.Text = objectfields.ExpandIndex(c.Text)
+	return p.useIndex(c.Text)
+}
+
+// checkFields checks the objects' YAML, and warns about a path that is probably mistyped. Invalid YAML is only a
+// warning if nothing reads it, because stored scenarios can have any text there.
+func (p *parser) checkFields() error {
+	if !p.readsFields && len(p.l.yamlLines) == 0 {
+		return nil
+	}
+	var objects []*cluster.Object
+	for _, item := range p.l.Items {
+		for _, call := range item.Calls {
+			c := call.Command
+			if c.Verb != "create" && c.Verb != "update" {
+				continue
+			}
+			if err, invalid := errors.AsType[*objectfields.YAMLError](objectfields.CheckYAML(c.Body)); invalid {
+				lines := p.l.yamlLines[call.Line]
+				p.line = lines[min(err.Line, len(lines))-1]
+				if p.readsFields {
+					return p.fail("%w", err)
+				}
+				p.warn("yaml", err.Error())
+			}
+			p.line = call.Line
+			for _, text := range []string{c.Text, c.Body} {
+				objects = append(objects, objectfields.FromBody(text))
+				p.checkIdentity(c, objects[len(objects)-1])
+			}
+		}
+	}
+	for _, use := range p.l.fieldUses {
+		if correction := use.Suggest(objects); correction != "" {
+			p.line = use.line
+			p.warn("path", correction)
+		}
+	}
+	slices.SortStableFunc(p.l.warnings, func(a, b warning) int { return a.line - b.line })
+	return nil
+}
+
+// checkIdentity warns if the command overrides the name, namespace or node in an object's YAML.
+func (p *parser) checkIdentity(c sim.Command, o *cluster.Object) {
+	meant := cluster.Object{Namespace: cmp.Or(o.Namespace, c.NS), Name: cmp.Or(o.Name, c.Name)}
+	otherNode := o.Node != "" && c.Node != "" && o.Node != c.Node
+	if meant.Key() != c.Object().Key() || otherNode {
+		p.warn("identity", strings.TrimSpace(c.Verb+" "+meant.Key()+" "+cmp.Or(o.Node, c.Node)))
+	}
+}
+
+// lineOf returns the line of the path that caused err, or else the line of the refused command.
+func (l *Lesson) lineOf(err error, command int) int {
+	if bad, ok := errors.AsType[*objectfields.PathError](err); ok {
+		for _, use := range l.fieldUses {
+			if use.index == bad.Index {
+				return use.line
+			}
+		}
+	}
+	return command
+}
