@@ -154,6 +154,9 @@ func (p *parser) normalizeBody(line string) string {
 	case word == "step" && strings.HasSuffix(rest, "｛"):
 		return "step " + strings.TrimSuffix(rest, "｛") + "{"
 	}
+	if command, yaml, ok := strings.Cut(line, " | "); ok && strings.ContainsAny(yaml, ":：") {
+		return p.normalizeCommand(command) + " | " + yaml
+	}
 	return p.normalizeCommand(line)
 }
 

@@ -262,17 +262,12 @@ func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.E
 		}
 		return
 	}
-	got, ok := theirs.view(w.View)
-	if !ok {
+	got, holds, known := theirs.answerWant(w, ours)
+	if !known {
 		return
 	}
 	seen[w.View]++
-	got = shortKeys(ours, got)
-	if w.View == "I" { // client-go's postings are sets
-		set := strings.NewReplacer("[", "{", "]", "}")
-		w.Value, got = set.Replace(w.Value), set.Replace(got)
-	}
-	if !w.Holds(got) {
+	if !holds {
 		say("%s:%d: on %s\n\tthe lesson says %s\n\t%s says %s=%s", l.File, x.Line, engine, w, l.Library().Name, w.View, got)
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/lookup"
+	"github.com/informerscope/informerscope/internal/objectfields"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -24,6 +26,8 @@ type driver struct {
 	meters bool // the queue tells all metrics of client-go's
 	apart  bool // it has waited for an answer, which chance puts off: its clock is another one since
 	last   string
+
+	listedValues bool // the latest lookup returned index values, not keys
 
 	server  *cluster.Cluster
 	latency time.Duration
@@ -67,8 +71,8 @@ func drive(o *Oracle, l *scenarios.Lesson, engine string) (*driver, error) {
 		}
 	}
 	pairs[1] = strings.Join(c.Workers, " ")
-	pairs = append(pairs, "resync", c.Resync.String(), "start", c.Start, "gates", o.gates(engine), "transform", c.Transform,
-		"indexes", strings.Join(c.Indexes, " "), "handlers", strings.Join(c.Handlers, " "))
+	pairs = append(pairs, "resync", c.Resync.String(), "start", c.Start, "gates", o.gates(engine), "transform", kubectlTransform(c.Transform),
+		"indexes", kubectlIndexes(c.Indexes...), "handlers", strings.Join(c.Handlers, " "))
 	if c.Detector {
 		pairs = append(pairs, "detector", "true")
 	}
@@ -143,7 +147,9 @@ func (d *driver) do(c *scenarios.Call) (err error) {
 	switch {
 	case undriven[cmd.Verb] != "" && (v.Queue == "" || v.Queue != d.config.Queue):
 		return fmt.Errorf("%s has no counterpart: %s", cmd, undriven[cmd.Verb])
-	case d.ofQueue(cmd):
+	case lookup.IsVerb(cmd.Verb):
+		return d.lookUp(c)
+	case d.ofQueue(cmd) && !v.Server:
 		d.last, err = d.tell(c, own, "of", "queue", "says", says(cmd))
 		return err
 	case cmd.Verb == "run":
@@ -200,6 +206,9 @@ func says(cmd sim.Command) string {
 // tell sends a command; own ones client-go does without being told, and only comes to rest.
 func (d *driver) tell(c *scenarios.Call, own bool, pairs ...string) (string, error) {
 	cmd := c.Command
+	if cmd.Verb == "add-index" {
+		cmd.Text = kubectlIndexes(cmd.Text)
+	}
 	if !own {
 		pairs = append(pairs, "verb", cmd.Verb, "text", cmd.Text, "node", cmd.Node)
 		if cmd.After != 0 {
@@ -402,5 +411,5 @@ func faultPairs(f cluster.Fault) []string {
 }
 
 func shown(o *cluster.Object) []string {
-	return []string{"namespace", o.Namespace, "name", o.Name, "uid", o.UID, "rv", o.RV, "node", o.Node}
+	return []string{"namespace", o.Namespace, "name", o.Name, "uid", o.UID, "rv", o.RV, "fields", string(objectfields.JSON(o))}
 }

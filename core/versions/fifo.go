@@ -33,7 +33,7 @@ type fifo struct {
 func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, seen Seen) error {
 	c := run.Lesson.Config(run.Engine)
 	f := &fifo{oracle: o, rec: run.Recorder, atomic: machine.EngineNamed(run.Engine).Atomic}
-	if _, err := o.tell(say("fifo", "transform", c.Transform, "gates", o.gates(run.Engine))); err != nil {
+	if _, err := o.tell(say("fifo", "transform", kubectlTransform(c.Transform), "gates", o.gates(run.Engine))); err != nil {
 		return err
 	}
 	s := state.New(run.Recorder)
@@ -62,7 +62,7 @@ func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, se
 		}
 		for _, x := range run.Lesson.Items[n].Expect {
 			for _, w := range x.Wants {
-				if x.On(run.Engine, run.Lesson.Queue()) && w.View == "F" && !w.Holds(got) {
+				if x.On(run.Engine, run.Lesson.Queue()) && w.View == "F" && !wantHolds(w, s, got) {
 					complain("%s:%d: on %s the lesson says %s\n\tclient-go's FIFO has %s", run.Lesson.File, x.Line, run.Engine, w, got)
 				}
 			}
@@ -86,7 +86,7 @@ func (f *fifo) tell(verb string, pairs ...string) string {
 }
 
 func (f *fifo) do(verb string, o trace.Object) {
-	f.tell("do", "verb", verb, "key", o.Key, "rv", o.RV, "node", o.Node)
+	f.tell("do", "verb", verb, "key", o.Key, "rv", o.RV, "fields", tracedFields(o))
 }
 
 func (f *fifo) replace(list []trace.Object) {
@@ -95,7 +95,7 @@ func (f *fifo) replace(list []trace.Object) {
 	}
 	var more []string
 	for _, o := range list {
-		more = append(more, say("object", "key", o.Key, "rv", o.RV, "node", o.Node))
+		more = append(more, say("object", "key", o.Key, "rv", o.RV, "fields", tracedFields(o)))
 	}
 	_, f.err = f.oracle.tell(say("do", "verb", "replace", "rv", f.rv, "objects", strconv.Itoa(len(list))), more...)
 }
@@ -171,14 +171,15 @@ func (f *fifo) event(e trace.Event) {
 	}
 	o := trace.Object{Key: f.rec.Text(e.Key)}
 	for _, put := range f.events {
-		if x := f.rec.Object(put.Val); x.Key == o.Key {
+		if x := f.rec.Object(put.Val); x.Key == o.Key && put.RV() <= e.RV() {
 			o = x
 		}
 	}
 	o.RV = strconv.FormatInt(e.A, 10)
 	if f.stream {
 		if e.B != trace.WatchDeleted { // the reflector's own store has what the transform has made
-			o.Node = f.tell("do", "verb", "transformed", "key", o.Key, "rv", o.RV, "node", o.Node)
+			o.Body = f.tell("do", "verb", "transformed", "key", o.Key, "rv", o.RV, "fields", tracedFields(o))
+			o.Node = "" // the body has it
 		}
 		f.listed = append(f.listed, o)
 		return

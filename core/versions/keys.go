@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
 // namespacedWord matches a namespaced key in a view, with any ":value" that follows it.
@@ -15,12 +16,19 @@ var namespacedWord = regexp.MustCompile(`[^\s\[\]{}()@]+/[^\s\[\]{}()@]+`)
 func shortKeys(s *state.State, view string) string {
 	return namespacedWord.ReplaceAllStringFunc(view, func(word string) string {
 		for end := len(word); end > 0; end = strings.LastIndexByte(word[:end], ':') { // a name can have colons too
-			if key, ok := s.Recorder().Lookup(word[:end]); ok {
+			if key, ok := s.Find(word[:end]); ok {
 				return s.Name(key) + word[end:]
 			}
 		}
 		return word
 	})
+}
+
+// wantHolds compares an assertion, which may spell out namespaces, with a view that has short keys.
+func wantHolds(w scenarios.Want, s *state.State, view string) bool {
+	short := w
+	short.Value = shortKeys(s, w.Value)
+	return w.Holds(view) || short.Holds(view)
 }
 
 // callWithWholeKey prints a handler call as the oracle does. Calls are compared several steps later,

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/lookup"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -19,6 +20,8 @@ func Random(e *machine.Engine, seed uint64, number int) (l *scenarios.Lesson, te
 	g := &gen{r: rand.New(rand.NewPCG(seed, uint64(number)))}
 	if number%2 == 0 {
 		err = g.queue()
+	} else if number%6 == 5 {
+		err = g.fields(e.Name)
 	} else {
 		err = g.informer(e.Name)
 	}
@@ -81,7 +84,7 @@ func (g *gen) step(wait time.Duration, lines ...string) (result string, done boo
 			return "", false, fmt.Errorf("%s: %w", text, err)
 		}
 		if text != "run until idle" {
-			if result = g.world.Result(); c.Verb == "Get" {
+			if result = g.world.Result(); c.Verb == "Get" || lookup.IsVerb(c.Verb) {
 				text += " => " + result
 			}
 		}

@@ -22,6 +22,10 @@ func Patch(o *cluster.Object, text, node string) {
 	}
 	patch, err := decodeYAML(text)
 	isFirst := o.Content == ""
+	if isFirst && err != nil {
+		o.Node, o.Body = cmp.Or(node, o.Node), text
+		return
+	}
 	fields := decodeJSON(o.Content)
 	set(fields, "spec", "nodeName", o.Node)
 	merge(fields, patch)

@@ -79,9 +79,18 @@ func apiChanges(release string, p platform, current []*types.Package) ([]string,
 		&apidiff.Module{Path: modulePath, Packages: current})
 	var messages []string
 	for _, change := range report.Changes {
-		if !change.Compatible {
-			messages = append(messages, strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./"))
+		message := strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./")
+		if !change.Compatible && !countsNewOps(message) {
+			messages = append(messages, message)
 		}
 	}
 	return messages, nil
+}
+
+// countsNewOps reports whether a change only raises trace.NumOps. It must grow when an op is appended, because
+// programs size arrays with it. Each op's own number is checked separately.
+func countsNewOps(message string) bool {
+	var released, current int
+	_, err := fmt.Sscanf(message, "core/trace.NumOps: value changed from %d to %d", &released, &current)
+	return err == nil && current > released
 }

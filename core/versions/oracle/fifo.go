@@ -22,7 +22,7 @@ type fifo struct {
 }
 
 // item is an object in it.
-type item struct{ key, rv, node string }
+type item struct{ key, rv, fields string }
 
 func itemKey(o any) (string, error) { return o.(item).key, nil }
 
@@ -43,6 +43,9 @@ func (k *known) GetByKey(key string) (any, bool, error) {
 
 // beginFIFO reads: fifo gates= transform=
 func beginFIFO(w *wire, l line) (session, error) {
+	if err := checkTransform(l.args["transform"]); err != nil {
+		return nil, err
+	}
 	restore, err := l.engine()
 	if err != nil {
 		return nil, err
@@ -51,11 +54,11 @@ func beginFIFO(w *wire, l line) (session, error) {
 	if spec := l.args["transform"]; spec != "" {
 		f.transform = func(o any) (any, error) {
 			i := o.(item)
-			node, err := transformed(spec, i.key, i.node)
-			if err != nil {
+			fields := decode(i.fields)
+			if err := transformFields(spec, fields); err != nil {
 				return nil, err
 			}
-			i.node = node
+			i.fields = encode(fields)
 			return i, nil
 		}
 	}
@@ -88,9 +91,9 @@ func popOne(q cache.Queue, note func([]cache.Delta)) error {
 	return err
 }
 
-func itemOf(l line) item { return item{l.args["key"], l.args["rv"], l.args["node"]} }
+func itemOf(l line) item { return item{l.args["key"], l.args["rv"], l.args["fields"]} }
 
-// do reads: verb= key= rv= node= objects=; what a transform refuses is not in the queue.
+// do reads: verb= key= rv= fields= objects=; what a transform refuses is not in the queue.
 func (f *fifo) do(l line) (said string, err error) {
 	defer func() { // a transform's, which ends a program
 		if by := recover(); by != nil {
@@ -143,7 +146,7 @@ func (f *fifo) do(l line) (said string, err error) {
 			}
 			o = made.(item)
 		}
-		return o.node, nil
+		return o.fields, nil
 	default:
 		err = fmt.Errorf("%q is not a FIFO command", verb)
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/cache"
 )
 
@@ -33,6 +34,7 @@ type informer struct {
 	handlers []*handler
 	detector *detector // nil where there is none
 	program  *program
+	lookup   lookup // the latest
 	streams  string // whether client-go streams by itself
 	restore  func() // puts back what it goes by
 
@@ -56,6 +58,7 @@ func (r *informer) boot() (err error) {
 	r.restore, err = c.engine()
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	r.program, r.handlers, r.queue = &program{}, nil, nil
+	r.lookup = lookup{}
 	running = r.program
 	if err != nil {
 		return err
@@ -71,10 +74,7 @@ func (r *informer) boot() (err error) {
 	}
 	indexers := cache.Indexers{}
 	for _, spec := range c.words("indexes") {
-		name, f, err := indexOf(spec)
-		if err != nil {
-			return err
-		}
+		name, f := indexOf(spec)
 		indexers[name] = f
 	}
 	r.SharedIndexInformer = cache.NewSharedIndexInformerWithOptions(r, &metav1.PartialObjectMetadata{},
@@ -151,6 +151,11 @@ var informerCalls = map[string]func(r *informer, l line) (string, error){
 	"add-index":      func(r *informer, l line) (string, error) { return r.addIndex(l.args["text"]) },
 	"add-handler":    func(r *informer, l line) (string, error) { return "", r.addHandler(l.args["text"]) },
 	"remove-handler": func(r *informer, l line) (string, error) { return "", r.removeHandler(l.args["text"]) },
+
+	"ByIndex":             (*informer).lookUp,
+	"IndexKeys":           (*informer).lookUp,
+	"ListIndexFuncValues": (*informer).lookUp,
+	"List":                (*informer).lookUp,
 }
 
 // Verbs are those of lessons that a queue or an informer of client-go's is told.
@@ -225,7 +230,9 @@ func (r *informer) view(name string) (string, bool) {
 		}
 		return set(out), true
 	case "I":
-		return r.indexes()
+		return r.entries()
+	case "lookup":
+		return r.lookup.String(), true
 	case "node":
 		return r.nodes(), true
 	case "panic":
@@ -302,44 +309,26 @@ func (r *informer) mutate(l line) error {
 	if err != nil || !found {
 		return fmt.Errorf("mutate %s: found %t, error %v", l.args["key"], found, err)
 	}
-	o.(*metav1.PartialObjectMetadata).Labels["node"] = l.args["node"]
-	return nil
+	fields := fieldsOf(o)
+	err = unstructured.SetNestedField(fields, l.args["node"], "spec", "nodeName")
+	setFields(o.(metav1.Object), fields)
+	return err
 }
 
 // nodes is what the stored objects say of their node.
 func (r *informer) nodes() string {
 	var out []string
 	for _, o := range r.GetStore().List() {
-		if m := o.(*metav1.PartialObjectMetadata); m.Labels["node"] != "" {
-			out = append(out, keyOf(m)+":"+m.Labels["node"])
+		for _, node := range texts(find(fieldsOf(o), ".spec.nodeName")) {
+			out = append(out, keyOf(o)+":"+node)
 		}
 	}
 	return set(out)
 }
 
-// indexes prints the values of every index with their keys. It returns false if there is no index.
-func (r *informer) indexes() (string, bool) {
-	indexer := r.GetIndexer()
-	var out []string
-	for name := range indexer.GetIndexers() {
-		for _, value := range indexer.ListIndexFuncValues(name) {
-			keys, err := indexer.IndexKeys(name, value)
-			if err != nil {
-				return err.Error(), true
-			}
-			slices.Sort(keys)
-			out = append(out, value+":["+strings.Join(keys, " ")+"]")
-		}
-	}
-	return set(out), len(indexer.GetIndexers()) > 0
-}
-
 // addIndex adds an index to the running informer.
 func (r *informer) addIndex(spec string) (string, error) {
-	name, f, err := indexOf(spec)
-	if err != nil {
-		return "", err
-	}
+	name, f := indexOf(spec)
 	switch err := r.AddIndexers(cache.Indexers{name: f}); {
 	case err == nil:
 		return "added", nil
@@ -349,61 +338,5 @@ func (r *informer) addIndex(spec string) (string, error) {
 		return "stopped", nil
 	default:
 		return "", err
-	}
-}
-
-// indexOf reads the index of a lesson.
-func indexOf(spec string) (name string, f cache.IndexFunc, err error) {
-	name, list, _ := strings.Cut(spec, "=")
-	read := map[string]func(*metav1.PartialObjectMetadata) string{
-		".spec.nodeName":      func(o *metav1.PartialObjectMetadata) string { return o.Labels["node"] },
-		".metadata.name":      func(o *metav1.PartialObjectMetadata) string { return o.Name },
-		".metadata.namespace": func(o *metav1.PartialObjectMetadata) string { return o.Namespace },
-	}
-	paths := strings.Split(list, ",")
-	for _, path := range paths {
-		if read[strings.TrimSuffix(path, "!")] == nil {
-			return "", nil, fmt.Errorf("an index of %s: want .spec.nodeName, .metadata.name or .metadata.namespace", path)
-		}
-	}
-	return name, func(o any) (values []string, err error) {
-		for _, path := range paths {
-			path, must := strings.CutSuffix(path, "!")
-			if v := read[path](o.(*metav1.PartialObjectMetadata)); v != "" {
-				values = append(values, v)
-			} else if must {
-				return nil, fmt.Errorf("no %s", path)
-			}
-		}
-		return values, nil
-	}, nil
-}
-
-var errTransform = errors.New("transform fails")
-
-// transformed is what a transform of a lesson leaves of the node of an object.
-func transformed(spec, name, node string) (string, error) {
-	words := strings.Fields(spec)
-	if slices.Contains(words, "fail=.spec.nodeName="+node) || slices.Contains(words, "fail=.metadata.name="+name) {
-		return node, errTransform
-	}
-	if slices.Contains(words, "drop=.spec.nodeName") {
-		return "", nil
-	}
-	return node, nil
-}
-
-// transformOf is a transform of a lesson. It does not expect a tombstone.
-func transformOf(spec string) cache.TransformFunc {
-	return func(o any) (any, error) {
-		m := o.(*metav1.PartialObjectMetadata)
-		node, err := transformed(spec, m.Name, m.Labels["node"])
-		if err != nil {
-			return nil, err
-		}
-		if m.Labels = maps.Clone(m.Labels); node == "" {
-			delete(m.Labels, "node")
-		}
-		return m, nil
 	}
 }

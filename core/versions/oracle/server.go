@@ -131,8 +131,10 @@ func event(l line) watch.Event {
 }
 
 func object(l line) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: l.args["namespace"], Name: l.args["name"],
-		UID: types.UID(l.args["uid"]), ResourceVersion: l.args["rv"], Labels: map[string]string{"node": l.args["node"]}}}
+	o := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: l.args["namespace"], Name: l.args["name"],
+		UID: types.UID(l.args["uid"]), ResourceVersion: l.args["rv"]}}
+	setFields(o, decode(l.args["fields"]))
+	return o
 }
 
 // fault is the error that an answer is; nil where it is none. The code -1 is a connection refused.

@@ -159,6 +159,11 @@ func (m *Moment) classify(e *trace.Event) (message string, weight int) {
 		}
 		return "read", 45
 	case trace.CacheList:
+		if lookup, ok := lookupAfter(rec, e.Seq); ok && lookup.Case() == trace.CaseScan {
+			return "read.scan", 46
+		} else if ok {
+			return "read.index", 46
+		}
 		return "read.list", 46
 	case trace.CacheWait:
 		if e.A == 0 {
@@ -287,6 +292,9 @@ func (m *Moment) sentence(l language, f fact) string {
 		what, _, _ = m.describeWrite(l, m.writeAt(f.Seq))
 	case trace.WriteDone:
 		what, outcome, _ = m.describeWrite(l, m.writeAt(rec.CauseOf(f.Seq)))
+	case trace.CacheList:
+		lookup, _ := lookupAfter(rec, f.Seq)
+		what = draw.Int(lookup.Examined())
 	case trace.HandlerPredicate:
 		what = clean(rec.Text(f.Val))
 	case trace.Annotation:
@@ -306,4 +314,10 @@ func (m *Moment) sentence(l language, f fact) string {
 	}
 	return l.say("step."+f.message, "key", keyName(rec, f.Key), "name", label(rec, component), "what", what, "outcome", outcome,
 		"actor", cmp.Or(clean(rec.ActorName(f.Actor)), l.say("step.worker")), "rv", version(f.A), "n", draw.Number(int(n)), "t", draw.Exact(wait))
+}
+
+// lookupAfter returns the event that says how the cache answered the List at seq. Only simulations have one.
+func lookupAfter(rec *trace.Recorder, seq uint64) (trace.Event, bool) {
+	e := rec.Event(min(seq+1, rec.Len()))
+	return e, e.Op == trace.IndexLookup
 }

@@ -72,7 +72,8 @@ func (d *description) indexTitle(in indexview.Index) flow.Block {
 }
 
 func (d *description) matchesNothing(in indexview.Index) bool {
-	return in.Total == 0 && len(d.s.Store.Items) > 0 && !d.ended()
+	isCurrent := !d.ended() && !d.s.Walked(trace.StoreTouch) // a panic or a mutation bypasses the index
+	return in.Total == 0 && len(d.s.Store.Items) > 0 && isCurrent
 }
 
 // lookupLine returns the step's lookup with its outcome.
