@@ -5,6 +5,7 @@ package scenarios
 import (
 	"embed"
 
+	"github.com/informerscope/informerscope/internal/chinese"
 	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
@@ -48,7 +49,7 @@ func init() {
 		labelsZH, _ = ondemand.Translations.Read("scenarios/labels.zh.txt")
 		languageZH, _ = ondemand.Translations.Read("scenarios/language.zh.txt")
 		errorsZH, _ = ondemand.Translations.Read("scenarios/errors.zh.txt")
-		errorClauses["zh"] = readLabels(errorsZH)
-		labels["zh"], explanations["zh"] = readLabels(labelsZH), readExplanations(languageZH)
+		errorClauses["zh"] = chinese.ReadPatterns(errorsZH)
+		labels["zh"], explanations["zh"] = chinese.ReadPatterns(labelsZH), readExplanations(languageZH)
 	})
 }

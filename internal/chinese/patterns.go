@@ -1,12 +1,12 @@
-package scenarios
+package chinese
 
 import "strings"
 
-// Labels of steps are short, and many lessons share them; so they are translated in one
-// file a language: "wait and LIST = …", with * for what differs.
-var labels = map[string][][2]string{"zh": readLabels(labelsZH)}
+// Patterns are English phrases with their translations. A * stands for any text.
+type Patterns [][2]string
 
-func readLabels(text string) (pairs [][2]string) {
+// ReadPatterns reads lines of the form "English = translation".
+func ReadPatterns(text string) (pairs Patterns) {
 	for line := range strings.Lines(text) {
 		if from, to, ok := strings.Cut(strings.TrimSpace(line), " = "); ok && !strings.HasPrefix(line, "#") {
 			// "t = *s: resync" has the sign in it: it is cut in the middle.
@@ -20,11 +20,10 @@ func readLabels(text string) (pairs [][2]string) {
 	return pairs
 }
 
-// Label is a step's label in a language, as it stands in the lesson where it is not
-// translated: "MODIFIED p1@11" is the same everywhere.
-func Label(lang, label string) string {
+// Label translates a label, or returns it unchanged if no pattern matches.
+func (all Patterns) Label(label string) string {
 	best, out := -1, label
-	for _, p := range labels[lang] {
+	for _, p := range all {
 		fixed := strings.Split(p[0], "*")
 		said := len(p[0]) - len(fixed) + 1 // of several that fit, the one that says most
 		if parts, ok := fits(fixed, label); ok && said > best {

@@ -1,47 +1,40 @@
-package scenarios
+package chinese
 
 import (
 	"strings"
 	"unicode/utf8"
 )
 
-// errorClauses holds the translated clauses of error messages, by language.
-var errorClauses = map[string][][2]string{"zh": readLabels(errorsZH)}
-
 // joints separate the clauses of an error message, loosest first. Each has its Chinese form.
 var joints = [][2]string{{": ", "："}, {", as in ", "，例如 "}, {", such as ", "，例如 "}, {" such as ", "，例如 "}}
 
-// ErrorText translates the text of an error in a scenario or a command, clause by clause.
-// Quoted text, examples and unknown clauses stay as they are.
-func ErrorText(lang, text string) string {
-	if len(errorClauses[lang]) == 0 || len(text) > 4*maxError {
-		return text
-	}
+// Clauses translates an error message clause by clause.
+func (all Patterns) Clauses(text string) string {
 	if head, guess, ok := strings.Cut(text, " (did you mean "); ok {
 		guess, rest, _ := strings.Cut(guess, "?)")
-		return ErrorText(lang, head) + "（是否想写 " + guess + "？）" + ErrorText(lang, rest)
+		return all.Clauses(head) + "（是否想写 " + guess + "？）" + all.Clauses(rest)
 	}
 	for _, joint := range joints {
 		head, tail, ok := cutOutsideQuotes(text, joint[0])
 		if !ok {
 			continue
 		}
-		head, translated := ErrorText(lang, head), ErrorText(lang, tail)
+		head, translated := all.Clauses(head), all.Clauses(tail)
 		if joint[0] == ": " && !endsInHan(head) && !startsWithHan(translated) { // a header such as "id: x"
 			return head + joint[0] + translated
 		}
 		return head + joint[1] + translated
 	}
-	return errorClause(lang, text)
+	return all.errorClause(text)
 }
 
 // errorClause translates one clause with the most specific pattern that matches it.
-func errorClause(lang, clause string) string {
+func (all Patterns) errorClause(clause string) string {
 	if strings.HasPrefix(clause, `"`) && strings.Index(clause[1:], `"`) == len(clause)-2 {
 		return clause
 	}
 	best, pattern, parts := 0, "", []string(nil)
-	for _, pair := range errorClauses[lang] {
+	for _, pair := range all {
 		fixed := strings.Split(pair[0], "*")
 		weight := len(pair[0]) - len(fixed) + 1
 		if between, ok := fits(fixed, clause); ok && weight > best && quotesAreWhole(between) {
@@ -54,7 +47,7 @@ func errorClause(lang, clause string) string {
 	pieces := strings.Split(pattern, "*")
 	out := pieces[0]
 	for i, part := range parts {
-		if part = errorClause(lang, part); best < weakPattern && isEnglish(part) {
+		if part = all.errorClause(part); best < weakPattern && isEnglish(part) {
 			return clause
 		}
 		out = joinWords(joinWords(out, part), pieces[i+1])
