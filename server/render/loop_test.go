@@ -24,3 +24,14 @@ func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
 		}
 	}
 }
+
+func TestAControlLoopsIndexAndLookupsAreDrawn(t *testing.T) {
+	for step, labels := range map[string][]string{"indexed": {"field:spec.nodeName", ">n2<", "2 objects examined"}, "missing": {"no such index"}} {
+		_, svg, stderr := command(t, "", "render", "missing-index", "--informer", "Pod", "--view", "store", "--step", step, "-o", "-")
+		for _, label := range labels {
+			if !strings.Contains(svg, label) {
+				t.Errorf("step %s lacks %q %s", step, label, stderr)
+			}
+		}
+	}
+}

@@ -101,7 +101,12 @@ func TestNamedSubjectsAreDrawn(t *testing.T) {
 		for n := 1; n <= f.Last(); n++ {
 			got := marked(film.Stage(f.Line, n, view(f, n, scene.Wide, "en")))
 			for name := range strings.SplitSeq(strings.TrimPrefix(l.Items[n].Subject, "!"), ",") {
-				drawn := slices.ContainsFunc(got, func(part string) bool { return part == name || name == "handler" && strings.HasPrefix(part, name) })
+				drawn := slices.ContainsFunc(got, func(part string) bool {
+					if _, value, isEntry := strings.Cut(part, "="); isEntry {
+						part = "index " + value
+					}
+					return part == name || name == "handler" && strings.HasPrefix(part, name)
+				})
 				if name != "" && !drawn && !(strings.HasPrefix(name, "metric ") && l.Side == "metrics") {
 					t.Errorf("%s@%d: the subject is %q, want %q", l.ID, n, got, name)
 				}
