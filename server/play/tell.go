@@ -131,6 +131,9 @@ func (p *teller) step(n int) {
 			p.print("  " + view + "=" + cli.Value(now.calls[i]))
 		}
 	}
+	if s := p.film.At(n); s.Lookup.Seq >= max(st.From, 1) {
+		p.print("  found=" + cli.Value(s.View("found", 0, 0)) + "  " + s.Line("examined"))
+	}
 	if old != nil {
 		p.print("  " + p.changes(old, now))
 	}

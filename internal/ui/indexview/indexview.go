@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // maxValues is how many values of one index are drawn, besides the pinned ones.
@@ -69,7 +70,7 @@ func Deleted(s *state.State, events []trace.Event, index string) (entry string, 
 
 // FieldNote returns a key's values in the first index that its card does not otherwise explain, such as
 // "image: envoy:1.31, nginx:1.27". It returns "" if there are none.
-func FieldNote(s *state.State, key trace.ID) string {
+func FieldNote(s *state.State, key trace.ID, say func(key string, args ...string) string) string {
 	for _, indexer := range s.Indexers {
 		if isOnCard(indexer.Path) {
 			continue
@@ -82,10 +83,28 @@ func FieldNote(s *state.State, key trace.ID) string {
 		}
 		if values != nil {
 			slices.Sort(values)
-			return indexer.Name + ": " + strings.Join(values, ", ")
+			return indexer.Name + ": " + briefValues(values, say)
 		}
 	}
 	return ""
+}
+
+// briefValues joins values for a card. Long ones lose their registry or folder. If they are still too long, they are
+// counted, because a cut in the middle would make two values look like one.
+func briefValues(values []string, say func(key string, args ...string) string) string {
+	const maxLength = 36
+	if text := strings.Join(values, ", "); len(text) <= maxLength {
+		return text
+	}
+	for i, value := range values {
+		if slash := strings.LastIndexByte(value, '/'); slash > 0 {
+			values[i] = "…" + value[slash:]
+		}
+	}
+	if text := strings.Join(values, ", "); len(text) <= maxLength || len(values) == 1 {
+		return text
+	}
+	return say("diagram.values", "n", draw.Number(len(values)))
 }
 
 // isOnCard reports whether the paths of an index read only an object's key and node, or are unknown.

@@ -125,7 +125,7 @@ func (d *description) storeNote(item state.Item) string {
 	showsNode := d.v.Plan == Store || isIndexed || item.Touched
 	fields := ""
 	if d.v.Plan == Store && !item.Touched && len(d.s.Store.Items) <= MaxNamed {
-		fields = indexview.FieldNote(d.s, item.Key)
+		fields = indexview.FieldNote(d.s, item.Key, d.say)
 	}
 	switch {
 	case existed && old.UID != now.UID:
