@@ -34,6 +34,7 @@ const (
 	storeFile    = "tools/cache/thread_safe_store.go"
 	listerFile   = "tools/cache/listers.go"
 	trackFile    = "tools/cache/synctrack/synctrack.go"
+	factoryFile  = "informers/factory.go"
 	reflFile     = "tools/cache/reflector.go"
 )
 
@@ -69,6 +70,20 @@ var origins = []struct {
 	{"limiter.token filled", limiterFile, 54, "DefaultTypedControllerRateLimiter"},
 	{"limiter.forget", limiterFile, 148, "TypedItemExponentialFailureRateLimiter.Forget"},
 	{"limiter.forget max", limiterFile, 257, "TypedMaxOfRateLimiter.Forget"},
+
+	{"heap.send", delayFile, 266, "delayingType.AddAfter"},
+	{"heap.receive", delayFile, 332, "delayingType.waitingLoop"},
+	{"heap.receive ready", delayFile, 334, "delayingType.waitingLoop"},
+	{"heap.wake", delayFile, 330, "delayingType.waitingLoop"},
+	{"heap.wake timer", delayFile, 327, "delayingType.waitingLoop"},
+	{"heap.wake heartbeat", delayFile, 324, "delayingType.waitingLoop"},
+	{"limiter.fastslow", limiterFile, 173, "NewTypedItemFastSlowRateLimiter"},
+	{"limiter.when fastslow", limiterFile, 187, "TypedItemFastSlowRateLimiter.When"},
+	{"limiter.forget fastslow", limiterFile, 205, "TypedItemFastSlowRateLimiter.Forget"},
+	{"factory.informer", factoryFile, 263, "sharedInformerFactory.InformerFor"},
+	{"factory.informer again", factoryFile, 250, "sharedInformerFactory.InformerFor"},
+	{"factory.start", factoryFile, 178, "sharedInformerFactory.StartWithContext"},
+	{"factory.start again", factoryFile, 176, "sharedInformerFactory.StartWithContext"},
 
 	{"queue.dropped priority", priorityFile, 170, "priorityqueue.AddWithOpts"},
 	{"queue.priority priority", priorityFile, 239, "priorityqueue.lockedAddWithOpts"},

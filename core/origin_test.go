@@ -20,6 +20,20 @@ import (
 
 // stands is what stands in client-go's line.
 var stands = map[string]string{
+	"heap.send":               "q.waitingForAddCh <-",
+	"heap.receive":            "insert(",
+	"heap.receive ready":      "q.Add(waitEntry.data)",
+	"heap.wake":               "<-q.waitingForAddCh",
+	"heap.wake timer":         "<-nextReadyAt",
+	"heap.wake heartbeat":     "<-q.heartbeat.C()",
+	"limiter.fastslow":        "return &TypedItemFastSlowRateLimiter",
+	"limiter.when fastslow":   "<= r.maxFastAttempts",
+	"limiter.forget fastslow": "delete(r.failures",
+	"factory.informer":        "f.informers[informerType] = informer",
+	"factory.informer again":  "if exists",
+	"factory.start":           "informer.RunWithContext",
+	"factory.start again":     "!f.startedInformers",
+
 	"queue.add":          "q.queue.Push(item)",
 	"queue.add owed":     "if q.processing.Has(item)",
 	"queue.add merged":   "if q.dirty.Has(item)",
@@ -153,6 +167,7 @@ var nowhere = map[trace.Op]string{
 	trace.ServerDel:     "the API server",
 	trace.ServerCompact: "the API server",
 	trace.ServerSkip:    "the API server",
+	trace.Channels:      "a setting of the simulation",
 	trace.ServerLink:    "the network",
 	trace.WorkerEnd:     "the controller's own code",
 	trace.WorkerPanic:   "the controller's own code",

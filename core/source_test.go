@@ -41,7 +41,7 @@ func TestNoTwoPlacesAreNamedAlike(t *testing.T) {
 // A word of an anchor that nothing says of an event would never light its line.
 func TestAnAnchorAsksForWhatCanBeSaid(t *testing.T) {
 	// Kinds of parts, and what wasm/model adds: a limiter of several, a watch that the server ended.
-	said := []string{"classic", "ordered", "atomic", "heap", "max", "server", "priority"}
+	said := []string{"classic", "ordered", "atomic", "heap", "max", "fastslow", "server", "priority"}
 	said = append(said, trace.DeltaNames[1:]...)
 	said = append(said, trace.WatchNames[1:]...)
 	for _, p := range core.Read().Places {
@@ -95,6 +95,11 @@ func TestTheFunctionIsShownLetterByLetter(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	nested, err := filepath.Glob("sim/internal/*/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files = append(files, nested...)
 	anchors := 0
 	for _, name := range files {
 		text, err := os.ReadFile(name)

@@ -62,6 +62,11 @@ var held = []View{
 	{"api", "[LIST(10)->60]", "API requests in this step"},
 	{"node", "{p1:n1}", "the node of each cached object"},
 	{"panic", "", "the key that caused a panic"},
+	{"ring", "{h1:3}", "notifications in each listener's ring buffer"},
+	{"chan", "[a@5s]", "entries in waitingForAddCh, oldest first"},
+	{"woke", "timer", "what last woke waitingLoop: channel, timer, heartbeat or none"},
+	{"factory", "{Pod:[job]}", "the factory's informers and their callers"},
+	{"started", "{Pod}", "informers that the factory has started"},
 	{"found", "{p1 p2}", "the keys or values that the last lookup returned"},
 	{"examined", "2", "the number of objects that the last lookup examined"},
 }

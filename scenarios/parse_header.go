@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
@@ -131,6 +132,8 @@ func (p *parser) set(key, value string) (err error) {
 		}
 	case "detector":
 		l.config.Detector, err = value == "on", oneOf("on", "off")
+	case "channels":
+		l.config.Channels, err = value == "on", oneOf("on", "off")
 	case "limiter":
 		return p.limiter(words)
 	case "invariants":
@@ -163,6 +166,8 @@ func (p *parser) listed(key string, words, of []string, want string) error {
 	return nil
 }
 
+const fastSlowExample = "fast=1s slow=30s attempts=3"
+
 var limiterPresets = []string{sim.ClientGoLimiter, sim.ControllerRuntimeLimiter}
 
 // limiter reads an optional preset followed by overrides: "client-go base=5ms max=1000s qps=10 burst=100".
@@ -185,6 +190,15 @@ func (p *parser) limiter(words []string) (err error) {
 		case "max":
 			c.Max, err = time.ParseDuration(value)
 			good = c.Max > 0 && int64(c.Max) <= sim.MaxTime
+		case "fast":
+			c.FastSlow.Fast, err = time.ParseDuration(value)
+			good = c.FastSlow.Fast > 0
+		case "slow":
+			c.FastSlow.Slow, err = time.ParseDuration(value)
+			good = c.FastSlow.Slow > 0 && int64(c.FastSlow.Slow) <= sim.MaxTime
+		case "attempts":
+			c.FastSlow.Attempts, err = strconv.Atoi(value)
+			good = c.FastSlow.Attempts > 0
 		case "qps":
 			c.QPS, err = strconv.ParseFloat(value, 64)
 			good = c.QPS > 0 && c.QPS <= maxQPS
@@ -192,11 +206,18 @@ func (p *parser) limiter(words []string) (err error) {
 			c.Burst, err = strconv.Atoi(value)
 			good = c.Burst > 0
 		default:
-			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, append([]string{"base", "max", "qps", "burst"}, limiterPresets...)))
+			return p.fail("limiter: unknown key %q%s", key, sim.Instead(key, append([]string{"base", "max", "qps", "burst", "fast", "slow", "attempts"}, limiterPresets...)))
 		}
 		if err != nil || !good {
-			return p.fail("limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100", w)
+			return p.fail("limiter: %q: expected positive values, as in base=5ms max=1000s qps=10 burst=100, or %s", w, fastSlowExample)
 		}
+	}
+	switch {
+	case c.FastSlow == state.FastSlow{}:
+	case c.Base != 0 || c.Max != 0:
+		return p.fail("limiter: fast, slow and attempts replace exponential backoff: remove base, max and any preset")
+	case !c.FastSlow.Valid():
+		return p.fail("limiter: expected fast, a longer slow, and attempts, as in %s", fastSlowExample)
 	}
 	return nil
 }

@@ -56,7 +56,13 @@ func Save(id, title string, w *sim.World) (string, error) {
 	if c.Detector {
 		head("detector", "on")
 	}
+	if c.Channels {
+		head("channels", "on")
+	}
 	limiter := fmt.Sprintf("base=%s max=%s", c.Base, c.Max)
+	if c.FastSlow.Valid() {
+		limiter = c.FastSlow.String()
+	}
 	if c.QPS != 0 {
 		limiter += fmt.Sprintf(" qps=%g burst=%d", c.QPS, c.Burst)
 	}

@@ -19,6 +19,7 @@ func NewFastSlow[T comparable](fast, slow Dur, attempts int, tap trace.Tap, keye
 func (l *FastSlow[T]) When(_ Time, k T) Dur {
 	n, id := l.fail(k)
 	d := l.slow
+	// trace: limiter.when fastslow
 	if n <= l.attempts {
 		d = l.fast
 	}

@@ -27,6 +27,7 @@ func fingerprintOf(w *World, given []int) fingerprint {
 		b.WriteByte('\n')
 	}
 	fmt.Fprintln(&b, w.waits())
+	b.WriteString(w.waitingLoop.Fingerprint(w.now))
 	for _, a := range w.actors {
 		if a.ready && !a.gone {
 			fmt.Fprintln(&b, a.name, a.held, a.what, max(a.at-w.now, 0))
@@ -36,6 +37,7 @@ func fingerprintOf(w *World, given []int) fingerprint {
 		fmt.Fprintln(&b, k.key, k.priority, k.asks, k.script, k.pc, k.retired, k.stopped, k.quit, max(k.until-w.now, 0), max(k.back-w.now, 0), k.writes)
 	}
 	if w.inf != nil {
+		fmt.Fprintln(&b, w.factory)
 		informerOf(w).fingerprint(&b)
 	}
 	h.Write([]byte(b.String())) // which never fails

@@ -179,7 +179,8 @@ func (w *World) ready() (due, soon []*actor) {
 func (w *World) rests() bool {
 	for _, a := range w.actors {
 		quiet := a.name == "resync" || a.name == "detector" || a.name == "reflector" && a.what == "closed"
-		if a.ready && !a.held && !quiet {
+		onlyHeartbeats := a.name == "delay" && w.waitingLoop != nil && w.waitingLoop.Idle()
+		if a.ready && !a.held && !quiet && !onlyHeartbeats {
 			return false
 		}
 	}

@@ -2,7 +2,12 @@ package sim
 
 import (
 	"cmp"
+	"strconv"
 	"time"
+
+	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 )
 
 // Names of the rate limiter presets.
@@ -34,13 +39,14 @@ func (c Config) WithLimiter(name string) (Config, bool) {
 		return c, false
 	}
 	c.Base, c.Max = defaultBase, defaultMax
+	c.FastSlow = state.FastSlow{}
 	return c, true
 }
 
 // LimiterName returns the preset that matches c's rate limiter, or "" for custom values.
 func (c Config) LimiterName() string {
 	switch {
-	case cmp.Or(c.Base, defaultBase) != defaultBase || cmp.Or(c.Max, defaultMax) != defaultMax:
+	case c.FastSlow.Valid(), cmp.Or(c.Base, defaultBase) != defaultBase || cmp.Or(c.Max, defaultMax) != defaultMax:
 		return ""
 	case c.QPS == 0:
 		return ControllerRuntimeLimiter
@@ -48,4 +54,28 @@ func (c Config) LimiterName() string {
 		return ClientGoLimiter
 	}
 	return ""
+}
+
+// newLimiter builds the per-key limiter, combined with the token bucket if there is one.
+func (w *World) newLimiter() {
+	keyer := machine.KeyDefault[string]()
+	tap := w.rec.AddPart("limiter", "limiter")
+	perKeyTap := tap
+	if w.cfg.QPS != 0 {
+		perKeyTap = trace.Tap{} // MaxOf records the result
+	}
+	if l := w.cfg.FastSlow; l.Valid() {
+		// trace: limiter.fastslow
+		w.limit = machine.NewFastSlow(int64(l.Fast), int64(l.Slow), l.Attempts, perKeyTap, keyer)
+		tap.Begin()
+		tap.Note(trace.LimitFastSlow, 0, strconv.Itoa(l.Attempts), int64(l.Fast), int64(l.Slow))
+	} else {
+		w.limit = machine.NewExponential(int64(w.cfg.Base), int64(w.cfg.Max), perKeyTap, keyer)
+	}
+	if w.cfg.QPS != 0 {
+		bucket := machine.NewBucket(w.cfg.QPS, w.cfg.Burst, trace.Tap{}, keyer)
+		bucket.Tell(tap)
+		w.bucket = bucket
+		w.limit = machine.NewMaxOf([]machine.Limiter[string]{w.limit, bucket}, tap, keyer)
+	}
 }

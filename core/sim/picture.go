@@ -24,7 +24,7 @@ func (w *World) picture(origin int64) []string {
 	for _, x := range w.q.waiting() {
 		heap = append(heap, fmt.Sprintf("%s@%d", trace.Ranked(x.key, int64(x.priority)), x.due-origin))
 	}
-	if l, ok := w.limit.(*machine.Exponential[string]); ok {
+	if l, ok := w.limit.(interface{ Each(func(string, int)) }); ok {
 		l.Each(func(k string, n int) { fails = append(fails, fmt.Sprintf("%s:%d", k, n)) })
 	}
 	slices.Sort(bits)

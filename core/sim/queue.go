@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/sim/internal/waitingloop"
 	"github.com/informerscope/informerscope/core/trace"
 )
 
@@ -72,20 +73,36 @@ func (w *World) newQueue() {
 	if w.cfg.Queue == PriorityQueue {
 		w.q = &withPriorities{machine.NewPriority(w.rec.AddPart("queue", trace.PriorityKind), keyer)}
 	} else {
-		w.q = &rateLimited{machine.NewQueue(w.rec.AddPart("queue", "queue"), keyer), machine.NewDelay(w.rec.AddPart("heap", "heap"), keyer)}
+		w.q = w.newRateLimited()
 	}
-	tap := w.rec.AddPart("limiter", "limiter")
-	if w.cfg.QPS == 0 {
-		w.limit = machine.NewExponential(int64(w.cfg.Base), int64(w.cfg.Max), tap, keyer)
-	} else {
-		bucket := machine.NewBucket(w.cfg.QPS, w.cfg.Burst, trace.Tap{}, keyer)
-		bucket.Tell(tap)
-		w.bucket = bucket
-		w.limit = machine.NewMaxOf([]machine.Limiter[string]{
-			machine.NewExponential(int64(w.cfg.Base), int64(w.cfg.Max), trace.Tap{}, keyer), bucket,
-		}, tap, keyer)
+	w.newLimiter()
+	if w.cfg.Channels {
+		w.tap.Begin()
+		// trace: channels
+		w.tap.Emit(trace.Channels, 0)
 	}
-	w.addActor(&actor{name: "delay", next: w.nextDue, run: func() { w.q.fire(w.now) }})
+	delay := w.addActor(&actor{name: "delay", next: w.nextDue, run: func() { w.q.fire(w.now) }})
+	if loop := w.waitingLoop; loop != nil {
+		delay.next = func() (int64, string, bool) { return loop.Next(), "wake", !w.q.down() }
+		delay.run = func() { loop.Wake(w.now) }
+	}
+}
+
+func (w *World) newRateLimited() workQueue {
+	keyer := machine.KeyDefault[string]()
+	q := &rateLimited{queue: machine.NewQueue(w.rec.AddPart("queue", "queue"), keyer)}
+	tap := w.rec.AddPart("heap", "heap")
+	q.heap = machine.NewDelay(tap, keyer)
+	if w.cfg.Channels {
+		q.loop = waitingloop.New(w.now, tap, waitingloop.Queue{
+			Add:    func(key string) { q.queue.Add(key) },
+			Insert: func(now int64, key string, delay int64) { q.heap.AddAfter(now, key, delay, false) },
+			Next:   q.heap.Next,
+			Expire: q.heap.Expire,
+		})
+	}
+	w.waitingLoop = q.loop
+	return q
 }
 
 // nextDue: the delay loop adds one key at a time when its time has come. It ends with
@@ -107,12 +124,17 @@ func (w *World) addRateLimited(key string, priority int) {
 type rateLimited struct {
 	queue *machine.Queue[string]
 	heap  *machine.Delay[string]
+	loop  *waitingloop.Loop // nil if AddAfter goes straight to the heap
 }
 
 func (q *rateLimited) add(_ int64, key string, _ int) { q.queue.Add(key) }
 
 // addAfter is the shell of AddAfter: what is due at once goes into the queue.
 func (q *rateLimited) addAfter(now int64, key string, _ int, after machine.Dur) {
+	if q.loop != nil && after > 0 && !q.down() {
+		q.loop.Send(now, key, after)
+		return
+	}
 	if q.heap.AddAfter(now, key, after, q.queue.ShuttingDown()) == machine.PlacedNow {
 		q.queue.Add(key)
 	}

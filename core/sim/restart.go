@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/sim/internal/factory"
 	"github.com/informerscope/informerscope/core/trace"
 )
 
@@ -47,6 +48,7 @@ func (w *World) restart(c Command) {
 	// trace: restart
 	w.tap.Emit(trace.Restart, 0)
 	w.actors, w.workers, w.crashed, w.draining = nil, nil, false, false
+	w.factory = factory.Factory{}
 	w.newQueue()
 	if old := informerOf(w); old != nil {
 		w.asks, _ = parseAsks(c.Text, w.asks)

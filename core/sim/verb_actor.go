@@ -20,6 +20,7 @@ var actorVerbs = []verb{
 	{name: "handle", at: AtHandlers, form: formNone, who: anyActor, own: true, informer: true, help: "handler: process the next notification", named: "{who} is called"},
 	{name: "return", at: AtHandlers, form: formNone, who: anyActor, own: true, help: "return from a slow handler, or (main) from ShutDownWithDrain", named: "{who} returns"},
 	{name: "fire", at: AtQueue, form: formNone, who: anyActor, own: true, help: "delay: add the next key whose delay has expired", named: "a delay expires"},
+	{name: "wake", at: AtQueue, form: formNone, who: anyActor, own: true, late: true, help: "delay: run waitingLoop once; replaces fire with channels: on", named: "waitingLoop wakes"},
 	{
 		name: "step", form: formNone, who: anybody, help: "run an actor's next action",
 		allow: func(w *World, c Command, bad badly) error {

@@ -69,7 +69,7 @@ func init() { // not an initializer: what the rows do reads the table
 	for _, subject := range []struct {
 		list []verb
 		at   Group
-	}{{queueVerbs, AtQueue}, {serverVerbs, AtServer}, {informerVerbs, AtInformer}, {lookupVerbs, AtInformer}, {actorVerbs, InTime}} {
+	}{{queueVerbs, AtQueue}, {serverVerbs, AtServer}, {informerVerbs, AtInformer}, {factoryVerbs, AtInformer}, {lookupVerbs, AtInformer}, {actorVerbs, InTime}} {
 		for i := range subject.list {
 			v := &subject.list[i]
 			if v.at == 0 {

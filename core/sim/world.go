@@ -8,6 +8,9 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
+	"github.com/informerscope/informerscope/core/sim/internal/factory"
+	"github.com/informerscope/informerscope/core/sim/internal/waitingloop"
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
@@ -45,6 +48,11 @@ type Config struct {
 	Resync time.Duration
 	// Base and Max of the exponential limiter; 0 is 5 ms and 1000 s.
 	Base, Max time.Duration
+	// FastSlow replaces the exponential limiter with an ItemFastSlowRateLimiter, unless it is zero.
+	FastSlow state.FastSlow
+	// Channels simulates waitingForAddCh and waitingLoop in client-go's queue, and asks diagrams to
+	// show the channels of each listener.
+	Channels bool
 	// Pages is how many objects a page of a LIST has, small for 500 as client-go asks for, at an
 	// API server without watch cache; 0 is a server that sends all in one.
 	Pages int
@@ -102,6 +110,9 @@ type World struct {
 
 	bucket interface{ Token() machine.Time } // inside limit; nil when there is none
 
+	waitingLoop *waitingloop.Loop // nil unless Config.Channels applies to the queue
+	factory     factory.Factory
+
 	workers []*worker
 	auto    bool
 	takes   time.Duration // how long a pass of the default script takes
@@ -134,6 +145,9 @@ func New(cfg Config) (*World, error) {
 	}
 	if !slices.Contains(Queues(), cfg.Queue) {
 		return nil, fmt.Errorf("sim: unknown queue %q: expected %s", cfg.Queue, either(Queues()))
+	}
+	if cfg.FastSlow != (state.FastSlow{}) && !cfg.FastSlow.Valid() {
+		return nil, fmt.Errorf("sim: limiter %s: expected positive values, with slow longer than fast", cfg.FastSlow)
 	}
 	if cfg.Base == 0 {
 		cfg.Base = defaultBase
@@ -193,7 +207,12 @@ func (w *World) full() bool { return w.most > 0 && w.rec.Len() >= w.most }
 func (w *World) Config() Config { return w.cfg }
 
 // Ladder is the first and the longest wait of AddRateLimited, in ns.
-func (w *World) Ladder() (first, longest int64) { return int64(w.cfg.Base), int64(w.cfg.Max) }
+func (w *World) Ladder() (first, longest int64) {
+	if l := w.cfg.FastSlow; l.Valid() {
+		return int64(l.Fast), int64(l.Slow)
+	}
+	return int64(w.cfg.Base), int64(w.cfg.Max)
+}
 
 // Now is the virtual time in ns since the start.
 func (w *World) Now() int64 { return w.now }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 )
@@ -54,6 +55,10 @@ func (s *State) story(e *trace.Event) {
 		s.Crash, s.Crashed, s.CrashedAt = s.Text(e.Val), e.Key, e.At
 	case trace.Restart:
 		s.restart()
+	case trace.Channels:
+		s.channels(e)
+	case trace.FactoryInformer, trace.FactoryStart:
+		s.factory(e)
 	}
 }
 
@@ -214,6 +219,9 @@ func (s *State) delay(e *trace.Event) {
 		s.key(e.Key).turn = e.Seq
 	case trace.HeapDue:
 		s.key(e.Key).due = true
+	case trace.HeapSend, trace.HeapReceive, trace.HeapWake:
+		s.channels(e)
+		return
 	case trace.HeapIgnored, trace.HeapNow:
 		return
 	}
@@ -228,6 +236,9 @@ func (s *State) limiter(e *trace.Event) {
 		s.setFailures(s.key(e.Key), e.Failures(), e.Wait())
 	case trace.LimitForget:
 		s.setFailures(s.key(e.Key), 0, 0)
+	case trace.LimitFastSlow:
+		s.FastSlow = FastSlow{Fast: time.Duration(e.Wait()), Slow: time.Duration(e.Every())}
+		s.FastSlow.Attempts, _ = strconv.Atoi(s.Text(e.Val)) // without a number, the settings are not valid
 	case trace.LimitToken:
 		s.Bucket = Bucket{Every: e.Every(), Last: e.Token()}
 		s.Bucket.Burst, _ = strconv.Atoi(s.Text(e.Val)) // no number: a bucket without room

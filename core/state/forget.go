@@ -22,6 +22,9 @@ func (s *State) Mark(live *trace.Live) {
 	for _, w := range s.Heap {
 		live.Text(w.Key)
 	}
+	for _, w := range s.Channels.Sent {
+		live.Text(w.Key)
+	}
 	deltas := func(ds []Delta) {
 		for _, d := range ds {
 			live.Text(d.Key)

@@ -41,6 +41,7 @@ type Metrics struct {
 	labels       machine.PriorityLabels
 	priority     map[trace.ID]int   // of the entries that have one
 	added, taken map[trace.ID]int64 // since when, ns
+	received     bool               // the next heap event belongs to an AddAfter that is already counted
 	shut         bool               // the sampling has ended: with the queue, or with the program
 	began        int64              // when the queue was made
 	sampled      int64              // samples so far
@@ -123,8 +124,13 @@ func (m *Metrics) Apply(e trace.Event) {
 		}
 	case trace.QueueShut, trace.Crash:
 		m.shut = true
-	case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapNow:
-		m.Retries++
+	case trace.HeapReceive:
+		m.received = e.Case() != trace.CaseReady
+	case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapNow, trace.HeapSend:
+		if !m.received {
+			m.Retries++
+		}
+		m.received = false
 	case trace.Restart: // a new program, and a new queue
 		fresh := NewMetrics()
 		if m.priorities {

@@ -315,9 +315,9 @@ func Check(view, want string) error {
 	}
 	need := byte('[')
 	switch view {
-	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node", "found":
+	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node", "ring", "factory", "started", "found":
 		need = '{'
-	case "rv", "synced", "examined":
+	case "rv", "synced", "woke", "examined":
 		need = 0
 	}
 	if t.open != need && want != "*" {

@@ -40,7 +40,9 @@ func (j *projector) restate(r *replica, c trace.ComponentID) {
 	of("limiter").limiter()
 	of("queue").workers(r.readFrom)
 	of("queue").queue(of("heap"))
+	of("heap").channels()
 	world := of("world")
+	world.factory()
 	for _, b := range s.Broken {
 		world.note(s.At, trace.Event{Op: trace.Broken, Key: b.Key}, b.Sentence)
 	}
@@ -218,6 +220,9 @@ func (r restater) limiter() {
 		if k := &s.Keys[i]; k.Failures != 0 || k.Delay != 0 {
 			r.emit(s.At, trace.Event{Op: trace.LimitWhen, Key: k.ID, A: k.Delay, B: k.Failures})
 		}
+	}
+	if l := s.FastSlow; l.Valid() {
+		r.note(s.At, trace.Event{Op: trace.LimitFastSlow, A: int64(l.Fast), B: int64(l.Slow)}, strconv.Itoa(l.Attempts))
 	}
 	if b := s.Bucket; b != (Bucket{}) {
 		r.note(s.At, trace.Event{Op: trace.LimitToken, A: b.Last, B: b.Every}, strconv.Itoa(b.Burst))

@@ -31,6 +31,10 @@ type State struct {
 	Drain  bool
 	Waits  bool // main, inside ShutDownWithDrain
 
+	FastSlow FastSlow
+	Channels Channels
+	Factory  []FactoryEntry // in the order of their creation
+
 	FIFO      FIFO
 	Store     Shelf
 	StoreRV   string
@@ -418,6 +422,8 @@ func (h *Shelf) clone() Shelf {
 func (s *State) Clone() *State {
 	c := *s
 	c.heapIndex = nil
+	c.Channels.Sent = slices.Clone(s.Channels.Sent)
+	c.Factory = slices.Clone(s.Factory)
 	c.totals.Processing = slices.Clone(s.totals.Processing)
 	c.Keys, c.Queue, c.Heap = slices.Clone(s.Keys), slices.Clone(s.Queue), slices.Clone(s.Heap)
 	c.FIFO.Tape, c.FIFO.Out = slices.Clone(s.FIFO.Tape), slices.Clone(s.FIFO.Out)

@@ -11,7 +11,8 @@ import (
 
 // Views are the names of the aspects that View prints, in the order of a full line. heap is
 // what waits, soonest first; array is the same in the order of the binary heap.
-var Views = []string{"q", "d", "p", "heap", "array", "rq", "F", "S", "I", "pend", "heard", "resync", "list", "wire", "rv", "synced", "calls", "api", "node", "panic", "found", "examined"}
+var Views = []string{"q", "d", "p", "heap", "array", "rq", "F", "S", "I", "pend", "heard", "resync", "list", "wire", "rv", "synced", "calls", "api", "node", "panic",
+	"ring", "chan", "woke", "factory", "started", "found", "examined"}
 
 // View prints one aspect without its name: "[a b]", "{a:W1}", "10". Sets are sorted by
 // text, lines keep their order. calls and api print what happened after the marks that a
@@ -27,6 +28,12 @@ func (s *State) View(name string, callMark, apiMark int) string {
 		return s.foundView()
 	case "examined":
 		return strconv.Itoa(s.Lookup.Examined)
+	case "ring", "chan", "woke":
+		return s.channelView(name)
+	case "factory":
+		return s.factoryView()
+	case "started":
+		return s.startedView()
 	case "rv":
 		return s.Refl.RV
 	case "synced":

@@ -18,7 +18,7 @@ const (
 	CaseOwed      Case = "owed"      // Add: a worker is on the key, so it waits for Done
 	CaseMerged    Case = "merged"    // Add: a pass was owed already. FIFO: the key had deltas already
 	CaseClean     Case = "clean"     // Done: nothing is owed
-	CaseAgain     Case = "again"     // Done: the owed key went to the back of the line
+	CaseAgain     Case = "again"     // Done: the owed key went to the back of the line. Factory: an earlier call did the work
 	CaseFree      Case = "free"      // Done: the key has stood in the line already, and can be taken now
 	CaseUnknown   Case = "unknown"   // Done, Forget: of a key that nobody is on, or that has no failures
 	CaseReplaces  Case = "replaces"  // FIFO: the delta took the place of the key's newest
@@ -34,6 +34,11 @@ const (
 	CasePage      Case = "page"      // LIST: of a page after the first
 	CaseUpdate    Case = "update"    // API server: the object was there before
 	CaseNothing   Case = "nothing"   // read: not found
+
+	CaseReady     Case = "ready"     // waitingLoop received an entry whose delay has ended
+	CaseChannel   Case = "channel"   // waitingForAddCh woke waitingLoop
+	CaseTimer     Case = "timer"     // nextReadyAt woke waitingLoop
+	CaseHeartbeat Case = "heartbeat" // the heartbeat woke waitingLoop
 	CaseKeys      Case = "keys"      // lookup: IndexKeys
 	CaseValues    Case = "values"    // lookup: ListIndexFuncValues
 	CaseScan      Case = "scan"      // lookup: a List that tests every object. CaseList starts from the namespace index
@@ -60,6 +65,14 @@ func (e *Event) Case() Case {
 			return CaseFree
 		}
 		return CaseClean
+	case HeapReceive:
+		if e.Due() <= e.At {
+			return CaseReady
+		}
+	case FactoryInformer, FactoryStart:
+		if e.After != 0 {
+			return CaseAgain
+		}
 	case LimitToken:
 		if e.Key == 0 {
 			return CaseFilled

@@ -109,6 +109,16 @@ const (
 	// Val is its selector.
 	IndexResult
 
+	Channels    // the trace shows the channels of listeners and of client-go's delaying queue
+	HeapSend    // AddAfter sent the key to waitingForAddCh, with the ready time A
+	HeapReceive // waitingLoop received the oldest entry of waitingForAddCh, whose ready time is A
+	HeapWake    // waitingLoop left its select for the reason Val; the next heartbeat is at A
+
+	LimitFastSlow // the limiter delays a key's first Val failures by A ns, and later ones by B ns
+
+	FactoryInformer // Actor called InformerFor for the type Val; After is 1 if the informer existed
+	FactoryStart    // Start reached the informer of the type Val; After is 1 if it was already started
+
 	ops
 )
 
@@ -298,6 +308,14 @@ var opInfos = [...]Info{
 	Broken:        {Name: "broken", Group: GroupStory, Weight: 1, Folds: true, Val: "promise"},
 	Crash:         {Name: "crash", Group: GroupStory, Weight: 99, Folds: true, Val: "panic"},
 	Restart:       {Name: "restart", Group: GroupStory, Weight: 98, Folds: true},
+
+	Channels:        {Name: "channels", Group: GroupStory, Weight: 1, Folds: true},
+	HeapSend:        {Name: "heap.send", Group: GroupHeap, Weight: 59, Folds: true, A: "due"},
+	HeapReceive:     {Name: "heap.receive", Group: GroupHeap, Weight: 46, Folds: true, A: "due", Cases: []Case{CaseReady}},
+	HeapWake:        {Name: "heap.wake", Group: GroupHeap, Weight: 5, Folds: true, A: "due", Val: "why", Says: true, Cases: []Case{CaseChannel, CaseTimer, CaseHeartbeat}},
+	LimitFastSlow:   {Name: "limiter.fastslow", Group: GroupLimiter, Weight: 1, Folds: true, A: "wait", B: "every", Val: "attempts"},
+	FactoryInformer: {Name: "factory.informer", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
+	FactoryStart:    {Name: "factory.start", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
 }
 
 // An op whose row is missing at the end does not compile; one in between fails the test.

@@ -27,7 +27,7 @@ var (
 	Translations = &Bundle{File: "dist/translations.txt",
 		patterns: []string{"web/locales/zh.json", "web/locales/*/zh.json", "scenarios/*.zh.*", "scenarios/exercises/*.zh.md"}}
 	// Source has the Go files that the code panel shows beside a step.
-	Source = &Bundle{File: "dist/source.txt", patterns: []string{"core/cluster/*.go", "core/machine/*.go", "core/sim/*.go"}, marker: "// trace: "}
+	Source = &Bundle{File: "dist/source.txt", patterns: []string{"core/cluster/*.go", "core/machine/*.go", "core/sim/*.go", "core/sim/internal/*/*.go"}, marker: "// trace: "}
 
 	// All lists the bundles.
 	All = []*Bundle{Translations, Source}

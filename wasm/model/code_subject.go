@@ -47,8 +47,10 @@ func holds(s *state.State, before []trace.Event, e trace.Event) []string {
 	switch e.Op {
 	case trace.Step:
 		word(verb(s, e), true)
-	case trace.QueueAdd, trace.QueueDropped, trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapNow:
+	case trace.QueueAdd, trace.QueueDropped, trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapNow, trace.HeapSend:
 		word(within(before, e), true)
+	case trace.LimitWhen, trace.LimitForget:
+		word("fastslow", s.FastSlow.Valid() && s.Bucket.Every == 0)
 	case trace.QueueShut:
 		word("drain", e.Drain())
 	case trace.StorePut, trace.StoreDel, trace.StoreRV, trace.IndexAdd, trace.IndexDel:
