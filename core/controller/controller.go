@@ -110,7 +110,7 @@ func (c *Controller) next(ctx context.Context) bool {
 	result, err := c.Reconcile(ctx, key)
 	if err != nil {
 		klog.ErrorS(err, "reconcile failed", "key", key)
-		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
+		// trace: limiter.token, limiter.when, heap.send limited, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 		// trace: worker.end failed
 		return true
@@ -118,7 +118,7 @@ func (c *Controller) next(ctx context.Context) bool {
 	// trace: limiter.forget
 	c.queue.Forget(key)
 	if result.RequeueAfter > 0 {
-		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
+		// trace: heap.send, heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
 		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: worker.end

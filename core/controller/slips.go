@@ -30,14 +30,14 @@ func (c *Controller) nextDoneLast(ctx context.Context) bool {
 	result, err := c.Reconcile(ctx, key)
 	if err != nil {
 		klog.ErrorS(err, "reconcile failed", "key", key)
-		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
+		// trace: limiter.token, limiter.when, heap.send limited, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 	} else {
 		// trace: limiter.forget
 		c.queue.Forget(key)
 	}
 	if result.RequeueAfter > 0 {
-		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
+		// trace: heap.send, heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
 		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: queue.done, queue.stray, queue.get since
@@ -62,7 +62,7 @@ func (c *Controller) nextDoneSkipped(ctx context.Context) bool {
 	// trace: limiter.forget
 	c.queue.Forget(key)
 	if result.RequeueAfter > 0 {
-		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
+		// trace: heap.send, heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
 		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: queue.done, queue.stray, queue.get since
@@ -84,13 +84,13 @@ func (c *Controller) nextNeverForgets(ctx context.Context) bool {
 	result, err := c.Reconcile(ctx, key)
 	if err != nil {
 		klog.ErrorS(err, "reconcile failed", "key", key)
-		// trace: limiter.token, limiter.when, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
+		// trace: limiter.token, limiter.when, heap.send limited, heap.add limited, heap.earlier limited, heap.ignored limited, queue.dropped heap limited
 		c.queue.AddRateLimited(key)
 		// trace: worker.end failed
 		return true
 	}
 	if result.RequeueAfter > 0 {
-		// trace: heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
+		// trace: heap.send, heap.add, heap.earlier, heap.ignored, heap.now, queue.add now, queue.dropped heap
 		c.queue.AddAfter(key, result.RequeueAfter)
 	}
 	// trace: worker.end

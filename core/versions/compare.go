@@ -122,7 +122,7 @@ func against(say Complain, run *scenarios.Run, steps []Rested, theirs *driver, s
 	before := time.Duration(0)
 	for n := range l.Items {
 		it := &l.Items[n]
-		if engine != "workqueue" && holds(it) {
+		if engine != "workqueue" && theirs.holds(it) {
 			return // a held controller is ours: client-go's cannot be stopped
 		}
 		for i := range it.Calls {
@@ -273,6 +273,6 @@ func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.E
 }
 
 // holds reports whether the step stops an actor that client-go cannot stop.
-func holds(it *scenarios.Item) bool {
-	return slices.ContainsFunc(it.Calls, func(c scenarios.Call) bool { return c.Command.Verb == "hold" })
+func (d *driver) holds(it *scenarios.Item) bool {
+	return slices.ContainsFunc(it.Calls, func(c scenarios.Call) bool { return c.Command.Verb == "hold" && !d.holdsLoop(c.Command) })
 }

@@ -28,6 +28,7 @@ type driver struct {
 	last   string
 
 	listedValues bool // the latest lookup returned index values, not keys
+	loopHeld     bool // the scenario has paused waitingLoop
 
 	server  *cluster.Cluster
 	latency time.Duration
@@ -52,6 +53,12 @@ func drive(o *Oracle, l *scenarios.Lesson, engine string) (*driver, error) {
 	pairs := []string{"workers", strings.Join(l.Workers, " "), "keys", strings.Join(names, " ")}
 	if c.Base != 0 {
 		pairs = append(pairs, "base", c.Base.String(), "longest", c.Max.String())
+	}
+	if f := c.FastSlow; f.Valid() {
+		pairs = append(pairs, "fast", f.Fast.String(), "slow", f.Slow.String(), "attempts", strconv.Itoa(f.Attempts))
+	}
+	if c.Channels {
+		pairs = append(pairs, "channels", "true")
 	}
 	if c.QPS != 0 {
 		pairs = append(pairs, "qps", strconv.FormatFloat(c.QPS, 'g', -1, 64), "burst", strconv.Itoa(c.Burst))
@@ -141,6 +148,11 @@ func byItself(cmd sim.Command) bool {
 
 // do carries out a command of the lesson, after it has waited; an error says that it cannot be driven.
 func (d *driver) do(c *scenarios.Call) (err error) {
+	if d.schedulesLoop() {
+		if done, err := d.scheduleLoop(c); done || err != nil {
+			return err
+		}
+	}
 	cmd := c.Command
 	v, _ := sim.VerbNamed(cmd.Verb)
 	own := byItself(cmd)

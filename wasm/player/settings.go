@@ -84,15 +84,17 @@ type Limiter struct {
 	Base, Max time.Duration
 	QPS       float64
 	Burst     int
+	FastSlow  state.FastSlow // replaces Base and Max unless it is zero
 }
 
-// limiters are controller-runtime's default, client-go's default, and two whose waits can be watched. Source: client-go,
+// limiters are controller-runtime's default, client-go's default, and three whose waits can be watched. Source: client-go,
 // util/workqueue/default_rate_limiters.go.
 var limiters = []Limiter{
 	{Name: "exponential", Base: 5 * time.Millisecond, Max: 1000 * time.Second},
 	{Name: "bucket", Base: 5 * time.Millisecond, Max: 1000 * time.Second, QPS: 10, Burst: 100},
 	{Name: "slow", Base: time.Second, Max: time.Minute},
 	{Name: "tight", Base: 5 * time.Millisecond, Max: 1000 * time.Second, QPS: 1, Burst: 2},
+	{Name: "fastslow", FastSlow: state.FastSlow{Fast: time.Second, Slow: 30 * time.Second, Attempts: 3}},
 }
 
 func LimiterNames() []string {
@@ -106,6 +108,9 @@ func LimiterNames() []string {
 // value is the limiter as a header has it.
 func (l Limiter) value() string {
 	text := "base=" + l.Base.String() + " max=" + strconv.Itoa(int(l.Max.Seconds())) + "s"
+	if l.FastSlow.Valid() {
+		text = l.FastSlow.String()
+	}
 	if l.QPS != 0 {
 		text += " qps=" + rate(l.QPS) + " burst=" + strconv.Itoa(l.Burst)
 	}
@@ -259,7 +264,7 @@ func (s Settings) Limits() Limiter {
 		return limiters[0]
 	}
 	c := l.Config(sim.Newest())
-	return Limiter{Base: c.Base, Max: c.Max, QPS: c.QPS, Burst: c.Burst}
+	return Limiter{Base: c.Base, Max: c.Max, QPS: c.QPS, Burst: c.Burst, FastSlow: c.FastSlow}
 }
 
 // newSandbox is a playground of its own: an API server, an informer that has listed, and

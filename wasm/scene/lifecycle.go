@@ -109,7 +109,7 @@ func (l Life) walked() map[lifeArrow]bool {
 				a.from = lifeQueued
 			}
 			way[a] = true
-		case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored:
+		case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapSend:
 			way[lifeArrow{lifeOutside, lifeWaiting}] = true
 		case trace.HeapDue, trace.QueueFetch:
 			way[lifeArrow{lifeWaiting, lifeQueued}] = true

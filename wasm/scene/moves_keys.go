@@ -27,6 +27,11 @@ func (t *transition) keys(events []trace.Event) {
 		switch e.Op {
 		case trace.HeapDue, trace.QueueFetch:
 			c.due = true
+		case trace.HeapReceive:
+			if e.Case() != trace.CaseReady {
+				continue
+			}
+			c.due = true
 		case trace.QueueAdd:
 			raised := i > 0 && events[i-1].Op == trace.QueueRaise
 			c.added = true

@@ -43,6 +43,9 @@ func ZoneOf(name string) *Zone {
 
 // Explain is the message that says what the zone is for.
 func (z *Zone) Explain(s *state.State) string {
+	if z.Name == heapZone.Name && s != nil && s.FastSlow.Valid() {
+		return "explain.heap.fastslow"
+	}
 	if z.engine == nil {
 		return "explain." + z.Name
 	}

@@ -51,12 +51,21 @@ var heapZone = Zone{
 				}
 			})},
 		}, workqueue.when},
+		{"util/workqueue/delaying_queue.go", 162, "delayingType", []Field{
+			{Name: "waitingForAddCh", Type: "chan *waitFor[T]", of: noted("chan")},
+		}, func(s *state.State) bool { return s.Channels.On && !s.Priorities() }},
 		priorityqueue,
 		{"util/workqueue/default_rate_limiters.go", 84, "TypedItemExponentialFailureRateLimiter", []Field{
 			{Name: "failures", Type: "map[T]int", of: noted("rq")},
 			{Name: "baseDelay", Type: "time.Duration", of: func(_ *state.State, d Detail) string { return lasting(d.Base) }},
 			{Name: "maxDelay", Type: "time.Duration", of: func(_ *state.State, d Detail) string { return lasting(d.Cap) }},
-		}, nil},
+		}, func(s *state.State) bool { return !s.FastSlow.Valid() }},
+		{"util/workqueue/default_rate_limiters.go", 156, "TypedItemFastSlowRateLimiter", []Field{
+			{Name: "failures", Type: "map[T]int", of: noted("rq")},
+			{Name: "maxFastAttempts", Type: "int", of: valued(func(s *state.State) string { return strconv.Itoa(s.FastSlow.Attempts) })},
+			{Name: "fastDelay", Type: "time.Duration", of: valued(func(s *state.State) string { return s.FastSlow.Fast.String() })},
+			{Name: "slowDelay", Type: "time.Duration", of: valued(func(s *state.State) string { return s.FastSlow.Slow.String() })},
+		}, func(s *state.State) bool { return s.FastSlow.Valid() }},
 	},
 }
 

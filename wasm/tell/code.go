@@ -50,7 +50,7 @@ func Role(e trace.Event) string {
 		}
 	case trace.QueueGet:
 		return "proc"
-	case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.LimitWhen:
+	case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapSend, trace.LimitWhen:
 		return "wait"
 	case trace.HeapDue:
 		return "dirty"

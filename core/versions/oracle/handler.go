@@ -99,13 +99,7 @@ func (r *informer) pending() (string, bool) {
 		if h.removed {
 			continue
 		}
-		listener := reflect.ValueOf(h.registration).Elem()
-		var ring int64
-		if length := listener.FieldByName("pendingNotificationsLength"); length.IsValid() {
-			ring = (*atomic.Int64)(length.Addr().UnsafePointer()).Load()
-		} else { // before v0.36 the ring itself, which nobody touches while all are at rest
-			ring = listener.FieldByName("pendingNotifications").FieldByName("readable").Int()
-		}
+		ring := h.ringLength()
 		h.mu.Lock()
 		busy := h.busy
 		h.mu.Unlock()
@@ -117,6 +111,28 @@ func (r *informer) pending() (string, bool) {
 		}
 	}
 	return set(out), true
+}
+
+// ringLength returns the number of notifications in the listener's ring buffer.
+func (h *handler) ringLength() int64 {
+	listener := reflect.ValueOf(h.registration).Elem()
+	if length := listener.FieldByName("pendingNotificationsLength"); length.IsValid() {
+		return (*atomic.Int64)(length.Addr().UnsafePointer()).Load()
+	}
+	// Before v0.36, read the ring itself. No goroutine uses it while all are idle.
+	return listener.FieldByName("pendingNotifications").FieldByName("readable").Int()
+}
+
+// rings prints the length of each ring buffer that is in use and not empty.
+func (r *informer) rings() string {
+	var out []string
+	for _, h := range r.handlers {
+		inUse := !h.removed && r.ctx.Err() == nil
+		if n := h.ringLength(); inUse && n > 0 {
+			out = append(out, h.name+":"+strconv.FormatInt(n, 10))
+		}
+	}
+	return set(out)
 }
 
 // heard names the handlers whose registration has synced.

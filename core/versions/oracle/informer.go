@@ -38,6 +38,8 @@ type informer struct {
 	streams  string // whether client-go streams by itself
 	restore  func() // puts back what it goes by
 
+	inFactory bool // the scenario has called InformerFor Pod
+
 	mu      sync.Mutex
 	changed chan struct{} // closed when the server has news
 }
@@ -59,6 +61,7 @@ func (r *informer) boot() (err error) {
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	r.program, r.handlers, r.queue = &program{}, nil, nil
 	r.lookup = lookup{}
+	r.inFactory = false
 	running = r.program
 	if err != nil {
 		return err
@@ -147,6 +150,8 @@ var informerCalls = map[string]func(r *informer, l line) (string, error){
 	"stop":           func(r *informer, _ line) (string, error) { r.stop(); return "", nil },
 	"restart":        func(r *informer, l line) (string, error) { return "", r.restart(l) },
 	"read":           (*informer).read,
+	"InformerFor":    (*informer).informerFor,
+	"start-factory":  (*informer).startFactory,
 	"mutate":         func(r *informer, l line) (string, error) { return "", r.mutate(l) },
 	"add-index":      func(r *informer, l line) (string, error) { return r.addIndex(l.args["text"]) },
 	"add-handler":    func(r *informer, l line) (string, error) { return "", r.addHandler(l.args["text"]) },
@@ -257,11 +262,13 @@ func (r *informer) view(name string) (string, bool) {
 		return strconv.FormatBool(r.HasSynced()), true
 	case "pend":
 		return r.pending()
+	case "ring":
+		return r.rings(), true
 	case "heard":
 		return r.heard(), true
 	case "resync":
 		return r.resyncs(), true
-	case "q", "d", "p", "heap", "rq", "array", "hands", "shut", "metrics":
+	case "q", "d", "p", "heap", "rq", "array", "hands", "shut", "metrics", "chan", "woke":
 		if r.queue != nil {
 			return r.queue.view(name)
 		}

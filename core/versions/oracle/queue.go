@@ -48,7 +48,7 @@ type got struct {
 	shut     bool
 }
 
-// beginQueue reads: queue base= longest= qps= burst= workers= keys= metrics=
+// beginQueue reads: queue base= longest= fast= slow= attempts= channels= qps= burst= workers= keys= metrics=
 func beginQueue(w *wire, l line) (session, error) {
 	running = &program{}
 	q := newQueue(w, l, running)
@@ -71,6 +71,9 @@ func newQueue(w *wire, l line, p *program) *queue {
 		base, longest = 5*time.Millisecond, 1000*time.Second
 	}
 	var limiter workqueue.RateLimiter = workqueue.NewItemExponentialFailureRateLimiter(base, longest)
+	if attempts := l.number("attempts"); attempts > 0 {
+		limiter = workqueue.NewItemFastSlowRateLimiter(l.lasts("fast"), l.lasts("slow"), attempts)
+	}
 	if qps, _ := strconv.ParseFloat(l.args["qps"], 64); qps != 0 { // the bucket reads time.Now, which is the bubble's
 		limiter = workqueue.NewMaxOfRateLimiter(limiter, &workqueue.BucketRateLimiter{Limiter: rate.NewLimiter(rate.Limit(qps), l.number("burst"))})
 	}
@@ -90,8 +93,16 @@ func newQueue(w *wire, l line, p *program) *queue {
 	}
 	plain := workqueue.NewWithConfig(workqueue.QueueConfig{Clock: armed, Name: name, MetricsProvider: provider})
 	q.base = reflect.ValueOf(plain).Elem()
-	delaying := workqueue.NewDelayingQueueWithConfig(workqueue.DelayingQueueConfig{Clock: armed, Queue: plain, Name: name, MetricsProvider: provider})
-	q.heap = &heap{DelayingInterface: delaying, clock: armed, start: time.Now()}
+	config := workqueue.DelayingQueueConfig{Clock: armed, Queue: plain, Name: name, MetricsProvider: provider}
+	q.heap = &heap{clock: armed, start: time.Now()}
+	if l.args["channels"] == "true" {
+		q.heap.loop = newWaitingLoop(armed)
+		config.Clock = q.heap.loop
+	}
+	q.heap.DelayingInterface = workqueue.NewDelayingQueueWithConfig(config)
+	if q.heap.loop != nil {
+		q.heap.loop.attach(q.heap.DelayingInterface)
+	}
 	q.RateLimitingInterface = workqueue.NewRateLimitingQueueWithConfig(limiter, workqueue.RateLimitingQueueConfig{Clock: armed, DelayingQueue: q.heap})
 	return q
 }
@@ -108,6 +119,9 @@ func (q *queue) do(l line) (string, error) {
 	switch verb {
 	case "":
 		return q.said(l), nil
+	case "schedule":
+		q.heap.schedule(l.args["text"])
+		return "", nil
 	case "catch-up":
 		time.Sleep(time.Until(q.step.Add(l.lasts("took"))))
 		q.step = time.Now()
@@ -265,6 +279,8 @@ func (q *queue) view(name string) (string, bool) {
 		return set(out), true
 	case "heap", "array":
 		return q.heap.view(name, q.keys), true
+	case "chan", "woke":
+		return q.heap.loopView(name, q.keys)
 	case "panic":
 		return q.program.view(), true
 	case "metrics":
@@ -331,7 +347,8 @@ type heap struct {
 	workqueue.DelayingInterface
 	clock   *armedClock
 	start   time.Time
-	entries []reflect.Value // *waitFor, one a key
+	entries []reflect.Value // *waitFor, oldest first
+	loop    *waitingLoop    // nil unless the scenario has channels
 }
 
 // AddAfter is client-go's; an entry that it sends to its loop is caught and sent on.
@@ -346,11 +363,14 @@ func (h *heap) AddAfter(key any, d time.Duration) {
 	if !ok {
 		return
 	}
-	if i := slices.IndexFunc(h.entries, func(x reflect.Value) bool { return h.key(x) == key }); i < 0 {
-		h.entries = append(h.entries, e)
-	} else if h.index(h.entries[i]) < 0 {
-		h.entries[i] = e // the one before is off the heap
+	if h.loop != nil {
+		h.loop.beforeSend()
 	}
+	if loop.Len() == 0 {
+		h.entries = slices.DeleteFunc(h.entries, func(x reflect.Value) bool { return h.index(x) < 0 })
+	}
+	field(e.Elem(), "index").SetInt(-1) // until the loop pushes the entry
+	h.entries = append(h.entries, e)
 	loop.Send(e)
 }
 
@@ -375,7 +395,8 @@ func (h *heap) view(name string, keys *keys) string {
 			return fmt.Sprintf("[%s has index %d, want %d]", keys.name(h.key(e)), h.index(e), i)
 		}
 	}
-	if at, armed := h.clock.next(); !h.ShuttingDown() && (armed != (len(on) > 0) || armed && at.Sub(h.start) != h.due(on[0])) {
+	running := !h.ShuttingDown() && !h.loop.isPaused()
+	if at, armed := h.clock.next(); running && (armed != (len(on) > 0) || armed && at.Sub(h.start) != h.due(on[0])) {
 		return fmt.Sprintf("[timer@%v armed=%t, %d entries]", at.Sub(h.start), armed, len(on))
 	}
 	if name == "heap" { // equal times leave in an order that nobody promises: here in that of the array

@@ -124,6 +124,12 @@ func (s stepState) partOf(e trace.Event) string {
 		return "queue"
 	case trace.HeapDue, trace.HeapNow, trace.WorkerPanic:
 		return "key " + key
+	case trace.HeapSend:
+		return "channel"
+	case trace.HeapWake, trace.HeapReceive:
+		return "loop"
+	case trace.FactoryInformer, trace.FactoryStart:
+		return "factory " + s.Text(e.Val)
 	case trace.LimitForget:
 		return "failures"
 	case trace.LimitToken:

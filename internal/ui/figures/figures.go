@@ -33,10 +33,13 @@ var All = []Figure{
 	{"deltafifo-resync", "resync-is-not-relist"},
 	{"reflector", "watch-ends"},
 	{"listeners", "slow-handler"},
+	{"processor-listener", "slow-handler"},
 	{"factory", "late-handler"},
 	{"workqueue", "dirty-and-processing"},
 	{"delaying-queue", "inside-the-heap"},
+	{"waiting-loop", "inside-the-heap"},
 	{"rate-limiting-queue", "backoff-ladder"},
+	{"fast-slow", "backoff-ladder"},
 }
 
 // FirstStep is the step at which a figure starts. Step 0 is empty.

@@ -99,7 +99,7 @@ func (a *arranger) part(name string) *layout.Node {
 		}
 	case StorePart, IndexPart:
 		content.widths.Want = max(content.widths.Want, 150)
-	case WorkersPart:
+	case WorkersPart, channelPart, loopPart, factoryPart:
 		n.Short = true
 	case ReflectorPart:
 		n.Narrow = slices.ContainsFunc(a.steps, (*description).usesFIFO)
@@ -161,6 +161,9 @@ func (a *arranger) options() []option {
 			pairs(a.only(addsPart, incomplete), a.queues(), 0, a.fourBoxes(true)))
 	}
 	return pairs(boxes, a.only(footerPart, 0), 0, func(boxes, footer *layout.Node) *layout.Node {
+		if factory := a.part(factoryPart); factory != nil {
+			boxes = layout.Column(a.gap, factory, boxes)
+		}
 		return layout.Column(3, boxes, footer)
 	})
 }
@@ -265,12 +268,32 @@ func (a *arranger) dirty() *layout.Node {
 	return n
 }
 
+// The places of waitingLoop, which is on the side of the heap that faces away from the queue.
+const (
+	loopAbove = true
+	loopBelow = false
+)
+
+// heap returns the delay heap, with waitingForAddCh and waitingLoop if the scenario has them.
+func (a *arranger) heap(above bool) *layout.Node {
+	channel := a.part(channelPart)
+	if channel == nil {
+		return a.part(HeapPart)
+	}
+	loop := layout.Row(a.gap, channel, a.part(loopPart))
+	loop.Short = true
+	if above {
+		return layout.Column(a.gap, loop, a.part(HeapPart))
+	}
+	return layout.Column(a.gap, a.part(HeapPart), loop)
+}
+
 // cornerSets has dirty along the top and processing down the right side.
 func (a *arranger) cornerSets() *layout.Node {
 	both := a.part(BothPart)
 	both.Pad.Top += a.v.overlap()
 	both.Pad.Right += a.v.overlap()
-	below := cmp.Or(a.part(HeapPart), a.part(outsidePart))
+	below := cmp.Or(a.heap(loopBelow), a.part(outsidePart))
 	return &layout.Node{Cells: [][]*layout.Node{{a.dirty(), both}, {below, a.part(ProcessingPart)}}, GapX: a.labelGap + 6, GapY: a.gap / 2}
 }
 
@@ -288,7 +311,7 @@ func (a *arranger) flatSets() *layout.Node {
 }
 
 func (a *arranger) flatSetsAndHeap() *layout.Node {
-	return layout.Column(a.gap/2, a.flatSets(), a.part(HeapPart))
+	return layout.Column(a.gap/2, a.flatSets(), a.heap(loopBelow))
 }
 
 // tallSets has dirty above processing, which suits long names.
@@ -305,7 +328,7 @@ func (a *arranger) tallSets() *layout.Node {
 }
 
 func (a *arranger) heapAndTallSets() *layout.Node {
-	return layout.Column(a.gap/2, a.part(HeapPart), a.tallSets())
+	return layout.Column(a.gap/2, a.heap(loopAbove), a.tallSets())
 }
 
 // largeHeaps returns the arrangements of a Queue that gives most of its room to the delay heap.
@@ -319,7 +342,7 @@ func (a *arranger) largeHeaps() (all []option) {
 		all = append(all, pairs(a.only(limiterPart, 0), sets, 0, func(sentences, sets *layout.Node) *layout.Node {
 			top := direction(4, sentences, sets)
 			top.Short = true
-			return a.box(QueueBox, layout.Column(a.gap/2, top, a.part(HeapPart)))
+			return a.box(QueueBox, layout.Column(a.gap/2, top, a.heap(loopBelow)))
 		})...)
 	}
 	return append(all, option{incomplete, func() *layout.Node {

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/indexview"
 	"github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/ui/pipeline/optional"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -74,6 +75,7 @@ func describe(step Step, v View, namespace string) *description {
 		d.closedInformer()
 		d.part(addsPart).Add(d.adds())
 	}
+	d.factory()
 	d.footer()
 	return d
 }
@@ -106,6 +108,9 @@ func newDescription(step Step, v View) *description {
 	d.limiter = limiterMessage(s, v)
 	d.v.Base = cmp.Or(v.Base, defaultBase)
 	d.v.Cap = cmp.Or(v.Cap, defaultCap)
+	if l := s.FastSlow; l.Valid() {
+		d.v.Base, d.v.Cap = int64(l.Fast), int64(l.Slow)
+	}
 	return d
 }
 
@@ -122,6 +127,23 @@ func (d *description) workqueue() {
 	d.sets()
 	d.heap()
 	d.workers()
+}
+
+// factory describes the informer factory. The part also exists before the first InformerFor, because
+// the steps of a chapter share a layout.
+func (d *description) factory() {
+	p := d.part(factoryPart)
+	p.Zone = ""
+	d.unused[factoryPart] = len(d.s.Factory) == 0
+	if len(d.s.Factory) > 0 {
+		p.Add(d.optional().Factory()...)
+	}
+}
+
+// optional returns the step for the parts that a scenario has to ask for.
+func (d *description) optional() optional.Step {
+	text := func(key string, args ...string) *flow.Text { return d.title("", key, args...) }
+	return optional.Step{State: d.s, Events: d.events, Now: d.Now, Say: d.say, Text: text, Card: d.card, Sample: d.sample}
 }
 
 // part starts the contents of a part.

@@ -176,6 +176,10 @@ func (a *axis) backoffLabels(c *draw.Canvas, r layout.Rect, y float64) {
 	}
 	numbers.Put(r.X, draw.Regular(a.say("stage.heap.failure")))
 	delays.Put(r.X, draw.Regular(a.say("stage.heap.wait")))
+	if a.s.FastSlow.Valid() {
+		a.fastSlowLabels(c, r, y, numbers, delays)
+		return
+	}
 	if !a.Asked {
 		delays.Put(r.Right(), draw.Regular(a.say("stage.heap.cap", "t", draw.Exact(a.v.Cap))))
 	}
@@ -203,6 +207,21 @@ func (a *axis) backoffLabels(c *draw.Canvas, r layout.Rect, y float64) {
 			}
 		}
 	}
+}
+
+// fastSlowLabels writes the two backoff steps of a fast-slow limiter.
+func (a *axis) fastSlowLabels(c *draw.Canvas, r layout.Rect, y float64, numbers, delays *gauge.Labels) {
+	step := func(first int64, failures string) {
+		x := a.x(r, a.backoff(first))
+		c.Line(x, y-4, x, y+3, draw.Neutral, 2)
+		numbers.Put(x, draw.Regular(failures))
+		if isAnswer := a.Asked && first > a.key.Failures; !isAnswer {
+			delays.Put(x, draw.Regular(draw.Exact(a.backoff(first))))
+		}
+	}
+	attempts := int64(a.s.FastSlow.Attempts)
+	step(1, strings.TrimSuffix("1–"+draw.Int(attempts), "–1"))
+	step(attempts+1, draw.Int(attempts+1)+"+")
 }
 
 // linearDelays draws a key's delays end to end, because the logarithmic axis hides how long the last one is.

@@ -19,6 +19,10 @@ const (
 func limiterMessage(s *state.State, v View) string {
 	standard := v.Base == defaultBase && v.Cap == defaultCap
 	switch b := s.Bucket; {
+	case s.FastSlow.Valid() && b.Every == 0:
+		return "stage.limiter.fastslow"
+	case s.FastSlow.Valid():
+		return "stage.limiter.fastslow-bucket"
 	case v.Base == 0:
 		return ""
 	case b.Every == 0 && standard:
@@ -31,8 +35,11 @@ func limiterMessage(s *state.State, v View) string {
 	return "stage.limiter.bucket"
 }
 
-// backoff returns the exponential limiter's delay after n failures, ns.
+// backoff returns the per-key limiter's delay after n failures, ns.
 func (d *description) backoff(n int64) int64 {
+	if d.s.FastSlow.Valid() {
+		return d.s.FastSlow.Delay(n)
+	}
 	delay := d.v.Base
 	for ; n > 1 && delay < d.v.Cap; n-- {
 		delay *= 2
@@ -109,6 +116,8 @@ func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 	w, waits := d.s.Waiting(k.ID)
 	inBackoff := k.Failures > 0 && w.Due-w.Since == k.Delay
 	switch {
+	case k.Bits == 0 && slices.ContainsFunc(d.s.Channels.Sent, func(w state.Wait) bool { return w.Key == k.ID }):
+		key, args = "channels.sent", []string{"key", name}
 	case !ok || !d.s.Walked(trace.LimitWhen) && !waits && k.Bits == 0:
 	case k.Bits&trace.Processing != 0:
 		key, args = "stage.heap.running", []string{"worker", d.s.Recorder().ActorName(k.Actor), "key", name, "t", next}
@@ -132,7 +141,7 @@ func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 // delays come from the token bucket or from AddAfter instead of from backoff.
 func (d *description) axisIsTimeOnly(subject state.Key) bool {
 	if !d.s.Walked(trace.LimitWhen) {
-		return d.s.Walked(trace.HeapAdd)
+		return d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.HeapSend)
 	}
 	return d.overruled(subject) || d.hasBucket() && slices.ContainsFunc(d.s.Heap, func(w state.Wait) bool {
 		k, _ := d.s.Key(w.Key)

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/invariants"
 	"github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/ui/pipeline/optional"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -21,7 +22,11 @@ func (d *description) footer() {
 	if d.namespace != "" {
 		p.Add(d.text("diagram.namespace", "name", d.brief(d.namespace)))
 	}
-	calls, idle := d.calls()
+	callers := *d
+	if d.s.Channels.On {
+		callers.events = optional.Calls(d.events)
+	}
+	calls, idle := callers.calls()
 	if len(calls) > 0 {
 		p.Add(d.callLine(d.summarise(calls)))
 	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {

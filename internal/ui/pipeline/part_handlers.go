@@ -83,7 +83,11 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 		}
 		inline(level, &flow.Text{Runs: rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
 	}
-	blocks = append(blocks, calls)
+	if d.s.Channels.On && !l.Gone {
+		blocks = append(blocks, d.optional().Listener(l, calls))
+	} else {
+		blocks = append(blocks, calls)
+	}
 	if resync := d.resync(l); resync != nil {
 		inline(layout.TwoLines, resync)
 	}

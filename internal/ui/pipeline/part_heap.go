@@ -14,6 +14,12 @@ import (
 
 // heap describes the delayed keys and the rate limiter.
 func (d *description) heap() {
+	hasLoop := d.s.Channels.On && !d.s.Priorities()
+	if hasLoop {
+		d.part(channelPart).Add(d.optional().Channel()...)
+		d.part(loopPart).Add(d.optional().Loop()...)
+		d.parts[channelPart].Zone = HeapPart
+	}
 	p := d.part(HeapPart)
 	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
 	switch d.v.Plan {
@@ -33,10 +39,10 @@ func (d *description) heap() {
 		} else if bar := d.linearDelays(k); bar != nil {
 			p.Add(flow.From(layout.Names, bar))
 		} else if d.limiter != "" && !d.axisIsTimeOnly(k) && !d.Asked {
-			p.Add(d.extra("stage.heap.doubles", "base", draw.Exact(d.v.Base)))
+			p.Add(d.backoffRule())
 		}
 	default:
-		d.unused[HeapPart] = !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
+		d.unused[HeapPart] = !hasLoop && !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
 		keys := d.delayed()
 		if d.v.Recent && keys.Total == 0 {
 			keys.Cards = d.lastRetry()
@@ -56,6 +62,14 @@ func (d *description) heap() {
 		}
 		p.Add(flow.From(level, d.limiterName()))
 	}
+}
+
+// backoffRule says how the delay depends on the failure count.
+func (d *description) backoffRule() flow.Block {
+	if l := d.s.FastSlow; l.Valid() {
+		return d.extra("fastslow.rule", "n", draw.Number(l.Attempts), "fast", draw.Exact(d.v.Base), "slow", draw.Exact(d.v.Cap))
+	}
+	return d.extra("stage.heap.doubles", "base", draw.Exact(d.v.Base))
 }
 
 func (d *description) heapTitle(usual string) *flow.Text {

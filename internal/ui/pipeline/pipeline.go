@@ -101,6 +101,9 @@ const (
 
 	outsidePart    = "outside" // neither dirty nor processing
 	limiterPart    = "limiter"
+	channelPart    = "channel" // waitingForAddCh
+	loopPart       = "loop"    // waitingLoop
+	factoryPart    = "factory"
 	addsPart       = "adds"
 	countsPart     = "counts" // of the queue and the sets
 	closedInformer = "closed informer"
