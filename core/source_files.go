@@ -2,7 +2,10 @@
 
 package core
 
-import "embed"
+import (
+	"embed"
+	"io/fs"
+)
 
 // files are those with an anchor: a test holds that none is missing and none too many.
 //
@@ -17,20 +20,17 @@ var files embed.FS
 
 // eachFile calls visit with the path and the text of each file.
 func eachFile(visit func(name, text string)) {
-	for _, dir := range []string{"cluster", "machine", "sim", "sim/internal/factory", "sim/internal/waitingloop"} {
-		entries, err := files.ReadDir(dir)
-		if err != nil {
-			panic("core: the embedded source: " + err.Error())
+	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
 		}
-		for _, e := range entries {
-			if e.IsDir() {
-				continue
-			}
-			text, err := files.ReadFile(dir + "/" + e.Name())
-			if err != nil {
-				panic("core: the embedded source: " + err.Error())
-			}
-			visit("core/"+dir+"/"+e.Name(), string(text))
+		text, err := files.ReadFile(name)
+		if err == nil {
+			visit("core/"+name, string(text))
 		}
+		return err
+	})
+	if err != nil {
+		panic("core: the embedded source: " + err.Error())
 	}
 }

@@ -202,6 +202,8 @@ func hasSubject(s *state.State, subject string) bool {
 		return found || slices.ContainsFunc(s.Indexers, func(x state.Indexer) bool { return x.Name == name })
 	case "handler":
 		return slices.ContainsFunc(s.Listeners, func(l state.Listener) bool { return l.Name == name })
+	case "factory":
+		return slices.ContainsFunc(s.Factory, func(e state.FactoryEntry) bool { return e.Type == name })
 	case "worker":
 		return slices.ContainsFunc(s.Workers, func(w state.Worker) bool { return w.Name == name })
 	}

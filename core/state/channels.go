@@ -66,7 +66,7 @@ func (r restater) channels() {
 	if !c.On {
 		return
 	}
-	r.emit(c.NextBeat-Heartbeat, trace.Event{Op: trace.Channels})
+	r.emit(max(0, c.NextBeat-Heartbeat), trace.Event{Op: trace.Channels})
 	if c.Woke != "" {
 		r.note(c.WokeAt, trace.Event{Op: trace.HeapWake, A: c.NextBeat}, string(c.Woke))
 	}

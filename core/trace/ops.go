@@ -314,8 +314,8 @@ var opInfos = [...]Info{
 	HeapReceive:     {Name: "heap.receive", Group: GroupHeap, Weight: 46, Folds: true, A: "due", Cases: []Case{CaseReady}},
 	HeapWake:        {Name: "heap.wake", Group: GroupHeap, Weight: 5, Folds: true, A: "due", Val: "why", Says: true, Cases: []Case{CaseChannel, CaseTimer, CaseHeartbeat}},
 	LimitFastSlow:   {Name: "limiter.fastslow", Group: GroupLimiter, Weight: 1, Folds: true, A: "wait", B: "every", Val: "attempts"},
-	FactoryInformer: {Name: "factory.informer", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
-	FactoryStart:    {Name: "factory.start", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
+	FactoryInformer: {Name: "informer-for", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
+	FactoryStart:    {Name: "start-factory", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
 }
 
 // An op whose row is missing at the end does not compile; one in between fails the test.

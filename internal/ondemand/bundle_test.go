@@ -35,7 +35,7 @@ func TestTheSourceBundleHasTheFilesThatOtherBuildsEmbed(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	if got := roundTrip(t, Source).Names(); !slices.Equal(got, want) {
+	if got := slices.Sorted(slices.Values(roundTrip(t, Source).Names())); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

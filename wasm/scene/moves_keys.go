@@ -17,6 +17,7 @@ type keyCalls struct {
 	last               int // the index of its last call to the queue
 	added, due, merged bool
 	taken              bool
+	received           bool // it came from waitingForAddCh and skipped the heap
 }
 
 // keys moves each key once, at its last call.
@@ -31,7 +32,7 @@ func (t *transition) keys(events []trace.Event) {
 			if e.Case() != trace.CaseReady {
 				continue
 			}
-			c.due = true
+			c.received = true
 		case trace.QueueAdd:
 			raised := i > 0 && events[i-1].Op == trace.QueueRaise
 			c.added = true
@@ -126,6 +127,9 @@ func (t *transition) card(id, was string, calls keyCalls) {
 
 // entrance returns the way by which a key entered the queue, or nil if it was there already.
 func (t *transition) entrance(id string, calls keyCalls) []layout.Point {
+	if calls.received {
+		return t.to.Route(pipeline.ChannelPart, pipeline.LoopPart)
+	}
 	if !calls.due && calls.added {
 		return t.to.Route(pipeline.HandlersPart, pipeline.QueuePart)
 	}

@@ -99,7 +99,7 @@ func (a *arranger) part(name string) *layout.Node {
 		}
 	case StorePart, IndexPart:
 		content.widths.Want = max(content.widths.Want, 150)
-	case WorkersPart, channelPart, loopPart, factoryPart:
+	case WorkersPart, ChannelPart, LoopPart, factoryPart:
 		n.Short = true
 	case ReflectorPart:
 		n.Narrow = slices.ContainsFunc(a.steps, (*description).usesFIFO)
@@ -276,11 +276,11 @@ const (
 
 // heap returns the delay heap, with waitingForAddCh and waitingLoop if the scenario has them.
 func (a *arranger) heap(above bool) *layout.Node {
-	channel := a.part(channelPart)
+	channel := a.part(ChannelPart)
 	if channel == nil {
 		return a.part(HeapPart)
 	}
-	loop := layout.Row(a.gap, channel, a.part(loopPart))
+	loop := layout.Row(a.gap, channel, a.part(LoopPart))
 	loop.Short = true
 	if above {
 		return layout.Column(a.gap, loop, a.part(HeapPart))

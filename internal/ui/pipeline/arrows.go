@@ -41,9 +41,9 @@ func (p *painter) arrows() {
 	p.arrow(leg{FIFOPart, StorePart}, between(fifo, indexer, indexer), "")
 	p.arrow(leg{StorePart, HandlersPart}, between(indexer, handlers, handlers), "")
 
-	loop := p.first(loopPart)
-	p.arrow(leg{channelPart, loopPart}, between(p.first(channelPart), loop, loop), "")
-	p.arrow(leg{loopPart, HeapPart}, between(loop, p.first(HeapPart), loop), "")
+	loop := p.first(LoopPart)
+	p.arrow(leg{ChannelPart, LoopPart}, between(p.first(ChannelPart), loop, loop), "")
+	p.arrow(leg{LoopPart, HeapPart}, between(loop, p.first(HeapPart), loop), "")
 
 	add := between(informer, queue, p.first(QueuePart, closedQueue))
 	if len(add) == 2 && add[0].Y == add[1].Y && p.nodes[QueuePart] != nil {

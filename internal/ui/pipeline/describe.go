@@ -143,7 +143,7 @@ func (d *description) factory() {
 // optional returns the step for the parts that a scenario has to ask for.
 func (d *description) optional() optional.Step {
 	text := func(key string, args ...string) *flow.Text { return d.title("", key, args...) }
-	return optional.Step{State: d.s, Events: d.events, Now: d.Now, Say: d.say, Text: text, Card: d.card, Sample: d.sample}
+	return optional.Step{State: d.s, Events: d.events, Now: d.Now, Say: d.say, Text: text, Names: d.names, Card: d.card, Sample: d.sample}
 }
 
 // part starts the contents of a part.

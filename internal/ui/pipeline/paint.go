@@ -104,7 +104,7 @@ func (p *painter) frame(n *layout.Node) {
 		panel := p.rect(n.Rect, panelRadius, draw.Plate, draw.Line)
 		panel.ID = "zone:" + HandlersPart
 		panel.Part = p.onlyHandler
-	case ReflectorPart, FIFOPart, QueuePart, HeapPart, channelPart, loopPart, factoryPart:
+	case ReflectorPart, FIFOPart, QueuePart, HeapPart, ChannelPart, LoopPart, factoryPart:
 		p.rect(n.Rect, panelRadius, draw.Plate, draw.Line).ID = "zone:" + n.Name
 	}
 }

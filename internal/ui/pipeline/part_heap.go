@@ -14,12 +14,7 @@ import (
 
 // heap describes the delayed keys and the rate limiter.
 func (d *description) heap() {
-	hasLoop := d.s.Channels.On && !d.s.Priorities()
-	if hasLoop {
-		d.part(channelPart).Add(d.optional().Channel()...)
-		d.part(loopPart).Add(d.optional().Loop()...)
-		d.parts[channelPart].Zone = HeapPart
-	}
+	d.waitingLoop()
 	p := d.part(HeapPart)
 	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
 	switch d.v.Plan {
@@ -42,7 +37,7 @@ func (d *description) heap() {
 			p.Add(d.backoffRule())
 		}
 	default:
-		d.unused[HeapPart] = !hasLoop && !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
+		d.unused[HeapPart] = d.unused[LoopPart] && !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
 		keys := d.delayed()
 		if d.v.Recent && keys.Total == 0 {
 			keys.Cards = d.lastRetry()
@@ -62,6 +57,20 @@ func (d *description) heap() {
 		}
 		p.Add(flow.From(level, d.limiterName()))
 	}
+}
+
+// waitingLoop describes the goroutine of the delaying queue and its channel, if the scenario has them.
+func (d *description) waitingLoop() {
+	channel, loop := d.part(ChannelPart), d.part(LoopPart)
+	channel.Zone = HeapPart
+	hasLoop := d.s.Channels.On && !d.s.Priorities()
+	if hasLoop {
+		channel.Add(d.optional().Channel()...)
+		loop.Add(d.optional().Loop()...)
+	}
+	queueIsUnused := d.v.Plan == All && len(d.s.Keys) == 0
+	d.unused[LoopPart] = !hasLoop || queueIsUnused
+	d.unused[ChannelPart] = d.unused[LoopPart]
 }
 
 // backoffRule says how the delay depends on the failure count.

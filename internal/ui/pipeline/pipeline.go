@@ -98,11 +98,11 @@ const (
 	ProcessingPart = "processing"
 	HeapPart       = "heap"
 	WorkersPart    = "workers"
+	ChannelPart    = "channel" // waitingForAddCh
+	LoopPart       = "loop"    // waitingLoop
 
 	outsidePart    = "outside" // neither dirty nor processing
 	limiterPart    = "limiter"
-	channelPart    = "channel" // waitingForAddCh
-	loopPart       = "loop"    // waitingLoop
 	factoryPart    = "factory"
 	addsPart       = "adds"
 	countsPart     = "counts" // of the queue and the sets

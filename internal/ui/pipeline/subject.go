@@ -17,7 +17,7 @@ var subjectParts = map[string][]string{
 	"queue": {QueuePart}, "dirty": {QueuePart, BothPart}, "processing": {BothPart, ProcessingPart},
 	"heap": {HeapPart}, "bucket": {HeapPart}, "failures": {HeapPart, limiterPart},
 	"worker": {WorkersPart}, "read": {WorkersPart}, "adds": {addsPart, closedInformer},
-	"channel": {channelPart}, "loop": {loopPart}, "factory": {factoryPart},
+	"channel": {ChannelPart}, "loop": {LoopPart}, "factory": {factoryPart},
 }
 
 // eventSubjects gives the kind of subject for an event.

@@ -37,10 +37,10 @@ func (f *Factory) Check(kind string) error {
 
 // InformerFor creates the informer of a type, unless it exists. It starts nothing.
 func (f *Factory) InformerFor(tap trace.Tap, kind string) {
-	// trace: factory.informer again
+	// trace: informer-for again
 	exists := slices.Contains(f.types, kind)
 	if !exists {
-		// trace: factory.informer
+		// trace: informer-for
 		f.types = append(f.types, kind)
 	}
 	record(tap, trace.FactoryInformer, kind, exists)
@@ -49,11 +49,11 @@ func (f *Factory) InformerFor(tap trace.Tap, kind string) {
 // Start calls run for each informer that it has not started before.
 func (f *Factory) Start(tap trace.Tap, run func(kind string)) {
 	for i, kind := range f.types {
-		// trace: factory.start again
+		// trace: start-factory again
 		started := i < f.started
 		record(tap, trace.FactoryStart, kind, started)
 		if !started {
-			// trace: factory.start
+			// trace: start-factory
 			run(kind)
 		}
 	}

@@ -24,7 +24,7 @@ func (s Step) Factory() []flow.Block {
 		}
 		note.Inline = true
 		row := flow.Named("factory "+entry.Type, flow.Panel(append(blocks, note)...))
-		group.Rows = append(group.Rows, flow.Row{Block: row})
+		group.Rows = append(group.Rows, flow.Row{Block: row, Pinned: s.Names("factory " + entry.Type)})
 	}
 	return []flow.Block{s.Text("factory.title"), group}
 }

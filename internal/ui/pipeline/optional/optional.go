@@ -16,6 +16,7 @@ type Step struct {
 
 	Say    func(key string, args ...string) string
 	Text   func(key string, args ...string) *flow.Text // what follows two spaces is left out if room is short
+	Names  func(subject string) bool                   // reports whether the scenario names a subject
 	Card   func(id string, key trace.ID) flow.Card
 	Sample func(n int, find func(key trace.ID) int) []int // chooses the items to describe in a list of n
 }

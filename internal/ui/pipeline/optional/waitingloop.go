@@ -16,7 +16,7 @@ func (s Step) Channel() []flow.Block {
 	sent := s.State.Channels.Sent
 	title := s.Text("channels.waiting")
 	if len(sent) == 0 {
-		return []flow.Block{title, s.Text("channels.empty")}
+		return []flow.Block{title, s.received()}
 	}
 	find := func(key trace.ID) int {
 		return slices.IndexFunc(sent, func(w state.Wait) bool { return w.Key == key })
@@ -34,16 +34,41 @@ func (s Step) Channel() []flow.Block {
 	return []flow.Block{title, list}
 }
 
+// received shows where the first entries that left the channel in this step went.
+func (s Step) received() flow.Block {
+	const most = 4
+	list := &flow.List{Unit: "diagram.keys", Reversed: true}
+	for _, e := range s.Events {
+		if e.Op != trace.HeapReceive || len(list.Cards) == most {
+			continue
+		}
+		c := s.Card("", e.Key)
+		c.Ghost = true
+		c.Pinned = false
+		c.Status = s.Say("channels.to.heap")
+		if e.Case() == trace.CaseReady {
+			c.Status = s.Say("channels.to.queue")
+		}
+		list.Cards = append(list.Cards, c)
+	}
+	if list.Cards == nil {
+		return s.Text("channels.empty")
+	}
+	return list
+}
+
 // Loop describes the cases of waitingLoop's select, and marks those that woke the loop in this step.
 func (s Step) Loop() []flow.Block {
 	if s.loopEnded() {
 		return []flow.Block{s.Text("channels.loop.ended")}
 	}
+	const loopW = 180 // px, for each case in one line
 	timer := s.Say("channels.timer.off")
 	if len(s.State.Heap) > 0 {
 		timer = s.until(s.State.Heap[0].Due)
 	}
 	return []flow.Block{
+		flow.Func(func(f *flow.Flow) { f.Ask(0, loopW, loopW) }),
 		s.Text("channels.loop"),
 		s.selectCase(trace.CaseChannel, "waitingForAddCh", ""),
 		s.selectCase(trace.CaseTimer, "nextReadyAt", timer),
@@ -57,7 +82,7 @@ func (s Step) selectCase(why trace.Case, name, next string) flow.Block {
 	})
 	line := s.Text("channels.case", "name", name, "next", next)
 	if woke {
-		line = s.Text("channels.case.woke", "name", name, "next", next)
+		line = s.Text("channels.case.woke", "name", name)
 	}
 	return flow.Func(func(f *flow.Flow) {
 		if !woke && f.Level == layout.Count {
