@@ -31,7 +31,7 @@ func TestParseNamesFileLineAndWhatWasExpected(t *testing.T) {
 		{head + "Add a\n----\nq=[a]\n+2s run until idle within 1s..2s\n", `x.iq:11: the step "+2s run until idle within 1s..2s" is inside an assertion block: add a blank line above it`},
 		{"id: x\nW1 Get => a\n", `x.iq:2: the step "W1 Get => a" is in the header: add a blank line above it`},
 		{"id: x\nqueue: heap\n", `x.iq:2: queue: unknown "heap": expected client-go or priority`},
-		{"id: x\nlimiter: bucket=5\n", `x.iq:2: limiter: unknown key "bucket": expected base, max, qps, burst, client-go or controller-runtime`},
+		{"id: x\nlimiter: bucket=5\n", `x.iq:2: limiter: unknown key "bucket": expected base, max, qps, burst, fast, slow, attempts, client-go or controller-runtime`},
 		{"id: x\nlimiter: base=0s\n", `x.iq:2: limiter: "base=0s": expected positive values, as in base=5ms max=1000s qps=10 burst=100`},
 		{head + "Add a\n----\nsinced\n", `x.iq:10: "sinced": expected an assertion such as q=[a b], synced, full or nothing`},
 		{head + "Add a\n@b one\n@c two\n", `x.iq:10: the step already has the caption b: merge the captions, or add a step between them`},

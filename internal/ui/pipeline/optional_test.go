@@ -3,6 +3,7 @@ package pipeline
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -70,6 +71,32 @@ func TestASavedTraceShowsTheOptionalParts(t *testing.T) {
 		}
 		if !regexp.MustCompile(c.want).MatchString(labels.String()) {
 			t.Errorf("%s: %s shows %q, want %s", c.commands, c.part, labels.String(), c.want)
+		}
+	}
+}
+
+func TestCrowdedOptionalPartsAreDrawnWhole(t *testing.T) {
+	config := sim.Config{Channels: true, Engine: sim.Newest(), Cluster: true, Handlers: []string{"one=5s", "two=9s"}}
+	for style, name := range nameStyles {
+		for _, n := range []int{1, 4, 90} {
+			commands := "hold delay; InformerFor Pod job; start-factory; run until idle"
+			for i := range n {
+				commands += fmt.Sprintf("; create %s; AddAfter %[1]s 5s; InformerFor Kind%d %[1]s", name(i), i%9)
+			}
+			step := savedStep(t, config, commands+"; run until idle")
+			for _, plan := range []string{All, FIFO, Store, Workqueue, Heap, Tree} {
+				for _, width := range []float64{360, 700, 1366} {
+					d := Draw(step, viewAt(plan, "en", width))
+					faults := slices.Concat(labelFaults(d), countFaults(d, step.State), labelFaults(Draw(step, viewAt(plan, "zh", width))))
+					_, open := d.Parts[ChannelPart]
+					if sent, _ := tally(d, ChannelPart, "sent:", ""); open && sent != n {
+						faults = append(faults, fmt.Sprintf("the channel has %d entries", sent))
+					}
+					if len(faults) > 0 {
+						t.Errorf("%d names of style %d, %s at %v px: %s", n, style, plan, width, faults[0])
+					}
+				}
+			}
 		}
 	}
 }
