@@ -66,7 +66,7 @@ func (r *Run) compare(n int, s *state.State, calls, api int) {
 				got, ok = w.holds(x, s, calls, api)
 			}
 			if !ok {
-				r.fail(n, x.Line, Failure{Item: w.String(), Got: got, want: w, kind: w.kind()})
+				r.fail(n, x.Line, Failure{Item: w.String(), Got: got, want: w.displayed(s), kind: w.kind()})
 			}
 		}
 	}
@@ -110,6 +110,7 @@ func (w Want) holds(x Expect, s *state.State, calls, api int) (got string, ok bo
 	ok = matches(value)
 	if w.View == "I" && !ok { // an assertion may name the indexes or not, however many there are
 		ok = matches(s.IndexView(len(s.Indexers) < 2))
+		value = s.IndexView(len(s.Indexers) > 1 || strings.Contains(w.Value, "="))
 	}
 	return w.View + "=" + value, ok
 }

@@ -78,6 +78,10 @@ func (p *parser) meant(line string) string {
 		return "put assertions directly below a ---- line, with no blank line in between"
 	case header && slices.Contains(headerKeys, key):
 		return "put header lines above the first blank line"
+	case header && !strings.Contains(key, " ") && len(p.l.yamlLines) > 0:
+		return "start each line of an object's YAML with | and a space"
+	case strings.Contains(line, "list -"):
+		return "use List"
 	case strings.Contains(line, " #"):
 		return "put the comment on its own line"
 	}

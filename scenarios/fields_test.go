@@ -2,12 +2,14 @@ package scenarios
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 const pastedPod = `apiVersion: v1
@@ -107,6 +109,10 @@ func TestProblemsWithFieldsNameTheirLine(t *testing.T) {
 		"indexes: a=.spec.nodename\n\nstart":                                              "warning x.iq:2: a path on this line matches no object: did you mean .spec.nodeName?",
 		"\ncreate p1\n" + pastedPod:                                                       "warning x.iq:3: the command overrides the name, namespace or node in the YAML: to keep them, write create shop/cart-0 n1",
 		"indexes: a=.metadata.labels.owner\n\n" + pod:                                     "",
+		"indexes: name\n\nByIndex names p1":                                               "warning x.iq:4: no index is named names",
+		"\nByIndex names p1 => NoIndex":                                                   "",
+		"\ncreate p1 | labels: {a: b}\nList":                                              "warning x.iq:3: labels is not written as in a Pod",
+		"transform: drop=labels\n\n" + pod:                                                "warning x.iq:2: a path on this line matches no object: did you mean .metadata.labels?",
 		"workers: List\nhandlers: ByIndex\n\nList Get":                                    "",
 		"indexes: name\n\nstart\ncreate p1\n@@ index p1\nrun until idle":                  "warning x.iq:6: the subject index p1 matches no index value at this step",
 		"indexes: name\n\nstart\ncreate p1\nrun until idle\n@@ index name=p1, index name": "",
@@ -142,5 +148,37 @@ func TestATraceKeepsEmptyIndexesAndLookups(t *testing.T) {
 	const want = "[{phase .status.phase} {name .metadata.name}]I={name=p1:[p1]}  found={p1}  examined=0"
 	if got := fmt.Sprint(s.Indexers, s.Line("I", "found", "examined")); got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestOrdinaryPastesAndTypingReadLikeCleanText(t *testing.T) {
+	const text = `id: x
+indexes: app=.metadata.labels.app、.kubernetes、.io/name、.spec.absent owner=.metadata.ownerReferences[?(@.kind == "StatefulSet")].name
+
+step create {
+  create shop/cart-0
+%s  start
+  run until idle
+}
+----
+I={app=cart:[cart-0] owner=cart:[cart-0]}
+`
+	var asJSON bytes.Buffer
+	if err := json.Indent(&asJSON, []byte(objectfields.FromBody(pastedPod).Content+"\n"), "", "    "); err != nil {
+		t.Fatal(err)
+	}
+	for _, pod := range []string{"  " + pastedPod, "  | " + pastedPod, "---\n" + pastedPod, strings.Replace(pastedPod, "metadata:", "metadata：", 1), "  " + asJSON.String()} {
+		mustHold(t, fmt.Sprintf(text, pod))
+	}
+}
+
+func TestValuesKeepTheirPunctuationInLookupsAndAssertions(t *testing.T) {
+	for _, value := range []string{"下单，支付", "nginx：1.27", "“nginx:1.27”", "a， b (c)"} {
+		l := mustHold(t, "id: x\nindexes: v=.spec.v\n\ncreate p1\n| spec:\n|   v: "+value+"\nstart\nrun until idle\nByIndex v "+value+" => 1\n")
+		filled, err := l.Filled(MaxEvents)
+		if err != nil {
+			t.Fatal(err)
+		}
+		mustHold(t, filled)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/objectpath"
 )
 
 // Input methods, word processors and chat programs change punctuation and spaces. This file converts
@@ -102,6 +103,8 @@ func normalizeHeader(line string) string {
 	switch key {
 	case "title", "question", "goal", "unverified", "tags", "sources":
 		return key + ":" + value
+	case "indexes", "transform":
+		value = objectpath.Tidy(value)
 	}
 	value, _, _ = strings.Cut(ascii(value, nil), " # ")
 	value = strings.TrimSpace(unquote(value))
@@ -135,6 +138,7 @@ func (p *parser) normalizeBody(line string) string {
 	case rest == "" && strings.Trim(word, "-") == "" && (len(word) >= 4 || word != line):
 		return "----"
 	case word == "|":
+		p.noteValues(line)
 		chars := []rune(line)
 		return "| " + string(chars[min(2, len(chars)):])
 	case strings.HasPrefix(word, "@"):
@@ -155,6 +159,7 @@ func (p *parser) normalizeBody(line string) string {
 		return "step " + strings.TrimSuffix(rest, "｛") + "{"
 	}
 	if command, yaml, ok := strings.Cut(line, " | "); ok && strings.ContainsAny(yaml, ":：") {
+		p.noteValues(yaml)
 		return p.normalizeCommand(command) + " | " + yaml
 	}
 	return p.normalizeCommand(line)
@@ -174,6 +179,9 @@ func normalizeQuestion(text string) string {
 
 // normalizeCommand also converts call syntax, such as AddAfter(a, 5s), to words.
 func (p *parser) normalizeCommand(line string) string {
+	if strings.Contains(line, "add-index ") {
+		line = objectpath.Tidy(line)
+	}
 	words := strings.Fields(line)
 	if strings.ContainsAny(line, "(（") {
 		if m := callSyntax.FindStringSubmatch(strings.Join(words, " ")); m != nil && !isVerb(m[2]) && isVerb(m[3]) {
@@ -182,6 +190,9 @@ func (p *parser) normalizeCommand(line string) string {
 		}
 	}
 	for i, word := range words {
+		if p.isFieldValue(word) {
+			continue
+		}
 		words[i] = unquote(ascii(word, nil))
 		nonLatin := strings.ContainsFunc(words[i], func(r rune) bool { return r > unicode.MaxLatin1 && unicode.IsLetter(r) })
 		if !nonLatin && !strings.ContainsFunc(trimSpace(word), invisible) {
@@ -208,6 +219,7 @@ func (p *parser) normalizeAssertions(line string) string {
 	if isStep(line) {
 		return line // expectation reports the missing blank line
 	}
+	p.keepFieldValues(line)
 	for _, comma := range "，、" { // these include their trailing space
 		if !p.nameChars[comma] {
 			line = strings.ReplaceAll(line, string(comma), ", ")

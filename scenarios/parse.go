@@ -64,7 +64,8 @@ type parser struct {
 	wait    time.Duration  // that passes before steps so far
 	x       *Exercise      // that the file is; nil in a lesson
 
-	readsFields bool // an index, the transform or a lookup needs the objects' YAML
+	valueWords  map[string]bool // the words of the objects' YAML that are not ASCII
+	readsFields bool            // an index, the transform or a lookup needs the objects' YAML
 
 	nameChars map[rune]bool // characters used in non-Latin names, which are not converted to ASCII
 }

@@ -3,8 +3,10 @@ package scenarios
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/sim"
@@ -59,6 +61,9 @@ func (p *parser) checkFields() error {
 	for _, item := range p.l.Items {
 		for _, call := range item.Calls {
 			c := call.Command
+			if lookup.IsVerb(c.Verb) {
+				p.checkLookup(call)
+			}
 			if c.Verb != "create" && c.Verb != "update" {
 				continue
 			}
@@ -72,8 +77,12 @@ func (p *parser) checkFields() error {
 			}
 			p.line = call.Line
 			for _, text := range []string{c.Text, c.Body} {
-				objects = append(objects, objectfields.FromBody(text))
-				p.checkIdentity(c, objects[len(objects)-1])
+				o := objectfields.FromBody(text)
+				objects = append(objects, o)
+				p.checkIdentity(c, o)
+				if field := objectfields.Misplaced(o); field != "" && p.readsFields {
+					p.warn("field", field)
+				}
 			}
 		}
 	}
@@ -106,4 +115,50 @@ func (l *Lesson) lineOf(err error, command int) int {
 		}
 	}
 	return command
+}
+
+// valueWord matches a part of a value that reads the same in YAML, in a lookup and in an assertion.
+var valueWord = regexp.MustCompile(`%[0-9A-F]{2}|[^\s{}\[\]()=:,"'%]+`)
+
+// noteValues remembers the words in a line of YAML that normalizing would change.
+func (p *parser) noteValues(yaml string) {
+	for _, word := range valueWord.FindAllString(yaml, -1) {
+		if ascii(word, nil) == word || utf8.RuneCountInString(word) == 1 {
+			continue
+		}
+		if p.valueWords == nil {
+			p.valueWords = map[string]bool{}
+		}
+		p.valueWords[word] = true
+	}
+}
+
+// isFieldValue reports whether text repeats such a word, and so must keep its punctuation.
+func (p *parser) isFieldValue(text string) bool {
+	if !p.readsFields || p.valueWords == nil {
+		return false
+	}
+	return slices.ContainsFunc(valueWord.FindAllString(text, -1), func(word string) bool { return p.valueWords[word] })
+}
+
+// keepFieldValues protects the punctuation of the values in a line of assertions.
+func (p *parser) keepFieldValues(line string) {
+	if !p.isFieldValue(line) {
+		return
+	}
+	for _, word := range valueWord.FindAllString(line, -1) {
+		for _, r := range word {
+			p.nameChars[r] = p.nameChars[r] || p.valueWords[word]
+		}
+	}
+}
+
+// checkLookup warns about a lookup in an index that the scenario never declares, unless it asserts the result.
+func (p *parser) checkLookup(call Call) {
+	q, _ := lookup.Parse(call.Command.Verb, call.Command.Text) // the line was parsed before
+	declared := slices.ContainsFunc(p.l.fieldUses, func(use fieldUse) bool { return use.index == q.Index })
+	if !declared && call.Command.Verb != "List" && call.Result == "" {
+		p.line = call.Line
+		p.warn("index", q.Index)
+	}
 }

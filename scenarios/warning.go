@@ -22,6 +22,8 @@ var warningTexts = map[string]string{
 	"path":       "a path on this line matches no object: did you mean {word}?",
 	"identity":   "the command overrides the name, namespace or node in the YAML: to keep them, write {word}",
 	"entry":      "the subject {word} matches no index value at this step: check the value, or run until idle first",
+	"index":      "no index is named {word}: check the name, or declare it in indexes:",
+	"field":      "{word} is not written as in a Pod: nest the fields and put a space after each colon, as in metadata: {labels: {app: web}}",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }

@@ -69,7 +69,7 @@ func parseList(arguments string) (q Query, err error) {
 	}
 	q.parsed, err = labels.Parse(unquote(arguments[len(flag):]))
 	if err != nil {
-		return q, fmt.Errorf("expected a label selector, as in %s (%w)", example, err)
+		return q, fmt.Errorf("expected a label selector, as in %s", example)
 	}
 	q.Selector = q.parsed.String()
 	return q, nil

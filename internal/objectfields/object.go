@@ -5,6 +5,7 @@ package objectfields
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v2"
@@ -132,4 +133,21 @@ func FromBody(body string) *cluster.Object {
 		Name:      rawjson.Text(content, "metadata", "name"),
 		Node:      rawjson.Text(content, "spec", "nodeName"),
 	}
+}
+
+// Misplaced returns a usual field of a Pod that o has in the wrong place or shape, or "".
+func Misplaced(o *cluster.Object) string {
+	fields := content(o)
+	for m := range rawjson.Members(fields) {
+		name := string(m.Name())
+		if strings.Contains(name, ".") || slices.Contains([]string{"labels", "annotations", "containers", "nodeName", "phase"}, name) {
+			return name
+		}
+	}
+	for _, name := range []string{"labels", "annotations"} {
+		if value := rawjson.Lookup(fields, "metadata", name); value != nil && !rawjson.StartsWith(value, '{') {
+			return name
+		}
+	}
+	return ""
 }

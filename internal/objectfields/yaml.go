@@ -153,6 +153,8 @@ func explain(err error, text string) *YAMLError {
 	switch {
 	case strings.HasPrefix(strings.TrimLeft(line, " "), "\t"):
 		e.Advice = "indent with spaces instead of tabs"
+	case strings.ContainsAny(line, "｛｝【】"), count("{")+count("[") > 0 && strings.ContainsAny(line, "，："):
+		e.Advice = "replace the full-width punctuation with ASCII"
 	case count("{")+count("[") != count("}")+count("]"), count(`"`)%2 == 1:
 		e.Advice = "close each bracket and quote"
 	case count(": ")+count(":\n") == 0:

@@ -9,16 +9,19 @@ import (
 )
 
 // Correction returns a similar path that matches the object, or "" if there is none or p itself matches.
-// It repairs a missing [*], dots that are not escaped, a mistyped name and kubectl's .items[*].
+// It repairs a missing [*], dots that are not escaped, a mistyped name and a wrong beginning.
 func (p Path) Correction(object []byte) string {
 	if p.Matches(object) {
 		return ""
 	}
-	steps := p.steps
-	if len(steps) > 2 && steps[0].name == "items" {
-		steps = steps[2:]
+	for skipped := range max(len(p.steps)-1, 1) { // one name alone says too little, unless it is the whole path
+		for _, parent := range [][]step{nil, {{name: "metadata"}}, {{name: "spec"}}, {{name: "status"}}} {
+			if moved := (Path{slices.Concat(parent, p.steps[skipped:])}); moved.Matches(object) {
+				return moved.String()
+			}
+		}
 	}
-	repaired, _ := repair(object, steps)
+	repaired, _ := repair(object, p.steps)
 	return Path{repaired}.String()
 }
 

@@ -53,7 +53,7 @@ func Parse(text string) (Path, error) {
 	if len(text) > MaxLength {
 		return Path{}, fmt.Errorf("a path has %d characters; at most %d: make it shorter", len(text), MaxLength)
 	}
-	rest := unwrap(unwrap(unwrap(strings.TrimSpace(text), "'", "'"), `"`, `"`), "{", "}")
+	rest := unwrap(unwrap(unwrap(fullWidth.Replace(strings.TrimSpace(text)), "'", "'"), `"`, `"`), "{", "}")
 	rest = "." + strings.TrimPrefix(strings.TrimPrefix(rest, "$"), ".")
 	var p Path
 	for rest != "" {

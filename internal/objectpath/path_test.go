@@ -65,7 +65,7 @@ func TestValuesAreThoseOfClientGo(t *testing.T) {
 }
 
 func TestOtherSpellings(t *testing.T) {
-	for _, text := range []string{`a.b\.c[*]`, `{.a.b\.c[*]}`, ` '{.a.b\.c[:]}' `, `$.a.b\\.c[*]`} {
+	for _, text := range []string{`a.b\.c[*]`, `{.a.b\.c[*]}`, ` '{.a.b\.c[:]}' `, `。a。b、。c【*】`, `$.a.b\\.c[*]`} {
 		if got := mustParse(t, text).String(); got != `.a.b\.c[*]` {
 			t.Errorf("%s is read as %s", text, got)
 		}
@@ -105,6 +105,11 @@ func TestCorrection(t *testing.T) {
 		".items[*].spec.priority":                 ".spec.priority",
 		".metadata.labels.app.kubernetes.io/name": `.metadata.labels.app\.kubernetes\.io/name`,
 		".spec.priority":                          "",
+		".containers[*].image":                    ".spec.containers[*].image",
+		".spec.template.spec.containers[*].image": ".spec.containers[*].image",
+		"finalizers":                              ".metadata.finalizers",
+		".metadata.labels.name":                   "",
+		".spec.initContainers[*].image":           "",
 		".spec.hostname":                          "",
 	} {
 		if got := mustParse(t, text).Correction(pod); got != want {

@@ -282,3 +282,10 @@ func TestPlayWritesTraces(t *testing.T) {
 		}
 	}
 }
+
+func TestPlayPrintsALookupOnce(t *testing.T) {
+	_, stdout, stderr := command(t, "id: x\nserver: a/p1@2 b/p2@3\n\nstart\nrun until idle\nList -n a\nrun until idle\n", "play", "-")
+	if strings.Count(stdout, "found=") != 1 || !strings.Contains(stdout, "found={p1}  examined=2") {
+		t.Errorf("got %s%s", stdout, stderr)
+	}
+}

@@ -15,6 +15,9 @@ import (
 // maxValues is how many values of one index are drawn, besides the pinned ones.
 const maxValues = 12
 
+// searched is how many events of a step are searched for changed entries.
+const searched = 64
+
 // Index is an index with the entries to draw.
 type Index struct {
 	state.Indexer
@@ -54,7 +57,6 @@ func Collect(s *state.State, entry string, keys []trace.ID) []Index {
 
 // Deleted returns the first entry of an index that lost its last key in the events, with that key.
 func Deleted(s *state.State, events []trace.Event, index string) (entry string, key trace.ID) {
-	const searched = 64 // events
 	for _, e := range events[:min(len(events), searched)] {
 		if e.Op != trace.IndexDel {
 			continue
@@ -97,14 +99,31 @@ func briefValues(values []string, say func(key string, args ...string) string) s
 		return text
 	}
 	for i, value := range values {
-		if slash := strings.LastIndexByte(value, '/'); slash > 0 {
-			values[i] = "…" + value[slash:]
-		}
+		values[i] = lastElement(value)
 	}
 	if text := strings.Join(values, ", "); len(text) <= maxLength || len(values) == 1 {
 		return text
 	}
 	return say("diagram.values", "n", draw.Number(len(values)))
+}
+
+// lastElement replaces the registry or folder of a value with an ellipsis.
+func lastElement(value string) string {
+	if slash := strings.LastIndexByte(value, '/'); slash > 0 {
+		return "…" + value[slash:]
+	}
+	return value
+}
+
+// Moved reports whether the events put a key that was already stored in before into an entry.
+func Moved(before *state.State, events []trace.Event, entry string, key trace.ID) bool {
+	for _, e := range events[:min(len(events), searched)] {
+		if e.Op == trace.IndexAdd && e.Key == key && before.Text(e.Val) == entry {
+			_, wasStored := before.Store.Get(key)
+			return wasStored
+		}
+	}
+	return false
 }
 
 // isOnCard reports whether the paths of an index read only an object's key and node, or are unknown.

@@ -71,6 +71,9 @@ func (l Lookup) Labels(item state.Item) string {
 
 // Call returns the call as text. brief shortens each argument.
 func (l Lookup) Call(brief func(string) string) string {
+	if brief(l.Value) != draw.Plain(l.Value) {
+		l.Value = lastElement(l.Value)
+	}
 	return lookup.Query{Method: l.Method, Index: brief(l.Index), Value: brief(l.Value), Selector: brief(l.Selector)}.String()
 }
 

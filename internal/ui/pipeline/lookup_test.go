@@ -88,3 +88,9 @@ func TestACardNeverJoinsPartsOfTwoValues(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUpdateLightsTheKeyThatMoved(t *testing.T) {
+	if _, lit := lastStep(t, indexedPods+"update shop/b | metadata: {labels: {app: web}}\nrun until idle", pipeline.Store); lit != "tag:app=web:shop/b" {
+		t.Errorf("lit: %q", lit)
+	}
+}

@@ -101,6 +101,7 @@ func (d *description) indexValues(in indexview.Index) flow.Block {
 		perValue = 0 // a count says more than two of many names
 	}
 	isAboutOneObject := d.subjects[StorePart] && !d.names(StorePart) && !d.lookup.Called
+	showsMoves := d.v.Plan == Store && d.Subject == "" && !d.lookup.Shown
 	var labels []*flow.Text
 	for _, p := range in.Entries {
 		_, value, _ := strings.Cut(p.Name, "=")
@@ -109,7 +110,9 @@ func (d *description) indexValues(in indexview.Index) flow.Block {
 		keys := &flow.List{Total: len(p.Keys), Unit: "diagram.keys", Beside: true, Squares: draw.Soft}
 		for _, i := range d.firstAndPinned(perValue, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
 			c := d.card("tag:"+p.Name+":"+d.s.Text(p.Keys[i]), p.Keys[i])
-			if p.Name == d.lookup.Entry() || c.Pinned && isAboutOneObject {
+			isNews := showsMoves && indexview.Moved(d.Prev, d.events, p.Name, p.Keys[i])
+			isSubject := c.Pinned && isAboutOneObject
+			if p.Name == d.lookup.Entry() || isSubject || isNews {
 				c.Fill = draw.Lit
 			}
 			keys.Cards = append(keys.Cards, c)
