@@ -14,3 +14,6 @@ func ParseList(text string) ([]Path, error) {
 	}
 	return paths, nil
 }
+
+// PathTo returns the path of one of the map's keys.
+func (e *MapError) PathTo(key string) string { return e.Path + step{kind: field, name: key}.String() }

@@ -24,12 +24,16 @@ type podCluster struct {
 
 func (c *podCluster) pod(i int, rv int64) string {
 	apps := []string{"checkout", "frontend", "payment-gateway", "ingress-nginx-controller", "recommendation", "cart", "otel-collector"}
+	sidecar := ""
+	if i%2 == 0 {
+		sidecar = `,{"name":"istio-proxy","image":"docker.io/istio/proxyv2:1.24.2"}`
+	}
 	return fmt.Sprintf(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"%[1]s-7d9f8c6b5d-%05[2]x","namespace":"team-%[3]d","uid":"%036[2]d",`+
 		`"resourceVersion":"%[4]d","labels":{"app":%[1]q},"managedFields":[{"manager":"kubelet","fieldsV1":{%[5]s".":{}}}]},`+
-		`"spec":{"nodeName":"node-%[6]d","containers":[{"name":"app","env":[%[7]s{"name":"LAST"}]}]},`+
+		`"spec":{"nodeName":"node-%[6]d","containers":[{"name":"app","image":"registry.example.com/team-%[3]d/%[1]s:v2.14.3","env":[%[7]s{"name":"LAST"}]}%[8]s]},`+
 		`"status":{"phase":"Running","containerStatuses":[{"name":"app","restartCount":%[4]d}]}}`,
 		apps[i%len(apps)], (i+1)*648055%(1<<20), i%40, rv, strings.Repeat(`"k:{\"name\":\"SETTING_00\"}":{"f:name":{},"f:value":{}},`, 57),
-		i/100, strings.Repeat(`{"name":"SETTING_00","value":"https://service-00.shop.svc.cluster.local"},`, 57))
+		i/100, strings.Repeat(`{"name":"SETTING_00","value":"https://service-00.shop.svc.cluster.local"},`, 57), sidecar)
 }
 
 func (c *podCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {

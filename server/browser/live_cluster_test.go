@@ -96,3 +96,51 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 	has("after-restart", create("after-restart"))
 	p.Wait(`!/Showing stale data/.test(document.querySelector('h1[data-role=headline]').innerText)`)
 }
+
+// The control plane has no controllers, so the test replaces the Pods as a Deployment's rollout does.
+func TestARolloutMovesPodsBetweenIndexEntriesOnARealAPIServer(t *testing.T) {
+	ctx := t.Context()
+	cluster, err := testcluster.Start(ctx, testcluster.Options{Log: t.Output()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { cluster.Stop() })
+	api := dynamic.NewForConfigOrDie(cluster.AdminConfig()).Resource(pods).Namespace("default")
+	create := func(name, image string) {
+		t.Helper()
+		o := pod(name)
+		o.Object["spec"] = map[string]any{"containers": []any{
+			map[string]any{"name": "web", "image": image},
+			map[string]any{"name": "proxy", "image": "envoy:1.31"},
+		}}
+		if _, err := api.Create(ctx, o, metav1.CreateOptions{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	replace := func(old, name string) {
+		t.Helper()
+		create(name, "nginx:1.28")
+		if err := api.Delete(ctx, old, *metav1.NewDeleteOptions(0)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	create("web-old-a", "nginx:1.27")
+	create("web-old-b", "nginx:1.27")
+
+	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
+	p := openLiveURL(t, page+"#"+token+"&p=live&view=store", Options{Width: 1366, Height: 768})
+	typeIndex(p, ".spec.containers[*].image", "byImage")
+	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.27 2")
+	replace("web-old-a", "web-new-a")
+	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.27 1", "nginx:1.28 1")
+	p.Wait(`informerscope.where('tag:byImage=nginx:1.27:default/web-old-b') && informerscope.where('tag:byImage=nginx:1.28:default/web-new-a')`)
+	p.Shot("live-index-rollout")
+	replace("web-old-b", "web-new-b")
+	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.28 2")
+
+	inPlace := []byte(`{"spec":{"containers":[{"name":"web","image":"nginx:1.29"}]}}`)
+	if _, err := api.Patch(ctx, "web-new-a", types.StrategicMergePatchType, inPlace, metav1.PatchOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.28 1", "nginx:1.29 1")
+}

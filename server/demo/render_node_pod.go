@@ -1,6 +1,8 @@
 package demo
 
 import (
+	"maps"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 )
@@ -41,6 +43,8 @@ func (r renderer) pod() any {
 		},
 		Status: corev1.PodStatus{Phase: corev1.PodPhase(r.Phase), PodIP: r.Fields["ip"], QOSClass: corev1.PodQOSBurstable},
 	}
+	p.Labels = map[string]string{"app.kubernetes.io/name": r.Labels["app"], "app.kubernetes.io/instance": r.Namespace}
+	maps.Copy(p.Labels, r.Labels)
 	if p.Status.PodIP != "" {
 		p.Status.PodIPs = []corev1.PodIP{{IP: p.Status.PodIP}}
 	}

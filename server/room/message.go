@@ -66,7 +66,7 @@ var linkForm = regexp.MustCompile(`^[A-Za-z0-9._~%&=+-]*$`)
 
 // Shown are the parameters of a link that a class shares: what is shown, not how its reader wants to see it.
 // No token is among them, and no secret.
-var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compare", "res", "ns", "ex", "of", "set", "z", "if", "src", "iq", "key", "zone", "selector",
+var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compare", "res", "ns", "ex", "of", "set", "z", "if", "src", "iq", "key", "zone", "selector", "index",
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
 	"unseen"} // the presenter has left for a screen that cannot be shared

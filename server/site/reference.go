@@ -9,6 +9,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/internal/ui/liveindex"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/gate"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -268,7 +270,12 @@ func (reference) Served() (groups []section) {
 
 // Limits are the server's, and that of the page.
 func (reference) Limits() []gate.Limit {
-	return append(gate.Limits(), gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxSummaries)})
+	return append(gate.Limits(),
+		gate.Limit{Of: "objects in the Live view", Most: strconv.Itoa(feed.MaxSummaries)},
+		gate.Limit{Of: "your indexes in the Live view", Most: strconv.Itoa(liveindex.MaxIndexes)},
+		gate.Limit{Of: "entries (a value and a key) in all those indexes", Most: strconv.Itoa(liveindex.MaxEntries)},
+		gate.Limit{Of: "characters in the name of such an index", Most: strconv.Itoa(liveindex.MaxNameLength)},
+		gate.Limit{Of: "bytes in a path", Most: strconv.Itoa(objectpath.MaxLength)})
 }
 
 // snippet is a way to put a moment into another page, filled for one of them.

@@ -118,11 +118,21 @@ type object struct {
 	Spec     struct {
 		NodeName string `json:"nodeName"`
 	} `json:"spec"`
+	// Fields is what the query parameter "fields" adds to a summary.
+	Fields rawText `json:"fields"`
 	// a Status, when the object is an error
 	Kind    string `json:"kind"`
 	Code    int    `json:"code"`
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
+}
+
+// rawText is like json.RawMessage, but a string.
+type rawText string
+
+func (t *rawText) UnmarshalJSON(data []byte) error {
+	*t = rawText(data)
+	return nil
 }
 
 // decode reads an object of any kind. Only metadata has a fixed schema, so the other fields are
@@ -139,12 +149,15 @@ func (o *object) decode(raw []byte) error {
 
 // stored is the object as the store takes it.
 func (o *object) stored(raw json.RawMessage) *cluster.Object {
+	if o.Kind != "" { // a whole custom resource can have a member with the same name
+		o.Fields = ""
+	}
 	body := string(raw)
 	if len(body) > maxBody {
 		body = fmt.Sprintf(`{"note":"%d bytes, not kept"}`, len(raw))
 	}
 	return &cluster.Object{Namespace: o.Metadata.Namespace, Name: o.Metadata.Name, UID: o.Metadata.UID,
-		RV: o.Metadata.ResourceVersion, Node: o.Spec.NodeName, Body: body}
+		RV: o.Metadata.ResourceVersion, Node: o.Spec.NodeName, Body: body, Content: string(o.Fields)}
 }
 
 // TooMany says that a list is larger than the page takes.

@@ -33,6 +33,7 @@ type Hash struct {
 	Resource  string // res: "pods", "apps/v1/deployments"
 	Namespace string // ns
 	Selector  string // selector: the label selector in live mode
+	Index     string // index: the user's indexes in live mode; see LiveIndex
 	Inline    string // z: commands of a playground, "Add a; W1 Get"
 	File      bool   // the lesson or trace is a file: src=file is the reader's own, which a link cannot carry
 	Src       string // src: where that file is, when the link says it: "../mine.iq"
@@ -113,6 +114,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	h.Lesson, h.Resource, h.Namespace, h.Inline, h.Token = values["s"], values["res"], values["ns"], values["z"], values["key"]
 	h.Informer, h.Controller, h.Program = values["informer"], values["controller"], values["program"]
 	h.If, h.Exercise, h.Selector = values["if"], values["ex"], values["selector"]
+	h.Index = values["index"]
 	for line := range strings.SplitSeq(h.If, "\n") {
 		if _, ok := playlink.ParseFuture(line); !ok {
 			h.If = "" // a later line may leave what this one leads to
@@ -311,6 +313,7 @@ func (h Hash) String() string {
 	put("res", h.Resource)
 	put("ns", h.Namespace)
 	put("selector", h.Selector)
+	put("index", h.Index)
 	put("ex", h.Exercise)
 	put("of", h.Of)
 	if h.Seed > 0 {

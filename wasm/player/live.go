@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/liveindex"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -75,6 +76,7 @@ type Live struct {
 	skipping   bool   // see LiveSkip
 	swept      uint64 // the last event before history was dropped
 	object     inspected
+	indexes    liveindex.Tracker
 }
 
 // bookmark is a BOOKMARK event and when it arrived.
@@ -148,12 +150,14 @@ func (l *Live) open() {
 		r.Namespace, p.Hash.Namespace = "", ""
 	}
 	l.Res = r
+	l.setIndexes(p.Hash.Index)
 	l.hello()
 }
 
 func (l *Live) same(was Hash) bool {
 	h := l.p.Hash
-	return l.life != 0 && was.Page == "live" && was.Resource == h.Resource && was.Namespace == h.Namespace && was.Selector == h.Selector
+	sameObjects := was.Resource == h.Resource && was.Namespace == h.Namespace && was.Selector == h.Selector
+	return l.life != 0 && was.Page == "live" && sameObjects && was.Index == h.Index
 }
 
 func (l *Live) stay() {}
@@ -175,22 +179,23 @@ func (l *Live) end() {
 // begin starts the World's informer on the chosen resource.
 func (l *Live) begin() {
 	if l.listing {
-		l.start("list")
+		l.start("list", 0)
 	} else {
-		l.start("stream")
+		l.start("stream", 0)
 	}
 }
 
-// start is begin with a given way to get the initial list: "list" or "stream".
-func (l *Live) start(how string) {
+// start is begin with a given way to get the initial list: "list" or "stream". count is the number of objects, if known.
+func (l *Live) start(how string, count int) {
 	p := l.p
 	l.end()
 	p.runs++
 	l.run = p.runs
-	l.loading = 0
+	l.loading = count
+	l.indexes = liveindex.Tracker{List: l.indexes.List}
 	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
 	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{"h1=enqueue"},
-		Indexes: []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}, Seed: uint64(p.now.UnixNano()), MaxEvents: liveRing})
+		Indexes: l.indexes.Specs(), Seed: uint64(p.now.UnixNano()), MaxEvents: l.ring(count)})
 	if err == nil {
 		for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, l.knob("duration"), l.knob("failure")} {
 			if err == nil {
@@ -291,6 +296,9 @@ func (m LiveChoose) do(p *Player) {
 	if r.String() != l.Res.String() && l.Find != "" { // what was looked for is not among these
 		l.Find = ""
 		p.emit(Clear{"find"})
+	}
+	if r.String() != l.Res.String() { // an index belongs to the informer of one resource
+		l.setIndexes("")
 	}
 	l.Res = r
 	p.Hash.Resource, p.Hash.Namespace, p.Hash.Token = r.String(), m.Namespace, ""

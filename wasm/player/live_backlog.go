@@ -3,9 +3,10 @@ package player
 import "github.com/informerscope/informerscope/core/state"
 
 const (
-	// liveRing is the recorder's capacity. Replacing a full store emits up to eight events per object
+	// liveRing is the recorder's capacity. Replacing a full store emits up to eventsPerObject events per object
 	// in one action, and none may be overwritten before the timeline has applied it.
-	liveRing = 1 << 19
+	liveRing        = 1 << 19
+	eventsPerObject = 8
 	// maxUnapplied is the number of events by which the timeline may lag behind the recorder.
 	maxUnapplied = 1 << 14
 	// maxActions limits the work done for one message, so that the app responds and shows progress.

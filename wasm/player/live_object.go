@@ -55,11 +55,15 @@ func (l *Live) fetchObject() {
 		return
 	}
 	o.wanted, o.askedAt, o.pending = rv, l.p.now, true
+	l.getObject(objectWhat+key, key)
+}
+
+func (l *Live) getObject(what, key string) {
 	resource, name := l.Res, key
 	if namespace, rest, ok := strings.Cut(key, "/"); ok {
 		resource.Namespace, name = url.PathEscape(namespace), rest
 	}
-	l.p.emit(Get{Run: l.run, What: objectWhat + key, URL: resource.Path() + "/" + url.PathEscape(name)})
+	l.p.emit(Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
 }
 
 func (o *inspected) fetched(m Got) {

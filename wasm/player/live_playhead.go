@@ -38,10 +38,13 @@ func (l *Live) detail(v *scene.View) {
 }
 
 func (l *Live) plan() string {
-	if l.p.Layout() != "wide" {
-		return scene.Workqueue
+	switch {
+	case l.p.Layout() == "wide":
+		return scene.All
+	case l.p.Hash.Index != "":
+		return scene.Store
 	}
-	return scene.All
+	return scene.Workqueue
 }
 
 func (l *Live) state() *state.State {

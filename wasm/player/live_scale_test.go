@@ -21,6 +21,7 @@ type liveSession struct {
 	pods, rv  int
 	info      string // overrides fields of the info response
 	forbidden string // the cause with which all namespaces are refused
+	fields    string // what the parameter "fields" adds to each summary
 	watch     Watch
 	requests  []string
 }
@@ -36,7 +37,7 @@ func livePodName(i int) string { return fmt.Sprintf("checkout-7d9f8c6b5-%05d", i
 
 func (s *liveSession) pod(i int) string {
 	s.rv++
-	return fmt.Sprintf(`{"metadata":{"namespace":"team-%d","name":%q,"uid":"u%d","resourceVersion":"%d"},"spec":{"nodeName":"n%d"}}`, i%40, livePodName(i), i, s.rv, i/100)
+	return fmt.Sprintf(`{"metadata":{"namespace":"team-%d","name":%q,"uid":"u%d","resourceVersion":"%d"},"spec":{"nodeName":"n%d"}%s}`, i%40, livePodName(i), i, s.rv, i/100, s.fields)
 }
 
 func (s *liveSession) push(frame string) {

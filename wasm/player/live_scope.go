@@ -25,8 +25,9 @@ type serverScope struct {
 		Resource  string `json:"resource"`
 		Namespace string `json:"namespace"`
 	} `json:"start"`
-	Namespaces []string `json:"namespaces"` // empty allows all
-	Warnings   int      `json:"warnings"`   // of the "Who changes what" screen
+	Namespaces   []string `json:"namespaces"` // empty allows all
+	Warnings     int      `json:"warnings"`   // of the "Who changes what" screen
+	MetadataOnly bool     `json:"metadataOnly"`
 	// Resources has the kinds, which [Resource] lacks.
 	Resources []trace.Source `json:"resources"`
 }
@@ -43,7 +44,7 @@ func (l *Live) limit() int {
 	return feed.MaxObjects
 }
 
-// scoped adds the label selector and the view to the URL of a list or a watch.
+// scoped adds the label selector, the view and the indexes' fields to the URL of a list or a watch.
 func (l *Live) scoped(request, view string) string {
 	query := url.Values{}
 	if selector := l.p.Hash.Selector; selector != "" {
@@ -51,6 +52,9 @@ func (l *Live) scoped(request, view string) string {
 	}
 	if l.hasViews() {
 		query.Set("view", view)
+	}
+	if fields := l.indexes.Fields(); fields != "" && query.Get("view") == "summary" {
+		query.Set("fields", fields)
 	}
 	switch {
 	case len(query) == 0:
@@ -103,6 +107,7 @@ func (m LiveSelect) do(p *Player) {
 
 // load sends a request that returns every object, once a count has shown that they fit.
 func (l *Live) load(gen uint32, request Effect) {
+	l.indexes.Relist()
 	if !l.hasViews() {
 		l.p.emit(request)
 		return
@@ -132,9 +137,8 @@ func (l *Live) counted(m Got) {
 	switch {
 	case count.Count > l.limit():
 		l.stopAt(count.Count)
-	case count.Count > maxStreamed && streams:
-		l.start("list")
-		l.loading = count.Count
+	case count.Count > maxStreamed && streams, l.ring(count.Count) > l.world.Config().MaxEvents:
+		l.start("list", count.Count)
 		l.p.quiet = false
 	default:
 		l.p.emit(request)

@@ -87,6 +87,8 @@ func (m Got) do(p *Player) {
 		p.quiet = false
 		l.object.fetched(m)
 	case m.Run != l.run || l.TooMany > 0:
+	case m.What == sampleWhat && m.Code == 200:
+		l.indexes.Correct(m.Body)
 	case m.What == "count":
 		l.counted(m)
 	case m.What == "list":
@@ -248,6 +250,10 @@ func (l *Live) unended() {
 // answer brings something from the server into the World at the moment it came. A thousand
 // events a second are shown together, at the next tick.
 func (l *Live) answer(a feed.Answer) {
+	if !l.indexes.Observe(a) {
+		l.dropIndex()
+		return
+	}
 	l.advance()
 	if err := l.world.Answer(a); err != nil {
 		l.p.say(refusal(err), true)

@@ -59,6 +59,9 @@ func (l *Live) ticked() {
 	l.unended()
 	l.show()
 	l.fetchObject()
+	for _, key := range l.indexes.Samples(l.state()) {
+		l.getObject(sampleWhat, key)
+	}
 	d := tickAtRest
 	if l.TooMany > 0 {
 		return

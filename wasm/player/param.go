@@ -37,6 +37,7 @@ func Params() []Param {
 		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`."},
 		{"ns", nil, "The namespace to watch in the Live view."},
 		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
+		{"index", nil, "Your indexes in the Live view, separated by commas, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
 		{"ex", nil, "The id of an exercise."},
 		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(some(ofs("teach")), ", ") + ". In a quiz, the question set: " + strings.Join(some(ofs("quiz")), ", ") + "."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, the order is random."},
