@@ -1,17 +1,10 @@
 package player
 
 import (
-	"cmp"
-	"math"
-	"slices"
-	"strconv"
-	"strings"
-
-	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/ui/standalone/codepane"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -137,7 +130,7 @@ func (p *Player) standaloneCode() standalone.Code {
 		return standalone.Code{}
 	case p.hasLoop():
 		code := p.Loop().Code
-		return codeLines(code.File, code, true, func(i int) (bool, string) { return i == code.Line, "" })
+		return codepane.Convert(code.File, code, true, func(i int) (bool, string) { return i == code.Line, "" })
 	}
 	code := p.Listing()
 	own, _ := p.Own()
@@ -145,51 +138,13 @@ func (p *Player) standaloneCode() standalone.Code {
 	if own.Count == 0 && own.Origin.Line == 0 {
 		title += " · " + p.Teller().OwnSays(own)
 	}
-	return codeLines(title, code, p.AboutBug(), func(i int) (bool, string) {
+	return codepane.Convert(title, code, p.AboutBug(), func(i int) (bool, string) {
 		line := code.Running(i) - 1
 		if line < 0 {
 			return false, ""
 		}
 		return line >= own.Line && line < own.Line+own.Count, p.Teller().OwnMargin(p.Here(), own, line)
 	})
-}
-
-// codeLines converts a listing. mark reports whether a line is running, and returns the text for its margin.
-// With aboutBug, the pane scrolls to the bug or its fix rather than to the running line.
-func codeLines(title string, code loopplay.Code, aboutBug bool, mark func(line int) (current bool, note string)) standalone.Code {
-	out := standalone.Code{Title: title}
-	code.Wrap(math.MaxInt32) // the browser wraps the lines
-	for _, row := range code.Rows {
-		source := code.Lines[row.Line]
-		current, note := mark(row.Line)
-		line := standalone.Line{Gutter: strconv.Itoa(source.Number), Note: note}
-		switch {
-		case source.Number == 0:
-			line.Gutter, line.Class = "−", "removed"
-		case source.OldNumber == 0:
-			line.Gutter, line.Class = "+"+line.Gutter, "added"
-		case row.Line == code.Bug:
-			line.Class, line.Note = "faulty", cmp.Or(plain(code.BugText), note)
-		}
-		if current {
-			line.Class += " current"
-		}
-		for _, span := range row.Spans {
-			line.Spans = append(line.Spans, text.Span{Text: text.Isolated(span.Text), Bold: span.Style == model.Word, Italic: span.Style == model.Note})
-		}
-		out.Lines = append(out.Lines, line)
-	}
-	for _, wanted := range []func(standalone.Line) bool{
-		func(l standalone.Line) bool { return aboutBug && l.Class != "" && l.Class != " current" },
-		func(l standalone.Line) bool { return strings.HasSuffix(l.Class, "current") },
-		func(l standalone.Line) bool { return l.Note != "" },
-	} {
-		if i := slices.IndexFunc(out.Lines, wanted); i >= 0 {
-			out.Lines[i].Class += " focus"
-			break
-		}
-	}
-	return out
 }
 
 func (p *Player) standaloneQuestion(gate *scenarios.Gate) *standalone.Question {
