@@ -30,7 +30,7 @@ func (c loadCosts) measure(t *testing.T, url, index string, pods int) {
 	c["main thread s"] = append(c["main thread s"], (p.Busy() - busy).Seconds())
 	c["WebAssembly MB"] = append(c["WebAssembly MB"], Eval[float64](p, `wasmMemory.buffer.byteLength / 1e6`))
 	if index != "" {
-		has(p, "[data-index=byImage]", "of 281 values")
+		has(p, "[data-index=byImage]", "values: 281,")
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 	"github.com/informerscope/informerscope/internal/objectpath"
 	"github.com/informerscope/informerscope/server/upstream"
+	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 var podsWithFields = []string{
@@ -73,16 +74,12 @@ func TestPathsGiveClientGosValuesOnRealPods(t *testing.T) {
 	if _, err := r.admin.CoreV1().Pods("default").Patch(ctx, "web", types.MergePatchType, status, metav1.PatchOptions{}, "status"); err != nil {
 		t.Fatal(err)
 	}
-	items := func(list []byte, err error) [][]byte {
-		t.Helper()
-		list, _ = rawjson.Compact(list)
-		all := rawjson.Elements(rawjson.Lookup(list, "items"))
-		if err != nil || len(all) != len(podsWithFields) {
-			t.Fatalf("listing Pods gave %s, %v", list, err)
-		}
-		return all
+	list, err := direct.Get().AbsPath(pods).DoRaw(ctx)
+	list, _ = rawjson.Compact(list)
+	whole := rawjson.Elements(rawjson.Lookup(list, "items"))
+	if err != nil || len(whole) != len(podsWithFields) {
+		t.Fatalf("listing Pods gave %s, %v", list, err)
 	}
-	whole := items(direct.Get().AbsPath(pods).DoRaw(ctx))
 	version := rawjson.Text(whole[1], "metadata", "resourceVersion")
 	for _, text := range podPaths {
 		path, err := objectpath.Parse(text)
@@ -90,12 +87,19 @@ func TestPathsGiveClientGosValuesOnRealPods(t *testing.T) {
 			t.Fatal(err)
 		}
 		request := r.ours.CoreV1().RESTClient().Get().AbsPath(pods).Param("resourceVersion", version)
-		summaries := items(request.Param("view", "summary").Param("fields", text).DoRaw(ctx))
+		body, err := request.Param("view", "summary").Param("fields", text).DoRaw(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		summaries, err := feed.ListedSummaries(1, body)
+		if err != nil {
+			t.Fatal(err)
+		}
 		found := 0
 		for i, pod := range whole {
 			want := jsonpathValues(t, text, pod)
 			found += len(want)
-			for _, object := range [][]byte{pod, rawjson.Lookup(summaries[i], "fields")} {
+			for _, object := range [][]byte{pod, []byte(summaries.List[i].Content)} {
 				got, err := path.Values(object)
 				slices.Sort(got)
 				if err != nil || !slices.Equal(got, want) {

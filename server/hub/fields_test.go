@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/server/gate"
+	"github.com/informerscope/informerscope/wasm/feed"
 )
 
 func withFields(paths string) string { return "view=summary&fields=" + url.QueryEscape(paths) }
@@ -64,5 +65,29 @@ func TestFieldsDoNotRevealWhatTheServerRemoves(t *testing.T) {
 	}
 	withStack(t, setup{resources: "pods"}, func(t *testing.T, s *stack) {
 		s.refused("/api/v1/secrets?"+withFields(paths), gate.ErrResource)
+	})
+}
+
+func TestAListSendsEqualFieldsOnce(t *testing.T) {
+	withStack(t, setup{}, func(t *testing.T, s *stack) {
+		phases := []string{"Pending", "Running", "Running", "Pending"}
+		for i, phase := range phases {
+			s.write(object{resource: "pods", namespace: "e", name: strings.Repeat("p", i+1), body: `,"status":{"phase":"` + phase + `"}`})
+		}
+		_, body := s.get("/api/v1/namespaces/e/pods?" + withFields(".status.phase"))
+		answer, err := feed.ListedSummaries(1, []byte(body))
+		if err != nil || len(answer.List) != len(phases) || strings.Count(body, "phase") != 2 {
+			t.Fatalf("got %s, %v", body, err)
+		}
+		for i, o := range answer.List {
+			if want := `{"status":{"phase":"` + phases[i] + `"}}`; o.Content != want {
+				t.Errorf("%s has %s, want %s", o.Name, o.Content, want)
+			}
+		}
+		for _, invalid := range []string{"2", "-1", "[]"} {
+			if _, err := feed.ListedSummaries(1, []byte(strings.Replace(body, `"fields":1`, `"fields":`+invalid, 1))); err == nil {
+				t.Errorf("item 2 can refer to item %s", invalid)
+			}
+		}
 	})
 }

@@ -62,7 +62,7 @@ func (b *listBuffer) Write(p []byte) (int, error) {
 
 func (s snapshot) appendItem(b []byte, o *Object) []byte {
 	if s.view == gate.ViewSummary {
-		return o.appendSummary(b, s.fields)
+		return append(b, o.summary...)
 	}
 	return o.listed(b, s.form)
 }
@@ -70,11 +70,17 @@ func (s snapshot) appendItem(b []byte, o *Object) []byte {
 func (s snapshot) write(w io.Writer) error {
 	const chunk = 32 << 10
 	b := fmt.Appendf(nil, `{"kind":"%sList","apiVersion":"%s","metadata":{"resourceVersion":"%d"},"items":[`, s.form.Kind, s.form.APIVersion, s.rv)
+	repeated := repeatedFields{first: map[string]int{}}
 	for i, o := range s.objects {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		if b = s.appendItem(b, o); len(b) >= chunk {
+		if fields := o.fields(s.fields); fields != nil {
+			b = o.appendSummary(b, repeated.shorten(i, fields))
+		} else {
+			b = s.appendItem(b, o)
+		}
+		if len(b) >= chunk {
 			if _, err := w.Write(b); err != nil {
 				return err
 			}

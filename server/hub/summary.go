@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/objectpath"
 )
 
 // Limits on the field paths reported for one event.
@@ -36,19 +35,8 @@ func isNonEmptyString(value []byte) bool {
 	return rawjson.StartsWith(value, '"') && len(value) > len(`""`)
 }
 
-// appendSummary appends o in gate.ViewSummary. The fields come from the body that any client can get.
-func (o *Object) appendSummary(b []byte, fields []objectpath.Path) []byte {
-	if len(fields) == 0 {
-		return append(b, o.summary...)
-	}
-	b = append(b, bytes.TrimSuffix(o.summary, []byte("}"))...)
-	b = append(b, `,"fields":`...)
-	b = append(b, objectpath.Keep(o.body, fields...)...)
-	return append(b, '}')
-}
-
 // summaryLine returns a watch event in gate.ViewSummary. previous is used only for MODIFIED.
-func summaryLine(kind string, o, previous *Object, fields []objectpath.Path) []byte {
+func summaryLine(kind string, o, previous *Object, fields []byte) []byte {
 	b := fmt.Appendf(nil, `{"type":"%s","object":`, kind)
 	b = o.appendSummary(b, fields)
 	if kind == modified {

@@ -72,7 +72,7 @@ func TestLargeListIsComplete(t *testing.T) {
 		if err := json.Unmarshal([]byte(plain), &list); err != nil || len(list.Items) != 17 || plain != compressed || !resp.Uncompressed {
 			t.Errorf("%d items (%v); %d bytes plain, %d with gzip (used: %v)", len(list.Items), err, len(plain), len(compressed), resp.Uncompressed)
 		}
-		_, summaries := s.get("/api/v1/configmaps?" + withFields(".data.k"))
+		_, summaries := s.get("/api/v1/configmaps?" + withFields(".data.k,.metadata.name"))
 		if got := strings.Count(summaries, "x"); got != 17<<20 || !json.Valid([]byte(summaries)) {
 			t.Errorf("the summaries have %d bytes of data, or are not JSON", got)
 		}

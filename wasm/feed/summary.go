@@ -3,6 +3,7 @@ package feed
 import (
 	"encoding/json"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
@@ -42,6 +43,13 @@ func decodeSummaries(data []byte) (items []*cluster.Object, rv string, err error
 			return nil, "", fmt.Errorf(invalidItem, i)
 		}
 		items[i] = o.stored(nil)
+		if o.Fields != "" && o.Fields[0] != '{' { // the position of an item with the same fields
+			first, err := strconv.Atoi(string(o.Fields))
+			if err != nil || first < 0 || first >= i {
+				return nil, "", fmt.Errorf("feed: item %d of the list has invalid fields", i)
+			}
+			items[i].Content = items[first].Content
+		}
 	}
 	return items, list.Metadata.ResourceVersion, nil
 }

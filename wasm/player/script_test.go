@@ -147,6 +147,7 @@ var messages = map[string]func(args string) Msg{
 	"copied":    func(a string) Msg { return Copied{a == "well"} },
 	"painted":   func(a string) Msg { return Painted{a == "well"} },
 	"find":      func(a string) Msg { return LiveFind{a} },
+	"index":     func(a string) Msg { return LiveIndex{a} },
 	"selector":  func(a string) Msg { return LiveSelect{a} },
 	"backlog":   func(string) Msg { return LiveSkip{} },
 	"form":      func(a string) Msg { return OpenForm{a} },
