@@ -259,7 +259,7 @@ func (f *DeltaFIFO[O]) Begin() (Batch[O], Got) {
 		}
 	}
 	f.pop.leave(f.tap, 1)
-	return Batch[O]{Deltas: f.out, Initial: initial, Hold: true, Synced: initial && f.pop.synced}, GotKey
+	return Batch[O]{Deltas: f.out, Initial: initial, Hold: true, Synced: initial && f.pop.exhausted()}, GotKey
 }
 
 // End says that the key's deltas were processed.
@@ -278,6 +278,7 @@ func (f *DeltaFIFO[O]) End() (synced bool) {
 		f.spare = f.out[:0]
 	}
 	f.out, f.outKey = nil, ""
+	f.pop.check(f.tap)
 	return f.pop.edge()
 }
 
@@ -285,8 +286,9 @@ func (f *DeltaFIFO[O]) End() (synced bool) {
 func (f *DeltaFIFO[O]) SyncEdge() bool { return !f.busy && f.pop.edge() }
 
 // HasSynced reports whether the initial population has been handed out; true at once when
-// the first change is not a Replace, or an empty one.
-func (f *DeltaFIFO[O]) HasSynced() bool { return f.pop.synced }
+// the first change is not a Replace, or an empty one. client-go's HasSynced waits for the lock
+// while a key is processed, so the event FIFOSynced comes only with End.
+func (f *DeltaFIFO[O]) HasSynced() bool { return f.pop.exhausted() }
 
 // Locked reports whether a key is being processed.
 func (f *DeltaFIFO[O]) Locked() bool { return f.busy }

@@ -20,6 +20,9 @@ type Engine struct {
 	// Repeats says that a batch can hold a key several times. Readers of the store see only its last
 	// version, and handlers receive every version.
 	Repeats bool
+	// Drains says that a stopped informer pops until its FIFO is empty. From client-go 0.34, it only
+	// finishes the running Pop, whatever the gates are. The ordered engine follows 0.34.
+	Drains bool
 	// Gates are client-go's feature gates that make it work so; all others of the FIFO are off.
 	Gates []string
 }
@@ -27,7 +30,7 @@ type Engine struct {
 // Engines are those up to the client-go that this module requires, the oldest first. Read only.
 // Source: client-go features/known_features.go (v0.37), tools/cache (v0.32 to v0.37).
 var Engines = [...]Engine{
-	{Name: "classic", ClientGo: "up to 0.32", Trays: true},
+	{Name: "classic", ClientGo: "up to 0.32", Trays: true, Drains: true},
 	{Name: "ordered", ClientGo: "0.33 and 0.34", Since: 33, Gates: []string{"InOrderInformers"}},
 	{Name: "batched", ClientGo: "0.35", Since: 35, Formerly: "ordered in batches", Batch: FullBatch,
 		Gates: []string{"InOrderInformers", "InOrderInformersBatchProcess"}},

@@ -222,6 +222,20 @@ func (l *Listener[O]) Close() {
 	l.tap.Emit(trace.HandlerDel, 0)
 }
 
+// Discard drops the pending notifications because the informer has stopped. A running call may
+// finish, and the registration stays synced if it was.
+func (l *Listener[O]) Discard() {
+	if l.mail.len() == 0 {
+		return
+	}
+	// trace: handler.remove stopped
+	l.mail.clear()
+	l.tap.Begin()
+	if e := l.tap.Emit(trace.HandlerDel, 0); e != nil {
+		e.After = trace.InformerStopped
+	}
+}
+
 // Closed reports whether Close was called.
 func (l *Listener[O]) Closed() bool { return l.closed }
 

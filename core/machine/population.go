@@ -19,6 +19,7 @@ func (p *population) fill(tap trace.Tap, n int) {
 	// trace: fifo.initial filled
 	p.populated, p.left = true, n
 	p.emit(tap)
+	p.check(tap)
 }
 
 // leave says that n items were handed out or processed.
@@ -37,7 +38,14 @@ func (p *population) emit(tap trace.Tap) {
 		populated = 1
 	}
 	tap.Numbers(trace.FIFOInit, 0, int64(p.left), populated)
-	if p.populated && p.left == 0 && !p.synced {
+}
+
+// exhausted reports whether the FIFO was filled and the count has reached zero.
+func (p *population) exhausted() bool { return p.populated && p.left == 0 }
+
+// check marks the FIFO as synced if the population is exhausted. No Pop may be running.
+func (p *population) check(tap trace.Tap) {
+	if !p.synced && p.exhausted() {
 		// trace: fifo.synced
 		p.synced = true
 		tap.Emit(trace.FIFOSynced, 0)

@@ -318,6 +318,7 @@ func (f *RealFIFO[O]) End() (synced bool) {
 	f.tap.Begin()
 	f.tap.Emit(trace.FIFOEnd, 0)
 	f.pop.leave(f.tap, n)
+	f.pop.check(f.tap)
 	return f.pop.edge()
 }
 

@@ -34,6 +34,12 @@ func (d *detector) start() {
 	}
 }
 
+func (d *detector) stop() {
+	if d != nil {
+		d.running = false
+	}
+}
+
 func (d *detector) add(n *machine.Note[object]) {
 	if d != nil && n.Kind != machine.NoteDelete {
 		d.young = append(d.young, kept{n.New, n.New.Clone()})

@@ -104,8 +104,11 @@ func (f *informer) nextPop() (int64, string, bool) {
 	case f.popped:
 		return 0, "end", true
 	}
-	return 0, "pop", f.fifo.Len() > 0
+	return 0, "pop", f.canPop()
 }
+
+// canPop reports whether the controller will start another Pop.
+func (f *informer) canPop() bool { return f.fifo.Len() > 0 && (f.engine.Drains || !f.stopped()) }
 
 func (f *informer) pop() {
 	switch {
@@ -136,6 +139,7 @@ func (f *informer) pop() {
 		for _, c := range joins {
 			f.register(c)
 		}
+		f.finishStop()
 	}
 }
 
@@ -203,6 +207,9 @@ func (f *informer) tear(key string) {
 
 // markSynced carries the FIFO's edge to informer and handlers.
 func (f *informer) markSynced() {
+	if f.engine.Atomic && f.stopped() { // from client-go 0.36, the goroutine that does this has ended
+		return
+	}
 	f.shared.MarkSynced()
 	for _, h := range f.handlers {
 		h.mail.Upstream()

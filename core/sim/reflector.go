@@ -103,6 +103,24 @@ func (f *informer) start() {
 	f.tell(machine.In[object]{Kind: machine.Start})
 }
 
+// stop cancels the informer's context. The reflector abandons its request, backoff and resync.
+func (f *informer) stop() {
+	f.armed, f.pending = false, false
+	f.tell(machine.In[object]{Kind: machine.Stop})
+	f.finishStop()
+}
+
+// finishStop stops the listeners and the mutation detector after a stopped informer's last Pop.
+func (f *informer) finishStop() {
+	if !f.stopped() || f.popped || f.canPop() {
+		return
+	}
+	f.detector.stop()
+	for _, h := range f.handlers {
+		h.mail.Discard()
+	}
+}
+
 // tell is one step of the machine and what it wants done.
 func (f *informer) tell(in machine.In[object]) {
 	f.question.Kind = 0
@@ -165,7 +183,7 @@ func (f *informer) resync(gen uint32) {
 }
 
 // resyncs is the resync command: what the reflector's timer would do.
-func (f *informer) resyncs() { f.pending = true }
+func (f *informer) resyncs() { f.pending = !f.stopped() }
 
 func (f *informer) nextResync() (int64, string, bool) {
 	if f.pending {

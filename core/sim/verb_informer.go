@@ -2,8 +2,6 @@ package sim
 
 import (
 	"slices"
-
-	"github.com/informerscope/informerscope/core/machine"
 )
 
 // The verbs of the informer, its handlers, and of who reads its store.
@@ -49,10 +47,10 @@ var informerVerbs = []verb{
 		do: func(w *World, _ Command) error { informerOf(w).start(); return nil },
 	},
 	{
-		name: "stop", form: formNone, informer: true, help: "stop the reflector", allow: runs,
+		name: "stop", form: formNone, informer: true, help: "stop the informer and discard its pending notifications", allow: runs,
 		named: "the informer stops",
 		do: func(w *World, _ Command) error {
-			informerOf(w).news(machine.In[object]{Kind: machine.Stop})
+			informerOf(w).stop()
 			return nil
 		},
 	},

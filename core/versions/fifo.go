@@ -1,6 +1,7 @@
 package versions
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,12 +38,21 @@ func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, se
 		return err
 	}
 	s := state.New(run.Recorder)
+	compare := func(step int, what, ours, theirs string) {
+		seen[what]++
+		if ours != theirs {
+			complain("%s: step %d on %s: %s\n\tours      %s\n\tclient-go %s", run.Lesson.File, step, run.Engine, what, ours, theirs)
+		}
+	}
 	next := uint64(1)
 	for n, st := range steps {
 		for ; next <= st.Step.To; next++ {
 			e := run.Recorder.Event(next)
 			s.Apply(e)
 			f.follow(e)
+			if what, ours, theirs := f.lifecycle(s, e); what != "" && f.err == nil {
+				compare(n, what, ours, theirs)
+			}
 			if e.Op == trace.FIFOBegin && f.err == nil {
 				ours := s.Clone()
 				ours.FIFO.Tape, ours.FIFO.Trays = ours.FIFO.Out, nil
@@ -60,6 +70,9 @@ func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, se
 		if want := st.Views["F"]; got != want {
 			complain("%s: step %d %q on %s: F\n\tours      %s\n\tclient-go %s", run.Lesson.File, n, st.Step.Label, run.Engine, want, got)
 		}
+		if !s.FIFO.Busy { // client-go's Pop has already returned
+			compare(n, "population", fmt.Sprint(s.FIFO.Populated, s.FIFO.Left, s.FIFO.Synced), f.tell("view", "name", "population"))
+		}
 		for _, x := range run.Lesson.Items[n].Expect {
 			for _, w := range x.Wants {
 				if x.On(run.Engine, run.Lesson.Queue()) && w.View == "F" && !wantHolds(w, s, got) {
@@ -73,6 +86,20 @@ func onFIFO(complain Complain, o *Oracle, run *scenarios.Run, steps []Rested, se
 	}
 	_, err := o.tell("end")
 	return err
+}
+
+// lifecycle returns what to compare if the informer syncs or stops at e; otherwise what is "".
+func (f *fifo) lifecycle(s *state.State, e trace.Event) (what, ours, theirs string) {
+	stops := e.Op == trace.ReflState && s.Refl.State == machine.Stopped.String()
+	pending := len(s.FIFO.Tape)+len(s.FIFO.Trays) > 0
+	native := s.Engine().Name == f.oracle.Version.Engine().Name // no feature gate changes how an informer stops
+	switch {
+	case e.Op == trace.FIFOSynced:
+		return "synced", fmt.Sprint("during Pop: ", s.FIFO.Busy), "during Pop: " + f.tell("view", "name", "synced in Pop")
+	case stops && pending && native:
+		return "stop", fmt.Sprint("empties the FIFO: ", s.Engine().Drains), "empties the FIFO: " + f.tell("view", "name", "drains")
+	}
+	return "", "", ""
 }
 
 // tell keeps the first error.

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"unsafe"
 
 	"k8s.io/client-go/tools/cache"
@@ -14,11 +15,12 @@ import (
 // feature gates of the session. It is told what a reflector tells it and popped when it should be.
 type fifo struct {
 	cache.Queue
-	wire      *wire
-	store     *known
-	popped    []string // handed out by the last pop
-	transform cache.TransformFunc
-	restore   func()
+	wire        *wire
+	store       *known
+	popped      []string // handed out by the last pop
+	syncedInPop bool     // HasSynced could return true during the last pop
+	transform   cache.TransformFunc
+	restore     func()
 }
 
 // item is an object in it.
@@ -69,7 +71,7 @@ func beginFIFO(w *wire, l line) (session, error) {
 func (f *fifo) boot() {
 	f.store = &known{objects: map[string]item{}}
 	f.Queue = newFIFO(f.store, f.transform)
-	f.popped = nil
+	f.popped, f.syncedInPop = nil, false
 }
 
 func (f *fifo) end() {
@@ -157,12 +159,34 @@ func (f *fifo) do(l line) (said string, err error) {
 }
 
 func (f *fifo) note(deltas []cache.Delta) {
+	f.syncedInPop = !isLocked(f.Queue) && f.HasSynced()
 	for _, d := range deltas {
 		f.popped = append(f.popped, deltaText(d, true))
 	}
 }
 
-func (f *fifo) view(name string) (string, bool) { return f.text(), name == "F" }
+func (f *fifo) view(name string) (string, bool) {
+	switch name {
+	case "population":
+		queue := reflect.ValueOf(f.Queue).Elem()
+		return fmt.Sprint(queue.FieldByName("populated"), queue.FieldByName("initialPopulationCount"), f.HasSynced()), true
+	case "synced in Pop":
+		return fmt.Sprint(f.syncedInPop), true
+	case "drains":
+		return fmt.Sprint(drains()), true
+	}
+	return f.text(), name == "F"
+}
+
+// isLocked reports whether a queue's lock is held, so that its HasSynced would wait.
+func isLocked(q cache.Queue) bool {
+	lock := (*sync.RWMutex)(reflect.ValueOf(q).Elem().FieldByName("lock").Addr().UnsafePointer())
+	if !lock.TryLock() {
+		return true
+	}
+	lock.Unlock()
+	return false
+}
 
 // text prints what waits.
 func (f *fifo) text() string {
