@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
@@ -57,7 +56,7 @@ func (t Teller) Caption(m Moment) string {
 		sentence := t.Say("play.fact", "fact", t.fact(m, e.Event))
 		if i == best {
 			sentence = t.op(m, e.Event)
-			if outlived(all[i+1:], e) {
+			if m.outlived(e.Event) {
 				sentence = "**" + t.Say("play.fact", "fact", t.fact(m, e.Event)) + "**"
 			}
 		}
@@ -174,12 +173,6 @@ func implied(all []told, i int) bool {
 	return false
 }
 
-// outlived reports whether what e means for its key holds no more after later ones.
-func outlived(later []told, e told) bool {
-	moves := func(o trace.Op) bool { g := o.Info().Group; return g == trace.GroupQueue || g == trace.GroupHeap }
-	return moves(e.Op) && slices.ContainsFunc(later, func(f told) bool { return f.Key == e.Key && moves(f.Op) })
-}
-
 // Beat is what the lesson says at the step: the last beat at or before it, in its author's words.
 func (t Teller) Beat(m Moment) string {
 	if m.Run == nil {
@@ -215,24 +208,6 @@ func (m Moment) beat() bool {
 // be looked up for all keys over and over, it is not told.
 func (m Moment) vain(e trace.Event) bool {
 	return e.Op == trace.LimitForget && !m.Live && !m.Line.ResetFailures(e.Seq)
-}
-
-// quiet is the caption of a step in which nothing happened that is told.
-func (t Teller) quiet(m Moment) string {
-	step := m.Line.Step(m.Step)
-	if verb, to, _ := strings.Cut(step.Label, " "); verb == "auto" && (to == "on" || to == "off") {
-		return t.Say("play.auto." + to)
-	}
-	if d := time.Duration(step.At - m.Line.Step(m.Step-1).At); d > 0 && m.Step > m.Line.First() {
-		return t.Say("play.nothing", "t", Wait(d))
-	}
-	if l, err := sim.ParseLine(step.Label); err == nil {
-		key := "play.quiet." + l.Verb
-		if said := t.Say(key, "actor", t.KeyName(l.Actor), "text", t.KeyName(l.Text), "t", Wait(l.After)); said != key {
-			return said
-		}
-	}
-	return t.Say("play.quiet", "what", unmarked(t.Step(m, m.Step)))
 }
 
 // Step is what a step is called; a lesson's in the reader's language.
@@ -323,7 +298,7 @@ func (t Teller) op(m Moment, e trace.Event) string {
 		said = append(said, "handler", t.codeName(parts[e.Part].Name))
 	}
 	line := ""
-	for _, message := range messages(s, info, how) {
+	for _, message := range append(specialMessages(s, e), messages(s, info, how)...) {
 		if line = t.Say(message, said...); line != message {
 			break
 		}
