@@ -83,7 +83,13 @@ func (d *description) calls() (list []call, idle bool) {
 		case e.Op.Group() == trace.GroupServer && e.Key == 0: // what it did beside its objects
 			name = e.Op.String()
 		case e.Op == trace.ReflClosed && d.s.Text(e.Val) == "stop":
+			name = "" // the reflector's state follows, also if no watch was open
+		case e.Op == trace.ReflState && d.s.Text(e.Val) == "Stopped":
 			name = "stopped"
+		case e.Discards():
+			name = "discarded"
+		case e.Op == trace.FIFOPush && e.Replaces():
+			name = "dedup"
 		case e.Op == trace.FIFOPush && e.Type() == trace.DeltaSync, e.Op == trace.FIFOMark && e.Type() == trace.DeltaSyncAll:
 			name = "resync"
 		case (e.Op == trace.ServerPut || e.Op == trace.ServerDel) && !heard[e.RV()]:
@@ -93,7 +99,8 @@ func (d *description) calls() (list []call, idle bool) {
 		case e.Op == trace.Step && d.Prev.Waits && !d.s.Waits && d.s.Recorder().ActorName(e.Actor) == "main":
 			name = "returns"
 		}
-		idle = idle && e.Op == trace.Step
+		isCommand := e.Actor == 0
+		idle = idle && e.Op == trace.Step && !isCommand
 		if name != "" && (e.Op != trace.QueueAdd || e.Key != adds) {
 			add(e, name)
 		}

@@ -3,10 +3,12 @@ package pipeline
 import (
 	"math"
 	"slices"
+	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
+	"github.com/informerscope/informerscope/internal/ui/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -86,4 +88,43 @@ func (t *deltaTable) key(position, name string) flow.Block {
 			c.Arrow(tip, y, draw.Right, draw.Neutral, 5).StrokeWidth = 1.5
 		}
 	})
+}
+
+// deduplicated says which of two deletions dedupDeltas last kept in this step.
+func (d *description) deduplicated(p *flow.Part) {
+	for _, e := range slices.Backward(d.events) {
+		if e.Op != trace.FIFOPush || !e.Replaces() {
+			continue
+		}
+		message := "stage.fifo.dedup"
+		if e.Unknown() {
+			message = "stage.fifo.dedup.tombstone"
+		}
+		p.Add(flow.From(layout.Compact, d.text(message, "key", d.name(e.Key), "rv", draw.Int(e.RV()))))
+		return
+	}
+}
+
+// explainsSync reports whether the step is about a DeltaFIFO that is syncing, or that finishes its last initial Pop.
+func (d *description) explainsSync() bool {
+	finishes := d.Prev != nil && d.Prev.FIFO.Populated && !d.Prev.FIFO.Synced
+	isSubject := d.v.Plan != All && d.subjects[FIFOPart]
+	return d.s.Engine().Trays && isSubject && (finishes || !d.s.FIFO.Synced)
+}
+
+// syncFields shows HasSynced and the two fields that it reads.
+func (d *description) syncFields() []flow.Block {
+	fifo := &d.s.FIFO
+	synced := strconv.FormatBool(fifo.Synced)
+	if fifo.Busy {
+		synced = d.say("stage.fifo.waits")
+	}
+	field := func(name, value string) flow.Block {
+		return &flow.Text{Runs: append(rich("`"+name+"`  "), draw.Bold(value))}
+	}
+	return []flow.Block{
+		field("populated", strconv.FormatBool(fifo.Populated)),
+		field("initialPopulationCount", draw.Int(fifo.Left)),
+		field("HasSynced", synced),
+	}
 }

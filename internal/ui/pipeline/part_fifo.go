@@ -29,6 +29,7 @@ func (d *description) fifo() {
 	switch {
 	case len(fifo.Trays) > 0:
 		p.Add(d.deltasByKey(ids))
+		d.deduplicated(p)
 	case len(fifo.Tape) > 0:
 		waiting := d.deltas(fifo.Tape, ids)
 		if waiting.Total > 1 {
@@ -45,10 +46,15 @@ func (d *description) fifo() {
 		d.listed(p, fifo.Out)
 	}
 	d.refusal(p)
+	if d.s.Refl.State == "Stopped" {
+		p.Add(flow.From(layout.Compact, d.text("stage.fifo.closed")))
+	}
 	if fifo.Transform != "" {
 		p.Add(flow.From(layout.Compact, d.transform()))
 	}
-	if engine.Name != "" && d.v.Plan != All {
+	if d.explainsSync() {
+		p.Add(d.syncFields()...)
+	} else if engine.Name != "" && d.v.Plan != All {
 		p.Add(flow.From(layout.Plain, d.population()))
 	}
 	if fifo.Busy && engine.Unlock && !fifo.Held {
@@ -135,6 +141,8 @@ func (d *description) population() *flow.Text {
 	switch fifo := &d.s.FIFO; {
 	case fifo.Synced:
 		return d.text("stage.fifo.synced")
+	case fifo.Populated && fifo.Left == 0: // a DeltaFIFO counts a key before it processes the key
+		return d.text("stage.fifo.last")
 	case fifo.Populated:
 		return d.text("stage.fifo.left", "n", draw.Int(fifo.Left))
 	}
