@@ -91,7 +91,7 @@ func (p *teller) title() {
 
 // views are what a state line may name, in its order; the queue's are always there where
 // there are workers, the store is where there is an informer.
-var views = []string{"q", "d", "p", "heap", "rq", "F", "S", "I", "pend", "rv"}
+var views = []string{"q", "d", "p", "heap", "rq", "F", "S", "I", "pend", "rv", "chan", "factory", "started"}
 
 // step prints one step: its number and command, what is said about it, the state, and what
 // changed.

@@ -254,3 +254,12 @@ func TestRowsNeverBreakAName(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCodePanelShowsTheFastSlowLimiter(t *testing.T) {
+	config := sim.Config{FastSlow: state.FastSlow{Fast: 1e9, Slow: 9e9, Attempts: 1}}
+	line := played(t, config, "AddRateLimited a").Branch().Line
+	c := line.Code(line.Last(), Asked{Source: core.Read(), View: "heap"})
+	if c.Func.Name != "FastSlow.When" || c.Origin.Func != "TypedItemFastSlowRateLimiter.When" {
+		t.Errorf("the panel shows %s and links to %s", c.Func.Name, c.Origin.Func)
+	}
+}

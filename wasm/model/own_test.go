@@ -222,6 +222,7 @@ func TestWhatRunsOfTheReadersControllerIsLitAndNothingElse(t *testing.T) {
 		"Add a; W1 Get; ShutDownWithDrain; W1 ok; step",
 	} {
 		walk(script, played(t, sim.Config{Engine: "workqueue"}, script).Branch().Line, sim.Config{}, Asked{View: "workqueue"})
+		walk(script+", with channels", played(t, sim.Config{Channels: true}, script).Branch().Line, sim.Config{}, Asked{View: "workqueue"})
 	}
 	for _, p := range core.Own().Places {
 		if what := p.Op.String() + " " + strings.Join(p.Words, " "); !met[what] && !slices.Contains(p.Words, since) {

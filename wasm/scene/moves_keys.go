@@ -90,6 +90,9 @@ func (t *transition) key(id string, calls keyCalls) {
 	if at := cmp.Or(t.after[second], t.after[id]); calls.merged && at != nil {
 		t.merged(id, at)
 	}
+	for i := moves; calls.received && i < len(t.moves); i++ {
+		t.moves[i].quiet = true // the trail would cross the labels of waitingLoop
+	}
 	if len(t.moves) > moves {
 		t.next()
 	}

@@ -98,7 +98,7 @@ func indexers(s *state.State) string {
 var handlersZone = Zone{
 	Name: "handlers", Title: "zone.handler.name", Groups: []trace.Group{trace.GroupHandler}, code: "Listener.Push",
 	behind: []Struct{{"tools/cache/shared_informer.go", 1353, "cache.processorListener", []Field{
-		{Name: "pendingNotifications", Type: "buffer.RingGrowing", of: ofEach(func(l *state.Listener) string { return strconv.Itoa(len(l.Pending)) })},
+		{Name: "pendingNotifications", Type: "buffer.RingGrowing", of: ofEach(func(l *state.Listener) string { return strconv.Itoa(len(l.Ring())) })},
 		{Name: "requestedResyncPeriod", Type: "time.Duration", of: ofEach(func(l *state.Listener) string { return state.Duration(requested(l)) })},
 		{Name: "resyncPeriod", Type: "time.Duration", of: ofEach(func(l *state.Listener) string { return state.Duration(l.Period) })},
 		{Name: "nextResync", Type: "time.Time", of: ofEach(func(l *state.Listener) string {

@@ -145,12 +145,19 @@ type Source struct {
 // of its own is that of the engine shown in s. The API server has none.
 func Sources(zone string, s *state.State) (all []Source) {
 	engine := s.Engine().Name
+	otherLimiter := "FastSlow"
+	if s.FastSlow.Valid() {
+		otherLimiter = "Exponential"
+	}
 	for _, o := range core.Origins() {
 		other := func(w string) bool { return w != engine && slices.Contains(sim.Engines(), w) }
 		if g := o.Op.Group(); core.OfRuntime(o.File) != (s.Priorities() && (g == trace.GroupQueue || g == trace.GroupHeap)) {
 			continue // of the other queue
 		}
 		if !slices.Contains(scene.ZoneOf(zone).Groups, o.Op.Group()) || slices.ContainsFunc(o.Words, other) {
+			continue
+		}
+		if strings.Contains(o.Func, otherLimiter) {
 			continue
 		}
 		o, _ = core.OriginOf(o.Op, append(o.Words, engine)...)

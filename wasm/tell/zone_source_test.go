@@ -30,8 +30,13 @@ func TestZonesShowFieldsOfClientGo(t *testing.T) {
 		t.Errorf("the page shows fields of client-go %s, the module is %s", scenarios.ClientGo, version)
 	}
 	shown := 0
-	for _, engine := range []string{"classic", "atomic"} {
-		run, line := lesson(t, scenarios.Find("half-replaced"), engine)
+	optional, err := scenarios.Parse("a.iq", "id: a\nengines: ordered\nhandlers: h1\nchannels: on\nlimiter: fast=1s slow=2s attempts=1\n\nstart\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	usual := scenarios.Find("half-replaced")
+	for engine, l := range map[string]*scenarios.Lesson{"classic": usual, "atomic": usual, "ordered": optional} {
+		run, line := lesson(t, l, engine)
 		for _, zone := range scene.Zones {
 			for _, f := range Behind(zone.Name, line.At(line.Last()), run.World) {
 				shown++
@@ -54,7 +59,7 @@ func TestZonesShowFieldsOfClientGo(t *testing.T) {
 			}
 		}
 	}
-	if shown < 21 {
+	if shown < 32 {
 		t.Errorf("only %d structs were shown", shown)
 	}
 }
