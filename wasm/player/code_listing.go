@@ -40,7 +40,7 @@ func (p *Player) Listing() loopplay.Code {
 		l.key = key
 		l.code = samplecode.Listing(samplecode.Options{
 			Versions: p.versionsAt(p.own.key.step), Original: p.versionsAt(0), Informer: p.Head.World.Cluster() != nil,
-			Columns: key.columns, Unfolded: key.unfolded, Flipped: key.flipped,
+			Columns: key.columns, Unfolded: key.unfolded, Flipped: key.flipped, Config: p.Head.World.Config(),
 		})
 	}
 	if bug := p.bugAt(p.own.key.step); bug != nil {

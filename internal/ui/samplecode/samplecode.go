@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/controlloop/gocode"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 )
@@ -40,8 +41,9 @@ func BugIn(versions []string, informer bool) *Bug {
 
 // Options says which controller to show, and how.
 type Options struct {
-	Versions []string // of the functions that run at this step; see core.Own
-	Original []string // of the functions that ran at the start
+	Versions []string   // of the functions that run at this step; see core.Own
+	Original []string   // of the functions that ran at the start
+	Config   sim.Config // for the rate limiter
 	Informer bool
 	Columns  int
 	Unfolded bool
@@ -65,6 +67,7 @@ func Listing(o Options) loopplay.Code {
 		c.Lines = show(o.Versions, !o.Unfolded)
 	}
 	for i, line := range c.Lines {
+		c.Lines[i].Text = withLimiter(line.Text, o.Config)
 		if bug != nil && c.Running(i) != 0 && strings.TrimSpace(line.Text) == bug.Line {
 			c.Bug = i
 		}
