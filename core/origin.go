@@ -163,6 +163,7 @@ var origins = []struct {
 	{"handler.synced", trackFile, 178, "SingleFileTracker.Finished"},
 	{"handler.synced upstream", trackFile, 192, "SingleFileTracker.UpstreamHasSynced"},
 	{"handler.remove", informerFile, 1225, "sharedProcessor.removeListener"},
+	{"handler.remove stopped", informerFile, 1288, "sharedProcessor.run"},
 
 	{"reflector.rv", reflFile, 1108, "Reflector.setLastSyncResourceVersion"},
 	{"reflector.list", reflFile, 694, "Reflector.list"},

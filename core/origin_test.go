@@ -121,6 +121,7 @@ var stands = map[string]string{
 	"handler.synced":          "t.cancel()",
 	"handler.synced upstream": "t.cancel()",
 	"handler.remove":          "delete(p.listeners, listener)",
+	"handler.remove stopped":  "close(listener.addCh)",
 
 	"reflector.rv":                      "r.lastSyncResourceVersion = v",
 	"reflector.list":                    "r.listerWatcher.ListWithContext(ctx, opts)",

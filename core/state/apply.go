@@ -368,7 +368,7 @@ func (s *State) listener(e *trace.Event) {
 	case trace.HandlerAdd:
 		l.Outstanding, l.Gone = e.Outstanding(), false
 	case trace.HandlerDel:
-		l.Gone, l.Pending = true, nil
+		l.Gone, l.Pending = !e.Discards(), nil
 	case trace.HandlerPeriod:
 		l.Asked, l.Period = e.Asked(), e.Period()
 	case trace.HandlerDue:

@@ -280,7 +280,7 @@ var opInfos = [...]Info{
 	IndexLookup:   {Name: "index.lookup", Group: GroupIndex, Weight: 45, Folds: true, A: "examined", B: "count", Val: "posting", Before: "keys values list", After: "noIndex", Cases: []Case{CaseKeys, CaseValues, CaseList, CaseScan, CaseFailed}},
 	IndexResult:   {Name: "index.result", Group: GroupIndex, Weight: 1, Folds: true, A: "list", B: "count", Val: "selector"},
 	HandlerAdd:    {Name: "handler.add", Group: GroupHandler, Weight: 30, Folds: true, A: "outstanding"},
-	HandlerDel:    {Name: "handler.remove", Group: GroupHandler, Weight: 30, Folds: true},
+	HandlerDel:    {Name: "handler.remove", Group: GroupHandler, Weight: 30, Folds: true, After: "stopped"},
 	HandlerPeriod: {Name: "handler.period", Group: GroupHandler, Weight: 31, Folds: true, A: "asked", B: "period", Cases: []Case{CaseRaised, CaseNever}},
 	HandlerDue:    {Name: "handler.due", Group: GroupHandler, Weight: 6, Folds: true, A: "due"},
 	NotePush:      {Name: "handler.push", Group: GroupHandler, Weight: 27, Folds: true, A: "rv", B: "old", Val: "object", Object: true, Before: "call", After: "initial unknown sync"},

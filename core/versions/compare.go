@@ -125,6 +125,9 @@ func against(say Complain, run *scenarios.Run, steps []Rested, theirs *driver, s
 		if engine != "workqueue" && theirs.holds(it) {
 			return // a held controller is ours: client-go's cannot be stopped
 		}
+		if stopRaces(it, n == 0 || steps[n-1].Step.Rest) {
+			return // client-go has already done the work that the stop interrupts; onFIFO compares the rest
+		}
 		for i := range it.Calls {
 			if err := theirs.do(&it.Calls[i]); err != nil {
 				say("%s:%d: on %s, %s: %s: %v", l.File, it.Calls[i].Line, engine, it.Calls[i].Command, l.Library().Name, err)
@@ -270,6 +273,19 @@ func compareWant(say Complain, l *scenarios.Lesson, engine string, x scenarios.E
 	if !holds {
 		say("%s:%d: on %s\n\tthe lesson says %s\n\t%s says %s=%s", l.File, x.Line, engine, w, l.Library().Name, w.View, got)
 	}
+}
+
+// stopRaces reports whether a step stops the informer while an actor may have work to do.
+// idle says whether all actors were idle before the step.
+func stopRaces(it *scenarios.Item, idle bool) bool {
+	for _, c := range it.Calls {
+		if c.Command.Verb == "stop" && !idle && c.Wait == 0 {
+			return true
+		}
+		until := c.Command.Text
+		idle = c.Command.Verb == "run" && (until == "idle" || strings.HasPrefix(until, "t="))
+	}
+	return false
 }
 
 // holds reports whether the step stops an actor that client-go cannot stop.

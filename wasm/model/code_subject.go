@@ -58,6 +58,8 @@ func holds(s *state.State, before []trace.Event, e trace.Event) []string {
 		word("removed", e.Op == trace.StoreRV && deleted(before, e))
 	case trace.NoteTake, trace.NoteDone:
 		word(noteWord(s, e), true)
+	case trace.HandlerDel:
+		word("stopped", e.Discards())
 	case trace.NoteSynced:
 		word("upstream", e.Flag&trace.First != 0)
 	case trace.ReflWatch:

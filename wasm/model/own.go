@@ -210,7 +210,7 @@ func unwrittenCall(e told, s *state.State) string {
 		return "TypedRateLimitingInterface[*Request]"
 	}
 	for _, u := range unwritten {
-		if e.Op == u.op && slices.Contains(e.words, u.word) {
+		if e.Op == u.op && slices.Contains(e.words, u.word) && !e.Discards() {
 			return u.call
 		}
 	}

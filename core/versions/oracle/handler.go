@@ -96,7 +96,7 @@ func (r *informer) called(name string) string {
 func (r *informer) pending() (string, bool) {
 	var out []string
 	for _, h := range r.handlers {
-		if h.removed {
+		if h.removed || r.IsStopped() { // nobody reads the ring any more
 			continue
 		}
 		ring := h.ringLength()

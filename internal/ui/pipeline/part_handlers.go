@@ -71,6 +71,8 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 		if !before.Gone && len(before.Pending) > 0 {
 			inline(layout.Count, d.text("stage.handler.dropped", "n", draw.Number(len(before.Pending))))
 		}
+	case slices.ContainsFunc(d.events, func(e trace.Event) bool { return e.Discards() && e.Part == l.Part }):
+		inline(layout.Count, d.text("stage.handler.discarded"))
 	case calls.Total == 0:
 		inline(layout.OneLine, totals)
 	default:
@@ -87,6 +89,9 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 		blocks = append(blocks, d.optional().Listener(l, calls))
 	} else {
 		blocks = append(blocks, calls)
+	}
+	if d.s.Refl.State == "Stopped" { // no resync is due any more
+		return blocks
 	}
 	if resync := d.resync(l); resync != nil {
 		inline(layout.TwoLines, resync)
