@@ -70,9 +70,10 @@ func (x Index) String() string {
 // Func returns the index function. It fails only for a required field without a value. A path that ends at a map
 // gives no value, and calls report with a *PathError.
 func (x Index) Func(report func(error)) func(*cluster.Object) ([]string, error) {
+	memos := make([]memo, len(x.Fields))
 	return func(o *cluster.Object) (all []string, _ error) {
-		for _, f := range x.Fields {
-			values, err := f.Read(o)
+		for i, f := range x.Fields {
+			values, err := memos[i].read(f, o)
 			switch {
 			case err != nil:
 				report(&PathError{x.Name, err})

@@ -44,33 +44,3 @@ func (p Path) Remove(object []byte) []byte {
 		return Path{p.steps[1:]}.Remove(c.value)
 	})
 }
-
-// Keep returns a copy of the object with only what the paths read, so that Values gives the same result
-// for both. If a path ends at a map, only the map's keys are kept.
-func Keep(object []byte, paths ...Path) []byte {
-	return rebuild(object, func(c child) []byte {
-		var below []Path
-		isItem := c.name == nil
-		keepsPlace := isItem
-		for _, p := range paths {
-			switch {
-			case len(p.steps) == 0 && isItem:
-				below = append(below, p)
-			case len(p.steps) == 0:
-				keepsPlace = true
-			case p.steps[0].selects(c):
-				below = append(below, Path{p.steps[1:]})
-				if p.steps[0].kind == filter {
-					below = append(below, p.steps[0].operand)
-				}
-			}
-		}
-		switch {
-		case below != nil:
-			return Keep(c.value, below...)
-		case keepsPlace:
-			return null
-		}
-		return nil
-	})
-}

@@ -160,3 +160,9 @@ func IsCompact(valid []byte) bool {
 	}
 	return true
 }
+
+// Next splits data after the key or value at its start.
+func Next(data []byte) (value, rest []byte) {
+	n := valueLen(data)
+	return data[:n], data[n:]
+}
