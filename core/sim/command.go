@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
@@ -84,4 +85,28 @@ func (c Command) String() string {
 		word("x" + strconv.Itoa(c.Times))
 	}
 	return strings.Join(words, " ")
+}
+
+// Called is what a step of the command is called, where result is what it gives, "" where nobody says.
+func (c Command) Called(result string) string {
+	name := ""
+	words := steplabel.Command{Verb: c.Verb, Actor: c.Actor, Key: c.Key, Name: c.Name, RV: c.RV, Text: c.Text, After: c.After, Priority: c.Priority}
+	switch v := verbs[c.Verb]; {
+	case v == nil:
+	case v.called != nil:
+		name = v.called(words, result)
+	default:
+		name = words.Fill(v.named)
+	}
+	if name == "" { // a knob of the world stands for itself
+		once := c
+		once.Times = 0
+		if name = once.String(); result != "" {
+			name += ": " + result
+		}
+	}
+	if c.Times > 1 {
+		name += ", " + strconv.Itoa(c.Times) + " times"
+	}
+	return name
 }

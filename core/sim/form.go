@@ -171,7 +171,7 @@ var formObject = form{
 		if ns, short, ok := strings.Cut(name, "/"); ok {
 			c.NS, name = ns, short
 		}
-		if !goodName(name) || c.NS != "" && !goodName(c.NS) || strings.HasPrefix(words[0], "/") {
+		if !objectfields.IsName(name) || c.NS != "" && !objectfields.IsName(c.NS) || strings.HasPrefix(words[0], "/") {
 			return want("a name of letters, digits, - and ., such as p1 or ns/p1")
 		}
 		c.Name, c.RV = name, rv
@@ -219,16 +219,6 @@ func (f form) asking(names ...string) form {
 	}
 	f.fields = some
 	return f
-}
-
-// goodName reports whether s can name an object.
-func goodName(s string) bool {
-	for _, c := range s {
-		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '.' || c == '_') {
-			return false
-		}
-	}
-	return s != ""
 }
 
 // formRV is a resourceVersion, or nothing.

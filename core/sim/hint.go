@@ -3,8 +3,8 @@ package sim
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/informerscope/informerscope/core/sim/internal/plainerror"
 	"github.com/informerscope/informerscope/internal/suggest"
 )
 
@@ -71,18 +71,11 @@ func Reserved(name string) string {
 // Nearest returns up to most of the words that a mistyped one may stand for, the nearest
 // first: those a few letters away, or that hold it or are held by it.
 func Nearest(word string, words []string, most int) []string {
-	const least = 3 // letters that mean something by themselves
-	word = strings.ToLower(word)
-	far := map[string]int{}
-	var near []string
-	for _, w := range words {
-		low := strings.ToLower(w)
-		d := suggest.Distance(word, low)
-		held := len(word) >= least && (strings.Contains(low, word) || strings.Contains(word, low))
-		if held || 3*d <= max(len(word), len(w)) {
-			far[w], near = d, append(near, w)
-		}
-	}
-	slices.SortStableFunc(near, func(a, b string) int { return far[a] - far[b] })
-	return near[:min(len(near), most)]
+	return suggest.Nearest(word, words, most)
 }
+
+// Plain is the same error for people: it does not begin with the name of a package. Plain of nil is nil.
+func Plain(err error) error { return plainerror.Wrap(err) }
+
+// PlainText is the text of an error, without the name of the package it begins with.
+func PlainText(text string) string { return plainerror.Text(text) }

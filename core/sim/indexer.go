@@ -1,13 +1,13 @@
 package sim
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/lookup"
 	"github.com/informerscope/informerscope/internal/objectfields"
@@ -19,19 +19,14 @@ func CheckIndex(spec string) error {
 	return err
 }
 
-// FieldError returns the first error of an index whose path ends at a map, or nil. Only objects from an
-// external API server cause one, because Do refuses any other.
-func (w *World) FieldError() error { return w.fieldError }
-
 // declare adds an index, and fills it from the stored objects.
 func (f *informer) declare(spec string) error {
 	index, err := objectfields.ParseIndex(spec)
 	if err != nil {
 		return err
 	}
-	report := func(err error) { f.w.fieldError = cmp.Or(f.w.fieldError, err) }
 	// trace: index.declare
-	if err := f.index.AddIndex(index.Name, index.Func(report)); err != nil {
+	if err := f.index.AddIndex(index.Name, index.Func()); err != nil {
 		return err
 	}
 	f.readers = append(f.readers, index)
@@ -90,7 +85,7 @@ func lookupVerb(name, help string, fields ...Field) verb {
 	}
 	return verb{
 		name: name, help: help, form: arguments, who: anybody, informer: true, late: true,
-		called: func(c Command, _ string) string { return c.query().String() },
+		called: func(c steplabel.Command, _ string) string { return query(name, c.Text).String() },
 		allow: func(w *World, c Command, bad badly) error {
 			if c.Actor != "" && w.worker(c.Actor) == nil {
 				return w.noWorker(c, bad)
@@ -98,12 +93,12 @@ func lookupVerb(name, help string, fields ...Field) verb {
 			_, err := lookup.Parse(name, c.Text)
 			return err
 		},
-		do: func(w *World, c Command) error { informerOf(w).find(c.query()); return nil },
+		do: func(w *World, c Command) error { informerOf(w).find(query(name, c.Text)); return nil },
 	}
 }
 
-func (c Command) query() lookup.Query {
-	q, _ := lookup.Parse(c.Verb, c.Text) // the parser and Do report the error
+func query(verb, arguments string) lookup.Query {
+	q, _ := lookup.Parse(verb, arguments) // the parser and Do report the error
 	return q
 }
 

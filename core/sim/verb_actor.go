@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 )
 
 // The verbs by which actors act: what they do by themselves, and how time and scripts move
@@ -33,7 +35,7 @@ var actorVerbs = []verb{
 	},
 	{
 		name: "run", form: formUntil, always: true, help: "run until idle, call, list, watch, synced or t=10s",
-		called: asRun,
+		called: steplabel.Run,
 		act:    func(w *World, c Command) error { return w.Run(c.Text) },
 	},
 	{

@@ -2,13 +2,15 @@ package sim
 
 import (
 	"slices"
+
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 )
 
 // The verbs of the informer, its handlers, and of who reads its store.
 var informerVerbs = []verb{
 	{
 		name: "read", at: AtWorker, form: formKey, who: anybody, informer: true, of: "reflector",
-		called: asRead,
+		called: steplabel.Read,
 		help:   "worker: read an object from the cache; reflector: read the next watch event",
 		allow: func(w *World, c Command, bad badly) error {
 			if w.worker(c.Actor) == nil {
@@ -56,14 +58,14 @@ var informerVerbs = []verb{
 	},
 	{
 		name: "add-index", form: formText("an index, as in add-index byNode=.spec.nodeName", IndexFields...), informer: true,
-		called: asIndex,
+		called: steplabel.Index,
 		help:   "add an index to the store: byNode=.spec.nodeName",
 		allow:  allowsIndex,
 		do:     func(w *World, c Command) error { informerOf(w).addIndex(c.Text); return nil },
 	},
 	{
 		name: "add-handler", at: AtHandlers, form: formText("a handler, as in add-handler h2", HandlerFields...), informer: true,
-		called: asHandler,
+		called: steplabel.Handler,
 		help:   "register a handler: name[=enqueue|observe|assert|unwrap|3s[,resync=25s]]",
 		allow: func(w *World, c Command, bad badly) error {
 			if informerOf(w).stopped() {
@@ -76,7 +78,7 @@ var informerVerbs = []verb{
 	},
 	{
 		name: "remove-handler", at: AtHandlers, form: formText("a handler's name", Field{Name: "handler", Kind: AHandler, Must: true}), informer: true, help: "remove a handler",
-		called: asNoHandler,
+		called: steplabel.NoHandler,
 		allow: func(w *World, c Command, bad badly) error {
 			if !slices.ContainsFunc(informerOf(w).handlers, func(h *handler) bool { return h.name == c.Text }) {
 				return bad("there is no such handler%s", Instead(c.Text, w.handlerNames()))

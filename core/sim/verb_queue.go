@@ -3,20 +3,22 @@ package sim
 import (
 	"strings"
 	"time"
+
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 )
 
 // The verbs of the work queue, and of who works off it.
 var queueVerbs = []verb{
 	{
 		name: "Add", form: formAdd, who: anybody, help: "mark the key as needing a reconcile",
-		called:  asCall,
+		called:  steplabel.Call,
 		allow:   priorityAllowed,
 		do:      func(w *World, c Command) error { w.q.add(w.now, w.keyOf(c), c.Priority); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "add"}},
 	},
 	{
 		name: "AddAfter", form: formKeyAfter, who: anybody, help: "add the key after a delay",
-		called: asCallAfter,
+		called: steplabel.CallAfter,
 		allow: func(w *World, c Command, bad badly) error {
 			if c.After < 0 {
 				return bad("expected a duration that is not negative")
@@ -31,20 +33,20 @@ var queueVerbs = []verb{
 	},
 	{
 		name: "AddRateLimited", form: formAdd, who: anybody, help: "count a failure and add the key after the rate limiter's delay",
-		called:  asCall,
+		called:  steplabel.Call,
 		allow:   priorityAllowed,
 		do:      func(w *World, c Command) error { w.addRateLimited(w.keyOf(c), c.Priority); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "add-limited"}},
 	},
 	{
 		name: "Forget", form: formKey, who: anybody, help: "reset the key's failure count",
-		called:  asCall,
+		called:  steplabel.Call,
 		do:      func(w *World, c Command) error { w.limit.Forget(w.keyOf(c)); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "forget"}},
 	},
 	{
 		name: "Get", at: AtWorker, form: formNone, who: aWorker, help: "take the next key from the queue, or block until there is one",
-		called:  asGet,
+		called:  steplabel.Get,
 		allow:   canGet,
 		do:      func(w *World, c Command) error { w.get(w.worker(c.Actor), false); return nil },
 		buttons: []Button{{Group: AtWorker, Act: "get", When: Free}},
@@ -52,13 +54,13 @@ var queueVerbs = []verb{
 	{
 		name: "GetWithPriority", at: AtWorker, form: formNone, who: aWorker, help: "like Get, but also returns the priority, which a retry keeps",
 		queue:  PriorityQueue,
-		called: asGet,
+		called: steplabel.Get,
 		allow:  canGet,
 		do:     func(w *World, c Command) error { w.get(w.worker(c.Actor), true); return nil },
 	},
 	{
 		name: "Done", form: formKey, who: anybody, help: "finish processing the key",
-		called:  asCall,
+		called:  steplabel.Call,
 		do:      func(w *World, c Command) error { w.done(w.keyOf(c), w.worker(c.Actor)); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "done"}, {Group: AtWorker, Act: "done", When: Busy}},
 	},
@@ -71,7 +73,7 @@ var queueVerbs = []verb{
 	},
 	{
 		name: "ShutDownWithDrain", form: formNone, who: anybody, help: "shut down; on client-go, also wait for running reconciles",
-		called:  asDrain,
+		called:  steplabel.Drain,
 		allow:   downOnce,
 		do:      func(w *World, _ Command) error { w.shutDown(true); return nil },
 		buttons: []Button{{Group: AtQueue, Act: "drain", Label: "…WithDrain", Said: "ShutDownWithDrain"}},
@@ -97,7 +99,7 @@ var queueVerbs = []verb{
 	},
 	{
 		name: "panic", at: AtWorker, form: formPanic, who: aWorker, help: "crash the program; caught: recover; deferred: recover and call Done",
-		called:  asPanic,
+		called:  steplabel.Panic,
 		allow:   runsItsCode,
 		do:      func(w *World, c Command) error { w.panics(w.worker(c.Actor), c.Text); return nil },
 		buttons: []Button{{Group: AtWorker, Act: "panic", Said: "play.panic", When: Busy, Command: Command{Text: uncaught}}},

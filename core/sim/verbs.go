@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
 )
 
 // verb is one word of the language, and all that is known of it: what stands around it, what
@@ -22,7 +23,7 @@ type verb struct {
 	// What a step of it is called: named has places for {who}, {key} and {object}, called is for what
 	// depends on more. Without both it is called as it is written.
 	named  string
-	called func(c Command, result string) string
+	called func(c steplabel.Command, result string) string
 
 	informer bool   // needs an informer
 	queue    string // needs this queue; "" is any

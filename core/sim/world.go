@@ -118,8 +118,6 @@ type World struct {
 	takes   time.Duration // how long a pass of the default script takes
 	fails   float64       // how often it fails
 
-	fieldError error
-
 	inf any // see informerOf; nil in a workqueue world
 
 	loop *engine.Engine // replaces the queue, the workers and the informer if there is a Program

@@ -25,7 +25,10 @@ func ParseIndex(spec string) (Index, error) {
 	for more {
 		var path string
 		path, rest, more = objectpath.Cut(rest, ',')
-		path, required := strings.CutSuffix(path, "!")
+		required := strings.HasSuffix(path, "!") && !strings.HasSuffix(path, `\!`)
+		if required {
+			path = strings.TrimSuffix(path, "!")
+		}
 		f, err := parseField(path)
 		if err != nil {
 			return Index{}, err
@@ -68,15 +71,14 @@ func (x Index) String() string {
 }
 
 // Func returns the index function. It fails only for a required field without a value. A path that ends at a map
-// gives no value, and calls report with a *PathError.
-func (x Index) Func(report func(error)) func(*cluster.Object) ([]string, error) {
+// gives no value; Check reports it.
+func (x Index) Func() func(*cluster.Object) ([]string, error) {
 	memos := make([]memo, len(x.Fields))
 	return func(o *cluster.Object) (all []string, _ error) {
 		for i, f := range x.Fields {
 			values, err := memos[i].read(f, o)
 			switch {
-			case err != nil:
-				report(&PathError{x.Name, err})
+			case err != nil: // a map
 			case f.Required && len(values) == 0:
 				return nil, errors.New("no " + f.Name())
 			case all == nil:

@@ -151,3 +151,13 @@ func Misplaced(o *cluster.Object) string {
 	}
 	return ""
 }
+
+// IsName reports whether s can name an object.
+func IsName(s string) bool {
+	for _, c := range s {
+		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '.' || c == '_') {
+			return false
+		}
+	}
+	return s != ""
+}

@@ -3,6 +3,7 @@ package suggest
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -62,4 +63,22 @@ func Distance(a, b string) int {
 		before, row = row, next
 	}
 	return row[len(b)]
+}
+
+// Nearest returns up to most words that are similar to word, contain it or are part of it, the nearest first.
+func Nearest(word string, words []string, most int) []string {
+	const least = 3 // letters that mean something by themselves
+	word = strings.ToLower(word)
+	far := map[string]int{}
+	var near []string
+	for _, w := range words {
+		low := strings.ToLower(w)
+		d := Distance(word, low)
+		held := len(word) >= least && (strings.Contains(low, word) || strings.Contains(word, low))
+		if held || 3*d <= max(len(word), len(w)) {
+			far[w], near = d, append(near, w)
+		}
+	}
+	slices.SortStableFunc(near, func(a, b string) int { return far[a] - far[b] })
+	return near[:min(len(near), most)]
 }

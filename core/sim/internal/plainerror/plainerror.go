@@ -1,21 +1,22 @@
-package sim
+// Package plainerror removes the names of packages from the start of an error.
+package plainerror
 
 import "strings"
 
 // packages are the names that errors of ours begin with, for programmers.
 var packages = []string{"sim: ", "cluster: ", "scenarios: ", "feed: ", "state: ", "trace: "}
 
-// Plain is the same error for people: it does not begin with the name of a package.
-// Plain of nil is nil.
-func Plain(err error) error {
+// Wrap is the same error for people: it does not begin with the name of a package.
+// It returns nil for nil.
+func Wrap(err error) error {
 	if err == nil {
 		return nil
 	}
-	return plainError{err, PlainText(err.Error())}
+	return plainError{err, Text(err.Error())}
 }
 
-// PlainText is the text of an error, without the name of the package it begins with.
-func PlainText(text string) string {
+// Text is the text of an error, without the name of the package it begins with.
+func Text(text string) string {
 	for again := true; again; {
 		again = false
 		for _, p := range packages {

@@ -1,39 +1,22 @@
-package sim
+// Package steplabel names a step of one command, by its call in client-go or by what happens. Each function takes
+// the command and its asserted result. The translations are in scenarios/labels.*.txt.
+package steplabel
 
 import (
 	"strconv"
 	"strings"
+	"time"
 )
 
-// A step of one command is called in words: by the call of client-go that it is, as Go writes it, or
-// by what happens. How the command is written is the language's affair, and stays in the file. Other
-// languages have it in scenarios/labels.*.txt.
-
-// Called is what a step of the command is called, where result is what it gives, "" where nobody says.
-func (c Command) Called(result string) string {
-	name := ""
-	switch v := verbs[c.Verb]; {
-	case v == nil:
-	case v.called != nil:
-		name = v.called(c, result)
-	default:
-		name = c.fill(v.named)
-	}
-	if name == "" { // a knob of the world stands for itself
-		once := c
-		once.Times = 0
-		if name = once.String(); result != "" {
-			name += ": " + result
-		}
-	}
-	if c.Times > 1 {
-		name += ", " + strconv.Itoa(c.Times) + " times"
-	}
-	return name
+// Command has the fields of a sim.Command that a label can mention.
+type Command struct {
+	Verb, Actor, Key, Name, RV, Text string
+	After                            time.Duration
+	Priority                         int
 }
 
-// fill puts who acts, the key or the object into their places.
-func (c Command) fill(name string) string {
+// Fill puts who acts, the key or the object into their places.
+func (c Command) Fill(name string) string {
 	object := c.Name
 	if c.RV != "" {
 		object += "@" + c.RV
@@ -41,11 +24,11 @@ func (c Command) fill(name string) string {
 	return strings.NewReplacer("{who}", c.Actor, "{key}", c.Key, "{object}", object).Replace(name)
 }
 
-// asCall is the call with its key.
-func asCall(c Command, _ string) string { return call(c, c.Key) }
+// Call is the call with its key.
+func Call(c Command, _ string) string { return call(c, c.Key) }
 
-// asCallAfter is the call with its key, and a time. A worker need not be told the key that he holds.
-func asCallAfter(c Command, _ string) string {
+// CallAfter is the call with its key, and a time. A worker need not be told the key that he holds.
+func CallAfter(c Command, _ string) string {
 	args := strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(c.After.String())
 	if c.Key != "" {
 		args = c.Key + ", " + args
@@ -67,10 +50,10 @@ func call(c Command, args string) string {
 // atPriority is said behind a key; its minus is that of sentences.
 func atPriority(n string) string { return ", priority " + strings.Replace(n, "-", "−", 1) }
 
-func asHandler(c Command, _ string) string   { return "AddEventHandler(" + before(c.Text) + ")" }
-func asNoHandler(c Command, _ string) string { return "RemoveEventHandler(" + before(c.Text) + ")" }
+func Handler(c Command, _ string) string   { return "AddEventHandler(" + before(c.Text) + ")" }
+func NoHandler(c Command, _ string) string { return "RemoveEventHandler(" + before(c.Text) + ")" }
 
-func asIndex(c Command, result string) string {
+func Index(c Command, result string) string {
 	name := "AddIndexers(" + before(c.Text) + ")"
 	if result != "" && result != "added" {
 		name += " fails: " + result
@@ -84,15 +67,15 @@ func before(text string) string {
 	return name
 }
 
-func asDrain(_ Command, result string) string {
+func Drain(_ Command, result string) string {
 	return map[string]string{"": "ShutDownWithDrain()", "blocked": "ShutDownWithDrain waits", "returned": "ShutDownWithDrain returns"}[result]
 }
 
-func asPanic(c Command, _ string) string {
-	return c.Actor + map[string]string{uncaught: " panics", caught: " panics; it is caught", deferred: " panics; Done is deferred"}[c.Text]
+func Panic(c Command, _ string) string {
+	return c.Actor + map[string]string{"uncaught": " panics", "caught": " panics; it is caught", "deferred": " panics; Done is deferred"}[c.Text]
 }
 
-func asGet(c Command, result string) string {
+func Get(c Command, result string) string {
 	switch result {
 	case "":
 		return c.Actor + " calls " + c.Verb
@@ -109,14 +92,14 @@ func asGet(c Command, result string) string {
 	return c.Actor + " takes " + result
 }
 
-func asRead(c Command, _ string) string {
+func Read(c Command, _ string) string {
 	if c.Actor == "reflector" {
 		return "the reflector reads an event"
 	}
 	return c.Actor + " reads " + c.Key
 }
 
-func asRun(c Command, _ string) string {
+func Run(c Command, _ string) string {
 	if at, ok := strings.CutPrefix(c.Text, "t="); ok {
 		return "t = " + at
 	}
