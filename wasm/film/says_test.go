@@ -72,7 +72,7 @@ func TestTheStoreSaysWhatIsOnItsWay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []string{"Objects received but not in the store yet: 2", "In the FIFO, not stored yet: p1@5, p2@7", "p1@5nodeName: n1p2@7nodeName: n2"} {
+	for i, want := range []string{"Objects received, not stored yet: 2", "In the FIFO, not stored yet: p1@5, p2@7", "p1@5nodeName: n1p2@7nodeName: n2"} {
 		got := ""
 		for _, s := range f.Panel(i+1, film.Look{View: "store"}).Shapes {
 			for _, r := range s.Runs {

@@ -23,7 +23,7 @@ func TestACaptionIsSentences(t *testing.T) {
 		{"AddAfter a 5s; step", "After 5s: The delay of `a` ends. **`a` goes to the back of the queue.** The key is dirty, so it needs a reconcile.", "过了 5s：`a` 的延迟结束。**`a` 排到队尾。**它被标记为 dirty，表示需要调谐。"},
 		{"create default/p1; step", "The ADDED event arrives from the API server. **The Added delta for `p1` goes into the FIFO.**", ""},
 		{"Forget a", "**Forget(`a`) has no effect.** The key has no recorded failures.", ""},
-		{"AddRateLimited a; Forget a", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay.", ""},
+		{"AddRateLimited a; Forget a", "**Forget resets the failure count of `a`.** Its next failure counts as the first.", ""},
 		{"AddRateLimited a; step; W1 Get; W1 ok", "Forget resets the failure count of `a`. **Done removes `a` from processing.** The key is not dirty, so Done does not requeue it.", ""},
 		{"error(410); step", "**The API server ends the watch with an error:** too old resource version. The watch has ended.", ""},
 		{"auto on", "**The workers now run automatically.** Press Step to run one action, or Play to run continuously.", ""},
@@ -188,8 +188,8 @@ func TestPlainDropsMarksAlone(t *testing.T) {
 // among those that do.
 func TestManyForgetsAreToldApart(t *testing.T) {
 	for _, c := range []struct{ forgets, want string }{
-		{"Forget b x17\n\tForget a", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."},
-		{"Forget a\n\tForget b x17", "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."},
+		{"Forget b x17\n\tForget a", "**Forget resets the failure count of `a`.** Its next failure counts as the first."},
+		{"Forget a\n\tForget b x17", "**Forget resets the failure count of `a`.** Its next failure counts as the first."},
 		{"Forget b x17\n\tForget c", "**Forget(`c`) has no effect.** The key has no recorded failures."},
 	} {
 		l, err := scenarios.Parse("forgets.iq", "id: forgets\ntitle: t\nquestion: q?\nworkers: W1\n\nAddRateLimited a\n\nstep forget {\n\t"+c.forgets+"\n}\n")
@@ -208,7 +208,7 @@ func TestLiveDoesNotLookFailuresUp(t *testing.T) {
 	line := played(t, "atomic", "Forget a")
 	m := at(line, line.Last())
 	m.Live = true
-	if got, want := to("en").Caption(m), "**Forget resets the failure count of `a`.** Its next backoff starts at the base delay."; got != want {
+	if got, want := to("en").Caption(m), "**Forget resets the failure count of `a`.** Its next failure counts as the first."; got != want {
 		t.Errorf("live: %q, want %q", got, want)
 	}
 }
