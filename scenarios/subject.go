@@ -55,7 +55,7 @@ var (
 		"dirty": {0, 0, "dirty"}, "processing": {0, 0, "processing"}, "worker": {0, 1, "worker W1"}, "read": {0, 0, "read"},
 		"heap": {0, 1, "heap a"}, "failures": {0, 0, "failures"}, "bucket": {0, 0, "bucket"}, "error": {0, 0, "error"},
 		"adds": {0, 0, "adds"}, "metric": {1, 1, "metric workqueue_depth"},
-		"channel": {0, 0, "channel"}, "loop": {0, 0, "loop"}, "factory": {0, 1, "factory Pod"},
+		"channel": {0, 0, "channel"}, "loop": {0, 0, "loop"}, "factory": {0, 1, "factory Pod"}, "synced": {0, 0, "synced"},
 	}
 	loopParts = map[string]subjectPart{
 		"object": {1, 2, "object Pod web-1"}, "watch": {1, 1, "watch Pod"}, "cache": {1, 1, "cache Pod"}, "handler": {1, 1, "handler Pod"},

@@ -60,3 +60,12 @@ func TestTheChineseManualRendersInChinese(t *testing.T) {
 		t.Error("found no command")
 	}
 }
+
+func TestOnlyAStepAboutSyncNamesItsFields(t *testing.T) {
+	for id, want := range map[string]bool{"has-synced": true, "first-light": false} {
+		_, svg, stderr := command(t, "", "render", id, "--engine", "classic", "--step", "2", "-o", "-")
+		if svg == "" || strings.Contains(svg, ">initialPopulationCount<") != want {
+			t.Errorf("%s: want the count to be named: %t %s", id, want, stderr)
+		}
+	}
+}

@@ -127,7 +127,7 @@ func (all parts) named(name string) (found parts) {
 // around lists where a part would be if the layout had room for it, nearest first.
 var around = map[string][]string{
 	"key": {"queue"}, "worker": {"processing"}, "read": {"store"}, "failures": {"heap"}, "bucket": {"heap"},
-	"dirty": {"queue"}, "adds": {"queue"}, "index": {"store"}, "lookup": {"store"}, "heap": {"queue"},
+	"dirty": {"queue"}, "adds": {"queue"}, "index": {"store"}, "lookup": {"store"}, "synced": {"fifo"}, "heap": {"queue"},
 }
 
 // nearest returns the parts with a name or, if they are not drawn, the zone that stands for them.

@@ -105,13 +105,6 @@ func (d *description) deduplicated(p *flow.Part) {
 	}
 }
 
-// explainsSync reports whether the step is about a DeltaFIFO that is syncing, or that finishes its last initial Pop.
-func (d *description) explainsSync() bool {
-	finishes := d.Prev != nil && d.Prev.FIFO.Populated && !d.Prev.FIFO.Synced
-	isSubject := d.v.Plan != All && d.subjects[FIFOPart]
-	return d.s.Engine().Trays && isSubject && (finishes || !d.s.FIFO.Synced)
-}
-
 // syncFields shows HasSynced and the two fields that it reads.
 func (d *description) syncFields() []flow.Block {
 	fifo := &d.s.FIFO

@@ -52,7 +52,7 @@ func (d *description) fifo() {
 	if fifo.Transform != "" {
 		p.Add(flow.From(layout.Compact, d.transform()))
 	}
-	if d.explainsSync() {
+	if engine.Trays && d.names("synced") {
 		p.Add(d.syncFields()...)
 	} else if engine.Name != "" && d.v.Plan != All {
 		p.Add(flow.From(layout.Plain, d.population()))

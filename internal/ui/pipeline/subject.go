@@ -17,7 +17,7 @@ var subjectParts = map[string][]string{
 	"queue": {QueuePart}, "dirty": {QueuePart, BothPart}, "processing": {BothPart, ProcessingPart},
 	"heap": {HeapPart}, "bucket": {HeapPart}, "failures": {HeapPart, limiterPart},
 	"worker": {WorkersPart}, "read": {WorkersPart}, "adds": {addsPart, closedInformer},
-	"channel": {ChannelPart}, "loop": {LoopPart}, "factory": {factoryPart},
+	"channel": {ChannelPart}, "loop": {LoopPart}, "factory": {factoryPart}, "synced": {FIFOPart},
 }
 
 // eventSubjects gives the kind of subject for an event.
