@@ -63,7 +63,7 @@ func TestAHeaderLineOfTheSettingsBeginsAnew(t *testing.T) {
 	p.Wait(`document.querySelector('[data-header=transform]')`)
 	Eval[bool](p, `(document.querySelector('[data-header=transform]').click(), true)`)
 	focusField(p, "fill-drop")
-	Eval[bool](p, `(e => (e.value = '.spec.nodeName', e.dispatchEvent(new Event('change', {bubbles: true})), true))(document.querySelector('[data-act="fill-drop"]'))`)
+	Eval[bool](p, `(e => (e.value = '.spec.nodeName', e.dispatchEvent(new Event('input', {bubbles: true})), true))(document.querySelector('[data-act="fill-drop"]'))`)
 	p.Wait(written + ` === 'transform: drop=.spec.nodeName'`)
 	Eval[bool](p, `(document.querySelector('[data-act=give]').click(), true)`)
 	p.Wait(`location.hash.includes('set=transform')`)
