@@ -34,7 +34,7 @@ func (g *gen) fields(engine string) error {
 			lines = []string{"create " + key + " | " + g.patch(), "run until idle", "update " + key + g.pick("", " n1") + " | " + g.patch()}
 		case n < 45:
 			lines = []string{"delete " + key}
-		case n < 60:
+		case n < 60 && engine != "classic": // its oldest releases refuse an index after the start
 			lines = []string{"add-index " + g.pick(randomIndexes...)}
 		case n < 75:
 			lines = []string{"List " + g.pick("", "-n shop ", "-n absent ") + g.pick(randomSelectors...)}
