@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -55,13 +56,40 @@ func open(p *player.Player, link string) {
 	}
 	if s := p.Shown(); s != nil && p.Head != nil {
 		rec, events := s.Recorder(), sha256.New()
-		for seq := rec.Oldest(); seq <= s.Seq; seq++ {
-			e := rec.Event(seq)
+		released := asReleased(rec, s.Seq)
+		for _, e := range released {
 			fmt.Fprintln(events, e.At, e.Op.String(), rec.Text(e.Key), rec.ActorName(e.Actor))
 		}
-		fmt.Printf(" %d %d:%.4x", p.Head.Step, s.Seq, events.Sum(nil))
+		fmt.Printf(" %d %d:%.4x", p.Head.Step, len(released), events.Sum(nil))
 	}
 	fmt.Println()
+}
+
+// asReleased returns the events up to last as the records of the releases have them, so that all other events are
+// still compared one by one. It leaves out the events of indexes and lookups that the releases did not emit. It also
+// puts a DeltaFIFO's fifo.synced at the start of its last initial Pop, where the releases wrongly had it.
+func asReleased(rec *trace.Recorder, last uint64) (events []trace.Event) {
+	syncedEarly := map[uint16]bool{} // by part
+	for seq := rec.Oldest(); seq <= last; seq++ {
+		e := rec.Event(seq)
+		isNewOp := slices.Contains([]string{"index.declare", "index.lookup", "index.result"}, e.Op.String())
+		isFieldIndex := (e.Op == trace.IndexAdd || e.Op == trace.IndexDel) && strings.HasPrefix(rec.Text(e.Val), "field:")
+		if isNewOp || isFieldIndex {
+			continue
+		}
+		if e.Op == trace.FIFOSynced && syncedEarly[e.Part] {
+			delete(syncedEarly, e.Part)
+			continue
+		}
+		events = append(events, e)
+		countsLastKey := e.Op == trace.FIFOInit && e.A == 0 && rec.Event(seq-1).Op == trace.FIFOBegin
+		if countsLastKey && rec.Parts()[e.Part].Kind == "fifo classic" {
+			e.Op = trace.FIFOSynced
+			events = append(events, e)
+			syncedEarly[e.Part] = true
+		}
+	}
+	return events
 }
 
 func lessons() {
