@@ -216,8 +216,9 @@ func (n *Anonymiser) replace(role, s string) string {
 			return name + "(" + n.replace("kind", strings.TrimSuffix(argument, ")")) + ")"
 		}
 	case "posting", "indexer":
-		index, value, _ := strings.Cut(s, "=")
-		return n.pseudonym(index) + "=" + n.pseudonym(value)
+		if index, value, ok := strings.Cut(s, "="); ok {
+			return n.pseudonym(index) + "=" + n.pseudonym(value)
+		}
 	case "func":
 		return n.function(s)
 	case "finalizers":

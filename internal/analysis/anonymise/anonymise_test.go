@@ -164,3 +164,10 @@ func TestAStructKeyStillNamesItsObject(t *testing.T) {
 		t.Errorf("%s has the keys %v, such as %s", object, keys, a.KeyName(1))
 	}
 }
+
+func TestAnIndexHasOnePseudonymWithAndWithoutAValue(t *testing.T) {
+	n := New()
+	if index, entry := n.replace("posting", "image"), n.replace("posting", "image=nginx"); !strings.HasPrefix(entry, index+"=") || index == "image" {
+		t.Errorf("the index is %q, and its entry is %q", index, entry)
+	}
+}
