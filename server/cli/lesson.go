@@ -53,7 +53,7 @@ func load(name string, stdin io.Reader, traces bool) (*scenarios.Lesson, *input.
 func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, source trace.Source, err error) {
 	l, t, err := load(name, cmd.InOrStdin(), true)
 	if err != nil {
-		return nil, source, err
+		return nil, source, translated(err, lang)
 	}
 	if t != nil {
 		if engine != "" || queue != "" {
@@ -71,7 +71,15 @@ func Film(cmd *cobra.Command, name, engine, queue, lang string) (f *film.Film, s
 	if l, engine, err = On(l, engine, queue); err == nil {
 		f, err = film.Record(l, engine)
 	}
-	return f, source, err
+	return f, source, translated(err, lang)
+}
+
+// translated returns a scenario's error in a language, and any other error unchanged.
+func translated(err error, lang string) error {
+	if e, ok := errors.AsType[*scenarios.Error](err); ok {
+		e.Text = scenarios.ErrorText(lang, e.Text)
+	}
+	return err
 }
 
 // place is how people name a lesson: the third of part 2 is 2.3.

@@ -289,3 +289,14 @@ func TestPlayPrintsALookupOnce(t *testing.T) {
 		t.Errorf("got %s%s", stdout, stderr)
 	}
 }
+
+func TestAScenariosErrorIsInTheChosenLanguage(t *testing.T) {
+	for body, want := range map[string]string{
+		"indexes: a=.spec[\n\nstart":                   "缺少 ]",
+		"indexes: a=.spec\n\ncreate p1 | spec: {x: y}": "是一个 map",
+	} {
+		if _, _, stderr := command(t, "id: x\n"+body, "play", "-", "--lang", "zh"); !strings.Contains(stderr, want) {
+			t.Errorf("%q: got %s", body, stderr)
+		}
+	}
+}
