@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"path"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -25,7 +27,7 @@ func (n *Names) Fit(run draw.Run, size, room float64) string {
 		tooLong := sort.Search(len(letters), func(keep int) bool { return !fits(form(keep)) })
 		return form(max(0, tooLong-1))
 	}
-	short := longest(func(keep int) string { return bothEnds(letters, keep) })
+	short := longest(func(keep int) string { return abbreviate(letters, keep) })
 	if other, taken := n.takenFrom(name, short); taken {
 		short = longest(func(keep int) string { return difference(letters, []rune(other), keep) })
 	}
@@ -46,6 +48,19 @@ func (n *Names) Fit(run draw.Run, size, room float64) string {
 func (n *Names) takenFrom(name, short string) (other string, taken bool) {
 	other, taken = n.owners[short]
 	return other, taken && other != name
+}
+
+// abbreviate keeps some letters of a name. An image loses its registry before its own name and tag.
+func abbreviate(name []rune, keep int) string {
+	image := []rune("/" + path.Base(string(name)))
+	isImage := slices.Contains(name, '/') && slices.Contains(image, ':')
+	switch {
+	case !isImage:
+		return bothEnds(name, keep)
+	case keep < len(image):
+		return "…" + bothEnds(image, keep)
+	}
+	return string(name[:keep-len(image)]) + "…" + string(image)
 }
 
 // bothEnds keeps the start of a name, which names the workload, and its end, which identifies the replica.

@@ -69,12 +69,14 @@ func (l Lookup) Labels(item state.Item) string {
 	return lookup.TestedLabels(l.Selector, objectfields.Labels(objectfields.FromBody(body)))
 }
 
-// Call returns the call as text. brief shortens each argument.
+// Call returns the call as text. brief shortens the index's name, and a value that the diagram also shows as an entry.
+// Any other value stays whole, because a short form could look like an entry that exists.
 func (l Lookup) Call(brief func(string) string) string {
-	if brief(l.Value) != draw.Plain(l.Value) {
-		l.Value = lastElement(l.Value)
+	value := draw.Plain(l.Value)
+	if len(l.Found) > 0 && brief(l.Value) != value {
+		value = brief(lastElement(l.Value))
 	}
-	return lookup.Query{Method: l.Method, Index: brief(l.Index), Value: brief(l.Value), Selector: brief(l.Selector)}.String()
+	return lookup.Query{Method: l.Method, Index: brief(l.Index), Value: value, Selector: draw.Plain(l.Selector)}.String()
 }
 
 // Outcome says what the call returned, and how many objects it examined.

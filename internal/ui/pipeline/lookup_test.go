@@ -94,3 +94,22 @@ func TestAnUpdateLightsTheKeyThatMoved(t *testing.T) {
 		t.Errorf("lit: %q", lit)
 	}
 }
+
+func TestALookupShowsWhatMakesItsResultDiffer(t *testing.T) {
+	const source = `id: x
+indexes: image=.spec.image
+
+create a | spec: {image: registry.cn-hangzhou.aliyuncs.com/shop/order-service:v1.8.3}
+start
+run until idle
+`
+	for command, want := range map[string]string{
+		"ByIndex image registry.cn-hangzhou.aliyuncs.com/shop/order-service:v1.8.3": `"…/order-service:v1.8.3") returns 1 object`,
+		"ByIndex image registry.cn-beijing.aliyuncs.com/shop/order-service:v1.8.3":  `"registry.cn-beijing.aliyuncs.com/shop/order-service:v1.8.3") returns 0 objects`,
+		"List -l app.kubernetes.io/name=order-service,tier=web":                     "List(app.kubernetes.io/name=order-service,tier=web)",
+	} {
+		if words, _ := lastStep(t, source+command, pipeline.Store); !strings.Contains(words, want) {
+			t.Errorf("want %q in %s", want, words)
+		}
+	}
+}
