@@ -79,7 +79,7 @@ func (p *parser) meant(line string) string {
 	case header && slices.Contains(headerKeys, key):
 		return "put header lines above the first blank line"
 	case header && !strings.Contains(key, " ") && len(p.l.yamlLines) > 0:
-		return "start each line of an object's YAML with | and a space"
+		return "indent this line as in the object's YAML, or start it with | and a space"
 	case strings.Contains(line, "list -"):
 		return "use List"
 	case strings.Contains(line, " #"):

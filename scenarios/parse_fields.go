@@ -1,11 +1,9 @@
 package scenarios
 
 import (
-	"cmp"
 	"errors"
 	"regexp"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/cluster"
@@ -58,12 +56,10 @@ func (p *parser) checkFields() error {
 		return nil
 	}
 	var objects []*cluster.Object
+	hasWrongShape := false
 	for _, item := range p.l.Items {
 		for _, call := range item.Calls {
 			c := call.Command
-			if lookup.IsVerb(c.Verb) {
-				p.checkLookup(call)
-			}
 			if c.Verb != "create" && c.Verb != "update" {
 				continue
 			}
@@ -75,34 +71,23 @@ func (p *parser) checkFields() error {
 				}
 				p.warn("yaml", err.Error())
 			}
-			p.line = call.Line
 			for _, text := range []string{c.Text, c.Body} {
+				p.line = call.Line
 				o := objectfields.FromBody(text)
 				objects = append(objects, o)
 				p.checkIdentity(c, o)
-				if field := objectfields.Misplaced(o); field != "" && p.readsFields {
-					p.warn("field", field)
+				if p.readsFields && p.checkShape(call, o) {
+					hasWrongShape = true
 				}
 			}
 		}
 	}
-	for _, use := range p.l.fieldUses {
-		if correction := use.Suggest(objects); correction != "" {
-			p.line = use.line
-			p.warn("path", correction)
-		}
+	if !hasWrongShape { // the fault would be in the object, not in the path
+		p.checkPaths(objects)
 	}
+	p.checkLookups(objects)
 	slices.SortStableFunc(p.l.warnings, func(a, b warning) int { return a.line - b.line })
 	return nil
-}
-
-// checkIdentity warns if the command overrides the name, namespace or node in an object's YAML.
-func (p *parser) checkIdentity(c sim.Command, o *cluster.Object) {
-	meant := cluster.Object{Namespace: cmp.Or(o.Namespace, c.NS), Name: cmp.Or(o.Name, c.Name)}
-	otherNode := o.Node != "" && c.Node != "" && o.Node != c.Node
-	if meant.Key() != c.Object().Key() || otherNode {
-		p.warn("identity", strings.TrimSpace(c.Verb+" "+meant.Key()+" "+cmp.Or(o.Node, c.Node)))
-	}
 }
 
 // lineOf returns the line of the path that caused err, or else the line of the refused command.
@@ -150,15 +135,5 @@ func (p *parser) keepFieldValues(line string) {
 		for _, r := range word {
 			p.nameChars[r] = p.nameChars[r] || p.valueWords[word]
 		}
-	}
-}
-
-// checkLookup warns about a lookup in an index that the scenario never declares, unless it asserts the result.
-func (p *parser) checkLookup(call Call) {
-	q, _ := lookup.Parse(call.Command.Verb, call.Command.Text) // the line was parsed before
-	declared := slices.ContainsFunc(p.l.fieldUses, func(use fieldUse) bool { return use.index == q.Index })
-	if !declared && call.Command.Verb != "List" && call.Result == "" {
-		p.line = call.Line
-		p.warn("index", q.Index)
 	}
 }

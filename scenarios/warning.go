@@ -24,6 +24,8 @@ var warningTexts = map[string]string{
 	"entry":      "the subject {word} matches no index value at this step: check the value, or run until idle first",
 	"index":      "no index is named {word}: check the name, or declare it in indexes:",
 	"field":      "{word} is not written as in a Pod: nest the fields and put a space after each colon, as in metadata: {labels: {app: web}}",
+	"misplaced":  "a Pod has no such field here, so check its name and indentation: did you mean {word}?",
+	"value":      "no object in this scenario has this value, only {word}: correct the value or the YAML, or add => 0 for an empty result",
 	"node":       "{word} is read as the name of a node: remove it, or write node={word} if you mean a node",
 	"namespace":  "{word} is read as name/node: to use a namespace, add a resourceVersion, as in shop/web@5",
 }
@@ -42,7 +44,7 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 		switch w.kind {
 		case "yaml":
 			word = ErrorText(lang, w.word)
-		case "path", "identity": // a correction is useful only if it is whole
+		case "path", "identity", "value": // a correction is useful only if it is whole
 			word = w.word
 		}
 		all = append(all, failure(l.File, w.line, "", errors.New(strings.ReplaceAll(text, "{word}", word))))

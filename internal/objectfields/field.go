@@ -3,6 +3,7 @@ package objectfields
 import (
 	"cmp"
 	"fmt"
+
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 	"github.com/informerscope/informerscope/internal/objectpath"
@@ -58,6 +59,9 @@ func parseField(text string) (Field, error) {
 // IsBasic reports whether the field is the namespace, name, node or phase.
 func (f Field) IsBasic() bool { return f.basic != nil }
 
+// setByCommands reports whether the field can have a value that is in no object's YAML.
+func (f Field) setByCommands() bool { return f.IsBasic() || f.needsStruct }
+
 // Read returns the values of the field in o. Its only error is an *objectpath.MapError.
 func (f Field) Read(o *cluster.Object) ([]string, error) {
 	switch {
@@ -74,7 +78,7 @@ func (f Field) Read(o *cluster.Object) ([]string, error) {
 
 // Suggest returns a similar path that matches one of the objects, or "" if there is none or the field itself does.
 func (f Field) Suggest(objects []*cluster.Object) string {
-	if f.IsBasic() || f.needsStruct {
+	if f.setByCommands() {
 		return ""
 	}
 	correction := ""

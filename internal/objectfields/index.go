@@ -98,8 +98,10 @@ func (x Index) Check(objects ...*cluster.Object) error {
 			continue
 		}
 		for _, o := range objects {
-			if _, err := f.Read(o); err != nil {
-				return &PathError{x.Name, err}
+			_, err := f.Read(o)
+			if found, isMap := errors.AsType[*objectpath.MapError](err); isMap {
+				found.Hint = x.Name
+				return &PathError{x.Name, found}
 			}
 		}
 	}

@@ -17,7 +17,7 @@ type memo struct {
 
 // read is like f.Read. The caller must not change the values.
 func (m *memo) read(f Field, o *cluster.Object) ([]string, error) {
-	if o.Content == "" || f.IsBasic() || f.needsStruct {
+	if o.Content == "" || f.setByCommands() {
 		return f.Read(o)
 	}
 	if values, ok := m.values[o.Content]; ok {

@@ -5,7 +5,6 @@ package objectfields
 import (
 	"cmp"
 	"encoding/json"
-	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v2"
@@ -135,27 +134,11 @@ func FromBody(body string) *cluster.Object {
 	}
 }
 
-// Misplaced returns a usual field of a Pod that o has in the wrong place or shape, or "".
-func Misplaced(o *cluster.Object) string {
-	fields := content(o)
-	for m := range rawjson.Members(fields) {
-		name := string(m.Name())
-		if strings.Contains(name, ".") || slices.Contains([]string{"labels", "annotations", "containers", "nodeName", "phase"}, name) {
-			return name
-		}
-	}
-	for _, name := range []string{"labels", "annotations"} {
-		if value := rawjson.Lookup(fields, "metadata", name); value != nil && !rawjson.StartsWith(value, '{') {
-			return name
-		}
-	}
-	return ""
-}
-
 // IsName reports whether s can name an object.
 func IsName(s string) bool {
 	for _, c := range s {
-		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '.' || c == '_') {
+		isLetter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+		if !isLetter && !strings.ContainsRune("0123456789-._", c) {
 			return false
 		}
 	}

@@ -7,16 +7,21 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/suggest"
 )
 
 // MapError says that a path ends at a map, which has no single value.
 type MapError struct {
 	Path string
 	Keys []string // sorted and not empty
+	Hint string   // the error suggests the key that is most similar to this word
 }
 
 func (e *MapError) Error() string {
-	example := e.Path + step{kind: field, name: e.Keys[0]}.String()
+	example := e.PathTo(e.Keys[0])
+	if similar := suggest.Nearest(e.Hint, e.Keys, 1); len(similar) > 0 {
+		example = e.PathTo(similar[0])
+	}
 	return fmt.Sprintf("%s is a map with the keys %s: add one of them, as in %s", e.Path, strings.Join(e.Keys, ", "), example)
 }
 
