@@ -90,7 +90,8 @@ The name start is "Start here", and sample is the web app's sample recording.
 
 An .html file plays the steps from --from to --to without a server or a network.
 
-An image shows the last step by default. The file extension selects the format.
+An image shows the last step by default, or the main step of a gallery figure.
+The file extension selects the format.
 Missing directories are created.
 
 A .gif or .webm file is an animation of the steps from --from to --to.
