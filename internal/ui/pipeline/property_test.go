@@ -256,10 +256,8 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 	for _, tray := range s.FIFO.Trays {
 		want[FIFOPart] += len(tray.Deltas)
 	}
-	indexes := map[string]bool{}
 	for _, p := range s.Index {
 		want[IndexPart] += len(p.Keys)
-		indexes[strings.Split(p.Name, "=")[0]] = true
 	}
 	for _, l := range s.Listeners {
 		want[HandlersPart] += len(l.Pending)
@@ -283,7 +281,7 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 			expect(part, rows["val"]+labelled(part, `^(node-.|default|shop|kube-system|monitoring|生产|"")$`), len(s.Index))
 			fallthrough
 		default:
-			expect(part, rows["ind"]+labelled(part, `^index`), len(indexes))
+			expect(part, rows["ind"]+labelled(part, `^index`), len(s.Indexers))
 		}
 	}
 	return faults
