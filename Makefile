@@ -52,8 +52,9 @@ ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(sh
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=github.com/informerscope/informerscope/...=-dwarf=false
 endif
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
-# make lint-all vets the tests. A third process uses the time in which a test waits.
-GO_TEST = $(GO) test -vet=off -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
+# make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
+# that build programs can exceed Go's default timeout.
+GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 RACE_TEST = $(GO_TEST) -race -exec '"$(CURDIR)/tools/retry-detector-crash"'
 
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
@@ -248,14 +249,14 @@ race:
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
 node:
 	@tools/need node
-	GOOS=js GOARCH=wasm $(GO_TEST) -short -timeout 45m -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
+	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
 npm:
 	@tools/need npm
 
 # The size budgets, and the vendored npm packages.
 weight: npm wasm
-	$(GO_TEST) -tags browser -count=1 -timeout 45m -v -run 'Budget|PackedSize|Vendored' ./web ./build/webapp
+	$(GO_TEST) -tags browser -count=1 -v -run 'Budget|PackedSize|Vendored' ./web ./build/webapp
 
 browser: smoke browser-rest
 
@@ -265,7 +266,7 @@ smoke: wasm
 
 browser-rest: wasm
 	@tools/need chromium axe mermaid
-	$(GO_TEST) -tags browser -count=1 -timeout 45m -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
+	$(GO_TEST) -tags browser -count=1 -parallel $(BROWSERS) -skip '$(SMOKE)' ./server/browser
 
 help-all: ## list the benchmarks, trials and release targets too
 	@$(call list-targets,[a-z-]+)
