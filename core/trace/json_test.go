@@ -70,6 +70,7 @@ func TestReadJSONSaysWhatIsWrong(t *testing.T) {
 		{head + `{"seq":1,"op":"queue.add","key":3}`, `trace: line 2: event 1: text 3 is not defined`},
 		{head + `{"seq":1,"op":"queue.add","part":3}`, `trace: line 2: event 1: part 3 is not defined`},
 		{head + `{"seq":1,"op":"fifo.replace","a":3,"b":9}`, `trace: line 2: event 1: list 3 is not defined`},
+		{head + `{"seq":1,"op":"index.result","a":3,"b":9}`, `trace: line 2: event 1: list 3 is not defined`},
 		{head + `{"def":"colour"}`, `trace: line 2: unknown def "colour": expected text, object, part, actor or list`},
 	} {
 		if _, err := trace.ReadJSON(strings.NewReader(c.file)); err == nil || err.Error() != c.want {

@@ -215,7 +215,8 @@ func (d *reader) eventRow() error {
 		}
 	case WriteDone:
 		c[colB] = int64(d.lookup(&d.texts, "text", c[colB]))
-	case FIFOReplace, ReflPage:
+	}
+	if op.Lists() {
 		c[colA] = d.takeList(c[colA], c[colB])
 	}
 	if d.err != nil {
