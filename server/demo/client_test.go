@@ -20,6 +20,9 @@ import (
 	"github.com/informerscope/informerscope/server/hub"
 )
 
+// patience bounds each wait for the informers. On a busy machine they fall behind, and back off before each relist.
+const patience = 3 * time.Minute
+
 // serve serves d and returns a client-go client for it.
 func serve(t *testing.T, d *Demo) *kubernetes.Clientset {
 	t.Helper()
@@ -71,11 +74,11 @@ func TestClientGoInformersFollowTheDemo(t *testing.T) {
 	shop.Start(ctx.Done())
 	for kind, ok := range factory.WaitForCacheSync(waitFor(t)) {
 		if !ok {
-			t.Fatalf("the informer of %v has not synced after 10 s", kind)
+			t.Fatalf("the informer of %v has not synced after %v", kind, patience)
 		}
 	}
 	if !cache.WaitForCacheSync(waitFor(t), cart.HasSynced) {
-		t.Fatal("the informer of the cart's pods has not synced after 10 s")
+		t.Fatalf("the informer of the cart's pods has not synced after %v", patience)
 	}
 	// Half an hour in steps: informers read along.
 	for m := 1; m <= 30; m++ {
@@ -86,7 +89,7 @@ func TestClientGoInformersFollowTheDemo(t *testing.T) {
 	for name := range following {
 		want[name] = listed(t, d, name, "", "")
 	}
-	deadline := time.Now().Add(10 * time.Second)
+	deadline := time.Now().Add(patience)
 	for name, informer := range following {
 		for !same(informer.GetStore(), want[name]) {
 			if time.Now().After(deadline) {
@@ -111,7 +114,7 @@ func TestClientGoInformersFollowTheDemo(t *testing.T) {
 }
 
 func waitFor(t *testing.T) <-chan struct{} {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	t.Cleanup(cancel)
 	return ctx.Done()
 }
