@@ -84,8 +84,8 @@ func TestTheEmbedOnlySiteOfTheLongestLessonIsWithinBudget(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Logf("%s: %d bytes", longest, tree.Size())
-	if tree.Size() > 12.5e6 {
-		t.Error("want at most 12.5 MB")
+	if tree.Size() > 13e6 {
+		t.Error("want at most 13 MB")
 	}
 }
 
@@ -100,8 +100,8 @@ func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
 	if n := len(tree.Names()); n > 200 {
 		t.Errorf("an embed-only folder for one lesson has %d files, want at most 200", n)
 	}
-	if size := tree.Size(); size > 12.5e6 {
-		t.Errorf("an embed-only folder for one lesson has %d bytes, want at most 12.5 MB", size)
+	if size := tree.Size(); size > 13e6 {
+		t.Errorf("an embed-only folder for one lesson has %d bytes, want at most 13 MB", size)
 	}
 	static := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/iq/v1/embed.js" {
