@@ -28,8 +28,9 @@ import (
 
 const (
 	endpoint = "/informerscope/v1/recording"
-	// drainTimeout is how long Close waits for a browser to fetch the last events.
-	drainTimeout = 2 * time.Second
+	// drainTimeout is how long Close waits for a browser to fetch the last events. A busy browser can need
+	// several seconds for the previous chunk.
+	drainTimeout = 10 * time.Second
 )
 
 // Config says what a Server serves.
