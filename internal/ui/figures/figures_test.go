@@ -41,8 +41,8 @@ func TestSourceIsShortAndTakesOtherNames(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if failures := l.Check(); len(failures) > 0 {
-				t.Errorf("%s: %v", f.ID, failures)
+			if failures, warnings := l.Check(), l.Warnings(lang); len(failures)+len(warnings) > 0 {
+				t.Errorf("%s: %v %v", f.ID, failures, warnings)
 			}
 			for _, item := range original.Items[FirstStep:] {
 				if got, want := l.Text(lang, item.Beat), original.Text(lang, item.Beat); got != want {
