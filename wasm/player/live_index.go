@@ -48,9 +48,16 @@ func (l *Live) ring(objects int) int {
 }
 
 // IndexPanel returns the panel of the user's indexes. Its type is internal to this module, and its API can change.
-func (l *Live) IndexPanel(send func(Msg) bool) liveindex.Panel {
+func (l *Live) IndexPanel() liveindex.Panel {
 	return liveindex.Panel{
 		Tracker: &l.indexes, Teller: l.p.Teller(), State: l.state(), Resource: l.Res, MetadataOnly: l.scope.MetadataOnly,
-		Change: func(link string) bool { return send(LiveIndex{link}) },
 	}
+}
+
+func (p *Player) forwardLive(m any) bool {
+	change, ok := m.(liveindex.Change)
+	if ok {
+		LiveIndex(change).do(p)
+	}
+	return ok
 }

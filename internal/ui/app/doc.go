@@ -1,7 +1,6 @@
-// Package app connects the lessons program to the browser. It has four parts:
+// Package app connects the lessons program to the browser. It has three parts:
 //
-//   - A tree of [Element], [Text] and [Part] values describes the page.
-//   - A patcher changes the DOM where a tree differs from the previous tree.
+//   - A patcher changes the DOM where a tree of [dom.Node] values differs from the previous tree.
 //   - A [Loop] runs event handlers one at a time and renders after them.
 //   - A [Value] is a JavaScript value. Only value_js.go imports syscall/js.
 //

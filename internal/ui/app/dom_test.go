@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 // These tests need a real DOM. TestBrowserLayer in server/browser runs them in Chromium.
@@ -19,12 +21,12 @@ func script(body string) Value { return Window().Get("Function").New(body).Invok
 type testPage struct {
 	*Loop
 	box  Value
-	tree UI
+	tree *dom.Node
 }
 
-func open(t *testing.T, tree UI) *testPage {
+func open(t *testing.T, tree *dom.Node) *testPage {
 	p := &testPage{box: document.Call("createElement", "div"), tree: tree}
-	p.Loop = NewLoop(func() UI { return p.tree })
+	p.Loop = NewLoop(func() *dom.Node { return p.tree }, alwaysRender)
 	document.Get("body").Call("appendChild", p.box)
 	p.start(p.box.Call("appendChild", document.Call("createElement", "div")))
 	t.Cleanup(p.close)
@@ -36,7 +38,7 @@ func (p *testPage) close() {
 	p.box.Call("remove")
 }
 
-func (p *testPage) show(tree UI) {
+func (p *testPage) show(tree *dom.Node) {
 	p.tree = tree
 	p.Dispatch(func() bool { return true })
 	p.settle()
@@ -53,8 +55,8 @@ func (p *testPage) expect(t *testing.T, selector, property, want string) {
 
 func TestTypedTextFocusAndSelectionSurviveARender(t *testing.T) {
 	for _, tag := range []string{"input", "textarea"} {
-		view := func(status, value string) UI {
-			return Div().Body(P().Text(status), Elem(tag).Class(status).Value(value))
+		view := func(status, value string) *dom.Node {
+			return dom.Div().Body(dom.P().Text(status), dom.Elem(tag).Class(status).Value(value))
 		}
 		p := open(t, view("one", "a"))
 		field := p.find(tag)
@@ -75,13 +77,13 @@ func TestTypedTextFocusAndSelectionSurviveARender(t *testing.T) {
 }
 
 func TestASelectShowsTheChosenOption(t *testing.T) {
-	bySelected := func(chosen string, values ...string) UI {
-		return Select().Body(Each(values, func(i int) UI { return Option().Value(values[i]).Selected(values[i] == chosen) })...)
+	bySelected := func(chosen string, values ...string) *dom.Node {
+		return dom.Select().Body(dom.Each(values, func(i int) *dom.Node { return dom.Option().Value(values[i]).Selected(values[i] == chosen) })...)
 	}
-	byValue := func(chosen string, values ...string) UI {
-		return Select().Value(chosen).Body(Each(values, func(i int) UI { return Option().Value(values[i]) })...)
+	byValue := func(chosen string, values ...string) *dom.Node {
+		return dom.Select().Value(chosen).Body(dom.Each(values, func(i int) *dom.Node { return dom.Option().Value(values[i]) })...)
 	}
-	for _, menu := range []func(string, ...string) UI{bySelected, byValue} {
+	for _, menu := range []func(string, ...string) *dom.Node{bySelected, byValue} {
 		p := open(t, menu("b", "a", "b"))
 		p.expect(t, "select", "value", "b")
 		p.show(menu("c", "a", "b", "c")) // the option is new
@@ -98,28 +100,28 @@ func TestASelectShowsTheChosenOption(t *testing.T) {
 }
 
 func TestASlidersValueIsSetAfterItsLimits(t *testing.T) {
-	p := open(t, Input().Value(150).Type("range").Max(200))
+	p := open(t, dom.Input().Value(150).Type("range").Max(200))
 	p.expect(t, "input", "value", "150")
-	p.show(Input().Value(450).Type("range").Min(400).Max(500))
+	p.show(dom.Input().Value(450).Type("range").Min(400).Max(500))
 	p.expect(t, "input", "value", "450")
 }
 
 func TestForeignChildrenAndAttributesStay(t *testing.T) {
-	p := open(t, Section().Class("a").Body(B(), I()))
+	p := open(t, dom.Section().Class("a").Body(dom.B(), dom.I()))
 	p.find("section").Call("insertBefore", document.Call("createElement", "canvas"), p.find("i"))
 	p.find("section").Call("setAttribute", "tabindex", "-1")
 
-	p.show(Section().Body(Em(), Text("x"), Kbd()))
+	p.show(dom.Section().Body(dom.Em(), dom.Text("x"), dom.Kbd()))
 	p.expect(t, "section", "outerHTML", `<section tabindex="-1"><em></em><canvas></canvas>x<kbd></kbd></section>`)
-	p.show(Section())
+	p.show(dom.Section())
 	p.expect(t, "section", "innerHTML", "<canvas></canvas>")
 }
 
 func TestMarkupStaysText(t *testing.T) {
 	const markup = `"><img src=x onerror=alert(1)>&amp;`
-	p := open(t, P().Title(markup).Text(markup))
+	p := open(t, dom.P().Title(markup).Text(markup))
 	for _, want := range []string{markup, markup + "<b>"} {
-		p.show(P().Title(want).Text(want))
+		p.show(dom.P().Title(want).Text(want))
 		p.expect(t, "p", "textContent", want)
 		p.expect(t, "p", "title", want)
 		p.expect(t, "p", "childElementCount", "0")
@@ -129,17 +131,17 @@ func TestMarkupStaysText(t *testing.T) {
 func TestAnEventRaisedInsideAHandlerWaitsForItsTurn(t *testing.T) {
 	var j journal
 	var p *testPage
-	p = open(t, Div().Body(
-		Button().OnClick(func(e Event) bool {
+	p = open(t, dom.Div().Body(
+		dom.Button().OnClick(func(e dom.Event) dom.Msg {
 			j.note(e.Source.Get("tagName").String() + " " + e.Get("type").String())
 			p.Defer(func() { j.note("deferred") })
 			p.find("input").Call("focus")
 			j.note("click ends")
-			return true
+			return dom.Redraw{}
 		}),
-		Input().On("focus", func(Event) bool { j.note("focus"); return true }),
+		dom.Input().On("focus", func(dom.Event) dom.Msg { j.note("focus"); return dom.Redraw{} }),
 	))
-	p.view = func() UI { j.note("render"); return p.tree }
+	p.view = func() *dom.Node { j.note("render"); return p.tree }
 	p.find("button").Call("click")
 	p.settle()
 	j.expect(t, "BUTTON click, click ends, focus, render, deferred")
@@ -147,7 +149,9 @@ func TestAnEventRaisedInsideAHandlerWaitsForItsTurn(t *testing.T) {
 
 func TestAnEventReachesOnlyTheNewestHandler(t *testing.T) {
 	var j journal
-	button := func(name string) UI { return Button().OnClick(func(Event) bool { j.note(name); return false }) }
+	button := func(name string) *dom.Node {
+		return dom.Button().OnClick(func(dom.Event) dom.Msg { j.note(name); return nil })
+	}
 	p := open(t, button("old"))
 	p.show(button("new"))
 	p.find("button").Call("click")
@@ -156,19 +160,19 @@ func TestAnEventReachesOnlyTheNewestHandler(t *testing.T) {
 
 	// The element goes while its event is queued.
 	p.find("button").Call("click")
-	p.root = p.patch(p.root, Span())
+	p.root = p.patch(p.root, dom.Span())
 	p.settle()
 	j.expect(t, "")
 }
 
 func TestValuesCrossIntoJavaScript(t *testing.T) {
 	inner := script("return {n: 1}")
-	arg := map[string]any{"list": []any{inner, Null(), 2.5}, "names": []string{"a"}, "event": Event{Value: inner}}
+	arg := map[string]any{"list": []any{inner, Null(), 2.5}, "names": []string{"a"}, "event": dom.Event{Value: inner}}
 	got := Window().Get("JSON").Call("stringify", arg, []string{"event", "list", "names", "n"})
 	if want := `{"event":{"n":1},"list":[{"n":1},null,2.5],"names":["a"]}`; !got.IsString() || got.String() != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
-	if inner.Equal(nil) || inner.IsString() || !inner.Equal(Event{Value: inner}) {
+	if inner.Equal(nil) || inner.IsString() || !inner.Equal(dom.Event{Value: inner}) {
 		t.Error("an object is null, a string, or not itself")
 	}
 }

@@ -1,6 +1,10 @@
 package app
 
-import "sync"
+import (
+	"sync"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
 
 // Loop owns a page. It runs the queued handlers one at a time, renders once, and then runs the
 // deferred work. A DOM call such as focus can raise an event inside a handler; that event waits for
@@ -9,10 +13,11 @@ import "sync"
 // Go runs every ready goroutine before it returns to JavaScript. A handler therefore runs while the
 // browser is still dispatching the user's event, and can prevent the default action.
 type Loop struct {
-	view       func() UI
+	view       func() *dom.Node
+	update     func(dom.Msg) (render bool)
 	document   Value
 	root       node
-	staleParts []*MountedPart
+	staleParts []*mountedPart
 
 	wake     chan struct{}
 	mu       sync.Mutex // guards queued and deferred
@@ -20,9 +25,9 @@ type Loop struct {
 	deferred []func()
 }
 
-// NewLoop returns a loop that renders the page by calling view.
-func NewLoop(view func() UI) *Loop {
-	return &Loop{view: view, document: Window().Get("document"), wake: make(chan struct{}, 1)}
+// NewLoop returns a loop that renders the page by calling view, and gives the handlers' messages to update.
+func NewLoop(view func() *dom.Node, update func(dom.Msg) (render bool)) *Loop {
+	return &Loop{view: view, update: update, document: Window().Get("document"), wake: make(chan struct{}, 1)}
 }
 
 // Dispatch queues f, and renders the page if f returns true. Any goroutine or callback can call it.
@@ -59,7 +64,7 @@ func (l *Loop) Run(placeholder Value) {
 
 func (l *Loop) start(placeholder Value) {
 	l.root = l.mount(l.view())
-	placeholder.Call("replaceWith", l.root.dom())
+	placeholder.Call("replaceWith", l.root.element())
 }
 
 // turn handles everything that is queued. Work that the render or the deferred functions add waits for

@@ -3,6 +3,8 @@ package app
 import (
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 // journal records the order in which things happen.
@@ -18,9 +20,11 @@ func (j *journal) expect(t *testing.T, want string) {
 	*j = nil
 }
 
+func alwaysRender(dom.Msg) bool { return true }
+
 // detached returns a loop whose page is not in the document.
-func detached(view func() UI) *Loop {
-	l := NewLoop(view)
+func detached(view func() *dom.Node) *Loop {
+	l := NewLoop(view, alwaysRender)
 	l.root = l.mount(view())
 	return l
 }
@@ -39,7 +43,7 @@ func (l *Loop) settle() {
 
 func TestHandlersRunBeforeOneRenderAndDeferredWorkAfterIt(t *testing.T) {
 	var j journal
-	l := detached(func() UI { j.note("render"); return Div() })
+	l := detached(func() *dom.Node { j.note("render"); return dom.Div() })
 	j.expect(t, "render")
 	l.Dispatch(func() bool {
 		l.Defer(func() {
@@ -61,15 +65,15 @@ func TestHandlersRunBeforeOneRenderAndDeferredWorkAfterIt(t *testing.T) {
 
 func TestAPartRendersWhenItsKeyChangesOrOnRefresh(t *testing.T) {
 	var j journal
-	var mounted *MountedPart
+	var mounted dom.Mounted
 	name, key := "a", 1
-	l := detached(func() UI {
+	l := detached(func() *dom.Node {
 		j.note("page")
-		return Div().Body(Part{
+		return dom.Div().Body(dom.Lazy(dom.Part{
 			Name: name, Key: key,
-			Render:   func() UI { j.note(name); return Span() },
-			Rendered: func(p *MountedPart) { j.note("rendered"); mounted = p },
-		})
+			Render:   func() *dom.Node { j.note(name); return dom.Span() },
+			Rendered: func(p dom.Mounted) { j.note("rendered"); mounted = p },
+		}))
 	})
 	l.settle()
 	j.expect(t, "page, a, rendered")

@@ -1,22 +1,24 @@
 package app
 
-// MountedPart is a [Part] that was put into the document. Use it only on the [Loop].
-type MountedPart struct {
+import "github.com/informerscope/informerscope/internal/ui/dom"
+
+// mountedPart implements [dom.Mounted]. Use it only on the [Loop].
+type mountedPart struct {
 	loop     *Loop
-	shown    Part
+	shown    *dom.Part
 	content  node
 	stale    bool // Refresh was called after the last render
 	released bool
 }
 
 // Element returns the DOM node of the part's content.
-func (p *MountedPart) Element() Value { return p.dom() }
+func (p *mountedPart) Element() Value { return p.element() }
 
 // InDocument reports whether the part is still in the document.
-func (p *MountedPart) InDocument() bool { return !p.released }
+func (p *mountedPart) InDocument() bool { return !p.released }
 
 // Refresh renders the part, and nothing else, after the queued handlers have run.
-func (p *MountedPart) Refresh() {
+func (p *mountedPart) Refresh() {
 	if !p.stale {
 		p.stale = true
 		p.loop.staleParts = append(p.loop.staleParts, p)
@@ -24,11 +26,11 @@ func (p *MountedPart) Refresh() {
 	}
 }
 
-func (p *MountedPart) dom() Value { return p.content.dom() }
+func (p *mountedPart) element() Value { return p.content.element() }
 
-func (p *MountedPart) update(ui UI) bool {
-	next, ok := ui.(Part)
-	if !ok || next.Name != p.shown.Name {
+func (p *mountedPart) update(ui *dom.Node) bool {
+	next := ui.Part()
+	if next == nil || next.Name != p.shown.Name {
 		return false
 	}
 	changed := next.Key != p.shown.Key
@@ -39,14 +41,14 @@ func (p *MountedPart) update(ui UI) bool {
 	return true
 }
 
-func (p *MountedPart) render() {
+func (p *mountedPart) render() {
 	p.stale = false
 	p.content = p.loop.patch(p.content, p.shown.Render())
 	p.announce()
 }
 
 // announce schedules the call of Rendered.
-func (p *MountedPart) announce() {
+func (p *mountedPart) announce() {
 	if rendered := p.shown.Rendered; rendered != nil {
 		p.loop.Defer(func() {
 			if p.InDocument() {
@@ -56,7 +58,7 @@ func (p *MountedPart) announce() {
 	}
 }
 
-func (p *MountedPart) release() {
+func (p *mountedPart) release() {
 	p.released = true
 	p.content.release()
 }

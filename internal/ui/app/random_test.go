@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 var events = []string{"first", "second"}
@@ -16,34 +18,34 @@ type generator struct {
 	*rand.Rand
 	heard    journal
 	serial   int
-	previous []UI // subtrees that can appear again
+	previous []*dom.Node // subtrees that can appear again
 }
 
 func pick[T any](g *generator, of ...T) T { return of[g.IntN(len(of))] }
 
-func (g *generator) tree(depth int) UI {
-	var ui UI
+func (g *generator) tree(depth int) *dom.Node {
+	var ui *dom.Node
 	switch g.IntN(12) {
 	case 0:
-		ui = Text(pick(g, "", "a", "<b>"))
+		ui = dom.Text(pick(g, "", "a", "<b>"))
 	case 1:
 		ui = g.decorate(g.field())
 	case 2:
 		ui = g.decorate(g.menu())
 	case 3:
 		content := g.tree(depth - 1)
-		ui = Part{Name: pick(g, "a", "b"), Key: &content, Render: func() UI { return content }}
+		ui = dom.Lazy(dom.Part{Name: pick(g, "a", "b"), Key: &content, Render: func() *dom.Node { return content }})
 	case 4:
 		if len(g.previous) > 0 {
 			return pick(g, g.previous...)
 		}
 		fallthrough
 	default:
-		var children []UI
+		var children []*dom.Node
 		for range g.IntN(5) * min(max(depth, 0), 1) {
 			children = append(children, g.tree(depth-1))
 		}
-		ui = g.decorate(pick(g, Div(), Div(), Div(), Div(), A(), SVG("a"))).Body(children...)
+		ui = g.decorate(pick(g, dom.Div(), dom.Div(), dom.Div(), dom.Div(), dom.A(), dom.SVG("a"))).Body(children...)
 	}
 	if depth <= 1 {
 		g.previous = append(g.previous, ui)
@@ -51,23 +53,23 @@ func (g *generator) tree(depth int) UI {
 	return ui
 }
 
-func (g *generator) field() *Element {
+func (g *generator) field() *dom.Node {
 	switch g.IntN(4) {
 	case 0:
-		return Input().Type("range").Value(pick(g, 5, 150)).Min(pick(g, 0, 110)).Max(pick(g, 120, 200)).Step(pick(g, 1, 7))
+		return dom.Input().Type("range").Value(pick(g, 5, 150)).Min(pick(g, 0, 110)).Max(pick(g, 120, 200)).Step(pick(g, 1, 7))
 	case 1:
-		return Input().Type("checkbox").Attr("checked", pick(g, true, false))
+		return dom.Input().Type("checkbox").Attr("checked", pick(g, true, false))
 	case 2:
-		return pick(g, Input(), Textarea())
+		return pick(g, dom.Input(), dom.Textarea())
 	}
-	return pick(g, Input(), Textarea()).Value(pick(g, "", "a", "b"))
+	return pick(g, dom.Input(), dom.Textarea()).Value(pick(g, "", "a", "b"))
 }
 
-func (g *generator) menu() *Element {
+func (g *generator) menu() *dom.Node {
 	values := g.Perm(4)[:g.IntN(5)]
 	chosen, byValue := g.IntN(4), pick(g, true, false)
-	menu := Select().Body(Each(values, func(i int) UI {
-		return Option().Value(values[i]).Selected(!byValue && values[i] == chosen)
+	menu := dom.Select().Body(dom.Each(values, func(i int) *dom.Node {
+		return dom.Option().Value(values[i]).Selected(!byValue && values[i] == chosen)
 	})...)
 	if byValue {
 		menu.Value(chosen)
@@ -75,7 +77,7 @@ func (g *generator) menu() *Element {
 	return menu
 }
 
-func (g *generator) decorate(e *Element) *Element {
+func (g *generator) decorate(e *dom.Node) *dom.Node {
 	for _, add := range []func(){
 		func() { e.Class(pick(g, "", "a", "b")) },
 		func() { e.Hidden(pick(g, true, false)) },
@@ -90,7 +92,7 @@ func (g *generator) decorate(e *Element) *Element {
 		if g.IntN(3) == 0 {
 			g.serial++
 			name := fmt.Sprint(event, g.serial)
-			e.On(event, func(Event) bool { g.heard.note(name); return false })
+			e.On(event, func(dom.Event) dom.Msg { g.heard.note(name); return nil })
 		}
 	}
 	return e
@@ -136,7 +138,7 @@ func TestPatchingGivesTheSameDOMAsMounting(t *testing.T) {
 		g := &generator{Rand: rand.New(rand.NewPCG(seed, 1))}
 		patched := open(t, g.tree(3))
 		for round := range 4 {
-			tree := Div().Body(g.tree(3), g.tree(1), g.decorate(g.field()), g.menu())
+			tree := dom.Div().Body(g.tree(3), g.tree(1), g.decorate(g.field()), g.menu())
 			patched.show(tree)
 			afterPatch := attached()
 			mounted := open(t, tree)
@@ -149,7 +151,7 @@ func TestPatchingGivesTheSameDOMAsMounting(t *testing.T) {
 			}
 			mounted.close()
 		}
-		if patched.show(Text("")); attached() != 0 {
+		if patched.show(dom.Text("")); attached() != 0 {
 			t.Fatalf("seed %d: an empty page has %d listeners", seed, attached())
 		}
 	}

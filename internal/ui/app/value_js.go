@@ -1,6 +1,10 @@
 package app
 
-import "syscall/js"
+import (
+	"syscall/js"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
 
 // InBrowser reports whether JavaScript is available.
 const InBrowser = true
@@ -84,7 +88,7 @@ func unwrap(x any) any {
 		return x.v
 	case jsFunc:
 		return x.v
-	case Event:
+	case dom.Event:
 		return unwrap(x.Value)
 	case []any:
 		return unwrapAll(x)

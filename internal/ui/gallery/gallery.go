@@ -4,7 +4,7 @@ package gallery
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
@@ -21,7 +21,6 @@ const LessonsID = "lesson-cards"
 type Host struct {
 	Say         func(key string, args ...string) string
 	Link        func(player.Hash) string
-	Markup      func(string) []app.UI
 	LessonTitle func(*scenarios.Lesson) string
 	Change      func(apply func()) // applies a change, and renders the page
 	JumpTo      func(id string)
@@ -81,58 +80,58 @@ func (f *figure) titleID() string { return "figure-" + f.ID }
 func (f *figure) stillID() string { return "figure-still-" + f.ID }
 
 // View returns a table of contents and a card for each figure.
-func (g *Gallery) View() app.UI {
+func (g *Gallery) View() *dom.Node {
 	guide := strings.Replace(guideURL, "LANG/", strings.TrimPrefix(g.Lang+"/", "en/"), 1)
-	var contents, cards []app.UI
+	var contents, cards []*dom.Node
 	for _, f := range g.figures {
 		contents = append(contents, g.jump(f.titleID(), f.Title))
 		cards = append(cards, g.card(f))
 	}
 	contents = append(contents, g.jump(LessonsID, g.Say("home.gallery")))
-	return app.Section().Body(
-		app.H2().Text(g.Say("figures.title")),
-		app.P().Body(app.Text(g.Say("figures.lead")+" "), app.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))),
-		app.Div().Class("contents").Body(contents...),
-		app.Div().Class("figures").Body(cards...))
+	return dom.Section().Body(
+		dom.H2().Text(g.Say("figures.title")),
+		dom.P().Body(dom.Text(g.Say("figures.lead")+" "), dom.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))),
+		dom.Div().Class("contents").Body(contents...),
+		dom.Div().Class("figures").Body(cards...))
 }
 
 // jump is a button that scrolls to a heading. A link cannot, because the fragment holds the app's state.
-func (g *Gallery) jump(id, label string) app.UI {
-	return app.Button().Type("button").DataSet("act", "figure-jump").Text(label).OnClick(func(app.Event) bool {
+func (g *Gallery) jump(id, label string) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", "figure-jump").Text(label).OnClick(func(dom.Event) dom.Msg {
 		g.JumpTo(id)
-		return false
+		return nil
 	})
 }
 
-func (g *Gallery) card(f *figure) app.UI {
-	picture := app.A().Class("still").ID(f.stillID())
-	edit := app.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
+func (g *Gallery) card(f *figure) *dom.Node {
+	picture := dom.A().Class("still").ID(f.stillID())
+	edit := dom.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
 	if f.packed != "" {
 		picture.Href(g.Link(player.Hash{Page: "lesson", File: true, Packed: f.packed, Step: figures.FirstStep}))
 		picture.Aria("label", g.Say("figures.play", "title", f.Title))
 		edit.Href(g.Link(player.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
 	}
-	download := func(format, label string, save func(f *figure, file string)) app.UI {
-		return app.Button().Type("button").DataSet("act", "figure-"+format).Text(label).Aria("describedby", f.titleID()).
-			OnClick(func(app.Event) bool {
+	download := func(format, label string, save func(f *figure, file string)) *dom.Node {
+		return dom.Button().Type("button").DataSet("act", "figure-"+format).Text(label).Aria("describedby", f.titleID()).
+			OnClick(func(dom.Event) dom.Msg {
 				save(f, f.ID+"."+format)
-				return true
+				return dom.Redraw{}
 			})
 	}
-	progress := app.Elem("progress").Attr("max", f.Steps()).Attr("value", f.done).Aria("label", f.Title).Hidden(g.encoding != f)
+	progress := dom.Elem("progress").Attr("max", f.Steps()).Attr("value", f.done).Aria("label", f.Title).Hidden(g.encoding != f)
 	lesson := scenarios.Find(f.Lesson)
-	return app.Elem("article").DataSet("figure", f.ID).Body(
-		app.H3().ID(f.titleID()).TabIndex(-1).Text(f.Title),
+	return dom.Elem("article").DataSet("figure", f.ID).Body(
+		dom.H3().ID(f.titleID()).TabIndex(-1).Text(f.Title),
 		picture,
-		app.P().Body(g.Markup(f.Caption)...),
-		app.Div().Class("actions").Body(edit, app.Span().Hidden(!g.CanSave).Body(
-			app.Text(g.Say("figures.download")),
+		dom.P().Body(dom.Markup(f.Caption)...),
+		dom.Div().Class("actions").Body(edit, dom.Span().Hidden(!g.CanSave).Body(
+			dom.Text(g.Say("figures.download")),
 			download("html", "HTML", g.saveHTML),
 			download("gif", "GIF", g.saveGIF),
 			download("png", "PNG", g.savePNG),
 			download("iq", g.Say("figures.scenario"), g.saveScenario))),
-		app.P().Role("status").Body(progress, app.Text(f.status)),
-		app.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
-		app.P().Class("quiet").Body(app.Text(g.Say("figures.lesson")+" "),
-			app.A().Href(g.Link(player.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
+		dom.P().Role("status").Body(progress, dom.Text(f.status)),
+		dom.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
+		dom.P().Class("quiet").Body(dom.Text(g.Say("figures.lesson")+" "),
+			dom.A().Href(g.Link(player.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
 }

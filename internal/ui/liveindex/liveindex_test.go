@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -72,13 +72,12 @@ func TestBadInputIsExplainedInBothLanguages(t *testing.T) {
 	}
 }
 
-func textOf(ui app.UI) string {
-	e, isElement := ui.(*app.Element)
-	if !isElement {
-		return fmt.Sprint(ui, " ")
+func textOf(ui *dom.Node) string {
+	if ui.Tag() == "" {
+		return ui.Data() + " "
 	}
 	all := ""
-	for _, child := range e.Children() {
+	for _, child := range ui.Children() {
 		all += textOf(child)
 	}
 	return all

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -19,8 +19,6 @@ type Panel struct {
 	State        *state.State // nil until the informer has started
 	Resource     feed.Resource
 	MetadataOnly bool // the server sends no spec or status
-	// Change asks for other indexes, as a link has them. It returns whether the page has changed.
-	Change func(link string) bool
 }
 
 func (p Panel) say(key string, args ...string) string {
@@ -30,11 +28,11 @@ func (p Panel) say(key string, args ...string) string {
 func (p Panel) isSynced() bool { return p.State != nil && p.State.FIFO.Synced }
 
 // View returns the panel. results is Results, which the caller can render more often than the rest.
-func (p Panel) View(results app.UI) app.UI {
-	return app.Section().Class("own-indexes").Body(
-		app.H2().Hidden(len(p.List) == 0).Text(p.say("title")),
+func (p Panel) View(results *dom.Node) *dom.Node {
+	return dom.Section().Class("own-indexes").Body(
+		dom.H2().Hidden(len(p.List) == 0).Text(p.say("title")),
 		results,
-		app.Details().Body(app.Summary().DataSet("act", "index-form").Text(p.say("form")), p.suggestions(), p.form()),
+		dom.Details().Body(dom.Summary().DataSet("act", "index-form").Text(p.say("form")), p.suggestions(), p.form()),
 		p.problem())
 }
 
@@ -52,58 +50,58 @@ func (p Panel) ResultsKey() string {
 }
 
 // Results returns each index with its values, or with the reason why it has none.
-func (p Panel) Results() app.UI {
-	return app.Div().Body(app.Each(p.List, func(i int) app.UI {
+func (p Panel) Results() *dom.Node {
+	return dom.Div().Body(dom.Each(p.List, func(i int) *dom.Node {
 		x := p.List[i]
 		listed, total := values(p.State, x.Name)
 		count := p.say("values", "n", draw.Number(total))
 		if total > len(listed) {
 			count = p.say("largest", "n", draw.Number(total), "max", draw.Number(len(listed)))
 		}
-		remove := button("remove", "×").Aria("label", p.say("remove", "name", x.Name)).OnClick(func(e app.Event) bool {
+		remove := button("remove", "×").Aria("label", p.say("remove", "name", x.Name)).OnClick(func(e dom.Event) dom.Msg {
 			keepFocus(e)
-			return p.Change(p.Without(x.Name).String())
+			return Change{p.Without(x.Name).String()}
 		})
-		return app.Div().Class("own-index").DataSet("index", x.Name).Body(
-			app.Div().Class("tools").Body(app.B().Text(x.Name), app.Span().Text(count), remove),
-			app.Code().Text(shown(x.Path.String())),
-			app.Div().Aria("live", "polite").Body(p.diagnosis(x, p.hints[i], total)...),
+		return dom.Div().Class("own-index").DataSet("index", x.Name).Body(
+			dom.Div().Class("tools").Body(dom.B().Text(x.Name), dom.Span().Text(count), remove),
+			dom.Code().Text(shown(x.Path.String())),
+			dom.Div().Aria("live", "polite").Body(p.diagnosis(x, p.hints[i], total)...),
 			p.valueList(x, listed))
 	})...)
 }
 
-func (p Panel) valueList(x Index, listed []value) app.UI {
-	rows := app.Each(listed, func(i int) app.UI {
+func (p Panel) valueList(x Index, listed []value) *dom.Node {
+	rows := dom.Each(listed, func(i int) *dom.Node {
 		v := listed[i]
-		return app.Li().Body(app.Span().Text(cmp.Or(shown(v.text), `""`)), app.B().Text(draw.Number(v.keys)))
+		return dom.Li().Body(dom.Span().Text(cmp.Or(shown(v.text), `""`)), dom.B().Text(draw.Number(v.keys)))
 	})
-	return app.Ul().Hidden(len(rows) == 0).TabIndex(0).Aria("label", p.say("list", "name", x.Name)).Body(rows...)
+	return dom.Ul().Hidden(len(rows) == 0).TabIndex(0).Aria("label", p.say("list", "name", x.Name)).Body(rows...)
 }
 
 // diagnosis says what is wrong with an index that has a number of values, and offers other paths.
-func (p Panel) diagnosis(x Index, h hint, total int) []app.UI {
+func (p Panel) diagnosis(x Index, h hint, total int) []*dom.Node {
 	others := p.Without(x.Name)
-	var sentence *app.Element
-	var offers []app.UI
+	var sentence *dom.Node
+	var offers []*dom.Node
 	switch {
 	case h.endsAt.Keys != nil:
-		sentence = app.P().Class("problem").Text(p.say("map"))
+		sentence = dom.P().Class("problem").Text(p.say("map"))
 		for _, key := range h.endsAt.Keys {
 			offers = append(offers, p.offer("key", shown(key), others, x.Name, h.endsAt.PathTo(key)))
 		}
 	case total > 0 || !p.isSynced():
 		return nil
 	case h.foundNothing() && h.correction != "":
-		sentence = app.P().Text(p.say("similar"))
+		sentence = dom.P().Text(p.say("similar"))
 		offers = append(offers, p.offer("correct", shown(h.correction), others, x.Name, h.correction))
 	case p.MetadataOnly && !strings.HasPrefix(x.Path.String(), ".metadata"):
-		sentence = app.P().Text(p.say("metadataOnly"))
+		sentence = dom.P().Text(p.say("metadataOnly"))
 	case isRemovedByServer(x.Path.String()):
-		sentence = app.P().Text(p.say("removed"))
+		sentence = dom.P().Text(p.say("removed"))
 	default:
-		sentence = app.P().Text(p.say("noMatch"))
+		sentence = dom.P().Text(p.say("noMatch"))
 	}
-	return []app.UI{sentence, app.Div().Class("tools").Body(offers...)}
+	return []*dom.Node{sentence, dom.Div().Class("tools").Body(offers...)}
 }
 
 func isRemovedByServer(path string) bool {

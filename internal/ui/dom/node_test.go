@@ -1,4 +1,4 @@
-package app
+package dom
 
 import (
 	"maps"
@@ -8,7 +8,7 @@ import (
 
 func TestAttributes(t *testing.T) {
 	for name, c := range map[string]struct {
-		element *Element
+		element *Node
 		want    map[string]string
 	}{
 		"false booleans are absent": {Button().Hidden(false).Disabled(false), map[string]string{}},
@@ -28,12 +28,12 @@ func TestAttributes(t *testing.T) {
 }
 
 func TestBodyLeavesOutNilAndKeepsItsArgument(t *testing.T) {
-	var missing *Element
-	children := []UI{nil, Text("a"), missing, Text("b")}
-	if got := Div().Body(children...).Children(); !slices.Equal(got, []UI{Text("a"), Text("b")}) {
+	a, b := Text("a"), Text("b")
+	children := []*Node{nil, a, nil, b}
+	if got := Div().Body(children...).Children(); !slices.Equal(got, []*Node{a, b}) {
 		t.Errorf("got %v", got)
 	}
-	if children[0] != nil || children[3] != Text("b") {
+	if children[0] != nil || children[3] != b {
 		t.Errorf("the argument is now %v", children)
 	}
 }

@@ -1,0 +1,104 @@
+package player
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+// play is the mode of the playground, one of its own or that of a lesson that was left.
+type play struct{ story }
+
+func (l play) open() { l.startPlay() }
+
+func (l play) stay() {
+	n := l.Hash.Step
+	if n == Newest {
+		n = l.Head.Line.Last()
+	}
+	if l.Head.Step != n {
+		l.goTo(n)
+	}
+}
+
+// next steps once; at the newest step it lets whoever is next act.
+func (l play) next() {
+	if link, _ := l.Onward(); l.teaching() && l.Practice.Reached && l.Head.Last() && link != "" {
+		l.follow(link) // as from a lesson that is presented
+		return
+	}
+	l.say(nil, false)
+	l.revealDiagram()
+	if l.Head.Last() && (l.Head.Playing && l.Practice.Told || !l.act()) {
+		l.Head.Playing = false
+		return
+	}
+	l.story.next()
+	l.achieved()
+}
+
+func (l play) plan() string {
+	switch {
+	case l.Head.Base != nil && l.Head.Base.View != "":
+		return l.Head.Base.View
+	case l.Head.Exercise != nil:
+		return l.Head.Exercise.View
+	case l.Layout() != "wide":
+		return scene.Workqueue // a small stage shows workers rather than everything
+	}
+	return scene.All
+}
+
+func (l play) headline() (kick, rest, line string) {
+	kick, rest = l.T("page.playground"), l.T("play.sub")
+	if l.hasLoop() {
+		rest = l.T("loop.play.sub")
+	}
+	if b := l.Head.Base; b != nil {
+		kick, rest = strings.TrimSpace(l.T("fork.in", "number", corepath.BranchNumber(b))), b.Text(l.Lang(), "title")
+	} else if x := l.Head.Exercise; x != nil {
+		kick, rest = l.T("ex.kick"), x.Text(l.Lang(), "title")
+		if l.Practice.Reached { // a phone shows the goal below the picture
+			rest = l.T("ex.titled", "title", rest)
+		}
+	}
+	return kick, rest, l.line()
+}
+
+func (l play) heard() string {
+	if l.Head.Exercise != nil && l.Practice.Reached && l.Practice.At == l.Head.Step && !strings.Contains(l.stepHeard(), l.Achieved()) {
+		return l.stepHeard() + l.T("play.between") + l.Achieved()
+	}
+	return l.stepHeard()
+}
+func (l play) about() string { return plain(l.line()) }
+
+// line is the headline, or why Step did nothing.
+func (l play) line() string {
+	if l.Head.Last() && l.Tools.Rest != nil {
+		return l.Tell(l.Tools.Rest)
+	}
+	return cmp.Or(l.playBeside(), l.playLine(l.Head.Step))
+}
+
+func (l play) title() string {
+	if l.Head.Base != nil {
+		return l.citedTitle(l.Head.Base)
+	}
+	if x := l.Head.Exercise; x != nil {
+		return x.Text(l.Lang(), "title")
+	}
+	return l.bare.title()
+}
+
+func (l play) address(h *Hash) {
+	l.story.address(h)
+	if !l.Head.fixing() {
+		l.keepPlay(h)
+	}
+}
+
+// forwardPlayground handles a message of the playground's controls, and reports whether it is one.
+func (p *Player) forwardPlayground(any) bool { return false }
