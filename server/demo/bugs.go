@@ -40,19 +40,14 @@ func (d *Demo) SetBug(name string, on bool) bool {
 		return false
 	}
 	d.town.bugs[name] = on
-	select {
-	case d.switched <- struct{}{}:
-	default:
-	}
+	d.wakeRun()
 	return true
 }
 
 // startBugs creates the objects of the bugs that are on for the first time.
-func (d *Demo) startBugs(now time.Duration) {
-	d.Advance(now)
-	d.store.at(now, func() {
+func (d *Demo) startBugs() {
+	d.atPresent(func() {
 		w := d.town
-		w.now = now
 		if _, err := w.store.c.Get("deployments", "shop/web"); err != nil && w.bugs[bugFight] {
 			web := &app{namespace: "shop", name: "web", image: "registry.example/shop/web", tag: 4, want: 2}
 			w.apps = append(w.apps, web)

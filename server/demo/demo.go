@@ -2,6 +2,7 @@ package demo
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"github.com/informerscope/informerscope/core/cluster"
@@ -35,8 +36,11 @@ type Demo struct {
 	store    *store
 	town     *workload
 	start    time.Time     // the workload's time 0 on the wall clock
-	now      time.Duration // the latest time given to Advance
-	switched chan struct{} // tells Run that a bug was switched
+	switched chan struct{} // tells Run that a bug was switched, or an action performed
+
+	mu      sync.Mutex    // guards now, running and the workload's schedule; lock it before store.mu
+	now     time.Duration // the latest time given to Advance
+	running bool          // Run moves the clock
 }
 
 // New returns a demo that is ten minutes old now. Equal seeds and equal passing of time give equal objects.
@@ -49,6 +53,12 @@ func New(seed uint64) *Demo {
 
 // Advance lets the workload's time go on to now, counted from its beginning.
 func (d *Demo) Advance(now time.Duration) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.advance(now)
+}
+
+func (d *Demo) advance(now time.Duration) {
 	d.now = max(d.now, now)
 	for {
 		next, ok := d.town.next()
@@ -60,12 +70,48 @@ func (d *Demo) Advance(now time.Duration) {
 }
 
 // Skip lets the duration by pass at once. Tests use it as the clock, in place of Run.
-func (d *Demo) Skip(by time.Duration) { d.Advance(d.now + by) }
+func (d *Demo) Skip(by time.Duration) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.advance(d.now + by)
+}
+
+// atPresent lets f change the workload at the current time: the wall clock's under Run, and otherwise the
+// latest time given to Advance.
+func (d *Demo) atPresent(f func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.running {
+		d.advance(time.Since(d.start))
+	}
+	d.store.at(d.now, func() {
+		d.town.now = d.now
+		f()
+	})
+}
+
+// wakeRun makes Run start the bugs that are on, and read the schedule again.
+func (d *Demo) wakeRun() {
+	select {
+	case d.switched <- struct{}{}:
+	default:
+	}
+}
+
+func (d *Demo) setRunning(running bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.running = running
+}
 
 // Run lets time pass until ctx is done.
 func (d *Demo) Run(ctx context.Context) {
+	d.setRunning(true)
+	defer d.setRunning(false)
 	for {
+		d.mu.Lock()
 		next, ok := d.town.next()
+		d.mu.Unlock()
 		if !ok {
 			return
 		}
@@ -75,7 +121,7 @@ func (d *Demo) Run(ctx context.Context) {
 			d.Advance(time.Since(d.start))
 		case <-d.switched:
 			wait.Stop()
-			d.startBugs(time.Since(d.start))
+			d.startBugs()
 		case <-ctx.Done():
 			wait.Stop()
 			return

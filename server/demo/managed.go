@@ -13,6 +13,8 @@ const (
 	gitops      = "gitops-controller"
 	autoscaler  = "autoscaler"
 	controllers = "kube-controller-manager"
+	kubectl     = "kubectl"
+	kubectlSet  = "kubectl-set"
 )
 
 // managedFields returns who owns the parts of an object. A new object has only its creator. Clients never
@@ -43,6 +45,10 @@ func (d *Demo) managedFields(o *cluster.Object, created bool) string {
 	}
 	if !created && o.Kind == "Deployment" {
 		all += "," + entry(cmp.Or(o.Fields["scaler"], gitops), "", `{"f:spec":{"f:replicas":{}}}`)
+	}
+	if setter := o.Fields["imageSetter"]; setter != "" {
+		container := `"k:{\"name\":\"` + o.Name + `\"}"`
+		all += "," + entry(setter, "", `{"f:spec":{"f:template":{"f:spec":{"f:containers":{`+container+`:{"f:image":{}}}}}}}`)
 	}
 	if o.Kind == "Deployment" && o.Fields["secretHash"] != "" {
 		all += "," + entry("reloader", "", `{"f:spec":{"f:template":{"f:metadata":{"f:annotations":{".":{},"f:`+secretHash+`":{}}}}}}`)

@@ -46,11 +46,11 @@ func newWorkload(s *store, seed uint64) *workload {
 			w.after(time.Duration(i)*7*second+10*second, func() { w.heartbeat(name) })
 		}
 		for _, a := range []*app{
-			{namespace: "kube-system", name: "coredns", image: "registry.k8s.io/coredns/coredns", tag: 12, want: 2},
-			{namespace: "shop", name: "frontend", image: "registry.example/shop/frontend", tag: 40, want: 4, rolls: true},
-			{namespace: "shop", name: "cart", image: "registry.example/shop/cart", tag: 17, want: 3, rolls: true},
-			{namespace: "shop", name: "checkout", image: "registry.example/shop/checkout", tag: 9, want: 2, rolls: true},
-			{namespace: "shop", name: "payments", image: "registry.example/shop/payments", tag: 23, want: 2, rolls: true},
+			{namespace: "kube-system", name: "coredns", image: "registry.k8s.io/coredns/coredns", tag: 12, want: 2, interactive: true},
+			{namespace: "shop", name: "frontend", image: "registry.example/shop/frontend", tag: 40, want: 4, rolls: true, interactive: true},
+			{namespace: "shop", name: "cart", image: "registry.example/shop/cart", tag: 17, want: 3, rolls: true, interactive: true},
+			{namespace: "shop", name: "checkout", image: "registry.example/shop/checkout", tag: 9, want: 2, rolls: true, interactive: true},
+			{namespace: "shop", name: "payments", image: "registry.example/shop/payments", tag: 23, want: 2, rolls: true, interactive: true},
 			{namespace: "shop", name: "recommender", image: "registry.example/shop/recommender", tag: 3, want: 1, crashes: true},
 		} {
 			w.apps = append(w.apps, a)
@@ -77,7 +77,7 @@ func (w *workload) rolloutSomething() {
 		}
 	}
 	if len(ready) > 0 {
-		w.rollout(ready[w.rng.IntN(len(ready))])
+		w.rollout(ready[w.rng.IntN(len(ready))], "")
 	}
 	w.after(w.between(30*second, 60*second), w.rolloutSomething)
 }

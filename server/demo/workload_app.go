@@ -18,13 +18,16 @@ type app struct {
 	want            int // replicas
 	rolls           bool
 	crashes         bool
+	interactive     bool   // a user's actions can change it
 	secret          string // that the Pods get their environment from, or ""
 	secretHash      string // that a reloader has put in the Pod template, or ""
 
-	rolling  bool
-	revision int
-	current  string   // key of the replica set that is wanted
-	old      []string // keys of earlier ones, oldest first
+	rolling     bool
+	scaledUp    bool   // the scale action has added replicas
+	imageSetter string // the field manager of the image, or "" for the creator
+	revision    int
+	current     string   // key of the replica set that is wanted
+	old         []string // keys of earlier ones, oldest first
 }
 
 func (a *app) key() string          { return a.namespace + "/" + a.name }
@@ -62,8 +65,13 @@ func (w *workload) newReplicaSet(a *app) {
 
 // addReplica scales the wanted replica set up by one; ready is called when the pod is.
 func (w *workload) addReplica(a *app, ready func()) {
+	w.scale(a.current, +1)
+	w.addPod(a, ready)
+}
+
+// addPod creates a Pod of the current ReplicaSet, and calls ready when the Pod is ready.
+func (w *workload) addPod(a *app, ready func()) {
 	set := a.current
-	w.scale(set, +1)
 	o, err := w.store.c.Get("replicasets", set)
 	if err != nil {
 		panic("demo: a deployment's current replica set exists: " + err.Error())
@@ -84,8 +92,9 @@ func (w *workload) addReplica(a *app, ready func()) {
 	w.observe(a, set)
 }
 
-// rollout gives a a new image.
-func (w *workload) rollout(a *app) {
+// rollout gives a a new image. manager is the field manager that sets it, or "" for the creator.
+func (w *workload) rollout(a *app, manager string) {
+	a.imageSetter = manager
 	a.tag++
 	w.replacePods(a)
 }
@@ -97,6 +106,7 @@ func (w *workload) replacePods(a *app) {
 	a.old = append(a.old, a.current)
 	w.store.edit("deployments", a.key(), func(o *cluster.Object) {
 		o.Fields["image"], o.Fields["secretHash"] = a.imageOf(a.tag), a.secretHash
+		o.Fields["imageSetter"] = a.imageSetter
 		o.Fields["generation"] = strconv.Itoa(count(o.Fields["generation"]) + 1)
 	})
 	w.newReplicaSet(a)

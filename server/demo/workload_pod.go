@@ -44,9 +44,11 @@ func (w *workload) startPod(p podPlan) string {
 	})
 	if p.ready != nil {
 		w.after(w.between(2*second, 4*second), func() {
-			if w.store.edit("pods", key, func(o *cluster.Object) { o.Fields["ready"] = w.stamp() }) {
-				p.ready(key)
+			if o, err := w.store.c.Get("pods", key); err != nil || o.Fields["deleting"] != "" {
+				return // a deleted Pod never becomes ready
 			}
+			w.store.edit("pods", key, func(o *cluster.Object) { o.Fields["ready"] = w.stamp() })
+			p.ready(key)
 		})
 	}
 	return key

@@ -29,6 +29,9 @@ func (g *Gate) serveInfo(w http.ResponseWriter, r *http.Request, _ match) {
 	if source, ok := g.source.(interface{ Warnings() int }); ok {
 		info.Warnings = source.Warnings()
 	}
+	if cluster, ok := g.actorFor(r); ok {
+		info.Actions = cluster.Actions()
+	}
 	info.Resources, info.Time = slices.Clone(g.source.Resources()), time.Now().UTC()
 	for i, res := range info.Resources {
 		api := g.describe(res) // a CRD may have been installed since startup

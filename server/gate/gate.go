@@ -50,6 +50,7 @@ type Config struct {
 	// Class is the class that is held; nil is none.
 	Class *room.Class
 	// Bugs lets clients on this machine switch the bugs of a simulated cluster. It is nil for a real one.
+	// If it also has the methods Actions and Act of *demo.Demo, the same clients can perform those actions.
 	Bugs Bugs
 	// Proxied says that a proxy stands before the gate, and nobody else connects: who asks is whom its X-Forwarded-For names last.
 	Proxied bool

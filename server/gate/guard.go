@@ -89,10 +89,7 @@ func (g *Gate) checkData(r *http.Request) (route, match, *Problem) {
 	if !g.hasToken(r) {
 		return route{}, match{}, ErrToken
 	}
-	if !rt.query && r.URL.RawQuery != "" {
-		return route{}, match{}, ErrParameter.seen("this path accepts no query parameters, got %s", quoted(r.URL.RawQuery))
-	}
-	if m.query, p = parseQuery(r.URL.RawQuery); p != nil {
+	if p = rt.query(&m, r.URL.RawQuery); p != nil {
 		// A resource that is not served is refused as such, whatever is asked of it.
 		if m.resource != "" && !g.serves(m) {
 			p = ErrResource

@@ -13,8 +13,8 @@ import (
 // route is a path the gate serves beside the page's files. Segments in braces take any name.
 type route struct {
 	pattern string
-	open    bool // answers without a token
-	query   bool // takes parameters
+	open    bool                                // answers without a token
+	query   func(m *match, raw string) *Problem // checks the query string, and stores its parameters in m
 	serve   func(g *Gate, w http.ResponseWriter, r *http.Request, m match)
 }
 
@@ -26,27 +26,41 @@ type match struct {
 
 // routes is everything there is. A new route is one row here and one in routes_test.go.
 var routes = []route{
-	{"/healthz", true, false, (*Gate).serveHealth},
-	{"/readyz", true, false, (*Gate).serveReady},
-	{"/informerscope/v1/info", false, false, (*Gate).serveInfo},
-	{"/informerscope/v1/changes/{name}", false, false, (*Gate).serveChanges},
-	{"/informerscope/v1/demo/{name}", false, false, (*Gate).serveBug},
-	{"/informerscope/v1/class", true, false, (*Gate).serveClass},
-	{"/informerscope/v1/class/{name}", true, false, (*Gate).serveQR},
-	{"/version", false, true, (*Gate).serveVersion},
-	{"/api", false, true, (*Gate).serveVersions},
-	{"/apis", false, true, (*Gate).serveGroups},
-	{"/api/{version}", false, true, (*Gate).serveResources},
-	{"/apis/{group}", false, true, (*Gate).serveGroup},
-	{"/apis/{group}/{version}", false, true, (*Gate).serveResources},
-	{"/api/{version}/{resource}", false, true, (*Gate).serveCollection},
-	{"/api/{version}/{resource}/{name}", false, true, (*Gate).serveObject},
-	{"/api/{version}/namespaces/{namespace}/{resource}", false, true, (*Gate).serveCollection},
-	{"/api/{version}/namespaces/{namespace}/{resource}/{name}", false, true, (*Gate).serveObject},
-	{"/apis/{group}/{version}/{resource}", false, true, (*Gate).serveCollection},
-	{"/apis/{group}/{version}/{resource}/{name}", false, true, (*Gate).serveObject},
-	{"/apis/{group}/{version}/namespaces/{namespace}/{resource}", false, true, (*Gate).serveCollection},
-	{"/apis/{group}/{version}/namespaces/{namespace}/{resource}/{name}", false, true, (*Gate).serveObject},
+	{"/healthz", true, noQuery, (*Gate).serveHealth},
+	{"/readyz", true, noQuery, (*Gate).serveReady},
+	{"/informerscope/v1/info", false, noQuery, (*Gate).serveInfo},
+	{"/informerscope/v1/changes/{name}", false, noQuery, (*Gate).serveChanges},
+	{"/informerscope/v1/demo/{name}", false, demoQuery, (*Gate).serveDemo},
+	{"/informerscope/v1/class", true, noQuery, (*Gate).serveClass},
+	{"/informerscope/v1/class/{name}", true, noQuery, (*Gate).serveQR},
+	{"/version", false, apiQuery, (*Gate).serveVersion},
+	{"/api", false, apiQuery, (*Gate).serveVersions},
+	{"/apis", false, apiQuery, (*Gate).serveGroups},
+	{"/api/{version}", false, apiQuery, (*Gate).serveResources},
+	{"/apis/{group}", false, apiQuery, (*Gate).serveGroup},
+	{"/apis/{group}/{version}", false, apiQuery, (*Gate).serveResources},
+	{"/api/{version}/{resource}", false, apiQuery, (*Gate).serveCollection},
+	{"/api/{version}/{resource}/{name}", false, apiQuery, (*Gate).serveObject},
+	{"/api/{version}/namespaces/{namespace}/{resource}", false, apiQuery, (*Gate).serveCollection},
+	{"/api/{version}/namespaces/{namespace}/{resource}/{name}", false, apiQuery, (*Gate).serveObject},
+	{"/apis/{group}/{version}/{resource}", false, apiQuery, (*Gate).serveCollection},
+	{"/apis/{group}/{version}/{resource}/{name}", false, apiQuery, (*Gate).serveObject},
+	{"/apis/{group}/{version}/namespaces/{namespace}/{resource}", false, apiQuery, (*Gate).serveCollection},
+	{"/apis/{group}/{version}/namespaces/{namespace}/{resource}/{name}", false, apiQuery, (*Gate).serveObject},
+}
+
+// noQuery accepts no parameters.
+func noQuery(_ *match, raw string) *Problem {
+	if raw != "" {
+		return ErrParameter.seen("this path accepts no query parameters, got %s", quoted(raw))
+	}
+	return nil
+}
+
+// apiQuery accepts the parameters of the Kubernetes API.
+func apiQuery(m *match, raw string) (p *Problem) {
+	m.query, p = parseQuery(raw)
+	return p
 }
 
 var plainPath = regexp.MustCompile(`^[a-z0-9./-]*$`)

@@ -133,6 +133,8 @@ type Info struct {
 	Namespaces   []string   `json:"namespaces,omitempty"` // if set, only these are served
 	// Warnings counts the current warnings of the "Who changes what" screen; filled in by the gate.
 	Warnings int `json:"warnings,omitempty"`
+	// Actions are what this client can do to a simulated cluster, such as "scale"; filled in by the gate.
+	Actions []string `json:"actions,omitempty"`
 }
 
 // Start is where Live mode opens if its link does not say.
