@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -23,7 +24,7 @@ type Answer struct{ Option int }
 
 func (m Answer) do(p *Player) {
 	if p.Hash.Page == "quiz" {
-		p.answer(m.Option)
+		p.updateQuiz(quiz.Answer(m))
 		return
 	}
 	if p.Voting() {
@@ -50,7 +51,8 @@ func (p *Player) answered(g *scenarios.Gate, step, option int) {
 	}
 	p.Ask.Answered[step] = option + 1
 	p.tellAnswer(g.ID, step, option)
-	if l := p.Head.Lesson; !p.InRoom() && l.Ours() && p.Progress().mark(Question{l, step, g}, option == 0) {
+	q := quiz.Question{Lesson: p.Head.Lesson, Step: step, Gate: g}
+	if !p.InRoom() && q.Lesson.Ours() && p.Progress().marks.Answer(q, option == 0) {
 		p.keepProgress()
 	}
 }
@@ -114,7 +116,7 @@ func (p *Player) asks() bool {
 func (p *Player) AsksInFrame() bool { return p.Hash.Present || p.Hash.Predict == "1" }
 
 // nobody is the option of a question that was left open.
-const nobody = -1
+const nobody = quiz.Skipped
 
 // Verdict is the question before the step that is shown and the option that was picked, nobody's where it was
 // left open; nil where there is nothing to say of it.

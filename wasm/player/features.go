@@ -1,4 +1,41 @@
 package player
 
+import (
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/quiz"
+)
+
+// Each extracted feature is a package under internal/ui. The file of the feature in this package carries out
+// its effects, and keeps its released names. A released type cannot become an alias, because the API check
+// rejects an alias to another package.
+
 // forwardFeature gives a message to the feature that it belongs to, and reports whether there is one.
-func (p *Player) forwardFeature(any) bool { return false }
+func (p *Player) forwardFeature(m any) bool {
+	switch m := m.(type) {
+	case quiz.Answer, quiz.Next, quiz.Retry, quiz.Restart:
+		p.updateQuiz(m)
+	case quiz.Print:
+		Print{}.do(p)
+	default:
+		return false
+	}
+	return true
+}
+
+// carry carries out an effect that features share.
+func (p *Player) carry(e effect.Effect) {
+	switch e := e.(type) {
+	case effect.Timer:
+		p.timer(e.Name, e.After)
+	case effect.StopTimer:
+		p.untimer(e.Name)
+	case effect.Focus:
+		p.emit(Focus{ID: e.ID})
+	case effect.Dialog:
+		p.emit(Dialog(e))
+	case effect.Store:
+		p.emit(Keep{Name: e.Key, Text: e.Text, Tab: true})
+	case effect.SkipRender:
+		p.quiet = true
+	}
+}

@@ -72,7 +72,7 @@ func (p *Player) staged() mode {
 		}
 		return p.Live
 	case "quiz":
-		return quiz{bare{p}}
+		return quizMode{bare{p}}
 	}
 	return bare{p}
 }

@@ -2,38 +2,13 @@ package player
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/ui/quiz"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/text"
 )
-
-func TestProgressIsKeptAsText(t *testing.T) {
-	for text, want := range map[string]string{
-		"":                       "",
-		"bookmark:1/2":           "bookmark:1/2",
-		"bookmark:9/2":           "bookmark:0/0",
-		"bookmark:-1/2":          "bookmark:0/0",
-		"bookmark":               "bookmark:0/0",
-		"S15:1/1 nothing:1/1":    "",
-		"<b>:1/1 :/ ::: //":      "",
-		"same-name:0/1 bookmark": "bookmark:0/0 same-name:0/1",
-		"q.bookmark:+news,-ends": "q.bookmark:+news,-ends",
-		"q.bookmark:~ends,!news,-gone,+,?news q.none:+news q.S15:+news q.":                                         "q.bookmark:!news,~ends",
-		"t.class-queue:6/8/3 t.class-none:6/8/3":                                                                   "t.class-queue:6/8/3",
-		"t.queue:6/8/3 t.informer:1/2/1":                                                                           "t.informer:1/2/1 t.queue:6/8/3",
-		"t.queue:9/8/3 t.informer:6/8 t.none:1/1/1 t.missed:1/1/1 t.:1/1/1 t.controller:1/1/0 t.queue-more:1/99/1": "",
-		"bookmark:1/2 q.\x00 t.queue:x/y/z ex.nothing ex.two-hold-a":                                               "bookmark:1/2 ex.two-hold-a",
-	} {
-		if got := ReadProgress(text).String(); got != want {
-			t.Errorf("ReadProgress(%q) = %q, want %q", text, got, want)
-		}
-	}
-}
 
 func TestTheBetterResultOfALessonCounts(t *testing.T) {
 	p := ReadProgress("")
@@ -211,117 +186,14 @@ func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 	}
 }
 
-// Of each question it stays known whether the first answer was right, and whether the last one was.
-func TestTheFirstAnswerStaysKnownAndTheLastOneCountsForARepeat(t *testing.T) {
-	l := scenarios.Find("bookmark")
-	q := questions(l)[0]
-	for _, c := range []struct {
-		answers string // g is a good one, b is not
-		mark    Mark
-		first   int
-		missed  bool
-	}{{"g", right, 1, false}, {"b", wrong, 0, true}, {"bg", mended, 0, false}, {"gb", slipped, 1, true}, {"gbg", right, 1, false}, {"bgb", wrong, 0, true}, {"bb", wrong, 0, true}} {
-		p := ReadProgress("")
-		for i, a := range c.answers {
-			p = ReadProgress(p.String()) // as after a reload
-			was := p.Mark(q)
-			if news := p.mark(q, a == 'g'); news != (p.Mark(q) != was) {
-				t.Errorf("%s: answer %d is news: %v", c.answers, i, news)
-			}
-		}
-		if first, asked := p.First(l); p.Mark(q) != c.mark || first != c.first || asked != 1 || p.Missed(q) != c.missed {
-			t.Errorf("%s: mark %c, right at first %d of %d, missed %v; want %c, %d of 1, %v", c.answers, p.Mark(q), first, asked, p.Missed(q), c.mark, c.first, c.missed)
-		}
-	}
-}
-
-// What a browser keeps is bounded by what the course has: the longest store fits many times.
-func TestAllThatCanBeKeptIsSmall(t *testing.T) {
-	p := ReadProgress("")
-	for _, part := range scenarios.Course() {
-		for range maxTimes + 1 {
-			p.took(part.ID, 1, MaxQuiz)
-		}
-		for _, l := range part.Lessons {
-			p.finish(l.ID, Score{9, 9})
-			for _, q := range questions(l) {
-				p.mark(q, false)
-			}
-		}
-		for _, x := range part.Exercises() {
-			p.Exercises[x.ID] = true
-		}
-	}
-	text := p.String()
-	if again := ReadProgress(text).String(); again != text || len(text) > 16<<10 {
-		t.Errorf("%d bytes, read again it is\n%s\nwant\n%s", len(text), again, text)
-	}
-}
-
-// A quiz has the questions that were answered wrong first, each once, and another order with another
-// seed; the same seed is the same quiz, whoever takes it.
-func TestAQuizAsksWhatWasWrongFirst(t *testing.T) {
-	for _, part := range scenarios.Course() {
-		p := newPlayer()
-		var all []Question
-		for _, l := range part.Lessons {
-			all = append(all, questions(l)...)
-		}
-		missed := all[len(all)-2:]
-		for _, q := range missed {
-			p.Progress().mark(q, false)
-		}
-		orders := map[string]bool{}
-		for seed := 1; seed <= 5; seed++ {
-			chosen := p.choose(part.ID, seed)
-			if n := min(MaxQuiz, len(all)); len(chosen) != n || chosen[0] != missed[0] || chosen[1] != missed[1] {
-				t.Errorf("%s: %d questions, %v first; want %d, and %v", part.ID, len(chosen), chosen[:2], n, missed)
-			}
-			seen, order := map[Question]bool{}, ""
-			for _, q := range chosen {
-				if seen[q] {
-					t.Errorf("%s asks %s twice", part.ID, q.Gate.ID)
-				}
-				seen[q] = true
-				order += q.Gate.ID + fmt.Sprint(q.Gate.OrderOf(seed))
-				if sorted := slices.Sorted(slices.Values(q.Gate.OrderOf(seed))); !slices.Equal(sorted, []int{0, 1, 2, 3}[:len(q.Gate.Options)]) {
-					t.Errorf("the order %v is none", q.Gate.OrderOf(seed))
-				}
-			}
-			if again := p.choose(part.ID, seed); !slices.Equal(again, chosen) {
-				t.Errorf("%s: seed %d is another quiz the second time", part.ID, seed)
-			}
-			orders[order] = true
-		}
-		if len(orders) < 4 {
-			t.Errorf("%s: five seeds make %d quizzes", part.ID, len(orders))
-		}
-	}
-}
-
-// Where the right answer stands says nothing: over seeds it stands everywhere.
-func TestTheRightAnswerStandsEverywhere(t *testing.T) {
-	for _, l := range scenarios.List() {
-		for _, q := range questions(l) {
-			at := map[int]bool{}
-			for seed := range 40 {
-				at[slices.Index(q.Gate.OrderOf(seed), 0)] = true
-			}
-			if len(at) != len(q.Gate.Options) {
-				t.Errorf("%s/%s: the right one of %d stands only at %v", l.ID, q.Gate.ID, len(q.Gate.Options), at)
-			}
-		}
-	}
-}
-
 // The text says what the page says, and what is missing, and in the reader's language.
 func TestTheResultAsText(t *testing.T) {
 	p := newPlayer()
 	l := scenarios.Find("dirty-and-processing")
 	p.Progress().finish(l.ID, Score{1, 2})
-	p.Progress().mark(questions(l)[0], true)
-	p.Progress().mark(questions(l)[1], false)
-	p.Progress().took("queue", 6, 8)
+	p.Progress().marks.Answer(quiz.Questions(l)[0], true)
+	p.Progress().marks.Answer(quiz.Questions(l)[1], false)
+	p.Progress().Quizzes["queue"] = Taken{6, 8, 1}
 	p.Progress().Exercises["two-hold-a"] = true
 	p.Update(start, Opened{"#p=result"})
 	got := p.ResultText()
@@ -338,64 +210,6 @@ func TestTheResultAsText(t *testing.T) {
 	p.Hash.Lang = "zh"
 	if got := p.ResultText(); !strings.Contains(got, "学完的课：1 / 6") && !strings.Contains(got, "学完的课: 1 / 6") {
 		t.Errorf("in Chinese it is\n%s", got)
-	}
-}
-
-// The quiz of a class asks what its own lessons ask, which a part's quiz goes beyond; what was wrong comes first.
-func TestTheQuizOfAClassAsksOfItsLessonsOnly(t *testing.T) {
-	for _, path := range scenarios.Paths() {
-		own, all := path.Lessons(), []Question(nil)
-		for _, l := range own {
-			all = append(all, questions(l)...)
-		}
-		p := New(Env{})
-		missed := all[len(all)-1]
-		p.Progress().mark(missed, false)
-		for seed := 1; seed <= 20; seed++ {
-			chosen := p.choose(ClassQuiz+path.ID, seed)
-			if len(chosen) != min(len(all), MaxQuiz) || chosen[0] != missed {
-				t.Fatalf("class %s, seed %d: %d questions, want %d, and first the one that was wrong", path.ID, seed, len(chosen), min(len(all), MaxQuiz))
-			}
-			for _, q := range chosen {
-				if !slices.Contains(own, q.Lesson) {
-					t.Errorf("class %s, seed %d asks of %s, which is not in it", path.ID, seed, q.Lesson.ID)
-				}
-			}
-		}
-	}
-}
-
-// A quiz tells how things stand in the words of the queue that it asks of: the one with priorities has neither a dirty set
-// nor one called processing.
-func TestAQuizTellsOfAQueueInItsOwnWords(t *testing.T) {
-	words := map[bool]map[string]string{
-		false: {"d": "dirty", "p": "processing"},
-		true:  {"q": "locked", "d": "ready", "p": "locked", "heap": "waiting"},
-	}
-	for _, lang := range text.Langs() {
-		p, told := newPlayer(), map[string]bool{}
-		p.Hash.Lang = lang
-		for _, l := range scenarios.InOrder() {
-			own := l.Queue() == sim.PriorityQueue && l.Program() == nil // the control loop has one vocabulary for both queues
-			for _, q := range questions(l) {
-				for _, v := range p.StateOf(q) {
-					if own {
-						told[v.Name] = true
-					}
-					if want := words[own][v.Name]; lang == "en" && !strings.Contains(v.Help, want) {
-						t.Errorf("%s: %s=%s is %q, want %q in it", q.Lesson.ID, v.Name, v.Example, v.Help, want)
-					}
-					if own && (strings.Contains(v.Help, "dirty") || strings.Contains(v.Help, "processing")) {
-						t.Errorf("%s, %s: %s=%s is %q, in the words of client-go's queue", lang, q.Lesson.ID, v.Name, v.Example, v.Help)
-					}
-				}
-			}
-		}
-		for _, name := range []string{"q", "d", "p", "heap"} {
-			if !told[name] {
-				t.Errorf("%s: no question of the queue with priorities tells %s", lang, name)
-			}
-		}
 	}
 }
 

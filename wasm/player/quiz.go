@@ -2,284 +2,162 @@ package player
 
 import (
 	"cmp"
-	"slices"
-	"strconv"
-	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// A quiz asks the questions of a part of the course or of a class once more, with the picture they were
-// asked at, or those of the whole course that were answered wrong.
-
-// MaxQuiz is how many questions a quiz asks.
-const MaxQuiz = 8
-
-// Missed is the quiz of what was answered wrong, wherever that was; that of a part is named by the part,
-// that of a class by ClassQuiz and its path: parts and paths share ids.
 const (
-	Missed    = "missed"
-	ClassQuiz = "class-"
+	// MaxQuiz is how many questions a quiz asks.
+	MaxQuiz = quiz.MaxQuestions
+	// Missed is the id of the quiz of all questions that were answered wrong.
+	Missed = quiz.Missed
+	// ClassQuiz and the id of a class plan are the id of the plan's quiz.
+	ClassQuiz = quiz.ClassPrefix
+	// QuizID is the element of the current question, and QuizNextID is the button that goes on.
+	QuizID     = quiz.QuestionID
+	QuizNextID = quiz.NextID
 )
 
-// Quiz is one that is under way.
+// maxState limits the description of a part of the state, in characters.
+const maxState = quiz.MaxViewLength
+
+// Quiz is the current attempt at a quiz.
 type Quiz struct {
 	Of        string // a part, a class, or Missed
 	Seed      int
 	Questions []Question
 	Picked    []int // of each that was answered, its option
 	At        int   // the question that is shown; behind the last one the result
-	repeat    bool  // of what was wrong in it, which is not counted
-	flip      bool  // the options are in the other order of the seed
+
+	repeat, reorder bool
 }
 
-// Question is one of a lesson, before its step.
-type Question struct {
-	Lesson *scenarios.Lesson
-	Step   int
-	Gate   *scenarios.Gate
+// Question is the question that a lesson asks before a step.
+type Question quiz.Question
+
+func releasedQuestions(all []quiz.Question) (out []Question) {
+	for _, q := range all {
+		out = append(out, Question(q))
+	}
+	return out
+}
+
+func questions(l *scenarios.Lesson) []Question { return releasedQuestions(quiz.Questions(l)) }
+
+func (q Quiz) model() quiz.Model {
+	m := quiz.Model{ID: q.Of, Seed: q.Seed, Picked: q.Picked, At: q.At, Repeat: q.repeat, Reorder: q.reorder}
+	for _, question := range q.Questions {
+		m.Questions = append(m.Questions, quiz.Question(question))
+	}
+	return m
+}
+
+func releasedQuiz(m quiz.Model) Quiz {
+	return Quiz{m.ID, m.Seed, releasedQuestions(m.Questions), m.Picked, m.At, m.Repeat, m.Reorder}
+}
+
+// quizMode is the mode of the quiz page.
+type quizMode struct{ bare }
+
+// open starts a quiz, or continues the one that the user left to look at a lesson.
+func (p quizMode) open() {
+	h := &p.Hash
+	h.Of = cmp.Or(h.Of, scenarios.Course()[0].ID)
+	if h.Seed == 0 {
+		h.Seed = p.Progress().Quizzes[h.Of].Times + 1
+	} else if h.Seed == p.Quiz.Seed && h.Of == p.Quiz.Of {
+		return
+	}
+	p.Quiz = releasedQuiz(quiz.Start(p.quizEnv(), h.Of, h.Seed))
+}
+
+func (p *Player) quizEnv() quiz.Env {
+	return quiz.Env{Missed: p.Progress().marks.Missed, InRoom: p.InRoom(), Teaching: p.teaching()}
+}
+
+func (p *Player) updateQuiz(msg any) {
+	if p.Hash.Page != "quiz" {
+		return
+	}
+	m := p.Quiz.model()
+	effects := m.Update(p.quizEnv(), msg)
+	p.Quiz, p.Hash.Seed = releasedQuiz(m), m.Seed
+	for _, e := range effects {
+		if answer, ok := e.(quiz.Record); ok {
+			p.recordQuiz(answer)
+		} else {
+			p.carry(e)
+		}
+	}
+}
+
+// quizKey returns the message of a key in a quiz, or nil.
+func (p *Player) quizKey(name string) Msg {
+	if p.Hash.Page != "quiz" {
+		return nil
+	}
+	if m := p.Quiz.model().Key(p.quizEnv(), name); m != nil {
+		return Forward{m}
+	}
+	return nil
+}
+
+// QuizScreen returns the quiz for display.
+func (p *Player) QuizScreen() quiz.Screen {
+	s := quiz.Screen{Model: p.Quiz.model(), Env: p.quizEnv(), Teller: p.Teller(), LessonTitle: p.lessonTitle, Today: p.Today()}
+	s.Link = func(to quiz.Place) string {
+		return p.Link(Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
+	}
+	if plan := quiz.Plan(s.ID); plan != nil {
+		note, _, _ := p.Note(plan.ID)
+		s.Closing = note.Ask
+	}
+	return s
 }
 
 type (
-	// QuizNext goes on to the next question, and after the last one to the result. In a class it first tells
-	// the answer of a question that is open.
+	// QuizNext goes to the next question, or to the result. In a class it first reveals an open question's answer.
 	QuizNext struct{}
-	// QuizAgain asks what was answered wrong in this quiz once more.
+	// QuizAgain asks the questions again that were answered wrong in this quiz.
 	QuizAgain struct{}
-	// QuizAnew begins another quiz of the same lessons, with its questions and answers in another order.
+	// QuizAnew starts another quiz of the same lessons.
 	QuizAnew struct{}
 )
 
-// quiz is the mode of a quiz.
-type quiz struct{ bare }
+func (QuizNext) do(p *Player)  { p.updateQuiz(quiz.Next{}) }
+func (QuizAgain) do(p *Player) { p.updateQuiz(quiz.Retry{}) }
+func (QuizAnew) do(p *Player)  { p.updateQuiz(quiz.Restart{}) }
 
-// open begins a quiz, or goes on with the one that was left to look at a lesson.
-func (q quiz) open() {
-	if q.Hash.Of == "" {
-		q.Hash.Of = scenarios.Course()[0].ID
-	}
-	switch q.Hash.Seed {
-	case 0:
-		q.begin(q.Progress().Quizzes[q.Hash.Of].Times + 1)
-	case q.Quiz.Seed:
-		if q.Quiz.Of == q.Hash.Of {
-			return
-		}
-		fallthrough
-	default:
-		q.begin(q.Hash.Seed)
-	}
-}
+// Order returns the options of a question in the order in which they are shown. Option 0 is the right one.
+func (q Quiz) Order(of Question) []int { return q.model().Order(quiz.Question(of)) }
 
-// begin begins a quiz; its link has the seed, so that it is the same for everybody who has the link.
-func (p *Player) begin(seed int) {
-	p.Hash.Seed = seed
-	p.Quiz = Quiz{Of: p.Hash.Of, Seed: seed, Questions: p.choose(p.Hash.Of, seed)}
-}
+// Right returns the number of right answers.
+func (q Quiz) Right() int { return q.model().Right() }
 
-// Order is how the options of a question are shown: Order()[i] stands in place i, option 0 is the right one.
-func (q Quiz) Order(of Question) []int {
-	seed := q.Seed
-	if q.flip {
-		seed = -seed
-	}
-	return of.Gate.OrderOf(seed)
-}
+// Wrong returns the questions that were answered wrong or skipped.
+func (q Quiz) Wrong() []Question { return releasedQuestions(q.model().Wrong()) }
 
-// questions are those of a lesson, in its order.
-func questions(l *scenarios.Lesson) (all []Question) {
-	for n, it := range l.Items {
-		if it.Gate != nil {
-			all = append(all, Question{l, n, it.Gate})
-		}
-	}
-	return all
-}
+// QuizClass returns the class plan that a quiz belongs to, or nil.
+func QuizClass(of string) *scenarios.Path { return quiz.Plan(of) }
 
-// quizzed are the lessons whose questions a quiz asks.
-func quizzed(of string) []*scenarios.Lesson {
-	if path := QuizClass(of); path != nil {
-		return path.Lessons()
-	}
-	for _, part := range scenarios.Course() {
-		if part.ID == of {
-			return part.Lessons
-		}
-	}
-	return scenarios.InOrder()
-}
+// QuizTitle returns the title of a quiz.
+func (p *Player) QuizTitle(of string) string { return quiz.Title(p.T, of) }
 
-// QuizClass is the class that a quiz is of, or nil.
-func QuizClass(of string) *scenarios.Path {
-	if id, class := strings.CutPrefix(of, ClassQuiz); class {
-		return scenarios.PathNamed(id)
-	}
-	return nil
-}
+// StateOf describes the diagram of a question for a screen reader.
+func (p *Player) StateOf(q Question) []scenarios.View { return quiz.Question(q).State(p.Lang()) }
 
-// QuizTitle is what a quiz is called.
-func (p *Player) QuizTitle(of string) string {
-	if path := QuizClass(of); path != nil {
-		return p.T("quiz.class", "class", p.T("path."+path.ID))
-	}
-	for i, part := range scenarios.Course() {
-		if part.ID == of {
-			return p.T("quiz.title", "n", strconv.Itoa(i+1), "part", p.T("course."+of))
-		}
-	}
-	return p.T("quiz.missed")
-}
-
-// choose takes the questions of a quiz: those that were answered wrong first, then others, which a seed
-// has shuffled.
-func (p *Player) choose(of string, seed int) (chosen []Question) {
-	var others []Question
-	for _, l := range quizzed(of) {
-		for _, q := range questions(l) {
-			if !p.InRoom() && p.Progress().Missed(q) {
-				chosen = append(chosen, q)
-			} else if of != Missed {
-				others = append(others, q)
-			}
-		}
-	}
-	lot := func(q Question) uint32 { return scenarios.Lot(seed, q.Lesson.ID+"/"+q.Gate.ID) }
-	slices.SortStableFunc(others, func(a, b Question) int { return cmp.Compare(lot(a), lot(b)) })
-	chosen = append(chosen, others...)
-	return chosen[:min(len(chosen), MaxQuiz)]
-}
-
-// stateViews are what the state of a question is told by.
-var stateViews = []string{"q", "d", "p", "heap", "rq", "F", "S", "I", "pend"}
-
-// StateOf is what stands in the picture of a question, in the notation of lessons, for those who do not
-// see it, and what each of it is; what is empty is left out.
-func (p *Player) StateOf(q Question) (views []scenarios.View) {
-	h, err := NewLesson(q.Lesson, "", q.Step-1)
-	if err != nil {
-		return nil
-	}
-	if h.Line.IsLoop() {
-		for _, t := range loopview.Build(h.Line.Loop(h.Step, 0), loopview.View{Lang: p.Lang()}).Tables() {
-			views = append(views, scenarios.View{Name: t.Title, Help: t.Brief()})
-		}
-		return views
-	}
-	for _, v := range scenarios.HeldBy(h.Queue(), p.Lang()) {
-		if is := h.Now.View(v.Name, 0, 0); slices.Contains(stateViews, v.Name) && is != "[]" && is != "{}" && is != "" {
-			v.Example = middle(is, maxState)
-			views = append(views, v)
-		}
-	}
-	return views
-}
-
-// maxState bounds what is told of a view, in characters.
-const maxState = 200
-
-// Asked is the question that is shown; false once all were answered.
+// Asked returns the question that is shown. ok is false at the result.
 func (p *Player) Asked() (q Question, ok bool) {
-	if p.Hash.Page != "quiz" || p.Quiz.At >= len(p.Quiz.Questions) {
+	if p.Hash.Page != "quiz" {
 		return Question{}, false
 	}
-	return p.Quiz.Questions[p.Quiz.At], true
+	current, ok := p.Quiz.model().Current()
+	return Question(current), ok
 }
 
-// Answered reports whether the question that is shown was, with the option that was picked.
-func (p *Player) Answered() (picked int, ok bool) {
-	if p.Quiz.At >= len(p.Quiz.Picked) {
-		return 0, false
-	}
-	return p.Quiz.Picked[p.Quiz.At], true
-}
+// Answered returns the option that was picked for the question that is shown, if there is one.
+func (p *Player) Answered() (picked int, ok bool) { return p.Quiz.model().Answered() }
 
 // Presented reports whether the quiz is on a projector or had an answer revealed. It then has no score.
-func (p *Player) Presented() bool { return p.InRoom() || slices.Contains(p.Quiz.Picked, nobody) }
-
-// Right is how many of the quiz were answered rightly.
-func (q Quiz) Right() (n int) {
-	for _, picked := range q.Picked {
-		if picked == 0 {
-			n++
-		}
-	}
-	return n
-}
-
-// Wrong are those that were not.
-func (q Quiz) Wrong() (all []Question) {
-	for i, picked := range q.Picked {
-		if picked != 0 {
-			all = append(all, q.Questions[i])
-		}
-	}
-	return all
-}
-
-// answer takes an option of the question that is shown.
-func (p *Player) answer(option int) {
-	q, ok := p.Asked()
-	if _, had := p.Answered(); !ok || had || option < nobody || option >= len(q.Gate.Options) {
-		return
-	}
-	p.Quiz.Picked = append(p.Quiz.Picked, option)
-	defer p.emit(Focus{ID: QuizNextID}) // the button that was pressed is gone
-	if p.InRoom() || option == nobody {
-		return
-	}
-	changed := p.Progress().mark(q, option == 0)
-	if len(p.Quiz.Picked) == len(p.Quiz.Questions) && !p.Quiz.repeat && !p.Presented() && p.Quiz.Of != Missed {
-		p.Progress().took(p.Quiz.Of, p.Quiz.Right(), len(p.Quiz.Questions))
-		changed = true
-	}
-	if changed {
-		p.keepProgress()
-	}
-}
-
-func (QuizNext) do(p *Player) {
-	if _, ok := p.Answered(); ok {
-		p.Quiz.At++
-		p.emit(Focus{ID: QuizID})
-	} else if p.teaching() {
-		p.answer(nobody)
-	}
-}
-
-func (QuizAgain) do(p *Player) {
-	if wrong := p.Quiz.Wrong(); len(wrong) > 0 && p.Hash.Page == "quiz" {
-		p.Quiz = Quiz{Of: p.Quiz.Of, Seed: p.Quiz.Seed, Questions: wrong, repeat: true, flip: !p.Quiz.flip}
-		p.emit(Focus{ID: QuizID})
-	}
-}
-
-func (QuizAnew) do(p *Player) {
-	if p.Hash.Page == "quiz" {
-		p.begin(p.Quiz.Seed + 1)
-		p.emit(Focus{ID: QuizID})
-	}
-}
-
-// QuizID is the id of the question that is shown, which has the focus when it is another one, and
-// QuizNextID that of the way on, which has it after an answer.
-const (
-	QuizID     = "quiz-question"
-	QuizNextID = "quiz-next"
-)
-
-// quizKey is what a key says in a quiz: 1 to 4 answer, then → and Enter go on.
-func (p *Player) quizKey(k string) Msg {
-	q, ok := p.Asked()
-	if !ok {
-		return nil
-	}
-	_, answered := p.Answered()
-	switch order := p.Quiz.Order(q); {
-	case answered && (k == "ArrowRight" || k == "Enter" || k == "PageDown"), p.teaching() && (k == "ArrowRight" || k == "PageDown"):
-		return QuizNext{}
-	case !answered && len(k) == 1 && k >= "1" && k < strconv.Itoa(len(order)+1):
-		return Answer{order[k[0]-'1']}
-	}
-	return nil
-}
+func (p *Player) Presented() bool { return p.Quiz.model().Presented(p.quizEnv()) }

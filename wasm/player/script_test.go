@@ -270,9 +270,9 @@ func TestEachMessageHasItsEffects(t *testing.T) {
 	}
 }
 
-// unscripted are messages that no line of a script can give: of files, and those of keys, which are
+// unscripted are messages that no line of a script can give: of files, of views, and those of keys, which are
 // given as "key".
-var unscripted = []string{"FileChosen", "FileLost", "FileReading", "pressed", "nothing"}
+var unscripted = []string{"FileChosen", "FileLost", "FileReading", "Forward", "pressed", "nothing"}
 
 // Each message of this package has a word, so that a script can give it.
 func TestEachMessageHasAWord(t *testing.T) {

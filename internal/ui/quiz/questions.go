@@ -1,0 +1,98 @@
+package quiz
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// MaxQuestions limits the questions of one quiz.
+const MaxQuestions = 8
+
+// The id of a quiz is the id of a part of the course, Missed, or ClassPrefix and the id of a class plan.
+const (
+	// Missed is the quiz of all questions whose last answer was wrong.
+	Missed = "missed"
+	// ClassPrefix is needed because parts and class plans share ids.
+	ClassPrefix = "class-"
+)
+
+// Question is the question that a lesson asks before a step. Option 0 is the right answer.
+type Question struct {
+	Lesson *scenarios.Lesson
+	Step   int
+	Gate   *scenarios.Gate
+}
+
+// Text returns the question as markup.
+func (q Question) Text(lang string) string { return q.Lesson.Text(lang, q.Gate.ID) }
+
+// Questions returns the questions of the lessons, in order.
+func Questions(lessons ...*scenarios.Lesson) (all []Question) {
+	for _, l := range lessons {
+		for step, item := range l.Items {
+			if item.Gate != nil {
+				all = append(all, Question{l, step, item.Gate})
+			}
+		}
+	}
+	return all
+}
+
+// Plan returns the class plan that a quiz belongs to, or nil.
+func Plan(id string) *scenarios.Path {
+	if name, ok := strings.CutPrefix(id, ClassPrefix); ok {
+		return scenarios.PathNamed(name)
+	}
+	return nil
+}
+
+// partIndex returns the position in the course of the part with that id, or -1.
+func partIndex(id string) int {
+	return slices.IndexFunc(scenarios.Course(), func(part scenarios.Part) bool { return part.ID == id })
+}
+
+// IsScored reports whether id names a quiz whose best score is stored.
+func IsScored(id string) bool { return Plan(id) != nil || partIndex(id) >= 0 }
+
+// Title returns the title of a quiz.
+func Title(say tell.Say, id string) string {
+	if plan := Plan(id); plan != nil {
+		return say("quiz.class", "class", say("path."+plan.ID))
+	}
+	if i := partIndex(id); i >= 0 {
+		return say("quiz.title", "n", strconv.Itoa(i+1), "part", say("course."+id))
+	}
+	return say("quiz.missed")
+}
+
+// lessonsOf returns the lessons that a quiz takes its questions from.
+func lessonsOf(id string) []*scenarios.Lesson {
+	if plan := Plan(id); plan != nil {
+		return plan.Lessons()
+	}
+	if i := partIndex(id); i >= 0 {
+		return scenarios.Course()[i].Lessons
+	}
+	return scenarios.InOrder()
+}
+
+// choose returns the questions that the user missed, followed by others in the order of the seed.
+func choose(env Env, id string, seed int) []Question {
+	var missed, others []Question
+	for _, q := range Questions(lessonsOf(id)...) {
+		if !env.InRoom && env.Missed(q) {
+			missed = append(missed, q)
+		} else if id != Missed {
+			others = append(others, q)
+		}
+	}
+	rank := func(q Question) uint32 { return scenarios.Lot(seed, q.Lesson.ID+"/"+q.Gate.ID) }
+	slices.SortStableFunc(others, func(a, b Question) int { return cmp.Compare(rank(a), rank(b)) })
+	chosen := append(missed, others...)
+	return chosen[:min(len(chosen), MaxQuestions)]
+}
