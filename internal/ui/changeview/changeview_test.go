@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 // cluster feeds a tracker with writes to spec.replicas.
@@ -45,12 +45,11 @@ func fight(t *testing.T) (*cluster, *Model) {
 func texts(m *Model, lang, wanted string) (found []string) {
 	var walk func(n *dom.Node) string
 	walk = func(n *dom.Node) string {
-		all := n.Text
-		for _, child := range n.Children {
+		all := n.Data()
+		for _, child := range n.Children() {
 			all += walk(child)
 		}
-		i := slices.Index(n.Attrs, "class")
-		if n.Name == wanted || i >= 0 && slices.Contains(strings.Fields(n.Attrs[i+1]), wanted) {
+		if n.Tag() == wanted || slices.Contains(strings.Fields(n.Get("class")), wanted) {
 			found = append(found, all)
 		}
 		return all

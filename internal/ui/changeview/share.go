@@ -5,9 +5,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/markdown"
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/sharepanel"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	viewerlink "github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -7,7 +7,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/ui/start"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -115,19 +114,11 @@ func TestClassPlansFollowThePath(t *testing.T) {
 	}
 }
 
-func textOf(n *dom.Node) string {
-	s := n.Text
-	for _, child := range n.Children {
-		s += textOf(child)
-	}
-	return s
-}
-
 // StartScreen returns the title and the two parts of a caption in "Start here", and whether the step has an action.
 func StartScreen(n int, lang string) (texts []string, acts bool) {
 	card := start.Open(n).View(start.Env{Text: text.For(lang).Text})
-	for _, line := range card.Children[0].Children {
-		texts = append(texts, textOf(line))
+	for _, line := range card.Children()[0].Children() {
+		texts = append(texts, line.TextContent())
 	}
-	return texts, strings.Contains(string(card.Children[1].AppendJSON(nil)), start.ActionAttr)
+	return texts, strings.Contains(string(card.Children()[1].AppendJSON(nil)), start.ActionAttr)
 }

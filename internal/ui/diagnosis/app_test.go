@@ -11,7 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -88,24 +88,17 @@ func (b *browser) drop(name string, data []byte) {
 
 func flatten(n *dom.Node) []*dom.Node {
 	all := []*dom.Node{n}
-	for _, child := range n.Children {
+	for _, child := range n.Children() {
 		all = append(all, flatten(child)...)
 	}
 	return all
 }
 
-func attr(n *dom.Node, name string) string {
-	for pair := range slices.Chunk(n.Attrs, 2) {
-		if pair[0] == name {
-			return pair[1]
-		}
-	}
-	return ""
-}
+func attr(n *dom.Node, name string) string { return n.Get(name) }
 
 func words(n *dom.Node) (all string) {
 	for _, n := range flatten(n) {
-		all += n.Text + attr(n, "data-shows")
+		all += n.Data() + attr(n, "data-shows")
 	}
 	return all
 }
@@ -218,7 +211,7 @@ func TestLinksMatchThePlayers(t *testing.T) {
 	b := open(t, "#p=changes&rec=sample&lang=en&theme=hc&code=0&present=1")
 	var pages []string
 	for _, n := range flatten(b.app.View()) {
-		if href := attr(n, "href"); n.Name == "a" {
+		if href := attr(n, "href"); n.Tag() == "a" {
 			h, problems := player.Parse(href)
 			if pages = append(pages, h.Page); problems != nil || h.Lang != "en" || h.Theme != "hc" || h.Code != "0" || !h.Present {
 				t.Errorf("%s loses a setting, or has the problems %v", href, problems)

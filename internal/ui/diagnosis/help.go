@@ -3,7 +3,7 @@ package diagnosis
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 // keyGroup lists some keys. A row is a message and its keys.

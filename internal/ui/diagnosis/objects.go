@@ -8,8 +8,8 @@ import (
 	"github.com/informerscope/informerscope/internal/input/dump"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/live/changes"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/objectview"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 

@@ -12,11 +12,7 @@ func TestDroppedObjectsAreExplained(t *testing.T) {
 	)
 	b := open(t, "#p=controller")
 	shows := func(want string) bool {
-		var page strings.Builder
-		for _, n := range flatten(b.app.View()) {
-			page.WriteString(n.Text)
-		}
-		return strings.Contains(page.String(), want)
+		return strings.Contains(b.app.View().TextContent(), want)
 	}
 	expect := func(want string) {
 		t.Helper()
@@ -27,8 +23,8 @@ func TestDroppedObjectsAreExplained(t *testing.T) {
 	follow := func(label string) {
 		t.Helper()
 		for _, n := range flatten(b.app.View()) {
-			if n.Name == "a" && n.Text == label {
-				b.visit(n.Attr("href"))
+			if n.Tag() == "a" && n.TextContent() == label {
+				b.visit(n.Get("href"))
 				return
 			}
 		}

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/frame"
 	"github.com/informerscope/informerscope/internal/ui/lessontitle"
 	"github.com/informerscope/informerscope/internal/ui/sharepanel"
 	"github.com/informerscope/informerscope/internal/ui/viewer"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -48,7 +48,7 @@ func (a *App) View() *dom.Node {
 		notice.Add("p.notice bad", a.t("translations.failed", "why", a.page.Untranslated))
 	}
 	main := root.Add("main.viewer", "").Set("tabindex", "-1")
-	main.Children = append(main.Children, screen)
+	main.Append(screen)
 	a.helpDialog(root)
 	sharepanel.Dialog{State: &a.share, Lang: a.lang(), CanReport: !a.page.Report, Snippets: a.snippets}.Show(root, a.subject())
 	return root

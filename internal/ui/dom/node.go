@@ -118,8 +118,26 @@ func (e *Node) IsSVG() bool { return e.isSVG }
 // Data returns the text of a text node.
 func (e *Node) Data() string { return e.text }
 
+// TextContent returns the text of the node and its descendants. It renders the parts.
+func (e *Node) TextContent() string {
+	if e.part != nil {
+		return e.part.Render().TextContent()
+	}
+	text := e.text
+	for _, child := range e.children {
+		text += child.TextContent()
+	}
+	return text
+}
+
 // Lookup returns the value of an attribute, and whether the element has it.
 func (e *Node) Lookup(name string) (value string, ok bool) { return e.attrs.get(name) }
+
+// Get returns the value of an attribute, or "".
+func (e *Node) Get(name string) string {
+	value, _ := e.attrs.get(name)
+	return value
+}
 
 // Has reports whether the element has an attribute.
 func (e *Node) Has(name string) bool { return e.attrs.has(name) }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -152,6 +152,6 @@ func showLine(root *dom.Node, l blocking.Line, env Env) {
 		line.Add("a", text.Visible(l.Object.String())).Set("href", env.Href(blocking.Qualified(l.Object)))
 		line.Add("", text.Visible(after))
 	default:
-		line.Text = text.Visible(l.Text)
+		line.Text(text.Visible(l.Text))
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/still"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -129,7 +129,7 @@ func (d Dialog) Show(in *dom.Node, s *Subject) {
 	d.files(inner.Add("div", ""), s)
 	inner.Add("p.quiet private", d.t("viewer.share.private"))
 	if said := inner.Add("p.said", "").Set("role", "status"); d.said != nil {
-		said.Text = d.t(d.said[0], d.said[1:]...)
+		said.Text(d.t(d.said[0], d.said[1:]...))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -158,7 +158,7 @@ func (d *Doc) step(list *dom.Node, s *Step) {
 	addSpans(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), s.Caption)
 	figure := item.Add("figure", "")
 	if s.Card != nil {
-		figure.Children = append(figure.Children, s.Card)
+		figure.Append(s.Card)
 	} else {
 		if s.Tall.Shapes != nil {
 			s.Tall.add(figure, "tall", "t"+number)

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -44,7 +44,8 @@ func recordCard(n int, env Env) *dom.Node {
 	record := func(m *Model) int {
 		v := view{m, env}
 		toggles := v.controls()
-		toggles.Children = slices.DeleteFunc(toggles.Children, func(c *dom.Node) bool { return c.Attr("class") != "start-toggle" })
+		isOther := func(c *dom.Node) bool { return c.Get("class") != "start-toggle" }
+		toggles.Body(slices.DeleteFunc(slices.Clone(toggles.Children()), isOther)...)
 		picture := node("div", "", "", v.picture(), toggles).Flag("data-busy", m.Busy())
 		markup := picture.HTML()
 		if !slices.Contains(markups, markup) {
@@ -55,14 +56,14 @@ func recordCard(n int, env Env) *dom.Node {
 	states := []state{{picture: record(Open(n))}}
 	for i := 0; i < min(len(states), maxStates); i++ {
 		for _, button := range enabledButtons(pictures[states[i].picture]) {
-			m, actions := Open(n), append(slices.Clone(states[i].actions), button.Attr(ActionAttr))
+			m, actions := Open(n), append(slices.Clone(states[i].actions), button.Get(ActionAttr))
 			var then []string
 			for _, action := range actions[:len(actions)-1] {
 				for m.Do(action); m.Busy(); {
 					m.Tick()
 				}
 			}
-			for m.Do(button.Attr(ActionAttr)); m.Busy(); m.Tick() {
+			for m.Do(button.Get(ActionAttr)); m.Busy(); m.Tick() {
 				then = append(then, strconv.Itoa(record(m)))
 			}
 			idle := record(m)
@@ -75,20 +76,20 @@ func recordCard(n int, env Env) *dom.Node {
 	card := node("div", "start about-"+steps[n].subject, "", pictures[0]).Set("data-pace", strconv.Itoa(int(Pace.Milliseconds())))
 	for _, picture := range pictures {
 		for _, button := range enabledButtons(picture) {
-			if button.Attr("data-then") == "" {
+			if button.Get("data-then") == "" {
 				button.Set("aria-disabled", "true")
 			}
 		}
-		card.Children = append(card.Children, node("template", "", "", picture))
+		card.Append(node("template", "", "", picture))
 	}
 	return card
 }
 
 func enabledButtons(in *dom.Node) (buttons []*dom.Node) {
-	if in.Attr(ActionAttr) != "" && in.Attr("aria-disabled") == "" {
+	if in.Get(ActionAttr) != "" && in.Get("aria-disabled") == "" {
 		return []*dom.Node{in}
 	}
-	for _, child := range in.Children {
+	for _, child := range in.Children() {
 		buttons = append(buttons, enabledButtons(child)...)
 	}
 	return buttons

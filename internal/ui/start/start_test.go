@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -15,7 +15,7 @@ func nodes(m *Model, lang string) (all []*dom.Node) {
 	var walk func(*dom.Node)
 	walk = func(n *dom.Node) {
 		all = append(all, n)
-		for _, kid := range n.Children {
+		for _, kid := range n.Children() {
 			walk(kid)
 		}
 	}
@@ -28,10 +28,10 @@ func picture(m *Model) string {
 	var words []string
 	inside := false
 	for _, n := range nodes(m, "en") {
-		class := n.Attr("class")
+		class := n.Get("class")
 		inside = (inside || strings.HasPrefix(class, "start-picture")) && class != "start-controls"
-		if inside && n.Text != "" {
-			words = append(words, n.Text)
+		if inside && n.Data() != "" {
+			words = append(words, n.Data())
 		}
 	}
 	return strings.Join(words, "|")
@@ -108,11 +108,11 @@ func TestAnyClicksEndWithTheWantedPodsAndAtMostEightControls(t *testing.T) {
 	for seed := range uint64(8 * len(steps)) {
 		r, m := rand.New(rand.NewPCG(seed, 0)), Open(int(seed)%len(steps))
 		for range 25 {
-			controls := slices.DeleteFunc(nodes(m, "en"), func(n *dom.Node) bool { return n.Name != "button" && n.Name != "a" })
+			controls := slices.DeleteFunc(nodes(m, "en"), func(n *dom.Node) bool { return n.Tag() != "button" && n.Tag() != "a" })
 			if len(controls) > 8 {
 				t.Fatalf("seed %d: %s has %d controls: %s", seed, m.id, len(controls), picture(m))
 			}
-			m.Do(controls[r.IntN(len(controls))].Attr(ActionAttr))
+			m.Do(controls[r.IntN(len(controls))].Get(ActionAttr))
 			for range r.IntN(3) {
 				if m.Busy() {
 					m.Tick()
@@ -123,6 +123,21 @@ func TestAnyClicksEndWithTheWantedPodsAndAtMostEightControls(t *testing.T) {
 		unhindered := m.acted && m.engine().Running() && !m.held[podWatch] && !m.held[worker]
 		if unhindered && len(m.pods()) != m.wants() {
 			t.Errorf("seed %d: %s does not converge:\n%s", seed, m.id, seen)
+		}
+	}
+}
+
+func TestEachButtonSendsItsAction(t *testing.T) {
+	message := func(action string) dom.Msg { return action }
+	for n := range steps {
+		buttons := enabledButtons(Open(n).View(Env{Text: text.For("en").Text, Message: message}))
+		if len(buttons) == 0 {
+			t.Errorf("%s has no button", steps[n].id)
+		}
+		for _, button := range buttons {
+			if got := button.Handler("click")(dom.Event{}); got != button.Get(ActionAttr) {
+				t.Errorf("%s: the button %s sends %v", steps[n].id, button.Get(ActionAttr), got)
+			}
 		}
 	}
 }
@@ -151,8 +166,11 @@ func TestNoTermIsUsedBeforeItIsIntroduced(t *testing.T) {
 		for n := range steps {
 			said := ""
 			for _, node := range nodes(Open(n), lang) {
-				if node.Attr("class") != "start-lesson" {
-					said += " " + strings.ToLower(node.Text)
+				if node.Get("class") == "start-lesson" {
+					continue
+				}
+				for _, child := range node.Children() {
+					said += " " + strings.ToLower(child.Data())
 				}
 			}
 			caption := strings.ToLower(text.In(lang, "start."+steps[n].id))

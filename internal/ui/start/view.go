@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -20,23 +20,28 @@ type Env struct {
 	Text func(key string, args ...string) string
 	// Onward is the link at the end of the last lesson.
 	Onward string
+	// Message returns what a click on the button of an action sends. If it is nil, the buttons have no handlers.
+	Message func(action string) dom.Msg
 }
 
 // node returns an element. web/start.css has the styles.
 func node(tag, class, content string, children ...*dom.Node) *dom.Node {
-	n := &dom.Node{Name: tag, Text: content, Children: children}
-	if class != "" {
-		n.Set("class", class)
+	n := dom.Elem(tag).Class(class)
+	if content != "" {
+		n.Text(content)
 	}
-	return n
+	return n.Append(children...)
 }
 
 // button returns a button. One that has the attribute "disabled" would lose the focus.
-func button(action, class, label string, enabled bool) *dom.Node {
+func (v view) button(action, class, label string, enabled bool) *dom.Node {
 	n := node("button", class, label).Set("type", "button").Set("data-act", "start-"+strings.ReplaceAll(action, " ", "-"))
 	n.Set(ActionAttr, action)
 	if !enabled {
 		n.Set("aria-disabled", "true")
+	}
+	if v.Message != nil {
+		n.OnClick(dom.Send(v.Message(action)))
 	}
 	return n
 }
@@ -61,7 +66,7 @@ func (v view) caption() *dom.Node {
 		if span.Bold {
 			tag = "b"
 		}
-		headline.Children = append(headline.Children, node(tag, "", span.Text))
+		headline.Append(node(tag, "", span.Text))
 	}
 	lesson := v.Text("start.lesson", "n", strconv.Itoa(v.lesson), "of", strconv.Itoa(len(Lessons())), "title", v.Text("start.lesson."+strconv.Itoa(v.lesson)))
 	return node("div", "start-caption", "", node("p", "start-lesson", lesson), headline, node("p", "", v.Text("start."+v.id+".more"))).Set("aria-live", "polite")
@@ -77,7 +82,7 @@ func (v view) picture() *dom.Node {
 	}
 	picture := node("div", layout, "", v.cluster())
 	for _, part := range v.parts {
-		picture.Children = append(picture.Children, v.part(part))
+		picture.Append(v.part(part))
 	}
 	return picture
 }
@@ -110,9 +115,9 @@ func (v view) box(part, title string, body ...*dom.Node) *dom.Node {
 func (v view) cluster() *dom.Node {
 	wants := node("div", "start-wants", "", node("b", "", "web"), node("span", "", v.count("start.wants", v.wants())))
 	if slices.Contains(v.actions, More) {
-		wants.Children = append(wants.Children,
-			button(Fewer, "", "−", v.offers(Fewer)).Set("aria-label", v.Text("start.fewer")),
-			button(More, "", "+", v.offers(More)).Set("aria-label", v.Text("start.more")))
+		wants.Append(
+			v.button(Fewer, "", "−", v.offers(Fewer)).Set("aria-label", v.Text("start.fewer")),
+			v.button(More, "", "+", v.offers(More)).Set("aria-label", v.Text("start.more")))
 	}
 	pods := node("div", "start-pods", "")
 	for i, name := range v.slots {
@@ -124,12 +129,12 @@ func (v view) cluster() *dom.Node {
 		}
 		pod := node("span", class, label)
 		if slices.Contains(v.actions, Delete) {
-			pod = button(Delete+" "+strconv.Itoa(i), class, label, name != "")
+			pod = v.button(Delete+" "+strconv.Itoa(i), class, label, name != "")
 			if name != "" {
 				pod.Set("aria-label", v.count("start.delete", i+1))
 			}
 		}
-		pods.Children = append(pods.Children, pod)
+		pods.Append(pod)
 	}
 	return v.box(cluster, "start.part.cluster", wants, pods)
 }
@@ -200,19 +205,19 @@ func (v view) arrowLabel(part string) string {
 }
 
 func (v view) controls() *dom.Node {
-	next := button(Next, "start-next", v.Text("start.next"), true)
+	next := v.button(Next, "start-next", v.Text("start.next"), true)
 	if v.N == len(steps)-1 {
 		next = node("a", "start-next", v.Text("start.onward")).Set("href", v.Onward).Set("data-act", "start-onward")
 	}
 	position := v.Text("start.position", "n", strconv.Itoa(v.N+1), "of", strconv.Itoa(len(steps)))
-	row := node("div", "start-controls", "", button(Back, "", "‹", v.N > 0).Set("aria-label", v.Text("page.back")), next, node("span", "", position))
+	row := node("div", "start-controls", "", v.button(Back, "", "‹", v.N > 0).Set("aria-label", v.Text("page.back")), next, node("span", "", position))
 	toggle := func(action string, on bool, turnOff, turnOn string) {
 		label := turnOn
 		if on {
 			label = turnOff
 		}
 		if v.offers(action) {
-			row.Children = append(row.Children, button(action, "start-toggle", v.Text(label), true))
+			row.Append(v.button(action, "start-toggle", v.Text(label), true))
 		}
 	}
 	toggle(Power, v.engine().Running(), "start.stop", "start.start")

@@ -12,14 +12,14 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
 // nodes returns the elements with a name, or with a class if name starts with a dot.
 func (u *user) nodes(name string) []*dom.Node {
 	return slices.DeleteFunc(flatten(u.view()), func(n *dom.Node) bool {
-		return n.Name != name && !slices.Contains(strings.Fields(attr(n, "class")), strings.TrimPrefix(name, "."))
+		return n.Tag() != name && !slices.Contains(strings.Fields(attr(n, "class")), strings.TrimPrefix(name, "."))
 	})
 }
 

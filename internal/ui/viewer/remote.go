@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"path"
 
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/text"
 )

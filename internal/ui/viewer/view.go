@@ -7,8 +7,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/frame"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -139,7 +139,7 @@ func (v *view) main(in *frame.Frame) (announcement string) {
 		}
 	}
 	if f != nil {
-		announcement = explain.Join(in.Headline.Children[0].Text, v.occurrences(in.Steps, f))
+		announcement = explain.Join(in.Headline.Children()[0].TextContent(), v.occurrences(in.Steps, f))
 		in.CopyForIssue(v.markdown(f), v.Copied)
 	}
 	middle := panes.Add("section.v-middle", "").Set("data-keys", "").Set("tabindex", "0").Set("aria-label", v.t("middle"))

@@ -1,7 +1,7 @@
 package viewer
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 

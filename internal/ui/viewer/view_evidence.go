@@ -5,9 +5,9 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/frame"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -31,7 +31,7 @@ func (v *view) occurrences(in *dom.Node, f *analysis.Finding) string {
 	v.tool(in, "‹", "occurrence.previous", "next-occurrence", -1, i > 0)
 	label := in.Add("span.v-small", v.t(key, "i", draw.Number(i+1), "total", draw.Number(total)))
 	v.tool(in, "›", "occurrence.next", "next-occurrence", 1, i < total-1)
-	return label.Text
+	return label.TextContent()
 }
 
 // evidence fills the two panes of the Evidence tab.

@@ -6,8 +6,8 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 )
 
 // fieldMenu lists the fields that a reconcile changed, or else those of a failed test's last write.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/frame"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -55,7 +55,7 @@ func (v *view) timeline(in *dom.Node, chart *timeline.Chart) {
 		about := full + " · " + v.count("reconciles", len(v.a.Keys[key].Reconciles))
 		label := button(row, "v-key", draw.Ellipsis(full, room, 15, selected, false), "key", int(key)).Flag("aria-current", selected)
 		if v.query != "" {
-			about += " · " + label.Add("small", name(v.a.Controllers[v.a.Keys[key].Controller].Name)).Text
+			about += " · " + label.Add("small", name(v.a.Controllers[v.a.Keys[key].Controller].Name)).TextContent()
 		}
 		label.Set("title", about).Set("aria-label", about)
 		chart.Row(row, key, selected).Set("data-act", "row").Set("data-value", strconv.Itoa(int(key))).Set("data-drag", "pan").Set("data-hover", "")

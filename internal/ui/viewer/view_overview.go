@@ -2,8 +2,8 @@ package viewer
 
 import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 )
 
 // summary is the overview of a process in one language. It takes a pass over the recording.

@@ -11,9 +11,9 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/findingview"
 	"github.com/informerscope/informerscope/internal/ui/frame"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -155,7 +155,7 @@ func (v *view) storyFacts(in *dom.Node, s *story.Story) {
 	var value *dom.Node
 	for i, f := range s.Facts {
 		if i > 0 && f.Topic == "state" {
-			value.Text = explain.Join(value.Text, f.Text)
+			value.Text(explain.Join(value.TextContent(), f.Text))
 		} else if f.Topic == "state" || !strings.HasSuffix(s.Headline, f.Text) {
 			in.Add("dt", f.Label)
 			value = in.Add("dd", f.Text)

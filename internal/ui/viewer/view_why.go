@@ -6,7 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -30,9 +30,9 @@ func (v *view) answer() explain.Answer {
 // why fills the right column, and returns its gist for screen readers.
 func (v *view) why(in *dom.Node) (announcement string) {
 	answer, bar := v.answer(), in.Add("div.v-bar", "")
-	announcement = bar.Add("h2.v-grow", answer.Title).Set("id", "v-why-title").Text
+	announcement = bar.Add("h2.v-grow", answer.Title).Set("id", "v-why-title").TextContent()
 	v.reconcileButtons(bar)
-	announcement += " " + in.Add("p.v-small", name(v.a.KeyName(v.key))).Text
+	announcement += " " + in.Add("p.v-small", name(v.a.KeyName(v.key))).TextContent()
 	for _, step := range v.causeSteps(in, &answer) {
 		announcement += ". " + step.Title
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -69,25 +69,18 @@ func (u *user) view() *dom.Node {
 
 func flatten(n *dom.Node) []*dom.Node {
 	all := []*dom.Node{n}
-	for _, child := range n.Children {
+	for _, child := range n.Children() {
 		all = append(all, flatten(child)...)
 	}
 	return all
 }
 
-func attr(n *dom.Node, name string) string {
-	for pair := range slices.Chunk(n.Attrs, 2) {
-		if pair[0] == name {
-			return pair[1]
-		}
-	}
-	return ""
-}
+func attr(n *dom.Node, name string) string { return n.Get(name) }
 
 func words(n *dom.Node) string {
 	var b strings.Builder
 	for _, n := range flatten(n) {
-		b.WriteString(n.Text + " " + attr(n, "aria-label") + " ")
+		b.WriteString(n.Data() + " " + attr(n, "aria-label") + " ")
 	}
 	return strings.Join(strings.Fields(b.String()), " ")
 }
@@ -105,7 +98,7 @@ func (u *user) sees(texts ...string) {
 func (u *user) click(label string) Effect {
 	u.Helper()
 	for _, n := range flatten(u.view()) {
-		if n.Name == "button" && attr(n, "aria-disabled") != "true" && strings.Contains(words(n), label) {
+		if n.Tag() == "button" && attr(n, "aria-disabled") != "true" && strings.Contains(words(n), label) {
 			return u.send(attr(n, "data-act"), attr(n, "data-value"))
 		}
 	}

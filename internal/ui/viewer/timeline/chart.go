@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 )
 
 // Chart maps a time range to pixels.

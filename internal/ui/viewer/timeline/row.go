@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/ui/viewer/dom"
+	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
