@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/quiz"
 )
 
@@ -16,6 +17,13 @@ func (p *Player) forwardFeature(m any) bool {
 		p.updateQuiz(m)
 	case quiz.Print:
 		Print{}.do(p)
+	case interleavings.Open:
+		OpenOrders{}.do(p)
+	case interleavings.Play:
+		PlayWay{}.do(p)
+	case interleavings.Close, interleavings.Closed, interleavings.PickState, interleavings.PickFault, interleavings.PickOriginal,
+		interleavings.TakeStep, interleavings.UntakeStep:
+		p.updateOrders(m)
 	default:
 		return false
 	}

@@ -1,6 +1,9 @@
 package player
 
-import starthere "github.com/informerscope/informerscope/internal/ui/start"
+import (
+	"github.com/informerscope/informerscope/internal/ui/interleavings"
+	starthere "github.com/informerscope/informerscope/internal/ui/start"
+)
 
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What
 // it does to the player stands beside it, in the file of what it is about.
@@ -105,8 +108,8 @@ func (m Rang) do(p *Player) {
 		}
 	case "pack":
 		p.pack()
-	case "orders":
-		p.exploreOn()
+	case interleavings.Timer:
+		p.updateOrders(interleavings.Continue{})
 	case "class":
 		p.attend()
 	case starthere.Page:
