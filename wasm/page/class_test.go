@@ -84,7 +84,7 @@ func TestAPageInAClassStandsAsWritten(t *testing.T) {
 		}
 		fmt.Fprintln(&out, strings.Join(o.lines, "\n"))
 		for _, line := range controlsOf(shown()) {
-			if strings.Contains(line, "class-") || p.Ask.Open && strings.Contains(line, "Answer") {
+			if strings.Contains(line, "class-") || p.Ask.Open && strings.Contains(line, "answer=") {
 				fmt.Fprintln(&out, line)
 			}
 		}

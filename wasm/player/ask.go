@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/internal/ui/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -28,7 +29,7 @@ func (m Answer) do(p *Player) {
 		return
 	}
 	if p.Voting() {
-		p.vote(m.Option)
+		p.updateClass(class.Answer(m))
 		return
 	}
 	g := p.Gate()

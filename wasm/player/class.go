@@ -1,15 +1,11 @@
 package player
 
 import (
-	"encoding/json"
-	"strings"
-	"time"
+	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
-// A class: one page presents, others follow it, vote on its questions and say when they are lost. All that goes
-// between them are a link and numbers (server/room); who is in no class has nothing of this.
-
-// Class is what this page knows of the class that it is in.
+// Class is this page's part in a class.
 type Class struct {
 	Code    string
 	Leads   bool   // it presents
@@ -21,41 +17,129 @@ type Class struct {
 	LostAt  int  // the step's number
 	Large   bool // the code is shown to the room
 
-	secret string
-	seat   string // identifies this tab to the server across reloads
-	run    int
-	tries  int    // since it was here last
-	been   bool   // here, once
-	frame  string // that came last
-	at     string // the moment as this page has it: the presenter's that was sent, the place that a follower followed to
-	unseen bool   // the presenter is on a screen that cannot be shared
-	asks   int    // options that were sent with it
-	said   string // what a screen reader was told, and when
-	saidAt time.Time
+	run   int // identifies the current connection
+	model class.Model
 }
+
+// ClassView is the state of the class that the server sends.
+type ClassView class.Room
 
 // States of a class.
 const (
-	ClassJoining = "joining"
-	ClassHere    = "here"
-	ClassAway    = "away" // the connection is gone, and is tried again
-	ClassOver    = "over"
+	ClassJoining = class.Joining
+	ClassHere    = class.Here
+	ClassAway    = class.Away
+	ClassOver    = class.Over
 )
 
-// ClassView is what the server tells: all there is to know.
-type ClassView struct {
-	V         int    `json:"v"`
-	At        int    `json:"at"`
-	Link      string `json:"link"`
-	Led       bool   `json:"led"`
-	Question  int    `json:"question"`
-	Options   int    `json:"options"`
-	Revealed  bool   `json:"revealed"`
-	Votes     []int  `json:"votes"`
-	Followers int    `json:"followers"`
-	Lost      int    `json:"lost"`
-	Before    int    `json:"before"`
+// CodeID is the id of the dialog with the code.
+const CodeID = class.CodeID
+
+// load returns the model with the values of the released fields, and publish copies them back.
+func (c *Class) load() *class.Model {
+	c.model.Status = class.Status{Code: c.Code, Leads: c.Leads, State: c.State, Why: c.Why, Follows: c.Follows,
+		Room: class.Room(c.View), Vote: c.Vote, LostAt: c.LostAt, Large: c.Large}
+	return &c.model
 }
+
+func (c *Class) publish() {
+	m := &c.model
+	*c = Class{m.Code, m.Leads, m.State, m.Why, m.Follows, ClassView(m.Room), m.Vote, m.LostAt, m.Large, c.run, *m}
+}
+
+// enterClass joins the class that the link named. An embedded page is in no class.
+func (p *Player) enterClass() {
+	if m, effects := class.Join(p.kept); m != nil && !p.Hash.Embed {
+		p.Class = &Class{model: *m}
+		p.carryClass(effects)
+	}
+}
+
+func (p *Player) classEnv() class.Env {
+	env := class.Env{Now: p.now, Say: p.T, Asking: p.Ask.Open}
+	if g := p.Gate(); g != nil {
+		env.Options = len(g.Options)
+	}
+	return env
+}
+
+func (p *Player) updateClass(msg any) {
+	if p.Class == nil {
+		p.quiet = true
+		return
+	}
+	p.carryClass(p.Class.load().Update(p.classEnv(), msg))
+}
+
+// fromClass is updateClass for a message of a connection. It drops those of earlier connections.
+func (p *Player) fromClass(run int, msg any) {
+	if p.Class == nil || run != p.Class.run {
+		p.quiet = true
+		return
+	}
+	p.updateClass(msg)
+}
+
+func (p *Player) carryClass(effects []effect.Effect) {
+	c := p.Class
+	c.publish()
+	for _, e := range effects {
+		switch e := e.(type) {
+		case class.Connect:
+			p.runs++
+			c.run = p.runs
+			p.emit(Attend{c.run, class.URL})
+		case class.Disconnect:
+			p.emit(Cancel{Run: c.run})
+		case class.Probe:
+			p.emit(Get{Run: c.run, What: "class", URL: class.URL})
+		case class.Send:
+			p.emit(Send(e))
+		case class.Resume:
+			p.resume(e.Link)
+		case class.Follow:
+			p.followClass(e)
+		case class.CloseQuestion:
+			p.Ask.Open = false
+		case class.Left:
+			p.Class = nil
+		default:
+			p.carry(e)
+		}
+	}
+}
+
+// attend connects to the class again.
+func (p *Player) attend() { p.updateClass(class.Reconnect{}) }
+
+// classless takes the response to [class.Probe].
+func (p *Player) classless(m Got) { p.fromClass(m.Run, class.Probed{Status: m.Code}) }
+
+// ClassScreen returns the class for display. Its model is nil outside a class.
+func (p *Player) ClassScreen() class.Screen {
+	if p.Class == nil {
+		return class.Screen{}
+	}
+	return class.Screen{Model: p.Class.load(), Env: p.classEnv(), Site: p.env.Base,
+		Unshared: p.Unshared(), HandsOn: p.handsOn(), Projected: p.Hash.Present}
+}
+
+func inClass(p *Player) bool  { return p.Class != nil && p.Class.State != ClassOver }
+func follower(p *Player) bool { return inClass(p) && !p.Class.Leads }
+func astray(p *Player) bool   { return follower(p) && !p.Class.Follows }
+
+type (
+	// Attend connects to a class. The shell answers with ClassOpened, ClassFrame and ClassClosed.
+	Attend struct {
+		Run int
+		URL string
+	}
+	// Send sends a message to the class.
+	Send struct{ Text string }
+)
+
+func (e Attend) String() string { return "attend " + e.URL }
+func (e Send) String() string   { return "send " + e.Text }
 
 type (
 	// ClassOpened, ClassFrame and ClassClosed are what comes of Attend.
@@ -85,203 +169,51 @@ type (
 	LeaveClass struct{}
 )
 
-type (
-	// Attend opens the conversation with a class; it answers with ClassOpened, ClassFrame and ClassClosed.
-	Attend struct {
-		Run int
-		URL string
-	}
-	// Send says something in it.
-	Send struct{ Text string }
-)
+func (m ClassOpened) do(p *Player) { p.fromClass(m.Run, class.Connected{}) }
+func (m ClassFrame) do(p *Player)  { p.fromClass(m.Run, class.Frame{Data: m.Frame}) }
+func (m ClassClosed) do(p *Player) { p.fromClass(m.Run, class.Disconnected{Reason: m.Reason}) }
+func (Around) do(p *Player)        { p.updateClass(class.Around{}) }
+func (Return) do(p *Player)        { p.updateClass(class.Return{}) }
+func (Lost) do(p *Player)          { p.updateClass(class.Lost{}) }
+func (Reveal) do(p *Player)        { p.updateClass(class.Reveal{}) }
+func (ClassCode) do(p *Player)     { p.updateClass(class.ToggleCode{}) }
+func (CodeClosed) do(p *Player)    { p.updateClass(class.CodeClosed{}) }
+func (Rejoin) do(p *Player)        { p.updateClass(class.Rejoin{}) }
+func (LeaveClass) do(p *Player)    { p.updateClass(class.Leave{}) }
 
-func (e Attend) String() string { return "attend " + e.URL }
-func (e Send) String() string   { return "send " + e.Text }
+// Voting reports whether an option that is picked is a vote.
+func (p *Player) Voting() bool { return p.Class != nil && p.Class.load().Voting(p.classEnv()) }
 
-const (
-	classURL  = "informerscope/v1/class"
-	classCode = "informerscope.class" // as boot.js keeps it
-	classLead = "informerscope.lead"
-	classSeat = "informerscope.seat"
-	classPace = 30 * time.Second // between two tries, at most
-	hearEvery = 10 * time.Second // counts are told to a screen reader
-)
-
-// CodeID is the id of the dialog with the code.
-const CodeID = "class-code"
-
-// enterClass joins the class that the link named; a frame is in none.
-func (p *Player) enterClass() {
-	code := p.kept(classCode)
-	if code == "" || p.Hash.Embed {
-		return
-	}
-	p.Class = &Class{Code: strings.ToUpper(code), secret: p.kept(classLead), seat: p.kept(classSeat), Follows: true, Vote: -1, State: ClassJoining}
-	p.Class.Leads = p.Class.secret != ""
-	p.attend()
-}
-
-func (p *Player) attend() {
-	p.untimer("class")
-	p.runs++
-	p.Class.run = p.runs
-	p.emit(Attend{p.runs, classURL})
-}
-
-// classSays sends a message, if there is somebody to hear it.
-func (p *Player) classSays(m map[string]any) {
-	if p.Class.State != ClassHere && m["code"] == nil {
-		return
-	}
-	m["v"] = 1
-	text, err := json.Marshal(m)
-	if err != nil {
-		panic("player: cannot encode a class message as JSON: " + err.Error()) // strings and numbers
-	}
-	p.emit(Send{string(text)})
-}
-
-func (m ClassOpened) do(p *Player) {
-	p.quiet = true
-	switch c := p.Class; {
-	case c == nil || m.Run != c.run:
-	case c.Leads:
-		p.classSays(map[string]any{"type": "lead", "code": c.Code, "lead": c.secret})
-	default:
-		p.classSays(map[string]any{"type": "join", "code": c.Code, "seat": c.seat})
-	}
-}
-
-func (m ClassFrame) do(p *Player) {
-	c := p.Class
-	var v ClassView
-	if c == nil || m.Run != c.run || c.State == ClassHere && string(m.Frame) == c.frame || json.Unmarshal(m.Frame, &v) != nil || v.V != 1 {
-		p.quiet = true
-		return
-	}
-	v.Link, c.unseen = strings.CutSuffix(v.Link, unseenMark)
-	was, back, first := c.View, c.State != ClassHere, !c.been
-	voted := c.Vote
-	c.frame, c.View, c.State, c.Why, c.tries, c.been = string(m.Frame), v, ClassHere, "", 0, true
-	if v.Question != was.Question {
-		c.Vote = -1
-	}
-	if back {
-		c.at, c.asks = "", 0
-		p.restoreSeat(m.Frame, first)
-	}
-	switch {
-	case c.Leads && first:
-		p.resume()
-	case c.Leads:
-	case back:
-		p.repeat()
-		fallthrough
-	default:
-		p.followClass(was, voted, back)
-	}
-	c.hear(p)
-}
-
-// restoreSeat reads this tab's seat from the first frame of a connection. After a reload, the
-// server knows the responses. After a server restart, the seat is new and old responses are void.
-func (p *Player) restoreSeat(frame []byte, reloaded bool) {
-	var v struct {
-		Seat struct {
-			ID           string
-			Vote, LostAt int
-		}
-	}
-	c := p.Class
-	if json.Unmarshal(frame, &v) != nil || v.Seat.ID == "" {
-		return
-	}
-	if reloaded || v.Seat.ID != c.seat {
-		c.seat, c.Vote, c.LostAt = v.Seat.ID, v.Seat.Vote, v.Seat.LostAt
-		p.emit(Keep{Name: classSeat, Text: c.seat, Tab: true})
-	}
-}
-
-func (m ClassClosed) do(p *Player) {
-	c := p.Class
-	if c == nil || m.Run != c.run {
-		p.quiet = true
-		return
-	}
-	c.Why = "class.away"
-	switch m.Reason {
-	case "WrongCode":
-		p.overWith("class.ended")
-		return
-	case "Taken":
-		p.overWith("class.taken")
-		return
-	case "NotPresenter", "Malformed":
-		p.overWith("class.fault")
-		return
-	case "ClassFull":
-		c.Why = "class.full"
-	case "TooManyTries", "TooManyJoins":
-		c.Why = "class.busy"
-	case "refused": // a browser does not tell why
-		p.emit(Get{Run: c.run, What: "class", URL: classURL})
-	}
-	p.classAgain()
-}
-
-// classAgain tries again after a while: longer each time, and not all pages at once.
-func (p *Player) classAgain() {
-	c := p.Class
-	c.State = ClassAway
-	d := min(time.Second<<min(c.tries, 5), classPace)
-	c.tries++
-	p.timer("class", d+time.Duration(p.now.UnixNano()%int64(d/2)))
-}
-
-func (p *Player) overWith(why string) {
-	c := p.Class
-	c.State, c.Why = ClassOver, why
-	p.untimer("class")
-}
-
-// classless takes what the server says to a page whose socket was refused.
-func (p *Player) classless(m Got) {
-	c := p.Class
-	switch {
-	case c == nil || m.Run != c.run:
-		p.quiet = true
-	case m.Code == 404:
-		p.overWith("class.none")
-	case m.Code == 400:
-		c.Why = "class.noSocket"
-	}
-}
-
-func (Rejoin) do(p *Player) {
-	if c := p.Class; c != nil && c.State != ClassHere {
-		c.State, c.Why = ClassJoining, ""
-		p.emit(Cancel{Run: c.run})
-		p.attend()
-	}
-}
-
-func (LeaveClass) do(p *Player) {
+// Votes returns the votes for each option of the open question, and their sum, or nil if they are not shown.
+func (p *Player) Votes() (votes []int, of int) {
 	if p.Class == nil {
-		return
+		return nil, 0
 	}
-	p.untimer("class")
-	p.emit(Cancel{Run: p.Class.run})
-	p.emit(Keep{Name: classCode, Tab: true})
-	p.emit(Keep{Name: classLead, Tab: true})
-	if p.Class.Large {
-		p.emit(Dialog{CodeID, false})
-	}
-	if p.Voting() {
-		p.Ask.Open = false
-	}
-	p.Class = nil
+	return p.Class.load().Votes(p.classEnv())
 }
 
-func inClass(p *Player) bool  { return p.Class != nil && p.Class.State != ClassOver }
-func follower(p *Player) bool { return inClass(p) && !p.Class.Leads }
-func astray(p *Player) bool   { return follower(p) && !p.Class.Follows }
+// Revealable reports whether there are votes that only the presenter sees.
+func (p *Player) Revealable() bool { return p.Class != nil && p.Class.load().CanReveal(p.classEnv()) }
+
+// IsLost reports whether this attendee is lost at the step that is presented.
+func (p *Player) IsLost() bool { return p.Class.load().IsLost() }
+
+// ClassLink returns the link that attendees open.
+func (p *Player) ClassLink() string { return p.ClassScreen().JoinLink() }
+
+// ClassQR returns the URL of an image of that link, or "" if the link works only on this machine.
+func (p *Player) ClassQR() string { return p.ClassScreen().QRCode() }
+
+// ClassCounts says how many attendees follow, and how many are lost.
+func (p *Player) ClassCounts() string { return p.Class.load().Counts(p.T) }
+
+// ClassLine says what this page is doing in the class.
+func (p *Player) ClassLine() string { return p.ClassScreen().Line() }
+
+// ClassSays returns the counts for the presenter's screen reader. They change at most every ten seconds.
+func (p *Player) ClassSays() string {
+	if p.Class == nil {
+		return ""
+	}
+	return p.Class.model.Announcement()
+}

@@ -1,41 +1,39 @@
 package player
 
 import (
-	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
-// resume brings a presenter who came back to where the room is.
-func (p *Player) resume() {
-	v := p.Class.View
-	if p.Hash.Page == "home" && v.Link != "" {
-		p.goWith(v.Link)
+// This file translates between the player's screens and the links that a class shares.
+
+// resume takes a presenter who has reloaded the page to the screen of the class.
+func (p *Player) resume(link string) {
+	if p.Hash.Page == "home" && link != "" {
+		p.goWith(link)
 	}
-	p.Ask.Open = p.moment() == v.Link && p.roomAsks()
+	p.Ask.Open = p.moment() == link && p.roomAsks()
 }
 
-// followClass shows what is presented. Who voted, learns from the next step whether that was right.
-func (p *Player) followClass(was ClassView, voted int, back bool) {
-	c := p.Class
-	v := c.View
-	if !c.Follows || v.Link == "" {
-		return
+func (p *Player) roomAsks() bool { return p.Class.load().RoomAsks(p.classEnv()) }
+
+// followClass shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
+func (p *Player) followClass(to class.Follow) {
+	head, gate := p.Head, p.Gate()
+	answerStep := -1
+	if to.VoteEnded && p.QuestionOpen() {
+		answerStep = head.Step + 1
 	}
-	if v.Link != was.Link || back {
-		gate, on, at := p.Gate(), p.Head, 0
-		if on != nil {
-			at = on.Step
-		}
-		asked := gate != nil && p.Ask.Open && was.Question > 0 && v.Question != was.Question
-		p.goWith(v.Link)
-		if asked && p.Head == on && on.Step == at+1 {
-			if voted >= 0 {
-				p.answered(gate, on.Step, voted)
-			} else {
-				p.Ask.Told = on.Step
-			}
+	if to.Link != "" {
+		p.goWith(to.Link)
+	}
+	if answerStep >= 0 && p.Head == head && head.Step == answerStep {
+		if to.Vote >= 0 {
+			p.answered(gate, answerStep, to.Vote)
+		} else {
+			p.Ask.Told = answerStep
 		}
 	}
 	p.Ask.Open = p.roomAsks()
@@ -52,12 +50,6 @@ func (p *Player) goWith(moment string) {
 		p.Head.Playing = false
 	}
 }
-
-// unseenMark follows the last shared link while the presenter is on a screen that cannot be shared.
-const unseenMark = "&unseen=1"
-
-// maxMoment is how long the link of a moment may be, in bytes.
-const maxMoment = 3500 - len(unseenMark)
 
 // place is the moment without what leads the eye within a step: who looks there still follows.
 func (p *Player) place() string {
@@ -105,29 +97,12 @@ func (p *Player) inClass() {
 	if c == nil || c.State != ClassHere {
 		return
 	}
-	if !c.Leads {
-		if at := p.place(); p.byItself {
-			c.at = at
-		} else if at != c.at && c.Follows {
-			c.Follows = false
-		}
-		return
-	}
-	p.packOwn()
-	at, asks := p.moment(), 0
-	switch {
-	case at != "" && len(at) <= maxMoment:
-		if p.QuestionOpen() {
-			asks = len(p.Gate().Order())
-		}
-	case c.View.Link == "" && c.at == "":
-		return // the class has not begun
-	default:
-		at = cmp.Or(strings.TrimSuffix(c.at, unseenMark), c.View.Link) + unseenMark
-	}
-	if at != c.at || asks != c.asks {
-		c.at, c.asks = at, asks
-		p.classSays(map[string]any{"type": "show", "link": at, "options": asks})
+	if c.Leads {
+		p.packOwn()
+		p.carryClass(c.load().Present(p.classEnv(), p.moment()))
+	} else {
+		c.load().Observe(p.place(), !p.byItself)
+		c.publish()
 	}
 }
 
@@ -159,27 +134,5 @@ func (p *Player) Unshared() bool {
 	if showing := p.Hash.Stage() && p.Head != nil || link.IsDiagnosis(p.Hash.Page); !showing && c.View.Link == "" {
 		return false
 	}
-	at := p.moment()
-	return at == "" || len(at) > maxMoment
-}
-
-func (Around) do(p *Player) {
-	switch c := p.Class; {
-	case c == nil || c.Leads:
-		p.quiet = true
-	case c.Follows:
-		c.Follows, p.Ask.Open = false, false
-	default:
-		Return{}.do(p)
-	}
-}
-
-func (Return) do(p *Player) {
-	c := p.Class
-	if c == nil || c.Leads || c.Follows {
-		p.quiet = true
-		return
-	}
-	c.Follows = true
-	p.followClass(c.View, c.Vote, true)
+	return !class.CanShare(p.moment())
 }

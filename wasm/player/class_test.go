@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/room"
 )
@@ -31,9 +32,9 @@ type classroom struct {
 
 func (c *classroom) enter(lead bool, link string) *inRoom {
 	c.t.Helper()
-	kept := map[string]string{classCode: "ABC234"}
+	kept := map[string]string{class.CodeKey: "ABC234"}
 	if lead {
-		kept[classLead] = "the-secret"
+		kept[class.SecretKey] = "the-secret"
 	}
 	return c.openTab(kept, link)
 }
@@ -142,7 +143,7 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 			}
 			c.says(p, m)
 			c.tell()
-			if at := p.moment(); at != "" && len(at) <= maxMoment {
+			if at := p.moment(); at != "" && len(at) <= class.MaxLink {
 				for _, q := range []*inRoom{f, g} {
 					if q.Class.Follows && q.place() != p.place() {
 						t.Fatalf("seed %d, message %d %T: the presenter is at %s, a follower at %s", seed, i, m, p.place(), q.place())
@@ -174,7 +175,7 @@ func TestFollowersAreWhereThePresenterIs(t *testing.T) {
 				c.says(g, Next{})
 			case 3:
 				c.says(g, Return{})
-				if at := p.moment(); at != "" && g.place() != p.place() && len(at) <= maxMoment {
+				if at := p.moment(); at != "" && g.place() != p.place() && len(at) <= class.MaxLink {
 					t.Fatalf("seed %d: who returns is at %s, the presenter at %s", seed, g.place(), p.place())
 				}
 			}
@@ -194,7 +195,7 @@ func TestAFileOfThePresentersComesToTheClassIfItIsShort(t *testing.T) {
 		seen               bool
 	}{
 		{"short.iq", "id: mine\n\nAdd a\n", "cGFja2Vk", true},
-		{"long.iq", "id: mine\n\nAdd a\n", strings.Repeat("x", maxMoment+1), false},
+		{"long.iq", "id: mine\n\nAdd a\n", strings.Repeat("x", class.MaxLink+1), false},
 	} {
 		c := &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
 		lead := c.enter(true, "#s=dirty-and-processing&step=1")
@@ -223,18 +224,6 @@ func TestAFileOfThePresentersComesToTheClassIfItIsShort(t *testing.T) {
 		}
 		if !row.seen && lead.ClassLine() != lead.T("class.unshared") {
 			t.Errorf("%s: the presenter is told %q", row.name, lead.ClassLine())
-		}
-	}
-}
-
-// By an address that is this machine's own there is nothing for phones to read.
-func TestAQRCodeIsOfAnAddressThatPhonesReach(t *testing.T) {
-	p := &Player{Class: &Class{Code: "ABC234"}}
-	for base, want := range map[string]bool{"http://10.0.0.5:8350/": true, "https://scope.example.com/lessons/": true, "http://[2001:db8::1]:8350/": true,
-		"http://127.0.0.1:8350/": false, "http://localhost:8350/": false, "http://[::1]:8350/": false} {
-		p.env.Base = base
-		if got := p.ClassQR(); (got != "") != want {
-			t.Errorf("at %s: %q", base, got)
 		}
 	}
 }

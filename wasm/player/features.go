@@ -1,6 +1,7 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/quiz"
@@ -24,6 +25,10 @@ func (p *Player) forwardFeature(m any) bool {
 	case interleavings.Close, interleavings.Closed, interleavings.PickState, interleavings.PickFault, interleavings.PickOriginal,
 		interleavings.TakeStep, interleavings.UntakeStep:
 		p.updateOrders(m)
+	case class.Answer:
+		Answer(m).do(p)
+	case class.Around, class.Return, class.Lost, class.Reveal, class.ToggleCode, class.CodeClosed, class.Rejoin, class.Leave:
+		p.updateClass(m)
 	default:
 		return false
 	}

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 )
@@ -110,7 +111,7 @@ func (m Rang) do(p *Player) {
 		p.pack()
 	case interleavings.Timer:
 		p.updateOrders(interleavings.Continue{})
-	case "class":
+	case class.Timer:
 		p.attend()
 	case starthere.Page:
 		p.tickStart()

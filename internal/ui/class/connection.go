@@ -1,0 +1,173 @@
+package class
+
+import (
+	"encoding/json"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/effect"
+)
+
+// URL is the class's endpoint, relative to the web app.
+const URL = "informerscope/v1/class"
+
+// Timer is the name of the timer whose message is [Reconnect].
+const Timer = "class"
+
+const (
+	protocolVersion = 1
+	maxBackoff      = 30 * time.Second
+)
+
+// The messages of the connection.
+type (
+	// Connected says that the WebSocket is open.
+	Connected struct{}
+	// Frame is a message from the server.
+	Frame struct{ Data []byte }
+	// Disconnected says that the WebSocket is closed, with the reason of the server or the transport.
+	Disconnected struct{ Reason string }
+	// Probed is the HTTP status that [Probe] got.
+	Probed struct{ Status int }
+	// Reconnect says that the backoff has passed.
+	Reconnect struct{}
+)
+
+// The effects on the connection.
+type (
+	// Connect opens a WebSocket to [URL]. The host drops the messages of earlier connections.
+	Connect struct{}
+	// Disconnect closes the WebSocket.
+	Disconnect struct{}
+	// Probe sends a plain GET to [URL], because a browser does not say why a WebSocket was refused.
+	Probe struct{}
+	// Send sends a message to the server.
+	Send struct{ Text string }
+)
+
+func connect() []effect.Effect { return []effect.Effect{effect.StopTimer{Name: Timer}, Connect{}} }
+
+func encode(message map[string]any) Send {
+	message["v"] = protocolVersion
+	text, err := json.Marshal(message)
+	if err != nil {
+		panic("class: cannot encode a message as JSON: " + err.Error()) // it has only strings, numbers and booleans
+	}
+	return Send{string(text)}
+}
+
+// send drops the message if the tab is not connected.
+func (m *Model) send(message map[string]any) []effect.Effect {
+	if m.State != Here {
+		return nil
+	}
+	return []effect.Effect{encode(message)}
+}
+
+// introduce sends the first message of a connection.
+func (m *Model) introduce() []effect.Effect {
+	message := map[string]any{"type": "join", "code": m.Code, "seat": m.seat}
+	if m.Leads {
+		message = map[string]any{"type": "lead", "code": m.Code, "lead": m.secret}
+	}
+	return append(skipRender(), encode(message))
+}
+
+func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
+	var room Room
+	isRepeated := m.State == Here && string(frame) == m.lastFrame
+	if isRepeated || json.Unmarshal(frame, &room) != nil || room.V != protocolVersion {
+		return skipRender()
+	}
+	room.Link, m.presenterUnshared = strings.CutSuffix(room.Link, unsharedSuffix)
+	before, isFirst := m.Status, !m.hasJoined
+	m.Room, m.State, m.Why = room, Here, ""
+	m.lastFrame, m.failures, m.hasJoined = string(frame), 0, true
+	if room.Question != before.Room.Question {
+		m.Vote = NoVote
+	}
+	isNewConnection := before.State != Here
+	if isNewConnection {
+		m.link, m.options = "", 0
+		effects = m.restoreSeat(frame, isFirst)
+	}
+	if m.Leads {
+		m.announce(env)
+		if isFirst {
+			effects = append(effects, Resume{room.Link})
+		}
+		return effects
+	}
+	if isNewConnection {
+		effects = append(effects, m.resend()...)
+	}
+	return append(effects, m.follow(before, isNewConnection)...)
+}
+
+// restoreSeat reads this tab's seat from the first frame of a connection. After a reload, the
+// server knows the responses. After a server restart, the seat is new and old responses are void.
+func (m *Model) restoreSeat(frame []byte, reloaded bool) []effect.Effect {
+	var v struct {
+		Seat struct {
+			ID           string
+			Vote, LostAt int
+		}
+	}
+	if json.Unmarshal(frame, &v) != nil || v.Seat.ID == "" {
+		return nil
+	}
+	if !reloaded && v.Seat.ID == m.seat {
+		return nil
+	}
+	m.seat, m.Vote, m.LostAt = v.Seat.ID, v.Seat.Vote, v.Seat.LostAt
+	return []effect.Effect{effect.Store{Key: SeatKey, Text: m.seat}}
+}
+
+func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
+	m.Why = "class.away"
+	switch reason {
+	case "WrongCode":
+		return m.end("class.ended")
+	case "Taken":
+		return m.end(takenOver)
+	case "NotPresenter", "Malformed":
+		return m.end("class.fault")
+	case "ClassFull":
+		m.Why = "class.full"
+	case "TooManyTries", "TooManyJoins":
+		m.Why = "class.busy"
+	case "refused":
+		effects = append(effects, Probe{})
+	}
+	m.State = Away
+	backoff := min(time.Second<<min(m.failures, 5), maxBackoff)
+	jitter := time.Duration(env.Now.UnixNano() % int64(backoff/2)) // so that the tabs do not all return at once
+	m.failures++
+	return append(effects, effect.Timer{Name: Timer, After: backoff + jitter})
+}
+
+// takenOver is the message for a presenter whose link was opened in another tab.
+const takenOver = "class.taken"
+
+func (m *Model) end(why string) []effect.Effect {
+	m.State, m.Why = Over, why
+	return []effect.Effect{effect.StopTimer{Name: Timer}}
+}
+
+func (m *Model) probed(status int) []effect.Effect {
+	switch status {
+	case 404:
+		return m.end("class.none")
+	case 400:
+		m.Why = "class.noSocket"
+	}
+	return nil
+}
+
+func (m *Model) rejoin() []effect.Effect {
+	if m.State == Here {
+		return nil
+	}
+	m.State, m.Why = Joining, ""
+	return append([]effect.Effect{Disconnect{}}, connect()...)
+}

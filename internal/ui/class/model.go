@@ -1,0 +1,187 @@
+// Package class is one browser tab's part in a class. A presenter shows screens, and attendees follow,
+// vote on questions and say when they are lost. Only a link and some numbers pass through server/room.
+//
+// The package does no I/O and knows nothing about the screens. The host passes messages to [Model.Update],
+// carries out the effects, reports what it shows, and displays a [Screen].
+package class
+
+import (
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// The keys in the tab's storage. boot.js writes the first two.
+const (
+	CodeKey   = "informerscope.class"
+	SecretKey = "informerscope.lead"
+	SeatKey   = "informerscope.seat"
+)
+
+// The states of the connection.
+const (
+	Joining = "joining"
+	Here    = "here"
+	Away    = "away" // the connection is lost, and will be retried
+	Over    = "over"
+)
+
+// NoVote is the vote of an attendee who has not picked an option.
+const NoVote = -1
+
+// Room is the state of the class that the server sends.
+type Room struct {
+	V         int    `json:"v"`
+	At        int    `json:"at"`
+	Link      string `json:"link"`
+	Led       bool   `json:"led"`
+	Question  int    `json:"question"`
+	Options   int    `json:"options"`
+	Revealed  bool   `json:"revealed"`
+	Votes     []int  `json:"votes"`
+	Followers int    `json:"followers"`
+	Lost      int    `json:"lost"`
+	Before    int    `json:"before"`
+}
+
+// Status is the part of a [Model] that the user can see.
+type Status struct {
+	Code    string
+	Leads   bool   // this tab presents
+	State   string // of the connection
+	Why     string // the message that explains Away or Over
+	Follows bool   // false while an attendee looks around
+	Room    Room
+	Vote    int  // an option, or NoVote
+	LostAt  int  // the Room.At at which the attendee was lost, or 0
+	Large   bool // the dialog with the code is open
+}
+
+// Model is the state of this tab in a class.
+type Model struct {
+	Status
+
+	secret    string
+	seat      string // identifies this tab to the server across reloads
+	failures  int    // since the last frame
+	hasJoined bool
+	lastFrame string
+
+	link              string // that the presenter sent last, or the place that an attendee was taken to
+	options           int    // that the presenter sent with link
+	presenterUnshared bool   // the presenter is on a screen that cannot be shared
+
+	announced   string // to the presenter's screen reader
+	announcedAt time.Time
+}
+
+// Env is what a class needs to know about its host.
+type Env struct {
+	Now time.Time
+	Say tell.Say
+	// Options is the number of options of the question before the host's next step, or 0 without a question.
+	Options int
+	// Asking is true while the host shows that question.
+	Asking bool
+}
+
+// The messages of the user.
+type (
+	// Answer picks an option. Update takes it as a vote if the attendee is [Model.Voting].
+	Answer struct{ Option int }
+	// Around lets an attendee look around, or return to the presenter.
+	Around struct{}
+	// Return takes an attendee back to the presenter.
+	Return struct{}
+	// Lost says that the current step was too fast, or takes that back.
+	Lost struct{}
+	// Reveal shows the votes to the attendees.
+	Reveal struct{}
+	// ToggleCode opens or closes the dialog with the code.
+	ToggleCode struct{}
+	// CodeClosed says that the browser has closed that dialog.
+	CodeClosed struct{}
+	// Rejoin connects again at once, even if another tab has started to present.
+	Rejoin struct{}
+	// Leave leaves the class.
+	Leave struct{}
+)
+
+// The effects on the host's screen.
+type (
+	// Resume takes a presenter who has reloaded the page to the screen of the class.
+	Resume struct{ Link string }
+	// Follow shows the presenter's screen, and opens its question if [Model.RoomAsks].
+	Follow struct {
+		Link string // "" if the screen stays
+		// VoteEnded is true if the presenter has left a question. Vote is then the attendee's answer.
+		VoteEnded bool
+		Vote      int
+	}
+	// CloseQuestion hides the open question.
+	CloseQuestion struct{}
+	// Left tells the host to discard the model.
+	Left struct{}
+)
+
+// Join returns the class that the tab's storage names, or nil.
+func Join(stored func(key string) string) (*Model, []effect.Effect) {
+	code := stored(CodeKey)
+	if code == "" {
+		return nil, nil
+	}
+	m := &Model{secret: stored(SecretKey), seat: stored(SeatKey)}
+	m.Status = Status{Code: strings.ToUpper(code), Leads: m.secret != "", State: Joining, Follows: true, Vote: NoVote}
+	return m, connect()
+}
+
+func skipRender() []effect.Effect { return []effect.Effect{effect.SkipRender{}} }
+
+// Update handles a message. It ignores one that does not apply now.
+func (m *Model) Update(env Env, msg any) []effect.Effect {
+	switch msg := msg.(type) {
+	case Connected:
+		return m.introduce()
+	case Frame:
+		return m.receive(env, msg.Data)
+	case Disconnected:
+		return m.disconnected(env, msg.Reason)
+	case Probed:
+		return m.probed(msg.Status)
+	case Reconnect:
+		return connect()
+	case Rejoin:
+		return m.rejoin()
+	case Leave:
+		return m.leave(env)
+	case Answer:
+		return m.vote(env, msg.Option)
+	case Lost:
+		return m.toggleLost()
+	case Reveal:
+		return m.reveal(env)
+	case Around:
+		return m.toggleAround()
+	case Return:
+		return m.returnToPresenter()
+	case ToggleCode:
+		m.Large = !m.Large
+		return []effect.Effect{effect.Dialog{ID: CodeID, Open: m.Large}}
+	case CodeClosed:
+		m.Large = false
+	}
+	return nil
+}
+
+func (m *Model) leave(env Env) []effect.Effect {
+	effects := []effect.Effect{effect.StopTimer{Name: Timer}, Disconnect{}, effect.Store{Key: CodeKey}, effect.Store{Key: SecretKey}}
+	if m.Large {
+		effects = append(effects, effect.Dialog{ID: CodeID})
+	}
+	if m.Voting(env) {
+		effects = append(effects, CloseQuestion{})
+	}
+	return append(effects, Left{})
+}

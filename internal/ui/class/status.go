@@ -1,0 +1,93 @@
+package class
+
+import (
+	"encoding/hex"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// announceEvery limits how often a screen reader reads the counts.
+const announceEvery = 10 * time.Second
+
+// Screen is a class with what its views need.
+type Screen struct {
+	*Model
+	Env Env
+	// Site is the web app's URL, without a fragment.
+	Site string
+	// Unshared is true if the presenter looks at a screen that the class cannot see.
+	Unshared bool
+	// HandsOn is true on a shared screen in which each attendee acts alone.
+	HandsOn bool
+	// Projected is true on a projector.
+	Projected bool
+}
+
+// Counts says how many attendees follow, and how many are lost.
+func (m *Model) Counts(say tell.Say) string {
+	counts := []string{say("class.follow", "n", strconv.Itoa(m.Room.Followers))}
+	if m.Room.Lost > 0 {
+		counts = append(counts, say("class.lost", "n", strconv.Itoa(m.Room.Lost)))
+	}
+	if m.Room.Before > 0 {
+		counts = append(counts, say("class.before", "n", strconv.Itoa(m.Room.Before)))
+	}
+	return strings.Join(counts, " · ")
+}
+
+// Announcement returns the counts as the presenter's screen reader last read them.
+func (m *Model) Announcement() string { return m.announced }
+
+func (m *Model) announce(env Env) {
+	if env.Now.Sub(m.announcedAt) < announceEvery {
+		return
+	}
+	if counts := m.Counts(env.Say); counts != m.announced {
+		m.announced, m.announcedAt = counts, env.Now
+	}
+}
+
+// Line says what this tab is doing in the class.
+func (s Screen) Line() string {
+	say := s.Env.Say
+	switch {
+	case s.State == Over, s.State == Away:
+		return say(s.Why)
+	case s.State == Joining:
+		return say("class.joining")
+	case s.Leads && s.Unshared:
+		return say("class.unshared")
+	case s.Leads:
+		return s.Counts(say)
+	case s.Room.Link == "":
+		return say("class.waiting")
+	case !s.Room.Led:
+		return say("class.unled")
+	case !s.Follows:
+		return say("class.around")
+	case s.presenterUnshared:
+		return say("class.unseen")
+	case s.HandsOn:
+		return say("class.handsOn")
+	case s.Voting(s.Env) && !s.Room.Revealed && s.Vote == NoVote:
+		return say("class.asked")
+	}
+	return say("class.following")
+}
+
+// JoinLink returns the link that attendees open.
+func (s Screen) JoinLink() string { return s.Site + "#class=" + s.Code }
+
+// QRCode returns the URL of an image of [Screen.JoinLink], or "" if that link works only on this machine.
+func (s Screen) QRCode() string {
+	_, host, _ := strings.Cut(s.Site, "://")
+	for _, loopback := range []string{"localhost", "127.", "[::1]"} {
+		if strings.HasPrefix(host, loopback) {
+			return ""
+		}
+	}
+	return URL + "/" + hex.EncodeToString([]byte(s.JoinLink()))
+}
