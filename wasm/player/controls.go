@@ -30,7 +30,7 @@ func (p *Player) Controls() (c Controls, ok bool) {
 		}
 		c = Controls{Playing: !l.Frozen(), First: l.AtFirst(), Last: !l.Frozen(), Play: p.T("page.live.follow"), Under: p.T("live.following")}
 		if l.Frozen() {
-			c.Under = p.T("live.frozen", "ago", waits(time.Duration(l.clock()-l.moment())))
+			c.Under = p.T("live.frozen", "ago", waits(l.Behind()))
 		} else {
 			c.Play = p.T("page.live.freeze")
 		}

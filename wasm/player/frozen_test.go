@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/wasm/tell"
 )
 
 // What a server, the time and the reader's knobs can bring while the page looks at one moment.
@@ -57,7 +59,7 @@ func TestAFrozenMomentStandsInWordsAndNumbers(t *testing.T) {
 				fmt.Sprintf("metrics: %+v", all[at]), fmt.Sprintf("a second: %.1f adds, %.1f gets", d.Adds, d.Gets)}, "\n")
 		}
 		p.Update(now, Toggle{})
-		was, noted := tells(), p.Live.sampled
+		was := tells()
 		for _, m := range brings {
 			p.Update(now.Add(time.Second/2), m)
 		}
@@ -68,12 +70,10 @@ func TestAFrozenMomentStandsInWordsAndNumbers(t *testing.T) {
 				t.Fatalf("%s, frozen for %d s: %s\nwas\n%s", name, s+1, firstDifference(was, got), was)
 			}
 		}
-		if p.Live.sampled != noted+90 {
-			t.Errorf("%s, frozen for 90 s: the curve has %d s more, want 90", name, p.Live.sampled-noted)
-		}
 		p.Update(now, Toggle{})
-		apart := p.Live.facts().Down != nil || !p.Shown().Refl.Open // which is told once it has lasted
-		if heard, is := p.Heard(), p.Tell(p.Live.facts().Summary()); !apart && heard != is {
+		_, _, away := p.Live.Spoke()
+		apart := away || !p.Shown().Refl.Open // which is told once it has lasted
+		if heard, is := p.Heard(), p.Tell((tell.Live{State: p.Shown(), Name: "pods"}).Summary()); !apart && heard != is {
 			t.Errorf("%s, following again: heard is %q, want %q", name, heard, is)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -91,9 +92,7 @@ func (p *Player) pick(name string) {
 		name = ""
 	}
 	p.Hash.Token = name
-	if p.Live != nil {
-		p.Live.fetchObject()
-	}
+	p.toLive(live.Inspect{})
 	p.noCard()
 	if p.Head != nil && p.Hash.Page == "lesson" {
 		p.Head.Playing = false

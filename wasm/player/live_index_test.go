@@ -33,7 +33,7 @@ func wantImages(t *testing.T, p *Player, want map[string]int) {
 }
 
 func TestLiveIndexFollowsEventsAndTheLink(t *testing.T) {
-	for _, pods := range []int{3, maxStreamed + 1} {
+	for _, pods := range []int{3, 501} {
 		s := (&liveSession{pods: pods, fields: images("web:1", "proxy")}).connect(t, imageLink)
 		wantImages(t, s.Player, map[string]int{"web:1": pods, "proxy": pods})
 		s.fields = images("web:2", "proxy")

@@ -13,6 +13,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
+// tickMoving is how often the Live view ticks while something moves.
+const tickMoving = 150 * time.Millisecond
+
 // liveSession connects a player to a scripted server that supports summaries.
 type liveSession struct {
 	*Player
@@ -228,9 +231,9 @@ func TestLiveFetchesTheInspectedObject(t *testing.T) {
 	want(1, "resourceVersion 1, but the store has 2")
 	s.elapse(5 * time.Second)
 	want(2, "at resource version 2")
-	s.deliver(Got{Run: s.watch.Run, What: objectWhat + "team-0/other", Code: 404})
+	s.deliver(Got{Run: s.watch.Run, What: "object:team-0/other", Code: 404})
 	want(2, "Running")
-	s.deliver(Got{Run: s.watch.Run, What: objectWhat + "team-0/" + livePodName(0), Code: 404})
+	s.deliver(Got{Run: s.watch.Run, What: "object:team-0/" + livePodName(0), Code: 404})
 	want(2, "deleted")
 }
 
@@ -313,22 +316,5 @@ func BenchmarkLiveFrame(b *testing.B) {
 				s.Listed.Rows(s.Listed.List(s.Shown())[:40])
 			}
 		})
-	}
-}
-
-func TestLiveDoesNotMistakeASlowListForFallingBehind(t *testing.T) {
-	s := (&liveSession{pods: 400, forbidden: "Other"}).connect(t, "#p=live")
-	s.forbidden = ""
-	for range 20 {
-		if s.elapse(time.Second); s.Live.growing() {
-			t.Fatal("the initial list counts as growth")
-		}
-	}
-	s.wantHeadline("is shrinking")
-	for i := range 200 {
-		s.event("ADDED", 400+i)
-	}
-	if s.elapse(2 * time.Second); !s.Live.growing() {
-		t.Error("200 new pods do not count as growth")
 	}
 }

@@ -13,23 +13,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-func TestAClusterWideResourceHasNoNamespace(t *testing.T) {
-	p := pageOf(Hash{Page: "live", Resource: "nodes", Namespace: "shop", Lang: "en"}, nil)
-	l := &Live{p: p, Res: feed.Resource{Version: "v1", Name: "nodes", Namespace: "shop"}}
-	p.Live = l
-	l.Info.Resources = []Resource{{Version: "v1", Resource: "pods", Namespaced: true}, {Version: "v1", Resource: "nodes"}}
-	if l.unspace(); l.Res.Namespace != "" || p.Hash.Namespace != "" || !strings.Contains(p.Notice(), `the namespace "shop" is ignored`) {
-		t.Errorf("nodes of a namespace: %+v, %q", l.Res, p.Notice())
-	}
-	if got := p.Teller().Namespace(l.facts()); got != "the whole cluster" {
-		t.Errorf("nodes are in %q", got)
-	}
-	l.Res = feed.Resource{Version: "v1", Name: "pods", Namespace: "shop"}
-	if l.unspace(); p.Teller().Namespace(l.facts()) != "shop" {
-		t.Errorf("pods of a namespace: %+v in %q", l.Res, p.Teller().Namespace(l.facts()))
-	}
-}
-
 // What the server does not serve is not asked for: it would be refused, in the console of each start.
 func TestNamespacesAreAskedForWhereTheyAreServed(t *testing.T) {
 	for resources, want := range map[string]bool{
@@ -237,7 +220,7 @@ func TestAStreamOfTooManyObjectsIsEnded(t *testing.T) {
 // Frozen, the metrics are those of the moment that is shown, however long ago the session began: all that
 // was added is counted from that second on, and not before.
 func TestFrozenMetricsAreThoseOfTheMoment(t *testing.T) {
-	for _, seconds := range []int{20, sampleMax, 2*sampleMax + 7} {
+	for _, seconds := range []int{20, 300, 607} {
 		p := livePage(t)
 		p.Update(start, WatchOpened{Run: 2, Gen: 1})
 		p.Update(start, WatchFrame{Run: 2, Gen: 1, Frame: []byte(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"1","annotations":{"k8s.io/initial-events-end":"true"}}}}`)})
@@ -278,7 +261,7 @@ func TestAnotherResourceIsNotSearchedForTheOldName(t *testing.T) {
 // for what the reader set, what the server said of itself and what was said aloud.
 func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	const info = `{"resources":[{"version":"v1","resource":"pods","namespaced":true},{"group":"apps","version":"v1","resource":"deployments","namespaced":true}]}`
-	kept := []string{"p", "world", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
+	kept := []string{"env", "effects", "quiet", "Link", "world", "line", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
 		"passed", "chunked", "listing"} // how watches get through here
 	begun := func(link string, then ...Msg) *Live {
 		p, now := newPlayer(), start

@@ -3,6 +3,7 @@ package player
 import (
 	"github.com/informerscope/informerscope/internal/ui/class"
 	"github.com/informerscope/informerscope/internal/ui/interleavings"
+	"github.com/informerscope/informerscope/internal/ui/live"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 )
 
@@ -118,9 +119,7 @@ func (m Rang) do(p *Player) {
 	case "hud":
 		p.Present.Key = ""
 	default:
-		if p.Live != nil {
-			p.Live.rang(m.Name)
-		}
+		p.quiet = p.toLive(live.Rang(m))
 	}
 }
 

@@ -48,7 +48,7 @@ type mode interface {
 func (p *Player) mode() mode {
 	switch {
 	case p.Hash.Page == "live" && p.Live != nil:
-		return p.Live
+		return liveMode{bare{p}}
 	case p.Hash.Page == "live", p.Head == nil, !p.Hash.Stage():
 		return bare{p}
 	}
@@ -67,10 +67,7 @@ func (p *Player) staged() mode {
 	case "trace":
 		return recorded{story{bare{p}}}
 	case "live":
-		if p.Live == nil {
-			return &Live{p: p}
-		}
-		return p.Live
+		return liveMode{bare{p}}
 	case "quiz":
 		return quizMode{bare{p}}
 	}

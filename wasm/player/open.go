@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -81,7 +82,7 @@ func (p *Player) leave() {
 		OrdersClosed{}.do(p)
 	}
 	if p.Live != nil {
-		p.Live.stop()
+		p.toLive(live.Close{})
 		p.Live = nil
 	}
 	if p.Head != nil {

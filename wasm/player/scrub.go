@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -135,8 +136,7 @@ type scrubKey struct {
 	futures, branch           int
 	engines                   bool
 	width, height             float64
-	samples, length, frozen   int // live
-	second                    int64
+	live                      live.ScrubKey
 	loop                      *loopview.Diagram
 }
 
@@ -147,7 +147,7 @@ func (p *Player) scrubKey() scrubKey {
 	k := scrubKey{page: p.Hash.Page, layout: p.Layout(), plan: p.Plan(), dress: p.chosen() + " " + p.Lang(), prefs: p.Prefs, width: p.Window.W, height: p.Window.H, engines: p.Compared() != nil}
 	if p.Hash.Page == "live" {
 		if p.Live != nil {
-			p.Live.scrubKey(&k)
+			k.live = p.Live.ScrubKey()
 		}
 		return k
 	}
@@ -169,7 +169,7 @@ func (p *Player) Scrubber(width float64) (shapes []draw.Shape, height float64) {
 		if p.Live == nil {
 			return nil, 0
 		}
-		return p.Live.area(width)
+		return p.Live.Scrubber(width, p.ScrubHeight()), p.ScrubHeight()
 	case p.Head == nil:
 		return nil, 0
 	}
@@ -191,9 +191,7 @@ type ScrubHit struct {
 
 func (m ScrubHit) do(p *Player) {
 	if p.Hash.Page == "live" {
-		if p.Live != nil {
-			p.Live.seekAt(m.X, m.Width)
-		}
+		p.toLive(live.SeekAt{X: m.X, Width: m.Width})
 		return
 	}
 	if p.Head == nil || p.seekFuture(m.ID) {

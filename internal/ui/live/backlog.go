@@ -1,4 +1,4 @@
-package player
+package live
 
 import "github.com/informerscope/informerscope/core/state"
 
@@ -29,7 +29,7 @@ func (l *Live) advance() {
 			return
 		}
 		w.StepActor("")
-		if w.Recorder().Len()-l.p.Head.Line.Head().Seq > maxUnapplied {
+		if w.Recorder().Len()-l.line.Head().Seq > maxUnapplied {
 			l.apply()
 		}
 	}
@@ -37,7 +37,7 @@ func (l *Live) advance() {
 
 // apply brings the timeline up to date and enforces the object limit.
 func (l *Live) apply() {
-	line := l.p.Head.Line
+	line := l.line
 	line.CutSteps()
 	s := line.Head()
 	if n := len(s.Store.Items); n > l.limit() && l.TooMany == 0 {
@@ -60,19 +60,19 @@ func backlog(s *state.State) int {
 	return n
 }
 
-// LiveSkip makes the simulated workers succeed instantly until the queue is empty.
-type LiveSkip struct{}
+// Skip makes the simulated workers succeed instantly until the queue is empty.
+type Skip struct{}
 
-func (LiveSkip) do(p *Player) {
-	if l := p.Live; l != nil && l.CanSkip() {
+func (Skip) apply(l *Live) {
+	if l.CanSkip() {
 		l.setSkipping(true)
 		l.tickIn(tickMoving)
 	}
 }
 
-// CanSkip reports whether there is a backlog for [LiveSkip] to skip.
+// CanSkip reports whether there is a backlog for [Skip] to skip.
 func (l *Live) CanSkip() bool {
-	s := l.state()
+	s := l.State()
 	return s != nil && !l.Frozen() && !l.skipping && l.TooMany == 0 && backlog(s) >= minBacklog
 }
 
@@ -80,7 +80,7 @@ func (l *Live) setSkipping(on bool) {
 	l.skipping = on
 	for _, name := range []string{"duration", "failure"} {
 		if err := l.world.Do(l.knob(name)); err != nil {
-			l.p.say(refusal(err), true)
+			l.say(refusal(err), true)
 		}
 	}
 }

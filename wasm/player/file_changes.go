@@ -8,9 +8,6 @@ import (
 // changesPage is the "Who changes what" screen, which has a model of its own.
 const changesPage = link.ChangesPage
 
-// Warnings returns the number of warnings that the server has found in the resources that it follows.
-func (l *Live) Warnings() int { return l.scope.Warnings }
-
 // Changes returns the diagnosis of kubectl output or a saved watch, and nil for any other file or no file.
 func (f *File) Changes() *changes.Tracker {
 	if f == nil || f.loaded == nil {

@@ -1,9 +1,8 @@
-package player
+package live
 
 import (
 	"cmp"
 	"encoding/json"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -50,41 +49,19 @@ func (r Resource) String() string {
 	return feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource}.String()
 }
 
-func (l *Live) hello() { l.p.emit(Get{Run: l.life, What: "info", URL: "informerscope/v1/info"}) }
+func (l *Live) hello() { l.emit(Get{Run: l.life, What: "info", URL: "informerscope/v1/info"}) }
 
-func (m Got) do(p *Player) {
-	l := p.Live
-	if lang, ok := strings.CutPrefix(m.What, noteWhat); ok {
-		p.noted(lang, m)
-		return
-	}
-	if m.What == translationsWhat {
-		p.gotTranslations(m)
-		return
-	}
-	if m.What == sourceWhat {
-		p.gotSource(m)
-		return
-	}
-	if m.What == standaloneWhat {
-		p.saveStandalone(m)
-		return
-	}
-	if m.What == "class" {
-		p.classless(m)
-		return
-	}
-	p.quiet = true
+func (m Got) apply(l *Live) {
+	l.quiet = true
 	switch {
-	case l == nil:
 	case m.What == "info" && m.Run == l.life:
-		p.quiet = false
+		l.quiet = false
 		l.greeted(m)
 	case m.What == "namespaces" && m.Run == l.run:
-		p.quiet = false
+		l.quiet = false
 		l.spaces(m)
 	case m.What == objectWhat+l.object.key && m.Run == l.run:
-		p.quiet = false
+		l.quiet = false
 		l.object.fetched(m)
 	case m.Run != l.run || l.TooMany > 0:
 	case m.What == sampleWhat && m.Code == 200:
@@ -95,9 +72,9 @@ func (m Got) do(p *Player) {
 		l.answer(l.listed(m))
 	case m.What == "probe" && m.Code == 200 && !l.passed: // one that opened before means that the server was away
 		l.chunked, l.passed = true, true
-		p.say(tell.Message("live.noSocket"), false)
-		p.quiet = false
-		p.emit(l.watch(m.Gen, l.watched))
+		l.say(tell.Message("live.noSocket"), false)
+		l.quiet = false
+		l.emit(l.watch(m.Gen, l.watched))
 	case m.What == "probe":
 		l.answer(l.probed(m))
 	}
@@ -105,7 +82,6 @@ func (m Got) do(p *Player) {
 
 // greeted takes what the server says of itself, or that it does not.
 func (l *Live) greeted(m Got) {
-	p := l.p
 	var info Info // both start empty, so that omitted fields are reset
 	var scope serverScope
 	switch {
@@ -130,7 +106,7 @@ func (l *Live) greeted(m Got) {
 	default:
 		l.fail(tell.Verbatim(feed.Status(m.Code, m.Body)))
 	}
-	l.voice.Hear(l.facts(), p.now)
+	l.voice.Hear(l.facts(), l.env.Now())
 	l.askAgain(retryEvery)
 }
 
@@ -166,13 +142,13 @@ func (l *Live) heed() {
 	f, was := l.feed(l.Res), l.away
 	l.away, l.spoke = nil, time.Time{}
 	if !f.Heard.IsZero() {
-		l.spoke = l.p.now.Add(-max(l.Info.Time.Sub(f.Heard), 0))
+		l.spoke = l.env.Now().Add(-max(l.Info.Time.Sub(f.Heard), 0))
 	}
 	why := f.Trouble
 	if !l.hasViews() { // an older server reports some errors only for the whole cluster
 		why = cmp.Or(why, l.Info.Upstream.Reason)
 	}
-	synced := l.world != nil && l.p.Head.Line.Head().FIFO.Synced
+	synced := l.world != nil && l.line.Head().FIFO.Synced
 	switch {
 	case f.State == "current":
 	case why != "":
@@ -181,14 +157,14 @@ func (l *Live) heed() {
 		l.away = tell.Message("live.reloading")
 	}
 	if was == nil && l.away != nil {
-		l.awayAt = l.p.now
+		l.awayAt = l.env.Now()
 	}
 }
 
 // askAgain says hello after a while; nobody looks at a hidden page.
 func (l *Live) askAgain(d time.Duration) {
-	if !l.p.Window.Hidden {
-		l.p.timer("live.retry", d)
+	if !l.env.Hidden() {
+		l.timer(RetryTimer, d)
 	}
 }
 
@@ -213,7 +189,7 @@ func (l *Live) pump() {
 		}
 		switch e.Kind {
 		case "cancel":
-			l.p.emit(Cancel{l.run, e.Gen})
+			l.emit(Cancel{l.run, e.Gen})
 		case "list":
 			l.load(e.Gen, Get{Run: l.run, Gen: e.Gen, What: "list", URL: l.scoped(l.Res.ListURL(e.RV), "summary")})
 		case "watch":
@@ -221,7 +197,7 @@ func (l *Live) pump() {
 			if watch := l.watch(e.Gen, l.scoped(l.Res.WatchURL(e.RV, e.Initial), "summary")); e.Initial {
 				l.load(e.Gen, watch)
 			} else {
-				l.p.emit(watch)
+				l.emit(watch)
 			}
 		}
 	}
@@ -239,11 +215,11 @@ const patience = 10 * time.Second
 // unended gives up a list that streams and says no end, which some servers and what stands before
 // them never send: the reader is told, and a plain LIST is asked for.
 func (l *Live) unended() {
-	if l.streaming.IsZero() || l.p.now.Sub(l.streaming) < patience {
+	if l.streaming.IsZero() || l.env.Now().Sub(l.streaming) < patience {
 		return
 	}
 	l.streaming, l.listing = time.Time{}, true
-	l.p.say(tell.Message("live.noEnd", "res", l.Res.String()), false)
+	l.say(tell.Message("live.noEnd", "res", l.Res.String()), false)
 	l.begin()
 }
 
@@ -256,37 +232,36 @@ func (l *Live) answer(a feed.Answer) {
 	}
 	l.advance()
 	if err := l.world.Answer(a); err != nil {
-		l.p.say(refusal(err), true)
-		l.p.quiet = false
+		l.say(refusal(err), true)
+		l.quiet = false
 	}
 	l.pump()
-	if l.p.Window.Hidden { // no tick will do it
+	if l.env.Hidden() { // no tick will do it
 		l.forget()
 	}
 	l.tickIn(tickMoving)
 }
 
-func (m WatchOpened) do(p *Player) {
-	p.quiet = true
-	if l := p.Live; l != nil && m.Run == l.run && l.TooMany == 0 {
+func (m WatchOpened) apply(l *Live) {
+	l.quiet = true
+	if m.Run == l.run && l.TooMany == 0 {
 		l.down, l.passed = nil, true
 		if l.initial {
-			l.streaming = p.now
+			l.streaming = l.env.Now()
 		}
 		l.answer(feed.Opened(m.Gen))
 	}
 }
 
-func (m WatchFrame) do(p *Player) {
-	p.quiet = true
-	l := p.Live
-	if l == nil || m.Run != l.run || l.TooMany > 0 {
+func (m WatchFrame) apply(l *Live) {
+	l.quiet = true
+	if m.Run != l.run || l.TooMany > 0 {
 		return
 	}
 	a, changed, ok, err := feed.DecodeChange(m.Frame)
 	if err != nil {
-		p.say(refusal(err), true)
-		p.quiet = false
+		l.say(refusal(err), true)
+		l.quiet = false
 	}
 	if !ok || err != nil {
 		return
@@ -307,7 +282,7 @@ func (m WatchFrame) do(p *Player) {
 	case a.Type == trace.WatchDeleted:
 		l.seen--
 	case a.Type == trace.WatchAdded:
-		l.streaming = p.now
+		l.streaming = l.env.Now()
 		if l.seen++; l.seen > l.limit() {
 			l.stopAt(l.seen)
 			return
@@ -316,16 +291,15 @@ func (m WatchFrame) do(p *Player) {
 	l.answer(a)
 }
 
-func (m WatchClosed) do(p *Player) {
-	p.quiet = true
-	l := p.Live
-	if l == nil || m.Run != l.run || l.TooMany > 0 {
+func (m WatchClosed) apply(l *Live) {
+	l.quiet = true
+	if m.Run != l.run || l.TooMany > 0 {
 		return
 	}
 	// A browser does not tell a refusal from silence, so the list is asked for: its answer has the
 	// reason.
 	if m.Reason == "refused" {
-		p.emit(Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
+		l.emit(Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
 		return
 	}
 	l.streaming = time.Time{}
@@ -365,7 +339,7 @@ func (l *Live) listed(m Got) (a feed.Answer) {
 		if many, ok := err.(feed.TooMany); ok {
 			l.stopAt(many.Count)
 		}
-		l.p.say(refusal(err), true)
+		l.say(refusal(err), true)
 	case len(a.List) > l.limit():
 		l.stopAt(len(a.List))
 	default:
@@ -378,13 +352,13 @@ func (l *Live) listed(m Got) (a feed.Answer) {
 func (l *Live) stopAt(n int) {
 	l.TooMany, l.streaming = n, time.Time{}
 	l.end()
-	l.p.quiet = false
+	l.quiet = false
 }
 
 // fail says what is in the way, and since when: the first time it was noticed.
 func (l *Live) fail(why tell.Saying) {
 	if l.down == nil {
-		l.downAt = l.p.now
+		l.downAt = l.env.Now()
 	}
 	l.down = why
 }

@@ -1,4 +1,4 @@
-package player
+package live
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/liveindex"
@@ -9,34 +9,32 @@ import (
 // sampleWhat identifies the request for an object that can correct an index's path.
 const sampleWhat = "index-sample"
 
-// LiveIndex sets the user's indexes, as in "byImage=.spec.containers[*].image,byApp=.metadata.labels.app".
+// SetIndexes sets the user's indexes, as in "byImage=.spec.containers[*].image,byApp=.metadata.labels.app".
 // The informer starts again, because its objects have only the fields that the old indexes read.
-type LiveIndex struct{ Indexes string }
+type SetIndexes struct{ Indexes string }
 
-func (m LiveIndex) do(p *Player) {
-	if l := p.Live; l != nil {
-		p.say(nil, false)
-		l.setIndexes(m.Indexes)
-		if l.Ready {
-			l.begin()
-		}
+func (m SetIndexes) apply(l *Live) {
+	l.say(nil, false)
+	l.setIndexes(m.Indexes)
+	if l.Ready {
+		l.begin()
 	}
 }
 
 func (l *Live) setIndexes(link string) {
 	list, problem := liveindex.Parse(link)
 	if problem != nil {
-		l.p.say(problem, true)
+		l.say(problem, true)
 	}
-	l.indexes, l.p.Hash.Index = liveindex.Tracker{List: list}, list.String()
+	l.indexes, l.Link.Index = liveindex.Tracker{List: list}, list.String()
 }
 
 // dropIndex starts again without the newest index, because the indexes have too many entries.
 func (l *Live) dropIndex() {
 	name := l.indexes.List[len(l.indexes.List)-1].Name
-	LiveIndex{l.indexes.Without(name).String()}.do(l.p)
-	l.p.say(tell.Message("live.index.tooLarge", "name", name, "max", draw.Number(liveindex.MaxEntries)), true)
-	l.p.quiet = false
+	SetIndexes{l.indexes.Without(name).String()}.apply(l)
+	l.say(tell.Message("live.index.tooLarge", "name", name, "max", draw.Number(liveindex.MaxEntries)), true)
+	l.quiet = false
 }
 
 // ring returns the recorder's capacity for a number of objects. A relist can remove and add every index entry.
@@ -50,14 +48,6 @@ func (l *Live) ring(objects int) int {
 // IndexPanel returns the panel of the user's indexes. Its type is internal to this module, and its API can change.
 func (l *Live) IndexPanel() liveindex.Panel {
 	return liveindex.Panel{
-		Tracker: &l.indexes, Teller: l.p.Teller(), State: l.state(), Resource: l.Res, MetadataOnly: l.scope.MetadataOnly,
+		Tracker: &l.indexes, Teller: l.env.Teller(), State: l.State(), Resource: l.Res, MetadataOnly: l.scope.MetadataOnly,
 	}
-}
-
-func (p *Player) forwardLive(m any) bool {
-	change, ok := m.(liveindex.Change)
-	if ok {
-		LiveIndex(change).do(p)
-	}
-	return ok
 }

@@ -1,69 +1,78 @@
-package player
+package live
 
 import (
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/scrubber"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The playhead of live mode, and what is drawn and told of it.
 
-func (l *Live) detail(v *scene.View) {
-	v.Now = max(v.Now, l.moment())
+// World returns the simulation, and Line its history. Both are nil until the informer starts.
+func (l *Live) World() *sim.World     { return l.world }
+func (l *Live) Line() *model.Timeline { return l.line }
+
+// Sizer keeps the diagram's layout from tick to tick.
+func (l *Live) Sizer() *pipeline.Sizer { return &l.sizer }
+
+// Before returns the state before the step that is shown, or nil if the view is not paused.
+func (l *Live) Before() *state.State {
+	if !l.Frozen() {
+		return nil
+	}
+	return l.before
+}
+
+// Detail adds to a view of the diagram what the state does not hold.
+func (l *Live) Detail(v *scene.View) {
+	v.Now = max(v.Now, l.Moment())
 	v.Detail.Recent = true
 	if l.world != nil {
 		v.Detail.Base, v.Detail.Cap = l.world.Ladder()
 	}
-	if l.p.Head != nil && l.frozen >= 0 {
-		v.Prev = l.p.Head.Before
-	}
+	v.Prev = l.Before()
 	if all := l.noted(); len(all) > 5 {
 		a, b := all[len(all)-6], all[len(all)-1]
 		v.Detail.Adds, v.Detail.Gets = float64(b.adds-a.adds)/5, float64(b.gets-a.gets)/5
 	}
-	if l.p.Layout() == "wide" && v.Plan == scene.Workqueue {
+	if v.Layout == scene.Wide && v.Plan == scene.Workqueue {
 		v.Layout = scene.Live
 	}
-	if s := l.state(); s != nil && l.p.Hash.Token != "" {
-		v.Detail.Pin, _ = s.Find(l.p.Hash.Token)
+	if s := l.State(); s != nil && l.Link.Token != "" {
+		v.Detail.Pin, _ = s.Find(l.Link.Token)
 	}
 }
 
-func (l *Live) plan() string {
+// State returns the state that is shown, or nil until the informer starts.
+func (l *Live) State() *state.State {
 	switch {
-	case l.p.Layout() == "wide":
-		return scene.All
-	case l.p.Hash.Index != "":
-		return scene.Store
-	}
-	return scene.Workqueue
-}
-
-func (l *Live) state() *state.State {
-	h := l.p.Head
-	switch {
-	case h == nil || l.world == nil:
+	case l.world == nil:
 		return nil
 	case l.frozen >= 0:
-		return h.Now
+		return l.now
 	}
-	return h.Line.Head()
+	return l.line.Head()
 }
 
-func (l *Live) moment() int64 {
+// Moment returns the time that is shown, in ns since the informer started.
+func (l *Live) Moment() int64 {
 	switch {
 	case l.world == nil:
 		return 0
 	case l.frozen >= 0:
-		return l.p.Head.Line.Step(l.frozen).At
+		return l.line.Step(l.frozen).At
 	}
 	return l.clock()
 }
@@ -72,59 +81,64 @@ func (l *Live) moment() int64 {
 // is nothing before it.
 func (l *Live) Frozen() bool { return l.frozen >= 0 }
 func (l *Live) AtFirst() bool {
-	return l.p.Head == nil || l.frozen >= 0 && l.frozen <= l.p.Head.Line.First()
+	return l.line == nil || l.frozen >= 0 && l.frozen <= l.line.First()
 }
 
-func (l *Live) span() (first, last, at int) {
-	if l.p.Head == nil {
+// Span returns the first step, the last step and the step that is shown.
+func (l *Live) Span() (first, last, at int) {
+	if l.line == nil {
 		return 0, 0, 0
 	}
-	line := l.p.Head.Line
+	line := l.line
 	if l.frozen >= 0 {
 		return line.First(), line.Last(), l.frozen
 	}
 	return line.First(), line.Last(), line.Last()
 }
 
-func (l *Live) next() {
-	_, _, at := l.span()
+func (Next) apply(l *Live) {
+	_, _, at := l.Span()
 	l.seek(at + 1)
 }
 
-func (l *Live) back() {
-	_, _, at := l.span()
+func (Back) apply(l *Live) {
+	_, _, at := l.Span()
 	l.seek(at - 1)
 }
 
-// toggle freezes the playhead, or follows.
-func (l *Live) toggle() {
+func (m Seek) apply(l *Live) { l.seek(m.Step) }
+
+func (Toggle) apply(l *Live) {
 	switch {
-	case l.p.Head == nil:
+	case l.line == nil:
 	case l.frozen >= 0:
 		l.frozen = -1
 		l.ticked()
 	default:
-		l.seek(l.p.Head.Line.Last())
+		l.seek(l.line.Last())
 	}
 }
 
 func (l *Live) seek(n int) {
-	if h := l.p.Head; h != nil {
-		h.Seek(n)
-		l.frozen = h.Step
+	if l.line == nil {
+		return
 	}
+	l.frozen = min(max(n, l.line.First()), l.line.Last())
+	l.now = l.line.At(l.frozen)
+	l.before = l.line.At(l.frozen - 1)
 }
 
 // areaLeft is where the curve of the scrubber begins, px.
 const areaLeft = 92
 
-func (l *Live) seekAt(x, width float64) {
-	if l.p.Head == nil || width <= areaLeft {
+func (m SeekAt) apply(l *Live) {
+	x, width := m.X, m.Width
+	if l.line == nil || width <= areaLeft {
 		return
 	}
 	span := float64(scrubber.Span(len(l.samples))) * 1e9
 	at := l.clock() - int64((1-(x-areaLeft)/(width-scrubber.AreaRight-areaLeft))*span)
-	line := l.p.Head.Line
+	line := l.line
 	n := line.Last()
 	for n > line.First() && line.Step(n).At > at {
 		n--
@@ -132,36 +146,43 @@ func (l *Live) seekAt(x, width float64) {
 	l.seek(n)
 }
 
-// area is the scrubber of live mode: the length of the queue over the last minutes.
-func (l *Live) area(width float64) ([]draw.Shape, float64) {
-	h := l.p.ScrubHeight()
+// Scrubber is the scrubber of live mode: the length of the queue over the last minutes.
+func (l *Live) Scrubber(width, h float64) []draw.Shape {
 	var data []int
 	for _, s := range l.samples {
 		data = append(data, s.queue)
 	}
 	length := 0
-	if s := l.state(); s != nil {
+	if s := l.State(); s != nil {
 		length = len(s.Queue)
 	}
 	ago := 0.0
 	if l.frozen >= 0 {
-		ago = float64(l.clock()-l.moment()) / 1e9
+		ago = float64(l.clock()-l.Moment()) / 1e9
 	}
-	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.p.T("live.queueLength"), Ago: ago, Text: l.p.T}), h
+	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.t("live.queueLength"), Ago: ago, Text: l.t})
 }
 
-func (l *Live) scrubKey(k *scrubKey) {
+// ScrubKey changes whenever the result of [Live.Scrubber] does.
+type ScrubKey struct {
+	samples, length, frozen int
+	second                  int64
+}
+
+// ScrubKey returns the current key.
+func (l *Live) ScrubKey() (k ScrubKey) {
 	k.samples, k.frozen = l.sampled, l.frozen
-	if s := l.state(); s != nil {
+	if s := l.State(); s != nil {
 		k.length = len(s.Queue)
 	}
 	if l.frozen >= 0 {
 		k.second = l.clock() / 1e9
 	}
+	return k
 }
 
-// readings are the metrics of the last minutes, one a second, and where the playhead is.
-func (l *Live) readings() (all []state.Metrics, at, span int) {
+// Readings are the metrics of the last minutes, one a second, and where the playhead is.
+func (l *Live) Readings() (all []state.Metrics, at, span int) {
 	first, kept := l.meter.Readings()
 	if len(kept) == 0 {
 		return nil, 0, 0
@@ -169,7 +190,7 @@ func (l *Live) readings() (all []state.Metrics, at, span int) {
 	all = append(slices.Clone(kept), l.meter.Now())
 	at = len(all) - 1
 	if l.frozen >= 0 {
-		at = min(max(int(l.moment()/1e9)-first, 0), at)
+		at = min(max(int(l.Moment()/1e9)-first, 0), at)
 	}
 	return all, at, max(len(all), 60)
 }
@@ -191,16 +212,16 @@ func (l *Live) Filter(s *state.State, all []trace.ID) []trace.ID {
 // Spoke returns the last known contact with the cluster (zero if there was none), its age at the
 // instant that is shown, and whether the data is stale.
 func (l *Live) Spoke() (at time.Time, ago time.Duration, away bool) {
-	now := l.p.now
+	now := l.env.Now()
 	if l.Frozen() {
-		now = l.began.Add(time.Duration(l.moment()))
+		now = l.began.Add(time.Duration(l.Moment()))
 	}
 	if !l.spoke.After(now) {
 		at = l.spoke
 	}
 	away = l.away != nil && !l.awayAt.After(now) || l.down != nil && !l.downAt.After(now)
 	// The server's info is polled, so an event may be more recent.
-	if event, ok := l.changes.Last(time.Duration(l.moment())); ok && l.began.Add(event).After(at) && (l.away == nil || !away) {
+	if event, ok := l.changes.Last(time.Duration(l.Moment())); ok && l.began.Add(event).After(at) && (l.away == nil || !away) {
 		at = l.began.Add(event)
 	}
 	return at, now.Sub(at), away
@@ -209,7 +230,7 @@ func (l *Live) Spoke() (at time.Time, ago time.Duration, away bool) {
 // Fresh returns the ages of the last event and the last bookmark at the instant that is shown.
 // Negative means never. The initial list does not count as an event.
 func (l *Live) Fresh() (event, mark time.Duration, markRV string) {
-	now := time.Duration(l.moment())
+	now := time.Duration(l.Moment())
 	event = -1
 	if at, ok := l.changes.Last(now); ok {
 		event = now - at
@@ -224,7 +245,7 @@ func (l *Live) Fresh() (event, mark time.Duration, markRV string) {
 
 // Busiest returns the objects that changed most often in the period before the instant that is shown.
 func (l *Live) Busiest() (ranking []activity.Object, period time.Duration) {
-	return l.changes.Busiest(time.Duration(l.moment()))
+	return l.changes.Busiest(time.Duration(l.Moment()))
 }
 
 // facts are what is told of the session; frozen, nothing that came later.
@@ -239,35 +260,34 @@ func (l *Live) facts() tell.Live {
 			down = l.away
 		}
 	}
-	if l.frozen >= 0 && int64(noticed.Sub(l.began)) > l.moment() {
+	if l.frozen >= 0 && int64(noticed.Sub(l.began)) > l.Moment() {
 		down = nil
 	}
-	return tell.Live{State: l.state(), Now: l.moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
+	return tell.Live{State: l.State(), Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
 		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.limit(),
 		Loading: l.loading, Workers: l.Workers, Growing: l.growing()}
 }
 
 // Where is what the header says of the server.
-func (l *Live) Where() string { return l.p.Teller().Where(l.facts()) }
+func (l *Live) Where() string { return l.env.Teller().Where(l.facts()) }
 
-func (l *Live) headline() (kick, rest, line string) {
-	kick, rest, line = l.p.Teller().LiveHeadline(l.facts())
-	if selector := l.p.Hash.Selector; selector != "" && rest != "" {
-		rest = l.p.T("live.selected", "rest", rest, "selector", tell.Middle(visible(selector), 40))
+// Headline returns the two parts of the line above the headline, and the headline.
+func (l *Live) Headline() (kick, rest, line string) {
+	kick, rest, line = l.env.Teller().LiveHeadline(l.facts())
+	if selector := l.Link.Selector; selector != "" && rest != "" {
+		rest = l.t("live.selected", "rest", rest, "selector", tell.Middle(text.Visible(selector), 40))
 	}
 	return kick, rest, line
 }
 
-// heard is what was said last; frozen it is what was called at the step that the reader went to.
-func (l *Live) heard() string {
-	if l.frozen < 0 || l.p.Head == nil {
-		return l.p.Tell(l.voice.Said())
+// Heard is what was said last; frozen it is what was called at the step that the reader went to.
+func (l *Live) Heard() string {
+	if l.frozen < 0 || l.line == nil {
+		return l.env.Teller().Tell(l.voice.Said())
 	}
-	m := l.p.Here()
-	m.Step = l.frozen
-	return l.p.Teller().Frozen(m)
+	m := tell.Moment{Line: l.line, Step: l.frozen, State: l.now, Live: true}
+	return l.env.Teller().Frozen(m)
 }
 
-func (l *Live) about() string { return "" }
-func (l *Live) address(*Hash) {}
-func (l *Live) title() string { return bare{l.p}.title() }
+// Behind returns how far the paused view is behind the present.
+func (l *Live) Behind() time.Duration { return time.Duration(l.clock() - l.Moment()) }

@@ -1,4 +1,4 @@
-package player
+package live
 
 import (
 	"encoding/json"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // objectWhat, followed by a key, identifies the request for one object.
@@ -29,17 +30,19 @@ type inspected struct {
 
 // selected returns the inspected key and its resource version in the store that is shown.
 func (l *Live) selected() (key, rv string, ok bool) {
-	s := l.state()
+	s := l.State()
 	if s == nil || !l.hasViews() {
 		return "", "", false
 	}
-	id, found := s.Find(l.p.Hash.Token)
+	id, found := s.Find(l.Link.Token)
 	item, stored := s.Store.Get(id)
 	if !found || !stored {
 		return "", "", false
 	}
 	return s.Text(id), s.Recorder().Object(item.Object).RV, true
 }
+
+func (Inspect) apply(l *Live) { l.fetchObject() }
 
 // fetchObject requests the inspected object if the selection or the object has changed.
 func (l *Live) fetchObject() {
@@ -51,10 +54,10 @@ func (l *Live) fetchObject() {
 		return
 	case key != o.key:
 		*o = inspected{key: key}
-	case o.pending || rv == o.wanted || l.p.now.Sub(o.askedAt) < refetchEvery:
+	case o.pending || rv == o.wanted || l.env.Now().Sub(o.askedAt) < refetchEvery:
 		return
 	}
-	o.wanted, o.askedAt, o.pending = rv, l.p.now, true
+	o.wanted, o.askedAt, o.pending = rv, l.env.Now(), true
 	l.getObject(objectWhat+key, key)
 }
 
@@ -63,7 +66,7 @@ func (l *Live) getObject(what, key string) {
 	if namespace, rest, ok := strings.Cut(key, "/"); ok {
 		resource.Namespace, name = url.PathEscape(namespace), rest
 	}
-	l.p.emit(Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
+	l.emit(Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
 }
 
 func (o *inspected) fetched(m Got) {
@@ -93,12 +96,12 @@ func (l *Live) Object() (body, note string) {
 	case !ok:
 		return "", ""
 	case key == o.key && o.problem != nil:
-		return "", l.p.Tell(o.problem)
+		return "", l.env.Teller().Tell(o.problem)
 	case key != o.key || o.body == "":
-		return "", l.p.T("live.object.loading")
+		return "", l.t("live.object.loading")
 	case rv != o.rv:
-		return o.body, l.p.T("live.object.other", "rv", visible(o.rv), "stored", visible(rv))
+		return o.body, l.t("live.object.other", "rv", text.Visible(o.rv), "stored", text.Visible(rv))
 	default:
-		return o.body, l.p.T("live.object.same", "rv", visible(rv))
+		return o.body, l.t("live.object.same", "rv", text.Visible(rv))
 	}
 }

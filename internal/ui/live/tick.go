@@ -1,4 +1,4 @@
-package player
+package live
 
 import (
 	"slices"
@@ -7,20 +7,9 @@ import (
 
 // Time in live mode: ticks, what they fold and note, and when nothing moves.
 
-// LiveTick is the name of the timer that shows what has happened in the Live view.
-const LiveTick = "live.tick"
-
-func (m Hidden) do(p *Player) {
-	p.Window.Hidden = m.On
-	if p.timers["class"] && !m.On {
-		p.attend()
-	}
-	l := p.Live
-	if l == nil {
-		return
-	}
-	p.untimer(LiveTick)
-	p.untimer("live.retry")
+func (m Hidden) apply(l *Live) {
+	l.untimer(TickTimer)
+	l.untimer(RetryTimer)
 	l.tick = time.Time{}
 	if !m.On {
 		l.hello()
@@ -28,13 +17,12 @@ func (m Hidden) do(p *Player) {
 	}
 }
 
-// rang takes the timers of live mode.
-func (l *Live) rang(name string) {
-	switch name {
-	case "live.retry":
-		l.p.quiet = true
+func (m Rang) apply(l *Live) {
+	switch m.Name {
+	case RetryTimer:
+		l.quiet = true
 		l.hello()
-	case LiveTick:
+	case TickTimer:
 		l.tick = time.Time{}
 		l.ticked()
 	}
@@ -42,12 +30,12 @@ func (l *Live) rang(name string) {
 
 // tickIn shows what came after d at most; nobody looks at a hidden page.
 func (l *Live) tickIn(d time.Duration) {
-	at := l.p.now.Add(d)
-	if l.p.Window.Hidden || !l.tick.IsZero() && !at.Before(l.tick) {
+	at := l.env.Now().Add(d)
+	if l.env.Hidden() || !l.tick.IsZero() && !at.Before(l.tick) {
 		return
 	}
 	l.tick = at
-	l.p.timer(LiveTick, d)
+	l.timer(TickTimer, d)
 }
 
 // ticked lets time pass, shows it, and asks for the next tick: soon while something moves.
@@ -59,14 +47,14 @@ func (l *Live) ticked() {
 	l.unended()
 	l.show()
 	l.fetchObject()
-	for _, key := range l.indexes.Samples(l.state()) {
+	for _, key := range l.indexes.Samples(l.State()) {
 		l.getObject(sampleWhat, key)
 	}
 	d := tickAtRest
 	if l.TooMany > 0 {
 		return
 	}
-	if l.moving() && l.frozen < 0 {
+	if l.Moving() && l.frozen < 0 {
 		d = tickMoving
 	} else if next, ok := l.world.Next(); ok {
 		d = min(d, max(time.Duration(next-l.clock()), tickMoving))
@@ -74,9 +62,9 @@ func (l *Live) ticked() {
 	l.tickIn(d)
 }
 
-// moving reports whether the picture depends on the time: somebody works, or something is due.
-func (l *Live) moving() bool {
-	s := l.state()
+// Moving reports whether the picture depends on the time: somebody works, or something is due.
+func (l *Live) Moving() bool {
+	s := l.State()
 	if s == nil {
 		return false
 	}
@@ -93,16 +81,14 @@ func (l *Live) moving() bool {
 
 // show folds what happened, unless the playhead is frozen.
 func (l *Live) show() {
-	h := l.p.Head
 	l.apply()
-	h.Line.Head().Retire(names(l.Workers))
+	l.line.Head().Retire(names(l.Workers))
 	l.sample()
 	l.forget()
 	if l.frozen >= 0 {
 		return
 	}
-	l.voice.Hear(l.facts(), l.p.now)
-	h.Step = h.Line.Last()
+	l.voice.Hear(l.facts(), l.env.Now())
 }
 
 // sweepRatio is the minimum number of events between two sweeps, per stored object. A sweep visits
@@ -111,11 +97,10 @@ const sweepRatio = 10
 
 // forget updates the metrics and then drops old history.
 func (l *Live) forget() {
-	h := l.p.Head
-	l.meter.Second(h.Line, l.world.Now(), sampleMax)
-	if s := h.Line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
+	l.meter.Second(l.line, l.world.Now(), sampleMax)
+	if s := l.line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
 		l.swept = s.Seq
-		h.Line.Forget(liveEvents, liveSpan, h.Now, h.Before)
+		l.line.Forget(liveEvents, liveSpan, l.now, l.before)
 	}
 }
 
@@ -125,7 +110,7 @@ func (l *Live) sample() {
 	if second == l.sampled {
 		return
 	}
-	h := l.p.Head.Line.Head()
+	h := l.line.Head()
 	s := sample{queue: len(h.Queue), adds: h.Past.Adds, gets: h.Past.Passes}
 	s.loading = len(h.Listeners) == 0 || !h.Listeners[0].Synced
 	for i := range h.Keys {
@@ -145,7 +130,7 @@ func (l *Live) sample() {
 func (l *Live) noted() []sample {
 	later := 0
 	if l.frozen >= 0 {
-		later = l.sampled - int(l.moment()/1e9)
+		later = l.sampled - int(l.Moment()/1e9)
 	}
 	return l.samples[:len(l.samples)-min(max(later, 0), len(l.samples))]
 }

@@ -1,4 +1,4 @@
-package player
+package live
 
 import (
 	"cmp"
@@ -47,7 +47,7 @@ func (l *Live) limit() int {
 // scoped adds the label selector, the view and the indexes' fields to the URL of a list or a watch.
 func (l *Live) scoped(request, view string) string {
 	query := url.Values{}
-	if selector := l.p.Hash.Selector; selector != "" {
+	if selector := l.Link.Selector; selector != "" {
 		query.Set("labelSelector", selector)
 	}
 	if l.hasViews() {
@@ -68,7 +68,7 @@ func (l *Live) scoped(request, view string) string {
 // applyDefaults uses the server's starting point if the link names no resource.
 func (l *Live) applyDefaults() {
 	start, err := feed.ParseResource(l.scope.Start.Resource)
-	if err != nil || l.p.Hash.Resource != "" {
+	if err != nil || l.Link.Resource != "" {
 		return
 	}
 	start.Namespace = l.Res.Namespace
@@ -81,7 +81,7 @@ func (l *Live) defaultNamespace(ns string) bool {
 	if l.Res.Namespace != "" || !feed.IsName(ns) || l.ClusterWide(l.Res) {
 		return false
 	}
-	l.Res.Namespace, l.p.Hash.Namespace = ns, ns
+	l.Res.Namespace, l.Link.Namespace = ns, ns
 	return true
 }
 
@@ -95,25 +95,20 @@ func (l *Live) offer(namespaces ...string) {
 	l.Namespaces = slices.DeleteFunc(slices.Compact(all), func(ns string) bool { return ns == "" })
 }
 
-// LiveSelect sets the label selector of live mode. An empty selector matches every object.
-type LiveSelect struct{ Selector string }
-
-func (m LiveSelect) do(p *Player) {
-	if l := p.Live; l != nil {
-		p.Hash.Selector = strings.TrimSpace(m.Selector)
-		LiveChoose{l.Res.String(), l.Res.Namespace}.do(p)
-	}
+func (m Select) apply(l *Live) {
+	l.Link.Selector = strings.TrimSpace(m.Selector)
+	Choose{l.Res.String(), l.Res.Namespace}.apply(l)
 }
 
 // load sends a request that returns every object, once a count has shown that they fit.
 func (l *Live) load(gen uint32, request Effect) {
 	l.indexes.Relist()
 	if !l.hasViews() {
-		l.p.emit(request)
+		l.emit(request)
 		return
 	}
 	l.afterCount = request
-	l.p.emit(Get{Run: l.run, Gen: gen, What: "count", URL: l.scoped(l.Res.Path(), "count")})
+	l.emit(Get{Run: l.run, Gen: gen, What: "count", URL: l.scoped(l.Res.Path(), "count")})
 }
 
 func (l *Live) counted(m Got) {
@@ -139,9 +134,9 @@ func (l *Live) counted(m Got) {
 		l.stopAt(count.Count)
 	case count.Count > maxStreamed && streams, l.ring(count.Count) > l.world.Config().MaxEvents:
 		l.start("list", count.Count)
-		l.p.quiet = false
+		l.quiet = false
 	default:
-		l.p.emit(request)
+		l.emit(request)
 		l.hello() // a list can come from a stale cache, and only the info says so
 	}
 }
@@ -153,8 +148,8 @@ func (l *Live) countFailed(m Got, streams bool) {
 	fallback := cmp.Or(l.scope.Start.Namespace, cmp.Or(l.scope.Namespaces...))
 	switch {
 	case (cause == "UpstreamForbidden" || cause == "NamespaceNotAllowed") && l.defaultNamespace(fallback):
-		l.p.say(tell.Message("live.narrowed", "res", l.Res.Name, "ns", fallback), false)
-		l.p.quiet = false
+		l.say(tell.Message("live.narrowed", "res", l.Res.Name, "ns", fallback), false)
+		l.quiet = false
 		l.begin()
 		l.heed()
 	case streams:
@@ -163,3 +158,17 @@ func (l *Live) countFailed(m Got, streams bool) {
 		l.answer(l.listed(m))
 	}
 }
+
+// Source describes the watched resource. Summaries have no object bodies.
+func (l *Live) Source() trace.Source {
+	for _, s := range l.scope.Resources {
+		if s.Group == l.Res.Group && s.Version == l.Res.Version && s.Resource == l.Res.Name {
+			s.Namespace, s.MetadataOnly = l.Res.Namespace, l.hasViews()
+			return s
+		}
+	}
+	return trace.Source{}
+}
+
+// Warnings returns the number of warnings that the server has found in the resources that it follows.
+func (l *Live) Warnings() int { return l.scope.Warnings }

@@ -1,0 +1,68 @@
+package live
+
+// Msg is something that has happened: a response, a timer or an action of the user.
+type Msg interface{ apply(*Live) }
+
+// Update handles a message and returns what the host must do, in order. If quiet is true, nothing that is
+// shown has changed.
+func (l *Live) Update(m Msg) (effects []Effect, quiet bool) {
+	l.effects, l.quiet = nil, false
+	m.apply(l)
+	return l.effects, l.quiet
+}
+
+type (
+	// Got is what the server answered to Get; code 0 is no answer, and then reason says why.
+	Got struct {
+		Run    int
+		Gen    uint32
+		What   string
+		Code   int
+		Body   []byte
+		Reason string
+	}
+	// WatchOpened, WatchFrame and WatchClosed are what comes of Watch.
+	WatchOpened struct {
+		Run int
+		Gen uint32
+	}
+	WatchFrame struct {
+		Run   int
+		Gen   uint32
+		Frame []byte
+	}
+	WatchClosed struct {
+		Run    int
+		Gen    uint32
+		Reason string // "closed", "refused" or another
+	}
+	// Hidden says that nobody sees the page, or somebody does again.
+	Hidden struct{ On bool }
+	// Choose takes another resource or namespace; Knob sets "workers", "duration" (s) or
+	// "failure" (a share); Find is what the table is searched for.
+	Choose struct{ Resource, Namespace string }
+	Knob   struct {
+		Name string
+		V    float64
+	}
+	Find struct{ Text string }
+	// Select sets the label selector. An empty selector matches every object.
+	Select struct{ Selector string }
+	// Rang says that a [Timer] has run out.
+	Rang struct{ Name string }
+	// Inspect says that Link.Token has changed.
+	Inspect struct{}
+
+	// Next and Back move one step, and Seek goes to a step. They pause the view.
+	Next struct{}
+	Back struct{}
+	Seek struct{ Step int }
+	// SeekAt is a click at X on a scrubber of a width, in px.
+	SeekAt struct{ X, Width float64 }
+	// Toggle pauses the view, or returns to the present.
+	Toggle struct{}
+
+	// Open asks the server what it serves, and then starts the informer. Close cancels all requests and timers.
+	Open  struct{}
+	Close struct{}
+)
