@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/ui/editor"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -51,7 +52,7 @@ func TestATranslationStaysWithItsText(t *testing.T) {
 	does(p, Typed{Text: strings.Replace(typed, "id: x", "id: y", 1), Line: 1})
 	does(p, Rang{"edit"})
 	does(p, Rang{"pack"})
-	kept[draftKey] = "id: another\nworkers: W1\n\nAdd a\n"
+	kept[editor.TextKey] = "id: another\nworkers: W1\n\nAdd a\n"
 	if p = reads("#p=edit"); p.Edit.Prose != "" {
 		t.Errorf("another text has the translation %q", p.Edit.Prose)
 	}
@@ -89,7 +90,7 @@ func TestALinkCarriesTheTranslation(t *testing.T) {
 	if pack.Text != text || pack.Prose != prose {
 		t.Errorf("packed are %q and %q, want %q and %q", pack.Text, pack.Prose, text, prose)
 	}
-	half := strings.Repeat("x", maxPacked/2)
+	half := strings.Repeat("x", editor.MaxLink/2)
 	for _, c := range []struct {
 		text, prose, want string
 		long, alone       bool
@@ -100,7 +101,7 @@ func TestALinkCarriesTheTranslation(t *testing.T) {
 		{"abc", "", "&iq=abc&lang", false, false},
 		{half + half + "x", "def", "&lang", true, false},
 	} {
-		p.Edit.packed, p.Edit.packedProse = "", ""
+		pack = packed(Prosed{p.Edit.Prose + "\n"}, Rang{"edit"}, Rang{"pack"})
 		p.Update(noon, Packed{pack.N, c.text, c.prose})
 		link := p.Address(false)
 		if !strings.Contains(link, c.want) || strings.Contains(link, "md=") != strings.Contains(c.want, "md=") || p.Edit.Long != c.long || p.Edit.Alone != c.alone {

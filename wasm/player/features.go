@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/ui/editor"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/quiz"
@@ -29,6 +30,10 @@ func (p *Player) forwardFeature(m any) bool {
 		Answer(m).do(p)
 	case class.Around, class.Return, class.Lost, class.Reveal, class.ToggleCode, class.CodeClosed, class.Rejoin, class.Leave:
 		p.updateClass(m)
+	case editor.Typed, editor.Cursor, editor.ToLine, editor.Fill, editor.RunAll, editor.Stop, editor.Translate, editor.TypedTranslation:
+		p.updateOpenEditor(m)
+	case editor.Save:
+		Take(m).do(p)
 	default:
 		return false
 	}

@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/ui/editor"
 	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/live"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
@@ -100,15 +101,11 @@ func (m Rang) do(p *Player) {
 		if p.Head != nil && p.Head.Playing {
 			p.goOn()
 		}
-	case "edit":
-		switch {
-		case p.Hash.Page != "edit":
-		case p.Edit.run != nil:
-			p.runOn()
-		default:
-			p.replay()
+	case editor.RunTimer:
+		if p.Hash.Page == "edit" {
+			p.updateEditor(editor.Run{})
 		}
-	case "pack":
+	case editor.ShareTimer:
 		p.pack()
 	case interleavings.Timer:
 		p.updateOrders(interleavings.Continue{})

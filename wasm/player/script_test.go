@@ -418,8 +418,8 @@ func standing(p *Player) string {
 		if said := p.Tell(e.Said); said != "" {
 			parts = append(parts, strconv.Quote(said))
 		}
-		if e.Running() {
-			parts = append(parts, fmt.Sprintf("plays, %d steps so far", len(e.run.Steps)))
+		if steps, ok := e.model.Running(); ok {
+			parts = append(parts, fmt.Sprintf("plays, %d steps so far", steps))
 		}
 		if e.Long {
 			parts = append(parts, "too long for a link")

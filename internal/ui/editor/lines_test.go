@@ -1,4 +1,4 @@
-package page
+package editor
 
 import "testing"
 
@@ -6,7 +6,7 @@ import "testing"
 func TestLinesOfTheTextArea(t *testing.T) {
 	const text = "id: x\n@a 队列 🧮\n\nAdd a"
 	for line, at := range map[int]int{1: 0, 2: 6, 3: 15, 4: 16} {
-		if got, of := lineBegins(text, line); got != at || of != 4 {
+		if got, of := LineStart(text, line); got != at || of != 4 {
 			t.Errorf("line %d begins at %d of %d lines, want %d of 4", line, got, of, at)
 		}
 		if got := lineAt(text, at); got != line {
@@ -21,7 +21,7 @@ func TestLinesOfTheTextArea(t *testing.T) {
 	if got := lineAt("a\n", 2); got != 2 {
 		t.Errorf("behind the last line is line %d, want 2", got)
 	}
-	if got, _ := lineBegins(text, 0); got != 0 {
+	if got, _ := LineStart(text, 0); got != 0 {
 		t.Errorf("line 0 begins at %d", got)
 	}
 }

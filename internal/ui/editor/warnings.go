@@ -1,4 +1,4 @@
-package player
+package editor
 
 import (
 	"slices"
@@ -14,15 +14,15 @@ type subjectWarnings struct {
 }
 
 // Warnings returns the lines of the scenario that are valid but probably do not do what the author expects.
-func (e *Editor) Warnings(lang string) []*scenarios.Error {
-	if e.file == nil {
+func (m *Model) Warnings(lang string) []*scenarios.Error {
+	if m.File == nil {
 		return nil
 	}
-	if ranQuickly := e.shown && e.work <= editWork; !ranQuickly {
-		return e.file.Warnings(lang)
+	if ranQuickly := m.Shown && m.runner.work <= batchWork; !ranQuickly {
+		return m.File.Warnings(lang)
 	}
-	if e.subjects.file != e.file || e.subjects.lang != lang {
-		e.subjects = subjectWarnings{e.file, lang, e.file.SubjectWarnings(lang)}
+	if m.subjects.file != m.File || m.subjects.lang != lang {
+		m.subjects = subjectWarnings{m.File, lang, m.File.SubjectWarnings(lang)}
 	}
-	return slices.Concat(e.file.Warnings(lang), e.subjects.all)
+	return slices.Concat(m.File.Warnings(lang), m.subjects.all)
 }

@@ -1,0 +1,240 @@
+// Package editor edits a scenario and its translation, and runs the scenario when the user stops typing.
+// A text that cannot be parsed or run leaves the diagram of the last text that could.
+//
+// The package does no I/O and draws no diagram. The host passes messages to [Model.Update], carries out the
+// effects, and displays a [Screen]. The browser owns the content of the text areas: the model writes it
+// only through [SetText] and [SetTranslation].
+package editor
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// The names of the timers whose messages are [Run] and [Share].
+const (
+	RunTimer   = "edit"
+	ShareTimer = "pack"
+)
+
+// How long the user must stop typing before the text is run, and before it is put into the link.
+const (
+	runDelay   = 50 * time.Millisecond
+	shareDelay = time.Second
+)
+
+// Env is what the editor needs to know about its host.
+type Env struct {
+	Say tell.Say
+	// Stored returns the text that [effect.Store] has saved, or "".
+	Stored func(key string) string
+	// Engine and Queue are the user's choice. They apply if the scenario lists them.
+	Engine, Queue string
+	// MaxLoopEvents replaces [MaxEvents] for a control loop.
+	MaxLoopEvents uint64
+}
+
+// Model is the state of the editor. The zero value is empty.
+type Model struct {
+	Text     string
+	Line     int               // of the cursor, from 1; 0 before the user has placed it
+	Origin   string            // what the link named as the text's source; "" once the text has changed
+	File     *scenarios.Lesson // the parsed text, or nil if it is invalid
+	Shown    bool              // the host's diagram belongs to Text
+	Problems []Problem
+	Results  []Result    // of [RunAll]
+	Status   tell.Saying // the outcome of the last button
+
+	Translation Translation
+	Link        Link
+
+	lesson    string // the id of the built-in lesson that was opened
+	example   string // the text that an empty editor started with
+	shownText string // the text of the host's diagram
+	runner    runner
+	subjects  subjectWarnings
+	effects   []effect.Effect // of the current Update
+}
+
+// The messages of the user.
+type (
+	// Typed is the content of the text area, and the line of the cursor.
+	Typed struct {
+		Text string
+		Line int
+	}
+	// Cursor is the line of the cursor.
+	Cursor struct{ Line int }
+	// ToLine moves the cursor to a line.
+	ToLine struct{ N int }
+	// Fill writes the actual state as the assertion of each step.
+	Fill struct{}
+	// RunAll runs the text on every engine and queue that it lists, and on the queue that it does not list.
+	RunAll struct{}
+	// Stop ends a long run.
+	Stop struct{}
+	// Save asks the host to download the scenario ("iq") or the translation ("md"). Update ignores it.
+	Save struct{ What string }
+)
+
+// The messages of the host.
+type (
+	// Open replaces the text. An empty text opens an example.
+	Open struct {
+		Text, Translation string
+		Origin            string // see [Model.Origin]
+		Lesson            string // the id of a built-in lesson, or ""
+	}
+	// Clear empties the editor while the host loads a text.
+	Clear struct{}
+	// LanguageChanged translates the example, unless the user has changed it.
+	LanguageChanged struct{}
+	// Run runs the text, or continues a long run.
+	Run struct{}
+	// Restart runs the text from its beginning, such as after a change of [Env.Engine].
+	Restart struct{}
+)
+
+// The effects of the editor.
+type (
+	// SetText writes the scenario's text area.
+	SetText struct{ Text string }
+	// MoveCursor moves the cursor of that text area to a line.
+	MoveCursor struct{ Line int }
+	// Changed says that the link no longer names the text's source.
+	Changed struct{}
+	// Show replaces the host's diagram.
+	Show struct{ Run *scenarios.Run }
+	// ShowLine moves the diagram to the step of a line. See [StepAt].
+	ShowLine struct{ Line int }
+)
+
+// Update handles a message. It ignores one that does not apply now.
+func (m *Model) Update(env Env, msg any) []effect.Effect {
+	switch msg := msg.(type) {
+	case Open:
+		m.open(env, msg)
+	case Clear:
+		*m = Model{Link: Link{requests: m.Link.requests, stale: m.Link.stale}}
+	case LanguageChanged:
+		m.translateExample(env)
+	case Typed:
+		m.typed(msg)
+	case Cursor:
+		m.cursorMoved(msg.Line)
+	case ToLine:
+		m.emit(MoveCursor{msg.N})
+		m.Line = msg.N
+		m.showCursor()
+	case Run:
+		m.run(env)
+	case Restart:
+		m.parseAndRun(env)
+	case RunAll:
+		m.runAll(env)
+	case Stop:
+		m.stop()
+	case Fill:
+		m.fill(env)
+	case Share:
+		m.share()
+	case Compressed:
+		m.compressed(msg)
+	default:
+		m.updateTranslation(msg)
+	}
+	effects := m.effects
+	m.effects = nil
+	return effects
+}
+
+func (m *Model) emit(e effect.Effect) { m.effects = append(m.effects, e) }
+
+// Draft returns the text to open if the link names none: the current text, or the text from before a reload.
+func (m *Model) Draft(env Env) string { return cmp.Or(m.Text, env.Stored(TextKey)) }
+
+func (m *Model) open(env Env, msg Open) {
+	before := *m
+	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, Link: Link{requests: before.Link.requests}}
+	m.emit(effect.StopTimer{Name: RunTimer})
+	m.emit(effect.StopTimer{Name: ShareTimer})
+	if userIsBack := msg.Text == before.Text; userIsBack {
+		m.Translation = before.Translation
+		m.Translation.Visible, m.Translation.Status = false, nil
+	}
+	if m.Text == "" {
+		m.example = example(env.Say)
+		m.Text = m.example
+	} else if m.Origin == "" {
+		m.changed()
+	}
+	m.emit(SetText{m.Text})
+	m.parseAndRun(env)
+	if before.Translation.Visible {
+		m.toggleTranslation()
+	}
+	if msg.Translation != "" {
+		m.setTranslation(msg.Translation)
+	}
+}
+
+func example(say tell.Say) string {
+	return "id: my-lesson\n" +
+		"title: " + say("edit.draft.title") + "\n" +
+		"question: " + say("edit.draft.question") + "\n" +
+		"workers: W1 W2\n\n" +
+		"@start " + say("edit.draft.start") + "\n\n" +
+		"Add a\n----\nq=[a]  d={a}  p={}\n\n" +
+		"W1 Get => a\n----\nq=[]  d={}  p={a:W1}\n\n" +
+		"@taken! " + say("edit.draft.taken") + "\n"
+}
+
+func (m *Model) translateExample(env Env) {
+	if m.example == "" || m.Text != m.example {
+		return
+	}
+	m.example = example(env.Say)
+	m.Text = m.example
+	m.emit(SetText{m.Text})
+	m.parseAndRun(env)
+}
+
+// changed forgets what belonged to the earlier text or translation.
+func (m *Model) changed() {
+	m.Origin, m.Status, m.Results = "", nil, nil
+	m.Link.text, m.Link.translation = "", ""
+	m.emit(Changed{})
+	m.shareLater()
+}
+
+func (m *Model) runLater() { m.emit(effect.Timer{Name: RunTimer, After: runDelay}) }
+
+func (m *Model) typed(msg Typed) {
+	m.emit(effect.SkipRender{})
+	m.Line = msg.Line
+	if msg.Text == m.Text {
+		return
+	}
+	m.Text, m.Shown, m.runner.current = msg.Text, false, nil
+	m.changed()
+	m.runLater()
+}
+
+func (m *Model) cursorMoved(line int) {
+	if line == m.Line {
+		m.emit(effect.SkipRender{})
+		return
+	}
+	m.Line = line
+	m.showCursor()
+}
+
+func (m *Model) showCursor() {
+	if m.Line != 0 && m.Shown {
+		m.emit(ShowLine{m.Line})
+	}
+}

@@ -1,0 +1,217 @@
+package editor
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/ui/effect"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// MaxEvents limits a run. A lesson has a few hundred events.
+const MaxEvents = 20_000
+
+// Work is counted in events and in keys that an assertion looks at.
+const (
+	batchWork   = 5_000          // before the page gets a turn
+	maxFillWork = 40 * batchWork // Fill cannot be interrupted
+)
+
+// Problem is an error or a failed assertion. Line is 0 if it concerns the whole file.
+type Problem struct {
+	Line int
+	Says tell.Saying
+}
+
+// Result is the outcome of [RunAll] on one engine and queue.
+type Result struct {
+	On    string
+	Wrong int // the number of failed assertions, or -1 if a command was refused
+	// Other is set for the queue that the text does not list, and says what differs on it.
+	Other tell.Saying
+}
+
+// runner runs a scenario in batches.
+type runner struct {
+	current *scenarios.Playing
+	work    int              // of the current or the last run
+	pending []scenarios.Side // of RunAll, starting with the current run
+}
+
+// Running reports whether a long run is in progress, and how many steps it has done.
+func (m *Model) Running() (steps int, ok bool) {
+	if m.runner.current == nil {
+		return 0, false
+	}
+	return len(m.runner.current.Steps), true
+}
+
+func (m *Model) run(env Env) {
+	if m.runner.current != nil {
+		m.runBatch(env)
+	} else {
+		m.parseAndRun(env)
+	}
+}
+
+func (m *Model) parseAndRun(env Env) {
+	m.runner.current, m.runner.pending = nil, nil
+	m.File, m.Shown, m.Problems, m.Results = nil, false, nil, nil
+	file, err := scenarios.Parse("", m.Text)
+	if err != nil {
+		m.addError(err)
+		return
+	}
+	m.File = file
+	if t := &m.Translation; t.Text == "" && !t.Visible {
+		t.Text = m.KnownTranslation(env, file.ID)
+	}
+	m.checkTranslation()
+	engine := env.Engine
+	if !slices.Contains(file.Engines, engine) {
+		engine = newestEngine(file)
+	}
+	m.start(env, scenarios.Side{Engine: engine, Queue: file.On(env.Queue).Queue()})
+}
+
+func newestEngine(l *scenarios.Lesson) string { return l.Engines[len(l.Engines)-1] }
+
+func (m *Model) runAll(env Env) {
+	if m.File == nil || m.runner.current != nil {
+		return
+	}
+	m.emit(effect.StopTimer{Name: RunTimer})
+	m.Problems, m.Results, m.Status = nil, nil, nil
+	m.runner.pending = m.File.Sides()
+	if other := m.File.Elsewhere(); other != nil {
+		m.runner.pending = append(m.runner.pending, scenarios.Side{Engine: newestEngine(m.File), Queue: other.Queue()})
+	}
+	m.start(env, m.runner.pending[0])
+}
+
+func (m *Model) stop() {
+	m.runner.current, m.runner.pending = nil, nil
+	m.emit(effect.StopTimer{Name: RunTimer})
+	m.Status = tell.Message("edit.stopped")
+}
+
+func (m *Model) start(env Env, side scenarios.Side) {
+	l := m.File.On(side.Queue)
+	if l.Queue() != side.Queue {
+		l = m.File.Elsewhere()
+	}
+	limit := uint64(MaxEvents)
+	if l.Program() != nil {
+		limit = env.MaxLoopEvents
+	}
+	run, err := l.Begin(side.Engine, limit)
+	if err != nil {
+		m.finish(env, err)
+		return
+	}
+	m.runner.current, m.runner.work = run, 0
+	m.runBatch(env)
+}
+
+func (m *Model) runBatch(env Env) {
+	run := m.runner.current
+	limit := m.runner.work + batchWork
+	for run.More() {
+		if m.runner.work > limit {
+			m.emit(effect.Timer{Name: RunTimer})
+			return
+		}
+		before := run.Recorder.Len()
+		if err := run.Next(); err != nil {
+			m.finish(env, err)
+			return
+		}
+		events := int(run.Recorder.Len() - before)
+		assertions := len(m.File.Items[len(run.Steps)-1].Expect)
+		m.runner.work += events + run.Keys()*(1+assertions)
+	}
+	m.finish(env, nil)
+}
+
+// finish ends the current run. It shows a single run, and starts the next run of RunAll.
+func (m *Model) finish(env Env, err error) {
+	run := m.runner.current
+	m.runner.current = nil
+	var failures []scenarios.Failure
+	if run != nil {
+		failures = run.Failures
+	}
+	if len(m.runner.pending) == 0 {
+		m.addProblems(failures, err)
+		if err == nil {
+			m.Shown, m.shownText = true, m.Text
+			m.emit(Show{run.Run})
+			m.showCursor()
+		}
+		return
+	}
+	m.addResult(m.runner.pending[0], failures, err)
+	m.runner.pending = m.runner.pending[1:]
+	if len(m.runner.pending) > 0 {
+		m.start(env, m.runner.pending[0])
+	}
+}
+
+// addResult records a run of RunAll. A failure on a queue that the text does not list is no problem.
+func (m *Model) addResult(side scenarios.Side, failures []scenarios.Failure, err error) {
+	result := Result{On: m.File.Called(side), Wrong: len(failures)}
+	if err != nil {
+		result.Wrong = -1
+	}
+	if slices.Contains(m.File.Queues, side.Queue) {
+		m.addProblems(failures, err)
+	} else {
+		result.On = side.Queue
+		result.Other = func(t tell.Teller) string { return t.Otherwise(side.Queue, failures, err) }
+	}
+	m.Results = append(m.Results, result)
+}
+
+func (m *Model) addProblems(failures []scenarios.Failure, err error) {
+	if err != nil {
+		m.addError(err)
+	}
+	for _, f := range failures {
+		m.Problems = append(m.Problems, Problem{f.Line, func(t tell.Teller) string { return t.Failure(f) }})
+	}
+}
+
+func (m *Model) addError(err error) {
+	problem := Problem{Says: describe(err)}
+	if located := (*scenarios.Error)(nil); errors.As(err, &located) {
+		problem.Line = located.Line
+	}
+	m.Problems = append(m.Problems, problem)
+}
+
+func describe(err error) tell.Saying { return func(t tell.Teller) string { return t.Refusal(err) } }
+
+func (m *Model) fill(env Env) {
+	if !m.Shown {
+		m.Status = tell.Message("edit.fill.not")
+		return
+	}
+	if m.runner.work > maxFillWork {
+		m.Status = tell.Message("edit.fill.long")
+		return
+	}
+	text, err := m.File.Filled(MaxEvents)
+	switch {
+	case err != nil:
+		m.Status = describe(err)
+	case text == m.Text:
+		m.Status = tell.Message("edit.fill.none")
+	default:
+		m.Text = text
+		m.changed()
+		m.emit(SetText{text})
+		m.parseAndRun(env)
+		m.Status = tell.Message("edit.filled")
+	}
+}

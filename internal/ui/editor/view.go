@@ -1,0 +1,133 @@
+package editor
+
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/tell"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// The ids of elements.
+const (
+	TextID        = "edit-text"
+	TranslationID = "edit-prose"
+	// RichID is the element in which web/editor replaces the text area, if it was built. It keeps the
+	// area's text and cursor equal to its own.
+	RichID = "edit-rich"
+)
+
+// maxListed limits the listed problems, and the listed warnings.
+const maxListed = 20
+
+// Screen is the editor with what its view needs.
+type Screen struct {
+	*Model
+	Teller tell.Teller
+	// These elements are shared with other pages.
+	FileChooser, Tutorial, ReferenceLink *dom.Node
+}
+
+// View returns the editor. It has its own tag, so that the patcher never reuses another page's text area.
+func (s Screen) View() *dom.Node {
+	say := s.Teller.Say
+	return dom.Elem("edit-panel").Class("editor").Body(
+		dom.Label().Class("sr").For(TextID).Text(say("edit.text")),
+		textArea(TextID).Attr("autocapitalize", "off").Attr("wrap", "off").Rows(20).
+			OnInput(typed).On("keyup", cursorMoved).OnClick(cursorMoved),
+		dom.Div().Class("rich").ID(RichID).Hidden(true),
+		s.translation(),
+		statusLine(s.Teller.Tell(s.Translation.Status)),
+		s.tools(),
+		statusLine(s.status()),
+		s.results(),
+		s.problems(),
+		dom.Details().Body(dom.Summary().Text(say("tutorial.title")), s.Tutorial),
+		dom.P().Class("quiet").Body(dom.Text(say("edit.hint")+" "), s.ReferenceLink),
+	)
+}
+
+func typed(e dom.Event) dom.Msg {
+	value := e.Source.Get("value").String()
+	return Typed{Text: value, Line: lineAt(value, e.Source.Get("selectionStart").Int())}
+}
+
+func cursorMoved(e dom.Event) dom.Msg { return Cursor{typed(e).(Typed).Line} }
+
+func (s Screen) translation() *dom.Node {
+	say := s.Teller.Say
+	return dom.Div().Class("prose").Hidden(!s.Translation.Visible).Body(
+		dom.Div().Class("tools").Body(
+			dom.Label().For(TranslationID).Text(say("edit.prose")),
+			button("file-md", say("edit.save.prose"), Save{"md"}),
+		),
+		textArea(TranslationID).Rows(12).ReadOnly(s.Translation.Fetching).
+			OnInput(dom.Typed(func(value string) dom.Msg { return TypedTranslation{value} })),
+	)
+}
+
+func (s Screen) tools() *dom.Node {
+	say := s.Teller.Say
+	_, running := s.Running()
+	return dom.Div().Class("tools").Body(
+		button("fill", say("edit.fill"), Fill{}),
+		button("run-all", say("edit.all"), RunAll{}),
+		s.FileChooser,
+		button("file-iq", say("edit.save"), Save{"iq"}),
+		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Translation.Visible),
+		dom.Span().Class("busy").Hidden(!running).Body(button("edit-stop", say("edit.stop"), Stop{})),
+	)
+}
+
+func (s Screen) status() string {
+	if unlisted := len(s.Problems) - maxListed; unlisted > 0 {
+		return s.Teller.Say("edit.more", "n", strconv.Itoa(unlisted))
+	}
+	return s.Teller.Tell(s.Status)
+}
+
+func (s Screen) results() *dom.Node {
+	list := dom.Ul().Class("ran")
+	for _, r := range s.Results {
+		list.Append(dom.Li().DataSet("engine", r.On).Text(r.describe(s.Teller)))
+	}
+	return list
+}
+
+func (r Result) describe(t tell.Teller) string {
+	switch {
+	case r.Other != nil:
+		return t.Tell(r.Other)
+	case r.Wrong < 0:
+		return t.Say("edit.refused", "engine", r.On)
+	case r.Wrong > 0:
+		return t.Say("edit.wrong", "engine", r.On, "n", strconv.Itoa(r.Wrong))
+	}
+	return t.Say("edit.holds", "engine", r.On)
+}
+
+// problems lists the problems and the warnings. Each moves the cursor to its line.
+func (s Screen) problems() *dom.Node {
+	list := dom.Ol().Class("marks").Aria("label", s.Teller.Say("edit.marks"))
+	for _, p := range s.Problems[:min(len(s.Problems), maxListed)] {
+		list.Append(dom.Li().Body(
+			dom.Button().Type("button").DataSet("line", p.Line).Text(s.Teller.Tell(p.Says)).OnClick(dom.Send(ToLine{p.Line})),
+		))
+	}
+	warnings := s.Warnings(s.Teller.Lang)
+	for _, w := range warnings[:min(len(warnings), maxListed)] {
+		label := s.Teller.Say("editor.warning", "n", strconv.Itoa(w.Line), "text", text.Visible(w.Text))
+		list.Append(dom.Li().Class("warning").Body(button("warning", label, ToLine{w.Line})))
+	}
+	return list
+}
+
+func textArea(id string) *dom.Node {
+	return dom.Textarea().ID(id).Spellcheck(false).Attr("autocomplete", "off")
+}
+
+func statusLine(status string) *dom.Node { return dom.P().Class("said").Role("status").Text(status) }
+
+func button(act, label string, m dom.Msg) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
+}
