@@ -1,0 +1,7 @@
+// Package playground holds the playground's controls: the actions that are possible at a step, and their buttons.
+//
+// An action sits on the part of the diagram that it changes. Room tells the diagram which buttons there can
+// be, and the diagram keeps a slot free for them. Pipeline and Loop list the possible actions by slot. The
+// view lays each group of buttons over its slot. If a group has no slot, as on a phone, the view lists it
+// below the diagram.
+package playground

@@ -1,0 +1,28 @@
+package playground
+
+import "github.com/informerscope/informerscope/internal/ui/dom"
+
+// Modes returns the switch between the two modes. Each link opens a new playground.
+func Modes(say Say, queueLink, loopLink string, isLoop bool) *dom.Node {
+	mode := func(name, link string, isCurrent bool) *dom.Node {
+		label := say("playground.mode." + name)
+		if isCurrent {
+			return dom.Span().Aria("current", "true").Text(label)
+		}
+		return dom.A().DataSet("act", name).Href(link).Text(label)
+	}
+	return dom.Div().Class("modes").Role("group").Aria("label", say("playground.modes")).
+		Body(mode("queue", queueLink, !isLoop), mode("loop", loopLink, isLoop))
+}
+
+// Toggles is the state of the buttons at the end of the toolbar.
+type Toggles struct{ CanUndo, Code, Settings bool }
+
+// View returns Undo, and the buttons that open the side panel.
+func (t Toggles) View(say Say) *dom.Node {
+	return dom.Div().Class("toggles").Body(
+		button("undo", say("fork.undo"), Undo{}).Disabled(!t.CanUndo),
+		button("show-code", say("playground.code"), ToggleCode{}).Aria("expanded", t.Code),
+		button("show-settings", say("set.title"), ToggleSettings{}).Aria("expanded", t.Settings),
+	)
+}

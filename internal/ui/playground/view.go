@@ -1,0 +1,154 @@
+package playground
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+const allCommands = "all-commands"
+
+func number(v float64) string { return strconv.FormatFloat(v, 'f', 2, 64) }
+
+func button(act, label string, m dom.Msg) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
+}
+
+// Overlay returns the buttons that lie over the diagram. c can be nil.
+func (c *Controls) Overlay() *dom.Node {
+	overlay := dom.Div().Class("overlay")
+	if c == nil {
+		return overlay
+	}
+	for _, g := range c.Groups {
+		slot, ok := find(c.Slots, g.Slot)
+		if !ok {
+			continue
+		}
+		group := c.group(g, g.Titled).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
+			Style("left", number(slot.X)+"px").Style("top", number(slot.Y)+"px").Style("width", number(slot.W+1)+"px")
+		if slot.Lower {
+			group.Class("lower")
+		}
+		if slot.Right {
+			group.Class("right")
+		}
+		overlay.Append(group)
+	}
+	return overlay
+}
+
+// List returns the buttons that have no slot, for a place below the diagram. c can be nil.
+func (c *Controls) List() *dom.Node {
+	list := dom.Div().Class("action-list")
+	if c == nil || len(c.unplaced()) == 0 {
+		return list.Hidden(true)
+	}
+	row := dom.Div().Class("strip")
+	list.Body(c.partChooser(), row)
+	for _, g := range c.listed() {
+		isWorker := strings.HasPrefix(g.Slot, pipeline.WorkerSlot)
+		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
+		row.Append(c.group(g, isWorker || !isNamedByChooser && (g.Titled || !c.ByPart)))
+		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
+	}
+	return list
+}
+
+func (c *Controls) partChooser() *dom.Node {
+	chooser := dom.Div().Class("parts").Role("group").Aria("label", c.Say("playground.parts")).Hidden(!c.ByPart)
+	listed := c.ListedPart()
+	for _, part := range c.parts() {
+		chooser.Append(button(partPrefix+part.ID, text.Visible(part.Label), ShowPart{part.ID}).Aria("pressed", part.ID == listed))
+	}
+	return chooser
+}
+
+// group returns the controls of a group, without its menu.
+func (c *Controls) group(g Group, titled bool) *dom.Node {
+	name := text.Visible(g.Name)
+	group := dom.Div().Class("slot").Role("group").Aria("label", name)
+	if titled {
+		group.Append(dom.Span().Class("name").Aria("hidden", true).Title(name).Text(shorten(name, titleW)))
+	}
+	if g.Choice != nil {
+		group.Append(c.choice(g))
+	}
+	for _, a := range g.Actions {
+		if !a.Rare {
+			group.Append(c.action(g, a).Style("--w", number(buttonWidth(a.Label))))
+		}
+	}
+	if g.hasRare() {
+		toggle := ShowMenu{g.Slot}
+		if c.Menu == g.Slot {
+			toggle = ShowMenu{}
+		}
+		label := c.Say("playground.more", "name", name)
+		group.Append(control(button(morePrefix+g.Slot, "…", toggle), g).Style("--w", number(moreW)).
+			Aria("expanded", c.Menu == g.Slot).Aria("label", label).Title(label))
+	}
+	return group
+}
+
+// shorten keeps the end of a name that is wider than w px, because generated names differ there.
+func shorten(name string, w float64) string {
+	letters := []rune(name)
+	for shown := name; ; shown = "…" + string(letters) {
+		if draw.TextWidth(shown, textSize, true, false) <= w || len(letters) == 0 {
+			return shown
+		}
+		letters = letters[1:]
+	}
+}
+
+// control gives an element what Refocus needs to know.
+func control(e *dom.Node, g Group) *dom.Node {
+	act, _ := e.Lookup("data-act")
+	return e.ID(idPrefix+act).DataSet("slot", g.Slot)
+}
+
+func (c *Controls) action(g Group, a Action) *dom.Node {
+	command := text.Visible(a.Command.String())
+	b := control(button(a.ID, text.Visible(a.Label), Do{a.Command}), g).Title(command)
+	if a.Suggested {
+		b.Class("suggested").Aria("description", c.Say("playground.suggested"))
+	}
+	return b
+}
+
+func (c *Controls) choice(g Group) *dom.Node {
+	choice := g.Choice
+	menu := dom.Select().DataSet("act", choice.What).Aria("label", c.Say("playground.choose."+choice.What)).Style("--w", number(choiceW))
+	for _, value := range choice.Values {
+		menu.Append(dom.Option().Value(value).Selected(value == choice.Chosen).Text(text.Visible(strings.TrimPrefix(value, "default/"))))
+	}
+	return control(menu, g).OnChange(dom.Typed(func(value string) dom.Msg { return Choose{choice.What, value} }))
+}
+
+// menu returns a group's rare actions if they are shown, after a backdrop that closes them.
+func (c *Controls) menu(g Group) []*dom.Node {
+	if c.Menu != g.Slot || !g.hasRare() {
+		return nil
+	}
+	menu := dom.Div().Class("menu").Role("group").Aria("label", c.Say("playground.more", "name", text.Visible(g.Name))).OnKeyDown(closeOnEscape)
+	for _, a := range g.Actions {
+		if a.Rare {
+			menu.Append(c.action(g, a))
+		}
+	}
+	menu.Append(control(button(allCommands, c.Say("playground.all"), AllCommands{}), g))
+	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
+}
+
+func closeOnEscape(e dom.Event) dom.Msg {
+	if e.Get("key").String() != "Escape" {
+		return nil
+	}
+	e.Call("stopPropagation") // the page would take the focus away
+	return ShowMenu{}
+}
