@@ -24,6 +24,7 @@ func (p *Player) diagramOptions(v scene.View) (o pipeline.Options) {
 	if other, at, ok := p.other(); ok { // both branches need one layout, or every key would seem to have moved
 		o.Sizer = o.Sizer.With(pipeline.Step{State: other.Line.At(at), Prev: other.Line.At(at - 1), Now: other.Line.Step(at).At})
 	}
+	o.Controls = p.pipelineControls()
 	boxW, boxH := p.Window.BoxW, p.Window.BoxH
 	if boxW <= 0 || boxH <= 0 {
 		if p.Head != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -92,9 +93,13 @@ func (Drop) do(p *Player) {
 }
 
 func (Undo) do(p *Player) {
-	if p.Head != nil && p.Head.Session != nil {
+	if p.Head == nil || p.Head.Session == nil {
+		return
+	}
+	if p.hidesInformer() && playground.EndsWithDelivery(p.Head.Session.Branch()) { // one button made both steps
 		p.rewind(p.Head.Session.Undo)
 	}
+	p.rewind(p.Head.Session.Undo)
 }
 
 func (Redo) do(p *Player) {

@@ -251,6 +251,14 @@ const Newest = -1
 // replays reports whether the link brings commands of a playground.
 func (h Hash) replays() bool { return h.Page == "play" && (h.Inline != "" || h.If != "") }
 
+// isFresh reports whether the link opens a playground and says nothing about its contents. Such a playground
+// gets two objects. Any other link must open the simulation that it always has.
+func (h Hash) isFresh() bool {
+	hasContents := h.Lesson+h.Exercise+h.Program+h.Inline+h.If != "" || h.File
+	hasSettings := h.Set != "" && h.Set != PlaygroundHash().Set || h.View+h.Engine+h.Compare != ""
+	return h.Page == "play" && !hasContents && !hasSettings
+}
+
 // elsewhere is what holds on whatever else is shown: what the reader has chosen, and how an author wants it shown.
 // The stretch that plays belongs to the story.
 func (h Hash) elsewhere() Hash {

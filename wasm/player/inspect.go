@@ -60,6 +60,7 @@ func (p *Player) noCard() {
 
 func (m Click) do(p *Player) {
 	switch {
+	case p.tap(m.Hit):
 	case p.showsLoop():
 		p.selectInLoop(m.Hit)
 	case p.followLink(m.Hit):

@@ -51,6 +51,7 @@ type loopKey struct {
 	lang             string
 	cause            int
 	why, noBadges    bool
+	controls         loopview.Controls
 }
 
 // hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
@@ -119,6 +120,7 @@ func (p *Player) loopView() loopview.View {
 		v.W, v.H = max(w/scale-2*scene.Margin, minLoopW), max(h/scale-2*scene.Margin, minLoopH)
 		v.W, v.H = min(v.W, v.H*3), min(v.H, v.W*.7)
 	}
+	v.Controls = p.loopControls(v.Layout)
 	v.Closed = corepath.Position(p.Head.Lesson) > 0 // the path opens the boxes after its control loop lessons
 	v.NoBadges = p.Ask.Open && p.Gate() != nil      // a question hides the panel that explains them
 	v.Why = p.loopTab() == loopplay.WhyTab && (p.Layout() != "embed" || p.loop.whyOpen || p.HasCode())
@@ -140,7 +142,7 @@ func (p *Player) Loop() *loopplay.Panel {
 		return nil
 	}
 	h, panel, v := p.Head, &p.loop.panel, p.loopView()
-	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), p.loopCodeOptions(), p.Hash.selection(), v.Layout, v.W, v.H, v.Lang, v.Cause, v.Why, v.NoBadges}
+	key := loopKey{h.Line, h.Step, h.Part, h.Line.Last(), p.loopCodeOptions(), p.Hash.selection(), v.Layout, v.W, v.H, v.Lang, v.Cause, v.Why, v.NoBadges, v.Controls}
 	if !p.showsLoop() {
 		key.part = 0 // a pipeline numbers its own parts
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -53,6 +54,7 @@ type pictureKey struct {
 	reduced     bool
 	loop        *loopview.Diagram
 	subject     subject
+	controls    pipeline.Controls
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -63,7 +65,7 @@ func (p *Player) pictureKey() pictureKey {
 	v := p.view(s)
 	k := pictureKey{page: p.Hash.Page, now: s, before: v.Prev, seq: s.Seq, keys: len(s.Keys), at: v.Now, layout: v.Layout, plan: v.Plan,
 		focus: v.Focus, dress: p.chosen() + " " + p.Lang(), prefs: p.Prefs, pin: v.Detail.Pin,
-		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop(), subject: p.subject()}
+		boxW: p.Window.BoxW, boxH: p.Window.BoxH, reduced: p.still(), loop: p.shownLoop(), subject: p.subject(), controls: v.Options.Controls}
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
 	}
@@ -203,8 +205,9 @@ func (p *Player) PictureSVG() (svg string, w, h float64) {
 	if !p.hasLoop() { // a file is as high as its contents
 		p.Window.BoxH = 0
 	}
+	p.Tools.exporting = true
 	pic, _ := p.Picture()
-	p.Window.BoxH = stageH
+	p.Window.BoxH, p.Tools.exporting = stageH, false
 	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: p.Title(), Desc: p.About(), Theme: p.pictureTheme(), Bg: true}), pic.W, pic.H
 }
 

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -25,6 +27,9 @@ type Tools struct {
 
 	earlier earlier // before the settings were changed last
 	kept    kept
+
+	controls  playground.Model
+	exporting bool // the diagram is drawn for a file, which has no buttons
 }
 
 type (
@@ -48,7 +53,7 @@ func (p *Player) give(l sim.Line) {
 		return
 	}
 	p.stop()
-	h.Playing = false
+	h.Playing, p.Tools.controls.Menu = false, ""
 	if _, err := h.Session.Do(h.Step, l); err != nil {
 		p.say(unable(err), true)
 		return
@@ -94,6 +99,10 @@ func (p *Player) startPlay() { p.beginPlay(false) }
 // beginPlay is startPlay; the commands can be meant for either queue.
 func (p *Player) beginPlay(either bool) {
 	p.Head = nil
+	panel := playground.Model{Settings: p.Tools.controls.Settings}
+	if p.Hash.isFresh() {
+		p.Hash.Set, p.Hash.View, panel = p.Settings().WithObjects().String(), scene.Workqueue, playground.Model{}
+	}
 	head, err := p.newPlay()
 	if err != nil {
 		p.say(refusal(err), true)
@@ -103,9 +112,10 @@ func (p *Player) beginPlay(either bool) {
 	if p.Tools.Form.Find != "" {
 		p.emit(Clear{"find-verb"})
 	}
-	p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}}
-	if met := head.Now.Keys; (head.Base != nil || head.Exercise != nil) && len(met) > 0 {
-		p.Tools.Key = head.Now.Text(met[0].ID) // the lesson's own
+	p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: panel}
+	p.Tools.controls.Settings = panel.Settings || p.MetricsOpen()
+	if met := head.Now.Keys; len(met) > 0 {
+		p.Tools.Key = head.Now.Text(met[0].ID)
 	}
 	if pods := p.Pods(); len(pods) > 0 {
 		p.Tools.Pod = pods[0]
@@ -223,8 +233,9 @@ func (p *Player) playLine(n int) string {
 		return "**" + h.Exercise.Text(p.Lang(), "goal") + "**"
 	case n == h.Line.First() && p.hasLoop():
 		return p.T("loop.play.start")
-	case n == h.Line.First() && p.Layout() == "phone": // the API server's buttons are below the fold
-		return p.T("play.empty.phone")
+	case n == h.Line.First() && len(h.Line.At(n).Server.Objects.Items) > 0:
+		start := h.Line.At(n)
+		return p.T("playground.fresh", "name", draw.Plain(start.Name(start.Server.Objects.Items[0].Key)))
 	case n == h.Line.First():
 		return p.T("play.empty")
 	}
@@ -245,7 +256,7 @@ func (p *Player) Keys() []string {
 	more := []string{"a", "b", "c", "d"}
 	if x := p.Head.Exercise; x != nil && p.Head.World.Cluster() != nil {
 		more = nil // the keys of its objects
-	} else if p.Head.World.Cluster() != nil && p.Head.Base == nil {
+	} else if p.Head.World.Cluster() != nil && p.Head.Base == nil && !p.Settings().Reconciled {
 		more = append(more, "default/p1", "default/p2")
 	}
 	return some(keys, more)
@@ -265,7 +276,7 @@ func (p *Player) Pods() []string {
 	if p.Head.Exercise != nil {
 		return some(pods, []string{"p1"})
 	}
-	if p.Head.Base == nil {
+	if p.Head.Base == nil && !p.Settings().Reconciled {
 		return some(pods, []string{"default/p1", "default/p2", "default/p3", "default/p4"})
 	}
 	return some(pods, []string{"p1", "p2", "p3", "p4"})

@@ -99,6 +99,3 @@ func (l play) address(h *Hash) {
 		l.keepPlay(h)
 	}
 }
-
-// forwardPlayground handles a message of the playground's controls, and reports whether it is one.
-func (p *Player) forwardPlayground(any) bool { return false }

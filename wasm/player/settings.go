@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -22,6 +23,15 @@ import (
 type Settings struct {
 	Lines string // "key: value" lines in the order of scenarios.Headers; those that are as usual are left out
 	Cold  bool   // the informer waits for a start
+
+	// Reconciled starts with an empty queue, because a worker has reconciled the listed objects.
+	Reconciled bool
+}
+
+// WithObjects returns s with the two objects of a new playground.
+func (s Settings) WithObjects() Settings {
+	s.Reconciled = true
+	return s.With("server", "web@1/n1 db@2/n2")
 }
 
 // usual is the header where the settings say nothing else.
@@ -146,7 +156,9 @@ func ParseSettings(text string) (s Settings, ok bool) {
 			s = s.With("indexes", "")
 		case name == "index" && value == "on":
 		case name == "begin" && value == "cold":
-			s.Cold = true
+			s.Cold, s.Reconciled = true, false
+		case name == "begin" && value == "reconciled":
+			s.Cold, s.Reconciled = false, true
 		default:
 			if h, ok := scenarios.HeaderNamed(name); !ok || h.Fields == nil {
 				return Settings{}, false
@@ -190,6 +202,8 @@ func (s Settings) String() string {
 	}
 	if parts = append(parts, last...); s.Cold {
 		parts = append(parts, "begin:cold")
+	} else if s.Reconciled {
+		parts = append(parts, "begin:reconciled")
 	}
 	if text := strings.Join(parts, ","); strings.Count(text, ",") < max(len(parts), 1) {
 		return text
@@ -292,6 +306,11 @@ func newSandbox(engine string, s Settings) (*Playhead, error) {
 	}
 	for _, line := range begin {
 		if err := do(w, line); err != nil {
+			return nil, err
+		}
+	}
+	if s.Reconciled && len(l.Workers) > 0 {
+		if err := playground.Reconcile(w, l.Workers[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -417,10 +436,11 @@ func (Unsettle) do(p *Player) {
 func (m Fold) do(p *Player) {
 	switch m.What {
 	case "settings":
-		p.Tools.Settings = !p.Tools.Settings
+		p.Tools.Settings, p.Tools.controls.Settings = !p.Tools.Settings, true
 	case "goal":
 		p.Tools.Goal = !p.Tools.Goal
 	case "commands":
+		p.Tools.controls.Settings = true
 		p.Tools.Form = Form{Shown: !p.Tools.Form.Shown, Header: p.Tools.Form.Header, first: p.Tools.Form.first, values: p.Tools.Form.values}
 	case "code":
 		p.foldCode()

@@ -2,7 +2,7 @@ package loopview
 
 import (
 	"github.com/informerscope/informerscope/internal/ui/flow"
-	shared "github.com/informerscope/informerscope/internal/ui/layout"
+	measured "github.com/informerscope/informerscope/internal/ui/layout"
 )
 
 // Controls adapts the diagram to the playground. The zero value changes nothing.
@@ -24,6 +24,9 @@ const (
 // slotRow is the height that a row of buttons takes, in px.
 const slotRow = flow.ButtonH + flow.ButtonGap
 
+// slotsWeight is the share of the API server that a kind gets for its slots. An object has about 0.4.
+const slotsWeight = 2
+
 // maxWatchSlots is the number of watches that leave room for a button between their arrows.
 const maxWatchSlots = 2
 
@@ -39,7 +42,7 @@ func (c *Controls) widen(serverShare, watchShare, w float64) (server, watch floa
 }
 
 func (p *painter) slot(name string, b flow.Buttons, x, y float64) {
-	flow.PaintSlot(&p.Canvas, name, shared.Rect{X: x, Y: y, W: b.Width(), H: flow.ButtonH})
+	flow.PaintSlot(&p.Canvas, name, measured.Rect{X: x, Y: y, W: b.Width(), H: flow.ButtonH})
 }
 
 // kindSlots paints the slot at the end of a kind's title, and returns the room for the title and the objects.

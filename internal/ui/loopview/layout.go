@@ -79,7 +79,11 @@ func fourBoxes(v View, w, h float64, handlers bool) layout {
 	if handlers {
 		serverShare, watchShare, queueShare = .225, .1, .26
 	}
+	serverShare, watchShare = v.Controls.widen(serverShare, watchShare, w)
 	l.server = rect{0, 0, w * serverShare, h}
+	if v.Controls.hasSlots() { // the manager's buttons are below it
+		h -= slotRow
+	}
 	l.manager = rect{0, 0, w, h}.inset(w*(serverShare+watchShare), 0, 0, 0)
 	low, gap := l.size(max(h*.3, 112), 84), l.size(max(h*.17-26, 30), 24)
 	if l.vertical {
@@ -175,6 +179,9 @@ func (l *layout) placeKinds(f *frame) {
 			weight = .6 + .4*float64(min(n, 4))
 		case r.informer != 0 || subject || r.external:
 			weight = .6
+		}
+		if weight > 0 && f.view.Controls.hasSlots() {
+			weight += slotsWeight
 		}
 		if r.external {
 			outside[i] = weight

@@ -70,6 +70,7 @@ type View struct {
 	Why        bool           // draws the causal chain instead of the step's subject, as Key and Steps do
 	NoBadges   bool           // never draws the chain
 	Closed     bool           // a click does not open the informers and the queue
+	Controls   Controls
 }
 
 // Diagram is the control loop at one moment.

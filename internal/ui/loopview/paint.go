@@ -56,6 +56,7 @@ type leg struct {
 
 func (p *painter) paint() {
 	p.MinText = minText
+	p.paintControls()
 	p.paintSources()
 	for i, r := range p.rows {
 		if r.informer != 0 && !p.stopped {

@@ -87,6 +87,7 @@ func (p *painter) selects(r *row) bool { return p.rec.Components()[r.informer].S
 
 func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 	title := r.kind
+	area, objects := p.kindSlots(r, area)
 	if n := len(r.server.Server.Objects.Items); n > 1 && draw.TextWidth(title, minText, false, false)+40 < area.w {
 		title += " × " + draw.Number(n)
 	}
@@ -96,7 +97,7 @@ func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 		badge.y = area.bottom() + 4
 	}
 	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: badge})
-	area = area.inset(0, p.size(20, 16), 0, 0)
+	area = objects
 	switch {
 	case len(items) > 0:
 		p.paintCards(r, r.resource, r.server, items, area)

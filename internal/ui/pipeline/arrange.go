@@ -151,14 +151,18 @@ func (a *arranger) options() []option {
 			boxes = append(boxes, pairs(a.informers(), a.queues(), 0, a.fourBoxes(false))...)
 		}
 	case Heap, Tree:
-		workers := append(a.only(WorkersPart, 0), option{unusual, func() *layout.Node { return nil }})
+		workers := a.only(WorkersPart, 0)
+		if !a.v.Controls.hasQueueSlots() {
+			workers = append(workers, option{unusual, func() *layout.Node { return nil }})
+		}
 		boxes = pairs(a.largeHeaps(), workers, 0, func(queue, workers *layout.Node) *layout.Node {
 			return layout.Column(a.gap, queue, workers)
 		})
 	default:
-		boxes = slices.Concat(
-			pairs(a.only(closedInformer, 0), a.queues(), 0, a.fourBoxes(a.v.narrow())),
-			pairs(a.only(addsPart, incomplete), a.queues(), 0, a.fourBoxes(true)))
+		boxes = pairs(a.only(closedInformer, 0), a.queues(), 0, a.fourBoxes(a.v.narrow()))
+		if !a.samples(ServerPart).used { // the watch needs the Informer
+			boxes = append(boxes, pairs(a.only(addsPart, incomplete), a.queues(), 0, a.fourBoxes(true))...)
+		}
 	}
 	return pairs(boxes, a.only(footerPart, 0), 0, func(boxes, footer *layout.Node) *layout.Node {
 		if factory := a.part(factoryPart); factory != nil {
@@ -179,7 +183,7 @@ func (a *arranger) fourBoxes(stacked bool) func(informer, queue *layout.Node) *l
 		if a.v.narrow() {
 			return layout.Column(a.gap, a.part(ServerPart), controller)
 		}
-		return layout.Row(a.labelGap, a.part(ServerPart), controller)
+		return layout.Row(a.watchGap(), a.part(ServerPart), controller)
 	}
 }
 
@@ -334,6 +338,9 @@ func (a *arranger) heapAndTallSets() *layout.Node {
 // largeHeaps returns the arrangements of a Queue that gives most of its room to the delay heap.
 func (a *arranger) largeHeaps() (all []option) {
 	sets := append(a.only(countsPart, incomplete), option{0, a.flatSets})
+	if a.v.Controls.hasQueueSlots() { // the counts have no slots
+		sets = sets[1:]
+	}
 	directions := []join{layout.Row, layout.Column}
 	if a.v.narrow() {
 		directions = directions[1:]

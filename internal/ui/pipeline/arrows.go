@@ -34,6 +34,7 @@ func (p *painter) arrows() {
 
 	watch := between(p.first(ServerPart), informer, reflector)
 	p.arrow(leg{ServerPart, ReflectorPart}, watch, "watch")
+	p.watchSlot(watch)
 	if p.s.Server.Link == "partition" {
 		p.cross(watch, "cut")
 	}

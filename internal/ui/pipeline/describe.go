@@ -74,6 +74,9 @@ func describe(step Step, v View, namespace string) *description {
 		d.workqueue()
 		d.closedInformer()
 		d.part(addsPart).Add(d.adds())
+		if d.showsCluster() {
+			d.server()
+		}
 	}
 	d.factory()
 	d.footer()

@@ -24,6 +24,7 @@ func paint(d *description, root *layout.Node) *Diagram {
 	p := &painter{description: d, nodes: byName(root)}
 	p.out = &Diagram{W: root.Rect.W, H: root.Rect.H, Parts: make(map[string]layout.Rect, len(p.nodes)), routes: map[leg][]layout.Point{}}
 	p.Out = make([]draw.Shape, 0, max(24+6*len(p.nodes), d.v.Sizer.shapes+16))
+	p.areas()
 	root.Walk(func(n *layout.Node) {
 		if n.Name != "" {
 			p.out.Parts[n.Name] = n.Rect

@@ -32,6 +32,11 @@ func (d *description) closedInformer() {
 	if d.hasInformer() {
 		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))
 	}
+	if d.showsCluster() && !d.v.narrow() {
+		list := d.objects(StorePart, &d.s.Store, nil)
+		list.Column = true
+		p.Add(flow.From(layout.Compact, list))
+	}
 	if d.v.Plan != All {
 		p.Add(d.adds())
 	}
@@ -43,9 +48,10 @@ func (d *description) closedInformer() {
 // closedQueue describes the Queue box without its inside.
 func (d *description) closedQueue() {
 	p := d.part(closedQueue)
-	d.unused[closedQueue] = len(d.s.Workers) == 0 && !d.s.Walked(trace.QueueAdd)
+	d.unused[closedQueue] = len(d.s.Workers) == 0 && !d.s.Walked(trace.QueueAdd) && !d.v.Controls.hasQueueSlots()
 	p.Add(d.boxTitle("", "loop.part.queue"))
 	p.Add(d.counts(false)...)
+	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue), flow.Slot(HeapPart, d.v.Controls.Heap))
 	d.link(p, Workqueue)
 }
 

@@ -17,10 +17,11 @@ func (d *description) heap() {
 	d.waitingLoop()
 	p := d.part(HeapPart)
 	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
+	slot := flow.Slot(HeapPart, d.v.Controls.Heap)
 	switch d.v.Plan {
 	case Tree:
 		d.explain(d.heapTale())
-		p.Add(d.heapTitle("diagram.heap.tree"), d.tree())
+		p.Add(d.heapTitle("diagram.heap.tree"), slot, d.tree())
 	case Heap:
 		key, args, decided := d.verdict()
 		k, found := d.limiterSubject()
@@ -28,7 +29,7 @@ func (d *description) heap() {
 			key, args = d.heapLines(k, found)
 		}
 		d.explain(key, args)
-		p.Add(d.heapTitle("diagram.heap.axis"), d.axis(k))
+		p.Add(d.heapTitle("diagram.heap.axis"), slot, d.axis(k))
 		if d.hasBucket() {
 			p.Add(d.forSubject("bucket", layout.OneLine, d.bucket()))
 		} else if bar := d.linearDelays(k); bar != nil {
@@ -37,12 +38,13 @@ func (d *description) heap() {
 			p.Add(d.backoffRule())
 		}
 	default:
-		d.unused[HeapPart] = d.unused[LoopPart] && !d.v.Branched && !d.s.Walked(trace.HeapAdd) && !d.s.Walked(trace.LimitWhen)
+		wasUsed := d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.LimitWhen)
+		d.unused[HeapPart] = d.unused[LoopPart] && !d.v.Branched && !wasUsed && d.v.Controls.Heap.Len() == 0
 		keys := d.delayed()
 		if d.v.Recent && keys.Total == 0 {
 			keys.Cards = d.lastRetry()
 		}
-		p.Add(d.heapTitle("diagram.heap"), keys)
+		p.Add(d.heapTitle("diagram.heap"), slot, keys)
 		if failures := d.failures(); failures != nil {
 			p.Add(d.forSubject("failures", layout.Compact, failures))
 		}

@@ -18,7 +18,7 @@ func (d *description) queue() {
 	p := d.part(QueuePart)
 	queue := d.s.Queue
 	starts := d.priorityStarts()
-	p.Add(d.queueTitle(len(starts)))
+	p.Add(d.queueTitle(len(starts)), flow.Slot(QueuePart, d.v.Controls.Queue))
 	if d.v.Plan == Heap || d.v.Plan == Tree { // the heap needs the room
 		most := layout.Names
 		if len(queue) > longQueue {

@@ -33,7 +33,7 @@ func (d *description) server() {
 	if len(server.Objects.Items) == 0 {
 		p.Add(d.text("stage.server.empty"))
 	}
-	p.Add(d.objects(ServerPart, &server.Objects, nil))
+	p.Add(d.serverObjects()...)
 	p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	if server.Compacted > 0 {
 		p.Add(d.fact("stage.told.server.compact", "rv", draw.Int(server.Compacted)))

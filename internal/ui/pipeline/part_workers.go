@@ -44,7 +44,8 @@ func (d *description) workers() {
 		}
 		list.Cards = append(list.Cards, c)
 	}
-	p.Add(d.boxTitle("", "diagram.reconcile"), list)
+	p.Add(d.boxTitle("", "diagram.reconcile"))
+	p.Add(d.workerCards(list)...)
 	if d.v.Recent && d.Prev == nil {
 		reads = nil // while Live runs, they change too fast to read
 	}

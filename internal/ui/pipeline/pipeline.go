@@ -66,6 +66,8 @@ type Options struct {
 	W, H  float64 // the room, px
 	Links bool    // the reader can click the diagram
 	Sizer *Sizer  // nil lays out every state by itself
+
+	Controls Controls
 }
 
 // Diagram is a painted step. Scale it to its room: it is smaller if it has few items, and larger if even

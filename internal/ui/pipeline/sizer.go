@@ -48,10 +48,11 @@ type layoutKey struct {
 	w, h, textSize  float64
 	base, cap       int64
 	links, branched bool
+	controls        Controls
 }
 
 func keyOf(v View) layoutKey {
-	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched}
+	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched, controls: v.Controls}
 	if v.Text != nil {
 		key.language = v.Text("diagram.processing")
 	}

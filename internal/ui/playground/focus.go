@@ -42,8 +42,12 @@ func (c *Controls) controls(g Group) (ids []string) {
 
 // Refocus returns the id of the element that should have the focus after the controls have changed, or ""
 // if no action is left. The focus stays on its control if that still exists. Otherwise it goes from a closed
-// menu to its "…", or to the first button of the same slot, or to the nearest group that has one.
+// menu to its "…", or to the first button of the same slot, or to a related slot. An open menu takes the
+// focus from its "…".
 func (c *Controls) Refocus(was Focused) string {
+	if c.Menu == was.Slot && !was.InMenu && c.firstInMenu() != "" {
+		return c.firstInMenu()
+	}
 	shown := c.listed()
 	for _, g := range c.Groups {
 		if _, ok := find(c.Slots, g.Slot); ok {
@@ -78,8 +82,8 @@ func heirs(slot string) []string {
 	return []string{"queue", "worker:"}
 }
 
-// FirstInMenu returns the id of the first button in the open menu, or "".
-func (c *Controls) FirstInMenu() string {
+// firstInMenu returns the id of the first button in the open menu, or "".
+func (c *Controls) firstInMenu() string {
 	for _, g := range c.Groups {
 		if i := slices.IndexFunc(g.Actions, func(a Action) bool { return a.Rare }); i >= 0 && g.Slot == c.Menu {
 			return idPrefix + g.Actions[i].ID

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
@@ -25,6 +26,19 @@ func (l Loop) Room() loopview.Controls {
 		Watch:   flow.Buttons{max(width("lag"), width("lag.end"))},
 		Manager: flow.Buttons{titleW, max(width("idle"), width("start")), moreW},
 	}
+}
+
+// LoopFits reports whether a window of this height, in px, has room for the slots of every kind in w. It does
+// not use the stage's height, which depends on the answer.
+func LoopFits(w *sim.World, windowH float64) bool {
+	const aroundKinds, perKind = 330, 118
+	kinds := 0
+	for _, c := range w.Recorder().Components() {
+		if c.Kind == trace.ResourceComponent {
+			kinds++
+		}
+	}
+	return float64(kinds*perKind+aroundKinds) <= windowH
 }
 
 // Groups returns the possible actions of each kind, and then those of the manager.

@@ -56,6 +56,8 @@ type Controls struct {
 	Slots  []Slot
 	ByPart bool // the list below the diagram has room for only one part at a time
 	Say    Say
+
+	CanUndo, Code bool // Code is whether the side panel shows the code
 }
 
 // unplaced returns the groups that have no slot.

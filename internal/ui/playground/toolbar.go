@@ -15,14 +15,11 @@ func Modes(say Say, queueLink, loopLink string, isLoop bool) *dom.Node {
 		Body(mode("queue", queueLink, !isLoop), mode("loop", loopLink, isLoop))
 }
 
-// Toggles is the state of the buttons at the end of the toolbar.
-type Toggles struct{ CanUndo, Code, Settings bool }
-
-// View returns Undo, and the buttons that open the side panel.
-func (t Toggles) View(say Say) *dom.Node {
+// Toggles returns Undo, and the buttons that open the side panel.
+func (c *Controls) Toggles() *dom.Node {
 	return dom.Div().Class("toggles").Body(
-		button("undo", say("fork.undo"), Undo{}).Disabled(!t.CanUndo),
-		button("show-code", say("playground.code"), ToggleCode{}).Aria("expanded", t.Code),
-		button("show-settings", say("set.title"), ToggleSettings{}).Aria("expanded", t.Settings),
+		button("undo", c.Say("fork.undo"), Undo{}).Disabled(!c.CanUndo),
+		button("show-code", c.Say("playground.code"), ToggleCode{}).Aria("expanded", c.Code),
+		button("show-settings", c.Say("set.title"), ToggleSettings{}).Aria("expanded", c.Settings),
 	)
 }

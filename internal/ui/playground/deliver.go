@@ -1,0 +1,43 @@
+package playground
+
+import (
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// Deliver lets an event pass through the informer in one step. No time passes.
+var Deliver = sim.Command{Verb: "run", Text: "idle"}
+
+func isWrite(c sim.Command) bool {
+	return c.Verb == "create" || c.Verb == "update" || c.Verb == "delete"
+}
+
+// NeedsDelivery reports whether c, which has just run in w, is a write that an actor can react to at once.
+func NeedsDelivery(c sim.Command, w *sim.World) bool {
+	next, ok := w.Next()
+	return isWrite(c) && ok && next == w.Now()
+}
+
+// EndsWithDelivery reports whether a branch's last two steps are a write and its delivery.
+func EndsWithDelivery(b *model.Branch) bool {
+	first := b.Last() - 2
+	if first < 0 || b.Parent >= 0 && first < b.Step {
+		return false
+	}
+	steps := b.Commands(first, b.Last())
+	areSingle := len(steps[0]) == 1 && len(steps[1]) == 1
+	return areSingle && isWrite(steps[0][0].Command) && steps[1][0].Command == Deliver
+}
+
+// Reconcile lets a worker process every key in the queue.
+func Reconcile(w *sim.World, worker string) error {
+	queued := len(model.New(w.Recorder(), w.Recorder().Len(), nil).Head().Queue)
+	for range queued {
+		for _, verb := range []string{"Get", "ok"} {
+			if err := w.Do(sim.Command{Verb: verb, Actor: worker}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
