@@ -96,7 +96,7 @@ func (Undo) do(p *Player) {
 	if p.Head == nil || p.Head.Session == nil {
 		return
 	}
-	if p.hidesInformer() && playground.EndsWithDelivery(p.Head.Session.Branch()) { // one button made both steps
+	if p.hidesInformer() && playground.IsDelivery(p.Head.Session.Branch(), p.Head.Line.Last()) { // one button made both steps
 		p.rewind(p.Head.Session.Undo)
 	}
 	p.rewind(p.Head.Session.Undo)

@@ -94,15 +94,17 @@ func (Tree) do(p *Player) {
 // startPlay brings up a world with an API server, an informer and two workers, or the world
 // of the lesson that was left. The link's commands are carried out first; one that fails
 // stops there and says why.
-func (p *Player) startPlay() { p.beginPlay(false) }
+func (p *Player) startPlay() {
+	p.Tools.controls = playground.Model{}
+	if p.Hash.isFresh() {
+		p.Hash.Set, p.Hash.View = p.Settings().WithObjects().String(), scene.Workqueue
+	}
+	p.beginPlay(false)
+}
 
 // beginPlay is startPlay; the commands can be meant for either queue.
 func (p *Player) beginPlay(either bool) {
 	p.Head = nil
-	panel := playground.Model{Settings: p.Tools.controls.Settings}
-	if p.Hash.isFresh() {
-		p.Hash.Set, p.Hash.View, panel = p.Settings().WithObjects().String(), scene.Workqueue, playground.Model{}
-	}
 	head, err := p.newPlay()
 	if err != nil {
 		p.say(refusal(err), true)
@@ -112,13 +114,17 @@ func (p *Player) beginPlay(either bool) {
 	if p.Tools.Form.Find != "" {
 		p.emit(Clear{"find-verb"})
 	}
-	p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: panel}
-	p.Tools.controls.Settings = panel.Settings || p.MetricsOpen()
+	p.Tools = Tools{Key: "a", Pod: "p1", Settings: p.Tools.Settings, Form: Form{Shown: p.Tools.Form.Shown}, controls: p.Tools.controls}
+	p.Tools.controls.Settings = p.Tools.controls.Settings || p.MetricsOpen()
 	if met := head.Now.Keys; len(met) > 0 {
 		p.Tools.Key = head.Now.Text(met[0].ID)
 	}
 	if pods := p.Pods(); len(pods) > 0 {
 		p.Tools.Pod = pods[0]
+	}
+	if objects := head.Now.Server.Objects.Items; len(objects) > 0 && head.Base == nil && head.Exercise == nil {
+		p.Tools.Pod = head.Now.Text(objects[0].Key)
+		p.Tools.Key = p.Tools.Pod
 	}
 	s := head.Session
 	if head.Base == nil {
@@ -239,7 +245,11 @@ func (p *Player) playLine(n int) string {
 	case n == h.Line.First():
 		return p.T("play.empty")
 	}
-	return p.Teller().Caption(m)
+	caption := p.Teller().Caption(m)
+	if result := strings.Index(caption, "**"); result > 0 && p.hidesInformer() && playground.IsDelivery(h.Session.Branch(), n) {
+		return caption[result:] // what comes before is about the inside of the informer
+	}
+	return caption
 }
 
 // maxChoices bounds the keys and pods that the playground's menus offer.

@@ -29,13 +29,17 @@ func (p *Player) listsByPart() bool {
 	return p.hasActions() && p.Layout() != "wide" && !p.Tools.exporting
 }
 
+// isUntouched reports whether a playground without a lesson or a goal has no steps yet.
+func (p *Player) isUntouched() bool {
+	return p.Head.Base == nil && p.Head.Exercise == nil && p.Head.Line.Last() == 0
+}
+
 func (p *Player) pipelineActions() playground.Pipeline {
 	h := p.Head
-	actions := playground.Pipeline{State: h.Whole, Now: h.At(), Cluster: h.World.Cluster() != nil, Key: p.Tools.Key, Object: p.Tools.Pod, Say: p.plainT}
+	actions := playground.Pipeline{State: h.Whole, Now: h.At(), Cluster: h.World.Cluster() != nil, Key: p.Tools.Key, Object: p.Tools.Pod, Fresh: p.isUntouched(), Say: p.plainT}
 	if h.Exercise != nil {
 		actions.Allow = h.Exercise.Allow
 	}
-	actions.Fresh = h.Base == nil && h.Exercise == nil && h.Line.Last() == 0
 	return actions
 }
 
@@ -71,7 +75,7 @@ func (p *Player) Playground() *playground.Controls {
 	switch {
 	case p.Layout() == "embed" && p.Hash.Frame.ReadOnly:
 	case p.hasLoop():
-		c.Groups = playground.Loop{Commands: p.Loop().Commands, Say: p.plainT}.Groups(c.Slots)
+		c.Groups = playground.Loop{Commands: p.Loop().Commands, Fresh: p.isUntouched(), Say: p.plainT}.Groups(c.Slots)
 	default:
 		actions := p.pipelineActions()
 		actions.Keys, actions.Names = p.Keys(), p.Pods()
@@ -92,6 +96,7 @@ func (p *Player) forwardPlayground(m any) bool {
 	switch m := m.(type) {
 	case playground.ShowPart, playground.ShowMenu, playground.ToggleSettings:
 	case playground.Do:
+		p.Tools.controls.Part = p.Playground().ListedPart() // the list must not follow the suggestion any longer
 		p.press(m.Command)
 	case playground.Choose:
 		Choose(m).do(p)

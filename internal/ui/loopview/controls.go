@@ -7,7 +7,7 @@ import (
 
 // Controls adapts the diagram to the playground. The zero value changes nothing.
 type Controls struct {
-	Areas bool // the diagram has a flow area for each kind, and one for ManagerSlot
+	Areas bool // the diagram has a flow area for each kind, and the areas WatchArea and ManagerSlot
 
 	// The buttons for which a wide diagram keeps slots free, each in one row.
 	Kind, Object, Watch, Manager flow.Buttons
@@ -20,6 +20,9 @@ const (
 	WatchSlot   = "watch:"
 	ManagerSlot = "manager"
 )
+
+// WatchArea names the area of the informers.
+const WatchArea = "watch"
 
 // slotRow is the height that a row of buttons takes, in px.
 const slotRow = flow.ButtonH + flow.ButtonGap
@@ -34,7 +37,7 @@ func (c *Controls) hasSlots() bool { return c.Manager.Len() > 0 }
 
 // widen returns the shares of the width w that the API server and the watches need for their buttons.
 func (c *Controls) widen(serverShare, watchShare, w float64) (server, watch float64) {
-	const serverPad, watchPad = 24, 24 // write arrows pass beside the watch's button
+	const serverPad, watchPad = 24, 36 // write arrows pass beside the watch's button
 	if !c.hasSlots() {
 		return serverShare, watchShare
 	}
@@ -69,7 +72,7 @@ func (p *painter) paintControls() {
 		flow.PaintArea(&p.Canvas, ManagerSlot, p.manager.shared())
 		for i, r := range p.rows {
 			flow.PaintArea(&p.Canvas, KindSlot+r.kind, p.lanes[i].objects.shared())
-			flow.PaintArea(&p.Canvas, KindSlot+r.kind, p.lanes[i].informer.shared())
+			flow.PaintArea(&p.Canvas, WatchArea, p.lanes[i].informer.shared())
 		}
 	}
 	if !c.hasSlots() {
@@ -78,7 +81,7 @@ func (p *painter) paintControls() {
 	p.slot(ManagerSlot, c.Manager, p.manager.x, p.manager.bottom()+flow.ButtonGap)
 	for i, r := range p.rows {
 		if box := p.lanes[i].informer; box.h > 0 && len(p.rows) <= maxWatchSlots && !p.stopped {
-			p.slot(WatchSlot+r.kind, c.Watch, box.x-c.Watch.Width()-flow.ButtonGap, box.centre().y+belowArrow)
+			p.slot(WatchSlot+r.kind, c.Watch, (p.server.right()+box.x-c.Watch.Width())/2, box.centre().y+belowArrow)
 		}
 	}
 }

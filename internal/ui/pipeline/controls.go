@@ -43,6 +43,7 @@ func (d *description) showsCluster() bool {
 // serverObjects returns the objects of the API server with their slots, and the slot of the server itself.
 func (d *description) serverObjects() []flow.Block {
 	const cardW = 130
+	const steadyW = 168 // the box does not grow with the first few writes
 	c := &d.v.Controls
 	list := d.objects(ServerPart, &d.s.Server.Objects, nil)
 	if c.Object.Len() == 0 {
@@ -58,7 +59,8 @@ func (d *description) serverObjects() []flow.Block {
 		own = own.With(c.ChoiceW)
 	}
 	blocks := withSlots(list, cardW, c.Object, func(card flow.Card) string { return ObjectSlot + card.Key })
-	return append(blocks, flow.Slot(ServerPart, own))
+	steady := flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) })
+	return append(blocks, flow.Slot(ServerPart, own), steady)
 }
 
 // workerCards returns the cards of the workers with their slots.

@@ -32,6 +32,9 @@ func (d *description) footer() {
 	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
 		p.Add(d.text("stage.told.nothing", "t", draw.Exact(passed)))
 	}
+	if d.v.Controls.hasQueueSlots() { // the first call must not move the buttons
+		p.Add(flow.Func(func(f *flow.Flow) { f.Place(0, flow.LineH) }))
+	}
 }
 
 // alarm returns the panic that ended the process, or else the last violated invariant, or nil.

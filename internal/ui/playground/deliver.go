@@ -18,13 +18,13 @@ func NeedsDelivery(c sim.Command, w *sim.World) bool {
 	return isWrite(c) && ok && next == w.Now()
 }
 
-// EndsWithDelivery reports whether a branch's last two steps are a write and its delivery.
-func EndsWithDelivery(b *model.Branch) bool {
-	first := b.Last() - 2
+// IsDelivery reports whether step n of a branch delivers a write that the branch made in the step before.
+func IsDelivery(b *model.Branch, n int) bool {
+	first := n - 2
 	if first < 0 || b.Parent >= 0 && first < b.Step {
 		return false
 	}
-	steps := b.Commands(first, b.Last())
+	steps := b.Commands(first, n)
 	areSingle := len(steps[0]) == 1 && len(steps[1]) == 1
 	return areSingle && isWrite(steps[0][0].Command) && steps[1][0].Command == Deliver
 }

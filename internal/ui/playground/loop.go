@@ -14,6 +14,7 @@ import (
 // Loop is the mode "Run a controller" at one step.
 type Loop struct {
 	Commands []loopplay.Group // the manager's come first
+	Fresh    bool             // nothing has been done yet, so one action is suggested
 	Say      Say
 }
 
@@ -53,13 +54,18 @@ func (l Loop) Groups(slots []Slot) []Group {
 		kinds = append(kinds, kind, object)
 		_, hasSlot := find(slots, watch.Slot)
 		if hasSlot || len(slots) == 0 { // the slot holds one button
-			watches = append(watches, Group{Slot: watch.Slot, Part: watch.Part, Name: watch.Name, Actions: watch.Actions[:1]})
+			lag := watch
+			lag.Actions, lag.Titled = watch.Actions[:1], !hasSlot
+			watches = append(watches, lag)
 			watch.Actions = watch.Actions[1:]
 		}
 		for _, a := range watch.Actions {
 			a.Label = a.Command.String()
 			manager.Actions = append(manager.Actions, a.rarely())
 		}
+	}
+	if l.Fresh {
+		suggest([]Group{manager}, "run")
 	}
 	return possible(slices.Concat(kinds, watches, []Group{manager}))
 }
@@ -92,7 +98,7 @@ func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
 	part := Part{loopview.KindSlot + commands.Kind, commands.Kind}
 	kind = Group{Slot: part.ID, Part: part, Name: part.Label}
 	object = Group{Slot: loopview.ObjectSlot + commands.Kind, Part: part, Titled: true}
-	watch = Group{Slot: loopview.WatchSlot + commands.Kind, Part: part, Name: commands.Kind + " watch"}
+	watch = Group{Slot: loopview.WatchSlot + commands.Kind, Part: Part{loopview.WatchArea, l.Say("playground.part.watch")}, Name: commands.Kind}
 	add := func(g *Group, o loopplay.Option, name string) {
 		a := loopAction(o.Value, l.Say("playground."+name))
 		a.ID = strings.TrimSuffix(name, ".end") + "-" + commands.Kind // it keeps the focus when the command changes

@@ -53,7 +53,7 @@ func (c *Controls) List() *dom.Node {
 	for _, g := range c.listed() {
 		isWorker := strings.HasPrefix(g.Slot, pipeline.WorkerSlot)
 		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
-		row.Append(c.group(g, isWorker || !isNamedByChooser && (g.Titled || !c.ByPart)))
+		row.Append(c.group(g, isWorker || g.Titled && !isNamedByChooser || !c.ByPart))
 		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
 	}
 	return list
