@@ -19,7 +19,7 @@ func TestOfTwoFuturesEachIsToldByItsOwnClock(t *testing.T) {
 	waits := 0
 	for seed := range uint64(16) {
 		rnd := rand.New(rand.NewPCG(seed, 3))
-		p := shownAt(1400, "#p=play")
+		p := shownAt(1400, "#p=play&view=all", showSettings)
 		for range 20 {
 			key := string(rune('a' + rnd.IntN(3)))
 			m := player.Msg(player.Do{Command: sim.Command{Verb: "AddAfter", Key: key, After: time.Duration(3+rnd.IntN(40)) * time.Second}})

@@ -14,8 +14,8 @@ func TestStepTellsBeforeItSkipsMinutes(t *testing.T) {
 	for _, c := range []struct{ commands, want string }{
 		{"", "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s. Then the watch times out."},
 		{"Add a", "**`a` is queued, but the workers are in manual mode.** Press Get for W1, or press Step to skip 7m38s. Then the watch times out."},
-		{"Add a; W1 Get", "**W1 holds `a` until you end the reconcile.** Press “Done” or “fail”, or press Step to skip 7m38s. Then the watch times out."},
-		{"Add a; partition", "**The API server is unreachable, so no events arrive.** Press “reconnect”, or press Step to skip 7m38s. Then the watch times out."},
+		{"Add a; W1 Get", "**W1 holds `a` until you end the reconcile.** Press “Done” or “Fail”, or press Step to skip 7m38s. Then the watch times out."},
+		{"Add a; partition", "**The API server is unreachable, so no events arrive.** Press “Reconnect”, or press Step to skip 7m38s. Then the watch times out."},
 	} {
 		p := playPage(t, "en", "", c.commands)
 		last := p.Head.Line.Last()
