@@ -7,7 +7,7 @@ import (
 
 // SlotPrefix starts the ID of a slot: an invisible rectangle that a diagram keeps free for buttons.
 // Its corner radius is half a button's height, which tells the page how much the diagram was scaled.
-const SlotPrefix = "slot:"
+const SlotPrefix = "zone:slot:"
 
 // AreaPrefix starts the ID of an invisible rectangle that finds the part under a finger.
 const AreaPrefix = "zone:area:"
@@ -60,14 +60,19 @@ func (b Buttons) Width() float64 {
 
 // PaintSlot adds a slot to a canvas.
 func PaintSlot(c *draw.Canvas, name string, r layout.Rect) {
-	c.Box(r.X, r.Y, r.W, r.H, ButtonH/2, draw.None, draw.None, 0).ID = SlotPrefix + name
+	paintInvisible(c, SlotPrefix+name, r, ButtonH/2)
 }
 
 // PaintArea adds an area to a canvas. It must be painted before the part's own shapes.
 func PaintArea(c *draw.Canvas, name string, r layout.Rect) {
-	s := c.Box(r.X, r.Y, r.W, r.H, 0, draw.None, draw.None, 0)
-	s.ID = AreaPrefix + name
-	s.Part = "box" // it is never a step's subject
+	paintInvisible(c, AreaPrefix+name, r, 0)
+}
+
+// paintInvisible adds a rectangle that, like the frame of a box, is never animated or a step's subject.
+func paintInvisible(c *draw.Canvas, id string, r layout.Rect, radius float64) {
+	s := c.Box(r.X, r.Y, r.W, r.H, radius, draw.None, draw.None, 0)
+	s.ID = id
+	s.Part = "box"
 }
 
 // Slot returns a block that keeps whole lines free for buttons, at every level of detail.
