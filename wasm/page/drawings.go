@@ -19,7 +19,7 @@ func picture(o still.Options, shapes []draw.Shape, pal draw.Palette) *dom.Node {
 
 // svg returns the DOM of a drawing that never changes.
 func svg(shapes []draw.Shape, w, h float64, pal draw.Palette, prefix string) app.Value {
-	return app.Create(picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, pal))
+	return app.Create(window().Get("document"), picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, pal))
 }
 
 // drawInto shows the shapes in el, and changes only what differs from the last drawing with this prefix.
@@ -29,7 +29,7 @@ func (p *Page) drawInto(el app.Value, shapes []draw.Shape, w, h float64, prefix 
 		p.drawings = map[string]*drawn{}
 	}
 	if p.drawings[prefix] == nil {
-		p.drawings[prefix] = &drawn{}
+		p.drawings[prefix] = app.NewSlot(window().Get("document"))
 	}
 	p.drawings[prefix].Show(el, picture(still.Options{W: w, H: h, Prefix: prefix}, shapes, p.Palette()))
 }

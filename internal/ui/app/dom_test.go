@@ -17,6 +17,12 @@ var document = Window().Get("document")
 
 func script(body string) Value { return Window().Get("Function").New(body).Invoke() }
 
+// TestMain cancels the Go runtime's timers at the end. One that fired after the exit would throw an exception.
+func TestMain(m *testing.M) {
+	m.Run()
+	script("for (let id = setTimeout(() => {}); id > 0; id--) clearTimeout(id)")
+}
+
 // testPage is a page in the document.
 type testPage struct {
 	*Loop

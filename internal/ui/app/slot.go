@@ -3,12 +3,14 @@ package app
 import "github.com/informerscope/informerscope/internal/ui/dom"
 
 // Slot shows a tree, such as a drawing, in an element of the page without rendering the page. The element's
-// other children stay. No [Loop] runs for the tree, so it must have no handlers and no parts. The zero value
-// shows nothing.
+// other children stay. No [Loop] runs for the tree, so it must have no handlers and no parts.
 type Slot struct {
 	patcher Loop // only patches
 	root    node
 }
+
+// NewSlot returns an empty slot that creates its elements with document.
+func NewSlot(document Value) *Slot { return &Slot{patcher: Loop{document: document}} }
 
 // Show makes tree a child of container. If the last tree is still there, Show changes only what differs.
 func (s *Slot) Show(container Value, tree *dom.Node) {
@@ -16,7 +18,6 @@ func (s *Slot) Show(container Value, tree *dom.Node) {
 		s.root = s.patcher.patch(s.root, tree)
 		return
 	}
-	s.patcher.document = Window().Get("document")
 	s.root = s.patcher.mount(tree)
 	container.Call("appendChild", s.root.element())
 }
@@ -30,7 +31,7 @@ func (s *Slot) Clear() {
 }
 
 // Create returns the DOM of a tree that has no handlers and no parts. The caller adds it to the document.
-func Create(tree *dom.Node) Value {
-	patcher := Loop{document: Window().Get("document")}
+func Create(document Value, tree *dom.Node) Value {
+	patcher := Loop{document: document}
 	return patcher.mount(tree).element()
 }

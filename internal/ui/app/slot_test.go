@@ -78,13 +78,13 @@ func TestAPatchedDrawingEqualsANewOneAndTakesFewerCalls(t *testing.T) {
 	for seed := range uint64(300) {
 		g := &generator{Rand: rand.New(rand.NewPCG(7, seed))}
 		box := document.Call("createElement", "div")
-		var slot Slot
+		slot := NewSlot(document)
 		drawing := g.drawing(3)
 		for range 6 {
 			show := func() { slot.Show(box, dom.Drawing(&drawing)) }
 			var fresh Value
 			patching += count(show)
-			creating += count(func() { fresh = Create(dom.Drawing(&drawing)) })
+			creating += count(func() { fresh = Create(document, dom.Drawing(&drawing)) })
 			if box.Get("childNodes").Length() != 1 || !fresh.Call("isEqualNode", box.Get("firstChild")).Bool() {
 				t.Fatalf("seed %d: got\n%s\nwant a div with\n%s", seed, describe(box), describe(fresh))
 			}
@@ -109,7 +109,7 @@ func TestInsertingOrRemovingAShapeLeavesTheOthersAlone(t *testing.T) {
 	}
 	count := writeCounter(t)
 	box := document.Call("createElement", "div")
-	var slot Slot
+	slot := NewSlot(document)
 	slot.Show(box, row(1, 3, 4, 5, 6))
 	if calls := count(func() { slot.Show(box, row(1, 2, 3, 4, 5, 6)) }); calls != 3 {
 		t.Errorf("inserting takes %d calls, want 3: create, set x and insert", calls)
@@ -128,7 +128,7 @@ func TestASlotSharesItsContainer(t *testing.T) {
 		}
 	}
 	box.Call("appendChild", document.Call("createElement", "canvas"))
-	var slot Slot
+	slot := NewSlot(document)
 	slot.Show(box, dom.SVG("svg"))
 	slot.Show(box, dom.SVG("g"))
 	expect("<canvas></canvas><g></g>")
