@@ -97,8 +97,11 @@ func (p *Player) quizKey(name string) Msg {
 	if p.Hash.Page != "quiz" {
 		return nil
 	}
-	if m := p.Quiz.model().Key(p.quizEnv(), name); m != nil {
-		return Forward{m}
+	switch m := p.Quiz.model().Key(p.quizEnv(), name).(type) {
+	case quiz.Answer:
+		return Answer(m)
+	case quiz.Next:
+		return QuizNext{}
 	}
 	return nil
 }
