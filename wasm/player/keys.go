@@ -3,6 +3,7 @@ package player
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 )
 
@@ -67,11 +68,7 @@ type Key struct {
 }
 
 // Target is an element that may want a key for itself.
-type Target struct {
-	Tag, Type string // small letters
-	Role      string
-	Editable  bool
-}
+type Target keyboard.Target
 
 // Took reports whether the page takes a key; the browser keeps those it does not.
 func (p *Player) Took(k Key) bool { return p.meaning(k) != nil }
@@ -98,7 +95,7 @@ func (p *Player) meaning(k Key) Msg {
 	if alt && (name == "ArrowRight" || name == "ArrowLeft") {
 		name, alt = "Alt+"+name, false
 	}
-	if k.Ctrl || alt || k.Meta || k.Composing || k.On.wants(name) {
+	if k.Ctrl || alt || k.Meta || k.Composing || keyboard.Target(k.On).Wants(name) {
 		return nil
 	}
 	if k.Dialog == HelpID && name != "?" || k.Dialog == CodeID && name != "c" { // a dialog has its own keys
@@ -158,12 +155,7 @@ func (p *Player) Playing() bool { return p.Hash.Stage() && (p.Head != nil || p.L
 
 // shortcut finds the row of a key that does something here and now.
 func (p *Player) shortcut(k string, shift bool) (Shortcut, bool) {
-	switch {
-	case len(k) == 1:
-		k = strings.ToLower(k)
-	case shift:
-		k = "Shift+" + k
-	}
+	k = keyboard.Name(k, shift)
 	for _, s := range Keyboard {
 		for _, name := range s.Keys {
 			if name == k && s.does != nil && (s.when == nil || s.when(p)) {
@@ -174,51 +166,12 @@ func (p *Player) shortcut(k string, shift bool) (Shortcut, bool) {
 	return Shortcut{}, false
 }
 
-// wants reports whether the key k belongs to the element: a field takes all of them, a slider
-// those that move it, a button and a link those that press them.
-func (t Target) wants(k string) bool {
-	if t.Editable {
-		return true
-	}
-	press := k == " " || k == "Enter"
-	switch t.Tag {
-	case "textarea", "select":
-		return true
-	case "input":
-		switch t.Type {
-		case "range":
-			return strings.HasPrefix(k, "Arrow") || strings.HasPrefix(k, "Page") || k == "Home" || k == "End"
-		case "checkbox", "radio", "button":
-			return press || strings.HasPrefix(k, "Arrow")
-		}
-		return true
-	case "button", "summary":
-		return press
-	case "a":
-		return k == "Enter"
-	}
-	return false
-}
-
-// keyNames are keys that a reader knows by a sign.
-var keyNames = map[string]string{
-	"ArrowRight": "→", "ArrowLeft": "←", "Shift+ArrowRight": "Shift →", "Shift+ArrowLeft": "Shift ←",
-	"Alt+ArrowRight": "Alt →", "Alt+ArrowLeft": "Alt ←",
-	"Shift+Tab": "Shift Tab", "PageDown": "PgDn", "PageUp": "PgUp", "Escape": "Esc", "Ctrl+Z": "Ctrl Z", "Ctrl+Y": "Ctrl Y",
-}
-
 // KeyLabel is what is printed on a key.
 func (p *Player) KeyLabel(k string) string {
 	if k == " " {
 		return p.T("keys.space")
 	}
-	if s := keyNames[k]; s != "" {
-		return s
-	}
-	if len(k) == 1 {
-		return strings.ToUpper(k)
-	}
-	return k
+	return keyboard.Label(k)
 }
 
 // Help opens the keyboard map, or closes it.

@@ -27,38 +27,6 @@ func TestEveryShortcutIsExplainedAndMeansOneThing(t *testing.T) {
 	}
 }
 
-// A key that an element wants for itself is not the page's.
-func TestAnElementKeepsItsKeys(t *testing.T) {
-	keys := []string{" ", "Enter", "ArrowRight", "PageDown", "Home", "End", "Escape", "x"}
-	for _, c := range []struct {
-		on   Target
-		want string // of keys, a letter for each that is wanted
-	}{
-		{Target{}, "........"},
-		{Target{Tag: "div"}, "........"},
-		{Target{Tag: "div", Editable: true}, "********"},
-		{Target{Tag: "textarea"}, "********"},
-		{Target{Tag: "select"}, "********"},
-		{Target{Tag: "input", Type: "text"}, "********"},
-		{Target{Tag: "input", Type: "search"}, "********"},
-		{Target{Tag: "input", Type: "range"}, "..****.."},
-		{Target{Tag: "input", Type: "checkbox"}, "***....."},
-		{Target{Tag: "input", Type: "radio"}, "***....."},
-		{Target{Tag: "input", Type: "button"}, "***....."},
-		{Target{Tag: "button"}, "**......"},
-		{Target{Tag: "summary"}, "**......"},
-		{Target{Tag: "a"}, ".*......"},
-	} {
-		got := ""
-		for _, k := range keys {
-			got += map[bool]string{true: "*", false: "."}[c.on.wants(k)]
-		}
-		if got != c.want {
-			t.Errorf("of %q, %+v wants %s, want %s", keys, c.on, got, c.want)
-		}
-	}
-}
-
 // What the page does not take is the browser's.
 func TestThePageTakesOnlyItsOwnKeys(t *testing.T) {
 	lesson, play, home := "#s=dirty-and-processing&step=2&predict=0", "#p=play&z=Add+a", "#p=home"

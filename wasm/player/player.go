@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/ui/teaching"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -70,8 +71,8 @@ type Player struct {
 	reading  int    // which of the files that were opened is read now
 	runs     int    // of live mode
 	done     *Progress
-	erased   *Progress         // by the last reset, until it is undone
-	notes    map[string]*notes // by language, once they were asked for
+	erased   *Progress // by the last reset, until it is undone
+	notes    teaching.Notes
 	meter    *model.Meter
 	code     codePanel
 	own      ownPanel

@@ -1,57 +1,30 @@
 package player
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"strconv"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/playlink"
+	"github.com/informerscope/informerscope/internal/ui/stepid"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// A link names a step by its number or by the id of its caption ("@done" in the scenario file).
-// An id keeps pointing to the same step when the author inserts another one.
+func isStepID(value string) bool { return stepid.Valid(value) }
 
-// maxListedIDs bounds the step ids that an error lists.
-const maxListedIDs = 16
-
-// isStepID reports whether a value is a step id. A value without a letter is always a number.
-func isStepID(value string) bool {
-	const digits, letters = "0123456789-", "abcdefghijklmnopqrstuvwxyz"
-	return strings.ContainsAny(value, letters) && strings.Trim(value, digits+letters) == ""
-}
-
-// stepID returns the id of step n, or "" if the step has none that a link can use.
-func stepID(l *scenarios.Lesson, n int) string {
-	if l == nil || n < 0 || n >= len(l.Items) || !isStepID(l.Items[n].Beat) {
-		return ""
-	}
-	return l.Items[n].Beat
-}
+func stepID(l *scenarios.Lesson, n int) string { return stepid.Of(l, n) }
 
 // findStep returns the number of the step with the id that a link parameter gives. If there is no
 // such step, or l is nil, it returns 0 and a problem.
 func findStep(l *scenarios.Lesson, param, id string) (int, []tell.Problem) {
-	var ids []string
-	for n := 0; l != nil && n < len(l.Items); n++ {
-		switch known := stepID(l, n); {
-		case known == "":
-		case known == id:
-			return n, nil
-		default:
-			ids = append(ids, known)
-		}
+	if n, ok := stepid.Find(l, id); ok {
+		return n, nil
 	}
-	if len(ids) == 0 {
-		return 0, []tell.Problem{{Key: "link.number", Name: param, Value: short(id), Want: "0"}}
+	if ids := stepid.List(l); ids != "" {
+		return 0, []tell.Problem{{Key: "link.stepID", Name: param, Value: short(id), Want: ids}}
 	}
-	if len(ids) > maxListedIDs {
-		ids = append(ids[:maxListedIDs], "…")
-	}
-	return 0, []tell.Problem{{Key: "link.stepID", Name: param, Value: short(id), Want: strings.Join(ids, ", ")}}
+	return 0, []tell.Problem{{Key: "link.number", Name: param, Value: short(id), Want: "0"}}
 }
 
 // stepParam is a link parameter that names a step.
@@ -110,7 +83,7 @@ func (p *Player) withStepIDs(h Hash) Hash {
 		return h
 	}
 	for _, s := range h.stepParams() {
-		if *s.number > 0 && p.isLessonStep(*s.number) {
+		if *s.number > 0 && stepid.Shared(p.Head.Session, *s.number) {
 			*s.id = stepID(l, *s.number)
 		}
 	}
@@ -120,27 +93,8 @@ func (p *Player) withStepIDs(h Hash) Hash {
 	if h.StepID == "" && p.Head.Last() {
 		h.Step = Newest
 	}
-	lines := strings.Split(h.If, "\n")
-	for i, line := range lines {
-		f, _ := playlink.ParseFuture(line)
-		if n, err := strconv.Atoi(f.Step); err == nil && f.Parent == "0" {
-			lines[i] = strings.Replace(line, f.Step+":", cmp.Or(stepID(l, n), f.Step)+":", 1)
-		}
-	}
-	h.If = strings.Join(lines, "\n")
+	h.If = stepid.InBranches(l, h.If)
 	return h
-}
-
-// isLessonStep reports whether the current branch shares step n with the lesson.
-func (p *Player) isLessonStep(n int) bool {
-	if s := p.Head.Session; s != nil {
-		for i := s.Shown(); i > 0; i = s.Branches()[i].Parent {
-			if n > s.Branches()[i].Step {
-				return false
-			}
-		}
-	}
-	return true
 }
 
 // hostStep returns the step that a message from the host page names by number or id.

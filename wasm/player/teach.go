@@ -1,8 +1,7 @@
 package player
 
 import (
-	"encoding/json"
-
+	"github.com/informerscope/informerscope/internal/ui/teaching"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -13,67 +12,34 @@ import (
 // noteWhat begins the name of what is got, before a language.
 const noteWhat = "notes."
 
-// noteFile is where web/stills writes the notes of a language.
-func (p *Player) noteFile(lang string) string {
-	return p.env.Web + "dist/stills/notes." + lang + ".json"
-}
-
-// notes of a language: asked for, here, or lost.
-type notes struct {
-	of   map[string]scenarios.Note
-	lost bool
-}
-
 // LoadNotes asks for the notes once more, after they could not be had.
 type LoadNotes struct{}
 
-func (LoadNotes) do(p *Player) { delete(p.notes, p.Lang()) }
+func (LoadNotes) do(p *Player) { p.notes.Retry(p.Lang()) }
 
 // wantNotes asks for the notes where they are to be shown, once a language.
 func (p *Player) wantNotes() {
 	wrapsUp := p.Hash.Page == "quiz" && QuizClass(p.Hash.Of) != nil && p.Presented()
-	if len(p.Taught()) == 0 && !wrapsUp || p.notes[p.Lang()] != nil {
-		return
+	if needed := len(p.Taught()) > 0 || wrapsUp; needed && p.notes.Request(p.Lang()) {
+		p.emit(Get{What: noteWhat + p.Lang(), URL: p.env.Web + teaching.NotesFile(p.Lang())})
 	}
-	if p.notes == nil {
-		p.notes = map[string]*notes{}
-	}
-	p.notes[p.Lang()] = &notes{}
-	p.emit(Get{What: noteWhat + p.Lang(), URL: p.noteFile(p.Lang())})
 }
 
 // noted takes the notes of a language that were asked for.
-func (p *Player) noted(lang string, m Got) {
-	n := p.notes[lang]
-	if n == nil || n.of != nil {
-		return
-	}
-	if n.lost = m.Code != 200 || json.Unmarshal(m.Body, &n.of) != nil || n.of == nil; n.lost {
-		n.of = nil
-	}
-}
+func (p *Player) noted(lang string, m Got) { p.notes.Receive(lang, m.Code, m.Body) }
 
 // Taught are the stops of the page for teachers: those of a path, or the one lesson that is asked for.
 func (p *Player) Taught() []scenarios.Stop {
 	if p.Hash.Page != "teach" {
 		return nil
 	}
-	if path := scenarios.PathNamed(p.Hash.Of); path != nil {
-		return path.Stops
-	}
-	if l := scenarios.Find(p.Hash.Lesson); l != nil {
-		return []scenarios.Stop{{Lesson: l, Span: scenarios.Span{Minutes: l.Minutes()}}}
-	}
-	return nil
+	return teaching.Stops(p.Hash.Of, p.Hash.Lesson)
 }
 
 // Note is what a teacher has beside a lesson or a class, and whether the notes are here; lost says that they
 // could not be had.
 func (p *Player) Note(id string) (n scenarios.Note, here, lost bool) {
-	if all := p.notes[p.Lang()]; all != nil {
-		return all.of[id], all.of != nil, all.lost
-	}
-	return n, false, false
+	return p.notes.Note(p.Lang(), id)
 }
 
 // Print hands the page to the browser's printer.
@@ -112,10 +78,8 @@ func (p *Player) PlanStop() (plan *scenarios.Path, n int) {
 		return plan, 1
 	}
 	if h := p.Head; plan != nil && h != nil && p.Hash.Stage() {
-		for i, s := range plan.Stops {
-			if s.Exercise == h.Exercise && (s.Exercise != nil || h.Lesson != nil && s.Lesson == h.Lesson.On(h.Lesson.Queues[0])) {
-				return plan, i + 2
-			}
+		if i := teaching.StopIndex(plan, h.Lesson, h.Exercise); i >= 0 {
+			return plan, i + 2
 		}
 	}
 	return nil, 0
