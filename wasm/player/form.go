@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -148,7 +149,7 @@ func (p *Player) headerLine() (s Settings, err error) {
 		return s, fmt.Errorf("%q: expected a line such as %s: %s", p.FormLine(), p.Tools.Form.Header, p.Settings().Get(p.Tools.Form.Header))
 	}
 	s = p.Settings().With(key, value)
-	_, err = s.lesson(p.Head.Engine)
+	err = playground.Check(s, p.Head.Engine)
 	return s, err
 }
 

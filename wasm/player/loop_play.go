@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -85,7 +86,7 @@ func (p *Player) applyProgram() {
 		return
 	}
 	b := old.Session.Branch()
-	skipped := replay(h.Session, b.Commands(0, b.Last()))
+	skipped := playground.Replay(h.Session, b.Commands(0, b.Last()))
 	h.follow(h.Session.Branch().Last())
 	if len(skipped) > 0 {
 		p.say(tell.Message("set.passed", "n", strconv.Itoa(h.Step), "passed", visible(middle(strings.Join(skipped, "; "), maxState))), true)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -56,7 +57,7 @@ func TestSettingsMakeTheWorldTheyName(t *testing.T) {
 func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 	old := played(t, "", "workers:3", "Add a; Add b; W3 Get; +2s W1 Get; W3 Done a; create p1 n1; step; step").Session.Branch()
 	pl := played(t, "classic", "workers:1", "")
-	passed := replay(pl.Session, old.Commands(0, old.Last()))
+	passed := playground.Replay(pl.Session, old.Commands(0, old.Last()))
 	if len(passed) != 2 || passed[0] != "W3 Get" || passed[1] != "W3 Done a" {
 		t.Errorf("passed over %q, want the two calls of W3", passed)
 	}
@@ -69,7 +70,7 @@ func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 	}
 	// With the same settings nothing is lost, and the events are the same.
 	again := played(t, "", "workers:3", "")
-	if passed := replay(again.Session, old.Commands(0, old.Last())); passed != nil {
+	if passed := playground.Replay(again.Session, old.Commands(0, old.Last())); passed != nil {
 		t.Errorf("the same world passed over %q", passed)
 	}
 	if got, want := again.Session.Branch().World.Recorder().Len(), old.World.Recorder().Len(); got != want {
@@ -80,7 +81,7 @@ func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 func TestKnobsAreCommandsThatWorkersFollow(t *testing.T) {
 	pl := played(t, "", "", "auto on; set duration 3s; set failure 1; Add a; run t=2s")
 	b := pl.Session.Branch()
-	if k := knobsOf(b.World.Log()); k != (Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
+	if k := playground.KnobsOf(b.World.Log()); k != (Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
 		t.Errorf("knobs %+v", k)
 	}
 	if line := b.Line.Head().Line("q", "p"); !strings.Contains(line, "a:W") {
@@ -97,7 +98,7 @@ func TestKnobsAreCommandsThatWorkersFollow(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if k := knobsOf(pl.Session.Branch().World.Log()); k.Fails != 0 || !k.Auto {
+	if k := playground.KnobsOf(pl.Session.Branch().World.Log()); k.Fails != 0 || !k.Auto {
 		t.Errorf("after undo of the rate: %+v", k)
 	}
 }

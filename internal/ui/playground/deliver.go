@@ -28,16 +28,3 @@ func IsDelivery(b *model.Branch, n int) bool {
 	areSingle := len(steps[0]) == 1 && len(steps[1]) == 1
 	return areSingle && isWrite(steps[0][0].Command) && steps[1][0].Command == Deliver
 }
-
-// Reconcile lets a worker process every key in the queue.
-func Reconcile(w *sim.World, worker string) error {
-	queued := len(model.New(w.Recorder(), w.Recorder().Len(), nil).Head().Queue)
-	for range queued {
-		for _, verb := range []string{"Get", "ok"} {
-			if err := w.Do(sim.Command{Verb: verb, Actor: worker}); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
