@@ -38,10 +38,10 @@ var screens = []screen{
 	{name: "bug and fix", hash: "s=forgotten-done&step=3&code=own", ready: `document.querySelector('.lines .bug')`, js: `document.querySelector('.added') || document.querySelector('[data-act=loop-diff]').click()`, done: `document.querySelector('.lines .added')`},
 	{name: "turn", hash: "s=control-loop&turn=delete", ready: `document.querySelector('.turn.open')`, js: `document.querySelector('#loop-tab-about').click()`, done: `document.querySelector('.about')`},
 	{name: "store", hash: "s=late-index&step=3", ready: onStage},
-	{name: "playground", hash: "p=play&z=Add+a%3BW1+Get%3BAdd+a", ready: `document.querySelector('[data-act=add]')`},
+	{name: "playground", hash: "p=play&z=Add+a%3BW1+Get%3BAdd+a", ready: `document.querySelector('[data-act=add], [data-act=part-queue]')`},
 	{name: "both queues", hash: "p=play&set=queue:priority&compare=client-go,priority&z=Add+a%3BAdd+b+prio=3%3BW1+Get", ready: `document.querySelector('table.compared [data-queue=priority]')`},
-	{name: "commands", hash: "p=play", ready: `document.querySelector('[data-act=commands]')`, js: `(e => e.ariaExpanded === 'true' || e.click())(document.querySelector('[data-act=commands]')), actions.rendered().then(() => document.querySelector('[data-verb=add-handler]').click())`, done: `document.querySelector('#form-line')`},
-	{name: "settings", hash: "p=play", ready: `document.querySelector('[data-act=settings]')`, js: `(e => e.ariaExpanded === 'true' || e.click())(document.querySelector('[data-act=settings]')), actions.rendered().then(() => document.querySelector('[data-header=handlers]').click())`, done: `document.querySelector('form-header-handlers #form-line')`},
+	{name: "commands", hash: "p=play", ready: `document.querySelector('[data-act=show-settings]')`, js: unfolded("show-settings") + `.then(() => ` + unfolded("commands") + `).then(() => document.querySelector('[data-verb=add-handler]').click())`, done: `document.querySelector('#form-line')`},
+	{name: "settings", hash: "p=play", ready: `document.querySelector('[data-act=show-settings]')`, js: unfolded("show-settings") + `.then(() => ` + unfolded("settings") + `).then(() => document.querySelector('[data-header=handlers]').click())`, done: `document.querySelector('form-header-handlers #form-line')`},
 	{name: "exercise", hash: "p=play&ex=two-hold-a&z=Add+a", ready: `document.querySelector('[data-role=goal]')`},
 	{name: "language", hash: "p=language", ready: `document.querySelector('main:not([hidden]) .whole')`},
 	{name: "edit", hash: "p=edit&s=first-light", ready: `document.querySelector('#edit-text')?.value`},
@@ -80,6 +80,11 @@ func (p *Page) violations() []string {
 		stuck.forEach(e => e.style.position = 'relative'), scrollTo(0, document.body.scrollHeight), axe).run(document, {runOnly: ['wcag2a','wcag2aa','wcag21a','wcag21aa','wcag22aa','best-practice'], resultTypes: ['violations'], elementRef: false})
 		.finally(() => stuck.forEach(e => e.style.position = ''))
 		.then(r => r.violations.flatMap(v => v.nodes.slice(0, 3).map(n => v.id + ' at ' + n.target.join(' ') + ': ' + n.failureSummary.replace(/\s+/g, ' '))))`)
+}
+
+// unfolded returns a promise that resolves once the button with this data-act is expanded.
+func unfolded(act string) string {
+	return `((e => e.ariaExpanded === 'true' || e.click())(document.querySelector('[data-act=` + act + `]')), actions.rendered())`
 }
 
 func axeSource(t *testing.T) string {

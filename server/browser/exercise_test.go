@@ -17,7 +17,7 @@ func TestAnExerciseIsReachedAndTickedInTheCourse(t *testing.T) {
 	p.Wait(`location.hash.includes('ex=owed-while-held')`)
 	p.Ready()
 	has(p, "[data-role=goal]", "mark a dirty again")
-	p.Wait(`!document.querySelector('[data-act=shutdown]') && document.querySelector('[data-act=anew]').disabled`)
+	p.Wait(`!document.querySelector('[data-act=shutdown], [data-act=more-queue]') && document.querySelector('[data-act=anew]').disabled`)
 	p.Click("hint")
 	has(p, ".exercise ol", "The processing set holds")
 	has(p, "[data-act=hint]", "Hint 2 of 3")

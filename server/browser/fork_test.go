@@ -18,8 +18,9 @@ const headline = "h1[data-role=headline]"
 
 func TestUndoTakesCommandsOfThePlaygroundBackAndRedoDoesThemAgain(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector('[data-act=undo]').disabled`)
+	p.Click("show-settings")
 	for _, act := range []string{"add", "get-W1", "add"} {
 		p.Click(act)
 	}
@@ -44,6 +45,8 @@ func TestUndoTakesCommandsOfThePlaygroundBackAndRedoDoesThemAgain(t *testing.T) 
 	}
 	p.Reload()
 	p.Wait(`document.querySelector('[data-role=position]').innerText === 'step 3 of 3'`)
+	p.Click("show-settings")
+	p.Wait(`document.querySelector('table.state')`)
 	if after := shown(p); after != before {
 		t.Errorf("after a reload:\n%s\nwas\n%s", after, before)
 	}
@@ -54,7 +57,7 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#s=dirty-and-processing&predict=0&step=3", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	at(p, 3, 10, "en")
 	p.Key("f")
-	p.Wait(`document.querySelector('[data-act=done-W1]') && !document.querySelector('[data-act=done-W1]').disabled`)
+	p.Click("show-settings")
 	p.Click("done-W1") // in the lesson ten more events come first
 	at(p, 4, 4, "en")
 	has(p, headline, "Done requeues a.")
@@ -84,6 +87,7 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	// The link brings both back.
 	p.Reload()
 	at(p, 4, 4, "en")
+	p.Click("show-settings")
 	has(p, ".apart", "original: dirty and being processed by W1")
 	// Its only step undone, the what-if is gone, and the lesson is where it was left.
 	p.Click("undo")
@@ -112,6 +116,7 @@ func TestAWhatIfKeepsTheViewOfItsLesson(t *testing.T) {
 	}
 	p.Click("about")
 	p.Click("whatif")
+	p.Click("show-settings")
 	p.Wait(`document.querySelector('[data-view=fifo]') && document.querySelector('[data-view=fifo]').ariaPressed === 'true'`)
 	view("workqueue")
 	p.Wait(`location.hash.includes('view=workqueue')`)
@@ -125,6 +130,7 @@ func TestAWhatIfKeepsTheViewOfItsLesson(t *testing.T) {
 	Eval[bool](p, `(location.hash = location.hash + '&view=store', true)`)
 	p.Wait(`location.hash.includes('view=store')`)
 	p.Click("whatif")
+	p.Click("show-settings")
 	p.Wait(`document.querySelector('[data-view=store]') && document.querySelector('[data-view=store]').ariaPressed === 'true'`)
 	view("all")
 	back()
@@ -135,7 +141,8 @@ func TestAWhatIfKeepsTheViewOfItsLesson(t *testing.T) {
 
 func TestAnActionInThePastOfThePlaygroundBeginsAWhatIf(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p.Click("show-settings")
 	for i, act := range []string{"add", "get-W1", "done-W1"} {
 		p.Click(act)
 		at(p, i+1, i+1, "en") // what was off before is on now
@@ -162,7 +169,8 @@ func TestALessonLeavesNoPictureBehind(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#s=pipeline-under-load&predict=0&step=5&code=0", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector('#slope svg')`)
 	p.Key("f")
-	p.Wait(`document.querySelector('.fork [data-act=undo]') && document.querySelector('#slope svg')`)
+	p.Click("show-settings")
+	p.Wait(`document.querySelector('.fork [data-act=redo]') && document.querySelector('#slope svg')`)
 	if n := Eval[int](p, `document.querySelectorAll('.fork svg').length`); n != 0 {
 		t.Errorf("%d pictures stand among the futures", n)
 	}

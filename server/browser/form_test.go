@@ -22,7 +22,8 @@ const written = `document.querySelector('#form-line').value`
 func TestAFormIsWrittenAsItIsFilledIn(t *testing.T) {
 	t.Parallel()
 	p := playground(t, "", Options{})
-	p.Click("commands")
+	p.Click("more-queue")
+	p.Click("all-commands")
 	focusField(p, "find-verb")
 	p.Key("handler")
 	p.Wait(`document.querySelectorAll('[data-verb]').length < 12`)
@@ -59,7 +60,8 @@ func TestAFormIsWrittenAsItIsFilledIn(t *testing.T) {
 func TestAHeaderLineOfTheSettingsBeginsAnew(t *testing.T) {
 	t.Parallel()
 	p := playground(t, "&z=create+p1+n1;create+p2+n1", Options{Width: 390, Height: 844, Touch: true})
-	Eval[bool](p, `(document.querySelector('[data-act=settings]').click(), true)`)
+	p.Click("show-settings")
+	p.Click("settings")
 	p.Wait(`document.querySelector('[data-header=transform]')`)
 	Eval[bool](p, `(document.querySelector('[data-header=transform]').click(), true)`)
 	focusField(p, "fill-drop")

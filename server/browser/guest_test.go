@@ -71,6 +71,8 @@ func TestAnEmbedOpensAWorkingTab(t *testing.T) {
 			tab.Key("tombstone" + kb.Enter)
 			tab.Wait(`/[#&]s=/.test(location.hash)`)
 
+			focus("program=sample", "[data-act=show-settings]")
+			tab.Key(kb.Enter)
 			focus("program=sample", "[data-act=loop-command] input")
 			tab.Key("run until idle" + kb.Enter)
 			tab.Wait(`/z=.*idle/.test(location.hash)`)

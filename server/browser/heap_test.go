@@ -30,6 +30,7 @@ func TestTheDelayHeapIsShownAsArrayAndTree(t *testing.T) {
 	p.Wait(drawn)
 
 	q := Open(t, site.URL+"/#p=play&z=AddAfter%20d%205s", wide).Ready()
+	q.Click("show-settings")
 	q.Wait(`!document.querySelector('[data-act=tree]').closest('section').hidden`)
 	q.Click("tree")
 	q.Wait(drawn)

@@ -37,7 +37,7 @@ func TestTheHelpOverlayOpensShowsTheKeysAndGivesTheFocusBack(t *testing.T) {
 
 func TestKeysLeaveFieldsAndButtonsAlone(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector('[data-act=add]')`)
 	theme := `document.documentElement.dataset.theme || ''`
 	p.Key("t")

@@ -155,7 +155,7 @@ func TestHoverSaysWhereAKeyIsAndClickOpensItsStory(t *testing.T) {
 func TestAPlaygroundSessionFollowsTheCommands(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#p=play", Options{WebGL: true, Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, site.URL+"/#p=play&view=all", Options{WebGL: true, Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	headline := func(want string) {
 		t.Helper()
 		p.Wait(`document.querySelector('h1[data-role=headline]').innerText.includes(` + strconv.Quote(want) + `)`)
@@ -175,6 +175,7 @@ func TestAPlaygroundSessionFollowsTheCommands(t *testing.T) {
 	for range 12 {
 		p.Click("step")
 	}
+	p.Click("show-settings")
 	p.Wait(`document.querySelector('table.state [data-row=p1]') !== null`)
 	row := Eval[string](p, `document.querySelector('table.state [data-row=p1]').innerText`)
 	if !strings.Contains(row, "@") {

@@ -12,6 +12,7 @@ import (
 func TestControlLoopIsExploredAndFixed(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#program=sample&z=run+write%3Brun+handled&lang=en", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p.Click("show-code")
 	has(p, "#loop-code .lit", "r.Create(")
 	Eval[bool](p, axeSource(t)+";true")
 	accessible := func() {

@@ -151,7 +151,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 			})
 			part("a playground takes a call", func(w *window) {
 				w.open("about:blank")
-				w.open(site.URL + "/#p=play")
+				w.open(site.URL + "/#p=play&view=all")
 				w.wait("window.informerscope?.running > 0")
 				w.click("[data-act=add]")
 				w.headline("a goes to the back of the queue.")

@@ -44,8 +44,9 @@ func TestABrokenPromiseIsShownWhereItIsBroken(t *testing.T) {
 		t.Errorf("step 5: broken are %q, want none", got)
 	}
 
-	q := Open(t, site.URL+"/#p=play", Options{ReducedMotion: true}).Ready()
+	q := Open(t, site.URL+"/#p=play&view=all", Options{ReducedMotion: true}).Ready()
 	q.Click("add")
+	q.Click("more-queue")
 	q.Click("done")
 	q.Wait(marked)
 	if got := broken(q); len(got) != 1 {

@@ -46,7 +46,9 @@ func TestALessonAndThePlaygroundTurnToTheOtherQueue(t *testing.T) {
 
 	// In the playground the settings offer the queue, and a command has a priority where it has one.
 	q := Open(t, site.URL+"/#p=play&z=AddAfter+a+5s%3B+Add+a", Options{ReducedMotion: true}).Ready()
-	choose(q, "compare")
+	q.Click("show-settings")
+	q.Click("settings")
+	q.Click("set-beside")
 	q.Wait(`document.querySelectorAll('table.compared tr[data-queue]').length === 2`)
 	if got := column(q, "client-go") + "; " + column(q, "priority"); got != "client-go | [a] | {a} | {} | [a@5s] | {}; priority | [a] | {a} | {} | [] | {}" {
 		t.Errorf("the playground on both queues: %s", got)
@@ -54,7 +56,6 @@ func TestALessonAndThePlaygroundTurnToTheOtherQueue(t *testing.T) {
 	q.Shot("queues-play")
 	choose(q, "priority")
 	q.Wait(`location.hash.includes("set=queue%3Apriority") && !document.querySelector('table.compared')`)
-	q.Click("settings")
 	q.Wait(`document.querySelector('[data-act=set-queue]').value === "priority"`)
 
 	// On a phone they stand under each other, each as wide as the page.

@@ -23,11 +23,12 @@ func chosen(p *Page, act, value string) {
 
 func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	for _, act := range []string{"add", "get-W2", "add"} {
 		p.Click(act)
 	}
 	has(p, headline, "a is marked dirty again.")
+	p.Click("show-settings")
 	p.Click("settings")
 	choose(p, "set-workers", "3")
 	p.Wait(`document.querySelector('[data-act=get-W3]') !== null`)
@@ -56,7 +57,8 @@ func TestSettingsBeginAnewAndGiveTheCommandsAgain(t *testing.T) {
 
 func TestWorkersActByThemselvesAsTheSettingsSay(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p.Click("show-settings")
 	p.Click("settings")
 	choose(p, "set-auto", "on")
 	at(p, 1, 1, "en")

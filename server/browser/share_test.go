@@ -41,6 +41,10 @@ func open(p *Page, name, text string, drop bool) {
 	if drop {
 		js += `document.body.dispatchEvent(new DragEvent('drop', {dataTransfer: dt, bubbles: true, cancelable: true})); `
 	} else {
+		if Eval[bool](p, `!document.querySelector('[data-act=open]')`) {
+			p.Click("show-settings")
+			p.Wait(`document.querySelector('[data-act=open]')`)
+		}
 		js += `const i = document.querySelector('[data-act=open]'); i.files = dt.files; i.dispatchEvent(new Event('change', {bubbles: true})); `
 	}
 	Eval[bool](p, js+`return true })()`)
@@ -53,14 +57,14 @@ func table(p *Page) string {
 
 func TestASessionIsSavedAsAScenarioAndOpenedAgain(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play", Options{Width: 1280, Height: 800, ReducedMotion: true, Before: taken}).Ready()
-	p.Wait(`document.querySelector('[data-act=add]')`)
-	for i, act := range []string{"add", "create", "step", "step", "get-W1", "fail-W1", "step", "partition", "update"} {
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{Width: 1280, Height: 800, ReducedMotion: true, Before: taken}).Ready()
+	p.Click("show-settings")
+	for i, act := range []string{"add", "create", "step", "step", "get-W1", "fail-W1", "step", "partition", "update-default/p1"} {
 		p.Click(act)
 		at(p, i+1, i+1, "en") // a button is there for the next click once the page shows the last one
 	}
 	p.Click("back")
-	p.Click("delete") // a what-if is saved like any other
+	p.Click("delete-default/p1") // a what-if is saved like any other
 	at(p, 9, 9, "en")
 	last := table(p)
 	p.Click("save")

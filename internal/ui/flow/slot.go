@@ -104,6 +104,8 @@ func CardWithSlot(c Card, cardW float64, name string, b Buttons) Block {
 		isBeside := room >= cardW
 		if !isBeside {
 			room = f.Room.W
+		} else if f.Level < layout.Compact { // more cards share a line
+			room = cardW
 		}
 		m := c.form(f, room)
 		c.ask(f, m)

@@ -16,7 +16,7 @@ type Controls struct {
 	// by ObjectSlot and WorkerSlot, and the others by their part.
 	Object, Server, Watch, Queue, Heap, Worker flow.Buttons
 
-	Chosen  string  // the key of an object that has a slot however many objects there are
+	Chosen  string  // the key of an object that has a slot if there are more than MaxSlots
 	ChoiceW float64 // the width of the menu that chooses that object, px
 }
 
@@ -42,40 +42,36 @@ func (d *description) showsCluster() bool {
 
 // serverObjects returns the objects of the API server with their slots, and the slot of the server itself.
 func (d *description) serverObjects() []flow.Block {
-	const cardW = 130
 	const steadyW = 168 // the box does not grow with the first few writes
 	c := &d.v.Controls
 	list := d.objects(ServerPart, &d.s.Server.Objects, nil)
 	if c.Object.Len() == 0 {
 		return []flow.Block{list, flow.Slot(ServerPart, c.Server)}
 	}
-	chosen := slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Key == c.Chosen })
-	if chosen >= MaxSlots {
+	own, withButtons := c.Server, len(list.Cards)
+	if list.Total > MaxSlots { // only the chosen object has buttons, and it comes first
+		own, withButtons = own.With(c.ChoiceW), 1
+		chosen := max(0, slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Key == c.Chosen }))
 		card := list.Cards[chosen]
-		list.Cards = slices.Insert(slices.Delete(list.Cards, chosen, chosen+1), MaxSlots-1, card)
+		list.Cards = slices.Insert(slices.Delete(list.Cards, chosen, chosen+1), 0, card)
 	}
-	own := c.Server
-	if list.Total > MaxSlots {
-		own = own.With(c.ChoiceW)
-	}
-	blocks := withSlots(list, cardW, c.Object, func(card flow.Card) string { return ObjectSlot + card.Key })
+	blocks := withSlots(list, withButtons, c.Object, func(card flow.Card) string { return ObjectSlot + card.Key })
 	steady := flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) })
 	return append(blocks, flow.Slot(ServerPart, own), steady)
 }
 
 // workerCards returns the cards of the workers with their slots.
 func (d *description) workerCards(list *flow.List) []flow.Block {
-	const cardW = 130
 	buttons := d.v.Controls.Worker
 	if buttons.Len() == 0 {
 		return []flow.Block{list}
 	}
-	return withSlots(list, cardW, buttons, func(card flow.Card) string { return WorkerSlot + card.ID[len("base:"):] })
+	return withSlots(list, min(len(list.Cards), MaxSlots), buttons, func(card flow.Card) string { return WorkerSlot + card.ID[len("base:"):] })
 }
 
-// withSlots gives the first cards of a list a slot each. The other cards stay in the list.
-func withSlots(list *flow.List, cardW float64, b flow.Buttons, name func(flow.Card) string) []flow.Block {
-	n := min(len(list.Cards), MaxSlots)
+// withSlots gives the first n cards of a list a slot each. The other cards stay in the list.
+func withSlots(list *flow.List, n int, b flow.Buttons, name func(flow.Card) string) []flow.Block {
+	const cardW = 130
 	blocks := []flow.Block{flow.Func((*flow.Flow).Break)}
 	for _, card := range list.Cards[:n] {
 		blocks = append(blocks, flow.CardWithSlot(card, cardW, name(card), b))

@@ -43,7 +43,7 @@ func (p Pipeline) Room() pipeline.Controls {
 // Groups returns the possible actions in the order in which an event passes their parts.
 func (p Pipeline) Groups(slots []Slot) []Group {
 	var all []Group
-	if p.Cluster {
+	if p.Cluster && p.running() {
 		all = append(p.serverGroups(slots), p.watch())
 	}
 	all = append(all, p.queue(), p.heap())
@@ -76,10 +76,13 @@ func (p Pipeline) serverGroups(slots []Slot) (groups []Group) {
 		}
 	}
 	server, objects := p.server(), p.objects()
-	if len(groups) == len(objects) || len(p.object("").Actions) == 0 {
+	if len(groups) >= len(objects) || len(p.object("").Actions) == 0 {
 		return append(groups, server)
 	}
 	chosen := objects[max(0, slices.Index(objects, p.Object))]
+	if len(groups) == 1 { // the diagram leaves out the end of a very long list
+		chosen = groups[0].Name
+	}
 	if len(groups) == 0 {
 		server.Actions = append(p.object(chosen).Actions, server.Actions...)
 	}
@@ -206,7 +209,7 @@ func (p Pipeline) watch() Group {
 	)}
 }
 
-// running reports whether the process is running.
+// running reports whether the process is running. After a panic, the simulator accepts only restart.
 func (p Pipeline) running() bool { return p.State.Crash == "" }
 
 func (p Pipeline) queue() Group {

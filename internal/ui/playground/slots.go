@@ -14,8 +14,8 @@ import (
 type Slot struct {
 	Name string
 	layout.Rect
-	Scale        float64 // of the buttons
-	Lower, Right bool    // the half of the stage that it is in; a menu opens towards the other half
+	Scale            float64 // of the buttons
+	IsLower, IsRight bool    // the half of the stage that it is in; a menu opens towards the other half
 }
 
 // Slots returns the slots of a diagram of w×h px, in CSS px of a stage of boxW×boxH.
@@ -29,7 +29,7 @@ func Slots(shapes []draw.Shape, w, h, boxW, boxH float64) (slots []Slot) {
 		}
 		s := shapes[i].Scaled(scale)
 		r := layout.Rect{X: left + s.X, Y: top + s.Y, W: s.W, H: s.H}
-		slots = append(slots, Slot{Name: name, Rect: r, Scale: 2 * s.R / flow.ButtonH, Lower: r.Y > boxH/2, Right: r.X > boxW/2})
+		slots = append(slots, Slot{Name: name, Rect: r, Scale: 2 * s.R / flow.ButtonH, IsLower: r.Y > boxH/2, IsRight: r.X > boxW/2})
 	}
 	return slots
 }

@@ -31,10 +31,10 @@ func (c *Controls) Overlay() *dom.Node {
 		}
 		group := c.group(g, g.Titled).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
 			Style("left", number(slot.X)+"px").Style("top", number(slot.Y)+"px").Style("width", number(slot.W+1)+"px")
-		if slot.Lower {
+		if slot.IsLower {
 			group.Class("lower")
 		}
-		if slot.Right {
+		if slot.IsRight {
 			group.Class("right")
 		}
 		overlay.Append(group)
