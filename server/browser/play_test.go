@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -124,7 +123,7 @@ func TestBothModesOpenWithAtMostTwentyControls(t *testing.T) {
 	p.Wait(`[...document.querySelectorAll('[data-act^=update-]')].map(e => e.title).join() === 'update default/p1'`)
 }
 
-func focused(p *Page, act string) {
+func hasFocus(p *Page, act string) {
 	p.T.Helper()
 	p.Wait(`document.activeElement.dataset.act === ` + strconv.Quote(act))
 }
@@ -135,7 +134,7 @@ func tabTo(p *Page, act string, back bool) {
 	const mostPresses = 40
 	var options []chromedp.KeyOption
 	if back {
-		options = append(options, chromedp.KeyModifiers(input.ModifierShift))
+		options = append(options, chromedp.KeyModifiers(chromedp.ModifierShift))
 	}
 	for range mostPresses {
 		if Eval[bool](p, `document.activeElement.dataset.act === `+strconv.Quote(act)) {
@@ -154,7 +153,7 @@ func TestThePlaygroundWorksByKeyboardAlone(t *testing.T) {
 		tabTo(p, act, back)
 		p.Key(kb.Enter)
 		has(p, headline, caption)
-		focused(p, focus)
+		hasFocus(p, focus)
 	}
 	press("update-web", false, "web goes to the back of the queue.", "update-web")
 	press("get-W1", false, "W1 takes web.", "done-W1")
@@ -164,9 +163,9 @@ func TestThePlaygroundWorksByKeyboardAlone(t *testing.T) {
 	// A menu takes the focus, and gives it back.
 	press("more-queue", true, "Done requeues web.", "add-limited")
 	p.Key(kb.Escape)
-	focused(p, "more-queue")
+	hasFocus(p, "more-queue")
 	p.Key(kb.Enter)
-	focused(p, "add-limited")
+	hasFocus(p, "add-limited")
 	press("shutdown", false, "The queue is shut down.", "more-queue")
 
 	press("delete-db", true, "db", "create")
