@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -44,6 +45,37 @@ func TestChangesOpensTheSampleAndADroppedWatch(t *testing.T) {
 	p.waitForText(".changes-tab", "3 warnings")
 	p.Click("changes")
 	p.waitForText(".c-root h1", "keep overwriting")
+
+	t.Run("from the Live view", changesFromLive)
+}
+
+// changesFromLive opens the screen after the server has watched only the Pods for a while.
+func changesFromLive(t *testing.T) {
+	p, cluster := liveDemo(t, "&ns=shop", Options{Before: axeSource(t)})
+	if _, err := cluster.Act("rollout", "shop"); err != nil {
+		t.Fatal(err)
+	}
+	churn(p, cluster)
+	time.Sleep(1500 * time.Millisecond) // watches that start within a second count as simultaneous
+	p.Click("changes")
+	p.waitForText(".c-scope", "Showing only namespace shop.")
+	p.waitForText(".v-left", "ReplicaSet")
+	p.Wait(`[...document.querySelectorAll('.c-object.unchanged')].some(e => /^ReplicaSet.*0 since \d\d:/.test(e.textContent))`)
+	p.Shot("changes-from-live")
+	p.Wait(`document.querySelector('.c-root h1').getBoundingClientRect().top >= 0`)
+	if others := Eval[int](p, `[...document.querySelectorAll('.c-object')].filter(e => !e.title.includes(' shop/')).length`); others > 0 {
+		t.Errorf("%d rows are outside the namespace", others)
+	}
+	if found := p.violations(); len(found) > 0 {
+		t.Errorf("axe: %q", found)
+	}
+
+	Eval[bool](p, `document.querySelector('.c-scope a').click(), true`)
+	p.Wait(`location.hash === '#p=changes' && document.querySelector('.c-object') && !document.querySelector('.c-scope')`)
+	Eval[bool](p, `history.back(), true`)
+	p.waitForText(".c-scope", "Showing only namespace shop.")
+	Eval[bool](p, `document.querySelector('.c-root a.v-tab').click(), true`)
+	p.Wait(`location.hash.startsWith('#p=live') && document.querySelector('[data-act=namespace]')?.value === 'shop'`)
 }
 
 func TestKubectlOutputThatIsDroppedGetsADiagnosis(t *testing.T) {

@@ -7,12 +7,19 @@ import (
 	"strconv"
 	"strings"
 
+	validate "k8s.io/apimachinery/pkg/api/validate/content"
+
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
 // changeSource is a Source that diagnoses changes. *hub.Hub documents the method.
 type changeSource interface {
 	Changes(ctx context.Context, object int) changes.Summary
+}
+
+// namespaceChangeSource is a changeSource that can limit its summary to one namespace.
+type namespaceChangeSource interface {
+	ChangesIn(ctx context.Context, namespace string, object int) changes.Summary
 }
 
 // Bugs are the problems that a presenter can switch on in a simulated cluster.
@@ -23,15 +30,22 @@ type Bugs interface {
 	SetBug(name string, on bool) bool
 }
 
-// serveChanges sends the summary for the "Who changes what" screen. The name is the ID of the selected object.
+// serveChanges sends the summary for the "Who changes what" screen. The name is ID or ID:NAMESPACE,
+// where ID is that of the selected object. A source that cannot select a namespace sends all of them.
 func (g *Gate) serveChanges(w http.ResponseWriter, r *http.Request, m match) {
 	source, ok := g.source.(changeSource)
 	if !ok {
 		g.refuse(w, r, ErrNotServed)
 		return
 	}
-	object, _ := strconv.Atoi(m.name) // 0 selects the default
-	summary := source.Changes(r.Context(), object)
+	id, namespace, _ := strings.Cut(m.name, ":")
+	object, _ := strconv.Atoi(id) // 0 selects the default
+	var summary changes.Summary
+	if scoped, ok := source.(namespaceChangeSource); ok && len(validate.IsDNS1123Label(namespace)) == 0 {
+		summary = scoped.ChangesIn(r.Context(), namespace, object)
+	} else {
+		summary = source.Changes(r.Context(), object)
+	}
 	if g.maySwitch(r) {
 		summary.Origin.Bugs = g.bugs.Bugs()
 	}

@@ -50,7 +50,13 @@ func (h *Hub) Warnings() (n int) {
 // Changes returns who changes what in all served resources, with the history of one object. It starts to
 // follow those resources, and does not wait for their lists.
 func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
-	s, info := h.diagnosis().Summary(object), h.up.Info(ctx)
+	return h.ChangesIn(ctx, "", object)
+}
+
+// ChangesIn is like Changes, but covers only one namespace, unless chosen is "". The summary has a notice
+// if that namespace cannot be watched.
+func (h *Hub) ChangesIn(ctx context.Context, chosen string, object int) changes.Summary {
+	s, info := h.diagnosis().SummaryIn(chosen, object), h.up.Info(ctx)
 	s.Origin.Name, s.Origin.Resources = info.Context, map[string]string{}
 	problems := changes.New() // it joins notices
 	for _, n := range s.Notices {
@@ -59,6 +65,9 @@ func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
 	namespaces := h.namespaces
 	if len(namespaces) == 0 {
 		namespaces = []string{info.Start.Namespace} // used only if all namespaces are forbidden
+	}
+	if chosen != "" && !slices.Contains(namespaces, chosen) {
+		namespaces = append(slices.Clone(namespaces), chosen)
 	}
 	impatient, cancel := context.WithCancel(ctx)
 	cancel()
@@ -116,7 +125,7 @@ func (f *feed) trackList(gap bool) {
 	}
 	kind := f.kind()
 	d.Do(func(t *changes.Tracker) {
-		t.Watching(kind)
+		t.StartWatch(kind, f.what.Namespace, time.Now())
 		t.Gap(kind, f.what.Namespace)
 		if gap {
 			t.Notify(changes.Notice{Reason: changes.NoticeGap, Subject: f.what.Resource.String()})
@@ -136,7 +145,10 @@ func (f *feed) trackList(gap bool) {
 func (f *feed) untrack() {
 	if d := f.hub.tracked.Load(); d != nil {
 		kind := f.kind()
-		d.Do(func(t *changes.Tracker) { t.Gap(kind, f.what.Namespace) })
+		d.Do(func(t *changes.Tracker) {
+			t.StopWatch(kind, f.what.Namespace)
+			t.Gap(kind, f.what.Namespace)
+		})
 	}
 }
 

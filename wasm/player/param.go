@@ -35,7 +35,7 @@ func Params() []Param {
 		{"queue", some(queues), "The workqueue: client-go's, or controller-runtime's priority queue. Applies to the playground and to lessons that support both."},
 		{"compare", append([]string{"all"}, sim.Engines()...), "Shows engines side by side: `all`, or a comma-separated list of two or more. `client-go,priority` compares the two queues, as `all` does in the playground."},
 		{"res", nil, "The resource to watch in the Live view, such as `pods` or `apps/v1/deployments`."},
-		{"ns", nil, "The namespace to watch in the Live view."},
+		{"ns", nil, "The namespace to watch in the Live view. With `p=changes` and no `rec`, the namespace whose changes are shown."},
 		{"selector", nil, "A label selector for the Live view, such as `app=web,tier!=cache`."},
 		{"index", nil, "Your indexes in the Live view, separated by commas, such as `byImage=.spec.containers[*].image,byApp=.metadata.labels.app`."},
 		{"ex", nil, "The id of an exercise."},

@@ -20,8 +20,14 @@ type Feed struct {
 	tracker *changes.Tracker
 	live    bool
 	keep    time.Duration
-	cached  map[int]*changes.Summary // by the ID of the selected object
+	cached  map[selection]*changes.Summary
 	since   time.Time
+}
+
+// selection holds the arguments of SummaryIn.
+type selection struct {
+	namespace string
+	id        int
 }
 
 // Live returns a Feed whose time is the wall clock. If keep is positive, it forgets the objects and
@@ -43,11 +49,14 @@ func (f *Feed) Do(use func(*changes.Tracker)) {
 }
 
 // Summary returns a recent result of Tracker.Summary. What it refers to is shared and read-only.
-func (f *Feed) Summary(id int) changes.Summary {
+func (f *Feed) Summary(id int) changes.Summary { return f.SummaryIn("", id) }
+
+// SummaryIn is like Summary, for Tracker.SummaryIn.
+func (f *Feed) SummaryIn(namespace string, id int) changes.Summary {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if now := time.Now(); now.Sub(f.since) > maxAge || len(f.cached) >= maxCached {
-		f.cached, f.since = map[int]*changes.Summary{}, now
+		f.cached, f.since = map[selection]*changes.Summary{}, now
 		if f.live {
 			f.tracker.Advance(now)
 		}
@@ -55,9 +64,10 @@ func (f *Feed) Summary(id int) changes.Summary {
 			f.tracker.Expire(now.Add(-f.keep))
 		}
 	}
-	if f.cached[id] == nil {
-		f.cached[id] = f.tracker.Summary(id)
-		f.cached[id].Origin.Live = f.live
+	key := selection{namespace, id}
+	if f.cached[key] == nil {
+		f.cached[key] = f.tracker.SummaryIn(namespace, id)
+		f.cached[key].Origin.Live = f.live
 	}
-	return *f.cached[id]
+	return *f.cached[key]
 }

@@ -15,11 +15,11 @@ const maxRecent = 3
 
 // recentDeletions returns how many objects are past their grace period, but have waited for less than detect.MinStuck,
 // and those that have waited longest. Without times, such an object has a note instead.
-func (t *Tracker) recentDeletions() (n int, oldest []Ref) {
+func (t *Tracker) recentDeletions(namespace string) (n int, oldest []Ref) {
 	for ref, d := range t.store.Deleting {
 		waited := t.store.Now().Sub(d.Due)
 		inGracePeriod := d.Graceful && waited < 0
-		if t.store.Timed && waited < detect.MinStuck && !inGracePeriod {
+		if t.store.Timed && waited < detect.MinStuck && !inGracePeriod && isIn(namespace, ref) {
 			oldest = append(oldest, ref)
 		}
 	}

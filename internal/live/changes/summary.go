@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
@@ -22,7 +23,14 @@ const (
 // nothing happens.
 type Summary struct {
 	Start time.Time `json:"start,omitzero"`
-	// Changes counts all changes, and Attributed those with a known writer.
+	// Namespace is set if the summary covers only that namespace. Outside counts the findings that it omits.
+	Namespace string  `json:"namespace,omitempty"`
+	Outside   Outside `json:"outside,omitzero"`
+	// Watches lists the running watches, the earliest first, and FirstWatch is when the first one ever started.
+	// Both are zero if the source does not call Tracker.StartWatch.
+	Watches    []Watch   `json:"watches,omitempty"`
+	FirstWatch time.Time `json:"firstWatch,omitzero"`
+	// Changes counts all changes, and Attributed those with a known writer. Attributed is 0 for one namespace.
 	Changes    int `json:"changes"`
 	Attributed int `json:"attributed"`
 	Objects    int `json:"objects"`             // that changed and are remembered
@@ -101,16 +109,27 @@ type History struct {
 
 // Summary returns the current results, with the history of the object with an ID. If there is no such
 // object, it is the history of the first finding's object, or else of the busiest object.
-func (t *Tracker) Summary(id int) *Summary {
+func (t *Tracker) Summary(id int) *Summary { return t.SummaryIn("", id) }
+
+// SummaryIn is like Summary, but covers only one namespace, unless namespace is "".
+func (t *Tracker) SummaryIn(namespace string, id int) *Summary {
 	hits, aside := t.analyze()
+	hits, outside := findingsIn(namespace, hits)
+	aside = slices.DeleteFunc(aside, func(o detect.Observation) bool { return !isIn(namespace, o.Subject) })
 	s := &Summary{Start: t.store.Start, Changes: t.store.Changes, Attributed: t.store.Attributed, Forgotten: t.store.Forgotten, Unmanaged: t.store.Changes > 0 && !t.store.Managed,
 		Unlisted: t.unlisted, Findings: merge(hits), Notices: t.allNotices(), Scanned: t.isScanned(), Snapshot: t.store.Snapshot()}
+	s.Namespace, s.Outside = namespace, outside
+	s.Watches, s.FirstWatch = t.watchesIn(namespace), t.firstWatch
 	s.SetAside = asidesOf(aside)
 	s.Missing = t.missing(s.Findings)
-	s.Deleting, s.DeletingObjects = t.recentDeletions()
+	s.Deleting, s.DeletingObjects = t.recentDeletions(namespace)
 	s.Findings = s.Findings[:min(len(s.Findings), maxFindings)]
 	busiest := t.busiest()
-	s.Objects, s.Rows = len(busiest), t.rows(busiest, hits)
+	s.Objects = len(busiest)
+	if namespace != "" {
+		busiest = t.narrow(s, busiest, hits)
+	}
+	s.Rows = t.rows(busiest, hits)
 	if t.store.ByID(id) == nil && len(s.Findings) > 0 {
 		id = s.Findings[0].ObjectID
 	}

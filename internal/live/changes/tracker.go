@@ -65,12 +65,16 @@ type Tracker struct {
 	allowed   map[genuineKey]allowance // of named; nil allows all findings
 	notices   []Notice
 	unscanned map[string]Notice // by resource; nil if nothing is known about a scan
+
+	watches    []Watch // in the order in which they started
+	firstWatch time.Time
+	changesIn  map[string]int // by namespace
 }
 
 // New returns an empty Tracker.
 func New() *Tracker {
 	s := history.New()
-	return &Tracker{store: s, detector: detect.New(s)}
+	return &Tracker{store: s, detector: detect.New(s), changesIn: map[string]int{}}
 }
 
 // Unlisted says that the events start without a list, so an object that does not change stays unknown.

@@ -260,6 +260,6 @@ func (v view) row(parent *dom.Node, row changes.Row) *dom.Node {
 	if aside != "" {
 		label.Add("small", " "+aside)
 	}
-	item.Add("b", explain.Count(row.Changes))
+	v.count(item, row)
 	return item
 }

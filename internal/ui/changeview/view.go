@@ -29,6 +29,8 @@ type Env struct {
 	Link     viewerlink.Link // as in the address bar
 	Embed    bool            // the page is in a small frame
 	Copied   bool            // the user has just copied the finding for an issue
+	// Namespace is the one that the URL asks for, or "". AllNamespaces is the link to the screen without it.
+	Namespace, AllNamespaces string
 	// Snippets returns the snippets for a link. The title names what it shows.
 	Snippets func(to viewerlink.Link, title string) viewerlink.Snippets
 }
@@ -59,6 +61,7 @@ func (m *Model) View(env Env) *dom.Node {
 	layout, f := frame.New(root, env.Lang, cmp.Or(v.shownTab(), namedGraphTab)), v.selectedFinding()
 	v.left(layout)
 	v.title(layout.Headline)
+	v.scope(layout.Above)
 	v.notices(layout.Notices.Set("class", "c-notices"))
 	v.tabs(layout)
 	if f != nil {
@@ -89,7 +92,7 @@ func (m *Model) View(env Env) *dom.Node {
 func (v view) left(in *frame.Frame) {
 	s := v.summary
 	v.bugs(in.Source)
-	list := frame.List{Total: len(s.Findings), Current: v.findingIndex(v.selectedFinding()), NotesOpen: v.notesOpen, None: v.NoFindings(s)}
+	list := frame.List{Total: len(s.Findings), Current: v.findingIndex(v.selectedFinding()), NotesOpen: v.notesOpen, None: v.verdict(v.NoFindings(s))}
 	for i, f := range s.Findings {
 		if f.Severity == evidence.Warning {
 			list.Warnings = i + 1
@@ -100,9 +103,7 @@ func (v view) left(in *frame.Frame) {
 	in.SearchBox(v.query, v.Say("view.search"), v.Say("view.search"))
 	extent := in.Left.Add("section.v-lower", "")
 	extent.Add("p.v-small", v.Totals(s))
-	if !s.Start.IsZero() {
-		extent.Add("p.v-small", v.Say("view.since", "time", changes.Time(s.Start)))
-	}
+	v.period(extent)
 	v.setAside(in.Left)
 	unchecked := in.Left.Add("section.v-lower", "")
 	unchecked.Add("h2", text.In(v.Lang, "analysis.overview.unchecked"))
@@ -204,9 +205,9 @@ func (v view) headline(f *changes.Finding) string {
 	case s.Snapshot != nil:
 		return v.Say("view.snapshot")
 	case s.Changes > 0:
-		return v.Say("view.healthy")
+		return v.verdict(v.Say("view.healthy"))
 	}
-	return v.NoChanges(s)
+	return v.verdict(v.NoChanges(s))
 }
 
 func (v view) notices(box *dom.Node) {
@@ -219,6 +220,7 @@ func (v view) notices(box *dom.Node) {
 	if v.env.Sample {
 		box.Add("p.v-notice", v.Say("view.sample")+" ").Add("code", watchCommand)
 	}
+	v.lateNotice(box)
 	lines := v.Notices(v.summary)
 	if len(lines) > 2 {
 		box = box.Add("details.v-notice", "")

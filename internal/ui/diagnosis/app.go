@@ -193,6 +193,8 @@ func (a *App) open(value string) {
 		a.changes.request++
 	case wasHidden || newFiles || was.Page != a.place.Page || was.Link != a.place.Link:
 		a.navigate(wasHidden || was.Page != a.place.Page)
+	case was.Namespace != a.place.Namespace:
+		a.navigate(false)
 	}
 	a.redraw()
 }

@@ -1,9 +1,11 @@
 package diagnosis
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/url"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
@@ -17,15 +19,18 @@ const (
 	sampleWatch = "samples/changes.rec"
 	// pollInterval is the time between requests for a live summary, in ms.
 	pollInterval = 1000
+	// maxNamespace is the length of the longest name of a namespace.
+	maxNamespace = 63
 )
 
 // changeScreen connects "Who changes what" to its source.
 type changeScreen struct {
-	model   *changeview.Model
-	width   float64
-	source  string    // as in link.Link, or "" for the server
-	watch   *watch    // that the model shows, or nil
-	applied link.Link // the link whose selection the model has
+	model     *changeview.Model
+	width     float64
+	source    string    // as in link.Link, or "" for the server
+	namespace string    // as in link.Place
+	watch     *watch    // that the model shows, or nil
+	applied   link.Link // the link whose selection the model has
 
 	request   int    // the number of the latest request; answers to others are dropped
 	switching bool   // that request switches a bug of the demo cluster
@@ -52,7 +57,9 @@ func (a *App) showsChanges() bool {
 
 func (a *App) openChanges(arrived bool) {
 	c, source := &a.changes, a.place.Source
-	if arrived || c.model == nil || source != c.source || c.watch != a.watchOf(source) {
+	sameData := source == c.source && c.watch == a.watchOf(source) && c.namespace == a.place.Namespace
+	if arrived || c.model == nil || !sameData {
+		c.namespace = a.place.Namespace
 		c.model, c.source, c.watch, c.applied = &changeview.Model{}, source, a.watchOf(source), link.Link{Source: source}
 		c.resize(c.width)
 	}
@@ -76,8 +83,24 @@ func (a *App) loadChanges(wait int) {
 	case c.source == link.Sample:
 		a.emit(Effect{Type: fetchEffect, Value: "sample", URL: a.page.Web + sampleWatch, Stream: c.request})
 	default:
-		a.emit(Effect{Type: askEffect, Value: "changes/" + strconv.Itoa(c.model.Object()), N: wait, Stream: c.request})
+		a.emit(Effect{Type: askEffect, Value: c.summaryPath(), N: wait, Stream: c.request})
 	}
+}
+
+// summaryPath returns the server's path of the summary. It leaves out a namespace that the server would
+// refuse as a part of a path; the screen then says that it shows all namespaces.
+func (c *changeScreen) summaryPath() string {
+	path := "changes/" + strconv.Itoa(c.model.Object())
+	if isNamespace(c.namespace) {
+		path += ":" + c.namespace
+	}
+	return path
+}
+
+// isNamespace reports whether a name is a DNS label.
+func isNamespace(name string) bool {
+	hasOtherCharacters := strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-") != ""
+	return name != "" && len(name) <= maxNamespace && !hasOtherCharacters && strings.Trim(name, "-") == name
 }
 
 func (a *App) readSample(m Msg) (finish func()) {
@@ -177,7 +200,10 @@ func (a *App) updateChanges(m Msg) {
 
 func (a *App) changesEnv() changeview.Env {
 	c := &a.changes
+	everywhere := a.place.To(link.ChangesPage, link.Link{})
+	everywhere.Namespace = ""
 	return changeview.Env{
+		Namespace: c.namespace, AllNamespaces: everywhere.String(),
 		Lang: a.lang(), Sample: c.source == link.Sample, SampleLink: a.href(link.ChangesPage, link.Link{Source: link.Sample}),
 		Lesson: a.lessonLink, Diagram: a.diagramLink,
 		HasTrace: c.source == link.File && c.watch != nil && c.watch.alone && !a.page.Report,
@@ -187,15 +213,13 @@ func (a *App) changesEnv() changeview.Env {
 
 // diagramLink implements changeview.Env.Diagram.
 func (a *App) diagramLink(object changes.Ref) string {
-	resources, live := a.changes.model.Origin().Resources, a.href("live", link.Link{})
+	resources, live := a.changes.model.Origin().Resources, a.place.To(link.LivePage, link.Link{})
 	switch resource := resources[object.Group+"/"+object.Kind]; {
 	case len(resources) > 0 && object.Name == "":
-		return live
+		return live.String()
 	case resource != "":
-		if live += "&res=" + url.QueryEscape(resource); object.Namespace != "" {
-			live += "&ns=" + url.QueryEscape(object.Namespace)
-		}
-		return live + "&key=" + url.QueryEscape(object.Key())
+		live.Namespace = cmp.Or(object.Namespace, live.Namespace)
+		return live.String() + "&res=" + url.QueryEscape(resource) + "&key=" + url.QueryEscape(object.Key())
 	}
 	return ""
 }

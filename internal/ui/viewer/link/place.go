@@ -11,6 +11,9 @@ import (
 // ChangesPage is the value of the URL parameter p that opens "Who changes what".
 const ChangesPage = "changes"
 
+// LivePage is the value of the URL parameter p that opens the Live view.
+const LivePage = "live"
+
 // IsDiagnosis reports whether the diagnosis program shows a page.
 func IsDiagnosis(page string) bool { return page == Page || page == ChangesPage }
 
@@ -21,6 +24,8 @@ var lessonSettings = []string{"code", "side", "present", "pause", "skipidle", "c
 type Place struct {
 	Page, Lesson string
 	Link
+	// Namespace is the parameter ns. Only the Live view and a server's "Who changes what" have one.
+	Namespace   string
 	Embed       bool
 	Lang, Theme string
 
@@ -39,6 +44,9 @@ func ParsePlace(hash string) Place {
 	p := Place{Page: Page, Link: From(values.Get)}
 	if values.Get("p") == ChangesPage {
 		p.Page = ChangesPage
+	}
+	if p.showsCluster() {
+		p.Namespace = values.Get("ns")
 	}
 	p.Embed = values.Has("embed") && values.Get("embed") != "0" && values.Get("embed") != "false"
 	for _, name := range []string{"lang", "theme"} {
@@ -68,15 +76,23 @@ func (p *Place) Set(name, value string) bool {
 	return true
 }
 
-// To returns another page with the same settings.
+// showsCluster reports whether the page shows the server's cluster, rather than a file or a lesson.
+func (p Place) showsCluster() bool {
+	return p.Page == LivePage || p.Page == ChangesPage && p.Source == ""
+}
+
+// To returns another page with the same settings. A page that shows the cluster also keeps the namespace.
 func (p Place) To(page string, l Link) Place {
 	p.Page, p.Link = page, l
+	if !p.showsCluster() {
+		p.Namespace = ""
+	}
 	return p
 }
 
 // each calls f for every parameter that has a value.
 func (p Place) each(f func(name, value string)) {
-	all := slices.Concat([][2]string{{"p", p.Page}, {"s", p.Lesson}}, p.settings, [][2]string{{"lang", p.Lang}, {"theme", p.Theme}})
+	all := slices.Concat([][2]string{{"p", p.Page}, {"s", p.Lesson}, {"ns", p.Namespace}}, p.settings, [][2]string{{"lang", p.Lang}, {"theme", p.Theme}})
 	for _, pair := range all {
 		if pair[1] != "" {
 			f(pair[0], pair[1])

@@ -1,0 +1,68 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/live/changes"
+)
+
+// answer checks the path of the latest request, and answers it with a summary.
+func (b *browser) answer(path, summary string) {
+	b.Helper()
+	request := b.effects[len(b.effects)-1]
+	if request.Value != path {
+		b.Fatalf("%s asks for %s, want %s", b.page.Hash, request.Value, path)
+	}
+	b.send(Msg{Action: "answer", X: 200, Value: summary, Stream: request.Stream})
+}
+
+func (b *browser) links() (all []string) {
+	for _, n := range flatten(b.app.View()) {
+		if n.Tag() == "a" {
+			all = append(all, attr(n, "href"))
+		}
+	}
+	return all
+}
+
+func TestChangesKeepsTheNamespace(t *testing.T) {
+	b := open(t, "#p=changes&ns=shop")
+	b.answer("changes/0:shop", `{"namespace":"shop","origin":{"live":true,"resources":{"/Pod":"pods"}}}`)
+	var withNamespace []string
+	for _, href := range b.links() {
+		if strings.Contains(href, "ns=") {
+			withNamespace = append(withNamespace, href)
+		}
+	}
+	if want := []string{"#p=live&ns=shop", "#p=live&ns=shop"}; !slices.Equal(withNamespace, want) { // the header and the tab
+		t.Errorf("the links with a namespace are %q, want %q", withNamespace, want)
+	}
+	if got, want := b.app.diagramLink(changes.Ref{Kind: "Pod", Namespace: "bank", Name: "web"}), "#p=live&ns=bank&res=pods&key=bank%2Fweb"; got != want {
+		t.Errorf("the link to an object is %s, want %s", got, want)
+	}
+	b.send(Msg{Action: "object", Value: "7"})
+	b.isAt("#p=changes&ns=shop")
+	b.answer("changes/7:shop", `{"namespace":"shop","origin":{"live":true}}`)
+	if !slices.Contains(b.links(), "#p=changes") {
+		t.Errorf("no link shows all namespaces: %q", b.links())
+	}
+	b.visit("#p=changes")
+	b.answer("changes/0", `{}`)
+}
+
+func TestChangesShowsAllNamespacesForAnInvalidName(t *testing.T) {
+	for _, name := range []string{"a/b", "a%20b", "shop-", strings.Repeat("a", maxNamespace+1)} {
+		b := open(t, "#p=changes&ns="+name)
+		b.answer("changes/0", `{}`)
+		b.sees("Showing all namespaces.")
+	}
+}
+
+func TestASavedWatchIgnoresTheNamespace(t *testing.T) {
+	with, without := open(t, "#p=changes&rec=sample&ns=bank"), open(t, "#p=changes&rec=sample")
+	if words(with.app.View()) != words(without.app.View()) || !slices.Equal(with.links(), without.links()) {
+		t.Errorf("ns changes the sample: %s", words(with.app.View()))
+	}
+}
