@@ -51,7 +51,7 @@ func (p *Player) pipelineControls() (c pipeline.Controls) {
 	if p.hasSlots() {
 		c = p.pipelineActions().Room()
 	}
-	c.Cluster, c.Areas = true, p.listsByPart()
+	c.Cluster, c.Areas = p.Head.World.Cluster() != nil, p.listsByPart()
 	return c
 }
 
@@ -71,6 +71,7 @@ func (p *Player) Playground() *playground.Controls {
 	}
 	pic, _ := p.Picture()
 	c := &playground.Controls{Model: p.Tools.controls, ByPart: p.listsByPart(), Say: p.plainT, CanUndo: p.Head.Session.CanUndo(), Code: p.showsCode()}
+	c.HasForm = p.Layout() != "embed"
 	c.Slots = playground.Slots(pic.Shapes, pic.W, pic.H, p.Window.BoxW, p.Window.BoxH)
 	switch {
 	case p.Layout() == "embed" && p.Hash.Frame.ReadOnly:

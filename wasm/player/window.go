@@ -71,11 +71,13 @@ func (p *Player) Layout() string {
 // A phone on its side is at least sidewaysW wide and less than sidewaysH high, in px.
 const sidewaysW, sidewaysH = 560, 480
 
-// Sideways reports whether a lesson is in a low window, such as a phone on its side. It then has the
+// Sideways reports whether a lesson or a playground is in a low window, such as a phone on its side. It then has the
 // phone's controls around the embed's flat diagram.
 func (p *Player) Sideways() bool {
 	h, w := p.Hash, p.Window
-	return h.Page == "lesson" && h.Compare == "" && !h.Embed && !h.Present && w.W >= sidewaysW && w.W < stackedBelow && w.H > 0 && w.H < sidewaysH
+	hasFlatLayout := (h.Page == "lesson" || h.Page == "play" && h.Exercise == "") && h.Compare == ""
+	isLow := w.W >= sidewaysW && w.W < stackedBelow && w.H > 0 && w.H < sidewaysH
+	return hasFlatLayout && isLow && !h.Embed && !h.Present
 }
 
 // stackedBelow is how wide a window has to be for a column beside the picture: in a narrower

@@ -37,7 +37,7 @@ func (c *Controls) hasQueueSlots() bool { return c.Queue.Len()+c.Worker.Len() > 
 
 // showsCluster reports whether the plan Workqueue has the API server.
 func (d *description) showsCluster() bool {
-	return d.v.Controls.Cluster && d.v.Plan == Workqueue && d.s.Server.Known
+	return d.v.Controls.Cluster && d.v.Plan == Workqueue
 }
 
 // serverObjects returns the objects of the API server with their slots, and the slot of the server itself.

@@ -25,6 +25,7 @@ func (d *description) server() {
 	}
 	if !server.Known {
 		d.watchEvents(p)
+		p.Add(flow.Slot(ServerPart, d.v.Controls.Server))
 		return
 	}
 	if d.v.Plan == FIFO {

@@ -31,7 +31,7 @@ func (c *Controls) controls(g Group) (ids []string) {
 	if g.hasRare() {
 		ids = append(ids, idPrefix+morePrefix+g.Slot)
 	}
-	if c.Menu == g.Slot {
+	if c.Menu == g.Slot && c.HasForm {
 		ids = append(ids, idPrefix+allCommands)
 	}
 	if g.Choice != nil {

@@ -57,6 +57,7 @@ type Controls struct {
 	ByPart bool // the list below the diagram has room for only one part at a time
 	Say    Say
 
+	HasForm       bool // the page can show the form of all commands
 	CanUndo, Code bool // Code is whether the side panel shows the code
 }
 

@@ -74,7 +74,7 @@ func (s *stage) show() (*Controls, []draw.Shape) {
 	if b.Last() > 0 {
 		v.Prev = b.Line.At(b.Last() - 1)
 	}
-	v.Options.Controls.Cluster = true
+	v.Options.Controls.Cluster = actions.Cluster
 	shapes := scene.Build(actions.State, v)
 	slots := unscaledSlots(shapes, s.w, s.h)
 	return &Controls{Model: s.Model, Groups: actions.Groups(slots), Slots: slots, ByPart: s.isPhone, Say: say}, shapes

@@ -60,6 +60,7 @@ func TestButtonsCoverNothingInThePipeline(t *testing.T) {
 	}
 	for name, s := range map[string]*stage{
 		"fresh": fresh(t),
+		"empty": newStage(t, Settings{}),
 		"busy":  fresh(t, "update web", "run until idle", "W1 Get", "Add web", "AddAfter db 5s", "W2 Get", "partition"),
 		"long":  newStage(t, Settings{}.Workers("4"), append(many, "run until idle", "W1 Get", "W2 Get", "W3 Get", "W3 fail")...),
 	} {

@@ -29,7 +29,7 @@ func (c *Controls) Overlay() *dom.Node {
 		if !ok {
 			continue
 		}
-		group := c.group(g, g.Titled).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
+		group := c.group(g, title(g.Titled, g.Name, titleW)).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
 			Style("left", number(slot.X)+"px").Style("top", number(slot.Y)+"px").Style("width", number(slot.W+1)+"px")
 		if slot.IsLower {
 			group.Class("lower")
@@ -53,7 +53,8 @@ func (c *Controls) List() *dom.Node {
 	for _, g := range c.listed() {
 		isWorker := strings.HasPrefix(g.Slot, pipeline.WorkerSlot)
 		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
-		row.Append(c.group(g, isWorker || g.Titled && !isNamedByChooser || !c.ByPart))
+		isTitled := isWorker || g.Titled && !isNamedByChooser || !c.ByPart
+		row.Append(c.group(g, title(isTitled, g.Name, 1.5*titleW)))
 		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
 	}
 	return list
@@ -69,12 +70,9 @@ func (c *Controls) partChooser() *dom.Node {
 }
 
 // group returns the controls of a group, without its menu.
-func (c *Controls) group(g Group, titled bool) *dom.Node {
+func (c *Controls) group(g Group, title *dom.Node) *dom.Node {
 	name := text.Visible(g.Name)
-	group := dom.Div().Class("slot").Role("group").Aria("label", name)
-	if titled {
-		group.Append(dom.Span().Class("name").Aria("hidden", true).Title(name).Text(shorten(name, titleW)))
-	}
+	group := dom.Div().Class("slot").Role("group").Aria("label", name).Body(title)
 	if g.Choice != nil {
 		group.Append(c.choice(g))
 	}
@@ -93,6 +91,15 @@ func (c *Controls) group(g Group, titled bool) *dom.Node {
 			Aria("expanded", c.Menu == g.Slot).Aria("label", label).Title(label))
 	}
 	return group
+}
+
+// title returns a group's name in at most w px, or nil if it is not shown.
+func title(isShown bool, name string, w float64) *dom.Node {
+	if !isShown {
+		return nil
+	}
+	name = text.Visible(name)
+	return dom.Span().Class("name").Aria("hidden", true).Title(name).Text(shorten(name, w))
 }
 
 // shorten keeps the end of a name that is wider than w px, because generated names differ there.
@@ -141,7 +148,9 @@ func (c *Controls) menu(g Group) []*dom.Node {
 			menu.Append(c.action(g, a))
 		}
 	}
-	menu.Append(control(button(allCommands, c.Say("playground.all"), AllCommands{}), g))
+	if c.HasForm {
+		menu.Append(control(button(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
+	}
 	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
 }
 
