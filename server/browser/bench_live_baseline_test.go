@@ -30,7 +30,7 @@ func TestLiveIsCheaperThanTheBaseline(t *testing.T) {
 	before := Open(t, serve(baseline, filepath.Dir(baseline), "--kubeconfig", kubeconfig), Options{})
 	now := Open(t, serve(current, Root(t), "--kubeconfig", kubeconfig), Options{})
 	for _, p := range []*Page{before, now} {
-		waitLong(p, `document.querySelector('.kick')?.innerText.includes(' objects, ')`)
+		waitLong(p, `document.querySelector('.kick')?.innerText.includes(' objects')`)
 	}
 	time.Sleep(10 * time.Second) // the initial list is reconciled
 	const periods = 9            // of ten seconds, which is enough for a rollout

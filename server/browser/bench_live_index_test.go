@@ -3,7 +3,6 @@
 package browser
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -25,7 +24,7 @@ func (c loadCosts) measure(t *testing.T, url, index string, pods int) {
 	p := Open(t, url+"#p=play", Options{Width: 1280, Height: 800, Before: exposeMemory}).Ready()
 	busy, began := p.Busy(), time.Now()
 	Eval[bool](p, `(location.hash = '#p=live&index=`+index+`', true)`)
-	p.Wait(fmt.Sprintf(`Number(/(\d+) keys/.exec(document.querySelector(%q).textContent)?.[1]) > %d`, headline, pods-200))
+	p.Wait(allKeysQueued(pods))
 	c["elapsed s"] = append(c["elapsed s"], time.Since(began).Seconds())
 	c["main thread s"] = append(c["main thread s"], (p.Busy() - busy).Seconds())
 	c["WebAssembly MB"] = append(c["WebAssembly MB"], Eval[float64](p, `wasmMemory.buffer.byteLength / 1e6`))
@@ -40,7 +39,7 @@ func TestLiveIndexByImageIsCheap(t *testing.T) {
 	cluster.rv.Store(pods)
 	url := cluster.serve(t, "")
 	const image = "byImage=.spec.containers[*].image"
-	// An index replaces the two default ones, so the last variant adds them again.
+	// An index replaces the default ones, so the last variant adds two of them again.
 	variants := []string{"", image, image + ",byNode=.spec.nodeName,byNamespace=.metadata.namespace"}
 	costs := []loadCosts{{}, {}, {}}
 	for round := range rounds {

@@ -93,6 +93,12 @@ func (c *podCluster) serve(t *testing.T, binary string) (url string) {
 // that Chromium's script time leaves out.
 type liveCost struct{ load, event time.Duration }
 
+// stepsPerEvent is how many steps of the history an event takes at least: the read, the Pop, the write and the handler.
+const stepsPerEvent = 4
+
+// allKeysQueued is true once the handler has added the initial list, because each of its calls is a step of the history.
+func allKeysQueued(pods int) string { return fmt.Sprint(lastStep, " > ", pods) }
+
 // measureLive loads the pods until all keys are queued, then sends 20 events per second while the
 // default workers run.
 func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
@@ -110,25 +116,18 @@ func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
 			time.Sleep(100 * time.Millisecond)
 		}
 		p.Wait(loaded)
-		if pods > 200 { // the workers take a few keys meanwhile
-			p.Wait(fmt.Sprintf(`Number(/(\d+) keys/.exec(document.querySelector(%q).textContent)?.[1]) > %d`, headline, pods-200))
-		}
+		p.Wait(allKeysQueued(pods))
 		cost.load, script = p.Busy()-busy, p.Script()-script
+		steps := Eval[int](p, "Number("+lastStep+")")
 		busy = p.Busy()
 		for i := range events {
 			c.changes <- []int{i, i % 7}[i%2] * 7919 % pods // half of them go to a few busy pods
 			time.Sleep(50 * time.Millisecond)
 		}
-		p.Wait(fmt.Sprintf(`document.querySelector('.side').textContent.includes('%d')`, pods+events))
+		p.Wait(fmt.Sprint(lastStep, " >= ", steps+stepsPerEvent*events))
 		cost.event = (p.Busy() - busy) / events
 		t.Logf("load %v (script %v), %v per event", cost.load, script, cost.event)
 		p.Shot("live-" + name)
-		if pods == 50_000 {
-			busy = p.Busy()
-			Eval[bool](p, `(document.querySelector('.side [data-act=skip]').click(), true)`) // the first one is "Skip to the content"
-			has(p, headline, "All caught up")
-			t.Logf("skipping the backlog: %v", p.Busy()-busy)
-		}
 	})
 	return cost
 }
@@ -153,5 +152,33 @@ func TestLiveScalesToLargeClusters(t *testing.T) {
 	check("an event at 50,000 pods against 2,000", costs[50_000].event, costs[2_000].event, 2)
 	if baseline := os.Getenv("INFORMERSCOPE_BASELINE"); baseline != "" {
 		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", baseline, 2_000).load, 1)
+	}
+}
+
+// INFORMERSCOPE_PREVIOUS names a build of an earlier commit. The builds take turns, and their medians are compared.
+func TestLiveCostsNoMoreThanAPreviousBuild(t *testing.T) {
+	const rounds = 3
+	previous := os.Getenv("INFORMERSCOPE_PREVIOUS")
+	if previous == "" {
+		t.Skip("set INFORMERSCOPE_PREVIOUS")
+	}
+	before, now := loadCosts{}, loadCosts{}
+	measure := func(costs loadCosts, build, binary string, pods int) {
+		cost := measureLive(t, build, binary, pods)
+		costs[fmt.Sprint("load ", pods)] = append(costs[fmt.Sprint("load ", pods)], cost.load.Seconds())
+		costs[fmt.Sprint("event ", pods)] = append(costs[fmt.Sprint("event ", pods)], cost.event.Seconds())
+	}
+	for range rounds {
+		for _, pods := range []int{2_000, 20_000, 50_000} {
+			measure(before, "previous", previous, pods)
+			measure(now, "current", os.Getenv("INFORMERSCOPE_BINARY"), pods)
+		}
+	}
+	for what, target := range map[string]float64{"event 2000": 1, "event 50000": 1, "load 20000": 1.2} {
+		ratio := now.median(what) / before.median(what)
+		t.Logf("%s: %.2f times, target %v (now %.4f s, before %.4f s)", what, ratio, target, now[what], before[what])
+		if ratio > target {
+			t.Errorf("%s misses its target", what)
+		}
 	}
 }

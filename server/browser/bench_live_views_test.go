@@ -23,6 +23,7 @@ func openLive(t *testing.T, pods int) (*Page, *podCluster) {
 	c.rv.Store(48_213_000)
 	p := Open(t, c.serve(t, os.Getenv("INFORMERSCOPE_BINARY"))+"#p=live", Options{Width: 1280, Height: 800}).Ready()
 	waitLong(p, fmt.Sprintf(`document.querySelector('.kick')?.textContent.includes('%d objects')`, pods))
+	openDetails(p)
 	for i := range 30 {
 		c.changes <- i * i % 13
 	}
@@ -36,7 +37,7 @@ func TestLiveFitsEveryScreen(t *testing.T) {
 		t.Run(fmt.Sprint(pods), func(t *testing.T) {
 			p, c := openLive(t, pods)
 			has(p, "[data-role=own-controller]", "informerscope run -- make run")
-			Eval[bool](p, `(e => { e.value = 4; return e.dispatchEvent(new Event('input', {bubbles: true})) })(document.querySelector('[data-act=workers]'))`)
+			knob(p, "workers", "4")
 			for _, view := range []struct {
 				Options
 				link string
@@ -61,7 +62,16 @@ func TestLiveFitsEveryScreen(t *testing.T) {
 
 // For each change of the headline, this counts the animation frames to the nearest WebGL draw call.
 func TestLiveDiagramIsPaintedWithTheHeadline(t *testing.T) {
-	p, _ := openLive(t, 2_000)
+	p, c := openLive(t, 2_000)
+	go func() { // the headline changes only with the cluster
+		for i := 0; t.Context().Err() == nil; i++ {
+			select {
+			case c.changes <- i % 100:
+			default:
+			}
+			time.Sleep(200 * time.Millisecond)
+		}
+	}()
 	p.Wait(`document.querySelector('#stage canvas') && !document.querySelector('#stage svg')`)
 	Eval[bool](p, fmt.Sprintf(`(() => {
 		const gl = WebGL2RenderingContext.prototype, draw = gl.drawElements, read = () => document.querySelector(%q).textContent;

@@ -38,7 +38,7 @@ func serveDemo(t *testing.T, intercept func(http.ResponseWriter, *http.Request) 
 		srv.Close()
 	})
 	cluster = demo.New(7)
-	g, err = gate.New(gate.Config{Source: hub.New(ctx, cluster, nil), Index: index, Web: os.DirFS(filepath.Join(Root(t), "web")),
+	g, err = gate.New(gate.Config{Source: hub.New(ctx, cluster, nil), Bugs: cluster, Index: index, Web: os.DirFS(filepath.Join(Root(t), "web")),
 		Hosts: []string{strings.TrimPrefix(srv.URL, "http://")}})
 	if err != nil {
 		t.Fatal(err)
@@ -57,8 +57,17 @@ func openLiveURL(t *testing.T, url string, o Options) *Page {
 	t.Helper()
 	o.ReducedMotion, o.Allow = true, []string{"WebSocket", "Failed to load resource"}
 	p := Open(t, url, o)
-	p.Wait(`/ objects, /.test(document.querySelector('.kick').innerText)`)
+	p.Wait(`/: \d+ object/.test(document.querySelector('.kick').innerText)`)
 	return p
+}
+
+// openDetails opens the side panel of the Live view.
+func openDetails(p *Page) {
+	p.T.Helper()
+	if Eval[bool](p, `!document.querySelector('.side table.state')`) {
+		p.Click("details")
+	}
+	p.Wait(`document.querySelector('.side table.state')`)
 }
 
 // churn lets a minute pass in the cluster, in which it always changes Pods, and waits until the page has new steps.

@@ -90,6 +90,7 @@ func useInstalled(t *testing.T, dir string, env ...string) {
 	if _, err := dynamic.NewForConfigOrDie(cluster.AdminConfig()).Resource(pods).Namespace("default").Create(t.Context(), pod("installed"), metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
+	openDetails(p)
 	p.Wait(`document.querySelector('table.state [data-row$="installed"]')`)
 
 	Eval[string](p, `location.hash = '#p=lesson&s=dirty-and-processing&step=1&code=0'`)

@@ -87,7 +87,7 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 		{"exercise", "ex=owed-while-held", "", ".exercise"},
 		{"editor", "p=edit", "", ".editor"},
 		{"projector", question + "&present=1", step, answer},
-		{"live", "p=live", "", "[data-page=live] table.state"},
+		{"live", "p=live", "", "[data-page=live] #live-changes"},
 		{"embed", "embed&" + caption("en"), "", ".app.embed"},
 		{"embed-zh", "embed&" + caption("zh"), "", ".app.embed:lang(zh)"},
 	}

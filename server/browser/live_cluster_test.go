@@ -57,6 +57,7 @@ func TestLiveModeFollowsARealAPIServer(t *testing.T) {
 	url := startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig)
 	page, token, _ := strings.Cut(url, "#")
 	p := Open(t, page+"#"+token+"&p=live", Options{Width: 1280, Height: 800, ReducedMotion: true, Allow: []string{"WebSocket", "Failed to load resource"}}).Ready()
+	openDetails(p)
 	cell := func(name, col string) string {
 		return fmt.Sprintf(`(document.querySelector('table.state [data-row=%s] [data-col=%s]')||{innerText:''}).innerText`, strconv.Quote(name), col)
 	}
@@ -143,4 +144,66 @@ func TestARolloutMovesPodsBetweenIndexEntriesOnARealAPIServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantIndex(p, "byImage", "envoy:1.31 2", "nginx:1.28 1", "nginx:1.29 1")
+}
+
+// The control plane has no scheduler, so the test binds the Pod as a scheduler does.
+func TestAPodsBindingIsFollowedToTheIndexAndAWorkerOnARealAPIServer(t *testing.T) {
+	ctx := t.Context()
+	cluster, err := testcluster.Start(ctx, testcluster.Options{Log: t.Output()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { cluster.Stop() })
+	api := dynamic.NewForConfigOrDie(cluster.AdminConfig()).Resource(pods).Namespace("default")
+	create := func(name string) {
+		t.Helper()
+		o := pod(name)
+		o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "web-8475ffffd", UID: "1"}})
+		if _, err := api.Create(ctx, o, metav1.CreateOptions{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
+	p := openLiveURL(t, page+"#"+token+"&p=live&ns=default", Options{Width: 1366, Height: 768})
+	has(p, headline, "Try kubectl -n default create deployment")
+
+	const name = "web-8475ffffd-5kl7x"
+	create(name)
+	binding := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "v1", "kind": "Binding", "metadata": map[string]any{"name": name}, "target": map[string]any{"kind": "Node", "name": "node-b"},
+	}}
+	if _, err := api.Create(ctx, binding, metav1.CreateOptions{}, "binding"); err != nil {
+		t.Fatal(err)
+	}
+	has(p, headline, "ReplicaSet web-8475ffffd gained 1 Pod")
+	followChange(p, "nodeName: node-b")
+	has(p, headline, "MODIFIED for Pod "+name)
+	entry := `informerscope.where('tag:byNode=node-b:default/` + name + `')`
+	stepTo(p, "replaces the cached Pod")
+	p.Wait("!" + entry)
+	stepTo(p, "The index byNode now lists the Pod under node-b")
+	p.Wait(entry)
+	p.Shot("live-follow-index")
+
+	// The replay stays while the Pod is deleted and the API server restarts.
+	if err := api.Delete(ctx, name, *metav1.NewDeleteOptions(0)); err != nil {
+		t.Fatal(err)
+	}
+	cluster.StopAPIServer()
+	if err := cluster.StartAPIServer(ctx); err != nil {
+		t.Fatal(err)
+	}
+	create("web-8475ffffd-zccgx")
+	stepTo(p, "takes the key. It reads this version of the Pod")
+	p.Wait(entry + ` && informerscope.where('key:default/` + name + `')`)
+
+	p.Click("resume")
+	list, err := api.List(ctx, metav1.ListOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	has(p, ".kick", fmt.Sprint(": ", len(list.Items), " object"))
+	for _, o := range list.Items {
+		p.Wait(`informerscope.where('obj:store:default/` + o.GetName() + `')`)
+	}
 }

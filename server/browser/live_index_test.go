@@ -15,6 +15,7 @@ import (
 // typeIndex adds an index with the keyboard.
 func typeIndex(p *Page, path, name string) {
 	p.T.Helper()
+	openDetails(p)
 	Eval[bool](p, `(document.querySelectorAll('.own-indexes input').forEach(field => field.value = ''), true)`)
 	if !Eval[bool](p, `document.querySelector('.own-indexes details').open`) {
 		p.Click("index-form")

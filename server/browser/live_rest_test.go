@@ -21,15 +21,17 @@ func quiet(t *testing.T, n int, o Options) *Page {
 	knob(p, "duration", "0")
 	knob(p, "failure", "0")
 	has(p, ".kick", fmt.Sprintf("%d objects", n))
-	has(p, headline, "All caught up")
+	has(p, headline, "waits for a change")
+	p.Wait(`document.querySelector('#live-settings [data-act=skip]').hidden`)
+	p.Skip(2 * time.Second) // the reconciles that began before the settings changed
 	return p
 }
 
-// knob moves a slider of live mode.
+// knob chooses a setting of live mode.
 func knob(p *Page, act, value string) {
 	p.T.Helper()
 	p.Wait(`document.querySelector('[data-act=` + act + `]')`)
-	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]'); s.value = `+value+`; return s.dispatchEvent(new Event('input', {bubbles: true})) })()`)
+	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]'); s.value = `+value+`; return s.dispatchEvent(new Event('change', {bubbles: true})) })()`)
 }
 
 // Each stop of the history is something that happened.
@@ -39,8 +41,8 @@ func TestLiveStepsBackToWhatHappened(t *testing.T) {
 	p.Skip(time.Second)
 	p.Click("play")
 	for range 6 {
-		p.Wait(`/^paused at step \d+: ./.test(document.querySelector('[role=status]').innerText)`)
-		t.Log(Eval[string](p, `document.querySelector('[role=status]').innerText`))
+		p.Wait(`/^paused at step \d+: ./.test(document.querySelector('.sr[role=status]').innerText)`)
+		t.Log(Eval[string](p, `document.querySelector('.sr[role=status]').innerText`))
 		p.Click("back")
 		p.Settle()
 	}
@@ -72,12 +74,15 @@ func TestLiveRestsInAHiddenTab(t *testing.T) {
 func TestLivePartsFollowTheCluster(t *testing.T) {
 	t.Parallel()
 	p := quiet(t, 5, Options{})
+	openDetails(p)
 	steps := Eval[string](p, `document.querySelector('[data-act=scrub]').max`)
 	Eval[bool](p, `(window.fetch = () => new Promise(() => {}), true)`) // an answer to the poll would render the whole page
 	p.Settle()
 	Eval[bool](p, `(quiet.tell('ADDED', 5), true)`)
 	has(p, ".kick", "6 objects")
 	p.Wait(`document.querySelectorAll('table.state [data-row]').length === 6 && document.querySelectorAll('.busiest li').length === 1`)
+	has(p, headline, "was added")
+	has(p, "#live-changes li", "Added")
 	p.Skip(2 * time.Second)
 	p.Wait(`/([2-9]|\d\d)s ago/.test(document.querySelector('[data-role=freshness]').textContent) && document.querySelector('[data-act=scrub]').max > ` + steps)
 

@@ -3,7 +3,6 @@
 package browser
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -34,12 +33,13 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	Eval[bool](p, `(location.hash = '#p=live&res=secrets', true)`)
 	has(p, headline, "Could not list secrets yet. Server error: ")
 	has(p, headline, "The reflector keeps retrying. You can also choose another resource or namespace.")
-	has(p, "[role=status]", "Could not list secrets yet.")
+	has(p, ".sr[role=status]", "Could not list secrets yet.")
 }
 
 func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 	t.Parallel()
 	p, cluster := liveDemo(t, "", Options{})
+	openDetails(p)
 	churn(p, cluster)
 	p.Wait(`document.querySelector('.busiest small')?.innerText.includes('×')`)
 	choose(p, "selector", "app=coredns")
@@ -52,7 +52,7 @@ func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 	choose(p, "selector", "app in (")
 	has(p, headline, "Could not list pods")
 	choose(p, "selector", "app=nothing")
-	has(p, headline, "All caught up")
+	has(p, headline, "cached 0 matching Pods")
 	has(p, ".kick", ": 0 objects")
 	p.Wait(`location.hash.includes('selector=app')`)
 }
@@ -64,8 +64,8 @@ func TestLiveControlsFollowALink(t *testing.T) {
 	p := openLiveURL(t, page+"#p=live", Options{})
 	Eval[bool](p, `(location.hash = '#p=live&res=nodes', true)`)
 	has(p, ".kick", "nodes in the whole cluster: 4 objects")
-	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=workers]'); s.value = 7; return s.dispatchEvent(new Event('input', {bubbles: true})) })()`)
-	has(p, ".kick", "workers: 7")
+	knob(p, "workers", "3")
+	p.Wait(`informerscope.where('base:W3')`)
 }
 
 // The live region tells how things stand and then keeps quiet; frozen it tells the step that was
@@ -73,9 +73,9 @@ func TestLiveControlsFollowALink(t *testing.T) {
 func TestLiveSpeaksSparingly(t *testing.T) {
 	t.Parallel()
 	p, cluster := liveDemo(t, "", Options{})
-	heard := `document.querySelector('[role=status]').innerText`
+	heard := `document.querySelector('.sr[role=status]').innerText`
 	p.Wait(`/^pods: \d+ objects. Keys: \d+ queued, \d+ processing, \d+ delayed.$/.test(` + heard + `)`)
-	Eval[bool](p, `(() => { const r = document.querySelector('[role=status]'); window.heard = []; new MutationObserver(() => heard.push(r.innerText)).observe(r, {characterData: true, childList: true, subtree: true}); return true })()`)
+	Eval[bool](p, `(() => { const r = document.querySelector('.sr[role=status]'); window.heard = []; new MutationObserver(() => heard.push(r.innerText)).observe(r, {characterData: true, childList: true, subtree: true}); return true })()`)
 	churn(p, cluster)
 	p.Skip(4 * time.Second)
 	p.Settle()
@@ -99,7 +99,10 @@ func TestLiveSpeaksSparingly(t *testing.T) {
 func TestLiveShowsTheWholeStateTable(t *testing.T) {
 	t.Parallel()
 	p, cluster := liveDemo(t, "", Options{})
-	Eval[bool](p, `(() => { for (const [act, v] of [['failure', 1], ['duration', 0], ['workers', 4]]) { const s = document.querySelector('[data-act=' + act + ']'); s.value = v; s.dispatchEvent(new Event('input', {bubbles: true})) } return true })()`)
+	openDetails(p)
+	knob(p, "failure", "1")
+	knob(p, "duration", "0")
+	knob(p, "workers", "4")
 	p.Settle()
 	churn(p, cluster)
 	p.Wait(`document.querySelector('table.state [data-col=heap] .wait') !== null`)
@@ -110,25 +113,5 @@ func TestLiveShowsTheWholeStateTable(t *testing.T) {
 		}
 		p.Skip(200 * time.Millisecond)
 		p.Settle()
-	}
-}
-
-// A long name is shortened in its middle, and the call around it keeps its brackets.
-func TestLiveOnAPhoneKeepsTheCallWhole(t *testing.T) {
-	t.Parallel()
-	p, cluster := liveDemo(t, "", Options{Width: 390, Height: 844})
-	p.Wait(`document.querySelector('#stage svg')`)
-	churn(p, cluster)
-	p.Wait(`(window.calls = [...document.querySelectorAll('#stage svg tspan')].map(e => e.textContent.trim()).filter(s => /^Add\b/.test(s))).length`)
-	calls := Eval[[]string](p, "window.calls")
-	// If a step has several calls that do not fit, the totals replace them.
-	whole := regexp.MustCompile(`^(Add\(.*\)|Add calls:\x{a0}\d+, keys:\x{a0}\d+)$`)
-	for _, c := range calls {
-		if !whole.MatchString(c) {
-			t.Errorf("a call is drawn as %q", c)
-		}
-	}
-	if len(calls) == 0 {
-		t.Error("no call is drawn")
 	}
 }

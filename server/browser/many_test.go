@@ -51,10 +51,10 @@ func TestThirtyPagesAreLiveAtOnce(t *testing.T) {
 	if n := g.Counts().Streams; n != pages {
 		t.Errorf("%d watches are open, want %d", n, pages)
 	}
-	Eval[bool](first, `(window.told = all.map(w => w.document.querySelector('table.state').innerText), true)`)
+	Eval[bool](first, `(window.told = all.map(w => w.document.querySelector('#live-changes').innerText), true)`)
 	began := time.Now()
 	d.Advance(12 * time.Minute) // two minutes of changes at once
-	wait(t, first, `all.every((w, i) => w.document.querySelector('table.state').innerText !== told[i])`)
+	wait(t, first, `all.every((w, i) => w.document.querySelector('#live-changes').innerText !== told[i])`)
 	asked := source.Counts().Asked
 	if lists, watches := asked[hub.Asked{Verb: "list", Resource: "pods", Outcome: "ok"}], asked[hub.Asked{Verb: "watch", Resource: "pods", Outcome: "ok"}]; lists != 1 || watches != 1 {
 		t.Errorf("the cluster saw %d lists and %d watches of pods, want 1 and 1", lists, watches)

@@ -208,7 +208,7 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				page, _, _ := strings.Cut(startServer(w.T, "--demo"), "#")
 				w.open("about:blank")
 				w.open(page + "#p=live")
-				w.wait("/ objects, /.test(document.querySelector('.kick').innerText)")
+				w.wait("/: \\d+ object/.test(document.querySelector('.kick').innerText)")
 				w.painted("live", "#stage")
 				was := value[string](w, "document.querySelector('table.state').innerText")
 				w.wait("document.querySelector('table.state').innerText !== " + strconv.Quote(was))

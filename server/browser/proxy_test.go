@@ -35,9 +35,9 @@ func TestLiveFollowsBehindAProxyThatStopsWebSockets(t *testing.T) {
 	p := Open(t, url+"/#p=live&lang=en", Options{ReducedMotion: true, Allow: []string{"WebSocket connection", "Failed to load resource"}}).Ready()
 	has(p, ".notice", "proxy_http_version 1.1")
 	p.Wait(`/\d+ objects/.test(document.querySelector('.kick').innerText)`)
-	step := Eval[string](p, `document.querySelector('.kick').innerText + document.querySelector('table.state').innerText`)
+	step := Eval[string](p, `document.querySelector('.kick').innerText + document.querySelector('#live-changes').innerText`)
 	churn(p, cluster)
-	p.Wait(`document.querySelector('.kick').innerText + document.querySelector('table.state').innerText !== ` + strconv.Quote(step))
+	p.Wait(`document.querySelector('.kick').innerText + document.querySelector('#live-changes').innerText !== ` + strconv.Quote(step))
 	p.Shot("live-no-sockets")
 	if sockets.Load() == 0 || streams.Load() == 0 {
 		t.Errorf("%d sockets were tried and %d streams opened, want both", sockets.Load(), streams.Load())

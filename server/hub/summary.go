@@ -3,16 +3,8 @@ package hub
 import (
 	"bytes"
 	"fmt"
-	"maps"
-	"slices"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-)
-
-// Limits on the field paths reported for one event.
-const (
-	maxChangedPaths = 16
-	maxChangedDepth = 12 // a deeper change is reported at its ancestor
 )
 
 // summarize returns the fields of an object that the web app draws.
@@ -28,6 +20,16 @@ func summarize(body []byte) []byte {
 	if node := rawjson.Lookup(body, "spec", "nodeName"); isNonEmptyString(node) {
 		b = fmt.Appendf(b, `,"spec":{"nodeName":%s}`, node)
 	}
+	if owners := rawjson.Elements(rawjson.Lookup(meta, "ownerReferences")); len(owners) > 0 {
+		b = append(b, `,"owner":`...)
+		b = append(b, encode(rawjson.Text(owners[0], "kind")+"/"+rawjson.Text(owners[0], "name"))...)
+	}
+	if phase := rawjson.Lookup(body, "status", "phase"); isNonEmptyString(phase) && len(phase) <= maxValueBytes {
+		b = fmt.Appendf(b, `,"phase":%s`, phase)
+	}
+	if isNonEmptyString(rawjson.Lookup(meta, "deletionTimestamp")) {
+		b = append(b, `,"deleting":true`...)
+	}
 	return bytes.Clone(append(b, '}'))
 }
 
@@ -40,58 +42,13 @@ func summaryLine(kind string, o, previous *Object, fields []byte) []byte {
 	b := fmt.Appendf(nil, `{"type":"%s","object":`, kind)
 	b = o.appendSummary(b, fields)
 	if kind == modified {
-		if paths := changedPaths(previous, o); len(paths) > 0 {
+		changed := compare(previous, o)
+		if paths := changed.paths(); len(paths) > 0 {
 			b = append(append(b, `,"changed":`...), encode(paths)...)
+		}
+		if values := changed.values(previous, o); len(values) > 0 {
+			b = append(append(b, `,"values":`...), encode(values)...)
 		}
 	}
 	return append(b, "}\n"...)
-}
-
-// changedPaths returns the sorted paths of the fields that differ, such as
-// "status.conditions[].status". It omits metadata.resourceVersion, which always differs.
-func changedPaths(before, after *Object) []string {
-	found := pathSet{}
-	found.diff("", before.body, after.body, 0)
-	delete(found, "metadata.resourceVersion")
-	paths := slices.Sorted(maps.Keys(found))
-	return paths[:min(len(paths), maxChangedPaths)]
-}
-
-type pathSet map[string]bool
-
-// diff adds the paths at which a and b differ. An absent value is nil.
-func (s pathSet) diff(path string, a, b []byte, depth int) {
-	both := func(c byte) bool {
-		return depth < maxChangedDepth && rawjson.StartsWith(a, c) && rawjson.StartsWith(b, c)
-	}
-	switch {
-	case bytes.Equal(a, b):
-	case both('{'):
-		if depth > 0 {
-			path += "."
-		}
-		old := map[string][]byte{}
-		for m := range rawjson.Members(a) {
-			old[string(m.Name())] = m.Value
-		}
-		for m := range rawjson.Members(b) {
-			name := string(m.Name())
-			s.diff(path+name, old[name], m.Value, depth+1)
-			delete(old, name)
-		}
-		for name := range old {
-			s[path+name] = true
-		}
-	case both('['):
-		as, bs := rawjson.Elements(a), rawjson.Elements(b)
-		if len(as) != len(bs) { // positions no longer correspond
-			s[path] = true
-			return
-		}
-		for i := range as {
-			s.diff(path+"[]", as[i], bs[i], depth+1)
-		}
-	default:
-		s[path] = true
-	}
 }

@@ -28,7 +28,7 @@ func TestChangedPaths(t *testing.T) {
 		{`{"a\"b":[]}`, `{"a\"b":{}}`, `spec.a"b`},
 		{deep("1"), deep("2"), "spec" + strings.Repeat("[]", maxChangedDepth-1)},
 	} {
-		if got := strings.Join(changedPaths(parse(1, row[0]), parse(2, row[1])), " "); got != row[2] {
+		if got := strings.Join(compare(parse(1, row[0]), parse(2, row[1])).paths(), " "); got != row[2] {
 			t.Errorf("%s to %s: got %q, want %q", row[0], row[1], got, row[2])
 		}
 	}
@@ -36,8 +36,41 @@ func TestChangedPaths(t *testing.T) {
 	for i := range 100 {
 		many[i] = i
 	}
-	if n := len(changedPaths(parse(1, `{}`), parse(2, string(encode(many))))); n != maxChangedPaths {
+	if n := len(compare(parse(1, `{}`), parse(2, string(encode(many)))).paths()); n != maxChangedPaths {
 		t.Errorf("got %d paths, want %d", n, maxChangedPaths)
+	}
+}
+
+func TestASummarySaysWhatAHeadlineNeeds(t *testing.T) {
+	parse := func(meta, rest string) *Object {
+		o, err := ParseObject([]byte(`{"metadata":{"name":"a","resourceVersion":"1"` + meta + `}` + rest + `}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return o
+	}
+	const owned = `,"ownerReferences":[{"kind":"ReplicaSet","name":"web-1"},{"kind":"Other","name":"x"}]`
+	before := parse(owned, `,"data":{"password":"old"},"spec":{"replicas":1,"containers":[{"image":"a:1","env":[{"value":"old"}]}],"ports":[1,2]},`+
+		`"status":{"phase":"Pending","conditions":[{"type":"Ready","status":"False"}]}`)
+	after := parse(owned+`,"deletionTimestamp":"2026-01-01T00:00:00Z"`,
+		`,"data":{"password":"new"},"spec":{"replicas":5,"nodeName":"n1","containers":[{"image":"a:2","env":[{"value":"new"}]}],"ports":[3,4]},`+
+			`"status":{"phase":"Running","conditions":[{"type":"PodScheduled","status":"True"},{"type":"Ready","status":"False"}]}`)
+	var got struct {
+		Object struct {
+			Owner, Phase string
+			Deleting     bool
+		}
+		Values map[string]string
+	}
+	if err := json.Unmarshal(summaryLine(modified, after, before, nil), &got); err != nil {
+		t.Fatal(err)
+	}
+	if o := got.Object; o.Owner != "ReplicaSet/web-1" || o.Phase != "Running" || !o.Deleting {
+		t.Errorf("the summary has %+v", o)
+	}
+	want := map[string]string{"spec.replicas": "5", "spec.nodeName": "n1", "spec.containers[].image": "a:2", "status.phase": "Running", "status.conditions[PodScheduled]": "True"}
+	if !reflect.DeepEqual(got.Values, want) {
+		t.Errorf("the values are %v, want %v", got.Values, want)
 	}
 }
 

@@ -118,6 +118,10 @@ type object struct {
 	Spec     struct {
 		NodeName string `json:"nodeName"`
 	} `json:"spec"`
+	// Only a summary has these.
+	Owner    string `json:"owner"` // "Kind/name"
+	Phase    string `json:"phase"`
+	Deleting bool   `json:"deleting"`
 	// Fields is what the query parameter "fields" adds to a summary.
 	Fields rawText `json:"fields"`
 	// a Status, when the object is an error
@@ -150,14 +154,19 @@ func (o *object) decode(raw []byte) error {
 // stored is the object as the store takes it.
 func (o *object) stored(raw json.RawMessage) *cluster.Object {
 	if o.Kind != "" { // a whole custom resource can have a member with the same name
-		o.Fields = ""
+		o.Fields, o.Owner, o.Phase, o.Deleting = "", "", "", false
 	}
 	body := string(raw)
 	if len(body) > maxBody {
 		body = fmt.Sprintf(`{"note":"%d bytes, not kept"}`, len(raw))
 	}
-	return &cluster.Object{Namespace: o.Metadata.Namespace, Name: o.Metadata.Name, UID: o.Metadata.UID,
-		RV: o.Metadata.ResourceVersion, Node: o.Spec.NodeName, Body: body, Content: string(o.Fields)}
+	stored := &cluster.Object{Namespace: o.Metadata.Namespace, Name: o.Metadata.Name, UID: o.Metadata.UID,
+		RV: o.Metadata.ResourceVersion, Node: o.Spec.NodeName, Body: body, Content: string(o.Fields), Phase: o.Phase}
+	stored.OwnerKind, stored.Owner, _ = strings.Cut(o.Owner, "/")
+	if o.Deleting {
+		stored.Fields = map[string]string{"metadata.deletionTimestamp": "set"}
+	}
+	return stored
 }
 
 // TooMany says that a list is larger than the page takes.

@@ -28,13 +28,8 @@ func (p *Player) Controls() (c Controls, ok bool) {
 		if l == nil {
 			return c, false
 		}
-		c = Controls{Playing: !l.Frozen(), First: l.AtFirst(), Last: !l.Frozen(), Play: p.T("page.live.follow"), Under: p.T("live.following")}
-		if l.Frozen() {
-			c.Under = p.T("live.frozen", "ago", waits(l.Behind()))
-		} else {
-			c.Play = p.T("page.live.freeze")
-		}
-		return c, true
+		t := l.Transport()
+		return Controls{First: t.First, Last: t.Last, Playing: t.Playing, Play: t.Play, Under: t.Position}, true
 	}
 	h := p.Head
 	if h == nil {

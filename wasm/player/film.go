@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -186,6 +187,10 @@ func (StopFilm) do(p *Player) {
 }
 
 func (m FilmAt) do(p *Player) {
+	if m.N < 0 {
+		p.toLive(live.Encoding{Job: -m.N, Drawn: m.Done})
+		return
+	}
 	if f := &p.Share.Film; f.File != "" && m.N == f.n {
 		f.Done = m.Done
 		return
@@ -195,17 +200,25 @@ func (m FilmAt) do(p *Player) {
 
 func (m FilmMade) do(p *Player) {
 	f := &p.Share.Film
-	if f.File == "" || m.N != f.n {
+	switch {
+	case m.N < 0:
+		p.toLive(live.Encoded{Job: -m.N, Problem: m.problem()})
+	case f.File == "" || m.N != f.n:
 		p.quiet = true
-		return
+	case m.Why == "":
+		p.Share.Said, f.File = tell.Message("share.saved", "file", f.File), ""
+	default:
+		p.Share.Said, f.File = m.problem(), ""
 	}
+}
+
+// problem returns why the film was not made, or nil.
+func (m FilmMade) problem() tell.Saying {
 	switch m.Why {
 	case "":
-		p.Share.Said = tell.Message("share.saved", "file", f.File)
+		return nil
 	case NoFilms, NoWebM:
-		p.Share.Said = tell.Message("film.no." + m.Why)
-	default:
-		p.Share.Said = tell.Message("film.failed", "why", visible(m.Why))
+		return tell.Message("film.no." + m.Why)
 	}
-	f.File = ""
+	return tell.Message("film.failed", "why", visible(m.Why))
 }

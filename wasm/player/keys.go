@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 )
 
@@ -200,6 +201,8 @@ func (Escape) do(p *Player) {
 		p.loop.whyOpen = false
 	case p.hasLoop() && !p.showsLoop():
 		LoopAction{Action: loopplay.Close}.do(p)
+	case p.Live != nil && p.Live.Following():
+		p.toLive(live.Resume{})
 	case p.Hash.Present:
 		TogglePresent{}.do(p)
 	default:

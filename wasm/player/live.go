@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/liveindex"
 	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/still"
 )
 
 // This file connects the Live view, whose model is in internal/ui/live.
@@ -21,10 +22,12 @@ func (m liveMode) open() {
 		Now:     func() time.Time { return p.now },
 		Hidden:  func() bool { return p.Window.Hidden },
 		Teller:  p.Teller,
+		Web:     p.env.Web,
+		Still:   p.still,
 		NextRun: func() int { p.runs++; return p.runs },
 	}
 	p.Live, p.Head = live.New(env, live.Link{}), nil
-	p.toLive(live.Open{})
+	p.toLive(live.Open{Details: p.MetricsOpen()})
 }
 
 func (m liveMode) same(was Hash) bool {
@@ -48,6 +51,8 @@ func (m liveMode) plan() string {
 	switch {
 	case m.Layout() == "wide":
 		return scene.All
+	case m.Live.Following():
+		return m.Live.FollowedStep().Plan
 	case m.Hash.Index != "":
 		return scene.Store
 	}
@@ -61,6 +66,7 @@ func (p *Player) toLive(m live.Msg) (quiet bool) {
 		return true
 	}
 	l.Link = live.Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
+	before := l.FollowedStep()
 	effects, quiet := l.Update(m)
 	h.Resource, h.Namespace, h.Selector = l.Link.Resource, l.Link.Namespace, l.Link.Selector
 	h.Index, h.Token = l.Link.Index, l.Link.Token
@@ -68,7 +74,30 @@ func (p *Player) toLive(m live.Msg) (quiet bool) {
 		p.carryLive(e)
 	}
 	p.placeLiveHead()
+	p.moveToLiveStep(before)
 	return quiet
+}
+
+// moveToLiveStep shows the way from one step of a replay to the next.
+func (p *Player) moveToLiveStep(before live.FollowedStep) {
+	step := p.Live.FollowedStep()
+	if step.Change == before.Change && step.Number == before.Number {
+		return
+	}
+	p.stop()
+	if step.Change != before.Change && step.Change != 0 {
+		p.Hash.View = "" // a replay chooses the parts that it needs
+	}
+	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
+	if step.Change == before.Change && step.Number == before.Number+1 && keepsPlan {
+		p.walked = walk{what: "step", from: p.Live.Before(), events: step.Events}
+	}
+}
+
+// liveSubject returns the subject of a replay's step, or none.
+func (p *Player) liveSubject() subject {
+	step := p.Live.FollowedStep()
+	return subject{step: step.Number, named: step.Subject}
 }
 
 // placeLiveHead puts the playhead, which the panels read, at the step that the Live view shows.
@@ -80,7 +109,7 @@ func (p *Player) placeLiveHead() {
 	if p.Head == nil || p.Head.World != l.World() {
 		p.Head = &Playhead{Engine: sim.Newest(), World: l.World(), Line: l.Line(), Speed: 1}
 	}
-	_, _, p.Head.Step = l.Span()
+	p.Head.Step = l.Step()
 	if l.Frozen() {
 		p.Head.Now, p.Head.Whole, p.Head.Before = l.State(), l.State(), l.Before()
 	}
@@ -96,6 +125,12 @@ func (p *Player) carryLive(e live.Effect) {
 		p.emit(Cancel(e))
 	case live.Clear:
 		p.emit(Clear(e))
+	case live.Download:
+		p.emit(Download{File: e.File, Mime: e.Mime, Text: e.Text})
+	case live.Encode:
+		p.emit(p.liveFilm(e))
+	case live.StopEncoding:
+		p.emit(EndShoot{-e.Job})
 	case live.Notice:
 		p.say(e.Text, e.Bad)
 	case live.Timer:
@@ -107,11 +142,25 @@ func (p *Player) carryLive(e live.Effect) {
 	}
 }
 
+// liveFilm returns the effect that makes a GIF of a replay. Its number is negative, unlike those of Share's films.
+func (p *Player) liveFilm(e live.Encode) Shoot {
+	options := still.Options{W: e.Frames.W, H: e.Frames.H, Theme: p.pictureTheme(), Bg: true}
+	return Shoot{N: -e.Job, Kind: "gif", File: e.File, W: options.W, H: options.H, Next: func() (string, time.Duration, int, bool) {
+		frame, stays, ok := e.Frames.Next()
+		if !ok {
+			return "", 0, e.Frames.Drawn(), false
+		}
+		return still.SVG(frame, options), stays, e.Frames.Drawn(), true
+	}}
+}
+
 // forwardLive handles a message of the Live view's controls, and reports whether it is one.
 func (p *Player) forwardLive(m any) bool {
 	switch m := m.(type) {
 	case live.Msg:
 		p.quiet = p.toLive(m)
+	case live.Pick:
+		p.pick(m.Name)
 	case liveindex.Change:
 		p.toLive(live.SetIndexes(m))
 	default:

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -300,7 +301,7 @@ func TestWhatCannotBeDownloadedStandsThere(t *testing.T) {
 
 // Where no moving picture can be made, the dialog says why; where one can, or nothing is shown, it does not.
 func TestTheDialogSaysWhyThereIsNoFilm(t *testing.T) {
-	for hash, want := range map[string]string{"#s=first-light": "", "#p=edit": "", "#p=course": "", "#p=play": "", "#s=first-light&p=play": "", "#p=live": "Download the trace"} {
+	for hash, want := range map[string]string{"#s=first-light": "", "#p=edit": "", "#p=course": "", "#p=play": "", "#s=first-light&p=play": "", "#p=live": "select a change"} {
 		if got := opened(hash).NoFilm(); want == "" && got != "" || !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q", hash, got, want)
 		}

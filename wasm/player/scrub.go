@@ -121,7 +121,7 @@ func (p *Player) ScrubHeight() float64 {
 	switch {
 	case p.mini():
 		return 44
-	case p.Layout() == "phone":
+	case p.Layout() == "phone", p.Hash.Page == "live":
 		return 84
 	}
 	return 104

@@ -22,6 +22,9 @@ func (p *Player) subject() subject {
 	if p.Head == nil {
 		return subject{}
 	}
+	if p.Live != nil {
+		return p.liveSubject()
+	}
 	return p.subjectOf(p.Head.Step, p.Head.Part)
 }
 
@@ -46,7 +49,10 @@ func (p *Player) emphasised(s *state.State, v scene.View, about subject) emphasi
 	if about.step == 0 {
 		return emphasis.Diagram{Shapes: shapes}
 	}
-	step := emphasis.Step{State: s, Events: p.Head.Line.PartEvents(about.step, about.part), Subject: about.named}
+	step := emphasis.Step{State: s, Subject: about.named}
+	if p.Live == nil { // the steps of a replay are not those of the timeline
+		step.Events = p.Head.Line.PartEvents(about.step, about.part)
+	}
 	step.W, step.H = v.Size()
 	return emphasis.Apply(shapes, step)
 }

@@ -75,7 +75,8 @@ const sidewaysW, sidewaysH = 560, 480
 // phone's controls around the embed's flat diagram.
 func (p *Player) Sideways() bool {
 	h, w := p.Hash, p.Window
-	hasFlatLayout := (h.Page == "lesson" || h.Page == "play" && h.Exercise == "") && h.Compare == ""
+	isFreePlay := h.Page == "play" && h.Exercise == ""
+	hasFlatLayout := (h.Page == "lesson" || h.Page == "live" || isFreePlay) && h.Compare == ""
 	isLow := w.W >= sidewaysW && w.W < stackedBelow && w.H > 0 && w.H < sidewaysH
 	return hasFlatLayout && isLow && !h.Embed && !h.Present
 }

@@ -51,7 +51,7 @@ func (t Teller) LiveHeadline(l Live) (kick, rest, line string) {
 	case !s.FIFO.Synced && len(s.Store.Items) == 0 && s.Refl.Trouble == "":
 		rest = t.Say("live.scope", "res", l.Resource, "ns", t.Namespace(l))
 	default:
-		rest = t.Say("live.count", "res", l.Resource, "ns", t.Namespace(l), "n", strconv.Itoa(len(s.Store.Items)), "workers", strconv.Itoa(l.Workers))
+		rest = t.Say("live.count", "res", l.Resource, "ns", t.Namespace(l), "n", strconv.Itoa(len(s.Store.Items)))
 	}
 	return kick, rest, line
 }

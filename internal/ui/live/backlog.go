@@ -39,12 +39,21 @@ func (l *Live) advance() {
 func (l *Live) apply() {
 	line := l.line
 	line.CutSteps()
+	l.readEvents()
 	s := line.Head()
 	if n := len(s.Store.Items); n > l.limit() && l.TooMany == 0 {
 		l.stopAt(n)
 	}
 	if l.skipping && backlog(s) == 0 {
 		l.setSkipping(false)
+	}
+}
+
+// readEvents notes how far the changes have come.
+func (l *Live) readEvents() {
+	l.log.Scan()
+	if l.Following() {
+		l.following.replay.Extend()
 	}
 }
 
@@ -72,8 +81,11 @@ func (Skip) apply(l *Live) {
 
 // CanSkip reports whether there is a backlog for [Skip] to skip.
 func (l *Live) CanSkip() bool {
-	s := l.State()
-	return s != nil && !l.Frozen() && !l.skipping && l.TooMany == 0 && backlog(s) >= minBacklog
+	awaitsWorker := l.Following() && !l.following.replay.Ended()
+	if l.world == nil || l.Frozen() && !awaitsWorker {
+		return false
+	}
+	return !l.skipping && l.TooMany == 0 && backlog(l.line.Head()) >= minBacklog
 }
 
 func (l *Live) setSkipping(on bool) {

@@ -3,6 +3,7 @@ package live
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/live/follow"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -42,6 +43,16 @@ type (
 	}
 	// Clear empties the field whose data-act is Act.
 	Clear struct{ Act string }
+	// Download hands a file to the browser.
+	Download struct{ File, Mime, Text string }
+	// Encode makes a GIF of frames, and saves it. The host answers with [Encoding] and [Encoded].
+	Encode struct {
+		Job    int
+		File   string
+		Frames *follow.Animation
+	}
+	// StopEncoding ends an [Encode].
+	StopEncoding struct{ Job int }
 )
 
 // The names of the timers.

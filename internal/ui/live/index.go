@@ -1,8 +1,11 @@
 package live
 
 import (
+	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/liveindex"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -27,6 +30,19 @@ func (l *Live) setIndexes(link string) {
 		l.say(problem, true)
 	}
 	l.indexes, l.Link.Index = liveindex.Tracker{List: list}, list.String()
+}
+
+// indexOwners adds the default index by owner before the informer gets the first object that has one.
+func (l *Live) indexOwners(a feed.Answer) {
+	objects := a.List
+	if a.Obj != nil {
+		objects = []*cluster.Object{a.Obj}
+	}
+	if spec := l.indexes.OwnerIndex(objects...); spec != "" {
+		if err := l.world.Do(sim.Command{Verb: "add-index", Text: spec}); err != nil {
+			l.say(refusal(err), true)
+		}
+	}
 }
 
 // dropIndex starts again without the newest index, because the indexes have too many entries.

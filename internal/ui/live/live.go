@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/live/history"
 	"github.com/informerscope/informerscope/internal/ui/liveindex"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -37,7 +38,9 @@ type Env struct {
 	Now     func() time.Time // of the message that is being handled
 	Hidden  func() bool      // nobody sees the page
 	Teller  func() tell.Teller
-	NextRun func() int // returns a number that no earlier request has used
+	Web     string      // the folder of the page's files
+	Still   func() bool // nothing is to move
+	NextRun func() int  // returns a number that no earlier request has used
 }
 
 // Link is the part of the URL that belongs to the view. Messages can change it.
@@ -80,8 +83,16 @@ type Live struct {
 	TooMany int
 
 	frozen      int          // step, -1 follows
+	frozenAt    int64        // the time of that step, which stays known after the history has dropped it
 	now, before *state.State // at that step and the one before it
 	changes     activity.Log
+	log         *history.Log
+	news        news
+	list        changeList
+	following   following
+	saving      saving
+	acted       tell.Saying // the result of the last demo action
+	details     bool        // the side panel is open
 	bookmarks   []bookmark
 	Namespaces  []string
 	samples     []sample
@@ -116,7 +127,6 @@ const maxBookmarks = 300
 
 type sample struct {
 	queue, adds, gets int
-	loading           bool // the initial list was still on its way to the queue
 }
 
 // New returns the model for a link. Send it [Open] to start.
@@ -124,7 +134,7 @@ func New(env Env, link Link) *Live {
 	return &Live{Link: link, env: env, life: env.NextRun(), Workers: 2, Seconds: 0.5, Failing: 0.1, frozen: -1}
 }
 
-func (Open) apply(l *Live) {
+func (m Open) apply(l *Live) {
 	res := l.Link.Resource
 	if res == "" {
 		res = "pods"
@@ -140,10 +150,12 @@ func (Open) apply(l *Live) {
 	}
 	l.Res = r
 	l.setIndexes(l.Link.Index)
+	l.details = m.Details || l.Link.Index != ""
 	l.hello()
 }
 
 func (Close) apply(l *Live) {
+	StopSaving{}.apply(l)
 	l.end()
 	l.untimer(TickTimer)
 	l.untimer(RetryTimer)
@@ -172,8 +184,8 @@ func (l *Live) start(how string, count int) {
 	l.loading = count
 	l.indexes = liveindex.Tracker{List: l.indexes.List}
 	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
-	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{"h1=enqueue"},
-		Indexes: l.indexes.Specs(), Seed: uint64(l.env.Now().UnixNano()), MaxEvents: l.ring(count)})
+	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{history.Handler + "=enqueue"},
+		Indexes: l.indexes.Specs(l.Res, !l.ClusterWide(l.Res), l.scope.MetadataOnly), Seed: uint64(l.env.Now().UnixNano()), MaxEvents: l.ring(count)})
 	if err == nil {
 		for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, l.knob("duration"), l.knob("failure")} {
 			if err == nil {
@@ -189,6 +201,8 @@ func (l *Live) start(how string, count int) {
 	l.samples, l.sampled, l.swept, l.meter = nil, 0, 0, model.Meter{}
 	l.changes, l.bookmarks, l.streaming = activity.Log{}, nil, time.Time{}
 	l.now, l.before = nil, nil
+	l.log, l.news, l.list = history.NewLog(w.Recorder()), news{}, changeList{}
+	l.stopFollowing()
 	// What was set before the start is no stop of the history.
 	l.line = model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
 		for _, n := range names(l.Workers) {

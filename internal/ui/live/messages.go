@@ -53,16 +53,20 @@ type (
 	// Inspect says that Link.Token has changed.
 	Inspect struct{}
 
-	// Next and Back move one step, and Seek goes to a step. They pause the view.
+	// Next and Back move one step, and Seek goes to a step, of the history or of a replay. They pause the view.
 	Next struct{}
 	Back struct{}
 	Seek struct{ Step int }
 	// SeekAt is a click at X on a scrubber of a width, in px.
 	SeekAt struct{ X, Width float64 }
-	// Toggle pauses the view, or returns to the present.
+	// Toggle pauses the view, or returns to the present. During a replay, it plays or pauses the replay.
 	Toggle struct{}
+	// Resume returns to the present.
+	Resume struct{}
+	// ToggleDetails opens or closes the side panel.
+	ToggleDetails struct{}
 
 	// Open asks the server what it serves, and then starts the informer. Close cancels all requests and timers.
-	Open  struct{}
+	Open  struct{ Details bool } // Details opens the side panel
 	Close struct{}
 )

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/live/follow"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -25,7 +26,12 @@ func (l *Live) World() *sim.World     { return l.world }
 func (l *Live) Line() *model.Timeline { return l.line }
 
 // Sizer keeps the diagram's layout from tick to tick.
-func (l *Live) Sizer() *pipeline.Sizer { return &l.sizer }
+func (l *Live) Sizer() *pipeline.Sizer {
+	if l.Following() {
+		return l.following.replay.Sizer()
+	}
+	return &l.sizer
+}
 
 // Before returns the state before the step that is shown, or nil if the view is not paused.
 func (l *Live) Before() *state.State {
@@ -37,11 +43,20 @@ func (l *Live) Before() *state.State {
 
 // Detail adds to a view of the diagram what the state does not hold.
 func (l *Live) Detail(v *scene.View) {
+	if l.world == nil {
+		return
+	}
+	v.Detail.Base, v.Detail.Cap = l.world.Ladder()
+	hasSlots := v.Layout == scene.Wide
+	if f := l.following; f.replay != nil {
+		f.replay.Detail(v, f.step, l.look())
+		v.Options.Live.HasSlots = hasSlots
+		return
+	}
 	v.Now = max(v.Now, l.Moment())
 	v.Detail.Recent = true
-	if l.world != nil {
-		v.Detail.Base, v.Detail.Cap = l.world.Ladder()
-	}
+	v.Options.Live = follow.Additions(l.log, l.list.latest(), l.look())
+	v.Options.Live.HasSlots = hasSlots
 	v.Prev = l.Before()
 	if all := l.noted(); len(all) > 5 {
 		a, b := all[len(all)-6], all[len(all)-1]
@@ -72,7 +87,7 @@ func (l *Live) Moment() int64 {
 	case l.world == nil:
 		return 0
 	case l.frozen >= 0:
-		return l.line.Step(l.frozen).At
+		return l.frozenAt
 	}
 	return l.clock()
 }
@@ -81,13 +96,25 @@ func (l *Live) Moment() int64 {
 // is nothing before it.
 func (l *Live) Frozen() bool { return l.frozen >= 0 }
 func (l *Live) AtFirst() bool {
-	return l.line == nil || l.frozen >= 0 && l.frozen <= l.line.First()
+	first, _, at := l.Span()
+	return l.line == nil || l.Frozen() && at <= first
+}
+
+// Step returns the step of the timeline that is shown, or at which a replay began.
+func (l *Live) Step() int {
+	if l.Frozen() {
+		return l.frozen
+	}
+	return l.line.Last()
 }
 
 // Span returns the first step, the last step and the step that is shown.
 func (l *Live) Span() (first, last, at int) {
 	if l.line == nil {
 		return 0, 0, 0
+	}
+	if f := l.following; f.replay != nil {
+		return 1, len(f.replay.Steps), f.step + 1
 	}
 	line := l.line
 	if l.frozen >= 0 {
@@ -98,25 +125,43 @@ func (l *Live) Span() (first, last, at int) {
 
 func (Next) apply(l *Live) {
 	_, _, at := l.Span()
-	l.seek(at + 1)
+	Seek{at + 1}.apply(l)
 }
 
 func (Back) apply(l *Live) {
 	_, _, at := l.Span()
-	l.seek(at - 1)
+	Seek{at - 1}.apply(l)
 }
 
-func (m Seek) apply(l *Live) { l.seek(m.Step) }
+func (m Seek) apply(l *Live) {
+	if l.Following() {
+		l.following.playing = false
+		l.showStep(m.Step - 1)
+		return
+	}
+	l.seek(m.Step)
+}
 
 func (Toggle) apply(l *Live) {
 	switch {
 	case l.line == nil:
+	case l.Following():
+		l.togglePlay()
 	case l.frozen >= 0:
-		l.frozen = -1
-		l.ticked()
+		Resume{}.apply(l)
 	default:
 		l.seek(l.line.Last())
 	}
+}
+
+func (Resume) apply(l *Live) {
+	if !l.Frozen() {
+		return
+	}
+	l.frozen, l.now, l.before = -1, nil, nil
+	l.stopFollowing()
+	l.news, l.list = news{}, changeList{}
+	l.ticked()
 }
 
 func (l *Live) seek(n int) {
@@ -126,6 +171,11 @@ func (l *Live) seek(n int) {
 	l.frozen = min(max(n, l.line.First()), l.line.Last())
 	l.now = l.line.At(l.frozen)
 	l.before = l.line.At(l.frozen - 1)
+	l.frozenAt = l.line.Step(l.frozen).At
+	l.stopFollowing()
+	l.news, l.list = news{}, changeList{}
+	l.updateNews()
+	l.updateList()
 }
 
 // areaLeft is where the curve of the scrubber begins, px.
@@ -265,7 +315,7 @@ func (l *Live) facts() tell.Live {
 	}
 	return tell.Live{State: l.State(), Now: l.Moment(), Ready: l.Ready, Down: down, DownAt: known, Context: l.Info.Context, Version: l.Info.Version,
 		Resource: l.Res.String(), Name: l.Res.Name, Namespace: l.Res.Namespace, Wide: l.ClusterWide(l.Res), TooMany: l.TooMany, Most: l.limit(),
-		Loading: l.loading, Workers: l.Workers, Growing: l.growing()}
+		Loading: l.loading, Workers: l.Workers}
 }
 
 // Where is what the header says of the server.
@@ -273,7 +323,13 @@ func (l *Live) Where() string { return l.env.Teller().Where(l.facts()) }
 
 // Headline returns the two parts of the line above the headline, and the headline.
 func (l *Live) Headline() (kick, rest, line string) {
-	kick, rest, line = l.env.Teller().LiveHeadline(l.facts())
+	facts := l.facts()
+	kick, rest, line = l.env.Teller().LiveHeadline(facts)
+	if f := l.following; f.replay != nil {
+		line = f.replay.Caption(f.step, l.look())
+	} else if isHealthy(facts) {
+		line = l.newsLine()
+	}
 	if selector := l.Link.Selector; selector != "" && rest != "" {
 		rest = l.t("live.selected", "rest", rest, "selector", tell.Middle(text.Visible(selector), 40))
 	}
@@ -285,9 +341,9 @@ func (l *Live) Heard() string {
 	if l.frozen < 0 || l.line == nil {
 		return l.env.Teller().Tell(l.voice.Said())
 	}
+	if f := l.following; f.replay != nil {
+		return text.Plain(f.replay.Caption(f.step, l.look()))
+	}
 	m := tell.Moment{Line: l.line, Step: l.frozen, State: l.now, Live: true}
 	return l.env.Teller().Frozen(m)
 }
-
-// Behind returns how far the paused view is behind the present.
-func (l *Live) Behind() time.Duration { return time.Duration(l.clock() - l.Moment()) }

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/wasm/feed"
@@ -27,6 +28,7 @@ type serverScope struct {
 	} `json:"start"`
 	Namespaces   []string `json:"namespaces"` // empty allows all
 	Warnings     int      `json:"warnings"`   // of the "Who changes what" screen
+	Actions      []string `json:"actions"`    // that this client can perform on the demo cluster
 	MetadataOnly bool     `json:"metadataOnly"`
 	// Resources has the kinds, which [Resource] lacks.
 	Resources []trace.Source `json:"resources"`
@@ -103,6 +105,9 @@ func (m Select) apply(l *Live) {
 // load sends a request that returns every object, once a count has shown that they fit.
 func (l *Live) load(gen uint32, request Effect) {
 	l.indexes.Relist()
+	if l.line.Head().FIFO.Synced {
+		l.log.Relisted(time.Duration(l.clock()))
+	}
 	if !l.hasViews() {
 		l.emit(request)
 		return

@@ -63,6 +63,12 @@ func (m Got) apply(l *Live) {
 	case m.What == objectWhat+l.object.key && m.Run == l.run:
 		l.quiet = false
 		l.object.fetched(m)
+	case m.What == actionWhat && m.Run == l.life:
+		l.quiet = false
+		l.actedOn(m)
+	case m.What == assetsWhat && m.Run == l.life:
+		l.quiet = false
+		l.saveHTML(m)
 	case m.Run != l.run || l.TooMany > 0:
 	case m.What == sampleWhat && m.Code == 200:
 		l.indexes.Correct(m.Body)
@@ -231,6 +237,7 @@ func (l *Live) answer(a feed.Answer) {
 		return
 	}
 	l.advance()
+	l.indexOwners(a)
 	if err := l.world.Answer(a); err != nil {
 		l.say(refusal(err), true)
 		l.quiet = false
@@ -279,9 +286,11 @@ func (m WatchFrame) apply(l *Live) {
 	case a.Type == trace.WatchError:
 	case l.streaming.IsZero():
 		l.changes.Add(time.Duration(l.clock()), a.Obj.Key(), changed)
+		l.log.Add(time.Duration(l.clock()), a.Type, a.Obj, changed, m.Frame)
 	case a.Type == trace.WatchDeleted:
 		l.seen--
 	case a.Type == trace.WatchAdded:
+		l.log.Listed(a.Obj)
 		l.streaming = l.env.Now()
 		if l.seen++; l.seen > l.limit() {
 			l.stopAt(l.seen)
@@ -344,6 +353,7 @@ func (l *Live) listed(m Got) (a feed.Answer) {
 		l.stopAt(len(a.List))
 	default:
 		l.down = nil
+		l.log.Listed(a.List...)
 	}
 	return a
 }

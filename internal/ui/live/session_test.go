@@ -18,29 +18,32 @@ const serverInfo = `{"source":"cluster","start":{"resource":"pods"},"resources":
 
 // object is an object of the scripted server.
 type object struct {
-	name, node, owner, state string
+	name, node, owner, phase string
+	deleting                 bool
 	rv                       int
 }
 
 func (o object) summary() string {
-	return fmt.Sprintf(`{"metadata":{"namespace":"shop","name":%q,"uid":"u-%x","resourceVersion":"%d"},"spec":{"nodeName":%q},"owner":%q,"state":%q}`,
-		o.name, len(o.name), o.rv, o.node, o.owner, o.state)
+	return fmt.Sprintf(`{"metadata":{"namespace":"shop","name":%q,"uid":"u-%x","resourceVersion":"%d"},"spec":{"nodeName":%q},"owner":%q,"phase":%q,"deleting":%t}`,
+		o.name, len(o.name), o.rv, o.node, o.owner, o.phase, o.deleting)
 }
 
 // session connects a model to a scripted server.
 type session struct {
 	*Live
-	tb       testing.TB
-	at       time.Time
-	lang     string
-	hidden   bool
-	info     string // overrides members of the info response
-	objects  []object
-	rv, runs int
-	watch    Watch
-	requests []string
-	notice   tell.Saying
-	others   []Effect
+	tb          testing.TB
+	at          time.Time
+	lang        string
+	hidden      bool
+	clockStands bool              // a browser's clock is coarse, so several events can have one time
+	info        string            // overrides members of the info response
+	responses   map[string]string // to other requests, by what they are for
+	objects     []object
+	rv, runs    int
+	watch       Watch
+	requests    []string
+	notice      tell.Saying
+	others      []Effect
 }
 
 func (s *session) teller() tell.Teller {
@@ -61,6 +64,7 @@ func (s *session) connect(tb testing.TB, link Link) *session {
 		Now:     func() time.Time { return s.at },
 		Hidden:  func() bool { return s.hidden },
 		Teller:  s.teller,
+		Still:   func() bool { return false },
 		NextRun: func() int { s.runs++; return s.runs },
 	}, link)
 	s.send(Open{})
@@ -72,7 +76,9 @@ func (s *session) connect(tb testing.TB, link Link) *session {
 }
 
 func (s *session) send(m Msg) {
-	s.at = s.at.Add(time.Microsecond)
+	if !s.clockStands {
+		s.at = s.at.Add(time.Microsecond)
+	}
 	effects, _ := s.Update(m)
 	for _, e := range effects {
 		switch e := e.(type) {
@@ -103,11 +109,8 @@ func (s *session) respond(get Get) string {
 		}
 		return fmt.Sprintf(`{"kind":"PodList","metadata":{"resourceVersion":"%d"},"items":[%s]}`, s.rv, strings.Join(items, ","))
 	}
-	return testResponses[get.What]
+	return s.responses[get.What]
 }
-
-// testResponses holds the other responses, by what was requested.
-var testResponses = map[string]string{}
 
 func (s *session) open(w Watch) {
 	s.requests, s.watch = append(s.requests, w.URL), w

@@ -46,6 +46,7 @@ func (l *Live) ticked() {
 	l.advance()
 	l.unended()
 	l.show()
+	l.playOn()
 	l.fetchObject()
 	for _, key := range l.indexes.Samples(l.State()) {
 		l.getObject(sampleWhat, key)
@@ -65,7 +66,7 @@ func (l *Live) ticked() {
 // Moving reports whether the picture depends on the time: somebody works, or something is due.
 func (l *Live) Moving() bool {
 	s := l.State()
-	if s == nil {
+	if s == nil || l.Following() {
 		return false
 	}
 	if len(s.Heap) > 0 {
@@ -89,18 +90,25 @@ func (l *Live) show() {
 		return
 	}
 	l.voice.Hear(l.facts(), l.env.Now())
+	l.updateNews()
+	l.updateList()
 }
 
 // sweepRatio is the minimum number of events between two sweeps, per stored object. A sweep visits
 // every object, so this keeps its cost per event independent of the store's size.
 const sweepRatio = 10
 
-// forget updates the metrics and then drops old history.
+// forget updates everything that reads new events, and then drops old history.
 func (l *Live) forget() {
+	l.readEvents()
 	l.meter.Second(l.line, l.world.Now(), sampleMax)
 	if s := l.line.Head(); !l.catchingUp() && s.Seq-l.swept >= uint64(sweepRatio*len(s.Store.Items)) {
 		l.swept = s.Seq
-		l.line.Forget(liveEvents, liveSpan, l.now, l.before)
+		oldest := s.Recorder().Oldest()
+		l.line.Forget(liveEvents, liveSpan, append(l.following.states(), l.now, l.before)...)
+		if s.Recorder().Oldest() != oldest {
+			l.log.Sweep()
+		}
 	}
 }
 
@@ -112,7 +120,6 @@ func (l *Live) sample() {
 	}
 	h := l.line.Head()
 	s := sample{queue: len(h.Queue), adds: h.Past.Adds, gets: h.Past.Passes}
-	s.loading = len(h.Listeners) == 0 || !h.Listeners[0].Synced
 	for i := range h.Keys {
 		k := &h.Keys[i]
 		s.adds += k.Adds
@@ -133,12 +140,4 @@ func (l *Live) noted() []sample {
 		later = l.sampled - int(l.Moment()/1e9)
 	}
 	return l.samples[:len(l.samples)-min(max(later, 0), len(l.samples))]
-}
-
-// growing reports whether the queue is longer than it was ten seconds before. The initial list
-// does not count as growth.
-func (l *Live) growing() bool {
-	all := l.noted()
-	n := len(all)
-	return n > 10 && !all[n-11].loading && all[n-1].queue > all[n-11].queue
 }

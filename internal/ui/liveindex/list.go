@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/objectpath"
+	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -35,10 +36,21 @@ type Index struct {
 // String returns name=path.
 func (x Index) String() string { return x.Name + "=" + x.Path.String() }
 
-// defaults are the indexes whose fields every summary has.
-var defaults = []string{"byNode=.spec.nodeName", "byNamespace=.metadata.namespace"}
+// The names of the default indexes.
+const (
+	ByNamespace = "byNamespace"
+	ByNode      = "byNode"
+	ByOwner     = "byOwner"
+)
 
-func (x Index) isDefault() bool { return slices.Contains(defaults, x.String()) }
+// The default indexes. Every summary has the fields of the first two.
+const (
+	namespaceSpec = ByNamespace + "=.metadata.namespace"
+	nodeSpec      = ByNode + "=.spec.nodeName"
+	ownerSpec     = ByOwner + "=.metadata.ownerReferences[0].name"
+)
+
+func (x Index) isDefault() bool { return x.String() == namespaceSpec || x.String() == nodeSpec }
 
 // List is a user's indexes. Its methods return copies.
 type List []Index
@@ -69,13 +81,21 @@ func (l List) Fields() string {
 	return strings.Join(l.each(func(x Index) string { return x.Path.String() }), ",")
 }
 
-// Specs returns the indexes of Live's informer. A user's indexes replace the default ones, which would take
-// most of their room in the diagram.
-func (l List) Specs() []string {
-	if len(l) == 0 {
-		return slices.Clone(defaults)
+// Specs returns the indexes with which Live's informer starts. A user's indexes replace the default ones, which would
+// take most of their room in the diagram. [Tracker.OwnerIndex] can add one more.
+func (l List) Specs(r feed.Resource, namespaced, metadataOnly bool) (specs []string) {
+	if len(l) > 0 {
+		return l.each(Index.String)
 	}
-	return l.each(Index.String)
+	hasNodes := r.Group == "" && r.Name == "pods" && !metadataOnly
+	if hasNodes {
+		specs = append(specs, nodeSpec)
+	}
+	// In one namespace, that index has one value. It is shown only if there is no better one.
+	if namespaced && (r.Namespace == "" || !hasNodes) {
+		specs = append(specs, namespaceSpec)
+	}
+	return specs
 }
 
 func (l List) each(format func(Index) string) (texts []string) {

@@ -2,6 +2,7 @@ package liveindex
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"slices"
 
@@ -31,7 +32,8 @@ type Tracker struct {
 	total       int                // the sum of entries
 	hints       [MaxIndexes]hint   // in the order of List
 	sampled     bool
-	rejection   tell.Saying // why the form did not add an index
+	owners      map[string]string // the Content of the objects of each owner; nil until an object has one
+	rejection   tell.Saying       // why the form did not add an index
 }
 
 type objectName struct{ namespace, name string }
@@ -69,6 +71,29 @@ func (t *Tracker) Observe(a feed.Answer) (fits bool) {
 		t.count(a.Obj, entries)
 	}
 	return t.total <= MaxEntries
+}
+
+// OwnerIndex gives summaries the Content that the default index by owner reads. It returns that index the first time
+// that an object has an owner, and otherwise "". Most resources have no owners, and the index would stay empty.
+func (t *Tracker) OwnerIndex(objects ...*cluster.Object) (spec string) {
+	const maxOwners = 10_000 // that are remembered
+	for _, o := range objects {
+		if len(t.List) > 0 || o.Owner == "" {
+			continue
+		}
+		if t.owners == nil {
+			spec = ownerSpec
+		}
+		if t.owners == nil || len(t.owners) > maxOwners {
+			t.owners = map[string]string{}
+		}
+		if o.Content = t.owners[o.Owner]; o.Content == "" {
+			name, _ := json.Marshal(o.Owner) // a string always encodes
+			o.Content = `{"metadata":{"ownerReferences":[{"name":` + string(name) + `}]}}`
+			t.owners[o.Owner] = o.Content
+		}
+	}
+	return spec
 }
 
 // Relist says that all objects are about to arrive again.

@@ -74,7 +74,7 @@ func describe(step Step, v View, namespace string) *description {
 		d.workqueue()
 		d.closedInformer()
 		d.part(addsPart).Add(d.adds())
-		if d.showsCluster() {
+		if d.showsCluster() || d.hasLiveSlots() {
 			d.server()
 		}
 	}
@@ -95,7 +95,12 @@ func newDescription(step Step, v View) *description {
 	if d.ended() {
 		d.Now = s.CrashedAt
 	}
-	if d.Prev != nil {
+	if v.Live != nil {
+		d.style.Say = liveWording(d.style.Say)
+	}
+	if v.Live != nil && v.Live.Events != nil {
+		d.events = v.Live.Events(d.Prev, s)
+	} else if d.Prev != nil {
 		rec := s.Recorder()
 		last := min(s.Seq, rec.Len())
 		for seq := max(d.Prev.Seq+1, rec.Oldest(), last+1-min(last, maxEvents)); seq <= last; seq++ {
@@ -231,7 +236,11 @@ func (d *description) firstAndPinned(first, n int, find func(key trace.ID) int) 
 
 // card returns a card about a key.
 func (d *description) card(id string, key trace.ID) flow.Card {
-	return flow.Card{ID: id, Key: d.s.Text(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	c := flow.Card{ID: id, Key: d.s.Text(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	if d.v.Live != nil && key != 0 && key == d.v.Live.Followed {
+		c.Fill = draw.Lit
+	}
+	return c
 }
 
 // pinOnce leaves only the last card of each key pinned, so that a busy key cannot overflow its part.

@@ -42,10 +42,13 @@ func sharedNamespace(steps ...Step) string {
 }
 
 // fullName returns a key as a card shows it. The footer states the namespace that is left out.
-func (d *description) fullName(key trace.ID) string {
-	name := UniqueName(d.s, key)
-	if namespace, rest, found := strings.Cut(name, "/"); found && namespace == d.namespace && rest != "" {
-		name = rest
+func (d *description) fullName(key trace.ID) string { return d.shownKey(UniqueName(d.s, key)) }
+
+func (d *description) shownKey(key string) string {
+	namespace, rest, found := strings.Cut(key, "/")
+	name := d.renamer().key(key)
+	if found && namespace == d.namespace && rest != "" {
+		_, name, _ = strings.Cut(name, "/")
 	}
 	return draw.Plain(name)
 }

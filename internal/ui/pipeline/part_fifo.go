@@ -76,7 +76,7 @@ func (d *description) deltas(all []state.Delta, ids map[string]int) *flow.List {
 		c.Verb = DeltaName(delta)
 		c.Stacked = true
 		if delta.Key != 0 {
-			c.Version = "@" + draw.Plain(delta.RV)
+			c.Version = d.version("@" + draw.Plain(delta.RV))
 		} else if delta.RV != "" {
 			c.Name = "rv " + draw.Plain(delta.RV)
 			c.Pinned = d.subjects[FIFOPart]
@@ -129,7 +129,7 @@ func (d *description) listed(p *flow.Part, deltas []state.Delta) {
 		for _, i := range d.sample(list.Total, func(trace.ID) int { return -1 }) {
 			ref := delta.List[i]
 			c := d.card("obj:listed"+delta.RV+":"+d.s.Text(ref.Key), ref.Key)
-			c.Version = "@" + draw.Plain(d.s.Recorder().Object(ref.Object).RV)
+			c.Version = d.version("@" + draw.Plain(d.s.Recorder().Object(ref.Object).RV))
 			list.Cards = append(list.Cards, c)
 		}
 		p.Add(flow.From(layout.OneLine, flow.Named("", d.text("diagram.fifo.list", "rv", d.brief(delta.RV)), list)))

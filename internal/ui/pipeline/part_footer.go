@@ -20,7 +20,10 @@ func (d *description) footer() {
 		p.Add(alarm, flow.Func(func(f *flow.Flow) { f.Space(3) }))
 	}
 	if d.namespace != "" {
-		p.Add(d.text("diagram.namespace", "name", d.brief(d.namespace)))
+		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
+	}
+	if d.v.Live != nil {
+		return
 	}
 	callers := *d
 	if d.s.Channels.On {

@@ -58,8 +58,8 @@ func separate(f *flow.Flow) {
 // indexTitle returns the name of an index and its path. Only the Indexer's own diagram, and an empty index, give
 // the path more room than the title's line.
 func (d *description) indexTitle(in indexview.Index) flow.Block {
-	title := d.title(IndexPart, "diagram.index", "name", d.brief(in.Name))
-	if in.Path == "" {
+	title := d.title(IndexPart, "diagram.index", "name", d.brief(d.renamer().index(in.Name)))
+	if in.Path == "" || d.renamer() != nil {
 		return title
 	}
 	path := draw.Inked(text.Visible(in.Path), draw.Text2)
@@ -105,7 +105,7 @@ func (d *description) indexValues(in indexview.Index) flow.Block {
 	var labels []*flow.Text
 	for _, p := range in.Entries {
 		_, value, _ := strings.Cut(p.Name, "=")
-		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(text.Visible(value), `""`))}}
+		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`))}}
 		label.Lit = p.Name == d.lookup.Entry() || in.Name == d.lookup.Index && slices.Contains(d.lookup.Values, value)
 		keys := &flow.List{Total: len(p.Keys), Unit: "diagram.keys", Beside: true, Squares: draw.Soft}
 		for _, i := range d.firstAndPinned(perValue, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
@@ -122,7 +122,7 @@ func (d *description) indexValues(in indexview.Index) flow.Block {
 		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+p.Name, label, keys), Pinned: pinned})
 	}
 	if _, value, ok := strings.Cut(deleted, "="); ok { // it keeps its row, so that its key is seen to leave
-		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(text.Visible(value), `""`), draw.Text3)}}
+		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`), draw.Text3)}}
 		ghost := flow.Card{Name: d.fullName(lastKey), Status: d.say("diagram.index.deleted"), Ghost: true, Pinned: d.isPinned(lastKey)}
 		row := flow.Named("index "+deleted, label, &flow.List{Cards: []flow.Card{ghost}, Beside: true})
 		at := sort.Search(len(in.Entries), func(i int) bool { return in.Entries[i].Name > deleted })

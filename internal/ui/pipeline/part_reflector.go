@@ -23,7 +23,7 @@ func (d *description) reflector() {
 	switch {
 	case doing == "BackingOff":
 		p.Add(d.text("stage.refl.backoff", "t", draw.Due(max(0, refl.ArmedAt+refl.ArmedFor-d.Now))))
-	case doing == "Watching" && refl.Open && refl.From != "":
+	case doing == "Watching" && refl.Open && refl.From != "" && d.v.Live == nil:
 		p.Add(flow.From(layout.Plain, d.text("stage.refl.from", "rv", d.brief(refl.From))))
 	}
 	d.trouble(p)
@@ -32,7 +32,7 @@ func (d *description) reflector() {
 		return
 	}
 	last := d.text("stage.refl.last", "rv", d.brief(refl.RV))
-	if d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
+	if d.v.Live == nil && d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
 		last.Gloss = rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
 	}
 	p.Add(flow.From(layout.OneLine, last))
@@ -46,7 +46,7 @@ func (d *description) trouble(p *flow.Part) {
 		p.Add(&flow.Text{Runs: []draw.Run{{Text: "✕ 410 Gone", Bold: true, Ink: draw.Err}}})
 		return
 	}
-	if refl.Trouble == "" || refl.State == "Stopped" {
+	if refl.Trouble == "" || refl.State == "Stopped" || d.renamer() != nil { // an error can name a host
 		return
 	}
 	reason := d.style.Names.Fit(draw.Bold(draw.Plain(refl.Trouble)), d.style.Size, longest)

@@ -23,6 +23,10 @@ func (d *description) server() {
 	if link := server.Link; link != "up" && link != "" {
 		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
 	}
+	if d.v.Live != nil {
+		d.liveServer(p)
+		return
+	}
 	if !server.Known {
 		d.watchEvents(p)
 		p.Add(flow.Slot(ServerPart, d.v.Controls.Server))

@@ -34,6 +34,9 @@ func (d *description) store() {
 			c.Status = d.say("diagram.mutated")
 		}
 		d.markLookup(c, item)
+		if d.v.Live != nil && d.v.Plan != Store {
+			d.markLiveObject(c, item)
+		}
 	})
 	list.Column = d.v.Plan == Store && list.Total <= 4
 	list.Cards = append(list.Cards, d.removed()...)
@@ -48,7 +51,7 @@ func (d *description) store() {
 	if (d.s.FIFO.Busy || handlersRun) && ListRemains(d.s) {
 		p.Add(fault(rich(d.say("diagram.store.half"))...))
 	}
-	if d.v.Plan == Store {
+	if d.v.Plan == Store && d.v.Live == nil {
 		d.upstream(p)
 	}
 }
@@ -105,7 +108,7 @@ func (d *description) object(id string, item state.Item) flow.Card {
 	rv := cmp.Or(d.s.Recorder().Object(item.Object).RV, draw.Int(item.RV))
 	isLong := len(c.Name)+len(rv) > 20
 	if !d.v.Recent || !isLong { // on a real cluster, the name needs the room
-		c.Version = "@" + draw.Plain(rv)
+		c.Version = d.version("@" + draw.Plain(rv))
 	}
 	return c
 }

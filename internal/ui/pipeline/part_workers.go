@@ -14,7 +14,7 @@ import (
 func (d *description) workers() {
 	p := d.part(WorkersPart)
 	d.unused[WorkersPart] = len(d.s.Workers) == 0 && !d.s.Waits
-	list := &flow.List{Total: len(d.s.Workers), Unit: "diagram.workers", Beside: true}
+	list := &flow.List{Total: len(d.s.Workers), Unit: "diagram.workers", Beside: d.v.Live == nil}
 	var reads []flow.Block
 	waiting := 0 // workers that are blocked in Get
 	pinnedKeys := d.subjects[WorkersPart] && !strings.Contains(d.Subject, "worker ")
@@ -45,6 +45,7 @@ func (d *description) workers() {
 		list.Cards = append(list.Cards, c)
 	}
 	p.Add(d.boxTitle("", "diagram.reconcile"))
+	p.Add(d.simulatedMark()...)
 	p.Add(d.workerCards(list)...)
 	if d.v.Recent && d.Prev == nil {
 		reads = nil // while Live runs, they change too fast to read

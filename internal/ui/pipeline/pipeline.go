@@ -65,6 +65,7 @@ type View struct {
 type Options struct {
 	W, H  float64 // the room, px
 	Links bool    // the reader can click the diagram
+	Live  *Live   // nil outside the Live view
 	Sizer *Sizer  // nil lays out every state by itself
 
 	Controls Controls

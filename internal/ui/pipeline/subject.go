@@ -29,7 +29,9 @@ var eventSubjects = map[trace.Group]string{
 
 // findSubject notes the parts that get their detail first, and the keys that must be drawn.
 func (d *description) findSubject() {
-	d.lookup = indexview.LookupOf(d.s, d.events, d.Subject)
+	if d.v.Live == nil { // nothing looks an index up in the Live view
+		d.lookup = indexview.LookupOf(d.s, d.events, d.Subject)
+	}
 	if d.lookup.Called {
 		d.subjects[StorePart] = true
 		d.subjects[IndexPart] = !d.lookup.NoIndex
@@ -47,6 +49,9 @@ func (d *description) findSubject() {
 			}
 		}
 		d.about(eventSubjects[main.Op.Group()], main.Key)
+	}
+	if d.v.Live != nil {
+		d.about("", d.v.Live.Followed)
 	}
 	if d.v.Pin != 0 {
 		d.about("key", d.v.Pin)

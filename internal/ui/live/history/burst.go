@@ -1,0 +1,131 @@
+package history
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// A burst is the latest changes without a pause between them.
+const (
+	burstPause      = 15 * time.Second // ends a burst
+	maxBurst        = time.Minute
+	maxBurstChanges = 2000
+	// QuietAfter is how long a burst stays in the headline.
+	QuietAfter = 30 * time.Second
+)
+
+// Burst is what the latest changes did to the cluster.
+type Burst struct {
+	Events      int
+	Reconciles  int // the events that were not merged
+	First, Last time.Duration
+
+	Owners   []Tally   // that gained or lost objects, the busiest first
+	Unowned  Tally     // objects without an owner that were added or deleted
+	Modified []*Change // the most telling change of each object that was only modified, the most telling first
+
+	// Relisted is the time of a relist that no event has followed, or 0.
+	Relisted time.Duration
+	// Dropped is true if the log no longer has the changes of this time.
+	Dropped bool
+}
+
+// Tally counts the objects of one owner.
+type Tally struct {
+	Kind, Name     string
+	Added, Deleted int
+	AddedName      string // of one of those objects
+	DeletedName    string
+
+	namespace string
+}
+
+func (t *Tally) total() int { return t.Added + t.Deleted }
+
+func (t *Tally) count(c *Change) {
+	if c.Type == trace.WatchAdded {
+		t.Added++
+		t.AddedName = c.Name()
+	} else {
+		t.Deleted++
+		t.DeletedName = c.Name()
+	}
+}
+
+// Burst returns the burst that ends at or before a time.
+func (l *Log) Burst(now time.Duration) (b Burst) {
+	changes := l.upTo(now)
+	if len(changes) == 0 {
+		b.Dropped = l.count > len(l.changes)
+	}
+	lastNumber := 0
+	if n := len(changes); n > 0 {
+		lastNumber = changes[n-1].Number
+		b.summarise(latestBurst(changes))
+	}
+	if l.relistedAt <= now && lastNumber == l.relistedAfter {
+		b.Relisted = l.relistedAt
+	}
+	return b
+}
+
+func latestBurst(changes []*Change) []*Change {
+	last := len(changes) - 1
+	first := last
+	for first > 0 && last-first+1 < maxBurstChanges {
+		earlier := changes[first-1].At
+		if changes[first].At-earlier > burstPause || changes[last].At-earlier > maxBurst {
+			break
+		}
+		first--
+	}
+	return changes[first:]
+}
+
+func (b *Burst) summarise(changes []*Change) {
+	b.Events, b.First, b.Last = len(changes), changes[0].At, changes[len(changes)-1].At
+	owners := map[Tally]int{}    // positions in b.Owners, by identity
+	counted := map[string]bool{} // keys
+	for _, c := range changes {
+		if !c.Merged {
+			b.Reconciles++
+		}
+		if c.Type == trace.WatchModified {
+			continue
+		}
+		counted[c.Key] = true
+		if c.OwnerName == "" {
+			b.Unowned.count(c)
+			continue
+		}
+		owner := Tally{Kind: c.OwnerKind, Name: c.OwnerName, namespace: c.Namespace()}
+		at, known := owners[owner]
+		if !known {
+			at = len(b.Owners)
+			owners[owner] = at
+			b.Owners = append(b.Owners, owner)
+		}
+		b.Owners[at].count(c)
+	}
+	slices.SortStableFunc(b.Owners, func(x, y Tally) int { return y.total() - x.total() })
+	b.findModified(changes, counted)
+}
+
+// findModified lists the objects that are not counted yet.
+func (b *Burst) findModified(changes []*Change, counted map[string]bool) {
+	positions := map[string]int{}
+	for _, c := range slices.Backward(changes) {
+		at, known := positions[c.Key]
+		switch {
+		case counted[c.Key]:
+		case !known:
+			positions[c.Key] = len(b.Modified)
+			b.Modified = append(b.Modified, c)
+		case c.rank() < b.Modified[at].rank():
+			b.Modified[at] = c
+		}
+	}
+	slices.SortStableFunc(b.Modified, func(x, y *Change) int { return x.rank() - y.rank() })
+}

@@ -1,0 +1,179 @@
+package live
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// Parts wraps an element that ticks change, so that the host can render it without the rest of the page. The key
+// holds everything that render reads and that a tick can change.
+type Parts func(name string, key func() any, render func() *dom.Node) *dom.Node
+
+func button(act, label string, m Msg) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", act).Text(label).OnClick(dom.Send(m))
+}
+
+// lastingTroubles stay until somebody grants or installs something. A resource that has one is greyed.
+var lastingTroubles = []string{"UpstreamForbidden", "NotFound", "UpstreamNotWatchable"}
+
+// barred returns why the server cannot follow a resource, or "".
+func (l *Live) barred(r Resource) string {
+	why := l.Trouble(feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource, Namespace: l.Res.Namespace})
+	if !slices.Contains(lastingTroubles, why) {
+		return ""
+	}
+	return l.t("live.barred." + why)
+}
+
+// InfoKey changes if a response of the server changes anything outside the parts.
+func (l *Live) InfoKey() string {
+	var barred []string
+	for _, r := range l.Info.Resources {
+		barred = append(barred, l.barred(r))
+	}
+	return fmt.Sprint(l.Ready, l.Info.Resources, l.Info.Insecure, l.Namespaces, l.Warnings(), l.scope.Actions, barred)
+}
+
+// Filters returns the fields that choose the objects.
+func (l *Live) Filters() *dom.Node {
+	everywhere := "live.allNamespaces"
+	if l.ClusterWide(l.Res) {
+		everywhere = "live.cluster"
+	}
+	namespace := dom.Input().Type("text").DataSet("act", "namespace").Value(l.Res.Namespace).Placeholder(l.t(everywhere)).
+		Disabled(l.ClusterWide(l.Res)).List("namespaces").Attr("autocomplete", "off").Attr("autocapitalize", "off").
+		OnChange(dom.Typed(func(v string) dom.Msg { return Choose{l.Res.String(), strings.TrimSpace(v)} }))
+	namespaces := dom.Each(l.Namespaces, func(i int) *dom.Node { return dom.Option().Value(l.Namespaces[i]).Text(l.Namespaces[i]) })
+	selector := dom.Input().Type("text").DataSet("act", "selector").Value(l.Link.Selector).Placeholder(l.t("live.selector.example")).
+		Attr("autocomplete", "off").Attr("autocapitalize", "off").Spellcheck(false).
+		OnChange(dom.Typed(func(v string) dom.Msg { return Select{v} }))
+	field := func(label string, control ...*dom.Node) *dom.Node {
+		return dom.Label().Body(dom.Span().Text(l.t(label))).Append(control...)
+	}
+	return dom.Div().Class("live-filters").Body(
+		field("live.resource", l.resourceMenu()),
+		field("live.namespace", namespace, dom.DataList().ID("namespaces").Body(namespaces...)),
+		field("live.selector", selector))
+}
+
+func (l *Live) resourceMenu() *dom.Node {
+	chosen := l.Res.String()
+	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return Choose{v, l.Res.Namespace} }))
+	if !slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.String() == chosen }) {
+		menu.Append(dom.Option().Value(chosen).Selected(true).Text(chosen))
+	}
+	for _, r := range l.Info.Resources {
+		option := dom.Option().Value(r.String()).Selected(r.String() == chosen).Text(r.String())
+		if why := l.barred(r); why != "" {
+			option.Class("barred").Text(l.t("join.of", "a", r.String(), "b", why))
+		}
+		menu.Append(option)
+	}
+	return menu
+}
+
+func (ToggleDetails) apply(l *Live) {
+	l.details = !l.DetailsOpen()
+	if !l.details {
+		l.Link.Token = ""
+	}
+}
+
+// DetailsOpen reports whether the side panel is shown. It holds the inspector, so a selected key opens it.
+func (l *Live) DetailsOpen() bool { return l.details || l.Link.Token != "" }
+
+// DetailsButton returns the button that opens the side panel.
+func (l *Live) DetailsButton() *dom.Node {
+	return button("details", l.t("live.details"), ToggleDetails{}).Aria("pressed", l.DetailsOpen())
+}
+
+// Insecure returns the warning of a server that does not verify the cluster, or nil.
+func (l *Live) Insecure() *dom.Node {
+	if !l.Info.Insecure {
+		return nil
+	}
+	return dom.P().Class("notice bad").Text(l.t("live.insecure"))
+}
+
+// Actions returns the buttons beside the headline: those of the demo cluster, or those of a paused view. If
+// hasList is false, the list of changes is out of sight, and a button follows the latest change instead.
+func (l *Live) Actions(hasList bool) *dom.Node {
+	box, buttons := dom.Div().Class("live-actions"), dom.Div().Class("tools")
+	if !hasList && !l.Following() {
+		buttons.Append(button("follow-latest", l.t("live.follow.latest"), Follow{}))
+	}
+	if l.Frozen() {
+		return box.Body(buttons.Append(l.saveMenu(), button("resume", l.t("page.live.follow"), Resume{}).Class("main")))
+	}
+	if len(l.scope.Actions) == 0 {
+		return box.Hidden(hasList).Body(buttons)
+	}
+	for _, name := range l.scope.Actions {
+		buttons.Append(button("demo-"+name, l.t("live.act."+name), Act{name}).Title(l.t("live.act")))
+	}
+	result := l.env.Teller().Tell(l.acted)
+	return box.Body(buttons, dom.Code().DataSet("role", "acted").Role("status").Title(result).Text(result))
+}
+
+// saveMenu returns the controls that save a replay.
+func (l *Live) saveMenu() *dom.Node {
+	if !l.Following() {
+		return dom.Span().Hidden(true)
+	}
+	s := &l.saving
+	anonymise := dom.Input().Type("checkbox").DataSet("act", "anonymise").Attr("checked", s.anonymise).OnChange(dom.Send(Anonymise{!s.anonymise}))
+	gif := button("save-gif", "GIF", SaveGIF{})
+	if s.job != 0 {
+		gif = button("save-stop", l.t("film.stop"), StopSaving{})
+	}
+	progress := dom.Elem("progress").Max(max(s.steps, 1)).Value(s.drawn).Aria("label", "GIF").Hidden(s.job == 0)
+	return dom.Details().Class("live-save").Body(
+		dom.Summary().DataSet("act", "save").Text(l.t("live.save")),
+		dom.Div().Body(
+			dom.Label().Body(anonymise, dom.Text(l.t("live.save.anonymise"))),
+			dom.Div().Class("tools").Body(button("save-html", l.t("live.save.html"), SaveHTML{}), gif, progress),
+			dom.P().DataSet("role", "saved").Role("status").Text(l.env.Teller().Tell(s.result))))
+}
+
+// The values that the settings of the simulated workers offer.
+var (
+	workerChoices   = []float64{1, 2, 3, 4, 5, 6, 8, 10}
+	durationChoices = []float64{0, 0.1, 0.5, 1, 2, 5, 10} // seconds
+	failureChoices  = []float64{0, 0.1, 0.25, 0.5, 1}
+)
+
+// SettingsID is the id of the element that Settings returns.
+const SettingsID = "live-settings"
+
+// Settings returns the settings of the simulated workers.
+func (l *Live) Settings() *dom.Node {
+	workers := func(v float64) string { return l.t("live.setting.workers", "n", strconv.Itoa(int(v))) }
+	duration := func(v float64) string { return l.t("live.setting.duration", "t", tell.Wait(time.Duration(v*1e9))) }
+	failure := func(v float64) string { return l.t("live.setting.failure", "percent", strconv.Itoa(int(v*100+0.5))) }
+	return dom.Div().ID(SettingsID).Role("group").Aria("label", l.t("live.settings")).Body(
+		dom.Span().Class("lab").Text(l.t("live.settings")),
+		button("skip", l.t("live.skip"), Skip{}).Title(l.t("live.skip.help")).Hidden(!l.CanSkip()),
+		l.setting("workers", float64(l.Workers), workerChoices, workers),
+		l.setting("duration", l.Seconds, durationChoices, duration),
+		l.setting("failure", l.Failing, failureChoices, failure))
+}
+
+func (l *Live) setting(name string, value float64, choices []float64, label func(float64) string) *dom.Node {
+	if at, offered := slices.BinarySearch(choices, value); !offered {
+		choices = slices.Insert(slices.Clone(choices), at, value)
+	}
+	options := dom.Each(choices, func(i int) *dom.Node {
+		return dom.Option().Value(choices[i]).Selected(choices[i] == value).Text(label(choices[i]))
+	})
+	return dom.Select().DataSet("act", name).Aria("label", l.t("live."+name)).Body(options...).OnChange(dom.Typed(func(typed string) dom.Msg {
+		v, err := strconv.ParseFloat(typed, 64)
+		return dom.When(err == nil, Knob{name, v})
+	}))
+}
