@@ -120,10 +120,15 @@ func TestLiveHoldsAFullStoreThroughASkipAndARelist(t *testing.T) {
 	s.wantRequests("sendInitialEvents", 0)
 	s.deliver(LiveSkip{})
 	s.elapse(4 * time.Second)
-	s.wantHeadline("All caught up")
+	if queued := len(s.Shown().Queue); queued > 0 {
+		t.Errorf("%d keys are still queued", queued)
+	}
 	s.event("MODIFIED", 31234)
 	s.elapse(tickMoving)
-	s.wantHeadline("reconciling `" + livePodName(31234)) // reconciles take time again
+	s.wantHeadline("`" + livePodName(31234) + "` changed")
+	if !s.Live.Moving() {
+		t.Error("a reconcile takes no time after the skip")
+	}
 	picture, _ := s.Picture()
 	if !strings.Contains(fmt.Sprint(picture.Shapes), "obj:store:team-34/"+livePodName(31234)) {
 		t.Error("the store does not show the object that just changed")
@@ -197,7 +202,7 @@ func TestLiveJudgesHealthByItsOwnResource(t *testing.T) {
 	s := (&liveSession{pods: 1}).connect(t, "#p=live")
 	for _, c := range [][2]string{
 		{`"stale","trouble":"UpstreamNotWatchable"`, "does not support watch"},
-		{`"current"`, "All caught up"},
+		{`"current"`, "waits for a change"},
 		{`"loading"`, "Showing stale data"},
 		{`"stale"`, "Showing stale data"},
 		{`"stale","trouble":"CredentialPluginPrompt"`, "credential plugin needs a prompt"},

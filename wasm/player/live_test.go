@@ -261,7 +261,7 @@ func TestAnotherResourceIsNotSearchedForTheOldName(t *testing.T) {
 // for what the reader set, what the server said of itself and what was said aloud.
 func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	const info = `{"resources":[{"version":"v1","resource":"pods","namespaced":true},{"group":"apps","version":"v1","resource":"deployments","namespaced":true}]}`
-	kept := []string{"env", "effects", "quiet", "Link", "world", "line", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
+	kept := []string{"log", "env", "effects", "quiet", "Link", "world", "line", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
 		"passed", "chunked", "listing"} // how watches get through here
 	begun := func(link string, then ...Msg) *Live {
 		p, now := newPlayer(), start

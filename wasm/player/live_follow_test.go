@@ -1,0 +1,59 @@
+package player
+
+import (
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/live/activity"
+	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/wasm/feed"
+)
+
+func TestThePlayerShowsAReplay(t *testing.T) {
+	s := (&liveSession{pods: 3}).connect(t, "#p=live&view=store")
+	s.deliver(Started{})
+	s.elapse(5 * time.Second)
+	s.event("MODIFIED", 1)
+	s.elapse(time.Second)
+	s.deliver(Forward{live.Follow{}})
+	if first, _, at := s.Span(); at != first || s.Hash.View != "" {
+		t.Errorf("the replay opens at step %d with the view %q", at, s.Hash.View)
+	}
+	wantEffect(t, s.Update(s.at, Next{}), "move step")
+	s.deliver(Arrived{})
+	s.wantHeadline("FIFO")
+
+	shoot := s.Update(s.at, Forward{live.SaveGIF{}})[0].(Shoot)
+	if svg, _, _, ok := shoot.Next(); !ok || svg == "" {
+		t.Error("the GIF has no frame")
+	}
+	wantEffect(t, s.Update(s.at, Escape{}), "end shoot")
+	s.deliver(FilmMade{N: shoot.N})
+	if s.Live.Frozen() || s.Share.Said != nil {
+		t.Errorf("after Escape, paused is %t and Share says %q", s.Live.Frozen(), s.Tell(s.Share.Said))
+	}
+}
+
+// Released programs use these members. The API check does not look inside an alias.
+func TestLiveKeepsItsReleasedMembers(t *testing.T) {
+	l := &Live{Info: Info{Feeds: []Feed{{}}, Resources: []Resource{{}}}, Res: feed.Resource{}, Ready: true, Workers: 1, Seconds: 1, Failing: 0, Find: "", TooMany: 0, Namespaces: nil}
+	var released interface {
+		AtFirst() bool
+		Busiest() ([]activity.Object, time.Duration)
+		CanSkip() bool
+		ClusterWide(feed.Resource) bool
+		Filter(*state.State, []trace.ID) []trace.ID
+		Fresh() (time.Duration, time.Duration, string)
+		Frozen() bool
+		Object() (string, string)
+		Spoke() (time.Time, time.Duration, bool)
+		Trouble(feed.Resource) string
+		Warnings() int
+		Where() string
+	} = l
+	if !released.AtFirst() || released.CanSkip() {
+		t.Error("a view without an informer has steps or a backlog")
+	}
+}
