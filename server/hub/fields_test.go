@@ -30,7 +30,8 @@ func TestSummariesCarryEachClientsOwnFields(t *testing.T) {
 			item := `{"metadata":{"namespace":"e","name":"c","uid":"u","resourceVersion":"104"}` + c.want + `}`
 			list := pods + withFields(c.paths)
 			watch := list + "&watch=1&timeoutSeconds=1"
-			s.wantBody(watch+"&resourceVersion=103", `{"type":"MODIFIED","object":`+item+`,"changed":["spec.containers[].image"]}`)
+			s.wantBody(watch+"&resourceVersion=103", `{"type":"MODIFIED","object":`+item+`,"changed":["spec.containers[].image"],`+
+				`"values":{"spec.containers[].image":"web:2"}}`)
 			s.wantBody(watch, `{"type":"ADDED","object":`+item+`}`)
 			s.wantBody(list, `{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"104"},"items":[`+item+`]}`)
 		}
@@ -76,7 +77,7 @@ func TestAListSendsEqualFieldsOnce(t *testing.T) {
 		}
 		_, body := s.get("/api/v1/namespaces/e/pods?" + withFields(".status.phase"))
 		answer, err := feed.ListedSummaries(1, []byte(body))
-		if err != nil || len(answer.List) != len(phases) || strings.Count(body, "phase") != 2 {
+		if err != nil || len(answer.List) != len(phases) || strings.Count(body, `"status"`) != 2 {
 			t.Fatalf("got %s, %v", body, err)
 		}
 		for i, o := range answer.List {

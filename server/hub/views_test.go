@@ -36,21 +36,22 @@ func TestSummaryAndCountViews(t *testing.T) {
 			s.write(object{resource: "pods", namespace: "e", name: "c", uid: "u", more: `,"labels":{"app":"` + app + `"}`,
 				body: `,"spec":{"nodeName":"n1"},"status":{"phase":"` + phase + `"}`})
 		}
-		item := func(rv string) string {
-			return `{"metadata":{"namespace":"e","name":"c","uid":"u","resourceVersion":"` + rv + `"},"spec":{"nodeName":"n1"}}`
+		item := func(rv, phase string) string {
+			return `{"metadata":{"namespace":"e","name":"c","uid":"u","resourceVersion":"` + rv + `"},"spec":{"nodeName":"n1"},"phase":"` + phase + `"}`
 		}
 		const web, watch = "/api/v1/pods?labelSelector=app%3Dweb", "&watch=1&timeoutSeconds=1"
 		write("web", "Pending")
 		s.wantBody("/api/v1/pods?view=count", `{"count":3,"namespaces":{"d":2,"e":1},"resourceVersion":"103"}`)
 		s.wantBody("/api/v1/namespaces/d/pods?view=count", `{"count":2,"namespaces":{"d":2},"resourceVersion":"103"}`)
 		s.wantBody(web+"&view=count", `{"count":1,"namespaces":{"e":1},"resourceVersion":"103"}`)
-		s.wantBody(web+"&view=summary", `{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"103"},"items":[`+item("103")+`]}`)
-		s.wantBody(web+watch+"&view=summary", `{"type":"ADDED","object":`+item("103")+`}`)
+		s.wantBody(web+"&view=summary", `{"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"103"},"items":[`+item("103", "Pending")+`]}`)
+		s.wantBody(web+watch+"&view=summary", `{"type":"ADDED","object":`+item("103", "Pending")+`}`)
 		write("web", "Running")
 		write("other", "Running")
 		s.wantBody(web+watch+"&view=summary&resourceVersion=103",
-			`{"type":"MODIFIED","object":`+item("104")+`,"changed":["status.phase"]}`+"\n"+`{"type":"DELETED","object":`+item("105")+`}`)
-		if _, full := s.get(web + watch + "&resourceVersion=103"); strings.Count(full, "Running") != 2 {
+			`{"type":"MODIFIED","object":`+item("104", "Running")+`,"changed":["status.phase"],"values":{"status.phase":"Running"}}`+"\n"+
+				`{"type":"DELETED","object":`+item("105", "Running")+`}`)
+		if _, full := s.get(web + watch + "&resourceVersion=103"); strings.Count(full, `"status":{"phase":"Running"}`) != 2 {
 			t.Errorf("a full watch of the same events got %s", full)
 		}
 		s.refused(web+watch+"&view=count", gate.ErrParameter)

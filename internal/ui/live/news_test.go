@@ -62,6 +62,12 @@ func TestTheHeadlineSaysWhatChanged(t *testing.T) {
 			s.event("MODIFIED", web, "metadata.deletionGracePeriodSeconds=30", "metadata.deletionTimestamp=")
 		},
 			"Pod web is being deleted. The event at 12:00:07 needed 1 simulated reconcile.", "Pod web 正在删除"},
+		"Pods that are shutting down": {Link{}, func(s *session) {
+			s.event("ADDED", replicas("web-new", 1)[0])
+			for _, pod := range replicas("web-old", 3) {
+				s.event("MODIFIED", pod, "metadata.deletionTimestamp=")
+			}
+		}, "2 more Pods are being deleted.", "另有 2 个 Pod 正在删除"},
 		"markup in a name": {Link{}, func(s *session) { s.event("ADDED", object{name: "**a`b"}) }, "Pod ∗∗a'b was added.", "∗∗a'b"},
 		"a pause between bursts": {Link{}, func(s *session) {
 			s.rollout()

@@ -210,7 +210,7 @@ func (l *Live) Scrubber(width, h float64) []draw.Shape {
 	if l.frozen >= 0 {
 		ago = float64(l.clock()-l.Moment()) / 1e9
 	}
-	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.t("live.queueLength"), Ago: ago, Text: l.t})
+	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.t("live.backlog"), Ago: ago, Text: l.t})
 }
 
 // ScrubKey changes whenever the result of [Live.Scrubber] does.

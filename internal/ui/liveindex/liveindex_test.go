@@ -27,6 +27,8 @@ func track(t *testing.T, link string) *Tracker {
 	return &Tracker{List: list}
 }
 
+var pods = feed.Resource{Name: "pods"}
+
 func TestLinksAreCanonicalAndTheInformerTakesThem(t *testing.T) {
 	for link, want := range map[string]string{
 		`{.a.image},b.image,.*`:                     `byImage=.a.image,byImage2=.b.image,byField=.*`,
@@ -38,7 +40,7 @@ func TestLinksAreCanonicalAndTheInformerTakesThem(t *testing.T) {
 		if list.String() != want || track(t, want).String() != want {
 			t.Errorf("%s is read as %s, want %s", link, list, want)
 		}
-		if _, err := sim.New(sim.Config{Engine: sim.Newest(), Indexes: list.Specs()}); err != nil {
+		if _, err := sim.New(sim.Config{Engine: sim.Newest(), Indexes: list.Specs(pods, true, false)}); err != nil {
 			t.Errorf("%s: %v", link, err)
 		}
 	}
@@ -46,11 +48,28 @@ func TestLinksAreCanonicalAndTheInformerTakesThem(t *testing.T) {
 
 func TestOwnIndexesReplaceTheDefaults(t *testing.T) {
 	list := track(t, "a=.b,byNode=.spec.nodeName").List
-	if got := fmt.Sprint(List{}.Specs(), list.Specs()); got != "[byNode=.spec.nodeName byNamespace=.metadata.namespace] [a=.b byNode=.spec.nodeName]" {
+	if got := fmt.Sprint(List{}.Specs(pods, true, false), list.Specs(pods, true, false)); got != "[byNode=.spec.nodeName byNamespace=.metadata.namespace] [a=.b byNode=.spec.nodeName]" {
 		t.Errorf("the informers get %s", got)
 	}
 	if got := list.Fields(); got != ".b" {
 		t.Errorf("the server is asked for %s, want .b", got)
+	}
+}
+
+func TestTheDefaultIndexesSuitTheResource(t *testing.T) {
+	for _, c := range []struct {
+		resource                 feed.Resource
+		namespaced, metadataOnly bool
+		want                     string
+	}{
+		{feed.Resource{Name: "pods", Namespace: "shop"}, true, false, "[byNode=.spec.nodeName]"},
+		{pods, true, true, "[byNamespace=.metadata.namespace]"},
+		{feed.Resource{Group: "metrics.k8s.io", Name: "pods"}, true, false, "[byNamespace=.metadata.namespace]"},
+		{feed.Resource{Name: "nodes"}, false, false, "[]"},
+	} {
+		if got := fmt.Sprint(List{}.Specs(c.resource, c.namespaced, c.metadataOnly)); got != c.want {
+			t.Errorf("%+v: got %s", c, got)
+		}
 	}
 }
 

@@ -90,7 +90,7 @@ func (a *arranger) part(name string) *layout.Node {
 		n.Pad = layout.Even(4, 0)
 		n.Short = true
 	case FIFOPart:
-		if !slices.ContainsFunc(a.steps, (*description).usesFIFO) {
+		if !a.usesFIFO() {
 			n.Narrow = true
 			content.widths.Want = content.widths.Whole
 		}
@@ -102,7 +102,7 @@ func (a *arranger) part(name string) *layout.Node {
 	case WorkersPart, ChannelPart, LoopPart, factoryPart:
 		n.Short = true
 	case ReflectorPart:
-		n.Narrow = slices.ContainsFunc(a.steps, (*description).usesFIFO)
+		n.Narrow = a.usesFIFO()
 	case ServerPart, closedInformer, closedQueue:
 		n.Narrow = true
 		n.Short = a.v.narrow()
@@ -113,6 +113,11 @@ func (a *arranger) part(name string) *layout.Node {
 		}
 	}
 	return n
+}
+
+// usesFIFO reports whether the FIFO needs room for deltas. In the Live view, one can arrive at any time.
+func (a *arranger) usesFIFO() bool {
+	return a.v.Live != nil || slices.ContainsFunc(a.steps, (*description).usesFIFO)
 }
 
 func (a *arranger) only(name string, cost float64) []option {

@@ -54,7 +54,8 @@ const (
 func liveWording(say func(key string, args ...string) string) func(key string, args ...string) string {
 	return func(key string, args ...string) string {
 		switch key {
-		case "diagram.read", "diagram.read.none", "stage.refl.last", "stage.both.owed", "diagram.handler":
+		case "diagram.read", "diagram.read.none", "stage.refl.last", "stage.both.owed", "stage.worker.blocked",
+			"diagram.handler", "diagram.indexer.recent":
 			key = "live." + key
 		}
 		return say(key, args...)

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -137,7 +138,7 @@ func (d *description) notifications(l *state.Listener, finished int) *flow.List 
 	if l.Busy {
 		list.Total++
 		running := add(l.Hand, d.say("stage.note.running"))
-		running.Fill = draw.Body
+		running.Fill = cmp.Or(running.Fill, draw.Body)
 		running.Pinned = true
 	}
 	find := func(key trace.ID) int {

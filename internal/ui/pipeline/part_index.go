@@ -97,7 +97,8 @@ func (d *description) indexValues(in indexview.Index) flow.Block {
 	}
 	group := &flow.Group{Total: in.Total, Unit: "diagram.values", OneOfMany: true}
 	perValue := MaxNamed
-	if len(d.s.Store.Items) > MaxNamed {
+	isLiveOverview := d.v.Live != nil && d.v.Plan != Store
+	if len(d.s.Store.Items) > MaxNamed || isLiveOverview {
 		perValue = 0 // a count says more than two of many names
 	}
 	isAboutOneObject := d.subjects[StorePart] && !d.names(StorePart) && !d.lookup.Called

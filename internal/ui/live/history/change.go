@@ -112,7 +112,8 @@ func (c *Change) Fields() (fields []Field) {
 		fields = append(fields, Field{string(m.Name()), string(rawjson.Unquote(m.Value))})
 	}
 	for _, path := range c.paths {
-		if !slices.ContainsFunc(fields, func(f Field) bool { return f.Path == path }) {
+		covers := func(f Field) bool { return f.Path == path || strings.HasPrefix(f.Path, path+"[") }
+		if !slices.ContainsFunc(fields, covers) {
 			fields = append(fields, Field{Path: path})
 		}
 	}

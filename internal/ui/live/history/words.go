@@ -109,18 +109,32 @@ func (w Words) News(b Burst) string {
 			clauses = append(clauses, w.Say(unowned.key, "n", strconv.Itoa(unowned.n), "what", w.objects(unowned.n, unowned.name)))
 		}
 	}
+	unmentioned := b.Modified
 	if len(clauses) < mostClauses && len(b.Modified) > 0 {
 		clauses = append(clauses, w.modified(b.Modified[0]))
+		unmentioned = b.Modified[1:]
 		others--
 	}
 	sentence := clauses[0]
 	if len(clauses) > 1 {
 		sentence = w.Say("live.news.and", "a", clauses[0], "b", clauses[1])
 	}
+	if others > 0 && others == countDeleting(unmentioned) {
+		return w.Say("live.news.sentence.deleting", "news", sentence, "n", draw.Number(others), "kind", w.Singular(), "kinds", w.Plural())
+	}
 	if others > 0 {
 		return w.Say("live.news.sentence.more", "news", sentence, "n", draw.Number(others))
 	}
 	return w.Say("live.news.sentence", "news", sentence)
+}
+
+func countDeleting(changes []*Change) (n int) {
+	for _, c := range changes {
+		if fields := c.Fields(); len(fields) > 0 && fields[0].Path == DeletingPath {
+			n++
+		}
+	}
+	return n
 }
 
 func (w Words) deletedKey() string {
