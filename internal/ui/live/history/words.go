@@ -119,6 +119,9 @@ func (w Words) News(b Burst) string {
 	if len(clauses) > 1 {
 		sentence = w.Say("live.news.and", "a", clauses[0], "b", clauses[1])
 	}
+	if rest, found := strings.CutPrefix(sentence, "object "); found { // the kind is not known
+		sentence = "Object " + rest
+	}
 	if others > 0 && others == countDeleting(unmentioned) {
 		return w.Say("live.news.sentence.deleting", "news", sentence, "n", draw.Number(others), "kind", w.Singular(), "kinds", w.Plural())
 	}
