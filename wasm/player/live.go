@@ -56,7 +56,7 @@ func (m liveMode) plan() string {
 	case m.Hash.Index != "":
 		return scene.Store
 	}
-	return scene.Workqueue
+	return scene.FIFO // the part that is real
 }
 
 // toLive gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.

@@ -99,6 +99,9 @@ func (a *arranger) part(name string) *layout.Node {
 		}
 	case StorePart, IndexPart:
 		content.widths.Want = max(content.widths.Want, 150)
+		if a.v.Live != nil && a.v.roomy() && name == IndexPart {
+			content.widths.Want = max(content.widths.Want, 330) // a long value, its count and its squares
+		}
 	case WorkersPart, ChannelPart, LoopPart, factoryPart:
 		n.Short = true
 	case ReflectorPart:

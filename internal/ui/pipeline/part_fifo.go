@@ -54,12 +54,13 @@ func (d *description) fifo() {
 	}
 	if engine.Trays && d.names("synced") {
 		p.Add(d.syncFields()...)
-	} else if engine.Name != "" && d.v.Plan != All {
+	} else if engine.Name != "" && d.v.Plan != All && d.v.Live == nil {
 		p.Add(flow.From(layout.Plain, d.population()))
 	}
-	if fifo.Busy && engine.Unlock && !fifo.Held {
+	showsLock := fifo.Busy && d.v.Live == nil
+	if showsLock && engine.Unlock && !fifo.Held {
 		p.Add(d.fact("stage.fifo.unlocked"))
-	} else if fifo.Busy {
+	} else if showsLock {
 		p.Add(d.fact("stage.fifo.locked"))
 	}
 }

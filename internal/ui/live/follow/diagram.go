@@ -49,8 +49,10 @@ func (k Look) status(s history.Status) (string, draw.Ink) {
 // Plan returns the plan that shows a step in a small diagram.
 func (r *Replay) Plan(n int) string {
 	switch r.Steps[n].Stage {
-	case Watch, FIFO, Store, Index, Handler:
+	case Watch, FIFO, Store, Handler:
 		return scene.FIFO
+	case Index:
+		return scene.Store
 	}
 	return scene.Workqueue
 }
