@@ -50,6 +50,9 @@ const (
 	settingsW, settingsH = 470, 28
 )
 
+// cardPadding is the width of a card without its text, px.
+const cardPadding = 20
+
 // liveWording returns say with the Live view's own messages, which start with "live.".
 func liveWording(say func(key string, args ...string) string) func(key string, args ...string) string {
 	return func(key string, args ...string) string {
@@ -125,6 +128,8 @@ func (d *description) liveServer(p *flow.Part) {
 	if live.Followed != 0 {
 		c.Fill = draw.Lit
 		p.Subject = true
+		w := min(changesW, draw.TextWidth(c.Note, d.style.Size, false, false)+cardPadding)
+		p.Add(flow.Func(func(f *flow.Flow) { f.Ask(0, w, w) }))
 	}
 	if e.Type == trace.WatchDeleted {
 		c.Edge = draw.Err

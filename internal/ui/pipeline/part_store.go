@@ -34,7 +34,8 @@ func (d *description) store() {
 			c.Status = d.say("diagram.mutated")
 		}
 		d.markLookup(c, item)
-		if d.v.Live != nil && d.v.Plan != Store {
+		showsFields := d.v.Plan == Store && d.renamer() == nil // their values can be names
+		if d.v.Live != nil && !showsFields {
 			d.markLiveObject(c, item)
 		}
 	})
