@@ -18,7 +18,7 @@ func (p *Page) isLive() bool { return p.Hash.Page == "live" && p.Live != nil }
 
 // liveClass says whether the side column is shown.
 func (p *Page) liveClass() string {
-	if p.isLive() && !p.Live.DetailsOpen() {
+	if p.isLive() && !p.LiveScreen().DetailsOpen() {
 		return " no-details"
 	}
 	return ""
@@ -36,9 +36,9 @@ func (p *Page) liveHead() *dom.Node {
 	})
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
 	if p.Layout() == "wide" {
-		bar.Body(p.Live.Filters(), scope, p.Live.DetailsButton(), p.changesTab())
+		bar.Body(p.LiveScreen().Filters(), scope, p.LiveScreen().DetailsButton(), p.changesTab())
 	}
-	return dom.Div().Class("head live-head").Body(p.Live.Insecure(), bar, headline, p.Live.Actions(p.Layout() == "wide"))
+	return dom.Div().Class("head live-head").Body(p.LiveScreen().Insecure(), bar, headline, p.LiveScreen().Actions(p.Layout() == "wide"))
 }
 
 // liveOverlay returns the controls that stand in the boxes of a wide diagram.
@@ -48,16 +48,16 @@ func (p *Page) liveOverlay() *dom.Node {
 	}
 	p.live.placed = [2]string{}
 	p.later(p.placeLiveOverlay)
-	return dom.Div().Class("live-over").Body(p.Live.Changes(p.livePart), p.Live.Settings())
+	return dom.Div().Class("live-over").Body(p.LiveScreen().Changes(p.livePart), p.LiveScreen().Settings())
 }
 
 // liveSide returns the side column.
 func (p *Page) liveSide() []*dom.Node {
-	l, rest := p.Live, dom.Div().Class("rest")
+	l, rest := p.LiveScreen(), dom.Div().Class("rest")
 	if p.Layout() == "phone" {
 		rest.Append(dom.Div().Class("live-below").Body(l.Changes(p.livePart), l.Settings(), l.Filters(), dom.Div().Class("tools").Body(l.DetailsButton())))
 	}
-	if p.Live.DetailsOpen() {
+	if p.LiveScreen().DetailsOpen() {
 		rest.Append(p.details()...)
 	}
 	return []*dom.Node{rest}
@@ -69,7 +69,7 @@ func (p *Page) liveSections() []*dom.Node {
 		return nil
 	}
 	views := dom.Section().Body(dom.Div().Class("tools").Role("group").Aria("label", p.T("play.view")).Body(p.viewButtons(scene.All, scene.Workqueue, scene.Store)...))
-	return append([]*dom.Node{views}, p.Live.Details(p.livePart)...)
+	return append([]*dom.Node{views}, p.LiveScreen().Details(p.livePart)...)
 }
 
 // liveObject is the part of the inspector that shows the object from the server.
@@ -77,7 +77,7 @@ func (p *Page) liveObject() *dom.Node {
 	if p.Live == nil {
 		return nil
 	}
-	return p.Live.Inspected()
+	return p.LiveScreen().Inspected()
 }
 
 // placeLiveOverlay moves the overlay's controls to their slots in the diagram, and hides those that have none.

@@ -24,7 +24,7 @@ func (p *Player) Controls() (c Controls, ok bool) {
 		return c, false
 	}
 	if p.Hash.Page == "live" {
-		l := p.Live
+		l := p.LiveScreen()
 		if l == nil {
 			return c, false
 		}

@@ -17,7 +17,7 @@ const minRoomW, minRoomH = 340, 230
 func (p *Player) diagramOptions(v scene.View) (o pipeline.Options) {
 	o.W, o.H = v.Size()
 	if p.Hash.Page == "live" && p.Live != nil {
-		o.Sizer, o.Live = p.Live.Sizer(), v.Options.Live
+		o.Sizer, o.Live = p.LiveScreen().Sizer(), v.Options.Live
 	} else if p.Head != nil {
 		o.Sizer = p.Head.Line.Sizer(p.Head.Step)
 	}

@@ -201,7 +201,7 @@ func (Escape) do(p *Player) {
 		p.loop.whyOpen = false
 	case p.hasLoop() && !p.showsLoop():
 		LoopAction{Action: loopplay.Close}.do(p)
-	case p.Live != nil && p.Live.Following():
+	case p.Live != nil && p.LiveScreen().Following():
 		p.toLive(live.Resume{})
 	case p.Hash.Present:
 		TogglePresent{}.do(p)

@@ -26,7 +26,8 @@ func (m liveMode) open() {
 		Still:   p.still,
 		NextRun: func() int { p.runs++; return p.runs },
 	}
-	p.Live, p.Head = live.New(env, live.Link{}), nil
+	p.Live, p.Head = &Live{model: *live.New(env, live.Link{})}, nil
+	p.Live.publish()
 	p.toLive(live.Open{Details: p.MetricsOpen()})
 }
 
@@ -40,19 +41,19 @@ func (m liveMode) next()                               { m.toLive(live.Next{}) }
 func (m liveMode) back()                               { m.toLive(live.Back{}) }
 func (m liveMode) toggle()                             { m.toLive(live.Toggle{}) }
 func (m liveMode) seek(n int)                          { m.toLive(live.Seek{Step: n}) }
-func (m liveMode) state() *state.State                 { return m.Live.State() }
-func (m liveMode) moment() int64                       { return m.Live.Moment() }
-func (m liveMode) span() (first, last, at int)         { return m.Live.Span() }
-func (m liveMode) detail(v *scene.View)                { m.Live.Detail(v) }
-func (m liveMode) headline() (kick, rest, line string) { return m.Live.Headline() }
-func (m liveMode) heard() string                       { return m.Live.Heard() }
+func (m liveMode) state() *state.State                 { return m.LiveScreen().State() }
+func (m liveMode) moment() int64                       { return m.LiveScreen().Moment() }
+func (m liveMode) span() (first, last, at int)         { return m.LiveScreen().Span() }
+func (m liveMode) detail(v *scene.View)                { m.LiveScreen().Detail(v) }
+func (m liveMode) headline() (kick, rest, line string) { return m.LiveScreen().Headline() }
+func (m liveMode) heard() string                       { return m.LiveScreen().Heard() }
 
 func (m liveMode) plan() string {
 	switch {
 	case m.Layout() == "wide":
 		return scene.All
-	case m.Live.Following():
-		return m.Live.FollowedStep().Plan
+	case m.LiveScreen().Following():
+		return m.LiveScreen().FollowedStep().Plan
 	case m.Hash.Index != "":
 		return scene.Store
 	}
@@ -61,13 +62,17 @@ func (m liveMode) plan() string {
 
 // toLive gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
 func (p *Player) toLive(m live.Msg) (quiet bool) {
-	l, h := p.Live, &p.Hash
+	l, h := p.LiveScreen(), &p.Hash
 	if l == nil {
 		return true
 	}
 	l.Link = live.Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
 	before := l.FollowedStep()
 	effects, quiet := l.Update(m)
+	p.Live.publish()
+	if _, isResponse := m.(live.Got); isResponse {
+		p.Live.publishInfo()
+	}
 	h.Resource, h.Namespace, h.Selector = l.Link.Resource, l.Link.Namespace, l.Link.Selector
 	h.Index, h.Token = l.Link.Index, l.Link.Token
 	for _, e := range effects {
@@ -80,7 +85,7 @@ func (p *Player) toLive(m live.Msg) (quiet bool) {
 
 // moveToLiveStep shows the way from one step of a replay to the next.
 func (p *Player) moveToLiveStep(before live.FollowedStep) {
-	step := p.Live.FollowedStep()
+	step := p.LiveScreen().FollowedStep()
 	if step.Change == before.Change && step.Number == before.Number {
 		return
 	}
@@ -90,19 +95,19 @@ func (p *Player) moveToLiveStep(before live.FollowedStep) {
 	}
 	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
 	if step.Change == before.Change && step.Number == before.Number+1 && keepsPlan {
-		p.walked = walk{what: "step", from: p.Live.Before(), events: step.Events}
+		p.walked = walk{what: "step", from: p.LiveScreen().Before(), events: step.Events}
 	}
 }
 
 // liveSubject returns the subject of a replay's step, or none.
 func (p *Player) liveSubject() subject {
-	step := p.Live.FollowedStep()
+	step := p.LiveScreen().FollowedStep()
 	return subject{step: step.Number, named: step.Subject}
 }
 
 // placeLiveHead puts the playhead, which the panels read, at the step that the Live view shows.
 func (p *Player) placeLiveHead() {
-	l := p.Live
+	l := p.LiveScreen()
 	if l.World() == nil {
 		return
 	}

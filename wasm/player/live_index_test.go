@@ -66,7 +66,7 @@ func TestLiveFetchesSamplesOnceForAnEmptyIndex(t *testing.T) {
 	s.deliver(LiveIndex{".status.phaze"})
 	s.elapse(5 * time.Second)
 	s.wantRequests("/pods/", 8)
-	if key := s.Live.IndexPanel().ResultsKey(); !strings.Contains(key, ".status.phase") {
+	if key := s.LiveScreen().IndexPanel().ResultsKey(); !strings.Contains(key, ".status.phase") {
 		t.Errorf("no correction in %s", key)
 	}
 }

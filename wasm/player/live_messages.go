@@ -6,17 +6,6 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/live"
 )
 
-type (
-	// Live is the model of the Live view. The methods that the release documents stay; the others can change.
-	Live = live.Live
-	// Info is what the server says of itself.
-	Info = live.Info
-	// Feed is how the server follows a resource in the cluster.
-	Feed = live.Feed
-	// Resource is one that the server serves.
-	Resource = live.Resource
-)
-
 // LiveTick is the name of the timer that shows what has happened in the Live view.
 const LiveTick = live.TickTimer
 

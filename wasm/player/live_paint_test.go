@@ -20,8 +20,8 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 		s.elapse(time.Second)
 		s.event("MODIFIED", 1)
 		s.elapse(4 * time.Second)
-		if s.Plan() != plan || s.Live.Moving() {
-			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.Live.Moving())
+		if s.Plan() != plan || s.LiveScreen().Moving() {
+			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.LiveScreen().Moving())
 		}
 		for range 10 {
 			key, before := s.painted, scene.Build(s.Shown(), s.view(s.Shown()))

@@ -126,7 +126,7 @@ func TestLiveHoldsAFullStoreThroughASkipAndARelist(t *testing.T) {
 	s.event("MODIFIED", 31234)
 	s.elapse(tickMoving)
 	s.wantHeadline("`" + livePodName(31234) + "` changed")
-	if !s.Live.Moving() {
+	if !s.LiveScreen().Moving() {
 		t.Error("a reconcile takes no time after the skip")
 	}
 	picture, _ := s.Picture()

@@ -11,7 +11,7 @@ import (
 // them; span is how many places the curve has room for.
 func (p *Player) Readings() (all []state.Metrics, at, span int) {
 	if p.Hash.Page == "live" {
-		return p.Live.Readings()
+		return p.LiveScreen().Readings()
 	}
 	if p.meter == nil {
 		p.meter = &model.Meter{}

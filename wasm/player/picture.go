@@ -69,7 +69,7 @@ func (p *Player) pictureKey() pictureKey {
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
 	}
-	if p.Hash.Page == "live" && !p.Live.Moving() {
+	if p.Hash.Page == "live" && !p.LiveScreen().Moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
 	k.other, k.otherAt, _ = p.other()

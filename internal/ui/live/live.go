@@ -49,8 +49,7 @@ type Link struct {
 	Token                                string // the key in the inspector
 }
 
-// Live is the model. It drives a simulation's reflector with real LIST and WATCH requests. It has the name of the
-// released type player.Live, which is an alias for it.
+// Live is the model. It drives a simulation's reflector with real LIST and WATCH requests.
 type Live struct {
 	Link Link
 
