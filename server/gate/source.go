@@ -107,8 +107,9 @@ type Query struct {
 
 // Alternative representations of a response. They are extensions to the Kubernetes API.
 const (
-	// ViewSummary reduces each object of a list or watch to its namespace, name, uid, resourceVersion
-	// and spec.nodeName. A MODIFIED event also lists the changed field paths in "changed".
+	// ViewSummary reduces each object of a list or watch to its namespace, name, uid, resourceVersion,
+	// spec.nodeName, first owner and phase, and whether it is being deleted. A MODIFIED event also lists
+	// the changed field paths in "changed", and some of their values in "values".
 	ViewSummary = "summary"
 	// ViewCount replaces a list with its number of objects, in total and per namespace.
 	ViewCount = "count"

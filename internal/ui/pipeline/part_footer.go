@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/invariants"
 	"github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/ui/pipeline/calls"
 	"github.com/informerscope/informerscope/internal/ui/pipeline/optional"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -25,13 +26,12 @@ func (d *description) footer() {
 	if d.v.Live != nil {
 		return
 	}
-	callers := *d
+	step := calls.Step{State: d.s, Prev: d.Prev, Events: d.events, Began: d.began(), Say: d.say, Name: d.name}
 	if d.s.Channels.On {
-		callers.events = optional.Calls(d.events)
+		step.Events = optional.Calls(d.events)
 	}
-	calls, idle := callers.calls()
-	if len(calls) > 0 {
-		p.Add(d.callLine(d.summarise(calls)))
+	if texts, idle := step.Texts(); len(texts) > 0 {
+		p.Add(d.callLine(texts))
 	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
 		p.Add(d.text("stage.told.nothing", "t", draw.Exact(passed)))
 	}
@@ -63,32 +63,6 @@ func (d *description) alarm() *flow.Text {
 		return &flow.Text{Runs: []draw.Run{draw.Inked(d.say("broken.before")+"  "+sentence, draw.Text2)}}
 	}
 	return fault(draw.Bold(d.say("broken.title")), draw.Inked("  "+sentence, draw.Text2))
-}
-
-// summarise returns the texts of the calls. A run of the same call with different keys becomes a range.
-func (d *description) summarise(calls []call) (texts []string) {
-	who := ""
-	for i := 0; i < len(calls); i++ {
-		first := calls[i]
-		continues := func(c call) bool { return c.op == first.op && c.who == first.who && c.op != trace.None }
-		last := i
-		for last+1 < len(calls) && continues(calls[last+1]) {
-			last++
-		}
-		text := first.text
-		if first.who != who && first.op != trace.None {
-			who = first.who
-			text = strings.TrimSpace(who + " " + text)
-		}
-		if last-i > 2 {
-			text += " – " + calls[last].text[shared(first.text, calls[last].text):]
-			i = last
-		} else if first.n > 1 {
-			text += d.say("stage.times", "n", draw.Number(first.n))
-		}
-		texts = append(texts, text)
-	}
-	return texts
 }
 
 // callLine sets the calls in one line, or in two if the diagram has room. It counts those in the middle if

@@ -1,4 +1,4 @@
-package pipeline
+package calls
 
 import (
 	"strings"
@@ -16,7 +16,7 @@ type entryCall struct {
 }
 
 // heard takes such an event; false is any other.
-func (o *entryCall) heard(d *description, e trace.Event) bool {
+func (o *entryCall) heard(d *Step, e trace.Event) bool {
 	switch e.Op {
 	case trace.QueuePriority, trace.QueueRaise:
 		o.key, o.priority, o.raised = e.Key, e.Priority(), e.Op == trace.QueueRaise
@@ -29,31 +29,31 @@ func (o *entryCall) heard(d *description, e trace.Event) bool {
 }
 
 // ignored names a wait that changes nothing: the key is ready, or will be sooner; else its priority has risen.
-func (o *entryCall) ignored(d *description, e trace.Event, name string) string {
+func (o *entryCall) ignored(d *Step, e trace.Event, name string) string {
 	limited := strings.TrimPrefix(name, "ignored")
-	_, waits := d.s.Waiting(e.Key)
+	_, waits := d.State.Waiting(e.Key)
 	switch {
 	case o.raised && o.key == e.Key:
 		return "after" + limited
-	case d.s.Priorities() && !waits:
+	case d.State.Priorities() && !waits:
 		return "ignored.ready" + limited
 	}
 	return name
 }
 
 // told adds what was heard to the text of the call.
-func (o *entryCall) told(d *description, e trace.Event, text string) string {
+func (o *entryCall) told(d *Step, e trace.Event, text string) string {
 	if i := strings.IndexByte(text, ')'); o.key == e.Key && e.Key != 0 && i > 0 {
-		text = text[:i] + ", " + d.say("form.priority") + " " + draw.Int(o.priority) + text[i:]
+		text = text[:i] + ", " + d.Say("form.priority") + " " + draw.Int(o.priority) + text[i:]
 	}
 	for i, id := range o.over {
 		if i == 2 { // of a few keys the names, of more their number
 			text += " +" + draw.Number(len(o.over)-i)
 			break
 		}
-		name := d.name(id)
+		name := d.Name(id)
 		if i == 0 {
-			name = d.say("stage.told.skip", "key", name)
+			name = d.Say("stage.told.skip", "key", name)
 		}
 		text += ", " + name
 	}

@@ -1,4 +1,5 @@
-package pipeline
+// Package calls lists the calls that a step made, for the line below a diagram.
+package calls
 
 import (
 	"slices"
@@ -10,6 +11,21 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
+// Step is a step of a diagram.
+type Step struct {
+	State, Prev *state.State
+	Events      []trace.Event
+	Began       int64 // when the previous step ended, ns
+	Say         func(key string, args ...string) string
+	Name        func(key trace.ID) string // as the diagram shows it
+}
+
+// Texts returns the calls, oldest first. idle is true if the step did nothing but wait.
+func (d *Step) Texts() (texts []string, idle bool) {
+	list, idle := d.calls()
+	return d.summarise(list), idle
+}
+
 // call is an entry of the footer's list of calls. A Done, a Forget or an ignored call leaves nothing else to see.
 type call struct {
 	text string
@@ -19,15 +35,15 @@ type call struct {
 }
 
 // calls are what the step called, oldest first; idle reports that it did nothing but wait.
-func (d *description) calls() (list []call, idle bool) {
+func (d *Step) calls() (list []call, idle bool) {
 	if d.Prev == nil {
 		return nil, false
 	}
-	at, idle := d.began(), true
+	at, idle := d.Began, true
 	adds := trace.ID(0) // by the delay heap, which says so itself
 	put := func(e trace.Event, text string) {
 		if passed := e.At - at; passed >= 1e6 {
-			list = append(list, call{text: d.say("stage.told.time", "t", draw.Exact(passed))})
+			list = append(list, call{text: d.Say("stage.told.time", "t", draw.Exact(passed))})
 		}
 		at = e.At
 		who := d.caller(e)
@@ -40,12 +56,12 @@ func (d *description) calls() (list []call, idle bool) {
 	var of entryCall
 	add := func(e trace.Event, name string) { put(e, of.told(d, e, d.call(e, name))) }
 	heard := map[int64]bool{} // the versions of the API server that came in this step
-	for _, e := range d.events {
+	for _, e := range d.Events {
 		heard[e.RV()] = heard[e.RV()] || e.Op == trace.ReflEvent
 	}
 	link := d.Prev.Server.Link
 	var limited trace.Event // a failure was counted, and the key is on no heap yet
-	for _, e := range d.events {
+	for _, e := range d.Events {
 		if of.heard(d, e) {
 			idle = false
 			continue
@@ -69,22 +85,22 @@ func (d *description) calls() (list []call, idle bool) {
 		switch limited = (trace.Event{}); {
 		case e.Op == trace.LimitWhen:
 			limited = e
-		case e.Op == trace.QueueShut && e.Drain() && !slices.ContainsFunc(d.Prev.Keys, inWork) && !slices.ContainsFunc(d.s.Keys, inWork):
+		case e.Op == trace.QueueShut && e.Drain() && !slices.ContainsFunc(d.Prev.Keys, inWork) && !slices.ContainsFunc(d.State.Keys, inWork):
 			name = "drain.once"
 		case e.Op == trace.QueueShut && e.Drain():
 			name = "drain"
 		case e.Op == trace.ServerLink:
 			was := link
-			if link = d.s.Text(e.Val); link == "partition" || was == "partition" && link == "up" { // what it will answer stands in its zone
+			if link = d.State.Text(e.Val); link == "partition" || was == "partition" && link == "up" { // what it will answer stands in its zone
 				name = "link." + link
 			}
 		case e.Op == trace.HeapIgnored:
 			name = of.ignored(d, e, name)
 		case e.Op.Group() == trace.GroupServer && e.Key == 0: // what it did beside its objects
 			name = e.Op.String()
-		case e.Op == trace.ReflClosed && d.s.Text(e.Val) == "stop":
+		case e.Op == trace.ReflClosed && d.State.Text(e.Val) == "stop":
 			name = "" // the reflector's state follows, also if no watch was open
-		case e.Op == trace.ReflState && d.s.Text(e.Val) == "Stopped":
+		case e.Op == trace.ReflState && d.State.Text(e.Val) == "Stopped":
 			name = "stopped"
 		case e.Discards():
 			name = "discarded"
@@ -94,9 +110,9 @@ func (d *description) calls() (list []call, idle bool) {
 			name = "resync"
 		case (e.Op == trace.ServerPut || e.Op == trace.ServerDel) && !heard[e.RV()]:
 			name = "write"
-		case e.Op == trace.Step && registers(d.s.Text(e.Val)) != "":
-			name = registers(d.s.Text(e.Val))
-		case e.Op == trace.Step && d.Prev.Waits && !d.s.Waits && d.s.Recorder().ActorName(e.Actor) == "main":
+		case e.Op == trace.Step && registers(d.State.Text(e.Val)) != "":
+			name = registers(d.State.Text(e.Val))
+		case e.Op == trace.Step && d.Prev.Waits && !d.State.Waits && d.State.Recorder().ActorName(e.Actor) == "main":
 			name = "returns"
 		}
 		isCommand := e.Actor == 0
@@ -140,19 +156,19 @@ func registers(step string) string {
 
 // indexRefused reports whether an index of that name could not be added: it is there, or the informer has
 // stopped.
-func (d *description) indexRefused(index string) bool {
-	return d.s.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Indexers, func(x state.Indexer) bool { return x.Name == index })
+func (d *Step) indexRefused(index string) bool {
+	return d.State.Refl.State == "Stopped" || slices.ContainsFunc(d.Prev.Indexers, func(x state.Indexer) bool { return x.Name == index })
 }
 
 // call is the text of e.
-func (d *description) call(e trace.Event, name string) string {
-	key, rv, handler, rec := "", "", "", d.s.Recorder()
+func (d *Step) call(e trace.Event, name string) string {
+	key, rv, handler, rec := "", "", "", d.State.Recorder()
 	if e.Key != 0 {
-		key = d.name(e.Key)
+		key = d.Name(e.Key)
 	}
 	switch {
 	case e.Op.Group() == trace.GroupReflector:
-		rv = draw.Plain(d.s.Text(e.Val))
+		rv = draw.Plain(d.State.Text(e.Val))
 	case e.Op.Group() == trace.GroupServer:
 		rv = strconv.FormatInt(e.RV(), 10)
 	}
@@ -162,9 +178,9 @@ func (d *description) call(e trace.Event, name string) string {
 	switch {
 	case name == "write":
 		mark := map[trace.Op]string{trace.ServerPut: "", trace.ServerDel: "✕ "}[e.Op]
-		return d.say("stage.told.write", "object", mark+key+"@"+strconv.FormatInt(e.RV(), 10))
+		return d.Say("stage.told.write", "object", mark+key+"@"+strconv.FormatInt(e.RV(), 10))
 	case name == "handler" || name == "index":
-		_, spec, _ := strings.Cut(d.s.Text(e.Val), " ")
+		_, spec, _ := strings.Cut(d.State.Text(e.Val), " ")
 		spec, _, _ = strings.Cut(spec, "=")
 		if handler = draw.Plain(spec); name == "index" && d.indexRefused(spec) {
 			name = "index.refused"
@@ -178,17 +194,17 @@ func (d *description) call(e trace.Event, name string) string {
 		}
 		return strings.TrimSuffix(kind+" rv "+rv, " rv 0")
 	}
-	text := d.say("stage.told."+name, "key", key, "t", draw.Exact(max(0, e.Due()-e.At)), "rv", rv, "name", handler, "code", strconv.Itoa(e.Code()))
+	text := d.Say("stage.told."+name, "key", key, "t", draw.Exact(max(0, e.Due()-e.At)), "rv", rv, "name", handler, "code", strconv.Itoa(e.Code()))
 	return text
 }
 
 // caller is the worker that e is a call of; "" where there is no other.
-func (d *description) caller(e trace.Event) string {
-	i := slices.IndexFunc(d.s.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
-	if i < 0 || len(d.s.Workers) < 2 || e.Op == trace.HeapDue {
+func (d *Step) caller(e trace.Event) string {
+	i := slices.IndexFunc(d.State.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
+	if i < 0 || len(d.State.Workers) < 2 || e.Op == trace.HeapDue {
 		return ""
 	}
-	return draw.Plain(d.s.Workers[i].Name)
+	return draw.Plain(d.State.Workers[i].Name)
 }
 
 // shared is how much of a call's text another repeats before its key.
@@ -197,4 +213,30 @@ func shared(a, b string) int {
 		return i
 	}
 	return 0
+}
+
+// summarise returns the texts of the calls. A run of the same call with different keys becomes a range.
+func (d *Step) summarise(calls []call) (texts []string) {
+	who := ""
+	for i := 0; i < len(calls); i++ {
+		first := calls[i]
+		continues := func(c call) bool { return c.op == first.op && c.who == first.who && c.op != trace.None }
+		last := i
+		for last+1 < len(calls) && continues(calls[last+1]) {
+			last++
+		}
+		text := first.text
+		if first.who != who && first.op != trace.None {
+			who = first.who
+			text = strings.TrimSpace(who + " " + text)
+		}
+		if last-i > 2 {
+			text += " – " + calls[last].text[shared(first.text, calls[last].text):]
+			i = last
+		} else if first.n > 1 {
+			text += d.Say("stage.times", "n", draw.Number(first.n))
+		}
+		texts = append(texts, text)
+	}
+	return texts
 }
