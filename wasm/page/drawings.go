@@ -7,9 +7,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// drawn shows one of the page's drawings.
-type drawn = app.Slot
-
 // picture returns the shapes as an SVG element, in the colours of pal.
 func picture(o still.Options, shapes []draw.Shape, pal draw.Palette) *dom.Node {
 	o.Inherit = true
@@ -26,7 +23,7 @@ func svg(shapes []draw.Shape, w, h float64, pal draw.Palette, prefix string) app
 // The prefix keeps the drawing's ids apart from those of other drawings.
 func (p *Page) drawInto(el app.Value, shapes []draw.Shape, w, h float64, prefix string) {
 	if p.drawings == nil {
-		p.drawings = map[string]*drawn{}
+		p.drawings = map[string]*app.Slot{}
 	}
 	if p.drawings[prefix] == nil {
 		p.drawings[prefix] = app.NewSlot(window().Get("document"))

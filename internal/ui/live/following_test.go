@@ -86,7 +86,7 @@ func TestFollowingShowsAMerge(t *testing.T) {
 	s.click(s.Changes(wholePage), "follow", "Deleted")
 	s.wantCaptions("DELETED", "Deleted", "removes the Pod", "byNode no longer lists the Pod under node-a", "byOwner no longer", "OnDelete",
 		"merged with the earlier event MODIFIED (spec.b: 2)", "finishes the earlier reconcile", "covers 2 events", "handled")
-	if merged := find(s.Changes(wholePage), "follow")[1]; !strings.Contains(textOf(merged), "merged") {
+	if merged := find(s.Changes(wholePage), "follow")[1]; !strings.Contains(textOf(merged), "same reconcile") {
 		t.Errorf("the list does not mark the merged change: %s", textOf(merged))
 	}
 }
@@ -135,6 +135,8 @@ func (s *session) checkReplay(c *history.Change) (problem string) {
 		says := func(words string) bool { return strings.Contains(captions[i], words) }
 		isTrue := true
 		switch step.Stage {
+		case follow.Watch:
+			isTrue = says("still waiting") == slices.Contains(now.Queue, id)
 		case follow.FIFO:
 			isTrue = !cached || item.Object != c.Object
 		case follow.Store:

@@ -327,6 +327,7 @@ func (l *Live) Headline() (kick, rest, line string) {
 	kick, rest, line = l.env.Teller().LiveHeadline(facts)
 	if f := l.following; f.replay != nil {
 		line = f.replay.Caption(f.step, l.look())
+		rest = l.t("live.follow.at", "rest", rest, "time", l.timeOfDay(time.Duration(l.Moment())))
 	} else if isHealthy(facts) {
 		line = l.newsLine()
 	}

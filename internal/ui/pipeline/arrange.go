@@ -219,6 +219,9 @@ func (a *arranger) indexerAlone() (all []option) {
 	return all
 }
 
+// steadyLiveW is the width, in px, from which the Live view always has the same arrangement, so that an event moves no box.
+const steadyLiveW = 1200
+
 // informers returns the arrangements of an open Informer. The Reflector and the FIFO are always at the top.
 func (a *arranger) informers() (all []option) {
 	row := func(nodes ...*layout.Node) *layout.Node { return layout.Row(a.gap, nodes...) }
@@ -247,6 +250,9 @@ func (a *arranger) informers() (all []option) {
 	add(unusual, func(reflector, fifo, handlers *layout.Node) []*layout.Node {
 		return []*layout.Node{row(reflector, fifo, handlers), a.indexer(layout.Row)}
 	})
+	if a.v.Live != nil && a.v.W >= steadyLiveW {
+		return all[len(all)-1:]
+	}
 	return all
 }
 

@@ -39,7 +39,8 @@ func (d *description) heap() {
 		}
 	default:
 		wasUsed := d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.LimitWhen)
-		d.unused[HeapPart] = d.unused[LoopPart] && !d.v.Branched && !wasUsed && d.v.Controls.Heap.Len() == 0
+		keepsRoom := d.v.Branched || d.v.Controls.Heap.Len() > 0 || d.hasLiveSlots()
+		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
 		keys := d.delayed()
 		if d.v.Recent && keys.Total == 0 {
 			keys.Cards = d.lastRetry()

@@ -52,6 +52,9 @@ func (r *Replay) describe(step *Step, k Look) string {
 	c, worker := r.Change, r.rec.ActorName(step.event.Actor)
 	switch step.Stage {
 	case Watch:
+		if key, _ := step.State.Key(r.key); key.Bits&trace.Queued != 0 {
+			return k.sentences(r.describeEvent(k), k.say("dirty"))
+		}
 		return r.describeEvent(k)
 	case FIFO:
 		return k.say("fifo", "delta", trace.DeltaNames[step.event.B])
