@@ -236,6 +236,7 @@ func TestLiveStreamsItsWatchIfTheBrowserRefusesAWebSocket(t *testing.T) {
 	p.Wait("watches.every((w) => w.aborted)")
 	show()
 	p.Wait("watches.some((w) => !w.aborted)")
+	openDetails(p)
 	was := Eval[string](p, "document.querySelector('table.state').innerText")
 	p.Wait(fmt.Sprintf("document.querySelector('table.state').innerText !== %q", was))
 }

@@ -149,7 +149,7 @@ func (p *Player) headerLine() (s Settings, err error) {
 		return s, fmt.Errorf("%q: expected a line such as %s: %s", p.FormLine(), p.Tools.Form.Header, p.Settings().Get(p.Tools.Form.Header))
 	}
 	s = p.Settings().With(key, value)
-	err = playground.Check(s, p.Head.Engine)
+	err = playground.Check(s.model(), p.Head.Engine)
 	return s, err
 }
 

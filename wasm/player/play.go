@@ -97,7 +97,7 @@ func (Tree) do(p *Player) {
 func (p *Player) startPlay() {
 	p.Tools.controls = playground.Model{}
 	if p.Hash.isFresh() {
-		p.Hash.Set, p.Hash.View = playground.WithObjects(p.Settings()).String(), scene.Workqueue
+		p.Hash.Set, p.Hash.View = playground.WithObjects(p.Settings().model()).String(), scene.Workqueue
 	}
 	p.beginPlay(false)
 }

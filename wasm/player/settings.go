@@ -9,23 +9,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-// These types are defined in package playground.
-type (
-	// Settings are the header lines of the playground's simulation. The zero value is the default.
-	Settings = playground.Settings
-	// Limiter is a choice of rate limiter.
-	Limiter = playground.Limiter
-	// Knobs say how the workers act by themselves.
-	Knobs = playground.Knobs
-)
-
 const maxWorkers = playground.MaxWorkers
-
-// LimiterNames returns the names of the rate limiters that the settings offer.
-func LimiterNames() []string { return playground.LimiterNames() }
-
-// ParseSettings reads what Settings.String prints.
-func ParseSettings(text string) (s Settings, ok bool) { return playground.ParseSettings(text) }
 
 // PlaygroundHash returns the link to a new playground with client-go's queue and rate limiter.
 // A link that names no limiter gets per-key backoff alone, so this one names it.
@@ -36,7 +20,7 @@ func newSandbox(engine string, s Settings) (*Playhead, error) {
 	if engine == "" || engine == "workqueue" {
 		engine = sim.Newest()
 	}
-	session, err := playground.NewSession(engine, s)
+	session, err := playground.NewSession(engine, s.model())
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +53,7 @@ func (m Settle) do(p *Player) {
 	if p.Head.Exercise != nil {
 		return // it begins with settings of its own
 	}
-	m.Settings = playground.FollowQueue(m.Settings, p.Settings())
+	m.Settings = Settings(playground.FollowQueue(m.Settings.model(), p.Settings().model()))
 	old := earlier{p.Head, p.Hash}
 	b := old.head.Session.Branch()
 	h, err := newSandbox(m.Engine, m.Settings)
@@ -142,7 +126,7 @@ func (p *Player) Settings() Settings {
 func (p *Player) Knobs() Knobs {
 	b := p.Head.Session.Branch()
 	log := b.World.Log()
-	return playground.KnobsOf(log[:min(max(b.Point(p.Head.Step).N, 0), len(log))])
+	return Knobs(playground.KnobsOf(log[:min(max(b.Point(p.Head.Step).N, 0), len(log))]))
 }
 
 func rate(f float64) string { return strconv.FormatFloat(f, 'g', -1, 64) }
