@@ -81,7 +81,7 @@ func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 func TestKnobsAreCommandsThatWorkersFollow(t *testing.T) {
 	pl := played(t, "", "", "auto on; set duration 3s; set failure 1; Add a; run t=2s")
 	b := pl.Session.Branch()
-	if k := playground.KnobsOf(b.World.Log()); k != (Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
+	if k := playground.KnobsOf(b.World.Log()); k != (playground.Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
 		t.Errorf("knobs %+v", k)
 	}
 	if line := b.Line.Head().Line("q", "p"); !strings.Contains(line, "a:W") {
