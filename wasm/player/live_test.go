@@ -263,7 +263,7 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	const info = `{"resources":[{"version":"v1","resource":"pods","namespaced":true},{"group":"apps","version":"v1","resource":"deployments","namespaced":true}]}`
 	kept := []string{"log", "env", "effects", "quiet", "Link", "world", "line", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
 		"passed", "chunked", "listing"} // how watches get through here
-	begun := func(link string, then ...Msg) *Live {
+	begun := func(link string, then ...Msg) any {
 		p, now := newPlayer(), start
 		for i, m := range slices.Concat([]Msg{Opened{link}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)}}, then) {
 			if i > 0 {
@@ -271,15 +271,15 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 			}
 			p.Update(now, m)
 		}
-		return p.Live
+		return *p.LiveScreen()
 	}
 	frame := func(f string) Msg { return WatchFrame{Run: 2, Gen: 1, Frame: []byte(f)} }
-	got := reflect.ValueOf(*begun("#p=live", WatchOpened{Run: 2, Gen: 1},
+	got := reflect.ValueOf(begun("#p=live", WatchOpened{Run: 2, Gen: 1},
 		frame(`{"type":"ADDED","object":{"metadata":{"name":"p1","namespace":"shop","resourceVersion":"7","uid":"u1"}}}`),
 		frame(`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9","annotations":{"k8s.io/initial-events-end":"true"}}}}`),
 		Rang{"live.tick"}, LiveKnob{"workers", 3}, LiveFind{"p1"}, Toggle{}, Got{Run: 1, What: "info", Reason: "refused"}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
 		LiveChoose{Resource: "apps/v1/deployments"}))
-	want := reflect.ValueOf(*begun("#p=live&res=apps/v1/deployments"))
+	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments"))
 	for i := range got.NumField() {
 		name := got.Type().Field(i).Name
 		if slices.Contains(kept, name) {
