@@ -25,9 +25,12 @@ func TestLiveSaysWhatANamespaceIsFor(t *testing.T) {
 	}
 	told()
 	choose(p, "resource", "pods")
-	p.Wait(`document.querySelector('.notice').hidden && !` + field + `.disabled`)
-	Eval[bool](p, `(() => { const f = `+field+`; f.value = 'default'; f.dispatchEvent(new Event('change', {bubbles: true})); return true })()`)
-	has(p, ".kick", "pods in default: ")
+	p.Wait(`document.querySelector('.notice').hidden && !` + field + `.disabled && ` + field + `.value === 'default'`)
+	for _, namespace := range []string{"shop", "default"} {
+		Eval[bool](p, `(() => { const f = `+field+`; f.value = '`+namespace+`'; f.dispatchEvent(new Event('change', {bubbles: true})); return true })()`)
+		has(p, ".kick", "pods in "+namespace+": ")
+	}
+	p.Wait(`document.querySelector('nav a[aria-current]').hash.includes('ns=default')`)
 	choose(p, "resource", "nodes")
 	told()
 	Eval[bool](p, `(location.hash = '#p=live&res=secrets', true)`)

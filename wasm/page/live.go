@@ -9,12 +9,22 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // This file puts the elements of the Live view in the page.
 
 func (p *Page) isLive() bool { return p.Hash.Page == "live" && p.Live != nil }
+
+// liveLink returns the link to the objects that the Live view showed last.
+func (p *Page) liveLink() string {
+	if h := p.Hash; h.Page == "live" {
+		p.liveScope = player.Hash{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index}
+	}
+	p.liveScope.Page = "live"
+	return p.Link(p.liveScope)
+}
 
 // liveClass says whether the side column is shown.
 func (p *Page) liveClass() string {

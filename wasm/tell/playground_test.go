@@ -21,10 +21,10 @@ func TestALongWaitNamesWhatTheReaderCanDo(t *testing.T) {
 		{"", sim.Actor{Name: "reflector", What: "closed"}, "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s. Then the watch times out."},
 		{"", sim.Actor{Name: "resync", What: "resync"}, "**Nothing is scheduled soon.** Run a command, or press Step again to skip 7m38s. Then resync runs."},
 		{"Add a", sim.Actor{Name: "reflector", What: "closed"}, "**`a` is queued, but the workers are in manual mode.** Press Get for W1, or press Step to skip 7m38s. Then the watch times out."},
-		{"Add a; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press “Done” or “fail”, or press Step to skip 7m38s. Then the watch times out."},
+		{"Add a; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press “Done” or “Fail”, or press Step to skip 7m38s. Then the watch times out."},
 		{"Add a; Add b; W1 Get", sim.Actor{Name: "reflector", What: "closed"}, "**`b` is queued, but the workers are in manual mode.** Press Get for W2, or press Step to skip 7m38s. Then the watch times out."},
-		{"Add a; Add b; W1 Get; W2 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press “Done” or “fail”, or press Step to skip 7m38s. Then the watch times out."},
-		{"Add a; partition", sim.Actor{Name: "reflector", What: "closed"}, "**The API server is unreachable, so no events arrive.** Press “reconnect”, or press Step to skip 7m38s. Then the watch times out."},
+		{"Add a; Add b; W1 Get; W2 Get", sim.Actor{Name: "reflector", What: "closed"}, "**W1 holds `a` until you end the reconcile.** Press “Done” or “Fail”, or press Step to skip 7m38s. Then the watch times out."},
+		{"Add a; partition", sim.Actor{Name: "reflector", What: "closed"}, "**The API server is unreachable, so no events arrive.** Press “Reconnect”, or press Step to skip 7m38s. Then the watch times out."},
 	} {
 		if got := to("en").Tell(Far(played(t, "atomic", c.commands).Head(), c.next, 458*time.Second)); got != c.want {
 			t.Errorf("after %q, %q, want %q", c.commands, got, c.want)

@@ -44,10 +44,11 @@ func (l *Live) updateList() {
 
 // following is the replay that is shown. The zero value is none.
 type following struct {
-	replay  *follow.Replay
-	step    int // counts from 0
-	playing bool
-	due     time.Time // of the next step, while it plays
+	replay     *follow.Replay
+	step       int // counts from 0
+	playing    bool
+	due        time.Time          // of the next step, while it plays
+	pseudonyms *follow.Pseudonyms // that all files of the replay share
 }
 
 func (f following) states() []*state.State {
@@ -103,7 +104,7 @@ func (m Follow) apply(l *Live) {
 		l.holdList()
 	}
 	l.stopFollowing()
-	l.following = following{replay: replay}
+	l.following = following{replay: replay, pseudonyms: follow.NewPseudonyms(l.Source().Kind)}
 	l.frozen = l.line.Last()
 	l.showStep(0)
 }

@@ -62,6 +62,8 @@ type Live struct {
 	Res   feed.Resource
 	Ready bool // the server has answered
 
+	droppedNamespace string // that was chosen before a cluster-wide resource
+
 	down   tell.Saying // why the server does not answer
 	downAt time.Time
 	away   tell.Saying // why the cluster does not, though the server does
@@ -292,11 +294,12 @@ func (m Choose) apply(l *Live) {
 // unspace leaves the namespace out where the resource belongs to none, and says so.
 func (l *Live) unspace() {
 	ns := l.Res.Namespace
+	l.droppedNamespace = ""
 	if ns == "" || !l.ClusterWide(l.Res) {
 		return
 	}
 	l.say(tell.Message("live.noNamespace", "res", l.Res.Name, "ns", ns), false)
-	l.Res.Namespace, l.Link.Namespace = "", ""
+	l.Res.Namespace, l.Link.Namespace, l.droppedNamespace = "", "", ns
 	l.emit(Clear{"namespace"}) // what was typed stays in a field until it is taken out
 }
 

@@ -67,7 +67,25 @@ func TestTheHeadlineSaysWhatChanged(t *testing.T) {
 			for _, pod := range replicas("web-old", 3) {
 				s.event("MODIFIED", pod, "metadata.deletionTimestamp=")
 			}
-		}, "2 more Pods are being deleted.", "另有 2 个 Pod 正在删除"},
+		}, "is being deleted. 2 Pods are being deleted. 4 events", "2 个 Pod 正在删除"},
+		"a scale up, and then down": {Link{}, func(s *session) {
+			pods := replicas("web-new", 4)
+			for _, pod := range pods {
+				s.event("ADDED", pod)
+			}
+			for _, pod := range pods[1:] {
+				s.event("MODIFIED", pod, "metadata.deletionTimestamp=")
+			}
+			s.event("DELETED", pods[3])
+		}, "ReplicaSet web-new gained 4 Pods and lost 1. 2 Pods are being deleted. 8 events", "2 个 Pod 正在删除"},
+		"a label after a scale": {deployments, func(s *session) {
+			s.event("MODIFIED", web, "spec.replicas=5")
+			s.event("MODIFIED", web, "metadata.labels.tier=front")
+		}, "Deployment web changed metadata.labels.tier: front.", "metadata.labels.tier: front"},
+		"a small change during a rollout": {Link{}, func(s *session) {
+			s.rollout()
+			s.event("ADDED", replicas("cart", 1)[0])
+		}, "web-new gained 3 Pods, and cart gained 1 Pod. 2 more objects changed.", "cart 新增了 1 个 Pod"},
 		"markup in a name": {Link{}, func(s *session) { s.event("ADDED", object{name: "**a`b"}) }, "Pod ∗∗a'b was added.", "∗∗a'b"},
 		"a pause between bursts": {Link{}, func(s *session) {
 			s.rollout()
@@ -131,6 +149,10 @@ func TestAQuietClusterInvitesAChange(t *testing.T) {
 		{Link{Namespace: "shop"}, "", replicas(sampleName, 5), "Try kubectl -n shop delete deployment informerscope-demo"},
 		{Link{Selector: "app=web"}, "", replicas("web", 1), "Try kubectl -n shop annotate pods web-0 informerscope-demo=1 --overwrite"},
 		{Link{Resource: "networking.k8s.io/v1/networkpolicies"}, "", []object{{name: "$(a)"}, {name: "-b"}, {name: "c"}}, "annotate networkpolicies.networking.k8s.io c "},
+		{Link{Namespace: "shop"}, "", []object{{name: sampleName + "-0", deleting: true}}, "Try kubectl -n shop create deployment"},
+		{Link{Resource: "services", Namespace: "shop"}, "", []object{{name: "web"}}, "Try kubectl -n shop create service clusterip informerscope-demo --tcp=80"},
+		{Link{Resource: "configmaps", Namespace: "shop"}, "", []object{{name: sampleName}}, "Try kubectl -n shop delete configmap informerscope-demo"},
+		{Link{Resource: "configmaps", Selector: "a"}, "", []object{{name: "kube-root-ca.crt"}}, "Each change appears as an event"},
 		{Link{Resource: "nodes"}, "", nil, "Each change appears as an event"},
 		{Link{}, `,"source":"replay"`, replicas("web", 1), "Each change appears as an event"},
 		{Link{}, `,"source":"demo","actions":["scale"]`, replicas("web", 1), "with the buttons"},
@@ -141,6 +163,15 @@ func TestAQuietClusterInvitesAChange(t *testing.T) {
 	s.event("ADDED", object{name: "a"})
 	s.elapse(35 * time.Second)
 	s.wantHeadline("No event has arrived since 12:00:07. Try kubectl")
+}
+
+func TestTheNamespaceOutlastsAClusterWideResource(t *testing.T) {
+	s := (&session{}).connect(t, Link{Namespace: "shop"})
+	s.send(s.choice("nodes"))
+	s.send(s.choice("apps/v1/deployments"))
+	if s.Res.Namespace != "shop" || s.Link.Namespace != "shop" {
+		t.Errorf("the view shows %+v, and the link is %+v", s.Res, s.Link)
+	}
 }
 
 func TestOnlyTheDemoClusterIsChanged(t *testing.T) {

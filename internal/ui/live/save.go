@@ -48,7 +48,7 @@ func (l *Live) fileLook() follow.Look {
 	k := l.look()
 	k.Narrow = false
 	if l.saving.anonymise {
-		k.Names = follow.NewPseudonyms(k.Kind)
+		k.Names = l.following.pseudonyms
 	}
 	return k
 }

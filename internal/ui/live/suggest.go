@@ -15,7 +15,7 @@ import (
 
 // This file helps the user to cause a change.
 
-// sampleName is the Deployment that the suggested commands create and scale. They never touch a user's own workload.
+// sampleName is the object that the suggested commands create, scale and delete, or else the annotation that they set.
 const sampleName = "informerscope-demo"
 
 // maxSearched is the number of objects among which a suggestion looks for one to name.
@@ -27,15 +27,18 @@ func (l *Live) suggestedCommand() string {
 		return ""
 	}
 	s := l.State()
-	var keys []string
+	var keys []string // "" for an object that is being deleted
 	for _, item := range s.Store.Items[:min(len(s.Store.Items), maxSearched)] {
-		keys = append(keys, s.Text(item.Key))
+		key := s.Text(item.Key)
+		if l.log.Status(item.Object, 0).Deleting {
+			key = ""
+		}
+		keys = append(keys, key)
 	}
-	showsDeployment := slices.Contains([]string{"pods", "apps/v1/replicasets", "apps/v1/deployments"}, l.Res.String())
-	if showsDeployment && l.Link.Selector == "" {
-		return l.deploymentCommand(keys)
+	if sample, ok := samples[l.Res.String()]; ok && l.Link.Selector == "" {
+		return l.sampleCommand(sample, keys)
 	}
-	at := slices.IndexFunc(keys, isShellSafe)
+	at := slices.IndexFunc(keys, func(key string) bool { return key != "" && isShellSafe(key) && !isSystemObject(key) })
 	if at < 0 {
 		return ""
 	}
@@ -52,22 +55,47 @@ func (l *Live) suggestedCommand() string {
 	return kubectl(namespace) + " annotate " + resource + " " + name + " " + sampleName + "=" + version + " --overwrite"
 }
 
-// deploymentCommand creates the sample Deployment, or scales it if it exists.
-func (l *Live) deploymentCommand(keys []string) string {
-	const few, many = 2, 5
-	namespace, samples := cmp.Or(l.Res.Namespace, "default"), 0
+// sampleObject is an object whose creation a view shows.
+type sampleObject struct{ kind, create string } // create has kubectl's arguments
+
+var sampleDeployment = sampleObject{"deployment", "deployment " + sampleName + " --image=nginx --replicas=2"}
+
+// samples has the sample object of each resource that has one.
+var samples = map[string]sampleObject{
+	"pods":                sampleDeployment,
+	"apps/v1/replicasets": sampleDeployment,
+	"apps/v1/deployments": sampleDeployment,
+	"services":            {"service", "service clusterip " + sampleName + " --tcp=80"},
+	"configmaps":          {"configmap", "configmap " + sampleName},
+	"namespaces":          {"namespace", "namespace " + sampleName},
+}
+
+// sampleCommand creates the sample object, scales it, or deletes it.
+func (l *Live) sampleCommand(sample sampleObject, keys []string) string {
+	const manyReplicas = 5
+	namespace := cmp.Or(l.Res.Namespace, "default")
+	prefix := namespace + "/" + sampleName
+	if l.ClusterWide(l.Res) {
+		namespace, prefix = "", sampleName
+	}
+	found := 0
 	for _, key := range keys {
-		if strings.HasPrefix(key, namespace+"/"+sampleName) {
-			samples++
+		if strings.HasPrefix(key, prefix) {
+			found++
 		}
 	}
 	switch {
-	case samples == 0:
-		return kubectl(namespace) + " create deployment " + sampleName + " --image=nginx --replicas=" + strconv.Itoa(few)
-	case l.Res.Name == "pods" && samples < many:
-		return kubectl(namespace) + " scale deployment " + sampleName + " --replicas=" + strconv.Itoa(many)
+	case found == 0:
+		return kubectl(namespace) + " create " + sample.create
+	case l.Res.Name == "pods" && found < manyReplicas:
+		return kubectl(namespace) + " scale deployment " + sampleName + " --replicas=" + strconv.Itoa(manyReplicas)
 	}
-	return kubectl(namespace) + " delete deployment " + sampleName
+	return kubectl(namespace) + " delete " + sample.kind + " " + sampleName
+}
+
+// isSystemObject reports whether Kubernetes itself manages the object with a key.
+func isSystemObject(key string) bool {
+	return strings.HasPrefix(key, "kube-") || strings.Contains(key, "/kube-") || key == "default/kubernetes"
 }
 
 func kubectl(namespace string) string {

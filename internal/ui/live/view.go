@@ -63,9 +63,17 @@ func (l *Live) Filters() *dom.Node {
 		field("live.selector", selector))
 }
 
+// choice returns the message that selects a resource in the namespace that was chosen last.
+func (l *Live) choice(resource string) Choose {
+	if l.ClusterWide(l.Res) {
+		return Choose{resource, l.droppedNamespace}
+	}
+	return Choose{resource, l.Res.Namespace}
+}
+
 func (l *Live) resourceMenu() *dom.Node {
 	chosen := l.Res.String()
-	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return Choose{v, l.Res.Namespace} }))
+	menu := dom.Select().DataSet("act", "resource").OnChange(dom.Typed(func(v string) dom.Msg { return l.choice(v) }))
 	if !slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.String() == chosen }) {
 		menu.Append(dom.Option().Value(chosen).Selected(true).Text(chosen))
 	}

@@ -22,7 +22,9 @@ type Burst struct {
 	Reconciles  int // the events that were not merged
 	First, Last time.Duration
 
-	Owners   []Tally   // that gained or lost objects, the busiest first
+	Deleting int // objects whose deletion has begun, and that still exist
+
+	Owners   []Tally   // that gained or lost objects: the busiest, then the latest, then the others
 	Unowned  Tally     // objects without an owner that were added or deleted
 	Modified []*Change // the most telling change of each object that was only modified, the most telling first
 
@@ -86,15 +88,21 @@ func latestBurst(changes []*Change) []*Change {
 
 func (b *Burst) summarise(changes []*Change) {
 	b.Events, b.First, b.Last = len(changes), changes[0].At, changes[len(changes)-1].At
-	owners := map[Tally]int{}    // positions in b.Owners, by identity
-	counted := map[string]bool{} // keys
+	owners := map[Tally]int{}     // positions in b.Owners, by identity
+	counted := map[string]bool{}  // keys
+	deleting := map[string]bool{} // keys
+	var latest Tally              // the identity of the last owner
 	for _, c := range changes {
 		if !c.Merged {
 			b.Reconciles++
 		}
 		if c.Type == trace.WatchModified {
+			if c.beginsDeletion() {
+				deleting[c.Key] = true
+			}
 			continue
 		}
+		delete(deleting, c.Key)
 		counted[c.Key] = true
 		if c.OwnerName == "" {
 			b.Unowned.count(c)
@@ -108,9 +116,23 @@ func (b *Burst) summarise(changes []*Change) {
 			b.Owners = append(b.Owners, owner)
 		}
 		b.Owners[at].count(c)
+		latest = owner
 	}
-	slices.SortStableFunc(b.Owners, func(x, y Tally) int { return y.total() - x.total() })
+	b.Deleting = len(deleting)
+	b.sortOwners(latest)
 	b.findModified(changes, counted)
+}
+
+// sortOwners keeps the latest owner among the first two, so that a busy cluster cannot hide what a user has just done.
+func (b *Burst) sortOwners(latest Tally) {
+	slices.SortStableFunc(b.Owners, func(x, y Tally) int { return y.total() - x.total() })
+	at := slices.IndexFunc(b.Owners, func(t Tally) bool {
+		return t.Kind == latest.Kind && t.Name == latest.Name && t.namespace == latest.namespace
+	})
+	if at > 1 {
+		owner := b.Owners[at]
+		b.Owners = slices.Insert(slices.Delete(b.Owners, at, at+1), 1, owner)
+	}
 }
 
 // findModified lists the objects that are not counted yet.

@@ -90,7 +90,7 @@ func (f Field) rank() int {
 	switch {
 	case f.Path == DeletingPath:
 		return 0
-	case strings.HasPrefix(f.Path, "spec") && !isBookkeeping:
+	case strings.HasPrefix(f.Path, "spec") && !isBookkeeping, strings.HasPrefix(f.Path, "metadata.labels"):
 		return 1
 	case f.Condition() == "Ready" && f.Value == "True":
 		return 2
@@ -120,6 +120,8 @@ func (c *Change) Fields() (fields []Field) {
 	slices.SortStableFunc(fields, func(a, b Field) int { return a.rank() - b.rank() })
 	return fields
 }
+
+func (c *Change) beginsDeletion() bool { return slices.Contains(c.paths, DeletingPath) }
 
 // rank is that of the most telling field. Only a change of the object's intent ranks before a newer change,
 // because an older status would be out of date.

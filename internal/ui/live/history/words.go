@@ -86,7 +86,7 @@ func (w Words) Fields(fields []Field, most int) string {
 	return list
 }
 
-// News says what a burst did to the cluster, in one sentence.
+// News says what a burst did to the cluster.
 func (w Words) News(b Burst) string {
 	const mostClauses = 2
 	var clauses []string
@@ -109,10 +109,11 @@ func (w Words) News(b Burst) string {
 			clauses = append(clauses, w.Say(unowned.key, "n", strconv.Itoa(unowned.n), "what", w.objects(unowned.n, unowned.name)))
 		}
 	}
-	unmentioned := b.Modified
+	unmentioned, deleting := b.Modified, b.Deleting
 	if len(clauses) < mostClauses && len(b.Modified) > 0 {
 		clauses = append(clauses, w.modified(b.Modified[0]))
 		unmentioned = b.Modified[1:]
+		deleting -= countDeleting(b.Modified[:1])
 		others--
 	}
 	sentence := clauses[0]
@@ -122,18 +123,19 @@ func (w Words) News(b Burst) string {
 	if rest, found := strings.CutPrefix(sentence, "object "); found { // the kind is not known
 		sentence = "Object " + rest
 	}
-	if others > 0 && others == countDeleting(unmentioned) {
-		return w.Say("live.news.sentence.deleting", "news", sentence, "n", draw.Number(others), "kind", w.Singular(), "kinds", w.Plural())
+	news := w.Say("live.news.sentence", "news", sentence)
+	if deleting > 0 {
+		news += w.Say("play.between") + w.Say("live.news.ending", "n", strconv.Itoa(deleting), "what", w.Count(deleting))
 	}
-	if others > 0 {
-		return w.Say("live.news.sentence.more", "news", sentence, "n", draw.Number(others))
+	if others -= countDeleting(unmentioned); others > 0 {
+		news += w.Say("play.between") + w.Say("live.news.others", "n", draw.Number(others))
 	}
-	return w.Say("live.news.sentence", "news", sentence)
+	return news
 }
 
 func countDeleting(changes []*Change) (n int) {
 	for _, c := range changes {
-		if fields := c.Fields(); len(fields) > 0 && fields[0].Path == DeletingPath {
+		if c.beginsDeletion() {
 			n++
 		}
 	}
