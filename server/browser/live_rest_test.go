@@ -31,7 +31,8 @@ func quiet(t *testing.T, n int, o Options) *Page {
 func knob(p *Page, act, value string) {
 	p.T.Helper()
 	p.Wait(`document.querySelector('[data-act=` + act + `]')`)
-	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]'); s.value = `+value+`; return s.dispatchEvent(new Event('change', {bubbles: true})) })()`)
+	Eval[bool](p, `(() => { const s = document.querySelector('[data-act=`+act+`]'); s.value = `+value+`; `+
+		`return ['input', 'change'].every((type) => s.dispatchEvent(new Event(type, {bubbles: true}))) })()`)
 }
 
 // Each stop of the history is something that happened.
