@@ -33,7 +33,7 @@ func (g *Gate) shuffled(lot func(option string) uint32) []int {
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(lot(g.Options[a]), lot(g.Options[b])) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(lot(g.Options[a]), lot(g.Options[b])) })
 	return order
 }
 

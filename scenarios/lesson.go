@@ -279,7 +279,7 @@ func sorted() []*Lesson {
 		translateBuiltIn(l, name)
 		all = append(all, l)
 	}
-	slices.SortFunc(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })
+	slices.SortStableFunc(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })
 	return all
 }
 

@@ -101,7 +101,7 @@ type Verb struct {
 // Verbs lists what a person can type, sorted by name.
 func Verbs() []Verb {
 	all := InGroups()
-	slices.SortFunc(all, func(a, b Verb) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b Verb) int { return strings.Compare(a.Name, b.Name) })
 	return all
 }
 

@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/trace"
@@ -128,6 +129,6 @@ func marks(calls []call, f *core.Func) []Mark {
 		}
 		out = append(out, m)
 	}
-	slices.SortStableFunc(out, func(a, b Mark) int { return a.Line - b.Line })
+	sort.SliceStable(out, func(i, j int) bool { return out[i].Line < out[j].Line })
 	return out
 }

@@ -3,6 +3,7 @@ package tell
 import (
 	"path"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -170,7 +171,7 @@ func Sources(zone string, s *state.State) (all []Source) {
 		}
 	}
 	for _, f := range all {
-		slices.SortFunc(f.Lines, func(a, b core.Origin) int { return a.Line - b.Line })
+		sort.Slice(f.Lines, func(i, j int) bool { return f.Lines[i].Line < f.Lines[j].Line })
 	}
 	return all
 }

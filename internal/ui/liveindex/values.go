@@ -3,6 +3,7 @@ package liveindex
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -38,7 +39,7 @@ func values(s *state.State, index string) (listed []value, total int) {
 		listed = slices.Insert(listed, at, v)
 		listed = listed[:min(len(listed), maxListed)]
 	}
-	slices.SortFunc(listed, func(a, b value) int { return strings.Compare(a.text, b.text) })
+	sort.Slice(listed, func(i, j int) bool { return listed[i].text < listed[j].text })
 	return listed, total
 }
 

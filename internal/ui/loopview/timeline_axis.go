@@ -118,7 +118,7 @@ func (t *timeline) paintJumps(h float64) {
 	y := t.axisY()
 	t.Line(t.area.x, y, t.area.right(), y, draw.Line, 1)
 	past := slices.DeleteFunc(slices.Clone(t.jumps), func(j jump) bool { return j.step > t.Current || j.before > t.To+1 })
-	slices.SortStableFunc(past, func(a, b jump) int { return cmp.Compare(b.duration, a.duration) })
+	sort.SliceStable(past, func(i, j int) bool { return past[i].duration > past[j].duration })
 	var labels [][2]float64
 	for _, j := range past[:min(len(past), maxJumpShapes)] {
 		start := t.progress(j.step, j.before-1) + j.offset

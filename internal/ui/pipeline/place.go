@@ -1,9 +1,9 @@
 package pipeline
 
 import (
-	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/informerscope/informerscope/internal/ui/flow"
 	"github.com/informerscope/informerscope/internal/ui/layout"
@@ -65,7 +65,7 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 	const rearranging = 12
 	a := newArranger(steps)
 	options := a.options()
-	slices.SortStableFunc(options, func(a, b option) int { return cmp.Compare(a.cost, b.cost) })
+	sort.SliceStable(options, func(i, j int) bool { return options[i].cost < options[j].cost })
 	var best *layout.Node
 	var chosen option
 	lowest := math.Inf(1)

@@ -1,8 +1,8 @@
 package quiz
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -92,7 +92,7 @@ func choose(env Env, id string, seed int) []Question {
 		}
 	}
 	rank := func(q Question) uint32 { return scenarios.Lot(seed, q.Lesson.ID+"/"+q.Gate.ID) }
-	slices.SortStableFunc(others, func(a, b Question) int { return cmp.Compare(rank(a), rank(b)) })
+	sort.SliceStable(others, func(i, j int) bool { return rank(others[i]) < rank(others[j]) })
 	chosen := append(missed, others...)
 	return chosen[:min(len(chosen), MaxQuestions)]
 }

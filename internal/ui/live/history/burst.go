@@ -2,6 +2,7 @@ package history
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -125,7 +126,7 @@ func (b *Burst) summarise(changes []*Change) {
 
 // sortOwners keeps the latest owner among the first two, so that a busy cluster cannot hide what a user has just done.
 func (b *Burst) sortOwners(latest Tally) {
-	slices.SortStableFunc(b.Owners, func(x, y Tally) int { return y.total() - x.total() })
+	sort.SliceStable(b.Owners, func(i, j int) bool { return b.Owners[i].total() > b.Owners[j].total() })
 	at := slices.IndexFunc(b.Owners, func(t Tally) bool {
 		return t.Kind == latest.Kind && t.Name == latest.Name && t.namespace == latest.namespace
 	})

@@ -4,6 +4,7 @@ package history
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -117,7 +118,7 @@ func (c *Change) Fields() (fields []Field) {
 			fields = append(fields, Field{Path: path})
 		}
 	}
-	slices.SortStableFunc(fields, func(a, b Field) int { return a.rank() - b.rank() })
+	sort.SliceStable(fields, func(i, j int) bool { return fields[i].rank() < fields[j].rank() })
 	return fields
 }
 
