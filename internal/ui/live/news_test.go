@@ -67,7 +67,7 @@ func TestTheHeadlineSaysWhatChanged(t *testing.T) {
 			for _, pod := range replicas("web-old", 3) {
 				s.event("MODIFIED", pod, "metadata.deletionTimestamp=")
 			}
-		}, "is being deleted. 2 Pods are being deleted. 4 events", "2 个 Pod 正在删除"},
+		}, "gained 1 Pod, and 3 Pods are being deleted. 4 events", "3 个 Pod 正在删除"},
 		"a scale up, and then down": {Link{}, func(s *session) {
 			pods := replicas("web-new", 4)
 			for _, pod := range pods {
@@ -77,7 +77,7 @@ func TestTheHeadlineSaysWhatChanged(t *testing.T) {
 				s.event("MODIFIED", pod, "metadata.deletionTimestamp=")
 			}
 			s.event("DELETED", pods[3])
-		}, "ReplicaSet web-new gained 4 Pods and lost 1. 2 Pods are being deleted. 8 events", "2 个 Pod 正在删除"},
+		}, "ReplicaSet web-new gained 4 Pods and lost 1, and 2 Pods are being deleted. 8 events", "2 个 Pod 正在删除"},
 		"a label after a scale": {deployments, func(s *session) {
 			s.event("MODIFIED", web, "spec.replicas=5")
 			s.event("MODIFIED", web, "metadata.labels.tier=front")

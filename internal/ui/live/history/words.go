@@ -110,7 +110,10 @@ func (w Words) News(b Burst) string {
 		}
 	}
 	unmentioned, deleting := b.Modified, b.Deleting
-	if len(clauses) < mostClauses && len(b.Modified) > 0 {
+	if len(clauses) < mostClauses && deleting > 1 {
+		clauses = append(clauses, w.Say("live.news.deleting.many", "what", w.Count(deleting)))
+		deleting = 0
+	} else if len(clauses) < mostClauses && len(b.Modified) > 0 {
 		clauses = append(clauses, w.modified(b.Modified[0]))
 		unmentioned = b.Modified[1:]
 		deleting -= countDeleting(b.Modified[:1])
