@@ -17,13 +17,13 @@ import (
 
 func (p *Page) isLive() bool { return p.Hash.Page == "live" && p.Live != nil }
 
-// liveLink returns the link to the objects that the Live view showed last.
+// liveLink returns the link to the Live view. On that view, it keeps the chosen objects.
 func (p *Page) liveLink() string {
+	to := player.Hash{Page: "live"}
 	if h := p.Hash; h.Page == "live" {
-		p.liveScope = player.Hash{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index}
+		to.Resource, to.Namespace, to.Selector, to.Index = h.Resource, h.Namespace, h.Selector, h.Index
 	}
-	p.liveScope.Page = "live"
-	return p.Link(p.liveScope)
+	return p.Link(to)
 }
 
 // liveClass says whether the side column is shown.

@@ -67,7 +67,7 @@ func TestLiveShowsAKeyThatWasInTheHeapBetweenTwoFrames(t *testing.T) {
 		s.elapse(tickMoving)
 		pic, _ := s.Picture()
 		for _, shape := range pic.Shapes {
-			if label := labelOf(shape); strings.HasSuffix(label, "waited 5 ms") {
+			if label := labelOf(shape); strings.HasSuffix(label, "left after 5 ms") {
 				if len(s.Shown().Heap) > 0 || s.Shown().Totals().Failing == 0 {
 					t.Errorf("%q is drawn, but the heap has %d keys and %d keys have failures", label, len(s.Shown().Heap), s.Shown().Totals().Failing)
 				}
