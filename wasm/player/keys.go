@@ -188,6 +188,8 @@ type Escape struct{}
 
 func (Escape) do(p *Player) {
 	switch {
+	case p.hasActions() && p.Tools.controls.Menu != "":
+		p.Tools.controls.Menu = ""
 	case p.Term != "":
 		Term{}.do(p)
 	case p.Hash.Zone != "":

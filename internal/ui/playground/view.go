@@ -142,7 +142,7 @@ func (c *Controls) menu(g Group) []*dom.Node {
 	if c.Menu != g.Slot || !g.hasRare() {
 		return nil
 	}
-	menu := dom.Div().Class("menu").Role("group").Aria("label", c.Say("playground.more", "name", text.Visible(g.Name))).OnKeyDown(closeOnEscape)
+	menu := dom.Div().Class("menu").Role("group").Aria("label", c.Say("playground.more", "name", text.Visible(g.Name)))
 	for _, a := range g.Actions {
 		if a.Rare {
 			menu.Append(c.action(g, a))
@@ -152,12 +152,4 @@ func (c *Controls) menu(g Group) []*dom.Node {
 		menu.Append(control(button(allCommands, c.Say("playground.all"), AllCommands{}), g).Class("quiet"))
 	}
 	return []*dom.Node{dom.Div().Class("backdrop").OnClick(dom.Send(ShowMenu{})), menu}
-}
-
-func closeOnEscape(e dom.Event) dom.Msg {
-	if e.Get("key").String() != "Escape" {
-		return nil
-	}
-	e.Call("stopPropagation") // the page would take the focus away
-	return ShowMenu{}
 }
