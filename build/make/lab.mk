@@ -2,7 +2,7 @@
 
 # The test in lab's root grades the learner's empty controller, so it is meant to fail.
 lab: ## test the lab's trials with correct and wrong controllers
-	cd lab && $(GO_TEST) -count=1 ./selftest
+	cd lab && $(GO_TEST) -count=1 ./selftest ./internal/...
 
 lab-zip: ## update web/lab.zip, the lab's download
 	$(GO) run ./tools/labzip

@@ -111,6 +111,19 @@ func (w *world) line(stacks []byte) string {
 	return fmt.Sprintf("%s:%d", s.file, s.line)
 }
 
+// blockedLine returns the line at which the controller is stuck. The compiler attributes the jump of an
+// empty loop to line 1, so a dump that catches the jump is taken again.
+func (w *world) blockedLine(dumpStacks func() []byte) string {
+	const maxDumps = 100
+	for range maxDumps {
+		if line := w.line(dumpStacks()); !strings.HasSuffix(line, ":1") {
+			return line
+		}
+		time.Sleep(time.Millisecond) // lets the loop run on
+	}
+	return w.line(nil)
+}
+
 func allStacks() []byte {
 	buffer := make([]byte, 4<<20)
 	return buffer[:runtime.Stack(buffer, true)]
