@@ -284,10 +284,11 @@ func TestThePictureOfALinkToAClassIsReadAsTheLink(t *testing.T) {
 			t.Errorf("the log has the code, or nothing:\n%s", text)
 		}
 	})
-	s := serve(t, gate.Config{Source: followed(t, stillDemo()), Token: "sesame-sesame", Class: room.Open("ABC234", "the-secret-of-the-presenter"), Log: log})
+	const host = "class.test:8350" // with a random port, the QR reader would miss about one code in 2,000
+	s := serve(t, gate.Config{Source: followed(t, stillDemo()), Hosts: []string{host}, Token: "sesame-sesame", Class: room.Open("ABC234", "the-secret-of-the-presenter"), Log: log})
 	at := func(link string) string { return classPath + "/" + hex.EncodeToString([]byte(link)) }
-	for _, link := range []string{s.url + "/#class=ABC234", "https://" + s.host + "/lessons/scope/#class=ZZZ999"} {
-		resp, svg := get(t, s, at(link), "Sec-Fetch-Site: same-origin")
+	for _, link := range []string{"http://" + host + "/#class=ABC234", "https://" + host + "/lessons/scope/#class=ZZZ999"} {
+		resp, svg := get(t, s, at(link), "Sec-Fetch-Site: same-origin", "Host: "+host)
 		if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "image/svg+xml" || resp.Header.Get("Cache-Control") != "no-store" {
 			t.Fatalf("the picture of %s: %s, %v", link, resp.Status, resp.Header)
 		}

@@ -150,6 +150,7 @@ func get(t testing.TB, s served, path string, headers ...string) (*http.Response
 		name, value, _ := strings.Cut(h, ": ")
 		req.Header.Add(name, value)
 	}
+	req.Host = req.Header.Get("Host") // empty means the URL's
 	// A watch that should have been refused would never end.
 	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Second)
 	defer cancel()
