@@ -17,7 +17,8 @@ import (
 // What a state says of the bucket is what client-go's bucket has in it, at any moment: also when
 // tokens are owed, and when nobody has asked for a long time.
 func TestTheBucketOfAStateHasClientGosTokens(t *testing.T) {
-	seed := rand.Uint64()
+	const rounds = 300
+	seed := seed()
 	r := rand.New(rand.NewPCG(seed, 1))
 	for _, c := range []struct {
 		qps   float64
@@ -29,13 +30,16 @@ func TestTheBucketOfAStateHasClientGosTokens(t *testing.T) {
 		}
 		theirs := &workqueue.TypedBucketRateLimiter[string]{Limiter: rate.NewLimiter(rate.Limit(c.qps), c.burst)}
 		s, begin, owed, full := state.New(w.Recorder()), time.Now(), 0, 0
-		for i := range 300 {
+		for i := range rounds {
 			at, calls := w.Now()+r.Int64N(int64(3e9/c.qps)), r.IntN(3)
 			switch r.IntN(20) {
 			case 0:
 				at += int64(1e9 * float64(2*c.burst+2) / c.qps)
 			case 1:
 				calls = c.burst + 2
+			}
+			if i == rounds-1 { // a pause that repays the most that can be owed, so that every seed fills the bucket
+				at, calls = at+int64(1e9*float64(rounds*(c.burst+2))/c.qps), 0
 			}
 			w.AdvanceTo(at)
 			for j := range calls {

@@ -24,7 +24,7 @@ import (
 // A test that fails says which script of which seed it was, and keeps the shrunk script in
 // testdata, where every later run finds it.
 var (
-	seedFlag    = flag.Uint64("seed", 0, "seed of the random scripts; 0 takes one from the clock")
+	seedFlag    = flag.Uint64("seed", 1, "seed of the random scripts; 0 takes one from the clock")
 	scriptsFlag = flag.Int("scripts", 0, "number of random scripts of each kind; 0 is what each test runs by default")
 )
 

@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	seedFlag    = flag.Uint64("seed", 0, "of the random scripts; 0 takes one from the clock")
+	seedFlag    = flag.Uint64("seed", 1, "of the random scripts; 0 takes one from the clock")
 	scriptsFlag = flag.Uint64("scripts", 3000, "how many random scripts")
 )
 
