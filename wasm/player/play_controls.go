@@ -16,12 +16,15 @@ import (
 // hasActions reports whether the page has the playground's controls. The player that records an export is
 // never opened.
 func (p *Player) hasActions() bool {
-	return p.Hash.Page == "play" && p.opened && p.Head != nil && p.Head.Session != nil && !p.Head.fixing()
+	isOpen := p.Hash.Page == "play" && p.opened
+	hasSession := p.Head != nil && p.Head.Session != nil
+	return isOpen && hasSession && !p.Head.fixing()
 }
 
 // hasSlots reports whether the diagram has room for buttons.
 func (p *Player) hasSlots() bool {
-	return p.hasActions() && p.Layout() == "wide" && p.Window.BoxW >= narrowStage && !p.Tools.exporting
+	isWide := p.Layout() == "wide" && p.Window.BoxW >= narrowStage
+	return p.hasActions() && isWide && !p.Tools.exporting
 }
 
 // listsByPart reports whether a tap on the diagram chooses the actions below it.

@@ -19,7 +19,8 @@ func (t *Tracker) recentDeletions(namespace string) (n int, oldest []Ref) {
 	for ref, d := range t.store.Deleting {
 		waited := t.store.Now().Sub(d.Due)
 		inGracePeriod := d.Graceful && waited < 0
-		if t.store.Timed && waited < detect.MinStuck && !inGracePeriod && isIn(namespace, ref) {
+		isRecent := t.store.Timed && waited < detect.MinStuck
+		if isRecent && !inGracePeriod && isIn(namespace, ref) {
 			oldest = append(oldest, ref)
 		}
 	}

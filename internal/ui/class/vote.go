@@ -15,7 +15,8 @@ func (m *Model) Voting(env Env) bool {
 
 // Votes returns the votes for each option of the open question, and their sum. votes is nil if this tab cannot see them.
 func (m *Model) Votes(env Env) (votes []int, total int) {
-	takesPart := env.Asking && m.RoomAsks(env) && (m.Leads || m.Voting(env))
+	isOpen := env.Asking && m.RoomAsks(env)
+	takesPart := isOpen && (m.Leads || m.Voting(env))
 	if !takesPart || len(m.Room.Votes) != m.Room.Options {
 		return nil, 0
 	}

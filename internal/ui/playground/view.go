@@ -53,7 +53,8 @@ func (c *Controls) List() *dom.Node {
 	for _, g := range c.listed() {
 		isWorker := strings.HasPrefix(g.Slot, pipeline.WorkerSlot)
 		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
-		isTitled := isWorker || g.Titled && !isNamedByChooser || !c.ByPart
+		needsTitle := g.Titled && !isNamedByChooser
+		isTitled := isWorker || needsTitle || !c.ByPart
 		row.Append(c.group(g, title(isTitled, g.Name, 1.5*titleW)))
 		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
 	}

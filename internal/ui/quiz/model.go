@@ -92,7 +92,10 @@ func focusQuestion() []effect.Effect { return []effect.Effect{effect.Focus{ID: Q
 func (m *Model) answer(env Env, option int) []effect.Effect {
 	q, asked := m.Current()
 	_, answered := m.Answered()
-	if !asked || answered || option < Skipped || option >= len(q.Gate.Options) {
+	if !asked || answered {
+		return nil
+	}
+	if option < Skipped || option >= len(q.Gate.Options) {
 		return nil
 	}
 	m.Picked = append(m.Picked, option)
@@ -113,8 +116,9 @@ func (m Model) Key(env Env, key string) any {
 	}
 	_, answered := m.Answered()
 	forward := key == "ArrowRight" || key == "PageDown"
+	confirms := forward || key == "Enter"
 	switch {
-	case answered && (forward || key == "Enter"), env.Teaching && forward:
+	case answered && confirms, env.Teaching && forward:
 		return Next{}
 	case answered:
 		return nil

@@ -39,8 +39,10 @@ func (r *Replay) Title(k Look) string { return k.say("title", "what", k.object(r
 func (r *Replay) Caption(n int, k Look) string {
 	step := &r.Steps[n]
 	caption := r.describe(step, k)
-	switch isLast := n == len(r.Steps)-1; {
-	case !isLast || step.Stage == Done || step.Stage == Worker && !r.ended:
+	isLast := n == len(r.Steps)-1
+	isReconciling := step.Stage == Worker && !r.ended
+	switch {
+	case !isLast || step.Stage == Done || isReconciling:
 		return caption
 	case r.ended:
 		return k.sentences(caption, k.say("cut"))
