@@ -18,6 +18,15 @@
     return String(await Promise.all([window, ...iframes].map((view) => view?.informerscope?.settled?.())));
   }
 
+  /**
+   * Chromium still lists a finished transition if its element is inside a closed details element.
+   * @param {Animation} animation
+   * @returns {boolean}
+   */
+  function isUnfinishedTransition(animation) {
+    return animation instanceof CSSTransition && animation.playState !== "finished";
+  }
+
   /** Waits until nothing renders, resizes, moves or changes colour. */
   async function settle() {
     let before = await rendered();
@@ -25,7 +34,7 @@
       await document.fonts.ready;
       await twoFrames();
       const now = await rendered();
-      const moving = window.meter.pending > 0 || document.getAnimations().some((a) => a instanceof CSSTransition);
+      const moving = window.meter.pending > 0 || document.getAnimations().some(isUnfinishedTransition);
       if (now === before && (document.hidden || !moving)) return true;
       before = now;
     }
