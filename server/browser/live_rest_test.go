@@ -56,9 +56,9 @@ func TestLiveRestsInAHiddenTab(t *testing.T) {
 	show := p.Hide()
 	p.Settle()
 	p.Skip(time.Second)
-	from, now := meterWhileSkipping(p, 2*time.Second)
+	from, now := meterWhileSkipping(p, 10*time.Second) // longer than the poll that was stopped
 	if now.Draws != from.Draws || now.Timers != from.Timers || now.Frames != from.Frames {
-		t.Errorf("hidden, in 2 s: %d pictures, %d timers, %d frames, want 0", now.Draws-from.Draws, now.Timers-from.Timers, now.Frames-from.Frames)
+		t.Errorf("hidden, in 10 s: %d pictures, %d timers, %d frames, want 0", now.Draws-from.Draws, now.Timers-from.Timers, now.Frames-from.Frames)
 	}
 	for i := range 5 {
 		Eval[bool](p, fmt.Sprintf(`(quiet.tell('ADDED', %d), true)`, 20+i))
