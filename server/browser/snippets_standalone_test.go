@@ -39,7 +39,7 @@ func TestSnippetOfAStandaloneFile(t *testing.T) {
 			p := Open(t, use.make(t, added), Options{Before: hearsPosition})
 			p.Wait(`window.position?.startsWith("step 1 ")`)
 			frame := Eval[[2]float64](p, `(({ left, bottom }) => [left, bottom])(document.querySelector("iframe").getBoundingClientRect())`)
-			p.ClickAt(frame[0]+90, frame[1]-28) // Step
+			clickStepInFrame(p, frame[0]+90, frame[1]-28)
 			p.Wait(`window.position.startsWith("step 2 ")`)
 			p.Shot("snippet-standalone-" + name)
 		})

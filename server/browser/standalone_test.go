@@ -30,14 +30,28 @@ func standaloneFile(t *testing.T, args ...string) (path, content, snippet string
 	return path, string(data), snippet
 }
 
-// reporting adds a script to a standalone file that posts its position to the host page whenever it
-// changes, because a test cannot look into a sandboxed iframe. hearsPosition is the host's end.
+// reporting adds a script to a standalone file that posts its position to the host page, and whether the mouse is
+// on Step, because a test cannot look into a sandboxed iframe. hearsPosition is the host's end.
 func reporting(content string) string {
 	return content + `<script>{ const report = () => parent.postMessage({ position: document.querySelector("#position").textContent }, "*");
-	new MutationObserver(report).observe(document.querySelector("#position"), { childList: true }); report(); }</script>`
+	new MutationObserver(report).observe(document.querySelector("#position"), { childList: true }); report();
+	addEventListener("pointermove", (e) => parent.postMessage({ onStep: !!e.target.closest("#next") }, "*")); }</script>`
 }
 
-const hearsPosition = `addEventListener("message", (e) => { window.position = e.data.position; });`
+const hearsPosition = `addEventListener("message", ({ data }) => { window.position = data.position ?? window.position; window.onStep = data.onStep; });`
+
+// clickStepInFrame clicks the Step button of a reporting file. An iframe in another process can have run
+// its script before it is laid out and gets input, so the mouse first moves until the file reports it on Step.
+func clickStepInFrame(p *Page, x, y float64) {
+	p.T.Helper()
+	for end := time.Now().Add(patience); !Eval[bool](p, "window.onStep === true"); time.Sleep(pollInterval) {
+		if time.Now().After(end) {
+			p.T.Fatalf("after %v, the iframe has no Step button at %v, %v", patience, x, y)
+		}
+		p.Move(x, y)
+	}
+	p.ClickAt(x, y)
+}
 
 // shownStep is true in JavaScript when a standalone file shows step n.
 func shownStep(n int) string {
@@ -135,7 +149,7 @@ func TestAStandaloneFileWorksInASandboxAndWithoutScripts(t *testing.T) {
 	p := Open(t, blog.Page("/post", `<!doctype html><title>Post</title><body style="margin:0"><iframe src="lesson.html" sandbox="allow-scripts" width="640" height="600"></iframe>
 <iframe src="lesson.html" sandbox="allow-same-origin"></iframe>`), Options{Before: hearsPosition, Allow: []string{"Blocked script execution"}})
 	p.Wait(`window.position?.startsWith("step 1 ")`)
-	p.ClickAt(90, 574) // Step
+	clickStepInFrame(p, 90, 574)
 	p.Wait(`window.position.startsWith("step 2 ")`)
 	p.Wait(`[...frames[1].document.querySelectorAll("li .caption, li svg.narrow")].filter((e) => e.checkVisibility()).length === ` + strconv.Itoa(2*len(scenarios.Find("status-loop").Items)))
 }
