@@ -106,6 +106,7 @@ func TestKeysAndScrubberMoveThePlayhead(t *testing.T) {
 	at(p, 2, 10, "en")
 	p.Key(kb.ArrowLeft)
 	at(p, 1, 10, "en")
+	p.Settle()
 	box := Eval[[]float64](p, `(()=>{const b=document.querySelector('.scrub').getBoundingClientRect();return [b.left,b.top,b.width,b.height]})()`)
 	p.ClickAt(box[0]+box[2]*.5, box[1]+box[3]*.7)
 	p.Wait(`/step [4-6] of 10/.test(document.querySelector('[data-role=position]').innerText)`)

@@ -22,6 +22,7 @@ func TestTheOrdersOfALessonAreExplored(t *testing.T) {
 	p.Shot("orders")
 
 	// A click on the first state, and from there by what can be next.
+	p.Settle()
 	box := Eval[[]float64](p, `(b => [b.left, b.top])([...document.querySelectorAll('#orders-graph circle')].reduce((a, b) => a.getBoundingClientRect().left < b.getBoundingClientRect().left ? a : b).getBoundingClientRect())`)
 	p.ClickAt(box[0]+4, box[1]+4)
 	p.Wait(way + ` === 'The initial state.'`)

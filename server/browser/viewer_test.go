@@ -127,6 +127,7 @@ func TestViewerFollowsAGrowingRecording(t *testing.T) {
 // clickNth clicks the element with an index among those that match a selector, without scrolling.
 func (p *Page) clickNth(selector string, i int) {
 	p.T.Helper()
+	p.Settle()
 	at := Eval[[]float64](p, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelectorAll(%q)[%d].getBoundingClientRect())`, selector, i))
 	p.ClickAt(at[0], at[1])
 }

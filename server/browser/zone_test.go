@@ -67,6 +67,7 @@ func TestAZoneExplainsItself(t *testing.T) {
 	p.Wait(`document.activeElement.dataset.token === 'queue'`)
 
 	// From the title by a click, and on to the machine's own code.
+	p.Settle()
 	where := Eval[[]float64](p, `(r => [r.x + r.width / 2, r.y + r.height / 2])(document.querySelector('.zones [data-token=processing]').getBoundingClientRect())`)
 	p.ClickAt(where[0], where[1])
 	sheetShows(p, "processing")
@@ -82,6 +83,7 @@ func TestAZoneExplainsItselfEverywhere(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	p := Open(t, site.URL+"/#s=pipeline-under-load&predict=0&step=3&lang=zh", Options{Width: 390, Height: 844, ReducedMotion: true, Touch: true}).Ready()
+	p.Settle()
 	where := Eval[[]float64](p, `(r => [r.x + r.width / 2, r.y + r.height / 2])(document.querySelector('.zones [data-token=fifo]').getBoundingClientRect())`)
 	p.ClickAt(where[0], where[1])
 	sheetShows(p, "FIFO")
