@@ -72,7 +72,7 @@ func TestTwoWorkersAndThreeKeysAreExploredCompletely(t *testing.T) {
 // The picked state is in view, however many there are: the beginning, while the states that are found move it; where an
 // order ends, and a step before it.
 func TestThePickedStateIsInView(t *testing.T) {
-	t.Parallel()
+	// Not parallel: an exploration ends after 20 seconds, however few states it has found by then.
 	site := Serve(t)
 	p := Open(t, site.URL+"/#p=play&set=workers:3&z=worker+W1+%3D+get%2C+ok%3Bworker+W2+%3D+get%2C+ok%3Bworker+W3+%3D+get%2C+ok%3Bauto+on%3BAdd+a%3BAdd+b%3BAdd+c%3BAdd+d&step=4",
 		Options{Width: 1280, Height: 800}).Ready()

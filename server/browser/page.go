@@ -60,8 +60,9 @@ const noWebGL = `{ const get = HTMLCanvasElement.prototype.getContext;
 // alwaysWebGL is true in benchmarks, which measure what users get.
 var alwaysWebGL bool
 
-// patience bounds every single wait; software WebGL on a busy machine is slow.
-const patience = 40 * time.Second
+// patience bounds every single wait. It only ends a test that hangs: on a busy machine, one run of axe-core
+// or one gallery can take a minute.
+const patience = 2 * time.Minute
 
 // Each running test has a browser to itself, in which all its pages are: two tests beside each other would take
 // the focus from one another in one. A browser that a test has left serves the next.
