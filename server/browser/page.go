@@ -61,7 +61,7 @@ const noWebGL = `{ const get = HTMLCanvasElement.prototype.getContext;
 var alwaysWebGL bool
 
 // patience bounds every single wait. It only ends a test that hangs: on a busy machine, one run of axe-core
-// or one gallery can take a minute.
+// or one gallery can take more than 40 seconds.
 const patience = 2 * time.Minute
 
 // Each running test has a browser to itself, in which all its pages are: two tests beside each other would take

@@ -40,8 +40,8 @@ func reporting(content string) string {
 
 const hearsPosition = `addEventListener("message", ({ data }) => { window.position = data.position ?? window.position; window.onStep = data.onStep; });`
 
-// clickStepInFrame clicks the Step button of a reporting file. An iframe in another process can have run
-// its script before it is laid out and gets input, so the mouse first moves until the file reports it on Step.
+// clickStepInFrame clicks the Step button of a reporting file. A report of the position does not show that
+// the iframe takes input yet, so the mouse first moves until the file reports it on Step.
 func clickStepInFrame(p *Page, x, y float64) {
 	p.T.Helper()
 	for end := time.Now().Add(patience); !Eval[bool](p, "window.onStep === true"); time.Sleep(pollInterval) {
