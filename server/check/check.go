@@ -12,6 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -361,6 +362,6 @@ func show(out io.Writer, failures []scenarios.Failure, s cli.Script, updating bo
 		fmt.Fprintf(out, "… and %d more\n", n)
 	}
 	if mendable && !updating && s.Path != "" {
-		fmt.Fprintf(out, "To accept the actual values, run: informerscope check --update %s\n", text.Visible(s.Path))
+		fmt.Fprintf(out, "To accept the actual values, run: %s\n", text.Visible(evidence.Command("check", "--update", s.Path)))
 	}
 }

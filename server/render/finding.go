@@ -22,6 +22,7 @@ func (f *findingFlags) add(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.number, "finding", 0, "draw the finding of a recording or a watch with this `number`, as analyze numbers them")
 	cmd.Flags().StringVar(&f.process, "process", "", "with --finding, use only the process with this folder `name`, program or pid")
 	cmd.Flags().StringVar(&f.source, "source", "", "with --finding, read source lines from this `directory` (default: the current Go module, or none for HTML)")
+	analyze.CompleteSelector(cmd)
 }
 
 // checkFinding rejects the flags that do not go with --finding, or that need it.

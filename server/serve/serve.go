@@ -88,6 +88,7 @@ attendees. Attendees need no account, and nothing is stored on disk.`,
 	f.cluster.Register(cmd)
 	set.BoolVar(&f.inCluster, "in-cluster", false, "connect with the pod's ServiceAccount instead of a kubeconfig")
 	set.StringVarP(&f.namespace, "namespace", "n", "", "open the Live view at this `namespace`; does not restrict access")
+	_ = cmd.RegisterFlagCompletionFunc("namespace", f.cluster.CompleteNamespaces) // the flag exists
 	set.StringSliceVar(&f.onlyNamespaces, "only-namespaces", nil, "fetch and serve only this comma-separated `list` of namespaces, and no cluster-scoped resources")
 	set.StringVar(&f.listen, "listen", defaultListen, "`host:port` to listen on; if the default port is in use, the next free port is used")
 	set.StringArrayVar(&f.hosts, "host", nil, "additional `host:port` to accept in the Host header; can be repeated")

@@ -19,6 +19,13 @@ type Selector struct {
 	Anonymise             bool
 }
 
+// CompleteSelector offers the findings and processes of the recording for the flags --finding and --process of cmd.
+func CompleteSelector(cmd *cobra.Command) {
+	for _, flag := range []string{"finding", "process"} {
+		_ = cmd.RegisterFlagCompletionFunc(flag, fromRecording(flagNames[flag])) // the flags exist
+	}
+}
+
 // Finding reads the input and returns the finding, with its source lines if there are any.
 func (q Selector) Finding(cmd *cobra.Command, name string) (*evidence.Finding, excerpt.Lookup, error) {
 	if err := checkFinding(cmd, q.Number); err != nil {

@@ -58,7 +58,8 @@ func (c *Connection) CompleteObjects(cmd *cobra.Command, _ []string, start strin
 // only metadata. A shell cannot show an error, so ObjectNames then returns the names that it has so far.
 func (c *Connection) ObjectNames(cmd *cobra.Command, kind, prefix string) []string {
 	resource, err := resourcename.Normalize(kind)
-	if err != nil || cmd.Flags().Changed("demo") {
+	ignoresKubeconfig := slices.ContainsFunc([]string{"demo", "replay", "in-cluster"}, cmd.Flags().Changed)
+	if err != nil || ignoresKubeconfig {
 		return nil
 	}
 	detachTerminal()

@@ -53,6 +53,23 @@ func TestSharedFlags(t *testing.T) {
 	}
 }
 
+func TestSuggestedCommandsQuotePaths(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("a b.iq", []byte("id: mine\n\nAdd a\n----\nq=[b]\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	command(t, "", "export", "sample", "-o", "a b.jsonl")
+	for want, args := range map[string][]string{
+		"informerscope check --update 'a b.iq'": {"check", "a b.iq"},
+		"informerscope play 'a b.iq'":           {"open", "a b.iq"},
+		"informerscope why 'a b.jsonl' ":        {"analyze", "a b.jsonl"},
+	} {
+		if _, stdout, stderr := command(t, "", args...); !strings.Contains(stdout+stderr, want) {
+			t.Errorf("%q: got %.600s%s, want %s", args, stdout, stderr, want)
+		}
+	}
+}
+
 func TestOneFindingAsText(t *testing.T) {
 	_, out, _ := command(t, "", "analyze", "sample", "--finding", "2")
 	if !strings.Contains(out, "\n2. warning [stale-read]") || strings.Count(out, ". warning [") != 1 {
@@ -135,6 +152,7 @@ func TestClusterFlags(t *testing.T) {
 		"__complete why" + jane + "po w":              "0 web\n",
 		"__complete watch" + jane + "po/w":            "0 po/web\n",
 		"__complete why" + jane + "po/web -n s":       "0 shop\n",
+		"__complete serve" + jane + "-n s":            "0 shop\n",
 		"__complete why" + jane + "./":                "0 ShellCompDirectiveDefault",
 	})
 }

@@ -32,6 +32,9 @@ func followHabits(root *cobra.Command) {
 	})
 	for _, cmd := range root.Commands() {
 		cmd.Args, cmd.RunE = withHint(cmd.Args), withHint(cmd.RunE)
+		if slices.Contains(strings.Fields(takesRecording), cmd.Name()) {
+			cmd.ValidArgsFunction = withSample(cmd.ValidArgsFunction)
+		}
 	}
 }
 
@@ -76,7 +79,7 @@ type inputKind struct {
 const recordingHint = "%s is a recording. To see it, run: informerscope open %[1]s, or: informerscope analyze %[1]s"
 
 var inputKinds = []inputKind{
-	{isSample, "analyze why export open play render record watch", recordingHint}, // a CRD can have the name
+	{isSample, takesRecording + " record watch", recordingHint}, // a CRD can have the name
 	{isRecording, "analyze why export open", recordingHint},
 	{isLesson, "analyze why export open play render check explore", "%s is a lesson or a scenario. To play it, run: informerscope play %[1]s"},
 	{isReplayable, "analyze why export open play render", "%s is a trace or kubectl output. To see it, run: informerscope serve --replay %[1]s, or: informerscope analyze %[1]s"},

@@ -40,3 +40,21 @@ func TestSampleWorksWhereverARecordingDoes(t *testing.T) {
 	}
 	expect(t, map[string]string{"why sample": "0 Pod mine"})
 }
+
+func TestCompletionOffersSample(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("KUBECONFIG", "missing")
+	for _, name := range []string{"analyze", "why", "export", "open", "play", "render"} {
+		expect(t, map[string]string{"__complete " + name + " samp": "0 sample\tbuilt-in recording\n:4\n"})
+	}
+	expect(t, map[string]string{"__complete render sample --finding 1": "0 1\tshop/web reconciles itself"})
+
+	// The sample hides neither lessons nor files.
+	if err := os.WriteFile("saved.jsonl", nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, map[string]string{
+		"__complete play sa":    "0 different pod\nsample\t",
+		"__complete analyze sa": "0 ShellCompDirectiveDefault",
+	})
+}
