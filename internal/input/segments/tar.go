@@ -1,56 +1,37 @@
 package segments
 
 import (
+	"archive/tar"
 	"bytes"
 	"cmp"
+	"errors"
 	"io"
-	"path"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/input"
 )
 
-// This file reads the ustar, GNU and pax formats. Package archive/tar would add its writer's
-// dependencies to the web app, and does not tell where an entry starts.
-
 const (
 	tarBlock    = 512
-	maxTarName  = 64 << 10
 	smallMember = 256 << 10 // is kept in memory, because reading it again means reading all that precedes it
 	maxKept     = 32 << 20
 )
 
-func tarText(field []byte) string {
-	text, _, _ := bytes.Cut(field, []byte{0})
-	return string(text)
+// isTarHeader reports whether the first block of head is a valid header. A header for a long name or a sparse
+// file continues in the next block, so it ends unexpectedly here.
+func isTarHeader(head []byte) bool {
+	_, err := nextEntry(tar.NewReader(bytes.NewReader(head[:tarBlock])))
+	return err == nil || errors.Is(err, io.ErrUnexpectedEOF)
 }
 
-func tarNumber(field []byte) int64 {
-	n, err := strconv.ParseInt(strings.Trim(string(field), " \x00"), 8, 64)
-	if err != nil {
-		return -1
+// nextEntry accepts any name, because no entry is extracted.
+func nextEntry(entries *tar.Reader) (*tar.Header, error) {
+	header, err := entries.Next()
+	if errors.Is(err, tar.ErrInsecurePath) {
+		return header, nil
 	}
-	return n
-}
-
-// isTarHeader verifies the checksum, which counts its own field as spaces.
-func isTarHeader(block []byte) bool {
-	var sum int64
-	for i, b := range block[:tarBlock] {
-		if i >= 148 && i < 156 {
-			b = ' '
-		}
-		sum += int64(b)
-	}
-	return sum == tarNumber(block[148:156]) && tarNumber(block[124:136]) >= 0
-}
-
-func tarName(block []byte) string {
-	if string(block[257:263]) == "ustar\x00" {
-		return path.Join(tarText(block[345:500]), tarText(block[:100]))
-	}
-	return tarText(block[:100])
+	return header, err
 }
 
 func listTar(f *Finder, archive File) (members []File, complete bool, _ error) {
@@ -60,45 +41,75 @@ func listTar(f *Finder, archive File) (members []File, complete bool, _ error) {
 	}
 	defer c.Close()
 	stream := f.newSequence(func() (io.ReadCloser, error) { return openContent(archive) })
-	in, block, longName, kept := &counter{r: c}, make([]byte, tarBlock), "", int64(0)
-	for err == nil {
-		if _, err = io.ReadFull(in, block); err != nil {
-			break
+	in := &counter{r: c}
+	entries := tar.NewReader(in)
+	var kept int64
+	for index := 0; ; index++ {
+		header, err := nextEntry(entries)
+		if err == io.EOF && in.err == nil { // the end marker, not the end of the file
+			return members, true, nil
 		}
-		if !isTarHeader(block) {
-			return members, len(bytes.Trim(block, "\x00")) == 0, nil
+		if err != nil {
+			return members, false, readFailure(in)
 		}
-		if err = cmp.Or(f.count(1), checkSize(in.n)); err != nil {
-			break
+		if err := cmp.Or(f.count(1), checkSize(in.n)); err != nil {
+			return nil, false, err
 		}
-		start, size, name := in.n, tarNumber(block[124:136]), memberPath(archive, cmp.Or(longName, tarName(block)))
-		var data []byte
-		longName = ""
-		switch kind := block[156]; {
-		case kind == 'L':
-			data, err = io.ReadAll(io.LimitReader(in, min(size, maxTarName)))
-			longName = tarText(data)
-		case kind == 'x':
-			data, err = io.ReadAll(io.LimitReader(in, min(size, maxTarName)))
-			_, value, _ := strings.Cut(string(data), " path=")
-			longName, _, _ = strings.Cut(value, "\n")
-		case kind != '0' && kind != 0: // a folder or a link
-		case size <= smallMember && kept+size <= maxKept && Plausible(name):
-			data, err = io.ReadAll(io.LimitReader(in, size))
-			member := Bytes(name, data)
-			member.Changed = archive.Changed
-			members, kept = append(members, member), kept+size
+		if header.Typeflag != tar.TypeReg && header.Typeflag != tar.TypeGNUSparse {
+			continue
+		}
+		start := in.n // package tar does not read ahead
+		member := File{Path: memberPath(archive, header.Name), Size: header.Size}
+		switch {
+		case member.Size <= smallMember && kept+member.Size <= maxKept && Plausible(member.Path):
+			kept += member.Size
+			data, _ := io.ReadAll(entries) // the next call of nextEntry returns the error
+			member = Bytes(member.Path, data)
+		case isSparse(header):
+			member.Open = func() (io.ReadCloser, error) { return openSparse(archive, index) }
 		default:
-			members = append(members, File{name, size, archive.Changed, func() (io.ReadCloser, error) { return stream.section(start, size) }})
+			member.Open = func() (io.ReadCloser, error) { return stream.section(start, header.Size) }
 		}
-		if err == nil {
-			_, err = io.CopyN(io.Discard, in, start+(size+tarBlock-1)/tarBlock*tarBlock-in.n)
+		member.Changed = archive.Changed
+		members = append(members, member)
+	}
+}
+
+// readFailure returns the error of in, or nil if the archive is only cut off or damaged. The entries before
+// the damage can still be used.
+func readFailure(in *counter) error {
+	if in.err == io.EOF || isCorrupt(in.err) {
+		return nil
+	}
+	return in.err
+}
+
+// isSparse reports whether an entry is stored without its runs of zero bytes, in the GNU or the pax format.
+func isSparse(header *tar.Header) bool {
+	for key := range header.PAXRecords {
+		if strings.HasPrefix(key, "GNU.sparse.") {
+			return true
 		}
 	}
-	if err == io.EOF || isCorrupt(err) {
-		return members, false, nil
+	return header.Typeflag == tar.TypeGNUSparse
+}
+
+// openSparse opens the entry at index through package tar, which restores the zero bytes. They have the same
+// limit as compressed data.
+func openSparse(archive File, index int) (io.ReadCloser, error) {
+	c, err := openContent(archive)
+	if err != nil {
+		return nil, err
 	}
-	return nil, false, err
+	in := &counter{r: c}
+	entries := tar.NewReader(in)
+	for range index + 1 {
+		if _, err := nextEntry(entries); err != nil {
+			c.Close()
+			return nil, err
+		}
+	}
+	return &content{Reader: &ratioLimit{counter{r: entries}, in}, Closer: c}, nil
 }
 
 func checkSize(n int64) error {
