@@ -28,7 +28,7 @@ func Embedded(web fs.FS) fs.FS {
 }
 
 func mount(web fs.FS, archive io.ReaderAt, size int64) fs.FS {
-	return &mounted{web, sync.OnceValues(func() (*zip.Reader, error) { return newReader(archive, size) })}
+	return &mounted{web, sync.OnceValues(func() (*zip.Reader, error) { return zip.NewReader(archive, size) })}
 }
 
 type mounted struct {

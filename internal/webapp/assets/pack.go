@@ -44,11 +44,8 @@ func Gzip(data []byte) []byte {
 // give the same bytes.
 func Pack(web fs.FS) ([]byte, error) {
 	var out bytes.Buffer
-	archive, err := newWriter(&out, web)
-	if err != nil {
-		return nil, err
-	}
-	err = fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
+	archive := zip.NewWriter(&out)
+	err := fs.WalkDir(web, "dist", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasPrefix(d.Name(), ".") {
 			return err
 		}
@@ -62,9 +59,7 @@ func Pack(web fs.FS) ([]byte, error) {
 			_, err := archive.CreateRaw(header)
 			return err
 		}
-		if ext := path.Ext(name); ext == ".svg" {
-			header.Method = deflateWithDictionary
-		} else if ext != ".br" {
+		if path.Ext(name) != ".br" {
 			header.Method = zip.Deflate
 		}
 		w, err := archive.CreateHeader(header)
@@ -81,7 +76,7 @@ func Pack(web fs.FS) ([]byte, error) {
 
 // Verify returns an error if archive is damaged or lacks the WebAssembly binary.
 func Verify(archive []byte) error {
-	files, err := newReader(bytes.NewReader(archive), int64(len(archive)))
+	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return err
 	}
