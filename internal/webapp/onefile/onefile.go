@@ -37,23 +37,6 @@ const diagnosisLinks = `<link rel="stylesheet" href="web/viewer.css">
 <script src="web/` + assets.Worker + `"></script>
 `
 
-var (
-	lineComment = regexp.MustCompile(`(?m)^(//.*\n)+|^/\*([^*]|\*+[^*/])*\*+/\n`)
-	indentation = regexp.MustCompile(`(?m)^[ \t]+`)
-	notice      = regexp.MustCompile(`(?i)copyright|licen[cs]e|©`)
-)
-
-// shorten removes the indentation of a script or a style sheet, and the comments that have lines of their
-// own, except licence notices.
-func shorten(source string) string {
-	return lineComment.ReplaceAllStringFunc(indentation.ReplaceAllString(source, ""), func(comment string) string {
-		if notice.MatchString(comment) {
-			return comment
-		}
-		return ""
-	})
-}
-
 // Page returns index.html with its styles, fonts and scripts inline, and with the files at its end.
 // Without the lessons program among the files, the page is an HTML report.
 func Page(index []byte, web fs.FS, files []File) (string, error) {
@@ -74,7 +57,7 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 		page = strings.Replace(page, "</head>", diagnosisLinks+"</head>", 1)
 	}
 	page = sheetLink.ReplaceAllStringFunc(page, func(link string) string {
-		css := shorten(string(read(sheetLink.FindStringSubmatch(link)[1])))
+		css := string(read(sheetLink.FindStringSubmatch(link)[1]))
 		css = fontURL.ReplaceAllStringFunc(css, func(u string) string {
 			font := read(fontURL.FindStringSubmatch(u)[1])
 			return "url(data:font/woff2;base64," + base64.StdEncoding.EncodeToString(font) + ")"
@@ -93,7 +76,7 @@ func Page(index []byte, web fs.FS, files []File) (string, error) {
 		case name == "boot.js":
 			marker = ` data-single="report"`
 		}
-		return "<script" + marker + ">\n" + strings.ReplaceAll(shorten(string(read(name))), "</script", `<\/script`) + "</script>"
+		return "<script" + marker + ">\n" + strings.ReplaceAll(string(read(name)), "</script", `<\/script`) + "</script>"
 	})
 	if failed != nil {
 		return "", failed
