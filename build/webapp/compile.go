@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/lessontitle"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 )
 
@@ -63,7 +62,7 @@ func compile(ctx context.Context, unpatched bool) error {
 		return err
 	}
 	built := work + "/programs/"
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w " + lessontitle.LinkerFlag(), "-tags=ondemand", "-o", built}, inlining()...)
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, inlining()...)
 	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {

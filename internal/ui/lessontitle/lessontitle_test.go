@@ -1,37 +1,47 @@
 package lessontitle
 
 import (
-	"encoding/base64"
+	"flag"
+	"fmt"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-func TestEveryLessonHasItsTitleWithAndWithoutTheLinker(t *testing.T) {
-	defer func() { linked = "" }()
-	_, value, _ := strings.Cut(LinkerFlag(), "=")
-	for _, linked = range []string{"", value} {
-		for _, l := range scenarios.List() {
-			for _, lang := range scenarios.Languages {
-				if got, want := Of(l.ID, lang), l.Place()+" · "+l.Text(lang, "title"); got != want {
-					t.Errorf("Of(%q, %q) = %q, want %q", l.ID, lang, got, want)
-				}
-			}
-		}
-		if got := Of("own", "en") + Of("", "en"); got != "" {
-			t.Errorf("an unknown lesson has the title %q", got)
+var update = flag.Bool("update", false, "rewrite titles.tsv")
+
+func title(l *scenarios.Lesson, lang string) string {
+	return l.Place() + " · " + l.Text(lang, "title")
+}
+
+func TestTitlesAreCurrent(t *testing.T) {
+	var want strings.Builder
+	for _, l := range scenarios.List() {
+		for _, lang := range scenarios.Languages {
+			fmt.Fprintf(&want, "%s\t%s\t%s\n", l.ID, lang, title(l, lang))
 		}
 	}
-	linked = base64.StdEncoding.EncodeToString([]byte("owns\ten\tLinked\n"))
-	if got := Of("owns", "en"); got != "Linked" {
-		t.Errorf("got %q, want the linked title", got)
+	if *update {
+		titles = want.String()
+		if err := os.WriteFile("titles.tsv", []byte(titles), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if titles != want.String() {
+		t.Error("titles.tsv is out of date; run go test ./internal/ui/lessontitle -update")
 	}
 }
 
-// Windows limits a command line to 32,767 characters.
-func TestTheFlagFitsOnACommandLine(t *testing.T) {
-	if n := len(LinkerFlag()); n > 24_000 {
-		t.Errorf("the flag has %d characters", n)
+func TestOf(t *testing.T) {
+	lesson := scenarios.Find("owns")
+	for _, lang := range scenarios.Languages {
+		if got, want := Of(lesson.ID, lang), title(lesson, lang); got != want {
+			t.Errorf("Of(%q, %q) = %q, want %q", lesson.ID, lang, got, want)
+		}
+	}
+	if got := Of("own", "en") + Of("", "en"); got != "" {
+		t.Errorf("an unknown lesson has the title %q", got)
 	}
 }
