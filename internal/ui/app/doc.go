@@ -15,4 +15,33 @@
 //
 // The package also compiles outside a browser, so views can be tested as ordinary Go. The tests of
 // the patcher need a DOM: server/browser runs them in Chromium.
+//
+// # Calls that a browser can refuse
+//
+// No refused call may end the app. Every handler, effect and callback runs in [Guard]. Use [Try] where
+// a feature has a fallback. Reading a property is not guarded, so read a property that can throw in
+// JavaScript. Each item names a call, what can refuse it, and the fallback:
+//
+//   - history.pushState and replaceState (a rate limit, which iframes share with their host):
+//     web/address.js keeps the fragment and writes it later. Read the fragment only from there.
+//   - localStorage and sessionStorage (a sandbox, a setting, the quota): web/storage.js keeps new
+//     values in memory. Stored progress stays.
+//   - Ebitengine's getGamepads (Permissions-Policy): wasm/graph replaces the function.
+//   - WebGL, getContext and getImageData (the limit of contexts, a fingerprinting setting): the canvas
+//     is removed, and the diagram is SVG.
+//   - toBlob, image decoding and VideoEncoder (Content-Security-Policy, a setting): Share reports the
+//     failure.
+//   - The clipboard (Permissions-Policy, plain HTTP): the text stays selected.
+//   - requestFullscreen (Permissions-Policy): presentation mode fills the window.
+//   - print (a sandbox): a notice points to the browser's menu.
+//   - Submitting a form (a sandbox): the app has no form element. Use Event.IsEnter.
+//   - Downloads (a sandbox): without an origin, Share shows the text.
+//   - WebSocket (Content-Security-Policy, a proxy): the Live view streams over HTTP.
+//   - fetch, import and fonts (Content-Security-Policy, CORS): an error names the file. The editor
+//     stays plain, and text uses system fonts.
+//   - Worker and Trusted Types (Content-Security-Policy): diagnosis runs on the page's thread.
+//   - The service worker and its cache (a sandbox, a setting, the quota): the site works only online.
+//
+// The app never uses the features for which Ebitengine calls pointer lock, full screen, vibration or
+// the keyboard layout.
 package app

@@ -1,6 +1,23 @@
 // Package diagnosis is the state of the diagnosis program: the recording viewer and "Who changes what",
 // with their header and dialogs. An App takes messages, and returns effects and an element tree. It does
 // not use the browser. wasm/diagnosis runs it in a Web Worker, and web/diagnosis.js is its host.
+//
+// The host sends these requests:
+//
+//   - open: the URL or a preference changed.
+//   - A control's action, press or resize: the user's input. Waiting pointer and scroll requests are merged.
+//   - read, write and answer: files, bytes of a live recording, and a summary from the server.
+//   - identify: report whether a file is for diagnosis.
+//   - convert: turn a watch into a trace for the player.
+//   - host: a call of the embed API.
+//
+// A reply has effects, such as changing the URL or saving a file, and the view as an element tree, which
+// web/viewer-dom.js displays and never parses as markup.
+//
+// A page without an origin starts the worker from a blob. If its policy forbids that too, the program runs
+// on the page's thread. Leaving a screen while it loads ends the worker. After a failure, a new worker starts
+// from the URL and the chosen files. A recording that has loaded stays open, and a live one keeps receiving
+// events, because "informerscope run" exits with the controller.
 package diagnosis
 
 import (

@@ -7,6 +7,10 @@
 //	profile.go   which part of a profile informers and queues have
 //	table.go     the rows and their bars
 //
+// Each run has a fresh kube-apiserver and a client limit of 500 requests per second. It creates 100
+// Deployments of 60 pods, which stay pending, rolls them out and deletes them. All runs must reach the
+// same state after each phase.
+//
 // make peers-kcm runs it. It wants what make peers has laid out in the cache.
 package main
 
