@@ -11,6 +11,16 @@
 // informer talks to is core/cluster, here. Oracles are built with the go command, from modules of the
 // proxy, once, into the user's cache folder.
 //
+// The comparison has these limits:
+//
+//   - If stop interrupts pending work, only the FIFO is compared from then on. client-go 0.33 empties its
+//     FIFO after a stop, but the ordered engine follows 0.34. The assertion synced describes the FIFO: from
+//     0.36, an informer that is stopped during its first Pop never reports that it has synced.
+//   - ring, chan and woke are compared only after steps that leave no actor ready to run.
+//   - The notification that a listener's pop holds cannot be observed, so pend is unverified while a busy
+//     handler's ring buffer is empty.
+//   - factory and started are not compared.
+//
 // make versions writes docs/versions.md and scenarios/versions.txt, from which
 // the page takes its badge.
 package versions

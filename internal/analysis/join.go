@@ -21,6 +21,24 @@ const (
 
 // Writer returns the write that produced a change. No write and Exact means another client. A write and
 // Unknown means that the write has no response, so it may or may not be the source.
+//
+// Writes and events are joined by UID and resourceVersion, whichever arrives first:
+//
+//   - A create, or an update or patch with a resourceVersion, is exact. If the version did not change, the
+//     write is a no-op.
+//   - A patch, apply or update without a resourceVersion, or a delete that waits for a finalizer, is a no-op
+//     if the returned version was known before the request. Otherwise it is probable, because a no-op can
+//     return another client's version that the cache has not seen.
+//   - A delete that returns a Status, or the removal of the last finalizer, is exact, by UID. It is probable
+//     if the informer has a selector or relisted, and for the finalizers of Pods and Namespaces.
+//   - The delete of an unscheduled Pod is exact for DELETED, and probable for the MODIFIED event before it.
+//   - An update that takes an object out of a selector is joined like any update; see LeftSelector.
+//   - A delete of a collection, an eviction or a binding is probable, by namespace or name, within eventWindow.
+//   - A request that is in flight, was cancelled, timed out or got a 5xx is unknown.
+//   - A dry run or a rejected request is never linked.
+//
+// Within gapWindow of a gap, the writer of an unmatched event is unknown. A probable link is dropped if
+// another field manager owns the changed fields.
 func (a *Analysis) Writer(id ChangeID) (WriteID, Confidence) {
 	if id == 0 {
 		return 0, Unknown
