@@ -41,3 +41,29 @@ func TestGeneratedSectionsLackNoText(t *testing.T) {
 		}
 	}
 }
+
+// A flag that the command's own section omits must have the same help in a shared section that it links to.
+func TestTheCommandPageHasEveryFlag(t *testing.T) {
+	page := site.CurrentDocs(t, command.Root())["docs/reference/cli.md"]
+	section := func(title string) string {
+		_, text, _ := strings.Cut(page, "\n## "+title+"\n")
+		text, _, _ = strings.Cut(text, "\n## ")
+		return strings.Join(strings.Fields(text), " ")
+	}
+	for _, cmd := range command.Root().Commands() {
+		if !cmd.IsAvailableCommand() || cmd.Name() == "completion" {
+			continue
+		}
+		text := section(cmd.Name())
+		for anchor, title := range map[string]string{"(#cluster-flags)": "Cluster flags", "(#report-flags)": "Report flags"} {
+			if strings.Contains(text, anchor) {
+				text += section(title)
+			}
+		}
+		for line := range strings.Lines(cmd.LocalFlags().FlagUsages()) {
+			if help := strings.Join(strings.Fields(line), " "); !strings.Contains(text, help) {
+				t.Errorf("the section of %s lacks %q", cmd.Name(), help)
+			}
+		}
+	}
+}

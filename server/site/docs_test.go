@@ -39,7 +39,7 @@ var blocks = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
 
 // Every user page is published and indexed, and every section template is used.
 func TestEveryTextIsAPage(t *testing.T) {
-	all, used := texts(t), map[string]bool{"": true, "reference.tmpl": true, "rows": true}
+	all, used := texts(t), map[string]bool{"": true, "reference.tmpl": true, "rows": true, "flagList": true}
 	for name, text := range all {
 		for _, m := range generatedSection.FindAllStringSubmatch(text, -1) {
 			used[m[2]] = true
@@ -204,7 +204,7 @@ func TestTheReferenceIsWhole(t *testing.T) {
 		has("docs/scenarios.html", "<code>"+v.Form()[:strings.IndexAny(v.Form()+" ", " (")])
 	}
 	for _, h := range scenarios.Headers() {
-		has("docs/scenarios.html", "<code>"+h.Key+":</code>")
+		has("docs/scenarios.html", "<code>"+h.Key+": ")
 	}
 	for _, op := range trace.Ops() {
 		has("docs/trace.html", "<code>"+op.String()+"</code>")

@@ -3,6 +3,7 @@ package site
 import (
 	"fmt"
 	"io/fs"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,10 +43,10 @@ func (r reference) Lines() (rows []row) {
 	return rows
 }
 
-// Header are the keys of a scenario's header.
+// Header returns the keys of a scenario's header, each with an example value.
 func (r reference) Header() (rows []row) {
 	for _, h := range scenarios.Headers() {
-		rows = append(rows, row{h.Key + ":", scenarios.HeaderHelp(r.Lang, h), h.Key + ": " + h.Example})
+		rows = append(rows, row{Form: h.Key + ": " + h.Example, Means: scenarios.HeaderHelp(r.Lang, h)})
 	}
 	return rows
 }
@@ -57,15 +58,15 @@ func (r reference) Verbs() (groups []section) {
 			groups = append(groups, section{ID: name, Title: r.T("group." + name)})
 		}
 		last := &groups[len(groups)-1]
-		last.Rows = append(last.Rows, row{v.Form(), scenarios.VerbHelp(r.Lang, v), scenarios.VerbExample(v)})
+		last.Rows = append(last.Rows, row{Form: v.Form(), Means: scenarios.VerbHelp(r.Lang, v)})
 	}
 	return groups
 }
 
-// Held is what an expectation can hold.
+// Held returns the fields of an assertion, each with an example value.
 func (r reference) Held() (rows []row) {
 	for _, v := range scenarios.Held(r.Lang) {
-		rows = append(rows, row{v.Name, v.Help, strings.TrimSuffix(v.Name+"="+v.Example, "=")})
+		rows = append(rows, row{Form: strings.TrimSuffix(v.Name+"="+v.Example, "="), Means: v.Help})
 	}
 	return rows
 }
@@ -95,9 +96,9 @@ func (reference) After(n int) int { return n + 1 }
 
 // op is what happened, as a trace has it.
 type op struct {
+	Number     int
 	Name, Says string
 	Fields     []field
-	Cases      []string
 }
 
 // field is a field of an event that has a name of its own.
@@ -124,7 +125,7 @@ func (r reference) Ops() (groups []ops) {
 		if i < 0 {
 			i, groups = len(groups), append(groups, ops{Name: group})
 		}
-		row := op{Name: info.Name, Says: headline(r.T("op." + info.Name))}
+		row := op{Number: int(o), Name: info.Name, Says: headline(r.T("op." + info.Name))}
 		for _, f := range []field{{"a", info.A}, {"b", info.B}, {"val", info.Val}, {"before", info.Before}, {"after", info.After}} {
 			if durations[f.Of] && f.Name != "val" {
 				f.Of += ", ns"
@@ -135,9 +136,6 @@ func (r reference) Ops() (groups []ops) {
 		}
 		if info.Bits {
 			row.Fields = append(row.Fields, field{"before, after", "membership"})
-		}
-		for _, c := range info.Cases {
-			row.Cases = append(row.Cases, string(c))
 		}
 		groups[i].Ops = append(groups[i].Ops, row)
 	}
@@ -223,37 +221,30 @@ func (reference) Exercises() int { return len(scenarios.Exercises()) }
 // term is a word of the glossary.
 type term struct {
 	ID, Name, Also, Means string
-	Beside                bool // the lessons show what client-go has in its place
-	Lessons               []link
+	Beside                bool  // the lessons show what client-go has in its place
+	Lesson                *link // the main lesson, if there is one
 }
 
 // Glossary is all of it.
 func (r reference) Glossary() (all []term) {
 	for _, t := range scenarios.Glossary() {
 		names := t.Names(r.Lang)
-		of := term{ID: t.ID, Name: names[0], Also: strings.Join(names[1:], r.T("docs.comma")), Means: t.Text(r.Lang), Beside: t.Beside}
-		for _, id := range t.Lessons {
-			of.Lessons = append(of.Lessons, link{scenarios.Find(id).Place(), r.scenarioFile(id)})
+		of := term{ID: t.ID, Name: names[0], Means: t.Text(r.Lang), Beside: t.Beside}
+		// The entry omits the other names that its text already has.
+		also := slices.DeleteFunc(slices.Clone(names[1:]), func(name string) bool { return hasWord(of.Name+" "+of.Means, name) })
+		of.Also = strings.Join(also, r.T("docs.comma"))
+		if len(t.Lessons) > 0 {
+			id := t.Lessons[0]
+			of.Lesson = &link{scenarios.Find(id).Place(), r.scenarioFile(id)}
 		}
 		all = append(all, of)
 	}
 	return all
 }
 
-// command is a command with its help.
-type command struct{ Name, Path, Short, Help string }
-
-// Commands are what the program can do in a terminal.
-func (r reference) Commands() (all []command) {
-	if r.site.Options.Commands == nil {
-		return nil
-	}
-	for _, c := range r.site.Options.Commands.Commands() {
-		if c.IsAvailableCommand() && c.Name() != "help" && c.Name() != "completion" {
-			all = append(all, command{c.Name(), c.CommandPath(), c.Short, strings.TrimSpace(c.Long + "\n\n" + c.UsageString())})
-		}
-	}
-	return all
+// hasWord reports whether text contains word, other than as part of a longer English word.
+func hasWord(text, word string) bool {
+	return regexp.MustCompile(`(?:^|\W)` + regexp.QuoteMeta(word) + `(?:\W|$)`).MatchString(text)
 }
 
 // Served are the resources of a real cluster that are shown when none are named, by their API group.
@@ -317,10 +308,4 @@ func (r reference) Example(name string) (string, error) {
 		lines[i] = strings.TrimPrefix(line, "\t")
 	}
 	return strings.Join(lines, "\n"), nil
-}
-
-// Script is that of a page that has the element in it, see examples.
-func (r reference) Script(name string) (string, error) {
-	data, err := files.ReadFile("assets/examples/" + name + ".js")
-	return string(data), err
 }

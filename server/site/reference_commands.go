@@ -2,41 +2,128 @@ package site
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 )
 
-// translatedCommand is the help of a command in another language than English.
-type translatedCommand struct {
-	Short, Usage string
-	Flags        []row
+// maxExamples limits the examples of a command in the manual. --help prints them all.
+const maxExamples = 2
+
+// flagGroup is a set of flags that several commands share. The manual lists it once.
+type flagGroup struct {
+	id    string
+	names []string
 }
 
-// Translated returns the help of a command from templates/commands.LANG.txt. Each line of that file holds an
-// English text and its translation, separated by a tab. A text without a translation stays in English.
-func (r reference) Translated(name string) (*translatedCommand, error) {
-	data, err := files.ReadFile("templates/commands." + r.Lang + ".txt")
-	if err != nil {
-		return nil, err
+var flagGroups = []flagGroup{
+	{"cluster", clusterflags.Names},
+	{"report", []string{"json", "all", "lang", "no-color"}},
+}
+
+// takenBy reports whether cmd has every flag of the group.
+func (g flagGroup) takenBy(cmd *cobra.Command) bool {
+	return !slices.ContainsFunc(g.names, func(name string) bool { return cmd.Flags().Lookup(name) == nil })
+}
+
+// commandSection is the manual's section about one command.
+type commandSection struct {
+	Name, Short string
+	Note        string // what the summary and the flags do not say, in Markdown
+	Usage       string // the usage line and the examples
+	Flags       flagList
+	Groups      string // links to the command's flag groups, in Markdown
+}
+
+// flagList describes flags. English has Text, as --help prints it. Other languages have Rows.
+type flagList struct {
+	Text string
+	Rows []row
+}
+
+// commands returns the commands that the manual describes.
+func (r reference) commands() (all []*cobra.Command) {
+	if r.site.Options.Commands == nil {
+		return nil
 	}
-	translations := map[string]string{}
-	for line := range strings.Lines(string(data)) {
-		english, translation, _ := strings.Cut(strings.TrimSpace(line), "\t")
-		translations[english] = translation
-	}
-	cmd, _, err := r.site.Options.Commands.Find([]string{name})
-	if err != nil {
-		return nil, err
-	}
-	out := &translatedCommand{Short: cmp.Or(translations[cmd.Short], cmd.Short), Usage: cmd.UseLine()}
-	if cmd.Example != "" {
-		out.Usage += "\n\n" + strings.ReplaceAll(strings.TrimSpace(cmd.Example), "\n  ", "\n")
-	}
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Hidden || f.Name == "help" {
-			return
+	for _, cmd := range r.site.Options.Commands.Commands() {
+		if cmd.IsAvailableCommand() && cmd.Name() != "help" && cmd.Name() != "completion" {
+			all = append(all, cmd)
 		}
+	}
+	return all
+}
+
+// Commands returns one section per command.
+func (r reference) Commands() (all []commandSection, err error) {
+	translations, err := r.helpTranslations()
+	if err != nil {
+		return nil, err
+	}
+	for _, cmd := range r.commands() {
+		var shared, links []string
+		for _, g := range flagGroups {
+			if g.takenBy(cmd) {
+				shared = append(shared, g.names...)
+				links = append(links, r.T("docs.flags."+g.id))
+			}
+		}
+		section := commandSection{
+			Name:   cmd.Name(),
+			Short:  cmp.Or(translations[cmd.Short], cmd.Short+"."),
+			Usage:  cmd.UseLine(),
+			Flags:  r.describeFlags(cmd, translations, func(name string) bool { return !slices.Contains(shared, name) }),
+			Groups: strings.Join(links, r.T("docs.comma")),
+		}
+		if cmd.Example != "" {
+			examples := strings.Split(strings.TrimSpace(cmd.Example), "\n  ")
+			section.Usage += "\n\n" + strings.Join(examples[:min(len(examples), maxExamples)], "\n")
+		}
+		if key := "docs.command." + cmd.Name(); words[r.Lang].Has(key) {
+			section.Note = r.T(key)
+		}
+		all = append(all, section)
+	}
+	return all, nil
+}
+
+// SharedFlags describes the flag group with this id. The list is empty if no command takes the group.
+func (r reference) SharedFlags(id string) (flagList, error) {
+	i := slices.IndexFunc(flagGroups, func(g flagGroup) bool { return g.id == id })
+	if i < 0 {
+		return flagList{}, fmt.Errorf("there is no flag group %q", id)
+	}
+	translations, err := r.helpTranslations()
+	if err != nil {
+		return flagList{}, err
+	}
+	group := flagGroups[i]
+	for _, cmd := range r.commands() {
+		if group.takenBy(cmd) {
+			return r.describeFlags(cmd, translations, func(name string) bool { return slices.Contains(group.names, name) }), nil
+		}
+	}
+	return flagList{}, nil
+}
+
+// describeFlags describes the visible flags of cmd whose names pass keep.
+func (r reference) describeFlags(cmd *cobra.Command, translations map[string]string, keep func(name string) bool) (list flagList) {
+	kept := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
+	kept.SortFlags = false
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden && f.Name != "help" && keep(f.Name) {
+			kept.AddFlag(f)
+		}
+	})
+	if r.Lang == "en" {
+		return flagList{Text: kept.FlagUsages()}
+	}
+	kept.VisitAll(func(f *pflag.Flag) {
 		value, usage := pflag.UnquoteUsage(f)
 		form := strings.TrimSpace("--" + f.Name + " " + value)
 		if f.Shorthand != "" {
@@ -46,7 +133,25 @@ func (r reference) Translated(name string) (*translatedCommand, error) {
 		if !strings.Contains(" 0 0s false [] ", " "+cmp.Or(f.DefValue, "0")+" ") {
 			means += r.T("docs.default", "value", f.DefValue)
 		}
-		out.Flags = append(out.Flags, row{Form: form, Means: means})
+		list.Rows = append(list.Rows, row{Form: form, Means: means})
 	})
-	return out, nil
+	return list
+}
+
+// helpTranslations reads templates/commands.LANG.txt, and returns nil for English. Each line of that file holds
+// an English text and its translation, separated by a tab. A text without a translation stays in English.
+func (r reference) helpTranslations() (map[string]string, error) {
+	if r.Lang == "en" {
+		return nil, nil
+	}
+	data, err := files.ReadFile("templates/commands." + r.Lang + ".txt")
+	if err != nil {
+		return nil, err
+	}
+	translations := map[string]string{}
+	for line := range strings.Lines(string(data)) {
+		english, translation, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		translations[english] = translation
+	}
+	return translations, nil
 }

@@ -2,7 +2,6 @@ package site
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -15,9 +14,9 @@ import (
 
 // findingKind is the manual's section about one kind of finding.
 type findingKind struct {
-	Kind, Symptom, Reason, Fix string
-	Lesson                     string // a sentence in Markdown
-	Recording, Watch           string // the rules; "" if the kind has none for that input
+	Kind, Symptom, Fix string
+	Lesson             string // a sentence in Markdown
+	Recording, Watch   string // the rules; "" if the kind has none for that input
 }
 
 // Findings returns the kinds of finding of recordings and watches, in alphabetical order.
@@ -26,12 +25,11 @@ func (r reference) Findings() (kinds []findingKind) {
 		i := slices.IndexFunc(kinds, func(k findingKind) bool { return k.Kind == kind })
 		if i < 0 {
 			i = len(kinds)
-			kinds = append(kinds, findingKind{Kind: kind, Symptom: r.T("finding." + kind + ".symptom"), Reason: r.T("finding." + kind + ".reason"),
-				Fix: r.T("finding." + kind + ".fix")})
+			kinds = append(kinds, findingKind{Kind: kind, Symptom: r.T("finding." + kind + ".symptom"), Fix: r.T("finding." + kind + ".fix")})
 		}
-		if id, step := evidence.SplitLesson(lesson); id != "" && kinds[i].Lesson == "" {
+		if id, _ := evidence.SplitLesson(lesson); id != "" && kinds[i].Lesson == "" {
 			link := "[" + scenarios.Find(id).Place() + "](" + r.scenarioFile(id) + ")"
-			kinds[i].Lesson = r.T("docs.finding.lesson", "lesson", link, "step", strconv.Itoa(step))
+			kinds[i].Lesson = r.T("docs.finding.lesson", "lesson", link)
 		}
 		return &kinds[i]
 	}
