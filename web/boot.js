@@ -13,25 +13,18 @@
   const report = document.currentScript.dataset.single === "report";
   if (single) {
     const far = window.fetch;
-    // The reverse of base91 in internal/ui/reportpage.
-    const fromBase91 = (/** @type {string} */ text, /** @type {number} */ size) => {
-      const digits = text.replaceAll("~", "<"), out = new Uint8Array(size);
-      for (let at = 0, read = 0, bits = 0, count = 0; at < size; at++, bits >>= 8, count -= 8) {
-        if (count < 8) {
-          bits |= (digits.charCodeAt(read) - 35 + (digits.charCodeAt(read + 1) - 35) * 91) << count;
-          read += 2;
-          count += 13;
-        }
-        out[at] = bits;
-      }
-      return out;
+    // Uint8Array.from with a callback is many times slower on a program of several megabytes.
+    const fromBase64 = (/** @type {string} */ text) => {
+      const binary = atob(text), bytes = new Uint8Array(binary.length);
+      for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+      return bytes;
     };
     const parsed = new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
     window.fetch = async (url, how) => {
       await parsed;
       const file = document.querySelector('script[data-file="' + CSS.escape(String(url)) + '"]');
       if (!file) return far.call(window, url, how);
-      const bytes = file.dataset.size ? fromBase91(file.textContent, Number(file.dataset.size)) : Uint8Array.from(atob(file.textContent), (c) => c.charCodeAt(0));
+      const bytes = fromBase64(file.textContent);
       return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
     };
   }

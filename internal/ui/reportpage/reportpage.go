@@ -73,7 +73,7 @@ func (r *Report) Write(w io.Writer, app App) error {
 	carry := func(name string, packed []byte) {
 		parts = append(parts, `<script type="text/plain" data-file="web/`+name+`">`, base64.StdEncoding.EncodeToString(packed), "</script>\n")
 	}
-	parts = append(parts, `<script type="text/plain" data-file="web/dist/diagnosis.wasm" data-size="`, strconv.Itoa(len(app.Program)), `">`, base91(app.Program), "</script>\n")
+	carry("dist/diagnosis.wasm", app.Program)
 	carry(ondemand.Translations.File, Gzip([]byte(ondemand.WithoutLessons(app.Translations))))
 	carry(link.Shipped(link.Report), r.packed())
 	for _, part := range append(parts, page[end:]) {
@@ -82,20 +82,6 @@ func (r *Report) Write(w io.Writer, app App) error {
 		}
 	}
 	return nil
-}
-
-// base91 encodes 13 bits in two characters, which takes 8% less room than base64. The digits start at "#", and
-// "~" stands for "<", which could end the script element. web/boot.js decodes it.
-func base91(data []byte) string {
-	out, bits, count := make([]byte, 0, len(data)/13*16+16), 0, 0
-	for i, b := range data {
-		bits, count = bits|int(b)<<count, count+8
-		for count >= 13 || count > 0 && i == len(data)-1 {
-			n := bits & (1<<13 - 1)
-			out, bits, count = append(out, '#'+byte(n%91), '#'+byte(n/91)), bits>>13, count-13
-		}
-	}
-	return strings.ReplaceAll(string(out), "<", "~")
 }
 
 // Gzip compresses data.
