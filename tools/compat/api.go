@@ -1,15 +1,12 @@
 package main
 
 import (
-	"archive/zip"
 	"fmt"
-	"go/token"
 	"go/types"
 	"path/filepath"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
-	"golang.org/x/tools/go/gcexportdata"
 )
 
 const modulePath = "github.com/informerscope/informerscope"
@@ -22,63 +19,49 @@ var platforms = []platform{
 	{"js", "wasm", "./wasm/..."},
 }
 
-func (p platform) file() string { return "api-" + p.goos + ".zip" }
+func (p platform) file() string { return "api-" + p.goos + ".txt" }
 
-// exportAPI serializes the checkout's API. The empty file set keeps local paths out of the result.
+// exportAPI returns the listing of the checkout's API.
 func (c checkout) exportAPI(p platform) (string, error) {
 	pkgs, err := c.loadAPI(p, p.pattern)
 	if err != nil {
 		return "", err
 	}
-	var b strings.Builder
-	archive := zip.NewWriter(&b)
-	for _, pkg := range pkgs {
-		w, err := archive.Create(pkg.Path())
-		if err != nil {
-			return "", err
-		}
-		if err := gcexportdata.Write(w, token.NewFileSet(), pkg); err != nil {
-			return "", err
-		}
-	}
-	err = archive.Close()
-	return b.String(), err
+	return verifiedListing(pkgs)
 }
 
-// importAPI reads a file that exportAPI produced.
-func importAPI(name string) ([]*types.Package, error) {
-	archive, err := zip.OpenReader(name)
+// verifiedListing returns the listing of the packages, or an error if it reads back as another API.
+func verifiedListing(pkgs []*types.Package) (string, error) {
+	text := writeListing(pkgs)
+	listed, err := readListing(text)
 	if err != nil {
-		return nil, err
+		return "", fmt.Errorf("the listing is not valid Go: %w", err)
 	}
-	defer archive.Close()
-	var pkgs []*types.Package
-	for _, f := range archive.File {
-		r, err := f.Open()
-		if err != nil {
-			return nil, err
-		}
-		pkg, err := gcexportdata.Read(r, token.NewFileSet(), map[string]*types.Package{}, f.Name)
-		r.Close()
-		if err != nil {
-			return nil, fmt.Errorf("%s: %s: %w", name, f.Name, err)
-		}
-		pkgs = append(pkgs, pkg)
+	if changes := diffAPI(listed, pkgs); len(changes) > 0 {
+		return "", fmt.Errorf("the listing differs from the API: %s", changes[0].Message)
 	}
-	return pkgs, nil
+	return text, nil
+}
+
+func diffAPI(released, current []*types.Package) []apidiff.Change {
+	return apidiff.ModuleChanges(
+		&apidiff.Module{Path: modulePath, Packages: released},
+		&apidiff.Module{Path: modulePath, Packages: current}).Changes
 }
 
 // apiChanges returns the incompatible changes between a release's record and the current packages.
 func apiChanges(release string, p platform, current []*types.Package) ([]string, error) {
-	released, err := importAPI(filepath.Join(release, p.file()))
+	name := filepath.Join(release, p.file())
+	text, err := readFixture(name)
 	if err != nil {
 		return nil, err
 	}
-	report := apidiff.ModuleChanges(
-		&apidiff.Module{Path: modulePath, Packages: released},
-		&apidiff.Module{Path: modulePath, Packages: current})
+	released, err := readListing(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
 	var messages []string
-	for _, change := range report.Changes {
+	for _, change := range diffAPI(released, current) {
 		message := strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./")
 		if !change.Compatible && !countsNewOps(message) {
 			messages = append(messages, message)

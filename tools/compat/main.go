@@ -7,7 +7,7 @@
 //
 // A record has these files:
 //
-//	api-GOOS.zip    type information for every importable package, for apidiff
+//	api-GOOS.txt    Go declarations of every importable package, for apidiff
 //	stored.json.gz  scenario files, translations and traces, as the release wrote them
 //	stored.txt      the events and final state that the release read from them
 //	progress.txt    browser progress with every lesson completed
