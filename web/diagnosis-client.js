@@ -1,5 +1,5 @@
 // Starts the diagnosis program and sends it requests. It prefers a Web Worker, so that reading a large
-// file does not block the page. ARCHITECTURE.md lists the messages.
+// file does not block the page. Package internal/ui/diagnosis lists the messages.
 (() => {
   "use strict";
 
