@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"image"
 	"image/png"
-	"iter"
 	"os"
 	"path/filepath"
 	"strings"
@@ -64,96 +63,6 @@ var alwaysWebGL bool
 // or one gallery can take more than 40 seconds.
 const patience = 2 * time.Minute
 
-// Each running test has a browser to itself, in which all its pages are: two tests beside each other would take
-// the focus from one another in one. A browser that a test has left serves the next.
-var (
-	browsers sync.Mutex
-	idle     []context.Context
-	leases   = map[string]*lease{} // by the name of the test that is no subtest
-	closers  []func()
-)
-
-type lease struct {
-	browser context.Context
-	pages   int
-}
-
-// chromium lends the browser of a test to one page of it.
-func chromium(t testing.TB) context.Context {
-	t.Helper()
-	name, _, _ := strings.Cut(t.Name(), "/")
-	browsers.Lock()
-	defer browsers.Unlock()
-	l := leases[name]
-	if l == nil {
-		if len(idle) == 0 {
-			idle = append(idle, start(t))
-		}
-		l = &lease{browser: idle[0]}
-		idle, leases[name] = idle[1:], l
-	}
-	l.pages++
-	t.Cleanup(func() {
-		browsers.Lock()
-		defer browsers.Unlock()
-		if l.pages--; l.pages == 0 {
-			idle = append(idle, l.browser)
-			delete(leases, name)
-		}
-	})
-	return l.browser
-}
-
-// softwareCompositing leaves only WebGL on the emulated GPU, as Chromium does on a machine without a GPU.
-var softwareCompositing = chromedp.Flag("disable-gpu-compositing", true)
-
-// cpuSavers let a browser run on about one core. Benchmarks run without them.
-var cpuSavers = []chromedp.ExecAllocatorOption{
-	softwareCompositing,
-	// Most pages close before optimizing their WebAssembly would pay off, and call few of its functions.
-	chromedp.Flag("js-flags", "--wasm-tiering-budget=500000000 --wasm-lazy-validation"),
-}
-
-// start starts a browser, which ends with the process.
-func start(t testing.TB) context.Context {
-	t.Helper()
-	dir, err := os.MkdirTemp("", "informerscope-chromium-")
-	if err != nil {
-		t.Fatal(err)
-	}
-	opts := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.NoSandbox,
-		chromedp.UserDataDir(dir),
-		chromedp.Flag("disable-quic", true),
-		chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("use-angle", "swiftshader"),
-		chromedp.Flag("enable-unsafe-swiftshader", true),
-		chromedp.Flag("lang", "en-US"),
-		// The first two are chromedp's defaults. The others would start a renderer for the toolbar of every window.
-		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,"+
-			"PreloadTopChromeWebUI,InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
-	)
-	if path := os.Getenv("CHROME"); path != "" {
-		opts = append(opts, chromedp.ExecPath(path))
-	}
-	ctx, _ := chromedp.NewExecAllocator(context.Background(), append(opts, cpuSavers...)...)
-	ctx, stop := chromedp.NewContext(ctx)
-	if err := chromedp.Do(ctx); err != nil {
-		stop()
-		t.Fatalf("browser: chromium did not start (run tools/need chromium, or set CHROME): %v", err)
-	}
-	closers = append(closers, func() { chromedp.Cancel(ctx); stop(); os.RemoveAll(dir) })
-	return ctx
-}
-
-// Close ends the browsers; TestMain calls it last.
-func Close() {
-	for _, f := range closers {
-		f()
-	}
-	os.RemoveAll(built.dir)
-}
-
 // Open opens url in a new tab with its own storage, and closes it with the test. A console
 // error, an uncaught exception or a refused request fails the test, unless allowed.
 func Open(t testing.TB, url string, opts Options) *Page {
@@ -164,7 +73,7 @@ func Open(t testing.TB, url string, opts Options) *Page {
 	if opts.DPR == 0 {
 		opts.DPR = 1
 	}
-	ctx, console, cancel := tab(t, chromium(t))
+	ctx, console, cancel := chromium(t).openTab(t)
 	p := &Page{T: t, Ctx: ctx, opts: opts, webGL: opts.WebGL || alwaysWebGL}
 	done := make(chan struct{})
 	go func() {
@@ -198,6 +107,7 @@ func Open(t testing.TB, url string, opts Options) *Page {
 		cancel()
 		<-done
 	})
+	p.disableInspection()
 	p.Emulate(opts)
 	script := actionsScript + clockScript + meterScript
 	if !p.webGL {
@@ -211,24 +121,18 @@ func Open(t testing.TB, url string, opts Options) *Page {
 	return p
 }
 
-// tab opens a tab with its own storage and listens to its console. A browser that does not answer is asked
-// once more: chromedp itself would wait for ever.
-func tab(t testing.TB, parent context.Context) (context.Context, iter.Seq2[chromedp.ConsoleMessage, error], context.CancelFunc) {
-	t.Helper()
-	for range 2 {
-		ctx, cancel := chromedp.NewContext(parent, chromedp.WithNewBrowserContext())
-		opened := make(chan iter.Seq2[chromedp.ConsoleMessage, error], 1)
-		go func() { opened <- chromedp.Console(ctx) }()
-		select {
-		case console := <-opened:
-			return ctx, console, cancel
-		case <-time.After(patience):
-			t.Logf("browser: no new tab after %v", patience)
-			cancel()
+// disableInspection turns off the DevTools domains that chromedp enables and no test uses. They would track
+// every node, style sheet and response. Failed requests still reach the console.
+func (p *Page) disableInspection() {
+	p.T.Helper()
+	p.do(chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
+		for _, domain := range []string{"CSS", "DOM", "Network"} {
+			if err := t.Call(ctx, domain+".disable", cdp.Empty{}, nil); err != nil {
+				return err
+			}
 		}
-	}
-	t.Fatal("browser: chromium opens no new tab")
-	panic("unreachable")
+		return nil
+	}))
 }
 
 // always is what any page's console may say: host pages of tests have no icon, and a lesson
