@@ -52,10 +52,13 @@ ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(sh
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=github.com/informerscope/informerscope/...=-dwarf=false
 endif
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
+# In these targets, the tests and the programs that they start also collect garbage less often.
+compat test-cluster recorder lab unit-slow node lint-all: export GOGC = 400
+compat test-cluster recorder lab unit-slow node lint-all: export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
 # that build programs can exceed Go's default timeout.
 GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
-RACE_TEST = $(GO_TEST) -race -exec '"$(CURDIR)/tools/retry-detector-crash"'
+RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
@@ -96,7 +99,8 @@ check: fmt unit vet lint lint-js ## run the quick unit tests and lint the defaul
 compat: ## check that the released API, commands, links and stored files still work
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
-docs: ## update the generated tables in docs/
+docs: ## update the generated tables in docs/, and the list of lesson titles
+	$(GO) test ./internal/ui/lessontitle -update
 	$(GO) test ./server/site ./internal/cli/analyze -run TestDocsAreCurrent -update
 
 test-cluster: wasm ## test against a real etcd and kube-apiserver (the first run builds them)
@@ -192,8 +196,6 @@ lint: $(STATICCHECK)
 	$(LESS_GC) $(STATICCHECK) ./...
 
 # Every build tag, the web app, the other modules and the workflows.
-lint-all: export GOGC = 400
-lint-all: export GOMEMLIMIT = 3GiB
 lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(ACTIONLINT) .github/workflows/*.yml
 	$(GO) vet -tags '$(TAGS)' ./...

@@ -10,7 +10,7 @@ import (
 )
 
 func TestOnlyACrashOfTheRaceDetectorIsRetried(t *testing.T) {
-	const crash = `echo "ThreadSanitizer: CHECK failed: tsan_rtl.cpp:1" >&2; exit 66`
+	const crash = `echo "ThreadSanitizer: CHECK failed: tsan_rtl.cpp:1" >&2; printf 'FAIL\ta\n'; exit 66`
 	for name, c := range map[string]struct {
 		first, second string
 		runs, status  int
@@ -22,6 +22,7 @@ func TestOnlyACrashOfTheRaceDetectorIsRetried(t *testing.T) {
 		"a crash, then a race":  {crash, "echo WARNING: DATA RACE; exit 1", 2, 1},
 		"a race and a crash":    {"echo WARNING: DATA RACE >&2;" + crash, "exit 0", 1, 66},
 		"a failure and a crash": {"echo --- FAIL: TestX;" + crash, "exit 0", 1, 66},
+		"a panic and a crash":   {`printf 'panic: x\nFAIL\tb\n';` + crash, "exit 0", 1, 66},
 		"another fatal error":   {"echo ThreadSanitizer: failed to allocate; exit 66", "exit 0", 1, 66},
 	} {
 		t.Run(name, func(t *testing.T) {
