@@ -26,8 +26,8 @@ type instance struct {
 	ctx context.Context
 
 	mu       sync.Mutex
-	profiles int        // in use or spare
-	spare    []*profile // the most recently used is last
+	profiles int            // in use or spare
+	spare    []*warmProfile // the most recently used is last
 }
 
 type lease struct {

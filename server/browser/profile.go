@@ -16,13 +16,13 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// A profile is a browser context, which has its own storage and renderer processes. It holds one test page
+// A warmProfile is a browser context, which has its own storage and renderer processes. It holds one test page
 // at a time, and is emptied for the next.
 //
 // Starting a renderer and compiling the app are about a third of the cost of loading a page. A profile therefore has a keeper: a
 // tab that holds the compiled programs. V8 shares their machine code with a page in the same process that
 // loads the same bytes. The page still downloads, instantiates and starts its program.
-type profile struct {
+type warmProfile struct {
 	keeper context.Context
 	close  context.CancelFunc
 }
@@ -49,7 +49,7 @@ func (b *instance) openTab(t testing.TB) (context.Context, iter.Seq2[chromedp.Co
 }
 
 // takeProfile returns a spare or a new profile, or nil if the browser already has all that it may keep.
-func (b *instance) takeProfile(t testing.TB) *profile {
+func (b *instance) takeProfile(t testing.TB) *warmProfile {
 	t.Helper()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -66,11 +66,11 @@ func (b *instance) takeProfile(t testing.TB) *profile {
 	page.do(chromedp.Navigate(Serve(t).Page("/keeper", "<title>keeper</title>")))
 	Eval[int](page, holdPrograms)
 	b.profiles++
-	return &profile{keeper: keeper, close: closeProfile}
+	return &warmProfile{keeper: keeper, close: closeProfile}
 }
 
 // release keeps p for the next page if it can be emptied, and closes it otherwise.
-func (b *instance) release(t testing.TB, p *profile) {
+func (b *instance) release(t testing.TB, p *warmProfile) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if t.Failed() || !p.empty() {
@@ -83,7 +83,7 @@ func (b *instance) release(t testing.TB, p *profile) {
 
 // empty deletes what pages have stored. It returns false if that fails, or if a page has left a tab or a
 // service worker behind.
-func (p *profile) empty() bool {
+func (p *warmProfile) empty() bool {
 	ctx, cancel := context.WithTimeout(p.keeper, patience)
 	defer cancel()
 	keeper := chromedp.FromContext(ctx)
