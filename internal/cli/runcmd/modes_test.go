@@ -174,6 +174,19 @@ func TestProcessLifetime(t *testing.T) {
 	}
 }
 
+// A finding of the first run would otherwise look as if a fix had failed.
+func TestASecondRunSaysThatTheSummaryIncludesTheFirst(t *testing.T) {
+	p, dir := pinned(t).with("tiny"), t.TempDir()
+	p.do("informerscope", "build", "--", "-o", "manager", "./tiny")
+	for run, want := range []bool{false, true} {
+		_, stderr, _ := p.try(runArgs(dir, "./manager", "echo")...)
+		_, afterSummary, found := strings.Cut(stderr, "summary of")
+		if !found || strings.Contains(afterSummary, "include earlier runs") != want {
+			t.Errorf("run %d printed:\n%s", run+1, stderr)
+		}
+	}
+}
+
 func TestErrorsNameTheCause(t *testing.T) {
 	for want, setUp := range map[string]func(p project) (command string){
 		"no go.mod": func(p project) string {

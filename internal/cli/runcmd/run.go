@@ -177,6 +177,9 @@ func (o runOptions) run(cmd *cobra.Command, args []string) error {
 	if err := o.views.Summary(stderr, dir); err != nil {
 		say(stderr, "cannot summarize the recording: %v", err)
 	}
+	if len(earlier) > 0 {
+		say(stderr, "the findings include earlier runs; to check a fix, use -o with a new directory")
+	}
 	say(stderr, "for details, run: %s, or: %s", evidence.Command("analyze", dir), evidence.Command("open", dir))
 	if !o.provoke.report(stderr) {
 		status = max(status, 1)
