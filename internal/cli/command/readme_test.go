@@ -26,6 +26,7 @@ var firstCommands = map[string]func(t *testing.T, args []string){
 	"analyze sample":                                             prints("warning [hot-loop]", "warning [stale-read]", "// BUG hot-loop"),
 	"analyze sample --lang zh":                                   prints("警告", "[hot-loop]", "// BUG hot-loop"),
 	"why sample help-center":                                     prints("Website shop/help-center", "// BUG never-ready"),
+	"why sample help-center --lang zh":                           prints("调谐", "// BUG never-ready"),
 	"render dirty-and-processing --sheet -o sheet.png":           drawsAnImage,
 	"render dirty-and-processing --sheet --lang zh -o sheet.png": drawsAnImage,
 }
@@ -33,11 +34,13 @@ var firstCommands = map[string]func(t *testing.T, args []string){
 // notRun gives the reason for each of their other commands.
 var notRun = map[string]string{
 	"go install github.com/informerscope/informerscope/cmd/informerscope@main": "needs the network; see make install-check",
-	"make run":               "rebuilds the web app that other tests read, and then runs serve --demo",
-	"make test":              "runs this test",
-	"why deploy/web":         "needs a cluster",
-	"watch -A --for 1m":      "needs a cluster",
-	"run -o rec -- make run": "needs a controller and its cluster",
+	"make run":                    "rebuilds the web app that other tests read, and then runs serve --demo",
+	"make test":                   "runs this test",
+	"why deploy/web":              "needs a cluster",
+	"watch -A --for 1m":           "needs a cluster",
+	"why deploy/web --lang zh":    "needs a cluster",
+	"watch -A --for 1m --lang zh": "needs a cluster",
+	"run -o rec -- make run":      "needs a controller and its cluster",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.
