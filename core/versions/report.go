@@ -3,7 +3,6 @@ package versions
 import (
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -18,7 +17,7 @@ func (t *Table) Report(lang string) string {
 	fmt.Fprintf(b, "# %s\n\n%s\n\n## %s\n\n", say["title"], fmt.Sprintf(say["lead"], All[len(All)/2].Short()), say["versions"])
 	t.row(b, strings.Split(fmt.Sprintf(say["heads"], t.Scripts), " | "), true)
 	for _, v := range t.Versions {
-		same, random := 0, fmt.Sprintf(say["same"], t.Random[v].Compared())
+		same, random := 0, say["same"]
 		for _, l := range t.Lessons {
 			if c := t.Cells[l.ID][v]; c.Differs == "" && c.Skipped == "" {
 				same++
@@ -31,7 +30,7 @@ func (t *Table) Report(lang string) string {
 		if t.Streams[v] {
 			start = say["stream"]
 		}
-		t.row(b, []string{string(v), v.Engine().Name, t.FIFOs[v], start, fmt.Sprintf("%d / %d", same, len(t.Lessons)), strconv.Itoa(t.compared(v)), random}, false)
+		t.row(b, []string{string(v), v.Engine().Name, t.FIFOs[v], start, fmt.Sprintf("%d / %d", same, len(t.Lessons)), random}, false)
 	}
 	fmt.Fprintf(b, "\n## %s\n\n%s\n\n", say["lessons"], say["key"])
 	heads := []string{say["lesson"]}

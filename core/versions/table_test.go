@@ -50,6 +50,9 @@ func TestTheTableHolds(t *testing.T) {
 		if d := table.Random[v].Differs; d != "" {
 			t.Errorf("%s: %s", v, d)
 		}
+		if *scriptsFlag > 0 && table.Random[v].Compared() == 0 {
+			t.Errorf("random scripts on %s: nothing was compared", v)
+		}
 		for _, l := range table.Lessons {
 			c := table.Cells[l.ID][v]
 			known := why("en", l.ID, v) != ""
