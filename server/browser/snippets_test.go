@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"archive/zip"
 	"bytes"
 	"cmp"
 	"fmt"
@@ -28,15 +29,16 @@ import (
 
 // tool makes a page of snippets, as those do who use it.
 type tool struct {
-	files   map[string]string // a project, but for what is pasted into it
-	page    string            // of them the one that the snippets come into
-	after   string            // how it goes on behind them; "" is text in Markdown
-	npm     string            // the folder of the cache with the packages that it needs
-	command []string          // builds it; where there is none render does, and where that is nil, nothing has to
-	render  func(string) string
-	out     string                 // where in the project the site lies then
-	at      string                 // and in it the page
-	slide   func(p *Page, nth int) // goes to the nth snippet, where one stands on a slide of its own
+	files    map[string]string // a project, but for what is pasted into it
+	page     string            // of them the one that the snippets come into
+	after    string            // how it goes on behind them; "" is text in Markdown
+	npm      string            // the folder of the cache with the packages that it needs
+	vendored bool              // uses the npm packages of the web app
+	command  []string          // builds it; where there is none render does, and where that is nil, nothing has to
+	render   func(string) string
+	out      string                 // where in the project the site lies then
+	at       string                 // and in it the page
+	slide    func(p *Page, nth int) // goes to the nth snippet, where one stands on a slide of its own
 }
 
 const (
@@ -77,7 +79,7 @@ var tools = map[string]tool{
 	"reveal": {files: map[string]string{"index.html": begins + `<link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
 <script type="module">import Reveal from "./node_modules/reveal.js/dist/reveal.mjs"; window.deck = new Reveal(); deck.initialize();</script>
 <div class="reveal"><div class="slides"><section><h1>x</h1></section>
-`}, page: "index.html", after: "<section>" + paragraph + "</section></div></div>", npm: "bundle", slide: func(p *Page, nth int) {
+`}, page: "index.html", after: "<section>" + paragraph + "</section></div></div>", vendored: true, slide: func(p *Page, nth int) {
 		p.Wait(`window.deck?.isReady()`)
 		Eval[bool](p, fmt.Sprintf(`(deck.slide(%d), true)`, nth+1))
 	}},
@@ -119,6 +121,16 @@ func (use tool) make(t *testing.T, files map[string]string) string {
 			t.Fatal(err)
 		}
 		if err := os.Symlink(filepath.Join(cache, "informerscope", use.npm, "node_modules"), filepath.Join(folder, "node_modules")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if use.vendored {
+		packages, err := zip.OpenReader(filepath.Join(Root(t), "build/webapp/npm/packages.zip"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer packages.Close()
+		if err := os.CopyFS(filepath.Join(folder, "node_modules"), packages); err != nil {
 			t.Fatal(err)
 		}
 	}

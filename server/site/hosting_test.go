@@ -97,7 +97,7 @@ func begin(t *testing.T, tree *Tree, url, config string, command ...string) serv
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v: .ci/need %s", err, command[0])
+		t.Fatalf("%v: run tools/need %s", err, command[0])
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
@@ -152,7 +152,11 @@ var types = map[string]string{
 	".html": "text/html; charset=utf-8", ".iq": "text/plain; charset=utf-8", ".ts": "text/plain; charset=utf-8", ".txt": "text/plain; charset=utf-8",
 	".css": "text/css", ".js": "text/javascript", ".json": "application/json", ".wasm": "application/wasm", ".svg": "image/svg+xml",
 	".png": "image/png", ".woff2": "font/woff2", ".xml": "application/xml",
+	".gif": "image/gif", ".zip": "application/zip", ".rec": anyType,
 }
+
+// anyType is for a file that the app fetches and recognises by its content.
+const anyType = "*/*"
 
 const (
 	forGood  = "public, max-age=31536000, immutable"
@@ -190,7 +194,7 @@ func holds(t *testing.T, s server) {
 			at := strings.TrimSuffix(name, "index.html")
 			resp, body := s.get(t, at, "Accept-Encoding", accept)
 			expect(t, at, resp, http.StatusOK, cached)
-			if got := resp.Header.Get("Content-Type"); !sameType(got, want) {
+			if got := resp.Header.Get("Content-Type"); want != anyType && !sameType(got, want) {
 				t.Errorf("%s, accepting %q, has the type %q, want %q", at, accept, got, want)
 			}
 			if got := resp.Header.Get("Content-Encoding"); got != coding || !bytes.Equal(body, s.tree.Get(name+ext)) {
