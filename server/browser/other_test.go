@@ -210,6 +210,8 @@ func TestOtherBrowsersRunThePage(t *testing.T) {
 				w.open(page + "#p=live")
 				w.wait("/: \\d+ object/.test(document.querySelector('.kick').innerText)")
 				w.painted("live", "#stage")
+				w.click("[data-act=details]")
+				w.wait("document.querySelector('table.state')")
 				was := value[string](w, "document.querySelector('table.state').innerText")
 				w.wait("document.querySelector('table.state').innerText !== " + strconv.Quote(was))
 			})
