@@ -251,7 +251,7 @@ race:
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
 node:
 	@tools/need node
-	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
+	GOOS=js GOARCH=wasm $(GO_TEST) -short -exec="$(CURDIR)/tools/cache-test-pass $$(node --version) $(CURDIR)/tools/node-exec" $(NODE_PACKAGES)
 
 npm:
 	@tools/need npm
