@@ -30,6 +30,7 @@ BROWSERS   ?= 3
 # Duration of make soak.
 DURATION   ?= 10m
 
+MODULE      = github.com/informerscope/informerscope
 # Built as a binary, because go tool would compile it for js when it checks the web app.
 STATICCHECK = .bin/staticcheck
 ACTIONLINT  = .bin/actionlint
@@ -43,13 +44,24 @@ RACE_NOT      = -e 'server/render$$' -e 'server/site$$'
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
+# To keep its first run under 8 minutes on two cores, make test leaves out two groups of packages: those
+# that need Kubernetes' typed clients or OpenAPI code, and the web app's. make check and unit-slow test them.
+HEAVY_PACKAGES = core/clientgo core/conformance core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
+UI_PACKAGES    = wasm wasm/% internal/ui/%
+ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
+QUICK_PACKAGES = $(filter-out $(addprefix ./,$(HEAVY_PACKAGES) $(UI_PACKAGES)),$(ALL_PACKAGES))
 # Packages with tests that make test shortens or leaves out.
-SLOW_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'testing\.Short\(\)|^//go:build slow' -- '*_test.go'))))
+SLOW_PACKAGES = $(sort $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES)) \
+                $(shell git grep -lE 'testing\.Short\(\)|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
 
 # Compiling takes most of the time of the tests. Two settings each save about a tenth of it: no debug
 # information for this module's packages, and fewer garbage collections in the tools. Releases use neither.
 ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(shell $(GO) env GOFLAGS)),)
-export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=github.com/informerscope/informerscope/...=-dwarf=false
+export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=$(MODULE)/...=-dwarf=false
+# The everyday targets compile a fifth faster without inlining, and share their compiled packages.
+# The standard library and core keep it, because tests spend their time and count allocations there.
+NO_INLINING = -gcflags=all=-l -gcflags=std= '-gcflags=$(MODULE)/...=-l -dwarf=false' -gcflags=$(MODULE)/core/...=-dwarf=false
+run wasm test: export GOFLAGS += $(NO_INLINING)
 endif
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
@@ -61,7 +73,7 @@ GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROC
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
-        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|site|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
@@ -79,14 +91,13 @@ wasm: ## build the web app into web/dist
 	@echo "Building the web app"
 	@$(LESS_GC) $(GO) run ./build/webapp -quality $(BROTLI) $(if $(filter true,$(STILLS)),-no-stills)
 
-# wasm comes first because the root package embeds its output. unit then compiles what the last
-# targets need, which they would otherwise each compile at the same time. fmt reads every folder, so it
-# cannot run while wasm replaces its output.
-test: ## run the quick unit tests, lint the default build, and run a browser smoke test
+# wasm comes first because the root package embeds its output. unit-quick then compiles most of what smoke
+# needs. fmt reads every folder, so it cannot run while wasm replaces its output.
+test: ## run the quick unit tests and a browser smoke test, and check formatting and JavaScript
 	@tools/need node lint chromium
-	@$(MAKE) -j2 BROTLI=5 wasm $(STATICCHECK) lint-js
-	@$(MAKE) unit
-	@$(MAKE) -j2 -o wasm lint smoke fmt
+	@$(MAKE) -j2 BROTLI=5 wasm lint-js
+	@$(MAKE) unit-quick
+	@$(MAKE) -j2 -o wasm smoke fmt
 
 test-all: ## run everything that CI runs; .ci/run STAGE runs one stage
 	@.ci/run
@@ -94,7 +105,7 @@ test-all: ## run everything that CI runs; .ci/run STAGE runs one stage
 test-slow:
 	@.ci/run --slow
 
-check: fmt unit vet lint lint-js ## run the quick unit tests and lint the default build
+check: fmt unit vet lint lint-js ## run every package's unit tests with -short, go vet and staticcheck
 
 compat: ## check that the released API, commands, links and stored files still work
 	cd tools/compat && $(GO_TEST) -count=1 ./...
@@ -229,13 +240,15 @@ $(STATICCHECK): tools/pinned/go.mod
 $(ACTIONLINT): tools/pinned/go.mod
 	$(GO) build -modfile=$< -o $@ github.com/rhysd/actionlint/cmd/actionlint
 
-unit:
+unit: PACKAGES = ./...
+unit-quick: PACKAGES = $(QUICK_PACKAGES)
+unit unit-quick:
 	@tools/need node # runs embed.js
-	$(LESS_GC) $(GO_TEST) -short ./...
+	@$(LESS_GC) $(GO_TEST) -short $(PACKAGES)
 
-# What unit shortens or leaves out, and the modules that hold only tests.
+# What make test shortens or leaves out, and the modules that hold only tests.
 unit-slow:
-	$(GO_TEST) -tags slow $(SLOW_PACKAGES)
+	@$(GO_TEST) -tags slow $(SLOW_PACKAGES)
 	cd core/conformance/priority && $(GO_TEST) ./...
 	cd deploy && $(GO_TEST) ./...
 
