@@ -22,7 +22,7 @@ var details = []detail{{8, 4, 10, 6}, {6, 3, 10, 3}, {6, 3, 10, 0}, {5, 3, 7, 0}
 // whyTest writes the story of a test.
 func (r *Report) whyTest(page *Page, test story.Test) {
 	f := r.Teller().Failure(test)
-	if !test.Bad() && f.Reconcile.Process != nil {
+	if !test.Bad() && f.HasReconciles {
 		page.Heading(r.Teller().Result(test))
 		r.testObjects(page, r.Teller().Touched(test))
 		return

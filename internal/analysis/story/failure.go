@@ -24,6 +24,9 @@ type Failure struct {
 	Write      analysis.WriteID // the last one to the object by the code under test, or 0
 	Lines      *Lines           // nil if no code is known to have run
 	LinesTitle string
+
+	// HasReconciles says that the code under test runs in reconciles. If not, the test calls its functions.
+	HasReconciles bool
 }
 
 // inquiry is one Failure while it is put together.
@@ -35,8 +38,6 @@ type inquiry struct {
 	x    *explain.Explainer
 	acts []act
 	end  analysis.Seq // the last event before the failure
-	// reconciles says that the code under test runs in reconciles. If not, the test calls its functions.
-	reconciles bool
 }
 
 // Failure explains the end of a test.
@@ -49,7 +50,7 @@ func (t *Teller) Failure(test Test) *Failure {
 	if last.seq == 0 { // its parents can have set up anything
 		return q.Failure
 	}
-	q.reconciles = slices.ContainsFunc(q.Stories, func(s *Story) bool { return s.Last.Process != nil })
+	q.HasReconciles = slices.ContainsFunc(q.Stories, func(s *Story) bool { return s.Last.Process != nil })
 	q.describeAct(last)
 	subject := last.object
 	if q.Write = q.lastWriteTo(last); q.Write != 0 {
@@ -58,7 +59,7 @@ func (t *Teller) Failure(test Test) *Failure {
 	if q.objects[subject] != nil && len(q.objects[subject][0].latest) > 0 { // otherwise the facts say all that is known
 		q.promote(subject)
 	}
-	if q.reconciles || a.Writes[q.Write].Reconcile != 0 {
+	if q.HasReconciles || a.Writes[q.Write].Reconcile != 0 {
 		q.explainReconcile(last)
 	} else {
 		q.explainHelper(last)
@@ -109,7 +110,7 @@ func (q *inquiry) describeAct(x act) {
 
 // isUnderTest reports whether the code under test made a write, and not the test.
 func (q *inquiry) isUnderTest(w *analysis.Write) bool {
-	return !q.a.ByTest(w) || !q.reconciles && q.a.ByHelper(w)
+	return !q.a.ByTest(w) || !q.HasReconciles && q.a.ByHelper(w)
 }
 
 // lastWriteTo returns the last write of the code under test to the object of an act, or to any object of a List. It

@@ -70,6 +70,18 @@ func TestAStoryLeavesOutCleanupAndEarlierTests(t *testing.T) {
 	refute(t, map[string]string{"why rec --test Second --all": "Earlier"})
 }
 
+func TestAPassedTestIsNotToldFromItsCleanup(t *testing.T) {
+	s := synthetic.NewShop()
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Writes, "", func() { test.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	test.Write(trace.VerbUpdate, "shop/scratch", "spec.size")
+	test.Get("shop/scratch")
+	test.End("", 0)
+	record(t, s.Rec)
+	expect(t, map[string]string{"why rec --test Web": "0 Test passed: TestWeb\n\nWidget shop/web"})
+	refute(t, map[string]string{"why rec --test Web": "No reconcile followed"})
+}
+
 func TestFailOnUnchecked(t *testing.T) {
 	idle, busy, spared, hit := synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop()
 	spared.Provoke("make test", "")

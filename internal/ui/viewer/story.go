@@ -50,7 +50,7 @@ func (m *Model) teller() *stories {
 		s.testName, s.test, s.touched, s.failure, s.current = m.told.test, story.Test{}, nil, nil, nil
 		if test, err := s.FindTest(s.testName); err == nil && s.testName != "" {
 			s.test, s.touched = test, s.Touched(test)
-			if f := s.Failure(test); test.Bad() || f.Reconcile.Process == nil {
+			if f := s.Failure(test); test.Bad() || !f.HasReconciles {
 				s.failure, s.touched = f, f.Stories
 			}
 		}

@@ -168,15 +168,37 @@ func (r *recorder) reportSpec(report any, ended bool) {
 		if run.failed = !skipped && state != "passed"; run.failed {
 			failure := fieldOf(v, "Failure")
 			run.failedAt = specSite(fieldOf(failure, "Location"))
-			if at := fieldOf(fieldOf(failure, "TimelineLocation"), "Time"); at.IsValid() && !at.IsZero() {
-				run.decided -= int64(time.Since(at.Interface().(time.Time)))
-			}
+			run.decided -= int64(sinceSpecEvent(failure))
 			if run.unwinding != 0 && run.unwinding < run.decided { // Ginkgo takes the time after the deferred calls
 				run.decided = run.unwinding
 			}
+		} else {
+			run.decided -= int64(sinceSpecBody(fieldOf(v, "SpecEvents")))
 		}
 		r.endTest(run, skipped)
 	}
+}
+
+// sinceSpecEvent returns the time since a Failure or a SpecEvent of Ginkgo, or 0.
+func sinceSpecEvent(event reflect.Value) time.Duration {
+	at := fieldOf(fieldOf(event, "TimelineLocation"), "Time")
+	if !at.IsValid() || at.IsZero() {
+		return 0
+	}
+	return time.Since(at.Interface().(time.Time))
+}
+
+// sinceSpecBody returns the time since the body of a spec returned, before its AfterEach and DeferCleanup, or 0.
+func sinceSpecBody(events reflect.Value) time.Duration {
+	if events.Kind() != reflect.Slice {
+		return 0
+	}
+	for i := events.Len() - 1; i >= 0; i-- {
+		if event := events.Index(i); fmt.Sprint(fieldOf(event, "NodeType")) == "It" {
+			return sinceSpecEvent(event)
+		}
+	}
+	return 0
 }
 
 func specSite(location reflect.Value) *callSite {

@@ -100,6 +100,12 @@ type specReport struct {
 		Location         codeLocation
 		TimelineLocation struct{ Time time.Time }
 	}
+	SpecEvents []specEvent
+}
+
+type specEvent struct {
+	NodeType         string
+	TimelineLocation struct{ Time time.Time }
 }
 
 func (specReport) FullText() string { return "Widget becomes ready" }
@@ -121,6 +127,28 @@ func TestSpecs(t *testing.T) {
 	}
 	if spec := codepath.Tests(rec)[1]; spec.Declared.Line != 5 || spec.Decided >= events(rec, trace.WriteSend)[0].At {
 		t.Errorf("%+v does not fail before its cleanup", spec)
+	}
+}
+
+func TestAPassedSpecEndsBeforeItsCleanup(t *testing.T) {
+	r := testRecorder(t, 1)
+	runTest(r, "TestSuite", func(*fakeT) {
+		report := specReport{}
+		r.reportSpec(report, false)
+		for _, node := range []string{"It", "AfterEach"} {
+			event := specEvent{NodeType: node}
+			event.TimelineLocation.Time = time.Now()
+			report.SpecEvents = append(report.SpecEvents, event)
+			succeed(r, request("https://h", "DELETE "+podPath, nil), asJSON(testPod()))
+			event.TimelineLocation.Time = time.Now()
+			report.SpecEvents = append(report.SpecEvents, event)
+		}
+		report.State = "passed"
+		r.reportSpec(report, true)
+	})
+	rec, _ := load(t, r)
+	if spec := codepath.Tests(rec)[1]; spec.Result != codepath.Passed || spec.Decided >= events(rec, trace.WriteSend)[1].At {
+		t.Errorf("%+v does not pass before its cleanup", spec)
 	}
 }
 
