@@ -34,13 +34,15 @@ var firstCommands = map[string]func(t *testing.T, args []string){
 // notRun gives the reason for each of their other commands.
 var notRun = map[string]string{
 	"go install github.com/informerscope/informerscope/cmd/informerscope@main": "needs the network; see make install-check",
-	"make run":                    "rebuilds the web app that other tests read, and then runs serve --demo",
-	"make test":                   "runs this test",
-	"why deploy/web":              "needs a cluster",
-	"watch -A --for 1m":           "needs a cluster",
-	"why deploy/web --lang zh":    "needs a cluster",
-	"watch -A --for 1m --lang zh": "needs a cluster",
-	"run -o rec -- make run":      "needs a controller and its cluster",
+	"make run":                          "rebuilds the web app that other tests read, and then runs serve --demo",
+	"make test":                         "runs this test",
+	"why deploy/web":                    "needs a cluster",
+	"watch -A --for 1m":                 "needs a cluster",
+	"why deploy/web --lang zh":          "needs a cluster",
+	"watch -A --for 1m --lang zh":       "needs a cluster",
+	"run -o rec -- make run":            "needs a controller and its cluster",
+	"run -- make test":                  "needs a module with tests; see make recorder-versions",
+	"run --provoke errors -- make test": "needs a module with tests; see make recorder-versions",
 }
 
 // shellLines returns the distinct commands in the pages' sh blocks, without comments or our name.
