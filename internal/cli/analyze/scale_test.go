@@ -54,7 +54,7 @@ var (
 )
 
 // BenchmarkAnalyzeBesideARelease compares the CPU time of analyze --json with that of a release. The
-// target is a ratio of at most 1.3.
+// target is a ratio of at most 1.05.
 func BenchmarkAnalyzeBesideARelease(b *testing.B) {
 	if *release == "" {
 		b.Skip("set -release")

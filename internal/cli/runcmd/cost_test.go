@@ -17,11 +17,19 @@ import (
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
 
+// hotLoop runs a build of testdata/hotloop, and returns its CPU time per write in nanoseconds.
+func (p project) hotLoop(program string, cluster *testcluster.Cluster, recording string) float64 {
+	const writes = "1000"
+	p.env = []string{"INFORMERSCOPE_RECORD=" + recording}
+	ns, err := strconv.ParseFloat(strings.TrimSpace(p.do(program, cluster.AdminKubeconfig, writes)), 64)
+	p.must(err)
+	return ns
+}
+
 // BenchmarkHotLoop compares the CPU time of an operator's process without recording, with --lines=false
 // and with lines, and the sizes of the two recordings. The three take turns against one API server, and
 // the medians are reported.
 func BenchmarkHotLoop(b *testing.B) {
-	const writes = "1000" // of each turn
 	p := pinned(b).with("hotloop")
 	p.do("informerscope", "build", "--", "-o", "lines", "./hotloop")
 	p.do("informerscope", "build", "--lines=false", "--", "-o", "manager", "./hotloop")
@@ -30,10 +38,7 @@ func BenchmarkHotLoop(b *testing.B) {
 	defer cluster.Stop()
 	var off, on, lines struct{ cpu, size []float64 }
 	measure := func(results *struct{ cpu, size []float64 }, program, recording string) {
-		p.env = []string{"INFORMERSCOPE_RECORD=" + recording}
-		ns, err := strconv.ParseFloat(strings.TrimSpace(p.do(program, cluster.AdminKubeconfig, writes)), 64)
-		p.must(err)
-		size := 0
+		ns, size := p.hotLoop(program, cluster, recording), 0
 		for _, name := range segments(recording) {
 			size += len(strings.TrimRight(p.read(name), "\x00"))
 		}
@@ -50,6 +55,30 @@ func BenchmarkHotLoop(b *testing.B) {
 	b.ReportMetric(100*(median(lines.cpu)/median(off.cpu)-1), "extra-%")
 	b.ReportMetric(100*(median(on.cpu)/median(off.cpu)-1), "extra-without-lines-%")
 	b.ReportMetric(median(lines.size)/median(on.size), "size-ratio")
+}
+
+var release = flag.String("release", "", "the informerscope binary of a release, for BenchmarkRecordingBesideARelease")
+
+// BenchmarkRecordingBesideARelease compares the CPU time of a recorded manager with that of the same manager
+// when a release records it. The target is a ratio of at most 1.05.
+func BenchmarkRecordingBesideARelease(b *testing.B) {
+	if *release == "" {
+		b.Skip("set -release")
+	}
+	p := pinned(b).with("hotloop")
+	p.do(*release, "build", "--", "-o", "released", "./hotloop")
+	p.do("informerscope", "build", "--", "-o", "current", "./hotloop")
+	cluster, err := testcluster.Start(b.Context(), testcluster.Options{})
+	p.must(err)
+	defer cluster.Stop()
+	var released, current []float64
+	for b.Loop() {
+		released = append(released, p.hotLoop("./released", cluster, b.TempDir()))
+		current = append(current, p.hotLoop("./current", cluster, b.TempDir()))
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(median(released)/1000, "release-µs/write")
+	b.ReportMetric(median(current)/median(released), "cpu-ratio")
 }
 
 // BenchmarkRebuild compares the time of informerscope build after a one-line edit, with and without lines.
