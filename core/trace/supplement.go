@@ -93,6 +93,7 @@ const WriteUnchanged uint8 = 2
 const (
 	TestFailed uint8 = 1 << iota
 	TestSkipped
+	TestPanicked // with TestFailed; the site is the stack of the panic
 )
 
 // Flags of FaultPlan and FaultInject, in After.

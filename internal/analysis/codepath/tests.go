@@ -34,8 +34,9 @@ type Test struct {
 	// Callers holds the lines in test files that led to FailedAt, innermost first. After t.Helper, go test
 	// prints one of them.
 	Callers []trace.Frame
-	Message string // of its first failure, if that was recorded
-	Detail  uint64 // the event whose path has the lines that it ran outside reconciles, or 0
+	Panic   []trace.Frame // the stack of the panic that ended it, innermost first, or nil
+	Message string        // of its first failure, if that was recorded
+	Detail  uint64        // the event whose path has the lines that it ran outside reconciles, or 0
 }
 
 // Tests returns the tests of a process in the order of their start. It reads every event.
@@ -73,7 +74,10 @@ func Tests(rec *trace.Recorder) (tests []Test) {
 			if at := cleanups[e.A]; at != 0 {
 				t.Decided = min(t.Decided, at-1)
 			}
-			if frames := rec.Frames(rec.SiteOf(e.Seq)); len(frames) > 1 {
+			switch frames := rec.Frames(rec.SiteOf(e.Seq)); {
+			case e.After&trace.TestPanicked != 0:
+				t.Panic = frames
+			case len(frames) > 1:
 				t.Callers = frames[1:]
 			}
 		case e.After&trace.TestSkipped != 0:

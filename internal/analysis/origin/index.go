@@ -16,18 +16,22 @@ type function struct {
 	codepath.Func
 	source      []string
 	file        *token.File
+	path        codepath.Path
 	assignments []assignment
 }
 
+func (f *function) ran(n ast.Node) bool { return f.path.Ran(f.File, f.line(n.Pos())) }
+
 func (f *function) line(at token.Pos) int { return f.First + f.file.Line(at) - 1 }
 
-// A use is a place in a statement that ran, with the expressions there that a value comes from.
+// A use is a place in a statement, with the expressions there that a value comes from.
 type use struct {
 	in      *function
 	node    ast.Node
 	parents []ast.Node // outermost first
 	values  []ast.Expr
-	result  int // which result of a call with several, or anyResult
+	result  int  // which result of a call with several, or anyResult
+	skipped bool // it did not run
 }
 
 const anyResult = -1
@@ -45,11 +49,30 @@ type assignment struct {
 	scope  ast.Node // of a variable that it declares, or nil
 }
 
-// index holds the statements that ran.
+// index holds the statements of the functions that ran.
 type index struct {
 	functions []*function
 	returns   map[string][]use // by the name of their function
 	calls     map[string][]use // by the name of the callee
+
+	skippedCalls []use
+}
+
+// newIndex also returns the number of functions for which source returned no usable lines.
+func newIndex(path codepath.Path, source func(codepath.Func) []string) (x index, missing int) {
+	x = index{returns: map[string][]use{}, calls: map[string][]use{}}
+	for _, b := range path.Blocks {
+		if b.Index == 0 && !isNested(path, b.Func) && !x.add(path, b.Func, source(b.Func)) {
+			missing++
+		}
+	}
+	return x, missing
+}
+
+func isNested(path codepath.Path, f codepath.Func) bool {
+	return slices.ContainsFunc(path.Blocks, func(b codepath.Block) bool {
+		return b.Func.First < f.First && f.End <= b.Func.End && b.Func.File == f.File
+	})
 }
 
 // add reports whether the source is that of a whole function.
@@ -59,13 +82,13 @@ func (x *index) add(path codepath.Path, ran codepath.Func, source []string) bool
 	if err != nil || len(file.Decls) == 0 {
 		return false
 	}
-	f := &function{Func: ran, source: source, file: positions.File(file.Pos())}
+	f := &function{Func: ran, source: source, file: positions.File(file.Pos()), path: path}
 	x.functions = append(x.functions, f)
 	ast.PreorderStack(file.Decls[0], nil, func(n ast.Node, parents []ast.Node) bool {
 		switch n.(type) {
 		case *ast.AssignStmt, *ast.ValueSpec, *ast.IncDecStmt, *ast.RangeStmt, *ast.KeyValueExpr, *ast.CallExpr, *ast.ReturnStmt:
-			if path.Ran(f.File, f.line(n.Pos())) {
-				x.note(use{in: f, node: n, parents: slices.Clone(parents), result: anyResult})
+			if ran := f.ran(n); ran || !path.Truncated { // a truncated path does not show what was skipped
+				x.note(use{in: f, node: n, parents: slices.Clone(parents), result: anyResult, skipped: !ran})
 			}
 		}
 		return true
@@ -99,6 +122,9 @@ func (x *index) note(u use) {
 		u.with(n.X).assign(pathOf(n.Key), n)
 		u.with(n.X).assign(pathOf(n.Value), n)
 	case *ast.KeyValueExpr:
+		if literal, ok := u.parents[len(u.parents)-1].(*ast.CompositeLit); ok && slices.Contains(keyTypes, nameOf(literal.Type)) {
+			return
+		}
 		target := []string{""}
 		for _, outer := range append(u.parents, n) {
 			if pair, ok := outer.(*ast.KeyValueExpr); ok {
@@ -113,14 +139,38 @@ func (x *index) note(u use) {
 		if u.values = n.Results; len(n.Results) == 0 {
 			u.values = namesIn(signature.Results)
 		}
-		x.returns[name] = append(x.returns[name], u)
+		if !u.skipped {
+			x.returns[name] = append(x.returns[name], u)
+		}
 	}
 }
 
-// noteCall also takes WithX, SetX and an argument such as &object.Status.Conditions for assignments.
+// keyTypes name an object, so their Name and Namespace are not the fields of one.
+var keyTypes = []string{"NamespacedName", "ObjectKey"}
+
+// setters holds the field that a function of apimachinery or controller-runtime changes in its argument.
+var setters = map[string]string{
+	"AddFinalizer": "finalizers", "RemoveFinalizer": "finalizers",
+	"SetControllerReference": "ownerReferences", "SetOwnerReference": "ownerReferences", "RemoveOwnerReference": "ownerReferences",
+	"SetMetaDataAnnotation": "annotations", "SetMetaDataLabel": "labels",
+}
+
+// noteCall also takes these for assignments: WithX, SetX, a setter, a change to a map, and an argument such as
+// &object.Status.Conditions.
 func (x *index) noteCall(u use, call *ast.CallExpr) {
 	name := nameOf(call.Fun)
-	x.calls[name] = append(x.calls[name], u)
+	if u.skipped {
+		x.skippedCalls = append(x.skippedCalls, u)
+	} else {
+		x.calls[name] = append(x.calls[name], u)
+	}
+	if changesMap := name == "delete" || name == "Copy"; changesMap && len(call.Args) == 2 {
+		u.assign(pathOf(call.Args[0]), nil)
+	}
+	if field := setters[name]; field != "" {
+		u.assign([]string{"", "metadata", field}, nil)
+		return
+	}
 	for _, argument := range call.Args {
 		if address, ok := argument.(*ast.UnaryExpr); ok && address.Op == token.AND {
 			u.assign(pathOf(address.X), nil)

@@ -1,6 +1,7 @@
 // Package origin lists the statements that ran and can have computed a field. It starts at the assignments to the
 // field's name, and follows their variables, calls and conditions backwards, nearest first. It has neither types nor
-// values, so it can list a field of another type with the same name, and it cannot show code that is missing.
+// values, so it can list a field of another type with the same name, and it cannot show code that is missing. It also
+// finds the assignments and the writes that a branch left out.
 package origin
 
 import (
@@ -13,15 +14,27 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 )
 
-// maxValueLines limits the lines of one value that an assignment to the field shows.
-const maxValueLines = 6
+const (
+	maxValueLines = 6 // of one value that an assignment to the field shows
+	maxSkipped    = 4 // assignments to the field that did not run
+)
+
+// Role says why a line is listed.
+type Role string
+
+// The roles.
+const (
+	Input   Role = "input"   // it computes a value or a condition
+	Sets    Role = "sets"    // it assigns to the field
+	Skipped Role = "skipped" // it would assign to the field, but did not run
+)
 
 // Line is a line of source code.
 type Line struct {
 	Func   codepath.Func
 	Number int
 	Text   string
-	Sets   bool // it assigns to the field
+	Role   Role
 }
 
 var listItem = regexp.MustCompile(`\[[^\]]*\]`)
@@ -34,27 +47,17 @@ func Names(field string) []string {
 // Of returns the lines behind a field, and the number of functions for which source returned no usable lines. If
 // nothing assigns to the field, it starts from the nearest field around it that has an assignment.
 func Of(path codepath.Path, field string, source func(codepath.Func) []string) (lines []Line, missing int) {
-	s := &search{index: index{returns: map[string][]use{}, calls: map[string][]use{}}, seen: map[visit]bool{}, shown: map[Line]bool{}}
-	for _, b := range path.Blocks {
-		if b.Index == 0 && !isNested(path, b.Func) && !s.add(path, b.Func, source(b.Func)) {
-			missing++
-		}
-	}
-	for names := Names(field); len(names) > 0 && len(s.queue) == 0; names = names[:len(names)-1] {
-		s.start(names)
+	s := &search{seen: map[visit]bool{}, shown: map[Line]bool{}}
+	s.index, missing = newIndex(path, source)
+	for names := Names(field); len(names) > 0 && !s.start(names); {
+		names = names[:len(names)-1]
 	}
 	for i := 0; i < len(s.queue); i++ {
 		u := s.queue[i]
-		s.show(u.in, u.in.line(u.node.Pos()), false)
+		s.show(u.in, u.in.line(u.node.Pos()), Input)
 		s.follow(u)
 	}
 	return s.lines, missing
-}
-
-func isNested(path codepath.Path, f codepath.Func) bool {
-	return slices.ContainsFunc(path.Blocks, func(b codepath.Block) bool {
-		return b.Func.First < f.First && f.End <= b.Func.End && b.Func.File == f.File
-	})
 }
 
 // search is a breadth-first search over uses.
@@ -64,6 +67,7 @@ type search struct {
 	seen  map[visit]bool
 	lines []Line
 	shown map[Line]bool
+	skips int // the lines with the role Skipped
 }
 
 type visit struct {
@@ -81,41 +85,61 @@ func (s *search) push(u use) {
 	}
 }
 
-func (s *search) show(f *function, number int, sets bool) {
+func (s *search) show(f *function, number int, role Role) {
 	line := Line{Func: f.Func, Number: number}
 	if i := number - f.First; i >= 0 && i < len(f.source) && !s.shown[line] && strings.Trim(f.source[i], " \t\r{}(),") != "" {
 		s.shown[line] = true
-		line.Text, line.Sets = strings.TrimSpace(f.source[i]), sets
+		line.Text, line.Role = strings.TrimSpace(f.source[i]), role
 		s.lines = append(s.lines, line)
 	}
 }
 
-// start adds the assignments to the last name. Those that mention more of the other names come first.
-func (s *search) start(names []string) {
-	var found []assignment
+// start adds the assignments to the last name, and reports whether any ran. Those that mention more of the other
+// names come first. Those that did not run come last, with the branch that left them out.
+func (s *search) start(names []string) (anyRan bool) {
+	byMentions := make([][]assignment, len(names)+1)
 	for _, f := range slices.Backward(s.functions) {
 		for _, a := range f.assignments {
 			if len(a.target) > 1 && strings.EqualFold(a.target[len(a.target)-1], names[len(names)-1]) {
-				found = append(found, a)
+				rank := len(names) - mentions(a.target, names)
+				byMentions[rank] = append(byMentions[rank], a)
 			}
 		}
 	}
-	mentions := func(a assignment) (n int) {
-		for _, name := range a.target {
-			if slices.Contains(names, strings.ToLower(name)) {
-				n++
+	var skipped []assignment
+	for _, found := range byMentions {
+		for _, a := range found {
+			if a.skipped {
+				skipped = append(skipped, a)
+				continue
+			}
+			anyRan = true
+			s.push(a.use)
+			first := a.in.line(a.node.Pos())
+			s.show(a.in, first, Sets)
+			for line := first + 1; line <= min(a.in.line(a.node.End()), first+maxValueLines-1); line++ {
+				s.show(a.in, line, Input)
 			}
 		}
-		return n
 	}
-	slices.SortStableFunc(found, func(a, b assignment) int { return mentions(b) - mentions(a) })
-	for _, a := range found {
-		s.push(a.use)
-		first := a.in.line(a.node.Pos())
-		for line := first; line <= min(a.in.line(a.node.End()), first+maxValueLines-1); line++ {
-			s.show(a.in, line, line == first)
+	for _, a := range skipped {
+		if guard, ok := a.guard(); ok && s.skips < maxSkipped {
+			s.skips++
+			s.push(guard)
+			s.show(a.in, a.in.line(a.node.Pos()), Skipped)
 		}
 	}
+	return anyRan
+}
+
+// mentions counts the names that a target has.
+func mentions(target, names []string) (n int) {
+	for _, name := range names {
+		if slices.ContainsFunc(target, func(its string) bool { return strings.EqualFold(its, name) }) {
+			n++
+		}
+	}
+	return n
 }
 
 func (s *search) follow(u use) {
@@ -174,7 +198,8 @@ func (s *search) followVariable(u use, path []string) {
 		inScope := a.scope == nil || slices.Contains(u.parents, a.scope)
 		sharesLoop := a.loop() != nil && a.loop() == u.loop() && a.scope == nil
 		isEarlier := a.node.Pos() < u.node.Pos() || sharesLoop
-		if !slices.Equal(path[:common], a.target[:common]) || !inScope || !isEarlier {
+		reaches := inScope && isEarlier && !a.skipped
+		if !reaches || !slices.Equal(path[:common], a.target[:common]) {
 			continue
 		}
 		s.push(a.use)
@@ -213,7 +238,6 @@ func (u use) loop() *ast.BlockStmt {
 // followConditions adds the innermost decision around a use, and the earlier ones in its loop that can skip it.
 func (s *search) followConditions(u use) {
 	for i, parent := range slices.Backward(u.parents) {
-		decision := use{in: u.in, node: parent, parents: u.parents[:i]}
 		switch p := parent.(type) {
 		case *ast.BlockStmt:
 			for _, statement := range p.List {
@@ -221,33 +245,16 @@ func (s *search) followConditions(u use) {
 					s.push(use{in: u.in, node: guard, parents: u.parents[:i+1]}.with(guard.Cond))
 				}
 			}
-			continue
 		case *ast.IfStmt:
-			decision.node, decision.parents = p.Cond, u.parents[:i+1] // after the variables that it declares
 			if u.node.Pos() <= p.Cond.Pos() {
 				continue
 			}
-			s.push(decision.with(p.Cond))
-		case *ast.CaseClause:
-			s.push(decision.with(p.List...))
-		case *ast.SwitchStmt:
-			s.pushIfSet(decision, p.Tag)
-		case *ast.ForStmt:
-			s.pushIfSet(decision, p.Cond)
-		case *ast.RangeStmt:
-			s.push(decision.with(p.X))
-		default:
-			continue
 		}
-		return
+		if condition, ok := decision(u.in, u.parents[:i+1]); ok {
+			s.push(condition)
+			return
+		}
 	}
-}
-
-func (s *search) pushIfSet(u use, value ast.Expr) {
-	if value != nil {
-		u = u.with(value)
-	}
-	s.push(u)
 }
 
 func leavesIteration(body *ast.BlockStmt) bool {

@@ -62,6 +62,78 @@ func TestOf(t *testing.T) {
 	}
 }
 
+// ranExcept returns the path of one function, in which every line ran unless it ends with "// no".
+func ranExcept(code string) (codepath.Path, func(codepath.Func) []string) {
+	lines := strings.Split(code, "\n")
+	var path codepath.Path
+	for i, line := range lines {
+		if !strings.HasSuffix(line, "// no") {
+			path.Blocks = append(path.Blocks, codepath.Block{Func: codepath.Func{First: 1, End: len(lines)}, Index: i, Block: trace.Block{First: i + 1, Last: i + 1}})
+		}
+	}
+	return path, func(codepath.Func) []string { return lines }
+}
+
+const skipping = `func sync(ctx Context, web *Web) error {
+	if err := r.Get(ctx, client.ObjectKey{Name: web.Name}, web); err != nil {
+		return r.Status().Update(ctx, web) // no
+	}
+	stale := web.Old
+	if stale {
+		delete(web.Labels, "a") // no
+		r.cache.Delete(web.Name) // no
+		r.Patch(ctx, web, patch) // no
+	}
+	switch web.Phase {
+	case "new":
+		controllerutil.AddFinalizer(web, name)
+	case "old": // no
+		r.deleteJobs(ctx, web) // no
+	}
+	later := func() {
+		r.Create(ctx, child) // no
+	}
+	if web.Paused {
+		return nil
+	}
+	web.Status.Ready = true // no
+	return r.Update(ctx, web) // no
+}`
+
+func TestSkippedWrites(t *testing.T) {
+	path, source := ranExcept(skipping)
+	var got []string
+	for _, s := range SkippedWrites(path, source) {
+		got = append(got, fmt.Sprint(s.Guard, " skips ", s.Call, " at ", s.Line))
+	}
+	if want := "[6 skips Patch at 9 11 skips deleteJobs at 15 20 skips Update at 24]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+	path.Truncated = true
+	if skips := SkippedWrites(path, source); len(skips) != 0 {
+		t.Errorf("a truncated path has the skips %v", skips)
+	}
+}
+
+func TestAssignmentsThatDidNotRun(t *testing.T) {
+	path, source := ranExcept(skipping)
+	for field, want := range map[string]string{
+		"metadata.labels":     "[7 skipped 6 input 5 input]",
+		"status.ready":        "[23 skipped 20 input]",
+		"metadata.finalizers": "[13 sets 12 input 11 input]",
+		"name":                "[]", // an ObjectKey is no object
+	} {
+		lines, _ := Of(path, field, source)
+		var got []string
+		for _, line := range lines {
+			got = append(got, fmt.Sprint(line.Number, " ", line.Role))
+		}
+		if fmt.Sprint(got) != want {
+			t.Errorf("%s: got %v, want %s", field, got, want)
+		}
+	}
+}
+
 func TestLiteralWithoutItsFunction(t *testing.T) {
 	path := codepath.Path{Blocks: []codepath.Block{{Func: codepath.Func{First: 7, End: 9}, Block: trace.Block{First: 7, Last: 9}}}}
 	lines, missing := Of(path, "ready", func(codepath.Func) []string { return []string{"register(func(w *Web) {", "w.Ready = 1", "})"} })

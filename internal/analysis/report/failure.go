@@ -46,7 +46,16 @@ func (r *Report) whyTest(page *Page, test story.Test) {
 func (r *Report) failure(page *Page, test story.Test, f *story.Failure, d detail) {
 	t, p := r.Teller(), r.process(test.Process)
 	page.Heading(t.Result(test))
-	page.Some(1, len(f.Message), d.message, func(i int) { page.Line(1, "| "+f.Message[i]) })
+	message := f.Message
+	if !r.All && len(message) > d.message+1 {
+		message = f.Gist[:min(len(f.Gist), d.message)]
+	}
+	for _, line := range message {
+		page.Line(1, "| "+line)
+	}
+	if hidden := len(f.Message) - len(message); hidden > 0 {
+		page.Line(1, page.count("report.hidden", hidden))
+	}
 	if p.wasProvoked() && test.Bad() {
 		for _, line := range t.LeadLines(test, t.Lead(test, p.Found)) {
 			page.Line(1, line)
@@ -66,7 +75,9 @@ func (r *Report) failure(page *Page, test story.Test, f *story.Failure, d detail
 	}
 	main := f.Stories[:min(max(f.Main, 1), len(f.Stories))]
 	for _, s := range main {
-		r.facts(page, s)
+		if !s.OnlyExists() || s == main[len(main)-1] && d.events > 0 { // the history needs its object
+			r.facts(page, s)
+		}
 	}
 	if d.events > 0 && len(main) > 0 {
 		isEnd := func(e story.Event) bool { return e.Kind == "test" }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/analysis/origin"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 )
@@ -75,9 +76,12 @@ func (r *Report) whyField(page *Page, q Question) error {
 		first := story.Mark{Func: group[0].Func, Line: group[0].Number}
 		page.Line(1, explain.Join(excerpt.Position(first.Frame()), explain.Safe(first.Func.Name)))
 		for _, line := range group {
-			if line.Sets {
+			switch line.Role {
+			case origin.Sets:
 				page.Line(2, fmt.Sprintf("> %4d | %s  ← %s", line.Number, line.Text, page.tell("mark.sets")))
-			} else {
+			case origin.Skipped:
+				page.Line(2, fmt.Sprintf("- %4d | %s  (%s)", line.Number, line.Text, page.tell("mark.skipped")))
+			default:
 				page.Line(2, fmt.Sprintf("  %4d | %s", line.Number, line.Text))
 			}
 		}
@@ -113,11 +117,8 @@ func (r *Report) fieldJSON(q Question) (*jsonField, error) {
 		out.Of = new(r.whichJSON(of))
 	}
 	for _, line := range field.Lines {
-		mark := jsonMark{Kind: "input", Function: line.Func.Name, Site: position(story.Mark{Func: line.Func, Line: line.Number}.Frame()), Source: line.Text}
-		if line.Sets {
-			mark.Kind = "sets"
-		}
-		out.Lines = append(out.Lines, mark)
+		site := position(story.Mark{Func: line.Func, Line: line.Number}.Frame())
+		out.Lines = append(out.Lines, jsonMark{Kind: string(line.Role), Function: line.Func.Name, Site: site, Source: line.Text})
 	}
 	return out, nil
 }

@@ -98,7 +98,7 @@ func (r *Report) testJSON(test story.Test) (*jsonTest, []jsonStory) {
 }
 
 func (r *Report) marksJSON(l *story.Lines, a *analysis.Analysis) []jsonMark {
-	r.Teller().MarkErrorText(l, r.process(a).Source)
+	l = r.Teller().WithSourceMarks(l, r.process(a).Source)
 	marks := []jsonMark{}
 	for _, m := range l.Marks {
 		source, notice := r.Teller().Source(l, m.Func, r.process(a).Source)

@@ -26,8 +26,7 @@ func (p *printer) lines(r story.Reconcile) {
 // markedLines writes the marks of a limited number of functions with their source, and the places of the others.
 func (p *printer) markedLines(title string, lines *story.Lines, functions, before int) {
 	t := p.report.Teller()
-	t.MarkErrorText(lines, p.Source)
-	l := new(*lines)
+	l := t.WithSourceMarks(lines, p.Source)
 	if len(l.Marks) == 0 {
 		p.Heading(cmp.Or(l.Notice, p.tell("lines.none")))
 		return
@@ -36,7 +35,7 @@ func (p *printer) markedLines(title string, lines *story.Lines, functions, befor
 	first := l.Marked()
 	first = first[:min(len(first), functions)]
 	var others []string
-	l.Marks = slices.DeleteFunc(slices.Clone(l.Marks), func(m story.Mark) bool {
+	l.Marks = slices.DeleteFunc(l.Marks, func(m story.Mark) bool {
 		isOther := !p.all && !slices.Contains(first, m.Func)
 		if isOther && m.Kind != "branch" {
 			others = append(others, excerpt.Position(m.Frame()))
@@ -90,9 +89,13 @@ func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line,
 		}
 		return
 	}
-	place := story.Mark{Func: f, Line: f.First}
+	place, lastMarked := story.Mark{Func: f, Line: f.First}, 0
 	for _, line := range source {
-		if line.Mark.Kind != "" {
+		if line.Mark.Kind == "" {
+			continue
+		}
+		lastMarked = line.Number
+		if line.Mark.IsMain() || !place.IsMain() {
 			place = line.Mark
 		}
 	}
@@ -101,10 +104,10 @@ func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line,
 	shown := false // the line before
 	for i, line := range source {
 		near := slices.ContainsFunc(source[i:min(len(source), i+1+before)], func(next story.Line) bool {
-			return slices.Contains([]string{"return", "write", "call"}, next.Mark.Kind) || next.Mark.Kind != "" && next.Number-line.Number <= 2
+			return next.Mark.IsMain() || next.Mark.Kind != "" && next.Number-line.Number <= 2
 		})
 		if !near && !p.all {
-			if shown && line.Number < place.Line {
+			if shown && line.Number < lastMarked {
 				p.Line(2, "       …")
 			}
 			shown = false

@@ -14,6 +14,7 @@ import (
 // test was reading, to the last write to that object, and to the lines that led to it.
 type Failure struct {
 	Message []string // the lines of the assertion's message
+	Gist    []string // those of them that say what differs
 	Facts   []Fact   // the test's last step, the last write, and what followed
 	// Stories has the brief stories of the test's objects. The first Main of them are the object that it was reading,
 	// and the reconciled object if that is another.
@@ -46,8 +47,10 @@ func (t *Teller) Failure(test Test) *Failure {
 	q := &inquiry{Teller: t, Failure: &Failure{Stories: t.Touched(test)}, test: test, a: a, x: explain.New(a, t.lang),
 		acts: t.acts(test), end: a.SeqAt(test.Until() - a.Offset)}
 	q.Message = messageLines(test.Message)
+	q.Gist = gist(q.Message)
 	last := q.lastAct(func(x act) bool { return x.own })
 	if last.seq == 0 { // its parents can have set up anything
+		q.showHelper(last)
 		return q.Failure
 	}
 	q.HasReconciles = slices.ContainsFunc(q.Stories, func(s *Story) bool { return s.Last.Process != nil })
@@ -65,19 +68,6 @@ func (t *Teller) Failure(test Test) *Failure {
 		q.explainHelper(last)
 	}
 	return q.Failure
-}
-
-// messageLines removes empty lines, and the lines in which testify repeats the test's name and place.
-func messageLines(message string) (lines []string) {
-	if _, rest, isTestify := strings.Cut(message, "\n\tError: "); isTestify {
-		message = rest
-	}
-	for line := range strings.Lines(message) {
-		if words := strings.Fields(line); len(words) > 0 && !strings.HasPrefix(line, "\tTest: ") {
-			lines = append(lines, explain.Safe(strings.Join(words, " ")))
-		}
-	}
-	return lines
 }
 
 func (q *inquiry) add(topic, kind, words string) {
@@ -206,6 +196,7 @@ func (q *inquiry) explainReconcile(last act) {
 		return
 	case r.Errored(), checksResult:
 		q.showResult(latest, q.resultLines(latest))
+		q.Failure.Lines.lacksWrite = !r.Errored() && !latest.wrote()
 		if failed := latest.Process.FailedWrite(latest.ID); failed != 0 {
 			q.markWrite(q.Failure.Lines, latest.Process, failed)
 		}
@@ -216,6 +207,7 @@ func (q *inquiry) explainReconcile(last act) {
 			writer = Reconcile{}
 		}
 		q.showResult(latest, q.Teller.Lines(latest, writer))
+		q.Failure.Lines.lacksWrite, q.Failure.Lines.kind = true, q.a.ObjectKind(last.resource)
 	}
 }
 
@@ -251,32 +243,50 @@ func (q *inquiry) explainHelper(last act) {
 	if q.Write != last.write || q.Write == 0 {
 		q.describeWrite()
 	}
-	lines := &Lines{Path: codepath.Of(q.a.Rec, q.test.Detail)}
-	switch {
-	case len(lines.Path.Blocks) == 0:
-	case q.Write != 0 && q.a.Writes[q.Write].Sent > q.lastEdit().seq:
-		q.showWrite(Reconcile{}, lines)
-	default:
-		q.markHelperReturns(lines)
-		q.Failure.Lines, q.LinesTitle = lines, q.say("lines.helper")
-	}
+	q.showHelper(last)
 }
 
-// markHelperReturns marks where the functions that made the test's last request returned. A path does not tell
-// several calls apart, so it takes the return that was new last.
+// showHelper chooses the marks among the lines that a test ran outside any reconcile.
+func (q *inquiry) showHelper(last act) {
+	lines := &Lines{Path: codepath.Of(q.a.Rec, q.test.Detail)}
+	q.markStack(lines, "panic", q.test.Panic)
+	switch {
+	case len(lines.Path.Blocks) == 0:
+		return
+	case len(lines.Marks) > 0:
+	case q.Write != 0 && q.a.Writes[q.Write].Sent > q.lastEdit().seq:
+		q.showWrite(Reconcile{}, lines)
+		lines.lacksWrite = last.read == nil // the test checks a result, which can be about any object
+		return
+	default:
+		q.markHelperReturns(lines)
+		lines.lacksWrite, lines.kind, lines.failure = true, q.a.ObjectKind(last.resource), q.test.Message
+		if len(lines.Marks) > 0 {
+			lines.called = lines.Marks[len(lines.Marks)-1].Func
+		}
+	}
+	q.Failure.Lines, q.LinesTitle = lines, q.say("lines.helper")
+}
+
+// markHelperReturns marks where the functions that made the test's last request returned, or else any function. A
+// path does not tell several calls apart, so it takes the return that was new last.
 func (q *inquiry) markHelperReturns(lines *Lines) {
+	markLast := func(matches func(codepath.Block) bool) {
+		for _, b := range slices.Backward(lines.Path.Blocks) {
+			if b.Kind == trace.BlockReturn && matches(b) {
+				lines.mark(Mark{"return", b.Func, b.First, q.say("mark.return")})
+				return
+			}
+		}
+	}
 	for _, x := range slices.Backward(q.acts) {
 		for _, frame := range q.a.UserFrames(q.a.Rec.SiteOf(uint64(x.seq))) {
 			f := lines.Path.FuncAt(frame)
-			for _, b := range slices.Backward(lines.Path.Blocks) {
-				if b.Func == f && b.Kind == trace.BlockReturn {
-					lines.mark(Mark{"return", f, b.First, q.say("mark.return")})
-					break
-				}
-			}
+			markLast(func(b codepath.Block) bool { return b.Func == f })
 		}
 		if len(lines.Marks) > 0 {
 			return
 		}
 	}
+	markLast(func(codepath.Block) bool { return true })
 }

@@ -35,7 +35,7 @@ func (t *Teller) Field(path codepath.Path, name string, lookup excerpt.Lookup) *
 		field.Notices = []string{t.say("field.no-lines")}
 	case missing > 0:
 		field.Notices = []string{t.say("field.missing", "count", explain.Count(missing))}
-	case len(lines) == 0:
+	case !slices.ContainsFunc(lines, func(line origin.Line) bool { return line.Role == origin.Sets }):
 		field.Notices = []string{t.say("field.none")}
 	}
 	if path.Truncated {

@@ -21,7 +21,10 @@ type Lines struct {
 	// Marks has the returns, the branches that led to them, and the forks, in the order of their lines.
 	Marks []Mark
 
-	failure string // the reconcile's error, or ""
+	failure    string        // the reconcile's error or a test's message, or ""
+	lacksWrite bool          // a test may have failed because this path sent no write
+	kind       string        // of the object that the test was reading, or ""
+	called     codepath.Func // whose results a test checks, or the zero Func
 
 	Compared   Reconcile
 	Comparison string // a sentence, or "" if there is no Compared
@@ -29,7 +32,7 @@ type Lines struct {
 
 // Mark is a remark on one line of source code.
 type Mark struct {
-	Kind string // return, branch, fork, write or call
+	Kind string // return, branch, fork, skip, write, panic or call
 	Func codepath.Func
 	Line int
 	Text string
@@ -131,7 +134,12 @@ func (t *Teller) resultLines(r Reconcile) *Lines {
 	case len(l.Path.Blocks) == 0:
 		l.Notice = t.say("lines.none")
 	}
-	t.markReturns(l)
+	if its := &r.Process.Reconciles[r.ID]; its.Outcome == analysis.Panicked {
+		t.markStack(l, "panic", r.Process.UserFrames(its.Stack))
+	}
+	if len(l.Marks) == 0 {
+		t.markReturns(l)
+	}
 	for _, b := range r.origins() {
 		l.mark(Mark{"return", b.Func, b.First, t.say("mark.origin")})
 	}
@@ -147,16 +155,27 @@ func (l *Lines) mark(m Mark) {
 
 // markWrite marks the line of a write and the calls that led to it.
 func (t *Teller) markWrite(l *Lines, a *analysis.Analysis, id analysis.WriteID) {
-	kind := "write"
-	for _, frame := range a.UserFrames(a.Writes[id].Site) {
+	t.markStack(l, "write", a.UserFrames(a.Writes[id].Site))
+}
+
+// markStack marks the innermost line of a stack as a write or a panic, and the other lines as its calls.
+func (t *Teller) markStack(l *Lines, event string, stack []trace.Frame) {
+	kind, text := event, t.say("mark."+event)
+	for _, frame := range stack {
 		if f := l.Path.FuncAt(frame); f.First != 0 {
-			l.mark(Mark{kind, f, frame.Line, t.say("mark." + kind)})
-			kind = "call"
+			l.mark(Mark{kind, f, frame.Line, text})
+			kind, text = "call", t.say("mark.call."+event)
 		}
 	}
 }
 
-// Marked returns the functions with marks. A write and its callers come first, and then the innermost return.
+// IsMain reports whether the lines before a mark are worth reading, because they led to it.
+func (m Mark) IsMain() bool { return m.Kind == "return" || m.isInStack() }
+
+func (m Mark) isInStack() bool { return m.Kind == "write" || m.Kind == "panic" || m.Kind == "call" }
+
+// Marked returns the functions with marks. A write or a panic and its callers come first, then the skipped
+// writes and the function that a test called, and then the innermost return.
 func (l *Lines) Marked() (funcs []codepath.Func) {
 	add := func(f codepath.Func) {
 		if !slices.Contains(funcs, f) {
@@ -164,7 +183,12 @@ func (l *Lines) Marked() (funcs []codepath.Func) {
 		}
 	}
 	for _, m := range l.Marks {
-		if m.Kind == "write" || m.Kind == "call" {
+		if m.isInStack() {
+			add(m.Func)
+		}
+	}
+	for _, m := range l.Marks {
+		if m.Kind == "skip" || m.Func == l.called {
 			add(m.Func)
 		}
 	}

@@ -262,6 +262,12 @@ func (s *Story) Title() string {
 	return title
 }
 
+// OnlyExists reports whether a story says no more than that the object exists.
+func (s *Story) OnlyExists() bool {
+	saysMore := func(f Fact) bool { return !slices.Contains([]string{"exists", "no-status", "never"}, f.Kind) }
+	return !slices.ContainsFunc(s.Facts, saysMore)
+}
+
 // ShowAll stops stories from shortening their lists of writes and fields.
 func (t *Teller) ShowAll() {
 	for _, shares := range t.objects {

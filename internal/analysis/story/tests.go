@@ -138,9 +138,10 @@ func (t *Teller) Result(test Test) string {
 
 // act is a request of a test, or its call of Reconcile.
 type act struct {
-	seq    analysis.Seq
-	object Object
-	own    bool // and not of a parent test
+	seq      analysis.Seq
+	object   Object
+	resource trace.ComponentID
+	own      bool // and not of a parent test
 
 	// One of these is set.
 	read  *analysis.Request
@@ -165,7 +166,7 @@ func (t *Teller) acts(test Test) (acts []act) {
 	add := func(x act, resource trace.ComponentID, key trace.ID) {
 		by := a.TestOf(x.seq)
 		if by != 0 && a.Offset+a.At(x.seq) <= test.Until() && (within(by, test.ID) || within(test.ID, by)) {
-			x.object, x.own = objectOf(a, resource, a.Rec.Text(key)), within(by, test.ID)
+			x.object, x.resource, x.own = objectOf(a, resource, a.Rec.Text(key)), resource, within(by, test.ID)
 			acts = append(acts, x)
 		}
 	}

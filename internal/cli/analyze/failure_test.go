@@ -82,6 +82,40 @@ func TestAPassedTestIsNotToldFromItsCleanup(t *testing.T) {
 	refute(t, map[string]string{"why rec --test Web": "No reconcile followed"})
 }
 
+func TestAStoryMarksAPanic(t *testing.T) {
+	s := synthetic.NewShop()
+	s.BeginFakeTest(1, "TestDirect").Panic(true, s.Writes, 10)
+	s.BeginFakeTest(2, "TestHelper").Panic(false, s.Writes, 10)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	const mark = "0 >   10 |   r.registered[name] = true  ← panicked here"
+	expect(t, map[string]string{"why rec --test Direct --source .": mark, "why rec --test Helper --source .": mark})
+	refute(t, map[string]string{"why rec --test Direct --source .": "returned here"})
+}
+
+func TestAStoryMarksTheBranchThatSkippedAWrite(t *testing.T) {
+	s := synthetic.NewShop()
+	missing, wrong := s.BeginFakeTest(1, "TestMissing"), s.BeginFakeTest(2, "TestWrong")
+	missing.Call(0, s.Early, "", func() {})
+	missing.Get("shop/web")
+	missing.End("not updated", 0)
+	wrong.Call(0, s.Early, "", func() { wrong.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+	wrong.Get("shop/web")
+	wrong.End("differs:\n"+strings.Repeat("  Same: 1\n", 50)+"- Size: 3\n+ Size: 1", 0)
+	s.BeginFakeTest(3, "TestNoRequest").End("0 actions", s.Early)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	const mark = "0 >    4 |   if r.registered[name] {  ← skipped Update at widget_controller.go:7"
+	expect(t, map[string]string{
+		"why rec --test Missing --source .":                    mark,
+		"why rec --test NoRequest --source .":                  mark,
+		"why rec --test Missing --source . --json":             `0 "kind": "skip"`,
+		"why rec --test Missing --source . --field registered": "0 -   10 | r.registered[name] = true  (did not run)",
+		"why rec --test Wrong":                                 "0 | - Size: 3\n  | + Size: 1\n  … and 48 more",
+	})
+	refute(t, map[string]string{"why rec --test Wrong --source .": "skipped"})
+}
+
 func TestFailOnUnchecked(t *testing.T) {
 	idle, busy, spared, hit := synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop()
 	spared.Provoke("make test", "")

@@ -43,6 +43,21 @@ func (t *FakeTest) Call(retries int64, path trace.ID, message string, body func(
 	t.call = 0
 }
 
+// Panic ends the test with a panic at a line of WidgetSource, inside a direct call or else in a helper.
+func (t *FakeTest) Panic(direct bool, path trace.ID, line int) {
+	stack := t.Rec.AddSite(trace.Frame{Func: "example.com/operator.(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: line})
+	if direct {
+		e := trace.Event{Op: trace.DirectBegin, Part: t.reconciler, Key: t.Rec.Intern("shop/web"), B: t.id}
+		call := t.Emit(e, 0, t.line)
+		t.Emit(trace.Event{Op: trace.Stack, Part: e.Part, Key: e.Key, Val: t.Rec.Intern("panic")}, call, stack)
+		t.Emit(trace.Event{Op: trace.DirectEnd, Part: e.Part, Key: e.Key, B: 1}, call, path)
+	} else {
+		t.Get("shop/web")
+		t.Emit(trace.Event{Op: trace.TestDetail, A: t.id}, 0, path)
+	}
+	t.Emit(trace.Event{Op: trace.TestEnd, A: t.id, Val: t.name, After: trace.TestFailed | trace.TestPanicked}, 0, stack)
+}
+
 func (t *FakeTest) request(e trace.Event, key string, site trace.ID) uint64 {
 	e.Part, e.Key = t.server, t.Rec.Intern(key)
 	if t.call == 0 {

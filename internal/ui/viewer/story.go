@@ -18,6 +18,7 @@ type told struct {
 	reconcile, compared story.Reconcile // the zero values let the story choose
 	function            int             // one of the path's functions, from 1, shown whole; 0 shows the marked ones
 	allLines, allEvents bool
+	allMessage          bool
 	field               string // whose statements are shown in place of the marked lines, or ""
 
 	timeline analysis.ReconcileID // what the other tabs had selected when the story was chosen
@@ -224,6 +225,8 @@ func (m *Model) actOnStory(msg Msg, n int) Effect {
 		t.field = msg.Value
 	case "all-lines":
 		t.allLines = true
+	case "all-message":
+		t.allMessage = !t.allMessage
 	case "all-events":
 		t.allEvents = true
 	default:

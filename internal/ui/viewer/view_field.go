@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/analysis/origin"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -40,11 +41,14 @@ func (v *view) field(in *dom.Node, path codepath.Path) {
 		title.Add("code.v-position", excerpt.Position(story.Mark{Func: group[0].Func, Line: group[0].Number}.Frame()))
 		box := in.Add("div.v-code", "").Set("translate", "no")
 		for _, line := range group {
-			row := box.Add("p", "").Flag("data-ran", true)
+			row := box.Add("p", "").Flag("data-ran", line.Role != origin.Skipped)
 			row.Add("i", strconv.Itoa(line.Number))
 			findingview.Highlight(row.Add("code", ""), line.Text)
-			if line.Sets {
+			switch line.Role {
+			case origin.Sets:
 				row.Set("data-mark", "write").Add("strong", v.tell("mark.sets"))
+			case origin.Skipped:
+				row.Add("strong", v.tell("mark.skipped"))
 			}
 		}
 	}

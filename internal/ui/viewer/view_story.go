@@ -128,8 +128,15 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 
 // failure shows a test's message, its last step, the last write, and what the reconciled object missed.
 func (v *view) failure(in *dom.Node, f *story.Failure) {
-	if len(f.Message) > 0 {
-		in.Add("pre.v-message", strings.Join(f.Message, "\n")).Set("translate", "no").Set("tabindex", "0")
+	message := f.Gist
+	if v.told.allMessage {
+		message = f.Message
+	}
+	if len(message) > 0 {
+		in.Add("pre.v-message", strings.Join(message, "\n")).Set("translate", "no").Set("tabindex", "0")
+	}
+	if hidden := len(f.Message) - len(f.Gist); hidden > 0 {
+		button(in, "v-link v-block", v.count("story.hidden", hidden), "all-message", 0).Flag("aria-pressed", v.told.allMessage)
 	}
 	if len(f.Facts) == 0 {
 		in.Add("p", v.tell("test.untouched"))
@@ -222,7 +229,7 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 		v.field(in, l.Path)
 		return
 	}
-	v.teller().MarkErrorText(l, v.excerpt)
+	l = v.teller().WithSourceMarks(l, v.excerpt)
 	all, shown := l.Path.Funcs(), l.Marked()
 	whole := v.told.function >= 1 && v.told.function <= len(all)
 	if whole {

@@ -117,7 +117,7 @@ const (
 
 	readList, readByInformer = 1, 2
 
-	testFailed, testSkipped = 1, 2
+	testFailed, testSkipped, testPanicked = 1, 2, 4
 
 	codeRefused, codeOther = -1, -2
 )

@@ -118,6 +118,7 @@ func (m *requestMirror) send() (test *testRun, before int64) {
 	if test = r.testOf(s, m.site); test != nil {
 		e.b, m.test = test.id, test
 		test.noteRequest(m.site, r.now-1)
+		test.usedSecret = test.usedSecret || target.secrets
 	}
 	m.uncached = m.fake == nil && r.standsInForInformer(e.part, target)
 	m.seq = r.emit(*e)

@@ -44,6 +44,7 @@ type testRun struct {
 	failed      bool
 	decided     int64 // when it was seen to have failed, or when its body returned
 	failedAt    *callSite
+	panicked    bool                    // failedAt is the stack of a panic
 	controllers map[string]*queueMirror // that it has called directly, by name
 	testDetail
 }
@@ -59,7 +60,7 @@ func (r *recorder) beginTest(run *testRun, at *callSite) {
 }
 
 func (r *recorder) endTest(run *testRun, skipped bool) {
-	flags := bitIf(run.failed, testFailed) | bitIf(skipped && !run.failed, testSkipped)
+	flags := bitIf(run.failed, testFailed) | bitIf(skipped && !run.failed, testSkipped) | bitIf(run.panicked, testPanicked)
 	r.emit(traceEvent{op: opTestEnd, a: run.id, b: r.now - run.decided, val: r.text(run.name), after: flags, site: r.siteID(run.failedAt)})
 }
 
@@ -90,7 +91,11 @@ func (r *recorder) test(value any) (returned func()) {
 		if !run.failed {
 			run.failed, run.decided = site.panics, r.now
 		}
-		if run.failed && run.failedAt == nil && (site.panics || site.exits) {
+		switch {
+		case !run.failed, run.failedAt != nil:
+		case site.panics:
+			run.failedAt, run.panicked = site, true
+		case site.exits:
 			run.failedAt = site.inTest
 		}
 	}

@@ -14,17 +14,47 @@ var failureHook func(test, message string)
 const (
 	// maxTestPaths limits the tests that record their lines at once, so that reconciles still find a slot.
 	maxTestPaths = 256
+	// A failure's message can dump two objects on one line each, and only then say how they differ.
+	maxSearchedFailure = 64 << 10
+	maxFailureLine     = 256
+	maxFailureBytes    = 4 << 10
 	// An assertion prints parts and differences of values, which cannot be recognized.
-	hiddenFailure = "The message is hidden, because the test was reading a Secret."
+	hiddenFailure = "The message is hidden, because it can quote a Secret."
 )
 
 // testDetail is what a test records besides its result.
 type testDetail struct {
 	message     string     // of its first failure, not yet redacted
 	readsSecret bool       // its last read before that returned a Secret
+	usedSecret  bool       // any of its requests was about a Secret
 	unwinding   int64      // just before the first request of a deferred call during Ginkgo's Fail, or 0
 	lines       *workScope // whose path holds the lines that it runs outside reconciles, or nil
 	callsCode   bool       // it made a request through code outside the test files
+}
+
+// mayQuoteSecret reports whether the message can hold a Secret's value in a form that redaction does not recognize.
+func (d *testDetail) mayQuoteSecret() bool {
+	printsSecret := containsAny(d.message, "v1.Secret{", "v1.Secret)", "v1.Secret>", "v1.Secret |", "v1.SecretList")
+	printsBytes := containsAny(d.message, "[]uint8", "[]byte", "bytes.Join")
+	return d.readsSecret || printsSecret || d.usedSecret && printsBytes
+}
+
+func containsAny(text string, parts ...string) bool {
+	for _, part := range parts {
+		if strings.Contains(text, part) {
+			return true
+		}
+	}
+	return false
+}
+
+// shortenLines cuts each line of a redacted message, and then the whole.
+func shortenLines(message string) string {
+	lines := strings.Split(message, "\n")
+	for i, line := range lines {
+		lines[i] = cutText(line, maxFailureLine)
+	}
+	return cutText(strings.Join(lines, "\n"), maxFailureBytes)
 }
 
 // noteRequest takes a request that the test makes outside a reconcile. The caller holds the lock.
@@ -85,8 +115,8 @@ func (r *recorder) emitDetail(run *testRun) {
 	r.lock()
 	detail := run.testDetail
 	r.unlock()
-	message := r.redactMessage(strings.TrimSpace(detail.message))
-	if message != "" && detail.readsSecret {
+	message := shortenLines(r.redactUpTo(strings.TrimSpace(detail.message), maxSearchedFailure))
+	if message != "" && detail.mayQuoteSecret() {
 		message = hiddenFailure
 	}
 	defer r.lock().unlock()

@@ -189,8 +189,11 @@ func (r *recorder) errorText(err error) string {
 }
 
 // redactMessage prepares an error or a warning for the recording. It must be called without the lock.
-func (r *recorder) redactMessage(text string) string {
-	text = r.secrets.redactExcept(text, maxErrorBytes, r.isRecordedName)
+func (r *recorder) redactMessage(text string) string { return r.redactUpTo(text, maxErrorBytes) }
+
+// redactUpTo is redactMessage with a limit in bytes.
+func (r *recorder) redactUpTo(text string, limit int) string {
+	text = r.secrets.redactExcept(text, limit, r.isRecordedName)
 	if text == redactedText && r.secrets.isIncomplete() {
 		defer r.lock().unlock()
 		r.notice("Errors and values are redacted, because the program's Secrets are too many or in a form that the recorder cannot read.")

@@ -199,6 +199,46 @@ func TestFailureMessages(t *testing.T) {
 	}
 }
 
+func TestALongFailureKeepsItsDiff(t *testing.T) {
+	r, dump := testRecorder(t, 1), strings.Repeat("Field:1, ", 2000)
+	runTest(r, "TestDiff", func(*fakeT) {
+		r.Watched(&corev1.Secret{StringData: map[string]string{"a": "open sesame"}})
+		add(r.NewQueue("web", false), "a")
+		// The Secret's value lies across the end of the part of its line that is kept.
+		r.reportFailure("TestDiff", dump[:maxFailureLine-5]+"open sesame"+dump+"\n"+dump+"\n- Key: open sesame\n+ Ready: 1")
+	})
+	rec, _ := load(t, r)
+	if got := codepath.Tests(rec)[0].Message; !strings.HasSuffix(got, "…\n- Key: [redacted]\n+ Ready: 1") || strings.Contains(got, "open") {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestDumpsThatCanQuoteASecret(t *testing.T) {
+	const bytes = "- ([]uint8) {\n  00000000  34 37 31 31  |4711|"
+	for _, c := range []struct {
+		message            string
+		usedSecret, hidden bool
+	}{
+		{bytes, true, true},
+		{bytes, false, false},
+		{`expected: &v1.Secret{StringData:map[string]string{"pin":"4711"}}`, false, true},
+		{"<*v1.Secret | 0xc000>: {", false, true},
+		{"&v1.SecretKeySelector{Key:a}", true, false},
+	} {
+		r := testRecorder(t, 1)
+		runTest(r, "TestDump", func(*fakeT) {
+			for _, resource := range []string{map[bool]string{true: "secrets", false: "nodes"}[c.usedSecret], "pods"} {
+				r.FakeRequest(context.Background(), &hook.FakeCall{Server: new(int64), Method: "GET", Resource: resource, Name: "a"}).Done(hook.APIResponse{})
+			}
+			r.reportFailure("TestDump", c.message)
+		})
+		rec, _ := load(t, r)
+		if got := codepath.Tests(rec)[0].Message; (got == hiddenFailure) != c.hidden {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
 func TestFirstHeaderSaysThatValuesAreRecorded(t *testing.T) {
 	t.Setenv(EnvRecord, t.TempDir())
 	t.Setenv(EnvValues, "true")

@@ -18,7 +18,7 @@ func TestMarkErrorText(t *testing.T) {
 	ran := codepath.Block{Func: codepath.Func{First: 1, End: 5}, Block: trace.Block{First: 1, Last: 4}}
 	l := &Lines{Path: codepath.Path{Blocks: []codepath.Block{ran}}, failure: `cannot adopt pod "web": no "pool" label`}
 	for range 2 {
-		New(nil, "en").MarkErrorText(l, func(trace.Frame) trace.Excerpt { return trace.Excerpt{First: 1, Lines: source} })
+		l = New(nil, "en").WithSourceMarks(l, func(trace.Frame) trace.Excerpt { return trace.Excerpt{First: 1, Lines: source} })
 	}
 	if len(l.Marks) != 1 || l.Marks[0].Line != 1 {
 		t.Errorf("got %v", l.Marks)

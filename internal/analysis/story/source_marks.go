@@ -1,0 +1,85 @@
+package story
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/analysis/codepath"
+	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/analysis/origin"
+	"github.com/informerscope/informerscope/internal/input/excerpt"
+)
+
+const (
+	minErrorText = 8 // how many bytes of its own a format needs to identify an error
+	maxSkips     = 4 // the branches that are marked for a missing write
+)
+
+var (
+	lastWord    = regexp.MustCompile(`[A-Z][a-z0-9]+$`) // code calls a PersistentVolumeClaim a claim
+	errorFormat = regexp.MustCompile(`(?:Errorf|[eE]rrors\.New|Wrapf?)\((?:\w+, )?("(?:[^"\\]|\\.)*")`)
+	formatVerb  = regexp.MustCompile(`%[^a-zA-Z%]*[a-zA-Z%]`)
+)
+
+// WithSourceMarks returns a copy of some lines with the marks that need the source. Lookup can be nil.
+func (t *Teller) WithSourceMarks(lines *Lines, lookup excerpt.Lookup) *Lines {
+	l := *lines
+	l.Marks = slices.Clone(l.Marks)
+	if l.failure != "" {
+		t.markErrorText(&l, lookup)
+	}
+	if l.lacksWrite {
+		t.markSkippedWrites(&l, lookup)
+	}
+	return &l
+}
+
+// markSkippedWrites marks the last branches that left out a call which can write. If some of those calls mention
+// the kind of the object that the test was reading, it takes only those.
+func (t *Teller) markSkippedWrites(l *Lines, lookup excerpt.Lookup) {
+	skips := origin.SkippedWrites(l.Path, func(f codepath.Func) []string { return sourceOf(f, lookup) })
+	noun := strings.ToLower(lastWord.FindString(l.kind))
+	isOther := func(s origin.Skip) bool { return !strings.Contains(strings.ToLower(s.Text), noun) }
+	if related := slices.DeleteFunc(slices.Clone(skips), isOther); len(related) > 0 {
+		skips = related
+	}
+	marked := 0
+	for _, s := range slices.Backward(skips) {
+		place := excerpt.Position(Mark{Func: s.Func, Line: s.Line}.Frame())
+		m := Mark{"skip", l.Path.FuncAt(Mark{Func: s.Func, Line: s.Guard}.Frame()), s.Guard, t.say("mark.skip", "call", explain.Safe(s.Call), "place", place)}
+		i := slices.IndexFunc(l.Marks, func(old Mark) bool { return old.Func == m.Func && old.Line == m.Line })
+		switch {
+		case i < 0 && marked < maxSkips:
+			l.mark(m)
+			marked++
+		case i >= 0 && (l.Marks[i].Kind == "branch" || l.Marks[i].Kind == "skip"): // the first call that it left out wins
+			l.Marks[i] = m
+		}
+	}
+}
+
+// markErrorText marks the lines that ran and make the text of the reconcile's error. That finds an error which was
+// kept in a variable and returned much later.
+func (t *Teller) markErrorText(l *Lines, lookup excerpt.Lookup) {
+	for _, f := range l.Path.Funcs() {
+		for i, text := range sourceOf(f, lookup) {
+			m := Mark{"return", f, f.First + i, t.say("mark.error")}
+			if makesError(text, l.failure) && l.Path.Ran(f.File, m.Line) && l.Path.FuncAt(m.Frame()) == f {
+				l.mark(m)
+			}
+		}
+	}
+}
+
+func makesError(line, message string) bool {
+	match := errorFormat.FindStringSubmatch(line)
+	if match == nil {
+		return false
+	}
+	format, _ := strconv.Unquote(match[1]) // an invalid literal is too short
+	pieces := formatVerb.Split(format, -1)
+	isMissing := func(piece string) bool { return !strings.Contains(message, piece) }
+	return len(strings.Join(pieces, "")) >= minErrorText && !slices.ContainsFunc(pieces, isMissing)
+}
