@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -67,7 +68,7 @@ func (f *Field) Grouped(limit int) (groups [][]origin.Line) {
 		groups[i] = append(groups[i], line)
 	}
 	for _, group := range groups {
-		slices.SortFunc(group, func(a, b origin.Line) int { return a.Number - b.Number })
+		sort.Slice(group, func(i, j int) bool { return group[i].Number < group[j].Number })
 	}
 	return groups
 }

@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -112,7 +113,10 @@ func (t *Teller) Lines(r, other Reconcile) *Lines {
 	if other.Process != nil {
 		t.compare(l, r, other)
 	}
-	slices.SortStableFunc(l.Marks, func(a, b Mark) int { return cmp.Or(strings.Compare(a.Func.File, b.Func.File), a.Line-b.Line) })
+	sort.SliceStable(l.Marks, func(i, j int) bool {
+		a, b := &l.Marks[i], &l.Marks[j]
+		return cmp.Or(strings.Compare(a.Func.File, b.Func.File), a.Line-b.Line) < 0
+	})
 	return l
 }
 

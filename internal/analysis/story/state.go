@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -181,7 +182,7 @@ func (t *Teller) statusOf(v version, resource string) (facts []Fact) {
 	} else if meta.Generation > 0 {
 		add("generation", t.say("generation", "number", number(meta.Generation)), false)
 	}
-	slices.SortStableFunc(facts, func(a, b Fact) int { return oneIf(b.Unfinished) - oneIf(a.Unfinished) })
+	sort.SliceStable(facts, func(i, j int) bool { return facts[i].Unfinished && !facts[j].Unfinished })
 	return facts
 }
 

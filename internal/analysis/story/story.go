@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -176,9 +177,10 @@ func componentOfKey(a *analysis.Analysis, k analysis.KeyID, name string) trace.C
 // Objects returns the objects that match, in order of key and resource.
 func (t *Teller) Objects(match func(Object) bool) []Object {
 	list := slices.DeleteFunc(slices.Collect(maps.Keys(t.objects)), func(o Object) bool { return !match(o) })
-	slices.SortFunc(list, func(a, b Object) int {
+	sort.Slice(list, func(i, j int) bool {
+		a, b := &list[i], &list[j]
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Resource, b.Resource), a.First.Started().Compare(b.First.Started()), a.First.Rec.Process.PID-b.First.Rec.Process.PID,
-			len(a.Fake)-len(b.Fake), strings.Compare(a.Fake, b.Fake))
+			len(a.Fake)-len(b.Fake), strings.Compare(a.Fake, b.Fake)) < 0
 	})
 	return list
 }

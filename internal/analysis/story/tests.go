@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -123,7 +124,7 @@ func lastRuns(tests []Test) (runs []Test) {
 			runs[i] = test
 		}
 	}
-	slices.SortStableFunc(runs, func(a, b Test) int { return oneIf(b.Bad()) - oneIf(a.Bad()) })
+	sort.SliceStable(runs, func(i, j int) bool { return runs[i].Bad() && !runs[j].Bad() })
 	return runs
 }
 
@@ -182,7 +183,7 @@ func (t *Teller) acts(test Test) (acts []act) {
 			add(act{seq: r.Start, call: id}, cmp.Or(a.RequestedResource(id), componentOfKey(a, r.Key, a.KeyName(r.Key))), a.Keys[r.Key].Name)
 		}
 	}
-	slices.SortFunc(acts, func(x, y act) int { return cmp.Compare(x.seq, y.seq) })
+	sort.Slice(acts, func(i, j int) bool { return acts[i].seq < acts[j].seq })
 	return acts
 }
 
