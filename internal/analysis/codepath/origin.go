@@ -25,6 +25,11 @@ func (p Path) FuncAt(line trace.Frame) (found Func) {
 	return found
 }
 
+// IsLiteral reports whether a function of the path is a function literal.
+func (p Path) IsLiteral(f Func) bool {
+	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.Kind == trace.BlockClosure && b.Func == f })
+}
+
 // Origins returns the returns of other functions that led to the last of Returns, outermost first. An error or a
 // requeue usually begins at one of them. A path has no values, so this goes by order: each is the last return before
 // the branch that led to the previous one.
@@ -68,8 +73,7 @@ func (p Path) earlyReturnInto(ret Block) Block {
 func (p Path) returnBefore(at int) Block {
 	for i := at - 1; i >= 0 && p.Blocks[i].Func != p.Blocks[at].Func; i-- {
 		b := p.Blocks[i]
-		isLiteral := func(entry Block) bool { return entry.Kind == trace.BlockClosure && entry.Func == b.Func }
-		if b.Kind == trace.BlockReturn && !slices.ContainsFunc(p.Blocks, isLiteral) {
+		if b.Kind == trace.BlockReturn && !p.IsLiteral(b.Func) {
 			return b
 		}
 	}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 )
@@ -190,44 +189,4 @@ func lostEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysi
 	}
 	return append(steps, analysis.Step{Remark: &analysis.Remark{Message: "idle", Args: append(timeArg(idle), "key", p.KeyName(r.Key)), Actor: evidence.Controller,
 		Controller: p.Keys[r.Key].Controller, Seq: r.End, Duration: idle}})
-}
-
-// maxCheckDistance is how many lines after a call the check of its error can be.
-const maxCheckDistance = 4
-
-// swallowed returns the line after which the error of a write went no further, or nil if no lines show it.
-// That is the outermost branch that was taken just after one of the calls that led to the write, or the
-// return in that branch. Without such a branch, it is the return that ended the reconcile.
-func swallowed(p *Pass, id analysis.WriteID) *analysis.Remark {
-	w := &p.Writes[id]
-	end := p.Reconciles[w.Reconcile].End
-	path := codepath.Of(p.Rec, uint64(end))
-	var found codepath.Block
-	message := "swallowed.return"
-	if returns := path.Returns(); len(returns) > 0 {
-		found = returns[0]
-		for _, ret := range returns { // prefer the function that made the write
-			if call := p.Frame(w.Site); ret.Func.File == call.File && ret.Func.First <= call.Line && call.Line <= ret.Func.End {
-				found = ret
-			}
-		}
-	}
-	for _, call := range p.UserFrames(w.Site) {
-		for i, b := range path.Blocks {
-			checks := b.Func.File == call.File && b.Func.First <= call.Line && call.Line <= b.Branch && b.Branch <= call.Line+maxCheckDistance
-			if !checks || !b.Taken() || b.Kind == trace.BlockLoop {
-				continue
-			}
-			found, message = b, "swallowed.branch"
-			if j := slices.IndexFunc(path.Blocks[i:], func(next codepath.Block) bool { return next.Func == b.Func && next.Index == b.Index+1 }); j >= 0 && path.Blocks[i+j].Kind == trace.BlockReturn {
-				found = path.Blocks[i+j]
-			}
-			break
-		}
-	}
-	if found.First == 0 {
-		return nil
-	}
-	return &analysis.Remark{Message: message, Actor: evidence.Controller, Reconcile: w.Reconcile, Seq: w.Answered,
-		Line: trace.Frame{Func: found.Func.Name, File: found.Func.File, Line: found.First}}
 }
