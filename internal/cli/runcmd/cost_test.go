@@ -57,16 +57,16 @@ func BenchmarkHotLoop(b *testing.B) {
 	b.ReportMetric(median(lines.size)/median(on.size), "size-ratio")
 }
 
-var release = flag.String("release", "", "the informerscope binary of a release, for BenchmarkRecordingBesideARelease")
+var releaseBinary = flag.String("release", "", "the informerscope binary of a release, for BenchmarkRecordingBesideARelease")
 
 // BenchmarkRecordingBesideARelease compares the CPU time of a recorded manager with that of the same manager
 // when a release records it. The target is a ratio of at most 1.05.
 func BenchmarkRecordingBesideARelease(b *testing.B) {
-	if *release == "" {
+	if *releaseBinary == "" {
 		b.Skip("set -release")
 	}
 	p := pinned(b).with("hotloop")
-	p.do(*release, "build", "--", "-o", "released", "./hotloop")
+	p.do(*releaseBinary, "build", "--", "-o", "released", "./hotloop")
 	p.do("informerscope", "build", "--", "-o", "current", "./hotloop")
 	cluster, err := testcluster.Start(b.Context(), testcluster.Options{})
 	p.must(err)

@@ -22,7 +22,7 @@ func TestWithoutAManager(t *testing.T) {
 			test := []string{"go", "test", "-v", "-vet=off", "./unmanaged"}
 			_, names := p.record(append([]string{"--provoke=errors"}, test...)...)
 			a := analysis.Of(p.load(names...))
-			if faults := len(a.Faults) - 1; faults < 2 || len(a.Reconciles)-1 != 2+faults || len(rules.Find(a)) > 0 {
+			if faults := len(a.Faults) - 1; faults < 2 || len(a.Reconciles)-1 != 4+faults || len(rules.Find(a)) > 0 {
 				t.Errorf("%d faults, %d reconciles and the findings %v", faults, len(a.Reconciles)-1, rules.Find(a))
 			}
 
@@ -44,9 +44,11 @@ func TestWithoutAManager(t *testing.T) {
 			p.compare("writes and failures", got, []string{
 				"Create changed added [] true", "Patch changed updated [status.phase] true",
 				"Create changed added [] true", "Patch changed updated [status.phase] true",
+				"Update changed updated [status.phase] true",
+				"Create changed added [] true", "Patch changed updated [status.phase] true",
 				"Create dry-run unknown [] false", "Create changed added [] false", "Update no-op unknown [] false",
 				"Create changed deleted [] false", "Create changed added [] false", "DeleteCollection changed deleted [] false",
-				"Update changed updated [spec.nodeName] false", `TestSecret: got "[redacted]"`}, true)
+				"Update changed updated [spec.nodeName] false", `TestSecret: got "[redacted]"`, "TestPanic: panic: planned"}, true)
 		})
 	}
 }

@@ -65,6 +65,11 @@ var ControllerRuntime = &Library{Module: "sigs.k8s.io/controller-runtime", Packa
 		onFake("fakeSubResourceClient.Patch", "PATCH", "patch: patch"),
 		onFake("fakeSubResourceClient.Apply", "PATCH", ""),
 	}},
+	{path: "pkg/reconcile/reconcile.go", glue: "reconcile", optional: true, rules: []rule{
+		{in: "TypedFunc.Reconcile", optional: true, before: "if hookCalledByTest(ctx) { return hookReconcile(nil, r.Reconcile, ctx, req) }"},
+		{in: "objectReconcilerAdapter.Reconcile", optional: true, only: "objReconciler",
+			before: "if hookCalledByTest(ctx) { return hookReconcile(a.objReconciler, a.Reconcile, ctx, req) }"},
+	}},
 	{path: "pkg/manager/manager.go", optional: true, rules: []rule{
 		{in: "New", at: "&controllerManager{}", optional: true, wrap: "hook.ReportCreated($0)"},
 	}},

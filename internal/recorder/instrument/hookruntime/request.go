@@ -231,7 +231,7 @@ func (m *requestMirror) endRead(response hook.APIResponse, errorText string) {
 	}
 	defer m.r.lock().unlock()
 	if m.test != nil && m.test.message == "" && m.test.unwinding == 0 {
-		m.test.readsSecret = m.target.secrets && count > 0
+		m.test.readsSecret = m.test.readsSecret || m.target.secrets && count > 0
 	}
 	m.emit(traceEvent{op: opReadDone, key: m.sent.key, a: int64(response.Code), b: count, val: m.r.text(errorText)})
 }

@@ -54,7 +54,7 @@ func (r *recorder) beginTest(run *testRun, at *callSite) {
 	run.id = r.testIDs
 	e := traceEvent{op: opTestBegin, a: run.id, val: r.text(run.name), site: r.siteID(at)}
 	if parent := r.peekScope().test; parent != nil {
-		e.b = parent.id
+		e.b, run.readsSecret, run.usedSecret = parent.id, parent.readsSecret, parent.usedSecret
 	}
 	r.emit(e)
 }
@@ -86,19 +86,31 @@ func (r *recorder) test(value any) (returned func()) {
 	})
 	return func() {
 		r.checkFailure(run, r.clock())
-		defer r.lock().unlock()
-		site := r.caller() // during t.Fatal or a panic, the stack still holds that line
-		if !run.failed {
-			run.failed, run.decided = site.panics, r.now
+		if !r.leaveBody(run) {
+			return
 		}
-		switch {
-		case !run.failed, run.failedAt != nil:
-		case site.panics:
-			run.failedAt, run.panicked = site, true
-		case site.exits:
-			run.failedAt = site.inTest
+		if value := recover(); value != nil { // the only way to see it; package testing does the same
+			r.reportPanic(run, value)
+			panic(value)
 		}
 	}
+}
+
+// leaveBody notes when and where the function of a test ends, and reports whether a panic is its first failure.
+func (r *recorder) leaveBody(run *testRun) (panics bool) {
+	defer r.lock().unlock()
+	site := r.caller() // during t.Fatal or a panic, the stack still holds that line
+	if !run.failed {
+		run.failed, run.decided = site.panics, r.now
+	}
+	switch {
+	case !run.failed, run.failedAt != nil:
+	case site.panics:
+		run.failedAt, run.panicked = site, true
+	case site.exits:
+		run.failedAt = site.inTest
+	}
+	return run.panicked
 }
 
 // enterTest returns nil if the test has already begun.

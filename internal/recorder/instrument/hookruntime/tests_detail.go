@@ -1,6 +1,7 @@
 package hookruntime
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	_ "unsafe" // for go:linkname
@@ -25,7 +26,7 @@ const (
 // testDetail is what a test records besides its result.
 type testDetail struct {
 	message     string     // of its first failure, not yet redacted
-	readsSecret bool       // its last read before that returned a Secret
+	readsSecret bool       // it or a parent test has read a Secret before that
 	usedSecret  bool       // any of its requests was about a Secret
 	unwinding   int64      // just before the first request of a deferred call during Ginkgo's Fail, or 0
 	lines       *workScope // whose path holds the lines that it runs outside reconciles, or nil
@@ -89,6 +90,13 @@ func (r *recorder) reportFailure(name, message string) {
 	if run.lines != nil {
 		r.closePath(run.lines)
 	}
+}
+
+// reportPanic takes the value of the panic that ends a test. It must be called without the lock.
+func (r *recorder) reportPanic(run *testRun, value any) {
+	message := fmt.Sprint("panic: ", value)
+	defer r.lock().unlock()
+	run.message = message
 }
 
 // endSpecDetail takes the Failure of Ginkgo's report.

@@ -81,8 +81,8 @@ func TestTests(t *testing.T) {
 	if callers := codepath.Tests(rec)[2].Callers; len(callers) != 1 { // runTest called the body
 		t.Errorf("the failed line has the callers %v", callers)
 	}
-	if tests := codepath.Tests(rec); tests[2].Panic != nil || len(tests[3].Panic) == 0 || tests[3].Panic[0].Line != panicked {
-		t.Errorf("t.Fatal has the panic %v, and the panic has %v", tests[2].Panic, tests[3].Panic)
+	if tests := codepath.Tests(rec); tests[2].Panic != nil || len(tests[3].Panic) == 0 || tests[3].Panic[0].Line != panicked || tests[3].Message != "panic: planned" {
+		t.Errorf("t.Fatal has the panic %v, and the panic is %+v", tests[2].Panic, tests[3])
 	}
 	writes := events(rec, trace.WriteSend)
 	if at := codepath.Tests(rec)[2].Decided; at < writes[0].At || at >= writes[1].At {

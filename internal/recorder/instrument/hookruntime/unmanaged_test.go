@@ -216,24 +216,26 @@ func TestALongFailureKeepsItsDiff(t *testing.T) {
 func TestDumpsThatCanQuoteASecret(t *testing.T) {
 	const bytes = "- ([]uint8) {\n  00000000  34 37 31 31  |4711|"
 	for _, c := range []struct {
-		message            string
-		usedSecret, hidden bool
+		method, resource, message string
+		hidden                    bool
 	}{
-		{bytes, true, true},
-		{bytes, false, false},
-		{`expected: &v1.Secret{StringData:map[string]string{"pin":"4711"}}`, false, true},
-		{"<*v1.Secret | 0xc000>: {", false, true},
-		{"&v1.SecretKeySelector{Key:a}", true, false},
+		{"GET", "secrets", `"47" - "11"`, true},
+		{"POST", "secrets", bytes, true},
+		{"GET", "nodes", bytes, false},
+		{"GET", "nodes", `expected: &v1.Secret{StringData:map[string]string{"pin":"4711"}}`, true},
+		{"GET", "nodes", "<*v1.Secret | 0xc000>: {", true},
+		{"POST", "secrets", "&v1.SecretKeySelector{Key:a}", false},
 	} {
 		r := testRecorder(t, 1)
 		runTest(r, "TestDump", func(*fakeT) {
-			for _, resource := range []string{map[bool]string{true: "secrets", false: "nodes"}[c.usedSecret], "pods"} {
-				r.FakeRequest(context.Background(), &hook.FakeCall{Server: new(int64), Method: "GET", Resource: resource, Name: "a"}).Done(hook.APIResponse{})
+			for _, call := range []hook.FakeCall{{Method: c.method, Resource: c.resource}, {Method: "GET", Resource: "pods"}} {
+				call.Server, call.Name = new(int64), "a"
+				r.FakeRequest(context.Background(), &call).Done(hook.APIResponse{})
 			}
-			r.reportFailure("TestDump", c.message)
+			runTest(r, "TestDump/sub", func(*fakeT) { r.reportFailure("TestDump/sub", c.message) })
 		})
 		rec, _ := load(t, r)
-		if got := codepath.Tests(rec)[0].Message; (got == hiddenFailure) != c.hidden {
+		if got := codepath.Tests(rec)[1].Message; (got == hiddenFailure) != c.hidden {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}

@@ -42,6 +42,20 @@ func TestReconcile(t *testing.T) {
 	}
 }
 
+type phaser struct{ client.Client }
+
+func (r phaser) Reconcile(ctx context.Context, pod *corev1.Pod) (reconcile.Result, error) {
+	pod.Status.Phase = corev1.PodFailed
+	return reconcile.Result{}, r.Status().Update(ctx, pod)
+}
+
+func TestAdapters(t *testing.T) {
+	c, request := fake.NewFakeClient(&corev1.Pod{ObjectMeta: name}), reconcile.Request{NamespacedName: web}
+	_, adapted := reconcile.AsReconciler[*corev1.Pod](c, phaser{c}).Reconcile(ctx, request)
+	_, wrapped := reconcile.Func(Copier{c}.Reconcile).Reconcile(ctx, request)
+	must(t, adapted, wrapped)
+}
+
 func TestVerbs(t *testing.T) {
 	c, pod := fake.NewFakeClient(), &corev1.Pod{ObjectMeta: name}
 	must(t, c.Create(ctx, pod, client.DryRunAll), c.Create(ctx, pod), c.Update(ctx, pod),
@@ -90,5 +104,11 @@ func TestSecret(t *testing.T) {
 	fake.NewFakeClient(&corev1.Secret{ObjectMeta: name, StringData: map[string]string{"password": "open sesame"}})
 	if os.Getenv("FAIL") != "" {
 		t.Errorf("got %q", "open sesame")
+	}
+}
+
+func TestPanic(t *testing.T) {
+	if os.Getenv("FAIL") != "" {
+		panic("planned")
 	}
 }
