@@ -89,6 +89,22 @@ func Tests(rec *trace.Recorder) (tests []Test) {
 	return tests
 }
 
+// Nesting returns a function that reports whether a test is another one, or a subtest of it at any depth.
+func Nesting(tests []Test) func(id, outer int64) bool {
+	parents := map[int64]int64{}
+	for _, t := range tests {
+		if t.Parent < t.ID {
+			parents[t.ID] = t.Parent
+		}
+	}
+	return func(id, outer int64) bool {
+		for id != 0 && id != outer {
+			id = parents[id]
+		}
+		return id != 0
+	}
+}
+
 // followsFail reports whether an event comes from a call that was deferred until after Ginkgo's Fail.
 func followsFail(rec *trace.Recorder, seq uint64) bool {
 	return slices.ContainsFunc(rec.Frames(rec.SiteOf(seq)), func(f trace.Frame) bool { return f.Func == "github.com/onsi/ginkgo/v2.Fail" })

@@ -20,6 +20,9 @@ type Filter struct {
 	Keys        []analysis.KeyID
 	// Objects adds objects, by key, to those that the selected keys use.
 	Objects []trace.ID
+	// Test, if it is not 0, leaves out the other tests, and the fakes whose clusters are not in Fakes.
+	Test  int64
+	Fakes []string
 }
 
 // Apply returns the part of a recording that a filter selects. Found is the findings that it may show. If
@@ -101,6 +104,11 @@ func (s *selection) within(at int64) bool { return at >= s.Since && at <= s.Filt
 
 func (s *selection) uses(object trace.ID) bool { return s.everything || s.objects[object] }
 
+// isOtherFake reports whether a resource belongs to the fake of a test that is left out.
+func (s *selection) isOtherFake(resource trace.ComponentID) bool {
+	return s.Test != 0 && s.IsFake(resource) && !slices.Contains(s.Fakes, s.Rec.Components()[resource].Cluster)
+}
+
 func (s *selection) decide(seq analysis.Seq, keep bool) {
 	if seq != 0 {
 		s.kept[seq], s.decided[seq] = s.kept[seq] || keep, true
@@ -138,12 +146,14 @@ func (s *selection) selectRows() {
 		s.decide(a.Reconciles[id].Start, s.reconciles[id])
 	}
 	for _, w := range a.Writes[1:] {
-		s.decide(w.Sent, w.Reconcile != 0 && s.reconciles[w.Reconcile] || w.Reconcile == 0 && s.uses(w.Object) && s.within(a.At(w.Sent)))
+		isUsed := s.uses(w.Object) && !s.isOtherFake(w.Resource) && s.within(a.At(w.Sent))
+		s.decide(w.Sent, w.Reconcile != 0 && s.reconciles[w.Reconcile] || w.Reconcile == 0 && isUsed)
 	}
 	s.selectTests()
 }
 
-// selectTests keeps the tests that ran during the cut, and those whose writes it keeps.
+// selectTests keeps the tests that ran during the cut, or else Filter.Test with its subtests, and the names of
+// those whose writes or calls it keeps.
 func (s *selection) selectTests() {
 	a, wrote := s.Analysis, map[int64]bool{}
 	for _, w := range a.Writes[1:] {
@@ -151,12 +161,24 @@ func (s *selection) selectTests() {
 			wrote[a.Event(w.Sent).B] = true
 		}
 	}
-	for _, t := range codepath.Tests(a.Rec) {
+	for id := 1; id < len(a.Reconciles); id++ {
+		if s.reconciles[id] {
+			wrote[a.TestOf(a.Reconciles[id].Start)] = true
+		}
+	}
+	tests := codepath.Tests(a.Rec)
+	within := codepath.Nesting(tests)
+	for _, t := range tests {
 		begin, end := analysis.Seq(t.Begin), analysis.Seq(t.End)
 		keep := wrote[t.ID] || a.At(begin) <= s.Filter.Until && a.Until(end) >= s.Since
+		keepDetail := keep
+		if s.Test != 0 {
+			keepDetail = within(t.ID, s.Test)
+			keep = keepDetail || wrote[t.ID] && a.Until(end) <= s.Filter.Until // otherwise it would seem not to end
+		}
 		s.decide(begin, keep)
 		s.decide(end, keep)
-		s.decide(analysis.Seq(t.Detail), keep)
+		s.decide(analysis.Seq(t.Detail), keepDetail)
 	}
 }
 
@@ -187,7 +209,8 @@ func (s *selection) selectChanges() {
 	for id := 1; id < len(a.Changes); id++ {
 		c := &a.Changes[id]
 		at := a.At(c.Seq)
-		keep := at <= s.Filter.Until && (s.changes[id] || s.changes[c.Previous] || at >= s.Since && s.uses(c.Object))
+		isUsed := at >= s.Since && s.uses(c.Object) && !s.isOtherFake(c.Informer)
+		keep := at <= s.Filter.Until && (s.changes[id] || s.changes[c.Previous] || isUsed)
 		s.changes[id] = keep
 		s.decide(c.Seq, keep)
 		if !keep {

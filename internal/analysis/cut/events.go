@@ -61,7 +61,7 @@ func (s *selection) keeps(e *trace.Event, versions map[version]bool) bool {
 		return true
 	case cause != 0 && e.Op != trace.NotePush && !s.everything, cause != 0 && e.At < s.Since, cause != 0 && s.decided[cause]:
 		return s.kept[cause]
-	case !s.within(e.At):
+	case !s.within(e.At), s.isOtherFake(rec.ComponentOf(e.Part)):
 		return false
 	case s.everything, e.Part == 0:
 		return true

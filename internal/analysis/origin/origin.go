@@ -45,12 +45,21 @@ func Names(field string) []string {
 }
 
 // Of returns the lines behind a field, and the number of functions for which source returned no usable lines. If
-// nothing assigns to the field, it starts from the nearest field around it that has an assignment.
+// nothing assigns to the field, it starts from the nearest field around it that has an assignment, but not from the
+// whole spec or status. Failing that, it takes the name for that of a variable.
 func Of(path codepath.Path, field string, source func(codepath.Func) []string) (lines []Line, missing int) {
 	s := &search{seen: map[visit]bool{}, shown: map[Line]bool{}}
 	s.index, missing = newIndex(path, source)
-	for names := Names(field); len(names) > 0 && !s.start(names); {
-		names = names[:len(names)-1]
+	names := Names(field)
+	if len(names) == 0 {
+		return nil, missing
+	}
+	s.start(names, false)
+	for n := len(names) - 1; n > 1 && len(s.lines) == 0; n-- {
+		s.start(names[:n], false)
+	}
+	if len(s.lines) == 0 {
+		s.start(names, true)
 	}
 	for i := 0; i < len(s.queue); i++ {
 		u := s.queue[i]
@@ -94,13 +103,13 @@ func (s *search) show(f *function, number int, role Role) {
 	}
 }
 
-// start adds the assignments to the last name, and reports whether any ran. Those that mention more of the other
+// start adds the assignments to the fields or the variables with the last name. Those that mention more of the other
 // names come first. Those that did not run come last, with the branch that left them out.
-func (s *search) start(names []string) (anyRan bool) {
+func (s *search) start(names []string, variables bool) {
 	byMentions := make([][]assignment, len(names)+1)
 	for _, f := range slices.Backward(s.functions) {
 		for _, a := range f.assignments {
-			if len(a.target) > 1 && strings.EqualFold(a.target[len(a.target)-1], names[len(names)-1]) {
+			if isVariable := len(a.target) == 1; isVariable == variables && strings.EqualFold(a.target[len(a.target)-1], names[len(names)-1]) {
 				rank := len(names) - mentions(a.target, names)
 				byMentions[rank] = append(byMentions[rank], a)
 			}
@@ -113,7 +122,6 @@ func (s *search) start(names []string) (anyRan bool) {
 				skipped = append(skipped, a)
 				continue
 			}
-			anyRan = true
 			s.push(a.use)
 			first := a.in.line(a.node.Pos())
 			s.show(a.in, first, Sets)
@@ -129,7 +137,6 @@ func (s *search) start(names []string) (anyRan bool) {
 			s.show(a.in, a.in.line(a.node.Pos()), Skipped)
 		}
 	}
-	return anyRan
 }
 
 // mentions counts the names that a target has.
@@ -153,6 +160,7 @@ func (s *search) followValue(u use, value ast.Expr) {
 	ast.Inspect(value, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.FuncLit:
+			s.followLiteral(u, n)
 			return false
 		case *ast.KeyValueExpr:
 			s.followValue(u, n.Value)
@@ -167,6 +175,15 @@ func (s *search) followValue(u use, value ast.Expr) {
 		}
 		return true
 	})
+}
+
+// followLiteral adds the returns of a function literal that is called in place, or passed to a function.
+func (s *search) followLiteral(u use, literal *ast.FuncLit) {
+	for _, ret := range s.returns[""] {
+		if ret.in == u.in && literal.Pos() < ret.node.Pos() && ret.node.End() < literal.End() {
+			s.push(ret)
+		}
+	}
 }
 
 // followCall adds the returns of the callee, and reports whether it ran any.

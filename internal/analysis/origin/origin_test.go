@@ -43,7 +43,8 @@ func TestOf(t *testing.T) {
 		"status.ready":                       "[8 12 4 23 20 17 16 3]",
 		"NAME":                               "[10 4 23 22 2]",
 		"status.conditions[type=a.b].reason": "[11 12]",
-		"limit":                              "[]", // a variable is not a field
+		"limit":                              "[3]", // no field has the name
+		"status.unknown":                     "[]",
 		".":                                  "[]",
 	} {
 		lines, missing := Of(path, field, source)
@@ -112,6 +113,29 @@ func TestSkippedWrites(t *testing.T) {
 	path.Truncated = true
 	if skips := SkippedWrites(path, source); len(skips) != 0 {
 		t.Errorf("a truncated path has the skips %v", skips)
+	}
+}
+
+func TestAValueFromALiteral(t *testing.T) {
+	path, source := ranExcept(`func sync(web *Web) {
+	hash := func() string {
+		if web.Old {
+			return ""
+		}
+		return web.Hash // no
+	}()
+	web.Spec.Hash = hash
+	set(&web.Conditions, Condition{Status: "True"})
+}`)
+	for field, want := range map[string]string{"spec.hash": "[8 2 4 3]", "status.state": "[]"} {
+		lines, _ := Of(path, field, source)
+		got := []int{}
+		for _, line := range lines {
+			got = append(got, line.Number)
+		}
+		if fmt.Sprint(got) != want {
+			t.Errorf("%s: got %v, want %s", field, got, want)
+		}
 	}
 }
 

@@ -34,7 +34,7 @@ type Section struct {
 	Warnings []string // the kinds that fail --fail-on
 	Unseen   []string // sentences about what could not be examined, which fail any --fail-on
 	Overview evidence.Overview
-	Leads    evidence.Section   // the tests that failed under injected faults
+	Leads    evidence.Section   // the tests that failed, with the faults that hit them
 	Activity []evidence.Section // what happened, for a summary without findings
 	Details  func(*Page)        // writes what follows the findings in a text report
 

@@ -102,16 +102,22 @@ func (r *Report) testObjects(page *Page, stories []*story.Story) {
 	}
 }
 
-// Failures prints the story of the first failed test, and the command for each failed test. It prints
+// Failures prints the story of the first failed test, and the command for each other one. It prints
 // nothing if no test failed. Summary has the failed tests of a provoked process.
 func (r *Report) Failures(w io.Writer) error {
 	page := NewPage(w, r.Lang, r.All)
 	failures := r.failedTests((*Process).wasOnlyRecorded)
 	if len(failures) > 0 {
 		r.whyTest(page, failures[0])
+		page.Line(0, page.tell("hint.field", "command", Command("why", r.Path, "--test", failures[0].Name, "--field", "NAME")))
+		r.failureCommands(page, failures[1:])
 	}
+	return page.Flush()
+}
+
+// failureCommands writes the command that explains each of some failed tests.
+func (r *Report) failureCommands(page *Page, failures []story.Test) {
 	page.Some(0, len(failures), maxFailures, func(i int) {
 		page.Line(0, page.tell("open", "command", Command("why", r.Path, "--test", failures[i].Name)))
 	})
-	return page.Flush()
 }

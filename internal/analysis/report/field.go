@@ -24,7 +24,7 @@ func (r *Report) field(q Question) (story.Reconcile, *story.Field, error) {
 func (r *Report) fieldPath(q Question) (of story.Reconcile, path codepath.Path, err error) {
 	t := r.Teller()
 	if q.Test != "" {
-		test, err := t.FindTest(q.Test)
+		test, err := t.FindFailure(q.Test)
 		if err != nil {
 			return of, path, err
 		}

@@ -43,6 +43,16 @@ func (p *printer) leads() evidence.Section {
 	return section
 }
 
+// failedTests lists the failed tests of a process. It has no rows if there are none.
+func (p *printer) failedTests() evidence.Section {
+	tests := p.report.failedTests(func(its *Process) bool { return its == p.Process })
+	section := evidence.Section{Title: p.tell("failures"), Total: explain.Count(len(tests))}
+	for _, test := range tests {
+		section.Rows = append(section.Rows, evidence.Row{Text: p.report.Teller().Result(test)})
+	}
+	return section
+}
+
 // provoked writes the leads, and then which call sites got faults.
 func (p *printer) provoked() {
 	if leads := p.leads(); len(leads.Rows) > 0 {

@@ -27,6 +27,9 @@ func (r *Report) section(process *Process) Section {
 	s := Section{Verdict: p.x.Verdict(overview), Idle: len(p.Reconciles) == 1, Overview: p.x.Overview(overview), Process: p.Rec.Process, Source: p.Source}
 	s.Title, s.Caveats = p.header()
 	s.Leads, s.Provoked, s.Faults = p.leads(), p.wasProvoked(), len(p.Faults)-1
+	if p.wasOnlyRecorded() {
+		s.Leads = p.failedTests()
+	}
 	s.Details = func(page *Page) { r.printer(process, page).details() }
 	for _, f := range p.Found {
 		words := p.x.Finding(f)

@@ -32,7 +32,12 @@ func (r *Report) Why(w io.Writer, q Question) error {
 			return err
 		}
 		page.Header(r.printer(r.process(test.Process), page).header())
-		r.whyTest(page, test)
+		if failures := r.Teller().FailuresIn(test); len(failures) > 0 {
+			r.whyTest(page, failures[0])
+			r.failureCommands(page, failures[1:])
+		} else {
+			r.whyTest(page, test)
+		}
 		return page.Flush()
 	}
 	processes, err := r.Resolve(&q)

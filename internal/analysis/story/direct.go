@@ -21,6 +21,11 @@ func componentsOfKey(a *analysis.Analysis, k analysis.KeyID, name string) []trac
 	return components
 }
 
+// isDirectController reports whether a component is a reconciler that one test calls.
+func isDirectController(a *analysis.Analysis, component trace.ComponentID) bool {
+	return component != 0 && a.Controllers[a.ControllerOf(component)].Direct
+}
+
 // includes reports whether a reconcile of one of the object's keys is a part of its story.
 func (s *telling) includes(p *share, r analysis.ReconcileID) bool {
 	if p.at(p.Reconciles[r].Start) < s.Since {
@@ -42,7 +47,16 @@ func (s *telling) testOfFake() Test {
 	} else if keys := s.Keys(s.Object, a); len(keys) > 0 {
 		id = a.TestOf(a.Reconciles[a.ReconcileAt(keys[0], analysis.Latest)].Start)
 	}
-	for _, test := range s.Tests() {
+	return s.testWithID(a, id)
+}
+
+// testOf returns the test that called a reconcile directly, or the zero Test.
+func (t *Teller) testOf(r Reconcile) Test {
+	return t.testWithID(r.Process, r.Process.TestOf(r.Process.Reconciles[r.ID].Start))
+}
+
+func (t *Teller) testWithID(a *analysis.Analysis, id int64) Test {
+	for _, test := range t.Tests() {
 		if test.Process == a && test.ID == id {
 			return test
 		}

@@ -49,6 +49,9 @@ func (t *Teller) Failure(test Test) *Failure {
 	q.Message = messageLines(test.Message)
 	q.Gist = gist(q.Message)
 	last := q.lastAct(func(x act) bool { return x.own })
+	if last.seq == 0 && test.Bad() && q.lastAct(func(x act) bool { return x.call != 0 }).seq != 0 {
+		last = q.lastAct(func(act) bool { return true }) // a subtest checks what its parent reconciled
+	}
 	if last.seq == 0 { // its parents can have set up anything
 		q.showHelper(last)
 		return q.Failure
@@ -240,10 +243,16 @@ func (q *inquiry) showWrite(r Reconcile, lines *Lines) {
 
 // explainHelper shows the functions that a test called outside any reconcile.
 func (q *inquiry) explainHelper(last act) {
-	if q.Write != last.write || q.Write == 0 {
+	if q.Write != last.write || q.Write == 0 && !q.isReadByHelper(last) {
 		q.describeWrite()
 	}
 	q.showHelper(last)
+}
+
+// isReadByHelper reports whether an act is a read outside the test files. The test then checks a function's result,
+// which need not be about that object.
+func (q *inquiry) isReadByHelper(x act) bool {
+	return x.read != nil && !strings.HasSuffix(q.a.Frame(x.read.Site).File, "_test.go")
 }
 
 // showHelper chooses the marks among the lines that a test ran outside any reconcile.
@@ -256,13 +265,18 @@ func (q *inquiry) showHelper(last act) {
 	case len(lines.Marks) > 0:
 	case q.Write != 0 && q.a.Writes[q.Write].Sent > q.lastEdit().seq:
 		q.showWrite(Reconcile{}, lines)
-		lines.lacksWrite = last.read == nil // the test checks a result, which can be about any object
 		return
 	default:
 		q.markHelperReturns(lines)
 		lines.lacksWrite, lines.kind, lines.failure = true, q.a.ObjectKind(last.resource), q.test.Message
 		if len(lines.Marks) > 0 {
 			lines.called = lines.Marks[len(lines.Marks)-1].Func
+		}
+		if q.isReadByHelper(last) {
+			lines.kind = ""
+			if last.read.Code/100 == 2 { // the functions that only fetched the object did not decide the result
+				lines.Marks = slices.DeleteFunc(lines.Marks, func(m Mark) bool { return m.Func != lines.called })
+			}
 		}
 	}
 	q.Failure.Lines, q.LinesTitle = lines, q.say("lines.helper")

@@ -36,8 +36,10 @@ func (t *Teller) Field(path codepath.Path, name string, lookup excerpt.Lookup) *
 		field.Notices = []string{t.say("field.no-lines")}
 	case missing > 0:
 		field.Notices = []string{t.say("field.missing", "count", explain.Count(missing))}
-	case !slices.ContainsFunc(lines, func(line origin.Line) bool { return line.Role == origin.Sets }):
+	case len(lines) == 0:
 		field.Notices = []string{t.say("field.none")}
+	case !slices.ContainsFunc(lines, func(line origin.Line) bool { return line.Role == origin.Sets }):
+		field.Notices = []string{t.say("field.skipped")}
 	}
 	if path.Truncated {
 		field.Notices = append(field.Notices, t.say("lines.truncated"))

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -24,6 +25,7 @@ type Lead struct {
 	Faults   []string `json:"faults"`             // that hit the test's objects
 	Twice    []string `json:"ranTwice,omitempty"` // the lines that those faults made run again, latest first
 	Repaired int      `json:"repaired,omitempty"` // of Faults: the retry of a direct call made the write
+	Stopped  string   `json:"stopped,omitempty"`  // another error, with which a direct call ended after a fault
 	Conflict string   `json:"conflict,omitempty"` // the line at which the test's own write met a conflict
 	Others   int      `json:"otherFaults"`        // that were injected elsewhere while it ran
 	Warnings []string `json:"warnings,omitempty"` // that a fault at the call site of one of Faults led to
@@ -51,6 +53,7 @@ func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 			} else if next := a.Keys[a.Reconciles[r].Key].Reconciles[a.Reconciles[r].Number:]; len(next) > 0 && repeats(a, next[0], w) {
 				lead.Repaired++
 			}
+			lead.Stopped = cmp.Or(otherError(a, r), lead.Stopped)
 			for i := range found {
 				if warning := &found[i]; warning.Severity == analysis.Warning && followsFaultLike(a, warning, f) {
 					lead.Warnings = appendNew(lead.Warnings, "["+string(warning.Kind)+"] "+x.Summary(*warning).Headline)
@@ -65,6 +68,21 @@ func (t *Teller) Lead(test Test, found []analysis.Finding) Lead {
 		lead.Conflict = excerpt.Position(line)
 	}
 	return lead
+}
+
+// otherError returns the error with which a direct call ended after one of its attempts, or "". A call is retried
+// only for the injected error.
+func otherError(a *analysis.Analysis, r analysis.ReconcileID) string {
+	if !a.IsDirect(r) {
+		return ""
+	}
+	for _, next := range a.Keys[a.Reconciles[r].Key].Reconciles[a.Reconciles[r].Number:] {
+		if a.Causes[a.FirstCause(next)].Kind != analysis.ByTestRetry {
+			break
+		}
+		r = next
+	}
+	return explain.Safe(a.Rec.Text(a.Reconciles[r].Error))
 }
 
 // repeats reports whether a reconcile succeeded with a write that had failed.
@@ -93,6 +111,8 @@ func (t *Teller) LeadLines(test Test, lead Lead) (lines []string) {
 		lines = append(lines, t.say("lead.warning", "warning", warning))
 	}
 	switch {
+	case lead.Stopped != "":
+		return append(lines, t.say("lead.stopped", "error", lead.Stopped))
 	case len(lead.Twice) > 0:
 		return append(lines, t.say("lead.twice", "lines", explain.New(test.Process, t.lang).List(lead.Twice, maxTwice)))
 	case len(lead.Faults) > 0 && lead.Repaired >= len(lead.Faults) && len(lead.Warnings) == 0:

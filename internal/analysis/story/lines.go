@@ -298,6 +298,9 @@ func (t *Teller) compare(l *Lines, r, other Reconcile) {
 		who = t.say("compared.key", "number", which, "key", explain.Safe(a.KeyLabel(its.Key)))
 		remark = t.say("mark.fork.other")
 	}
+	if test := t.testOf(other); test.Name != "" && test.ID != t.testOf(r).ID {
+		who += " (" + explain.Safe(test.Name) + ")"
+	}
 	if a != r.Process {
 		who += ", " + explain.Safe(a.Label())
 	}

@@ -26,22 +26,39 @@ func messageLines(message string) (lines []string) {
 	return lines
 }
 
-// gist returns the lines of a long message that say what differs: the changes of a diff, or Gomega's matcher. If it
-// finds neither, it returns all lines.
-func gist(lines []string) (kept []string) {
-	isChange := func(line string) bool { return line[0] == '-' || line[0] == '+' }
-	isMatcher := func(line string) bool { return strings.HasPrefix(line, "to ") || strings.HasPrefix(line, "not to ") }
-	if len(lines) <= maxWholeMessage || !slices.ContainsFunc(lines, isChange) && !slices.ContainsFunc(lines, isMatcher) {
+// gist returns the lines of a long message that say what differs. If it finds none, it returns all lines.
+func gist(lines []string) []string {
+	if len(lines) <= maxWholeMessage {
 		return lines
 	}
+	isMatcher := func(line string) bool { return strings.HasPrefix(line, "to ") || strings.HasPrefix(line, "not to ") }
+	if slices.ContainsFunc(lines, isChange) {
+		return gistOfDiff(lines)
+	}
+	if i := slices.IndexFunc(lines, isMatcher); i > 0 {
+		return gistOfMatch(lines[:i], lines[i:])
+	}
+	return lines
+}
+
+func isChange(line string) bool { return line[0] == '-' || line[0] == '+' }
+
+// gistOfDiff keeps the start, the changes and testify's remark.
+func gistOfDiff(lines []string) (kept []string) {
 	for i, line := range lines {
 		isHead := i == 0 || i < messageHead && len(line) <= maxShortLine
-		isRemark := strings.HasPrefix(line, "Messages: ")
-		if isHead || isChange(line) || isRemark {
-			kept = append(kept, line)
-		} else if isMatcher(line) || isMatcher(lines[i-1]) {
+		if isHead || isChange(line) || strings.HasPrefix(line, "Messages: ") {
 			kept = append(kept, line)
 		}
 	}
 	return kept
+}
+
+// gistOfMatch takes the two sides of Gomega's message, and keeps the first lines of each that the other lacks.
+func gistOfMatch(actual, expected []string) []string {
+	only := func(side, other []string) []string {
+		side = slices.DeleteFunc(slices.Clone(side), func(line string) bool { return slices.Contains(other, line) })
+		return side[:min(len(side), messageHead)]
+	}
+	return append(only(actual, expected), only(expected, actual)...)
 }

@@ -14,6 +14,8 @@ func TestGist(t *testing.T) {
 			"wrong (-want +got):|Web{|Other: 1,|- Ready: 3,|+ Ready: 1,"},
 		"Gomega": {"Expected\n    <[]Web | len:1>: [\n" + context + "]\nto have length\n    <int>: 2",
 			"Expected|<[]Web | len:1>: [|Other: 1,|to have length|<int>: 2"},
+		"two dumps": {"Expected\n<Web>: {\n" + context + "Ready: 1,\n}\nto equal\n<Web>: {\n" + context + "Ready: 3,\n}",
+			"Expected|Ready: 1,|to equal|Ready: 3,"},
 		"short":   {"got\n" + dump + "\nand\nthen\n-1", "got|" + strings.TrimSpace(dump) + "|and|then|-1"},
 		"no diff": {context, strings.Repeat("Other: 1,|", 7) + "Other: 1,"},
 	} {

@@ -26,7 +26,7 @@ type Object struct {
 	Key      string             // "namespace/name", or "name"
 	Resource string             // such as "deployments.apps"; "" for a queue key that names no known object
 	First    *analysis.Analysis // the first process that used the API server
-	Fake     string             // the cluster of a fake client in that process, or ""
+	Fake     string             // the cluster of a fake client in that process, or the test's calls if they read no object; else ""
 }
 
 // Reconcile is a reconcile of one process. The zero Reconcile means none.
@@ -98,6 +98,9 @@ func objectOf(a *analysis.Analysis, component trace.ComponentID, key string) Obj
 	if a.IsFake(component) {
 		return Object{key, c.Resource, a, c.Cluster}
 	}
+	if isDirectController(a, component) {
+		return Object{key, "", a, "call " + number(int64(component))}
+	}
 	return Object{key, c.Resource, cmp.Or(a.FirstPeer, a), ""}
 }
 
@@ -107,7 +110,7 @@ func (t *Teller) index(a *analysis.Analysis) {
 		o := objectOf(a, component, key)
 		shares := t.objects[o]
 		if len(shares) == 0 || shares[len(shares)-1].Analysis != a {
-			if _, known := kinds[component]; !known {
+			if _, known := kinds[component]; !known && !isDirectController(a, component) {
 				kinds[component] = a.ObjectKind(component)
 			}
 			shares = append(shares, &share{Analysis: a, x: x, kind: kinds[component]})
@@ -145,7 +148,8 @@ func (t *Teller) index(a *analysis.Analysis) {
 	}
 }
 
-// componentOfKey returns a component with the resource that a key stands for, or 0.
+// componentOfKey returns a component with the resource that a key stands for. If there is none, it returns the
+// controller for a key that a test made up, because each test has its own, and otherwise 0.
 func componentOfKey(a *analysis.Analysis, k analysis.KeyID, name string) trace.ComponentID {
 	key := &a.Keys[k]
 	if own := a.Controllers[key.Controller].Component; a.Rec.Components()[own].Resource != "" {
@@ -170,6 +174,9 @@ func componentOfKey(a *analysis.Analysis, k analysis.KeyID, name string) trace.C
 		if from := a.Reconciles[a.Causes[key.Causes[0]].From].Key; from != 0 && from < k && a.KeyName(from) == name {
 			return componentOfKey(a, from, name)
 		}
+	}
+	if c := &a.Controllers[key.Controller]; c.Direct {
+		return c.Component
 	}
 	return 0
 }

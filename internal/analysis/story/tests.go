@@ -57,6 +57,38 @@ func (t *Teller) Failures() []Test {
 	})
 }
 
+// FailuresIn returns the bad subtests or specs that made a test fail, or nil if it has a failure of its own.
+func (t *Teller) FailuresIn(test Test) []Test {
+	if test.Message != "" {
+		return nil
+	}
+	within := codepath.Nesting(t.testsOf(test.Process))
+	return slices.DeleteFunc(t.Failures(), func(sub Test) bool {
+		return sub.Process != test.Process || sub.ID == test.ID || !within(sub.ID, test.ID)
+	})
+}
+
+func (t *Teller) testsOf(a *analysis.Analysis) (tests []codepath.Test) {
+	for _, test := range t.Tests() {
+		if test.Process == a {
+			tests = append(tests, test.Test)
+		}
+	}
+	return tests
+}
+
+// FindFailure is like FindTest, but for a test that only contains failures it returns the first of those.
+func (t *Teller) FindFailure(name string) (Test, error) {
+	test, err := t.FindTest(name)
+	if err != nil {
+		return test, err
+	}
+	if failures := t.FailuresIn(test); len(failures) > 0 {
+		return failures[0], nil
+	}
+	return test, nil
+}
+
 // FindTest returns the test with a name, or else the only one that contains it, or else the one that had the name
 // before it was redacted. Of several runs, it returns the last bad one, or else the last. The error lists the choices.
 func (t *Teller) FindTest(name string) (Test, error) {
@@ -152,18 +184,8 @@ type act struct {
 
 // acts returns what a test, its parents and its subtests did before its result was known, in order.
 func (t *Teller) acts(test Test) (acts []act) {
-	a, parents := test.Process, map[int64]int64{}
-	for _, other := range t.Tests() {
-		if other.Process == a && other.Parent < other.ID {
-			parents[other.ID] = other.Parent
-		}
-	}
-	within := func(id, outer int64) bool {
-		for id != 0 && id != outer {
-			id = parents[id]
-		}
-		return id != 0
-	}
+	a := test.Process
+	within := codepath.Nesting(t.testsOf(a))
 	add := func(x act, resource trace.ComponentID, key trace.ID) {
 		by := a.TestOf(x.seq)
 		if by != 0 && a.Offset+a.At(x.seq) <= test.Until() && (within(by, test.ID) || within(test.ID, by)) {

@@ -172,7 +172,11 @@ func (c *cutFlags) cutRecording(cmd *cobra.Command, r *report.Report, files []*t
 // key of the reconcile that why compares its last one with.
 func testFilter(t *story.Teller, test story.Test, touched []*story.Story, a *analysis.Analysis) cut.Filter {
 	f := cut.Filter{Until: test.Process.Offset + test.Process.Until(analysis.Seq(test.End)) - a.Offset, Keys: []analysis.KeyID{0}}
+	if a == test.Process {
+		f.Test = test.ID
+	}
 	for _, s := range touched {
+		f.Fakes = append(f.Fakes, s.Fake)
 		object, _ := a.Rec.Lookup(s.Key)
 		f.Keys, f.Objects = append(f.Keys, t.Keys(s.Object, a)...), append(f.Objects, object)
 		if s.Last.Process == nil {

@@ -116,6 +116,59 @@ func TestAStoryMarksTheBranchThatSkippedAWrite(t *testing.T) {
 	refute(t, map[string]string{"why rec --test Wrong --source .": "skipped"})
 }
 
+func TestOtherTestsStayOut(t *testing.T) {
+	s := synthetic.NewShop()
+	for i, name := range []string{"TestEarlier", "TestLater"} {
+		test := s.BeginFakeTest(int64(i+1), name)
+		test.Write(trace.VerbUpdate, "shop/child", "spec."+name)
+		test.CallWithoutRead("error of " + name)
+		test.End("message of "+name, 0)
+	}
+	record(t, s.Rec)
+	run(t, "", "export", "rec", "-o", "cut.jsonl", "--test", "TestLater")
+	expect(t, map[string]string{
+		"why rec --test Later":          "0 Result: Reconcile #1 · error · error of TestLater",
+		"why cut.jsonl --test Later":    "0 | message of TestLater",
+		"analyze rec --format markdown": "0 Test failed: TestEarlier",
+	})
+	refute(t, map[string]string{"why rec --test Later --all": "TestEarlier"})
+	if text, _ := os.ReadFile("cut.jsonl"); strings.Contains(string(text), "TestEarlier") {
+		t.Errorf("the cut has the other test:\n%s", text)
+	}
+}
+
+func TestParentsAndSubtests(t *testing.T) {
+	s := synthetic.NewShop()
+	parent := s.BeginFakeTest(1, "TestWeb")
+	parent.Call(0, s.Writes, "", func() { parent.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	parent.Get("shop/web")
+	parent.Subtest(2, "TestWeb/first", "not ready")
+	parent.Subtest(3, "TestWeb/second", "not done")
+	s.Emit(trace.Event{Op: trace.TestEnd, A: 1, Val: s.Rec.Intern("TestWeb"), After: trace.TestFailed}, 0, 0)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	run(t, "", "export", "rec", "-o", "cut.jsonl", "--test", "TestWeb/first")
+	expect(t, map[string]string{
+		"why rec --test TestWeb":                               "0 Test failed: TestWeb/first\n  | not ready",
+		"why rec --test TestWeb --lang en":                     "0 why rec --test TestWeb/second",
+		"why rec --test second --source .":                     "0 ← sent the write",
+		"why cut.jsonl --test first --source .":                "0 ← sent the write",
+		"why rec --test TestWeb --source . --field registered": "0 ← sets this name",
+	})
+	refute(t, map[string]string{"analyze cut.jsonl": "did not end"})
+}
+
+func TestALeadSaysWhyACallWasNotRetried(t *testing.T) {
+	s := synthetic.NewShop()
+	s.Provoke("make test", "")
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Early, "injected", func() { test.FailUpdate("shop/web", true) })
+	test.Call(1, s.Early, "already exists", func() {})
+	test.End("unexpected error", 0)
+	record(t, s.Rec)
+	expect(t, map[string]string{"analyze rec": "0 another error, which is not retried: already exists"})
+}
+
 func TestFailOnUnchecked(t *testing.T) {
 	idle, busy, spared, hit := synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop(), synthetic.NewShop()
 	spared.Provoke("make test", "")

@@ -43,6 +43,20 @@ func (t *FakeTest) Call(retries int64, path trace.ID, message string, body func(
 	t.call = 0
 }
 
+// CallWithoutRead records a direct call that makes no request and returns an error.
+func (t *FakeTest) CallWithoutRead(message string) {
+	e := trace.Event{Op: trace.DirectBegin, Part: t.reconciler, Key: t.Rec.Intern("shop/web"), B: t.id}
+	call := t.Emit(e, 0, t.line)
+	t.Emit(trace.Event{Op: trace.DirectEnd, Part: e.Part, Key: e.Key, Val: t.Rec.Intern(message), After: trace.ResultError}, call, t.Early)
+}
+
+// Subtest records a subtest that makes no request and fails.
+func (t *FakeTest) Subtest(id int64, name, message string) {
+	t.Emit(trace.Event{Op: trace.TestBegin, A: id, B: t.id, Val: t.Rec.Intern(name)}, 0, 0)
+	t.Emit(trace.Event{Op: trace.TestDetail, A: id, Val: t.Rec.Intern(message)}, 0, 0)
+	t.Emit(trace.Event{Op: trace.TestEnd, A: id, Val: t.Rec.Intern(name), After: trace.TestFailed}, 0, 0)
+}
+
 // Panic ends the test with a panic at a line of WidgetSource, inside a direct call or else in a helper.
 func (t *FakeTest) Panic(direct bool, path trace.ID, line int) {
 	stack := t.Rec.AddSite(trace.Frame{Func: "example.com/operator.(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: line})

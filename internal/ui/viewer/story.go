@@ -49,7 +49,7 @@ func (m *Model) teller() *stories {
 	}
 	if s.testName != m.told.test {
 		s.testName, s.test, s.touched, s.failure, s.current = m.told.test, story.Test{}, nil, nil, nil
-		if test, err := s.FindTest(s.testName); err == nil && s.testName != "" {
+		if test, err := s.FindFailure(s.testName); err == nil && s.testName != "" {
 			s.test, s.touched = test, s.Touched(test)
 			if f := s.Failure(test); test.Bad() || !f.HasReconciles {
 				s.failure, s.touched = f, f.Stories
