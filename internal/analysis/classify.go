@@ -45,20 +45,6 @@ func (a *Analysis) IsTest() bool {
 	return strings.HasSuffix(strings.TrimSuffix(a.Rec.Process.Program, ".exe"), ".test")
 }
 
-// IsTeardownError reports whether a test binary could not connect to its own API server. A suite can stop envtest
-// and leave its manager running.
-func (a *Analysis) IsTeardownError(message string) bool {
-	if !a.IsTest() || !strings.Contains(message, "refused") {
-		return false
-	}
-	for i := range a.Rec.Components() {
-		if server := a.Rec.Components()[i].Cluster; server != "" && strings.Contains(message, "dial tcp "+server+":") {
-			return true
-		}
-	}
-	return false
-}
-
 // ByTest reports whether a test made a write itself, rather than the controller under test.
 func (a *Analysis) ByTest(w *Write) bool {
 	return w.Reconcile == 0 && (a.TestOf(w.Sent) != 0 || strings.HasSuffix(a.Frame(w.Site).File, "_test.go"))

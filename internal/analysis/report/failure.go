@@ -17,7 +17,10 @@ const maxFailureRows = 43
 type detail struct{ message, functions, linesBefore, events int }
 
 // details are tried in turn until the story fits.
-var details = []detail{{8, 4, 10, 6}, {6, 3, 10, 3}, {6, 3, 10, 0}, {5, 3, 7, 0}, {4, 3, 4, 0}, {4, 2, 4, 0}, {3, 2, 2, 0}, {2, 1, 3, 0}, {1, 1, 0, 0}}
+var details = []detail{
+	{8, 4, story.StatementsBeforeFailure, 6}, {6, 3, story.StatementsBeforeFailure, 3}, {6, 3, story.StatementsBeforeFailure, 0},
+	{5, 3, 7, 0}, {4, 3, 4, 0}, {4, 2, 4, 0}, {3, 2, 2, 0}, {2, 1, 3, 0}, {1, 1, 0, 0},
+}
 
 // whyTest writes the story of a test.
 func (r *Report) whyTest(page *Page, test story.Test) {

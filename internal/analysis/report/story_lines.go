@@ -13,10 +13,8 @@ import (
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 )
 
-const (
-	linesBeforeReturn = 7 // the lines that led to a return and are shown without Report.All
-	maxSkippedBody    = 8 // the lines of a body that Report.All shows although it did not run
-)
+// linesBeforeReturn is how many lines that led to a return are shown without Report.All.
+const linesBeforeReturn = 7
 
 // lines writes the marked lines of a reconcile, after the lines that ran just before them.
 func (p *printer) lines(r story.Reconcile) {
@@ -99,14 +97,11 @@ func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line,
 			place = line.Mark
 		}
 	}
-	source = statementsThatRan(source, p.all && !l.Path.Truncated)
+	source = story.Statements(source, p.all && !l.Path.Truncated)
 	p.Line(1, explain.Join(excerpt.Position(place.Frame()), explain.Safe(f.Name)))
 	shown := false // the line before
 	for i, line := range source {
-		near := slices.ContainsFunc(source[i:min(len(source), i+1+before)], func(next story.Line) bool {
-			return next.Mark.IsMain() || next.Mark.Kind != "" && next.Number-line.Number <= 2
-		})
-		if !near && !p.all {
+		if !story.IsNearMark(source, i, before) && !p.all {
 			if shown && line.Number < lastMarked {
 				p.Line(2, "       …")
 			}
@@ -121,27 +116,4 @@ func (p *printer) function(l *story.Lines, f codepath.Func, source []story.Line,
 			p.Line(2, fmt.Sprintf("> %4d | %s  ← %s", line.Number, line.Text, line.Mark.Text))
 		}
 	}
-}
-
-// statementsThatRan leaves out a function's declaration, comments and closing brackets, and the lines that did
-// not run. With bodies, it keeps the short bodies that a branch skipped, except for error checks.
-func statementsThatRan(source []story.Line, bodies bool) (kept []story.Line) {
-	inComment, bodyEnd := false, 0
-	indent := func(line story.Line) int { return len(line.Text) - len(strings.TrimLeft(line.Text, " ")) }
-	for i, line := range source {
-		code := strings.TrimLeft(line.Text, " })")
-		inComment = inComment || strings.HasPrefix(code, "/*")
-		isStatement := i > 0 && code != "" && !inComment && !strings.HasPrefix(code, "//")
-		if line.Mark.Kind != "" || (line.Ran || i < bodyEnd) && isStatement {
-			kept = append(kept, line)
-		}
-		if bodies && line.Ran && strings.HasSuffix(code, "{") && !strings.HasSuffix(code, "err != nil {") {
-			n := slices.IndexFunc(source[i+1:], func(next story.Line) bool { return next.Text != "" && indent(next) <= indent(line) })
-			if n > 0 && n <= maxSkippedBody && !slices.ContainsFunc(source[i+1:i+1+n], func(next story.Line) bool { return next.Ran }) {
-				bodyEnd = i + 1 + n
-			}
-		}
-		inComment = inComment && !strings.Contains(code, "*/")
-	}
-	return kept
 }

@@ -126,7 +126,7 @@ func (p *Pass) merge(n analysis.Finding, label string, site trace.Frame) {
 	if isArranged && !p.rule.JudgesTests {
 		return
 	}
-	if p.IsTeardownError(p.Rec.Text(n.Error)) {
+	if p.isTeardownError(p.Rec.Text(n.Error)) {
 		n.Severity = analysis.Note
 	}
 	g := group{p.rule.Kind, n.Variant, n.Severity, n.Controller, n.Informer, n.Listener, n.ExplainedBy, label, site}

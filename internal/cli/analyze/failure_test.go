@@ -166,7 +166,7 @@ func TestALeadSaysWhyACallWasNotRetried(t *testing.T) {
 	test.Call(1, s.Early, "already exists", func() {})
 	test.End("unexpected error", 0)
 	record(t, s.Rec)
-	expect(t, map[string]string{"analyze rec": "0 another error, which is not retried: already exists"})
+	expect(t, map[string]string{"analyze rec": "0 an error that is not retried: already exists"})
 }
 
 func TestFailOnUnchecked(t *testing.T) {

@@ -226,7 +226,7 @@ func (m *Model) actOnStory(msg Msg, n int) Effect {
 	case "all-lines":
 		t.allLines = true
 	case "all-message":
-		t.allMessage = !t.allMessage
+		t.allMessage = true
 	case "all-events":
 		t.allEvents = true
 	default:

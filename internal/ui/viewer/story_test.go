@@ -144,3 +144,22 @@ func TestAChangedFieldLeadsToItsStatements(t *testing.T) {
 	u.send("field", "status.registered")
 	u.sees("10 r.registered[name] = true sets this name")
 }
+
+func TestAFailureShowsWhatTheTerminalPrints(t *testing.T) {
+	s := synthetic.NewShop()
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Writes, "", func() { test.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+	test.Get("shop/web")
+	test.End("differs:\n"+strings.Repeat("Same: 1\n", 9)+"Last: 1\n- Size: 3\n+ Size: 1", 0)
+	u := visit(t, "rec=server").stream(encode(t, s.Rec), "loaded")
+	frame := trace.Frame{Func: "(*Reconciler).Reconcile", File: "/src/widget_controller.go", Line: 3}
+	answer, _ := json.Marshal(trace.Excerpt{Frame: frame, First: 3, Lines: strings.Split(synthetic.WidgetSource, "\n")[2:12]})
+	u.send("source", string(answer))
+	u.sees("- Size: 3", "4 if r.registered[name] { 7 if err := r.Update(name); err != nil { sent the write 8 more lines")
+	if page := words(u.view()); strings.Contains(page, "Last: 1") {
+		t.Errorf("the message is not shortened: %s", page)
+	}
+	u.send("all-message", "")
+	u.send("all-lines", "")
+	u.sees("Last: 1", "5 return nil")
+}

@@ -25,7 +25,6 @@ const (
 	maxMenu                 = 2000 // tests or events
 	maxHistory              = 10
 	linesBefore, linesAfter = 12, 4 // around a marked line
-	linesBeforeFailure      = 5     // so that the marked line is on the first screen
 )
 
 func (v *view) tell(key string, args ...string) string { return text.In(v.Lang, "story."+key, args...) }
@@ -39,7 +38,7 @@ func menu(in *dom.Node, action, label, current string) *dom.Node {
 func (v *view) storyLists(in *dom.Node) {
 	s, open := v.teller(), v.tab == storyTab
 	if tests := s.Tests(); len(tests) > 0 {
-		box, failures := in.Add("section", ""), s.Failures()
+		box, failures := in.Add("section.v-tests", ""), s.Failures()
 		box.Add("h2", v.t("tests"))
 		cards := box.Add("div.v-findings", "")
 		for _, test := range failures[:min(len(failures), maxCards)] {
@@ -67,7 +66,7 @@ func (v *view) storyLists(in *dom.Node) {
 	if s.test.Process != nil {
 		title = "test.objects"
 	}
-	box := in.Add("section", "")
+	box := in.Add("section.v-objects", "")
 	box.Add("h2", v.t(title))
 	cards := box.Add("div.v-findings", "")
 	for i, object := range list[:min(len(list), maxCards)] {
@@ -135,11 +134,11 @@ func (v *view) failure(in *dom.Node, f *story.Failure) {
 	if len(message) > 0 {
 		in.Add("pre.v-message", strings.Join(message, "\n")).Set("translate", "no").Set("tabindex", "0")
 	}
-	if hidden := len(f.Message) - len(f.Gist); hidden > 0 {
-		button(in, "v-link v-block", v.count("story.hidden", hidden), "all-message", 0).Flag("aria-pressed", v.told.allMessage)
+	if hidden := len(f.Message) - len(f.Gist); hidden > 0 && !v.told.allMessage {
+		button(in, "v-link v-block", v.count("story.hidden", hidden), "all-message", 0)
 	}
 	if len(f.Facts) == 0 {
-		in.Add("p", v.tell("test.untouched"))
+		in.Add("p.v-failure", v.tell("test.untouched"))
 		return
 	}
 	facts := slices.Clone(f.Facts)
@@ -150,7 +149,7 @@ func (v *view) failure(in *dom.Node, f *story.Failure) {
 			}
 		}
 	}
-	list := in.Add("dl.v-state", "")
+	list := in.Add("dl.v-state v-failure", "")
 	for _, fact := range facts {
 		list.Add("dt", fact.Label)
 		list.Add("dd", fact.Text)
@@ -239,9 +238,11 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	for _, f := range shown {
 		hasSource = v.function(in, l, f, whole || v.told.allLines) || hasSource
 	}
-	if hasSource {
+	hasOnlyStatements := v.showsFailure() && !whole && !v.told.allLines
+	lacksSource := !hasSource && len(shown) > 0
+	if hasSource && !hasOnlyStatements {
 		in.Add("p.v-small", v.t("story.faded"))
-	} else if len(shown) > 0 && v.canHaveSource() && v.source != link.Server {
+	} else if lacksSource && v.canHaveSource() && v.source != link.Server {
 		frame.Markup(in.Add("p.v-small", ""), v.t("source.none"))
 	}
 	for _, sentence := range [...]string{l.Comparison, l.Notice} {
@@ -300,16 +301,15 @@ func (v *view) function(in *dom.Node, l *story.Lines, f codepath.Func, whole boo
 		in.Add("p.v-small", notice)
 		return false
 	}
-	before, signature := linesBefore, true
-	if v.showsFailure() {
-		before, signature = linesBeforeFailure, false
+	box := in.Add("div.v-code", "").Set("translate", "no")
+	if v.showsFailure() && !whole {
+		v.statements(box, lines)
+		return true
 	}
 	near := func(i int) bool {
-		isSignature := i == 0 && signature
-		around := lines[max(0, i-linesAfter):min(len(lines), i+before+1)]
-		return whole || isSignature || slices.ContainsFunc(around, func(line story.Line) bool { return line.Mark.Kind != "" })
+		around := lines[max(0, i-linesAfter):min(len(lines), i+linesBefore+1)]
+		return whole || i == 0 || slices.ContainsFunc(around, func(line story.Line) bool { return line.Mark.Kind != "" })
 	}
-	box := in.Add("div.v-code", "").Set("translate", "no")
 	for i := 0; i < len(lines); i++ {
 		end := i
 		for end < len(lines) && !near(end) {
@@ -320,15 +320,32 @@ func (v *view) function(in *dom.Node, l *story.Lines, f codepath.Func, whole boo
 			i = end - 1
 			continue
 		}
-		line := lines[i]
-		row := box.Add("p", "").Flag("data-ran", line.Ran).Set("data-mark", line.Mark.Kind)
-		row.Add("i", strconv.Itoa(line.Number))
-		findingview.Highlight(row.Add("code", ""), line.Text)
-		if line.Mark.Text != "" {
-			row.Add("strong", line.Mark.Text)
-		} else if !line.Ran && strings.TrimSpace(line.Text) != "" {
-			row.Add("span.sr", v.t("story.skipped"))
-		}
+		v.line(box, lines[i])
 	}
 	return true
+}
+
+// statements shows what why --test prints of a function: the statements that ran and led to its marks.
+func (v *view) statements(box *dom.Node, lines []story.Line) {
+	statements, hidden := story.Statements(lines, false), len(lines)
+	for i, line := range statements {
+		if story.IsNearMark(statements, i, story.StatementsBeforeFailure) {
+			v.line(box, line)
+			hidden--
+		}
+	}
+	if hidden > 0 {
+		button(box, "v-link v-hidden", v.count("story.hidden", hidden), "all-lines", 0)
+	}
+}
+
+func (v *view) line(box *dom.Node, line story.Line) {
+	row := box.Add("p", "").Flag("data-ran", line.Ran).Set("data-mark", line.Mark.Kind)
+	row.Add("i", strconv.Itoa(line.Number))
+	findingview.Highlight(row.Add("code", ""), line.Text)
+	if line.Mark.Text != "" {
+		row.Add("strong", line.Mark.Text)
+	} else if !line.Ran && strings.TrimSpace(line.Text) != "" {
+		row.Add("span.sr", v.t("story.skipped"))
+	}
 }

@@ -1,0 +1,45 @@
+package story
+
+import (
+	"slices"
+	"strings"
+)
+
+const (
+	// StatementsBeforeFailure is how many lines before a mark the story of a test shows, if it has the room.
+	StatementsBeforeFailure = 10
+
+	maxSkippedBody    = 8 // the lines of a body that Statements keeps although it did not run
+	linesBeforeBranch = 2 // the source lines that lead up to a mark which is not a main one
+)
+
+// IsNearMark reports whether the i-th of a function's Statements is marked, or leads up to a mark. Before is how many
+// statements lead up to a main mark.
+func IsNearMark(statements []Line, i, before int) bool {
+	return slices.ContainsFunc(statements[i:min(len(statements), i+1+before)], func(next Line) bool {
+		return next.Mark.IsMain() || next.Mark.Kind != "" && next.Number-statements[i].Number <= linesBeforeBranch
+	})
+}
+
+// Statements leaves out a function's declaration, comments and closing brackets, and the lines that did
+// not run. With bodies, it keeps the short bodies that a branch skipped, except for error checks.
+func Statements(source []Line, bodies bool) (kept []Line) {
+	inComment, bodyEnd := false, 0
+	indent := func(line Line) int { return len(line.Text) - len(strings.TrimLeft(line.Text, " ")) }
+	for i, line := range source {
+		code := strings.TrimLeft(line.Text, " })")
+		inComment = inComment || strings.HasPrefix(code, "/*")
+		isStatement := i > 0 && code != "" && !inComment && !strings.HasPrefix(code, "//")
+		if line.Mark.Kind != "" || (line.Ran || i < bodyEnd) && isStatement {
+			kept = append(kept, line)
+		}
+		if bodies && line.Ran && strings.HasSuffix(code, "{") && !strings.HasSuffix(code, "err != nil {") {
+			n := slices.IndexFunc(source[i+1:], func(next Line) bool { return next.Text != "" && indent(next) <= indent(line) })
+			if n > 0 && n <= maxSkippedBody && !slices.ContainsFunc(source[i+1:i+1+n], func(next Line) bool { return next.Ran }) {
+				bodyEnd = i + 1 + n
+			}
+		}
+		inComment = inComment && !strings.Contains(code, "*/")
+	}
+	return kept
+}
