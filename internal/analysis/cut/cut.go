@@ -147,7 +147,8 @@ func (s *selection) selectRows() {
 	}
 	for _, w := range a.Writes[1:] {
 		isUsed := s.uses(w.Object) && !s.isOtherFake(w.Resource) && s.within(a.At(w.Sent))
-		s.decide(w.Sent, w.Reconcile != 0 && s.reconciles[w.Reconcile] || w.Reconcile == 0 && isUsed)
+		inKeptReconcile := w.Reconcile != 0 && s.reconciles[w.Reconcile]
+		s.decide(w.Sent, inKeptReconcile || w.Reconcile == 0 && isUsed)
 	}
 	s.selectTests()
 }
@@ -210,7 +211,8 @@ func (s *selection) selectChanges() {
 		c := &a.Changes[id]
 		at := a.At(c.Seq)
 		isUsed := at >= s.Since && s.uses(c.Object) && !s.isOtherFake(c.Informer)
-		keep := at <= s.Filter.Until && (s.changes[id] || s.changes[c.Previous] || isUsed)
+		isNeeded := s.changes[id] || s.changes[c.Previous]
+		keep := at <= s.Filter.Until && (isNeeded || isUsed)
 		s.changes[id] = keep
 		s.decide(c.Seq, keep)
 		if !keep {

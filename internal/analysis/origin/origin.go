@@ -96,7 +96,9 @@ func (s *search) push(u use) {
 
 func (s *search) show(f *function, number int, role Role) {
 	line := Line{Func: f.Func, Number: number}
-	if i := number - f.First; i >= 0 && i < len(f.source) && !s.shown[line] && strings.Trim(f.source[i], " \t\r{}(),") != "" {
+	i := number - f.First
+	hasCode := i >= 0 && i < len(f.source) && strings.Trim(f.source[i], " \t\r{}(),") != ""
+	if hasCode && !s.shown[line] {
 		s.shown[line] = true
 		line.Text, line.Role = strings.TrimSpace(f.source[i]), role
 		s.lines = append(s.lines, line)

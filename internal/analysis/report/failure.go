@@ -78,7 +78,8 @@ func (r *Report) failure(page *Page, test story.Test, f *story.Failure, d detail
 	}
 	main := f.Stories[:min(max(f.Main, 1), len(f.Stories))]
 	for _, s := range main {
-		if !s.OnlyExists() || s == main[len(main)-1] && d.events > 0 { // the history needs its object
+		headsHistory := s == main[len(main)-1] && d.events > 0
+		if headsHistory || !s.OnlyExists() {
 			r.facts(page, s)
 		}
 	}

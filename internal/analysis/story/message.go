@@ -41,7 +41,7 @@ func gist(lines []string) []string {
 	return lines
 }
 
-func isChange(line string) bool { return line[0] == '-' || line[0] == '+' }
+func isChange(line string) bool { return strings.HasPrefix(line, "-") || strings.HasPrefix(line, "+") }
 
 // gistOfDiff keeps the start, the changes and testify's remark.
 func gistOfDiff(lines []string) (kept []string) {
