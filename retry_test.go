@@ -18,6 +18,8 @@ func TestOnlyACrashOfTheRaceDetectorIsRetried(t *testing.T) {
 		"a pass":                {"exit 0", "exit 1", 1, 0},
 		"a failure":             {"exit 1", "exit 0", 1, 1},
 		"a crash":               {crash, "exit 0", 2, 0},
+		"a fault outside Go":    {`printf 'SIGSEGV: segmentation violation\nFAIL\ta\n'; exit 1`, "exit 0", 2, 0},
+		"a nil pointer":         {`printf 'panic: x\n[signal SIGSEGV: segmentation violation code=0x1]\nFAIL\ta\n'; exit 1`, "exit 0", 1, 1},
 		"two crashes":           {crash, crash, 2, 66},
 		"a crash, then a race":  {crash, "echo WARNING: DATA RACE; exit 1", 2, 1},
 		"a race and a crash":    {"echo WARNING: DATA RACE >&2;" + crash, "exit 0", 1, 66},

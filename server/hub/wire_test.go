@@ -192,7 +192,9 @@ func (h *half) limit(d *deadline, t time.Time) {
 		if d.timer != nil {
 			d.timer.Stop()
 		}
-		if d.at = t; !t.IsZero() {
+		// A deadline in the past needs no timer. In a synctest bubble, two goroutines that start timers which are
+		// already due can crash the race detector (https://go.dev/issue/78156).
+		if d.at = t; t.After(time.Now()) {
 			d.timer = time.AfterFunc(time.Until(t), func() { h.with(func() {}) })
 		}
 	})
