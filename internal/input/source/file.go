@@ -96,6 +96,9 @@ func (f *file) matches(q excerpt.Query) bool {
 		if l == nil || site.Call && !l.call {
 			return false
 		}
+		if site.Func == "" { // Ginkgo reports the place of a spec or a failure without its function
+			continue
+		}
 		// The name of a closure includes the names of the functions around it.
 		parts := strings.FieldsFunc(strings.Replace(site.Func, "glob..", "init.", 1), func(r rune) bool {
 			return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r)

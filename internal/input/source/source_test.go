@@ -113,6 +113,15 @@ func TestAChangedFileNeverGivesAnotherLine(t *testing.T) {
 	}
 }
 
+func TestAPlaceWithoutAFunctionIsNoChange(t *testing.T) {
+	f, frame := recording("/workspace/" + web)
+	spec := f.Recorder.AddSite(trace.Frame{File: frame.File, Line: 4})
+	f.Recorder.Link(f.Recorder.Append(trace.Event{Op: trace.TestBegin}), 0, spec)
+	if list, changed := tree(t, started, "go.mod", goMod, web, code).All(f); changed != 0 || len(list) < 2 {
+		t.Errorf("%d excerpts count as changed: %+v", changed, list)
+	}
+}
+
 func TestReadsOnlyGoFilesInsideTheDirectory(t *testing.T) {
 	outside := tree(t, started, "web.go", code, "web/web.go", code).dir
 	inside := tree(t, started, "web.txt", code, "other/web.go", code)
