@@ -16,6 +16,8 @@ type Skip struct {
 	Line  int
 	Call  string // the name of the callee
 	Text  string // the source of Line
+
+	AfterError bool // the call is inside an "if err != nil"
 }
 
 // writer matches the names of the functions that usually write to the API server.
@@ -29,7 +31,8 @@ func SkippedWrites(path codepath.Path, source func(codepath.Func) []string) (ski
 		call := u.node.(*ast.CallExpr)
 		if guard, ok := u.guard(); ok && canWrite(call) {
 			line := u.in.line(u.node.Pos())
-			skips = append(skips, Skip{u.in.Func, u.in.line(guard.node.Pos()), line, nameOf(call.Fun), u.in.source[line-u.in.First]})
+			afterError := slices.ContainsFunc(u.parents, func(parent ast.Node) bool { return handlesError(parent, call) })
+			skips = append(skips, Skip{u.in.Func, u.in.line(guard.node.Pos()), line, nameOf(call.Fun), u.in.source[line-u.in.First], afterError})
 		}
 	}
 	return skips
@@ -89,7 +92,7 @@ func (u use) lastThatRanIn(parent ast.Node) (last ast.Node) {
 // handlesError reports whether a node is in the body of "if err != nil".
 func handlesError(branch, node ast.Node) bool {
 	check, ok := branch.(*ast.IfStmt)
-	if !ok || node.Pos() > check.Body.End() {
+	if !ok || node.Pos() < check.Body.Pos() || node.Pos() > check.Body.End() {
 		return false
 	}
 	comparison, ok := check.Cond.(*ast.BinaryExpr)

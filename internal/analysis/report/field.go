@@ -14,35 +14,54 @@ import (
 
 // field answers Question.Field. The reconcile has no ID if the lines are those of a test's helpers.
 func (r *Report) field(q Question) (story.Reconcile, *story.Field, error) {
-	of, path, err := r.fieldPath(q)
-	if err != nil {
-		return of, nil, err
+	find := r.fieldOfObject
+	if q.Test != "" {
+		find = r.fieldOfTest
 	}
-	return of, r.Teller().Field(path, q.Field, r.process(of.Process).Source), nil
+	code, err := find(q)
+	if err != nil {
+		return code.of, nil, err
+	}
+	lookup := r.process(code.of.Process).Source
+	field := r.Teller().Field(code.path, q.Field, lookup)
+	if code.of.ID != 0 && q.Reconcile == 0 {
+		r.Teller().AddLater(field, q.Field, code.of, code.until, lookup)
+	}
+	return code.of, field, nil
 }
 
-func (r *Report) fieldPath(q Question) (of story.Reconcile, path codepath.Path, err error) {
+// fieldCode is the code in which a field is followed.
+type fieldCode struct {
+	of    story.Reconcile
+	path  codepath.Path
+	until int64 // the end of the story
+}
+
+func (r *Report) fieldOfTest(q Question) (fieldCode, error) {
 	t := r.Teller()
-	if q.Test != "" {
-		test, err := t.FindFailure(q.Test)
-		if err != nil {
-			return of, path, err
-		}
-		f := t.Failure(test)
-		if of = f.Reconcile; f.Main > 0 {
-			of = cmp.Or(t.WriterOf(f.Stories[0], q.Field), of)
-		}
-		if of.Process == nil {
-			return story.Reconcile{Process: test.Process}, codepath.Of(test.Process.Rec, test.Detail), nil
-		}
-		return of, of.Path(), nil
+	test, err := t.FindFailure(q.Test)
+	if err != nil {
+		return fieldCode{}, err
 	}
+	f := t.Failure(test)
+	of := f.Reconcile
+	if f.Main > 0 {
+		of = cmp.Or(t.WriterOf(f.Stories[0], q.Field), of)
+	}
+	if of.Process == nil {
+		return fieldCode{of: story.Reconcile{Process: test.Process}, path: codepath.Of(test.Process.Rec, test.Detail)}, nil
+	}
+	return fieldCode{of, of.Path(), test.Until()}, nil
+}
+
+func (r *Report) fieldOfObject(q Question) (fieldCode, error) {
 	processes, err := r.Resolve(&q)
 	if err != nil {
-		return of, path, err
+		return fieldCode{}, err
 	}
+	var of story.Reconcile
 	if stories := r.stories(q, processes); len(stories) > 0 && q.Reconcile == 0 {
-		of = cmp.Or(t.WriterOf(stories[0], q.Field), stories[0].Last)
+		of = cmp.Or(r.Teller().WriterOf(stories[0], q.Field), stories[0].Last)
 	}
 	for _, p := range processes {
 		for _, k := range p.KeysOf(q) {
@@ -52,9 +71,9 @@ func (r *Report) fieldPath(q Question) (of story.Reconcile, path codepath.Path, 
 		}
 	}
 	if of.Process == nil {
-		return of, path, fmt.Errorf("--field: no recorded reconcile wrote %q; for the code that a test called, use --test", q.Key)
+		return fieldCode{}, fmt.Errorf("--field: no recorded reconcile wrote %q; for the code that a test called, use --test", q.Key)
 	}
-	return of, of.Path(), nil
+	return fieldCode{of, of.Path(), story.End}, nil
 }
 
 // whyField writes the statements that computed a field.
@@ -80,7 +99,11 @@ func (r *Report) whyField(page *Page, q Question) error {
 			case origin.Sets:
 				page.Line(2, fmt.Sprintf("> %4d | %s  ← %s", line.Number, line.Text, page.tell("mark.sets")))
 			case origin.Skipped:
-				page.Line(2, fmt.Sprintf("- %4d | %s  (%s)", line.Number, line.Text, page.tell("mark.skipped")))
+				remark := page.tell("mark.skipped")
+				if field.RanLater(line) {
+					remark = page.tell("mark.later")
+				}
+				page.Line(2, fmt.Sprintf("- %4d | %s  (%s)", line.Number, line.Text, remark))
 			default:
 				page.Line(2, fmt.Sprintf("  %4d | %s", line.Number, line.Text))
 			}

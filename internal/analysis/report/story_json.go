@@ -52,6 +52,7 @@ type (
 		Message string       `json:"message,omitempty"`
 		Facts   []story.Fact `json:"facts,omitempty"`
 		Marks   []jsonMark   `json:"marks,omitempty"`
+		Later   []string     `json:"later,omitempty"`
 	}
 )
 
@@ -93,6 +94,7 @@ func (r *Report) testJSON(test story.Test) (*jsonTest, []jsonStory) {
 	out := &jsonTest{Name: test.Name, Result: test.Result.String(), Site: position(test.FailedAt), Message: test.Message, Facts: f.Facts}
 	if f.Lines != nil {
 		out.Marks = r.marksJSON(f.Lines, test.Process)
+		out.Later = r.Teller().WithSourceMarks(f.Lines, r.process(test.Process).Source).Later
 	}
 	return out, r.storiesJSON(r.Teller().Touched(test))
 }

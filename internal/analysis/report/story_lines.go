@@ -70,7 +70,7 @@ func (p *printer) markedLines(title string, lines *story.Lines, functions, befor
 	if len(others) > 0 {
 		p.Line(1, p.tell("lines.others", "places", p.x.List(others, maxOthers)))
 	}
-	for _, line := range append(notices, l.Comparison, l.Notice) {
+	for _, line := range slices.Concat(notices, l.Later, []string{l.Comparison, l.Notice}) {
 		if line != "" {
 			p.Line(1, line)
 		}

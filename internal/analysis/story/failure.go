@@ -203,6 +203,9 @@ func (q *inquiry) explainReconcile(last act) {
 		}
 	case isAnswered:
 		q.showWrite(writer, q.resultLines(writer))
+		if latest.key() == writer.key() {
+			q.Failure.Lines.latest = latest
+		}
 	default: // the expected write is missing, so a reconcile that made one is worth a comparison
 		if w.Reconcile == 0 || writer == latest {
 			writer = Reconcile{}
@@ -235,6 +238,10 @@ func (q *inquiry) showResult(r Reconcile, lines *Lines) {
 
 func (q *inquiry) showWrite(r Reconcile, lines *Lines) {
 	lines.Marks = nil
+	lines.writer, lines.latest, lines.kind = r, r, q.a.ObjectKind(q.a.Writes[q.Write].Resource)
 	q.markWrite(lines, q.a, q.Write)
+	if len(lines.Marks) > 0 {
+		lines.write = lines.Marks[0]
+	}
 	q.Reconcile, q.Failure.Lines, q.LinesTitle = r, lines, q.say("lines.write")
 }

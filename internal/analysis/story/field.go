@@ -22,6 +22,8 @@ type Field struct {
 	Title   string
 	Lines   []origin.Line // nearest first
 	Notices []string
+
+	later []origin.Line // set the field in a later reconcile
 }
 
 // Field follows a field backwards through a path. Lookup can be nil.

@@ -27,6 +27,11 @@ type Lines struct {
 	kind       string        // of the object that the test was reading, or ""
 	called     codepath.Func // whose results a test checks, or the zero Func
 
+	// Later has sentences about the writes that were skipped after the marked one. WithSourceMarks adds them.
+	Later          []string
+	write          Mark      // that the lines lead to, or the zero Mark
+	writer, latest Reconcile // of the marked write, and the last before a failure; zero outside reconciles
+
 	Compared   Reconcile
 	Comparison string // a sentence, or "" if there is no Compared
 }

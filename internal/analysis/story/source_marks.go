@@ -33,21 +33,39 @@ func (t *Teller) WithSourceMarks(lines *Lines, lookup excerpt.Lookup) *Lines {
 	if l.lacksWrite {
 		t.markSkippedWrites(&l, lookup)
 	}
+	if l.write.Line != 0 {
+		l.Later = t.laterSkips(&l, lookup)
+	}
 	return &l
+}
+
+func placeOf(f codepath.Func, line int) string {
+	return excerpt.Position(Mark{Func: f, Line: line}.Frame())
+}
+
+func skippedWrites(path codepath.Path, lookup excerpt.Lookup) []origin.Skip {
+	return origin.SkippedWrites(path, func(f codepath.Func) []string { return sourceOf(f, lookup) })
+}
+
+func mentionsKind(code, kind string) bool {
+	return strings.Contains(strings.ToLower(code), strings.ToLower(lastWord.FindString(kind)))
+}
+
+// preferKind returns the calls that mention a kind of object, or all calls if none does.
+func preferKind(skips []origin.Skip, kind string) []origin.Skip {
+	isOther := func(s origin.Skip) bool { return !mentionsKind(s.Text, kind) }
+	if related := slices.DeleteFunc(slices.Clone(skips), isOther); len(related) > 0 {
+		return related
+	}
+	return skips
 }
 
 // markSkippedWrites marks the last branches that left out a call which can write. If some of those calls mention
 // the kind of the object that the test was reading, it takes only those.
 func (t *Teller) markSkippedWrites(l *Lines, lookup excerpt.Lookup) {
-	skips := origin.SkippedWrites(l.Path, func(f codepath.Func) []string { return sourceOf(f, lookup) })
-	noun := strings.ToLower(lastWord.FindString(l.kind))
-	isOther := func(s origin.Skip) bool { return !strings.Contains(strings.ToLower(s.Text), noun) }
-	if related := slices.DeleteFunc(slices.Clone(skips), isOther); len(related) > 0 {
-		skips = related
-	}
 	marked := 0
-	for _, s := range slices.Backward(skips) {
-		place := excerpt.Position(Mark{Func: s.Func, Line: s.Line}.Frame())
+	for _, s := range slices.Backward(preferKind(skippedWrites(l.Path, lookup), l.kind)) {
+		place := placeOf(s.Func, s.Line)
 		m := Mark{"skip", l.Path.FuncAt(Mark{Func: s.Func, Line: s.Guard}.Frame()), s.Guard, t.say("mark.skip", "call", explain.Safe(s.Call), "place", place)}
 		i := slices.IndexFunc(l.Marks, func(old Mark) bool { return old.Func == m.Func && old.Line == m.Line })
 		switch {

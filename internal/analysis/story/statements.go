@@ -13,19 +13,34 @@ const (
 	linesBeforeBranch = 2 // the source lines that lead up to a mark which is not a main one
 )
 
-// IsNearMark reports whether the i-th of a function's Statements is marked, or leads up to a mark. Before is how many
-// statements lead up to a main mark.
+// IsNearMark reports whether the i-th of a function's Statements is marked, leads up to a mark, or is in the arguments
+// of a marked call. Before is how many statements lead up to a main mark, and how many of its arguments follow it.
 func IsNearMark(statements []Line, i, before int) bool {
-	return slices.ContainsFunc(statements[i:min(len(statements), i+1+before)], func(next Line) bool {
+	return isMarkedArgument(statements, i, before) || slices.ContainsFunc(statements[i:min(len(statements), i+1+before)], func(next Line) bool {
 		return next.Mark.IsMain() || next.Mark.Kind != "" && next.Number-statements[i].Number <= linesBeforeBranch
 	})
 }
+
+// isMarkedArgument reports whether the i-th statement is among the first lines of the arguments of a write, such as
+// the function that CreateOrUpdate calls.
+func isMarkedArgument(statements []Line, i, limit int) bool {
+	depth := indent(statements[i])
+	for _, line := range slices.Backward(statements[max(0, i-limit):i]) {
+		isOpen := strings.Count(line.Text, "(") > strings.Count(line.Text, ")")
+		if line.Mark.isInStack() && isOpen && indent(line) < depth {
+			return true
+		}
+		depth = min(depth, indent(line))
+	}
+	return false
+}
+
+func indent(line Line) int { return len(line.Text) - len(strings.TrimLeft(line.Text, " ")) }
 
 // Statements leaves out a function's declaration, comments and closing brackets, and the lines that did
 // not run. With bodies, it keeps the short bodies that a branch skipped, except for error checks.
 func Statements(source []Line, bodies bool) (kept []Line) {
 	inComment, bodyEnd := false, 0
-	indent := func(line Line) int { return len(line.Text) - len(strings.TrimLeft(line.Text, " ")) }
 	for i, line := range source {
 		code := strings.TrimLeft(line.Text, " })")
 		inComment = inComment || strings.HasPrefix(code, "/*")

@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis"
 )
@@ -16,6 +17,11 @@ func (t *Teller) Unfinished() (stories []*Story) {
 	for _, test := range t.Failures() {
 		for _, s := range t.Touched(test) {
 			if s.Unfinished && !slices.ContainsFunc(stories, func(other *Story) bool { return other.Object == s.Object }) {
+				if s.Fake != "" { // other tests' fakes can have the same name
+					rest := strings.TrimPrefix(s.Headline, s.Title())
+					s.test = test
+					s.Headline = s.Title() + rest
+				}
 				stories = append(stories, s)
 			}
 		}

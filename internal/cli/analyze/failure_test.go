@@ -216,3 +216,31 @@ func TestField(t *testing.T) {
 		"why rec web --field=":                                    "2 expected a name",
 	})
 }
+
+func TestAFieldThatALaterReconcileSetButDidNotWrite(t *testing.T) {
+	s := synthetic.NewShop()
+	test := s.BeginFakeTest(1, "TestWeb")
+	test.Call(0, s.Early, "", func() { test.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	test.Call(0, s.Writes, "", func() {})
+	test.Get("shop/web")
+	test.End("wrong", 0)
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	expect(t, map[string]string{
+		"why rec --test Web --field registered --source .":        "0 (ran only in a later reconcile)",
+		"why rec web --field registered --source .":               "0 Later, reconcile #2 ran widget_controller.go:10",
+		"why rec web --field registered --source . --reconcile 1": "0 (did not run)",
+	})
+	refute(t, map[string]string{"why rec --test Web --field registered --source .": "No statement that ran"})
+}
+
+func TestUnfinishedObjectsInFakesNameTheirTests(t *testing.T) {
+	s := synthetic.NewShop()
+	for i, name := range []string{"TestOne", "TestTwo"} {
+		test := s.BeginFakeTest(int64(i+1), name)
+		test.Call(0, s.Early, "broken", func() { test.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+		test.End("unexpected error", 0)
+	}
+	record(t, s.Rec)
+	expect(t, map[string]string{"analyze rec": "0 Widget shop/web (TestOne): ", "analyze rec --json": "0 Widget shop/web (TestTwo): "})
+}

@@ -245,7 +245,7 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	} else if lacksSource && v.canHaveSource() && v.source != link.Server {
 		frame.Markup(in.Add("p.v-small", ""), v.t("source.none"))
 	}
-	for _, sentence := range [...]string{l.Comparison, l.Notice} {
+	for _, sentence := range append(l.Later, l.Comparison, l.Notice) {
 		if sentence != "" {
 			in.Add("p", sentence)
 		}
