@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -155,6 +156,9 @@ var setters = map[string]string{
 	"SetMetaDataAnnotation": "annotations", "SetMetaDataLabel": "labels",
 }
 
+// reader matches the names of the functions that usually take the address of a field only to read it.
+var reader = regexp.MustCompile(`^(?i:is|has|get|find|contains)[A-Z]|Equal$`)
+
 // noteCall also takes these for assignments: WithX, SetX, a setter, a change to a map, and an argument such as
 // &object.Status.Conditions.
 func (x *index) noteCall(u use, call *ast.CallExpr) {
@@ -173,7 +177,9 @@ func (x *index) noteCall(u use, call *ast.CallExpr) {
 	}
 	for _, argument := range call.Args {
 		if address, ok := argument.(*ast.UnaryExpr); ok && address.Op == token.AND {
-			u.assign(pathOf(address.X), nil)
+			if target := pathOf(address.X); len(target) == 1 || !reader.MatchString(name) {
+				u.assign(target, nil)
+			}
 		}
 	}
 	method, isMethod := call.Fun.(*ast.SelectorExpr)

@@ -268,6 +268,9 @@ func (s *search) followConditions(u use) {
 			if u.node.Pos() <= p.Cond.Pos() {
 				continue
 			}
+			if p.Else != nil && u.node.Pos() > p.Else.Pos() { // without it, the use seems to be in the first branch
+				s.show(u.in, u.in.line(p.Else.Pos()), Input)
+			}
 		}
 		if condition, ok := decision(u.in, u.parents[:i+1]); ok {
 			s.push(condition)

@@ -165,3 +165,22 @@ func TestLiteralWithoutItsFunction(t *testing.T) {
 		t.Errorf("got %v, and %d missing", lines, missing)
 	}
 }
+
+func TestReadersSetNothingAndAnElseIsShown(t *testing.T) {
+	path, source := ranExcept(`func sync(web *Web) {
+	log(conditions.IsTrue(&web.Status.Conditions), DeepEqual(&web.Status.Conditions, old))
+	if web.Paused {
+		return // no
+	} else {
+		issue(&web.Status.Conditions)
+	}
+}`)
+	lines, _ := Of(path, "status.conditions", source)
+	var got []string
+	for _, line := range lines {
+		got = append(got, fmt.Sprint(line.Number, " ", line.Role))
+	}
+	if want := "[6 sets 5 input 3 input]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}

@@ -27,6 +27,7 @@ func (r *Report) field(q Question) (story.Reconcile, *story.Field, error) {
 	if code.of.ID != 0 && q.Reconcile == 0 {
 		r.Teller().AddLater(field, q.Field, code.of, code.until, lookup)
 	}
+	r.Teller().AddKinds(field, code.of)
 	return code.of, field, nil
 }
 

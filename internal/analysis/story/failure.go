@@ -195,6 +195,9 @@ func (q *inquiry) explainReconcile(last act) {
 	case !ranSince && !r.Errored():
 		q.add("result", "none", q.say("since.nothing"))
 		return
+	case isAnswered && !checksResult && q.acceptedError(latest):
+		q.describeResult(latest)
+		q.showWrite(writer, q.resultLines(writer))
 	case r.Errored(), checksResult:
 		q.showResult(latest, q.resultLines(latest))
 		q.Failure.Lines.lacksWrite = !r.Errored() && !latest.wrote()
@@ -230,9 +233,22 @@ func (q *inquiry) wasReplaced() bool {
 	return false
 }
 
-func (q *inquiry) showResult(r Reconcile, lines *Lines) {
+// acceptedError reports whether a direct call made the last write and returned an error that the test's message does
+// not quote. A test that goes on to read the object has usually expected that error.
+func (q *inquiry) acceptedError(r Reconcile) bool {
+	its, w := &r.Process.Reconciles[r.ID], &q.a.Writes[q.Write]
+	returnedError := r.Process.IsDirect(r.ID) && its.Errored() && its.Outcome != analysis.Panicked
+	wrote := w.Reconcile == r.ID && r.Process.FailedWrite(r.ID) == 0
+	return returnedError && wrote && !strings.Contains(q.test.Message, r.Process.Rec.Text(its.Error))
+}
+
+func (q *inquiry) describeResult(r Reconcile) {
 	who := q.say("reconcile", "number", number(int64(r.Process.Reconciles[r.ID].Number)))
 	q.add("result", "last", explain.Join(who, explain.New(r.Process, q.lang).Outcome(r.ID), q.returnedAt(r)))
+}
+
+func (q *inquiry) showResult(r Reconcile, lines *Lines) {
+	q.describeResult(r)
 	q.Reconcile, q.Failure.Lines, q.LinesTitle = r, lines, q.say("lines.result")
 }
 

@@ -49,6 +49,20 @@ func (t *Teller) Field(path codepath.Path, name string, lookup excerpt.Lookup) *
 	return field
 }
 
+// AddKinds adds a notice to a field if the reconcile wrote several kinds of object.
+func (t *Teller) AddKinds(field *Field, r Reconcile) {
+	if r.ID == 0 {
+		return
+	}
+	var kinds []string
+	for _, id := range r.Process.WritesOf(r.ID) {
+		kinds = appendNew(kinds, explain.Safe(r.Process.ObjectKind(r.Process.Writes[id].Resource)))
+	}
+	if len(kinds) > 1 && len(field.Lines) > 0 {
+		field.Notices = append(field.Notices, t.say("field.kinds", "kinds", strings.Join(kinds, ", ")))
+	}
+}
+
 // sourceOf returns the lines of a whole function, or nil.
 func sourceOf(f codepath.Func, lookup excerpt.Lookup) []string {
 	if lookup == nil {

@@ -27,6 +27,8 @@ type Lines struct {
 	kind       string        // of the object that the test was reading, or ""
 	called     codepath.Func // whose results a test checks, or the zero Func
 
+	skippingForks []codepath.Func // have a fork that left out a write
+
 	// Later has sentences about the writes that were skipped after the marked one. WithSourceMarks adds them.
 	Later          []string
 	write          Mark      // that the lines lead to, or the zero Mark
@@ -197,7 +199,7 @@ func (l *Lines) Marked() (funcs []codepath.Func) {
 		}
 	}
 	for _, m := range l.Marks {
-		if m.Kind == "skip" || m.Func == l.called {
+		if m.Kind == "skip" || m.Func == l.called || slices.Contains(l.skippingForks, m.Func) {
 			add(m.Func)
 		}
 	}

@@ -23,6 +23,11 @@ func messageLines(message string) (lines []string) {
 			lines = append(lines, explain.Safe(strings.Join(words, " ")))
 		}
 	}
+	// The legend of a diff takes one line, which leaves room for a change.
+	if i := slices.Index(lines, "+++ Actual"); i > 0 {
+		lines[i-1] += " " + lines[i]
+		lines = append(lines[:i], lines[i+1:]...)
+	}
 	return lines
 }
 
@@ -43,11 +48,12 @@ func gist(lines []string) []string {
 
 func isChange(line string) bool { return strings.HasPrefix(line, "-") || strings.HasPrefix(line, "+") }
 
-// gistOfDiff keeps the start, the changes and testify's remark.
+// gistOfDiff keeps the start, the changes with the field that opens just before them, and testify's remark.
 func gistOfDiff(lines []string) (kept []string) {
 	for i, line := range lines {
 		isHead := i == 0 || i < messageHead && len(line) <= maxShortLine
-		if isHead || isChange(line) || strings.HasPrefix(line, "Messages: ") {
+		opensChange := strings.HasSuffix(line, "{") && i+1 < len(lines) && isChange(lines[i+1])
+		if isHead || opensChange || isChange(line) || strings.HasPrefix(line, "Messages: ") {
 			kept = append(kept, line)
 		}
 	}

@@ -16,6 +16,8 @@ func TestGist(t *testing.T) {
 			"Expected|<[]Web | len:1>: [|Other: 1,|to have length|<int>: 2"},
 		"two dumps": {"Expected\n<Web>: {\n" + context + "Ready: 1,\n}\nto equal\n<Web>: {\n" + context + "Ready: 3,\n}",
 			"Expected|Ready: 1,|to equal|Ready: 3,"},
+		"a map": {"Not equal:\n" + dump + "\n" + dump + "\n--- Expected\n+++ Actual\n" + context + "Labels: {\n- a: b,\n}",
+			"Not equal:|--- Expected +++ Actual|Labels: {|- a: b,"},
 		"short":   {"got\n" + dump + "\nand\nthen\n-1", "got|" + strings.TrimSpace(dump) + "|and|then|-1"},
 		"no diff": {context, strings.Repeat("Other: 1,|", 7) + "Other: 1,"},
 	} {

@@ -27,10 +27,8 @@ var (
 func (t *Teller) WithSourceMarks(lines *Lines, lookup excerpt.Lookup) *Lines {
 	l := *lines
 	l.Marks = slices.Clone(l.Marks)
-	if l.failure != "" {
-		t.markErrorText(&l, lookup)
-	}
-	if l.lacksWrite {
+	madeError := l.failure != "" && t.markErrorText(&l, lookup)
+	if l.lacksWrite && !madeError { // an error skips every later write
 		t.markSkippedWrites(&l, lookup)
 	}
 	if l.write.Line != 0 {
@@ -72,23 +70,28 @@ func (t *Teller) markSkippedWrites(l *Lines, lookup excerpt.Lookup) {
 		case i < 0 && marked < maxSkips:
 			l.mark(m)
 			marked++
-		case i >= 0 && (l.Marks[i].Kind == "branch" || l.Marks[i].Kind == "skip"): // the first call that it left out wins
+		case i < 0:
+		case l.Marks[i].Kind == "branch", l.Marks[i].Kind == "skip": // the first call that it left out wins
 			l.Marks[i] = m
+		case l.Marks[i].Kind == "fork":
+			l.skippingForks = append(l.skippingForks, m.Func)
 		}
 	}
 }
 
 // markErrorText marks the lines that ran and make the text of the reconcile's error. That finds an error which was
-// kept in a variable and returned much later.
-func (t *Teller) markErrorText(l *Lines, lookup excerpt.Lookup) {
+// kept in a variable and returned much later. It reports whether there is such a line.
+func (t *Teller) markErrorText(l *Lines, lookup excerpt.Lookup) (found bool) {
 	for _, f := range l.Path.Funcs() {
 		for i, text := range sourceOf(f, lookup) {
 			m := Mark{"return", f, f.First + i, t.say("mark.error")}
 			if makesError(text, l.failure) && l.Path.Ran(f.File, m.Line) && l.Path.FuncAt(m.Frame()) == f {
 				l.mark(m)
+				found = true
 			}
 		}
 	}
+	return found
 }
 
 func makesError(line, message string) bool {

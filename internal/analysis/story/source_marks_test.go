@@ -24,3 +24,30 @@ func TestMarkErrorText(t *testing.T) {
 		t.Errorf("got %v", l.Marks)
 	}
 }
+
+const leaving = `func sync(ctx Context) error {
+	if missing {
+		return errors.New("the pod is missing")
+	}
+	return r.Delete(ctx, website) // no
+}`
+
+func TestAQuotedErrorExplainsTheMissingWrites(t *testing.T) {
+	for message, want := range map[string]string{"got: the pod is missing": "return", "it still exists": "skip"} {
+		ran, lookup := written(leaving, 0)
+		l := New(nil, "en").WithSourceMarks(&Lines{Path: ran.Path, failure: message, lacksWrite: true}, lookup)
+		if len(l.Marks) != 1 || l.Marks[0].Kind != want {
+			t.Errorf("%s: got %v, want one %s", message, l.Marks, want)
+		}
+	}
+}
+
+func TestAForkThatSkippedAWriteComesFirst(t *testing.T) {
+	ran, lookup := written(leaving, 0)
+	skipping, other := ran.write.Func, codepath.Func{Name: "other", First: 20, End: 30}
+	ran.Path.Blocks = append(ran.Path.Blocks, codepath.Block{Func: other})
+	l := &Lines{Path: ran.Path, lacksWrite: true, Marks: []Mark{{Kind: "fork", Func: other, Line: 21}, {Kind: "fork", Func: skipping, Line: 2}}}
+	if got := New(nil, "en").WithSourceMarks(l, lookup).Marked(); len(got) != 2 || got[0] != skipping {
+		t.Errorf("got %v", got)
+	}
+}

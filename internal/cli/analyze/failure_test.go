@@ -244,3 +244,33 @@ func TestUnfinishedObjectsInFakesNameTheirTests(t *testing.T) {
 	record(t, s.Rec)
 	expect(t, map[string]string{"analyze rec": "0 Widget shop/web (TestOne): ", "analyze rec --json": "0 Widget shop/web (TestTwo): "})
 }
+
+func TestAnExpectedErrorDoesNotHideTheWrite(t *testing.T) {
+	s := synthetic.NewShop()
+	for i, message := range []string{"wrong size", "unexpected error: timeout"} {
+		test := s.BeginFakeTest(int64(i+1), []string{"TestValue", "TestError"}[i])
+		test.Call(0, s.Writes, "timeout", func() { test.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+		test.Get("shop/web")
+		test.End(message, 0)
+	}
+	record(t, s.Rec)
+	expect(t, map[string]string{
+		"why rec --test Value":     "0 The lines that led to the write",
+		"why rec --test TestValue": "0 Result: Reconcile #1 · error · timeout",
+		"why rec --test Error":     "0 The lines that led to the result",
+	})
+}
+
+func TestAFieldNamesTheKindsThatWereWritten(t *testing.T) {
+	s := synthetic.NewShop()
+	pods := s.InformerLike(trace.Component{ObjectKind: "Pod", Resource: "pods"})
+	s.Create("shop/web")
+	r := s.Widget.Start("shop/web")
+	s.Widgets.Deliver(r.Update(s.Widgets, "shop/web", synthetic.Field("registered")))
+	r.Create(pods, "shop/web-0")
+	r.Path = s.Writes
+	r.Succeed()
+	record(t, s.Rec)
+	writeSource(t, synthetic.WidgetSource)
+	expect(t, map[string]string{"why rec widget/web --field registered --source . --reconcile 1": "0 This reconcile wrote: Widget, Pod"})
+}

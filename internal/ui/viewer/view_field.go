@@ -29,8 +29,9 @@ func (v *view) fieldMenu(in *dom.Node, r story.Reconcile) {
 }
 
 // field shows the statements that computed the selected field.
-func (v *view) field(in *dom.Node, path codepath.Path) {
+func (v *view) field(in *dom.Node, path codepath.Path, r story.Reconcile) {
 	field, limit := v.teller().Field(path, v.told.field, v.excerpt), story.MaxFieldLines
+	v.teller().AddKinds(field, r)
 	if v.told.allLines {
 		limit = len(field.Lines)
 	}

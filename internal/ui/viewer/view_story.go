@@ -225,7 +225,7 @@ func (v *view) storyLines(in *dom.Node, r story.Reconcile) {
 	}
 	in.Add("h2.v-pair", title).Set("id", "v-ran-title").Add("span.v-small", name(controller.Name))
 	if v.fieldMenu(in, r); v.told.field != "" {
-		v.field(in, l.Path)
+		v.field(in, l.Path, r)
 		return
 	}
 	l = v.teller().WithSourceMarks(l, v.excerpt)
