@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -71,7 +72,7 @@ func (s *telling) history() []Event {
 			}
 		}
 	}
-	slices.SortStableFunc(events, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
+	smallsort.StableFunc(events, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
 	for length := 1; length <= maxCycle; length++ {
 		events = fold(events, length)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Rule is one kind of finding.
@@ -162,7 +163,7 @@ func merge(hits []Finding) (all []Finding) {
 		}
 	}
 	kinds := Kinds()
-	slices.SortStableFunc(all, func(a, b Finding) int {
+	smallsort.StableFunc(all, func(a, b Finding) int {
 		return cmp.Or(a.rank()-b.rank(), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
 	return all

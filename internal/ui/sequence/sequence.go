@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -96,7 +97,7 @@ func (p *painter) placeLanes() {
 			}
 		}
 	}
-	slices.SortStableFunc(p.lanes, func(a, b lane) int {
+	smallsort.StableFunc(p.lanes, func(a, b lane) int {
 		return slices.Index(laneOrder, a.actor.Role) - slices.Index(laneOrder, b.actor.Role)
 	})
 	margin := max(gutter, min(76, p.column()/2))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // rule finds one sort of problem. It has one of the three functions, which return earlier series first.
@@ -99,9 +100,9 @@ func (d *Detector) Observe() []Observation {
 			all = append(all, exemptEnded(o))
 		}
 	}
-	slices.SortFunc(all, func(a, b Observation) int { return compare(&a, &b) })
+	smallsort.Func(all, func(a, b Observation) int { return compare(&a, &b) })
 	all = withWideLoops(distinct(all))
-	slices.SortStableFunc(all, func(a, b Observation) int { return cmp.Or(int(b.Level-a.Level), b.Count-a.Count) })
+	smallsort.StableFunc(all, func(a, b Observation) int { return cmp.Or(int(b.Level-a.Level), b.Count-a.Count) })
 	return all
 }
 

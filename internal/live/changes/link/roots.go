@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Problem is an observation, with what probably causes it and what it explains.
@@ -45,7 +46,7 @@ func Problems(s *history.Store, seen []detect.Observation) []*Problem {
 // chooseCauses gives each node its strongest edge that closes no cycle. The nodes without one are the roots.
 func (g *graph) chooseCauses() {
 	edges := g.edges()
-	slices.SortStableFunc(edges, func(a, b edge) int {
+	smallsort.StableFunc(edges, func(a, b edge) int {
 		return cmp.Or(
 			slices.Index(byStrength, a.relation)-slices.Index(byStrength, b.relation),
 			int(b.cause.level()-a.cause.level()),
@@ -103,7 +104,7 @@ func (g *graph) group(observed []*Node) map[*Node]*Problem {
 		}
 	}
 	sorted := slices.Clone(observed)
-	slices.SortStableFunc(sorted, func(a, b *Node) int { return cmp.Or(int(b.level()-a.level()), depths[a]-depths[b]) })
+	smallsort.StableFunc(sorted, func(a, b *Node) int { return cmp.Or(int(b.level()-a.level()), depths[a]-depths[b]) })
 
 	byLead, byOrigin := map[*Node]*Problem{}, map[origin][]*Problem{}
 	for _, n := range sorted {
