@@ -175,7 +175,10 @@ func (s *selection) selectTests() {
 		keepDetail := keep
 		if s.Test != 0 {
 			keepDetail = within(t.ID, s.Test)
-			keep = keepDetail || wrote[t.ID] && a.Until(end) <= s.Filter.Until // otherwise it would seem not to end
+			ends := a.Until(end) <= s.Filter.Until                                 // otherwise it would seem not to end
+			isOtherFailure := t.Result == codepath.Failed && !within(s.Test, t.ID) // a part of it would tell a wrong story
+			isNamed := wrote[t.ID] && ends && !isOtherFailure
+			keep = keepDetail || isNamed
 		}
 		s.decide(begin, keep)
 		s.decide(end, keep)

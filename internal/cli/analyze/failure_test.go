@@ -274,3 +274,18 @@ func TestAFieldNamesTheKindsThatWereWritten(t *testing.T) {
 	writeSource(t, synthetic.WidgetSource)
 	expect(t, map[string]string{"why rec widget/web --field registered --source . --reconcile 1": "0 This reconcile wrote: Widget, Pod"})
 }
+
+func TestACutDoesNotTellHalfOfAnotherFailure(t *testing.T) {
+	s := synthetic.NewShop()
+	compared := s.BeginFakeTest(1, "TestCompared")
+	compared.Call(0, s.Writes, "", func() { compared.Write(trace.VerbUpdate, "shop/web", "spec.size") })
+	compared.End("wrong size", 0)
+	chosen := s.BeginFakeTest(2, "TestChosen")
+	chosen.Call(0, s.Early, "", func() {})
+	chosen.Get("shop/web")
+	chosen.End("not updated", 0)
+	record(t, s.Rec)
+	run(t, "", "export", "rec", "-o", "cut.jsonl", "--test", "TestChosen")
+	expect(t, map[string]string{"why cut.jsonl --test Chosen": "0 Compared with reconcile #1"})
+	refute(t, map[string]string{"analyze cut.jsonl": "TestCompared"})
+}
