@@ -101,13 +101,19 @@ func ChangedFields(a *analysis.Analysis, writes ...analysis.WriteID) (fields []s
 	return fields
 }
 
-// WriterOf returns the last reconcile of a story that changed a field of its object or created the object, or else
-// the last that wrote it, or else the zero Reconcile.
-func (t *Teller) WriterOf(s *Story, field string) (last Reconcile) {
+// savesField reports whether a write changed a field or created its object.
+func savesField(a *analysis.Analysis, id analysis.WriteID, field string) bool {
 	dotted := func(path string) string { return "." + strings.Join(origin.Names(path), ".") + "." }
 	isField := func(path string) bool {
 		return strings.Contains(dotted(path), dotted(field)) || strings.HasPrefix(dotted(field), dotted(path))
 	}
+	created := a.Writes[id].Verb == trace.VerbCreate && a.Writes[id].Accepted()
+	return created || slices.ContainsFunc(ChangedFields(a, id), isField)
+}
+
+// WriterOf returns the last reconcile of a story that changed a field of its object or created the object, or else
+// the last that wrote it, or else the zero Reconcile.
+func (t *Teller) WriterOf(s *Story, field string) (last Reconcile) {
 	for _, p := range slices.Backward(t.objects[s.Object]) {
 		for id := analysis.WriteID(len(p.Writes) - 1); id > 0; id-- {
 			w := &p.Writes[id]
@@ -116,7 +122,7 @@ func (t *Teller) WriterOf(s *Story, field string) (last Reconcile) {
 				continue
 			}
 			r := Reconcile{p.Analysis, w.Reconcile}
-			if w.Verb == trace.VerbCreate && w.Accepted() || slices.ContainsFunc(ChangedFields(p.Analysis, id), isField) {
+			if savesField(p.Analysis, id, field) {
 				return r
 			}
 			last = cmp.Or(last, r)

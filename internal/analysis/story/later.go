@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/origin"
@@ -76,7 +77,7 @@ func (l *Lines) followsWrite(f codepath.Func, line int) bool {
 }
 
 // AddLater adds a notice to a field for the statements that set it only in later reconciles of the writer's key, up to
-// a time. The writer must be the last reconcile that changed the field.
+// a time.
 func (t *Teller) AddLater(field *Field, name string, writer Reconcile, until int64, lookup excerpt.Lookup) {
 	a, written := writer.Process, writer.Path()
 	saysNothingRan := func(notice string) bool { return notice == t.say("field.none") || notice == t.say("field.skipped") }
@@ -90,6 +91,10 @@ func (t *Teller) AddLater(field *Field, name string, writer Reconcile, until int
 			continue
 		}
 		paths = append(paths, r.pathID())
+		message := "later.unsaved"
+		if slices.ContainsFunc(a.WritesOf(id), func(w analysis.WriteID) bool { return savesField(a, w, name) }) {
+			message = "later.sets" // in another object
+		}
 		for _, line := range t.Field(r.Path(), name, lookup).Lines {
 			isNew := !written.Ran(line.Func.File, line.Number) && !field.RanLater(line)
 			if line.Role != origin.Sets || !isNew {
@@ -98,7 +103,7 @@ func (t *Teller) AddLater(field *Field, name string, writer Reconcile, until int
 			field.later = append(field.later, line)
 			field.Notices = slices.DeleteFunc(field.Notices, saysNothingRan)
 			if len(field.later) <= maxLater {
-				field.Notices = append(field.Notices, t.say("later.sets", "number", number(int64(a.Reconciles[id].Number)),
+				field.Notices = append(field.Notices, t.say(message, "number", number(int64(a.Reconciles[id].Number)),
 					"place", placeOf(line.Func, line.Number), "code", line.Text))
 			}
 		}

@@ -224,11 +224,17 @@ func TestAFieldThatALaterReconcileSetButDidNotWrite(t *testing.T) {
 	test.Call(0, s.Writes, "", func() {})
 	test.Get("shop/web")
 	test.End("wrong", 0)
+	child := s.BeginFakeTest(2, "TestChild")
+	child.Call(0, s.Early, "", func() { child.Write(trace.VerbUpdate, "shop/web", "status.registered") })
+	child.Call(0, s.Writes, "", func() { child.Write(trace.VerbUpdate, "shop/child", "status.registered") })
+	child.Get("shop/web")
+	child.End("wrong", 0)
 	record(t, s.Rec)
 	writeSource(t, synthetic.WidgetSource)
 	expect(t, map[string]string{
 		"why rec --test Web --field registered --source .":        "0 (ran only in a later reconcile)",
-		"why rec web --field registered --source .":               "0 Later, reconcile #2 ran widget_controller.go:10",
+		"why rec web --field registered --source .":               "0 Later, reconcile #2 ran widget_controller.go:10, with no recorded change",
+		"why rec --test Child --field registered --source .":      "0 Later, reconcile #2 ran widget_controller.go:10: ",
 		"why rec web --field registered --source . --reconcile 1": "0 (did not run)",
 	})
 	refute(t, map[string]string{"why rec --test Web --field registered --source .": "No statement that ran"})
