@@ -61,8 +61,3 @@ func isBrief(c *candidate) bool { return c.Count < minBusy }
 
 // canBeProgress is true unless a counter has counted hundreds of its own writes.
 func canBeProgress(c *candidate) bool { return c.Variant != VariantCounter || c.Count < minCounted }
-
-// namesReplicas reports whether the field seems to count replicas.
-func namesReplicas(c *candidate) bool {
-	return strings.HasSuffix(strings.ToLower(c.Path()), "replicas")
-}

@@ -20,18 +20,6 @@ func findCycles(_ *history.Store, o *history.Record) (found []candidate) {
 	return found
 }
 
-// isScaling reports whether the writer uses the scale subresource, so it follows a load.
-func isScaling(c *candidate) bool { return c.run.Last().Subresource == "scale" }
-
-// followsSpec reports whether the owner's spec keeps changing, or for a status the object's own spec.
-func followsSpec(c *candidate) bool {
-	asked := c.changes().Where(func(change *history.Change) bool {
-		ownSpec := change.Spec && !history.IsStatus(change.Lead)
-		return change.FollowsOwner || ownSpec && history.IsStatus(c.Path())
-	})
-	return len(asked) > 1
-}
-
 // isIrregular reports whether the values return in no fixed order, as those of a gauge do. In a loop, nine in ten
 // changes repeat the change of one round earlier.
 func isIrregular(c *candidate) bool {

@@ -214,7 +214,9 @@ func TestExpireKeepsWhatIsRecentOrStuck(t *testing.T) {
 func TestOnlyANoteAboutReplacementsFollowsItsOwner(t *testing.T) {
 	for i, o := range []Observation{{Variant: VariantReplaced, Level: Note}, {Variant: VariantReplaced, Level: Warning}, {Variant: VariantSteady, Level: Note}} {
 		o.Kind = KindRecreate
-		if got := followsOwner(&candidate{Observation: o, family: &history.Family{Tally: history.Tally{Asked: true}}}); got != (i == 0) {
+		c := &candidate{Observation: o, family: &history.Family{Tally: history.Tally{Asked: true}}}
+		follows := map[string]func(*candidate) bool{VariantReplaced: isOneRollout, VariantSteady: followsOwner}[o.Variant]
+		if got := follows(c); got != (i == 0) {
 			t.Errorf("%+v: got %t", o, got)
 		}
 	}

@@ -64,27 +64,40 @@ func distinct(sorted []Observation) (all []Observation) {
 	return all
 }
 
-// repeats reports whether an observation is about the same changes as another one of its objects.
+// repeats reports whether an observation says nothing beyond a more important one about the same objects.
 func (o *Observation) repeats(first *Observation) bool {
+	if first.Ended && !o.Ended { // what goes on is news
+		return false
+	}
+	switch {
+	case o.IsAboutCreations(): // a pile and a recreate loop are two problems, but a steady series adds to neither
+		onlySteady := o.rule.keptAt == never
+		return first.IsAboutCreations() && (first.Kind == o.Kind || onlySteady)
+	case o.Kind == KindRollout: // a workload has one rollout loop
+		return first.Kind == KindRollout
+	case o.rule == &fightRule: // the same opponents can fight over several fields
+		return first.rule == &fightRule && slices.Contains(o.Paths, first.Path())
+	case o.rule == &steadyRule: // it only says that the object keeps changing
+		warnsOfChanges := first.Level == Warning && first.Kind != KindStuck
+		return warnsOfChanges || slices.Contains(first.Paths, o.Path())
+	case o.Kind == KindLoop:
+		return o.loopRepeats(first)
+	}
+	return false
+}
+
+// loopRepeats is repeats for a hot loop.
+func (o *Observation) loopRepeats(first *Observation) bool {
 	sameField := slices.Contains(first.Paths, o.Path())
 	switch {
-	case first.Ended && !o.Ended:
-		return false
-	case o.IsAboutCreations():
-		return first.IsAboutCreations() && (first.Kind == o.Kind || o.rule == &turnoverRule)
-	case o.Kind == KindRollout:
-		return first.Kind == KindRollout
-	case o.rule == &fightRule:
-		return first.rule == &fightRule && slices.Contains(o.Paths, first.Path())
-	case o.rule == &steadyRule:
-		return sameField || first.Level == Warning && first.Kind != KindStuck
-	case o.Kind != KindLoop:
-		return false
 	case first.Kind == KindRollout: // a fast loop is a problem even without its rollouts
 		return sameField && o.Level != Warning
-	case first.Kind != KindLoop, o.Writers[0] == "": // the unknown writer is probably the known one, which removes the field
+	case first.Kind != KindLoop: // such as one side of a fight
+		return sameField
+	case o.Writers[0] == "": // the unknown writer is probably the known one, which removes the field
 		return sameField
 	}
-	sameRequests := history.IsStatus(first.Path()) == history.IsStatus(o.Path())
-	return sameRequests && slices.Equal(first.Writers, o.Writers)
+	// A writer has one loop in the status, and one in the rest of the object.
+	samePart := history.IsStatus(first.Path()) == history.IsStatus(o.Path())
+	return samePart && slices.Equal(first.Writers, o.Writers)
 }

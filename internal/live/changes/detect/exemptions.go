@@ -11,8 +11,8 @@ const (
 	guess              // the name of a custom field, kind, value or object suggests a healthy explanation
 )
 
-// exemption is a reason not to warn. Its name selects the message "changes.exempt.NAME", and its function
-// stands in the file of its first rule.
+// exemption is a reason not to warn. Its name selects the message "changes.exempt.NAME". The comment of each rule
+// lists the rule's exemptions, and a test compares those lists with the table.
 type exemption struct {
 	name    string
 	basis   basis
@@ -26,21 +26,22 @@ var exemptions = []exemption{
 	{"scaling", fact, isScaling, []*rule{&cycleRule, &flapRule, &randomRule, &busyRule}},
 	{"follows", fact, followsSpec, []*rule{&cycleRule, &flapRule, &randomRule, &busyRule}},
 	{"follows", fact, followsOwner, []*rule{&turnoverRule}},
+	{"follows", fact, isOneRollout, []*rule{&replaceRule}},
 	{"measured", fact, isSampling, []*rule{&loopRule}},
 	{"brief", fact, isBrief, []*rule{&busyRule}},
 	{"unfought", fact, isUnfought, []*rule{&fightRule}},
 	{"release", fact, isRelease, []*rule{&frequentRolloutRule}},
 	{"routine", fact, isRoutine, []*rule{&steadyRule}},
 	{"measured", fact, isMeasurement, []*rule{&steadyRule}},
-	{"batch", fact, isBatch, []*rule{&recreateRule, &pileRule, &turnoverRule}},
-	{"perNode", fact, isPerNode, []*rule{&pileRule, &turnoverRule}},
+	{"batch", fact, isBatch, []*rule{&recreateRule, &pileRule, &growthRule, &replaceRule, &turnoverRule}},
+	{"perNode", fact, isPerNode, []*rule{&pileRule, &growthRule, &replaceRule, &turnoverRule}},
 	{"completed", fact, hasCompleted, []*rule{&recreateRule}},
 	{"completed", fact, hasRecovered, []*rule{&restartRule}},
-	{"drain", fact, isDrain, []*rule{&recreateRule, &turnoverRule}},
+	{"drain", fact, isDrain, []*rule{&recreateRule, &growthRule, &replaceRule, &turnoverRule}},
 	{"kubernetes", fact, isReplacedOnce, []*rule{&turnoverRule}},
 	{"bounded", fact, isBounded, []*rule{&pileRule}},
-	{"wanted", fact, isWanted, []*rule{&pileRule, &turnoverRule}},
-	{stopped, fact, isOverdue, []*rule{&steadyRule, &turnoverRule}},
+	{"wanted", fact, isWanted, []*rule{&pileRule, &growthRule}},
+	{stopped, fact, isOverdue, []*rule{&steadyRule, &growthRule, &replaceRule, &turnoverRule}},
 
 	{"gauge", doubt, isIrregular, []*rule{&cycleRule}},
 	{polling, doubt, canBePolling, []*rule{&loopRule, &cycleRule}},
@@ -53,12 +54,12 @@ var exemptions = []exemption{
 	{"slow", doubt, isSlowRollout, []*rule{&rolloutRule}},
 	{"slow", doubt, isSlowPile, []*rule{&pileRule}},
 	{"input", doubt, hasRealInput, []*rule{&frequentRolloutRule}},
-	{"evicted", doubt, isEvicted, []*rule{&recreateRule, &turnoverRule}},
-	{"tasks", doubt, isWork, []*rule{&pileRule, &turnoverRule}},
+	{"evicted", doubt, isEvicted, []*rule{&recreateRule, &replaceRule, &turnoverRule}},
+	{"tasks", doubt, isWork, []*rule{&pileRule, &replaceRule, &turnoverRule}},
 	{"tasks", doubt, isRerun, []*rule{&recreateRule}},
 	{"creators", doubt, hasSeveralCreators, []*rule{&pileRule}},
 	{"handover", doubt, isHandover, []*rule{&leaderRule}},
-	{"person", doubt, isByKubectl, []*rule{&pileRule, &turnoverRule}},
+	{"person", doubt, isByKubectl, []*rule{&pileRule, &replaceRule, &turnoverRule}},
 	{"person", doubt, isByHand, []*rule{&flapRule, &loopRule, &randomRule}},
 
 	{"activity", guess, namesActivity, []*rule{&flapRule}},
@@ -67,8 +68,8 @@ var exemptions = []exemption{
 	{"replicas", guess, namesReplicas, []*rule{&busyRule}},
 	{"image", guess, namesImage, []*rule{&loopRule}},
 	{"amount", guess, namesAmount, []*rule{&pileRule}},
-	{"schedule", guess, namesSchedule, []*rule{&pileRule, &turnoverRule}},
-	{"taskKind", guess, namesTask, []*rule{&pileRule, &turnoverRule}},
+	{"schedule", guess, namesSchedule, []*rule{&pileRule, &replaceRule, &turnoverRule}},
+	{"taskKind", guess, namesTask, []*rule{&pileRule, &replaceRule, &turnoverRule}},
 	{"phase", guess, namesCompletion, []*rule{&recreateRule}},
 	{"fixedNames", guess, hasFixedNames, []*rule{&pileRule}},
 }

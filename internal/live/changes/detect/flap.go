@@ -19,7 +19,6 @@ const VariantFlap = "flap"
 const (
 	minFlaps    = 6
 	minFlapSpan = 30 * time.Second // longer than a controller needs to settle
-	maxFlapPace = 25 * time.Second
 )
 
 func findFlaps(_ *history.Store, o *history.Record) (found []candidate) {
@@ -92,9 +91,6 @@ func isMarker(c *candidate) bool {
 	}
 	return !strings.HasPrefix(path, "metadata.labels") && !strings.HasPrefix(path, "spec.")
 }
-
-// isByHand reports whether kubectl makes the changes, more slowly than a script would.
-func isByHand(c *candidate) bool { return isByKubectl(c) && !c.rhythm.ComesEvery(maxScripted) }
 
 var (
 	activity = regexp.MustCompile(`(?i)ing\b|active|idle|busy|progress|unknown`)

@@ -2,9 +2,7 @@ package detect
 
 import (
 	"regexp"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
@@ -63,14 +61,6 @@ func describePile(s *history.Store, f *history.Family, creations history.Run) ca
 	return c
 }
 
-// isPerNode reports whether the number of objects follows that of Nodes or of a Service's Pods.
-func isPerNode(c *candidate) bool {
-	owner := c.family.Owner
-	growsWithNodes := c.Kind == KindPile && owner.Is("apps", "DaemonSet") && c.Object.IsPod()
-	isNode := c.Object.Is("", "Node") || owner.Is("", "Node")
-	return growsWithNodes || isNode || c.Object.IsEndpoints()
-}
-
 // isBounded reports whether deletions keep up with the creations.
 func isBounded(c *candidate) bool { return c.family.SincePeak >= minLevelled }
 
@@ -89,17 +79,6 @@ func namesAmount(c *candidate) bool {
 	return c.Count <= wanted
 }
 
-// isWanted reports whether a built-in workload asks for at least as many objects.
-func isWanted(c *candidate) bool {
-	return c.Kind == KindPile && c.Owner.Group == "apps" && namesAmount(c)
-}
-
-// isUnwatched reports whether an object that could explain the changes was not watched. To watch a Secret would
-// not tell whether its change is real.
-func isUnwatched(c *candidate) bool {
-	return slices.ContainsFunc(c.Unwatched, func(ref history.Ref) bool { return !ref.IsSecret() })
-}
-
 // isSlowPile reports whether the objects come slowly enough for a schedule, or without an owner for a pipeline.
 func isSlowPile(c *candidate) bool {
 	limit := maxRepeatPace
@@ -109,35 +88,7 @@ func isSlowPile(c *candidate) bool {
 	return c.Rate*limit.Seconds() < 1
 }
 
-// submitted lists the built-in kinds that people and pipelines create one by one.
-var submitted = strings.Fields("Pod Job Namespace PersistentVolume PersistentVolumeClaim VolumeAttachment VolumeSnapshot CertificateSigningRequest")
-
-// isWork reports whether each object can be a task of its own: it is submitted, succeeds, expires, or is a Pod
-// that runs once. An owner's tasks that fail are retries.
-func isWork(c *candidate) bool {
-	if c.Owner.Name == "" && slices.Contains(submitted, c.Object.Kind) {
-		return true
-	}
-	return c.mostly(func(l *history.Life) bool {
-		isStep := l.RunsOnce && c.Object.IsPod()
-		isTask := l.Succeeded || l.Expires || isStep
-		return isTask && !l.Failed
-	})
-}
-
 func hasSeveralCreators(c *candidate) bool { return len(c.Writers) > 1 }
-
-func isByKubectl(c *candidate) bool { return slices.ContainsFunc(c.Writers, history.IsKubectl) }
-
-// namesSchedule reports whether the owner has the field spec.schedule.
-func namesSchedule(c *candidate) bool { return c.store.Find(c.Owner).Spec("schedule") != nil }
-
-var submittedKind = regexp.MustCompile(`Pod|Job|Run|Workflow|Volume`)
-
-// namesTask reports whether the kind sounds like one run of a pipeline.
-func namesTask(c *candidate) bool {
-	return strings.HasSuffix(c.Object.Kind, "Run") || c.Owner.Name == "" && submittedKind.MatchString(c.Object.Kind)
-}
 
 // hasFixedNames reports whether the names do not look generated, so the objects can be different things.
 func hasFixedNames(c *candidate) bool { return usualPrefix(c.run) == "" }

@@ -3,6 +3,7 @@ package detect
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
@@ -15,20 +16,28 @@ var randomRule = rule{ofRecord: findRandomNumbers, keptAt: samples}
 // VariantRandom is a number that is chosen again and again.
 const VariantRandom = "random"
 
-const minRandom = 20 // changes
+const (
+	minRandom     = 20 // changes
+	maxRandomPace = 5 * time.Second
+	minNodePorts  = 5 // changes
+)
 
 func findRandomNumbers(_ *history.Store, o *history.Record) (found []candidate) {
-	for _, path := range o.Paths(minLoop) {
+	for _, path := range o.Paths(minNodePorts) {
 		all := o.SamplesOf(path)
-		pace := maxFastGap
-		if o.Ref.Is("", "Service") && strings.HasSuffix(strings.ToLower(path), "nodeport") {
+		var pace time.Duration
+		switch {
+		case o.Ref.Is("", "Service") && strings.HasSuffix(strings.ToLower(path), "nodeport"):
 			pace = maxRepeatPace
-		} else if !strings.HasPrefix(path, "spec.") || !isErratic(numbersIn(all)) {
+		case strings.HasPrefix(path, "spec.") && isErratic(numbersIn(all)):
+			pace = maxRandomPace
+		default:
 			continue
 		}
 		c := describeFields(KindLoop, all.Run(path))
 		c.Variant = VariantRandom
-		if c.rhythm.ComesEvery(pace) && 2*all.Undone() < len(all) {
+		alternates := 2*all.Undone() >= len(all) // that is a flap or a fight
+		if c.rhythm.ComesEvery(pace) && !alternates {
 			found = append(found, c)
 		}
 	}

@@ -14,9 +14,8 @@ var recreateRule = rule{ofFamily: findRecreations, keptAt: changes}
 
 // The variants of the recreate rule.
 const (
-	VariantName     = "name"
-	VariantPrefix   = "prefix"
-	VariantDeleting = "deleting" // a program recreates the dependents of an owner that is being deleted
+	VariantName   = "name"
+	VariantPrefix = "prefix"
 )
 
 // CauseFinished says that a Job finishes before it is deleted.
@@ -66,30 +65,6 @@ func recreations(all history.Run) (r history.Run) {
 	return r
 }
 
-// duringDeletion attributes a program's creations to the top owner that was being deleted for at least their
-// second half. An owner that is itself replaced in each round does not count.
-func duringDeletion(s *history.Store, c candidate) candidate {
-	middle := c.First.Add(c.Last.Sub(c.First) / 2)
-	for _, owner := range s.Owners(c.Object) {
-		for _, namespace := range []string{owner.Namespace, ""} {
-			owner.Namespace = namespace
-			if d, waits := s.Deleting[owner]; waits && !d.Due.After(middle) && history.IsProgram(c.Writers[0]) {
-				c.Variant = VariantDeleting
-				c.Level = Warning
-				c.Owner = owner
-				c.Paths = d.Finalizers
-				c.Unwatched = nil
-			}
-		}
-	}
-	return c
-}
-
-// isBatch reports whether Kubernetes creates the objects for a Job or a CronJob.
-func isBatch(c *candidate) bool {
-	return c.family.Owner.Group == "batch" || c.Object.IsJob() && history.IsBuiltIn(c.Writers[0])
-}
-
 func succeeded(l *history.Life) bool { return l.Succeeded }
 
 // hasCompleted reports whether the objects are Pods that ran to completion.
@@ -97,16 +72,6 @@ func hasCompleted(c *candidate) bool { return c.Object.IsPod() && c.mostly(succe
 
 // namesCompletion reports whether custom resources reach a phase such as Completed.
 func namesCompletion(c *candidate) bool { return !c.Object.IsJob() && c.mostly(succeeded) }
-
-// isDrain reports whether most deleted Pods were evicted from a cordoned Node.
-func isDrain(c *candidate) bool {
-	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Drained })
-}
-
-// isEvicted reports whether most deleted Pods were evicted. The evict rule judges those.
-func isEvicted(c *candidate) bool {
-	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Eviction != "" })
-}
 
 // isRerun reports whether the objects are Jobs that can each be asked for: they have different names, come from
 // kubectl, or are slow enough to be the hook of one release each.

@@ -1,0 +1,73 @@
+package detect
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/live/changes/history"
+)
+
+// These exemptions apply to several rules about creations and deletions.
+
+// isBatch reports whether Kubernetes creates the objects for a Job or a CronJob.
+func isBatch(c *candidate) bool {
+	return c.family.Owner.Group == "batch" || c.Object.IsJob() && history.IsBuiltIn(c.Writers[0])
+}
+
+// isDrain reports whether most deleted Pods were evicted from a cordoned Node.
+func isDrain(c *candidate) bool {
+	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Drained })
+}
+
+// isEvicted reports whether most deleted Pods were evicted. The evict rule judges those.
+func isEvicted(c *candidate) bool {
+	return c.family.Changes.With(history.Deleted).Mostly(func(change *history.Change) bool { return change.Life.Eviction != "" })
+}
+
+// isPerNode reports whether the number of objects follows that of Nodes or of a Service's Pods.
+func isPerNode(c *candidate) bool {
+	owner := c.family.Owner
+	growsWithNodes := c.Kind == KindPile && owner.Is("apps", "DaemonSet") && c.Object.IsPod()
+	isNode := c.Object.Is("", "Node") || owner.Is("", "Node")
+	return growsWithNodes || isNode || c.Object.IsEndpoints()
+}
+
+// isWanted reports whether a built-in workload asks for at least as many objects.
+func isWanted(c *candidate) bool {
+	return c.Kind == KindPile && c.Owner.Group == "apps" && namesAmount(c)
+}
+
+// isUnwatched reports whether an object that could explain the changes was not watched. To watch a Secret would
+// not tell whether its change is real.
+func isUnwatched(c *candidate) bool {
+	return slices.ContainsFunc(c.Unwatched, func(ref history.Ref) bool { return !ref.IsSecret() })
+}
+
+// submitted lists the built-in kinds that people and pipelines create one by one.
+var submitted = strings.Fields("Pod Job Namespace PersistentVolume PersistentVolumeClaim VolumeAttachment VolumeSnapshot CertificateSigningRequest")
+
+// isWork reports whether each object can be a task of its own: it is submitted, succeeds, expires, or is a Pod
+// that runs once. An owner's tasks that fail are retries.
+func isWork(c *candidate) bool {
+	if c.Owner.Name == "" && slices.Contains(submitted, c.Object.Kind) {
+		return true
+	}
+	return c.mostly(func(l *history.Life) bool {
+		isStep := l.RunsOnce && c.Object.IsPod()
+		isTask := l.Succeeded || l.Expires || isStep
+		return isTask && !l.Failed
+	})
+}
+
+func isByKubectl(c *candidate) bool { return slices.ContainsFunc(c.Writers, history.IsKubectl) }
+
+// namesSchedule reports whether the owner has the field spec.schedule.
+func namesSchedule(c *candidate) bool { return c.store.Find(c.Owner).Spec("schedule") != nil }
+
+var submittedKind = regexp.MustCompile(`Pod|Job|Run|Workflow|Volume`)
+
+// namesTask reports whether the kind sounds like one run of a pipeline.
+func namesTask(c *candidate) bool {
+	return strings.HasSuffix(c.Object.Kind, "Run") || c.Owner.Name == "" && submittedKind.MatchString(c.Object.Kind)
+}
