@@ -32,7 +32,14 @@ type chain struct {
 	pacer *Node
 }
 
-// addChain adds the causes of a problem's lead, the lead, the series that it sets off, and Kubernetes' responses.
+// addChain builds a problem's chain from these steps:
+//
+//  1. Up to four causes, and the lead. A note about a program's status ends here, because it can be polling.
+//  2. The objects that share the first one, or else up to four symptoms, each set off by the previous one.
+//  3. The workload that the last step scales.
+//  4. The dependents of the last step, and the Endpoints of their Pods.
+//
+// A step of the last two sorts needs no observation, but must follow the earlier steps in time.
 func (g *graph) addChain(p *Problem) {
 	lead := p.Lead
 	if len(lead.Writes) < 2 {
@@ -42,7 +49,7 @@ func (g *graph) addChain(p *Problem) {
 	c.from, c.to = p.Period()
 	c.addCauses(lead, maxSteps)
 	p.LeadAt = len(p.Chain) - 1
-	if lead.level() == detect.Note && lead.isReport() && !lead.isBuiltIn() { // it can be polling
+	if lead.level() == detect.Note && lead.isReport() && !lead.isBuiltIn() {
 		return
 	}
 	c.addSharers()
@@ -88,7 +95,7 @@ func (c *chain) addCauses(n *Node, limit int) {
 			return
 		}
 	}
-	c.addCollisions(n)
+	c.addRoot(n)
 }
 
 func (e edge) isShown() bool { return e.relation != same && e.relation != reports }
@@ -101,8 +108,8 @@ func (n *Node) with(writes history.Run) *Node {
 	return part
 }
 
-// addCollisions adds a node, after the count of collisions in its owner if that makes it a pile.
-func (c *chain) addCollisions(n *Node) {
+// addRoot adds the first node. For a pile of colliding revisions, the owner's count of collisions comes before it.
+func (c *chain) addRoot(n *Node) {
 	owner := c.Find(c.Lead.Seen.Owner)
 	if owner == nil || c.Lead.Seen.Variant != detect.VariantCollision {
 		c.add(Step{Node: n})

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
@@ -33,7 +32,7 @@ type edge struct {
 	Timing
 }
 
-// edges returns the edges of the graph.
+// edges returns the related pairs of nodes that are plausible and timely.
 func (g *graph) edges() (all []edge) {
 	for i := 0; i < len(g.nodes); i++ { // the search adds nodes
 		if len(g.nodes[i].Writes) == 0 {
@@ -52,7 +51,15 @@ func (g *graph) edges() (all []edge) {
 	return all
 }
 
-// related returns the possible edges to a node, and those from it to the statuses of its owners.
+// related returns the possible edges of a node. Its cause can be:
+//
+//   - another series in its object,
+//   - a series in one of its owners,
+//   - a series in an object that names the node's object or one of the owners, or
+//   - a series in an object that the node's object or one of the owners names.
+//
+// The node can also be the cause of its owners' statuses. A name refers only to its own namespace, unless the
+// reference gives another; see [history.Reference.Names].
 func (g *graph) related(n *Node) (all []edge) {
 	from := func(o *history.Record, relation, via string) {
 		for _, cause := range g.nodesAt(o) {
@@ -101,65 +108,4 @@ func useOf(path string) string {
 		}
 	}
 	return parts[len(parts)-1]
-}
-
-// hasOwnCause reports whether no other change explains the series. A fight has its second writer, unless
-// controllers only report the steps of their work in turn. A container ends for its recorded reason.
-func (n *Node) hasOwnCause() bool {
-	fight := n.Is(detect.KindFight) && !strings.HasPrefix(n.Path, "status.conditions")
-	return fight || n.Is(detect.KindRestart)
-}
-
-// isPlausible reports whether such a change can have such an effect through the edge's relation.
-func (e edge) isPlausible() bool {
-	cause, effect := e.cause, e.effect
-	switch e.relation {
-	case reports: // a controller reports its own work, and the number of its dependents
-		concerns := cause.sharesWriter(effect) || effect.isBuiltIn() || cause.Path == ""
-		return concerns && effect.isReport() && !cause.isReport()
-	case same:
-		return e.isPlausibleInOneObject()
-	case Owned: // an owner acts through its spec and its existence, or by triggering reconciles
-		acts := cause.Path == "" || cause.Writes.Mostly(func(c *history.Change) bool { return c.Spec })
-		return !cause.isReport() && (acts || cause.level() == detect.Warning)
-	case Uses: // Kubernetes does nothing when the object changes, but a reloader starts a rollout
-		return effect.Is(detect.KindRollout)
-	}
-	switch {
-	case cause.Object == effect.Object, strings.HasPrefix(cause.Path, "status.conditions"):
-		return false
-	case cause.isBuiltIn() && !effect.isBuiltIn(): // Kubernetes only responds
-		return false
-	case cause.isReport(): // a recommendation, on which someone else acts
-		return !cause.sharesWriter(effect) && !cause.isBuiltIn() && !cause.isHeartbeat()
-	}
-	// One program that writes two objects has a reason of its own, unless it reports, or is opposed.
-	return !cause.sharesWriter(effect) || effect.isReport() || cause.hasOwnCause()
-}
-
-func (e edge) isPlausibleInOneObject() bool {
-	switch {
-	case e.cause.Seen == nil || e.cause.isReport():
-		return false
-	case e.effect.Is(detect.KindRollout):
-		return slices.Contains(e.cause.Seen.Paths, e.effect.Path)
-	}
-	return e.effect.isReport() || e.effect.level() < e.cause.level()
-}
-
-func (n *Node) isHeartbeat() bool {
-	return n.Writes.Mostly(func(c *history.Change) bool { return c.Pattern == history.Timestamp })
-}
-
-// isTimely applies the timing test. Kubernetes and a status can take several steps for one cause, so a note about
-// them only has to respond. A status can change all the time, so as a cause it must be in step.
-func (e edge) isTimely() bool {
-	passive := e.effect.isReport() || e.effect.isBuiltIn()
-	switch {
-	case e.cause.isReport():
-		return e.inStep && e.explains()
-	case passive && e.effect.level() != detect.Warning:
-		return e.responds()
-	}
-	return e.explains()
 }

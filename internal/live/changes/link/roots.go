@@ -43,7 +43,8 @@ func Problems(s *history.Store, seen []detect.Observation) []*Problem {
 	return all
 }
 
-// chooseCauses gives each node its strongest edge that closes no cycle. The nodes without one are the roots.
+// chooseCauses gives each node its strongest edge that closes no cycle. The relation decides first, then the level of
+// the cause, and then how many rounds it precedes. The nodes without a cause are the roots.
 func (g *graph) chooseCauses() {
 	edges := g.edges()
 	smallsort.StableFunc(edges, func(a, b edge) int {
@@ -100,7 +101,7 @@ func (g *graph) group(observed []*Node) map[*Node]*Problem {
 	for _, n := range observed {
 		depths[n] = len(g.pathTo(n))
 		if g.isHarmlessAlone(n) {
-			depths[n] += len(g.nodes)
+			depths[n] += len(g.nodes) // after all others
 		}
 	}
 	sorted := slices.Clone(observed)
@@ -126,16 +127,19 @@ func (g *graph) isHarmlessAlone(n *Node) bool {
 	return rolls && n.Is(detect.KindLoop) && !n.Seen.IsFast()
 }
 
-// covers reports whether a lead accounts for another node with its origin.
+// covers reports whether a lead accounts for another node with its origin. It covers every note. It covers a warning
+// if one of the two leads to the other, except as the cases say.
 func (g *graph) covers(lead, n *Node) bool {
 	switch {
-	case n.level() == detect.Note, lead.isDuringDeletion():
+	case n.level() == detect.Note:
+		return true
+	case lead.isDuringDeletion(): // it explains all recreations, and why the deletion is stuck
 		return true
 	case n.Seen.Variant == detect.VariantEvicted: // someone decides to evict
 		return false
 	case n.Is(detect.KindPile) && lead.Is(detect.KindLoop): // no loop makes an owner forget what it created
 		return false
-	case n.Is(detect.KindRollout) && lead.Is(detect.KindRollout):
+	case n.Is(detect.KindRollout) && lead.Is(detect.KindRollout): // one input restarts several workloads
 		return true
 	}
 	return g.leadsTo(lead, n) || g.leadsTo(n, lead)

@@ -4,10 +4,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// An effect has half a period to follow its cause, within these limits.
+// An effect has half a period to follow its cause, or three quarters if both have one period, within these limits.
 const (
 	minLag = 2 * time.Second
 	maxLag = time.Minute
@@ -21,6 +22,22 @@ type Timing struct {
 	// The cause changed before preceded of the effect's rounds.
 	preceded, rounds int
 	inStep           bool // both have one period
+}
+
+// isTimely is the timing test of an edge. The effect must follow two in five changes of the cause, and at least two.
+// The cause must come before three in four rounds of the effect. There are two exceptions:
+//
+//   - A report can change all the time, so as a cause it must also have the effect's period, within a fifth.
+//   - Kubernetes and a report can take several steps for one cause. Below a warning, they only have to follow.
+func (e edge) isTimely() bool {
+	passive := e.effect.isReport() || e.effect.isBuiltIn()
+	switch {
+	case e.cause.isReport():
+		return e.inStep && e.explains()
+	case passive && e.effect.level() != detect.Warning:
+		return e.responds()
+	}
+	return e.explains()
 }
 
 // responds reports whether the effect follows two in five changes of the cause, and at least two.
