@@ -60,6 +60,9 @@ func TestBugsAreFoundOnlyWhileTheyAreOn(t *testing.T) {
 			}
 		}
 		after(4*time.Minute, nil)
+		if !h.Changes(t.Context(), 0).Origin.Demo {
+			t.Error("the web app cannot tell that the recommender crashes on purpose")
+		}
 		if d.SetBug("other", true) || !d.SetBug(bugFight, true) || !d.SetBug(bugLoop, true) || !d.SetBug(bugCascade, true) {
 			t.Error("SetBug does not know which bugs exist")
 		}

@@ -58,6 +58,7 @@ func (h *Hub) Changes(ctx context.Context, object int) changes.Summary {
 func (h *Hub) ChangesIn(ctx context.Context, chosen string, object int) changes.Summary {
 	s, info := h.diagnosis().SummaryIn(chosen, object), h.up.Info(ctx)
 	s.Origin.Name, s.Origin.Resources = info.Context, map[string]string{}
+	s.Origin.Demo = info.Source == "demo"
 	problems := changes.New() // it joins notices
 	for _, n := range s.Notices {
 		problems.Notify(n)

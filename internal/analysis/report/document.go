@@ -35,7 +35,7 @@ type Section struct {
 	Unseen   []string // sentences about what could not be examined, which fail any --fail-on
 	Overview evidence.Overview
 	Leads    evidence.Section   // the tests that failed, with the faults that hit them
-	Activity []evidence.Section // what happened, for a summary without findings
+	Activity []evidence.Section // what happened, for a summary without warnings
 	Details  func(*Page)        // writes what follows the findings in a text report
 
 	Process trace.Process  // zero for a watch

@@ -161,6 +161,8 @@ func (s *shared) page(drawn, listed, quiet int) (page string, shown int) {
 		}
 		if len(section.Findings) == 0 && !section.Idle {
 			blocks = append(blocks, markdown.Text(section.Verdict))
+		}
+		if !section.Idle && s.only == 0 {
 			for _, activity := range section.Activity {
 				blocks = append(blocks, markdown.Section(activity, rows, s.Lang))
 			}

@@ -26,6 +26,7 @@ type (
 		Snapshot   *changes.Snapshot `json:"snapshot,omitempty"`
 		Limits     []string          `json:"limits"`
 		SetAside   []changes.Aside   `json:"setAside,omitempty"`
+		Reported   changes.Reported  `json:"reported,omitzero"`
 	}
 	jsonEvidence struct {
 		Confidence string             `json:"confidence"`
@@ -59,7 +60,7 @@ func (r Report) JSON(w io.Writer) error {
 		limits = append(limits, words.Deleting(s))
 	}
 	totals := jsonWatch{start, end.Sub(start).Seconds(), s.Changes, s.Attributed, r.Tracker.Heartbeats(), s.Objects,
-		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, limits, s.SetAside}
+		rows[:r.limit(len(rows), maxJSONObjects)], s.Notices, s.Snapshot, limits, s.SetAside, s.Reported}
 	return r.Document().JSON(w, r.Simulated, totals)
 }
 

@@ -156,12 +156,15 @@ func delay(entries []watchfile.Entry, d time.Duration) {
 	}
 }
 
-var tenantObject = regexp.MustCompile(` \w+ tenant/[^\] ]*]`)
+var (
+	tenantObject  = regexp.MustCompile(` \w+ tenant/[^\] ]*]`)
+	tenantWarning = regexp.MustCompile(`by \[other-|of \[\w+ tenant/[^\] ]*]`)
+)
 
 // withoutTenant drops the tenant's warnings, and its object from a warning that both namespaces share.
 func withoutTenant(all []string) (own []string) {
 	for _, warning := range all {
-		if !strings.Contains(warning, "by [other-") {
+		if !tenantWarning.MatchString(warning) {
 			own = append(own, tenantObject.ReplaceAllString(warning, "]"))
 		}
 	}

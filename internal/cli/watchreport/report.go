@@ -40,7 +40,7 @@ func (r Report) Document() *report.Document {
 	s.Title, s.Caveats = r.header(summary)
 	s.Overview.NotChecked = evidence.Section{Title: text.In(r.Lang, "analysis.overview.unchecked"), Rows: []evidence.Row{{Text: words.Say("blind")}}}
 	s.Details = func(page *report.Page) { r.details(printer{words, page}, summary) }
-	if len(summary.Findings) == 0 {
+	if len(s.Warnings) == 0 {
 		s.Activity = r.activity(summary)
 	}
 	start, _ := r.Tracker.Period()
@@ -83,6 +83,12 @@ func (r Report) details(p printer, s *changes.Summary) {
 		p.latest(s.Snapshot.Latest)
 		return
 	}
+	if s.Reported.Count > 0 {
+		p.Heading(p.Say("reported.title"))
+	}
+	for _, line := range p.Reported(s.Reported) {
+		p.Line(1, line)
+	}
 	rows := r.Tracker.Ranked()
 	if r.All {
 		rows = r.changed()
@@ -100,7 +106,7 @@ func (r Report) details(p printer, s *changes.Summary) {
 	p.Heading(p.Say("blind"))
 }
 
-// activity returns the busiest objects and what was set aside, for reports that have no details.
+// activity returns the reported problems, the busiest objects and what was set aside, for reports without details.
 func (r Report) activity(s *changes.Summary) []evidence.Section {
 	p := printer{Words: r.words()}
 	busiest, aside := evidence.Section{Title: p.Say("view.title"), Total: p.Totals(s)}, evidence.Section{Title: p.Say("aside.title")}
@@ -115,7 +121,11 @@ func (r Report) activity(s *changes.Summary) []evidence.Section {
 		aside.Rows = append(aside.Rows, evidence.Row{Text: reason, Details: lines})
 	}
 	aside.Total = explain.Count(series)
-	return slices.DeleteFunc([]evidence.Section{busiest, aside}, func(section evidence.Section) bool { return section.Rows == nil })
+	reported := evidence.Section{Title: p.Say("reported.title"), Total: explain.Count(s.Reported.Count)}
+	for _, line := range p.Reported(s.Reported) {
+		reported.Rows = append(reported.Rows, evidence.Row{Text: line})
+	}
+	return slices.DeleteFunc([]evidence.Section{reported, busiest, aside}, func(section evidence.Section) bool { return section.Rows == nil })
 }
 
 // title names the objects of a row, and counts their changes.

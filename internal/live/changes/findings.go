@@ -1,7 +1,6 @@
 package changes
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -9,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Rule is one kind of finding.
@@ -95,6 +93,10 @@ type Finding struct {
 	Exemption string `json:"exemption,omitempty"`
 	// PodsStay is set if the rollouts were not seen to replace a Pod that had been ready.
 	PodsStay bool `json:"podsStay,omitempty"`
+	// Restarts is the restart count of the container in Object, which includes restarts before the watch.
+	Restarts int `json:"restarts,omitempty"`
+	// Part tells findings with one Class apart. It is "" in the first of them.
+	Part string `json:"part,omitempty"`
 
 	involved []Ref
 }
@@ -106,6 +108,23 @@ const (
 
 // ID identifies a finding while it grows.
 func (f *Finding) ID() string {
+	if f.Part == "" {
+		return f.Class()
+	}
+	return f.Class() + partSeparator + f.Part
+}
+
+const partSeparator = " | "
+
+// ClassOf returns the Class of the finding with an ID.
+func ClassOf(id string) string {
+	class, _, _ := strings.Cut(id, partSeparator)
+	return class
+}
+
+// Class names the finding's kind, kind of object, field and writers. It is the finding's ID in a cut that has no
+// other finding.
+func (f *Finding) Class() string {
 	if f.Obstacles != nil {
 		return f.Kind + " " + f.Obstacles.id(f.Object)
 	}
@@ -149,53 +168,4 @@ func (f *Finding) rank() (n int) {
 func (t *Tracker) Findings() []Finding {
 	hits, _ := t.analyze()
 	return merge(hits)
-}
-
-// merge joins the findings that have the same kind of object, field and writers.
-func merge(hits []Finding) (all []Finding) {
-	place := map[string]int{}
-	for _, hit := range hits {
-		if i, known := place[hit.ID()]; known {
-			all[i].include(hit)
-		} else {
-			place[hit.ID()] = len(all)
-			all = append(all, hit)
-		}
-	}
-	kinds := Kinds()
-	smallsort.StableFunc(all, func(a, b Finding) int {
-		return cmp.Or(a.rank()-b.rank(), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
-	})
-	return all
-}
-
-// include adds another object to a finding. What is not true of both objects is dropped.
-func (f *Finding) include(hit Finding) {
-	f.Count += hit.Count
-	if f.Period == 0 && f.Rate > 0 {
-		f.Period = 1 / f.Rate
-	}
-	if f.Controller != hit.Controller {
-		f.Controller = ""
-	}
-	for _, s := range hit.Symptoms { // one example of each sort is enough
-		if len(f.Symptoms) < maxListed && !slices.ContainsFunc(f.Symptoms, func(known Finding) bool { return known.ID() == s.ID() }) {
-			f.Symptoms = append(f.Symptoms, s)
-		}
-	}
-	f.Reasons = appendReasons(f.Reasons, hit.Reasons...)
-	if overlaps := !hit.Last.Before(f.First) && !hit.First.After(f.Last); overlaps && hit.Ended == f.Ended {
-		f.Rate += hit.Rate
-	}
-	if f.Kind != KindStuck { // the period must hold all that is counted
-		f.First = slices.MinFunc([]time.Time{f.First, hit.First}, time.Time.Compare)
-		f.Last = slices.MaxFunc([]time.Time{f.Last, hit.Last}, time.Time.Compare)
-	}
-	if slices.Contains(f.Objects, hit.Object) { // an owner with a second pile
-		return
-	}
-	f.ObjectCount++
-	if len(f.Objects) < maxListed {
-		f.Objects = append(f.Objects, hit.Object)
-	}
 }

@@ -52,7 +52,7 @@ func (t *Tracker) findingOf(p *link.Problem, n *link.Node) Finding {
 	f := Finding{
 		Kind: o.Kind, Variant: o.Variant, Severity: evidence.Note, Exemption: o.Exemption,
 		Object: o.Subject, ObjectCount: 1, Paths: o.Paths, Writers: o.Writers, Unwatched: o.Unwatched,
-		Count: o.Count, Rate: o.Rate, First: o.First, Last: o.Last, Ended: o.Ended, Example: o.Example,
+		Count: o.Count, Restarts: o.Restarts, Rate: o.Rate, First: o.First, Last: o.Last, Ended: o.Ended, Example: o.Example,
 		Finished: o.Cause == detect.CauseFinished, Unexpired: o.Cause == detect.CauseUnexpired,
 	}
 	if o.Level == detect.Warning {

@@ -69,6 +69,14 @@ func (w Words) reason(r Reason) string {
 	return w.Say("reason."+r.Kind, "object", r.Object.String(), "name", r.Name, "reason", quote, "code", r.ExitCode)
 }
 
+// Brief words a reason for a headline, which has no room for a long message.
+func (w Words) Brief(r Reason) string {
+	if len(r.Message) > maxHeadlineMessage {
+		r.Message = ""
+	}
+	return w.reason(r)
+}
+
 // addReasons puts the first recorded reason in a finding's headline, which every format shows before the advice. The
 // reason's advice comes before or in place of the finding's own.
 func (w Words) addReasons(out *evidence.Finding, f Finding) {
@@ -76,14 +84,13 @@ func (w Words) addReasons(out *evidence.Finding, f Finding) {
 		return
 	}
 	first, rest := f.Reasons[0], f.Reasons[1:]
-	if len(first.Message) > maxHeadlineMessage {
-		first.Message = ""
-		rest = f.Reasons
-	}
-	out.Headline = w.sentences(out.Headline, w.reason(first))
 	for _, r := range slices.Backward(rest) {
 		out.Detail = w.sentences(w.reason(r), out.Detail)
 	}
+	if len(first.Message) > maxHeadlineMessage {
+		out.Detail = w.sentences(w.Say("reason.long", "message", strings.TrimRight(first.Message, ".")), out.Detail)
+	}
+	out.Headline = w.sentences(out.Headline, w.Brief(first))
 	key := first.Kind
 	if first.Reason == "OOMKilled" {
 		key = "memory"

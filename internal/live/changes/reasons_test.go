@@ -127,3 +127,35 @@ func TestTwoControllersDoNotShareOneName(t *testing.T) {
 	})
 	w.says("1. warning kube-controller-manager keeps recreating 2 Pod objects", "!Set controller")
 }
+
+func TestAShortWatchOfAnOldCrashLoop(t *testing.T) {
+	crashing := func(count int) (*world, *thing) {
+		w := newWorld(t)
+		w.unwatched = []string{"Pod"}
+		pod := w.create(kcm, "Pod", "p", nil)
+		w.unwatched = nil
+		pod.set("kubelet/status", "status.containerStatuses", container(count, "CrashLoopBackOff", "OOMKilled"))
+		return w, pod
+	}
+	w, _ := crashing(2)
+	w.says("!1.")
+
+	w, pod := crashing(57)
+	w.says("1. warning", "OOMKilled", "The restart count in Pod shop/p is 57.", "[Pod shop/p · CrashLoopBackOff]")
+	pod.set("kubelet/status", "status.containerStatuses", container(58, "", "OOMKilled"))
+	w.Advance(w.now.Add(9 * time.Minute))
+	w.says("1. warning", "is 58.", "[Pod shop/p · 1 restart]", "!2. ")
+	w.Advance(w.now.Add(11 * time.Minute))
+	w.says("1 restart · stopped]")
+
+	w, pod = crashing(57)
+	pod.send(TypeDeleted)
+	w.says("stopped]")
+}
+
+func TestALongMessageFollowsItsReason(t *testing.T) {
+	w := newWorld(t)
+	message := strings.Repeat("no room, ", 12) + "at all"
+	lives(7, second, second, "status.phase", "Failed", "status.reason", "OutOfcpu", "status.message", message)(w, w.create("user", "Widget.example.com", "a", nil))
+	w.says("failed: OutOfcpu. The message was: " + message + ".")
+}

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -129,10 +130,13 @@ func TestAnObjectThatOthersShare(t *testing.T) {
 		caused = flaps + " The probable cause is Secret shop/tls, which issuer writes just before: its content changes (values are never read)."
 		apart  = flaps + " (after Secret shop/tls, 7 of 7)\nnote " + secret
 	)
+	only := func(text, name string) string {
+		return strings.Replace(text, "2 Gadget objects, such as shop/x", "Gadget shop/"+name, 1)
+	}
 	checkHeadlines(t, []ruleCase{
 		{"with warnings", caused + shared, story(10*second, 8, "spec.secretName", "tls")},
 		{"slowly", "note " + secret + shared, story(30*second, 4, "spec.secretName", "tls")},
-		{"two Secrets", caused, story(10*second, 8, "spec.secretName", "other")},
+		{"two Secrets", only(caused, "x") + "\n" + only(flaps, "y"), story(10*second, 8, "spec.secretName", "other")},
 		{"workloads that read it", apart, story(10*second, 8, "spec.template.secretName", "tls")},
 		{"a label", apart, story(10*second, 8, "spec.selector.app", "tls")},
 	})

@@ -44,7 +44,8 @@ type Summary struct {
 	Rows     []Row     `json:"rows"`
 	Findings []Finding `json:"findings"`
 	// SetAside lists what a rule found and an exemption explains, the busiest first.
-	SetAside []Aside `json:"setAside,omitempty"`
+	SetAside []Aside  `json:"setAside,omitempty"`
+	Reported Reported `json:"reported,omitzero"`
 	// Deleting counts the objects that wait for finalizers, but not yet for long enough to be stuck.
 	// DeletingObjects lists those that have waited longest.
 	Deleting        int   `json:"deleting,omitempty"`
@@ -61,6 +62,7 @@ type Summary struct {
 type Origin struct {
 	Name string `json:"name,omitempty"` // such as a context and a namespace
 	Live bool   `json:"live,omitempty"` // more changes can follow
+	Demo bool   `json:"demo,omitempty"` // the cluster is the simulated one
 	// CanCut says that the server has the watch's file, and serves a cut of each finding.
 	CanCut bool `json:"canCut,omitempty"`
 	// Resources maps GROUP/KIND to the resources that the informer and queue diagram can open.
@@ -129,6 +131,7 @@ func (t *Tracker) SummaryIn(namespace string, id int) *Summary {
 	if namespace != "" {
 		busiest = t.narrow(s, busiest, hits)
 	}
+	s.Reported = t.reportedBy(busiest, s.Findings)
 	s.Rows = t.rows(busiest, hits)
 	if t.store.ByID(id) == nil && len(s.Findings) > 0 {
 		id = s.Findings[0].ObjectID

@@ -100,5 +100,7 @@ func (t *Tracker) analyze() (hits []Finding, aside []detect.Observation) {
 		hits = append(hits, t.present(p))
 	}
 	smallsort.StableFunc(hits, func(a, b Finding) int { return a.rank() - b.rank() })
-	return t.followNamespaces(hits), aside
+	hits = t.followNamespaces(hits)
+	t.separate(hits)
+	return hits, aside
 }

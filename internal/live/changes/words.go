@@ -137,6 +137,10 @@ func (w Words) NoFindings(s *Summary) string {
 		return w.Say("view.none.missing")
 	case s.Snapshot != nil:
 		return w.Say("view.none.snapshot")
+	case s.Reported.Count > 0 && s.isPartial():
+		verdict = w.sentences(w.Say("view.none.reported"), w.Say("view.partial"))
+	case s.Reported.Count > 0:
+		verdict = w.Say("view.none.reported")
 	case s.isPartial():
 		verdict = w.Say("view.none.partial")
 	case s.Deleting > 0:

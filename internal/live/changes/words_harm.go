@@ -83,6 +83,9 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 	if f.Kind == KindLoop && len(f.Writers) > 1 {
 		out.Headline = w.Say("hot-loop.several.headline", args...)
 	}
+	if f.Restarts > f.Count {
+		out.Detail = w.sentences(out.Detail, w.Say("crash-loop.total", "object", f.Object.String(), "n", explain.Count(f.Restarts)))
+	}
 	alone := len(f.Writers) == 1 && f.Writers[0] != "" && !f.Removed
 	switch {
 	case f.Finished:
@@ -93,6 +96,8 @@ func (w Words) addHarm(out *evidence.Finding, f Finding, args []string) {
 		out.Advice = w.Say("builtin.advice", args...)
 	case f.Kind == KindPile && f.Variant == detect.VariantOwned && f.isByKubernetes():
 		out.Advice = w.Say("builtin.advice", args...)
+	case f.isHelmHistory():
+		out.Advice = w.Say("pile-up.helm.advice", args...)
 	case f.Unexpired:
 		out.Advice = w.Say("leader-flap.unexpired.advice")
 	case f.Kind == KindRollout && f.Variant == history.Cycle.String() && alone:
@@ -171,5 +176,11 @@ func (f *Finding) isByKubernetes() bool {
 
 // hasLesson reports whether the lesson of the finding's kind, which is about a controller's code, applies.
 func (f *Finding) hasLesson() bool {
-	return !f.isByKubernetes() && !f.Finished && f.Variant != detect.VariantEvicted
+	hasOtherCause := f.Finished || f.Variant == detect.VariantEvicted || f.isHelmHistory()
+	return !f.isByKubernetes() && !hasOtherCause
+}
+
+// isHelmHistory reports whether the objects that pile up have the names of a Helm release's revisions.
+func (f *Finding) isHelmHistory() bool {
+	return f.Kind == KindPile && strings.HasPrefix(f.Harmed.Name, "sh.helm.release.v1.")
 }

@@ -53,7 +53,7 @@ func shows(list []watchfile.Entry, f changes.Finding) bool {
 		return a.Relation == b.Relation && a.Writer == b.Writer && a.Change == b.Change && len(a.Group) == len(b.Group)
 	})
 	sameHarm := len(found[0].Reasons) == len(f.Reasons) && found[0].PodsStay == f.PodsStay
-	return sameLinks && sameHarm && found[0].ID() == f.ID() && found[0].Severity == f.Severity && found[0].Variant == f.Variant
+	return sameLinks && sameHarm && found[0].Class() == f.Class() && found[0].Severity == f.Severity && found[0].Variant == f.Variant
 }
 
 // objectsOf returns the objects that a finding names, and their owners. A name can end in "*".

@@ -308,3 +308,48 @@ func TestAQuietScreenListsWhatWasSetAside(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+// waitingPods returns the summary of Pods whose container waits for a reason.
+func waitingPods(t *testing.T, reason string, names ...string) *changes.Summary {
+	tracker := changes.New()
+	for _, name := range names {
+		raw := fmt.Sprintf(`{"metadata":{"name":%q,"namespace":"shop"},
+			"status":{"containerStatuses":[{"name":"app","restartCount":5,"state":{"waiting":{"reason":%q}}}]}}`, name, reason)
+		object, err := changes.ParseObject([]byte(raw), changes.Type{APIVersion: "v1", Kind: "Pod"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		tracker.Add(changes.Event{Type: changes.TypeModified, At: time.Unix(1, 0), Object: object})
+	}
+	return tracker.Summary(0)
+}
+
+func TestAReportedProblemLeadsAScreenWithoutWarnings(t *testing.T) {
+	m := &Model{}
+	m.Show(waitingPods(t, "ErrImagePull", "web"))
+	const reason = "Container app of Pod shop/web could not start: ErrImagePull."
+	wantText(t, m, "h1", "No warnings, but an object reports a problem. "+reason)
+	wantText(t, m, "c-aside", reason)
+}
+
+func TestOnlyTheDemoCrashesOnPurpose(t *testing.T) {
+	for _, demo := range []bool{true, false} {
+		m, s := &Model{}, waitingPods(t, "CrashLoopBackOff", "recommender")
+		s.Origin.Demo = demo
+		m.Show(s)
+		if got := fmt.Sprint(texts(m, "en", "v-notice")); strings.Contains(got, "on purpose") != demo {
+			t.Errorf("demo is %t, and the notices are %s", demo, got)
+		}
+	}
+}
+
+func TestALinkFindsItsFindingInTheWatchAndInACut(t *testing.T) {
+	whole := waitingPods(t, "CrashLoopBackOff", "cart", "web")
+	for _, s := range []*changes.Summary{whole, waitingPods(t, "CrashLoopBackOff", "web")} {
+		m := &Model{}
+		m.Show(s)
+		if f := m.named(whole.Findings[1].ID()); f == nil || f.Object.Name != "web" {
+			t.Errorf("got %+v", f)
+		}
+	}
+}

@@ -18,7 +18,7 @@ func (m *Model) named(name string) *changes.Finding {
 			return f
 		}
 	}
-	return nil
+	return m.findingByID(changes.ClassOf(name)) // a cut lacks the other findings of the class
 }
 
 // findingName returns how a link names a finding. Its number can change while a watch goes on.

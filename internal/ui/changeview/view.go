@@ -104,6 +104,7 @@ func (v view) left(in *frame.Frame) {
 	extent := in.Left.Add("section.v-lower", "")
 	extent.Add("p.v-small", v.Totals(s))
 	v.period(extent)
+	v.reported(in.Left)
 	v.setAside(in.Left)
 	unchecked := in.Left.Add("section.v-lower", "")
 	unchecked.Add("h2", text.In(v.Lang, "analysis.overview.unchecked"))
@@ -111,6 +112,18 @@ func (v view) left(in *frame.Frame) {
 		unchecked.Add("p.v-small", v.Deleting(s))
 	}
 	unchecked.Add("p.v-small", v.Say("blind"))
+}
+
+// reported lists the problems that objects report and no finding quotes.
+func (v view) reported(parent *dom.Node) {
+	if v.summary.Reported.Count == 0 {
+		return
+	}
+	box := parent.Add("section.v-lower c-aside", "")
+	box.Add("h2", v.Say("reported.title"))
+	for _, line := range v.Reported(v.summary.Reported) {
+		box.Add("p.v-small", line)
+	}
 }
 
 // setAside lists the series that exemptions explain, unless there is a warning to read first.
@@ -162,13 +175,20 @@ func (v view) start(page *dom.Node) {
 	page.Add("a", v.Say("view.start.sample")).Set("href", v.env.SampleLink)
 }
 
-// title adds the headline. The writers and the field of a warning have the colour of their links.
-func (v view) title(h1 *dom.Node) {
+// headlined returns the finding that the headline is about, or nil.
+func (v view) headlined() *changes.Finding {
 	f := v.selectedFinding()
 	// Selecting an object that has only a note must not replace a warning with "No warnings".
-	if len(v.summary.Findings) > 0 && (f == nil || v.finding == "" && !isFault(f)) {
-		f = &v.summary.Findings[0]
+	yields := f == nil || v.finding == "" && !isFault(f)
+	if yields && len(v.summary.Findings) > 0 {
+		return &v.summary.Findings[0]
 	}
+	return f
+}
+
+// title adds the headline. The writers and the field of a warning have the colour of their links.
+func (v view) title(h1 *dom.Node) {
+	f := v.headlined()
 	rest := v.headline(f)
 	h1.Set("class", tone(f))
 	var names []string
@@ -204,6 +224,8 @@ func (v view) headline(f *changes.Finding) string {
 		return v.NoFindings(s)
 	case s.Snapshot != nil:
 		return v.Say("view.snapshot")
+	case s.Reported.Count > 0:
+		return v.verdict(v.Say("view.reported", "reason", v.Brief(s.Reported.Examples[0])))
 	case s.Changes > 0:
 		return v.verdict(v.Say("view.healthy"))
 	}
@@ -219,6 +241,9 @@ func (v view) notices(box *dom.Node) {
 	}
 	if v.env.Sample {
 		box.Add("p.v-notice", v.Say("view.sample")+" ").Add("code", watchCommand)
+	}
+	if f := v.headlined(); v.summary.Origin.Demo && f != nil && f.Kind == changes.KindRestart {
+		box.Add("p.v-notice", v.Say("view.demo.crash"))
 	}
 	v.lateNotice(box)
 	lines := v.Notices(v.summary)

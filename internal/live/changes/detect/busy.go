@@ -7,7 +7,19 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// busyRule finds an object that one writer changes about once a second or faster, whatever the values.
+// busyRule examines each fast series of one writer's changes to an object, whatever the values. It warns only of a
+// counter that grows by one with each write, ten times a second, at least 200 times. When the series ends, it drops by
+// one level, because progress ends too.
+//
+// It is set aside if:
+//   - Kubernetes' own controllers make the changes (isResponse)
+//   - the writer uses the scale subresource (isScaling)
+//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//   - there are fewer than 30 changes (isBrief)
+//
+// It is only a note if:
+//   - it is anything but such a counter (canBeProgress)
+//   - the field's name ends in replicas (namesReplicas)
 var busyRule = rule{ofRecord: findBusy, keptAt: changes}
 
 // VariantCounter is a number that grows by one with each write, too fast for a report of progress.

@@ -2,7 +2,17 @@ package detect
 
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
-// cycleRule finds an object in which one writer returns to recent values ten times, with no progress in between.
+// cycleRule warns of an object that one writer takes through the same few values again and again. It examines each
+// series in which ten changes return to a recent value, with no progress in between.
+//
+// It is set aside if:
+//   - Kubernetes' own controllers make the changes (isResponse)
+//   - the writer uses the scale subresource (isScaling)
+//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//
+// It is only a note if:
+//   - the values return in no fixed order (isIrregular)
+//   - the series is not fast, or has fewer than 20 returns (canBePolling)
 var cycleRule = rule{ofRecord: findCycles, keptAt: changes}
 
 const (

@@ -74,7 +74,7 @@ func (d *Detector) Observe() []Observation {
 		}
 	}
 	for _, o := range d.store.Records() {
-		if o.Total < minReorders { // no rule needs fewer changes
+		if o.Total < 2 && o.Life.BackOffs == nil { // one change shows nothing else
 			continue
 		}
 		if d.cache[o].total != o.Total {

@@ -8,22 +8,47 @@ import (
 
 const minEndedFor = 10 * time.Second
 
-// hasEnded reports whether something has not happened for much longer than usual. A loop goes on while its
-// writer keeps changing the field at about the same pace, even if those changes are no loop by themselves.
+// hasEnded reports whether something has not happened for much longer than usual.
 func (d *Detector) hasEnded(o *Observation) bool {
-	if o.Rate == 0 || !d.store.Timed {
+	if !d.store.Timed {
 		return false
 	}
-	quietFor := max(minEndedFor, time.Duration(4*float64(time.Second)/o.Rate), 2*o.rest)
-	quietSince := d.store.Now().Add(-quietFor)
-	if record := d.store.Find(o.Object); record != nil {
+	record := d.store.Find(o.Object)
+	if o.Kind == KindRestart {
+		return d.hasStoppedRestarting(o, record)
+	}
+	if o.Rate == 0 {
+		return false
+	}
+	quietSince := d.store.Now().Add(-quietTime(o))
+	if record != nil && o.Kind == KindLoop {
+		// A loop goes on while its writer keeps changing the field, even if those changes are no loop by themselves.
 		recent := record.SamplesOf(o.Path()).Count(func(s history.Sample) bool { return s.Writer == o.Writers[0] && s.At.After(quietSince) })
-		waitsToRestart := o.Kind == KindRestart && isBackingOff(record, o.Path())
-		if o.Kind == KindLoop && recent > 1 || waitsToRestart {
+		if recent > 1 {
 			return false
 		}
 	}
 	return o.Last.Before(quietSince)
+}
+
+// quietTime returns how long something with a known rate must not happen: four of its gaps, and two of its rests.
+func quietTime(o *Observation) time.Duration {
+	gap := time.Duration(float64(time.Second) / o.Rate)
+	return max(minEndedFor, 4*gap, 2*o.rest)
+}
+
+// hasStoppedRestarting is hasEnded for a container. Its Pod is nil if that history is gone.
+func (d *Detector) hasStoppedRestarting(o *Observation, pod *history.Record) bool {
+	quiet := d.store.Now().Sub(o.Last)
+	switch {
+	case pod != nil && pod.IsDeleted():
+		return true
+	case pod != nil && backOffOf(pod, o.Path()).Current:
+		return false
+	case o.Rate == 0:
+		return quiet > minRecovery
+	}
+	return quiet > quietTime(o)
 }
 
 // restOf returns how long a series that comes in bursts rests between them: the shorter of the latest two rests,

@@ -5,15 +5,26 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
 // These exemptions apply to several rules about creations and deletions.
 
-// isBatch reports whether Kubernetes creates the objects for a Job or a CronJob.
+// isBatch reports whether Kubernetes creates the objects for a Job or a CronJob. That does not explain a pile of
+// failed Pods, or of Jobs that do not finish.
 func isBatch(c *candidate) bool {
+	stuck := c.mostly(failed)
+	if c.Object.IsJob() {
+		stuck = c.mostly(func(l *history.Life) bool { return !l.Succeeded && !l.Failed })
+	}
+	if c.Kind == KindPile && stuck {
+		return false
+	}
 	return c.family.Owner.Group == "batch" || c.Object.IsJob() && history.IsBuiltIn(c.Writers[0])
 }
+
+func failed(l *history.Life) bool { return l.Failed }
 
 // isDrain reports whether most deleted Pods were evicted from a cordoned Node.
 func isDrain(c *candidate) bool {
@@ -33,10 +44,23 @@ func isPerNode(c *candidate) bool {
 	return growsWithNodes || isNode || c.Object.IsEndpoints()
 }
 
-// isWanted reports whether a built-in workload asks for at least as many objects.
+// isWanted reports whether a built-in workload asks for the objects: Pods up to its replicas, their claims, and
+// revisions up to its history limit. It does not ask for rejected Pods or for revisions that collide.
 func isWanted(c *candidate) bool {
-	return c.Kind == KindPile && c.Owner.Group == "apps" && namesAmount(c)
+	owner := c.store.Find(c.Owner)
+	switch {
+	case c.Owner.Group != "apps":
+		return false
+	case c.Object.IsPod():
+		return c.Count <= max(c.family.Replicas, owner.SpecNumber("replicas")) && !c.mostly(wasRejected)
+	case c.Object.Group == "apps":
+		return c.Count <= owner.SpecNumber("revisionHistoryLimit")+1 && c.Variant != VariantCollision
+	}
+	return c.Object.IsClaim()
 }
+
+// wasRejected reports whether a Pod failed before it was ready. A Pod that is stopped later often fails too.
+func wasRejected(l *history.Life) bool { return l.Failed && l.NeverReady }
 
 // isUnwatched reports whether an object that could explain the changes was not watched. To watch a Secret would
 // not tell whether its change is real.
@@ -45,7 +69,7 @@ func isUnwatched(c *candidate) bool {
 }
 
 // submitted lists the built-in kinds that people and pipelines create one by one.
-var submitted = strings.Fields("Pod Job Namespace PersistentVolume PersistentVolumeClaim VolumeAttachment VolumeSnapshot CertificateSigningRequest")
+var submitted = strings.Fields("Pod Job Namespace PersistentVolume VolumeAttachment VolumeSnapshot CertificateSigningRequest")
 
 // isWork reports whether each object can be a task of its own: it is submitted, succeeds, expires, or is a Pod
 // that runs once. An owner's tasks that fail are retries.
@@ -67,7 +91,8 @@ func namesSchedule(c *candidate) bool { return c.store.Find(c.Owner).Spec("sched
 
 var submittedKind = regexp.MustCompile(`Pod|Job|Run|Workflow|Volume`)
 
-// namesTask reports whether the kind sounds like one run of a pipeline.
+// namesTask reports whether a custom kind sounds like one run of a pipeline.
 func namesTask(c *candidate) bool {
-	return strings.HasSuffix(c.Object.Kind, "Run") || c.Owner.Name == "" && submittedKind.MatchString(c.Object.Kind)
+	soundsSubmitted := c.Owner.Name == "" && submittedKind.MatchString(c.Object.Kind)
+	return conventions.IsCustom(c.Object.Group) && (soundsSubmitted || strings.HasSuffix(c.Object.Kind, "Run"))
 }

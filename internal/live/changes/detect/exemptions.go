@@ -56,6 +56,7 @@ var exemptions = []exemption{
 	{"input", doubt, hasRealInput, []*rule{&frequentRolloutRule}},
 	{"evicted", doubt, isEvicted, []*rule{&recreateRule, &replaceRule, &turnoverRule}},
 	{"tasks", doubt, isWork, []*rule{&pileRule, &replaceRule, &turnoverRule}},
+	{"used", doubt, isUsed, []*rule{&pileRule}},
 	{"tasks", doubt, isRerun, []*rule{&recreateRule}},
 	{"creators", doubt, hasSeveralCreators, []*rule{&pileRule}},
 	{"handover", doubt, isHandover, []*rule{&leaderRule}},

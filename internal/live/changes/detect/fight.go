@@ -7,8 +7,15 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// fightRule finds a field whose writers take six turns, three of which undo the previous change. One side may only
-// remove the field. Two changes are a turn only if two programs made them (isTurn).
+// fightRule warns of a field that two writers keep taking from each other. It needs six turns, two by each side, and
+// three that undo the previous change. A turn is a change that directly follows an opponent's change; fight_turns.go
+// says who can be an opponent. One side may only remove the field.
+//
+// It is set aside if:
+//   - the field is set and removed, but the removals show no opponent; see fight_removals.go (isUnfought)
+//
+// It is only a note if:
+//   - no writer usually reacts within a minute, or kubectl takes over ten seconds (isDeliberate)
 var fightRule = rule{ofRecord: findFights, keptAt: samples}
 
 // The variants of the fight rule.

@@ -9,8 +9,22 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// flapRule finds a field that goes back and forth under one writer's name: six changes in a row each undo the
-// previous one, every 25 seconds or faster, for at least 30 seconds.
+// flapRule warns of a field that goes back and forth under one writer's name: six changes in a row each undo the
+// previous one, every 25 seconds or faster, for at least 30 seconds. They must be three quarters of the field's
+// history.
+//
+// It is set aside if:
+//   - Kubernetes' own controllers make the changes (isResponse)
+//   - the writer uses the scale subresource (isScaling)
+//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//
+// It is only a note if:
+//   - the field is in a status that also reports numbers (isGauge)
+//   - the field only comes and goes, as a lock does (isMarker)
+//   - kubectl makes the changes, over ten seconds apart (isByHand)
+//   - a status has a name or a value such as Syncing (namesActivity)
+//   - the field is named message or reason (namesMessage)
+//   - the field's name ends in replicas, and its changes are over ten seconds apart (namesLoad)
 var flapRule = rule{ofRecord: findFlaps, keptAt: samples}
 
 // VariantFlap is a value that goes back and forth.

@@ -6,6 +6,15 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
+// growthRule notes a population that is too small or too slow for pileRule. Its creations are a steady series, it has
+// grown by three, most new objects stay, and one of the last three creations brought a new peak. It never warns.
+//
+// It is set aside if:
+//   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)
+//   - the objects are Nodes, their dependents, a DaemonSet's Pods or Endpoints (isPerNode)
+//   - most deleted Pods were evicted from cordoned Nodes (isDrain)
+//   - a built-in workload asks for that many (isWanted)
+//   - the series has missed two changes (isOverdue)
 var growthRule = rule{ofFamily: findGrowth}
 
 func findGrowth(s *history.Store, f *history.Family) []candidate {

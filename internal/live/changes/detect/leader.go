@@ -8,8 +8,11 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// leaderRule finds a Lease that is taken from its holder four times, at most ten minutes apart. A holder that
+// leaderRule warns of a Lease that is taken from its holder four times, at most ten minutes apart. A holder that
 // releases the Lease has not lost it.
+//
+// It is only a note if:
+//   - earlier holders return less than twice, unless five takeovers come 25 seconds apart or faster (isHandover)
 var leaderRule = rule{ofRecord: findTakeovers, keptAt: changes}
 
 // CauseUnexpired says that a Lease is usually taken before it expires.

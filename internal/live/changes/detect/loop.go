@@ -6,8 +6,18 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// loopRule finds an object that one writer changes five times in a row without progress: only timestamps, order,
-// hashes, a copy of its resourceVersion or content that is not read differ.
+// loopRule warns of an object that one writer keeps changing without progress: only timestamps, order, hashes, a copy
+// of its resourceVersion or content that is not read differ. It examines each series of five such changes in a row.
+//
+// It is set aside if:
+//   - Kubernetes' own controllers make the changes, and the series is not fast (isResponse)
+//   - it has fewer than 50 changes, and the writer also keeps reporting new values (isSampling)
+//
+// It is only a note if:
+//   - it is not fast; for a new order, resourceVersion or certificate, slower than every 90 seconds (canBePolling)
+//   - only the metadata of an object other than a Secret is known (isUnread)
+//   - kubectl makes the changes, over ten seconds apart (isByHand)
+//   - the field is named image (namesImage)
 var loopRule = rule{ofRecord: findLoops, keptAt: changes}
 
 // VariantCertificate is a slow loop that issues a certificate again and again.

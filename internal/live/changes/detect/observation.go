@@ -1,7 +1,3 @@
-// Package detect is the second stage of the watch analysis. It turns series of changes into observations.
-//
-// Each rule has a file that states it. A rule reads the history, and never another rule's results. All reasons to
-// lower or set aside what a rule has found are rows of the table in exemptions.go.
 package detect
 
 import (
@@ -51,6 +47,7 @@ type Observation struct {
 	Unwatched []history.Ref
 
 	Count       int
+	Restarts    int // of a container, including those before the watch
 	First, Last time.Time
 	Rate        float64 // per second; 0 if it is unknown
 	Ended       bool    // it has not happened for much longer than usual

@@ -8,8 +8,26 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// pileRule finds a population that grows by eight, in at least five steps over at least 30 seconds, with a new
+// pileRule warns of a population that grows by eight, in at least five steps over at least 30 seconds, with a new
 // object every five minutes or faster.
+//
+// It is set aside if:
+//   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)
+//   - the objects are Nodes, their dependents, a DaemonSet's Pods or Endpoints (isPerNode)
+//   - the last three creations brought no new peak (isBounded)
+//   - a built-in workload asks for that many (isWanted)
+//
+// It is only a note if:
+//   - the owner's kind is not watched (isUnwatched)
+//   - an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
+//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - the objects have no owner, and each serves a Pod (isUsed)
+//   - several programs create the objects (hasSeveralCreators)
+//   - kubectl creates the objects (isByKubectl)
+//   - fields such as replicas or poolSize in the owner's spec add up to that many (namesAmount)
+//   - the owner has spec.schedule (namesSchedule)
+//   - a custom kind has a name such as TaskRun (namesTask)
+//   - the names do not look generated (hasFixedNames)
 var pileRule = rule{ofFamily: findPiles, keptAt: whole}
 
 // The variants of the pile rule.
@@ -71,12 +89,15 @@ var amounts = regexp.MustCompile(`(?i)"(?:\w*(?:replicas|instances|shards|worker
 
 // namesAmount reports whether the owner's spec seems to ask for at least as many objects.
 func namesAmount(c *candidate) bool {
+	if c.Owner.Group == "apps" { // isWanted knows what its fields mean
+		return false
+	}
 	wanted := 0
 	for _, match := range amounts.FindAllSubmatch(c.store.Find(c.Owner).Spec(), -1) {
 		amount, _ := strconv.Atoi(string(match[1])) // it is a short number
 		wanted += amount
 	}
-	return c.Count <= wanted
+	return c.Count <= max(wanted, c.family.Replicas)
 }
 
 // isSlowPile reports whether the objects come slowly enough for a schedule, or without an owner for a pipeline.
@@ -86,6 +107,14 @@ func isSlowPile(c *candidate) bool {
 		limit = maxOwnerlessPace
 	}
 	return c.Rate*limit.Seconds() < 1
+}
+
+// isUsed reports whether objects without an owner each serve a Pod, as the claim of a build does. That is assumed for
+// claims if Pods are not watched.
+func isUsed(c *candidate) bool {
+	unknown := c.Object.IsClaim() && !c.store.IsWatched(history.Ref{Kind: "Pod"})
+	used := c.mostly(func(l *history.Life) bool { return l.Used })
+	return c.Variant == VariantOwnerless && (used || unknown)
 }
 
 func hasSeveralCreators(c *candidate) bool { return len(c.Writers) > 1 }

@@ -8,9 +8,17 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// randomRule finds a number in a spec that keeps getting new values, now higher and now lower, so it neither counts
+// randomRule warns of a number in a spec that keeps getting new values, now higher and now lower, so it neither counts
 // nor settles. It needs twenty changes, one every five seconds. A Service's node port breaks connections when it
 // changes, so five changes, one every 90 seconds, are enough.
+//
+// It is set aside if:
+//   - Kubernetes' own controllers make the changes (isResponse)
+//   - the writer uses the scale subresource (isScaling)
+//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//
+// It is only a note if:
+//   - kubectl makes the changes, over ten seconds apart (isByHand)
 var randomRule = rule{ofRecord: findRandomNumbers, keptAt: samples}
 
 // VariantRandom is a number that is chosen again and again.

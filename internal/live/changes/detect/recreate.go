@@ -7,9 +7,21 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// recreateRule finds a succession with four rounds. In a round, an object that replaced another is deleted within
-// two minutes, and replaced in turn. The first deletion of each member is no round, so that a drain or a rolling
-// restart is no loop.
+// recreateRule warns of a succession with four rounds, one every three minutes or faster. In a round, an object that
+// replaced another is deleted within two minutes, and replaced in turn. The first deletion of each member is no round,
+// so that a drain or a rolling restart is no loop. If an owner is being deleted meanwhile, the warning is about that
+// owner.
+//
+// It is set aside if:
+//   - a Job or a CronJob creates the objects (isBatch)
+//   - most are Pods that ran to completion (hasCompleted)
+//   - most deleted Pods were evicted from cordoned Nodes (isDrain)
+//
+// It is only a note if:
+//   - the names differ, and the owner's kind is not watched (isUnwatched)
+//   - most deleted Pods were evicted, which evictRule judges (isEvicted)
+//   - they are Jobs that have different names, come from kubectl or are over 25 seconds apart (isRerun)
+//   - most are custom resources that reach the phase Succeeded or Completed (namesCompletion)
 var recreateRule = rule{ofFamily: findRecreations, keptAt: changes}
 
 // The variants of the recreate rule.

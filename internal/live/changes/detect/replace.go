@@ -7,6 +7,23 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
+// replaceRule notes that a program replaces an owner's dependents in a steady series, while their number does not grow.
+// It warns of an endless rollout: two of the new objects are deleted again, and the owner reports more replicas than it
+// wants three times. It also warns if the owner is being deleted.
+//
+// It is set aside if:
+//   - it is a note, and began with a change of the owner's spec (isOneRollout)
+//   - a Job or a CronJob creates the objects (isBatch)
+//   - the objects are Nodes, their dependents or Endpoints (isPerNode)
+//   - most deleted Pods were evicted from cordoned Nodes (isDrain)
+//   - the series has missed two changes (isOverdue)
+//
+// It is only a note if:
+//   - most deleted Pods were evicted, which evictRule judges (isEvicted)
+//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - kubectl creates the objects (isByKubectl)
+//   - the owner has spec.schedule (namesSchedule)
+//   - a custom kind has a name such as TaskRun (namesTask)
 var replaceRule = rule{ofFamily: findReplacements}
 
 // VariantReplaced says that a program keeps replacing the dependents of an owner.

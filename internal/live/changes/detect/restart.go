@@ -3,29 +3,50 @@ package detect
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
-// restartRule finds a container that restarts three times. The kubelet waits up to five minutes between restarts,
-// so one is enough if it is at least the third and the container is in CrashLoopBackOff again.
+// restartRule warns of a container that keeps restarting: the watch sees three restarts, or sees it in CrashLoopBackOff
+// with a restart count of at least three. The kubelet waits up to five minutes between restarts, so a short watch often
+// sees none.
+//
+// It is set aside if:
+//   - the Pod then runs to completion (hasRecovered)
 var restartRule = rule{ofRecord: findRestarts, keptAt: samples}
+
+// The variants of the restart rule.
+const (
+	VariantRestarts = "restarts"
+	VariantBackOff  = "back-off" // the watch saw none of the restarts
+)
+
+// minRecovery is how long a container must run before the kubelet resets its back-off.
+const minRecovery = 10 * time.Minute
 
 func findRestarts(_ *history.Store, o *history.Record) (found []candidate) {
 	if !o.Ref.IsPod() {
 		return nil
 	}
+	for _, b := range o.Life.BackOffs {
+		if b.Restarts >= history.MinRounds && o.Fields[b.Path] == nil {
+			found = append(found, describeBackOff(b))
+		}
+	}
 	for path, field := range o.Fields {
 		if !strings.HasSuffix(path, "].restartCount") {
 			continue
 		}
+		backOff := backOffOf(o, path)
 		for _, r := range field.Samples.Run(path).Split(history.MaxPause) {
-			// Pods with one name each count from zero.
+			// Pods with one name each count from zero, so three changes are not always three restarts.
 			total, _ := strconv.Atoi(r.Last().Fields[0].New)
-			if total >= history.MinRounds && (len(r) >= history.MinRounds || isBackingOff(o, path)) {
+			sawThree := len(r) >= history.MinRounds && total >= history.MinRounds
+			if sawThree || backOff.Restarts >= history.MinRounds {
 				c := describeFields(KindRestart, r)
-				c.Variant = "restarts"
+				c.Variant = VariantRestarts
+				c.Restarts = total
 				found = append(found, c)
 			}
 		}
@@ -33,16 +54,21 @@ func findRestarts(_ *history.Store, o *history.Record) (found []candidate) {
 	return found
 }
 
-// isBackingOff reports whether the container whose restart count has a path is in CrashLoopBackOff.
-func isBackingOff(pod *history.Record, path string) bool {
-	for _, list := range []string{"containerStatuses", "initContainerStatuses"} {
-		for _, container := range rawjson.Elements(rawjson.Lookup(pod.State.JSON(), "status", list)) {
-			if path == "status."+list+"[name="+rawjson.Text(container, "name")+"].restartCount" {
-				return rawjson.Text(container, "state", "waiting", "reason") == "CrashLoopBackOff"
-			}
+func describeBackOff(b history.BackOff) candidate {
+	return candidate{Observation: Observation{
+		Kind: KindRestart, Variant: VariantBackOff, Level: Warning,
+		Paths: []string{b.Path}, Writers: []string{"kubelet"}, Restarts: b.Restarts, First: b.At, Last: b.At,
+	}}
+}
+
+// backOffOf returns the back-off of the container whose restart count has a path, or the zero value.
+func backOffOf(pod *history.Record, path string) history.BackOff {
+	for _, b := range pod.Life.BackOffs {
+		if b.Path == path {
+			return b
 		}
 	}
-	return false
+	return history.BackOff{}
 }
 
 // hasRecovered reports whether the Pod ran to completion after its retries.

@@ -8,11 +8,18 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// rolloutRule finds a workload with three needless rollouts in a row: its Pod template gets a new order, hash,
+// rolloutRule warns of a workload with three needless rollouts in a row: its Pod template gets a new order, hash,
 // timestamp or resourceVersion, or returns to an earlier state. Two are enough for a new order.
 //
-// A rollout is needed after a real change of an input: a ConfigMap that the template uses, or the owner's spec.
-// So is kubectl rollout restart, unless a script runs it.
+// A needed rollout ends the series. A rollout is needed after a real change of an input, which is a ConfigMap that the
+// template uses or the owner's spec. So is kubectl rollout restart, unless it comes within ten seconds.
+//
+// The rollouts must come every 90 seconds. The limit is two hours for a new order or resourceVersion. If a person or a
+// pipeline can be deploying them, it is 35 seconds, or 25 for a return to an earlier state.
+//
+// It is only a note if:
+//   - a ConfigMap that could explain the rollouts is not watched (isUnwatched)
+//   - the rollouts are slower than the limit above (isSlowRollout)
 var rolloutRule = rule{ofRecord: findRollouts, keptAt: whole, readsOthers: true}
 
 const (

@@ -6,8 +6,14 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// frequentRolloutRule finds a workload with repeated rollouts, whatever they change. Eight of them, one every
-// 15 seconds, leave its Pods no time to serve.
+// frequentRolloutRule warns of eight rollouts of a workload, one every 15 seconds or faster, whatever they change. They
+// leave its Pods no time to serve. It examines each series of three rollouts or more.
+//
+// It is set aside if:
+//   - there are fewer or slower rollouts, most bring a new image or input, or a person starts them (isRelease)
+//
+// It is only a note if:
+//   - an input really changes before most rollouts, or a ConfigMap is not watched (hasRealInput)
 var frequentRolloutRule = rule{ofRecord: findFrequentRollouts, keptAt: whole, readsOthers: true}
 
 const (

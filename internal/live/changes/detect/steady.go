@@ -2,8 +2,14 @@ package detect
 
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
-// steadyRule notes the most telling field of an object if it changed three times, spread over at least 30 seconds.
-// Otherwise a report would call a cluster quiet while it is not. The note has the kind of the closest rule.
+// steadyRule notes an object whose most telling field changes in a steady series, so that a report does not call a
+// cluster quiet while it is not. It never warns, and skips objects that are recreated. weight.go chooses the field:
+// what a program writes comes before timestamps, numbers in the status and the responses of Kubernetes.
+//
+// It is set aside if:
+//   - the field is a response of Kubernetes, a scale, a new image or a timestamp in the status (isRoutine)
+//   - the field is a number in the status that does not only go back and forth (isMeasurement)
+//   - the series has missed two changes (isOverdue)
 var steadyRule = rule{ofRecord: findSteadyField}
 
 // VariantSteady is a series in which no rule sees a pattern.

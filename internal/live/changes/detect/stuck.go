@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// stuckRule finds an object that has waited for its finalizers for five minutes after its grace period.
+// stuckRule warns of an object that has waited for its finalizers for five minutes after its grace period.
 //
 // kubectl's output may not show how long an object has waited. That is a note, unless the object can still be in
 // its grace period.

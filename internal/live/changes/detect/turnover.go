@@ -2,9 +2,23 @@ package detect
 
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
-// turnoverRule finds a population with a steady series of creations that is too short or too slow for another
-// rule. That is a note, except for an endless rollout: a program replaces the new dependents of an owner, whose
-// status keeps reporting more replicas than its spec asks for.
+// turnoverRule notes each steady series of creations that neither growthRule nor replaceRule takes, such as a recreate
+// loop that is still too short. It warns only if a program is the creator and an owner is being deleted.
+//
+// It is set aside if:
+//   - the creator also changes the owner's spec (followsOwner)
+//   - a Job or a CronJob creates the objects (isBatch)
+//   - the objects are Nodes, their dependents or Endpoints (isPerNode)
+//   - most deleted Pods were evicted from cordoned Nodes (isDrain)
+//   - Kubernetes is the creator, and at most one of the new objects is deleted again (isReplacedOnce)
+//   - the series has missed two changes (isOverdue)
+//
+// It is only a note if:
+//   - most deleted Pods were evicted, which evictRule judges (isEvicted)
+//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - kubectl creates the objects (isByKubectl)
+//   - the owner has spec.schedule (namesSchedule)
+//   - a custom kind has a name such as TaskRun (namesTask)
 var turnoverRule = rule{ofFamily: findTurnover}
 
 func findTurnover(s *history.Store, f *history.Family) []candidate {

@@ -47,6 +47,9 @@ func (r Ref) IsSecret() bool { return r.Is("", "Secret") }
 // IsPod reports whether the object is a Pod.
 func (r Ref) IsPod() bool { return r.Is("", "Pod") }
 
+// IsClaim reports whether the object is a PersistentVolumeClaim.
+func (r Ref) IsClaim() bool { return r.Is("", "PersistentVolumeClaim") }
+
 // IsJob reports whether the object is a Job.
 func (r Ref) IsJob() bool { return r.Is("batch", "Job") }
 

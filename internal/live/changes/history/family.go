@@ -45,6 +45,7 @@ type Tally struct {
 	SincePeak int       // creations
 	Rises     int       // separate seconds in which Peak rose
 	Rewritten bool      // the creator changes the owner's spec, which does not restart a population
+	Replicas  int       // the owner's spec.replicas at the latest creation, or 0
 	Asked     bool      // it started with a change of the owner's spec
 
 	risen   time.Time
@@ -177,7 +178,8 @@ func (s *Store) noteBirth(o *Record, created Object, c *Change) {
 }
 
 func (s *Store) grow(f *Family, c *Change) {
-	if owner := s.Find(f.Owner); owner != nil && f.created > 0 && owner.lastSpec > f.created {
+	owner := s.Find(f.Owner)
+	if owner != nil && f.created > 0 && owner.lastSpec > f.created {
 		f.Rewritten = c.Writer != "" && owner.specWriter == c.Writer
 		if f.Succession || !f.Rewritten {
 			s.restart(f)
@@ -188,6 +190,7 @@ func (s *Store) grow(f *Family, c *Change) {
 		f.Since = c.At
 	}
 	f.created = c.Number
+	f.Replicas = owner.SpecNumber("replicas")
 	f.Changes = append(f.Changes, c)
 	f.Growth++
 	f.SincePeak++

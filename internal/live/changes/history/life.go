@@ -23,6 +23,10 @@ type Life struct {
 	Expires   bool // it is a Job with ttlSecondsAfterFinished
 	// NeverReady is set for a Pod that was seen from its creation, and has not been ready.
 	NeverReady bool
+	// Used is set for a claim that a Pod mounts, and for any object that a Pod which runs once names.
+	Used bool
+	// BackOffs lists the containers of a Pod that were seen in CrashLoopBackOff.
+	BackOffs []BackOff
 
 	Eviction string // the reason of a Pod's DisruptionTarget condition
 	Node     string // from which it was evicted
@@ -56,6 +60,10 @@ func (s *Store) noteLife(o *Record, state Object) {
 		if target := trueCondition(status, "DisruptionTarget"); target != nil && life.Eviction == "" {
 			life.Eviction = cmp.Or(name(target, "reason"), "DisruptionTarget")
 			s.noteEviction(o, state)
+		}
+		o.noteBackOffs(status)
+		if phase == "Pending" {
+			s.noteUses(o, state)
 		}
 	default:
 		life.Succeeded = phase == "Succeeded" || phase == "Completed"

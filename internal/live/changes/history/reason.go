@@ -36,6 +36,7 @@ const (
 // noteReason remembers the problem that a state reports. The previous one stays if there is none, because an
 // object in a loop is healthy for a part of each round.
 func (o *Record) noteReason(state Object, status []byte) {
+	o.Reports = false
 	if !bytes.Contains(status, []byte(`"reason"`)) {
 		return
 	}
@@ -65,6 +66,7 @@ func (o *Record) setReason(r Reason) {
 	r.Message = Clip(strings.Join(strings.Fields(r.Message), " "), maxPath)
 	o.size += len(r.Message) - len(o.Reason.Message)
 	o.Reason = r
+	o.Reports = true
 }
 
 func reasonIn(value []byte, kind string) Reason {
@@ -117,7 +119,7 @@ func (s *Store) noteDeleter(o *Record, last Object) {
 	if o.Reason.Kind != "" && o.Reason.At.After(o.Life.Born) {
 		return
 	}
-	if owner := s.Find(o.Owner); owner != nil && owner.Deleted > 0 && owner.Changes.Last().Op == Deleted {
+	if owner := s.Find(o.Owner); owner != nil && owner.IsDeleted() {
 		o.setReason(Reason{Kind: ReasonCollected, Name: owner.Ref.String()})
 	}
 	if o.Life.Expires && o.Life.Succeeded {

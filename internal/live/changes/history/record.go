@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"container/list"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -35,6 +36,7 @@ type Record struct {
 	Since      time.Time // of the creation or the first event
 	Life       *Life     // of the latest object with the name
 	Reason     Reason    // the latest problem that an object with the name reported
+	Reports    bool      // the latest state has that Reason
 
 	Changes          Run // the latest ones
 	Total            int
@@ -68,12 +70,21 @@ func (o *Record) KnownSince() time.Time {
 	return time.Time{}
 }
 
+// IsDeleted reports whether the latest change deleted the object.
+func (o *Record) IsDeleted() bool { return len(o.Changes) > 0 && o.Changes.Last().Op == Deleted }
+
 // Spec returns the value at a path in the spec. It returns nil for a nil Record.
 func (o *Record) Spec(path ...string) []byte {
 	if o == nil {
 		return nil
 	}
 	return rawjson.Lookup(rawjson.Lookup(o.State.json, "spec"), path...)
+}
+
+// SpecNumber returns a whole number in the spec, or 0 if there is none. The Record can be nil.
+func (o *Record) SpecNumber(field string) int {
+	n, _ := strconv.Atoi(string(o.Spec(field)))
+	return n
 }
 
 // isHeartbeat reports whether an edit only says that a node or a leader is alive.

@@ -1,0 +1,99 @@
+package changes
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/live/changes/detect"
+)
+
+func TestObjectsWithoutAnOwnerThatPodsUse(t *testing.T) {
+	// builds creates 30 objects. Unless policy is "", a Pod with that restart policy mounts each for a moment.
+	builds := func(kind, policy string, podsWatched bool) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			if podsWatched {
+				w.Watching(Type{APIVersion: "v1", Kind: "Pod"})
+			}
+			w.every(4*second, 30, func(i int) {
+				name := fmt.Sprint("scratch-bcdf", i)
+				w.create("op", kind, name, nil)
+				if policy == "" {
+					return
+				}
+				volumes := []any{fields{"persistentVolumeClaim": fields{"claimName": name}}, fields{"configMap": fields{"name": name}}}
+				pod := w.create(kcm, "Pod", name, w.create(kcm, "Job.batch", name, nil))
+				pod.set(kcm, "spec.volumes", volumes, "spec.restartPolicy", policy, "status.phase", "Pending")
+				pod.send(TypeDeleted)
+			})
+		}
+	}
+	first := func(w *world) string {
+		return regexp.MustCompile(`.*\["op"].*`).FindString(w.verdict())
+	}
+	const claim, warning, note = "PersistentVolumeClaim", `warning pile-up/ownerless  ["op"]`, `note pile-up/ownerless  ["op"] used`
+	check(t, first, []ruleCase{
+		{"claims that nothing mounts", warning, builds(claim, "", true)},
+		{"claims while Pods are not watched", note, builds(claim, "", false)},
+		{"the claims of builds", note, builds(claim, "Never", true)},
+		{"the claims of servers", note, builds(claim, "Always", true)},
+		{"the ConfigMaps of builds", note, builds("ConfigMap", "Never", true)},
+		{"a new ConfigMap for each server", warning, builds("ConfigMap", "Always", true)},
+	})
+}
+
+func TestWhatABuiltInOwnerAsksFor(t *testing.T) {
+	// pile creates ten dependents of an owner with a number in its spec, and calls then for each.
+	pile := func(ownerKind, field string, number int, kind string, then func(owner, dependent *thing)) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			owner := w.create("helm", ownerKind, "web", nil)
+			owner.set("helm", "spec."+field, number)
+			w.every(5*second, 10, func(i int) {
+				w.unwatched = []string{strings.Split(kind, ".")[0]}
+				dependent := w.create(kcm, kind, fmt.Sprint("web-x", i), owner)
+				dependent.set(kcm, "status.phase", "Pending")
+				w.unwatched = nil
+				dependent.send(TypeAdded)
+				then(owner, dependent)
+			})
+		}
+	}
+	status := func(pairs ...any) func(_, _ *thing) {
+		return func(_, dependent *thing) { dependent.set("kubelet/status", pairs...) }
+	}
+	ready := status("status.conditions", []any{fields{"type": "Ready", "status": "True"}})
+	fails := status("status.phase", "Failed")
+	collides := func(owner, _ *thing) { owner.set(kcm+"/status", detect.CollisionPath, owner.w.version) }
+	const set, deployment, limit = "ReplicaSet.apps", "Deployment.apps", "revisionHistoryLimit"
+	const warning = `warning pile-up/owned  ["kube-controller-manager"]`
+	checkRule(t, []ruleCase{
+		{"its replicas", "aside wanted", pile(set, "replicas", 10, "Pod", ready)},
+		{"more than its replicas", warning, pile(set, "replicas", 9, "Pod", ready)},
+		{"rejected Pods of a large workload", warning, pile(set, "replicas", 50, "Pod", fails)},
+		{"a scale-up that is later replaced", "aside wanted", pile(set, "replicas", 10, "Pod", func(owner, pod *thing) {
+			ready(owner, pod)
+			fails(owner, pod)
+			if pod.GetName() == "web-x9" {
+				owner.set(kcm, "spec.replicas", 0)
+			}
+		})},
+		{"its claims", "aside wanted", pile("StatefulSet.apps", "replicas", 5, "PersistentVolumeClaim", ready)},
+		{"other objects", warning, pile(deployment, "replicas", 50, "ConfigMap", ready)},
+		{"its revisions", "aside wanted", pile(deployment, limit, 10, set, ready)},
+		{"more than its revisions", warning, pile(deployment, limit, 2, set, ready)},
+		{"collisions", strings.Replace(warning, "owned", "collision", 1), pile(deployment, limit, 50, set, collides)},
+		{"a Job's Pods that fail", warning, pile("Job.batch", "backoffLimit", 100, "Pod", fails)},
+		{"Jobs that finish", "aside batch", pile("CronJob.batch", "schedule", 1, "Job.batch", status("status.completionTime", scanTime))},
+		{"Jobs that do not finish", strings.Replace(warning, "warning", "note", 1) + " schedule", pile("CronJob.batch", "schedule", 1, "Job.batch", ready)},
+	})
+}
+
+func TestHelmRevisionsGetNoAdviceAboutDuplicates(t *testing.T) {
+	w := newWorld(t)
+	w.every(10*second, minPile, func(i int) { w.create("op", "Secret", fmt.Sprint("sh.helm.release.v1.web.v", i), nil) })
+	w.says("1. warning", "helm history", "!fixed name")
+	if lesson := (Words{Lang: "en"}).Explain(w.Findings()[0], w.now).Lesson; lesson != "" {
+		t.Errorf("it offers the lesson %s", lesson)
+	}
+}
