@@ -4,6 +4,7 @@ package watchreport
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
@@ -103,7 +104,20 @@ func (r Report) details(p printer, s *changes.Summary) {
 	if r.All || len(r.Tracker.Warnings()) == 0 {
 		p.setAside(s.SetAside)
 	}
+	if r.canMissCrashLoop() {
+		p.Heading(p.Say("report.short"))
+	}
 	p.Heading(p.Say("blind"))
+}
+
+// maxBackOff is the longest time that the kubelet waits before it restarts a container.
+const maxBackOff = 5 * time.Minute
+
+// canMissCrashLoop reports whether a watch of Pods has no warning, and fits into one back-off.
+func (r Report) canMissCrashLoop() bool {
+	start, end := r.Tracker.Period()
+	isShort := r.Tracker.Timed && end.Sub(start) < maxBackOff
+	return isShort && r.Tracker.IsWatched(changes.Ref{Kind: "Pod"}) && len(r.Tracker.Warnings()) == 0
 }
 
 // activity returns the reported problems, the busiest objects and what was set aside, for reports without details.

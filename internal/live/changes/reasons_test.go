@@ -50,7 +50,7 @@ func TestRestartRule(t *testing.T) {
 				pod.set("kubelet/status", "status.initContainerStatuses", container(7+i, "CrashLoopBackOff", "Error"))
 			})
 		}},
-		{"one an hour", ``, restarts("Pod", time.Hour, "", "Error", 0, 1, 2, 3)},
+		{"one an hour", warning, restarts("Pod", time.Hour, "", "Error", 0, 1, 2, 3)},
 		{"no Pod", ``, restarts("Gadget.example.com", second, "", "Error", 0, 1, 2, 3)},
 		{"a task that completes", `aside completed`, func(w *world, _ *thing) {
 			pod := w.create(kcm, "Pod", "p", nil)

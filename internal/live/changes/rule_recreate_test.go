@@ -167,3 +167,17 @@ func TestAFileCanStartWithADeletion(t *testing.T) {
 		t.Errorf("got %+v", found)
 	}
 }
+
+func TestAReplacementCanComeBeforeTheDeletionEnds(t *testing.T) {
+	w := newWorld(t)
+	set := w.create(kcm, "ReplicaSet.apps", "web", nil)
+	pod := w.create(kcm, "Pod", "web-first", set)
+	w.every(90*second, 7, func(i int) {
+		pod.set("op", "metadata.deletionTimestamp", w.now)
+		next := w.create(kcm, "Pod", fmt.Sprint("web-x", i), set)
+		w.wait(2 * second)
+		pod.send(TypeDeleted)
+		pod = next
+	})
+	w.says("1. warning kube-controller-manager (ReplicaSet controller) keeps recreating Pod shop/web-*")
+}

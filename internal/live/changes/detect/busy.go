@@ -14,7 +14,7 @@ import (
 // It is set aside if:
 //   - Kubernetes' own controllers make the changes (isResponse)
 //   - the writer uses the scale subresource (isScaling)
-//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//   - a quarter of the changes follow a new spec of the owner, or a status follows two new specs (followsSpec)
 //   - there are fewer than 30 changes (isBrief)
 //
 // It is only a note if:

@@ -3,12 +3,12 @@ package detect
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
 // cycleRule warns of an object that one writer takes through the same few values again and again. It examines each
-// series in which ten changes return to a recent value, with no progress in between.
+// series in which ten changes return to one of their field's last four values, with no progress in between.
 //
 // It is set aside if:
 //   - Kubernetes' own controllers make the changes (isResponse)
 //   - the writer uses the scale subresource (isScaling)
-//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//   - a quarter of the changes follow a new spec of the owner, or a status follows two new specs (followsSpec)
 //
 // It is only a note if:
 //   - the values return in no fixed order (isIrregular)
@@ -17,7 +17,7 @@ var cycleRule = rule{ofRecord: findCycles, keptAt: changes}
 
 const (
 	minCycle  = 10 // changes
-	maxPeriod = 8  // changes in one round
+	maxPeriod = 8  // changes in one cycle
 )
 
 func findCycles(_ *history.Store, o *history.Record) (found []candidate) {
@@ -31,7 +31,7 @@ func findCycles(_ *history.Store, o *history.Record) (found []candidate) {
 }
 
 // isIrregular reports whether the values return in no fixed order, as those of a gauge do. In a loop, nine in ten
-// changes repeat the change of one round earlier.
+// changes repeat the change of one cycle earlier.
 func isIrregular(c *candidate) bool {
 	r := c.changes().Where(func(change *history.Change) bool { return sourceOf(change) == sourceOf(c.run[0]) })
 	for period := 2; period <= maxPeriod; period++ {

@@ -28,7 +28,8 @@ func (s set) add(o Observation) {
 	}
 }
 
-// compare orders observations by level, then by rule, and then with known writers and the most changes first.
+// compare orders observations by level, then by rule, and then with known writers and the most changes first. Fights,
+// rollouts and restarts come before loops, evictions before recreations and piles, and steady series last in each group.
 func compare(a, b *Observation) int {
 	// A note that rests on a guess must be the one that is reported, because it says so.
 	if guessed := a.basis == guess; a.Level == b.Level && guessed != (b.basis == guess) {
@@ -66,12 +67,12 @@ func distinct(sorted []Observation) (all []Observation) {
 
 // repeats reports whether an observation says nothing beyond a more important one about the same objects.
 func (o *Observation) repeats(first *Observation) bool {
-	if first.Ended && !o.Ended { // what goes on is news
+	if first.Ended && !o.Ended { // a series that has ended must not hide a current one
 		return false
 	}
 	switch {
 	case o.IsAboutCreations(): // a pile and a recreate loop are two problems, but a steady series adds to neither
-		onlySteady := o.rule.keptAt == never
+		onlySteady := o.rule == &growthRule || o.rule == &replaceRule || o.rule == &turnoverRule
 		return first.IsAboutCreations() && (first.Kind == o.Kind || onlySteady)
 	case o.Kind == KindRollout: // a workload has one rollout loop
 		return first.Kind == KindRollout

@@ -11,13 +11,15 @@
 //
 // The rules use these terms:
 //
-//   - A program is a known writer that is no part of Kubernetes.
+//   - A program is a known writer that is no part of Kubernetes. That includes kubectl.
+//   - A change makes progress unless it only brings a new timestamp, order, hash or resourceVersion, or a recent value.
 //   - A fast series has ten changes, 0.8 a second, and no gap above five seconds. It lasts for five seconds, or
 //     has 50 changes.
-//   - A steady series has at least three changes that are spread over 30 seconds or more; see pace.go.
+//   - A steady series has at least three changes that are spread over 30 seconds or more. It needs eight if
+//     one gap is above 90 seconds.
 //   - A population is the objects of one kind that have one owner or, without an owner, one generated name.
 //   - A succession is the objects that can replace each other: they have one name, or one owner and prefix.
 //
-// A population or a succession starts again when the owner's spec changes; see [history.Family]. A single pause does
-// not affect the pace of a series; see [history.Rhythm].
+// Both start again after 15 quiet minutes, and when the owner's spec changes. A population goes on if its creator
+// makes that change. One pause, or two in a long series, does not affect a pace; see [history.Rhythm].
 package detect

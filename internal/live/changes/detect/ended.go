@@ -31,7 +31,8 @@ func (d *Detector) hasEnded(o *Observation) bool {
 	return o.Last.Before(quietSince)
 }
 
-// quietTime returns how long something with a known rate must not happen: four of its gaps, and two of its rests.
+// quietTime returns the time without a change after which a series has ended: ten seconds, four times its mean gap,
+// or twice the time between its bursts, whichever is longest. Its rate must be known.
 func quietTime(o *Observation) time.Duration {
 	gap := time.Duration(float64(time.Second) / o.Rate)
 	return max(minEndedFor, 4*gap, 2*o.rest)

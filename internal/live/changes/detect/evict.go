@@ -6,8 +6,9 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// evictRule warns of a Pod that is evicted, and then its replacement, and then that one's replacement too. An eviction
-// from a cordoned Node is a drain, and does not count. The history collects such series in Family.Evictions.
+// evictRule warns of a Pod that is evicted, and then its replacement, and then that one's replacement too, at most 15
+// minutes apart. Any DisruptionTarget condition is an eviction, so preemptions and taints count. An eviction from a
+// cordoned Node is a drain, and does not count. The history collects such series in Family.Evictions.
 //
 // It is only a note if:
 //   - Nodes are not watched, and the evictions move from Node to Node as drains do (isUnwatched)

@@ -38,17 +38,17 @@ func canBePolling(c *candidate) bool {
 // isScaling reports whether the writer uses the scale subresource, so it follows a load.
 func isScaling(c *candidate) bool { return c.run.Last().Subresource == "scale" }
 
-// followsSpec reports whether the owner's spec keeps changing, or for a status the object's own spec.
+// followsSpec reports whether the owner's spec changes at least twice, and before one in four changes. For a status,
+// two changes of the owner's spec or of the object's own are enough.
 func followsSpec(c *candidate) bool {
 	asked := c.changes().Where(func(change *history.Change) bool {
 		ownSpec := change.Spec && !history.IsStatus(change.Lead)
 		return change.FollowsOwner || ownSpec && history.IsStatus(c.Path())
 	})
-	return len(asked) > 1
+	// A status can take any number of steps for one spec.
+	accountsForIt := history.IsStatus(c.Path()) || 4*len(asked) >= len(c.run)
+	return len(asked) > 1 && accountsForIt
 }
-
-// isByHand reports whether kubectl makes the changes, more slowly than a script would.
-func isByHand(c *candidate) bool { return isByKubectl(c) && !c.rhythm.ComesEvery(maxScripted) }
 
 // namesReplicas reports whether the field seems to count replicas.
 func namesReplicas(c *candidate) bool {

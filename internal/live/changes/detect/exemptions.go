@@ -61,7 +61,7 @@ var exemptions = []exemption{
 	{"creators", doubt, hasSeveralCreators, []*rule{&pileRule}},
 	{"handover", doubt, isHandover, []*rule{&leaderRule}},
 	{"person", doubt, isByKubectl, []*rule{&pileRule, &replaceRule, &turnoverRule}},
-	{"person", doubt, isByHand, []*rule{&flapRule, &loopRule, &randomRule}},
+	{"person", doubt, isByHand, []*rule{&flapRule, &loopRule, &randomRule, &recreateRule}},
 
 	{"activity", guess, namesActivity, []*rule{&flapRule}},
 	{"message", guess, namesMessage, []*rule{&flapRule}},

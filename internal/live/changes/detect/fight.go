@@ -8,11 +8,17 @@ import (
 )
 
 // fightRule warns of a field that two writers keep taking from each other. It needs six turns, two by each side, and
-// three that undo the previous change. A turn is a change that directly follows an opponent's change; fight_turns.go
-// says who can be an opponent. One side may only remove the field.
+// three that undo.
+//
+// A turn is a change that directly follows another writer's change. Two parts of Kubernetes take no turns, and an
+// unknown writer takes one only by a removal or a scale to zero. A turn undoes if it restores the previous value or,
+// outside a status and a scale, repeats its writer's last value.
+//
+// One side may only remove the field. A removal is fought if the field returns within ten seconds, and the remover has
+// a name or one side answers at once. The removal of an annotation that requested some work is not fought.
 //
 // It is set aside if:
-//   - the field is set and removed, but the removals show no opponent; see fight_removals.go (isUnfought)
+//   - the field is set and removed, but fewer than three in four removals are fought (isUnfought)
 //
 // It is only a note if:
 //   - no writer usually reacts within a minute, or kubectl takes over ten seconds (isDeliberate)

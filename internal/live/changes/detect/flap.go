@@ -9,14 +9,13 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// flapRule warns of a field that goes back and forth under one writer's name: six changes in a row each undo the
-// previous one, every 25 seconds or faster, for at least 30 seconds. They must be three quarters of the field's
-// history.
+// flapRule warns of a field that goes back and forth under one writer's name: it alternates between two values for six
+// changes, every 25 seconds or faster, for at least 30 seconds. They must be three quarters of the field's history.
 //
 // It is set aside if:
 //   - Kubernetes' own controllers make the changes (isResponse)
 //   - the writer uses the scale subresource (isScaling)
-//   - the owner's spec keeps changing too, or for a status the object's own spec (followsSpec)
+//   - a quarter of the changes follow a new spec of the owner, or a status follows two new specs (followsSpec)
 //
 // It is only a note if:
 //   - the field is in a status that also reports numbers (isGauge)
@@ -108,7 +107,7 @@ func isMarker(c *candidate) bool {
 
 var (
 	activity = regexp.MustCompile(`(?i)ing\b|active|idle|busy|progress|unknown`)
-	failure  = regexp.MustCompile(`Fail|Error|Degraded`)
+	failure  = regexp.MustCompile(`(?i)fail|error|degraded`)
 )
 
 // namesActivity reports whether a status seems to say that work is in progress, as Syncing does.
@@ -122,7 +121,10 @@ func namesMessage(c *candidate) bool { return wordiness(c.Path()) > 0 }
 
 // wordiness is above 0 for the message and the reason of a condition, whose status says more.
 func wordiness(path string) int {
-	return strings.Count(path, ".message") + strings.Count(path, ".reason")
+	if strings.HasSuffix(path, ".message") || strings.HasSuffix(path, ".reason") {
+		return 1
+	}
+	return 0
 }
 
 // namesLoad reports whether the field seems to be a scale, and is slow enough to follow a load.

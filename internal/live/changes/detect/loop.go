@@ -51,7 +51,7 @@ func isSampling(c *candidate) bool {
 		if idle && change.Pattern > history.Hidden {
 			readings++
 		}
-		idle = change.Lead == c.run[0].Lead
+		idle = change.Lead == c.run[0].Lead && change.Pattern <= history.Hidden
 	}
 	return readings >= minReadings && len(c.run) < minBurst
 }

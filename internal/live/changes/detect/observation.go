@@ -69,8 +69,8 @@ func (o *Observation) Path() string {
 	return o.Paths[0]
 }
 
-// Found returns the level without the exemptions that the rest of a longer watch can rule out. A series that is slow
-// or short enough for polling shows no loop, whatever the rest holds.
+// Found returns the level before the exemptions. A cut uses it, because an exemption can apply only for lack of the
+// omitted events. Polling is an exception: a cut that is too short or too slow does not show the loop.
 func (o *Observation) Found() Level {
 	if o.Exemption == polling {
 		return o.Level
@@ -83,8 +83,8 @@ func (o *Observation) IsSteady() bool {
 	return o.rule.keptAt == never && o.found == Note && o.Kind != KindStuck
 }
 
-// IsFast reports whether the changes are too frequent for polling.
-func (o *Observation) IsFast() bool { return o.Rate >= minRate }
+// HasHighRate reports whether the changes are too frequent for polling.
+func (o *Observation) HasHighRate() bool { return o.Rate >= minRate }
 
 // IsAboutCreations reports whether objects are created or deleted, rather than changed.
 func (o *Observation) IsAboutCreations() bool { return o.Kind == KindRecreate || o.Kind == KindPile }

@@ -25,7 +25,7 @@ const (
 // isFast reports whether a series is too fast for polling, and too long for a controller that settles.
 func (c *candidate) isFast() bool {
 	lasts := c.rhythm.Span >= minSpan || len(c.run) >= minBurst
-	unbroken := c.IsFast() && c.rhythm.Longest <= maxFastGap
+	unbroken := c.HasHighRate() && c.rhythm.Longest <= maxFastGap
 	return unbroken && lasts && len(c.run) >= minFast
 }
 
@@ -45,3 +45,6 @@ func isSteady(r history.Rhythm) bool {
 
 // isOverdue reports whether the series has missed two changes.
 func isOverdue(c *candidate) bool { return c.store.Now().Sub(c.Last) > 2*c.rhythm.Longest+maxDelay }
+
+// isByHand reports whether kubectl makes the changes, more slowly than a script would.
+func isByHand(c *candidate) bool { return isByKubectl(c) && !c.rhythm.ComesEvery(maxScripted) }

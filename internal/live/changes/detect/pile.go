@@ -19,7 +19,7 @@ import (
 //
 // It is only a note if:
 //   - the owner's kind is not watched (isUnwatched)
-//   - an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
+//   - on average, an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
 //   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
 //   - the objects have no owner, and each serves a Pod (isUsed)
 //   - several programs create the objects (hasSeveralCreators)

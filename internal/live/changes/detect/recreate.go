@@ -7,10 +7,10 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// recreateRule warns of a succession with four rounds, one every three minutes or faster. In a round, an object that
-// replaced another is deleted within two minutes, and replaced in turn. The first deletion of each member is no round,
-// so that a drain or a rolling restart is no loop. If an owner is being deleted meanwhile, the warning is about that
-// owner.
+// recreateRule warns of a succession with four rounds, one every three minutes or faster. A replacement is an object
+// that is created within a minute of a deletion. In a round, a replacement is deleted within two minutes, and replaced
+// in turn. The first deletion of each member is no round, so that a drain or a rolling restart is no loop. If a program
+// is the creator and an owner is being deleted, the warning is about that owner.
 //
 // It is set aside if:
 //   - a Job or a CronJob creates the objects (isBatch)
@@ -21,6 +21,7 @@ import (
 //   - the names differ, and the owner's kind is not watched (isUnwatched)
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)
 //   - they are Jobs that have different names, come from kubectl or are over 25 seconds apart (isRerun)
+//   - kubectl creates the objects, over ten seconds apart (isByHand)
 //   - most are custom resources that reach the phase Succeeded or Completed (namesCompletion)
 var recreateRule = rule{ofFamily: findRecreations, keptAt: changes}
 

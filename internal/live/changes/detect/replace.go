@@ -20,7 +20,7 @@ import (
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)
-//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - the objects are tasks that do not fail (isWork)
 //   - kubectl creates the objects (isByKubectl)
 //   - the owner has spec.schedule (namesSchedule)
 //   - a custom kind has a name such as TaskRun (namesTask)

@@ -8,9 +8,9 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// restartRule warns of a container that keeps restarting: the watch sees three restarts, or sees it in CrashLoopBackOff
-// with a restart count of at least three. The kubelet waits up to five minutes between restarts, so a short watch often
-// sees none.
+// restartRule warns of a container that keeps restarting: the watch sees three restarts, at any pace, or a change of
+// the Pod shows it in CrashLoopBackOff with a restart count of at least three. A Pod that does not change is not
+// examined.
 //
 // It is set aside if:
 //   - the Pod then runs to completion (hasRecovered)
@@ -38,17 +38,14 @@ func findRestarts(_ *history.Store, o *history.Record) (found []candidate) {
 		if !strings.HasSuffix(path, "].restartCount") {
 			continue
 		}
-		backOff := backOffOf(o, path)
-		for _, r := range field.Samples.Run(path).Split(history.MaxPause) {
-			// Pods with one name each count from zero, so three changes are not always three restarts.
-			total, _ := strconv.Atoi(r.Last().Fields[0].New)
-			sawThree := len(r) >= history.MinRounds && total >= history.MinRounds
-			if sawThree || backOff.Restarts >= history.MinRounds {
-				c := describeFields(KindRestart, r)
-				c.Variant = VariantRestarts
-				c.Restarts = total
-				found = append(found, c)
-			}
+		// Pods with one name each count from zero, so three changes are not always three restarts.
+		total, _ := strconv.Atoi(field.Samples.Last().Value)
+		sawThree := len(field.Samples) >= history.MinRounds && total >= history.MinRounds
+		if sawThree || backOffOf(o, path).Restarts >= history.MinRounds {
+			c := describeFields(KindRestart, field.Samples.Run(path))
+			c.Variant = VariantRestarts
+			c.Restarts = total
+			found = append(found, c)
 		}
 	}
 	return found

@@ -6,8 +6,8 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// frequentRolloutRule warns of eight rollouts of a workload, one every 15 seconds or faster, whatever they change. They
-// leave its Pods no time to serve. It examines each series of three rollouts or more.
+// frequentRolloutRule warns of eight rollouts of a workload, one every 15 seconds or faster, even if each has a new
+// value. They leave its Pods no time to serve. It examines each series of three rollouts or more.
 //
 // It is set aside if:
 //   - there are fewer or slower rollouts, most bring a new image or input, or a person starts them (isRelease)

@@ -3,8 +3,10 @@ package detect
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
 // steadyRule notes an object whose most telling field changes in a steady series, so that a report does not call a
-// cluster quiet while it is not. It never warns, and skips objects that are recreated. weight.go chooses the field:
-// what a program writes comes before timestamps, numbers in the status and the responses of Kubernetes.
+// cluster quiet while it is not. It never warns, and skips objects that are recreated.
+//
+// From the most telling, the fields are: what a program writes outside the status, text in its status, a timestamp
+// outside the status, a value that only alternates, a number in the status, and routine changes.
 //
 // It is set aside if:
 //   - the field is a response of Kubernetes, a scale, a new image or a timestamp in the status (isRoutine)

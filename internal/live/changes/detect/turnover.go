@@ -2,20 +2,21 @@ package detect
 
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
-// turnoverRule notes each steady series of creations that neither growthRule nor replaceRule takes, such as a recreate
-// loop that is still too short. It warns only if a program is the creator and an owner is being deleted.
+// turnoverRule notes a steady series of creations while the number of objects does not grow, such as a recreate loop
+// that is still too short. It leaves lasting dependents that a program creates under new names to replaceRule. It warns
+// only if a program is the creator and an owner is being deleted for at least the second half of the series.
 //
 // It is set aside if:
 //   - the creator also changes the owner's spec (followsOwner)
 //   - a Job or a CronJob creates the objects (isBatch)
 //   - the objects are Nodes, their dependents or Endpoints (isPerNode)
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
-//   - Kubernetes is the creator, and at most one of the new objects is deleted again (isReplacedOnce)
+//   - the creator is no program, and at most one of the new objects is deleted again (isReplacedOnce)
 //   - the series has missed two changes (isOverdue)
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)
-//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - the objects are tasks that do not fail (isWork)
 //   - kubectl creates the objects (isByKubectl)
 //   - the owner has spec.schedule (namesSchedule)
 //   - a custom kind has a name such as TaskRun (namesTask)

@@ -7,9 +7,6 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// A client's rate limit slows each object's loop down if there are many. So the same slow loop in minWideObjects,
-// at minWideRate changes a second in all, is a warning. If each object waits longer than maxWideRound, the writer is
-// as likely to poll a large cluster.
 const (
 	minWideObjects = 10
 	minWideRate    = 10
@@ -17,6 +14,11 @@ const (
 )
 
 // withWideLoops returns the observations, with a warning in place of each part of a wide loop.
+//
+// A client's rate limit slows each object's loop down if there are many. A part is a series of loopRule or cycleRule
+// that lasts five seconds, and is a note because it can be polling. Ten parts with one kind, owner, field and writer,
+// at ten changes a second in all, are a wide loop. If each object waits longer than nine seconds, they are not: the
+// writer is as likely to poll a large cluster.
 func withWideLoops(all []Observation) []Observation {
 	type loop struct {
 		key

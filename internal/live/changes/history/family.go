@@ -216,6 +216,13 @@ func (s *Store) noteDeath(o *Record, last Object, c *Change) {
 	}
 }
 
+// noteTermination lets the next object count as a replacement. A ReplicaSet replaces a Pod before it is gone.
+func (s *Store) noteTermination(o *Record, state Object) {
+	if f := s.families[successionOf(o, state)]; f != nil {
+		f.deleted = o.Changes.Last()
+	}
+}
+
 // noteEviction does not wait for the Pod's deletion, because its replacement can appear first.
 func (s *Store) noteEviction(o *Record, pod Object) {
 	o.Life.Node = name(pod.json, "spec", "nodeName")

@@ -14,7 +14,7 @@ type Life struct {
 	Name   string
 	Prefix string // the part of the name that does not look generated, or "" if the name looks fixed
 	Born   time.Time
-	// Replacement is set if the object was created within maxVacancy of a deletion in its succession.
+	// Replacement is set if the object was created within maxVacancy of the start or end of a deletion in its succession.
 	Replacement bool
 
 	RunsOnce  bool // it is a Job, or a Pod whose containers are not restarted
@@ -41,6 +41,9 @@ func newLife(state Object) *Life {
 func (s *Store) noteLife(o *Record, state Object) {
 	if len(o.Changes) == 0 || o.Changes.Last().Pattern == Timestamp {
 		return
+	}
+	if rawjson.Lookup(state.meta, "deletionTimestamp") != nil {
+		s.noteTermination(o, state)
 	}
 	life := o.Life
 	status := rawjson.Lookup(state.json, "status")

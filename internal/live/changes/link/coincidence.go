@@ -10,6 +10,7 @@ import (
 
 // Two series in one namespace that repeat in the same rounds can have one cause, even if no owner or reference
 // connects them. Two timers with one period look the same, so this is only mentioned: it makes no root and no symptom.
+// A problem needs three rounds and a period of four seconds, because anything coincides with a faster one.
 
 // maxSought limits the problems that are compared.
 const maxSought = 20
@@ -43,8 +44,9 @@ func earlierThan(n *Node, problems []*Problem) *Step {
 	return nil
 }
 
-// driverOf returns the only custom resource that the lead's writer updates in the same rounds, or nil. A program
-// reports its work in the object that asks for it.
+// driverOf returns the only custom resource that the lead's writer updates within two seconds of three in four
+// rounds, and in about twice as many rounds at most, or nil.
+// A program reports its work in the object that asks for it.
 func (g *graph) driverOf(p *Problem) *Step {
 	lead := p.Lead
 	var drivers []*Step

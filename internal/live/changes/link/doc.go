@@ -8,5 +8,10 @@
 //  4. Each problem gets the chain of steps that is drawn (chain.go). Series that only share its rhythm are
 //     mentioned beside it (coincidence.go).
 //
-// In this package, a report is a series in a status that can describe other work. A round is one burst of changes.
+// The package uses these terms:
+//
+//   - A report is a series in a status, which can describe other work. Restarts are no report, and nor is a warning
+//     with 0.8 changes a second or more, because it triggers its own reconciles.
+//   - A round is one burst of changes. A gap above a third of the longest one starts the next round.
+//   - The period of a series is the median time between its rounds.
 package link

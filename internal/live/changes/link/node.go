@@ -37,7 +37,7 @@ func (n *Node) level() detect.Level {
 // isReport reports whether the series is a status that can describe other work. A status that a program rewrites
 // fast triggers its own reconciles, and a restart is an event of its own.
 func (n *Node) isReport() bool {
-	triggersItself := n.level() == detect.Warning && n.Seen.IsFast()
+	triggersItself := n.level() == detect.Warning && n.Seen.HasHighRate()
 	return history.IsStatus(n.Path) && !triggersItself && !n.Is(detect.KindRestart)
 }
 

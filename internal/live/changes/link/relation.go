@@ -22,7 +22,7 @@ const (
 )
 
 // byStrength lists the relations that say most first.
-var byStrength = []string{Uses, Owned, same, Scaled, reports, Names, Named, Selected}
+var byStrength = []string{Uses, Owned, same, Scaled, reports, Names, Named}
 
 // edge says that one series probably causes another.
 type edge struct {
@@ -55,11 +55,12 @@ func (g *graph) edges() (all []edge) {
 //
 //   - another series in its object,
 //   - a series in one of its owners,
-//   - a series in an object that names the node's object or one of the owners, or
+//   - a series in an object that a program keeps changing, and that names the node's object or one of the owners
+//     outside a Pod's spec, or
 //   - a series in an object that the node's object or one of the owners names.
 //
 // The node can also be the cause of its owners' statuses. A name refers only to its own namespace, unless the
-// reference gives another; see [history.Reference.Names].
+// reference gives another; see [history.Reference.Names]. At most 32 objects are tried for each name.
 func (g *graph) related(n *Node) (all []edge) {
 	from := func(o *history.Record, relation, via string) {
 		for _, cause := range g.nodesAt(o) {

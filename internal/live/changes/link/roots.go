@@ -124,7 +124,7 @@ func (g *graph) group(observed []*Node) map[*Node]*Problem {
 // isHarmlessAlone reports whether a node is a slow loop whose harm is the rollouts that it starts. Those lead.
 func (g *graph) isHarmlessAlone(n *Node) bool {
 	rolls := slices.ContainsFunc(g.effects[n], func(e edge) bool { return e.effect.Is(detect.KindRollout) })
-	return rolls && n.Is(detect.KindLoop) && !n.Seen.IsFast()
+	return rolls && n.Is(detect.KindLoop) && !n.Seen.HasHighRate()
 }
 
 // covers reports whether a lead accounts for another node with its origin. It covers every note. It covers a warning

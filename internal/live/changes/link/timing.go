@@ -9,6 +9,7 @@ import (
 )
 
 // An effect has half a period to follow its cause, or three quarters if both have one period, within these limits.
+// It can also arrive half a second early, because each resource has its own watch.
 const (
 	minLag = 2 * time.Second
 	maxLag = time.Minute
