@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Limits of a Summary.
@@ -172,7 +173,7 @@ func (t *Tracker) historyOf(id int, hits []Finding) *History {
 			h.Fields = append(h.Fields, c)
 		}
 	}
-	slices.SortFunc(h.Fields, compareCounts)
+	smallsort.Func(h.Fields, compareCounts)
 	for _, f := range h.Fields {
 		h.Samples[f.Name] = slices.Clone(o.SamplesOf(f.Name))
 	}
@@ -208,7 +209,7 @@ func top(counts map[string]int, limit int) (best []Count) {
 	for name, n := range counts {
 		best = append(best, Count{name, n})
 	}
-	slices.SortFunc(best, compareCounts)
+	smallsort.Func(best, compareCounts)
 	return best[:min(len(best), limit)]
 }
 

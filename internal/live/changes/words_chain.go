@@ -86,5 +86,5 @@ func periodOf(links []Link) (from, to time.Time) {
 }
 
 func sameCounts(a, b []Count) bool {
-	return slices.Equal(slices.SortedFunc(slices.Values(a), compareCounts), slices.SortedFunc(slices.Values(b), compareCounts))
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(c Count) bool { return !slices.Contains(b, c) })
 }

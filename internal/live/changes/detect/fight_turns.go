@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -23,7 +24,7 @@ type turns struct {
 // sides returns the sorted writers, with the unknown one last.
 func (t turns) sides() []string {
 	writers := slices.Sorted(maps.Keys(t.taken))
-	slices.SortStableFunc(writers, history.KnownFirst)
+	smallsort.StableFunc(writers, history.KnownFirst)
 	return writers
 }
 

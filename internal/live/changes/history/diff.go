@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -156,7 +157,7 @@ func (d *differ) compareLists(before, after []byte) {
 
 func sorted(elements [][]byte) [][]byte {
 	sorted := slices.Clone(elements)
-	slices.SortFunc(sorted, bytes.Compare)
+	smallsort.Func(sorted, bytes.Compare)
 	return sorted
 }
 
