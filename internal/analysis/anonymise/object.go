@@ -18,7 +18,8 @@ var (
 		control-plane.alpha.kubernetes.io/leader`)
 	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always
 		DisruptionTarget EvictionByEvictionAPI PreemptionByScheduler TerminationByKubelet DeletionByTaintManager DeletionByPodGC
-		Never PodScheduled Unschedulable ContainerCreating PodInitializing CrashLoopBackOff ImagePullBackOff ErrImagePull OOMKilled Error`)
+		Never PodScheduled Unschedulable ContainerCreating PodInitializing CrashLoopBackOff ImagePullBackOff ErrImagePull OOMKilled Error
+		OutOfcpu OutOfmemory OutOfpods NodeAffinity Evicted CreateContainerConfigError`)
 	// userMaps are the fields whose keys users choose, so that a key such as "password" is not a field name.
 	userMaps = strings.Fields(`labels annotations data binaryData stringData matchLabels nodeSelector parameters`)
 	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas

@@ -42,8 +42,10 @@ func linkOf(p *link.Problem, s link.Step) Link {
 
 // changedDuring returns the objects of a step that changed during a problem, and their changes.
 func changedDuring(p *link.Problem, s link.Step) (records []*history.Record, writes history.Run) {
+	evictions := s.Is(KindRecreate) && s.Seen.Variant == detect.VariantEvicted
 	for _, o := range s.Records {
-		if own := o.Changes.Between(p.Period()); own != nil {
+		spared := evictions && o.Life.Eviction == "" && o.Deleted == 0
+		if own := o.Changes.Between(p.Period()); own != nil && !spared {
 			records = append(records, o)
 			writes = append(writes, own...)
 		}

@@ -36,7 +36,7 @@ func (t *Tracker) Genuine(id string) []Genuine {
 		}
 		if id == "" || id == f.ID() {
 			list = append(list, g)
-			for _, s := range f.Symptoms {
+			for _, s := range append(f.Symptoms, f.implied...) {
 				if s.Demoted {
 					s.Severity = g.Severity
 				}

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
+	"github.com/informerscope/informerscope/internal/live/changes/link"
 )
 
 // Rule is one kind of finding.
@@ -68,6 +69,9 @@ type Finding struct {
 	Unexpired bool  `json:"unexpired,omitempty"` // the Lease is taken before it expires
 	// NamedBy lists the objects that share the first link's object, and change in step with it.
 	NamedBy []string `json:"namedBy,omitempty"`
+	NamedIn string   `json:"namedIn,omitempty"` // their field
+	// Deleter is a guess at the custom resource whose controller deletes the objects.
+	Deleter *link.Deleter `json:"deleter,omitempty"`
 	// Unwatched lists related objects that could explain the finding, but whose kind was not watched.
 	Unwatched []Ref `json:"unwatched,omitempty"`
 
@@ -99,6 +103,7 @@ type Finding struct {
 	Part string `json:"part,omitempty"`
 
 	involved []Ref
+	implied  []Finding // symptoms that would be warnings, but say nothing beyond the finding
 }
 
 const (
@@ -150,12 +155,14 @@ func (f *Finding) isCaused() bool {
 func (f *Finding) CauseIsUnseen() bool { return f.Kind == KindRollout && len(f.Unwatched) > 0 }
 
 // rank puts warnings before notes, and what goes on before what has ended. What only comes after another finding,
-// or can be a report or a heartbeat, is last among its equals.
+// or can be a report, a heartbeat or separate tasks, is last among its equals.
 func (f *Finding) rank() (n int) {
 	isNote := f.Severity == evidence.Note
 	reports := f.Kind == KindLoop && (history.IsStatus(f.path()) || f.Variant == history.Timestamp.String())
 	follows := f.Before != nil && !f.isCaused()
-	for _, later := range []bool{isNote, f.Ended, reports && (isNote || f.Variant == detect.VariantFlap), follows} {
+	canBeTasks := f.Kind == KindRecreate && f.Variant == detect.VariantSteady && f.Object.IsGroup()
+	canBeReport := reports && (isNote || f.Variant == detect.VariantFlap)
+	for _, later := range []bool{isNote, f.Ended, canBeReport, canBeTasks, follows} {
 		n *= 2
 		if later {
 			n++

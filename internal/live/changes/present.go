@@ -20,9 +20,15 @@ func (t *Tracker) present(p *link.Problem) Finding {
 		f.Cascade = append(f.Cascade, l)
 		records = append(records, s.Records...)
 	}
+	if isShared(p) {
+		records = append(records, p.Sharers...)
+	}
 	t.addCause(&f, p)
 	for _, n := range p.Symptoms {
-		if len(f.Symptoms) < maxListed && !isShown(&f, p, n) {
+		switch shown := isShown(&f, p, n); {
+		case shown && n.Seen.Level == detect.Warning:
+			f.implied = append(f.implied, t.symptomOf(p, n))
+		case !shown && len(f.Symptoms) < maxListed:
 			f.Symptoms = append(f.Symptoms, t.symptomOf(p, n))
 		}
 	}
@@ -143,7 +149,9 @@ func (t *Tracker) addCause(f *Finding, p *link.Problem) {
 		f.Before = mention(p, p.Earlier)
 	}
 	f.Driver = mention(p, p.Driver)
-	if len(p.Chain) > 1 && p.Chain[1].Relation == link.Names {
+	f.Deleter = p.Deleter
+	if isShared(p) {
+		f.NamedIn = p.SharedIn
 		for _, o := range p.Sharers {
 			f.NamedBy = append(f.NamedBy, o.Ref.String())
 		}
@@ -154,6 +162,14 @@ func (t *Tracker) addCause(f *Finding, p *link.Problem) {
 			f.Owner = o.Owner
 		}
 	}
+}
+
+// isShared reports whether the objects that share the first cause take part in a problem.
+func isShared(p *link.Problem) bool {
+	inChain := len(p.Chain) > 1 && p.Chain[1].Relation == link.Names
+	return inChain || slices.ContainsFunc(p.Symptoms, func(n *link.Node) bool {
+		return n.Seen.Level == detect.Warning && slices.Contains(p.Sharers, firstOf(n.Records))
+	})
 }
 
 // mention returns a step, which can be nil, as a link that is not drawn.

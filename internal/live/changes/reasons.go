@@ -32,7 +32,7 @@ func (t *Tracker) reasonsOf(p *link.Problem, records []*history.Record) []Reason
 	for _, o := range records {
 		later := p.Lead.Seen.Ended && o.Reason.At.After(to)
 		during := !o.Reason.At.Before(from) && !later
-		if o.Reason.Kind != "" && during && !o.Life.Drained {
+		if o.Reason.Kind != "" && during && !t.isSettled(o) {
 			all = append(all, o.Reason)
 		}
 	}
@@ -47,13 +47,31 @@ func (t *Tracker) reasonsOf(p *link.Problem, records []*history.Record) []Reason
 // reasonOrder lists the most specific kinds of reason first.
 var reasonOrder = []string{
 	history.ReasonExit, history.ReasonFailed, history.ReasonWaiting, history.ReasonEvicted,
-	history.ReasonExpired, history.ReasonCondition, history.ReasonCollected,
+	history.ReasonAdopted, history.ReasonExpired, history.ReasonCondition, history.ReasonCollected,
+}
+
+// deletionReasons lists the kinds of reason that say what deleted an object.
+var deletionReasons = []string{history.ReasonExpired, history.ReasonCollected, history.ReasonEvicted, history.ReasonAdopted}
+
+// isSettled reports whether an object's reason no longer matters: it comes from a drain, or is a failure of a task
+// that has succeeded since.
+func (t *Tracker) isSettled(o *history.Record) bool {
+	owner := t.Find(o.Owner)
+	jobSucceeded := owner != nil && owner.Ref.IsJob() && owner.Life.Succeeded
+	podSucceeded := o.Ref.IsPod() && o.Life.Succeeded
+	succeeded := jobSucceeded || podSucceeded
+	return o.Life.Drained || succeeded && !slices.Contains(deletionReasons, o.Reason.Kind)
+}
+
+// gist returns what tells a reason from others. The kubelet alternates between two names for a failed pull.
+func gist(r Reason) string {
+	return r.Kind + " " + strings.Replace(r.Reason, "ErrImagePull", "ImagePullBackOff", 1)
 }
 
 // appendReasons adds one example of each reason that a list lacks.
 func appendReasons(list []Reason, more ...Reason) []Reason {
 	for _, r := range more {
-		known := slices.ContainsFunc(list, func(old Reason) bool { return old.Kind == r.Kind && old.Reason == r.Reason })
+		known := slices.ContainsFunc(list, func(old Reason) bool { return gist(old) == gist(r) })
 		if !known && len(list) < maxReasons {
 			list = append(list, r)
 		}
@@ -96,7 +114,7 @@ func (w Words) addReasons(out *evidence.Finding, f Finding) {
 		key = "memory"
 	}
 	advice := w.Say("reason."+key+".advice", "object", first.Object.String(), "name", first.Name)
-	namesDeleter := slices.Contains([]string{history.ReasonExpired, history.ReasonCollected, history.ReasonEvicted}, first.Kind)
+	namesDeleter := slices.Contains(deletionReasons, first.Kind)
 	switch {
 	case f.Variant == detect.VariantEvicted, f.Variant == detect.VariantDeleting, f.Variant == detect.VariantCollision: // their advice is specific
 	case namesDeleter && f.Kind != KindRecreate:
@@ -105,4 +123,15 @@ func (w Words) addReasons(out *evidence.Finding, f Finding) {
 	default:
 		out.Advice = w.sentences(advice, out.Advice)
 	}
+}
+
+// knowsDeleter reports whether a reason says what deletes the objects. The Eviction API does not name its caller.
+func (f *Finding) knowsDeleter() bool {
+	return slices.ContainsFunc(f.Reasons, func(r Reason) bool {
+		return slices.Contains(deletionReasons, r.Kind) && r.Reason != "EvictionByEvictionAPI"
+	})
+}
+
+func (f *Finding) hasReason(kind string) bool {
+	return slices.ContainsFunc(f.Reasons, func(r Reason) bool { return r.Kind == kind })
 }

@@ -159,3 +159,26 @@ func TestALongMessageFollowsItsReason(t *testing.T) {
 	lives(7, second, second, "status.phase", "Failed", "status.reason", "OutOfcpu", "status.message", message)(w, w.create("user", "Widget.example.com", "a", nil))
 	w.says("failed: OutOfcpu. The message was: " + message + ".")
 }
+
+func TestACrashLoopThatARollbackEnds(t *testing.T) {
+	story := func(newSpec, deleted bool) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			set := w.create(kcm, "ReplicaSet.apps", "web", nil)
+			pod := w.create(kcm, "Pod", "web-x", set)
+			w.every(second, 4, func(i int) { pod.set("kubelet/status", "status.containerStatuses", container(i, "", "Error")) })
+			if newSpec {
+				set.set(kcm, "spec.replicas", 0)
+			}
+			pod.set("kubelet/status", "status.containerStatuses", container(3, "CrashLoopBackOff", "Error"))
+			if deleted {
+				pod.send(TypeDeleted)
+			}
+		}
+	}
+	const found = ` crash-loop/restarts status.containerStatuses[name=app].restartCount ["kubelet"]`
+	checkRule(t, []ruleCase{
+		{"a rollback", "note" + found + " rolledBack", story(true, true)},
+		{"the Pod stays", "warning" + found, story(true, false)},
+		{"someone deletes the Pod", "warning" + found, story(false, true)},
+	})
+}

@@ -15,10 +15,10 @@ type Reported struct {
 // reportedBy returns what some objects, of which the busiest come first, report beyond the findings.
 func (t *Tracker) reportedBy(objects []*history.Record, findings []Finding) (all Reported) {
 	type problem struct {
-		owner        Ref
-		kind, reason string
+		owner Ref
+		gist  string
 	}
-	problemOf := func(r Reason) problem { return problem{t.TopOwner(r.Object), r.Kind, r.Reason} }
+	problemOf := func(r Reason) problem { return problem{t.TopOwner(r.Object), gist(r)} }
 	known := map[problem]bool{}
 	for i := range findings {
 		for _, r := range findings[i].Reasons {
@@ -26,7 +26,8 @@ func (t *Tracker) reportedBy(objects []*history.Record, findings []Finding) (all
 		}
 	}
 	for _, o := range objects {
-		if !t.hasOpenProblem(o) || known[problemOf(o.Reason)] {
+		isOpen := o.Reports && !o.IsDeleted() && !t.isSettled(o)
+		if !isOpen || known[problemOf(o.Reason)] {
 			continue
 		}
 		known[problemOf(o.Reason)] = true
@@ -36,15 +37,6 @@ func (t *Tracker) reportedBy(objects []*history.Record, findings []Finding) (all
 		}
 	}
 	return all
-}
-
-// hasOpenProblem reports whether an object still reports its Reason, and neither a drain nor a retry accounts for it.
-func (t *Tracker) hasOpenProblem(o *history.Record) bool {
-	if !o.Reports || o.IsDeleted() || o.Life.Drained {
-		return false
-	}
-	owner := t.Find(o.Owner)
-	return owner == nil || !owner.Life.Succeeded
 }
 
 // Reported returns one line for each of the first problems.

@@ -2,6 +2,7 @@ package changes
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -125,7 +126,7 @@ func TestAnObjectThatOthersShare(t *testing.T) {
 	}
 	const (
 		secret = "content: issuer keeps changing the content of Secret shop/tls."
-		shared = " Gadget shop/x and Gadget shop/y share it: each names it in spec.secretName."
+		shared = " Gadget shop/x and Gadget shop/y share the Secret: each names it in spec.secretName."
 		flaps  = "warning flap: issuer keeps changing status.state of 2 Gadget objects, such as shop/x back and forth."
 		caused = flaps + " The probable cause is Secret shop/tls, which issuer writes just before: its content changes (values are never read)."
 		apart  = flaps + " (after Secret shop/tls, 7 of 7)\nnote " + secret
@@ -158,4 +159,38 @@ func TestCountsSayWhenTheyCoverOnlyTheLatestChanges(t *testing.T) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
+}
+
+func TestTwoSeriesDoNotEachComeAfterTheOther(t *testing.T) {
+	w := newWorld(t)
+	w.every(10*second, 8, func(i int) {
+		kinds := []string{"ConfigMap", "Service"}
+		if i == 4 { // each resource has its own watch
+			slices.Reverse(kinds)
+		}
+		w.every(20*ms, 2, func(j int) { w.create("op", kinds[j], "web", nil).send(TypeDeleted) })
+	})
+	w.says("just after op writes ConfigMap", "!just after op writes Service")
+}
+
+func TestASharedSecretAndItsRolloutsAreOneProblem(t *testing.T) {
+	w := newWorld(t)
+	secret, web := w.create("issuer", "Secret", "tls", nil), w.create("helm", "Deployment.apps", "web", nil)
+	secret.set("issuer", "data", fields{"tls.crt": "first"})
+	web.set("helm", "spec.template.spec", fields{"containers": []any{fields{"name": "app"}}, "volumes": []any{fields{"secret": fields{"secretName": "tls"}}}})
+	users := []*thing{w.create("helm", "Gadget.example.com", "x", nil), w.create("helm", "Gadget.example.com", "y", nil)}
+	for _, user := range users {
+		user.set("helm", "spec.secretName", "tls")
+	}
+	w.every(10*second, 10, func(i int) {
+		secret.set("issuer", "data", fields{"tls.crt": letters(i)})
+		w.wait(ms)
+		web.set("reloader", "spec.template.metadata.annotations.at", w.now)
+		for j, user := range users {
+			user.set("issuer/status", "status.state", []string{"Good", "Bad"}[(i+j)%2])
+		}
+	})
+	w.says("1. warning issuer keeps rewriting Secret shop/tls", "share the Secret: each names it in spec.secretName", "give each its own Secret", "!2. ")
+	w.Restrict(w.Genuine("")) // as in a cut
+	w.says("share the Secret", "!2. ")
 }

@@ -3,8 +3,10 @@ package changes
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 )
@@ -96,4 +98,50 @@ func TestHelmRevisionsGetNoAdviceAboutDuplicates(t *testing.T) {
 	if lesson := (Words{Lang: "en"}).Explain(w.Findings()[0], w.now).Lesson; lesson != "" {
 		t.Errorf("it offers the lesson %s", lesson)
 	}
+}
+
+func TestACleanupThatMissesSomeObjects(t *testing.T) {
+	// builds deletes each object after two seconds, except for the first of every two until some are left.
+	builds := func(left int) func(*world, *thing) {
+		return func(w *world, owner *thing) {
+			w.unwatched = []string{"ConfigMap"}
+			earlier := w.create("op", "ConfigMap", "a-earlier", owner)
+			w.unwatched = nil
+			earlier.send(TypeDeleted)
+			w.every(3*second, 24, func(i int) {
+				scratch := w.create("op", "ConfigMap", fmt.Sprint("a-x", i), owner)
+				w.wait(2 * second)
+				if i%2 == 1 || i >= 2*left {
+					scratch.send(TypeDeleted)
+				}
+			})
+		}
+	}
+	check(t, func(w *world) string { return fmt.Sprint(slices.Contains(w.Warnings(), KindPile)) }, []ruleCase{
+		{"eight are left", "true", builds(minPile)},
+		{"seven are left", "false", builds(minPile - 1)},
+	})
+}
+
+func TestScheduledJobsThatCannotStart(t *testing.T) {
+	jobs := func(waiting string) func(*world, *thing) {
+		return func(w *world, _ *thing) {
+			schedule := w.create("helm", "CronJob.batch", "export", nil)
+			w.every(time.Minute, 4, func(i int) {
+				job := w.create(kcm, "Job.batch", fmt.Sprint("export-", i), schedule)
+				pod := w.create(kcm, "Pod", job.GetName()+"-x", job)
+				pod.set("kubelet/status", "status.containerStatuses", container(0, "ErrImagePull", ""))
+				pod.set("kubelet/status", "status.containerStatuses", container(0, waiting, ""))
+			})
+		}
+	}
+	const pile = ` pile-up/owned  ["kube-controller-manager"]`
+	checkRule(t, []ruleCase{
+		{"the image is missing", "warning" + pile, jobs("ImagePullBackOff")},
+		{"a pause follows", "warning" + pile, func(w *world, o *thing) {
+			jobs("ImagePullBackOff")(w, o)
+			w.Advance(w.now.Add(10 * time.Minute))
+		}},
+		{"they run for a long time", "note" + pile, jobs("")},
+	})
 }

@@ -225,7 +225,8 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	if i := slices.Index(Kinds(), f.Kind); i >= 0 && f.hasLesson() {
 		out.Lesson, out.LessonStep = evidence.SplitLesson(Rules()[i].Lesson)
 	}
-	if separateJobs := f.Object.IsJob() && f.Object.IsGroup(); separateJobs && f.Kind == KindRecreate {
+	canBeTasks := f.Object.IsJob() || f.Variant == detect.VariantSteady && !f.isByKubernetes()
+	if f.Kind == KindRecreate && f.Object.IsGroup() && canBeTasks {
 		out.Headline = w.Say("recreate-loop.tasks.headline", args...)
 	}
 	w.addExtent(&out, f, say("count"))

@@ -34,6 +34,9 @@ func (w Words) addRoot(out *evidence.Finding, f Finding) {
 	case suspects != "":
 		out.Headline = w.sentences(out.Headline, w.Say("root.deleted.suspects", "list", suspects))
 	}
+	if d := f.Deleter; d != nil && !f.knowsDeleter() {
+		out.Detail = w.sentences(w.Say("root.deleter", "object", d.Object.String(), "field", d.Path), out.Detail)
+	}
 	if f.Before != nil {
 		l := w.Link(*f.Before)
 		object := f.Before.Object.String()
@@ -48,7 +51,7 @@ func (w Words) addRoot(out *evidence.Finding, f Finding) {
 		}
 	}
 	if f.NamedBy != nil {
-		out.Headline = w.sentences(out.Headline, w.Say("root.shared", "list", w.list(f.NamedBy, w.Path, "and"), "field", f.Cascade[1].Via))
+		out.Headline = w.sentences(out.Headline, w.Say("root.shared", "list", w.list(f.NamedBy, w.Path, "and"), "kind", f.Cascade[0].Object.Kind, "field", f.NamedIn))
 		out.Advice = w.Say("root.shared.advice", "kind", f.Cascade[0].Object.Kind)
 	}
 	if n := len(f.Example); n > 1 && f.Kind == KindRollout && f.Variant == history.Cycle.String() {
@@ -176,7 +179,8 @@ func (f *Finding) isByKubernetes() bool {
 
 // hasLesson reports whether the lesson of the finding's kind, which is about a controller's code, applies.
 func (f *Finding) hasLesson() bool {
-	hasOtherCause := f.Finished || f.Variant == detect.VariantEvicted || f.isHelmHistory()
+	isDeletedByOthers := f.Variant == detect.VariantEvicted || f.hasReason(history.ReasonAdopted)
+	hasOtherCause := isDeletedByOthers || f.Finished || f.isHelmHistory()
 	return !f.isByKubernetes() && !hasOtherCause
 }
 

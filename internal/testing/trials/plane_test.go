@@ -76,7 +76,8 @@ func every(ctx context.Context, pause time.Duration, step func(i int)) {
 }
 
 var groups = map[string]string{"deployments": "apps", "statefulsets": "apps", "jobs": "batch", "cronjobs": "batch", "widgets": "example.com",
-	"leases": "coordination.k8s.io", "poddisruptionbudgets": "policy", "customresourcedefinitions": "apiextensions.k8s.io"}
+	"replicasets": "apps",
+	"leases":      "coordination.k8s.io", "poddisruptionbudgets": "policy", "customresourcedefinitions": "apiextensions.k8s.io"}
 
 // send makes a request with a body in YAML. It accepts the errors of a race with a controller.
 func (p plane) send(method, manager, path, body string) []byte {

@@ -73,6 +73,18 @@ var workflows = map[string]workflow{
 			p.patch("operator", "widgets/web/status", `{status: {rowsCopied: %d}}`, 7*i)
 		}
 	},
+	"claims": func(p plane) (time.Duration, func(int)) {
+		return 2 * time.Second, func(int) {
+			p.create("operator", "persistentvolumeclaims",
+				`{metadata: {generateName: web-}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
+		}
+	},
+	"adoption": func(p plane) (time.Duration, func(int)) {
+		const labels, spec = `{role: worker}`, `{containers: [{name: app, image: "app:0"}]}`
+		p.create("helm", "replicasets", `{metadata: {name: database}, spec: {replicas: 0, selector: {matchLabels: %s},
+			template: {metadata: {labels: %[1]s}, spec: %s}}}`, labels, spec)
+		return 8 * time.Second, func(int) { p.create("gitops", "pods", `{metadata: {name: web, labels: %s}, spec: %s}`, labels, spec) }
+	},
 	"allocation": func(p plane) (time.Duration, func(int)) {
 		p.service("web", "NodePort")
 		return 2 * time.Second, func(int) {
@@ -203,7 +215,7 @@ func TestWatchIsQuietAboutABusyCluster(test *testing.T) {
 
 // saveWorkflows saves a watch of each workflow, and deletes its namespace.
 func (p plane) saveWorkflows() {
-	const resources = "configmaps,deployments,endpointslices,jobs,leases,pods,replicasets,secrets,services,statefulsets,widgets"
+	const resources = "configmaps,deployments,endpointslices,jobs,leases,persistentvolumeclaims,pods,replicasets,secrets,services,statefulsets,widgets"
 	var running sync.WaitGroup
 	for name, s := range workflows {
 		running.Go(func() {

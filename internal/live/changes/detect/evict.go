@@ -8,7 +8,7 @@ import (
 
 // evictRule warns of a Pod that is evicted, and then its replacement, and then that one's replacement too, at most 15
 // minutes apart. Any DisruptionTarget condition is an eviction, so preemptions and taints count. An eviction from a
-// cordoned Node is a drain, and does not count. The history collects such series in Family.Evictions.
+// cordoned Node is a drain, and does not count. The warning counts the evictions of all replicas.
 //
 // It is only a note if:
 //   - Nodes are not watched, and the evictions move from Node to Node as drains do (isUnwatched)
@@ -21,7 +21,7 @@ func findEvictions(s *history.Store, f *history.Family) []candidate {
 	if f.Evictions == nil {
 		return nil
 	}
-	c := describeFamily(KindRecreate, VariantEvicted, f, f.Evictions)
+	c := describeFamily(KindRecreate, VariantEvicted, f, f.Evicted)
 	last := f.Evictions.Last().Life
 	if last.Prefix != "" {
 		c.Subject.Name = last.Prefix + "*"

@@ -7,24 +7,32 @@ import (
 )
 
 // growthRule notes a population that is too small or too slow for pileRule. Its creations are a steady series, it has
-// grown by three, most new objects stay, and one of the last three creations brought a new peak. It never warns.
+// grown by three, most new objects stay, and one of the last three creations brought a new peak. It warns only
+// if most of the objects are Jobs with a container that cannot start. Those need no rhythm, only 30 seconds.
 //
 // It is set aside if:
 //   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)
 //   - the objects are Nodes, their dependents, a DaemonSet's Pods or Endpoints (isPerNode)
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
 //   - a built-in workload asks for that many (isWanted)
-//   - the series has missed two changes (isOverdue)
+//   - it is a note, and the series has missed two changes (isOverdue)
 var growthRule = rule{ofFamily: findGrowth}
 
 func findGrowth(s *history.Store, f *history.Family) []candidate {
-	steady, ok := steadyCreations(f)
-	if !ok || !grows(f, steady.First) {
+	creations, isSteady := steadyCreations(f)
+	if !grows(f, creations.First) {
 		return nil
 	}
-	c := describePile(s, f, steady.run)
-	c.Level = Note
+	cannotStart := creations.mostly(func(l *history.Life) bool { return l.CannotStart })
+	isBlocked := cannotStart && !f.Succession && creations.rhythm.Span >= minSteadySpan
+	if !isSteady && !isBlocked {
+		return nil
+	}
+	c := describePile(s, f, creations.run)
 	c.Count = f.Growth
+	if !isBlocked {
+		c.Level = Note
+	}
 	return []candidate{c}
 }
 

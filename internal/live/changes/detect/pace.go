@@ -43,8 +43,10 @@ func isSteady(r history.Rhythm) bool {
 	return spread && (r.Longest <= maxRepeatPace || len(r.Times) >= minSlowSteady)
 }
 
-// isOverdue reports whether the series has missed two changes.
-func isOverdue(c *candidate) bool { return c.store.Now().Sub(c.Last) > 2*c.rhythm.Longest+maxDelay }
+// isOverdue reports whether the series of a note has missed two changes. A warning stays, and is marked as ended.
+func isOverdue(c *candidate) bool {
+	return c.Level == Note && c.store.Now().Sub(c.Last) > 2*c.rhythm.Longest+maxDelay
+}
 
 // isByHand reports whether kubectl makes the changes, more slowly than a script would.
 func isByHand(c *candidate) bool { return isByKubectl(c) && !c.rhythm.ComesEvery(maxScripted) }

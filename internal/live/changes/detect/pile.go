@@ -14,7 +14,7 @@ import (
 // It is set aside if:
 //   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)
 //   - the objects are Nodes, their dependents, a DaemonSet's Pods or Endpoints (isPerNode)
-//   - the last three creations brought no new peak (isBounded)
+//   - the last three creations brought no new peak, and deletions have passed over fewer than eight objects (isBounded)
 //   - a built-in workload asks for that many (isWanted)
 //
 // It is only a note if:
@@ -22,6 +22,7 @@ import (
 //   - on average, an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
 //   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
 //   - the objects have no owner, and each serves a Pod (isUsed)
+//   - most objects get an owner after their creation (isAdopted)
 //   - several programs create the objects (hasSeveralCreators)
 //   - kubectl creates the objects (isByKubectl)
 //   - fields such as replicas or poolSize in the owner's spec add up to that many (namesAmount)
@@ -80,7 +81,24 @@ func describePile(s *history.Store, f *history.Family, creations history.Run) ca
 }
 
 // isBounded reports whether deletions keep up with the creations.
-func isBounded(c *candidate) bool { return c.family.SincePeak >= minLevelled }
+func isBounded(c *candidate) bool {
+	return c.family.SincePeak >= minLevelled && countPassedOver(c.family) < minPile
+}
+
+// countPassedOver returns how many of a family's objects are over twice as old as any deleted one became. A bounded
+// history deletes its oldest objects, but a cleanup that misses some cases leaves them behind.
+func countPassedOver(f *history.Family) int {
+	var longest time.Duration
+	deleted := map[*history.Life]bool{}
+	for _, c := range f.Changes.With(history.Deleted) {
+		deleted[c.Life] = true
+		longest = max(longest, c.At.Sub(c.Life.Born))
+	}
+	return len(f.Changes.Where(func(c *history.Change) bool {
+		age := f.Changes.Last().At.Sub(c.Life.Born)
+		return !deleted[c.Life] && age/2 > longest
+	}))
+}
 
 // amounts matches the fields that say how many objects an owner needs or keeps. A size or a count does so only if
 // it is not that of something else, such as a buffer.
@@ -116,6 +134,8 @@ func isUsed(c *candidate) bool {
 	used := c.mostly(func(l *history.Life) bool { return l.Used })
 	return c.Variant == VariantOwnerless && (used || unknown)
 }
+
+func isAdopted(c *candidate) bool { return c.mostly(func(l *history.Life) bool { return l.Adopted }) }
 
 func hasSeveralCreators(c *candidate) bool { return len(c.Writers) > 1 }
 

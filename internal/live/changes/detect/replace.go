@@ -16,7 +16,7 @@ import (
 //   - a Job or a CronJob creates the objects (isBatch)
 //   - the objects are Nodes, their dependents or Endpoints (isPerNode)
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
-//   - the series has missed two changes (isOverdue)
+//   - it is a note, and the series has missed two changes (isOverdue)
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)

@@ -1,6 +1,7 @@
 package detect
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,6 +15,9 @@ import (
 //
 // It is set aside if:
 //   - the Pod then runs to completion (hasRecovered)
+//
+// It is only a note if:
+//   - the Pod was deleted after its owner got a new spec, as in a rollback (isRolledBack)
 var restartRule = rule{ofRecord: findRestarts, keptAt: samples}
 
 // The variants of the restart rule.
@@ -70,3 +74,12 @@ func backOffOf(pod *history.Record, path string) history.BackOff {
 
 // hasRecovered reports whether the Pod ran to completion after its retries.
 func hasRecovered(c *candidate) bool { return c.record.Life.Succeeded }
+
+// isRolledBack reports whether a new spec of the owner has removed the Pod. If its successor crashes too, that is
+// another observation.
+func isRolledBack(c *candidate) bool {
+	since := c.record.Changes.Between(c.First, c.store.Now())
+	newSpec := slices.ContainsFunc(since, func(change *history.Change) bool { return change.FollowsOwner })
+	deleted := since.Between(c.Last, c.store.Now()).With(history.Deleted) != nil
+	return newSpec && deleted
+}

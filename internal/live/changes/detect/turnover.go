@@ -12,7 +12,7 @@ import "github.com/informerscope/informerscope/internal/live/changes/history"
 //   - the objects are Nodes, their dependents or Endpoints (isPerNode)
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
 //   - the creator is no program, and at most one of the new objects is deleted again (isReplacedOnce)
-//   - the series has missed two changes (isOverdue)
+//   - it is a note, and the series has missed two changes (isOverdue)
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)

@@ -31,9 +31,12 @@ type Family struct {
 	Changes Run // the latest ones
 	// Evictions is the latest series in which each evicted Pod replaced the previous one. Drains do not count.
 	Evictions Run
+	// Evicted holds the latest evictions of all members, up to the last of Evictions.
+	Evicted Run
 	Tally
 
 	last, deleted *Change
+	evicted       Run   // since the last pause
 	vacancies     []Run // the evictions that led to each missing Pod
 }
 
@@ -89,9 +92,17 @@ func compareAge(a, b *Family) int {
 	return age(a) - age(b)
 }
 
+// familyOwner returns the owner with which an object was created, so that it leaves the families that it joined.
+func (o *Record) familyOwner() Ref {
+	if o.Created > 0 {
+		return o.firstOwner
+	}
+	return o.Owner
+}
+
 func successionOf(o *Record, state Object) familyKey {
-	key := familyKey{Stem: o.Ref, Owner: o.Owner, Succession: true}
-	if o.Owner.Name != "" {
+	key := familyKey{Stem: o.Ref, Owner: o.familyOwner(), Succession: true}
+	if key.Owner.Name != "" {
 		start := o.Ref.Name[:strings.LastIndexByte(o.Ref.Name, '-')+1]
 		key.Stem.Name = cmp.Or(name(state.meta, "generateName"), start, o.Ref.Name)
 		key.revision = name(state.meta, "labels", "controller-revision-hash")
@@ -100,9 +111,9 @@ func successionOf(o *Record, state Object) familyKey {
 }
 
 func populationOf(o *Record) familyKey {
-	key := familyKey{Stem: o.Ref, Owner: o.Owner}
+	key := familyKey{Stem: o.Ref, Owner: o.familyOwner()}
 	key.Stem.Name = ""
-	if o.Owner.Name == "" {
+	if key.Owner.Name == "" {
 		key.Stem.Name = o.Life.Prefix
 	}
 	return key
@@ -145,7 +156,7 @@ func (s *Store) dropFamilies() {
 	s.familyChanges = 0
 	for i, f := range all {
 		if i < maxFamilies/2 && s.familyChanges < maxFamilyChanges/2 {
-			s.familyChanges += len(f.Changes) + len(f.Evictions) + len(f.vacancies)
+			s.familyChanges += len(f.Changes) + len(f.Evictions) + len(f.evicted) + len(f.vacancies)
 			continue
 		}
 		if f.repeats() {
@@ -160,6 +171,7 @@ func (s *Store) noteBirth(o *Record, created Object, c *Change) {
 	if o.Total > 1 {
 		o.Life = newLife(created)
 	}
+	o.firstOwner = o.Owner
 	o.Life.Born = c.At
 	o.Life.NeverReady = o.Ref.IsPod() && rawjson.Text(created.json, "status", "phase") == "Pending"
 	c.Life = o.Life
@@ -234,14 +246,21 @@ func (s *Store) noteEviction(o *Record, pod Object) {
 	c := &Change{At: seen.At, Untimed: seen.Untimed, Op: Deleted, Writer: evictors[o.Life.Eviction], To: seen.To}
 	c.Number = seen.Number
 	c.Life = o.Life
-	parts := appendLatest(o.evictions, c, keptChanges).Split(MaxPause)
-	series := parts[len(parts)-1]
+	series := extend(o.evictions, c)
 	o.evictions = nil
 	f := s.family(successionOf(o, pod), c)
 	f.vacancies = appendLatest(f.vacancies, series, maxVacancies)
+	f.evicted = extend(f.evicted, c)
 	if len(series) >= MinRounds {
 		f.Evictions = series
+		f.Evicted = f.evicted
 	}
+}
+
+// extend returns the latest part of a series with one more change. It starts again after MaxPause.
+func extend(series Run, c *Change) Run {
+	parts := appendLatest(series, c, keptChanges).Split(MaxPause)
+	return parts[len(parts)-1]
 }
 
 // evictors are the components that set the reason of an eviction. The Eviction API does not name its caller.

@@ -12,8 +12,8 @@ import (
 // Life describes one object from its creation to its deletion.
 type Life struct {
 	Name   string
-	Prefix string // the part of the name that does not look generated, or "" if the name looks fixed
-	Born   time.Time
+	Prefix string    // the part of the name that does not look generated, or "" if the name looks fixed
+	Born   time.Time // when its creation arrived, or else its creationTimestamp
 	// Replacement is set if the object was created within maxVacancy of the start or end of a deletion in its succession.
 	Replacement bool
 
@@ -25,6 +25,10 @@ type Life struct {
 	NeverReady bool
 	// Used is set for a claim that a Pod mounts, and for any object that a Pod which runs once names.
 	Used bool
+	// Adopted is set if the object was created without an owner, and has one now.
+	Adopted bool
+	// CannotStart is set for a Job if its Pod's container waits for something, such as its image.
+	CannotStart bool
 	// BackOffs lists the containers of a Pod that were seen in CrashLoopBackOff.
 	BackOffs []BackOff
 
@@ -34,7 +38,8 @@ type Life struct {
 }
 
 func newLife(state Object) *Life {
-	return &Life{Name: state.Ref.Name, Prefix: Clip(conventions.GeneratedPrefix(state.json), maxName)}
+	prefix := Clip(conventions.GeneratedPrefix(state.json), maxName)
+	return &Life{Name: state.Ref.Name, Prefix: prefix, Born: conventions.Time(state.meta, "creationTimestamp")}
 }
 
 // noteLife takes each state of an object after its change was recorded.
@@ -46,6 +51,7 @@ func (s *Store) noteLife(o *Record, state Object) {
 		s.noteTermination(o, state)
 	}
 	life := o.Life
+	life.Adopted = o.familyOwner().Name == "" && o.Owner.Name != ""
 	status := rawjson.Lookup(state.json, "status")
 	phase := rawjson.Text(status, "phase")
 	switch {
@@ -72,6 +78,9 @@ func (s *Store) noteLife(o *Record, state Object) {
 		life.Succeeded = phase == "Succeeded" || phase == "Completed"
 	}
 	o.noteReason(state, status)
+	if job := s.objects[o.Owner]; job != nil && job.Ref.IsJob() && o.Ref.IsPod() {
+		job.Life.CannotStart = o.Reports && o.Reason.Kind == ReasonWaiting
+	}
 }
 
 // trueCondition returns the condition of a type if it is true, and else nil.

@@ -31,6 +31,7 @@ const (
 	ReasonCondition = "condition" // a condition reports a problem
 	ReasonExpired   = "expired"   // a Job was deleted after its time to live
 	ReasonCollected = "collected" // the owner was deleted first
+	ReasonAdopted   = "adopted"   // a built-in workload adopted a Pod before its deletion
 )
 
 // noteReason remembers the problem that a state reports. The previous one stays if there is none, because an
@@ -118,6 +119,9 @@ func conditionReason(object Ref, status []byte) Reason {
 func (s *Store) noteDeleter(o *Record, last Object) {
 	if o.Reason.Kind != "" && o.Reason.At.After(o.Life.Born) {
 		return
+	}
+	if o.Life.Adopted && o.Ref.IsPod() && o.Owner.Group == "apps" {
+		o.setReason(Reason{Kind: ReasonAdopted, Name: o.Owner.String()})
 	}
 	if owner := s.Find(o.Owner); owner != nil && owner.IsDeleted() {
 		o.setReason(Reason{Kind: ReasonCollected, Name: owner.Ref.String()})

@@ -52,6 +52,7 @@ type Record struct {
 	listed     []Reference // see noteElement
 	references []Reference // a cache; see References
 	evictions  Run         // that led to the Pod
+	firstOwner Ref         // at the latest creation
 	deletedUID string
 	longFields int    // fields with a long history
 	lastPruned int    // the number of the Change for which fields were last forgotten

@@ -66,6 +66,20 @@ func (o *Record) References() []Reference {
 	return o.references
 }
 
+// FieldNaming returns the path of the first of some references that gives an object's kind and name, or "".
+func (o *Record) FieldNaming(object Ref, references func([]byte) []conventions.Reference) string {
+	has := func(value string) bool { return bytes.Contains(o.State.json, []byte(`"`+value+`"`)) }
+	if !has(object.Kind) || !has(object.Name) {
+		return ""
+	}
+	for _, r := range references(o.State.json) {
+		if (Reference{Target: refOf(r.Ref), AnyGroup: r.AnyGroup}).Names(object) {
+			return Clip(r.Path, maxPath)
+		}
+	}
+	return ""
+}
+
 func referencesOf(state Object) (all []Reference) {
 	for _, r := range conventions.References(state.json) {
 		if r.Guessed {

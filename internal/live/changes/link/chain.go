@@ -147,6 +147,7 @@ func (c *chain) addSharers() {
 		return
 	}
 	c.Sharers = sharers
+	c.SharedIn = field
 	if len(c.Chain) == 1 {
 		c.addGroup(sharers, Names, field)
 	}

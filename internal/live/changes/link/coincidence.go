@@ -36,7 +36,8 @@ func earlierThan(n *Node, problems []*Problem) *Step {
 			continue
 		}
 		t := timingOf(p.Lead, n)
-		justBefore := t.Within > 0 && t.Within < n.Rhythm.Period/2
+		ahead, _ := near(n.Rhythm.Rounds, p.Lead.Rhythm.Times, n.Rhythm.Period/2, 0)
+		justBefore := 4*ahead >= 3*t.rounds && t.Within > 0 && t.Within < n.Rhythm.Period/2
 		if t.inStep && t.explains() && justBefore {
 			return &Step{Node: p.Lead, Timing: t}
 		}

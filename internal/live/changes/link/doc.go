@@ -6,7 +6,7 @@
 //     (plausible.go), and the right timing (timing.go).
 //  3. One pass gives each node at most one cause. The nodes with one root form problems (roots.go).
 //  4. Each problem gets the chain of steps that is drawn (chain.go). Series that only share its rhythm are
-//     mentioned beside it (coincidence.go).
+//     mentioned beside it (coincidence.go), and so is a guess at who deletes its objects (deleter.go).
 //
 // The package uses these terms:
 //

@@ -100,7 +100,8 @@ func (g *graph) nodeOf(seen *detect.Observation) *Node {
 	if seen.Subject.IsGroup() {
 		prefix := strings.TrimSuffix(seen.Subject.Name, "*")
 		n.Records = slices.DeleteFunc(slices.Clone(g.siblings[siblingsOf(o)]), func(sibling *history.Record) bool {
-			return !strings.HasPrefix(sibling.Ref.Name, prefix)
+			unrelated := prefix == "" && o.Owner.Name == "" && sibling.Created == 0 // it only has the same kind
+			return unrelated || !strings.HasPrefix(sibling.Ref.Name, prefix)
 		})
 	}
 	switch {

@@ -18,7 +18,9 @@ type Problem struct {
 	Chain  []Step
 	LeadAt int
 	// Sharers are several objects that name the first step's object in one field, and change with it.
-	Sharers []*history.Record
+	Sharers  []*history.Record
+	SharedIn string   // that field
+	Deleter  *Deleter // can be nil
 	// Earlier and Driver are series in the same rounds that have no edge to the problem; see coincidence.go.
 	Earlier, Driver *Step
 }
@@ -40,6 +42,9 @@ func Problems(s *history.Store, seen []detect.Observation) []*Problem {
 		}
 	}
 	g.addCoincidences(all)
+	for _, p := range all[:min(len(all), maxSought)] {
+		p.Deleter = g.deleterOf(p.Lead)
+	}
 	return all
 }
 
@@ -99,7 +104,7 @@ func (n *Node) isDuringDeletion() bool {
 func (g *graph) group(observed []*Node) map[*Node]*Problem {
 	depths := map[*Node]int{}
 	for _, n := range observed {
-		depths[n] = len(g.pathTo(n))
+		depths[n] = len(g.pathTo(g.standsFor(n)))
 		if g.isHarmlessAlone(n) {
 			depths[n] += len(g.nodes) // after all others
 		}
@@ -127,6 +132,18 @@ func (g *graph) isHarmlessAlone(n *Node) bool {
 	return rolls && n.Is(detect.KindLoop) && !n.Seen.HasHighRate()
 }
 
+// standsFor returns the warning in whose place a node of rollouts leads, or else the node itself.
+func (g *graph) standsFor(n *Node) *Node {
+	cause := g.causes[n].cause
+	if cause == nil || !n.Is(detect.KindRollout) {
+		return n
+	}
+	if cause.level() == detect.Warning && g.isHarmlessAlone(cause) {
+		return cause
+	}
+	return n
+}
+
 // covers reports whether a lead accounts for another node with its origin. It covers every note. It covers a warning
 // if one of the two leads to the other, except as the cases say.
 func (g *graph) covers(lead, n *Node) bool {
@@ -142,5 +159,5 @@ func (g *graph) covers(lead, n *Node) bool {
 	case n.Is(detect.KindRollout) && lead.Is(detect.KindRollout): // one input restarts several workloads
 		return true
 	}
-	return g.leadsTo(lead, n) || g.leadsTo(n, lead)
+	return g.leadsTo(g.standsFor(lead), n) || g.leadsTo(n, lead)
 }
