@@ -165,11 +165,11 @@ func TestACrashLoopThatARollbackEnds(t *testing.T) {
 		return func(w *world, _ *thing) {
 			set := w.create(kcm, "ReplicaSet.apps", "web", nil)
 			pod := w.create(kcm, "Pod", "web-x", set)
-			w.every(second, 4, func(i int) { pod.set("kubelet/status", "status.containerStatuses", container(i, "", "Error")) })
+			w.every(10*second, 50, func(i int) { pod.set("kubelet/status", "status.containerStatuses", container(i, "", "Error")) })
 			if newSpec {
 				set.set(kcm, "spec.replicas", 0)
 			}
-			pod.set("kubelet/status", "status.containerStatuses", container(3, "CrashLoopBackOff", "Error"))
+			pod.set("kubelet/status", "status.containerStatuses", container(49, "CrashLoopBackOff", "Error"))
 			if deleted {
 				pod.send(TypeDeleted)
 			}

@@ -145,3 +145,32 @@ func TestScheduledJobsThatCannotStart(t *testing.T) {
 		{"they run for a long time", "note" + pile, jobs("")},
 	})
 }
+
+func TestAPileAndItsOwner(t *testing.T) {
+	fill := func(w *world, each func(i int), owners ...*thing) {
+		w.every(10*second, 10, func(i int) {
+			for _, owner := range owners {
+				w.create("op", "Pod", fmt.Sprint("worker-", owner.GetName(), i), owner)
+			}
+			each(i)
+		})
+	}
+	thenDeleted := func(field string) func(*world, *thing) {
+		return func(w *world, o *thing) {
+			o.set("user", field, 10)
+			fill(w, func(int) {}, o)
+			o.send(TypeDeleted)
+		}
+	}
+	const pile = ` pile-up/owned  ["op"]`
+	checkRule(t, []ruleCase{
+		{"it asked for them before its deletion", "note" + pile + " amount", thenDeleted("spec.size")},
+		{"it had a schedule before its deletion", "note" + pile + " schedule", thenDeleted("spec.schedule")},
+		{"it has no status subresource", "warning" + pile, func(w *world, o *thing) {
+			fill(w, func(i int) { o.set("op", "status.count", i, "metadata.generation", i+5) }, o)
+		}},
+	})
+	w := newWorld(t)
+	fill(w, func(int) {}, w.create("user", "Widget.example.com", "a", nil), w.create("user", "Widget.example.com", "b", nil))
+	w.says("1. warning op keeps creating Pod objects for 2 Widget objects")
+}

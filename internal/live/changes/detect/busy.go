@@ -8,8 +8,8 @@ import (
 )
 
 // busyRule examines each fast series of one writer's changes to an object, whatever the values. It warns only of a
-// counter that grows by one with each write, ten times a second, at least 200 times. When the series ends, it drops by
-// one level, because progress ends too.
+// counter that grows by one with each write, ten times a second, at least 200 times. A series that ends can have been
+// finite work, so its warning becomes a note, and its note is set aside.
 //
 // It is set aside if:
 //   - Kubernetes' own controllers make the changes (isResponse)

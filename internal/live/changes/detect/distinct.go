@@ -48,7 +48,9 @@ func compare(a, b *Observation) int {
 	)
 }
 
-// distinct drops each of the sorted observations that says nothing beyond an earlier one.
+// distinct drops each of the sorted observations that says nothing beyond an earlier one. An object keeps one rollout
+// loop, one fight for each set of opponents, and for each writer one loop in its status and one outside it. A family
+// keeps one pile and one recreate loop. A steady note stays only if nothing else accounts for its changes.
 func distinct(sorted []Observation) (all []Observation) {
 	earlier := map[history.Ref][]*Observation{}
 	for i := range sorted {
@@ -73,7 +75,9 @@ func (o *Observation) repeats(first *Observation) bool {
 	switch {
 	case o.IsAboutCreations(): // a pile and a recreate loop are two problems, but a steady series adds to neither
 		onlySteady := o.rule == &growthRule || o.rule == &replaceRule || o.rule == &turnoverRule
-		return first.IsAboutCreations() && (first.Kind == o.Kind || onlySteady)
+		sameObjects := first.Owner == o.Owner || first.Object == o.Object // two owners can use one prefix
+		sameProblem := first.Kind == o.Kind || onlySteady
+		return first.IsAboutCreations() && sameObjects && sameProblem
 	case o.Kind == KindRollout: // a workload has one rollout loop
 		return first.Kind == KindRollout
 	case o.rule == &fightRule: // the same opponents can fight over several fields

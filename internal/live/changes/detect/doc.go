@@ -15,11 +15,16 @@
 //   - A change makes progress unless it only brings a new timestamp, order, hash or resourceVersion, or a recent value.
 //   - A fast series has ten changes, 0.8 a second, and no gap above five seconds. It lasts for five seconds, or
 //     has 50 changes.
-//   - A steady series has at least three changes that are spread over 30 seconds or more. It needs eight if
-//     one gap is above 90 seconds.
+//   - A steady series is spread over 30 seconds or more, and no gap takes over three fifths of that time. It needs
+//     three changes, or eight if a gap is above 90 seconds.
+//   - A family is a population or a succession. It starts again after 15 quiet minutes, and with the first creation
+//     after a new spec of its owner. A population goes on if its creator wrote that spec.
 //   - A population is the objects of one kind that have one owner or, without an owner, one generated name.
 //   - A succession is the objects that can replace each other: they have one name, or one owner and prefix.
+//   - A family grows if it has three more objects, most new ones stay, and one of the last three creations brought a
+//     new peak.
+//   - A task is an object that has not failed, and has succeeded, expires, or is a Pod that runs once.
+//   - Creations run against a deletion if a program makes them, and an owner is being deleted for their second half.
 //
-// Both start again after 15 quiet minutes, and when the owner's spec changes. A population goes on if its creator
-// makes that change. One pause, or two in a long series, does not affect a pace; see [history.Rhythm].
+// One pause, or two in a long series, does not affect a pace; see [history.Rhythm].
 package detect

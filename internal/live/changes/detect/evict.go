@@ -11,7 +11,7 @@ import (
 // cordoned Node is a drain, and does not count. The warning counts the evictions of all replicas.
 //
 // It is only a note if:
-//   - Nodes are not watched, and the evictions move from Node to Node as drains do (isUnwatched)
+//   - Nodes are not watched, and the evictions can be drains of one Node after another (isUnwatched)
 var evictRule = rule{ofFamily: findEvictions, keptAt: whole}
 
 // VariantEvicted is a loop of evictions.
@@ -33,7 +33,7 @@ func findEvictions(s *history.Store, f *history.Family) []candidate {
 	return []candidate{c}
 }
 
-// canBeDrains is false if a replacement ran on the same Node, or was soon evicted from an earlier one.
+// canBeDrains is false if a replacement ran on the same Node, or was evicted from an earlier Node within 90 seconds.
 func canBeDrains(evictions history.Run) bool {
 	var nodes []string
 	for i, c := range evictions[1:] {

@@ -100,7 +100,7 @@ func isWanted(c *candidate) bool {
 	case c.Owner.Group != "apps":
 		return false
 	case c.Object.IsPod():
-		return c.Count <= max(c.family.Replicas, owner.SpecNumber("replicas")) && !c.mostly(wasRejected)
+		return c.Count <= max(c.family.Demand.Amount, owner.SpecNumber("replicas")) && !c.mostly(wasRejected)
 	case c.Object.Group == "apps":
 		return c.Count <= owner.SpecNumber("revisionHistoryLimit")+1 && c.Variant != VariantCollision
 	}
@@ -134,8 +134,10 @@ func isWork(c *candidate) bool {
 
 func isByKubectl(c *candidate) bool { return slices.ContainsFunc(c.Writers, history.IsKubectl) }
 
-// namesSchedule reports whether the owner has the field spec.schedule.
-func namesSchedule(c *candidate) bool { return c.store.Find(c.Owner).Spec("schedule") != nil }
+// namesSchedule reports whether the owner has or had the field spec.schedule.
+func namesSchedule(c *candidate) bool {
+	return c.family.Demand.Scheduled || history.DemandOf(c.store.Find(c.Owner)).Scheduled
+}
 
 var submittedKind = regexp.MustCompile(`Pod|Job|Run|Workflow|Volume`)
 

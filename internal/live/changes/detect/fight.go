@@ -12,8 +12,9 @@ import (
 // three that undo.
 //
 // A turn is a change that directly follows another writer's change. Two parts of Kubernetes take no turns, and an
-// unknown writer takes one only by a removal or a scale to zero. A turn undoes if it restores the previous value or,
-// outside a status and a scale, repeats its writer's last value.
+// overwrite of a Secret's value is none, because it is not read. An unknown writer takes a turn only by a scale to
+// zero, or a removal outside the status. A turn undoes if it restores the previous value or, outside a status and a
+// scale, repeats its writer's last value.
 //
 // One side may only remove the field. A removal is fought if the field returns within ten seconds, and the remover has
 // a name or one side answers at once. The removal of an annotation that requested some work is not fought.

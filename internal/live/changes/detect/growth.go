@@ -6,9 +6,9 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// growthRule notes a population that is too small or too slow for pileRule. Its creations are a steady series, it has
-// grown by three, most new objects stay, and one of the last three creations brought a new peak. It warns only
-// if most of the objects are Jobs with a container that cannot start. Those need no rhythm, only 30 seconds.
+// growthRule notes a population that grows in a steady series of creations. That shows a leak before it is large enough
+// for pileRule. It warns if most of the objects are Jobs with a container that cannot start. Those need no rhythm, only
+// 30 seconds.
 //
 // It is set aside if:
 //   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)

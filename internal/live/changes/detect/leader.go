@@ -9,7 +9,7 @@ import (
 )
 
 // leaderRule warns of a Lease that is taken from its holder four times, at most ten minutes apart. A holder that
-// releases the Lease has not lost it.
+// releases the Lease has not lost it. A process that starts again on the same host counts as a holder that returns.
 //
 // It is only a note if:
 //   - earlier holders return less than twice, unless five takeovers come 25 seconds apart or faster (isHandover)

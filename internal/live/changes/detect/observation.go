@@ -69,8 +69,10 @@ func (o *Observation) Path() string {
 	return o.Paths[0]
 }
 
-// Found returns the level before the exemptions. A cut uses it, because an exemption can apply only for lack of the
-// omitted events. Polling is an exception: a cut that is too short or too slow does not show the loop.
+// Found returns the level before the exemptions. It applies to a cut, which is a part of a longer watch, because
+// the omitted events can rule an exemption out.
+//
+// Polling is an exception: a cut that is too short or too slow does not show the loop.
 func (o *Observation) Found() Level {
 	if o.Exemption == polling {
 		return o.Level

@@ -1,26 +1,24 @@
 package detect
 
 import (
-	"regexp"
-	"strconv"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// pileRule warns of a population that grows by eight, in at least five steps over at least 30 seconds, with a new
-// object every five minutes or faster.
+// pileRule warns of a population that gets eight more objects over at least 30 seconds, with a new one every five
+// minutes or faster. It must reach a new peak in five separate seconds, so that one batch is no pile.
 //
 // It is set aside if:
 //   - a Job or a CronJob creates the objects, unless most are failed Pods or unfinished Jobs (isBatch)
 //   - the objects are Nodes, their dependents, a DaemonSet's Pods or Endpoints (isPerNode)
-//   - the last three creations brought no new peak, and deletions have passed over fewer than eight objects (isBounded)
+//   - the last three creations brought no new peak, and fewer than eight objects far outlive the deleted ones (isBounded)
 //   - a built-in workload asks for that many (isWanted)
 //
 // It is only a note if:
 //   - the owner's kind is not watched (isUnwatched)
 //   - on average, an object comes less often than every 90 seconds, or every 15 without an owner (isSlowPile)
-//   - the objects are tasks that do not fail, or have no owner and a kind that people submit (isWork)
+//   - most objects are tasks, or they are Pods, Jobs, Namespaces, volumes or CSRs without an owner (isWork)
 //   - the objects have no owner, and each serves a Pod (isUsed)
 //   - most objects get an owner after their creation (isAdopted)
 //   - several programs create the objects (hasSeveralCreators)
@@ -100,22 +98,12 @@ func countPassedOver(f *history.Family) int {
 	}))
 }
 
-// amounts matches the fields that say how many objects an owner needs or keeps. A size or a count does so only if
-// it is not that of something else, such as a buffer.
-var amounts = regexp.MustCompile(`(?i)"(?:\w*(?:replicas|instances|shards|workers|members|nodes|runners|parallelism|completions|history|historyLimit)` +
-	`|(?:cluster|pool|node|replica|instance|shard|worker|member)?(?:size|count)|(?:keep|retain)(?:last)?)":(\d{1,6})\b`)
-
-// namesAmount reports whether the owner's spec seems to ask for at least as many objects.
+// namesAmount reports whether the owner's spec seems to ask for at least as many objects, now or when they were created.
 func namesAmount(c *candidate) bool {
 	if c.Owner.Group == "apps" { // isWanted knows what its fields mean
 		return false
 	}
-	wanted := 0
-	for _, match := range amounts.FindAllSubmatch(c.store.Find(c.Owner).Spec(), -1) {
-		amount, _ := strconv.Atoi(string(match[1])) // it is a short number
-		wanted += amount
-	}
-	return c.Count <= max(wanted, c.family.Replicas)
+	return c.Count <= max(c.family.Demand.Amount, history.DemandOf(c.store.Find(c.Owner)).Amount)
 }
 
 // isSlowPile reports whether the objects come slowly enough for a schedule, or without an owner for a pipeline.

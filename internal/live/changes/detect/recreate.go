@@ -7,10 +7,10 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// recreateRule warns of a succession with four rounds, one every three minutes or faster. A replacement is an object
-// that is created within a minute of a deletion. In a round, a replacement is deleted within two minutes, and replaced
-// in turn. The first deletion of each member is no round, so that a drain or a rolling restart is no loop. If a program
-// is the creator and an owner is being deleted, the warning is about that owner.
+// recreateRule warns of a succession with four short lives, one every three minutes or faster. A replacement is an
+// object that is created within a minute of a deletion. It has a short life if it is deleted within two minutes, and
+// replaced in turn. The first deletion of each member does not count, so that a drain or a rolling restart is no loop.
+// If the series runs against a deletion, the warning is about the deleted owner.
 //
 // It is set aside if:
 //   - a Job or a CronJob creates the objects (isBatch)
@@ -35,7 +35,7 @@ const (
 const CauseFinished = "finished"
 
 const (
-	minRecreations = 5 // the first replacement, and one for each round
+	minRecreations = 5 // the first replacement, and one for each short life
 	maxLifetime    = 2 * time.Minute
 )
 
@@ -59,7 +59,7 @@ func findRecreations(s *history.Store, f *history.Family) []candidate {
 	return []candidate{duringDeletion(s, c)}
 }
 
-// recreations returns the creations that end a round, after the last one before the first round.
+// recreations returns the creations that follow a short life, and the one that began the first such life.
 func recreations(all history.Run) (r history.Run) {
 	vacant := false
 	for _, c := range all {

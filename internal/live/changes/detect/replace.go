@@ -7,12 +7,13 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 )
 
-// replaceRule notes that a program replaces an owner's dependents in a steady series, while their number does not grow.
-// It warns of an endless rollout: two of the new objects are deleted again, and the owner reports more replicas than it
-// wants three times. It also warns if the owner is being deleted.
+// replaceRule notes that a program replaces an owner's dependents under new names, in a steady series, while their
+// family does not grow. It skips Jobs and Pods that run once. It warns of an endless rollout: two of the new objects
+// are deleted again, and the owner reports more replicas than it wants three times. It also warns if the series runs
+// against a deletion.
 //
 // It is set aside if:
-//   - it is a note, and began with a change of the owner's spec (isOneRollout)
+//   - it is a note, and the family has started again for a new spec of the owner (isOneRollout)
 //   - a Job or a CronJob creates the objects (isBatch)
 //   - the objects are Nodes, their dependents or Endpoints (isPerNode)
 //   - most deleted Pods were evicted from cordoned Nodes (isDrain)
@@ -20,7 +21,7 @@ import (
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)
-//   - the objects are tasks that do not fail (isWork)
+//   - most objects are tasks (isWork)
 //   - kubectl creates the objects (isByKubectl)
 //   - the owner has spec.schedule (namesSchedule)
 //   - a custom kind has a name such as TaskRun (namesTask)
@@ -47,8 +48,8 @@ func findReplacements(s *history.Store, f *history.Family) []candidate {
 // owner's spec alone.
 func replacesDependents(f *history.Family, c *candidate) bool {
 	dependents := c.Subject.IsGroup() && f.Owner.Name != "" && !f.Rewritten
-	tasks := c.mostly(func(l *history.Life) bool { return l.RunsOnce })
-	return history.IsProgram(c.Writers[0]) && dependents && !tasks
+	runOnce := c.mostly(func(l *history.Life) bool { return l.RunsOnce })
+	return history.IsProgram(c.Writers[0]) && dependents && !runOnce
 }
 
 // surges returns how often an owner, which can be nil, has reported more replicas than it wants since a time. Both

@@ -18,7 +18,7 @@ import (
 //
 // It is only a note if:
 //   - the Pod was deleted after its owner got a new spec, as in a rollback (isRolledBack)
-var restartRule = rule{ofRecord: findRestarts, keptAt: samples}
+var restartRule = rule{ofRecord: findRestarts, keptAt: whole}
 
 // The variants of the restart rule.
 const (
@@ -48,6 +48,8 @@ func findRestarts(_ *history.Store, o *history.Record) (found []candidate) {
 		if sawThree || backOffOf(o, path).Restarts >= history.MinRounds {
 			c := describeFields(KindRestart, field.Samples.Run(path))
 			c.Variant = VariantRestarts
+			c.Count = field.Count
+			c.First = field.Since
 			c.Restarts = total
 			found = append(found, c)
 		}

@@ -12,13 +12,14 @@ import (
 // rolloutRule warns of a workload with three needless rollouts in a row: its Pod template gets a new order, hash,
 // timestamp or resourceVersion, or returns to an earlier state. Two are enough for a new order.
 //
-// A needed rollout ends the series. A rollout is needed if an input has made progress since the previous one. The
-// inputs are the owner's spec and the ConfigMaps and Secrets that the template uses. A Secret's content is not read, so
-// it never makes progress. kubectl rollout restart is needed too, unless it comes within ten seconds.
+// A needed rollout ends the series. A rollout is needed if an input has made progress since the previous one, or was
+// first seen. The inputs are the owner's spec and the ConfigMaps and Secrets that the template uses. A Secret's values
+// are not read, so a new value is no progress. kubectl rollout restart is needed too, unless it comes within ten
+// seconds.
 //
 // The rollouts must come every 90 seconds or faster. The limit is two hours for a new order or resourceVersion. If a
 // person or a pipeline can be deploying them, it is 35 seconds, or 25 for a return to an earlier state. If an input
-// changes about as often as the template, its changes choose the limit.
+// changes about as often as the template, the limit depends on how that input changes and who writes it.
 //
 // It is only a note if:
 //   - a ConfigMap that could explain the rollouts is not watched (isUnwatched)

@@ -10,7 +10,7 @@ import (
 // value. They leave its Pods no time to serve. It examines each series of three rollouts or more.
 //
 // It is set aside if:
-//   - there are fewer or slower rollouts, most bring a new image or input, or a person starts them (isRelease)
+//   - there are fewer or slower rollouts, or they are releases (isRelease)
 //
 // It is only a note if:
 //   - an input really changes before most rollouts, or a ConfigMap is not watched (hasRealInput)
@@ -30,7 +30,8 @@ func findFrequentRollouts(s *history.Store, o *history.Record) (found []candidat
 	return found
 }
 
-// isRelease reports whether the rollouts are few or slow, bring new images, or are a person's.
+// isRelease reports whether the rollouts are few or slow, most of them name another image, ConfigMap or Secret, or
+// kubectl starts them over ten seconds apart.
 func isRelease(c *candidate) bool {
 	frequent := len(c.run) >= minFrequent && c.rhythm.ComesEvery(maxFrequentPace)
 	return !frequent || isByHand(c) || c.run.Mostly(func(change *history.Change) bool { return change.Release })

@@ -2,9 +2,9 @@ package detect
 
 import "github.com/informerscope/informerscope/internal/live/changes/history"
 
-// turnoverRule notes a steady series of creations while the number of objects does not grow, such as a recreate loop
-// that is still too short. It leaves lasting dependents that a program creates under new names to replaceRule. It warns
-// only if a program is the creator and an owner is being deleted for at least the second half of the series.
+// turnoverRule notes a steady series of creations in a family that does not grow, such as a recreate loop that is still
+// too short. It skips the series of replaceRule, in which a program replaces an owner's dependents under new names. It
+// warns only if the series runs against a deletion.
 //
 // It is set aside if:
 //   - the creator also changes the owner's spec (followsOwner)
@@ -16,7 +16,7 @@ import "github.com/informerscope/informerscope/internal/live/changes/history"
 //
 // It is only a note if:
 //   - most deleted Pods were evicted, which evictRule judges (isEvicted)
-//   - the objects are tasks that do not fail (isWork)
+//   - most objects are tasks (isWork)
 //   - kubectl creates the objects (isByKubectl)
 //   - the owner has spec.schedule (namesSchedule)
 //   - a custom kind has a name such as TaskRun (namesTask)

@@ -16,7 +16,7 @@ const (
 // withWideLoops returns the observations, with a warning in place of each part of a wide loop.
 //
 // A client's rate limit slows each object's loop down if there are many. A part is a series of loopRule or cycleRule
-// that lasts five seconds, and is a note because it can be polling. Ten parts with one kind, owner, field and writer,
+// that lasts five seconds, and is a note because it can be polling. Ten parts with one kind of object, field and writer,
 // at ten changes a second in all, are a wide loop. If each object waits longer than nine seconds, they are not: the
 // writer is as likely to poll a large cluster.
 func withWideLoops(all []Observation) []Observation {

@@ -107,7 +107,7 @@ type Traits struct {
 	Values  uint64  // a hash of the values that returned
 	Life    *Life   // of the object that was created, deleted or evicted
 
-	Spec         bool // the generation changed
+	Spec         bool // the generation changed, and not only for the status
 	FollowsOwner bool // the owner's spec changed since the object's previous change
 	Certificate  bool // it wrote a certificate
 	Early        bool // it took a Lease that had not expired

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
@@ -48,11 +49,25 @@ type Tally struct {
 	SincePeak int       // creations
 	Rises     int       // separate seconds in which Peak rose
 	Rewritten bool      // the creator changes the owner's spec, which does not restart a population
-	Replicas  int       // the owner's spec.replicas at the latest creation, or 0
+	Demand    Demand    // of the owner at the latest peak, because its spec can change or go away later
 	Asked     bool      // it started with a change of the owner's spec
 
 	risen   time.Time
 	created int // the number of the latest creation
+}
+
+// Demand is what an owner's spec says about its dependents.
+type Demand struct {
+	Amount    int  // the replicas of a built-in workload; for any other owner, a guess from the names of its fields
+	Scheduled bool // it has spec.schedule
+}
+
+// DemandOf returns the Demand of an owner, which can be nil.
+func DemandOf(owner *Record) Demand {
+	if owner != nil && owner.Ref.Group == "apps" {
+		return Demand{Amount: owner.SpecNumber("replicas")}
+	}
+	return Demand{Amount: conventions.GuessAmount(owner.Spec()), Scheduled: owner.Spec("schedule") != nil}
 }
 
 type familyKey struct {
@@ -202,7 +217,6 @@ func (s *Store) grow(f *Family, c *Change) {
 		f.Since = c.At
 	}
 	f.created = c.Number
-	f.Replicas = owner.SpecNumber("replicas")
 	f.Changes = append(f.Changes, c)
 	f.Growth++
 	f.SincePeak++
@@ -211,6 +225,9 @@ func (s *Store) grow(f *Family, c *Change) {
 	}
 	f.Peak = f.Growth
 	f.SincePeak = 0
+	if !f.Succession {
+		f.Demand = DemandOf(owner)
+	}
 	if c.At.Sub(f.risen) >= time.Second {
 		f.Rises++
 		f.risen = c.At

@@ -113,7 +113,8 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 	}
 	c := Change{Op: Updated, Writer: writer.manager, Subresource: writer.subresource, From: o.State.Version(), To: next.Version()}
 	c.Number = number
-	c.Spec = !bytes.Equal(rawjson.Lookup(o.State.meta, "generation"), rawjson.Lookup(next.meta, "generation"))
+	newGeneration := !bytes.Equal(rawjson.Lookup(o.State.meta, "generation"), rawjson.Lookup(next.meta, "generation"))
+	c.Spec = newGeneration && !onlyStatus(edits) // without a status subresource, a status raises the generation too
 	clock.stamp(&c, at, writer.at, edits)
 	unseen := c.Sample("")
 	unseen.Opaque = true
@@ -154,6 +155,10 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 		o.noteRollout(roll, next)
 	}
 	return c, true
+}
+
+func onlyStatus(edits []edit) bool {
+	return len(edits) > 0 && !slices.ContainsFunc(edits, func(e edit) bool { return !IsStatus(e.name()) })
 }
 
 // slot returns the path of an edit. List elements with generated names take each other's place, so they share one.

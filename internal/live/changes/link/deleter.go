@@ -17,12 +17,12 @@ type Deleter struct {
 }
 
 // deleterOf guesses who is behind a warning of a recreate loop, because a deletion names no client. It returns the
-// first custom resource that a program other than the creator keeps changing, and that either
+// first custom resource that a program other than the creator has written twice, and that either
 //
 //   - lists the object in its status, as a tool that prunes does, or
 //   - names one of the object's owners in its spec, as a vertical autoscaler does.
 //
-// It returns nil if there is none. The guess makes no edge.
+// It returns nil if there is none. Only the first 20 problems get a guess, and it makes no edge.
 func (g *graph) deleterOf(lead *Node) *Deleter {
 	if !lead.Is(detect.KindRecreate) || lead.level() != detect.Warning {
 		return nil

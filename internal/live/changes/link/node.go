@@ -2,7 +2,6 @@ package link
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
@@ -41,11 +40,6 @@ func (n *Node) isReport() bool {
 	return history.IsStatus(n.Path) && !triggersItself && !n.Is(detect.KindRestart)
 }
 
-// isBuiltIn reports whether only Kubernetes writes the series, so that it is a response.
-func (n *Node) isBuiltIn() bool {
-	return history.IsBuiltIn(n.Writers[0]) && !slices.ContainsFunc(n.Writers, history.IsProgram)
-}
-
 func (n *Node) sharesWriter(other *Node) bool {
 	return slices.ContainsFunc(n.Writers, func(writer string) bool { return slices.Contains(other.Writers, writer) })
 }
@@ -59,11 +53,3 @@ func (n *Node) KnownSince() (since time.Time) {
 	}
 	return since
 }
-
-func (n *Node) isHeartbeat() bool {
-	return n.Writes.Mostly(func(c *history.Change) bool { return c.Pattern == history.Timestamp })
-}
-
-func (n *Node) isCreations() bool { return n.Path == "" }
-
-func (n *Node) isCondition() bool { return strings.HasPrefix(n.Path, "status.conditions") }

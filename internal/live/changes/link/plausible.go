@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
@@ -74,4 +75,18 @@ func (e edge) canActThroughReference() bool {
 		return effect.isReport() || cause.hasOwnCause()
 	}
 	return true
+}
+
+// isHeartbeat reports whether most writes only change a timestamp.
+func (n *Node) isHeartbeat() bool {
+	return n.Writes.Mostly(func(c *history.Change) bool { return c.Pattern == history.Timestamp })
+}
+
+func (n *Node) isCondition() bool { return strings.HasPrefix(n.Path, "status.conditions") }
+
+func (n *Node) isCreations() bool { return n.Path == "" }
+
+// isBuiltIn reports whether only Kubernetes writes the series, so that it is a response.
+func (n *Node) isBuiltIn() bool {
+	return history.IsBuiltIn(n.Writers[0]) && !slices.ContainsFunc(n.Writers, history.IsProgram)
 }

@@ -21,9 +21,6 @@ const (
 	reports = "reports" // it is the status of an owner of the cause
 )
 
-// byStrength lists the relations that say most first.
-var byStrength = []string{Uses, Owned, same, Scaled, reports, Names, Named}
-
 // edge says that one series probably causes another.
 type edge struct {
 	cause, effect *Node
@@ -55,7 +52,7 @@ func (g *graph) edges() (all []edge) {
 //
 //   - another series in its object,
 //   - a series in one of its owners,
-//   - a series in an object that a program keeps changing, and that names the node's object or one of the owners
+//   - a series in an object that programs have written twice, and that names the node's object or one of the owners
 //     outside a Pod's spec, or
 //   - a series in an object that the node's object or one of the owners names.
 //

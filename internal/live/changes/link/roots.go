@@ -48,6 +48,9 @@ func Problems(s *history.Store, seen []detect.Observation) []*Problem {
 	return all
 }
 
+// byStrength lists the relations that say most first.
+var byStrength = []string{Uses, Owned, same, Scaled, reports, Names, Named}
+
 // chooseCauses gives each node its strongest edge that closes no cycle. The relation decides first, then the level of
 // the cause, and then how many rounds it precedes. The nodes without a cause are the roots.
 func (g *graph) chooseCauses() {
@@ -126,7 +129,8 @@ func (g *graph) group(observed []*Node) map[*Node]*Problem {
 	return byLead
 }
 
-// isHarmlessAlone reports whether a node is a slow loop whose harm is the rollouts that it starts. Those lead.
+// isHarmlessAlone reports whether a node is a loop below 0.8 changes a second that starts rollouts. The rollouts are
+// its harm, so they lead.
 func (g *graph) isHarmlessAlone(n *Node) bool {
 	rolls := slices.ContainsFunc(g.effects[n], func(e edge) bool { return e.effect.Is(detect.KindRollout) })
 	return rolls && n.Is(detect.KindLoop) && !n.Seen.HasHighRate()
