@@ -174,3 +174,13 @@ func TestAPileAndItsOwner(t *testing.T) {
 	fill(w, func(int) {}, w.create("user", "Widget.example.com", "a", nil), w.create("user", "Widget.example.com", "b", nil))
 	w.says("1. warning op keeps creating Pod objects for 2 Widget objects")
 }
+
+func TestASmallLeakStaysAPileAfterSomeCleanups(t *testing.T) {
+	checkRule(t, []ruleCase{{"six stay, and four go", `note pile-up/owned  ["op"]`, func(w *world, owner *thing) {
+		w.every(10*second, 10, func(i int) {
+			if scratch := w.create("op", "ConfigMap", fmt.Sprint("a-x", i), owner); i >= 6 {
+				scratch.send(TypeDeleted)
+			}
+		})
+	}}})
+}

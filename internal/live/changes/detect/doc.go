@@ -21,8 +21,8 @@
 //     after a new spec of its owner. A population goes on if its creator wrote that spec.
 //   - A population is the objects of one kind that have one owner or, without an owner, one generated name.
 //   - A succession is the objects that can replace each other: they have one name, or one owner and prefix.
-//   - A family grows if it has three more objects, most new ones stay, and one of the last three creations brought a
-//     new peak.
+//   - A family grows if it has three more objects, and most new ones stay. One of the last three creations must also
+//     bring a new peak, unless three objects far outlive the deleted ones.
 //   - A task is an object that has not failed, and has succeeded, expires, or is a Pod that runs once.
 //   - Creations run against a deletion if a program makes them, and an owner is being deleted for their second half.
 //

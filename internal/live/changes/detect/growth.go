@@ -39,6 +39,6 @@ func findGrowth(s *history.Store, f *history.Family) []candidate {
 // grows reports whether a family keeps most of the objects that it has got since a time.
 func grows(f *history.Family, since time.Time) bool {
 	mostStay := f.Growth > countShortLived(f, since)
-	stillRises := f.SincePeak < minLevelled
+	stillRises := f.SincePeak < minLevelled || countPassedOver(f) >= history.MinRounds
 	return f.Growth >= history.MinRounds && mostStay && stillRises
 }
