@@ -39,7 +39,7 @@ func TestAGuessAtTheDeleter(t *testing.T) {
 		}
 	}
 	guess := func(w *world) string {
-		return regexp.MustCompile(`\w+ shop/tool names .* in [\w.]+`).FindString(Words{Lang: "en"}.Explain(w.Findings()[0], w.now).Detail)
+		return regexp.MustCompile(`\w+ shop/tool names .* in [\w.]*`).FindString(Words{Lang: "en"}.Explain(w.Findings()[0], w.now).Detail)
 	}
 	service, owner := fields{"kind": "Service", "name": "web"}, fields{"kind": "Widget", "name": "a"}
 	const gadget, names = "Gadget.example.com", "Gadget shop/tool names the object or its owner in "
@@ -51,6 +51,20 @@ func TestAGuessAtTheDeleter(t *testing.T) {
 		{"it is the creator's", "", story(gadget, "op", "status.applied", service, 7)},
 		{"it is built in", "", story("HorizontalPodAutoscaler.autoscaling", "scaler", "spec.scaleTargetRef", owner, 7)},
 		{"another namespace", "", story(gadget, "gitops", "status.pruned", fields{"kind": "Service", "name": "web", "namespace": "other"}, 7)},
+		{"it is the owner", "", func(w *world, _ *thing) {
+			tool := w.create("kubectl", gadget, "tool", nil)
+			w.every(20*second, 7, func(i int) {
+				w.create("op", "Service", "web", tool).send(TypeDeleted)
+				tool.set("reporter/status", "status.child", service, "status.round", i)
+			})
+		}},
+		{"nothing is deleted", "", func(w *world, _ *thing) {
+			tool, web := w.create("kubectl", gadget, "tool", nil), w.create("op", "Service", "web", nil)
+			w.every(20*second, 7, func(i int) {
+				web.set("op", "spec.port", 80+i%2)
+				tool.set("gitops/status", "status.applied", service, "status.round", i)
+			})
+		}},
 		{"only a note", "", story(gadget, "gitops", "status.pruned", service, 4)},
 	})
 }

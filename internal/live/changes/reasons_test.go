@@ -148,6 +148,10 @@ func TestAShortWatchOfAnOldCrashLoop(t *testing.T) {
 	w.Advance(w.now.Add(11 * time.Minute))
 	w.says("1 restart · stopped]")
 
+	w, _ = crashing(57)
+	w.forgetAll()
+	w.says("1. warning", "CrashLoopBackOff]")
+
 	w, pod = crashing(57)
 	pod.send(TypeDeleted)
 	w.says("stopped]")

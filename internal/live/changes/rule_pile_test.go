@@ -124,10 +124,14 @@ func TestACleanupThatMissesSomeObjects(t *testing.T) {
 }
 
 func TestScheduledJobsThatCannotStart(t *testing.T) {
-	jobs := func(waiting string) func(*world, *thing) {
+	jobs := func(waiting string, gaps ...time.Duration) func(*world, *thing) {
+		if gaps == nil {
+			gaps = []time.Duration{0, 60, 60, 60}
+		}
 		return func(w *world, _ *thing) {
 			schedule := w.create("helm", "CronJob.batch", "export", nil)
-			w.every(time.Minute, 4, func(i int) {
+			w.every(0, len(gaps), func(i int) {
+				w.wait(gaps[i] * second)
 				job := w.create(kcm, "Job.batch", fmt.Sprint("export-", i), schedule)
 				pod := w.create(kcm, "Pod", job.GetName()+"-x", job)
 				pod.set("kubelet/status", "status.containerStatuses", container(0, "ErrImagePull", ""))
@@ -138,6 +142,8 @@ func TestScheduledJobsThatCannotStart(t *testing.T) {
 	const pile = ` pile-up/owned  ["kube-controller-manager"]`
 	checkRule(t, []ruleCase{
 		{"the image is missing", "warning" + pile, jobs("ImagePullBackOff")},
+		{"a pause comes between them", "warning" + pile, jobs("ImagePullBackOff", 0, 60, 600)},
+		{"one batch", "", jobs("ImagePullBackOff", 0, 1, 1)},
 		{"a pause follows", "warning" + pile, func(w *world, o *thing) {
 			jobs("ImagePullBackOff")(w, o)
 			w.Advance(w.now.Add(10 * time.Minute))

@@ -123,3 +123,35 @@ func TestOnlyKubernetesTakesSeveralStepsForOneCause(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOlderObjectNeedsAnOwnerOrAPrefixToBeInAGroup(t *testing.T) {
+	for name, c := range map[string]struct {
+		older, created, subject string
+		members                 int
+	}{
+		"one owner":  {"Secret/token/o", "Secret/build/o", "*", 2},
+		"one prefix": {"Secret/s-bcdf1", "Secret/s-bcdf2", "s-*", 2},
+		"one kind":   {"Secret/token", "Secret/build", "*", 1},
+	} {
+		cl := newCluster(t)
+		cl.write(c.older, "op", `"spec":{}`).Created = 0
+		seen := detect.Observation{Subject: history.Ref{Name: c.subject}, Object: cl.write(c.created, "op", `"spec":{}`).Ref}
+		if got := len(newGraph(cl.Store, nil).nodeOf(&seen).Records); got != c.members {
+			t.Errorf("%s: got %d members, want %d", name, got, c.members)
+		}
+	}
+}
+
+func TestRolloutsLeadInPlaceOfTheirCause(t *testing.T) {
+	// A cause that is no problem itself does not join two warnings.
+	for level, want := range map[detect.Level]string{detect.Warning: "[rollout-loop]", detect.Note: "[fight rollout-loop]"} {
+		secret := loop("secret", "data", "issuer")
+		secret.Seen.Level = level
+		fight := series(detect.KindFight, "user", "status.conditions", "issuer", 1)
+		rollouts := series(detect.KindRollout, "web", "spec.template", "reloader", 1)
+		g := graphOf(edge{cause: secret, effect: fight}, edge{cause: secret, effect: rollouts})
+		if got := leads(g, fight, rollouts, secret); got != want {
+			t.Errorf("at level %d, got %s, want %s", level, got, want)
+		}
+	}
+}
