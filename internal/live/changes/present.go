@@ -166,7 +166,10 @@ func (t *Tracker) addCause(f *Finding, p *link.Problem) {
 
 // isShared reports whether the objects that share the first cause take part in a problem.
 func isShared(p *link.Problem) bool {
-	inChain := len(p.Chain) > 1 && p.Chain[1].Relation == link.Names
+	if len(p.Chain) < 2 { // the finding has no cascade
+		return false
+	}
+	inChain := p.Chain[1].Relation == link.Names
 	return inChain || slices.ContainsFunc(p.Symptoms, func(n *link.Node) bool {
 		return n.Seen.Level == detect.Warning && slices.Contains(p.Sharers, firstOf(n.Records))
 	})
