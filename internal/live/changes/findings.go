@@ -103,7 +103,7 @@ type Finding struct {
 	Part string `json:"part,omitempty"`
 
 	involved []Ref
-	implied  []Finding // symptoms that would be warnings, but say nothing beyond the finding
+	implied  []Finding // the warnings about its cause, which a cut needs to keep the symptoms together
 }
 
 const (

@@ -26,7 +26,7 @@ func (t *Tracker) present(p *link.Problem) Finding {
 	t.addCause(&f, p)
 	for _, n := range p.Symptoms {
 		switch shown := isShown(&f, p, n); {
-		case shown && n.Seen.Level == detect.Warning:
+		case shown && n.Seen.Level == detect.Warning && n.Object != p.Lead.Object:
 			f.implied = append(f.implied, t.symptomOf(p, n))
 		case !shown && len(f.Symptoms) < maxListed:
 			f.Symptoms = append(f.Symptoms, t.symptomOf(p, n))

@@ -194,3 +194,16 @@ func TestASharedSecretAndItsRolloutsAreOneProblem(t *testing.T) {
 	w.Restrict(w.Genuine("")) // as in a cut
 	w.says("share the Secret", "!2. ")
 }
+
+func TestACutOfRolloutsAllowsNoLoopInTheirWorkload(t *testing.T) {
+	w := newWorld(t)
+	web := w.create("op", "StatefulSet.apps", "web", nil)
+	env := []any{fields{"name": "A"}, fields{"name": "B"}}
+	w.every(15*second, 9, func(int) {
+		slices.Reverse(env)
+		web.set("op", "spec.template.spec.containers", []any{fields{"name": "app", "env": env}})
+	})
+	if list := w.Genuine(""); len(list) != 1 || list[0].Kind != KindRollout {
+		t.Errorf("the cut lists %+v", list)
+	}
+}
