@@ -44,9 +44,9 @@ func (a Action) Branch(label string) (*scenarios.Lesson, error) {
 	return scenarios.Parse(l.File, strings.Join(slices.Concat(lines[:end], step), "\n"))
 }
 
-// Actions returns the actions of a lesson in the order of its steps. A branch has none.
+// Actions returns the actions of a built-in lesson in the order of its steps. A user's own scenario has none.
 func Actions(l *scenarios.Lesson) (all []Action) {
-	if Position(l) == 0 {
+	if l == nil || !l.Ours() {
 		return nil
 	}
 	for _, a := range actions {
