@@ -4,9 +4,8 @@ package lookup
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/informerscope/informerscope/core/trace"
 )
@@ -31,7 +30,7 @@ type Query struct {
 	Index, Value string
 	Selector     string // of a List; "" selects everything
 
-	parsed labels.Selector
+	parsed selector
 }
 
 var (
@@ -67,11 +66,11 @@ func parseList(arguments string) (q Query, err error) {
 	if flag == "" && arguments != "" {
 		return q, fmt.Errorf("expected -n NAMESPACE or -l SELECTOR, as in %s", example)
 	}
-	q.parsed, err = labels.Parse(unquote(arguments[len(flag):]))
-	if err != nil {
+	parsed, ok := parseSelector(unquote(arguments[len(flag):]))
+	if !ok {
 		return q, fmt.Errorf("expected a label selector, as in %s", example)
 	}
-	q.Selector = q.parsed.String()
+	q.parsed, q.Selector = parsed, parsed.String()
 	return q, nil
 }
 
@@ -84,18 +83,19 @@ func unquote(text string) string {
 }
 
 // Matches reports whether the selector of a parsed List matches an object's labels.
-func (q Query) Matches(set map[string]string) bool { return q.parsed.Matches(labels.Set(set)) }
+func (q Query) Matches(set map[string]string) bool { return q.parsed.matches(set) }
 
 // TestedLabels returns the labels that a selector tests, such as "app=web,tier=db".
 func TestedLabels(selector string, set map[string]string) string {
-	requirements, _ := labels.ParseToRequirements(selector) // an invalid selector tests nothing
-	tested := labels.Set{}
+	requirements, _ := parseSelector(selector) // an invalid selector tests nothing
+	var tested []string
 	for _, r := range requirements {
-		if value, ok := set[r.Key()]; ok {
-			tested[r.Key()] = value
+		if value, ok := set[r.key]; ok {
+			tested = append(tested, r.key+"="+value)
 		}
 	}
-	return tested.String()
+	slices.Sort(tested)
+	return strings.Join(slices.Compact(tested), ",")
 }
 
 // String returns the call, such as ByIndex("image", "nginx:1.27") or Pods("shop").List(app=web).
