@@ -20,18 +20,18 @@ var plan = []struct {
 	numbers   []string
 }{
 	{"queue", "", []string{"S01", "S02", "S03", "S05", "S08", "S07"}},
-	{"informer", "", []string{"S14", "S04", "S17", "S22", "S23", "S20", "S19", "S26", "S27", "S15"}},
-	{"controller", "", []string{"S43", "S45", "S32", "S46", "S31", "S34", "S52", "S69"}},
+	{"informer", "", []string{"S14", "S04", "S17", "S22", "S23", "S20", "S19", "S26", "S27", "S15", "S38"}},
+	{"controller", "", []string{"S43", "S45", "S32", "S46", "S31", "S34", "S52", "S69", "S37"}},
 	{"queue-more", "workqueue", []string{"S35", "S10", "S09", "S11", "S44", "S12", "S40", "S41", "S42", "S53"}},
 	{"informer-more", "informer", []string{"S16", "S60", "S28", "S65", "S51", "S48", "S66", "S67", "S29", "S61", "S62", "S64", "S63", "S49", "S47", "S21", "S33", "S50", "S68", "S54"}},
 	{"priority", "", []string{"S70", "S71", "S73", "S72", "S74", "S75", "S76", "S77"}},
-	{"loop", "", []string{"S80", "S81", "S82", "S83", "S84", "S85", "S86", "S87", "S88", "S89", "S90", "S91", "S92"}},
+	{"loop", "", []string{"S80", "S81", "S82", "S83", "S84", "S85", "S86", "S87", "S88", "S89", "S90", "S91", "S92", "S36"}},
 	{"practice", "", []string{"S58", "S59", "S78", "S79", "S93", "S94", "S95", "S96", "S97", "S56", "S57", "S55", "S98", "S39"}},
 }
 
-// Place is where the lesson stands in the course, its part and its place in it: "2.3". It is what
-// people read and say, and another one once a lesson is put before this one; what has to last, a link
-// or a file, names the id or the Number. A lesson that is not of the course has its own number.
+// Place is where the lesson stands in the course, its part and its place in it: "2.3". It can
+// change, so a link or a file names the id or the Number, and a text cites the title.
+// A lesson that is not of the course has its own number.
 func (l *Lesson) Place() string {
 	if of := Find(l.ID); of != nil && of.place != "" {
 		return of.place
@@ -58,7 +58,7 @@ func (l *Lesson) Places() string {
 	return strings.Join(places, ", ")
 }
 
-// reference is another lesson in a text: {S07} is read as its place.
+// reference is another lesson in a text: {S07}.
 var reference = regexp.MustCompile(`\{(S\d+)\}`)
 
 // Referred is a text with the places of the lessons that it names.
@@ -72,17 +72,6 @@ func Referred(text string) string {
 		}
 		return ref
 	})
-}
-
-func referredAll(texts []string) []string {
-	if !slices.ContainsFunc(texts, func(t string) bool { return strings.Contains(t, "{S") }) {
-		return texts
-	}
-	texts = slices.Clone(texts)
-	for i, t := range texts {
-		texts[i] = Referred(t)
-	}
-	return texts
 }
 
 // number is how files call a lesson, in a text for people: they know it by its place.
@@ -102,7 +91,7 @@ func unknown(text string) (bad []string) {
 
 func unseen(text string) (bad []string) {
 	for _, n := range number.FindAllString(reference.ReplaceAllString(text, ""), -1) {
-		bad = append(bad, n+" is an internal lesson number: write {"+n+"} to show its position in the course")
+		bad = append(bad, n+" is an internal lesson number: write {"+n+"} to show its title")
 	}
 	return bad
 }

@@ -100,13 +100,13 @@ func TestAFileHasAPlaceOnlyAsACopyOfALesson(t *testing.T) {
 	}
 }
 
-// A text names another lesson as files do, and people read its place.
-func TestATextNamesOtherLessonsByTheirPlaces(t *testing.T) {
+// A text names another lesson as files do, and people read its title.
+func TestATextNamesOtherLessonsByTheirTitles(t *testing.T) {
 	l, err := Parse("x.iq", "id: x\ntitle: As in {S07}\nworkers: W1\nafter: S99 1.2\n\n@b **As {S02} says,** and {S99} and S03.\n? g Is it {S01}? => {S01} | no\n?! Since {S01} | {S00}\n\nAdd a\n")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := func(n string) string { return Find(n).Place() }
+	p := func(n string) string { return "“" + Find(n).Title + "”" }
 	if got, want := l.Text("en", "title"), "As in "+p("S07"); got != want {
 		t.Errorf("the title is %q, want %q", got, want)
 	}
@@ -151,6 +151,22 @@ func TestLessonKeepsItsCoursePositionOnEveryQueue(t *testing.T) {
 			on := l.On(queue)
 			if _, part := PartOf(on); part != want || Next(on) != Next(l) || LastOf(on) != LastOf(l) {
 				t.Errorf("%s has a different part or next lesson on the %s queue", l.ID, queue)
+			}
+		}
+	}
+}
+
+// Steps without a caption get generated sentences, which differ only in their values.
+func TestNoLessonHasThreeStepsInARowWithoutACaption(t *testing.T) {
+	for _, l := range List() {
+		bare := 0
+		for n, it := range l.Items[1:] {
+			bare++
+			if it.Beat != "" {
+				bare = 0
+			}
+			if bare == 3 {
+				t.Errorf("%s: steps %d to %d have no caption", l.ID, n-1, n+1)
 			}
 		}
 	}

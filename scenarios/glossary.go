@@ -33,9 +33,9 @@ func (t *Term) Names(lang string) []string {
 // Text is what the term means.
 func (t *Term) Text(lang string) string {
 	if s := t.texts[lang]; s != "" {
-		return Referred(s)
+		return Cited(lang, s)
 	}
-	return Referred(t.texts["en"])
+	return Cited("en", t.texts["en"])
 }
 
 // Called reports whether a name of the term, or what it is searched by, in any language, has all of a query in small letters.

@@ -148,9 +148,9 @@ func (w Want) String() string {
 // What is not translated into lang comes in English; an unknown id is "".
 func (l *Lesson) Text(lang, id string) string {
 	if t := l.texts[lang][id]; t != "" {
-		return Referred(t)
+		return Cited(lang, t)
 	}
-	return Referred(l.texts["en"][id])
+	return Cited("en", l.texts["en"][id])
 }
 
 // Said returns the text of a beat as it is said of a run on one engine, with the queue that the lesson
@@ -176,15 +176,15 @@ func (l *Lesson) Words(lang string) (all []string) {
 		all = append(all, l.gates[lang][id]...)
 		all = append(all, l.whys[lang][id]...)
 	}
-	return referredAll(all)
+	return citedAll(lang, all)
 }
 
 // Options returns the answers of a gate, the right one first.
 func (l *Lesson) Options(lang, gate string) []string {
 	if o := l.gates[lang][gate]; len(o) > 0 {
-		return referredAll(o)
+		return citedAll(lang, o)
 	}
-	return referredAll(l.gates["en"][gate])
+	return citedAll("en", l.gates["en"][gate])
 }
 
 // Why says why the option of a gate, by its place in Options, is right or wrong; "" when the
@@ -192,7 +192,7 @@ func (l *Lesson) Options(lang, gate string) []string {
 func (l *Lesson) Why(lang, gate string, option int) string {
 	for _, lang := range []string{lang, "en"} {
 		if w := l.whys[lang][gate]; option >= 0 && option < len(w) && w[option] != "" {
-			return Referred(w[option])
+			return Cited(lang, w[option])
 		}
 	}
 	return ""

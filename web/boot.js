@@ -27,6 +27,14 @@
       const bytes = fromBase64(file.textContent);
       return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
     };
+    // A link cannot reach a file inside this document, so its first click replaces the URL.
+    document.addEventListener("click", async (event) => {
+      const link = /** @type {Element} */ (event.target).closest?.(`a[download][href^="${WEB}"]`);
+      if (!(link instanceof HTMLAnchorElement)) return;
+      event.preventDefault();
+      link.href = URL.createObjectURL(await (await fetch(link.getAttribute("href"))).blob());
+      link.click();
+    });
   }
 
   const address = window.informerscopeAddress, storage = window.informerscopeStorage;

@@ -43,7 +43,7 @@ func (t *Table) Report(lang string) string {
 		if strings.Trim(t.Marks(l), string(rune(scenarios.Same))) == "" {
 			continue
 		}
-		cells := []string{l.Place() + " " + l.ID}
+		cells := []string{l.ID}
 		for _, m := range []byte(t.Marks(l)) {
 			cells = append(cells, marks[m])
 		}
@@ -75,7 +75,7 @@ func (t *Table) differences(b *strings.Builder, lang string) (found bool) {
 		if found = true; because == "" {
 			because = say["unknown"]
 		}
-		fmt.Fprintf(b, "\n**%s %s** · %s\n\n%s\n\n    %s\n", l.Place(), l.ID, strings.Join(on, say["and"]), because, indented(first))
+		fmt.Fprintf(b, "\n**%s** · %s\n\n%s\n\n    %s\n", l.ID, strings.Join(on, say["and"]), because, indented(first))
 	}
 	for _, v := range t.Versions {
 		if d := t.Random[v].Differs; d != "" {

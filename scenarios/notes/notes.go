@@ -54,7 +54,7 @@ func All(lang string) (map[string]scenarios.Note, []string) {
 			if err != nil {
 				return nil, []string{err.Error()}
 			}
-			note, wrong := read("notes/"+e.Name(), string(text))
+			note, wrong := read(lang, "notes/"+e.Name(), string(text))
 			all[id], bad = note, append(bad, wrong...)
 		}
 	}
@@ -62,7 +62,7 @@ func All(lang string) (map[string]scenarios.Note, []string) {
 }
 
 // read reads a note, and says what is wrong with it, by line.
-func read(file, text string) (n scenarios.Note, bad []string) {
+func read(lang, file, text string) (n scenarios.Note, bad []string) {
 	var last *scenarios.Reply
 	for i, line := range strings.Split(text, "\n") {
 		line = strings.TrimSpace(line)
@@ -77,7 +77,7 @@ func read(file, text string) (n scenarios.Note, bad []string) {
 		for _, dangling := range scenarios.Dangling(said) {
 			say("%s", dangling)
 		}
-		said = scenarios.Referred(said)
+		said = scenarios.Cited(lang, said)
 		switch {
 		case line == "":
 			last = nil

@@ -3,8 +3,6 @@ package notes
 import (
 	"strings"
 	"testing"
-
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 func TestEveryLessonAndClassHasNotesThatSayTheSameInEachLanguage(t *testing.T) {
@@ -27,12 +25,12 @@ func TestANoteThatCannotBeReadSaysWhere(t *testing.T) {
 		"> a\n":              `x.md: nothing answers "a"`,
 		"? " + strings.Repeat("a", MaxText+1) + "\n= b": "x.md:1: 221 characters",
 	} {
-		if _, bad := read("x.md", text); len(bad) == 0 || !strings.HasPrefix(bad[0], want) {
+		if _, bad := read("en", "x.md", text); len(bad) == 0 || !strings.HasPrefix(bad[0], want) {
 			t.Errorf("read(%.30q) says %q, want %q", text, bad, want)
 		}
 	}
-	n, bad := read("x.md", "> e\n= f\n\n? as in {S01}\n= b\n\n! c\n= d\n")
-	if len(bad) > 0 || len(n.Show) != 1 || n.Show[0].Answer != "f" || len(n.Ask) != 1 || n.Ask[0].Text != "as in "+scenarios.Find("S01").Place() || n.Wrong[0].Answer != "d" {
+	n, bad := read("en", "x.md", "> e\n= f\n\n? as in {S01}\n= b\n\n! c\n= d\n")
+	if len(bad) > 0 || len(n.Show) != 1 || n.Show[0].Answer != "f" || len(n.Ask) != 1 || n.Ask[0].Text != "as in “Three adds, fewer reconciles”" || n.Wrong[0].Answer != "d" {
 		t.Errorf("read = %+v, %q", n, bad)
 	}
 }

@@ -123,7 +123,7 @@ func TestALessonNeverRequestsTheDiagnosisProgram(t *testing.T) {
 	p.Wait(diagnosisShown + ` && workers === 1`)
 	// The diagnosis program has no lessons, but it knows their titles.
 	link := Eval[[]string](p, `(a => [new URLSearchParams(a.hash.slice(1)).get('s'), a.textContent])(document.querySelector('#diagnosis a[href*="s="][href*="step="]'))`)
-	if l := scenarios.Find(link[0]); l == nil || !strings.Contains(link[1], l.Place()+" · "+l.Text("en", "title")) {
+	if l := scenarios.Find(link[0]); l == nil || !strings.Contains(link[1], l.Text("en", "title")) {
 		t.Errorf("the link to the lesson %s reads %q", link[0], link[1])
 	}
 	Eval[bool](p, `(history.back(), true)`)

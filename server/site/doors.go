@@ -16,9 +16,8 @@ type door struct {
 // doors returns the same starting points as the web app's home screen.
 func (p page) doors() []door {
 	core, symptoms := door{Key: "front.core"}, door{Key: "front.symptoms"}
-	core.Links = append(core.Links, link{p.T("start.title"), p.App("p=start")})
-	for _, l := range corepath.Lessons() {
-		core.Links = append(core.Links, p.lessonLink(l))
+	for _, stop := range corepath.Stops() {
+		core.Links = append(core.Links, p.stopLink(stop))
 	}
 	core.Links = append(core.Links, link{p.T("site.course"), p.Home + "course/"})
 	for _, topic := range search.Symptoms() {
@@ -30,4 +29,12 @@ func (p page) doors() []door {
 		symptoms.Links = append(symptoms.Links, link{topic.Title(p.Lang), p.App(hash)})
 	}
 	return []door{core, symptoms}
+}
+
+// stopLink leads to a stop of the core path. Only lessons have static pages.
+func (p page) stopLink(stop corepath.Stop) link {
+	if stop.Lesson != nil {
+		return p.lessonLink(stop.Lesson)
+	}
+	return link{p.T(stop.Page + ".title"), p.App("p=" + stop.Page)}
 }

@@ -26,7 +26,6 @@ import (
 type lessonPage struct {
 	page
 	Lesson   *scenarios.Lesson
-	Place    string
 	Question template.HTML
 	Engine   string
 	Verified string // on which client-go; "" is on none
@@ -83,7 +82,7 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 	}
 	for _, lang := range s.langs {
 		folder := lessonFolder(lang, l.ID)
-		p := lessonPage{page: s.page(lang, folder+"index.html"), Lesson: l, Place: l.Place(), Engine: engine, Minutes: l.Minutes()}
+		p := lessonPage{page: s.page(lang, folder+"index.html"), Lesson: l, Engine: engine, Minutes: l.Minutes()}
 		p.Own = !l.Ours()
 		if proof, ok := l.Verified(engine); ok {
 			p.Verified = proof.On()
@@ -103,6 +102,9 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 		}
 		if n := cmp.Or(corepath.Next(l), scenarios.Next(l)); n != nil && !p.Own {
 			p.Next = new(p.lessonLink(n))
+		}
+		if corepath.Position(l)+1 == corepath.Recap.Position() {
+			p.Next = new(p.stopLink(corepath.Recap))
 		}
 		if err := s.script(&p); err != nil {
 			return err

@@ -28,7 +28,7 @@ func (r reference) Findings() (kinds []findingKind) {
 			kinds = append(kinds, findingKind{Kind: kind, Symptom: r.T("finding." + kind + ".symptom"), Fix: r.T("finding." + kind + ".fix")})
 		}
 		if id, _ := evidence.SplitLesson(lesson); id != "" && kinds[i].Lesson == "" {
-			link := "[" + scenarios.Find(id).Place() + "](" + r.scenarioFile(id) + ")"
+			link := "[" + lessonTitle(scenarios.Find(id), r.Lang) + "](" + r.scenarioFile(id) + ")"
 			kinds[i].Lesson = r.T("docs.finding.lesson", "lesson", link)
 		}
 		return &kinds[i]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 )
@@ -80,5 +81,5 @@ func (p page) lessonLink(l *scenarios.Lesson) link {
 	if hasLesson(p.site.lessons, l.ID) {
 		href = p.Root + lessonFolder(p.site.lessonLang(p.Lang), l.ID)
 	}
-	return link{strings.TrimSpace(l.Place() + " " + lessonTitle(l, p.Lang)), href}
+	return link{strings.TrimSpace(corepath.OwnNumber(l) + " " + lessonTitle(l, p.Lang)), href}
 }

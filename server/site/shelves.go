@@ -112,12 +112,19 @@ func (s *site) fillCourse(p *shelf) {
 	p.Nav, p.Title = "course", p.T("course.title")
 	p.Description = p.T("course.lead", "version", scenarios.ClientGo, "runtime", scenarios.ControllerRuntime)
 	core := part{Title: p.T("front.core"), About: p.T("front.core.about")}
-	for _, l := range corepath.Lessons() {
-		core.Lessons = append(core.Lessons, s.card(l, p.page))
+	for _, stop := range corepath.Stops() {
+		var row card
+		if stop.Lesson != nil {
+			row = s.card(stop.Lesson, p.page)
+		} else {
+			row = card{Title: p.T(stop.Page + ".title"), Question: p.T(stop.Page + ".about"), Href: p.stopLink(stop).Href}
+		}
+		row.Place = strconv.Itoa(stop.Position())
+		core.Lessons = append(core.Lessons, row)
 	}
 	p.Parts = append(p.Parts, core)
-	for i, of := range scenarios.Course() {
-		next := part{Title: strconv.Itoa(i+1) + "  " + p.T("course."+of.ID), About: p.T("course." + of.ID + ".about")}
+	for _, of := range scenarios.Course() {
+		next := part{Title: p.T("course." + of.ID), About: p.T("course." + of.ID + ".about")}
 		for _, l := range of.Lessons {
 			if corepath.Position(l) == 0 {
 				next.Lessons = append(next.Lessons, s.card(l, p.page))
@@ -143,7 +150,7 @@ const lost = "404.html"
 func (s *site) card(l *scenarios.Lesson, p page) card {
 	folder, pic := s.cover(l, p.Lang)
 	pic.SVG, pic.Dark, pic.Alt = p.Root+folder+pic.SVG, p.Root+folder+pic.Dark, ""
-	return card{Place: l.Place(), Title: lessonTitle(l, p.Lang), Question: text.Plain(l.Text(p.Lang, "question")), Href: p.lessonLink(l).Href, Pic: pic}
+	return card{Place: corepath.OwnNumber(l), Title: lessonTitle(l, p.Lang), Question: text.Plain(l.Text(p.Lang, "question")), Href: p.lessonLink(l).Href, Pic: pic}
 }
 
 // cover returns a lesson's folder and cover image. The image is zero if the lesson was not selected.

@@ -15,7 +15,7 @@ import (
 // left out.
 func carried(web fs.FS) ([]string, error) {
 	all := []string{"dist/app.wasm"}
-	for _, pattern := range []string{assets.Diagnosis, assets.Report, standalone.AssetsFile, ondemand.Translations.File, ondemand.Source.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec"} {
+	for _, pattern := range []string{assets.Diagnosis, assets.Report, standalone.AssetsFile, ondemand.Translations.File, ondemand.Source.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec", labFile} {
 		names, err := fs.Glob(web, pattern)
 		if err != nil {
 			return nil, err

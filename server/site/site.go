@@ -232,9 +232,8 @@ func (s *site) program() error {
 		if err != nil {
 			return err
 		}
-		if name == labFile { // a download with a stable URL, which the app does not load
+		if name == labFile { // the manual needs a stable URL
 			s.tree.Put(serveFolder+name, data)
-			return nil
 		}
 		fmt.Fprintf(sum, "%s %d\n", name, len(data))
 		sum.Write(data)

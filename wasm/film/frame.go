@@ -129,6 +129,9 @@ func Stage(line *model.Timeline, n int, v scene.View) emphasis.Diagram {
 
 func (f *Film) title(lang string) string {
 	place, t := f.Lesson.Place(), text.Plain(f.Lesson.Text(lang, "title"))
+	if scenarios.Find(f.Lesson.ID) != nil { // only a user's own lesson shows its number
+		place = ""
+	}
 	if place != "" && t != "" && t[0] >= '0' && t[0] <= '9' { // "2.6 410 Gone" reads as one number
 		place += " ·"
 	}

@@ -1,11 +1,12 @@
 package page
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// lessonTitle returns a lesson's place in the course and its title.
+// lessonTitle returns a lesson's title.
 func (p *Page) lessonTitle(l *scenarios.Lesson) string { return p.StopTitle(scenarios.Stop{Lesson: l}) }
 
 // tabTitle names the current page in the browser's tab, history and bookmarks.
@@ -30,7 +31,7 @@ func (p *Page) tabTitle() string {
 		name = p.QuizTitle(p.Hash.Of)
 	case page == "language":
 		name = p.T("lang.title")
-	case page == "course", page == "gallery", page == "teach", page == "result", page == "start":
+	case page == "course", page == "gallery", page == "teach", page == "result", corepath.Stop{Page: page}.Position() > 0:
 		name = p.T(page + ".title")
 	}
 	if name == "" {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
@@ -68,7 +69,7 @@ type Hash struct {
 }
 
 var (
-	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start", changesPage}
+	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start", changesPage, corepath.RecapPage, corepath.LabPage}
 	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
 	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
 	queues   = append([]string{""}, sim.Queues()...)

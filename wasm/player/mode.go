@@ -247,14 +247,14 @@ func (l lesson) headline() (kick, rest, line string) {
 		line, rest = "**"+cmp.Or(rest, in.Title, in.ID)+"**", ""
 	}
 	if l.QuestionOpen() { // a title often states the answer
-		kick, rest = numbered(corepath.BranchNumber(in), l.T("lesson.question")), ""
+		kick, rest = numbered(corepath.OwnNumber(in), l.T("lesson.question")), ""
 	}
 	return kick, rest, line
 }
 
 func (l lesson) heard() string { return l.stepHeard() }
 func (l lesson) about() string { return plain(l.tale()) }
-func (l lesson) title() string { return l.citedTitle(l.Head.Lesson) }
+func (l lesson) title() string { return l.lessonTitle(l.Head.Lesson) }
 
 // recorded is the mode of a trace that the reader opened.
 type recorded struct{ story }
@@ -355,12 +355,7 @@ func (p *Player) playOn() {
 }
 
 func (p *Player) lessonTitle(l *scenarios.Lesson) string {
-	return numbered(corepath.BranchNumber(l), l.Text(p.Lang(), "title"))
-}
-
-// citedTitle is a lesson's title in a file or a host page, where no header says where the lesson stands.
-func (p *Player) citedTitle(l *scenarios.Lesson) string {
-	return numbered(l.Place(), l.Text(p.Lang(), "title"))
+	return numbered(corepath.OwnNumber(l), l.Text(p.Lang(), "title"))
 }
 
 func numbered(place, title string) string {

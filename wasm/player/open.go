@@ -52,6 +52,7 @@ func (m Opened) do(p *Player) {
 		p.leave()
 		on.open()
 	}
+	p.openedRecap()
 	p.onlyItsQueue()
 	p.onlyBeside()
 	p.stood = p.Find

@@ -8,13 +8,42 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 )
 
+// Completed reports whether the reader has completed a stop of the core path.
+// The type is internal to this module, and its API can change.
+func (p *Player) Completed(s corepath.Stop) bool {
+	switch s {
+	case corepath.Start:
+		return p.Progress().Start
+	case corepath.Recap:
+		return p.Progress().recap
+	case corepath.Lab:
+		return p.Progress().lab
+	}
+	return p.Progress().Has(s.Lesson.ID)
+}
+
 // coreDone returns whether each stop of the core path is completed, starting with "Start here".
-func (p *Player) coreDone() []bool {
-	done := []bool{p.Progress().Start}
-	for _, l := range corepath.Lessons() {
-		done = append(done, p.Progress().Has(l.ID))
+func (p *Player) coreDone() (done []bool) {
+	for _, s := range corepath.Stops() {
+		done = append(done, p.Completed(s))
 	}
 	return done
+}
+
+// ToggleLabDone marks the lab as completed, or removes the mark.
+type ToggleLabDone struct{}
+
+func (ToggleLabDone) do(p *Player) {
+	p.Progress().lab = !p.Progress().lab
+	p.keepProgress()
+}
+
+// openedRecap completes the recap if it is shown.
+func (p *Player) openedRecap() {
+	if p.Hash.Page == corepath.RecapPage && !p.InRoom() && !p.Progress().recap {
+		p.Progress().recap = true
+		p.keepProgress()
+	}
 }
 
 // CoreScore returns the number of completed stops on the core path.
@@ -22,26 +51,39 @@ func (p *Player) CoreScore() int {
 	return len(slices.DeleteFunc(p.coreDone(), func(done bool) bool { return !done }))
 }
 
-// Continue returns the stop of the core path after the furthest completed one. After the last stop, it
-// returns the first that the reader skipped. The link is "" if the path is complete.
+// Continue returns the stop of the core path after the furthest completed lesson. After the last lesson, it
+// returns the first stop that is not completed. The link is "" if the path is complete.
 func (p *Player) Continue() (link, title string) {
 	done := p.coreDone()
+	recap := corepath.Recap.Position() - 1
 	next := 0
-	for i := range done {
+	for i := range recap {
 		if done[i] {
 			next = i + 1
 		}
 	}
-	if next == len(done) {
+	if next == recap {
 		next = slices.Index(done, false)
 	}
-	switch next {
-	case -1:
+	if next < 0 {
 		return "", ""
-	case 0:
-		return p.Link(Hash{Page: starthere.Page}), p.T("start.title")
 	}
-	return p.lessonLink(corepath.Lessons()[next-1])
+	return p.stopLink(corepath.Stops()[next])
+}
+
+func (p *Player) stopLink(s corepath.Stop) (link, title string) {
+	if s.Lesson != nil {
+		return p.lessonLink(s.Lesson)
+	}
+	return p.Link(Hash{Page: s.Page}), p.T(s.Page + ".title")
+}
+
+// afterStop returns what follows the stop of the core path with that position.
+func (p *Player) afterStop(position int) (link, title string) {
+	if position == corepath.Length() {
+		return p.Link(Hash{Page: "course"}), p.T("core.choose")
+	}
+	return p.stopLink(corepath.Stops()[position])
 }
 
 func (p *Player) lessonLink(l *scenarios.Lesson) (link, title string) {
@@ -63,11 +105,8 @@ func (p *Player) afterStart() (link, title string) {
 // afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
 // If that is complete, or in a classroom, which has no progress, it leads to the next branch.
 func (p *Player) afterLesson(l *scenarios.Lesson) (link, title string) {
-	if next := corepath.Next(l); next != nil {
-		return p.lessonLink(next)
-	}
-	if corepath.Position(l) > 0 {
-		return p.Link(Hash{Page: "course"}), p.T("core.choose")
+	if n := corepath.Position(l); n > 0 {
+		return p.afterStop(n)
 	}
 	if link, title = p.Continue(); link != "" && l.Ours() && !p.InRoom() {
 		return link, title

@@ -57,7 +57,7 @@ func (l play) headline() (kick, rest, line string) {
 		rest = l.T("loop.play.sub")
 	}
 	if b := l.Head.Base; b != nil {
-		kick, rest = strings.TrimSpace(l.T("fork.in", "number", corepath.BranchNumber(b))), b.Text(l.Lang(), "title")
+		kick, rest = strings.TrimSpace(l.T("fork.in", "number", corepath.OwnNumber(b))), b.Text(l.Lang(), "title")
 	} else if x := l.Head.Exercise; x != nil {
 		kick, rest = l.T("ex.kick"), x.Text(l.Lang(), "title")
 		if l.Practice.Reached { // a phone shows the goal below the picture
@@ -85,7 +85,7 @@ func (l play) line() string {
 
 func (l play) title() string {
 	if l.Head.Base != nil {
-		return l.citedTitle(l.Head.Base)
+		return l.lessonTitle(l.Head.Base)
 	}
 	if x := l.Head.Exercise; x != nil {
 		return x.Text(l.Lang(), "title")

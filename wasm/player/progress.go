@@ -12,6 +12,8 @@ type Progress struct {
 	Exercises map[string]bool  // that were solved without their solution
 	Quizzes   map[string]Taken
 	Start     bool // "Start here" is completed
+	recap     bool
+	lab       bool
 	marks     progress.Marks
 }
 
@@ -29,7 +31,7 @@ const progressKey = "informerscope.done"
 // ReadProgress reads the result of [Progress.String], and skips what it does not understand.
 func ReadProgress(text string) *Progress {
 	r := progress.Parse(text)
-	p := &Progress{Lessons: map[string]Score{}, Exercises: r.Exercises, Quizzes: map[string]Taken{}, Start: r.Start, marks: r.Marks}
+	p := &Progress{Lessons: map[string]Score{}, Exercises: r.Exercises, Quizzes: map[string]Taken{}, Start: r.Start, recap: r.Recap, lab: r.Lab, marks: r.Marks}
 	for id, score := range r.Lessons {
 		p.Lessons[id] = Score(score)
 	}
@@ -42,6 +44,7 @@ func ReadProgress(text string) *Progress {
 func (p *Progress) record() progress.Record {
 	r := progress.Parse("")
 	r.Exercises, r.Start, r.Marks = p.Exercises, p.Start, p.marks
+	r.Recap, r.Lab = p.recap, p.lab
 	for id, score := range p.Lessons {
 		r.Lessons[id] = progress.Score(score)
 	}
@@ -126,7 +129,8 @@ func (p *Player) keepProgress() { p.emit(Keep{Name: progressKey, Text: p.Progres
 
 // Any reports whether anything was done.
 func (p *Progress) Any() bool {
-	return p.Start || len(p.Lessons)+len(p.Exercises)+len(p.Quizzes)+len(p.marks) > 0
+	anyPage := p.Start || p.recap || p.lab
+	return anyPage || len(p.Lessons)+len(p.Exercises)+len(p.Quizzes)+len(p.marks) > 0
 }
 
 // ForgetAll is the reset of the course page.

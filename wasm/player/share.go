@@ -230,7 +230,7 @@ func (p *Player) Script() (string, error) {
 	}
 	id, title := "my-session", p.T("save.title")
 	if h.Base != nil {
-		id, title = h.Base.ID+"-what-if", p.T("fork.in", "number", h.Base.Place())
+		id, title = h.Base.ID+"-what-if", p.T("fork.in", "number", p.lessonTitle(h.Base))
 	}
 	return scenarios.Save(id, title, h.Session.Branch().World)
 }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/teaching"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -96,6 +97,9 @@ func (p *Player) teaching() bool {
 func (p *Player) Onward() (link, title string) {
 	if p.showsStart() {
 		return p.afterStart()
+	}
+	if n := (corepath.Stop{Page: p.Hash.Page}).Position(); n > 0 {
+		return p.afterStop(n)
 	}
 	if plan, n := p.PlanStop(); plan != nil && n <= len(plan.Stops) {
 		next := plan.Stops[n-1]

@@ -16,6 +16,18 @@ var actions = []Action{
 	{"status-loop", "settled", "spec", "kubectl patch Widget web spec.replicas=3; run until idle", " object Widget web", "Widget/web.generation=2 writes=[Status.Update(web):ok] results=[web:ok web:ok] q=[]"},
 	{"status-loop", "settled", "label", "kubectl patch Widget web labels.tier=prod; run until idle", " worker", "Widget/web.generation=1 writes=[] results=[web:ok]"},
 
+	{"results-and-retries", "backoff", "event", "kubectl patch Widget web labels.tier=prod; run until handled", " queue", "q=[web] rq={web:8}"},
+	{"results-and-retries", "backoff", "wait", "run for 10s", "! queue", "rq={web:12} heap=[web:-100@1m20.475s]"},
+
+	{"duplicate-children", "stale", "arrive", "lag Pod 0s; run until cached Pod; run until write", "! write, object Pod web-2", "cache.Pod={web-1} count.Pod=2"},
+	{"duplicate-children", "stale", "restart", "restart; run until read Pod", " cache Pod", "reads=[Get(web):ok List(Pod):1] count.Pod=1"},
+
+	{"finalizers", "resumed", "fail", "forbid delete Bucket; run until return", "! write, object Widget db", "results=[db:error] Widget/db.finalizers=example.com/cleanup rq={db:1}"},
+	{"finalizers", "resumed", "force", "stop; kubectl patch Widget db finalizers=; start; run until idle", "! object Bucket db-data", "server.Widget={} server.Bucket={db-data web-data}"},
+
+	{"two-libraries", "lister", "create", "kubectl create Widget db; run until handled", " queue", "q=[db] p={web:W1}"},
+	{"two-libraries", "lister", "label", "kubectl patch Widget web labels.tier=prod; run until handled", " cache Widget", "cache.Widget/web.resourceVersion=2 d={web} p={web:W1}"},
+
 	{"three-adds-one-job", "get", "same", "Add b x100", " key b", "q=[b] d={b}"},
 	{"three-adds-one-job", "get", "other", "Add c", " key c", "q=[b c] d={b c}"},
 
@@ -34,6 +46,9 @@ var actions = []Action{
 
 	{"first-light", "left", "create", "create p3@13 n1; run until idle", " store p3, index n1", "calls=[OnAdd(p3@13)] I={n1:[p3] n2:[p1]} api=[]"},
 	{"first-light", "left", "delete", "delete p1@13; run until idle", " store p1", "calls=[OnDelete(p1@13)] S={} I={}"},
+
+	{"two-indexes", "moved", "unlabelled", "create shop/job-0; run until idle", " index namespace", "I={namespace=blog:[blog/web-0] namespace=shop:[shop/web-0 shop/db-0 shop/job-0] app=web:[shop/web-0 blog/web-0 shop/db-0]}"},
+	{"two-indexes", "moved", "none", "ByIndex app db", " index app", "found={} examined=0"},
 
 	{"gone-relist", "cut", "delete", "delete p1@11; run until idle", "! store p1, server", "calls=[] S={p1@5 p2@7 p4@8}"},
 	{"gone-relist", "cut", "repair", "update p1@11; heal; run until idle", " store p1", "api=[] S={p1@11 p2@7 p4@8}"},

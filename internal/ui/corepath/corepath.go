@@ -1,6 +1,6 @@
 // Package corepath defines the one reading order of the course. The path begins with "Start here",
-// goes around the control loop, and then looks inside the workqueue and the informer. Every other
-// lesson is a branch, and its after: header says where it leaves the path.
+// goes around the control loop, looks inside the workqueue and the informer, and ends with a recap and the
+// lab. Every other lesson is a branch, and its after: header says where it leaves the path.
 package corepath
 
 import (
@@ -9,14 +9,15 @@ import (
 	"time"
 
 	_ "github.com/informerscope/informerscope/internal/ui/builtincourse" // for Stages
+	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
-// Stages are the stretches of the path after "Start here". A title is the message core.ID.
+// Stages are the groups of lessons between "Start here" and the recap. A title is the message core.ID.
 var Stages = []scenarios.Part{
 	stage("loop", "control-loop", "owns", "conflict", "status-loop"),
-	stage("queue", "three-adds-one-job", "dirty-and-processing", "one-hot-key", "forget-and-done", "backoff-ladder"),
-	stage("informer", "first-light", "gone-relist", "resync-is-not-relist", "pipeline-under-load"),
+	stage("faults", "results-and-retries", "duplicate-children", "finalizers"),
+	stage("inside", "two-libraries", "three-adds-one-job", "dirty-and-processing", "first-light", "two-indexes", "pipeline-under-load"),
 }
 
 func stage(id string, lessons ...string) scenarios.Part {
@@ -35,8 +36,44 @@ func Lessons() (all []*scenarios.Lesson) {
 	return all
 }
 
-// Length returns the number of stops on the path, including "Start here".
-func Length() int { return 1 + len(Lessons()) }
+// Stop is a place on the path: a lesson, or a page whose messages are PAGE.title and PAGE.about.
+type Stop struct {
+	Lesson *scenarios.Lesson
+	Page   string
+}
+
+// The values of the URL parameter p for the last two stops.
+const (
+	RecapPage = "recap"
+	LabPage   = "lab"
+)
+
+// The stops that are not lessons.
+var (
+	Start = Stop{Page: start.Page}
+	Recap = Stop{Page: RecapPage}
+	Lab   = Stop{Page: LabPage}
+)
+
+// Stops returns the whole path in order.
+func Stops() []Stop {
+	all := []Stop{Start}
+	for _, l := range Lessons() {
+		all = append(all, Stop{Lesson: l})
+	}
+	return append(all, Recap, Lab)
+}
+
+// Position returns the stop's number, where Start is 1. It returns 0 if the stop is not on the path.
+func (s Stop) Position() int {
+	if s.Lesson != nil {
+		return Position(s.Lesson)
+	}
+	return slices.Index(Stops(), s) + 1
+}
+
+// Length returns the number of stops.
+func Length() int { return len(Stops()) }
 
 // Position returns a lesson's number on the path, where "Start here" is 1. It returns 0 for a
 // branch, for a user's own scenario and for nil.
@@ -51,18 +88,18 @@ func Position(l *scenarios.Lesson) int {
 	return i + 2
 }
 
-// BranchNumber returns the number that stands before a lesson's title: its place among the topics, such
-// as "7.3". It returns "" for a lesson on the path, whose number is its Position.
-func BranchNumber(l *scenarios.Lesson) string {
-	if Position(l) > 0 {
+// OwnNumber returns the number that stands before a lesson's title. Only a user's own lesson has one,
+// because the course's numbers, such as 7.3, would be mistaken for positions on the path.
+func OwnNumber(l *scenarios.Lesson) string {
+	if scenarios.Find(l.ID) != nil {
 		return ""
 	}
-	return l.Place()
+	return l.Number
 }
 
 // Next returns the lesson after l on the path, or nil if l is the last one or is not on the path.
 func Next(l *scenarios.Lesson) *scenarios.Lesson {
-	if n := Position(l); n > 0 && n < Length() {
+	if n := Position(l); n > 0 && n <= len(Lessons()) {
 		return Lessons()[n-1]
 	}
 	return nil
@@ -85,8 +122,11 @@ const (
 	perDecision    = 20 * time.Second // to choose an answer, or to try an action
 )
 
-// StartMinutes is the Estimate for "Start here".
-const StartMinutes = 9
+// The results of Estimate for "Start here" and the recap.
+const (
+	StartMinutes = 9
+	RecapMinutes = 2
+)
 
 // Estimate returns the minutes, rounded up, that a reader needs for English texts, steps and decisions.
 func Estimate(texts []string, steps, decisions int) int {
@@ -113,9 +153,9 @@ func Minutes(l *scenarios.Lesson, english func(key string, args ...string) strin
 	return Estimate(texts, len(l.Items), decisions)
 }
 
-// TotalMinutes returns the Estimate for the whole path.
+// TotalMinutes returns the Estimate for the path up to the lab.
 func TotalMinutes(english func(key string, args ...string) string) int {
-	total := StartMinutes
+	total := StartMinutes + RecapMinutes
 	for _, l := range Lessons() {
 		total += Minutes(l, english)
 	}

@@ -58,7 +58,7 @@ func TestThePathTakesAtMost90Minutes(t *testing.T) {
 
 func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 	offered := 0
-	for _, l := range Lessons() {
+	for _, l := range scenarios.List() {
 		perStep, ids := map[int]int{}, map[string]bool{}
 		for _, a := range Actions(l) {
 			offered++
@@ -85,7 +85,7 @@ func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 				t.Errorf("%s: %v", a.Label(), failure)
 			}
 		}
-		if len(perStep) == 0 {
+		if len(perStep) == 0 && Position(l) > 0 {
 			t.Errorf("the reader cannot act in %s", l.ID)
 		}
 		for step, n := range perStep {
@@ -95,16 +95,24 @@ func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 		}
 	}
 	if offered != len(actions) {
-		t.Errorf("%d of %d actions belong to a lesson on the path", offered, len(actions))
+		t.Errorf("%d of %d actions belong to a lesson", offered, len(actions))
 	}
 }
 
 func TestClassPlansFollowThePath(t *testing.T) {
 	for _, plan := range scenarios.Paths() {
 		previous := 1
-		for _, l := range plan.Lessons() {
+		for i, l := range plan.Lessons() {
+			if Position(l) == 0 {
+				for _, before := range l.Before() {
+					if !slices.Contains(plan.Lessons()[:i], before) {
+						t.Errorf("plan %s: the branch %s needs %s first", plan.ID, l.ID, before.ID)
+					}
+				}
+				continue
+			}
 			if Position(l) <= previous {
-				t.Errorf("plan %s: %s is a branch, or out of order", plan.ID, l.ID)
+				t.Errorf("plan %s: %s is out of order", plan.ID, l.ID)
 			}
 			previous = Position(l)
 		}

@@ -42,49 +42,44 @@ var definitions = map[string]string{
 	"hot loop":               "a hot loop: each write triggers the next reconcile",
 	"predicate":              "A predicate is a filter that decides whether an event reaches the queue",
 	"filter":                 "a filter that decides whether an event reaches the queue",
-	"Get":                    "Get gives a, the key at the front, to W1",
+	"Get":                    "takes the next key, which client-go calls Get",
 	"processing":             "the processing set: the keys that workers are reconciling",
-	"Done":                   "Done, which tells the queue that the reconcile is over",
-	"hot key":                "a hot key: a key that is added again before its reconcile ends",
-	"delay heap":             "the delay heap, which holds keys until they are due",
-	"AddRateLimited":         "AddRateLimited schedules a retry",
-	"rate limiter":           "the rate limiter counts failures to choose the delay",
-	"Forget":                 "Forget, which reports that a key needs no more retries",
+	"Done":                   "Done tells the queue that the reconcile is over",
+	"AddRateLimited":         "you schedule such a retry by calling AddRateLimited",
+	"Forget":                 "Forget resets the key's backoff",
 	"exponential backoff":    "exponential backoff: each failure doubles the delay",
-	"backoff":                "the delay, called the backoff",
+	"backoff":                "exponential backoff: each failure doubles the delay",
 	"store":                  "Its cache, called the store",
 	"reflector":              "The reflector is the part that lists and watches the API server",
 	"FIFO":                   "the FIFO, a queue of changes, or deltas",
-	"DeltaFIFO":              "a queue of changes, or deltas, named DeltaFIFO",
-	"RealFIFO":               "a queue of changes, or deltas, named DeltaFIFO or RealFIFO",
+	"DeltaFIFO":              "The FIFO's type is DeltaFIFO",
+	"RealFIFO":               "The FIFO's type is DeltaFIFO, or RealFIFO",
 	"indexer":                "Its cache, called the store or Indexer",
 	"OnAdd":                  "OnAdd reports a new object",
-	"isInInitialList":        "isInInitialList marks one from the first list",
-	"synced":                 "which means that the first list is in its store",
 	"index":                  "An index finds objects by another value",
 	"OnUpdate":               "OnUpdate gives the handler the old and the new pod",
-	"lister":                 "A lister reads objects from the store",
+	"lister":                 "a lister, a read-only view of that cache",
 	"OnDelete":               "OnDelete tells the handler that it is gone",
 	"namespace/name":         "The new pod's key is ns/p1: namespace/name",
-	"UID":                    "A UID tells objects with the same name apart",
-	"410":                    "410 Gone: the API server no longer has the history after rv 10",
-	"410 Gone":               "410 Gone: the API server no longer has the history after rv 10",
-	"relist":                 "a relist: a new LIST, because the watch cannot resume",
-	"resync":                 "a resync is due: a periodic chance for the controller to check its objects again",
 	"delta":                  "a queue of changes, or deltas",
 	"deltas":                 "a queue of changes, or deltas",
-	"SyncAll":                "SyncAll stands for a whole resync",
-	"finalizer":              "a finalizer, which delays the deletion",
-	"tombstone":              "A tombstone has only the last known state",
+	"finalizer":              "A finalizer is a string in the metadata that tells the API server to wait for cleanup",
 	"ReplacedAll":            "ReplacedAll is a whole list",
 	"bookmark":               "a bookmark event marks the end of that list",
+	"403":                    "403 Forbidden: the controller lacks permission",
+	"Forbidden":              "403 Forbidden: the controller lacks permission",
+	"ByIndex":                "ByIndex returns the Pods under one value of an index",
+	"expectations":           "it counts in memory the creates whose events it has not seen yet",
+	"deletionTimestamp":      "a deletionTimestamp: the time at which you deleted it",
+	"manager":                "The manager, which runs your controller",
+	"priority":               "The low priority only lets new changes go ahead",
 	"notification":           "A notification, the record of that change",
 }
 
 // everyday are names that help to find a glossary entry, and that the path uses only in their
-// everyday sense: a version of an object, to stop a program, a merge patch, a shared limit.
+// everyday sense: a version of an object, to stop a program, a merge patch, a shared limit, a storage bucket.
 // The last two are plain descriptions of what their entries name.
-var everyday = []string{"version", "stop", "restart", "recreated", "merge", "limit", "list again", "same resourceVersion"}
+var everyday = []string{"version", "stop", "restart", "recreated", "merge", "limit", "bucket", "memory", "list again", "same resourceVersion"}
 
 // notTerms matches labels that a reader can pass over: the client's Get, which is not the queue's; the sign
 // for a modified object in a list of changes; a call of ByIndex with its result; and the title of the delay heap while it is empty.
@@ -222,5 +217,24 @@ func TestTheWalkNoticesATermThatIsOnlyUsed(t *testing.T) {
 	screens[0] = screen{where: "one", lesson: "b", titles: []string{"Two FIFOs"}}
 	if early(screens, "FIFO", 1) == "" {
 		t.Errorf("the title of an earlier lesson may use FIFO")
+	}
+}
+
+func TestNoLessonBringsMoreThanSevenTermsInFiveSteps(t *testing.T) {
+	for _, engine := range scenarios.Find("first-light").Engines {
+		steps := slices.DeleteFunc(walk("en", engine), func(s screen) bool { return s.caption == "" })
+		terms := make([][]string, len(steps)+1)
+		for _, term := range scenarios.Glossary() {
+			first := len(steps)
+			for _, name := range term.Names("en") {
+				first = min(first, explainedAt(steps, name))
+			}
+			terms[first] = append(terms[first], term.ID)
+		}
+		for i := range len(steps) - 4 {
+			if brought := slices.Concat(terms[i : i+5]...); len(brought) > 7 {
+				t.Errorf("%s: the five steps from %s bring %v", engine, steps[i].where, brought)
+			}
+		}
 	}
 }

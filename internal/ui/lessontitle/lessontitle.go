@@ -13,7 +13,7 @@ import (
 //go:embed titles.tsv
 var titles string
 
-// Of returns a lesson's position in the course and its title, or "" if there is no such lesson.
+// Of returns a lesson's title, or "" if there is no such lesson.
 func Of(id, lang string) string {
 	for line := range strings.Lines(titles) {
 		if title, ok := strings.CutPrefix(line, id+"\t"+lang+"\t"); ok {

@@ -12,15 +12,11 @@ import (
 
 var update = flag.Bool("update", false, "rewrite titles.tsv")
 
-func title(l *scenarios.Lesson, lang string) string {
-	return l.Place() + " · " + l.Text(lang, "title")
-}
-
 func TestTitlesAreCurrent(t *testing.T) {
 	var want strings.Builder
 	for _, l := range scenarios.List() {
 		for _, lang := range scenarios.Languages {
-			fmt.Fprintf(&want, "%s\t%s\t%s\n", l.ID, lang, title(l, lang))
+			fmt.Fprintf(&want, "%s\t%s\t%s\n", l.ID, lang, l.Text(lang, "title"))
 		}
 	}
 	if *update {
@@ -37,7 +33,7 @@ func TestTitlesAreCurrent(t *testing.T) {
 func TestOf(t *testing.T) {
 	lesson := scenarios.Find("owns")
 	for _, lang := range scenarios.Languages {
-		if got, want := Of(lesson.ID, lang), title(lesson, lang); got != want {
+		if got, want := Of(lesson.ID, lang), lesson.Text(lang, "title"); got != want {
 			t.Errorf("Of(%q, %q) = %q, want %q", lesson.ID, lang, got, want)
 		}
 	}

@@ -13,6 +13,8 @@ import (
 // The stored text is a list of words. A word without a prefix is a lesson, whose id never has a dot.
 const (
 	startWord      = "s.start"
+	recapWord      = "s.recap"
+	labWord        = "s.lab"
 	exercisePrefix = "ex." // ex.ID
 	marksPrefix    = "q."  // q.LESSON:+QUESTION,-QUESTION
 	quizPrefix     = "t."  // t.ID:RIGHT/ASKED/TIMES
@@ -24,6 +26,10 @@ func Parse(text string) Record {
 	for word := range strings.FieldsSeq(text) {
 		if word == startWord {
 			r.Start = true
+		} else if word == recapWord {
+			r.Recap = true
+		} else if word == labWord {
+			r.Lab = true
 		} else if id, ok := strings.CutPrefix(word, exercisePrefix); ok {
 			r.parseExercise(id)
 		} else if rest, ok := strings.CutPrefix(word, marksPrefix); ok {
@@ -107,6 +113,12 @@ func (r Record) String() string {
 	var words []string
 	if r.Start {
 		words = append(words, startWord)
+	}
+	if r.Recap {
+		words = append(words, recapWord)
+	}
+	if r.Lab {
+		words = append(words, labWord)
 	}
 	for id, s := range r.Lessons {
 		words = append(words, fmt.Sprintf("%s:%d/%d", id, s.Right, s.Asked))

@@ -10,6 +10,8 @@ type Record struct {
 	Exercises map[string]bool  // solved without the solution
 	Quizzes   map[string]Attempts
 	Start     bool // "Start here" is completed
+	Recap     bool // the recap was opened
+	Lab       bool // the user marked the lab as completed
 	Marks     Marks
 }
 

@@ -5,7 +5,6 @@ package stills
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -58,13 +57,17 @@ func Write(dir string) (n int, err error) {
 func first(dir string) error {
 	names := struct {
 		Lessons map[string]string      `json:"lessons"` // number or place → id
-		Course  map[string][][2]string `json:"course"`  // language → place and title, in order
+		Course  map[string][][2]string `json:"course"`  // language → position on the core path and title, in order
 	}{map[string]string{}, map[string][][2]string{}}
 	branches := slices.DeleteFunc(scenarios.InOrder(), func(l *scenarios.Lesson) bool { return corepath.Position(l) > 0 })
 	for _, l := range append(corepath.Lessons(), branches...) {
 		names.Lessons[l.Number], names.Lessons[l.Place()] = l.ID, l.ID
+		position := ""
+		if n := corepath.Position(l); n > 0 {
+			position = strconv.Itoa(n)
+		}
 		for _, lang := range scenarios.Languages {
-			names.Course[lang] = append(names.Course[lang], [2]string{cmp.Or(corepath.BranchNumber(l), strconv.Itoa(corepath.Position(l))), l.Text(lang, "title")})
+			names.Course[lang] = append(names.Course[lang], [2]string{position, l.Text(lang, "title")})
 		}
 	}
 	if err := save(filepath.Join(dir, "first.json"), names); err != nil {

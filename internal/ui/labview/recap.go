@@ -1,0 +1,23 @@
+package labview
+
+import "github.com/informerscope/informerscope/internal/ui/dom"
+
+// rules are the conclusions of the core path. A rule's messages start with recap.ID.
+var rules = []struct{ id, lesson string }{
+	{"state", "pipeline-under-load"},
+	{"repeat", "control-loop"},
+	{"own", "owns"},
+	{"status", "status-loop"},
+	{"errors", "results-and-retries"},
+	{"stale", "duplicate-children"},
+	{"cleanup", "finalizers"},
+}
+
+// Recap returns the rules for a correct Reconcile, each with its lesson.
+func (v View) Recap() []*dom.Node {
+	list := dom.Ol().Class("points")
+	for _, rule := range rules {
+		list.Append(v.item("recap."+rule.id, rule.lesson))
+	}
+	return []*dom.Node{dom.H1().Text(v.Say("recap.title")), v.paragraph("recap.lead").Class("lead"), list}
+}
