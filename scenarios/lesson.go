@@ -170,13 +170,16 @@ func (l *Lesson) Said(lang, beat, engine string) string {
 
 // Words returns all that is said in the lesson in one language, in the order of the file: texts,
 // answers and their reasons.
-func (l *Lesson) Words(lang string) (all []string) {
+func (l *Lesson) Words(lang string) (all []string) { return citedAll(lang, l.written(lang)) }
+
+// written is Words with the references to other lessons as the file has them.
+func (l *Lesson) written(lang string) (all []string) {
 	for _, id := range l.order {
 		all = append(all, l.texts[lang][id])
 		all = append(all, l.gates[lang][id]...)
 		all = append(all, l.whys[lang][id]...)
 	}
-	return citedAll(lang, all)
+	return all
 }
 
 // Options returns the answers of a gate, the right one first.

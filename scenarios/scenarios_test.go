@@ -92,7 +92,7 @@ func TestProseIsReadAsItWasWritten(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := again.Translate("", "zh", again.Prose("zh")); err != nil || !slices.Equal(again.Words("zh"), again.Words("en")) {
+		if err := again.Translate("", "zh", again.Prose("zh")); err != nil || !slices.Equal(again.written("zh"), again.written("en")) {
 			t.Errorf("%s: its English, as a translation: %v\n%q\nwant\n%q", l.ID, err, again.Words("zh"), again.Words("en"))
 		}
 		if err := again.Translate("", "zh", l.Prose("zh")); err != nil || !slices.Equal(again.Words("zh"), l.Words("zh")) {

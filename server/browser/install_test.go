@@ -78,7 +78,7 @@ func serveInstalled(t *testing.T, dir string, env []string, args ...string) stri
 	return startCommand(t, cmd)
 }
 
-// useInstalled shows Live on a real kube-apiserver, plays a lesson and opens the editor.
+// useInstalled shows Live on a real kube-apiserver, plays a lesson, opens the editor and downloads the lab.
 func useInstalled(t *testing.T, dir string, env ...string) {
 	cluster, err := testcluster.Start(t.Context(), testcluster.Options{})
 	if err != nil {
@@ -100,4 +100,6 @@ func useInstalled(t *testing.T, dir string, env ...string) {
 
 	Eval[string](p, `location.hash = '#p=edit'`)
 	p.Wait(`[...document.querySelectorAll('*')].some(e => (e.shadowRoot ?? e).querySelector('.cm-editor'))`)
+
+	downloadLab(t, p)
 }

@@ -154,4 +154,5 @@ func TestTheSiteWorksFromAnyFolder(t *testing.T) {
 	p.Shot("site-single")
 	Eval[bool](p, `(location.hash = "#p=teach&of=queue", true)`)
 	p.Wait(`document.querySelectorAll(".replies dt").length > 12`) // the notes are in it, too
+	downloadLab(t, p)
 }

@@ -1,0 +1,45 @@
+//go:build browser
+
+package browser
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	cdpbrowser "github.com/chromedp/cdproto/browser"
+)
+
+// downloadLab opens the lab in the app, clicks its download, and compares the saved file with web/lab.zip.
+func downloadLab(t *testing.T, p *Page) {
+	t.Helper()
+	want, err := os.ReadFile("../../web/lab.zip")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	p.Do(cdpbrowser.SetDownloadBehavior(cdpbrowser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	Eval[string](p, `location.hash = '#p=lab'`)
+	p.Wait(`document.querySelector('[data-act=download-lab]')`)
+	p.Click("download-lab")
+	var got []byte
+	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
+		if got, err = os.ReadFile(filepath.Join(dir, "lab.zip")); bytes.Equal(got, want) {
+			return
+		}
+	}
+	t.Errorf("the browser saved %d bytes, want %d (error: %v)", len(got), len(want), err)
+}
+
+func TestTheRecapLeadsToTheLabsDownload(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#p=recap&lang=en", Options{})
+	has(p, "main:not([hidden]) h1", "Recap")
+	p.Click("next")
+	has(p, "main:not([hidden]) h1", "Lab")
+	downloadLab(t, p)
+	p.Click("lab-done")
+	p.Wait(`localStorage['informerscope.done'] === 's.lab s.recap'`)
+}
