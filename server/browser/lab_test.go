@@ -4,12 +4,14 @@ package browser
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
-	cdpbrowser "github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/chromedp"
 )
 
 // downloadLab opens the lab in the app, clicks its download, and compares the saved file with web/lab.zip.
@@ -20,7 +22,10 @@ func downloadLab(t *testing.T, p *Page) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	p.Do(cdpbrowser.SetDownloadBehavior(cdpbrowser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.Do(chromedp.ActionFunc(func(ctx context.Context) error {
+		// Unlike the Browser domain's method, this one applies to the tab's own profile.
+		return cdp.Execute(ctx, "Page.setDownloadBehavior", map[string]string{"behavior": "allow", "downloadPath": dir}, nil)
+	}))
 	Eval[string](p, `location.hash = '#p=lab'`)
 	p.Wait(`document.querySelector('[data-act=download-lab]')`)
 	p.Click("download-lab")

@@ -146,7 +146,7 @@ func TestTheSiteWorksFromAnyFolder(t *testing.T) {
 	p.Wait(inFrame + `.querySelector("[data-role=position]").textContent.includes("3 of") && document.querySelectorAll(".fragment.visible").length === 2`)
 	p.Shot("site-deck")
 
-	Open(t, url+"v1/#s=three-adds-one-job&step=2", Options{WebGL: true}).Ready()
+	downloadLab(t, Open(t, url+"v1/#s=three-adds-one-job&step=2", Options{WebGL: true}).Ready())
 
 	p = Open(t, "file://"+filepath.ToSlash(filepath.Join(dir, "single.html"))+"#s=dirty-and-processing&step=5", Options{WebGL: true, Allow: []string{"file:"}})
 	p.Ready()
