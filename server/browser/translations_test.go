@@ -25,6 +25,13 @@ func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 		t.Errorf("an English page requested the translations %d times", n)
 	}
 
+	p.Key("/") // a search before the translations arrive must not keep its English results
+	p.Wait("document.activeElement.id === 'search'")
+	Eval[bool](p, `(e => (e.value = 'RetryOnConflict', e.dispatchEvent(new Event('input', {bubbles: true}))))(document.activeElement)`)
+	const term = "#lookup [data-term=conflict] dt"
+	has(p, term, scenarios.TermNamed("conflict").Names("en")[0])
+	p.Click("lookup-close")
+
 	p.Click("lang")
 	has(p, "body", "The Chinese texts could not be loaded: HTTP 502")
 	has(p, ".kick", lesson.Text("en", "title"))
@@ -37,6 +44,8 @@ func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 	p.Click("lang")
 	has(p, ".kick", lesson.Text("zh", "title"))
 	p.Wait(`document.documentElement.lang === 'zh-Hans' && !document.body.innerText.includes('HTTP 502')`)
+	p.Click("search")
+	p.Wait(`/\p{Script=Han}/u.test(document.querySelector('#lookup [data-term=conflict] dd p')?.innerText)`)
 
 	exercise := scenarios.Exercises()[0]
 	Eval[bool](p, `(location.hash = 'ex=`+exercise.ID+`&lang=zh') !== ''`)

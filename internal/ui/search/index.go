@@ -72,7 +72,13 @@ type index struct {
 // courseIndex is built by the first search.
 var courseIndex = sync.OnceValue(newIndex)
 
-func init() { ondemand.Translations.OnLoad(func() { courseIndex = sync.OnceValue(newIndex) }) }
+// The translations replace the glossary's entries, to which the topics and the index point.
+func init() {
+	ondemand.Translations.OnLoad(func() {
+		topics = sync.OnceValue(builtInTopics)
+		courseIndex = sync.OnceValue(newIndex)
+	})
+}
 
 func newIndex() *index {
 	x := &index{rarity: map[string]float64{}, keys: map[string]bool{}}

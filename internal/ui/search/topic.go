@@ -90,13 +90,15 @@ func Symptoms() []*Topic {
 //go:embed topics.txt
 var topicsFile string
 
-var topics = sync.OnceValue(func() []*Topic {
+var topics = sync.OnceValue(builtInTopics)
+
+func builtInTopics() []*Topic {
 	all, err := parseTopics(topicsFile)
 	if err != nil {
 		panic(err) // the file is embedded, and a test parses it
 	}
 	return all
-})
+}
 
 // parseTopics reads the format described at the top of topics.txt.
 func parseTopics(file string) ([]*Topic, error) {
