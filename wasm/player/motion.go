@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/phases"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -22,11 +23,16 @@ type walk struct {
 type motion struct {
 	what string // as in Move; "" is nothing
 	then *Move  // what moves after time has passed
+
+	long bool // the result is seconds away
 }
 
 // timeMs is how long passing time is shown, whatever its length: time is compressed, and the
 // button said how much passes.
 const timeMs = 450
+
+// longMs is the duration above which an action keeps the caption of its result until the end.
+const longMs = 1000
 
 // stop ends what moves, and the wait for the next step.
 func (p *Player) stop() {
@@ -42,6 +48,10 @@ func (p *Player) stop() {
 func (p *Player) show(was, is look) {
 	isPipeline := is.picture.page != "" && is.picture.loop == nil
 	resized := is.picture.boxW != was.picture.boxW || is.picture.boxH != was.picture.boxH
+	restyled := is.dress != was.dress || is.picture.layout != was.picture.layout || is.picture.reduced
+	if restyled && p.InTurn() { // an action plays for too long to wait for its end
+		p.stop()
+	}
 	switch opens := p.opens(was.picture, is.picture); {
 	case opens, p.motion.what == "open" && isPipeline && resized: // the new lesson's stage has another size
 		p.emit(p.openingMove(is.picture))
@@ -67,16 +77,13 @@ func (p *Player) calm() bool { return p.still() || !p.Window.Painter || p.Head =
 // way is the motion along which the playhead came: first time passes, then things move.
 // Backwards the same moves are seen reversed, at twice the speed.
 func (p *Player) way(k pictureKey) Move {
-	if k.loop != nil {
-		p.motion = motion{what: p.walked.what}
-		return p.loopMove(k.loop)
-	}
 	m := p.moves(k)
-	if w := p.walked; m.What == "step" && w.wait > 0 && !p.Hash.Frame.SkipIdle {
-		p.motion = motion{"time", &m}
+	showsTime := k.loop == nil && !p.Hash.Frame.SkipIdle
+	if w := p.walked; m.What == "step" && w.wait > 0 && showsTime {
+		p.motion = motion{what: "time", then: &m}
 		return p.passing(w)
 	}
-	p.motion = motion{what: m.What}
+	p.motion = motion{what: m.What, long: m.Ms > longMs}
 	return m
 }
 
@@ -94,6 +101,12 @@ func (p *Player) passing(w walk) Move {
 
 // moves is what moves between the two states of the walk.
 func (p *Player) moves(k pictureKey) Move {
+	if a := p.phases(); a != nil {
+		return p.phasedMove(a, k)
+	}
+	if k.loop != nil {
+		return p.loopMove(k.loop)
+	}
 	w, speed := p.walked, p.Head.Speed
 	if p.Compared() != nil {
 		before := p.drawn[0].Shapes
@@ -127,6 +140,35 @@ func (p *Player) moves(k pictureKey) Move {
 	moves := scene.Moves(w.from, p.Head.Now, w.events, v)
 	return Move{What: w.what, Ms: scene.Total(moves) / speed, W: pic.W, H: pic.H, Title: pic.Title,
 		Frame: func(ms float64) []draw.Shape { return scene.At(pic.bare, moves, ms*speed) }}
+}
+
+// phases returns the animation of a walk in a lesson that one transition cannot show, or nil.
+func (p *Player) phases() *phases.Animation {
+	switch h, what := p.Head, p.walked.what; {
+	case h.Run == nil || p.Compared() != nil:
+	case what == "step" && p.InTurn():
+		return phases.OfAction(h.Line, h.Step)
+	case what == "step":
+		return phases.OfStep(h.Line, h.Step)
+	case what == "back":
+		return phases.OfStep(h.Line, h.Step+1)
+	}
+	return nil
+}
+
+func (p *Player) phasedMove(a *phases.Animation, k pictureKey) Move {
+	if k.loop != nil {
+		a.Loop, a.Selection = p.loopView(), p.Hash.selection()
+	} else {
+		a.Pipeline = p.view(p.Head.Now)
+	}
+	start, speed, ms := 0.0, p.Head.Speed, a.Ms/p.Head.Speed
+	if p.walked.what == "back" {
+		start, speed, ms = a.Ms, -2, a.Ms/2
+	}
+	pic := p.draw(k)
+	return Move{What: p.walked.what, Ms: ms, W: pic.W, H: pic.H, Title: pic.Title,
+		Frame: func(ms float64) []draw.Shape { return a.Frame(start + ms*speed) }}
 }
 
 // Arrived says that what moved has come to its end.

@@ -20,8 +20,22 @@ type TakeTurn struct{ ID string }
 
 func (m TakeTurn) do(p *Player) {
 	if p.beginTurn(m.ID) {
-		p.walked = walk{what: "step", from: p.Head.Before, events: p.Head.Events()}
+		p.playTurn()
 	}
+}
+
+// playTurn animates the way to the result that is shown.
+func (p *Player) playTurn() {
+	p.followSelection() // the branch starts without the open pipeline
+	p.walked = walk{what: "step", from: p.Head.Before, events: p.Head.Events()}
+}
+
+// turnCaption names the action while it plays, and then describes its result.
+func (p *Player) turnCaption() string {
+	if p.motion.long {
+		return "**" + p.T(p.turn.action.Label()) + "…**"
+	}
+	return p.T(p.turn.action.Caption())
 }
 
 // InTurn reports whether the result of an action is shown.

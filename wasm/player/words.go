@@ -38,7 +38,7 @@ func (p *Player) caption(n int) string { return p.Teller().Caption(p.at(n)) }
 // tale is what is said at the step of a lesson.
 func (p *Player) tale() string {
 	if p.InTurn() && p.Head.Part == 0 {
-		return p.T(p.turn.action.Caption())
+		return p.turnCaption()
 	}
 	return p.Teller().Tale(p.Here())
 }
