@@ -35,6 +35,7 @@ var fields = map[string][]string{
 	"reveal": {"question"},           // its votes are shown to all
 	"vote":   {"question", "option"}, // may be changed until then
 	"lost":   {"at", "on"},           // at the step with that number
+	"browse": {"on"},                 // the attendee has stopped following, or follows again
 }
 
 // parse reads a message, or says that it is none.
@@ -114,8 +115,9 @@ type View struct {
 
 	// For the presenter.
 	Followers int `json:"followers,omitempty"`
-	Lost      int `json:"lost,omitempty"`   // at this step
-	Before    int `json:"before,omitempty"` // at the step before
+	Lost      int `json:"lost,omitempty"`     // at this step
+	Before    int `json:"before,omitempty"`   // at the step before
+	Browsing  int `json:"browsing,omitempty"` // the Followers who browse on their own
 }
 
 func (v View) frame() []byte {

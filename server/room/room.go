@@ -54,6 +54,7 @@ type person struct {
 	lost int // the number of the step; 0 is nowhere
 	pace bucket
 
+	browsing    bool   // and so does not follow the presenter
 	seat        string // empty if the client did not ask for one
 	connections int
 }
@@ -125,6 +126,7 @@ func (r *Room) Join(frame []byte, from netip.Addr, now time.Time) (id, over ID, 
 	if !presents {
 		p := r.attendee(m.Seat)
 		p.connections++
+		p.browsing = false // until the new connection says so
 		r.followers[r.next] = p
 		r.forPresenter++
 		return r.next, 0, nil
@@ -182,6 +184,9 @@ func (r *Room) Take(id ID, frame []byte, now time.Time) error {
 			p.vote = *m.Option
 			r.forPresenter++
 		}
+	case m.Type == "browse":
+		p.browsing = *m.On
+		r.forPresenter++
 	case m.Type == "lost":
 		switch {
 		case *m.At > r.at:
@@ -246,6 +251,9 @@ func (r *Room) View(id ID) View {
 	for p := range r.attendees() {
 		if r.participating(p) {
 			v.Followers++
+			if p.browsing {
+				v.Browsing++
+			}
 		}
 		switch {
 		case p.lost == 0:

@@ -26,8 +26,14 @@ func (p *Player) followClass(to class.Follow) {
 	if to.VoteEnded && p.QuestionOpen() {
 		answerStep = head.Step + 1
 	}
-	if to.Link != "" {
+	if shown := p.Hash.Turn; to.Link != "" {
 		p.goWith(to.Link)
+		if p.InTurn() && p.Hash.Turn != shown && p.Head.Part == 0 {
+			p.playTurn()
+		}
+	}
+	if p.Class.View.Question > 0 { // a vote ends the attendee's own action
+		p.endTurn()
 	}
 	if answerStep >= 0 && p.Head == head && head.Step == answerStep {
 		if to.Vote >= 0 {
@@ -55,6 +61,7 @@ func (p *Player) goWith(moment string) {
 func (p *Player) place() string {
 	h, _ := Parse(p.moment())
 	h.Part, h.View, h.Token, h.Zone, h.Informer, h.Controller = 0, "", "", "", "", ""
+	h.Turn = "" // an action returns to its step
 	h.Viewer = viewerLink{Source: h.Viewer.Source}
 	return h.String()
 }
@@ -101,8 +108,7 @@ func (p *Player) inClass() {
 		p.packOwn()
 		p.carryClass(c.load().Present(p.classEnv(), p.moment()))
 	} else {
-		c.load().Observe(p.place(), !p.byItself)
-		c.publish()
+		p.carryClass(c.load().Observe(p.place(), !p.byItself))
 	}
 }
 

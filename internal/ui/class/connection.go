@@ -88,7 +88,7 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 	}
 	isNewConnection := before.State != Here
 	if isNewConnection {
-		m.link, m.options = "", 0
+		m.link, m.options, m.sentBrowsing = "", 0, false
 		effects = m.restoreSeat(frame, isFirst)
 	}
 	if m.Leads {

@@ -37,13 +37,19 @@ func (m *Model) Present(env Env, link string) []effect.Effect {
 }
 
 // Observe takes the place that an attendee sees after a message. An attendee who has gone to another
-// place stops following.
-func (m *Model) Observe(place string, byUser bool) {
+// place stops following. The effect tells the server when the attendee stops or starts.
+func (m *Model) Observe(place string, byUser bool) []effect.Effect {
 	if !byUser {
 		m.link = place
 	} else if place != m.link {
 		m.Follows = false
 	}
+	browsing := !m.Follows
+	if browsing == m.sentBrowsing {
+		return nil
+	}
+	m.sentBrowsing = browsing
+	return m.send(map[string]any{"type": "browse", "on": browsing})
 }
 
 // follow returns the effect that takes an attendee to the presenter. Unless force is true, the attendee's

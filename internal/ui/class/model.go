@@ -44,6 +44,7 @@ type Room struct {
 	Followers int    `json:"followers"`
 	Lost      int    `json:"lost"`
 	Before    int    `json:"before"`
+	Browsing  int    `json:"browsing"`
 }
 
 // Status is the part of a [Model] that the user can see.
@@ -71,6 +72,7 @@ type Model struct {
 
 	link              string // that the presenter sent last, or the place that an attendee was taken to
 	options           int    // that the presenter sent with link
+	sentBrowsing      bool   // the server knows that this attendee does not follow
 	presenterUnshared bool   // the presenter is on a screen that cannot be shared
 
 	announced   string // to the presenter's screen reader

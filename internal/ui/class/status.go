@@ -26,9 +26,12 @@ type Screen struct {
 	Projected bool
 }
 
-// Counts says how many attendees follow, and how many are lost.
+// Counts says how many attendees follow, browse on their own, and are lost.
 func (m *Model) Counts(say tell.Say) string {
-	counts := []string{say("class.follow", "n", strconv.Itoa(m.Room.Followers))}
+	counts := []string{say("class.follow", "n", strconv.Itoa(m.Room.Followers-m.Room.Browsing))}
+	if m.Room.Browsing > 0 {
+		counts = append(counts, say("class.browsing", "n", strconv.Itoa(m.Room.Browsing)))
+	}
 	if m.Room.Lost > 0 {
 		counts = append(counts, say("class.lost", "n", strconv.Itoa(m.Room.Lost)))
 	}
@@ -66,6 +69,8 @@ func (s Screen) Line() string {
 		return say("class.waiting")
 	case !s.Room.Led:
 		return say("class.unled")
+	case !s.Follows && s.Room.Question > 0 && !s.Room.Revealed:
+		return say("class.around.vote")
 	case !s.Follows:
 		return say("class.around")
 	case s.presenterUnshared:

@@ -94,13 +94,17 @@ func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
 
 func (s Screen) ballotHint(votes int) string {
 	say := s.Env.Say
+	shown, skip := "class.shown", "ask.skip"
+	if s.Projected { // the question takes the place of the Step button
+		shown, skip = "class.shown.key", "ask.skip.key"
+	}
 	switch {
 	case s.Leads && s.Room.Revealed:
-		return say("class.shown")
+		return say(shown)
 	case s.Leads:
 		return say("class.voted", "n", strconv.Itoa(votes), "of", strconv.Itoa(s.Room.Followers))
 	case !s.Voting(s.Env):
-		return say("ask.skip")
+		return say(skip)
 	case s.Room.Revealed:
 		return say("class.onward")
 	}

@@ -1,0 +1,77 @@
+package player
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/server/room"
+)
+
+// classAt returns a class of a presenter and one attendee.
+func classAt(t *testing.T, link string) (c *classroom, presenter, attendee *inRoom) {
+	c = &classroom{t: t, room: room.New("ABC234", "the-secret"), now: start}
+	return c, c.enter(true, link+"&lang=en"), c.enter(false, "#lang=en")
+}
+
+func TestAnAttendeeFollowsThroughEveryAction(t *testing.T) {
+	votes := 0
+	for _, l := range scenarios.InOrder() {
+		for _, a := range corepath.Actions(l) {
+			c, presenter, attendee := classAt(t, fmt.Sprintf("#s=%s&step=%d&present=1", l.ID, a.Step()))
+			attendee.Window.Painter = true
+			c.says(presenter, TakeTurn{a.ID})
+			c.tell()
+			if attendee.Hash.Turn != a.ID || attendee.motion.what != "step" {
+				t.Errorf("%s: the attendee is at %s with the motion %q", a.Label(), attendee.link(), attendee.motion.what)
+			}
+			c.says(presenter, Next{})
+			c.tell()
+			c.says(attendee, TakeTurn{a.ID})
+			c.says(presenter, Next{})
+			c.tell()
+			if attendee.moment() != presenter.moment() || attendee.Voting() != presenter.QuestionOpen() {
+				t.Errorf("%s: after their own action, the attendee is at %s, and votes: %v", a.Label(), attendee.link(), attendee.Voting())
+			}
+			if attendee.Voting() {
+				votes++
+			}
+		}
+	}
+	if votes == 0 {
+		t.Error("no action is followed by a vote")
+	}
+}
+
+func TestAnAttendeeWhoBrowsesIsCountedApartAndToldOfAVote(t *testing.T) {
+	c, presenter, attendee := classAt(t, "#s=dirty-and-processing&step=2")
+	counts := func(when, want string) {
+		t.Helper()
+		c.tell()
+		if got := presenter.ClassCounts(); got != want {
+			t.Errorf("%s, the presenter reads %q, want %q", when, got, want)
+		}
+	}
+	const following, browsing = "attendees following: 1", "attendees following: 0 · browsing on their own: 1"
+	c.says(attendee, Back{})
+	c.says(presenter, Next{})
+	counts("after a step back", browsing)
+	if got := attendee.ClassLine(); got != attendee.T("class.around.vote") {
+		t.Errorf("during a vote, the attendee reads %q", got)
+	}
+	c.says(attendee, Return{})
+	counts("after the return", following)
+	c.says(attendee, Around{})
+	counts("after the button", browsing)
+
+	c.room.Leave(attendee.id)
+	attendee.id, attendee.seen = 0, 0
+	c.says(attendee, ClassClosed{Run: attendee.Class.run})
+	c.says(attendee, Rejoin{})
+	c.says(attendee, ClassOpened{attendee.Class.run})
+	c.tell()
+	counts("on a new connection", browsing)
+	c.reload(attendee)
+	counts("after a reload", following)
+}
