@@ -17,7 +17,7 @@ import (
 var Stages = []scenarios.Part{
 	stage("loop", "control-loop", "owns", "conflict", "status-loop"),
 	stage("faults", "results-and-retries", "duplicate-children", "finalizers"),
-	stage("inside", "two-libraries", "three-adds-one-job", "dirty-and-processing", "first-light", "two-indexes", "pipeline-under-load"),
+	stage("inside", "two-libraries", "three-adds-one-job", "dirty-and-processing", "two-indexes", "first-light", "pipeline-under-load"),
 }
 
 func stage(id string, lessons ...string) scenarios.Part {

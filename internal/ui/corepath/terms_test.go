@@ -49,12 +49,12 @@ var definitions = map[string]string{
 	"Forget":                 "Forget resets the key's backoff",
 	"exponential backoff":    "exponential backoff: each failure doubles the delay",
 	"backoff":                "exponential backoff: each failure doubles the delay",
-	"store":                  "Its cache, called the store",
+	"store":                  "cache, called the store",
 	"reflector":              "The reflector is the part that lists and watches the API server",
 	"FIFO":                   "the FIFO, a queue of changes, or deltas",
 	"DeltaFIFO":              "The FIFO's type is DeltaFIFO",
 	"RealFIFO":               "The FIFO's type is DeltaFIFO, or RealFIFO",
-	"indexer":                "Its cache, called the store or Indexer",
+	"indexer":                "cache, called the store or Indexer",
 	"OnAdd":                  "OnAdd reports a new object",
 	"index":                  "An index finds objects by another value",
 	"OnUpdate":               "OnUpdate gives the handler the old and the new pod",
@@ -220,7 +220,7 @@ func TestTheWalkNoticesATermThatIsOnlyUsed(t *testing.T) {
 	}
 }
 
-func TestNoLessonBringsMoreThanSevenTermsInFiveSteps(t *testing.T) {
+func TestNoLessonBringsMoreThanFiveTermsInFiveSteps(t *testing.T) {
 	for _, engine := range scenarios.Find("first-light").Engines {
 		steps := slices.DeleteFunc(walk("en", engine), func(s screen) bool { return s.caption == "" })
 		terms := make([][]string, len(steps)+1)
@@ -232,7 +232,7 @@ func TestNoLessonBringsMoreThanSevenTermsInFiveSteps(t *testing.T) {
 			terms[first] = append(terms[first], term.ID)
 		}
 		for i := range len(steps) - 4 {
-			if brought := slices.Concat(terms[i : i+5]...); len(brought) > 7 {
+			if brought := slices.Concat(terms[i : i+5]...); len(brought) > 5 {
 				t.Errorf("%s: the five steps from %s bring %v", engine, steps[i].where, brought)
 			}
 		}
