@@ -62,6 +62,7 @@ type recorder struct {
 	pathState
 	testState
 	seenState
+	virtualTime
 	faults faultObserver // nil unless faults are on
 }
 
@@ -106,17 +107,11 @@ func StartRecording() hook.ProcessHooks {
 	return r
 }
 
-// monotonicNow is the real clock, also inside a testing/synctest bubble.
-//
-//go:linkname monotonicNow runtime.nanotime
-func monotonicNow() int64
-
 func newRecorder(dir string, budget int64, stderr io.Writer) *recorder {
 	start := monotonicNow()
 	r := &recorder{
 		process:    describeProcess(),
 		stderr:     stderr,
-		clock:      func() int64 { return monotonicNow() - start },
 		entryBytes: 150,
 		salt:       maphash.MakeSeed(),
 		notices:    map[string]int64{},
@@ -127,6 +122,7 @@ func newRecorder(dir string, budget int64, stderr io.Writer) *recorder {
 		servers:    map[[2]string]*tracePart{},
 		outlines:   outlineCache{budget: maxOutlineBytes},
 	}
+	r.clock = func() int64 { return monotonicNow() - start + r.skipped.Load() }
 	r.log = segmentLog{dir: filepath.Join(dir, fmt.Sprintf("%s-%d", r.process.Program, r.process.PID)), budget: budget}
 	r.beginSegment()
 	return r
@@ -160,6 +156,7 @@ func describeProcess() processHeader {
 // lock begins a transition. Use it as: defer r.lock().unlock()
 func (r *recorder) lock() *recorder {
 	r.mu.Lock()
+	r.followBubble()
 	r.now, r.flags, r.lockedAt = r.clock(), flagFirst, r.seq
 	return r
 }

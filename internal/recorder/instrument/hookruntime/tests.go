@@ -41,6 +41,7 @@ type testRun struct {
 	t           testingT // nil for a spec
 	id          int64
 	name        string
+	depth       int // the number of its parents
 	failed      bool
 	decided     int64 // when it was seen to have failed, or when its body returned
 	failedAt    *callSite
@@ -55,6 +56,7 @@ func (r *recorder) beginTest(run *testRun, at *callSite) {
 	e := traceEvent{op: opTestBegin, a: run.id, val: r.text(run.name), site: r.siteID(at)}
 	if parent := r.peekScope().test; parent != nil {
 		e.b, run.readsSecret, run.usedSecret = parent.id, parent.readsSecret, parent.usedSecret
+		run.depth = parent.depth + 1
 	}
 	r.emit(e)
 }
@@ -127,6 +129,7 @@ func (r *recorder) enterTest(t testingT, name string) *workScope {
 	r.beginTest(s.test, r.caller().inTest)
 	r.enter(s)
 	r.tests[t] = s.test
+	r.checkAlone(s.test)
 	r.hasTests.Store(true)
 	r.openTestPath(s.test, s)
 	return s
