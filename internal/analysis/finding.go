@@ -2,7 +2,6 @@ package analysis
 
 import (
 	"cmp"
-	"sort"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
@@ -151,17 +150,4 @@ type Remark struct {
 // Subject returns the informer or resource whose objects a finding is about, or 0.
 func (a *Analysis) Subject(f Finding) trace.ComponentID {
 	return cmp.Or(f.Informer, a.Changes[f.Change].Informer, a.Reads[f.Read].Informer, a.Writes[f.Write].Resource)
-}
-
-// JoinSpans sorts spans and joins those that overlap.
-func JoinSpans(spans []Span) (joined []Span) {
-	sort.Slice(spans, func(i, j int) bool { return spans[i].From < spans[j].From })
-	for _, s := range spans {
-		if last := len(joined) - 1; last >= 0 && s.From <= joined[last].To {
-			joined[last].To = max(joined[last].To, s.To)
-		} else {
-			joined = append(joined, s)
-		}
-	}
-	return joined
 }

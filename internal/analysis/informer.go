@@ -13,16 +13,18 @@ type informer struct {
 	latest map[trace.ID]ChangeID // by object key
 	rv     int64                 // the newest version in the store
 
-	lists            []Seq // the start of each attempt to list
-	listings         int   // how many of them succeeded
-	streaming        bool  // a streaming list is in progress, so a LIST is its fallback
-	watchRV          int64 // of the last watch event
-	listFrom, listTo int64 // versions in (listFrom, listTo] came from the last list
+	lists            []Seq     // the start of each attempt to list
+	listings         []listing // those that succeeded
+	streaming        bool      // a streaming list is in progress, so a LIST is its fallback
+	watchRV          int64     // of the last watch event
+	listFrom, listTo int64     // versions in (listFrom, listTo] came from the last list
 	synced           bool
 	stopped          Seq
 	failure          Seq // the last error
 	outage           int // its last row in WatchOutages, counted from 1
 }
+
+type listing struct{ start, end Seq }
 
 // listener is one event handler.
 type listener struct {
@@ -68,11 +70,27 @@ func (a *Analysis) ResourceOf(informer trace.ComponentID) trace.ComponentID {
 	return c.resource
 }
 
+// LastList returns the start of the last list that an informer had received by an event, or 0.
+func (a *Analysis) LastList(informer trace.ComponentID, at Seq) Seq {
+	if inf := a.components[informer].informer; inf != nil {
+		for _, list := range slices.Backward(inf.listings) {
+			if list.end <= at {
+				return list.start
+			}
+		}
+	}
+	return 0
+}
+
 func (a *Analysis) reflect(e *trace.Event) {
 	inf := a.informer(e.Part)
 	listed := func(rv int64) {
 		inf.synced, inf.streaming, inf.listFrom, inf.listTo = true, false, inf.watchRV, rv
-		inf.listings++
+		done := listing{end: a.seq}
+		if len(inf.lists) > 0 {
+			done.start = inf.lists[len(inf.lists)-1]
+		}
+		inf.listings = append(inf.listings, done)
 		a.watchWorks(inf)
 	}
 	switch {
@@ -128,7 +146,7 @@ func (a *Analysis) store(e *trace.Event) {
 		}
 		c.Value, c.object, c.Relist = e.Val, a.object(e.Val, previous.object), inf.listFrom < rv && rv <= inf.listTo
 	}
-	c.Initial = c.Type == Added && (c.Relist && inf.listings == 1 || e.Flag&trace.Restated != 0)
+	c.Initial = c.Type == Added && (c.Relist && len(inf.listings) == 1 || e.Flag&trace.Restated != 0)
 	id := ChangeID(len(a.Changes))
 	a.Changes = append(withRoom(a.Changes), c)
 	inf.latest[e.Key] = id

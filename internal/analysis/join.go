@@ -194,6 +194,9 @@ func (a *Analysis) Effect(id WriteID) (Effect, Confidence) {
 			return Changed, confidence
 		}
 	}
+	if _, removed := a.Revealed(id); removed && len(a.objects[w.object].removals) == 0 { // no cache saw it
+		return Changed, Probable
+	}
 	if v := a.version(w.object, w.RV); w.effect == Changed && a.claimOf(v).write != id {
 		return NoOp, v.confidence
 	}

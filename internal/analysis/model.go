@@ -37,10 +37,11 @@ func (c Confidence) String() string { return [...]string{"unknown", "probable", 
 // Controller is a workqueue and its workers.
 type Controller struct {
 	Component  trace.ComponentID
-	Name       string        // unique within the analysis
-	Keys       []KeyID       // in order of first appearance
-	Reconciles []ReconcileID // in order of Start
-	Workers    int           // the most reconciles that ran at once
+	Name       string              // unique within the analysis
+	Keys       []KeyID             // in order of first appearance
+	Reconciles []ReconcileID       // in order of Start
+	Workers    int                 // the most reconciles that ran at once
+	Caches     []trace.ComponentID // the informers that its reconciles read
 	// Hidden marks a layer of another controller's queue, or a library's own queue. It has no keys.
 	Hidden bool
 	// Direct marks a reconciler that one test calls itself. It has no queue.

@@ -69,32 +69,6 @@ func (a *Analysis) DeletionStart(id ChangeID) ChangeID {
 	return id
 }
 
-// CreationOf returns this process's write that created the object of a change, or 0.
-func (a *Analysis) CreationOf(id ChangeID) WriteID {
-	const reach = 100 // versions
-	for range reach {
-		if a.Changes[id].Type == Added {
-			w, _ := a.Writer(id)
-			return w
-		}
-		id = a.Changes[id].Previous
-	}
-	return 0
-}
-
-// LastChangeOf returns the last change of a field before another change of its object.
-func (a *Analysis) LastChangeOf(path string, before ChangeID) ChangeID {
-	const reach = 100 // versions
-	id := before
-	for range reach {
-		id = a.Changes[id].Previous
-		if slices.Contains(a.Paths(id), path) {
-			return id
-		}
-	}
-	return a.Changes[before].Previous
-}
-
 // Births returns when each object first appeared, in a cache or as a create.
 func (a *Analysis) Births() map[Target]Seq {
 	births := map[Target]Seq{}
@@ -122,18 +96,6 @@ func (a *Analysis) DroppedCall(change ChangeID, c ControllerID) CallID {
 		}
 	}
 	return 0
-}
-
-// ObjectExists reports whether the object of a key is in the cache that its controller watches with For, and is
-// not being deleted.
-func (a *Analysis) ObjectExists(k KeyID) bool {
-	return slices.ContainsFunc(a.Rec.Edges(), func(e trace.Edge) bool {
-		if e.Kind != "For" || a.ControllerOf(e.To) != a.Keys[k].Controller {
-			return false
-		}
-		id := a.Cached(a.Rec.ComponentOf(e.Listener), a.Keys[k].Name)
-		return id != 0 && a.Changes[id].Type != Deleted && !a.Rec.Meta(a.Changes[id].Value).Deleting
-	})
 }
 
 // ObjectsAdded returns by how many objects a successful write changes their number.

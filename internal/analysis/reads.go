@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -39,6 +40,9 @@ func (a *Analysis) read(e *trace.Event) {
 	r, inf := &a.Reconciles[id], a.informer(e.Part)
 	c, resource := &a.Controllers[a.Keys[r.Key].Controller], a.ResourceOf(inf.id)
 	read := Read{Seq: a.seq, Reconcile: id, Informer: inf.id, Object: e.Key, Site: a.Rec.SiteOf(e.Seq), RV: e.A, next: r.read}
+	if !slices.Contains(c.Caches, inf.id) {
+		c.Caches = append(c.Caches, inf.id)
+	}
 	storeRV := cmp.Or(e.B, inf.rv)
 	if e.Op == trace.CacheList {
 		read.List, read.Object, read.Count, read.RV = true, e.Val, int32(e.A), storeRV

@@ -14,6 +14,7 @@ type Supplement struct {
 	ServerWarnings []ServerWarning
 	WriteDiffs     []WriteDiff
 	Mutations      []Mutation
+	HasFailedTest  bool
 
 	// The managers, their controllers and sources, and the leader electors, in order of first appearance.
 	Managers, ManagedControllers, Sources, Electors []Lifecycle
@@ -138,6 +139,8 @@ func (a *Analysis) applySupplement(e *trace.Event) {
 		})
 	case trace.ReadDone, trace.RequestWait, trace.RequestRetry, trace.RequestWarning, trace.WriteDiff:
 		a.continueRequest(e)
+	case trace.TestEnd:
+		a.HasFailedTest = a.HasFailedTest || e.After&trace.TestFailed != 0
 	case trace.DirectBegin:
 		a.beginDirect(e)
 	case trace.DirectEnd:

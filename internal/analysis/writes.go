@@ -212,6 +212,31 @@ func (a *Analysis) accept(id WriteID, e *trace.Event) (Effect, Confidence) {
 	return Changed, Probable
 }
 
+// Revealed returns the version in the response to a write, or 0. If the write removed the object, it returns the
+// object's last version.
+func (a *Analysis) Revealed(id WriteID) (rv int64, removed bool) {
+	w := &a.Writes[id]
+	o := &a.objects[w.object]
+	if w.object == 0 || w.Answered == 0 || len(o.versions) == 0 {
+		return 0, false
+	}
+	isOnlyDelete := o.deleter == id && o.remover.write == id // a later one would show that the object survived
+	deletedAtOnce := isOnlyDelete && !a.Rec.Meta(a.Event(w.Answered).Val).Deleting
+	if deletedAtOnce || o.remover == (claim{id, Exact}) {
+		return o.versions[len(o.versions)-1].rv, true
+	}
+	return w.RV, false
+}
+
+// Remover returns the write whose response showed that the object of a change was removed, or 0.
+func (a *Analysis) Remover(id ChangeID) WriteID {
+	write := a.objects[a.Changes[id].object].remover.write
+	if _, removed := a.Revealed(write); removed {
+		return write
+	}
+	return 0
+}
+
 // outlivesFinalizers reports whether an object can be terminating without metadata.finalizers.
 func (a *Analysis) outlivesFinalizers(resource trace.ComponentID) bool {
 	name := a.Rec.Components()[resource].Resource

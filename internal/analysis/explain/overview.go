@@ -23,7 +23,7 @@ func (x *Explainer) Overview(o analysis.Overview) evidence.Overview {
 }
 
 // Verdict is the sentence for an analysis without findings. It is an all-clear only if the whole run was
-// checked.
+// checked, and no test failed.
 func (x *Explainer) Verdict(o analysis.Overview) string {
 	reconciles, key := len(x.a.Reconciles)-1, "report.healthy"
 	for _, u := range o.Unchecked {
@@ -39,6 +39,9 @@ func (x *Explainer) Verdict(o analysis.Overview) string {
 		case u.Reason == "unprovoked" && key == "report.healthy":
 			key = "report.provoked"
 		}
+	}
+	if key == "report.healthy" && x.a.HasFailedTest {
+		return x.say("report.test-failed")
 	}
 	return x.count(key, reconciles)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 )
 
@@ -32,7 +33,7 @@ func findUnownedChildren(p *Pass) {
 		if owns[call.Listener] == 0 || !mappedToNoKey || p.Rec.Meta(p.Changes[c.Previous].Value).OwnerUID != 0 {
 			continue
 		}
-		create, paths := p.CreationOf(call.Change), contentPaths(p, call.Change)
+		create, paths := p.creationOf(call.Change), contentPaths(p, call.Change)
 		k := p.KeyOfWrite(create)
 		writer, confidence := p.Writer(call.Change)
 		ownChild := p.Keys[k].Controller == owns[call.Listener]
@@ -43,7 +44,7 @@ func findUnownedChildren(p *Pass) {
 		}
 		idle, isIdle := p.IdleSince(k, c.Seq)
 		ranSince := p.Reconciles[idle.Last].Start > c.Seq
-		if !isIdle || ranSince || !p.ObjectExists(k) {
+		if !isIdle || ranSince || !p.objectExists(k) {
 			continue
 		}
 		// A controller whose other children have an owner may leave this one without, and a test cleans up.
@@ -60,7 +61,7 @@ func findKeysWithoutNamespace(p *Pass) {
 		_, name, _ := strings.Cut(p.KeyName(k), "/")
 		bare, _ := p.Rec.Lookup(name)
 		wrong := p.KeyOf(p.Keys[k].Controller, bare)
-		if wrong != 0 && !reported[wrong] && findsNothing(p, wrong) && p.ObjectExists(k) {
+		if wrong != 0 && !reported[wrong] && findsNothing(p, wrong) && p.objectExists(k) {
 			reported[wrong] = true
 			reportKeyWithoutNamespace(p, k, wrong)
 		}
@@ -96,4 +97,29 @@ func reportKeyWithoutNamespace(p *Pass, meant, wrong analysis.KeyID) {
 		n.Extent = analysis.Extent{Spans: p.Lasting(cause.Seq, 0), Reach: []analysis.KeyID{wrong}, Explains: harmWrongKey}
 		p.Report(n)
 	}
+}
+
+// creationOf returns this process's write that created the object of a change, or 0.
+func (p *Pass) creationOf(id analysis.ChangeID) analysis.WriteID {
+	const reach = 100 // versions
+	for range reach {
+		if p.Changes[id].Type == analysis.Added {
+			w, _ := p.Writer(id)
+			return w
+		}
+		id = p.Changes[id].Previous
+	}
+	return 0
+}
+
+// objectExists reports whether the object of a key is in the cache that its controller watches with For, and is
+// not being deleted.
+func (p *Pass) objectExists(k analysis.KeyID) bool {
+	return slices.ContainsFunc(p.Rec.Edges(), func(e trace.Edge) bool {
+		if e.Kind != "For" || p.ControllerOf(e.To) != p.Keys[k].Controller {
+			return false
+		}
+		id := p.Cached(p.Rec.ComponentOf(e.Listener), p.Keys[k].Name)
+		return id != 0 && p.Changes[id].Type != analysis.Deleted && !p.Rec.Meta(p.Changes[id].Value).Deleting
+	})
 }

@@ -137,7 +137,7 @@ func reportFights(p *Pass, found []*analysis.Finding) {
 			n.Variant, n.Args = "shared", []string{"sibling", p.KeyName(n.Other)}
 		}
 		if n.Other == 0 {
-			n.Peer, _ = p.PeerWriter(p.LastChangeOf(n.Paths[0], n.Change))
+			n.Peer, _ = p.PeerWriter(p.lastChangeOf(n.Paths[0], n.Change))
 		}
 		n.Reach, n.Proven = []analysis.KeyID{k, n.Other}, n.Count >= minProven
 		p.Report(n)
@@ -159,7 +159,7 @@ func undoes(c, earlier *trace.Change) analysis.Confidence {
 }
 
 func fightEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analysis.Step {
-	undone := p.LastChangeOf(n.Paths[0], o.Change)
+	undone := p.lastChangeOf(n.Paths[0], o.Change)
 	rival := analysis.Step{Writer: undone}
 	if w, _ := p.Writer(undone); p.Writes[w].Reconcile != 0 {
 		rival.Fault = "rival"
@@ -171,4 +171,17 @@ func fightEvidence(p *Pass, n *analysis.Finding, o analysis.Occurrence) []analys
 		}
 	}
 	return []analysis.Step{rival, {Change: undone}, {Cause: trigger}, {Write: o.Write, Fault: "revert"}, {Change: o.Change}}
+}
+
+// lastChangeOf returns the last change of a field before another change of its object.
+func (p *Pass) lastChangeOf(path string, before analysis.ChangeID) analysis.ChangeID {
+	const reach = 100 // versions
+	id := before
+	for range reach {
+		id = p.Changes[id].Previous
+		if slices.Contains(p.Paths(id), path) {
+			return id
+		}
+	}
+	return p.Changes[before].Previous
 }

@@ -30,7 +30,7 @@ const aftermath = 2 * second
 func adoptSymptoms(a *analysis.Analysis, found []analysis.Finding) []analysis.Finding {
 	for i := range found {
 		f := &found[i]
-		f.Spans = analysis.JoinSpans(f.Spans)
+		f.Spans = joinSpans(f.Spans)
 		slices.Sort(f.Reach)
 	}
 	for i := range found {
@@ -95,4 +95,17 @@ func endOf(f *analysis.Finding) int64 {
 		end = max(end, endOf(&f.Symptoms[i]))
 	}
 	return end
+}
+
+// joinSpans sorts spans and joins those that overlap.
+func joinSpans(spans []analysis.Span) (joined []analysis.Span) {
+	sort.Slice(spans, func(i, j int) bool { return spans[i].From < spans[j].From })
+	for _, s := range spans {
+		if last := len(joined) - 1; last >= 0 && s.From <= joined[last].To {
+			joined[last].To = max(joined[last].To, s.To)
+		} else {
+			joined = append(joined, s)
+		}
+	}
+	return joined
 }

@@ -23,6 +23,7 @@ type Failure struct {
 	Write      analysis.WriteID // the last one to the object by the code under test, or 0
 	Lines      *Lines           // nil if no code is known to have run
 	LinesTitle string
+	Moment     Moment // zero without reconciles
 
 	// HasReconciles says that the code under test runs in reconciles. If not, the test calls its functions.
 	HasReconciles bool
@@ -64,7 +65,9 @@ func (t *Teller) Failure(test Test) *Failure {
 		q.promote(subject)
 	}
 	if q.HasReconciles || a.Writes[q.Write].Reconcile != 0 {
-		q.explainReconcile(last)
+		latest := q.latestReconcile(last)
+		q.explainReconcile(last, latest)
+		q.Moment = q.moment(latest)
 	} else {
 		q.explainHelper(last)
 	}
@@ -159,8 +162,19 @@ func (q *inquiry) describeWrite() {
 
 // latestReconcile returns the last reconcile of the key that wrote the object, or else of the most likely key.
 func (q *inquiry) latestReconcile(last act) Reconcile {
+	// The last write to a listed kind can be that of another object than the one that the test has edited since.
+	isList := last.read != nil && last.read.List
+	if edit := q.lastEdit(); isList && edit.seq > q.a.Writes[q.Write].Sent {
+		if r := q.lastReconcileBy(q.a.KeyOfWrite(q.Write), edit.object); q.a.Reconciles[r.ID].Start > edit.seq {
+			q.promote(edit.object)
+			return r
+		}
+	}
 	if k := q.a.KeyOfWrite(q.Write); k != 0 && last.call == 0 && !q.a.Controllers[q.a.Keys[k].Controller].Direct {
 		q.promote(q.ObjectOfKey(q.a, k))
+		if r := q.lastReconcileBy(k, q.ObjectOfKey(q.a, k)); r.ID != 0 && r.key().Controller != q.a.Keys[k].Controller {
+			return r // after a restart
+		}
 		return Reconcile{q.a, q.a.ReconcileAt(k, q.end)}
 	}
 	if call := q.lastAct(func(x act) bool { return x.call != 0 }); call.call != 0 {
@@ -176,8 +190,20 @@ func (q *inquiry) latestReconcile(last act) Reconcile {
 	return Reconcile{q.a, q.a.Writes[q.Write].Reconcile}
 }
 
-func (q *inquiry) explainReconcile(last act) {
-	latest, w, edit := q.latestReconcile(last), &q.a.Writes[q.Write], q.lastEdit()
+// lastReconcileBy returns the last reconcile of an object by any instance of a key's controller. Its ID can be 0.
+func (q *inquiry) lastReconcileBy(k analysis.KeyID, o Object) Reconcile {
+	first := func(k analysis.KeyID) analysis.ControllerID { return q.a.Controllers[q.a.Keys[k].Controller].First }
+	last := Reconcile{Process: q.a}
+	for _, other := range q.Keys(o, q.a) {
+		if first(other) == first(k) {
+			last.ID = max(last.ID, q.a.ReconcileAt(other, q.end))
+		}
+	}
+	return last
+}
+
+func (q *inquiry) explainReconcile(last act, latest Reconcile) {
+	w, edit := &q.a.Writes[q.Write], q.lastEdit()
 	r, writer := &latest.Process.Reconciles[latest.ID], Reconcile{q.a, w.Reconcile}
 	checksResult := last.call != 0 // the test has not looked at any object since the call
 	if !checksResult || q.Write != 0 {

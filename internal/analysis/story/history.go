@@ -132,7 +132,7 @@ func (s *telling) addVersion(add adder, v version, reborn bool) {
 	})
 }
 
-// addWrites adds other writers' failed writes to the object, and all their writes if no informer saw it.
+// addWrites adds other writers' failed writes to the object, and those that no informer saw.
 func (s *telling) addWrites(add adder, p *share, end analysis.Seq) {
 	name, _ := p.Rec.Lookup(s.Key)
 	tests := map[int64]bool{}
@@ -143,10 +143,15 @@ func (s *telling) addWrites(add adder, p *share, end analysis.Seq) {
 		}
 		test, _ := codepath.TestOf(p.Rec, uint64(w.Sent))
 		tests[test] = true
-		if !s.isOwn(p.Analysis, id) && (w.Failed() || len(s.versions) == 0 || s.Fake != "" && w.ObservedChange() == 0) {
+		isUnseenRemoval := id == s.unseenRemoval(p)
+		isUnseen := len(s.versions) == 0 || s.Fake != "" && w.ObservedChange() == 0
+		if needsLine := w.Failed() || isUnseen || isUnseenRemoval; needsLine && !s.isOwn(p.Analysis, id) {
 			add("write", p.at(w.Sent), fmt.Sprint(w.Verb, w.Code, p.Frame(w.Site)), func(e *Event) {
 				action := p.x.WriteBy(id)
 				e.Title, e.Detail, e.Bad = action.Title, explain.Join(action.Detail, action.Site), action.Bad
+				if isUnseenRemoval {
+					e.Detail = explain.Join(s.say("deleted.unseen"), e.Detail)
+				}
 			})
 		}
 	}

@@ -86,6 +86,16 @@ func (s *telling) current() (v version, exists bool) {
 	return v, !v.removed()
 }
 
+// unseenRemoval returns the write of a process that removed the object, if no cache has seen that. Otherwise it returns 0.
+func (s *telling) unseenRemoval(p *share) analysis.WriteID {
+	if v, exists := s.current(); exists && v.share == p {
+		if id := v.Remover(v.id); v.Writes[id].Answered <= s.end(p) {
+			return id
+		}
+	}
+	return 0
+}
+
 // since returns the first of the current object's latest versions that all match.
 func (s *telling) since(match func(version) bool) version {
 	i := len(s.versions) - 1
@@ -127,6 +137,9 @@ func (s *telling) stateFacts() {
 		return
 	case !exists:
 		s.add("state", "deleted", s.say("deleted", "at", Clock(v.seen)))
+		return
+	case s.unseenRemoval(v.share) != 0:
+		s.add("state", "deleted", s.say("deleted", "at", Clock(v.at(v.Writes[s.unseenRemoval(v.share)].Answered))))
 		return
 	}
 	meta := v.meta()

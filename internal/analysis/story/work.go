@@ -121,12 +121,15 @@ func (s *telling) actor(p *share, c analysis.ControllerID) string {
 // next says how a controller's last reconcile ended and whether another will follow.
 func (s *telling) next(w *worker) (kind, words string) {
 	r, now := &w.Reconciles[w.last], w.at(w.end)
-	if w.Controllers[w.controller].ShutDown() != w.end {
+	hasStopped := w.Controllers[w.controller].ShutDown() == w.end
+	if !hasStopped {
 		now = min(s.Until, w.Offset+w.End())
 	}
 	switch gap := slices.IndexFunc(w.Gaps, func(g analysis.Gap) bool { return g.Seq > r.Start && g.Seq <= w.end }); {
 	case gap >= 0:
 		return "unknown", s.say("next.unknown")
+	case r.End > w.end && r.End <= s.end(w.share) && now-w.at(r.Start) < briefly:
+		return "interrupted", s.say("next.stopped")
 	case w.last != 0 && (r.End == 0 || r.End > w.end):
 		return "running", s.say("next.running", "t", explain.Duration(now-w.at(r.Start)))
 	}
@@ -150,6 +153,8 @@ func (s *telling) next(w *worker) (kind, words string) {
 	words = s.say("next."+kind, "t", explain.Duration(wait))
 	if w.isDirect() {
 		words = s.say("next.direct")
+	} else if kind == "queued" && hasStopped {
+		words = s.say("next.queued.stopped")
 	}
 	if w.last == 0 {
 		if len(w.Controllers[w.controller].Reconciles) == 0 && kind != "idle" && !w.Rec.Process.Cut {

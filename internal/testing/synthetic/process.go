@@ -55,7 +55,8 @@ type Version struct {
 	Changes           []trace.Change
 }
 
-func (p *Process) object(v Version) trace.ID {
+// Object adds a version to the recording's objects.
+func (p *Process) Object(v Version) trace.ID {
 	o := trace.Object{Key: v.Key, UID: v.UID}
 	if v.RV != 0 {
 		o.RV = strconv.FormatInt(v.RV, 10)
@@ -127,7 +128,7 @@ func (inf *Informer) Deliver(v Version) {
 // Store updates the cache and queues notifications with the given flags.
 func (inf *Informer) Store(v Version, flags uint8) {
 	p, old := inf.p, inf.Cache[v.Key].RV
-	key, value := p.Rec.Intern(v.Key), p.object(v)
+	key, value := p.Rec.Intern(v.Key), p.Object(v)
 	change, call := trace.Event{Op: trace.StorePut, Part: inf.store, Key: key, Val: value, A: v.RV, B: old}, trace.NoteUpdate
 	if inf.Cache[v.Key], inf.rv = v, max(inf.rv, v.RV); v.Removed {
 		change.Op, change.Val, change.B, call = trace.StoreDel, 0, 0, trace.NoteDelete

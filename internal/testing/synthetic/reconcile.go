@@ -54,7 +54,7 @@ func (r *Reconcile) Send(inf *Informer, q Request) (respond func(code int64, ret
 	}
 	p.now += int64(2 * time.Millisecond)
 	return func(code int64, v Version, flags uint8) {
-		p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Actor: r.actor, Key: p.Rec.Intern(cmp.Or(v.Key, q.Key)), Val: p.object(v), A: code, After: flags}, sent, 0)
+		p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Actor: r.actor, Key: p.Rec.Intern(cmp.Or(v.Key, q.Key)), Val: p.Object(v), A: code, After: flags}, sent, 0)
 	}
 }
 

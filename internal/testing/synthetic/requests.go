@@ -19,7 +19,7 @@ func (r *Reconcile) Fetch(inf *Informer, key string, count int64) {
 func (inf *Informer) Write(verb uint8, rv int64, v Version) {
 	p, key := inf.p, inf.p.Rec.Intern(v.Key)
 	sent := p.Emit(trace.Event{Op: trace.WriteSend, Part: inf.server, Key: key, Before: verb, A: rv}, 0, inf.Site)
-	p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Key: key, Val: p.object(v), A: 200}, sent, 0)
+	p.Emit(trace.Event{Op: trace.WriteDone, Part: inf.server, Key: key, Val: p.Object(v), A: 200}, sent, 0)
 }
 
 // StartInformer adds an informer that the reconcile's read created.

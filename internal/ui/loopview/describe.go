@@ -102,6 +102,8 @@ func (f *frame) objectTable(r *row) Table {
 	t := Table{Component: r.informer, Title: f.say("informer", "kind", r.kind), Head: []string{f.say("table.object"), f.say("cache")}}
 	if f.simulated {
 		t.Head = append(t.Head, f.say("server"))
+	} else {
+		t.Head = append(t.Head, f.say("table.seen"))
 	}
 	status, _ := f.informerStatus(r)
 	t.note(status)
@@ -124,7 +126,7 @@ func (f *frame) objectTable(r *row) Table {
 	total := 0
 	add := func(key trace.ID) {
 		if total++; total <= maxTableRows {
-			t.Rows = append(t.Rows, TableRow{Cells: f.objectCells(r, key)[:len(t.Head)]})
+			t.Rows = append(t.Rows, TableRow{Cells: f.objectCells(r, key)})
 		}
 	}
 	for _, it := range r.server.Server.Objects.Items {

@@ -133,8 +133,8 @@ func (f *frame) controllerIndex(id trace.ComponentID) int {
 	return -1
 }
 
-// findSources lists the informers that feed the controllers. A simulation has a row for every kind that
-// it uses, because a missing watch is often the bug.
+// findSources lists the informers that feed the controllers. A missing watch is often the bug, so a recording also
+// has the caches that they only read, and a simulation has every kind that it uses.
 func (f *frame) findSources() {
 	if f.simulated {
 		for id, c := range f.rec.Components() {
@@ -148,6 +148,13 @@ func (f *frame) findSources() {
 	for _, e := range f.rec.Edges() {
 		if id := f.rec.ComponentOf(e.Listener); id != 0 && f.controllerIndex(e.To) >= 0 && !slices.Contains(informers, id) {
 			informers = append(informers, id)
+		}
+	}
+	for _, c := range f.controllers {
+		for _, id := range f.Analysis.Controllers[f.Analysis.ControllerOf(c.id)].Caches {
+			if id != 0 && !slices.Contains(informers, id) {
+				informers = append(informers, id)
+			}
 		}
 	}
 	if len(f.controllers) == 0 {
@@ -211,6 +218,9 @@ func (f *frame) newRow(s source) *row {
 		return r
 	}
 	r.kind, r.cache = label(f.rec, s.informer), f.System.At(s.informer, f.To)
+	if !f.simulated && !r.server.Server.Known {
+		f.inferServer(r)
+	}
 	for _, e := range f.rec.Edges() {
 		h := handler{Edge: e, target: f.controllerIndex(e.To)}
 		if f.rec.ComponentOf(e.Listener) != s.informer || h.target < 0 {

@@ -274,7 +274,7 @@ func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome s
 	sent := rec.Event(uint64(w.Sent))
 	call = method(rec, &sent) + "(" + keyName(rec, w.Object) + ")"
 	switch effect = m.effect(id); {
-	case effect == analysis.InFlight, effect == analysis.NoResponse:
+	case effect == analysis.InFlight, effect == analysis.NoResponse && w.Code == 0:
 		outcome = l.say("write.noResponse")
 	case effect == analysis.Rejected && w.Code == 409 && sent.Before == trace.VerbCreate:
 		outcome = "409 AlreadyExists"

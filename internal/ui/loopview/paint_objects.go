@@ -15,7 +15,11 @@ import (
 // paintSources draws the API server, and the box of the kinds that are outside the cluster.
 func (p *painter) paintSources() {
 	p.partBox(p.server, flow.ServerBox, false)
-	p.title(p.server, false, p.say("cluster"), draw.Bold(p.say("server")))
+	if p.simulated {
+		p.title(p.server, false, p.say("cluster"), draw.Bold(p.say("server")))
+	} else {
+		p.title(p.server, false, p.say("server.seen"), draw.Bold(p.say("server")))
+	}
 	if p.outside.h > 0 {
 		p.partBox(p.outside, plainBox, false)
 		p.title(p.outside, false, "", draw.Bold(p.say("outside")))
@@ -72,7 +76,7 @@ func (p *painter) missing(r *row) (items []state.Item) {
 		return nil
 	}
 	for _, it := range r.server.Server.Objects.Items {
-		if ref := (objectRef{r.informer, it.Key}); p.selects(r) && !p.changed[ref] && !p.read[ref] {
+		if ref := (objectRef{r.informer, it.Key}); p.hasSelector(r) && !p.changed[ref] && !p.read[ref] {
 			continue
 		}
 		if _, cached := r.cache.Store.Get(it.Key); !cached && len(items) < maxAbsent {
@@ -82,8 +86,8 @@ func (p *painter) missing(r *row) (items []state.Item) {
 	return items
 }
 
-// selects reports whether an informer has a selector.
-func (p *painter) selects(r *row) bool { return p.rec.Components()[r.informer].Selector != "" }
+// hasSelector reports whether an informer has a selector.
+func (f *frame) hasSelector(r *row) bool { return f.rec.Components()[r.informer].Selector != "" }
 
 func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 	title := r.kind
@@ -103,10 +107,8 @@ func (p *painter) paintKind(r *row, items []state.Item, area rect) {
 		p.paintCards(r, r.resource, r.server, items, area)
 	case p.simulated:
 		p.text(area.x, area.y+13, minText, area.w, draw.Text3, draw.Regular(p.say("noObjects")))
-	default: // a recording knows the API server only from its responses
-		if rv := trace.Number(r.cache.Refl.LastRV); rv != 0 {
-			p.text(area.x, area.y+13, minText, area.w, draw.Text3, draw.Regular(p.say("lastEvent", "rv", version(rv))))
-		}
+	default:
+		p.text(area.x, area.y+13, minText, area.w, draw.Text3, draw.Regular(p.say("noneSeen")))
 	}
 }
 
@@ -225,7 +227,7 @@ func (p *painter) paintAbsent(r *row, at rect, name string, cached bool, size fl
 	if cached {
 		note, ink = p.say("missing"), draw.Err
 	}
-	if cached && p.selects(r) {
+	if cached && p.hasSelector(r) {
 		note = p.say("uncached")
 	}
 	at.h = min(at.h, size*3.6)

@@ -27,7 +27,7 @@ const projectionRadius = 64
 
 func (m *Model) component() trace.ComponentID { return m.a.Controllers[m.controller].Component }
 
-// informers returns the informers that feed the selected controller, or all informers if none does.
+// informers returns the informers that feed the selected controller or that it reads, or all if none feeds it.
 // The one that the user or a finding selected is always among them.
 func (m *Model) informers() (list []trace.ComponentID) {
 	rec := m.a.Rec
@@ -36,6 +36,9 @@ func (m *Model) informers() (list []trace.ComponentID) {
 		if e.To == m.component() {
 			feeds[rec.ComponentOf(e.Listener)], fed = true, true
 		}
+	}
+	for _, id := range m.a.Controllers[m.controller].Caches {
+		feeds[id] = true
 	}
 	for id, c := range rec.Components() {
 		if c.Kind == trace.InformerComponent && (feeds[id] || !fed || id == m.informer) {

@@ -195,6 +195,11 @@ func (m *Model) reconcileOf(event int) story.Reconcile {
 	return story.Reconcile{}
 }
 
+// canDraw reports whether the control loop diagram can show a moment of a story.
+func (m *Model) canDraw(at story.Moment) bool {
+	return at.Process == m.a && at.ID != 0 && !m.a.IsDirect(at.ID)
+}
+
 // actOnStory handles the controls of the Story tab. It returns 0 for other messages.
 func (m *Model) actOnStory(msg Msg, n int) Effect {
 	t := &m.told
@@ -204,6 +209,15 @@ func (m *Model) actOnStory(msg Msg, n int) Effect {
 		return PushLink
 	case "object":
 		m.selectListed(n)
+		return PushLink
+	case "failure-moment":
+		if f := m.teller().failure; f != nil && m.canDraw(f.Moment) {
+			m.selectOccurrenceNear(m.a.At(f.Moment.Seq))
+			m.selectReconcile(f.Moment.ID)
+			m.zoomTo(f.Moment.ID)
+			m.showMoment(f.Moment.Seq)
+			t.timeline = m.reconcile // the Story tab stays at the failure
+		}
 		return PushLink
 	case "next-object":
 		m.selectListed(n + slices.IndexFunc(m.listed(), func(s *story.Story) bool { return s.Object == t.object }))

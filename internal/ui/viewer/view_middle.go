@@ -16,7 +16,21 @@ import (
 
 // middle shows the reconcile rate, and the timeline or a diagram.
 func (v *view) middle(in *dom.Node) {
-	chart := v.chart()
+	chart, keys := v.chart(), "keys.timeline"
+	if v.tab == timelineTab {
+		v.rate(in, &chart)
+		chart.From, chart.To = v.visible()
+		v.timeline(in.Add("div.v-chart", ""), &chart)
+	} else { // the diagram and its source line need the first screen
+		v.diagram(in.Add("div", ""))
+		v.rate(in, &chart)
+		keys = "keys.diagram"
+	}
+	frame.Markup(in.Add("p.v-small", "").Set("id", "v-keys"), v.t(keys))
+}
+
+// rate shows the reconcile rate of the whole recording, with the controls of the visible range.
+func (v *view) rate(in *dom.Node, chart *timeline.Chart) {
 	chart.From, chart.To = v.whole()
 	from, to := v.visible()
 	chart.Overview(in.Add("div.v-overview v-chart", ""), v.controller, from, to).Set("data-act", "seek").Set("data-drag", "brush")
@@ -27,13 +41,6 @@ func (v *view) middle(in *dom.Node) {
 	v.tool(bar, v.t("zoom.fit"), "zoom.fit", "fit", 0, v.to != 0)
 	if v.phase == live && v.grew {
 		button(bar, "v-tool", v.t("follow"), "follow-live", 0).Flag("aria-pressed", v.following)
-	}
-	if chart.From, chart.To = from, to; v.tab == timelineTab {
-		v.timeline(in.Add("div.v-chart", ""), &chart)
-		frame.Markup(in.Add("p.v-small", "").Set("id", "v-keys"), v.t("keys.timeline"))
-	} else {
-		v.diagram(in.Add("div", ""))
-		frame.Markup(in.Add("p.v-small", "").Set("id", "v-keys"), v.t("keys.diagram"))
 	}
 }
 
@@ -126,14 +133,13 @@ func (v *view) diagram(in *dom.Node) {
 		Set("data-shows", strconv.Itoa(position)).Set("aria-label", v.t("playhead")).Set("aria-valuetext", clock(v.now()))
 	bar.Add("span.v-small v-clock", clock(v.now()))
 	informer := v.pipelineInformer()
-	opening := in.Add("div.v-bar", "")
 	if v.tab == loopTab {
-		opening.Add("button.v-link", v.t("pipeline.open")).Set("data-act", "tab").Set("data-value", pipelineTab)
+		bar.Add("button.v-link", v.t("pipeline.open")).Set("data-act", "tab").Set("data-value", pipelineTab)
 	} else {
-		opening.Add("button.v-link", v.t("pipeline.close")).Set("data-act", "tab").Set("data-value", loopTab)
+		bar.Add("button.v-link", v.t("pipeline.close")).Set("data-act", "tab").Set("data-value", loopTab)
 	}
 	if v.tab == pipelineTab && informer != 0 {
-		menu := opening.Add("select", "").Set("data-input", "informer").Set("data-shows", strconv.Itoa(int(informer))).Set("aria-label", "Informer")
+		menu := bar.Add("select", "").Set("data-input", "informer").Set("data-shows", strconv.Itoa(int(informer))).Set("aria-label", "Informer")
 		for _, id := range v.informers() {
 			c := &v.a.Rec.Components()[id]
 			menu.Add("option", name(cmp.Or(c.ObjectKind, c.Resource, c.Name))+" informer").Set("value", strconv.Itoa(int(id)))
@@ -141,14 +147,18 @@ func (v *view) diagram(in *dom.Node) {
 	}
 	p := &v.picture
 	frame.Markup(in.Add("p.v-caption", ""), p.caption)
+	drawing := still.Tree(v.Palette.Suit(p.shapes), still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
+	in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
+	v.runningLine(in.Add("div.v-ran", ""))
 	for _, id := range v.a.ReadsOf(v.reconcile) {
 		if read := &v.a.Reads[id]; read.Seq == v.playhead && v.a.Stale(id) {
 			in.Add("p.v-notice", v.t("stale", "write", v.x.Write(read.Missed).String()))
 		}
 	}
-	drawing := still.Tree(v.Palette.Suit(p.shapes), still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
-	in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
 	if at := uint64(v.playhead); !v.system.Complete(v.component(), at) || informer != 0 && !v.system.Complete(informer, at) {
 		in.Add("p.v-notice", v.t("incomplete"))
+	}
+	if v.tab == loopTab && v.a.Recorded() {
+		in.Add("p.v-small", v.t("diagram.seen"))
 	}
 }

@@ -127,6 +127,9 @@ func (v *view) storyPanes(panes, middle *dom.Node) (announcement string) {
 
 // failure shows a test's message, its last step, the last write, and what the reconciled object missed.
 func (v *view) failure(in *dom.Node, f *story.Failure) {
+	if v.canDraw(f.Moment) {
+		button(in, "v-button v-primary", v.t("failure.diagram"), "failure-moment", 0)
+	}
 	message := f.Gist
 	if v.told.allMessage {
 		message = f.Message

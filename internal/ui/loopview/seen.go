@@ -1,0 +1,60 @@
+package loopview
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/seen"
+)
+
+// inferServer fills the API server of a recording's row, and notes what this step revealed. It starts from the cache
+// and applies only later versions, so the server is never behind the cache.
+func (f *frame) inferServer(r *row) {
+	r.server = r.cache.Clone()
+	r.server.Server = state.Server{Known: true, Objects: r.server.Store}
+	newest := seen.Recent(f.Analysis, r.informer, analysis.Seq(f.To))
+	f.addDeltas(r, &newest)
+	passed := f.passedVersion(r)
+	for _, v := range newest.Versions {
+		cached, isCached := r.cache.Store.Get(v.Key)
+		isAhead := isCached && v.Replaces(f.rv(cached)) || !isCached && v.RV > passed
+		if isAhead && v.Removed {
+			r.server.Apply(trace.Event{Op: trace.ServerDel, Key: v.Key})
+		} else if isAhead {
+			r.server.Apply(trace.Event{Op: trace.ServerPut, Key: v.Key, Val: v.Object})
+		}
+		if ref := (objectRef{r.resource, v.Key}); uint64(v.Seq) > f.From {
+			f.changed[ref] = true
+			if v.Removed && !f.hasSelector(r) {
+				f.deleted = append(f.deleted, ref)
+			}
+		}
+	}
+}
+
+// addDeltas adds the watch events that wait in the informer's FIFO.
+func (f *frame) addDeltas(r *row, newest *seen.Newest) {
+	all := slices.Clone(r.cache.FIFO.Tape)
+	for _, tray := range r.cache.FIFO.Trays {
+		all = append(all, tray.Deltas...)
+	}
+	for _, d := range all {
+		if d.Key != 0 && d.Object != 0 {
+			newest.Add(seen.Version{Key: d.Key, Object: d.Object, RV: trace.Number(d.RV), Removed: d.Type == trace.DeltaDeleted})
+		}
+	}
+}
+
+// passedVersion returns a version up to which the cache has every change. An older object that it lacks is not
+// on its way: it is gone, or the informer excludes it.
+func (f *frame) passedVersion(r *row) (rv int64) {
+	if !r.cache.FIFO.Synced || len(r.cache.FIFO.Trays) > 0 { // lists and a DeltaFIFO are not in order of version
+		return 0
+	}
+	for _, it := range r.cache.Store.Items {
+		rv = max(rv, f.rv(it))
+	}
+	return rv
+}
