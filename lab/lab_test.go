@@ -35,7 +35,11 @@ func TestLab(t *testing.T) {
 	failure := trial.Run(t, os.Stdout, *only, func(mgr ctrl.Manager, buckets bucket.Service) trial.Controller {
 		return &controller.WidgetReconciler{Client: mgr.GetClient(), Scheme: mgr.GetScheme(), Buckets: buckets}
 	})
-	if failure != nil {
+	switch {
+	case failure == nil:
+	case *wait:
+		t.Error(failure.Summary()) // the viewer shows this message
+	default:
 		fmt.Println(failure)
 		t.Fail()
 	}

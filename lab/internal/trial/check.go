@@ -38,6 +38,7 @@ func (w *world) pods(key client.ObjectKey) (pods []*corev1.Pod) {
 func (w *world) check() {
 	var buckets []string
 	for _, key := range []client.ObjectKey{web, db, otherWeb} {
+		w.checked = key
 		widget := w.widget(key)
 		if replicas, wanted := w.wanted[key]; wanted {
 			w.require(widget != nil && widget.Spec.Replicas == replicas, "spec", "spec-changed", key)
@@ -49,6 +50,7 @@ func (w *world) check() {
 			w.checkPodCount(key, 0)
 		}
 	}
+	w.checked = web
 	if w.stage >= stageCleanUp {
 		w.mu.Lock()
 		maps.DeleteFunc(w.buckets, func(_ string, exists bool) bool { return !exists })
@@ -64,7 +66,7 @@ func (w *world) checkPodCount(key client.ObjectKey, want int32) {
 	for _, pod := range w.pods(key) {
 		names = append(names, pod.Name)
 	}
-	w.require(len(names) == int(want), w.name, "wrong-pods", key, want, len(names), names)
+	w.requireOfPods(len(names) == int(want), w.name, "wrong-pods", key, want, len(names), names)
 }
 
 func (w *world) checkWidget(widget *labv1.Widget) {
@@ -72,7 +74,7 @@ func (w *world) checkWidget(widget *labv1.Widget) {
 	w.checkPodCount(key, widget.Spec.Replicas)
 	var running int32
 	for _, pod := range w.pods(key) {
-		w.require(w.stage < stageOwn || metav1.IsControlledBy(pod, widget), "owner", "no-owner", pod.Name, key)
+		w.requireOfPods(w.stage < stageOwn || metav1.IsControlledBy(pod, widget), "owner", "no-owner", pod.Name, key)
 		if pod.Status.Phase == corev1.PodRunning {
 			running++
 		}
@@ -114,7 +116,7 @@ func (w *world) checkPodChanges(created, deleted int) {
 		}
 	}
 	ok := count[watch.Added] == created && count[watch.Deleted] == deleted
-	w.require(ok, w.name, "wrong-changes", created, deleted, count[watch.Added], count[watch.Deleted])
+	w.requireOfPods(ok, w.name, "wrong-changes", created, deleted, count[watch.Added], count[watch.Deleted])
 }
 
 // checkIdle requires that the controller neither writes nor polls quickly while nothing changes.

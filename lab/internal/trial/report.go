@@ -65,6 +65,16 @@ func (w *world) record(hint, line, problem string) {
 	w.failure.CompareAndSwap(nil, f)
 }
 
+func (f *Failure) problemAtLine() string {
+	if f.Line == "" {
+		return f.Problem
+	}
+	return path.Base(f.Line) + ": " + f.Problem
+}
+
+// Summary returns the problem and the hint, on one line each.
+func (f *Failure) Summary() string { return f.problemAtLine() + "\n" + Text("hint."+f.Hint) }
+
 func (f *Failure) String() string {
 	var history []string
 	count := 0
@@ -82,10 +92,6 @@ func (f *Failure) String() string {
 	if omitted := len(history) - shownHistory; omitted > 1 {
 		history = slices.Replace(history, shownHistory/2, shownHistory/2+omitted, Text("omitted", omitted))
 	}
-	problem := f.Problem
-	if f.Line != "" {
-		problem = path.Base(f.Line) + ": " + problem
-	}
 	hint := "hint." + f.Hint
-	return Text("failure", f.Stage, stageTitle(f.Stage), f.Trial, strings.Join(history, "\n    "), problem, Text(hint), texts[hint].Lesson, f.Trial)
+	return Text("failure", f.Stage, stageTitle(f.Stage), f.Trial, strings.Join(history, "\n    "), f.problemAtLine(), Text(hint), texts[hint].Lesson, f.Trial)
 }

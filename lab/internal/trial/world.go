@@ -10,12 +10,14 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	labv1 "example.com/lab/api/v1"
 	"example.com/lab/internal/apiserver"
 )
 
@@ -39,6 +41,7 @@ type world struct {
 	cancel       func()
 	process      *process
 	wanted       map[client.ObjectKey]int32 // the replicas of each Widget that the user has not deleted
+	checked      client.ObjectKey           // the Widget that a failed check is about
 	failure      atomic.Pointer[Failure]
 	source       atomic.Pointer[source]
 	stalledTicks atomic.Int32 // of the watchdog, since the last sign of progress
@@ -66,6 +69,7 @@ func (w *world) play() {
 	w.ctx, w.cancel = context.WithCancel(context.Background())
 	w.server = apiserver.New()
 	w.wanted = map[client.ObjectKey]int32{}
+	w.checked = web
 	w.buckets = map[string]bool{}
 	done := make(chan struct{})
 	go func() { // a failed step ends this goroutine
@@ -73,7 +77,7 @@ func (w *world) play() {
 		defer w.cancel()
 		var err error
 		w.user, err = client.New(apiserver.Handler(w.server.Handle).Config("kubectl"), client.Options{Mapper: apiserver.Mapper})
-		w.must(err)
+		utilruntime.Must(err)
 		w.start()
 		RunSteps(func() { w.steps(w) })
 	}()
@@ -162,9 +166,22 @@ func (w *world) fail(hint, line, problem string) {
 // require ends the trial with a message of text.yaml unless ok. Only a trial's steps may call it.
 func (w *world) require(ok bool, hint, message string, args ...any) {
 	if !ok {
-		w.fail(hint, "", Text(message, args...))
-		runtime.Goexit()
+		_ = w.user.Get(w.ctx, w.checked, &labv1.Widget{}) // Informerscope explains a test from its last request
+		w.end(hint, Text(message, args...))
 	}
+}
+
+// requireOfPods is like require, for a check of the Pods.
+func (w *world) requireOfPods(ok bool, hint, message string, args ...any) {
+	if !ok {
+		_ = w.user.List(w.ctx, &corev1.PodList{}, client.InNamespace(w.checked.Namespace))
+		w.end(hint, Text(message, args...))
+	}
+}
+
+func (w *world) end(hint, problem string) {
+	w.fail(hint, "", problem)
+	runtime.Goexit()
 }
 
 func (w *world) must(err error) { w.require(err == nil, w.name, "step-failed", err) }

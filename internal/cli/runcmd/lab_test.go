@@ -1,0 +1,48 @@
+//go:build trials && unix
+
+package runcmd
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/story"
+	"github.com/informerscope/informerscope/internal/ui/loopview"
+)
+
+func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
+	root, dir := t.TempDir(), t.TempDir()
+	p := project{TB: t, dir: filepath.Join(root, "lab")}
+	download, err := zip.OpenReader("../../../web/lab.zip")
+	p.must(err)
+	defer download.Close()
+	p.must(os.CopyFS(root, download))
+	mistake := strings.NewReplacer("pod.Name = name", "pod.GenerateName = name", "surplus[pod.Name]", "surplus[pod.GenerateName]")
+	source := mistake.Replace(p.read(p.dir + "/solution/widget_controller.go"))
+	p.write("internal/controller/widget_controller.go", source)
+	stdout, stderr, _ := p.try(runArgs(dir, "go", "test", "-vet=off", "-trial", "stale-create")...)
+	t.Log(stdout, stderr)
+
+	a := analysis.Of(p.load(segments(dir)...))
+	if length := time.Duration(a.End()); length < 2*time.Minute {
+		t.Errorf("the recording lasts %v, and the trial two virtual minutes", length)
+	}
+	teller := story.New([]*analysis.Analysis{a}, "en")
+	test, err := teller.FindFailure("TestLab")
+	p.must(err)
+	at := uint64(teller.Failure(test).Moment.Seq)
+	line := a.Frame(a.Rec.SiteOf(at)).Line
+	if got := strings.Split("\n"+source, "\n")[line]; !strings.Contains(got, "r.List(ctx, &pods") {
+		t.Errorf("the diagram opens at %q, want the List", got)
+	}
+	moment := loopview.Moment{System: state.NewSystem(a.Rec), Analysis: a, From: at - 1, To: at}
+	if got := loopview.Build(moment, loopview.View{Lang: "en"}).Summary(); strings.Count(got, "none · last seen on the API server: @") != 2 {
+		t.Errorf("want two Pods that only the server has, got %s", got)
+	}
+}
