@@ -26,6 +26,8 @@ type Exercise struct {
 const (
 	MaxGoal = 140
 	MaxHint = 160
+
+	maxExplanation = 320
 )
 
 //	exercise = header blank { step } "----" newline { expect newline } blank { "hint: " text } "solution:" newline { step }

@@ -28,6 +28,7 @@ var (
 var headers = []Header{
 	{Key: "goal", Help: "the task to solve; makes the file an exercise", Example: "Make two workers process the same key.", Exercise: true},
 	{Key: "allow", Help: "verbs that the learner can use in the exercise", Example: "Add Get Done", Exercise: true},
+	{Key: "explanation", Help: "why the solution works; shown when the exercise is solved", Example: "Done queues a dirty key again.", Exercise: true},
 	{Key: "id", Help: "scenario identifier (required): a-z, 0-9 and -", Example: "my-lesson"},
 	{Key: "number", Help: "lesson number in a course", Example: "S99"},
 	{Key: "title", Help: "title shown above the diagram", Example: "One key, two workers"},

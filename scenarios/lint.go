@@ -74,6 +74,8 @@ func (l *Lesson) LintOurs() []string {
 	t := &linter{Lesson: l, bad: l.Lint()}
 	if l.exercise == nil {
 		t.ours()
+	} else if l.texts["en"]["explanation"] == "" {
+		t.say(1, "expected an explanation: header")
 	}
 	t.chinese()
 	return t.bad
@@ -124,8 +126,12 @@ func (t *linter) lesson() {
 func (t *linter) exercises() {
 	for _, lang := range t.spoken() {
 		for _, id := range t.order {
-			if n := utf8.RuneCountInString(plain(t.texts[lang][id])); n > MaxCaption {
-				t.sayOf(lang, id, "%s (%s) has %d characters; at most %d fit", id, lang, n, MaxCaption)
+			limit := MaxCaption
+			if id == "explanation" {
+				limit = maxExplanation
+			}
+			if n := utf8.RuneCountInString(plain(t.texts[lang][id])); n > limit {
+				t.sayOf(lang, id, "%s (%s) has %d characters; at most %d fit", id, lang, n, limit)
 			}
 		}
 	}

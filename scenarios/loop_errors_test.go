@@ -77,6 +77,8 @@ func returnsError(body []*script.Stmt) bool {
 		switch {
 		case s.Try, s.Op == script.Return:
 			return s.Result.Err
+		case s.Op == script.If && !s.Contains(testsError): // either branch can run
+			return returnsError(slices.Concat(s.Body, body[i+1:])) && returnsError(slices.Concat(s.Else, body[i+1:]))
 		case s.Op == script.If && holdsForOtherError(s.X):
 			return returnsError(slices.Concat(s.Body, body[i+1:]))
 		case s.Op == script.If:
@@ -85,6 +87,8 @@ func returnsError(body []*script.Stmt) bool {
 	}
 	return false
 }
+
+func testsError(x *script.Expr) bool { return slices.Contains(script.ErrorTests, x.Op) }
 
 func holdsForOtherError(x *script.Expr) bool {
 	switch x.Op {
@@ -96,4 +100,29 @@ func holdsForOtherError(x *script.Expr) bool {
 		return holdsForOtherError(x.X) || holdsForOtherError(x.Y)
 	}
 	return x.Op == "err"
+}
+
+// Learners take the solutions to the lab, so none may contain a mistake that its trials reject.
+func TestSolutionsAvoidTheMistakesOfTheLab(t *testing.T) {
+	for _, x := range Exercises() {
+		if x.program == nil {
+			continue
+		}
+		for code, harm := range map[string]string{
+			"GenerationChanged": "filters the event that corrects a stale status",
+			"generateName":      "creates a duplicate if a saved Create returns an error",
+			"Conflict":          "drops a write that needs a retry",
+		} {
+			if strings.Contains(x.Fixed(), code) {
+				t.Errorf("%s: %s %s", x.ID, code, harm)
+			}
+		}
+		for _, c := range x.program.Variant(solutionVariant).Controllers {
+			for _, s := range c.Body {
+				if strings.HasPrefix(string(s.Op), "Status.") {
+					t.Errorf("%s:%d: the status is written even if it has not changed", x.File, s.Line)
+				}
+			}
+		}
+	}
 }

@@ -101,7 +101,7 @@ func normalizeHeader(line string) string {
 		return line
 	}
 	switch key {
-	case "title", "question", "goal", "unverified", "tags", "sources":
+	case "title", "question", "goal", "explanation", "unverified", "tags", "sources":
 		return key + ":" + value
 	case "indexes", "transform":
 		value = objectpath.Tidy(value)

@@ -68,7 +68,7 @@ func (p *parser) set(key, value string) (err error) {
 		}
 	case "number":
 		l.Number = value
-	case "title", "question", "goal":
+	case "title", "question", "goal", "explanation":
 		return p.say(key, value)
 	case "allow":
 		p.x.Allow = words

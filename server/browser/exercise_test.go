@@ -6,9 +6,12 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/scenarios"
 )
 
-// From the course to the goal and on to the next exercise, by what a reader presses.
+// From the course to the goal and back to the core path, by what a reader presses.
 func TestAnExerciseIsReachedAndTickedInTheCourse(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#p=course&lang=en", Options{ReducedMotion: true})
@@ -29,6 +32,7 @@ func TestAnExerciseIsReachedAndTickedInTheCourse(t *testing.T) {
 	p.Click("add")
 	has(p, "[data-role=reached]", "Solved. Calls: 3.")
 	has(p, "[role=status]", "Solved. Calls: 3.")
+	has(p, ".explanation", "so the change is not lost")
 	p.Click("anew")
 	at(p, 0, 0, "en")
 	p.Click("solve")
@@ -37,8 +41,7 @@ func TestAnExerciseIsReachedAndTickedInTheCourse(t *testing.T) {
 	p.Key(kb.ArrowLeft)
 	at(p, 2, 3, "en")
 	Eval[bool](p, `(document.querySelector('[data-act=next-exercise]').click(), true)`)
-	p.Wait(`location.hash.includes('ex=two-hold-a')`)
-	has(p, "[data-role=goal]", "Make W1 and W2 process a at the same time.")
+	p.Wait(`location.hash.includes('s=` + corepath.Next(scenarios.Find("dirty-and-processing")).ID + `')`)
 	Eval[bool](p, "(location.hash = 'p=course&lang=en') !== ''")
 	p.Wait(`document.querySelectorAll('.exercises .tick[role=img]').length === 1 && document.querySelector('[data-exercise=owed-while-held] .tick').innerText === '✓'`)
 	p.Click("forget")

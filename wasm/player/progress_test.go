@@ -167,7 +167,7 @@ func TestAPlaceOrANumberFindsOneLesson(t *testing.T) {
 				x++
 			}
 		}
-		if n == 0 || many != (n > 1) || !many && x != 2 {
+		if n == 0 || many != (n > 1) || !many && x != 7 { // the exercises that need S02
 			t.Errorf("%q finds %d lessons and %d exercises", query, n, x)
 		}
 	}

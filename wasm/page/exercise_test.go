@@ -1,0 +1,79 @@
+package page
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/player"
+)
+
+// taughtBy reports whether a reader who has reached a lesson has also taken the needed one.
+func taughtBy(l, needed *scenarios.Lesson) bool {
+	if at := corepath.Position(l); at > 0 {
+		return corepath.Position(needed) > 0 && corepath.Position(needed) <= at
+	}
+	return l == needed || slices.ContainsFunc(l.Before(), func(before *scenarios.Lesson) bool { return taughtBy(before, needed) })
+}
+
+func TestALessonOffersOnlyExercisesThatItHasPrepared(t *testing.T) {
+	p, offers := shownAt(1400, "#p=course"), 0
+	for _, l := range scenarios.List() {
+		links := htmlOf(dom.Div().Body(p.exercisesAfter(l)...))
+		for _, x := range scenarios.Exercises() {
+			if !strings.Contains(links, "ex="+x.ID) {
+				continue
+			}
+			offers++
+			for _, number := range x.After {
+				if !taughtBy(l, scenarios.Find(number)) {
+					t.Errorf("%s offers %s before %s is taught", l.ID, x.ID, number)
+				}
+			}
+		}
+	}
+	if offers != len(scenarios.Exercises()) {
+		t.Errorf("the lessons make %d offers, want one for each of %d exercises", offers, len(scenarios.Exercises()))
+	}
+}
+
+func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
+	for _, x := range scenarios.Exercises() {
+		p := shownAt(1400, "#ex="+x.ID)
+		if aboveCaption, _, _ := strings.Cut(htmlOf(p.headBox()), "<h1"); !strings.Contains(aboveCaption, `data-role="goal"`) {
+			t.Errorf("%s: the goal is not above the caption", x.ID)
+		}
+		why := p.T("lesson.exercise.why")
+		if strings.Contains(htmlOf(p.exercise()), why) || !strings.Contains(htmlOf(shownAt(1400, "#ex="+x.ID, player.Solve{}).exercise()), why) {
+			t.Errorf("%s: the explanation must appear with the solution, and not before", x.ID)
+		}
+		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Onward()
+		if got, _ := p.AfterExercise(); got != want || got == "" {
+			t.Errorf("%s leads to %q, but its lesson leads to %q", x.ID, got, want)
+		}
+	}
+	for _, plan := range scenarios.Paths() {
+		for _, stop := range plan.Stops {
+			if stop.Exercise == nil {
+				continue
+			}
+			if link, _ := shownAt(1400, player.StopHash(stop, plan.ID).String()).AfterExercise(); !strings.Contains(link, "of=") {
+				t.Errorf("%s leaves the plan %s for %q", stop.Exercise.ID, plan.ID, link)
+			}
+		}
+	}
+}
+
+func TestAnExerciseNeedsNoExplanation(t *testing.T) {
+	x, err := scenarios.ParseExercise("x.iq", "id: x\ntitle: T\ngoal: G\nafter: S01\nallow: Add\n\n----\nq=[a]\n\nhint: H\nsolution:\nAdd a\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	box := htmlOf(shownAt(1400, "#ex=two-hold-a", player.Solve{}).solutionExplanation(x))
+	if x.Lint() != nil || !strings.Contains(box, "hidden") {
+		t.Errorf("the linter reports %q, and the page shows %s", x.Lint(), box)
+	}
+}
