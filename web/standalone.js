@@ -146,6 +146,18 @@
     if (rest.length) timer = setTimeout(respond, Number(all(".start", steps[current])[0].dataset.pace), rest);
   }
 
+  /**
+   * Replaces a folded line with the call and its error check, and moves the focus there.
+   * @param {HTMLElement} row
+   */
+  function unfold(row) {
+    const [{ content }] = /** @type {HTMLTemplateElement[]} */ (all("template", row)), [call] = all("p", content);
+    pause();
+    row.replaceWith(content);
+    call.tabIndex = -1;
+    call.focus({ preventScroll: true });
+  }
+
   back.onclick = () => move(-1);
   next.onclick = () => move(1);
   play.onclick = () => {
@@ -159,6 +171,8 @@
     render();
   };
   document.addEventListener("click", ({ target }) => {
+    const folded = target instanceof HTMLElement && target.matches(".lines button") && target.closest("p");
+    if (folded) return unfold(folded);
     const pictures = target instanceof HTMLElement && target.dataset.then;
     if (!pictures) return;
     pause();

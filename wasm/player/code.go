@@ -37,6 +37,8 @@ const (
 	codePadPx        = 58   // the line numbers, the padding and a scrollbar
 	codeSidePx       = 492  // the side column, with 60 columns of code
 	narrowCodeSidePx = 400  // of a control loop in a narrower window
+	projectedSidePx  = 360  // in presentation mode, before page.css zooms it
+	projectedWindow  = 800  // the narrowest window that has room for projectedSidePx
 	wideCodeWindow   = 1280 // the narrowest window that has room for codeSidePx
 )
 
@@ -79,6 +81,8 @@ func (p *Player) WideCode() bool {
 func (p *Player) codeColumns() int {
 	width := p.sidePx()
 	switch {
+	case p.Hash.Present && p.Window.W >= projectedWindow:
+		width = projectedSidePx
 	case p.Layout() != "wide" || p.Stacked():
 	case p.Window.W >= wideCodeWindow && p.Hash.Page != "edit":
 		width = codeSidePx

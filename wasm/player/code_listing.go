@@ -1,6 +1,7 @@
 package player
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
@@ -14,7 +15,9 @@ import (
 // listing is the state of a pipeline's code pane.
 type listing struct {
 	unfolded bool
-	flipped  *core.Func // the controller whose diff the user toggled
+	flipped  *core.Func     // the controller whose diff the user toggled
+	opened   loopplay.Folds // also of a control loop
+	openedIn string         // the lesson or exercise that opened belongs to
 	key      listingKey
 	code     loopplay.Code
 }
@@ -25,6 +28,8 @@ type listingKey struct {
 	function          *core.Func
 	columns           int
 	unfolded, flipped bool
+	opened            loopplay.Folds
+	running           gocode.Range
 }
 
 // Listing returns the lines that a pipeline's code pane shows in the selected tab. It has no lines
@@ -35,12 +40,14 @@ func (p *Player) Listing() loopplay.Code {
 	}
 	own, _ := p.Own()
 	l := &p.listing
-	key := listingKey{p.Head.Line, own.Func, p.codeColumns(), l.unfolded, l.flipped == own.Func}
+	running := gocode.Range{First: own.Line + 1, Last: own.Line + own.Count}
+	key := listingKey{p.Head.Line, own.Func, p.codeColumns(), l.unfolded, l.flipped == own.Func, p.openedChecks(), running}
 	if key != l.key {
 		l.key = key
 		l.code = samplecode.Listing(samplecode.Options{
 			Versions: p.versionsAt(p.own.key.step), Original: p.versionsAt(0), Informer: p.Head.World.Cluster() != nil,
 			Columns: key.columns, Unfolded: key.unfolded, Flipped: key.flipped, Config: p.Head.World.Config(),
+			Opened: key.opened, Running: running,
 		})
 	}
 	if bug := p.bugAt(p.own.key.step); bug != nil {
@@ -86,4 +93,30 @@ func (p *Player) flipDiff() {
 	} else {
 		p.listing.flipped = nil
 	}
+}
+
+// ToggleCheck opens or closes one error check in the code pane. Line is an index in the lines that the pane shows.
+type ToggleCheck struct{ Line int }
+
+func (m ToggleCheck) do(p *Player) {
+	var lines []gocode.ShownLine
+	if p.hasLoop() {
+		lines = p.Loop().Code.Lines
+	} else if p.HasCode() {
+		lines = p.Listing().Lines
+	}
+	if m.Line < 0 || m.Line >= len(lines) {
+		return
+	}
+	p.listing.opened = p.openedChecks().Toggle(lines[m.Line])
+	p.listing.openedIn = p.Hash.Lesson + p.Hash.Exercise
+	p.emit(Focus{ID: loopplay.CheckID + strconv.Itoa(m.Line), Stay: true}) // the button can move to another row
+}
+
+// openedChecks returns the error checks that the user has opened in this lesson or exercise.
+func (p *Player) openedChecks() loopplay.Folds {
+	if p.listing.openedIn != p.Hash.Lesson+p.Hash.Exercise {
+		return ""
+	}
+	return p.listing.opened
 }

@@ -54,7 +54,7 @@ func (p *Player) loopCodeOptions() loopplay.CodeOptions {
 	if !p.hasLoopCode() {
 		return loopplay.CodeOptions{}
 	}
-	o := loopplay.CodeOptions{Columns: p.codeColumns(), Unfolded: p.loop.unfolded, Flipped: p.loop.flipped}
+	o := loopplay.CodeOptions{Columns: p.codeColumns(), Unfolded: p.loop.unfolded, Opened: p.openedChecks(), Flipped: p.loop.flipped}
 	if p.QuestionOpen() { // the fix could give the answer away
 		o.Flipped = ""
 	}

@@ -37,7 +37,7 @@ func TestCodePaneShowsTheBugAndTheFix(t *testing.T) {
 		}
 		return all
 	}
-	toggle, want := LoopAction{Action: loopplay.ToggleDiff}, []string{"-r.Update(ctx, w)", "+r.Status().Update(ctx, w)"}
+	toggle, want := LoopAction{Action: loopplay.ToggleDiff}, []string{"-if err := r.Update(ctx, w); err != nil {", "+if err := r.Status().Update(ctx, w); err != nil {"}
 	for name, p := range map[string]*Player{"the fix": opened("#s=control-loop&step=8"), "a comparison": opened("#s=control-loop&step=6", toggle)} {
 		if got := changes(p); !slices.Equal(got, want) {
 			t.Errorf("%s shows %q, want %q", name, got, want)

@@ -68,6 +68,7 @@ var messages = map[string]func(args string) Msg{
 	"brought":    func(a string) Msg { n, name, _ := strings.Cut(a, " "); return readAs(number(n), name) },
 	"host":       func(a string) Msg { return HostSays{strings.Replace(a, "{", `{"protocol":"informerscope/1",`, 1)} },
 	"hint":       func(string) Msg { return Hint{} },
+	"check":      func(a string) Msg { return ToggleCheck{number(a)} },
 	"retry":      func(string) Msg { return Retry{} },
 	"onward":     func(string) Msg { return QuizNext{} },
 	"requiz":     func(string) Msg { return QuizAgain{} },

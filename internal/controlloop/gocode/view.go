@@ -11,19 +11,37 @@ type ShownLine struct {
 	Number    int  // in the listing; 0 for a line that a diff removes
 	OldNumber int  // in the listing that a diff starts from; 0 for a line that it adds
 	Folded    bool // the call's error check is left out
+	// Check is the call with its error check, one element per line. It is nil if the line cannot be folded.
+	Check []string
+}
+
+// Unfold returns the lines that a folded line stands for. The first keeps Check.
+func (l ShownLine) Unfold() []ShownLine {
+	lines := make([]ShownLine, len(l.Check))
+	for i, text := range l.Check {
+		lines[i].Text = text
+		if l.Number != 0 {
+			lines[i].Number = l.Number + i
+		}
+		if l.OldNumber != 0 {
+			lines[i].OldNumber = l.OldNumber + i
+		}
+	}
+	lines[0].Check = l.Check
+	return lines
 }
 
 // Show returns the listing's lines. With fold, it reduces each check that only returns the error to
 // its call, and leaves out the reconciler's type and the helper functions.
-// The error checks that start on the lines open are never folded.
-func (l *Listing) Show(fold bool, open ...int) (lines []ShownLine) {
+func (l *Listing) Show(fold bool) (lines []ShownLine) {
 	for i := 0; i < len(l.Lines); i++ {
 		line := ShownLine{Text: strings.TrimRight(l.Lines[i].Text, "\t"), Number: i + 1, OldNumber: i + 1}
 		if fold && strings.HasPrefix(line.Text, "type ") {
 			return lines[:len(lines)-1] // without the blank line above
 		}
-		if call, ok := l.checkedCall(i); ok && fold && !slices.Contains(open, line.Number) {
+		if call, ok := l.checkedCall(i); ok && fold {
 			line.Text, line.Folded = call, true
+			line.Check = []string{l.Lines[i].Text, l.Lines[i+1].Text, l.Lines[i+2].Text}
 			i += 2
 		}
 		lines = append(lines, line)
@@ -42,6 +60,8 @@ func (l *Listing) checkedCall(i int) (string, bool) {
 	return indent + call, returns && l.Lines[i+1].Source == l.Lines[i].Source
 }
 
+func sameCode(a, b string) bool { return strings.TrimSpace(a) == strings.TrimSpace(b) }
+
 // maxDiffCells limits the table that Diff fills.
 const maxDiffCells = 250_000
 
@@ -52,7 +72,7 @@ func Diff(before, after []ShownLine) (lines []ShownLine) {
 		return after
 	}
 	same := func(i, j int) bool {
-		return before[i].Folded == after[j].Folded && strings.TrimSpace(before[i].Text) == strings.TrimSpace(after[j].Text)
+		return sameCode(before[i].Text, after[j].Text) && slices.EqualFunc(before[i].Check, after[j].Check, sameCode)
 	}
 	// common[i][j] is the length of the longest common subsequence of before[i:] and after[j:].
 	common := make([][]int, len(before)+1)

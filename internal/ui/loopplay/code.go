@@ -31,6 +31,7 @@ type Code struct {
 type CodeOptions struct {
 	Columns  int
 	Unfolded bool
+	Opened   Folds
 	Flipped  string // the file whose diff the user toggled; by default, only a fix is shown as a diff
 	BugLine  int    // in the scenario, or 0
 	BugText  string
@@ -51,15 +52,17 @@ func CodeAt(program *script.Program, d *loopview.Diagram, o CodeOptions) Code {
 	}
 	c.HasDiff = original != nil && fix != nil && original.String() != fix.String()
 	c.Diff = c.HasDiff && c.IsFix != (o.Flipped == at.File)
+	isShort := countFolded(running.Show(true)) <= maxOpenChecks
 	show := func(l *gocode.Listing) []gocode.ShownLine {
-		if l == running && d.Failed() { // the step is about the return inside this error check
-			return l.Show(!o.Unfolded, at.Line)
+		if isShort {
+			return withoutFolds(l.Show(!o.Unfolded))
 		}
 		return l.Show(!o.Unfolded)
 	}
 	if c.Lines = show(running); c.Diff {
 		c.Lines = gocode.Diff(show(original), show(fix))
 	}
+	c.Unfold(o.Opened, gocode.Range{First: at.Line, Last: at.Line})
 	for i := range c.Lines {
 		number := c.Running(i)
 		if number != 0 && number == at.Line {
@@ -85,8 +88,12 @@ func faultyLine(l *gocode.Listing, o CodeOptions) int {
 	return l.LineOf(o.BugLine)
 }
 
-// Running returns the number of Lines[i] in the running variant, or 0 if only the other variant has it.
+// Running returns the number of Lines[i] in the running variant, or 0 if only the other variant has it
+// or i is -1.
 func (c *Code) Running(i int) int {
+	if i < 0 || i >= len(c.Lines) {
+		return 0
+	}
 	if c.IsFix {
 		return c.Lines[i].Number
 	}

@@ -66,5 +66,6 @@ const (
 	RichID   = "loop-rich"
 	CloseID  = "loop-close"
 	EditorID = "loop-editor"
+	CheckID  = "error-check-" // followed by an index in Code.Lines
 	CodeID   = "loop-code"
 )

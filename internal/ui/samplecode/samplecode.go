@@ -47,7 +47,9 @@ type Options struct {
 	Informer bool
 	Columns  int
 	Unfolded bool
-	Flipped  bool // the user toggled the diff; by default, only a fix is shown as a diff
+	Opened   loopplay.Folds
+	Running  gocode.Range // the lines that the step highlights
+	Flipped  bool         // the user toggled the diff; by default, only a fix is shown as a diff
 }
 
 // Listing returns the controller that runs, or its diff. The caller sets BugText.
@@ -66,6 +68,7 @@ func Listing(o Options) loopplay.Code {
 	} else {
 		c.Lines = show(o.Versions, !o.Unfolded)
 	}
+	c.Unfold(o.Opened, o.Running)
 	for i, line := range c.Lines {
 		c.Lines[i].Text = withLimiter(line.Text, o.Config)
 		if bug != nil && c.Running(i) != 0 && strings.TrimSpace(line.Text) == bug.Line {
@@ -103,7 +106,8 @@ func show(versions []string, fold bool) (shown []gocode.ShownLine) {
 				end++
 			}
 			if !slices.ContainsFunc(places, func(p core.Place) bool { return p.Line >= i && p.Line <= end }) {
-				shown[len(shown)-1].Folded = true
+				call := &shown[len(shown)-1]
+				call.Folded, call.Check = true, lines[call.Number-1:end+1]
 				i = end
 				continue
 			}

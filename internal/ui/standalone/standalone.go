@@ -56,6 +56,7 @@ type Line struct {
 	Class  string // any of "current", "faulty", "added", "removed", and "focus" for the line to scroll to
 	Spans  []text.Span
 	Note   string
+	Check  []Line // the lines that replace a folded line when the reader opens it
 }
 
 // Question is a multiple-choice question. Its texts have the markup of captions.
@@ -167,7 +168,7 @@ func (d *Doc) step(list *dom.Node, s *Step) {
 		s.Narrow.add(figure, "narrow", "n"+number)
 	}
 	if len(s.Code.Lines) > 0 {
-		s.Code.add(item, d.t("loop.tab.code"))
+		d.code(item, &s.Code)
 	}
 	if s.Question != nil {
 		d.question(item, s.Question, number)
@@ -177,12 +178,16 @@ func (d *Doc) step(list *dom.Node, s *Step) {
 	}
 }
 
-func (c *Code) add(in *dom.Node, label string) {
-	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", label)
+func (d *Doc) code(in *dom.Node, c *Code) {
+	box := in.Add("section.code", "").Set("role", "group").Set("aria-label", d.t("loop.tab.code"))
 	box.Add("h2", c.Title)
 	lines := box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", c.Title).Set("translate", "no")
-	for _, line := range c.Lines {
-		row := lines.Add("p", "")
+	d.lines(lines, c.Lines)
+}
+
+func (d *Doc) lines(in *dom.Node, lines []Line) {
+	for _, line := range lines {
+		row := in.Add("p", "")
 		if line.Class != "" {
 			row.Set("class", strings.TrimSpace(line.Class))
 		}
@@ -190,7 +195,12 @@ func (c *Code) add(in *dom.Node, label string) {
 			row.Set("aria-current", "step")
 		}
 		row.Add("i", line.Gutter)
-		addSpans(row.Add("code", ""), line.Spans)
+		code := row.Add("code", "")
+		addSpans(code, line.Spans)
+		if line.Check != nil {
+			code.Add("button", "…").Set("aria-label", d.t("loop.code.check.show"))
+			d.lines(row.Add("template", ""), line.Check)
+		}
 		if line.Note != "" {
 			row.Add("small", line.Note)
 		}

@@ -37,6 +37,11 @@ func Convert(title string, code loopplay.Code, aboutBug bool, mark func(line int
 		for _, span := range row.Spans {
 			line.Spans = append(line.Spans, text.Span{Text: text.Isolated(span.Text), Bold: span.Style == model.Word, Italic: span.Style == model.Note})
 		}
+		if source.Folded {
+			check := loopplay.Code{Lines: source.Unfold(), Bug: -1}
+			line.Check = Convert("", check, false, func(int) (bool, string) { return false, "" }).Lines
+			line.Check[0].Class, line.Check[0].Note = line.Class, line.Note
+		}
 		out.Lines = append(out.Lines, line)
 	}
 	for _, wanted := range []func(standalone.Line) bool{
