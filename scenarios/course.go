@@ -1,10 +1,11 @@
 package scenarios
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/lessonref"
 )
 
 // Part is a stretch of the course; its title is the page's message "course.<ID>".
@@ -58,39 +59,47 @@ func (l *Lesson) Places() string {
 	return strings.Join(places, ", ")
 }
 
-// reference is another lesson in a text: {S07}.
-var reference = regexp.MustCompile(`\{(S\d+)\}`)
-
 // Referred is a text with the places of the lessons that it names.
 func Referred(text string) string {
-	if !strings.Contains(text, "{S") {
-		return text
-	}
-	return reference.ReplaceAllStringFunc(text, func(ref string) string {
-		if l := Find(ref[1 : len(ref)-1]); l != nil {
+	return lessonref.Replace(text, func(number string) string {
+		if l := Find(number); l != nil {
 			return l.Place()
 		}
-		return ref
+		return ""
 	})
 }
 
-// number is how files call a lesson, in a text for people: they know it by its place.
-var number = regexp.MustCompile(`\bS\d\d\b`)
+// Cited replaces each reference to a known lesson, such as {S07}, with its quoted title in a language.
+func Cited(lang, text string) string {
+	return lessonref.Cite(lang, text, func(number string) string {
+		if l := Find(number); l != nil {
+			return l.Text(lang, "title")
+		}
+		return ""
+	})
+}
+
+func citedAll(lang string, texts []string) (cited []string) {
+	for _, text := range texts {
+		cited = append(cited, Cited(lang, text))
+	}
+	return cited
+}
 
 // Dangling says which lessons a text names that are not there, or by a number that no reader sees.
 func Dangling(text string) []string { return append(unknown(text), unseen(text)...) }
 
 func unknown(text string) (bad []string) {
-	for _, m := range reference.FindAllStringSubmatch(text, -1) {
-		if Find(m[1]) == nil {
-			bad = append(bad, "there is no lesson "+m[1])
+	for _, number := range lessonref.Numbers(text) {
+		if Find(number) == nil {
+			bad = append(bad, "there is no lesson "+number)
 		}
 	}
 	return bad
 }
 
 func unseen(text string) (bad []string) {
-	for _, n := range number.FindAllString(reference.ReplaceAllString(text, ""), -1) {
+	for _, n := range lessonref.BareNumbers(text) {
 		bad = append(bad, n+" is an internal lesson number: write {"+n+"} to show its title")
 	}
 	return bad

@@ -44,8 +44,12 @@ func TestEveryCaptionWrapsWithoutLoss(t *testing.T) {
 }
 
 func TestTitleKeepsTwoNumbersApart(t *testing.T) {
-	f := Film{Lesson: scenarios.Find("gone-relist")}
-	if got, want := f.title("en"), f.Lesson.Place()+" · 410"; !strings.HasPrefix(got, want) {
+	own, err := scenarios.Parse("x.iq", "id: mine\nnumber: 2\ntitle: 410 Gone\n\nAdd a\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := Film{Lesson: own}
+	if got, want := f.title("en"), "2 · 410"; !strings.HasPrefix(got, want) {
 		t.Errorf("title = %q, want prefix %q", got, want)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -186,7 +187,11 @@ func Wrap(s string, width, size float64) []string {
 func pieces(s string) (out []string) {
 	start, before := 0, ' '
 	for i, r := range s {
-		if i > start && (r == ' ' || wide(r) || wide(before)) && !strings.ContainsRune("（《“‘「", before) {
+		next, _ := utf8.DecodeRuneInString(strings.TrimPrefix(s[i:], string(r)))
+		isBoundary := r == ' ' || wide(r) || wide(before)
+		twoClosers := strings.ContainsRune(Closers, r) && strings.ContainsRune(Closers, next) // only one may overhang a line
+		sticks := twoClosers || strings.ContainsRune("（《“‘「", before)
+		if i > start && isBoundary && !sticks {
 			out, start = append(out, s[start:i]), i
 		}
 		before = r

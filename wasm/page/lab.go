@@ -23,7 +23,7 @@ func (p *Page) lab() []*dom.Node {
 		label = "✓ " + p.T("lab.marked")
 	}
 	end := dom.Div().Class("onward").Body(p.press("lab-done", label, player.ToggleLabDone{}), p.onwardLink("go second"))
-	return append(p.labView().Lab(p.webURL), end)
+	return append(p.labView().Lab(p.Web()), end)
 }
 
 func (p *Page) onwardLink(class string) *dom.Node {

@@ -103,12 +103,15 @@ func (p *Player) afterStart() (link, title string) {
 }
 
 // afterLesson returns what follows a lesson outside a class plan. A branch leads back to the core path.
-// If that is complete, or in a classroom, which has no progress, it leads to the next branch.
+// If at most the lab remains, or in a classroom, which has no progress, it leads to the next branch.
 func (p *Player) afterLesson(l *scenarios.Lesson) (link, title string) {
 	if n := corepath.Position(l); n > 0 {
 		return p.afterStop(n)
 	}
-	if link, title = p.Continue(); link != "" && l.Ours() && !p.InRoom() {
+	link, title = p.Continue()
+	lab, _ := p.stopLink(corepath.Lab)
+	lessonsRemain := link != "" && link != lab
+	if lessonsRemain && l.Ours() && !p.InRoom() {
 		return link, title
 	}
 	for next := scenarios.Next(l); next != nil; next = scenarios.Next(next) {

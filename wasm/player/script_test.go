@@ -107,6 +107,7 @@ var messages = map[string]func(args string) Msg{
 	"take":       func(a string) Msg { return Take{a} },
 	"search":     func(a string) Msg { return Search{a} },
 	"forget":     func(string) Msg { return ForgetAll{} },
+	"lab-done":   func(string) Msg { return ToggleLabDone{} },
 	"undo-reset": func(string) Msg { return UndoReset{} },
 	"lookup":     func(a string) Msg { return ShowLookup{a} },
 	"query":      func(a string) Msg { return SetQuery{a} },

@@ -94,7 +94,7 @@ func TestAQuestionDoesNotOpenTheStateTab(t *testing.T) {
 }
 
 func TestOnlyBranchesOfferToOpenTheLoopsBoxes(t *testing.T) {
-	for lesson, want := range map[string]bool{"control-loop": false, "status-loop": false, "duplicate-children": true} {
+	for lesson, want := range map[string]bool{"control-loop": false, "status-loop": false, "fan-out": true} {
 		got := false
 		for _, s := range opened("#step=2&s="+lesson, Resized{W: 1366, H: 768}).Loop().Diagram.Shapes {
 			got = got || strings.HasPrefix(s.ID, "open:")
