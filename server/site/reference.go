@@ -235,7 +235,7 @@ func (r reference) Glossary() (all []term) {
 		of.Also = strings.Join(also, r.T("docs.comma"))
 		if len(t.Lessons) > 0 {
 			id := t.Lessons[0]
-			of.Lesson = &link{lessonTitle(scenarios.Find(id), r.Lang), r.scenarioFile(id)}
+			of.Lesson = &link{id, r.scenarioFile(id)}
 		}
 		all = append(all, of)
 	}

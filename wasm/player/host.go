@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -382,6 +383,9 @@ func (p *Player) tellReady(id json.RawMessage) {
 	if p.toldOf() != nil {
 		p.host.of = p.hostRun()
 		n.Scenario, n.Engine, n.Queue, n.Title = p.host.of.lesson, p.Head.Engine, p.Head.Queue(), p.Title()
+		if l := cmp.Or(p.Head.Base, p.LessonShown()); l != nil { // the protocol's title starts with the place
+			n.Title = numbered(l.Place(), l.Text(p.Lang(), "title"))
+		}
 		last := p.Head.Line.Last()
 		n.Of = &last
 		if run := p.Head.Run; run != nil {

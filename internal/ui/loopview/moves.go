@@ -73,7 +73,7 @@ func Moves(before, after *Diagram) (moves []scene.Move) {
 		arrival[t.arrives] = (float64(i) + .6) * each
 	}
 	arrival[0] = float64(len(trips)) * each // badges come last
-	for _, r := range after.frame.rows { // a cache changes after the write that it receives
+	for _, r := range after.frame.rows {    // a cache changes after the write that it receives
 		if r.informer != 0 && r.resource != 0 && arrival[r.resource] > 0 {
 			arrival[r.informer] = max(arrival[r.informer], arrival[r.resource]+settleMs)
 		}

@@ -15,6 +15,7 @@ type entry struct {
 	note    string
 	held    bool // by a worker
 	delayed bool
+	blocked bool // dirty, but held back until its reconcile ends
 }
 
 // queueOf returns the part of the Queue box that belongs to controller i.
@@ -83,7 +84,7 @@ func (p *painter) entries(c *controller, n int) (shown []entry, total int) {
 	}
 	for i := range c.Keys {
 		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Bits&(trace.Dirty|trace.Queued) != 0 {
-			add(entry{key: k.ID, note: "dirty"})
+			add(entry{key: k.ID, note: "dirty", blocked: true})
 		}
 	}
 	for _, wait := range c.Sorted() {
@@ -143,7 +144,7 @@ func (p *painter) paintToken(c *controller, e entry, at rect) {
 		id = "again:" + id
 	}
 	p.track(item{id: id, component: c.id, at: at.centre()}, func() {
-		card := flow.Card{Processing: e.held, Dirty: !e.held && !e.delayed}
+		card := flow.Card{Processing: e.held, Dirty: !e.held && !e.delayed, Dashed: e.blocked}
 		if e.delayed {
 			card.Edge = draw.Wait
 		} else if !e.held && p.about(queuePart, "") {

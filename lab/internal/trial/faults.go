@@ -24,6 +24,7 @@ const (
 	refuse             // it fails, and so do writes like it for faultDuration
 	loseResponse       // it is saved, but returns an error
 	crash              // it is saved, and then the process dies
+	delay              // it takes faultDuration to arrive
 )
 
 var verbs = map[string]string{http.MethodPost: "Create", http.MethodPut: "Update", http.MethodPatch: "Patch", http.MethodDelete: "Delete"}
@@ -87,6 +88,12 @@ func (p *process) write(operation string, name *string, save func() error) (err 
 	injected := noFault
 	if p.writes == p.faultAt {
 		injected = p.fault
+	}
+	if injected == delay {
+		p.history = append(p.history, Text("delayed", operation, faultDuration))
+		p.mu.Unlock()
+		time.Sleep(faultDuration)
+		p.mu.Lock()
 	}
 	if injected == refuse {
 		p.refused, p.refusedUntil = operation, time.Now().Add(faultDuration)

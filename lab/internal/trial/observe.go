@@ -47,6 +47,7 @@ func (o observer) Info(level int, message string, pairs ...any) {
 	switch {
 	case starts:
 		o.reconciles++
+		o.podChanged.Store(false)
 		o.activityAtStart = o.activity
 		o.started[o.key] = time.Now()
 	case level == controllerRuntimeLevel && strings.HasPrefix(message, "Reconcile "):
@@ -82,7 +83,11 @@ func (w *world) countActivity() {
 	}
 	w.mu.Unlock()
 	if tooMany {
-		w.fail("hot-loop", cmp.Or(line, w.line(nil)), Text("too-active", maxActivity))
+		hint := "hot-loop"
+		if w.name == "neighbours" { // the earlier trials settled with one Widget
+			hint = w.name
+		}
+		w.fail(hint, cmp.Or(line, w.line(nil)), Text("too-active", maxActivity))
 	}
 }
 

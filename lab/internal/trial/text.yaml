@@ -44,6 +44,7 @@ hold: {en: The %s cache gets no new events for %s., zh: "%s 缓存在 %s 内收�
 idle: {en: The trial waits %s., zh: 测试等待 %s。}
 refused: {en: the trial refused this write, zh: 测试拒绝了这次写入}
 lost: {en: the trial saved this write but dropped the response, zh: 测试保存了这次写入，但丢弃了响应}
+delayed: {en: "The next write, %s, takes %s to arrive.", zh: 下一次写入（%s）要 %s 才到达。}
 omitted: {en: … %d more lines …, zh: ……省略 %d 行……}
 
 # Problems
@@ -78,15 +79,19 @@ hint.neighbours:
 hint.widget-deleted:
   en: A retry cannot bring back an object that is gone. If Get does not find the Widget, or Delete does not find a Pod, use client.IgnoreNotFound(err).
   zh: 重试无法找回已删除的对象。如果 Get 找不到 Widget，或 Delete 找不到 Pod，请使用 client.IgnoreNotFound(err)。
-  lesson: finalizers&step=end
+  lesson: results-and-retries&step=gone
 hint.owner:
   en: Call ctrl.SetControllerReference before you create the Pod. SetOwnerReference is not enough for Owns.
   zh: 创建 Pod 之前调用 ctrl.SetControllerReference。对 Owns 来说，SetOwnerReference 不够。
   lesson: owns&step=unmapped
-hint.pod-deleted:
-  en: A Pod's event causes a reconcile only with Owns(&corev1.Pod{}). That reconcile must check the Pods even if the Widget is unchanged, and any of them can be the missing one.
-  zh: 有了 Owns(&corev1.Pod{})，Pod 的事件才会触发调谐。即使 Widget 没变，这次调谐也必须检查 Pod，而且缺少的可能是任何一个。
+hint.no-reconcile:
+  en: No reconcile followed the change to the Pod. You need Owns(&corev1.Pod{}), and no predicate may filter a deletion or any change of phase. A phase does not change the generation.
+  zh: Pod 变更之后没有发生调谐。你需要 Owns(&corev1.Pod{})，而且 predicate 不能过滤删除事件或任何 phase 变更。phase 不会改变 generation。
   lesson: owns&step=mapped
+hint.pod-deleted:
+  en: Reconcile ran, but did not replace the Pod. It must check the Pods even if the Widget is unchanged, and any of them can be the missing one.
+  zh: Reconcile 运行了，但没有补上 Pod。即使 Widget 没有变化，它也要检查 Pod，而且缺少的可能是任何一个。
+  lesson: owns&step=merged
 hint.scale-down:
   en: Delete the surplus Pods and no others, also if replicas is 0. As a string, web-10 sorts before web-2.
   zh: 只删除多余的 Pod，replicas 为 0 时也一样。按字符串排序时，web-10 排在 web-2 之前。
@@ -100,9 +105,9 @@ hint.status:
   zh: 把 status.observedGeneration 设为 Widget 的 generation，只统计 Running 的 Pod，任一字段有变化就用 r.Status().Update 保存。普通的 Update 会忽略 status。
   lesson: control-loop&step=ignored
 hint.running:
-  en: Count only the Running Pods, from zero in every reconcile, and save the count even if it is 0. A Pod's phase changes no generation, so do not filter or skip by generation.
-  zh: 每次调谐都从零开始，只统计 Running 的 Pod，即使结果是 0 也要保存。Pod 的 phase 不改变 generation，所以不要按 generation 过滤或跳过。
-  lesson: generation-predicate&step=status
+  en: Count only the Running Pods, from zero in every reconcile, even if the generation is unchanged. Save the count also if it is 0, which omitempty drops from a patch that you build yourself.
+  zh: 每次调谐都从零开始统计 Running 的 Pod，即使 generation 没有变化。数量为 0 时也要保存；自己构造 patch 时，omitempty 会丢掉 0。
+  lesson: status-loop&step=settled
 hint.idle:
   en: Write the status only if it differs, and keep times and counters out of it. Watches report every change, so you need no RequeueAfter.
   zh: 只在 status 有变化时写入，不要在其中放时间或计数器。watch 会报告每次变更，所以不需要 RequeueAfter。
@@ -110,7 +115,7 @@ hint.idle:
 hint.failed-write:
   en: A failed write causes no event. Return its error, without TerminalError, so that the key is retried. The retry must not assume that the write succeeded.
   zh: 失败的写入不会产生事件。请返回它的错误（不要用 TerminalError），这样 key 才会重试。重试时不能假定那次写入已经成功。
-  lesson: reconcile-result&step=backoff
+  lesson: results-and-retries&step=lost
 hint.lost-response:
   en: A write that returns an error may still have been saved. Return the error, and let the next reconcile read what exists.
   zh: 返回错误的写入也可能已经保存。请返回错误，让下一次调谐读取实际状态。
@@ -154,6 +159,10 @@ hint.crash-then-delete:
 hint.other-finalizer:
   en: Add and remove only your own finalizer, and create nothing during deletion. A merge patch replaces the whole list, so it needs client.MergeFromWithOptimisticLock.
   zh: 只添加和移除自己的 finalizer，删除期间不要创建任何东西。merge patch 会替换整个列表，所以需要 client.MergeFromWithOptimisticLock。
+  lesson: conflict&step=end
+hint.concurrent-write:
+  en: Another client can write between your read and your write, even after an uncached read. Save finalizers with Update or client.MergeFromWithOptimisticLock, and return the Conflict.
+  zh: 即使绕过缓存读取，其他客户端也可能在你的读和写之间写入。请用 Update 或 client.MergeFromWithOptimisticLock 保存 finalizer，并返回 Conflict 错误。
   lesson: conflict&step=end
 hint.terminating:
   en: After the cleanup, call controllerutil.RemoveFinalizer, save the Widget with r.Update, and return any error.

@@ -5,8 +5,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-
-	labv1 "example.com/lab/api/v1"
 )
 
 const (
@@ -166,14 +164,20 @@ var trials = []trial{
 		w.server.Hold("Widget", time.Second)
 		w.create(web, 1)
 		w.hold("Widget")
-		w.step("finalize", otherFinalizer)
-		w.edit(func(widget *labv1.Widget) { widget.Finalizers = append(widget.Finalizers, otherFinalizer) })
+		w.addOtherFinalizer()
 		w.wait(faultDuration - time.Second)
 		w.require(slices.Contains(w.current().Finalizers, otherFinalizer), w.name, "finalizer-lost", otherFinalizer)
 		w.settle()
 		w.deleteWidget()
 		w.settle()
 		w.require(w.widget(web) != nil, w.name, "finalizer-lost", otherFinalizer)
+	}},
+	{stageCleanUp, "concurrent-write", delay, func(w *world) {
+		w.create(web, 1)
+		w.wait(faultDuration / 2)
+		w.addOtherFinalizer()
+		w.settle()
+		w.require(slices.Contains(w.current().Finalizers, otherFinalizer), w.name, "finalizer-lost", otherFinalizer)
 	}},
 }
 

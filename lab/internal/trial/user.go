@@ -60,6 +60,11 @@ func (w *world) describe() {
 	w.edit(func(widget *labv1.Widget) { widget.Spec.Description = fmt.Sprint("edit ", widget.Generation) })
 }
 
+func (w *world) addOtherFinalizer() {
+	w.step("finalize", otherFinalizer)
+	w.edit(func(widget *labv1.Widget) { widget.Finalizers = append(widget.Finalizers, otherFinalizer) })
+}
+
 func (w *world) deleteWidget() {
 	w.step("delete", "Widget", web)
 	delete(w.wanted, web)
@@ -68,11 +73,13 @@ func (w *world) deleteWidget() {
 
 func (w *world) deletePod(pod *corev1.Pod) {
 	w.step("delete", "Pod", pod.Name)
+	w.podChanged.Store(true)
 	w.must(w.user.Delete(w.ctx, pod))
 }
 
 func (w *world) setPhase(pod *corev1.Pod, phase corev1.PodPhase) {
 	w.step("phase", pod.Name, phase)
+	w.podChanged.Store(true)
 	patch := client.MergeFrom(pod.DeepCopy())
 	pod.Status.Phase = phase
 	w.must(w.user.Status().Patch(w.ctx, pod, patch))

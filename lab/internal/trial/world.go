@@ -44,6 +44,7 @@ type world struct {
 	checked      client.ObjectKey           // the Widget that a failed check is about
 	failure      atomic.Pointer[Failure]
 	source       atomic.Pointer[source]
+	podChanged   atomic.Bool  // by the trial, since the last reconcile started
 	stalledTicks atomic.Int32 // of the watchdog, since the last sign of progress
 
 	mu                           sync.Mutex // guards the rest, and the maps of each process
@@ -180,6 +181,9 @@ func (w *world) requireOfPods(ok bool, hint, message string, args ...any) {
 }
 
 func (w *world) end(hint, problem string) {
+	if hint == w.name && w.podChanged.Load() {
+		hint = "no-reconcile"
+	}
 	w.fail(hint, "", problem)
 	runtime.Goexit()
 }
