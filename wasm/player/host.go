@@ -1,7 +1,6 @@
 package player
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -383,7 +382,7 @@ func (p *Player) tellReady(id json.RawMessage) {
 	if p.toldOf() != nil {
 		p.host.of = p.hostRun()
 		n.Scenario, n.Engine, n.Queue, n.Title = p.host.of.lesson, p.Head.Engine, p.Head.Queue(), p.Title()
-		if l := cmp.Or(p.Head.Base, p.LessonShown()); l != nil { // the protocol's title starts with the place
+		if l := p.LessonShown(); l != nil { // the protocol's title starts with the place
 			n.Title = numbered(l.Place(), l.Text(p.Lang(), "title"))
 		}
 		last := p.Head.Line.Last()
