@@ -32,7 +32,7 @@ func (m Engine) do(p *Player) {
 
 func (m Queue) do(p *Player) {
 	switch h := p.Head; {
-	case m.Name == "compare" && len(p.Queues()) < 2 || m.Name != "compare" && !contains(p.Turns(), m.Name):
+	case m.Name == "compare" && len(p.Queues()) < 2 || m.Name != "compare" && !slices.Contains(p.Turns(), m.Name):
 	case m.Name != "compare" && h.Session != nil && h.Base != nil && m.Name != h.Queue():
 		p.forkOn(m.Name)
 		p.emit(Fit{})
@@ -107,7 +107,7 @@ func (p *Player) Compared() []string {
 	for _, names := range [][]string{p.Engines(), p.Queues()} {
 		var out []string
 		for _, n := range names {
-			if p.Hash.Compare == "all" || contains(strings.Split(p.Hash.Compare, ","), n) {
+			if p.Hash.Compare == "all" || slices.Contains(strings.Split(p.Hash.Compare, ","), n) {
 				out = append(out, n)
 			}
 		}

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/ui/phases"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -18,12 +18,6 @@ import (
 
 // This file connects the control loop diagram. While one of its pipelines is open, the playhead runs on
 // that pipeline's timeline, so the rest of the player needs no special cases.
-
-// The wide control loop fills the stage. A stage outside these sizes, in px, scales it.
-const (
-	minLoopW, minLoopH = 700.0, 300.0
-	maxLoopW, maxLoopH = 900.0, 500.0
-)
 
 // loopState is what the player keeps for a control loop.
 type loopState struct {
@@ -99,26 +93,15 @@ func (p *Player) followSelection() {
 	}
 	if p.showsLoop() {
 		p.Hash.Zone = ""
-	} else if reconciles(p.walked.events) > 1 {
+	} else if phases.Reconciles(p.walked.events) > 1 {
 		p.walked = walk{} // the pipeline diagram cannot animate a key that goes round several times
 	}
-}
-
-func reconciles(events []trace.Event) (n int) {
-	for i := range events {
-		if events[i].Op == trace.QueueGet {
-			n++
-		}
-	}
-	return n
 }
 
 func (p *Player) loopView() loopview.View {
 	v := loopview.View{Lang: p.Lang(), Layout: p.layoutFor(loopview.Plan)}
 	if w, h := p.Window.BoxW, p.Window.BoxH; v.Layout == scene.Wide && w > 0 && h > 0 {
-		scale := max(1, min(w/maxLoopW, h/maxLoopH))
-		v.W, v.H = max(w/scale-2*scene.Margin, minLoopW), max(h/scale-2*scene.Margin, minLoopH)
-		v.W, v.H = min(v.W, v.H*3), min(v.H, v.W*.7)
+		v.W, v.H = loopview.Room(w, h)
 	}
 	v.Controls = p.loopControls(v.Layout)
 	v.Closed = corepath.Position(p.Head.Lesson) > 0 // the path opens the boxes after its control loop lessons
@@ -199,18 +182,7 @@ func (p *Player) loopMove(d *loopview.Diagram) Move {
 func (p *Player) loopTimeline(width float64) []draw.Shape {
 	h := p.Head
 	p.scrub0 = h.Line.First()
-	steps := loopview.Steps{Current: h.Step - p.scrub0}
-	for n := p.scrub0; n <= h.Line.Last(); n++ {
-		steps.Ends = append(steps.Ends, h.Line.Source().Step(n).End)
-		steps.Times = append(steps.Times, h.Line.Source().Step(n).At)
-		chapter := ""
-		reached := n <= h.Step // the title of a later chapter can name the fix
-		if h.Run != nil && n > 0 && reached && h.Run.Steps[n].Chapter != h.Run.Steps[n-1].Chapter {
-			chapter = plain(h.Lesson.Text(p.Lang(), h.Run.Steps[n].Chapter))
-		}
-		steps.Chapters = append(steps.Chapters, chapter)
-		steps.Questions = append(steps.Questions, h.Run != nil && h.Run.Steps[n].Gate != nil)
-	}
+	steps := loopplay.TimelineSteps(h.Line, h.Lesson, h.Run, h.Step, p.Lang())
 	return p.Loop().Diagram.Timeline(steps, width, p.ScrubHeight())
 }
 

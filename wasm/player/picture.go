@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -161,7 +162,7 @@ func (p *Player) layoutFor(plan string) scene.Layout {
 		return scene.Embed
 	case p.Layout() == "phone":
 		return scene.Phone
-	case plan == loopview.Plan && p.Window.BoxW > 0 && p.Window.BoxW < minLoopW:
+	case plan == loopview.Plan && p.Window.BoxW > 0 && p.Window.BoxW < loopview.MinWideW:
 		return scene.Embed
 	case plan == loopview.Plan, p.Hash.Page == "live", p.Window.BoxW == 0:
 	case plan != scene.All && p.Window.BoxW < narrowStage:
@@ -226,21 +227,8 @@ func (p *Player) pictureTheme() string {
 func (p *Player) Title() string { return p.mode().title() }
 func (p *Player) About() string { return p.mode().about() }
 
-// Zones are those of the picture by their numbers. Where the sets are, the queue and the heap
-// are too, whether or not there is room for their titles.
+// Zones are those of the picture by their numbers.
 func (p *Player) Zones() (all []string) {
 	pic, _ := p.Picture()
-	for _, t := range scene.Titles(pic.Shapes) {
-		all = append(all, t.Zone)
-	}
-	if !slices.Contains(all, "dirty") {
-		return all
-	}
-	var sets []string
-	for _, z := range scene.Zones {
-		if z.Name == "queue" || z.Name == "heap" || slices.Contains(all, z.Name) {
-			sets = append(sets, z.Name)
-		}
-	}
-	return sets
+	return keyboard.Zones(pic.Shapes)
 }

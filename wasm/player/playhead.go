@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
@@ -47,7 +48,7 @@ var Speeds = []float64{0.25, 0.5, 1, 2, 4, 8}
 // NewLesson runs a lesson to its end on an engine ("" is the lesson's first) and stands at
 // the step, clamped.
 func NewLesson(l *scenarios.Lesson, engine string, step int) (*Playhead, error) {
-	if engine == "" || !contains(l.Engines, engine) {
+	if engine == "" || !slices.Contains(l.Engines, engine) {
 		engine = l.Engines[len(l.Engines)-1]
 	}
 	run, err := l.Run(engine)
@@ -87,15 +88,6 @@ func points(run *scenarios.Run) []sim.Point {
 		all[i] = st.Point
 	}
 	return all
-}
-
-func contains(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
 }
 
 // Seek stands at step n, clamped.

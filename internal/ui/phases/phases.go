@@ -19,7 +19,7 @@ const (
 	cache
 	enqueue
 	informer // watch, cache and enqueue together
-	get // a worker takes a key, and reads
+	get      // a worker takes a key, and reads
 	delay
 	done
 )
@@ -101,4 +101,14 @@ func changesServerAndCache(events []trace.Event) bool {
 		cached = cached || op == trace.StorePut || op == trace.StoreDel
 	}
 	return written && cached
+}
+
+// Reconciles returns the number of reconciles that events start.
+func Reconciles(events []trace.Event) (n int) {
+	for i := range events {
+		if events[i].Op == trace.QueueGet {
+			n++
+		}
+	}
+	return n
 }

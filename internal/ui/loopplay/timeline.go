@@ -1,0 +1,25 @@
+package loopplay
+
+import (
+	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// TimelineSteps describes the steps for the timeline below the diagram. Outside a lesson, lesson and run are nil.
+func TimelineSteps(line *model.Timeline, lesson *scenarios.Lesson, run *scenarios.Run, current int, lang string) loopview.Steps {
+	steps := loopview.Steps{Current: current - line.First()}
+	for n := line.First(); n <= line.Last(); n++ {
+		steps.Ends = append(steps.Ends, line.Source().Step(n).End)
+		steps.Times = append(steps.Times, line.Source().Step(n).At)
+		chapter := ""
+		reached := n <= current // the title of a later chapter can name the fix
+		if run != nil && n > 0 && reached && run.Steps[n].Chapter != run.Steps[n-1].Chapter {
+			chapter = text.Plain(lesson.Text(lang, run.Steps[n].Chapter))
+		}
+		steps.Chapters = append(steps.Chapters, chapter)
+		steps.Questions = append(steps.Questions, run != nil && run.Steps[n].Gate != nil)
+	}
+	return steps
+}
