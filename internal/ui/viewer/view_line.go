@@ -2,12 +2,14 @@ package viewer
 
 import (
 	"cmp"
+	"strconv"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/story"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/findingview"
 )
 
 // linesAround is the number of lines on each side of the line at the playhead.
@@ -58,9 +60,8 @@ func (v *view) runningLine(in *dom.Node) {
 	if at.Line == 0 {
 		return
 	}
-	path, source := r.Path(), at
-	function := path.FuncAt(at)
-	if function.First != 0 { // one request serves all lines of the function
+	source := at
+	if function := r.Path().FuncAt(at); function.First != 0 { // one request serves all lines of the function
 		source = story.Mark{Func: function, Line: function.First}.Frame()
 	}
 	e := v.excerpt(source)
@@ -72,11 +73,12 @@ func (v *view) runningLine(in *dom.Node) {
 	in.Add("code.v-position", excerpt.Position(at))
 	box := in.Add("div.v-code", "").Set("translate", "no")
 	for _, l := range lines {
-		line := story.Line{Number: l.Number, Text: l.Text, Ran: function.First == 0 || path.Ran(at.File, l.Number)}
+		row := box.Add("p", "")
+		row.Add("i", strconv.Itoa(l.Number))
+		findingview.Highlight(row.Add("code", ""), l.Text)
 		if l.Recorded {
-			line.Mark = story.Mark{Kind: "call", Text: remark}
+			row.Flag("data-ran", true).Set("data-mark", "call").Add("strong", remark)
 		}
-		v.line(box, line)
 	}
 	if notice := excerpt.Notice(e, v.Lang); notice != "" {
 		in.Add("p.v-small", notice)
