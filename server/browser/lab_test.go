@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/chromedp"
 )
 
@@ -22,9 +21,9 @@ func downloadLab(t *testing.T, p *Page) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	p.Do(chromedp.ActionFunc(func(ctx context.Context) error {
+	p.Do(chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
 		// Unlike the Browser domain's method, this one applies to the tab's own profile.
-		return cdp.Execute(ctx, "Page.setDownloadBehavior", map[string]string{"behavior": "allow", "downloadPath": dir}, nil)
+		return tab.Call(ctx, "Page.setDownloadBehavior", map[string]string{"behavior": "allow", "downloadPath": dir}, nil)
 	}))
 	Eval[string](p, `location.hash = '#p=lab'`)
 	p.Wait(`document.querySelector('[data-act=download-lab]')`)

@@ -51,7 +51,7 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 			t.Errorf("%s: the explanation must appear with the solution, and not before", x.ID)
 		}
 		want, _ := shownAt(1400, "#s="+corepath.LessonOf(x).ID).Onward()
-		if got, _ := p.AfterExercise(); got != want || got == "" {
+		if got, _ := p.Onward(); got != want || got == "" {
 			t.Errorf("%s leads to %q, but its lesson leads to %q", x.ID, got, want)
 		}
 	}
@@ -60,7 +60,7 @@ func TestAnExerciseStatesItsGoalExplainsItsSolutionAndLeadsOn(t *testing.T) {
 			if stop.Exercise == nil {
 				continue
 			}
-			if link, _ := shownAt(1400, player.StopHash(stop, plan.ID).String()).AfterExercise(); !strings.Contains(link, "of=") {
+			if link, _ := shownAt(1400, player.StopHash(stop, plan.ID).String()).Onward(); !strings.Contains(link, "of=") {
 				t.Errorf("%s leaves the plan %s for %q", stop.Exercise.ID, plan.ID, link)
 			}
 		}

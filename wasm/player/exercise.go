@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -182,16 +181,4 @@ func (p *Player) Achieved() string {
 		return p.T("loop.exercise.passed")
 	}
 	return p.T("ex.reached", "n", strconv.Itoa(p.Practice.Used))
-}
-
-// AfterExercise returns what follows the open exercise: the next stop of the class plan, or else what
-// follows the lesson that offers the exercise. The link is "" if nothing follows.
-func (p *Player) AfterExercise() (link, title string) {
-	if plan, _ := p.PlanStop(); plan != nil {
-		return p.Onward()
-	}
-	if p.Head == nil || p.Head.Exercise == nil {
-		return "", ""
-	}
-	return p.afterLesson(corepath.LessonOf(p.Head.Exercise))
 }

@@ -45,7 +45,7 @@ func Params() []Param {
 		{"program", nil, "Opens the control loop playground with `sample`, the id of a control loop lesson, or the text of your own declarations. With `ex`, it is your answer to the exercise."},
 		{"z", nil, "Playground commands, separated by semicolons: `Add a; W1 Get`."},
 		{"if", nil, "What-if branches, one per line: the id or number of the step to branch from, a colon, and commands, as in `5:W2 Get; Add b`."},
-		{"turn", nil, "In a core lesson, the action of \"Your turn\" to show."},
+		{"turn", nil, "In a lesson, the action of \"Your turn\" to show."},
 		{"src", nil, "The URL of a scenario or a trace to open or edit. A relative URL starts from the app (HOST/v1/), not from the host page. For another origin, the app asks the user first, and that server must send `Access-Control-Allow-Origin`. In Chinese and in the editor, the app also loads `mine.zh.md` next to `mine.iq`. The value `file` means a local file and works only in the tab that opened it."},
 		{"iq", nil, "The text of a scenario, compressed with raw DEFLATE and encoded as base64url."},
 		{"md", nil, "The Chinese translation of that scenario, encoded like `iq`."},

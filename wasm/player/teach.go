@@ -116,10 +116,7 @@ func (p *Player) Onward() (link, title string) {
 		lesson = lesson.On(lesson.Queues[0]) // the course lists each lesson on its default queue
 	}
 	if h.Exercise != nil {
-		if next := h.Exercise.Following(); next != nil {
-			return p.Link(Hash{Page: "play", Exercise: next.ID}), next.Text(p.Lang(), "title")
-		}
-		return "", ""
+		lesson = corepath.LessonOf(h.Exercise)
 	}
 	return p.afterLesson(lesson)
 }

@@ -3,7 +3,6 @@ package quiz
 import (
 	"slices"
 	"sort"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/scenarios"
@@ -64,8 +63,8 @@ func Title(say tell.Say, id string) string {
 	if plan := Plan(id); plan != nil {
 		return say("quiz.class", "class", say("path."+plan.ID))
 	}
-	if i := partIndex(id); i >= 0 {
-		return say("quiz.title", "n", strconv.Itoa(i+1), "part", say("course."+id))
+	if partIndex(id) >= 0 {
+		return say("quiz.title", "part", say("course."+id))
 	}
 	return say("quiz.missed")
 }
