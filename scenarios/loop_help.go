@@ -24,7 +24,7 @@ var loopRules = []Rule{
 	{"WithEventFilter", "WithEventFilter predicates", "filters the events of every watch", "WithEventFilter ResourceVersionChanged"},
 	{"MaxConcurrentReconciles ReconciliationTimeout RateLimiter UsePriorityQueue", "MaxConcurrentReconciles n | ReconciliationTimeout time | RateLimiter first longest | UsePriorityQueue bool", "sets a controller option", "MaxConcurrentReconciles 2"},
 	{"Get APIReader.Get", "x = [APIReader.]Get Kind [name]", "reads an object from the cache, or with APIReader from the API server", "w = Get Widget"},
-	{"List APIReader.List", "xs = List Kind [ownedBy x | where field == value | matching field == value]", "lists objects, sorted by name", "pods = List Pod ownedBy w"},
+	{"List APIReader.List", "xs = List Kind [ownedBy x | where field == value | matching field == value]", "lists objects, sorted by name; a real cache has no fixed order", "pods = List Pod ownedBy w"},
 	{"AddFinalizer RemoveFinalizer", `x.field = value | AddFinalizer x "name" | RemoveFinalizer x "name"`, "changes the local copy; save it with Update or Patch", `w.status.phase = "Ready"`},
 	{"Update Status.Update", "[Status.]Update x", "writes the object; fails with Conflict if the copy is stale", "Status.Update w"},
 	{"Patch Status.Patch", "[Status.]Patch x", "writes only the changed fields, without a resourceVersion", "Patch w"},

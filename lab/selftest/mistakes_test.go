@@ -32,6 +32,7 @@ var mistakes = []struct {
 	edits []string
 }{
 	{"create", []string{start, start + "; return ctrl.Result{}, nil"}},
+	{"unfinished", []string{"range w.Spec.Replicas", "range 1"}},
 	{"again", []string{"range w.Spec.Replicas", "range min(2, w.Spec.Replicas)"}},
 	{"neighbours", []string{"client.InNamespace(w.Namespace), ", ""}},
 	{"neighbours", []string{", client.MatchingLabels{labv1.Label: w.Name}", ""}}, // a hot loop
@@ -44,6 +45,7 @@ var mistakes = []struct {
 	{"no-reconcile", []string{owns, owns + "WithEventFilter(predicate.GenerationChangedPredicate{})."}},
 	{"pod-deleted", []string{"var pods corev1.PodList", "if w.Generation == w.Status.ObservedGeneration { return ctrl.Result{}, nil }; var pods corev1.PodList"}},
 	{"scale-down", []string{"r.Delete(ctx, pod)", "r.Update(ctx, pod)"}},
+	{"scale-down", []string{"for _, pod := range surplus {", "for i := int(w.Spec.Replicas); i < len(pods); i++ { pod := &pods[i]"}},
 	{"status", []string{saveStatus, "return r.Update(ctx, w)"}},
 	{"status", []string{compare, "if status.Running == w.Status.Running {"}},
 	{"running", []string{"== corev1.PodRunning", "!= corev1.PodPending"}},

@@ -73,3 +73,15 @@ func TestEveryFoldOpensAndCloses(t *testing.T) {
 		}
 	}
 }
+
+func TestAFixThatAddsAnErrorCheckShowsIt(t *testing.T) {
+	var added string
+	for _, line := range opened("#s=results-and-retries&step=5", Resized{W: 1366, H: 768}).Loop().Code.Lines {
+		if line.OldNumber == 0 {
+			added += strings.TrimSpace(line.Text)
+		}
+	}
+	if want := "if err := r.Create(ctx, newPod); err != nil {return ctrl.Result{}, err}"; added != want {
+		t.Errorf("the diff adds %q, want %q", added, want)
+	}
+}

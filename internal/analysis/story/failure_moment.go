@@ -29,8 +29,14 @@ func (q *inquiry) moment(latest Reconcile) Moment {
 		return Moment{r, cmp.Or(its.Returned, its.End, q.a.Reads[q.lastRead(r.ID)].Seq, its.Start)}
 	}
 	found := Moment{r, cmp.Or(w.Answered, w.Sent)}
-	for id := r.ID; q.staleRead(id) != 0; id = q.a.Before(id) {
-		found = Moment{Reconcile{q.a, id}, q.staleRead(id)}
+	// A reconcile with a fresh cache can undo the effect of a stale one, so look back to the test's last write.
+	edited := q.lastEdit().seq
+	for id := r.ID; id != 0; id = q.a.Before(id) {
+		if stale := q.staleRead(id); stale != 0 {
+			found = Moment{Reconcile{q.a, id}, stale}
+		} else if w.Failed() || q.a.Reconciles[id].Start < edited {
+			break
+		}
 	}
 	return found
 }

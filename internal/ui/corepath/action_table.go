@@ -17,7 +17,7 @@ var actions = []Action{
 	{"status-loop", "settled", "label", "kubectl patch Widget web labels.tier=prod; run until idle", " worker", "Widget/web.generation=1 writes=[] results=[web:ok]"},
 
 	{"results-and-retries", "backoff", "event", "kubectl patch Widget web labels.tier=prod; run until handled", " queue", "q=[web] rq={web:8}"},
-	{"results-and-retries", "backoff", "wait", "run for 10s", "! queue", "rq={web:12} heap=[web:-100@1m20.475s]"},
+	{"results-and-retries", "backoff", "wait", "run until return x4", "! queue", "rq={web:12} heap=[web:-100@1m20.475s]"},
 
 	{"duplicate-children", "stale", "arrive", "lag Pod 0s; run until cached Pod; run until write", "! write, object Pod web-2", "cache.Pod={web-1} count.Pod=2"},
 	{"duplicate-children", "stale", "restart", "restart; run until read Pod", " cache Pod", "reads=[Get(web):ok List(Pod):1] count.Pod=1"},
@@ -47,7 +47,7 @@ var actions = []Action{
 	{"first-light", "left", "create", "create p3@13 n1; run until idle", " store p3, index n1", "calls=[OnAdd(p3@13)] I={n1:[p3] n2:[p1]} api=[]"},
 	{"first-light", "left", "delete", "delete p1@13; run until idle", " store p1", "calls=[OnDelete(p1@13)] S={} I={}"},
 
-	{"two-indexes", "moved", "unlabelled", "create shop/job-0; run until idle", " index namespace", "I={namespace=blog:[blog/web-0] namespace=shop:[shop/web-0 shop/db-0 shop/job-0] app=web:[shop/web-0 blog/web-0 shop/db-0]}"},
+	{"two-indexes", "moved", "unlabelled", "create shop/job-0; run until idle", " index namespace", "I={namespace=blog:[blog/web-1] namespace=shop:[shop/web-0 shop/db-0 shop/job-0] app=web:[shop/web-0 blog/web-1 shop/db-0]}"},
 	{"two-indexes", "moved", "none", "ByIndex app db", " index app", "found={} examined=0"},
 
 	{"gone-relist", "cut", "delete", "delete p1@11; run until idle", "! store p1, server", "calls=[] S={p1@5 p2@7 p4@8}"},

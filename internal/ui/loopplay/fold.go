@@ -2,6 +2,7 @@ package loopplay
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -30,15 +31,15 @@ func (f Folds) Toggle(line gocode.ShownLine) Folds {
 	return f + Folds(foldKey(line))
 }
 
-// Unfold opens the error checks that the user has opened, and those of the running lines, which the user
-// cannot close. It changes the indexes of Lines.
+// Unfold opens the error checks that the user has opened, and those that run or that the diff is about, which
+// the user cannot close. It changes the indexes of Lines.
 func (c *Code) Unfold(opened Folds, running gocode.Range) {
 	var lines []gocode.ShownLine
 	for i, line := range c.Lines {
 		number := c.Running(i)
 		runs := number != 0 && number >= running.First && number <= running.Last
 		switch {
-		case line.Folded && runs:
+		case line.Folded && (runs || c.changesCheck(line)):
 			lines = append(lines, withoutFolds(c.Lines[i:i+1])...)
 		case line.Folded && strings.Contains(string(opened), foldKey(line)):
 			lines = append(lines, line.Unfold()...)
@@ -47,6 +48,15 @@ func (c *Code) Unfold(opened Folds, running gocode.Range) {
 		}
 	}
 	c.Lines = lines
+}
+
+// changesCheck reports whether the diff keeps a folded line's call and changes how its error is handled.
+func (c *Code) changesCheck(line gocode.ShownLine) bool {
+	return slices.ContainsFunc(c.Lines, func(other gocode.ShownLine) bool {
+		replaces := line.OldNumber == 0 && other.Number == 0
+		isReplaced := line.Number == 0 && other.OldNumber == 0
+		return (replaces || isReplaced) && strings.HasSuffix(other.Text, "= "+strings.TrimSpace(line.Text))
+	})
 }
 
 // withoutFolds returns the lines with each error check as ordinary lines.

@@ -282,6 +282,9 @@ func (f *frame) markStep() {
 func (f *frame) chooseWrite() {
 	a := f.Analysis
 	first, end := analysis.WriteID(f.writesUpTo(f.From)), analysis.WriteID(f.writesUpTo(f.To))
+	if !f.simulated && first > 0 && uint64(a.Writes[first-1].Answered) > f.From { // in flight, or answered in this step
+		first--
+	}
 	for id := first; id < end; id++ {
 		drawn := f.controllerIndex(controllerOf(a, a.Writes[id].Reconcile)) >= 0
 		hidesAnother := f.write >= first && f.effect(id) == analysis.NoOp && f.effect(f.write) != analysis.NoOp

@@ -134,6 +134,10 @@ func (p *painter) writeLabel(writer *controller) []draw.Run {
 	if p.writes > 1 {
 		call = draw.Number(p.writes) + "× " + call
 	}
+	if isEarlier := p.writes == 0; isEarlier && !p.simulated { // the cause of the reconcile that is drawn above it
+		sender := &p.Analysis.Reconciles[p.Analysis.Writes[p.write].Reconcile]
+		call = p.say("reconcile", "n", draw.Number(int(sender.Number))) + " · " + call
+	}
 	if len(p.controllers) > 1 {
 		call = label(p.rec, writer.id) + " · " + call
 	}

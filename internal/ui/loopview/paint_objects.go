@@ -292,7 +292,17 @@ func (p *painter) paintCard(r *row, owner trace.ComponentID, it state.Item, name
 	}
 	for _, note := range notes {
 		y += pitch
-		p.text(at.x+pad, y, size, width, ink, draw.Regular(fitField(note, width*minText/size)))
+		p.text(at.x+pad, y, size, width, ink, draw.Regular(p.fitNote(note, width*minText/size)))
 		ink = draw.Text2
 	}
+}
+
+// fitNote is like fitField, but never leaves the word "changed" without its field.
+func (p *painter) fitNote(note string, width float64) string {
+	fitted := fitField(note, width)
+	if fitted != p.say("field.changed") {
+		return fitted
+	}
+	path, _, _ := strings.Cut(note, ": ")
+	return shortPath(path+": ", width-draw.TextWidth(": "+fitted, minText, false, false)) + ": " + fitted
 }

@@ -132,3 +132,16 @@ func TestAStoryGoesOnAfterTheControllerStopped(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailureOpensAtTheStaleReadAlsoAfterTheCacheCaughtUp(t *testing.T) {
+	s, first := newTrial()
+	s.Widget.Add("shop/web")
+	second := s.createPod()
+	s.pods.Deliver(first)
+	s.pods.Deliver(second)
+	s.Widget.Add("shop/web")
+	s.createPod()
+	u := s.fail(t)
+	u.click("Show it in the diagram")
+	u.sees("Why did reconcile #2 run?", "lists 0 objects from the Pod cache")
+}

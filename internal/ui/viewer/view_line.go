@@ -66,6 +66,9 @@ func (v *view) runningLine(in *dom.Node) {
 	}
 	e := v.excerpt(source)
 	e.Frame = at
+	if notice := excerpt.Notice(e, v.Lang); notice != "" {
+		in.Add("p.v-small", notice)
+	}
 	lines := excerpt.Lines(e, linesAround, linesAround)
 	if len(lines) == 0 {
 		return
@@ -79,8 +82,5 @@ func (v *view) runningLine(in *dom.Node) {
 		if l.Recorded {
 			row.Flag("data-ran", true).Set("data-mark", "call").Add("strong", remark)
 		}
-	}
-	if notice := excerpt.Notice(e, v.Lang); notice != "" {
-		in.Add("p.v-small", notice)
 	}
 }

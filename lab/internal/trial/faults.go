@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"path"
 	"runtime/debug"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -39,7 +38,8 @@ func (p *process) handle(r *apiserver.Request) (result any, err error) {
 		p.countActivity()
 		result, err = p.server.Handle(r)
 	} else {
-		err = p.write(verbs[r.Method]+" "+path.Join(r.Kind, r.Subresource), &r.Name, func() error {
+		name := func() string { return r.Namespace + "/" + r.Name } // the server can generate the name
+		err = p.write(verbs[r.Method]+" "+path.Join(r.Kind, r.Subresource), name, func() error {
 			result, err = p.server.Handle(r)
 			return err
 		})
@@ -72,14 +72,14 @@ func (p *process) setBucket(operation, name string, exists bool, unchanged error
 		p.countActivity()
 		return fmt.Errorf("%s %s: %w", operation, name, unchanged)
 	}
-	return p.write(operation, &name, func() error {
+	return p.write(operation, func() string { return name }, func() error {
 		p.buckets[name] = exists
 		return nil
 	})
 }
 
-// write calls save under the trial's fault, and adds it to the history. save can set name.
-func (p *process) write(operation string, name *string, save func() error) (err error) {
+// write calls save under the trial's fault, and adds it to the history.
+func (p *process) write(operation string, name func() string, save func() error) (err error) {
 	p.countActivity()
 	line := p.line(debug.Stack())
 	p.mu.Lock()
@@ -109,7 +109,7 @@ func (p *process) write(operation string, name *string, save func() error) (err 
 	} else {
 		p.lastLine = line
 	}
-	p.history = append(p.history, fmt.Sprintf("  %s: %s: %s", path.Base(line), strings.TrimSpace(operation+" "+*name), outcome))
+	p.history = append(p.history, fmt.Sprintf("  %s: %s: %s", path.Base(line), operation+" "+name(), outcome))
 	if injected == crash {
 		p.history = append(p.history, Text("crashed"))
 		p.kill()

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	maxHistory   = 10000 // lines, after which the controller's log is dropped
-	shownHistory = 20
+	maxHistory  = 10000 // lines, after which the controller's log is dropped
+	shownWrites = 4     // lines of the controller after a step of the trial
+	shownEnd    = 10    // lines
 )
 
 // Chinese selects the language of all output.
@@ -89,9 +90,31 @@ func (f *Failure) String() string {
 		history = append(history, line)
 		count = 0
 	}
-	if omitted := len(history) - shownHistory; omitted > 1 {
-		history = slices.Replace(history, shownHistory/2, shownHistory/2+omitted, Text("omitted", omitted))
-	}
 	hint := "hint." + f.Hint
-	return Text("failure", f.Stage, stageTitle(f.Stage), f.Trial, strings.Join(history, "\n    "), f.problemAtLine(), Text(hint), texts[hint].Lesson, f.Trial)
+	return Text("failure", f.Stage, stageTitle(f.Stage), f.Trial, strings.Join(shorten(history), "\n    "), f.problemAtLine(), Text(hint), texts[hint].Lesson, f.Trial)
+}
+
+// shorten keeps the end of a history. Before that, it keeps the first occurrence of each of the trial's steps, with
+// the controller's next few lines.
+func shorten(history []string) (shown []string) {
+	seen := map[string]bool{}
+	keepUntil, omitted := 0, 0
+	for i, line := range history {
+		if isStep := !strings.HasPrefix(line, " "); isStep && !seen[line] {
+			seen[line] = true
+			keepUntil = i + shownWrites
+		}
+		if i > keepUntil && i < len(history)-shownEnd {
+			omitted++
+			continue
+		}
+		if omitted == 1 {
+			shown = append(shown, history[i-1])
+		} else if omitted > 1 {
+			shown = append(shown, "  "+Text("omitted", omitted))
+		}
+		shown = append(shown, line)
+		omitted = 0
+	}
+	return shown
 }

@@ -65,9 +65,13 @@ stalled: {en: "The controller makes no progress: it is in an endless loop, or wa
 step-failed: {en: "The trial could not take its last step: %v", zh: 测试无法执行最后一步：%v}
 
 hint.create:
-  en: Get the Widget, list its Pods, and create the missing ones from NewPod. Give each a name, and keep its namespace and label. If you return early after a write, no predicate may filter its event.
-  zh: 先 Get Widget，再 List 它的 Pod，然后用 NewPod 创建缺少的 Pod。给每个 Pod 起名，并保留命名空间和标签。如果你在写入之后提前返回，就不能用 predicate 过滤它的事件。
+  en: Get the Widget, list its Pods, and create the missing ones from NewPod. Give each a name, and keep its namespace and label.
+  zh: 先 Get Widget，再 List 它的 Pod，然后用 NewPod 创建缺少的 Pod。给每个 Pod 起名，并保留命名空间和标签。
   lesson: owns&step=intro
+hint.unfinished:
+  en: Reconcile wrote something, but the number of Pods is wrong. Keep the namespace and label from NewPod. If you return early after a write, no predicate may filter its event.
+  zh: Reconcile 有写入，但 Pod 的数量不对。请保留 NewPod 设置的命名空间和标签。如果你在写入之后提前返回，就不能用 predicate 过滤它的事件。
+  lesson: control-loop&step=back
 hint.again:
   en: Reconcile runs many times, also after a restart. Each time, compare spec.replicas with the Pods that exist, and create only the missing ones.
   zh: Reconcile 会运行很多次，重启之后也是。每次都要比较 spec.replicas 和现有的 Pod，只创建缺少的。
@@ -93,8 +97,8 @@ hint.pod-deleted:
   zh: Reconcile 运行了，但没有补上 Pod。即使 Widget 没有变化，它也要检查 Pod，而且缺少的可能是任何一个。
   lesson: owns&step=merged
 hint.scale-down:
-  en: Delete the surplus Pods and no others, also if replicas is 0. As a string, web-10 sorts before web-2.
-  zh: 只删除多余的 Pod，replicas 为 0 时也一样。按字符串排序时，web-10 排在 web-2 之前。
+  en: Delete the surplus Pods and no others, also if replicas is 0. Choose them by name, because List has no fixed order. If you sort, web-10 sorts before web-2.
+  zh: 只删除多余的 Pod，replicas 为 0 时也一样。List 没有固定顺序，所以要按名字选择。如果排序，web-10 排在 web-2 之前。
   lesson: owns&step=merged
 hint.same-name:
   en: A new Widget can have the name of a deleted one. Decide from the objects that you read, not from what you remember.

@@ -62,10 +62,11 @@ var trials = []trial{
 	}},
 	{stageOwn, "scale-down", noFault, func(w *world) {
 		w.given(12) // web-10 sorts before web-2
-		w.scale(3)
-		w.settle()
-		w.scale(0)
-		w.settle()
+		// The cache lists Pods in random order, so one choice by position could be lucky.
+		for _, replicas := range []int32{9, 6, 3, 0} {
+			w.scale(replicas)
+			w.settle()
+		}
 		w.checkPodChanges(12, 12)
 	}},
 	{stageOwn, "same-name", noFault, func(w *world) {

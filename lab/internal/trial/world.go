@@ -181,11 +181,24 @@ func (w *world) requireOfPods(ok bool, hint, message string, args ...any) {
 }
 
 func (w *world) end(hint, problem string) {
-	if hint == w.name && w.podChanged.Load() {
-		hint = "no-reconcile"
+	if hint == w.name {
+		hint = w.defaultHint()
 	}
 	w.fail(hint, "", problem)
 	runtime.Goexit()
+}
+
+// defaultHint returns the trial's own hint, unless what the controller did points to another cause.
+func (w *world) defaultHint() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch {
+	case w.podChanged.Load():
+		return "no-reconcile"
+	case w.name == "create" && w.writes > 0:
+		return "unfinished"
+	}
+	return w.name
 }
 
 func (w *world) must(err error) { w.require(err == nil, w.name, "step-failed", err) }
