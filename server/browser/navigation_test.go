@@ -11,7 +11,7 @@ import (
 func TestTheReaderActsAndGoesOnAlongTheCorePath(t *testing.T) {
 	t.Parallel()
 	p := Open(t, Serve(t).URL+"/#s=control-loop&step=2", Options{Width: 1366, Height: 650, ReducedMotion: true}).Ready()
-	has(p, ".top .where", "Core path · 2 of 14 · Next: Owns")
+	has(p, ".top .where", "Core path · 2 of 16 · Next: Owns")
 	p.Click("turn-delay")
 	has(p, headline, "the cache stays empty")
 	const controls = `[...document.querySelectorAll('main :is(a, button, select, input, summary)')].filter(e => e.checkVisibility()).length`
@@ -22,7 +22,7 @@ func TestTheReaderActsAndGoesOnAlongTheCorePath(t *testing.T) {
 	at(p, 2, 13, "en")
 	p.Key(kb.End)
 	p.Click("next")
-	has(p, ".top .where", "Core path · 3 of 14")
+	has(p, ".top .where", "Core path · 3 of 16")
 }
 
 // The order in which the slider gets its maximum and its value is random, so this test repeats.

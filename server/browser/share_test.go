@@ -266,7 +266,7 @@ func TestTheShareDialogKeepsTheFocusAndSaysWhatItCopied(t *testing.T) {
 		t.Errorf("selected is %q", got)
 	}
 	p.Click("file-svg")
-	if name, svg := file(p, 1); name != "informerscope-dirty-and-processing-5.svg" || !strings.HasPrefix(svg, "<svg xmlns=") || !strings.Contains(svg, "<title>1.2 ") {
+	if name, svg := file(p, 1); name != "informerscope-dirty-and-processing-5.svg" || !strings.HasPrefix(svg, "<svg xmlns=") || !strings.Contains(svg, "<title>One key, in two sets at once") {
 		t.Errorf("%s is %.120q", name, svg)
 	}
 	p.Click("file-png")
