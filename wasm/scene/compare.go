@@ -318,8 +318,12 @@ func (c *canvas) frameCell(r rect4, s, last *state.State, key string) {
 		if last != nil && (!had || was.RV != now.RV || was.UID != now.UID) {
 			edge, width = draw.Text, 2
 		}
+		label := []draw.Run{draw.Bold(name), draw.Mono("@"+now.RV, z-1)}
+		if !fitted(r.w()-6, z, label...) { // use the gap between the frames before shortening a name
+			r.x0, r.x1 = r.x0-3, r.x1+3
+		}
 		c.Box(r.x0, r.y0, r.w(), r.h(), 0, draw.Body, edge, width)
-		c.Fitted(r.cx(), r.cy()+z*.34, z, r.w()-6, draw.Middle, draw.Text, draw.Bold(name), draw.Mono("@"+now.RV, z-1))
+		c.Fitted(r.cx(), r.cy()+z*.34, z, r.w()-6, draw.Middle, draw.Text, label...)
 	case had:
 		c.Box(r.x0, r.y0, r.w(), r.h(), 0, draw.Bg, draw.Neutral, 1.5).Dash = [2]float64{4, 3}
 		c.Fitted(r.cx(), r.cy()+z*.34, z, r.w()-6, draw.Middle, draw.Text3, draw.Run{Text: "✕ ", Bold: true, Ink: draw.Err}, draw.Regular(name))

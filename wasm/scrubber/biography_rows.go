@@ -135,7 +135,7 @@ func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 				pad = 4
 			}
 			room := w - pad - 4
-			if frame := g.x(b.Now - 1); b.W < 500 && i < b.Now && j >= b.Now && x+pad+draw.TextWidth(text, 13, true, false) > frame-2 {
+			if frame := g.x(b.Now - 1); i < b.Now && j >= b.Now && x+pad+draw.TextWidth(text, 13, true, false) > frame-2 {
 				pad, room = 2, frame-2-x-2 // it ends before the frame, which would cross it
 			}
 			c.Fitted(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text))
