@@ -17,6 +17,7 @@ const (
 	start        = "w := &labv1.Widget{}"
 	owns         = "Owns(&corev1.Pod{})."
 	watchWidgets = "For(&labv1.Widget{})"
+	createPod    = "err := r.Create(ctx, pod); err != nil {"
 	saveStatus   = "return r.Status().Update(ctx, w)"
 	compare      = "if status == w.Status {"
 	finish       = "ctrl.Result{}, r.report"
@@ -37,10 +38,10 @@ var mistakes = []struct {
 	{"neighbours", []string{"client.InNamespace(w.Namespace), ", ""}},
 	{"neighbours", []string{", client.MatchingLabels{labv1.Label: w.Name}", ""}}, // a hot loop
 	{"widget-deleted", []string{"{}, client.IgnoreNotFound(err)", "{}, err"}},
-	{"exists-error", []string{"surplus[name] != nil", "false", "client.IgnoreAlreadyExists(err)", "err"}},
+	{"exists-error", []string{"surplus[name] != nil", "false"}},
 	{"error", []string{"pod.Name = name", ""}},
 	{"spec", []string{addFinalizer, "w.Spec.Replicas = 1; " + addFinalizer}},
-	{"owner", []string{"ctrl.SetControllerReference", "controllerutil.SetOwnerReference"}},
+	{"owner", []string{"controllerutil.SetControllerReference", "controllerutil.SetOwnerReference"}},
 	{"no-reconcile", []string{owns, ""}},
 	{"no-reconcile", []string{owns, owns + "WithEventFilter(predicate.GenerationChangedPredicate{})."}},
 	{"pod-deleted", []string{"var pods corev1.PodList", "if w.Generation == w.Status.ObservedGeneration { return ctrl.Result{}, nil }; var pods corev1.PodList"}},
@@ -53,13 +54,20 @@ var mistakes = []struct {
 	{"idle", []string{compare, "status.Message = time.Now().Format(time.RFC3339); " + compare}},
 	{"idle", []string{compare, "if false {", finish, "ctrl.Result{RequeueAfter: time.Minute}, r.report"}},
 	{"failed-write", []string{saveStatus, "r.Status().Update(ctx, w); return nil"}},
-	{"failed-write", []string{"client.IgnoreAlreadyExists(err) != nil", "false"}},
+	{"failed-write", []string{createPod, "err := r.Create(ctx, pod); false {"}},
 	{"stale-create", []string{"pod.Name = name", "pod.GenerateName = name", "surplus[pod.Name]", "surplus[pod.GenerateName]"}},
 	{"stale-delete", []string{"for _, pod := range surplus {", "for i := range len(pods)-int(w.Spec.Replicas) { pod := &pods[i]",
 		"if surplus[name] != nil", "if len(pods) >= int(w.Spec.Replicas) || surplus[name] != nil"}},
+	{"stale-retry", []string{ // tries a new name after a timeout
+		"Buckets bucket.Service\n}", "Buckets bucket.Service\n}; var failedCreates int",
+		"pod.Name = name", "pod.GenerateName = name; pod.Name = fmt.Sprint(name, failedCreates)", "surplus[pod.Name]", "surplus[pod.GenerateName]",
+		createPod, createPod + " if apierrors.IsTimeout(err) { failedCreates++ }"}},
 	{"stale-widget", []string{watchWidgets, byGeneration, saveStatus, "if err := r.Status().Update(ctx, w); !apierrors.IsConflict(err) { return err }; return nil"}},
 	{"stale-status", []string{watchWidgets, byGeneration}},
 	{"bucket", []string{addFinalizer, "if false && controllerutil.AddFinalizer"}},
+	{"bucket", []string{addFinalizer, "if w.Spec.Replicas == 0 { return nil }; " + addFinalizer}},
+	{"recreated", []string{"Buckets bucket.Service\n}", "Buckets bucket.Service\n}; var created sync.Map",
+		"if err := r.Buckets.Create", "if _, ok := created.LoadOrStore([2]any{r, w.BucketName()}, 0); ok { return nil }; if err := r.Buckets.Create"}},
 	{"deleted-while-stopped", []string{addFinalizer, "if false && controllerutil.AddFinalizer",
 		"return ctrl.Result{}, client.Ignore", `r.Buckets.Delete(ctx, req.Namespace+"."+req.Name); return ctrl.Result{}, client.Ignore`}},
 	{"terminating", []string{"client.IgnoreNotFound(r.Update(ctx, w))", "nil"}},

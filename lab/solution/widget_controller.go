@@ -77,10 +77,11 @@ func (r *WidgetReconciler) scale(ctx context.Context, w *labv1.Widget, pods []co
 		pod := NewPod(w)
 		pod.Name = name
 		// Stage 2: Owns and the garbage collector follow this reference.
-		if err := ctrl.SetControllerReference(w, pod, r.Scheme); err != nil {
+		if err := controllerutil.SetControllerReference(w, pod, r.Scheme); err != nil {
 			return err
 		}
-		if err := r.Create(ctx, pod); client.IgnoreAlreadyExists(err) != nil {
+		// Stage 5: return AlreadyExists too, because the name can belong to someone else's Pod.
+		if err := r.Create(ctx, pod); err != nil {
 			return err
 		}
 	}

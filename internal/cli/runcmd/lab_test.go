@@ -30,8 +30,8 @@ func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
 	t.Log(stdout, stderr)
 
 	a := analysis.Of(p.load(segments(dir)...))
-	if length := time.Duration(a.End()); length < 2*time.Minute {
-		t.Errorf("the recording lasts %v, and the trial two virtual minutes", length)
+	if length := time.Duration(a.End()); length.Truncate(time.Second) != 5*time.Second {
+		t.Errorf("the recording lasts %v, and the trial five virtual seconds", length)
 	}
 	teller := story.New([]*analysis.Analysis{a}, "en")
 	test, err := teller.FindFailure("TestLab")

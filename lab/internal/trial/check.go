@@ -107,7 +107,7 @@ func (w *world) checkErrors() {
 	}
 }
 
-// checkPodChanges requires that the whole trial created and deleted only as many Pods as it needed.
+// checkPodChanges requires that the trial has so far created and deleted at most that many Pods.
 func (w *world) checkPodChanges(created, deleted int) {
 	count := map[watch.EventType]int{}
 	for _, event := range w.server.Events() {
@@ -115,7 +115,7 @@ func (w *world) checkPodChanges(created, deleted int) {
 			count[event.Type]++
 		}
 	}
-	ok := count[watch.Added] == created && count[watch.Deleted] == deleted
+	ok := count[watch.Added] <= created && count[watch.Deleted] <= deleted
 	w.requireOfPods(ok, w.name, "wrong-changes", created, deleted, count[watch.Added], count[watch.Deleted])
 }
 

@@ -18,7 +18,7 @@ failure:
     Problem:  %s
     Hint:     %s
     Lesson:   http://127.0.0.1:8350/#s=%s (with informerscope serve --demo)
-    See it:   informerscope run -- go test -timeout 0 -trial %s -wait
+    See it:   informerscope run --values -- go test -timeout 0 -trial %s -wait
   zh: |
     失败  第 %d 阶段：%s（测试 %s；任务见 README.zh.md）
 
@@ -28,7 +28,7 @@ failure:
     问题：%s
     提示：%s
     课程：http://127.0.0.1:8350/#s=%s&lang=zh （先运行 informerscope serve --demo）
-    看图：informerscope run -- go test -timeout 0 -zh -trial %s -wait
+    看图：informerscope run --values -- go test -timeout 0 -zh -trial %s -wait
 
 # History
 start: {en: The controller starts., zh: 控制器启动。}
@@ -85,8 +85,8 @@ hint.widget-deleted:
   zh: 重试无法找回已删除的对象。如果 Get 找不到 Widget，或 Delete 找不到 Pod，请使用 client.IgnoreNotFound(err)。
   lesson: results-and-retries&step=gone
 hint.owner:
-  en: Call ctrl.SetControllerReference before you create the Pod. SetOwnerReference is not enough for Owns.
-  zh: 创建 Pod 之前调用 ctrl.SetControllerReference。对 Owns 来说，SetOwnerReference 不够。
+  en: Call controllerutil.SetControllerReference before you create the Pod. SetOwnerReference is not enough for Owns.
+  zh: 创建 Pod 之前调用 controllerutil.SetControllerReference。对 Owns 来说，SetOwnerReference 不够。
   lesson: owns&step=unmapped
 hint.no-reconcile:
   en: No reconcile followed the change to the Pod. You need Owns(&corev1.Pod{}), and no predicate may filter a deletion or any change of phase. A phase does not change the generation.
@@ -99,7 +99,7 @@ hint.pod-deleted:
 hint.scale-down:
   en: Delete the surplus Pods and no others, also if replicas is 0. Choose them by name, because List has no fixed order. If you sort, web-10 sorts before web-2.
   zh: 只删除多余的 Pod，replicas 为 0 时也一样。List 没有固定顺序，所以要按名字选择。如果排序，web-10 排在 web-2 之前。
-  lesson: owns&step=merged
+  lesson: duplicate-children&step=end
 hint.same-name:
   en: A new Widget can have the name of a deleted one. Decide from the objects that you read, not from what you remember.
   zh: 新的 Widget 可能与已删除的同名。请根据读到的对象做决定，不要依赖内存中的记录。
@@ -132,6 +132,10 @@ hint.stale-delete:
   en: The cache still had the deleted Pods, and List returns Pods in any order. Choose the surplus by name, so that each reconcile chooses the same Pods.
   zh: 缓存里仍有已删除的 Pod，而 List 的顺序不固定。请按名字选择多余的 Pod，使每次调谐的选择都相同。
   lesson: duplicate-children&step=stale
+hint.stale-retry:
+  en: The write returned an error but was saved, and the retry read a cache that did not have it yet. Make the retry repeat the same write, with the same Pod name.
+  zh: 这次写入返回了错误，但已经保存，而重试时缓存里还没有它。请让重试重复同一个写入，使用相同的 Pod 名字。
+  lesson: duplicate-children&step=exists
 hint.stale-widget:
   en: An update of a stale Widget fails with Conflict. Return that error, so that a later reconcile reads the new version.
   zh: 更新过期的 Widget 会以 Conflict 失败。请返回这个错误，让之后的调谐读到新版本。
@@ -141,9 +145,13 @@ hint.stale-status:
   zh: 缓存中的 status 看起来正确，但 API server 上已有更新的版本。你自己写 status 产生的事件可以修复这个问题，所以不要用 GenerationChangedPredicate 过滤它。
   lesson: conflict&step=stale
 hint.bucket:
-  en: Add labv1.Finalizer and create the bucket w.BucketName(). Once the Widget has a deletionTimestamp, delete the bucket, remove the finalizer and return.
-  zh: 添加 labv1.Finalizer，并创建存储桶 w.BucketName()。Widget 有了 deletionTimestamp 之后，删除存储桶，移除 finalizer，然后返回。
+  en: Add labv1.Finalizer and create the bucket w.BucketName(), also if replicas is 0. Once the Widget has a deletionTimestamp, delete the bucket, remove the finalizer and return.
+  zh: 添加 labv1.Finalizer，并创建存储桶 w.BucketName()，replicas 为 0 时也一样。Widget 有了 deletionTimestamp 之后，删除存储桶，移除 finalizer，然后返回。
   lesson: finalizers&step=added
+hint.recreated:
+  en: The second Widget has the name of the deleted one, but needs its own bucket and status. Do not skip a write because you remember it under that name.
+  zh: 第二个 Widget 与已删除的同名，但它需要自己的存储桶和 status。不要因为内存中有这个名字的记录就跳过写入。
+  lesson: same-name&step=added
 hint.deleted-while-stopped:
   en: A stopped controller misses the deletion and loses its memory. Save a finalizer on the Widget, and clean up when you see the deletionTimestamp, not on NotFound.
   zh: 停止的控制器会错过删除，也会丢失内存中的记录。请在 Widget 上保存 finalizer，并在看到 deletionTimestamp 时清理，而不是在 NotFound 时。

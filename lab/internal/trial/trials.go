@@ -42,7 +42,11 @@ var trials = []trial{
 		w.checkPodChanges(3, 0)
 	}},
 	{stageCreate, "neighbours", noFault, func(w *world) {
-		threeWidgets(w)
+		w.given(2)
+		w.create(db, 1)
+		w.settle()
+		w.create(otherWeb, 3)
+		w.settle()
 		w.checkPodChanges(6, 0)
 	}},
 	{stageCreate, "widget-deleted", noFault, createAndDelete},
@@ -66,13 +70,10 @@ var trials = []trial{
 		for _, replicas := range []int32{9, 6, 3, 0} {
 			w.scale(replicas)
 			w.settle()
+			w.checkPodChanges(12, 12-int(replicas))
 		}
-		w.checkPodChanges(12, 12)
 	}},
-	{stageOwn, "same-name", noFault, func(w *world) {
-		createAndDelete(w)
-		w.given(1)
-	}},
+	{stageOwn, "same-name", noFault, recreate},
 
 	{stageStatus, "status", noFault, func(w *world) {
 		w.given(2)
@@ -109,8 +110,7 @@ var trials = []trial{
 		w.hold("Pod")
 		w.create(web, 2)
 		w.describe()
-		w.settle()
-		w.checkPodChanges(2, 0)
+		w.settleAfterHold(2, 0)
 	}},
 	{stageStale, "stale-delete", noFault, func(w *world) {
 		w.given(8)
@@ -119,8 +119,15 @@ var trials = []trial{
 		for range 12 { // the cache lists Pods in random order, so one reconcile could be lucky
 			w.describe()
 		}
-		w.settle()
-		w.checkPodChanges(8, 4)
+		w.settleAfterHold(8, 4)
+	}},
+	{stageStale, "stale-retry", loseResponse, func(w *world) {
+		w.hold("Pod")
+		w.create(web, 3)
+		w.settleAfterHold(3, 0)
+		w.hold("Pod")
+		w.scale(1)
+		w.settleAfterHold(3, 2)
 	}},
 	{stageStale, "stale-widget", noFault, func(w *world) {
 		w.given(2)
@@ -142,10 +149,11 @@ var trials = []trial{
 	}},
 
 	{stageCleanUp, "bucket", noFault, func(w *world) {
-		threeWidgets(w)
-		w.deleteWidget()
-		w.settle()
+		w.create(db, 0)
+		w.create(otherWeb, 1)
+		createAndDelete(w)
 	}},
+	{stageCleanUp, "recreated", noFault, recreate},
 	{stageCleanUp, "deleted-while-stopped", noFault, func(w *world) {
 		w.given(1)
 		w.stop()
@@ -182,18 +190,15 @@ var trials = []trial{
 	}},
 }
 
-func threeWidgets(w *world) {
-	w.given(2)
-	w.create(db, 1)
-	w.settle()
-	w.create(otherWeb, 3)
-	w.settle()
-}
-
 func createAndDelete(w *world) {
 	w.given(1)
 	w.deleteWidget()
 	w.settle()
+}
+
+func recreate(w *world) {
+	createAndDelete(w)
+	w.given(1)
 }
 
 func scaleUpAndDown(w *world) {

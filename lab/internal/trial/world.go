@@ -158,6 +158,15 @@ func (w *world) settle() {
 	w.check()
 }
 
+// settleAfterHold settles, and limits the Pod changes. It also checks them while the cache is still stale, so
+// that a failed trial ends at the wrong write and not at its repair.
+func (w *world) settleAfterHold(created, deleted int) {
+	w.wait(faultDuration - time.Second)
+	w.checkPodChanges(created, deleted)
+	w.settle()
+	w.checkPodChanges(created, deleted)
+}
+
 // fail records a failure and stops the controller.
 func (w *world) fail(hint, line, problem string) {
 	w.record(hint, line, problem)
