@@ -85,7 +85,7 @@ func (p *parser) declare(lines []string) (err error) {
 	if l.program, err = script.Parse(l.config.Program); err != nil {
 		return scriptFailure(p.file, err)
 	}
-	for _, line := range l.program.UncheckedWrites {
+	for _, line := range script.UncheckedWrites(l.config.Program) {
 		l.warnings = append(l.warnings, warning{line: line, kind: "unchecked"})
 	}
 	l.Track, l.Engines, l.Queues = "informer", []string{sim.Newest()}, []string{sim.PriorityQueue}

@@ -21,6 +21,14 @@ func TestGoErrorHandling(t *testing.T) {
 		{ignoreForbidden + "\n" + ignoreForbidden, "ok", ""},
 		{ignoreForbidden + "\nreturn err", "", "x.iq:13: err refers to"},
 		{"try Update w\n" + ignoreForbidden, "", "x.iq:11: err := hides"},
+		{"return ctrl.Result{}, " + call, "error", ""},
+		{"return ctrl.Result{}, client.IgnoreNotFound(" + call + ")", "error", ""},
+		{"err := " + call + "\nreturn ctrl.Result{}, client.IgnoreNotFound(err)", "error", ""},
+		{"p = try Get Widget \"db\"\nreturn ctrl.Result{}, client.IgnoreNotFound(err)", "ok", ""},
+		{"p = try Get Widget \"db\"\nreturn ctrl.Result{}, client.IgnoreAlreadyExists(err)", "error", ""},
+		{"if err := " + call + "; err != nil {\nreturn ctrl.Result{}, fmt.Errorf(\"update %s: %w\", name, err)\n}", "error", ""},
+		{"return ctrl.Result{}, client.IgnoreNotFound(err)", "", "x.iq:10: err refers to"},
+		{"return ctrl.Result{}, r.Get(ctx, key, w)", "", "x.iq:10: a return can call only"},
 		{"if err := r.Get(ctx, key, w); err != nil {\n}", "", "x.iq:10: an if can call only"},
 	} {
 		l, err := Parse("x.iq", "id: x\n\nkind Widget status.phase\nobject Widget web\ncontroller widget {\nFor Widget\nReconcile {\n"+

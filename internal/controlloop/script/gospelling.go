@@ -40,6 +40,7 @@ var goSpellings = func() (all []goSpelling) {
 		{`^return (?:ctrl|reconcile)\.Result\{\}, *`, "return "},
 		{`^return (?:ctrl|reconcile)\.Result\{RequeueAfter: *(\w+)\}`, "return RequeueAfter $1"},
 		{`^return (?:ctrl|reconcile)\.Result\{Requeue: *true\}`, "return Requeue"},
+		{`\bfmt\.Errorf\(".*%w.*",(?:.*,)? *err\)$`, "err"},
 		{`\b(?:errors\.New|fmt\.Errorf)\((".*")\)$`, "error $1"},
 	} {
 		all = append(all, goSpelling{regexp.MustCompile(pair[0]), pair[1]})

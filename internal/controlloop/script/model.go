@@ -29,9 +29,6 @@ type Program struct {
 	Objects  []Edit     // created in order before the first step
 	Variants []*Variant // Original first
 
-	// UncheckedWrites has the lines of writes that are spelled as bare Go calls. They return their error,
-	// like any write without try, although Go would discard it.
-	UncheckedWrites []int
 }
 
 // Kind is a resource type and the fields that a scenario can use.
