@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
@@ -72,7 +73,8 @@ func (p *Player) handsOn() bool {
 	if link.IsDiagnosis(h.Page) {
 		return link.IsPublished(h.Viewer.Source)
 	}
-	return h.Page == "start" || h.Page == "quiz" && h.Of != Missed
+	isPathPage := corepath.Stop{Page: h.Page}.Position() > 0
+	return isPathPage || h.Page == "quiz" && h.Of != Missed
 }
 
 // moment is the link to what is shown, without how its reader wants to see it; "" where there is nothing to be shared.

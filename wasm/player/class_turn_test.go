@@ -2,6 +2,7 @@ package player
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/ui/corepath"
@@ -74,4 +75,24 @@ func TestAnAttendeeWhoBrowsesIsCountedApartAndToldOfAVote(t *testing.T) {
 	counts("on a new connection", browsing)
 	c.reload(attendee)
 	counts("after a reload", following)
+}
+
+func TestAnAttendeeFollowsToTheEndOfThePath(t *testing.T) {
+	c, presenter, attendee := classAt(t, "#s=pipeline-under-load")
+	for _, page := range []string{corepath.RecapPage, corepath.LabPage} {
+		c.says(presenter, Opened{"#lang=en&p=" + page})
+		c.tell()
+		if attendee.Hash.Page != page {
+			t.Errorf("the presenter is at %s, and the attendee at %s", presenter.link(), attendee.link())
+		}
+	}
+}
+
+func TestAProjectorKeepsTheLessonsPositionDuringAnAction(t *testing.T) {
+	p := opened("#s=control-loop&present=1&step=2")
+	p.Update(noon, TakeTurn{"create"})
+	want := fmt.Sprintf("%d of %d", p.turn.action.Step(), p.turn.lesson.Line.Last())
+	if shapes, _ := p.Scrubber(400); !strings.Contains(fmt.Sprint(shapes), want) {
+		t.Errorf("the scrubber does not say %q: %v", want, shapes)
+	}
 }

@@ -176,6 +176,10 @@ func (p *Player) Scrubber(width float64) (shapes []draw.Shape, height float64) {
 	if p.hasLoop() && !p.mini() {
 		return p.loopTimeline(width), p.ScrubHeight()
 	}
+	if branch := p.Head; p.InTurn() && p.mini() { // the branch ends with its action, so the lesson would look finished
+		p.Head = p.turn.lesson
+		defer func() { p.Head = branch }()
+	}
 	b := p.biography(width)
 	if p.mini() {
 		return scrubber.Mini(b), b.H
