@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -75,5 +76,16 @@ func TestAnExerciseNeedsNoExplanation(t *testing.T) {
 	box := htmlOf(shownAt(1400, "#ex=two-hold-a", player.Solve{}).solutionExplanation(x))
 	if x.Lint() != nil || !strings.Contains(box, "hidden") {
 		t.Errorf("the linter reports %q, and the page shows %s", x.Lint(), box)
+	}
+}
+
+func TestTheEditorOfAnExerciseWarnsOfAnErrorThatGoWouldDiscard(t *testing.T) {
+	x := shownAt(1400, "#ex=follow-the-child").Head.Exercise
+	for code, want := range map[string]bool{"r.Status().Update(ctx, w)": true, "_ = r.Status().Update(ctx, w)": false} {
+		typed := player.LoopAction{Action: loopplay.Type, Value: strings.Replace(x.Fixed(), "Status.Patch w", code, 1)}
+		p := shownAt(1400, "#ex="+x.ID, typed, player.LoopAction{Action: loopplay.Apply})
+		if got := strings.Contains(htmlOf(p.exercise()), "Go would discard"); got != want {
+			t.Errorf("%s: got a warning: %v, want %v", code, got, want)
+		}
 	}
 }
