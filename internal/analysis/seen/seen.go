@@ -74,7 +74,7 @@ func Recent(a *analysis.Analysis, informer trace.ComponentID, at analysis.Seq) (
 	for id := firstWrite; id < endWrite; id++ {
 		if w := &a.Writes[id]; w.Resource == resource && w.Answered != 0 {
 			rv, removed := a.Revealed(analysis.WriteID(id))
-			add(Version{Key: w.Object, Object: a.Event(w.Answered).Val, RV: rv, Removed: removed, Seq: w.Answered})
+			add(Version{Key: w.Object, Object: written(a, analysis.WriteID(id)), RV: rv, Removed: removed, Seq: w.Answered})
 		}
 	}
 	for _, c := range a.Changes[firstChange:endChange] {
@@ -85,6 +85,18 @@ func Recent(a *analysis.Analysis, informer trace.ComponentID, at analysis.Seq) (
 		}
 	}
 	return n
+}
+
+// written returns the object that a write produced. A response is recorded without its owner, so the watch event
+// of the same version is preferred, even if it arrives later.
+func written(a *analysis.Analysis, id analysis.WriteID) trace.ID {
+	w := &a.Writes[id]
+	for _, change := range a.ChangesOf(id) {
+		if c := &a.Changes[change]; c.RV == w.RV && c.Type != analysis.Deleted {
+			return c.Value
+		}
+	}
+	return a.Event(w.Answered).Val
 }
 
 func lastGap(a *analysis.Analysis, at analysis.Seq) analysis.Seq {

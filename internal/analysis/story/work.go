@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
@@ -68,6 +69,21 @@ func (s *telling) workers() (list []*worker) {
 	return list
 }
 
+// isUnreconciledKind reports whether every recorded controller is known to reconcile another kind.
+func (s *telling) isUnreconciledKind() bool {
+	hasControllers := false
+	for _, p := range s.processes {
+		for _, c := range p.Controllers[1:] {
+			kind := p.Rec.Components()[c.Component].ObjectKind
+			if !c.Hidden && (kind == "" || strings.EqualFold(kind, s.Story.Kind)) {
+				return false
+			}
+			hasControllers = hasControllers || !c.Hidden
+		}
+	}
+	return hasControllers && s.Story.Kind != ""
+}
+
 // workFacts adds what each controller will do next and what it missed. It returns a sentence about the last.
 func (s *telling) workFacts() (activity string) {
 	workers := s.workers()
@@ -75,6 +91,8 @@ func (s *telling) workFacts() (activity string) {
 		never := s.say("never")
 		if s.Fake != "" || len(s.versions) > 0 && s.versions[0].Observed {
 			never = s.say("never.direct")
+		} else if s.isUnreconciledKind() {
+			never = s.say("never.kind")
 		}
 		s.add("next", "never", never)
 		s.filteredFacts()

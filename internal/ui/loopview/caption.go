@@ -1,7 +1,6 @@
 package loopview
 
 import (
-	"cmp"
 	"sort"
 	"strings"
 
@@ -247,6 +246,8 @@ func classifyInformer(e *trace.Event) (string, int) {
 
 func classifyQueue(e *trace.Event, rec *trace.Recorder) (string, int) {
 	switch op := e.Op; {
+	case op == trace.QueueShut && !rec.HasPart("world"):
+		return "stop.controller", 85
 	case op == trace.QueueFetch:
 		return "add.early", 74
 	case op == trace.QueueAdd && e.Before&trace.Dirty != 0:
@@ -313,7 +314,27 @@ func (m *Moment) sentence(l language, f fact) string {
 		}
 	}
 	return l.say("step."+f.message, "key", keyName(rec, f.Key), "name", label(rec, component), "what", what, "outcome", outcome,
-		"actor", cmp.Or(clean(rec.ActorName(f.Actor)), l.say("step.worker")), "rv", version(f.A), "n", draw.Number(int(n)), "t", draw.Exact(wait))
+		"actor", m.actor(l, &f.Event), "rv", version(f.A), "n", draw.Number(int(n)), "t", draw.Exact(wait))
+}
+
+// actor names who caused an event. In a recording, a request or a read can also come from outside a reconcile.
+func (m *Moment) actor(l language, e *trace.Event) string {
+	a := m.Analysis
+	if name := clean(a.Rec.ActorName(e.Actor)); name != "" {
+		return name
+	}
+	call := *e
+	if e.Op == trace.WriteDone {
+		call = scopeOf(a.Rec, e.Seq)
+	}
+	isCall := call.Op == trace.WriteSend || isRead(a.Rec, &call)
+	switch {
+	case !isCall, !a.Recorded(), scopeOf(a.Rec, call.Seq).Op == trace.QueueGet:
+		return l.say("step.worker")
+	case call.Op == trace.WriteSend && a.ByTest(&a.Writes[m.writeAt(call.Seq)]):
+		return l.say("step.test")
+	}
+	return l.say("step.goroutine")
 }
 
 // lookupAfter returns the event that says how the cache answered the List at seq. Only simulations have one.

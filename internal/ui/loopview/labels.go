@@ -47,7 +47,7 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 		if i := slices.Index(fields, path+": "+change.New); i >= 0 {
 			notes, fields[i] = append(notes, clean(fields[i])), ""
 		} else if path != "generation" && path != "resourceVersion" && !strings.HasPrefix(path, "deletion") {
-			notes = append(notes, clean(path)+": "+f.say(changeWord(change)))
+			notes = append(notes, clean(path)+": "+f.changeText(change))
 		}
 	}
 	if at := min(afterFirstChange, len(notes)); owners != nil {
@@ -72,12 +72,19 @@ func (f *frame) ownerNotes(name string, isController bool) []string {
 	return notes
 }
 
-// changeWord returns the message for a change whose new value is not shown.
-func changeWord(c trace.Change) string {
-	if c.Kind == "removed" {
-		return "field.removed"
+// maxShownValue is the length in bytes of the longest recorded value that a card shows.
+const maxShownValue = 16
+
+// changeText returns a field's new value if it is recorded and short, or else says that it changed.
+func (f *frame) changeText(c trace.Change) string {
+	isShort := c.New != "" && len(c.New) <= maxShownValue
+	switch {
+	case c.Kind == "removed":
+		return f.say("field.removed")
+	case isShort && !f.simulated:
+		return clean(c.New)
 	}
-	return "field.changed"
+	return f.say("field.changed")
 }
 
 // fieldOwner names the last writer of a field of the object with that resourceVersion: the controller's
@@ -190,10 +197,18 @@ func (f *frame) controllerStatus(c *controller) string {
 		return f.say("looping")
 	case f.components[c.id].terminating:
 		return f.say("terminating")
+	case f.hasShutDown(c):
+		return f.say("shutDown")
 	case !f.System.Complete(c.id, f.To):
 		return f.say("incomplete")
 	}
 	return ""
+}
+
+// hasShutDown reports whether a recorded controller has stopped. The diagram keeps its last state.
+func (f *frame) hasShutDown(c *controller) bool {
+	at := uint64(f.Analysis.Controllers[f.Analysis.ControllerOf(c.id)].ShutDown())
+	return !f.simulated && at != 0 && at <= f.To
 }
 
 func (h *handler) title(kind string) string {
@@ -274,7 +289,9 @@ func (m *Moment) describeWrite(l language, id analysis.WriteID) (call, outcome s
 	sent := rec.Event(uint64(w.Sent))
 	call = method(rec, &sent) + "(" + keyName(rec, w.Object) + ")"
 	switch effect = m.effect(id); {
-	case effect == analysis.InFlight, effect == analysis.NoResponse && w.Code == 0:
+	case effect == analysis.InFlight:
+		outcome = l.say("write.inFlight")
+	case effect == analysis.NoResponse && w.Code == 0:
 		outcome = l.say("write.noResponse")
 	case effect == analysis.Rejected && w.Code == 409 && sent.Before == trace.VerbCreate:
 		outcome = "409 AlreadyExists"

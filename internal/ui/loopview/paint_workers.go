@@ -88,7 +88,7 @@ func (p *painter) paintWorker(c *controller, w state.Worker, slot rect) {
 		p.Line(disc.x, disc.y, token.x, disc.y, ink, 2.5)
 		p.paintToken(c, entry{key: w.Key, held: true}, token)
 		p.paintActivity(c, w.Key, rest.inset(token.w+p.size(12, 6), 0, 0, 0))
-	} else if !p.paintResult(c, w, rest) && rest.w > 40 {
+	} else if !p.paintResult(c, w, rest) && rest.w > 40 && !p.hasShutDown(c) {
 		p.text(rest.x, disc.y+5, p.size(16, minText), rest.w, draw.Text3, draw.Regular(p.say("key.idle")))
 	}
 	p.Disc(disc.x, disc.y, radius, draw.Plate, ink, p.size(2.5, thin))

@@ -113,3 +113,27 @@ func TestTheServerOfARecordingShowsWhatWasSeen(t *testing.T) {
 		})
 	}
 }
+
+func TestACardOfARecordingHasTheOwnerAndTheValuesThatAreKnown(t *testing.T) {
+	r := podRun{Process: synthetic.New()}
+	r.pods = r.Informer("Pod", "")
+	controller := r.Controller("web")
+	controller.Add("shop/web")
+	r.reconcile = controller.Start("shop/web")
+	r.reconcile.List(r.pods)
+	v := r.create("shop/a") // a response is recorded without its owner
+	created := r.Rec.Len()
+	v.OwnerUID = "web"
+	r.pods.Deliver(v)
+	r.pods.Deliver(r.pods.Put("shop/a", trace.Change{Path: []string{"status", "phase"}, New: "Running"}, synthetic.Field("spec.nodeName")))
+
+	for at, want := range map[uint64][]string{created: {"none", "owner: web"}, r.Rec.Len(): {"status.phase: Running", "spec.nodeName: changed"}} {
+		m := loopview.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec), To: at}
+		got := loopview.Build(m, loopview.View{Lang: "en"}).Summary()
+		for _, text := range want {
+			if !strings.Contains(got, text) {
+				t.Errorf("at event %d, want %q in %s", at, text, got)
+			}
+		}
+	}
+}

@@ -29,15 +29,17 @@ func (m *Model) component() trace.ComponentID { return m.a.Controllers[m.control
 
 // informers returns the informers that feed the selected controller or that it reads, or all if none feeds it.
 // The one that the user or a finding selected is always among them.
-func (m *Model) informers() (list []trace.ComponentID) {
-	rec := m.a.Rec
+func (m *Model) informers() []trace.ComponentID { return m.informersOf(m.controller) }
+
+func (m *Model) informersOf(controller analysis.ControllerID) (list []trace.ComponentID) {
+	rec, c := m.a.Rec, &m.a.Controllers[controller]
 	feeds, fed := make([]bool, len(rec.Components())), false
 	for _, e := range rec.Edges() {
-		if e.To == m.component() {
+		if e.To == c.Component {
 			feeds[rec.ComponentOf(e.Listener)], fed = true, true
 		}
 	}
-	for _, id := range m.a.Controllers[m.controller].Caches {
+	for _, id := range c.Caches {
 		feeds[id] = true
 	}
 	for id, c := range rec.Components() {
@@ -74,58 +76,10 @@ func (m *Model) transition(seq uint64) (first, last uint64) {
 	return first, last
 }
 
-// drawnEvent returns the first event from seq on, going in a direction, that the diagram shows. It
-// returns 0 if there is none.
-func (m *Model) drawnEvent(seq uint64, direction int) uint64 {
-	rec := m.a.Rec
-	drawn := make([]bool, len(rec.Components()))
-	if m.tab == pipelineTab {
-		drawn[m.pipelineInformer()] = true
-	} else {
-		for _, id := range m.informers() {
-			drawn[id], drawn[rec.ResourceOf(id)] = true, true
-		}
-	}
-	drawn[0] = false
-	drawn[m.component()] = true
-	for ; seq >= 1 && seq <= rec.Len(); seq += uint64(direction) {
-		if e := rec.Event(seq); drawn[rec.ComponentOf(e.Part)] && e.Flag&trace.Restated == 0 && e.Op != trace.Snapshot && e.Op != trace.ObjectDiff {
-			return seq
-		}
-	}
-	return 0
-}
-
 // momentAt returns the transition that contains seq as a step of the control loop diagram.
 func (m *Model) momentAt(seq uint64) loopview.Moment {
 	first, last := m.transition(seq)
 	return loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
-}
-
-// maxSkipped limits the transitions without a caption that one step passes over.
-const maxSkipped = 100
-
-// step moves the playhead to the next or previous transition that the diagram shows.
-func (m *Model) step(direction int) {
-	seq := uint64(m.playhead)
-	for range maxSkipped {
-		if first, last := m.transition(seq); direction < 0 {
-			seq = m.drawnEvent(first-1, -1)
-		} else {
-			seq = m.drawnEvent(last+1, 1)
-		}
-		if seq == 0 {
-			return
-		}
-		if m.tab == pipelineTab || loopview.Caption(m.momentAt(seq), "en") != "" {
-			break
-		}
-	}
-	if m.tab == pipelineTab {
-		m.informer = int(m.pipelineInformer()) // keep it when another reconcile is selected
-	}
-	m.setPlayhead(analysis.Seq(seq))
-	m.reveal(m.now())
 }
 
 // showMoment opens an event in a diagram. The selected reconcile stays.

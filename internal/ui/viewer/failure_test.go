@@ -145,3 +145,62 @@ func TestAFailureOpensAtTheStaleReadAlsoAfterTheCacheCaughtUp(t *testing.T) {
 	u.click("Show it in the diagram")
 	u.sees("Why did reconcile #2 run?", "lists 0 objects from the Pod cache")
 }
+
+// captions steps through the diagram in a direction, and returns its captions.
+func (u *user) captions(direction string) (all []string) {
+	for last := u.m.playhead; ; last = u.m.playhead {
+		u.send("next-event", direction)
+		if u.view(); u.m.playhead == last {
+			return all
+		}
+		all = append(all, u.m.picture.caption)
+	}
+}
+
+func TestTheDiagramFollowsARestartAndNamesTheTestsWrites(t *testing.T) {
+	s, _ := newTrial()
+	s.Emit(trace.Event{Op: trace.QueueShut, Part: s.Widget.Queue}, 0, 0)
+	stopped := s.Rec.Len()
+	v := s.Widgets.Put("shop/web")
+	s.write(s.Widgets, trace.VerbPatch, v)
+	s.Emit(trace.Event{Op: trace.WriteSend, Part: s.Widgets.Reflector - 1, Key: s.Rec.Intern("shop/db"), Before: trace.VerbUpdate}, 0, 0)
+	s.Widget = s.Controller("widget")
+	s.Widget.Watch("For", s.Widgets)
+	s.Widgets.Deliver(v)
+	s.ReturnEarly("shop/web", 0)
+	u := s.fail(t)
+	u.click("Show it in the diagram")
+
+	u.captions("-1")
+	first := u.m.controller
+	story := strings.Join(u.captions("1"), "\n")
+	for _, want := range []string{"controller stops", "The test sends `Patch(shop/web)`", "The test’s `Patch(shop/web)` succeeds", "Another goroutine sends `Update(shop/db)`", "starts reconcile 1"} {
+		_, rest, found := strings.Cut(story, want)
+		if !found {
+			t.Fatalf("want %q in:\n%s", want, story)
+		}
+		story = rest
+	}
+	if u.m.controller == first || strings.Contains(u.m.picture.summary, "has stopped") {
+		t.Errorf("stepping ends at the stopped controller: %s", u.m.picture.summary)
+	}
+	for uint64(u.m.playhead) > stopped {
+		u.send("next-event", "-1")
+	}
+	if u.view(); u.m.controller != first || !strings.Contains(u.m.picture.summary, "has stopped") {
+		t.Errorf("stepping back does not reach the stopped controller: %s", u.m.picture.summary)
+	}
+}
+
+func TestAChildIsNotBlamedForHavingNoKey(t *testing.T) {
+	for kind, want := range map[string]string{"Widget": "No recorded controller reconciles this kind", "Pod": "never enqueued", "": "never enqueued"} {
+		s, pod := newTrial()
+		s.pods.Deliver(pod)
+		for id, c := range s.Rec.Components() {
+			if c.Kind == trace.ControllerComponent {
+				s.Rec.Components()[id].ObjectKind = kind
+			}
+		}
+		s.fail(t).sees(want)
+	}
+}
