@@ -47,6 +47,10 @@ var mistakes = []struct {
 	{"pod-deleted", []string{"var pods corev1.PodList", "if w.Generation == w.Status.ObservedGeneration { return ctrl.Result{}, nil }; var pods corev1.PodList"}},
 	{"scale-down", []string{"r.Delete(ctx, pod)", "r.Update(ctx, pod)"}},
 	{"scale-down", []string{"for _, pod := range surplus {", "for i := int(w.Spec.Replicas); i < len(pods); i++ { pod := &pods[i]"}},
+	{"scale-down", []string{"delete(surplus, name)", `if name < fmt.Sprint(w.Name, "-", w.Spec.Replicas) { delete(surplus, name) }`}}, // a hot loop
+	{"regrow", []string{"Buckets bucket.Service\n}", "Buckets bucket.Service\n}; var deleted sync.Map",
+		"for _, pod := range surplus {", "for _, pod := range surplus { deleted.Store([2]any{r, pod.Name}, 0)",
+		"pod := NewPod(w)", "if _, ok := deleted.Load([2]any{r, name}); ok { continue }; pod := NewPod(w)"}},
 	{"status", []string{saveStatus, "return r.Update(ctx, w)"}},
 	{"status", []string{compare, "if status.Running == w.Status.Running {"}},
 	{"running", []string{"== corev1.PodRunning", "!= corev1.PodPending"}},
@@ -90,7 +94,6 @@ var mistakes = []struct {
 	{"blocked", []string{start, start + "; for { time.Sleep(time.Second) }" + here}},
 	{"hot-loop", []string{saveStatus, "w.Status.Message = time.Now().String(); " + saveStatus + here}},
 	{"hot-loop", []string{saveStatus, "for { r.Status().Update(ctx, w) }" + here}},
-	{"hot-loop", []string{"delete(surplus, name)", `if name < fmt.Sprint(w.Name, "-", w.Spec.Replicas) { delete(surplus, name) }`}},
 	{"hot-loop", []string{finish, "ctrl.Result{RequeueAfter: 1}, r.report", "(ctrl.Result, error) {", "(ctrl.Result, error) {" + here}},
 	{"unsupported", []string{start, start + "; r.Get(ctx, req.NamespacedName, &corev1.Secret{})" + here}},
 	{"unsupported", []string{start, start + `; r.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace("default"))` + here}},

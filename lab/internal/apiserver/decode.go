@@ -47,7 +47,8 @@ func (oneVersion) New(kind schema.GroupVersionKind) (runtime.Object, error) {
 
 func (r *Request) patchType() types.PatchType { return types.PatchType(r.Header.Get("Content-Type")) }
 
-func (r *Request) isApply() bool { return r.patchType() == types.ApplyPatchType }
+// IsApply reports whether the request is a server-side apply.
+func (r *Request) IsApply() bool { return r.patchType() == types.ApplyPatchType }
 
 func emptyObject(kind schema.GroupVersionKind) *object {
 	o := &object{}
@@ -60,7 +61,7 @@ func (r *Request) decode(old *object) (*object, error) {
 	typed, err := scheme.Scheme.New(r.GroupVersionKind)
 	utilruntime.Must(err)
 	data := r.body
-	if r.Method == http.MethodPatch && !r.isApply() {
+	if r.Method == http.MethodPatch && !r.IsApply() {
 		if data, err = r.patch(old, typed); err != nil {
 			return nil, err
 		}
@@ -115,7 +116,7 @@ func (r *Request) manageFields(old, o *object) (*object, error) {
 	fields, err := managedfields.NewDefaultFieldManager(converter, s, s, s, r.GroupVersionKind, r.GroupVersion(), r.Subresource, nil)
 	utilruntime.Must(err)
 	manager := r.URL.Query().Get("fieldManager")
-	if !r.isApply() {
+	if !r.IsApply() {
 		return fields.UpdateNoErrors(old.DeepCopy(), o, cmp.Or(manager, r.UserAgent())).(*object), nil
 	}
 	if manager == "" {

@@ -138,7 +138,7 @@ func (s *Server) Handle(r *Request) (any, error) {
 		return s.list(r)
 	case r.Name == "":
 		return nil, unsupported("DeleteAllOf")
-	case r.isApply() && r.Subresource == "":
+	case r.IsApply() && r.Subresource == "":
 		return s.write(r, old)
 	case old == nil:
 		return nil, apierrors.NewNotFound(r.resource, r.Name)

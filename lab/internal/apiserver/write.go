@@ -57,14 +57,14 @@ func (r *Request) checkPreconditions(old, o *object) error {
 	otherNamespace := o.GetNamespace() != "" && o.GetNamespace() != r.Namespace
 	otherVersion := version != "" && version != old.GetResourceVersion()
 	otherUID := o.GetUID() != "" && o.GetUID() != old.GetUID()
-	checksUID := r.Method == http.MethodPut || r.isApply() && old.GetUID() == ""
+	checksUID := r.Method == http.MethodPut || r.IsApply() && old.GetUID() == ""
 	sameMetadata := maps.Equal(o.GetLabels(), old.GetLabels()) && maps.Equal(o.GetAnnotations(), old.GetAnnotations())
 	switch {
 	case otherName || otherNamespace:
 		return apierrors.NewBadRequest("the object's name or namespace differs from the URL")
-	case r.isApply() && len(o.GetManagedFields()) > 0:
+	case r.IsApply() && len(o.GetManagedFields()) > 0:
 		return apierrors.NewBadRequest("an Apply must not have metadata.managedFields")
-	case !r.isApply() && r.URL.Query().Has("force"):
+	case !r.IsApply() && r.URL.Query().Has("force"):
 		return r.invalid(field.Forbidden(field.NewPath("force"), "only Apply can force ownership"))
 	case otherVersion && old.GetUID() == "":
 		return unsupported("creating an object that has a resourceVersion; use a new object for each Create")
@@ -81,7 +81,7 @@ func (r *Request) checkPreconditions(old, o *object) error {
 // writablePart drops what the endpoint ignores: the status, or for /status everything else.
 func (r *Request) writablePart(old, o *object) *object {
 	kept := old.DeepCopy()
-	if r.isApply() {
+	if r.IsApply() {
 		kept = emptyObject(r.GroupVersionKind) // so that the applier does not come to own the ignored fields
 	}
 	result, statusSource := o, kept

@@ -39,7 +39,11 @@ func (p *process) handle(r *apiserver.Request) (result any, err error) {
 		result, err = p.server.Handle(r)
 	} else {
 		name := func() string { return r.Namespace + "/" + r.Name } // the server can generate the name
-		err = p.write(verbs[r.Method]+" "+path.Join(r.Kind, r.Subresource), name, func() error {
+		verb := verbs[r.Method]
+		if r.IsApply() {
+			verb = "Apply"
+		}
+		err = p.write(verb+" "+path.Join(r.Kind, r.Subresource), name, func() error {
 			result, err = p.server.Handle(r)
 			return err
 		})

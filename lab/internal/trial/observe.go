@@ -54,13 +54,16 @@ func (o observer) Info(level int, message string, pairs ...any) {
 		delete(o.started, o.key)
 		delete(o.errs, o.key)
 	case level == 0 && o.key != "" && len(o.history) < maxHistory:
-		o.history = append(o.history, fmt.Sprintf("  log: %s %v", message, pairs))
+		for i := 0; i+1 < len(pairs); i += 2 {
+			message += fmt.Sprintf(" %v=%q", pairs[i], fmt.Sprint(pairs[i+1]))
+		}
+		o.history = append(o.history, "  log: "+message)
 	}
 }
 
 func (o observer) Error(err error, message string, pairs ...any) {
 	if message != "Reconciler error" {
-		o.Info(0, message, append(pairs, err)...)
+		o.Info(0, message, append(pairs, "error", err)...)
 		return
 	}
 	o.mu.Lock()
@@ -84,7 +87,7 @@ func (w *world) countActivity() {
 	w.mu.Unlock()
 	if tooMany {
 		hint := "hot-loop"
-		if w.name == "neighbours" { // the earlier trials settled with one Widget
+		if w.name == "neighbours" || w.name == "scale-down" { // the earlier trials settled without these
 			hint = w.name
 		}
 		w.fail(hint, cmp.Or(line, w.line(nil)), Text("too-active", maxActivity))

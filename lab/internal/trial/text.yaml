@@ -10,7 +10,7 @@ finished: {en: All six stages pass. README.md shows how to run your controller o
 waiting: {en: Open the URL that informerscope printed above. Press Ctrl+C when you are done., zh: 请打开上面 informerscope 打印的 URL。看完后按 Ctrl+C。}
 failure:
   en: |
-    FAIL  Stage %d: %s (trial %s; README.md has the task)
+    FAIL  Stage %d: %s (trial %q; README.md has the task)
 
     What happened (your controller's writes are indented):
         %s
@@ -20,7 +20,7 @@ failure:
     Lesson:   http://127.0.0.1:8350/#s=%s (with informerscope serve --demo)
     See it:   informerscope run --values -- go test -timeout 0 -trial %s -wait
   zh: |
-    失败  第 %d 阶段：%s（测试 %s；任务见 README.zh.md）
+    失败  第 %d 阶段：%s（测试 %q；任务见 README.zh.md）
 
     经过（缩进的是控制器的写入）：
         %s
@@ -100,6 +100,10 @@ hint.scale-down:
   en: Delete the surplus Pods and no others, also if replicas is 0. Choose them by name, because List has no fixed order. If you sort, web-10 sorts before web-2.
   zh: 只删除多余的 Pod，replicas 为 0 时也一样。List 没有固定顺序，所以要按名字选择。如果排序，web-10 排在 web-2 之前。
   lesson: duplicate-children&step=end
+hint.regrow:
+  en: replicas can grow again after it shrank, so a Pod that you deleted can be needed again. Decide from the Pods that you read, not from what you remember.
+  zh: replicas 减小之后还可能再增大，所以删除过的 Pod 可能又需要创建。请根据读到的 Pod 做决定，不要依赖内存中的记录。
+  lesson: duplicate-children&step=end
 hint.same-name:
   en: A new Widget can have the name of a deleted one. Decide from the objects that you read, not from what you remember.
   zh: 新的 Widget 可能与已删除的同名。请根据读到的对象做决定，不要依赖内存中的记录。
@@ -133,16 +137,16 @@ hint.stale-delete:
   zh: 缓存里仍有已删除的 Pod，而 List 的顺序不固定。请按名字选择多余的 Pod，使每次调谐的选择都相同。
   lesson: duplicate-children&step=stale
 hint.stale-retry:
-  en: The write returned an error but was saved, and the retry read a cache that did not have it yet. Make the retry repeat the same write, with the same Pod name.
-  zh: 这次写入返回了错误，但已经保存，而重试时缓存里还没有它。请让重试重复同一个写入，使用相同的 Pod 名字。
+  en: The write returned an error but was saved, and the retry read a cache that did not have it yet. Use fixed names. Or, if you track pending writes, record each one before you send it, and keep it after such an error.
+  zh: 这次写入返回了错误，但已经保存，而重试时缓存里还没有它。请使用固定的名字。如果你自己跟踪未完成的写入，就要在发送之前记录，并且在这类错误之后保留记录。
   lesson: duplicate-children&step=exists
 hint.stale-widget:
   en: An update of a stale Widget fails with Conflict. Return that error, so that a later reconcile reads the new version.
   zh: 更新过期的 Widget 会以 Conflict 失败。请返回这个错误，让之后的调谐读到新版本。
   lesson: conflict&step=self
 hint.stale-status:
-  en: The cached status looked right, but the API server had a newer one. The event for your own status write repairs this, so do not filter it with GenerationChangedPredicate.
-  zh: 缓存中的 status 看起来正确，但 API server 上已有更新的版本。你自己写 status 产生的事件可以修复这个问题，所以不要用 GenerationChangedPredicate 过滤它。
+  en: The cached status looked right, but the API server had a newer one. The event for your own status write repairs this, so no predicate may filter it, as GenerationChangedPredicate does.
+  zh: 缓存中的 status 看起来正确，但 API server 上已有更新的版本。你自己写 status 产生的事件可以修复这个问题，所以任何 predicate（例如 GenerationChangedPredicate）都不能过滤它。
   lesson: conflict&step=stale
 hint.bucket:
   en: Add labv1.Finalizer and create the bucket w.BucketName(), also if replicas is 0. Once the Widget has a deletionTimestamp, delete the bucket, remove the finalizer and return.

@@ -60,6 +60,7 @@ var trials = []trial{
 			w.wait(time.Second)
 			if len(w.pods(web)) < 3 {
 				w.checkReturned(time.Second / 2) // a sleeping worker is the likelier cause
+				w.checkErrors()
 			}
 			w.check()
 		}
@@ -72,6 +73,14 @@ var trials = []trial{
 			w.settle()
 			w.checkPodChanges(12, 12-int(replicas))
 		}
+	}},
+	{stageOwn, "regrow", noFault, func(w *world) {
+		w.given(3)
+		for _, replicas := range []int32{1, 3} {
+			w.scale(replicas)
+			w.settle()
+		}
+		w.checkPodChanges(5, 2)
 	}},
 	{stageOwn, "same-name", noFault, recreate},
 
