@@ -56,6 +56,20 @@ func TestThePathTakesAtMost90Minutes(t *testing.T) {
 	}
 }
 
+func TestEveryStepOfThePathHasAWrittenCaption(t *testing.T) {
+	for _, l := range Lessons() {
+		for n := 1; n < len(l.Items); n++ {
+			for _, lang := range scenarios.Languages {
+				for _, engine := range l.Engines {
+					if l.Said(lang, l.Items[n].Beat, engine) == "" {
+						t.Errorf("%s@%d (%s, %s) has no caption", l.ID, n, lang, engine)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 	offered := 0
 	for _, l := range scenarios.List() {
