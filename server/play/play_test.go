@@ -96,6 +96,20 @@ func TestPlayListsTheLessons(t *testing.T) {
 	}
 }
 
+func TestOnlyAUsersOwnLessonHasANumberInItsHeading(t *testing.T) {
+	l := scenarios.Find("status-loop")
+	for _, name := range []string{l.ID, l.Number, l.Place()} {
+		_, stdout, _ := command(t, "", "play", name)
+		if heading, _, _ := strings.Cut(stdout, "\n"); heading != l.Title {
+			t.Errorf("play %s has the heading %q, want %q", name, heading, l.Title)
+		}
+	}
+	_, stdout, _ := command(t, "id: mine\nnumber: X1\ntitle: Mine\n\nAdd a\n", "play", "-")
+	if heading, _, _ := strings.Cut(stdout, "\n"); heading != "X1  Mine" {
+		t.Errorf("a user's lesson has the heading %q, want its number and title", heading)
+	}
+}
+
 func TestPlayReadsFilesAndStandardInput(t *testing.T) {
 	if code, out, errs := command(t, "", "play", "--lang", "zh", "../check/testdata/check/holds.iq"); code != 0 || !strings.Contains(out, "加了一次。") {
 		t.Errorf("play holds.iq --lang zh = %d %s%s, want its translation", code, out, errs)

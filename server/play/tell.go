@@ -75,7 +75,10 @@ func (p *teller) everything(ctx context.Context) {
 
 func (p *teller) title() {
 	l := p.film.Lesson
-	head := strings.TrimSpace(l.Place() + "  " + l.Text(p.lang, "title"))
+	head := l.Text(p.lang, "title")
+	if scenarios.Find(l.ID) == nil { // only a user's own lesson shows its number
+		head = strings.TrimSpace(l.Number + "  " + head)
+	}
 	if head == "" {
 		head = l.ID
 	}
