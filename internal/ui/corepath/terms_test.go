@@ -72,7 +72,7 @@ var definitions = map[string]string{
 	"expectations":           "it counts in memory the creates whose events it has not seen yet",
 	"deletionTimestamp":      "a deletionTimestamp: the time at which you deleted it",
 	"manager":                "The manager, which runs your controller",
-	"priority":               "low priority, which means that newer changes go first",
+	"priority":               "priority −100, which only means that newer changes go first",
 	"notification":           "A notification, the record of that change",
 }
 
