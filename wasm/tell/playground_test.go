@@ -101,7 +101,8 @@ func TestAPlaygroundIsHeardByItsHeadline(t *testing.T) {
 	if got := to("en").Heard(m, "**It is** late.", false); got != "step 1 of 10: It is late." {
 		t.Errorf("of a lesson that was left: %q", got)
 	}
-	m = at(line, 9) // without a beat
+	run.Steps[9].Beat = "" // every step of the lesson has one
+	m = at(line, 9)
 	m.Run = run
 	if got := to("en").Heard(m, "", false); got != "step 9 of 10: " {
 		t.Errorf("a step without a beat: %q", got)
