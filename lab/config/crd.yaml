@@ -31,6 +31,6 @@ spec:
             status:
               type: object
               properties:
-                running: {type: integer, format: int32, default: 0} # so that kubectl get prints 0
+                running: {type: integer, format: int32}
                 observedGeneration: {type: integer, format: int64}
                 message: {type: string}
