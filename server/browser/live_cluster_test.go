@@ -185,6 +185,9 @@ func TestAPodsBindingIsFollowedToTheIndexAndAWorkerOnARealAPIServer(t *testing.T
 	p.Wait(entry)
 	p.Shot("live-follow-index")
 
+	// The simulated worker must read the Pod before it is deleted, or it gets NotFound.
+	p.Wait(`!document.querySelector('[data-role=position]').textContent.includes('so far')`)
+
 	// The replay stays while the Pod is deleted and the API server restarts.
 	if err := api.Delete(ctx, name, *metav1.NewDeleteOptions(0)); err != nil {
 		t.Fatal(err)
