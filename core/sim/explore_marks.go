@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // marks are what is wrong in a world, for good, beside the promises that were broken before.
@@ -89,7 +88,7 @@ func (f *informer) lost() []Mark {
 		}
 		return true
 	})
-	smallsort.Func(all, func(a, b Mark) int { return strings.Compare(a.Key, b.Key) })
+	slices.SortFunc(all, func(a, b Mark) int { return strings.Compare(a.Key, b.Key) })
 	return all
 }
 
@@ -135,7 +134,7 @@ func (x *Exploration) Faults() []Fault {
 			}
 		}
 	}
-	smallsort.StableFunc(all, func(a, b Fault) int { return cmp.Compare(len(a.Way), len(b.Way)) })
+	slices.SortStableFunc(all, func(a, b Fault) int { return cmp.Compare(len(a.Way), len(b.Way)) })
 	return all
 }
 

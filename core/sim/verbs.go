@@ -2,11 +2,11 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/sim/internal/steplabel"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // verb is one word of the language, and all that is known of it: what stands around it, what
@@ -101,7 +101,7 @@ type Verb struct {
 // Verbs lists what a person can type, sorted by name.
 func Verbs() []Verb {
 	all := InGroups()
-	smallsort.StableFunc(all, func(a, b Verb) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b Verb) int { return strings.Compare(a.Name, b.Name) })
 	return all
 }
 
@@ -111,7 +111,7 @@ func InGroups() []Verb {
 	for _, v := range rows {
 		all = append(all, v.public())
 	}
-	smallsort.StableFunc(all, func(a, b Verb) int {
+	slices.SortStableFunc(all, func(a, b Verb) int {
 		if a.At != b.At {
 			return int(a.At) - int(b.At)
 		}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Verdict says whether an object has reached its desired state.
@@ -110,7 +109,7 @@ func Read(raw []byte) Readiness {
 
 // Judge sorts facts by their signals, sets their field Unfinished, and returns their verdict.
 func Judge(facts []Fact) Verdict {
-	smallsort.StableFunc(facts, func(a, b Fact) int { return cmp.Compare(b.Signal, a.Signal) })
+	slices.SortStableFunc(facts, func(a, b Fact) int { return cmp.Compare(b.Signal, a.Signal) })
 	for i, f := range facts {
 		facts[i].Unfinished = f.Signal == Bad || f.Kind == FactRunning
 	}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // selector is a label selector, sorted by key. It behaves like apimachinery's, which would add klog, flag and net
@@ -55,7 +53,7 @@ func parseSelector(text string) (s selector, ok bool) {
 		}
 		s, rest = append(s, r), rest[len(m[0]):]
 	}
-	smallsort.StableFunc(s, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
+	slices.SortStableFunc(s, func(a, b requirement) int { return strings.Compare(a.key, b.key) })
 	return s, true
 }
 

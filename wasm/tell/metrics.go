@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -67,7 +66,7 @@ const maxDepths = 4
 // number last. None are of a queue without priorities.
 func (t Teller) depths(all []state.Depth) string {
 	of := slices.Clone(all)
-	smallsort.StableFunc(of, func(a, b state.Depth) int {
+	slices.SortStableFunc(of, func(a, b state.Depth) int {
 		m, one := strconv.Atoi(a.Priority)
 		n, other := strconv.Atoi(b.Priority)
 		switch {

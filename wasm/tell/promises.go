@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -41,7 +40,7 @@ func (t Teller) Promises(m Moment) (all []Promise, count string) {
 			broken[p] = true // it is not seen in a state whether it holds again
 		}
 	}
-	smallsort.StableFunc(list, func(a, b trace.Promise) int {
+	slices.SortStableFunc(list, func(a, b trace.Promise) int {
 		switch {
 		case broken[a] == broken[b]:
 			return 0

@@ -8,7 +8,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -108,7 +107,7 @@ func attemptsAround(a *analysis.Analysis, f *analysis.Finding, o analysis.Occurr
 			list, whole = append(list, attempt{scope, last - first}), last-first == len(starts)
 		}
 	}
-	smallsort.StableFunc(list, func(x, y attempt) int { return x.reconciles - y.reconciles })
+	slices.SortStableFunc(list, func(x, y attempt) int { return x.reconciles - y.reconciles })
 	return list
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // variantPeer is the variant of StaleRead in which the cache lacks the child that another process created.
@@ -43,7 +42,7 @@ func findPeerDuplicates(p *Pass) {
 		return
 	}
 	for _, writes := range created {
-		smallsort.Func(writes, func(a, b peerWrite) int { return int(a.rv - b.rv) })
+		slices.SortFunc(writes, func(a, b peerWrite) int { return int(a.rv - b.rv) })
 	}
 	for id := range analysis.WriteID(len(p.Writes)) {
 		c, _ := randomCreation(p.Analysis, id)

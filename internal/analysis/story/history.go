@@ -10,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -72,7 +71,7 @@ func (s *telling) history() []Event {
 			}
 		}
 	}
-	smallsort.StableFunc(events, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(events, func(a, b Event) int { return cmp.Compare(a.At, b.At) })
 	for length := 1; length <= maxCycle; length++ {
 		events = fold(events, length)
 	}

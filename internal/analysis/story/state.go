@@ -11,7 +11,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/codepath"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -56,7 +55,7 @@ func (s *telling) joinVersions() (joined []version) {
 	}
 	// A removal whose version is unknown comes just after the version that it removed.
 	place := func(v version) int64 { return cmp.Or(2*v.RV, 2*v.OldRV+1) }
-	smallsort.Func(all, func(a, b version) int {
+	slices.SortFunc(all, func(a, b version) int {
 		if a.uid != b.uid {
 			return cmp.Or(cmp.Compare(born[a.uid], born[b.uid]), cmp.Compare(a.uid, b.uid))
 		}

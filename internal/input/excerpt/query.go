@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Query asks for the source of a frame. For a call site, it lists what the recording knows about the file.
@@ -113,7 +112,7 @@ func (x *Index) add(site trace.ID, words []string) {
 func (x *Index) Frames() []trace.Frame {
 	x.update()
 	frames := slices.AppendSeq(slices.Collect(maps.Keys(x.frames)), maps.Keys(x.funcs))
-	smallsort.Func(frames, func(a, b trace.Frame) int {
+	slices.SortFunc(frames, func(a, b trace.Frame) int {
 		return cmp.Or(strings.Compare(a.File, b.File), a.Line-b.Line, strings.Compare(a.Func, b.Func))
 	})
 	return frames
@@ -140,7 +139,7 @@ func (x *Index) Query(frame trace.Frame) Query {
 		}
 	}
 	distance := func(s Site) int { return max(s.Line-frame.Line, frame.Line-s.Line) }
-	smallsort.Func(q.Sites, func(a, b Site) int {
+	slices.SortFunc(q.Sites, func(a, b Site) int {
 		return cmp.Or(distance(a)-distance(b), a.Line-b.Line, strings.Compare(a.Func, b.Func))
 	})
 	q.Sites = q.Sites[:min(len(q.Sites), maxSites)]

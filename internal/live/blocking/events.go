@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Event is an Event, or several that differ only in generated names.
@@ -76,7 +75,7 @@ func eventsOf(source Source, o Object) (warnings, normal []Event) {
 
 func merged(events []Event) (distinct []Event) {
 	slices.Reverse(events) // within a second, the last one listed is the latest
-	smallsort.StableFunc(events, func(a, b Event) int { return b.Last.Compare(a.Last) })
+	slices.SortStableFunc(events, func(a, b Event) int { return b.Last.Compare(a.Last) })
 	index := map[string]int{}
 	for _, e := range events {
 		key := e.Reason + " " + gist(e.Message)

@@ -5,7 +5,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // limits bound one story.
@@ -233,7 +232,7 @@ func (n Node) has(ref changes.Ref) bool {
 }
 
 func (n *Node) settle() {
-	smallsort.StableFunc(n.Others, func(a, b Node) int { return a.rank() - b.rank() })
+	slices.SortStableFunc(n.Others, func(a, b Node) int { return a.rank() - b.rank() })
 	if len(n.WaitsFor)+n.More > 0 {
 		n.Verdict = conventions.Blocked
 	} else if (n.partial || n.idle) && n.Verdict == conventions.Ready {

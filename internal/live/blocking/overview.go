@@ -2,11 +2,11 @@ package blocking
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Overview lists the blocked objects of a file by root cause. It does not count Events.
@@ -102,11 +102,11 @@ func (s *Snapshot) Overview(namespace string, progress func(done, total int) boo
 	// Names break the ties, because a folder and its archive can have their files in different orders.
 	byName := func(a, b changes.Ref) int { return strings.Compare(a.String(), b.String()) }
 	for _, c := range v.Causes {
-		smallsort.Func(c.Roots, byName)
+		slices.SortFunc(c.Roots, byName)
 	}
-	smallsort.Func(v.Doubtful, byName)
-	smallsort.Func(v.Restarted, func(a, b changes.Ref) int { return cmp.Or(cmp.Compare(restarts[b], restarts[a]), byName(a, b)) })
-	smallsort.StableFunc(v.Causes, func(a, b Cause) int { return cmp.Or(b.size()-a.size(), byName(a.Roots[0], b.Roots[0])) })
+	slices.SortFunc(v.Doubtful, byName)
+	slices.SortFunc(v.Restarted, func(a, b changes.Ref) int { return cmp.Or(cmp.Compare(restarts[b], restarts[a]), byName(a, b)) })
+	slices.SortStableFunc(v.Causes, func(a, b Cause) int { return cmp.Or(b.size()-a.size(), byName(a.Roots[0], b.Roots[0])) })
 	v.First = cmp.Or(cmp.Or(v.Doubtful...), cmp.Or(v.Restarted...), unjudged, v.First)
 	if len(v.Causes) > 0 {
 		v.First = v.firstBlocked(v.Causes[0])

@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // What an answer shows of one object unless it shows all.
@@ -43,7 +42,7 @@ func (p *printer) details(n Node, indent int, whole bool) {
 		}
 	}
 	// What cannot be judged says more than what is known to be normal.
-	smallsort.StableFunc(long, func(a, b Fact) int {
+	slices.SortStableFunc(long, func(a, b Fact) int {
 		return oneIf(a.Signal == conventions.Normal) - oneIf(b.Signal == conventions.Normal)
 	})
 	shown := p.limit(len(long), shownFacts)
@@ -98,7 +97,7 @@ func placeInRow(f Fact) int {
 
 // rows writes several facts to a line. It returns how many did not fit.
 func (p *printer) rows(facts []Fact, indent int) (hidden int) {
-	smallsort.StableFunc(facts, func(a, b Fact) int { return placeInRow(a) - placeInRow(b) })
+	slices.SortStableFunc(facts, func(a, b Fact) int { return placeInRow(a) - placeInRow(b) })
 	var rows []string
 	for _, f := range facts {
 		words, last := p.statement(f), len(rows)-1

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // followReferences adds the objects that o names. Below the top, it does so only if o may have a problem.
@@ -15,7 +14,7 @@ func (f *follower) followReferences(n *Node, o Object, inDetail bool) {
 		return
 	}
 	references := conventions.References(o.JSON())
-	smallsort.StableFunc(references, func(a, b conventions.Reference) int { return urgency(b) - urgency(a) })
+	slices.SortStableFunc(references, func(a, b conventions.Reference) int { return urgency(b) - urgency(a) })
 	for i, r := range references {
 		if i == f.kept {
 			f.limited, n.partial = true, true

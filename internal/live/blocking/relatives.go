@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/conventions"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // role says when a related object blocks the object above it.
@@ -173,7 +172,7 @@ func (m *family) isInGracePeriod(o Object) bool {
 }
 
 func (m *family) trim() {
-	smallsort.StableFunc(m.members, func(a, b relative) int {
+	slices.SortStableFunc(m.members, func(a, b relative) int {
 		return cmp.Or(cmp.Compare(a.role, b.role), a.order-b.order, b.created.Compare(a.created))
 	})
 	kept := min(len(m.members), m.kept)

@@ -2,12 +2,12 @@ package changes
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // maxRecent limits the deletions that a summary names.
@@ -24,7 +24,7 @@ func (t *Tracker) recentDeletions(namespace string) (n int, oldest []Ref) {
 			oldest = append(oldest, ref)
 		}
 	}
-	smallsort.Func(oldest, func(a, b Ref) int {
+	slices.SortFunc(oldest, func(a, b Ref) int {
 		return cmp.Or(t.store.Deleting[a].Due.Compare(t.store.Deleting[b].Due), cmp.Compare(a.String(), b.String()))
 	})
 	return len(oldest), oldest[:min(len(oldest), maxRecent)]

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // separate sets Part in the findings of one class that are different problems, so that they are not merged. The
@@ -63,7 +62,7 @@ func merge(hits []Finding) (all []Finding) {
 		}
 	}
 	kinds := Kinds()
-	smallsort.StableFunc(all, func(a, b Finding) int {
+	slices.SortStableFunc(all, func(a, b Finding) int {
 		return cmp.Or(a.rank()-b.rank(), slices.Index(kinds, a.Kind)-slices.Index(kinds, b.Kind))
 	})
 	return all

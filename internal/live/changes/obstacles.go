@@ -8,7 +8,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Obstacles is what blocks the deletion of a Namespace.
@@ -49,7 +48,7 @@ func (t *Tracker) followNamespaces(found []Finding) []Finding {
 		if f.Kind != KindStuck || !f.Object.Is("", "Namespace") || len(blockers)+len(conditions) == 0 {
 			continue
 		}
-		smallsort.Func(blockers, func(a, b Blocker) int {
+		slices.SortFunc(blockers, func(a, b Blocker) int {
 			return cmp.Or(t.store.Deleting[a.Object].Due.Compare(t.store.Deleting[b.Object].Due), cmp.Compare(a.Object.String(), b.Object.String()), cmp.Compare(a.Object.Group, b.Object.Group))
 		})
 		listed := min(len(blockers), maxPaths)

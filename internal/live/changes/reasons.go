@@ -9,7 +9,6 @@ import (
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 	"github.com/informerscope/informerscope/internal/live/changes/link"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -38,7 +37,7 @@ func (t *Tracker) reasonsOf(p *link.Problem, records []*history.Record) []Reason
 	}
 	// The garbage collector only explains the deletion of the lead's own objects.
 	all = slices.DeleteFunc(all, func(r Reason) bool { return r.Kind == history.ReasonCollected && r.Object.Kind != p.Lead.Object.Kind })
-	smallsort.StableFunc(all, func(a, b Reason) int {
+	slices.SortStableFunc(all, func(a, b Reason) int {
 		return cmp.Or(slices.Index(reasonOrder, a.Kind)-slices.Index(reasonOrder, b.Kind), b.At.Compare(a.At))
 	})
 	return appendReasons(nil, all...)

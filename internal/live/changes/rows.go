@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // node is a row in the tree of owners.
@@ -198,7 +197,7 @@ func (n *node) row() Row {
 			kinds[o.Ref.Kind]++
 		}
 		row.Owner, row.Kinds = n.parent.ref, top(kinds, maxNesting)
-		smallsort.Func(row.Kinds, func(a, b Count) int { return cmp.Or(isPod(a)-isPod(b), cmp.Compare(a.Name, b.Name)) })
+		slices.SortFunc(row.Kinds, func(a, b Count) int { return cmp.Or(isPod(a)-isPod(b), cmp.Compare(a.Name, b.Name)) })
 	}
 	if n.finding != nil {
 		row.Finding = n.finding.ID()

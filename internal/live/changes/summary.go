@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Limits of a Summary.
@@ -173,7 +172,7 @@ func (t *Tracker) historyOf(id int, hits []Finding) *History {
 			h.Fields = append(h.Fields, c)
 		}
 	}
-	smallsort.Func(h.Fields, compareCounts)
+	slices.SortFunc(h.Fields, compareCounts)
 	for _, f := range h.Fields {
 		h.Samples[f.Name] = slices.Clone(o.SamplesOf(f.Name))
 	}
@@ -209,7 +208,7 @@ func top(counts map[string]int, limit int) (best []Count) {
 	for name, n := range counts {
 		best = append(best, Count{name, n})
 	}
-	smallsort.Func(best, compareCounts)
+	slices.SortFunc(best, compareCounts)
 	return best[:min(len(best), limit)]
 }
 

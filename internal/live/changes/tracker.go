@@ -1,12 +1,12 @@
 package changes
 
 import (
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
 	"github.com/informerscope/informerscope/internal/live/changes/link"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Callers use these types of package history.
@@ -99,7 +99,7 @@ func (t *Tracker) analyze() (hits []Finding, aside []detect.Observation) {
 	for _, p := range link.Problems(t.store, reported) {
 		hits = append(hits, t.present(p))
 	}
-	smallsort.StableFunc(hits, func(a, b Finding) int { return a.rank() - b.rank() })
+	slices.SortStableFunc(hits, func(a, b Finding) int { return a.rank() - b.rank() })
 	hits = t.followNamespaces(hits)
 	t.separate(hits)
 	return hits, aside

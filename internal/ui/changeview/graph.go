@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -114,7 +113,7 @@ func (v view) graph(parent *dom.Node) {
 	}
 	links := linksOf(rows)
 	// The writers at fault come first, so they stand next to their objects however many others there are.
-	smallsort.StableFunc(links, func(a, b link) int {
+	slices.SortStableFunc(links, func(a, b link) int {
 		first, second := v.rank(a), v.rank(b)
 		return cmp.Or(min(first, 1)-min(second, 1), a.row-b.row, first-second, cmp.Compare(a.key.writer, b.key.writer))
 	})

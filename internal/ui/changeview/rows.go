@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // busiestFirst returns the rows with the trees of warnings first, and then those with the most changes.
@@ -39,7 +38,7 @@ func busiestFirst(s *changes.Summary, lead *changes.Finding) []changes.Row {
 			t.warning = max(t.warning, 2)
 		}
 	}
-	smallsort.StableFunc(trees, func(a, b tree) int {
+	slices.SortStableFunc(trees, func(a, b tree) int {
 		switch {
 		case a.warning+b.warning > 0: // warnings of one rank keep the order of the summary
 			return b.warning - a.warning

@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -46,7 +45,7 @@ func (all parts) with(more parts) parts {
 func happened(all parts, step Step) (found parts, fault bool) {
 	s := stepState{step.State}
 	events := slices.Clone(step.Events[max(0, len(step.Events)-maxEvents):])
-	smallsort.StableFunc(events, func(a, b trace.Event) int { return weight(a) - weight(b) })
+	slices.SortStableFunc(events, func(a, b trace.Event) int { return weight(a) - weight(b) })
 	slices.Reverse(events) // of equally important events, the last one comes first
 	for _, e := range events {
 		name := s.partOf(e)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -97,7 +96,7 @@ func (p *painter) placeLanes() {
 			}
 		}
 	}
-	smallsort.StableFunc(p.lanes, func(a, b lane) int {
+	slices.SortStableFunc(p.lanes, func(a, b lane) int {
 		return slices.Index(laneOrder, a.actor.Role) - slices.Index(laneOrder, b.actor.Role)
 	})
 	margin := max(gutter, min(76, p.column()/2))

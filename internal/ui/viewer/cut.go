@@ -13,7 +13,6 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
 	"github.com/informerscope/informerscope/internal/input/excerpt"
-	"github.com/informerscope/informerscope/internal/smallsort"
 	"github.com/informerscope/informerscope/internal/ui/reportpage"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -26,7 +25,7 @@ func (m *Model) excerpts() []trace.Excerpt {
 			all = append(all, e)
 		}
 	}
-	smallsort.Func(all, func(a, b trace.Excerpt) int {
+	slices.SortFunc(all, func(a, b trace.Excerpt) int {
 		return cmp.Or(cmp.Compare(a.Frame.File, b.Frame.File), a.Frame.Line-b.Frame.Line, cmp.Compare(a.Frame.Func, b.Frame.Func))
 	})
 	return all

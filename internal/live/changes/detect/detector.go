@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // rule finds one sort of problem. It has one of the three functions, which return earlier series first.
@@ -98,9 +97,9 @@ func (d *Detector) Observe() []Observation {
 			all = append(all, exemptEnded(o))
 		}
 	}
-	smallsort.Func(all, func(a, b Observation) int { return compare(&a, &b) })
+	slices.SortFunc(all, func(a, b Observation) int { return compare(&a, &b) })
 	all = withWideLoops(distinct(all))
-	smallsort.StableFunc(all, func(a, b Observation) int { return cmp.Or(int(b.Level-a.Level), b.Count-a.Count) })
+	slices.SortStableFunc(all, func(a, b Observation) int { return cmp.Or(int(b.Level-a.Level), b.Count-a.Count) })
 	return all
 }
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -24,7 +23,7 @@ type turns struct {
 // sides returns the sorted writers, with the unknown one last.
 func (t turns) sides() []string {
 	writers := slices.Sorted(maps.Keys(t.taken))
-	smallsort.StableFunc(writers, history.KnownFirst)
+	slices.SortStableFunc(writers, history.KnownFirst)
 	return writers
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 const (
@@ -157,7 +156,7 @@ func (d *differ) compareLists(before, after []byte) {
 
 func sorted(elements [][]byte) [][]byte {
 	sorted := slices.Clone(elements)
-	smallsort.Func(sorted, bytes.Compare)
+	slices.SortFunc(sorted, bytes.Compare)
 	return sorted
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/live/changes/detect"
 	"github.com/informerscope/informerscope/internal/live/changes/history"
-	"github.com/informerscope/informerscope/internal/smallsort"
 )
 
 // Problem is an observation, with what probably causes it and what it explains.
@@ -55,7 +54,7 @@ var byStrength = []string{Uses, Owned, same, Scaled, reports, Names, Named}
 // the cause, and then how many rounds it precedes. The nodes without a cause are the roots.
 func (g *graph) chooseCauses() {
 	edges := g.edges()
-	smallsort.StableFunc(edges, func(a, b edge) int {
+	slices.SortStableFunc(edges, func(a, b edge) int {
 		return cmp.Or(
 			slices.Index(byStrength, a.relation)-slices.Index(byStrength, b.relation),
 			int(b.cause.level()-a.cause.level()),
@@ -113,7 +112,7 @@ func (g *graph) group(observed []*Node) map[*Node]*Problem {
 		}
 	}
 	sorted := slices.Clone(observed)
-	smallsort.StableFunc(sorted, func(a, b *Node) int { return cmp.Or(int(b.level()-a.level()), depths[a]-depths[b]) })
+	slices.SortStableFunc(sorted, func(a, b *Node) int { return cmp.Or(int(b.level()-a.level()), depths[a]-depths[b]) })
 
 	byLead, byOrigin := map[*Node]*Problem{}, map[origin][]*Problem{}
 	for _, n := range sorted {
