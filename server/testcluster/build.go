@@ -71,6 +71,22 @@ func Build(ctx context.Context, log io.Writer) (Binaries, error) {
 	return binariesIn(dir), nil
 }
 
+// installedOrBuilt returns the binaries in $KUBEBUILDER_ASSETS, or those of Build if that variable is empty.
+func installedOrBuilt(ctx context.Context, log io.Writer) (Binaries, error) {
+	dir := os.Getenv("KUBEBUILDER_ASSETS")
+	if dir == "" {
+		return Build(ctx, log)
+	}
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return Binaries{}, fmt.Errorf("testcluster: %w", err)
+	}
+	if !built(dir) {
+		return Binaries{}, fmt.Errorf("testcluster: KUBEBUILDER_ASSETS names %s, which lacks etcd or kube-apiserver; unset it to build them", dir)
+	}
+	return binariesIn(dir), nil
+}
+
 // findModule returns the path of tools/cluster/go.mod in the checkout around the working directory.
 func findModule() (string, error) {
 	wd, err := os.Getwd()
@@ -252,8 +268,9 @@ func compile(ctx context.Context, moduleDir string, v versions, into string, log
 func compileOne(ctx context.Context, goTool, moduleDir string, v versions, p program, work, path string, log io.Writer) error {
 	cmd := exec.CommandContext(ctx, goTool, compileArgs(v, p, path)...)
 	cmd.Dir = moduleDir
-	// A caller that cross-compiles its own tests still needs programs that run here.
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH, "GOTMPDIR="+work)
+	// A caller that cross-compiles its own tests still needs programs that run here. All other settings are the
+	// caller's, so that the build reuses its compiled packages.
+	cmd.Env = append(os.Environ(), "GOWORK=off", "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH, "GOTMPDIR="+work)
 	cmd.Cancel = func() error { return interrupt(cmd.Process) }
 	cmd.WaitDelay = 10 * time.Second
 	out, in := io.Pipe()

@@ -204,3 +204,20 @@ func TestFailedCompileShowsTheCompilersWords(t *testing.T) {
 		t.Errorf("watchCompile = %q, want %q", got, want)
 	}
 }
+
+func TestInstalledBinariesNeedNoBuild(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(dir) // Build fails outside a checkout
+	t.Setenv("KUBEBUILDER_ASSETS", ".")
+	for _, p := range programs {
+		if _, err := installedOrBuilt(t.Context(), nil); err == nil || !strings.Contains(err.Error(), "KUBEBUILDER_ASSETS") {
+			t.Errorf("without %s: got %v, want an error that names the variable", p.file, err)
+		}
+		if err := os.WriteFile(p.file, nil, 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := installedOrBuilt(t.Context(), nil); err != nil || got != binariesIn(dir) {
+		t.Errorf("got %v and the error %v, want the programs in %s", got, err, dir)
+	}
+}

@@ -32,7 +32,7 @@ const (
 
 // Options say how a cluster starts. The zero value is a usable default.
 type Options struct {
-	// Binaries to run; empty means those that Build returns.
+	// Binaries to run; empty means those in $KUBEBUILDER_ASSETS if it is set, or else those that Build returns.
 	Binaries Binaries
 	// Log gets the progress of Build; nil means nobody reads it.
 	Log io.Writer
@@ -68,7 +68,7 @@ type Cluster struct {
 func Start(ctx context.Context, o Options) (*Cluster, error) {
 	if o.Binaries == (Binaries{}) {
 		var err error
-		if o.Binaries, err = Build(ctx, o.Log); err != nil {
+		if o.Binaries, err = installedOrBuilt(ctx, o.Log); err != nil {
 			return nil, err
 		}
 	}

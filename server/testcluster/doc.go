@@ -8,7 +8,8 @@
 //
 // It needs Go and nothing else. Build compiles both programs from the module in tools/cluster, which pins
 // their versions, into the user's cache folder: about five minutes on two cores the first time, nothing
-// after that. A cluster then starts in a few seconds and is gone in an instant.
+// after that. A cluster then starts in a few seconds and is gone in an instant. To use installed programs
+// instead, set KUBEBUILDER_ASSETS to their folder.
 //
 // There are no nodes and no controllers: a Pod stays Pending, a Deployment makes no ReplicaSet, and a
 // test writes the status it wants to see through the admin account.

@@ -9,13 +9,17 @@ import (
 	"syscall"
 )
 
-// Run builds the binaries if needed, starts a cluster, writes to stdout how to use it, and stops it on an
+// Run builds the pinned binaries if needed, starts a cluster, writes to stdout how to use it, and stops it on an
 // interrupt, on SIGTERM, or when ctx is done. It returns an error if the cluster could not start or ended by
 // itself.
 func Run(ctx context.Context, stdout io.Writer) error {
 	ctx, release := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer release()
-	c, err := Start(ctx, Options{Log: stdout})
+	binaries, err := Build(ctx, stdout)
+	if err != nil {
+		return err
+	}
+	c, err := Start(ctx, Options{Binaries: binaries})
 	if err != nil {
 		return err
 	}

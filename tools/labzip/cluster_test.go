@@ -5,7 +5,6 @@ package main
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"testing"
 
 	"github.com/informerscope/informerscope/server/testcluster"
@@ -13,11 +12,7 @@ import (
 
 // The lab does not depend on this module, so this test starts the API server for it.
 func TestLabOnARealAPIServer(t *testing.T) {
-	options := testcluster.Options{Log: os.Stderr}
-	if dir := os.Getenv("KUBEBUILDER_ASSETS"); dir != "" {
-		options.Binaries = testcluster.Binaries{Etcd: filepath.Join(dir, "etcd"), APIServer: filepath.Join(dir, "kube-apiserver")}
-	}
-	cluster, err := testcluster.Start(t.Context(), options)
+	cluster, err := testcluster.Start(t.Context(), testcluster.Options{Log: os.Stderr})
 	if err != nil {
 		t.Fatal(err)
 	}
