@@ -19,6 +19,16 @@ jobs:
         env:
           # A prerelease of client-go can need a newer Go than the stable one.
           GOTOOLCHAIN: auto
+  supported:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
+        with:
+          go-version: 1.26.x
+          cache-dependency-path: "**/go.sum"
+      - run: make recorder-versions
   go:
     runs-on: ubuntu-latest
     container:

@@ -53,6 +53,14 @@ func TestVersions(t *testing.T) {
 	}
 }
 
+func TestWithoutAManagerOnEveryVersion(t *testing.T) {
+	for _, v := range supported {
+		if v.controllerRuntime != "" {
+			t.Run(v.controllerRuntime, func(t *testing.T) { v.project(t).checkWithoutAManager() })
+		}
+	}
+}
+
 func TestOlderControllerRuntime(t *testing.T) {
 	p := project{TB: t, dir: t.TempDir()}.with("tiny")
 	p.write("go.mod", "module example.com/old\ngo 1.26.0\nrequire k8s.io/client-go v0.30.14\nrequire sigs.k8s.io/controller-runtime v0.18.5\n")
