@@ -37,10 +37,10 @@ ACTIONLINT  = .bin/actionlint
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
                 internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/ui/pipeline internal/ui/search internal/ui/viewer)
-# Packages with goroutines. server/render has none and is a hundred times slower with -race. server/site has one
-# pool of workers, which one test covers.
-RACE_PACKAGES = $(addprefix ./,core/alarm/... core/priorityqueue/... core/workqueue/... core/cache/... core/informers/... core/clientgo/... server/... internal/cli/command internal/webapp/firstuse internal/recorder/instrument/hookruntime internal/cli/viewserver)
-RACE_NOT      = -e 'server/render$$' -e 'server/site$$'
+# The other modules that CI compiles and lints.
+MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat
+# Packages whose cluster tests depend on the version of Kubernetes.
+PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./server/testcluster
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
@@ -54,25 +54,24 @@ QUICK_PACKAGES = $(filter-out $(addprefix ./,$(HEAVY_PACKAGES) $(UI_PACKAGES)),$
 SLOW_PACKAGES = $(sort $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES)) \
                 $(shell git grep -lE 'testing\.Short\(\)|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
 
-# Compiling takes most of the time of the tests. Two settings each save about a tenth of it: no debug
-# information for this module's packages, and fewer garbage collections in the tools. Releases use neither.
-ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(shell $(GO) env GOFLAGS)),)
-export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=$(MODULE)/...=-dwarf=false
-# The everyday targets compile a fifth faster without inlining, and share their compiled packages.
-# The standard library and core keep it, because tests spend their time and count allocations there.
-NO_INLINING = -gcflags=all=-l -gcflags=std= '-gcflags=$(MODULE)/...=-l -dwarf=false' -gcflags=$(MODULE)/core/...=-dwarf=false
-run wasm test: export GOFLAGS += $(NO_INLINING)
+# Compiling takes most of the time of the tests, and Go compiles a package again for each set of flags. All
+# targets except the releases therefore share one set. Leaving out debug information saves about a tenth.
+USER_GOFLAGS := $(shell $(GO) env GOFLAGS)
+ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(USER_GOFLAGS)),)
+export GOFLAGS := $(USER_GOFLAGS) -gcflags=all=-dwarf=false
 endif
+# Fewer garbage collections in the Go tools save another tenth.
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
-compat test-cluster recorder lab unit-slow node lint-all: export GOGC = 400
-compat test-cluster recorder lab unit-slow node lint-all: export GOMEMLIMIT = 3GiB
+LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-slow vet-platforms
+$(LESS_GC_TARGETS): export GOGC = 400
+$(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
 # that build programs can exceed Go's default timeout.
 GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1))) -toolexec '$(LESS_GC)'
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
-.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
+.PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
 
 MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|site|cluster|help-all
@@ -114,12 +113,17 @@ docs: ## update the generated tables in docs/, and the list of lesson titles
 	$(GO) test ./internal/ui/lessontitle -update
 	$(GO) test ./server/site ./internal/cli/analyze -run TestDocsAreCurrent -update
 
-test-cluster: wasm ## test against a real etcd and kube-apiserver (the first run builds them)
+test-cluster: wasm ## test against an installed etcd and kube-apiserver of any version
 	@tools/need chromium
-	tools/test-tagged cluster -count=1 -timeout 30m
-	cd deploy && ../tools/test-tagged cluster -count=1
-	cd server/clients && $(GO) test -tags cluster -count=1 ./...
-	$(GO) test -tags 'browser cluster' -count=1 -timeout 30m -run RealAPIServer ./server/browser
+	@export KUBEBUILDER_ASSETS="$$(tools/find-cluster)" && \
+	tools/test-tagged cluster '$(filter-out $(PINNED_CLUSTER_PACKAGES),$(ALL_PACKAGES))' -vet=off -count=1 -timeout 30m && \
+	(cd deploy && ../tools/test-tagged cluster ./... -vet=off -count=1) && \
+	$(GO_TEST) -tags 'browser cluster' -count=1 -run RealAPIServer ./server/browser
+
+test-pinned-cluster: export KUBEBUILDER_ASSETS =
+test-pinned-cluster: ## test against the pinned etcd and kube-apiserver (the first run builds them)
+	tools/test-tagged cluster '$(PINNED_CLUSTER_PACKAGES)' -vet=off -count=1 -timeout 45m
+	cd server/clients && $(GO_TEST) -tags cluster -count=1 ./...
 
 snippets: wasm ## test embed snippets and hosting recipes in Hugo, nginx and others (installs 700 MB)
 	@tools/need caddy chromium docusaurus ffmpeg hugo jekyll mkdocs nginx slidev
@@ -221,14 +225,23 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
 	cd lab && $(GO) mod tidy -diff
-	for module in core/conformance/priority deploy examples lab server/clients tools/bench tools/compat; do \
+	for module in $(MODULES); do \
 		(cd $$module && $(GO) vet -tags '$(TAGS)' ./... && $(CURDIR)/$(STATICCHECK) -tags '$(TAGS)' ./...) || exit 1; \
 	done
 
-# The command is tested only on Linux, but it is released for these platforms too.
+# The command is tested only on Linux, but it is released for these platforms too. vet needs only the types
+# of the packages that it compiles, so optimization is off.
 vet-platforms:
-	GOOS=darwin GOARCH=arm64 $(GO) vet ./cmd/informerscope
-	GOOS=windows GOARCH=amd64 $(GO) vet ./cmd/informerscope
+	GOOS=darwin GOARCH=arm64 $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/informerscope
+	GOOS=windows GOARCH=amd64 $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/informerscope
+
+# Two go commands that need the same package at the same time both compile it. CI therefore compiles the
+# third-party packages before it starts the stages that share them.
+dependencies:
+	@for module in . $(MODULES); do \
+		(cd $$module && packages=$$($(GO) list -deps -test -tags '$(TAGS)' -f '$(THIRD_PARTY)' ./...) && $(GO) build $$packages) || exit 1; \
+	done
+dependencies: THIRD_PARTY = {{if and .Module (not .Module.Main) (not .Module.Replace) (not .ForTest)}}{{.ImportPath}}{{end}}
 
 lint-js:
 	@tools/need node lint
@@ -254,11 +267,11 @@ unit-slow:
 
 # The lessons on the oldest and the newest supported client-go.
 oracles:
-	tools/test-tagged versions -timeout 30m
+	tools/test-tagged versions ./... -vet=off -timeout 30m
 
 race:
 	@tools/need gcc
-	$(RACE_TEST) -tags slow $$($(GO) list $(RACE_PACKAGES) | grep -v $(RACE_NOT))
+	packages=$$(tools/race-packages) && $(RACE_TEST) -tags slow $$packages
 	$(RACE_TEST) -run TestOwnLessonsBecomePages ./server/site
 
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.

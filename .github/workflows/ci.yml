@@ -37,7 +37,8 @@ jobs:
           path: |
             ~/.cache
             /go/pkg/mod
-          key: ci-${{ strategy.job-index }}-${{ hashFiles('**/go.sum', '**/package-lock.json') }}
+          # A cache is saved only under a new key, and every commit changes the compiled packages.
+          key: ci-${{ strategy.job-index }}-${{ github.sha }}
           restore-keys: ci-${{ strategy.job-index }}-
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.stages }}

@@ -2,7 +2,7 @@
 SCENARIOS ?= 10000
 SEQUENCES ?= 24
 
-LOOP_TEST = cd core/conformance/priority/loop && $(GO) test -count=1 -timeout 60m
+LOOP_TEST = cd core/conformance/priority/loop && $(GO) test -vet=off -count=1 -timeout 60m
 
 .PHONY: conformance-loop conformance-writes
 
@@ -12,4 +12,4 @@ conformance-loop: ## compare the control loop with controller-runtime on SCENARI
 conformance-writes: ## compare the simulated API server with kube-apiserver on SEQUENCES write sequences
 	$(LOOP_TEST) -tags cluster -run TestWrites -seed=$(SEED) -sequences=$(SEQUENCES)
 
-test-cluster: conformance-writes
+test-pinned-cluster: conformance-writes

@@ -4,7 +4,7 @@ TAGS += recorder trials
 
 # The test binary stands in for the command and embeds the hooks, so Go's test cache notices every change.
 recorder: ## test run and build in every build mode, and type-check the hooks for every version
-	$(GO) test -timeout 30m -tags recorder ./internal/cli/runcmd
+	$(GO) test -vet=off -timeout 30m -tags recorder ./internal/cli/runcmd
 
 recorder-versions: ## test the hooks on every supported version, with -race and on a real API server
 	$(GO) test -count=1 -timeout 60m -tags trials ./internal/cli/runcmd
@@ -32,6 +32,8 @@ NEXT_GO        = go1.27.3
 NEXT_CLIENT_GO = v0.38.0
 
 next: export GOTOOLCHAIN = $(NEXT_GO)
+# core/versions builds the newest oracle with this Go and without flags, so the two share compiled packages.
+next: export GOFLAGS =
 next: ## compile the library with the next client-go, and run a few tests with the next Go
 	@mkdir -p .bin
 	cp go.mod .bin/next.mod && cp go.sum .bin/next.sum

@@ -1,0 +1,122 @@
+//go:build linux
+
+package informerscope_test
+
+import (
+	"go/ast"
+	"go/build"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The race stage chooses packages by their imports, but a go statement needs none.
+func TestEveryTestedPackageWithAGoroutineIsRaced(t *testing.T) {
+	out, err := exec.Command("tools/race-packages").Output()
+	if err != nil {
+		t.Fatalf("tools/race-packages: %v", err)
+	}
+	raced := append(strings.Fields(string(out)), "./server/site") // make race runs one test of that package
+	for _, dir := range []string{"./core/conformance", "./internal/cli/watch", "./internal/live/changefeed"} {
+		if !slices.Contains(raced, dir) {
+			t.Errorf("tools/race-packages leaves out %s", dir)
+		}
+	}
+
+	native := build.Default
+	native.BuildTags = []string{"slow"}
+	others := otherModules(t)
+	for dir, files := range packages(t) {
+		files = slices.DeleteFunc(files, func(f file) bool {
+			isBuilt, _ := native.MatchFile(dir, path.Base(f.name))
+			return !isBuilt
+		})
+		inOtherModule := slices.ContainsFunc(others, func(root string) bool { return within(dir, root) })
+		hasTests := slices.ContainsFunc(files, func(f file) bool { return f.test })
+		if inOtherModule || !hasTests || slices.Contains(raced, "./"+dir) {
+			continue
+		}
+		for _, f := range files {
+			for node := range ast.Preorder(f.ast) {
+				if _, ok := node.(*ast.GoStmt); ok {
+					t.Errorf("%s starts a goroutine, but tools/race-packages leaves out its package", f.fset.Position(node.Pos()))
+				}
+			}
+		}
+	}
+}
+
+// otherModules returns the folder of each module except the main one.
+func otherModules(t *testing.T) (dirs []string) {
+	for _, name := range tracked(t) {
+		if dir, ok := strings.CutSuffix(name, "/go.mod"); ok {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
+}
+
+var requirement = regexp.MustCompile(`(?m)^\t(\S+) (v\S+)`)
+
+// requirements returns the version of each module that dir's go.mod requires.
+func requirements(t *testing.T, dir string) map[string]string {
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	versions := map[string]string{}
+	for _, match := range requirement.FindAllStringSubmatch(string(text), -1) {
+		versions[match[1]] = match[2]
+	}
+	return versions
+}
+
+// With another version of one dependency, Go compiles, vets and lints all of client-go a second time.
+func TestModulesThatUseClientGoShareItsCompiledPackages(t *testing.T) {
+	const replaced = "v0.0.0"
+	ours, compared := requirements(t, "."), 0
+	for _, dir := range otherModules(t) {
+		theirs := requirements(t, dir)
+		if theirs["k8s.io/client-go"] == "" {
+			continue
+		}
+		compared++
+		for name, version := range theirs {
+			if want := ours[name]; want != "" && version != want && version != replaced {
+				t.Errorf("%s/go.mod requires %s %s, but go.mod requires %s: use one version in both", dir, name, version, want)
+			}
+		}
+	}
+	if compared == 0 {
+		t.Error("no other module requires client-go")
+	}
+}
+
+func TestFindClusterPrefersInstalledBinaries(t *testing.T) {
+	both := pathWith(t, []string{"etcd", "kube-apiserver", "micromamba"})
+	for name, c := range map[string]struct{ path, assets, stdout, stderr string }{
+		"KUBEBUILDER_ASSETS": {path: both, assets: "/assets", stdout: "/assets\n"},
+		"PATH":               {path: both, stdout: both + "\n"},
+		"micromamba":         {path: pathWith(t, []string{"kube-apiserver", "micromamba"}), stderr: "kubernetes-server=1.34 etcd"},
+		"nothing":            {path: pathWith(t, nil)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var stderr strings.Builder
+			cmd := exec.Command("tools/find-cluster")
+			cmd.Env = []string{"HOME=" + t.TempDir(), "PATH=" + c.path, "KUBEBUILDER_ASSETS=" + c.assets}
+			cmd.Stderr = &stderr
+			stdout, err := cmd.Output()
+			if err != nil || string(stdout) != c.stdout {
+				t.Errorf("got %q and the error %v, want %q", stdout, err, c.stdout)
+			}
+			if got := stderr.String(); !strings.Contains(got, c.stderr) || c.stderr == "" && got != "" {
+				t.Errorf("got the messages %q, want %q", got, c.stderr)
+			}
+		})
+	}
+}
