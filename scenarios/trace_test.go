@@ -2,59 +2,84 @@ package scenarios
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/goldentext"
 )
 
-// The hashes stand in testdata/traces.txt; they were written natively, and the same test
-// runs under GOOS=js GOARCH=wasm: so the events are equal, byte for byte, on both.
+// maxListedEvents is the longest step whose events a golden file lists one by one.
+const maxListedEvents = 60
+
+// The files in testdata/traces were written natively, and this test also runs under GOOS=js GOARCH=wasm.
 func TestTracesAreTheSameOnEveryPlatform(t *testing.T) {
-	var got strings.Builder
+	texts := map[string]string{}
 	for _, l := range List() {
+		var steps goldentext.Steps
 		for _, engine := range l.Engines {
 			r, err := l.Run(engine)
 			if err != nil {
 				t.Fatal(err)
 			}
-			text := r.Recorder.WriteText()
-			fmt.Fprintf(&got, "%s %s %d events sha256 %x\n", l.ID, engine, r.Recorder.Len(), sha256.Sum256([]byte(text)))
+			next := r.Recorder.Oldest()
+			for n, step := range r.Steps {
+				if n == len(r.Steps)-1 {
+					step.To = r.Recorder.Len()
+				}
+				var events []trace.Event
+				for ; next <= step.To; next++ {
+					events = append(events, r.Recorder.Event(next))
+				}
+				steps.Add(engine, n, step.Label, describeEvents(r.Recorder, events))
+			}
 		}
+		texts[l.ID] = steps.String()
 	}
-	const file = "testdata/traces.txt"
-	want := golden.Was(t, file, got.String())
-	traceOf := func(text string) map[string]string { // by lesson and engine
-		of := map[string]string{}
-		for line := range strings.Lines(text) {
-			f := strings.SplitN(strings.TrimSpace(line), " ", 3)
-			of[f[0]+" on "+f[1]] = f[2]
+	goldentext.Dir(t, "testdata/traces", texts)
+}
+
+// describeEvents lists events, or counts them by part and op if there are too many. A count comes with the
+// mean time of its events, which changes if any of them is delayed, and with the last event.
+func describeEvents(rec *trace.Recorder, events []trace.Event) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "events: %d", len(events))
+	if len(events) <= maxListedEvents {
+		for _, e := range events {
+			b.WriteString("\n  " + eventLine(rec, e))
 		}
-		return of
+		return b.String()
 	}
-	is, was := traceOf(got.String()), traceOf(want)
-	for _, lesson := range slices.Sorted(maps.Keys(is)) {
-		switch old, ok := was[lesson]; {
-		case !ok:
-			t.Errorf("%s is new: look at it, then -update writes its trace into %s", lesson, file)
-		case old != is[lesson]:
-			t.Errorf("%s has another trace:\n got %s\nwant %s\nlook at it, then -update writes it into %s", lesson, is[lesson], old, file)
+	type total struct {
+		count, times int64
+		last         trace.Event
+	}
+	totals := map[string]total{}
+	for _, e := range events {
+		op := rec.Parts()[e.Part].Name + " " + e.Op.String()
+		sum := totals[op]
+		totals[op] = total{sum.count + 1, sum.times + e.At, e}
+	}
+	for _, op := range slices.Sorted(maps.Keys(totals)) {
+		sum := totals[op]
+		if sum.count == 1 {
+			b.WriteString("\n  once: " + eventLine(rec, sum.last))
+			continue
 		}
+		fmt.Fprintf(&b, "\n  %d times, mean time %v, last: %s", sum.count, time.Duration(sum.times/sum.count), eventLine(rec, sum.last))
 	}
-	for _, lesson := range slices.Sorted(maps.Keys(was)) {
-		if is[lesson] == "" {
-			t.Errorf("%s is gone: -update takes its trace out of %s", lesson, file)
-		}
-	}
-	if !t.Failed() && got.String() != want {
-		t.Errorf("the traces stand in another order in %s: -update writes them in the order of the course", file)
-	}
+	return b.String()
+}
+
+// eventLine gives an event's cause as a distance, so that a new event does not change every later line.
+func eventLine(rec *trace.Recorder, e trace.Event) string {
+	cause := rec.CauseOf(e.Seq)
+	return strings.Replace(rec.Line(e), fmt.Sprint(" cause=", cause), fmt.Sprint(" cause=-", e.Seq-cause), 1)
 }
 
 func TestAReplayedLessonGivesTheSameTrace(t *testing.T) {

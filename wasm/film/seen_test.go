@@ -1,15 +1,13 @@
 package film_test
 
 import (
-	"crypto/sha256"
-	"fmt"
-	"hash"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/goldentext"
+	"github.com/informerscope/informerscope/internal/testing/picturetext"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -17,47 +15,44 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// seen.txt has a sum of all pictures of a lesson in each size, and of the middle of the way to each: what
-// nobody meant to change, in a step that is not marked, is a line that nobody expected.
-const seen = "testdata/seen.txt"
+var sizes = []scene.Layout{scene.Wide, scene.Embed, scene.Phone}
 
-// sides.txt has one of each lesson on all its engines side by side.
-const sides = "testdata/sides.txt"
-
-// Whatever a step does is seen, at rest, in every size and on every engine: its picture is another
-// than the one before. A step in which nothing but time passed says so, unless the program has ended.
+// In every size and on every engine, a step that does something changes the diagram. A step in which only
+// time passes says so, unless the program has ended.
+//
+// testdata/pictures has each lesson's labels: for each step, the zones that changed and the things that moved.
 func TestEveryStepIsSeen(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds; make unit-slow runs it")
 	}
-	idle, sums, besides := 0, "", ""
+	idle := 0
+	pictures, comparisons := map[string]string{}, map[string]string{}
 	for _, l := range scenarios.List() {
 		var films []*film.Film
+		var steps goldentext.Steps
 		for _, engine := range l.Engines {
 			f, err := film.Record(l, engine)
 			if err != nil {
 				t.Fatal(err)
 			}
-			sums += l.Number + " on " + engine
-			way := sha256.New()
-			for _, layout := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
-				before, rest := "", sha256.New()
-				for n := range f.Last() + 1 {
-					s := f.Line.At(n)
+			films = append(films, f)
+			before, changes := map[scene.Layout]string{}, changeLog{}
+			for n := range f.Last() + 1 {
+				s := f.Line.At(n)
+				acted := slices.ContainsFunc(f.Line.Events(n), func(e trace.Event) bool { return e.Op != trace.Step })
+				var moves []string
+				lines := changes.next(func(layout scene.Layout) []draw.Shape {
 					v := scene.View{Layout: layout, Plan: l.View, Text: text.For("en").Text, Now: max(s.At, f.Run.Steps[n].At)}
 					if n > 0 {
 						v.Prev, v.Began = f.Line.At(n-1), f.Run.Steps[n-1].At
 					}
 					shapes := scene.Build(s, v)
 					now := draw.Lines(shapes)
-					rest.Write([]byte(now))
 					if n > 0 && layout == scene.Wide {
-						moves := scene.Moves(v.Prev, s, f.Line.Events(n), v)
-						way.Write([]byte(draw.Lines(scene.At(shapes, moves, scene.Total(moves)/2))))
+						moves = describeMoves(shapes, scene.Moves(v.Prev, s, f.Line.Events(n), v))
 					}
-					acted := slices.ContainsFunc(f.Line.Events(n), func(e trace.Event) bool { return e.Op != trace.Step })
 					switch {
-					case n > 0 && acted && now == before:
+					case n > 0 && acted && now == before[layout]:
 						t.Errorf("%s on %s, layout %d, step %d: %q is not seen", l.Number, engine, layout, n, f.Run.Steps[n].Label)
 					case n > 0 && !acted && s.Crash == "" && v.Now > v.Began && !strings.Contains(now, "no change"):
 						if layout == scene.Wide {
@@ -66,37 +61,68 @@ func TestEveryStepIsSeen(t *testing.T) {
 					case n > 0 && !acted:
 						idle++
 					}
-					before = now
-				}
-				sums += fmt.Sprintf(", %s %.4x", film.Layouts[layout], rest.Sum(nil))
+					before[layout] = now
+					return shapes
+				})
+				steps.Add(engine, n, f.Run.Steps[n].Label, append(lines, moves...)...)
 			}
-			sums += fmt.Sprintf(", on the way %.4x\n", way.Sum(nil))
-			films = append(films, f)
 		}
+		pictures[l.ID] = steps.String()
 		if len(films) > 1 {
-			besides += l.Number
-			for layout, sum := range compared(films) {
-				besides += fmt.Sprintf(", %s %.4x", film.Layouts[scene.Layout(layout)], sum.Sum(nil))
-			}
-			besides += "\n"
+			comparisons[l.ID] = sideBySide(films)
 		}
 	}
-	for file, sums := range map[string]string{seen: sums, sides: besides} {
-		was := strings.Split(golden.Was(t, file, sums), "\n")
-		for _, line := range strings.Split(sums, "\n") {
-			if !slices.Contains(was, line) {
-				t.Errorf("not as last seen: %s; look at its sheet, then go test ./wasm/film -update", line)
-			}
-		}
-	}
+	goldentext.Dir(t, "testdata/pictures", pictures)
+	goldentext.Dir(t, "testdata/side-by-side", comparisons)
 	if idle == 0 {
 		t.Error("no lesson has a step in which only time passes")
 	}
 }
 
-// compared are sums of the pictures of a lesson on all its engines side by side, in each size.
-func compared(films []*film.Film) []hash.Hash {
-	sums := []hash.Hash{scene.Wide: sha256.New(), scene.Embed: sha256.New(), scene.Phone: sha256.New()}
+// changeLog holds the zones of the previous step in each size.
+type changeLog map[scene.Layout]goldentext.Facts
+
+// next draws a step in each size, and returns a line for each zone that changed.
+func (c changeLog) next(picture func(scene.Layout) []draw.Shape) []string {
+	var names []string
+	var changes [][]string
+	for _, layout := range sizes {
+		zones := picturetext.Zones(picture(layout))
+		names = append(names, film.Layouts[layout])
+		changes = append(changes, zones.Since(c[layout]))
+		c[layout] = zones
+	}
+	return goldentext.Merge(names, changes)
+}
+
+// describeMoves returns a line with the IDs that an animation moves, and a line with the labels that only its
+// middle frame has.
+func describeMoves(shapes []draw.Shape, moves []scene.Move) (lines []string) {
+	var ids, passing []string
+	for _, m := range moves {
+		if m.ID != "" && !slices.Contains(ids, m.ID) {
+			ids = append(ids, m.ID)
+		}
+	}
+	final := picturetext.Labels(shapes)
+	for _, label := range picturetext.Labels(scene.At(shapes, moves, scene.Total(moves)/2)) {
+		if !slices.ContainsFunc(final, func(l picturetext.Label) bool { return l.Text == label.Text }) {
+			passing = append(passing, label.Text)
+		}
+	}
+	if len(ids) > 0 {
+		lines = append(lines, "animated: "+strings.Join(ids, ", "))
+	}
+	if slices.Sort(passing); len(passing) > 0 {
+		lines = append(lines, "only halfway: "+strings.Join(passing, " | "))
+	}
+	return lines
+}
+
+// sideBySide describes the diagrams that compare a lesson's engines.
+func sideBySide(films []*film.Film) string {
+	var steps goldentext.Steps
+	changes := changeLog{}
 	for n := range films[0].Last() + 1 {
 		var engines []scene.Engine
 		for _, f := range films {
@@ -107,10 +133,9 @@ func compared(films []*film.Film) []hash.Hash {
 			}
 			engines = append(engines, e)
 		}
-		for layout, sum := range sums {
-			v := scene.View{Layout: scene.Layout(layout), Text: text.For("en").Text}
-			sum.Write([]byte(draw.Lines(scene.Compare(engines, v))))
-		}
+		steps.Add("all", n, films[0].Run.Steps[n].Label, changes.next(func(layout scene.Layout) []draw.Shape {
+			return scene.Compare(engines, scene.View{Layout: layout, Text: text.For("en").Text})
+		})...)
 	}
-	return sums
+	return steps.String()
 }

@@ -1,10 +1,10 @@
 package player
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/informerscope/informerscope/core/golden"
 )
@@ -36,12 +36,13 @@ func TestReleasedLinksReplayTheSameCommands(t *testing.T) {
 		p := opened(link)
 		fmt.Fprintf(&out, "%s\n  opens at step %d as %s%s\n", link, p.Head.Step, p.link(), p.Notice())
 		for _, b := range p.Head.Session.Branches() {
-			rec, events := b.World.Recorder(), sha256.New()
+			rec := b.World.Recorder()
+			fmt.Fprintf(&out, "  %d steps, %d objects at the start, %d events\n", b.Last(), len(b.Line.At(0).Server.Objects.Items), rec.Len())
 			for seq := rec.Oldest(); seq <= rec.Len(); seq++ {
 				e := rec.Event(seq)
-				fmt.Fprintln(events, e.At, e.Op, rec.Text(e.Key), rec.ActorName(e.Actor))
+				line := fmt.Sprintln(time.Duration(e.At), e.Op, rec.Text(e.Key), rec.ActorName(e.Actor))
+				fmt.Fprintf(&out, "    %s\n", strings.Join(strings.Fields(line), " "))
 			}
-			fmt.Fprintf(&out, "  %d steps, %d objects at the start, %d events %.4x\n", b.Last(), len(b.Line.At(0).Server.Objects.Items), rec.Len(), events.Sum(nil))
 		}
 	}
 	golden.Holds(t, "testdata/released/links.txt", out.String())

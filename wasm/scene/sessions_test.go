@@ -1,16 +1,19 @@
 package scene_test
 
 import (
-	"crypto/sha256"
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/testing/goldentext"
+	"github.com/informerscope/informerscope/internal/testing/picturetext"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -20,14 +23,27 @@ import (
 var sessionVerbs = strings.Split("Add a;Add a;Add b;Add b;Add c;Add d;W1 Get;W1 Get;W1 Get;W2 Get;W2 Get;W3 Get;W4 Get;W2 panic caught;W1 fail;W2 fail;W1 ok;W1 Done;W2 Done;W3 panic;AddAfter a 5s;AddAfter e 1m;AddAfter f 50ms;AddRateLimited b;AddRateLimited c;Forget a;"+
 	"create p1 n1;create p2 n2;create p3;update p1;update p2;delete p1;delete p2;step;step;step;step;step;step;close;error(410);error(500);partition;heal;bookmark;resync;add-handler h2;hold controller;run until idle;auto on;ShutDown;ShutDownWithDrain;restart", ";")
 
-// What no lesson comes to is drawn as it was when somebody last looked: a sum of the pictures of random
-// sessions for each part in each size.
+// number matches the part of a label that would make it unique.
+var number = regexp.MustCompile(`\d+(\.\d+)?`)
+
+// Random sessions reach states that no lesson has. testdata/sessions has a file for each view, which counts
+// how often each label appears in each zone and size. N stands for any number.
 func TestPicturesOfRandomSessionsAreAsLastSeen(t *testing.T) {
-	const file = "testdata/sessions.txt"
-	sums, columns := map[string][]byte{}, []scene.Engine(nil)
-	seen := func(name string, width, height float64, shapes []draw.Shape) {
-		sum := sha256.Sum256(fmt.Appendf(sums[name], "%v %v\n%s", width, height, draw.Lines(shapes)))
-		sums[name] = sum[:]
+	var columns []scene.Engine
+	counts := map[string]map[string][scene.Live + 1]int{} // by view, label and layout
+	seen := func(view string, layout scene.Layout, width, height float64, shapes []draw.Shape) {
+		if counts[view] == nil {
+			counts[view] = map[string][scene.Live + 1]int{}
+		}
+		lines := []string{fmt.Sprintf("(size) %v × %v", width, height)}
+		for _, label := range picturetext.Labels(shapes) {
+			lines = append(lines, label.Zone+": "+number.ReplaceAllString(label.Text, "N"))
+		}
+		for _, line := range lines {
+			count := counts[view][line]
+			count[layout]++
+			counts[view][line] = count
+		}
 	}
 	partsOf := func(l scene.Layout) []string {
 		if l == scene.Live {
@@ -76,7 +92,7 @@ func TestPicturesOfRandomSessionsAreAsLastSeen(t *testing.T) {
 			}
 			for _, it := range s.Server.Objects.Items {
 				shapes, height := scene.Slope(scene.Holders(s, it.Key, text.For("en").Text), scene.Versions(s, it.Key), 320)
-				seen("slopes", 320, height, shapes)
+				seen("slopes", scene.Wide, 320, height, shapes)
 			}
 			column.Pops = append(column.Pops, anyPop(s, lots))
 			column.Before, column.Prev, column.State = column.Pops[0].State, before, column.Pops[len(column.Pops)-1].State
@@ -84,39 +100,34 @@ func TestPicturesOfRandomSessionsAreAsLastSeen(t *testing.T) {
 				for _, part := range partsOf(layout) {
 					v := scene.View{Layout: layout, Plan: part, Prev: before, Began: began, Now: w.Now(), Text: text.For("en").Text}
 					width, height := v.Size()
-					seen(fmt.Sprintf("layout %d, part %q", layout, part), width, height, scene.Build(s, v))
+					seen(part, layout, width, height, scene.Build(s, v))
 				}
 			}
 		}
 		if columns = append(columns, column); len(columns) == len(sim.Engines()) {
 			for layout := scene.Wide; layout < scene.Live; layout++ {
 				width, height := scene.CompareSize(layout, len(columns))
-				seen(fmt.Sprintf("layout %d, side by side", layout), width, height, scene.Compare(columns, scene.View{Layout: layout, Text: text.For("en").Text}))
+				seen("side-by-side", layout, width, height, scene.Compare(columns, scene.View{Layout: layout, Text: text.For("en").Text}))
 			}
 			columns = nil
 		}
 	}
-	var out strings.Builder
-	fmt.Fprintf(&out, "slopes: %.4x\n", sums["slopes"])
+	texts := map[string]string{}
+	for view, labels := range counts {
+		var b strings.Builder
+		b.WriteString("# zone: label [count in wide, embed, phone, live]\n")
+		for _, line := range slices.Sorted(maps.Keys(labels)) {
+			fmt.Fprintln(&b, line, labels[line])
+		}
+		texts[view] = b.String()
+	}
 	for layout := scene.Wide; layout <= scene.Live; layout++ {
-		for _, part := range partsOf(layout) {
-			name := fmt.Sprintf("layout %d, part %q", layout, part)
-			fmt.Fprintf(&out, "%s: %.4x\n", name, sums[name])
-		}
-		if sum := sums[fmt.Sprintf("layout %d, side by side", layout)]; sum != nil {
-			fmt.Fprintf(&out, "layout %d, side by side: %.4x\n", layout, sum)
-		}
 		for n := range 4 {
 			width, height := scene.CompareSize(layout, n+1)
-			fmt.Fprintf(&out, "layout %d, %d engines side by side: %v × %v px\n", layout, n+1, width, height)
+			texts["side-by-side-sizes"] += fmt.Sprintf("layout %d, %d engines: %v × %v px\n", layout, n+1, width, height)
 		}
 	}
-	was := strings.Split(golden.Was(t, file, out.String()), "\n")
-	for i, line := range strings.Split(out.String(), "\n") {
-		if i >= len(was) || was[i] != line {
-			t.Errorf("not as last seen: %s; look at such pictures, then go test ./wasm/scene -update", line)
-		}
-	}
+	goldentext.Dir(t, "testdata/sessions", texts)
 }
 
 // anyPop is one that left the store so, told a handler up to a dozen things, of which some were handled.

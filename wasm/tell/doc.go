@@ -20,5 +20,5 @@
 // Messages, their places and their marks are those of package text; a caption has one
 // bold part, its focal point.
 //
-// What is told of every lesson is written down in testdata: headlines.txt reads as a story.
+// testdata/lessons has the generated texts of every lesson, step by step.
 package tell

@@ -1,7 +1,6 @@
 package tell
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"slices"
 	"strconv"
@@ -10,74 +9,43 @@ import (
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/golden"
+	"github.com/informerscope/informerscope/internal/testing/goldentext"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
-// closely are the lessons of which all that is told is written down: of a key in both sets, of one
-// in the queue twice, of waits, of two FIFOs, and of names in two namespaces.
-var closely = []string{"dirty-and-processing", "done-without-get", "too-early", "half-replaced", "same-name"}
-
-// headlines.txt has the caption, in both languages, of each step of each lesson whose author is
-// silent, of an engine only what differs from the one before it; and of other steps where it is made
-// of other messages than any before. The lessons of closely have a file each with all else that is
-// told. sums.txt has a sum of everything.
+// testdata/lessons has a file for each lesson. Each step has its generated caption in both languages, what
+// it changed, and those descriptions of the state and the keys that differ from the step before.
 func TestLessonsAreToldAsWritten(t *testing.T) {
-	var headlines, sums strings.Builder
-	met := map[string]bool{}
+	texts := map[string]string{}
 	for _, l := range scenarios.List() {
-		fmt.Fprintf(&headlines, "%s\n", l.ID)
-		was := map[string]string{}
-		var all strings.Builder
+		var steps goldentext.Steps
 		for _, engine := range l.Engines {
 			run, line := lesson(t, l, engine)
-			fmt.Fprintf(&all, "engine %s\n", engine)
-			from, keys, heard := all.Len(), map[string]string{}, strings.Builder{}
+			var before goldentext.Facts
 			for n := line.First(); n <= line.Last(); n++ {
 				m := at(line, n)
 				m.Run = run
-				name := fmt.Sprintf("%3d %s", n, line.Step(n).Label)
-				said, made := captions(m)
-				if silent := run.Steps[n].Beat == "" && n > line.First(); was[name] != said && (silent || !met[made]) {
-					was[name], met[made] = said, true
-					fmt.Fprintf(&headlines, "%s, %s\n%s", name, engine, said)
-				}
-				heard.WriteString(said)
-				if told := toldOf(m, keys); was[name+" told"] != told {
-					was[name+" told"] = told
-					fmt.Fprintf(&all, "\nstep %d, %s\n%s", n, line.Step(n).Label, told)
-				}
+				facts := descriptions(m)
+				steps.Add(engine, n, line.Step(n).Label, append(captions(m), facts.Since(before)...)...)
+				before = facts
 			}
-			sum := sha256.Sum256([]byte(heard.String() + all.String()[from:]))
-			fmt.Fprintf(&sums, "%x %s on %s: %d steps, %d keys\n", sum[:4], l.ID, engine, line.Last(), len(keys))
-			all.WriteString("\n")
 		}
-		if slices.Contains(closely, l.ID) {
-			golden.Holds(t, "testdata/"+l.ID+".txt", all.String())
-		}
+		texts[l.ID] = steps.String()
 	}
-	golden.Holds(t, "testdata/headlines.txt", headlines.String())
-	golden.Holds(t, "testdata/sums.txt", sums.String())
+	goldentext.Dir(t, "testdata/lessons", texts)
 }
 
-// captions are those of a moment, a line for a language, and of which messages they are made.
-func captions(m Moment) (said, made string) {
+// captions returns the captions of a step, and the changes that it lists.
+func captions(m Moment) []string {
 	if m.Step == m.Line.First() {
-		return "", ""
+		return nil
 	}
-	for _, lang := range []string{"en", "zh"} {
-		t := to(lang)
-		say := t.Say
-		t.Say = func(key string, args ...string) string {
-			said := say(key, args...)
-			if lang == "en" && said != key { // a case without a message of its own
-				made += " " + key
-			}
-			return said
-		}
-		said += "      " + t.Caption(m) + "\n"
+	lines := []string{"en: " + to("en").Caption(m), "zh: " + to("zh").Caption(m)}
+	for _, c := range to("en").Changes(m.Line.At(m.Step-1), m.State) {
+		lines = append(lines, "changed "+c.Aspect+": "+c.Was+" → "+c.Is)
 	}
-	return said, made
+	return lines
 }
 
 // The margin of the code says whose calls ended at its lines.
@@ -126,26 +94,22 @@ func TestTheTabOfTheControllerNamesWhoRunsWhat(t *testing.T) {
 	golden.Holds(t, "testdata/own.txt", b.String())
 }
 
-// toldOf is what is told of a moment, of keys what differs from what they were.
-func toldOf(m Moment, keys map[string]string) string {
-	var b strings.Builder
+// describedKeys is how many of a step's keys are described, besides the last one.
+const describedKeys = 12
+
+// descriptions returns the texts about the state, the invariants and the keys.
+func descriptions(m Moment) goldentext.Facts {
 	en, zh, clock := to("en"), to("zh"), m.Line.Step(m.Step).At
-	say := func(what string, says ...string) {
-		fmt.Fprintf(&b, "  %s %s\n", what, strings.Join(slices.Compact(says), " | "))
-	}
-	say("stands", en.Standing(m.State, clock), zh.Standing(m.State, clock))
+	both := func(texts ...string) string { return strings.Join(slices.Compact(texts), " | ") }
+	facts := goldentext.Facts{"status": both(en.Standing(m.State, clock), zh.Standing(m.State, clock))}
 	all, count := en.Promises(m)
 	other, countZh := zh.Promises(m)
 	if len(all) > 0 {
-		say("promises", count, countZh)
+		facts["invariants"] = both(count, countZh)
 	}
 	for i, p := range all {
-		say("    "+p.Stands+", "+p.Label+":", p.Sentence+" "+p.So, other[i].Sentence+" "+other[i].So)
-	}
-	if m.Step > m.Line.First() {
-		for _, c := range en.Changes(m.Line.At(m.Step-1), m.State) {
-			say("changed", c.Aspect+": "+c.Was+" → "+c.Is)
-		}
+		facts["invariant "+both(p.Sentence, other[i].Sentence)] = strings.TrimSpace(p.Stands + ", " + p.Label + " " + both(p.So, other[i].So))
+		facts["invariants"] += ", " + p.Stands
 	}
 	var l Listing
 	ids := l.List(m.State)
@@ -155,6 +119,9 @@ func toldOf(m Moment, keys map[string]string) string {
 	}
 	cards, cardsZh := en.Cards(&l, m.State, clock, tokens), zh.Cards(&l, m.State, clock, tokens)
 	for i, r := range l.Rows(ids) {
+		if i >= describedKeys && i < len(ids)-1 {
+			continue
+		}
 		var cells []string
 		for _, c := range []string{"queue", "dirty", "processing", "sets", "heap", "array", "failures", "fifo", "store", "server", "index", "pending"} {
 			if says := cellText(en.Cell(r, c, false)); says != "no" && says != "0" {
@@ -165,17 +132,16 @@ func toldOf(m Moment, keys map[string]string) string {
 		for _, e := range en.Inspect(m.State, r, clock) {
 			known = append(known, e.Label+" "+e.Text+cellText(e.Cell))
 		}
-		life := en.Life(m, r.ID)
-		told := fmt.Sprintf("    %s | %s\n    %s\n    %s\n    %s\n", cards[i], cardsZh[i], strings.Join(cells, ", "), strings.Join(known, ", "), en.LifeLabel(m, life))
+		key := "key " + r.Name
+		facts[key+" card"] = both(cards[i], cardsZh[i])
+		facts[key+" row"] = strings.Join(cells, ", ")
+		facts[key+" details"] = strings.Join(known, ", ")
+		facts[key+" life"] = en.LifeLabel(m, en.Life(m, r.ID))
 		if p := en.Story(m, r.ID); len(p) > 0 {
-			told += "    since " + p[len(p)-1].When + " " + p[len(p)-1].What + ", told " + strconv.Itoa(len(p)) + "\n"
-		}
-		if keys[r.Name] != told {
-			keys[r.Name] = told
-			b.WriteString("  key " + r.Name + "\n" + told)
+			facts[key+" history"] = "entry " + strconv.Itoa(len(p)) + ", " + p[len(p)-1].When + " " + p[len(p)-1].What
 		}
 	}
-	return b.String()
+	return facts
 }
 
 func cellText(says []Piece) string {
