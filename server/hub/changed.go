@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // Limits on the fields reported for one event.
@@ -113,9 +114,15 @@ func isShown(path string, value []byte) bool {
 	switch {
 	case !isScalar || len(value) > maxValueBytes || strings.HasPrefix(path, "status.conditions"):
 		return false
+	case holdsCredential(path, string(rawjson.Unquote(value))):
+		return false
 	case value[0] != '"':
 		return true
 	}
 	isImage := strings.HasSuffix(path, "ontainers[].image")
 	return isImage || path == "spec.nodeName" || path == "status.phase" || strings.HasPrefix(path, "metadata.labels.")
+}
+
+func holdsCredential(path, value string) bool {
+	return redact.FieldAt(strings.Split(path, ".")).Text(value) != value
 }

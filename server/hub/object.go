@@ -33,15 +33,16 @@ func (o *Object) GetObjectKind() schema.ObjectKind { return schema.EmptyObjectKi
 // DeepCopyObject implements runtime.Object. An Object never changes, so that it is its own copy.
 func (o *Object) DeepCopyObject() runtime.Object { return o }
 
-// ParseObject takes an object's JSON. It leaves out managedFields and the last applied configuration,
-// which are noise and may hold what the object itself does not show any more. It fails on what is no
-// object with metadata, and a resourceVersion that is no number.
+// ParseObject takes an object's JSON. It removes managedFields, the last applied configuration and, if the
+// object's kind is Secret, all annotations. It fails if the object has no metadata, or if its resourceVersion
+// is not a number.
 func ParseObject(raw []byte) (*Object, error) {
-	o, _, err := parseObject(raw)
+	o, _, err := parseObject(raw, false)
 	return o, err
 }
 
-func parseObject(raw []byte) (*Object, []byte, error) {
+// parseObject also returns the managedFields. isSecret is for a Secret that does not name its kind.
+func parseObject(raw []byte, isSecret bool) (*Object, []byte, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, raw); err != nil {
 		return nil, nil, err
@@ -55,7 +56,9 @@ func parseObject(raw []byte) (*Object, []byte, error) {
 	if annotations != nil && !rawjson.StartsWith(annotations, '{') {
 		return nil, nil, errors.New("annotations is not an object")
 	}
-	if annotations = rawjson.Rewrite(annotations, map[string][]byte{lastApplied: nil}); string(annotations) == "{}" {
+	isSecret = isSecret || annotations != nil && rawjson.Text(whole, "kind") == "Secret" && rawjson.Text(whole, "apiVersion") == "v1"
+	annotations = rawjson.Rewrite(annotations, map[string][]byte{lastApplied: nil})
+	if isSecret || string(annotations) == "{}" { // tools such as kapp copy a Secret's data into an annotation
 		annotations = nil
 	}
 	managed := rawjson.Lookup(meta, "managedFields")

@@ -86,6 +86,11 @@ type Event struct {
 
 // ParseEvent is like ParseObject, but also returns the managedFields that it leaves out.
 func ParseEvent(eventType string, raw []byte) (Event, error) {
-	o, managed, err := parseObject(raw)
+	return Collection{}.ParseEvent(eventType, raw)
+}
+
+// ParseEvent parses an object of the collection, which need not name its kind.
+func (c Collection) ParseEvent(eventType string, raw []byte) (Event, error) {
+	o, managed, err := parseObject(raw, c.Resource.String() == "secrets")
 	return Event{eventType, o, string(managed)}, err
 }

@@ -15,7 +15,7 @@ var errNotAList = errors.New("the response is not a list of Kubernetes objects")
 
 // decodeList reads a list one item at a time. An API server ignores limit when it serves
 // resourceVersion=0 from its cache, so a single response can be hundreds of megabytes.
-func (c *Cluster) decodeList(dec *json.Decoder, from hub.ListFrom, page *hub.Page) error {
+func (c *Cluster) decodeList(dec *json.Decoder, of hub.Collection, from hub.ListFrom, page *hub.Page) error {
 	if open, err := dec.Token(); open != json.Delim('{') {
 		return cmp.Or(err, errNotAList)
 	}
@@ -24,7 +24,7 @@ func (c *Cluster) decodeList(dec *json.Decoder, from hub.ListFrom, page *hub.Pag
 		switch {
 		case err != nil:
 		case key == "items":
-			page.Items, err = c.decodeItems(dec, from)
+			page.Items, err = c.decodeItems(dec, of, from)
 		case key == "metadata":
 			var meta metav1.ListMeta
 			err = dec.Decode(&meta)
@@ -40,7 +40,7 @@ func (c *Cluster) decodeList(dec *json.Decoder, from hub.ListFrom, page *hub.Pag
 	return err
 }
 
-func (c *Cluster) decodeItems(dec *json.Decoder, from hub.ListFrom) (items []*hub.Object, err error) {
+func (c *Cluster) decodeItems(dec *json.Decoder, of hub.Collection, from hub.ListFrom) (items []*hub.Object, err error) {
 	switch open, err := dec.Token(); {
 	case err != nil, open == nil: // null is an empty list
 		return nil, err
@@ -52,7 +52,7 @@ func (c *Cluster) decodeItems(dec *json.Decoder, from hub.ListFrom) (items []*hu
 		if err := dec.Decode(&raw); err != nil {
 			return nil, err
 		}
-		o, err := c.parse(raw)
+		o, err := c.parse(of, raw)
 		if err != nil {
 			return nil, fmt.Errorf("%w: item %d: %w", errNotAList, len(items), err)
 		}

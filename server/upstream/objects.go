@@ -34,7 +34,7 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 	}
 	set(q, "continue", from.Continue)
 	page := hub.Page{Form: c.form(resource)}
-	err = c.read(ctx, target(of), q.Encode(), c.accept(true), func(dec *json.Decoder) error { return c.decodeList(dec, from, &page) })
+	err = c.read(ctx, target(of), q.Encode(), c.accept(true), func(dec *json.Decoder) error { return c.decodeList(dec, of, from, &page) })
 	if err != nil {
 		return hub.Page{}, err
 	}
@@ -46,14 +46,14 @@ func (c *Cluster) List(ctx context.Context, of hub.Collection, from hub.ListFrom
 
 // parse makes an object of what came. Of metadata alone nothing else is kept, whatever the cluster sent: what stands
 // between may pass over what was asked for.
-func (c *Cluster) parse(raw []byte) (*hub.Object, error) {
-	event, err := c.parseEvent("", raw)
+func (c *Cluster) parse(of hub.Collection, raw []byte) (*hub.Object, error) {
+	event, err := c.parseEvent(of, "", raw)
 	return event.Object, err
 }
 
-func (c *Cluster) parseEvent(eventType string, raw []byte) (hub.Event, error) {
+func (c *Cluster) parseEvent(of hub.Collection, eventType string, raw []byte) (hub.Event, error) {
 	if !c.metadataOnly {
-		return hub.ParseEvent(eventType, raw)
+		return of.ParseEvent(eventType, raw)
 	}
 	var only struct {
 		Metadata json.RawMessage `json:"metadata"`
@@ -65,7 +65,7 @@ func (c *Cluster) parseEvent(eventType string, raw []byte) (hub.Event, error) {
 	if err != nil {
 		return hub.Event{}, err
 	}
-	return hub.ParseEvent(eventType, raw)
+	return of.ParseEvent(eventType, raw)
 }
 
 func set(q url.Values, name, value string) {

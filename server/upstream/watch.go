@@ -20,6 +20,7 @@ import (
 // it ends with the watch's context.
 type watch struct {
 	cluster *Cluster
+	of      hub.Collection
 	ctx     context.Context
 	cancel  context.CancelFunc
 	resp    *http.Response
@@ -53,7 +54,7 @@ func (c *Cluster) Watch(ctx context.Context, of hub.Collection, rv string) (hub.
 		resp.Body.Close()
 		return nil, c.failed(inner, gate.ErrUnreachable, errLate)
 	}
-	w := &watch{cluster: c, ctx: inner, cancel: cancel, resp: resp, events: make(chan read)}
+	w := &watch{cluster: c, of: of, ctx: inner, cancel: cancel, resp: resp, events: make(chan read)}
 	go w.run()
 	return w, nil
 }
@@ -101,7 +102,7 @@ func (w *watch) Next(ctx context.Context) (hub.Event, error) {
 			case r.err != nil:
 				return hub.Event{}, w.cluster.failed(w.ctx, gate.ErrIncomplete, r.err)
 			case r.event.Type == "BOOKMARK":
-				if o, err := w.cluster.parse(r.event.Object); err == nil {
+				if o, err := w.cluster.parse(w.of, r.event.Object); err == nil {
 					return hub.Event{Type: r.event.Type, Object: o}, nil
 				}
 				continue // a bookmark without a resourceVersion carries no information
@@ -129,7 +130,7 @@ func (w *watch) convert(r read) (hub.Event, error) {
 		w.cluster.log.Info("the API server ended a watch with an error", "id", p.ID, "err", st.Message)
 		return hub.Event{}, p
 	}
-	event, err := w.cluster.parseEvent(r.event.Type, r.event.Object)
+	event, err := w.cluster.parseEvent(w.of, r.event.Type, r.event.Object)
 	if err == nil && event.Object.Name == "" {
 		err = errors.New("object has no name")
 	}

@@ -38,6 +38,7 @@ func TestCommandsOnARealAPIServer(t *testing.T) {
 	var checks sync.WaitGroup                                 // they mostly wait, so they need not share the cores as t.Parallel does
 	for name, test := range map[string]func(*testing.T, *testcluster.Cluster){
 		"record and replay": testRecordAndReplay, "odd names": testOddNames, "completion": testCompletionDoesNotPrompt, "expiry": testPromptAfterExpiry,
+		"annotations of Secrets": testSecretAnnotations,
 	} {
 		checks.Go(func() { t.Run(name, func(t *testing.T) { test(t, c) }) })
 	}
