@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // build returns an object from "[GROUP/]VERSION KIND" and its other fields in YAML's flow style.
@@ -112,7 +114,7 @@ func TestCredentialsAreHidden(t *testing.T) {
 		credentials: {user: {pin: hunter2}}, outputs: [{name: db_password, value: hunter2}, {key: token, value: hunter2}], secretName: shown,
 		request: "Authorization: Bearer hunter2hunter2hunter2", form: "client_secret=hunter2&AWS_SECRET_ACCESS_KEY=hunter2",
 		pass: hunter2, auth: hunter2, psk: hunter2, unsealKeys: [hunter2], link: "https://a/b?v=1&sig=hunter2&X-Amz-Signature=hunter2",
-		command: "login --password hunter2; curl -u admin:hunter2 host",
+		args: [--password, hunter2], command: "login --password hunter2; curl -u admin:hunter2 host",
 		adminPass: hunter2, jwt: hunter2, sshKey: hunter2, licenseKey: hunter2, header: "Authorization: Basic hunter2",
 		message: "cannot open root:hunter2@tcp(db:3306)/shop", storage: "AccountName=a;AccountKey=hunter2",
 		url: "postgres://me:hunter2@db/x", conditions: [{type: Ready, status: {token: hunter2}, message: "GET /?token=hunter2 failed"}]}`)
@@ -133,9 +135,9 @@ func TestOnlyAnnotationsWithAReportAreRead(t *testing.T) {
 }
 
 func TestOrdinaryValuesAreNotHidden(t *testing.T) {
-	raw := build(t, widget, `status: {pass: 3, auth: {mode: basic}, hint: "use --token-file or --password --stdin", cacheBypass: always, sshKeyName: deploy, image: "web:1@sha256:abc",
+	raw := build(t, widget, `status: {hard: {secrets: "10"}, serverCASecret: orders-ca, pass: 3, auth: {mode: basic}, hint: "use --token-file or --password --stdin", cacheBypass: always, sshKeyName: deploy, image: "web:1@sha256:abc",
 		message: "Basic authentication failed for root@tcp(db:3306)"}`)
-	if got := fmt.Sprint(Read(raw)); strings.Contains(got, Hidden) {
+	if got := fmt.Sprint(Read(raw)); strings.Contains(got, redact.Hidden) {
 		t.Error(got)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // Verdict says whether an object has reached its desired state.
@@ -124,7 +125,7 @@ func Judge(facts []Fact) Verdict {
 }
 
 func (r *reading) add(f Fact) {
-	f.Value, f.Message = HideCredentials(f.Value), HideCredentials(f.Message)
+	f.Value, f.Reason, f.Message = redact.Text(f.Value), redact.Text(f.Reason), redact.Text(f.Message)
 	r.Facts = append(r.Facts, f)
 }
 

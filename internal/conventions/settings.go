@@ -1,9 +1,11 @@
 package conventions
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // settings lists, for built-in kinds, the fields outside the status that often explain why an object waits.
@@ -56,7 +58,7 @@ func (r *reading) readMarks() {
 		for m := range rawjson.Members(rawjson.Lookup(r.meta, field)) {
 			key, value := string(m.Name()), rawjson.Text(m.Value)
 			name := words(key[strings.LastIndexByte(key, '/')+1:])
-			if strings.HasPrefix(value, "{") || isSensitive(name) {
+			if strings.HasPrefix(value, "{") || slices.ContainsFunc(name, namesCredential) {
 				continue
 			}
 			f := Fact{Kind: FactField, Name: "metadata." + field + "[" + clip(key) + "]", Value: value}
@@ -74,6 +76,8 @@ func (r *reading) readMarks() {
 		}
 	}
 }
+
+func namesCredential(word string) bool { return redact.Field{}.Member(word).Sensitive() }
 
 // pauses reports whether a label or an annotation asks a controller to leave the object alone, as "paused: true",
 // "skip-reconcile: true" and "reconcile: disabled" do.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // maxSegment limits one key or name in a path, in bytes.
@@ -27,7 +28,7 @@ type place struct {
 	depth     int
 	inList    bool
 	past      bool // below a field such as "history"
-	hidden    bool // below a field such as "credentials"
+	field     redact.Field
 	weight    Weight
 }
 
@@ -39,7 +40,7 @@ func (p place) member(key string) place {
 	p.depth++
 	parts := words(key)
 	p.past = p.past || historyFields.hasAny(parts)
-	p.hidden = p.hidden || isSensitive(parts)
+	p.field = p.field.Member(key)
 	if bookkeeping.has(key) {
 		p.weight = Minor
 	}
@@ -49,25 +50,15 @@ func (p place) member(key string) place {
 // element labels an element of a list with its name, or else with its index.
 func (p place) element(i int, value []byte) place {
 	label := strconv.Itoa(i)
-	for _, path := range [][]string{{"key"}, {"parentRef", "name"}, {"name"}} {
-		if name := rawjson.Lookup(value, path...); rawjson.StartsWith(name, '"') {
-			if !p.hidden && path[0] != "key" {
-				label = clip(rawjson.Text(name))
-			}
-			p.hidden = p.hidden || rawjson.Lookup(value, "value") != nil && isSensitive(words(rawjson.Text(name)))
-		}
+	isSensitive := p.field.Sensitive()
+	p.field = p.field.Item(cmp.Or(stringAt(value, "name"), stringAt(value, "key")))
+	if name := cmp.Or(stringAt(value, "name"), stringAt(value, "parentRef", "name")); name != "" && !isSensitive {
+		label = clip(redact.Text(name))
 	}
 	p.path += "[" + label + "]"
 	p.depth++
 	p.inList = true
 	return p
-}
-
-// hides reports whether a value that is no list and no object can be a credential.
-func (p place) hides(value []byte) bool {
-	isBool := string(value) == "true" || string(value) == "false"
-	isSensitiveText := sensitiveAsText.has(p.key) && rawjson.StartsWith(value, '"')
-	return p.hidden && !isBool || isSensitiveText
 }
 
 // readStatus adds every value of the status as a condition, the phase or a field.
@@ -124,10 +115,16 @@ func (r *reading) walk(value []byte, at place) {
 	case at.depth > maxDepth:
 		r.add(Fact{Kind: FactField, Name: at.path, Value: "…", Signal: Doubt})
 	case rawjson.StartsWith(value, '['):
+		previous := ""
 		for i, element := range rawjson.Elements(value) {
-			if !r.readCondition(element, at) {
-				r.walk(element, at.element(i, element))
+			inside := at.element(i, element)
+			if argument := redact.Argument(previous); argument.Sensitive() {
+				inside.field = argument
 			}
+			if !r.readCondition(element, at) {
+				r.walk(element, inside)
+			}
+			previous = stringAt(element)
 		}
 	case rawjson.StartsWith(value, '{'):
 		for m := range rawjson.Members(value) {
@@ -136,10 +133,8 @@ func (r *reading) walk(value []byte, at place) {
 			}
 		}
 	case rawjson.Text(value) == "":
-	case at.hides(value):
-		r.add(Fact{Kind: FactField, Name: at.path, Value: Hidden, Signal: fieldSignal(value, at), Weight: at.weight})
 	default:
-		r.add(Fact{Kind: FactField, Name: at.path, Value: rawjson.Text(value), Signal: fieldSignal(value, at), Weight: at.weight})
+		r.add(Fact{Kind: FactField, Name: at.path, Value: at.field.Text(rawjson.Text(value)), Signal: fieldSignal(value, at), Weight: at.weight})
 	}
 }
 

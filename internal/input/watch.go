@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/watchfile"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // IsWatch reports whether the file holds API objects or watch events.
@@ -199,7 +200,7 @@ func (w *watchReader) addOther(raw []byte, line int) {
 	_ = json.Unmarshal(raw, &other) // another type has no kind
 	switch other.text("kind") {
 	case "Status":
-		why := fmt.Sprintf("%.200s", other.text("message"))
+		why := fmt.Sprintf("%.200s", redact.Text(other.text("message")))
 		w.notice("input.status", "why", why)
 		w.loss.blame(message("input.status", "why", why))
 	case "Table":

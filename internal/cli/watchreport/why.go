@@ -52,6 +52,9 @@ func (r Report) Why(w io.Writer, q report.Question) error {
 				p.Line(2, "+ "+f.New)
 			}
 		}
+		if c.ChangesHiddenValue() {
+			p.Line(1, p.Say("value.hidden"))
+		}
 		if c.MoreFields > 0 {
 			p.Line(1, p.Count("fields.more", c.MoreFields))
 		}

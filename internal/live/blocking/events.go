@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // Event is an Event, or several that differ only in generated names.
@@ -45,7 +46,7 @@ func isAbout(event, o Object) bool {
 
 func readEvent(o Object) Event {
 	message := strings.TrimPrefix(cmp.Or(o.text("message"), o.text("note")), "(combined from similar events): ")
-	e := Event{Reason: o.text("reason"), Message: conventions.HideCredentials(message), Count: 1}
+	e := Event{Reason: redact.Text(o.text("reason")), Message: redact.Text(message), Count: 1}
 	for _, path := range [][]string{{"count"}, {"deprecatedCount"}, {"series", "count"}} {
 		count, _ := strconv.ParseInt(o.text(path...), 10, 64) // 0 if it is absent
 		e.Count = max(e.Count, count)

@@ -234,6 +234,9 @@ func (w Words) Explain(f Finding, start time.Time) evidence.Finding {
 	for _, symptom := range f.Symptoms {
 		out.Symptoms = append(out.Symptoms, w.Explain(symptom, start))
 	}
+	if slices.ContainsFunc(f.Example, func(s history.Sample) bool { return s.HiddenChanged }) {
+		out.Detail = w.sentences(out.Detail, w.Say("value.hidden"))
+	}
 	w.addDoubt(&out, f, args)
 	w.addReasons(&out, f)
 	if f.Variant == detect.VariantRemoval && f.Writers[len(f.Writers)-1] == "" {

@@ -348,6 +348,9 @@ func (v view) diff(box *dom.Node, c changes.Change) {
 		}
 		previous = parts
 	}
+	if c.ChangesHiddenValue() {
+		box.Add("div", v.Say("value.hidden"))
+	}
 	if c.MoreFields > 0 {
 		box.Add("div", v.Count("fields.more", c.MoreFields))
 	}

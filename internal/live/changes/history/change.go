@@ -115,11 +115,15 @@ type Traits struct {
 	OnlyNumbers  bool // the rollout's only progress is in the numbers of one value
 }
 
-// Field is the change of one value. Old and New are shortened JSON, or "" if the field is absent.
+// Field is the change of one value. Old and New are shortened JSON without credentials, or "" if the field is
+// absent.
 type Field struct {
 	Path string `json:"path"` // such as status.conditions[type=Ready].reason
 	Old  string `json:"old,omitempty"`
 	New  string `json:"new,omitempty"`
+	// HiddenChanged says that a hidden credential changed. Old and New then end in a letter, such as "(A)", which
+	// is the same when the field returns to a recent value.
+	HiddenChanged bool `json:"hiddenChanged,omitempty"`
 }
 
 // HiddenPath stands for whatever changed in the part of an object that is not read, such as a
@@ -137,6 +141,8 @@ type Sample struct {
 	Writer  string    `json:"writer,omitempty"`
 	Value   string    `json:"value,omitempty"` // like Field.New; the object's name if Op is not Updated
 	Version string    `json:"resourceVersion,omitempty"`
+	// HiddenChanged is that of the Field.
+	HiddenChanged bool `json:"hiddenChanged,omitempty"`
 
 	SampleTraits `json:"-"`
 }
@@ -151,6 +157,8 @@ type SampleTraits struct {
 	Unowned       bool   // no manager owns the number that the write set
 	number        int    // of its Change
 	shrunk        bool   // an unknown client took elements out of a list, such as a finalizer
+
+	hiddenBefore, hiddenAfter uint32 // number the values from 1, if a hidden credential changed
 }
 
 // IsRemoval reports whether the change removed the field, or elements of it.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 const (
@@ -75,7 +76,7 @@ func namespaceFinalizers(o Object) [][]byte {
 // obstacles returns the messages of a Namespace's true conditions. Each such condition names an obstacle.
 func obstacles(o Object) (messages []string) {
 	for _, c := range rawjson.Elements(rawjson.Lookup(o.json, "status", "conditions")) {
-		message := strings.TrimSuffix(strings.Join(strings.Fields(rawjson.Text(c, "message")), " "), ".")
+		message := strings.TrimSuffix(strings.Join(strings.Fields(redact.Text(rawjson.Text(c, "message"))), " "), ".")
 		if rawjson.Text(c, "status") == "True" && message != "" && len(messages) < MaxNamed {
 			messages = append(messages, Clip(message, maxMessage))
 		}

@@ -18,8 +18,9 @@ const (
 
 // segment is one step of a path: into a map, or into a list if element is set.
 type segment struct {
-	name    string
-	element []byte
+	name     string
+	element  []byte
+	replaced []byte // the element that was at the same index, in a list without keys
 }
 
 // edit is a value that differs between two versions of an object. An absent value is nil.
@@ -136,11 +137,11 @@ func (d *differ) compareLists(before, after []byte) {
 		}
 		for _, e := range now {
 			id := rawjson.Text(e, key)
-			d.enter(segment{key + "=" + id, e}, oldByKey[id], e)
+			d.enter(segment{name: key + "=" + id, element: e}, oldByKey[id], e)
 		}
 		for _, e := range old {
 			if id := rawjson.Text(e, key); nowByKey[id] == nil {
-				d.enter(segment{key + "=" + id, e}, e, nil)
+				d.enter(segment{name: key + "=" + id, element: e}, e, nil)
 			}
 		}
 		return
@@ -150,7 +151,7 @@ func (d *differ) compareLists(before, after []byte) {
 		return
 	}
 	for i := range now {
-		d.enter(segment{strconv.Itoa(i), now[i]}, old[i], now[i])
+		d.enter(segment{name: strconv.Itoa(i), element: now[i], replaced: old[i]}, old[i], now[i])
 	}
 }
 

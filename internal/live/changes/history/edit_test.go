@@ -40,7 +40,7 @@ func TestOwnershipAgreesWithStructuredMergeDiff(t *testing.T) {
 		port := random.IntN(2)
 		element, _ := json.Marshal(map[string]any{"name": name, "port": port, "other": true})
 		return fieldpath.MakePathOrDie("spec", field, fieldpath.KeyByFields("name", name, "port", port), leaf),
-			[]segment{{name: "spec"}, {name: field}, {"name=" + name, element}, {name: leaf}}
+			[]segment{{name: "spec"}, {name: field}, {name: "name=" + name, element: element}, {name: leaf}}
 	}
 	for range 200 {
 		set := fieldpath.NewSet()

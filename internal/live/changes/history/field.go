@@ -68,7 +68,7 @@ func (all Samples) Run(path string) (r Run) {
 }
 
 func (s Sample) change(path string) *Change {
-	c := &Change{At: s.At, Untimed: s.Untimed, Op: s.Op, Writer: s.Writer, To: s.Version, Fields: []Field{{Path: path, New: s.Value}}}
+	c := &Change{At: s.At, Untimed: s.Untimed, Op: s.Op, Writer: s.Writer, To: s.Version, Fields: []Field{{Path: path, New: s.Value, HiddenChanged: s.HiddenChanged}}}
 	c.Lead = path
 	c.Pattern = Progress
 	c.Number = s.number

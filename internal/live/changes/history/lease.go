@@ -50,7 +50,7 @@ func (s *Store) noteHolder(e Event) bool {
 	c.Number = s.Changes + 1
 	c.Early = !renewed.IsZero() && previous.expires.Sub(renewed) > maxClockSkew
 	s.clock.stamp(&c, e.At, renewed, nil)
-	o.note(&c, Field{HolderPath, previous.holder, holder}, Progress, c.Sample(holder))
+	o.note(&c, Field{Path: HolderPath, Old: previous.holder, New: holder}, Progress, c.Sample(holder))
 	s.record(o, &c)
 	s.limit(o)
 	return true

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/conventions"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // Reason is an object's own account of why it ended or waits.
@@ -71,7 +72,7 @@ func (o *Record) setReason(r Reason) {
 }
 
 func reasonIn(value []byte, kind string) Reason {
-	return Reason{Kind: kind, Reason: name(value, "reason"), Message: conventions.HideCredentials(rawjson.Text(value, "message"))}
+	return Reason{Kind: kind, Reason: redact.Text(rawjson.Text(value, "reason")), Message: redact.Text(rawjson.Text(value, "message"))}
 }
 
 // containerReason returns how a container that is down or has just restarted ended, or else why one waits.

@@ -129,10 +129,8 @@ func (o *Record) update(next Object, number int, at time.Time, clock *clock) (Ch
 	withSpec := setsSpec(edits)
 	var roll rollout
 	for _, e := range edits {
-		f := Field{Path: e.slot()}
-		f.Old, f.New = shorten(e)
-		s := c.Sample(f.New)
-		s.Before, s.After, s.Opaque = sum(e.before), sum(e.after), e.opaque
+		path := e.slot()
+		f, s := display(&c, e, path, o.SamplesOf(path))
 		s.Follows = withSpec && IsStatus(f.Path)
 		s.shrunk = c.Writer == "" && rawjson.StartsWith(e.after, '[') && len(e.after) < len(e.before)
 		s.Guest = e.after == nil && len(after) < len(before)

@@ -107,7 +107,9 @@ func (r Run) Example(path string) (steps []Sample) {
 		if c.Life != nil {
 			steps = append(steps, c.Sample(c.Life.Name))
 		} else if at := slices.IndexFunc(c.Fields, func(f Field) bool { return f.Path == path }); at >= 0 {
-			steps = append(steps, c.Sample(c.Fields[at].New))
+			s := c.Sample(c.Fields[at].New)
+			s.HiddenChanged = c.Fields[at].HiddenChanged
+			steps = append(steps, s)
 		}
 	}
 	slices.Reverse(steps)

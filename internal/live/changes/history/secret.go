@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/live/rawjson"
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // hiddenValue stands for the value of a Secret's key.
-var hiddenValue = []byte("***")
+var hiddenValue = []byte(redact.Hidden)
 
 // secretMaps are the maps of a Secret that ParseObject drops.
 var secretMaps = [][]string{{"data"}, {"stringData"}, {"metadata", "annotations"}}

@@ -97,7 +97,7 @@ func containsAny(s string, parts ...string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(s, part) })
 }
 
-func commonPrefix(a, b []byte) (n int) {
+func commonPrefix[T string | []byte](a, b T) (n int) {
 	for n < len(a) && n < len(b) && a[n] == b[n] {
 		n++
 	}
@@ -112,25 +112,6 @@ func changedPart(a, b []byte) (_, _ []byte) {
 	}
 	start, end = max(start-context, 0), max(end-context, 0)
 	return a[start : len(a)-end], b[start : len(b)-end]
-}
-
-// shorten returns both values of an edit for display. Long values start near their first difference.
-func shorten(e edit) (before, after string) {
-	start := 0
-	if max(len(e.before), len(e.after)) > maxValue {
-		start = max(commonPrefix(e.before, e.after)-context, 0)
-	}
-	for start > 0 && !utf8.RuneStart(e.before[start]) {
-		start--
-	}
-	part := func(value []byte) string {
-		s := Clip(string(value[start:min(len(value), start+maxValue+1)]), maxValue)
-		if start > 0 {
-			return "…" + s
-		}
-		return s
-	}
-	return part(e.before), part(e.after)
 }
 
 // Clip shortens s to n bytes and an ellipsis.
