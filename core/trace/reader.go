@@ -22,6 +22,9 @@ type reader struct {
 	texts, objects, sites, diffs, parts, actors, components idTable
 	lists                                                   map[int64][2]int64 // id in the file → offset and length in the arena
 
+	messages idTable           // see message
+	serials  map[string]string // see serialOf
+
 	next    uint64 // the file's number for the next event
 	missing uint64 // events between the last one and the current segment
 	run     run
@@ -108,10 +111,13 @@ func (d *reader) begin(h *header, from uint64) {
 
 // addDiff defines a diff. Older recorders did not say in their first segment's header that they recorded values.
 func (d *reader) addDiff(id int64, diff Diff) {
-	d.diffs.set(id, ID(d.r.AddDiff(diff)))
 	if p := &d.r.Process; p.PID != 0 && p.Hooks < 4 && !d.file.Source.Anonymised {
 		p.Values = p.Values || slices.ContainsFunc(diff.Changes, func(c Change) bool { return c.New != "" && c.NewHash != "" })
 	}
+	for i := range diff.Changes {
+		d.hideValues(&diff.Changes[i])
+	}
+	d.diffs.set(id, ID(d.r.AddDiff(diff)))
 }
 
 // markMissing records a Gap for the events between two segments.
@@ -170,7 +176,7 @@ func (d *reader) take(x entry) error {
 			d.texts.set(x.ID, d.r.Intern(x.Text))
 		}
 	case "object":
-		d.objects.set(x.ID, d.r.AddObject(Object{Key: x.Name, UID: x.UID, RV: x.RV, Node: x.Node, Body: x.Body}))
+		d.objects.set(x.ID, d.r.AddObject(Object{Key: x.Name, UID: x.UID, RV: x.RV, Node: x.Node, Body: d.body(x.Body)}))
 	case "part":
 		if len(d.r.parts) > maxParts {
 			return fmt.Errorf("more than %d parts", maxParts)

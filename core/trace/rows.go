@@ -141,7 +141,7 @@ func (d *reader) takeRow(line []byte, maxEvents uint64) error {
 			d.texts.set(c[1], d.r.Intern(text))
 		}
 	case tag == "o" && d.quoted&(1<<5|1<<6) == 0:
-		id := d.r.AddObject(Object{Key: d.str(line, 2), UID: d.str(line, 3), RV: d.str(line, 4), Node: d.str(line, 10), Body: d.str(line, 11)})
+		id := d.r.AddObject(Object{Key: d.str(line, 2), UID: d.str(line, 3), RV: d.str(line, 4), Node: d.str(line, 10), Body: d.body(d.str(line, 11))})
 		m := Meta{Generation: c[5], Deleting: c[6] != 0, OwnerKind: d.textID(line, 7), OwnerName: d.textID(line, 8), OwnerUID: d.textID(line, 9),
 			Finalizers: d.textID(line, 12), Status: d.textID(line, colStatus)}
 		if m != (Meta{}) {
@@ -214,7 +214,10 @@ func (d *reader) eventRow() error {
 			val = r.Intern(commandline.WithoutValues(r.Text(val)))
 		}
 	case WriteDone:
-		c[colB] = int64(d.lookup(&d.texts, "text", c[colB]))
+		c[colB] = int64(d.message(d.lookup(&d.texts, "text", c[colB])))
+	}
+	if rule.message && val != 0 {
+		val = d.message(val)
 	}
 	if op.Lists() {
 		c[colA] = d.takeList(c[colA], c[colB])
@@ -246,6 +249,7 @@ func (d *reader) eventRow() error {
 type rule struct {
 	a, b, before  uint64
 	known, object bool
+	message       bool // see quotesProgram
 }
 
 var rules = func() (all [256]rule) {
@@ -253,7 +257,7 @@ var rules = func() (all [256]rule) {
 		op := Op(i)
 		info := op.info()
 		all[i] = rule{a: operandLimit(op, info.A), b: operandLimit(op, info.B), before: min(operandLimit(op, info.Before), math.MaxUint8),
-			known: op != None && info != &unknownInfo, object: info.Object}
+			known: op != None && info != &unknownInfo, object: info.Object, message: quotesProgram(op)}
 	}
 	return all
 }()

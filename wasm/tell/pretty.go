@@ -3,13 +3,15 @@ package tell
 import (
 	"bytes"
 	"encoding/json"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
-// Pretty indents the JSON of an object for the inspector; other text stays as it is.
+// Pretty indents the JSON of an object for the inspector, and hides its credentials.
 func Pretty(body string) string {
 	var out bytes.Buffer
 	if body == "" || body[0] != '{' || json.Indent(&out, []byte(body), "", "  ") != nil {
-		return body
+		return redact.Text(body)
 	}
-	return out.String()
+	return redact.Text(out.String())
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/redact"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -176,6 +177,8 @@ func (x *Explainer) Field(change trace.Change) string {
 	switch path := change.String(); {
 	case change.Kind == "reordered":
 		return x.say("fields.order", "path", path)
+	case changesHiddenValue(change):
+		return x.say("fields.hidden", "path", path)
 	case change.Old != change.New && x.a.Rec.Process.Values:
 		return path + " (" + cmp.Or(change.Old, `""`) + " → " + cmp.Or(change.New, `""`) + ")"
 	default:
@@ -206,4 +209,9 @@ func (x *Explainer) changed(id analysis.ChangeID) string {
 		return x.say("fields.partial", "paths", x.list(paths))
 	}
 	return x.say("fields.changed", "paths", x.list(paths))
+}
+
+// changesHiddenValue reports whether two values differ only in a hidden credential.
+func changesHiddenValue(c trace.Change) bool {
+	return c.Old == c.New && c.OldHash != c.NewHash && strings.Contains(c.New, redact.Hidden)
 }

@@ -100,7 +100,12 @@ func (x *Explainer) facts(f *analysis.Finding) (lines []string) {
 	add("fields", cmp.Or(x.list(f.Paths), x.changed(f.Change)))
 	if d, _ := x.a.Diff(f.Change); x.a.Recorded() {
 		for _, c := range d.Changes {
-			if i := slices.Index(f.Paths, c.String()); i >= 0 && i < maxListed && c.Old != c.New {
+			i := slices.Index(f.Paths, c.String())
+			switch {
+			case i < 0 || i >= maxListed:
+			case changesHiddenValue(c):
+				lines = append(lines, x.say("fields.hidden", "path", Safe(c.String())))
+			case c.Old != c.New:
 				lines = append(lines, x.say("evidence.values", "path", Safe(c.String()), "old", oneLine(cmp.Or(c.Old, `""`)), "new", oneLine(cmp.Or(c.New, `""`))))
 			}
 		}

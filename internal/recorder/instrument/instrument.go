@@ -3,6 +3,7 @@
 package instrument
 
 import (
+	"bytes"
 	"embed"
 	"errors"
 	"fmt"
@@ -10,6 +11,8 @@ import (
 	"io/fs"
 	"path"
 	"strings"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 //go:embed glue hook/*.go hookruntime/*.go hookruntime/*.s
@@ -130,6 +133,14 @@ func addRuntime(out map[string][]byte, layout Layout, faults bool) error {
 		// The export data lists imports in the order of their first use, so the fault code must sort last.
 		add(path.Join(path.Dir(hookDir), strings.Replace(name, "/provoke", "/z_provoke", 1)), text)
 	}
+	names, _ = fs.Glob(redact.Source, "*")
+	for _, name := range names {
+		text, err := redact.Source.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		add(runtimeDir+"/redact_"+name, bytes.Replace(text, []byte("package redact"), []byte("package hookruntime"), 1))
+	}
 	start := "hook.Active = StartRecording()"
 	if faults {
 		start += "; hook.Faults = startProvoking(hook.Active)"
@@ -143,17 +154,20 @@ func addRuntime(out map[string][]byte, layout Layout, faults bool) error {
 	return nil
 }
 
-// importHook resolves the references to package hook in a file of dir.
+// importHook resolves the references to package hook in a file of dir, and those to package redact, whose files
+// are part of the runtime.
 func (s *source) importHook(layout Layout, dir string) {
 	home := hookDir
 	if layout == Merged {
 		home = workqueueDir
 	}
-	used := false
+	used, redacts := false, false
 	for n := range ast.Preorder(s.file) {
 		switch n := n.(type) {
 		case *ast.ImportSpec:
-			if strings.HasSuffix(n.Path.Value, `/internal/recorder/instrument/hook"`) {
+			isRedact := strings.HasSuffix(n.Path.Value, `/informerscope/internal/redact"`)
+			redacts = redacts || isRedact
+			if isRedact || strings.HasSuffix(n.Path.Value, `/internal/recorder/instrument/hook"`) {
 				s.edits = append(s.edits, edit{n.Pos(), n.End(), `_ "unsafe"`})
 			}
 		case *ast.SelectorExpr:
@@ -162,6 +176,8 @@ func (s *source) importHook(layout Layout, dir string) {
 				if dir == home {
 					s.edits = append(s.edits, edit{n.Pos(), n.Sel.Pos(), ""})
 				}
+			} else if ok && redacts && id.Name == "redact" {
+				s.edits = append(s.edits, edit{n.Pos(), n.Sel.Pos(), ""})
 			}
 		}
 	}

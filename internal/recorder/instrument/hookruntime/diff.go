@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unsafe"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 const maxChanges = 32
@@ -181,6 +183,10 @@ func (d *objectDiff) add(path []string, kind string, a, b outlineNode) {
 	c := fieldChange{Path: append([]string(nil), path...), Kind: kind}
 	c.Old, c.OldHash = d.value(a)
 	c.New, c.NewHash = d.value(b)
+	if c.Old != "" || c.New != "" {
+		field := redact.FieldAt(path)
+		c.Old, c.New = field.Text(c.Old), field.Text(c.New)
+	}
 	d.Changes = append(d.Changes, c)
 }
 

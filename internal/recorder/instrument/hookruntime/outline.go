@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 // An outline is a private, compact copy of an object's field tree, in which values are hashes.
@@ -219,7 +221,11 @@ func (o *outliner) body(name string, v reflect.Value) byte {
 		text = string(v.Bytes())
 	case kind == reflect.Slice || kind == reflect.Array:
 		for n := 0; n < v.Len(); n++ {
-			o.node(o.itemName(indirect(v.Index(n))), v.Index(n))
+			if item := indirect(v.Index(n)); o.values && n > 0 && followsSensitiveFlag(indirect(v.Index(n-1)), item) {
+				o.finish(o.start(""), o.hiddenLeaf(item.String()))
+			} else {
+				o.node(o.itemName(item), v.Index(n))
+			}
 		}
 		return listNode
 	case kind == reflect.Struct:
@@ -243,9 +249,22 @@ func (o *outliner) body(name string, v reflect.Value) byte {
 func (o *outliner) leaf(text string) byte {
 	o.out = binary.LittleEndian.AppendUint64(o.out, maphash.String(o.r.salt, text))
 	if o.values {
-		o.out = append(o.out, o.r.secrets.redact(text, maxValueBytes)...)
+		o.out = append(o.out, o.r.hideCredentials(text, maxValueBytes, o.r.secrets.hasName)...)
 	}
 	return leafNode
+}
+
+func (o *outliner) hiddenLeaf(text string) byte {
+	o.out = append(binary.LittleEndian.AppendUint64(o.out, maphash.String(o.r.salt, text)), redact.Hidden...)
+	return leafNode
+}
+
+// followsSensitiveFlag reports whether two items of a list are a flag such as --password and its value.
+func followsSensitiveFlag(previous, item reflect.Value) bool {
+	if previous.Kind() != reflect.String || item.Kind() != reflect.String {
+		return false
+	}
+	return !strings.HasPrefix(item.String(), "-") && redact.Argument(previous.String()).Text(item.String()) == redact.Hidden
 }
 
 // itemName returns "name=web" or "type=Ready" for a list item that has such a field.

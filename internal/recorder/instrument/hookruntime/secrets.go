@@ -183,10 +183,11 @@ func (s *secretSet) isIncomplete() bool {
 
 // redact removes secrets from text and cuts it to limit. If the set is incomplete, it removes everything.
 func (s *secretSet) redact(text string, limit int) string {
-	return s.redactExcept(text, limit, s.hasName)
+	return cutText(s.redactExcept(text, limit, s.hasName), limit)
 }
 
-// redactExcept keeps the secrets that are part of a name which isName accepts.
+// redactExcept keeps the secrets that are part of a name which isName accepts. It returns as much of the text as
+// it searched, which the caller must cut to limit.
 func (s *secretSet) redactExcept(text string, limit int, isName func(string) bool) string {
 	end := searchedTimesLimit * limit
 	spans, ok := s.find(text, end)
@@ -194,7 +195,7 @@ func (s *secretSet) redactExcept(text string, limit int, isName func(string) boo
 		return redactedText
 	}
 	if len(spans) == 0 {
-		return cutText(text, limit)
+		return cutText(text, end)
 	}
 	sort.Slice(spans, func(i, j int) bool { return spans[i].from < spans[j].from })
 	var out strings.Builder
@@ -215,7 +216,7 @@ func (s *secretSet) redactExcept(text string, limit int, isName func(string) boo
 	case at < end:
 		out.WriteString(text[at:end] + "…")
 	}
-	return cutText(out.String(), limit)
+	return out.String()
 }
 
 type textSpan struct{ from, to int }

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/redact"
 )
 
 const (
@@ -193,12 +195,18 @@ func (r *recorder) redactMessage(text string) string { return r.redactUpTo(text,
 
 // redactUpTo is redactMessage with a limit in bytes.
 func (r *recorder) redactUpTo(text string, limit int) string {
-	text = r.secrets.redactExcept(text, limit, r.isRecordedName)
+	text = r.hideCredentials(text, limit, r.isRecordedName)
 	if text == redactedText && r.secrets.isIncomplete() {
 		defer r.lock().unlock()
 		r.notice("Errors and values are redacted, because the program's Secrets are too many or in a form that the recorder cannot read.")
 	}
 	return text
+}
+
+// hideCredentials removes the values of Secrets and then whatever looks like a credential. It cuts the text to
+// limit last, because a cut can remove what identifies a credential.
+func (r *recorder) hideCredentials(text string, limit int, isName func(string) bool) string {
+	return cutText(redact.Text(r.secrets.redactExcept(text, limit, isName)), limit)
 }
 
 // isRecordedName also knows the keys that were read from a cache and not found.
