@@ -20,7 +20,6 @@ import (
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/kubernetes/fake"
 	clienttesting "k8s.io/client-go/testing"
-	"k8s.io/client-go/tools/cache"
 	source "k8s.io/client-go/tools/cache/testing"
 )
 
@@ -33,10 +32,10 @@ func TestAWorkerThatPanicsIsThereAgainASecondLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		from := source.NewFakeControllerSource()
 		from.Add(pod("a"))
-		informer := cache.NewSharedIndexInformer(from, &corev1.Pod{}, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+		informer := newPods(from)
 		var passes []pass
 		began := time.Now()
-		c, err := controller.New(pods{informer}, func(_ context.Context, p *corev1.Pod) (time.Duration, error) {
+		c, err := controller.New(informer, func(_ context.Context, p *corev1.Pod) (time.Duration, error) {
 			passes = append(passes, pass{p.Name, time.Since(began)})
 			if len(passes) == 1 {
 				panic("over a")
@@ -74,10 +73,10 @@ func TestAReconcileThatRecoversIsTriedAgain(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			from := source.NewFakeControllerSource()
 			from.Add(pod("a"))
-			informer := cache.NewSharedIndexInformer(from, &corev1.Pod{}, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+			informer := newPods(from)
 			var passes []pass
 			began := time.Now()
-			c, err := controller.New(pods{informer}, func(_ context.Context, p *corev1.Pod) (_ time.Duration, err error) {
+			c, err := controller.New(informer, func(_ context.Context, p *corev1.Pod) (_ time.Duration, err error) {
 				passes = append(passes, pass{p.Name, time.Since(began)})
 				if recovers {
 					defer func() {

@@ -19,8 +19,19 @@ import (
 // pods is a client-go informer of pods over a source in memory.
 type pods struct{ cache.SharedIndexInformer }
 
-func (p pods) Informer() cache.SharedIndexInformer { return p.SharedIndexInformer }
+func (p pods) Informer() cache.SharedIndexInformer { return p }
 func (p pods) Lister() listers.PodLister           { return listers.NewPodLister(p.GetIndexer()) }
+
+func newPods(from cache.ListerWatcher) pods {
+	return pods{cache.NewSharedIndexInformer(from, &corev1.Pod{}, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})}
+}
+
+// RunWithContext holds the first list back until every other goroutine of the synctest bubble has blocked.
+// WaitForCacheSync's first check then always fails, and workers start at its second check, after 100 ms.
+func (p pods) RunWithContext(ctx context.Context) {
+	time.Sleep(time.Millisecond)
+	p.SharedIndexInformer.RunWithContext(ctx)
+}
 
 func pod(name string) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
@@ -39,10 +50,10 @@ func TestTheControllerOfThePageWorksOnClientGo(t *testing.T) {
 		start := time.Now()
 		from := source.NewFakeControllerSource()
 		from.Add(pod("a"))
-		informer := cache.NewSharedIndexInformer(from, &corev1.Pod{}, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+		informer := newPods(from)
 		var passes []pass
 		fails, late, slow := 0, time.Duration(0), time.Duration(0)
-		c, err := controller.New(pods{informer}, func(_ context.Context, p *corev1.Pod) (time.Duration, error) {
+		c, err := controller.New(informer, func(_ context.Context, p *corev1.Pod) (time.Duration, error) {
 			passes = append(passes, pass{p.Name, time.Since(start)})
 			p.Name = "changed" // a copy: the cache has its own
 			time.Sleep(slow)
