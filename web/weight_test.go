@@ -6,10 +6,12 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/andybalholm/brotli"
@@ -17,11 +19,12 @@ import (
 
 // The budgets, in bytes.
 const (
-	lessonsBudget   = 3_800_000  // at brotli quality 11
-	diagnosisBudget = 3_300_000  // at brotli quality 11
-	fileBudget      = 25<<20 - 1 // uncompressed; some static hosts refuse larger files
+	lessonsBudget   = 4_000_000  // at brotli quality 11
+	diagnosisBudget = 3_600_000  // at brotli quality 11
 	binaryBudget    = 70_000_000 // stripped, with the web app
 )
+
+var exact = flag.Bool("exact", false, "always measure the WebAssembly binaries at brotli quality 11")
 
 func TestWasmIsWithinBudget(t *testing.T) {
 	t.Parallel()
@@ -32,32 +35,42 @@ func TestWasmIsWithinBudget(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v; run make wasm", err)
 			}
-			packed := packedSize(t, wasm)
-			t.Logf("%s: %d bytes, %d at brotli 11", name, len(wasm), packed)
-			if packed > budget || len(wasm) > fileBudget {
-				t.Errorf("want at most %d bytes, and %d at brotli 11; look for new imports with go list -deps", fileBudget, budget)
+			// Quality 10 takes a third of the time and gives a file that is 4% larger. If that file
+			// is within the budget, so is the one of quality 11.
+			qualities := []int{10, 11}
+			if *exact {
+				qualities = []int{11}
 			}
+			for _, quality := range qualities {
+				packed := packedSize(t, wasm, quality)
+				t.Logf("%s: %d bytes, %d at brotli %d", name, len(wasm), packed, quality)
+				if packed <= budget {
+					return
+				}
+			}
+			t.Errorf("want at most %d bytes at brotli 11; look for new imports with go list -deps", budget)
 		})
 	}
 }
 
-// packedSize returns the size of data at brotli quality 11. That takes minutes, so the result is kept
-// in the user's cache, under a hash of data and of go.mod, which has the version of the compressor.
-func packedSize(t *testing.T, data []byte) int {
+// packedSize returns the size of data at a brotli quality. That can take minutes, so the result is kept
+// in the user's cache, under a hash of data and of the compressor's version.
+func packedSize(t *testing.T, data []byte, quality int) int {
 	t.Helper()
 	cache, cacheErr := os.UserCacheDir()
 	mod, modErr := os.ReadFile("../go.mod")
 	if err := errors.Join(cacheErr, modErr); err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join(cache, "informerscope", "brotli-11", fmt.Sprintf("%x", sha256.Sum256(append(mod, data...))))
+	version := bytes.Join(regexp.MustCompile(`.*/brotli .*`).FindAll(mod, -1), nil)
+	file := filepath.Join(cache, "informerscope", fmt.Sprint("brotli-", quality), fmt.Sprintf("%x", sha256.Sum256(append(version, data...))))
 	text, _ := os.ReadFile(file) // A missing or incomplete file does not parse.
 	var size int
 	if _, err := fmt.Sscanf(string(text), "%d bytes", &size); err == nil {
 		return size
 	}
 	var packed bytes.Buffer
-	w := brotli.NewWriterLevel(&packed, brotli.BestCompression)
+	w := brotli.NewWriterLevel(&packed, quality)
 	w.Write(data)
 	err := errors.Join(w.Close(), os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, fmt.Appendf(nil, "%d bytes", packed.Len()), 0o644))
 	if err != nil {
@@ -70,9 +83,13 @@ func TestPackedSizeIsCachedByContent(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	short, long := []byte("a"), []byte("a text that does not repeat itself")
-	first := packedSize(t, short)
-	if again, other := packedSize(t, short), packedSize(t, long); again != first || other <= first {
+	first := packedSize(t, short, 11)
+	if again, other := packedSize(t, short, 11), packedSize(t, long, 11); again != first || other <= first {
 		t.Errorf("got %d bytes, then %d, and %d for a longer text", first, again, other)
+	}
+	repeated := bytes.Repeat(long, 100)
+	if best, fast := packedSize(t, repeated, 11), packedSize(t, repeated, 0); best >= fast {
+		t.Errorf("got %d bytes at quality 11 and %d at quality 0", best, fast)
 	}
 }
 

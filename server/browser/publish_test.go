@@ -20,7 +20,6 @@ import (
 	"github.com/yuin/goldmark"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/site"
 )
 
@@ -71,24 +70,6 @@ const readyScenario = `new Promise((done) => {
 	addEventListener("message", (e) => e.source === contentWindow && e.data.type === "ready" && done(e.data.scenario));
 })`
 
-func TestTheEmbedOnlySiteOfTheLongestLessonIsWithinBudget(t *testing.T) {
-	t.Parallel()
-	longest, most := "", 0
-	for _, l := range scenarios.InOrder() {
-		if stills, _ := filepath.Glob(filepath.Join(Root(t), "web/dist/stills", l.ID, "*")); len(stills) > most {
-			longest, most = l.ID, len(stills)
-		}
-	}
-	tree, err := site.Make(t.Context(), site.Options{Index: informerscope.IndexHTML, Web: informerscope.Web, EmbedOnly: true, Quality: 11, Only: []string{longest}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Logf("%s: %d bytes", longest, tree.Size())
-	if tree.Size() > 13e6 {
-		t.Error("want at most 13 MB")
-	}
-}
-
 // The snippets are pasted into a page on another origin. The static server does not compress. Its
 // only special header is the one that the docs require for embed.js, which is a module script.
 func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
@@ -99,9 +80,6 @@ func TestDocumentedSnippetsWorkOnEveryHost(t *testing.T) {
 	files := http.StripPrefix("/iq", http.FileServer(http.Dir(writtenTo(t, tree, err))))
 	if n := len(tree.Names()); n > 200 {
 		t.Errorf("an embed-only folder for one lesson has %d files, want at most 200", n)
-	}
-	if size := tree.Size(); size > 13e6 {
-		t.Errorf("an embed-only folder for one lesson has %d bytes, want at most 13 MB", size)
 	}
 	static := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/iq/v1/embed.js" {

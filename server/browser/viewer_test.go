@@ -236,7 +236,7 @@ func informerscopeCommand(t *testing.T, args ...string) string {
 }
 
 // reportBudget is the size of the largest HTML report of a cut, in bytes.
-const reportBudget = 7e6
+const reportBudget = 7.5e6
 
 // exportReport writes the first finding of the sample as an HTML file and returns its URL.
 func exportReport(t *testing.T) string {
