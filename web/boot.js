@@ -276,6 +276,7 @@
     noGo: ["缺少应用文件：" + WEB + "dist/wasm_exec.js。", republish],
     ended: ["应用已停止运行。", "请重新加载本页。原因见浏览器控制台。"],
     missing: (e) => ["缺少应用文件：“" + e + "”。", republish],
+    damaged: (e) => ["应用文件不完整或已损坏：" + e + "。", "请重新加载本页。" + republish],
     refused: (e) => ["浏览器拒绝运行应用：“" + e + "”。", "如果服务器发送了 Content-Security-Policy，其 script-src 必须包含 'wasm-unsafe-eval'。"],
     lost: (e) => ["无法加载应用：“" + e + "”。", "请检查网络连接，然后重新加载本页。"],
     sandboxed: ["这个沙箱 iframe 无法加载应用。", "请在 iframe 的 sandbox 属性中加入 allow-same-origin，或让服务器发送响应头 Access-Control-Allow-Origin: *。如果已经设置，请检查网络连接。"],
@@ -288,6 +289,7 @@
     noGo: ["An app file is missing: " + WEB + "dist/wasm_exec.js.", republish],
     ended: ["The app has stopped.", "Reload the page. The browser console shows the cause."],
     missing: (e) => ["An app file is missing: " + e + ".", republish],
+    damaged: (e) => ["An app file is incomplete or damaged: " + e + ".", "Reload the page. " + republish],
     refused: (e) => ["The browser refused to run the app: " + e + ".", "If your server sends a Content-Security-Policy, its script-src needs 'wasm-unsafe-eval'."],
     lost: (e) => ["The app could not be loaded: " + e + ".", "Check your connection and reload the page."],
     sandboxed: ["This sandboxed iframe could not load the app.", "Add allow-same-origin to the iframe's sandbox attribute, or have the server send the header Access-Control-Allow-Origin: *. If it already does, check your connection."],
@@ -403,6 +405,7 @@
   }
 
   function explain(err) {
+    if (err.damaged) return words.damaged(err.message);
     if (err.status === 404) return words.missing(err.message);
     if (/CompileError|wasm-unsafe-eval|Content Security/i.test(String(err))) return words.refused(err.message);
     if (self.origin === "null" && err instanceof TypeError && !times.wasm) return location.protocol === "file:" ? words.file : words.sandboxed;

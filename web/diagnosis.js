@@ -59,6 +59,8 @@
     const root = Object.assign(document.createElement("div"), { id: "diagnosis" });
     /** @type {Promise<Blob> | null} */
     let program = null;
+    // Whether the server may have the program as one .gz file.
+    let hasGzipCopy = false;
     /** @type {{ client: Promise<any>, stop: AbortController, opened: string, translated: boolean, loading: boolean } | null} */
     let session = null;
     /** @type {(File | FileSystemEntry)[]} */
@@ -72,8 +74,9 @@
     /** @param {AbortSignal} signal */
     async function download(signal) {
       const onProgress = (/** @type {number} */ fraction) => signal.aborted || page.status.progress(fraction);
-      const { url, response } = await scope.informerscopeDownload({ url: page.web + "dist/diagnosis.wasm", inline: page.single, after: Promise.resolve(), onProgress, signal });
+      const { url, split, response } = await scope.informerscopeDownload({ url: page.web + "dist/diagnosis.wasm", inline: page.single, after: Promise.resolve(), onProgress, signal });
       const blob = await response.blob();
+      hasGzipCopy = !page.single && !split;
       page.downloaded(url);
       return blob;
     }
@@ -276,7 +279,7 @@
         const part = async (/** @type {string} */ path) => ({ path, file: await (await get(page.web + path)).blob() });
         // The server's copy is smaller than the browser's. A gzip file ends with the size of its content.
         const packed = async (/** @type {Blob} */ blob) => {
-          if (page.single) return gzip(blob); // a single file has no server
+          if (!hasGzipCopy) return gzip(blob);
           const copy = await get(page.web + "dist/diagnosis.wasm.gz").then((response) => response.arrayBuffer()).catch(() => new ArrayBuffer(0));
           const view = new DataView(copy), size = copy.byteLength;
           return size > 4 && view.getUint16(0) === 0x1f8b && view.getUint32(size - 4, true) === blob.size ? new Blob([copy]) : gzip(blob);

@@ -1,5 +1,6 @@
 // Downloads a WebAssembly binary. If the server does not compress NAME.wasm, this
 // script fetches NAME.wasm.gz, which is a quarter of the size, and decompresses it in the browser.
+// A static site splits a binary that is too large for some hosts. This script then joins the parts.
 (() => {
   "use strict";
 
@@ -9,7 +10,7 @@
   const MAX_COMPRESSED = 7e6;
   // How long to wait for the response to the HEAD request, in milliseconds.
   const HEAD_TIMEOUT = 3000;
-  // The first byte of a gzip file and of a WebAssembly binary.
+  // The first byte of a gzip file and of a WebAssembly binary or a part.
   const GZIP = 0x1f, WASM = 0x00;
 
   // "informerscope site --embed-only" writes the binaries and the data in dist only as .gz files.
@@ -26,6 +27,12 @@
     };
   }
 
+  /** @typedef {{ name: string, size: number, adler: number }} Part See server/site/parts.go. */
+  /** @typedef {(fraction: number) => void} Progress */
+
+  /** @type {Record<string, Part[] | undefined>} The parts of each binary that is split, by its file name. */
+  const PARTS = JSON.parse(document.querySelector("meta[name=informerscope-parts]")?.getAttribute("content") ?? "{}");
+
   /**
    * Reports whether the server sends the file uncompressed. The size counts too, because a sandboxed
    * iframe cannot read Content-Encoding.
@@ -41,12 +48,13 @@
   }
 
   /**
-   * Fetches one file and returns its uncompressed content as a response for streaming compilation.
+   * Fetches one file and returns its uncompressed content as a stream.
    * @param {string} url
-   * @param {(fraction: number) => void} onProgress
+   * @param {number} size The approximate uncompressed size in bytes.
+   * @param {Progress} onProgress
    * @param {AbortSignal} [signal]
    */
-  async function open(url, onProgress, signal) {
+  async function open(url, size, onProgress, signal) {
     const { ok, status, headers, body } = await fetch(url, { priority: "low", signal });
     if (!ok || !body) throw Object.assign(new Error(`HTTP ${status} for ${url}`), { status });
 
@@ -59,7 +67,7 @@
     if (first !== GZIP && first !== WASM) throw Object.assign(new Error(`${url} is not WebAssembly`), { status: 404 });
 
     const total = Number(headers.get("X-Unpacked-Length")) ||
-      (headers.has("Content-Encoding") ? 0 : Number(headers.get("Content-Length"))) || ESTIMATED_SIZE;
+      (headers.has("Content-Encoding") ? 0 : Number(headers.get("Content-Length"))) || size;
     let received = 0;
     let stream = content.pipeThrough(new TransformStream({
       transform(chunk, out) {
@@ -69,28 +77,114 @@
       },
     }));
     if (first === GZIP) stream = stream.pipeThrough(new DecompressionStream("gzip"));
-    return { url, response: new Response(stream, { headers: { "Content-Type": "application/wasm" } }) };
+    return { url, content: stream };
   }
 
   /**
-   * Downloads the binary or its .gz copy. If the preferred file is unavailable, it tries the other
-   * one, because the offline cache holds only one of them. If both fail, it throws the first error.
+   * Returns the Adler-32 checksum. Web Crypto's hashes are not available without HTTPS.
+   * @param {Uint8Array} bytes
+   */
+  function adler32(bytes) {
+    const MODULUS = 65521, RUN = 2048; // Within a run, the sums stay small integers.
+    let low = 1, high = 0;
+    for (let at = 0; at < bytes.length;) {
+      for (const end = Math.min(at + RUN, bytes.length); at < end; at++) {
+        low += bytes[at];
+        high += low;
+      }
+      low %= MODULUS;
+      high %= MODULUS;
+    }
+    return high * 0x10000 + low;
+  }
+
+  /**
+   * Fetches one part, verifies it, and returns its range of the binary.
+   * @param {string} url
+   * @param {Part} part
+   * @param {Progress} onProgress
+   * @param {AbortSignal} [signal]
+   */
+  async function readPart(url, part, onProgress, signal) {
+    const { content } = await open(url, part.size, onProgress, signal);
+    // A broken connection and invalid gzip data cause the same error here.
+    const bytes = new Uint8Array(await new Response(content).arrayBuffer().catch(() => new ArrayBuffer(0)));
+    signal?.throwIfAborted();
+    if (bytes.length !== part.size || adler32(bytes) !== part.adler) throw Object.assign(new Error(url), { damaged: true });
+    return { url, content: bytes.subarray(1) };
+  }
+
+  /**
+   * Returns the suffixes of the copies of a file that may exist, the preferred one first.
+   * @param {string} url
+   * @param {boolean} inline
+   */
+  async function copiesOf(url, inline) {
+    if (onlyGzip) return [".gz"];
+    if (inline || typeof DecompressionStream !== "function") return [""];
+    return (await sentUncompressed(url)) ? [".gz", ""] : ["", ".gz"];
+  }
+
+  /**
+   * Reads the preferred copy of a file. If that is unavailable, it tries the other one, because the
+   * offline cache holds only one of them. If both fail, it throws the first error.
+   * @template T
+   * @param {string[]} copies The result of copiesOf.
+   * @param {(suffix: string) => Promise<T>} read
+   */
+  function readEither([preferred, other], read) {
+    return read(preferred).catch((error) => {
+      const serverIsFailing = error.status >= 500;
+      if (other === undefined || serverIsFailing) throw error;
+      return read(other).catch(() => Promise.reject(error));
+    });
+  }
+
+  /**
+   * Fetches all parts in parallel and joins them. The compiler gets them only after they are verified,
+   * so that an error names the damaged file.
+   * @param {string} folder
+   * @param {Part[]} parts
+   * @param {string[]} copies
+   * @param {Progress} onProgress
+   * @param {AbortSignal} [signal]
+   */
+  async function join(folder, parts, copies, onProgress, signal) {
+    const fractions = parts.map(() => 0);
+    const files = await Promise.all(parts.map((part, i) => {
+      /** @type {Progress} */
+      const report = (fraction) => {
+        fractions[i] = fraction;
+        onProgress(fractions.reduce((sum, f) => sum + f) / parts.length);
+      };
+      return readEither(copies, (suffix) => readPart(folder + part.name + suffix, part, report, signal));
+    }));
+    const content = new ReadableStream({
+      start(out) {
+        for (const file of files) out.enqueue(file.content);
+        out.close();
+      },
+    });
+    return { url: files[0].url, content };
+  }
+
+  /**
+   * Downloads a binary. It returns a response for streaming compilation, whether the binary is split, and
+   * the URL of the file or of its first part.
    * @param {object} options
    * @param {string} options.url The URL of the binary.
    * @param {boolean} options.inline Whether the document contains the file, as single.html does.
    * @param {Promise<unknown>} options.after The download starts when this promise resolves.
-   * @param {(fraction: number) => void} options.onProgress
+   * @param {Progress} options.onProgress
    * @param {AbortSignal} [options.signal]
    */
   async function download({ url, inline, after, onProgress, signal }) {
-    if (onlyGzip) return after.then(() => open(url + ".gz", onProgress, signal));
-    if (inline || typeof DecompressionStream !== "function") return after.then(() => open(url, onProgress, signal));
-    const [preferred, other] = (await sentUncompressed(url)) ? [url + ".gz", url] : [url, url + ".gz"];
+    const folder = url.replace(/[^/]*$/, ""), parts = PARTS[url.slice(folder.length)];
+    const copies = await copiesOf(parts ? folder + parts[0].name : url, inline);
     await after;
-    return open(preferred, onProgress, signal).catch((error) => {
-      if (error.status >= 500) throw error; // The server is failing; another request would not help.
-      return open(other, onProgress, signal).catch(() => Promise.reject(error));
-    });
+    const file = parts ? await join(folder, parts, copies, onProgress, signal) :
+      await readEither(copies, (suffix) => open(url + suffix, ESTIMATED_SIZE, onProgress, signal));
+    return { url: file.url, split: Boolean(parts), response: new Response(file.content, { headers: { "Content-Type": "application/wasm" } }) };
   }
 
   Object.assign(window, { informerscopeDownload: download });

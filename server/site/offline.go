@@ -48,6 +48,7 @@ func (s *site) offline() error {
 		`[/* app files */]`:     app,
 		`{/* written files */}`: s.writtenFiles(),
 		`"" /* binaries */`:     s.app + "dist/",
+		`{/* parts */}`:         s.parts,
 		`"" /* offline page */`: offlinePage.String(),
 		`"" /* version */`:      hex.EncodeToString(version.Sum(nil)[:8]),
 	} {

@@ -89,10 +89,13 @@ func (s *site) compress(ctx context.Context, name string, w *brotli.Writer, prog
 	}
 	s.tree.Put(name+".br", br.Bytes())
 	if s.tree.Get(name+".gz") == nil {
-		s.tree.Put(name+".gz", gzipped(data, min(max(s.Quality, gzip.BestSpeed), gzip.BestCompression)))
+		s.tree.Put(name+".gz", gzipped(data, s.gzipLevel()))
 	}
 	return nil
 }
+
+// gzipLevel returns the gzip level that corresponds to the Brotli quality.
+func (s *site) gzipLevel() int { return min(max(s.Quality, gzip.BestSpeed), gzip.BestCompression) }
 
 // gzipped compresses data at a valid gzip level. Writing to memory cannot fail.
 func gzipped(data []byte, level int) []byte {
@@ -103,17 +106,14 @@ func gzipped(data []byte, level int) []byte {
 	return b.Bytes()
 }
 
-// gzippedWasm returns a binary in gzip format. It reuses the build's copy if the checksum
+// gzippedWasm returns a binary or a part in gzip format. It reuses the build's copy if the checksum
 // in the gzip trailer shows that the copy is current.
 func (s *site) gzippedWasm(name string, wasm []byte) []byte {
-	if s.onlyGzip() && s.Quality >= gzip.BestCompression { // the only copy is worth a few seconds
-		return gzipped(wasm, gzip.BestCompression)
-	}
 	gz, err := fs.ReadFile(s.Web, name+".gz")
 	if err == nil && len(gz) > 8 && binary.LittleEndian.Uint32(gz[len(gz)-8:]) == crc32.ChecksumIEEE(wasm) {
 		return gz
 	}
-	return gzipped(wasm, gzip.DefaultCompression)
+	return gzipped(wasm, s.gzipLevel())
 }
 
 // Size is the number of all bytes.

@@ -224,7 +224,7 @@ func (s *site) siteMap() error {
 		var b strings.Builder
 		b.WriteString(xml.Header + `<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">` + "\n")
 		for _, name := range s.tree.Names() {
-			if path.Ext(name) == ".html" && path.Base(name) != "handout.html" && path.Base(name) != standaloneName && name != lost && name != "single.html" {
+			if path.Ext(name) == ".html" && path.Base(name) != "handout.html" && path.Base(name) != standaloneName && name != lost && name != singleName {
 				b.WriteString("<url><loc>" + template.HTMLEscapeString(s.address(name)) + "</loc></url>\n")
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io/fs"
+	"path"
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -25,8 +26,17 @@ func carried(web fs.FS) ([]string, error) {
 	return all, nil
 }
 
-// single writes the page with everything in it: one file, to be opened from a disk.
+// singleName is the file that contains the whole app and opens from a disk.
+const singleName = "single.html"
+
+// HasSingle reports whether the site has single.html.
+func (p page) HasSingle() bool { return p.site.tree.Get(singleName) != nil }
+
+// single writes single.html, unless it would be too large. It must run before the pages that link to it are rendered.
 func (s *site) single() error {
+	if s.EmbedOnly {
+		return nil
+	}
 	names, err := carried(s.Web)
 	if err != nil {
 		return err
@@ -39,7 +49,11 @@ func (s *site) single() error {
 			if err != nil {
 				return fmt.Errorf("single.html: %w", err)
 			}
-			gz = gzipped(data, gzip.BestCompression)
+			if path.Ext(name) == ".wasm" { // the site has it only in parts
+				gz = s.gzippedWasm(name, data)
+			} else {
+				gz = gzipped(data, gzip.BestCompression)
+			}
 		}
 		files = append(files, onefile.File{Name: name, Gzip: gz})
 	}
@@ -47,6 +61,10 @@ func (s *site) single() error {
 	if err != nil {
 		return fmt.Errorf("single.html: %w", err)
 	}
-	s.tree.Put("single.html", []byte(page))
+	if len(page) > maxFileSize {
+		s.Progress(fmt.Sprintf("warning: omitting %s: it would be %.1f MiB, and some hosts refuse files over %d MiB", singleName, float64(len(page))/(1<<20), maxFileSize>>20))
+		return nil
+	}
+	s.tree.Put(singleName, []byte(page))
 	return nil
 }

@@ -62,11 +62,12 @@ const (
 type site struct {
 	Options
 	tree       *Tree
-	fonts      chan *raster.Fonts  // one for each that draws: they are no one else's while they are used
-	app        string              // the folder of the program's files, "v1/web-0123456789abcdef/"
-	assetPaths map[string]string   // "site.css" → "assets/site-01234567.css"
-	lessons    []*scenarios.Lesson // the selected lessons, in course order
-	langs      []string            // the selected languages
+	fonts      chan *raster.Fonts      // one for each that draws: they are no one else's while they are used
+	app        string                  // the folder of the program's files, "v1/web-0123456789abcdef/"
+	parts      map[string][]binaryPart // "app.wasm" → its parts, if it is split
+	assetPaths map[string]string       // "site.css" → "assets/site-01234567.css"
+	lessons    []*scenarios.Lesson     // the selected lessons, in course order
+	langs      []string                // the selected languages
 	done       atomic.Int32
 	covers     sync.Map          // language and id → panel, the picture that stands for a lesson
 	ownFiles   map[string][]byte // of --scenarios
@@ -96,11 +97,11 @@ func Make(ctx context.Context, o Options) (*Tree, error) {
 		return nil, err
 	}
 	s.Progress("copying the web app")
-	stages := []func() error{s.assets, s.program, s.hostFiles, s.startHere, func() error { return s.renderLessons(ctx) }}
+	stages := []func() error{s.assets, s.program, s.hostFiles, s.single, s.startHere, func() error { return s.renderLessons(ctx) }}
 	if s.EmbedOnly {
 		stages = append(stages, s.embedHome)
 	} else {
-		stages = append(stages, s.shelves, s.docs, s.examples, s.single, s.siteMap, s.redirectOmitted, s.offline)
+		stages = append(stages, s.shelves, s.docs, s.examples, s.siteMap, s.redirectOmitted, s.offline)
 	}
 	if !s.NoPrecompress && !s.onlyGzip() {
 		stages = append(stages, func() error { return s.pack(ctx) })
@@ -247,6 +248,8 @@ func (s *site) program() error {
 	for _, j := range joins {
 		sum.Write(all[j.name]) // their content also depends on the index
 	}
+	s.parts = splitBinaries(all)
+	sum.Write(s.partsJSON())
 	folder := "web-" + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 	s.app = v1 + folder
 	for name, data := range all {
@@ -276,8 +279,11 @@ func (s *site) program() error {
 		}
 	}
 	index = bytes.ReplaceAll(index, []byte(serveFolder), []byte(folder))
-	if s.onlyGzip() { // for download.js, which runs before the rest of the head is parsed
-		index = bytes.Replace(index, []byte("<title>"), []byte(`<meta name="informerscope-files" content="gzip">`+"\n<title>"), 1)
+	if s.onlyGzip() {
+		index = withMeta(index, "informerscope-files", "gzip")
+	}
+	if len(s.parts) > 0 {
+		index = withMeta(index, "informerscope-parts", string(s.partsJSON()))
 	}
 	if !s.EmbedOnly {
 		index = bytes.Replace(index, []byte("</head>"), []byte(`<script src="`+up(v1)+s.assetPaths["offline.js"]+`" defer></script>`+"\n</head>"), 1)

@@ -7,6 +7,7 @@ const FILES = [/* install files */];
 const APP_FILES = [/* app files */];
 const WRITTEN = {/* written files */}; // the names in each folder, separated by spaces
 const BINARIES = "" /* binaries */;
+const PARTS = {/* parts */}; // the files of each binary that is split
 const OFFLINE_PAGE = "" /* offline page */;
 const SCOPE = self.registration.scope;
 const OURS = "informerscope " + new URL(SCOPE).pathname + " "; // other sites may share the origin
@@ -72,7 +73,18 @@ async function activate() {
 // Their URLs can be those of another version.
 async function cacheApp(binaries) {
   await Promise.all(APP_FILES.map(add));
-  await Promise.all(binaries.map((url) => add(BINARIES + url.replace(/.*\//, ""))));
+  await Promise.all([...new Set(binaries.flatMap(filesOf))].map(add));
+}
+
+/**
+ * Returns this version's files of the binary that a URL names, or is a part of. They are .gz copies if the URL is one.
+ * @param {string} url
+ * @returns {string[]}
+ */
+function filesOf(url) {
+  const binary = url.replace(/.*\//, "").split(".")[0] + ".wasm";
+  const names = PARTS[binary]?.map((part) => part.name) ?? [binary];
+  return names.map((name) => BINARIES + name + (url.endsWith(".gz") ? ".gz" : ""));
 }
 
 // find returns nothing if the browser denies the storage.
