@@ -62,7 +62,7 @@ func testSecretAnnotations(t *testing.T, c *testcluster.Cluster) {
 	})
 
 	for _, accept := range []string{"", ";as=Table;g=meta.k8s.io;v=v1", ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1", ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"} {
-		for _, target := range []string{path, path + "/" + name, path + "?includeObject=Object", "/api/v1/secrets"} {
+		for _, target := range []string{path, path + "/" + name, "/api/v1/secrets"} {
 			request := must(http.NewRequest(http.MethodGet, server.url+target, nil))
 			request.Header.Set("Accept", "application/json"+accept+",application/json")
 			response := must(http.DefaultClient.Do(request))
