@@ -19,6 +19,27 @@ type checkout struct {
 	dir     string
 	tmp     string            // directory for binaries
 	overlay map[string]string // absolute path → file to read in its place
+	results map[string]result // of the work that once has done; the copies of a checkout share it
+}
+
+type result struct {
+	text string
+	err  error
+}
+
+func newCheckout(dir, tmp string) checkout {
+	return checkout{dir: dir, tmp: tmp, results: map[string]result{}}
+}
+
+// once does a piece of work only the first time that its name is used. Use it for work that does not depend
+// on a release, so that each further release adds little time.
+func (c checkout) once(name string, work func() (string, error)) (string, error) {
+	r, ok := c.results[name]
+	if !ok {
+		r.text, r.err = work()
+		c.results[name] = r
+	}
+	return r.text, r.err
 }
 
 // run runs a program in the checkout and returns its standard output.
@@ -36,8 +57,13 @@ func (c checkout) run(env []string, stdin, name string, args ...string) (string,
 	return string(out), nil
 }
 
-// build compiles a main package, or a list of files, and returns the path of the binary.
+// build compiles a main package, or a list of files, and returns the path of the binary. It adds no flag that
+// affects the compiler, so it shares the build cache with any other command that has the same GOFLAGS.
 func (c checkout) build(name string, sources ...string) (string, error) {
+	return c.once("go build "+name, func() (string, error) { return c.compile(name, sources) })
+}
+
+func (c checkout) compile(name string, sources []string) (string, error) {
 	overlay, err := json.Marshal(map[string]any{"Replace": c.overlay})
 	if err != nil {
 		return "", err

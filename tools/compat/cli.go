@@ -141,9 +141,12 @@ func (c cli) behaviour() (string, error) {
 // buildController builds the program to record as $T/controller.
 func (c cli) buildController(*strings.Builder) error {
 	source, err := filepath.Abs("testdata/probes/controller/main.go")
-	if err == nil {
-		_, err = c.run(nil, "", c.binary, "build", "--", "-buildvcs=false", "-o", filepath.Join(c.tmp, "controller"), source)
+	if err != nil {
+		return err
 	}
+	_, err = c.once("informerscope build", func() (string, error) {
+		return c.run(nil, "", c.binary, "build", "--", "-buildvcs=false", "-o", filepath.Join(c.tmp, "controller"), source)
+	})
 	return err
 }
 
@@ -163,7 +166,7 @@ func (c cli) listExitCodes(facts *strings.Builder, lines []string) error {
 	for _, line := range lines {
 		code := 0
 		var exit *exec.ExitError
-		if _, err := c.call(nil, line); errors.As(err, &exit) {
+		if err := c.try(line); errors.As(err, &exit) {
 			code = exit.ExitCode()
 		} else if err != nil {
 			return err
@@ -173,7 +176,28 @@ func (c cli) listExitCodes(facts *strings.Builder, lines []string) error {
 	return nil
 }
 
+// try runs a command line for its exit code. A line that reads no stored file runs once for all releases.
+func (c cli) try(line string) error {
+	call := func() (string, error) { return c.call(nil, line) }
+	if strings.Contains(line, "$F") {
+		_, err := call()
+		return err
+	}
+	_, err := c.once("informerscope "+line, call)
+	return err
+}
+
 func (c cli) variables(facts *strings.Builder) error {
+	text, err := c.once("variables", func() (string, error) {
+		var facts strings.Builder
+		err := c.listVariables(&facts)
+		return facts.String(), err
+	})
+	facts.WriteString(text)
+	return err
+}
+
+func (c cli) listVariables(facts *strings.Builder) error {
 	dir := filepath.Join(c.work, "variables")
 	env := []string{"INFORMERSCOPE_RECORD=" + dir, "INFORMERSCOPE_MAX_MB=1", "INFORMERSCOPE_VALUES=true"}
 	if _, err := c.run(env, "", filepath.Join(c.tmp, "controller"), "busy"); err != nil {

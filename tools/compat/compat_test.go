@@ -17,7 +17,7 @@ func workingTree(t *testing.T) checkout {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return checkout{dir: dir, tmp: t.TempDir()}
+	return newCheckout(dir, t.TempDir())
 }
 
 // releasesWith returns the directories of the releases whose record has the file.
@@ -143,6 +143,7 @@ func TestCommand(t *testing.T) {
 		{"cuts", "shared.zip", cli.cuts},
 		{"watches", "shared.zip", cli.watches},
 		{"evidence", "evidence.zip", cli.evidence},
+		{"details", "details.zip", cli.details},
 	} {
 		t.Run(check.name, func(t *testing.T) {
 			compare(t, check.name+".txt", func(release string) (string, error) {

@@ -29,7 +29,7 @@ func (c cli) storeEvidence() (string, error) {
 			return "", err
 		}
 	}
-	if err := examples.recordFailure("testdata/probes/failing"); err != nil {
+	if err := c.recordFailure("testdata/probes/failing", "-o $F/failed --provoke errors"); err != nil {
 		return "", err
 	}
 	if err := shortenPaths(c.files); err != nil {
@@ -46,15 +46,16 @@ func (c cli) storeEvidence() (string, error) {
 	return archiveOf(c.files)
 }
 
-// recordFailure records the test in the directory source, which must fail. Lines are recorded only inside
-// a module, so the test is copied into the checkout while it runs.
-func (c cli) recordFailure(source string) error {
+// recordFailure records the tests in the directory source, one of which must fail. Lines are recorded only
+// inside a module, so the tests are copied into the checkout's examples while they run.
+func (c cli) recordFailure(source, flags string) error {
+	c.dir = filepath.Join(c.dir, "examples")
 	const pkg = "operator/internal/compatprobe"
 	if err := os.CopyFS(filepath.Join(c.dir, pkg), os.DirFS(source)); err != nil {
 		return err
 	}
 	defer os.RemoveAll(filepath.Join(c.dir, pkg))
-	_, err := c.call(nil, "run --serve=false -o $F/failed --provoke errors -- go test -count=1 -vet=off ./"+pkg)
+	_, err := c.call(nil, "run --serve=false "+flags+" -- go test -count=1 -vet=off ./"+pkg)
 	if exit := new(exec.ExitError); !errors.As(err, &exit) {
 		return errors.Join(errors.New("the test did not fail"), err)
 	}

@@ -22,6 +22,8 @@
 //	watches.txt     the contents of the saved watches, and the JSON fields and exit codes for watches
 //	evidence.zip    recordings with lines, tests and faults, a watch with a scan, and kubectl's output
 //	evidence.txt    their events and exit codes, and the fields of "why --json" and "analyze --json"
+//	details.zip     recordings of direct calls and fakes, and scenarios and traces with object fields and lookups
+//	details.txt     each of their events, their exit codes, and the fields of "why --json"
 //	names.txt.gz    the exported names of wasm/ and server/; testdata/new-names.txt lists later ones
 //	accepted.txt    changes that are allowed; this file is not generated
 //
@@ -63,7 +65,7 @@ func record(dir, out string, dataOnly bool) error {
 	if dir, err = filepath.Abs(dir); err != nil {
 		return err
 	}
-	c := checkout{dir: dir, tmp: tmp}
+	c := newCheckout(dir, tmp)
 	type file struct {
 		name string
 		make func() (string, error)
@@ -95,6 +97,8 @@ func record(dir, out string, dataOnly bool) error {
 			file{"watches.txt", func() (string, error) { return command.observe(out, "shared.zip", cli.watches) }},
 			file{"evidence.zip", command.storeEvidence},
 			file{"evidence.txt", func() (string, error) { return command.observe(out, "evidence.zip", cli.evidence) }},
+			file{"details.zip", command.storeDetails},
+			file{"details.txt", func() (string, error) { return command.observe(out, "details.zip", cli.details) }},
 			file{"names.txt.gz", c.exportedNames})
 	}
 	for _, f := range files {

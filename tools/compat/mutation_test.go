@@ -118,3 +118,27 @@ func TestAdditionsAreCompatible(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+// Each edit makes core/trace lose one kind of data. The check must report an event or a part that had it.
+func TestCatchesDroppedDetails(t *testing.T) {
+	t.Parallel()
+	const release = "testdata/releases/88867d14"
+	for _, tc := range []struct{ name, method, edit, want string }{
+		{"direct calls", "Event", "if r.event(seq).Op == DirectBegin { return Event{Seq: seq} }", `^direct: .*\(direct\.begin\): removed`},
+		{"fakes", "AddComponent", `c.Cluster = ""`, `^direct: .*part \d+: changed from .*fake`},
+		{"changes in fakes", "AddDiff", "d.Changes = nil", `^direct: .*\(object\.seen\): changed from .*spec\.nodeName`},
+		{"object fields", "AddObject", `o.Body = ""`, `^by-index\.jsonl: .*: changed from .*body=.*nginx`},
+		{"lookup results", "List", "n = 0", `^by-index\.jsonl: .*\(index\.result\): changed from .*pod-3`},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			c := mutate(t, "core/trace/*.go", `func \(r \*Recorder\) `+tc.method+`\(.*\{`, "$0\n"+tc.edit)
+			current, err := cli{checkout: c}.observe(release, "details.zip", cli.detailEvents)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !slices.ContainsFunc(broken(fixture(t, release, "details.txt"), current), regexp.MustCompile(tc.want).MatchString) {
+				t.Errorf("the check reported nothing that matches %s", tc.want)
+			}
+		})
+	}
+}

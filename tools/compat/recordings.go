@@ -106,9 +106,21 @@ func (c cli) recordings(facts *strings.Builder) error {
 
 // listRecordings lists the events and the counts of stored recordings, but no findings.
 func (c cli) listRecordings(facts *strings.Builder, names []string) error {
+	if err := c.listCounts(facts, names); err != nil {
+		return err
+	}
 	var paths []string
 	for _, name := range names {
 		paths = append(paths, filepath.Join(c.files, name))
+	}
+	events, err := c.probe("recordings", "", paths...)
+	facts.WriteString(events)
+	return err
+}
+
+// listCounts lists what analyze counts in each process of stored recordings.
+func (c cli) listCounts(facts *strings.Builder, names []string) error {
+	for _, name := range names {
 		out, err := c.call(nil, "analyze --json $F/"+name)
 		if err != nil {
 			return err
@@ -123,9 +135,7 @@ func (c cli) listRecordings(facts *strings.Builder, names []string) error {
 			fmt.Fprintf(facts, "analyze %s: process %d\t%+v\n", name, i, counts)
 		}
 	}
-	events, err := c.probe("recordings", "", paths...)
-	facts.WriteString(events)
-	return err
+	return nil
 }
 
 // viewerLinks lists what links select in the stored export.

@@ -70,7 +70,7 @@ func (c cli) watches() (string, error) {
 		fmt.Fprintf(&facts, "%s\t%+v\n", name, report.Watch)
 		reports = append(reports, out)
 	}
-	live, err := c.watch(fightServer, "--json")
+	live, err := c.once("watch --json", func() (string, error) { return c.watch(fightServer, "--json") })
 	if err != nil {
 		return "", err
 	}

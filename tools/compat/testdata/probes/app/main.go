@@ -189,6 +189,7 @@ func protocol() {
 }
 
 func completed() (entries []string) {
+	entries = []string{"s.start", "s.recap", "s.lab"}
 	for _, l := range scenarios.List() {
 		entries = append(entries, l.ID+":1/2")
 		for n, item := range l.Items {
