@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/types"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
@@ -43,10 +44,31 @@ func verifiedListing(pkgs []*types.Package) (string, error) {
 	return text, nil
 }
 
+// diffAPI returns the changes between two APIs. It edits the packages while it runs.
 func diffAPI(released, current []*types.Package) []apidiff.Change {
-	return apidiff.ModuleChanges(
+	pairs := pairTypes(released, current)
+	messages, lost := mergedTypes(pairs), lostImplementations(pairs)
+	for message, isLost := range lost {
+		if isLost {
+			messages = append(messages, message)
+		}
+	}
+	slices.Sort(messages)
+
+	edits := aliasRenames(released, pairs)
+	edits.swap()
+	defer edits.swap()
+	changes := apidiff.ModuleChanges(
 		&apidiff.Module{Path: modulePath, Packages: released},
 		&apidiff.Module{Path: modulePath, Packages: current}).Changes
+	changes = slices.DeleteFunc(changes, func(c apidiff.Change) bool {
+		_, isDecided := lost[c.Message]
+		return isDecided
+	})
+	for _, message := range messages {
+		changes = append(changes, apidiff.Change{Message: message})
+	}
+	return changes
 }
 
 // apiChanges returns the incompatible changes between a release's record and the current packages.

@@ -64,7 +64,7 @@ func (c checkout) loadAPI(p platform, patterns ...string) ([]*types.Package, err
 			return nil, err
 		}
 		loaded[l.ImportPath] = pkg
-		if !l.DepOnly && !strings.Contains(l.ImportPath+"/", "/internal/") {
+		if !l.DepOnly && !isInternal(l.ImportPath) {
 			public = append(public, pkg)
 		}
 	}

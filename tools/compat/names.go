@@ -7,7 +7,6 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,31 +15,26 @@ import (
 // closedAreas are the folders whose API must not grow by accident, because a released name stays forever.
 var closedAreas = []string{"server", "wasm"}
 
-// exportedNames lists the exported declarations, methods and fields of closedAreas, one on each line.
-// It reads syntax only, so it covers every platform and build tag.
+// exportedNames lists the exported declarations, methods and fields of closedAreas, one on each line. An alias
+// of an internal type exports that type's methods and fields. It reads syntax only, so it covers every platform
+// and build tag.
 func (c checkout) exportedNames() (string, error) {
 	var names []string
-	visit := func(name string, d fs.DirEntry, err error) error {
+	visit := func(dir string, d fs.DirEntry, err error) error {
 		switch {
-		case err != nil:
+		case err != nil || !d.IsDir():
 			return err
 		case d.Name() == "internal" || d.Name() == "testdata":
 			return fs.SkipDir
-		case path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go"):
-			return nil
 		}
-		source := filepath.Join(c.dir, name)
-		file, err := parser.ParseFile(token.NewFileSet(), cmp.Or(c.overlay[source], source), nil, parser.SkipObjectResolution)
-		if err != nil || file.Name.Name == "main" {
-			return err
-		}
-		for _, declared := range declaredNames(file) {
+		all, err := c.packageNames(dir)
+		for _, declared := range all {
 			owner, member, isMember := strings.Cut(declared, ".")
 			if token.IsExported(owner) && (!isMember || token.IsExported(member)) {
-				names = append(names, path.Dir(name)+"."+declared+"\n")
+				names = append(names, dir+"."+declared+"\n")
 			}
 		}
-		return nil
+		return err
 	}
 	for _, area := range closedAreas {
 		if err := fs.WalkDir(os.DirFS(c.dir), area, visit); err != nil {
@@ -49,6 +43,95 @@ func (c checkout) exportedNames() (string, error) {
 	}
 	slices.Sort(names)
 	return strings.Join(slices.Compact(names), ""), nil
+}
+
+// packageNames returns the declaredNames of the importable package in dir, and the members behind its aliases.
+func (c checkout) packageNames(dir string) ([]string, error) {
+	files, err := c.parseDir(dir, 0)
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, file := range files {
+		names = append(names, declaredNames(file)...)
+		for alias, target := range importedAliases(file) {
+			members, err := c.internalMembers(file, target)
+			if err != nil {
+				return nil, err
+			}
+			for _, member := range members {
+				names = append(names, alias+"."+member)
+			}
+		}
+	}
+	return names, nil
+}
+
+// parseDir parses the files in dir, except tests and commands.
+func (c checkout) parseDir(dir string, mode parser.Mode) ([]*ast.File, error) {
+	sources, err := fs.Glob(os.DirFS(c.dir), dir+"/*.go")
+	if err != nil {
+		return nil, err
+	}
+	var files []*ast.File
+	for _, source := range sources {
+		if strings.HasSuffix(source, "_test.go") {
+			continue
+		}
+		source = filepath.Join(c.dir, source)
+		file, err := parser.ParseFile(token.NewFileSet(), cmp.Or(c.overlay[source], source), nil, mode|parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		if file.Name.Name != "main" {
+			files = append(files, file)
+		}
+	}
+	return files, nil
+}
+
+// importedAliases returns the targets of a file's exported aliases of other packages' types, by alias.
+func importedAliases(file *ast.File) map[string]*ast.SelectorExpr {
+	targets := map[string]*ast.SelectorExpr{}
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.File, *ast.GenDecl:
+			return true
+		case *ast.TypeSpec:
+			target, isImported := baseType(n.Type).(*ast.SelectorExpr)
+			if isImported && n.Assign.IsValid() && n.Name.IsExported() {
+				targets[n.Name.Name] = target
+			}
+		}
+		return false
+	})
+	return targets
+}
+
+// internalMembers returns the methods and fields of a type that file imports from an internal package.
+func (c checkout) internalMembers(file *ast.File, typ *ast.SelectorExpr) ([]string, error) {
+	for _, spec := range file.Imports {
+		dir, isOurs := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), modulePath+"/")
+		if !isOurs || !isInternal("/"+dir) {
+			continue
+		}
+		clauses, err := c.parseDir(dir, parser.PackageClauseOnly)
+		if err != nil {
+			return nil, err
+		}
+		if len(clauses) == 0 || cmp.Or(spec.Name, clauses[0].Name).Name != typeName(typ.X) {
+			continue
+		}
+		names, err := c.packageNames(dir)
+		var members []string
+		for _, name := range names {
+			if member, ok := strings.CutPrefix(name, typ.Sel.Name+"."); ok {
+				members = append(members, member)
+			}
+		}
+		return members, err
+	}
+	return nil, nil
 }
 
 // declaredNames returns a file's top-level names, and its methods and fields as TYPE.NAME.
@@ -100,17 +183,24 @@ func memberNames(typ ast.Expr) (names []string) {
 
 // typeName returns the name of a receiver or an embedded type.
 func typeName(typ ast.Expr) string {
-	switch typ := typ.(type) {
+	switch typ := baseType(typ).(type) {
 	case *ast.Ident:
 		return typ.Name
 	case *ast.SelectorExpr:
 		return typ.Sel.Name
-	case *ast.StarExpr:
-		return typeName(typ.X)
-	case *ast.IndexExpr:
-		return typeName(typ.X)
-	case *ast.IndexListExpr:
-		return typeName(typ.X)
 	}
 	return ""
+}
+
+// baseType returns a type without its pointer and its type arguments.
+func baseType(typ ast.Expr) ast.Expr {
+	switch typ := typ.(type) {
+	case *ast.StarExpr:
+		return baseType(typ.X)
+	case *ast.IndexExpr:
+		return baseType(typ.X)
+	case *ast.IndexListExpr:
+		return baseType(typ.X)
+	}
+	return typ
 }
