@@ -10,6 +10,7 @@
 //
 // Tests never sleep. Wait waits for a condition, Settle waits until the page has finished
 // reacting, and Skip moves the page's clock. The app draws SVG unless Options.WebGL is set.
+// Tests of the main user paths set it, and check the pixels of the canvas with Picture and PictureAfter.
 //
 // With the tag others besides, other_test.go runs what matters most in Firefox and WebKitGTK,
 // through a driver of its own, other.go.

@@ -19,11 +19,13 @@ func host(site *Site, src, attr string) string {
 func TestTheWheelOverAnEmbedScrollsTheHostPage(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, host(site, "/#embed&s=dirty-and-processing&step=5", ""), Options{WebGL: true})
-	p.Wait("document.getElementById('f').contentWindow.meter.triangles > 0")
+	p := Open(t, host(site, "/#embed&s=dirty-and-processing&step=5", ""), Options{WebGL: true, ReducedMotion: true})
+	fifth := p.Picture()
 	if !Eval[bool](p, "document.activeElement === document.body") {
 		t.Error("the embed took the focus at load")
 	}
+	Eval[bool](p, inFrame(`(document.querySelector('[data-act=back]').click(), true)`))
+	p.PictureAfter(fifth)
 	// The embed's own document may be taller than its frame here; the wheel chains on.
 	for range 12 {
 		p.Wheel(400, 300, 400)

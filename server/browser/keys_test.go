@@ -37,11 +37,16 @@ func TestTheHelpOverlayOpensShowsTheKeysAndGivesTheFocusBack(t *testing.T) {
 
 func TestKeysLeaveFieldsAndButtonsAlone(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#p=play&view=all", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5, ReducedMotion: true}).Ready()
 	p.Wait(`document.querySelector('[data-act=add]')`)
+	light := p.Picture()
 	theme := `document.documentElement.dataset.theme || ''`
 	p.Key("t")
 	p.Wait(theme + ` !== ''`)
+	p.Settle()
+	if dark := p.PictureAfter(light); dark.Background.G > 64 || light.Background.G < 192 {
+		t.Errorf("the canvas changed from %v to %v, want from light to dark", light.Background, dark.Background)
+	}
 	was := Eval[string](p, theme)
 	Eval[bool](p, `(()=>{const i=document.createElement('input');i.id='probe';document.body.append(i);i.focus();return true})()`)
 	p.Key("t?")

@@ -53,7 +53,7 @@ func diagramOf(l *scenarios.Lesson) string {
 // lesson; this test adds real clicks, the DOM and WebGL.
 func TestEachDiagramShowsTheSameStateForwardsAndBack(t *testing.T) {
 	t.Parallel()
-	// No pixel is compared, and a low pixel ratio saves most of the time spent in software WebGL.
+	// A low pixel ratio saves most of the time spent in software WebGL.
 	p := Open(t, Serve(t).URL+lesson, Options{WebGL: true, Width: 1280, Height: 800, DPR: .25, ReducedMotion: true}).Ready()
 	for i, l := range oneLessonPerDiagram() {
 		lang := []string{"en", "zh"}[i%2]
@@ -73,6 +73,7 @@ func walk(p *Page, l *scenarios.Lesson, lang string) {
 	p.visit(screen{hash: "s=" + l.ID + "&predict=0&code=0&lang=" + lang, ready: `document.querySelector('.kick b')?.innerText.endsWith(` + strconv.Quote(text.Plain(l.Text(lang, "title"))) + `)`}, "")
 	at(p, 0, last, lang)
 	states := []string{shown(p)}
+	first := p.Picture()
 	for n := 1; n <= last; n++ {
 		p.Click("step")
 		at(p, n, last, lang)
@@ -81,6 +82,7 @@ func walk(p *Page, l *scenarios.Lesson, lang string) {
 			t.Errorf("step %d has no headline", n)
 		}
 	}
+	p.PictureAfter(first)
 	if slices.Index(states, states[last]) != last {
 		t.Errorf("the last step shows what an earlier one showed")
 	}
@@ -99,11 +101,13 @@ func walk(p *Page, l *scenarios.Lesson, lang string) {
 func TestKeysAndScrubberMoveThePlayhead(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5, ReducedMotion: true}).Ready()
 	at(p, 0, 10, "en")
+	first := p.Picture()
 	p.Key(kb.ArrowRight)
 	p.Key(kb.ArrowRight)
 	at(p, 2, 10, "en")
+	p.PictureAfter(first)
 	p.Key(kb.ArrowLeft)
 	at(p, 1, 10, "en")
 	p.Settle()
@@ -156,13 +160,15 @@ func TestHoverSaysWhereAKeyIsAndClickOpensItsStory(t *testing.T) {
 func TestAPlaygroundSessionFollowsTheCommands(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
-	p := Open(t, site.URL+"/#p=play&view=all", Options{WebGL: true, Width: 1280, Height: 800, ReducedMotion: true}).Ready()
+	p := Open(t, site.URL+"/#p=play&view=all", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5, ReducedMotion: true}).Ready()
 	headline := func(want string) {
 		t.Helper()
 		p.Wait(`document.querySelector('h1[data-role=headline]').innerText.includes(` + strconv.Quote(want) + `)`)
 	}
+	empty := p.Picture()
 	p.Click("add")
 	headline("a goes to the back of the queue.")
+	p.PictureAfter(empty)
 	p.Click("get-W1")
 	headline("W1 takes a.")
 	p.Click("add")

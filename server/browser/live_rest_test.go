@@ -53,6 +53,7 @@ func TestLiveStepsBackToWhatHappened(t *testing.T) {
 // seen again.
 func TestLiveRestsInAHiddenTab(t *testing.T) {
 	p := quiet(t, 20, Options{WebGL: true})
+	before := p.Picture()
 	show := p.Hide()
 	p.Settle()
 	p.Skip(time.Second)
@@ -69,6 +70,7 @@ func TestLiveRestsInAHiddenTab(t *testing.T) {
 	}
 	show()
 	has(p, ".kick", "25 objects")
+	p.PictureAfter(before)
 }
 
 // A tick renders only some parts of the page, so each of them has to follow the cluster by itself.

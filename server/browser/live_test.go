@@ -64,11 +64,13 @@ func TestLiveInspectsAnObjectAndFiltersByLabel(t *testing.T) {
 func TestLiveControlsFollowALink(t *testing.T) {
 	t.Parallel()
 	page, _, _ := strings.Cut(startServer(t, "--demo"), "#") // the command, as users start it
-	p := openLiveURL(t, page+"#p=live", Options{})
+	p := openLiveURL(t, page+"#p=live", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5})
 	Eval[bool](p, `(location.hash = '#p=live&res=nodes', true)`)
 	has(p, ".kick", "nodes in the whole cluster: 4 objects")
+	before := p.Picture()
 	knob(p, "workers", "3")
 	p.Wait(`informerscope.where('base:W3')`)
+	p.PictureAfter(before)
 }
 
 // The live region tells how things stand and then keeps quiet; frozen it tells the step that was

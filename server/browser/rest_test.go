@@ -52,7 +52,7 @@ func TestAtRestNothingRuns(t *testing.T) {
 	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=5", Options{WebGL: true}).Ready()
 	rests(p, "a lesson")
 
-	was := p.Meter()
+	was, fifth := p.Meter(), p.Picture()
 	p.Click("step")
 	at(p, 6, 10, "en")
 	windDown(p)
@@ -60,6 +60,7 @@ func TestAtRestNothingRuns(t *testing.T) {
 		t.Fatalf("a step painted %d pictures, want it to move", n)
 	}
 	rests(p, "a lesson after a step")
+	p.PictureAfter(fifth)
 
 	draws := p.Meter().Draws
 	p.Emulate(Options{Width: 1000, Height: 700, DPR: 2})
@@ -91,6 +92,7 @@ func TestOneStepIsOnePicture(t *testing.T) {
 func TestAHiddenTabRests(t *testing.T) {
 	p := Open(t, Serve(t).URL+"/#s=dirty-and-processing&predict=0&step=5", Options{WebGL: true, Width: 1280, Height: 800}).Ready()
 	windDown(p)
+	fifth := p.Picture()
 	show := p.Hide()
 	draws := p.Meter().Draws
 	Eval[bool](p, `(location.hash = '#s=dirty-and-processing&predict=0&step=8', true)`)
@@ -103,4 +105,5 @@ func TestAHiddenTabRests(t *testing.T) {
 	at(p, 8, 10, "en")
 	p.Wait("meter.draws > " + strconv.Itoa(draws))
 	rests(p, "a lesson that is seen again")
+	p.PictureAfter(fifth)
 }

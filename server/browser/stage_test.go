@@ -64,6 +64,6 @@ func TestAResizedWindowIsPaintedAgainAtItsSize(t *testing.T) {
 			p.Wait("meter.draws > " + strconv.Itoa(draws))
 		}
 		p.Wait(fmt.Sprintf(fits, int(o.DPR)))
-		p.Shot(fmt.Sprintf("stage-%dx%d-%vx", o.Width, o.Height, o.DPR))
+		p.Picture()
 	}
 }

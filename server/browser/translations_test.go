@@ -18,9 +18,11 @@ func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 	t.Parallel()
 	site := Serve(t)
 	site.File("/web/"+ondemand.Translations.File, http.StatusBadGateway, "text/plain", "sorry")
-	p := Open(t, site.URL+"/#s=first-light&lang=en", Options{ReducedMotion: true, Allow: []string{"Failed to load resource"}}).Ready()
+	p := Open(t, site.URL+"/#s=first-light&lang=en", Options{WebGL: true, Width: 1280, Height: 800, DPR: .5, ReducedMotion: true, Allow: []string{"Failed to load resource"}}).Ready()
 	lesson := scenarios.Find("first-light")
 	has(p, ".kick", lesson.Text("en", "title"))
+	p.Settle()
+	english := p.Picture()
 	if n := Eval[int](p, translationRequests); n != 0 {
 		t.Errorf("an English page requested the translations %d times", n)
 	}
@@ -44,6 +46,7 @@ func TestTranslationsLoadWhenTheReaderChoosesChinese(t *testing.T) {
 	p.Click("lang")
 	has(p, ".kick", lesson.Text("zh", "title"))
 	p.Wait(`document.documentElement.lang === 'zh-Hans' && !document.body.innerText.includes('HTTP 502')`)
+	p.PictureAfter(english)
 	p.Click("search")
 	p.Wait(`/\p{Script=Han}/u.test(document.querySelector('#lookup [data-term=conflict] dd p')?.innerText)`)
 
