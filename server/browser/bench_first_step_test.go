@@ -40,7 +40,8 @@ func TestBenchPageFirstStep(t *testing.T) {
 	for _, name := range tree.Names() {
 		if path.Ext(name) == ".wasm" { // It only has to fill the connection, so any quality will do.
 			if s.kept["site/"+name], err = os.ReadFile(filepath.Join(Root(t), "web/dist", path.Base(name)+".br")); err != nil {
-				t.Fatal(err)
+				delete(s.kept, "site/"+name) // The build has no copy of a part.
+				s.packed("site/" + name)
 			}
 		}
 	}

@@ -294,7 +294,7 @@ func TestBenchPage(t *testing.T) {
 	srv := httptest.NewServer(s)
 	t.Cleanup(srv.Close)
 	for _, name := range tree.Names() {
-		if path.Base(name) == "app.wasm" {
+		if isApp, _ := path.Match("app.*wasm", path.Base(name)); isApp { // the binary or its parts
 			s.packed("site/" + name) // takes longer than a page waits
 		}
 	}

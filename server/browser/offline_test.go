@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -101,7 +102,7 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 		}
 	}
 	Eval[bool](p, `(document.querySelector("informer-scope button").click(), true)`)
-	waitCached(p, "app.wasm.gz$") // this server does not compress
+	waitProgramCached(p, f.dir, "app") // this server does not compress
 	Eval[bool](p, `caches.open("another's").then(() => true)`)
 	f.set(func() {
 		f.gone = true
@@ -179,6 +180,18 @@ func TestVisitedDocsWorkOfflineWithoutDownloadingTheApp(t *testing.T) {
 
 // cachedURLs resolves to the URLs in all caches.
 const cachedURLs = `caches.keys().then((names) => Promise.all(names.map(async (n) => (await caches.open(n)).keys()))).then((all) => all.flat().map((r) => r.url))`
+
+// waitProgramCached waits until the .gz copy of a program of the site in dir is cached, or those of all its parts.
+func waitProgramCached(p *Page, dir, program string) {
+	p.T.Helper()
+	names, _ := filepath.Glob(filepath.Join(dir, "v1/*/dist", program+".*wasm.gz"))
+	if len(names) == 0 {
+		p.T.Fatalf("the site has no program %s", program)
+	}
+	for _, name := range names {
+		waitCached(p, filepath.Base(name)+"$")
+	}
+}
 
 // waitCached waits until a cached URL matches a regular expression.
 func waitCached(p *Page, pattern string) {

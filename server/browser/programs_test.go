@@ -329,11 +329,11 @@ func TestDiagnosisWorksOfflineAndInTheSingleFile(t *testing.T) {
 	p := Open(t, app+"#rec=sample", Options{Before: taken, Allow: []string{"Failed to load resource", "ERR_"}})
 	p.Wait(controlled)
 	release()
-	waitCached(p, "diagnosis.wasm.gz$")
+	waitProgramCached(p, f.dir, "diagnosis")
 	waitCached(p, "operator.rec$")
 	f.set(func() {
 		f.gone = true
-		if slices.ContainsFunc(f.requests, func(path string) bool { return strings.Contains(path, "app.wasm") }) {
+		if slices.ContainsFunc(f.requests, func(path string) bool { return strings.Contains(path, "/dist/app.") }) {
 			t.Error("the site downloaded the lessons program")
 		}
 	})

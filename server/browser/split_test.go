@@ -133,9 +133,8 @@ func TestASiteWithSplitProgramsWorks(t *testing.T) {
 		t.Errorf("the report's program has %d bytes, want all parts", size)
 	}
 
-	for _, part := range []string{"app.1", "app.2", "diagnosis.1", "diagnosis.2"} {
-		waitCached(p, part+".wasm.gz$")
-	}
+	waitProgramCached(p, f.dir, "app")
+	waitProgramCached(p, f.dir, "diagnosis")
 	waitCached(p, "operator.rec$")
 	f.set(func() { f.gone = true })
 	p.Do(chromedp.Navigate("about:blank"), chromedp.Navigate(app+fifth))
