@@ -28,7 +28,7 @@ func binary(t *testing.T) string {
 		if built.dir, built.err = os.MkdirTemp("", "informerscope-binary-"); built.err != nil {
 			return
 		}
-		build := exec.Command("go", "build", "-o", built.dir, "./cmd/informerscope")
+		build := exec.Command("go", "build", "-ldflags=-s -w", "-o", built.dir, "./cmd/informerscope")
 		build.Dir = Root(t)
 		if out, err := build.CombinedOutput(); err != nil {
 			built.err = fmt.Errorf("go build: %w\n%s", err, out)
