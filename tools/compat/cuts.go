@@ -86,17 +86,26 @@ func (c cli) cuts() (string, error) {
 	}
 	var facts strings.Builder
 	for _, name := range names {
-		found, err := c.findings("$F/" + name)
+		data, err := os.ReadFile(filepath.Join(c.files, name))
 		if err != nil {
 			return "", err
 		}
-		result := fmt.Sprint("shows only ", found)
-		for _, f := range found {
-			if strings.HasSuffix(name, "."+f.String()+".jsonl.gz") {
-				result = "shows its finding"
-			}
+		// Most cuts are the same, byte for byte, in several releases.
+		result, err := c.once(name+string(data), func() (string, error) { return c.checkCut(name) })
+		if err != nil {
+			return "", err
 		}
 		fmt.Fprintf(&facts, "%s\t%s\n", name, result)
 	}
 	return facts.String(), nil
+}
+
+func (c cli) checkCut(name string) (string, error) {
+	found, err := c.findings("$F/" + name)
+	for _, f := range found {
+		if strings.HasSuffix(name, "."+f.String()+".jsonl.gz") {
+			return "shows its finding", err
+		}
+	}
+	return fmt.Sprint("shows only ", found), err
 }
