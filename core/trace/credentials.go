@@ -37,7 +37,7 @@ func (d *reader) hideValues(c *Change) {
 	if c.Old == "" && c.New == "" {
 		return
 	}
-	field := redact.FieldAt(c.Path)
+	field := redact.FieldAt(c.Path).InChange(c.Old, c.New)
 	hide := func(value, hash *string) {
 		shown := field.Text(*value)
 		if shown != *value && *hash == "" {

@@ -15,8 +15,8 @@ func (s *credentialSearch) findAssignment(word extent) {
 	operator := s.skip(next, " \t")
 	switch c := s.peek(operator); {
 	case c == ':' && !s.has(operator, "://"), c == '=' && !s.has(operator, "=="):
-	case c == '>' && s.peek(word.from-1) == '<':
-		s.findElement(word, operator+1)
+	case s.bracketLength(operator, '>') > 0 && s.followsOpeningBracket(word.from):
+		s.findElement(word, operator+s.bracketLength(operator, '>'))
 		return
 	case operator > word.to && next == word.to:
 		s.findAfterSpace(word, operator)
@@ -26,8 +26,10 @@ func (s *credentialSearch) findAssignment(word extent) {
 	}
 	name := s.at(word)
 	from := operator + 1
-	if s.has(operator, "=>") || s.has(operator, ":=") {
+	if s.has(operator, ":=") {
 		from++
+	} else if s.text[operator] == '=' {
+		from += s.bracketLength(from, '>')
 	}
 	value := s.skip(from, " \t")
 	switch f := s.fieldOf(word); {
@@ -285,17 +287,6 @@ func (s *credentialSearch) hideItemValue(key, i int, f Field) (next int) {
 	return s.hideValue(i, f, 0)
 }
 
-// findElement hides the text at i of an XML element.
-func (s *credentialSearch) findElement(name extent, i int) {
-	end := i
-	for end < len(s.text) && s.peek(end) != '<' {
-		end++
-	}
-	if s.has(end, "</"+s.at(name)) {
-		s.hideIf(s.fieldOf(name), extent{i, end})
-	}
-}
-
 // authSchemes can precede the credential in an Authorization header.
 var authSchemes = newWordSet("bearer basic token digest negotiate ntlm apikey")
 
@@ -313,6 +304,8 @@ func (s *credentialSearch) findAfterSpace(word extent, i int) {
 		if value := s.bare(i); s.at(value) != strings.ToLower(s.at(value)) && !isEnglishWord(s.at(value)) {
 			s.hideIf(Field{own: randomField}, value)
 		}
+	case s.isDirective(word, i):
+		s.hideValue(i, Field{own: keyField}, 0)
 	case s.introducesCredential(word):
 		for _, verb := range [...]string{"is ", "provided: "} {
 			if s.has(i, verb) {
@@ -326,6 +319,30 @@ func (s *credentialSearch) findAfterSpace(word extent, i int) {
 		}
 	}
 }
+
+// isDirective reports whether a sensitive name and the value at i are a setting in a configuration file, as in
+// "HTTP_Passwd abc" on a line of its own, or nginx's "proxy_set_header X-Api-Key abc;".
+func (s *credentialSearch) isDirective(name extent, i int) bool {
+	startsLine := s.indentation(name.from) >= 0
+	if !startsLine && !isCompoundName(s.at(name)) || sensitivityOf(s.at(name)) < keyField {
+		return false
+	}
+	value, next := s.scalar(i)
+	if s.peek(next) == ';' {
+		namesUpstream := strings.HasSuffix(s.at(name), "_pass") // such as nginx's proxy_pass
+		return !namesUpstream && (s.quoteLength(i) > 0 || s.endsLine(next+1))
+	}
+	isProse := !isCompoundName(s.at(name)) && isEnglishWord(s.at(value)) && !strings.EqualFold(s.at(name), "password")
+	return startsLine && s.endsLine(next) && !isProse
+}
+
+func (s *credentialSearch) endsLine(i int) bool {
+	i = s.skip(i, " \t")
+	return s.breakLength(i) > 0 || i >= len(s.text) || s.quoteLength(i) > 0
+}
+
+// isCompoundName reports whether a word is an identifier such as HTTP_Passwd or X-Api-Key.
+func isCompoundName(name string) bool { return strings.ContainsAny(strings.Trim(name, "-."), "_-.") }
 
 // introducesCredential reports whether a random word that follows a word in a sentence is a credential.
 func (s *credentialSearch) introducesCredential(word extent) bool {

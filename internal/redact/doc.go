@@ -9,5 +9,5 @@ import "embed"
 
 // Source holds the files that the recorder needs.
 //
-//go:embed assignments.go commands.go formats.go names.go redact.go syntax.go values.go
+//go:embed assignments.go commands.go formats.go names.go redact.go syntax.go values.go xml.go
 var Source embed.FS

@@ -97,6 +97,15 @@ func FieldAt(path []string) (f Field) {
 	return f
 }
 
+// InChange returns the field for the two values of a change. If one of them looks like a credential, so that it is
+// hidden as a whole, the other is hidden too.
+func (f Field) InChange(before, after string) Field {
+	if f.own < tokenField && (f.hides(before) || f.hides(after)) {
+		f.own = tokenField
+	}
+	return f
+}
+
 // Sensitive reports whether the field's names say that it holds a credential.
 func (f Field) Sensitive() bool { return f.own >= countField }
 
@@ -252,6 +261,10 @@ func (n *splitName) judgeEnding() sensitivity {
 		return passwordField
 	case "pwd":
 		return passwordField
+	case "cookie":
+		if string(previous) == "erlang" {
+			return tokenField
+		}
 	case "auth":
 		return maybeSecretField
 	}

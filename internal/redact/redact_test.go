@@ -2,6 +2,7 @@ package redact
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -38,6 +39,14 @@ var credentials = []string{
 	"credentials:\n  pin: «abc»\n  name: db\ntokens:\n- «abc»\nport: 1",
 	"port 6379\nrequirepass «swordfish»\nmachine db login me password «hunter2»",
 	`<user>app</user><password>«two words»</password>`,
+	"<db>\n  <apiKey>\n    «abc»\n  </apiKey>\n  <passwordFile>/etc/db/pw</passwordFile>\n  <token></token>\n</db>",
+	"<property>\n<name>fs.s3a.secret.key</name>\n<value>«abc»</value>\n</property><name>fs.region</name><value>eu</value>",
+	"[OUTPUT]\n  Name es\n  HTTP_User elastic\n  HTTP_Passwd «swordfish»\n  Match *\n",
+	"host smtp\npassword «swordfish»\ntoken expired\nauth_token «abc»",
+	`proxy_set_header X-Api-Key "«swordfish»"; proxy_set_header Host "web"; proxy_set_header X-Token $http_token;`,
+	"proxy_set_header X-Auth-Token «abc»;\nproxy_pass http://web;",
+	`RABBITMQ_ERLANG_COOKIE=«swordfish» STRIPE_KEY=«EmfBuMSfejtZWE» SORT_KEY=LastTransitionTime`,
+	`{"password" => "«abc»", "user" => "app"} token: <nil> cannot read db-password twice; retrying`,
 	`{"password":«123456»,"credentials":{"pin":"«abc»","secretName":"db"},"tokens":["«a»","«b»"],"port":1}`,
 	`{"auths":{"r.example.com":{"username":"me","auth":"«bWU6YWJj»"}}} client-key-data: «QUJD»`,
 	`map[password:«swordfish» user:app] Config{Password:"«abc»"} 'api_key' => '«abc»'`,
@@ -115,7 +124,7 @@ func expand(c string, encode func(string) string) (input, want string) {
 func TestText(t *testing.T) {
 	asJSON := func(s string) string {
 		encoded, _ := json.Marshal(s)
-		return strings.NewReplacer(`\u003c`, "<", `\u003e`, ">").Replace(string(encoded))
+		return string(encoded)
 	}
 	for name, encode := range map[string]func(string) string{
 		"plain": func(s string) string { return s }, "JSON": asJSON, "quoted twice": func(s string) string { return strconv.Quote(strconv.Quote(s)) },
@@ -155,6 +164,26 @@ func TestFields(t *testing.T) {
 	}
 }
 
+func TestBothValuesOfAChangeAreHiddenIfOneIs(t *testing.T) {
+	for _, c := range [][3]string{{"a1b2c3d4", "swordfish", Hidden}, {"blue", "green", "green"}, {"a1b2c3d4", "$(SALT)", "$(SALT)"}} {
+		if got := (Field{}).Member("salt").InChange(c[0], c[1]).Text(c[1]); got != c[2] {
+			t.Errorf("%s after %s is shown as %s, want %s", c[1], c[0], got, c[2])
+		}
+	}
+}
+
+func TestSourceHoldsEveryRule(t *testing.T) {
+	names, err := filepath.Glob("*.go")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("found %v with the error %v", names, err)
+	}
+	for _, name := range names {
+		if _, err := Source.ReadFile(name); err != nil && name != "doc.go" && !strings.HasSuffix(name, "_test.go") {
+			t.Errorf("add %s to Source", name)
+		}
+	}
+}
+
 func TestJSONTellsWhetherTheHiddenPartChanged(t *testing.T) {
 	shown, first := Field{}.JSON(`["--token=a","--port=1"]`)
 	_, otherPort := Field{}.JSON(`["--token=a","--port=2"]`)
@@ -172,7 +201,7 @@ func TestOrdinaryTextNeedsNoMemory(t *testing.T) {
 }
 
 func TestWorkIsLinear(t *testing.T) {
-	for _, unit := range []string{"value:", "name:", "token:[", `\`, "a://", "@", "--token ", "<token>", "password: a ", "\ntoken:\n ", " ", "name:TOKEN value:a "} {
+	for _, unit := range []string{"value:", "name:", "token:[", `\`, "a://", "@", "--token ", "<token>", `\u003cname\u003e `, "\napi_token \"", "password: a ", "\ntoken:\n ", " ", "name:TOKEN value:a "} {
 		s := newCredentialSearch("token=" + strings.Repeat(unit, 20_000))
 		limit := s.allowance
 		s.scan()

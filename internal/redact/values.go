@@ -45,14 +45,27 @@ func isPlaceholder(value string) bool {
 	const variableBytes = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_"
 	encloses := func(start, end string) bool { return strings.HasPrefix(value, start) && strings.HasSuffix(value, end) }
 	switch {
-	case strings.Trim(value, "*…") == "", value == "[redacted]", value == "<nil>", value == "<none>", value == "<redacted>":
+	case strings.Trim(value, "*…") == "", value == "[redacted]", isBracketedPlaceholder(value):
 		return true
 	case encloses("$(", ")"), encloses("{{", "}}"), encloses("(*", ")"): // the last is a pointer in Go
 		return true
 	case encloses("${", "}"):
 		return !strings.Contains(value, ":") // a default value follows
 	}
-	return value[0] == '$' && strings.Trim(value[1:], variableBytes) == ""
+	if value[0] != '$' {
+		return false
+	}
+	if strings.Contains(value, "_") { // nginx's variables are in lower case
+		value = strings.ToUpper(value)
+	}
+	return strings.Trim(value[1:], variableBytes) == ""
+}
+
+// isBracketedPlaceholder recognizes a value such as <nil>, also with JSON's escapes for its brackets.
+func isBracketedPlaceholder(value string) bool {
+	word := strings.TrimPrefix(strings.TrimLeft(value, `<\`), "u003c")
+	word = strings.TrimRight(strings.TrimSuffix(word, "u003e"), `>\`)
+	return word != value && (word == "nil" || word == "none" || word == "redacted")
 }
 
 func isFilePath(value string) bool {
@@ -95,7 +108,22 @@ func looksRandom(value string) bool {
 	}
 	hasLetter := strings.Trim(value, "0123456789.smhKMGi") != ""
 	isName := strings.ContainsAny(value, "-./") && isObjectName(value)
-	return hasLetter && !isName && (strings.ContainsAny(value, "0123456789") || len(value) > maxPlainWord)
+	return hasLetter && !isName && (strings.ContainsAny(value, "0123456789") || len(value) > maxPlainWord || hasRandomCase(value))
+}
+
+// hasRandomCase reports whether a word has more capitals than a name such as CrashLoopBackOff.
+func hasRandomCase(value string) bool {
+	const minBytes, minHumps = 10, 2
+	capitals, humps := 0, 0
+	for i := 1; i < len(value); i++ {
+		if isUpperByte(value[i]) {
+			capitals++
+			if isLowerByte(value[i-1]) {
+				humps++
+			}
+		}
+	}
+	return len(value) >= minBytes && humps >= minHumps && 3*capitals >= len(value)
 }
 
 // isEnglishWord reports whether a value has only letters, of which only the first can be a capital.

@@ -53,6 +53,9 @@ func TestChangedValuesAreShownWithoutCredentials(t *testing.T) {
 		{"a name occurs twice", []string{`{"env":[{"name":"A","value":"1"},{"name":"A"},{"name":"TOKEN","value":"a"}]}`,
 			`{"env":[{"name":"A","value":"2"},{"name":"A"},{"name":"B","value":"b"}]}`}, `"1" > "2"; "TOKEN" > "B"; "***" (A) > "***" (B)`},
 		{"a long password", []string{`{"url":"db://u:` + long + `a@db"}`, `{"url":"db://u:` + long + `b@db"}`}, `"db://u:***@db" (A) > "db://u:***@db" (B)`},
+		{"a late line of a file", []string{`{"file":"token: a\n` + long + `\npassword: b"}`, `{"file":"token: a\n` + long + `\npassword: c"}`},
+			"…" + long[:28] + `\npassword: ***" (A) > …` + long[:28] + `\npassword: ***" (B)`},
+		{"only one value looks random", []string{`{"salt":"a1b2c3d4"}`, `{"salt":"swordfish"}`}, `"***" (A) > "***" (B)`},
 		{"a reference", []string{`{"secretName":"a1"}`, `{"secretName":"a2"}`}, `"a1" > "a2"`},
 	} {
 		tracker := New()

@@ -15,10 +15,17 @@ import (
 // hashes of the original values.
 func display(c *Change, e edit, path string, earlier Samples) (Field, Sample) {
 	field := e.field()
+	if rawjson.StartsWith(e.before, '"') && rawjson.StartsWith(e.after, '"') {
+		field = field.InChange(string(rawjson.Unquote(e.before)), string(rawjson.Unquote(e.after)))
+	}
 	before, hiddenBefore := field.JSON(string(e.before))
 	after, hiddenAfter := field.JSON(string(e.after))
 	f := Field{Path: path, HiddenChanged: hiddenBefore != "" && hiddenAfter != "" && hiddenBefore != hiddenAfter}
-	f.Old, f.New = shorten(before, after)
+	difference := commonPrefix(before, after)
+	if before == after {
+		difference = e.hiddenDifference(field, before)
+	}
+	f.Old, f.New = shorten(before, after, difference)
 	s := c.Sample("")
 	s.Before, s.After, s.Opaque = sum(e.before), sum(e.after), e.opaque
 	if f.HiddenChanged {
@@ -82,11 +89,21 @@ func letters(n uint32) (label string) {
 	return label
 }
 
+// hiddenDifference returns the position of the hidden part that changed, in an edit whose values look the same.
+func (e edit) hiddenDifference(field redact.Field, shown string) int {
+	if len(shown) <= maxValue {
+		return 0
+	}
+	unchanged, _ := field.JSON(string(e.before[:commonPrefix(e.before, e.after)]))
+	end := min(len(shown), len(unchanged)+len(redact.Hidden))
+	return max(strings.LastIndex(shown[:end], redact.Hidden), 0)
+}
+
 // shorten limits the length of two values. Long values start near their first difference.
-func shorten(before, after string) (_, _ string) {
+func shorten(before, after string, difference int) (_, _ string) {
 	start := 0
-	if max(len(before), len(after)) > maxValue && before != after {
-		start = max(commonPrefix(before, after)-context, 0)
+	if max(len(before), len(after)) > maxValue {
+		start = max(difference-context, 0)
 	}
 	for start > 0 && !utf8.RuneStart(before[start]) {
 		start--

@@ -53,7 +53,7 @@ func TestALongValueIsShownFromItsFirstDifference(t *testing.T) {
 		{long + "a", long + "b", "…" + long[:42] + "b"},
 		{"a" + long, "bbb" + long, "bbb" + long[:156] + "…"},
 	} {
-		if _, got := shorten(c.before, c.after); got != c.want {
+		if _, got := shorten(c.before, c.after, commonPrefix(c.before, c.after)); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

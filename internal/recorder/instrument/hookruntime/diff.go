@@ -184,7 +184,7 @@ func (d *objectDiff) add(path []string, kind string, a, b outlineNode) {
 	c.Old, c.OldHash = d.value(a)
 	c.New, c.NewHash = d.value(b)
 	if c.Old != "" || c.New != "" {
-		field := redact.FieldAt(path)
+		field := redact.FieldAt(path).InChange(c.Old, c.New)
 		c.Old, c.New = field.Text(c.Old), field.Text(c.New)
 	}
 	d.Changes = append(d.Changes, c)
