@@ -36,8 +36,7 @@ func program(t *testing.T) string {
 	write(t, dir, "go.mod", "module example.com/program\n"+rest)
 	write(t, dir, "go.sum", string(sum))
 	write(t, dir, "main.go", string(main))
-	// What is compiled is that of any other folder.
-	t.Setenv("GOFLAGS", "-trimpath -buildvcs=false")
+	t.Setenv("GOFLAGS", os.Getenv("GOFLAGS")+" -buildvcs=false") // other flags would compile the dependencies again
 	t.Setenv("GOWORK", "")
 	return dir
 }
