@@ -51,6 +51,7 @@ func TestAWorkerThatPanicsIsThereAgainASecondLater(t *testing.T) {
 		time.Sleep(200 * time.Millisecond)
 		from.Modify(pod("a")) // in processing it would stay for ever
 		time.Sleep(10 * time.Second)
+		synctest.Wait()
 		if want := []pass{{"a", 100 * time.Millisecond}, {"a", 1100 * time.Millisecond}}; !slices.Equal(passes, want) {
 			t.Errorf("passes %v, want %v", passes, want)
 		}
@@ -97,6 +98,7 @@ func TestAReconcileThatRecoversIsTriedAgain(t *testing.T) {
 			over := make(chan struct{})
 			go func() { c.Run(ctx, 1); close(over) }()
 			time.Sleep(time.Minute)
+			synctest.Wait()
 			if !slices.Equal(passes, want) {
 				t.Errorf("recovers %v: passes %v, want %v", recovers, passes, want)
 			}

@@ -115,6 +115,7 @@ func TestWorkersThatStartTooEarlyFindNothing(t *testing.T) {
 				t.Errorf("%s: before the list has come the key is taken: %v", name, taken)
 			}
 			time.Sleep(9 * time.Second)
+			synctest.Wait()
 			if found < 2*time.Second {
 				t.Errorf("%s: the pod is found after %v, want it after the list", name, found)
 			}

@@ -3,10 +3,12 @@ package oracle
 import (
 	"slices"
 	"strings"
+	"sync"
 )
 
 // keys turn the names of a lesson into keys of a queue and back.
 type keys struct {
+	mu   sync.Mutex // each handler adds keys from its own goroutine
 	made map[string]any
 	back map[any]string
 }
@@ -32,6 +34,8 @@ func newKeys(names []string) *keys {
 }
 
 func (k *keys) of(name string) any {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	if _, ok := k.made[name]; !ok {
 		k.made[name], k.back[name] = name, name
 	}
@@ -39,6 +43,8 @@ func (k *keys) of(name string) any {
 }
 
 func (k *keys) name(key any) string {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	name, ok := k.back[key]
 	if !ok { // of another queue, whose keys are names
 		name, _ = key.(string)
