@@ -41,6 +41,8 @@ NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/clus
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat
 # Packages whose cluster tests depend on the version of Kubernetes.
 PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./server/testcluster
+# Packages whose long sweeps take minutes with -race. make race runs them with -short, and unit-slow in full.
+RACE_SHORT_PACKAGES = ./core/conformance ./internal/cli/analyze
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
@@ -72,7 +74,7 @@ GO_TEST = $(GO) test -vet=off -timeout 45m -p $(shell echo $$(($$(getconf _NPROC
 RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
-        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight smoke browser browser-rest other-browsers clean
+        wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight vendored smoke browser browser-rest other-browsers clean
 
 MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|site|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
@@ -271,7 +273,8 @@ oracles:
 
 race:
 	@tools/need gcc
-	packages=$$(tools/race-packages) && $(RACE_TEST) -tags slow $$packages
+	$(RACE_TEST) -tags slow $(filter-out $(RACE_SHORT_PACKAGES),$(or $(shell tools/race-packages),$(error tools/race-packages failed)))
+	$(RACE_TEST) -tags slow -short $(RACE_SHORT_PACKAGES)
 	$(RACE_TEST) -run TestOwnLessonsBecomePages ./server/site
 
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
@@ -282,9 +285,13 @@ node:
 npm:
 	@tools/need npm
 
-# The size budgets, and the vendored npm packages.
-weight: npm wasm
-	$(GO_TEST) -tags browser -count=1 -v -run 'Budget|PackedSize|Vendored' ./web ./build/webapp
+# The size budgets. Go's test cache does not see the build that one test runs.
+weight: wasm
+	$(GO_TEST) -tags browser -count=1 -v -run 'Budget|PackedSize' ./web
+
+# The copies of npm packages in web/.
+vendored: npm
+	$(GO_TEST) -tags browser -count=1 -run Vendored ./build/webapp
 
 browser: smoke browser-rest
 
