@@ -324,8 +324,9 @@ func TestASecretIsInNoAnswerNoLogAndNoMemory(t *testing.T) {
 			told := s.traffic(t, row.resources...)
 			c.anew(t, len(row.resources))
 			log := strings.ReplaceAll(s.log.String(), p.helper+"\n", "") // the helper's own words go by us, as they do by kubectl
+			keepsAnnotations := slices.Contains(row.resources, "configmaps") // a Secret's are dropped
 			secrets := []secret{
-				{"an annotation that is kept", p.kept, true, false, true},
+				{"an ordinary annotation", p.kept, keepsAnnotations, false, keepsAnnotations},
 				{"data", p.value, row.value, false, row.value},
 				{"the last applied configuration", p.applied, false, false, false},
 				{"managedFields", p.managed, false, false, false},
