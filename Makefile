@@ -42,7 +42,7 @@ MODULES = core/conformance/priority deploy examples lab server/clients tools/ben
 # Packages whose cluster tests depend on the version of Kubernetes.
 PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./server/testcluster
 # Packages whose long sweeps take minutes with -race. make race runs them with -short, and unit-slow in full.
-RACE_SHORT_PACKAGES = ./core/conformance ./internal/cli/analyze
+RACE_SHORT_PACKAGES = ./core/conformance ./internal/cli/analyze ./wasm/page
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
@@ -57,15 +57,16 @@ SLOW_PACKAGES = $(sort $(filter-out $(QUICK_PACKAGES),$(ALL_PACKAGES)) \
                 $(shell git grep -lE 'testing\.Short\(\)|^//go:build slow' -- '*_test.go' | sed 's,^,./,; s,/[^/]*$$,,'))
 
 # Compiling takes most of the time of the tests, and Go compiles a package again for each set of flags. All
-# targets except the releases therefore share one set. Leaving out debug information saves about a tenth.
+# targets except the releases therefore share one set. It turns off debug information and the compiler's
+# own threads, because go already compiles one package on each core. Each saves up to a tenth of the time.
 USER_GOFLAGS := $(shell $(GO) env GOFLAGS)
 ifeq ($(filter release% install-check,$(MAKECMDGOALS))$(findstring -gcflags,$(USER_GOFLAGS)),)
-export GOFLAGS := $(USER_GOFLAGS) -gcflags=all=-dwarf=false
+export GOFLAGS := $(USER_GOFLAGS) '-gcflags=all=-dwarf=false -c=1'
 endif
 # Fewer garbage collections in the Go tools save another tenth.
 LESS_GC = env GOGC=400 GOMEMLIMIT=3GiB
 # In these targets, the tests and the programs that they start also collect garbage less often.
-LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-slow vet-platforms
+LESS_GC_TARGETS = compat dependencies lab lint-all next node oracles recorder test-cluster test-pinned-cluster unit-slow vet-platforms weight
 $(LESS_GC_TARGETS): export GOGC = 400
 $(LESS_GC_TARGETS): export GOMEMLIMIT = 3GiB
 # make lint-all vets the tests. A third process uses the time in which a test waits. With empty caches, tests
@@ -234,8 +235,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 # The command is tested only on Linux, but it is released for these platforms too. vet needs only the types
 # of the packages that it compiles, so optimization is off.
 vet-platforms:
-	GOOS=darwin GOARCH=arm64 $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/informerscope
-	GOOS=windows GOARCH=amd64 $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/informerscope
+	GOOS=darwin GOARCH=arm64 $(GO) vet -gcflags='all=-N -l -dwarf=false -c=1' ./cmd/informerscope
+	GOOS=windows GOARCH=amd64 $(GO) vet -gcflags='all=-N -l -dwarf=false -c=1' ./cmd/informerscope
 
 # Two go commands that need the same package at the same time both compile it. CI therefore compiles the
 # third-party packages before it starts the stages that share them.
