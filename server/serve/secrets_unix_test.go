@@ -323,7 +323,7 @@ func TestASecretIsInNoAnswerNoLogAndNoMemory(t *testing.T) {
 			s := startServer(t, append(row.args, "--kubeconfig", p.kubeconfig(t, c))...)
 			told := s.traffic(t, row.resources...)
 			c.anew(t, len(row.resources))
-			log := strings.ReplaceAll(s.log.String(), p.helper+"\n", "") // the helper's own words go by us, as they do by kubectl
+			log := strings.ReplaceAll(s.log.String(), p.helper+"\n", "")     // the helper's own words go by us, as they do by kubectl
 			keepsAnnotations := slices.Contains(row.resources, "configmaps") // a Secret's are dropped
 			secrets := []secret{
 				{"an ordinary annotation", p.kept, keepsAnnotations, false, keepsAnnotations},
