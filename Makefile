@@ -286,9 +286,10 @@ node:
 npm:
 	@tools/need npm
 
-# The size budgets. Go's test cache does not see the build that one test runs.
+# The size budgets. Go's test cache does not see the build that one test runs. CI gives this target only idle
+# CPU time, so it needs a longer timeout.
 weight: wasm
-	$(GO_TEST) -tags browser -count=1 -v -run 'Budget|PackedSize' ./web
+	$(GO_TEST) -tags browser -count=1 -timeout 90m -v -run 'Budget|PackedSize' ./web
 
 # The copies of npm packages in web/.
 vendored: npm

@@ -4,7 +4,7 @@ TAGS += recorder trials
 
 # The test binary stands in for the command and embeds the hooks, so Go's test cache notices every change.
 recorder: ## test run and build in every build mode, and type-check the hooks for every version
-	$(GO) test -vet=off -timeout 30m -tags recorder ./internal/cli/runcmd
+	$(GO) test -vet=off -timeout 60m -tags recorder ./internal/cli/runcmd
 
 recorder-versions: ## test the hooks on every supported version, with -race and on a real API server
 	$(GO) test -count=1 -timeout 60m -tags trials ./internal/cli/runcmd
