@@ -125,10 +125,12 @@ func connect(cfg *rest.Config, o Options) (*Cluster, error) {
 	if plugin != nil {
 		cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return tripTimer{next} })
 	}
-	client, err := rest.HTTPClientFor(cfg)
+	shared, err := rest.HTTPClientFor(cfg)
 	if err != nil {
 		return nil, err
 	}
+	// For a plain HTTP server, client-go returns http.DefaultClient, which must not change.
+	client := new(*shared)
 	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // a login page is no cluster
 	base, _, err := rest.DefaultServerUrlFor(cfg)
 	if err != nil {
