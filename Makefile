@@ -46,7 +46,7 @@ RACE_SHORT_PACKAGES = ./core/conformance ./internal/cli/analyze ./wasm/page
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
-# To keep its first run under 8 minutes on two cores, make test leaves out two groups of packages: those
+# To keep its first run short, make test leaves out two groups of packages: those
 # that need Kubernetes' typed clients or OpenAPI code, and the web app's. make check and unit-slow test them.
 HEAVY_PACKAGES = core/clientgo core/conformance core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
 UI_PACKAGES    = wasm wasm/% internal/ui/%
