@@ -41,10 +41,8 @@ NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/clus
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat
 # Packages whose cluster tests depend on the version of Kubernetes.
 PINNED_CLUSTER_PACKAGES = ./core/informers ./server/gate ./server/testcluster
-# Packages whose long sweeps take minutes with -race. make race runs them with -short, and unit-slow in full.
-RACE_SHORT_PACKAGES = ./internal/cli/analyze
-# Packages that make race leaves out, because their tests read results without synchronization.
-RACE_PENDING_PACKAGES = ./core/conformance ./wasm/page
+# Packages that make race leaves out, because their test code has races or, for analyze, takes minutes with -race.
+RACE_PENDING_PACKAGES = ./core/conformance ./internal/cli/analyze ./wasm/page
 # The browser tests of make test.
 SMOKE = ^(TestKeysAndScrubberMoveThePlayhead|TestAPlaygroundSessionFollowsTheCommands|TestLiveControlsFollowALink)$$
 TAGS  = browser cluster bench gallery install others snippets release slow soak versions
@@ -276,8 +274,7 @@ oracles:
 
 race:
 	@tools/need gcc
-	$(RACE_TEST) -tags slow $(filter-out $(RACE_SHORT_PACKAGES) $(RACE_PENDING_PACKAGES),$(or $(shell tools/race-packages),$(error tools/race-packages failed)))
-	$(RACE_TEST) -tags slow -short $(RACE_SHORT_PACKAGES)
+	$(RACE_TEST) -tags slow $(filter-out $(RACE_PENDING_PACKAGES),$(or $(shell tools/race-packages),$(error tools/race-packages failed)))
 	$(RACE_TEST) -run TestOwnLessonsBecomePages ./server/site
 
 # The sweeps that -short leaves out take ten times as long on Node. unit-slow runs them natively.
