@@ -37,7 +37,7 @@ ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
-                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/ui/pipeline internal/ui/search internal/ui/viewer)
+                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/ui/loopview internal/diagram/pipeline internal/ui/search internal/ui/viewer)
 # The other modules that CI compiles and lints.
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat tools/pinned
 # Packages whose cluster tests depend on the version of Kubernetes.
@@ -53,7 +53,7 @@ TAGS  = browser cluster bench gallery install others snippets release slow soak 
 # To keep its first run short, make test leaves out two groups of packages: those
 # that need Kubernetes' typed clients or OpenAPI code, and the web app's. make check and unit-slow test them.
 HEAVY_PACKAGES = core/clientgo core/conformance core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
-UI_PACKAGES    = wasm wasm/% internal/ui/%
+UI_PACKAGES    = wasm wasm/% internal/ui/% internal/diagram internal/diagram/%
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
 QUICK_PACKAGES = $(filter-out $(addprefix ./,$(HEAVY_PACKAGES) $(UI_PACKAGES)),$(ALL_PACKAGES))
 # Packages with tests that make test shortens or leaves out.

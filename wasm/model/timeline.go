@@ -5,8 +5,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
-	"github.com/informerscope/informerscope/internal/ui/pipeline"
 )
 
 // distance is how many events lie between two checkpoints at least; the entries of a large

@@ -4,8 +4,8 @@ import (
 	"math"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/flow"
-	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/gauge"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -45,7 +44,7 @@ func TestTheResyncClockShowsTheWaitForTheNextCheck(t *testing.T) {
 func TestTheRulerShowsWhyAWatchIsGone(t *testing.T) {
 	for link, wantGone := range map[string]bool{"#s=gone-relist&step=4": true, "#s=gone-relist&step=9": false, "#s=bookmark&step=4": false} {
 		p := opened(link, desktop)
-		pointer, hatch := shapesOf(p, gauge.PointerID), shapesOf(p, gauge.CompactedID)
+		pointer, hatch := shapesOf(p, pipeline.PointerID), shapesOf(p, pipeline.CompactedID)
 		if len(pointer) != 1 || len(hatch) != 1 {
 			t.Fatalf("%s has %d pointers and %d hatched stretches", link, len(pointer), len(hatch))
 		}
@@ -54,7 +53,7 @@ func TestTheRulerShowsWhyAWatchIsGone(t *testing.T) {
 			t.Errorf("%s: the Reflector is in the compacted history: %t, want %t", link, gone, wantGone)
 		}
 	}
-	if len(shapesOf(opened("#s=first-light&step=3", desktop), gauge.PointerID)) > 0 {
+	if len(shapesOf(opened("#s=first-light&step=3", desktop), pipeline.PointerID)) > 0 {
 		t.Error("a lesson that is not about versions has the ruler")
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -3,7 +3,7 @@ package scene
 import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/invariants"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -11,10 +11,10 @@ import (
 // of which key, and where do its copies stand?
 
 // PromiseKey is the message of a promise as a Broken event words it; "" when there is none.
-func PromiseKey(sentence string) string { return invariants.PromiseKey(sentence) }
+func PromiseKey(sentence string) string { return pipeline.PromiseKey(sentence) }
 
 // QueuePromises are those of the work queue, which a state shows kept or broken.
-var QueuePromises = invariants.QueuePromises
+var QueuePromises = pipeline.QueuePromises
 
 // PromisesOf are those of the work queue that s has.
 func PromisesOf(s *state.State) []trace.Promise {
@@ -33,7 +33,7 @@ type Breach struct {
 // Breaches lists the promises of the work queue that do not hold in s, in the order of
 // QueuePromises, one key each. It looks only where a Broken event told that something is wrong.
 func Breaches(s *state.State) (out []Breach) {
-	for _, b := range invariants.Breaches(s) {
+	for _, b := range pipeline.Breaches(s) {
 		out = append(out, Breach(b))
 	}
 	return out

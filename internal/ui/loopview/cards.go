@@ -4,8 +4,8 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"github.com/informerscope/informerscope/internal/ui/flow"
-	measured "github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	measured "github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 

@@ -1,8 +1,8 @@
 package loopview
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/flow"
-	measured "github.com/informerscope/informerscope/internal/ui/layout"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	measured "github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 // Controls adapts the diagram to the playground. The zero value changes nothing.

@@ -3,8 +3,8 @@ package loopview
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/flow"
-	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 )
 
 // Pipeline is the mode "Call the queue" at one step.

@@ -1,0 +1,247 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Limits that keep the cost of a diagram independent of the number of items.
+const (
+	MaxNamed  = 60   // a list of up to this many items can be drawn whole
+	sampled   = 16   // of a longer list, this many items are described
+	maxEvents = 2048 // of a step, the last this many are read
+)
+
+// description is the contents of every part at one step.
+type description struct {
+	Step
+	s      *state.State
+	v      View
+	style  flow.Style
+	events []trace.Event
+	parts  map[string]*flow.Part
+	unused map[string]bool // parts that are drawn only if another step of the chapter uses them
+
+	namespace   string          // left out of every key
+	subjects    map[string]bool // the parts that the step is about
+	pinned      []trace.ID      // the keys that it is about
+	lookup      shownLookup
+	keys        state.Totals
+	limiter     string // the message that names the rate limiter
+	onlyHandler string // as a subject, if the Informer has exactly one
+	fits        map[*layout.Node]fitted
+}
+
+func describe(step Step, v View, namespace string) *description {
+	d := newDescription(step, v)
+	d.namespace = namespace
+	d.findSubject()
+	d.keys = d.s.Totals()
+	switch d.v.Plan {
+	case OnlyFIFO:
+		d.fifo()
+		return d
+	case OnlySets:
+		d.sets()
+		d.heap()
+		return d
+	case Store:
+		d.store()
+		d.indexes()
+		d.handlers()
+	case FIFO:
+		d.informer()
+		d.closedQueue()
+		d.workers()
+	case All:
+		d.informer()
+		d.workqueue()
+		d.closedInformer()
+		d.closedQueue()
+	case Heap, Tree:
+		d.workqueue()
+		d.part(countsPart).Add(d.counts(true)...)
+	default:
+		d.workqueue()
+		d.closedInformer()
+		d.part(addsPart).Add(d.adds())
+		if d.showsCluster() || d.hasLiveSlots() {
+			d.server()
+		}
+	}
+	d.factory()
+	d.footer()
+	return d
+}
+
+func newDescription(step Step, v View) *description {
+	s := step.State
+	d := &description{Step: step, s: s, v: v, parts: map[string]*flow.Part{}, unused: map[string]bool{}, subjects: map[string]bool{}}
+	d.fits = map[*layout.Node]fitted{}
+	d.style = flow.Style{Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
+	if v.Text == nil {
+		d.style.Say = func(key string, _ ...string) string { return key }
+	}
+	d.Now = max(d.Now, s.At)
+	if d.ended() {
+		d.Now = s.CrashedAt
+	}
+	if v.Live != nil {
+		d.style.Say = liveWording(d.style.Say)
+	}
+	if v.Live != nil && v.Live.Events != nil {
+		d.events = v.Live.Events(d.Prev, s)
+	} else if d.Prev != nil {
+		rec := s.Recorder()
+		last := min(s.Seq, rec.Len())
+		for seq := max(d.Prev.Seq+1, rec.Oldest(), last+1-min(last, maxEvents)); seq <= last; seq++ {
+			d.events = append(d.events, rec.Event(seq))
+		}
+	}
+	if slices.ContainsFunc(d.events, func(e trace.Event) bool { return e.Op == trace.Restart }) {
+		d.Prev = d.Prev.Restarted() // the new process has removed nothing
+	}
+	if s.Priorities() && v.Plan == Tree { // a priority queue keeps no array
+		d.v.Plan = Heap
+	}
+	d.limiter = limiterMessage(s, v)
+	d.v.Base = cmp.Or(v.Base, defaultBase)
+	d.v.Cap = cmp.Or(v.Cap, defaultCap)
+	if l := s.FastSlow; l.Valid() {
+		d.v.Base, d.v.Cap = int64(l.Fast), int64(l.Slow)
+	}
+	return d
+}
+
+func (d *description) informer() {
+	d.server()
+	d.reflector()
+	d.fifo()
+	d.store()
+	d.indexes()
+	d.handlers()
+}
+
+func (d *description) workqueue() {
+	d.sets()
+	d.heap()
+	d.workers()
+}
+
+// factory describes the informer factory. The part also exists before the first InformerFor, because
+// the steps of a chapter share a layout.
+func (d *description) factory() {
+	p := d.part(factoryPart)
+	p.Zone = ""
+	d.unused[factoryPart] = len(d.s.Factory) == 0
+	if len(d.s.Factory) > 0 {
+		p.Add(d.factoryRows()...)
+	}
+}
+
+// part starts the contents of a part.
+func (d *description) part(name string) *flow.Part {
+	p := &flow.Part{Style: &d.style, Zone: name, Subject: d.subjects[name]}
+	if name == BothPart || name == WorkersPart {
+		p.Zone = ProcessingPart
+	}
+	d.parts[name] = p
+	return p
+}
+
+// ended reports whether the process has exited.
+func (d *description) ended() bool { return d.s.Crash != "" }
+
+func (d *description) say(key string, args ...string) string { return d.style.Say(key, args...) }
+
+// rich reads the marks of a message. All runs have the size of their label.
+func rich(message string) []draw.Run {
+	runs := draw.Rich(message, draw.Text2, 0)
+	for i := range runs {
+		runs[i].Size = 0
+	}
+	return runs
+}
+
+func (d *description) text(key string, args ...string) *flow.Text {
+	return &flow.Text{Runs: rich(d.say(key, args...))}
+}
+
+// extra returns an explanation that is the first thing to go if room is short.
+func (d *description) extra(key string, args ...string) flow.Block {
+	return flow.From(layout.Names, d.text(key, args...))
+}
+
+// fact returns a line that goes only when items have to be counted.
+func (d *description) fact(key string, args ...string) flow.Block {
+	return flow.From(layout.Compact, d.text(key, args...))
+}
+
+// title returns the title of a zone. What follows two spaces in the message is left out if room is short.
+func (d *description) title(zone, key string, args ...string) *flow.Text {
+	name, gloss, found := strings.Cut(d.say(key, args...), "  ")
+	t := &flow.Text{Runs: rich(name), Zone: zone}
+	if found {
+		t.Gloss = rich("  " + gloss)
+	}
+	return t
+}
+
+// fault returns a line that starts with a red cross.
+func fault(runs ...draw.Run) *flow.Text {
+	return &flow.Text{Runs: append([]draw.Run{{Text: "✕ ", Bold: true, Ink: draw.Err}}, runs...)}
+}
+
+// sample returns the positions of the items to describe in a list of n: the first ones, and the first
+// with each pinned key.
+func (d *description) sample(n int, find func(key trace.ID) int) []int {
+	first := n
+	if n > MaxNamed {
+		first = sampled
+	}
+	return d.firstAndPinned(first, n, find)
+}
+
+func (d *description) firstAndPinned(first, n int, find func(key trace.ID) int) []int {
+	positions := make([]int, min(first, n))
+	for i := range positions {
+		positions[i] = i
+	}
+	if first >= n {
+		return positions
+	}
+	for _, key := range d.pinned {
+		if i := find(key); i >= first {
+			positions = append(positions, i)
+		}
+	}
+	slices.Sort(positions)
+	return slices.Compact(positions)
+}
+
+// card returns a card about a key.
+func (d *description) card(id string, key trace.ID) flow.Card {
+	c := flow.Card{ID: id, Key: d.s.Text(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	if d.v.Live != nil && key != 0 && key == d.v.Live.Followed {
+		c.Fill = draw.Lit
+	}
+	return c
+}
+
+// pinOnce leaves only the last card of each key pinned, so that a busy key cannot overflow its part.
+func pinOnce(cards []flow.Card) {
+	var seen []string
+	for i := len(cards) - 1; i >= 0; i-- {
+		if c := &cards[i]; c.Pinned {
+			c.Pinned = !slices.Contains(seen, c.Key)
+			seen = append(seen, c.Key)
+		}
+	}
+}

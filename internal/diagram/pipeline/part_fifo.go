@@ -1,0 +1,229 @@
+package pipeline
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// fifo describes the DeltaFIFO, with a row for each key, or the RealFIFO, which is one list.
+func (d *description) fifo() {
+	fifo := &d.s.FIFO
+	engine := d.s.Engine()
+	p := d.part(FIFOPart)
+	title := d.title(FIFOPart, strings.TrimSuffix("zone.fifo."+engine.Name, "."))
+	if engine.Trays {
+		title.Runs = []draw.Run{draw.Bold("DeltaFIFO")}
+	} else if engine.Name != "" {
+		title.Runs = []draw.Run{draw.Bold("RealFIFO")}
+	}
+	p.Add(title)
+	ids := map[string]int{}
+	popped := d.deltas(fifo.Out, ids)
+	switch {
+	case len(fifo.Trays) > 0:
+		p.Add(d.deltasByKey(ids))
+		d.deduplicated(p)
+	case len(fifo.Tape) > 0:
+		waiting := d.deltas(fifo.Tape, ids)
+		if waiting.Total > 1 {
+			waiting.Cards[0].Status = d.say("diagram.next")
+		}
+		p.Add(waiting)
+		d.listed(p, fifo.Tape)
+	case len(fifo.Out) == 0:
+		p.Add(d.text("stage.fifo.empty"))
+	}
+	if len(fifo.Out) > 0 {
+		popped.Beside = true
+		p.Add(d.text("stage.fifo.out"), popped)
+		d.listed(p, fifo.Out)
+	}
+	d.refusal(p)
+	if d.s.Refl.State == "Stopped" {
+		p.Add(flow.From(layout.Compact, d.text("stage.fifo.closed")))
+	}
+	if fifo.Transform != "" {
+		p.Add(flow.From(layout.Compact, d.transform()))
+	}
+	if engine.Trays && d.names("synced") {
+		p.Add(d.syncFields()...)
+	} else if engine.Name != "" && d.v.Plan != All && d.v.Live == nil {
+		p.Add(flow.From(layout.Plain, d.population()))
+	}
+	showsLock := fifo.Busy && d.v.Live == nil
+	if showsLock && engine.Unlock && !fifo.Held {
+		p.Add(d.fact("stage.fifo.unlocked"))
+	} else if showsLock {
+		p.Add(d.fact("stage.fifo.locked"))
+	}
+}
+
+// deltas describes a list of deltas, oldest first. ids counts the IDs that are in use.
+func (d *description) deltas(all []state.Delta, ids map[string]int) *flow.List {
+	list := &flow.List{Total: len(all), Unit: "diagram.deltas"}
+	find := func(key trace.ID) int {
+		return slices.IndexFunc(all, func(delta state.Delta) bool { return delta.Key == key })
+	}
+	for _, i := range d.sample(len(all), find) {
+		delta := all[i]
+		c := d.card(numbered(ids, "delta:"+d.s.Text(delta.Key)+"@"+delta.RV+":"+draw.Int(delta.Type)), delta.Key)
+		c.Verb = DeltaName(delta)
+		c.Stacked = true
+		if delta.Key != 0 {
+			c.Version = d.version("@" + draw.Plain(delta.RV))
+		} else if delta.RV != "" {
+			c.Name = "rv " + draw.Plain(delta.RV)
+			c.Pinned = d.subjects[FIFOPart]
+		}
+		if delta.Type == trace.DeltaDeleted {
+			c.Edge = draw.Err
+		}
+		c.Dashed = delta.Unknown
+		list.Cards = append(list.Cards, c)
+	}
+	pinOnce(list.Cards)
+	return list
+}
+
+// DeltaName returns the type of a delta, or "tombstone" for a delete whose final state is unknown.
+func DeltaName(delta state.Delta) string {
+	if delta.Unknown {
+		return "tombstone"
+	}
+	return trace.DeltaNames[min(int(delta.Type), len(trace.DeltaNames)-1)]
+}
+
+// numbered returns id, with a number if it is already in use.
+func numbered(ids map[string]int, id string) string {
+	ids[id]++
+	if ids[id] > 1 {
+		return id + "#" + strconv.Itoa(ids[id])
+	}
+	return id
+}
+
+// align gives the labels of rows one width.
+func (d *description) align(labels []*flow.Text) {
+	widest := 0.0
+	for _, label := range labels {
+		widest = max(widest, draw.Width(label.Runs, d.style.Size))
+	}
+	for _, label := range labels {
+		label.MinW = widest
+	}
+}
+
+// listed adds the objects inside the ReplacedAll deltas among the first deltas.
+func (d *description) listed(p *flow.Part, deltas []state.Delta) {
+	for _, delta := range deltas[:min(len(deltas), sampled)] {
+		if len(delta.List) == 0 {
+			continue
+		}
+		list := &flow.List{Total: len(delta.List), Unit: "diagram.objects", Beside: true}
+		for _, i := range d.sample(list.Total, func(trace.ID) int { return -1 }) {
+			ref := delta.List[i]
+			c := d.card("obj:listed"+delta.RV+":"+d.s.Text(ref.Key), ref.Key)
+			c.Version = d.version("@" + draw.Plain(d.s.Recorder().Object(ref.Object).RV))
+			list.Cards = append(list.Cards, c)
+		}
+		p.Add(flow.From(layout.OneLine, flow.Named("", d.text("diagram.fifo.list", "rv", d.brief(delta.RV)), list)))
+	}
+}
+
+// population says how much of the initial list has been processed.
+func (d *description) population() *flow.Text {
+	switch fifo := &d.s.FIFO; {
+	case fifo.Synced:
+		return d.text("stage.fifo.synced")
+	case fifo.Populated && fifo.Left == 0: // a DeltaFIFO counts a key before it processes the key
+		return d.text("stage.fifo.last")
+	case fifo.Populated:
+		return d.text("stage.fifo.left", "n", draw.Int(fifo.Left))
+	}
+	return d.text("stage.fifo.populating")
+}
+
+// transform says what happens to each object on its way into the FIFO.
+func (d *description) transform() *flow.Text {
+	var effects []string
+	for word := range strings.FieldsSeq(draw.Plain(d.s.FIFO.Transform)) {
+		verb, path, _ := strings.Cut(word, "=")
+		path, value, _ := strings.Cut(path, "=")
+		effects = append(effects, d.say("stage.transform."+verb, "field", path[strings.LastIndexByte(path, '.')+1:], "v", value))
+	}
+	return &flow.Text{Runs: rich(d.say("stage.transform") + " " + strings.Join(effects, d.say("join.list")))}
+}
+
+// refusal adds the object that the transform failed for in this step.
+func (d *description) refusal(p *flow.Part) {
+	fifo := &d.s.FIFO
+	if fifo.Refusals == 0 || d.Prev != nil && fifo.Refusals <= d.Prev.FIFO.Refusals {
+		return
+	}
+	effect := "stage.refused.event"
+	switch fifo.Refused.How {
+	case trace.CaseList:
+		effect = "stage.refused.list"
+	case trace.CaseStreaming:
+		effect = "stage.refused.streaming"
+	}
+	line := fault(draw.Bold(d.name(fifo.Refused.Key)), draw.Regular("@"+draw.Int(fifo.Refused.RV)+": "+d.say(effect)))
+	line.ID = "refused:" + d.s.Text(fifo.Refused.Key)
+	p.Add(line)
+}
+
+// ListRemains reports whether the FIFO still holds a part of a list that it hands over piece by piece.
+func ListRemains(s *state.State) bool {
+	if s.Engine().Atomic {
+		return false
+	}
+	fromList := func(d state.Delta) bool { return d.Type == trace.DeltaReplaced || d.Unknown }
+	return slices.ContainsFunc(s.FIFO.Tape, fromList) ||
+		slices.ContainsFunc(s.FIFO.Trays, func(t state.Tray) bool { return slices.ContainsFunc(t.Deltas, fromList) })
+}
+
+// inFIFO names the first versions in the FIFO that are not stored, and counts the others.
+func (d *description) inFIFO(most int) string {
+	var names []string
+	total := 0
+	object := func(key trace.ID, rv string) {
+		if stored, ok := d.s.Store.Get(key); ok && d.s.Recorder().Object(stored.Object).RV == rv {
+			return
+		}
+		total++
+		if total <= most {
+			names = append(names, d.name(key)+"@"+d.brief(rv))
+		}
+	}
+	add := func(deltas []state.Delta) {
+		for _, delta := range deltas {
+			if delta.Key != 0 {
+				object(delta.Key, delta.RV)
+			}
+			for _, ref := range delta.List {
+				object(ref.Key, d.s.Recorder().Object(ref.Object).RV)
+			}
+		}
+	}
+	add(d.s.FIFO.Out)
+	add(d.s.FIFO.Tape)
+	for _, t := range d.s.FIFO.Trays {
+		add(t.Deltas)
+	}
+	if total > most {
+		names = append(names, d.say("diagram.more", "n", draw.Number(total-most)))
+	}
+	return strings.Join(names, d.say("join.list"))
+}
+
+func (d *description) usesFIFO() bool {
+	fifo := &d.s.FIFO
+	return len(fifo.Tape)+len(fifo.Trays)+len(fifo.Out)+fifo.Refusals > 0
+}

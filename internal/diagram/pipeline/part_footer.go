@@ -1,0 +1,103 @@
+package pipeline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// footer describes the lines below the boxes: what is broken, the calls of the step, and the shared namespace.
+func (d *description) footer() {
+	p := d.part(footerPart)
+	if alarm := d.alarm(); alarm != nil {
+		alarm.ID = "broken"
+		p.Add(alarm, flow.Func(func(f *flow.Flow) { f.Space(3) }))
+	}
+	if d.namespace != "" {
+		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
+	}
+	if d.v.Live != nil {
+		return
+	}
+	if texts, idle := d.callTexts(); len(texts) > 0 {
+		p.Add(d.callLine(texts))
+	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
+		p.Add(d.text("stage.told.nothing", "t", draw.Exact(passed)))
+	}
+	if d.v.Controls.hasQueueSlots() { // the first call must not move the buttons
+		p.Add(flow.Func(func(f *flow.Flow) { f.Place(0, flow.LineH) }))
+	}
+}
+
+// alarm returns the panic that ended the process, or else the last violated invariant, or nil.
+func (d *description) alarm() *flow.Text {
+	const longest = 900 // px
+	bounded := func(s string) string { return d.style.Names.Fit(draw.Regular(draw.Plain(s)), d.style.Size, longest) }
+	if d.ended() {
+		return fault(rich(d.say("stage.crash.over") + "  " + d.say("stage.crash", "panic", bounded(d.s.Crash)))...)
+	}
+	if len(d.s.Broken) == 0 {
+		return nil
+	}
+	last := trace.Promise(d.s.Broken[len(d.s.Broken)-1].Sentence)
+	breaches := Breaches(d.s)
+	if len(breaches) > 0 && !slices.ContainsFunc(breaches, func(b Breach) bool { return b.Promise == last }) {
+		last = breaches[len(breaches)-1].Promise
+	}
+	sentence := bounded(string(last))
+	if key := PromiseKey(string(last)); key != "" {
+		sentence = d.say(key)
+	}
+	if len(breaches) == 0 && slices.Contains(QueuePromises, last) {
+		return &flow.Text{Runs: []draw.Run{draw.Inked(d.say("broken.before")+"  "+sentence, draw.Text2)}}
+	}
+	return fault(draw.Bold(d.say("broken.title")), draw.Inked("  "+sentence, draw.Text2))
+}
+
+// callLine sets the calls in one line, or in two if the diagram has room. It counts those in the middle if
+// there are too many.
+func (d *description) callLine(calls []string) flow.Block {
+	const most = 12
+	const wideDot = 6              // px; the separator is wider in a Chinese font
+	var texts [most + 1]*flow.Text // by the number of calls shown
+	showing := func(n int) *flow.Text {
+		if texts[n] == nil {
+			shown := calls
+			if n < len(calls) {
+				others := "stage.told.more"
+				if n == 0 {
+					others = "diagram.calls"
+				}
+				shown = slices.Concat(calls[:n/2], []string{d.say(others, "n", draw.Number(len(calls)-n))}, calls[len(calls)-(n+1)/2:])
+			}
+			texts[n] = &flow.Text{Runs: append(rich(d.say("stage.told")), draw.Inked("  "+strings.Join(shown, " · "), draw.Text2)), Inline: true}
+		}
+		return texts[n]
+	}
+	return flow.Func(func(f *flow.Flow) {
+		room := f.Room.W
+		if f.Level >= layout.Names || f.Level >= layout.OneLine && d.v.narrow() {
+			room = 2*f.Room.W - 130 // a line can end early
+		}
+		n := min(len(calls), most)
+		for n > 0 && showing(n).Width(f)+float64(n)*wideDot > room {
+			n--
+		}
+		whole := f.Room.W
+		f.Room.W -= float64(n) * wideDot
+		showing(n).Set(f)
+		f.Room.W = whole
+	})
+}
+
+// began returns when the previous step ended, ns.
+func (d *description) began() int64 {
+	if d.Prev == nil {
+		return d.Now
+	}
+	return max(d.Prev.At, d.Began)
+}

@@ -1,0 +1,223 @@
+package pipeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// heap describes the delayed keys and the rate limiter.
+func (d *description) heap() {
+	d.waitingLoop()
+	p := d.part(HeapPart)
+	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
+	slot := flow.Slot(HeapPart, d.v.Controls.Heap)
+	switch d.v.Plan {
+	case Tree:
+		d.explain(d.heapTale())
+		p.Add(d.heapTitle("diagram.heap.tree"), slot, d.tree())
+	case Heap:
+		key, args, decided := d.verdict()
+		k, found := d.limiterSubject()
+		if !decided {
+			key, args = d.heapLines(k, found)
+		}
+		d.explain(key, args)
+		p.Add(d.heapTitle("diagram.heap.axis"), slot, d.axis(k))
+		if d.hasBucket() {
+			p.Add(d.forSubject("bucket", layout.OneLine, d.bucket()))
+		} else if bar := d.linearDelays(k); bar != nil {
+			p.Add(flow.From(layout.Names, bar))
+		} else if d.limiter != "" && !d.axisIsTimeOnly(k) && !d.Asked {
+			p.Add(d.backoffRule())
+		}
+	default:
+		wasUsed := d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.LimitWhen)
+		keepsRoom := d.v.Branched || d.v.Controls.Heap.Len() > 0 || d.hasLiveSlots()
+		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
+		keys := d.delayed()
+		if d.v.Recent && keys.Total == 0 {
+			keys.Cards = d.lastRetry()
+		}
+		p.Add(d.heapTitle("diagram.heap"), slot, keys)
+		if failures := d.failures(); failures != nil {
+			p.Add(d.forSubject("failures", layout.Compact, failures))
+		}
+		if d.hasBucket() && d.s.Walked(trace.LimitWhen) {
+			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
+		}
+	}
+	if d.limiter != "" && d.s.Walked(trace.LimitWhen) {
+		level := layout.Plain
+		if d.v.Plan == Heap {
+			level = layout.TwoLines
+		}
+		p.Add(flow.From(level, d.limiterName()))
+	}
+}
+
+// waitingLoop describes the goroutine of the delaying queue and its channel, if the scenario has them.
+func (d *description) waitingLoop() {
+	channel, loop := d.part(ChannelPart), d.part(LoopPart)
+	channel.Zone = HeapPart
+	hasLoop := d.s.Channels.On && !d.s.Priorities()
+	if hasLoop {
+		channel.Add(d.channelBlocks()...)
+		loop.Add(d.loopBlocks()...)
+	}
+	queueIsUnused := d.v.Plan == All && len(d.s.Keys) == 0
+	d.unused[LoopPart] = !hasLoop || queueIsUnused
+	d.unused[ChannelPart] = d.unused[LoopPart]
+}
+
+// backoffRule says how the delay depends on the failure count.
+func (d *description) backoffRule() flow.Block {
+	if l := d.s.FastSlow; l.Valid() {
+		return d.extra("fastslow.rule", "n", draw.Number(l.Attempts), "fast", draw.Exact(d.v.Base), "slow", draw.Exact(d.v.Cap))
+	}
+	return d.extra("stage.heap.doubles", "base", draw.Exact(d.v.Base))
+}
+
+func (d *description) heapTitle(usual string) *flow.Text {
+	key := "stage.heap.empty"
+	switch {
+	case len(d.s.Heap) == 0:
+	case d.ended():
+		key = "stage.heap.ended"
+	case d.s.Shut:
+		key = "stage.heap.lost"
+	default:
+		return d.title(HeapPart, usual)
+	}
+	t := d.text(key, "n", draw.Number(len(d.s.Heap)))
+	t.Zone = HeapPart
+	return t
+}
+
+// limiterName names the rate limiter, in full if that takes one line.
+func (d *description) limiterName() flow.Block {
+	long := d.text(d.limiter)
+	short := d.text(d.limiter + ".short")
+	return flow.Func(func(f *flow.Flow) {
+		if long.Width(f) <= f.Room.W {
+			long.Set(f)
+		} else {
+			short.Set(f)
+		}
+	})
+}
+
+// explain describes the sentences beside a large heap. Bars separate them in the message.
+func (d *description) explain(key string, args []string) {
+	lines := strings.Split(strings.TrimRight(d.say(key, args...), "|"), "|")
+	if d.Asked && (key == "stage.heap.running" || key == "stage.heap.forgotten") {
+		lines = lines[:1] // the rest gives the next delay
+	}
+	var blocks []flow.Block
+	levels := []layout.Level{layout.Count, layout.Compact, layout.Names}
+	for i, line := range lines[:min(len(lines), len(levels))] {
+		blocks = append(blocks, flow.From(levels[i], &flow.Text{Runs: rich(line)}))
+	}
+	wide := flow.Func(func(f *flow.Flow) { f.Ask(150, 220, 300) })
+	d.part(limiterPart).Add(wide, flow.Named("failures", blocks...))
+}
+
+// soonest returns the delayed keys that are due first, and the pinned ones.
+func (d *description) soonest() []state.Wait {
+	heap := d.s.Heap
+	if len(heap) <= MaxNamed {
+		return d.s.Sorted()
+	}
+	var first []state.Wait
+	frontier := []int{0} // the entries whose parents are in first
+	for len(first) < sampled {
+		i := slices.MinFunc(frontier, func(a, b int) int {
+			return cmp.Or(cmp.Compare(heap[a].Due, heap[b].Due), cmp.Compare(heap[a].Order, heap[b].Order))
+		})
+		first = append(first, heap[i])
+		frontier = slices.DeleteFunc(append(frontier, 2*i+1, 2*i+2), func(j int) bool { return j == i || j >= len(heap) })
+	}
+	for _, key := range d.pinned {
+		if w, ok := d.s.Waiting(key); ok && !slices.Contains(first, w) {
+			first = append(first, w)
+		}
+	}
+	return first
+}
+
+// delayed lists the delayed keys in the order in which they are due.
+func (d *description) delayed() *flow.List {
+	list := &flow.List{Total: len(d.s.Heap), Unit: "diagram.keys", Squares: draw.Wait}
+	for _, w := range d.soonest() {
+		list.Cards = append(list.Cards, d.ticket(w))
+	}
+	return list
+}
+
+// lastRetry returns the outline of the key that came back from the heap last, until its retry succeeds. In
+// Live, a first backoff is over before the next frame is drawn.
+func (d *description) lastRetry() []flow.Card {
+	if d.keys.Failing == 0 {
+		return nil
+	}
+	queued := d.s.Queue[max(0, len(d.s.Queue)-MaxNamed):]
+	for _, key := range slices.Backward(slices.Concat(d.keys.Processing, queued)) {
+		if k, _ := d.s.Key(key); k.Failures > 0 && k.ByHeap > 0 {
+			c := d.card("", key)
+			c.Status = d.say("stage.waited", "t", draw.Exact(k.Delay))
+			c.Edge = draw.Wait
+			c.Ghost = true
+			return []flow.Card{c}
+		}
+	}
+	return nil
+}
+
+// ticket returns the card of a delayed key.
+func (d *description) ticket(w state.Wait) flow.Card {
+	c := d.card("ticket:"+UniqueName(d.s, w.Key), w.Key)
+	c.Edge = draw.Wait
+	if !d.ended() && !d.s.Shut {
+		c.Status = d.say("diagram.due", "t", draw.Due(d.remaining(w)))
+	}
+	if d.s.Priorities() && d.s.Walked(trace.QueuePriority) {
+		c.Note = d.say("compare.queue.priority.of", "n", draw.Int(d.priority(w.Key)))
+		c.KeepNote = c.Pinned && d.subjects[HeapPart]
+	}
+	if k, _ := d.s.Key(w.Key); k.Bits == 0 && d.v.Focus == KeyID(d.s, w.Key) {
+		c.Focus = true
+	}
+	return c
+}
+
+func (d *description) remaining(w state.Wait) int64 { return max(0, w.Due-d.Now) }
+
+// failures lists the rate limiter's counts, and those that this step reset. It returns nil if there are none.
+func (d *description) failures() *flow.Text {
+	if d.keys.Failing > maxListed || d.keys.Failing > 0 && d.v.Recent {
+		return d.text("diagram.failing", "n", draw.Number(d.keys.Failing))
+	}
+	var counts []string
+	for i := 0; i < len(d.s.Keys) && len(counts) < d.keys.Failing; i++ {
+		if k := &d.s.Keys[i]; k.Failures > 0 {
+			counts = append(counts, d.name(k.ID)+" "+draw.Int(k.Failures))
+		}
+	}
+	if d.Prev != nil && len(d.s.Keys) <= maxListed {
+		for _, k := range d.s.Keys {
+			if before, _ := d.Prev.Key(k.ID); before.Failures > 0 && k.Failures == 0 {
+				counts = append(counts, d.name(k.ID)+" "+draw.Int(before.Failures)+" → 0")
+			}
+		}
+	}
+	if counts == nil {
+		return nil
+	}
+	return d.text("stage.counted", "list", strings.Join(counts, d.say("join.list")))
+}

@@ -1,0 +1,80 @@
+package pipeline
+
+import (
+	"cmp"
+	"strconv"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// reflector describes what the list and watch loop is doing, and the last version that it saw.
+func (d *description) reflector() {
+	refl := &d.s.Refl
+	p := d.part(ReflectorPart)
+	doing := cmp.Or(refl.State, "none")
+	if d.ended() {
+		doing = "Ended"
+	}
+	p.Add(d.title(ReflectorPart, "diagram.reflector"), d.text("refl."+doing))
+	switch {
+	case doing == "BackingOff":
+		p.Add(d.text("stage.refl.backoff", "t", draw.Due(max(0, refl.ArmedAt+refl.ArmedFor-d.Now))))
+	case doing == "Watching" && refl.Open && refl.From != "" && d.v.Live == nil:
+		p.Add(flow.From(layout.Plain, d.text("stage.refl.from", "rv", d.brief(refl.From))))
+	}
+	d.trouble(p)
+	d.collected(p)
+	if refl.RV == "" {
+		return
+	}
+	last := d.text("stage.refl.last", "rv", d.brief(refl.RV))
+	if d.v.Live == nil && d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
+		last.Gloss = rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
+	}
+	p.Add(flow.From(layout.OneLine, last))
+}
+
+// trouble adds the error of the reflector's last request.
+func (d *description) trouble(p *flow.Part) {
+	const longest = 480 // px
+	refl := &d.s.Refl
+	if refl.Code == trace.CodeExpired {
+		p.Add(&flow.Text{Runs: []draw.Run{{Text: "✕ 410 Gone", Bold: true, Ink: draw.Err}}})
+		return
+	}
+	if refl.Trouble == "" || refl.State == "Stopped" || d.renamer() != nil { // an error can name a host
+		return
+	}
+	reason := d.style.Names.Fit(draw.Bold(draw.Plain(refl.Trouble)), d.style.Size, longest)
+	if refl.Code > 0 {
+		reason = strconv.Itoa(refl.Code) + " " + reason
+	}
+	p.Add(fault(draw.Bold(reason)))
+}
+
+// collected adds the objects of a list that has not reached the FIFO.
+func (d *description) collected(p *flow.Part) {
+	refl := &d.s.Refl
+	streams := refl.State == "WatchListing" && refl.Open
+	lists := refl.State == "Listing" && refl.InHand > 0
+	if d.ended() || !streams && !lists {
+		return
+	}
+	progress := "stage.refl.endless"
+	switch {
+	case lists && refl.Whole:
+		progress = "stage.refl.all"
+	case lists:
+		progress = "stage.refl.pages"
+	case refl.Whole:
+		progress = "stage.refl.whole"
+	case refl.LastType == trace.WatchBookmark:
+		progress = "stage.refl.unmarked"
+	}
+	objects := d.objects("list", &refl.Collected, func(c *flow.Card, _ state.Item) { c.Dashed = true })
+	p.Add(d.text("stage.refl.collected", "n", draw.Number(refl.InHand)), d.fact(progress), flow.From(layout.OneLine, objects))
+}

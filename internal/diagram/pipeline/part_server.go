@@ -1,0 +1,133 @@
+package pipeline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// server describes the API server: its objects, its latest writes and what it has compacted.
+func (d *description) server() {
+	server := &d.s.Server
+	p := d.part(ServerPart)
+	if d.v.narrow() { // it is a wide, low box above the others
+		p.Add(flow.AtMost(layout.Compact))
+	}
+	p.Add(d.boxTitle(ServerPart, "loop.server"))
+	if link := server.Link; link != "up" && link != "" {
+		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
+	}
+	if d.v.Live != nil {
+		d.liveServer(p)
+		return
+	}
+	if !server.Known {
+		d.watchEvents(p)
+		p.Add(flow.Slot(ServerPart, d.v.Controls.Server))
+		return
+	}
+	if d.v.Plan == FIFO {
+		p.Add(d.fact("diagram.server.etcd"))
+	}
+	if len(server.Objects.Items) == 0 {
+		p.Add(d.text("stage.server.empty"))
+	}
+	p.Add(d.serverObjects()...)
+	p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
+	if server.Compacted > 0 {
+		p.Add(d.fact("stage.told.server.compact", "rv", draw.Int(server.Compacted)))
+	}
+	if d.isAboutVersions() {
+		p.Add(flow.Essential(flow.Named("", flow.Func(separate), d.versionRuler(), flow.Func(separate))))
+	}
+	if refl := &d.s.Refl; refl.Lists+refl.Watches > 0 && d.v.Plan == FIFO {
+		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)),
+			d.fact("stage.server.most", "n", draw.Number(refl.Most)))
+	}
+	d.latestWrites(p)
+}
+
+// latestVersion returns the API server's resource version. A list can report one that no write in the trace has.
+func (d *description) latestVersion() int64 { return max(d.s.Server.RV, trace.Number(d.s.Refl.RV)) }
+
+// isAboutVersions reports whether it matters where the Reflector is in the API server's history: in this step
+// or another of its chapter, the history is compacted or a watch has to resume.
+func (d *description) isAboutVersions() bool {
+	matters := func(step Step) bool {
+		resumed := step.State.Refl.Watches > 1 && d.v.Plan == FIFO
+		return step.State.Server.Compacted > 0 || resumed
+	}
+	return matters(d.Step) || slices.ContainsFunc(d.v.Sizer.chapter(), matters)
+}
+
+func (d *description) versionRuler() rulerGauge {
+	ruler := rulerGauge{Latest: d.latestVersion(), Reflector: trace.Number(d.s.Refl.RV), Compacted: d.s.Server.Compacted}
+	for _, e := range d.s.Server.Log {
+		ruler.Writes = append(ruler.Writes, e.RV)
+	}
+	return ruler
+}
+
+// latestWrites lists the last events of the watch cache, and those that it no longer has.
+func (d *description) latestWrites(p *flow.Part) {
+	const latest = 4
+	server := &d.s.Server
+	level := layout.Names
+	if d.subjects[ServerPart] {
+		level = layout.Compact
+	}
+	last := ""
+	for _, e := range server.Log[max(0, len(server.Log)-latest):] {
+		heading := "diagram.server.writes"
+		if e.RV <= server.Compacted {
+			heading = "diagram.server.compacted"
+		} else if d.v.Plan == FIFO {
+			heading = "diagram.server.cache"
+		}
+		if heading != last {
+			p.Add(flow.From(level, flow.Func(separate)), flow.From(level, d.text(heading)))
+		}
+		last = heading
+		p.Add(flow.From(level, &flow.Text{Runs: d.write(e)}))
+	}
+}
+
+// write returns a write to the API server as a line of text.
+func (d *description) write(e state.ServerEvent) []draw.Run {
+	mark := draw.Bold("Δ\u00a0")
+	switch e.Type {
+	case trace.WatchAdded:
+		mark = draw.Run{Text: "+\u00a0", Bold: true, Ink: draw.OK}
+	case trace.WatchDeleted:
+		mark = draw.Run{Text: "✕\u00a0", Bold: true, Ink: draw.Err}
+	}
+	return []draw.Run{mark, draw.Bold(d.name(e.Key)), draw.Inked("@"+draw.Int(e.RV), draw.Text2)}
+}
+
+// watchEvents describes a real API server, which is known only from what it sent.
+func (d *description) watchEvents(p *flow.Part) {
+	refl := &d.s.Refl
+	if refl.Events == 0 {
+		p.Add(d.fact("stage.server.none"))
+		return
+	}
+	kind := trace.WatchNames[min(max(refl.LastType, 0), int64(len(trace.WatchNames)-1))]
+	last := &flow.Text{Runs: []draw.Run{draw.Bold(kind), draw.Inked(" rv\u00a0"+d.brief(refl.LastRV), draw.Text2)}}
+	p.Add(d.extra("stage.server.live"), last, d.extra("stage.server.events", "n", draw.Number(refl.Events)))
+}
+
+func (d *description) linkText(link string) string {
+	switch link {
+	case "partition", "endless", "unmarked":
+		return d.say("stage.server.link." + link)
+	}
+	if code, ok := strings.CutPrefix(link, "fault "); ok {
+		return d.say("stage.server.link.fault", "code", d.brief(code))
+	}
+	return d.brief(link)
+}

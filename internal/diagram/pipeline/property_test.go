@@ -1,0 +1,334 @@
+package pipeline
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// nameStyles return the key of object i.
+var nameStyles = []func(i int) string{
+	func(i int) string { return fmt.Sprintf("default/pod-%d", i) },
+	func(i int) string { return fmt.Sprintf("shop/web-8475ffffd-%05x", (i+1)*40503%0xfffff) },
+	func(i int) string {
+		return fmt.Sprintf("%s/coredns-%d", []string{"default", "kube-system", "monitoring"}[i%3], i/3)
+	},
+	func(i int) string {
+		return fmt.Sprintf("monitoring/prometheus-kube-prometheus-shard%d-stack-prometheus-0", i)
+	},
+	func(i int) string { return fmt.Sprintf("chinese-ns/chinese-name-%d", i) },
+	func(i int) string {
+		return fmt.Sprintf("%s%03d%s", strings.Repeat("a", 125), i, strings.Repeat("z", 125))
+	},
+}
+
+type system struct {
+	objects, indexes, handlers, workers int
+	engine, queue                       string
+	name                                func(int) string
+}
+
+func (c system) start(t testing.TB) (*sim.World, func(string)) {
+	config := sim.Config{Engine: c.engine, Queue: c.queue, Cluster: true}
+	for i := range c.workers {
+		config.Workers = append(config.Workers, fmt.Sprint("W", i+1))
+	}
+	for i := range c.handlers {
+		config.Handlers = append(config.Handlers, fmt.Sprintf("controller%d=enqueue", i))
+	}
+	for i := range c.indexes {
+		config.Indexes = append(config.Indexes, fmt.Sprintf("by%d=%s", i, []string{".spec.nodeName", ".metadata.namespace"}[i%2]))
+	}
+	w, err := sim.New(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return w, func(command string) {
+		line, err := sim.ParseLine(command)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = w.Do(line.Command) // a random command may be impossible in this state
+	}
+}
+
+// randomStep returns a state with items in most parts, and one of its keys as the subject.
+func randomStep(t testing.TB, seed uint64) Step {
+	dice := rand.New(rand.NewPCG(50, seed))
+	pick := func(from ...int) int { return from[dice.IntN(len(from))] }
+	c := system{objects: pick(1, 3, 6, 14, 90), indexes: pick(0, 1, 2, 2, 8), handlers: pick(1, 1, 2, 3, 20), workers: pick(1, 2, 4, 64),
+		engine: []string{"classic", "ordered", "atomic"}[dice.IntN(3)], queue: []string{"", "", sim.PriorityQueue}[dice.IntN(3)],
+		name: nameStyles[seed%uint64(len(nameStyles))]}
+	w, do := c.start(t)
+	rv := 8000
+	write := func(verb string, i int) {
+		rv++
+		do(fmt.Sprintf("%s %s@%d node-%c", verb, c.name(i), rv, 'a'+dice.IntN(1+c.objects/5)))
+	}
+	for i := range c.objects {
+		write("create", i)
+	}
+	do("start")
+	do("run until idle")
+	if stored := len(simtest.Fold(w).Store.Items); stored != c.objects {
+		t.Fatalf("the store has %d of %d objects", stored, c.objects)
+	}
+	for i := range min(c.workers, c.objects*2/3) {
+		do(fmt.Sprintf("W%d Get", i+1))
+		if dice.IntN(3) == 0 {
+			do(fmt.Sprintf("W%d fail", i+1))
+		}
+	}
+	do("hold controller0")
+	for range dice.IntN(7) {
+		write("update", dice.IntN(c.objects))
+		do("run until idle")
+		do(fmt.Sprintf("AddAfter %s %ds", c.name(dice.IntN(c.objects)), 1+dice.IntN(90)))
+		if c.queue != "" {
+			do(fmt.Sprintf("Add %s prio=%d", c.name(dice.IntN(c.objects)), dice.IntN(6)))
+		}
+	}
+	do("hold controller")
+	for range dice.IntN(7) {
+		write("update", dice.IntN(c.objects))
+		do("reflector read")
+	}
+	before := w.Recorder().Len()
+	key := c.name(dice.IntN(c.objects))
+	do("Add " + key)
+	var file strings.Builder // only a trace can have any text as a key
+	if err := w.Recorder().WriteJSON(&file); err != nil {
+		t.Fatal(err)
+	}
+	translate := strings.NewReplacer("chinese-ns", "生产", "chinese-name", "订单服务副本").Replace
+	rec, err := trace.ReadJSON(strings.NewReader(translate(file.String())))
+	if err != nil {
+		t.Fatal(err)
+	}
+	step := Step{State: state.New(rec)}
+	for _, name := range w.Config().Workers {
+		step.State.AddWorker(name)
+	}
+	for _, e := range rec.Since(1) {
+		step.State.Apply(e)
+		if e.Seq == before {
+			step.Prev = step.State.Clone()
+		}
+	}
+	step.Subject = []string{"store ", "key "}[dice.IntN(2)] + translate(key)
+	return step
+}
+
+func label(s draw.Shape) (text string) {
+	for _, r := range s.Runs {
+		text += r.Text
+	}
+	return text
+}
+
+func boundsOf(s draw.Shape) layout.Rect {
+	x0, y0, x1, y1 := s.Bounds()
+	return layout.Rect{X: x0, Y: y0, W: x1 - x0, H: y1 - y0}
+}
+
+func contains(outer, inner layout.Rect) bool {
+	both := outer.Union(inner)
+	return both.W < outer.W+1 && both.H < outer.H+1
+}
+
+func overlaps(a, b layout.Rect) bool {
+	both := a.Union(b)
+	return both.W < a.W+b.W-1 && both.H < a.H+b.H-1
+}
+
+// labelFaults lists the labels that overlap, cross the border of a box, or stand for two different names.
+func labelFaults(d *Diagram) (faults []string) {
+	bounds := make([]layout.Rect, len(d.Shapes))
+	for i, s := range d.Shapes {
+		bounds[i] = boundsOf(s)
+	}
+	keys := map[string]string{}
+	for _, item := range d.Items {
+		keys[item.ID] = item.Key
+		if !contains(d.Parts[item.Part], item.Rect) {
+			faults = append(faults, item.ID+" leaves its part")
+		}
+	}
+	owners := map[string]string{}
+	for i, s := range d.Shapes {
+		if s.Kind != draw.Words {
+			continue
+		}
+		if !contains(layout.Rect{W: d.W, H: d.H}, bounds[i]) {
+			faults = append(faults, label(s)+" leaves the diagram")
+		}
+		for j, other := range d.Shapes {
+			collides := other.Kind == draw.Words && j > i || other.Kind == draw.Rect && !contains(bounds[j], bounds[i])
+			if collides && overlaps(bounds[i], bounds[j]) {
+				faults = append(faults, fmt.Sprintf("%v overlaps %v", s, other))
+			}
+		}
+		for _, r := range s.Runs {
+			if key := keys[s.ID]; r.Bold && key != "" {
+				name := r.Text
+				if above := label(d.Shapes[i-1]); d.Shapes[i-1].ID == s.ID && d.Shapes[i-1].Kind == draw.Words && strings.HasSuffix(above, "/") {
+					name = above[strings.LastIndexByte(above, ' ')+1:] + name // the namespace has its own line
+				}
+				if owner := owners[name]; owner != "" && owner != key {
+					faults = append(faults, name+" stands for two keys")
+				}
+				owners[name] = key
+			}
+		}
+	}
+	return faults
+}
+
+var countLabel = regexp.MustCompile(`^\+?([\d,]+)(?: more)? ?(\w{0,3})`)
+
+// tally returns what a part draws or counts: its items, and the counts of rows by the start of their unit.
+func tally(d *Diagram, part, idPrefix, rowUnits string) (items int, rows map[string]int) {
+	rows = map[string]int{}
+	for _, item := range d.Items {
+		if item.Part == part && strings.HasPrefix(item.ID, idPrefix) {
+			items++
+		}
+	}
+	for i, s := range d.Shapes {
+		words := label(s)
+		if i+1 < len(d.Shapes) && d.Shapes[i+1].ID == s.ID && !countLabel.MatchString(label(d.Shapes[i+1])) {
+			words += " " + label(d.Shapes[i+1]) // its second line
+		}
+		match := countLabel.FindStringSubmatch(words)
+		if match == nil || !strings.HasPrefix(s.ID, flow.MorePrefix) || !contains(d.Parts[part], boundsOf(s)) {
+			continue
+		}
+		n, _ := strconv.Atoi(strings.ReplaceAll(match[1], ",", ""))
+		if match[2] != "" && strings.Contains(rowUnits, match[2]) {
+			rows[match[2]] += n
+		} else {
+			items += n
+		}
+	}
+	return items, rows
+}
+
+// countFaults compares what each open part of an English diagram draws or counts with the state.
+func countFaults(d *Diagram, s *state.State) (faults []string) {
+	expect := func(part string, got, want int) {
+		if _, open := d.Parts[part]; open && got != want {
+			faults = append(faults, fmt.Sprintf("%s draws or counts %d, want %d", part, got, want))
+		}
+	}
+	labelled := func(part, pattern string) (n int) {
+		wanted := regexp.MustCompile(pattern)
+		for _, shape := range d.Shapes {
+			if wanted.MatchString(label(shape)) && contains(d.Parts[part], boundsOf(shape)) {
+				n++
+			}
+		}
+		return n
+	}
+	want := map[string]int{ServerPart: len(s.Server.Objects.Items), StorePart: len(s.Store.Items), HeapPart: len(s.Heap),
+		WorkersPart: len(s.Workers), QueuePart: len(s.Queue), FIFOPart: len(s.FIFO.Tape) + len(s.FIFO.Out)}
+	priorities := map[int64]bool{}
+	for _, k := range s.Keys {
+		if k.Bits&trace.Processing != 0 {
+			want[map[bool]string{true: BothPart, false: ProcessingPart}[k.Bits&trace.Dirty != 0]]++
+		}
+		if k.Bits&trace.Queued != 0 {
+			priorities[k.Priority] = true
+		}
+	}
+	for _, tray := range s.FIFO.Trays {
+		want[FIFOPart] += len(tray.Deltas)
+	}
+	for _, p := range s.Index {
+		want[IndexPart] += len(p.Keys)
+	}
+	for _, l := range s.Listeners {
+		want[HandlersPart] += len(l.Pending)
+		if l.Busy {
+			want[HandlersPart]++
+		}
+	}
+	rowUnits := map[string]string{QueuePart: "pri", FIFOPart: "key", IndexPart: "val ind", HandlersPart: "han"}
+	for part, n := range want {
+		items, rows := tally(d, part, map[string]string{HeapPart: "ticket:"}[part], rowUnits[part])
+		switch {
+		case len(rows) == 0:
+			expect(part, items, n)
+		case part == QueuePart:
+			expect(part, rows["pri"]+labelled(part, `^priority( [-−]?\d|$)`), len(priorities))
+		case part == FIFOPart:
+			expect(part, rows["key"]+labelled(part, `^\d+\.`), len(s.FIFO.Trays))
+		case part == HandlersPart:
+			expect(part, rows["han"]+labelled(part, `^Handler`), len(s.Listeners))
+		case rows["ind"] == 0:
+			expect(part, rows["val"]+labelled(part, `^(node-.|default|shop|kube-system|monitoring|生产|"")$`), len(s.Index))
+			fallthrough
+		default:
+			expect(part, rows["ind"]+labelled(part, `^index`), len(s.Indexers))
+		}
+	}
+	return faults
+}
+
+func viewAt(plan, lang string, width float64) View {
+	v := View{Plan: plan, TextSize: 13, Text: text.For(lang).Text, Options: Options{W: width, H: 448, Links: true}}
+	if width > 1000 {
+		v.TextSize = 14
+		v.H = 540
+	}
+	return v
+}
+
+func TestRandomStatesAreDrawnWhole(t *testing.T) {
+	seeds := uint64(120)
+	if testing.Short() {
+		seeds = 18
+	}
+	drawn := map[string]int{}
+	for seed := range seeds {
+		step := randomStep(t, seed)
+		kind, key, _ := strings.Cut(step.Subject, " ")
+		subject := map[string]string{"store": "obj:store:", "key": "key:"}[kind] + key
+		for _, plan := range map[string][]string{"store": {All, FIFO, Store}, "key": {All, Workqueue, Heap, Tree}}[kind] {
+			for _, width := range []float64{360, 700, 1366} {
+				v := viewAt(plan, "en", width)
+				d := Draw(step, v)
+				faults := slices.Concat(labelFaults(d), countFaults(d, step.State), labelFaults(Draw(step, viewAt(plan, "zh", width))))
+				if !slices.ContainsFunc(d.Items, func(item Item) bool { return item.ID == subject }) {
+					faults = append(faults, "the subject is not drawn")
+				}
+				if d.W > v.W || d.H > v.H {
+					faults = append(faults, fmt.Sprintf("it needs %v×%v", d.W, d.H))
+				}
+				if len(faults) > 0 {
+					t.Errorf("seed %d, %s at %v px: %s", seed, plan, width, faults[0])
+				}
+				for _, item := range d.Items {
+					drawn[item.Part]++
+				}
+			}
+		}
+	}
+	for _, part := range []string{ServerPart, FIFOPart, StorePart, IndexPart, HandlersPart, QueuePart, BothPart, ProcessingPart, HeapPart, WorkersPart} {
+		if drawn[part] < 20 {
+			t.Errorf("the states put only %d items in %s", drawn[part], part)
+		}
+	}
+}

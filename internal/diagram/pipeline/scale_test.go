@@ -1,0 +1,119 @@
+package pipeline
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// crowd returns a state in which n Pods are cached, indexed and queued.
+func crowd(n, indexes int) Step {
+	rec := trace.New(0)
+	s := state.New(rec)
+	for i := range n {
+		name := nameStyles[1](i)
+		key := rec.Intern(name)
+		object := rec.AddObject(trace.Object{Key: name, RV: strconv.Itoa(i + 1)})
+		s.Apply(trace.Event{Op: trace.StorePut, Key: key, Val: object, At: int64(i)})
+		for index := range indexes {
+			s.Apply(trace.Event{Op: trace.IndexAdd, Key: key, Val: rec.Intern(fmt.Sprintf("by%d=node-%c", index, 'a'+i%20))})
+		}
+		s.Apply(trace.Event{Op: trace.QueueAdd, Key: key, After: trace.Dirty | trace.Queued})
+	}
+	return Step{State: s, Subject: "key " + nameStyles[1](n/2)}
+}
+
+func TestFiftyThousandKeysAreCountedExactly(t *testing.T) {
+	step := crowd(50_000, 8)
+	if len(step.State.Queue) != 50_000 || len(step.State.Store.Items) != 50_000 {
+		t.Fatal("the state does not have 50,000 keys")
+	}
+	for _, width := range []float64{360, 700, 1366} {
+		d := Draw(step, viewAt(All, "en", width))
+		for _, fault := range append(labelFaults(d), countFaults(d, step.State)...) {
+			t.Errorf("%v px: %s", width, fault)
+		}
+		if !strings.Contains(draw.Lines(d.Shapes), "position 25,001") {
+			t.Errorf("%v px: the subject is not drawn with its position", width)
+		}
+	}
+}
+
+// BenchmarkTenTimesTheKeys lays out and paints the whole pipeline from scratch.
+func BenchmarkTenTimesTheKeys(b *testing.B) {
+	for _, n := range []int{1000, 10_000, 100_000} {
+		step := crowd(n, 2)
+		v := viewAt(All, "en", 1366)
+		v.Recent = true
+		b.Run(strconv.Itoa(n), func(b *testing.B) {
+			for b.Loop() {
+				Draw(step, v)
+			}
+		})
+	}
+}
+
+func TestALivePartGrowsAtOnceAndShrinksAfterAQuietPeriod(t *testing.T) {
+	step := crowd(12, 1)
+	step.Subject = ""
+	keys := step.State.Queue
+	v := viewAt(All, "en", 1366)
+	v.Sizer = &Sizer{}
+	queueAt := func(seconds int64, length int) layout.Rect {
+		step.Now = seconds * 1e9
+		step.State.Queue = keys[:length]
+		return Draw(step, v).Parts[QueuePart]
+	}
+	small := queueAt(0, 1)
+	large := queueAt(1, 12)
+	if large.W*large.H <= small.W*small.H {
+		t.Errorf("the queue has %v for 12 keys, and had %v for one", large, small)
+	}
+	if got := queueAt(5, 1); got != large {
+		t.Errorf("the queue changed from %v to %v before the quiet period", large, got)
+	}
+	if got := queueAt(60, 1); got != small {
+		t.Errorf("after the quiet period, the queue has %v, want %v", got, small)
+	}
+}
+
+func TestLiveKeepsItsLayoutWhileNothingChanges(t *testing.T) {
+	for _, pods := range []int{1, 3, 12, 2000} {
+		for _, width := range []float64{360, 700, 1000, 1366} {
+			step := crowd(pods, 2)
+			step.Subject = ""
+			v := viewAt(All, "en", width)
+			v.Recent = true
+			v.Sizer = &Sizer{}
+			_, first := v.Sizer.place(step, v)
+			if _, second := v.Sizer.place(step, v); second != first {
+				t.Errorf("%d Pods at %v px were laid out twice", pods, width)
+			}
+		}
+	}
+}
+
+func TestIndexEntriesLightUpOnlyForTheNamedObject(t *testing.T) {
+	step := crowd(3, 2)
+	key := nameStyles[1](1)
+	v := viewAt(Store, "en", 1366)
+	v.Focus = "key:" + key
+	for subject, want := range map[string]int{"store": 0, "store " + key: 2} {
+		step.Subject = subject
+		lit := 0
+		for _, s := range Draw(step, v).Shapes {
+			if strings.HasPrefix(s.ID, "tag:") && s.Fill == draw.Lit {
+				lit++
+			}
+		}
+		if lit != want {
+			t.Errorf("%s: %d entries are lit, want %d", subject, lit, want)
+		}
+	}
+}

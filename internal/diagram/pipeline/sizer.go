@@ -1,0 +1,232 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+// Sizer keeps the boxes still while items move. It is not safe for concurrent use.
+//
+// With Steps, it sizes every part for its fullest step. Without, as in Live, a part grows
+// at once and shrinks only after a quiet period.
+type Sizer struct {
+	Steps   func() []Step // the steps of a chapter
+	Enlarge bool          // a diagram with few items is drawn larger
+
+	shapes   int          // in the last diagram; the next has about as many
+	drawn    [3]drawnStep // the latest first
+	other    Step         // see With
+	branched *Sizer
+	steps    []Step
+	layouts  []*sharedLayout // the most recent last
+}
+
+// Limits of a Sizer.
+const (
+	maxLayouts  = 4
+	maxHeight   = 1400 // px, of a diagram that grows to fit
+	maxPeaks    = 6    // states that a layout without a chapter is sized for
+	quietPeriod = 20e9 // ns
+)
+
+// sharedLayout is a layout with the steps that it was made for.
+type sharedLayout struct {
+	key        layoutKey
+	namespace  string
+	steps      []*description
+	root       *layout.Node
+	fullHeight float64                 // see Sizer.Height; 0 until it is known
+	grewAt     int64                   // ns
+	own        map[uint64]*layout.Node // of the steps that do not suit root, by sequence number
+}
+
+// layoutKey is the part of a view that a layout depends on.
+type layoutKey struct {
+	plan, language  string
+	w, h, textSize  float64
+	base, cap       int64
+	links, branched bool
+	controls        Controls
+}
+
+func keyOf(v View) layoutKey {
+	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched, controls: v.Controls}
+	if v.Text != nil {
+		key.language = v.Text("diagram.processing")
+	}
+	return key
+}
+
+// chapter returns the steps, or nil if there is no chapter.
+func (z *Sizer) chapter() []Step {
+	if z.steps == nil && z.Steps != nil {
+		z.steps = z.Steps()
+	}
+	return z.steps
+}
+
+// With returns a Sizer whose layout also holds a step of another branch.
+func (z *Sizer) With(other Step) *Sizer {
+	if z.branched == nil || z.other != other {
+		z.other = other
+		z.branched = &Sizer{Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
+	}
+	return z.branched
+}
+
+// Height returns the height at which every step of the chapter shows all its items, up to maxHeight.
+func (z *Sizer) Height(v View) float64 {
+	v.Sizer = z
+	shared := z.layoutFor(v)
+	if shared.root == nil || shared.fullHeight > 0 {
+		return max(v.H, shared.fullHeight)
+	}
+	shared.fullHeight = max(v.H, shared.root.Rect.H)
+	lacksSubject := slices.ContainsFunc(shared.steps, func(d *description) bool { return d.lacksSubject(shared.root) })
+	if lacksSubject || hides(shared.root) {
+		shared.fullHeight = max(shared.fullHeight, min(place(shared.steps, layout.Compact, nil).Rect.H, maxHeight))
+	}
+	return shared.fullHeight
+}
+
+// hides reports whether a layout leaves out items, figures or parts of names that more height might show.
+func hides(root *layout.Node) (found bool) {
+	nodes := byName(root)
+	for _, n := range nodes {
+		if content, isPart := n.Content.(*samples); isPart {
+			for _, p := range content.parts {
+				_, r := fitLevel(p, n)
+				countsItems := r.Hidden > 0 && p.Measure(n.Inner().W, layout.Compact).Hidden == 0
+				found = found || countsItems || r.Omitted > 0 || r.Shortened > 0
+			}
+		}
+	}
+	return found
+}
+
+// omittedNamespace returns the namespace that a view of some steps leaves out. The Indexer's own diagram is
+// about keys, and a comparison has no footer in which to state the namespace.
+func omittedNamespace(v View, steps ...Step) string {
+	if v.Plan == Store || v.Plan == OnlyFIFO || v.Plan == OnlySets {
+		return ""
+	}
+	return sharedNamespace(steps...)
+}
+
+func (z *Sizer) layoutFor(v View) *sharedLayout {
+	key := keyOf(v)
+	for _, shared := range z.layouts {
+		if shared.key == key {
+			return shared
+		}
+	}
+	shared := &sharedLayout{key: key, namespace: omittedNamespace(v, z.chapter()...), own: map[uint64]*layout.Node{}}
+	v.Focus = ""
+	v.Pin = 0
+	for _, step := range z.chapter() {
+		shared.steps = append(shared.steps, describe(step, v, shared.namespace))
+	}
+	if shared.steps != nil {
+		shared.root = place(shared.steps, layout.Count, nil)
+	}
+	z.layouts = append(z.layouts[max(0, len(z.layouts)-maxLayouts+1):], shared)
+	return shared
+}
+
+// place describes a step and returns its layout.
+func (z *Sizer) place(step Step, v View) (*description, *layout.Node) {
+	shared := z.layoutFor(v)
+	if z.Steps == nil {
+		d := describe(step, v, omittedNamespace(v, step))
+		return d, shared.follow(d)
+	}
+	d := describe(step, v, shared.namespace)
+	if d.suits(shared.root) {
+		return d, shared.root
+	}
+	own := shared.own[d.s.Seq]
+	if own == nil || !d.suits(own) {
+		own = place([]*description{d}, layout.Count, shared.root)
+		shared.own[d.s.Seq] = own
+	}
+	return d, own
+}
+
+// suits reports whether a layout fits the room, holds the step, and shows its subject. A subject of a few
+// items has to be whole.
+func (d *description) suits(root *layout.Node) bool {
+	const few = 8
+	nodes := byName(root)
+	if root.Rect.W > d.v.W || root.Rect.H > d.v.H || d.lacksSubject(root) {
+		return false
+	}
+	for name, n := range nodes {
+		if p := d.parts[name]; p != nil {
+			_, r := d.fit(n)
+			cutsSubject := p.Subject && r.Hidden > 0 && r.Hidden <= few
+			if r.Height > n.Inner().H+1 || cutsSubject {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// follow returns the layout for the next state of a running system.
+func (s *sharedLayout) follow(d *description) *layout.Node {
+	sameRun := s.root != nil && s.steps[0].s.Recorder() == d.s.Recorder()
+	if !sameRun || d.Now-s.grewAt > quietPeriod {
+		s.steps = nil
+	} else if !s.outgrown(d) {
+		return s.root
+	}
+	s.steps = append(s.steps[max(0, len(s.steps)-maxPeaks+1):], d)
+	s.grewAt = max(s.grewAt, d.Now)
+	s.root = place(s.steps, layout.Count, s.root)
+	overflows := s.root.Rect.W > d.v.W || s.root.Rect.H > d.v.H
+	if len(s.steps) > 1 && (overflows || d.lacksSubject(s.root)) {
+		s.steps = []*description{d}
+		s.root = place(s.steps, layout.Count, s.root)
+	}
+	return s.root
+}
+
+// outgrown reports whether a state needs a part, a width or a height that the layout does not have.
+func (s *sharedLayout) outgrown(d *description) bool {
+	const slack = 16 // px; generated names differ a little in width
+	nodes := byName(s.root)
+	for name, p := range d.parts {
+		n := nodes[name]
+		if n == nil {
+			wasUsed := slices.ContainsFunc(s.steps, func(old *description) bool { return !old.unused[name] })
+			if !d.unused[name] && !wasUsed {
+				return true
+			}
+			continue
+		}
+		level, r := d.fit(n)
+		tooLow := level < min(n.Level, layout.Names) || r.Height > n.Inner().H+1
+		if tooLow || r.Shortened > 0 && p.Widths().Whole > n.Content.Widths().Whole+slack {
+			return true
+		}
+	}
+	return d.lacksSubject(s.root)
+}
+
+// fitted is how a part of a step fits a node.
+type fitted struct {
+	level  layout.Level
+	result flow.Result
+}
+
+// fit is fitLevel for a part of the step, computed once.
+func (d *description) fit(n *layout.Node) (layout.Level, flow.Result) {
+	f, known := d.fits[n]
+	if !known {
+		f.level, f.result = fitLevel(d.parts[n.Name], n)
+		d.fits[n] = f
+	}
+	return f.level, f.result
+}
