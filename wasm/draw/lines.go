@@ -16,6 +16,9 @@ func (i Ink) String() string {
 	if i < inks {
 		return inkNames[i]
 	}
+	if i.IsToken() {
+		return "k" + strconv.Itoa(int(i-firstToken))
+	}
 	return "ink" + strconv.Itoa(int(i))
 }
 

@@ -7,6 +7,9 @@ type Palette [inks]color.RGBA
 
 // Color returns the colour of ink i; an ink it does not know is transparent.
 func (p Palette) Color(i Ink) color.RGBA {
+	if i.IsToken() {
+		return p.tokenColour(i)
+	}
 	if i >= inks {
 		return color.RGBA{}
 	}

@@ -54,6 +54,7 @@ type Shape struct {
 	ID   string
 	Zone string // of a title: the zone that it names
 	Part string // the part of the diagram that it shows, such as "bucket", if its ID does not say so
+	Key  string // of a token: the whole key of its object, which is the same in every part
 	Kind Kind
 	// Piece names a part of the thing that motion treats apart; a painter ignores it.
 	Piece Piece

@@ -5,153 +5,39 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/outline"
 )
 
 // MoveKind says what a move does to the shapes of its ID.
-type MoveKind uint8
+type MoveKind = diagram.MoveKind
 
+// The kinds of moves that you can make yourself. Moves also returns other kinds, which At plays.
 const (
-	Slide  MoveKind = iota // along Path; Path ends where Build puts the shape
-	Appear                 // fades in
-	Leave                  // Shapes go along Path and fade out
-	Drop                   // Shapes go along Path and dissolve: "+0"
-	Drain                  // Shapes follow Path while they fade: a shoulder that empties
-	Shake                  // once, to both sides: a promise is broken
+	Slide  = diagram.Slide  // along Path; Path ends where Build puts the shape
+	Appear = diagram.Appear // fades in
+	Leave  = diagram.Leave  // Shapes go along Path and fade out
+	Drop   = diagram.Drop   // like Leave, but Shapes are not drawn before the move starts
+	Drain  = diagram.Drain  // Shapes follow Path while they fade
+	Shake  = diagram.Shake  // once, to both sides
 )
 
-// Durations in ms at 1×.
-const (
-	slideMs  = 350.0
-	fillMs   = 180.0
-	dropMs   = 250.0
-	shakeMs  = 250.0
-	MaxMs    = 900.0 // of one step
-	shakePx  = 5.0
-	overlaps = .55 // the next motion of a step begins after this part of the one before
-)
+// MaxMs is the longest time that the result of Moves takes, ms.
+const MaxMs = 900.0
 
 // Move is one motion within a step.
-type Move struct {
-	ID             string
-	Kind           MoveKind
-	Piece          draw.Piece // for Appear: only this piece; Whole is all of it
-	Path           []draw.Seg // of the centre, absolute
-	StartMs, DurMs float64
-	// Shapes are drawn only while the move runs; they stand at the beginning of Path.
-	Shapes []draw.Shape
+type Move = diagram.Move
 
-	quiet bool         // a neighbour that closes up: it leaves no trail
-	fresh bool         // it was not in the picture before: it leaves a way, but no ghost
-	from  []draw.Shape // of a Slide: how it stood at the beginning of Path
-}
+// Total returns how long moves take, ms.
+func Total(moves []Move) float64 { return diagram.Total(moves) }
 
-// Total is how long moves take, ms.
-func Total(moves []Move) float64 {
-	t := 0.0
-	for _, m := range moves {
-		t = math.Max(t, m.StartMs+m.DurMs)
-	}
-	return t
-}
-
-// At returns the shapes at at ms into the moves that lead to them. From Total on they are
-// shapes itself; before, what moves comes last, on top. A step back plays the moves of the step with at falling from Total, twice
-// as fast.
+// At returns the frame at a time, in ms, within the moves that lead to shapes. From Total on, that is shapes itself.
 func At(shapes []draw.Shape, moves []Move, at float64) []draw.Shape {
-	if at >= Total(moves)-1e-6 {
-		return shapes
-	}
-	byID := map[string][]Move{}
-	for _, m := range moves {
-		byID[m.ID] = append(byID[m.ID], m)
-	}
-	out := make([]draw.Shape, 0, len(shapes)+8)
-	var top []draw.Shape // what moves passes over what stands
-	for _, s := range shapes {
-		if ms := byID[s.ID]; s.ID != "" && under(ms, at) {
-			top = append(top, moved(s, ms, at))
-		} else if s.ID != "" {
-			out = append(out, moved(s, ms, at))
-		} else {
-			out = append(out, s)
-		}
-	}
-	out = append(out, top...)
-	for _, m := range moves {
-		t := phase(m, at)
-		if len(m.Shapes) == 0 || t >= 1 || t < 0 && m.Kind == Drop {
-			continue
-		}
-		e := ease(math.Max(0, t))
-		dx, dy := 0.0, 0.0
-		if len(m.Path) > 0 {
-			x, y := outline.Walk(m.Path, e)
-			dx, dy = x-m.Path[0].X, y-m.Path[0].Y
-		}
-		for _, s := range m.Shapes {
-			out = append(out, draw.Faded(s.Shifted(dx, dy), 1-fade(m.Kind, t)))
-		}
-	}
-	return out
+	return diagram.At(shapes, moves, at)
 }
 
-// fade is how much of a passing shape is gone at t.
-func fade(k MoveKind, t float64) float64 {
-	t = math.Max(0, t)
-	if k == Leave || k == Drop {
-		return math.Max(0, (t-.5)*2)
-	}
-	return t
-}
-
-// under reports whether one of moves carries its thing along at that time.
-func under(moves []Move, at float64) bool {
-	return slices.ContainsFunc(moves, func(m Move) bool { return m.Kind == Slide && phase(m, at) < 1 })
-}
-
-func moved(s draw.Shape, moves []Move, ms float64) draw.Shape {
-	for _, m := range moves {
-		t := phase(m, ms)
-		switch m.Kind {
-		case Slide:
-			if t >= 1 || len(m.Path) == 0 {
-				continue
-			}
-			x, y := outline.Walk(m.Path, ease(math.Max(0, t)))
-			end := m.Path[len(m.Path)-1]
-			dx, dy := x-end.X, y-end.Y
-			if s.Piece == draw.Stem && len(s.Segs) > 0 {
-				s.Segs = slices.Clone(s.Segs)
-				s.Segs[0].X += dx
-				s.Segs[0].Y += dy
-				continue
-			}
-			s = s.Shifted(dx, dy)
-		case Appear:
-			if t < 1 && (m.Piece == draw.Whole || m.Piece == s.Piece) {
-				s = draw.Faded(s, math.Max(0, t))
-			}
-		case Shake:
-			if t > 0 && t < 1 {
-				s = s.Shifted(shakePx*math.Sin(t*2*math.Pi)*(1-t), 0)
-			}
-		}
-	}
-	return s
-}
-
-// phase is the part of m that is over: below 0 before it begins.
-func phase(m Move, ms float64) float64 {
-	if m.DurMs <= 0 {
-		return 1
-	}
-	return (ms - m.StartMs) / m.DurMs
-}
-
-// ease is an ease-out.
-func ease(t float64) float64 { return 1 - math.Pow(1-t, 3) }
+const slideMs, fillMs, dropMs, shakeMs, overlaps = 350.0, 180.0, 250.0, 250.0, .55
 
 // WayDash are the dots of a way that something came.
 var WayDash = [2]float64{1, 7}
@@ -170,7 +56,7 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 		}
 	}
 	for _, m := range moves {
-		if m.quiet || m.Kind != Slide && m.Kind != Leave || len(m.Path) < 2 {
+		if m.Kind != Slide && m.Kind != Leave || len(m.Path) < 2 {
 			continue
 		}
 		start, end := m.Path[0], m.Path[len(m.Path)-1]
@@ -180,10 +66,10 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 		at := aboveZones(shapes, m.Path)
 		own := m.Shapes
 		if m.Kind == Slide {
-			own = m.from
+			own = nil
 		}
 		hidden, left := words, []draw.Shape(nil)
-		if left = ghost(own); !m.fresh && len(left) > 0 {
+		if left = ghost(own); len(left) > 0 {
 			hidden = append(slices.Clip(words), around(left[0], 2))
 		}
 		way := behind(m.Path, hidden)
@@ -193,7 +79,7 @@ func Trail(shapes []draw.Shape, moves []Move) []draw.Shape {
 		if len(way) > 0 && seen(way, things) >= leastWay {
 			under[at] = append(under[at], draw.Shape{Kind: draw.Path, Segs: way, Stroke: draw.Neutral, StrokeWidth: 2, Dash: WayDash, RoundCap: true})
 		}
-		if !m.fresh && !drawnAlready(shapes, left) && !taken(words, left) {
+		if !drawnAlready(shapes, left) && !taken(words, left) {
 			under[at] = append(under[at], left...)
 			if len(left) > 0 {
 				ghosts = append(ghosts, around(left[0], 2))

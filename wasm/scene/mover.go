@@ -73,12 +73,11 @@ func (m *mover) slide(id string, via []layout.Point) *Move {
 	m.done[id] = true
 	from := m.before[id]
 	to := m.after[id]
-	move := Move{ID: id, Kind: Slide, DurMs: slideMs, fresh: from == nil}
+	move := Move{ID: id, Kind: Slide, DurMs: slideMs}
 	if from == nil {
 		m.add(Move{ID: id, Kind: Appear, DurMs: fillMs / 3})
 	} else {
 		via = slices.Concat([]layout.Point{from.point()}, via)
-		move.from = from.shapes
 		for _, band := range []draw.Piece{draw.LeftShoulder, draw.RightShoulder} {
 			if to.pieces[band] && !from.pieces[band] {
 				m.add(Move{ID: id, Kind: Appear, Piece: band, StartMs: slideMs - fillMs, DurMs: fillMs})
@@ -105,7 +104,7 @@ func (m *mover) leave(id string, via []layout.Point, ms float64) *Move {
 
 // fadeOut removes an item where it stands.
 func (m *mover) fadeOut(id string) {
-	m.leave(id, []layout.Point{m.before[id].point()}, fillMs/2).quiet = true
+	m.leave(id, []layout.Point{m.before[id].point()}, fillMs/2)
 }
 
 // rest moves the items that have no move yet: neighbours that close up, and items that come and go.
@@ -119,7 +118,7 @@ func (m *mover) rest() {
 		case to == nil:
 			m.fadeOut(id)
 		case math.Hypot(from.x-to.x, from.y-to.y) > 0.5:
-			m.slide(id, nil).quiet = true
+			m.slide(id, nil)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(m.after)) {

@@ -37,7 +37,6 @@ func Moves(before, after *state.State, events []trace.Event, v View) []Move {
 		m := &moves[i]
 		m.Path = draw.Shape{Kind: draw.Path, Segs: m.Path}.Scaled(scale).Segs
 		m.Shapes = scaled(m.Shapes, scale)
-		m.from = scaled(m.from, scale)
 	}
 	return moves
 }
@@ -116,7 +115,7 @@ func (t *transition) arrive(item pipeline.Item, stage int) {
 		t.add(Move{ID: item.ID, Kind: Appear, DurMs: fillMs})
 		return
 	}
-	t.slide(item.ID, via).quiet = true // the arrows already show its way
+	t.slide(item.ID, via) // the arrows already show its way
 }
 
 // rename gives an item of the earlier diagram another ID.
@@ -149,7 +148,7 @@ func (t *transition) indexKeys() {
 			source, found = find(t.to, func(o pipeline.Item) bool { return o.Part == pipeline.StorePart && o.Key == item.Key })
 		}
 		if found {
-			t.slide(item.ID, []layout.Point{source.Rect.Centre()}).quiet = true
+			t.slide(item.ID, []layout.Point{source.Rect.Centre()})
 		}
 	}
 }

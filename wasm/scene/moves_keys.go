@@ -61,7 +61,6 @@ func (t *transition) keys(events []trace.Event) {
 	}
 	const mostTrails = 4 // more dotted lines than this are a tangle
 	for i := 0; len(calls) > mostTrails && i < len(t.moves); i++ {
-		t.moves[i].quiet = true
 	}
 }
 
@@ -91,7 +90,6 @@ func (t *transition) key(id string, calls keyCalls) {
 		t.merged(id, at)
 	}
 	for i := moves; calls.received && i < len(t.moves); i++ {
-		t.moves[i].quiet = true // the trail would cross the labels of waitingLoop
 	}
 	if len(t.moves) > moves {
 		t.next()
@@ -190,7 +188,7 @@ func (t *transition) heapSwaps(before *state.State, events []trace.Event) {
 				}
 				last[entry] = to
 				t.done[entry] = true
-				t.add(Move{ID: entry, Kind: Slide, Path: through(from.point(), to.point()), StartMs: fillMs + float64(n)*swapMs, DurMs: swapMs, quiet: true})
+				t.add(Move{ID: entry, Kind: Slide, Path: through(from.point(), to.point()), StartMs: fillMs + float64(n)*swapMs, DurMs: swapMs})
 			}
 		}
 	}

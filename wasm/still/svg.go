@@ -56,6 +56,9 @@ func Var(i draw.Ink) string {
 	if n, ok := names[i]; ok {
 		return "var(--i-" + n + ")"
 	}
+	if i.IsToken() {
+		return "var(--i-" + i.String() + ")"
+	}
 	return "none"
 }
 
@@ -64,6 +67,10 @@ func Vars(p draw.Palette) string {
 	var b strings.Builder
 	for i := draw.Bg; i <= draw.Soft; i++ {
 		b.WriteString("--i-" + names[i] + ":" + hex(p.Color(i)) + ";")
+	}
+	for n := range draw.TokenColours {
+		i := draw.TokenInk(n)
+		b.WriteString("--i-" + i.String() + ":" + hex(p.Color(i)) + ";")
 	}
 	return b.String()
 }

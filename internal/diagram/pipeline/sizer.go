@@ -3,6 +3,7 @@ package pipeline
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -15,6 +16,8 @@ type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
 
+	legend   *diagram.Legend
+	legendOf legendKey
 	shapes   int          // in the last diagram; the next has about as many
 	drawn    [3]drawnStep // the latest first
 	other    Step         // see With

@@ -1,0 +1,127 @@
+package diagram
+
+import (
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// At returns the frame at a time within the moves that lead to a still. From Total on, that is the still
+// itself. The shapes that move come last.
+func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	if ms >= Total(moves)-rounding {
+		return still
+	}
+	ms = max(ms, 0)
+	return AppendPassing(changed(Resting(still, moves, ms), moves, ms), moves, ms)
+}
+
+// Resting returns a copy of the state that is shown at a time, without the tokens in transit. It changes only
+// when a Hold or a Hide starts or ends.
+func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	const roomForTokens = 16
+	hidden := map[string]bool{}
+	for i := range moves {
+		switch m := &moves[i]; {
+		case !Runs(m, ms):
+		case m.Kind == Hold:
+			still = m.Shapes
+		case m.Kind == Hide:
+			hidden[m.ID] = true
+		}
+	}
+	shapes := make([]draw.Shape, 0, len(still)+roomForTokens)
+	for i := range still {
+		if !hidden[still[i].ID] {
+			shapes = append(shapes, still[i])
+		}
+	}
+	return shapes
+}
+
+// AppendPassing appends the shapes that are drawn only while their move runs, such as the tokens in transit.
+func AppendPassing(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	for i := range moves {
+		m := &moves[i]
+		visible := phase(m, ms) < 1
+		if m.Kind == Drop || m.Kind == Travel {
+			visible = Runs(m, ms)
+		}
+		if !visible || m.Kind == Hold || len(m.Shapes) == 0 {
+			continue
+		}
+		var dx, dy float64
+		if len(m.Path) > 0 {
+			x, y := Position(m, ms)
+			dx, dy = x-m.Path[0].X, y-m.Path[0].Y
+		}
+		for _, s := range m.Shapes {
+			s = s.Shifted(dx, dy)
+			if m.Kind != Travel {
+				s = draw.Faded(s, opacity(m.Kind, max(0, phase(m, ms))))
+			}
+			shapes = append(shapes, s)
+		}
+	}
+	return shapes
+}
+
+func opacity(kind MoveKind, t float64) float64 {
+	if kind == Leave || kind == Drop {
+		return min(1, 2-2*t)
+	}
+	return 1 - t
+}
+
+// changed applies the moves that slide, fade or shake resting shapes. It modifies shapes.
+func changed(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	byID := map[string][]*Move{}
+	for i := range moves {
+		m := &moves[i]
+		changesShapes := m.Kind == Slide || m.Kind == Appear || m.Kind == Shake
+		if changesShapes && m.ID != "" && phase(m, ms) < 1 {
+			byID[m.ID] = append(byID[m.ID], m)
+		}
+	}
+	if len(byID) == 0 {
+		return shapes
+	}
+	below := shapes[:0]
+	var sliding []draw.Shape
+	for _, s := range shapes {
+		slides := false
+		for _, m := range byID[s.ID] {
+			s = change(s, m, ms)
+			slides = slides || m.Kind == Slide
+		}
+		if slides {
+			sliding = append(sliding, s)
+		} else {
+			below = append(below, s)
+		}
+	}
+	return append(below, sliding...)
+}
+
+func change(s draw.Shape, m *Move, ms float64) draw.Shape {
+	const swing = 5 // px
+	t := max(0, phase(m, ms))
+	switch {
+	case m.Kind == Appear && (m.Piece == draw.Whole || m.Piece == s.Piece):
+		return draw.Faded(s, t)
+	case m.Kind == Shake:
+		return s.Shifted(swing*math.Sin(t*2*math.Pi)*(1-t), 0)
+	case m.Kind != Slide || len(m.Path) == 0:
+		return s
+	}
+	x, y := Position(m, ms)
+	end := m.Path[len(m.Path)-1]
+	if s.Piece != draw.Stem || len(s.Segs) == 0 {
+		return s.Shifted(x-end.X, y-end.Y)
+	}
+	s.Segs = slices.Clone(s.Segs)
+	s.Segs[0].X += x - end.X
+	s.Segs[0].Y += y - end.Y
+	return s
+}

@@ -1,0 +1,143 @@
+package diagram
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Legend gives each key its colour and its tag, and never changes them. It is not safe for concurrent use.
+//
+// The zero Legend colours keys by owner, which suits a watch that can grow to any size.
+type Legend struct {
+	by      grouping
+	groups  []string       // in the order of their colours
+	colours map[string]int // by group
+	tags    tags
+}
+
+// grouping says which keys share a colour.
+type grouping int
+
+const (
+	byOwner grouping = iota
+	byNamespace
+	byKey
+)
+
+// Limits of a legend.
+const (
+	ScannedEvents = 4096 // KeysOf reads this many events
+	scannedKeys   = 128  // and returns this many keys
+	maxGroups     = 1024 // later groups get their colour from a hash
+)
+
+// KeysOf returns the first keys of a trace, in the order in which they appear.
+func KeysOf(rec *trace.Recorder) (keys []string) {
+	seen := map[trace.ID]bool{0: true}
+	first := max(1, rec.Oldest())
+	last := min(rec.Len(), first+ScannedEvents)
+	for seq := first; seq <= last && len(keys) < scannedKeys; seq++ {
+		if key := rec.Event(seq).Key; !seen[key] {
+			seen[key] = true
+			keys = append(keys, rec.Text(key))
+		}
+	}
+	return keys
+}
+
+// NewLegend returns the legend of a run with some keys. Up to eight keys get a colour each. More keys are
+// coloured by owner, or else by namespace. If neither gives two to eight groups, the colours repeat.
+func NewLegend(keys []string) *Legend {
+	l := &Legend{by: groupingOf(keys)}
+	for _, key := range keys {
+		l.Ink(key)
+	}
+	l.tags.assign(keys)
+	return l
+}
+
+func groupingOf(keys []string) grouping {
+	if len(keys) <= draw.TokenColours {
+		return byKey
+	}
+	for _, by := range []grouping{byOwner, byNamespace} {
+		groups := map[string]bool{}
+		for _, key := range keys {
+			groups[by.group(key)] = true
+		}
+		if len(groups) > 1 && len(groups) <= draw.TokenColours {
+			return by
+		}
+	}
+	return byKey
+}
+
+// group returns the name of a key's group. A name that ends with an asterisk is a prefix.
+func (by grouping) group(key string) string {
+	switch by {
+	case byOwner:
+		if prefix := ownerPrefix(key); prefix != "" {
+			return prefix + "*"
+		}
+	case byNamespace:
+		return key[:strings.IndexByte(key, '/')+1] + "*"
+	}
+	return key
+}
+
+// ownerPrefix returns a key without the generated suffix or the ordinal that its owner added, or "".
+// A workqueue has only keys, so the owner has to come from the name.
+func ownerPrefix(key string) string {
+	const suffixLength, generated = 5, "bcdfghjklmnpqrstvwxz0123456789"
+	dash := strings.LastIndexByte(key, '-') + 1
+	suffix := key[dash:]
+	if dash > 0 && len(suffix) == suffixLength && strings.Trim(suffix, generated) == "" {
+		return key[:dash]
+	}
+	if prefix := strings.TrimRight(key, digits); prefix != key {
+		return prefix
+	}
+	return ""
+}
+
+// Ink returns the colour of a key.
+func (l *Legend) Ink(key string) draw.Ink {
+	group := l.by.group(key)
+	if n, known := l.colours[group]; known {
+		return draw.TokenInk(n)
+	}
+	isFull := len(l.groups) >= maxGroups || l.by == byKey && len(l.groups) >= scannedKeys
+	if isFull {
+		return draw.TokenInk(hash(group))
+	}
+	if l.colours == nil {
+		l.colours = map[string]int{}
+	}
+	l.colours[group] = len(l.groups)
+	l.groups = append(l.groups, group)
+	return draw.TokenInk(len(l.groups) - 1)
+}
+
+func hash(s string) (h int) {
+	for i := range len(s) {
+		h = (h*31 + int(s[i])) % 1_000_003
+	}
+	return h
+}
+
+// Tag returns the few characters that stand for a key on its token.
+func (l *Legend) Tag(key string) string { return l.tags.of(key) }
+
+// Token returns the square token of a key.
+func (l *Legend) Token(key string) Token { return Token{Key: key, Tag: l.Tag(key), Ink: l.Ink(key)} }
+
+// Group returns the name of the keys that share a key's colour, such as "shop/web-*". It returns "" if
+// each key has its own colour.
+func (l *Legend) Group(key string) string {
+	if l.by == byKey {
+		return ""
+	}
+	return l.by.group(key)
+}
