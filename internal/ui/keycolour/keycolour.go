@@ -1,0 +1,62 @@
+// Package keycolour finds the keys that a caption mentions, so that each can have the colour of its token.
+//
+// A wrong colour misleads more than a missing one. A name that could be an ordinary word, such as "a" or
+// "web", counts only in code style, as in Add(a), or with a resourceVersion. A name that two keys share
+// counts only with its namespace.
+package keycolour
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Span is a piece of a caption. Key and Ink are zero unless the piece is a mention of a key.
+type Span struct {
+	text.Span
+	Key string // the whole key, as in draw.Shape
+	Ink draw.Ink
+}
+
+// Keys holds the keys of a run. The zero value finds no mentions.
+type Keys struct {
+	byName map[string]string // "" if the name is ambiguous
+	ink    func(key string) draw.Ink
+}
+
+// New returns the keys of a run, usually as New(diagram.KeysOf(recorder), legend.Ink).
+func New(keys []string, ink func(key string) draw.Ink) Keys {
+	byName := map[string]string{}
+	for _, key := range keys {
+		for _, name := range []string{key, key[strings.LastIndexByte(key, '/')+1:]} {
+			if other, taken := byName[name]; taken && other != key {
+				byName[name] = ""
+			} else if name != "" {
+				byName[name] = key
+			}
+		}
+	}
+	return Keys{byName, ink}
+}
+
+// Split cuts spans at the mentions of keys. The text and its styles stay the same.
+func (k Keys) Split(spans []text.Span) (out []Span) {
+	for _, span := range spans {
+		add := func(from, to int, key string, ink draw.Ink) {
+			if from < to {
+				piece := span
+				piece.Text = span.Text[from:to]
+				out = append(out, Span{piece, key, ink})
+			}
+		}
+		done := 0
+		for _, m := range k.mentions(span) {
+			add(done, m.from, "", draw.None)
+			add(m.from, m.to, m.key, k.ink(m.key))
+			done = m.to
+		}
+		add(done, len(span.Text), "", draw.None)
+	}
+	return out
+}
