@@ -83,7 +83,7 @@ func apiChanges(release string, p platform, current []*types.Package) ([]string,
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	var messages []string
-	for _, change := range diffAPI(released, current) {
+	for _, change := range diffAPI(followMoves(released, current)) {
 		message := strings.TrimPrefix(strings.ReplaceAll(change.Message, modulePath+"/", ""), "./")
 		if !change.Compatible && !countsNewOps(message) {
 			messages = append(messages, message)

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"go/token"
+	"go/types"
+	"maps"
+	"slices"
+)
+
+// movedPackages maps the released path of an internal package to its current one. A caller cannot name such a
+// package, so the move is no break. It can still use the fields and methods that the public API leads to.
+var movedPackages = map[string]string{
+	"internal/ui/flow":     "internal/diagram/flow",
+	"internal/ui/layout":   "internal/diagram/layout",
+	"internal/ui/pipeline": "internal/diagram/pipeline",
+}
+
+// followMoves adds a package of aliases to both APIs for each moved package. The aliases give the reachable types
+// their released names, so these types are compared like any type behind an alias.
+func followMoves(released, current []*types.Package) (before, after []*types.Package) {
+	before, after = slices.Clone(released), slices.Clone(current)
+	reached := reachableTypes(released)
+	loaded := map[string]*types.Package{}
+	addImported(loaded, current)
+	for _, from := range slices.Sorted(maps.Keys(movedPackages)) {
+		path, target := modulePath+"/"+from, loaded[modulePath+"/"+movedPackages[from]]
+		if target == nil {
+			continue // every mention of the package is reported as a change
+		}
+		was, is := types.NewPackage(path, target.Name()), types.NewPackage(path, target.Name())
+		for name := range reached {
+			if name.Pkg().Path() != path {
+				continue
+			}
+			declareAlias(was, name)
+			if successor, ok := target.Scope().Lookup(name.Name()).(*types.TypeName); ok {
+				declareAlias(is, successor)
+			}
+		}
+		before, after = append(before, was), append(after, is)
+	}
+	return before, after
+}
+
+func declareAlias(pkg *types.Package, target *types.TypeName) {
+	name := types.NewTypeName(token.NoPos, pkg, target.Name(), nil)
+	types.NewAlias(name, target.Type())
+	pkg.Scope().Insert(name)
+}
+
+// addImported adds packages and everything that they import, by path.
+func addImported(loaded map[string]*types.Package, pkgs []*types.Package) {
+	for _, pkg := range pkgs {
+		if loaded[pkg.Path()] == nil {
+			loaded[pkg.Path()] = pkg
+			addImported(loaded, pkg.Imports())
+		}
+	}
+}
+
+// reachableTypes returns the module's types that a caller can get to through exported names, fields and methods.
+func reachableTypes(public []*types.Package) map[*types.TypeName]bool {
+	var mentioned listing
+	visit := func(obj types.Object) {
+		if obj.Exported() {
+			mentioned.require(obj.Type())
+		}
+	}
+	for _, pkg := range public {
+		for _, name := range pkg.Scope().Names() {
+			visit(pkg.Scope().Lookup(name))
+		}
+	}
+	reached := map[*types.TypeName]bool{}
+	for i := 0; i < len(mentioned.pending); i++ {
+		name := mentioned.pending[i].(*types.TypeName)
+		if reached[name] || !inModule(name.Pkg().Path()) {
+			continue
+		}
+		reached[name] = true
+		switch t := name.Type().(type) {
+		case *types.Alias:
+			mentioned.require(t.Rhs())
+		case *types.Named:
+			mentioned.require(t.Underlying()) // a release's listing omits private fields
+			for method := range t.Methods() {
+				visit(method)
+			}
+		}
+	}
+	return reached
+}
