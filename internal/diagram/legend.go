@@ -37,7 +37,7 @@ const (
 func KeysOf(rec *trace.Recorder) (keys []string) {
 	seen := map[trace.ID]bool{0: true}
 	first := max(1, rec.Oldest())
-	last := min(rec.Len(), first+ScannedEvents)
+	last := min(rec.Len(), first+ScannedEvents-1)
 	for seq := first; seq <= last && len(keys) < scannedKeys; seq++ {
 		if key := rec.Event(seq).Key; !seen[key] {
 			seen[key] = true
@@ -90,16 +90,21 @@ func (by grouping) group(key string) string {
 // ownerPrefix returns a key without the generated suffix or the ordinal that its owner added, or "".
 // A workqueue has only keys, so the owner has to come from the name.
 func ownerPrefix(key string) string {
-	const suffixLength, generated = 5, "bcdfghjklmnpqrstvwxz0123456789"
-	dash := strings.LastIndexByte(key, '-') + 1
-	suffix := key[dash:]
-	if dash > 0 && len(suffix) == suffixLength && strings.Trim(suffix, generated) == "" {
-		return key[:dash]
+	if hasGeneratedSuffix(key) {
+		return key[:strings.LastIndexByte(key, '-')+1]
 	}
 	if prefix := strings.TrimRight(key, digits); prefix != key {
 		return prefix
 	}
 	return ""
+}
+
+// hasGeneratedSuffix reports whether a name ends like one that the API server made from a generateName.
+func hasGeneratedSuffix(name string) bool {
+	const length, alphabet = 5, "bcdfghjklmnpqrstvwxz0123456789"
+	dash := strings.LastIndexByte(name, '-')
+	suffix := name[dash+1:]
+	return dash >= 0 && len(suffix) == length && strings.Trim(suffix, alphabet) == ""
 }
 
 // Ink returns the colour of a key.

@@ -1,6 +1,7 @@
 package diagram
 
 import (
+	"container/list"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,15 +14,22 @@ const (
 	letters = "abcdefghijklmnopqrstuvwxyz"
 )
 
-// maxTags is how many keys keep their tag. A long watch meets more, and then the oldest tag is used again.
-const maxTags = 600
+// maxTags is how many keys keep their tag. A long watch meets more, and then the least recently used key loses its tag.
+const maxTags = 8192
 
 // tags gives keys short and distinct names.
 type tags struct {
-	byKey map[string]string
-	taken map[string]bool
-	order []string // the keys, oldest first
+	byKey  map[string]*list.Element
+	taken  map[string]bool // by look
+	recent list.List       // of taggedKey, least recently used first
+	serial int             // of the next arbitrary tag
 }
+
+type taggedKey struct{ key, tag string }
+
+// look maps a capital I and some Cyrillic and Greek letters to the Latin letters that they resemble.
+var look = strings.NewReplacer("I", "l", "\u0430", "a", "\u0441", "c", "\u0435", "e", "\u043e", "o", "\u03bf", "o",
+	"\u0440", "p", "\u0445", "x", "\u0443", "y").Replace
 
 // assign tags some keys. A key that is short enough to be its own tag comes first, so that no other key takes it.
 func (t *tags) assign(keys []string) {
@@ -36,50 +44,59 @@ func (t *tags) assign(keys []string) {
 }
 
 func (t *tags) of(key string) string {
-	if tag, known := t.byKey[key]; known {
-		return tag
+	if entry, known := t.byKey[key]; known {
+		t.recent.MoveToBack(entry)
+		return entry.Value.(taggedKey).tag
 	}
 	if t.byKey == nil {
-		t.byKey = map[string]string{}
+		t.byKey = map[string]*list.Element{}
 		t.taken = map[string]bool{}
 	}
-	if len(t.order) == maxTags {
-		delete(t.taken, t.byKey[t.order[0]])
-		delete(t.byKey, t.order[0])
-		t.order = t.order[1:]
+	if t.recent.Len() == maxTags {
+		oldest := t.recent.Remove(t.recent.Front()).(taggedKey)
+		delete(t.taken, look(oldest.tag))
+		delete(t.byKey, oldest.key)
 	}
-	tag := t.choose(nameOf(key))
-	t.byKey[key] = tag
-	t.taken[tag] = true
-	t.order = append(t.order, key)
+	tag := t.choose(key)
+	t.byKey[key] = t.recent.PushBack(taggedKey{key, tag})
+	t.taken[look(tag)] = true
 	return tag
 }
 
 func nameOf(key string) string { return draw.Plain(key[strings.LastIndexByte(key, '/')+1:]) }
 
 func fitsToken(tag string) bool {
-	return strings.TrimSpace(tag) != "" && draw.TextWidth(tag, TagSize, true, false) <= SmallToken
+	isBlank := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsMark(r) }
+	return tag != "" && draw.TextWidth(tag, TagSize, true, false) <= SmallToken && !strings.ContainsFunc(tag, isBlank)
 }
 
-// choose returns the first free tag for a name. Two letters always give one, because they outnumber maxTags.
-func (t *tags) choose(name string) string {
-	isFree := func(tag string) bool { return !t.taken[tag] && fitsToken(tag) }
-	natural, initial := abbreviations(name)
-	if i := slices.IndexFunc(natural, isFree); i >= 0 {
+func (t *tags) isFree(tag string) bool { return !t.taken[look(tag)] && fitsToken(tag) }
+
+// choose returns the first free tag for a key. More than maxTags tags of three letters fit, so one is always free.
+func (t *tags) choose(key string) string {
+	natural, initial := abbreviations(key)
+	if i := slices.IndexFunc(natural, t.isFree); i >= 0 {
 		return natural[i]
 	}
-	for _, first := range initial + letters {
-		for _, second := range letters { // a digit could be mistaken for another key's ordinal
-			if tag := string([]rune{first, second}); isFree(tag) {
-				return tag
-			}
+	for _, second := range letters {
+		if tag := initial + string(second); t.isFree(tag) {
+			return tag
 		}
 	}
-	return ""
+	for {
+		const n = len(letters)
+		tag := string([]byte{letters[t.serial/n/n], letters[t.serial/n%n], letters[t.serial%n]})
+		t.serial = (t.serial + 1) % (n * n * n)
+		if t.isFree(tag) {
+			return tag
+		}
+	}
 }
 
-// abbreviations returns the tags that a reader would guess from a name, best first, and the name's first letter.
-func abbreviations(name string) (all []string, initial string) {
+// abbreviations returns the tags that a reader would guess from a key, best first, and the first letter of its name.
+// A tag ends with a number only if that is the key's whole ordinal, so that pod-12 is never p1.
+func abbreviations(key string) (all []string, initial string) {
+	name := nameOf(key)
 	all = []string{name}
 	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	if len(words) == 0 {
@@ -88,9 +105,13 @@ func abbreviations(name string) (all []string, initial string) {
 	initial = string([]rune(words[0])[0])
 	last := words[len(words)-1]
 	stem := strings.TrimRight(last, digits)
-	isGenerated := len(words) > 1 && len(last) == 5
-	if ordinal := last[len(stem):]; ordinal != "" && !isGenerated {
-		all = append(all, initial+ordinal, ordinal)
+	if ordinal := last[len(stem):]; ordinal != "" && !hasGeneratedSuffix(name) {
+		for _, word := range []string{words[0], key} { // a key starts with its namespace
+			if first := []rune(word)[0]; unicode.IsLetter(first) {
+				all = append(all, string(first)+ordinal)
+			}
+		}
+		all = append(all, ordinal)
 	}
 	rest := []rune(last)
 	if len(words) == 1 {
@@ -98,10 +119,13 @@ func abbreviations(name string) (all []string, initial string) {
 	} else if len(rest) == 1 && stem != "" {
 		all = append(all, last) // pod-a is a
 	}
+	rest = slices.DeleteFunc(rest, unicode.IsDigit)
 	for _, r := range rest {
 		all = append(all, initial+string(r))
 	}
-	all = append(all, initial)
+	if !strings.Contains(digits, initial) {
+		all = append(all, initial)
+	}
 	for _, r := range slices.Backward(rest) { // only one Chinese character fits
 		if r > unicode.MaxASCII {
 			all = append(all, string(r))

@@ -15,8 +15,8 @@ func TokenInk(n int) Ink { return firstToken + Ink(uint(n)%TokenColours) }
 func (i Ink) IsToken() bool { return i >= firstToken && i < firstToken+TokenColours }
 
 var (
-	lightTokens = [TokenColours]uint32{0x2B6BE4, 0xCF4A0C, 0x0B8068, 0xA82A96, 0x3D2A91, 0x6E5200, 0x14566E, 0x7C1232}
-	darkTokens  = [TokenColours]uint32{0x62A2FF, 0xFF8F4D, 0x3FD6B0, 0xE879D6, 0xCFC4FF, 0xF2DC5D, 0xA5EBF5, 0xF2647E}
+	lightTokens = [TokenColours]uint32{0x2A6BE4, 0xCD4B0E, 0x0E8068, 0xA82C9A, 0x3C278D, 0x704B00, 0x17566D, 0x7A1232}
+	darkTokens  = [TokenColours]uint32{0x60A5FF, 0xFF8F4D, 0x3FD6B0, 0xE874D1, 0xCBC1FF, 0xF2DC5B, 0xA9EEF4, 0xF26279}
 )
 
 // tokenColour returns the colour of a token that suits the palette's background.
