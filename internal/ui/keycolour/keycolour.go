@@ -8,6 +8,7 @@ package keycolour
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -21,23 +22,36 @@ type Span struct {
 
 // Keys holds the keys of a run. The zero value finds no mentions.
 type Keys struct {
-	byName map[string]string // "" if the name is ambiguous
-	ink    func(key string) draw.Ink
+	find func(name string) (key string) // returns "" if the name is unknown or ambiguous
+	ink  func(key string) draw.Ink
 }
 
 // New returns the keys of a run, usually as New(diagram.KeysOf(recorder), legend.Ink).
 func New(keys []string, ink func(key string) draw.Ink) Keys {
 	byName := map[string]string{}
 	for _, key := range keys {
-		for _, name := range []string{key, key[strings.LastIndexByte(key, '/')+1:]} {
-			if other, taken := byName[name]; taken && other != key {
-				byName[name] = ""
-			} else if name != "" {
-				byName[name] = key
-			}
+		name := key[strings.LastIndexByte(key, '/')+1:]
+		if other, taken := byName[name]; taken && other != key {
+			byName[name] = ""
+		} else if name != "" {
+			byName[name] = key
 		}
 	}
-	return Keys{byName, ink}
+	for _, key := range keys { // a whole key is never ambiguous
+		byName[key] = key
+	}
+	return Keys{func(name string) string { return byName[name] }, ink}
+}
+
+// OfState returns the keys that a state has met. It suits a watch, which has too many keys to list.
+func OfState(s *state.State, ink func(key string) draw.Ink) Keys {
+	find := func(name string) string {
+		if id, found := s.Find(name); found {
+			return s.Text(id)
+		}
+		return ""
+	}
+	return Keys{find, ink}
 }
 
 // Split cuts spans at the mentions of keys. The text and its styles stay the same.

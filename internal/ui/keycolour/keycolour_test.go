@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -24,7 +26,8 @@ func TestOnlyCertainMentionsAreColoured(t *testing.T) {
 		{"web n1", "`app=web`, node=n1, `GetByKey(\"web\")`", `app=web, node=n1, GetByKey("{web}")`},
 		{"1 5s W1 v1", "W1 gets `1` in 5s, 1 time, from v1", "W1 gets {1} in 5s, 1 time, from v1"},
 		{"x/p1 y/p1 x/p1", "`p1` is x/p1 or y/p1@2", "p1 is {x/p1} or {y/p1@2}"},
-		{"p1 default/p1", "`p1`, default/p1", "p1, {default/p1}"},
+		{"p1 default/p1", "`p1`, default/p1", "{p1}, {default/p1}"},
+		{"a &a1", "`&a`, Add(&a1)", "&a, Add({&a1})"},
 		{"ns/p1 a", "缓存中的p1@5已过期，调用Add(a)。", "缓存中的{p1@5}已过期，调用Add({a})。"},
 		{"队列", "`队列` 进入队列，`Done(队列)`，`工作队列`", "{队列} 进入队列，Done({队列})，工作队列"},
 		{"<b>&x ns/", "`<b>&x` ... `@1`", "{<b>&x} ... @1"},
@@ -66,4 +69,19 @@ func FuzzSplitKeepsTheText(f *testing.F) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})
+}
+
+func TestAStateSuppliesItsKeys(t *testing.T) {
+	s := simtest.Fold(simtest.Play(t, sim.Config{}, "Add x/p1; Add y/p1; Add x/p2"))
+	spans := text.Spans("p1, y/p1, p2@4 and p3")
+	var got []string
+	for _, span := range OfState(s, new(diagram.Legend).Ink).Split(spans) {
+		got = append(got, span.Key)
+	}
+	if want := []string{"", "y/p1", "", "x/p2", ""}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got := (Keys{}).Split(spans); len(got) != 1 {
+		t.Errorf("the zero Keys found mentions: %v", got)
+	}
 }

@@ -18,6 +18,9 @@ type word struct {
 
 // mentions returns the words of a span that certainly stand for keys.
 func (k Keys) mentions(span text.Span) []word {
+	if k.find == nil {
+		return nil
+	}
 	if key := k.keyOf(span.Text); span.Code && key != "" {
 		return []word{{0, len(span.Text), key}}
 	}
@@ -40,11 +43,11 @@ func (k Keys) mentions(span text.Span) []word {
 
 // keyOf returns the key of a name, which may end with a resourceVersion, or "".
 func (k Keys) keyOf(name string) string {
-	if key, known := k.byName[name]; known {
+	if key := k.find(name); key != "" {
 		return key
 	}
 	if bare, versioned := strings.CutSuffix(strings.TrimRight(name, digits), "@"); versioned {
-		return k.byName[bare]
+		return k.find(bare)
 	}
 	return ""
 }
@@ -57,7 +60,7 @@ func words(span text.Span) (all []word) {
 		if unicode.Is(unicode.Han, r) {
 			return !span.Code
 		}
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_/@"+punctuation, r)
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_/@&"+punctuation, r)
 	}
 	at := 0
 	for field := range strings.FieldsFuncSeq(span.Text, isSeparator) {
