@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/outline"
 )
 
 // At returns the frame at a time within the moves that lead to a still. From Total on, that is the still
@@ -20,6 +21,10 @@ func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 // Resting returns a copy of the state that is shown at a time, without the tokens in transit. It changes only
 // when a Hold or a Hide starts or ends.
 func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
+	return appendResting(nil, still, moves, ms)
+}
+
+func appendResting(shapes, still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	const roomForTokens = 16
 	hidden := map[string]bool{}
 	for i := range moves {
@@ -31,7 +36,7 @@ func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 			hidden[m.ID] = true
 		}
 	}
-	shapes := make([]draw.Shape, 0, len(still)+roomForTokens)
+	shapes = slices.Grow(shapes, len(still)+roomForTokens)
 	for i := range still {
 		if !hidden[still[i].ID] {
 			shapes = append(shapes, still[i])
@@ -43,26 +48,50 @@ func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 // AppendPassing appends the shapes that are drawn only while their move runs, such as the tokens in transit.
 func AppendPassing(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	for i := range moves {
-		m := &moves[i]
-		visible := phase(m, ms) < 1
-		if m.Kind == Drop || m.Kind == Travel {
-			visible = Runs(m, ms)
+		if m := &moves[i]; isPassing(m, ms) {
+			shapes = passing(m, routeOf(m), ms).appendTo(shapes)
 		}
-		if !visible || m.Kind == Hold || len(m.Shapes) == 0 {
-			continue
+	}
+	return shapes
+}
+
+// isPassing reports whether a move's own shapes are drawn on top of the resting shapes at a time.
+func isPassing(m *Move, ms float64) bool {
+	switch {
+	case m.Kind == Hold || len(m.Shapes) == 0:
+		return false
+	case m.Kind == Drop || m.Kind == Travel:
+		return Runs(m, ms)
+	}
+	return phase(m, ms) < 1
+}
+
+// routeOf returns a move's measured path, or nil if the move stays in one place.
+func routeOf(m *Move) *outline.Route {
+	if len(m.Path) < 2 {
+		return nil
+	}
+	return outline.NewRoute(m.Path)
+}
+
+func passing(m *Move, route *outline.Route, ms float64) Passing {
+	p := Passing{Shapes: m.Shapes}
+	if route != nil {
+		x, y := route.At(progress(m, ms))
+		p.DX, p.DY = x-m.Path[0].X, y-m.Path[0].Y
+	}
+	if m.Kind != Travel {
+		p.Shapes = make([]draw.Shape, len(m.Shapes))
+		for i, s := range m.Shapes {
+			p.Shapes[i] = draw.Faded(s, opacity(m.Kind, max(0, phase(m, ms))))
 		}
-		var dx, dy float64
-		if len(m.Path) > 0 {
-			x, y := Position(m, ms)
-			dx, dy = x-m.Path[0].X, y-m.Path[0].Y
-		}
-		for _, s := range m.Shapes {
-			s = s.Shifted(dx, dy)
-			if m.Kind != Travel {
-				s = draw.Faded(s, opacity(m.Kind, max(0, phase(m, ms))))
-			}
-			shapes = append(shapes, s)
-		}
+	}
+	return p
+}
+
+func (p Passing) appendTo(shapes []draw.Shape) []draw.Shape {
+	for i := range p.Shapes {
+		shapes = append(shapes, p.Shapes[i].Shifted(p.DX, p.DY))
 	}
 	return shapes
 }
@@ -74,13 +103,17 @@ func opacity(kind MoveKind, t float64) float64 {
 	return 1 - t
 }
 
+// isChanging reports whether a move slides, fades or shakes resting shapes at a time.
+func isChanging(m *Move, ms float64) bool {
+	changesShapes := m.Kind == Slide || m.Kind == Appear || m.Kind == Shake
+	return changesShapes && m.ID != "" && phase(m, ms) < 1
+}
+
 // changed applies the moves that slide, fade or shake resting shapes. It modifies shapes.
 func changed(shapes []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	byID := map[string][]*Move{}
 	for i := range moves {
-		m := &moves[i]
-		changesShapes := m.Kind == Slide || m.Kind == Appear || m.Kind == Shake
-		if changesShapes && m.ID != "" && phase(m, ms) < 1 {
+		if m := &moves[i]; isChanging(m, ms) {
 			byID[m.ID] = append(byID[m.ID], m)
 		}
 	}

@@ -79,9 +79,14 @@ func Position(m *Move, ms float64) (x, y float64) {
 	if len(m.Path) == 1 {
 		return m.Path[0].X, m.Path[0].Y
 	}
+	return outline.Walk(m.Path, progress(m, ms))
+}
+
+// progress returns the part of its path that a move has covered.
+func progress(m *Move, ms float64) float64 {
 	t := max(0, min(phase(m, ms), 1))
 	if m.Kind == Travel {
-		return outline.Walk(m.Path, t*t*(3-2*t))
+		return t * t * (3 - 2*t)
 	}
-	return outline.Walk(m.Path, 1-math.Pow(1-t, 3))
+	return 1 - math.Pow(1-t, 3)
 }

@@ -9,6 +9,10 @@
 // grid stays sharp. Labels are drawn by the browser's own 2D canvas, once each, into an
 // atlas (atlas_js.go), and the whole picture is drawn from that one texture.
 //
+// A frame has two layers (layers.go). The resting shapes stay in an image, and only the areas
+// in which they change are painted again. The tokens in transit are cut into triangles once,
+// and are drawn over a copy of that image.
+//
 // Everything that knows Ebitengine or the browser stands in _js.go files; the mesh is plain
 // Go, so that it is tested without a browser. Pointer and keyboard are the page's business.
 package graph

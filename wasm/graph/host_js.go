@@ -152,7 +152,6 @@ func shadow(object js.Value, name string, v any) {
 
 // resize tells Ebitengine, which listens on the window and repaints once.
 func (h *host) resize() {
-	h.painter.stale = true
 	js.Global().Call("dispatchEvent", js.Global().Get("Event").New("resize"))
 }
 
@@ -188,6 +187,7 @@ func (h *host) done(f func()) {
 func (h *host) run() {
 	//lint:ignore SA1019 the one way that gave 0 redraws while idle (measured)
 	ebiten.SetFPSMode(ebiten.FPSModeVsyncOffMinimum)
+	ebiten.SetScreenClearedEveryFrame(false) // Draw replaces every pixel
 	go func() {
 		var err error
 		// A browser can refuse a WebGL context, or take it away in the middle of a call.

@@ -56,7 +56,6 @@ type mesh struct {
 	scale  float64
 	to     outline.To
 	labels labels
-	reuse  reuse
 
 	pts, pts2, pts3 []point // scratch
 	clean           []point
@@ -75,19 +74,10 @@ func (m *mesh) build(shapes []draw.Shape, pal draw.Palette, scale, offX, offY fl
 	}
 	m.batches = m.batches[:0]
 	to := outline.To{Scale: scale, X: offX, Y: offY, Stray: stray}
-	m.reuse.next(pal == m.pal && to == m.to)
 	m.pal, m.scale, m.to, m.labels = pal, scale, to, find
 	for i := range shapes {
-		s := &shapes[i]
-		verts, tris, known := m.reuse.find(s)
-		if !known {
-			m.shape(s)
-			verts, tris = m.verts, m.tris
-		}
-		if s.Kind != draw.Words { // a label can move in the atlas
-			m.reuse.keep(s, verts, tris)
-		}
-		m.add(verts, tris)
+		m.shape(&shapes[i])
+		m.add(m.verts, m.tris)
 	}
 	return m.batches
 }

@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"image"
 	"math"
 	"math/rand/v2"
 	"testing"
@@ -12,6 +13,12 @@ import (
 // blended with the colour interpolated there. It returns the opacity of every pixel.
 func rasterise(batches []batch, w, h int) []float64 {
 	out := make([]float64, w*h)
+	blend(out, w, image.Rect(0, 0, w, h), batches, func(v vertex) float32 { return v.a })
+	return out
+}
+
+// blend paints one channel of batches into the clipped part of an image that is w pixels wide.
+func blend(out []float64, w int, clip image.Rectangle, batches []batch, channel func(vertex) float32) {
 	for _, b := range batches {
 		for i := 0; i+2 < len(b.indices); i += 3 {
 			p, q, r := b.vertices[b.indices[i]], b.vertices[b.indices[i+1]], b.vertices[b.indices[i+2]]
@@ -19,8 +26,8 @@ func rasterise(batches []batch, w, h int) []float64 {
 			if math.Abs(area) < 1e-9 {
 				continue
 			}
-			for y := max(int(min(p.y, q.y, r.y)), 0); y < min(int(max(p.y, q.y, r.y))+1, h); y++ {
-				for x := max(int(min(p.x, q.x, r.x)), 0); x < min(int(max(p.x, q.x, r.x))+1, w); x++ {
+			for y := max(int(min(p.y, q.y, r.y)), clip.Min.Y); y < min(int(max(p.y, q.y, r.y))+1, clip.Max.Y); y++ {
+				for x := max(int(min(p.x, q.x, r.x)), clip.Min.X); x < min(int(max(p.x, q.x, r.x))+1, clip.Max.X); x++ {
 					// A hair off the centre, so that no pixel lies on two triangles' shared edge.
 					cx, cy := float64(x)+0.50013, float64(y)+0.50007
 					edge := func(a, b vertex) float64 {
@@ -32,12 +39,11 @@ func rasterise(batches []batch, w, h int) []float64 {
 					}
 					a := k0*float64(p.a) + k1*float64(q.a) + k2*float64(r.a)
 					o := &out[y*w+x]
-					*o = a + *o*(1-a)
+					*o = k0*float64(channel(p)) + k1*float64(channel(q)) + k2*float64(channel(r)) + *o*(1-a)
 				}
 			}
 		}
 	}
-	return out
 }
 
 func paint(s draw.Shape, scale float64) []float64 {

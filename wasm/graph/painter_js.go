@@ -2,11 +2,13 @@ package graph
 
 import (
 	"errors"
+	"image"
 	"math"
 	"syscall/js"
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -15,16 +17,13 @@ import (
 type Painter struct {
 	host *host
 
-	shapes        []draw.Shape
-	pal           draw.Palette
-	scale, dx, dy float64
+	frame diagram.Frame
+	view  view // in CSS pixels
 
-	atlas *atlas
-	mesh  mesh
-	built []batch
-	stale bool
-	ratio float64 // device pixels in a CSS pixel, of the built picture
-	verts []ebiten.Vertex
+	atlas           *atlas
+	layers          *layers // nil if nothing can be reused
+	resting, screen target
+
 	ready bool // fonts are there
 	lost  bool
 	onEnd []func()
@@ -49,7 +48,7 @@ func Start(stage js.Value) (*Painter, error) {
 	if app.Try(func() { usable = hasWebGL() && canReadCanvas() }); !usable {
 		return nil, errors.New("graph: this browser has no WebGL 2, or does not let the page read a canvas")
 	}
-	p := &Painter{stale: true}
+	p := &Painter{}
 	h, err := newHost(stage, p)
 	if err != nil {
 		return nil, err
@@ -59,6 +58,7 @@ func Start(stage js.Value) (*Painter, error) {
 		p.ready = true
 		if p.atlas != nil {
 			p.atlas.reset()
+			p.layers = nil
 		}
 		p.repaint()
 	})
@@ -72,7 +72,15 @@ var errLost = errors.New("graph: the WebGL context was lost; reload the page to 
 // x*scale+dx CSS pixels from the stage's left side, y likewise from its top. The list
 // must not be changed until the next Show.
 func (p *Painter) Show(shapes []draw.Shape, pal draw.Palette, scale, dx, dy float64) {
-	p.shapes, p.pal, p.scale, p.dx, p.dy = shapes, pal, scale, dx, dy
+	p.frame = diagram.Frame{Shapes: shapes}
+	p.view = view{pal: pal, suited: true, scale: scale, dx: dx, dy: dy}
+	p.repaint()
+}
+
+// ShowFrame is like Show of pal.Suit(f.Shapes), but it reads the resting shapes only if they can have changed.
+func (p *Painter) ShowFrame(f diagram.Frame, pal draw.Palette, scale, dx, dy float64) {
+	p.frame = f
+	p.view = view{pal: pal, scale: scale, dx: dx, dy: dy}
 	p.repaint()
 }
 
@@ -118,7 +126,6 @@ func (p *Painter) lose() {
 }
 
 func (p *Painter) repaint() {
-	p.stale = true
 	if p.ready && !p.lost {
 		//lint:ignore SA1019 the one way that gave 0 redraws while idle (measured; SetScreenClearedEveryFrame drew on)
 		ebiten.ScheduleFrame()
@@ -149,46 +156,53 @@ func (p *Painter) Draw(screen *ebiten.Image) {
 		}
 		p.atlas = newAtlas(side)
 	}
-	if p.stale || p.ratio != p.host.ratio {
-		p.build()
-	}
+	canvas := screen.Bounds()
+	p.resize(canvas)
+	p.build(canvas)
 	p.atlas.upload()
-	opts := &ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}
-	for _, b := range p.built {
-		if len(b.indices) == 0 {
-			continue
-		}
-		p.verts = p.verts[:0]
-		for _, v := range b.vertices {
-			p.verts = append(p.verts, ebiten.Vertex{DstX: v.x, DstY: v.y, SrcX: v.u, SrcY: v.v,
-				ColorR: v.r, ColorG: v.g, ColorB: v.b, ColorA: v.a})
-		}
-		screen.DrawTriangles(p.verts, b.indices, p.atlas.image, opts)
-	}
-	if len(p.waits) > 0 && len(p.shapes) > 0 {
+	p.resting.atlas = p.atlas.image
+	p.layers.repair(&p.resting)
+	screen.DrawImage(p.resting.image, &ebiten.DrawImageOptions{Blend: ebiten.BlendCopy})
+	p.screen.image, p.screen.atlas = screen, p.atlas.image
+	p.screen.draw(canvas, p.layers.passing)
+	if len(p.waits) > 0 && len(p.frame.Shapes) > 0 {
 		p.host.done(p.stood)
 	}
 }
 
-func (p *Painter) build() {
-	p.ratio = p.host.ratio
-	for {
-		p.built = p.mesh.build(p.shapes, p.pal, p.scale*p.ratio, p.dx*p.ratio, p.dy*p.ratio, p.atlas.find)
-		if !p.atlas.full {
-			break
+// resize gives the resting layer the size of the canvas.
+func (p *Painter) resize(canvas image.Rectangle) {
+	if old := p.resting.image; old != nil {
+		if old.Bounds() == canvas {
+			return
 		}
-		// First make room; if this picture alone is too much, take a larger atlas.
-		p.atlas.reset()
-		p.built = p.mesh.build(p.shapes, p.pal, p.scale*p.ratio, p.dx*p.ratio, p.dy*p.ratio, p.atlas.find)
-		if !p.atlas.full || p.atlas.side*2 > atlasMax {
-			p.atlas.full = false
-			break
-		}
-		old := p.atlas
-		p.atlas = newAtlas(old.side * 2)
-		old.close()
+		old.Deallocate()
 	}
-	p.stale = false
+	p.resting.image = ebiten.NewImageWithOptions(canvas, &ebiten.NewImageOptions{Unmanaged: true})
+	p.layers = nil
+}
+
+// build brings the layers up to date. A full atlas is emptied, and grows if this frame alone fills it.
+func (p *Painter) build(canvas image.Rectangle) {
+	v, ratio := p.view, p.host.ratio
+	v.scale, v.dx, v.dy = v.scale*ratio, v.dx*ratio, v.dy*ratio
+	for emptied := false; ; emptied = true {
+		if emptied || p.layers == nil || p.layers.cutter.view != v {
+			p.layers = newLayers(v, canvas, p.atlas.find)
+		}
+		p.layers.show(p.frame)
+		switch {
+		case !p.atlas.full:
+			return
+		case !emptied:
+			p.atlas.reset()
+		case p.atlas.side*2 > atlasMax:
+			return // the atlas stays full, so the next frame tries the missing labels again
+		default:
+			p.atlas.close()
+			p.atlas = newAtlas(p.atlas.side * 2)
+		}
+	}
 }
 
 // fontWait is how long the first picture waits for the page's fonts, in milliseconds.

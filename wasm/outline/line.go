@@ -116,26 +116,3 @@ func (t To) curveSteps(a, b, c, d Point) int {
 	bend := math.Max(a.Sub(b.Mul(2)).Add(c).Len(), b.Sub(c.Mul(2)).Add(d).Len())
 	return min(max(int(math.Ceil(math.Sqrt(bend*0.75/t.Stray))), 2), 64)
 }
-
-// Walk is the place at part t of the length of a path.
-func Walk(path []Seg, t float64) (x, y float64) {
-	var pts []Point
-	for _, l := range (To{Scale: 1, Stray: 0.1}).Path(path) {
-		pts = append(pts, l.Points...)
-	}
-	total := 0.0
-	for i := 1; i < len(pts); i++ {
-		total += pts[i].Sub(pts[i-1]).Len()
-	}
-	want := t * total
-	for i := 1; i < len(pts); i++ {
-		d := pts[i].Sub(pts[i-1]).Len()
-		if want <= d && d > 0 {
-			p := pts[i-1].Lerp(pts[i], want/d)
-			return p.X, p.Y
-		}
-		want -= d
-	}
-	p := pts[len(pts)-1]
-	return p.X, p.Y
-}

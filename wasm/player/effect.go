@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -29,6 +30,9 @@ type (
 		Frame func(ms float64) []draw.Shape
 		W, H  float64
 		Title string
+
+		// Layers, if set, is a cheaper form of Frame. Each call overwrites the previous result.
+		Layers func(ms float64) diagram.Frame
 	}
 	// Still ends what moves; what was painted last stays.
 	Still struct{}

@@ -1,0 +1,96 @@
+package diagram
+
+import (
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/outline"
+)
+
+// Frame is a picture in two layers, so that a painter can keep the lower one. A Frame that has only Shapes
+// is a still.
+type Frame struct {
+	Shapes  []draw.Shape // the whole picture
+	Passing []Passing    // the upper layer, which is also the end of Shapes
+
+	playback *Playback
+	version  int
+}
+
+// Passing is a token in transit. Its Shapes are never modified, so their address identifies their look.
+type Passing struct {
+	Shapes []draw.Shape
+	DX, DY float64 // how far they have moved
+}
+
+// Resting returns the lower layer.
+func (f Frame) Resting() []draw.Shape {
+	n := len(f.Shapes)
+	for i := range f.Passing {
+		n -= len(f.Passing[i].Shapes)
+	}
+	return f.Shapes[:n]
+}
+
+// RestsLike reports whether two frames are known to have the same lower layer. It compares no shapes.
+func (f Frame) RestsLike(other Frame) bool {
+	return f.playback != nil && f.playback == other.playback && f.version == other.version
+}
+
+// Playback makes the same frames as At, in any order. It keeps the resting shapes until they change.
+type Playback struct {
+	still  []draw.Shape
+	moves  []Move
+	total  float64
+	routes []*outline.Route // by move, measured on first use
+	active []bool           // by move: it affects the resting shapes of frame
+	frame  Frame
+}
+
+// NewPlayback returns the playback of the moves that lead to a still. Neither may change afterwards.
+func NewPlayback(still []draw.Shape, moves []Move) *Playback {
+	p := &Playback{still: still, moves: moves, total: Total(moves)}
+	p.routes = make([]*outline.Route, len(moves))
+	p.active = make([]bool, len(moves))
+	p.frame.playback = p
+	return p
+}
+
+// At returns the frame at a time. The next call overwrites it.
+func (p *Playback) At(ms float64) Frame {
+	if ms >= p.total-rounding {
+		return Frame{Shapes: p.still}
+	}
+	ms = max(ms, 0)
+	f := &p.frame
+	f.Shapes = f.Resting()
+	f.Passing = f.Passing[:0]
+	if p.advance(ms) {
+		f.Shapes = changed(appendResting(f.Shapes[:0], p.still, p.moves, ms), p.moves, ms)
+		f.version++
+	}
+	for i := range p.moves {
+		m := &p.moves[i]
+		if !isPassing(m, ms) {
+			continue
+		}
+		if p.routes[i] == nil {
+			p.routes[i] = routeOf(m)
+		}
+		token := passing(m, p.routes[i], ms)
+		f.Passing = append(f.Passing, token)
+		f.Shapes = token.appendTo(f.Shapes)
+	}
+	return *f
+}
+
+// advance notes which moves affect the resting shapes at a time, and reports whether those shapes are stale.
+func (p *Playback) advance(ms float64) (stale bool) {
+	stale = p.frame.version == 0
+	for i := range p.moves {
+		m := &p.moves[i]
+		changing := isChanging(m, ms)
+		active := changing || (m.Kind == Hold || m.Kind == Hide) && Runs(m, ms)
+		stale = stale || changing || active != p.active[i]
+		p.active[i] = active
+	}
+	return stale
+}

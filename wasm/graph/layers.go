@@ -1,0 +1,82 @@
+package graph
+
+import (
+	"image"
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// layers turns frames into the least drawing: repairs of the resting layer, and the tokens on top of it.
+type layers struct {
+	cutter  cutter
+	canvas  image.Rectangle
+	shown   diagram.Frame
+	resting resting
+	passing []stamp
+
+	tokens, lastTokens map[tokenID]*triangles
+	stamps             []stamp // scratch
+}
+
+// tokenID identifies the shapes of a diagram.Passing.
+type tokenID struct {
+	first *draw.Shape
+	count int
+}
+
+// surface is the image that holds the resting layer.
+type surface interface {
+	erase(areas []image.Rectangle)
+	draw(clip image.Rectangle, stamps []stamp)
+}
+
+// newLayers returns empty layers. They are valid until the view or the canvas changes, or a label moves.
+func newLayers(v view, canvas image.Rectangle, find labels) *layers {
+	return &layers{
+		cutter:     cutter{view: v, labels: find},
+		canvas:     canvas,
+		resting:    resting{damage: damage{canvas}},
+		tokens:     map[tokenID]*triangles{},
+		lastTokens: map[tokenID]*triangles{},
+	}
+}
+
+// show cuts the shapes that are new in a frame.
+func (l *layers) show(f diagram.Frame) {
+	if !f.RestsLike(l.shown) {
+		l.resting.update(f.Resting(), &l.cutter)
+	}
+	l.shown = f
+	l.tokens, l.lastTokens = l.lastTokens, l.tokens
+	clear(l.tokens)
+	l.passing = l.passing[:0]
+	for _, token := range f.Passing {
+		id := tokenID{&token.Shapes[0], len(token.Shapes)}
+		t := l.lastTokens[id]
+		if t == nil {
+			t = l.cutter.cut(token.Shapes)
+		}
+		l.tokens[id] = t
+		// A tag stands on whole pixels. Its body must move in the same steps, or the tag would jitter.
+		dx, dy := math.Round(token.DX*l.cutter.scale), math.Round(token.DY*l.cutter.scale)
+		l.passing = append(l.passing, stamp{t, float32(dx), float32(dy)})
+	}
+}
+
+// repair paints the areas of the resting layer that have changed since the last call.
+func (l *layers) repair(s surface) {
+	areas := l.resting.damage
+	if len(areas) == 0 {
+		return
+	}
+	s.erase(areas)
+	for _, area := range areas {
+		if area = area.Intersect(l.canvas); !area.Empty() {
+			l.stamps = l.resting.appendWithin(l.stamps[:0], area)
+			s.draw(area, l.stamps)
+		}
+	}
+	l.resting.damage = areas[:0]
+}
