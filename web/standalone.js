@@ -1,5 +1,5 @@
 // Plays the list of steps in a file from internal/ui/standalone. It makes no request, and runs a timer only
-// during Play or while the controller of "Start here" responds.
+// during a motion, during Play, or while the controller of "Start here" responds.
 (() => {
   "use strict";
 
@@ -13,6 +13,8 @@
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   const opening = Number(main.dataset.opening);
   let current = 0, playing = false, asking = false, coding = opensCode(), timer = 0;
+  /** @type {{finish: () => void, backwards: boolean} | null} */
+  let motion = null;
 
   /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
   function opensCode() {
@@ -24,25 +26,36 @@
   }
 
   /**
-   * Returns the keyframes of a move. See Figure.animated for the arguments.
-   * @param {string} kind
-   * @param {string[]} path
-   * @returns {PropertyIndexedKeyframes}
+   * Plays the motion that leads to a step, and then rests. Backwards, it plays at twice the speed.
+   * @param {HTMLElement} step
+   * @param {boolean} backwards
    */
-  function keyframes(kind, path) {
-    const transform = (kind === "shake" ? ["0,0", "5,0", "-5,0", "0,0"] : path).map((at) => `translate(${at.replace(",", "px,")}px)`);
-    if (kind === "appear") return { opacity: [0, 1] };
-    return kind === "leave" || kind === "drop" ? { transform, opacity: [1, 1, 0] } : { transform, composite: "add" };
+  function animate(step, backwards) {
+    const [figure] = all("figure", step);
+    figure.classList.toggle("rewinding", backwards);
+    const svg = all("svg[data-ms]", figure).find((e) => e.getClientRects().length);
+    const length = Number(svg?.dataset.ms ?? 0), paint = svg && framePainter(svg), began = performance.now();
+    let frame = 0;
+    const finish = () => {
+      cancelAnimationFrame(frame);
+      paint?.(Infinity);
+      figure.classList.remove("rewinding");
+      motion = null;
+      rest();
+    };
+    const tick = () => {
+      const elapsed = (performance.now() - began) * (backwards ? 2 : 1);
+      if (elapsed >= length) return finish();
+      paint?.(backwards ? length - elapsed : elapsed);
+      frame = requestAnimationFrame(tick);
+    };
+    motion = { finish, backwards };
+    tick();
   }
 
-  /** @param {HTMLElement} svg */
-  function animate(svg) {
-    for (const [i, move] of (svg.dataset.moves ?? "").split(";").entries()) {
-      const [kind, delay, duration, ...path] = move.split(" ");
-      for (const shape of all(`[data-id~=m${i}]`, svg)) {
-        shape.animate(keyframes(kind, path), { delay: Number(delay), duration: Number(duration), easing: "ease-out", fill: kind === "drop" ? "none" : "backwards" });
-      }
-    }
+  /** During Play, gives the reader time for the caption. */
+  function rest() {
+    if (playing) timer = setTimeout(advance, Number(steps[current].dataset.dwell));
   }
 
   /**
@@ -86,9 +99,10 @@
 
   /** @param {number} to */
   function show(to) {
-    const forward = to === current + 1, hadFocus = steps[current].contains(document.activeElement);
+    const from = current, hadFocus = steps[current].contains(document.activeElement);
+    motion?.finish();
     clearTimeout(timer);
-    for (const animation of document.getAnimations()) animation.cancel();
+    markKey(null);
     current = Math.max(0, Math.min(to, steps.length - 1));
     const step = steps[current];
     asking = false;
@@ -97,8 +111,9 @@
     showCard(0);
     render();
     said.textContent = position.textContent + ". " + all(".caption", step)[0].textContent;
-    if (forward && !reducedMotion.matches) all("svg", step).filter((svg) => svg.getClientRects().length).forEach(animate);
-    if (playing) timer = setTimeout(advance, Number(step.dataset.dwell));
+    const isAdjacent = Math.abs(current - from) === 1;
+    if (isAdjacent && !reducedMotion.matches) animate(steps[Math.max(from, current)], current < from);
+    else rest();
   }
 
   function pause() {
@@ -113,6 +128,7 @@
     const [question] = all(".ask", steps[current]);
     if (question && !asking) {
       [asking, playing] = [true, false];
+      motion?.finish();
       render();
       said.textContent = all("h2", question)[0].textContent;
       if (document.hasFocus()) all("summary", question)[0].focus({ preventScroll: true });
@@ -159,11 +175,16 @@
   }
 
   back.onclick = () => move(-1);
-  next.onclick = () => move(1);
+  next.onclick = () => {
+    if (!motion || motion.backwards) return move(1);
+    pause();
+    motion.finish();
+  };
   play.onclick = () => {
     if (playing) return pause();
     playing = true;
     if (current === steps.length - 1) show(Math.min(opening, current - 1));
+    else if (motion) render(); // Play continues after the motion.
     else advance();
   };
   code.onclick = () => {

@@ -68,9 +68,9 @@ func (f *flags) steps(run *scenarios.Run, what string, limit int) (from, to int,
 	case from > to:
 		err = cli.Usagef("--from %d --to %d: the first step must not come after the last", from, to)
 	case to-from >= limit && !f.given("from") && !f.given("to"):
-		err = cli.Usagef("there are %d steps; %s is limited to %d: select fewer with --from and --to, or show one finding of a recording with --finding", to+1, what, limit)
+		err = cli.Usagef("there are %d steps; %s is limited to %d: select fewer with --from and --to, or show one finding of a recording with --finding; the last step that fits is %d", to+1, what, limit, from+limit-1)
 	case to-from >= limit:
-		err = cli.Usagef("--from %d --to %d selects %d steps; %s is limited to %d: select fewer with --from and --to", from, to, to-from+1, what, limit)
+		err = cli.Usagef("--from %d --to %d selects %d steps; %s is limited to %d: select fewer with --from and --to; the last step that fits is %d", from, to, to-from+1, what, limit, from+limit-1)
 	}
 	return from, to, err
 }

@@ -2,6 +2,7 @@ package render
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,14 +12,30 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
 )
+
+func (f *flags) isAnimation() bool { return f.animate || slices.Contains(moving, f.format) }
+
+// checkAnimate rejects the flags that do not go with an animated SVG.
+func (f *flags) checkAnimate() error {
+	switch {
+	case !f.animate:
+		return nil
+	case f.format != "svg":
+		return cli.Usagef("--animate applies only to SVG: use -o with an .svg file")
+	}
+	return cmp.Or(f.reject("cannot be used with --animate: select steps with --from and --to", "step", "all", "sheet"),
+		f.reject("does not apply to an animated SVG, which scales to any size", "width", "scale"))
+}
 
 // reel writes the steps of a range as one moving picture.
 func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *film.Film, look film.Look) error {
@@ -28,11 +45,10 @@ func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *fi
 	}
 	reel := shown.Reel(from, to, look)
 	reel.Stay, reel.Cut = time.Duration(f.seconds*float64(time.Second)), f.cut
-	var data []byte
-	if f.format == "gif" {
-		data, err = f.gif(d, reel)
-	} else {
-		data, err = f.webm(ctx, d, reel)
+	reel.Tick = animation.FrameTime
+	data, err := f.encodeReel(ctx, d, reel)
+	if large, ok := errors.AsType[animation.TooLarge](err); ok {
+		return cli.Usagef("%v; use --to %d", large, large.LastStep)
 	}
 	if err != nil {
 		return err
@@ -40,12 +56,26 @@ func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *fi
 	return d.save(stdout, f.path(shown.Lesson.ID), data)
 }
 
-// perPixel is how many pixels of the image a pixel of the picture gets.
-func (f *flags) perPixel(p film.Picture) float64 {
+func (f *flags) encodeReel(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, error) {
+	if f.format == "svg" {
+		svg, err := reel.SVG(f.theme)
+		return []byte(svg), err
+	}
+	if err := reel.CheckFrames(f.perPixel(reel.W)); err != nil {
+		return nil, err
+	}
+	if f.format == "gif" {
+		return f.gif(d, reel)
+	}
+	return f.webm(ctx, d, reel)
+}
+
+// perPixel is how many pixels of the image a pixel of a picture with some width gets.
+func (f *flags) perPixel(width float64) float64 {
 	if f.width == 0 {
 		return 1
 	}
-	return float64(f.width) / p.W
+	return float64(f.width) / width
 }
 
 // next paints the reel's next picture, and says how long it stays; nil after the last.
@@ -54,7 +84,7 @@ func (f *flags) next(d *drawer, reel *film.Reel) (*image.RGBA, time.Duration, er
 	if !ok {
 		return nil, 0, nil
 	}
-	img, err := d.paint(p, f.perPixel(p))
+	img, err := d.paint(p, f.perPixel(p.W))
 	return img, stays, err
 }
 
@@ -77,7 +107,7 @@ func (f *flags) gif(d *drawer, pictures *film.Reel) ([]byte, error) {
 }
 
 // rate is how many pictures a WebM has in a second: how exactly a step's time is kept.
-const rate = float64(time.Second) / float64(film.Tick)
+const rate = float64(time.Second) / float64(animation.FrameTime)
 
 // webm has ffmpeg, where the system has it, make a film of PNGs.
 func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, error) {

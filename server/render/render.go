@@ -53,6 +53,7 @@ type flags struct {
 	to      string
 	seconds float64
 	cut     bool
+	animate bool
 	width   int
 	all     bool
 	sheet   bool
@@ -95,13 +96,15 @@ The file extension selects the format.
 Missing directories are created.
 
 A .gif or .webm file is an animation of the steps from --from to --to.
-WebM output requires ffmpeg.
+WebM output requires ffmpeg. With --animate, an .svg file is an animation too. It has no
+scripts, so it plays in a README. Under reduced motion, it shows the last step.
 
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
 a warning; use --font to add a font.`,
 		Example: `  informerscope render status-loop -o lesson.html
   informerscope render indexer -o indexer.gif
+  informerscope render workqueue --animate -o workqueue.svg
   informerscope render dirty-and-processing --step 3 -o both.svg
   informerscope render two-fifos --engine classic --all -o steps/ --format png
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
@@ -121,6 +124,7 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.step, "step", "", "`number` or id of the step to draw; 0 is the initial state")
 	set.BoolVar(&f.all, "all", false, "draw every step")
 	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
+	set.BoolVar(&f.animate, "animate", false, "write an SVG as an animation instead of a still image")
 	set.StringVar(&f.from, "from", "", "`number` or id of the first step of an animation or HTML file (default: 0)")
 	set.StringVar(&f.to, "to", "", "`number` or id of the last step of an animation or HTML file (default: the last step)")
 	set.StringVar(&f.base, "base", "", "`URL` of an Informerscope site, to which an HTML file links each step")
@@ -187,15 +191,16 @@ func (f *flags) check() error {
 			return cli.Usagef("--%s %q: expected %s%s", row.flag, row.value, strings.Join(row.list, ", "), sim.Suggest(row.value, row.list))
 		}
 	}
-	if err := f.checkHTML(); err != nil || f.format == htmlFormat {
+	if err := cmp.Or(f.checkAnimate(), f.checkHTML()); err != nil || f.format == htmlFormat {
 		return err
 	}
-	moves := slices.Contains(moving, f.format)
+	moves := f.isAnimation()
 	if moves {
 		ways = append(ways, "--format "+f.format)
 	}
-	if err := cmp.Or(f.reject("applies only to animations and HTML: use -o with a .gif, .webm or .html file", "from", "to"),
-		f.reject("applies only to animations: use -o with a .gif or .webm file", "seconds", "cut", "width")); err != nil && !moves {
+	if err := cmp.Or(f.reject("applies only to animations and HTML: use -o with a .gif, .webm or .html file, or --animate with an .svg file", "from", "to"),
+		f.reject("applies only to animations: use -o with a .gif or .webm file, or --animate with an .svg file", "seconds", "cut"),
+		f.reject("applies only to animations: use -o with a .gif or .webm file", "width")); err != nil && !moves {
 		return err
 	}
 	switch {
@@ -266,7 +271,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		err = d.write(cmd.OutOrStdout(), f.path(shown.Lesson.ID), shown.Sheet(look, f.columns))
 	case f.all:
 		err = f.every(d, shown, look)
-	case slices.Contains(moving, f.format):
+	case f.isAnimation():
 		err = f.reel(cmd.Context(), d, cmd.OutOrStdout(), shown, look)
 	default:
 		n := shown.Last()

@@ -4,26 +4,42 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
+// keys returns the keys whose tokens step n can show. A control loop has no tokens.
+func (k Look) keys(line *model.Timeline, n int) keycolour.Keys {
+	line = line.Open(n, k.selection())
+	if line.IsLoop() {
+		return keycolour.Keys{}
+	}
+	rec := line.Head().Recorder()
+	return keycolour.New(diagram.KeysOf(rec), line.Sizer(n).Legend(rec).Ink)
+}
+
 // captionRuns converts a caption's markup to runs. Code is bold as well as monospaced, because
-// the typeface alone does not set a one-letter key apart.
-func captionRuns(caption string) (runs []draw.Run) {
-	for _, span := range text.Spans(text.Isolated(caption)) {
+// the typeface alone does not set a one-letter key apart. A key has the colour of its token.
+func captionRuns(caption string, keys keycolour.Keys) (runs []draw.Run) {
+	for _, span := range keys.Split(text.Spans(text.Isolated(caption))) {
 		run := draw.Run{Text: span.Text, Ink: draw.Text2}
 		if span.Code {
 			run.Mono, run.Bold, run.Ink = true, true, draw.Text
+		}
+		if span.Key != "" {
+			run.Bold, run.Ink = true, span.Ink
 		}
 		runs = appendRun(runs, run)
 	}
 	return runs
 }
 
-// appendRun appends r, merging it into the last run if both are code or both are prose.
+// appendRun appends r, merging it into the last run if both have the same style.
 func appendRun(runs []draw.Run, r draw.Run) []draw.Run {
-	if n := len(runs); n > 0 && runs[n-1].Mono == r.Mono {
+	if n := len(runs); n > 0 && runs[n-1].Mono == r.Mono && runs[n-1].Ink == r.Ink {
 		runs[n-1].Text += r.Text
 		return runs
 	}

@@ -4,13 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 func TestCodeStyleSurvivesALineBreak(t *testing.T) {
 	var code []string
-	for _, line := range wrapRuns(captionRuns("**W1 takes `a`.** Then a `pod, ok := obj.(*v1.Pod)` fails."), 130, 14) {
+	for _, line := range wrapRuns(captionRuns("**W1 takes `a`.** Then a `pod, ok := obj.(*v1.Pod)` fails.", keycolour.Keys{}), 130, 14) {
 		for _, r := range line {
 			if r.Mono {
 				code = append(code, r.Text)
@@ -28,7 +29,7 @@ func TestEveryCaptionWrapsWithoutLoss(t *testing.T) {
 		for _, lang := range []string{"en", "zh"} {
 			for _, it := range l.Items {
 				caption, got := l.Text(lang, it.Beat), ""
-				for _, line := range wrapRuns(captionRuns(caption), phone, saidSize) {
+				for _, line := range wrapRuns(captionRuns(caption, keycolour.Keys{}), phone, saidSize) {
 					got += runsText(line)
 					// Closing punctuation may hang over the edge.
 					if w := draw.Width(line, saidSize); w > phone+2*saidSize {

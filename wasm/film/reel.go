@@ -44,11 +44,14 @@ type Reel struct {
 	Stay time.Duration
 	// Cut leaves out what moves from one step to the next.
 	Cut bool
+	// Tick is how long each picture of a motion stays; 0 is the constant Tick.
+	Tick time.Duration
 
 	of     Story
 	w, h   float64 // of a step
 	from   int
 	said   [][][]draw.Run // below each
+	descs  []string
 	next   int
 	moving []draw.Shape // the step that is moved to; nil is none
 	moves  []scene.Move
@@ -66,7 +69,9 @@ func NewReel(of Story, from, to int) *Reel {
 	r := &Reel{of: of, w: w, h: h, from: from, next: from}
 	lines := 1
 	for n := from; n <= to; n++ {
-		said := wrapRuns(captionRuns(of.Said(n)), w, saidSize)
+		caption := of.Said(n)
+		r.descs = append(r.descs, Plain(caption))
+		said := wrapRuns(captionRuns(caption, of.Look.keys(of.Line, n)), w, saidSize)
 		r.said = append(r.said, said)
 		lines = max(lines, len(said))
 	}
@@ -99,23 +104,36 @@ func (r *Reel) Next() (p Picture, stays time.Duration, ok bool) {
 		return Picture{}, 0, false
 	}
 	if r.moving == nil {
-		r.moving, r.moves, r.still = r.of.Look.stage(r.of.Line, n, r.of.View(n))
-		if r.at = 0; r.Cut || n == r.from {
-			r.moves = nil
-		}
+		r.moving, r.moves, r.still = r.stage(n)
+		r.at = 0
 	}
-	var shapes []draw.Shape
-	if r.at += Tick; r.at.Seconds()*1000 < scene.Total(r.moves) {
-		shapes, stays = scene.At(r.moving, r.moves, r.at.Seconds()*1000), Tick
-	} else {
-		shapes, stays = r.still, cmp.Or(r.Stay, r.of.Dwell(n))
-		r.moving = nil
-		r.next++
+	r.at += r.tick()
+	if ms := r.at.Seconds() * 1000; ms < scene.Total(r.moves) {
+		return r.picture(n, scene.At(r.moving, r.moves, ms)), r.tick(), true
 	}
-	p = Picture{W: r.W, H: r.H, Title: r.of.Title, Desc: Plain(r.of.Said(n))}
-	panel := Picture{Shapes: shapes, W: r.w, H: r.h}
-	p.told(panel, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
-	return p, stays, true
+	r.moving = nil
+	r.next++
+	return r.picture(n, r.still), r.stay(n), true
+}
+
+func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, Tick) }
+
+func (r *Reel) stay(n int) time.Duration { return cmp.Or(r.Stay, r.of.Dwell(n)) }
+
+// stage is like Look.stage, but omits the moves that the reel does not play.
+func (r *Reel) stage(n int) (shapes []draw.Shape, leading []scene.Move, still []draw.Shape) {
+	shapes, leading, still = r.of.Look.stage(r.of.Line, n, r.of.View(n))
+	if r.Cut || n == r.from {
+		leading = nil
+	}
+	return shapes, leading, still
+}
+
+// picture puts a frame of step n above the step's caption.
+func (r *Reel) picture(n int, frame []draw.Shape) Picture {
+	p := Picture{W: r.W, H: r.H, Title: r.of.Title, Desc: r.descs[n-r.from]}
+	p.told(Picture{Shapes: frame, W: r.w, H: r.h}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
+	return p
 }
 
 // Dwell is how long step n stays where the lesson plays by itself.

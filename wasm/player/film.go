@@ -1,11 +1,13 @@
 package player
 
 import (
+	"errors"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -26,7 +28,7 @@ type (
 	// FilmFrom and FilmTo choose the first step of a film and the last.
 	FilmFrom struct{ N int }
 	FilmTo   struct{ N int }
-	// MakeFilm begins a film, "gif" or "webm", and StopFilm ends it.
+	// MakeFilm begins a film, "svg", "gif" or "webm", and StopFilm ends it.
 	MakeFilm struct{ Kind string }
 	StopFilm struct{}
 	// FilmAt says how many steps of a film are drawn, FilmMade that it is made, or why it is not: NoFilms,
@@ -108,7 +110,7 @@ func (p *Player) Films() (first, last int, says string, fits, ok bool) {
 	f, takes := p.Share.Film, time.Duration(0)
 	n := f.To - f.From + 1
 	if n > film.MaxReel {
-		return first, last, p.T("film.many", "n", strconv.Itoa(n), "most", strconv.Itoa(film.MaxReel)), false, true
+		return first, last, p.T("film.many", "n", strconv.Itoa(n), "most", strconv.Itoa(film.MaxReel), "last", strconv.Itoa(f.From+film.MaxReel-1)), false, true
 	}
 	for n := f.From; n <= f.To; n++ {
 		takes += of.Dwell(n)
@@ -156,19 +158,41 @@ func (m MakeFilm) do(p *Player) {
 	case !fits:
 		p.Share.Said = tell.Verbatim(says)
 	default:
-		f.n++
-		f.Done, f.File = 0, strings.TrimSuffix(p.fileName(""), "-"+strconv.Itoa(p.Head.Step))+"-"+strconv.Itoa(f.From)+"-"+strconv.Itoa(f.To)+"."+m.Kind
-		p.Share.Said = tell.Message("film.making", "file", f.File)
-		p.emit(p.shoot(m.Kind))
+		p.exportAnimation(m.Kind)
 	}
 }
 
-// shoot is the effect that makes the film which is chosen.
-func (p *Player) shoot(kind string) Shoot {
-	f, theme := p.Share.Film, p.pictureTheme()
+// exportAnimation saves the chosen steps as an SVG, or starts to encode them as a GIF or a WebM.
+func (p *Player) exportAnimation(kind string) {
+	f := &p.Share.Film
+	file := strings.TrimSuffix(p.fileName(""), "-"+strconv.Itoa(p.Head.Step)) + "-" + strconv.Itoa(f.From) + "-" + strconv.Itoa(f.To) + "." + kind
 	of, _ := p.filmed()
 	reel := film.NewReel(of, f.From, f.To)
-	reel.Cut = p.still()
+	var svg string
+	var err error
+	if kind == "svg" { // it follows the motion preference of each reader, not that of its author
+		svg, err = reel.SVG(p.pictureTheme())
+	} else {
+		reel.Cut, reel.Tick = p.still(), animation.FrameTime
+		err = reel.CheckFrames(1)
+	}
+	var large animation.TooLarge
+	switch {
+	case errors.As(err, &large):
+		p.Share.Said = tell.Message("film.large", "last", strconv.Itoa(large.LastStep))
+	case kind == "svg":
+		p.take(file, "image/svg+xml", tell.Verbatim(svg), err)
+	default:
+		f.n++
+		f.Done, f.File = 0, file
+		p.Share.Said = tell.Message("film.making", "file", file)
+		p.emit(p.shoot(kind, reel))
+	}
+}
+
+// shoot is the effect that encodes a reel.
+func (p *Player) shoot(kind string, reel *film.Reel) Shoot {
+	f, theme := p.Share.Film, p.pictureTheme()
 	return Shoot{N: f.n, Kind: kind, File: f.File, W: reel.W, H: reel.H, Next: func() (string, time.Duration, int, bool) {
 		pic, stays, ok := reel.Next()
 		if !ok {

@@ -1,6 +1,7 @@
 package raster
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"image"
@@ -18,17 +19,25 @@ type Reel struct {
 	last   *image.RGBA
 	frames []frame
 	seen   map[color.RGBA]int // how many pixels have a colour
-	pixels int
+	runs   int
 }
 
 // frame is what is new in a picture, and how long it stays.
 type frame struct {
-	part  *image.RGBA // where nothing is painted, the picture before shows
-	stays int         // hundredths of a second
+	area  image.Rectangle
+	runs  []run // they cover the area row by row
+	stays int   // hundredths of a second
 }
 
-// Add appends a picture that stays so long; all have the size of the first. It refuses what is more
-// than MaxPixels in all.
+// run is some consecutive pixels of one colour. Where that is transparent, the picture before shows.
+// Two tokens far apart change a large area, but only a few runs.
+type run struct {
+	colour color.RGBA
+	n      int32
+}
+
+// Add appends a picture that stays so long; all have the size of the first. It returns an error
+// once the changed pixels form more than MaxPixels runs.
 func (r *Reel) Add(img *image.RGBA, stays time.Duration) error {
 	hundredths := max(2, int(stays/(10*time.Millisecond))) // below 2, programs take 10
 	var changed image.Rectangle
@@ -44,22 +53,35 @@ func (r *Reel) Add(img *image.RGBA, stays time.Duration) error {
 			return nil
 		}
 	}
-	if r.pixels += changed.Dx() * changed.Dy(); r.pixels > MaxPixels {
+	runs := changedRuns(r.last, img, changed)
+	if r.runs += len(runs); r.runs > MaxPixels {
 		return fmt.Errorf("frame %d exceeds the limit of %d pixels per animation; choose fewer steps or a smaller width", len(r.frames)+1, MaxPixels)
 	}
-	part := image.NewRGBA(changed)
-	for y := changed.Min.Y; y < changed.Max.Y; y++ {
-		for x := changed.Min.X; x < changed.Max.X; x++ {
-			c := at(img.Pix, img.PixOffset(x, y))
-			if r.last == nil || c != at(r.last.Pix, r.last.PixOffset(x, y)) {
-				r.seen[c]++
-				part.SetRGBA(x, y, c)
-			}
+	for _, run := range runs {
+		if run.colour.A != 0 {
+			r.seen[run.colour] += int(run.n)
 		}
 	}
 	r.last = img
-	r.frames = append(r.frames, frame{part, hundredths})
+	r.frames = append(r.frames, frame{changed, runs, hundredths})
 	return nil
+}
+
+// changedRuns returns an area of img. A pixel is transparent if it is the same in before, which can be nil.
+func changedRuns(before, img *image.RGBA, area image.Rectangle) (runs []run) {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		for x := area.Min.X; x < area.Max.X; x++ {
+			c := at(img.Pix, img.PixOffset(x, y))
+			if before != nil && c == at(before.Pix, before.PixOffset(x, y)) {
+				c = color.RGBA{}
+			}
+			if len(runs) == 0 || runs[len(runs)-1].colour != c {
+				runs = append(runs, run{colour: c})
+			}
+			runs[len(runs)-1].n++
+		}
+	}
+	return runs
 }
 
 // at is the pixel at place i; a picture is opaque.
@@ -68,6 +90,10 @@ func at(pix []uint8, i int) color.RGBA { return color.RGBA{pix[i], pix[i+1], pix
 // difference is the smallest rectangle outside which two pictures of one size are equal.
 func difference(a, b *image.RGBA) (r image.Rectangle) {
 	for y := b.Rect.Min.Y; y < b.Rect.Max.Y; y++ {
+		from, to := b.PixOffset(b.Rect.Min.X, y), b.PixOffset(b.Rect.Max.X, y)
+		if bytes.Equal(a.Pix[from:to], b.Pix[from:to]) {
+			continue
+		}
 		for x := b.Rect.Min.X; x < b.Rect.Max.X; x++ {
 			if i := b.PixOffset(x, y); at(a.Pix, i) != at(b.Pix, i) {
 				r = r.Union(image.Rect(x, y, x+1, y+1))
@@ -83,19 +109,48 @@ func (r *Reel) GIF(w io.Writer) error {
 		return fmt.Errorf("a GIF needs at least one frame")
 	}
 	colours, place := palette(r.seen, 255)
-	nothing := uint8(len(colours))
+	place[color.RGBA{}] = uint8(len(colours))
 	colours = append(colours, color.RGBA{})
-	out := gif.GIF{Config: image.Config{ColorModel: colours, Width: r.size.Dx(), Height: r.size.Dy()}}
-	for _, f := range r.frames {
-		img := image.NewPaletted(f.part.Rect, colours)
-		for i := range img.Pix {
-			if img.Pix[i] = nothing; f.part.Pix[4*i+3] != 0 {
-				img.Pix[i] = place[at(f.part.Pix, 4*i)]
-			}
+	config := image.Config{ColorModel: colours, Width: r.size.Dx(), Height: r.size.Dy()}
+	// gif.EncodeAll needs all its frames in memory, so each frame is encoded alone and cut out of its file.
+	var file []byte
+	for i, f := range r.frames {
+		var one bytes.Buffer
+		err := gif.EncodeAll(&one, &gif.GIF{Config: config, Image: []*image.Paletted{f.paletted(colours, place)}, Delay: []int{f.stays}, Disposal: []byte{gif.DisposalNone}})
+		if err != nil {
+			return err
 		}
-		out.Image, out.Delay, out.Disposal = append(out.Image, img), append(out.Delay, f.stays), append(out.Disposal, gif.DisposalNone)
+		header := one.Next(headerLength(one.Bytes()))
+		if i == 0 {
+			file = append(bytes.Clone(header), loopForever...)
+		}
+		file = append(file, one.Next(one.Len()-len(trailer))...)
 	}
-	return gif.EncodeAll(w, &out)
+	_, err := w.Write(append(file, trailer...))
+	return err
+}
+
+// Blocks of a GIF file.
+const loopForever, trailer = "\x21\xff\x0bNETSCAPE2.0\x03\x01\x00\x00\x00", ";"
+
+// headerLength returns where the global colour table of a GIF file ends.
+func headerLength(file []byte) int {
+	const flagsAt, tableAt = 10, 13
+	colours := 2 << (file[flagsAt] & 7)
+	return tableAt + 3*colours
+}
+
+func (f frame) paletted(colours color.Palette, place map[color.RGBA]uint8) *image.Paletted {
+	img := image.NewPaletted(f.area, colours)
+	rest := img.Pix
+	for _, run := range f.runs {
+		index := place[run.colour]
+		for i := range run.n {
+			rest[i] = index
+		}
+		rest = rest[run.n:]
+	}
+	return img
 }
 
 // shade is a colour and how many pixels have it.

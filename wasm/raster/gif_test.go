@@ -98,7 +98,7 @@ func TestAReelRefusesWhatDoesNotFit(t *testing.T) {
 	if err := r.Add(image.NewRGBA(image.Rect(0, 0, 5, 4)), time.Second); err == nil || !strings.Contains(err.Error(), "does not match the animation size") {
 		t.Errorf("a picture of another size: %v", err)
 	}
-	r = Reel{pixels: MaxPixels}
+	r = Reel{runs: MaxPixels}
 	if err := r.Add(image.NewRGBA(image.Rect(0, 0, 4, 4)), time.Second); err == nil || !strings.Contains(err.Error(), "choose fewer steps") {
 		t.Errorf("one picture too many: %v", err)
 	}

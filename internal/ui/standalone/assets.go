@@ -26,7 +26,7 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 		err = errors.Join(err, failed)
 		return data
 	}
-	a = Assets{style: string(read("standalone.css")), startStyle: string(read("start.css")), script: string(read("standalone.js"))}
+	a = Assets{style: string(read("standalone.css")), startStyle: string(read("start.css")), script: string(read("standalone-diagram.js")) + string(read("standalone.js"))}
 	// The diagrams are laid out for this font. System fonts for code are as wide as ours.
 	a.fonts = "/* Source Sans 3, © Adobe, SIL Open Font License 1.1 */"
 	for _, weight := range []string{"400", "700"} {

@@ -6,11 +6,13 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/outline"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // Figure is a step's diagram in one layout.
@@ -27,63 +29,74 @@ const FocusID = "focus"
 // A figure scrolls rather than shrink below minScale, and never grows beyond maxScale.
 const minScale, maxScale = 0.8, 1.5
 
-// pathSamples is the number of straight pieces that stand for the path of a move.
-const pathSamples = 8
-
-var moveNames = map[scene.MoveKind]string{scene.Slide: "slide", scene.Appear: "appear", scene.Leave: "leave", scene.Drop: "drop", scene.Drain: "leave", scene.Shake: "shake"}
-
 func round(v float64) string { return strconv.Itoa(int(math.Round(v))) }
 
 // add adds the figure as SVG. The prefix keeps its ids apart from those of other figures.
 func (f Figure) add(in *dom.Node, class, prefix string) {
-	shapes, moves := f.animated()
-	tree := still.Tree(shapes, still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, IDs: true, Prefix: prefix})
+	a := f.animation()
+	tree := a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{})
 	compact(&tree)
 	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--min:"+round(f.H*minScale)+"px;--max:"+round(f.H*maxScale)+"px")
-	if len(moves) > 0 {
-		svg.Set("data-moves", strings.Join(moves, ";"))
+	if a.Ms() > 0 {
+		svg.Set("data-ms", strconv.Itoa(a.Ms()))
 	}
 }
 
-// animated returns each move as "KIND START DURATION X,Y X,Y …", with times in ms and offsets from where
-// its shapes are drawn. The ID of a shape lists its moves as "m0 m3". A shape that is visible only during
-// its move also has the word "passing".
-func (f Figure) animated() (shapes []draw.Shape, moves []string) {
-	for _, s := range f.Shapes {
-		if isLink(s) {
-			continue
-		}
-		var words []string
-		for i, m := range f.Moves {
-			movesIt := m.Kind == scene.Slide && s.Piece != draw.Stem || m.Kind == scene.Shake || m.Kind == scene.Appear && (m.Piece == draw.Whole || m.Piece == s.Piece)
-			if s.ID != "" && s.ID == m.ID && movesIt {
-				words = append(words, "m"+strconv.Itoa(i))
-			}
-		}
-		if s.ID == FocusID || isSubject(s) {
-			words = append(words, FocusID)
-		}
-		s.ID = strings.Join(words, " ")
-		shapes = append(shapes, s)
+// animation returns the figure's motion. Its still marks the tracks that tokens took.
+func (f Figure) animation() *animation.Animation {
+	shapes, moves := withoutLinks(f.Shapes), slices.Clone(f.Moves)
+	hasTrips := false
+	for i, m := range moves {
+		moves[i].Shapes = withoutLinks(m.Shapes)
+		hasTrips = hasTrips || m.Kind == diagram.Travel
 	}
-	for i, m := range f.Moves {
-		move := moveNames[m.Kind] + " " + round(m.StartMs) + " " + round(m.DurMs)
-		for n := 0; len(m.Path) > 0 && n <= pathSamples; n++ {
-			origin := m.Path[0]
-			if m.Kind == scene.Slide {
-				origin = m.Path[len(m.Path)-1]
-			}
-			x, y := outline.Walk(m.Path, float64(n)/pathSamples)
-			move += " " + round(x-origin.X) + "," + round(y-origin.Y)
-		}
-		moves = append(moves, move)
-		for _, s := range m.Shapes {
-			s.ID = "m" + strconv.Itoa(i) + " passing"
-			shapes = append(shapes, s)
-		}
+	var a animation.Animation
+	a.Play(shapes, moves)
+	if hasTrips {
+		shapes = scene.Trail(shapes, moves)
 	}
-	return shapes, moves
+	a.SetStill(shapes)
+	return &a
+}
+
+// scripted writes an animation as attributes for web/standalone-diagram.js.
+type scripted struct{}
+
+func set(n *still.Node, name, value string) {
+	n.Attrs = append(n.Attrs, still.Attr{Name: name, Value: value})
+}
+
+func (scripted) Shape(element *still.Node, s *draw.Shape) {
+	if s.ID == FocusID || isSubject(*s) {
+		set(element, "data-id", FocusID)
+	}
+	if diagram.IsBody(s) {
+		set(element, "data-key", text.Visible(s.Key))
+	}
+}
+
+func (scripted) Toggle(group *still.Node, _ bool, intervals []int) {
+	edges := make([]string, len(intervals))
+	for i, ms := range intervals {
+		edges[i] = strconv.Itoa(ms)
+	}
+	set(group, "data-toggle", strings.Join(edges, " "))
+}
+
+func (scripted) Effect(group *still.Node, e *animation.Effect) {
+	easing := "out"
+	if e.EasesIn {
+		easing = "in-out"
+	}
+	set(group, "data-effect", strings.Join([]string{strconv.Itoa(e.StartMs), strconv.Itoa(e.DurMs), easing, e.Path, e.Opacity}, ","))
+}
+
+func withoutLinks(shapes []draw.Shape) []draw.Shape {
+	if !slices.ContainsFunc(shapes, isLink) {
+		return shapes
+	}
+	return slices.DeleteFunc(slices.Clone(shapes), isLink)
 }
 
 // isLink reports whether a shape is a label that opens a part in the web app. A file cannot open it.

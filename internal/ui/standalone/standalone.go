@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -106,8 +107,9 @@ func (d *Doc) HTML(a Assets) string {
 	main := dom.New("main").Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-coding", d.followsCode()).Flag("data-code-first", d.CodeFirst)
 	main.Add("h1", d.Title)
 	list := main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
+	keys := d.keys()
 	for i := range d.Steps {
-		d.step(list, &d.Steps[i])
+		d.step(list, &d.Steps[i], keys)
 	}
 	d.controls(main)
 	return `<!doctype html>
@@ -152,11 +154,11 @@ func addSpans(in *dom.Node, spans []text.Span) {
 	}
 }
 
-func (d *Doc) step(list *dom.Node, s *Step) {
+func (d *Doc) step(list *dom.Node, s *Step, keys keycolour.Keys) {
 	number := strconv.Itoa(s.Number)
 	item := list.Add("li", "").Set("data-step", number).Set("data-name", s.ID).Set("data-dwell", strconv.Itoa(int(s.Dwell.Milliseconds())))
 	item.Set("data-position", d.t("bio.step", "n", number, "m", strconv.Itoa(d.Last)))
-	addSpans(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), s.Caption)
+	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), keys.Split(s.Caption))
 	figure := item.Add("figure", "")
 	if s.Card != nil {
 		figure.Append(s.Card)
@@ -232,5 +234,6 @@ func (d *Doc) controls(in *dom.Node) {
 	button("play", d.t("page.play.start")).Set("data-pause", d.t("page.pause"))
 	button("code", d.t("loop.tab.code"))
 	bar.Add("span", "").Set("id", "position")
+	in.Add("p", "").Set("id", "tip").Set("translate", "no")
 	in.Add("p.sr", "").Set("id", "said").Set("role", "status")
 }

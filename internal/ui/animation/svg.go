@@ -1,0 +1,77 @@
+package animation
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// reducedMotion shows the still. An important declaration overrides an SMIL animation.
+const reducedMotion = "@media (prefers-reduced-motion:reduce){.i-on{display:inline!important}.i-off{display:none!important}}"
+
+// SVG returns a document that plays in a loop without scripts, also as an image. It shows the still under
+// reduced motion and in viewers without SMIL. o.Prefix must consist of letters and digits.
+func (a *Animation) SVG(o still.Options) string {
+	format := smil{clock: o.Prefix + "t"}
+	root := a.Tree(o, format)
+	clock := still.Node{Name: "set"}
+	set(&clock, "id", format.clock, "attributeName", "opacity", "to", "1", "begin", "0s;"+format.clock+".end", "dur", duration(a.ms))
+	root.Children = append(root.Children, still.Node{Name: "g", Children: []still.Node{clock}}, still.Node{Name: "style", Text: reducedMotion})
+	return root.Print()
+}
+
+// smil writes animation elements that begin relative to a clock, which restarts when it ends. Each element
+// is active only while it changes something, so a viewer has nothing to interpolate during a rest.
+type smil struct{ clock string }
+
+func duration(ms int) string { return strconv.Itoa(ms) + "ms" }
+
+func (f smil) add(group *still.Node, name string, startMs, durMs int, attrs ...string) {
+	element := still.Node{Name: name}
+	set(&element, attrs...)
+	set(&element, "begin", f.clock+".begin+"+duration(startMs), "dur", duration(durMs))
+	group.Children = append(group.Children, element)
+}
+
+// Shape fixes the width of a text, because an image cannot load the font that the diagram was measured for.
+func (smil) Shape(element *still.Node, s *draw.Shape) {
+	const longestTag = 3 // bytes; stretching so few letters would distort them
+	if len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag {
+		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(round(draw.Width(s.Runs, s.Size))))
+	}
+	if len(element.Children) != 1 {
+		return
+	}
+	span := element.Children[0] // a text in one style needs no tspan
+	for _, own := range span.Attrs {
+		element.Attrs = slices.DeleteFunc(element.Attrs, func(a still.Attr) bool { return a.Name == own.Name })
+	}
+	element.Attrs = append(element.Attrs, span.Attrs...)
+	element.Text, element.Children = span.Text, nil
+}
+
+func (f smil) Toggle(group *still.Node, inStill bool, intervals []int) {
+	class, display := "i-off", "inline"
+	if inStill {
+		class, display = "i-on", "none"
+	}
+	set(group, "class", class)
+	for i := 0; i < len(intervals); i += 2 {
+		f.add(group, "set", intervals[i], intervals[i+1]-intervals[i], "attributeName", "display", "to", display)
+	}
+}
+
+func (f smil) Effect(group *still.Node, e *Effect) {
+	easing := ".3333 1 .6667 1"
+	if e.EasesIn {
+		easing = ".3333 0 .6667 1"
+	}
+	if e.Path != "" {
+		f.add(group, "animateMotion", e.StartMs, e.DurMs, "calcMode", "spline", "keyPoints", "0;1", "keyTimes", "0;1", "keySplines", easing, "path", e.Path)
+	}
+	if e.Opacity != "" {
+		f.add(group, "animate", e.StartMs, e.DurMs, "attributeName", "opacity", "values", e.Opacity)
+	}
+}

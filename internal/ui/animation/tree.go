@@ -1,0 +1,91 @@
+package animation
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Format writes the timing of layers for one kind of player.
+type Format interface {
+	// Shape can change an element that draws a shape.
+	Shape(element *still.Node, s *draw.Shape)
+	// Toggle makes a group differ from the still during some intervals, each a start and an end in ms.
+	Toggle(group *still.Node, inStill bool, intervals []int)
+	// Effect applies an effect to a group.
+	Effect(group *still.Node, e *Effect)
+}
+
+// Tree returns an svg element that shows the still. Adjacent shapes with the same timing share a group.
+func (a *Animation) Tree(o still.Options, format Format) still.Node {
+	layers := append(slices.Clip(a.resting.layers), a.passing...)
+	shapes := make([]draw.Shape, len(layers))
+	for i, l := range layers {
+		shapes[i] = l.shape
+		shapes[i].ID = strconv.Itoa(i)
+	}
+	o.IDs = true
+	root := still.Tree(shapes, o)
+	var children, run []still.Node
+	current := timing{visible: []int{0, a.ms}, inStill: true}
+	for _, element := range root.Children {
+		if last := len(element.Attrs) - 1; last >= 0 && element.Attrs[last].Name == "data-id" {
+			i, _ := strconv.Atoi(element.Attrs[last].Value) // it is the index from above
+			element.Attrs = element.Attrs[:last]
+			format.Shape(&element, &layers[i].shape)
+			if next := layers[i].timing; !next.equal(current) {
+				children = append(children, a.group(run, current, format)...)
+				run, current = nil, next
+			}
+		}
+		run = append(run, element)
+	}
+	root.Children = append(children, a.group(run, current, format)...)
+	return root
+}
+
+func (t timing) equal(o timing) bool {
+	return t.inStill == o.inStill && slices.Equal(t.visible, o.visible) && slices.Equal(t.effects, o.effects)
+}
+
+// group wraps elements in a group that has their timing, unless they are always visible.
+func (a *Animation) group(elements []still.Node, t timing, format Format) []still.Node {
+	group, toggled := still.Node{Name: "g", Children: elements}, t.visible
+	if t.inStill {
+		toggled = gaps(t.visible, a.ms)
+	}
+	if len(toggled) == 0 {
+		return elements
+	}
+	for i, e := range t.effects {
+		if i > 0 {
+			group = still.Node{Name: "g", Children: []still.Node{group}}
+		}
+		format.Effect(&group, e)
+	}
+	if !t.inStill {
+		set(&group, "display", "none")
+	}
+	format.Toggle(&group, t.inStill, toggled)
+	return []still.Node{group}
+}
+
+// gaps returns the intervals from 0 to end that some intervals leave free.
+func gaps(intervals []int, end int) (free []int) {
+	edges := append(append([]int{0}, intervals...), end)
+	for i := 0; i < len(edges); i += 2 {
+		if edges[i] < edges[i+1] {
+			free = append(free, edges[i], edges[i+1])
+		}
+	}
+	return free
+}
+
+// set adds attributes, each a name and a value.
+func set(n *still.Node, attrs ...string) {
+	for i := 0; i < len(attrs); i += 2 {
+		n.Attrs = append(n.Attrs, still.Attr{Name: attrs[i], Value: attrs[i+1]})
+	}
+}
