@@ -17,6 +17,7 @@ type Token struct {
 
 	Hollow  bool // it was deleted or has left, so only its outline is drawn
 	Crossed bool // it carries a deletion
+	Done    bool // it has been stored, or its call has returned
 	Count   int  // merged Adds; a count above 1 is drawn as a badge
 }
 
@@ -30,7 +31,7 @@ const (
 const TagSize = 13.0
 
 // BadgeReach is how far a badge extends above its token, px.
-const BadgeReach = 9.0
+const BadgeReach = 7.0
 
 // Paint draws the token around a point. Its first shape is its body.
 func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
@@ -41,7 +42,7 @@ func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	}
 	body := c.Box(at.X-size/2, at.Y-size/2, size, size, radius, t.Ink, draw.None, 0)
 	tagInk := draw.Bg
-	if t.Hollow || t.Crossed {
+	if t.Hollow || t.Crossed || t.Done {
 		body.Fill = draw.Plate
 		body.Stroke = t.Ink
 		body.StrokeWidth = min(2, size/6)
@@ -68,7 +69,7 @@ func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.
 	c.Words(at.X, at.Y+textSize*0.32, textSize, draw.Middle, ink, draw.Bold(t.Tag))
 }
 
-// paintBadge draws a count or a cross on the top right corner.
+// paintBadge draws a cross, a tick or a count on the top right corner.
 func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 	const height, arm = 15, 2.5
 	switch {
@@ -76,13 +77,17 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 		x, y := corner.X-1, corner.Y
 		c.Disc(x, y, 6, draw.Err, draw.None, 0)
 		c.Path(draw.From(x-arm, y-arm).To(x+arm, y+arm).Move(x-arm, y+arm).To(x+arm, y-arm), draw.Bg, 1.6)
+	case t.Done:
+		x, y := corner.X-1, corner.Y
+		c.Disc(x, y, 6, draw.Neutral, draw.None, 0)
+		c.Path(draw.From(x-3, y).To(x-1, y+arm).To(x+3, y-arm), draw.Bg, 1.6)
 	case t.Count > 1:
 		label := "×" + strconv.Itoa(t.Count)
 		if t.Count > 99 {
 			label = "99+"
 		}
 		w := draw.TextWidth(label, TagSize, true, false) + 4
-		right := corner.X + 8
+		right := corner.X + 9
 		c.Box(right-w, corner.Y-BadgeReach, w, height, 6, draw.Text, draw.None, 0)
 		c.Words(right-w/2, corner.Y-BadgeReach+11.7, TagSize, draw.Middle, draw.Bg, draw.Bold(label))
 	}

@@ -108,7 +108,7 @@ func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Mov
 	if v.Options.Sizer == nil {
 		v.Options.Sizer = line.Sizer(n)
 	}
-	return Stage(line, n, v).Shapes, scene.Moves(v.Prev, s, line.Events(n), v)
+	return Stage(line, n, v).Shapes, scene.Trips(v.Prev, s, line.Events(n), v)
 }
 
 // Stage draws the pipeline after step n and emphasises the step's subject.

@@ -101,10 +101,10 @@ func (p *Player) passing(w walk) Move {
 
 // moves is what moves between the two states of the walk.
 func (p *Player) moves(k pictureKey) Move {
-	if a := p.phases(); a != nil {
-		return p.phasedMove(a, k)
-	}
 	if k.loop != nil {
+		if a := p.phases(); a != nil {
+			return p.phasedMove(a, k)
+		}
 		return p.loopMove(k.loop)
 	}
 	w, speed := p.walked, p.Head.Speed
@@ -128,7 +128,7 @@ func (p *Player) moves(k pictureKey) Move {
 			v.Detail.Asked = p.Head.Run != nil && p.Head.Run.Asks(undone)
 			v.Options.Sizer = p.Head.Line.Sizer(undone)
 		}
-		moves, shapes := scene.Moves(before, w.from, w.events, v), p.emphasised(w.from, v, k.subject).Shapes
+		moves, shapes := scene.Trips(before, w.from, w.events, v), p.emphasised(w.from, v, k.subject).Shapes
 		length := scene.Total(moves)
 		width, height := v.Size()
 		return Move{What: w.what, Ms: length / 2, W: width, H: height, Title: p.Spoken(),
@@ -137,7 +137,7 @@ func (p *Player) moves(k pictureKey) Move {
 	v := p.view(p.Head.Now)
 	v.Prev = w.from
 	pic := p.draw(k) // the picture at the end, which is shown when it is reached
-	moves := scene.Moves(w.from, p.Head.Now, w.events, v)
+	moves := scene.Trips(w.from, p.Head.Now, w.events, v)
 	return Move{What: w.what, Ms: scene.Total(moves) / speed, W: pic.W, H: pic.H, Title: pic.Title,
 		Frame: func(ms float64) []draw.Shape { return scene.At(pic.bare, moves, ms*speed) }}
 }
@@ -157,11 +157,7 @@ func (p *Player) phases() *phases.Animation {
 }
 
 func (p *Player) phasedMove(a *phases.Animation, k pictureKey) Move {
-	if k.loop != nil {
-		a.Loop, a.Selection = p.loopView(), p.Hash.selection()
-	} else {
-		a.Pipeline = p.view(p.Head.Now)
-	}
+	a.Loop, a.Selection = p.loopView(), p.Hash.selection()
 	start, speed, ms := 0.0, p.Head.Speed, a.Ms/p.Head.Speed
 	if p.walked.what == "back" {
 		start, speed, ms = a.Ms, -2, a.Ms/2

@@ -109,7 +109,7 @@ func (p *Player) draw(k pictureKey) drawn {
 		marked := p.emphasised(s, v, k.subject)
 		d.Shapes, d.bare, d.tone = marked.Shapes, marked.Shapes, marked.Tone
 		if p.still() && p.Head != nil && p.Hash.Page != "live" && v.Prev != nil {
-			d.Shapes = scene.Trail(d.Shapes, scene.Moves(v.Prev, s, p.Head.Events(), v))
+			d.Shapes = scene.Trail(d.Shapes, scene.Trips(v.Prev, s, p.Head.Events(), v))
 		}
 		d.Shapes = p.ghosts(d.Shapes, v)
 	}

@@ -94,7 +94,7 @@ func (p *Player) figure(n int) standalone.Figure {
 		f.Label = plain(p.caption(n))
 	}
 	if walked {
-		f.Moves = scene.Moves(p.walked.from, p.Head.Now, p.walked.events, p.view(p.Head.Now))
+		f.Moves = scene.Trips(p.walked.from, p.Head.Now, p.walked.events, p.view(p.Head.Now))
 	}
 	return f
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -105,11 +106,18 @@ func abreast(n int, w, h float64, l Layout, under bool, column func(i int, r rec
 	return all
 }
 
-// CompareMoves are the ways from one comparison to the next.
-func CompareMoves(before, after []draw.Shape) []Move {
-	m := newMover(before, after)
-	m.rest()
-	return m.finish()
+// CompareMoves fades in the tokens that a comparison has in new places. Two pictures do not say which way a
+// token took.
+func CompareMoves(before, after []draw.Shape) (moves []Move) {
+	const fadeMs = 180
+	for i := range after {
+		s := &after[i]
+		stood := func(old draw.Shape) bool { return old.ID == s.ID && old.X == s.X && old.Y == s.Y }
+		if s.ID != "" && diagram.IsBody(s) && !slices.ContainsFunc(before, stood) {
+			moves = append(moves, Move{ID: s.ID, Kind: Appear, DurMs: fadeMs})
+		}
+	}
+	return moves
 }
 
 // compareRows is how many objects have room for type of 14 px, three times that on a projector.

@@ -41,7 +41,6 @@ func Panel(blocks ...Block) Block {
 		}
 		f.Room = room.Inset(layout.Even(pad.Left, 0))
 		f.y += pad.Top
-		f.lineStart = len(f.shapes())
 		for _, b := range blocks {
 			b.Set(f)
 		}

@@ -1,12 +1,13 @@
-// Package flow sets the contents of one part of a diagram: text, lists of cards, and figures.
+// Package flow sets the contents of one part of a diagram: text, lists of tokens, and figures.
 //
 // Blocks follow each other like words in a paragraph. The same code measures and paints them, so a part
-// never paints more than it measured. Whatever does not fit is counted.
+// never paints more than it measured. Whatever does not fit is drawn smaller or counted.
 package flow
 
 import (
 	"math"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -58,6 +59,7 @@ func AtMost(level layout.Level) Block {
 // Style is what the parts of one diagram share.
 type Style struct {
 	Size  float64 // of the smallest text, px
+	Token float64 // the size of a token, px
 	Say   func(key string, args ...string) string
 	Names Names
 	Links bool // the reader can click a count to see the items
@@ -76,8 +78,10 @@ func (s *Style) Count(key string, n int) string {
 type Part struct {
 	Style   *Style
 	Zone    string // the zone whose whole list "5 more" opens
-	Subject bool   // its pinned cards are drawn at every level
+	Subject bool   // its pinned cards have labels at every level
 	Blocks  []Block
+
+	TrackAtRight bool // of its grids; it does not change their size
 
 	flow Flow // reused between runs
 }
@@ -88,16 +92,28 @@ func (p *Part) Add(blocks ...Block) { p.Blocks = append(p.Blocks, blocks...) }
 // Result says how a part fits.
 type Result struct {
 	Height    float64
-	Hidden    int // items that are only counted
+	Hidden    int // items without their tag or their label
 	Shortened int // names and words that are not whole
 	Omitted   int // essential blocks that are left out
 	Items     []Item
+	Stops     []Stop // one for each list, for the items that it does not draw
 }
 
-// Item is a card that was painted.
+// Stop is a point at which a trip can start or end.
+type Stop struct {
+	Place  string
+	At     layout.Point
+	Siding []layout.Point // the corners of the way from At to a track; nil if At is on one
+}
+
+// Item is a token that was painted.
 type Item struct {
-	ID, Key, Version string
-	Rect             layout.Rect
+	diagram.Token
+	Stop
+	ID    string
+	Which int64
+	Ghost bool
+	Rect  layout.Rect
 }
 
 // Flow is a part that is being measured or painted.
@@ -111,11 +127,9 @@ type Flow struct {
 
 	x, y, lineH float64 // the end, top and height of the current line, relative to Room
 	afterCards  bool    // the current line has cards
-	lineStart   int     // its first shape
-	textDrop    float64 // how far its text stands below its top, beside large cards
+	per         int     // see Scale
 	inGroup     bool
 	giveUpAt    float64 // see Fits; 0 is never
-	mixedSizes  bool    // a name is too long for a large card
 	asking      bool    // the run collects widths
 	widths      layout.Widths
 	area        float64
@@ -125,11 +139,10 @@ func (p *Part) run(start Flow) *Flow {
 	f := &p.flow
 	*f = start
 	f.Part = p
-	f.lineStart = len(f.shapes())
 	for _, b := range p.Blocks {
 		b.Set(f)
 	}
-	f.Height = f.y + f.lineH
+	f.Height = max(f.Height, f.y+f.lineH)
 	return f
 }
 
@@ -138,11 +151,10 @@ func (p *Part) Measure(width float64, level layout.Level) Result {
 	return p.run(Flow{Level: level, Room: layout.Rect{W: width}}).Result
 }
 
-// Fits is like Measure, but gives up once the part is higher than its room. Large cards fit only if
-// all of them can be large.
+// Fits is like Measure, but gives up once the part is higher than its room.
 func (p *Part) Fits(w, h float64, level layout.Level) (Result, bool) {
 	f := p.run(Flow{Level: level, Room: layout.Rect{W: w}, giveUpAt: h})
-	return f.Result, f.Height <= h && !f.mixedSizes
+	return f.Result, f.Height <= h
 }
 
 // Paint draws the part in a room. One of its figures may use the spare height.
@@ -173,7 +185,7 @@ func (f *Flow) Ask(floor, whole, want float64) {
 	}
 	const longestName = 330.0 // a longer name must not take the room of other parts
 	whole = max(floor, min(whole, longestName))
-	f.widths = f.widths.Max(layout.Widths{Floor: floor, Whole: whole, Want: max(whole, min(want, longestName))})
+	f.widths = f.widths.Max(layout.Widths{Floor: floor, Whole: whole, Want: max(whole, min(want, 1.5*longestName))})
 }
 
 // Break ends the current line.
@@ -185,20 +197,6 @@ func (f *Flow) Break() {
 	f.x = 0
 	f.lineH = 0
 	f.afterCards = false
-	f.lineStart = len(f.shapes())
-	f.textDrop = 0
-}
-
-// alignLine moves what is in the current line, and the text that follows, to the middle of a card of height h.
-func (f *Flow) alignLine(h float64) {
-	if f.afterCards || h <= CardH {
-		return
-	}
-	f.textDrop = math.Round((h - CardH) / 2)
-	line := f.shapes()[f.lineStart:]
-	for i := range line {
-		line[i] = line[i].Shifted(0, f.textDrop)
-	}
 }
 
 // Space ends the line and leaves h px free.

@@ -1,11 +1,10 @@
 package flow
 
 import (
-	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// Group is a table with a row for each index value, handler or priority. The rows that it does not draw
+// Group is a table with a row for each index value or informer. The rows that it does not draw
 // are counted.
 type Group struct {
 	Rows      []Row
@@ -49,8 +48,8 @@ func (g *Group) Set(f *Flow) {
 			continue
 		}
 		f.afterCards = f.x > 0
-		if f.Level >= layout.Names && f.x > 0 {
-			f.Space(gap)
+		if f.x > 0 {
+			f.Space(lineGap)
 		}
 		f.Break()
 		isSubject := row.Pinned && f.Subject // it keeps all the lines of the level

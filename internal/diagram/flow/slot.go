@@ -96,7 +96,7 @@ func Slot(name string, b Buttons) Block {
 // CardWithSlot returns a block of a card and its buttons, at every level of detail. The card is at least
 // cardW px wide if there is room, so that the buttons stay in place while its text changes. The buttons
 // are beside the card if they fit, and otherwise below it.
-func CardWithSlot(c Card, cardW float64, name string, b Buttons) Block {
+func CardWithSlot(c Card, cardW float64, place, name string, b Buttons) Block {
 	return Func(func(f *Flow) {
 		widest, _ := b.Size(0)
 		f.Ask(widest, b.Width(), b.Width())
@@ -107,9 +107,13 @@ func CardWithSlot(c Card, cardW float64, name string, b Buttons) Block {
 		} else if f.Level < layout.Compact { // more cards share a line
 			room = cardW
 		}
-		m := c.form(f, room)
-		c.ask(f, m)
-		card := layout.Rect{W: min(max(m.w, cardW), room), H: max(m.h, ButtonH)}
+		m := c.label(f, room-c.margin(f), beside)
+		w, h := c.size(f, m)
+		c.ask(f)
+		if c.hasToken() { // its track is at the left
+			f.Break()
+		}
+		card := layout.Rect{W: min(max(w, cardW), room), H: max(h, ButtonH)}
 		var slot layout.Rect
 		slot.W, slot.H = b.Size(f.Room.W)
 		if isBeside {
@@ -127,7 +131,7 @@ func CardWithSlot(c Card, cardW float64, name string, b Buttons) Block {
 			r.X += at.X
 			r.Y += at.Y + lineGap
 		}
-		c.put(f, m, card)
+		c.putBeside(f, m, card, place)
 		if f.Canvas != nil {
 			PaintSlot(f.Canvas, name, slot)
 		}

@@ -68,9 +68,9 @@ func (t *Text) line(f *Flow, w float64, zone string, runs, gloss []draw.Run) {
 	if f.Canvas != nil {
 		runs = append(runs[:len(runs):len(runs)], gloss...)
 		if t.Lit {
-			f.Canvas.Box(r.X-2, r.Y+f.textDrop+1, draw.Width(runs, f.Style.Size+t.Grow)+4, LineH, 3, draw.Lit, draw.None, 0)
+			f.Canvas.Box(r.X-2, r.Y+1, draw.Width(runs, f.Style.Size+t.Grow)+4, LineH, 3, draw.Lit, draw.None, 0)
 		}
-		s := f.Canvas.Words(r.X, r.Y+f.textDrop+baseline+t.Grow/2, f.Style.Size+t.Grow, draw.Start, draw.Text, runs...)
+		s := f.Canvas.Words(r.X, r.Y+baseline+t.Grow/2, f.Style.Size+t.Grow, draw.Start, draw.Text, runs...)
 		s.ID = t.ID
 		s.Zone = zone
 	}

@@ -11,16 +11,16 @@ type Level int
 
 // The levels of detail.
 const (
-	Count    Level = iota // counts, and the subject
-	OneLine               // one line of each list; the other items are counted
+	Count    Level = iota // one row of tokens or dots, and the label of the subject
+	OneLine               // one line of labels
 	TwoLines              // and so on
 	ThreeLines
 	FiveLines
 	EightLines
-	Compact // every item, beside the title if there is room
+	Compact // every item with its label
 	Plain   // every item with its note
 	Names   // explanations too
-	Cards   // large cards
+	Cards   // a row for each card
 )
 
 // Widths are the widths that a part asks for, in px.
@@ -50,6 +50,7 @@ type Node struct {
 	Name    string
 	Content Content // nil for a grid
 	Subject bool    // it gets its detail before the others
+	First   bool    // it gets one line even before the subject
 
 	Cells      [][]*Node // rows of equal length
 	GapX, GapY float64
@@ -125,10 +126,14 @@ func (n *Node) Inner() Rect { return n.Rect.Inset(n.Pad) }
 // taller than h if that is necessary. Call it once for a tree.
 func (n *Node) Fit(w, h float64, least Level) {
 	n.setWidth(0, w)
+	var first []*Node
 	subjects := make([]*Node, 0, 16)
 	others := make([]*Node, 0, 16)
 	n.Walk(func(part *Node) {
 		part.Level = least
+		if part.First {
+			first = append(first, part)
+		}
 		if part.Content != nil && part.Subject {
 			subjects = append(subjects, part)
 		} else if part.Content != nil {
@@ -136,6 +141,7 @@ func (n *Node) Fit(w, h float64, least Level) {
 		}
 	})
 	h = max(h, n.height())
+	n.raise(first, OneLine, h)
 	n.raise(subjects, ThreeLines, h)
 	n.raise(others, OneLine, h)
 	n.raise(subjects, Compact, h)

@@ -32,3 +32,13 @@ func (r Rect) Union(other Rect) Rect {
 	y := min(r.Y, other.Y)
 	return Rect{x, y, max(r.Right(), other.Right()) - x, max(r.Bottom(), other.Bottom()) - y}
 }
+
+// Square returns the square with a centre and a side.
+func Square(centre Point, side float64) Rect {
+	return Rect{centre.X - side/2, centre.Y - side/2, side, side}
+}
+
+// Overlaps reports whether two rectangles share more than an edge.
+func (r Rect) Overlaps(other Rect) bool {
+	return r.X < other.Right() && other.X < r.Right() && r.Y < other.Bottom() && other.Y < r.Bottom()
+}

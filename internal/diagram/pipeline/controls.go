@@ -20,7 +20,7 @@ type Controls struct {
 	ChoiceW float64 // the width of the menu that chooses that object, px
 }
 
-// WatchPart names the arrow from the API server to the Informer.
+// WatchPart names the track from the API server to the Informer.
 const WatchPart = "watch"
 
 // MaxSlots is how many objects, and how many workers, have a slot of their own.
@@ -40,63 +40,49 @@ func (d *description) showsCluster() bool {
 	return d.v.Controls.Cluster && d.v.Plan == Workqueue
 }
 
-// serverObjects returns the objects of the API server with their slots, and the slot of the server itself.
-func (d *description) serverObjects() []flow.Block {
-	const steadyW = 168 // the box does not grow with the first few writes
+// serverObjects returns the objects of the API server with their slots.
+func (d *description) serverObjects(list *flow.List) (blocks []flow.Block) {
+	const steadyW, cardW = 150, 84 // the box does not grow with the first few writes
 	c := &d.v.Controls
-	list := d.objects(ServerPart, &d.s.Server.Objects, nil)
 	if c.Object.Len() == 0 {
-		return []flow.Block{list, flow.Slot(ServerPart, c.Server)}
+		return []flow.Block{flow.Grid{List: list, Column: list.Total <= fewCards}}
 	}
-	own, withButtons := c.Server, len(list.Cards)
-	if list.Total > MaxSlots { // only the chosen object has buttons, and it comes first
-		own, withButtons = own.With(c.ChoiceW), 1
-		chosen := max(0, slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Key == c.Chosen }))
-		card := list.Cards[chosen]
-		list.Cards = slices.Insert(slices.Delete(list.Cards, chosen, chosen+1), 0, card)
+	withButtons := list.Cards
+	if list.Total > MaxSlots { // only the chosen object has buttons
+		chosen := max(0, slices.IndexFunc(list.Cards, func(card flow.Card) bool { return card.Token.Key == c.Chosen }))
+		withButtons = []flow.Card{list.Cards[chosen]}
+		withButtons[0].ID = ""
+		blocks = append(blocks, flow.Grid{List: list})
 	}
-	blocks := withSlots(list, withButtons, c.Object, func(card flow.Card) string { return ObjectSlot + card.Key })
-	steady := flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) })
-	return append(blocks, flow.Slot(ServerPart, own), steady)
+	for _, card := range withButtons {
+		blocks = append(blocks, flow.CardWithSlot(card, cardW, ServerPart, ObjectSlot+card.Token.Key, c.Object))
+	}
+	return append(blocks, flow.Func(func(f *flow.Flow) { f.Ask(0, 0, steadyW) }))
 }
 
-// workerCards returns the cards of the workers with their slots.
-func (d *description) workerCards(list *flow.List) []flow.Block {
-	buttons := d.v.Controls.Worker
-	if buttons.Len() == 0 {
-		return []flow.Block{list}
+// serverSlot returns the slot of the API server itself.
+func (d *description) serverSlot() flow.Block {
+	c := &d.v.Controls
+	if c.Object.Len() > 0 && len(d.s.Server.Objects.Items) > MaxSlots {
+		return flow.Slot(ServerPart, c.Server.With(c.ChoiceW))
 	}
-	return withSlots(list, min(len(list.Cards), MaxSlots), buttons, func(card flow.Card) string { return WorkerSlot + card.ID[len("base:"):] })
+	return flow.Slot(ServerPart, c.Server)
 }
 
-// withSlots gives the first n cards of a list a slot each. The other cards stay in the list.
-func withSlots(list *flow.List, n int, b flow.Buttons, name func(flow.Card) string) []flow.Block {
-	const cardW = 130
-	blocks := []flow.Block{flow.Func((*flow.Flow).Break)}
-	for _, card := range list.Cards[:n] {
-		blocks = append(blocks, flow.CardWithSlot(card, cardW, name(card), b))
-	}
-	list.Cards = list.Cards[n:]
-	list.Total -= n
-	list.Unit = "diagram.more"
-	return append(blocks, list)
-}
-
-// watchGap returns the width of the gap that holds the watch arrow and its buttons.
+// watchGap returns the width of the gap that holds the watch's track and its buttons.
 func (a *arranger) watchGap() float64 {
 	w, _ := a.v.Controls.Watch.Size(0)
-	return max(a.labelGap, w+2*flow.ButtonGap)
+	if w == 0 {
+		return a.boxGap
+	}
+	return max(a.boxGap, w+2*flow.ButtonGap)
 }
 
-// watchSlot puts a column of buttons below the watch arrow.
-func (p *painter) watchSlot(watch []layout.Point) {
-	const belowArrow = 10
-	w, h := p.v.Controls.Watch.Size(0)
-	if watch == nil || w == 0 {
-		return
+// watchSlot puts a column of buttons below a point of the watch's track.
+func (p *painter) watchSlot(at layout.Point) {
+	if w, h := p.v.Controls.Watch.Size(0); w > 0 {
+		flow.PaintSlot(&p.Canvas, WatchPart, layout.Rect{X: at.X - w/2, Y: at.Y + p.m.gutter/2, W: w, H: h})
 	}
-	x := (watch[0].X + watch[1].X - w) / 2
-	flow.PaintSlot(&p.Canvas, WatchPart, layout.Rect{X: x, Y: watch[0].Y + belowArrow, W: w, H: h})
 }
 
 // areas paints the areas of the four boxes. The watch has the Informer's area.

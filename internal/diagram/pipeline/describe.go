@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -24,19 +25,22 @@ type description struct {
 	Step
 	s      *state.State
 	v      View
+	m      metrics
 	style  flow.Style
 	events []trace.Event
 	parts  map[string]*flow.Part
 	unused map[string]bool // parts that are drawn only if another step of the chapter uses them
 
-	namespace   string          // left out of every key
-	subjects    map[string]bool // the parts that the step is about
-	pinned      []trace.ID      // the keys that it is about
-	lookup      shownLookup
-	keys        state.Totals
-	limiter     string // the message that names the rate limiter
-	onlyHandler string // as a subject, if the Informer has exactly one
-	fits        map[*layout.Node]fitted
+	namespace    string          // left out of every key
+	subjects     map[string]bool // the parts that the step is about
+	pinned       []trace.ID      // the keys that it is about
+	lookup       shownLookup
+	keys         state.Totals
+	limiter      string   // the message that names the rate limiter
+	handlerNames []string // of the parts in handlerParts
+	columns      columns
+	legend       *diagram.Legend
+	fits         map[*layout.Node]fitted
 }
 
 func describe(step Step, v View, namespace string) *description {
@@ -44,48 +48,25 @@ func describe(step Step, v View, namespace string) *description {
 	d.namespace = namespace
 	d.findSubject()
 	d.keys = d.s.Totals()
-	switch d.v.Plan {
-	case OnlyFIFO:
-		d.fifo()
-		return d
-	case OnlySets:
-		d.sets()
-		d.heap()
-		return d
-	case Store:
-		d.store()
-		d.indexes()
-		d.handlers()
-	case FIFO:
-		d.informer()
-		d.closedQueue()
-		d.workers()
-	case All:
-		d.informer()
-		d.workqueue()
-		d.closedInformer()
-		d.closedQueue()
-	case Heap, Tree:
-		d.workqueue()
-		d.part(countsPart).Add(d.counts(true)...)
-	default:
-		d.workqueue()
-		d.closedInformer()
-		d.part(addsPart).Add(d.adds())
-		if d.showsCluster() || d.hasLiveSlots() {
-			d.server()
+	d.columns = d.workerColumns()
+	for _, row := range partTable {
+		if hasPlan(row.plans, d.v.Plan) {
+			row.describe(d)
 		}
 	}
-	d.factory()
-	d.footer()
 	return d
 }
 
 func newDescription(step Step, v View) *description {
+	if !hasPlan(boxedPlans+" "+OnlyFIFO+" "+OnlySets, v.Plan) {
+		v.Plan = Workqueue
+	}
 	s := step.State
 	d := &description{Step: step, s: s, v: v, parts: map[string]*flow.Part{}, unused: map[string]bool{}, subjects: map[string]bool{}}
 	d.fits = map[*layout.Node]fitted{}
-	d.style = flow.Style{Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
+	d.m = metricsOf(v)
+	d.legend = v.legend(s)
+	d.style = flow.Style{Token: d.m.token, Size: v.TextSize, Say: Wording(s, v.Text), Links: v.Links}
 	if v.Text == nil {
 		d.style.Say = func(key string, _ ...string) string { return key }
 	}
@@ -118,32 +99,6 @@ func newDescription(step Step, v View) *description {
 		d.v.Base, d.v.Cap = int64(l.Fast), int64(l.Slow)
 	}
 	return d
-}
-
-func (d *description) informer() {
-	d.server()
-	d.reflector()
-	d.fifo()
-	d.store()
-	d.indexes()
-	d.handlers()
-}
-
-func (d *description) workqueue() {
-	d.sets()
-	d.heap()
-	d.workers()
-}
-
-// factory describes the informer factory. The part also exists before the first InformerFor, because
-// the steps of a chapter share a layout.
-func (d *description) factory() {
-	p := d.part(factoryPart)
-	p.Zone = ""
-	d.unused[factoryPart] = len(d.s.Factory) == 0
-	if len(d.s.Factory) > 0 {
-		p.Add(d.factoryRows()...)
-	}
 }
 
 // part starts the contents of a part.
@@ -226,13 +181,49 @@ func (d *description) firstAndPinned(first, n int, find func(key trace.ID) int) 
 	return slices.Compact(positions)
 }
 
-// card returns a card about a key.
+// card returns the card of an object.
 func (d *description) card(id string, key trace.ID) flow.Card {
-	c := flow.Card{ID: id, Key: d.s.Text(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	c := flow.Card{ID: id, Token: d.token(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	if c.Name == c.Token.Tag {
+		c.Name = ""
+	}
 	if d.v.Live != nil && key != 0 && key == d.v.Live.Followed {
 		c.Fill = draw.Lit
 	}
 	return c
+}
+
+// bareKey returns the card of a key without its object.
+func (d *description) bareKey(id string, key trace.ID) flow.Card {
+	c := d.card(id, key)
+	c.Token.IsKey = true
+	return c
+}
+
+// titlesBeside reports whether titles stand beside their lanes, which saves height on a phone.
+func (d *description) titlesBeside() bool { return d.v.narrow() && hasPlan(informerPlans, d.v.Plan) }
+
+// titled returns a block that draws a list, with a title above or beside it.
+func (d *description) titled(title *flow.Text, list *flow.List, block flow.Block) flow.Block {
+	const alignedW = 84
+	if !d.titlesBeside() {
+		return flow.Named("", flow.Heading(title), block)
+	}
+	aligned := *title
+	aligned.MinW = alignedW
+	list.Title = &aligned
+	return block
+}
+
+// station returns a lane of the Informer with its title.
+func (d *description) station(title *flow.Text, list *flow.List) flow.Block {
+	switch {
+	case d.titlesBeside() && d.v.Plan == All:
+		return flow.ShortLane{List: list, Heading: title, Tokens: 3}
+	case d.titlesBeside():
+		return flow.ShortLane{List: list, Heading: title, Tokens: 4}
+	}
+	return d.titled(title, list, flow.Lane{List: list, ExitLeft: d.v.narrow()})
 }
 
 // pinOnce leaves only the last card of each key pinned, so that a busy key cannot overflow its part.
@@ -240,8 +231,8 @@ func pinOnce(cards []flow.Card) {
 	var seen []string
 	for i := len(cards) - 1; i >= 0; i-- {
 		if c := &cards[i]; c.Pinned {
-			c.Pinned = !slices.Contains(seen, c.Key)
-			seen = append(seen, c.Key)
+			c.Pinned = !slices.Contains(seen, c.Token.Key)
+			seen = append(seen, c.Token.Key)
 		}
 	}
 }

@@ -51,23 +51,3 @@ func Draw(step Step, v View) *Diagram {
 	z.drawn[0] = drawnStep{key, v.Focus, paint(z.place(step, v))}
 	return z.drawn[0].diagram
 }
-
-// DrawBefore returns the diagram from which the motion of a step starts.
-func DrawBefore(step Step, v View) *Diagram {
-	before := Step{State: step.Prev}
-	if v.Sizer == nil {
-		return Draw(before, v)
-	}
-	for _, earlier := range v.Sizer.chapter() {
-		if earlier.State.Seq == step.Prev.Seq && earlier.Now <= max(step.Began, step.Prev.At) {
-			before = earlier
-		}
-	}
-	key := stepKeyOf(before, v)
-	for _, drawn := range v.Sizer.drawn {
-		if drawn.key == key {
-			return drawn.diagram
-		}
-	}
-	return Draw(before, v)
-}

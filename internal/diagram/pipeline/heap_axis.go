@@ -11,18 +11,18 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// axis is a logarithmic time axis. Failure n puts a key on step n, and time moves it left to "now".
+// axis is a logarithmic time axis. It is a chart of the delays, and no key travels along it.
 type axis struct {
 	*description
 	key      state.Key // whose failures the steps count
 	timeOnly bool
 	waits    []state.Wait
-	list     *flow.List
+	total    int
 	bins     [20]int // of all delayed keys
 }
 
 func (d *description) axis(key state.Key) flow.Block {
-	a := &axis{description: d, key: key, timeOnly: d.axisIsTimeOnly(key), waits: d.soonest(), list: d.delayed()}
+	a := &axis{description: d, key: key, timeOnly: d.axisIsTimeOnly(key), waits: d.soonest(), total: len(d.s.Heap)}
 	var ends [len(a.bins) - 1]int64 // of the bins, by the inverse of draw.Fraction
 	for i := range ends {
 		ends[i] = int64(float64(d.v.Base) * (math.Pow(1+float64(d.v.Cap)/float64(d.v.Base), float64(i+1)/float64(len(a.bins))) - 1))
@@ -38,12 +38,6 @@ func (d *description) axis(key state.Key) flow.Block {
 		}
 		a.bins[bin]++
 	}
-	if len(a.waits) == 1 {
-		a.list.Cards[0].IsKey = true
-		if w := a.waits[0]; draw.Due(d.remaining(w)) != draw.Due(w.Due-w.Since) {
-			a.list.Cards[0].Status += " " + d.say("stage.due.total", "t", draw.Exact(w.Due-w.Since))
-		}
-	}
 	return a
 }
 
@@ -55,30 +49,27 @@ func (a *axis) x(r layout.Rect, ns int64) float64 {
 	return r.X + axisIndent + draw.Fraction(ns, a.v.Base, a.v.Cap)*(r.W-axisIndent-16)
 }
 
-// Set puts the keys above their moments. If they are too many, it draws a histogram and lists them.
+// Set marks the remaining delay of each key. If the keys are many, it draws a histogram.
 func (a *axis) Set(f *flow.Flow) {
-	const labelsH, shortestStem, histogramH = 45, 9, 40
-	stemH := shortestStem + min(f.Spare, 60)
-	f.Ask(260, 330, 330)
-	if f.Level == layout.Count {
-		a.list.Set(f)
+	const labelsH, pointerH, histogramH = 45, 18.0, 36.0
+	f.Ask(220, 300, 330)
+	if f.Level < layout.TwoLines {
 		f.Hidden += omittedFigure
+		if failures := a.failures(); failures != nil && f.Level > layout.Count {
+			failures.Set(f)
+		}
 		return
 	}
-	cards, h := a.placeCards(f)
-	crowded := len(cards) < a.list.Total
+	h := pointerH
+	crowded := a.total > longQueue
 	if crowded {
-		level := f.Level
-		f.Level = min(level-1, layout.OneLine)
-		a.list.Set(f)
-		f.Level = level
-		h = histogramH - shortestStem
+		h = histogramH
 	}
-	f.Space(3)
-	f.Figure(h+stemH+labelsH, func(c *draw.Canvas, r layout.Rect) {
+	f.Space(min(f.Spare, 12))
+	f.Figure(h+labelsH, func(c *draw.Canvas, r layout.Rect) {
 		y := r.Bottom() - labelsH
 		c.Line(a.x(r, 0), y, a.x(r, a.v.Cap), y, draw.Neutral, 2)
-		c.Line(a.x(r, 0), r.Y, a.x(r, 0), y+3, draw.Text, 2.5)
+		c.Line(a.x(r, 0), r.Y+4, a.x(r, 0), y+3, draw.Text, 2.5)
 		c.Words(r.X-1, y-5, a.style.Size, draw.Start, draw.Text2, draw.Regular(a.say("stage.now")))
 		if a.timeOnly {
 			a.timeLabels(c, r, y)
@@ -87,45 +78,13 @@ func (a *axis) Set(f *flow.Flow) {
 		}
 		if crowded {
 			a.histogram(c, r, y)
+			return
 		}
-		for i, at := range cards {
-			x := a.x(r, a.remaining(a.waits[i]))
-			top := min(max(x, r.X+at.X+4), r.X+at.Right()-4)
-			c.Line(top, y-stemH+at.Bottom(), x, y, draw.Wait, 2).ID = "stick:" + strings.TrimPrefix(a.list.Cards[i].ID, "ticket:")
-		}
-		for i, at := range cards {
-			a.list.Cards[i].At(f, layout.Point{X: r.X + at.Centre().X, Y: y - stemH + at.Centre().Y}, r.W-axisIndent-4)
+		for _, wait := range a.waits {
+			x := max(a.x(r, a.remaining(wait)), a.x(r, 0)+4)
+			c.Path(draw.From(x-6, y-13).H(x+6).To(x, y-2).Close(), draw.None, 0).Fill = a.token(wait.Key).Ink
 		}
 	})
-}
-
-// placeCards puts the cards side by side, as near to their moments as possible, with their bottoms at y = 0.
-// It returns none if they do not fit.
-func (a *axis) placeCards(f *flow.Flow) (places []layout.Rect, height float64) {
-	const gap = 4
-	if len(a.waits) < a.list.Total {
-		return nil, 0
-	}
-	room := layout.Rect{W: f.Room.W}
-	sample := flow.Card{Name: "a", IsKey: true}
-	_, height = sample.Size(f, room.W) // the axis stays still while it is empty
-	left := a.x(room, 0) + gap
-	for i, wait := range a.waits {
-		w, h := a.list.Cards[i].Size(f, room.W-axisIndent-gap)
-		x := max(left, a.x(room, a.remaining(wait))-w/2)
-		places = append(places, layout.Rect{X: x, Y: -h, W: w, H: h})
-		left = x + w + gap
-		height = max(height, h)
-	}
-	right := room.W
-	for i := len(places) - 1; i >= 0; i-- {
-		places[i].X = min(places[i].X, right-places[i].W)
-		right = places[i].X - gap
-	}
-	if right < axisIndent {
-		return nil, 0
-	}
-	return places, height
 }
 
 // histogram draws a bar with a count for each stretch of the axis.

@@ -97,22 +97,3 @@ func (d *description) swapList(h heapStep) string {
 	}
 	return d.say("stage.tree.swaps", "list", strings.Join(list, d.say("join.list")))
 }
-
-// Hop is the move of a key between two indices of the heap's array.
-type Hop struct {
-	Key      trace.ID
-	From, To int
-}
-
-// HeapSwaps returns the swaps that events cause in the delay heap of a state, in order.
-func HeapSwaps(before *state.State, events []trace.Event) (swaps [][2]Hop) {
-	for _, step := range heapSteps(before, events) {
-		order := step.order
-		for _, swap := range step.swaps {
-			i, j := swap[0], swap[1]
-			swaps = append(swaps, [2]Hop{{order[i], i, j}, {order[j], j, i}})
-			order[i], order[j] = order[j], order[i]
-		}
-	}
-	return swaps
-}

@@ -1,94 +1,53 @@
 package pipeline
 
 import (
+	"math"
 	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// tree draws the delay heap twice: as a tree, which shows why entries swap, and as client-go's array.
+// tree draws the delay heap with its root on the track. The edges are tracks too. The plan Tree also has
+// client-go's array. A heap that does not fit is a lane, in the order in which its keys are due.
 type tree struct {
 	*description
 	entries []state.Wait // the first of the array
+	cards   []flow.Card  // of the entries
 	total   int
-	places  int // a step that removes an entry keeps its place
+	labelW  float64 // of the widest time, px
 	step    heapStep
-	list    *flow.List
+	lane    flow.Lane
 }
 
 // The numbers of entries in a tree of three and of four levels.
 const smallTree, largeTree = 7, 15
 
 func (d *description) tree() flow.Block {
-	t := &tree{description: d, total: len(d.s.Heap), list: d.delayed()}
+	t := &tree{description: d, total: len(d.s.Heap), lane: flow.Lane{List: d.delayed(), ExitLeft: true, Open: true}}
+	isTooLarge := t.total > smallTree && d.v.Plan != Tree
+	if d.s.Priorities() || isTooLarge || len(t.lane.Cards) > t.total {
+		return t.lane
+	}
 	t.entries = slices.Clone(d.s.Heap[:min(t.total, largeTree)])
-	t.step, _ = d.lastHeapStep()
-	t.places = min(max(t.total, len(t.step.order), smallTree), largeTree)
+	for _, w := range t.entries {
+		c := d.ticket(w)
+		if d.v.Plan == Tree {
+			c.Status = readyTime(w)
+		}
+		t.labelW = max(t.labelW, draw.TextWidth(c.Status, d.style.Size, false, false))
+		t.cards = append(t.cards, c)
+	}
+	if d.v.Plan == Tree && !d.inMotion {
+		t.step, _ = d.lastHeapStep()
+	}
 	return t
-}
-
-// Set draws the entries that have room, and lists or counts the others.
-func (t *tree) Set(f *flow.Flow) {
-	const arrayH, narrowestLeaf = 54, 92
-	f.Ask(280, 330, 330)
-	if f.Level == layout.Count {
-		t.list.Set(f)
-		f.Hidden += omittedFigure
-		return
-	}
-	level := f.Level
-	places := t.places
-	if f.Room.W/8 < narrowestLeaf || f.Level < layout.Compact {
-		places = smallTree
-	}
-	edgeH := 4.0
-	if f.Level >= layout.Plain {
-		edgeH = 8 * float64(f.Level-layout.Compact)
-	}
-	if f.Room.W < 600 || places > smallTree {
-		f.Level = layout.Plain // large cards do not fit side by side
-	}
-	levels := bits.Len(uint(places))
-	edgeH += min(f.Spare/float64(levels-1), 30)
-	cardRoom := func(i int) float64 { return f.Room.W/float64(int(1)<<depth(i)) - 4 }
-	cards := make([]flow.Card, min(places, t.total))
-	cardH := flow.CardH
-	for i := range cards {
-		cards[i] = t.ticket(t.entries[i])
-		cards[i].Verb = "[" + strconv.Itoa(i) + "]"
-		cards[i].Status = readyTime(t.entries[i])
-		_, h := cards[i].Size(f, cardRoom(i))
-		cardH = max(cardH, h)
-	}
-	f.Figure(float64(levels)*(cardH+edgeH)-edgeH, func(c *draw.Canvas, r layout.Rect) {
-		centre := func(i int) layout.Point {
-			across := 1 << depth(i)
-			return layout.Point{X: r.X + (float64(i+1-across)+0.5)*r.W/float64(across), Y: r.Y + float64(depth(i))*(cardH+edgeH) + cardH/2}
-		}
-		t.edges(c, centre, places)
-		for i := range cards {
-			cards[i].At(f, centre(i), cardRoom(i))
-		}
-		if edgeH > 2*badgeRadius && len(t.step.swaps) > 1 {
-			t.numberSwaps(c, centre, places)
-		}
-	})
-	f.Level = layout.OneLine // a slot has room for one line
-	f.Figure(arrayH, func(c *draw.Canvas, r layout.Rect) { t.array(f, r, places) })
-	f.Level = level
-	rest := flow.List{Total: t.total - len(cards), Unit: "diagram.keys.more"}
-	for _, c := range t.list.Cards {
-		if c.Pinned && !slices.ContainsFunc(cards, func(drawn flow.Card) bool { return drawn.ID == c.ID }) {
-			rest.Cards = append(rest.Cards, c)
-		}
-	}
-	rest.Set(f)
 }
 
 func readyTime(w state.Wait) string { return "@" + strings.ReplaceAll(draw.Exact(w.Due), " ", "") }
@@ -96,46 +55,138 @@ func readyTime(w state.Wait) string { return "@" + strings.ReplaceAll(draw.Exact
 // depth returns the level of entry i. The root has level 0.
 func depth(i int) int { return bits.Len(uint(i+1)) - 1 }
 
-// edges joins parents and children. An edge along which entries swapped is thick.
-func (t *tree) edges(c *draw.Canvas, centre func(int) layout.Point, places int) {
-	for i := range places {
-		at := centre(i)
+// width returns the width at which a token passes the labels of a tree with some places.
+func (t *tree) width(places int, labelW float64) float64 {
+	if places <= 1 {
+		return labelW
+	}
+	return float64(int(1)<<depth(places-1)) * (t.m.token + 2*flow.RingGap + labelW)
+}
+
+// places returns the number of nodes to draw in a width. Only the plan Tree draws empty ones.
+func (t *tree) places(f *flow.Flow) int {
+	if t.v.Plan != Tree {
+		return max(1, t.total)
+	}
+	grows := t.inChapter(func(step Step) bool { return len(step.State.Heap) > smallTree })
+	if grows && f.Level >= layout.Compact && t.width(largeTree, t.labelW) <= f.Room.W {
+		return largeTree
+	}
+	return smallTree
+}
+
+// Set draws the entries that have room, and counts the others.
+func (t *tree) Set(f *flow.Flow) {
+	const arrayH = 56
+	places := t.places(f)
+	levels := depth(places-1) + 1
+	w := t.width(places, t.labelW)
+	isSubject := t.v.Plan == Tree
+	f.Ask(0, 0, w)
+	if isSubject {
+		f.Ask(0, w, 330)
+	}
+	isTooLow := f.Level == layout.Count || !isSubject && levels > 1 && f.Level < layout.Plain
+	if w > f.Room.W || isTooLow {
+		t.lane.Set(f)
+		if isSubject {
+			f.Hidden += omittedFigure
+		}
+		return
+	}
+	rowH := f.Style.Token + 2*flow.RingGap
+	if isSubject {
+		rowH += min(f.Spare/float64(levels-1), 44)
+	}
+	f.Figure(float64(levels-1)*rowH+f.Style.LaneH()+flow.LabelH+3, func(_ *draw.Canvas, r layout.Rect) {
+		r.H = f.Style.LaneH()
+		t.lane.PaintFrame(f, r)
+		if !isSubject { // a few keys stay together
+			r = r.Inset(layout.Even(max(0, r.W-max(w, 340))/2, 0))
+		}
+		t.paint(f, r, places, rowH)
+	})
+	if !isSubject {
+		return
+	}
+	f.Figure(arrayH, func(_ *draw.Canvas, r layout.Rect) { t.array(f, r, places) })
+	if hidden := t.total - places; hidden > 0 {
+		f.Hidden += hidden
+		(&flow.Text{Runs: rich(f.Style.Count("diagram.keys.more", hidden)), ID: flow.MorePrefix + HeapPart}).Set(f)
+	}
+}
+
+// paint draws the tree below the row of its root.
+func (t *tree) paint(f *flow.Flow, root layout.Rect, places int, rowH float64) {
+	const indexW = 26
+	c := f.Canvas
+	centre := func(i int) layout.Point {
+		across := 1 << depth(i)
+		x := root.X + (float64(i+1-across)+0.5)*root.W/float64(across)
+		return layout.Point{X: math.Round(x), Y: root.Centre().Y + math.Round(float64(depth(i))*rowH)}
+	}
+	hasIndices := t.v.Plan == Tree && t.width(places, t.labelW+indexW) <= root.W
+	sidings := make([][]layout.Point, places)
+	for i := 1; i < places; i++ {
 		parent := (i - 1) / 2
-		edge := draw.Shape{Kind: draw.Path, Segs: path([]layout.Point{centre(parent), at}).Segs, Stroke: draw.Neutral, StrokeWidth: 1.5}
-		if i >= t.total {
-			edge.Stroke = draw.Line
-			c.Disc(at.X, at.Y, 4, draw.Line, draw.None, 0)
-		} else if slices.Contains(t.step.swaps, [2]int{i, parent}) || slices.Contains(t.step.swaps, [2]int{parent, i}) {
-			edge.Stroke = draw.Wait
-			edge.StrokeWidth = 5
+		edge := []layout.Point{centre(i), {X: centre(i).X, Y: centre(parent).Y}, centre(parent)}
+		sidings[i] = slices.Concat(edge[1:], sidings[parent])
+		t.paintEdge(c, i, edge)
+	}
+	for i := range min(places, t.total) {
+		at, card := centre(i), &t.cards[i]
+		card.Put(f, at, HeapPart).Siding = sidings[i]
+		y := at.Y + f.Style.Token/2 + flow.RingGap + 14
+		if hasIndices { // an index belongs to the slot, so it stays during a swap
+			left := at.X - (t.labelW+indexW)/2
+			c.Words(left+indexW-3, y, f.Style.Size, draw.End, draw.Text2, draw.Regular("["+strconv.Itoa(i)+"]"))
+			at.X += indexW / 2
 		}
-		if i > 0 {
-			c.Add(edge)
+		if card.Status != "" {
+			c.Words(at.X, y, f.Style.Size, draw.Middle, draw.Text2, draw.Regular(card.Status)).ID = card.ID
 		}
+	}
+}
+
+// paintEdge joins entry i to its parent. An edge along which entries swapped is thick, and has the swap's number.
+func (t *tree) paintEdge(c *draw.Canvas, i int, points []layout.Point) {
+	const badgeRadius = 9.0
+	edge := diagram.PaintTrack(c, 2.5, points...)
+	if i >= t.total {
+		c.Disc(points[0].X, points[0].Y, 5, draw.Line, draw.None, 0).Part = diagram.TrackMark
+		return
+	}
+	parent := (i - 1) / 2
+	n := slices.IndexFunc(t.step.swaps, func(swap [2]int) bool { return swap == [2]int{i, parent} || swap == [2]int{parent, i} })
+	if n < 0 {
+		edge.Stroke = draw.Neutral
+		edge.StrokeWidth = 2
+		return
+	}
+	edge.Stroke = draw.Wait
+	edge.StrokeWidth = 4.5
+	if corner := points[1]; len(t.step.swaps) > 1 {
+		c.Disc(corner.X, corner.Y, badgeRadius, draw.Text, draw.None, 0)
+		c.Words(corner.X, corner.Y+4.5, t.style.Size, draw.Middle, draw.Bg, draw.Bold(strconv.Itoa(n+1)))
 	}
 }
 
 // array draws the entries in a row, with their indices below and the swaps of the step above.
 func (t *tree) array(f *flow.Flow, r layout.Rect, places int) {
-	const indent, arcH = 42, 12
+	const indent, arcH, slotH = 42, 12, diagram.SmallToken + 4
 	c := f.Canvas
 	pitch := (r.W - indent) / float64(places)
 	x := func(i int) float64 { return r.X + indent + (float64(i)+0.5)*pitch }
 	top := r.Y + arcH
 	c.Words(r.X, top+18, t.style.Size, draw.Start, draw.Text2, draw.Regular(t.say("stage.tree.array")))
 	for i := range places {
-		c.Box(x(i)-pitch/2, top, pitch, flow.CardH+4, 0, draw.Panel, draw.Soft, 1)
+		c.Box(x(i)-pitch/2, top, pitch, slotH, 0, draw.Panel, draw.Soft, 1)
 		c.Words(x(i), r.Bottom()-2, t.style.Size, draw.Middle, draw.Text2, draw.Regular(strconv.Itoa(i)))
 	}
 	for i, w := range t.entries[:min(places, t.total)] {
-		card := t.card("slot:"+UniqueName(t.s, w.Key), w.Key)
-		card.Edge = draw.Wait
-		timed := card
-		timed.Status = readyTime(w)
-		if _, h := timed.Size(f, pitch-2); h == flow.CardH {
-			card = timed
-		}
-		card.At(f, layout.Point{X: x(i), Y: top + flow.CardH/2 + 2}, pitch-2)
+		c.As("slot:"+UniqueName(t.s, w.Key), func() {
+			t.cards[i].Token.Paint(c, layout.Point{X: x(i), Y: top + slotH/2}, diagram.SmallToken)
+		})
 	}
 	for _, swap := range t.step.swaps {
 		if max(swap[0], swap[1]) >= places {
@@ -146,22 +197,5 @@ func (t *tree) array(f *flow.Flow, r layout.Rect, places int) {
 		c.Path(draw.From(left, top-1).C(left, top-arcH, right, top-arcH, right, top-1), draw.Wait, 3)
 		c.Arrow(left, top-1, draw.Down, draw.Wait, 4)
 		c.Arrow(right, top-1, draw.Down, draw.Wait, 4)
-	}
-}
-
-const badgeRadius = 9.0
-
-// numberSwaps gives the order of the swaps along the edges.
-func (t *tree) numberSwaps(c *draw.Canvas, centre func(int) layout.Point, places int) {
-	for n, swap := range t.step.swaps {
-		parent := min(swap[0], swap[1])
-		child := max(swap[0], swap[1])
-		if child >= min(places, t.total) || (child-1)/2 != parent {
-			continue
-		}
-		x := (centre(parent).X + centre(child).X) / 2
-		y := (centre(parent).Y + centre(child).Y) / 2
-		c.Disc(x, y, badgeRadius, draw.Text, draw.None, 0)
-		c.Words(x, y+4.5, t.style.Size, draw.Middle, draw.Bg, draw.Bold(strconv.Itoa(n+1)))
 	}
 }

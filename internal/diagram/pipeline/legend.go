@@ -1,8 +1,17 @@
 package pipeline
 
 import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // legendKey is what a legend was made from.
@@ -19,4 +28,88 @@ func (z *Sizer) Legend(rec *trace.Recorder) *diagram.Legend {
 		z.legendOf = key
 	}
 	return z.legend
+}
+
+// legend returns the legend of a view. A watch keeps its own, and pseudonyms share none with real names.
+func (v View) legend(s *state.State) *diagram.Legend {
+	switch {
+	case v.Live == nil:
+		return v.Sizer.Legend(s.Recorder())
+	case v.Live.Names != nil:
+		return &v.Sizer.pseudonyms
+	}
+	return cmp.Or(v.Live.Legend, &v.Sizer.watched)
+}
+
+// shownWhole returns a key with its namespace, or its pseudonym.
+func (d *description) shownWhole(key trace.ID) string { return d.renamer().key(UniqueName(d.s, key)) }
+
+// token returns the square of a key. A delta without a key is grey.
+func (d *description) token(key trace.ID) diagram.Token {
+	if key == 0 {
+		return diagram.Token{Ink: draw.Neutral}
+	}
+	return d.legend.Token(d.shownWhole(key))
+}
+
+// dot is like token, without the cost of a tag.
+func (d *description) dot(key trace.ID, isKey bool) diagram.Token {
+	if key == 0 {
+		return d.token(0)
+	}
+	name := d.renamer().key(d.s.Text(key))
+	return diagram.Token{Key: name, Ink: d.legend.Ink(name), IsKey: isKey}
+}
+
+// legendEntries says what each colour stands for, unless the tokens say that themselves.
+func (d *description) legendEntries() (entries []flow.Block) {
+	var keys []trace.ID
+	for _, items := range [][]state.Item{d.s.Server.Objects.Items, d.s.Store.Items} {
+		for i := 0; i < len(items); i += 1 + len(items)/MaxNamed {
+			keys = append(keys, items[i].Key)
+		}
+	}
+	cardsHaveNames := hasPlan(indexerPlans, d.v.Plan) && len(d.s.Store.Items) <= draw.TokenColours && keys != nil
+	for i := 0; i < len(d.s.Keys); i += 1 + len(d.s.Keys)/MaxNamed {
+		keys = append(keys, d.s.Keys[i].ID)
+	}
+	var names []string
+	var tokens []diagram.Token
+	for _, key := range keys {
+		token := d.dot(key, !hasPlan(indexerPlans, d.v.Plan))
+		name := text.Visible(strings.TrimPrefix(d.legend.Group(token.Key), d.renamer().namespace(d.namespace)+"/"))
+		if name == "" && !cardsHaveNames && len(d.s.Keys) <= draw.TokenColours {
+			card := d.card("", key)
+			name, token.Ink = card.Name, card.Token.Ink
+			token.Tag = card.Token.Tag
+		}
+		if name != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+			tokens = append(tokens, token)
+		}
+	}
+	if len(names) > draw.TokenColours { // a colour stands for several of them
+		return nil
+	}
+	for i, name := range names {
+		entries = append(entries, swatch(tokens[i], name))
+	}
+	return entries
+}
+
+// swatch returns a dot with its meaning.
+func swatch(token diagram.Token, meaning string) flow.Block {
+	const size, indent, longest = 11, 16, 300
+	token.Key = ""
+	label := &flow.Text{Runs: []draw.Run{draw.Inked(meaning, draw.Text2)}}
+	if token.Tag != "" {
+		label.Runs = slices.Insert(label.Runs, 0, draw.Run{Text: token.Tag + " ", Bold: true, Ink: token.Ink})
+	}
+	return flow.Func(func(f *flow.Flow) {
+		r := f.Place(min(indent+label.Width(f), longest, f.Room.W), flow.LineH)
+		if f.Canvas != nil {
+			token.Paint(f.Canvas, layout.Point{X: r.X + size/2, Y: r.Y + 10.5}, size)
+			label.Line(f, r.Inset(layout.Insets{Left: indent, Top: 1}), draw.Start)
+		}
+	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -22,7 +23,8 @@ type Live struct {
 	Status func(object trace.ID, now int64) (note string, edge draw.Ink)
 	// Events, if set, returns the events between two states, which the recorder may have dropped.
 	Events func(prev, next *state.State) []trace.Event
-	Names  *Renamer // nil shows the real names
+	Names  *Renamer        // nil shows the real names
+	Legend *diagram.Legend // keeps the colours for the whole watch; nil keeps them in the Sizer
 }
 
 // WatchEvent is an event as the API server's box shows it. The zero value is no event.
@@ -50,14 +52,11 @@ const (
 	settingsW, settingsH = 470, 28
 )
 
-// cardPadding is the width of a card without its text, px.
-const cardPadding = 20
-
 // liveWording returns say with the Live view's own messages, which start with "live.".
 func liveWording(say func(key string, args ...string) string) func(key string, args ...string) string {
 	return func(key string, args ...string) string {
 		switch key {
-		case "diagram.read", "diagram.read.none", "stage.refl.last", "stage.both.owed", "stage.worker.blocked",
+		case "diagram.read", "diagram.read.none", "stage.refl.last", "stage.worker.blocked",
 			"stage.note.running", "stage.waited", "diagram.handler", "diagram.indexer.recent", "diagram.informer", "diagram.queue":
 			key = "live." + key
 		}
@@ -108,8 +107,11 @@ func (d *description) version(text string) string {
 // liveServer describes a real API server: a slot for the list of changes, or else one event.
 func (d *description) liveServer(p *flow.Part) {
 	live := d.v.Live
-	p.Add(&flow.Text{Runs: []draw.Run{draw.Inked(live.Source, draw.Text2)}, Inline: true})
+	p.Add(d.boxTitle(ServerPart, "loop.server"))
+	source := &flow.Text{Runs: []draw.Run{draw.Inked(live.Source, draw.Text2)}, Inline: true}
 	if live.HasSlots {
+		p.Add(source)
+		d.linkFault(p)
 		p.Add(flow.Func(func(f *flow.Flow) {
 			f.Ask(changesW, changesW, changesW)
 			f.Space(4)
@@ -119,22 +121,37 @@ func (d *description) liveServer(p *flow.Part) {
 		}))
 		return
 	}
-	e := live.Event
-	if e.Key == "" {
-		return
+	if d.v.narrow() {
+		p.Add(source)
 	}
-	c := flow.Card{ID: "obj:" + ServerPart + ":" + e.Key, Key: e.Key, Verb: e.Word, Name: d.shownKey(e.Key), Stacked: true, Pinned: true}
-	c.Note, c.KeepNote = draw.Plain(e.Detail), live.Followed != 0
+	p.Add(d.belowMainTrack(flow.Grid{List: d.liveEvent()}))
 	if live.Followed != 0 {
-		c.Fill = draw.Lit
 		p.Subject = true
-		w := min(changesW, draw.TextWidth(c.Note, d.style.Size, false, false)+cardPadding)
-		p.Add(flow.Func(func(f *flow.Flow) { f.Ask(0, w, w) }))
+		p.Add(&flow.Text{Runs: []draw.Run{draw.Inked(draw.Plain(live.Event.Detail), draw.Text2)}})
 	}
-	if e.Type == trace.WatchDeleted {
-		c.Edge = draw.Err
+	if !d.v.narrow() {
+		p.Add(flow.Func(separate), source)
 	}
-	p.Add(&flow.List{Cards: []flow.Card{c}, Total: 1, Unit: "live.events"})
+	d.linkFault(p)
+}
+
+func (d *description) liveEvent() *flow.List {
+	e := d.v.Live.Event
+	list := &flow.List{Place: ServerPart, Unit: "live.events"}
+	if e.Key == "" {
+		return list
+	}
+	c := flow.Card{ID: "obj:" + ServerPart + ":" + e.Key, Verb: e.Word, Name: d.shownKey(e.Key), Pinned: true}
+	c.Token = d.legend.Token(d.renamer().key(e.Key))
+	c.Token.Crossed = e.Type == trace.WatchDeleted
+	if d.v.Live.Followed != 0 {
+		c.Fill = draw.Lit
+	} else {
+		c.Note = draw.Plain(e.Detail)
+	}
+	list.Cards = []flow.Card{c}
+	list.Total = 1
+	return list
 }
 
 // simulatedMark follows the title of the Reconcile box.
@@ -163,6 +180,4 @@ func (d *description) markLiveObject(c *flow.Card, item state.Item) {
 	c.Note, c.Edge = d.v.Live.Status(item.Object, d.Now)
 	c.Note = draw.Plain(c.Note)
 	c.KeepNote = true
-	c.Stacked = false
-	c.Dashed = c.Edge == draw.Err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -17,40 +18,65 @@ type painter struct {
 	*description
 	draw.Canvas
 	nodes map[string]*layout.Node
+	stops map[string][]flow.Stop // by part
+	signs []func()               // paint what stands on the tracks
 	out   *Diagram
 }
 
+// paint draws the frames, then the tracks and lanes, and then the tokens and labels.
 func paint(d *description, root *layout.Node) *Diagram {
-	p := &painter{description: d, nodes: byName(root)}
-	p.out = &Diagram{W: root.Rect.W, H: root.Rect.H, Parts: make(map[string]layout.Rect, len(p.nodes)), routes: map[leg][]layout.Point{}}
-	p.Out = make([]draw.Shape, 0, max(24+6*len(p.nodes), d.v.Sizer.shapes+16))
-	p.areas()
-	root.Walk(func(n *layout.Node) {
-		if n.Name != "" {
-			p.out.Parts[n.Name] = n.Rect
-			p.greyIfEnded(n.Name, func() { p.frame(n) })
-		}
-	})
-	p.greyIfEnded("", p.arrows)
+	p := &painter{description: d, nodes: byName(root), stops: map[string][]flow.Stop{}}
+	p.out = &Diagram{W: root.Rect.W, H: root.Rect.H, Parts: make(map[string]layout.Rect, len(p.nodes))}
+	p.out.token = d.m.token
+	p.out.stops = map[string]flow.Stop{}
+	p.Out = d.v.Sizer.contents[:0]
 	root.Walk(func(n *layout.Node) {
 		if n.Content != nil {
 			p.greyIfEnded(n.Name, func() { p.contents(n) })
 		}
 	})
+	contents := p.Out
+	d.v.Sizer.contents = contents
+
+	p.Out = make([]draw.Shape, 0, len(contents)+4*len(p.nodes))
+	p.areas()
+	root.Walk(p.frame)
+	p.greyIfEnded("", p.tracks)
+	for _, isTrack := range []bool{true, false} {
+		for i := range contents {
+			if (contents[i].Part == diagram.TrackMark) == isTrack {
+				p.Out = append(p.Out, contents[i])
+			}
+		}
+	}
 	p.out.Shapes = p.Out
-	d.v.Sizer.shapes = len(p.Out)
 	return p.out
 }
 
 func (p *painter) contents(n *layout.Node) {
 	level, measured := p.fit(n)
+	part := p.parts[n.Name]
+	overflows := p.inMotion && measured.Height > n.Inner().H+1 // the layout was made for the stills
+	if overflows {
+		part.Subject = false
+	}
 	fullest := n.Content.Height(n.Inner().W, n.Level) // a figure keeps its size from step to step
 	spare := max(0, n.Inner().H-max(fullest, measured.Height))
 	first := len(p.Out)
-	for _, item := range p.parts[n.Name].Paint(&p.Canvas, n.Inner(), level, spare).Items {
+	part.TrackAtRight = n.Name == IndexPart && n.Rect.X < p.nodes[StorePart].Rect.X
+	painted := part.Paint(&p.Canvas, n.Inner(), level, spare)
+	if overflows {
+		isBelow := func(s draw.Shape) bool { return s.Y > n.Inner().Bottom() }
+		p.Out = p.Out[:first+len(slices.DeleteFunc(p.Out[first:], isBelow))]
+	}
+	p.stops[n.Name] = painted.Stops
+	for _, item := range painted.Items {
 		p.out.Items = append(p.out.Items, Item{item, n.Name})
 	}
 	zone := ""
+	if slices.Index(handlerParts[:], n.Name) > 0 {
+		zone = HandlersPart
+	}
 	for i := first; i < len(p.Out); i++ { // of several handlers or indexes, the first is the zone's title
 		if s := &p.Out[i]; s.Zone == zone {
 			s.Zone = ""
@@ -68,52 +94,65 @@ func (p *painter) box(r layout.Rect, look flow.Box) { look.Paint(&p.Canvas, r).P
 
 // frame paints the background of a box or a part.
 func (p *painter) frame(n *layout.Node) {
-	const panelRadius = 6
-	switch n.Name {
-	case ServerPart:
-		flow.ServerBox.Paint(&p.Canvas, n.Rect).ID = "zone:" + ServerPart
-	case WorkersPart:
-		p.box(n.Rect, flow.ReconcileBox)
-	case closedQueue:
-		p.box(n.Rect, flow.QueueBox)
-	case closedInformer:
-		p.box(n.Rect, flow.InformerBox)
-	case QueueBox:
-		p.box(n.Rect, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}) // the dirty set inside it has the tint
-		p.heading(n, "diagram.queue", FIFO)
-	case InformerBox:
-		p.box(n.Rect, flow.InformerBox)
-		if p.v.Plan == Store {
-			p.heading(n, "diagram.indexer.box", "")
-		} else {
-			p.heading(n, "diagram.informer", Workqueue)
-		}
-	case indexerBox:
-		p.rect(n.Rect, panelRadius, draw.Plate, draw.Line)
-	case StorePart:
-		p.rect(n.Rect, panelRadius, draw.None, draw.None).ID = "zone:" + StorePart
-	case IndexPart:
-		p.rect(n.Rect, panelRadius, draw.None, draw.None).ID = "zone:" + IndexPart
-		if r := n.Rect; r.X > p.nodes[StorePart].Rect.X {
-			p.Line(r.X, r.Y, r.X, r.Bottom(), draw.Line, 1)
-		} else {
-			p.Line(r.X, r.Y, r.Right(), r.Y, draw.Line, 1)
-		}
-	case dirtyBox:
-		p.setFrames()
-	case HandlersPart:
-		panel := p.rect(n.Rect, panelRadius, draw.Plate, draw.Line)
-		panel.ID = "zone:" + HandlersPart
-		panel.Part = p.onlyHandler
-	case ReflectorPart, FIFOPart, QueuePart, HeapPart, ChannelPart, LoopPart, factoryPart:
-		p.rect(n.Rect, panelRadius, draw.Plate, draw.Line).ID = "zone:" + n.Name
+	if n.Name == "" {
+		return
 	}
+	p.out.Parts[n.Name] = n.Rect
+	for _, row := range partTable {
+		if row.name == n.Name && row.frame != nil {
+			p.greyIfEnded(n.Name, func() { row.frame(p, n) })
+		}
+	}
+}
+
+const panelRadius = 7
+
+// zone adds an invisible frame, which a pointer can hit and a step can have as its subject.
+func (p *painter) zone(n *layout.Node) {
+	p.rect(n.Rect, panelRadius, draw.None, draw.None).ID = "zone:" + n.Name
+}
+
+func (p *painter) panel(n *layout.Node) {
+	p.rect(n.Rect, panelRadius, draw.Plate, draw.Line).ID = "zone:" + n.Name
+}
+
+func boxFrame(look flow.Box) func(*painter, *layout.Node) {
+	return func(p *painter, n *layout.Node) { p.box(n.Rect, look) }
+}
+
+func (p *painter) indexerFrame(n *layout.Node) { p.rect(n.Rect, panelRadius, draw.Plate, draw.Line) }
+
+func (p *painter) queueFrame(n *layout.Node) {
+	p.box(n.Rect, flow.Box{Fill: draw.Plate, Edge: flow.QueueBox.Edge}) // the dirty set inside it has the tint
+	p.heading(n, "diagram.queue", FIFO)
+}
+
+func (p *painter) informerFrame(n *layout.Node) {
+	p.box(n.Rect, flow.InformerBox)
+	if p.v.Plan == Store {
+		p.heading(n, "diagram.indexer.box", "")
+	} else {
+		p.heading(n, "diagram.informer", Workqueue)
+	}
+}
+
+// first returns the rectangle of the first of some parts that the layout has, or the zero value.
+func (p *painter) first(names ...string) layout.Rect {
+	for _, name := range names {
+		if n := p.nodes[name]; n != nil {
+			return n.Rect
+		}
+	}
+	return layout.Rect{}
 }
 
 // heading writes the title of an open box. If both boxes are open, it adds a link to the plan in which this
 // one is closed.
 func (p *painter) heading(n *layout.Node, key, closedIn string) {
 	room := n.Inner().Inset(layout.Even(2, 0))
+	if p.v.narrow() { // the main track passes it
+		room = room.Inset(layout.Insets{Left: p.m.gutter - 2})
+	}
 	y := n.Rect.Y + n.Pad.Top/2 + p.titleSize()*0.36
 	if p.v.Links && p.v.Plan == All && room.W > 130 {
 		link := p.Words(room.Right(), y, p.style.Size, draw.End, draw.Text2, draw.Regular(p.say("diagram.close")))
@@ -134,41 +173,6 @@ func (p *painter) oneLine(x, y, room float64, title *flow.Text) *draw.Shape {
 	return p.Words(x, y, p.style.Size, draw.Start, draw.Text, runs...)
 }
 
-// setRects returns the overlapping rectangles of the dirty and processing sets.
-func (p *painter) setRects() (dirty, processing layout.Rect) {
-	both := p.nodes[BothPart].Rect
-	overlap := p.v.overlap()
-	dirty = p.nodes[dirtyBox].Rect.Union(both)
-	processing = p.nodes[ProcessingPart].Rect.Union(both)
-	if processing.W > both.W {
-		dirty.H -= overlap
-	} else {
-		dirty.W -= overlap
-	}
-	if both.Y > dirty.Y {
-		return dirty, processing.Inset(layout.Insets{Left: overlap})
-	}
-	return dirty, processing.Inset(layout.Insets{Top: overlap})
-}
-
-func (p *painter) setFrames() {
-	const radius = 9
-	dirty, processing := p.setRects()
-	p.rect(dirty, radius, draw.DirtyTint, draw.None).ID = "zone:" + dirtyBox
-	p.rect(processing, radius, draw.ProcTint, draw.None).ID = "zone:" + ProcessingPart
-	p.box(dirty, flow.Box{Fill: draw.Dirty, Edge: draw.Dirty}) // the overlap gets both colours
-	border := p.rect(processing, radius, draw.None, draw.Proc)
-	border.Part = BoxMark
-	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
-	queue := p.nodes[QueuePart].Rect
-	title := p.title("", "stage.dirty")
-	if p.keys.Dirty > longQueue {
-		title = p.title("", "stage.live.dirty", "n", draw.Number(p.keys.Dirty))
-	}
-	const arrowRoom = 22 // for the arrow from a heap above
-	p.oneLine(queue.X+2, queue.Y-5.5, queue.W-arrowRoom, title).Zone = dirtyBox
-}
-
 // grey gives the colours of a process that has exited.
 var grey = map[draw.Ink]draw.Ink{
 	draw.Text: draw.Text3, draw.Text2: draw.Text3,
@@ -185,7 +189,12 @@ func (p *painter) greyIfEnded(part string, paint func()) {
 	if !p.ended() || part == ServerPart || part == footerPart {
 		return
 	}
-	fade := func(ink *draw.Ink) { *ink = cmp.Or(grey[*ink], *ink) }
+	fade := func(ink *draw.Ink) {
+		if ink.IsToken() {
+			*ink = draw.Text3
+		}
+		*ink = cmp.Or(grey[*ink], *ink)
+	}
 	for i := first; i < len(p.Out); i++ {
 		s := &p.Out[i]
 		fade(&s.Fill)

@@ -10,9 +10,18 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// boxTitle returns the title of one of the four boxes.
+// boxName returns the name of one of the four boxes.
+func (d *description) boxName(zone, key string) *flow.Text {
+	return &flow.Text{Runs: []draw.Run{draw.Bold(d.say(key))}, Zone: zone, Grow: d.titleSize() - d.style.Size}
+}
+
 func (d *description) boxTitle(zone, key string) flow.Block {
-	return flow.Named(BoxMark, &flow.Text{Runs: []draw.Run{draw.Bold(d.say(key))}, Zone: zone, Grow: d.titleSize() - d.style.Size})
+	return flow.Named(BoxMark, d.boxName(zone, key))
+}
+
+// onMainTrack moves to the heading above the main track, in a closed box.
+func (d *description) onMainTrack(f *flow.Flow) {
+	f.SkipTo(d.m.laneTop() - d.m.pad.Top - flow.HeadingH)
 }
 
 // titleSize returns the size of a box's title, px.
@@ -29,13 +38,14 @@ func (d *description) hasInformer() bool { return d.s.Engine().Name != "" || d.s
 func (d *description) closedInformer() {
 	p := d.part(closedInformer)
 	p.Add(d.boxTitle("", "loop.part.informer"))
-	if d.hasInformer() {
-		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))
+	if !d.v.narrow() {
+		p.Add(flow.Func(d.onMainTrack), d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace}), space(4))
 	}
 	if d.showsCluster() && !d.v.narrow() {
-		list := d.objects(StorePart, &d.s.Store, nil)
-		list.Column = true
-		p.Add(flow.From(layout.Compact, list))
+		p.Add(d.belowMainTrack(flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
+	}
+	if d.hasInformer() {
+		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))
 	}
 	if d.v.Plan != All {
 		p.Add(d.adds())
@@ -49,10 +59,25 @@ func (d *description) closedInformer() {
 func (d *description) closedQueue() {
 	p := d.part(closedQueue)
 	d.unused[closedQueue] = len(d.s.Workers) == 0 && !d.s.Walked(trace.QueueAdd) && !d.v.Controls.hasQueueSlots()
-	p.Add(d.boxTitle("", "loop.part.queue"))
-	p.Add(d.counts(false)...)
+	keys := d.queued()
+	if lane := (flow.Lane{List: keys, Round: true}); d.v.narrow() {
+		p.Add(d.titled(d.boxName("", "loop.part.queue"), keys, lane))
+	} else {
+		p.Add(d.boxTitle("", "loop.part.queue"), flow.Func(d.onMainTrack), space(flow.HeadingH), lane)
+	}
+	p.Add(flow.From(layout.OneLine, flow.Named("", d.counts(false)...)))
 	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue), flow.Slot(HeapPart, d.v.Controls.Heap))
 	d.link(p, Workqueue)
+}
+
+// queueSummary describes the queue beside a heap that needs the room of the sets.
+func (d *description) queueSummary() {
+	p := d.part(countsPart)
+	p.Zone = QueuePart
+	p.Add(flow.Heading(d.title(QueuePart, "diagram.queue.name")), flow.Lane{List: d.queued(), Round: true})
+	if len(d.keys.Processing) > 0 {
+		p.Add(d.counts(true)[1:]...)
+	}
 }
 
 // link adds the label that opens a closed box. If both boxes do not fit, it shows the plan of this box alone.
@@ -111,7 +136,7 @@ func (d *description) addsText() *flow.Text {
 		}
 	}
 	if calls == nil {
-		return d.text("stage.handlers")
+		return &flow.Text{}
 	}
-	return d.text("stage.handlers.called", "calls", strings.Join(calls, d.say("join.list")))
+	return &flow.Text{Runs: rich(strings.Join(calls, "  ")), Inline: true}
 }

@@ -1,91 +1,97 @@
 package pipeline
 
 import (
-	"math"
 	"slices"
 	"strconv"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// deltaTable draws a DeltaFIFO's queue of keys beside its items. An arrow leads from each key to its deltas.
+// deltaTable draws a DeltaFIFO: its queue is a lane of keys, and the deltas of each key hang below it.
 type deltaTable struct {
 	*description
-	rows         flow.Group
-	keyW         float64 // of the widest key's card
-	queue, items *flow.Text
+	title   *flow.Text
+	columns []deltaColumn // the next to leave first
+	deepest int
+	plain   flow.Block // one lane of deltas, for a table that does not fit
 }
 
-// pointerW is the room between a key and its deltas, px.
-const pointerW = 12
+type deltaColumn struct {
+	key    *flow.Card // nil if the deltas were popped
+	deltas []flow.Card
+}
 
-// deltasByKey describes a DeltaFIFO. ids counts the IDs that are in use.
-func (d *description) deltasByKey(ids map[string]int) flow.Block {
-	all := d.s.FIFO.Trays
-	t := &deltaTable{description: d, queue: d.text("diagram.fifo.queue"), items: d.title("", "diagram.fifo.items")}
-	t.items.Inline = true
-	t.rows = flow.Group{Total: len(all), Unit: "diagram.keys"}
-	find := func(key trace.ID) int {
-		return slices.IndexFunc(all, func(t state.Tray) bool { return t.Key == key })
+// deltasByKey describes a DeltaFIFO whose deltas are in a list.
+func (d *description) deltasByKey(title *flow.Text, list *flow.List, plain flow.Block) flow.Block {
+	const mostDeltas = 12
+	if list.Total == 0 || list.Total > mostDeltas || d.v.Plan == All || !d.inChapter(endsWithDeltas) {
+		return plain
 	}
-	for _, i := range d.sample(len(all), find) {
-		deltas := d.deltas(all[i].Deltas, ids)
-		deltas.Beside = true
-		for j := range deltas.Cards { // the row names the key
-			c := &deltas.Cards[j]
-			c.Name = c.Version
-			c.Version = ""
-		}
-		key := t.key(draw.Number(i+1)+".", d.fullName(all[i].Key))
-		t.rows.Rows = append(t.rows.Rows, flow.Row{Block: flow.Named("", key, deltas), Pinned: d.isPinned(all[i].Key)})
+	title = &flow.Text{Runs: title.Runs, Zone: title.Zone, Gloss: rich("  " + d.say("diagram.fifo.queue"))}
+	t := &deltaTable{description: d, title: title, plain: plain}
+	cards := slices.Clone(list.Cards)
+	for i := range cards {
+		cards[i].Name = ""
+		cards[i].Status = ""
+	}
+	add := func(key *flow.Card, n int) {
+		t.columns = append(t.columns, deltaColumn{key, cards[:n]})
+		t.deepest = max(t.deepest, n)
+		cards = cards[n:]
+	}
+	if n := len(d.s.FIFO.Out); n > 0 {
+		add(nil, n)
+	}
+	for _, tray := range d.s.FIFO.Trays {
+		key := d.bareKey("fifokey:"+d.s.Text(tray.Key), tray.Key)
+		add(&key, len(tray.Deltas))
 	}
 	return t
 }
 
-// hasColumns reports whether the keys leave enough room for deltas beside them.
-func (t *deltaTable) hasColumns(f *flow.Flow) bool { return f.HasRoomBeside(t.keyW + pointerW) }
+func endsWithDeltas(step Step) bool { return !step.inMotion && len(step.State.FIFO.Trays) > 0 }
 
-// Set places the names of the two columns, and the rows.
+// Set draws the table if it fits.
 func (t *deltaTable) Set(f *flow.Flow) {
-	f.AskRoomBeside(t.keyW + pointerW)
-	flow.Essential(flow.Func(t.header)).Set(f)
-	t.rows.Set(f)
-}
-
-func (t *deltaTable) header(f *flow.Flow) {
-	if !t.hasColumns(f) {
-		t.text("diagram.fifo.columns").Set(f)
+	const rowH, labelW, namesW = 2*flow.LabelH + 5, 84, 46
+	columnW := f.Style.Token + labelW
+	w := namesW + float64(len(t.columns))*columnW
+	f.Ask(0, min(w, t.v.W/3), w)
+	if f.Level < layout.Compact || w > f.Room.W {
+		f.Omitted++
+		t.plain.Set(f)
 		return
 	}
-	f.Break()
-	t.queue.MinW = t.keyW + pointerW
-	t.queue.Set(f)
-	t.items.Set(f)
-}
-
-// key returns the start of a row: a card with an arrow or, for a long name, a label above the deltas.
-func (t *deltaTable) key(position, name string) flow.Block {
-	const padding = 14
-	label := &flow.Text{Runs: []draw.Run{draw.Bold(position + "\u00a0" + name)}}
-	t.keyW = max(t.keyW, math.Ceil(draw.Width(label.Runs, t.style.Size))+padding)
-	return flow.Func(func(f *flow.Flow) {
-		if !t.hasColumns(f) {
-			f.Break()
-			label.Set(f)
-			return
+	keys := &flow.List{Place: FIFOPart}
+	t.titled(t.title, keys, flow.Lane{List: keys}).Set(f)
+	h := float64(t.deepest)*rowH + 3
+	if t.columns[0].key == nil {
+		h = max(h, float64(len(t.columns[0].deltas))*rowH+flow.LineH)
+	}
+	f.Figure(h, func(c *draw.Canvas, r layout.Rect) {
+		laneY := r.Y - f.Style.LaneH()/2
+		x, step, namesX := r.Right()-columnW, -columnW, r.X
+		if t.v.narrow() {
+			x, step, namesX = r.X+3, columnW, r.Right()-namesW+6
 		}
-		r := f.Place(t.keyW+pointerW, flow.CardH)
-		if c := f.Canvas; c != nil {
-			y, tip := r.Centre().Y, r.Right()+6
-			r.W = t.keyW
-			face := new(flow.Card).PaintFrame(c, r)
-			c.Words(face.X+6, y+t.style.Size*0.3, t.style.Size, draw.Start, draw.Text, label.Runs...)
-			c.Line(r.Right(), y, tip, y, draw.Neutral, 1.5)
-			c.Arrow(tip, y, draw.Right, draw.Neutral, 5).StrokeWidth = 1.5
+		c.Words(namesX, r.Y+25, f.Style.Size, draw.Start, draw.Text2, rich(t.say("diagram.fifo.items"))...)
+		for _, column := range t.columns {
+			top := layout.Point{X: x + f.Style.Token/2, Y: laneY}
+			bottom := r.Y + float64(len(column.deltas))*rowH
+			diagram.PaintTrack(c, 4, top, layout.Point{X: top.X, Y: bottom - rowH/2})
+			if column.key != nil {
+				column.key.Put(f, top, fifoKeysPlace)
+			} else {
+				c.Words(x+f.Style.Token+7, bottom+15, f.Style.Size, draw.Start, draw.Text, draw.Bold(t.say("stage.fifo.out")))
+			}
+			for i := range column.deltas {
+				column.deltas[i].PutWithLabel(f, layout.Point{X: x, Y: r.Y + 5 + float64(i)*rowH}, FIFOPart).Siding = []layout.Point{top}
+			}
+			x += step
 		}
 	})
 }

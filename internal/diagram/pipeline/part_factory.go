@@ -16,7 +16,7 @@ func (d *description) factoryRows() []flow.Block {
 		informer := flow.Card{ID: "informer:" + entry.Type, Name: draw.Plain(entry.Type) + " informer", Status: d.say(d.status(entry)), Dashed: !entry.Started}
 		blocks := []flow.Block{
 			d.title("", "factory.callers", "names", d.callers(entry)),
-			&flow.List{Cards: []flow.Card{informer}, Total: 1, Unit: "factory.informers", Beside: true},
+			&informer,
 		}
 		note := d.title("", "factory.not-drawn")
 		if refl := &d.s.Refl; entry.Type == state.SimulatedType {
@@ -56,4 +56,15 @@ func (d *description) status(entry state.FactoryEntry) string {
 		return "factory.starts"
 	}
 	return "factory.started"
+}
+
+// factory describes the informer factory. The part also exists before the first InformerFor, because
+// the steps of a chapter share a layout.
+func (d *description) factory() {
+	p := d.part(factoryPart)
+	p.Zone = ""
+	d.unused[factoryPart] = len(d.s.Factory) == 0
+	if len(d.s.Factory) > 0 {
+		p.Add(d.factoryRows()...)
+	}
 }

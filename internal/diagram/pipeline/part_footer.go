@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -17,13 +18,38 @@ func (d *description) footer() {
 		alarm.ID = "broken"
 		p.Add(alarm, flow.Func(func(f *flow.Flow) { f.Space(3) }))
 	}
+	var lines flow.Part
+	d.footerLines(&lines)
+	p.Add(flow.Func(func(f *flow.Flow) {
+		if f.Level == layout.Count { // the boxes need all the room
+			f.Omitted++
+		} else {
+			flow.Named("", lines.Blocks...).Set(f)
+		}
+	}))
+}
+
+// footerLines describes what the tokens leave out: their namespace, their names and the calls that moved them.
+func (d *description) footerLines(p *flow.Part) {
 	if d.namespace != "" {
 		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
+	}
+	if entries := d.legendEntries(); entries != nil {
+		p.Add(flow.Essential(flow.Named("", entries...)))
+	}
+	if d.v.Plan == All && d.v.roomy() {
+		p.Add(flow.From(layout.Names, flow.Named("",
+			swatch(diagram.Token{Ink: draw.Neutral}, d.say("diagram.legend.object")),
+			swatch(diagram.Token{Ink: draw.Neutral, IsKey: true}, d.say("diagram.legend.key")))))
 	}
 	if d.v.Live != nil {
 		return
 	}
-	if texts, idle := d.callTexts(); len(texts) > 0 {
+	if d.trips > 0 {
+		sample := d.text("diagram.sample", "n", draw.Number(d.trips))
+		sample.Inline = true
+		p.Add(sample)
+	} else if texts, idle := d.callTexts(); len(texts) > 0 {
 		p.Add(d.callLine(texts))
 	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
 		p.Add(d.text("stage.told.nothing", "t", draw.Exact(passed)))
@@ -80,7 +106,7 @@ func (d *description) callLine(calls []string) flow.Block {
 	}
 	return flow.Func(func(f *flow.Flow) {
 		room := f.Room.W
-		if f.Level >= layout.Names || f.Level >= layout.OneLine && d.v.narrow() {
+		if f.Level >= layout.Names || f.Level >= layout.TwoLines && d.v.narrow() {
 			room = 2*f.Room.W - 130 // a line can end early
 		}
 		n := min(len(calls), most)

@@ -1,46 +1,67 @@
 package pipeline
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// handlers describes a row for each listener: the calls of this step, the running call and the backlog.
+// handlerParts are the parts inside HandlersPart. Each has one listener, so that its lane stays in place.
+var handlerParts = [...]string{"handler 1", "handler 2", "handler 3", "handler 4"}
+
+// handlers describes a lane for each listener: the calls of this step, the running call and the backlog.
 func (d *description) handlers() {
-	p := d.part(HandlersPart)
-	var listeners []*state.Listener
-	for i := range d.s.Listeners {
-		l := &d.s.Listeners[i]
-		before, existed := d.listenerBefore(l)
-		wasActive := existed && (!before.Gone || before.Busy)
-		if !l.Gone || l.Busy || wasActive {
-			listeners = append(listeners, l)
+	listeners := d.shownListeners()
+	isNamed := func(l *state.Listener) bool { return d.names("handler " + l.Name) }
+	for i, name := range handlerParts {
+		p := d.part(name)
+		p.Zone = HandlersPart
+		d.unused[name] = i >= len(listeners)
+		if d.unused[name] {
+			continue
+		}
+		l := listeners[i]
+		p.Subject = d.subjects[HandlersPart] && (isNamed(l) || !slices.ContainsFunc(listeners, isNamed))
+		d.subjects[name] = p.Subject
+		d.handlerNames = append(d.handlerNames, l.Name)
+		p.Add(flow.Named("handler "+l.Name, d.listener(l, len(d.s.Listeners) == 1)...))
+		if more := len(d.s.Listeners) - len(listeners); more > 0 && i == len(listeners)-1 {
+			p.Add(&flow.Text{Runs: rich(d.style.Count("diagram.handlers.more", more)), ID: flow.MorePrefix + HandlersPart})
 		}
 	}
-	title := d.title(HandlersPart, "diagram.listeners")
-	switch len(listeners) {
-	case 0:
-		d.unused[HandlersPart] = true
-		p.Add(title, d.text("diagram.handlers", "n", "0"))
-	case 1:
-		d.onlyHandler = "handler " + listeners[0].Name
-		p.Add(flow.Named(d.onlyHandler, d.listener(listeners[0], true)...))
-	default:
-		group := &flow.Group{Total: len(listeners), Unit: "diagram.handlers"}
-		for i, l := range listeners {
-			if named := d.names("handler " + l.Name); named || i < MaxNamed {
-				row := flow.Named("handler "+l.Name, flow.Panel(d.listener(l, false)...))
-				group.Rows = append(group.Rows, flow.Row{Block: row, Pinned: named})
-			}
+}
+
+// shownListeners returns the listeners that get a lane: the first ones, and one that the step is about.
+func (d *description) shownListeners() (shown []*state.Listener) {
+	most := len(handlerParts)
+	if !d.v.roomy() {
+		most--
+	}
+	if len(d.s.Listeners) > most {
+		most = 2
+	}
+	for i := range d.s.Listeners {
+		if l := &d.s.Listeners[i]; i < most {
+			shown = append(shown, l)
+		} else if d.names("handler " + l.Name) {
+			shown[most-1] = l
 		}
-		p.Add(flow.From(layout.Names, title), group)
+	}
+	return shown
+}
+
+func (p *painter) handlerFrames(n *layout.Node) {
+	p.zone(n)
+	for i, name := range p.handlerNames {
+		if lane := p.nodes[handlerParts[i]]; lane != nil {
+			p.rect(lane.Rect, panelRadius, draw.None, draw.None).Part = "handler " + name
+		}
 	}
 }
 
@@ -58,12 +79,15 @@ func (d *description) listenerBefore(l *state.Listener) (state.Listener, bool) {
 func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	before, _ := d.listenerBefore(l)
 	name := d.title(HandlersPart, "diagram.handler", "name", d.brief(handlerName(l.Name)))
-	blocks := []flow.Block{name}
+	calls, started := d.notifications(l, l.Handled-before.Handled)
+	blocks := []flow.Block{d.station(name, calls)}
+	if d.s.Channels.On && !l.Gone {
+		blocks[0] = d.listenerChannels(l, name, calls, started, blocks[0])
+	}
 	inline := func(level layout.Level, t *flow.Text) {
 		t.Inline = true
 		blocks = append(blocks, flow.From(level, t))
 	}
-	calls := d.notifications(l, l.Handled-before.Handled)
 	totals := d.text("stage.handler.short", "n", draw.Number(len(l.Pending)), "k", draw.Number(l.Handled))
 	switch {
 	case l.Gone:
@@ -73,28 +97,18 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 		}
 	case slices.ContainsFunc(d.events, func(e trace.Event) bool { return e.Discards() && e.Part == l.Part }):
 		inline(layout.Count, d.text("stage.handler.discarded"))
-	case calls.Total == 0:
-		inline(layout.OneLine, totals)
-	default:
+	case d.inChapter(hasBacklog) && d.chapterNames("handler"):
 		inline(layout.Plain, totals)
 	}
-	if !alone && !l.Gone {
-		level := layout.Plain
-		if !l.Synced || !before.Synced {
-			level = layout.Compact
-		}
-		inline(level, &flow.Text{Runs: rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
-	}
-	if d.s.Channels.On && !l.Gone {
-		blocks = append(blocks, d.listenerChannels(l, calls))
-	} else {
-		blocks = append(blocks, calls)
+	if !alone && !l.Gone && d.inChapter(syncsApart) {
+		inline(layout.TwoLines, &flow.Text{Runs: rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
 	}
 	if d.s.Refl.State == "Stopped" { // no resync is due any more
 		return blocks
 	}
 	if resync := d.resync(l); resync != nil {
-		inline(layout.TwoLines, resync)
+		resync.Inline = true
+		blocks = append(blocks, d.forSubject("handler "+l.Name, layout.TwoLines, resync))
 	}
 	getsResync := d.s.Refl.CheckEvery > 0 && l.Period > 0 && !l.Gone
 	if getsResync && d.v.Plan != All {
@@ -103,12 +117,27 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	return blocks
 }
 
-// notifications lists what a handler finished in this step, what it is running and what is pending.
-func (d *description) notifications(l *state.Listener, finished int) *flow.List {
+// hasBacklog reports whether a step ends with several notifications for one handler.
+func hasBacklog(step Step) bool {
+	return !step.inMotion && slices.ContainsFunc(step.State.Listeners, func(l state.Listener) bool { return len(l.Pending) > 1 })
+}
+
+// syncsApart reports whether a step ends with a handler that has not synced although its informer has.
+func syncsApart(step Step) bool {
+	lags := func(l state.Listener) bool { return !l.Synced && !l.Gone }
+	return !step.inMotion && step.State.FIFO.Synced && slices.ContainsFunc(step.State.Listeners, lags)
+}
+
+// notifications lists what a handler finished in this step, what it is running and what is pending. It also
+// returns how many of the cards are not pending.
+func (d *description) notifications(l *state.Listener, finished int) (list *flow.List, started int) {
 	if d.Prev == nil {
 		finished = min(finished, 1)
 	}
-	list := &flow.List{Total: max(finished, 0) + len(l.Pending), Unit: "diagram.calls", Beside: true}
+	list = &flow.List{Place: "handler " + l.Name, Unit: "diagram.calls"}
+	if finished > MaxNamed { // they have left, and the line of calls counts them
+		finished = 0
+	}
 	ids := map[string]int{}
 	add := func(n state.Note, status string) *flow.Card {
 		id := "note:" + l.Name + ":" + d.s.Text(n.Key) + "@" + draw.Int(n.RV) + ":" + strconv.Itoa(int(n.Kind)) + ":" + draw.Int(n.Old)
@@ -116,6 +145,9 @@ func (d *description) notifications(l *state.Listener, finished int) *flow.List 
 		c.Verb = MethodName(n)
 		c.Version = "@" + draw.Int(n.RV)
 		c.Status = status
+		c.Which = n.RV
+		c.Index = len(list.Cards)
+		c.Token.Crossed = n.Kind == trace.NoteDelete
 		if n.Kind == trace.NoteUpdate {
 			c.Version = " " + draw.Int(n.Old) + "→" + draw.Int(n.RV)
 		}
@@ -123,31 +155,31 @@ func (d *description) notifications(l *state.Listener, finished int) *flow.List 
 			c.Version = ""
 		}
 		if n.Kind == trace.NoteDelete && n.Flags&trace.NoteUnknown != 0 {
-			c.Verb += " tombstone"
-			c.Edge = draw.Err
-			c.Dashed = true
+			c.Note = "tombstone"
+			c.KeepNote = true
+			c.Token.Hollow = true
 		}
 		c.Pinned = c.Pinned && !l.Busy
 		list.Cards = append(list.Cards, c)
 		return &list.Cards[len(list.Cards)-1]
 	}
-	for _, n := range d.finishedCalls(l, min(finished, sampled)) {
-		add(n, "✓").Fill = draw.Panel
+	for _, n := range d.finishedCalls(l, finished) {
+		add(n, "✓").Token.Done = true
 	}
 	if l.Busy {
-		list.Total++
-		running := add(l.Hand, d.say("stage.note.running"))
-		running.Fill = cmp.Or(running.Fill, draw.Body)
-		running.Pinned = true
+		add(l.Hand, d.say("stage.note.running")).Pinned = true
 	}
+	started = len(list.Cards)
+	list.Total = started + len(l.Pending)
+	list.Dot = func(i int) diagram.Token { return d.dot(l.Pending[i-started].Key, false) }
 	find := func(key trace.ID) int {
 		return slices.IndexFunc(l.Pending, func(n state.Note) bool { return n.Key == key })
 	}
 	for _, i := range d.sample(len(l.Pending), find) {
-		add(l.Pending[i], "")
+		add(l.Pending[i], "").Index = started + i
 	}
 	pinOnce(list.Cards)
-	return list
+	return list, started
 }
 
 // finishedCalls returns a handler's last n calls that have returned, oldest first.

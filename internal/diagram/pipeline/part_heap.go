@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -14,14 +15,13 @@ import (
 
 // heap describes the delayed keys and the rate limiter.
 func (d *description) heap() {
-	d.waitingLoop()
 	p := d.part(HeapPart)
 	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
 	slot := flow.Slot(HeapPart, d.v.Controls.Heap)
 	switch d.v.Plan {
 	case Tree:
 		d.explain(d.heapTale())
-		p.Add(d.heapTitle("diagram.heap.tree"), slot, d.tree())
+		p.Add(d.heapFigure("diagram.heap.tree"), slot)
 	case Heap:
 		key, args, decided := d.verdict()
 		k, found := d.limiterSubject()
@@ -29,11 +29,11 @@ func (d *description) heap() {
 			key, args = d.heapLines(k, found)
 		}
 		d.explain(key, args)
-		p.Add(d.heapTitle("diagram.heap.axis"), slot, d.axis(k))
+		p.Add(d.heapFigure("diagram.heap"), slot, d.axis(k))
 		if d.hasBucket() {
 			p.Add(d.forSubject("bucket", layout.OneLine, d.bucket()))
 		} else if bar := d.linearDelays(k); bar != nil {
-			p.Add(flow.From(layout.Names, bar))
+			p.Add(flow.Essential(bar))
 		} else if d.limiter != "" && !d.axisIsTimeOnly(k) && !d.Asked {
 			p.Add(d.backoffRule())
 		}
@@ -41,39 +41,21 @@ func (d *description) heap() {
 		wasUsed := d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.LimitWhen)
 		keepsRoom := d.v.Branched || d.v.Controls.Heap.Len() > 0 || d.hasLiveSlots()
 		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
-		keys := d.delayed()
-		if d.v.Recent && keys.Total == 0 {
-			keys.Cards = d.lastRetry()
-		}
-		p.Add(d.heapTitle("diagram.heap"), slot, keys)
+		p.Add(d.heapFigure("diagram.heap"), slot)
 		if failures := d.failures(); failures != nil {
 			p.Add(d.forSubject("failures", layout.Compact, failures))
 		}
-		if d.hasBucket() && d.s.Walked(trace.LimitWhen) {
+		if d.hasBucket() && d.s.Walked(trace.LimitWhen) && (d.chapterNames("bucket") || d.nextToken() > 0) {
 			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
 		}
 	}
 	if d.limiter != "" && d.s.Walked(trace.LimitWhen) {
-		level := layout.Plain
+		level := layout.Names
 		if d.v.Plan == Heap {
-			level = layout.TwoLines
+			level = layout.Plain
 		}
 		p.Add(flow.From(level, d.limiterName()))
 	}
-}
-
-// waitingLoop describes the goroutine of the delaying queue and its channel, if the scenario has them.
-func (d *description) waitingLoop() {
-	channel, loop := d.part(ChannelPart), d.part(LoopPart)
-	channel.Zone = HeapPart
-	hasLoop := d.s.Channels.On && !d.s.Priorities()
-	if hasLoop {
-		channel.Add(d.channelBlocks()...)
-		loop.Add(d.loopBlocks()...)
-	}
-	queueIsUnused := d.v.Plan == All && len(d.s.Keys) == 0
-	d.unused[LoopPart] = !hasLoop || queueIsUnused
-	d.unused[ChannelPart] = d.unused[LoopPart]
 }
 
 // backoffRule says how the delay depends on the failure count.
@@ -84,20 +66,17 @@ func (d *description) backoffRule() flow.Block {
 	return d.extra("stage.heap.doubles", "base", draw.Exact(d.v.Base))
 }
 
-func (d *description) heapTitle(usual string) *flow.Text {
-	key := "stage.heap.empty"
+// heapFigure returns the heap's title, its keys, and why they will never be added.
+func (d *description) heapFigure(title string) flow.Block {
+	blocks := []flow.Block{flow.Heading(d.title(HeapPart, title)), d.tree()}
 	switch {
 	case len(d.s.Heap) == 0:
 	case d.ended():
-		key = "stage.heap.ended"
+		blocks = append(blocks, d.text("diagram.heap.ended"))
 	case d.s.Shut:
-		key = "stage.heap.lost"
-	default:
-		return d.title(HeapPart, usual)
+		blocks = append(blocks, d.text("diagram.heap.lost"))
 	}
-	t := d.text(key, "n", draw.Number(len(d.s.Heap)))
-	t.Zone = HeapPart
-	return t
+	return flow.Named("", blocks...)
 }
 
 // limiterName names the rate limiter, in full if that takes one line.
@@ -107,7 +86,7 @@ func (d *description) limiterName() flow.Block {
 	return flow.Func(func(f *flow.Flow) {
 		if long.Width(f) <= f.Room.W {
 			long.Set(f)
-		} else {
+		} else if short.Width(f) <= 1.5*f.Room.W {
 			short.Set(f)
 		}
 	})
@@ -120,7 +99,7 @@ func (d *description) explain(key string, args []string) {
 		lines = lines[:1] // the rest gives the next delay
 	}
 	var blocks []flow.Block
-	levels := []layout.Level{layout.Count, layout.Compact, layout.Names}
+	levels := []layout.Level{layout.OneLine, layout.Compact, layout.Names}
 	for i, line := range lines[:min(len(lines), len(levels))] {
 		blocks = append(blocks, flow.From(levels[i], &flow.Text{Runs: rich(line)}))
 	}
@@ -153,9 +132,14 @@ func (d *description) soonest() []state.Wait {
 
 // delayed lists the delayed keys in the order in which they are due.
 func (d *description) delayed() *flow.List {
-	list := &flow.List{Total: len(d.s.Heap), Unit: "diagram.keys", Squares: draw.Wait}
-	for _, w := range d.soonest() {
+	list := &flow.List{Place: HeapPart, Total: len(d.s.Heap), Unit: "diagram.keys"}
+	list.Dot = func(i int) diagram.Token { return d.dot(d.s.Heap[i].Key, true) }
+	for i, w := range d.soonest() {
 		list.Cards = append(list.Cards, d.ticket(w))
+		list.Cards[i].Index = i
+	}
+	if d.v.Recent && list.Total == 0 {
+		list.Cards = d.lastRetry()
 	}
 	return list
 }
@@ -169,9 +153,8 @@ func (d *description) lastRetry() []flow.Card {
 	queued := d.s.Queue[max(0, len(d.s.Queue)-MaxNamed):]
 	for _, key := range slices.Backward(slices.Concat(d.keys.Processing, queued)) {
 		if k, _ := d.s.Key(key); k.Failures > 0 && k.ByHeap > 0 {
-			c := d.card("", key)
+			c := d.bareKey("", key)
 			c.Status = d.say("stage.waited", "t", draw.Exact(k.Delay))
-			c.Edge = draw.Wait
 			c.Ghost = true
 			return []flow.Card{c}
 		}
@@ -181,10 +164,11 @@ func (d *description) lastRetry() []flow.Card {
 
 // ticket returns the card of a delayed key.
 func (d *description) ticket(w state.Wait) flow.Card {
-	c := d.card("ticket:"+UniqueName(d.s, w.Key), w.Key)
-	c.Edge = draw.Wait
+	c := d.bareKey("ticket:"+UniqueName(d.s, w.Key), w.Key)
+	c.Delayed = true
+	c.Remaining = float64(d.remaining(w)) / float64(max(1, w.Due-w.Since))
 	if !d.ended() && !d.s.Shut {
-		c.Status = d.say("diagram.due", "t", draw.Due(d.remaining(w)))
+		c.Status = draw.Due(d.remaining(w))
 	}
 	if d.s.Priorities() && d.s.Walked(trace.QueuePriority) {
 		c.Note = d.say("compare.queue.priority.of", "n", draw.Int(d.priority(w.Key)))

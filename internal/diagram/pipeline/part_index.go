@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -95,10 +96,9 @@ func (d *description) indexValues(in shownIndex) flow.Block {
 		return d.text("stage.index.empty")
 	}
 	group := &flow.Group{Total: in.Total, Unit: "diagram.values", OneOfMany: true}
-	perValue := MaxNamed
-	isLiveOverview := d.v.Live != nil && d.v.Plan != Store
-	if len(d.s.Store.Items) > MaxNamed || isLiveOverview {
-		perValue = 0 // a count says more than two of many names
+	largest := 1
+	for _, p := range in.Entries {
+		largest = max(largest, len(p.Keys))
 	}
 	isAboutOneObject := d.subjects[StorePart] && !d.names(StorePart) && !d.lookup.Called
 	showsMoves := d.v.Plan == Store && d.Subject == "" && !d.lookup.Shown
@@ -107,9 +107,22 @@ func (d *description) indexValues(in shownIndex) flow.Block {
 		_, value, _ := strings.Cut(p.Name, "=")
 		label := &flow.Text{Runs: []draw.Run{draw.Bold(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`))}}
 		label.Lit = p.Name == d.lookup.Entry() || in.Name == d.lookup.Index && slices.Contains(d.lookup.Values, value)
-		keys := &flow.List{Total: len(p.Keys), Unit: "diagram.keys", Beside: true, Squares: draw.Soft}
-		for _, i := range d.firstAndPinned(perValue, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
-			c := d.card("tag:"+p.Name+":"+d.s.Text(p.Keys[i]), p.Keys[i])
+		if largest > longQueue {
+			label.Runs = append(label.Runs, draw.Inked("  "+draw.Number(len(p.Keys)), draw.Text2))
+		}
+		keys := &flow.List{Place: IndexPart + " " + p.Name, Total: len(p.Keys), Title: label, Largest: largest}
+		keys.Dot = func(i int) diagram.Token { return d.dot(p.Keys[i], true) }
+		tagged := MaxNamed
+		if len(d.s.Store.Items) > MaxNamed {
+			tagged = 0
+		}
+		for _, i := range d.firstAndPinned(tagged, len(p.Keys), func(key trace.ID) int { return slices.Index(p.Keys, key) }) {
+			c := d.bareKey("tag:"+p.Name+":"+d.s.Text(p.Keys[i]), p.Keys[i])
+			c.Index = i
+			if d.v.Plan == Store && len(p.Keys) <= maxListed { // the Indexer's own diagram is about the text of keys
+				c.Note = c.Name
+			}
+			c.Name = ""
 			isNews := showsMoves && movedToEntry(d.Prev, d.events, p.Name, p.Keys[i])
 			isSubject := c.Pinned && isAboutOneObject
 			if p.Name == d.lookup.Entry() || isSubject || isNews {
@@ -119,16 +132,20 @@ func (d *description) indexValues(in shownIndex) flow.Block {
 		}
 		labels = append(labels, label)
 		pinned := slices.ContainsFunc(in.Pinned, func(other state.Posting) bool { return other.Name == p.Name })
-		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+p.Name, label, keys), Pinned: pinned})
+		group.Rows = append(group.Rows, flow.Row{Block: flow.Named("index "+p.Name, flow.Grid{List: keys, Banded: true}), Pinned: pinned})
 	}
 	if _, value, ok := strings.Cut(deleted, "="); ok { // it keeps its row, so that its key is seen to leave
 		label := &flow.Text{Runs: []draw.Run{draw.Inked(cmp.Or(text.Visible(d.renamer().value(in.Name, value)), `""`), draw.Text3)}}
-		ghost := flow.Card{Name: d.fullName(lastKey), Status: d.say("diagram.index.deleted"), Ghost: true, Pinned: d.isPinned(lastKey)}
-		row := flow.Named("index "+deleted, label, &flow.List{Cards: []flow.Card{ghost}, Beside: true})
+		ghost := d.bareKey("", lastKey)
+		ghost.Name = ""
+		ghost.Status = d.say("diagram.index.deleted")
+		ghost.Ghost = true
+		keys := &flow.List{Place: IndexPart + " " + deleted, Cards: []flow.Card{ghost}, Title: label}
+		row := flow.Named("index "+deleted, flow.Grid{List: keys, Banded: true})
 		at := sort.Search(len(in.Entries), func(i int) bool { return in.Entries[i].Name > deleted })
 		group.Rows = slices.Insert(group.Rows, at, flow.Row{Block: row, Ghost: true, Pinned: ghost.Pinned})
 		labels = append(labels, label)
 	}
 	d.align(labels)
-	return group
+	return flow.Named("", group, flow.Func(flow.Scale))
 }

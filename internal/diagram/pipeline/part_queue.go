@@ -3,8 +3,10 @@ package pipeline
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -13,43 +15,63 @@ import (
 // longQueue is the number of keys above which nobody counts them by eye.
 const longQueue = 8
 
-// queue describes the keys that wait for a worker, with a row for each priority.
+// queue describes the keys that wait for a worker, in the order in which Get considers them.
 func (d *description) queue() {
 	p := d.part(QueuePart)
-	queue := d.s.Queue
 	starts := d.priorityStarts()
-	p.Add(d.queueTitle(len(starts)), flow.Slot(QueuePart, d.v.Controls.Queue))
-	if d.v.Plan == Heap || d.v.Plan == Tree { // the heap needs the room
-		most := layout.Names
-		if len(queue) > longQueue {
-			most = layout.OneLine
-		}
-		p.Add(flow.AtMost(most))
+	dirty := d.title(dirtyBox, "stage.dirty")
+	title := d.queueTitle(len(starts))
+	name := &flow.Text{Runs: title.Runs[:1], Zone: QueuePart}
+	status := &flow.Text{Runs: slices.Clone(title.Runs[1:])}
+	if len(status.Runs) > 0 {
+		status.Runs[0].Text = strings.TrimLeft(status.Runs[0].Text, " ")
 	}
-	if len(queue) > 0 && (d.v.Recent || len(queue) > MaxNamed) {
-		next, _ := d.s.Key(queue[0])
+	lane := flow.Lane{List: d.queued(), Round: true}
+	p.Add(flow.Func(func(f *flow.Flow) {
+		const gap = 14
+		f.Ask(dirty.Width(f)+gap+name.Width(f), 0, 200)
+		r := f.Place(f.Room.W, flow.HeadingH)
+		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
+		shown := title
+		if title.Width(f) > right.W {
+			shown = name
+		}
+		spare := right.W - shown.Width(f)
+		right.W -= min(spare/2, right.W/4) // away from the sign Get
+		r.W = right.Right() - r.X - shown.Line(f, right, draw.End) - gap
+		dirty.Line(f, r, draw.Start)
+		lane.Set(f)
+		if shown == name {
+			status.Set(f)
+		}
+	}))
+	if len(starts) > 1 && len(d.s.Queue) > labelledPriorities {
+		p.Add(d.priorityCounts(starts))
+	}
+	if len(d.s.Queue) > MaxNamed {
+		next, _ := d.s.Key(d.s.Queue[0])
 		p.Add(d.extra("diagram.queue.waited", "t", draw.Elapsed(d.Now-next.Since)))
 	}
-	seen := map[trace.ID]int{}
-	if len(starts) < 2 {
-		keys := d.queued(0, len(queue), seen)
-		keys.AtBottom = true // the next key is always beside Get
-		p.Add(keys)
-	} else {
-		group := &flow.Group{Total: len(starts), Unit: "diagram.priorities"}
-		starts = append(starts, len(queue))
-		for i, end := range starts[1:] {
-			if i >= sampled && !slices.ContainsFunc(queue[starts[i]:end], d.isPinned) {
-				continue
-			}
-			number := draw.Int(d.priority(queue[starts[i]]))
-			keys := d.queued(starts[i], end, seen)
-			keys.Beside = true
-			pinned := slices.ContainsFunc(keys.Cards, func(c flow.Card) bool { return c.Pinned })
-			group.Rows = append(group.Rows, flow.Row{Block: flow.Named("", d.text("diagram.priority", "n", number), keys), Pinned: pinned})
-		}
-		p.Add(group)
+	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue))
+}
+
+// labelledPriorities is the length of a queue up to which each key shows its priority.
+const labelledPriorities = 5
+
+// priorityCounts says how many keys have each priority, in the order of the lane.
+func (d *description) priorityCounts(starts []int) *flow.Text {
+	const most = 3
+	ends := append(slices.Clone(starts[1:]), len(d.s.Queue))
+	var counts []string
+	for i, start := range starts[:min(len(starts), most)] {
+		keys := d.say("diagram.keys", "n", draw.Number(ends[i]-start))
+		counts = append(counts, d.say("diagram.priority", "priority", draw.Int(d.priority(d.s.Queue[start])), "keys", keys))
 	}
+	if len(starts) > most {
+		counts = append(counts, d.say("diagram.priorities.more", "n", draw.Number(len(starts)-most)))
+	}
+	slices.Reverse(counts)
+	return &flow.Text{Runs: rich(strings.Join(counts, d.say("join.list")))}
 }
 
 // priorityStarts returns the position in the queue at which each priority starts.
@@ -108,7 +130,7 @@ func (d *description) queueTitle(priorities int) *flow.Text {
 	case d.s.Shut:
 		return whole("stage.queue.over")
 	case len(queue) == 0:
-		return whole("stage.queue.empty.short")
+		return whole("diagram.queue.name")
 	case len(queue) > longQueue:
 		return whole("diagram.queue.length", "n", draw.Number(len(queue)))
 	case slices.ContainsFunc(queue, d.locked):
@@ -118,30 +140,40 @@ func (d *description) queueTitle(priorities int) *flow.Text {
 	case priorities == 1:
 		return whole("stage.queue.short", "n", draw.Int(d.priority(queue[0])))
 	}
-	return d.title(QueuePart, "stage.queue")
+	return whole("diagram.queue.name")
 }
 
-// queued describes a range of the queue. seen counts the copies of each key.
-func (d *description) queued(start, end int, seen map[trace.ID]int) *flow.List {
-	keys := d.s.Queue[start:end]
-	list := &flow.List{Total: len(keys), Unit: "diagram.keys", Reversed: true, Squares: draw.Dirty}
-	next := d.takable(0)
+// queued describes the keys in the queue.
+func (d *description) queued() *flow.List {
+	keys := d.s.Queue
+	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys"}
+	list.Dot = func(i int) diagram.Token { return d.dot(keys[i], true) }
+	hasPriorities := len(keys) > 0 && d.priority(keys[0]) != d.priority(keys[len(keys)-1])
+	seen := map[trace.ID]int{}
 	for _, i := range d.sample(len(keys), func(key trace.ID) int { return slices.Index(keys, key) }) {
 		k, _ := d.s.Key(keys[i])
 		c := d.keyCard(k, d.holders(k)+seen[k.ID])
+		c.Index = i
+		c.Token.Count = k.Merged + 1
 		switch {
 		case d.locked(k.ID):
 			c.Status = d.say("diagram.locked")
 		case d.isDuplicate(k):
 			markViolation(&c, d.say("stage.twice"))
-		case !c.Dirty:
+		case k.Bits&trace.Dirty == 0:
 			markViolation(&c, d.say("diagram.not-dirty"))
-		case c.Pinned && len(d.s.Queue) > longQueue:
-			c.Status = d.say("compare.queue.line", "n", draw.Number(start+i+1))
-			c.Note = d.say("stage.waited", "t", draw.Elapsed(d.Now-k.Since))
-		case k.ID == next && len(d.s.Queue) > 1 && !d.Asked:
-			c.Note = d.say("diagram.next")
+		case c.Pinned && len(keys) > longQueue:
+			c.Status = d.say("compare.queue.line", "n", draw.Number(i+1))
 		}
+		if hasPriorities {
+			c.Bundle = draw.Int(k.Priority)
+		}
+		if hasPriorities && len(keys) <= labelledPriorities {
+			c.Note = d.say("compare.queue.priority.of", "n", c.Bundle)
+		} else if c.Pinned && len(keys) > longQueue && d.Now > k.Since {
+			c.Note = d.say("stage.waited", "t", draw.Elapsed(d.Now-k.Since))
+		}
+		c.KeepNote = true
 		seen[k.ID]++
 		list.Cards = append(list.Cards, c)
 	}

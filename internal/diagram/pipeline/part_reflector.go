@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -19,11 +18,17 @@ func (d *description) reflector() {
 	if d.ended() {
 		doing = "Ended"
 	}
-	p.Add(d.title(ReflectorPart, "diagram.reflector"), d.text("refl."+doing))
+	collected := d.objects(ReflectorPart, &refl.Collected, nil)
+	p.Add(d.station(d.title(ReflectorPart, "diagram.reflector"), collected))
+	if doing == "Watching" {
+		p.Add(flow.From(layout.OneLine, d.text("refl."+doing)))
+	} else {
+		p.Add(d.text("refl." + doing))
+	}
 	switch {
 	case doing == "BackingOff":
 		p.Add(d.text("stage.refl.backoff", "t", draw.Due(max(0, refl.ArmedAt+refl.ArmedFor-d.Now))))
-	case doing == "Watching" && refl.Open && refl.From != "" && d.v.Live == nil:
+	case doing == "Watching" && refl.Open && refl.From != "" && d.v.Live == nil && (d.isAboutVersions() || d.chapterNames(ReflectorPart)):
 		p.Add(flow.From(layout.Plain, d.text("stage.refl.from", "rv", d.brief(refl.From))))
 	}
 	d.trouble(p)
@@ -35,7 +40,7 @@ func (d *description) reflector() {
 	if d.v.Live == nil && d.Prev != nil && d.Prev.Refl.RV != "" && d.Prev.Refl.RV != refl.RV {
 		last.Gloss = rich("  " + d.say("stage.refl.was", "rv", d.brief(d.Prev.Refl.RV)))
 	}
-	p.Add(flow.From(layout.OneLine, last))
+	p.Add(flow.From(layout.TwoLines, last))
 }
 
 // trouble adds the error of the reflector's last request.
@@ -56,7 +61,7 @@ func (d *description) trouble(p *flow.Part) {
 	p.Add(fault(draw.Bold(reason)))
 }
 
-// collected adds the objects of a list that has not reached the FIFO.
+// collected says how much of a list has arrived.
 func (d *description) collected(p *flow.Part) {
 	refl := &d.s.Refl
 	streams := refl.State == "WatchListing" && refl.Open
@@ -75,6 +80,5 @@ func (d *description) collected(p *flow.Part) {
 	case refl.LastType == trace.WatchBookmark:
 		progress = "stage.refl.unmarked"
 	}
-	objects := d.objects("list", &refl.Collected, func(c *flow.Card, _ state.Item) { c.Dashed = true })
-	p.Add(d.text("stage.refl.collected", "n", draw.Number(refl.InHand)), d.fact(progress), flow.From(layout.OneLine, objects))
+	p.Add(d.text("stage.refl.collected", "n", draw.Number(refl.InHand)), d.fact(progress))
 }

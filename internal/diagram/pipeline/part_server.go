@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -13,43 +12,79 @@ import (
 
 // server describes the API server: its objects, its latest writes and what it has compacted.
 func (d *description) server() {
+	if d.v.Plan == Workqueue && !d.showsCluster() && !d.hasLiveSlots() {
+		return
+	}
 	server := &d.s.Server
 	p := d.part(ServerPart)
 	if d.v.narrow() { // it is a wide, low box above the others
 		p.Add(flow.AtMost(layout.Compact))
 	}
-	p.Add(d.boxTitle(ServerPart, "loop.server"))
-	if link := server.Link; link != "up" && link != "" {
-		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
-	}
 	if d.v.Live != nil {
 		d.liveServer(p)
 		return
 	}
+	list := d.objects(ServerPart, &server.Objects, nil)
+	if d.v.Controls.Object.Len() == 0 {
+		d.addRemoved(list, trace.ServerDel, func(s *state.State) *state.Shelf { return &s.Server.Objects })
+	}
+	if d.v.narrow() && d.v.Controls.Object.Len() == 0 {
+		p.Add(d.titled(d.boxName(ServerPart, "loop.server"), list, flow.Grid{List: list}))
+	} else {
+		p.Add(d.boxTitle(ServerPart, "loop.server"), d.belowMainTrack(d.serverObjects(list)...))
+	}
+	p.Add(d.serverSlot())
+	d.linkFault(p)
 	if !server.Known {
 		d.watchEvents(p)
-		p.Add(flow.Slot(ServerPart, d.v.Controls.Server))
 		return
 	}
-	if d.v.Plan == FIFO {
-		p.Add(d.fact("diagram.server.etcd"))
+	if d.isAboutVersions() || d.chapterNames(ServerPart) {
+		p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	}
-	if len(server.Objects.Items) == 0 {
-		p.Add(d.text("stage.server.empty"))
-	}
-	p.Add(d.serverObjects()...)
-	p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	if server.Compacted > 0 {
 		p.Add(d.fact("stage.told.server.compact", "rv", draw.Int(server.Compacted)))
 	}
 	if d.isAboutVersions() {
 		p.Add(flow.Essential(flow.Named("", flow.Func(separate), d.versionRuler(), flow.Func(separate))))
 	}
-	if refl := &d.s.Refl; refl.Lists+refl.Watches > 0 && d.v.Plan == FIFO {
+	if refl := &d.s.Refl; refl.Lists+refl.Watches > 0 && d.isAboutRequests() {
 		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)),
 			d.fact("stage.server.most", "n", draw.Number(refl.Most)))
 	}
-	d.latestWrites(p)
+	if d.isAboutVersions() || d.chapterNames(ServerPart) {
+		d.latestWrites(p)
+	}
+}
+
+// belowMainTrack returns blocks that stand beside a branch of the main track, in a box without lanes.
+func (d *description) belowMainTrack(blocks ...flow.Block) flow.Block {
+	if d.v.narrow() {
+		return flow.Named("", blocks...)
+	}
+	beside := flow.Indented(d.m.gutter, blocks...)
+	return flow.Func(func(f *flow.Flow) {
+		f.SkipTo(d.m.laneTop() - d.m.pad.Top + f.Style.LaneH())
+		beside.Set(f)
+		f.Space(d.m.gap / 2)
+	})
+}
+
+func (d *description) linkFault(p *flow.Part) {
+	if link := d.s.Server.Link; link != "up" && link != "" {
+		p.Add(fault(draw.Bold(d.linkText(link))), flow.Func((*flow.Flow).Break))
+	}
+}
+
+// isAboutRequests reports whether the number and size of the Reflector's requests matter in the chapter.
+func (d *description) isAboutRequests() bool {
+	asksAgain := func(step Step) bool { return step.State.Refl.Lists > 1 }
+	isPaged := func(step Step) bool { return step.State.Walked(trace.ReflPage) }
+	return d.v.Plan == FIFO && (d.inChapter(isPaged) || d.inChapter(asksAgain))
+}
+
+func (p *painter) serverFrame(n *layout.Node) {
+	flow.ServerBox.Paint(&p.Canvas, n.Rect).ID = "zone:" + ServerPart
 }
 
 // latestVersion returns the API server's resource version. A list can report one that no write in the trace has.
@@ -62,7 +97,7 @@ func (d *description) isAboutVersions() bool {
 		resumed := step.State.Refl.Watches > 1 && d.v.Plan == FIFO
 		return step.State.Server.Compacted > 0 || resumed
 	}
-	return matters(d.Step) || slices.ContainsFunc(d.v.Sizer.chapter(), matters)
+	return d.inChapter(matters)
 }
 
 func (d *description) versionRuler() rulerGauge {
@@ -106,7 +141,7 @@ func (d *description) write(e state.ServerEvent) []draw.Run {
 	case trace.WatchDeleted:
 		mark = draw.Run{Text: "✕\u00a0", Bold: true, Ink: draw.Err}
 	}
-	return []draw.Run{mark, draw.Bold(d.name(e.Key)), draw.Inked("@"+draw.Int(e.RV), draw.Text2)}
+	return []draw.Run{mark, {Text: d.name(e.Key), Bold: true, Ink: d.dot(e.Key, false).Ink}, draw.Inked("@"+draw.Int(e.RV), draw.Text2)}
 }
 
 // watchEvents describes a real API server, which is known only from what it sent.

@@ -1,11 +1,11 @@
 package pipeline
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -14,89 +14,126 @@ import (
 // maxListed is how many keys a sentence names.
 const maxListed = 3
 
-// sets describes the queue, the keys that are both dirty and processing, and those that are only processing.
+// sets describes the keys that are both dirty and processing, and below them those that are only processing.
 func (d *description) sets() {
-	d.queue()
-	both := &flow.List{Unit: "diagram.keys", Squares: draw.Proc}
-	only := &flow.List{Unit: "diagram.keys", Squares: draw.Proc}
-	add := func(c flow.Card) {
-		list := only
-		if c.Dirty {
-			list = both
+	inBoth, title := d.text("diagram.both"), d.title(ProcessingPart, "diagram.processing")
+	both, only := d.heldRow(true), d.heldRow(false)
+	d.part(BothPart).Add(flow.Func(func(f *flow.Flow) {
+		top := diagram.BadgeReach
+		if d.v.roomy() {
+			top = flow.HeadingH - 4
 		}
-		list.Total++
-		if len(list.Cards) < MaxNamed || c.Pinned {
-			list.Cards = append(list.Cards, c)
-		}
-	}
-	var again flow.Block
-	seen := map[trace.ID]int{}
-	for _, w := range d.s.Workers {
-		k, _ := d.s.Key(w.Key)
-		if !w.Busy || k.Bits&trace.Processing == 0 {
+		label := flow.Func(func(f *flow.Flow) {
+			inBoth.Line(f, f.Place(f.Room.W, 0).Inset(layout.Insets{Top: (f.Style.LaneH() - flow.LineH) / 2}), draw.Start)
+		})
+		f.Space(top)
+		d.besideTitle(f, []flow.Block{both}, []flow.Block{label})
+	}))
+	notes := []flow.Block{flow.Heading(title), space(d.style.LaneH())}
+	for _, h := range d.columns.held {
+		if d.columns.n == 0 || h.Status == "" || len(notes) > maxListed {
 			continue
 		}
-		c := d.keyCard(k, seen[k.ID])
-		c.Note = d.brief(w.Name)
-		if d.isDuplicate(k) {
-			markViolation(&c, d.say("stage.twice"))
+		level := layout.Count
+		if h.Ghost {
+			level = layout.OneLine
 		}
-		if c.Dirty {
-			again = d.addedAgain(k, c.Note)
-		}
-		seen[k.ID]++
-		add(c)
+		notes = append(notes, flow.From(level, h.Footnote(false)))
 	}
-	for _, key := range d.keys.Processing {
-		if k, _ := d.s.Key(key); seen[key] == 0 {
-			c := d.keyCard(k, 0)
-			if !d.ended() {
-				markViolation(&c, d.say("stage.left"))
-			}
-			add(c)
-		}
-	}
-	only.Cards = append(only.Cards, d.finishedKeys()...)
-
-	p := d.part(BothPart)
-	p.Add(flow.From(layout.OneLine, d.text("stage.both.owed")), both)
-	if both.Total == 1 && again != nil {
-		p.Add(again)
-	}
-	if d.v.Plan != All { // the sets keep their proportions while they are empty
-		d.parts[QueuePart].Add(flow.Func(func(f *flow.Flow) { f.Ask(0, 0, 230) }))
-	}
-	if d.v.Plan == Workqueue || d.v.Plan == OnlySets {
-		p.Add(flow.Func(func(f *flow.Flow) { f.Ask(0, 0, 220) }))
-	}
-	d.part(ProcessingPart).Add(d.title(ProcessingPart, "diagram.processing"), only)
-	d.part(outsidePart).Add(flow.From(layout.Plain, d.text("stage.outside")))
+	d.part(ProcessingPart).Add(flow.Func(func(f *flow.Flow) {
+		d.besideTitle(f, []flow.Block{space(flow.HeadingH), only}, notes)
+	}))
+	d.part(donePart).Add(flow.Func(func(f *flow.Flow) { f.Ask(0, 0, 48) }))
+	d.part(outsidePart)
 }
 
-// addedAgain explains why a key is in both sets.
-func (d *description) addedAgain(k state.Key, worker string) flow.Block {
-	if d.locked(k.ID) && k.Bits&trace.Queued != 0 { // the Add that queued it counts too
-		k.Merged++
+func space(h float64) flow.Block { return flow.Func(func(f *flow.Flow) { f.Space(h) }) }
+
+// besideTitle sets the keys of a set, with the set's title at their right.
+func (d *description) besideTitle(f *flow.Flow, keys, title []flow.Block) {
+	c := &d.columns
+	if c.n > 0 {
+		f.Ask(c.width()+c.titleW, 0, 0)
+	} else {
+		f.Ask(2.5*d.m.gutter+c.titleW, 0, 5*d.m.gutter+c.titleW)
 	}
-	if k.Merged == 0 || d.v.Plan != Workqueue {
-		return nil
+	w := f.Room.W - c.titleW
+	f.Columns(flow.Column{W: w, Blocks: keys}, flow.Column{X: w, W: c.titleW, Blocks: title})
+}
+
+// heldRow draws the keys in processing that are dirty, or those that are not.
+func (d *description) heldRow(dirty bool) flow.Block {
+	c := &d.columns
+	list := &flow.List{Place: ProcessingPart, Unit: "diagram.keys"}
+	drop := c.drop
+	if dirty {
+		list.Place = BothPart
+		drop = 0
 	}
-	return flow.From(layout.Plain, d.text("diagram.again", "n", draw.Number(k.Merged), "worker", worker))
+	lane := flow.Lane{List: list, Open: true}
+	if c.n == 0 {
+		for _, h := range c.held {
+			if h.dirty == dirty && (!h.Ghost || h.Pinned) {
+				h.Name = ""
+				list.Cards = append(list.Cards, h.Card)
+			}
+			if h.dirty == dirty && !h.Ghost {
+				list.Total++
+			}
+		}
+		return lane
+	}
+	return flow.Func(func(f *flow.Flow) {
+		f.Figure(f.Style.LaneH()+drop, func(_ *draw.Canvas, r layout.Rect) {
+			r.H -= drop
+			lane.PaintFrame(f, r)
+			for _, h := range c.held {
+				if h.dirty == dirty {
+					h.Put(f, layout.Point{X: c.x(r.Right()+c.titleW, h.column), Y: r.Centre().Y + drop}, list.Place)
+				}
+			}
+		})
+		if d.v.Plan == OnlySets && !dirty {
+			f.Figure(flow.LabelH, func(_ *draw.Canvas, r layout.Rect) {
+				for i, w := range d.s.Workers {
+					d.workerName(f, w, layout.Point{X: c.x(r.Right()+c.titleW, i), Y: r.Bottom() - 4})
+				}
+			})
+		}
+	})
+}
+
+// setFrames draws the dirty and processing sets, which overlap.
+func (p *painter) setFrames(queue *layout.Node) {
+	const radius, apart = 10, 3 // px between borders that run side by side
+	both := p.nodes[BothPart].Rect
+	dirty := queue.Rect.Union(both)
+	processing := p.nodes[ProcessingPart].Rect.Union(both)
+	processing.W -= apart
+	p.rect(dirty, radius, draw.DirtyTint, draw.None).ID = "zone:" + dirtyBox
+	held := p.rect(processing, radius, draw.ProcTint, draw.None)
+	held.ID = "zone:" + ProcessingPart
+	held.FillAlpha = 0.6
+	tint := p.rect(dirty, radius, draw.Dirty, draw.Dirty) // the overlap gets both colours
+	tint.FillAlpha = 0.04
+	tint.StrokeAlpha = 0.5
+	tint.Part = BoxMark
+	border := p.rect(processing, radius, draw.None, draw.Proc)
+	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
+	border.StrokeAlpha = 0.4
+	border.Part = BoxMark
+	p.rect(queue.Inner().Inset(layout.Even(-4, -2)), panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
 }
 
 // keyCard returns the card of a key. Each earlier copy of the key adds a plus sign to its ID.
 func (d *description) keyCard(k state.Key, copies int) flow.Card {
-	c := d.card(KeyID(d.s, k.ID), k.ID)
+	c := d.bareKey(KeyID(d.s, k.ID), k.ID)
 	c.ID += strings.Repeat("+", copies)
-	c.IsKey = true
-	c.Dirty = k.Bits&trace.Dirty != 0
-	c.Processing = k.Bits&trace.Processing != 0
 	return c
 }
 
 func markViolation(c *flow.Card, status string) {
 	c.Edge = draw.Err
-	c.Dashed = true
 	c.Status = status
 }
 
@@ -126,26 +163,4 @@ func (d *description) isDuplicate(k state.Key) bool {
 		}
 	}
 	return places > 1
-}
-
-// finishedKeys returns the outlines of the last keys that left both sets in this step.
-func (d *description) finishedKeys() (ghosts []flow.Card) {
-	var seen []trace.ID
-	for _, e := range slices.Backward(d.events) {
-		if e.Op != trace.QueueDone && e.Op != trace.QueueStray {
-			continue
-		}
-		k, _ := d.s.Key(e.Key)
-		wanted := len(ghosts) == 0 || d.isPinned(e.Key)
-		if k.Bits == 0 && wanted && !slices.Contains(seen, e.Key) {
-			c := d.card("", e.Key)
-			c.Part = "key " + UniqueName(d.s, e.Key)
-			c.Status = d.say("diagram.done")
-			c.IsKey = true
-			c.Ghost = true
-			ghosts = append(ghosts, c)
-			seen = append(seen, e.Key)
-		}
-	}
-	return ghosts
 }

@@ -7,11 +7,15 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
+
+// fewCards is the number of objects up to which each can have a row.
+const fewCards = 4
 
 // store describes the Indexer's items.
 func (d *description) store() {
@@ -20,16 +24,11 @@ func (d *description) store() {
 	if d.v.Plan == Store {
 		title = "diagram.items"
 	}
-	if d.recentFirst() {
-		title += ".recent"
-	}
-	p.Add(d.title(StorePart, title))
 	list := d.objects(StorePart, &d.s.Store, func(c *flow.Card, item state.Item) {
 		c.Note = d.storeNote(item)
 		c.KeepNote = d.v.Plan == Store && len(d.s.Index) > 0 // the note explains the index
 		if item.Touched {
 			c.Edge = draw.Err
-			c.Dashed = true
 			c.Status = d.say("diagram.mutated")
 		}
 		d.markLookup(c, item)
@@ -38,20 +37,17 @@ func (d *description) store() {
 			d.markLiveObject(c, item)
 		}
 	})
-	list.Column = d.v.Plan == Store && list.Total <= 4
-	list.Cards = append(list.Cards, d.removed()...)
-	if len(list.Cards) == 0 {
-		p.Add(d.text("stage.store.empty"))
-	}
-	p.Add(list)
+	d.addRemoved(list, trace.StoreDel, func(s *state.State) *state.Shelf { return &s.Store })
+	heading := d.title(StorePart, title)
+	p.Add(d.titled(heading, list, flow.Grid{List: list, Column: list.Total <= fewCards}))
 	if d.lookup.NoIndex {
 		p.Add(d.lookupLine())
 	}
 	handlersRun := slices.ContainsFunc(d.s.Listeners, func(l state.Listener) bool { return l.Busy || len(l.Pending) > 0 })
-	if (d.s.FIFO.Busy || handlersRun) && ListRemains(d.s) {
+	if (d.s.FIFO.Busy || handlersRun) && ListRemains(d.s) && !d.inMotion {
 		p.Add(fault(rich(d.say("diagram.store.half"))...))
 	}
-	if d.v.Plan == Store && d.v.Live == nil {
+	if d.v.Plan == Store && d.v.Live == nil && !d.inMotion {
 		d.upstream(p)
 	}
 }
@@ -73,28 +69,21 @@ func (d *description) markLookup(c *flow.Card, item state.Item) {
 	}
 }
 
-// recentFirst reports whether the latest objects come first. Up to four objects keep their places.
-func (d *description) recentFirst() bool { return d.v.Recent && len(d.s.Store.Items) > 4 }
-
 // objects describes the objects in a place. If finish is not nil, it completes each card.
 func (d *description) objects(place string, objects *state.Shelf, finish func(*flow.Card, state.Item)) *flow.List {
-	list := &flow.List{Total: len(objects.Items), Unit: "diagram.objects"}
-	n := list.Total
-	if n > MaxNamed {
-		n = sampled
+	list := &flow.List{Place: place, Total: len(objects.Items), Unit: "diagram.objects"}
+	if list.Total > MaxNamed {
+		list.Dot = func(i int) diagram.Token { return d.dot(objects.Items[i].Key, false) }
 	}
-	items := slices.Clip(objects.Items[:n])
-	if place == StorePart && d.recentFirst() {
-		items = objects.Latest(n)
+	find := func(key trace.ID) int {
+		return slices.IndexFunc(objects.Items, func(item state.Item) bool { return item.Key == key })
 	}
-	for _, key := range d.pinned {
-		if item, ok := objects.Get(key); ok && !slices.Contains(items, item) {
-			items = append(items, item)
-		}
-	}
-	list.Cards = make([]flow.Card, len(items))
-	for i, item := range items {
+	positions := d.sample(list.Total, find)
+	list.Cards = make([]flow.Card, len(positions))
+	for i, position := range positions {
+		item := objects.Items[position]
 		list.Cards[i] = d.object("obj:"+place+":"+d.s.Text(item.Key), item)
+		list.Cards[i].Index = position
 		if finish != nil {
 			finish(&list.Cards[i], item)
 		}
@@ -104,8 +93,8 @@ func (d *description) objects(place string, objects *state.Shelf, finish func(*f
 
 func (d *description) object(id string, item state.Item) flow.Card {
 	c := d.card(id, item.Key)
-	c.Stacked = true
 	rv := cmp.Or(d.s.Recorder().Object(item.Object).RV, draw.Int(item.RV))
+	c.Which = trace.Number(rv)
 	isLong := len(c.Name)+len(rv) > 20
 	if !d.v.Recent || !isLong { // on a real cluster, the name needs the room
 		c.Version = d.version("@" + draw.Plain(rv))
@@ -148,34 +137,39 @@ func (d *description) storeNote(item state.Item) string {
 		}
 		return d.say("stage.dropped")
 	case !existed:
-		return d.say("stage.new")
+		return ""
 	case old.RV != now.RV:
 		return d.say("stage.was", "v", "@"+draw.Plain(old.RV))
 	}
 	return ""
 }
 
-// removed returns the outlines of the first objects that this step removed.
-func (d *description) removed() (ghosts []flow.Card) {
+// addRemoved adds the outlines of the first objects that this step removed, where they were.
+func (d *description) addRemoved(list *flow.List, op trace.Op, objects func(*state.State) *state.Shelf) {
 	const most = 4
 	var seen []trace.ID
 	for _, e := range d.events {
-		if e.Op != trace.StoreDel || slices.Contains(seen, e.Key) {
+		if e.Op != op || slices.Contains(seen, e.Key) {
 			continue
 		}
-		item, existed := d.Prev.Store.Get(e.Key)
-		_, exists := d.s.Store.Get(e.Key)
-		hasRoom := len(ghosts) < most || d.isPinned(e.Key)
+		item, existed := objects(d.Prev).Get(e.Key)
+		_, exists := objects(d.s).Get(e.Key)
+		hasRoom := len(seen) < most || d.isPinned(e.Key)
 		if existed && !exists && hasRoom {
-			c := d.object("", item)
-			c.Part = "removed " + c.Key
-			c.Status = d.say("stage.removed")
+			c := d.object("gone:"+list.Place+":"+d.s.Text(e.Key), item)
+			if op == trace.StoreDel {
+				c.Part = "removed " + d.s.Text(e.Key)
+				c.Status = d.say("stage.removed")
+			} else {
+				c.Version = ""
+			}
+			c.Token.Crossed = true
 			c.Ghost = true
-			ghosts = append(ghosts, c)
+			at := min(slices.Index(objects(d.Prev).Items, item), len(list.Cards))
+			list.Cards = slices.Insert(list.Cards, at, c)
 			seen = append(seen, e.Key)
 		}
 	}
-	return ghosts
 }
 
 // upstream says what has not reached the Indexer, in a diagram without the parts before it.

@@ -2,59 +2,74 @@ package pipeline
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// channelBlocks describes waitingForAddCh. Its oldest entry is nearest to the loop.
-func (d *description) channelBlocks() []flow.Block {
+// hasWaitingLoop reports whether the scenario shows the goroutine of the delaying queue and its channel.
+func (d *description) hasWaitingLoop() bool {
+	queueIsUnused := d.v.Plan == All && len(d.s.Keys) == 0
+	return d.s.Channels.On && !d.s.Priorities() && !queueIsUnused
+}
+
+// channel describes waitingForAddCh.
+func (d *description) channel() {
+	p := d.part(ChannelPart)
+	p.Zone = HeapPart
+	d.unused[ChannelPart] = !d.hasWaitingLoop()
 	sent := d.s.Channels.Sent
-	title := d.title("", "channels.waiting")
-	if len(sent) == 0 {
-		return []flow.Block{title, d.received()}
-	}
 	find := func(key trace.ID) int {
 		return slices.IndexFunc(sent, func(w state.Wait) bool { return w.Key == key })
 	}
-	list := &flow.List{Total: len(sent), Unit: "diagram.keys", Reversed: true, Squares: draw.Wait}
+	list := &flow.List{Place: ChannelPart, Total: len(sent), Unit: "diagram.keys"}
+	list.Dot = func(i int) diagram.Token { return d.dot(sent[i].Key, true) }
+	ids := map[string]int{}
 	for _, i := range d.sample(len(sent), find) {
-		c := d.card("sent:"+strconv.Itoa(i), sent[i].Key)
-		c.Edge = draw.Wait
+		c := d.bareKey(numbered(ids, "sent:"+d.s.Text(sent[i].Key)), sent[i].Key)
+		c.Index = i
 		c.Pinned = c.Pinned && find(sent[i].Key) == i
 		if !d.loopEnded() {
 			c.Status = d.until(sent[i].Due)
 		}
 		list.Cards = append(list.Cards, c)
 	}
-	return []flow.Block{title, list}
+	if len(sent) == 0 {
+		list.Cards = d.received()
+	}
+	p.Add(flow.Heading(d.title("", "channels.waiting")), flow.Lane{List: list, ExitLeft: true, Round: true})
+}
+
+// waitingLoop describes the goroutine of the delaying queue.
+func (d *description) waitingLoop() {
+	p := d.part(LoopPart)
+	d.unused[LoopPart] = !d.hasWaitingLoop()
+	if d.s.Channels.On {
+		p.Add(d.loopBlocks()...)
+	}
 }
 
 // received shows where the first entries that left the channel in this step went.
-func (d *description) received() flow.Block {
+func (d *description) received() (ghosts []flow.Card) {
 	const most = 4
-	list := &flow.List{Unit: "diagram.keys", Reversed: true}
 	for _, e := range d.events {
-		if e.Op != trace.HeapReceive || len(list.Cards) == most {
+		if e.Op != trace.HeapReceive || len(ghosts) == most {
 			continue
 		}
-		c := d.card("", e.Key)
+		c := d.bareKey("", e.Key)
 		c.Ghost = true
 		c.Pinned = false
 		c.Status = d.say("channels.to.heap")
 		if e.Case() == trace.CaseReady {
 			c.Status = d.say("channels.to.queue")
 		}
-		list.Cards = append(list.Cards, c)
+		ghosts = append(ghosts, c)
 	}
-	if list.Cards == nil {
-		return d.title("", "channels.empty")
-	}
-	return list
+	return ghosts
 }
 
 // loopBlocks describes the cases of waitingLoop's select, and marks those that woke the loop in this step.

@@ -1,7 +1,7 @@
 package pipeline
 
 import (
-	"strings"
+	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -10,53 +10,161 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// workers describes the Reconcile box: what each worker is doing, and what it read from the cache.
+// workers describes the Reconcile box: a tile with a progress bar under each worker's column, and beside the
+// tiles what the workers wait for or have read.
 func (d *description) workers() {
 	p := d.part(WorkersPart)
 	d.unused[WorkersPart] = len(d.s.Workers) == 0 && !d.s.Waits
-	list := &flow.List{Total: len(d.s.Workers), Unit: "diagram.workers", Beside: d.v.Live == nil}
-	var reads []flow.Block
-	waiting := 0 // workers that are blocked in Get
-	pinnedKeys := d.subjects[WorkersPart] && !strings.Contains(d.Subject, "worker ")
-	for i, w := range d.s.Workers {
-		c := flow.Card{ID: "base:" + w.Name, Name: draw.Plain(w.Name), Edge: draw.Soft}
-		holdsSubject := pinnedKeys && w.Busy && d.isPinned(w.Key)
-		c.Pinned = holdsSubject || d.names("worker "+w.Name)
-		if i >= sampled && !c.Pinned {
-			continue
-		}
-		if w.Busy && !d.ended() {
-			c.Verb = c.Name + ":"
-			c.Name = d.fullName(w.Key)
-			c.Note = draw.Elapsed(d.Now - w.Since)
-			c.Edge = draw.Proc
-			if k, _ := d.s.Key(w.Key); k.Bits&trace.Processing == 0 {
-				markViolation(&c, d.say("stage.unseen"))
-			}
-		} else {
-			c.Status = unmarked.Replace(d.idleStatus(w, waiting))
-		}
-		if w.Blocked && !w.Busy {
-			waiting++
-		}
-		if w.Busy && w.Read && len(reads) < 2 {
-			reads = append(reads, d.read(w))
-		}
-		list.Cards = append(list.Cards, c)
-	}
-	p.Add(d.boxTitle("", "diagram.reconcile"))
-	p.Add(d.simulatedMark()...)
-	p.Add(d.workerCards(list)...)
-	if d.v.Recent && d.Prev == nil {
-		reads = nil // while Live runs, they change too fast to read
-	}
-	p.Add(d.forSubject("read", layout.Compact, reads...))
+	title := d.boxTitle("", "diagram.reconcile")
+	notes := slices.Concat(d.simulatedMark(), d.workerNotes())
 	if d.s.Waits {
 		main := d.text("diagram.main")
 		main.ID = "main"
 		main.Inline = true
-		p.Add(main)
+		notes = append(notes, main)
 	}
+	if d.columns.n == 0 {
+		p.Add(title, d.busyCount())
+		p.Add(notes...)
+		return
+	}
+	tiles := flow.Func(d.workerTiles)
+	p.Add(flow.Func(func(f *flow.Flow) {
+		const notesW = 230
+		w := float64(d.columns.n) * d.columns.pitch
+		rightOfColumns := d.columns.titleW + d.m.gutter + d.m.box.Right - d.m.pad.Right
+		if d.v.Plan == FIFO {
+			rightOfColumns = 0
+		}
+		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
+		x := f.Room.W - rightOfColumns - w
+		left, below := []flow.Block{title}, notes
+		if x >= notesW && (!d.hasLiveSlots() || x > settingsW) {
+			left, below = append(left, notes...), nil
+		}
+		f.Columns(flow.Column{W: x - 2, Blocks: left}, flow.Column{X: x, W: w, Blocks: []flow.Block{tiles}})
+		flow.Named("", below...).Set(f)
+	}))
+}
+
+func (d *description) busyCount() flow.Block {
+	busy := 0
+	for i := range d.s.Workers {
+		if d.s.Workers[i].Busy {
+			busy++
+		}
+	}
+	count := d.text("diagram.busy", "n", draw.Number(len(d.s.Workers)), "busy", draw.Number(busy))
+	count.ID = flow.MorePrefix + ProcessingPart
+	count.Inline = true
+	return count
+}
+
+// workerTiles draws each worker's name, and a bar in the colour of its key.
+func (d *description) workerTiles(f *flow.Flow) {
+	h, inset := 28.0, 4.0
+	if d.v.roomy() {
+		h, inset = 40, 7
+	}
+	f.Figure(h, func(c *draw.Canvas, r layout.Rect) {
+		for i, w := range d.s.Workers {
+			tile := layout.Rect{X: r.X + float64(i)*d.columns.pitch + 2, Y: r.Y, W: d.columns.pitch - 4, H: h}
+			bar := layout.Rect{X: tile.X + inset, Y: tile.Bottom() - inset - 6, W: tile.W - 2*inset, H: 6}
+			c.As("base:"+w.Name, func() {
+				c.Box(tile.X, tile.Y, tile.W, tile.H, panelRadius, draw.Plate, draw.Soft, 1.25)
+				d.workerName(f, w, layout.Point{X: tile.Centre().X, Y: bar.Y - inset})
+				c.Box(bar.X, bar.Y, bar.W, bar.H, bar.H/2, draw.Body, draw.None, 0)
+				if w.Busy && !d.ended() {
+					d.progressBar(c, w, bar)
+				}
+			})
+		}
+	})
+}
+
+func (d *description) workerName(f *flow.Flow, w state.Worker, at layout.Point) {
+	name := d.style.Names.Fit(draw.Bold(draw.Plain(w.Name)), f.Style.Size, d.columns.pitch-6)
+	f.Canvas.Words(at.X, at.Y, f.Style.Size, draw.Middle, draw.Text, draw.Bold(name))
+}
+
+// progressBar fills the part of a reconcile that is over. If the trace does not give its length, the bar is striped.
+func (d *description) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect) {
+	bar := c.Box(r.X, r.Y, r.W, r.H, r.H/2, draw.None, draw.None, 0)
+	ink := d.token(w.Key).Ink
+	if length := d.reconcileEnd(w) - w.Since; length > 0 {
+		bar.W = max(r.H, r.W*min(1, float64(d.Now-w.Since)/float64(length)))
+		bar.Fill = ink
+		return
+	}
+	bar.Hatch = ink
+	bar.HatchPitch = 6
+	bar.HatchWidth = 4
+}
+
+// reconcileEnd returns when a worker calls Done, ns, or 0 if the next events do not say.
+func (d *description) reconcileEnd(w state.Worker) int64 {
+	const lookAhead = 512
+	rec := d.s.Recorder()
+	if d.v.Live != nil || d.s.Seq < rec.Oldest() {
+		return 0
+	}
+	for seq := d.s.Seq + 1; seq <= min(rec.Len(), d.s.Seq+lookAhead); seq++ {
+		e := rec.Event(seq)
+		if e.Op == trace.Restart || e.Op == trace.QueueGet && e.Actor == w.Actor {
+			break
+		}
+		if e.Op == trace.QueueDone && e.Key == w.Key && e.Actor == w.Actor {
+			return e.At
+		}
+	}
+	return 0
+}
+
+// workerNotes says what the first workers are doing, if their tiles do not, and what they read.
+func (d *description) workerNotes() (notes []flow.Block) {
+	const cardW, mostReads = 36, 2
+	var slots, reads []flow.Block
+	waiting := 0                            // workers that are blocked in Get
+	runsLive := d.v.Recent && d.Prev == nil // the notes would change too fast to read
+	for i, w := range d.s.Workers {
+		if buttons := d.v.Controls.Worker; buttons.Len() > 0 && i < MaxSlots {
+			card := flow.Card{Name: draw.Plain(w.Name), Edge: draw.Soft}
+			slots = append(slots, flow.CardWithSlot(card, cardW, "", WorkerSlot+w.Name, buttons))
+		}
+		isNamed := d.names("worker " + w.Name)
+		if runsLive || i >= MaxSlots && !isNamed {
+			continue
+		}
+		if status, level := d.workerStatus(w, waiting); status != "" {
+			if isNamed {
+				level = layout.Count
+			}
+			notes = append(notes, flow.From(level, &flow.Text{Runs: rich("*" + d.brief(w.Name) + "* " + status), Inline: true}))
+		}
+		if w.Blocked && !w.Busy {
+			waiting++
+		}
+		if w.Busy && w.Read && len(reads) < mostReads {
+			reads = append(reads, d.read(w))
+		}
+	}
+	return append(append(slots, notes...), d.forSubject("read", layout.OneLine, reads...))
+}
+
+// workerStatus returns what a worker's tile does not show, or "", and the level from which to say it.
+func (d *description) workerStatus(w state.Worker, ahead int) (string, layout.Level) {
+	k, _ := d.s.Key(w.Key)
+	switch {
+	case !w.Busy || d.ended():
+		return d.idleStatus(w, ahead), layout.OneLine
+	case k.Bits&trace.Processing == 0:
+		return d.say("diagram.holds", "key", d.name(w.Key)) + d.say("join.list") + d.say("stage.unseen"), layout.Count
+	case d.Now > w.Since:
+		return d.say("diagram.holds.for", "t", draw.Elapsed(d.Now-w.Since)), layout.Plain
+	case d.v.Plan == FIFO || d.columns.n == 0:
+		return d.say("diagram.holds", "key", d.name(w.Key)), layout.Compact
+	}
+	return "", layout.Count
 }
 
 // idleStatus says what a worker without a key is doing. ahead is the number of workers that blocked in Get before it.
@@ -74,10 +182,8 @@ func (d *description) idleStatus(w state.Worker, ahead int) string {
 		return d.say("stage.worker.woken", "key", d.name(d.takable(ahead)))
 	case w.Blocked:
 		return d.say("stage.worker.blocked")
-	case d.takable(0) != 0:
-		return d.say("stage.worker.away.short")
 	}
-	return d.say("stage.worker.idle.short")
+	return ""
 }
 
 // read says what a worker got from the lister.
@@ -90,6 +196,3 @@ func (d *description) read(w state.Worker) *flow.Text {
 	t.Inline = true
 	return t
 }
-
-// unmarked removes the marks of a message, because a card's status has one style.
-var unmarked = strings.NewReplacer("*", "", "`", "")

@@ -1,20 +1,19 @@
 // Package pipeline draws an informer and a workqueue inside the four boxes of the control loop: API server,
 // Informer, Queue and Reconcile.
 //
-// Draw works in four stages:
+//  1. Describe. Each row of partTable turns a state into the contents of one part, without coordinates.
+//  2. Place. The arrange files list the ways to put the parts in rows and columns, and place.go picks the one
+//     that hides least. A Sizer keeps that choice from step to step. The tracks files join the parts.
+//  3. Plan trips. hopTable maps events to hops between places, and Trips schedules them on the tracks.
+//  4. Paint. paint.go draws a state, and diagram.At adds the tokens in transit.
 //
-//  1. Describe. Each part_*.go file turns a state into the contents of one part, without coordinates.
-//  2. Measure. Package flow gives a part's height for a width and a level of detail.
-//  3. Place. arrange.go lists the ways to put the parts in rows and columns, and place.go picks the one that
-//     hides least. A Sizer keeps that choice from step to step.
-//  4. Paint. paint.go draws the boxes and their contents, and arrows.go joins them.
-//
-// In an open part, every item is drawn or counted, and the subject is always drawn.
+// In an open part, every item is a token, is a dot or is counted, and the subject is always drawn.
 package pipeline
 
 import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -26,7 +25,7 @@ const (
 	Workqueue = "workqueue"
 	FIFO      = "fifo"  // the API server and the Informer
 	Store     = "store" // the Indexer and the handlers
-	Heap      = "heap"  // the Queue, with the delay heap on a time axis
+	Heap      = "heap"  // the Queue, with the rate limiter's delays on a time axis
 	Tree      = "tree"  // the Queue, with the delay heap as a tree and an array
 
 	// A comparison draws one structure in each column, without a box.
@@ -43,6 +42,10 @@ type Step struct {
 	Now, Began  int64        // when this step and the one before it ended, ns
 	Subject     string       // as a scenario names it; "" selects what happened
 	Asked       bool         // a question is open, so the diagram must not give the next delay
+
+	inMotion bool    // it is a state on the way to the end of a step
+	trips    int     // of a step that shows only some of them
+	heldW    float64 // in motion, the width of the processing part, px
 }
 
 // View says how to draw.
@@ -55,7 +58,7 @@ type View struct {
 	Adds, Merges, Gets float64  // calls per second; 0 if unknown
 	Focus              string   // the ID of an item to outline
 	Pin                trace.ID // a key to draw however many there are
-	Recent             bool     // list the latest objects first
+	Recent             bool     // name the object that changed last
 	Branched           bool     // the keys of another branch will be drawn on top, so the heap is drawn even if unused
 
 	Options
@@ -79,7 +82,9 @@ type Diagram struct {
 	Items  []Item
 	Parts  map[string]layout.Rect // where each part and box is
 
-	routes map[leg][]layout.Point
+	token  float64 // its size
+	tracks diagram.Tracks
+	stops  map[string]flow.Stop // by place
 }
 
 // Item is a painted item, with the part that holds it.
@@ -107,7 +112,7 @@ const (
 	outsidePart    = "outside" // neither dirty nor processing
 	limiterPart    = "limiter"
 	factoryPart    = "factory"
-	addsPart       = "adds"
+	donePart       = "done"   // the way back to the queue
 	countsPart     = "counts" // of the queue and the sets
 	closedInformer = "closed informer"
 	closedQueue    = "closed queue"

@@ -95,7 +95,7 @@ func place(steps []*description, least layout.Level, current *layout.Node) *layo
 // shown larger.
 func (a *arranger) enlarged(o option, whole *layout.Node) *layout.Node {
 	zooms := []float64{1.3, 1.15}
-	if a.v.Plan == Store { // it has the fewest parts
+	if a.v.Plan == Store || a.v.Plan == Workqueue { // they have the fewest parts
 		zooms = []float64{1.5, 1.3, 1.15}
 	}
 	for _, zoom := range zooms {
@@ -104,7 +104,6 @@ func (a *arranger) enlarged(o option, whole *layout.Node) *layout.Node {
 		h := math.Round(a.v.H / zoom)
 		root.Fit(w, h, layout.Names)
 		fits := root.Rect.H <= h && root.Widths().Whole <= w
-		root.Walk(func(n *layout.Node) { fits = fits && (!n.Subject || n.Level == layout.Cards) })
 		if fits && a.loss(root, layout.Count) == 0 {
 			return root
 		}
@@ -168,7 +167,10 @@ func (d *description) lacksSubject(root *layout.Node) bool {
 	}
 	lacks := false
 	for name := range d.subjects {
-		if root.Find(name) != nil {
+		if !d.subjects[name] {
+			continue
+		}
+		if root.Find(name) != nil || name == QueuePart && root.Find(countsPart) != nil {
 			return false
 		}
 		lacks = lacks || d.parts[name] != nil && !d.unused[name]

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Sizer keeps the boxes still while items move. It is not safe for concurrent use.
@@ -16,9 +17,11 @@ type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
 
-	legend   *diagram.Legend
-	legendOf legendKey
-	shapes   int          // in the last diagram; the next has about as many
+	legend              *diagram.Legend
+	legendOf            legendKey
+	watched, pseudonyms diagram.Legend // in the Live view
+
+	contents []draw.Shape // reused by paint
 	drawn    [3]drawnStep // the latest first
 	other    Step         // see With
 	branched *Sizer

@@ -15,7 +15,7 @@ var subjectParts = map[string][]string{
 	"store": {StorePart}, "index": {IndexPart},
 	"queue": {QueuePart}, "dirty": {QueuePart, BothPart}, "processing": {BothPart, ProcessingPart},
 	"heap": {HeapPart}, "bucket": {HeapPart}, "failures": {HeapPart, limiterPart},
-	"worker": {WorkersPart}, "read": {WorkersPart}, "adds": {addsPart, closedInformer},
+	"worker": {WorkersPart}, "read": {WorkersPart}, "adds": {closedInformer},
 	"channel": {ChannelPart}, "loop": {LoopPart}, "factory": {factoryPart}, "synced": {FIFOPart},
 }
 
@@ -51,6 +51,9 @@ func (d *description) findSubject() {
 	}
 	if d.v.Live != nil {
 		d.about("", d.v.Live.Followed)
+	}
+	if d.v.Recent && len(d.pinned) == 0 && len(d.s.Store.Items) > fewCards {
+		d.about("", d.s.Store.Latest(1)[0].Key)
 	}
 	if d.v.Pin != 0 {
 		d.about("key", d.v.Pin)
@@ -107,6 +110,24 @@ func (d *description) names(subject string) bool {
 		}
 	}
 	return false
+}
+
+// chapterNames reports whether this step or another of its chapter has a kind of subject. Counters are drawn
+// only then.
+func (d *description) chapterNames(kind string) bool {
+	return d.inChapter(func(step Step) bool {
+		for name := range strings.SplitSeq(strings.TrimPrefix(step.Subject, "!"), ",") {
+			if first, _, _ := strings.Cut(name, " "); first == kind {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// inChapter reports whether something holds in this step or another of its chapter.
+func (d *description) inChapter(holds func(Step) bool) bool {
+	return holds(d.Step) || slices.ContainsFunc(d.v.Sizer.chapter(), holds)
 }
 
 // forSubject returns a block that is left out below a level, unless it is the subject.

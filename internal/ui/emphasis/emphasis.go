@@ -44,7 +44,7 @@ func Tone(fault bool) draw.Ink {
 // The outline of a subject, in pixels.
 const (
 	outlineWidth = 2.5
-	tokenGap     = 0.5 // around a key or an object
+	tokenGap     = 3.0 // around a key or an object
 	labelGap     = 4.0 // around text and lines
 )
 
@@ -72,7 +72,10 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 			if i == firstLabel && p.style == label {
 				d.Shapes = append(d.Shapes, d.Marks[j].box(draw.Lit, draw.None))
 			}
-			if (p.style == token || p.style == label && p.framed) && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
+			if p.style == token && i == p.first { // below the token, so that its badge stays whole
+				d.Shapes = append(d.Shapes, d.Marks[j].ring(&s, d.Tone))
+			}
+			if p.style == label && p.framed && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
 				light(&s)
 			} else if i == p.first && p.style == region && p.framed {
 				s.Fill = draw.Lit
@@ -82,14 +85,9 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 		d.Shapes = append(d.Shapes, s)
 	}
 	for j, p := range chosen {
-		outline := d.Marks[j].box(draw.None, d.Tone)
-		if p.framed {
-			outline.Dash = shapes[p.first].Dash // a removed item must not look present
+		if p.style != token {
+			d.Shapes = append(d.Shapes, d.Marks[j].box(draw.None, d.Tone))
 		}
-		if p.style == token {
-			outline.ID = p.id // it moves with the token
-		}
-		d.Shapes = append(d.Shapes, outline)
 	}
 	return d
 }
@@ -98,6 +96,8 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 func (p *part) mark(w, h float64) Mark {
 	dx, dy := labelGap, labelGap/2
 	switch {
+	case p.style == token && p.ringed:
+		dx, dy = 1, 1
 	case p.style == token:
 		dx, dy = tokenGap, tokenGap
 	case p.framed:
@@ -131,6 +131,20 @@ func (m Mark) box(fill, stroke draw.Ink) draw.Shape {
 	s := draw.Shape{Kind: draw.Rect, Piece: draw.Focus, X: m.X0, Y: m.Y0, W: m.X1 - m.X0, H: m.Y1 - m.Y0, R: 6, Fill: fill, Stroke: stroke}
 	if stroke != draw.None {
 		s.StrokeWidth = outlineWidth
+	}
+	return s
+}
+
+// ring returns the outline of a token, given its outermost shape.
+func (m Mark) ring(around *draw.Shape, tone draw.Ink) draw.Shape {
+	s := m.box(draw.Plate, tone)
+	s.ID = around.ID
+	s.R = min(around.R+tokenGap, s.W/2)
+	if around.Kind == draw.Circle { // it must not look like the countdown inside it
+		s = Mark{X0: m.X0 - 2, Y0: m.Y0 - 2, X1: m.X1 + 2, Y1: m.Y1 + 2}.box(draw.Plate, tone)
+		s.ID = around.ID
+		s.R = s.W / 2
+		s.StrokeWidth = 1.5
 	}
 	return s
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -13,7 +14,7 @@ type style uint8
 
 const (
 	region style = iota // an outline
-	token               // an outline and a highlighted body
+	token               // a ring
 	label               // an outline and a highlighted background
 )
 
@@ -23,7 +24,7 @@ const keyless = "list"
 // part is something in a diagram that can be a subject.
 type part struct {
 	name           string // as a scenario spells it, such as "store p1"
-	id             string // of a token's shapes
+	ringed         bool   // a token that already has an outline
 	style          style
 	first, last    int // indexes of its shapes
 	x0, y0, x1, y1 float64
@@ -43,12 +44,15 @@ func findParts(shapes []draw.Shape) (all parts) {
 		}
 		key := name
 		if style == token {
-			key = s.ID // a key can be drawn twice
+			key += s.ID // a key can be drawn twice
+		}
+		if isBeside := s.Kind == draw.Words || known[key] != nil; style == token && isBeside {
+			continue // the outline fits the token, or the ring around it
 		}
 		x0, y0, x1, y1 := s.Bounds()
 		p := known[key]
 		if p == nil {
-			p = &part{name: name, id: s.ID, style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect}
+			p = &part{name: name, ringed: s.Key == "", style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect}
 			known[key], all = p, append(all, p)
 		}
 		if p.last = i; style == region { // a single line of text needs a background
@@ -86,11 +90,13 @@ func partOf(s *draw.Shape) (string, style) {
 	switch what, which, _ := strings.Cut(s.Part, " "); {
 	case what == "heap" && which != "": // a note beside a delayed key
 		return "", region
-	case what == pipeline.BoxMark:
+	case what == pipeline.BoxMark, what == diagram.TrackMark:
 		return "", region
 	case what == "removed": // the outline of an object that left the store
-		return "store " + which, label
-	case what == "key", what == "failures", what == "read", what == "bucket", what == "worker", what == "counter", what == "adds", what == "index":
+		return "store " + which, token
+	case what == "key":
+		return s.Part, token
+	case what == "failures", what == "read", what == "bucket", what == "worker", what == "counter", what == "adds", what == "index":
 		return s.Part, label
 	case what != "":
 		return s.Part, region

@@ -1,7 +1,6 @@
 package phases
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -26,7 +25,6 @@ const movingShare = 0.8
 type Animation struct {
 	Ms float64 // the duration at normal speed
 
-	Pipeline  scene.View
 	Loop      loopview.View
 	Selection loopview.Selection // in Loop
 
@@ -43,11 +41,7 @@ type Animation struct {
 // OfAction returns the animation of step n, which the reader caused and no caption takes apart. It returns
 // nil if the step has only one phase.
 func OfAction(line *model.Timeline, n int) *Animation {
-	all := cut(line, n, false)
-	if line.IsLoop() || len(all) > actionPace.maxPhases {
-		all = cut(line, n, true)
-	}
-	return animate(line, n, "", all, actionPace)
+	return animate(line, n, "", cut(line, n), actionPace)
 }
 
 // OfStep returns a quicker animation, which keeps the emphasis on the subject of a lesson's step. It returns
@@ -56,7 +50,7 @@ func OfStep(line *model.Timeline, n int) *Animation {
 	if !changesServerAndCache(line.Events(n)) {
 		return nil
 	}
-	return animate(line, n, line.Step(n).Subject, cut(line, n, true), stepPace)
+	return animate(line, n, line.Step(n).Subject, cut(line, n), stepPace)
 }
 
 func animate(line *model.Timeline, n int, subject string, all []phase, pace pace) *Animation {
@@ -85,13 +79,9 @@ func (a *Animation) Frame(ms float64) []draw.Shape {
 	for ; i < len(a.phases)-1 && ms >= a.phases[i].ms; i++ {
 		ms -= a.phases[i].ms
 	}
-	switch {
-	case i == a.drawn:
-	case a.line.IsLoop():
+	if i != a.drawn {
 		after := a.loopAfter(i)
 		a.shapes, a.moves = after.Shapes, loopview.Moves(a.loopAfter(i-1), after)
-	default:
-		a.drawPipeline(i)
 	}
 	a.drawn = i
 	speed := max(1, scene.Total(a.moves)/(a.phases[i].ms*movingShare))
@@ -106,15 +96,4 @@ func (a *Animation) loopAfter(i int) *loopview.Diagram {
 		m.From, m.To, m.Subject = p.events[0].Seq-1, p.end(), a.subject
 	}
 	return loopview.Build(m, a.Selection.Apply(m, a.Loop))
-}
-
-func (a *Animation) drawPipeline(i int) {
-	p, v := a.phases[i], a.Pipeline
-	after := a.line.Seek(p.end())
-	v.Prev, v.Now, v.Subject = a.line.Seek(p.events[0].Seq-1), after.At, a.subject
-	v.Began = max(a.line.Step(a.step-1).At, v.Prev.At)
-	step := emphasis.Step{State: after, Subject: a.subject, Events: p.events}
-	step.W, step.H = v.Size()
-	a.shapes = emphasis.Apply(scene.Build(after, v), step).Shapes
-	a.moves = scene.Moves(v.Prev, after, p.events, v)
 }

@@ -1,4 +1,4 @@
-// Package phases animates a step whose events cause each other, such as a deletion and the reconcile that
+// Package phases animates a control loop step whose events cause each other, such as a deletion and the reconcile that
 // repairs it. A single transition from the first state to the last would hide the states between them, and
 // could change a cache before the API server. Each phase ends in a state that the run really had.
 package phases
@@ -15,12 +15,8 @@ const (
 	none stage = iota // the event belongs to the phase before it
 	restart
 	server
-	watch
-	cache
-	enqueue
-	informer // watch, cache and enqueue together
+	informer // from the watch to the queue
 	get      // a worker takes a key, and reads
-	delay
 	done
 )
 
@@ -30,31 +26,16 @@ func stageOf(op trace.Op) stage {
 		return restart
 	case trace.WriteSend, trace.ServerPut, trace.ServerDel:
 		return server
-	case trace.ReflEvent, trace.FIFOPush, trace.FIFOReplace:
-		return watch
-	case trace.FIFOBegin, trace.StorePut, trace.StoreDel:
-		return cache
-	case trace.NoteTake, trace.QueueAdd:
-		return enqueue
+	case trace.ReflEvent, trace.FIFOPush, trace.FIFOReplace,
+		trace.FIFOBegin, trace.StorePut, trace.StoreDel,
+		trace.NoteTake, trace.QueueAdd:
+		return informer
 	case trace.QueueGet, trace.CacheGet, trace.CacheList:
 		return get
-	case trace.LimitWhen, trace.HeapAdd:
-		return delay
-	case trace.ReconcileEnd, trace.QueueDone:
+	case trace.LimitWhen, trace.HeapAdd, trace.ReconcileEnd, trace.QueueDone:
 		return done
 	}
 	return none
-}
-
-// coarse joins the stages that one transition can show in the right order.
-func (s stage) coarse() stage {
-	switch s {
-	case watch, cache, enqueue:
-		return informer
-	case delay:
-		return done
-	}
-	return s
 }
 
 // phase is a run of transitions at one stage.
@@ -67,7 +48,7 @@ type phase struct {
 func (p phase) end() uint64 { return p.events[len(p.events)-1].Seq }
 
 // cut divides step n into phases. It never divides a transition.
-func cut(line *model.Timeline, n int, coarse bool) (all []phase) {
+func cut(line *model.Timeline, n int) (all []phase) {
 	events := line.Events(n)
 	first, next, current := 0, 0, none
 	for _, end := range line.Parts(n) {
@@ -76,9 +57,6 @@ func cut(line *model.Timeline, n int, coarse bool) (all []phase) {
 			if at == none {
 				at = stageOf(events[next].Op)
 			}
-		}
-		if coarse {
-			at = at.coarse()
 		}
 		if at == none || at == current {
 			continue

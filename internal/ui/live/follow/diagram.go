@@ -94,5 +94,5 @@ func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []scene.
 	if step.Prev == nil || v.Plan != scene.All && r.Plan(n) != r.Plan(n-1) {
 		return diagram, nil
 	}
-	return diagram, scene.Moves(step.Prev, step.State, step.Events, v)
+	return diagram, scene.Trips(step.Prev, step.State, step.Events, v)
 }

@@ -1,0 +1,138 @@
+package flow
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// maxDots limits the dots of one list, so that the cost of a diagram does not grow with its items.
+const maxDots = 500
+
+// dotGrid is how a list's dots fill a rectangle, one column after another.
+type dotGrid struct {
+	pitch float64
+	rows  int
+	per   int // items for each dot
+}
+
+// fitDots returns the largest dots that show n items in w×h px. Each of some tokens also ends a column early.
+func fitDots(n int, w, h float64, tokens int) (g dotGrid) {
+	capacity := 0
+	for _, g.pitch = range [...]float64{16, 12, 8} {
+		g.rows = int(h / g.pitch)
+		capacity = min(maxDots, max(1, (int(w/g.pitch)-tokens)*g.rows))
+		if n <= capacity {
+			break
+		}
+	}
+	for power := 1; ; power *= 10 {
+		for _, factor := range [...]int{1, 2, 5} {
+			if g.per = factor * power; n <= capacity*g.per {
+				return g
+			}
+		}
+	}
+}
+
+// putDots draws the items as dots, and counts them below. A pinned item stays a token, at its position.
+func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
+	const leastForDots = 24 // px
+	if isGhost := func(c Card) bool { return c.Ghost }; slices.ContainsFunc(l.Cards, isGhost) {
+		present := *l
+		present.Cards = slices.DeleteFunc(slices.Clone(l.Cards), isGhost)
+		l = &present
+	}
+	var tokens []*Card
+	for i := range l.Cards {
+		c := &l.Cards[i]
+		if l.Dot == nil {
+			c.Index = i
+		}
+		hasRoom := float64(len(tokens)+1)*(f.pitch()+leastForDots) <= r.W
+		if c.Pinned && hasRoom && (l.Largest == 0 || tokens == nil) {
+			tokens = append(tokens, c)
+		}
+	}
+	reserved := max(len(tokens), min(l.Largest, 1))
+	g := fitDots(max(l.Total, l.Largest), r.W-float64(reserved)*f.pitch(), r.H, reserved)
+	if f.Canvas != nil {
+		l.paintDots(f, g, r, tokens, fromRight)
+	}
+	f.Hidden += l.Total - len(tokens)
+	isHardToCount := l.Total > maxLabelled && f.Level > layout.Count
+	if l.Largest > 0 {
+		f.per = max(f.per, g.per)
+	} else if g.per > 1 || isHardToCount {
+		l.count(f, g.per).Set(f)
+	}
+}
+
+func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, fromRight bool) {
+	x := func(offset float64) float64 {
+		if fromRight {
+			return r.Right() - offset
+		}
+		return r.X + offset
+	}
+	top := r.Y + (r.H-float64(g.rows)*g.pitch)/2
+	trackY := r.Y + f.Style.Token/2
+	used, row := 0.0, 0
+	for i := 0; i < l.Total; i += g.per {
+		isToken := false
+		for _, c := range tokens {
+			if c.Index/g.per == i/g.per {
+				c.Put(f, layout.Point{X: x(used + f.pitch()/2), Y: trackY}, l.Place)
+				used += f.pitch()
+				row = 0
+				isToken = true
+			}
+		}
+		if isToken && g.per == 1 {
+			continue
+		}
+		if row == 0 {
+			used += g.pitch
+		}
+		at := layout.Point{X: x(used - g.pitch/2), Y: top + (float64(row)+0.5)*g.pitch}
+		row = (row + 1) % g.rows
+		size := g.pitch - 2
+		if hasCard := i < len(l.Cards) && l.Cards[i].Index == i; !hasCard {
+			l.Dot(i).Paint(f.Canvas, at, size)
+			continue
+		}
+		c := &l.Cards[i]
+		c.Token.Paint(f.Canvas, at, size)
+		if g.per == 1 {
+			c.own(f.Canvas.Out[len(f.Canvas.Out)-1:])
+			inside := max(r.X+f.Style.Token/2, min(at.X, r.Right()-f.Style.Token/2))
+			c.record(f, layout.Square(at, size), layout.Point{X: inside, Y: trackY}, l.Place)
+		}
+	}
+}
+
+// count returns the label that gives the length of the list, and the scale of its dots.
+func (l *List) count(f *Flow, per int) *Text {
+	if l.counts[per] == nil {
+		t := &Text{Runs: []draw.Run{{Text: f.Style.Count(l.Unit, l.Total), Bold: true, Ink: draw.Text2}}, ID: MorePrefix + f.Zone}
+		if per > 1 {
+			t.Runs = append(t.Runs, draw.Inked("  "+f.scale(per), draw.Text2))
+		}
+		if l.counts == nil {
+			l.counts = map[int]*Text{}
+		}
+		l.counts[per] = t
+	}
+	return l.counts[per]
+}
+
+func (f *Flow) scale(per int) string { return f.Style.Say("diagram.scale", "n", draw.Number(per)) }
+
+// Scale says how many items a dot stands for in the lists before it, if that is more than one.
+func Scale(f *Flow) {
+	if f.per > 1 {
+		(&Text{Runs: []draw.Run{draw.Inked(f.scale(f.per), draw.Text2)}}).Set(f)
+	}
+	f.per = 0
+}

@@ -1,0 +1,133 @@
+package flow
+
+import (
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Grid is a list in rows beside a track.
+type Grid struct {
+	*List
+	Column bool // at the level Cards, each item has its own row
+	Banded bool // it has a background, which ties its tokens to its title
+}
+
+// Set places the grid.
+func (g Grid) Set(f *Flow) {
+	const mostRowsOfDots = 5
+	r := g.room(f, f.Style.Token)
+	if f.Canvas != nil {
+		f.Stops = append(f.Stops, Stop{Place: g.Place, At: layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}})
+	}
+	g.ask(f)
+	rows := min(max(1, f.limit()), 1000)
+	if f.inGroup && f.Level < layout.Compact {
+		rows = 1
+	}
+	height := func(rows int) float64 { return float64(rows-1)*f.pitch() + f.Style.Token }
+	perRow := max(1, 1+int((r.W-f.Style.Token)/f.pitch()))
+	needed := max(1, (len(g.Cards)+perRow-1)/perRow)
+
+	if at, h := g.labelled(f, r); h <= height(rows) {
+		g.putLabelled(f, r, at, true)
+		g.reserve(f, h)
+		return
+	}
+	if g.isComplete() && needed <= rows {
+		for i := range g.Cards {
+			at := layout.Point{X: r.X + r.H/2 + float64(i%perRow)*f.pitch(), Y: r.Centre().Y + float64(i/perRow)*f.pitch()}
+			g.Cards[i].Put(f, at, g.Place)
+		}
+		g.reserve(f, height(needed))
+		g.footnotes(f, rows-needed, true)
+		return
+	}
+	if !f.inGroup {
+		r.H = height(min(rows, mostRowsOfDots, 1+g.Total/(4*perRow)))
+	}
+	g.reserve(f, r.H)
+	g.putDots(f, r, false)
+	g.footnotes(f, 0, true)
+}
+
+func (g Grid) reserve(f *Flow, h float64) {
+	r := f.Place(f.Room.W, h).Inset(layout.Even(-3, -2))
+	f.afterCards = true
+	if g.Banded && f.Canvas != nil {
+		f.Canvas.Box(r.X, r.Y, r.W, r.H, f.Style.Token/4, draw.Panel, draw.None, 0).Part = diagram.TrackMark
+	}
+}
+
+func (g Grid) ask(f *Flow) {
+	if !f.asking {
+		return
+	}
+	f.Ask(f.pitch()+wordGap, 0, 0)
+	if g.Total > maxLabelled {
+		f.Ask(0, 4*f.pitch(), 6*f.pitch())
+		return
+	}
+	for i := range g.Cards {
+		g.Cards[i].ask(f)
+	}
+}
+
+// labelled returns the best position for the labels, and the height that it takes. The height is infinite if
+// the tokens cannot have labels.
+func (g Grid) labelled(f *Flow, r layout.Rect) (position, float64) {
+	hasLabel := func(c Card) bool { return c.hasFacts() || c.Name != "" || c.Note != "" && f.Level >= layout.Plain }
+	if g.Total > maxLabelled || !g.isComplete() || !slices.ContainsFunc(g.Cards, hasLabel) {
+		return beside, math.Inf(1)
+	}
+	rows := g.putLabelled(f, r, below, false)
+	if g.Banded { // its track can be at the right
+		return below, rows
+	}
+	column := g.putLabelled(f, r, beside, false)
+	if column <= rows || g.Column && f.Level == layout.Cards && !math.IsInf(column, 1) {
+		return beside, column
+	}
+	return below, rows
+}
+
+// putLabelled returns the height of the tokens with their labels, and draws them if asked.
+func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height float64) {
+	const readable, cellStep = 76, 16 // rounding keeps a longer label from moving its neighbours
+	size := f.Style.Token
+	room, cell := r.W-size-textGap, r.W
+	if at == below {
+		room, cell = r.W, size
+		for i := range g.Cards {
+			cell = max(cell, g.Cards[i].label(f, room, at).w)
+		}
+	}
+	pitch := math.Ceil((cell+wordGap)/cellStep) * cellStep
+	perRow := 1 + int(max(0, r.W-cell)/pitch)
+	top := 0.0
+	for i := range g.Cards {
+		c := &g.Cards[i]
+		m := c.label(f, room, at)
+		if m.cut && (room < readable || at == below) {
+			return math.Inf(1)
+		}
+		if i > 0 && i%perRow == 0 {
+			top = height + f.pitch() - size
+		}
+		box := layout.Rect{X: r.X + float64(i%perRow)*pitch, Y: r.Y + top, H: size + lineGap + m.height()}
+		if at == beside {
+			box.W, box.H = c.size(f, m)
+		}
+		height = max(height, top+box.H)
+		if put && at == beside {
+			c.putBeside(f, m, box, g.Place)
+		} else if put {
+			c.Put(f, layout.Point{X: box.X + size/2, Y: box.Y + size/2}, g.Place)
+			c.putLabel(f, m, layout.Rect{X: box.X, Y: box.Y + size + lineGap}, draw.Start)
+		}
+	}
+	return height
+}

@@ -1,0 +1,172 @@
+package flow
+
+import (
+	"cmp"
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Lane is a list in one row on a track, with the labels below it. Its first item is at the exit.
+type Lane struct {
+	*List
+	ExitLeft bool
+	Round    bool // it holds keys
+	Open     bool // it has no frame
+}
+
+// LaneH returns the height of a lane, px.
+func (s *Style) LaneH() float64 { return s.Token + 2*s.lanePad() }
+
+func (s *Style) lanePad() float64 { return math.Floor(s.Token/4) - 3 }
+
+// Set places the lane.
+func (l Lane) Set(f *Flow) {
+	frame := l.room(f, f.Style.LaneH())
+	l.PaintFrame(f, frame)
+	l.ask(f)
+	for _, at := range [...]position{below, belowUnnamed} {
+		if at == below && f.Level < layout.Plain || !l.isComplete() {
+			continue
+		}
+		w, lines := l.labelled(f, at)
+		hasHeight := lines <= f.limit() || f.Subject && lines == 1
+		if w <= frame.W && hasHeight {
+			l.putTokens(f, frame, func(c *Card) label { return c.label(f, math.Inf(1), at) })
+			f.Place(f.Room.W, frame.H+float64(lines)*LabelH+float64(min(lines, 1))*l.labelGap())
+			return
+		}
+	}
+	f.Place(f.Room.W, frame.H)
+	l.putBare(f, frame)
+	l.footnotes(f, f.limit(), false)
+}
+
+// PaintFrame draws the empty lane, and records the stop at its entrance.
+func (l Lane) PaintFrame(f *Flow, r layout.Rect) {
+	if f.Canvas == nil {
+		return
+	}
+	entrance := layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}
+	f.Stops = append(f.Stops, Stop{Place: l.Place, At: entrance})
+	if !l.Open {
+		f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(r), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
+	}
+}
+
+func (l Lane) radius(r layout.Rect) float64 {
+	if l.Round {
+		return r.H / 2
+	}
+	return r.H / 5
+}
+
+// labelGap returns the distance from the frame to the labels, which a ring needs.
+func (l Lane) labelGap() float64 {
+	if len(l.Cards) > 0 && l.Cards[0].Delayed {
+		return 2
+	}
+	return 1
+}
+
+func (l Lane) ask(f *Flow) {
+	if !f.asking {
+		return
+	}
+	const longest = 5 // tokens
+	labelled, _ := l.labelled(f, belowUnnamed)
+	f.Ask(2*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), labelled)
+}
+
+// cell returns the width that a card takes in a lane.
+func (c *Card) cell(f *Flow, m label) float64 {
+	token := f.pitch()
+	if c.Delayed {
+		token += RingGap + 1
+	}
+	return max(token, m.w+gap)
+}
+
+// endPad returns the room between an end of the frame and the nearest cell.
+func endPad(f *Flow) float64 { return (f.Style.LaneH() - f.pitch()) / 2 }
+
+func (l Lane) bareWidth(f *Flow) float64 {
+	if len(l.Cards) == 0 {
+		return 0
+	}
+	return float64(len(l.Cards))*l.Cards[0].cell(f, label{}) + 2*endPad(f)
+}
+
+// labelled returns the width of all tokens with their labels, and the lines of the highest label.
+func (l Lane) labelled(f *Flow, at position) (w float64, lines int) {
+	w = 2 * endPad(f)
+	for i := 0; i < len(l.Cards) && w <= f.Room.W; i++ {
+		m := l.Cards[i].label(f, math.Inf(1), at)
+		w += l.Cards[i].cell(f, m)
+		lines = max(lines, m.lines)
+	}
+	return w, lines
+}
+
+func (l Lane) putTokens(f *Flow, frame layout.Rect, labelOf func(*Card) label) {
+	if f.Canvas == nil {
+		return
+	}
+	used := endPad(f)
+	var bundle layout.Rect
+	for i := range l.Cards {
+		c := &l.Cards[i]
+		m := labelOf(c)
+		cell := layout.Rect{X: frame.X + used, Y: frame.Bottom() + l.labelGap(), W: c.cell(f, m)}
+		used += cell.W
+		if !l.ExitLeft {
+			cell.X = frame.Right() - used
+		}
+		at := layout.Point{X: math.Round(cell.Centre().X), Y: frame.Centre().Y}
+		c.Put(f, at, l.Place)
+		c.putLabel(f, m, cell, draw.Middle)
+
+		around := layout.Square(at, f.Style.Token+gap)
+		bundle = cmp.Or(bundle, around).Union(around)
+		if continues := i+1 < len(l.Cards) && l.Cards[i+1].Bundle == c.Bundle; continues {
+			continue
+		}
+		if c.Bundle != "" {
+			f.Canvas.Box(bundle.X, bundle.Y, bundle.W, bundle.H, l.radius(bundle), draw.Body, draw.Neutral, 1).Part = diagram.TrackMark
+		}
+		bundle = layout.Rect{}
+	}
+}
+
+// ShortLane is a lane of a few tokens that leave at the left. Its title, its labels and the rest of its part
+// stand at its right, which saves height.
+type ShortLane struct {
+	*List
+	Heading *Text
+	Tokens  int
+}
+
+// Set places the lane.
+func (s ShortLane) Set(f *Flow) {
+	l := Lane{List: s.List, ExitLeft: true}
+	frame := l.room(f, f.Style.LaneH())
+	frame.W = float64(s.Tokens)*f.pitch() + 2*endPad(f)
+	l.PaintFrame(f, frame)
+	f.Room = f.Room.Inset(layout.Insets{Left: frame.W + wordGap})
+	f.Height = f.y + frame.H
+	f.y += lineGap
+	s.Heading.Set(f)
+	l.putBare(f, frame)
+	l.footnotes(f, f.limit(), false)
+}
+
+// putBare draws the tokens without labels, or else dots.
+func (l Lane) putBare(f *Flow, frame layout.Rect) {
+	if l.isComplete() && l.bareWidth(f) <= frame.W {
+		l.putTokens(f, frame, func(*Card) label { return label{} })
+	} else {
+		l.putDots(f, frame.Inset(layout.Even(f.Style.lanePad(), f.Style.lanePad())), !l.ExitLeft)
+	}
+}

@@ -1,0 +1,87 @@
+package diagram
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// MarkLastTrip returns a still in which the tracks that the last token took have its colour.
+func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
+	var trips []Move // the latest first
+	for _, m := range slices.Backward(moves) {
+		if m.Kind != Travel || m.From == "" {
+			continue
+		}
+		isSameKey := len(trips) == 0 || m.Shapes[0].Key == trips[0].Shapes[0].Key
+		repeats := slices.ContainsFunc(trips, func(later Move) bool { return later.To == m.To })
+		if isSameKey && !repeats {
+			trips = append(trips, m)
+		}
+	}
+	return marked(still, trips)
+}
+
+// marked returns a copy of shapes with the ways of some trips. They lie on the tracks, below all tokens.
+func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
+	above := 0
+	for i := range shapes {
+		if shapes[i].Part == TrackMark {
+			above = i + 1
+		}
+	}
+	var ways []draw.Shape
+	for _, m := range trips {
+		body := &m.Shapes[0]
+		if segs := aroundLabels(m.Path, shapes); segs != nil {
+			ways = append(ways, draw.Shape{
+				Kind: draw.Path, Part: TrackMark, Segs: append(segs, arrowhead(segs, body.W)...),
+				Stroke: cmp.Or(body.Stroke, body.Fill), StrokeWidth: body.W / 10, RoundCap: true,
+			})
+		}
+	}
+	return slices.Concat(shapes[:above], ways, shapes[above:])
+}
+
+// aroundLabels returns a path without the pieces that cross a label, or nil if none is left.
+func aroundLabels(path []draw.Seg, shapes []draw.Shape) (kept []draw.Seg) {
+	var labels []layout.Rect
+	for i := range shapes {
+		if s := &shapes[i]; s.Kind == draw.Words && s.Key == "" {
+			labels = append(labels, Bounds(s))
+		}
+	}
+	joined := false
+	for i := 1; i < len(path); i++ {
+		from, to := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}
+		isFree := !slices.ContainsFunc(labels, layout.Square(from, 2).Union(layout.Square(to, 2)).Overlaps)
+		if isFree && !joined {
+			kept = append(kept, draw.Seg{Op: 'M', X: from.X, Y: from.Y})
+		}
+		if isFree {
+			kept = append(kept, path[i])
+		}
+		joined = isFree
+	}
+	return kept
+}
+
+// arrowhead returns a chevron on the longest straight piece of a path, or nil if tokens of some size could hide it.
+func arrowhead(path []draw.Seg, token float64) []draw.Seg {
+	var from, to layout.Point
+	for i := 1; i < len(path); i++ {
+		a, b := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}
+		if path[i].Op == 'L' && distance(a, b) > distance(from, to) {
+			from, to = a, b
+		}
+	}
+	if distance(from, to) < 1.5*token {
+		return nil
+	}
+	tip := towards(from, to, distance(from, to)/2)
+	back := towards(tip, from, token/6)
+	dx, dy := tip.X-back.X, tip.Y-back.Y
+	return draw.From(back.X-dy, back.Y+dx).To(tip.X, tip.Y).To(back.X+dy, back.Y-dx).Segs
+}

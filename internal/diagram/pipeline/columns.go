@@ -1,0 +1,118 @@
+package pipeline
+
+import (
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// columns are the workers' columns, which run through the two sets down to the Reconcile box.
+type columns struct {
+	held   []heldKey
+	n      int     // 0 if the workers are too many to have a column each
+	extra  int     // columns at the left, for keys whose worker has moved on without Done
+	pitch  float64 // px
+	titleW float64 // the room at their right for the titles of the sets, px
+	drop   float64 // how far a key in processing stands below its track, px
+}
+
+// heldKey is a key in the processing set, or the outline of one that left it in this step.
+type heldKey struct {
+	flow.Card
+	column int // its worker's index; an extra column is negative
+	dirty  bool
+}
+
+// width returns the width of all columns, px.
+func (c *columns) width() float64 { return float64(c.n+c.extra) * c.pitch }
+
+// x returns the middle of a column, given the right side of the processing part.
+func (c *columns) x(right float64, column int) float64 {
+	return right - c.titleW - (float64(c.n-column)-0.5)*c.pitch
+}
+
+func (d *description) workerColumns() columns {
+	const mostExtra = 2
+	c := columns{n: max(1, len(d.s.Workers)), held: d.heldKeys()}
+	c.titleW = math.Ceil(draw.Width(d.title("", "diagram.processing").Runs, d.style.Size)) + 2
+	for _, h := range c.held {
+		c.extra = max(c.extra, -h.column)
+	}
+	room, widest := d.v.W*0.42, 2*d.m.token+8
+	if d.v.Plan == All && !d.v.narrow() {
+		room, widest = d.v.W*0.19, d.m.token+22
+	}
+	if d.v.narrow() {
+		widest = d.m.token + 20
+	}
+	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)
+	overflows := d.heldW > 0 && c.width()+c.titleW > d.heldW+1
+	if c.pitch < d.m.token+10 || c.extra > mostExtra || overflows {
+		c.n, c.extra = 0, 0
+	}
+	if c.n > 1 && d.v.roomy() { // a key does not pass over those of other workers
+		c.drop = d.m.gutter
+	}
+	return c
+}
+
+// heldKeys returns the keys in the processing set, and the outlines of those that this step finished.
+func (d *description) heldKeys() (held []heldKey) {
+	copies := map[trace.ID]int{}
+	taken := map[int]bool{-1: true}
+	columnOf := func(actor uint16) int {
+		return slices.IndexFunc(d.s.Workers, func(w state.Worker) bool { return w.Actor == actor })
+	}
+	add := func(k state.Key, actor uint16, column int) *flow.Card {
+		h := heldKey{d.keyCard(k, copies[k.ID]), column, k.Bits&trace.Dirty != 0}
+		h.Which = int64(actor)
+		if h.dirty && k.Bits&trace.Queued == 0 {
+			h.Token.Count = k.Merged
+		}
+		copies[k.ID]++
+		taken[column] = true
+		held = append(held, h)
+		return &held[len(held)-1].Card
+	}
+	for i, w := range d.s.Workers {
+		if k, _ := d.s.Key(w.Key); w.Busy && k.Bits&trace.Processing != 0 {
+			if c := add(k, w.Actor, i); d.isDuplicate(k) {
+				markViolation(c, d.say("stage.twice"))
+			}
+		}
+	}
+	extra := 0
+	for _, key := range d.keys.Processing {
+		if copies[key] > 0 {
+			continue
+		}
+		k, _ := d.s.Key(key)
+		column := columnOf(k.Actor)
+		if taken[column] {
+			extra++
+			column = -extra
+		}
+		if c := add(k, k.Actor, column); !d.ended() {
+			markViolation(c, d.say("stage.left"))
+		}
+	}
+	for _, e := range slices.Backward(d.events) {
+		if e.Op != trace.QueueDone && e.Op != trace.QueueStray {
+			continue
+		}
+		k, _ := d.s.Key(e.Key)
+		if column := max(0, columnOf(e.Actor)); k.Bits == 0 && copies[e.Key] == 0 && !taken[column] {
+			c := add(k, e.Actor, column)
+			c.ID = ""
+			c.Part = "key " + UniqueName(d.s, e.Key)
+			c.Status = d.say("diagram.done")
+			c.Ghost = true
+			c.Focus = false
+		}
+	}
+	return held
+}

@@ -1,0 +1,225 @@
+package pipeline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// hop is the way of one token between two places. Without a place to come from, the token changes where it is.
+type hop struct {
+	key      trace.ID
+	from, to string
+	source   int64 // which of the key's items it leaves; see flow.Card.Which
+	target   int64 // and which it becomes
+
+	isKey, crossed, hollow bool // see diagram.Token
+}
+
+// hopTable gives the hops of each operation that moves a token. A row reads the state before the event.
+var hopTable = map[trace.Op]func(*hopReader, trace.Event){
+	trace.ServerPut:  inPlace(ServerPart),
+	trace.ServerDel:  inPlace(ServerPart),
+	trace.ReflEvent:  (*hopReader).watched,
+	trace.ReflPage:   listHops(ServerPart, ReflectorPart),
+	trace.ReflListed: (*hopReader).listed,
+
+	trace.FIFOPush:    (*hopReader).pushed,
+	trace.FIFOReplace: listHops(ReflectorPart, FIFOPart),
+	trace.FIFORefuse:  objectHop(ReflectorPart, FIFOPart),
+	trace.StorePut:    objectHop(FIFOPart, StorePart),
+	trace.StoreDel:    (*hopReader).deleted,
+	trace.IndexDel:    (*hopReader).unindexed,
+	trace.IndexAdd:    (*hopReader).indexed,
+	trace.NotePush:    (*hopReader).notified,
+
+	trace.QueueAdd:     (*hopReader).added,
+	trace.QueueDropped: callHop(gatePlace),
+	trace.QueueFetch:   keyHop(HeapPart, QueuePart),
+	trace.QueueGet:     (*hopReader).taken,
+	trace.QueueDone:    (*hopReader).done,
+	trace.QueueStray:   (*hopReader).done,
+
+	trace.HeapAdd:     callHop(HeapPart),
+	trace.HeapEarlier: callHop(HeapPart),
+	trace.HeapIgnored: (*hopReader).ignored,
+	trace.HeapSend:    callHop(ChannelPart),
+	trace.HeapReceive: leaves(ChannelPart),
+	trace.HeapDue:     leaves(HeapPart),
+}
+
+// hopReader turns events into hops.
+type hopReader struct {
+	s       *state.State
+	hops    []hop
+	left    map[trace.ID]string // the place that a key has left, until an event says where it arrives
+	entries []trace.Event       // the IndexDel events of the current object
+}
+
+func (r *hopReader) add(h hop) { r.hops = append(r.hops, h) }
+
+func inPlace(place string) func(*hopReader, trace.Event) { return objectHop("", place) }
+
+func objectHop(from, to string) func(*hopReader, trace.Event) {
+	return func(r *hopReader, e trace.Event) {
+		r.add(hop{key: e.Key, from: from, to: to, source: e.RV(), target: e.RV()})
+	}
+}
+
+func keyHop(from, to string) func(*hopReader, trace.Event) {
+	return func(r *hopReader, e trace.Event) {
+		r.add(hop{key: e.Key, from: from, to: to, source: int64(e.Actor), target: int64(e.Actor), isKey: true})
+	}
+}
+
+func listHops(from, to string) func(*hopReader, trace.Event) {
+	return func(r *hopReader, e trace.Event) {
+		for _, ref := range r.s.Recorder().Refs(&e) {
+			r.add(hop{key: ref.Key, from: from, to: to})
+		}
+	}
+}
+
+func leaves(place string) func(*hopReader, trace.Event) {
+	return func(r *hopReader, e trace.Event) { r.left[e.Key] = place }
+}
+
+// callHop brings a key from whoever calls the queue.
+func callHop(to string) func(*hopReader, trace.Event) {
+	return func(r *hopReader, e trace.Event) {
+		from, source := r.caller(e)
+		delete(r.left, e.Key)
+		r.add(hop{key: e.Key, from: from, to: to, source: source, isKey: true})
+	}
+}
+
+func (r *hopReader) caller(e trace.Event) (place string, which int64) {
+	if place := r.left[e.Key]; place != "" {
+		return place, 0
+	}
+	name := r.s.Recorder().ActorName(e.Actor)
+	for i := range r.s.Listeners {
+		if l := &r.s.Listeners[i]; l.Name == name {
+			return "handler " + name, l.Hand.RV
+		}
+	}
+	k, _ := r.s.Key(e.Key)
+	isWorker := slices.ContainsFunc(r.s.Workers, func(w state.Worker) bool { return w.Actor == e.Actor })
+	isRequeue := e.Actor == 0 && e.Op.Group() == trace.GroupHeap && k.Bits&trace.Processing != 0 // a scenario can omit the worker
+	if isWorker || isRequeue {
+		return heldPlace(k.Bits), int64(e.Actor)
+	}
+	return callerPlace, 0
+}
+
+// heldPlace returns where a worker has a key.
+func heldPlace(bits uint8) string {
+	if bits&trace.Dirty != 0 && bits&trace.Processing != 0 {
+		return BothPart
+	}
+	return ProcessingPart
+}
+
+func (r *hopReader) watched(e trace.Event) {
+	if e.Type() != trace.WatchError {
+		r.add(hop{key: e.Key, from: ServerPart, to: ReflectorPart, crossed: e.Type() == trace.WatchDeleted})
+	}
+}
+
+// listed moves a list that arrives in one piece. The event counts the objects and does not name them.
+func (r *hopReader) listed(e trace.Event) {
+	objects := r.s.Server.Objects.Items
+	isCurrent := int(e.A) == len(objects) && trace.Number(r.s.Text(e.Val)) >= r.s.Server.RV
+	if e.Code() != 0 || r.s.Refl.InHand > 0 || !isCurrent {
+		return
+	}
+	for _, item := range objects {
+		r.add(hop{key: item.Key, from: ServerPart, to: ReflectorPart})
+	}
+}
+
+// pushed moves a delta. The FIFO makes a tombstone and a Sync itself, from the cached object.
+func (r *hopReader) pushed(e trace.Event) {
+	h := hop{key: e.Key, from: ReflectorPart, to: FIFOPart, crossed: e.Type() == trace.DeltaDeleted, hollow: e.Unknown()}
+	if e.Unknown() || e.Type() == trace.DeltaSync {
+		h.from = ""
+		if cached, ok := r.s.Store.Get(e.Key); ok && r.version(cached.Object) == r.version(e.Val) {
+			h.from = StorePart
+		}
+	}
+	r.add(h)
+}
+
+func (r *hopReader) version(object trace.ID) string { return r.s.Recorder().Object(object).RV }
+
+// deleted removes an object. A ReplacedAll has no delta for it, so then nothing travels.
+func (r *hopReader) deleted(e trace.Event) {
+	h := hop{key: e.Key, to: StorePart, crossed: true}
+	for _, delta := range r.s.FIFO.Out {
+		if delta.Key == e.Key && delta.Type == trace.DeltaDeleted {
+			h.from = FIFOPart
+			h.source = trace.Number(delta.RV)
+			h.hollow = delta.Unknown
+		}
+	}
+	r.add(h)
+}
+
+func (r *hopReader) unindexed(e trace.Event) {
+	r.entries = append(slices.DeleteFunc(r.entries, func(old trace.Event) bool { return old.Key != e.Key }), e)
+}
+
+// indexed moves a key to an entry, from its old entry in the same index or else from its object.
+func (r *hopReader) indexed(e trace.Event) {
+	entry := r.s.Text(e.Val)
+	index, _, _ := strings.Cut(entry, "=")
+	from := StorePart
+	for _, old := range r.entries {
+		if old.Key == e.Key && strings.HasPrefix(r.s.Text(old.Val), index+"=") {
+			from = IndexPart + " " + r.s.Text(old.Val)
+		}
+	}
+	keyHop(from, IndexPart+" "+entry)(r, e)
+}
+
+func (r *hopReader) notified(e trace.Event) {
+	parts := r.s.Recorder().Parts()
+	if int(e.Part) >= len(parts) {
+		return
+	}
+	note := state.NoteOf(&e)
+	h := hop{key: e.Key, from: StorePart, to: "handler " + parts[e.Part].Name, target: note.RV}
+	h.crossed = note.Kind == trace.NoteDelete
+	h.hollow = h.crossed && note.Flags&trace.NoteUnknown != 0
+	r.add(h)
+}
+
+// added brings a key to the queue. A key that a worker holds only becomes dirty, so it never enters the lane.
+func (r *hopReader) added(e trace.Event) {
+	if e.After&trace.Queued == 0 && e.After&trace.Processing != 0 {
+		callHop(BothPart)(r, e)
+	} else {
+		callHop(QueuePart)(r, e)
+	}
+}
+
+// ignored brings a delay to the entry that makes it unnecessary.
+func (r *hopReader) ignored(e trace.Event) {
+	if _, waits := r.s.Waiting(e.Key); waits {
+		callHop(HeapPart)(r, e)
+	} else {
+		callHop(QueuePart)(r, e)
+	}
+}
+
+func (r *hopReader) taken(e trace.Event) { keyHop(QueuePart, heldPlace(e.After))(r, e) }
+
+func (r *hopReader) done(e trace.Event) {
+	if e.Pushed() {
+		keyHop(heldPlace(e.Before), QueuePart)(r, e)
+	} else {
+		keyHop("", ProcessingPart)(r, e)
+	}
+}

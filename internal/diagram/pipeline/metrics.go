@@ -1,0 +1,44 @@
+package pipeline
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+// roomy reports whether the room allows large titles and tokens, and labels on the tracks.
+func (v View) roomy() bool { return v.W >= 800 && v.H >= 400 }
+
+// narrow reports whether the boxes have to be stacked. The main track then runs down the left side.
+func (v View) narrow() bool { return v.W < 520 && v.Plan != OnlyFIFO }
+
+// metrics are the distances that the parts and the tracks between them agree on, px.
+type metrics struct {
+	token   float64
+	gutter  float64       // the width that a track keeps free of labels
+	gap     float64       // between parts
+	boxGap  float64       // between boxes on the main track
+	pad     layout.Insets // inside a part with a frame
+	station layout.Insets // inside a part on the main track
+	box     layout.Insets // inside a box with a title
+}
+
+func metricsOf(v View) metrics {
+	m := metrics{token: diagram.SmallToken, gap: 5, boxGap: 8, pad: layout.Even(5, 3), station: layout.Even(3, 2)}
+	m.box = layout.Insets{Left: 4, Top: 21, Right: 4, Bottom: 4}
+	switch {
+	case v.roomy():
+		m = metrics{token: diagram.LargeToken, gap: 10, boxGap: 46, pad: layout.Even(10, 7), station: layout.Even(5, 4)}
+		m.box = layout.Insets{Left: 8, Top: 31, Right: 8, Bottom: 9}
+		if v.Plan == All && v.W < 1100 {
+			m.boxGap = 16
+		}
+	case v.Plan == Workqueue && v.H >= 250, v.Plan == Store:
+		m.token = 28
+	}
+	m.gutter = m.token + 6
+	return m
+}
+
+// laneTop returns the distance from the top of a box to the lanes of the main track.
+func (m metrics) laneTop() float64 { return m.box.Top + m.station.Top + flow.HeadingH }

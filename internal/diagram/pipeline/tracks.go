@@ -1,0 +1,163 @@
+package pipeline
+
+import (
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Places that are not parts. The others have the name of their part, or are "handler NAME" or "index NAME=VALUE".
+const (
+	callerPlace   = "caller" // where an Add comes from if no handler or worker is drawn for it
+	gatePlace     = "gate"   // where an Add ends after ShutDown
+	fifoKeysPlace = "fifo keys"
+)
+
+func point(x, y float64) layout.Point { return layout.Point{X: x, Y: y} }
+
+// tracks joins the parts. It uses only the gutters and lanes, which the layout keeps free of labels.
+func (p *painter) tracks() {
+	switch {
+	case p.v.Plan == OnlyFIFO:
+		r, y := p.nodes[FIFOPart].Inner().Inset(layout.Even(p.m.gutter/2, 0)), p.laneY(FIFOPart)
+		p.out.tracks.Lay(point(r.X, y), point(r.Right(), y))
+		p.stop(ReflectorPart, point(r.X, y))
+	case p.v.Plan == OnlySets:
+	case p.v.narrow():
+		p.downwardTrack()
+	case p.v.Plan == Store:
+		p.indexerTracks()
+	default:
+		p.mainTrack()
+	}
+	p.queueTracks()
+	for _, part := range slices.Sorted(maps.Keys(p.stops)) {
+		for _, stop := range slices.Backward(p.stops[part]) {
+			p.out.stops[stop.Place] = stop
+		}
+	}
+	for _, sign := range p.signs {
+		sign()
+	}
+}
+
+func (p *painter) trackWidth() float64 { return math.Round(p.m.token / 4) }
+
+// track lays and draws a track.
+func (p *painter) track(points ...layout.Point) {
+	p.out.tracks.Lay(points...)
+	diagram.PaintTrack(&p.Canvas, p.trackWidth(), points...)
+}
+
+// stop gives a place a stop, unless one of its lists has one.
+func (p *painter) stop(place string, at layout.Point) {
+	p.out.stops[place] = flow.Stop{Place: place, At: at}
+}
+
+// laneY returns the middle of the lane below a part's heading.
+func (p *painter) laneY(part string) float64 {
+	if stops := p.stops[part]; len(stops) > 0 {
+		return stops[0].At.Y
+	}
+	return p.nodes[part].Inner().Y + flow.HeadingH + p.style.LaneH()/2
+}
+
+// gutterX returns the middle of the gutter at the left of a part.
+func (p *painter) gutterX(part string) float64 { return p.nodes[part].Inner().X - p.m.gutter/2 }
+
+// branch lays a track from a point down to every row of some parts, and along each row.
+func (p *painter) branch(from layout.Point, parts ...string) {
+	for _, part := range parts {
+		if p.nodes[part] == nil {
+			continue
+		}
+		room := p.nodes[part].Inner()
+		near, far := max(room.X, from.X+p.m.gutter/2)+p.m.token/2, room.Right()
+		if room.Right() < from.X {
+			near, far = room.Right(), room.X
+		}
+		for _, y := range p.rows(part) {
+			p.out.tracks.Lay(from, point(from.X, y), point(far, y))
+			diagram.PaintTrack(&p.Canvas, p.trackWidth(), from, point(from.X, y), point(near, y))
+			if x := p.rowEnd(part, y); x > near && far > near {
+				diagram.PaintTrack(&p.Canvas, 2, point(near, y), point(x, y))
+			}
+		}
+	}
+}
+
+// rowEnd returns the x of the last token in a row, or 0.
+func (p *painter) rowEnd(part string, y float64) (x float64) {
+	for i := range p.out.Items {
+		if item := &p.out.Items[i]; item.Part == part && item.At.Y == y {
+			x = max(x, item.At.X)
+		}
+	}
+	return x
+}
+
+// rows returns the y of each row of tokens in a part.
+func (p *painter) rows(part string) (ys []float64) {
+	for _, stop := range p.stops[part] {
+		ys = append(ys, stop.At.Y)
+	}
+	for i := range p.out.Items {
+		if item := &p.out.Items[i]; item.Part == part && item.Siding == nil {
+			ys = append(ys, item.At.Y)
+		}
+	}
+	slices.Sort(ys)
+	return slices.Compact(ys)
+}
+
+// chevron shows the direction of a track. Signs are painted after all tracks.
+func (p *painter) chevron(at layout.Point, direction float64) {
+	size := p.trackWidth() * 0.75
+	sin, cos := math.Sincos(direction * math.Pi / 180)
+	p.signs = append(p.signs, func() {
+		p.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = BoxMark
+	})
+}
+
+// sign names a horizontal track above a point, if the diagram has room and the name fits in a width.
+func (p *painter) sign(at layout.Point, direction float64, name string, room float64) {
+	p.chevron(at, direction)
+	if p.v.roomy() && draw.TextWidth(name, p.style.Size, false, false) <= room {
+		p.Words(at.X, at.Y-p.m.token/2-4, p.style.Size, draw.Middle, draw.Text2, draw.Regular(name))
+	}
+}
+
+// cross marks a point that nothing can pass.
+func (p *painter) cross(at layout.Point, id string) {
+	arm := p.trackWidth() * 0.8
+	p.signs = append(p.signs, func() {
+		s := p.Path(draw.From(at.X-arm, at.Y-arm).To(at.X+arm, at.Y+arm).Move(at.X-arm, at.Y+arm).To(at.X+arm, at.Y-arm), draw.Err, 3.5)
+		s.ID = id
+		s.Part = BoxMark
+	})
+}
+
+// watchSign marks the track between the API server and the Informer.
+func (p *painter) watchSign(at layout.Point, direction, room float64) {
+	if p.s.Server.Link == "partition" {
+		p.cross(at, "cut")
+	} else {
+		p.sign(at, direction, "watch", room)
+	}
+	p.watchSlot(at)
+}
+
+// addSign marks the track into the Queue.
+func (p *painter) addSign(at layout.Point, direction, room float64) {
+	p.stop(gatePlace, at)
+	if p.s.Shut {
+		p.cross(at, "gate")
+	} else {
+		p.sign(at, direction, "Add", room)
+	}
+}

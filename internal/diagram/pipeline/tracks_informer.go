@@ -1,0 +1,126 @@
+package pipeline
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// mainTrack runs from the API server at the left to the queue at the right.
+func (p *painter) mainTrack() {
+	informer, queue := p.first(InformerBox, closedInformer), p.first(QueueBox, closedQueue)
+	y := cmp.Or(informer, queue).Y + p.m.laneTop() + p.style.LaneH()/2
+	if informer.W == 0 {
+		p.track(point(queue.X, y), p.junction())
+		p.stop(callerPlace, p.junction())
+		p.addSign(point(queue.X+p.m.box.Left, y), draw.Right, 0)
+		return
+	}
+	start := point(informer.X+p.m.pad.Left+p.m.token/2, y)
+	if p.nodes[closedInformer] != nil && p.showsCluster() {
+		p.branch(start, closedInformer)
+	}
+	if p.nodes[ServerPart] != nil {
+		start = p.serverTrack(informer, y)
+	}
+	end := start
+	if p.nodes[InformerBox] != nil {
+		end = p.informerTracks(y, queue.W > 0)
+		p.stop(callerPlace, point(informer.Right(), y))
+	}
+	switch {
+	case p.nodes[closedQueue] != nil:
+		end.X = p.nodes[closedQueue].Inner().Right() - p.m.token/2
+	case queue.W > 0:
+		end = p.junction()
+	}
+	p.track(start, end)
+	if queue.W > 0 {
+		p.addSign(point((informer.Right()+queue.X)/2, y), draw.Right, p.m.boxGap)
+	}
+}
+
+// serverTrack leads from the objects up to the main track, and returns where that starts.
+func (p *painter) serverTrack(informer layout.Rect, y float64) layout.Point {
+	server := p.nodes[ServerPart]
+	p.watchSign(point((server.Rect.Right()+informer.X)/2, y), draw.Right, informer.X-server.Rect.Right())
+	if p.hasLiveSlots() { // the list of changes fills the box
+		p.stop(ServerPart, point(server.Inner().Right()+p.m.token/2, y))
+		return point(server.Rect.Right(), y)
+	}
+	x := server.Inner().X + p.m.token/2
+	below := point(x, y+p.m.token*0.7)
+	start := point(x+p.m.token, y)
+	p.track(below, point(x, y), start)
+	p.branch(below, ServerPart)
+	p.stop(ServerPart, start)
+	return start
+}
+
+// informerTracks adds the branches to the Indexer and the handlers. It returns the end of the main track in the box.
+func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
+	fifo, indexer := p.first(FIFOPart), p.first(indexerBox)
+	fork := point(fifo.Right()+p.m.gutter/2, y)
+	top := point(p.gutterX(StorePart), indexer.Y+p.m.token/4)
+	if indexer.X >= fifo.Right() {
+		fork.X = top.X
+	}
+	across := indexer.Y - p.m.token/2
+	p.track(point(fork.X-p.m.token, y), fork, point(fork.X, across), point(top.X, across), top)
+	p.branch(top, StorePart, IndexPart)
+	p.chevron(point(top.X, top.Y+2), draw.Down)
+	if p.nodes[HandlersPart] == nil {
+		return point(fork.X-p.m.token/2, y)
+	}
+	p.branch(point(p.gutterX(handlerParts[0]), y), handlerParts[:]...)
+	room := p.nodes[handlerParts[0]].Inner()
+	for _, part := range handlerParts[1:] {
+		if x := room.Right() + p.m.gutter/2; hasQueue && len(p.stops[part]) > 0 {
+			p.track(point(room.X, p.laneY(part)), point(x, p.laneY(part)), point(x, y), point(x+p.m.token/2, y))
+		}
+	}
+	return point(room.Right()-p.m.token/2, y)
+}
+
+// indexerTracks runs down the Indexer and on to the handlers, in a diagram without the parts before it.
+func (p *painter) indexerTracks() {
+	indexer := p.first(indexerBox)
+	top := point(p.gutterX(StorePart), indexer.Y+p.trackWidth()/2)
+	p.branch(top, StorePart, IndexPart)
+	p.stop(FIFOPart, point(top.X, indexer.Y+p.m.token/2))
+	p.chevron(point(top.X, indexer.Y+p.m.token/2), draw.Down)
+	if p.nodes[HandlersPart] == nil {
+		return
+	}
+	x, y := p.gutterX(handlerParts[0]), indexer.Bottom()+p.m.token/2
+	next := point(x, y+p.m.token/2)
+	if x > indexer.Right() {
+		next.Y = y - p.m.token/2
+	}
+	p.track(top, point(top.X, y), point(x, y), next)
+	p.branch(next, handlerParts[:]...)
+}
+
+// downwardTrack is the main track of a phone. It runs down the left side, past every part.
+func (p *painter) downwardTrack() {
+	x := p.m.box.Left + p.m.gutter/2
+	top := point(x, p.first(ServerPart, InformerBox, closedInformer, QueueBox).Y+p.m.gutter/2)
+	p.branch(top, ServerPart, ReflectorPart, FIFOPart, StorePart, IndexPart, closedQueue)
+	p.branch(top, handlerParts[:]...)
+	informer, queue := p.first(InformerBox, closedInformer), p.first(QueueBox, closedQueue)
+	p.stop(callerPlace, point(x, max(top.Y, informer.Bottom()-p.m.gutter/2)))
+	if p.v.Plan == Store {
+		p.stop(FIFOPart, top)
+	}
+	if p.nodes[ServerPart] != nil {
+		p.stop(ServerPart, top)
+		p.watchSign(point(x, informer.Y+p.m.box.Top/2), draw.Down, 0)
+	}
+	if p.nodes[QueueBox] != nil {
+		p.track(top, p.junction())
+	}
+	if queue.W > 0 {
+		p.addSign(point(x, max(top.Y, queue.Y+p.m.box.Top/3)), draw.Down, 0)
+	}
+}

@@ -1,0 +1,235 @@
+package pipeline
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+// Trips returns the motion of a step: the states that its events lead through, and the tokens that travel
+// between them. It ends in the diagram that Draw returns, and takes at most diagram.MaxStepMs.
+func Trips(step Step, events []trace.Event, v View) []diagram.Move {
+	if step.Prev == nil || len(events) == 0 {
+		return nil
+	}
+	v.Sizer = cmp.Or(v.Sizer, &Sizer{})
+	last, root := v.Sizer.place(step, v)
+	t := &planner{last: last, root: root, still: Draw(step, v), events: events, s: step.Prev.Apart()}
+	t.Token = t.still.token
+	all := keepHops(readBeats(step.Prev, events), t.shows)
+	beats := sampleBeats(all, last.pinned)
+	if n := countTrips(all); countTrips(beats) < n {
+		t.trips = n
+	}
+	if hasGaps := step.State.Seq-step.Prev.Seq != uint64(len(events)); hasGaps && len(beats) > 0 {
+		whole := beat{end: len(events)} // the states in between are unknown
+		for _, b := range beats {
+			whole.hops = append(whole.hops, b.hops...)
+		}
+		beats = []beat{whole}
+	}
+	for _, b := range beats {
+		t.play(b)
+	}
+	return t.Moves()
+}
+
+// planner puts the beats of a step on a schedule.
+type planner struct {
+	diagram.Schedule
+	last  *description // the end of the step
+	root  *layout.Node // which every state shares
+	still *Diagram
+	trips int // see Step
+
+	events  []trace.Event
+	s       *state.State // after the first applied events
+	applied int
+
+	shown    *Diagram // the latest state on the schedule
+	previous hop      // the latest trip
+	departed float64  // and its start, ms
+}
+
+// shows reports whether the diagram has a way for a hop.
+func (t *planner) shows(h hop) bool {
+	if strings.HasPrefix(h.to, IndexPart) {
+		return t.root.Find(IndexPart) != nil
+	}
+	to := t.still.standIn(h.to)
+	if to == "" {
+		return t.still.standIn(h.from) == h.from && h.from == QueuePart // Get empties a closed Queue
+	}
+	return to == h.to || to != t.still.standIn(h.from) && h.from != ""
+}
+
+// advance applies the events before end.
+func (t *planner) advance(end int) {
+	for ; t.applied < end; t.applied++ {
+		t.s.Apply(t.events[t.applied])
+	}
+}
+
+// draw paints a state of the step at a time.
+func (t *planner) draw(s *state.State, now int64) *Diagram {
+	step := t.last.Step
+	step.State = s
+	step.Now = now
+	step.inMotion = true
+	step.trips = t.trips
+	if held := t.root.Find(ProcessingPart); held != nil {
+		step.heldW = held.Inner().W
+	}
+	return paint(describe(step, t.last.v, t.last.namespace), t.root)
+}
+
+func (t *planner) show(d *Diagram, at float64) {
+	t.Show(d.Shapes, at)
+	t.shown = d
+}
+
+// play adds a beat to the schedule.
+func (t *planner) play(b beat) {
+	now := t.events[b.first].At
+	if t.shown == nil || t.applied < b.first {
+		t.countDown(now, t.events[t.applied:b.first])
+		t.advance(b.first)
+		t.show(t.draw(t.s, now), t.End)
+		t.previous = hop{}
+	}
+	swaps := t.heapSwaps(b)
+	t.swap(swaps.before, now)
+	t.advance(b.end)
+	var after *Diagram
+	switch {
+	case swaps.after != nil:
+		after = t.drawHeap(swaps.after[0], now)
+	case b.end < len(t.events) || swaps.before != nil:
+		after = t.draw(t.s, now)
+	default:
+		after = t.still
+	}
+	t.travel(b.hops, after)
+	if swaps.after != nil {
+		t.swap(swaps.after[1:], now)
+	}
+}
+
+// countDown shows the rings and the progress bars while time passes between two beats.
+func (t *planner) countDown(until int64, skipped []trace.Event) {
+	const frames, frameMs = 3, 90
+	hasClock := len(t.s.Heap) > 0 || len(t.s.Totals().Processing) > 0
+	onlyTimePasses := len(skipped) > 0 && skipped[0].At == until && until > t.s.At
+	if t.shown == nil || !hasClock || !onlyTimePasses || t.trips > 0 {
+		return
+	}
+	for i := int64(1); i < frames; i++ {
+		t.End += frameMs
+		t.show(t.draw(t.s, t.s.At+(until-t.s.At)/frames*i), t.End)
+	}
+	t.End += frameMs
+}
+
+// trip is a hop with its way.
+type trip struct {
+	diagram.Trip
+	hop            hop
+	source, target flow.Item
+}
+
+// plan finds the way of a hop from one diagram to another. The way is nil if the diagrams lack a place.
+func (t *planner) plan(h hop, before, after *Diagram) trip {
+	token := t.last.token(h.key)
+	token.IsKey = h.isKey
+	token.Crossed = h.crossed
+	token.Hollow = h.hollow
+	if h.to == HeapPart && before.standIn(h.from) == "" {
+		h.from = callerPlace
+	}
+	source, _ := before.find(h.from, token.Key, h.source, strings.HasPrefix(h.from, "handler "))
+	target, _ := after.find(h.to, token.Key, h.target, true)
+	way := route(before, after, source.Stop, target.Stop)
+	return trip{diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: way}, h, source, target}
+}
+
+// travel plays the hops of a beat. The first ones bring the change. Those that continue from where they arrive,
+// such as keys on their way to an index, follow it.
+func (t *planner) travel(hops []hop, after *Diagram) {
+	before := t.shown
+	var causes, effects []trip
+	reached := map[string]bool{}
+	for _, h := range hops {
+		list, from := &causes, before
+		if reached[h.from] {
+			list, from = &effects, after
+		}
+		if planned := t.plan(h, from, after); len(planned.Way) > 1 {
+			*list = append(*list, planned)
+			reached[h.to] = h.to != h.from
+		}
+	}
+	if causes == nil {
+		t.End += diagram.StopMs
+		t.settle(after, nil, t.End+diagram.SettleMs)
+		t.End += diagram.SettleMs + diagram.StopMs
+		t.show(after, t.End-diagram.StopMs)
+		t.previous = hop{}
+		return
+	}
+	changed := t.bring(causes, after)
+	start := t.End
+	for _, effect := range effects {
+		arrival := t.Travel(effect.Trip, start)
+		t.Hide(effect.target.ID, changed, arrival)
+		start += diagram.TrainMs
+	}
+}
+
+// bring sends a train of tokens, and returns when the next state is shown. That is when the last of them arrives,
+// or earlier if a label has to make room.
+func (t *planner) bring(train []trip, after *Diagram) (changed float64) {
+	before, first, start := t.shown, train[0].hop, t.End
+	staysPut := first.from == callerPlace || first.from == ServerPart
+	if staysPut && first.from == t.previous.from && first.to == t.previous.to && first.to != HeapPart {
+		start = t.departed + diagram.TrainMs
+	}
+	var leaving []string
+	for _, tr := range train {
+		if moved, stays := after.sameItem(tr.source); !stays || moved.Place != tr.source.Place || moved.Done {
+			leaving = append(leaving, tr.source.ID)
+		}
+	}
+	labels := before.labels(leaving...)
+	starts, arrivals := make([]float64, len(train)), make([]float64, len(train))
+	blocked := math.Inf(1)
+	for i, tr := range train {
+		starts[i] = start + float64(i)*diagram.TrainMs
+		arrivals[i] = t.Travel(tr.Trip, starts[i])
+		if free := diagram.Clearance(tr.Way, t.Token, labels) / diagram.Length(tr.Way); free < 1 {
+			blocked = min(blocked, starts[i]+(arrivals[i]-starts[i])*diagram.TimeShare(free))
+		}
+		t.previous, t.departed = tr.hop, starts[i]
+	}
+	changed = max(t.Shown(), min(slices.Max(arrivals), blocked))
+	for i, tr := range train {
+		if slices.Contains(leaving, tr.source.ID) {
+			t.Hide(tr.source.ID, starts[i], changed)
+		}
+		t.Hide(tr.target.ID, changed, arrivals[i])
+		if tr.target.ID != "" {
+			t.Wait(tr.Trip, arrivals[i], changed)
+		} else { // no state has it here, but it is seen to stop
+			t.Wait(tr.Trip, arrivals[i], arrivals[i]+diagram.StopMs)
+		}
+	}
+	t.settle(after, leaving, changed)
+	t.show(after, changed)
+	return changed
+}

@@ -1,0 +1,54 @@
+package pipeline
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+// settle slides the tokens that only make room or close a gap, so that they are in place when the next state is
+// shown. A token whose way is not free changes its place at once.
+func (t *planner) settle(after *Diagram, travelling []string, end float64) {
+	const most = 16
+	var slides []diagram.Trip
+	for _, old := range t.shown.Items {
+		item, stays := after.sameItem(old.Item)
+		isToken := old.Rect.W == t.Token && item.Rect.W == t.Token
+		if !stays || !isToken || item.At == old.At || slices.Contains(travelling, old.ID) {
+			continue
+		}
+		slides = append(slides, diagram.Trip{ID: old.ID, Token: old.Token, Way: t.slideWay(old.Item, item, after)})
+	}
+	for len(slides) > 0 && len(slides) <= most {
+		hidden := slices.Clone(travelling)
+		for _, s := range slides {
+			hidden = append(hidden, s.ID)
+		}
+		labels := t.shown.labels(hidden...)
+		isBlocked := func(s diagram.Trip) bool {
+			return s.Way == nil || diagram.Clearance(s.Way, t.Token, labels) < diagram.Length(s.Way)
+		}
+		if !slices.ContainsFunc(slides, isBlocked) {
+			t.Slide(slides, end)
+			return
+		}
+		slides = slices.DeleteFunc(slides, isBlocked)
+	}
+}
+
+// slideWay returns the way along a row, a worker's column or the edges of the heap, or nil if there is none.
+func (t *planner) slideWay(from, to flow.Item, after *Diagram) []layout.Point {
+	hasColumns := t.last.columns.n > 0
+	isHeld := from.Place == ProcessingPart || from.Place == BothPart
+	inColumn := isHeld && hasColumns && from.At.X == to.At.X
+	inRow := !isHeld && from.At.Y == to.At.Y && from.Siding == nil
+	switch {
+	case from.Place == HeapPart:
+		return route(t.shown, after, from.Stop, to.Stop)
+	case inColumn, inRow:
+		return []layout.Point{from.At, to.At}
+	}
+	return nil
+}

@@ -1,0 +1,115 @@
+package diagram
+
+import (
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Durations at normal speed, ms.
+const (
+	MaxStepMs = 4000.0
+	StopMs    = 70.0  // a token stays in each part that it passes
+	TrainMs   = 150.0 // between tokens that follow each other
+	SettleMs  = 280.0 // for a token that closes a gap
+
+	shortestHopMs, longestHopMs = 300.0, 520.0
+)
+
+// Trip is a token with the corners of its way.
+type Trip struct {
+	ID       string // of the item that it becomes, or ""
+	Token    Token
+	From, To string
+	Way      []layout.Point
+}
+
+// Schedule collects the states and the trips of a step, in the order of their events.
+type Schedule struct {
+	Token float64 // the size of a token, px
+	End   float64 // when everything so far has come to rest, ms
+
+	holds, others []Move
+	arrived       float64 // the latest trip, ms
+}
+
+// Show draws a state from a time on, until the next one.
+func (s *Schedule) Show(shapes []draw.Shape, ms float64) {
+	s.holds = append(s.holds, Move{Kind: Hold, StartMs: ms, Shapes: shapes})
+}
+
+// Shown returns when the latest state appeared, ms.
+func (s *Schedule) Shown() float64 { return s.holds[len(s.holds)-1].StartMs }
+
+// Hide leaves an item out of the states for a time.
+func (s *Schedule) Hide(id string, from, to float64) {
+	if id != "" && to > from {
+		s.others = append(s.others, Move{ID: id, Kind: Hide, StartMs: from, DurMs: to - from})
+	}
+}
+
+// Travel starts a trip, and returns when it ends. No token arrives before one that started earlier.
+func (s *Schedule) Travel(t Trip, start float64) float64 {
+	const msPerPx = 0.9
+	s.arrived = max(start+max(shortestHopMs, min(Length(t.Way)*msPerPx, longestHopMs)), s.arrived+TrainMs)
+	s.move(t, start, s.arrived)
+	s.End = max(s.End, s.arrived+StopMs)
+	return s.arrived
+}
+
+// Wait keeps a token at the end of its trip.
+func (s *Schedule) Wait(t Trip, from, to float64) {
+	s.move(Trip{ID: t.ID, Token: t.Token, Way: t.Way[len(t.Way)-1:]}, from, to)
+}
+
+// Slide moves items of the latest state so that they arrive at a time.
+func (s *Schedule) Slide(items []Trip, end float64) {
+	start := max(s.Shown(), end-SettleMs)
+	for _, t := range items {
+		s.Hide(t.ID, start, end)
+		s.move(t, start, end)
+	}
+}
+
+func (s *Schedule) move(t Trip, start, end float64) {
+	if end <= start {
+		return
+	}
+	var c draw.Canvas
+	t.Token.Paint(&c, t.Way[0], s.Token)
+	s.others = append(s.others, Move{
+		ID: t.ID, Kind: Travel, From: t.From, To: t.To,
+		Path: Rounded(t.Way...).Segs, StartMs: start, DurMs: end - start, Shapes: c.Out,
+	})
+}
+
+// TimeShare returns the part of a trip's time after which it has covered a part of its way, less a margin for
+// the round corners.
+func TimeShare(way float64) float64 {
+	const margin = 0.04
+	return 0.5 - math.Sin(math.Asin(1-2*max(0, way-margin))/3)
+}
+
+// Moves returns the schedule within MaxStepMs. Each state marks the tracks on which tokens set out from it.
+func (s *Schedule) Moves() (moves []Move) {
+	for i, hold := range s.holds {
+		hold.DurMs = s.End - hold.StartMs
+		if i+1 < len(s.holds) {
+			hold.DurMs = s.holds[i+1].StartMs - hold.StartMs
+		}
+		if hold.DurMs <= 0 {
+			continue
+		}
+		var trips []Move
+		for _, m := range s.others {
+			if m.From != "" && Runs(&hold, m.StartMs) {
+				trips = append(trips, m)
+			}
+		}
+		hold.Shapes = slices.DeleteFunc(marked(hold.Shapes, trips), func(s draw.Shape) bool { return s.Piece == draw.Focus })
+		moves = append(moves, hold)
+	}
+	return Within(append(moves, s.others...), MaxStepMs)
+}

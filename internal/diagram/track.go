@@ -1,0 +1,175 @@
+package diagram
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// TrackMark is the Part of the shapes of tracks and lanes. They are painted before any token.
+const TrackMark = "track"
+
+// Tracks is a network of horizontal and vertical lines. Two lines are joined where one ends on the other.
+type Tracks []segment
+
+type segment struct {
+	from, to layout.Point
+	oneWay   bool
+}
+
+// Lay adds a track through some points.
+func (t *Tracks) Lay(points ...layout.Point) { t.lay(points, false) }
+
+// LayOneWay adds a track that tokens follow only from its first point to its last.
+func (t *Tracks) LayOneWay(points ...layout.Point) { t.lay(points, true) }
+
+func (t *Tracks) lay(points []layout.Point, oneWay bool) {
+	for i := 1; i < len(points); i++ {
+		*t = append(*t, segment{points[i-1], points[i], oneWay})
+	}
+}
+
+// samePlace is the distance below which two points count as one, px.
+const samePlace = 0.01
+
+func distance(a, b layout.Point) float64 { return math.Abs(a.X-b.X) + math.Abs(a.Y-b.Y) }
+
+func (s segment) holds(p layout.Point) bool {
+	return distance(s.from, p)+distance(p, s.to) < distance(s.from, s.to)+samePlace
+}
+
+func (s segment) leads(from, to layout.Point) bool {
+	forwards := distance(s.from, from) <= distance(s.from, to)
+	return s.holds(to) && (forwards || !s.oneWay)
+}
+
+// Route returns the corners of the shortest way between two points on the tracks, or nil if there is none.
+func (t Tracks) Route(from, to layout.Point) []layout.Point {
+	const perCorner = 1 // px; of equally long ways, the straighter one wins
+	type junction struct {
+		at       layout.Point
+		cost     float64
+		previous *junction
+	}
+	goal := &junction{at: to, cost: math.Inf(1)}
+	open := []*junction{{at: from}, goal}
+	for _, s := range t {
+		for _, end := range [...]layout.Point{s.from, s.to} {
+			if !slices.ContainsFunc(open, func(j *junction) bool { return j.at == end }) {
+				open = append(open, &junction{at: end, cost: math.Inf(1)})
+			}
+		}
+	}
+	for {
+		here := slices.MinFunc(open, func(a, b *junction) int { return cmp.Compare(a.cost, b.cost) })
+		if math.IsInf(here.cost, 1) {
+			return nil
+		}
+		if here == goal {
+			break
+		}
+		open = slices.DeleteFunc(open, func(j *junction) bool { return j == here })
+		for _, s := range t {
+			if !s.holds(here.at) {
+				continue
+			}
+			for _, next := range open {
+				cost := here.cost + distance(here.at, next.at) + perCorner
+				if cost < next.cost && s.leads(here.at, next.at) {
+					next.cost = cost
+					next.previous = here
+				}
+			}
+		}
+	}
+	var points []layout.Point
+	for j := goal; j != nil; j = j.previous {
+		points = append(points, j.at)
+	}
+	slices.Reverse(points)
+	return corners(points)
+}
+
+// corners returns the ends of a way and the points at which it turns.
+func corners(points []layout.Point) []layout.Point {
+	kept := []layout.Point{points[0]}
+	for _, p := range points[1:] {
+		n := len(kept)
+		continues := n > 1 && (math.Abs(kept[n-2].X-p.X) < samePlace || math.Abs(kept[n-2].Y-p.Y) < samePlace)
+		if continues {
+			kept[n-1] = p
+		} else if distance(kept[n-1], p) > samePlace {
+			kept = append(kept, p)
+		}
+	}
+	return kept
+}
+
+// Rounded returns a path through points, with round corners.
+func Rounded(points ...layout.Point) *draw.Pen {
+	const radius = 11
+	points = corners(points)
+	pen := draw.From(points[0].X, points[0].Y)
+	for i := 1; i < len(points)-1; i++ {
+		corner := points[i]
+		r := min(radius, distance(points[i-1], corner)/2, distance(corner, points[i+1])/2)
+		in := towards(corner, points[i-1], r)
+		out := towards(corner, points[i+1], r)
+		pen.To(in.X, in.Y).Q(corner.X, corner.Y, out.X, out.Y)
+	}
+	if last := points[len(points)-1]; len(points) > 1 {
+		pen.To(last.X, last.Y)
+	}
+	return pen
+}
+
+func towards(from, to layout.Point, px float64) layout.Point {
+	share := px / max(distance(from, to), samePlace)
+	return layout.Point{X: from.X + (to.X-from.X)*share, Y: from.Y + (to.Y-from.Y)*share}
+}
+
+// PaintTrack draws a track through points.
+func PaintTrack(c *draw.Canvas, width float64, points ...layout.Point) *draw.Shape {
+	s := c.Path(Rounded(points...), draw.Line, width)
+	s.RoundCap = true
+	s.Part = TrackMark
+	return s
+}
+
+// Length returns the length of a way, px.
+func Length(way []layout.Point) (px float64) {
+	for i := 1; i < len(way); i++ {
+		px += distance(way[i-1], way[i])
+	}
+	return px
+}
+
+// Clearance returns how far a token of some size can follow a way before it touches an obstacle, px.
+// That is the length of the way if it touches none.
+func Clearance(way []layout.Point, size float64, obstacles []layout.Rect) (px float64) {
+	for i := 1; i < len(way); i++ {
+		a, b := way[i-1], way[i]
+		swept := layout.Square(a, size).Union(layout.Square(b, size))
+		free := math.Inf(1)
+		for _, o := range obstacles {
+			if swept.Overlaps(o) {
+				gap := max(o.X-a.X, a.X-o.Right(), o.Y-a.Y, a.Y-o.Bottom()) - size/2
+				free = min(free, max(gap, 0))
+			}
+		}
+		if !math.IsInf(free, 1) {
+			return px + free
+		}
+		px += distance(a, b)
+	}
+	return px
+}
+
+// Bounds returns the rectangle that a shape covers.
+func Bounds(s *draw.Shape) layout.Rect {
+	x0, y0, x1, y1 := s.Bounds()
+	return layout.Rect{X: x0, Y: y0, W: x1 - x0, H: y1 - y0}
+}
