@@ -42,7 +42,7 @@ func (p *Page) liveHead() *dom.Node {
 	})
 	headline := p.livePart("headline", func() any { _, _, line := p.Headline(); return line }, func() *dom.Node {
 		_, _, line := p.Headline()
-		return dom.H1().Class(captionClass(line)).DataSet("role", "headline").Body(dom.Rich(line, p.asked())...)
+		return p.caption(line)
 	})
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
 	if p.Layout() == "wide" {

@@ -24,6 +24,9 @@ func (p *Player) biography(width float64) scrubber.Bio {
 		first = max(first, min(h.Step, last-maxBiography))
 	}
 	p.scrub0 = first
+	if !p.mini() {
+		b.Ink = h.Line.Sizer(h.Step).Legend(h.Whole.Recorder()).Ink
+	}
 	b.Total, b.Now = last-first, h.Step-first
 	switch p.Plan() {
 	case scene.Heap:

@@ -40,6 +40,9 @@ type Bio struct {
 	Rows   string // RowsKeys, RowsIndex or RowsBars; "" is RowsKeys
 	Text   func(key string, args ...string) string
 
+	// Ink returns the colour of a key's token. If it is nil, bars have the colours of their states.
+	Ink func(key string) draw.Ink
+
 	// Lengths[i] is how long the queue was after step i, for a Long story and one of more keys than have rows.
 	Lengths []int
 
@@ -336,9 +339,11 @@ func (g bioGrid) bars(c *draw.Canvas) {
 	left, over := math.Inf(1), 0.0 // where the label right of this one begins, and how high it stands
 	for i := b.Now; i > 0; i-- {
 		var failed []int64 // the waits of keys that failed in this step
+		var key trace.ID   // the last of them
 		for _, k := range b.States[i].Keys {
 			if old, _ := b.States[i-1].Key(k.ID); k.Failures > old.Failures {
 				failed = append(failed, k.Delay)
+				key = k.ID
 			}
 		}
 		if len(failed) == 0 {
@@ -351,7 +356,15 @@ func (g bioGrid) bars(c *draw.Canvas) {
 		if i == b.Now {
 			fill, edge, ink = draw.WaitTint, draw.Wait, draw.Text
 		}
-		c.Box(g.mid(i)-w/2, g.line-8-h, w, h, 0, fill, edge, 1.5)
+		bar := c.Box(g.mid(i)-w/2, g.line-8-h, w, h, 0, fill, edge, 1.5)
+		if b.Ink != nil && len(failed) == 1 {
+			bar.Fill = b.inkOf(key, fill)
+			bar.Stroke = bar.Fill
+			if i != b.Now {
+				bar.FillAlpha = tint
+			}
+			b.area(c, key, bar.X-2.5, bar.Y-2.5, w+5, h+5)
+		}
 		label := barLabel(longest)
 		if len(failed) > 1 { // many keys in one step: from the shortest wait to the longest
 			y := g.line - 8 - high(slices.Min(failed))

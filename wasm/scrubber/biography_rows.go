@@ -2,6 +2,7 @@ package scrubber
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -36,22 +37,26 @@ func (g bioGrid) drawRows(c *draw.Canvas, rows []bioRow) {
 		if len(rows) > MaxRows {
 			size = math.Min(13, math.Max(12, pitch)) // names keep apart
 		}
-		c.Fitted(0, y+math.Min(14, pitch-2), size, g.x0-8, draw.Start, draw.Text, draw.Run{Text: name, Bold: r.bold || r.key == 0})
+		label := c.Fitted(0, y+math.Min(14, pitch-2), size, g.x0-8, draw.Start, draw.Text, draw.Run{Text: name, Bold: r.bold || r.key == 0})
 		if r.key != 0 {
+			label.Fill = b.inkOf(r.key, draw.Text)
 			c.Line(g.x0, y+23.5-(28-pitch), g.x(b.Total), y+23.5-(28-pitch), draw.Line, 1)
 			tall := math.Min(9, pitch/2-1.5)
+			b.area(c, r.key, -4, y-2.5, g.x(b.Total)+4, 2*tall+5.5)
 			if r.object {
 				server := func(s *state.State) bool { _, ok := s.Server.Objects.Get(r.key); return ok }
 				store := func(s *state.State) bool { _, ok := s.Store.Get(r.key); return ok && lives(s) }
-				g.span(c, y, tall, server, draw.Shape{Stroke: draw.Neutral, StrokeWidth: 1.5})
-				g.span(c, y+tall+.5, tall, store, draw.Shape{Fill: draw.BodyEdge})
+				served, stored := b.objectBars(r.key)
+				g.span(c, y, tall, server, served)
+				g.span(c, y+tall+.5, tall, store, stored)
 				continue
 			}
 			has := func(bit uint8) func(*state.State) bool {
 				return func(s *state.State) bool { k, _ := s.Key(r.key); return k.Bits&bit != 0 && lives(s) }
 			}
-			g.span(c, y, tall, has(trace.Dirty), draw.Shape{Fill: draw.Bg, Stroke: draw.Dirty, StrokeWidth: 1, Hatch: draw.Dirty, HatchPitch: 6, HatchWidth: 3})
-			g.span(c, y+tall+.5, tall, has(trace.Processing), draw.Shape{Fill: draw.Proc})
+			dirty, processing := b.keyBars(r.key)
+			g.span(c, y, tall, has(trace.Dirty), dirty)
+			g.span(c, y+tall+.5, tall, has(trace.Processing), processing)
 			continue
 		}
 		g.posting(c, y, r.name)
@@ -71,11 +76,13 @@ func (g bioGrid) legend(c *draw.Canvas, rows []bioRow) {
 	var bars []draw.Shape
 	if rows[0].object {
 		words = []string{c.Msg("table.server"), c.Msg("table.store")}
-		bars = []draw.Shape{{Stroke: draw.Neutral, StrokeWidth: 1.5}, {Fill: draw.BodyEdge}}
+		served, stored := g.b.objectBars(0)
+		bars = []draw.Shape{served, stored}
 	}
 	if !rows[len(rows)-1].object {
 		words = append(words, c.Msg("page.dirty"), c.Msg("page.processing"))
-		bars = append(bars, draw.Shape{Fill: draw.Bg, Stroke: draw.Dirty, StrokeWidth: 1, Hatch: draw.Dirty, HatchPitch: 6, HatchWidth: 3}, draw.Shape{Fill: draw.Proc})
+		dirty, processing := g.b.keyBars(0)
+		bars = append(bars, dirty, processing)
 	}
 	if x+float64(52*len(words)-24)+draw.TextWidth(strings.Join(words, ""), 13, false, false) > g.x(g.b.Total) {
 		return
@@ -106,30 +113,25 @@ func (g bioGrid) span(c *draw.Canvas, y, tall float64, on func(*state.State) boo
 // posting draws which keys stood under an index value.
 func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 	b := g.b
-	under := func(i int) string {
-		if !lives(b.States[i]) {
-			return ""
-		}
+	under := func(i int) []trace.ID {
 		for _, p := range b.States[i].Index {
-			if p.Name != name {
-				continue
+			if p.Name == name && lives(b.States[i]) {
+				return p.Keys
 			}
-			var keys []string
-			for _, k := range p.Keys {
-				keys = append(keys, draw.Plain(b.States[b.Now].Name(k)))
-			}
-			return strings.Join(keys, ", ")
 		}
-		return ""
+		return nil
 	}
 	for i := 1; i <= b.Now; {
-		text, j := under(i), i
-		for j < b.Now && under(j+1) == text {
+		keys, j := under(i), i
+		for j < b.Now && slices.Equal(under(j+1), keys) {
 			j++
 		}
-		if text != "" {
+		if text := b.names(keys); text != "" {
 			x, w := g.x(i-1)+1, g.x(j)-g.x(i-1)-2
-			c.Box(x, y-1, w, 20, 0, draw.Body, draw.BodyEdge, 1)
+			box := c.Box(x, y-1, w, 20, 0, draw.Body, draw.BodyEdge, 1)
+			if b.Ink != nil {
+				box.Fill = draw.Bg // coloured names need its contrast
+			}
 			pad := 8.0
 			if b.W < 500 { // the frame of the shown step stands close
 				pad = 4
@@ -138,8 +140,16 @@ func (g bioGrid) posting(c *draw.Canvas, y float64, name string) {
 			if frame := g.x(b.Now - 1); i < b.Now && j >= b.Now && x+pad+draw.TextWidth(text, 13, true, false) > frame-2 {
 				pad, room = 2, frame-2-x-2 // it ends before the frame, which would cross it
 			}
-			c.Fitted(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text))
+			b.colourNames(c, c.Fitted(x+pad, y+14, 13, room, draw.Start, draw.Text, draw.Bold(text)), keys)
 		}
 		i = j + 1
 	}
+}
+
+func (b *Bio) names(keys []trace.ID) string {
+	var names []string
+	for _, key := range keys {
+		names = append(names, draw.Plain(b.States[b.Now].Name(key)))
+	}
+	return strings.Join(names, ", ")
 }

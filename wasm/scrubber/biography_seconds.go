@@ -148,11 +148,12 @@ func (k *clock) written(w Write) float64 {
 
 // key draws when a pass was owed, and below when a worker was on it, and says what from.
 func (k *clock) key(c *draw.Canvas, id trace.ID, y float64, alone bool) {
-	c.Fitted(0, y+15, 14, k.x0-8, draw.Start, draw.Text2, draw.Regular(c.Msg("bio.key", "key", draw.Plain(k.b.States[k.b.Now].Name(id)))))
+	c.Fitted(0, y+15, 14, k.x0-8, draw.Start, k.b.inkOf(id, draw.Text2), draw.Regular(c.Msg("bio.key", "key", draw.Plain(k.b.States[k.b.Now].Name(id)))))
 	tall := 8.5
 	if alone {
 		tall = 13
 	}
+	k.b.area(c, id, -4, y-2.5, k.b.W-10, 2*tall+5.5)
 	dirty := func(i int) int {
 		if key, _ := k.b.States[i].Key(id); lives(k.b.States[i]) {
 			return int(key.Bits & trace.Dirty)
@@ -166,15 +167,15 @@ func (k *clock) key(c *draw.Canvas, id trace.ID, y float64, alone bool) {
 		return 0
 	}
 	owed := func(x0, x1 float64, _ int) {
-		s := c.Box(x0, y, x1-x0, tall, 0, draw.Bg, draw.Dirty, 1)
-		s.Hatch, s.HatchPitch, s.HatchWidth = draw.Dirty, 6, 3
+		s := c.Box(x0, y, x1-x0, tall, 0, draw.Bg, k.b.inkOf(id, draw.Dirty), 1)
+		s.Hatch, s.HatchPitch, s.HatchWidth = s.Stroke, 6, 3
 	}
 	k.spans(dirty, owed)
 	k.spans(pass, func(x0, x1 float64, last int) {
 		if last < k.b.Now && pass(last+1) != 0 {
 			x1 -= 2 // a gap before the next pass
 		}
-		c.Box(x0, y+tall+.5, x1-x0, tall, 0, draw.Proc, draw.None, 0)
+		c.Box(x0, y+tall+.5, x1-x0, tall, 0, k.b.inkOf(id, draw.Proc), draw.None, 0)
 		if !alone {
 			return
 		}

@@ -9,13 +9,23 @@ func Markup(s string) []*Node {
 
 // Rich is [Markup] with a function that renders the text outside code spans.
 func Rich(s string, words func(string) []*Node) []*Node {
+	return Styled(s, func(span text.Span) []*Node {
+		if span.Code {
+			return []*Node{Text(span.Text)}
+		}
+		return words(span.Text)
+	})
+}
+
+// Styled is [Markup] with a function that renders the contents of each span.
+func Styled(s string, contents func(text.Span) []*Node) []*Node {
 	var out, run []*Node
 	spans := text.Spans(s)
 	for i, span := range spans {
 		if span.Code {
-			run = append(run, Code().Class("inline").Text(span.Text))
+			run = append(run, Code().Class("inline").Body(contents(span)...))
 		} else {
-			run = append(run, words(span.Text)...)
+			run = append(run, contents(span)...)
 		}
 		if i+1 < len(spans) && spans[i+1].Bold == span.Bold && spans[i+1].Italic == span.Italic {
 			continue
