@@ -21,6 +21,9 @@ func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
 			trips = append(trips, m)
 		}
 	}
+	for i := range trips {
+		trips[i].Path = pieces(trips[i].Path, func(r layout.Rect) bool { return isOnTrack(r, still) })
+	}
 	return marked(still, trips)
 }
 
@@ -45,25 +48,45 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 	return slices.Concat(shapes[:above], ways, shapes[above:])
 }
 
-// aroundLabels returns a path without the pieces that cross a label, or nil if none is left.
-func aroundLabels(path []draw.Seg, shapes []draw.Shape) (kept []draw.Seg) {
+// aroundLabels returns a path without the pieces that cross a label.
+func aroundLabels(path []draw.Seg, shapes []draw.Shape) []draw.Seg {
 	var labels []layout.Rect
 	for i := range shapes {
 		if s := &shapes[i]; s.Kind == draw.Words && s.Key == "" {
 			labels = append(labels, Bounds(s))
 		}
 	}
+	return pieces(path, func(r layout.Rect) bool { return !slices.ContainsFunc(labels, r.Overlaps) })
+}
+
+// isOnTrack reports whether the middle of a piece lies on a track. A row can have moved since a token left it.
+func isOnTrack(piece layout.Rect, shapes []draw.Shape) bool {
+	middle := layout.Square(piece.Centre(), 12)
+	for i := range shapes {
+		s := &shapes[i]
+		if s.Part != TrackMark {
+			continue
+		}
+		if s.Kind != draw.Path && Bounds(s).Overlaps(middle) || pieces(s.Segs, middle.Overlaps) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// pieces returns the pieces of a path whose bounds pass a test, or nil.
+func pieces(path []draw.Seg, keep func(layout.Rect) bool) (kept []draw.Seg) {
 	joined := false
 	for i := 1; i < len(path); i++ {
 		from, to := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}
-		isFree := !slices.ContainsFunc(labels, layout.Square(from, 2).Union(layout.Square(to, 2)).Overlaps)
-		if isFree && !joined {
+		stays := path[i].Op != 'M' && keep(layout.Square(from, 2).Union(layout.Square(to, 2)))
+		if stays && !joined {
 			kept = append(kept, draw.Seg{Op: 'M', X: from.X, Y: from.Y})
 		}
-		if isFree {
+		if stays {
 			kept = append(kept, path[i])
 		}
-		joined = isFree
+		joined = stays
 	}
 	return kept
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -36,11 +37,18 @@ func TestAnImageGrowsToShowLongNamesWithTheirNodes(t *testing.T) {
 	}
 	for _, layout := range film.Layouts {
 		for _, lang := range scenarios.Languages {
-			words := draw.Lines(f.Frame(1, film.Look{Layout: layout, Lang: lang}).Shapes)
+			shapes := f.Frame(1, film.Look{Layout: layout, Lang: lang}).Shapes
+			words := draw.Lines(shapes)
 			nodes := strings.Count(words, "nodeName: ip-10-0-")
 			names := strings.Count(words, "*checkout-api-7d9f8b6c5d-x2k4p*") + strings.Count(words, "/checkout-api-7d9f8b6c5d-x2k4p*")
-			if nodes != 5 || names != 3 || strings.Contains(words, "…") || strings.Contains(words, "open:list:") {
-				t.Errorf("%s, %s: %d of 5 nodes, and the first Pod whole in %d of 3 places:\n%s", layout, lang, nodes, names, words)
+			tokens := 0 // in the store and in both indexes
+			for _, s := range shapes {
+				if diagram.IsBody(&s) && s.W >= diagram.SmallToken-1 && strings.HasSuffix(s.Key, "x2k4p") {
+					tokens++
+				}
+			}
+			if nodes != 5 || names != 1 || tokens != 3 || strings.Contains(words, "…") || strings.Contains(words, "open:list:") {
+				t.Errorf("%s, %s: %d of 5 nodes, and the first Pod has %d whole names and %d of 3 tokens:\n%s", layout, lang, nodes, names, tokens, words)
 			}
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 )
 
@@ -25,7 +25,7 @@ func shots(t *testing.T, r *film.Reel) (all []shot) {
 		}
 		s := shot{stays: stays, drawn: r.Drawn()}
 		for _, of := range p.Shapes {
-			if of.ID == "key:a" && of.Kind == draw.Rect && of.Piece == draw.Whole {
+			if of.Key == "a" && diagram.IsBody(&of) {
 				s.x, s.y = of.X, of.Y
 			}
 		}
@@ -36,7 +36,7 @@ func shots(t *testing.T, r *film.Reel) (all []shot) {
 	}
 }
 
-// From step 1 to 2 of 1.2, Get takes a out of the queue: it goes right and down, a bit with each picture, and then the step
+// From step 1 to 2 of 1.2, Get takes a out of the queue: it goes down its track, a bit with each picture, and then the step
 // rests. A reel that is cut has the steps alone, and nothing moves to the first.
 func TestAReelMovesFromStepToStep(t *testing.T) {
 	l := scenarios.Find("dirty-and-processing")
@@ -64,7 +64,7 @@ func TestAReelMovesFromStepToStep(t *testing.T) {
 	far := 0.
 	for i := 1; i < last; i++ {
 		was, is := moving[i-1], moving[i]
-		if is.stays != film.Tick || is.drawn != 1 || is.x < was.x-1 || is.y < was.y-1 || is.x > still[1].x+1 || is.y > still[1].y+1 {
+		if is.stays != film.Tick || is.drawn != 1 || is.y < was.y-1 || is.y > still[1].y+1 {
 			t.Errorf("picture %d is %+v after %+v, want %v, nearer to %+v", i, is, was, film.Tick, still[1])
 		}
 		far = max(far, is.y-was.y)

@@ -18,9 +18,9 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		says, denies string
 	}{
 		{"first-light", 1, "wide", "Reflector listing received: 2", ""},
-		{"first-light", 2, "wide", "ReplacedAll rv 10 list at rv 10: p1@5 p2@7", ""},
-		{"first-light", 3, "wide", "the cache p1@5 new p2@7 new", ""},
-		{"transform-drops", 4, "wide", "OnDelete tombstone p2@7 ✓ OnUpdate p1 11→11 ✓", "is no longer in the store"},
+		{"first-light", 2, "wide", "p1 @5 p2 @7 ReplacedAll rv 10", ""},
+		{"first-light", 3, "wide", "cache p1 @5 p2 @7", ""},
+		{"transform-drops", 4, "wide", "p2 OnDelete @7 ✓ tombstone p1 OnUpdate 11→11 ✓", "is no longer in the store"},
 		{"transform-drops", 3, "wide", "ERROR", "rv 0"},
 		{"bookmark", 2, "wide", "API server: rv 40", ""},
 		{"bookmark", 4, "wide", "compacted up to rv 30", ""},
@@ -32,15 +32,15 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		{"done-without-get", 2, "embed", "Done(a)", ""},
 		{"done-without-get", 5, "phone", "W1 Done(a)", ""},
 		{"touching-the-cache", 4, "wide", "W2 Get(p1)", ""},
-		{"dirty-and-processing", 1, "wide", "next: Get", "idle"},
-		{"dirty-and-processing", 1, "embed", "next: Get", "idle"},
+		{"dirty-and-processing", 1, "wide", "reconcile a in both processing", "idle"},
+		{"dirty-and-processing", 1, "embed", "reconcile a in both processing", "idle"},
 		{"gone-relist", 4, "embed", "connection restored compacted up to rv 60 ERROR the watch ends", "more"},
 		{"slow-handler", 3, "embed", "MODIFIED p1@15", ""},
 		{"drain-leaves-work", 2, "wide", "ShutDownWithDrain", "returns at once"},
 		{"drain-leaves-work", 9, "wide", "ShutDownWithDrain returns at once", ""},
 		{"backoff-ladder", 5, "embed", "AddRateLimited(a): 40 ms Done(a)", ""},
 		{"gone-relist", 1, "phone", "OnAdd p1@5 ✓ OnAdd p2@7 ✓ OnAdd p4@8 ✓", ""},
-		{"list-or-stream", 2, "wide", "p6@16 new", "+3"},
+		{"list-or-stream", 2, "wide", "p6 @16", "+3"},
 		{"too-early", 1, "embed", "listing", "last rv"},
 		{"inside-the-heap", 12, "wide", "No timer is set", "due: Add("},
 	} {
@@ -72,7 +72,7 @@ func TestTheStoreSaysWhatIsOnItsWay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []string{"Objects received, not stored yet: 2", "In the FIFO, not stored yet: p1@5, p2@7", "p1@5nodeName: n1p2@7nodeName: n2"} {
+	for i, want := range []string{"Objects received, not stored yet: 2", "In the FIFO, not stored yet: p1@5, p2@7", "p1@5  nodeName: n1p2@7  nodeName: n2"} {
 		got := ""
 		for _, s := range f.Panel(i+1, film.Look{View: "store"}).Shapes {
 			for _, r := range s.Runs {

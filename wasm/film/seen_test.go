@@ -1,6 +1,7 @@
 package film_test
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -49,7 +50,7 @@ func TestEveryStepIsSeen(t *testing.T) {
 					shapes := scene.Build(s, v)
 					now := draw.Lines(shapes)
 					if n > 0 && layout == scene.Wide {
-						moves = describeMoves(shapes, scene.Moves(v.Prev, s, f.Line.Events(n), v))
+						moves = describeTrips(scene.Trips(v.Prev, s, f.Line.Events(n), v))
 					}
 					switch {
 					case n > 0 && acted && now == before[layout]:
@@ -95,28 +96,23 @@ func (c changeLog) next(picture func(scene.Layout) []draw.Shape) []string {
 	return goldentext.Merge(names, changes)
 }
 
-// describeMoves returns a line with the IDs that an animation moves, and a line with the labels that only its
-// middle frame has.
-func describeMoves(shapes []draw.Shape, moves []scene.Move) (lines []string) {
-	var ids, passing []string
+// describeTrips returns a line with the trips of a step, in order. A trip that continues the last one extends it.
+func describeTrips(moves []scene.Move) []string {
+	var line, key, place string
 	for _, m := range moves {
-		if m.ID != "" && !slices.Contains(ids, m.ID) {
-			ids = append(ids, m.ID)
+		if m.From == "" {
+			continue
 		}
-	}
-	final := picturetext.Labels(shapes)
-	for _, label := range picturetext.Labels(scene.At(shapes, moves, scene.Total(moves)/2)) {
-		if !slices.ContainsFunc(final, func(l picturetext.Label) bool { return l.Text == label.Text }) {
-			passing = append(passing, label.Text)
+		if m.Shapes[0].Key != key || m.From != place {
+			line += "; " + cmp.Or(m.Shapes[0].Key, "no key") + ": " + m.From
 		}
+		line += " → " + m.To
+		key, place = m.Shapes[0].Key, m.To
 	}
-	if len(ids) > 0 {
-		lines = append(lines, "animated: "+strings.Join(ids, ", "))
+	if line == "" {
+		return nil
 	}
-	if slices.Sort(passing); len(passing) > 0 {
-		lines = append(lines, "only halfway: "+strings.Join(passing, " | "))
-	}
-	return lines
+	return []string{"trips: " + line[len("; "):]}
 }
 
 // sideBySide describes the diagrams that compare a lesson's engines.

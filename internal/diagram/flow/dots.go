@@ -61,7 +61,7 @@ func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
 		l.paintDots(f, g, r, tokens, fromRight)
 	}
 	f.Hidden += l.Total - len(tokens)
-	isHardToCount := l.Total > maxLabelled && f.Level > layout.Count
+	isHardToCount := l.Total > 2*maxLabelled && f.Level > layout.Count
 	if l.Largest > 0 {
 		f.per = max(f.per, g.per)
 	} else if g.per > 1 || isHardToCount {
@@ -78,15 +78,16 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 	}
 	top := r.Y + (r.H-float64(g.rows)*g.pitch)/2
 	trackY := r.Y + f.Style.Token/2
+	inPlace := r.H <= f.Style.Token && l.Largest == 0 // in a block of dots, a token would leave a hole
 	used, row := 0.0, 0
 	for i := 0; i < l.Total; i += g.per {
 		isToken := false
 		for _, c := range tokens {
-			if c.Index/g.per == i/g.per {
+			isToken = isToken || c.Index == i
+			if inPlace && c.Index/g.per == i/g.per || !inPlace && i == 0 {
 				c.Put(f, layout.Point{X: x(used + f.pitch()/2), Y: trackY}, l.Place)
 				used += f.pitch()
 				row = 0
-				isToken = true
 			}
 		}
 		if isToken && g.per == 1 {

@@ -12,7 +12,7 @@ import (
 // Grid is a list in rows beside a track.
 type Grid struct {
 	*List
-	Column bool // at the level Cards, each item has its own row
+	Column bool // from the level Names on, each item has its own row
 	Banded bool // it has a background, which ties its tokens to its title
 }
 
@@ -68,7 +68,7 @@ func (g Grid) ask(f *Flow) {
 	}
 	f.Ask(f.pitch()+wordGap, 0, 0)
 	if g.Total > maxLabelled {
-		f.Ask(0, 4*f.pitch(), 6*f.pitch())
+		f.Ask(0, 3*f.pitch(), 6*f.pitch())
 		return
 	}
 	for i := range g.Cards {
@@ -88,7 +88,7 @@ func (g Grid) labelled(f *Flow, r layout.Rect) (position, float64) {
 		return below, rows
 	}
 	column := g.putLabelled(f, r, beside, false)
-	if column <= rows || g.Column && f.Level == layout.Cards && !math.IsInf(column, 1) {
+	if column <= rows || g.Column && f.Level >= layout.Names && !math.IsInf(column, 1) {
 		return beside, column
 	}
 	return below, rows

@@ -75,9 +75,12 @@ func (l Lane) ask(f *Flow) {
 	if !f.asking {
 		return
 	}
-	const longest = 5 // tokens
+	const longest = 3 // tokens
 	labelled, _ := l.labelled(f, belowUnnamed)
-	f.Ask(2*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), labelled)
+	if l.Total > maxLabelled {
+		labelled = maxLabelled * f.pitch()
+	}
+	f.Ask(2*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), max(labelled, longest*f.pitch()))
 }
 
 // cell returns the width that a card takes in a lane.

@@ -13,7 +13,7 @@ const MorePrefix = "open:list:"
 const maxIndent = 0.45
 
 // maxLabelled is the length of the longest list whose tokens all get labels.
-const maxLabelled = 12
+const maxLabelled = 8
 
 // List is the items in one place. A Lane or a Grid draws it in the largest form that fits: tokens with labels,
 // tokens alone, dots, or one dot for many.

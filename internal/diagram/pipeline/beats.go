@@ -38,7 +38,7 @@ func readBeats(before *state.State, events []trace.Event) (beats []beat) {
 			}
 		}
 		last := len(beats) - 1
-		continuesLast := last >= 0 && beats[last].end == first && e.At == events[first-1].At && e.Op != trace.Restart
+		continuesLast := last >= 0 && beats[last].end == first && e.At == events[first-1].At && !isNews(events[first].Op)
 		if r.hops != nil {
 			beats = append(beats, beat{first, i + 1, r.hops})
 		} else if continuesLast {
@@ -49,6 +49,11 @@ func readBeats(before *state.State, events []trace.Event) (beats []beat) {
 		clear(r.left)
 	}
 	return beats
+}
+
+// isNews reports whether an operation moves no token, and yet must not be seen before the last one has arrived.
+func isNews(op trace.Op) bool {
+	return op == trace.Restart || op == trace.IndexLookup || op == trace.Crash
 }
 
 // keepHops returns the beats with only some of their hops.

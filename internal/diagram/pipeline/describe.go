@@ -36,8 +36,9 @@ type description struct {
 	pinned       []trace.ID      // the keys that it is about
 	lookup       shownLookup
 	keys         state.Totals
-	limiter      string   // the message that names the rate limiter
-	handlerNames []string // of the parts in handlerParts
+	limiter      string     // the message that names the rate limiter
+	handlerNames []string   // of the parts in handlerParts
+	callsLine    flow.Block // nil if the step called nothing
 	columns      columns
 	legend       *diagram.Legend
 	fits         map[*layout.Node]fitted

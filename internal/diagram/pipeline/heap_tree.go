@@ -82,7 +82,7 @@ func (t *tree) Set(f *flow.Flow) {
 	levels := depth(places-1) + 1
 	w := t.width(places, t.labelW)
 	isSubject := t.v.Plan == Tree
-	f.Ask(0, 0, w)
+	f.Ask(2*t.m.gutter, t.width(min(places, 3), t.labelW), w)
 	if isSubject {
 		f.Ask(0, w, 330)
 	}

@@ -31,7 +31,9 @@ func metricsOf(v View) metrics {
 		m = metrics{token: diagram.LargeToken, gap: 10, boxGap: 46, pad: layout.Even(10, 7), station: layout.Even(5, 4)}
 		m.box = layout.Insets{Left: 8, Top: 31, Right: 8, Bottom: 9}
 		if v.Plan == All && v.W < 1100 {
-			m.boxGap = 16
+			m.boxGap = 14
+			m.token = 28
+			m.box.Left, m.box.Right = 6, 6
 		}
 	case v.Plan == Workqueue && v.H >= 250, v.Plan == Store:
 		m.token = 28

@@ -161,7 +161,10 @@ func (p *painter) heading(n *layout.Node, key, closedIn string) {
 	}
 	title := p.title("", key)
 	title.Runs[0].Size = p.titleSize()
-	p.oneLine(room.X, y, room.W, title).Part = BoxMark
+	written := p.oneLine(room.X, y, room.W, title)
+	written.Part = BoxMark
+	room.Y = y - 15
+	p.callsInHeading(n, room.Inset(layout.Insets{Left: draw.Width(written.Runs, written.Size) + 16}))
 }
 
 // oneLine writes a title, with its explanation if that fits.

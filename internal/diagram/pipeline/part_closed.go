@@ -140,3 +140,7 @@ func (d *description) addsText() *flow.Text {
 	}
 	return &flow.Text{Runs: rich(strings.Join(calls, "  ")), Inline: true}
 }
+
+func (p *painter) summaryFrame(n *layout.Node) {
+	p.rect(n.Rect, panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
+}

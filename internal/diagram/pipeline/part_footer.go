@@ -22,7 +22,7 @@ func (d *description) footer() {
 	d.footerLines(&lines)
 	p.Add(flow.Func(func(f *flow.Flow) {
 		if f.Level == layout.Count { // the boxes need all the room
-			f.Omitted++
+			f.Omitted += min(1, len(lines.Blocks))
 		} else {
 			flow.Named("", lines.Blocks...).Set(f)
 		}
@@ -48,11 +48,14 @@ func (d *description) footerLines(p *flow.Part) {
 	if d.trips > 0 {
 		sample := d.text("diagram.sample", "n", draw.Number(d.trips))
 		sample.Inline = true
-		p.Add(sample)
+		d.callsLine = sample
 	} else if texts, idle := d.callTexts(); len(texts) > 0 {
-		p.Add(d.callLine(texts))
+		d.callsLine = d.callLine(texts)
 	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
-		p.Add(d.text("stage.told.nothing", "t", draw.Exact(passed)))
+		d.callsLine = d.text("stage.told.nothing", "t", draw.Exact(passed))
+	}
+	if d.callsLine != nil {
+		p.Add(d.callsLine)
 	}
 	if d.v.Controls.hasQueueSlots() { // the first call must not move the buttons
 		p.Add(flow.Func(func(f *flow.Flow) { f.Place(0, flow.LineH) }))
@@ -126,4 +129,16 @@ func (d *description) began() int64 {
 		return d.Now
 	}
 	return max(d.Prev.At, d.Began)
+}
+
+// callsInHeading writes the calls of the step beside the title of the first open box, if the footer has no room.
+func (p *painter) callsInHeading(box *layout.Node, room layout.Rect) {
+	isFirst := box.Name == InformerBox || p.nodes[InformerBox] == nil
+	if level, _ := p.fit(p.nodes[footerPart]); level > layout.Count || p.callsLine == nil || !isFirst {
+		return
+	}
+	line := flow.Part{Style: &p.style, Blocks: []flow.Block{p.callsLine}}
+	if _, fits := line.Fits(room.W, flow.LineH, layout.OneLine); fits {
+		line.Paint(&p.Canvas, room, layout.OneLine, 0)
+	}
 }

@@ -38,7 +38,7 @@ func (d *description) workers() {
 		}
 		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
 		x := f.Room.W - rightOfColumns - w
-		left, below := []flow.Block{title}, notes
+		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
 		if x >= notesW && (!d.hasLiveSlots() || x > settingsW) {
 			left, below = append(left, notes...), nil
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -177,12 +178,15 @@ func labelFaults(d *Diagram) (faults []string) {
 		}
 		for j, other := range d.Shapes {
 			collides := other.Kind == draw.Words && j > i || other.Kind == draw.Rect && !contains(bounds[j], bounds[i])
+			if isOnToken := s.Key != ""; isOnToken && (other.Kind == draw.Rect || other.ID == s.ID) {
+				continue // a badge stands on the edge of its token and of the lane
+			}
 			if collides && overlaps(bounds[i], bounds[j]) {
 				faults = append(faults, fmt.Sprintf("%v overlaps %v", s, other))
 			}
 		}
 		for _, r := range s.Runs {
-			if key := keys[s.ID]; r.Bold && key != "" {
+			if key := keys[s.ID]; r.Bold && key != "" && !strings.HasPrefix(r.Text, "×") {
 				name := r.Text
 				if above := label(d.Shapes[i-1]); d.Shapes[i-1].ID == s.ID && d.Shapes[i-1].Kind == draw.Words && strings.HasSuffix(above, "/") {
 					name = above[strings.LastIndexByte(above, ' ')+1:] + name // the namespace has its own line
@@ -197,33 +201,61 @@ func labelFaults(d *Diagram) (faults []string) {
 	return faults
 }
 
-var countLabel = regexp.MustCompile(`^\+?([\d,]+)(?: more)? ?(\w{0,3})`)
+var (
+	countLabel = regexp.MustCompile(`^([\d,]+)( more)? (\w{3})`)
+	scaleLabel = regexp.MustCompile(`1.dot.=.([\d,]+)`)
+)
 
-// tally returns what a part draws or counts: its items, and the counts of rows by the start of their unit.
-func tally(d *Diagram, part, idPrefix, rowUnits string) (items int, rows map[string]int) {
+func number(digits string) int {
+	n, _ := strconv.Atoi(strings.ReplaceAll(digits, ",", ""))
+	return n
+}
+
+// tally returns how many items a reader finds in a part, and the counts of hidden rows by the start of their unit.
+// If one dot stands for many, the stated total counts, and the dots have to agree with it.
+func tally(d *Diagram, part string) (items int, rows map[string]int) {
 	rows = map[string]int{}
+	var tokens, dots, total int
+	var words, counts []string
 	for _, item := range d.Items {
-		if item.Part == part && strings.HasPrefix(item.ID, idPrefix) {
-			items++
+		if item.Part == part && !item.Ghost && item.Place != fifoKeysPlace && item.Rect.W == d.token {
+			tokens++
 		}
 	}
 	for i, s := range d.Shapes {
-		words := label(s)
-		if i+1 < len(d.Shapes) && d.Shapes[i+1].ID == s.ID && !countLabel.MatchString(label(d.Shapes[i+1])) {
-			words += " " + label(d.Shapes[i+1]) // its second line
-		}
-		match := countLabel.FindStringSubmatch(words)
-		if match == nil || !strings.HasPrefix(s.ID, flow.MorePrefix) || !contains(d.Parts[part], boundsOf(s)) {
+		if !contains(d.Parts[part], boundsOf(s)) {
 			continue
 		}
-		n, _ := strconv.Atoi(strings.ReplaceAll(match[1], ",", ""))
-		if match[2] != "" && strings.Contains(rowUnits, match[2]) {
-			rows[match[2]] += n
-		} else {
-			items += n
+		if diagram.IsBody(&s) && s.W < diagram.SmallToken {
+			dots++
+		}
+		words = append(words, label(s))
+		if strings.HasPrefix(s.ID, flow.MorePrefix) && i+1 < len(d.Shapes) && d.Shapes[i+1].ID == s.ID {
+			counts = append(counts, label(s)+" "+label(d.Shapes[i+1]))
+		} else if strings.HasPrefix(s.ID, flow.MorePrefix) {
+			counts = append(counts, label(s))
 		}
 	}
-	return items, rows
+	for _, count := range counts {
+		switch match := countLabel.FindStringSubmatch(count); {
+		case match == nil || match[3] == "dot":
+		case strings.Contains("val ind han", match[3]):
+			rows[match[3]] += number(match[1])
+		case match[2] != "":
+			tokens += number(match[1])
+		default:
+			total += number(match[1])
+		}
+	}
+	scale := scaleLabel.FindStringSubmatch(strings.Join(words, " "))
+	if scale == nil {
+		return tokens + dots, rows
+	}
+	rows["per"] = number(scale[1])
+	if dots != (total+rows["per"]-1)/rows["per"] {
+		return dots * rows["per"], rows
+	}
+	return total, rows
 }
 
 // countFaults compares what each open part of an English diagram draws or counts with the state.
@@ -233,56 +265,64 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 			faults = append(faults, fmt.Sprintf("%s draws or counts %d, want %d", part, got, want))
 		}
 	}
-	labelled := func(part, pattern string) (n int) {
+	labelled := func(part, pattern string) (matches [][]string) {
 		wanted := regexp.MustCompile(pattern)
 		for _, shape := range d.Shapes {
-			if wanted.MatchString(label(shape)) && contains(d.Parts[part], boundsOf(shape)) {
-				n++
+			if match := wanted.FindStringSubmatch(label(shape)); match != nil && contains(d.Parts[part], boundsOf(shape)) {
+				matches = append(matches, match)
 			}
 		}
-		return n
+		return matches
 	}
 	want := map[string]int{ServerPart: len(s.Server.Objects.Items), StorePart: len(s.Store.Items), HeapPart: len(s.Heap),
-		WorkersPart: len(s.Workers), QueuePart: len(s.Queue), FIFOPart: len(s.FIFO.Tape) + len(s.FIFO.Out)}
-	priorities := map[int64]bool{}
+		QueuePart: len(s.Queue), closedQueue: len(s.Queue), FIFOPart: len(s.FIFO.Tape) + len(s.FIFO.Out), ChannelPart: len(s.Channels.Sent)}
 	for _, k := range s.Keys {
 		if k.Bits&trace.Processing != 0 {
-			want[map[bool]string{true: BothPart, false: ProcessingPart}[k.Bits&trace.Dirty != 0]]++
-		}
-		if k.Bits&trace.Queued != 0 {
-			priorities[k.Priority] = true
+			want[heldPlace(k.Bits)]++
 		}
 	}
 	for _, tray := range s.FIFO.Trays {
 		want[FIFOPart] += len(tray.Deltas)
 	}
-	for _, p := range s.Index {
-		want[IndexPart] += len(p.Keys)
-	}
-	for _, l := range s.Listeners {
-		want[HandlersPart] += len(l.Pending)
+	for i, l := range s.Listeners[:min(len(s.Listeners), len(handlerParts))] {
+		want[handlerParts[i]] = len(l.Pending)
 		if l.Busy {
-			want[HandlersPart]++
+			want[handlerParts[i]]++
+		}
+		_, rows := tally(d, handlerParts[i])
+		if isRingCounted := rows["per"] > 0 && labelled(handlerParts[i], "^pendingNot") != nil; isRingCounted {
+			want[handlerParts[i]] = len(l.Ring())
 		}
 	}
-	rowUnits := map[string]string{QueuePart: "pri", FIFOPart: "key", IndexPart: "val ind", HandlersPart: "han"}
 	for part, n := range want {
-		items, rows := tally(d, part, map[string]string{HeapPart: "ticket:"}[part], rowUnits[part])
-		switch {
-		case len(rows) == 0:
-			expect(part, items, n)
-		case part == QueuePart:
-			expect(part, rows["pri"]+labelled(part, `^priority( [-−]?\d|$)`), len(priorities))
-		case part == FIFOPart:
-			expect(part, rows["key"]+labelled(part, `^\d+\.`), len(s.FIFO.Trays))
-		case part == HandlersPart:
-			expect(part, rows["han"]+labelled(part, `^Handler`), len(s.Listeners))
-		case rows["ind"] == 0:
-			expect(part, rows["val"]+labelled(part, `^(node-.|default|shop|kube-system|monitoring|生产|"")$`), len(s.Index))
-			fallthrough
-		default:
-			expect(part, rows["ind"]+labelled(part, `^index`), len(s.Indexers))
+		items, _ := tally(d, part)
+		expect(part, items, n)
+	}
+
+	_, rows := tally(d, HandlersPart)
+	expect(HandlersPart, rows["han"]+len(labelled(HandlersPart, `^Ha`)), len(s.Listeners))
+	workers := len(labelled(WorkersPart, `^W\d+$`))
+	for _, match := range labelled(WorkersPart, `of (\d+) workers`) {
+		workers += number(match[1])
+	}
+	expect(WorkersPart, workers, len(s.Workers))
+
+	indexed, entries := 0, 0
+	for _, p := range s.Index {
+		indexed += len(p.Keys)
+	}
+	for place := range d.stops {
+		if strings.HasPrefix(place, IndexPart) {
+			entries++
 		}
+	}
+	items, rows := tally(d, IndexPart)
+	expect(IndexPart, rows["ind"]+len(labelled(IndexPart, `^index`)), len(s.Indexers))
+	if rows["ind"] == 0 {
+		expect(IndexPart, rows["val"]+entries, len(s.Index))
+	}
+	if len(rows) == 0 {
+		expect(IndexPart, items, indexed)
 	}
 	return faults
 }
@@ -326,7 +366,7 @@ func TestRandomStatesAreDrawnWhole(t *testing.T) {
 			}
 		}
 	}
-	for _, part := range []string{ServerPart, FIFOPart, StorePart, IndexPart, HandlersPart, QueuePart, BothPart, ProcessingPart, HeapPart, WorkersPart} {
+	for _, part := range []string{ServerPart, FIFOPart, StorePart, IndexPart, handlerParts[0], QueuePart, BothPart, ProcessingPart, HeapPart} {
 		if drawn[part] < 20 {
 			t.Errorf("the states put only %d items in %s", drawn[part], part)
 		}

@@ -167,7 +167,7 @@ func (t *planner) travel(hops []hop, after *Diagram) {
 	reached := map[string]bool{}
 	for _, h := range hops {
 		list, from := &causes, before
-		if reached[h.from] {
+		if isIndexing := h.from == StorePart && h.isKey; reached[h.from] || isIndexing {
 			list, from = &effects, after
 		}
 		if planned := t.plan(h, from, after); len(planned.Way) > 1 {
@@ -175,21 +175,28 @@ func (t *planner) travel(hops []hop, after *Diagram) {
 			reached[h.to] = h.to != h.from
 		}
 	}
+	var changed float64
 	if causes == nil {
-		t.End += diagram.StopMs
-		t.settle(after, nil, t.End+diagram.SettleMs)
-		t.End += diagram.SettleMs + diagram.StopMs
-		t.show(after, t.End-diagram.StopMs)
-		t.previous = hop{}
-		return
+		changed = t.change(after)
+	} else {
+		changed = t.bring(causes, after)
 	}
-	changed := t.bring(causes, after)
 	start := t.End
 	for _, effect := range effects {
 		arrival := t.Travel(effect.Trip, start)
 		t.Hide(effect.target.ID, changed, arrival)
 		start += diagram.TrainMs
 	}
+}
+
+// change shows a state that no token brings, and returns when.
+func (t *planner) change(after *Diagram) float64 {
+	at := t.End + diagram.SettleMs/2
+	t.settle(after, nil, at)
+	t.show(after, at)
+	t.End = at + diagram.SettleMs/2
+	t.previous = hop{}
+	return at
 }
 
 // bring sends a train of tokens, and returns when the next state is shown. That is when the last of them arrives,

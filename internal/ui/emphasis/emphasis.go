@@ -73,7 +73,7 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 				d.Shapes = append(d.Shapes, d.Marks[j].box(draw.Lit, draw.None))
 			}
 			if p.style == token && i == p.first { // below the token, so that its badge stays whole
-				d.Shapes = append(d.Shapes, d.Marks[j].ring(&s, d.Tone))
+				d.Shapes = append(d.Shapes, ring(&s, d.Tone))
 			}
 			if p.style == label && p.framed && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
 				light(&s)
@@ -96,8 +96,6 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 func (p *part) mark(w, h float64) Mark {
 	dx, dy := labelGap, labelGap/2
 	switch {
-	case p.style == token && p.ringed:
-		dx, dy = 1, 1
 	case p.style == token:
 		dx, dy = tokenGap, tokenGap
 	case p.framed:
@@ -136,16 +134,19 @@ func (m Mark) box(fill, stroke draw.Ink) draw.Shape {
 }
 
 // ring returns the outline of a token, given its outermost shape.
-func (m Mark) ring(around *draw.Shape, tone draw.Ink) draw.Shape {
-	s := m.box(draw.Plate, tone)
-	s.ID = around.ID
-	s.R = min(around.R+tokenGap, s.W/2)
-	if around.Kind == draw.Circle { // it must not look like the countdown inside it
-		s = Mark{X0: m.X0 - 2, Y0: m.Y0 - 2, X1: m.X1 + 2, Y1: m.Y1 + 2}.box(draw.Plate, tone)
-		s.ID = around.ID
-		s.R = s.W / 2
-		s.StrokeWidth = 1.5
+func ring(around *draw.Shape, tone draw.Ink) draw.Shape {
+	gap, width := tokenGap, outlineWidth
+	switch {
+	case around.Kind == draw.Circle: // it must not look like the countdown inside it
+		width = 1.5
+	case around.Key == "": // it has an outline of its own
+		gap = 1
 	}
+	x0, y0, x1, y1 := around.Bounds()
+	s := Mark{X0: x0 - gap, Y0: y0 - gap, X1: x1 + gap, Y1: y1 + gap}.box(draw.Plate, tone)
+	s.ID = around.ID
+	s.R = around.R + gap
+	s.StrokeWidth = width
 	return s
 }
 

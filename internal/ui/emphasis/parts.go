@@ -24,7 +24,6 @@ const keyless = "list"
 // part is something in a diagram that can be a subject.
 type part struct {
 	name           string // as a scenario spells it, such as "store p1"
-	ringed         bool   // a token that already has an outline
 	style          style
 	first, last    int // indexes of its shapes
 	x0, y0, x1, y1 float64
@@ -46,13 +45,10 @@ func findParts(shapes []draw.Shape) (all parts) {
 		if style == token {
 			key += s.ID // a key can be drawn twice
 		}
-		if isBeside := s.Kind == draw.Words || known[key] != nil; style == token && isBeside {
-			continue // the outline fits the token, or the ring around it
-		}
 		x0, y0, x1, y1 := s.Bounds()
 		p := known[key]
 		if p == nil {
-			p = &part{name: name, ringed: s.Key == "", style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect}
+			p = &part{name: name, style: style, first: i, x0: x0, y0: y0, x1: x1, y1: y1, framed: s.Kind == draw.Rect}
 			known[key], all = p, append(all, p)
 		}
 		if p.last = i; style == region { // a single line of text needs a background
