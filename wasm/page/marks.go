@@ -1,6 +1,8 @@
 package page
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -72,7 +74,11 @@ func (p *Page) pointerOver(e dom.Event) {
 	target := e.Get("target")
 	if key := target.Call("getAttribute", "data-mention"); key.Truthy() {
 		p.cardBelow(target)
-		p.mark(key.String())
+		name := visible(key.String())
+		if strings.HasPrefix(target.Get("textContent").String(), name) { // a card would only cover the caption
+			name = ""
+		}
+		p.markAs(key.String(), name)
 		p.showCard("") // the player's card can be about a token that has the focus
 	} else if p.marks.key != "" && !target.Call("closest", "#"+stageID).Truthy() {
 		p.mark("")

@@ -42,7 +42,7 @@ func (g bioGrid) drawRows(c *draw.Canvas, rows []bioRow) {
 			label.Fill = b.inkOf(r.key, draw.Text)
 			c.Line(g.x0, y+23.5-(28-pitch), g.x(b.Total), y+23.5-(28-pitch), draw.Line, 1)
 			tall := math.Min(9, pitch/2-1.5)
-			b.area(c, r.key, -4, y-2.5, g.x(b.Total)+4, 2*tall+5.5)
+			b.area(c, r.key, -4, y-2, g.x(b.Now)+6, max(18.5, 2*tall+4.5))
 			if r.object {
 				server := func(s *state.State) bool { _, ok := s.Server.Objects.Get(r.key); return ok }
 				store := func(s *state.State) bool { _, ok := s.Store.Get(r.key); return ok && lives(s) }

@@ -153,7 +153,7 @@ func (k *clock) key(c *draw.Canvas, id trace.ID, y float64, alone bool) {
 	if alone {
 		tall = 13
 	}
-	k.b.area(c, id, -4, y-2.5, k.b.W-10, 2*tall+5.5)
+	k.b.area(c, id, -4, y-2.5, k.end(k.b.Now)+7, 2*tall+5.5)
 	dirty := func(i int) int {
 		if key, _ := k.b.States[i].Key(id); lives(k.b.States[i]) {
 			return int(key.Bits & trace.Dirty)
