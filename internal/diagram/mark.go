@@ -45,7 +45,11 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 			})
 		}
 	}
-	return slices.Concat(shapes[:above], ways, shapes[above:])
+	isReplaced := func(s draw.Shape) bool { // a way shows its own direction
+		passes := func(way draw.Shape) bool { return pieces(way.Segs, Bounds(&s).Overlaps) != nil }
+		return s.Part == SignMark && slices.ContainsFunc(ways, passes)
+	}
+	return slices.DeleteFunc(slices.Concat(shapes[:above], ways, shapes[above:]), isReplaced)
 }
 
 // aroundLabels returns a path without the pieces that cross a label.
@@ -61,7 +65,7 @@ func aroundLabels(path []draw.Seg, shapes []draw.Shape) []draw.Seg {
 
 // isOnTrack reports whether the middle of a piece lies on a track. A row can have moved since a token left it.
 func isOnTrack(piece layout.Rect, shapes []draw.Shape) bool {
-	middle := layout.Square(piece.Centre(), 12)
+	middle := layout.Square(piece.Centre(), max(12, 2*min(piece.W, piece.H))) // a corner cuts a junction
 	for i := range shapes {
 		s := &shapes[i]
 		if s.Part != TrackMark {

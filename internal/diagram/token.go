@@ -71,7 +71,7 @@ func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.
 
 // paintBadge draws a cross, a tick or a count on the top right corner.
 func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
-	const height, arm = 15, 2.5
+	const height, arm = 14, 2.5
 	switch {
 	case t.Crossed:
 		x, y := corner.X-1, corner.Y
@@ -89,7 +89,7 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 		w := draw.TextWidth(label, TagSize, true, false) + 4
 		right := corner.X + 9
 		c.Box(right-w, corner.Y-BadgeReach, w, height, 6, draw.Text, draw.None, 0)
-		c.Words(right-w/2, corner.Y-BadgeReach+11.7, TagSize, draw.Middle, draw.Bg, draw.Bold(label))
+		c.Words(right-w/2, corner.Y-BadgeReach+11.3, TagSize, draw.Middle, draw.Bg, draw.Bold(label))
 	}
 }
 

@@ -12,6 +12,9 @@ import (
 // TrackMark is the Part of the shapes of tracks and lanes. They are painted before any token.
 const TrackMark = "track"
 
+// SignMark is the Part of a chevron that shows the usual direction of a track.
+const SignMark = "sign"
+
 // Tracks is a network of horizontal and vertical lines. Two lines are joined where one ends on the other.
 type Tracks []segment
 

@@ -39,9 +39,9 @@ type Card struct {
 	Dirty      bool // a hatched band at the left
 	Processing bool // a solid band at the right
 
-	namespace string          // in a line above Name; see split
-	em        [fields]float64 // the width of each field at a size of 1 px
-	footnote  *Text
+	namespace               string          // in a line above Name; see split
+	em                      [fields]float64 // the width of each field at a size of 1 px
+	footnote, namedFootnote *Text
 }
 
 // RingGap is the distance from a token to the outside of its ring, px.

@@ -180,8 +180,12 @@ func (c *Card) hasFacts() bool {
 
 // Footnote returns the label as a line of text that repeats the token's tag in its colour.
 func (c *Card) Footnote(withName bool) *Text {
-	if c.footnote != nil {
-		return c.footnote
+	cached := &c.footnote
+	if withName {
+		cached = &c.namedFootnote
+	}
+	if *cached != nil {
+		return *cached
 	}
 	t := &Text{}
 	if c.Verb != "" {
@@ -198,6 +202,6 @@ func (c *Card) Footnote(withName bool) *Text {
 			t.Runs = appendRun(t.Runs, run)
 		}
 	}
-	c.footnote = t
+	*cached = t
 	return t
 }

@@ -52,8 +52,12 @@ func (l Lane) PaintFrame(f *Flow, r layout.Rect) {
 	entrance := layout.Point{X: r.X + r.H/2, Y: r.Centre().Y}
 	f.Stops = append(f.Stops, Stop{Place: l.Place, At: entrance})
 	if !l.Open {
-		f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(r), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
+		l.paintBox(f, r)
 	}
+}
+
+func (l Lane) paintBox(f *Flow, r layout.Rect) {
+	f.Canvas.Box(r.X, r.Y, r.W, r.H, l.radius(r), draw.Plate, draw.Soft, 1.25).Part = diagram.TrackMark
 }
 
 func (l Lane) radius(r layout.Rect) float64 {
@@ -136,7 +140,7 @@ func (l Lane) putTokens(f *Flow, frame layout.Rect, labelOf func(*Card) label) {
 		if continues := i+1 < len(l.Cards) && l.Cards[i+1].Bundle == c.Bundle; continues {
 			continue
 		}
-		if c.Bundle != "" {
+		if c.Bundle != "" && (bundle != around || !l.Round) {
 			f.Canvas.Box(bundle.X, bundle.Y, bundle.W, bundle.H, l.radius(bundle), draw.Body, draw.Neutral, 1).Part = diagram.TrackMark
 		}
 		bundle = layout.Rect{}
@@ -170,6 +174,9 @@ func (l Lane) putBare(f *Flow, frame layout.Rect) {
 	if l.isComplete() && l.bareWidth(f) <= frame.W {
 		l.putTokens(f, frame, func(*Card) label { return label{} })
 	} else {
-		l.putDots(f, frame.Inset(layout.Even(f.Style.lanePad(), f.Style.lanePad())), !l.ExitLeft)
+		if l.Open && f.Canvas != nil { // the track must not show between the dots
+			l.paintBox(f, frame)
+		}
+		l.putDots(f, frame.Inset(layout.Even(max(f.Style.lanePad(), l.radius(frame)/2), f.Style.lanePad())), !l.ExitLeft)
 	}
 }

@@ -83,7 +83,7 @@ func (l *List) footnotes(f *Flow, lines int, withNames bool) {
 		switch saysSomething := c.hasFacts() || withNames && c.Name != ""; {
 		case !saysSomething:
 		case c.Pinned && showsPinned:
-			c.Footnote(withNames).Set(f)
+			c.Footnote(withNames && (f.Level > layout.Count || !c.hasFacts())).Set(f)
 		case isLong:
 		case lines > 0:
 			c.Footnote(withNames).Set(f)

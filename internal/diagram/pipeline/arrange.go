@@ -125,7 +125,9 @@ func (a *arranger) options() []option {
 	var boxes []option
 	switch a.v.Plan {
 	case OnlyFIFO:
-		return []option{{0, func() *layout.Node { return a.part(FIFOPart, a.station) }}}
+		pad := a.station
+		pad.Right = a.gutter
+		return []option{{0, func() *layout.Node { return a.part(FIFOPart, pad) }}}
 	case OnlySets:
 		return []option{{0, func() *layout.Node { return a.sets(a.heap()) }}}
 	case Store:

@@ -51,7 +51,8 @@ func (d *description) bucket() flow.Block {
 	}
 	return flow.Func(func(f *flow.Flow) {
 		f.Space(3)
-		if f.Level < layout.Plain {
+		if f.Level < layout.Compact {
+			f.Omitted++
 			status.Set(f)
 			return
 		}

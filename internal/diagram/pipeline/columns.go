@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -50,11 +51,11 @@ func (d *description) workerColumns() columns {
 		widest = d.m.token + 20
 	}
 	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)
-	overflows := d.heldW > 0 && c.width()+c.titleW > d.heldW+1
+	overflows := d.inMotion && !c.fit(d.root)
 	if c.pitch < d.m.token+10 || c.extra > mostExtra || overflows {
 		c.n, c.extra = 0, 0
 	}
-	if c.n > 1 && d.v.roomy() { // a key does not pass over those of other workers
+	if c.n > 1 && d.v.roomy() && !d.v.Controls.hasQueueSlots() { // a key does not pass over those of other workers
 		c.drop = d.m.gutter
 	}
 	return c
@@ -115,4 +116,10 @@ func (d *description) heldKeys() (held []heldKey) {
 		}
 	}
 	return held
+}
+
+// fit reports whether a layout has room for the columns.
+func (c *columns) fit(root *layout.Node) bool {
+	held := root.Find(ProcessingPart)
+	return held == nil || c.width()+c.titleW <= held.Inner().W+1
 }

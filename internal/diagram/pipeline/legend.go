@@ -33,6 +33,8 @@ func (z *Sizer) Legend(rec *trace.Recorder) *diagram.Legend {
 // legend returns the legend of a view. A watch keeps its own, and pseudonyms share none with real names.
 func (v View) legend(s *state.State) *diagram.Legend {
 	switch {
+	case v.Live == nil && v.Legend != nil:
+		return v.Legend
 	case v.Live == nil:
 		return v.Sizer.Legend(s.Recorder())
 	case v.Live.Names != nil:
@@ -49,7 +51,12 @@ func (d *description) token(key trace.ID) diagram.Token {
 	if key == 0 {
 		return diagram.Token{Ink: draw.Neutral}
 	}
-	return d.legend.Token(d.shownWhole(key))
+	token := d.legend.Token(d.shownWhole(key))
+	name := d.fullName(key)
+	if w := draw.TextWidth(name, diagram.TagSize, true, false); w > diagram.SmallToken && w <= d.m.token { // no tag is this wide
+		token.Tag = name
+	}
+	return token
 }
 
 // dot is like token, without the cost of a tag.

@@ -54,7 +54,7 @@ func TestASavedTraceShowsTheOptionalParts(t *testing.T) {
 		{queue, Workqueue, ChannelPart, "AddAfter web 5s", `web.*in 5`},
 		{queue, Tree, ChannelPart, "hold delay; AddAfter web 5s; AddAfter db 1s; +2s delay wake", `web.*→ heap.*db.*→ queue`},
 		{queue, Heap, LoopPart, "run until t=10s", `nextReadyAt not set.*heartbeat woke it`},
-		{queue, Workqueue, footerPart, "AddRateLimited web; run until idle", `^we web this step +AddRateLimited\(web\): 5.ms $`},
+		{queue, Workqueue, footerPart, "AddRateLimited web; run until idle", `^this step +AddRateLimited\(web\): 5.ms $`},
 		{informer, FIFO, HandlersPart, "start; run until idle; create p1@1000; update p1 x3; run until idle",
 			`pendingNotifications.*→1002.*→1003.*addCh.*→1001.*nextCh.*OnAdd`},
 		{informer, FIFO, factoryPart, "InformerFor Pod a; InformerFor Pod b; start-factory; run until idle; InformerFor Node b",

@@ -98,7 +98,7 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	case slices.ContainsFunc(d.events, func(e trace.Event) bool { return e.Discards() && e.Part == l.Part }):
 		inline(layout.Count, d.text("stage.handler.discarded"))
 	case d.inChapter(hasBacklog) && d.chapterNames("handler"):
-		inline(layout.Plain, totals)
+		blocks = append(blocks, flow.From(layout.Plain, totals))
 	}
 	if !alone && !l.Gone && d.inChapter(syncsApart) {
 		inline(layout.TwoLines, &flow.Text{Runs: rich("`HasSynced` " + strconv.FormatBool(l.Synced))})
@@ -108,7 +108,7 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	}
 	if resync := d.resync(l); resync != nil {
 		resync.Inline = true
-		blocks = append(blocks, d.forSubject("handler "+l.Name, layout.TwoLines, resync))
+		blocks = append(blocks, d.forSubject("handler "+l.Name, layout.OneLine, resync))
 	}
 	getsResync := d.s.Refl.CheckEvery > 0 && l.Period > 0 && !l.Gone
 	if getsResync && d.v.Plan != All {

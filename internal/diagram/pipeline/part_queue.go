@@ -29,7 +29,7 @@ func (d *description) queue() {
 	lane := flow.Lane{List: d.queued(), Round: true}
 	p.Add(flow.Func(func(f *flow.Flow) {
 		const gap = 14
-		f.Ask(dirty.Width(f)+gap+name.Width(f), 0, 200)
+		f.Ask(dirty.Width(f)+gap+name.Width(f), 0, 120)
 		r := f.Place(f.Room.W, flow.HeadingH)
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title

@@ -20,18 +20,19 @@ func (d *description) sets() {
 	both, only := d.heldRow(true), d.heldRow(false)
 	d.part(BothPart).Add(flow.Func(func(f *flow.Flow) {
 		top := diagram.BadgeReach
-		if d.v.roomy() {
+		if d.v.roomy() && d.inChapter(func(step Step) bool { return step.State.Returned() }) { // for the sign Done
 			top = flow.HeadingH - 4
 		}
 		label := flow.Func(func(f *flow.Flow) {
-			inBoth.Line(f, f.Place(f.Room.W, 0).Inset(layout.Insets{Top: (f.Style.LaneH() - flow.LineH) / 2}), draw.Start)
+			inBoth.Line(f, f.Place(f.Room.W, 0).Inset(layout.Insets{Left: 7, Top: (f.Style.LaneH() - flow.LineH) / 2}), draw.Start)
 		})
 		f.Space(top)
 		d.besideTitle(f, []flow.Block{both}, []flow.Block{label})
 	}))
 	notes := []flow.Block{flow.Heading(title), space(d.style.LaneH())}
 	for _, h := range d.columns.held {
-		if d.columns.n == 0 || h.Status == "" || len(notes) > maxListed {
+		isCopy := strings.HasSuffix(h.ID, "+")
+		if d.columns.n == 0 || isCopy || h.Status == "" || len(notes) > maxListed {
 			continue
 		}
 		level := layout.Count

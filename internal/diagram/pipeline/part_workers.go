@@ -39,7 +39,11 @@ func (d *description) workers() {
 		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
 		x := f.Room.W - rightOfColumns - w
 		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
-		if x >= notesW && (!d.hasLiveSlots() || x > settingsW) {
+		needed := max(notesW, float64(min(len(d.s.Workers), MaxSlots)/2)*(d.v.Controls.Worker.Width()+2*workerCardW))
+		if d.hasLiveSlots() {
+			needed = settingsW
+		}
+		if x > needed {
 			left, below = append(left, notes...), nil
 		}
 		f.Columns(flow.Column{W: x - 2, Blocks: left}, flow.Column{X: x, W: w, Blocks: []flow.Block{tiles}})
@@ -120,16 +124,19 @@ func (d *description) reconcileEnd(w state.Worker) int64 {
 	return 0
 }
 
+// workerCardW is the width of a worker's name beside its buttons, px.
+const workerCardW = 36
+
 // workerNotes says what the first workers are doing, if their tiles do not, and what they read.
 func (d *description) workerNotes() (notes []flow.Block) {
-	const cardW, mostReads = 36, 2
+	const mostReads = 2
 	var slots, reads []flow.Block
 	waiting := 0                            // workers that are blocked in Get
 	runsLive := d.v.Recent && d.Prev == nil // the notes would change too fast to read
 	for i, w := range d.s.Workers {
 		if buttons := d.v.Controls.Worker; buttons.Len() > 0 && i < MaxSlots {
 			card := flow.Card{Name: draw.Plain(w.Name), Edge: draw.Soft}
-			slots = append(slots, flow.CardWithSlot(card, cardW, "", WorkerSlot+w.Name, buttons))
+			slots = append(slots, flow.CardWithSlot(card, workerCardW, "", WorkerSlot+w.Name, buttons))
 		}
 		isNamed := d.names("worker " + w.Name)
 		if runsLive || i >= MaxSlots && !isNamed {

@@ -43,9 +43,9 @@ type Step struct {
 	Subject     string       // as a scenario names it; "" selects what happened
 	Asked       bool         // a question is open, so the diagram must not give the next delay
 
-	inMotion bool    // it is a state on the way to the end of a step
-	trips    int     // of a step that shows only some of them
-	heldW    float64 // in motion, the width of the processing part, px
+	inMotion bool         // it is a state on the way to the end of a step
+	trips    int          // of a step that shows only some of them
+	root     *layout.Node // in motion, the layout that it has to fit
 }
 
 // View says how to draw.
@@ -70,6 +70,8 @@ type Options struct {
 	Links bool    // the reader can click the diagram
 	Live  *Live   // nil outside the Live view
 	Sizer *Sizer  // nil lays out every state by itself
+
+	Legend *diagram.Legend // the columns of a comparison share one; nil uses the Sizer's
 
 	Controls Controls
 }

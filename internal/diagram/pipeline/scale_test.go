@@ -62,24 +62,27 @@ func BenchmarkTenTimesTheKeys(b *testing.B) {
 func TestALivePartGrowsAtOnceAndShrinksAfterAQuietPeriod(t *testing.T) {
 	step := crowd(12, 1)
 	step.Subject = ""
-	keys := step.State.Queue
+for _, name := range []string{"W1", "W2", "W3"} {
+step.State.AddWorker(name)
+}
+workers := step.State.Workers
 	v := viewAt(All, "en", 1366)
 	v.Sizer = &Sizer{}
-	queueAt := func(seconds int64, length int) layout.Rect {
+	setAt := func(seconds int64, length int) layout.Rect {
 		step.Now = seconds * 1e9
-		step.State.Queue = keys[:length]
-		return Draw(step, v).Parts[QueuePart]
+		step.State.Workers = workers[:length]
+		return Draw(step, v).Parts[ProcessingPart]
 	}
-	small := queueAt(0, 1)
-	large := queueAt(1, 12)
+	small := setAt(0, 1)
+	large := setAt(1, 3)
 	if large.W*large.H <= small.W*small.H {
-		t.Errorf("the queue has %v for 12 keys, and had %v for one", large, small)
+		t.Errorf("processing has %v for 3 workers, and had %v for one", large, small)
 	}
-	if got := queueAt(5, 1); got != large {
-		t.Errorf("the queue changed from %v to %v before the quiet period", large, got)
+	if got := setAt(5, 1); got != large {
+		t.Errorf("processing changed from %v to %v before the quiet period", large, got)
 	}
-	if got := queueAt(60, 1); got != small {
-		t.Errorf("after the quiet period, the queue has %v, want %v", got, small)
+	if got := setAt(60, 1); got != small {
+		t.Errorf("after the quiet period, processing has %v, want %v", got, small)
 	}
 }
 

@@ -177,7 +177,7 @@ func (d *description) suits(root *layout.Node) bool {
 			}
 		}
 	}
-	return true
+	return d.columns.fit(root)
 }
 
 // follow returns the layout for the next state of a running system.
@@ -218,7 +218,7 @@ func (s *sharedLayout) outgrown(d *description) bool {
 			return true
 		}
 	}
-	return d.lacksSubject(s.root)
+	return d.lacksSubject(s.root) || !d.columns.fit(s.root)
 }
 
 // fitted is how a part of a step fits a node.

@@ -24,9 +24,7 @@ func point(x, y float64) layout.Point { return layout.Point{X: x, Y: y} }
 func (p *painter) tracks() {
 	switch {
 	case p.v.Plan == OnlyFIFO:
-		r, y := p.nodes[FIFOPart].Inner().Inset(layout.Even(p.m.gutter/2, 0)), p.laneY(FIFOPart)
-		p.out.tracks.Lay(point(r.X, y), point(r.Right(), y))
-		p.stop(ReflectorPart, point(r.X, y))
+		p.fifoTrack()
 	case p.v.Plan == OnlySets:
 	case p.v.narrow():
 		p.downwardTrack()
@@ -120,7 +118,7 @@ func (p *painter) chevron(at layout.Point, direction float64) {
 	size := p.trackWidth() * 0.75
 	sin, cos := math.Sincos(direction * math.Pi / 180)
 	p.signs = append(p.signs, func() {
-		p.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = BoxMark
+		p.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = diagram.SignMark
 	})
 }
 

@@ -124,3 +124,13 @@ func (p *painter) downwardTrack() {
 		p.addSign(point(x, max(top.Y, queue.Y+p.m.box.Top/3)), draw.Down, 0)
 	}
 }
+
+// fifoTrack runs through a FIFO that stands alone, and down to the store that a comparison draws below it.
+func (p *painter) fifoTrack() {
+	fifo, y := p.nodes[FIFOPart], p.laneY(FIFOPart)
+	start := point(fifo.Inner().X+p.m.token/2, y)
+	end := point(fifo.Inner().Right()+p.m.gutter/2, max(y, fifo.Rect.Bottom()-p.m.token/2))
+	p.track(start, point(end.X, y), end)
+	p.stop(ReflectorPart, start)
+	p.stop(StorePart, end)
+}

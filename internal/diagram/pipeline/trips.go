@@ -84,9 +84,7 @@ func (t *planner) draw(s *state.State, now int64) *Diagram {
 	step.Now = now
 	step.inMotion = true
 	step.trips = t.trips
-	if held := t.root.Find(ProcessingPart); held != nil {
-		step.heldW = held.Inner().W
-	}
+	step.root = t.root
 	return paint(describe(step, t.last.v, t.last.namespace), t.root)
 }
 

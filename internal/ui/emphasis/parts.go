@@ -86,7 +86,7 @@ func partOf(s *draw.Shape) (string, style) {
 	switch what, which, _ := strings.Cut(s.Part, " "); {
 	case what == "heap" && which != "": // a note beside a delayed key
 		return "", region
-	case what == pipeline.BoxMark, what == diagram.TrackMark:
+	case what == pipeline.BoxMark, what == diagram.TrackMark, what == diagram.SignMark:
 		return "", region
 	case what == "removed": // the outline of an object that left the store
 		return "store " + which, token
