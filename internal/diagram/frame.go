@@ -21,12 +21,18 @@ func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 // Resting returns a copy of the state that is shown at a time, without the tokens in transit. It changes only
 // when a Hold or a Hide starts or ends.
 func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
-	return appendResting(nil, still, moves, ms)
+	const roomForTokens = 16
+	sources := appendResting(nil, still, moves, ms)
+	shapes := make([]draw.Shape, len(sources), len(sources)+roomForTokens)
+	for i, s := range sources {
+		shapes[i] = *s
+	}
+	return shapes
 }
 
-func appendResting(shapes, still []draw.Shape, moves []Move, ms float64) []draw.Shape {
-	const roomForTokens = 16
-	hidden := map[string]bool{}
+// appendResting appends the addresses of the shapes that Resting copies.
+func appendResting(shapes []*draw.Shape, still []draw.Shape, moves []Move, ms float64) []*draw.Shape {
+	hidden := make(map[string]bool, len(moves)/2)
 	for i := range moves {
 		switch m := &moves[i]; {
 		case !Runs(m, ms):
@@ -36,10 +42,10 @@ func appendResting(shapes, still []draw.Shape, moves []Move, ms float64) []draw.
 			hidden[m.ID] = true
 		}
 	}
-	shapes = slices.Grow(shapes, len(still)+roomForTokens)
+	shapes = slices.Grow(shapes, len(still))
 	for i := range still {
 		if !hidden[still[i].ID] {
-			shapes = append(shapes, still[i])
+			shapes = append(shapes, &still[i])
 		}
 	}
 	return shapes

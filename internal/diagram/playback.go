@@ -1,6 +1,8 @@
 package diagram
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/outline"
 )
@@ -13,6 +15,7 @@ type Frame struct {
 
 	playback *Playback
 	version  int
+	sources  []*draw.Shape // of the resting shapes; empty if a move has changed them
 }
 
 // Passing is a token in transit. Its Shapes are never modified, so their address identifies their look.
@@ -22,7 +25,7 @@ type Passing struct {
 }
 
 // Resting returns the lower layer.
-func (f Frame) Resting() []draw.Shape {
+func (f *Frame) Resting() []draw.Shape {
 	n := len(f.Shapes)
 	for i := range f.Passing {
 		n -= len(f.Passing[i].Shapes)
@@ -30,8 +33,17 @@ func (f Frame) Resting() []draw.Shape {
 	return f.Shapes[:n]
 }
 
+// Source returns the shape of which resting shape i is a copy, or nil if that is unknown. A source is never
+// modified, so its address identifies its look.
+func (f *Frame) Source(i int) *draw.Shape {
+	if i < len(f.sources) {
+		return f.sources[i]
+	}
+	return nil
+}
+
 // RestsLike reports whether two frames are known to have the same lower layer. It compares no shapes.
-func (f Frame) RestsLike(other Frame) bool {
+func (f *Frame) RestsLike(other Frame) bool {
 	return f.playback != nil && f.playback == other.playback && f.version == other.version
 }
 
@@ -43,6 +55,7 @@ type Playback struct {
 	routes []*outline.Route // by move, measured on first use
 	active []bool           // by move: it affects the resting shapes of frame
 	frame  Frame
+	spare  []*draw.Shape // for the next frame's sources
 }
 
 // NewPlayback returns the playback of the moves that lead to a still. Neither may change afterwards.
@@ -63,9 +76,12 @@ func (p *Playback) At(ms float64) Frame {
 	f := &p.frame
 	f.Shapes = f.Resting()
 	f.Passing = f.Passing[:0]
-	if p.advance(ms) {
-		f.Shapes = changed(appendResting(f.Shapes[:0], p.still, p.moves, ms), p.moves, ms)
-		f.version++
+	if stale, changing := p.advance(ms); stale || changing {
+		p.rest(ms)
+		if changing {
+			f.Shapes = changed(f.Shapes, p.moves, ms)
+			f.sources = f.sources[:0]
+		}
 	}
 	for i := range p.moves {
 		m := &p.moves[i]
@@ -82,15 +98,34 @@ func (p *Playback) At(ms float64) Frame {
 	return *f
 }
 
-// advance notes which moves affect the resting shapes at a time, and reports whether those shapes are stale.
-func (p *Playback) advance(ms float64) (stale bool) {
+// advance notes which moves affect the resting shapes at a time. It reports whether they differ from those of
+// the previous frame, and whether one of them changes shapes continuously.
+func (p *Playback) advance(ms float64) (stale, changing bool) {
 	stale = p.frame.version == 0
 	for i := range p.moves {
 		m := &p.moves[i]
-		changing := isChanging(m, ms)
-		active := changing || (m.Kind == Hold || m.Kind == Hide) && Runs(m, ms)
-		stale = stale || changing || active != p.active[i]
+		active := false
+		if m.Kind == Hold || m.Kind == Hide {
+			active = Runs(m, ms)
+		} else if isChanging(m, ms) {
+			active, changing = true, true
+		}
+		stale = stale || active != p.active[i]
 		p.active[i] = active
 	}
-	return stale
+	return stale, changing
+}
+
+// rest sets the frame's shapes to the resting shapes at a time. It copies only those that are not in place.
+func (p *Playback) rest(ms float64) {
+	f := &p.frame
+	sources := appendResting(p.spare[:0], p.still, p.moves, ms)
+	f.Shapes = slices.Grow(f.Shapes, max(0, len(sources)-len(f.Shapes)))[:len(sources)]
+	for i, s := range sources {
+		if s != f.Source(i) {
+			f.Shapes[i] = *s
+		}
+	}
+	f.sources, p.spare = sources, f.sources
+	f.version++
 }

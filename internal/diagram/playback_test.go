@@ -38,6 +38,11 @@ func TestPlaybackHasTheFramesOfAt(t *testing.T) {
 			if f.RestsLike(last) && !reflect.DeepEqual(f.Resting(), lastResting) {
 				t.Fatalf("seed %d: the frame at %v ms hides a change of its resting shapes", seed, ms)
 			}
+			for i, s := range f.Resting() {
+				if source := f.Source(i); source != nil && !reflect.DeepEqual(*source, s) {
+					t.Fatalf("seed %d: shape %d at %v ms differs from its source", seed, i, ms)
+				}
+			}
 			last, lastResting = f, slices.Clone(f.Resting())
 		}
 	}

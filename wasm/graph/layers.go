@@ -46,7 +46,7 @@ func newLayers(v view, canvas image.Rectangle, find labels) *layers {
 // show cuts the shapes that are new in a frame.
 func (l *layers) show(f diagram.Frame) {
 	if !f.RestsLike(l.shown) {
-		l.resting.update(f.Resting(), &l.cutter)
+		l.resting.update(&f, &l.cutter)
 	}
 	l.shown = f
 	l.tokens, l.lastTokens = l.lastTokens, l.tokens

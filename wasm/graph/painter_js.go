@@ -141,7 +141,10 @@ func (p *Painter) Layout(int, int) (int, int) { return p.host.wPx, p.host.hPx }
 // DrawFinalScreen implements ebiten.FinalScreenDrawer: the picture has the canvas' own
 // pixels, so it is copied without a filter.
 func (p *Painter) DrawFinalScreen(screen ebiten.FinalScreen, offscreen *ebiten.Image, _ ebiten.GeoM) {
-	screen.DrawImage(offscreen, &ebiten.DrawImageOptions{Blend: ebiten.BlendCopy})
+	opts := &ebiten.DrawImageOptions{Blend: ebiten.BlendCopy}
+	// Ebitengine rounds its screen up and the canvas down (see measure). They share their bottom edge.
+	opts.GeoM.Translate(0, float64(screen.Bounds().Dy()-offscreen.Bounds().Dy()))
+	screen.DrawImage(offscreen, opts)
 }
 
 // Draw implements ebiten.Game.

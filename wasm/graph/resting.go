@@ -4,6 +4,7 @@ import (
 	"image"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -19,18 +20,26 @@ type resting struct {
 type keptShape struct {
 	stamp
 	bounds image.Rectangle
-	index  int // in resting.shapes
-	update int // the last one that contained the shape
-	shape  draw.Shape
+	index  int         // in resting.shapes
+	update int         // the last one that contained the shape
+	source *draw.Shape // see diagram.Frame.Source
+	shape  *draw.Shape // kept apart, so that a search reads little memory
 }
 
 // update replaces the shapes. Only the shapes that keep their look and their order cause no damage.
-func (r *resting) update(shapes []draw.Shape, c *cutter) {
+func (r *resting) update(f *diagram.Frame, c *cutter) {
+	shapes := f.Resting()
 	before, next := r.shapes, 0
 	r.shapes, r.spare = r.spare[:0], before
 	r.updates++
 	for i := range shapes {
-		k := r.find(&shapes[i], before[next:])
+		source := f.Source(i)
+		var k *keptShape
+		if source != nil && next < len(before) && before[next].source == source {
+			k = before[next]
+		} else {
+			k = r.find(&shapes[i], before[next:])
+		}
 		switch {
 		case k == nil:
 			k = r.keep(&shapes[i], c)
@@ -39,13 +48,13 @@ func (r *resting) update(shapes []draw.Shape, c *cutter) {
 			r.skip(before[next:k.index])
 			next = k.index + 1
 		}
-		k.index, k.update = i, r.updates
+		k.index, k.update, k.source = i, r.updates, source
 		r.shapes = append(r.shapes, k)
 	}
 	r.skip(before[next:])
 	for _, k := range before {
-		if k.update != r.updates && r.byPlace[placeOf(&k.shape)] == k {
-			delete(r.byPlace, placeOf(&k.shape))
+		if k.update != r.updates && r.byPlace[placeOf(k.shape)] == k {
+			delete(r.byPlace, placeOf(k.shape))
 		}
 	}
 	clear(before)
@@ -53,10 +62,10 @@ func (r *resting) update(shapes []draw.Shape, c *cutter) {
 
 // find returns an equal shape of the previous update that this update has not used, or nil.
 func (r *resting) find(s *draw.Shape, remaining []*keptShape) *keptShape {
-	if len(remaining) > 0 && looksLike(s, &remaining[0].shape) {
+	if len(remaining) > 0 && looksLike(s, remaining[0].shape) {
 		return remaining[0]
 	}
-	if k := r.byPlace[placeOf(s)]; k != nil && k.update != r.updates && looksLike(s, &k.shape) {
+	if k := r.byPlace[placeOf(s)]; k != nil && k.update != r.updates && looksLike(s, k.shape) {
 		return k
 	}
 	return nil
@@ -70,7 +79,8 @@ func (r *resting) skip(shapes []*keptShape) {
 
 // keep cuts a new shape. It copies the shape's slices, because the caller can reuse them.
 func (r *resting) keep(s *draw.Shape, c *cutter) *keptShape {
-	k := &keptShape{stamp: c.stamp(s), shape: *s}
+	own := *s
+	k := &keptShape{stamp: c.stamp(s), shape: &own}
 	k.bounds = k.pixels()
 	k.shape.Segs = slices.Clone(s.Segs)
 	k.shape.Runs = slices.Clone(s.Runs)

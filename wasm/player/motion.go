@@ -1,10 +1,12 @@
 package player
 
 import (
+	"math"
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/phases"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -111,9 +113,7 @@ func (p *Player) moves(k pictureKey) Move {
 	if p.Compared() != nil {
 		before := p.drawn[0].Shapes
 		pic := p.draw(k)
-		moves := scene.CompareMoves(before, pic.Shapes)
-		return Move{What: "engines", Ms: scene.Total(moves) / speed, W: pic.W, H: pic.H, Title: pic.Title,
-			Frame: func(ms float64) []draw.Shape { return scene.At(pic.Shapes, moves, ms*speed) }}
+		return playback("engines", pic.Picture, scene.CompareMoves(before, pic.Shapes), speed)
 	}
 	if w.what == "back" || w.what == "unpart" {
 		before := p.Head.Now
@@ -128,18 +128,33 @@ func (p *Player) moves(k pictureKey) Move {
 			v.Detail.Asked = p.Head.Run != nil && p.Head.Run.Asks(undone)
 			v.Options.Sizer = p.Head.Line.Sizer(undone)
 		}
-		moves, shapes := scene.Trips(before, w.from, w.events, v), p.emphasised(w.from, v, k.subject).Shapes
-		length := scene.Total(moves)
-		width, height := v.Size()
-		return Move{What: w.what, Ms: length / 2, W: width, H: height, Title: p.Spoken(),
-			Frame: func(ms float64) []draw.Shape { return scene.At(shapes, moves, length-2*ms) }}
+		moves := scene.Trips(before, w.from, w.events, v)
+		undone := Picture{Shapes: p.emphasised(w.from, v, k.subject).Shapes, Title: p.Spoken()}
+		undone.W, undone.H = v.Size()
+		return playback(w.what, undone, moves, rewind)
 	}
 	v := p.view(p.Head.Now)
 	v.Prev = w.from
 	pic := p.draw(k) // the picture at the end, which is shown when it is reached
-	moves := scene.Trips(w.from, p.Head.Now, w.events, v)
-	return Move{What: w.what, Ms: scene.Total(moves) / speed, W: pic.W, H: pic.H, Title: pic.Title,
-		Frame: func(ms float64) []draw.Shape { return scene.At(pic.bare, moves, ms*speed) }}
+	pic.Shapes = pic.bare
+	return playback(w.what, pic.Picture, scene.Trips(w.from, p.Head.Now, w.events, v), speed)
+}
+
+// rewind is the speed of a step back.
+const rewind = -2
+
+// playback plays the moves that lead to a picture. A negative speed starts at their end.
+func playback(what string, end Picture, moves []diagram.Move, speed float64) Move {
+	length, start := diagram.Total(moves), 0.0
+	if speed < 0 {
+		start = length
+	}
+	frames := diagram.NewPlayback(end.Shapes, moves)
+	return Move{
+		What: what, Ms: length / math.Abs(speed), W: end.W, H: end.H, Title: end.Title,
+		Frame:  func(ms float64) []draw.Shape { return diagram.At(end.Shapes, moves, start+ms*speed) },
+		Layers: func(ms float64) diagram.Frame { return frames.At(start + ms*speed) },
+	}
 }
 
 // phases returns the animation of a walk in a lesson that one transition cannot show, or nil.
@@ -160,7 +175,7 @@ func (p *Player) phasedMove(a *phases.Animation, k pictureKey) Move {
 	a.Loop, a.Selection = p.loopView(), p.Hash.selection()
 	start, speed, ms := 0.0, p.Head.Speed, a.Ms/p.Head.Speed
 	if p.walked.what == "back" {
-		start, speed, ms = a.Ms, -2, a.Ms/2
+		start, speed, ms = a.Ms, rewind, a.Ms/-rewind
 	}
 	pic := p.draw(k)
 	return Move{What: p.walked.what, Ms: ms, W: pic.W, H: pic.H, Title: pic.Title,
