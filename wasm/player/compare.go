@@ -6,9 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
-	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -257,35 +255,6 @@ func (p *Player) Column(r *Playhead) string {
 		return r.Queue()
 	}
 	return r.Engine
-}
-
-// comparison is the picture of what is compared and its size.
-func (p *Player) comparison(v scene.View) (shapes []draw.Shape, w, h float64) {
-	if p.TwoQueues() {
-		var queues []scene.Queue
-		for _, r := range p.Rivals() {
-			q := scene.Queue{Name: r.Queue(), State: r.Now, Prev: r.Before, Now: r.Time()}
-			if c, ok := r.Refused(); ok {
-				q.Refused = p.T("compare.queue.refused", "call", c.String())
-			}
-			queues = append(queues, q)
-		}
-		under := p.Hash.Page == "play" // beside its controls
-		w, h = scene.QueuesSize(v.Layout, len(queues), under)
-		return scene.Queues(queues, v, under), w, h
-	}
-	var engines []scene.Engine
-	for _, r := range p.Rivals() {
-		e := scene.Engine{Name: r.Engine, State: r.Now, Prev: r.Before}
-		before, pops := r.Line.RoundPart(r.Step, r.Part)
-		e.Before = before
-		for _, pop := range pops {
-			e.Pops = append(e.Pops, scene.Pop{State: pop.State, Notes: pop.Notes, Open: pop.Open})
-		}
-		engines = append(engines, e)
-	}
-	w, h = scene.CompareSize(v.Layout, len(engines))
-	return scene.Compare(engines, v), w, h
 }
 
 // abreast are what can stand side by side: engines, or queues.

@@ -111,9 +111,7 @@ func (p *Player) moves(k pictureKey) Move {
 	}
 	w, speed := p.walked, p.Head.Speed
 	if p.Compared() != nil {
-		before := p.drawn[0].Shapes
-		pic := p.draw(k)
-		return playback("engines", pic.Picture, scene.CompareMoves(before, pic.Shapes), speed)
+		return p.comparisonMove(p.draw(k).Picture)
 	}
 	if w.what == "back" || w.what == "unpart" {
 		before := p.Head.Now

@@ -103,7 +103,7 @@ func (p *Player) draw(k pictureKey) drawn {
 	if k.loop != nil {
 		d.Shapes, d.W, d.H = k.loop.Shapes, k.loop.W, k.loop.H
 	} else if p.Compared() != nil {
-		d.Shapes, d.W, d.H = p.comparison(v)
+		d.Shapes, d.W, d.H = p.comparison(p.Rivals())
 	} else {
 		d.W, d.H = v.Size()
 		marked := p.emphasised(s, v, k.subject)

@@ -4,8 +4,6 @@ import (
 	"math"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -29,30 +27,14 @@ func fitted(room, size float64, runs ...draw.Run) bool {
 	return draw.Width(runs, size)*math.Max(.88, 12/size) <= room
 }
 
-// canvas is what the tables of a comparison are drawn on.
+// canvas is what the figure of one state is drawn on.
 type canvas struct {
 	draw.Canvas
-	s  *state.State
-	v  View
-	sm bool // a small layout
+	s *state.State
+	v View
 }
 
 func newCanvas(s *state.State, v *View) *canvas {
 	v.Now = max(v.Now, s.At)
-	return &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v, sm: v.Layout == Embed || v.Layout == Phone}
-}
-
-func (c *canvas) name(id trace.ID) string { return draw.Plain(c.s.Name(id)) }
-
-// part draws one structure of the pipeline in a rectangle.
-func (c *canvas) part(plan string, r rect4) {
-	v := c.v
-	v.Plan = plan
-	v.Options = pipeline.Options{W: r.w(), H: r.h()}
-	v.W, v.H = 0, 0
-	v.Subject = ""
-	v.Trails = false
-	for _, s := range Build(c.s, v) {
-		c.Add(s.Shifted(r.x0, r.y0))
-	}
+	return &canvas{Canvas: draw.Canvas{Text: Wording(s, v.Text)}, s: s, v: *v}
 }

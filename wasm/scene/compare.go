@@ -6,7 +6,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -53,76 +52,26 @@ func CompareSize(l Layout, n int) (w, h float64) {
 }
 
 // Compare draws the engines. Of the view it reads Layout, Text and Now.
-func Compare(engines []Engine, v View) []draw.Shape {
+func Compare(engines []Engine, v View) []draw.Shape { return stillOf(engineColumns(engines, v)) }
+
+func engineColumns(engines []Engine, v View) (columns []*column) {
+	for _, e := range engines {
+		v = v.withLegend(e.State)
+		columns = append(columns, newColumn(e.Name, e.State, e.Prev, v))
+	}
 	w, h := CompareSize(v.Layout, len(engines))
-	keys := compareKeys(engines, (&canvas{sm: v.Layout == Embed || v.Layout == Phone}).compareRows())
+	placeAbreast(columns, w, h, v.Layout == Phone)
+	keys := compareKeys(engines, compareRows(v.Layout))
 	popped := slices.ContainsFunc(engines, func(e Engine) bool { return len(e.Pops) > 0 })
-	return abreast(len(engines), w, h, v.Layout, v.Layout == Phone, func(i int, r rect4) (string, []draw.Shape) {
-		e, v := engines[i], v
-		v.Plan, v.Prev, v.Focus = FIFO, e.Prev, ""
-		c := newCanvas(e.State, &v)
-		c.engine(r, e, keys, popped)
-		return e.Name, c.Out
-	})
+	for i, c := range columns {
+		c.engine(engines[i], keys, popped)
+	}
+	return columns
 }
 
-// abreast draws n columns in w×h px, beside each other or under each other. What is in a column goes by the
-// column's name, too.
-func abreast(n int, w, h float64, l Layout, under bool, column func(i int, r rect4) (name string, shapes []draw.Shape)) (all []draw.Shape) {
-	gap := 32.0
-	if l == Embed || under {
-		gap = compareGap
-	}
-	cw, ch := (w-gap*float64(n-1))/float64(n), h
-	if under {
-		cw, ch = w, (h+gap)/float64(n)-gap
-	}
-	for i := range n {
-		r := rect4{float64(i) * (cw + gap), 0, float64(i)*(cw+gap) + cw, h}
-		if under {
-			y := float64(i) * (ch + gap)
-			r = rect4{0, y, w, y + ch}
-		}
-		name, shapes := column(i, r)
-		for _, s := range shapes {
-			if s.ID != "" {
-				s.ID += "|" + name
-			}
-			if s.Zone != "" {
-				s.Zone += "|" + name
-			}
-			all = append(all, s)
-		}
-		div := &draw.Canvas{}
-		switch {
-		case i == 0:
-		case under:
-			div.Line(0, r.y0-gap/2, w, r.y0-gap/2, draw.Line, 1.5)
-		default:
-			div.Line(r.x0-gap/2, 0, r.x0-gap/2, h, draw.Line, 1.5)
-		}
-		all = append(all, div.Out...)
-	}
-	return all
-}
-
-// CompareMoves fades in the tokens that a comparison has in new places. Two pictures do not say which way a
-// token took.
-func CompareMoves(before, after []draw.Shape) (moves []Move) {
-	const fadeMs = 180
-	for i := range after {
-		s := &after[i]
-		stood := func(old draw.Shape) bool { return old.ID == s.ID && old.X == s.X && old.Y == s.Y }
-		if s.ID != "" && diagram.IsBody(s) && !slices.ContainsFunc(before, stood) {
-			moves = append(moves, Move{ID: s.ID, Kind: Appear, DurMs: fadeMs})
-		}
-	}
-	return moves
-}
-
-// compareRows is how many objects have room for type of 14 px, three times that on a projector.
-func (c *canvas) compareRows() int {
-	if c.sm {
+// compareRows returns how many objects the table of an engine lists.
+func compareRows(l Layout) int {
+	if isSmall(l) {
 		return 4
 	}
 	return 5
@@ -176,7 +125,7 @@ func compareKeys(engines []Engine, rows int) (keys []string) {
 }
 
 // engineTitle returns an engine's client-go versions, followed by its name if there is room.
-func (c *canvas) engineTitle(name string, size, width float64) []draw.Run {
+func (c *column) engineTitle(name string, size, width float64) []draw.Run {
 	title := []draw.Run{draw.Bold(c.Msg("compare.version." + name)), {Text: "  " + name, Size: 13, Ink: draw.Text2}}
 	switch {
 	case draw.Width(title, size) <= width:
@@ -189,26 +138,28 @@ func (c *canvas) engineTitle(name string, size, width float64) []draw.Run {
 
 // engine is one column: its name, its FIFO, and the frames. Until some engine has popped, a small column
 // lists no handler calls, and gives their room to the FIFO.
-func (c *canvas) engine(r rect4, e Engine, keys []string, popped bool) {
-	if c.sm {
-		const headingH, rowH = 30, 20
+func (c *column) engine(e Engine, keys []string, popped bool) {
+	r := c.room
+	if c.small {
+		const headingH = 30
 		fifoBottom := r.y0 + 112
-		if rows := min(len(keys), c.compareRows()); !popped {
-			fifoBottom = max(fifoBottom, r.y1-headingH-rowH*float64(max(rows, 1)))
+		if rows := min(len(keys), compareRows(c.v.Layout)); !popped {
+			fifoBottom = max(fifoBottom, r.y1-headingH-c.framePitch(rows)*float64(max(rows, 1)))
 		}
 		c.Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
-		c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, fifoBottom})
+		c.placeStructure(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, fifoBottom})
 		c.frames(rect4{r.x0 + 1, fifoBottom + 4, r.x1 - 1, r.y1}, e, keys)
 		return
 	}
 	c.Fitted(r.x0+2, 18, 18, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 18, r.w()-4)...)
-	c.part(pipeline.OnlyFIFO, rect4{r.x0 + 1, 30, r.x1 - 1, 252})
+	c.placeStructure(pipeline.OnlyFIFO, rect4{r.x0 + 1, 30, r.x1 - 1, 226})
 	title := c.Say(draw.Text2, 15, "compare.title")
 	if len(title) > 1 && draw.Width(title, 15) > r.w()-4 { // a narrow column says what it is, and no more
 		title = title[:1]
 	}
-	c.title("store").Fitted(r.x0+2, 278, 15, r.w()-4, draw.Start, draw.Text, title...)
-	c.frames(rect4{r.x0 + 1, 288, r.x1 - 1, r.y1}, e, keys)
+	c.Zone = pipeline.StorePart
+	c.Fitted(r.x0+2, 246, 15, r.w()-4, draw.Start, draw.Text, title...)
+	c.frames(rect4{r.x0 + 1, 254, r.x1 - 1, r.y1}, e, keys)
 }
 
 // frame is the store at one moment of the round.
@@ -220,9 +171,18 @@ type frame struct {
 	open  bool // it is in hand still
 }
 
+// framePitch returns the distance between the rows of a frame, px.
+func (c *column) framePitch(rows int) float64 {
+	const smallTableH = 3 * tokenPitch
+	if c.small {
+		return min(tokenPitch, smallTableH/float64(max(rows, 1)))
+	}
+	return tokenPitch + 1
+}
+
 // frames are the store before the round and after each pop; the oldest pops go first when
 // there are more than there is room for.
-func (c *canvas) frames(r rect4, e Engine, keys []string) {
+func (c *column) frames(r rect4, e Engine, keys []string) {
 	before := e.Before
 	if before == nil {
 		before = e.State
@@ -243,14 +203,10 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 		list = list[len(list)-most:]
 	}
 	width = math.Min(r.w()/float64(len(list)), 132)
-	rows := min(len(keys), c.compareRows())
-	pitch := math.Min(25, 104/float64(max(rows, 1)))
-	if c.sm {
-		pitch = math.Min(20, 76/float64(max(rows, 1)))
-	}
-	top, gap := r.y0+26, 4.0
-	if c.sm {
-		top, gap = r.y0+22, 2
+	rows := min(len(keys), compareRows(c.v.Layout))
+	pitch, top := c.framePitch(rows), r.y0+26
+	if c.small {
+		top = r.y0 + 21
 	}
 	foot := top + pitch*float64(rows)
 	half, once := false, false
@@ -260,8 +216,7 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 		c.Fitted(x+width/2, r.y0+14, 13, width-4, draw.Middle, draw.Text2, draw.Run{Text: f.name, Bold: i == len(list)-1, Ink: draw.Text2})
 		if f.half {
 			half = true
-			b := c.Box(x+2, top-3, width-4, foot-top+4, 3, draw.None, draw.Err, 1.5)
-			b.Dash, b.Hatch, b.HatchPitch, b.HatchWidth, b.HatchAlpha = [2]float64{5, 4}, draw.Err, 8, 1.5, .35
+			c.Box(x+1, top-2, width-2, foot-top+3, 4, draw.None, draw.Err, 1.5).Dash = [2]float64{5, 4}
 		}
 		once = once || len(f.notes) > 1 && !f.half
 		for j, key := range keys[:rows] {
@@ -273,7 +228,7 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 			if i > 0 {
 				last = list[i-1].s
 			}
-			c.frameCell(rect4{x + 5, top + float64(j)*pitch, x + width - 5, top + float64(j+1)*pitch - gap}, f.s, last, key)
+			c.frameCell(rect4{x + 3, top + float64(j)*pitch, x + width - 3, top + float64(j+1)*pitch}, f.s, last, key)
 		}
 		if rows == 0 {
 			key := "stage.fifo.empty"
@@ -285,7 +240,7 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 		c.Line(x+4, foot+1+20*b2f(rows == 0), x+width-4, foot+1+20*b2f(rows == 0), draw.Neutral, 1.5)
 		told = c.frameNotes(rect4{x + 2, foot + 4, x + width - 2, r.y1}, f.notes, told)
 	}
-	if c.sm {
+	if c.small {
 		return
 	}
 	key := ""
@@ -303,7 +258,7 @@ func (c *canvas) frames(r rect4, e Engine, keys []string) {
 }
 
 // frameCell is one object in one frame: as it is, changed, or gone since the frame before.
-func (c *canvas) frameCell(r rect4, s, last *state.State, key string) {
+func (c *column) frameCell(r rect4, s, last *state.State, key string) {
 	find := func(s *state.State) (trace.Object, bool) {
 		if s == nil {
 			return trace.Object{}, false
@@ -315,29 +270,30 @@ func (c *canvas) frameCell(r rect4, s, last *state.State, key string) {
 		}
 		return trace.Object{}, false
 	}
-	name := draw.Plain(shortName(c.s, key))
-	z := math.Min(14, r.h()-3)
-	z = math.Max(z, 12)
-	now, ok := find(s)
+	now, has := find(s)
 	was, had := find(last)
-	switch {
-	case ok:
-		edge, width := draw.BodyEdge, 1.0
-		if last != nil && (!had || was.RV != now.RV || was.UID != now.UID) {
-			edge, width = draw.Text, 2
-		}
-		label := []draw.Run{draw.Bold(name), draw.Mono("@"+now.RV, z-1)}
-		if !fitted(r.w()-6, z, label...) { // use the gap between the frames before shortening a name
-			r.x0, r.x1 = r.x0-3, r.x1+3
-		}
-		c.Box(r.x0, r.y0, r.w(), r.h(), 0, draw.Body, edge, width)
-		c.Fitted(r.cx(), r.cy()+z*.34, z, r.w()-6, draw.Middle, draw.Text, label...)
-	case had:
-		c.Box(r.x0, r.y0, r.w(), r.h(), 0, draw.Bg, draw.Neutral, 1.5).Dash = [2]float64{4, 3}
-		c.Fitted(r.cx(), r.cy()+z*.34, z, r.w()-6, draw.Middle, draw.Text3, draw.Run{Text: "✕ ", Bold: true, Ink: draw.Err}, draw.Regular(name))
-	default:
+	if !has && !had {
 		c.Line(r.cx()-8, r.cy(), r.cx()+8, r.cy(), draw.Line, 2)
+		return
 	}
+	const textSize, usualW = 14, 58
+	token, size := c.token(key), tokenSize(r.h())
+	token.Hollow = !has
+	version := draw.Inked("@"+now.RV, draw.Text2)
+	if !has {
+		version = draw.Run{Text: " ✕", Bold: true, Ink: draw.Err}
+	} else if last != nil && (!had || was.RV != now.RV || was.UID != now.UID) {
+		version = draw.Bold(version.Text)
+		c.Box(r.x0, r.y0+0.5, r.w(), r.h()-1, 4, draw.Lit, draw.None, 0)
+	}
+	label, room := []draw.Run{version}, r.w()-size-tokenGap
+	name := nameOrTag(token, shortName(c.s, key), textSize, room-draw.Width(label, textSize))
+	if !repeatsTag(name, token, size) {
+		label = []draw.Run{name, version}
+	}
+	w := max(usualW, size+tokenGap+draw.Width(label, textSize))
+	x := c.putToken(token, max(r.x0, r.cx()-w/2), r.cy(), size)
+	c.Fitted(x, r.cy()+textSize*.34, textSize, r.x1+tokenGap-x, draw.Start, draw.Text, label...)
 }
 
 // shortName is the name of an object key as the state prints it.
@@ -358,45 +314,53 @@ func shortName(s *state.State, key string) string {
 // noteGlyphs stand for OnAdd, OnUpdate and OnDelete where there is no room for words.
 var noteGlyphs = map[uint8]string{trace.NoteAdd: "＋", trace.NoteUpdate: "Δ", trace.NoteDelete: "✕"}
 
-// frameNotes lists what a pop told the handler; what the handler was called with already is
-// strong. It returns how many calls are left for the pops that follow.
-func (c *canvas) frameNotes(r rect4, notes []state.Note, told int) int {
-	pitch, z := 17.0, 13.0
-	if c.sm {
-		pitch, z = 15, 12
+// frameNotes lists the notifications of a pop. The first told of them are bold, because the handler has been
+// called with them. It returns how many calls are left for the pops that follow.
+func (c *column) frameNotes(r rect4, notes []state.Note, told int) int {
+	const verdictH = 22
+	pitch, h := 17.0, r.h()-verdictH
+	if c.small {
+		pitch, h = 15, r.h()
 	}
-	most := max(1, int((r.h()-b2f(!c.sm)*22)/pitch))
-	line := 0
+	most := max(1, int(h/pitch))
+	var lines [][]draw.Run
 	for i, n := range notes {
-		line++
-		y := r.y0 + pitch*float64(line) - 2
-		if line == most && len(notes) > most {
-			c.Words(r.cx(), y, z, draw.Middle, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(notes)-i))))
-			return told - len(notes) + i
+		left := most - len(lines)
+		if left == 1 && i < len(notes)-1 {
+			lines = append(lines, []draw.Run{draw.Inked(c.Msg("stage.more.items", "n", draw.Number(len(notes)-i)), draw.Text2)})
+			break
 		}
-		ink := draw.Text3
-		if told > 0 {
-			ink = draw.Text
-		}
-		told--
-		name, key := pipeline.MethodName(n), c.name(n.Key)
-		texts := []string{name + " " + key, noteGlyphs[n.Kind] + " " + key}
-		if n.Flags&trace.NoteUnknown != 0 {
-			texts = slices.Insert(texts, 0, name+" tombstone "+key)
-		}
-		if full := texts[len(texts)-2]; !c.sm && draw.TextWidth(full, z, ink == draw.Text, false) > r.w() {
-			c.Words(r.cx(), y, z, draw.Middle, ink, draw.Run{Text: name, Bold: ink == draw.Text})
-			c.Words(r.cx(), y+pitch, z, draw.Middle, ink, draw.Run{Text: full[len(name)+1:], Bold: ink == draw.Text})
-			line++
-			continue
-		}
-		text := texts[len(texts)-1]
-		for _, t := range slices.Backward(texts) { // the longest that has room
-			if draw.TextWidth(t, z, ink == draw.Text, false) <= r.w() {
-				text = t
-			}
-		}
-		c.Fitted(r.cx(), y, z, r.w(), draw.Middle, ink, draw.Run{Text: text, Bold: ink == draw.Text})
+		canWrap := !c.small && 2*len(notes) <= most
+		lines = append(lines, c.noteLines(n, i < told, canWrap, r.w())...)
 	}
-	return told
+	for i, line := range lines {
+		c.Fitted(r.cx(), r.y0+pitch*float64(i+1)-2, c.MinText, r.w(), draw.Middle, draw.Text, line...)
+	}
+	return told - len(notes)
+}
+
+// noteLines returns the longest wording of a notification that fits in a width.
+func (c *column) noteLines(n state.Note, called, canWrap bool, width float64) [][]draw.Run {
+	const glyphW = 18
+	word := func(text string) draw.Run {
+		if called {
+			return draw.Bold(text)
+		}
+		return draw.Inked(text, draw.Text3)
+	}
+	key := nameOrTag(c.token(c.s.Text(n.Key)), c.s.Name(n.Key), c.MinText, width-glyphW)
+	method := pipeline.MethodName(n)
+	wordings := []string{method + " "}
+	if n.Flags&trace.NoteUnknown != 0 {
+		wordings = []string{method + " tombstone ", method + " "}
+	}
+	for _, wording := range wordings {
+		if line := []draw.Run{word(wording), key}; draw.Width(line, c.MinText) <= width {
+			return [][]draw.Run{line}
+		}
+	}
+	if first := []draw.Run{word(method)}; canWrap && draw.Width(first, c.MinText) <= width {
+		return [][]draw.Run{first, {key}}
+	}
+	return [][]draw.Run{{word(noteGlyphs[n.Kind] + " "), key}}
 }

@@ -13,14 +13,6 @@ type Title struct {
 	N0, N1         float64 // left and right end of its name, the bold part
 }
 
-// title makes the next words the title of a zone.
-func (c *canvas) title(zone string) *canvas {
-	if c.Zone = zone; strings.HasPrefix(zone, "handler") {
-		c.Zone = "handlers"
-	}
-	return c
-}
-
 // Titles lists the titles among shapes by the number of their zone; of a zone that has several
 // the first one.
 func Titles(shapes []draw.Shape) (all []Title) {
