@@ -143,7 +143,9 @@ func (l *Live) playOn() {
 	}
 }
 
-func (l *Live) look() follow.Look { return follow.Look{Words: l.words(), Source: l.Info.Source} }
+func (l *Live) look() follow.Look {
+	return follow.Look{Words: l.words(), Source: l.Info.Source, Legend: l.legend}
+}
 
 // Following reports whether the view replays one change.
 func (l *Live) Following() bool { return l.following.replay != nil }

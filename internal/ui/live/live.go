@@ -12,6 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/ui/live/history"
@@ -57,6 +58,7 @@ type Live struct {
 	effects []Effect
 	quiet   bool // the current message has changed nothing that is shown
 	sizer   pipeline.Sizer
+	legend  *diagram.Legend
 
 	Info  Info
 	Res   feed.Resource
@@ -202,6 +204,7 @@ func (l *Live) start(how string, count int) {
 	l.samples, l.sampled, l.swept, l.meter = nil, 0, 0, model.Meter{}
 	l.changes, l.bookmarks, l.streaming = activity.Log{}, nil, time.Time{}
 	l.now, l.before = nil, nil
+	l.legend = &diagram.Legend{}
 	l.log, l.news, l.list = history.NewLog(w.Recorder()), news{}, changeList{}
 	l.stopFollowing()
 	// What was set before the start is no stop of the history.

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/ui/live/follow"
@@ -32,6 +33,10 @@ func (l *Live) Sizer() *pipeline.Sizer {
 	}
 	return &l.sizer
 }
+
+// Legend returns the colours and tags of the keys. They last for the whole watch, and a replay shares them.
+// It is nil until the informer starts.
+func (l *Live) Legend() *diagram.Legend { return l.legend }
 
 // Before returns the state before the step that is shown, or nil if the view is not paused.
 func (l *Live) Before() *state.State {

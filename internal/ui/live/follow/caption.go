@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -16,8 +17,9 @@ import (
 // Look says how a replay is described and drawn.
 type Look struct {
 	history.Words
-	Source string      // what the API server is: "cluster", "demo" or "replay"
-	Names  *Pseudonyms // nil shows the real names
+	Source string          // what the API server is: "cluster", "demo" or "replay"
+	Names  *Pseudonyms     // nil shows the real names
+	Legend *diagram.Legend // of the real names; pseudonyms never use it
 }
 
 func (k Look) say(key string, args ...string) string { return k.Say("live.follow."+key, args...) }

@@ -16,7 +16,7 @@ type diagrams struct{ sizer *pipeline.Sizer }
 
 // Additions returns what a diagram of the Live view shows beyond its state. change can be nil.
 func Additions(log *history.Log, change *history.Change, k Look) *pipeline.Live {
-	live := &pipeline.Live{Source: k.Say("live.source." + k.Source)}
+	live := &pipeline.Live{Source: k.Say("live.source." + k.Source), Legend: k.Legend}
 	live.Status = func(object trace.ID, now int64) (string, draw.Ink) {
 		return k.status(log.Status(object, time.Duration(now)))
 	}
