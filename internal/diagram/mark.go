@@ -107,7 +107,7 @@ func arrowhead(path []draw.Seg, token float64) []draw.Seg {
 	if distance(from, to) < 1.5*token {
 		return nil
 	}
-	tip := towards(from, to, distance(from, to)/2)
+	tip := towards(from, to, distance(from, to)*0.72) // off the middle, where the way back would make it a cross
 	back := towards(tip, from, token/6)
 	dx, dy := tip.X-back.X, tip.Y-back.Y
 	return draw.From(back.X-dy, back.Y+dx).To(tip.X, tip.Y).To(back.X+dy, back.Y-dx).Segs

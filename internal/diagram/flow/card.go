@@ -81,6 +81,9 @@ func (c *Card) putBeside(f *Flow, m label, r layout.Rect, place string) {
 	if c.hasToken() {
 		words.X += f.Style.Token
 		words.Y = r.Y + max(0, f.Style.Token-words.H)/2
+		if c.Fill == draw.Lit && f.Canvas != nil && r.W > 0 {
+			f.Canvas.Box(r.X, r.Y-2, r.W+2, r.H+4, 7, draw.Lit, draw.None, 0).Part = diagram.TrackMark
+		}
 		c.Put(f, layout.Point{X: r.X + f.Style.Token/2, Y: r.Y + f.Style.Token/2}, place)
 	} else if f.Canvas != nil {
 		f.Canvas.As(c.ID, func() { c.PaintFrame(f.Canvas, r) })

@@ -58,7 +58,11 @@ func (g Grid) reserve(f *Flow, h float64) {
 	r := f.Place(f.Room.W, h).Inset(layout.Even(-3, -2))
 	f.afterCards = true
 	if g.Banded && f.Canvas != nil {
-		f.Canvas.Box(r.X, r.Y, r.W, r.H, f.Style.Token/4, draw.Panel, draw.None, 0).Part = diagram.TrackMark
+		fill := draw.Panel
+		if g.Title.Lit {
+			fill = draw.Lit
+		}
+		f.Canvas.Box(r.X, r.Y, r.W, r.H, f.Style.Token/4, fill, draw.None, 0).Part = diagram.TrackMark
 	}
 }
 
@@ -107,7 +111,10 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 	}
 	pitch := math.Ceil((cell+wordGap)/cellStep) * cellStep
 	perRow := 1 + int(max(0, r.W-cell)/pitch)
-	top := 0.0
+	top, rowGap := 0.0, f.pitch()-size
+	if f.Level >= layout.Names {
+		rowGap += gap
+	}
 	for i := range g.Cards {
 		c := &g.Cards[i]
 		m := c.label(f, room, at)
@@ -115,7 +122,7 @@ func (g Grid) putLabelled(f *Flow, r layout.Rect, at position, put bool) (height
 			return math.Inf(1)
 		}
 		if i > 0 && i%perRow == 0 {
-			top = height + f.pitch() - size
+			top = height + rowGap
 		}
 		box := layout.Rect{X: r.X + float64(i%perRow)*pitch, Y: r.Y + top, H: size + lineGap + m.height()}
 		if at == beside {

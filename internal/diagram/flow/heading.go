@@ -37,9 +37,6 @@ func (t *Text) Line(f *Flow, r layout.Rect, anchor draw.Anchor) float64 {
 	if f.Canvas == nil {
 		return w
 	}
-	if t.Lit {
-		f.Canvas.Box(r.X-2, r.Y+1, w+4, LineH, 3, draw.Lit, draw.None, 0)
-	}
 	x := r.X
 	if anchor == draw.End {
 		x = r.Right()

@@ -16,7 +16,7 @@ type Text struct {
 	Zone   string  // the zone that it is the title of
 	Grow   float64 // px larger than the smallest text
 	Inline bool    // it continues the current line at every level
-	Lit    bool    // it has a highlighted background
+	Lit    bool    // as the title of a banded grid, it highlights the band
 	MinW   float64 // aligns what follows it in the rows of a group
 
 	width, glossW, widestWord float64
@@ -67,9 +67,6 @@ func (t *Text) line(f *Flow, w float64, zone string, runs, gloss []draw.Run) {
 	r := f.Place(w, LineH+t.Grow)
 	if f.Canvas != nil {
 		runs = append(runs[:len(runs):len(runs)], gloss...)
-		if t.Lit {
-			f.Canvas.Box(r.X-2, r.Y+1, draw.Width(runs, f.Style.Size+t.Grow)+4, LineH, 3, draw.Lit, draw.None, 0)
-		}
 		s := f.Canvas.Words(r.X, r.Y+baseline+t.Grow/2, f.Style.Size+t.Grow, draw.Start, draw.Text, runs...)
 		s.ID = t.ID
 		s.Zone = zone

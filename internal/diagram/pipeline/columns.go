@@ -47,7 +47,7 @@ func (d *description) workerColumns() columns {
 	if d.v.Plan == All && !d.v.narrow() {
 		room, widest = d.v.W*0.19, d.m.token+22
 	}
-	if d.v.narrow() {
+	if d.v.narrow() || d.v.Controls.hasQueueSlots() {
 		widest = d.m.token + 20
 	}
 	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)

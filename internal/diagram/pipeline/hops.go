@@ -130,12 +130,10 @@ func (r *hopReader) watched(e trace.Event) {
 
 // listed moves a list that arrives in one piece. The event counts the objects and does not name them.
 func (r *hopReader) listed(e trace.Event) {
-	objects := r.s.Server.Objects.Items
-	isCurrent := int(e.A) == len(objects) && trace.Number(r.s.Text(e.Val)) >= r.s.Server.RV
-	if e.Code() != 0 || r.s.Refl.InHand > 0 || !isCurrent {
+	if e.Code() != 0 || r.s.Refl.InHand > 0 || !isCurrentList(r.s, int(e.A), r.s.Text(e.Val)) {
 		return
 	}
-	for _, item := range objects {
+	for _, item := range r.s.Server.Objects.Items {
 		r.add(hop{key: item.Key, from: ServerPart, to: ReflectorPart})
 	}
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -18,8 +20,7 @@ func (d *description) reflector() {
 	if d.ended() {
 		doing = "Ended"
 	}
-	collected := d.objects(ReflectorPart, &refl.Collected, nil)
-	p.Add(d.station(d.title(ReflectorPart, "diagram.reflector"), collected))
+	p.Add(d.station(d.title(ReflectorPart, "diagram.reflector"), d.listInHand()))
 	if doing == "Watching" {
 		p.Add(flow.From(layout.OneLine, d.text("refl."+doing)))
 	} else {
@@ -81,4 +82,22 @@ func (d *description) collected(p *flow.Part) {
 		progress = "stage.refl.unmarked"
 	}
 	p.Add(d.text("stage.refl.collected", "n", draw.Number(refl.InHand)), d.fact(progress))
+}
+
+// listInHand describes the objects of a list that has not reached the FIFO. A trace only counts those of a list in
+// one piece, so they are grey unless the API server still has exactly that list.
+func (d *description) listInHand() *flow.List {
+	refl := &d.s.Refl
+	if refl.InHand == len(refl.Collected.Items) {
+		return d.objects(ReflectorPart, &refl.Collected, nil)
+	}
+	if n := len(d.s.API); n > 0 && isCurrentList(d.s, refl.InHand, d.s.API[n-1].Answer) {
+		return d.objects(ReflectorPart, &d.s.Server.Objects, nil)
+	}
+	return &flow.List{Place: ReflectorPart, Total: refl.InHand, Unit: "diagram.objects", Dot: func(int) diagram.Token { return d.token(0) }}
+}
+
+// isCurrentList reports whether a list of n objects at a resource version is what the API server has now.
+func isCurrentList(s *state.State, n int, rv string) bool {
+	return n == len(s.Server.Objects.Items) && trace.Number(rv) >= s.Server.RV
 }

@@ -48,10 +48,7 @@ func (d *description) server() {
 	if d.isAboutVersions() {
 		p.Add(flow.Essential(flow.Named("", flow.Func(separate), d.versionRuler(), flow.Func(separate))))
 	}
-	if refl := &d.s.Refl; refl.Lists+refl.Watches > 0 && d.isAboutRequests() {
-		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)),
-			d.fact("stage.server.most", "n", draw.Number(refl.Most)))
-	}
+	d.requests(p)
 	if d.isAboutVersions() || d.chapterNames(ServerPart) {
 		d.latestWrites(p)
 	}
@@ -76,11 +73,20 @@ func (d *description) linkFault(p *flow.Part) {
 	}
 }
 
-// isAboutRequests reports whether the number and size of the Reflector's requests matter in the chapter.
-func (d *description) isAboutRequests() bool {
-	asksAgain := func(step Step) bool { return step.State.Refl.Lists > 1 }
-	isPaged := func(step Step) bool { return step.State.Walked(trace.ReflPage) }
-	return d.v.Plan == FIFO && (d.inChapter(isPaged) || d.inChapter(asksAgain))
+// requests adds the number and the size of the Reflector's requests, if they matter in the chapter.
+func (d *description) requests(p *flow.Part) {
+	refl := &d.s.Refl
+	if d.v.Plan != FIFO || refl.Lists+refl.Watches == 0 {
+		return
+	}
+	asksAgain := func(step Step) bool { return step.State.Refl.Lists > 1 || step.State.Refl.Watches > 1 }
+	comesInPieces := func(step Step) bool { return !step.inMotion && len(step.State.Refl.Collected.Items) > 0 }
+	if d.chapterNames(ServerPart) || d.inChapter(asksAgain) {
+		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)))
+	}
+	if d.inChapter(comesInPieces) {
+		p.Add(d.fact("stage.server.most", "n", draw.Number(refl.Most)))
+	}
 }
 
 func (p *painter) serverFrame(n *layout.Node) {

@@ -39,7 +39,7 @@ func (d *description) workers() {
 		f.Ask(w+rightOfColumns+5*d.titleSize(), 0, 0)
 		x := f.Room.W - rightOfColumns - w
 		left, below := []flow.Block{space(d.m.pad.Top - 2), title}, notes
-		needed := max(notesW, float64(min(len(d.s.Workers), MaxSlots)/2)*(d.v.Controls.Worker.Width()+2*workerCardW))
+		needed := max(notesW, float64(min(len(d.s.Workers), MaxSlots)/2)*(d.v.Controls.Worker.Width()+workerCardW+24))
 		if d.hasLiveSlots() {
 			needed = settingsW
 		}
@@ -75,10 +75,14 @@ func (d *description) workerTiles(f *flow.Flow) {
 			tile := layout.Rect{X: r.X + float64(i)*d.columns.pitch + 2, Y: r.Y, W: d.columns.pitch - 4, H: h}
 			bar := layout.Rect{X: tile.X + inset, Y: tile.Bottom() - inset - 6, W: tile.W - 2*inset, H: 6}
 			c.As("base:"+w.Name, func() {
-				c.Box(tile.X, tile.Y, tile.W, tile.H, panelRadius, draw.Plate, draw.Soft, 1.25)
+				isBusy := w.Busy && !d.ended()
+				if frame := c.Box(tile.X, tile.Y, tile.W, tile.H, panelRadius, draw.Plate, draw.Soft, 1.25); isBusy {
+					frame.Stroke = d.token(w.Key).Ink
+					frame.StrokeWidth = 2
+				}
 				d.workerName(f, w, layout.Point{X: tile.Centre().X, Y: bar.Y - inset})
 				c.Box(bar.X, bar.Y, bar.W, bar.H, bar.H/2, draw.Body, draw.None, 0)
-				if w.Busy && !d.ended() {
+				if isBusy {
 					d.progressBar(c, w, bar)
 				}
 			})

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -70,6 +71,7 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	p.track(point(fork.X-p.m.token, y), fork, point(fork.X, across), point(top.X, across), top)
 	p.branch(top, StorePart, IndexPart)
 	p.chevron(point(top.X, top.Y+2), draw.Down)
+	p.readsLine(top.X)
 	if p.nodes[HandlersPart] == nil {
 		return point(fork.X-p.m.token/2, y)
 	}
@@ -81,6 +83,24 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 		}
 	}
 	return point(room.Right()-p.m.token/2, y)
+}
+
+// readsLine shows that the workers read from the Indexer.
+func (p *painter) readsLine(x float64) {
+	workers, store := p.first(WorkersPart), p.nodes[StorePart]
+	if workers.W == 0 {
+		return
+	}
+	y := p.first(indexerBox).Bottom()
+	_, used := p.fit(store)
+	if free := y - store.Inner().Y - used.Height; free > 2*p.m.gutter && store.Rect.Bottom() == y && p.v.roomy() {
+		p.Words(x+p.m.gutter/2, y-7, p.style.Size, draw.Start, draw.Text2, draw.Regular(p.say("diagram.reads")))
+		y -= flow.LineH
+	}
+	line := p.Line(x, y, x, workers.Y, draw.Neutral, 1.5)
+	line.Dash = [2]float64{3, 3}
+	line.Part = BoxMark
+	p.Arrow(x, workers.Y-1, draw.Down, draw.Neutral, 4).Part = BoxMark
 }
 
 // indexerTracks runs down the Indexer and on to the handlers, in a diagram without the parts before it.

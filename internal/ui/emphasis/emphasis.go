@@ -147,6 +147,11 @@ func ring(around *draw.Shape, tone draw.Ink) draw.Shape {
 	s.ID = around.ID
 	s.R = around.R + gap
 	s.StrokeWidth = width
+	if around.Key != "" && around.Dash != [2]float64{} { // a token that has left must not look present
+		s.Fill = draw.Lit
+		s.Dash = around.Dash
+		s.StrokeWidth = 1.5
+	}
 	return s
 }
 
