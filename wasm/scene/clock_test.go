@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -9,7 +10,6 @@ import (
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // The check that a handler's clock names in bold is the one that calls it: in the lesson of resync
@@ -20,7 +20,8 @@ func TestTheClockNamesTheCheckThatCalls(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := state.New(run.Recorder)
-	named := map[string]string{} // by handler, the last time in its line
+	named := map[string]string{}                                         // by handler, the last time in its line
+	lastTime := regexp.MustCompile(`resync every.* at (\d\w*(?: s\b)?)`) // the line can wrap
 	calls := 0
 	for _, step := range run.Steps {
 		called := map[string]bool{} // in this step: only its first call is named by the picture before
@@ -40,10 +41,9 @@ func TestTheClockNamesTheCheckThatCalls(t *testing.T) {
 		for _, l := range s.Listeners {
 			alone := s.Clone()
 			alone.Listeners = []state.Listener{l}
-			for _, shape := range scene.Build(alone, scene.View{Plan: scene.FIFO, Text: text.For("en").Text, Now: step.At}) {
-				if line := said(shape); l.Synced && strings.HasPrefix(line, "resync every") {
-					named[l.Name] = line[strings.LastIndex(line, " at ")+4:]
-				}
+			labels := strings.Join(diagramLabels(alone, scene.View{Plan: scene.FIFO, Now: step.At}), " ")
+			if match := lastTime.FindStringSubmatch(labels); l.Synced && match != nil {
+				named[l.Name] = match[1]
 			}
 		}
 	}

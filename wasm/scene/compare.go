@@ -34,7 +34,7 @@ type Pop struct {
 // stand under each other.
 const (
 	compareW, compareH = 1232.0, 508.0
-	compareRow         = 244.0
+	compareRow         = 282.0
 	compareGap         = 12.0
 )
 
@@ -164,11 +164,11 @@ func (c *column) engine(e Engine, keys []string, popped bool) {
 
 // frame is the store at one moment of the round.
 type frame struct {
-	s     *state.State
-	name  string
-	notes []state.Note
-	half  bool
-	open  bool // it is in hand still
+	s, last *state.State // last is the store of the frame before, or nil
+	name    string
+	notes   []state.Note
+	half    bool
+	open    bool // it is in hand still
 }
 
 // framePitch returns the distance between the rows of a frame, px.
@@ -192,15 +192,16 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 		list[0].name = c.Msg("compare.now")
 	}
 	for i, p := range e.Pops {
-		list = append(list, frame{p.State, c.Msg("compare.pop", "n", draw.Number(i+1)), p.Notes, len(p.Notes) > 0 && pipeline.ListRemains(p.State), p.Open})
+		list = append(list, frame{p.State, list[i].s, c.Msg("compare.pop", "n", draw.Number(i+1)), p.Notes, len(p.Notes) > 0 && pipeline.ListRemains(p.State), p.Open})
 	}
 	width := 72.0
 	if c.v.Layout == Embed {
 		width = 58
 	}
 	most := max(2, int(r.w()/width))
-	if len(list) > most {
-		list = list[len(list)-most:]
+	told := e.State.CallCount - before.CallCount
+	for ; len(list) > most; list = list[1:] {
+		told -= len(list[0].notes)
 	}
 	width = math.Min(r.w()/float64(len(list)), 132)
 	rows := min(len(keys), compareRows(c.v.Layout))
@@ -210,7 +211,6 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 	}
 	foot := top + pitch*float64(rows)
 	half, once := false, false
-	told := e.State.CallCount - before.CallCount
 	for i, f := range list {
 		x := r.x0 + float64(i)*width
 		c.Fitted(x+width/2, r.y0+14, 13, width-4, draw.Middle, draw.Text2, draw.Run{Text: f.name, Bold: i == len(list)-1, Ink: draw.Text2})
@@ -224,11 +224,7 @@ func (c *column) frames(r rect4, e Engine, keys []string) {
 				c.Words(x+width/2, top+float64(j)*pitch+pitch*.7, 13, draw.Middle, draw.Text2, draw.Regular(c.Msg("stage.more.items", "n", draw.Number(len(keys)-rows+1))))
 				continue
 			}
-			var last *state.State
-			if i > 0 {
-				last = list[i-1].s
-			}
-			c.frameCell(rect4{x + 3, top + float64(j)*pitch, x + width - 3, top + float64(j+1)*pitch}, f.s, last, key)
+			c.frameCell(rect4{x + 3, top + float64(j)*pitch, x + width - 3, top + float64(j+1)*pitch}, f.s, f.last, key)
 		}
 		if rows == 0 {
 			key := "stage.fifo.empty"

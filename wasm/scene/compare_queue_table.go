@@ -24,7 +24,7 @@ type rowStyle struct {
 }
 
 var (
-	smallRows = rowStyle{13, 20, 0}
+	smallRows = rowStyle{13, 18.5, 0}
 	roomyRows = rowStyle{15, 32, 0}
 	asideRows = rowStyle{14, 31, 17}
 )

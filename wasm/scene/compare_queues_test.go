@@ -62,7 +62,7 @@ func TestQueuesSideBySideMarkWhatDiffers(t *testing.T) {
 						if s.Kind != draw.Words {
 							continue
 						}
-						if s.Size < 11 {
+						if s.Size < 13 {
 							t.Errorf("%s, layout %d, %s: %s is %.1f px", name, layout, lang, s, s.Size)
 						}
 						for _, r := range s.Runs {

@@ -5,77 +5,140 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// ghostRoom is how far a ghost's outline stands off the place it marks, so that it is seen
-// around another token there, px.
-const ghostRoom = 5
+// The measures of ghosts, px.
+const (
+	ghostRoom  = 3   // between the outline and another token in the same place
+	ghostText  = 14  // the size of a label
+	ghostNameW = 120 // the widest name of a branch; ghosts that are closer share one name
+)
 
-// Elsewhere returns shapes with a ghost of each key that stands in another place in other,
-// or only there: dashed, with the name of the key and of that other future. A ghost covers
-// nothing; its name leaves the middle when somebody else stands there.
+// Elsewhere returns shapes with a ghost of each key that stands in another place in other, or only there.
+// A ghost is a dashed outline in the key's colour, with the key's tag and the name of the other branch.
+// Its labels go where they cover nothing.
 func Elsewhere(shapes, other []draw.Shape, future string) []draw.Shape {
-	here := bodies(shapes)
-	out := slices.Clone(shapes)
-	for _, g := range bodies(other) {
-		i := slices.IndexFunc(here, func(b body) bool { return b.id == g.id })
-		if i >= 0 && math.Abs(here[i].x-g.x) < max(g.w, here[i].w)/2 && math.Abs(here[i].y-g.y) < g.h/2 { // a note can change its width
+	here := keyTokens(shapes)
+	ghosts := slices.DeleteFunc(keyTokens(other), func(g keyToken) bool {
+		return slices.ContainsFunc(here, func(t keyToken) bool { return t.id == g.id && t.Overlaps(g.Rect) })
+	})
+	p := newGhostPainter(shapes)
+	taken := make([]bool, len(ghosts))
+	for i, g := range ghosts {
+		taken[i] = slices.ContainsFunc(p.used, g.Inset(layout.Even(g.W/4, g.H/4)).Overlaps)
+		p.outline(g)
+	}
+	for i, g := range ghosts {
+		p.tag(g, taken[i])
+	}
+	for _, g := range ghosts {
+		p.name(g, future)
+	}
+	return p.Out
+}
+
+// keyToken is the token of a key in the workqueue.
+type keyToken struct {
+	layout.Rect
+	id  string
+	ink draw.Ink
+	tag *draw.Shape // nil for a dot
+}
+
+func (t keyToken) outline() layout.Rect { return layout.Square(t.Centre(), t.W+2*ghostRoom) }
+
+// keyTokens lists the keys of a picture, without the outlines of those that have left.
+func keyTokens(shapes []draw.Shape) (all []keyToken) {
+	for i := range shapes {
+		s := &shapes[i]
+		isKey := strings.HasPrefix(s.ID, "key:") || strings.HasPrefix(s.ID, "ticket:")
+		if !isKey || !diagram.IsBody(s) || !s.Fill.IsToken() {
 			continue
 		}
-		taken := slices.ContainsFunc(here, func(b body) bool {
-			return math.Abs(b.x-g.x) < (b.w+g.w)/2 && math.Abs(b.y-g.y) < (b.h+g.h)/2
-		})
-		id := "other:" + g.id
-		w, h := g.w+2*ghostRoom, g.h+2*ghostRoom
-		out = append(out, draw.Shape{ID: id, Kind: draw.Rect, X: g.x - w/2, Y: g.y - h/2, W: w, H: h, R: 8, Stroke: draw.Text3, StrokeWidth: 2, Dash: [2]float64{5, 4}})
-		if !taken && g.name.Size > 0 {
-			out = append(out, faint(id, g.name))
+		t := keyToken{Rect: diagram.Bounds(s), id: s.ID, ink: s.Fill}
+		if next := i + 1; next < len(shapes) && shapes[next].Kind == draw.Words && shapes[next].Key == s.Key {
+			t.tag = &shapes[next]
 		}
-		size := 13.0
-		label := []draw.Run{draw.Inked(future, draw.Text3)}
-		if taken && len(g.name.Runs) > 0 {
-			label = append([]draw.Run{{Text: g.name.Runs[0].Text + " ", Bold: true, Ink: draw.Text3}}, label...)
-		}
-		label, size = draw.Fit(label, size, math.Max(w+40, 72))
-		tw := draw.Width(label, size)
-		out = append(out,
-			draw.Shape{ID: id, Kind: draw.Rect, X: g.x - tw/2 - 4, Y: g.y + h/2 - size*.55, W: tw + 8, H: size * 1.3, R: 3, Fill: draw.Bg},
-			draw.Shape{ID: id, Kind: draw.Words, X: g.x, Y: g.y + h/2 + size*.45, Size: size, Anchor: draw.Middle, Fill: draw.Text3, Runs: label})
+		all = append(all, t)
 	}
-	return out
+	return all
 }
 
-// faint is a name in the ink of ghosts.
-func faint(id string, s draw.Shape) draw.Shape {
-	w := draw.Shape{ID: id, Kind: draw.Words, X: s.X, Y: s.Y, Size: s.Size, Anchor: s.Anchor, Fill: draw.Text3}
-	for _, r := range s.Runs {
-		r.Ink = draw.None
-		w.Runs = append(w.Runs, r)
-	}
-	return w
+// ghostPainter adds ghosts to a picture.
+type ghostPainter struct {
+	draw.Canvas
+	bounds layout.Rect
+	used   []layout.Rect  // by tokens, labels and ghosts
+	named  []layout.Point // the ghosts that have the name of their branch
 }
 
-// body is the box of a key or of its ticket, by its centre, with the words in it.
-type body struct {
-	id         string
-	x, y, w, h float64
-	name       draw.Shape
-}
-
-// bodies lists the keys and tickets of a picture in the order painted.
-func bodies(shapes []draw.Shape) (out []body) {
-	for _, s := range shapes {
-		if s.Piece != draw.Whole || !strings.HasPrefix(s.ID, "key:") && !strings.HasPrefix(s.ID, "ticket:") {
-			continue
-		}
-		i := slices.IndexFunc(out, func(b body) bool { return b.id == s.ID })
-		switch {
-		case i < 0 && s.Kind == draw.Rect:
-			out = append(out, body{id: s.ID, x: s.X + s.W/2, y: s.Y + s.H/2, w: s.W, h: s.H})
-		case i >= 0 && s.Kind == draw.Words && out[i].name.Size == 0:
-			out[i].name = s
+func newGhostPainter(shapes []draw.Shape) *ghostPainter {
+	p := &ghostPainter{Canvas: draw.Canvas{Out: slices.Clone(shapes)}}
+	for i := range shapes {
+		s := &shapes[i]
+		p.bounds = p.bounds.Union(diagram.Bounds(s))
+		if s.Kind == draw.Words || s.Key != "" {
+			p.used = append(p.used, diagram.Bounds(s))
 		}
 	}
-	return out
+	return p
+}
+
+func (p *ghostPainter) outline(g keyToken) {
+	r := g.outline()
+	p.ID = "other:" + g.id
+	p.Box(r.X, r.Y, r.W, r.H, r.W/2, draw.None, g.ink, 2).Dash = [2]float64{5, 4}
+	p.used = append(p.used, r)
+}
+
+// tag writes the key's tag inside its ghost, or beside it if the place is taken.
+func (p *ghostPainter) tag(g keyToken, taken bool) {
+	if g.tag == nil {
+		return
+	}
+	p.ID = "other:" + g.id
+	tag := draw.Run{Text: g.tag.Runs[0].Text, Bold: true, Ink: g.ink}
+	if taken {
+		p.label(g, tag)
+		return
+	}
+	p.Box(g.X, g.Y, g.W, g.H, g.W/2, draw.Bg, draw.None, 0) // keeps the track out of the tag
+	p.Words(g.tag.X, g.tag.Y, g.tag.Size, draw.Middle, g.ink, tag)
+}
+
+// name writes the name of the branch beside a ghost, unless a neighbour in its row has it.
+func (p *ghostPainter) name(g keyToken, branch string) {
+	at := g.Centre()
+	isNeighbour := func(n layout.Point) bool { return n.Y == at.Y && math.Abs(n.X-at.X) < ghostNameW }
+	if slices.ContainsFunc(p.named, isNeighbour) {
+		return
+	}
+	p.ID = "other:" + g.id
+	if p.label(g, draw.Inked(draw.Ellipsis(branch, ghostNameW, ghostText, false, false), draw.Text2)) {
+		p.named = append(p.named, at)
+	}
+}
+
+// label writes a text in the first free place around a ghost. It returns false if there is none.
+func (p *ghostPainter) label(g keyToken, text draw.Run) bool {
+	const h = ghostText + 2
+	w, o := draw.Width([]draw.Run{text}, ghostText)+4, g.outline().Inset(layout.Even(-1, -1))
+	x, y := o.Centre().X-w/2, o.Centre().Y-h/2
+	for _, corner := range [][2]float64{
+		{x, o.Bottom()}, {o.X - w, y}, {o.Right(), y}, {x, o.Y - h},
+		{o.X - w, o.Bottom()}, {o.Right(), o.Bottom()}, {x, o.Bottom() + h + 2},
+	} {
+		r := layout.Rect{X: corner[0], Y: corner[1], W: w, H: h}
+		isInside := r.X >= 0 && r.Y >= 0 && r.Right() <= p.bounds.Right() && r.Bottom() <= p.bounds.Bottom()
+		if isInside && !slices.ContainsFunc(p.used, r.Overlaps) {
+			p.Box(r.X, r.Y, r.W, r.H, 4, draw.Bg, draw.None, 0)
+			p.Words(r.Centre().X, r.Bottom()-4, ghostText, draw.Middle, text.Ink, text)
+			p.used = append(p.used, r)
+			return true
+		}
+	}
+	return false
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scrubber"
@@ -89,7 +90,7 @@ func TestAQueueThatIsShutDownHasAGateAndSaysWhatBecomesOfTheWork(t *testing.T) {
 		{"Add a; Add b; W1 Get; ShutDown", "stage.queue.shut"},
 		{"Add a; W1 Get; ShutDown", "stage.queue.over"},
 		{"Add a; Add b; W1 Get; ShutDownWithDrain", "stage.queue.drain"},
-		{"AddAfter a 5s; ShutDown", "stage.heap.lost"},
+		{"AddAfter a 5s; ShutDown", "diagram.heap.lost"},
 	} {
 		s := after(t, c.script)
 		for _, v := range []View{{}, {Plan: All}, {Layout: Embed}, {Layout: Phone}} {
@@ -105,8 +106,7 @@ func TestAQueueThatIsShutDownHasAGateAndSaysWhatBecomesOfTheWork(t *testing.T) {
 			if !gate {
 				t.Errorf("%s, layout %d: no gate", c.script, l)
 			}
-			small := l == Embed || l == Phone
-			if !strings.Contains(said, c.says) && !(small && c.says == "stage.heap.lost") {
+			if !strings.Contains(said, c.says) {
 				t.Errorf("%s, layout %d: want %s in\n%s", c.script, l, c.says, said)
 			}
 		}
@@ -129,7 +129,7 @@ func TestAGhostOnTheRulerKeepsOffTheCaption(t *testing.T) {
 		ghosts := Elsewhere(shapes, Build(there, v), "original")[len(shapes):]
 		for _, g := range ghosts {
 			for _, s := range shapes {
-				if g.Kind != draw.Rect || g.Stroke == draw.None || s.Kind != draw.Words || len(s.Runs) == 0 || !strings.HasPrefix(s.Runs[0].Text, "stage.heap") {
+				if g.Kind != draw.Rect || g.Stroke == draw.None || s.Kind != draw.Words || len(s.Runs) == 0 || !strings.HasPrefix(s.Runs[0].Text, "diagram.heap") {
 					continue
 				}
 				said++
@@ -141,5 +141,32 @@ func TestAGhostOnTheRulerKeepsOffTheCaption(t *testing.T) {
 	}
 	if said == 0 {
 		t.Error("nothing is said about the heap")
+	}
+}
+
+func TestGhostsHaveTheirKeysColoursAndCoverNoLabel(t *testing.T) {
+	const start = "Add a; Add b; Add c; Add d; W1 Get"
+	here, there := after(t, start+"; W2 Get; W1 fail"), after(t, start+"; Add a; Add e")
+	for _, v := range []View{{}, {Layout: Embed}, {Layout: Phone}} {
+		v.Options.Sizer = (&pipeline.Sizer{}).With(pipeline.Step{State: here}).With(pipeline.Step{State: there})
+		v.Text = text.For("en").Text
+		shapes := Build(here, v)
+		all, inks := Elsewhere(shapes, Build(there, v), "original"), map[string]draw.Ink{}
+		for i := len(shapes); i < len(all); i++ {
+			if all[i].Kind != draw.Words {
+				continue
+			}
+			inks[all[i].Runs[0].Text] = all[i].Fill
+			for _, s := range all[:i] {
+				if (s.Kind == draw.Words || s.Key != "") && diagram.Bounds(&s).Overlaps(diagram.Bounds(&all[i])) {
+					t.Errorf("layout %d: %v covers %v", v.Layout, all[i], s)
+				}
+			}
+		}
+		for i, key := range strings.Fields("a b c d e") {
+			if inks[key] != draw.TokenInk(i) || inks["original"] == draw.None {
+				t.Errorf("layout %d: the ghosts lack their branch, or %s in its colour: %v", v.Layout, key, inks)
+			}
+		}
 	}
 }

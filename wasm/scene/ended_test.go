@@ -44,7 +44,7 @@ func TestAProgramThatHasEndedIsGreyAndItsClocksStand(t *testing.T) {
 					continue
 				}
 				if slices.Contains(alive, x.Fill) || slices.Contains(alive, x.Stroke) || slices.Contains(alive, x.Hatch) {
-					t.Errorf("layout %v, %s: shape %d, %q %q, is drawn as alive", layout, plan, i, x.ID, said(x))
+					t.Errorf("layout %v, %s: shape %d, %v, is drawn as alive", layout, plan, i, x)
 				}
 			}
 			if !strings.Contains(alarm, "nil map") {

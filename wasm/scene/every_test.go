@@ -9,7 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -160,161 +160,46 @@ func TestATitleIsMeantBesideItsWords(t *testing.T) {
 	})
 }
 
-// carries reports whether a move takes its thing along.
-func carries(m Move) bool { return m.Kind == Slide || m.Kind == Leave }
-
-// A thing goes one way at a time: two moves of it never overlap, the second begins where the
-// first ends, and the last ends where the picture has it.
-func TestAThingGoesOneWayAtATime(t *testing.T) {
-	carried := 0
-	everyMoment(t, func(m moment) { carried += oneWay(t, m) })
-	if carried < 500 {
-		t.Errorf("only %d things moved", carried)
-	}
-}
-
-// stood is where a thing was: a key that had two tokens is the one in the line once it has one.
-func stood(was, is map[string]*anchor, id string) *anchor {
-	if second := was[id+"+"]; second != nil && is[id+"+"] == nil {
-		return second
-	}
-	return was[id]
-}
-
-// oneWay looks at the moves of a moment and counts the things that they carry.
-func oneWay(t *testing.T, m moment) (carried int) {
-	t.Helper()
-	if m.view.Prev == nil {
-		return 0
-	}
-	moves := Moves(m.view.Prev, m.now, m.events, m.view)
-	if total := Total(moves); total > 900+1e-6 {
-		t.Errorf("%s: the step moves for %.0f ms, want at most 900", m.name, total)
-	}
-	before := m.view
-	before.Prev, before.Now = nil, m.view.Prev.At
-	was, is := anchors(Build(m.view.Prev, before)), anchors(Build(m.now, m.view))
-	ways := map[string][]Move{}
-	for _, mv := range moves {
-		if mv.StartMs < 0 || mv.DurMs <= 0 {
-			t.Errorf("%s: %s moves from %.0f ms for %.0f ms", m.name, mv.ID, mv.StartMs, mv.DurMs)
-		}
-		if carries(mv) {
-			ways[mv.ID] = append(ways[mv.ID], mv)
-		}
-	}
-	for id, list := range ways {
-		carried++
-		replaced := list[0].fresh && ways[id+"-"] != nil // a new version arrives while the old one fades
-		slices.SortStableFunc(list, func(a, b Move) int { return int(a.StartMs*1000) - int(b.StartMs*1000) })
-		for i, mv := range list {
-			from := mv.Path[0]
-			if i > 0 {
-				last := list[i-1]
-				if mv.StartMs < last.StartMs+last.DurMs-1e-6 {
-					t.Errorf("%s: %s moves twice at %.0f ms", m.name, id, mv.StartMs)
-				}
-				if end := last.Path[len(last.Path)-1]; math.Hypot(end.X-from.X, end.Y-from.Y) > 1 {
-					t.Errorf("%s: %s jumps from %.0f, %.0f to %.0f, %.0f", m.name, id, end.X, end.Y, from.X, from.Y)
-				}
-			} else if a := stood(was, is, id); a != nil && !replaced && !samePlace(was[id], from) && math.Hypot(a.x-from.X, a.y-from.Y) > 1 {
-				t.Errorf("%s: %s stands at %.0f, %.0f and sets out from %.0f, %.0f", m.name, id, a.x, a.y, from.X, from.Y)
-			}
-		}
-		last := list[len(list)-1]
-		end := last.Path[len(last.Path)-1]
-		if b := is[id]; b == nil != (last.Kind == Leave) {
-			t.Errorf("%s: %s leaves %v, and is in the picture %v", m.name, id, last.Kind == Leave, b != nil)
-		} else if b != nil && math.Hypot(b.x-end.X, b.y-end.Y) > 1 {
-			t.Errorf("%s: %s arrives at %.0f, %.0f and stands at %.0f, %.0f", m.name, id, end.X, end.Y, b.x, b.y)
-		}
-	}
-	return carried
-}
-
-// Causes move before their effects: what a later event of the step moves sets out when the
-// thing before it is about half way, and before it has arrived, so that a step is one story.
-func TestWhatAnEventMovesSetsOutAfterItsCause(t *testing.T) {
-	pairs := 0
-	everyMoment(t, func(m moment) {
-		if m.view.Prev == nil {
-			return
-		}
-		moves := Moves(m.view.Prev, m.now, m.events, m.view)
-		last := map[trace.ID]int{} // a key goes the way of its last call
-		for i, e := range m.events {
-			if e.Op == trace.QueueAdd || e.Op == trace.QueueGet || e.Op == trace.QueueDone || e.Op == trace.QueueStray {
-				last[e.Key] = i
-			}
-		}
-		var told []Move
-		for i, e := range m.events {
-			id := ""
-			switch {
-			case e.Op == trace.HeapAdd:
-				id = "ticket:" + pipeline.UniqueName(m.now, e.Key)
-			case e.Op == trace.IndexAdd:
-				id = "tag:" + m.now.Text(e.Val) + ":" + m.now.Text(e.Key)
-			case last[e.Key] == i && (e.Op == trace.QueueAdd || e.Op == trace.QueueGet || e.Op == trace.QueueDone):
-				id = KeyID(m.now, e.Key)
-			}
-			j := slices.IndexFunc(moves, func(mv Move) bool { return mv.ID == id && carries(mv) && !mv.quiet })
-			if id != "" && j >= 0 && !slices.ContainsFunc(told, func(mv Move) bool { return mv.ID == id }) {
-				told = append(told, moves[j])
-			}
-		}
-		for i := 1; i < len(told); i++ {
-			a, b := told[i-1], told[i]
-			pairs++
-			if part := (b.StartMs - a.StartMs) / a.DurMs; part < .4 || part > 1 {
-				t.Errorf("%s: %s sets out when %.0f %% of the way of %s are over, want 40 to 100 %%", m.name, b.ID, part*100, a.ID)
-			}
-		}
-	})
-	if pairs < 20 {
-		t.Errorf("only %d pairs of moves", pairs)
-	}
-}
-
-// Motion begins with the picture before, ends with the one after, and jumps nowhere between: a
-// thing stands where its way begins until it sets out.
-func TestMotionBeginsWhereThePictureBeforeEnded(t *testing.T) {
+// Moves lasts at most MaxMs, and its states follow each other without a gap.
+func TestMovesShowOneStateAtATime(t *testing.T) {
+	trips := 0
 	everyMoment(t, func(m moment) {
 		if m.step%3 == int(m.view.Layout) { // the layouts take turns
-			noJump(t, m)
+			trips += len(checkedTrips(t, m))
 		}
 	})
+	if trips < 500 {
+		t.Errorf("only %d tokens moved", trips)
+	}
 }
 
-// noJump looks at the pictures of a moment's motion.
-func noJump(t *testing.T, m moment) {
+// checkedTrips checks the times of a moment's moves, and returns those that join two parts.
+func checkedTrips(t *testing.T, m moment) (trips []Move) {
 	t.Helper()
-	if m.view.Prev == nil {
-		return
-	}
-	shapes, moves := Build(m.now, m.view), Moves(m.view.Prev, m.now, m.events, m.view)
-	places := func(at float64) map[string]*anchor { return anchors(At(shapes, moves, at)) }
-	first := places(0)
-	for _, mv := range moves {
-		if a := first[mv.ID]; mv.Kind == Slide && a != nil && !slices.ContainsFunc(moves, func(o Move) bool { return o.ID == mv.ID && o.Kind == Slide && o.StartMs < mv.StartMs }) &&
-			math.Hypot(a.x-mv.Path[0].X, a.y-mv.Path[0].Y) > 1 {
-			t.Errorf("%s: at first %s stands at %.0f, %.0f; its way begins at %.0f, %.0f", m.name, mv.ID, a.x, a.y, mv.Path[0].X, mv.Path[0].Y)
+	moves := Moves(m.view.Prev, m.now, m.events, m.view)
+	held := 0.0
+	for _, move := range moves {
+		if move.StartMs < 0 || move.DurMs <= 0 {
+			t.Errorf("%s: %s moves from %.0f ms for %.0f ms", m.name, move.ID, move.StartMs, move.DurMs)
 		}
-	}
-	for _, mv := range moves {
-		for _, at := range []float64{mv.StartMs, mv.StartMs + mv.DurMs} {
-			before, after := places(at-.25), places(at+.25)
-			for id, a := range after {
-				// The fastest is a way across the whole stage, at its beginning.
-				if b := before[id]; b != nil && math.Hypot(a.x-b.x, a.y-b.y) > 6 {
-					t.Errorf("%s: at %.0f ms %s jumps from %.0f, %.0f to %.0f, %.0f", m.name, at, id, b.x, b.y, a.x, a.y)
-				}
+		if move.Kind == diagram.Hold {
+			if math.Abs(move.StartMs-held) > 1e-3 {
+				t.Errorf("%s: one state ends at %.0f ms, and the next starts at %.0f ms", m.name, held, move.StartMs)
 			}
+			held = move.StartMs + move.DurMs
+		}
+		if move.From != "" {
+			trips = append(trips, move)
 		}
 	}
+	if total := Total(moves); total > MaxMs+1e-3 || total > held+1e-3 {
+		t.Errorf("%s: the step takes %.0f ms, and its states %.0f ms", m.name, total, held)
+	}
+	return trips
 }
 
-// samePlace reports whether a way starts at a card. A second card can also vanish by being counted.
-func samePlace(a *anchor, start draw.Seg) bool {
-	return a != nil && math.Hypot(a.x-start.X, a.y-start.Y) <= 1
+// around returns the bounds of a shape with a margin.
+func around(s draw.Shape, margin float64) rect4 {
+	x0, y0, x1, y1 := s.Bounds()
+	return rect4{x0 - margin, y0 - margin, x1 + margin, y1 + margin}
 }

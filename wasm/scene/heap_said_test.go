@@ -23,8 +23,8 @@ func TestTheRulerSaysWhatIsTrueOfItsQueue(t *testing.T) {
 		{sim.PriorityQueue, "Add a", "a is ready. Its failure count is 0. Only rate-limited adds raise the count.", "still"},
 		{sim.PriorityQueue, "AddAfter a 5s; run until t=5s", "a is ready. Its failure count is 0.", "still"},
 		{sim.PriorityQueue, failed, "a is ready. Its failure count is still 1. Only rate-limited adds raise the count.", "in the queue"},
-		{sim.ClientGoQueue, "AddAfter a 5s", "are added when due", "ready"},
-		{sim.PriorityQueue, "AddAfter a 5s", "are ready when due", "added"}, // nobody calls Add
+		{sim.ClientGoQueue, "AddAfter a 5s", "added when due", "ready"},
+		{sim.PriorityQueue, "AddAfter a 5s", "ready when due", "added"}, // nobody calls Add
 	} {
 		s := simtest.Fold(simtest.Play(t, sim.Config{Queue: c.queue, Workers: []string{"W1"}}, c.script))
 		var lines []string

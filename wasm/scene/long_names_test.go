@@ -2,11 +2,13 @@ package scene_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -18,6 +20,7 @@ func TestApartUsesSpareRoom(t *testing.T) {
 	}
 }
 
+// A token has only a tag, so its label or the legend must name the Pod.
 func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 	pod := func(i int) string { return fmt.Sprintf("shop/frontend-7d9f8c6b5-xk2t%d", i) }
 	for _, pods := range []int{2, 3, 5} {
@@ -27,16 +30,13 @@ func TestPodNamesShowWorkloadAndSuffix(t *testing.T) {
 		}
 		p.get("W1").get("W2").step("two workers are busy")
 		for _, v := range []scene.View{{}, {Plan: scene.All}, {Layout: scene.Live}, {Layout: scene.Embed}, {Layout: scene.Phone}} {
-			v.Text = text.For("en").Text
-			drawn := map[string]string{}
-			for _, shape := range scene.Build(p.s, v) {
-				for _, r := range shape.Runs {
-					drawn[shape.ID] += r.Text
-				}
-			}
+			labels := diagramLabels(p.s, v)
 			for i := range pods {
-				if got := drawn["key:"+pod(i)]; !strings.HasPrefix(got, "frontend") || !strings.Contains(got, fmt.Sprint("xk2t", i)) {
-					t.Errorf("%d pods, layout %d, %q: %s is drawn as %q", pods, v.Layout, v.Plan, pod(i), got)
+				namesPod := func(label string) bool {
+					return strings.Contains(label, "frontend") && strings.Contains(label, fmt.Sprint("xk2t", i))
+				}
+				if !slices.ContainsFunc(labels, namesPod) {
+					t.Errorf("%d pods, layout %d, %q: nothing names %s: %q", pods, v.Layout, v.Plan, pod(i), labels)
 				}
 			}
 		}
@@ -71,31 +71,45 @@ func busyCluster(t *testing.T, engine, queue string, workers int) *state.State {
 	return s
 }
 
+// A Pod has the same tag in every zone, no other Pod has it, and a shortened name keeps both ends.
 func TestEveryZoneKeepsBothEndsOfAPodName(t *testing.T) {
 	for engine, queue := range map[string]string{"atomic": "client-go", "classic": "priority"} {
 		for _, workers := range []int{3, 4, 8} {
 			s := busyCluster(t, engine, queue, workers)
 			for _, layout := range []scene.Layout{scene.Wide, scene.Live, scene.Embed, scene.Phone} {
 				for _, plan := range []string{scene.All, scene.Workqueue, scene.FIFO, scene.Store} {
-					drawn := map[string]string{}
-					for _, shape := range scene.Build(s, scene.View{Layout: layout, Plan: plan, Text: text.For("en").Text}) {
-						for _, r := range shape.Runs {
-							if strings.Contains(shape.ID, "frontend") {
-								drawn[shape.ID] += r.Text
-							}
-						}
-					}
-					if len(drawn) == 0 {
-						t.Errorf("layout %d, %s: no pod is drawn", layout, plan)
-					}
-					for id, got := range drawn {
-						version := engine == "classic" && strings.HasPrefix(id, "delta:") // its row names the key
-						if !version && (!strings.Contains(got, "fro") || !strings.Contains(got, "xk2t")) {
-							t.Errorf("%s queue, %d workers, layout %d, %s: %s is drawn as %q", queue, workers, layout, plan, id, got)
-						}
+					v := scene.View{Layout: layout, Plan: plan, Text: text.For("en").Text}
+					if fault := podNameFault(scene.Build(s, v)); fault != "" {
+						t.Errorf("%s queue, %d workers, layout %d, %s: %s", queue, workers, layout, plan, fault)
 					}
 				}
 			}
 		}
 	}
+}
+
+func podNameFault(shapes []draw.Shape) string {
+	tags := map[string]string{} // by key
+	for _, shape := range shapes {
+		label := said(shape)
+		if label == "" || !strings.Contains(shape.ID, "frontend") || strings.HasPrefix(label, "×") {
+			continue
+		}
+		if shape.Key == "" {
+			if strings.Contains(label, "fro") != strings.Contains(label, "xk2t") {
+				return fmt.Sprintf("%s is drawn as %q", shape.ID, label)
+			}
+			continue
+		}
+		for key, tag := range tags {
+			if (key == shape.Key) != (tag == label) {
+				return fmt.Sprintf("%s has the tag %q, and %s has %q", key, tag, shape.Key, label)
+			}
+		}
+		tags[shape.Key] = label
+	}
+	if len(tags) == 0 {
+		return "no pod is drawn"
+	}
+	return ""
 }

@@ -2,7 +2,7 @@ package scene_test
 
 import (
 	"fmt"
-	"strings"
+	"regexp"
 	"testing"
 
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -89,7 +89,7 @@ func TestAPinnedKeyStandsAtItsPlace(t *testing.T) {
 	for _, place := range []int{1, 2, 20, 60, 110, 150, 200, 250, len(p.s.Queue)} {
 		v := scene.View{Layout: scene.Live, Plan: scene.Workqueue, Text: text.For("en").Text, Prev: p.prev}
 		v.Detail.Pin = p.s.Queue[place-1]
-		want := fmt.Sprintf("position %d ", place)
+		want := fmt.Sprintf(`position %d\b`, place)
 		shapes := scene.Build(p.s, v)
 		width, _ := v.Size()
 		for _, s := range shapes {
@@ -97,7 +97,7 @@ func TestAPinnedKeyStandsAtItsPlace(t *testing.T) {
 				t.Errorf("%q of the key at place %d covers %.0f to %.0f of %.0f px", s.Runs[0].Text, place, x0, x1, width)
 			}
 		}
-		if got := draw.Lines(shapes); !strings.Contains(got, want) {
+		if got := draw.Lines(shapes); !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("of %d keys that are queued, the picture does not say %q", len(p.s.Queue), want)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -18,24 +19,24 @@ import (
 
 var priorities = sim.Config{Queue: sim.PriorityQueue, Workers: []string{"W1", "W2"}}
 
-// In a queue with priorities a key that a worker holds may stand in the line: it has the worker's colour
-// at its edge there and a bar before it, and nothing is wrong.
+// In a queue with priorities a key that a worker holds may stand in the line: it has a token
+// in both places, the queued one is marked as locked, and nothing is wrong.
 func TestAHeldKeyInTheLineIsNothingWrong(t *testing.T) {
 	s := simtest.Fold(simtest.Play(t, priorities, "Add a; W1 Get; Add a; Add b"))
-	edges, locked := 0, 0
+	tokens, locked := 0, 0
 	for _, shape := range scene.Build(s, scene.View{Plan: scene.Workqueue, Text: text.For("en").Text, Now: s.At}) {
 		if shape.Stroke == draw.Err {
 			t.Errorf("something is drawn as wrong: %+v", shape)
 		}
-		if shape.Piece == draw.RightShoulder && shape.Fill == draw.Proc {
-			edges++
+		if diagram.IsBody(&shape) && shape.Key == "a" {
+			tokens++
 		}
 		if strings.Contains(said(shape), "locked") && shape.ID == "key:a+" {
 			locked++
 		}
 	}
-	if edges != 2 || locked != 1 { // in the line, and in work
-		t.Errorf("%d edges in the worker's colour and %d locked labels, want 2 and 1", edges, locked)
+	if tokens != 2 || locked != 1 { // in the line, and in work
+		t.Errorf("%d tokens and %d locked labels, want 2 and 1", tokens, locked)
 	}
 }
 
@@ -47,6 +48,9 @@ func TestALineOfOnePriorityLooksAsTheOneThatPeopleKnow(t *testing.T) {
 			for i, queue := range []string{"", sim.PriorityQueue} {
 				s := simtest.Fold(simtest.Play(t, sim.Config{Queue: queue, Workers: []string{"W1"}}, script))
 				for _, shape := range scene.Build(s, scene.View{Layout: layout, Text: text.For("en").Text, Now: s.At}) {
+					if strings.HasPrefix(shape.ID, "ticket:") { // it is the root of a heap, or the first of a sorted list
+						shape.X = 0
+					}
 					if shape.Kind != draw.Words || strings.HasPrefix(shape.ID, "key:") {
 						if shape.Fill != draw.DirtyTint && shape.Fill != draw.ProcTint { // plates are as wide as what they say
 							line[i] += draw.Lines([]draw.Shape{shape})
@@ -219,7 +223,7 @@ func TestAWaitThatEndsIsNoCallOfAdd(t *testing.T) {
 				}
 			}
 		}
-		if strings.Join(strings.Fields(said), " ") != "event handlers called Add(a)" {
+		if strings.Join(strings.Fields(said), " ") != "Add(a)" {
 			t.Errorf("%s: event handlers %s", step, said)
 		}
 	})
@@ -247,16 +251,23 @@ func TestALaneOfTwoRowsStandsBesideACrowd(t *testing.T) {
 	})
 }
 
-func TestAHigherPriorityIsDrawnHigher(t *testing.T) {
+func TestAHigherPriorityIsNearerTheExit(t *testing.T) {
 	s := simtest.Fold(simtest.Play(t, priorities, "Add low prio=-100; Add high prio=5; Add mid"))
 	for _, layout := range []scene.Layout{scene.Wide, scene.Embed, scene.Phone} {
-		shapes, above := scene.Build(s, scene.View{Layout: layout, Plan: scene.Workqueue, Text: text.For("en").Text, Now: s.At}), 0.0
-		for _, key := range []string{"high", "mid", "low"} {
-			_, y, ok := draw.Centre(shapes, "key:"+key)
-			if !ok || y <= above {
-				t.Errorf("layout %d: %s is at y=%v, want it below %v", layout, key, y, above)
+		v := scene.View{Layout: layout, Text: text.For("en").Text}
+		shapes, left := scene.Build(s, v), 0.0
+		for _, key := range []string{"low", "mid", "high"} {
+			x := shapeOf(shapes, "key:"+key).X
+			if x <= left {
+				t.Errorf("layout %d: %s is at x=%v, want it right of %v", layout, key, x, left)
 			}
-			above = y
+			left = x
+		}
+		labels := strings.Join(diagramLabels(s, v), "|")
+		for _, want := range []string{"priority 5", "priority 0", "100"} {
+			if !strings.Contains(labels, want) {
+				t.Errorf("layout %d lacks %q: %s", layout, want, labels)
+			}
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -73,31 +74,29 @@ func priorityWalks(t *testing.T, walks int, do func(*sim.World, moment)) {
 	}
 }
 
-// What moves in a queue with priorities goes one way, from where it stood to where it stands, and jumps nowhere.
+// In a priority queue, every trip ends at the token that the next still has.
 func TestAKeyWithAPriorityGoesWhereItStands(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds; make unit-slow runs it")
 	}
-	carried, nods, both := 0, 0, 0
+	arrivals := map[string]int{}
 	priorityWalks(t, 16, func(_ *sim.World, m moment) {
-		carried += oneWay(t, m)
-		if m.step%8 == int(m.view.Layout) {
-			noJump(t, m)
-		}
-		if m.view.Prev == nil {
+		trips := checkedTrips(t, m)
+		if len(trips) != 1 || trips[0].ID == "" { // a later trip can move the token again
 			return
 		}
-		for _, mv := range Moves(m.view.Prev, m.now, m.events, m.view) {
-			if strings.HasSuffix(mv.ID, "+") && mv.Kind == Shake {
-				nods++
-			}
-			if strings.HasSuffix(mv.ID, "-") {
-				both++
-			}
+		trip, shapes := trips[0], Build(m.now, m.view)
+		end := trip.Path[len(trip.Path)-1]
+		standsThere := func(s draw.Shape) bool {
+			return diagram.IsBody(&s) && s.Key == trip.Shapes[0].Key && beside(around(s, 0), end.X, end.Y) <= trip.Shapes[0].W-s.W
 		}
+		if !slices.ContainsFunc(shapes, standsThere) {
+			t.Errorf("%s: %s arrives at %.0f, %.0f and does not stand there", m.name, trip.ID, end.X, end.Y)
+		}
+		arrivals[trip.To]++
 	})
-	if carried < 1000 || nods < 5 || both < 3 {
-		t.Errorf("only %d things moved, %d nodded, %d were handed back", carried, nods, both)
+	if arrivals["queue"] < 500 || arrivals["processing"] < 20 || arrivals["heap"] < 20 {
+		t.Errorf("too few tokens arrived: %v", arrivals)
 	}
 }
 
@@ -112,9 +111,9 @@ func TestTheRingOfAKeyInTheLineTouchesNoOther(t *testing.T) {
 			return
 		}
 		rings++
-		outer := around(shapes[at], shapes[at].StrokeWidth/2)
+		outer := around(shapes[at], shapes[at].StrokeWidth/2-1e-9) // without rounding errors
 		for _, s := range shapes {
-			if s.Kind != draw.Rect || s.ID == focus || !strings.HasPrefix(s.ID, "key:") || s.Stroke == draw.None || s.ID == strings.TrimSuffix(focus, "+") {
+			if !diagram.IsBody(&s) || s.ID == focus || s.ID == strings.TrimSuffix(focus, "+") {
 				continue
 			}
 			if o := around(s, s.StrokeWidth/2); min(o.x1, outer.x1) > max(o.x0, outer.x0) && min(o.y1, outer.y1) > max(o.y0, outer.y0) {

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -109,16 +111,10 @@ func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 					t.Errorf("%s step %d: At the end differs from Build\n%s", name, i, firstDiff(got, want))
 				}
 				near := scene.At(after, moves, scene.Total(moves)-.01)
-				seen, same := map[string]int{}, map[string][]draw.Shape{}
-				for _, s := range near {
-					same[s.ID] = append(same[s.ID], s)
-				}
 				for _, s := range after {
-					n := same[s.ID][seen[s.ID]]
-					seen[s.ID]++
-					dx, dy := n.X-s.X, n.Y-s.Y
-					if dx*dx+dy*dy > 4 {
-						t.Errorf("%s step %d: just before the end %v is %.1f,%.1f px from its place", name, i, s, dx, dy)
+					isInPlace := func(n draw.Shape) bool { return n.Key == s.Key && math.Hypot(n.X-s.X, n.Y-s.Y) <= 2 }
+					if diagram.IsBody(&s) && !slices.ContainsFunc(near, isInPlace) {
+						t.Errorf("%s step %d, layout %d, plan %q: just before the end, %v is not in its place", name, i, v.Layout, v.Plan, s)
 					}
 				}
 			})
@@ -126,7 +122,7 @@ func TestMovesEndInTheNextPictureAndStayWithinAStep(t *testing.T) {
 	}
 }
 
-// Stills and reduced motion show the ghost of the key and its way.
+// Stills and reduced motion mark the way of the key in its colour.
 func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	p := s02()
 	v := scene.View{Prev: p.steps[1]}
@@ -137,31 +133,40 @@ func TestTrailsShowWhereTheKeyCameFrom(t *testing.T) {
 	if got != want {
 		t.Errorf("Build with Trails differs from Trail of Moves\n%s", firstDiff(got, want))
 	}
-	card := shapeOf(scene.Build(p.steps[1], scene.View{}), "key:a")
-	if ghost := strings.Split(card.String(), " fill")[0] + " stroke=neutral dashed"; !strings.Contains(got, ghost) {
-		t.Errorf("Build with Trails lacks the ghost in the line, %q", ghost)
+	token := shapeOf(scene.Build(p.steps[2], v), "key:a")
+	start := firstTrip(t, moves, 1).Path[0]
+	isWay := func(s draw.Shape) bool { return s.Kind == draw.Path && s.Stroke == token.Fill && s.Segs[0] == start }
+	if !slices.ContainsFunc(scene.Build(p.steps[2], v), isWay) {
+		t.Errorf("Build with Trails marks no way from %v", start)
 	}
 }
 
-// A merged Add crosses nothing: the key does not move, and "+0" is said.
-func TestMergedAddSaysPlusZero(t *testing.T) {
+// firstTrip checks how many moves join two parts, and returns the first.
+func firstTrip(t *testing.T, moves []scene.Move, want int) scene.Move {
+	t.Helper()
+	trips := slices.DeleteFunc(slices.Clone(moves), func(m scene.Move) bool { return m.From == "" })
+	if len(trips) != want {
+		t.Fatalf("%d trips, want %d", len(trips), want)
+	}
+	return trips[0]
+}
+
+// A merged Add travels to the waiting key, which stays in its place and counts it.
+func TestAMergedAddRaisesTheCount(t *testing.T) {
 	p := s02()
 	eachStep(p, func(i int, events []trace.Event) {
 		if i != 4 {
 			return
 		}
-		moves := scene.Moves(p.steps[3], p.steps[4], events, scene.View{Prev: p.steps[3]})
-		said := false
-		for _, m := range moves {
-			if m.Kind == scene.Slide && m.ID == "key:a" {
-				t.Errorf("a merged Add slides the key along %v, want no slide", m.Path)
-			}
-			if m.Kind == scene.Drop && strings.Contains(draw.Lines(m.Shapes), "+0") {
-				said = true
-			}
+		v := scene.View{Prev: p.steps[3]}
+		shapes, moves := scene.Build(p.steps[4], v), scene.Moves(p.steps[3], p.steps[4], events, v)
+		trip := firstTrip(t, moves, 10)
+		during := scene.At(shapes, moves, trip.StartMs+trip.DurMs/2)
+		if was, is := shapeOf(during, "key:a"), shapeOf(shapes, "key:a"); trip.ID != "key:a" || was.X != is.X || was.Y != is.Y {
+			t.Errorf("the Add goes to %q, and the key from %v to %v", trip.ID, was, is)
 		}
-		if !said {
-			t.Errorf("moves %v say no +0", moves)
+		if strings.Contains(draw.Lines(during), "×") || !strings.Contains(draw.Lines(shapes), "×11") {
+			t.Error("the count does not rise to 11 as the Adds arrive")
 		}
 	})
 }
@@ -212,19 +217,5 @@ func TestHitPrefersTheTokenToItsZone(t *testing.T) {
 		if got := draw.Hit(shapes, s.X+3, s.Y+s.H-3); got != id {
 			t.Errorf("a corner of %s hits %q", id, got)
 		}
-	}
-}
-
-func TestGetFollowsItsArrow(t *testing.T) {
-	p := s02()
-	v := scene.View{Prev: p.steps[1], Text: text.For("en").Text}
-	moves := scene.Moves(p.steps[1], p.steps[2], p.rec.Since(p.steps[1].Seq + 1)[:p.steps[2].Seq-p.steps[1].Seq], v)
-	way := moves[slices.IndexFunc(moves, func(m scene.Move) bool { return m.ID == "key:a" && m.Kind == scene.Slide })].Path
-	samePoint := func(a, b draw.Seg) bool { return a.X == b.X && a.Y == b.Y }
-	isArrow := func(s draw.Shape) bool {
-		return s.Kind == draw.Path && slices.EqualFunc(s.Segs, way[1:len(way)-1], samePoint)
-	}
-	if !slices.ContainsFunc(scene.Build(p.steps[2], v), isArrow) {
-		t.Errorf("no arrow lies along %v", way)
 	}
 }

@@ -20,14 +20,9 @@ func TestAWorkerThatWaitsInsideGetIsNotIdle(t *testing.T) {
 		p.s.AddWorker(w)
 	}
 	p.add("a").get("W1").get("W2").step("W2 Get: blocked")
-	said := map[string]int{}
-	for _, shape := range scene.Build(p.s, scene.View{Layout: scene.Wide, Plan: scene.Workqueue, Text: text.For("en").Text, Now: p.s.At}) {
-		for _, r := range shape.Runs {
-			said[strings.TrimSpace(r.Text)]++
-		}
-	}
-	if said["blocked in Get"] != 1 || said["idle"] != 1 {
-		t.Errorf("W1 works, W2 waits, W3 is idle; the picture says waits %d times, idle %d times", said["blocked in Get"], said["idle"])
+	labels := diagramLabels(p.s, scene.View{Plan: scene.Workqueue})
+	if !slices.Contains(labels, "W2 blocked in Get") || !slices.Contains(labels, "W3") || strings.Count(strings.Join(labels, " "), "blocked") != 1 {
+		t.Errorf("W1 works, W2 waits and W3 is idle, but the labels are %q", labels)
 	}
 }
 
