@@ -17,7 +17,7 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		layout       string
 		says, denies string
 	}{
-		{"first-light", 1, "wide", "Reflector listing received: 2", ""},
+		{"first-light", 1, "wide", "Reflector p1 @5 p2 @7 listing received: 2", ""},
 		{"first-light", 2, "wide", "p1 @5 p2 @7 ReplacedAll rv 10", ""},
 		{"first-light", 3, "wide", "cache p1 @5 p2 @7", ""},
 		{"transform-drops", 4, "wide", "p2 OnDelete @7 ✓ tombstone p1 OnUpdate 11→11 ✓", "is no longer in the store"},

@@ -124,9 +124,9 @@ func CardWithSlot(c Card, cardW float64, place, name string, b Buttons) Block {
 			slot.Y = card.H + lineGap
 		}
 		both := card.Union(slot)
-		at := f.Place(both.W, both.H+2*lineGap)
+		at := f.Place(both.W, both.H+lineGap)
 		f.x += wordGap // the buttons must be nearer to their own card than to the next
-		f.afterCards = true
+		f.afterCards = c.hasToken()
 		for _, r := range []*layout.Rect{&card, &slot} {
 			r.X += at.X
 			r.Y += at.Y + lineGap

@@ -12,6 +12,9 @@ func (v View) roomy() bool { return v.W >= 800 && v.H >= 400 }
 // narrow reports whether the boxes have to be stacked. The main track then runs down the left side.
 func (v View) narrow() bool { return v.W < 520 && v.Plan != OnlyFIFO }
 
+// low reports whether the room has little more height than the tracks need.
+func (v View) low() bool { return v.H < 330 }
+
 // metrics are the distances that the parts and the tracks between them agree on, px.
 type metrics struct {
 	token   float64
@@ -35,7 +38,7 @@ func metricsOf(v View) metrics {
 			m.token = 28
 			m.box.Left, m.box.Right = 6, 6
 		}
-	case v.Plan == Workqueue && v.H >= 250, v.Plan == Store:
+	case v.Plan == Workqueue && !v.low(), v.Plan == Store:
 		m.token = 28
 	}
 	m.gutter = m.token + 6

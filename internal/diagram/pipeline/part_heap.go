@@ -49,7 +49,7 @@ func (d *description) heap() {
 			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
 		}
 	}
-	if d.limiter != "" && d.s.Walked(trace.LimitWhen) {
+	if d.namesLimiter() && !d.v.low() {
 		level := layout.Names
 		if d.v.Plan == Heap {
 			level = layout.Plain
@@ -57,6 +57,8 @@ func (d *description) heap() {
 		p.Add(flow.From(level, d.limiterName()))
 	}
 }
+
+func (d *description) namesLimiter() bool { return d.limiter != "" && d.s.Walked(trace.LimitWhen) }
 
 // backoffRule says how the delay depends on the failure count.
 func (d *description) backoffRule() flow.Block {
@@ -68,7 +70,11 @@ func (d *description) backoffRule() flow.Block {
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
 func (d *description) heapFigure(title string) flow.Block {
-	blocks := []flow.Block{flow.Heading(d.title(HeapPart, title)), d.tree()}
+	heading := d.title(HeapPart, title)
+	if d.namesLimiter() && d.v.low() {
+		heading.Gloss = rich("  " + d.say(d.limiter+".short"))
+	}
+	blocks := []flow.Block{flow.Heading(heading), d.tree()}
 	switch {
 	case len(d.s.Heap) == 0:
 	case d.ended():

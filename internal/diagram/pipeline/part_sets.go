@@ -35,11 +35,7 @@ func (d *description) sets() {
 		if d.columns.n == 0 || isCopy || h.Status == "" || len(notes) > maxListed {
 			continue
 		}
-		level := layout.Count
-		if h.Ghost {
-			level = layout.OneLine
-		}
-		notes = append(notes, flow.From(level, h.Footnote(false)))
+		notes = append(notes, flow.From(layout.OneLine, h.Footnote(false)))
 	}
 	d.part(ProcessingPart).Add(flow.Func(func(f *flow.Flow) {
 		d.besideTitle(f, []flow.Block{space(flow.HeadingH), only}, notes)
