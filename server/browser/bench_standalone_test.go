@@ -38,7 +38,7 @@ func TestBenchPageTenStandaloneFilesAreIdle(t *testing.T) {
 		return fmt.Sprintf(`Array.from({ length: %d }, (_, i) => frames[i]).map((w) => %s)`, files, js)
 	}
 	Eval[[]any](p, each(`w.document.querySelector("#next").click()`))
-	p.Wait(each(`w.document.getAnimations().length === 0 && w.`+shownStep(1)) + `.every(Boolean)`)
+	p.Wait(each(`w.meter.pending === 0 && w.`+shownStep(1)) + `.every(Boolean)`)
 	busy := p.Busy()
 	time.Sleep(idle)
 	busy = p.Busy() - busy

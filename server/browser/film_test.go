@@ -22,6 +22,7 @@ import (
 	"time"
 
 	informerscope "github.com/informerscope/informerscope"
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
@@ -71,6 +72,7 @@ func reel(t *testing.T, from, to int, cut bool) (pictures []image.Image, stays [
 	}
 	pal := still.Palette("light")
 	r := f.Reel(from, to, film.Look{Lang: "en"})
+	r.Tick = animation.FrameTime
 	for r.Cut = cut; ; {
 		p, stay, ok := r.Next()
 		if !ok {
@@ -106,7 +108,7 @@ func resembles(t *testing.T, what string, got image.Image, i int, want []image.I
 		t.Errorf("%s differs by %.1f from what render draws", what, own)
 	}
 	for j := range want {
-		if j != i && stays[i] != film.Tick && stays[j] != film.Tick && apart(want[j], got) <= own {
+		if j != i && stays[i] != animation.FrameTime && stays[j] != animation.FrameTime && apart(want[j], got) <= own {
 			t.Errorf("%s is more like picture %d than like %d", what, j, i)
 		}
 	}
@@ -180,7 +182,7 @@ func TestAWebMOfSomeStepsIsTakenAlong(t *testing.T) {
 	begin := time.Duration(0)
 	for i, stay := range stays {
 		for _, part := range []float64{.1, .9} {
-			if stay == film.Tick && part > .5 {
+			if stay == animation.FrameTime && part > .5 {
 				break
 			}
 			at := (begin + time.Duration(part*float64(stay))).Seconds()

@@ -24,3 +24,16 @@ func TestFirefoxPlaysAStandaloneFile(t *testing.T) {
 	w.click("#step") // through it, on the iframe's button
 	w.wait(`window.position.startsWith("step 1 ")`)
 }
+
+func TestFirefoxPlaysAnAnimatedSVG(t *testing.T) {
+	w := &window{t, firefox(t, quietFirefox("webgl.disabled", true), "MOZ_HEADLESS=1"), "firefox"}
+	for _, id := range animatedLessons {
+		checkAnimatedSVG(t, id, w.open, func(js string) string {
+			diff, err := w.eval(js)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return diff
+		})
+	}
+}

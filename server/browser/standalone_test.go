@@ -66,7 +66,7 @@ func press(p *Page, selector string) {
 func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	t.Parallel()
 	path, _, _ := standaloneFile(t, "dirty-and-processing")
-	const countMoves = `window.moves = 0; Element.prototype.animate = new Proxy(Element.prototype.animate, { apply: (...call) => (moves++, Reflect.apply(...call)) });`
+	const countMoves = `window.moves = 0; SVGPathElement.prototype.getPointAtLength = new Proxy(SVGPathElement.prototype.getPointAtLength, { apply: (...call) => (moves++, Reflect.apply(...call)) });`
 	p := Open(t, "file://"+path, Options{Width: 680, Height: 600, Before: countMoves + axeSource(t)})
 	p.Wait(shownStep(0))
 	p.Key(kb.ArrowRight + kb.ArrowRight)

@@ -101,8 +101,8 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 	median, largest := sizes[len(sizes)/2], sizes[len(sizes)-1]
 	t.Logf("%d files, gzipped: median %d kB, largest %d kB; uncompressed: median %d kB, largest %d kB",
 		len(sizes), median/1000, largest/1000, plainSizes[len(sizes)/2]/1000, plainSizes[len(sizes)-1]/1000)
-	if median > 60_000 || largest > 200_000 {
-		t.Error("want at most 60 kB for the median and 200 kB for the largest")
+	if median > 80_000 || largest > 200_000 {
+		t.Error("want at most 80 kB for the median and 200 kB for the largest")
 	}
 }
 

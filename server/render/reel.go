@@ -21,6 +21,7 @@ import (
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
+	"github.com/informerscope/informerscope/wasm/still"
 )
 
 func (f *flags) isAnimation() bool { return f.animate || slices.Contains(moving, f.format) }
@@ -84,7 +85,14 @@ func (f *flags) next(d *drawer, reel *film.Reel) (*image.RGBA, time.Duration, er
 	if !ok {
 		return nil, 0, nil
 	}
-	img, err := d.paint(p, f.perPixel(p.W))
+	if err := d.prepare(); err != nil {
+		return nil, 0, err
+	}
+	pal := still.Palette(f.theme)
+	if d.frames == nil {
+		d.frames = raster.Frames(p.W, p.H, f.perPixel(p.W), pal, d.fonts)
+	}
+	img, err := d.frames(pal.Suit(p.Shapes))
 	return img, stays, err
 }
 
@@ -123,7 +131,7 @@ func (f *flags) webm(ctx context.Context, d *drawer, reel *film.Reel) ([]byte, e
 	file := filepath.Join(folder, "reel.webm") // not a pipe: how long it is stands at its beginning, and is known at its end
 	run := exec.CommandContext(ctx, program, "-hide_banner", "-loglevel", "error",
 		"-f", "image2pipe", "-framerate", strconv.FormatFloat(rate, 'f', -1, 64), "-c:v", "png", "-i", "-",
-		"-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2", "-c:v", "libvpx-vp9", "-pix_fmt", "yuv420p", "-crf", "24", "-b:v", "0", "-f", "webm", file)
+		"-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2", "-c:v", "libvpx-vp9", "-pix_fmt", "yuv420p", "-deadline", "realtime", "-cpu-used", "6", "-g", "200", "-crf", "24", "-b:v", "0", "-f", "webm", file)
 	var said bytes.Buffer
 	run.Stderr = &said
 	in, err := run.StdinPipe()
@@ -153,7 +161,7 @@ func (f *flags) feed(d *drawer, w io.Writer, reel *film.Reel) error {
 			return err
 		}
 		var b bytes.Buffer
-		if err := png.Encode(&b, img); err != nil {
+		if err := (&png.Encoder{CompressionLevel: png.NoCompression}).Encode(&b, img); err != nil {
 			return fmt.Errorf("PNG: %w", err)
 		}
 		for range max(1, int(stays.Seconds()*rate+.5)) {

@@ -34,7 +34,7 @@ func TestRenderWritesAGIFOfARange(t *testing.T) {
 		rests, moves := 0, 0
 		for i, img := range g.Image {
 			switch {
-			case g.Delay[i] == 8 && i > 0:
+			case g.Delay[i]%5 == 0 && g.Delay[i] < 70 && i > 0: // equal frames are merged
 				moves++
 			case want.first == 0 && g.Delay[i] >= 70 || g.Delay[i] == want.first:
 				rests++
@@ -46,7 +46,7 @@ func TestRenderWritesAGIFOfARange(t *testing.T) {
 			}
 		}
 		if cut := strings.Contains(args, "--cut"); rests != 5 || cut != (moves == 0) || !cut && moves < 8 {
-			t.Errorf("render %s has %d pictures of steps and %d of what moves; want 5, and four or so a step where it is not cut", args, rests, moves)
+			t.Errorf("render %s has %d pictures of steps and %d of what moves; want 5, and several a step where it is not cut", args, rests, moves)
 		}
 	}
 	if code, out, stderr := command(t, "", "render", "S02", "--from", "3", "--to", "3", "-o", t.TempDir(), "--format", "gif"); code != 0 {

@@ -29,6 +29,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/server/cli"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/raster"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -344,6 +345,7 @@ type drawer struct {
 	ctx    context.Context
 	f      *flags
 	fonts  *raster.Fonts
+	frames func([]draw.Shape) (*image.RGBA, error) // of an animation
 	stderr io.Writer
 	files  outfile.Batch
 }
@@ -376,16 +378,19 @@ func (d *drawer) encode(p film.Picture) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
+// prepare loads the fonts once. It returns an error if the command was cancelled.
+func (d *drawer) prepare() error {
+	err := d.ctx.Err()
+	if err == nil && d.fonts == nil {
+		d.fonts, err = raster.LoadFonts(d.f.web, d.f.fonts, nil)
+	}
+	return err
+}
+
 // paint makes pixels of the picture, scale for each of its own.
 func (d *drawer) paint(p film.Picture, scale float64) (*image.RGBA, error) {
-	if err := d.ctx.Err(); err != nil {
+	if err := d.prepare(); err != nil {
 		return nil, err
-	}
-	if d.fonts == nil {
-		var err error
-		if d.fonts, err = raster.LoadFonts(d.f.web, d.f.fonts, nil); err != nil {
-			return nil, err
-		}
 	}
 	pal := still.Palette(d.f.theme)
 	return raster.Paint(pal.Suit(p.Shapes), p.W, p.H, scale, pal, d.fonts)

@@ -2,6 +2,7 @@ package film
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -132,7 +133,11 @@ func (r *Reel) stage(n int) (shapes []draw.Shape, leading []scene.Move, still []
 // picture puts a frame of step n above the step's caption.
 func (r *Reel) picture(n int, frame []draw.Shape) Picture {
 	p := Picture{W: r.W, H: r.H, Title: r.of.Title, Desc: r.descs[n-r.from]}
-	p.told(Picture{Shapes: frame, W: r.w, H: r.h}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
+	p.told(Picture{W: r.w, H: r.h}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
+	p.Shapes = slices.Grow(p.Shapes, len(frame))
+	for _, s := range frame { // last, so that what moves is on top, as in an animated SVG
+		p.Shapes = append(p.Shapes, inside(s, r.w, r.h).Shifted(reelEdge+pad, reelEdge+pad))
+	}
 	return p
 }
 

@@ -21,12 +21,18 @@ func Paint(shapes []draw.Shape, w, h, scale float64, pal draw.Palette, fonts *Fo
 	if size.Empty() || float64(size.Dx())*float64(size.Dy()) > MaxPixels {
 		return nil, fmt.Errorf("the image is %d×%d pixels, but must have between 1 and %d pixels; choose a smaller scale", size.Dx(), size.Dy(), MaxPixels)
 	}
-	p := &painter{img: image.NewRGBA(size), k: scale, pal: pal, fonts: fonts, clips: map[clip]*image.Alpha{}}
-	imagedraw.Draw(p.img, size, image.NewUniform(pal.Color(draw.Bg)), image.Point{}, imagedraw.Src)
+	img := image.NewRGBA(size)
+	paintOn(img, shapes, scale, pal, fonts)
+	return img, nil
+}
+
+// paintOn paints the background and shapes on an image, which can be a part of a larger one.
+func paintOn(img *image.RGBA, shapes []draw.Shape, scale float64, pal draw.Palette, fonts *Fonts) {
+	p := &painter{img: img, k: scale, pal: pal, fonts: fonts, clips: map[clip]*image.Alpha{}}
+	imagedraw.Draw(img, img.Rect, image.NewUniform(pal.Color(draw.Bg)), image.Point{}, imagedraw.Src)
 	for _, s := range shapes {
 		p.shape(s)
 	}
-	return p.img, nil
 }
 
 type painter struct {
@@ -165,7 +171,7 @@ func (p *painter) bounds(lines []contour) image.Rectangle {
 	}
 	in := func(v, most float64) int { return int(math.Max(0, math.Min(v, most))) }
 	w, h := float64(size.Max.X), float64(size.Max.Y)
-	return image.Rect(in(math.Floor(x0), w), in(math.Floor(y0), h), in(math.Ceil(x1), w), in(math.Ceil(y1), h))
+	return image.Rect(in(math.Floor(x0), w), in(math.Floor(y0), h), in(math.Ceil(x1), w), in(math.Ceil(y1), h)).Intersect(size)
 }
 
 // clip is the mask of the shape's clip, nil when it has none.

@@ -11,8 +11,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// FrameTime is how long a GIF or a WebM shows each frame of a motion. A token's hop gets about eight frames.
-const FrameTime = 40 * time.Millisecond
+// FrameTime is how long a GIF or a WebM shows each frame of a motion. A token's hop gets about seven frames.
+const FrameTime = 50 * time.Millisecond
 
 // Animation is a sequence of motions and rests. The zero Animation is empty.
 type Animation struct {

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/scenarios"
@@ -47,7 +48,11 @@ func (f *Figure) Still() film.Picture { return f.film.Frame(f.Cover, f.look) }
 func (f *Figure) Steps() int { return f.film.Last() - figures.FirstStep + 1 }
 
 // Animation returns the frames of all steps.
-func (f *Figure) Animation() *film.Reel { return f.film.Reel(figures.FirstStep, f.film.Last(), f.look) }
+func (f *Figure) Animation() *film.Reel {
+	reel := f.film.Reel(figures.FirstStep, f.film.Last(), f.look)
+	reel.Tick = animation.FrameTime
+	return reel
+}
 
 // Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
 func (f *Figure) Standalone(packed, app string) *standalone.Doc {

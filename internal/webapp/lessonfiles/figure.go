@@ -23,8 +23,9 @@ func asGIF(play func() *film.Reel) Renderer {
 	return func(fonts *raster.Fonts, scale float64) ([]byte, error) {
 		var animation raster.Reel
 		frames, palette := play(), still.Palette("light")
+		paint := raster.Frames(frames.W, frames.H, scale, palette, fonts)
 		for pic, delay, ok := frames.Next(); ok; pic, delay, ok = frames.Next() {
-			img, err := raster.Paint(palette.Suit(pic.Shapes), pic.W, pic.H, scale, palette, fonts)
+			img, err := paint(palette.Suit(pic.Shapes))
 			if err == nil {
 				err = animation.Add(img, delay)
 			}

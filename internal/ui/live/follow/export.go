@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -61,6 +63,7 @@ type Animation struct {
 	next   int
 	shapes []draw.Shape // of the step that the frames move to; nil between steps
 	moves  []scene.Move
+	keys   keycolour.Keys
 	at     time.Duration // into those moves
 }
 
@@ -101,12 +104,12 @@ func (a *Animation) Next() (frame []draw.Shape, stays time.Duration, ok bool) {
 	}
 	if a.shapes == nil {
 		a.shapes, a.moves = a.figures(n)
-		a.at = 0
+		a.at, a.keys = 0, standalone.KeysIn(a.shapes)
 	}
-	a.at += film.Tick
+	a.at += animation.FrameTime
 	shapes := a.shapes
 	if ms := float64(a.at.Milliseconds()); ms < scene.Total(a.moves) {
-		shapes, stays = scene.At(a.shapes, a.moves, ms), film.Tick
+		shapes, stays = scene.At(a.shapes, a.moves, ms), animation.FrameTime
 	} else {
 		stays = Dwell(a.captions[n])
 		a.shapes = nil
@@ -114,7 +117,11 @@ func (a *Animation) Next() (frame []draw.Shape, stays time.Duration, ok bool) {
 	}
 	for i, line := range a.captionLines(n) {
 		y := frameMargin + captionSize + float64(i)*captionLead
-		frame = append(frame, draw.Shape{Kind: draw.Words, X: frameMargin, Y: y, Size: captionSize, Runs: []draw.Run{draw.Regular(line)}})
+		var runs []draw.Run
+		for _, span := range a.keys.Split([]text.Span{{Text: line}}) {
+			runs = append(runs, draw.Run{Text: span.Text, Ink: span.Ink})
+		}
+		frame = append(frame, draw.Shape{Kind: draw.Words, X: frameMargin, Y: y, Size: captionSize, Runs: runs})
 	}
 	for _, s := range shapes {
 		frame = append(frame, s.Shifted(frameMargin, a.top))
