@@ -1,6 +1,7 @@
 package diagram
 
 import (
+	"cmp"
 	"container/list"
 	"slices"
 	"strings"
@@ -106,6 +107,7 @@ func abbreviations(key string) (all []string, initial string) {
 	last := words[len(words)-1]
 	stem := strings.TrimRight(last, digits)
 	if ordinal := last[len(stem):]; ordinal != "" && !hasGeneratedSuffix(name) {
+		ordinal = cmp.Or(strings.TrimLeft(ordinal, "0"), "0")
 		for _, word := range []string{words[0], key} { // a key starts with its namespace
 			if first := []rune(word)[0]; unicode.IsLetter(first) {
 				all = append(all, string(first)+ordinal)

@@ -28,6 +28,7 @@ func TestTagsCanBeGuessed(t *testing.T) {
 		"订单服务,支付服务,订单服务乙,订单-2":                 "订 支 乙 订2",
 		"<script>,**bold**,`code`":             "sc bo co",
 		"a,a ,\u0430":                          "a ab \u0430a",
+		"pod-0003,pod-0000,pod-0120":           "p3 p0 120",
 		"pl,pI":                                "pl p",
 		strings.Repeat("long", 60) + "-7":      "l7",
 	} {
