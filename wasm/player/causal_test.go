@@ -56,7 +56,7 @@ type drawnCard struct {
 	x, y       float64
 }
 
-var drawnVersion = regexp.MustCompile(`^\s*@(\d+)$`)
+var drawnVersion = regexp.MustCompile(`^\s*@(\d+)(?:  .*)?$`) // a note can follow
 
 // cardsIn returns the objects in a frame. A card that fades out can lose its ID, so it is found by its
 // position in the frame before.

@@ -1,14 +1,20 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
+// legend returns the colours and tags of the playhead's run.
+func (p *Player) legend() *diagram.Legend {
+	return p.Head.Line.Sizer(p.Head.Step).Legend(p.Head.Now.Recorder())
+}
+
 // comparisonView returns the view of a comparison, in which keys have the colours of the caption and the timeline.
 func (p *Player) comparisonView() scene.View {
 	v := p.view(p.Head.Now)
-	v.Options.Legend = p.Head.Line.Sizer(p.Head.Step).Legend(p.Head.Now.Recorder())
+	v.Options.Legend = p.legend()
 	return v
 }
 

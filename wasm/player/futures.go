@@ -173,6 +173,7 @@ func (p *Player) ghosts(shapes []draw.Shape, v scene.View) []draw.Shape {
 	}
 	v.Prev, v.Focus = b.Line.At(at-1), ""
 	v.Now = b.Line.Step(at).At
+	v.Options.Legend = p.legend() // a key that only the other branch has needs a colour of its own
 	return scene.Elsewhere(shapes, scene.Build(b.Line.At(at), v), p.BranchName(p.Head.Session.Branch().Parent))
 }
 

@@ -36,6 +36,9 @@ func TestTheReaderMayTurnToAnotherLanguageAtAnyTime(t *testing.T) {
 				args = inLink.ReplaceAllString(args, "")
 				for lang, p := range always {
 					p.Update(now, messages[word](args))
+					if p.InTurn() { // a change of language ends the animation of an action
+						p.Update(now, Arrived{})
+					}
 					p.Prefs.Lang = lang // whatever the message says the reader's system prefers
 				}
 				turning.Update(now, messages[word](args))

@@ -104,7 +104,7 @@ func TestTheScrubberOfManyKeysHasBars(t *testing.T) {
 		shapes, _ := opened("#p=play&z=" + strings.TrimSuffix(script, ";+")).Scrubber(900)
 		bars := 0
 		for _, s := range shapes {
-			if s.Hatch == draw.Dirty && s.W != 20 { // that of the legend
+			if (s.Hatch == draw.Dirty || s.Hatch.IsToken()) && s.W != 20 { // that of the legend
 				bars++
 			}
 		}

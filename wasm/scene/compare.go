@@ -36,6 +36,7 @@ const (
 	compareW, compareH = 1232.0, 508.0
 	compareRow         = 282.0
 	compareGap         = 12.0
+	smallNoteH         = 15.0 // of a notification in a small layout
 )
 
 // CompareSize is the natural size of n engines side by side; on a phone they stand under
@@ -62,9 +63,14 @@ func engineColumns(engines []Engine, v View) (columns []*column) {
 	w, h := CompareSize(v.Layout, len(engines))
 	placeAbreast(columns, w, h, v.Layout == Phone)
 	keys := compareKeys(engines, compareRows(v.Layout))
-	popped := slices.ContainsFunc(engines, func(e Engine) bool { return len(e.Pops) > 0 })
+	notes := 0
+	for _, e := range engines {
+		for _, pop := range e.Pops {
+			notes = max(notes, len(pop.Notes))
+		}
+	}
 	for i, c := range columns {
-		c.engine(engines[i], keys, popped)
+		c.engine(engines[i], keys, notes)
 	}
 	return columns
 }
@@ -136,16 +142,15 @@ func (c *column) engineTitle(name string, size, width float64) []draw.Run {
 	return []draw.Run{draw.Bold(c.Msg("version." + name))}
 }
 
-// engine is one column: its name, its FIFO, and the frames. Until some engine has popped, a small column
-// lists no handler calls, and gives their room to the FIFO.
-func (c *column) engine(e Engine, keys []string, popped bool) {
+// engine is one column: its name, its FIFO, and the frames. notes is the most notifications of any pop.
+// A small column gives the FIFO the room that its table does not need.
+func (c *column) engine(e Engine, keys []string, notes int) {
 	r := c.room
 	if c.small {
 		const headingH = 30
-		fifoBottom := r.y0 + 112
-		if rows := min(len(keys), compareRows(c.v.Layout)); !popped {
-			fifoBottom = max(fifoBottom, r.y1-headingH-c.framePitch(rows)*float64(max(rows, 1)))
-		}
+		rows := max(1, min(len(keys), compareRows(c.v.Layout)))
+		tableH := headingH + c.framePitch(rows)*float64(rows) + smallNoteH*float64(notes)
+		fifoBottom := max(r.y0+112, r.y1-tableH)
 		c.Fitted(r.x0+2, r.y0+17, 16, r.w()-4, draw.Start, draw.Text, c.engineTitle(e.Name, 16, r.w()-4)...)
 		c.placeStructure(pipeline.OnlyFIFO, rect4{r.x0 + 1, r.y0 + 26, r.x1 - 1, fifoBottom})
 		c.frames(rect4{r.x0 + 1, fifoBottom + 4, r.x1 - 1, r.y1}, e, keys)
@@ -316,7 +321,7 @@ func (c *column) frameNotes(r rect4, notes []state.Note, told int) int {
 	const verdictH = 22
 	pitch, h := 17.0, r.h()-verdictH
 	if c.small {
-		pitch, h = 15, r.h()
+		pitch, h = smallNoteH, r.h()
 	}
 	most := max(1, int(h/pitch))
 	var lines [][]draw.Run

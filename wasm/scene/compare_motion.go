@@ -28,6 +28,7 @@ func columnTrips(before, after []*column) []Move {
 	for i, c := range after {
 		was := before[i]
 		stills[i] = c.still()
+		c.placeStructure(c.v.Plan, was.structure) // the room that the earlier table leaves
 		for _, m := range Trips(was.s, c.s, between(was.s, c.s), c.v) {
 			if m.Kind == diagram.Hold {
 				m.Shapes = c.joined(m.Shapes, was.Out)

@@ -26,7 +26,7 @@ type rowStyle struct {
 var (
 	smallRows = rowStyle{13, 18.5, 0}
 	roomyRows = rowStyle{15, 32, 0}
-	asideRows = rowStyle{14, 31, 17}
+	asideRows = rowStyle{14, 30, 17}
 )
 
 // take returns the next h px of the table.

@@ -12,9 +12,10 @@ import (
 
 // The measures of ghosts, px.
 const (
-	ghostRoom  = 3   // between the outline and another token in the same place
-	ghostText  = 14  // the size of a label
-	ghostNameW = 120 // the widest name of a branch; ghosts that are closer share one name
+	ghostRoom   = 3   // between the outline and another token in the same place
+	ghostText   = 14  // the size of a label
+	ghostNameW  = 120 // the widest name of a branch
+	ghostsApart = 84  // ghosts that are closer share one name
 )
 
 // Elsewhere returns shapes with a ghost of each key that stands in another place in other, or only there.
@@ -112,7 +113,7 @@ func (p *ghostPainter) tag(g keyToken, taken bool) {
 // name writes the name of the branch beside a ghost, unless a neighbour in its row has it.
 func (p *ghostPainter) name(g keyToken, branch string) {
 	at := g.Centre()
-	isNeighbour := func(n layout.Point) bool { return n.Y == at.Y && math.Abs(n.X-at.X) < ghostNameW }
+	isNeighbour := func(n layout.Point) bool { return n.Y == at.Y && math.Abs(n.X-at.X) < ghostsApart }
 	if slices.ContainsFunc(p.named, isNeighbour) {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -40,10 +41,11 @@ func TestAProgramThatHasEndedIsGreyAndItsClocksStand(t *testing.T) {
 				case strings.HasPrefix(x.ID, "zone:"):
 					server = x.ID == "zone:server"
 				}
-				if server || x.ID == "broken" || strings.HasPrefix(x.ID, "obj:server") || strings.HasPrefix(x.ID, "rv:") {
+				isSwatch := x.Fill == draw.Neutral && i+1 < len(then) && slices.Contains([]string{"an object", "only its key"}, said(then[i+1]))
+				if server || isSwatch || x.ID == "broken" || strings.HasPrefix(x.ID, "obj:server") || strings.HasPrefix(x.ID, "rv:") {
 					continue
 				}
-				if slices.Contains(alive, x.Fill) || slices.Contains(alive, x.Stroke) || slices.Contains(alive, x.Hatch) {
+				if diagram.IsBody(&x) || slices.Contains(alive, x.Fill) || slices.Contains(alive, x.Stroke) || slices.Contains(alive, x.Hatch) {
 					t.Errorf("layout %v, %s: shape %d, %v, is drawn as alive", layout, plan, i, x)
 				}
 			}
