@@ -94,7 +94,9 @@ func (p *Player) moveToLiveStep(before live.FollowedStep) {
 		p.Hash.View = "" // a replay chooses the parts that it needs
 	}
 	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
-	if step.Change == before.Change && step.Number == before.Number+1 && keepsPlan {
+	goesOn := step.Change == before.Change && step.Number == before.Number+1 && keepsPlan
+	starts := step.Change != before.Change && len(step.Events) > 0
+	if starts || goesOn {
 		p.walked = walk{what: "step", from: p.LiveScreen().Before(), events: step.Events}
 	}
 }

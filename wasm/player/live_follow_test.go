@@ -17,7 +17,8 @@ func TestThePlayerShowsAReplay(t *testing.T) {
 	s.elapse(5 * time.Second)
 	s.event("MODIFIED", 1)
 	s.elapse(time.Second)
-	s.deliver(Forward{live.Follow{}})
+	wantEffect(t, s.Update(s.at, Forward{live.Follow{}}), "move step")
+	s.deliver(Arrived{})
 	if first, _, at := s.Span(); at != first || s.Hash.View != "" {
 		t.Errorf("the replay opens at step %d with the view %q", at, s.Hash.View)
 	}

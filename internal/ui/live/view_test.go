@@ -63,11 +63,15 @@ func wordsOf(shapes []draw.Shape) string {
 }
 
 // drawn returns the words of the diagram in a laptop's window.
-func (s *session) drawn() string {
+func (s *session) drawn() string { return wordsOf(s.shapes()) }
+
+func (s *session) shapes() []draw.Shape { return scene.Build(s.State(), s.view()) }
+
+func (s *session) view() scene.View {
 	v := scene.View{Plan: scene.All, Text: s.teller().Say}
 	s.Detail(&v)
 	v.Options = pipeline.Options{W: 1310, H: 500, Sizer: s.Sizer(), Live: v.Options.Live}
-	return wordsOf(scene.Build(s.State(), v))
+	return v
 }
 
 func TestTheListStandsStillUnderThePointer(t *testing.T) {

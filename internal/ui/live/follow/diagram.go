@@ -91,7 +91,8 @@ func (r *Replay) figure(n int, v scene.View, k Look) (emphasis.Diagram, []scene.
 	marked := emphasis.Step{State: step.State, Subject: step.Subject}
 	marked.W, marked.H = v.Size()
 	diagram := emphasis.Apply(scene.Build(step.State, v), marked)
-	if step.Prev == nil || v.Plan != scene.All && r.Plan(n) != r.Plan(n-1) {
+	changesPlan := n > 0 && v.Plan != scene.All && r.Plan(n) != r.Plan(n-1)
+	if step.Prev == nil || changesPlan {
 		return diagram, nil
 	}
 	return diagram, scene.Trips(step.Prev, step.State, step.Events, v)

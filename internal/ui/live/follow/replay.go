@@ -38,7 +38,7 @@ const maxStepEvents = 64
 // Step is one stop of a replay.
 type Step struct {
 	Stage       Stage
-	State, Prev *state.State // Prev is nil in the first step
+	State, Prev *state.State // Prev can be nil in the first step
 	Events      []trace.Event
 	Subject     string // what the diagram emphasises, as a scenario names it
 
@@ -74,10 +74,26 @@ func Start(line *model.Timeline, log *history.Log, c *history.Change) *Replay {
 	}
 	pushed := rec.Event(c.Pushed)
 	r := &Replay{Change: c, line: line, log: log, rec: rec, key: pushed.Key, cursor: c.Pushed}
-	r.Steps = []Step{{Stage: Watch, State: line.Seek(c.Pushed - 1), Subject: "reflector"}}
+	r.Steps = []Step{r.watchStep()}
 	r.add(Step{Stage: FIFO, Subject: "fifo " + c.Key, event: pushed}, c.Pushed, c.Pushed)
 	r.Extend()
 	return r
+}
+
+// watchStep returns the first step. It starts before the watch event if the timeline still has that event.
+func (r *Replay) watchStep() Step {
+	const reflectorEvents = 2 // the watch event and the new resourceVersion
+	last := r.Change.Pushed - 1
+	step := Step{Stage: Watch, State: r.line.Seek(last), Subject: "reflector"}
+	oldest := max(r.line.Step(r.line.First()).End+1, r.rec.Oldest())
+	for seq := last; seq >= oldest && seq+reflectorEvents > last; seq-- {
+		if e := r.rec.Event(seq); e.Op == trace.ReflEvent && e.Key == r.key {
+			step.Prev = r.line.Seek(seq - 1)
+			step.Events = slices.Collect(r.rec.Range(seq, last))
+			break
+		}
+	}
+	return step
 }
 
 // Ended reports whether the replay has all its steps.
