@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"go/version"
+	"maps"
 	"os"
 	"os/exec"
 	"path"
@@ -45,28 +46,29 @@ func inlining() []string {
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
-	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "wasm/draw", "wasm/graph"} {
+	for _, pkg := range []string{"core/trace", "core/state", "core/machine", "internal/diagram", "wasm/draw", "wasm/graph"} {
 		flags = append(flags, "-gcflags="+module+"/"+pkg+"=")
 	}
-	return flags
+	return append(flags, "-gcflags="+ebitengine+"=")
 }
 
 // programs maps the package of each WebAssembly program to its file, relative to the folder web.
 var programs = map[string]string{"wasm": assets.Wasm, "wasm/diagnosis": assets.Diagnosis}
 
-// compile writes the programs and the scripts that run them. One go command builds both, so that they share
-// their compiled packages.
-func compile(ctx context.Context, unpatched bool) error {
-	var t toolchain
+// built is the folder in which link leaves its programs.
+const built = work + "/programs/"
+
+// link builds some programs with the web app's patches and flags. One go command builds them all, so that they
+// share their compiled packages.
+func link(ctx context.Context, unpatched bool, pkgs ...string) (t toolchain, err error) {
 	if err := goJSON(ctx, &t, "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE"); err != nil {
-		return err
+		return t, err
 	}
-	built := work + "/programs/"
 	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, inlining()...)
 	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {
-			return err
+			return t, err
 		}
 		args = append(args, "-modfile", modfile)
 	}
@@ -75,14 +77,21 @@ func compile(ctx context.Context, unpatched bool) error {
 	} else if !unpatched {
 		overlay, err := stubStdlib(t.GOROOT)
 		if err != nil {
-			return err
+			return t, err
 		}
 		args = append(args, "-overlay", overlay)
 	}
-	for pkg := range programs {
+	for _, pkg := range pkgs {
 		args = append(args, "./"+pkg)
 	}
-	if _, err := runGo(ctx, []string{"GOOS=js", "GOARCH=wasm"}, args...); err != nil {
+	_, err = runGo(ctx, []string{"GOOS=js", "GOARCH=wasm"}, args...)
+	return t, err
+}
+
+// compile writes the programs and the scripts that run them.
+func compile(ctx context.Context, unpatched bool) error {
+	t, err := link(ctx, unpatched, slices.Sorted(maps.Keys(programs))...)
+	if err != nil {
 		return err
 	}
 	for pkg, name := range programs {

@@ -37,6 +37,7 @@ func main() {
 	noStills := flag.Bool("no-stills", false, "do not render the lesson steps")
 	quality := flag.Int("quality", 9, "brotli quality, from 0 to 11")
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
+	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -49,6 +50,12 @@ func main() {
 		stage{"compressing", func() error { return pack(*quality) }})
 	if *vendor {
 		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}
+	}
+	if *program != "" {
+		stages = []stage{{"compiling " + *program, func() error {
+			_, err := link(ctx, *unpatched, *program)
+			return err
+		}}}
 	}
 	for _, s := range stages {
 		if err := s.runWithProgress(ctx); err != nil {

@@ -22,17 +22,7 @@ func At(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 // when a Hold or a Hide starts or ends.
 func Resting(still []draw.Shape, moves []Move, ms float64) []draw.Shape {
 	const roomForTokens = 16
-	sources := appendResting(nil, still, moves, ms)
-	shapes := make([]draw.Shape, len(sources), len(sources)+roomForTokens)
-	for i, s := range sources {
-		shapes[i] = *s
-	}
-	return shapes
-}
-
-// appendResting appends the addresses of the shapes that Resting copies.
-func appendResting(shapes []*draw.Shape, still []draw.Shape, moves []Move, ms float64) []*draw.Shape {
-	hidden := make(map[string]bool, len(moves)/2)
+	hidden := map[string]bool{}
 	for i := range moves {
 		switch m := &moves[i]; {
 		case !Runs(m, ms):
@@ -42,10 +32,10 @@ func appendResting(shapes []*draw.Shape, still []draw.Shape, moves []Move, ms fl
 			hidden[m.ID] = true
 		}
 	}
-	shapes = slices.Grow(shapes, len(still))
+	shapes := make([]draw.Shape, 0, len(still)+roomForTokens)
 	for i := range still {
 		if !hidden[still[i].ID] {
-			shapes = append(shapes, &still[i])
+			shapes = append(shapes, still[i])
 		}
 	}
 	return shapes

@@ -56,6 +56,10 @@ type Playback struct {
 	active []bool           // by move: it affects the resting shapes of frame
 	frame  Frame
 	spare  []*draw.Shape // for the next frame's sources
+
+	hides    map[string][]int // the Hide moves of each ID
+	hold     int              // the move whose state is shown, or -1 for the still
+	hiddenBy [][]int          // the Hide moves of each shape of that state
 }
 
 // NewPlayback returns the playback of the moves that lead to a still. Neither may change afterwards.
@@ -64,6 +68,12 @@ func NewPlayback(still []draw.Shape, moves []Move) *Playback {
 	p.routes = make([]*outline.Route, len(moves))
 	p.active = make([]bool, len(moves))
 	p.frame.playback = p
+	p.hides = map[string][]int{}
+	for i := range moves {
+		if m := &moves[i]; m.Kind == Hide {
+			p.hides[m.ID] = append(p.hides[m.ID], i)
+		}
+	}
 	return p
 }
 
@@ -77,7 +87,7 @@ func (p *Playback) At(ms float64) Frame {
 	f.Shapes = f.Resting()
 	f.Passing = f.Passing[:0]
 	if stale, changing := p.advance(ms); stale || changing {
-		p.rest(ms)
+		p.rest()
 		if changing {
 			f.Shapes = changed(f.Shapes, p.moves, ms)
 			f.sources = f.sources[:0]
@@ -116,10 +126,32 @@ func (p *Playback) advance(ms float64) (stale, changing bool) {
 	return stale, changing
 }
 
-// rest sets the frame's shapes to the resting shapes at a time. It copies only those that are not in place.
-func (p *Playback) rest(ms float64) {
-	f := &p.frame
-	sources := appendResting(p.spare[:0], p.still, p.moves, ms)
+// state returns the shapes of the active Hold, or the still, and brings hiddenBy up to date.
+func (p *Playback) state() []draw.Shape {
+	shapes, hold := p.still, -1
+	for i, active := range p.active {
+		if active && p.moves[i].Kind == Hold {
+			shapes, hold = p.moves[i].Shapes, i
+		}
+	}
+	if p.frame.version == 0 || hold != p.hold {
+		p.hold, p.hiddenBy = hold, p.hiddenBy[:0]
+		for i := range shapes {
+			p.hiddenBy = append(p.hiddenBy, p.hides[shapes[i].ID])
+		}
+	}
+	return shapes
+}
+
+// rest sets the frame's shapes to the resting shapes. It copies only those that are not in place.
+func (p *Playback) rest() {
+	f, state, sources := &p.frame, p.state(), p.spare[:0]
+	isActive := func(move int) bool { return p.active[move] }
+	for i := range state {
+		if !slices.ContainsFunc(p.hiddenBy[i], isActive) {
+			sources = append(sources, &state[i])
+		}
+	}
 	f.Shapes = slices.Grow(f.Shapes, max(0, len(sources)-len(f.Shapes)))[:len(sources)]
 	for i, s := range sources {
 		if s != f.Source(i) {

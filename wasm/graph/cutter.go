@@ -15,7 +15,7 @@ type view struct {
 	scale, dx, dy float64 // a point x of a shape stands at x*scale+dx
 }
 
-// triangles are some shapes, ready to be drawn.
+// triangles are a shape, ready to be drawn.
 type triangles struct {
 	batches                  []batch
 	left, top, right, bottom float32
@@ -55,7 +55,7 @@ const maxBoxes = 512
 
 func (c *cutter) stamp(s *draw.Shape) stamp {
 	if s.Kind != draw.Rect || s.ClipW > 0 {
-		return stamp{triangles: c.cut([]draw.Shape{*s})}
+		return stamp{triangles: c.cut(*s)}
 	}
 	if c.boxes == nil || len(c.boxes) == maxBoxes {
 		c.boxes = map[place]*box{}
@@ -65,13 +65,14 @@ func (c *cutter) stamp(s *draw.Shape) stamp {
 	key := placeOf(&atOrigin)
 	b := c.boxes[key]
 	if b == nil || !looksLike(&atOrigin, &b.shape) {
-		b = &box{atOrigin, c.cut([]draw.Shape{atOrigin})}
+		b = &box{atOrigin, c.cut(atOrigin)}
 		c.boxes[key] = b
 	}
 	return stamp{b.triangles, float32(s.X * c.scale), float32(s.Y * c.scale)}
 }
 
-func (c *cutter) cut(shapes []draw.Shape) *triangles {
+func (c *cutter) cut(s draw.Shape) *triangles {
+	shapes := []draw.Shape{s}
 	if !c.suited {
 		shapes = c.pal.Suit(shapes)
 	}

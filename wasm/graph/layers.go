@@ -16,7 +16,7 @@ type layers struct {
 	resting resting
 	passing []stamp
 
-	tokens, lastTokens map[tokenID]*triangles
+	tokens, lastTokens map[tokenID][]stamp
 	stamps             []stamp // scratch
 }
 
@@ -38,8 +38,8 @@ func newLayers(v view, canvas image.Rectangle, find labels) *layers {
 		cutter:     cutter{view: v, labels: find},
 		canvas:     canvas,
 		resting:    resting{damage: damage{canvas}},
-		tokens:     map[tokenID]*triangles{},
-		lastTokens: map[tokenID]*triangles{},
+		tokens:     map[tokenID][]stamp{},
+		lastTokens: map[tokenID][]stamp{},
 	}
 }
 
@@ -54,14 +54,18 @@ func (l *layers) show(f diagram.Frame) {
 	l.passing = l.passing[:0]
 	for _, token := range f.Passing {
 		id := tokenID{&token.Shapes[0], len(token.Shapes)}
-		t := l.lastTokens[id]
-		if t == nil {
-			t = l.cutter.cut(token.Shapes)
+		stamps := l.lastTokens[id]
+		if stamps == nil {
+			for i := range token.Shapes {
+				stamps = append(stamps, l.cutter.stamp(&token.Shapes[i]))
+			}
 		}
-		l.tokens[id] = t
+		l.tokens[id] = stamps
 		// A tag stands on whole pixels. Its body must move in the same steps, or the tag would jitter.
 		dx, dy := math.Round(token.DX*l.cutter.scale), math.Round(token.DY*l.cutter.scale)
-		l.passing = append(l.passing, stamp{t, float32(dx), float32(dy)})
+		for _, s := range stamps {
+			l.passing = append(l.passing, stamp{s.triangles, s.dx + float32(dx), s.dy + float32(dy)})
+		}
 	}
 }
 

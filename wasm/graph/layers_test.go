@@ -155,8 +155,7 @@ func TestATagMovesWithItsBody(t *testing.T) {
 	for ms := 0.0; ms < 1000; ms += 16 {
 		f := play.At(ms)
 		l.show(f)
-		vertices := placed(l.passing[0])[0].vertices
-		body, tag := vertices[0], vertices[len(vertices)-1]
+		body, tag := placed(l.passing[0])[0].vertices[0], placed(l.passing[1])[0].vertices[0]
 		gap := point{X: float64(tag.x - body.x), Y: float64(tag.y - body.y)}
 		if ms == 0 {
 			first = gap
