@@ -46,7 +46,7 @@ func (p *Page) legend() *diagram.Legend {
 	switch s := p.Shown(); {
 	case s == nil || p.Plan() == loopview.Plan:
 	case p.isLive():
-		return p.LiveScreen().Sizer().Legend(s.Recorder())
+		return p.LiveScreen().Legend()
 	case p.Head != nil:
 		return p.Head.Line.Sizer(p.Head.Step).Legend(s.Recorder())
 	}

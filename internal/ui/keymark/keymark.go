@@ -3,6 +3,7 @@
 package keymark
 
 import (
+	"math"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -59,9 +60,20 @@ func Rings(shapes []draw.Shape, key string) (rings []draw.Shape) {
 			rings = append(rings, around(s, 3, draw.Bg, 6), around(s, 3, draw.Text, 2))
 			continue
 		}
-		rings = append(rings, around(s, 3.5, ink, 4))
+		rings = append(rings, around(s, countdownWidth(shapes, s)+3.5, ink, 4))
 	}
 	return rings
+}
+
+// countdownWidth returns how far a countdown ring extends beyond a token, or 0. A mark must not hide it.
+func countdownWidth(shapes []draw.Shape, body *draw.Shape) float64 {
+	radius := body.W / 2
+	for i := range shapes {
+		if s := &shapes[i]; s.Kind == draw.Arc && math.Hypot(s.X-body.X-radius, s.Y-body.Y-radius) < 1 {
+			return s.R - radius
+		}
+	}
+	return 0
 }
 
 // Bands returns a tinted frame around each row or name of a key in a timeline.

@@ -86,3 +86,11 @@ func TestACaptionKeepsItsText(t *testing.T) {
 		t.Errorf("the caption is %s", html)
 	}
 }
+
+func TestARingLeavesTheCountdownVisible(t *testing.T) {
+	countdown := draw.Shape{Kind: draw.Arc, X: 200, R: 15, StrokeWidth: 3}
+	ring := Rings(append(row(), countdown), "a")[1]
+	if ring.R-ring.StrokeWidth/2 < countdown.R+countdown.StrokeWidth/2 {
+		t.Errorf("a ring of radius %v covers the countdown", ring.R)
+	}
+}
