@@ -54,7 +54,8 @@ func NewLegend(keys []string) *Legend {
 	for _, key := range keys {
 		l.Ink(key)
 	}
-	l.tags.assign(keys)
+	const tagged = 24 // the others get their tags when they are first drawn
+	l.tags.assign(keys, tagged)
 	return l
 }
 
@@ -65,7 +66,7 @@ func groupingOf(keys []string) grouping {
 	for _, by := range []grouping{byOwner, byNamespace} {
 		groups := map[string]bool{}
 		for _, key := range keys {
-			groups[by.group(key)] = true
+			groups[by.prefix(key)] = true
 		}
 		if len(groups) > 1 && len(groups) <= draw.TokenColours {
 			return by
@@ -74,15 +75,15 @@ func groupingOf(keys []string) grouping {
 	return byKey
 }
 
-// group returns the name of a key's group. A name that ends with an asterisk is a prefix.
-func (by grouping) group(key string) string {
+// prefix returns what the keys of a group have in common.
+func (by grouping) prefix(key string) string {
 	switch by {
 	case byOwner:
 		if prefix := ownerPrefix(key); prefix != "" {
-			return prefix + "*"
+			return prefix
 		}
 	case byNamespace:
-		return key[:strings.IndexByte(key, '/')+1] + "*"
+		return key[:strings.IndexByte(key, '/')+1]
 	}
 	return key
 }
@@ -109,7 +110,7 @@ func hasGeneratedSuffix(name string) bool {
 
 // Ink returns the colour of a key.
 func (l *Legend) Ink(key string) draw.Ink {
-	group := l.by.group(key)
+	group := l.by.prefix(key)
 	if n, known := l.colours[group]; known {
 		return draw.TokenInk(n)
 	}
@@ -144,5 +145,8 @@ func (l *Legend) Group(key string) string {
 	if l.by == byKey {
 		return ""
 	}
-	return l.by.group(key)
+	if prefix := l.by.prefix(key); prefix != key {
+		return prefix + "*"
+	}
+	return key
 }

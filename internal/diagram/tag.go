@@ -29,17 +29,22 @@ type tags struct {
 type taggedKey struct{ key, tag string }
 
 // look maps a capital I and some Cyrillic and Greek letters to the Latin letters that they resemble.
-var look = strings.NewReplacer("I", "l", "\u0430", "a", "\u0441", "c", "\u0435", "e", "\u043e", "o", "\u03bf", "o",
-	"\u0440", "p", "\u0445", "x", "\u0443", "y").Replace
+func look(tag string) string {
+	return strings.Map(func(r rune) rune { return cmp.Or(lookalikes[r], r) }, tag)
+}
 
-// assign tags some keys. A key that is short enough to be its own tag comes first, so that no other key takes it.
-func (t *tags) assign(keys []string) {
+var lookalikes = map[rune]rune{
+	'I': 'l', '\u0430': 'a', '\u0441': 'c', '\u0435': 'e', '\u043e': 'o', '\u03bf': 'o', '\u0440': 'p', '\u0445': 'x', '\u0443': 'y',
+}
+
+// assign tags the first keys. A key that is short enough to be its own tag comes first, so that no other key takes it.
+func (t *tags) assign(keys []string, first int) {
 	for _, key := range keys {
 		if fitsToken(nameOf(key)) {
 			t.of(key)
 		}
 	}
-	for _, key := range keys {
+	for _, key := range keys[:min(first, len(keys))] {
 		t.of(key)
 	}
 }
@@ -108,6 +113,9 @@ func abbreviations(key string) (all []string, initial string) {
 	stem := strings.TrimRight(last, digits)
 	if ordinal := last[len(stem):]; ordinal != "" && !hasGeneratedSuffix(name) {
 		ordinal = cmp.Or(strings.TrimLeft(ordinal, "0"), "0")
+		if namespace := []rune(key)[0]; fitsToken(name) && name != key { // ns/p1 as n1 would look like another short name
+			all = append(all, string(namespace)+initial)
+		}
 		for _, word := range []string{words[0], key} { // a key starts with its namespace
 			if first := []rune(word)[0]; unicode.IsLetter(first) {
 				all = append(all, string(first)+ordinal)

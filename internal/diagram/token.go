@@ -15,6 +15,8 @@ type Token struct {
 	Ink   draw.Ink
 	IsKey bool
 
+	MinText float64 // the size of its smallest text, if that is above TagSize, px
+
 	Hollow  bool // it was deleted or has left, so only its outline is drawn
 	Crossed bool // it carries a deletion
 	Done    bool // it has been stored, or its call has returned
@@ -65,7 +67,7 @@ func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.
 		return
 	}
 	fitting := math.Floor((size - 8) / draw.TextWidth(t.Tag, 1, true, false))
-	textSize := max(TagSize, min(size/2, fitting))
+	textSize := max(TagSize, t.MinText, min(size/2, fitting))
 	c.Words(at.X, at.Y+textSize*0.32, textSize, draw.Middle, ink, draw.Bold(t.Tag))
 }
 
@@ -86,10 +88,11 @@ func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 		if t.Count > 99 {
 			label = "99+"
 		}
-		w := draw.TextWidth(label, TagSize, true, false) + 4
+		size := max(TagSize, t.MinText)
+		w := draw.TextWidth(label, size, true, false) + 4
 		right := corner.X + 9
 		c.Box(right-w, corner.Y-BadgeReach, w, height, 6, draw.Text, draw.None, 0)
-		c.Words(right-w/2, corner.Y-BadgeReach+11.3, TagSize, draw.Middle, draw.Bg, draw.Bold(label))
+		c.Words(right-w/2, corner.Y-BadgeReach+11.3, size, draw.Middle, draw.Bg, draw.Bold(label))
 	}
 }
 

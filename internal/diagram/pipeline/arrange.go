@@ -149,7 +149,7 @@ func (a *arranger) options() []option {
 			above := layout.Column(a.gap, short(a.part(factoryPart, a.pad)), o.build())
 			footer := short(a.part(footerPart, layout.Even(4, 0)))
 			footer.First = a.v.roomy() || a.v.narrow() || a.v.Plan == All // otherwise a heading has room for the calls
-			return layout.Column(2, above, footer)
+			return layout.Column(a.gap/2-2, above, footer)
 		}
 	}
 	return boxes

@@ -35,7 +35,7 @@ func (a *arranger) handlers() *layout.Node {
 	for _, name := range handlerParts {
 		lanes = append(lanes, a.part(name, a.station))
 	}
-	n := layout.Column(2, lanes...)
+	n := layout.Column(a.gap-4, lanes...)
 	if n == nil {
 		return nil
 	}
@@ -82,7 +82,8 @@ func (a *arranger) informers() (all []option) {
 	if a.v.narrow() {
 		add(0, func() *layout.Node {
 			source := layout.Column(0, a.part(ReflectorPart, a.station), a.part(FIFOPart, a.station))
-			return layout.Column(0, padded(source, layout.Insets{Left: a.gutter - a.station.Left}), a.indexer(indexBelow), a.handlers())
+			source.Pad.Left = a.gutter - a.station.Left
+			return layout.Column(0, short(source), a.indexer(indexBelow), short(a.handlers()))
 		})
 		return all
 	}

@@ -87,11 +87,17 @@ func (d *description) deltas() (list *flow.List, lines []flow.Block) {
 			c.Part = listSubject
 		} else if run.popped {
 			c.Status = d.say("stage.fifo.out")
+			c.Edge = draw.Neutral
 		}
 		if run.isList() && i == run.start {
 			lines = append(lines, flow.Named(listSubject, d.listLine(run)))
 		}
 		list.Cards = append(list.Cards, c)
+	}
+	if len(d.s.FIFO.Out) > 0 { // the Pop is the news
+		for i := range list.Cards {
+			list.Cards[i].Pinned = i == 0
+		}
 	}
 	pinOnce(list.Cards)
 	return list, lines

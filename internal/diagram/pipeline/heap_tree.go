@@ -26,6 +26,9 @@ type tree struct {
 	lane    flow.Lane
 }
 
+// indexW is the room for the index beside a time, px.
+const indexW = 26
+
 // The numbers of entries in a tree of three and of four levels.
 const smallTree, largeTree = 7, 15
 
@@ -84,7 +87,7 @@ func (t *tree) Set(f *flow.Flow) {
 	isSubject := t.v.Plan == Tree
 	f.Ask(2*t.m.gutter, t.width(min(places, 3), t.labelW), w)
 	if isSubject {
-		f.Ask(0, w, 330)
+		f.Ask(0, t.width(places, t.labelW+indexW), 330)
 	}
 	isTooLow := f.Level == layout.Count || !isSubject && levels > 1 && f.Level < layout.Plain
 	if w > f.Room.W || isTooLow {
@@ -93,6 +96,9 @@ func (t *tree) Set(f *flow.Flow) {
 			f.Hidden += omittedFigure
 		}
 		return
+	}
+	if isSubject && t.v.roomy() && t.width(places, t.labelW+indexW) > f.Room.W {
+		f.Omitted++
 	}
 	rowH := f.Style.Token + 2*flow.RingGap
 	if isSubject {
@@ -118,7 +124,6 @@ func (t *tree) Set(f *flow.Flow) {
 
 // paint draws the tree below the row of its root.
 func (t *tree) paint(f *flow.Flow, root layout.Rect, places int, rowH float64) {
-	const indexW = 26
 	c := f.Canvas
 	centre := func(i int) layout.Point {
 		across := 1 << depth(i)
@@ -185,7 +190,7 @@ func (t *tree) array(f *flow.Flow, r layout.Rect, places int) {
 	}
 	for i, w := range t.entries[:min(places, t.total)] {
 		c.As("slot:"+UniqueName(t.s, w.Key), func() {
-			t.cards[i].Token.Paint(c, layout.Point{X: x(i), Y: top + slotH/2}, diagram.SmallToken)
+			t.cards[i].Token.Paint(c, layout.Point{X: x(i), Y: top + slotH/2}, min(t.m.token, slotH-2))
 		})
 	}
 	for _, swap := range t.step.swaps {

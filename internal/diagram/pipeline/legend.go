@@ -38,7 +38,10 @@ func (v View) legend(s *state.State) *diagram.Legend {
 	case v.Live == nil:
 		return v.Sizer.Legend(s.Recorder())
 	case v.Live.Names != nil:
-		return &v.Sizer.pseudonyms
+		if v.Sizer.pseudonyms == nil {
+			v.Sizer.pseudonyms = diagram.NewLegend(nil) // a pseudonym says nothing about its owner
+		}
+		return v.Sizer.pseudonyms
 	}
 	return cmp.Or(v.Live.Legend, &v.Sizer.watched)
 }
@@ -52,8 +55,9 @@ func (d *description) token(key trace.ID) diagram.Token {
 		return diagram.Token{Ink: draw.Neutral}
 	}
 	token := d.legend.Token(d.shownWhole(key))
+	token.MinText = d.style.Size
 	name := d.fullName(key)
-	if w := draw.TextWidth(name, diagram.TagSize, true, false); w > diagram.SmallToken && w <= d.m.token { // no tag is this wide
+	if w := draw.TextWidth(name, diagram.TagSize, true, false); w > diagram.SmallToken && w*d.style.Size/diagram.TagSize <= d.m.token { // no tag is this wide
 		token.Tag = name
 	}
 	return token
@@ -113,6 +117,7 @@ func swatch(token diagram.Token, meaning string) flow.Block {
 		label.Runs = slices.Insert(label.Runs, 0, draw.Run{Text: token.Tag + " ", Bold: true, Ink: token.Ink})
 	}
 	return flow.Func(func(f *flow.Flow) {
+		f.Ask(0, indent+label.Width(f), 0)
 		r := f.Place(min(indent+label.Width(f), longest, f.Room.W), flow.LineH)
 		if f.Canvas != nil {
 			token.Paint(f.Canvas, layout.Point{X: r.X + size/2, Y: r.Y + 10.5}, size)

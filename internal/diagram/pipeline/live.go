@@ -143,6 +143,7 @@ func (d *description) liveEvent() *flow.List {
 	}
 	c := flow.Card{ID: "obj:" + ServerPart + ":" + e.Key, Verb: e.Word, Name: d.shownKey(e.Key), Pinned: true}
 	c.Token = d.legend.Token(d.renamer().key(e.Key))
+	c.Token.MinText = d.style.Size
 	c.Token.Crossed = e.Type == trace.WatchDeleted
 	if d.v.Live.Followed != 0 {
 		c.Fill = draw.Lit

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -39,6 +41,7 @@ func lastStep(t *testing.T, source, plan string) (words, lit string) {
 	}
 	say := func(key string, args ...string) string { return text.In("en", key, args...) }
 	var names []string
+	var bands []layout.Rect
 	for _, s := range pipeline.Draw(step, pipeline.View{Plan: plan, TextSize: 13, Text: say, Options: pipeline.Options{W: 1100, H: 560}}).Shapes {
 		for _, run := range s.Runs {
 			words += run.Text + " "
@@ -46,6 +49,8 @@ func lastStep(t *testing.T, source, plan string) (words, lit string) {
 		if s.Fill == draw.Lit && s.ID != "" {
 			names = append(names, s.ID)
 		} else if s.Fill == draw.Lit {
+			bands = append(bands, diagram.Bounds(&s))
+		} else if s.ID == "" && s.Kind == draw.Words && slices.ContainsFunc(bands, diagram.Bounds(&s).Overlaps) {
 			names = append(names, s.Part)
 		}
 	}

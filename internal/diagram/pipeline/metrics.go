@@ -27,19 +27,21 @@ type metrics struct {
 }
 
 func metricsOf(v View) metrics {
-	m := metrics{token: diagram.SmallToken, gap: 5, boxGap: 8, pad: layout.Even(5, 3), station: layout.Even(3, 2)}
+	m := metrics{token: diagram.SmallToken, gap: 4, boxGap: 8, pad: layout.Even(5, 3), station: layout.Even(3, 2)}
 	m.box = layout.Insets{Left: 4, Top: 21, Right: 4, Bottom: 4}
 	switch {
 	case v.roomy():
 		m = metrics{token: diagram.LargeToken, gap: 10, boxGap: 46, pad: layout.Even(10, 7), station: layout.Even(5, 4)}
 		m.box = layout.Insets{Left: 8, Top: 31, Right: 8, Bottom: 9}
-		if v.Plan == All && v.W < 1100 {
+		if isFull := v.Plan == All || v.Controls.Cluster; isFull && v.W < 1100 {
 			m.boxGap = 14
 			m.token = 28
 			m.box.Left, m.box.Right = 6, 6
 		}
 	case v.Plan == Workqueue && !v.low(), v.Plan == Store:
 		m.token = 28
+	case v.TextSize > diagram.TagSize:
+		m.token = 26
 	}
 	m.gutter = m.token + 6
 	return m

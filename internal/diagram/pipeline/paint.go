@@ -112,6 +112,13 @@ func (p *painter) zone(n *layout.Node) {
 	p.rect(n.Rect, panelRadius, draw.None, draw.None).ID = "zone:" + n.Name
 }
 
+// stationZone is like zone, but ends below the part's fullest step if a neighbour makes the row higher.
+func (p *painter) stationZone(n *layout.Node) {
+	r := n.Rect
+	r.H = min(r.H, n.Pad.Top+n.Content.Height(n.Inner().W, layout.Names)+n.Pad.Bottom)
+	p.rect(r, panelRadius, draw.None, draw.None).ID = "zone:" + n.Name
+}
+
 func (p *painter) panel(n *layout.Node) {
 	p.rect(n.Rect, panelRadius, draw.Plate, draw.Line).ID = "zone:" + n.Name
 }

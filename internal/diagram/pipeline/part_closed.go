@@ -42,17 +42,29 @@ func (d *description) closedInformer() {
 		p.Add(flow.Func(d.onMainTrack), d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace}), space(4))
 	}
 	if d.showsCluster() && !d.v.narrow() {
-		p.Add(d.belowMainTrack(flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
+		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "diagram.indexer")), flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
 	}
-	if d.hasInformer() {
+	if d.hasInformer() && (!d.showsCluster() || d.v.narrow()) {
 		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))
 	}
-	if d.v.Plan != All {
+	var legend []flow.Block
+	if d.hasLegendBeside() {
+		legend = d.legendEntries()
+	}
+	if d.v.Plan != All && (legend == nil || d.names("adds")) {
 		p.Add(d.adds())
 	}
 	if d.hasInformer() {
 		d.link(p, FIFO)
 	}
+	if legend != nil {
+		p.Add(flow.Essential(flow.Named("", legend...)))
+	}
+}
+
+// hasLegendBeside reports whether the legend stands in the closed Informer, because the footer has no room.
+func (d *description) hasLegendBeside() bool {
+	return d.v.Plan == Workqueue && d.v.low() && !d.v.narrow()
 }
 
 // closedQueue describes the Queue box without its inside.

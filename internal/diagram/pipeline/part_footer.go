@@ -16,7 +16,7 @@ func (d *description) footer() {
 	p := d.part(footerPart)
 	if alarm := d.alarm(); alarm != nil {
 		alarm.ID = "broken"
-		p.Add(alarm, flow.Func(func(f *flow.Flow) { f.Space(3) }))
+		p.Add(alarm, space(d.m.gap/2-2))
 	}
 	var lines flow.Part
 	d.footerLines(&lines)
@@ -34,7 +34,7 @@ func (d *description) footerLines(p *flow.Part) {
 	if d.namespace != "" {
 		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
 	}
-	if entries := d.legendEntries(); entries != nil {
+	if entries := d.legendEntries(); entries != nil && !d.hasLegendBeside() {
 		p.Add(flow.Essential(flow.Named("", entries...)))
 	}
 	if d.v.Plan == All && d.v.roomy() {

@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -88,6 +89,11 @@ func (d *description) collected(p *flow.Part) {
 // one piece, so they are grey unless the API server still has exactly that list.
 func (d *description) listInHand() *flow.List {
 	refl := &d.s.Refl
+	if e, holds := d.eventInHand(); holds {
+		c := d.card("obj:"+ReflectorPart+":"+d.s.Text(e.Key), e.Key)
+		c.Token.Crossed = e.Type() == trace.WatchDeleted
+		return &flow.List{Place: ReflectorPart, Cards: []flow.Card{c}, Total: 1}
+	}
 	if refl.InHand == len(refl.Collected.Items) {
 		return d.objects(ReflectorPart, &refl.Collected, nil)
 	}
@@ -95,6 +101,16 @@ func (d *description) listInHand() *flow.List {
 		return d.objects(ReflectorPart, &d.s.Server.Objects, nil)
 	}
 	return &flow.List{Place: ReflectorPart, Total: refl.InHand, Unit: "diagram.objects", Dot: func(int) diagram.Token { return d.token(0) }}
+}
+
+// eventInHand returns the watch event that the Reflector has read and not yet given to the FIFO.
+func (d *description) eventInHand() (trace.Event, bool) {
+	for _, e := range slices.Backward(d.events) {
+		if e.Op != trace.ReflRV {
+			return e, e.Op == trace.ReflEvent && e.Key != 0 && d.s.Refl.InHand == 0 && d.s.Refl.State != "WatchListing"
+		}
+	}
+	return trace.Event{}, false
 }
 
 // isCurrentList reports whether a list of n objects at a resource version is what the API server has now.

@@ -39,6 +39,9 @@ func (d *description) server() {
 		d.watchEvents(p)
 		return
 	}
+	if d.v.Plan == FIFO && d.names(ServerPart) {
+		p.Add(flow.From(layout.OneLine, d.text("diagram.server.etcd")))
+	}
 	if d.isAboutVersions() || d.chapterNames(ServerPart) {
 		p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	}

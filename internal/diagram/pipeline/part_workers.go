@@ -66,7 +66,7 @@ func (d *description) busyCount() flow.Block {
 
 // workerTiles draws each worker's name, and a bar in the colour of its key.
 func (d *description) workerTiles(f *flow.Flow) {
-	h, inset := 28.0, 4.0
+	h, inset := 26.0, 3.0
 	if d.v.roomy() {
 		h, inset = 40, 7
 	}

@@ -25,8 +25,8 @@ const (
 // partTable lists the parts, and the boxes around them. Each part has a file part_*.go.
 var partTable = []partRow{
 	{ServerPart, informerPlans + " " + Workqueue, (*description).server, (*painter).serverFrame},
-	{ReflectorPart, informerPlans, (*description).reflector, (*painter).zone},
-	{FIFOPart, informerPlans + " " + OnlyFIFO, (*description).fifo, (*painter).zone},
+	{ReflectorPart, informerPlans, (*description).reflector, (*painter).stationZone},
+	{FIFOPart, informerPlans + " " + OnlyFIFO, (*description).fifo, (*painter).stationZone},
 	{StorePart, indexerPlans, (*description).store, (*painter).zone},
 	{IndexPart, indexerPlans, (*description).indexes, (*painter).zone},
 	{HandlersPart, indexerPlans, (*description).handlers, (*painter).handlerFrames},

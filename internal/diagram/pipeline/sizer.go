@@ -17,9 +17,10 @@ type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
 
-	legend              *diagram.Legend
-	legendOf            legendKey
-	watched, pseudonyms diagram.Legend // in the Live view
+	legend     *diagram.Legend
+	legendOf   legendKey
+	watched    diagram.Legend // in the Live view
+	pseudonyms *diagram.Legend
 
 	contents []draw.Shape // reused by paint
 	drawn    [3]drawnStep // the latest first
@@ -160,8 +161,8 @@ func (z *Sizer) place(step Step, v View) (*description, *layout.Node) {
 	return d, own
 }
 
-// suits reports whether a layout fits the room, holds the step, and shows its subject. A subject of a few
-// items has to be whole.
+// suits reports whether a layout fits the room, holds the step, and shows its subject. In a small room,
+// a subject of a few items has to have all its labels.
 func (d *description) suits(root *layout.Node) bool {
 	const few = 8
 	nodes := byName(root)
@@ -171,7 +172,7 @@ func (d *description) suits(root *layout.Node) bool {
 	for name, n := range nodes {
 		if p := d.parts[name]; p != nil {
 			_, r := d.fit(n)
-			cutsSubject := p.Subject && r.Hidden > 0 && r.Hidden <= few
+			cutsSubject := p.Subject && r.Hidden > 0 && r.Hidden <= few && !d.v.roomy()
 			if r.Height > n.Inner().H+1 || cutsSubject {
 				return false
 			}

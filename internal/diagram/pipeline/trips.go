@@ -38,6 +38,9 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 	for _, b := range beats {
 		t.play(b)
 	}
+	if t.shown != nil && t.shown != t.still {
+		t.change(t.still)
+	}
 	return t.Moves()
 }
 

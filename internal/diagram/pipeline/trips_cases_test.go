@@ -1,0 +1,144 @@
+package pipeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/sim/simtest"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+const informerHeader = "handlers: h1=enqueue\nserver: rv=10 p1@5/n1 p2@7/n2\nstart: list\n"
+
+// lastMotion plays steps of commands, which are separated by "|" and ";", and returns the motion of the last.
+func lastMotion(t *testing.T, room int, plan, header, commands string) motion {
+	t.Helper()
+	source := "id: x\nworkers: W1\n" + header
+	for step := range strings.SplitSeq(commands, "|") {
+		source += "\nstep s {\n" + strings.ReplaceAll(step, ";", "\n") + "\n}\n"
+	}
+	l := parsed(t, "x.iq", source)
+	steps := stepsOf(t, l, l.Engines[0])
+	return motionOf(steps[len(steps)-1], viewIn(room, plan, steps))
+}
+
+func TestTripsFollowTheEvents(t *testing.T) {
+	const classic = "engines: classic\n" + informerHeader
+	for name, c := range map[string]struct{ plan, header, commands, want string }{
+		"a merge":               {Workqueue, "", "Add a | Add a", "a caller>queue"},
+		"an Add of a held key":  {Workqueue, "", "Add a; W1 Get | Add a", "a caller>both"},
+		"a requeue":             {Workqueue, "", "Add a; W1 Get; Add a | W1 Done a", "a both>queue"},
+		"an Add after ShutDown": {Workqueue, "", "ShutDown | Add a", "a caller>gate"},
+		"a retry": {Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail",
+			"a heap>queue, a queue>processing, a processing>heap"},
+		"an update": {All, classic, "start; run until idle | update p1@11; run until idle",
+			"p1 server>reflector, p1 reflector>fifo, p1 fifo>store, p1 store>handler h1, p1 handler h1>queue"},
+		"a tombstone": {FIFO, classic, "start; run until idle; partition; delete p2 | heal error(410); reflector read; run until list",
+			"p1 server>reflector, p1 reflector>fifo, p2 store>fifo"},
+	} {
+		for room := range rooms {
+			if got := lastMotion(t, room, c.plan, c.header, c.commands).itinerary(); got != c.want {
+				t.Errorf("%s at %v px: %s, want %s", name, rooms[room].w, got, c.want)
+			}
+		}
+	}
+}
+
+func TestTheHandlerTurnsASquareIntoACircle(t *testing.T) {
+	trips := lastMotion(t, 0, All, "engines: atomic\n"+informerHeader, "start; run until idle | update p1@11; run until idle").trips()
+	for i, trip := range trips {
+		body := trip.Shapes[0]
+		if isCircle := body.R == body.W/2; isCircle != (i == len(trips)-1) || body.Fill != trips[0].Shapes[0].Fill {
+			t.Errorf("from %s to %s, the token is %v with the radius %v", trip.From, trip.To, body, body.R)
+		}
+	}
+}
+
+func TestAnIndexOfTheHeapBelongsToItsSlot(t *testing.T) {
+	m := lastMotion(t, 0, Tree, "", "AddAfter a 10s; AddAfter b 20s; AddAfter c 30s | AddAfter g 5s")
+	var rows []float64 // in which g rests
+	for ms := 0.0; ms < diagram.Total(m.moves); ms += 10 {
+		frame := diagram.At(m.still.Shapes, m.moves, ms)
+		var indices []draw.Shape
+		for _, s := range frame {
+			if strings.HasPrefix(label(s), "[") && len(label(s)) == len("[0]") {
+				indices = append(indices, s)
+			}
+			if s.ID == "ticket:g" && diagram.IsBody(&s) {
+				rows = append(rows, s.Y)
+			}
+		}
+		if top := slices.MinFunc(indices, func(a, b draw.Shape) int { return cmp.Compare(a.Y, b.Y) }); label(top) != "[0]" {
+			t.Fatalf("at %v ms, the root reads %s", ms, label(top))
+		}
+	}
+	if rows = slices.Compact(rows); len(rows) != 3 || rows[0] < rows[1] || rows[1] < rows[2] {
+		t.Errorf("g rests at the heights %v, want a leaf, its parent and the root", rows)
+	}
+}
+
+func TestTheRingBufferIsDrawnInEveryRoom(t *testing.T) {
+	for room := range rooms {
+		m := lastMotion(t, room, Store, "engines: atomic\nchannels: on\nhandlers: fast=observe slow=5s\n",
+			"start; run until idle; create default/ep-1; run until idle | update default/ep-1 x7; run until idle")
+		notifications, _ := tally(m.still, handlerParts[1])
+		if notifications != 8 || !strings.Contains(draw.Lines(m.still.Shapes), "pendingNotifications") {
+			t.Errorf("%v px: %d of 8 notifications, or no ring", rooms[room].w, notifications)
+		}
+	}
+}
+
+func TestAnAtomicReplaceIsNeverHalfDone(t *testing.T) {
+	m := lastMotion(t, 0, FIFO, "engines: atomic\n"+informerHeader, "start; run until idle")
+	var sizes []int
+	for ms := 0.0; ms < diagram.Total(m.moves); ms += 10 {
+		stored := 0
+		for _, s := range m.held(ms) {
+			if strings.HasPrefix(s.ID, "obj:store:") && diagram.IsBody(&s) {
+				stored++
+			}
+		}
+		sizes = append(sizes, stored)
+	}
+	if sizes = slices.Compact(sizes); !slices.Equal(sizes, []int{0, 2}) {
+		t.Errorf("the store holds %v objects in turn", sizes)
+	}
+}
+
+// burst returns a step in which n Pods are listed, stored and queued.
+func burst(t testing.TB, n int) Step {
+	w, do := system{engine: "ordered", handlers: 1, indexes: 1, workers: 2}.start(t)
+	for i := range n {
+		do(fmt.Sprintf("create %s@%d node-a", nameStyles[1](i), i+1))
+	}
+	before := simtest.Fold(w)
+	do("start")
+	do("run until idle")
+	return Step{Prev: before, State: simtest.Fold(w)}
+}
+
+func TestALongStepFollowsAFewKeysAndSaysSo(t *testing.T) {
+	step := burst(t, 1000)
+	m := motionOf(step, viewIn(0, All, []Step{{State: step.Prev}, step}))
+	if len(m.events) < 10_000 {
+		t.Fatalf("the step has only %d events", len(m.events))
+	}
+	for _, fault := range m.geometryFaults() {
+		t.Error(fault)
+	}
+	if !strings.Contains(m.itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.held(0)), "showing some of") {
+		t.Errorf("no key reaches the queue, or the diagram hides that it shows a sample: %s", m.itinerary())
+	}
+}
+
+func BenchmarkTripsOfALongStep(b *testing.B) {
+	step := burst(b, 1000)
+	v := viewIn(0, All, []Step{{State: step.Prev}, step})
+	for b.Loop() {
+		motionOf(step, v)
+	}
+}
