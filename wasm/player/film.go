@@ -116,7 +116,7 @@ func (p *Player) Films() (first, last int, says string, fits, ok bool) {
 		takes += of.Dwell(n)
 	}
 	if !p.still() {
-		takes += time.Duration(f.To-f.From) * film.MoveTakes
+		takes += time.Duration(f.To-f.From) * animation.TypicalMotion
 	}
 	return first, last, p.T("film.takes", "n", strconv.Itoa(n), "time", tell.Wait(takes.Round(time.Second))), true, true
 }

@@ -14,6 +14,9 @@ import (
 // FrameTime is how long a GIF or a WebM shows each frame of a motion. A token's hop gets about seven frames.
 const FrameTime = 50 * time.Millisecond
 
+// TypicalMotion is the mean length of a step's motion in the built-in lessons.
+const TypicalMotion = 1200 * time.Millisecond
+
 // Animation is a sequence of motions and rests. The zero Animation is empty.
 type Animation struct {
 	ms      int
