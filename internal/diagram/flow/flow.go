@@ -265,3 +265,12 @@ func (f *Flow) limit() int {
 	}
 	return [...]int{0, 1, 2, 3, 5, 8}[f.Level]
 }
+
+// Sequence returns blocks as one.
+func Sequence(blocks ...Block) Block {
+	return Func(func(f *Flow) {
+		for _, b := range blocks {
+			b.Set(f)
+		}
+	})
+}

@@ -208,7 +208,7 @@ func (d *description) titlesBeside() bool { return d.v.narrow() && hasPlan(infor
 func (d *description) titled(title *flow.Text, list *flow.List, block flow.Block) flow.Block {
 	const alignedW = 84
 	if !d.titlesBeside() {
-		return flow.Named("", flow.Heading(title), block)
+		return flow.Sequence(flow.Heading(title), block)
 	}
 	aligned := *title
 	aligned.MinW = alignedW
@@ -220,7 +220,7 @@ func (d *description) titled(title *flow.Text, list *flow.List, block flow.Block
 func (d *description) station(title *flow.Text, list *flow.List) flow.Block {
 	switch {
 	case d.titlesBeside() && d.v.Plan == All:
-		return flow.ShortLane{List: list, Heading: title, Tokens: 3}
+		return flow.Sequence(flow.AtMost(layout.Compact), flow.ShortLane{List: list, Heading: title, Tokens: 3})
 	case d.titlesBeside():
 		return flow.ShortLane{List: list, Heading: title, Tokens: 4}
 	}

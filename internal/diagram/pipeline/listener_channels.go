@@ -27,17 +27,18 @@ func (d *description) listenerChannels(l *state.Listener, name *flow.Text, all *
 	ring := section("channels.ring", inRing, all.Total)
 	pop := section("channels.pop", started, inRing)
 	run := section("channels.run", 0, started)
+	isOnlyRing := !slices.ContainsFunc(d.s.Listeners, func(other state.Listener) bool { return other.Part != l.Part && len(other.Ring()) > 0 })
 	withName := func(lanes flow.Block) flow.Block {
 		if d.v.Plan == Store || d.v.narrow() {
-			return flow.Named("", name, lanes)
+			return flow.Sequence(name, lanes)
 		}
-		return flow.Named("", lanes, name) // the first lane must stay on the main track
+		return flow.Sequence(lanes, name) // the first lane must stay on the main track
 	}
 	return flow.Func(func(f *flow.Flow) {
 		const ringW, goroutineW, gap = 156, 108, 6
 		const sideBySide = ringW + 2*(goroutineW+gap)
 		f.Ask(0, ringW, sideBySide)
-		isNeeded := f.Subject && len(l.Ring()) > 0
+		isNeeded := len(l.Ring()) > 0 && (f.Subject || isOnlyRing)
 		switch {
 		case f.Room.W >= sideBySide && (f.Level > layout.Count || isNeeded):
 			runW := goroutineW + (f.Room.W-sideBySide)/4
@@ -52,7 +53,7 @@ func (d *description) listenerChannels(l *state.Listener, name *flow.Text, all *
 					flow.Column{X: f.Room.W - runW, W: runW, Blocks: run})
 			})).Set(f)
 		case f.Room.W >= ringW && (f.Level >= layout.FiveLines || isNeeded):
-			withName(flow.Named("", slices.Concat(ring, pop, run)...)).Set(f)
+			withName(flow.Sequence(slices.Concat(ring, pop, run)...)).Set(f)
 		default:
 			f.Omitted++
 			plain.Set(f)

@@ -58,7 +58,7 @@ func (d *description) closedInformer() {
 		d.link(p, FIFO)
 	}
 	if legend != nil {
-		p.Add(flow.Essential(flow.Named("", legend...)))
+		p.Add(flow.Essential(flow.Sequence(legend...)))
 	}
 }
 
@@ -77,7 +77,7 @@ func (d *description) closedQueue() {
 	} else {
 		p.Add(d.boxTitle("", "loop.part.queue"), flow.Func(d.onMainTrack), space(flow.HeadingH), lane)
 	}
-	p.Add(flow.From(layout.OneLine, flow.Named("", d.counts(false)...)))
+	p.Add(flow.From(layout.OneLine, flow.Sequence(d.counts(false)...)))
 	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue), flow.Slot(HeapPart, d.v.Controls.Heap))
 	d.link(p, Workqueue)
 }

@@ -24,7 +24,7 @@ func (d *description) footer() {
 		if f.Level == layout.Count { // the boxes need all the room
 			f.Omitted += min(1, len(lines.Blocks))
 		} else {
-			flow.Named("", lines.Blocks...).Set(f)
+			flow.Sequence(lines.Blocks...).Set(f)
 		}
 	}))
 }
@@ -35,10 +35,10 @@ func (d *description) footerLines(p *flow.Part) {
 		p.Add(d.text("diagram.namespace", "name", d.brief(d.renamer().namespace(d.namespace))))
 	}
 	if entries := d.legendEntries(); entries != nil && !d.hasLegendBeside() {
-		p.Add(flow.Essential(flow.Named("", entries...)))
+		p.Add(flow.Essential(flow.Sequence(entries...)))
 	}
 	if d.v.Plan == All && d.v.roomy() {
-		p.Add(flow.From(layout.Names, flow.Named("",
+		p.Add(flow.From(layout.Names, flow.Sequence(
 			swatch(diagram.Token{Ink: draw.Neutral}, d.say("diagram.legend.object")),
 			swatch(diagram.Token{Ink: draw.Neutral, IsKey: true}, d.say("diagram.legend.key")))))
 	}

@@ -82,7 +82,7 @@ func (d *description) heapFigure(title string) flow.Block {
 	case d.s.Shut:
 		blocks = append(blocks, d.text("diagram.heap.lost"))
 	}
-	return flow.Named("", blocks...)
+	return flow.Sequence(blocks...)
 }
 
 // limiterName names the rate limiter, in full if that takes one line.

@@ -28,7 +28,7 @@ func (d *description) indexes() {
 	for _, in := range all {
 		blocks = append(blocks, flow.Func(separate), d.indexTitle(in), d.indexValues(in))
 	}
-	whole := flow.Named("", blocks[1:]...)
+	whole := flow.Sequence(blocks[1:]...)
 	count := &flow.Text{Runs: rich(d.style.Count("diagram.indexes", len(all))), ID: flow.MorePrefix + IndexPart}
 	p.Add(flow.Func(func(f *flow.Flow) {
 		if f.Level == layout.Count && len(all) > 2 && d.lookup.Entry() == "" {
@@ -68,7 +68,7 @@ func (d *description) indexTitle(in shownIndex) flow.Block {
 		return title
 	}
 	title.Gloss = nil
-	return flow.Named("", title, flow.Essential(&flow.Text{Runs: []draw.Run{path}, Inline: true}))
+	return flow.Sequence(title, flow.Essential(&flow.Text{Runs: []draw.Run{path}, Inline: true}))
 }
 
 func (d *description) matchesNothing(in shownIndex) bool {
@@ -147,5 +147,5 @@ func (d *description) indexValues(in shownIndex) flow.Block {
 		labels = append(labels, label)
 	}
 	d.align(labels)
-	return flow.Named("", group, flow.Func(flow.Scale))
+	return flow.Sequence(group, flow.Func(flow.Scale))
 }

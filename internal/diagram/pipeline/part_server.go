@@ -49,7 +49,7 @@ func (d *description) server() {
 		p.Add(d.fact("stage.told.server.compact", "rv", draw.Int(server.Compacted)))
 	}
 	if d.isAboutVersions() {
-		p.Add(flow.Essential(flow.Named("", flow.Func(separate), d.versionRuler(), flow.Func(separate))))
+		p.Add(flow.Essential(flow.Sequence(flow.Func(separate), d.versionRuler(), flow.Func(separate))))
 	}
 	d.requests(p)
 	if d.isAboutVersions() || d.chapterNames(ServerPart) {
@@ -60,7 +60,7 @@ func (d *description) server() {
 // belowMainTrack returns blocks that stand beside a branch of the main track, in a box without lanes.
 func (d *description) belowMainTrack(blocks ...flow.Block) flow.Block {
 	if d.v.narrow() {
-		return flow.Named("", blocks...)
+		return flow.Sequence(blocks...)
 	}
 	beside := flow.Indented(d.m.gutter, blocks...)
 	return flow.Func(func(f *flow.Flow) {

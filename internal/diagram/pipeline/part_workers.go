@@ -47,7 +47,7 @@ func (d *description) workers() {
 			left, below = append(left, notes...), nil
 		}
 		f.Columns(flow.Column{W: x - 2, Blocks: left}, flow.Column{X: x, W: w, Blocks: []flow.Block{tiles}})
-		flow.Named("", below...).Set(f)
+		flow.Sequence(below...).Set(f)
 	}))
 }
 

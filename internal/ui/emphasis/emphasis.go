@@ -150,7 +150,6 @@ func ring(around *draw.Shape, tone draw.Ink) draw.Shape {
 	if around.Key != "" && around.Dash != [2]float64{} { // a token that has left must not look present
 		s.Fill = draw.Lit
 		s.Dash = around.Dash
-		s.StrokeWidth = 1.5
 	}
 	return s
 }
