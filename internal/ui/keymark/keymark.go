@@ -45,7 +45,7 @@ func Of(shapes []draw.Shape, id string) (key string) {
 	return key
 }
 
-// Rings returns a ring around each token and dot of a key.
+// Rings returns a ring around each token and dot of a key. It repeats a token's badge on top of the ring.
 func Rings(shapes []draw.Shape, key string) (rings []draw.Shape) {
 	for i := range shapes {
 		s := &shapes[i]
@@ -61,15 +61,31 @@ func Rings(shapes []draw.Shape, key string) (rings []draw.Shape) {
 			continue
 		}
 		rings = append(rings, around(s, countdownWidth(shapes, s)+3.5, ink, 4))
+		rings = append(rings, badge(s, shapes[i+1:])...)
 	}
 	return rings
+}
+
+// badge returns the shapes of a token that extend above its body. They follow the body in the diagram.
+func badge(body *draw.Shape, following []draw.Shape) (shapes []draw.Shape) {
+	for _, s := range following {
+		if s.Key != body.Key || diagram.IsBody(&s) {
+			break
+		}
+		if left, top, _, _ := s.Bounds(); top < body.Y && left > body.X {
+			shapes = append(shapes, s)
+		}
+	}
+	return shapes
 }
 
 // countdownWidth returns how far a countdown ring extends beyond a token, or 0. A mark must not hide it.
 func countdownWidth(shapes []draw.Shape, body *draw.Shape) float64 {
 	radius := body.W / 2
 	for i := range shapes {
-		if s := &shapes[i]; s.Kind == draw.Arc && math.Hypot(s.X-body.X-radius, s.Y-body.Y-radius) < 1 {
+		s := &shapes[i]
+		isCountdown := s.Stroke == draw.Wait && (s.Kind == draw.Arc || s.Kind == draw.Circle)
+		if isCountdown && math.Hypot(s.X-body.X-radius, s.Y-body.Y-radius) < 1 {
 			return s.R - radius
 		}
 	}

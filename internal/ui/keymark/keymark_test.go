@@ -39,8 +39,8 @@ func TestAtFindsTokensCardsAndTheNearestDot(t *testing.T) {
 
 func TestRingsSurroundEveryTokenOfAKey(t *testing.T) {
 	rings := Rings(row(), "a")
-	if len(rings) != 2 {
-		t.Fatalf("got %d rings, want 2", len(rings))
+	if len(rings) != 4 || rings[3].Runs[0].Text != "×3" {
+		t.Fatalf("got %d shapes, want two rings and then the badge", len(rings))
 	}
 	for i, x := range []float64{20, 200} {
 		r := rings[i]
@@ -88,9 +88,12 @@ func TestACaptionKeepsItsText(t *testing.T) {
 }
 
 func TestARingLeavesTheCountdownVisible(t *testing.T) {
-	countdown := draw.Shape{Kind: draw.Arc, X: 200, R: 15, StrokeWidth: 3}
-	ring := Rings(append(row(), countdown), "a")[1]
-	if ring.R-ring.StrokeWidth/2 < countdown.R+countdown.StrokeWidth/2 {
-		t.Errorf("a ring of radius %v covers the countdown", ring.R)
+	const radius, width = 15, 3.0
+	for _, remaining := range []float64{0.5, 1} {
+		c := draw.Canvas{Out: row()}
+		c.Ring(200, 0, radius, remaining, draw.Wait, width, draw.None)
+		if ring := Rings(c.Out, "a")[1]; ring.R-ring.StrokeWidth/2 < radius+width/2 {
+			t.Errorf("a ring of radius %v covers a countdown at %v", ring.R, remaining)
+		}
 	}
 }
