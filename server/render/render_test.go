@@ -32,8 +32,8 @@ func TestRenderDrawsAStepAsSVG(t *testing.T) {
 		"S02 --step 3 --layout embed":                   {"656 284", "another reconcile"},
 		"S02 --step 3 --layout phone":                   {"406 480", "another reconcile"},
 		"S14 --view all":                                {"952 536", "in both"},
-		"S14 --lang zh --view all":                      {"952 536", "两个集合"},
-		"S17 --engine classic --step 4":                 {"912 528", "deltas grouped by key"},
+		"S14 --lang zh --view all":                      {"952 536", "两者都在"},
+		"S17 --engine classic --step 4":                 {"912 528", "DeltaFIFO"},
 		"../check/testdata/check/holds.iq --theme dark": {"912 528", "#10151c"},
 	} {
 		code, svg, stderr := command(t, "", append([]string{"render", "-o", "-"}, strings.Fields(args)...)...)

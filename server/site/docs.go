@@ -31,6 +31,7 @@ var docPages = []docPage{
 	{"provoke", "guides/provoke.md", ""},
 	{"viewer", "guides/viewer.md", ""},
 	{"troubleshooting", "guides/troubleshooting.md", ""},
+	{"diagram", "guides/diagram.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
 	{"changes", "guides/find-what-keeps-changing.md", ""},
 	{"operators", "guides/live-cluster.md", ""},
