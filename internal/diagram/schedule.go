@@ -54,14 +54,14 @@ func (s *Schedule) Hide(id string, from, to float64) {
 func (s *Schedule) Travel(t Trip, start float64) float64 {
 	const msPerPx = 0.9
 	s.arrived = max(start+max(shortestHopMs, min(Length(t.Way)*msPerPx, longestHopMs)), s.arrived+TrainMs)
-	s.move(t, start, s.arrived)
+	s.move(t, s.Token, start, s.arrived)
 	s.End = max(s.End, s.arrived+StopMs)
 	return s.arrived
 }
 
-// Wait keeps a token at the end of its trip.
-func (s *Schedule) Wait(t Trip, from, to float64) {
-	s.move(Trip{ID: t.ID, Token: t.Token, Way: t.Way[len(t.Way)-1:]}, from, to)
+// Wait keeps a token in the place at which its trip ends. If that is a dot's place, it becomes the dot.
+func (s *Schedule) Wait(t Trip, place layout.Rect, from, to float64) {
+	s.move(Trip{ID: t.ID, Token: t.Token, Way: []layout.Point{place.Centre()}}, place.W, from, to)
 }
 
 // Slide moves items of the latest state so that they arrive at a time.
@@ -69,16 +69,16 @@ func (s *Schedule) Slide(items []Trip, end float64) {
 	start := max(s.Shown(), end-SettleMs)
 	for _, t := range items {
 		s.Hide(t.ID, start, end)
-		s.move(t, start, end)
+		s.move(t, s.Token, start, end)
 	}
 }
 
-func (s *Schedule) move(t Trip, start, end float64) {
+func (s *Schedule) move(t Trip, size, start, end float64) {
 	if end <= start {
 		return
 	}
 	var c draw.Canvas
-	t.Token.Paint(&c, t.Way[0], s.Token)
+	t.Token.Paint(&c, t.Way[0], size)
 	s.others = append(s.others, Move{
 		ID: t.ID, Kind: Travel, From: t.From, To: t.To,
 		Path: Rounded(t.Way...).Segs, StartMs: start, DurMs: end - start, Shapes: c.Out,

@@ -28,7 +28,9 @@ func (l Lane) Set(f *Flow) {
 	l.PaintFrame(f, frame)
 	l.ask(f)
 	for _, at := range [...]position{below, belowUnnamed} {
-		if at == below && f.Level < layout.Plain || !l.isComplete() {
+		const fewNames = 3
+		wantsNames := f.Level >= layout.Plain && l.Total <= fewNames
+		if at == below && !wantsNames || !l.isComplete() {
 			continue
 		}
 		w, lines := l.labelled(f, at)

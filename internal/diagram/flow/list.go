@@ -54,7 +54,7 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	const mostOfRow = 0.68
 	wanted := max(l.Title.Width(f), l.Title.MinW)
 	tokens := float64(min(max(l.Total, 2), 4))*f.pitch() + wordGap
-	f.Ask(min(wanted, 60)+f.pitch()+wordGap, wanted/mostOfRow, wanted+tokens)
+	f.Ask(min(wanted, 60)+f.pitch()+wordGap, max(wanted/mostOfRow, wanted+tokens), 0)
 	title := layout.Rect{X: r.X, Y: r.Centre().Y - LineH/2 - 1, W: min(wanted, r.W*mostOfRow, r.W-f.pitch()-wordGap)}
 	r.W -= title.W + wordGap
 	if f.TrackAtRight {

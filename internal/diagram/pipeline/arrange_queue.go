@@ -47,7 +47,7 @@ func (a *arranger) queues() (all []option) {
 	switch {
 	case !a.samples(HeapPart).used:
 	case a.v.narrow(): // the heap gets the whole width
-		add(2*unusual, func() *layout.Node { return layout.Column(a.gap, a.heap(), short(a.sets(nil))) })
+		add(2*incomplete, func() *layout.Node { return layout.Column(a.gap, a.heap(), short(a.sets(nil))) })
 	case a.samples(ChannelPart).used && a.v.Plan != All && !a.v.Controls.hasQueueSlots():
 		add(closed, a.heapAndSummary)
 	}

@@ -118,7 +118,7 @@ func (d *description) calls() (list []call, idle bool) {
 			adds = e.Key
 		}
 	}
-	if limited.Op != trace.None {
+	if limited.Op != trace.None && d.s.Shut { // otherwise the call is not over
 		add(limited, "limited")
 	}
 	return list, idle

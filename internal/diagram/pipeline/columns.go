@@ -51,7 +51,7 @@ func (d *description) workerColumns() columns {
 		widest = d.m.token + 20
 	}
 	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)
-	overflows := d.inMotion && !c.fit(d.root)
+	overflows := d.inMotion() && !c.fit(d.motion.root)
 	if c.pitch < d.m.token+10 || c.extra > mostExtra || overflows {
 		c.n, c.extra = 0, 0
 	}

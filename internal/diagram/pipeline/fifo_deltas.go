@@ -77,7 +77,7 @@ func (d *description) deltas() (list *flow.List, lines []flow.Block) {
 		delta, run := at(i)
 		c := d.deltaCard(delta, ids)
 		c.Index = i
-		c.Token.Done = run.popped && d.inMotion && d.hasStored(delta)
+		c.Token.Done = run.popped && d.inMotion() && d.hasStored(delta)
 		if run.isList() || d.s.Engine().Trays && len(run.deltas) > 1 {
 			c.Bundle = strconv.Itoa(run.start)
 		}
@@ -138,7 +138,7 @@ func (d *description) listLine(run deltaRun) flow.Block {
 	if run.popped {
 		line.Runs = append(line.Runs, draw.Inked(" "+d.say("stage.fifo.out"), draw.Text2))
 	}
-	if d.inMotion { // the layout can lack its width
+	if d.inMotion() { // the layout can lack its width
 		return flow.Func(func(f *flow.Flow) {
 			if f.Level > layout.Count && line.Width(f) <= f.Room.W {
 				line.Set(f)

@@ -47,7 +47,7 @@ func (d *description) tree() flow.Block {
 		t.labelW = max(t.labelW, draw.TextWidth(c.Status, d.style.Size, false, false))
 		t.cards = append(t.cards, c)
 	}
-	if d.v.Plan == Tree && !d.inMotion {
+	if d.v.Plan == Tree && !d.inMotion() {
 		t.step, _ = d.lastHeapStep()
 	}
 	return t
@@ -63,7 +63,15 @@ func (t *tree) width(places int, labelW float64) float64 {
 	if places <= 1 {
 		return labelW
 	}
-	return float64(int(1)<<depth(places-1)) * (t.m.token + 2*flow.RingGap + labelW)
+	return float64(places+1) * (t.m.token + 2*flow.RingGap + labelW) / 2
+}
+
+// leftToRight returns the entries of the subtree at i, in a heap of n, in the order in which they are drawn.
+func leftToRight(i, n int) []int {
+	if i >= n {
+		return nil
+	}
+	return slices.Concat(leftToRight(2*i+1, n), []int{i}, leftToRight(2*i+2, n))
 }
 
 // places returns the number of nodes to draw in a width. Only the plan Tree draws empty ones.
@@ -108,7 +116,7 @@ func (t *tree) Set(f *flow.Flow) {
 		r.H = f.Style.LaneH()
 		t.lane.PaintFrame(f, r)
 		if !isSubject { // a few keys stay together
-			r = r.Inset(layout.Even(max(0, r.W-max(w, 340))/2, 0))
+			r = r.Inset(layout.Even(max(0, r.W-max(w, 70*float64(places+1)))/2, 0))
 		}
 		t.paint(f, r, places, rowH)
 	})
@@ -125,9 +133,9 @@ func (t *tree) Set(f *flow.Flow) {
 // paint draws the tree below the row of its root.
 func (t *tree) paint(f *flow.Flow, root layout.Rect, places int, rowH float64) {
 	c := f.Canvas
+	order := leftToRight(0, places)
 	centre := func(i int) layout.Point {
-		across := 1 << depth(i)
-		x := root.X + (float64(i+1-across)+0.5)*root.W/float64(across)
+		x := root.X + float64(slices.Index(order, i)+1)*root.W/float64(places+1)
 		return layout.Point{X: math.Round(x), Y: root.Centre().Y + math.Round(float64(depth(i))*rowH)}
 	}
 	hasIndices := t.v.Plan == Tree && t.width(places, t.labelW+indexW) <= root.W

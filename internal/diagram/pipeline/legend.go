@@ -57,7 +57,9 @@ func (d *description) token(key trace.ID) diagram.Token {
 	token := d.legend.Token(d.shownWhole(key))
 	token.MinText = d.style.Size
 	name := d.fullName(key)
-	if w := draw.TextWidth(name, diagram.TagSize, true, false); w > diagram.SmallToken && w*d.style.Size/diagram.TagSize <= d.m.token { // no tag is this wide
+	em := draw.TextWidth(name, 1, true, false)
+	isNoTag := em*diagram.TagSize > diagram.SmallToken // so it cannot be another key's
+	if len(name) <= len("web") && isNoTag && em*d.style.Size <= d.m.token {
 		token.Tag = name
 	}
 	return token

@@ -56,7 +56,7 @@ func paint(d *description, root *layout.Node) *Diagram {
 func (p *painter) contents(n *layout.Node) {
 	level, measured := p.fit(n)
 	part := p.parts[n.Name]
-	overflows := p.inMotion && measured.Height > n.Inner().H+1 // the layout was made for the stills
+	overflows := p.inMotion() && measured.Height > n.Inner().H+1 // the layout was made for the stills
 	if overflows {
 		part.Subject = false
 	}

@@ -53,7 +53,7 @@ func (d *description) deltasByKey(title *flow.Text, list *flow.List, plain flow.
 	return t
 }
 
-func endsWithDeltas(step Step) bool { return !step.inMotion && len(step.State.FIFO.Trays) > 0 }
+func endsWithDeltas(step Step) bool { return !step.inMotion() && len(step.State.FIFO.Trays) > 0 }
 
 // Set draws the table if it fits.
 func (t *deltaTable) Set(f *flow.Flow) {

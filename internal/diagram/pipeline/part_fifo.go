@@ -43,7 +43,7 @@ func (d *description) fifo() {
 	} else if engine.Name != "" && d.v.Plan != All && d.v.Live == nil && d.isAboutPopulation() {
 		p.Add(flow.From(layout.Plain, d.population()))
 	}
-	showsLock := fifo.Busy && d.v.Live == nil && d.v.Plan != All && !d.inMotion
+	showsLock := fifo.Busy && d.v.Live == nil && d.v.Plan != All && !d.inMotion()
 	if showsLock && engine.Unlock && !fifo.Held {
 		p.Add(d.fact("stage.fifo.unlocked"))
 	} else if showsLock {
@@ -55,7 +55,7 @@ func (d *description) fifo() {
 func (d *description) isAboutPopulation() bool {
 	wasSynced := d.Prev != nil && d.Prev.FIFO.Synced
 	isOnItsWay := func(step Step) bool {
-		return !step.inMotion && step.State.Refl.Lists+step.State.Refl.Watches > 0 && !step.State.FIFO.Synced
+		return !step.inMotion() && step.State.Refl.Lists+step.State.Refl.Watches > 0 && !step.State.FIFO.Synced
 	}
 	return !wasSynced && d.inChapter(isOnItsWay)
 }

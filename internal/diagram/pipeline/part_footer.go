@@ -45,15 +45,7 @@ func (d *description) footerLines(p *flow.Part) {
 	if d.v.Live != nil {
 		return
 	}
-	if d.trips > 0 {
-		sample := d.text("diagram.sample", "n", draw.Number(d.trips))
-		sample.Inline = true
-		d.callsLine = sample
-	} else if texts, idle := d.callTexts(); len(texts) > 0 {
-		d.callsLine = d.callLine(texts)
-	} else if passed := d.Now - d.began(); idle && passed >= 1e6 {
-		d.callsLine = d.text("stage.told.nothing", "t", draw.Exact(passed))
-	}
+	d.callsLine = d.describeCalls()
 	if d.callsLine != nil {
 		p.Add(d.callsLine)
 	}
@@ -97,11 +89,7 @@ func (d *description) callLine(calls []string) flow.Block {
 		if texts[n] == nil {
 			shown := calls
 			if n < len(calls) {
-				others := "stage.told.more"
-				if n == 0 {
-					others = "diagram.calls"
-				}
-				shown = slices.Concat(calls[:n/2], []string{d.say(others, "n", draw.Number(len(calls)-n))}, calls[len(calls)-(n+1)/2:])
+				shown = slices.Concat(calls[:n/2], []string{d.say("stage.told.more", "n", draw.Number(len(calls)-n))}, calls[len(calls)-(n+1)/2:])
 			}
 			texts[n] = &flow.Text{Runs: append(rich(d.say("stage.told")), draw.Inked("  "+strings.Join(shown, " · "), draw.Text2)), Inline: true}
 		}
@@ -115,6 +103,10 @@ func (d *description) callLine(calls []string) flow.Block {
 		n := min(len(calls), most)
 		for n > 0 && showing(n).Width(f)+float64(n)*wideDot > room {
 			n--
+		}
+		if n == 0 {
+			f.Omitted++
+			return
 		}
 		whole := f.Room.W
 		f.Room.W -= float64(n) * wideDot
@@ -141,4 +133,23 @@ func (p *painter) callsInHeading(box *layout.Node, room layout.Rect) {
 	if _, fits := line.Fits(room.W, flow.LineH, layout.OneLine); fits {
 		line.Paint(&p.Canvas, room, layout.OneLine, 0)
 	}
+}
+
+// describeCalls returns the line of the step's calls, or nil. It is the same in every frame, because half a call
+// would read as another.
+func (d *description) describeCalls() flow.Block {
+	if d.inMotion() && d.motion.isSample {
+		return &flow.Text{Runs: rich(d.say("diagram.sample")), Inline: true}
+	}
+	if d.inMotion() {
+		return d.motion.last.callsLine
+	}
+	texts, idle := d.callTexts()
+	if len(texts) > 0 {
+		return d.callLine(texts)
+	}
+	if passed := d.Now - d.began(); idle && passed >= 1e6 {
+		return d.text("stage.told.nothing", "t", draw.Exact(passed))
+	}
+	return nil
 }

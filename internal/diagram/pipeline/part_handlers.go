@@ -119,13 +119,13 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 
 // hasBacklog reports whether a step ends with several notifications for one handler.
 func hasBacklog(step Step) bool {
-	return !step.inMotion && slices.ContainsFunc(step.State.Listeners, func(l state.Listener) bool { return len(l.Pending) > 1 })
+	return !step.inMotion() && slices.ContainsFunc(step.State.Listeners, func(l state.Listener) bool { return len(l.Pending) > 1 })
 }
 
 // syncsApart reports whether a step ends with a handler that has not synced although its informer has.
 func syncsApart(step Step) bool {
 	lags := func(l state.Listener) bool { return !l.Synced && !l.Gone }
-	return !step.inMotion && step.State.FIFO.Synced && slices.ContainsFunc(step.State.Listeners, lags)
+	return !step.inMotion() && step.State.FIFO.Synced && slices.ContainsFunc(step.State.Listeners, lags)
 }
 
 // notifications lists what a handler finished in this step, what it is running and what is pending. It also

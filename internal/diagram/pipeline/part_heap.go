@@ -58,7 +58,9 @@ func (d *description) heap() {
 	}
 }
 
-func (d *description) namesLimiter() bool { return d.limiter != "" && d.s.Walked(trace.LimitWhen) }
+func (d *description) namesLimiter() bool {
+	return d.limiter != "" && d.s.Walked(trace.LimitWhen) && d.v.Plan != All
+}
 
 // backoffRule says how the delay depends on the failure count.
 func (d *description) backoffRule() flow.Block {
@@ -100,6 +102,10 @@ func (d *description) limiterName() flow.Block {
 
 // explain describes the sentences beside a large heap. Bars separate them in the message.
 func (d *description) explain(key string, args []string) {
+	if d.inMotion() { // they would change too fast to read
+		d.part(limiterPart)
+		return
+	}
 	lines := strings.Split(strings.TrimRight(d.say(key, args...), "|"), "|")
 	if d.Asked && (key == "stage.heap.running" || key == "stage.heap.forgotten") {
 		lines = lines[:1] // the rest gives the next delay

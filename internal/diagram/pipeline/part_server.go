@@ -83,7 +83,7 @@ func (d *description) requests(p *flow.Part) {
 		return
 	}
 	asksAgain := func(step Step) bool { return step.State.Refl.Lists > 1 || step.State.Refl.Watches > 1 }
-	comesInPieces := func(step Step) bool { return !step.inMotion && len(step.State.Refl.Collected.Items) > 0 }
+	comesInPieces := func(step Step) bool { return !step.inMotion() && len(step.State.Refl.Collected.Items) > 0 }
 	if d.chapterNames(ServerPart) || d.inChapter(asksAgain) {
 		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)))
 	}

@@ -43,10 +43,10 @@ type Step struct {
 	Subject     string       // as a scenario names it; "" selects what happened
 	Asked       bool         // a question is open, so the diagram must not give the next delay
 
-	inMotion bool         // it is a state on the way to the end of a step
-	trips    int          // of a step that shows only some of them
-	root     *layout.Node // in motion, the layout that it has to fit
+	motion *planner // set for a state on the way to the end of a step
 }
+
+func (s *Step) inMotion() bool { return s.motion != nil }
 
 // View says how to draw.
 type View struct {

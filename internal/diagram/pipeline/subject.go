@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -28,6 +29,11 @@ var eventSubjects = map[trace.Group]string{
 
 // findSubject notes the parts that get their detail first, and the keys that must be drawn.
 func (d *description) findSubject() {
+	if d.inMotion() { // the same tokens keep their tags and labels in every frame
+		d.subjects = maps.Clone(d.motion.last.subjects)
+		d.pinned = d.motion.last.pinned
+		return
+	}
 	if d.v.Live == nil { // nothing looks an index up in the Live view
 		d.lookup = lookupOf(d.s, d.events, d.Subject)
 	}

@@ -25,9 +25,7 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 	t.Token = t.still.token
 	all := keepHops(readBeats(step.Prev, events), t.shows)
 	beats := sampleBeats(all, last.pinned)
-	if n := countTrips(all); countTrips(beats) < n {
-		t.trips = n
-	}
+	t.isSample = countTrips(beats) < countTrips(all)
 	if hasGaps := step.State.Seq-step.Prev.Seq != uint64(len(events)); hasGaps && len(beats) > 0 {
 		whole := beat{end: len(events)} // the states in between are unknown
 		for _, b := range beats {
@@ -47,10 +45,10 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 // planner puts the beats of a step on a schedule.
 type planner struct {
 	diagram.Schedule
-	last  *description // the end of the step
-	root  *layout.Node // which every state shares
-	still *Diagram
-	trips int // see Step
+	last     *description // the end of the step
+	root     *layout.Node // which every state shares
+	still    *Diagram
+	isSample bool // some trips are left out
 
 	events  []trace.Event
 	s       *state.State // after the first applied events
@@ -70,6 +68,9 @@ func (t *planner) shows(h hop) bool {
 	if to == "" {
 		return t.still.standIn(h.from) == h.from && h.from == QueuePart // Get empties a closed Queue
 	}
+	if t.last.v.Plan == Store && to == FIFOPart { // it is only where the track starts
+		return false
+	}
 	return to == h.to || to != t.still.standIn(h.from) && h.from != ""
 }
 
@@ -85,9 +86,7 @@ func (t *planner) draw(s *state.State, now int64) *Diagram {
 	step := t.last.Step
 	step.State = s
 	step.Now = now
-	step.inMotion = true
-	step.trips = t.trips
-	step.root = t.root
+	step.motion = t
 	return paint(describe(step, t.last.v, t.last.namespace), t.root)
 }
 
@@ -128,7 +127,7 @@ func (t *planner) countDown(until int64, skipped []trace.Event) {
 	const frames, frameMs = 3, 90
 	hasClock := len(t.s.Heap) > 0 || len(t.s.Totals().Processing) > 0
 	onlyTimePasses := len(skipped) > 0 && skipped[0].At == until && until > t.s.At
-	if t.shown == nil || !hasClock || !onlyTimePasses || t.trips > 0 {
+	if t.shown == nil || !hasClock || !onlyTimePasses || t.isSample {
 		return
 	}
 	for i := int64(1); i < frames; i++ {
@@ -232,9 +231,9 @@ func (t *planner) bring(train []trip, after *Diagram) (changed float64) {
 		}
 		t.Hide(tr.target.ID, changed, arrivals[i])
 		if tr.target.ID != "" {
-			t.Wait(tr.Trip, arrivals[i], changed)
+			t.Wait(tr.Trip, tr.target.Rect, arrivals[i], changed)
 		} else { // no state has it here, but it is seen to stop
-			t.Wait(tr.Trip, arrivals[i], arrivals[i]+diagram.StopMs)
+			t.Wait(tr.Trip, layout.Square(tr.target.At, t.Token), arrivals[i], arrivals[i]+diagram.StopMs)
 		}
 	}
 	t.settle(after, leaving, changed)

@@ -130,7 +130,7 @@ func TestALongStepFollowsAFewKeysAndSaysSo(t *testing.T) {
 	for _, fault := range m.geometryFaults() {
 		t.Error(fault)
 	}
-	if !strings.Contains(m.itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.held(0)), "showing some of") {
+	if !strings.Contains(m.itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.held(0)), "only some") {
 		t.Errorf("no key reaches the queue, or the diagram hides that it shows a sample: %s", m.itinerary())
 	}
 }
@@ -141,4 +141,13 @@ func BenchmarkTripsOfALongStep(b *testing.B) {
 	for b.Loop() {
 		motionOf(step, v)
 	}
+}
+
+func TestNoFrameReportsHalfACall(t *testing.T) {
+m := lastMotion(t, 0, Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail")
+for ms := 0.0; ms < diagram.Total(m.moves); ms += 50 {
+if words := draw.Lines(m.held(ms)); !strings.Contains(words, "AddRateLimited(a): 10") || strings.Contains(words, "ignored") {
+t.Fatalf("at %v ms:\n%s", ms, words)
+}
+}
 }

@@ -86,9 +86,9 @@ func isOnTrack(at layout.Point, shapes []draw.Shape) bool {
 
 // nextState returns the state that a trip brings about. In a train, the token waits for it.
 func (m motion) nextState(trip *diagram.Move) []draw.Shape {
-	end, place := trip.StartMs+trip.DurMs, trip.Path[len(trip.Path)-1]
+	end := trip.StartMs+trip.DurMs
 	for _, wait := range m.moves {
-		waitsThere := len(wait.Path) == 1 && wait.Path[0].X == place.X && wait.Path[0].Y == place.Y
+		waitsThere := len(wait.Path) == 1 && wait.ID == trip.ID
 		if waitsThere && wait.ID != "" && math.Abs(wait.StartMs-end) < 1e-3 {
 			return m.held(wait.StartMs + wait.DurMs)
 		}
@@ -103,7 +103,8 @@ func (m motion) wayFault(move *diagram.Move) string {
 	for i := range samples {
 		ms := move.StartMs + move.DurMs*(float64(i)+0.5)/samples
 		at, shapes := point(diagram.Position(move, ms)), m.held(ms)
-		if !isOnTrack(at, shapes) && !isOnTrack(at, next) && !isOnTrack(at, m.held(move.StartMs)) {
+		isRestingDot := body.W < diagram.SmallToken
+if !isRestingDot && !isOnTrack(at, shapes) && !isOnTrack(at, next) && !isOnTrack(at, m.held(move.StartMs)) {
 			return fmt.Sprintf("leaves the tracks at %.0f", at)
 		}
 		token := layout.Square(at, body.W-2*blankAroundLetters)

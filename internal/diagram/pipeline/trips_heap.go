@@ -14,7 +14,7 @@ type heapOrders struct{ before, after [][]state.Wait }
 
 // heapSwaps returns the swaps of a beat, if the diagram is about them.
 func (t *planner) heapSwaps(b beat) (orders heapOrders) {
-	if t.last.v.Plan != Tree || len(b.hops) > 1 || t.trips > 0 {
+	if t.last.v.Plan != Tree || len(b.hops) > 1 || t.isSample {
 		return orders
 	}
 	events := t.events[b.first:b.end]
