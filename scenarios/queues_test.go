@@ -63,8 +63,7 @@ func TestALessonIsPlayedOnEachOfItsQueues(t *testing.T) {
 	}
 }
 
-// The lane of the highest priority is the lowest in the picture, next to Get: a key whose priority grows moves down. So nothing that is
-// said of it says that the key rises.
+// A key whose priority grows moves along the queue towards Get, so no text says that the key rises.
 func TestNoKeyIsSaidToRiseThatMovesDown(t *testing.T) {
 	up := regexp.MustCompile(`(?i)\b(rise|rises|raise|raises|raised|moves? up|goes up)\b|升|抬`)
 	looked := 0

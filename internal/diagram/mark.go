@@ -8,21 +8,22 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// MarkLastTrip returns a still in which the tracks that the last token took have its colour.
+// MarkLastTrip returns a still in which the tracks that one key took have its colour. That is the last outlined
+// key that travelled, or else the last of all.
 func MarkLastTrip(still []draw.Shape, moves []Move) []draw.Shape {
-	var trips []Move // the latest first
-	for _, m := range slices.Backward(moves) {
-		if m.Kind != Travel || m.From == "" {
-			continue
-		}
-		isSameKey := len(trips) == 0 || m.Shapes[0].Key == trips[0].Shapes[0].Key
+	all := slices.DeleteFunc(slices.Clone(moves), func(m Move) bool { return m.From == "" })
+	slices.Reverse(all)
+	isOutlined := func(m Move) bool {
+		return m.ID != "" && slices.ContainsFunc(still, func(s draw.Shape) bool { return s.Piece == draw.Focus && s.ID == m.ID })
+	}
+	chosen := max(0, slices.IndexFunc(all, isOutlined))
+	var trips []Move
+	for _, m := range all {
 		repeats := slices.ContainsFunc(trips, func(later Move) bool { return later.To == m.To })
-		if isSameKey && !repeats {
+		if m.Shapes[0].Key == all[chosen].Shapes[0].Key && !repeats {
+			m.Path = pieces(m.Path, func(r layout.Rect) bool { return isOnTrack(r, still) })
 			trips = append(trips, m)
 		}
-	}
-	for i := range trips {
-		trips[i].Path = pieces(trips[i].Path, func(r layout.Rect) bool { return isOnTrack(r, still) })
 	}
 	return marked(still, trips)
 }
@@ -38,13 +39,22 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 	var ways []draw.Shape
 	for _, m := range trips {
 		body := &m.Shapes[0]
-		if segs := aroundLabels(m.Path, shapes); segs != nil {
-			ways = append(ways, draw.Shape{
-				Kind: draw.Path, Part: TrackMark, Segs: append(segs, arrowhead(segs, body.W)...),
-				Stroke: cmp.Or(body.Stroke, body.Fill), StrokeWidth: body.W / 10, RoundCap: true,
-			})
+		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: aroundLabels(m.Path, shapes), RoundCap: true}
+		way.Stroke = cmp.Or(body.Stroke, body.Fill)
+		way.StrokeWidth = body.W / 10
+		isFree := func(tip layout.Rect) bool { // of tokens, and of a trip that could go the other way
+			isShared := func(other Move) bool { return other.To != m.To && pieces(other.Path, tip.Overlaps) != nil }
+			isCovered := func(s draw.Shape) bool { return s.Key != "" && Bounds(&s).Overlaps(tip) }
+			return !slices.ContainsFunc(trips, isShared) && !slices.ContainsFunc(shapes, isCovered)
 		}
+		head := way
+		head.Segs = arrowhead(way.Segs, body.W, isFree)
+		if body.Dash != [2]float64{} {
+			way.Dash = [2]float64{4, 7}
+		}
+		ways = append(ways, way, head)
 	}
+	ways = slices.DeleteFunc(ways, func(s draw.Shape) bool { return s.Segs == nil })
 	isReplaced := func(s draw.Shape) bool { // a way shows its own direction
 		passes := func(way draw.Shape) bool { return pieces(way.Segs, Bounds(&s).Overlaps) != nil }
 		return s.Part == SignMark && slices.ContainsFunc(ways, passes)
@@ -95,19 +105,19 @@ func pieces(path []draw.Seg, keep func(layout.Rect) bool) (kept []draw.Seg) {
 	return kept
 }
 
-// arrowhead returns a chevron on the longest straight piece of a path, or nil if tokens of some size could hide it.
-func arrowhead(path []draw.Seg, token float64) []draw.Seg {
+// arrowhead returns a chevron in the middle of the longest straight piece where that is free, or nil.
+func arrowhead(path []draw.Seg, token float64, isFree func(layout.Rect) bool) []draw.Seg {
 	var from, to layout.Point
 	for i := 1; i < len(path); i++ {
 		a, b := layout.Point{X: path[i-1].X, Y: path[i-1].Y}, layout.Point{X: path[i].X, Y: path[i].Y}
-		if path[i].Op == 'L' && distance(a, b) > distance(from, to) {
+		if path[i].Op == 'L' && distance(a, b) > distance(from, to) && isFree(layout.Square(towards(a, b, distance(a, b)/2), token/2)) {
 			from, to = a, b
 		}
 	}
 	if distance(from, to) < 1.5*token {
 		return nil
 	}
-	tip := towards(from, to, distance(from, to)*0.72) // off the middle, where the way back would make it a cross
+	tip := towards(from, to, distance(from, to)/2)
 	back := towards(tip, from, token/6)
 	dx, dy := tip.X-back.X, tip.Y-back.Y
 	return draw.From(back.X-dy, back.Y+dx).To(tip.X, tip.Y).To(back.X+dy, back.Y-dx).Segs

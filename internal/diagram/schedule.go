@@ -94,6 +94,7 @@ func TimeShare(way float64) float64 {
 
 // Moves returns the schedule within MaxStepMs. Each state marks the tracks on which tokens set out from it.
 func (s *Schedule) Moves() (moves []Move) {
+	var latest []Move
 	for i, hold := range s.holds {
 		hold.DurMs = s.End - hold.StartMs
 		if i+1 < len(s.holds) {
@@ -108,7 +109,13 @@ func (s *Schedule) Moves() (moves []Move) {
 				trips = append(trips, m)
 			}
 		}
-		hold.Shapes = slices.DeleteFunc(marked(hold.Shapes, trips), func(s draw.Shape) bool { return s.Piece == draw.Focus })
+		if trips != nil {
+			hold.Shapes = marked(hold.Shapes, trips)
+			latest = trips
+		} else {
+			hold.Shapes = MarkLastTrip(hold.Shapes, latest) // the mark must not blink
+		}
+		hold.Shapes = slices.DeleteFunc(hold.Shapes, func(s draw.Shape) bool { return s.Piece == draw.Focus })
 		moves = append(moves, hold)
 	}
 	return Within(append(moves, s.others...), MaxStepMs)

@@ -100,7 +100,8 @@ func (t *tags) choose(key string) string {
 }
 
 // abbreviations returns the tags that a reader would guess from a key, best first, and the first letter of its name.
-// A tag ends with a number only if that is the key's whole ordinal, so that pod-12 is never p1.
+// Apart from a generated suffix, a tag ends with a number only if that is the key's whole ordinal,
+// so that pod-12 is never p1.
 func abbreviations(key string) (all []string, initial string) {
 	name := nameOf(key)
 	all = []string{name}
@@ -110,6 +111,9 @@ func abbreviations(key string) (all []string, initial string) {
 	}
 	initial = string([]rune(words[0])[0])
 	last := words[len(words)-1]
+	if hasGeneratedSuffix(name) { // only the suffix tells it from its siblings
+		all = append(all, last[:2], last[:3], last[3:])
+	}
 	stem := strings.TrimRight(last, digits)
 	if ordinal := last[len(stem):]; ordinal != "" && !hasGeneratedSuffix(name) {
 		ordinal = cmp.Or(strings.TrimLeft(ordinal, "0"), "0")

@@ -19,7 +19,9 @@ type Token struct {
 
 	Hollow  bool // it was deleted or has left, so only its outline is drawn
 	Crossed bool // it carries a deletion
-	Done    bool // it has been stored, or its call has returned
+	Done    bool // its call has returned
+	Busy    bool // it is being processed
+	Failed  bool // its reconcile called AddRateLimited
 	Count   int  // merged Adds; a count above 1 is drawn as a badge
 }
 
@@ -38,13 +40,17 @@ const BadgeReach = 7.0
 // Paint draws the token around a point. Its first shape is its body.
 func (t Token) Paint(c *draw.Canvas, at layout.Point, size float64) {
 	first := len(c.Out)
+	isOutline := t.Hollow || t.Crossed || t.Done
+	if isOutline && size >= SmallToken { // the outline must not touch a wide tag
+		size = max(size, draw.TextWidth(t.Tag, max(TagSize, t.MinText), true, false)+3)
+	}
 	radius := math.Round(size / 6)
 	if t.IsKey {
 		radius = size / 2
 	}
 	body := c.Box(at.X-size/2, at.Y-size/2, size, size, radius, t.Ink, draw.None, 0)
 	tagInk := draw.Bg
-	if t.Hollow || t.Crossed || t.Done {
+	if isOutline {
 		body.Fill = draw.Plate
 		body.Stroke = t.Ink
 		body.StrokeWidth = min(2, size/6)
@@ -71,10 +77,18 @@ func (t Token) paintTag(c *draw.Canvas, at layout.Point, size float64, ink draw.
 	c.Words(at.X, at.Y+textSize*0.32, textSize, draw.Middle, ink, draw.Bold(t.Tag))
 }
 
-// paintBadge draws a cross, a tick or a count on the top right corner.
+// paintBadge draws the token's state or its count on the top right corner.
 func (t Token) paintBadge(c *draw.Canvas, corner layout.Point) {
 	const height, arm = 14, 2.5
 	switch {
+	case t.Failed:
+		x, y := corner.X-1, corner.Y
+		c.Disc(x, y, BadgeReach, draw.Err, draw.None, 0)
+		c.Path(draw.From(x, y-4.5).V(y+1).Move(x, y+2.5).V(y+4.5), draw.Bg, 2)
+	case t.Busy:
+		x, y := corner.X-1, corner.Y
+		c.Disc(x, y, BadgeReach, draw.Text, draw.None, 0)
+		c.Path(draw.From(x-2, y-3.5).To(x+4, y).To(x-2, y+3.5).Close(), draw.None, 0).Fill = draw.Bg
 	case t.Crossed:
 		x, y := corner.X-1, corner.Y
 		c.Disc(x, y, 6, draw.Err, draw.None, 0)

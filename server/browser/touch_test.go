@@ -57,18 +57,18 @@ func TestTabGoesThroughTheKeysOfThePictureInReadingOrder(t *testing.T) {
 		}
 	}
 	token := `document.activeElement.dataset.token || ''`
-	if got := Eval[string](p, token); got != "key:a" {
-		t.Fatalf("the first key that Tab finds is %q, want key:a, which is drawn above b", got)
+	if got := Eval[string](p, token); got != "key:b" {
+		t.Fatalf("the first key that Tab finds is %q, want key:b, which is drawn above a", got)
 	}
-	p.Key("\t")
-	p.Wait(token + ` === 'key:b'`)
 	p.Wait(`document.querySelector('.card').innerText.includes('position 1 in the queue')`)
-	x, y := tokenAt(p, "b")
+	p.Key("\t")
+	p.Wait(token + ` === 'key:a'`)
+	x, y := tokenAt(p, "a")
 	if got := Eval[bool](p, `(r=>r.left<`+num(x)+`&&r.right>`+num(x)+`&&r.top<`+num(y)+`&&r.bottom>`+num(y)+`)(document.activeElement.getBoundingClientRect())`); !got {
-		t.Error("the focus does not lie over the token of b")
+		t.Error("the focus does not lie over the token of a")
 	}
 	p.Key(kb.Enter)
-	p.Wait(`document.querySelector('.inspect h2') && document.querySelector('.inspect h2').innerText.startsWith('b')`)
+	p.Wait(`document.querySelector('.inspect h2') && document.querySelector('.inspect h2').innerText.startsWith('a')`)
 }
 
 // Keys in lanes stand close: the outline of the one with the focus covers no other.

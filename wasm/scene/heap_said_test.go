@@ -15,11 +15,11 @@ import (
 func TestTheRulerSaysWhatIsTrueOfItsQueue(t *testing.T) {
 	const failed = "Add a; W1 Get; W1 fail; run until t=1s"
 	for _, c := range []struct{ queue, script, want, not string }{
-		{sim.ClientGoQueue, "", "Keys waiting to retry appear on this axis.", "Delayed keys"},
+		{sim.ClientGoQueue, "", "Retries wait in the delay heap.", "Delayed keys"},
 		{sim.ClientGoQueue, "Add a", "a is in the queue. Its failure count is 0. Only AddRateLimited raises the count.", "still"},
 		{sim.ClientGoQueue, "AddAfter a 5s; run until t=5s", "a is in the queue. Its failure count is 0.", "still"},
 		{sim.ClientGoQueue, failed, "a is in the queue. Its failure count is still 1.", "rate-limited"},
-		{sim.PriorityQueue, "", "Delayed keys appear on this axis.", "waiting to retry"},
+		{sim.PriorityQueue, "", "Delayed keys wait here.", "Retries wait"},
 		{sim.PriorityQueue, "Add a", "a is ready. Its failure count is 0. Only rate-limited adds raise the count.", "still"},
 		{sim.PriorityQueue, "AddAfter a 5s; run until t=5s", "a is ready. Its failure count is 0.", "still"},
 		{sim.PriorityQueue, failed, "a is ready. Its failure count is still 1. Only rate-limited adds raise the count.", "in the queue"},

@@ -172,7 +172,7 @@ func TestEveryButtonOfAVerbHasItsMessage(t *testing.T) {
 
 func TestTextFillsPlacesAndKnowsOne(t *testing.T) {
 	c := text.For("en-GB")
-	if got, want := c.Text("stage.live.dirty", "n", "1"), "*dirty*  1 key to reconcile"; got != want {
+	if got, want := c.Text("diagram.keys", "n", "1"), "1 key"; got != want {
 		t.Errorf("Text(n=1) = %q, want %q", got, want)
 	}
 	if got, want := c.Text("stage.times", "n", "12"), " 12 times"; got != want {

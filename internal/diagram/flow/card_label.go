@@ -178,7 +178,7 @@ func (c *Card) hasFacts() bool {
 	return c.Verb != "" || c.Version != "" || c.Status != "" || c.KeepNote && c.Note != ""
 }
 
-// Footnote returns the label as a line of text that repeats the token's tag in its colour.
+// Footnote returns the label as a line of text that has a short name, or else the token's tag, in its colour.
 func (c *Card) Footnote(withName bool) *Text {
 	cached := &c.footnote
 	if withName {
@@ -191,8 +191,13 @@ func (c *Card) Footnote(withName bool) *Text {
 	if c.Verb != "" {
 		t.Runs = append(t.Runs, draw.Inked(c.Verb+" ", draw.Text2))
 	}
-	t.Runs = append(t.Runs, draw.Run{Text: c.Token.Tag, Bold: true, Ink: c.Token.Ink})
-	if withName && c.Name != "" {
+	const shortName = 7 // bytes
+	coloured := c.Token.Tag
+	if c.Name != "" && len(c.Name) <= shortName {
+		coloured = c.Name
+	}
+	t.Runs = append(t.Runs, draw.Run{Text: coloured, Bold: true, Ink: c.Token.Ink})
+	if withName && len(c.Name) > shortName {
 		t.Runs = append(t.Runs, draw.Regular(" "), c.run(nameField))
 	}
 	for field := versionField; field < fields; field++ {

@@ -61,7 +61,7 @@ func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
 		l.paintDots(f, g, r, tokens, fromRight)
 	}
 	f.Hidden += l.Total - len(tokens)
-	isHardToCount := l.Total > 2*maxLabelled && f.Level > layout.Count
+	isHardToCount := l.Total > 2*maxLabelled && (f.Level > layout.Count || f.Subject)
 	if l.Largest > 0 {
 		f.per = max(f.per, g.per)
 	} else if g.per > 1 || isHardToCount {

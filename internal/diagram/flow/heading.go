@@ -25,12 +25,15 @@ func (t *Text) Line(f *Flow, r layout.Rect, anchor draw.Anchor) float64 {
 	size := f.Style.Size + t.Grow
 	runs, w := t.Runs, t.Width(f)
 	if w > r.W+0.01 {
-		whole := draw.Run{Bold: true}
-		for _, run := range runs {
-			whole.Text += run.Text
+		runs = slices.Clone(runs)
+		longest := &runs[0]
+		for i := range runs {
+			if len(runs[i].Text) > len(longest.Text) {
+				longest = &runs[i]
+			}
 		}
-		whole.Text = f.shorten(whole, size, r.W)
-		runs, w = []draw.Run{whole}, r.W
+		longest.Text = f.shorten(*longest, size, draw.Width([]draw.Run{*longest}, size)-(w-r.W))
+		w = r.W
 	} else if t.Gloss != nil && w+t.glossW <= r.W {
 		runs, w = slices.Concat(runs, t.Gloss), w+t.glossW
 	}

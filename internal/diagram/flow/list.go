@@ -69,26 +69,23 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 // pitch returns the distance between neighbouring tokens.
 func (f *Flow) pitch() float64 { return f.Style.Token + gap + 1 }
 
-// footnotes writes the labels that had no room at their tokens, the pinned ones first, and counts the others.
+// footnotes writes the labels that had no room at their tokens. If they need more than some lines, it writes only
+// the pinned ones, because the start of a list would look like all of it.
 func (l *List) footnotes(f *Flow, lines int, withNames bool) {
-	isLong := l.Total > maxLabelled
+	saysSomething := func(c *Card) bool { return c.hasFacts() || withNames && c.Name != "" }
 	for i := range l.Cards {
-		if c := &l.Cards[i]; c.Pinned && c.hasFacts() {
+		if saysSomething(&l.Cards[i]) {
 			lines--
 		}
 	}
-	showsPinned := f.Subject || f.Level > layout.OneLine
+	isShort := l.Total <= maxLabelled
+	showsPinned := f.Subject || f.Level > layout.Count
 	for i := range l.Cards {
-		c := &l.Cards[i]
-		switch saysSomething := c.hasFacts() || withNames && c.Name != ""; {
-		case !saysSomething:
-		case c.Pinned && showsPinned:
+		switch c := &l.Cards[i]; {
+		case !saysSomething(c):
+		case isShort && lines >= 0, c.Pinned && showsPinned:
 			c.Footnote(withNames && (f.Level > layout.Count || !c.hasFacts())).Set(f)
-		case isLong:
-		case lines > 0:
-			c.Footnote(withNames).Set(f)
-			lines--
-		default:
+		case isShort:
 			f.Hidden++
 		}
 	}

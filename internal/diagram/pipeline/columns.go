@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -70,6 +71,10 @@ func (d *description) heldKeys() (held []heldKey) {
 	}
 	add := func(k state.Key, actor uint16, column int) *flow.Card {
 		h := heldKey{d.keyCard(k, copies[k.ID]), column, k.Bits&trace.Dirty != 0}
+		if d.hasFailed(k.ID) {
+			h.Token.Failed = true
+			h.Status = d.say("diagram.failed")
+		}
 		h.Which = int64(actor)
 		if h.dirty && k.Bits&trace.Queued == 0 {
 			h.Token.Count = k.Merged
@@ -110,7 +115,7 @@ func (d *description) heldKeys() (held []heldKey) {
 			c := add(k, e.Actor, column)
 			c.ID = ""
 			c.Part = "key " + UniqueName(d.s, e.Key)
-			c.Status = d.say("diagram.done")
+			c.Status = cmp.Or(c.Status, d.say("diagram.done"))
 			c.Ghost = true
 			c.Focus = false
 		}
@@ -122,4 +127,14 @@ func (d *description) heldKeys() (held []heldKey) {
 func (c *columns) fit(root *layout.Node) bool {
 	held := root.Find(ProcessingPart)
 	return held == nil || c.width()+c.titleW <= held.Inner().W+1
+}
+
+// hasFailed reports whether this step counted a failure in a key's latest reconcile.
+func (d *description) hasFailed(key trace.ID) bool {
+	for _, e := range slices.Backward(d.events) {
+		if e.Key == key && (e.Op == trace.LimitWhen || e.Op == trace.QueueGet) {
+			return e.Op == trace.LimitWhen
+		}
+	}
+	return false
 }

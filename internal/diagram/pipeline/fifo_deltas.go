@@ -40,7 +40,7 @@ func (d *description) deltaRuns() (runs []deltaRun, total int) {
 			deltas = deltas[n:]
 		}
 	}
-	add(d.s.FIFO.Out, true)
+	add(d.popped(), true)
 	add(d.s.FIFO.Tape, false)
 	for _, tray := range d.s.FIFO.Trays {
 		add(tray.Deltas, false)
@@ -77,7 +77,7 @@ func (d *description) deltas() (list *flow.List, lines []flow.Block) {
 		delta, run := at(i)
 		c := d.deltaCard(delta, ids)
 		c.Index = i
-		c.Token.Done = run.popped && d.inMotion() && d.hasStored(delta)
+		c.Token.Busy = run.popped
 		if run.isList() || d.s.Engine().Trays && len(run.deltas) > 1 {
 			c.Bundle = strconv.Itoa(run.start)
 		}
@@ -87,14 +87,13 @@ func (d *description) deltas() (list *flow.List, lines []flow.Block) {
 			c.Part = listSubject
 		} else if run.popped {
 			c.Status = d.say("stage.fifo.out")
-			c.Edge = draw.Neutral
 		}
 		if run.isList() && i == run.start {
 			lines = append(lines, flow.Named(listSubject, d.listLine(run)))
 		}
 		list.Cards = append(list.Cards, c)
 	}
-	if len(d.s.FIFO.Out) > 0 { // the Pop is the news
+	if len(d.popped()) > 0 { // the Pop is the news
 		for i := range list.Cards {
 			list.Cards[i].Pinned = i == 0
 		}
@@ -117,6 +116,16 @@ func (d *description) deltaCard(delta state.Delta, ids map[string]int) flow.Card
 	return c
 }
 
+// popped returns the deltas of the current Pop. Those whose tokens have travelled on are left out, unless the step
+// ends before the Pop does.
+func (d *description) popped() []state.Delta {
+	out := d.s.FIFO.Out
+	if !d.inMotion() || d.motion.last.s.FIFO.Busy || len(out) > MaxNamed {
+		return out
+	}
+	return slices.DeleteFunc(slices.Clone(out), d.hasStored)
+}
+
 // hasStored reports whether the current Pop has already applied a delta to the Indexer.
 func (d *description) hasStored(delta state.Delta) bool {
 	for _, e := range slices.Backward(d.events) {
@@ -125,7 +134,8 @@ func (d *description) hasStored(delta state.Delta) bool {
 		if e.Op == trace.FIFOBegin {
 			break
 		}
-		if e.Key == delta.Key && (isPut || isDelete) {
+		isReplace := e.Op == trace.StorePut && delta.Type == trace.DeltaReplacedAll
+		if isReplace || e.Key == delta.Key && (isPut || isDelete) {
 			return true
 		}
 	}

@@ -65,9 +65,10 @@ func (a *axis) Set(f *flow.Flow) {
 	if crowded {
 		h = histogramH
 	}
-	f.Space(min(f.Spare, 12))
+	f.Space(2 + min(f.Spare, 12))
 	f.Figure(h+labelsH, func(c *draw.Canvas, r layout.Rect) {
 		y := r.Bottom() - labelsH
+		c.Box(r.X-4, r.Y, r.W+8, r.H, panelRadius, draw.Panel, draw.None, 0) // it is apart from the track above it
 		c.Line(a.x(r, 0), y, a.x(r, a.v.Cap), y, draw.Neutral, 2)
 		c.Line(a.x(r, 0), r.Y+4, a.x(r, 0), y+3, draw.Text, 2.5)
 		c.Words(r.X-1, y-5, a.style.Size, draw.Start, draw.Text2, draw.Regular(a.say("stage.now")))
@@ -82,7 +83,7 @@ func (a *axis) Set(f *flow.Flow) {
 		}
 		for _, wait := range a.waits {
 			x := max(a.x(r, a.remaining(wait)), a.x(r, 0)+4)
-			c.Path(draw.From(x-6, y-13).H(x+6).To(x, y-2).Close(), draw.None, 0).Fill = a.token(wait.Key).Ink
+			c.Path(draw.From(x-7, y-15).H(x+7).To(x, y-2).Close(), draw.None, 0).Fill = a.token(wait.Key).Ink
 		}
 	})
 }

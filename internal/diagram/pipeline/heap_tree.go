@@ -116,7 +116,11 @@ func (t *tree) Set(f *flow.Flow) {
 		r.H = f.Style.LaneH()
 		t.lane.PaintFrame(f, r)
 		if !isSubject { // a few keys stay together
-			r = r.Inset(layout.Even(max(0, r.W-max(w, 70*float64(places+1)))/2, 0))
+			spare := max(0, r.W-max(w, 70*float64(places+1)))
+			r.W -= spare
+			if t.v.Plan != Heap { // in the middle, a key would seem to mark a time on the axis below
+				r.X += spare / 2
+			}
 		}
 		t.paint(f, r, places, rowH)
 	})

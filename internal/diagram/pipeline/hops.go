@@ -15,7 +15,7 @@ type hop struct {
 	source   int64 // which of the key's items it leaves; see flow.Card.Which
 	target   int64 // and which it becomes
 
-	isKey, crossed, hollow bool // see diagram.Token
+	isKey, crossed, hollow, failed bool // see diagram.Token
 }
 
 // hopTable gives the hops of each operation that moves a token. A row reads the state before the event.
@@ -42,6 +42,7 @@ var hopTable = map[trace.Op]func(*hopReader, trace.Event){
 	trace.QueueDone:    (*hopReader).done,
 	trace.QueueStray:   (*hopReader).done,
 
+	trace.LimitWhen:   func(r *hopReader, e trace.Event) { r.limited = e.Key },
 	trace.HeapAdd:     callHop(HeapPart),
 	trace.HeapEarlier: callHop(HeapPart),
 	trace.HeapIgnored: (*hopReader).ignored,
@@ -55,6 +56,7 @@ type hopReader struct {
 	s       *state.State
 	hops    []hop
 	left    map[trace.ID]string // the place that a key has left, until an event says where it arrives
+	limited trace.ID            // the key whose failure was just counted
 	entries []trace.Event       // the IndexDel events of the current object
 }
 
@@ -91,7 +93,8 @@ func callHop(to string) func(*hopReader, trace.Event) {
 	return func(r *hopReader, e trace.Event) {
 		from, source := r.caller(e)
 		delete(r.left, e.Key)
-		r.add(hop{key: e.Key, from: from, to: to, source: source, isKey: true})
+		r.add(hop{key: e.Key, from: from, to: to, source: source, isKey: true, failed: r.limited == e.Key})
+		r.limited = 0
 	}
 }
 
@@ -210,6 +213,7 @@ func (r *hopReader) ignored(e trace.Event) {
 	} else {
 		callHop(QueuePart)(r, e)
 	}
+	r.hops[len(r.hops)-1].hollow = true
 }
 
 func (r *hopReader) taken(e trace.Event) { keyHop(QueuePart, heldPlace(e.After))(r, e) }

@@ -56,6 +56,15 @@ func (d *description) shownKey(key string) string {
 // name returns a key for use inside a sentence.
 func (d *description) name(key trace.ID) string { return d.brief(d.fullName(key)) }
 
+// shortName is like name, but returns the tag of a long name.
+func (d *description) shortName(key trace.ID) string {
+	const longest = 12 // bytes
+	if name := d.fullName(key); len(name) <= longest {
+		return name
+	}
+	return d.token(key).Tag
+}
+
 // brief makes a user's text safe and short enough for a sentence.
 func (d *description) brief(text string) string {
 	const room = 230

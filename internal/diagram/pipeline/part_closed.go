@@ -51,7 +51,7 @@ func (d *description) closedInformer() {
 	if d.hasLegendBeside() {
 		legend = d.legendEntries()
 	}
-	if d.v.Plan != All && (legend == nil || d.names("adds")) {
+	if d.v.Plan != All && (len(legend) <= maxListed || d.names("adds")) {
 		p.Add(d.adds())
 	}
 	if d.hasInformer() {
@@ -87,7 +87,7 @@ func (d *description) queueSummary() {
 	p := d.part(countsPart)
 	p.Zone = QueuePart
 	p.Add(flow.Heading(d.title(QueuePart, "diagram.queue.name")), flow.Lane{List: d.queued(), Round: true})
-	if len(d.keys.Processing) > 0 {
+	if len(d.keys.Processing)+d.keys.Dirty > 0 {
 		p.Add(d.counts(true)[1:]...)
 	}
 }

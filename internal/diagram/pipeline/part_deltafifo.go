@@ -43,7 +43,7 @@ func (d *description) deltasByKey(title *flow.Text, list *flow.List, plain flow.
 		t.deepest = max(t.deepest, n)
 		cards = cards[n:]
 	}
-	if n := len(d.s.FIFO.Out); n > 0 {
+	if n := len(d.popped()); n > 0 {
 		add(nil, n)
 	}
 	for _, tray := range d.s.FIFO.Trays {

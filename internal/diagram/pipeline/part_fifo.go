@@ -51,13 +51,16 @@ func (d *description) fifo() {
 	}
 }
 
-// isAboutPopulation reports whether the chapter stops while the initial list is on its way.
+// isAboutPopulation reports whether it matters in this step if the initial list has been processed.
 func (d *description) isAboutPopulation() bool {
 	wasSynced := d.Prev != nil && d.Prev.FIFO.Synced
 	isOnItsWay := func(step Step) bool {
 		return !step.inMotion() && step.State.Refl.Lists+step.State.Refl.Watches > 0 && !step.State.FIFO.Synced
 	}
-	return !wasSynced && d.inChapter(isOnItsWay)
+	isRefused := func(step Step) bool { return isOnItsWay(step) && step.State.Refl.Code != 0 }
+	isNews := !wasSynced && d.inChapter(isOnItsWay)
+	handlersDiffer := len(d.s.Listeners) > 1 && d.inChapter(syncsApart) && !d.v.narrow()
+	return isNews || handlersDiffer || d.inChapter(isRefused)
 }
 
 // DeltaName returns the type of a delta, or "tombstone" for a delete whose final state is unknown.

@@ -167,7 +167,9 @@ func (d *description) notifications(l *state.Listener, finished int) (list *flow
 		add(n, "✓").Token.Done = true
 	}
 	if l.Busy {
-		add(l.Hand, d.say("stage.note.running")).Pinned = true
+		running := add(l.Hand, d.say("stage.note.running"))
+		running.Pinned = true
+		running.Token.Busy = true
 	}
 	started = len(list.Cards)
 	list.Total = started + len(l.Pending)

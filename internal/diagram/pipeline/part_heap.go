@@ -43,7 +43,7 @@ func (d *description) heap() {
 		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
 		p.Add(d.heapFigure("diagram.heap"), slot)
 		if failures := d.failures(); failures != nil {
-			p.Add(d.forSubject("failures", layout.Compact, failures))
+			p.Add(d.forSubject("failures", layout.TwoLines, failures))
 		}
 		if d.hasBucket() && d.s.Walked(trace.LimitWhen) && (d.chapterNames("bucket") || d.nextToken() > 0) {
 			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
@@ -52,14 +52,24 @@ func (d *description) heap() {
 	if d.namesLimiter() && !d.v.low() {
 		level := layout.Names
 		if d.v.Plan == Heap {
-			level = layout.Plain
+			level = layout.Compact
 		}
 		p.Add(flow.From(level, d.limiterName()))
 	}
 }
 
+// ignoredDelay names the last delay of this step that lost to an earlier ready time, or returns nil.
+func (d *description) ignoredDelay() *flow.Text {
+	for _, e := range slices.Backward(d.events) {
+		if e.Op == trace.HeapIgnored && d.v.Plan != Tree {
+			return d.text("diagram.heap.ignored", "key", d.shortName(e.Key), "t", draw.Exact(max(0, e.Due()-e.At)))
+		}
+	}
+	return nil
+}
+
 func (d *description) namesLimiter() bool {
-	return d.limiter != "" && d.s.Walked(trace.LimitWhen) && d.v.Plan != All
+	return d.limiter != "" && d.s.Walked(trace.LimitWhen)
 }
 
 // backoffRule says how the delay depends on the failure count.
@@ -83,6 +93,9 @@ func (d *description) heapFigure(title string) flow.Block {
 		blocks = append(blocks, d.text("diagram.heap.ended"))
 	case d.s.Shut:
 		blocks = append(blocks, d.text("diagram.heap.lost"))
+	}
+	if ignored := d.ignoredDelay(); ignored != nil {
+		blocks = append(blocks, flow.From(layout.OneLine, ignored))
 	}
 	return flow.Sequence(blocks...)
 }
@@ -202,13 +215,13 @@ func (d *description) failures() *flow.Text {
 	var counts []string
 	for i := 0; i < len(d.s.Keys) && len(counts) < d.keys.Failing; i++ {
 		if k := &d.s.Keys[i]; k.Failures > 0 {
-			counts = append(counts, d.name(k.ID)+" "+draw.Int(k.Failures))
+			counts = append(counts, d.shortName(k.ID)+" "+draw.Int(k.Failures))
 		}
 	}
 	if d.Prev != nil && len(d.s.Keys) <= maxListed {
 		for _, k := range d.s.Keys {
 			if before, _ := d.Prev.Key(k.ID); before.Failures > 0 && k.Failures == 0 {
-				counts = append(counts, d.name(k.ID)+" "+draw.Int(before.Failures)+" → 0")
+				counts = append(counts, d.shortName(k.ID)+" "+draw.Int(before.Failures)+" → 0")
 			}
 		}
 	}

@@ -31,13 +31,16 @@ func (d *description) queue() {
 		const gap = 14
 		f.Ask(dirty.Width(f)+gap+name.Width(f), 0, 120)
 		r := f.Place(f.Room.W, flow.HeadingH)
+		if !d.v.narrow() { // the title of the set stands in its corner, unless a track passes there
+			r = r.Inset(layout.Insets{Left: 9 - d.m.gutter})
+		}
 		right := r.Inset(layout.Insets{Left: dirty.Width(f) + gap})
 		shown := title
 		if title.Width(f) > right.W {
 			shown = name
 		}
 		spare := right.W - shown.Width(f)
-		right.W -= min(spare/2, right.W/4) // away from the sign Get
+		right.W -= min(spare/3, right.W/4) // away from the sign Get
 		r.W = right.Right() - r.X - shown.Line(f, right, draw.End) - gap
 		dirty.Line(f, r, draw.Start)
 		lane.Set(f)

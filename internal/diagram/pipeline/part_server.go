@@ -34,14 +34,15 @@ func (d *description) server() {
 		p.Add(d.boxTitle(ServerPart, "loop.server"), d.belowMainTrack(d.serverObjects(list)...))
 	}
 	p.Add(d.serverSlot())
-	d.linkFault(p)
 	if !server.Known {
+		d.linkFault(p)
 		d.watchEvents(p)
 		return
 	}
-	if d.v.Plan == FIFO && d.names(ServerPart) {
+	if d.v.Plan == FIFO && d.names(ServerPart) && server.Link == "up" {
 		p.Add(flow.From(layout.OneLine, d.text("diagram.server.etcd")))
 	}
+	d.linkFault(p)
 	if d.isAboutVersions() || d.chapterNames(ServerPart) {
 		p.Add(d.fact("diagram.server.rv", "rv", draw.Int(d.latestVersion())))
 	}
@@ -52,7 +53,7 @@ func (d *description) server() {
 		p.Add(flow.Essential(flow.Sequence(flow.Func(separate), d.versionRuler(), flow.Func(separate))))
 	}
 	d.requests(p)
-	if d.isAboutVersions() || d.chapterNames(ServerPart) {
+	if d.isAboutVersions() || d.chapterNames(ServerPart) || d.chapterNames("read") {
 		d.latestWrites(p)
 	}
 }
@@ -84,7 +85,7 @@ func (d *description) requests(p *flow.Part) {
 	}
 	asksAgain := func(step Step) bool { return step.State.Refl.Lists > 1 || step.State.Refl.Watches > 1 }
 	comesInPieces := func(step Step) bool { return !step.inMotion() && len(step.State.Refl.Collected.Items) > 0 }
-	if d.chapterNames(ServerPart) || d.inChapter(asksAgain) {
+	if d.chapterNames(ServerPart) || d.inChapter(asksAgain) || d.inChapter(comesInPieces) {
 		p.Add(d.fact("stage.server.asked", "n", draw.Number(refl.Lists+refl.Watches)))
 	}
 	if d.inChapter(comesInPieces) {
@@ -119,11 +120,11 @@ func (d *description) versionRuler() rulerGauge {
 
 // latestWrites lists the last events of the watch cache, and those that it no longer has.
 func (d *description) latestWrites(p *flow.Part) {
-	const latest = 4
+	const latest = 5
 	server := &d.s.Server
 	level := layout.Names
 	if d.subjects[ServerPart] {
-		level = layout.Compact
+		level = layout.TwoLines
 	}
 	last := ""
 	for _, e := range server.Log[max(0, len(server.Log)-latest):] {

@@ -119,7 +119,11 @@ func (p *painter) setFrames(queue *layout.Node) {
 	border.StrokeWidth = 2 // high contrast doubles this width, to tell the sets apart
 	border.StrokeAlpha = 0.4
 	border.Part = BoxMark
-	p.rect(queue.Inner().Inset(layout.Even(-4, -2)), panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
+	lane := queue.Inner().Inset(layout.Even(-4, -2))
+	if !p.v.narrow() {
+		lane = lane.Inset(layout.Insets{Left: 8 - p.m.gutter})
+	}
+	p.rect(lane, panelRadius, draw.None, draw.None).ID = "zone:" + QueuePart
 }
 
 // keyCard returns the card of a key. Each earlier copy of the key adds a plus sign to its ID.

@@ -160,6 +160,8 @@ func (d *description) addRemoved(list *flow.List, op trace.Op, objects func(*sta
 			if op == trace.StoreDel {
 				c.Part = "removed " + d.s.Text(e.Key)
 				c.Status = d.say("stage.removed")
+				c.Note = d.whyRemoved(e.Key)
+				c.KeepNote = true
 			} else {
 				c.Version = ""
 			}
@@ -170,6 +172,17 @@ func (d *description) addRemoved(list *flow.List, op trace.Op, objects func(*sta
 			seen = append(seen, e.Key)
 		}
 	}
+}
+
+// whyRemoved explains a removal that no watch event reported.
+func (d *description) whyRemoved(key trace.ID) string {
+	for _, e := range d.events {
+		isTombstone := e.Op == trace.NotePush && e.Before == trace.NoteDelete && e.After&trace.NoteUnknown != 0
+		if isTombstone && e.Key == key {
+			return d.say("diagram.unlisted")
+		}
+	}
+	return ""
 }
 
 // upstream says what has not reached the Indexer, in a diagram without the parts before it.

@@ -302,7 +302,7 @@ func countFaults(d *Diagram, s *state.State) (faults []string) {
 	_, rows := tally(d, HandlersPart)
 	expect(HandlersPart, rows["han"]+len(labelled(HandlersPart, `^Ha`)), len(s.Listeners))
 	workers := len(labelled(WorkersPart, `^W\d+$`))
-	for _, match := range labelled(WorkersPart, `of (\d+) workers`) {
+	for _, match := range labelled(WorkersPart, `busy: \d+ of (\d+)`) {
 		workers += number(match[1])
 	}
 	expect(WorkersPart, workers, len(s.Workers))

@@ -74,6 +74,9 @@ func (p *painter) branch(from layout.Point, parts ...string) {
 		if p.nodes[part] == nil {
 			continue
 		}
+		if stops := p.stops[part]; len(stops) > 0 && (part == ServerPart || part == StorePart) {
+			stops[0].At = point(from.X, stops[0].At.Y) // the first place in the row is another object's
+		}
 		room := p.nodes[part].Inner()
 		near, far := max(room.X, from.X+p.m.gutter/2)+p.m.token/2, room.Right()
 		if room.Right() < from.X {

@@ -62,6 +62,9 @@ func (p *painter) columnTracks(bothY, heldY float64) {
 	for column := -c.extra; column < c.n; column++ {
 		x, bottom := c.x(p.nodes[ProcessingPart].Inner().Right(), column), heldY+c.drop
 		p.out.tracks.Lay(point(x, bothY), point(x, heldY), point(x, bottom))
+		if c.drop > 0 {
+			diagram.PaintTrack(&p.Canvas, p.trackWidth(), point(x+p.m.token, heldY), point(x, heldY), point(x, bottom))
+		}
 		end := bottom
 		if workers := p.nodes[WorkersPart]; workers != nil && column >= 0 && column < len(p.s.Workers) {
 			end = workers.Inner().Y

@@ -150,6 +150,7 @@ func (t *planner) plan(h hop, before, after *Diagram) trip {
 	token.IsKey = h.isKey
 	token.Crossed = h.crossed
 	token.Hollow = h.hollow
+	token.Failed = h.failed
 	if h.to == HeapPart && before.standIn(h.from) == "" {
 		h.from = callerPlace
 	}

@@ -135,18 +135,14 @@ func (m Mark) box(fill, stroke draw.Ink) draw.Shape {
 
 // ring returns the outline of a token, given its outermost shape.
 func ring(around *draw.Shape, tone draw.Ink) draw.Shape {
-	gap, width := tokenGap, outlineWidth
-	switch {
-	case around.Kind == draw.Circle: // it must not look like the countdown inside it
-		width = 1.5
-	case around.Key == "": // it has an outline of its own
+	gap := tokenGap
+	if around.Key == "" && around.Kind == draw.Rect { // it has an outline of its own
 		gap = 1
 	}
 	x0, y0, x1, y1 := around.Bounds()
 	s := Mark{X0: x0 - gap, Y0: y0 - gap, X1: x1 + gap, Y1: y1 + gap}.box(draw.Plate, tone)
 	s.ID = around.ID
 	s.R = around.R + gap
-	s.StrokeWidth = width
 	if around.Key != "" && around.Dash != [2]float64{} { // a token that has left must not look present
 		s.Fill = draw.Lit
 		s.Dash = around.Dash
