@@ -1,5 +1,6 @@
 // Draws the frames of a diagram in a file from internal/ui/standalone, and marks the key that the reader points
 // at. The attributes come from internal/ui/standalone/figure.go.
+/* exported framePainter */
 "use strict";
 
 /**

@@ -1,5 +1,6 @@
 // Plays the list of steps in a file from internal/ui/standalone. It makes no request, and runs a timer only
 // during a motion, during Play, or while the controller of "Start here" responds.
+/* global framePainter, markKey -- from standalone-diagram.js */
 (() => {
   "use strict";
 

@@ -118,5 +118,6 @@ func (s *Schedule) Moves() (moves []Move) {
 		hold.Shapes = slices.DeleteFunc(hold.Shapes, func(s draw.Shape) bool { return s.Piece == draw.Focus })
 		moves = append(moves, hold)
 	}
+	slices.SortStableFunc(s.others, func(a, b Move) int { return min(len(a.From), 1) - min(len(b.From), 1) }) // trips pass on top
 	return Within(append(moves, s.others...), MaxStepMs)
 }

@@ -112,7 +112,7 @@ func abbreviations(key string) (all []string, initial string) {
 	initial = string([]rune(words[0])[0])
 	last := words[len(words)-1]
 	if hasGeneratedSuffix(name) { // only the suffix tells it from its siblings
-		all = append(all, last[:2], last[:3], last[3:])
+		all = append(all, slices.DeleteFunc([]string{last[:2], last[:3], last[3:]}, readsAsAmount)...)
 	}
 	stem := strings.TrimRight(last, digits)
 	if ordinal := last[len(stem):]; ordinal != "" && !hasGeneratedSuffix(name) {
@@ -146,4 +146,10 @@ func abbreviations(key string) (all []string, initial string) {
 		}
 	}
 	return all, initial
+}
+
+// readsAsAmount reports whether a tag looks like a count or a duration, such as x2 or 5s.
+func readsAsAmount(tag string) bool {
+	isNumber := func(s string) bool { return s != "" && strings.Trim(s, digits) == "" }
+	return isNumber(strings.TrimPrefix(tag, "x")) || isNumber(strings.TrimRight(tag, "hms"))
 }

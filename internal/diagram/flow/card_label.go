@@ -102,7 +102,8 @@ func (c *Card) breakLines(f *Flow, room float64, at position) (m label) {
 		}
 		w := em * f.Style.Size
 		space := float64(len(separator(previous, field))) * spaceEm * f.Style.Size
-		keepsNarrow := at != beside && (previous == verbField || field > versionField && em > 1.5)
+		isMark := field == statusField && em < 1.5 // such as a tick
+		keepsNarrow := at != beside && !isMark && (previous == verbField || field > versionField)
 		endsName := field == noteField && c.Name != "" && f.Style.Token >= 2*LabelH
 		if m.lines == 0 || used+space+w > room || keepsNarrow || endsName || previous == namespaceField {
 			m.lines++

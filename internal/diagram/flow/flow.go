@@ -274,3 +274,12 @@ func Sequence(blocks ...Block) Block {
 		}
 	})
 }
+
+// Modest returns a block that makes do with the width that the rest of its part needs.
+func Modest(b Block) Block {
+	return Func(func(f *Flow) {
+		floor := f.widths.Floor
+		b.Set(f)
+		f.widths.Floor = floor
+	})
+}

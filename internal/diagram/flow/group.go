@@ -64,6 +64,9 @@ func (g *Group) Set(f *Flow) {
 		return
 	}
 	f.Hidden += hidden
+	if g.Total <= len(g.Rows) { // a missing row is worse than a smaller token
+		f.Omitted++
+	}
 	if hidden < g.Total {
 		f.Break()
 	}

@@ -13,7 +13,7 @@ const HeadingH = 22.0
 // Heading returns a title that takes exactly one line, so that the track below it never moves.
 func Heading(t *Text) Block {
 	return Func(func(f *Flow) {
-		const longest = 84 // px; a longer title contains a name
+		const longest = 108 // px; a longer title contains a name
 		f.Ask(min(t.Width(f), longest), t.Width(f), 0)
 		t.Line(f, f.Place(f.Room.W, HeadingH), draw.Start)
 	})

@@ -86,7 +86,7 @@ func (l Lane) ask(f *Flow) {
 	if l.Total > maxLabelled {
 		labelled = maxLabelled * f.pitch()
 	}
-	f.Ask(2*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), max(labelled, longest*f.pitch()))
+	f.Ask(1.8*f.pitch(), min(l.bareWidth(f), longest*f.pitch()), max(labelled, longest*f.pitch()))
 }
 
 // cell returns the width that a card takes in a lane.

@@ -84,7 +84,15 @@ func (l *List) footnotes(f *Flow, lines int, withNames bool) {
 		switch c := &l.Cards[i]; {
 		case !saysSomething(c):
 		case isShort && lines >= 0, c.Pinned && showsPinned:
-			c.Footnote(withNames && (f.Level > layout.Count || !c.hasFacts())).Set(f)
+			note := c.Footnote(withNames)
+			mayWrap := isShort && f.Level > layout.Count || f.Subject && !c.hasFacts()
+			if note.Width(f) > f.Room.W && !mayWrap {
+				note = c.Footnote(false)
+			}
+			isReadable := note == c.namedFootnote || c.hasFacts() && note.Width(f) > 0 && note.widestWord <= f.Room.W
+			if isReadable && !f.asking {
+				note.Set(f)
+			}
 		case isShort:
 			f.Hidden++
 		}

@@ -73,7 +73,7 @@ func (a *arranger) largeHeaps() (all []option) {
 		all = append(all, option{queue.cost, func() *layout.Node {
 			return layout.Column(a.gap, queue.build(), short(a.part(WorkersPart, a.pad)))
 		}})
-		if !a.v.Controls.hasQueueSlots() {
+		if !a.v.Controls.hasQueueSlots() && a.v.low() {
 			all = append(all, option{queue.cost + 2*incomplete, queue.build})
 		}
 	}

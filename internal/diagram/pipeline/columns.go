@@ -51,6 +51,9 @@ func (d *description) workerColumns() columns {
 	if d.v.narrow() || d.v.Controls.hasQueueSlots() {
 		widest = d.m.token + 20
 	}
+	if d.v.Plan == All && !d.v.narrow() && !d.v.roomy() {
+		widest = d.m.token + 10
+	}
 	c.pitch = 2 * math.Floor(min(room/float64(c.n), widest)/2)
 	overflows := d.inMotion() && !c.fit(d.motion.root)
 	if c.pitch < d.m.token+10 || c.extra > mostExtra || overflows {

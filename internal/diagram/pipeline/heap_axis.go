@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -199,6 +200,8 @@ func (d *description) linearDelays(k state.Key) flow.Block {
 		return nil
 	} else if waits {
 		waited -= min(k.Delay, d.remaining(w))
+	} else if d.inMotion() && d.hasFailed(k.ID) && k.Bits&trace.Processing != 0 { // it is on its way to the heap
+		waited = 0
 	}
 	if d.Now < earlier+waited || d.Now > 2*(earlier+waited)+1e9 {
 		return nil

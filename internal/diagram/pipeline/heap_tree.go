@@ -93,7 +93,7 @@ func (t *tree) Set(f *flow.Flow) {
 	levels := depth(places-1) + 1
 	w := t.width(places, t.labelW)
 	isSubject := t.v.Plan == Tree
-	f.Ask(2*t.m.gutter, t.width(min(places, 3), t.labelW), w)
+	f.Ask(1.6*t.m.gutter, t.width(min(places, 3), t.labelW), w)
 	if isSubject {
 		f.Ask(0, t.width(places, t.labelW+indexW), 330)
 	}

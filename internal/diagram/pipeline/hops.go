@@ -42,6 +42,7 @@ var hopTable = map[trace.Op]func(*hopReader, trace.Event){
 	trace.QueueDone:    (*hopReader).done,
 	trace.QueueStray:   (*hopReader).done,
 
+	trace.Step:        func(r *hopReader, _ trace.Event) { r.limited = 0 },
 	trace.LimitWhen:   func(r *hopReader, e trace.Event) { r.limited = e.Key },
 	trace.HeapAdd:     callHop(HeapPart),
 	trace.HeapEarlier: callHop(HeapPart),
@@ -219,8 +220,8 @@ func (r *hopReader) ignored(e trace.Event) {
 func (r *hopReader) taken(e trace.Event) { keyHop(QueuePart, heldPlace(e.After))(r, e) }
 
 func (r *hopReader) done(e trace.Event) {
-	if e.Pushed() {
-		keyHop(heldPlace(e.Before), QueuePart)(r, e)
+	if e.Pushed() { // also a stray Done, whose key no worker had
+		keyHop(BothPart, QueuePart)(r, e)
 	} else {
 		keyHop("", ProcessingPart)(r, e)
 	}

@@ -12,6 +12,9 @@ func (v View) roomy() bool { return v.W >= 800 && v.H >= 400 }
 // narrow reports whether the boxes have to be stacked. The main track then runs down the left side.
 func (v View) narrow() bool { return v.W < 520 && v.Plan != OnlyFIFO }
 
+// cramped reports whether the whole pipeline fits side by side only with short titles.
+func (v View) cramped() bool { return v.Plan == All && !v.narrow() && v.W < 680 }
+
 // low reports whether the room has little more height than the tracks need.
 func (v View) low() bool { return v.H < 330 }
 
@@ -42,6 +45,9 @@ func metricsOf(v View) metrics {
 		m.token = 28
 	case v.TextSize > diagram.TagSize:
 		m.token = 26
+	}
+	if v.Live != nil { // a real cluster has many objects
+		m.token = min(m.token, 28)
 	}
 	m.gutter = m.token + 6
 	return m

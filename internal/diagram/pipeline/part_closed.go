@@ -42,7 +42,7 @@ func (d *description) closedInformer() {
 		p.Add(flow.Func(d.onMainTrack), d.station(d.text("diagram.handlers.name"), &flow.List{Place: callerPlace}), space(4))
 	}
 	if d.showsCluster() && !d.v.narrow() {
-		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "diagram.indexer")), flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
+		p.Add(d.belowMainTrack(flow.Heading(d.title(StorePart, "zone.store.name")), flow.Grid{List: d.objects(StorePart, &d.s.Store, nil), Column: true}))
 	}
 	if d.hasInformer() && (!d.showsCluster() || d.v.narrow()) {
 		p.Add(flow.Named("counter store", d.text("diagram.cached", "n", draw.Number(len(d.s.Store.Items)))))

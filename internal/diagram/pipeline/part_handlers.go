@@ -79,6 +79,9 @@ func (d *description) listenerBefore(l *state.Listener) (state.Listener, bool) {
 func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	before, _ := d.listenerBefore(l)
 	name := d.title(HandlersPart, "diagram.handler", "name", d.brief(handlerName(l.Name)))
+	if alone && d.v.cramped() {
+		name = d.title(HandlersPart, "diagram.handler.short")
+	}
 	calls, started := d.notifications(l, l.Handled-before.Handled)
 	blocks := []flow.Block{d.station(name, calls)}
 	if d.s.Channels.On && !l.Gone {

@@ -42,8 +42,11 @@ func (d *description) heap() {
 		keepsRoom := d.v.Branched || d.v.Controls.Heap.Len() > 0 || d.hasLiveSlots()
 		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
 		p.Add(d.heapFigure("diagram.heap"), slot)
-		if failures := d.failures(); failures != nil {
-			p.Add(d.forSubject("failures", layout.TwoLines, failures))
+		if d.v.Live != nil && d.v.roomy() { // a retry can come at any time
+			p.Add(flow.Func(func(f *flow.Flow) { f.Ask(3*d.m.gutter, 0, 0) }))
+		}
+		if failures := d.failures(); failures != nil && (d.v.Plan != All || d.v.roomy() || d.names("failures")) {
+			p.Add(d.forSubject("failures", layout.TwoLines, flow.Modest(failures)))
 		}
 		if d.hasBucket() && d.s.Walked(trace.LimitWhen) && (d.chapterNames("bucket") || d.nextToken() > 0) {
 			p.Add(d.forSubject("bucket", layout.Plain, d.bucketCount()))
@@ -52,7 +55,7 @@ func (d *description) heap() {
 	if d.namesLimiter() && !d.v.low() {
 		level := layout.Names
 		if d.v.Plan == Heap {
-			level = layout.Compact
+			level = layout.Plain
 		}
 		p.Add(flow.From(level, d.limiterName()))
 	}
@@ -82,6 +85,9 @@ func (d *description) backoffRule() flow.Block {
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
 func (d *description) heapFigure(title string) flow.Block {
+	if d.v.cramped() {
+		title = "diagram.heap.short"
+	}
 	heading := d.title(HeapPart, title)
 	if d.namesLimiter() && d.v.low() {
 		heading.Gloss = rich("  " + d.say(d.limiter+".short"))
@@ -106,7 +112,7 @@ func (d *description) limiterName() flow.Block {
 	short := d.text(d.limiter + ".short")
 	return flow.Func(func(f *flow.Flow) {
 		if long.Width(f) <= f.Room.W {
-			long.Set(f)
+			flow.Modest(long).Set(f)
 		} else if short.Width(f) <= 1.5*f.Room.W {
 			short.Set(f)
 		}

@@ -83,7 +83,7 @@ func (d *description) heldRow(dirty bool) flow.Block {
 	return flow.Func(func(f *flow.Flow) {
 		f.Figure(f.Style.LaneH()+drop, func(_ *draw.Canvas, r layout.Rect) {
 			r.H -= drop
-			lane.PaintFrame(f, r)
+			f.Stops = append(f.Stops, flow.Stop{Place: list.Place, At: point(c.x(r.Right()+c.titleW, 0), r.Centre().Y)})
 			for _, h := range c.held {
 				if h.dirty == dirty {
 					h.Put(f, layout.Point{X: c.x(r.Right()+c.titleW, h.column), Y: r.Centre().Y + drop}, list.Place)

@@ -164,13 +164,14 @@ func (d *description) workerNotes() (notes []flow.Block) {
 
 // workerStatus returns what a worker's tile does not show, or "", and the level from which to say it.
 func (d *description) workerStatus(w state.Worker, ahead int) (string, layout.Level) {
+	const shortestShown = 100e6 // ns
 	k, _ := d.s.Key(w.Key)
 	switch {
 	case !w.Busy || d.ended():
 		return d.idleStatus(w, ahead), layout.OneLine
 	case k.Bits&trace.Processing == 0:
 		return d.say("diagram.holds", "key", d.name(w.Key)) + d.say("join.list") + d.say("stage.unseen"), layout.Count
-	case d.Now > w.Since:
+	case d.Now-w.Since >= shortestShown:
 		return d.say("diagram.holds.for", "t", draw.Elapsed(d.Now-w.Since)), layout.Plain
 	case d.v.Plan == FIFO || d.columns.n == 0:
 		return d.say("diagram.holds", "key", d.name(w.Key)), layout.Compact

@@ -135,7 +135,7 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 		}
 		worst := 0.0
 		for i, r := range content.measure(n.Inner().W, n.Level) {
-			lost := float64(6*min(r.Shortened, 3) + 3*min(r.Omitted, 1))
+			lost := float64(6*min(r.Shortened, 3) + 5*min(r.Omitted, 1))
 			if r.Hidden > 0 {
 				lost += float64(max(0, layout.ThreeLines-n.Level))
 			}

@@ -62,10 +62,10 @@ func BenchmarkTenTimesTheKeys(b *testing.B) {
 func TestALivePartGrowsAtOnceAndShrinksAfterAQuietPeriod(t *testing.T) {
 	step := crowd(12, 1)
 	step.Subject = ""
-for _, name := range []string{"W1", "W2", "W3"} {
-step.State.AddWorker(name)
-}
-workers := step.State.Workers
+	for _, name := range []string{"W1", "W2", "W3"} {
+		step.State.AddWorker(name)
+	}
+	workers := step.State.Workers
 	v := viewAt(All, "en", 1366)
 	v.Sizer = &Sizer{}
 	setAt := func(seconds int64, length int) layout.Rect {

@@ -144,10 +144,10 @@ func BenchmarkTripsOfALongStep(b *testing.B) {
 }
 
 func TestNoFrameReportsHalfACall(t *testing.T) {
-m := lastMotion(t, 0, Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail")
-for ms := 0.0; ms < diagram.Total(m.moves); ms += 50 {
-if words := draw.Lines(m.held(ms)); !strings.Contains(words, "AddRateLimited(a): 10") || strings.Contains(words, "ignored") {
-t.Fatalf("at %v ms:\n%s", ms, words)
-}
-}
+	m := lastMotion(t, 0, Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail")
+	for ms := 0.0; ms < diagram.Total(m.moves); ms += 50 {
+		if words := draw.Lines(m.held(ms)); !strings.Contains(words, "AddRateLimited(a): 10") || strings.Contains(words, "ignored") {
+			t.Fatalf("at %v ms:\n%s", ms, words)
+		}
+	}
 }

@@ -86,7 +86,7 @@ func isOnTrack(at layout.Point, shapes []draw.Shape) bool {
 
 // nextState returns the state that a trip brings about. In a train, the token waits for it.
 func (m motion) nextState(trip *diagram.Move) []draw.Shape {
-	end := trip.StartMs+trip.DurMs
+	end := trip.StartMs + trip.DurMs
 	for _, wait := range m.moves {
 		waitsThere := len(wait.Path) == 1 && wait.ID == trip.ID
 		if waitsThere && wait.ID != "" && math.Abs(wait.StartMs-end) < 1e-3 {
@@ -104,7 +104,7 @@ func (m motion) wayFault(move *diagram.Move) string {
 		ms := move.StartMs + move.DurMs*(float64(i)+0.5)/samples
 		at, shapes := point(diagram.Position(move, ms)), m.held(ms)
 		isRestingDot := body.W < diagram.SmallToken
-if !isRestingDot && !isOnTrack(at, shapes) && !isOnTrack(at, next) && !isOnTrack(at, m.held(move.StartMs)) {
+		if !isRestingDot && !isOnTrack(at, shapes) && !isOnTrack(at, next) && !isOnTrack(at, m.held(move.StartMs)) {
 			return fmt.Sprintf("leaves the tracks at %.0f", at)
 		}
 		token := layout.Square(at, body.W-2*blankAroundLetters)
@@ -161,7 +161,7 @@ func visit(e trace.Event) string {
 			return BothPart
 		}
 		return QueuePart
-	case trace.QueueDone:
+	case trace.QueueDone, trace.QueueStray:
 		if e.Pushed() {
 			return QueuePart
 		}

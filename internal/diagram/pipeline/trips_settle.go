@@ -40,9 +40,8 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 
 // slideWay returns the way along a row, a worker's column or the edges of the heap, or nil if there is none.
 func (t *planner) slideWay(from, to flow.Item, after *Diagram) []layout.Point {
-	hasColumns := t.last.columns.n > 0
 	isHeld := from.Place == ProcessingPart || from.Place == BothPart
-	inColumn := isHeld && hasColumns && from.At.X == to.At.X
+	inColumn := isHeld && from.At.X == to.At.X && len(route(t.shown, after, from.Stop, to.Stop)) == 2
 	inRow := !isHeld && from.At.Y == to.At.Y && from.Siding == nil
 	switch {
 	case from.Place == HeapPart:

@@ -224,7 +224,7 @@ func TestPipelineClaimsOnlyWhatWasRecorded(t *testing.T) {
 	u := open(t, encode(t, synthetic.Workload(6000)))
 	u.click("Control loop")
 	u.click("Open the informer and queue")
-	u.sees("not recorded", "pending 0")
+	u.sees("not recorded", "Handler")
 	if claim := regexp.MustCompile(`no writes yet|handled \d`).FindString(words(u.view())); claim != "" {
 		t.Errorf("the diagram says %q", claim)
 	}

@@ -4,5 +4,6 @@ const globals = require("globals");
 module.exports = [
   js.configs.recommended,
   { files: ["**/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["web/standalone*.js"], languageOptions: { sourceType: "script" } },
   { files: ["**/*.mjs", "**/*.cjs"], languageOptions: { globals: globals.node } },
 ];
