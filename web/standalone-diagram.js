@@ -69,7 +69,10 @@ function markKey(target) {
 
 document.addEventListener("pointerover", ({ target }) => markKey(target));
 document.documentElement.addEventListener("mouseleave", () => markKey(null));
-document.addEventListener("scroll", () => markKey(null), true);
+document.addEventListener("scroll", ({ target }) => {
+  const movesMark = target instanceof Node && target.contains(document.querySelector("svg .marked"));
+  if (movesMark) markKey(null);
+}, true);
 document.addEventListener("keydown", ({ key }) => {
   if (key === "Escape") markKey(null);
 });

@@ -120,7 +120,7 @@ func abbreviations(key string) (all []string, initial string) {
 		if namespace := []rune(key)[0]; fitsToken(name) && name != key { // ns/p1 as n1 would look like another short name
 			all = append(all, string(namespace)+initial)
 		}
-		for _, word := range []string{words[0], key} { // a key starts with its namespace
+		for _, word := range []string{words[0], words[max(0, len(words)-2)], key} { // a key starts with its namespace
 			if first := []rune(word)[0]; unicode.IsLetter(first) {
 				all = append(all, string(first)+ordinal)
 			}

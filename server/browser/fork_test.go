@@ -66,8 +66,8 @@ func TestALessonIsLeftAndBothFuturesAreKept(t *testing.T) {
 	has(p, ".apart", "original: dirty and being processed by W1 · here: in the queue, position 1")
 	ghost := Eval[[]float64](p, `informerscope.where('other:key:a')`)
 	here := Eval[[]float64](p, `informerscope.where('key:a')`)
-	if len(ghost) != 2 || len(here) != 2 || ghost[0] < here[0]+50 {
-		t.Errorf("the ghost of a stands at %v, a at %v; want it over processing, at the right", ghost, here)
+	if len(ghost) != 2 || len(here) != 2 || ghost[1] < here[1]+50 {
+		t.Errorf("the ghost of a stands at %v, a at %v; want it over processing, below the queue", ghost, here)
 	}
 	p.Shot("fork")
 	fork := shown(p)

@@ -48,5 +48,5 @@ func TestALessonOpenedFromTheCourseShowsItsOwnDiagram(t *testing.T) {
 	p.Wait(`document.querySelector('.course ol')`)
 	p.Settle()
 	p.Follow("s=forgotten-done")
-	p.Wait(diagram + `.includes('in both sets') && !` + diagram + `.includes('Widget')`)
+	p.Wait(diagram + `.includes('in both') && !` + diagram + `.includes('Widget')`)
 }

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -60,6 +62,10 @@ func (l *List) room(f *Flow, h float64) layout.Rect {
 	if f.TrackAtRight {
 		r.X += title.W + wordGap
 	} else {
+		hasLabel := func(c Card) bool { return c.Note != "" || c.hasFacts() }
+		if l.Largest > 0 && !slices.ContainsFunc(l.Cards, hasLabel) { // a value stays near its keys
+			r.W = min(r.W, float64(max(l.Largest, 3))*f.pitch())
+		}
 		title.X += r.W + wordGap
 	}
 	l.Title.Line(f, title, draw.Start)

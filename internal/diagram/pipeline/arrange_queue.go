@@ -77,8 +77,10 @@ func (a *arranger) largeHeaps() (all []option) {
 			all = append(all, option{queue.cost + 2*incomplete, queue.build})
 		}
 	}
-	if a.v.Controls.hasQueueSlots() {
-		return all
+	if a.v.Controls.hasQueueSlots() { // the workers have buttons
+		return append(all, option{closed, func() *layout.Node {
+			return layout.Column(a.gap, a.openBox(QueueBox, a.heapAndSummary()), short(a.part(WorkersPart, a.pad)))
+		}})
 	}
 	cost := 0.0
 	if a.steps[0].inChapter(func(step Step) bool { return step.State.Walked(trace.QueueGet) }) {

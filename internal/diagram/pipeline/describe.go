@@ -221,10 +221,10 @@ func (d *description) station(title *flow.Text, list *flow.List) flow.Block {
 	switch {
 	case d.titlesBeside() && d.v.Plan == All:
 		return flow.Sequence(flow.AtMost(layout.Compact), flow.ShortLane{List: list, Heading: title, Tokens: 3})
-	case d.titlesBeside():
+	case d.v.narrow():
 		return flow.ShortLane{List: list, Heading: title, Tokens: 4}
 	}
-	return d.titled(title, list, flow.Lane{List: list, ExitLeft: d.v.narrow()})
+	return d.titled(title, list, flow.Lane{List: list})
 }
 
 // pinOnce leaves only the last card of each key pinned, so that a busy key cannot overflow its part.

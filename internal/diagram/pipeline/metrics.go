@@ -41,7 +41,7 @@ func metricsOf(v View) metrics {
 			m.token = 28
 			m.box.Left, m.box.Right = 6, 6
 		}
-	case v.Plan == Workqueue && !v.low(), v.Plan == Store:
+	case v.Plan == Workqueue && !v.low(), v.Plan == Store && !v.narrow():
 		m.token = 28
 	case v.TextSize > diagram.TagSize:
 		m.token = 26

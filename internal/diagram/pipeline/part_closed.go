@@ -90,6 +90,7 @@ func (d *description) queueSummary() {
 	if len(d.keys.Processing)+d.keys.Dirty > 0 {
 		p.Add(d.counts(true)[1:]...)
 	}
+	p.Add(flow.Slot(QueuePart, d.v.Controls.Queue))
 }
 
 // link adds the label that opens a closed box. If both boxes do not fit, it shows the plan of this box alone.
