@@ -69,7 +69,7 @@ type Detail struct {
 	Asked bool
 	// Ghosts will be drawn over the picture, see Elsewhere: it keeps their places free.
 	Ghosts bool
-	// Recent draws the most recently changed objects of the store first.
+	// Recent names the object of the store that changed last, however many there are.
 	Recent bool
 }
 
