@@ -97,7 +97,9 @@ func (c *Card) breakLines(f *Flow, room float64, at position) (m label) {
 	hidesNote := f.Level < layout.Plain && !c.KeepNote
 	used, previous := 0.0, verbField
 	for field, em := range c.em {
-		if em == 0 || field == noteField && hidesNote || field == nameField && at == belowUnnamed {
+		isHiddenNote := field == noteField && hidesNote
+		isHiddenName := field == nameField && at == belowUnnamed
+		if em == 0 || isHiddenNote || isHiddenName {
 			continue
 		}
 		w := em * f.Style.Size
@@ -105,7 +107,8 @@ func (c *Card) breakLines(f *Flow, room float64, at position) (m label) {
 		isMark := field == statusField && em < 1.5 // such as a tick
 		keepsNarrow := at != beside && !isMark && (previous == verbField || field > versionField)
 		endsName := field == noteField && c.Name != "" && f.Style.Token >= 2*LabelH
-		if m.lines == 0 || used+space+w > room || keepsNarrow || endsName || previous == namespaceField {
+		hasOwnLine := keepsNarrow || endsName || previous == namespaceField
+		if m.lines == 0 || used+space+w > room || hasOwnLine {
 			m.lines++
 			used = w
 		} else {

@@ -107,7 +107,8 @@ func (d *description) listInHand() *flow.List {
 func (d *description) eventInHand() (trace.Event, bool) {
 	for _, e := range slices.Backward(d.events) {
 		if e.Op != trace.ReflRV {
-			return e, e.Op == trace.ReflEvent && e.Key != 0 && d.s.Refl.InHand == 0 && d.s.Refl.State != "WatchListing"
+			collectsList := d.s.Refl.InHand != 0 || d.s.Refl.State == "WatchListing"
+			return e, e.Op == trace.ReflEvent && e.Key != 0 && !collectsList
 		}
 	}
 	return trace.Event{}, false

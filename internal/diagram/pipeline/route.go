@@ -19,7 +19,8 @@ func (d *Diagram) standIn(place string) string {
 	_, hasCaller := d.stops[callerPlace]
 	_, hasQueue := d.stops[QueuePart]
 	isInInformer := place == ReflectorPart || place == FIFOPart || place == StorePart
-	if isClosed && isInInformer || hasCaller && hasQueue && strings.HasPrefix(place, "handler ") {
+	isUndrawnHandler := hasCaller && hasQueue && strings.HasPrefix(place, "handler ")
+	if isClosed && isInInformer || isUndrawnHandler {
 		return callerPlace
 	}
 	return ""
@@ -75,7 +76,8 @@ func route(before, after *Diagram, from, to flow.Stop) []layout.Point {
 func (d *Diagram) labels(except ...string) (all []layout.Rect) {
 	for i := range d.Shapes {
 		s := &d.Shapes[i]
-		if s.Kind == draw.Words && s.Key == "" && (s.ID == "" || !slices.Contains(except, s.ID)) {
+		isLabel := s.Kind == draw.Words && s.Key == ""
+		if isLabel && (s.ID == "" || !slices.Contains(except, s.ID)) {
 			all = append(all, diagram.Bounds(s).Inset(layout.Even(1, 1)))
 		}
 	}

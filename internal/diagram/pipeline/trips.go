@@ -205,7 +205,8 @@ func (t *planner) change(after *Diagram) float64 {
 func (t *planner) bring(train []trip, after *Diagram) (changed float64) {
 	before, first, start := t.shown, train[0].hop, t.End
 	staysPut := first.from == callerPlace || first.from == ServerPart
-	if staysPut && first.from == t.previous.from && first.to == t.previous.to && first.to != HeapPart {
+	followsLast := first.from == t.previous.from && first.to == t.previous.to
+	if staysPut && followsLast && first.to != HeapPart {
 		start = t.departed + diagram.TrainMs
 	}
 	var leaving []string
