@@ -135,6 +135,36 @@ func (m motion) wayFault(move *diagram.Move) string {
 	return ""
 }
 
+// startsWithATrip reports whether only the step's marker comes before the events of its first trip.
+func (m motion) startsWithATrip() bool {
+	trips := m.trips()
+	if trips == nil || m.isSample() {
+		return false
+	}
+	opening := readBeats(m.step.Prev, m.events)[0]
+	isChange := func(e trace.Event) bool { return e.Op != trace.Step }
+	isFirstTrip := func(h hop) bool { return h.from == trips[0].From && h.to == trips[0].To }
+	return !slices.ContainsFunc(m.events[:opening.first], isChange) && slices.ContainsFunc(opening.hops, isFirstTrip)
+}
+
+// startFault returns a token that the first frame has in another part than the previous still. Within its part, a
+// token can make room for the labels of the new step.
+func (m motion) startFault(previous *Diagram) string {
+	for _, was := range previous.Items {
+		part, isOpen := m.still.Parts[was.Place]
+		if was.ID == "" || !isOpen {
+			continue
+		}
+		isElsewhere := func(s draw.Shape) bool {
+			return s.ID == was.ID && diagram.IsBody(&s) && !part.Overlaps(diagram.Bounds(&s))
+		}
+		if slices.ContainsFunc(m.held(0), isElsewhere) {
+			return was.ID + " has left " + was.Place + " before the motion starts"
+		}
+	}
+	return ""
+}
+
 // visit returns the part to which an event brings its key, or "".
 func visit(e trace.Event) string {
 	isHeld := e.After&trace.Processing != 0 && e.After&trace.Queued == 0

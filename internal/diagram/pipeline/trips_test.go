@@ -150,3 +150,29 @@ func TestTokensOfRandomScenariosKeepToTheirTracks(t *testing.T) {
 		t.Error("too few tokens moved")
 	}
 }
+
+func TestAMotionStartsFromThePreviousStep(t *testing.T) {
+	checked := 0
+	for i, l := range pipelineLessons(t) {
+		if testing.Short() && i%10 != 0 {
+			continue
+		}
+		steps := stepsOf(t, l, l.Engines[len(l.Engines)-1])
+		for room := range rooms {
+			v := viewIn(room, l.View, steps)
+			for n := 1; n < len(steps); n++ {
+				m := motionOf(steps[n], v)
+				if !m.startsWithATrip() {
+					continue
+				}
+				checked++
+				if fault := m.startFault(Draw(steps[n-1], v)); fault != "" {
+					t.Errorf("%s, step %d at %v px: %s", l.ID, n, v.W, fault)
+				}
+			}
+		}
+	}
+	if t.Logf("%d motions", checked); checked < 50 {
+		t.Error("too few motions start with a trip")
+	}
+}
