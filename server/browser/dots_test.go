@@ -1,0 +1,83 @@
+//go:build browser
+
+package browser
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// backlog returns the link to a playground whose queue holds the keys k1 to kN, followed by more commands.
+func backlog(n int, more ...string) string {
+	var commands []string
+	for i := range n {
+		commands = append(commands, fmt.Sprint("Add k", i+1))
+	}
+	return "p=play&z=" + url.QueryEscape(strings.Join(append(commands, more...), ";"))
+}
+
+func TestAxeFindsNothingAmongDots(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#s=first-light", Options{DPR: 1, ReducedMotion: true, Before: axeSource(t)}).Ready()
+	for _, c := range []struct {
+		w, h int64
+		link string
+	}{
+		{1366, 768, "s=everyone-waits&predict=0&step=6"},
+		{640, 360, "s=everyone-waits&predict=0&step=2&embed"},
+		{390, 844, backlog(14) + "&lang=zh"},
+	} {
+		p.Emulate(Options{Width: c.w, Height: c.h, DPR: 1, ReducedMotion: true})
+		p.Follow(c.link)
+		p.Wait(`document.querySelector('#tokens button')`)
+		const sides = `[...document.querySelectorAll('#tokens button')].flatMap(b => [b.offsetWidth, b.offsetHeight])`
+		if side := Eval[int](p, `Math.min(...`+sides+`)`); side < 24 {
+			t.Errorf("%s: a key's button has a side of %d px", c.link, side)
+		}
+		if found := p.violations(); len(found) > 0 {
+			t.Errorf("%s: axe found %q", c.link, found)
+		}
+	}
+}
+
+func TestTheKeyboardReachesEveryDot(t *testing.T) {
+	t.Parallel()
+	const keys = 14
+	p := Open(t, Serve(t).URL+"/#"+backlog(keys, "W1 Get"), Options{Width: 390, Height: 844, ReducedMotion: true}).Ready()
+	says := func(key, position int) {
+		t.Helper()
+		want := fmt.Sprintf("k%d · position %d in the queue", key, position)
+		has(p, "#card", want)
+		p.Wait(fmt.Sprintf(`document.activeElement.ariaLabel.startsWith(%q)`, want))
+	}
+	p.Wait(`document.querySelector('[data-token=cursor]')`)
+	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
+	for key := 2; key <= keys; key++ {
+		says(key, key-1)
+		p.Key(kb.ArrowDown)
+	}
+	says(2, 1)
+
+	// The focus stays on the key, and its text stays true, while the dots become tokens.
+	for range keys - 1 {
+		p.Key(kb.ArrowLeft)
+		p.Settle()
+		says(2, 2)
+	}
+	// So does a token's focus while the tokens become dots.
+	Eval[bool](p, `(document.querySelector('[data-token="key:k1"]').focus(), true)`)
+	for range keys - 2 {
+		p.Key(kb.ArrowRight)
+		p.Settle()
+		says(1, 1)
+	}
+
+	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
+	says(2, 2)
+	p.Key(kb.Enter)
+	has(p, ".inspect h2", "k2")
+}
