@@ -80,17 +80,20 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 	trackY := r.Y + f.Style.Token/2
 	inPlace := r.H <= f.Style.Token && l.Largest == 0 // in a block of dots, a token would leave a hole
 	used, row := 0.0, 0
-	for i := 0; i < l.Total; i += g.per {
-		isToken := false
-		for _, c := range tokens {
-			isToken = isToken || c.Index == i
-			if inPlace && c.Index/g.per == i/g.per || !inPlace && i == 0 {
-				c.Put(f, layout.Point{X: x(used + f.pitch()/2), Y: trackY}, l.Place)
-				used += f.pitch()
-				row = 0
-			}
+	pending := tokens
+	// putTokens draws the tokens up to a position, and reports whether one is at that position.
+	putTokens := func(position int) bool {
+		for len(pending) > 0 && (!inPlace || pending[0].Index <= position) {
+			pending[0].Put(f, layout.Point{X: x(used + f.pitch()/2), Y: trackY}, l.Place)
+			pending = pending[1:]
+			used += f.pitch()
+			row = 0
 		}
-		if isToken && g.per == 1 {
+		return slices.ContainsFunc(tokens, func(c *Card) bool { return c.Index == position })
+	}
+	for i := 0; i < l.Total; i += g.per {
+		isToken := putTokens(i)
+		if standsForOne := g.per == 1 || i == l.Total-1; isToken && standsForOne {
 			continue
 		}
 		if row == 0 {
@@ -111,6 +114,7 @@ func (l *List) paintDots(f *Flow, g dotGrid, r layout.Rect, tokens []*Card, from
 			c.record(f, layout.Square(at, size), layout.Point{X: inside, Y: trackY}, l.Place)
 		}
 	}
+	putTokens(l.Total - 1)
 }
 
 // count returns the label that gives the length of the list, and the scale of its dots.

@@ -17,13 +17,12 @@ type axis struct {
 	*description
 	key      state.Key // whose failures the steps count
 	timeOnly bool
-	waits    []state.Wait
 	total    int
 	bins     [20]int // of all delayed keys
 }
 
 func (d *description) axis(key state.Key) flow.Block {
-	a := &axis{description: d, key: key, timeOnly: d.axisIsTimeOnly(key), waits: d.soonest(), total: len(d.s.Heap)}
+	a := &axis{description: d, key: key, timeOnly: d.axisIsTimeOnly(key), total: len(d.s.Heap)}
 	var ends [len(a.bins) - 1]int64 // of the bins, by the inverse of draw.Fraction
 	for i := range ends {
 		ends[i] = int64(float64(d.v.Base) * (math.Pow(1+float64(d.v.Cap)/float64(d.v.Base), float64(i+1)/float64(len(a.bins))) - 1))
@@ -82,7 +81,7 @@ func (a *axis) Set(f *flow.Flow) {
 			a.histogram(c, r, y)
 			return
 		}
-		for _, wait := range a.waits {
+		for _, wait := range a.s.Sorted() {
 			x := max(a.x(r, a.remaining(wait)), a.x(r, 0)+4)
 			c.Path(draw.From(x-7, y-15).H(x+7).To(x, y-2).Close(), draw.None, 0).Fill = a.token(wait.Key).Ink
 		}

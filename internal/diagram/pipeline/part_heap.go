@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -138,36 +137,18 @@ func (d *description) explain(key string, args []string) {
 	d.part(limiterPart).Add(wide, flow.Named("failures", blocks...))
 }
 
-// soonest returns the delayed keys that are due first, and the pinned ones.
-func (d *description) soonest() []state.Wait {
-	heap := d.s.Heap
-	if len(heap) <= MaxNamed {
-		return d.s.Sorted()
-	}
-	var first []state.Wait
-	frontier := []int{0} // the entries whose parents are in first
-	for len(first) < sampled {
-		i := slices.MinFunc(frontier, func(a, b int) int {
-			return cmp.Or(cmp.Compare(heap[a].Due, heap[b].Due), cmp.Compare(heap[a].Order, heap[b].Order))
-		})
-		first = append(first, heap[i])
-		frontier = slices.DeleteFunc(append(frontier, 2*i+1, 2*i+2), func(j int) bool { return j == i || j >= len(heap) })
-	}
-	for _, key := range d.pinned {
-		if w, ok := d.s.Waiting(key); ok && !slices.Contains(first, w) {
-			first = append(first, w)
-		}
-	}
-	return first
-}
-
 // delayed lists the delayed keys in the order in which they are due.
 func (d *description) delayed() *flow.List {
+	order := dueOrderOf(d.s)
 	list := &flow.List{Place: HeapPart, Total: len(d.s.Heap), Unit: "diagram.keys"}
-	list.Dot = func(i int) diagram.Token { return d.dot(d.s.Heap[i].Key, true) }
-	for i, w := range d.soonest() {
-		list.Cards = append(list.Cards, d.ticket(w))
-		list.Cards[i].Index = i
+	list.Dot = func(i int) diagram.Token { return d.dot(order.at(i).Key, true) }
+	positions := d.sample(list.Total, order.find)
+	for _, i := range positions {
+		if order.isExact(i) {
+			c := d.ticket(order.at(i))
+			c.Index = i
+			list.Cards = append(list.Cards, c)
+		}
 	}
 	if d.v.Recent && list.Total == 0 {
 		list.Cards = d.lastRetry()
