@@ -1,10 +1,14 @@
 package page
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/player"
 )
 
 func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
@@ -34,4 +38,24 @@ func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestATokenInAComparisonDescribesItsOwnColumn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, _ := inBrowser(t, map[string]any{}, "#p=play&set=queue:priority&compare=all&z=Add+a%3BAdd+b+prio=3")
+		pic, _ := p.Picture()
+		got := p.Cards(idsOf(player.Spots(pic.Shapes)))
+		slices.Sort(got)
+		want := []string{
+			"client-go: a · position 1 in the queue", "client-go: b · position 2 in the queue",
+			"priority: a · position 2 in the queue", "priority: b · position 1 in the queue",
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the cards are %q, want %q", got, want)
+		}
+		p.Player.Update(time.Now(), player.PickToken{ID: "key:b|priority"})
+		if text := p.inspector().TextContent(); !strings.HasPrefix(text, "b, priority") || !strings.Contains(text, "1st") {
+			t.Errorf("the inspector says %q", text)
+		}
+	})
 }

@@ -53,7 +53,10 @@ func noLesson(id string) tell.Saying {
 func (p *Player) KeyCalled(name string) (trace.ID, bool) { return p.Listed.Find(p.Shown(), name) }
 
 // Called is what a key of the picture is called in table and link.
-func (p *Player) Called(token string) string { return p.Listed.Called(p.Shown(), token) }
+func (p *Player) Called(token string) string {
+	token, _ = p.cutColumn(token)
+	return p.Listed.Called(p.Shown(), token)
+}
 
 // Cards are the lines of several tokens.
 func (p *Player) Cards(ids []string) []string {
@@ -63,6 +66,9 @@ func (p *Player) Cards(ids []string) []string {
 			cards[i] = d.Tooltip(id)
 		}
 		return cards
+	}
+	if p.Compared() != nil {
+		return p.comparedCards(ids)
 	}
 	return p.Teller().Cards(&p.Listed, p.Shown(), p.Moment(), ids)
 }
