@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 )
@@ -53,6 +54,7 @@ func TestTheKeyboardReachesEveryDot(t *testing.T) {
 		want := fmt.Sprintf("k%d · position %d in the queue", key, position)
 		has(p, "#card", want)
 		p.Wait(fmt.Sprintf(`document.activeElement.ariaLabel.startsWith(%q)`, want))
+		p.Wait(`Math.abs(document.querySelector('#card').getBoundingClientRect().top - document.activeElement.getBoundingClientRect().bottom) < 20`)
 	}
 	p.Wait(`document.querySelector('[data-token=cursor]')`)
 	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
@@ -76,8 +78,42 @@ func TestTheKeyboardReachesEveryDot(t *testing.T) {
 		says(1, 1)
 	}
 
-	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
+	p.Key(kb.ArrowDown)
 	says(2, 2)
 	p.Key(kb.Enter)
 	has(p, ".inspect h2", "k2")
+	p.Wait(`document.querySelector('[data-token="key:k2"]')`) // it has become a token
+}
+
+func TestTheCardFollowsAFocusedDot(t *testing.T) {
+	t.Parallel()
+	p := Open(t, Serve(t).URL+"/#s=everyone-waits&predict=0&step=4", Options{Width: 1366, Height: 768}).Ready()
+	p.Wait(`document.querySelector('h1 [data-mention=k150]') && document.querySelector('[data-token=cursor]')`)
+	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
+	p.Key(kb.ArrowDown)
+	has(p, "#card", "k2 · due in")
+	p.Key(kb.ArrowRight)
+	has(p, "#card", "k2 · position 2 in the queue")
+	p.Settle()
+	p.Wait(`Math.abs(document.querySelector('#card').getBoundingClientRect().left - document.activeElement.getBoundingClientRect().left) < 20`)
+}
+
+func TestTheFocusStaysOnALiveKeyThatLeavesTheWorkqueue(t *testing.T) {
+	t.Parallel()
+	p := quiet(t, 3, Options{Width: 1366, Height: 768, ReducedMotion: true})
+	knob(p, "duration", `s.options[s.options.length - 1].value`)
+	// The page takes the focus itself, because the reconcile could end before a slow test sees the button.
+	Eval[bool](p, `new Promise(done => {
+		new MutationObserver((_, observer) => {
+			const button = document.querySelector('[data-token="key:ns-1/pod-0001"]');
+			if (!button) return;
+			observer.disconnect();
+			button.focus();
+			done(true);
+		}).observe(document.body, {childList: true, subtree: true});
+		quiet.tell('MODIFIED', 1);
+	})`)
+	p.Skip(time.Minute)
+	p.Wait(`document.activeElement.dataset.token === 'cursor'`)
+	has(p, "#card", "ns-1/pod-0001")
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -18,7 +17,7 @@ func (k Look) keys(line *model.Timeline, n int) keycolour.Keys {
 		return keycolour.Keys{}
 	}
 	rec := line.Head().Recorder()
-	return keycolour.New(diagram.KeysOf(rec), line.Sizer(n).Legend(rec).Ink)
+	return keycolour.OfRun(line.Head(), line.Sizer(n).Legend(rec).Ink)
 }
 
 // captionRuns converts a caption's markup to runs. Code is bold as well as monospaced, because

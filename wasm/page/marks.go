@@ -23,6 +23,7 @@ type marks struct {
 	following            bool // a frame is requested for the rings
 	timelineW, timelineH float64
 
+	focused  string // the key whose button had the focus last
 	cursor   keymark.Cursor
 	buttoned map[string]bool // the keys that the cursor skips
 }
@@ -60,8 +61,8 @@ func (p *Page) caption(line string) *dom.Node {
 	case legend == nil:
 	case p.isLive() || p.Head.Run == nil:
 		keys = keycolour.OfState(p.Shown(), legend.Ink)
-	default: // a lesson can mention a key before its first event
-		keys = keycolour.New(diagram.KeysOf(p.Shown().Recorder()), legend.Ink)
+	default:
+		keys = keycolour.OfRun(p.Shown(), legend.Ink)
 	}
 	if p.marks.key != "" {
 		p.later(p.refreshMarks)

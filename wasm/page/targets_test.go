@@ -27,13 +27,13 @@ func TestASmallKeyGrowsToATargetOrIsLeftToTheCursor(t *testing.T) {
 	keys := []player.Spot{
 		at("token", 0, 32), at("dot beside the token", 25, 14),
 		at("lone dot", 100, 6),
-		at("dot in a row", 200, 14), at("focused dot", 216, 14),
+		at("dot in a row", 200, 14), at("needed dot", 216, 14),
 		at("scaled token", 300, 22), at("its neighbour", 325, 22),
 	}
 	want := []player.Spot{
-		at("token", 0, 32), at("lone dot", 100, 24), at("focused dot", 216, 24), at("scaled token", 300, 24), at("its neighbour", 325, 24),
+		at("token", 0, 32), at("lone dot", 100, 24), at("needed dot", 216, 24), at("scaled token", 300, 24), at("its neighbour", 325, 24),
 	}
-	if got := keyTargets(keys, minTarget, func(id string) bool { return id == "focused dot" }); !slices.Equal(got, want) {
+	if got := keyTargets(keys, minTarget, func(id string) bool { return id == "needed dot" }); !slices.Equal(got, want) {
 		t.Errorf("the buttons are\n%v, want\n%v", got, want)
 	}
 }

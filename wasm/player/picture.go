@@ -149,6 +149,9 @@ func (p *Player) view(s *state.State) scene.View {
 	v.Layout = p.layoutFor(v.Plan)
 	p.mode().detail(&v)
 	if v.Plan != loopview.Plan && p.Compared() == nil {
+		if p.Hash.Token != "" { // the inspected key is a token, also among dots
+			v.Detail.Pin, _ = s.Find(p.Hash.Token)
+		}
 		v.Subject = p.subject().named
 		v.Options = p.diagramOptions(v)
 	}

@@ -6,9 +6,11 @@
 package keycolour
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -26,7 +28,7 @@ type Keys struct {
 	ink  func(key string) draw.Ink
 }
 
-// New returns the keys of a run, usually as New(diagram.KeysOf(recorder), legend.Ink).
+// New returns the keys of a list.
 func New(keys []string, ink func(key string) draw.Ink) Keys {
 	byName := map[string]string{}
 	for _, key := range keys {
@@ -50,6 +52,20 @@ func OfState(s *state.State, ink func(key string) draw.Ink) Keys {
 			return s.Text(id)
 		}
 		return ""
+	}
+	return Keys{find, ink}
+}
+
+// OfRun returns the first keys of a state's run, which a caption can mention before their first event, and all
+// keys that the state has met.
+func OfRun(s *state.State, ink func(key string) draw.Ink) Keys {
+	first := diagram.KeysOf(s.Recorder())
+	listed, met := New(first, ink), OfState(s, ink)
+	find := func(name string) string {
+		if key := met.find(name); key != "" && !slices.Contains(first, key) {
+			return key
+		}
+		return listed.find(name)
 	}
 	return Keys{find, ink}
 }
