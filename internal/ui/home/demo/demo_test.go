@@ -1,0 +1,203 @@
+package demo
+
+import (
+	"errors"
+	"math"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+func open(t *testing.T, s Settings) *Demo {
+	t.Helper()
+	d, err := New(nil, s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return d
+}
+
+func randomSettings(r *rand.Rand) Settings {
+	return Settings{Changes: r.Float64() * 5, Workers: r.IntN(7), Takes: time.Duration(r.IntN(40)) * Steps.Takes, Failing: r.Float64() * .8}
+}
+
+// sentences runs for some time and returns the sentences that were displayed.
+func sentences(d *Demo, span time.Duration) []Sentence {
+	all := []Sentence{d.Sentence()}
+	for end := d.Now() + span; d.Now() < end; {
+		d.AdvanceTo(d.Now() + 10*tick)
+		if !reflect.DeepEqual(d.Sentence(), all[len(all)-1]) {
+			all = append(all, d.Sentence())
+		}
+	}
+	return all
+}
+
+// openingFault says what a run lacks as a first impression, or returns "".
+func openingFault(d *Demo) string {
+	inBothSets := func(key string) bool {
+		place := d.graph.Where(key)
+		return place.Dirty && place.Worker > 0
+	}
+	first := d.graph.Counts()
+	switch {
+	case first.Queued < 4 || first.Delayed != 3 || !slices.ContainsFunc(d.Keys(), inBothSets):
+		return "the first frame does not fill every part of the workqueue"
+	case d.Sentence().ID != merged || d.graph.Where(d.Sentence().Key).Position < 2:
+		return "the first sentence is not about a merged key that is still waiting"
+	}
+	missing := map[running.Kind]bool{running.Merged: true, running.Failed: true, running.Retried: true, running.Dirtied: true}
+	narrate := d.graph.Notify
+	d.graph.Notify = func(h running.Happening) {
+		narrate(h)
+		if d.Now() <= 10*time.Second {
+			delete(missing, h.Kind)
+		}
+	}
+	readable := 0
+	for range 100 {
+		d.AdvanceTo(d.Now() + time.Minute/100)
+		if n := d.graph.Counts().Queued; n >= 2 && n <= 6 {
+			readable++
+		}
+	}
+	switch {
+	case len(missing) > 0:
+		return "the first ten seconds lack a merge, a failure, a retry or an Add during a reconcile"
+	case readable < 85:
+		return "the queue is too often shorter than 2 keys or longer than 6"
+	}
+	return ""
+}
+
+func TestOpening(t *testing.T) {
+	fault := openingFault(open(t, Defaults))
+	if fault == "" {
+		return
+	}
+	t.Error(fault)
+	for other := range uint64(5000) {
+		if d, _ := newSeeded(nil, Defaults, other); openingFault(d) == "" {
+			t.Fatalf("use seed %d", other)
+		}
+	}
+}
+
+func TestRunDoesNotDependOnHowTimeIsSliced(t *testing.T) {
+	view := running.View{W: Wide.W, H: Wide.H, Lang: "en", Text: text.For("en").Text}
+	for seed := range uint64(5) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		coarse, fine := open(t, Defaults), open(t, Defaults)
+		for range 20 {
+			end := coarse.Now() + time.Duration(r.Int64N(int64(15*time.Second)))
+			coarse.AdvanceTo(end)
+			for fine.Now() < end {
+				fine.AdvanceTo(min(end, fine.Now()+time.Duration(r.Int64N(int64(10*tick)))))
+			}
+			if !reflect.DeepEqual(coarse.Sentence(), fine.Sentence()) {
+				t.Fatalf("seed %d at %v: %v and %v", seed, end, coarse.Sentence(), fine.Sentence())
+			}
+			if !reflect.DeepEqual(coarse.graph.Frame(view).Shapes, fine.graph.Frame(view).Shapes) {
+				t.Fatalf("seed %d at %v: the frames differ", seed, end)
+			}
+			settings, key := randomSettings(r), fine.Keys()[r.IntN(MaxNames)]
+			for _, d := range []*Demo{coarse, fine} {
+				d.Set(settings)
+				d.Change(key)
+			}
+		}
+	}
+}
+
+func TestLongRunKeepsItsRateAndForgets(t *testing.T) {
+	const span = 20 * time.Minute
+	d := open(t, Max)
+	changes, last := 0, time.Duration(0)
+	d.graph.Notify = func(h running.Happening) {
+		if !slices.Contains(d.Keys(), h.Key) {
+			t.Fatalf("unknown key in %+v", h)
+		}
+		if h.Kind != running.Changed {
+			return
+		}
+		if h.At-last < minGap {
+			t.Fatalf("changes at %v and %v", last, h.At)
+		}
+		changes++
+		last = h.At
+	}
+	d.AdvanceTo(span)
+	if rate := float64(changes) / span.Seconds(); math.Abs(rate-Max.Changes) > .05 {
+		t.Errorf("%.2f changes a second, want %v", rate, Max.Changes)
+	}
+	if texts, objects, refs := d.world.sim.Recorder().Size(); texts+objects+refs > 1000 {
+		t.Errorf("the recorder keeps %d texts, %d objects and %d list entries", texts, objects, refs)
+	}
+}
+
+func TestQuietRunStops(t *testing.T) {
+	d := open(t, Min)
+	if d.Moving() || d.Step() != 0 || d.Sentence().ID == "" {
+		t.Fatalf("moving: %t, at %v, with %v", d.Moving(), d.Now(), d.Sentence())
+	}
+	d.Change("db-1")
+	var got []string
+	for d.Moving() {
+		got = append(got, d.Sentence().ID)
+		d.Step()
+	}
+	if want := []string{clicked, cached, queued, succeeded}; !slices.Equal(got, want) {
+		t.Errorf("got the steps %v, want %v", got, want)
+	}
+}
+
+func TestClamp(t *testing.T) {
+	got := open(t, Settings{Changes: math.NaN(), Workers: 99, Takes: -1, Failing: math.Inf(1)}).Settings()
+	if want := (Settings{Defaults.Changes, Max.Workers, Min.Takes, Max.Failing}); got != want {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestNames(t *testing.T) {
+	for names, want := range map[string]string{
+		" , ":                            "api-1 api-2 api-3 blog-1 blog-2 blog-3 cart-1 cart-2 cart-3 db-1 db-2 db-3",
+		"shop/web, shop/web":             "shop/web-1 shop/web-2 shop/web-3",
+		"订单,My App":                      "订单-1 订单-2 订单-3 My-App-1 My-App-2 My-App-3",
+		"web,web-2":                      "web-1 web-3 web-2",
+		"kube-proxy":                     "kube-proxy-1 kube-proxy-2 kube-proxy-3",
+		"pod/web-7d4b9c8f6-x2k9p,a/db-0": "web-7d4b9c8f6-x2k9p a/db-0",
+		"a,b,c,d,e":                      "a-1 a-2 b-1 b-2 c-1 c-2 d-1 d-2 e-1 e-2",
+		"<b>,p@5,x;y,{n},*,-,🙂":          "<b> p@5 x;y {n} * - 🙂",
+		"a,b,c,d,e,f,g,h,i,j,k,l,a":      "a b c d e f g h i j k l",
+		"a,b,c,d,e,f,g,h,i,j,k,l,m":      "narration.names.many",
+		strings.Repeat("长", 128):         "narration.names.long",
+		"a/b/c":                          "narration.names.invalid",
+		"shop/":                          "narration.names.invalid",
+		"a\u202eb":                       "narration.names.invalid",
+	} {
+		d, err := New(strings.Split(names, ","), Defaults)
+		if bad, ok := errors.AsType[*NameError](err); ok {
+			if bad.ID != want || bad.Error() == bad.ID {
+				t.Errorf("%q: %v, want %s", names, err, want)
+			}
+			continue
+		}
+		if got := strings.Join(d.Keys(), " "); got != want || d.graph.Counts().Cached != len(d.Keys()) {
+			t.Errorf("%q: got %s with %d cached, want %s", names, got, d.graph.Counts().Cached, want)
+		}
+	}
+}
+
+func TestOwnerOf(t *testing.T) {
+	for name, want := range map[string]string{"a/web-7d4b9c8f6-x2k9p": "a/web", "web-5d4f-abcde": "web", "kube-proxy-x2k9p": "kube-proxy", "db-10": "db", "my-redis": ""} {
+		if got := ownerOf(name); got != want {
+			t.Errorf("ownerOf(%q) = %q, want %q", name, got, want)
+		}
+	}
+}
