@@ -8,5 +8,6 @@
 //  3. Plan trips. The events of a step become moves along those tracks.
 //  4. Paint. At returns the shapes of one frame, which any renderer can draw.
 //
-// Package pipeline is the graph of an informer and a workqueue.
+// Package pipeline is the graph of an informer and a workqueue, step by step. Package running is that graph in
+// continuous time.
 package diagram

@@ -11,6 +11,9 @@ import (
 //
 // The zero Legend colours keys by owner, which suits a watch that can grow to any size.
 type Legend struct {
+	// Owner, if set, returns the name and the colour of a key's real owner, or draw.None if it knows of none.
+	Owner func(key string) (name string, ink draw.Ink)
+
 	by      grouping
 	groups  []string       // in the order of their colours
 	colours map[string]int // by group
@@ -110,6 +113,9 @@ func hasGeneratedSuffix(name string) bool {
 
 // Ink returns the colour of a key.
 func (l *Legend) Ink(key string) draw.Ink {
+	if _, ink := l.owner(key); ink != draw.None {
+		return ink
+	}
 	group := l.by.prefix(key)
 	if n, known := l.colours[group]; known {
 		return draw.TokenInk(n)
@@ -124,6 +130,13 @@ func (l *Legend) Ink(key string) draw.Ink {
 	l.colours[group] = len(l.groups)
 	l.groups = append(l.groups, group)
 	return draw.TokenInk(len(l.groups) - 1)
+}
+
+func (l *Legend) owner(key string) (name string, ink draw.Ink) {
+	if l.Owner == nil {
+		return "", draw.None
+	}
+	return l.Owner(key)
 }
 
 func hash(s string) (h int) {
@@ -142,6 +155,9 @@ func (l *Legend) Token(key string) Token { return Token{Key: key, Tag: l.Tag(key
 // Group returns the name of the keys that share a key's colour, such as "shop/web-*". It returns "" if
 // each key has its own colour.
 func (l *Legend) Group(key string) string {
+	if name, ink := l.owner(key); ink != draw.None {
+		return name
+	}
 	if l.by == byKey {
 		return ""
 	}

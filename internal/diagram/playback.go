@@ -13,15 +13,16 @@ type Frame struct {
 	Shapes  []draw.Shape // the whole picture
 	Passing []Passing    // the upper layer, which is also the end of Shapes
 
-	playback *Playback
-	version  int
-	sources  []*draw.Shape // of the resting shapes; empty if a move has changed them
+	origin  any // the Playback or the Stack that made it
+	version int
+	sources []*draw.Shape // of the resting shapes; empty if a move has changed them
 }
 
 // Passing is a token in transit. Its Shapes are never modified, so their address identifies their look.
 type Passing struct {
 	Shapes []draw.Shape
 	DX, DY float64 // how far they have moved
+	ID     int     // in continuous time, the same in every frame that shows the same thing
 }
 
 // Resting returns the lower layer.
@@ -44,7 +45,7 @@ func (f *Frame) Source(i int) *draw.Shape {
 
 // RestsLike reports whether two frames are known to have the same lower layer. It compares no shapes.
 func (f *Frame) RestsLike(other Frame) bool {
-	return f.playback != nil && f.playback == other.playback && f.version == other.version
+	return f.origin != nil && f.origin == other.origin && f.version == other.version
 }
 
 // Playback makes the same frames as At, in any order. It keeps the resting shapes until they change.
@@ -67,7 +68,7 @@ func NewPlayback(still []draw.Shape, moves []Move) *Playback {
 	p := &Playback{still: still, moves: moves, total: Total(moves)}
 	p.routes = make([]*outline.Route, len(moves))
 	p.active = make([]bool, len(moves))
-	p.frame.playback = p
+	p.frame.origin = p
 	p.hides = map[string][]int{}
 	for i := range moves {
 		if m := &moves[i]; m.Kind == Hide {

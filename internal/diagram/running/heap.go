@@ -1,0 +1,74 @@
+package running
+
+import (
+	"container/heap"
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// delay is an entry of the delay heap.
+type delay struct {
+	key        *object
+	since, due time.Duration
+	arriving   *trip
+	index      int
+
+	from, to int // the indexes before and after its last move
+	movedAt  time.Duration
+}
+
+// delayHeap is ordered by container/heap, as client-go's is.
+type delayHeap []*delay
+
+// maxHeapDepth is the number of levels that can be drawn.
+const maxHeapDepth = 5
+
+func (h *delayHeap) apply(b *beat) {
+	d := b.object.delay
+	switch {
+	case b.Op == trace.HeapAdd:
+		d = &delay{key: b.object, since: time.Duration(b.At), due: time.Duration(b.Due()), arriving: b.trip}
+		heap.Push(h, d)
+		d.from = d.index
+		d.to = d.index
+	case d == nil:
+	case b.Op == trace.HeapEarlier:
+		d.since = time.Duration(b.At)
+		d.due = time.Duration(b.Due())
+		heap.Fix(h, d.index)
+	default:
+		heap.Remove(h, d.index)
+	}
+	for _, d := range (*h)[:min(len(*h), 1<<maxHeapDepth)] {
+		if d.index != d.to {
+			d.from = d.to
+			d.to = d.index
+			d.movedAt = b.at
+		}
+	}
+}
+
+func (h delayHeap) Len() int           { return len(h) }
+func (h delayHeap) Less(i, j int) bool { return h[i].due < h[j].due }
+
+func (h delayHeap) Swap(i, j int) {
+	h[i], h[j] = h[j], h[i]
+	h[i].index = i
+	h[j].index = j
+}
+
+func (h *delayHeap) Push(entry any) {
+	d := entry.(*delay)
+	d.index = len(*h)
+	d.key.delay = d
+	*h = append(*h, d)
+}
+
+func (h *delayHeap) Pop() any {
+	d := (*h)[len(*h)-1]
+	d.key.delay = nil
+	*h = slices.Delete(*h, d.index, d.index+1)
+	return d
+}

@@ -1,0 +1,119 @@
+package running
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// paintIndexes draws each index as rows of keys. The values that have no row of their own share the last one.
+func (p *painter) paintIndexes(c *draw.Canvas) {
+	area, all := p.indexes, p.g.cache.indexes
+	lines := int(area.H / lineH)
+	if 2*len(all) > lines {
+		shown := max(0, lines-1) / 2
+		p.paintCount(c, pt(area.X, area.Bottom()-4), area.W, draw.Start, pipeline.IndexPart, "running.indexes.more", len(all)-shown)
+		all = all[:shown]
+		area.H -= lineH
+		lines--
+	}
+	rows, used := shareRows(all, lines-len(all))
+	headingH := min(p.headingH(), (area.H-float64(used)*lineH)/float64(max(1, len(all))))
+	rowH := math.Floor(min(p.token+2, (area.H-headingH*float64(len(all)))/float64(max(1, used))))
+	for i, x := range all {
+		message := c.Msg("running.index", "name", shorten(&flow.Names{}, x.name, area.W-5*p.note))
+		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), math.Inf(1), pipeline.IndexPart+"|"+x.name, message)
+		p.paintIndex(c, x, rows[i], rect{X: area.X, Y: math.Round(area.Y + headingH), W: area.W, H: rowH})
+		area.Y += headingH + rowH*float64(rows[i])
+	}
+}
+
+// shareRows deals rows to the indexes in turn, until each has one for every value.
+func shareRows(all []*index, available int) (rows []int, used int) {
+	rows = make([]int, len(all))
+	for range available {
+		for i, x := range all {
+			if used < available && rows[i] < max(1, len(x.values)) {
+				rows[i]++
+				used++
+			}
+		}
+	}
+	return rows, used
+}
+
+func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
+	if len(x.values) > rows {
+		rows--
+	}
+	named := mostTelling(x.values, rows)
+	slices.SortFunc(named, compareGroups)
+	var names flow.Names
+	labelW, longest, others := 0.0, 1, x.colours
+	baseline := func(i int) point { return pt(row.X, row.Y+(float64(i)+0.5)*row.H+4) }
+	for i, value := range named {
+		label := shorten(&names, cmp.Or(value.name, `""`), row.W*0.56)
+		paintSmall(c, baseline(i), draw.Start, label)
+		labelW = max(labelW, smallWidth(label))
+		longest = max(longest, value.count)
+		for colour, n := range value.colours {
+			others[colour] -= n
+		}
+	}
+	keys := row.Inset(layout.Insets{Left: math.Ceil(labelW + p.pad/2)})
+	for _, value := range named {
+		p.paintValue(c, value, longest, keys)
+		keys.Y += row.H
+	}
+	if more := len(x.values) - len(named); more > 0 {
+		message := "diagram.values.more"
+		if len(named) == 0 {
+			message = "diagram.values"
+		}
+		p.paintCount(c, baseline(len(named)), row.W, draw.Start, pipeline.IndexPart, message, more)
+		left := max(keys.X, row.X+smallWidth(c.Out[len(c.Out)-1].Runs[0].Text)+6)
+		paintBar(c, others, longest, between(left, keys.Y, keys.Right(), keys.Bottom()))
+	}
+}
+
+// paintValue draws the keys of an index value, in the form that fits the longest row.
+func (p *painter) paintValue(c *draw.Canvas, value *group, longest int, area rect) {
+	cells := fitGrid(area, longest, math.Floor(min(area.H, diagram.SmallToken+4)), p.dotPitch()+1)
+	if cells.cells < longest {
+		paintBar(c, value.colours, longest, area)
+		return
+	}
+	lines := (value.count + cells.columns - 1) / cells.columns
+	cells.area.Y += math.Floor((area.H - float64(lines)*cells.pitch) / 2)
+	for i, o := range value.keys.sorted() {
+		p.paintToken(c, look{object: o, size: cells.tokenSize(p.token), style: asKey}, cells.at(i))
+	}
+}
+
+// paintBar draws many keys as their number and a bar of their colours. A bar of longest keys fills the area.
+func paintBar(c *draw.Canvas, keys colours, longest int, area rect) {
+	const height = 9
+	total := 0
+	for _, n := range keys {
+		total += n
+	}
+	longest = max(longest, total)
+	room := area.W - smallWidth(draw.Number(longest)) - 5
+	if room < 2*height {
+		return
+	}
+	x, y := area.X, math.Round(area.Centre().Y)
+	for colour, n := range keys {
+		if w := room * float64(n) / float64(longest); n > 0 {
+			c.Box(x, y-4, w, height, 0, draw.TokenInk(colour), draw.None, 0)
+			x += w
+		}
+	}
+	paintSmall(c, pt(x+4, y+5), draw.Start, draw.Number(total))
+}

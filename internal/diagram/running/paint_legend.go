@@ -1,0 +1,97 @@
+package running
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// The width of a sample of the legend with the space behind it, and the space between two entries, px.
+const swatchW, legendGap = 15, 12
+
+// paintLegend names the colours. If there is no room for all owners, it names those that have changed.
+func (p *painter) paintLegend(c *draw.Canvas) {
+	const mostOwners = 12
+	area, all := p.legendArea, p.g.cache.owners
+	for n := min(len(all), mostOwners); n > 0; n-- {
+		c.Out = c.Out[:0]
+		end, fits := p.paintOwners(c, n)
+		if !fits {
+			continue
+		}
+		if end.Y < area.Bottom()-lineH {
+			end.X = area.X
+		}
+		if p.arrangement != tall && !p.view.Live {
+			p.paintShapeLegend(c, end.X, pt(area.Right(), area.Bottom()-4))
+		}
+		break
+	}
+	if p.arrangement == wide && p.view.Live {
+		title := p.titleLine(p.informer)
+		p.paintShapeLegend(c, title.X+180, pt(p.informer.Right()-p.titleInset, title.Y))
+	}
+}
+
+// paintOwners writes n owners in lines, and reports whether they fit.
+func (p *painter) paintOwners(c *draw.Canvas, n int) (end point, fits bool) {
+	area, all := p.legendArea, p.g.cache.owners
+	named := mostTelling(all, n)
+	slices.SortFunc(named, compareGroups)
+	end = pt(area.X+2, area.Y+lineH-4)
+	advance := func(w float64) point {
+		if end.X+w > area.Right() {
+			end = pt(area.X+2, end.Y+lineH)
+		}
+		at := end
+		end.X += w + legendGap
+		return at
+	}
+	more := ""
+	if n < len(all) {
+		more = "+" + draw.Number(len(all)-n)
+	}
+	var names flow.Names
+	for _, owned := range named {
+		count := draw.Bold("")
+		if p.view.Live {
+			count.Text = " " + draw.Number(owned.count)
+		}
+		// The two ReplicaSets of a rollout always fit.
+		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - textWidth(diagram.TagSize, count)
+		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner, named), room), draw.Text2)
+		at := advance(swatchW + textWidth(diagram.TagSize, name, count))
+		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)
+		c.Words(at.X+swatchW, at.Y, diagram.TagSize, draw.Start, draw.Text, name, count)
+	}
+	if more != "" {
+		paintSmall(c, advance(smallWidth(more)), draw.Start, more)
+	}
+	return end, end.Y <= area.Bottom()
+}
+
+// ownerName returns the name of an owner, with its namespace if another one has the same name.
+func (p *painter) ownerName(c *draw.Canvas, o *owner, named []*group) string {
+	name := cmp.Or(o.name, c.Msg("running.unowned"))
+	if slices.ContainsFunc(named, func(g *group) bool { return g.owner != o && g.owner.name == o.name }) {
+		return o.namespace + name
+	}
+	return name
+}
+
+// paintShapeLegend explains squares and circles, if that fits between left and the end of a line.
+func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) {
+	object, key := c.Msg("diagram.legend.object"), c.Msg("diagram.legend.key")
+	keyX := end.X - smallWidth(key) - swatchW
+	objectX := keyX - legendGap - smallWidth(object) - swatchW
+	if objectX < left+legendGap {
+		return
+	}
+	c.Box(objectX, end.Y-10, 11, 11, 3, draw.Neutral, draw.None, 0)
+	paintSmall(c, pt(objectX+swatchW, end.Y), draw.Start, object)
+	c.Box(keyX, end.Y-10, 11, 11, 5.5, draw.Neutral, draw.None, 0)
+	paintSmall(c, pt(keyX+swatchW, end.Y), draw.Start, key)
+}

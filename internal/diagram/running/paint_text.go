@@ -1,0 +1,93 @@
+package running
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// fontSlack is how much draw.Width adds for fonts that are wider than ours.
+const fontSlack = 1.12
+
+// textWidth returns the width of runs in our own font.
+func textWidth(size float64, runs ...draw.Run) (px float64) {
+	for _, r := range runs {
+		w := draw.Width([]draw.Run{r}, size)
+		if isLatin := strings.IndexFunc(r.Text, func(r rune) bool { return r >= '\u2e80' }) < 0; isLatin {
+			w /= fontSlack
+		}
+		px += w
+	}
+	return px
+}
+
+// heading writes a message such as "*dirty*  needs a reconcile", without the words after the name if they do not
+// fit. It returns the x of its end.
+func (p *painter) heading(c *draw.Canvas, at point, room float64, zone, message string) float64 {
+	runs := draw.Rich(message, draw.Text2, p.label)
+	for i := range runs {
+		if !runs[i].Bold {
+			runs[i].Size = p.note
+		}
+	}
+	if textWidth(p.label, runs...) > room {
+		runs = runs[:1]
+	}
+	p.inZone(c, zone)
+	c.Words(at.X, at.Y, p.label, draw.Start, draw.Text, runs...)
+	return at.X + textWidth(p.label, runs...)
+}
+
+// inZone makes the next words the title of a zone, which the Live view explains on a click.
+func (p *painter) inZone(c *draw.Canvas, zone string) {
+	if p.view.Live {
+		c.Zone = zone
+	}
+}
+
+func paintSmall(c *draw.Canvas, at point, anchor draw.Anchor, words string) *draw.Shape {
+	return c.Words(at.X, at.Y, diagram.TagSize, anchor, draw.Text2, draw.Regular(words))
+}
+
+func smallWidth(words string) float64 { return textWidth(diagram.TagSize, draw.Regular(words)) }
+
+// paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
+func (p *painter) paintCount(c *draw.Canvas, at point, room float64, anchor draw.Anchor, zone, key string, n int) {
+	link, id := "", ""
+	if p.view.Live && n > 0 {
+		link, id = " ›", flow.MorePrefix+zone
+	}
+	words := draw.Number(n)
+	for _, longer := range []string{words + link, c.Msg(key, "n", words) + link} {
+		if smallWidth(longer) <= room {
+			words = longer
+		}
+	}
+	paintSmall(c, at, anchor, words).ID = id
+}
+
+// shorten returns a user's name that fits in some width, and differs from the other names.
+func shorten(names *flow.Names, name string, room float64) string {
+	run := draw.Regular(draw.Plain(name))
+	if smallWidth(run.Text) <= room {
+		return run.Text
+	}
+	return names.Fit(run, diagram.TagSize, room)
+}
+
+// The labels and other single things of the upper layer.
+const (
+	queueCount = iota
+	heapCount
+	sampleNotice
+	listMark
+	fifoCount
+	handlerCount
+)
+
+// passLabel adds one of those, whose look depends only on n.
+func (p *painter) passLabel(label, n int, at point, paint func(*draw.Canvas)) {
+	p.pass(look{role: roleLabel, size: float64(label), n: n}, label, at, paint)
+}

@@ -1,0 +1,222 @@
+package running
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+type (
+	point = layout.Point
+	rect  = layout.Rect
+)
+
+func pt(x, y float64) point { return point{X: x, Y: y} }
+
+// between returns the rectangle with four sides, on whole pixels.
+func between(left, top, right, bottom float64) rect {
+	left = math.Round(left)
+	top = math.Round(top)
+	return rect{X: left, Y: top, W: max(0, math.Round(right)-left), H: max(0, math.Round(bottom)-top)}
+}
+
+func around(centre point, w, h float64) rect {
+	return between(centre.X-w/2, centre.Y-h/2, centre.X+w/2, centre.Y+h/2)
+}
+
+// View is the size and the wording of a frame.
+type View struct {
+	W, H   float64
+	Lang   string
+	Text   func(key string, args ...string) string
+	Source string // below the API server's title, such as "12 Pods"
+	// Live is true for a real API server. The workers are then marked as simulated, and titles open their zones.
+	Live     bool
+	Cut      bool   // the cluster is unreachable, although the watch is open
+	Followed string // a key that is ringed, while the others are pale
+}
+
+// arrangement is one way to place the four boxes.
+type arrangement int
+
+const (
+	wide arrangement = iota
+	compact
+	tall
+)
+
+// metrics are the sizes of an arrangement, px.
+type metrics struct {
+	token, rail, pad   float64
+	title, label, note float64 // of text
+}
+
+var (
+	roomy = metrics{token: 30, rail: 9, pad: 12, title: 18, label: 15, note: 14}
+	tight = metrics{token: diagram.SmallToken, rail: 6, pad: 5, title: 14, label: 13, note: 13}
+)
+
+// lineH is the height of a line of small text, px.
+const lineH = 17
+
+// places says where everything stands.
+type places struct {
+	arrangement
+	metrics
+
+	server, informer, workqueue, reconcile rect
+	serverSlot, settingsSlot               rect
+
+	source     point // the start of the main track
+	serverArea rect  // for its objects
+	titleInset float64
+
+	informerPlaces
+	queuePlaces
+}
+
+// Slots returns the room for the page's own controls in the API server's box and in the Reconcile box.
+// Both are empty unless the view is wide.
+func Slots(v View) (server, settings layout.Rect) {
+	p := place(v, 1)
+	return p.serverSlot, p.settingsSlot
+}
+
+func place(v View, workers int) *places {
+	p := &places{}
+	switch {
+	case v.W < 600:
+		p.placeTall(v)
+	case v.W < 940 || v.H < 380:
+		p.placeCompact(v)
+	default:
+		p.placeWide(v)
+	}
+	p.placeInformer(v.Live)
+	p.placeQueue(workers)
+	if p.arrangement == wide {
+		p.placeSlots(v.Live)
+	}
+	return p
+}
+
+// placeRow puts the informer and the workqueue beside the API server. share is the informer's part of their width.
+func (p *places) placeRow(v View, serverW, gap, share, bottom float64) {
+	p.server = between(1, 1, serverW, v.H-1)
+	split := serverW + gap + (v.W-serverW-2*gap)*share
+	p.informer = between(serverW+gap, 1, split, bottom)
+	p.workqueue = between(split+gap*0.8, 1, v.W-1, bottom)
+	p.titleInset = p.pad + 2
+}
+
+func (p *places) placeWide(v View) {
+	const reconcileH, gap, trackY = 74, 40, 84
+	p.arrangement = wide
+	p.metrics = roomy
+	serverW, share := 146.0, 0.465
+	if v.Live {
+		serverW, share = 220, 0.53
+	}
+	if v.W < 1150 {
+		p.token = 26
+		p.pad = 8
+		share = 0.49
+	}
+	p.placeRow(v, serverW, gap, share, v.H-reconcileH-12)
+	p.reconcile = between(p.informer.X, v.H-reconcileH, v.W-1, v.H-1)
+	p.source = pt(24, trackY)
+	p.serverArea = between(16, trackY+42, serverW-15, p.informer.Bottom())
+}
+
+func (p *places) placeSlots(isLive bool) {
+	s, r := p.server, p.reconcile
+	right := p.processing.X - p.pad
+	if isLive {
+		p.serverSlot = between(s.X+8, p.source.Y+24, s.Right()-8, s.Bottom()-8)
+		p.settingsSlot = between(r.X+p.titleInset, r.Bottom()-36, right+40, r.Bottom()-8)
+		return
+	}
+	const sliders = 520
+	p.serverSlot = between(s.X+13, r.Y+13, s.Right()-13, r.Bottom()-11)
+	spare := max(0, right-r.X-130-sliders) / 2
+	p.settingsSlot = between(r.X+130+spare, r.Y+13, right-spare, r.Bottom()-11)
+}
+
+func (p *places) placeCompact(v View) {
+	const serverW, trackY = 78, 58
+	p.arrangement = compact
+	p.metrics = tight
+	reconcileH := min(44, v.H/7)
+	p.placeRow(v, serverW, 10, 0.47, v.H-reconcileH-6)
+	p.informer.H = p.server.H
+	p.reconcile = between(p.workqueue.X, v.H-reconcileH, v.W-1, v.H-1)
+	p.source = pt(15, trackY)
+	p.serverArea = between(2, trackY+20, serverW-1, v.H-4)
+}
+
+func (p *places) placeTall(v View) {
+	const trackX, gap, reconcileH = 22, 7, 36
+	p.arrangement = tall
+	p.metrics = tight
+	p.titleInset = 2*trackX - 3
+	serverH, queueH := 70.0, 220+(v.H-540)*0.4
+	p.source = pt(trackX, serverH-10)
+	if v.Live {
+		serverH = 30
+		p.source.Y = serverH / 2
+	}
+	p.server = between(1, 1, v.W-1, serverH)
+	p.reconcile = between(1, v.H-reconcileH, v.W-1, v.H-1)
+	p.workqueue = between(1, p.reconcile.Y-gap-queueH, v.W-1, p.reconcile.Y-gap)
+	p.informer = between(1, serverH+gap, v.W-1, p.workqueue.Y-gap)
+	p.serverArea = between(6, 24, v.W-6, 24+p.token+5)
+}
+
+// grid is equal cells, row by row.
+type grid struct {
+	area    rect
+	pitch   float64
+	columns int
+	cells   int
+}
+
+func gridOf(area rect, pitch float64) grid {
+	columns := max(1, int(area.W/pitch))
+	return grid{area, pitch, columns, columns * max(1, int(area.H/pitch))}
+}
+
+// fitGrid returns the grid with the largest pitch that has n cells, or else the one with the smallest pitch.
+func fitGrid(area rect, n int, largest, smallest float64) grid {
+	for pitch := largest; pitch > smallest; pitch-- {
+		if g := gridOf(area, pitch); g.cells >= n && pitch <= area.H {
+			return g
+		}
+	}
+	return gridOf(area, smallest)
+}
+
+func (g grid) at(i int) point {
+	i = min(i, g.cells-1)
+	return pt(g.area.X+(float64(i%g.columns)+0.5)*g.pitch, g.area.Y+(float64(i/g.columns)+0.5)*g.pitch)
+}
+
+// tokenSize returns the size of a token in a cell.
+func (g grid) tokenSize(largest float64) float64 {
+	size := min(largest, g.pitch-max(1, math.Floor(g.pitch/6)))
+	if g.pitch >= diagram.SmallToken {
+		return max(size, diagram.SmallToken)
+	}
+	return size
+}
+
+// scaleFor returns how many of n items each cell stands for: 1, 2, 5, 10 and so on.
+func (g grid) scaleFor(n int) int {
+	for power := 1; ; power *= 10 {
+		for _, scale := range [...]int{power, 2 * power, 5 * power} {
+			if n <= scale*g.cells {
+				return scale
+			}
+		}
+	}
+}

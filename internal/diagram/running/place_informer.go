@@ -1,0 +1,78 @@
+package running
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+type informerPlaces struct {
+	reflector, fifo, handler rect
+	branch                   point // where the way to the cache leaves the main track
+	door                     point // where it enters the Indexer
+
+	indexer            rect
+	cacheArea, indexes rect // each with its title
+	legendArea         rect
+}
+
+func (p *places) placeInformer(isLive bool) {
+	if p.arrangement == tall {
+		p.placeInformerDownwards(isLive)
+		return
+	}
+	box, y := p.informer.Inset(layout.Even(p.pad, p.pad)), p.source.Y
+	h := p.token + p.pad
+	endW := max(56, box.W*0.15)
+	p.reflector = around(pt(box.X+endW/2+2, y), endW, h)
+	p.handler = around(pt(box.Right()-endW/2-2, y), endW, h)
+	p.branch = pt(math.Round(box.X+box.W*0.62), y)
+	p.fifo = between(p.reflector.Right()+1.5*p.pad, y-h/2, p.branch.X-2.5*p.pad, y+h/2)
+	p.indexer = between(box.X, y+h/2+2.8*p.pad, box.Right(), box.Bottom())
+
+	inner := p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
+	legendH := float64(lineH)
+	if inner.H > 170 && (isLive || inner.W < 440) {
+		legendH *= 2
+	}
+	share := 0.47
+	if inner.W < 300 && !isLive {
+		share = 0.35
+	}
+	split := inner.X + inner.W*share
+	p.legendArea = between(inner.X, inner.Bottom()-legendH, inner.Right(), inner.Bottom())
+	p.cacheArea = between(inner.X, inner.Y, split, p.legendArea.Y-2)
+	p.indexes = between(split+2*p.pad-4, inner.Y, inner.Right(), p.legendArea.Y-2)
+	p.door = pt(math.Round(split+p.pad-5), p.indexer.Y)
+}
+
+func (p *places) placeInformerDownwards(isLive bool) {
+	const labelsW = 106
+	box, x := p.informer, p.source.X
+	side := p.token + 6
+	p.reflector = around(pt(x, box.Y+42), side, side)
+	p.handler = around(pt(x, box.Bottom()-38), side, side)
+	p.branch = pt(x, p.handler.Y-16)
+	p.fifo = between(p.reflector.X, p.reflector.Bottom()+8, p.reflector.Right(), p.branch.Y-14)
+	p.legendArea = between(box.X+p.titleInset, box.Bottom()-lineH-3, box.Right()-p.pad, box.Bottom()-3)
+	p.indexer = between(labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
+	p.door = pt(p.indexer.X, p.branch.Y)
+
+	// The cache is at the bottom, where the track enters.
+	inner := p.indexer.Inset(layout.Even(p.pad, 2))
+	split := inner.Y + inner.H*0.56
+	if isLive {
+		split = inner.Y + inner.H*0.5
+	}
+	p.indexes = between(inner.X, inner.Y, inner.Right(), split)
+	p.cacheArea = between(inner.X, split, inner.Right(), inner.Bottom())
+}
+
+// toDoor returns the track from the main track to the Indexer.
+func (p *places) toDoor() []point {
+	if p.arrangement == tall {
+		return []point{p.branch, p.door}
+	}
+	y := math.Round((p.fifo.Bottom() + p.door.Y) / 2)
+	return []point{p.branch, pt(p.branch.X, y), pt(p.door.X, y), p.door}
+}

@@ -1,0 +1,227 @@
+package running
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// port is an end of a trip.
+type port int
+
+const (
+	atHandler port = iota
+	inQueue
+	inProcessing
+	inBoth
+	inHeap
+	atWorker
+)
+
+// trip is the way of a key, on the workqueue's clock. An Add of the handler arrives at the time of its event.
+// The other trips are part of a loop, so they start at that time, and the key is pale at its new place until
+// the token arrives.
+type trip struct {
+	serial     int
+	object     *object
+	from, to   port
+	merges     bool // the key is already at the destination
+	ticket     int
+	worker     int
+	change     *change       // of an Add of the handler
+	cause      time.Duration // the time of its event
+	start, end time.Duration
+	waitsFor   *trip // an earlier trip of the key that delays it
+}
+
+// The lengths of trips.
+const (
+	slideTime  = 250 * time.Millisecond
+	hopTime    = 380 * time.Millisecond
+	failTime   = 650 * time.Millisecond
+	returnTime = 850 * time.Millisecond
+	minTrip    = 120 * time.Millisecond
+)
+
+// plannedKey is where a key will be.
+type plannedKey struct {
+	bits           uint8
+	ticket, worker int
+	isDue          bool // its next Add comes from the heap
+	last, toHeap   *trip
+}
+
+// queuePlan is the part of a plan that concerns the workqueue.
+type queuePlan struct {
+	workers   int
+	takes     time.Duration
+	tickets   int
+	trips     []*trip
+	lastCause time.Duration // the time of the last event
+	spentTo   time.Duration // see affords
+}
+
+// setWorkers is the Op of a beat that changes the number of workers.
+const setWorkers = trace.None
+
+func (p *plan) setWorkers(at time.Duration, n int, takes time.Duration) {
+	p.workers = n
+	p.takes = takes
+	b := beat{Event: trace.Event{Op: setWorkers, At: int64(at)}, worker: n}
+	b.at = p.queueTime(at)
+	p.toQueue.push(b)
+}
+
+// After a burst has delayed the workqueue, it shows catchUp+1 seconds in every catchUp seconds.
+const catchUp = 3
+
+// queueTime returns the earliest time at which the workqueue can show its next event.
+func (p *plan) queueTime(cause time.Duration) time.Duration {
+	passed := max(0, cause-p.lastCause)
+	p.lastCause += passed
+	return max(cause, p.toQueue.last+passed*catchUp/(catchUp+1))
+}
+
+func (p *plan) planKey(b beat) {
+	k := &b.object.planned
+	at := p.queueTime(b.at)
+	if b.Op == trace.QueueAdd && !k.isDue {
+		b.change = claim(&p.unadded, &b)
+		if b.change == nil {
+			b.change = p.pace(&b)
+		}
+		at = max(at, b.change.leaves)
+	}
+	b.at = at
+	if b.Op.Bits() {
+		k.bits = b.After
+		if b.Pushed() {
+			k.ticket = p.tickets
+			p.tickets++
+		}
+	}
+	b.trip = p.tripOf(&b, k)
+	b.worker = k.worker
+	b.takes = p.takes
+	p.toQueue.push(b)
+}
+
+// tripOf plans the trip that shows a beat. It returns nil if there is none.
+func (p *plan) tripOf(b *beat, k *plannedKey) *trip {
+	switch b.Op {
+	case trace.QueueAdd:
+		return p.planAdd(b, k)
+	case trace.QueueGet:
+		k.worker = workerIndex(p.rec.ActorName(b.Actor))
+		k.last = p.follow(b, k.last, inQueue, inProcessing, hopTime)
+		return k.last
+	case trace.LimitForget:
+		k.last.hurry(b.at)
+		return p.follow(b, k.last, k.port(), atWorker, hopTime)
+	case trace.LimitWhen:
+		k.last.hurry(b.at)
+		k.toHeap = p.follow(b, k.last, k.port(), inHeap, failTime)
+	case trace.HeapAdd:
+		return k.toHeap
+	case trace.HeapDue:
+		k.isDue = true
+	case trace.QueueDone:
+		if b.Pushed() {
+			k.last = p.follow(b, k.last, inBoth, inQueue, returnTime)
+			return k.last
+		}
+		k.last = nil
+	}
+	return nil
+}
+
+func (k *plannedKey) port() port {
+	switch {
+	case k.bits&trace.Processing == 0:
+		return inQueue
+	case k.bits&trace.Dirty != 0:
+		return inBoth
+	}
+	return inProcessing
+}
+
+func (p *plan) planAdd(b *beat, k *plannedKey) (t *trip) {
+	if k.isDue {
+		t = p.follow(b, k.toHeap, inHeap, k.port(), returnTime)
+		k.isDue = false
+		k.toHeap = nil
+	} else if b.change.room > 0 {
+		t = p.addTrip(b, atHandler, k.port(), b.change.leaves+handlerLag-Lag, b.at)
+	}
+	if t != nil {
+		t.merges = !b.Pushed()
+	}
+	if b.Pushed() {
+		k.last = t
+	}
+	return t
+}
+
+// follow plans a trip that starts with a beat, or at the end of the key's previous trip.
+func (p *plan) follow(b *beat, previous *trip, from, to port, length time.Duration) *trip {
+	const maxWait = failTime + returnTime
+	if p.motion == None {
+		return nil
+	}
+	start := b.at
+	if previous.isUnfinished(b.at) {
+		start = previous.end
+	}
+	if start-b.at > maxWait || !p.affords(b.at) {
+		p.sampled(b.at)
+		return nil
+	}
+	t := p.addTrip(b, from, to, start, start+length)
+	if start > b.at {
+		t.waitsFor = previous
+	}
+	return t
+}
+
+func (p *plan) addTrip(b *beat, from, to port, start, end time.Duration) *trip {
+	p.serial++
+	k := &b.object.planned
+	t := &trip{
+		serial: p.serial, object: b.object, from: from, to: to, ticket: k.ticket, worker: k.worker,
+		change: b.change, cause: b.at, start: start, end: end,
+	}
+	p.trips = append(p.trips, t)
+	return t
+}
+
+// affords limits the rate of trips inside the workqueue, as a token bucket does.
+func (p *plan) affords(at time.Duration) bool {
+	const burst = 24
+	cost := closeGap / 2
+	if p.motion == Sparse {
+		cost = 2 * closeGap
+	}
+	if p.spentTo > at+burst*cost {
+		return false
+	}
+	p.spentTo = max(p.spentTo, at) + cost
+	return true
+}
+
+func (t *trip) isUnfinished(at time.Duration) bool { return t != nil && at < t.end }
+
+// hurry shortens a trip to a worker, and those that it waits for, so that the key arrives before its reconcile
+// ends. The plan is ahead of the picture, so none of them has started.
+func (t *trip) hurry(deadline time.Duration) {
+	if t == nil {
+		return
+	}
+	if t.end > deadline {
+		if earlier := t.waitsFor; earlier != nil {
+			earlier.hurry(max(t.cause, deadline-max(minTrip, (deadline-earlier.start)/3)))
+			t.start = earlier.end
+		}
+		t.end = max(deadline, t.start+minTrip)
+	}
+	t.waitsFor = nil
+}

@@ -1,0 +1,45 @@
+package running
+
+import (
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// server is the API server and the watch, as drawn.
+type server struct {
+	objects set // only a simulated server has any
+	version int
+	changes int
+
+	isClosed bool
+	cutAt    time.Duration // when a closed watch counts as cut
+}
+
+// reopenTime is how long a watch that ended without an error can take to reopen. Every watch ends after some minutes.
+const reopenTime = 500 * time.Millisecond
+
+func (s *server) isCut(now time.Duration) bool { return s.isClosed && now >= s.cutAt }
+
+func (g *Graph) applyToServer(b *beat) {
+	s := &g.server
+	switch b.Op {
+	case trace.ServerPut, trace.ServerDel:
+		before := len(s.objects.sorted())
+		s.objects.put(b.object, b.Op == trace.ServerPut)
+		if len(s.objects.sorted()) != before {
+			s.version++
+		}
+	case trace.FIFOPush:
+		s.changes++
+		g.tell(Changed, b, 0, 0)
+	case trace.ReflWatchUp, trace.ReflListed, trace.ReflClosed:
+		hasFailed := b.Code() != 0
+		if hasFailed {
+			s.cutAt = b.at
+		} else if !s.isClosed {
+			s.cutAt = b.at + reopenTime
+		}
+		s.isClosed = hasFailed || b.Op == trace.ReflClosed
+	}
+}

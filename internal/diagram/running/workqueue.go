@@ -1,0 +1,132 @@
+package running
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// workqueue is the queue, its sets, its delay heap and the workers, as drawn.
+type workqueue struct {
+	keys    []*object
+	served  int             // Gets
+	gets    []time.Duration // the times of the latest, after which the queue moves up
+	heap    delayHeap
+	retries int
+	workers []worker
+	size    int // the number of workers that take keys
+
+	lastAt, lastCause time.Duration // of the last beat and its event
+}
+
+type worker struct {
+	key          *object
+	since, takes time.Duration
+}
+
+func (q *workqueue) busy() (n int) {
+	for _, w := range q.workers {
+		if w.key != nil {
+			n++
+		}
+	}
+	return n
+}
+
+func (q *workqueue) push(o *object, arriving *trip) {
+	o.ticket = q.served + len(q.keys)
+	o.arriving = arriving
+	q.keys = append(q.keys, o)
+}
+
+func (q *workqueue) hand(n int, w worker) {
+	for len(q.workers) <= n {
+		q.workers = append(q.workers, worker{})
+	}
+	q.workers[n] = w
+	w.key.worker = n
+}
+
+// eventTime returns the time of the trace that the workqueue shows. It is the inverse of plan.queueTime.
+func (g *Graph) eventTime() time.Duration {
+	q, now := &g.queue, g.clock(Lag)
+	t := min(now, q.lastCause+(now-q.lastAt)*(catchUp+1)/catchUp)
+	if next := g.plan.toQueue.waiting; len(next) > 0 {
+		return min(t, time.Duration(next[0].At))
+	}
+	return t
+}
+
+func (g *Graph) applyToQueue(b *beat) {
+	q, o := &g.queue, b.object
+	q.lastAt = b.at
+	q.lastCause = time.Duration(b.At)
+	g.movesUntil(b.at + Lag + slideTime)
+	switch b.Op {
+	case setWorkers:
+		q.size = b.worker
+	case trace.QueueAdd:
+		g.add(b)
+	case trace.QueueGet:
+		g.get(b)
+	case trace.QueueDone:
+		if b.Pushed() {
+			q.push(o, b.trip)
+			g.tell(Requeued, b, Lag, len(q.keys))
+		}
+		if o.is(trace.Processing) {
+			q.workers[o.worker] = worker{}
+		}
+		o.bits = b.After
+	case trace.LimitWhen:
+		o.failures = int(b.Failures())
+		g.tell(Failed, b, Lag, o.failures)
+	case trace.LimitForget:
+		g.tell(Succeeded, b, Lag, o.failures)
+		o.failures = 0
+	case trace.HeapAdd, trace.HeapEarlier:
+		q.heap.apply(b)
+	case trace.HeapDue:
+		q.heap.apply(b)
+		q.retries++
+		g.tell(Retried, b, Lag, o.failures)
+	}
+}
+
+func (g *Graph) add(b *beat) {
+	o := b.object
+	wasDirty := o.is(trace.Dirty)
+	o.bits = b.After
+	o.adds++
+	switch {
+	case b.Pushed():
+		g.queue.push(o, b.trip)
+		g.tell(Queued, b, Lag, len(g.queue.keys))
+	case wasDirty:
+		g.tell(Merged, b, Lag, o.adds)
+	default:
+		o.dirtiedAt = b.at
+		g.tell(Dirtied, b, Lag, 0)
+	}
+}
+
+func (g *Graph) get(b *beat) {
+	const maxSliding = 8
+	q, o := &g.queue, b.object
+	q.keys = q.keys[min(1, len(q.keys)):]
+	q.served++
+	q.gets = append(q.gets[max(0, len(q.gets)-maxSliding):], b.at)
+	q.hand(b.worker, worker{key: o, since: time.Duration(b.At), takes: b.takes})
+	o.bits = b.After
+	o.arriving = b.trip
+	g.tell(Started, b, Lag, o.adds)
+	o.adds = 0
+}
+
+// workerIndex returns 0 for the worker W1.
+func workerIndex(name string) int {
+	number, _ := strconv.Atoi(strings.TrimPrefix(name, "W"))
+	return max(0, number-1)
+}
