@@ -72,8 +72,9 @@ const (
 func (all *owners) colourFor(o *owner, at int) int {
 	const searched = 16 // owners on each side
 	var against [draw.TokenColours]int
+	areDistinct := slices.Max(all.users[:]) <= 1
 	for colour, users := range all.users {
-		if users > 0 {
+		if users > 0 && areDistinct {
 			against[colour] |= usedAtAll
 		}
 		if users > slices.Min(all.users[:]) {

@@ -101,6 +101,7 @@ const (
 	roleHeld
 	roleProgress
 	roleDelayed
+	roleDial
 	roleRing
 	roleDue
 	roleEdge
@@ -159,7 +160,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	has := func(s style) bool { return l.style&s != 0 }
 	t := diagram.Token{
 		Key: l.object.key, Ink: l.object.owner.ink(), Count: l.n, IsKey: has(asKey),
-		Crossed: has(asDeletion | asGone), Hollow: has(asGone), Failed: has(asFailed) && l.n < 2, Done: has(asDone),
+		Crossed: has(asDeletion | asGone), Hollow: has(asGone), Failed: has(asFailed), Done: has(asDone),
 	}
 	if l.size >= diagram.SmallToken {
 		t.Tag = p.legend.Tag(t.Key)

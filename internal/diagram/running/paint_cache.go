@@ -118,13 +118,11 @@ func (p *painter) cachedLook(o *object) look {
 }
 
 func (p *painter) paintCache(c *draw.Canvas) {
-	const countW = 100
 	area, all := p.cacheArea, p.g.cache.objects.sorted()
 	at := pt(area.X+2, area.Y+p.label)
 	if p.view.Live {
-		end := p.heading(c, at, area.W-countW, pipeline.StorePart, c.Msg("running.indexer"))
-		right := area.Right() - p.pad
-		p.paintCount(c, pt(right, at.Y), right-end-6, draw.End, pipeline.StorePart, "diagram.objects", p.g.cache.count)
+		end := p.heading(c, at, 0, pipeline.StorePart, c.Msg("running.indexer")) + 6
+		p.paintCount(c, pt(end, at.Y), area.Right()-end-p.pad, pipeline.StorePart, "diagram.objects", p.g.cache.count)
 	} else {
 		p.heading(c, at, area.W, pipeline.StorePart, c.Msg("running.indexer"))
 	}
@@ -143,16 +141,21 @@ func (p *painter) paintCache(c *draw.Canvas) {
 
 // paintMark draws a ring for an update, a plus for a new object and a cross for a deleted one.
 func paintMark(c *draw.Canvas, kind int64, size float64) {
-	const radius, arm = 6, 3
-	x, y := size/2-1, -size/2
+	radius := max(4.5, min(6, size/4))
+	x, y, arm := size/2-1, -size/2, radius/2
 	switch {
 	case kind == trace.DeltaUpdated:
 		paintRing(c, point{}, size, size/6, draw.Text)
 	case kind == trace.DeltaAdded:
 		c.Disc(x, y, radius, draw.Text, draw.Bg, 1)
-		c.Path(draw.From(x-arm, y).H(x+arm).Move(x, y-arm).V(y+arm), draw.Bg, 1.6)
+		c.Path(draw.From(x-arm, y).H(x+arm).Move(x, y-arm).V(y+arm), draw.Bg, 1.4)
 	case size < diagram.SmallToken: // a larger token has its own cross
-		c.Disc(0, 0, radius, draw.Err, draw.Bg, 1)
-		c.Path(draw.From(-2.5, -2.5).To(2.5, 2.5).Move(-2.5, 2.5).To(2.5, -2.5), draw.Bg, 1.6)
+		paintCross(c, point{}, radius+0.5)
 	}
+}
+
+func paintCross(c *draw.Canvas, at point, radius float64) {
+	r := layout.Square(at, radius*0.8)
+	c.Disc(at.X, at.Y, radius, draw.Err, draw.Bg, 1)
+	c.Path(draw.From(r.X, r.Y).To(r.Right(), r.Bottom()).Move(r.X, r.Bottom()).To(r.Right(), r.Y), draw.Bg, radius/4)
 }

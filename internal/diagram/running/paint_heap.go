@@ -11,6 +11,14 @@ import (
 
 func (p *painter) heapLabel() point { return pt(p.heapArea.X+2, p.heapArea.Y+p.label-1) }
 
+// heapName returns the message that names the heap, and leaves room for its count.
+func (p *painter) heapName() string {
+	if p.heapArea.W < 7*p.label {
+		return "diagram.heap.short"
+	}
+	return "diagram.heap"
+}
+
 // paintEdge joins a slot of the heap to its parent.
 func (p *painter) paintEdge(c *draw.Canvas, index int, ink draw.Ink, alpha float64) {
 	if index > 0 {
@@ -41,8 +49,8 @@ func (p *painter) showHeap() {
 		p.passToken(p.keyLook(roleDelayed, d.key, size, d.arriving), d.key.serial, at)
 	}
 	p.passLabel(heapCount, len(all), p.heapLabel(), func(c *draw.Canvas) {
-		x := textWidth(p.label, c.Say(draw.Text, p.label, "diagram.heap")[0]) + 6
-		p.paintCount(c, pt(x, 0), p.heapArea.W-x-2, draw.Start, pipeline.HeapPart, "running.heap", len(all))
+		x := textWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
+		p.paintCount(c, pt(x, 0), p.heapArea.W-x-2, pipeline.HeapPart, "running.heap", len(all))
 		if hidden := len(all) - len(shown); hidden > 0 {
 			paintSmall(c, pt(p.heapArea.W-4, lineH-2), draw.End, "+"+draw.Number(hidden))
 		}
@@ -54,6 +62,9 @@ func (p *painter) showDelay(d *delay, at point, size float64) {
 	const steps, labelW = 96, 34
 	left := d.due - p.g.eventTime()
 	part := min(steps-1, int(math.Ceil(steps*share(left, d.due-d.since))))
+	p.pass(look{role: roleDial, size: size}, d.key.serial, at, func(c *draw.Canvas) {
+		c.Disc(0, 0, size/2+2.5, draw.None, draw.WaitTint, 2.5)
+	})
 	p.pass(look{role: roleRing, n: part, size: size}, d.key.serial, at, func(c *draw.Canvas) {
 		c.Ring(0, 0, size/2+2.5, float64(part)/steps, draw.Wait, 2.5, draw.None)
 	})

@@ -18,7 +18,7 @@ func (p *painter) paintIndexes(c *draw.Canvas) {
 	lines := int(area.H / lineH)
 	if 2*len(all) > lines {
 		shown := max(0, lines-1) / 2
-		p.paintCount(c, pt(area.X, area.Bottom()-4), area.W, draw.Start, pipeline.IndexPart, "running.indexes.more", len(all)-shown)
+		p.paintCount(c, pt(area.X, area.Bottom()-4), area.W, pipeline.IndexPart, "running.indexes.more", len(all)-shown)
 		all = all[:shown]
 		area.H -= lineH
 		lines--
@@ -27,7 +27,10 @@ func (p *painter) paintIndexes(c *draw.Canvas) {
 	headingH := min(p.headingH(), (area.H-float64(used)*lineH)/float64(max(1, len(all))))
 	rowH := math.Floor(min(p.token+2, (area.H-headingH*float64(len(all)))/float64(max(1, used))))
 	for i, x := range all {
-		message := c.Msg("running.index", "name", shorten(&flow.Names{}, x.name, area.W-5*p.note))
+		message := c.Msg("running.index", "name", draw.Plain(x.name))
+		if textWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W {
+			message = "*" + shorten(&flow.Names{}, x.name, area.W*0.95*diagram.TagSize/p.label) + "*"
+		}
 		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), math.Inf(1), pipeline.IndexPart+"|"+x.name, message)
 		p.paintIndex(c, x, rows[i], rect{X: area.X, Y: math.Round(area.Y + headingH), W: area.W, H: rowH})
 		area.Y += headingH + rowH*float64(rows[i])
@@ -76,7 +79,7 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 		if len(named) == 0 {
 			message = "diagram.values"
 		}
-		p.paintCount(c, baseline(len(named)), row.W, draw.Start, pipeline.IndexPart, message, more)
+		p.paintCount(c, baseline(len(named)), row.W, pipeline.IndexPart, message, more)
 		left := max(keys.X, row.X+smallWidth(c.Out[len(c.Out)-1].Runs[0].Text)+6)
 		paintBar(c, others, longest, between(left, keys.Y, keys.Right(), keys.Bottom()))
 	}

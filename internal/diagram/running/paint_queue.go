@@ -11,15 +11,14 @@ import (
 // keyLook returns the look of a key at rest. It is pale until its token has arrived.
 func (p *painter) keyLook(r role, o *object, size float64, arriving *trip) look {
 	l := look{role: r, object: o, size: size, style: asKey}
-	if arriving.isUnfinished(p.g.clock(Lag)) {
+	switch {
+	case arriving.isUnfinished(p.g.clock(Lag)):
 		l.style |= asPale
-		return l
-	}
-	if o.failures > 0 {
-		l.style |= asFailed
-	}
-	if r != roleDelayed && o.adds > 1 {
+	case r == roleDelayed: // a badge would hide its ring
+	case o.adds > 1:
 		l.n = o.adds
+	case o.failures > 0:
+		l.style |= asFailed
 	}
 	return l
 }
@@ -35,14 +34,18 @@ func (p *painter) taggedSlots() int {
 // slot returns the place of the key with a ticket. The keys move up after each Get.
 func (p *painter) slot(ticket int) point {
 	q := &p.g.queue
-	position := float64(ticket - q.served)
 	if ticket-q.served >= p.taggedSlots() {
-		position = float64(p.slots - 1)
+		return p.laneAt(float64(p.slots - 1))
 	}
+	behind := 0.0
 	for _, at := range q.gets {
-		position += 1 - p.progress(p.g.clock(Lag)-at)
+		behind += 1 - p.progress(p.g.clock(Lag)-at)
 	}
-	return pt(p.getX-max(0, min(position, float64(p.slots-1)))*p.lanePitch(), p.laneY)
+	free := p.slots - len(q.keys)
+	if free < 0 {
+		free = 1 // before the dots
+	}
+	return p.laneAt(float64(ticket-q.served) + min(behind, float64(free)))
 }
 
 func (p *painter) showQueue() {
@@ -51,10 +54,16 @@ func (p *painter) showQueue() {
 	for _, o := range q.keys[:tagged] {
 		p.passToken(p.keyLook(roleQueued, o, p.token, o.arriving), o.serial, p.slot(o.ticket))
 	}
-	p.showBacklog(q.keys[tagged:])
+	scale := p.showBacklog(q.keys[tagged:])
 	at := pt(p.queueLabelX()+3*p.label+4, p.laneLabelY())
 	p.passLabel(queueCount, len(q.keys), at, func(c *draw.Canvas) {
-		p.paintCount(c, point{}, p.lane.Right()-at.X, draw.Start, pipeline.QueuePart, "diagram.keys", len(q.keys))
+		room := p.lane.Right() - at.X
+		if scale > 1 {
+			words := c.Msg("diagram.scale", "n", draw.Number(scale))
+			paintSmall(c, pt(room, 0), draw.End, words)
+			room -= smallWidth(words) + legendGap
+		}
+		p.paintCount(c, point{}, room, pipeline.QueuePart, "diagram.keys", len(q.keys))
 	})
 	if p.g.Counts().Sampled {
 		at := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
@@ -62,22 +71,17 @@ func (p *painter) showQueue() {
 	}
 }
 
-// showBacklog draws the end of a long queue as columns of dots.
-func (p *painter) showBacklog(keys []*object) {
-	const scaleW = 76
+// showBacklog draws the end of a long queue as columns of dots, and returns how many keys each stands for.
+func (p *painter) showBacklog(keys []*object) (scale int) {
 	if len(keys) == 0 {
 		p.backlog = layer{}
-		return
+		return 1
 	}
 	right := p.getX - (float64(p.taggedSlots())-0.5)*p.lanePitch()
 	left := p.lane.X + p.lane.H/3
 	turned := rect{W: p.lane.H - 4, H: right - left} // its rows are the lane's columns
 	cells := fitGrid(turned, len(keys), math.Floor(turned.W/2), p.dotPitch())
-	if cells.cells < len(keys) {
-		turned.H -= scaleW
-		cells = gridOf(turned, p.dotPitch())
-	}
-	scale := cells.scaleFor(len(keys))
+	scale = cells.scaleFor(len(keys))
 	skipped := (scale - keys[0].ticket%scale) % scale // a dot keeps its key while the queue moves up
 	dots := (len(keys) - skipped + scale - 1) / scale
 	top := math.Round(p.laneY - float64(cells.columns)*cells.pitch/2)
@@ -86,10 +90,8 @@ func (p *painter) showBacklog(keys []*object) {
 			at := cells.at(i)
 			p.paintToken(c, look{object: keys[skipped+i*scale], size: cells.tokenSize(p.token), style: asKey}, pt(right-at.Y, top+at.X))
 		}
-		if scale > 1 {
-			paintSmall(c, pt(left-2, p.laneY+4), draw.Start, c.Msg("diagram.scale", "n", draw.Number(scale)))
-		}
 	})
+	return scale
 }
 
 // heldAt returns the place of a key that a worker holds. An Add lifts it into the dirty set.

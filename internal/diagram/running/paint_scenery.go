@@ -69,20 +69,27 @@ func (p *painter) paintServer(c *draw.Canvas) {
 		p.paintShapeLegend(c, source.X+smallWidth(p.view.Source), pt(p.server.Right()-p.pad, at.Y))
 	}
 	cells := p.serverGrid()
-	for i, o := range p.g.server.objects.sorted() {
+	for i, o := range p.served() {
 		c.As("obj:"+pipeline.ServerPart+":"+o.key, func() {
 			p.paintToken(c, look{object: o, size: cells.tokenSize(p.token)}, cells.at(i))
 		})
 	}
 }
 
-func (p *painter) serverGrid() grid {
-	const largestPitch = 38
-	largest := float64(largestPitch)
-	if p.arrangement == compact {
-		largest = p.token + 1 // three columns
+// served returns the objects in the API server's box.
+func (p *painter) served() []*object {
+	if p.view.Live {
+		return nil
 	}
-	return fitGrid(p.serverArea, len(p.g.server.objects.sorted()), largest, smallestPitch)
+	return p.g.server.objects.sorted()
+}
+
+func (p *painter) serverGrid() grid {
+	pitch := 38.0
+	if p.arrangement == compact {
+		pitch = p.token + 2 // three columns
+	}
+	return fitGrid(p.serverArea, len(p.served()), pitch, smallestPitch)
 }
 
 func (p *painter) paintInformer(c *draw.Canvas) {
@@ -118,8 +125,8 @@ func (p *painter) paintSets(c *draw.Canvas) {
 		pt(o.X, d.Bottom()), pt(d.X, d.Bottom()), pt(d.X, d.Y), top)
 	dirty := c.Path(outline.Close(), draw.Dirty, 1.2)
 	dirty.ID = "zone:dirty"
-	dirty.Fill = draw.Dirty
-	dirty.FillAlpha = 0.09
+	dirty.Fill = draw.Lit
+	dirty.FillAlpha = 0.5
 	dirty.StrokeAlpha = 0.5
 	paintRect(c, p.heapArea, 0, draw.None, draw.None).ID = "zone:" + pipeline.HeapPart
 	held := paintRect(c, p.processing, 10, draw.Proc, draw.None)
@@ -133,7 +140,9 @@ func (p *painter) paintSets(c *draw.Canvas) {
 func (p *painter) laneLabelY() float64 { return p.lane.Y - p.pad/2 - 3 }
 
 // queueLabelX returns where the lane's name starts.
-func (p *painter) queueLabelX() float64 { return p.lane.X + max(40, min(p.lane.W*0.55, p.lane.W-150)) }
+func (p *painter) queueLabelX() float64 {
+	return p.lane.X + max(40, min(p.lane.W*0.55, p.lane.W-13*p.label))
+}
 
 func (p *painter) paintQueueLabels(c *draw.Canvas) {
 	p.paintTitle(c, p.titleLine(p.workqueue), "running.workqueue")
@@ -146,7 +155,7 @@ func (p *painter) paintQueueLabels(c *draw.Canvas) {
 	left = p.processing.X + p.pad - 1
 	paintSmall(c, pt(left, p.bothY+4), draw.Start, c.Msg("diagram.both"))
 	p.heading(c, pt(left, p.overlap.Bottom()+p.label+p.pad/2), 0, pipeline.ProcessingPart, c.Msg("diagram.processing"))
-	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg("diagram.heap"))
+	p.heading(c, p.heapLabel(), 0, pipeline.HeapPart, c.Msg(p.heapName()))
 	for i := range min(3, p.heapSlots()) { // an empty heap still looks like a tree
 		p.paintEdge(c, i, draw.Line, 0)
 	}

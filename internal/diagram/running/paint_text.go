@@ -54,7 +54,7 @@ func paintSmall(c *draw.Canvas, at point, anchor draw.Anchor, words string) *dra
 func smallWidth(words string) float64 { return textWidth(diagram.TagSize, draw.Regular(words)) }
 
 // paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
-func (p *painter) paintCount(c *draw.Canvas, at point, room float64, anchor draw.Anchor, zone, key string, n int) {
+func (p *painter) paintCount(c *draw.Canvas, at point, room float64, zone, key string, n int) {
 	link, id := "", ""
 	if p.view.Live && n > 0 {
 		link, id = " ›", flow.MorePrefix+zone
@@ -65,7 +65,7 @@ func (p *painter) paintCount(c *draw.Canvas, at point, room float64, anchor draw
 			words = longer
 		}
 	}
-	paintSmall(c, at, anchor, words).ID = id
+	paintSmall(c, at, draw.Start, words).ID = id
 }
 
 // shorten returns a user's name that fits in some width, and differs from the other names.

@@ -18,7 +18,6 @@ func (p *painter) watchGap() point {
 
 // paintWatch draws the track to the Reflector, which is broken if the watch is cut.
 func (p *painter) paintWatch(c *draw.Canvas) {
-	const arm = 4
 	way := []point{p.source, p.reflector.Centre()}
 	if p.arrangement == tall && !p.view.Live {
 		way = slices.Insert(way, 0, pt(p.serverArea.Right()-p.token/2, p.source.Y))
@@ -35,8 +34,7 @@ func (p *painter) paintWatch(c *draw.Canvas) {
 	}
 	track.Dash = [2]float64{1, 2 * p.rail}
 	track.Stroke = draw.Err
-	c.Disc(at.X, at.Y, 11, draw.Err, draw.Bg, 2)
-	c.Path(draw.From(at.X-arm, at.Y-arm).To(at.X+arm, at.Y+arm).Move(at.X-arm, at.Y+arm).To(at.X+arm, at.Y-arm), draw.Bg, 2.4)
+	paintCross(c, at, 11)
 }
 
 func (p *painter) paintTracks(c *draw.Canvas) {
@@ -64,8 +62,9 @@ func paintChevron(c *draw.Canvas, at point, direction float64) {
 
 // paintSigns shows the directions of the tracks, and names them where there is room.
 func (p *painter) paintSigns(c *draw.Canvas) {
-	clear := p.token/2 + 3 // from the middle of a track
-	done := pt((p.doneX+p.overlap.X)/2+p.token, p.doneY)
+	aside := p.token/2 + 3 // from the middle of a track
+	bypass := pt(p.doneX+(p.overlap.X-p.doneX)*0.22, p.doneY)
+	done := pt(p.doneX+(p.overlap.X-p.doneX)*0.78, p.doneY)
 	failure := pt(p.processing.X+p.pad+14, p.errorY)
 	get := pt(p.getX, (p.overlap.Bottom()+p.getY)/2-4)
 	paintChevron(c, done, draw.Left)
@@ -78,18 +77,20 @@ func (p *painter) paintSigns(c *draw.Canvas) {
 	} else {
 		paintChevron(c, mix(door[1], door[2], 0.5), draw.Left)
 	}
-	paintSmall(c, pt(failure.X, failure.Y-clear), draw.Middle, c.Msg("running.error"))
+	paintSmall(c, pt(failure.X, failure.Y-aside), draw.Middle, c.Msg("running.error"))
 	if p.hasSigns {
-		paintSmall(c, pt(done.X, done.Y+clear+9), draw.Middle, "Done")
-		paintSmall(c, pt(p.getX+1, p.getY+clear+9), draw.Middle, "Get")
+		paintChevron(c, bypass, draw.Right)
+		paintSmall(c, pt(bypass.X, bypass.Y+aside+9), draw.Middle, "Add")
+		paintSmall(c, pt(done.X, done.Y+aside+9), draw.Middle, "Done")
+		paintSmall(c, pt(p.getX+1, p.getY+aside+9), draw.Middle, "Get")
 	}
 	if p.arrangement != wide {
 		return
 	}
 	add := pt((p.informer.Right()+p.workqueue.X)/2, p.laneY)
 	paintChevron(c, add, draw.Right)
-	paintSmall(c, pt(add.X, add.Y-clear-6), draw.Middle, "Add")
-	paintSmall(c, pt(p.watchGap().X, add.Y-clear-6), draw.Middle, "watch")
+	paintSmall(c, pt(add.X, add.Y-aside-6), draw.Middle, "Add")
+	paintSmall(c, pt(p.watchGap().X, add.Y-aside-6), draw.Middle, "watch")
 	if x := p.reconcile.X + 40; !p.view.Live {
 		c.Line(x, p.indexer.Bottom(), x, p.reconcile.Y+20, draw.Neutral, 1.2).Dash = [2]float64{3, 3}
 		paintSmall(c, pt(x+6, p.reconcile.Y+16), draw.Start, c.Msg("diagram.reads"))

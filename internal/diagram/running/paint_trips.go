@@ -41,14 +41,14 @@ func (p *painter) reaches(at point) time.Duration {
 	return reflectorLag + time.Duration(seconds*float64(time.Second))
 }
 
-// transitSize returns the largest size at which a token does not touch its neighbours in a train.
-func (p *painter) transitSize(c *change) float64 {
-	const smallest = 4
-	room := math.Floor(p.informerSpeed() * c.room.Seconds())
-	if room >= diagram.SmallToken-4 {
-		return max(diagram.SmallToken, min(p.token, room-2))
+// transitSize returns the largest size at which a token does not cover its neighbours in a train.
+func (p *painter) transitSize(c *change, speed float64) float64 {
+	const overlap, smallest = 3, 4
+	room := speed * c.room.Seconds()
+	if room+overlap >= diagram.SmallToken {
+		return max(diagram.SmallToken, min(p.token, math.Floor(room)-2))
 	}
-	return max(smallest, room-1)
+	return max(smallest, 3*math.Floor((room-1)/3)) // in steps, so that the size rarely changes
 }
 
 // showChanges draws the objects on their way from the API server to the cache and the handler.
@@ -78,8 +78,8 @@ func (p *painter) onMainTrack(c *change, age time.Duration) point {
 	reflector, fifo := p.reflector.Centre(), p.fifo.Centre()
 	if age < reflectorLag {
 		way := []point{p.source, reflector}
-		if all := &p.g.server.objects; c.object != nil && len(all.sorted()) > 0 {
-			from := p.serverGrid().at(all.position(c.object))
+		if c.object != nil && len(p.served()) > 0 {
+			from := p.serverGrid().at(p.g.server.objects.position(c.object))
 			way = []point{from, pt(from.X, p.source.Y), pt(reflector.X, p.source.Y), reflector}
 		}
 		return along(way, share(age, reflectorLag))
@@ -100,7 +100,10 @@ func (p *painter) showChange(r role, c *change, at point) {
 		p.pass(look{role: r, n: c.listed}, c.serial, at, func(canvas *draw.Canvas) { paintStack(canvas, c.listed) })
 		return
 	}
-	l := look{role: r, object: c.object, size: p.transitSize(c)}
+	l := look{role: r, object: c.object, size: p.transitSize(c, p.informerSpeed())}
+	if r == roleStoring {
+		l.size = min(l.size, max(p.cachedSize(), p.token/2))
+	}
 	if c.deletes {
 		l.style = asDeletion
 	}
@@ -138,7 +141,8 @@ func (p *painter) showTrips() {
 		if t.change == nil || t.change.room >= ampleRoom {
 			done = (done + ease(done)) / 2
 		}
-		l, at := p.tripLook(t), along(p.way(t), done)
+		way := p.way(t)
+		l, at := p.tripLook(t, way), along(way, done)
 		if t.merges && t.to == inQueue {
 			l.size, at = p.overtake(t, l.size, at)
 		}
@@ -146,11 +150,11 @@ func (p *painter) showTrips() {
 	}
 }
 
-func (p *painter) tripLook(t *trip) look {
-	l := look{role: roleTrip, object: t.object, size: p.token, style: asKey}
+func (p *painter) tripLook(t *trip, way []point) look {
+	l := look{role: roleTrip, object: t.object, size: max(p.heldSize(), p.token/2), style: asKey}
 	switch {
 	case t.from == atHandler:
-		l.size = p.transitSize(t.change)
+		l.size = p.transitSize(t.change, diagram.Length(way)/(t.end-t.start).Seconds())
 	case t.to == atWorker:
 		l.size = p.heldSize()
 		l.style |= asDone
@@ -166,6 +170,8 @@ func (p *painter) way(t *trip) (way []point) {
 	switch t.from {
 	case atHandler:
 		way = []point{p.handler.Centre(), pt(p.retryX, p.laneY)}
+	case inQueue:
+		way = []point{p.laneAt(min(t.behind, 2))}
 	case inHeap:
 		way = p.fromHeap()
 	case inProcessing:
@@ -183,7 +189,7 @@ func (p *painter) way(t *trip) (way []point) {
 	case inBoth:
 		return append(way, p.toBoth(t.worker)...)
 	case inProcessing:
-		return append(p.toWorker(t.worker)[:3], p.heldAt(t.object, t.worker))
+		return slices.Concat(way, p.toWorker(t.worker)[:3], []point{p.heldAt(t.object, t.worker)})
 	case inHeap:
 		to, _ := p.heapSlot(0)
 		if d := t.object.delay; d != nil {

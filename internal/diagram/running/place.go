@@ -144,7 +144,7 @@ func (p *places) placeSlots(isLive bool) {
 }
 
 func (p *places) placeCompact(v View) {
-	const serverW, trackY = 78, 58
+	const serverW, trackY = 84, 59
 	p.arrangement = compact
 	p.metrics = tight
 	reconcileH := min(44, v.H/7)
@@ -152,7 +152,7 @@ func (p *places) placeCompact(v View) {
 	p.informer.H = p.server.H
 	p.reconcile = between(p.workqueue.X, v.H-reconcileH, v.W-1, v.H-1)
 	p.source = pt(15, trackY)
-	p.serverArea = between(2, trackY+20, serverW-1, v.H-4)
+	p.serverArea = between(4, trackY+20, serverW-1, v.H-4)
 }
 
 func (p *places) placeTall(v View) {
@@ -210,13 +210,11 @@ func (g grid) tokenSize(largest float64) float64 {
 	return size
 }
 
-// scaleFor returns how many of n items each cell stands for: 1, 2, 5, 10 and so on.
+// scaleFor returns how many of n items each cell stands for, rounded up to one significant digit.
 func (g grid) scaleFor(n int) int {
-	for power := 1; ; power *= 10 {
-		for _, scale := range [...]int{power, 2 * power, 5 * power} {
-			if n <= scale*g.cells {
-				return scale
-			}
-		}
+	scale, power := max(1, (n+g.cells-1)/g.cells), 1
+	for scale > 10*power {
+		power *= 10
 	}
+	return (scale + power - 1) / power * power
 }

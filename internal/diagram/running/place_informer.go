@@ -43,7 +43,7 @@ func (p *places) placeInformer(isLive bool) {
 	p.legendArea = between(inner.X, inner.Bottom()-legendH, inner.Right(), inner.Bottom())
 	p.cacheArea = between(inner.X, inner.Y, split, p.legendArea.Y-2)
 	p.indexes = between(split+2*p.pad-4, inner.Y, inner.Right(), p.legendArea.Y-2)
-	p.door = pt(math.Round(split+p.pad-5), p.indexer.Y)
+	p.door = pt(math.Round(split-p.token/2+p.pad), p.indexer.Y)
 }
 
 func (p *places) placeInformerDownwards(isLive bool) {

@@ -54,9 +54,8 @@ func (p *places) placeQueue(workers int) {
 	const labelEms = 5.2 // the width of "processing"
 	labelW := labelEms*p.label + p.pad
 	left := p.getX - half - max(2*p.token+4, box.W*0.25) - labelW
-	if p.arrangement != wide { // more workers take room from the heap
-		left = max(box.X+box.W*0.38, min(left, p.getX-half-float64(workers)*(p.token+2)-labelW))
-	}
+	const spare = 50 // px that more workers can take from the heap
+	left = max(box.X+box.W*0.38, left-spare, min(left, p.getX-half-float64(workers)*(p.token+2)-labelW))
 	p.processing = between(left, row(0.115), p.dirty.Right()-3, box.Bottom()-p.pad/2-1)
 	p.overlap = between(left-p.pad/2, p.processing.Y, p.dirty.Right(), row(0.37))
 	p.columns = max(1, workers)
@@ -86,6 +85,11 @@ func (p *places) placeHeap() {
 }
 
 func (p *places) lanePitch() float64 { return p.token + math.Floor(p.pad/2) }
+
+// laneAt returns the place of a position in the queue. The head is 0.
+func (p *places) laneAt(position float64) point {
+	return pt(p.getX-max(0, min(position, float64(p.slots-1)))*p.lanePitch(), p.laneY)
+}
 
 // column returns the x of a worker.
 func (p *places) column(worker int) float64 {

@@ -28,6 +28,7 @@ type trip struct {
 	merges     bool // the key is already at the destination
 	ticket     int
 	worker     int
+	behind     float64       // of a Get: how many places the key still had to move up
 	change     *change       // of an Add of the handler
 	cause      time.Duration // the time of its event
 	start, end time.Duration
@@ -37,7 +38,7 @@ type trip struct {
 // The lengths of trips.
 const (
 	slideTime  = 250 * time.Millisecond
-	hopTime    = 380 * time.Millisecond
+	hopTime    = 320 * time.Millisecond
 	failTime   = 650 * time.Millisecond
 	returnTime = 850 * time.Millisecond
 	minTrip    = 120 * time.Millisecond
@@ -58,6 +59,8 @@ type queuePlan struct {
 	tickets   int
 	trips     []*trip
 	lastCause time.Duration // the time of the last event
+	lastGet   *trip
+	returnsAt time.Duration // the earliest start of the next trip back to the queue
 	spentTo   time.Duration // see affords
 }
 
@@ -112,9 +115,7 @@ func (p *plan) tripOf(b *beat, k *plannedKey) *trip {
 	case trace.QueueAdd:
 		return p.planAdd(b, k)
 	case trace.QueueGet:
-		k.worker = workerIndex(p.rec.ActorName(b.Actor))
-		k.last = p.follow(b, k.last, inQueue, inProcessing, hopTime)
-		return k.last
+		return p.planGet(b, k)
 	case trace.LimitForget:
 		k.last.hurry(b.at)
 		return p.follow(b, k.last, k.port(), atWorker, hopTime)
@@ -162,6 +163,18 @@ func (p *plan) planAdd(b *beat, k *plannedKey) (t *trip) {
 	return t
 }
 
+func (p *plan) planGet(b *beat, k *plannedKey) *trip {
+	k.worker = workerIndex(p.rec.ActorName(b.Actor))
+	t := p.follow(b, k.last, inQueue, inProcessing, hopTime)
+	startsAtOnce := t != nil && t.waitsFor == nil
+	if ahead := p.lastGet; ahead != nil && startsAtOnce {
+		t.behind = (ahead.behind + 1) * (1 - ease(share(b.at-ahead.cause, slideTime)))
+	}
+	k.last = t
+	p.lastGet = t
+	return t
+}
+
 // follow plans a trip that starts with a beat, or at the end of the key's previous trip.
 func (p *plan) follow(b *beat, previous *trip, from, to port, length time.Duration) *trip {
 	const maxWait = failTime + returnTime
@@ -172,13 +185,19 @@ func (p *plan) follow(b *beat, previous *trip, from, to port, length time.Durati
 	if previous.isUnfinished(b.at) {
 		start = previous.end
 	}
+	if to == inQueue {
+		start = max(start, p.returnsAt)
+	}
 	if start-b.at > maxWait || !p.affords(b.at) {
 		p.sampled(b.at)
 		return nil
 	}
 	t := p.addTrip(b, from, to, start, start+length)
-	if start > b.at {
+	if previous.isUnfinished(b.at) {
 		t.waitsFor = previous
+	}
+	if to == inQueue {
+		p.returnsAt = start + trainGap
 	}
 	return t
 }
@@ -219,7 +238,9 @@ func (t *trip) hurry(deadline time.Duration) {
 	if t.end > deadline {
 		if earlier := t.waitsFor; earlier != nil {
 			earlier.hurry(max(t.cause, deadline-max(minTrip, (deadline-earlier.start)/3)))
-			t.start = earlier.end
+			t.start = max(t.cause, earlier.end)
+		} else {
+			t.start = t.cause
 		}
 		t.end = max(deadline, t.start+minTrip)
 	}

@@ -155,5 +155,5 @@ func wordsOf(shapes ...draw.Shape) string {
 			all.WriteString("|")
 		}
 	}
-	return all.String()
+	return strings.ReplaceAll(all.String(), "\u00a0", " ")
 }

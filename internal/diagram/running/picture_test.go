@@ -1,0 +1,162 @@
+package running
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// inked returns the area that words cover in our own font.
+func inked(s draw.Shape) rect {
+	w := textWidth(s.Size, s.Runs...)
+	return rect{X: s.X - w*float64(s.Anchor)/2, Y: s.Y - 0.7*s.Size, W: w, H: 0.7 * s.Size}.Inset(layout.Even(1, 0))
+}
+
+func TestLabelsAreLegibleAtEverySize(t *testing.T) {
+	sizes := [][2]float64{{1872, 800}, {1318, 436}, {940, 380}, {939, 600}, {1318, 300}, {600, 230}, {599, 540}, {358, 560}, {304, 540}}
+	for _, pods := range []int{12, 60, 2400} {
+		r := newRun(t, 1)
+		if pods > 12 {
+			r = newRun(t, 1, "byNamespace=.metadata.namespace", "aVeryLongNameOfAnIndexByName=.metadata.name")
+		}
+		for _, owner := range []string{"kube-prometheus-stack-operator-7d4b9c6f5", "kube-prometheus-stack-operator-5f7c9d8b6", "x", "db"} {
+			r.create(owner, pods/4)
+		}
+		r.set(min(10, pods/6), 100*ms, 1)
+		r.do("start")
+		r.wait(6 * time.Second)
+		for _, size := range sizes {
+			for _, lang := range []string{"en", "zh"} {
+				v := view(size[0], size[1], lang, pods > 12)
+				v.Cut = v.Live
+				checkLabels(t, fmt.Sprint(pods, " Pods ", size, lang), r.Frame(v), v)
+			}
+		}
+	}
+}
+
+func checkLabels(t *testing.T, name string, f diagram.Frame, v View) {
+	whole := rect{W: v.W, H: v.H}
+	var labels []draw.Shape
+	for _, s := range f.Shapes {
+		if s.Kind != draw.Words || s.Key != "" {
+			continue
+		}
+		if s.Size < 13 || whole.Union(inked(s)) != whole {
+			t.Errorf("%s: %v is too small, or outside", name, s)
+		}
+		for _, other := range labels {
+			if inked(s).Overlaps(inked(other)) {
+				t.Errorf("%s: labels overlap: %s", name, wordsOf(s, other))
+			}
+		}
+		for _, body := range bodies(f.Resting(), whole) {
+			if inked(s).Overlaps(diagram.Bounds(&body)) {
+				t.Errorf("%s: a token covers %s", name, wordsOf(s))
+				break
+			}
+		}
+		labels = append(labels, s)
+	}
+}
+
+func TestAnySizeIsDrawn(t *testing.T) {
+	r := newRun(t, 1, "byName=.metadata.name")
+	r.create("web", 80)
+	r.set(10, 100*ms, 1)
+	r.do("start")
+	for w := 0.0; w < 1100; w += 75 {
+		for h := 0.0; h < 600; h += 60 {
+			r.wait(50 * ms)
+			if shapes := draw.Lines(r.Frame(view(w, h, "en", true)).Shapes); strings.Contains(shapes, "NaN") {
+				t.Errorf("%v×%v has a shape without a place", w, h)
+			}
+		}
+	}
+}
+
+func TestEventsMoveNoBox(t *testing.T) {
+	r := newRun(t, 1)
+	r.start()
+	r.set(2, 100*ms, 0.5)
+	r.Frame(laptop)
+	want := draw.Lines(r.painter.scenery.shapes)
+	for n := 1; n < 3000; n *= 3 {
+		r.create(fmt.Sprint("web-", n), n)
+		r.wait(3 * time.Second)
+		r.painter = nil
+		if got := draw.Lines(r.Frame(laptop).Shapes); !strings.HasPrefix(got, want) {
+			t.Fatalf("the boxes changed with %d Pods", len(r.pods))
+		}
+	}
+}
+
+func TestTheCacheStatesItsScale(t *testing.T) {
+	for _, pods := range []int{10, 500, 5000} {
+		r := newRun(t, 1)
+		r.create("web", pods)
+		r.start()
+		f := r.Frame(laptop)
+		scale := 1
+		if _, stated, found := strings.Cut(wordsOf(f.Shapes...), "1 dot = "); found {
+			fmt.Sscanf(stated, "%d|", &scale)
+		}
+		places := map[point]bool{}
+		for _, dot := range bodies(f.Shapes, r.painter.cacheArea) {
+			places[pt(dot.X, dot.Y)] = true
+		}
+		if len(places) != (pods+scale-1)/scale || pods <= 500 && scale > 1 {
+			t.Errorf("%d Pods are %d dots of %d", pods, len(places), scale)
+		}
+	}
+}
+
+func TestEachRolloutGetsAnotherColourAndIsForgotten(t *testing.T) {
+	r := newRun(t, 1)
+	for i := range 20 {
+		r.create(fmt.Sprintf("app%d-7d4b9c6f5", i), 1)
+	}
+	r.start()
+	for i := range 200 {
+		old, owner := r.pods[0], fmt.Sprintf("app%d-%x", i%20, i*7919)
+		was := r.Legend().Ink(old)
+		r.create(owner, 1)
+		r.delete(0)
+		r.wait(Lag)
+		next := r.Legend().Ink(r.pods[len(r.pods)-1])
+		if resembles(int(was-draw.TokenInk(0)), int(next-draw.TokenInk(0))) || r.Legend().Ink(old) != was {
+			t.Fatalf("rollout %d replaces %v with %v", i, was, next)
+		}
+		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, owner+" 1|") {
+			t.Fatalf("the legend lacks %s: %s", owner, words)
+		}
+		r.wait(10 * time.Second)
+	}
+	r.wait(2 * keepDeleted)
+	kept := [...]int{len(r.objects.byKey), len(r.objects.owners.sorted), len(r.cache.owners), len(r.cache.objects.sorted())}
+	if kept != [...]int{20, 20, 20, 20} {
+		t.Errorf("kept %v objects, owners, legend entries and cells, want 20 of each", kept)
+	}
+}
+
+func TestAnUpdateKeepsTheRestingLayer(t *testing.T) {
+	r := newRun(t, 1)
+	r.create("web", 500)
+	r.start()
+	first := r.Frame(laptop)
+	for i := range 100 {
+		r.do("update %s", r.pods[i%5])
+		if r.wait(100 * ms); !first.RestsLike(r.Frame(laptop)) {
+			t.Fatalf("frame %d has a new resting layer", i)
+		}
+	}
+	r.delete(0)
+	if r.wait(Lag); first.RestsLike(r.Frame(laptop)) {
+		t.Error("a deletion kept the resting layer")
+	}
+}
