@@ -42,18 +42,26 @@ func (p *Page) liveHead() *dom.Node {
 	})
 	headline := p.livePart("headline", func() any { _, _, line := p.Headline(); return line }, func() *dom.Node {
 		_, _, line := p.Headline()
-		return p.caption(line)
+		return p.caption(line).TabIndex(0) // it has a fixed height, and scrolls
 	})
 	bar := dom.Div().Class("kick").Body(scope, p.changesTab())
 	if p.Layout() == "wide" {
 		bar.Body(p.LiveScreen().Filters(), scope, p.LiveScreen().DetailsButton(), p.changesTab())
 	}
-	return dom.Div().Class("head live-head").Body(p.LiveScreen().Insecure(), bar, headline, p.LiveScreen().Actions(p.Layout() == "wide"))
+	return dom.Div().Class("head live-head").Body(p.LiveScreen().Insecure(), bar, headline, p.LiveScreen().Actions(p.hasLiveSlots()), p.LiveScreen().Acted())
+}
+
+// hasLiveSlots reports whether the list of changes and the settings stand in the diagram.
+func (p *Page) hasLiveSlots() bool {
+	if !p.isLive() || p.Layout() != "wide" {
+		return false
+	}
+	return !p.showsGraph() || live.HasSlots(live.GraphSize(p.Window.BoxW, p.Window.BoxH, 1))
 }
 
 // liveOverlay returns the controls that stand in the boxes of a wide diagram.
 func (p *Page) liveOverlay() *dom.Node {
-	if !p.isLive() || p.Layout() != "wide" {
+	if !p.hasLiveSlots() {
 		return nil
 	}
 	p.live.placed = [2]string{}
@@ -64,8 +72,12 @@ func (p *Page) liveOverlay() *dom.Node {
 // liveSide returns the side column.
 func (p *Page) liveSide() []*dom.Node {
 	l, rest := p.LiveScreen(), dom.Div().Class("rest")
-	if p.Layout() == "phone" {
-		rest.Append(dom.Div().Class("live-below").Body(l.Changes(p.livePart), l.Settings(), l.Filters(), dom.Div().Class("tools").Body(l.DetailsButton())))
+	if !p.hasLiveSlots() && p.Layout() != "embed" {
+		below := dom.Div().Class("live-below").Body(l.Changes(p.livePart), l.Settings())
+		if p.Layout() == "phone" {
+			below.Append(l.Filters(), dom.Div().Class("tools").Body(l.DetailsButton()))
+		}
+		rest.Append(below)
 	}
 	if p.LiveScreen().DetailsOpen() {
 		rest.Append(p.details()...)
@@ -92,7 +104,7 @@ func (p *Page) liveObject() *dom.Node {
 
 // placeLiveOverlay moves the overlay's controls to their slots in the diagram, and hides those that have none.
 func (p *Page) placeLiveOverlay() {
-	if !p.isLive() || p.Layout() != "wide" {
+	if !p.hasLiveSlots() {
 		return
 	}
 	for i, slot := range [...]struct{ shape, element string }{{pipeline.ChangesSlot, live.ChangesID}, {pipeline.SettingsSlot, live.SettingsID}} {

@@ -19,7 +19,7 @@ type above struct {
 
 // leaveRoom tells the style how much stands above the picture.
 func (p *Page) leaveRoom() {
-	if p.Layout() != "phone" {
+	if p.Layout() != "phone" || p.isLive() { // the Live view's headline has a fixed height
 		return
 	}
 	doc := window().Get("document")
@@ -42,7 +42,7 @@ func (p *Page) leaveRoom() {
 // "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {
 	showsIndexer := p.Layout() == "phone" && p.Head != nil && p.Plan() == scene.Store && p.Compared() == nil
-	if !showsIndexer {
+	if !showsIndexer || p.isLive() { // an event must not resize the stage
 		return "0"
 	}
 	v := scene.View{Plan: scene.Store, Layout: scene.Phone, Text: p.T}

@@ -45,6 +45,19 @@ func growUpwards(titles, keys []player.Spot, h float64) {
 	}
 }
 
+// clearOf moves a button down until it leaves each title a target of a size.
+func clearOf(button player.Spot, titles []player.Spot, size float64) player.Spot {
+	var targets []player.Spot
+	for _, title := range titles {
+		targets = append(targets, grown(title, size))
+	}
+	for overlapsAnother(button, targets) {
+		button.Y0++
+		button.Y1++
+	}
+	return button
+}
+
 func overlapsAnother(s player.Spot, others []player.Spot) bool {
 	return slices.ContainsFunc(others, func(other player.Spot) bool {
 		besideIt := other.X1 <= s.X0 || s.X1 <= other.X0

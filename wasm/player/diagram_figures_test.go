@@ -58,22 +58,3 @@ func TestTheRulerShowsWhyAWatchIsGone(t *testing.T) {
 		t.Error("a lesson that is not about versions has the ruler")
 	}
 }
-
-func TestLiveShowsAKeyThatWasInTheHeapBetweenTwoFrames(t *testing.T) {
-	s := (&liveSession{pods: 12}).connect(t, "#p=live")
-	s.Update(noon, desktop)
-	for range 400 {
-		s.event("MODIFIED", s.rv%12)
-		s.elapse(tickMoving)
-		pic, _ := s.Picture()
-		for _, shape := range pic.Shapes {
-			if label := labelOf(shape); strings.HasSuffix(label, "left after 5 ms") {
-				if len(s.Shown().Heap) > 0 || s.Shown().Totals().Failing == 0 {
-					t.Errorf("%q is drawn, but the heap has %d keys and %d keys have failures", label, len(s.Shown().Heap), s.Shown().Totals().Failing)
-				}
-				return
-			}
-		}
-	}
-	t.Error("no frame shows a retried key in the heap")
-}

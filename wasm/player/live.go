@@ -49,15 +49,18 @@ func (m liveMode) headline() (kick, rest, line string) { return m.LiveScreen().H
 func (m liveMode) heard() string                       { return m.LiveScreen().Heard() }
 
 func (m liveMode) plan() string {
-	switch {
-	case m.Layout() == "wide":
-		return scene.All
-	case m.LiveScreen().Following():
+	if m.Layout() != "wide" && m.LiveScreen().Following() {
 		return m.LiveScreen().FollowedStep().Plan
-	case m.Hash.Index != "":
-		return scene.Store
 	}
-	return scene.FIFO // the part that is real
+	return scene.All
+}
+
+// liveGraph returns the Live view if the stage shows its graph, and otherwise nil.
+func liveGraph(p *Player) *live.Live {
+	if l := p.LiveScreen(); p.Hash.Page == "live" && l != nil && l.ShowsGraph(p.Plan()) {
+		return l
+	}
+	return nil
 }
 
 // toLive gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
@@ -90,8 +93,8 @@ func (p *Player) moveToLiveStep(before live.FollowedStep) {
 		return
 	}
 	p.stop()
-	if step.Change != before.Change && step.Change != 0 {
-		p.Hash.View = "" // a replay chooses the parts that it needs
+	if step.Change != before.Change {
+		p.Hash.View = "" // a replay chooses the parts that it needs, and returns to the graph
 	}
 	keepsPlan := step.Plan == before.Plan || p.Layout() == "wide"
 	goesOn := step.Change == before.Change && step.Number == before.Number+1 && keepsPlan

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -20,6 +21,9 @@ func TestLivePaintsOnlyWhatChanged(t *testing.T) {
 		s.elapse(time.Second)
 		s.event("MODIFIED", 1)
 		s.elapse(4 * time.Second)
+		if plan == scene.All {
+			s.elapse(running.Lag + time.Second)
+		}
 		if s.Plan() != plan || s.LiveScreen().Moving() {
 			t.Fatalf("%s: the view is %s, moving=%t", plan, s.Plan(), s.LiveScreen().Moving())
 		}

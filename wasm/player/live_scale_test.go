@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/wasm/feed"
+	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -129,7 +130,9 @@ func TestLiveHoldsAFullStoreThroughASkipAndARelist(t *testing.T) {
 	if !s.LiveScreen().Moving() {
 		t.Error("a reconcile takes no time after the skip")
 	}
+	s.deliver(Plan{Of: scene.Store})
 	picture, _ := s.Picture()
+	s.deliver(Plan{Of: scene.All})
 	if !strings.Contains(fmt.Sprint(picture.Shapes), "obj:store:team-34/"+livePodName(31234)) {
 		t.Error("the store does not show the object that just changed")
 	}
@@ -290,7 +293,7 @@ func TestLiveHistoryGivesTheCauseOfEachAdd(t *testing.T) {
 	want(time.Second, "added again")
 	s.deliver(LiveKnob{"failure", 1})
 	s.event("MODIFIED", 0)
-	want(time.Second, "reconcile failed", "retry after")
+	want(2*time.Second, "reconcile failed", "retry after")
 }
 
 func TestLiveTableMatchesAFreshListing(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
+	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -56,6 +57,7 @@ type pictureKey struct {
 	loop        *loopview.Diagram
 	subject     subject
 	controls    pipeline.Controls
+	graph       live.GraphKey
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -70,7 +72,9 @@ func (p *Player) pictureKey() pictureKey {
 	if v.Layout == scene.Live { // no other layout shows a rate
 		k.adds, k.gets = v.Detail.Adds, v.Detail.Gets
 	}
-	if p.Hash.Page == "live" && !p.LiveScreen().Moving() {
+	if l := liveGraph(p); l != nil {
+		k.at, k.graph = 0, l.GraphKey()
+	} else if p.Hash.Page == "live" && !p.LiveScreen().Moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
 	k.other, k.otherAt, _ = p.other()
@@ -102,6 +106,9 @@ func (p *Player) draw(k pictureKey) drawn {
 	v := p.view(s)
 	if k.loop != nil {
 		d.Shapes, d.W, d.H = k.loop.Shapes, k.loop.W, k.loop.H
+	} else if l := liveGraph(p); l != nil {
+		d.W, d.H = live.GraphSize(k.boxW, k.boxH, p.Unit())
+		d.Shapes = l.Snapshot(d.W, d.H)
 	} else if p.Compared() != nil {
 		d.Shapes, d.W, d.H = p.comparison(p.Rivals())
 	} else {

@@ -67,6 +67,9 @@ func (p *Player) Cards(ids []string) []string {
 		}
 		return cards
 	}
+	if l := liveGraph(p); l != nil {
+		return l.Tooltips(ids)
+	}
 	if p.Compared() != nil {
 		return p.comparedCards(ids)
 	}

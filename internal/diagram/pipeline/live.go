@@ -57,7 +57,7 @@ func liveWording(say func(key string, args ...string) string) func(key string, a
 	return func(key string, args ...string) string {
 		switch key {
 		case "diagram.read", "diagram.read.none", "stage.refl.last", "stage.worker.blocked",
-			"stage.note.running", "stage.waited", "diagram.handler", "diagram.informer", "diagram.queue":
+			"stage.note.running", "diagram.handler", "diagram.informer", "diagram.queue":
 			key = "live." + key
 		}
 		return say(key, args...)

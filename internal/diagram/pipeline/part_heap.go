@@ -150,28 +150,7 @@ func (d *description) delayed() *flow.List {
 			list.Cards = append(list.Cards, c)
 		}
 	}
-	if d.v.Recent && list.Total == 0 {
-		list.Cards = d.lastRetry()
-	}
 	return list
-}
-
-// lastRetry returns the outline of the key that came back from the heap last, until its retry succeeds. In
-// Live, a first backoff is over before the next frame is drawn.
-func (d *description) lastRetry() []flow.Card {
-	if d.keys.Failing == 0 {
-		return nil
-	}
-	queued := d.s.Queue[max(0, len(d.s.Queue)-MaxNamed):]
-	for _, key := range slices.Backward(slices.Concat(d.keys.Processing, queued)) {
-		if k, _ := d.s.Key(key); k.Failures > 0 && k.ByHeap > 0 {
-			c := d.bareKey("", key)
-			c.Status = d.say("stage.waited", "t", draw.Exact(k.Delay))
-			c.Ghost = true
-			return []flow.Card{c}
-		}
-	}
-	return nil
 }
 
 // ticket returns the card of a delayed key.

@@ -26,6 +26,7 @@ func (l *Live) advance() {
 	for range maxActions {
 		if next, ok := w.Next(); !ok || next > now {
 			w.AdvanceTo(now)
+			l.isBehind = false
 			return
 		}
 		w.StepActor("")
@@ -33,6 +34,7 @@ func (l *Live) advance() {
 			l.apply()
 		}
 	}
+	l.isBehind = true
 }
 
 // apply brings the timeline up to date and enforces the object limit.
@@ -52,6 +54,7 @@ func (l *Live) apply() {
 // readEvents notes how far the changes have come.
 func (l *Live) readEvents() {
 	l.log.Scan()
+	l.advanceGraph()
 	if l.Following() {
 		l.following.replay.Extend()
 	}
@@ -90,6 +93,7 @@ func (l *Live) CanSkip() bool {
 
 func (l *Live) setSkipping(on bool) {
 	l.skipping = on
+	l.noteWorkers()
 	for _, name := range []string{"duration", "failure"} {
 		if err := l.world.Do(l.knob(name)); err != nil {
 			l.say(refusal(err), true)

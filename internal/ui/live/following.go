@@ -49,6 +49,27 @@ type following struct {
 	playing    bool
 	due        time.Time          // of the next step, while it plays
 	pseudonyms *follow.Pseudonyms // that all files of the replay share
+	owners     map[string]owner   // of the keys that the replay has drawn
+}
+
+type owner struct {
+	name string
+	ink  draw.Ink
+}
+
+// keepReplayColours makes the legend remember the keys of a replay, which can outlast the graph's deleted objects.
+func (l *Live) keepReplayColours() {
+	current := l.Legend().Owner
+	l.Legend().Owner = func(key string) (string, draw.Ink) {
+		o, isKept := l.following.owners[key]
+		if !isKept {
+			o.name, o.ink = current(key)
+		}
+		if l.Following() {
+			l.following.owners[key] = o
+		}
+		return o.name, o.ink
+	}
 }
 
 func (f following) states() []*state.State {
@@ -104,7 +125,7 @@ func (m Follow) apply(l *Live) {
 		l.holdList()
 	}
 	l.stopFollowing()
-	l.following = following{replay: replay, pseudonyms: follow.NewPseudonyms(l.Source().Kind)}
+	l.following = following{replay: replay, pseudonyms: follow.NewPseudonyms(l.Source().Kind), owners: map[string]owner{}}
 	l.frozen = l.line.Last()
 	l.showStep(0)
 }
@@ -144,7 +165,7 @@ func (l *Live) playOn() {
 }
 
 func (l *Live) look() follow.Look {
-	return follow.Look{Words: l.words(), Source: l.Info.Source, Legend: l.legend}
+	return follow.Look{Words: l.words(), Source: l.Info.Source, Legend: l.Legend()}
 }
 
 // Following reports whether the view replays one change.

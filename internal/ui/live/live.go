@@ -12,8 +12,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/diagram/running"
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/ui/live/history"
 	"github.com/informerscope/informerscope/internal/ui/liveindex"
@@ -33,6 +33,9 @@ const (
 	retryEvery = 2 * time.Second        // asks the server again while it does not answer
 	infoEvery  = 5 * time.Second        // asks it whether the cluster answers
 )
+
+// The backoff of the simulated workers. With controller-runtime's 5 ms, a key would leave the delay heap within a frame.
+const firstBackoff, longestBackoff = time.Second, time.Minute
 
 // Env is what the model asks of its host. Every field is needed.
 type Env struct {
@@ -58,7 +61,11 @@ type Live struct {
 	effects []Effect
 	quiet   bool // the current message has changed nothing that is shown
 	sizer   pipeline.Sizer
-	legend  *diagram.Legend
+
+	graph  *running.Graph // nil until the informer starts
+	paused *running.Graph // of the state at which the view stands; nil until it is drawn
+	motion running.Motion // of graph
+	sparse bool           // see Animate
 
 	Info  Info
 	Res   feed.Resource
@@ -114,6 +121,7 @@ type Live struct {
 	afterCount Effect // the request that waits for a count
 	loading    int    // the result of the last count
 	skipping   bool   // see Skip
+	isBehind   bool   // the last advance stopped at maxActions
 	swept      uint64 // the last event before history was dropped
 	object     inspected
 	indexes    liveindex.Tracker
@@ -188,6 +196,7 @@ func (l *Live) start(how string, count int) {
 	l.indexes = liveindex.Tracker{List: l.indexes.List}
 	l.afterCount, l.skipping, l.object, l.down = nil, false, inspected{}, nil
 	w, err := sim.New(sim.Config{Engine: sim.Newest(), Start: how, Workers: names(l.Workers), Handlers: []string{history.Handler + "=enqueue"},
+		Base: firstBackoff, Max: longestBackoff,
 		Indexes: l.indexes.Specs(l.Res, !l.ClusterWide(l.Res), l.scope.MetadataOnly), Seed: uint64(l.env.Now().UnixNano()), MaxEvents: l.ring(count)})
 	if err == nil {
 		for _, c := range []sim.Command{{Verb: "auto", Text: "on"}, l.knob("duration"), l.knob("failure")} {
@@ -204,7 +213,9 @@ func (l *Live) start(how string, count int) {
 	l.samples, l.sampled, l.swept, l.meter = nil, 0, 0, model.Meter{}
 	l.changes, l.bookmarks, l.streaming = activity.Log{}, nil, time.Time{}
 	l.now, l.before = nil, nil
-	l.legend = &diagram.Legend{}
+	l.graph, l.paused, l.motion = running.New(w.Recorder()), nil, running.Full
+	l.keepReplayColours()
+	l.noteWorkers()
 	l.log, l.news, l.list = history.NewLog(w.Recorder()), news{}, changeList{}
 	l.stopFollowing()
 	// What was set before the start is no stop of the history.
@@ -259,6 +270,7 @@ func (m Knob) apply(l *Live) {
 		if err := l.world.Do(l.knob(m.Name)); err != nil {
 			l.say(refusal(err), true)
 		}
+		l.noteWorkers()
 		l.tickIn(tickMoving)
 	}
 }

@@ -183,8 +183,8 @@ func TestOnlyTheDemoClusterIsChanged(t *testing.T) {
 	demo := &session{info: `,"source":"demo","actions":["scale"]`, responses: map[string]string{actionWhat: `{"command":"kubectl scale x"}`}}
 	demo.connect(t, Link{Namespace: "shop"})
 	demo.click(demo.Actions(true), "demo-scale", "")
-	if last := demo.requests[len(demo.requests)-1]; last != "informerscope/v1/demo/scale:do?namespace=shop" || !strings.Contains(textOf(demo.Actions(true)), "kubectl scale x") {
-		t.Errorf("the request is %s, and the view says %q", last, textOf(demo.Actions(true)))
+	if last := demo.requests[len(demo.requests)-1]; last != "informerscope/v1/demo/scale:do?namespace=shop" || !strings.Contains(textOf(demo.Acted()), "kubectl scale x") {
+		t.Errorf("the request is %s, and the view says %q", last, textOf(demo.Acted()))
 	}
 }
 
@@ -211,13 +211,15 @@ func TestTheDefaultIndexesSuitTheResource(t *testing.T) {
 	}
 }
 
-func TestNewOldAndDeletedPodsLookDifferent(t *testing.T) {
+func TestNewOldAndDeletedPodsLookDifferentInAReplay(t *testing.T) {
 	s := (&session{objects: replicas("web-old", 2)}).connect(t, Link{Namespace: "shop"})
 	old := s.objects[0]
 	old.deleting = true
 	s.event("MODIFIED", old)
 	s.event("ADDED", object{name: "web-new-0", phase: "Pending"})
 	s.elapse(time.Second)
+	s.send(Follow{})
+	s.captions()
 	drawn := text.Plain(s.drawn())
 	for _, want := range []string{"web-old-0  being deleted", "web-old-1  Running", "web-new-0  new, Pending", "API server\nreal", "simulated"} {
 		if !strings.Contains(drawn, want) {

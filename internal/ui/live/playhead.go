@@ -36,7 +36,12 @@ func (l *Live) Sizer() *pipeline.Sizer {
 
 // Legend returns the colours and tags of the keys. They last for the whole watch, and a replay shares them.
 // It is nil until the informer starts.
-func (l *Live) Legend() *diagram.Legend { return l.legend }
+func (l *Live) Legend() *diagram.Legend {
+	if l.graph == nil {
+		return nil
+	}
+	return l.graph.Legend()
+}
 
 // Before returns the state before the step that is shown, or nil if the view is not paused.
 func (l *Live) Before() *state.State {
@@ -46,7 +51,7 @@ func (l *Live) Before() *state.State {
 	return l.before
 }
 
-// Detail adds to a view of the diagram what the state does not hold.
+// Detail adds to a view of the stepped diagram what the state does not hold.
 func (l *Live) Detail(v *scene.View) {
 	if l.world == nil {
 		return
@@ -164,6 +169,7 @@ func (Resume) apply(l *Live) {
 		return
 	}
 	l.frozen, l.now, l.before = -1, nil, nil
+	l.paused = nil
 	l.stopFollowing()
 	l.news, l.list = news{}, changeList{}
 	l.ticked()
@@ -175,6 +181,7 @@ func (l *Live) seek(n int) {
 	}
 	l.frozen = min(max(n, l.line.First()), l.line.Last())
 	l.now = l.line.At(l.frozen)
+	l.paused = nil
 	l.before = l.line.At(l.frozen - 1)
 	l.frozenAt = l.line.Step(l.frozen).At
 	l.stopFollowing()
@@ -184,7 +191,7 @@ func (l *Live) seek(n int) {
 }
 
 // areaLeft is where the curve of the scrubber begins, px.
-const areaLeft = 92
+const areaLeft = 116
 
 func (m SeekAt) apply(l *Live) {
 	x, width := m.X, m.Width

@@ -238,6 +238,7 @@ func (l *Live) answer(a feed.Answer) {
 	}
 	l.advance()
 	l.indexOwners(a)
+	l.noteOwners(a)
 	if err := l.world.Answer(a); err != nil {
 		l.say(refusal(err), true)
 		l.quiet = false

@@ -55,7 +55,7 @@ func (l *Live) ticked() {
 	if l.TooMany > 0 {
 		return
 	}
-	if l.Moving() && l.frozen < 0 {
+	if l.graphMoves() || l.Moving() && l.frozen < 0 {
 		d = tickMoving
 	} else if next, ok := l.world.Next(); ok {
 		d = min(d, max(time.Duration(next-l.clock()), tickMoving))
@@ -63,7 +63,7 @@ func (l *Live) ticked() {
 	l.tickIn(d)
 }
 
-// Moving reports whether the picture depends on the time: somebody works, or something is due.
+// Moving reports whether the stepped diagram depends on the time: a worker is busy, or a key is delayed.
 func (l *Live) Moving() bool {
 	s := l.State()
 	if s == nil || l.Following() {

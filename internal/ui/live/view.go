@@ -126,8 +126,16 @@ func (l *Live) Actions(hasList bool) *dom.Node {
 	for _, name := range l.scope.Actions {
 		buttons.Append(button("demo-"+name, l.t("live.act."+name), Act{name}).Title(l.t("live.act")))
 	}
-	result := l.env.Teller().Tell(l.acted)
-	return box.Body(buttons, dom.Code().DataSet("role", "acted").Role("status").Title(result).Text(result))
+	return box.Body(buttons)
+}
+
+// Acted returns the line that shows the result of the last demo action. It is empty while the view is paused.
+func (l *Live) Acted() *dom.Node {
+	result := ""
+	if !l.Frozen() {
+		result = l.env.Teller().Tell(l.acted)
+	}
+	return dom.Code().DataSet("role", "acted").Role("status").Title(result).Text(result)
 }
 
 // saveMenu returns the controls that save a replay.

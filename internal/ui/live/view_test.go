@@ -65,7 +65,12 @@ func wordsOf(shapes []draw.Shape) string {
 // drawn returns the words of the diagram in a laptop's window.
 func (s *session) drawn() string { return wordsOf(s.shapes()) }
 
-func (s *session) shapes() []draw.Shape { return scene.Build(s.State(), s.view()) }
+func (s *session) shapes() []draw.Shape {
+	if s.ShowsGraph(scene.All) {
+		return s.Snapshot(usualW, usualH)
+	}
+	return scene.Build(s.State(), s.view())
+}
 
 func (s *session) view() scene.View {
 	v := scene.View{Plan: scene.All, Text: s.teller().Say}

@@ -10,9 +10,10 @@ import (
 // Zone is a zone of the diagram at the step that is shown.
 type Zone struct {
 	Name      string
+	Index     string // the only index to list, or ""
 	State     *state.State
 	Now       int64 // ns
-	IsCounted bool  // the diagram counts some of its items
+	IsCounted bool  // the diagram does not name all of its items
 	Say       func(key string, args ...string) string
 }
 
@@ -25,8 +26,8 @@ type Pager struct {
 // View lists the items of a zone. It is hidden if they are few and the diagram draws them all.
 func (p *Pager) View(z Zone) *dom.Node {
 	const few, titleID = 8, "zone-list-title"
-	if p.zone != z.Name {
-		*p = Pager{zone: z.Name}
+	if p.zone != z.Name+z.Index {
+		*p = Pager{zone: z.Name + z.Index}
 	}
 	page := List(z, p.first)
 	if page.Total == 0 || page.Total <= few && !z.IsCounted {

@@ -42,7 +42,7 @@ func List(z Zone, first int) Page {
 	case pipeline.FIFOPart:
 		l.fifo()
 	case pipeline.IndexPart:
-		l.indexes()
+		l.indexes(z.Index)
 	case pipeline.HandlersPart:
 		l.handlers()
 	case pipeline.QueuePart:
@@ -118,9 +118,12 @@ func (l *lister) deltas(group string, deltas []state.Delta) {
 	}
 }
 
-func (l *lister) indexes() {
+func (l *lister) indexes(only string) {
 	byName := func(a, b state.Posting) int { return strings.Compare(a.Name, b.Name) }
 	for _, value := range slices.SortedFunc(slices.Values(l.s.Index), byName) {
+		if only != "" && !strings.HasPrefix(value.Name, only+"=") {
+			continue
+		}
 		l.add(len(value.Keys), func(i int) Row { return Row{Group: value.Name, Name: l.name(value.Keys[i])} })
 	}
 }
