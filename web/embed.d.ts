@@ -46,6 +46,19 @@ export interface Options {
   reconcile?: number | string;
   /** Playground commands, such as "Add a; W1 Get". */
   z?: string;
+  /** The page. "home" is the running graph, which takes the next six options. Its iframe adjusts its own height. */
+  p?: string;
+  /** Up to 12 workloads or Pods, such as "web,shop/db-0". */
+  names?: string;
+  /** The sliders to show, such as "workers,fail", or "none". */
+  sliders?: string;
+  /** Automatic changes per second. */
+  changes?: number | string;
+  workers?: number | string;
+  /** The duration of a reconcile: milliseconds, or a text such as "2s". */
+  takes?: number | string;
+  /** The percentage of reconciles that fail. */
+  fail?: number | string;
   [parameter: string]: unknown;
   /** The URL of the app, with a trailing slash. Defaults to the app that embed.js came with. */
   host?: string;
@@ -77,6 +90,7 @@ export interface Ready {
   link: string;
 }
 
+/** The running graph sends only t and narration, and only in answer to step() and getState(). */
 export interface Step {
   type: "step";
   index: number;

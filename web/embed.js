@@ -1,13 +1,13 @@
 // See embed.d.ts.
 export const PROTOCOL = "informerscope/1";
 
-export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "turn", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "index", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object"];
+export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "turn", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "index", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object", "names", "sliders", "changes", "workers", "takes", "fail"];
 
 const PAGE = new URL(/\/web[^/]*\/embed\.js/.test(import.meta.url) ? "../" : "./", import.meta.url).href;
-const MOST = 6; // a browser gives a page some sixteen WebGL contexts
+const MOST = 6; // WebGL contexts are limited
 const running = new Set();
 
-const plain = (name) => name.replace("data-", ""); // React keeps key for itself
+const plain = (name) => name.replace("data-", ""); // React reserves key
 const chinese = (el) => (el.getAttribute("lang") || el.closest("[lang]")?.lang || navigator.language || "").toLowerCase().startsWith("zh");
 export function address(options, host = PAGE) {
   const parts = ["embed"];
@@ -32,7 +32,7 @@ export class Client extends EventTarget {
   }
   #post(m) { this.#frame.contentWindow?.postMessage({ protocol: PROTOCOL, ...m }, "*"); }
   #take(m) {
-    if (m.id === 0) { // of several greetings the first answer
+    if (m.id === 0) {
       if (!this.#hello) return;
       this.#hello = clearInterval(this.#hello);
     }
@@ -77,6 +77,7 @@ export function create(el, options = {}) {
   el.append(frame);
   const client = new Client(frame);
   client.frame = frame;
+  if (options.p === "home") client.addEventListener("resize", (e) => (frame.style.height = e.detail.height + "px"));
   return client;
 }
 
@@ -107,7 +108,7 @@ class InformerScope extends HTMLElement {
   attributeChangedCallback(name, before, now) {
     if (before === now) return;
     name = plain(name);
-    if (name === "scenario" || name === "step" || name === "t") this.#at = undefined; // elsewhere
+    if (name === "scenario" || name === "step" || name === "t") this.#at = undefined;
     if (this.client) (name === "scenario" ? this.client.load(now) : this.client.set({ [name]: now ?? "" })).catch((e) => console.warn("informer-scope: " + e.message));
   }
   start() {

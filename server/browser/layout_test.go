@@ -69,8 +69,8 @@ func TestPanelsDoNotOverlapOrClip(t *testing.T) {
 	const step, answer = "[data-act=step]", "[data-answer='1']"
 	// A screen without a link continues from the previous one.
 	screens := []struct{ name, link, click, shows string }{
-		{"home", "p=home", "", "#hero .start"},
-		{"home-zh", "p=home&lang=zh&theme=dark", "", "#hero:lang(zh)"},
+		{"home", "p=home", "", "#front-stage > svg"},
+		{"home-zh", "p=home&lang=zh&theme=dark", "", "#front:lang(zh)"},
 		{"search", "", "[data-act=search]", ".lookup[open] .hits"},
 		{"course", "p=course", "", ".course ol"},
 		{"question-and-code", "s=dirty-and-processing&step=2&code=own", step, answer},

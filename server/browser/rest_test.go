@@ -67,7 +67,7 @@ func TestAtRestNothingRuns(t *testing.T) {
 	p.Wait("meter.draws > " + strconv.Itoa(draws))
 	rests(p, "a lesson in a window of another size")
 
-	for hash, where := range map[string]string{"#p=home": "home", "#p=start&step=4": "Start here", "#p=course": "the course", "#p=play": "a playground",
+	for hash, where := range map[string]string{"#p=home&motion=none": "a still home page", "#p=start&step=4": "Start here", "#p=course": "the course", "#p=play": "a playground",
 		"#embed&s=dirty-and-processing&step=4": "an embed", "#s=half-replaced&compare=all&step=3": "a comparison"} {
 		p := Open(t, site.URL+"/"+hash, Options{WebGL: true, Width: 960, Height: 540})
 		p.Wait("informerscope.running > 0")

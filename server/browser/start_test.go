@@ -19,7 +19,7 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 	for _, o := range []Options{{Width: 1366, Height: 650}, {Width: 390, Height: 844}} {
 		t.Run(fmt.Sprint(o.Width), func(t *testing.T) {
 			o.Before = holdWasm
-			p := Open(t, site.URL+"/#lang=en", o)
+			p := Open(t, site.URL+"/#p=start&lang=en", o)
 			has(p, ".start h2", "there are two")
 			Eval[bool](p, "document.fonts.ready.then(() => true)")
 			next := Eval[[]float64](p, startNext)

@@ -70,6 +70,7 @@ var linkForm = regexp.MustCompile(`^[A-Za-z0-9._~%&=+-]*$`)
 var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compare", "res", "ns", "ex", "of", "set", "z", "if", "src", "iq", "key", "zone", "selector", "index",
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
+	"names", "sliders", "changes", "workers", "takes", "fail",
 	"unseen"} // the presenter has left for a screen that cannot be shared
 
 // within are those that lead the eye within a step.

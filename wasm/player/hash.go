@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/scenarios"
@@ -66,6 +67,7 @@ type Hash struct {
 	Turn string
 
 	Viewer viewerLink // the recording viewer's selection
+	Home   home.Link  // the names and sliders of the home page
 }
 
 var (
@@ -144,6 +146,9 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Turn = values["turn"]
 	}
 	h.Viewer = parseViewerLink(h.Page, values)
+	if h.Page == home.Page {
+		h.Home = home.ParseLink(values, bad)
+	}
 	one("of", ofs(h.Page), &h.Of)
 	one("view", views, &h.View)
 	one("engine", engines, &h.Engine)
@@ -352,6 +357,7 @@ func (h Hash) String() string {
 	for _, k := range frameKeys {
 		put(k.name, cmp.Or(ids[k.name], k.say(h.Frame)))
 	}
+	h.Home.Each(put)
 	put("lang", h.Lang)
 	put("theme", h.Theme)
 	h.Viewer.Each(put)

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -179,6 +180,11 @@ func (p *Player) obey(c hostCall) error {
 	case p.Hash.Page == "live":
 		return errHostLive
 	}
+	if h, ok := p.mode().(homeMode); ok {
+		if handled, err := h.answer(c); handled {
+			return err
+		}
+	}
 	return call(p, c)
 }
 
@@ -325,6 +331,9 @@ func (p *Player) Awaits() bool {
 // that it needs.
 func (p *Player) natural() Size {
 	w := p.Window
+	if p.Hash.Embed && p.Home != nil && w.W > 0 {
+		return Size{int(w.W), home.EmbedHeight(w.W)}
+	}
 	if !p.Hash.Embed || p.toldOf() == nil || w.BoxW <= 0 || w.BoxH <= 0 {
 		return Size{}
 	}

@@ -3,6 +3,7 @@ package player
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
@@ -111,6 +112,9 @@ func (p *Player) meaning(k Key) Msg {
 	if m := p.askKey(name); m != nil {
 		return m
 	}
+	if h, ok := p.mode().(homeMode); ok && h.key(name) != nil {
+		return h.key(name)
+	}
 	if m := p.startKey(name); m != nil {
 		return m
 	}
@@ -205,6 +209,8 @@ func (Escape) do(p *Player) {
 		LoopAction{Action: loopplay.Close}.do(p)
 	case p.Live != nil && p.LiveScreen().Following():
 		p.toLive(live.Resume{})
+	case p.Home != nil && p.Home.Followed() != "":
+		p.Home.Update(home.Follow{})
 	case p.Hash.Present:
 		TogglePresent{}.do(p)
 	default:

@@ -19,7 +19,7 @@ func TestTheReaderMayTurnToAnotherLanguageAtAnyTime(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds; make unit-slow runs it")
 	}
-	inLink := regexp.MustCompile(`&lang=\w+`)
+	inLink := regexp.MustCompile(`&?\blang=\w+`)
 	for _, file := range must(filepath.Glob("testdata/*.txt")) {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			turning, now := newPlayer(), start

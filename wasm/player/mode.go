@@ -49,6 +49,8 @@ func (p *Player) mode() mode {
 	switch {
 	case p.Hash.Page == "live" && p.Live != nil:
 		return liveMode{bare{p}}
+	case p.Hash.Page == "home" && p.Home != nil:
+		return homeMode{bare{p}}
 	case p.Hash.Page == "live", p.Head == nil, !p.Hash.Stage():
 		return bare{p}
 	}
@@ -74,7 +76,7 @@ func (p *Player) staged() mode {
 	return bare{p}
 }
 
-// bare is a page without a playhead: home, course, gallery, teach, result, and any other before it is up.
+// bare is a page without a playhead: course, gallery, teach, result, and any other before it is up.
 type bare struct{ *Player }
 
 func (b bare) open()                               {}

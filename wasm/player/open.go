@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/live"
+	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -23,6 +25,9 @@ func (m Opened) do(p *Player) {
 	hash, problems := Parse(m.Hash)
 	if l := scenarios.Find(hash.Lesson); l != nil && !hash.File && hash.Lesson == l.Place() {
 		hash.Lesson = l.ID // a link that is taken along has to last
+	}
+	if hash.Page == home.Page && hash.Step > 0 { // released links name a step of "Start here" this way
+		hash.Page = starthere.Page
 	}
 	room := hash.Exercise != "" && (hash.Present || hash.Of != "" && (p.Hash.Present || p.Present.Room))
 	hash.Present = hash.Present && !room

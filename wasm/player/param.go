@@ -65,6 +65,12 @@ func Params() []Param {
 		all = append(all, Param{k.name, values, framed[k.name]})
 	}
 	all = append(all,
+		Param{"names", nil, "On the home page, up to 12 workloads or Pods, such as `web,shop/db-0`."},
+		Param{"sliders", nil, "The home page's sliders: `none`, or a comma-separated list of `changes`, `workers`, `takes` and `fail`. By default, all are shown."},
+		Param{"changes", nil, "On the home page, the automatic changes per second."},
+		Param{"workers", nil, "On the home page, the number of workers."},
+		Param{"takes", nil, "On the home page, the duration of a reconcile, such as `800ms` or `2s`."},
+		Param{"fail", nil, "On the home page, the percentage of reconciles that fail."},
 		Param{"lang", append([]string{"auto"}, some(langs)...), "The language."},
 		Param{"theme", append([]string{"auto"}, some(themes)...), "The color theme; `hc` is high contrast."})
 	return append(all, viewerParams()...)

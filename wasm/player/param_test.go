@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/home"
 )
 
 // Whatever a link can carry has a row, and no row tells of what it cannot: the hash whose every
@@ -41,6 +43,11 @@ func fill(t *testing.T, v reflect.Value) {
 		case reflect.Bool:
 			f.SetBool(true)
 		case reflect.Struct:
+			if link, ok := f.Addr().Interface().(*home.Link); ok { // its fields are private
+				h, _ := Parse("#names=x&sliders=none&changes=1&workers=1&takes=2s&fail=1")
+				*link = h.Home
+				continue
+			}
 			fill(t, f)
 		default:
 			t.Fatalf("Hash.%s is a %s: fill it here", v.Type().Field(i).Name, f.Kind())

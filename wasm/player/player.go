@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/home"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/internal/ui/teaching"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -36,6 +37,7 @@ type Player struct {
 	Hash      Hash
 	Head      *Playhead   // nil on pages without a picture, and in live mode before the first answer
 	Live      *Live       // nil but in live mode
+	Home      *home.Model // nil on other pages
 	notice    tell.Saying // one message for the reader: what was seen, what to do
 	Bad       bool        // and whether it is about something wrong
 	Reference bool        // it is about the language of scenarios, which has a page
@@ -137,6 +139,7 @@ func (p *Player) Update(now time.Time, m Msg) []Effect {
 
 // settle compares what is to be seen with what was, after the message before.
 func (p *Player) settle() {
+	syncHome(p)
 	p.followSelection()
 	was := p.looked
 	is := p.look()

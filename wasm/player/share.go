@@ -2,8 +2,10 @@ package player
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
+	"slices"
 	"strconv"
 
 	"github.com/informerscope/informerscope/core/chrome"
@@ -52,6 +54,10 @@ func (OpenShare) do(p *Player) {
 	StopFilm{}.do(p)
 	p.Share = Share{Open: true, Way: p.Share.Way, Size: p.Share.Size, Film: Filming{n: p.Share.Film.n}}
 	p.filmAll()
+	if p.Home != nil {
+		p.Home.BeginShare()
+		p.Share.Way = cmp.Or(p.Share.Way, slices.IndexFunc(Ways, func(w Way) bool { return w.Sized }))
+	}
 	if p.Hash.Page == "edit" && p.timers["pack"] {
 		p.pack() // the link is of what stands there now
 	}
@@ -90,10 +96,10 @@ func (m Copied) do(p *Player) {
 func (m Take) do(p *Player) {
 	switch m.What {
 	case "svg":
-		svg, _, _ := p.PictureSVG()
+		svg, _, _ := sharedPicture(p)
 		p.take(p.fileName(".svg"), "image/svg+xml", tell.Verbatim(svg), nil)
 	case "png":
-		svg, w, h := p.PictureSVG()
+		svg, w, h := sharedPicture(p)
 		p.emit(Download{File: p.fileName(".png"), Text: svg, PNG: true, W: w, H: h})
 	case standaloneWhat:
 		p.emit(Get{What: standaloneWhat, URL: p.env.Web + standalone.AssetsFile})
@@ -122,6 +128,13 @@ func (m Take) do(p *Player) {
 			e.Said = tell.Message("edit.saved.alone")
 		}
 	}
+}
+
+func sharedPicture(p *Player) (svg string, w, h float64) {
+	if p.Home != nil {
+		return p.Home.SharedPicture(p.Lang(), p.T, p.pictureTheme())
+	}
+	return p.PictureSVG()
 }
 
 func (m Painted) do(p *Player) {
@@ -160,6 +173,9 @@ func (p *Player) shownHash(embed bool) Hash {
 	h.Part = 0
 	p.mode().address(&h)
 	p.textOf(&h)
+	if p.Home != nil && p.Share.Open {
+		h.Home = p.Home.Shared()
+	}
 	if h.Embed = embed; embed && h.Page == "edit" {
 		h.Page = "lesson" // a frame has no room for the text
 	}
@@ -183,7 +199,7 @@ func (p *Player) fileName(end string) string {
 	if l := p.LessonShown(); l != nil {
 		name = "informerscope-" + l.ID
 	}
-	if p.Head != nil && p.Hash.Page != "live" {
+	if p.toldOf() != nil {
 		name += "-" + strconv.Itoa(p.Head.Step)
 	}
 	return name + end

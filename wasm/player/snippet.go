@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 )
 
@@ -123,6 +124,9 @@ func (p *Player) Excerpt() Excerpt {
 	m := Excerpt{Link: p.shareURL(false), Frame: p.shareURL(true), Picture: cmp.Or(p.publishedImage(), p.fileName(".svg")), Element: p.appFolder() + "embed.js",
 		Title: p.Title(), Alt: p.About(), W: size[0], H: size[1]}
 	m.Parameters = parameters(m.Frame)
+	if p.Home != nil {
+		m.Parameters = append([][2]string{{"p", home.Page}}, m.Parameters...)
+	}
 	if m.Present = m.Frame; !p.Hash.Present {
 		m.Present += "&present=1"
 	}
@@ -158,16 +162,21 @@ func (p *Player) lessonOfOurs() bool {
 	return p.Hash.Page == "lesson" && p.Head != nil && p.Head.Lesson != nil && !p.Hash.File
 }
 
-// Leads reports whether a way leads to what is shown: the element has lessons, of ours or fetched from where a link says.
+// Leads reports whether a way leads to what is shown: the element has the home page and lessons, of ours or fetched from where a link says.
 func (p *Player) Leads(w Way) bool {
 	fetched := p.Hash.Page == "lesson" && p.Hash.Src != "" && p.Head != nil && p.Head.Lesson != nil
-	return !w.Runs || p.lessonOfOurs() || fetched
+	fitsElement := p.lessonOfOurs() || fetched || p.Home != nil
+	return !w.Runs || fitsElement
 }
 
 // Way is the one that is chosen.
 func (p *Player) Way() Way {
-	if w := Ways[p.Share.Way]; p.Leads(w) {
-		return w
+	w := Ways[p.Share.Way]
+	if !p.Leads(w) {
+		return Ways[0]
 	}
-	return Ways[0]
+	if fillsColumn := w.Sized && p.Share.Size == 0; fillsColumn && p.Home != nil {
+		w.Text = home.FluidFrame(w.Text)
+	}
+	return w
 }

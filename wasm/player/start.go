@@ -18,7 +18,7 @@ func (p *Player) StartStep() *starthere.Model {
 	return p.start
 }
 
-func (p *Player) showsStart() bool { return p.Hash.Page == "home" || p.Hash.Page == starthere.Page }
+func (p *Player) showsStart() bool { return p.Hash.Page == starthere.Page }
 
 func (m StartAction) do(p *Player) {
 	if !p.showsStart() {
@@ -69,12 +69,9 @@ func (p *Player) tickStart() {
 	p.scheduleStart()
 }
 
-// startKey returns the message of a key in "Start here". On the home page, the page keys still scroll.
+// startKey returns the message of a key in "Start here".
 func (p *Player) startKey(name string) Msg {
-	back, next := []string{"ArrowLeft"}, []string{"ArrowRight"}
-	if p.Hash.Page == starthere.Page {
-		back, next = append(back, "PageUp"), append(next, "PageDown")
-	}
+	back, next := []string{"ArrowLeft", "PageUp"}, []string{"ArrowRight", "PageDown"}
 	switch {
 	case !p.showsStart():
 	case slices.Contains(back, name):
