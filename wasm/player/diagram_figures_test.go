@@ -2,7 +2,6 @@ package player
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
