@@ -41,7 +41,7 @@ type viewKey struct {
 func (g *Graph) Frame(v View) diagram.Frame {
 	p := g.painterFor(v)
 	p.passing = p.passing[:0]
-	p.update(&p.scenery, [3]int{g.server.version, g.queue.size}, p.paintScenery)
+	p.update(&p.scenery, [3]int{g.server.version, g.queue.size, g.plan.workers}, p.paintScenery)
 	p.update(&p.indexLayer, [3]int{g.cache.indexVersion}, p.paintIndexes)
 	p.update(&p.ownerLayer, [3]int{g.cache.version}, p.paintLegend)
 	p.showCache()

@@ -128,9 +128,11 @@ func (p *painter) paintCache(c *draw.Canvas) {
 	}
 	for i := 0; i < len(all); i += p.cacheScale {
 		if _, slides := p.slides.from[all[i]]; !slides {
+			c.ID = "obj:" + pipeline.StorePart + ":" + all[i].key
 			p.paintToken(c, p.cachedLook(all[i]), p.cacheGrid.at(i/p.cacheScale))
 		}
 	}
+	c.ID = ""
 	if p.cacheScale > 1 {
 		paintSmall(c, pt(at.X, area.Bottom()-4), draw.Start, c.Msg("diagram.scale", "n", draw.Number(p.cacheScale)))
 		if o := p.g.objects.byKey[p.view.Followed]; o != nil && o.cached {

@@ -177,14 +177,16 @@ func (p *painter) paintWorkers(c *draw.Canvas) {
 	for i := range p.columns {
 		box := p.workerBox(i)
 		frame := paintRect(c, box, min(8, box.W/4), draw.Plate, draw.Proc)
+		number := strconv.Itoa(i + 1)
+		frame.ID = "base:W" + number
 		frame.StrokeAlpha = 0.45
-		if i >= p.g.queue.size { // it has not started, or takes no more keys
+		if i >= min(p.g.queue.size, p.g.plan.workers) { // it is about to start or to leave
 			frame.Fill = draw.None
 			frame.Dash = [2]float64{3, 3}
 		}
 		bar := p.progressBar(i)
 		paintRect(c, bar, bar.H/2, draw.Body, draw.None)
-		for _, name := range []string{"W" + strconv.Itoa(i+1), strconv.Itoa(i + 1)} {
+		for _, name := range []string{"W" + number, number} {
 			if textWidth(p.label, draw.Bold(name)) <= box.W-2 {
 				c.Words(box.Centre().X, (box.Y+bar.Y)/2+p.label/3+1, p.label, draw.Middle, draw.Text, draw.Bold(name))
 				break
