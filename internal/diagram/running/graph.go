@@ -82,6 +82,9 @@ func (g *Graph) SetWorkers(at time.Duration, n int, takes time.Duration) {
 func (g *Graph) SetMotion(m Motion) {
 	g.plan.motion = m
 	if m == None {
+		for _, t := range g.plan.trips {
+			t.end = t.cause // its key is no longer pale
+		}
 		g.plan.changes = nil
 		g.plan.trips = nil
 	}

@@ -1,6 +1,7 @@
 package running
 
 import (
+	"slices"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -167,15 +168,23 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	}
 	first := len(c.Out)
 	t.Paint(c, at, l.size)
-	if t.Key == p.view.Followed && !has(asPale) {
-		paintRing(c, at, l.size, c.Out[first].R, draw.Text)
-		return
+	body := c.Out[first]
+	if badge := first + 2; badge < len(c.Out) { // an edge keeps it apart from the next token
+		c.Out[badge].Stroke = draw.Bg
+		c.Out[badge].StrokeWidth = 1
 	}
-	if has(asPale) || p.view.Followed != "" {
+	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed
+	switch {
+	case has(asPale) || isUnfollowed:
 		c.Out[first].Alpha = pale
 		if t.Tag != "" {
 			c.Out[first+1].Fill = draw.Text2
+			body.Fill = draw.Plate // so that no track shows through
+			body.Stroke = draw.None
+			c.Out = slices.Insert(c.Out, first, body)
 		}
+	case t.Key == p.view.Followed:
+		paintRing(c, at, l.size, body.R, draw.Text)
 	}
 }
 

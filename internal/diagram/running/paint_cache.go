@@ -65,7 +65,7 @@ func (p *painter) showCache() {
 // placeCache chooses the size of the cells. It keeps the size while it can, because a new one moves every object.
 func (p *painter) placeCache() {
 	all := p.g.cache.objects.sorted()
-	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH()})
+	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
 	if len(all) > gridOf(area, p.dotPitch()).cells {
 		area.H -= lineH // for the scale
 	}

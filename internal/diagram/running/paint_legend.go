@@ -95,3 +95,19 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) {
 	c.Box(keyX, end.Y-10, 11, 11, 5.5, draw.Neutral, draw.None, 0)
 	paintSmall(c, pt(keyX+swatchW, end.Y), draw.Start, key)
 }
+
+// paintBadgeLegend explains the badges of keys, to the left of the origin.
+func paintBadgeLegend(c *draw.Canvas) {
+	x := 0.0
+	explain := func(badge string, ink draw.Ink, words string) {
+		w := max(14, textWidth(diagram.TagSize, draw.Bold(badge))+6)
+		x -= smallWidth(words)
+		paintSmall(c, pt(x, 0), draw.Start, words)
+		x -= w + 4
+		c.Box(x, -11, w, 14, 7, ink, draw.None, 0)
+		c.Words(x+w/2, 0.3, diagram.TagSize, draw.Middle, draw.Bg, draw.Bold(badge))
+		x -= legendGap
+	}
+	explain("!", draw.Err, c.Msg("diagram.failed"))
+	explain("×2", draw.Text, c.Msg("running.merged"))
+}

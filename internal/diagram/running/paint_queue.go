@@ -65,9 +65,11 @@ func (p *painter) showQueue() {
 		}
 		p.paintCount(c, point{}, room, pipeline.QueuePart, "diagram.keys", len(q.keys))
 	})
+	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
 	if p.g.Counts().Sampled {
-		at := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
-		p.passLabel(sampleNotice, 0, at, func(c *draw.Canvas) { paintSmall(c, point{}, draw.End, c.Msg("diagram.sample")) })
+		p.passLabel(titleNote, 0, corner, func(c *draw.Canvas) { paintSmall(c, point{}, draw.End, c.Msg("diagram.sample")) })
+	} else {
+		p.passLabel(titleNote, 1, corner, paintBadgeLegend)
 	}
 }
 

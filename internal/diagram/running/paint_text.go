@@ -81,7 +81,7 @@ func shorten(names *flow.Names, name string, room float64) string {
 const (
 	queueCount = iota
 	heapCount
-	sampleNotice
+	titleNote
 	listMark
 	fifoCount
 	handlerCount

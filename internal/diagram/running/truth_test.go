@@ -178,7 +178,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 			r.wait(10 * ms)
 			f := r.Frame(v)
 			tokens := slices.Concat(passing(f, roleEvent), passing(f, roleTrip), passing(f, roleHeld), passing(f, roleDelayed))
-			tokens = slices.DeleteFunc(tokens, func(p diagram.Passing) bool { return p.Shapes[0].Alpha > 0 })
+			tokens = slices.DeleteFunc(tokens, isPale)
 			if len(tokens) != 1 {
 				t.Fatalf("width %v, at %v: %d tokens, want 1", v.W, r.now, len(tokens))
 			}
@@ -280,5 +280,22 @@ func TestOnlyAFailedWatchIsCut(t *testing.T) {
 	}
 	if cut, _ := see("bookmark"); cut {
 		t.Error("the watch is still cut after the relist")
+	}
+}
+
+func isPale(p diagram.Passing) bool {
+	return slices.ContainsFunc(p.Shapes, func(s draw.Shape) bool { return s.Alpha > 0 })
+}
+
+func TestNoKeyStaysPaleWithoutMotion(t *testing.T) {
+	r := newRun(t, 1)
+	r.create("web", 1)
+	r.start()
+	r.do("update %s", r.pods[0])
+	r.wait(10 * ms)
+	r.SetMotion(None)
+	r.wait(10 * ms)
+	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || isPale(held[0]) {
+		t.Errorf("the worker holds %v", held)
 	}
 }
