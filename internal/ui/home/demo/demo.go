@@ -11,7 +11,7 @@ import (
 
 const (
 	// With this seed and warm-up, the default run opens as TestOpening requires.
-	seed   = 1
+	seed   = 3393
 	warmUp = 20 * time.Second
 
 	// tick is the resolution of automatic changes and of Step.
@@ -50,10 +50,22 @@ func newSeeded(names []string, s Settings, seed uint64) (*Demo, error) {
 	for _, p := range pods {
 		d.graph.Own(p.key, p.owner)
 	}
-	d.Set(s)
-	w.start(pods)
-	d.AdvanceTo(0)
+	d.start(pods, s.Clamp())
 	return d, nil
+}
+
+// start runs the warm-up. The workers join one by one, or their reconciles would always end together.
+func (d *Demo) start(pods []pod, s Settings) {
+	workers := s.Workers
+	s.Workers = 1
+	d.Set(s)
+	d.world.start(pods)
+	for s.Workers < workers {
+		d.AdvanceTo(d.Now() + (s.Takes / time.Duration(workers)).Round(tick))
+		s.Workers++
+		d.Set(s)
+	}
+	d.AdvanceTo(0)
 }
 
 // Now returns the time since the first frame.
@@ -102,9 +114,9 @@ func (d *Demo) Change(key string) {
 	if !slices.Contains(d.Keys(), key) {
 		return
 	}
-	d.world.do(write("update", key))
+	d.world.change(key)
 	d.publish()
-	d.narrator.click(key, d.Now())
+	d.narrator.click(key, d.world.writes[key], d.Now())
 }
 
 // Set clamps and applies the settings. A reconcile that has started keeps its duration.

@@ -82,7 +82,7 @@ func TestOpening(t *testing.T) {
 		return
 	}
 	t.Error(fault)
-	for other := range uint64(5000) {
+	for other := range uint64(10_000) {
 		if d, _ := newSeeded(nil, Defaults, other); openingFault(d) == "" {
 			t.Fatalf("use seed %d", other)
 		}

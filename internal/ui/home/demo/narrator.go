@@ -69,10 +69,11 @@ func (n *narrator) observe(h running.Happening) {
 	}
 }
 
-// open chooses the sentence of the first frame: the last of the warm-up, or a slightly earlier one that is not minor.
+// open chooses the sentence of the first frame: the last of the warm-up, or a merge just before it, because a merge
+// is the first thing to learn about a workqueue.
 func (n *narrator) open(s Sentence) {
-	keepsCurrent := n.current.ID != "" && !topics[n.current.ID].minor && s.At-n.current.At < minorWait
-	if topics[s.ID].minor && keepsCurrent {
+	isAfterMerge := n.current.ID == merged && s.At-n.current.At < time.Second
+	if isAfterMerge && s.ID != merged {
 		return
 	}
 	n.recent = n.recent[:0]
@@ -100,8 +101,10 @@ func (n *narrator) offerFocused(s Sentence, kind running.Kind) {
 	if n.clicked.key != "" {
 		isOnTopic = n.clicked.advance(kind)
 	}
+	// A graph without motion shows a change and its Add at the same time. The Add says more.
+	isSameChange := n.current.ID == changed && n.current.At == s.At && isAdd(kind)
 	switch {
-	case n.stepping:
+	case n.stepping || isSameChange:
 		n.show(s, s.At)
 	case !isOnTopic:
 	case s.At-n.since >= focusedReadingTime:
@@ -154,9 +157,9 @@ func (n *narrator) show(s Sentence, at time.Duration) {
 	n.recent = append(n.recent, s.ID)
 }
 
-// click takes a user's change, whose events observe has already seen up to now.
-func (n *narrator) click(key string, now time.Duration) {
-	inTransit := n.history(key).inTransit
+// click takes a user's change, which is the last of so many writes of the key.
+func (n *narrator) click(key string, writes int, now time.Duration) {
+	inTransit := writes - n.history(key).adds
 	n.clicked = click{key: key, stage: running.Changed, ahead: inTransit - 1}
 	if inTransit == 0 { // a graph without motion shows the Add at once
 		n.clicked.stage = running.Queued

@@ -76,6 +76,7 @@ func (o *oracle) meaning(e trace.Event) (id string, args []string) {
 
 // confirms reports whether a sentence's event occurred, as much earlier as its part of the graph lags.
 func (o *oracle) confirms(s Sentence) bool {
+	const spacing = 250 * time.Millisecond // the graph delays a token that would cover the one before it
 	earliest, latest := s.At-running.Lag, s.At-running.Lag
 	switch s.ID {
 	case clicked, changed:
@@ -84,6 +85,7 @@ func (o *oracle) confirms(s Sentence) bool {
 	case cached:
 		latest = s.At
 	}
+	earliest -= spacing
 	return slices.ContainsFunc(o.times[claim(s.Key, s.ID, s.Args...)], func(at time.Duration) bool { return at >= earliest && at <= latest })
 }
 
@@ -151,7 +153,7 @@ func TestClickedPodHasPriorityUntilItIsReconciled(t *testing.T) {
 			return slices.Contains([]string{succeeded, recovered, failed, failedAgain, failedDelayed}, s.ID)
 		})
 		other := slices.IndexFunc(all, func(s Sentence) bool { return s.Key != key })
-		opensWithTheClick := all[0].ID == clicked && all[1].At == running.Lag
+		opensWithTheClick := all[0].ID == clicked && all[1].At >= running.Lag && all[1].At < running.Lag+minGap
 		if !opensWithTheClick || end < 2 || other <= end {
 			t.Errorf("%s: %v", key, all)
 		}

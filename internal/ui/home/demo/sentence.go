@@ -64,17 +64,16 @@ func sentence(id string, h running.Happening, args ...string) Sentence {
 
 // history is what the sentences need to know about the earlier events of a key.
 type history struct {
-	inTransit int      // changes that have not reached the workqueue
-	delayed   bool     // the key is in the delay heap
-	retrying  bool     // its next Add comes from the heap, not from a change
-	latest    Sentence // about its last event
+	adds     int      // writes that have reached the workqueue
+	delayed  bool     // the key is in the delay heap
+	retrying bool     // its next Add comes from the heap, not from a change
+	latest   Sentence // about its last event
 }
 
 // describe returns the sentence for a key's next event. The ID is empty if the event has none.
 func (k *history) describe(h running.Happening) Sentence {
 	switch h.Kind {
 	case running.Changed:
-		k.inTransit++
 		return sentence(changed, h)
 	case running.Cached:
 		return sentence(cached, h)
@@ -104,7 +103,7 @@ func (k *history) describeAdd(h running.Happening) Sentence {
 		k.retrying = false
 		return Sentence{}
 	}
-	k.inTransit = max(0, k.inTransit-1)
+	k.adds++
 	switch {
 	case h.Kind == running.Merged:
 		return sentence(merged, h)

@@ -30,6 +30,7 @@ const (
 type world struct {
 	sim      *sim.World
 	keys     []string
+	writes   map[string]int // by key
 	settings Settings
 	dropped  *state.State // the result of the events that the recorder has dropped
 
@@ -48,7 +49,7 @@ func newWorld(seed uint64) (*world, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &world{sim: simulated, dropped: state.New(simulated.Recorder()), rand: machine.Rand(^seed)}, nil
+	return &world{sim: simulated, writes: map[string]int{}, dropped: state.New(simulated.Recorder()), rand: machine.Rand(^seed)}, nil
 }
 
 // start creates the Pods and starts the controller.
@@ -57,6 +58,7 @@ func (w *world) start(pods []pod) {
 		create := write("create", p.key)
 		create.Node = "node-" + strconv.Itoa(nodeOf(i))
 		w.do(create)
+		w.writes[p.key]++
 		w.keys = append(w.keys, p.key)
 	}
 	w.do(sim.Command{Verb: "start"})
@@ -65,6 +67,11 @@ func (w *world) start(pods []pod) {
 
 // nodeOf spreads the Pods evenly, but not by ordinal, so that the index does not look like a copy of the cache.
 func nodeOf(pod int) int { return [MaxNames]int{1, 2, 3, 1, 1, 2, 3, 2, 1, 3, 3, 2}[pod] }
+
+func (w *world) change(key string) {
+	w.do(write("update", key))
+	w.writes[key]++
+}
 
 func write(verb, key string) sim.Command {
 	if namespace, name, ok := strings.Cut(key, "/"); ok {
@@ -106,7 +113,7 @@ func (w *world) nextChange() time.Duration {
 func (w *world) advanceTo(t time.Duration) {
 	for at := w.nextChange(); at <= t; at = w.nextChange() {
 		w.sim.AdvanceTo(int64(at))
-		w.do(write("update", w.keys[w.rand.Below(int64(len(w.keys)))]))
+		w.change(w.keys[w.rand.Below(int64(len(w.keys)))])
 		w.lastChange = at
 		w.gapPercent = time.Duration(w.rand.Below(201))
 	}
