@@ -112,11 +112,13 @@
   const read = (file) => fetch(STILLS + file).then((r) => (r.ok ? r.json() : null)).catch(() => null);
   const own = (o) => (o ? o[zh ? "zh" : "en"] : null) || [];
 
-  // painted resolves once the image is on the screen or has failed to load.
-  const painted = (img) => img.decode().then(() => {
+  function nextPaint() {
     times.still = performance.now();
     return new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-  }, () => {});
+  }
+
+  // painted resolves once the image is on the screen or has failed to load.
+  const painted = (img) => img.decode().then(nextPaint, () => {});
 
   function paint(box, file) {
     const img = new Image();
@@ -127,35 +129,52 @@
     return painted(img);
   }
 
-  const brought = hash.has("src") || hash.has("iq"); // has no picture yet
-  const page = programs.onDiagnosis() ? "diagnosis" : hash.get("p") || (hash.has("s") || brought ? "lesson" : hash.has("z") || hash.has("ex") ? "play" : "home");
+  const language = zh ? "zh" : "en";
+  const isBrought = (link) => link.has("src") || link.has("iq"); // has no picture yet
+  function pageOf(link) {
+    if (programs.onDiagnosis()) return "diagnosis";
+    const named = link.get("p") || (link.has("s") || isBrought(link) ? "lesson" : link.has("z") || link.has("ex") ? "play" : "home");
+    return named === "home" && Number(link.get("step")) > 0 ? "start" : named;
+  }
+  const page = pageOf(hash);
 
-  // The lesson's steps are requested at once, while the style sheets are still loading.
-  const prerendered = page === "lesson" && !brought && !single ? readLesson() : null;
-  async function readLesson() {
-    const s = hash.get("s") || "three-adds-one-job";
+  async function readLesson(link) {
+    const s = link.get("s") || "three-adds-one-job";
     const id = number.test(s) ? (await read("first.json"))?.lessons[s.toUpperCase()] : safe(s);
-    return { id, data: id && await read(id + (embed ? "/embed." : "/page.") + (zh ? "zh" : "en") + ".json") };
+    return id && { id, data: await read(id + (embed ? "/embed." : "/page.") + language + ".json") };
   }
 
-  let preview;
-  async function lesson(box) {
-    const { id, data } = await prerendered;
-    if (!id || !box.isConnected) return;
+  // readPreview resolves to the pre-rendered content of a link's page, if it has any.
+  async function readPreview(link) {
+    if (single) return null;
+    switch (pageOf(link)) {
+      case "lesson": return isBrought(link) ? null : readLesson(link);
+      case "start": return read("start." + language + ".json");
+      case "home": return read(window.InformerscopeHomePreview.file(link, language));
+    }
+  }
+  const prerendered = readPreview(hash); // at once, while the style sheets are still loading
+
+  let preview, mounted = false;
+  function lesson(box, link, { id, data }) {
     // A sandboxed iframe can show an image even if the server does not let it read the steps.
-    if (!data) return paint(box, id + "/" + (Number(hash.get("step")) || 0) + ".svg");
-    preview = window.informerscopePreview({ box, lesson: data, folder: STILLS + id + "/", link: hash, embed });
+    if (!data) return paint(box, id + "/" + (Number(link.get("step")) || 0) + ".svg");
+    preview = window.informerscopePreview({ box, lesson: data, folder: STILLS + id + "/", link, embed });
     return painted(preview.image);
   }
 
-  // "Start here" is on the home page too.
-  const firstLesson = (page === "home" || page === "start") && !single ? read("start." + (zh ? "zh" : "en") + ".json") : null;
-  async function startHere(box) {
-    const data = await firstLesson;
-    if (!data || !box.isConnected) return;
-    preview = window.informerscopeStartPreview({ box, data, link: hash, home: page === "home" });
-    times.still = performance.now();
-    return new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  function startHere(box, link, data) {
+    preview = window.informerscopeStartPreview({ box, data, link });
+    return nextPaint();
+  }
+
+  function home(box, link, recording) {
+    function closed() {
+      times.home = null;
+      if (mounted) document.getElementById("boot")?.remove();
+    }
+    times.home = new window.InformerscopeHomePreview({ box, recording, link, embed, closed, read: () => readPreview(link) });
+    return nextPaint();
   }
 
   async function course(box) {
@@ -169,22 +188,37 @@
     if (list.firstChild) box.replaceChildren(list);
   }
 
-  function still(box) {
-    box.dataset.page = page;
-    switch (page) {
-      case "diagnosis": box.remove(); break;
-      case "lesson": shown = prerendered ? lesson(box) : shown; break;
-      case "course": shown = course(box); break;
-      case "home": case "start": shown = startHere(box); break;
-      case "play": shown = paint(box, page + ".svg"); break;
+  async function still(box, link, content) {
+    const name = (box.dataset.page = pageOf(link));
+    switch (name) {
+      case "diagnosis": return box.remove();
+      case "course": return course(box);
+      case "play": return paint(box, "play.svg");
     }
+    const data = await content;
+    if (data && box.isConnected) return { lesson, home, start: startHere }[name](box, link, data);
+  }
+  const noPreview = (err) => console.warn("informerscope: no preview: " + err); // the app starts without it
+
+  // The home page has links. Until the app runs, each opens the preview of its page.
+  function followLinks(emptyBox) {
+    addEventListener("hashchange", () => {
+      if (mounted) return;
+      times.home?.close();
+      preview?.close();
+      preview = null;
+      for (const old of document.querySelectorAll("#boot-still, #boot-said, #boot-controls")) old.remove();
+      const box = emptyBox.cloneNode(), link = new URLSearchParams(address.hash().slice(1));
+      document.getElementById("boot-error").before(box);
+      still(box, link, readPreview(link)).catch(noPreview);
+    });
   }
   const watch = new MutationObserver(() => {
     const box = document.getElementById("boot-still");
     if (!box) return;
     watch.disconnect();
-    still(box);
-    shown = shown.catch((err) => console.warn("informerscope: no preview: " + err)); // the app starts without it
+    if (page === "home" && !single) followLinks(box.cloneNode());
+    shown = still(box, hash, prerendered).catch(noPreview);
     look();
   });
   watch.observe(root, { childList: true, subtree: true });
@@ -366,7 +400,8 @@
     times.mounted = () => {
       times.running ||= performance.now();
       preview?.close();
-      document.getElementById("boot")?.remove();
+      mounted = true;
+      if (!times.home) document.getElementById("boot")?.remove(); // otherwise the app closes that preview
       up();
     };
   });

@@ -151,38 +151,51 @@
   }
 
   /**
-   * An element of "Start here", as dom.Node.AppendJSON writes it: its name, attributes and children.
-   * @typedef {[string, Record<string, string>, Array<string | StartNode>]} StartNode
+   * An element as dom.Node.AppendJSON writes it: its name, attributes and children.
+   * @typedef {[string, Record<string, string>, Array<string | EncodedNode>]} EncodedNode
    */
+
+  /**
+   * Creates a pre-rendered element. The Content-Security-Policy does not allow innerHTML.
+   * @param {EncodedNode} node
+   * @param {string} [namespace]
+   * @returns {Element}
+   */
+  function decode([tag, attrs, children], namespace = "http://www.w3.org/1999/xhtml") {
+    const built = /** @type {HTMLElement} */ (document.createElementNS(namespace, tag));
+    for (const [name, value] of Object.entries(attrs)) {
+      if (name === "style") built.style.cssText = value;
+      else if (name === "xml:space") built.setAttributeNS("http://www.w3.org/XML/1998/namespace", name, value);
+      else built.setAttribute(name, value);
+    }
+    built.append(...children.map((child) => (typeof child === "string" ? child : decode(child, namespace))));
+    return built;
+  }
 
   /**
    * Shows "Start here" in the layout of the app. Back and Next work; the other buttons need the simulator.
    * @param {object} options
    * @param {HTMLElement} options.box
-   * @param {{ title: string, homeTitle: string, homeLead: string, steps: StartNode[] }} options.data
+   * @param {{ title: string, steps: EncodedNode[] }} options.data
    * @param {URLSearchParams} options.link
-   * @param {boolean} options.home Whether the card is on the home page.
    * @returns {{ close: () => void }} Call close when the app has mounted.
    */
-  function startPreview({ box, data, link, home }) {
+  function startPreview({ box, data, link }) {
     /** @type {Record<string, number>} */
     const moves = { back: -1, next: 1 };
-    const card = element("div", { className: home ? "hero" : "" });
+    const card = element("div", {});
     /** @param {number} step */
     const nearest = (step) => Math.max(0, Math.min(step, data.steps.length - 1));
     let current = nearest(parseInt(link.get("step") ?? "") || 0);
 
-    /**
-     * @param {StartNode} node
-     * @returns {HTMLElement}
-     */
-    function build([tag, attrs, children]) {
-      const action = attrs["data-do"];
-      const built = document.createElement(tag);
-      for (const [name, value] of Object.entries(attrs)) built.setAttribute(name, value);
-      built.append(...children.map((child) => (typeof child === "string" ? child : build(child))));
-      if (action && moves[action]) built.addEventListener("click", () => move(moves[action]));
-      else if (action) built.ariaDisabled = "true";
+    /** @param {EncodedNode} step */
+    function build(step) {
+      const built = decode(step);
+      for (const control of built.querySelectorAll("[data-do]")) {
+        const by = moves[control.getAttribute("data-do") ?? ""];
+        if (by) control.addEventListener("click", () => move(by));
+        else control.ariaDisabled = "true";
+      }
       return built;
     }
 
@@ -204,10 +217,10 @@
     }
 
     card.append(build(data.steps[current]));
-    const title = element("h1", { textContent: home ? data.homeTitle : data.title });
+    const title = element("h1", { textContent: data.title });
     const intro = element("div", {});
-    intro.append(title, home ? element("p", { className: "lead", textContent: data.homeLead }) : "");
-    const page = element("div", { className: home ? "home" : "home guided" });
+    intro.append(title);
+    const page = element("div", { className: "home guided" });
     page.append(intro, card);
     box.removeAttribute("role");
     box.removeAttribute("aria-label");
@@ -215,5 +228,5 @@
     return { close: () => focus(focused()) };
   }
 
-  Object.assign(window, { informerscopePreview: preview, informerscopeStartPreview: startPreview });
+  Object.assign(window, { informerscopePreview: preview, informerscopeStartPreview: startPreview, informerscopeDecode: decode });
 })();

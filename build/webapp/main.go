@@ -8,6 +8,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -129,6 +130,11 @@ func writeTemplate() error {
 // pack writes the .br and .gz copies of the large files, and then the archive that binaries embed.
 func pack(quality int) error {
 	names := []string{assets.Wasm, assets.Diagnosis, assets.Report, "dist/editor.js", "dist/film.js", ondemand.Translations.File, ondemand.Source.File}
+	previews, err := fs.Glob(os.DirFS("web"), "dist/stills/home/*.json") // the first motion waits for one of them
+	if err != nil {
+		return err
+	}
+	names = append(names, previews...)
 	errs := make([]error, len(names))
 	var all sync.WaitGroup
 	for i, name := range names {

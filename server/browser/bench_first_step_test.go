@@ -26,6 +26,14 @@ func firstStep(name, at, window, press string) entrant {
 	}
 }
 
+// firstMotion is ready when the home page's tokens differ from those of an earlier frame.
+var firstMotion = entrant{
+	name: "First motion on the home page", at: "site/v1/", act: func(*Page) {},
+	picture: `(window.firstFrame = document.querySelector("#boot svg + svg").innerHTML)`,
+	ready:   `document.querySelector("#boot svg + svg").innerHTML !== firstFrame`,
+	done:    `informerscope.running > 0 && !informerscope.home`,
+}
+
 // TestBenchPageFirstStep measures how soon a user can take a step at 10 Mbit/s, next to the time
 // that reveal.js needs to become ready. It needs no packages beyond those of "make wasm":
 //
@@ -55,6 +63,7 @@ func TestBenchPageFirstStep(t *testing.T) {
 		firstStep("First step in an iframe, from opening the host page", "iframe.html", pressed, ""),
 		firstStep("First step in the web component, from the click that starts it", "element.html", pressed, `document.querySelector("informer-scope button")`),
 		firstStep("First step in the full app", "site/v1/#s=dirty-and-processing&step=4&predict=0", "self", ""),
+		firstMotion,
 	}
 	times := make([][]float64, len(rows))
 	for round := range rounds + 1 {

@@ -15,9 +15,13 @@ const reducedMotion = "@media (prefers-reduced-motion:reduce){.i-on{display:inli
 // reduced motion and in viewers without SMIL. o.Prefix must consist of letters and digits.
 func (a *Animation) SVG(o still.Options) string {
 	format := smil{clock: o.Prefix + "t"}
-	root := a.Tree(o, format)
+	return format.loop(a.Tree(o, format), a.ms)
+}
+
+// loop adds the clock to a document, and prints it.
+func (f smil) loop(root still.Node, ms int) string {
 	clock := still.Node{Name: "set"}
-	set(&clock, "id", format.clock, "attributeName", "opacity", "to", "1", "begin", "0s;"+format.clock+".end", "dur", duration(a.ms))
+	set(&clock, "id", f.clock, "attributeName", "opacity", "to", "1", "begin", "0s;"+f.clock+".end", "dur", duration(ms))
 	root.Children = append(root.Children, still.Node{Name: "g", Children: []still.Node{clock}}, still.Node{Name: "style", Text: reducedMotion})
 	return root.Print()
 }
@@ -35,10 +39,14 @@ func (f smil) add(group *still.Node, name string, startMs, durMs int, attrs ...s
 	group.Children = append(group.Children, element)
 }
 
+func isLabel(s *draw.Shape) bool {
+	const longestTag = 3 // bytes; stretching so few letters would distort them
+	return len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag
+}
+
 // Shape fixes the width of a text, because an image cannot load the font that the diagram was measured for.
 func (smil) Shape(element *still.Node, s *draw.Shape) {
-	const longestTag = 3 // bytes; stretching so few letters would distort them
-	if len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag {
+	if isLabel(s) {
 		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(round(draw.Width(s.Runs, s.Size))))
 	}
 	if len(element.Children) != 1 {

@@ -12,17 +12,15 @@ import (
 
 // startPreview is what web/preview.js needs to step through "Start here" in one language.
 type startPreview struct {
-	Title     string            `json:"title"`
-	HomeTitle string            `json:"homeTitle"`
-	HomeLead  string            `json:"homeLead"`
-	Steps     []json.RawMessage `json:"steps"`
+	Title string            `json:"title"`
+	Steps []json.RawMessage `json:"steps"`
 }
 
 // writeStart writes start.LANG.json.
 func writeStart(dir string) error {
 	for _, lang := range scenarios.Languages {
 		say := text.For(lang).Text
-		v := startPreview{Title: say("start.title"), HomeTitle: say("front.title"), HomeLead: say("front.lead")}
+		v := startPreview{Title: say("start.title")}
 		for n := range start.Steps() {
 			card := start.Open(n).View(start.Env{Text: say, Onward: "#s=" + start.Onward + "&step=" + strconv.Itoa(start.OnwardStep)})
 			v.Steps = append(v.Steps, card.AppendJSON(nil))

@@ -1,6 +1,6 @@
 // Package stills pre-renders the files that the web app shows before its WebAssembly binary runs:
-// every lesson step as LESSON/STEP.svg, the captions, "Start here", and the diagrams of the site's
-// home page and the playground. It also writes the teacher notes, which the app fetches on demand.
+// every lesson step as LESSON/STEP.svg, the captions, "Start here", the home page's animation, and the diagrams
+// of the site's front page and the playground. It also writes the teacher notes, which the app fetches on demand.
 package stills
 
 import (
@@ -47,7 +47,7 @@ func Write(dir string) (n int, err error) {
 			return n, err
 		}
 	}
-	if err := writeStart(dir); err != nil {
+	if err := errors.Join(writeStart(dir), writeHome(dir)); err != nil {
 		return n, err
 	}
 	return n, first(dir)

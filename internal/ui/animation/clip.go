@@ -1,0 +1,145 @@
+package animation
+
+import (
+	"container/list"
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+const (
+	// SampleMs is the interval at which Sample reads frames.
+	SampleMs = 20
+	// Tolerance is how many pixels a sprite can be from its place in a sampled frame.
+	Tolerance = .75
+	// FullRing is the Extent of a closed arc.
+	FullRing = 100
+)
+
+// Clip is a stretch of a graph in continuous time. Unlike an Animation, it is made from frames, not from moves.
+type Clip struct {
+	Ms      int
+	Looks   []Look
+	Sprites []*Sprite // in painting order
+}
+
+// Look is a group of shapes that move together.
+type Look []draw.Shape
+
+// Sprite shows a look from its first keyframe until EndMs. Values are linear between keyframes, and constant
+// after the last one.
+type Sprite struct {
+	Look      int
+	EndMs     int
+	Keyframes []Keyframe
+}
+
+// Keyframe is the offset of a sprite at a time.
+type Keyframe struct {
+	Ms     int
+	X, Y   float64
+	Extent float64 // the width of a bar or the length of a ring
+}
+
+func (l Look) isBar() bool  { return len(l) == 1 && l[0].Kind == draw.Rect }
+func (l Look) isRing() bool { return len(l) == 1 && l[0].Kind == draw.Arc }
+
+// withoutExtent separates a bar or a ring from its extent, so that it keeps one look while it changes.
+func (l Look) withoutExtent() (Look, float64) {
+	shape := l[0]
+	switch {
+	case l.isBar():
+		shape.W = 0
+		return Look{shape}, l[0].W
+	case l.isRing():
+		shape.Frac = 0
+		return Look{shape}, l[0].Frac * FullRing
+	}
+	return l, 0
+}
+
+// Sample returns a clip of some length. It calls frame with increasing times, from 0 to ms inclusive.
+func Sample(ms int, frame func(ms int) diagram.Frame) *Clip {
+	s := sampler{clip: &Clip{Ms: ms}, looks: map[string]int{}}
+	s.order.PushFront(nil)
+	var previous diagram.Frame
+	var resting []draw.Shape
+	for at := 0; at <= ms; at += SampleMs {
+		f := frame(at)
+		if !f.RestsLike(previous) {
+			resting = slices.Clone(f.Resting())
+		}
+		previous = f
+		s.add(at, append([]diagram.Passing{{Shapes: resting}}, f.Passing...))
+	}
+	for e := s.order.Front().Next(); e != nil; e = e.Next() {
+		sprite := e.Value.(*Sprite)
+		sprite.Keyframes = simplified(sprite.Keyframes)
+		s.clip.Sprites = append(s.clip.Sprites, sprite)
+	}
+	return s.clip
+}
+
+// sampler joins the parts of consecutive frames into sprites.
+type sampler struct {
+	clip  *Clip
+	looks map[string]int // by appendLook
+	order list.List      // an empty element, and then each *Sprite
+	last  []sampled      // the parts of the last frame
+}
+
+type sampled struct {
+	diagram.Passing
+	look   int
+	extent float64
+	sprite *list.Element
+}
+
+// add continues a sprite if it has the same ID, look and painting order as in the last frame, and has not jumped.
+func (s *sampler) add(ms int, parts []diagram.Passing) {
+	const longestMove = 60 // px between two samples
+	below, above := s.order.Front(), s.last
+	s.last = make([]sampled, 0, len(parts))
+	for _, p := range parts {
+		if len(p.Shapes) == 0 {
+			continue
+		}
+		now := sampled{Passing: p}
+		i := slices.IndexFunc(above, func(old sampled) bool { return old.ID == p.ID })
+		if i >= 0 && isSameSlice(above[i].Shapes, p.Shapes) {
+			now.look, now.extent = above[i].look, above[i].extent
+		} else {
+			now.look, now.extent = s.intern(p.Shapes)
+		}
+		if i >= 0 && above[i].look == now.look && math.Hypot(p.DX-above[i].DX, p.DY-above[i].DY) <= longestMove {
+			now.sprite = above[i].sprite
+			above = above[i+1:]
+		} else {
+			now.sprite = s.order.InsertAfter(&Sprite{Look: now.look}, below)
+		}
+		sprite := now.sprite.Value.(*Sprite)
+		sprite.Keyframes = append(sprite.Keyframes, Keyframe{ms, p.DX, p.DY, now.extent})
+		sprite.EndMs = ms + SampleMs
+		below = now.sprite
+		s.last = append(s.last, now)
+	}
+}
+
+func isSameSlice(a, b []draw.Shape) bool { return len(a) == len(b) && &a[0] == &b[0] }
+
+func (s *sampler) intern(look Look) (index int, extent float64) {
+	look, extent = look.withoutExtent()
+	var key []byte
+	for i := range look {
+		key = appendLook(key, &look[i])
+	}
+	index, known := s.looks[string(key)]
+	if !known {
+		index = len(s.clip.Looks)
+		s.looks[string(key)] = index
+		s.clip.Looks = append(s.clip.Looks, look)
+	}
+	return index, extent
+}

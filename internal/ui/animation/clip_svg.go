@@ -1,0 +1,138 @@
+package animation
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// ExtentAttribute returns the attribute of the look's only element that a Keyframe's Extent sets, and the text that
+// follows the number. The name is empty if the look is neither a bar nor a ring.
+func (l Look) ExtentAttribute() (name, suffix string) {
+	switch {
+	case l.isBar():
+		return "width", ""
+	case l.isRing():
+		return "stroke-dasharray", " " + strconv.Itoa(FullRing)
+	}
+	return "", ""
+}
+
+// Elements returns the look as SVG elements whose colours are CSS variables. It uses o.Theme and o.Prefix.
+func (l Look) Elements(o still.Options) []still.Node {
+	o = still.Options{Theme: o.Theme, Prefix: o.Prefix, Inherit: true}
+	if !l.isRing() {
+		return still.Tree(l, o).Children
+	}
+	circle := l[0]
+	circle.Kind = draw.Circle
+	elements := still.Tree(Look{circle}, o).Children
+	set(&elements[0], "pathLength", strconv.Itoa(FullRing), "transform", "rotate(-90 "+number(circle.X)+" "+number(circle.Y)+")")
+	return elements
+}
+
+// SVG returns a document that plays the clip in a loop without scripts, also as an image. It shows the first frame
+// under reduced motion and in viewers without SMIL.
+func (c *Clip) SVG(o still.Options) string {
+	format := smil{clock: o.Prefix + "t"}
+	defs := still.Node{Name: "defs"}
+	for i, look := range c.Looks {
+		if name, _ := look.ExtentAttribute(); name == "" && !look.hasLabel() {
+			defs.Children = append(defs.Children, look.group("id", lookID(i, o), o.Theme))
+		}
+	}
+	playing, first := still.Node{Name: "g"}, still.Node{Name: "g"}
+	set(&playing, "class", "i-off")
+	for _, s := range c.Sprites {
+		element := c.element(s, o)
+		if s.Keyframes[0].Ms == 0 {
+			first.Children = append(first.Children, element)
+		}
+		if s.Keyframes[0].Ms < c.Ms {
+			playing.Children = append(playing.Children, c.animated(element, s, format))
+		}
+	}
+	format.Toggle(&first, true, []int{0, c.Ms})
+	root := still.Tree(nil, o)
+	root.Children = append(root.Children, defs, first, playing)
+	return format.loop(root, c.Ms)
+}
+
+func lookID(index int, o still.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
+
+// hasLabel reports whether the look has a text of a fixed width. Chromium ignores that width in a use element.
+func (l Look) hasLabel() bool {
+	return slices.ContainsFunc(l, func(s draw.Shape) bool { return isLabel(&s) })
+}
+
+// group returns the look as one element, with its ID in an attribute.
+func (l Look) group(attribute, id, theme string) still.Node {
+	group := still.Node{Name: "g"}
+	set(&group, attribute, id)
+	for i := range l {
+		for _, element := range l[i : i+1].Elements(still.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
+			if l[i].Kind == draw.Words {
+				smil{}.Shape(&element, &l[i])
+			}
+			group.Children = append(group.Children, element)
+		}
+	}
+	return group
+}
+
+func (k Keyframe) offset() string { return number(k.X) + " " + number(k.Y) }
+
+// element returns a sprite at its first keyframe.
+func (c *Clip) element(s *Sprite, o still.Options) still.Node {
+	look, start := c.Looks[s.Look], s.Keyframes[0]
+	element := still.Node{Name: "use"}
+	switch name, suffix := look.ExtentAttribute(); {
+	case look.hasLabel():
+		element = look.group("class", lookID(s.Look, o), o.Theme)
+	case name == "":
+		set(&element, "href", "#"+lookID(s.Look, o))
+	default:
+		element = still.Node{Name: "g", Children: look.Elements(o)}
+		shape := &element.Children[0]
+		shape.Attrs = slices.DeleteFunc(shape.Attrs, func(a still.Attr) bool { return a.Name == name })
+		set(shape, name, number(start.Extent)+suffix)
+	}
+	set(&element, "transform", "translate("+start.offset()+")")
+	return element
+}
+
+// animated returns a copy of a sprite's element with its timing.
+func (c *Clip) animated(element still.Node, s *Sprite, format smil) still.Node {
+	element.Children = slices.Clone(element.Children)
+	start, end := s.Keyframes[0].Ms, min(s.EndMs, c.Ms)
+	keyframes := s.Keyframes
+	if last := keyframes[len(keyframes)-1]; last.Ms < end {
+		last.Ms = end
+		keyframes = append(slices.Clip(keyframes), last)
+	}
+	if name, suffix := c.Looks[s.Look].ExtentAttribute(); name != "" {
+		extent := func(k Keyframe) string { return number(k.Extent) + suffix }
+		format.interpolate(&element.Children[0], keyframes, extent, "animate", "attributeName", name)
+	}
+	format.interpolate(&element, keyframes, Keyframe.offset, "animateTransform", "attributeName", "transform", "type", "translate")
+	set(&element, "display", "none")
+	format.add(&element, "set", start, end-start, "attributeName", "display", "to", "inline")
+	return element
+}
+
+// interpolate adds an animation element for one value of some keyframes, unless that value is constant.
+func (f smil) interpolate(to *still.Node, keyframes []Keyframe, value func(Keyframe) string, name string, attrs ...string) {
+	start := keyframes[0].Ms
+	length := keyframes[len(keyframes)-1].Ms - start
+	var values, times []string
+	for _, k := range keyframes {
+		values = append(values, value(k))
+		times = append(times, strconv.FormatFloat(float64(k.Ms-start)/float64(length), 'g', 4, 64))
+	}
+	if slices.Min(values) != slices.Max(values) {
+		f.add(to, name, start, length, append(attrs, "values", strings.Join(values, ";"), "keyTimes", strings.Join(times, ";"))...)
+	}
+}

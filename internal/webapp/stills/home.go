@@ -1,0 +1,153 @@
+package stills
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/home"
+	"github.com/informerscope/informerscope/internal/ui/home/demo"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/player"
+	"github.com/informerscope/informerscope/wasm/still"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// homeMs is the length of the home page's preview. The app downloads in that time at 1.6 Mbit/s.
+const homeMs = 20_000
+
+// homePreview is what web/home-preview.js needs to play the home page in one size and language.
+// That file describes the fields.
+type homePreview struct {
+	Page      json.RawMessage   `json:"page"`
+	Embed     json.RawMessage   `json:"embed"`
+	Palettes  map[string]string `json:"palettes"`
+	Labels    map[string]string `json:"labels"`
+	Sentences []timedNode       `json:"sentences"`
+	Counters  []timedNode       `json:"counters"`
+	Width     float64           `json:"width"`
+	Height    float64           `json:"height"`
+	Ms        int               `json:"ms"`
+	Looks     []homeLook        `json:"looks"`
+	Sprites   [][]float64       `json:"sprites"`
+}
+
+type timedNode struct {
+	Ms   int             `json:"ms"`
+	Node json.RawMessage `json:"node"`
+}
+
+type homeLook struct {
+	SVG      json.RawMessage `json:"svg"`
+	Contrast json.RawMessage `json:"contrast,omitempty"`
+	Extent   string          `json:"extent,omitempty"`
+	Suffix   string          `json:"suffix,omitempty"`
+}
+
+// writeHome writes home/SIZE.LANG.json, and home/SIZE.LANG.still.json for reduced motion.
+func writeHome(dir string) error {
+	dir = filepath.Join(dir, home.Page)
+	err := os.MkdirAll(dir, 0o755)
+	for _, lang := range scenarios.Languages {
+		for _, size := range demo.Sizes {
+			name, env := filepath.Join(dir, size.Name+"."+lang), homeEnv(size, lang)
+			err = errors.Join(err,
+				save(name+".json", recordHome(env, running.Full, homeMs)),
+				save(name+".still.json", recordHome(env, running.None, 0)))
+		}
+	}
+	return err
+}
+
+func homeEnv(size demo.Size, lang string) home.Env {
+	href := func(page, lesson string) string { return player.Hash{Page: page, Lesson: lesson}.String() }
+	return home.Env{Lang: lang, Text: text.For(lang).Text, Palette: draw.Light(), Size: size, Href: href}
+}
+
+// recordHome runs the app's own model and view for some time.
+func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
+	m := home.New(home.Link{})
+	m.SetMotion(motion)
+	embed := env
+	embed.Embed = true
+	v := homePreview{
+		Page:  home.Screen(env, m.Figure(env)).AppendJSON(nil),
+		Embed: home.Screen(embed, m.Figure(embed)).AppendJSON(nil),
+		Palettes: map[string]string{
+			"light": still.Vars(draw.Light()), "hc-light": still.Vars(draw.HighContrast(false)),
+			"dark": still.Vars(draw.Dark()), "hc-dark": still.Vars(draw.HighContrast(true)),
+		},
+		Labels: map[string]string{"pause": env.Text("front.pause"), "resume": env.Text("front.resume"), "kept": env.Text("narration.kept")},
+		Width:  env.Size.W, Height: env.Size.H, Ms: ms,
+	}
+	var shown home.Summary
+	clip := animation.Sample(ms, func(ms int) diagram.Frame {
+		m.AdvanceTo(time.Duration(ms) * time.Millisecond)
+		if m.Summary() != shown {
+			shown = m.Summary()
+			figure := m.Figure(env)
+			v.Sentences = appendChanged(v.Sentences, ms, find(figure, "front-sentence"))
+			v.Counters = appendChanged(v.Counters, ms, find(figure, "front-counter"))
+		}
+		return m.Frame(env)
+	})
+	for i, look := range clip.Looks {
+		v.Looks = append(v.Looks, encodeLook(look, "boot"+strconv.Itoa(i)))
+	}
+	for _, sprite := range clip.Sprites {
+		v.Sprites = append(v.Sprites, encodeSprite(sprite))
+	}
+	return v
+}
+
+func appendChanged(all []timedNode, ms int, n *dom.Node) []timedNode {
+	encoded := n.AppendJSON(nil)
+	if len(all) > 0 && bytes.Equal(all[len(all)-1].Node, encoded) {
+		return all
+	}
+	return append(all, timedNode{ms, encoded})
+}
+
+// find returns the first element with a class, or nil.
+func find(n *dom.Node, class string) *dom.Node {
+	if n.Get("class") == class {
+		return n
+	}
+	for _, child := range n.Children() {
+		if found := find(child, class); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+func encodeLook(look animation.Look, prefix string) homeLook {
+	group := func(theme string) []byte {
+		return dom.Drawing(&still.Node{Name: "g", Children: look.Elements(still.Options{Theme: theme, Prefix: prefix})}).AppendJSON(nil)
+	}
+	encoded := homeLook{SVG: group("light")}
+	encoded.Extent, encoded.Suffix = look.ExtentAttribute()
+	if contrast := group("hc"); !bytes.Equal(contrast, encoded.SVG) {
+		encoded.Contrast = contrast
+	}
+	return encoded
+}
+
+// encodeSprite counts times from the sprite's start, so that equal trips compress well.
+func encodeSprite(s *animation.Sprite) []float64 {
+	start := s.Keyframes[0].Ms
+	numbers := []float64{float64(s.Look), float64(start), float64(s.EndMs - start)}
+	for _, k := range s.Keyframes {
+		numbers = append(numbers, float64(k.Ms-start), k.X, k.Y, k.Extent)
+	}
+	return numbers
+}
