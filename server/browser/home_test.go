@@ -127,7 +127,7 @@ func TestHomeFitsTheFirstScreen(t *testing.T) {
 		link, part    string
 		width, height int64
 	}{
-		{"lang=en", "#front", 1366, 768},
+		{"lang=en", "#front", 1366, 650},
 		{"lang=zh&theme=dark", "#front", 1024, 768},
 		{"lang=en", "#front", 760, 768},
 		{"lang=zh&theme=dark", ".front-graph", 390, 844},

@@ -152,6 +152,9 @@ func TestTheSiteWorksFromAnyFolder(t *testing.T) {
 	p.Ready()
 	p.Wait(`document.querySelector("[data-role=headline]").innerText.startsWith("b goes straight into the queue")`)
 	p.Shot("site-single")
+	Eval[bool](p, `location.hash = "p=home", true`)
+	p.Wait(homeIsUp)
+	homeRuns(p)
 	Eval[bool](p, `(location.hash = "#p=teach&of=queue", true)`)
 	p.Wait(`document.querySelectorAll(".replies dt").length > 12`) // the notes are in it, too
 	downloadLab(t, p)

@@ -2,6 +2,7 @@ package player
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -52,7 +53,7 @@ func (h homeMode) answer(c hostCall) (handled bool, err error) {
 	case "getState":
 		h.tellSentence(c.ID)
 	case "seek":
-		err = fmt.Errorf("%s: the running graph has no step numbers; call step, or load a lesson first", c.Type)
+		err = errors.New("seek: the running graph has no step numbers; call step, or load a lesson first")
 	default:
 		return false, nil
 	}

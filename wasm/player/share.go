@@ -56,6 +56,7 @@ func (OpenShare) do(p *Player) {
 	p.filmAll()
 	if p.Home != nil {
 		p.Home.BeginShare()
+		p.Share.Size = 0
 		p.Share.Way = cmp.Or(p.Share.Way, slices.IndexFunc(Ways, func(w Way) bool { return w.Sized }))
 	}
 	if p.Hash.Page == "edit" && p.timers["pack"] {
