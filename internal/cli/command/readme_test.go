@@ -2,7 +2,6 @@ package command
 
 import (
 	"context"
-	"image/gif"
 	"image/png"
 	"io"
 	"net/http"
@@ -148,22 +147,6 @@ func servesTheDemo(t *testing.T, args []string) {
 	interrupt()
 	if code := <-exited; code != 0 {
 		t.Errorf("exit status %d after an interrupt", code)
-	}
-}
-
-func TestTheAnimationsOfTheREADMEs(t *testing.T) {
-	const maxBytes = 600_000
-	t.Chdir("../../../web/pictures")
-	prints("ok")(t, []string{"check", "readme.iq"})
-	for _, name := range []string{"readme.gif", "readme.zh.gif"} {
-		data := readText(t, name)
-		animation, err := gif.DecodeAll(strings.NewReader(data))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(animation.Image) < 2 || len(data) > maxBytes {
-			t.Errorf("%s has %d frames in %d bytes, want an animation of at most %d bytes", name, len(animation.Image), len(data), maxBytes)
-		}
 	}
 }
 

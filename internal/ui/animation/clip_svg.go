@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -40,8 +41,8 @@ func (c *Clip) SVG(o still.Options) string {
 	format := smil{clock: o.Prefix + "t"}
 	defs := still.Node{Name: "defs"}
 	for i, look := range c.Looks {
-		if name, _ := look.ExtentAttribute(); name == "" && !look.hasLabel() {
-			defs.Children = append(defs.Children, look.group("id", lookID(i, o), o.Theme))
+		if name, _ := look.ExtentAttribute(); name == "" {
+			defs.Children = append(defs.Children, look.group(lookID(i, o), o.Theme))
 		}
 	}
 	playing, first := still.Node{Name: "g"}, still.Node{Name: "g"}
@@ -63,19 +64,27 @@ func (c *Clip) SVG(o still.Options) string {
 
 func lookID(index int, o still.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
 
-// hasLabel reports whether the look has a text of a fixed width. Chromium ignores that width in a use element.
-func (l Look) hasLabel() bool {
-	return slices.ContainsFunc(l, func(s draw.Shape) bool { return isLabel(&s) })
+// ownWidth returns the width of a text in our own font, for which the running graph places its labels.
+func ownWidth(s *draw.Shape) (px float64) {
+	const fontSlack = 1.12 // draw.Width adds this much to Latin text, for wider fonts
+	for i, run := range s.Runs {
+		width := draw.Width(s.Runs[i:i+1], s.Size)
+		if !strings.ContainsFunc(run.Text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+			width /= fontSlack
+		}
+		px += width
+	}
+	return px
 }
 
-// group returns the look as one element, with its ID in an attribute.
-func (l Look) group(attribute, id, theme string) still.Node {
+// group returns the look as one element.
+func (l Look) group(id, theme string) still.Node {
 	group := still.Node{Name: "g"}
-	set(&group, attribute, id)
+	set(&group, "id", id)
 	for i := range l {
 		for _, element := range l[i : i+1].Elements(still.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
 			if l[i].Kind == draw.Words {
-				smil{}.Shape(&element, &l[i])
+				fixWidth(&element, &l[i], ownWidth(&l[i]))
 			}
 			group.Children = append(group.Children, element)
 		}
@@ -89,12 +98,9 @@ func (k Keyframe) offset() string { return number(k.X) + " " + number(k.Y) }
 func (c *Clip) element(s *Sprite, o still.Options) still.Node {
 	look, start := c.Looks[s.Look], s.Keyframes[0]
 	element := still.Node{Name: "use"}
-	switch name, suffix := look.ExtentAttribute(); {
-	case look.hasLabel():
-		element = look.group("class", lookID(s.Look, o), o.Theme)
-	case name == "":
+	if name, suffix := look.ExtentAttribute(); name == "" {
 		set(&element, "href", "#"+lookID(s.Look, o))
-	default:
+	} else {
 		element = still.Node{Name: "g", Children: look.Elements(o)}
 		shape := &element.Children[0]
 		shape.Attrs = slices.DeleteFunc(shape.Attrs, func(a still.Attr) bool { return a.Name == name })

@@ -18,7 +18,6 @@ import (
 // smilNode plays the subset of SMIL that Clip.SVG writes.
 type smilNode struct {
 	Href      string     `xml:"href,attr"`
-	Class     string     `xml:"class,attr"`
 	Transform string     `xml:"transform,attr"`
 	Width     string     `xml:"width,attr"`
 	Dashes    string     `xml:"stroke-dasharray,attr"`
@@ -82,7 +81,7 @@ func TestClipAgreesWithItsFrames(t *testing.T) {
 		}
 		drawings := map[string]string{}
 		for i, look := range clip.Looks {
-			drawings[fmt.Sprint("l", i)] = still.SVG(look, still.Options{Inherit: true})
+			drawings[fmt.Sprint("#l", i)] = still.SVG(look, still.Options{Inherit: true})
 		}
 		frame := homeFrames(t, size)
 		for ms := 0; ms < length; ms += 7 * SampleMs {
@@ -101,12 +100,11 @@ func TestClipAgreesWithItsFrames(t *testing.T) {
 				shapes := want[i].Shapes
 				played, drawn := Keyframe{}, Keyframe{X: want[i].DX, Y: want[i].DY}
 				played.X, played.Y = n.Motion.valueAt(ms, n.Transform)
-				look := n.Class + strings.TrimPrefix(n.Href, "#")
-				if look == "" {
+				if n.Href == "" {
 					gauge := n.Children[0]
 					played.Extent, _ = gauge.Growth.valueAt(ms, gauge.Width+gauge.Dashes)
 					drawn.Extent = shapes[0].W + shapes[0].Frac*FullRing
-				} else if drawings[look] != still.SVG(shapes, still.Options{Inherit: true}) {
+				} else if drawings[n.Href] != still.SVG(shapes, still.Options{Inherit: true}) {
 					t.Fatalf("%s at %d ms: sprite %d does not look like %v", size.Name, ms, i, shapes)
 				}
 				if played.distance(drawn) > Tolerance+roundedTimes {

@@ -39,15 +39,15 @@ func (f smil) add(group *still.Node, name string, startMs, durMs int, attrs ...s
 	group.Children = append(group.Children, element)
 }
 
-func isLabel(s *draw.Shape) bool {
-	const longestTag = 3 // bytes; stretching so few letters would distort them
-	return len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag
-}
-
 // Shape fixes the width of a text, because an image cannot load the font that the diagram was measured for.
 func (smil) Shape(element *still.Node, s *draw.Shape) {
-	if isLabel(s) {
-		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(round(draw.Width(s.Runs, s.Size))))
+	fixWidth(element, s, draw.Width(s.Runs, s.Size))
+}
+
+func fixWidth(element *still.Node, s *draw.Shape, width float64) {
+	const longestTag = 3 // bytes; stretching so few letters would distort them
+	if len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag {
+		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(round(width)))
 	}
 	if len(element.Children) != 1 {
 		return
