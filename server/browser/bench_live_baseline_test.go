@@ -13,7 +13,8 @@ import (
 
 // The Live view needs half the script time of release 7d711ee1. INFORMERSCOPE_BASELINE names a binary in a
 // built checkout of that release, and INFORMERSCOPE_BINARY one of this checkout. Both show the events of one
-// demo cluster at the same time, because each demo has a workload of its own.
+// demo cluster at the same time, because each demo has a workload of its own. The baseline has no
+// continuous motion, so both run without.
 func TestLiveIsCheaperThanTheBaseline(t *testing.T) {
 	baseline, current := os.Getenv("INFORMERSCOPE_BASELINE"), os.Getenv("INFORMERSCOPE_BINARY")
 	if baseline == "" || current == "" {
@@ -27,8 +28,8 @@ func TestLiveIsCheaperThanTheBaseline(t *testing.T) {
 	}
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	serve(current, Root(t), "--demo", "--write-kubeconfig", kubeconfig)
-	before := Open(t, serve(baseline, filepath.Dir(baseline), "--kubeconfig", kubeconfig), Options{})
-	now := Open(t, serve(current, Root(t), "--kubeconfig", kubeconfig), Options{})
+	before := Open(t, serve(baseline, filepath.Dir(baseline), "--kubeconfig", kubeconfig), Options{ReducedMotion: true})
+	now := Open(t, serve(current, Root(t), "--kubeconfig", kubeconfig), Options{ReducedMotion: true})
 	for _, p := range []*Page{before, now} {
 		waitLong(p, `document.querySelector('.kick')?.innerText.includes(' objects')`)
 	}

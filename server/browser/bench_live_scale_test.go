@@ -17,9 +17,10 @@ import (
 
 // podCluster is an API server with pods of 8 kB that change only on request.
 type podCluster struct {
-	pods    int
-	rv      atomic.Int64
-	changes chan int // the pod to modify
+	pods      int
+	hasOwners bool
+	rv        atomic.Int64
+	changes   chan int // the pod to modify
 }
 
 func (c *podCluster) pod(i int, rv int64) string {
@@ -28,12 +29,16 @@ func (c *podCluster) pod(i int, rv int64) string {
 	if i%2 == 0 {
 		sidecar = `,{"name":"istio-proxy","image":"docker.io/istio/proxyv2:1.24.2"}`
 	}
-	return fmt.Sprintf(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"%[1]s-7d9f8c6b5d-%05[2]x","namespace":"team-%[3]d","uid":"%036[2]d",`+
+	owners := ""
+	if c.hasOwners {
+		owners = fmt.Sprintf(`"ownerReferences":[{"kind":"ReplicaSet","name":"%s-7d9f8c6b5d","controller":true}],`, apps[i%len(apps)])
+	}
+	return fmt.Sprintf(`{"apiVersion":"v1","kind":"Pod","metadata":{%[9]s"name":"%[1]s-7d9f8c6b5d-%05[2]x","namespace":"team-%[3]d","uid":"%036[2]d",`+
 		`"resourceVersion":"%[4]d","labels":{"app":%[1]q},"managedFields":[{"manager":"kubelet","fieldsV1":{%[5]s".":{}}}]},`+
 		`"spec":{"nodeName":"node-%[6]d","containers":[{"name":"app","image":"registry.example.com/team-%[3]d/%[1]s:v2.14.3","env":[%[7]s{"name":"LAST"}]}%[8]s]},`+
 		`"status":{"phase":"Running","containerStatuses":[{"name":"app","restartCount":%[4]d}]}}`,
 		apps[i%len(apps)], (i+1)*648055%(1<<20), i%40, rv, strings.Repeat(`"k:{\"name\":\"SETTING_00\"}":{"f:name":{},"f:value":{}},`, 57),
-		i/100, strings.Repeat(`{"name":"SETTING_00","value":"https://service-00.shop.svc.cluster.local"},`, 57), sidecar)
+		i/100, strings.Repeat(`{"name":"SETTING_00","value":"https://service-00.shop.svc.cluster.local"},`, 57), sidecar, owners)
 }
 
 func (c *podCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -101,13 +106,13 @@ func allKeysQueued(pods int) string { return fmt.Sprint(lastStep, " > ", pods) }
 
 // measureLive loads the pods until all keys are queued, then sends 20 events per second while the
 // default workers run.
-func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
+func measureLive(t *testing.T, build, binary string, pods int, o Options) (cost liveCost) {
 	const events = 200
 	name := fmt.Sprint(build, "-", pods)
 	t.Run(name, func(t *testing.T) {
 		c := &podCluster{pods: pods, changes: make(chan int, events)}
 		c.rv.Store(int64(pods))
-		p := Open(t, c.serve(t, binary)+"#p=play", Options{Width: 1280, Height: 800}).Ready()
+		p := Open(t, c.serve(t, binary)+"#p=play", o).Ready()
 		busy, script := p.Busy(), p.Script()
 		Eval[bool](p, `(location.hash = '#p=live', true)`)
 		loaded := fmt.Sprintf(`!!document.querySelector('.kick')?.textContent.includes('%d objects')`, pods)
@@ -137,7 +142,7 @@ func measureLive(t *testing.T, build, binary string, pods int) (cost liveCost) {
 func TestLiveScalesToLargeClusters(t *testing.T) {
 	costs := map[int]liveCost{}
 	for _, pods := range []int{20, 2_000, 20_000, 50_000} {
-		costs[pods] = measureLive(t, "current", os.Getenv("INFORMERSCOPE_BINARY"), pods)
+		costs[pods] = measureLive(t, "current", os.Getenv("INFORMERSCOPE_BINARY"), pods, Options{})
 	}
 	check := func(what string, got, reference time.Duration, target float64) {
 		if got == 0 || reference == 0 { // the subtest failed or was not selected
@@ -151,7 +156,7 @@ func TestLiveScalesToLargeClusters(t *testing.T) {
 	}
 	check("an event at 50,000 pods against 2,000", costs[50_000].event, costs[2_000].event, 2)
 	if baseline := os.Getenv("INFORMERSCOPE_BASELINE"); baseline != "" {
-		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", baseline, 2_000).load, 1)
+		check("loading 20,000 pods against the baseline's 2,000", costs[20_000].load, measureLive(t, "baseline", baseline, 2_000, Options{}).load, 1)
 	}
 }
 
@@ -164,7 +169,7 @@ func TestLiveCostsNoMoreThanAPreviousBuild(t *testing.T) {
 	}
 	before, now := loadCosts{}, loadCosts{}
 	measure := func(costs loadCosts, build, binary string, pods int) {
-		cost := measureLive(t, build, binary, pods)
+		cost := measureLive(t, build, binary, pods, Options{ReducedMotion: true}) // frames have their own benchmark
 		costs[fmt.Sprint("load ", pods)] = append(costs[fmt.Sprint("load ", pods)], cost.load.Seconds())
 		costs[fmt.Sprint("event ", pods)] = append(costs[fmt.Sprint("event ", pods)], cost.event.Seconds())
 	}

@@ -21,7 +21,7 @@ const (
 
 // Live mode costs next to nothing while nothing happens, and an event costs what it changes.
 func TestLiveIsCheapAtRestAndForAnEvent(t *testing.T) {
-	p := quiet(t, 1000, Options{})
+	p := quiet(t, 1000, Options{ReducedMotion: true}) // the frames of an event's trip have their own benchmark
 	time.Sleep(2 * time.Second)
 	draws := p.Meter().Draws
 	var rest []float64

@@ -63,7 +63,8 @@ func TestLiveFitsEveryScreen(t *testing.T) {
 // For each change of the headline, this counts the animation frames to the nearest WebGL draw call.
 func TestLiveDiagramIsPaintedWithTheHeadline(t *testing.T) {
 	p, c := openLive(t, 2_000)
-	go func() { // the headline changes only with the cluster
+	p.Emulate(Options{Width: 1280, Height: 800, DPR: 1, ReducedMotion: true}) // or every frame would be painted
+	go func() {                                                               // the headline changes only with the cluster
 		for i := 0; t.Context().Err() == nil; i++ {
 			select {
 			case c.changes <- i % 100:

@@ -210,3 +210,55 @@ func TestAPodsBindingIsFollowedToTheIndexAndAWorkerOnARealAPIServer(t *testing.T
 		p.Wait(`informerscope.where('obj:store:default/` + o.GetName() + `')`)
 	}
 }
+
+// drawnWords is the texts of the SVG diagram, separated by spaces.
+const drawnWords = `[...document.querySelectorAll('#stage text')].map(e => e.textContent).join(' ').replace(/\s+/g, ' ')`
+
+func TestTheGraphsCountsMatchARealAPIServer(t *testing.T) {
+	ctx := t.Context()
+	cluster, err := testcluster.Start(ctx, testcluster.Options{Log: t.Output()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { cluster.Stop() })
+	config := cluster.AdminConfig()
+	config.QPS = -1
+	api := dynamic.NewForConfigOrDie(config).Resource(pods).Namespace("default")
+	create := func(owner string, n int) {
+		for i := range n {
+			o := pod(fmt.Sprint(owner, "-", i))
+			o.SetLabels(map[string]string{"owner": owner})
+			o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: owner, UID: "1"}})
+			if _, err := api.Create(ctx, o, metav1.CreateOptions{}); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	create("old", 30)
+	page, token, _ := strings.Cut(startServer(t, "--kubeconfig", cluster.ReadOnlyKubeconfig), "#")
+	p := Open(t, page+"#"+token+"&p=live&ns=default", Options{Width: 1366, Height: 768}).Ready()
+	wantCounts := func() {
+		t.Helper()
+		list, err := api.List(ctx, metav1.ListOptions{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Wait(fmt.Sprintf(`%s.includes(' %d objects')`, drawnWords, len(list.Items)))
+		owned := map[string]int{}
+		for _, o := range list.Items {
+			owned[o.GetOwnerReferences()[0].Name]++
+			p.Wait(`informerscope.where('obj:store:default/` + o.GetName() + `')`)
+		}
+		for owner, n := range owned {
+			p.Wait(fmt.Sprintf(`/ %s %d\b/.test(%s)`, owner, n, drawnWords))
+		}
+	}
+	wantCounts()
+	create("new", 45)
+	wantCounts()
+	if err := api.DeleteCollection(ctx, *metav1.NewDeleteOptions(0), metav1.ListOptions{LabelSelector: "owner=old"}); err != nil {
+		t.Fatal(err)
+	}
+	wantCounts()
+	p.Wait(`!informerscope.where('obj:store:default/old-0')`)
+}

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/diagram/running"
 )
 
 //go:embed quiet.js
@@ -23,7 +25,7 @@ func quiet(t *testing.T, n int, o Options) *Page {
 	has(p, ".kick", fmt.Sprintf("%d objects", n))
 	has(p, headline, "waits for a change")
 	p.Wait(`document.querySelector('#live-settings [data-act=skip]').hidden`)
-	p.Skip(2 * time.Second) // the reconciles that began before the settings changed
+	p.Skip(5*time.Second + running.Lag) // the reconciles and retries that began before the settings changed
 	return p
 }
 

@@ -150,7 +150,7 @@ func (p *Player) scrubKey() scrubKey {
 	k := scrubKey{page: p.Hash.Page, layout: p.Layout(), plan: p.Plan(), dress: p.chosen() + " " + p.Lang(), prefs: p.Prefs, width: p.Window.W, height: p.Window.H, engines: p.Compared() != nil}
 	if p.Hash.Page == "live" {
 		if p.Live != nil {
-			k.live = p.LiveScreen().ScrubKey()
+			k.live = p.LiveScreen().ScrubKey(p.Plan())
 		}
 		return k
 	}
@@ -172,7 +172,7 @@ func (p *Player) Scrubber(width float64) (shapes []draw.Shape, height float64) {
 		if p.Live == nil {
 			return nil, 0
 		}
-		return p.LiveScreen().Scrubber(width, p.ScrubHeight()), p.ScrubHeight()
+		return p.LiveScreen().Scrubber(p.Plan(), width, p.ScrubHeight()), p.ScrubHeight()
 	case p.Head == nil:
 		return nil, 0
 	}

@@ -99,7 +99,11 @@ func TestTheWatchIsCutWhileTheServerOrTheClusterIsUnreachable(t *testing.T) {
 		if !s.graphView(usualW, usualH).Cut || s.GraphKey() == healthy {
 			t.Errorf("code %d: the watch is not drawn as cut", response.Code)
 		}
-		s.send(Rang{RetryTimer})
+		if response.Code == 0 {
+			s.send(Rang{RetryTimer})
+		} else {
+			s.event("ADDED", object{name: "a"}) // before the next poll
+		}
 		if s.graphView(usualW, usualH).Cut {
 			t.Errorf("code %d: the watch stays cut", response.Code)
 		}

@@ -81,6 +81,8 @@ type Live struct {
 	life   int         // of this Live, and
 	run    int         // of its World: what is brought for another one is late
 
+	recheckedAt time.Time // see recheck
+
 	world *sim.World
 	line  *model.Timeline
 	began time.Time

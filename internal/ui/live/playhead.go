@@ -209,20 +209,28 @@ func (m SeekAt) apply(l *Live) {
 }
 
 // Scrubber is the scrubber of live mode: the length of the queue over the last minutes.
-func (l *Live) Scrubber(width, h float64) []draw.Shape {
+func (l *Live) Scrubber(plan string, width, h float64) []draw.Shape {
 	var data []int
 	for _, s := range l.samples {
 		data = append(data, s.queue)
 	}
-	length := 0
-	if s := l.State(); s != nil {
-		length = len(s.Queue)
-	}
+	length := l.queueLength(plan)
 	ago := 0.0
 	if l.frozen >= 0 {
 		ago = float64(l.clock()-l.Moment()) / 1e9
 	}
 	return scrubber.Area(scrubber.AreaPlot{W: width, H: h, Left: areaLeft, Values: data, Now: length, Label: l.t("live.backlog"), Ago: ago, Text: l.t})
+}
+
+// queueLength returns the length of the queue as a plan draws it.
+func (l *Live) queueLength(plan string) int {
+	switch {
+	case l.world == nil:
+		return 0
+	case l.ShowsGraph(plan):
+		return l.shownGraph().Counts().Queued
+	}
+	return len(l.State().Queue)
 }
 
 // ScrubKey changes whenever the result of [Live.Scrubber] does.
@@ -232,11 +240,9 @@ type ScrubKey struct {
 }
 
 // ScrubKey returns the current key.
-func (l *Live) ScrubKey() (k ScrubKey) {
+func (l *Live) ScrubKey(plan string) (k ScrubKey) {
 	k.samples, k.frozen = l.sampled, l.frozen
-	if s := l.State(); s != nil {
-		k.length = len(s.Queue)
-	}
+	k.length = l.queueLength(plan)
 	if l.frozen >= 0 {
 		k.second = l.clock() / 1e9
 	}

@@ -167,6 +167,16 @@ func (l *Live) heed() {
 	}
 }
 
+// recheck does not wait for the next poll if objects arrive from a cluster that was unreachable. They would travel
+// along a watch that is drawn as cut.
+func (l *Live) recheck(a feed.Answer) {
+	hasObjects := a.Obj != nil || len(a.List) > 0
+	if hasObjects && l.away != nil && l.env.Now().Sub(l.recheckedAt) > retryEvery {
+		l.recheckedAt = l.env.Now()
+		l.hello()
+	}
+}
+
 // askAgain says hello after a while; nobody looks at a hidden page.
 func (l *Live) askAgain(d time.Duration) {
 	if !l.env.Hidden() {
@@ -239,6 +249,7 @@ func (l *Live) answer(a feed.Answer) {
 	l.advance()
 	l.indexOwners(a)
 	l.noteOwners(a)
+	l.recheck(a)
 	if err := l.world.Answer(a); err != nil {
 		l.say(refusal(err), true)
 		l.quiet = false
