@@ -1,23 +1,23 @@
 package running
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // cache is the Indexer, as drawn.
 type cache struct {
-	objects set // with those that were just deleted
-	count   int
-	version int // changes with objects
-	owners  map[*owner]*group
-	deleted []mark
-	marks   []mark
+	objects    set // with those that were just deleted
+	count      int
+	version    int           // changes with objects
+	changedAt  time.Duration // when an object last came or went
+	owners     map[*owner]*group
+	ownerNames map[string]int // how many owners have each name
+	deleted    []mark
+	marks      []mark
 
 	indexes      []*index
 	indexVersion int
@@ -26,7 +26,7 @@ type cache struct {
 	listedAt time.Duration
 }
 
-func newCache() cache { return cache{owners: map[*owner]*group{}} }
+func newCache() cache { return cache{owners: map[*owner]*group{}, ownerNames: map[string]int{}} }
 
 // mark draws attention to a write.
 type mark struct {
@@ -42,22 +42,6 @@ const (
 	markTime       = 2500 * time.Millisecond
 	maxMarks       = 40
 )
-
-// group is the objects of an owner or of an index value. If there is no room for all groups, those that have
-// changed are named.
-type group struct {
-	name      string
-	count     int
-	changedAt time.Duration // when a watch event last changed the count
-	isNamed   bool
-
-	owner   *owner
-	keys    set
-	colours colours
-}
-
-// colours counts the keys of each colour.
-type colours [draw.TokenColours]int
 
 type index struct {
 	name    string
@@ -140,11 +124,13 @@ func (c *cache) store(o *object, cached bool, at time.Duration) {
 	}
 	o.cached = cached
 	c.count += by
+	c.changedAt = at
 	c.version++
 	owned := c.owners[o.owner]
 	if owned == nil {
-		owned = &group{name: o.owner.namespace + o.owner.name, owner: o.owner}
+		owned = &group{owner: o.owner}
 		c.owners[o.owner] = owned
+		c.ownerNames[o.owner.name]++
 	}
 	owned.count += by
 	owned.changedAt = at
@@ -163,8 +149,16 @@ func (c *cache) expire(now time.Duration) {
 		c.version++
 		owned := c.owners[o.owner]
 		if owned != nil && owned.count == 0 && owned.changedAt <= o.deletedAt {
-			delete(c.owners, o.owner)
+			c.dropOwner(o.owner)
 		}
+	}
+}
+
+func (c *cache) dropOwner(o *owner) {
+	delete(c.owners, o)
+	c.ownerNames[o.name]--
+	if c.ownerNames[o.name] == 0 {
+		delete(c.ownerNames, o.name)
 	}
 }
 
@@ -198,35 +192,3 @@ func (c *cache) file(entry string, o *object, by int, at time.Duration) {
 		delete(x.values, value)
 	}
 }
-
-// mostTelling returns up to n groups, the most recently changed or else the largest first. A group that was
-// returned before has a head start, so that the choice does not flicker.
-func mostTelling[K comparable](groups map[K]*group, n int) (best []*group) {
-	const headStart = 8 * time.Second
-	rank := func(g *group) time.Duration {
-		if g.isNamed && g.changedAt > 0 {
-			return g.changedAt + headStart
-		}
-		return g.changedAt
-	}
-	better := func(a, b *group) int {
-		if order := cmp.Or(cmp.Compare(rank(b), rank(a)), b.count-a.count); order != 0 {
-			return order
-		}
-		return compareGroups(a, b)
-	}
-	for _, g := range groups {
-		if at, _ := slices.BinarySearchFunc(best, g, better); at < n {
-			best = slices.Insert(best[:min(len(best), n-1)], at, g)
-		}
-	}
-	for _, g := range groups {
-		g.isNamed = false
-	}
-	for _, g := range best {
-		g.isNamed = true
-	}
-	return best
-}
-
-func compareGroups(a, b *group) int { return compareNames(a.name, b.name) }

@@ -21,7 +21,8 @@ type painter struct {
 
 	cacheGrid  grid
 	cacheScale int
-	slides     slides
+	named      []*group // the owners in the legend
+	seats      seats
 
 	looks   map[look][]draw.Shape
 	passing []diagram.Passing
@@ -96,7 +97,6 @@ type role int
 
 const (
 	roleLabel role = iota
-	roleCached
 	roleMark
 	roleQueued
 	roleHeld

@@ -2,7 +2,6 @@ package running
 
 import (
 	"math"
-	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -27,31 +26,17 @@ func (p *painter) dotPitch() float64 {
 // headingH returns the height of a heading in the Indexer.
 func (p *painter) headingH() float64 { return p.label + p.pad - 1 }
 
-// slides moves the objects of a small cache to their new cells.
-type slides struct {
-	version  int // of the cache
-	since    time.Duration
-	from, to map[*object]point
-}
-
-const maxSliding = 120
-
 func (p *painter) showCache() {
 	store := &p.g.cache
-	if p.cacheScale == 0 || p.slides.version != store.version {
-		p.placeCache()
+	isQuiet := p.g.cacheClock() >= store.changedAt+markTime
+	version := [3]int{store.version}
+	if isQuiet {
+		version[1] = 1
 	}
-	if p.progress(p.g.now-p.slides.since) == 1 {
-		p.slides.from = nil
-	}
-	p.update(&p.cacheLayer, [3]int{store.version, len(p.slides.from)}, p.paintCache)
-	if len(p.slides.from) > 0 {
-		for _, o := range store.objects.sorted() {
-			if _, slides := p.slides.from[o]; slides {
-				p.passToken(p.cachedLook(o), o.serial, p.cell(o))
-			}
-		}
-	}
+	p.update(&p.cacheLayer, version, func(c *draw.Canvas) {
+		p.placeCache(isQuiet)
+		p.paintCache(c)
+	})
 	for _, m := range store.marks {
 		p.pass(look{role: roleMark, n: int(m.kind), size: p.cachedSize()}, m.serial, p.cell(m.object), func(c *draw.Canvas) {
 			paintMark(c, m.kind, p.cachedSize())
@@ -63,7 +48,8 @@ func (p *painter) showCache() {
 }
 
 // placeCache chooses the size of the cells. It keeps the size while it can, because a new one moves every object.
-func (p *painter) placeCache() {
+// For the same reason, a small cache is sorted by owner only when it is quiet.
+func (p *painter) placeCache(isQuiet bool) {
 	all := p.g.cache.objects.sorted()
 	area := p.cacheArea.Inset(layout.Insets{Top: p.headingH() + 1})
 	if len(all) > gridOf(area, p.dotPitch()).cells {
@@ -75,50 +61,73 @@ func (p *painter) placeCache() {
 		withRoom = tagged
 	}
 	old := p.cacheGrid
-	isTooFine := fitGrid(area, len(all)*2, largest, p.dotPitch()).pitch > old.pitch
+	isTooFine := isQuiet && fitGrid(area, len(all)*2, largest, p.dotPitch()).pitch > old.pitch
 	if old.area != area || old.cells < len(all) || isTooFine {
 		p.cacheGrid = withRoom
 	}
 	p.cacheScale = p.cacheGrid.scaleFor(len(all))
-
-	next := slides{version: p.g.cache.version, since: p.g.now, from: map[*object]point{}, to: map[*object]point{}}
-	if len(all) <= maxSliding && p.cacheScale == 1 {
-		for i, o := range all {
-			to := p.cacheGrid.at(i)
-			next.to[o] = to
-			if _, wasDrawn := p.slides.to[o]; wasDrawn && p.cell(o).Y == to.Y && p.cell(o) != to {
-				next.from[o] = p.cell(o)
-				p.g.movesUntil(p.g.now + slideTime)
-			}
-		}
+	isSmall := len(all) <= largeCache && p.cacheScale == 1
+	if isQuiet || !isSmall || p.cacheGrid != old {
+		p.seats = seats{}
 	}
-	p.slides = next
+	if isSmall {
+		p.seats.assign(all)
+	}
 }
 
 // cell returns where an object is drawn in the cache, or where it will be.
 func (p *painter) cell(o *object) point {
-	to, known := p.slides.to[o]
-	if !known {
+	if p.seats.of == nil {
 		return p.cacheGrid.at(p.g.cache.objects.position(o) / p.cacheScale)
 	}
-	if from, slides := p.slides.from[o]; slides {
-		return mix(from, to, p.progress(p.g.now-p.slides.since))
+	if seat, isSeated := p.seats.of[o]; isSeated {
+		return p.cacheGrid.at(seat)
 	}
-	return to
+	return p.cacheGrid.at(p.seats.free)
 }
 
 func (p *painter) cachedSize() float64 { return p.cacheGrid.tokenSize(p.token) }
 
+// recedes reports whether an owner's dots are pale. Many owners share each colour in a large cluster, so only
+// those in the legend stand out.
+func (p *painter) recedes(o *owner) bool {
+	all := p.g.cache.owners
+	isCrowded := len(all) > 2*draw.TokenColours && p.cachedSize() < diagram.SmallToken
+	return isCrowded && !all[o].isNamed
+}
+
+// cachedSample returns the object that each cell shows. An owner in the legend gets a cell, however small it is.
+func (p *painter) cachedSample() (sample []*object) {
+	all := p.g.cache.objects.sorted()
+	if p.cacheScale == 1 {
+		return all
+	}
+	for i := 0; i < len(all); i += p.cacheScale {
+		sample = append(sample, all[i])
+	}
+	cell := -1
+	for _, owned := range p.named {
+		first := p.g.cache.objects.position(&object{owner: owned.owner})
+		cell = max(cell+1, first/p.cacheScale)
+		if first < len(all) && cell < len(sample) {
+			sample[cell] = all[first]
+		}
+	}
+	return sample
+}
+
 func (p *painter) cachedLook(o *object) look {
-	l := look{role: roleCached, object: o, size: p.cachedSize()}
+	l := look{object: o, size: p.cachedSize()}
 	if !o.cached {
 		l.style = asGone
+	} else if p.recedes(o.owner) {
+		l.style = asPale
 	}
 	return l
 }
 
 func (p *painter) paintCache(c *draw.Canvas) {
-	area, all := p.cacheArea, p.g.cache.objects.sorted()
+	area := p.cacheArea
 	at := pt(area.X+2, area.Y+p.label)
 	if p.view.Live {
 		end := p.heading(c, at, 0, pipeline.StorePart, c.Msg("running.indexer")) + 6
@@ -126,11 +135,13 @@ func (p *painter) paintCache(c *draw.Canvas) {
 	} else {
 		p.heading(c, at, area.W, pipeline.StorePart, c.Msg("running.indexer"))
 	}
-	for i := 0; i < len(all); i += p.cacheScale {
-		if _, slides := p.slides.from[all[i]]; !slides {
-			c.ID = "obj:" + pipeline.StorePart + ":" + all[i].key
-			p.paintToken(c, p.cachedLook(all[i]), p.cacheGrid.at(i/p.cacheScale))
+	for i, o := range p.cachedSample() {
+		at := p.cacheGrid.at(i)
+		if p.seats.of != nil {
+			at = p.cell(o)
 		}
+		c.ID = "obj:" + pipeline.StorePart + ":" + o.key
+		p.paintToken(c, p.cachedLook(o), at)
 	}
 	c.ID = ""
 	if p.cacheScale > 1 {

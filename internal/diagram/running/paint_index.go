@@ -3,7 +3,6 @@ package running
 import (
 	"cmp"
 	"math"
-	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -16,8 +15,7 @@ import (
 func (p *painter) paintIndexes(c *draw.Canvas) {
 	area, all := p.indexes, p.g.cache.indexes
 	lines := int(area.H / lineH)
-	if 2*len(all) > lines {
-		shown := max(0, lines-1) / 2
+	if shown := indexesIn(lines, len(all)); shown < len(all) {
 		p.paintCount(c, pt(area.X, area.Bottom()-4), area.W, pipeline.IndexPart, "running.indexes.more", len(all)-shown)
 		all = all[:shown]
 		area.H -= lineH
@@ -37,6 +35,15 @@ func (p *painter) paintIndexes(c *draw.Canvas) {
 	}
 }
 
+// indexesIn returns how many of n indexes are drawn in some lines. If that is not all, one line counts the others.
+func indexesIn(lines, n int) int {
+	const perIndex = 3 // its name, a value and the other values
+	if n*perIndex <= lines {
+		return n
+	}
+	return min(n, max(1, (lines-1)/(perIndex+1)))
+}
+
 // shareRows deals rows to the indexes in turn, until each has one for every value.
 func shareRows(all []*index, available int) (rows []int, used int) {
 	rows = make([]int, len(all))
@@ -52,11 +59,10 @@ func shareRows(all []*index, available int) (rows []int, used int) {
 }
 
 func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
-	if len(x.values) > rows {
+	if len(x.values) > rows && rows > 0 {
 		rows--
 	}
-	named := mostTelling(x.values, rows)
-	slices.SortFunc(named, compareGroups)
+	named := setNamed(x.values, mostTelling(x.values, rows))
 	var names flow.Names
 	labelW, longest, others := 0.0, 1, x.colours
 	baseline := func(i int) point { return pt(row.X, row.Y+(float64(i)+0.5)*row.H+4) }
@@ -88,6 +94,9 @@ func (p *painter) paintIndex(c *draw.Canvas, x *index, rows int, row rect) {
 // paintValue draws the keys of an index value, in the form that fits the longest row.
 func (p *painter) paintValue(c *draw.Canvas, value *group, longest int, area rect) {
 	cells := fitGrid(area, longest, math.Floor(min(area.H, diagram.SmallToken+4)), p.dotPitch()+1)
+	if cells.columns < longest { // the lines of one value are closer than those of two
+		cells = fitGrid(area.Inset(layout.Insets{Bottom: area.H / 6}), longest, cells.pitch, p.dotPitch()+1)
+	}
 	if cells.cells < longest {
 		paintBar(c, value.colours, longest, area)
 		return

@@ -2,7 +2,6 @@ package running
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -16,12 +15,14 @@ const swatchW, legendGap = 15, 12
 func (p *painter) paintLegend(c *draw.Canvas) {
 	const mostOwners = 12
 	area, all := p.legendArea, p.g.cache.owners
-	for n := min(len(all), mostOwners); n > 0; n-- {
-		c.Out = c.Out[:0]
-		end, fits := p.paintOwners(c, n)
+	p.named = nil
+	for named := mostTelling(all, mostOwners); len(named) > 0; named = named[:len(named)-1] {
+		end, fits := p.paintOwners(c, sortedGroups(named))
 		if !fits {
+			c.Out = c.Out[:0]
 			continue
 		}
+		p.named = setNamed(all, named)
 		if end.Y < area.Bottom()-lineH {
 			end.X = area.X
 		}
@@ -36,11 +37,9 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 	}
 }
 
-// paintOwners writes n owners in lines, and reports whether they fit.
-func (p *painter) paintOwners(c *draw.Canvas, n int) (end point, fits bool) {
+// paintOwners writes owners in lines, and reports whether they fit.
+func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits bool) {
 	area, all := p.legendArea, p.g.cache.owners
-	named := mostTelling(all, n)
-	slices.SortFunc(named, compareGroups)
 	end = pt(area.X+2, area.Y+lineH-4)
 	advance := func(w float64) point {
 		if end.X+w > area.Right() {
@@ -51,8 +50,8 @@ func (p *painter) paintOwners(c *draw.Canvas, n int) (end point, fits bool) {
 		return at
 	}
 	more := ""
-	if n < len(all) {
-		more = "+" + draw.Number(len(all)-n)
+	if len(named) < len(all) {
+		more = "+" + draw.Number(len(all)-len(named))
 	}
 	var names flow.Names
 	for _, owned := range named {
@@ -62,7 +61,7 @@ func (p *painter) paintOwners(c *draw.Canvas, n int) (end point, fits bool) {
 		}
 		// The two ReplicaSets of a rollout always fit.
 		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - textWidth(diagram.TagSize, count)
-		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner, named), room), draw.Text2)
+		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner), room), draw.Text2)
 		at := advance(swatchW + textWidth(diagram.TagSize, name, count))
 		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)
 		c.Words(at.X+swatchW, at.Y, diagram.TagSize, draw.Start, draw.Text, name, count)
@@ -74,9 +73,9 @@ func (p *painter) paintOwners(c *draw.Canvas, n int) (end point, fits bool) {
 }
 
 // ownerName returns the name of an owner, with its namespace if another one has the same name.
-func (p *painter) ownerName(c *draw.Canvas, o *owner, named []*group) string {
+func (p *painter) ownerName(c *draw.Canvas, o *owner) string {
 	name := cmp.Or(o.name, c.Msg("running.unowned"))
-	if slices.ContainsFunc(named, func(g *group) bool { return g.owner != o && g.owner.name == o.name }) {
+	if p.g.cache.ownerNames[o.name] > 1 {
 		return o.namespace + name
 	}
 	return name

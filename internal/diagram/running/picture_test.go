@@ -1,7 +1,9 @@
 package running
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -158,5 +160,53 @@ func TestAnUpdateKeepsTheRestingLayer(t *testing.T) {
 	r.delete(0)
 	if r.wait(Lag); first.RestsLike(r.Frame(laptop)) {
 		t.Error("a deletion kept the resting layer")
+	}
+}
+
+func TestPodsKeepTheirCellsDuringARollout(t *testing.T) {
+	r := newRun(t, 1)
+	r.create("web-7d4b9c6f5", 30)
+	r.start()
+	cells := map[string]point{}
+	for range 30 {
+		taken := map[point]bool{}
+		for _, body := range bodies(r.resting(), r.painter.cacheArea) {
+			centre := diagram.Bounds(&body).Centre()
+			at := pt(math.Round(2*centre.X), math.Round(2*centre.Y))
+			if taken[at] || at != cmp.Or(cells[body.Key], at) {
+				t.Fatalf("at %v, %s has moved, or shares its cell", r.now, body.Key)
+			}
+			cells[body.Key] = at
+			taken[at] = true
+		}
+		r.create("web-5f7c9d8b6", 1)
+		r.delete(0)
+		r.wait(300 * ms)
+	}
+	r.wait(time.Minute)
+	for i, body := range bodies(r.resting(), r.painter.cacheArea) {
+		if diagram.Bounds(&body).Centre() != r.painter.cacheGrid.at(i) {
+			t.Fatalf("afterwards, %s is not in cell %d", body.Key, i)
+		}
+	}
+}
+
+func TestASmallRolloutStandsOutInALargeCluster(t *testing.T) {
+	r := newRun(t, 1)
+	for i := range 100 {
+		r.create(fmt.Sprintf("app%d-7d4b9c6f5", i), 50)
+	}
+	r.start()
+	r.create("app42-5f7c9d8b6", 1)
+	r.wait(Lag)
+	legend, hasNewPod := wordsOf(r.resting()...), false
+	for _, dot := range bodies(r.resting(), r.painter.cacheArea) {
+		if isNamed := strings.Contains(legend, r.Legend().Group(dot.Key)); isNamed != (dot.Alpha == 0) {
+			t.Fatalf("%s has the opacity %v, and the legend is %s", dot.Key, dot.Alpha, legend)
+		}
+		hasNewPod = hasNewPod || dot.Key == r.pods[5000] && dot.Alpha == 0
+	}
+	if !hasNewPod {
+		t.Error("the new ReplicaSet has no strong dot")
 	}
 }

@@ -170,7 +170,7 @@ func (p *plan) pace(b *beat) *change {
 			p.sampled(c.leaves)
 			return c
 		}
-		c.leaves = max(b.at, before.leaves+p.gap(late))
+		c.leaves = max(p.queueTime(b.at), before.leaves+p.gap(late))
 		c.room = min(c.room, c.leaves-before.leaves)
 		before.room = min(before.room, c.room)
 	}

@@ -72,7 +72,7 @@ func (p *plan) setWorkers(at time.Duration, n int, takes time.Duration) {
 	p.takes = takes
 	b := beat{Event: trace.Event{Op: setWorkers, At: int64(at)}, worker: n}
 	b.at = p.queueTime(at)
-	p.toQueue.push(b)
+	p.pushToQueue(b)
 }
 
 // After a burst has delayed the workqueue, it shows catchUp+1 seconds in every catchUp seconds.
@@ -81,8 +81,12 @@ const catchUp = 3
 // queueTime returns the earliest time at which the workqueue can show its next event.
 func (p *plan) queueTime(cause time.Duration) time.Duration {
 	passed := max(0, cause-p.lastCause)
-	p.lastCause += passed
 	return max(cause, p.toQueue.last+passed*catchUp/(catchUp+1))
+}
+
+func (p *plan) pushToQueue(b beat) {
+	p.lastCause = max(p.lastCause, time.Duration(b.At))
+	p.toQueue.push(b)
 }
 
 func (p *plan) planKey(b beat) {
@@ -106,7 +110,7 @@ func (p *plan) planKey(b beat) {
 	b.trip = p.tripOf(&b, k)
 	b.worker = k.worker
 	b.takes = p.takes
-	p.toQueue.push(b)
+	p.pushToQueue(b)
 }
 
 // tripOf plans the trip that shows a beat. It returns nil if there is none.

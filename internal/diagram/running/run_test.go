@@ -125,6 +125,11 @@ func view(w, h float64, lang string, isLive bool) View {
 
 var laptop = view(1318, 500, "en", true)
 
+func (r *run) resting() []draw.Shape {
+	f := r.Frame(laptop)
+	return f.Resting()
+}
+
 // passing returns the things of a frame that have a role.
 func passing(f diagram.Frame, r role) (found []diagram.Passing) {
 	for _, p := range f.Passing {

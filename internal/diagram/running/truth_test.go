@@ -47,12 +47,8 @@ func keysOf(tokens []diagram.Passing) (keys []string) {
 
 func checkCache(t *testing.T, g *Graph, f diagram.Frame, s *state.State) {
 	t.Helper()
-	shapes := slices.Clone(g.painter.cacheLayer.shapes)
-	for _, p := range passing(f, roleCached) {
-		shapes = append(shapes, p.Shapes[0].Shifted(p.DX, p.DY))
-	}
 	drawn, want := map[string]int{}, map[string]int{}
-	for _, body := range bodies(shapes, g.painter.cacheArea) {
+	for _, body := range bodies(f.Resting(), g.painter.cacheArea) {
 		if body.Fill.IsToken() {
 			drawn[body.Key]++
 		}
