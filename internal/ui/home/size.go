@@ -2,8 +2,8 @@ package home
 
 import (
 	"fmt"
-"math"
-"strings"
+	"math"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/home/demo"
 )
