@@ -3,14 +3,15 @@
 package browser
 
 import (
+	"bytes"
 	"fmt"
 	"net/http/httptest"
-	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/andybalholm/brotli"
 )
 
 // firstStep returns an entrant that opens step 4 in a window. It is ready when the preview's Step
@@ -39,7 +40,21 @@ var firstMotion = entrant{
 //
 //	go test -tags 'browser bench' -count=1 -v -run BenchPageFirstStep ./server/browser
 func TestBenchPageFirstStep(t *testing.T) {
-	const rounds = 5
+	s := slowShelf(t)
+	compareWithReveal(t, s, "first-step", 5,
+		standaloneEntrant(t, s),
+		firstStep("First step in an iframe, from opening the host page", "iframe.html", pressed, ""),
+		firstStep("First step in the web component, from the click that starts it", "element.html", pressed, `document.querySelector("informer-scope button")`),
+		firstStep("First step in the full app", "site/v1/#s=dirty-and-processing&step=4&predict=0", "self", ""),
+	)
+}
+
+// TestBenchPageFirstMotion measures how soon the home page's graph moves.
+func TestBenchPageFirstMotion(t *testing.T) {
+	compareWithReveal(t, slowShelf(t), "first-motion", 9, firstMotion)
+}
+
+func slowShelf(t *testing.T) *shelf {
 	tree, err := today()
 	if err != nil {
 		t.Fatal(err)
@@ -47,24 +62,23 @@ func TestBenchPageFirstStep(t *testing.T) {
 	s := &shelf{tree: tree, kept: map[string][]byte{}, slow: true}
 	for _, name := range tree.Names() {
 		if path.Ext(name) == ".wasm" { // It only has to fill the connection, so any quality will do.
-			if s.kept["site/"+name], err = os.ReadFile(filepath.Join(Root(t), "web/dist", path.Base(name)+".br")); err != nil {
-				delete(s.kept, "site/"+name) // The build has no copy of a part.
-				s.packed("site/" + name)
-			}
+			var packed bytes.Buffer
+			w := brotli.NewWriterLevel(&packed, 5)
+			w.Write(tree.Get(name))
+			w.Close()
+			s.kept["site/"+name] = packed.Bytes()
 		}
 	}
+	return s
+}
+
+// compareWithReveal loads the entrants and reveal.js in turn, and writes a table of docs/benchmarks.md.
+func compareWithReveal(t *testing.T, s *shelf, marker string, rounds int, rows ...entrant) {
 	srv := httptest.NewServer(s)
 	t.Cleanup(srv.Close)
 	reveal := entrants[slices.IndexFunc(entrants, func(e entrant) bool { return e.at == "deck.html" })]
 	reveal.name = "reveal.js ready"
-	rows := []entrant{
-		reveal,
-		standaloneEntrant(t, s),
-		firstStep("First step in an iframe, from opening the host page", "iframe.html", pressed, ""),
-		firstStep("First step in the web component, from the click that starts it", "element.html", pressed, `document.querySelector("informer-scope button")`),
-		firstStep("First step in the full app", "site/v1/#s=dirty-and-processing&step=4&predict=0", "self", ""),
-		firstMotion,
-	}
+	rows = append([]entrant{reveal}, rows...)
 	times := make([][]float64, len(rows))
 	for round := range rounds + 1 {
 		for i, e := range rows {
@@ -84,5 +98,5 @@ func TestBenchPageFirstStep(t *testing.T) {
 		slices.Sort(ms)
 		fmt.Fprintf(&out, "| %s | %.0f ms | %.0f to %.0f ms | %.2f |\n", rows[i].name, ms[rounds/2], ms[0], ms[rounds-1], ms[rounds/2]/times[0][rounds/2])
 	}
-	writeBenchTable(t, "first-step", out.String())
+	writeBenchTable(t, marker, out.String())
 }
