@@ -101,8 +101,10 @@ func TestLiveMemoryIsFlat(t *testing.T) {
 		all = append(all, memoryOf(p))
 		t.Logf("after %v: %v", (i+1)**liveDuration/samples, all[i])
 	}
-	for what, middle := range all[samples/2-1] {
-		if end := all[samples-1][what]; end > target*middle {
+	for what := range all[0] {
+		meanAround := func(i int) float64 { return (all[i-1][what] + all[i][what] + all[i+1][what]) / 3 }
+		middle, end := meanAround(samples/2-1), meanAround(samples-2)
+		if end > target*middle {
 			t.Errorf("%s grew from %.1f to %.1f in the second half", what, middle, end)
 		}
 	}

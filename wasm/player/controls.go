@@ -28,7 +28,7 @@ func (p *Player) Controls() (c Controls, ok bool) {
 		if l == nil {
 			return c, false
 		}
-		t := l.Transport()
+		t := l.Transport(p.Plan())
 		return Controls{First: t.First, Last: t.Last, Playing: t.Playing, Play: t.Play, Under: t.Position}, true
 	}
 	h := p.Head

@@ -196,12 +196,16 @@ type Transport struct {
 	Play, Position       string // the label of the play button, and where the view stands
 }
 
-// Transport returns the state of the buttons.
-func (l *Live) Transport() Transport {
+// Transport returns the state of the buttons below a plan.
+func (l *Live) Transport(plan string) Transport {
 	f := l.following
 	switch {
 	case !l.Frozen():
-		return Transport{First: l.AtFirst(), Last: true, Playing: true, Play: l.t("page.live.freeze"), Position: l.t("live.following")}
+		position := "live.following"
+		if l.ShowsGraph(plan) && !l.env.Still() {
+			position = "live.following.delayed"
+		}
+		return Transport{First: l.AtFirst(), Last: true, Playing: true, Play: l.t("page.live.freeze"), Position: l.t(position)}
 	case f.replay == nil:
 		behind := tell.Wait(time.Duration(l.clock() - l.Moment()))
 		return Transport{First: l.AtFirst(), Play: l.t("page.live.follow"), Position: l.t("live.frozen", "ago", behind)}

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/live/follow"
 	"github.com/informerscope/informerscope/internal/ui/live/history"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -25,7 +26,7 @@ func (s *session) captions() (all []string) {
 	for {
 		_, _, line := s.Headline()
 		all = append(all, text.Plain(line))
-		if s.Transport().Last {
+		if s.Transport(scene.All).Last {
 			return all
 		}
 		s.send(Next{})
@@ -269,7 +270,7 @@ func TestAReplayPlaysAndStopsAtItsEnd(t *testing.T) {
 	s := bound(t)
 	s.send(Toggle{})
 	s.elapse(2 * time.Minute)
-	if got := s.Transport(); !got.Last || got.Playing || !s.Following() {
+	if got := s.Transport(scene.All); !got.Last || got.Playing || !s.Following() {
 		t.Errorf("after playing, the transport is %+v", got)
 	}
 }

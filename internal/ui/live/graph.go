@@ -80,7 +80,7 @@ func (l *Live) shownGraph() *running.Graph {
 func (l *Live) graphMoves() bool { return l.graph != nil && !l.isStopped() && l.graph.Moving() }
 
 // NeedsFrames reports whether the host must draw the graph between the ticks.
-func (l *Live) NeedsFrames() bool { return l.graphMoves() && !l.env.Still() }
+func (l *Live) NeedsFrames() bool { return l.graphMoves() && !l.awaitsWatch && !l.env.Still() }
 
 // Frame returns the graph at a size. The next call overwrites the result. The informer must have started.
 func (l *Live) Frame(w, h float64) diagram.Frame { return l.shownGraph().Frame(l.graphView(w, h)) }

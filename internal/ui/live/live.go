@@ -66,6 +66,8 @@ type Live struct {
 	paused *running.Graph // of the state at which the view stands; nil until it is drawn
 	motion running.Motion // of graph
 	sparse bool           // see Animate
+	// awaitsWatch is true if an idle watch has ended. The ticks are enough to show whether it reopens.
+	awaitsWatch bool
 
 	Info  Info
 	Res   feed.Resource

@@ -250,6 +250,7 @@ func (l *Live) answer(a feed.Answer) {
 	l.indexOwners(a)
 	l.noteOwners(a)
 	l.recheck(a)
+	l.awaitsWatch = false
 	if err := l.world.Answer(a); err != nil {
 		l.say(refusal(err), true)
 		l.quiet = false
@@ -327,7 +328,11 @@ func (m WatchClosed) apply(l *Live) {
 	if m.Reason != "closed" {
 		l.lost("broken")
 	}
+	l.advance()
+	l.advanceGraph()
+	wasIdle := !l.graph.Moving()
 	l.answer(feed.Closed(m.Gen))
+	l.awaitsWatch = wasIdle
 }
 
 // probed answers a watch that did not open.
