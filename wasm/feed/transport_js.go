@@ -114,11 +114,16 @@ func (b Browser) Talk(path string, opened func(), event func([]byte), closed fun
 			opened()
 		}
 	})
+	var resetAt time.Time
 	on("message", func(e js.Value) {
-		if !over {
-			idle.Reset(idleLimit)
-			event([]byte(e.Get("data").String()))
+		if over {
+			return
 		}
+		if time.Since(resetAt) > time.Second { // a reset can make the runtime replace its timer in the browser
+			resetAt = time.Now()
+			idle.Reset(idleLimit)
+		}
+		event([]byte(e.Get("data").String()))
 	})
 	on("close", func(e js.Value) {
 		reason := e.Get("reason").String()

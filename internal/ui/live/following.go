@@ -22,6 +22,8 @@ const (
 type changeList struct {
 	rows []*history.Change // newest first
 	held bool              // the pointer or the focus is in the list, so its rows must not move
+
+	updatedAt time.Duration
 }
 
 func (c *changeList) latest() *history.Change {
@@ -39,7 +41,13 @@ func (l *Live) updateList() {
 	if l.Frozen() || l.news.isQuiet() {
 		rows = heldRows
 	}
-	l.list.rows = l.log.Latest(time.Duration(l.Moment()), rows)
+	now := time.Duration(l.Moment())
+	latest := l.log.Latest(now, rows)
+	replacesAll := len(l.list.rows) > 0 && !slices.Contains(latest, l.list.latest())
+	if replacesAll && now-l.list.updatedAt < newsEvery { // nobody could read the rows
+		return
+	}
+	l.list.rows, l.list.updatedAt = latest, now
 }
 
 // following is the replay that is shown. The zero value is none.

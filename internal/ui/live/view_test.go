@@ -79,6 +79,23 @@ func (s *session) view() scene.View {
 	return v
 }
 
+func TestAFloodReplacesTheListOnceASecond(t *testing.T) {
+	const ticks = 20
+	s := (&session{objects: replicas("web", 1)}).connect(t, Link{})
+	shown := map[int]bool{}
+	for range ticks {
+		for range movingRows {
+			s.event("MODIFIED", s.objects[0])
+		}
+		s.elapse(tickMoving)
+		shown[s.list.latest().Number] = true
+	}
+	s.elapse(2 * newsEvery)
+	if last := s.list.latest().Number; len(shown) != 3 || last != ticks*movingRows {
+		t.Errorf("three seconds showed %d lists, and the last row is change %d", len(shown), last)
+	}
+}
+
 func TestTheListStandsStillUnderThePointer(t *testing.T) {
 	s := (&session{}).connect(t, Link{})
 	add := func(pods []object) {
