@@ -52,7 +52,7 @@ var failedRequests = Options{Allow: []string{"Failed to load resource", "ERR_"}}
 func TestTheWorkerLeavesTheOwnersFilesAlone(t *testing.T) {
 	t.Parallel()
 	folder, url := serveSharedFolder(t)
-	p := Open(t, url, failedRequests)
+	p := Open(t, url+"course/", failedRequests)
 	p.Wait(controlled)
 	get := func(name string) string {
 		return Eval[string](p, `fetch("`+url+name+`").then((r) => r.text(), () => "failed")`)
@@ -86,7 +86,7 @@ func TestDeletingTheWorkerRemovesItFromTheBrowser(t *testing.T) {
 	// The owner's page has none of the site's scripts, so there the worker must remove itself.
 	for page, status := range map[string]int{"own": http.StatusNotFound, "course/": http.StatusForbidden, "docs/own.html": http.StatusOK} {
 		folder.set(func() { folder.deleted = 0 })
-		p := Open(t, url, failedRequests)
+		p := Open(t, url+"course/", failedRequests)
 		p.Wait(controlled)
 		Eval[bool](p, `caches.open("another's").then(() => true)`)
 		folder.set(func() { folder.deleted = status })

@@ -92,7 +92,7 @@ func TestTheSiteIsThereWithoutANetwork(t *testing.T) {
 		t.Errorf("an embed registers %d workers", n)
 	}
 
-	p.Do(chromedp.Navigate(url))
+	p.Do(chromedp.Navigate(url + "course/")) // the home page would start the app
 	p.Wait(controlled)
 	p.Do(chromedp.Navigate(url + "s/dirty-and-processing/"))
 	p.Wait(`document.querySelector("h1") && document.readyState === "complete"`)

@@ -95,7 +95,7 @@ func (s *site) cachedOnInstall(name string) bool {
 			return true
 		}
 	}
-	return strings.HasPrefix(name, "assets/")
+	return strings.HasPrefix(name, "assets/") || name == v1+"embed.js"
 }
 
 // cachedWithApp reports whether the web app needs a file to run offline. It excludes the
