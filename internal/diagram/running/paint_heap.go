@@ -49,7 +49,7 @@ func (p *painter) showHeap() {
 		p.passToken(p.keyLook(roleDelayed, d.key, size, d.arriving), d.key.serial, at)
 	}
 	p.passLabel(heapCount, len(all), p.heapLabel(), func(c *draw.Canvas) {
-		x := textWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
+		x := diagram.TextWidth(p.label, c.Say(draw.Text, p.label, p.heapName())[0]) + 6
 		p.paintCount(c, pt(x, 0), p.heapArea.W-x-2, pipeline.HeapPart, "running.heap", len(all))
 		if hidden := len(all) - len(shown); hidden > 0 {
 			paintSmall(c, pt(p.heapArea.W-4, lineH-2), draw.End, "+"+draw.Number(hidden))

@@ -26,7 +26,7 @@ func (p *painter) paintIndexes(c *draw.Canvas) {
 	rowH := math.Floor(min(p.token+2, (area.H-headingH*float64(len(all)))/float64(max(1, used))))
 	for i, x := range all {
 		message := c.Msg("running.index", "name", draw.Plain(x.name))
-		if textWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W {
+		if diagram.TextWidth(p.label, draw.Rich(message, draw.Text, p.label)...) > area.W {
 			message = "*" + shorten(&flow.Names{}, x.name, area.W*0.95*diagram.TagSize/p.label) + "*"
 		}
 		p.heading(c, pt(area.X, area.Y+min(p.label, headingH-3)), math.Inf(1), pipeline.IndexPart+"|"+x.name, message)

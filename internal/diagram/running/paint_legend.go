@@ -60,9 +60,9 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 			count.Text = " " + draw.Number(owned.count)
 		}
 		// The two ReplicaSets of a rollout always fit.
-		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - textWidth(diagram.TagSize, count)
+		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.TagSize, count)
 		name := draw.Inked(shorten(&names, p.ownerName(c, owned.owner), room), draw.Text2)
-		at := advance(swatchW + textWidth(diagram.TagSize, name, count))
+		at := advance(swatchW + diagram.TextWidth(diagram.TagSize, name, count))
 		c.Box(at.X, at.Y-10, 11, 11, 3, owned.owner.ink(), draw.None, 0)
 		c.Words(at.X+swatchW, at.Y, diagram.TagSize, draw.Start, draw.Text, name, count)
 	}
@@ -99,7 +99,7 @@ func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) {
 func paintBadgeLegend(c *draw.Canvas) {
 	x := 0.0
 	explain := func(badge string, ink draw.Ink, words string) {
-		w := max(14, textWidth(diagram.TagSize, draw.Bold(badge))+6)
+		w := max(14, diagram.TextWidth(diagram.TagSize, draw.Bold(badge))+6)
 		x -= smallWidth(words)
 		paintSmall(c, pt(x, 0), draw.Start, words)
 		x -= w + 4

@@ -40,7 +40,7 @@ func (p *painter) titleLine(box rect) point { return pt(box.X+p.titleInset, box.
 func (p *painter) paintTitle(c *draw.Canvas, at point, key string) point {
 	name := draw.Bold(strings.Trim(c.Msg(key), "*"))
 	c.Words(at.X, at.Y, p.title, draw.Start, draw.Text, name)
-	return pt(at.X+textWidth(p.title, name)+10, at.Y)
+	return pt(at.X+diagram.TextWidth(p.title, name)+10, at.Y)
 }
 
 func (p *painter) paintServer(c *draw.Canvas) {
@@ -187,7 +187,7 @@ func (p *painter) paintWorkers(c *draw.Canvas) {
 		bar := p.progressBar(i)
 		paintRect(c, bar, bar.H/2, draw.Body, draw.None)
 		for _, name := range []string{"W" + number, number} {
-			if textWidth(p.label, draw.Bold(name)) <= box.W-2 {
+			if diagram.TextWidth(p.label, draw.Bold(name)) <= box.W-2 {
 				c.Words(box.Centre().X, (box.Y+bar.Y)/2+p.label/3+1, p.label, draw.Middle, draw.Text, draw.Bold(name))
 				break
 			}

@@ -1,27 +1,10 @@
 package running
 
 import (
-	"strings"
-
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
-
-// fontSlack is how much draw.Width adds for fonts that are wider than ours.
-const fontSlack = 1.12
-
-// textWidth returns the width of runs in our own font.
-func textWidth(size float64, runs ...draw.Run) (px float64) {
-	for _, r := range runs {
-		w := draw.Width([]draw.Run{r}, size)
-		if isLatin := strings.IndexFunc(r.Text, func(r rune) bool { return r >= '\u2e80' }) < 0; isLatin {
-			w /= fontSlack
-		}
-		px += w
-	}
-	return px
-}
 
 // heading writes a message such as "*dirty*  needs a reconcile", without the words after the name if they do not
 // fit. It returns the x of its end.
@@ -32,12 +15,12 @@ func (p *painter) heading(c *draw.Canvas, at point, room float64, zone, message 
 			runs[i].Size = p.note
 		}
 	}
-	if textWidth(p.label, runs...) > room {
+	if diagram.TextWidth(p.label, runs...) > room {
 		runs = runs[:1]
 	}
 	p.inZone(c, zone)
 	c.Words(at.X, at.Y, p.label, draw.Start, draw.Text, runs...)
-	return at.X + textWidth(p.label, runs...)
+	return at.X + diagram.TextWidth(p.label, runs...)
 }
 
 // inZone makes the next words the title of a zone, which the Live view explains on a click.
@@ -51,7 +34,7 @@ func paintSmall(c *draw.Canvas, at point, anchor draw.Anchor, words string) *dra
 	return c.Words(at.X, at.Y, diagram.TagSize, anchor, draw.Text2, draw.Regular(words))
 }
 
-func smallWidth(words string) float64 { return textWidth(diagram.TagSize, draw.Regular(words)) }
+func smallWidth(words string) float64 { return diagram.TextWidth(diagram.TagSize, draw.Regular(words)) }
 
 // paintCount writes a number of items, in a message if that fits. In the Live view, it opens the list of a zone.
 func (p *painter) paintCount(c *draw.Canvas, at point, room float64, zone, key string, n int) {

@@ -122,7 +122,7 @@ func (p *painter) showStation(label int, waiting []*object, box rect) {
 // paintStack draws many objects that travel together, such as a list.
 func paintStack(c *draw.Canvas, n int) {
 	count := draw.Bold(draw.Number(n))
-	w := max(diagram.SmallToken, textWidth(diagram.TagSize, count)+8)
+	w := max(diagram.SmallToken, diagram.TextWidth(diagram.TagSize, count)+8)
 	for _, offset := range [...]float64{4, 0, -4} {
 		paintRect(c, around(pt(offset, -offset), w, diagram.SmallToken), 4, draw.Text, draw.Bg).StrokeWidth = 1.5
 	}
@@ -200,14 +200,13 @@ func (p *painter) way(t *trip) (way []point) {
 	return append(way, pt(x, p.workerBox(t.worker).Y-p.heldSize()/2))
 }
 
-// overtake turns an Add that merges into a dot on the lane's edge, while it passes the keys behind its own.
+// overtake turns an Add that merges into a dot on the lane's edge, so that the queue never seems to hold a key twice.
 func (p *painter) overtake(t *trip, size float64, at point) (float64, point) {
-	q := &p.g.queue
-	last := q.served + len(q.keys) - 1
-	past := at.X - (p.slot(last).X - 2*p.token)
-	if t.ticket >= last || past <= 0 || at.Y != p.laneY {
+	inLane := at.X - p.lane.X
+	if inLane <= 0 || at.Y != p.laneY {
 		return size, at
 	}
-	at.Y += (p.token/2 + 4) * min(1, past/p.token)
+	left := p.slot(t.ticket).X - at.X
+	at.Y += (p.token/2 + 4) * min(1, 2*min(inLane, left)/p.token)
 	return min(size, p.token/2), at
 }

@@ -15,7 +15,7 @@ import (
 
 // inked returns the area that words cover in our own font.
 func inked(s draw.Shape) rect {
-	w := textWidth(s.Size, s.Runs...)
+	w := diagram.TextWidth(s.Size, s.Runs...)
 	return rect{X: s.X - w*float64(s.Anchor)/2, Y: s.Y - 0.7*s.Size, W: w, H: 0.7 * s.Size}.Inset(layout.Even(1, 0))
 }
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/still"
 )
@@ -64,19 +64,6 @@ func (c *Clip) SVG(o still.Options) string {
 
 func lookID(index int, o still.Options) string { return o.Prefix + "l" + strconv.Itoa(index) }
 
-// ownWidth returns the width of a text in our own font, for which the running graph places its labels.
-func ownWidth(s *draw.Shape) (px float64) {
-	const fontSlack = 1.12 // draw.Width adds this much to Latin text, for wider fonts
-	for i, run := range s.Runs {
-		width := draw.Width(s.Runs[i:i+1], s.Size)
-		if !strings.ContainsFunc(run.Text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
-			width /= fontSlack
-		}
-		px += width
-	}
-	return px
-}
-
 // group returns the look as one element.
 func (l Look) group(id, theme string) still.Node {
 	group := still.Node{Name: "g"}
@@ -84,7 +71,7 @@ func (l Look) group(id, theme string) still.Node {
 	for i := range l {
 		for _, element := range l[i : i+1].Elements(still.Options{Theme: theme, Prefix: id + "s" + strconv.Itoa(i)}) {
 			if l[i].Kind == draw.Words {
-				fixWidth(&element, &l[i], ownWidth(&l[i]))
+				fixWidth(&element, &l[i], diagram.TextWidth(l[i].Size, l[i].Runs...))
 			}
 			group.Children = append(group.Children, element)
 		}
