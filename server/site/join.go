@@ -16,6 +16,9 @@ var joins = []struct {
 	{"joined.css", `<link rel="stylesheet" href="%s">`, regexp.MustCompile(`(<link rel="stylesheet" href="web/[^"/]+">\r?\n)+`)},
 }
 
+// lineStart matches a line's indentation, and a comment that starts there. Both delay the first picture.
+var lineStart = regexp.MustCompile(`(?m)^[ \t]*(//.*|/\*(?s:.*?)\*/)?`)
+
 var linkedFile = regexp.MustCompile(`"web/([^"]+)"`)
 
 // isJoined reports whether join puts a file into another one, and no page links to it by itself.
@@ -39,7 +42,7 @@ func join(index []byte, files map[string][]byte) []byte {
 		for _, link := range linkedFile.FindAllSubmatch(index[at[0]:at[1]], -1) {
 			joined = append(append(joined, files[string(link[1])]...), '\n')
 		}
-		files[j.name] = joined
+		files[j.name] = lineStart.ReplaceAll(joined, nil)
 		index = fmt.Appendf(nil, "%s"+j.tag+"\n%s", index[:at[0]], serveFolder+j.name, index[at[1]:])
 	}
 	return index

@@ -2,8 +2,11 @@ package site
 
 import (
 	"os"
+	"path"
 	"strings"
 	"testing"
+
+	"github.com/evanw/esbuild/pkg/api"
 )
 
 func TestTheAppsScriptsAndStylesAreJoinedInOrder(t *testing.T) {
@@ -26,6 +29,31 @@ func TestTheAppsScriptsAndStylesAreJoinedInOrder(t *testing.T) {
 	for name, want := range map[string]string{"joined.js": "address.js storage.js link.js preview.js clip.js home-preview.js download.js programs.js boot.js", "joined.css": "app.css page.css access.css start.css home.css live.css lab.css"} {
 		if got := strings.Join(strings.Fields(string(files[name])), " "); got != want {
 			t.Errorf("%s holds %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestJoiningRemovesOnlyCommentsAndIndentation(t *testing.T) {
+	index, err := os.ReadFile("../../index.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, j := range joins {
+		loader := map[string]api.Loader{".js": api.LoaderJS, ".css": api.LoaderCSS}[path.Ext(j.name)]
+		parsed := func(source []byte) string {
+			return string(api.Transform(string(source), api.TransformOptions{Loader: loader, MinifyWhitespace: true}).Code)
+		}
+		for _, link := range linkedFile.FindAllSubmatch(j.run.Find(index), -1) {
+			name := string(link[1])
+			source, err := os.ReadFile("../../web/" + name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			files := map[string][]byte{name: source}
+			join(index, files)
+			if got := parsed(files[j.name]); got == "" || got != parsed(source) {
+				t.Errorf("joining changes the code of %s; does a string span several lines?", name)
+			}
 		}
 	}
 }
