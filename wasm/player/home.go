@@ -9,16 +9,20 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/home"
 )
 
-// syncHome keeps a model of the home page for as long as the link names that page.
+// syncHome sets p.Home for as long as the link names the home page. A user who comes back finds the same run.
 func syncHome(p *Player) {
-	switch {
-	case !p.opened || p.Hash.Page != home.Page:
+	if !p.opened || p.Hash.Page != home.Page {
 		p.Home = nil
-	case p.Home == nil:
-		p.Home = home.New(p.Hash.Home)
-	default:
-		p.Home.Open(p.Hash.Home)
+		return
 	}
+	if p.lastHome == nil {
+		p.lastHome = home.New(p.Hash.Home)
+	}
+	if p.Home == nil {
+		p.Home = p.lastHome
+		p.Home.Enter()
+	}
+	p.Home.Open(p.Hash.Home)
 }
 
 // homeMode passes keys and the calls of a host page to the home page's model.

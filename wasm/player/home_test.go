@@ -14,6 +14,19 @@ func TestAHomeLinkWithAStepOpensStartHere(t *testing.T) {
 	}
 }
 
+func TestBackFromALessonContinuesTheHomePage(t *testing.T) {
+	p := opened("#p=home")
+	p.Update(noon, Toggle{})
+	p.Update(noon, Opened{Hash: "#s=first-light"})
+	if p.Home != nil {
+		t.Error("a lesson shows the home page")
+	}
+	p.Update(noon, Opened{Hash: "#p=home"})
+	if p.Home.Playing() {
+		t.Error("the home page has forgotten its pause")
+	}
+}
+
 func TestAHostPageControlsTheRunningGraph(t *testing.T) {
 	p := opened("#embed&p=home")
 	for _, c := range []struct {

@@ -38,6 +38,7 @@ type Player struct {
 	Head      *Playhead   // nil on pages without a picture, and in live mode before the first answer
 	Live      *Live       // nil but in live mode
 	Home      *home.Model // nil on other pages
+	lastHome  *home.Model // kept on other pages
 	notice    tell.Saying // one message for the reader: what was seen, what to do
 	Bad       bool        // and whether it is about something wrong
 	Reference bool        // it is about the language of scenarios, which has a page

@@ -56,6 +56,7 @@ func TestLinksAreClampedAndReported(t *testing.T) {
 		{"names=&sliders=&workers=", "", ""},
 		{"names=web, shop/db-0&sliders=fail,workers", "names=web,shop/db-0&sliders=workers,fail", ""},
 		{"sliders=none&changes=0.7&takes=1.5s&fail=57", "sliders=none&changes=0.7&takes=1500ms&fail=57", ""},
+		{"changes=3/s&fail=50%25", "changes=3&fail=50", ""},
 		{"takes=800", "takes=800ms", ""},
 		{"workers=1e30", "workers=6", "front.link.clamped"},
 		{"changes=-Inf", "changes=0", "front.link.clamped"},

@@ -61,6 +61,14 @@ type (
 // New returns the home page of a link, at its first frame.
 func New(l Link) *Model { return &Model{link: l, demo: l.simulate(), motion: running.Full} }
 
+// Enter forgets where the pointer was, and how long it was idle, when the user left the page.
+func (m *Model) Enter() {
+	m.pointed = Point{}
+	m.held = nil
+	m.announced = nil
+	m.idle = 0
+}
+
 // Open applies a link. Only other names restart the simulation.
 func (m *Model) Open(l Link) {
 	switch {

@@ -3,6 +3,7 @@ package home
 import (
 	"math"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/home/demo"
@@ -12,6 +13,7 @@ import (
 type slider struct {
 	name string
 	unit string // follows the number in a link
+	sign string // can follow it too
 	get  func(demo.Settings) float64
 	set  func(*demo.Settings, float64)
 }
@@ -22,6 +24,7 @@ const milliseconds = "ms"
 var sliders = [...]slider{
 	{
 		name: "changes",
+		sign: "/s",
 		get:  func(s demo.Settings) float64 { return math.Round(s.Changes*100) / 100 },
 		set:  func(s *demo.Settings, v float64) { s.Changes = v },
 	},
@@ -38,6 +41,7 @@ var sliders = [...]slider{
 	},
 	{
 		name: "fail",
+		sign: "%",
 		get:  func(s demo.Settings) float64 { return math.Round(s.Failing * 100) },
 		set:  func(s *demo.Settings, v float64) { s.Failing = math.Round(v) / 100 },
 	},
@@ -45,7 +49,7 @@ var sliders = [...]slider{
 
 // read sets the slider to the valid value that is nearest to text. It changes nothing if text is not a number.
 func (s slider) read(into *demo.Settings, text string) (isNumber, isExact bool) {
-	v, err := strconv.ParseFloat(text, 64)
+	v, err := strconv.ParseFloat(strings.TrimSuffix(text, s.sign), 64)
 	if err != nil && s.unit == milliseconds {
 		var d time.Duration
 		d, err = time.ParseDuration(text)

@@ -16,6 +16,7 @@ type Env struct {
 	Palette draw.Palette
 	Size    demo.Size
 	Embed   bool
+	Still   bool // reduced motion
 	// NoSentence and NoButtons leave the narration and the playback to the host page of an embed.
 	NoSentence, NoButtons bool
 	// Href returns the link to a page, or to a lesson if page is "lesson".
@@ -48,9 +49,13 @@ func Screen(env Env, figure *dom.Node) *dom.Node {
 	if env.Embed {
 		return screen.Class("embedded").Body(dom.H1().Class("sr").Text(t("front.title")), figure)
 	}
+	lead := "front.running"
+	if env.Still {
+		lead = "front.still"
+	}
 	head := dom.Div().Class("front-head").Body(
 		dom.H1().Text(t("front.title")),
-		dom.P().Text(t("front.running")+t("play.between")+t("front.hint")),
+		dom.P().Text(t(lead)+t("play.between")+t("front.hint")),
 		dom.Div().Class("front-actions").Body(onward, post),
 	)
 	return screen.Body(head, figure)

@@ -77,6 +77,7 @@ func homeEnv(size demo.Size, lang string) home.Env {
 func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
 	m := home.New(home.Link{})
 	m.SetMotion(motion)
+	env.Still = motion == running.None
 	embed := env
 	embed.Embed = true
 	v := homePreview{

@@ -25,7 +25,6 @@ type Page struct {
 	Model   *home.Model // nil on other pages
 	Env     home.Env
 	Painter Painter // nil without WebGL
-	Still   bool    // reduced motion
 	Unseen  bool    // the tab is hidden, or a dialog covers the graph
 
 	// Dispatch runs a function on the page's loop.
@@ -82,7 +81,7 @@ func (h *Host) Sync(p Page) {
 		return
 	}
 	switch {
-	case p.Still:
+	case p.Env.Still:
 		p.Model.SetMotion(running.None)
 	case p.Painter == nil:
 		p.Model.SetMotion(running.Sparse)
