@@ -83,7 +83,7 @@ func (g *Graph) SetMotion(m Motion) {
 	g.plan.motion = m
 	if m == None {
 		for _, t := range g.plan.trips {
-			t.end = t.cause // its key is no longer pale
+			t.end = t.cause // its key no longer waits for it
 		}
 		g.plan.changes = nil
 		g.plan.trips = nil

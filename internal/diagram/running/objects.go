@@ -21,16 +21,18 @@ type object struct {
 	exists  bool       // likewise
 
 	// The other fields are as drawn.
-	cached    bool
-	deletedAt time.Duration
-	bits      uint8 // trace.Queued, Dirty and Processing
-	ticket    int   // how many keys entered the queue before it
-	worker    int   // from 0
-	adds      int   // since it became dirty
-	failures  int
-	dirtiedAt time.Duration
-	arriving  *trip // to its place in the queue or at a worker
-	delay     *delay
+	cached     bool
+	position   int // in the cache,
+	positionOf int // at this version of it
+	deletedAt  time.Duration
+	bits       uint8 // trace.Queued, Dirty and Processing
+	ticket     int   // how many keys entered the queue before it
+	worker     int   // from 0
+	adds       int   // since it became dirty
+	failures   int
+	dirtiedAt  time.Duration
+	arriving   *trip // to its place in the queue or at a worker
+	delay      *delay
 }
 
 func (o *object) is(bit uint8) bool { return o.bits&bit != 0 }

@@ -47,11 +47,12 @@ func (g *Graph) Frame(v View) diagram.Frame {
 	p.update(&p.indexLayer, [3]int{g.cache.indexVersion}, p.paintIndexes)
 	p.update(&p.ownerLayer, [3]int{g.cache.version}, p.paintLegend)
 	p.showCache()
-	p.showQueue()
+	scale := p.showQueue()
 	p.showWorkers()
 	p.showHeap()
 	p.showChanges()
-	p.showTrips()
+	arriving := p.showTrips()
+	p.showQueueLabels(scale, arriving)
 	return p.stack.Frame(p.passing, p.scenery.shapes, p.cacheLayer.shapes, p.indexLayer.shapes, p.ownerLayer.shapes, p.backlog.shapes)
 }
 
@@ -69,7 +70,10 @@ func (g *Graph) painterFor(v View) *painter {
 		g.painter = &painter{legend: g.Legend()}
 	}
 	if old := g.painter; old.key != key {
-		g.painter = &painter{places: place(v, key.columns), g: g, view: v, key: key, legend: old.legend, cacheGrid: old.cacheGrid}
+		g.painter = &painter{
+			places: place(v, key.columns), g: g, view: v, key: key,
+			legend: old.legend, cacheGrid: old.cacheGrid, seats: old.seats,
+		}
 	}
 	return g.painter
 }
@@ -149,6 +153,7 @@ const (
 	asFailed
 	asDone
 	asPale
+	asAwaited // the place of a key whose token is on its way
 )
 
 func (p *painter) passToken(l look, serial int, at point) {
@@ -161,9 +166,9 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	has := func(s style) bool { return l.style&s != 0 }
 	t := diagram.Token{
 		Key: l.object.key, Ink: l.object.owner.ink(), Count: l.n, IsKey: has(asKey),
-		Crossed: has(asDeletion | asGone), Hollow: has(asGone), Failed: has(asFailed), Done: has(asDone),
+		Crossed: has(asDeletion | asGone), Hollow: has(asGone | asAwaited), Failed: has(asFailed), Done: has(asDone),
 	}
-	if l.size >= diagram.SmallToken {
+	if l.size >= diagram.SmallToken && !has(asAwaited) {
 		t.Tag = p.legend.Tag(t.Key)
 	}
 	first := len(c.Out)
@@ -183,7 +188,7 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 			body.Stroke = draw.None
 			c.Out = slices.Insert(c.Out, first, body)
 		}
-	case t.Key == p.view.Followed:
+	case t.Key == p.view.Followed && !has(asAwaited):
 		paintRing(c, at, l.size, body.R, draw.Text)
 	}
 }

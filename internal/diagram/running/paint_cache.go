@@ -78,7 +78,11 @@ func (p *painter) placeCache(isQuiet bool) {
 // cell returns where an object is drawn in the cache, or where it will be.
 func (p *painter) cell(o *object) point {
 	if p.seats.of == nil {
-		return p.cacheGrid.at(p.g.cache.objects.position(o) / p.cacheScale)
+		if o.positionOf != p.g.cache.version { // a search in every frame would cost as much as the rest of it
+			o.position = p.g.cache.objects.position(o)
+			o.positionOf = p.g.cache.version
+		}
+		return p.cacheGrid.at(o.position / p.cacheScale)
 	}
 	if seat, isSeated := p.seats.of[o]; isSeated {
 		return p.cacheGrid.at(seat)

@@ -2,6 +2,7 @@ package running
 
 import (
 	"cmp"
+	"math"
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -14,7 +15,7 @@ const swatchW, legendGap = 15, 12
 // paintLegend names the colours. If there is no room for all owners, it names those that have changed.
 func (p *painter) paintLegend(c *draw.Canvas) {
 	const mostOwners = 12
-	area, all := p.legendArea, p.g.cache.owners
+	all := p.g.cache.owners
 	p.named = nil
 	for named := mostTelling(all, mostOwners); len(named) > 0; named = named[:len(named)-1] {
 		end, fits := p.paintOwners(c, sortedGroups(named))
@@ -23,17 +24,28 @@ func (p *painter) paintLegend(c *draw.Canvas) {
 			continue
 		}
 		p.named = setNamed(all, named)
-		if end.Y < area.Bottom()-lineH {
-			end.X = area.X
-		}
-		if p.arrangement != tall && !p.view.Live {
-			p.paintShapeLegend(c, end.X, pt(area.Right(), area.Bottom()-4))
+		if !p.view.Live {
+			p.endLegend(c, end)
 		}
 		break
 	}
 	if p.arrangement == wide && p.view.Live {
 		title := p.titleLine(p.informer)
 		p.paintShapeLegend(c, title.X+180, pt(p.informer.Right()-p.titleInset, title.Y))
+	}
+}
+
+// endLegend explains the shapes behind the owners, or below them. A tall graph does that in the API server's box.
+func (p *painter) endLegend(c *draw.Canvas, end point) {
+	area := p.legendArea
+	isDone := p.arrangement == tall || p.paintShapeLegend(c, end.X, pt(area.Right(), end.Y))
+	spare := area.Bottom() - 4 - end.Y
+	if isDone {
+		for i := range c.Out {
+			c.Out[i].Y += math.Round(spare / 2)
+		}
+	} else if spare >= lineH {
+		p.paintShapeLegend(c, area.X, pt(area.Right(), end.Y+lineH))
 	}
 }
 
@@ -57,7 +69,7 @@ func (p *painter) paintOwners(c *draw.Canvas, named []*group) (end point, fits b
 	for _, owned := range named {
 		count := draw.Bold("")
 		if p.view.Live {
-			count.Text = " " + draw.Number(owned.count)
+			count.Text = ": " + draw.Number(owned.count)
 		}
 		// The two ReplicaSets of a rollout always fit.
 		room := (area.W-smallWidth(more)-4)/2 - swatchW - legendGap - diagram.TextWidth(diagram.TagSize, count)
@@ -82,17 +94,18 @@ func (p *painter) ownerName(c *draw.Canvas, o *owner) string {
 }
 
 // paintShapeLegend explains squares and circles, if that fits between left and the end of a line.
-func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) {
+func (p *painter) paintShapeLegend(c *draw.Canvas, left float64, end point) (fits bool) {
 	object, key := c.Msg("diagram.legend.object"), c.Msg("diagram.legend.key")
 	keyX := end.X - smallWidth(key) - swatchW
 	objectX := keyX - legendGap - smallWidth(object) - swatchW
 	if objectX < left+legendGap {
-		return
+		return false
 	}
 	c.Box(objectX, end.Y-10, 11, 11, 3, draw.Neutral, draw.None, 0)
 	paintSmall(c, pt(objectX+swatchW, end.Y), draw.Start, object)
 	c.Box(keyX, end.Y-10, 11, 11, 5.5, draw.Neutral, draw.None, 0)
 	paintSmall(c, pt(keyX+swatchW, end.Y), draw.Start, key)
+	return true
 }
 
 // paintBadgeLegend explains the badges of keys, to the left of the origin.

@@ -8,12 +8,12 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// keyLook returns the look of a key at rest. It is pale until its token has arrived.
+// keyLook returns the look of a key at rest. It is an empty outline until its token has arrived.
 func (p *painter) keyLook(r role, o *object, size float64, arriving *trip) look {
 	l := look{role: r, object: o, size: size, style: asKey}
 	switch {
 	case arriving.isUnfinished(p.g.clock(Lag)):
-		l.style |= asPale
+		l.style |= asAwaited
 	case r == roleDelayed: // a badge would hide its ring
 	case o.adds > 1:
 		l.n = o.adds
@@ -48,13 +48,18 @@ func (p *painter) slot(ticket int) point {
 	return p.laneAt(float64(ticket-q.served) + min(behind, float64(free)))
 }
 
-func (p *painter) showQueue() {
+// showQueue draws the keys in the lane, and returns how many keys a dot stands for.
+func (p *painter) showQueue() (scale int) {
 	q := &p.g.queue
 	tagged := min(len(q.keys), p.taggedSlots())
 	for _, o := range q.keys[:tagged] {
 		p.passToken(p.keyLook(roleQueued, o, p.token, o.arriving), o.serial, p.slot(o.ticket))
 	}
-	scale := p.showBacklog(q.keys[tagged:])
+	return p.showBacklog(q.keys[tagged:])
+}
+
+func (p *painter) showQueueLabels(scale, arriving int) {
+	q := &p.g.queue
 	at := pt(p.queueLabelX()+3*p.label+4, p.laneLabelY())
 	p.passLabel(queueCount, len(q.keys), at, func(c *draw.Canvas) {
 		room := p.lane.Right() - at.X
@@ -65,6 +70,11 @@ func (p *painter) showQueue() {
 		}
 		p.paintCount(c, point{}, room, pipeline.QueuePart, "diagram.keys", len(q.keys))
 	})
+	if arriving > 0 && len(q.keys) <= p.slots {
+		p.passLabel(arrivingCount, arriving, pt(p.lane.Right(), at.Y), func(c *draw.Canvas) {
+			paintSmall(c, point{}, draw.End, c.Msg("running.arriving", "n", draw.Number(arriving)))
+		})
+	}
 	corner := pt(p.workqueue.Right()-p.pad-2, p.titleLine(p.workqueue).Y)
 	if p.g.Counts().Sampled {
 		p.passLabel(titleNote, 0, corner, func(c *draw.Canvas) { paintSmall(c, point{}, draw.End, c.Msg("diagram.sample")) })

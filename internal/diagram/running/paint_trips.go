@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -129,8 +130,9 @@ func paintStack(c *draw.Canvas, n int) {
 	c.Words(-4, 8, diagram.TagSize, draw.Middle, draw.Bg, count)
 }
 
-// showTrips draws the keys that travel to the workqueue and inside it.
-func (p *painter) showTrips() {
+// showTrips draws the keys that travel to the workqueue and inside it. It returns how many tokens are in the lane
+// before their Add.
+func (p *painter) showTrips() (arriving int) {
 	now := p.g.clock(Lag)
 	for _, t := range p.g.plan.trips {
 		awaitsKey := t.to == inBoth && t.object.is(trace.Processing) && t.object.dirtiedAt == t.end // the key slides up to meet it
@@ -143,11 +145,14 @@ func (p *painter) showTrips() {
 		}
 		way := p.way(t)
 		l, at := p.tripLook(t, way), along(way, done)
-		if t.merges && t.to == inQueue {
+		if t.isSecond && t.to == inQueue {
 			l.size, at = p.overtake(t, l.size, at)
+		} else if t.from == atHandler && p.lane.Overlaps(layout.Square(at, 1)) {
+			arriving++
 		}
 		p.passToken(l, t.serial, at)
 	}
+	return arriving
 }
 
 func (p *painter) tripLook(t *trip, way []point) look {
@@ -200,7 +205,7 @@ func (p *painter) way(t *trip) (way []point) {
 	return append(way, pt(x, p.workerBox(t.worker).Y-p.heldSize()/2))
 }
 
-// overtake turns an Add that merges into a dot on the lane's edge, so that the queue never seems to hold a key twice.
+// overtake turns a second Add of a key into a dot on the lane's edge, so that the queue never seems to hold a key twice.
 func (p *painter) overtake(t *trip, size float64, at point) (float64, point) {
 	inLane := at.X - p.lane.X
 	if inLane <= 0 || at.Y != p.laneY {

@@ -16,9 +16,6 @@ func (g *Graph) Paused(s *state.State, at time.Duration) *Graph {
 	paused.plan.motion = None
 	paused.plan.workers = g.plan.workers
 	paused.painter = &painter{legend: g.Legend()}
-	if g.painter != nil {
-		paused.painter.cacheGrid = g.painter.cacheGrid
-	}
 	copyOf := func(id trace.ID) *object {
 		key := s.Text(id)
 		if paused.objects.byKey[key] == nil {
@@ -33,7 +30,20 @@ func (g *Graph) Paused(s *state.State, at time.Duration) *Graph {
 	paused.queue.load(s, copyOf, g.plan.takes)
 	paused.queue.size = g.plan.workers
 	paused.stations = stationsOf(s, copyOf)
+	if g.painter != nil {
+		paused.seatLike(g)
+	}
 	return paused
+}
+
+// seatLike leaves the cached objects in the cells that they have in another graph.
+func (g *Graph) seatLike(other *Graph) {
+	g.cache.changedAt = other.cache.changedAt + g.now - other.cacheClock()
+	g.painter.cacheGrid = other.painter.cacheGrid
+	g.painter.seats.of = map[*object]int{}
+	for o, seat := range other.painter.seats.of {
+		g.painter.seats.of[g.objects.byKey[o.key]] = seat
+	}
 }
 
 // stations are the objects in the FIFO and at the handler. Only a paused graph has any.
@@ -63,7 +73,7 @@ func (v *server) load(s *state.State, objectOf func(trace.ID) *object) {
 	for _, item := range s.Server.Objects.Items {
 		v.objects.put(objectOf(item.Key), true)
 	}
-	v.isClosed = !s.Refl.Open && s.FIFO.Synced
+	v.isClosed = s.FIFO.Synced && (!s.Refl.Open || s.Refl.State == "WatchListing")
 	if s.Refl.Trouble == "" {
 		v.cutAt = time.Duration(s.At) + reopenTime
 	}

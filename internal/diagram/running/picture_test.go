@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -134,7 +136,7 @@ func TestEachRolloutGetsAnotherColourAndIsForgotten(t *testing.T) {
 		if resembles(int(was-draw.TokenInk(0)), int(next-draw.TokenInk(0))) || r.Legend().Ink(old) != was {
 			t.Fatalf("rollout %d replaces %v with %v", i, was, next)
 		}
-		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, owner+" 1|") {
+		if words := wordsOf(r.Frame(laptop).Shapes...); !strings.Contains(words, owner+": 1|") {
 			t.Fatalf("the legend lacks %s: %s", owner, words)
 		}
 		r.wait(10 * time.Second)
@@ -183,6 +185,15 @@ func TestPodsKeepTheirCellsDuringARollout(t *testing.T) {
 		r.delete(0)
 		r.wait(300 * ms)
 	}
+	head := fold{state.New(r.world.Recorder())}
+	head.upTo(&beats{})
+	paused := r.Paused(head.State, r.now)
+	paused.Frame(laptop)
+	for o, seat := range r.painter.seats.of {
+		if same := paused.objects.byKey[o.key]; same != nil && same.cached && paused.painter.seats.of[same] != seat {
+			t.Fatalf("a pause moves %s", o.key)
+		}
+	}
 	r.wait(time.Minute)
 	for i, body := range bodies(r.resting(), r.painter.cacheArea) {
 		if diagram.Bounds(&body).Centre() != r.painter.cacheGrid.at(i) {
@@ -208,5 +219,22 @@ func TestASmallRolloutStandsOutInALargeCluster(t *testing.T) {
 	}
 	if !hasNewPod {
 		t.Error("the new ReplicaSet has no strong dot")
+	}
+}
+
+func TestADozenPodsHaveTagsAndFourOwnersHaveNames(t *testing.T) {
+	r := newRun(t, 1)
+	for i := range 12 {
+		owner := []string{"cert-manager", "ingress-nginx", "prometheus", "coredns"}[i/3]
+		r.Own(fmt.Sprint(owner, "-", i), owner)
+		r.do("create %s-%d node-%d", owner, i, i%3)
+	}
+	r.start()
+	for _, size := range [][2]float64{{1318, 436}, {960, 420}, {624, 250}, {358, 560}} {
+		f := r.Frame(view(size[0], size[1], "en", false))
+		tagged := slices.DeleteFunc(bodies(f.Shapes, rect{W: size[0], H: size[1]}), func(s draw.Shape) bool { return s.W < diagram.SmallToken })
+		if len(tagged) != 3*12 || !strings.Contains(wordsOf(f.Shapes...), "cert-manager|coredns|ingress-nginx|prometheus|") {
+			t.Errorf("%v: %d tokens have a tag, and the words are %s", size, len(tagged), wordsOf(f.Shapes...))
+		}
 	}
 }

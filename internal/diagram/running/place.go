@@ -160,7 +160,7 @@ func (p *places) placeTall(v View) {
 	p.arrangement = tall
 	p.metrics = tight
 	p.titleInset = 2*trackX - 3
-	serverH, queueH := 70.0, 220+(v.H-540)*0.4
+	serverH, queueH := 70.0, 218+max(0, v.H-560)*0.4
 	p.source = pt(trackX, serverH-10)
 	if v.Live {
 		serverH = 30

@@ -32,17 +32,18 @@ func (p *places) placeInformer(isLive bool) {
 
 	inner := p.indexer.Inset(layout.Even(p.pad-1, p.pad/2))
 	legendH := float64(lineH)
-	if inner.H > 170 && (isLive || inner.W < 440) {
+	if inner.H > 170 || inner.H > 148 && !isLive {
 		legendH *= 2
 	}
+	bottom := p.indexer.Bottom() - (p.pad - tight.pad)
 	share := 0.47
 	if inner.W < 300 && !isLive {
 		share = 0.35
 	}
 	split := inner.X + inner.W*share
-	p.legendArea = between(inner.X, inner.Bottom()-legendH, inner.Right(), inner.Bottom())
-	p.cacheArea = between(inner.X, inner.Y, split, p.legendArea.Y-2)
-	p.indexes = between(split+2*p.pad-4, inner.Y, inner.Right(), p.legendArea.Y-2)
+	p.legendArea = between(inner.X, bottom-legendH, inner.Right(), bottom)
+	p.cacheArea = between(inner.X, inner.Y, split, p.legendArea.Y)
+	p.indexes = between(split+2*p.pad-4, inner.Y, inner.Right(), p.legendArea.Y)
 	p.door = pt(math.Round(split-p.token/2+p.pad), p.indexer.Y)
 }
 
@@ -50,11 +51,15 @@ func (p *places) placeInformerDownwards(isLive bool) {
 	const labelsW = 106
 	box, x := p.informer, p.source.X
 	side := p.token + 6
+	legendH := float64(lineH)
+	if box.H > 208 && !isLive {
+		legendH *= 2
+	}
 	p.reflector = around(pt(x, box.Y+42), side, side)
-	p.handler = around(pt(x, box.Bottom()-38), side, side)
+	p.handler = around(pt(x, box.Bottom()-legendH-21), side, side)
 	p.branch = pt(x, p.handler.Y-16)
 	p.fifo = between(p.reflector.X, p.reflector.Bottom()+8, p.reflector.Right(), p.branch.Y-14)
-	p.legendArea = between(box.X+p.titleInset, box.Bottom()-lineH-3, box.Right()-p.pad, box.Bottom()-3)
+	p.legendArea = between(box.X+p.titleInset, box.Bottom()-legendH-3, box.Right()-p.pad, box.Bottom()-3)
 	p.indexer = between(labelsW, box.Y+p.pad, box.Right()-p.pad, p.legendArea.Y-1)
 	p.door = pt(p.indexer.X, p.branch.Y)
 

@@ -79,7 +79,7 @@ func (p *plan) read() {
 
 func (p *plan) take(e trace.Event) {
 	switch e.Op {
-	case trace.ServerPut, trace.ServerDel, trace.ReflWatchUp, trace.ReflClosed, trace.ReflListed:
+	case trace.ServerPut, trace.ServerDel, trace.ReflWatch, trace.ReflWatchUp, trace.ReflClosed, trace.ReflListed:
 		p.toServer.push(p.beat(e))
 	case trace.FIFOPush, trace.FIFOReplace:
 		p.send(p.beat(e))

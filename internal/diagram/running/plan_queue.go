@@ -19,13 +19,13 @@ const (
 )
 
 // trip is the way of a key, on the workqueue's clock. An Add of the handler arrives at the time of its event.
-// The other trips are part of a loop, so they start at that time, and the key is pale at its new place until
+// The other trips are part of a loop, so they start at that time, and an outline holds the key's new place until
 // the token arrives.
 type trip struct {
 	serial     int
 	object     *object
 	from, to   port
-	merges     bool // the key is already at the destination
+	isSecond   bool // the queue holds the key during the trip
 	ticket     int
 	worker     int
 	behind     float64       // of a Get: how many places the key still had to move up
@@ -49,6 +49,7 @@ type plannedKey struct {
 	bits           uint8
 	ticket, worker int
 	isDue          bool // its next Add comes from the heap
+	leavesLane     time.Duration
 	last, toHeap   *trip
 }
 
@@ -159,7 +160,7 @@ func (p *plan) planAdd(b *beat, k *plannedKey) (t *trip) {
 		t = p.addTrip(b, atHandler, k.port(), b.change.leaves+handlerLag-Lag, b.at)
 	}
 	if t != nil {
-		t.merges = !b.Pushed()
+		t.isSecond = !b.Pushed() || t.start < k.leavesLane
 	}
 	if b.Pushed() {
 		k.last = t
@@ -173,6 +174,10 @@ func (p *plan) planGet(b *beat, k *plannedKey) *trip {
 	startsAtOnce := t != nil && t.waitsFor == nil
 	if ahead := p.lastGet; ahead != nil && startsAtOnce {
 		t.behind = (ahead.behind + 1) * (1 - ease(share(b.at-ahead.cause, slideTime)))
+	}
+	k.leavesLane = b.at
+	if t != nil {
+		k.leavesLane = t.end
 	}
 	k.last = t
 	p.lastGet = t

@@ -12,8 +12,9 @@ type server struct {
 	version int
 	changes int
 
-	isClosed bool
-	cutAt    time.Duration // when a closed watch counts as cut
+	isClosed   bool
+	awaitsList bool          // the last request was for a streaming list
+	cutAt      time.Duration // when a closed watch counts as cut
 }
 
 // reopenTime is how long a watch that ended without an error can take to reopen. Every watch ends after some minutes.
@@ -33,6 +34,10 @@ func (g *Graph) applyToServer(b *beat) {
 	case trace.FIFOPush:
 		s.changes++
 		g.tell(Changed, b, 0, 0)
+	case trace.FIFOReplace:
+		s.isClosed = false
+	case trace.ReflWatch:
+		s.awaitsList = b.Initial()
 	case trace.ReflWatchUp, trace.ReflListed, trace.ReflClosed:
 		hasFailed := b.Code() != 0
 		if hasFailed {
@@ -40,6 +45,7 @@ func (g *Graph) applyToServer(b *beat) {
 		} else if !s.isClosed {
 			s.cutAt = b.at + reopenTime
 		}
-		s.isClosed = hasFailed || b.Op == trace.ReflClosed
+		staysStale := s.isClosed && s.awaitsList
+		s.isClosed = hasFailed || staysStale || b.Op == trace.ReflClosed
 	}
 }

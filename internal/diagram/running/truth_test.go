@@ -130,6 +130,7 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				checkCache(t, r.Graph, f, stored.State)
 				checkWorkqueue(t, r.Graph, f, queued.State)
 				checkLag(t, r.Graph)
+				checkLane(t, r.Graph, f)
 				if i%50 == 0 {
 					head.upTo(&beats{})
 					paused := r.Paused(head.State, r.now)
@@ -139,6 +140,19 @@ func TestEveryPartShowsAStateOfTheCore(t *testing.T) {
 				r.stir(random)
 			}
 		})
+	}
+}
+
+// checkLane checks that an Add never looks like a second copy of a queued key.
+func checkLane(t *testing.T, g *Graph, f diagram.Frame) {
+	t.Helper()
+	queued := keysOf(slices.DeleteFunc(passing(f, roleQueued), isOutline))
+	for _, token := range passing(f, roleTrip) {
+		body := token.Shapes[0]
+		isInLane := token.DY == g.painter.laneY && token.DX > g.painter.lane.X
+		if isInLane && body.W >= diagram.SmallToken && slices.Contains(queued, body.Key) {
+			t.Fatalf("at %v, the lane shows %s twice", g.now, body.Key)
+		}
 	}
 }
 
@@ -174,7 +188,7 @@ func TestAChangeTravelsToAWorkerWithoutAJump(t *testing.T) {
 			r.wait(10 * ms)
 			f := r.Frame(v)
 			tokens := slices.Concat(passing(f, roleEvent), passing(f, roleTrip), passing(f, roleHeld), passing(f, roleDelayed))
-			tokens = slices.DeleteFunc(tokens, isPale)
+			tokens = slices.DeleteFunc(tokens, isOutline)
 			if len(tokens) != 1 {
 				t.Fatalf("width %v, at %v: %d tokens, want 1", v.W, r.now, len(tokens))
 			}
@@ -263,7 +277,7 @@ func TestOnlyAFailedWatchIsCut(t *testing.T) {
 		for range 60 {
 			r.wait(100 * ms)
 			f := r.Frame(laptop)
-			cut = cut || strings.Contains(wordsOf(f.Shapes...), "no watch")
+			cut = cut || strings.Contains(wordsOf(f.Shapes...), "cut off")
 			list = list || slices.ContainsFunc(passing(f, roleEvent), func(p diagram.Passing) bool { return wordsOf(p.Shapes...) == "17|" })
 		}
 		return cut, list
@@ -279,11 +293,9 @@ func TestOnlyAFailedWatchIsCut(t *testing.T) {
 	}
 }
 
-func isPale(p diagram.Passing) bool {
-	return slices.ContainsFunc(p.Shapes, func(s draw.Shape) bool { return s.Alpha > 0 })
-}
+func isOutline(p diagram.Passing) bool { return p.Shapes[0].Dash != [2]float64{} }
 
-func TestNoKeyStaysPaleWithoutMotion(t *testing.T) {
+func TestNoKeyStaysAnOutlineWithoutMotion(t *testing.T) {
 	r := newRun(t, 1)
 	r.create("web", 1)
 	r.start()
@@ -291,7 +303,7 @@ func TestNoKeyStaysPaleWithoutMotion(t *testing.T) {
 	r.wait(10 * ms)
 	r.SetMotion(None)
 	r.wait(10 * ms)
-	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || isPale(held[0]) {
+	if held := passing(r.Frame(laptop), roleHeld); len(held) != 1 || isOutline(held[0]) {
 		t.Errorf("the worker holds %v", held)
 	}
 }
