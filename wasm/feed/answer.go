@@ -16,7 +16,7 @@ func Listed(gen uint32, code int, body []byte, reason string) (a Answer, err err
 	case code == 0:
 		a.Fault = machine.Fault{Code: machine.FaultRefused, Text: reason}
 	case code != 200:
-		a.Fault = machine.Fault{Code: code, Text: Status(code, body)}
+		a.Fault = machine.Fault{Code: code, Reason: Cause(body), Text: Status(code, body)}
 	default:
 		if a.List, a.RV, err = DecodeList(body); err != nil {
 			a.Fault = machine.Fault{Code: machine.FaultInternal, Text: err.Error()}
@@ -34,7 +34,7 @@ func Refused(gen uint32, code int, body []byte) Answer {
 	a := Opened(gen)
 	a.Fault = machine.Fault{Code: machine.FaultRefused, Text: "connection refused"}
 	if code != 0 && code != 200 {
-		a.Fault = machine.Fault{Code: code, Text: Status(code, body)}
+		a.Fault = machine.Fault{Code: code, Reason: Cause(body), Text: Status(code, body)}
 	}
 	return a
 }

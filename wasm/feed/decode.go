@@ -248,7 +248,7 @@ func DecodeChange(data []byte) (a Answer, changed []string, ok bool, err error) 
 	case trace.WatchBookmark:
 		a.End = o.Metadata.Annotations[endMark] == "true"
 	case trace.WatchError:
-		a.Fault = machine.Fault{Code: o.Code, Text: o.Reason + ": " + o.Message}
+		a.Fault = machine.Fault{Code: o.Code, Reason: Cause(ev.Object), Text: o.Reason + ": " + o.Message}
 	default:
 		return a, nil, false, fmt.Errorf("feed: unknown watch event type %.40q", ev.Type)
 	}

@@ -92,7 +92,9 @@ func (g *liveGraph) next() (render bool) {
 		p.later(p.placeTokens)
 	} else if p.marks.key != "" {
 		p.drawRings()
-		if id := "key:" + p.marks.key; id == p.pointer.id && p.Card != "" && p.Card != p.Cards([]string{id})[0] {
+		id := "key:" + p.marks.key
+		hasTooltip := id == p.pointer.id && p.Card != ""
+		if hasTooltip && p.Card != p.Cards([]string{id})[0] {
 			p.take(player.Hover{ID: id})
 		}
 	}

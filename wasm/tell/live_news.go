@@ -89,6 +89,8 @@ func (l Live) News() (key string, news Saying) {
 		return say("live.loading", "n", strconv.Itoa(l.Loading), "state", Message("refl."+cmp.Or(s.Refl.State, "Idle")))
 	case !s.FIFO.Synced:
 		return say("live.syncing", "state", Message("refl."+cmp.Or(s.Refl.State, "Idle")))
+	case s.Refl.Open && s.Refl.State == "WatchListing":
+		return say("live.relisting")
 	case !s.Refl.Open && s.Refl.State == "Watching":
 		return say("live.opening")
 	case !s.Refl.Open:

@@ -210,7 +210,9 @@ func (l *Live) Transport(plan string) Transport {
 	switch {
 	case !l.Frozen():
 		position := "live.following"
-		if l.ShowsGraph(plan) && !l.env.Still() {
+		if _, _, isStale := l.Spoke(); isStale {
+			position = "live.notUpdating"
+		} else if l.ShowsGraph(plan) && !l.env.Still() {
 			position = "live.following.delayed"
 		}
 		return Transport{First: l.AtFirst(), Last: true, Playing: true, Play: l.t("page.live.freeze"), Position: l.t(position)}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // settleTime is enough for a few events to pass through the graph.
@@ -99,6 +100,9 @@ func TestTheWatchIsCutWhileTheServerOrTheClusterIsUnreachable(t *testing.T) {
 		if !s.graphView(usualW, usualH).Cut || s.GraphKey() == healthy {
 			t.Errorf("code %d: the watch is not drawn as cut", response.Code)
 		}
+		if got := s.Transport("all").Position; got != s.t("live.notUpdating") {
+			t.Errorf("code %d: the footer says %q", response.Code, got)
+		}
 		if response.Code == 0 {
 			s.send(Rang{RetryTimer})
 		} else {
@@ -122,5 +126,26 @@ func TestGraphSize(t *testing.T) {
 		if w, h := GraphSize(c.stageW, c.stageH, c.unit); w != c.w || h != c.h {
 			t.Errorf("%v: got %v × %v", c, w, h)
 		}
+	}
+}
+
+func TestLiveIsStaleUntilARestoredClusterIsListed(t *testing.T) {
+	s := (&session{objects: replicas("web", 3)}).connect(t, Link{})
+	isCut := func() bool {
+		return strings.Contains(draw.Lines(s.Frame(usualW, usualH).Shapes), s.t("running.watch.cut"))
+	}
+	s.holdsList = true
+	s.push(`{"type":"ERROR","object":{"kind":"Status","code":410,"reason":"Expired"}}`)
+	s.elapse(4 * time.Second)
+	s.wantHeadline("is listing again")
+	if !isCut() {
+		t.Error("the graph looks healthy before the list has arrived")
+	}
+	s.holdsList = false
+	s.push(`{"type":"ERROR","object":{"kind":"Status","code":504,"details":{"causes":[{"reason":"ResourceVersionTooLarge"}]}}}`)
+	s.elapse(4 * time.Second)
+	s.wantHeadline("listed all Pods again")
+	if isCut() || !s.watch.Initial || strings.Contains(s.watch.URL, "resourceVersion=3") {
+		t.Errorf("cut is %t after the request %s", isCut(), s.watch.URL)
 	}
 }

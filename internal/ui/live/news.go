@@ -39,7 +39,8 @@ func (l *Live) updateNews() {
 func isHealthy(facts tell.Live) bool {
 	s := facts.State
 	isConnected := facts.Ready && facts.Down == nil && facts.TooMany == 0
-	return isConnected && s != nil && s.FIFO.Synced && s.Refl.Open
+	hasList := s != nil && s.FIFO.Synced && s.Refl.State != "WatchListing"
+	return isConnected && hasList && s.Refl.Open
 }
 
 func (l *Live) words() history.Words {

@@ -35,6 +35,7 @@ type session struct {
 	at          time.Time
 	lang        string
 	hidden      bool
+	holdsList   bool              // a streaming list opens, but sends nothing
 	clockStands bool              // a browser's clock is coarse, so several events can have one time
 	info        string            // overrides members of the info response
 	responses   map[string]string // to other requests, by what they are for
@@ -115,7 +116,7 @@ func (s *session) respond(get Get) string {
 func (s *session) open(w Watch) {
 	s.requests, s.watch = append(s.requests, w.URL), w
 	s.send(WatchOpened{w.Run, w.Gen})
-	if !w.Initial {
+	if !w.Initial || s.holdsList {
 		return
 	}
 	for _, o := range s.objects {
