@@ -173,10 +173,13 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	}
 	first := len(c.Out)
 	t.Paint(c, at, l.size)
+	isInTransit := l.role == roleEvent || l.role == roleStoring || l.role == roleTrip
+	if isInTransit && t.Tag != "" && c.Out[first].Stroke == draw.None {
+		setApart(&c.Out[first])
+	}
 	body := c.Out[first]
-	if badge := first + 2; badge < len(c.Out) { // an edge keeps it apart from the next token
-		c.Out[badge].Stroke = draw.Bg
-		c.Out[badge].StrokeWidth = 1
+	if badge := first + 2; badge < len(c.Out) {
+		setApart(&c.Out[badge])
 	}
 	isUnfollowed := p.view.Followed != "" && t.Key != p.view.Followed
 	switch {
@@ -191,6 +194,12 @@ func (p *painter) paintToken(c *draw.Canvas, l look, at point) {
 	case t.Key == p.view.Followed && !has(asAwaited):
 		paintRing(c, at, l.size, body.R, draw.Text)
 	}
+}
+
+// setApart gives a shape an edge, so that it does not blend with a token below it.
+func setApart(s *draw.Shape) {
+	s.Stroke = draw.Bg
+	s.StrokeWidth = 1
 }
 
 // paintRing outlines a token.
