@@ -131,9 +131,13 @@
 
   const language = zh ? "zh" : "en";
   const isBrought = (link) => link.has("src") || link.has("iq"); // has no picture yet
+  function impliedPage(link) {
+    if (link.has("s") || isBrought(link)) return "lesson";
+    return link.has("z") || link.has("ex") ? "play" : "home";
+  }
   function pageOf(link) {
     if (programs.onDiagnosis()) return "diagnosis";
-    const named = link.get("p") || (link.has("s") || isBrought(link) ? "lesson" : link.has("z") || link.has("ex") ? "play" : "home");
+    const named = link.get("p") || impliedPage(link);
     return named === "home" && Number(link.get("step")) > 0 ? "start" : named;
   }
   const page = pageOf(hash);

@@ -102,6 +102,8 @@ func TestTheFocusStaysOnALiveKeyThatLeavesTheWorkqueue(t *testing.T) {
 	t.Parallel()
 	p := quiet(t, 3, Options{Width: 1366, Height: 768, ReducedMotion: true})
 	knob(p, "duration", `s.options[s.options.length - 1].value`)
+	openDetails(p)
+	Eval[bool](p, `(document.querySelector("[data-view=workqueue]").click(), true)`) // only a close-up gives each key a button
 	// The page takes the focus itself, because the reconcile could end before a slow test sees the button.
 	Eval[bool](p, `new Promise(done => {
 		new MutationObserver((_, observer) => {
@@ -109,6 +111,7 @@ func TestTheFocusStaysOnALiveKeyThatLeavesTheWorkqueue(t *testing.T) {
 			if (!button) return;
 			observer.disconnect();
 			button.focus();
+			document.querySelector("[data-view=all]").click();
 			done(true);
 		}).observe(document.body, {childList: true, subtree: true});
 		quiet.tell('MODIFIED', 1);

@@ -250,7 +250,7 @@ func TestTheGraphsCountsMatchARealAPIServer(t *testing.T) {
 			p.Wait(`informerscope.where('obj:store:default/` + o.GetName() + `')`)
 		}
 		for owner, n := range owned {
-			p.Wait(fmt.Sprintf(`/ %s %d\b/.test(%s)`, owner, n, drawnWords))
+			p.Wait(fmt.Sprintf(`/ %s: %d\b/.test(%s)`, owner, n, drawnWords))
 		}
 	}
 	wantCounts()

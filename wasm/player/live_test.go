@@ -261,7 +261,7 @@ func TestAnotherResourceIsNotSearchedForTheOldName(t *testing.T) {
 // for what the reader set, what the server said of itself and what was said aloud.
 func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 	const info = `{"resources":[{"version":"v1","resource":"pods","namespaced":true},{"group":"apps","version":"v1","resource":"deployments","namespaced":true}]}`
-	kept := []string{"log", "env", "effects", "quiet", "Link", "world", "line", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
+	kept := []string{"log", "env", "effects", "quiet", "Link", "world", "line", "graph", "life", "run", "Workers", "Seconds", "Failing", "voice", "downAt",
 		"passed", "chunked", "listing"} // how watches get through here
 	begun := func(link string, then ...Msg) any {
 		p, now := newPlayer(), start
@@ -270,6 +270,9 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 				now = start.Add(time.Minute) // all else happens in one moment
 			}
 			p.Update(now, m)
+		}
+		if owner := p.LiveScreen().Legend().Group("shop/p1"); owner == "shop/*" {
+			t.Error("the graph still has an object of the first resource")
 		}
 		return *p.LiveScreen()
 	}

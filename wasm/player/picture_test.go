@@ -56,7 +56,7 @@ func TestTheViewFollowsPageAndRoom(t *testing.T) {
 		{"#p=live&view=workqueue", narrow, scene.Workqueue, scene.Live},
 		{"#p=live&view=store", wide, scene.Store, scene.Wide},
 		{"#p=live&view=store", narrow, scene.Store, scene.Wide}, // it has no column beside it
-		{"#p=live", phone, scene.FIFO, scene.Phone},
+		{"#p=live", phone, scene.All, scene.Phone},
 	} {
 		p := opened(c.link, c.room, info)
 		if v := p.view(p.Shown()); v.Plan != c.plan || v.Layout != c.layout {

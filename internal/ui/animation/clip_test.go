@@ -1,6 +1,7 @@
 package animation
 
 import (
+	"cmp"
 	"encoding/xml"
 	"fmt"
 	"math"
@@ -102,7 +103,7 @@ func TestClipAgreesWithItsFrames(t *testing.T) {
 				played.X, played.Y = n.Motion.valueAt(ms, n.Transform)
 				if n.Href == "" {
 					gauge := n.Children[0]
-					played.Extent, _ = gauge.Growth.valueAt(ms, gauge.Width+gauge.Dashes)
+					played.Extent, _ = gauge.Growth.valueAt(ms, cmp.Or(gauge.Width, gauge.Dashes))
 					drawn.Extent = shapes[0].W + shapes[0].Frac*FullRing
 				} else if drawings[n.Href] != still.SVG(shapes, still.Options{Inherit: true}) {
 					t.Fatalf("%s at %d ms: sprite %d does not look like %v", size.Name, ms, i, shapes)
