@@ -40,7 +40,7 @@ func (n *smilNode) phase(ms int) float64 {
 }
 
 func pair(s string) (a, b float64) {
-	_, _ = fmt.Sscan(strings.Trim(s, "translate()"), &a, &b) // b is optional
+	_, _ = fmt.Sscan(strings.Trim(strings.TrimPrefix(s, "translate"), "()"), &a, &b) // b is optional
 	return a, b
 }
 
