@@ -33,7 +33,7 @@ func crowdedSteps() map[string]string {
 	return links
 }
 
-// The tests of packages emphasis and loopview check that every subject is visible inside its diagram.
+// The tests of packages emphasis and loop check that every subject is visible inside its diagram.
 // This test checks that the page covers none where it has the least room.
 func TestAQuestionDoesNotCoverTheSubject(t *testing.T) {
 	t.Parallel()

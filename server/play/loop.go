@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
 // loopPrinter remembers what the previous step of a control loop printed.
@@ -17,7 +17,7 @@ type loopPrinter struct {
 // loop prints the state of a control loop and the "Why?" answer. Directly after the previous step, it
 // omits the components and the answer if they have not changed.
 func (p *teller) loop(n int) {
-	d := loopview.Build(p.film.Line.Loop(n, 0), loopview.View{Lang: p.lang})
+	d := loop.Build(p.film.Line.Loop(n, 0), loop.View{Lang: p.lang})
 	previous := p.printed
 	p.printed = loopPrinter{n, map[string]bool{}}
 	repeats := func(text string) bool {

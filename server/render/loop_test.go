@@ -6,7 +6,7 @@ import (
 )
 
 func TestRenderSelectsPartsOfAControlLoop(t *testing.T) {
-	const trip = "../../internal/ui/loopview/testdata/trip.iq "
+	const trip = "../../internal/diagram/loop/testdata/trip.iq "
 	for _, c := range []struct {
 		args, want string
 		code       int

@@ -24,9 +24,9 @@ import (
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/internal/ui/figures"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -70,7 +70,7 @@ type flags struct {
 	columns int
 	fonts   []string
 	base    string
-	loop    loopview.Selection
+	loop    loop.Selection
 	finding findingFlags
 
 	anonymise bool
@@ -253,7 +253,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	if f.loop != (loopview.Selection{}) && !shown.Line.IsLoop() {
+	if f.loop != (loop.Selection{}) && !shown.Line.IsLoop() {
 		return cli.Usagef("--informer, --controller and --key apply only to a scenario or a trace with controllers")
 	}
 	if flag, value, known := f.loop.Unknown(shown.Run.Recorder); flag != "" {

@@ -2,7 +2,7 @@ package film
 
 import (
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -50,7 +50,7 @@ func (f *Film) Beat(n int, lang string) string {
 	case n <= 0 || n > f.Last() || f.Run.Steps[n].Beat != "":
 		return f.Run.Beat(n, lang)
 	case f.Line.IsLoop():
-		return loopview.Caption(f.Line.Loop(n, 0), lang)
+		return loop.Caption(f.Line.Loop(n, 0), lang)
 	}
 	s := f.Line.At(n)
 	teller := tell.Teller{Say: scene.Wording(s, text.For(lang).Text), Lang: lang}

@@ -3,9 +3,9 @@ package film
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -84,7 +84,7 @@ func (f *Film) view(n int, k Look) scene.View {
 		v.Plan = emphasis.Plan(f.Lesson)
 	}
 	if f.Line.IsLoop() && !k.selection().Detailed() {
-		v.Plan = loopview.Plan
+		v.Plan = loop.Plan
 	}
 	v.Now = f.Run.Steps[n].At
 	v.Began = f.Run.Steps[max(0, n-1)].At

@@ -2,7 +2,7 @@ package model
 
 import (
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -26,7 +26,7 @@ func Played(run *scenarios.Run) *Timeline {
 		for _, item := range run.Lesson.Items {
 			subjects, captions = subjects+item.Subject, captions+run.Lesson.Text("en", item.Beat)
 		}
-		t.loop.detail = loopview.DetailFor(subjects, captions)
+		t.loop.detail = loop.DetailFor(subjects, captions)
 	}
 	return t
 }

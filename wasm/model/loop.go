@@ -6,15 +6,15 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
-// loop is the part of a Timeline that serves a trace with components. One State cannot describe such a
+// loopLine is the part of a Timeline that serves a trace with components. One State cannot describe such a
 // trace, so the timeline's own states are empty: use Loop or Open.
-type loop struct {
+type loopLine struct {
 	system   *state.System
 	analysis *analysis.Analysis
-	detail   loopview.Detail
+	detail   loop.Detail
 
 	pipeline             *Timeline // the last one that was opened
 	informer, controller trace.ComponentID
@@ -35,12 +35,12 @@ func (t *Timeline) IsLoop() bool { return t.loop != nil }
 
 // Loop returns part k of step n, or all of it if k is 0, for the control loop diagram. IsLoop must be
 // true. The result's type is internal to this module, and its API can change.
-func (t *Timeline) Loop(n, k int) loopview.Moment {
+func (t *Timeline) Loop(n, k int) loop.Moment {
 	if t.loop.system == nil {
 		t.loop.system, t.loop.analysis = state.NewSystem(t.rec), analysis.New(t.rec)
 	}
 	t.loop.analysis.Update()
-	m := loopview.Moment{System: t.loop.system, Analysis: t.loop.analysis, From: t.Step(n - 1).End, To: t.Step(n).End, Now: t.Step(n).At, Detail: t.loop.detail}
+	m := loop.Moment{System: t.loop.system, Analysis: t.loop.analysis, From: t.Step(n - 1).End, To: t.Step(n).End, Now: t.Step(n).At, Detail: t.loop.detail}
 	if k > 0 {
 		m.From, m.To = t.span(n, k)
 		m.Now = 0
@@ -60,7 +60,7 @@ func (t *Timeline) Source() *Timeline {
 
 // Open returns the timeline of the single pipeline that s selects at step n, with the same steps as t.
 // It returns t.Source() if s selects no pipeline, or one that does not exist at that step.
-func (t *Timeline) Open(n int, s loopview.Selection) *Timeline {
+func (t *Timeline) Open(n int, s loop.Selection) *Timeline {
 	if t = t.Source(); !t.IsLoop() || !s.Detailed() {
 		return t
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -21,7 +21,7 @@ func TestThePartsOfAStepLeadToItsState(t *testing.T) {
 			_, line := lesson(t, l.ID, engine)
 			for n := 1; n <= line.Last(); n++ {
 				where := fmt.Sprintf("%s %s step %d", l.Number, engine, n)
-				line := line.Open(n, loopview.Selection{Plan: "all"}) // a control loop has states only per pipeline
+				line := line.Open(n, loop.Selection{Plan: "all"}) // a control loop has states only per pipeline
 				if l.Program() != nil && len(line.Events(n)) > 200 {
 					continue // it repeats earlier steps, and this check is quadratic
 				}

@@ -5,8 +5,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 )
 
 // distance is how many events lie between two checkpoints at least; the entries of a large
@@ -49,7 +49,7 @@ type Timeline struct {
 
 	resets []uint64 // Seq of each Forget that reset a failure count, ascending
 
-	loop   *loop     // nil unless the trace has components
+	loop   *loopLine // nil unless the trace has components
 	source *Timeline // see Source
 
 	chapters []*pipeline.Sizer // by step, if the timeline is a lesson's
@@ -72,8 +72,8 @@ func New(rec *trace.Recorder, seq uint64, start func(*state.State)) *Timeline {
 		start(s)
 	}
 	t := &Timeline{rec: rec, start: start, head: s, failed: map[trace.ID]bool{}, points: []checkpoint{{0, s.Clone()}}}
-	if loopview.Applies(rec) {
-		t.loop = &loop{}
+	if loop.Applies(rec) {
+		t.loop = &loopLine{}
 	}
 	t.steps = []Step{{}}
 	t.fold(seq)

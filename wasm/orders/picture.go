@@ -5,7 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -203,8 +203,8 @@ func (p *plan) card(c *draw.Canvas, i int, ink draw.Ink, width float64) {
 
 // StateOf folds all that has happened in a World. For a control loop, it returns the first controller's state.
 func StateOf(w *sim.World) *state.State {
-	if rec := w.Recorder(); loopview.Applies(rec) {
-		m := loopview.Moment{System: state.NewSystem(rec), To: rec.Len()}
+	if rec := w.Recorder(); loop.Applies(rec) {
+		m := loop.Moment{System: state.NewSystem(rec), To: rec.Len()}
 		_, controller, _ := m.Roster().Pair("", "")
 		return m.System.At(controller, m.To)
 	}

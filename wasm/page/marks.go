@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/internal/ui/keymark"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -45,7 +45,7 @@ func (l *markLayer) show(id string, shapes []draw.Shape, o still.Options, pal dr
 // legend returns the colours of the diagram's keys, or nil if the diagram has no tokens.
 func (p *Page) legend() *diagram.Legend {
 	switch s := p.Shown(); {
-	case s == nil || p.Plan() == loopview.Plan:
+	case s == nil || p.Plan() == loop.Plan:
 	case p.isLive():
 		return p.LiveScreen().Legend()
 	case p.Head != nil:

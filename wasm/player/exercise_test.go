@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -85,7 +85,7 @@ func TestAnExerciseShowsItsPartInEverySize(t *testing.T) {
 			p.Window.W = w
 			want := x.View
 			if x.Program() != nil {
-				want = loopview.Plan
+				want = loop.Plan
 			}
 			if got := p.Plan(); got != want {
 				t.Errorf("%s at %v px shows %q, want %q", x.ID, w, got, want)

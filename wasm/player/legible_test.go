@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/testing/stages"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -88,7 +88,7 @@ func TestEveryStepIsLegibleInEveryWindow(t *testing.T) {
 					if w.H == 768 && p.view(p.Shown()).Layout != scene.Wide {
 						faults = append(faults, "the diagram omits its details")
 					}
-					if p.Plan() == loopview.Plan && w.MinLabel == 13 && (pic.W+2*scene.Margin != width || pic.H+2*scene.Margin != w.StageH) {
+					if p.Plan() == loop.Plan && w.MinLabel == 13 && (pic.W+2*scene.Margin != width || pic.H+2*scene.Margin != w.StageH) {
 						faults = append(faults, "the diagram does not fill the stage")
 					}
 					for _, fault := range faults {

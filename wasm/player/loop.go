@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/phases"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -23,7 +23,7 @@ import (
 type loopState struct {
 	panel   loopplay.Panel
 	key     loopKey // of panel
-	cause   int     // see loopview.View
+	cause   int     // see loop.View
 	causeAt uint64  // the event at which cause was chosen
 	whyOpen bool
 	editor  loopplay.Editor
@@ -39,21 +39,21 @@ type loopKey struct {
 	line             *model.Timeline
 	step, part, last int
 	code             loopplay.CodeOptions
-	selection        loopview.Selection
+	selection        loop.Selection
 	layout           scene.Layout
 	w, h             float64
 	lang             string
 	cause            int
 	why, noBadges    bool
-	controls         loopview.Controls
+	controls         loop.Controls
 }
 
 // hasLoop reports whether the page plays a trace with components, and showsLoop whether no pipeline is open.
 func (p *Player) hasLoop() bool   { return p.Detailed() && p.Head.Line.Source().IsLoop() }
 func (p *Player) showsLoop() bool { return p.Detailed() && p.Head.Line.IsLoop() }
 
-func (h Hash) selection() loopview.Selection {
-	return loopview.Selection{Informer: h.Informer, Controller: h.Controller, Key: h.Token, Plan: h.View}
+func (h Hash) selection() loop.Selection {
+	return loop.Selection{Informer: h.Informer, Controller: h.Controller, Key: h.Token, Plan: h.View}
 }
 
 // sideBySideEmbed is the width, in px, from which an embed shows an exercise's editor beside the diagram.
@@ -98,10 +98,10 @@ func (p *Player) followSelection() {
 	}
 }
 
-func (p *Player) loopView() loopview.View {
-	v := loopview.View{Lang: p.Lang(), Layout: p.layoutFor(loopview.Plan)}
+func (p *Player) loopView() loop.View {
+	v := loop.View{Lang: p.Lang(), Layout: p.layoutFor(loop.Plan)}
 	if w, h := p.Window.BoxW, p.Window.BoxH; v.Layout == scene.Wide && w > 0 && h > 0 {
-		v.W, v.H = loopview.Room(w, h)
+		v.W, v.H = loop.Room(w, h)
 	}
 	v.Controls = p.loopControls(v.Layout)
 	v.Closed = corepath.Position(p.Head.Lesson) > 0 // the path opens the boxes after its control loop lessons
@@ -113,9 +113,9 @@ func (p *Player) loopView() loopview.View {
 	return v
 }
 
-func (p *Player) loopDiagram(step, part int) *loopview.Diagram {
+func (p *Player) loopDiagram(step, part int) *loop.Diagram {
 	m := p.Head.Line.Source().Loop(step, part)
-	return loopview.Build(m, p.Hash.selection().Apply(m, p.loopView()))
+	return loop.Build(m, p.Hash.selection().Apply(m, p.loopView()))
 }
 
 // Loop returns the control loop's diagram and panels, or nil if the page has none. The type is internal to
@@ -149,7 +149,7 @@ func (p *Player) Loop() *loopplay.Panel {
 }
 
 // shownLoop returns the diagram on the stage, or nil if that is not the control loop.
-func (p *Player) shownLoop() *loopview.Diagram {
+func (p *Player) shownLoop() *loop.Diagram {
 	if !p.showsLoop() {
 		return nil
 	}
@@ -157,7 +157,7 @@ func (p *Player) shownLoop() *loopview.Diagram {
 }
 
 // loopMove animates the walk to d, or the walk back to it at twice the speed.
-func (p *Player) loopMove(d *loopview.Diagram) Move {
+func (p *Player) loopMove(d *loop.Diagram) Move {
 	h, before, after := p.Head, d, d
 	switch what := p.walked.what; {
 	case what == "back":
@@ -169,7 +169,7 @@ func (p *Player) loopMove(d *loopview.Diagram) Move {
 	default:
 		before = p.loopDiagram(h.Step-1, 0)
 	}
-	moves := loopview.Moves(before, after)
+	moves := loop.Moves(before, after)
 	length := scene.Total(moves)
 	start, speed, ms := 0.0, h.Speed, length/h.Speed
 	if before == d {
@@ -188,7 +188,7 @@ func (p *Player) loopTimeline(width float64) []draw.Shape {
 
 // loopStill draws step n of a control loop with no selection.
 func (p *Player) loopStill(line *model.Timeline, n int, layout scene.Layout) Picture {
-	d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: p.Lang()})
+	d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: p.Lang()})
 	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}
 }
 
@@ -244,7 +244,7 @@ func (m LoopAction) do(p *Player) {
 
 // explainKey selects a key, or none. The controller stays selected only if it makes a difference.
 func (p *Player) explainKey(controller, key string) {
-	if n := len(p.Loop().Diagram.Roster.Controllers); n < 2 || key == "" && n <= loopview.MaxControllers {
+	if n := len(p.Loop().Diagram.Roster.Controllers); n < 2 || key == "" && n <= loop.MaxControllers {
 		controller = ""
 	}
 	p.Hash.Controller, p.Hash.Token, p.loop.cause = controller, key, 0
@@ -257,7 +257,7 @@ func (p *Player) explainKey(controller, key string) {
 func (p *Player) selectInLoop(id string) {
 	d := p.Loop().Diagram
 	r := d.Roster
-	hit, ok := loopview.Target(id)
+	hit, ok := loop.Target(id)
 	informer, controller := r.Name(r.Informers, hit.Component), r.Name(r.Controllers, hit.Component)
 	p.noCard()
 	switch {

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -85,7 +85,7 @@ func TestCodePaneFollowsTheReconciler(t *testing.T) {
 
 func TestInformerOpensAsAPipeline(t *testing.T) {
 	p := opened("#program=sample", Started{}, loopCommand("run until idle"))
-	follow(p, Click{Hit: loopview.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Informers[1]}.ID()})
+	follow(p, Click{Hit: loop.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Informers[1]}.ID()})
 	if p.Plan() != scene.All || p.Hash.Informer != "Pod" || len(p.Shown().Store.Items) != 2 {
 		t.Fatalf("%s shows the store %s", p.link(), p.Shown().View("S", 0, 0))
 	}
@@ -98,7 +98,7 @@ func TestInformerOpensAsAPipeline(t *testing.T) {
 			t.Errorf("step %d: the store is %s, want %d Pods", p.Head.Step, p.Shown().View("S", 0, 0), step.pods)
 		}
 	}
-	if follow(p, Escape{}); p.Plan() != loopview.Plan || p.Head.Step != 1 {
+	if follow(p, Escape{}); p.Plan() != loop.Plan || p.Head.Step != 1 {
 		t.Errorf("Escape leads to %s", p.link())
 	}
 	if p := opened("#program=sample&informer=Pdo"); !strings.Contains(p.Notice(), "Widget, Pod") {
@@ -178,7 +178,7 @@ func TestFixTheControllerExercises(t *testing.T) {
 
 // Whatever a user presses, the stage shows a diagram and a caption, and every animation can be drawn.
 func TestLoopSurvivesRandomInput(t *testing.T) {
-	source, err := os.ReadFile("../../internal/ui/loopview/testdata/trip.iq")
+	source, err := os.ReadFile("../../internal/diagram/loop/testdata/trip.iq")
 	if err != nil {
 		t.Fatal(err)
 	}

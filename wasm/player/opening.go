@@ -1,7 +1,7 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -19,7 +19,7 @@ func (p *Player) opens(was, is pictureKey) bool {
 	}
 	var boxes [2]bool
 	if is.loop == nil {
-		boxes[0], boxes[1] = loopview.Inside(is.plan)
+		boxes[0], boxes[1] = loop.Inside(is.plan)
 	}
 	changed := boxes != p.openBoxes && is.loop == nil
 	p.openBoxes = boxes
@@ -33,7 +33,7 @@ func (p *Player) openingMove(k pictureKey) Move {
 	if p.hasLoop() {
 		wait = 0
 	}
-	frame := loopview.Opening(k.plan, loopview.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H}, pic.Shapes)
+	frame := loop.Opening(k.plan, loop.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H}, pic.Shapes)
 	p.motion = motion{what: "open"}
 	return Move{What: "open", Ms: wait + openingMs, W: pic.W, H: pic.H, Title: pic.Title,
 		Frame: func(ms float64) []draw.Shape { return frame((ms - wait) / openingMs) }}

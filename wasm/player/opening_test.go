@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -51,10 +51,10 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 	}
 
 	p = opened("#s=control-loop&step=4", Started{})
-	if openingOf(p, Click{Hit: loopview.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Controllers[0]}.ID()}) == nil {
+	if openingOf(p, Click{Hit: loop.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Controllers[0]}.ID()}) == nil {
 		t.Error("a click on the queue does not open it in view")
 	}
-	if openingOf(p, Escape{}) != nil || p.Plan() != loopview.Plan {
+	if openingOf(p, Escape{}) != nil || p.Plan() != loop.Plan {
 		t.Error("Esc does not return to the control loop at once")
 	}
 }

@@ -7,10 +7,10 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/live"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -54,7 +54,7 @@ type pictureKey struct {
 	step, part  int    // of them
 	boxW, boxH  float64
 	reduced     bool
-	loop        *loopview.Diagram
+	loop        *loop.Diagram
 	subject     subject
 	controls    pipeline.Controls
 	graph       live.GraphKey
@@ -137,7 +137,7 @@ func (p *Player) Spoken() string {
 func (p *Player) Plan() string {
 	plan := cmp.Or(p.Hash.View, p.mode().plan())
 	if p.showsLoop() {
-		return loopview.Plan
+		return loop.Plan
 	} else if p.hasLoop() {
 		plan = cmp.Or(p.Hash.View, scene.All)
 	}
@@ -155,7 +155,7 @@ func (p *Player) view(s *state.State) scene.View {
 	v := scene.View{Plan: p.Plan(), Text: p.plainT, Focus: p.Focus(), Now: s.At}
 	v.Layout = p.layoutFor(v.Plan)
 	p.mode().detail(&v)
-	if v.Plan != loopview.Plan && p.Compared() == nil {
+	if v.Plan != loop.Plan && p.Compared() == nil {
 		if p.Hash.Token != "" { // the inspected key is a token, also among dots
 			v.Detail.Pin, _ = s.Find(p.Hash.Token)
 		}
@@ -172,9 +172,9 @@ func (p *Player) layoutFor(plan string) scene.Layout {
 		return scene.Embed
 	case p.Layout() == "phone":
 		return scene.Phone
-	case plan == loopview.Plan && p.Window.BoxW > 0 && p.Window.BoxW < loopview.MinWideW:
+	case plan == loop.Plan && p.Window.BoxW > 0 && p.Window.BoxW < loop.MinWideW:
 		return scene.Embed
-	case plan == loopview.Plan, p.Hash.Page == "live", p.Window.BoxW == 0:
+	case plan == loop.Plan, p.Hash.Page == "live", p.Window.BoxW == 0:
 	case plan != scene.All && p.Window.BoxW < narrowStage:
 		return scene.Embed // beside the column of a narrow window its type is half as large again
 	}
@@ -185,7 +185,7 @@ func (p *Player) layoutFor(plan string) scene.Layout {
 // event is about.
 func (p *Player) Focus() string {
 	if d := p.shownLoop(); d != nil {
-		return loopview.Hit{Kind: "key", Component: d.Why.Controller, Key: p.Shown().Text(d.Why.Key)}.ID()
+		return loop.Hit{Kind: "key", Component: d.Why.Controller, Key: p.Shown().Text(d.Why.Key)}.ID()
 	}
 	if id, ok := p.KeyCalled(p.Hash.Token); ok {
 		return scene.KeyID(p.Shown(), id)

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/internal/ui/playground"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -59,11 +59,11 @@ func (p *Player) pipelineControls() (c pipeline.Controls) {
 }
 
 // loopControls is like pipelineControls, for the control loop.
-func (p *Player) loopControls(layout scene.Layout) loopview.Controls {
+func (p *Player) loopControls(layout scene.Layout) loop.Controls {
 	if p.hasSlots() && layout == scene.Wide && playground.LoopFits(p.Head.World, p.Window.H) {
 		return playground.Loop{Say: p.plainT}.Room()
 	}
-	return loopview.Controls{Areas: p.listsByPart()}
+	return loop.Controls{Areas: p.listsByPart()}
 }
 
 // Playground returns the playground's controls, or nil if the page has none. The type is internal to this

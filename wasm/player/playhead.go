@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -35,7 +35,7 @@ type Playhead struct {
 	Playing bool
 	Speed   float64
 
-	selection loopview.Selection // decides which timeline Line is; see model.Timeline.Open
+	selection loop.Selection // decides which timeline Line is; see model.Timeline.Open
 
 	rivals map[string]*Playhead // the same on other engines or queues, once they were compared
 	aside  *model.Aside         // of a rival in the playground

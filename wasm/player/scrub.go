@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/live"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -140,7 +140,7 @@ type scrubKey struct {
 	engines                   bool
 	width, height             float64
 	live                      live.ScrubKey
-	loop                      *loopview.Diagram
+	loop                      *loop.Diagram
 }
 
 func (p *Player) scrubKey() scrubKey {

@@ -3,8 +3,8 @@ package player
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -88,7 +88,7 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 		return Picture{}, false
 	}
 	if h.Line.IsLoop() {
-		d := loopview.Build(h.Line.Loop(h.Step, 0), loopview.View{Lang: p.Lang(), Layout: scene.Wide, Closed: true})
+		d := loop.Build(h.Line.Loop(h.Step, 0), loop.View{Lang: p.Lang(), Layout: scene.Wide, Closed: true})
 		return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 	}
 	v := scene.View{Plan: emphasis.Plan(l), Text: p.plainT, Now: max(h.Now.At, h.At()), Prev: h.Before}

@@ -1,7 +1,7 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/standalone/codepane"
 	"github.com/informerscope/informerscope/scenarios"
@@ -86,7 +86,7 @@ func (p *Player) figure(n int) standalone.Figure {
 	if d := p.figureLoop(); d != nil {
 		f.Shapes, f.W, f.H = d.Shapes, d.W, d.H
 		if f.Label = d.Summary(); walked {
-			f.Moves = loopview.Moves(before, d)
+			f.Moves = loop.Moves(before, d)
 		}
 		return f
 	}
@@ -100,13 +100,13 @@ func (p *Player) figure(n int) standalone.Figure {
 }
 
 // figureLoop is like shownLoop, but fills the recorder's room if it has one.
-func (p *Player) figureLoop() *loopview.Diagram {
+func (p *Player) figureLoop() *loop.Diagram {
 	if !p.showsLoop() || p.Window.BoxH == 0 {
 		return p.shownLoop()
 	}
 	m, v := p.Head.Line.Loop(p.Head.Step, p.Head.Part), p.loopView()
 	v.W, v.H = p.Window.BoxW-2*scene.Margin, p.Window.BoxH-2*scene.Margin
-	return loopview.Build(m, p.Hash.selection().Apply(m, v))
+	return loop.Build(m, p.Hash.selection().Apply(m, v))
 }
 
 // subjectMetrics returns a line for each metric that the step is about. The file has no panel for them.

@@ -30,7 +30,7 @@ func everyMoment(t *testing.T, do func(moment)) {
 	t.Helper()
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // internal/ui/loopview draws and tests control loops
+			continue // internal/diagram/loop draws and tests control loops
 		}
 		run, err := l.Run(l.Engines[len(l.Engines)-1])
 		if err != nil {

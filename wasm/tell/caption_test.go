@@ -83,7 +83,7 @@ func inOrder(t *testing.T, what string, m Moment) {
 func TestCaptionsTellInTheOrderOfEvents(t *testing.T) {
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // internal/ui/loopview writes and tests these captions
+			continue // internal/diagram/loop writes and tests these captions
 		}
 		for _, engine := range l.Engines {
 			run, line := lesson(t, l, engine)

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -16,7 +16,7 @@ func TestARowIsTheSameAloneAndAmongAll(t *testing.T) {
 	for _, l := range scenarios.List() {
 		_, line := lesson(t, l, "")
 		for n := 0; n <= line.Last(); n++ {
-			now := line.Open(n, loopview.Selection{Plan: "all"}).At(n)
+			now := line.Open(n, loop.Selection{Plan: "all"}).At(n)
 			for i, want := range Rows(now) {
 				ids := one.List(now)
 				if got := one.Rows([]trace.ID{ids[i]})[0]; !reflect.DeepEqual(got, want) {

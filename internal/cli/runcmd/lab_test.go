@@ -13,7 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/story"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
 func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
@@ -41,8 +41,8 @@ func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
 	if got := strings.Split("\n"+source, "\n")[line]; !strings.Contains(got, "r.List(ctx, &pods") {
 		t.Errorf("the diagram opens at %q, want the List", got)
 	}
-	moment := loopview.Moment{System: state.NewSystem(a.Rec), Analysis: a, From: at - 1, To: at}
-	if got := loopview.Build(moment, loopview.View{Lang: "en"}).Summary(); strings.Count(got, "none · last seen on the API server: @") != 2 {
+	moment := loop.Moment{System: state.NewSystem(a.Rec), Analysis: a, From: at - 1, To: at}
+	if got := loop.Build(moment, loop.View{Lang: "en"}).Summary(); strings.Count(got, "none · last seen on the API server: @") != 2 {
 		t.Errorf("want two Pods that only the server has, got %s", got)
 	}
 }

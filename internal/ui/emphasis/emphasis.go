@@ -1,7 +1,7 @@
 // Package emphasis marks a step's subject in a pipeline diagram.
 //
 // It works on the shapes that scene.Build returns, so it serves every plan and layout.
-// Package loopview does the same for the control loop diagram.
+// Package loop does the same for the control loop diagram.
 package emphasis
 
 import (

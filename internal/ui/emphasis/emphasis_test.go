@@ -67,7 +67,7 @@ func hidden(d emphasis.Diagram, m emphasis.Mark, w, h float64) string {
 func TestEveryStepHasAVisibleSubject(t *testing.T) {
 	for _, l := range scenarios.List() {
 		if l.Program() != nil {
-			continue // see package loopview
+			continue // see package loop
 		}
 		for _, engine := range l.Engines {
 			f := play(t, l, engine)

@@ -8,7 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/internal/controlloop/gocode"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
@@ -38,7 +38,7 @@ type CodeOptions struct {
 }
 
 // CodeAt returns the Go of the controller that a diagram explains.
-func CodeAt(program *script.Program, d *loopview.Diagram, o CodeOptions) Code {
+func CodeAt(program *script.Program, d *loop.Diagram, o CodeOptions) Code {
 	at := d.Position()
 	running := gocode.Find(program, at.File)
 	if running == nil {

@@ -1,13 +1,13 @@
 package loopplay
 
-import "github.com/informerscope/informerscope/internal/ui/loopview"
+import "github.com/informerscope/informerscope/internal/diagram/loop"
 
 // Action is something that a user does in a panel. Its comment describes the value that comes with it.
 type Action string
 
 // The actions.
 const (
-	Select     Action = "select"     // the ID of a loopview.Hit
+	Select     Action = "select"     // the ID of a loop.Hit
 	Explain    Action = "explain"    // a key, or "" to follow the active key
 	Controller Action = "controller" // a controller, or "" to follow the active one
 	Cause      Action = "cause"      // the number of the cause to mark in the diagram
@@ -35,8 +35,8 @@ const (
 
 // Panel is everything that the panels show.
 type Panel struct {
-	Diagram    *loopview.Diagram
-	Selection  loopview.Selection
+	Diagram    *loop.Diagram
+	Selection  loop.Selection
 	Pipeline   string // names the open pipeline; "" while the control loop is shown
 	Plan       string // of the open pipeline
 	Priorities bool   // the open pipeline has the priority queue, which has its own terms

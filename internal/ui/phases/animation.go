@@ -1,7 +1,7 @@
 package phases
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -25,8 +25,8 @@ const movingShare = 0.8
 type Animation struct {
 	Ms float64 // the duration at normal speed
 
-	Loop      loopview.View
-	Selection loopview.Selection // in Loop
+	Loop      loop.View
+	Selection loop.Selection // in Loop
 
 	line    *model.Timeline
 	step    int
@@ -81,7 +81,7 @@ func (a *Animation) Frame(ms float64) []draw.Shape {
 	}
 	if i != a.drawn {
 		after := a.loopAfter(i)
-		a.shapes, a.moves = after.Shapes, loopview.Moves(a.loopAfter(i-1), after)
+		a.shapes, a.moves = after.Shapes, loop.Moves(a.loopAfter(i-1), after)
 	}
 	a.drawn = i
 	speed := max(1, scene.Total(a.moves)/(a.phases[i].ms*movingShare))
@@ -89,11 +89,11 @@ func (a *Animation) Frame(ms float64) []draw.Shape {
 }
 
 // loopAfter draws the control loop after phase i, or before the step if i is -1.
-func (a *Animation) loopAfter(i int) *loopview.Diagram {
+func (a *Animation) loopAfter(i int) *loop.Diagram {
 	m := a.line.Loop(a.step-1, 0)
 	if i >= 0 {
 		p := a.phases[i]
 		m.From, m.To, m.Subject = p.events[0].Seq-1, p.end(), a.subject
 	}
-	return loopview.Build(m, a.Selection.Apply(m, a.Loop))
+	return loop.Build(m, a.Selection.Apply(m, a.Loop))
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 )
 
 // Loop is the mode "Run a controller" at one step.
@@ -19,9 +19,9 @@ type Loop struct {
 }
 
 // Room returns the buttons for which the diagram must keep slots free. They do not depend on the step.
-func (l Loop) Room() loopview.Controls {
+func (l Loop) Room() loop.Controls {
 	width := func(key string) float64 { return buttonWidth(l.Say("playground." + key)) }
-	return loopview.Controls{
+	return loop.Controls{
 		Kind:    flow.Buttons{width("create")},
 		Object:  flow.Buttons{titleW, width("update"), width("delete"), moreW},
 		Watch:   flow.Buttons{max(width("lag"), width("lag.end"))},
@@ -77,7 +77,7 @@ func loopAction(line, label string) Action {
 }
 
 func (l Loop) manager(commands []loopplay.Option) Group {
-	part := Part{loopview.ManagerSlot, l.Say("loop.play.manager")}
+	part := Part{loop.ManagerSlot, l.Say("loop.play.manager")}
 	g := Group{Slot: part.ID, Part: part, Name: part.Label, Titled: true}
 	main, label := "run until idle", "playground.idle"
 	if slices.ContainsFunc(commands, func(o loopplay.Option) bool { return o.Value == "start" }) {
@@ -95,10 +95,10 @@ func (l Loop) manager(commands []loopplay.Option) Group {
 
 // kind divides the commands of a kind among its title, its first object and its watch.
 func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
-	part := Part{loopview.KindSlot + commands.Kind, commands.Kind}
+	part := Part{loop.KindSlot + commands.Kind, commands.Kind}
 	kind = Group{Slot: part.ID, Part: part, Name: part.Label}
-	object = Group{Slot: loopview.ObjectSlot + commands.Kind, Part: part, Titled: true}
-	watch = Group{Slot: loopview.WatchSlot + commands.Kind, Part: Part{loopview.WatchArea, l.Say("playground.part.watch")}, Name: commands.Kind}
+	object = Group{Slot: loop.ObjectSlot + commands.Kind, Part: part, Titled: true}
+	watch = Group{Slot: loop.WatchSlot + commands.Kind, Part: Part{loop.WatchArea, l.Say("playground.part.watch")}, Name: commands.Kind}
 	add := func(g *Group, o loopplay.Option, name string) {
 		a := loopAction(o.Value, l.Say("playground."+name))
 		a.ID = strings.TrimSuffix(name, ".end") + "-" + commands.Kind // it keeps the focus when the command changes

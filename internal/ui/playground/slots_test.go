@@ -9,8 +9,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -104,11 +104,11 @@ func TestTheControlLoopOffersEverySuggestionAndCoversNothing(t *testing.T) {
 		lang := []string{"en", "zh"}[i%2]
 		actions := Loop{Commands: loopplay.Commands(w), Say: sayIn(lang)}
 		for _, width := range []float64{1310, 800} {
-			v := loopview.View{W: width, H: 480, Lang: lang}
+			v := loop.View{W: width, H: 480, Lang: lang}
 			if LoopFits(w, windowH) {
 				v.Controls = actions.Room()
 			}
-			shapes := loopview.Build(line.Loop(0, 0), v).Shapes
+			shapes := loop.Build(line.Loop(0, 0), v).Shapes
 			slots := unscaledSlots(shapes, v.W, v.H)
 			c := &Controls{Groups: actions.Groups(slots), Slots: slots, Say: actions.Say}
 			checkSlots(t, fmt.Sprint(program, " ", width), c, shapes, v.W, v.H)

@@ -3,7 +3,7 @@ package quiz
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -25,7 +25,7 @@ func (q Question) State(lang string) (views []scenarios.View) {
 	line := model.Played(run)
 	step := max(q.Step-1, 0)
 	if line.IsLoop() {
-		for _, table := range loopview.Build(line.Loop(step, 0), loopview.View{Lang: lang}).Tables() {
+		for _, table := range loop.Build(line.Loop(step, 0), loop.View{Lang: lang}).Tables() {
 			views = append(views, scenarios.View{Name: table.Title, Help: table.Brief()})
 		}
 		return views

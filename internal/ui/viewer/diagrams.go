@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -77,9 +77,9 @@ func (m *Model) transition(seq uint64) (first, last uint64) {
 }
 
 // momentAt returns the transition that contains seq as a step of the control loop diagram.
-func (m *Model) momentAt(seq uint64) loopview.Moment {
+func (m *Model) momentAt(seq uint64) loop.Moment {
 	first, last := m.transition(seq)
-	return loopview.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
+	return loop.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
 }
 
 // showMoment opens an event in a diagram. The selected reconcile stays.
@@ -100,7 +100,7 @@ func (m *Model) showMoment(seq analysis.Seq) {
 
 func (m *Model) clickDiagram(x, y float64) {
 	p := &m.picture
-	hit, ok := loopview.Target(draw.Hit(p.shapes, x*(p.w+2*scene.Margin)-scene.Margin, y*(p.h+2*scene.Margin)-scene.Margin))
+	hit, ok := loop.Target(draw.Hit(p.shapes, x*(p.w+2*scene.Margin)-scene.Margin, y*(p.h+2*scene.Margin)-scene.Margin))
 	if !ok || m.tab != loopTab {
 		return
 	}
@@ -125,7 +125,7 @@ func (m *Model) draw(lang string) {
 		switch at := uint64(m.playhead); m.a.Rec.Event(at).Op {
 		case trace.CacheList, trace.WriteSend:
 			if at == m.drawnEvent(at, -1) || m.reconcile != 0 && m.a.Rec.CauseOf(at) == uint64(m.a.Reconciles[m.reconcile].Start) {
-				m.picture.caption = loopview.Caption(m.momentAt(at), lang)
+				m.picture.caption = loop.Caption(m.momentAt(at), lang)
 			}
 		}
 		return
@@ -134,8 +134,8 @@ func (m *Model) draw(lang string) {
 	if cause := m.shownCause(); cause != 0 {
 		steps = explain.New(m.a, lang).Cause(cause)
 	}
-	d := loopview.Build(moment, loopview.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
-	m.picture = picture{d.Shapes, d.W, d.H, loopview.Caption(moment, lang), d.Summary()}
+	d := loop.Build(moment, loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
+	m.picture = picture{d.Shapes, d.W, d.H, loop.Caption(moment, lang), d.Summary()}
 }
 
 // pipelineText replaces the labels that would be false here: a recording does not see inside the API

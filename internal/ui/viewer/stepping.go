@@ -3,7 +3,7 @@ package viewer
 import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
 // drawnComponents marks the components that the diagram shows, by ComponentID.
@@ -97,7 +97,7 @@ func (m *Model) step(direction int) {
 		if seq == 0 {
 			return
 		}
-		if m.tab == pipelineTab || loopview.Caption(m.momentAt(seq), "en") != "" {
+		if m.tab == pipelineTab || loop.Caption(m.momentAt(seq), "en") != "" {
 			break
 		}
 	}

@@ -1,4 +1,4 @@
-package loopview_test
+package loop_test
 
 import (
 	"regexp"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -22,7 +22,7 @@ func lesson(t *testing.T, id string) *model.Timeline {
 }
 
 // hidden returns why a part of the subject cannot be seen, or "".
-func hidden(d *loopview.Diagram, e loopview.Emphasis) string {
+func hidden(d *loop.Diagram, e loop.Emphasis) string {
 	marked := false
 	for i, s := range d.Shapes[e.From:e.To] {
 		marked = marked || s.Stroke == d.Tone && s.StrokeWidth >= 2
@@ -53,7 +53,7 @@ func TestEveryStepHasAVisibleSubject(t *testing.T) {
 		for n := 1; n <= line.Last(); n++ {
 			for _, layout := range layouts {
 				for _, lang := range []string{"en", "zh"} {
-					d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang})
+					d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang})
 					var drawn []string
 					for _, e := range d.Subject {
 						drawn = append(drawn, e.Part)
@@ -93,7 +93,7 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		{"leaving-a-selector", 2, "not cached", "stale"},
 		{"get-hangs", 4, "waits for Secret", "stopped"},
 	} {
-		got := words(loopview.Build(lesson(t, c.id).Loop(c.step, 0), loopview.View{}).Shapes, "")
+		got := words(loop.Build(lesson(t, c.id).Loop(c.step, 0), loop.View{}).Shapes, "")
 		got = strings.ReplaceAll(got, " | ", "/")
 		for want := range strings.SplitSeq(c.has, "|") {
 			if !strings.Contains(got, want) || strings.Contains(got, c.lacks) {
@@ -101,7 +101,7 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 			}
 		}
 	}
-	phone := loopview.Build(lesson(t, "fan-out").Loop(8, 0), loopview.View{Layout: scene.Phone})
+	phone := loop.Build(lesson(t, "fan-out").Loop(8, 0), loop.View{Layout: scene.Phone})
 	if got := words(phone.Shapes, "key:"); !strings.Contains(got, "web") {
 		t.Errorf("a phone shows the keys %s, want the new one among them", got)
 	}
@@ -115,19 +115,19 @@ func TestNoLabelIsCutInsideAWord(t *testing.T) {
 			continue
 		}
 		line := lesson(t, l.ID)
-		var steps loopview.Steps
+		var steps loop.Steps
 		for n := range line.Last() + 1 {
 			steps.Ends, steps.Times, steps.Current = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At), n
 		}
-		timeline := loopview.Build(line.Loop(line.Last(), 0), loopview.View{}).Timeline(steps, 374, 104)
+		timeline := loop.Build(line.Loop(line.Last(), 0), loop.View{}).Timeline(steps, 374, 104)
 		if got := words(timeline, ""); cut.MatchString(got) {
 			t.Errorf("%s: a phone's timeline says %s", l.ID, got)
 		}
 		for n := 1; n <= line.Last(); n++ {
 			for _, layout := range layouts {
 				for _, why := range []bool{false, true} {
-					v := loopview.View{Layout: layout, Lang: "en", Why: why}
-					for _, s := range loopview.Build(line.Loop(n, 0), v).Shapes {
+					v := loop.View{Layout: layout, Lang: "en", Why: why}
+					for _, s := range loop.Build(line.Loop(n, 0), v).Shapes {
 						for _, run := range s.Runs {
 							if cut.MatchString(run.Text) {
 								t.Errorf("%s@%d, layout %d, why %t: %q", l.ID, n, layout, why, run.Text)
@@ -142,11 +142,11 @@ func TestNoLabelIsCutInsideAWord(t *testing.T) {
 
 func TestAGrowingBackoffLooksLikeOne(t *testing.T) {
 	line := play(t, "id: backoff\n\nobject Pod a\ncontroller c {\nFor Pod\nReconcile {\nreturn Requeue\n}\n}\n\nstart\nrun for 10s\nrestart\n")
-	steps := loopview.Steps{Current: 2}
+	steps := loop.Steps{Current: 2}
 	for n := range line.Last() + 1 {
 		steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)
 	}
-	shapes := loopview.Build(line.Loop(2, 0), loopview.View{}).Timeline(steps, 1000, 104)
+	shapes := loop.Build(line.Loop(2, 0), loop.View{}).Timeline(steps, 1000, 104)
 	var gaps []float64
 	end := 0.0
 	for _, s := range shapes {
@@ -162,7 +162,7 @@ func TestAGrowingBackoffLooksLikeOne(t *testing.T) {
 			t.Errorf("want %q in %s", want, got)
 		}
 	}
-	if got := loopview.Caption(line.Loop(2, 0), "en"); !strings.Contains(got, "from 5 ms to 5.12 s") {
+	if got := loop.Caption(line.Loop(2, 0), "en"); !strings.Contains(got, "from 5 ms to 5.12 s") {
 		t.Errorf("the caption is %q", got)
 	}
 }
@@ -170,7 +170,7 @@ func TestAGrowingBackoffLooksLikeOne(t *testing.T) {
 func TestACaptionCountsOnlyLikeWrites(t *testing.T) {
 	line := play(t, "id: writes\n\nkind Widget status.x\nobject Widget w\ncontroller c {\nFor Widget\nReconcile {\nw = Get Widget\n"+
 		"w.status.x = \"a\"\nStatus.Update w\nCreate Pod name=name\n}\n}\n\nstart\nrun until read\nrun until write x2\n")
-	if got := loopview.Caption(line.Loop(3, 0), "en"); strings.Contains(got, "succeeds: @2 (and") {
+	if got := loop.Caption(line.Loop(3, 0), "en"); strings.Contains(got, "succeeds: @2 (and") {
 		t.Errorf("the caption hides the Create: %s", got)
 	}
 }

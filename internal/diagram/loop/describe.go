@@ -1,4 +1,4 @@
-package loopview
+package loop
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package loopview
+package loop
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"

@@ -1,4 +1,4 @@
-package loopview_test
+package loop_test
 
 import (
 	"regexp"
@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -46,7 +46,7 @@ func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 	for n := 1; n <= line.Last(); n++ {
 		for _, lang := range []string{"en", "zh"} {
 			for _, layout := range layouts {
-				d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang})
+				d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang})
 				box := func(part string) draw.Shape { return boxAround(t, d.Shapes, text.In(lang, "start.part."+part)) }
 				server, informer, queue, reconcile := boxAround(t, d.Shapes, "API server"), box("informer"), box("queue"), box("reconcile")
 				serverFirst := server.X+server.W < informer.X
@@ -78,7 +78,7 @@ func TestAnExternalKindIsOutsideTheAPIServer(t *testing.T) {
 				if !kind.External {
 					continue
 				}
-				shapes := loopview.Build(line.Loop(1, 0), loopview.View{Layout: layout}).Shapes
+				shapes := loop.Build(line.Loop(1, 0), loop.View{Layout: layout}).Shapes
 				home, outside := boxAround(t, shapes, kind.Name), boxAround(t, shapes, "Outside")
 				if checked++; home.String() != outside.String() || home.String() == boxAround(t, shapes, "API server").String() {
 					t.Errorf("%s, layout %d: %s is in %v", l.ID, layout, kind.Name, home)
@@ -95,7 +95,7 @@ func TestFieldsShowTheirOwners(t *testing.T) {
 	line := lesson(t, "update-patch-apply")
 	for n, owners := range map[int][]string{6: {"green (Patch owns)", "edited (kubectl owns)"}, 7: {"pink (Apply owns)", "large (Apply owns)", "edited (kubectl owns)"}} {
 		for _, layout := range layouts {
-			got := words(loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout}).Shapes, "obj:")
+			got := words(loop.Build(line.Loop(n, 0), loop.View{Layout: layout}).Shapes, "obj:")
 			for _, want := range owners {
 				if !strings.Contains(got, want) {
 					t.Errorf("step %d, layout %d: want %q in %s", n, layout, want, got)
@@ -110,7 +110,7 @@ func TestTheCodeShowsTheReturnOfAnError(t *testing.T) {
 	var seen []string
 	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
 		for n := 1; n <= line.Last(); n++ {
-			d := loopview.Build(line.Loop(n, 0), loopview.View{})
+			d := loop.Build(line.Loop(n, 0), loop.View{})
 			if !d.Failed() {
 				continue
 			}
@@ -132,7 +132,7 @@ func TestTheCodeShowsTheReturnOfAnError(t *testing.T) {
 
 func TestTheTimelineNamesTheCurrentChapterInFull(t *testing.T) {
 	eachLoopLesson(t, func(l *scenarios.Lesson, line *model.Timeline) {
-		var steps loopview.Steps
+		var steps loop.Steps
 		for n := range line.Last() + 1 {
 			steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)
 		}
@@ -144,7 +144,7 @@ func TestTheTimelineNamesTheCurrentChapterInFull(t *testing.T) {
 			}
 			steps.Current, steps.Chapters[n] = n, text.Plain(l.Text("en", l.Items[n].Chapter))
 			for _, width := range []float64{1050, 358} {
-				if got := words(loopview.Build(line.Loop(n, 0), loopview.View{}).Timeline(steps, width, 104), ""); !strings.Contains(got, steps.Chapters[n]) {
+				if got := words(loop.Build(line.Loop(n, 0), loop.View{}).Timeline(steps, width, 104), ""); !strings.Contains(got, steps.Chapters[n]) {
 					t.Errorf("%s@%d, %v px: want %q in %s", l.ID, n, width, steps.Chapters[n], got)
 				}
 			}
@@ -157,7 +157,7 @@ func TestACardShowsAnOwnerThatIsNotTheController(t *testing.T) {
 	for _, lang := range scenarios.Languages {
 		for _, layout := range layouts {
 			labels := func(n int) string {
-				return words(loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang}).Shapes, "")
+				return words(loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang}).Shapes, "")
 			}
 			owner, plain := text.In(lang, "loop.owner", "name", "web"), text.In(lang, "loop.owner.plain")
 			if created := labels(2); !strings.Contains(created, owner) || !strings.Contains(created, plain) {

@@ -1,4 +1,4 @@
-package loopview_test
+package loop_test
 
 import (
 	"strings"
@@ -7,8 +7,8 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
 )
 
 // podRun is a recording of a reconcile that reads Pods without watching them.
@@ -90,10 +90,10 @@ func TestTheServerOfARecordingShowsWhatWasSeen(t *testing.T) {
 			r.reconcile.List(r.pods)
 			c.run(r)
 
-			m, got := loopview.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec)}, ""
+			m, got := loop.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec)}, ""
 			for m.To = 1; m.To <= r.Rec.Len(); m.To++ {
 				got = ""
-				for _, table := range loopview.Build(m, loopview.View{Lang: "en"}).Tables() {
+				for _, table := range loop.Build(m, loop.View{Lang: "en"}).Tables() {
 					for _, row := range table.Rows {
 						if !strings.Contains(table.Title, "Pod") {
 							continue
@@ -128,8 +128,8 @@ func TestACardOfARecordingHasTheOwnerAndTheValuesThatAreKnown(t *testing.T) {
 	r.pods.Deliver(r.pods.Put("shop/a", trace.Change{Path: []string{"status", "phase"}, New: "Running"}, synthetic.Field("spec.nodeName")))
 
 	for at, want := range map[uint64][]string{created: {"none", "owner: web"}, r.Rec.Len(): {"status.phase: Running", "spec.nodeName: changed"}} {
-		m := loopview.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec), To: at}
-		got := loopview.Build(m, loopview.View{Lang: "en"}).Summary()
+		m := loop.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec), To: at}
+		got := loop.Build(m, loop.View{Lang: "en"}).Summary()
 		for _, text := range want {
 			if !strings.Contains(got, text) {
 				t.Errorf("at event %d, want %q in %s", at, text, got)

@@ -1,4 +1,4 @@
-package loopview_test
+package loop_test
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/golden"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/loopview"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -116,7 +116,7 @@ start
 run until synced
 `)
 	for _, layout := range layouts {
-		shapes := loopview.Build(line.Loop(line.Last(), 0), loopview.View{Layout: layout, Lang: "en"}).Shapes
+		shapes := loop.Build(line.Loop(line.Last(), 0), loop.View{Layout: layout, Lang: "en"}).Shapes
 		owners := map[string]string{} // by the name as it is drawn
 		for _, s := range shapes {
 			at := strings.Index(s.ID, "shard")
@@ -146,7 +146,7 @@ func TestEveryStepIsLegible(t *testing.T) {
 		}
 	}
 	for name, line := range lines {
-		var steps loopview.Steps
+		var steps loop.Steps
 		for n := range line.Last() + 1 {
 			steps.Ends, steps.Times = append(steps.Ends, line.Step(n).End), append(steps.Times, line.Step(n).At)
 		}
@@ -155,8 +155,8 @@ func TestEveryStepIsLegible(t *testing.T) {
 			for _, lang := range []string{"en", "zh"} {
 				steps.Current = n
 				for _, layout := range layouts {
-					d := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang})
-					why := loopview.Build(line.Loop(n, 0), loopview.View{Layout: layout, Lang: lang, Why: true})
+					d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang})
+					why := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: lang, Why: true})
 					found := problem(d.Shapes, d.W, d.H) + problem(why.Shapes, d.W, d.H)
 					if layout == scene.Phone {
 						found += problem(d.Timeline(steps, 358, 84), 358, 84)
@@ -166,7 +166,7 @@ func TestEveryStepIsLegible(t *testing.T) {
 						t.Errorf("%s, step %d, %s, layout %d: %s", name, n, lang, layout, found)
 					}
 				}
-				if caption := loopview.Caption(line.Loop(n, 0), lang); strings.Contains(caption, "loop.") || strings.ContainsAny(caption, "{|") {
+				if caption := loop.Caption(line.Loop(n, 0), lang); strings.Contains(caption, "loop.") || strings.ContainsAny(caption, "{|") {
 					t.Errorf("%s, step %d: untranslated caption %q", name, n, caption)
 				}
 			}
@@ -179,8 +179,8 @@ func TestCaptionsAndTables(t *testing.T) {
 	var out strings.Builder
 	for n := 1; n <= line.Last(); n++ {
 		m := line.Loop(n, 0)
-		fmt.Fprintf(&out, "%d\n%s\n%s\n", n, loopview.Caption(m, "en"), loopview.Caption(m, "zh"))
-		for _, table := range loopview.Build(m, loopview.View{}).Tables()[:2] {
+		fmt.Fprintf(&out, "%d\n%s\n%s\n", n, loop.Caption(m, "en"), loop.Caption(m, "zh"))
+		for _, table := range loop.Build(m, loop.View{}).Tables()[:2] {
 			for _, row := range table.Rows {
 				fmt.Fprintln(&out, " ", table.Line(row.Cells))
 			}
@@ -191,11 +191,11 @@ func TestCaptionsAndTables(t *testing.T) {
 
 func TestBadgesFollowTheSelectedCause(t *testing.T) {
 	m := open(t, "testdata/trip.iq").Loop(9, 0)
-	status, pod := loopview.Build(m, loopview.View{Why: true}), loopview.Build(m, loopview.View{Cause: 1})
+	status, pod := loop.Build(m, loop.View{Why: true}), loop.Build(m, loop.View{Cause: 1})
 	if len(status.Why.Causes) != 3 {
 		t.Fatalf("web has %d causes, want two Pods and the status update", len(status.Why.Causes))
 	}
-	for want, d := range map[string]*loopview.Diagram{"Status().Update(web): @1 → @4": status, "Create(web-0): @2": pod} {
+	for want, d := range map[string]*loop.Diagram{"Status().Update(web): @1 → @4": status, "Create(web-0): @2": pod} {
 		if got := words(d.Shapes, "badge:"); got != "1 | 2 | 3 | 4" || !strings.Contains(words(d.Shapes, ""), want) {
 			t.Errorf("badges %q, want four and the write %q in %s", got, want, words(d.Shapes, ""))
 		}
@@ -211,14 +211,14 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 
 func TestLagAndFilterAreVisible(t *testing.T) {
 	line := open(t, "testdata/trip.iq")
-	lagging := loopview.Build(line.Loop(12, 0), loopview.View{})
+	lagging := loop.Build(line.Loop(12, 0), loop.View{})
 	if got := words(lagging.Shapes, "watch:"); got != "1 event" || !strings.Contains(words(lagging.Shapes, "obj:"), "web @4 | stale") {
 		t.Errorf("want an event on the watch and a stale @4 in the cache: %s", words(lagging.Shapes, ""))
 	}
 	if strings.Contains(words(lagging.Shapes, ""), "GenerationChanged") {
 		t.Error("the predicate appears before it is deployed")
 	}
-	filtered := loopview.Build(line.Loop(18, 0), loopview.View{})
+	filtered := loop.Build(line.Loop(18, 0), loop.View{})
 	if got := words(filtered.Shapes, ""); len(filtered.Why.Ignored) != 3 || !strings.Contains(got, "filtered by") || strings.Count(got, "For(Widget)") != 1 {
 		t.Errorf("want one handler that filters the event: %s", got)
 	}
@@ -227,7 +227,7 @@ func TestLagAndFilterAreVisible(t *testing.T) {
 func TestOnlyCurrentCausesUseTheWatch(t *testing.T) {
 	line := play(t, "id: quiet\n\nobject Pod a\ncontroller c {\nFor Pod\nReconcile {\nreturn TerminalError \"no\"\n}\n}\n\n"+
 		"start\nrun until idle\nkubectl create Secret unwatched\nresync\nrun until handled\n")
-	shapes := func(n int) []draw.Shape { return loopview.Build(line.Loop(n, 0), loopview.View{Why: true}).Shapes }
+	shapes := func(n int) []draw.Shape { return loop.Build(line.Loop(n, 0), loop.View{Why: true}).Shapes }
 	if got := words(shapes(2), ""); !strings.Contains(got, "TerminalError") {
 		t.Errorf("the result is missing: %s", got)
 	}
@@ -243,11 +243,11 @@ func TestOnlyCurrentCausesUseTheWatch(t *testing.T) {
 func TestWriteTravelsToTheServer(t *testing.T) {
 	line := open(t, "testdata/trip.iq")
 	for _, layout := range layouts {
-		v := loopview.View{Layout: layout}
-		before, after := loopview.Build(line.Loop(5, 0), v), loopview.Build(line.Loop(6, 0), v)
+		v := loop.View{Layout: layout}
+		before, after := loop.Build(line.Loop(5, 0), v), loop.Build(line.Loop(6, 0), v)
 		var names []string
 		var last scene.Move
-		for _, m := range loopview.Moves(before, after) {
+		for _, m := range loop.Moves(before, after) {
 			if m.Kind == scene.Drop {
 				names, last = append(names, words(m.Shapes, "")), m
 			}
@@ -273,7 +273,7 @@ func TestActiveComponentsAreDrawn(t *testing.T) {
 	}
 	m := play(t, source+"\nstart\nrun until idle\nkubectl create Ff one\nrun until handled\n").Loop(4, 0)
 	for _, layout := range layouts {
-		d := loopview.Build(m, loopview.View{Layout: layout, Why: true})
+		d := loop.Build(m, loop.View{Layout: layout, Why: true})
 		if got := words(d.Shapes, ""); words(d.Shapes, "badge:") != "1 | 2 | 3 | 4" || !strings.Contains(got, "2 more informers · 4 more controllers") {
 			t.Errorf("layout %d: want the whole chain and the omitted counts: %s", layout, got)
 		}
@@ -281,7 +281,7 @@ func TestActiveComponentsAreDrawn(t *testing.T) {
 			t.Errorf("layout %d: %s", layout, found)
 		}
 	}
-	if d := loopview.Build(m, loopview.Selection{Controller: "ee"}.Apply(m, loopview.View{})); !strings.Contains(words(d.Shapes, "open:"), "Informer  Ee") || !strings.Contains(words(d.Shapes, "open:"), "Queue ee") {
+	if d := loop.Build(m, loop.Selection{Controller: "ee"}.Apply(m, loop.View{})); !strings.Contains(words(d.Shapes, "open:"), "Informer  Ee") || !strings.Contains(words(d.Shapes, "open:"), "Queue ee") {
 		t.Errorf("the selected controller's watch is missing: %s", words(d.Shapes, ""))
 	}
 }
@@ -309,7 +309,7 @@ run until handled
 func TestFanOutIsCounted(t *testing.T) {
 	line := play(t, fanOut)
 	for _, layout := range layouts {
-		d := loopview.Build(line.Loop(4, 0), loopview.View{Layout: layout, Key: "w4321"})
+		d := loop.Build(line.Loop(4, 0), loop.View{Layout: layout, Key: "w4321"})
 		drawn := strings.Count(words(d.Shapes, "key:"), "w")
 		if want := "+" + draw.Number(5000-drawn); len(d.Shapes) > 200 || !strings.Contains(words(d.Shapes, ""), want) {
 			t.Errorf("layout %d: %d shapes, want few and %s: %s", layout, len(d.Shapes), want, words(d.Shapes, ""))
@@ -317,7 +317,7 @@ func TestFanOutIsCounted(t *testing.T) {
 		if keys := d.Tables()[0]; keys.Rows[0].Cells[0] != "w4321" || len(d.Why.Causes) != 1 {
 			t.Errorf("layout %d: the selected key is not listed first and explained: %v", layout, keys.Rows[0])
 		}
-		if n := len(d.Timeline(loopview.Steps{Ends: []uint64{0, line.Step(4).End}, Current: 1}, 900, 104)); n > 600 {
+		if n := len(d.Timeline(loop.Steps{Ends: []uint64{0, line.Step(4).End}, Current: 1}, 900, 104)); n > 600 {
 			t.Errorf("the timeline has %d shapes", n)
 		}
 	}
@@ -326,11 +326,11 @@ func TestFanOutIsCounted(t *testing.T) {
 func BenchmarkBuild(b *testing.B) {
 	for _, c := range []struct {
 		name string
-		at   loopview.Moment
+		at   loop.Moment
 	}{{"lesson", open(b, "testdata/trip.iq").Loop(9, 0)}, {"5000keys", play(b, fanOut).Loop(4, 0)}} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {
-				loopview.Build(c.at, loopview.View{})
+				loop.Build(c.at, loop.View{})
 			}
 		})
 	}

@@ -1,9 +1,9 @@
-// Package loopview draws and describes the control loop of a trace. The diagram has the four boxes of
+// Package loop draws and describes the control loop of a trace. The diagram has the four boxes of
 // "Start here": the API server, the informers, the queue and Reconcile.
 //
 // Everything is computed from the trace, so simulations and recordings look alike. Build collects
 // the facts (frame.go), assigns rectangles to them (layout.go) and paints them (paint_*.go).
-package loopview
+package loop
 
 import (
 	"strconv"
