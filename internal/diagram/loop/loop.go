@@ -13,6 +13,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	measured "github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -35,26 +36,7 @@ type Moment struct {
 	Now      int64  // ns
 	Subject  string // see scenarios.Item; "" selects the step's most important event
 	Detail   Detail
-}
-
-// Detail adapts the diagram to a lesson. The zero value suits a recording or the playground.
-type Detail struct {
-	NoHandlers   bool // a handler is only an arrow, unless it is the step's subject
-	NoGeneration bool // objects do not show metadata.generation
-	FieldOwners  bool // objects on the API server show who owns each field
-}
-
-// DetailFor returns the detail that a lesson uses, given the subjects and the English captions of all its steps.
-func DetailFor(subjects, captions string) Detail {
-	if subjects == "" {
-		return Detail{}
-	}
-	captions = strings.ToLower(captions)
-	return Detail{
-		NoHandlers:   !strings.Contains(subjects, handlerPart+" ") && !strings.Contains(captions, "predicate"),
-		NoGeneration: !strings.Contains(captions, "generation"),
-		FieldOwners:  strings.Contains(captions, "server-side apply"),
-	}
+	Run      *Run // nil draws the moment by itself
 }
 
 // View selects what to draw. The zero View is wide, in English, and follows the latest activity.
@@ -71,6 +53,7 @@ type View struct {
 	NoBadges   bool           // never draws the chain
 	Closed     bool           // a click does not open the informers and the queue
 	Controls   Controls
+	Intro      Intro
 }
 
 // Diagram is the control loop at one moment.
@@ -79,6 +62,7 @@ type Diagram struct {
 	W, H   float64
 	Why    Why
 	Roster Roster
+	Parts  map[string]measured.Rect // the four boxes
 
 	Subject []Emphasis // empty while the causal chain is drawn
 	Tone    draw.Ink   // the colour of the subject, or None
