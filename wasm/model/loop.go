@@ -15,6 +15,7 @@ type loopLine struct {
 	system   *state.System
 	analysis *analysis.Analysis
 	detail   loop.Detail
+	run      loop.Run
 
 	pipeline             *Timeline // the last one that was opened
 	informer, controller trace.ComponentID
@@ -41,6 +42,7 @@ func (t *Timeline) Loop(n, k int) loop.Moment {
 	}
 	t.loop.analysis.Update()
 	m := loop.Moment{System: t.loop.system, Analysis: t.loop.analysis, From: t.Step(n - 1).End, To: t.Step(n).End, Now: t.Step(n).At, Detail: t.loop.detail}
+	m.Run = &t.loop.run
 	if k > 0 {
 		m.From, m.To = t.span(n, k)
 		m.Now = 0
@@ -48,6 +50,14 @@ func (t *Timeline) Loop(n, k int) loop.Moment {
 		m.Subject = t.Step(n).Subject
 	}
 	return m
+}
+
+// moments returns every step of a control loop.
+func (t *Timeline) moments() (all []loop.Moment) {
+	for n := t.First(); n <= t.Last(); n++ {
+		all = append(all, t.Loop(n, 0))
+	}
+	return all
 }
 
 // Source returns the timeline that t was opened from, or else t.

@@ -11,6 +11,7 @@ import (
 // Limits on the steps that share a layout. Each of them costs a copy of the state.
 const (
 	maxSharedSteps   = 32
+	maxSizedSteps    = 200    // in a whole run
 	maxSharedEvents  = 50_000 // in a whole run
 	maxSessionEvents = 5_000  // in a whole session, whose layout is made again at each step
 	quietSteps       = 8
@@ -59,7 +60,13 @@ func (t *Timeline) diagramSteps(first, end int) (steps []pipeline.Step) {
 // findChapters divides a run into stretches that share a Sizer. A lesson's own chapters often have only three
 // steps, and the boxes would move too often.
 func (t *Timeline) findChapters(run *scenarios.Run) {
-	if t.IsLoop() || t.rec.Len() > maxSharedEvents {
+	if t.rec.Len() > maxSharedEvents {
+		return
+	}
+	if t.IsLoop() {
+		if len(run.Steps) <= maxSizedSteps {
+			t.loop.run.Steps = t.moments
+		}
 		return
 	}
 	for len(t.chapters) < len(run.Steps) {
@@ -80,9 +87,8 @@ func (t *Timeline) findChapters(run *scenarios.Run) {
 // FullHeight returns the height at which a view shows all items at every step. A long timeline keeps the
 // natural height.
 func (t *Timeline) FullHeight(v scene.View) float64 {
-	const maxSteps = 200
 	_, h := v.Size()
-	if len(t.chapters) > maxSteps {
+	if len(t.chapters) > maxSizedSteps {
 		return h
 	}
 	for _, v.Options.Sizer = range slices.Compact(slices.Clone(t.chapters)) {
