@@ -1,7 +1,7 @@
 // Package scenarios holds the lessons: text files that are the lesson, the test and the
 // golden at once.
 //
-// A lesson is <id>.iq, a script of commands for a sim.World with English narration and
+// A lesson is lessons/<id>.iq, a script of commands for a sim.World with English narration and
 // expectations in the notation of core/state, and <id>.<lang>.md, the narration in another
 // language under the same ids. Parse reads one, Lesson.Run plays it on an engine into Steps
 // that a page shows one by one, Run.Failures compares what was expected with what was so,

@@ -4,7 +4,7 @@ package scenarios
 
 import "embed"
 
-//go:embed *.iq *.md
+//go:embed lessons/*.iq lessons/*.md glossary*.md
 var files embed.FS
 
 //go:embed exercises

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
-//go:embed *.iq glossary.md
+//go:embed lessons/*.iq glossary.md
 var files embed.FS
 
 //go:embed exercises/*.iq
@@ -35,7 +35,7 @@ func LoadCourse() {
 	glossary = written()
 	ondemand.Translations.OnLoad(func() {
 		for _, l := range course {
-			translateBuiltIn(l, l.ID)
+			translateBuiltIn(l, lessonFolder+l.ID)
 		}
 		for _, x := range exercises {
 			translateBuiltIn(x.Lesson, "exercises/"+x.ID)

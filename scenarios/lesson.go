@@ -235,6 +235,16 @@ func (l *Lesson) Config(engine string) sim.Config {
 // Files returns the embedded source of a file, such as "first-light.iq"; it fails for a name
 // that is none.
 func Files(name string) (string, error) {
+	if content, err := readFile(lessonFolder + name); err == nil {
+		return content, nil
+	}
+	return readFile(name)
+}
+
+const lessonFolder = "lessons/"
+
+// readFile returns a file by its path in this folder.
+func readFile(name string) (string, error) {
 	if content, ok := ondemand.Translations.Read("scenarios/" + name); ok {
 		return content, nil
 	}
@@ -247,7 +257,7 @@ func Files(name string) (string, error) {
 func translateBuiltIn(l *Lesson, name string) {
 	for _, lang := range Languages[1:] {
 		file := name + "." + lang + ".md"
-		prose, err := Files(file)
+		prose, err := readFile(file)
 		if err != nil {
 			data, _ := exerciseFiles.ReadFile(file)
 			prose = string(data)
@@ -264,18 +274,18 @@ func translateBuiltIn(l *Lesson, name string) {
 // sorted parses all embedded lessons. A test holds that they parse; so a failure here is a
 // broken build.
 func sorted() []*Lesson {
-	entries, err := files.ReadDir(".")
+	entries, err := files.ReadDir(strings.TrimSuffix(lessonFolder, "/"))
 	if err != nil {
 		panic("scenarios: " + err.Error())
 	}
 	var all []*Lesson
 	for _, e := range entries {
-		name, ok := strings.CutSuffix(e.Name(), ".iq")
+		name, ok := strings.CutSuffix(lessonFolder+e.Name(), ".iq")
 		if !ok {
 			continue
 		}
-		text, _ := Files(e.Name())
-		l, err := Parse("scenarios/"+e.Name(), text)
+		text, _ := readFile(name + ".iq")
+		l, err := Parse("scenarios/"+name+".iq", text)
 		if err != nil {
 			panic(err)
 		}

@@ -109,7 +109,7 @@ func TestLessonsSpendNoBudgetOnWatches(t *testing.T) {
 }
 
 func TestDiagnosisSpendsNoBudgetOnLessons(t *testing.T) {
-	lesson, err := os.ReadFile("../scenarios/first-light.iq")
+	lesson, err := os.ReadFile("../scenarios/lessons/first-light.iq")
 	if err != nil {
 		t.Fatal(err)
 	}

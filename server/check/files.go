@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -21,7 +22,7 @@ const maxScripts = 10_000
 func gather(args []string) ([]string, error) {
 	var names []string
 	for _, arg := range args {
-		info, err := os.Stat(arg)
+		info, err := os.Stat(lessonpath.Resolve(arg))
 		if arg == "-" || err == nil && !info.IsDir() || err != nil && scenarios.Find(arg) != nil {
 			names = append(names, arg)
 			continue

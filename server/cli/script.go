@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -45,6 +46,7 @@ func Read(name string, stdin io.Reader) (Script, error) {
 
 // read reads a scenario or, if traces is true, any supported file.
 func read(name string, stdin io.Reader, traces bool) (Script, *input.Trace, error) {
+	name = lessonpath.Resolve(name)
 	s := Script{Name: name, Path: name}
 	in := stdin
 	if name == "-" {

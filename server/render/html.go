@@ -102,7 +102,7 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) er
 		if err != nil {
 			return err
 		}
-		translation, _ := os.ReadFile(strings.TrimSuffix(name, cli.Extension) + "." + f.lang + ".md") // it is optional
+		translation, _ := os.ReadFile(strings.TrimSuffix(script.Name, cli.Extension) + "." + f.lang + ".md") // it is optional
 		hash.Packed, hash.Prose = lessonfiles.Pack(script.Text), lessonfiles.Pack(string(translation))
 	}
 	doc := export.Standalone(shown, from, to, hash, f.app())

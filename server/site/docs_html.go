@@ -87,7 +87,7 @@ func siteHref(p page, from docPage, href string) string {
 	dir, name := path.Split(file)
 	id, isScenario := strings.CutSuffix(name, ".iq")
 	switch {
-	case isScenario && dir == "scenarios/":
+	case isScenario && dir == "scenarios/lessons/":
 		return p.Home + "s/" + id + "/"
 	case isScenario && dir == "scenarios/exercises/":
 		return p.App("ex=" + id)

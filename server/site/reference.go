@@ -24,7 +24,7 @@ import (
 type reference struct{ page }
 
 // scenarioFile returns a link to the source of a lesson.
-func (r reference) scenarioFile(id string) string { return r.Root + "scenarios/" + id + ".iq" }
+func (r reference) scenarioFile(id string) string { return r.Root + "scenarios/lessons/" + id + ".iq" }
 
 // row is a form, what it means, and an example.
 type row struct{ Form, Means, Example string }

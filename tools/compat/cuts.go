@@ -49,7 +49,10 @@ func (c cli) storeShared() (string, error) {
 // SOURCE-NUMBER.KIND.SEVERITY.jsonl.gz.
 func (c cli) storeCuts() error {
 	samples, _ := fs.Glob(os.DirFS(c.dir), "web/samples/*.rec") // the patterns are valid
-	lessons, _ := fs.Glob(os.DirFS(c.dir), "scenarios/*.iq")
+	lessons, _ := fs.Glob(os.DirFS(c.dir), "scenarios/lessons/*.iq")
+	if lessons == nil { // releases up to 88867d14
+		lessons, _ = fs.Glob(os.DirFS(c.dir), "scenarios/*.iq")
+	}
 	inLessons := map[string]bool{}
 	for i, source := range append(samples, lessons...) {
 		found, err := c.findings(source)

@@ -86,7 +86,7 @@ func TestCatchesRemovedFlag(t *testing.T) {
 
 func TestCatchesInsertedLessonStep(t *testing.T) {
 	t.Parallel()
-	current, err := mutate(t, "scenarios/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0").probe("app", "", "links")
+	current, err := mutate(t, "scenarios/lessons/forgotten-done.iq", `(?m)^== others`, "Add a\n\n$0").probe("app", "", "links")
 	if err != nil {
 		t.Fatal(err)
 	}

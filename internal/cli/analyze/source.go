@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/report"
+	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
@@ -157,7 +158,7 @@ func (s *source) find(cmd *cobra.Command, name string, p *progress) (in *load.In
 	} else if name == "-" {
 		in, err = load.FindIn(cmd.Context(), "stdin", cmd.InOrStdin(), p.update, options...)
 	} else {
-		in, err = load.Find(cmd.Context(), name, p.update, options...)
+		in, err = load.Find(cmd.Context(), lessonpath.Resolve(name), p.update, options...)
 	}
 	if err != nil {
 		return nil, printable(err)

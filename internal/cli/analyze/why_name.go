@@ -15,6 +15,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis/report"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
+	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
@@ -50,7 +51,7 @@ func (l *liveQuestion) parse(cmd *cobra.Command, args []string) bool {
 	if len(parts) == 3 {
 		l.namespace = parts[1]
 	}
-	info, err := os.Stat(args[0])
+	info, err := os.Stat(lessonpath.Resolve(args[0]))
 	if err != nil {
 		return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 	}

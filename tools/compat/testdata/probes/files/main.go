@@ -44,7 +44,7 @@ func check(err error) {
 
 func write() {
 	files := map[string]string{}
-	for _, glob := range []string{"*.iq", "*.zh.md", "exercises/*.iq", "exercises/*.zh.md"} {
+	for _, glob := range []string{"*.iq", "*.zh.md", "lessons/*.iq", "lessons/*.zh.md", "exercises/*.iq", "exercises/*.zh.md"} {
 		names, err := filepath.Glob("scenarios/" + glob)
 		check(err)
 		for _, name := range names {
