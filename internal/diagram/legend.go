@@ -14,6 +14,7 @@ type Legend struct {
 	// Owner, if set, returns the name and the colour of a key's real owner, or draw.None if it knows of none.
 	Owner func(key string) (name string, ink draw.Ink)
 
+	keys    []string
 	by      grouping
 	groups  []string       // in the order of their colours
 	colours map[string]int // by group
@@ -53,7 +54,7 @@ func KeysOf(rec *trace.Recorder) (keys []string) {
 // NewLegend returns the legend of a run with some keys. Up to eight keys get a colour each. More keys are
 // coloured by owner, or else by namespace. If neither gives two to eight groups, the colours repeat.
 func NewLegend(keys []string) *Legend {
-	l := &Legend{by: groupingOf(keys)}
+	l := &Legend{keys: keys, by: groupingOf(keys)}
 	for _, key := range keys {
 		l.Ink(key)
 	}
@@ -61,6 +62,9 @@ func NewLegend(keys []string) *Legend {
 	l.tags.assign(keys, tagged)
 	return l
 }
+
+// Keys returns the keys that the legend was made with.
+func (l *Legend) Keys() []string { return l.keys }
 
 func groupingOf(keys []string) grouping {
 	if len(keys) <= draw.TokenColours {

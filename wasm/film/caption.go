@@ -10,14 +10,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// keys returns the keys whose tokens step n can show. A control loop has no tokens.
-func (k Look) keys(line *model.Timeline, n int) keycolour.Keys {
-	line = line.Open(n, k.selection())
-	if line.IsLoop() {
-		return keycolour.Keys{}
-	}
-	rec := line.Head().Recorder()
-	return keycolour.OfRun(line.Head(), line.Sizer(n).Legend(rec).Ink)
+// keysAt returns the keys whose tokens step n can show.
+func keysAt(line *model.Timeline, n int) keycolour.Keys {
+	return keycolour.OfRun(line.Head(), line.Sizer(n).Legend(line.Head().Recorder()))
 }
 
 // captionRuns converts a caption's markup to runs. Code is bold as well as monospaced, because

@@ -3,9 +3,11 @@ package film
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -67,14 +69,9 @@ func (f *Film) Frame(n int, k Look) Picture {
 
 // Panel draws step n without room around it.
 func (f *Film) Panel(n int, k Look) Picture {
-	v := f.view(n, k)
-	if line := f.Line.Open(n, k.selection()); line.IsLoop() {
-		d := k.diagram(line, n, v.Layout)
-		return Picture{Shapes: d.Shapes, W: d.W, H: d.H, Title: f.title(k.Lang), Desc: strings.TrimSpace(Plain(f.Beat(n, k.Lang)) + " " + d.Summary())}
-	}
-	_, _, shapes := k.stage(f.Line, n, v)
-	w, h := v.Size()
-	return Picture{Shapes: shapes, W: w, H: h, Title: f.title(k.Lang), Desc: Plain(f.Beat(n, k.Lang))}
+	pic := k.draw(f.Line, n, f.view(n, k))
+	desc := strings.TrimSpace(Plain(f.Beat(n, k.Lang)) + " " + pic.Summary())
+	return Picture{Shapes: pic.Still(), W: pic.W, H: pic.H, Title: f.title(k.Lang), Desc: desc}
 }
 
 // view is how step n is drawn.
@@ -92,31 +89,25 @@ func (f *Film) view(n int, k Look) scene.View {
 		v.Detail.Base, v.Detail.Cap = f.Run.World.Ladder()
 	}
 	v.Detail.Asked = f.Run.Asks(n)
-	if !f.Line.IsLoop() {
-		w, _ := v.Size()
-		v.Options = pipeline.Options{W: w, H: f.Line.FullHeight(v), Sizer: f.Line.Sizer(n)}
-		v.Subject = f.Line.Step(n).Subject
-	}
+	w, _ := v.Size()
+	v.Options = pipeline.Options{W: w, H: f.Line.FullHeight(v), Sizer: f.Line.Sizer(n)}
+	v.Subject = f.Line.Step(n).Subject
 	return v
 }
 
-// moves are the shapes of a step, and what moves on the way to them.
-func moves(line *model.Timeline, n int, v scene.View) ([]draw.Shape, []scene.Move) {
-	s := line.At(n)
-	v.Now = max(s.At, v.Now)
-	v.Prev = line.At(n - 1)
-	if v.Options.Sizer == nil {
-		v.Options.Sizer = line.Sizer(n)
-	}
-	return Stage(line, n, v).Shapes, scene.Trips(v.Prev, s, line.Events(n), v)
+func (k Look) selection() loop.Selection {
+	return loop.Selection{Informer: k.Informer, Controller: k.Controller, Key: k.Key, Plan: k.View}
+}
+
+func (k Look) draw(line *model.Timeline, n int, v scene.View) diagram.Picture {
+	step := stepview.At(line.Open(n, k.selection()), n, v, k.Lang)
+	step.Selection = k.selection()
+	return step.Draw()
 }
 
 // Stage draws the pipeline after step n and emphasises the step's subject.
 func Stage(line *model.Timeline, n int, v scene.View) emphasis.Diagram {
-	step := emphasis.Step{State: line.At(n)}
-	if !line.Source().IsLoop() {
-		step.Subject = line.Step(n).Subject
-	}
+	step := emphasis.Step{State: line.At(n), Subject: line.Step(n).Subject}
 	v.Subject = step.Subject
 	shapes := scene.Build(step.State, v)
 	if n <= line.First() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -72,7 +73,7 @@ func NewReel(of Story, from, to int) *Reel {
 	for n := from; n <= to; n++ {
 		caption := of.Said(n)
 		r.descs = append(r.descs, Plain(caption))
-		said := wrapRuns(captionRuns(caption, of.Look.keys(of.Line, n)), w, saidSize)
+		said := wrapRuns(captionRuns(caption, keysAt(of.Line, n)), w, saidSize)
 		r.said = append(r.said, said)
 		lines = max(lines, len(said))
 	}
@@ -121,13 +122,15 @@ func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, Tick) }
 
 func (r *Reel) stay(n int) time.Duration { return cmp.Or(r.Stay, r.of.Dwell(n)) }
 
-// stage is like Look.stage, but omits the moves that the reel does not play.
+// stage returns the shapes of step n, the moves that the reel plays before them, and the shapes that then rest.
 func (r *Reel) stage(n int) (shapes []draw.Shape, leading []scene.Move, still []draw.Shape) {
-	shapes, leading, still = r.of.Look.stage(r.of.Line, n, r.of.View(n))
+	pic := r.of.Look.draw(r.of.Line, n, r.of.View(n))
+	leading = pic.Trips()
+	still = diagram.MarkLastTrip(pic.Shapes, leading)
 	if r.Cut || n == r.from {
 		leading = nil
 	}
-	return shapes, leading, still
+	return pic.Shapes, leading, still
 }
 
 // picture puts a frame of step n above the step's caption.

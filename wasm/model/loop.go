@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
@@ -88,9 +89,23 @@ func (t *Timeline) Open(n int, s loop.Selection) *Timeline {
 	for _, step := range t.steps[1:] {
 		line.CutAt(step.Label, p.Local(step.End), step.At)
 	}
+	line.sizer.Outer = outerLoop{t, informer}
+	if l.run.Steps != nil {
+		line.cutChapters(func(int) bool { return false })
+	}
 	l.pipeline, l.informer, l.controller, l.from, l.to = line, informer, controller, p.From, p.To
 	return line
 }
+
+// outerLoop gives the tokens of a control loop to its captions and to the pipeline of one informer.
+type outerLoop struct {
+	line     *Timeline
+	informer trace.ComponentID
+}
+
+func (o outerLoop) moment() loop.Moment         { return o.line.Loop(o.line.Last(), 0) }
+func (o outerLoop) Legend() *diagram.Legend     { return o.moment().Legend() }
+func (o outerLoop) ObjectKey(key string) string { return o.moment().TokenKey(o.informer, key) }
 
 // cutTransitions makes a step of each transition, for a trace that has no Step events.
 func (t *Timeline) cutTransitions() {

@@ -23,14 +23,14 @@ func (t *Timeline) Sizer(n int) *pipeline.Sizer {
 	if n >= 0 && n < len(t.chapters) {
 		return t.chapters[n]
 	}
-	if t.rec.Len() > maxSessionEvents {
+	if t.IsLoop() || t.rec.Len() > maxSessionEvents {
 		return &t.sizer
 	}
 	n = max(t.First(), min(n, t.Last()))
 	if t.recent.sizer == nil || t.recent.n != n || t.recent.step != t.Step(n) {
 		first := max(t.First(), (n/quietSteps-1)*quietSteps)
 		steps := t.diagramSteps(first, n+1)
-		t.recent = recentSizer{n, t.Step(n), &pipeline.Sizer{Steps: func() []pipeline.Step { return steps }}}
+		t.recent = recentSizer{n, t.Step(n), &pipeline.Sizer{Outer: t.sizer.Outer, Steps: func() []pipeline.Step { return steps }}}
 	}
 	return t.recent.sizer
 }
@@ -57,26 +57,28 @@ func (t *Timeline) diagramSteps(first, end int) (steps []pipeline.Step) {
 	return steps
 }
 
-// findChapters divides a run into stretches that share a Sizer. A lesson's own chapters often have only three
-// steps, and the boxes would move too often.
+// findChapters makes the steps of a run share their layout, unless the run is too long.
 func (t *Timeline) findChapters(run *scenarios.Run) {
-	if t.rec.Len() > maxSharedEvents {
-		return
+	switch {
+	case t.rec.Len() > maxSharedEvents:
+	case !t.IsLoop():
+		t.cutChapters(run.Asks)
+	case len(run.Steps) <= maxSizedSteps:
+		t.loop.run.Steps = t.moments
 	}
-	if t.IsLoop() {
-		if len(run.Steps) <= maxSizedSteps {
-			t.loop.run.Steps = t.moments
-		}
-		return
-	}
-	for len(t.chapters) < len(run.Steps) {
+}
+
+// cutChapters divides the steps into stretches that share a Sizer. A lesson's own chapters often have only three
+// steps, and the boxes would move too often.
+func (t *Timeline) cutChapters(asks func(step int) bool) {
+	for len(t.chapters) <= t.Last() {
 		first := len(t.chapters)
-		end := min(len(run.Steps), first+maxSharedSteps)
-		sizer := &pipeline.Sizer{Enlarge: true, Steps: func() []pipeline.Step {
+		end := min(t.Last()+1, first+maxSharedSteps)
+		sizer := &pipeline.Sizer{Enlarge: true, Outer: t.sizer.Outer, Steps: func() []pipeline.Step {
 			start := max(0, first-1) // the motion into a chapter starts at the step before it
 			steps := t.diagramSteps(start, end)
 			for i := range steps {
-				steps[i].Asked = run.Asks(start + i)
+				steps[i].Asked = asks(start + i)
 			}
 			return steps
 		}}

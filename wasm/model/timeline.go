@@ -74,6 +74,7 @@ func New(rec *trace.Recorder, seq uint64, start func(*state.State)) *Timeline {
 	t := &Timeline{rec: rec, start: start, head: s, failed: map[trace.ID]bool{}, points: []checkpoint{{0, s.Clone()}}}
 	if loop.Applies(rec) {
 		t.loop = &loopLine{}
+		t.sizer.Outer = outerLoop{line: t}
 	}
 	t.steps = []Step{{}}
 	t.fold(seq)

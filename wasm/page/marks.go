@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
@@ -42,10 +41,10 @@ func (l *markLayer) show(id string, shapes []draw.Shape, o still.Options, pal dr
 	}
 }
 
-// legend returns the colours of the diagram's keys, or nil if the diagram has no tokens.
+// legend returns the colours of the diagram's keys, or nil if there is no diagram.
 func (p *Page) legend() *diagram.Legend {
 	switch s := p.Shown(); {
-	case s == nil || p.Plan() == loop.Plan:
+	case s == nil:
 	case p.isLive():
 		return p.LiveScreen().Legend()
 	case p.Head != nil:
@@ -59,10 +58,10 @@ func (p *Page) caption(line string) *dom.Node {
 	var keys keycolour.Keys
 	switch legend := p.legend(); {
 	case legend == nil:
-	case p.isLive() || p.Head.Run == nil:
+	case p.isLive():
 		keys = keycolour.OfState(p.Shown(), legend.Ink)
 	default:
-		keys = keycolour.OfRun(p.Shown(), legend.Ink)
+		keys = keycolour.OfRun(p.Shown(), legend)
 	}
 	if p.marks.key != "" {
 		p.later(p.refreshMarks)

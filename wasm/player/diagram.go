@@ -32,15 +32,23 @@ func (p *Player) diagramOptions(v scene.View) (o pipeline.Options) {
 		}
 		return o
 	}
-	scale := min(boxW/(o.W+2*scene.Margin), boxH/(o.H+2*scene.Margin))
+	zoom := 1.0
 	if v.Detail.Recent && p.Layout() == "wide" { // a real cluster needs room more than large text
-		scale *= 0.8
+		zoom = 0.8
 	}
-	scale = max(scale, (v.MinText()-1)/v.MinText())
-	o.W = max(math.Floor(boxW/scale-2*scene.Margin), minRoomW)
-	o.H = max(math.Floor(boxH/scale-2*scene.Margin), minRoomH)
+	o.W, o.H = roomOnStage(v, boxW, boxH, zoom)
 	o.Links = p.Layout() != "embed"
 	return o
+}
+
+// roomOnStage returns the size at which a view fills a stage. A zoom below 1 gives more room and smaller text.
+func roomOnStage(v scene.View, stageW, stageH, zoom float64) (w, h float64) {
+	w, h = v.Size()
+	scale := zoom * min(stageW/(w+2*scene.Margin), stageH/(h+2*scene.Margin))
+	scale = max(scale, (v.MinText()-1)/v.MinText())
+	w = max(math.Floor(stageW/scale-2*scene.Margin), minRoomW)
+	h = max(math.Floor(stageH/scale-2*scene.Margin), minRoomH)
+	return w, h
 }
 
 // followLink handles a click on a link in the pipeline diagram. It returns false if the ID is not a link.

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/phases"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -93,15 +93,17 @@ func (p *Player) followSelection() {
 	}
 	if p.showsLoop() {
 		p.Hash.Zone = ""
-	} else if phases.Reconciles(p.walked.events) > 1 {
-		p.walked = walk{} // the pipeline diagram cannot animate a key that goes round several times
 	}
 }
 
 func (p *Player) loopView() loop.View {
 	v := loop.View{Lang: p.Lang(), Layout: p.layoutFor(loop.Plan)}
-	if w, h := p.Window.BoxW, p.Window.BoxH; v.Layout == scene.Wide && w > 0 && h > 0 {
+	switch w, h := p.Window.BoxW, p.Window.BoxH; {
+	case w <= 0 || h <= 0:
+	case v.Layout == scene.Wide:
 		v.W, v.H = loop.Room(w, h)
+	default:
+		v.W, v.H = roomOnStage(scene.View{Layout: v.Layout}, w, h, 1)
 	}
 	v.Controls = p.loopControls(v.Layout)
 	v.Closed = corepath.Position(p.Head.Lesson) > 0 // the path opens the boxes after its control loop lessons
@@ -111,11 +113,6 @@ func (p *Player) loopView() loop.View {
 		v.Cause = p.loop.cause
 	}
 	return v
-}
-
-func (p *Player) loopDiagram(step, part int) *loop.Diagram {
-	m := p.Head.Line.Source().Loop(step, part)
-	return loop.Build(m, p.Hash.selection().Apply(m, p.loopView()))
 }
 
 // Loop returns the control loop's diagram and panels, or nil if the page has none. The type is internal to
@@ -130,7 +127,7 @@ func (p *Player) Loop() *loopplay.Panel {
 		key.part = 0 // a pipeline numbers its own parts
 	}
 	if key != p.loop.key {
-		d := p.loopDiagram(key.step, key.part)
+		d := stepview.Step{Line: h.Line, N: key.step, Part: key.part, Loop: v, Selection: key.selection}.BuildLoop()
 		p.loop.key, *panel = key, loopplay.Panel{Diagram: d, Selection: key.selection, Plan: p.Plan()}
 		if r := d.Roster; !p.showsLoop() {
 			informer, controller, _ := r.Pair(p.Hash.Informer, p.Hash.Controller)
@@ -156,40 +153,11 @@ func (p *Player) shownLoop() *loop.Diagram {
 	return p.Loop().Diagram
 }
 
-// loopMove animates the walk to d, or the walk back to it at twice the speed.
-func (p *Player) loopMove(d *loop.Diagram) Move {
-	h, before, after := p.Head, d, d
-	switch what := p.walked.what; {
-	case what == "back":
-		after = p.loopDiagram(h.Step+1, 0)
-	case what == "unpart":
-		after = p.loopDiagram(h.Step, h.Part+1)
-	case h.Part > 1:
-		before = p.loopDiagram(h.Step, h.Part-1)
-	default:
-		before = p.loopDiagram(h.Step-1, 0)
-	}
-	moves := loop.Moves(before, after)
-	length := scene.Total(moves)
-	start, speed, ms := 0.0, h.Speed, length/h.Speed
-	if before == d {
-		start, speed, ms = length, -2, length/2
-	}
-	return Move{What: p.walked.what, Ms: ms, W: d.W, H: d.H, Title: p.Spoken(),
-		Frame: func(ms float64) []draw.Shape { return scene.At(after.Shapes, moves, start+ms*speed) }}
-}
-
 func (p *Player) loopTimeline(width float64) []draw.Shape {
 	h := p.Head
 	p.scrub0 = h.Line.First()
 	steps := loopplay.TimelineSteps(h.Line, h.Lesson, h.Run, h.Step, p.Lang())
 	return p.Loop().Diagram.Timeline(steps, width, p.ScrubHeight())
-}
-
-// loopStill draws step n of a control loop with no selection.
-func (p *Player) loopStill(line *model.Timeline, n int, layout scene.Layout) Picture {
-	d := loop.Build(line.Loop(n, 0), loop.View{Layout: layout, Lang: p.Lang()})
-	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}
 }
 
 // LoopAction is a message from the panels of the control loop.
@@ -283,17 +251,4 @@ func (p *Player) pipelineState() *state.State {
 		return h.Line.Open(h.Step, s).At(h.Step)
 	}
 	return p.Head.Whole
-}
-
-// loopAfter draws the control loop at the end of an interleaving.
-func (p *Player) loopAfter(way []int) Picture {
-	w, err := p.Orders.X.After(way)
-	if err != nil {
-		return Picture{}
-	}
-	line := model.New(w.Recorder(), 0, nil)
-	line.CutSteps()
-	pic := p.loopStill(line, line.Last(), scene.Embed)
-	pic.Title = p.OrdersWay()
-	return pic
 }

@@ -7,9 +7,9 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/ui/phases"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // walk is how the playhead came to where it is, when the way there is to be seen: by a step, back
@@ -27,6 +27,8 @@ type motion struct {
 	then *Move  // what moves after time has passed
 
 	long bool // the result is seconds away
+
+	outside *loop.Diagram // where an opening starts; nil is the empty loop
 }
 
 // timeMs is how long passing time is shown, whatever its length: time is compressed, and the
@@ -55,8 +57,10 @@ func (p *Player) show(was, is look) {
 		p.stop()
 	}
 	switch opens := p.opens(was.picture, is.picture); {
-	case opens, p.motion.what == "open" && isPipeline && resized: // the new lesson's stage has another size
-		p.emit(p.openingMove(is.picture))
+	case opens:
+		p.emit(p.openingMove(was.picture.loop, is.picture))
+	case p.motion.what == "open" && isPipeline && resized: // the new lesson's stage has another size
+		p.emit(p.openingMove(p.motion.outside, is.picture))
 	case is.picture.page == "":
 		p.stop()
 		p.painted = pictureKey{}
@@ -92,50 +96,53 @@ func (p *Player) way(k pictureKey) Move {
 // passing shows that time passes in the state before the step.
 func (p *Player) passing(w walk) Move {
 	h, speed := p.Head, p.Head.Speed
-	v := p.view(w.from)
-	width, height := v.Size()
-	at, before := h.Line.Step(h.Step-1).At, p.subjectOf(h.Step-1, 0)
+	before := p.stepView(w.from, p.subjectOf(h.Step-1, 0))
+	before.N--
+	width, height := before.View.Size()
+	at := h.Line.Step(h.Step - 1).At
 	return Move{What: "time", Ms: timeMs / speed, W: width, H: height, Title: p.Spoken(), Frame: func(ms float64) []draw.Shape {
-		v.Now = at + int64(min(ms*speed/timeMs, 1)*float64(w.wait))
-		return p.emphasised(w.from, v, before).Shapes
+		before.View.Now = at + int64(min(ms*speed/timeMs, 1)*float64(w.wait))
+		return before.Draw().Shapes
 	}}
 }
 
 // moves is what moves between the two states of the walk.
 func (p *Player) moves(k pictureKey) Move {
-	if k.loop != nil {
-		if a := p.phases(); a != nil {
-			return p.phasedMove(a, k)
-		}
-		return p.loopMove(k.loop)
-	}
-	w, speed := p.walked, p.Head.Speed
 	if p.Compared() != nil {
 		return p.comparisonMove(p.draw(k).Picture)
 	}
-	if w.what == "back" || w.what == "unpart" {
-		before := p.Head.Now
-		v := p.view(w.from)
-		v.Prev = before
-		if w.what == "back" && p.Hash.Page != "live" { // draw the step that is undone as it was drawn
-			undone := p.Head.Step + 1
-			k.subject = p.subjectOf(undone, 0)
-			v.Subject = k.subject.named
-			v.Began = p.Head.Line.Step(undone - 1).At
-			v.Now = p.Head.Line.Step(undone).At
-			v.Detail.Asked = p.Head.Run != nil && p.Head.Run.Asks(undone)
-			v.Options.Sizer = p.Head.Line.Sizer(undone)
-		}
-		moves := scene.Trips(before, w.from, w.events, v)
-		undone := Picture{Shapes: p.emphasised(w.from, v, k.subject).Shapes, Title: p.Spoken()}
-		undone.W, undone.H = v.Size()
-		return playback(w.what, undone, moves, rewind)
+	w, speed := p.walked, p.Head.Speed
+	var end diagram.Picture
+	switch {
+	case w.what == "back" || w.what == "unpart":
+		end, speed = undoneStep(p).Draw(), rewind
+	case p.Live != nil:
+		step := p.stepView(p.Head.Now, k.subject)
+		step.View.Prev, step.Events = w.from, w.events
+		end = step.Draw()
+	default:
+		end = p.draw(k).step
 	}
-	v := p.view(p.Head.Now)
-	v.Prev = w.from
-	pic := p.draw(k) // the picture at the end, which is shown when it is reached
-	pic.Shapes = pic.bare
-	return playback(w.what, pic.Picture, scene.Trips(w.from, p.Head.Now, w.events, v), speed)
+	return playback(w.what, Picture{end.Shapes, end.W, end.H, p.Spoken()}, end.Trips(), speed)
+}
+
+// undoneStep returns the step or the part that a walk back has left, as it was drawn.
+func undoneStep(p *Player) stepview.Step {
+	h, w := p.Head, p.walked
+	n, part := h.Step+1, 0
+	if w.what == "unpart" {
+		n, part = h.Step, h.Part+1
+	}
+	step := p.stepView(w.from, p.subjectOf(n, part))
+	step.N, step.Part, step.Events = n, part, w.events
+	v := &step.View
+	v.Prev = h.Now
+	if part == 0 && step.Line != nil {
+		v.Began, v.Now = h.At(), h.Line.Step(n).At
+		v.Detail.Asked = h.Run != nil && h.Run.Asks(n)
+		v.Options.Sizer = h.Line.Sizer(n)
+	}
+	return step
 }
 
 // rewind is the speed of a step back.
@@ -153,31 +160,6 @@ func playback(what string, end Picture, moves []diagram.Move, speed float64) Mov
 		Frame:  func(ms float64) []draw.Shape { return diagram.At(end.Shapes, moves, start+ms*speed) },
 		Layers: func(ms float64) diagram.Frame { return frames.At(start + ms*speed) },
 	}
-}
-
-// phases returns the animation of a walk in a lesson that one transition cannot show, or nil.
-func (p *Player) phases() *phases.Animation {
-	switch h, what := p.Head, p.walked.what; {
-	case h.Run == nil || p.Compared() != nil:
-	case what == "step" && p.InTurn():
-		return phases.OfAction(h.Line, h.Step)
-	case what == "step":
-		return phases.OfStep(h.Line, h.Step)
-	case what == "back":
-		return phases.OfStep(h.Line, h.Step+1)
-	}
-	return nil
-}
-
-func (p *Player) phasedMove(a *phases.Animation, k pictureKey) Move {
-	a.Loop, a.Selection = p.loopView(), p.Hash.selection()
-	start, speed, ms := 0.0, p.Head.Speed, a.Ms/p.Head.Speed
-	if p.walked.what == "back" {
-		start, speed, ms = a.Ms, rewind, a.Ms/-rewind
-	}
-	pic := p.draw(k)
-	return Move{What: p.walked.what, Ms: ms, W: pic.W, H: pic.H, Title: pic.Title,
-		Frame: func(ms float64) []draw.Shape { return a.Frame(start + ms*speed) }}
 }
 
 // Arrived says that what moved has come to its end.

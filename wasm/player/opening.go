@@ -1,6 +1,7 @@
 package player
 
 import (
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
@@ -27,14 +28,17 @@ func (p *Player) opens(was, is pictureKey) bool {
 	return changed && !p.calm() && (starts || was.loop != nil && p.hasLoop())
 }
 
-// openingMove grows the box whose inside the picture shows.
-func (p *Player) openingMove(k pictureKey) Move {
-	pic, wait := p.draw(k), overviewMs
-	if p.hasLoop() {
-		wait = 0
+// openingMove grows the box whose inside the picture shows. It starts from the loop that was on the stage, or
+// from an empty one at the start of a lesson.
+func (p *Player) openingMove(outside *loop.Diagram, k pictureKey) Move {
+	p.motion = motion{what: "open", outside: outside}
+	pic, wait := p.draw(k), 0.0
+	if outside == nil || !p.hasLoop() {
+		outside = &loop.Diagram{W: pic.W, H: pic.H}
+		wait = overviewMs
 	}
-	frame := loop.Opening(k.plan, loop.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H}, pic.Shapes)
-	p.motion = motion{what: "open"}
+	informer, queue := loop.Inside(k.plan)
+	opening := diagram.NewOpening(outside.Picture(), pic.step, [4]bool{diagram.Informer: informer, diagram.Queue: queue})
 	return Move{What: "open", Ms: wait + openingMs, W: pic.W, H: pic.H, Title: pic.Title,
-		Frame: func(ms float64) []draw.Shape { return frame((ms - wait) / openingMs) }}
+		Frame: func(ms float64) []draw.Shape { return opening.At((ms - wait) / openingMs) }}
 }

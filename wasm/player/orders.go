@@ -114,9 +114,8 @@ func (p *Player) OrdersScreen() interleavings.Screen {
 	s.Scripted = p.Head != nil && p.Head.Run != nil
 	s.HasPlayground = !p.Hash.Frame.ReadOnly && (p.Hash.Page == "lesson" || p.Hash.Page == "play")
 	s.Pipeline = scene.View{Plan: p.Plan(), Text: p.plainT}
-	if p.hasLoop() {
-		s.DrawLoop = func(way []int) interleavings.Picture { return interleavings.Picture(p.loopAfter(way)) }
-	} else if h := p.Head; h != nil && h.World != nil {
+	s.LimitsRequeues = p.hasLoop()
+	if h := p.Head; h != nil && h.World != nil {
 		s.Pipeline.Detail.Base, s.Pipeline.Detail.Cap = h.World.Ladder()
 	}
 	return s

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
@@ -25,13 +26,11 @@ type Picture struct {
 	Title  string
 }
 
-// drawn is a picture that was built, with what it follows from. bare is without what stands
-// elsewhere in another future.
+// drawn is a picture that was built, with what it follows from.
 type drawn struct {
 	key pictureKey
 	Picture
-	bare []draw.Shape
-	tone draw.Ink // of the step's subject, or None
+	step diagram.Picture // without the last trip and the keys of another branch
 }
 
 // pictureKey is all that a picture follows from. Pages without one have the zero key.
@@ -102,23 +101,20 @@ func (p *Player) draw(k pictureKey) drawn {
 		}
 	}
 	d := drawn{key: k}
-	s := p.Shown()
-	v := p.view(s)
-	if k.loop != nil {
-		d.Shapes, d.W, d.H = k.loop.Shapes, k.loop.W, k.loop.H
-	} else if l := liveGraph(p); l != nil {
+	if l := liveGraph(p); l != nil {
 		d.W, d.H = live.GraphSize(k.boxW, k.boxH, p.Unit())
 		d.Shapes = l.Snapshot(d.W, d.H)
 	} else if p.Compared() != nil {
 		d.Shapes, d.W, d.H = p.comparison(p.Rivals())
 	} else {
-		d.W, d.H = v.Size()
-		marked := p.emphasised(s, v, k.subject)
-		d.Shapes, d.bare, d.tone = marked.Shapes, marked.Shapes, marked.Tone
-		if p.still() && p.Head != nil && p.Hash.Page != "live" && v.Prev != nil {
-			d.Shapes = scene.Trail(d.Shapes, scene.Trips(v.Prev, s, p.Head.Events(), v))
+		step := p.stepView(p.Shown(), k.subject)
+		step.Built = k.loop
+		d.step = step.Draw()
+		d.Shapes, d.W, d.H = d.step.Shapes, d.step.W, d.step.H
+		if p.still() && step.Line != nil {
+			d.Shapes = d.step.Still()
 		}
-		d.Shapes = p.ghosts(d.Shapes, v)
+		d.Shapes = p.ghosts(d.Shapes, step.View)
 	}
 	d.Title = p.Spoken()
 	p.drawn[1], p.drawn[0] = p.drawn[0], d
@@ -213,9 +209,7 @@ func (p *Player) Focus() string {
 // PictureSVG is the moment as a document of its own, in the colours that are shown.
 func (p *Player) PictureSVG() (svg string, w, h float64) {
 	stageH := p.Window.BoxH
-	if !p.hasLoop() { // a file is as high as its contents
-		p.Window.BoxH = 0
-	}
+	p.Window.BoxH = 0 // a file is as high as its contents
 	p.Tools.exporting = true
 	pic, _ := p.Picture()
 	p.Window.BoxH, p.Tools.exporting = stageH, false

@@ -3,10 +3,9 @@ package player
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -87,16 +86,14 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	if err != nil {
 		return Picture{}, false
 	}
-	if h.Line.IsLoop() {
-		d := loop.Build(h.Line.Loop(h.Step, 0), loop.View{Lang: p.Lang(), Layout: scene.Wide, Closed: true})
-		return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
-	}
-	v := scene.View{Plan: emphasis.Plan(l), Text: p.plainT, Now: max(h.Now.At, h.At()), Prev: h.Before}
+	v := scene.View{Plan: emphasis.Plan(l), Text: p.plainT}
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
 	v.Detail.Asked = h.Run.Asks(h.Step)
-	pic.W, pic.H = v.Size()
-	pic.Shapes = film.Stage(h.Line, h.Step, v).Shapes
-	return pic, true
+	shown := stepview.At(h.Line, h.Step, v, p.Lang())
+	shown.View.Options.Sizer = nil // one step does not need the layout of its chapter
+	shown.Loop.Closed = true
+	d := shown.Draw()
+	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 }
 
 // Score is how many lessons are done, how many questions of theirs were answered, and how many

@@ -1,11 +1,11 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"cmp"
+
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/standalone/codepane"
 	"github.com/informerscope/informerscope/scenarios"
-	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -75,38 +75,20 @@ func (p *Player) recorder(step int, embed bool) *Player {
 // figure goes to step n, and returns its diagram with the motion from the step before.
 func (p *Player) figure(n int) standalone.Figure {
 	p.followSelection()
-	before := p.figureLoop()
 	p.walked = walk{}
 	p.goTo(n)
 	p.followSelection()
 	p.Ask.Open = p.Gate() != nil // the diagram must not give the answer away
-	pic, _ := p.Picture()
-	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: p.Title()}
-	walked := p.walked.what != ""
-	if d := p.figureLoop(); d != nil {
-		f.Shapes, f.W, f.H = d.Shapes, d.W, d.H
-		if f.Label = d.Summary(); walked {
-			f.Moves = loop.Moves(before, d)
-		}
-		return f
-	}
-	if !p.Head.First() {
+	pic := p.draw(p.pictureKey())
+	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: pic.step.Summary()}
+	if f.Label == "" && !p.Head.First() {
 		f.Label = plain(p.caption(n))
 	}
-	if walked {
-		f.Moves = scene.Trips(p.walked.from, p.Head.Now, p.walked.events, p.view(p.Head.Now))
+	f.Label = cmp.Or(f.Label, p.Title())
+	if p.walked.what != "" {
+		f.Moves = pic.step.Trips()
 	}
 	return f
-}
-
-// figureLoop is like shownLoop, but fills the recorder's room if it has one.
-func (p *Player) figureLoop() *loop.Diagram {
-	if !p.showsLoop() || p.Window.BoxH == 0 {
-		return p.shownLoop()
-	}
-	m, v := p.Head.Line.Loop(p.Head.Step, p.Head.Part), p.loopView()
-	v.W, v.H = p.Window.BoxW-2*scene.Margin, p.Window.BoxH-2*scene.Margin
-	return loop.Build(m, p.Hash.selection().Apply(m, v))
 }
 
 // subjectMetrics returns a line for each metric that the step is about. The file has no panel for them.

@@ -5,9 +5,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/emphasis"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/scene"
 )
 
 // subject identifies the step, or the part of a step, whose subject a pipeline diagram emphasises.
@@ -36,37 +35,32 @@ func (p *Player) subjectOf(step, part int) subject {
 		return subject{}
 	}
 	s := subject{step: step, part: part}
-	if part == 0 && !p.hasLoop() {
+	if part == 0 {
 		s.named = p.Head.Line.Step(step).Subject
 	}
 	return s
 }
 
-// emphasised draws a state with a subject.
-func (p *Player) emphasised(s *state.State, v scene.View, about subject) emphasis.Diagram {
-	v.Subject = about.named
-	shapes := scene.Build(s, v)
-	if about.step == 0 {
-		return emphasis.Diagram{Shapes: shapes}
+// stepView returns the step at the playhead, with a state and a subject.
+func (p *Player) stepView(s *state.State, about subject) stepview.Step {
+	step := stepview.Step{State: s, View: p.view(s), Emphasised: about.step != 0}
+	step.View.Subject = about.named
+	if h := p.Head; h != nil && p.Live == nil { // the steps of a replay are not those of the timeline
+		step.Line, step.N, step.Part = h.Line, h.Step, h.Part
 	}
-	step := emphasis.Step{State: s, Subject: about.named}
-	if p.Live == nil { // the steps of a replay are not those of the timeline
-		step.Events = p.Head.Line.PartEvents(about.step, about.part)
+	if p.showsLoop() {
+		step.Loop, step.Selection = p.loopView(), p.Hash.selection()
 	}
-	step.W, step.H = v.Size()
-	return emphasis.Apply(shapes, step)
+	return step
 }
 
 // Tone returns the colour of the step's subject, which the caption shares, or draw.None.
 func (p *Player) Tone() draw.Ink {
-	switch k := p.pictureKey(); {
-	case k.loop != nil:
-		return k.loop.Tone
-	case k.subject.step == 0:
+	k := p.pictureKey()
+	if k.subject.step == 0 && k.loop == nil {
 		return draw.None
-	default:
-		return p.draw(k).tone
 	}
+	return p.draw(k).step.Tone
 }
 
 // AboutMetric reports whether the step's subject includes a metric.

@@ -6,18 +6,30 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Build returns the picture of s, painted first to last.
 func Build(s *state.State, v View) []draw.Shape {
-	d := pipeline.Draw(v.step(s), v.pipeline())
-	shapes := scaled(d.Shapes, v.scaleOf(d))
+	shapes := Draw(s, nil, v).Shapes
 	if !v.Trails || v.Prev == nil || v.Prev.Seq >= s.Seq {
 		return shapes
 	}
 	return Trail(shapes, Moves(v.Prev, s, between(v.Prev, s), v))
+}
+
+// Draw returns the picture of s with the trips of the events that lead to it from v.Prev. The result's type is
+// internal to this module, and its API can change.
+func Draw(s *state.State, events []trace.Event, v View) diagram.Picture {
+	d := pipeline.Draw(v.step(s), v.pipeline())
+	k := v.scaleOf(d)
+	pic := diagram.Picture{Shapes: scaled(d.Shapes, k), Boxes: pipeline.Boxes(d.Parts, k)}
+	pic.W, pic.H = v.Size()
+	pic.Trips = func() []Move { return Trips(v.Prev, s, events, v) }
+	pic.Summary = func() string { return "" }
+	return pic
 }
 
 func (v View) step(s *state.State) pipeline.Step {

@@ -184,7 +184,16 @@ func (d *description) firstAndPinned(first, n int, find func(key trace.ID) int) 
 
 // card returns the card of an object.
 func (d *description) card(id string, key trace.ID) flow.Card {
-	c := flow.Card{ID: id, Token: d.token(key), Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
+	return d.cardWith(d.token(key), id, key)
+}
+
+// queueKey returns the card of a key in the workqueue.
+func (d *description) queueKey(id string, key trace.ID) flow.Card {
+	return d.cardWith(d.queueToken(key), id, key)
+}
+
+func (d *description) cardWith(token diagram.Token, id string, key trace.ID) flow.Card {
+	c := flow.Card{ID: id, Token: token, Name: d.fullName(key), Focus: id != "" && id == d.v.Focus, Pinned: d.isPinned(key)}
 	if c.Name == c.Token.Tag {
 		c.Name = ""
 	}
@@ -194,7 +203,7 @@ func (d *description) card(id string, key trace.ID) flow.Card {
 	return c
 }
 
-// bareKey returns the card of a key without its object.
+// bareKey returns the card of an informer's key without its object.
 func (d *description) bareKey(id string, key trace.ID) flow.Card {
 	c := d.card(id, key)
 	c.Token.IsKey = true

@@ -83,7 +83,7 @@ func (a *axis) Set(f *flow.Flow) {
 		}
 		for _, wait := range a.s.Sorted() {
 			x := max(a.x(r, a.remaining(wait)), a.x(r, 0)+4)
-			c.Path(draw.From(x-7, y-15).H(x+7).To(x, y-2).Close(), draw.None, 0).Fill = a.token(wait.Key).Ink
+			c.Path(draw.From(x-7, y-15).H(x+7).To(x, y-2).Close(), draw.None, 0).Fill = a.queueDot(wait.Key).Ink
 		}
 	})
 }

@@ -20,8 +20,19 @@ type legendKey struct {
 	events   uint64
 }
 
+// Outer is the control loop around a pipeline. Both draw the same tokens.
+type Outer interface {
+	Legend() *diagram.Legend
+	// ObjectKey returns the legend's name for an object of the pipeline's informer. That differs from the key if
+	// the object is named like its owner.
+	ObjectKey(key string) string
+}
+
 // Legend returns the colours and tags of the keys in a trace.
 func (z *Sizer) Legend(rec *trace.Recorder) *diagram.Legend {
+	if z.Outer != nil {
+		return z.Outer.Legend()
+	}
 	key := legendKey{rec, min(rec.Len(), diagram.ScannedEvents)}
 	if z.legend == nil || z.legendOf != key {
 		z.legend = diagram.NewLegend(diagram.KeysOf(rec))
@@ -49,12 +60,32 @@ func (v View) legend(s *state.State) *diagram.Legend {
 // shownWhole returns a key with its namespace, or its pseudonym.
 func (d *description) shownWhole(key trace.ID) string { return d.renamer().key(UniqueName(d.s, key)) }
 
-// token returns the square of a key. A delta without a key is grey.
+// objectKey returns the legend's name for an object in the informer.
+func (d *description) objectKey(key string) string {
+	if z := d.v.Sizer; z != nil && z.Outer != nil {
+		return z.Outer.ObjectKey(key)
+	}
+	return key
+}
+
+// token returns the square of an object.
 func (d *description) token(key trace.ID) diagram.Token {
+	return d.tokenAs(key, d.objectKey(d.shownWhole(key)))
+}
+
+// queueToken returns the circle of a key in the workqueue.
+func (d *description) queueToken(key trace.ID) diagram.Token {
+	token := d.tokenAs(key, d.shownWhole(key))
+	token.IsKey = true
+	return token
+}
+
+// tokenAs returns the token that the legend has under a name. A delta without a key is grey.
+func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	if key == 0 {
 		return diagram.Token{Ink: draw.Neutral}
 	}
-	token := d.legend.Token(d.shownWhole(key))
+	token := d.legend.Token(inLegend)
 	token.MinText = d.style.Size
 	name := d.fullName(key)
 	em := draw.TextWidth(name, 1, true, false)
@@ -70,8 +101,17 @@ func (d *description) dot(key trace.ID, isKey bool) diagram.Token {
 	if key == 0 {
 		return d.token(0)
 	}
-	name := d.renamer().key(d.s.Text(key))
+	name := d.objectKey(d.renamer().key(d.s.Text(key)))
 	return diagram.Token{Key: name, Ink: d.legend.Ink(name), IsKey: isKey}
+}
+
+// queueDot is like queueToken, without the cost of a tag.
+func (d *description) queueDot(key trace.ID) diagram.Token {
+	if key == 0 {
+		return d.token(0)
+	}
+	name := d.renamer().key(d.s.Text(key))
+	return diagram.Token{Key: name, Ink: d.legend.Ink(name), IsKey: true}
 }
 
 // legendEntries says what each colour stands for, unless the tokens say that themselves.
@@ -82,17 +122,22 @@ func (d *description) legendEntries() (entries []flow.Block) {
 			keys = append(keys, items[i].Key)
 		}
 	}
+	objects := len(keys)
 	cardsHaveNames := hasPlan(indexerPlans, d.v.Plan) && len(d.s.Store.Items) <= draw.TokenColours && keys != nil
 	for i := 0; i < len(d.s.Keys); i += 1 + len(d.s.Keys)/MaxNamed {
 		keys = append(keys, d.s.Keys[i].ID)
 	}
 	var names []string
 	var tokens []diagram.Token
-	for _, key := range keys {
-		token := d.dot(key, !hasPlan(indexerPlans, d.v.Plan))
+	for i, key := range keys {
+		token, cardOf := d.dot(key, false), d.card
+		if i >= objects {
+			token, cardOf = d.queueDot(key), d.queueKey
+		}
+		token.IsKey = !hasPlan(indexerPlans, d.v.Plan)
 		name := text.Visible(strings.TrimPrefix(d.legend.Group(token.Key), d.renamer().namespace(d.namespace)+"/"))
 		if name == "" && !cardsHaveNames && len(d.s.Keys) <= draw.TokenColours {
-			card := d.card("", key)
+			card := cardOf("", key)
 			name, token.Ink = card.Name, card.Token.Ink
 			token.Tag = card.Token.Tag
 		}

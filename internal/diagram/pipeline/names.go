@@ -56,13 +56,13 @@ func (d *description) shownKey(key string) string {
 // name returns a key for use inside a sentence.
 func (d *description) name(key trace.ID) string { return d.brief(d.fullName(key)) }
 
-// shortName is like name, but returns the tag of a long name.
+// shortName is like name, but returns the tag of a long key in the workqueue.
 func (d *description) shortName(key trace.ID) string {
 	const longest = 12 // bytes
 	if name := d.fullName(key); len(name) <= longest {
 		return name
 	}
-	return d.token(key).Tag
+	return d.queueToken(key).Tag
 }
 
 // brief makes a user's text safe and short enough for a sentence.

@@ -141,7 +141,7 @@ func (d *description) explain(key string, args []string) {
 func (d *description) delayed() *flow.List {
 	order := dueOrderOf(d.s)
 	list := &flow.List{Place: HeapPart, Total: len(d.s.Heap), Unit: "diagram.keys"}
-	list.Dot = func(i int) diagram.Token { return d.dot(order.at(i).Key, true) }
+	list.Dot = func(i int) diagram.Token { return d.queueDot(order.at(i).Key) }
 	positions := d.sample(list.Total, order.find)
 	for _, i := range positions {
 		if order.isExact(i) {
@@ -155,7 +155,7 @@ func (d *description) delayed() *flow.List {
 
 // ticket returns the card of a delayed key.
 func (d *description) ticket(w state.Wait) flow.Card {
-	c := d.bareKey("ticket:"+UniqueName(d.s, w.Key), w.Key)
+	c := d.queueKey("ticket:"+UniqueName(d.s, w.Key), w.Key)
 	c.Delayed = true
 	c.Remaining = float64(d.remaining(w)) / float64(max(1, w.Due-w.Since))
 	if !d.ended() && !d.s.Shut {

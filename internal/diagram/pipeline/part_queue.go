@@ -150,7 +150,7 @@ func (d *description) queueTitle(priorities int) *flow.Text {
 func (d *description) queued() *flow.List {
 	keys := d.s.Queue
 	list := &flow.List{Place: QueuePart, Total: len(keys), Unit: "diagram.keys"}
-	list.Dot = func(i int) diagram.Token { return d.dot(keys[i], true) }
+	list.Dot = func(i int) diagram.Token { return d.queueDot(keys[i]) }
 	hasPriorities := len(keys) > 0 && d.priority(keys[0]) != d.priority(keys[len(keys)-1])
 	seen := map[trace.ID]int{}
 	for _, i := range d.sample(len(keys), func(key trace.ID) int { return slices.Index(keys, key) }) {

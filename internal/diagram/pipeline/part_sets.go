@@ -128,7 +128,7 @@ func (p *painter) setFrames(queue *layout.Node) {
 
 // keyCard returns the card of a key. Each earlier copy of the key adds a plus sign to its ID.
 func (d *description) keyCard(k state.Key, copies int) flow.Card {
-	c := d.bareKey(KeyID(d.s, k.ID), k.ID)
+	c := d.queueKey(KeyID(d.s, k.ID), k.ID)
 	c.ID += strings.Repeat("+", copies)
 	return c
 }

@@ -27,10 +27,10 @@ func (d *description) channel() {
 		return slices.IndexFunc(sent, func(w state.Wait) bool { return w.Key == key })
 	}
 	list := &flow.List{Place: ChannelPart, Total: len(sent), Unit: "diagram.keys"}
-	list.Dot = func(i int) diagram.Token { return d.dot(sent[i].Key, true) }
+	list.Dot = func(i int) diagram.Token { return d.queueDot(sent[i].Key) }
 	ids := map[string]int{}
 	for _, i := range d.sample(len(sent), find) {
-		c := d.bareKey(numbered(ids, "sent:"+d.s.Text(sent[i].Key)), sent[i].Key)
+		c := d.queueKey(numbered(ids, "sent:"+d.s.Text(sent[i].Key)), sent[i].Key)
 		c.Index = i
 		c.Pinned = c.Pinned && find(sent[i].Key) == i
 		if !d.loopEnded() {
@@ -60,7 +60,7 @@ func (d *description) received() (ghosts []flow.Card) {
 		if e.Op != trace.HeapReceive || len(ghosts) == most {
 			continue
 		}
-		c := d.bareKey("", e.Key)
+		c := d.queueKey("", e.Key)
 		c.Ghost = true
 		c.Pinned = false
 		c.Status = d.say("channels.to.heap")

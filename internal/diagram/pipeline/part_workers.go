@@ -77,7 +77,7 @@ func (d *description) workerTiles(f *flow.Flow) {
 			c.As("base:"+w.Name, func() {
 				isBusy := w.Busy && !d.ended()
 				if frame := c.Box(tile.X, tile.Y, tile.W, tile.H, panelRadius, draw.Plate, draw.Soft, 1.25); isBusy {
-					frame.Stroke = d.token(w.Key).Ink
+					frame.Stroke = d.queueDot(w.Key).Ink
 					frame.StrokeWidth = 2
 				}
 				d.workerName(f, w, layout.Point{X: tile.Centre().X, Y: bar.Y - inset})
@@ -98,7 +98,7 @@ func (d *description) workerName(f *flow.Flow, w state.Worker, at layout.Point) 
 // progressBar fills the part of a reconcile that is over. If the trace does not give its length, the bar is striped.
 func (d *description) progressBar(c *draw.Canvas, w state.Worker, r layout.Rect) {
 	bar := c.Box(r.X, r.Y, r.W, r.H, r.H/2, draw.None, draw.None, 0)
-	ink := d.token(w.Key).Ink
+	ink := d.queueDot(w.Key).Ink
 	if length := d.reconcileEnd(w) - w.Since; length > 0 {
 		bar.W = max(r.H, r.W*min(1, float64(d.Now-w.Since)/float64(length)))
 		bar.Fill = ink

@@ -11,6 +11,8 @@
 package pipeline
 
 import (
+	"cmp"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -128,6 +130,20 @@ const (
 	indexerBox  = "indexer"
 	dirtyBox    = "dirty"
 )
+
+// Boxes finds the four boxes, open or closed, among the parts of a diagram, and scales them by k.
+func Boxes(parts map[string]layout.Rect, k float64) diagram.Boxes {
+	boxes := diagram.Boxes{
+		diagram.Server:    parts[ServerPart],
+		diagram.Informer:  cmp.Or(parts[InformerBox], parts[closedInformer]),
+		diagram.Queue:     cmp.Or(parts[QueueBox], parts[closedQueue]),
+		diagram.Reconcile: parts[WorkersPart],
+	}
+	for i, r := range boxes {
+		boxes[i] = layout.Rect{X: r.X * k, Y: r.Y * k, W: r.W * k, H: r.H * k}
+	}
+	return boxes
+}
 
 // Wording returns say with the terms of the queue that s has. A priority queue's messages start with "prio.".
 func Wording(s *state.State, say func(key string, args ...string) string) func(key string, args ...string) string {

@@ -16,6 +16,7 @@ import (
 type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
+	Outer   Outer         // nil unless the pipeline belongs to a control loop
 
 	legend     *diagram.Legend
 	legendOf   legendKey
@@ -78,7 +79,7 @@ func (z *Sizer) chapter() []Step {
 func (z *Sizer) With(other Step) *Sizer {
 	if z.branched == nil || z.other != other {
 		z.other = other
-		z.branched = &Sizer{Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
+		z.branched = &Sizer{Outer: z.Outer, Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
 	}
 	return z.branched
 }

@@ -147,6 +147,9 @@ type trip struct {
 // plan finds the way of a hop from one diagram to another. The way is nil if the diagrams lack a place.
 func (t *planner) plan(h hop, before, after *Diagram) trip {
 	token := t.last.token(h.key)
+	if h.isKey && !strings.HasPrefix(h.to, IndexPart) {
+		token = t.last.queueToken(h.key)
+	}
 	token.IsKey = h.isKey
 	token.Crossed = h.crossed
 	token.Hollow = h.hollow

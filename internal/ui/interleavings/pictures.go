@@ -2,7 +2,9 @@ package interleavings
 
 import (
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/orders"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -73,27 +75,33 @@ func (s Screen) Diagram() Picture {
 }
 
 func (s Screen) drawDiagram() Picture {
-	if s.DrawLoop != nil {
-		return s.DrawLoop(s.Way)
-	}
-	now := s.stateAfter(s.Way)
-	if now == nil {
+	line, err := s.lastStep()
+	if err != nil {
 		return Picture{}
 	}
-	view := s.Pipeline
-	view.Layout, view.Now = scene.Embed, now.At
-	if n := len(s.Way); n > 0 {
-		view.Prev = s.stateAfter(s.Way[:n-1])
-	}
-	w, h := view.Size()
-	return Picture{Shapes: scene.Build(now, view), W: w, H: h, Title: s.DescribeWay()}
+	s.Pipeline.Layout = scene.Embed
+	step := stepview.At(line, line.Last(), s.Pipeline, s.Teller.Lang)
+	step.Emphasised = false
+	step.Loop.Closed = true
+	pic := step.Draw()
+	return Picture{Shapes: pic.Shapes, W: pic.W, H: pic.H, Title: s.DescribeWay()}
 }
 
-// stateAfter returns the state at the end of a path, or nil if the path cannot be replayed.
-func (m *Model) stateAfter(way []int) *state.State {
-	world, err := m.X.After(way)
+// lastStep returns a timeline whose only step is the last of the selected path.
+func (m *Model) lastStep() (*model.Timeline, error) {
+	before, err := m.X.After(m.Way[:max(0, len(m.Way)-1)])
 	if err != nil {
-		return nil
+		return nil, err
 	}
-	return orders.StateOf(world)
+	world, err := m.X.After(m.Way)
+	if err != nil {
+		return nil, err
+	}
+	line := model.New(world.Recorder(), before.Recorder().Len(), func(s *state.State) {
+		for _, name := range world.Workers() {
+			s.AddWorker(name)
+		}
+	})
+	line.Cut("", world.Now())
+	return line, nil
 }

@@ -31,8 +31,8 @@ type Screen struct {
 	Teller tell.Teller
 	// Pipeline has the plan, the texts and the backoff of a pipeline's diagram.
 	Pipeline scene.View
-	// DrawLoop draws a control loop at the end of a path. It is nil for a pipeline.
-	DrawLoop func(way []int) Picture
+	// LimitsRequeues is true if the search follows at most engine.MaxRequeues requeues of a key.
+	LimitsRequeues bool
 	// Scripted is true for a scenario, and false in the playground.
 	Scripted bool
 	// HasPlayground is true if the host can carry out [Replay].
@@ -48,7 +48,7 @@ func (s Screen) Summary() string {
 		return ""
 	}
 	summary := s.Teller.Proven(s.X, s.Going, s.timedOut)
-	if s.DrawLoop == nil || s.Going {
+	if !s.LimitsRequeues || s.Going {
 		return summary
 	}
 	if correct := s.X.Whole() && len(s.X.Steps()) > 0 && len(s.X.Faults()) == 0; correct {

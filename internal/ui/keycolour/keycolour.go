@@ -56,10 +56,10 @@ func OfState(s *state.State, ink func(key string) draw.Ink) Keys {
 	return Keys{find, ink}
 }
 
-// OfRun returns the first keys of a state's run, which a caption can mention before their first event, and all
+// OfRun returns the keys of a run's legend, which a caption can mention before their first event, and all
 // keys that the state has met.
-func OfRun(s *state.State, ink func(key string) draw.Ink) Keys {
-	first := diagram.KeysOf(s.Recorder())
+func OfRun(s *state.State, legend *diagram.Legend) Keys {
+	first, ink := legend.Keys(), legend.Ink
 	listed, met := New(first, ink), OfState(s, ink)
 	find := func(name string) string {
 		if key := met.find(name); key != "" && !slices.Contains(first, key) {

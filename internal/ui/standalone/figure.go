@@ -46,17 +46,12 @@ func (f Figure) add(in *dom.Node, class, prefix string) {
 // animation returns the figure's motion. Its still marks the tracks that tokens took.
 func (f Figure) animation() *animation.Animation {
 	shapes, moves := withoutLinks(f.Shapes), slices.Clone(f.Moves)
-	hasTrips := false
 	for i, m := range moves {
 		moves[i].Shapes = withoutLinks(m.Shapes)
-		hasTrips = hasTrips || m.Kind == diagram.Travel
 	}
 	var a animation.Animation
 	a.Play(shapes, moves)
-	if hasTrips {
-		shapes = scene.Trail(shapes, moves)
-	}
-	a.SetStill(shapes)
+	a.SetStill(diagram.MarkLastTrip(shapes, moves))
 	return &a
 }
 

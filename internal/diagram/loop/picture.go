@@ -1,0 +1,17 @@
+package loop
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+)
+
+// Picture returns the diagram in the form that it shares with a pipeline.
+func (d *Diagram) Picture() diagram.Picture {
+	return diagram.Picture{Shapes: d.Shapes, W: d.W, H: d.H, Tone: d.Tone, Boxes: pipeline.Boxes(d.Parts, 1), Trips: d.Trips, Summary: d.Summary}
+}
+
+// Inside reports which boxes of the control loop a pipeline plan shows the inside of.
+func Inside(plan string) (informer, queue bool) {
+	informer = plan == pipeline.All || plan == pipeline.FIFO || plan == pipeline.Store
+	return informer, plan == pipeline.All || !informer
+}

@@ -1,0 +1,33 @@
+package diagram
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// Picture is a finished step of a pipeline or a control loop. Its shapes can be shared, so do not modify them.
+type Picture struct {
+	Shapes []draw.Shape
+	W, H   float64
+	Tone   draw.Ink // the colour of the step's subject, or None
+	Boxes  Boxes
+
+	// Trips plans the motion that ends in Shapes.
+	Trips func() []Move
+	// Summary describes the picture for a screen reader. It returns "" if the step's caption does that.
+	Summary func() string
+}
+
+// Boxes holds the places of the four boxes. A box that is not drawn has the zero value.
+type Boxes [4]layout.Rect
+
+// The indexes of Boxes.
+const (
+	Server = iota
+	Informer
+	Queue
+	Reconcile
+)
+
+// Still returns the shapes for a reader who sees no motion, with the last trip marked.
+func (p Picture) Still() []draw.Shape { return MarkLastTrip(p.Shapes, p.Trips()) }
