@@ -4,7 +4,6 @@ package seen
 
 import (
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -60,7 +59,7 @@ func Recent(a *analysis.Analysis, informer trace.ComponentID, at analysis.Seq) (
 	if resource == 0 {
 		return n
 	}
-	endWrite := sort.Search(len(a.Writes), func(i int) bool { return a.Writes[i].Sent > at })
+	endWrite := writesUpTo(a, at)
 	endChange := int(a.ChangeAfter(at))
 	firstWrite, firstChange := max(0, endWrite-maxSearched), max(0, endChange-maxSearched)
 	since := max(a.Writes[firstWrite].Sent, a.Changes[firstChange].Seq, a.LastList(informer, at), lastGap(a, at))
@@ -87,7 +86,7 @@ func Recent(a *analysis.Analysis, informer trace.ComponentID, at analysis.Seq) (
 	return n
 }
 
-// written returns the object that a write produced. A response is recorded without its owner, so the watch event
+// written returns the object that a write produced. A recorded response can lack its owner, so the watch event
 // of the same version is preferred, even if it arrives later.
 func written(a *analysis.Analysis, id analysis.WriteID) trace.ID {
 	w := &a.Writes[id]

@@ -16,7 +16,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
-func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
+func TestAFailedTrialOfTheLabShowsWhatIsMissing(t *testing.T) {
 	root, dir := t.TempDir(), t.TempDir()
 	p := project{TB: t, dir: filepath.Join(root, "lab")}
 	download, err := zip.OpenReader("../../../web/lab.zip")
@@ -44,5 +44,19 @@ func TestAFailedTrialOfTheLabShowsThePodsThatTheCacheLacks(t *testing.T) {
 	moment := loop.Moment{System: state.NewSystem(a.Rec), Analysis: a, From: at - 1, To: at}
 	if got := loop.Build(moment, loop.View{Lang: "en"}).Summary(); strings.Count(got, "none · last seen on the API server: @") != 2 {
 		t.Errorf("want two Pods that only the server has, got %s", got)
+	}
+	if got := loop.Build(moment, loop.View{Lang: "en"}).Summary(); strings.Count(got, "owner: web") != 2 {
+		t.Errorf("want the owner in the responses for both Pods, got %s", got)
+	}
+
+	dir = t.TempDir()
+	source = strings.Replace(p.read(p.dir+"/solution/widget_controller.go"), "SetControllerReference", "SetOwnerReference", 1)
+	p.write("internal/controller/widget_controller.go", source)
+	p.try(runArgs(dir, "go", "test", "-vet=off", "-trial", "owner")...)
+	a = analysis.Of(p.load(segments(dir)...))
+	moment = loop.Moment{System: state.NewSystem(a.Rec), Analysis: a, To: a.Rec.Len()}
+	got := loop.Build(moment, loop.View{Lang: "en"}).Summary()
+	if !strings.Contains(got, "no controller owner") || !strings.Contains(got, "buckets (Outside): default.web") {
+		t.Errorf("want a Pod without an owner, and a bucket, got %s", got)
 	}
 }

@@ -98,7 +98,23 @@ func (f *frame) keyState(c *controller, k *state.Key) string {
 	return cmp.Or(strings.Join(parts, ", "), f.say("key.idle"))
 }
 
+// outsideTable describes a kind that has no informer, because it is not in the cluster.
+func (f *frame) outsideTable(r *row) Table {
+	t := Table{Title: r.kind + " (" + f.say("outside") + ")", Head: []string{f.say("table.object")}}
+	items := r.server.Server.Objects.Items
+	for _, it := range items[:min(len(items), maxTableRows)] {
+		t.Rows = append(t.Rows, TableRow{Cells: []string{keyName(f.rec, it.Key)}})
+	}
+	if len(items) > maxTableRows {
+		t.More = f.count("more", len(items)-maxTableRows)
+	}
+	return t
+}
+
 func (f *frame) objectTable(r *row) Table {
+	if r.external && !f.simulated {
+		return f.outsideTable(r)
+	}
 	t := Table{Component: r.informer, Title: f.say("informer", "kind", r.kind), Head: []string{f.say("table.object"), f.say("cache")}}
 	if f.simulated {
 		t.Head = append(t.Head, f.say("server"))

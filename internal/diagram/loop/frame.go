@@ -163,6 +163,7 @@ func (f *frame) findSources() {
 	for _, id := range informers {
 		f.sources = append(f.sources, source{id, f.rec.ResourceOf(id)})
 	}
+	f.findOutside()
 }
 
 // chooseRows prefers the subject, the informer in the numbered chain, the explained controller's own kind, the kinds
@@ -215,6 +216,9 @@ func (f *frame) newRow(s source) *row {
 		r.external = f.simulated && f.rec.Components()[s.resource].Cluster != ""
 	}
 	if s.informer == 0 {
+		if !f.simulated {
+			f.inferOutside(r)
+		}
 		return r
 	}
 	r.kind, r.cache = label(f.rec, s.informer), f.System.At(s.informer, f.To)

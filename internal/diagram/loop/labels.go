@@ -36,6 +36,8 @@ func (f *frame) objectNotes(it state.Item) (notes []string) {
 	var owners []string
 	if meta.OwnerName != 0 {
 		owners = f.ownerNotes(f.rec.Text(meta.OwnerName), true)
+	} else if !f.simulated && f.Analysis.LacksOwner(it.Object) {
+		notes = append(notes, f.say("owner.none"))
 	}
 	for i, field := range fields {
 		if name, ok := strings.CutPrefix(field, "ownerReferences: "); ok {

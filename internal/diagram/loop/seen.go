@@ -58,3 +58,38 @@ func (f *frame) passedVersion(r *row) (rv int64) {
 	}
 	return rv
 }
+
+// findOutside adds the kinds that the controllers of a recording write on other servers.
+func (f *frame) findOutside() {
+	for _, c := range f.controllers {
+		for _, id := range seen.Outside(f.Analysis, f.Analysis.ControllerOf(c.id), analysis.Seq(f.To)) {
+			if s := (source{resource: id}); !slices.Contains(f.sources, s) {
+				f.sources = append(f.sources, s)
+			}
+		}
+	}
+}
+
+// inferOutside fills the row of such a kind from the responses to writes.
+func (f *frame) inferOutside(r *row) {
+	r.external = true
+	r.server = state.New(f.rec)
+	r.server.Server.Known = true
+	for _, v := range seen.Responses(f.Analysis, r.resource, analysis.Seq(f.To)) {
+		_, existed := r.server.Server.Objects.Get(v.Key)
+		switch {
+		case !v.Removed:
+			r.server.Apply(trace.Event{Op: trace.ServerPut, Key: v.Key, Val: v.Object})
+		case existed:
+			r.server.Apply(trace.Event{Op: trace.ServerDel, Key: v.Key})
+		default:
+			continue
+		}
+		if ref := (objectRef{r.resource, v.Key}); uint64(v.Seq) > f.From {
+			f.changed[ref] = true
+			if v.Removed {
+				f.deleted = append(f.deleted, ref)
+			}
+		}
+	}
+}

@@ -137,3 +137,78 @@ func TestACardOfARecordingHasTheOwnerAndTheValuesThatAreKnown(t *testing.T) {
 		}
 	}
 }
+
+// newPodRun starts a reconcile of shop/web. Watch is the kind of the controller's handler for Pods, or "".
+func newPodRun(watch string) podRun {
+	r := podRun{Process: synthetic.New()}
+	r.pods = r.InformerLike(trace.Component{ObjectKind: "Pod", Cluster: "home"})
+	controller := r.Controller("web")
+	if watch != "" {
+		controller.Watch(watch, r.pods)
+	}
+	controller.Add("shop/web")
+	r.reconcile = controller.Start("shop/web")
+	r.reconcile.List(r.pods)
+	return r
+}
+
+func (r podRun) summary() string {
+	m := loop.Moment{System: state.NewSystem(r.Rec), Analysis: analysis.Of(r.Rec), To: r.Rec.Len()}
+	return loop.Build(m, loop.View{Lang: "en"}).Summary()
+}
+
+func TestAMissingOwnerIsShownOnlyIfItIsKnownAndMatters(t *testing.T) {
+	created := func(r podRun) { r.pods.Deliver(r.create("shop/a")) }
+	for _, c := range []struct {
+		name, watch string
+		want        bool
+		run         func(podRun)
+	}{
+		{"owned kind", "Owns", true, created},
+		{"kind that is only read", "", true, created},
+		{"kind with its own mapping", "Watches", false, created},
+		{"another client's object", "Owns", false, func(r podRun) { r.cached() }},
+		{"only a response", "Owns", false, func(r podRun) { r.create("shop/a") }},
+		{"other namespace", "Owns", false, func(r podRun) { r.pods.Deliver(r.create("other/a")) }},
+		{"update that may have added it", "Owns", false, func(r podRun) {
+			created(r)
+			r.reconcile.Update(r.pods, "shop/a", synthetic.Field("metadata"))
+		}},
+		{"removed by a transform", "", false, func(r podRun) {
+			v := r.pods.Put("shop/a")
+			r.pods.Deliver(v)
+			v.OwnerUID = "web"
+			r.send(trace.VerbCreate, v.Key)(201, v, 0)
+		}},
+	} {
+		r := newPodRun(c.watch)
+		c.run(r)
+		if got := r.summary(); strings.Contains(got, "no controller owner") != c.want {
+			t.Errorf("%s: want the note: %v, got %s", c.name, c.want, got)
+		}
+	}
+}
+
+func TestARecordingShowsWhatWasWrittenOnAnotherServer(t *testing.T) {
+	r := newPodRun("")
+	disks, leases := r.Unwatched("disks", "storage"), r.Unwatched("leases", "home")
+	for _, c := range []struct {
+		name        string
+		to          *synthetic.Informer
+		verb, flags uint8
+		code        int64
+		exists      bool
+	}{
+		{"create in the cluster", leases, trace.VerbCreate, 0, 201, false},
+		{"dry run", disks, trace.VerbCreate, trace.WriteDryRun, 201, false},
+		{"refused create", disks, trace.VerbCreate, 0, 503, false},
+		{"create", disks, trace.VerbCreate, 0, 201, true},
+		{"refused delete", disks, trace.VerbDelete, 0, 503, true},
+		{"delete", disks, trace.VerbDelete, 0, 200, false},
+	} {
+		r.reconcile.Send(c.to, synthetic.Request{Verb: c.verb, Key: "scratch", Flags: c.flags})(c.code, synthetic.Version{Key: "scratch"}, 0)
+		if got := r.summary(); strings.Contains(got, "scratch") != c.exists {
+			t.Errorf("%s: want the object: %v, got %s", c.name, c.exists, got)
+		}
+	}
+}

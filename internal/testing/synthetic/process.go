@@ -90,12 +90,18 @@ func (p *Process) Informer(kind, selector string) *Informer {
 // resource defaults to the plural of the kind.
 func (p *Process) InformerLike(c trace.Component) *Informer {
 	name := cmp.Or(c.Resource, strings.ToLower(c.ObjectKind)+"s")
-	resource := p.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Name: name, Resource: name})
+	resource := p.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Name: name, Resource: name, Cluster: c.Cluster})
 	c.Kind, c.Name, c.Resource = trace.InformerComponent, name, name
 	id := p.Rec.AddComponent(c)
 	return &Informer{p: p, id: id, Server: map[string]Version{}, Cache: map[string]Version{},
 		server: p.Rec.AddPartTo(resource, name, "server").Part(), Reflector: p.Rec.AddPartTo(id, name+"-reflector", "reflector").Part(),
 		fifo: p.Rec.AddPartTo(id, name+"-fifo", "fifo atomic").Part(), store: p.Rec.AddPartTo(id, name+"-store", "store").Part()}
+}
+
+// Unwatched adds a resource of a server, without an informer. It only accepts requests.
+func (p *Process) Unwatched(name, cluster string) *Informer {
+	resource := p.Rec.AddComponent(trace.Component{Kind: trace.ResourceComponent, Name: name, Resource: name, Cluster: cluster})
+	return &Informer{p: p, Server: map[string]Version{}, server: p.Rec.AddPartTo(resource, name, "server").Part()}
 }
 
 // Put creates or updates an object on the API server. It records nothing.

@@ -64,15 +64,18 @@ func (p *process) Delete(_ context.Context, name string) error {
 	return p.setBucket("Delete bucket", name, false, bucket.ErrNotFound)
 }
 
+func (w *world) hasBucket(name string) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.buckets[name]
+}
+
 func (p *process) setBucket(operation, name string, exists bool, unchanged error) error {
 	defer time.Sleep(latency)
 	if err := p.alive.Err(); err != nil {
 		return err
 	}
-	p.mu.Lock()
-	isChange := p.buckets[name] != exists
-	p.mu.Unlock()
-	if !isChange { // the service has no Get, so this counts as a read
+	if p.hasBucket(name) == exists { // the service has no Get, so this counts as a read
 		p.countActivity()
 		return fmt.Errorf("%s %s: %w", operation, name, unchanged)
 	}

@@ -19,6 +19,7 @@ import (
 
 	labv1 "example.com/lab/api/v1"
 	"example.com/lab/internal/apiserver"
+	"example.com/lab/internal/clientset/buckets"
 )
 
 // Durations are in virtual time.
@@ -97,7 +98,7 @@ func (w *world) start() {
 	options.Controller.SkipNameValidation = new(true)
 	mgr, err := ctrl.NewManager(apiserver.Handler(p.handle).Config("controller"), options)
 	w.must(err)
-	controller := w.factory(mgr, p)
+	controller := w.factory(mgr, buckets.Client{Service: p, Exists: w.hasBucket})
 	w.source.Store(sourceOf(controller))
 	go func() {
 		defer utilruntime.HandleCrash()

@@ -157,10 +157,21 @@ func (b apiBody) isSet() bool {
 // countItems returns the number of objects in a list.
 func countItems(data []byte) (n int64) {
 	body, _ := openBody(data)
-	if !body.proto {
-		eachJSONItem(jsonMember(data, "items"), func([]byte) { n++ })
-		return n
-	}
-	eachProtoField(body.data, func(field, _ uint64, _ []byte) { n += bitIf(field == 2, 1) })
+	body.each("items", 2, func(apiBody) { n++ })
 	return n
 }
+
+// each visits the items of a list field.
+func (b apiBody) each(name string, number uint64, visit func(apiBody)) {
+	if !b.proto {
+		eachJSONItem(jsonMember(b.data, name), func(item []byte) { visit(apiBody{data: item}) })
+		return
+	}
+	eachProtoField(b.data, func(field, _ uint64, item []byte) {
+		if field == number {
+			visit(apiBody{item, true})
+		}
+	})
+}
+
+func (b apiBody) isTrue() bool { return string(b.data) == "true" || b.proto && string(b.data) == "1" }

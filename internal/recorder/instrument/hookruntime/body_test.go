@@ -54,3 +54,17 @@ func FuzzBody(f *testing.F) {
 		}
 	})
 }
+
+func TestAResponseGivesOnlyItsControllingOwner(t *testing.T) {
+	for controls, want := range map[bool][3]string{true: {"ReplicaSet", "rs", "o"}, false: {}} {
+		pod := testPod()
+		*pod.OwnerReferences[0].Controller = controls
+		for _, body := range [][]byte{asJSON(pod), asProto(pod)} {
+			var v objectVersion
+			v.readOwner(body)
+			if got := [3]string{v.ownerKind, v.ownerName, v.ownerUID}; got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		}
+	}
+}

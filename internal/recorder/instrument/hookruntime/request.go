@@ -242,6 +242,9 @@ func (m *requestMirror) endWrite(response hook.APIResponse, errorText string) {
 	var diff *objectDiff
 	if response.Err == nil && m.sent.before != verbDeleteCollection {
 		v, done.after = describeResponse(m.target, done.key, response.Body)
+		if response.Code == 201 {
+			v.readOwner(response.Body)
+		}
 		diff = m.compareResponse(response, v)
 	}
 	defer r.lock().unlock()
@@ -326,4 +329,16 @@ func describeResponse(target apiTarget, key string, data []byte) (v *objectVersi
 	// A Pod without finalizers still exists during its grace period.
 	graceful := v.deleting && rvNumber(string(meta.field("deletionGracePeriodSeconds", 10).data)) > 0
 	return v, bitIf(v.deleting && !graceful && !meta.field("finalizers", 14).isSet(), writeFinalized)
+}
+
+// readOwner takes the controlling owner from a response.
+func (v *objectVersion) readOwner(data []byte) {
+	body, _ := openBody(data)
+	body.field("metadata", 1).each("ownerReferences", 13, func(owner apiBody) {
+		if owner.field("controller", 6).isTrue() {
+			v.ownerKind = owner.field("kind", 1).text()
+			v.ownerName = owner.field("name", 3).text()
+			v.ownerUID = owner.field("uid", 4).text()
+		}
+	})
 }
