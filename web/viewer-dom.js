@@ -48,7 +48,9 @@
    * @param {string | null} namespace
    */
   function patchElement(old, [name, attributes, children], namespace) {
-    const el = old instanceof Element && old.localName === name ? old : document.createElementNS(name === "svg" ? SVG : namespace, name);
+    // A drawing plays its motion when it enters the page, so each motion needs a new element.
+    const motion = attributes["data-motion"] ?? null;
+    const el = old instanceof Element && old.localName === name && old.getAttribute("data-motion") === motion ? old : document.createElementNS(name === "svg" ? SVG : namespace, name);
     for (const key of el.getAttributeNames()) {
       if (!(key in attributes) && key !== "open") el.removeAttribute(key); // The user opens <details>.
     }

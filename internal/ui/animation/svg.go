@@ -35,7 +35,11 @@ func duration(ms int) string { return strconv.Itoa(ms) + "ms" }
 func (f smil) add(group *still.Node, name string, startMs, durMs int, attrs ...string) {
 	element := still.Node{Name: name}
 	set(&element, attrs...)
-	set(&element, "begin", f.clock+".begin+"+duration(startMs), "dur", duration(durMs))
+	begin := duration(startMs)
+	if f.clock != "" {
+		begin = f.clock + ".begin+" + begin
+	}
+	set(&element, "begin", begin, "dur", duration(durMs))
 	group.Children = append(group.Children, element)
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -17,6 +18,7 @@ import (
 // picture is a diagram of the moment at the playhead.
 type picture struct {
 	shapes  []draw.Shape
+	trips   []diagram.Move // only after a step
 	w, h    float64
 	caption string // with markup
 	summary string // for screen readers
@@ -79,7 +81,7 @@ func (m *Model) transition(seq uint64) (first, last uint64) {
 // momentAt returns the transition that contains seq as a step of the control loop diagram.
 func (m *Model) momentAt(seq uint64) loop.Moment {
 	first, last := m.transition(seq)
-	return loop.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now()}
+	return loop.Moment{System: m.system, Analysis: m.a, From: first - 1, To: last, Now: m.now(), Run: &m.run}
 }
 
 // showMoment opens an event in a diagram. The selected reconcile stays.
@@ -135,7 +137,10 @@ func (m *Model) draw(lang string) {
 		steps = explain.New(m.a, lang).Cause(cause)
 	}
 	d := loop.Build(moment, loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
-	m.picture = picture{d.Shapes, d.W, d.H, loop.Caption(moment, lang), d.Summary()}
+	m.picture = picture{shapes: d.Shapes, w: d.W, h: d.H, caption: loop.Caption(moment, lang), summary: d.Summary()}
+	if m.stepped {
+		m.picture.trips = d.Trips()
+	}
 }
 
 // pipelineText replaces the labels that would be false here: a recording does not see inside the API
@@ -154,6 +159,14 @@ func pipelineText(lang string) func(key string, args ...string) string {
 	}
 }
 
+// loopTokens gives the colours and tags of the control loop to the pipeline of one informer.
+type loopTokens struct {
+	loop.Moment
+	informer trace.ComponentID
+}
+
+func (t loopTokens) ObjectKey(key string) string { return t.TokenKey(t.informer, key) }
+
 func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	informer, say := m.pipelineInformer(), pipelineText(lang)
 	p := m.system.Project(informer, m.component(), seq, projectionRadius)
@@ -162,6 +175,7 @@ func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 	step := tell.StepOf(line, p.Local(seq))
 	s := line.At(step)
 	view := scene.View{Layout: layout, Plan: scene.All, Text: say, Now: m.now(), Detail: scene.Detail{Recent: true}}
+	m.sizer.Outer = loopTokens{m.momentAt(seq), informer}
 	view.Options.Sizer = &m.sizer
 	if informer == 0 {
 		view.Plan = scene.Workqueue
@@ -176,6 +190,9 @@ func (m *Model) drawPipeline(seq uint64, layout scene.Layout, lang string) {
 		m.picture.caption = teller.Caption(tell.Moment{State: s, Line: line, Step: step})
 	}
 	m.picture.shapes = scene.Build(s, view)
+	if m.stepped && view.Prev != nil {
+		m.picture.trips = scene.Trips(view.Prev, s, line.Events(step), view)
+	}
 	m.picture.w, m.picture.h = view.Size()
 	m.picture.summary = say("viewer.tab.pipeline") + "."
 	for _, card := range teller.Cards(new(tell.Listing), s, m.now(), []string{view.Focus}) {

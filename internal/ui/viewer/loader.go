@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/rules"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -59,6 +60,7 @@ type process struct {
 	file     *trace.File
 	a        *analysis.Analysis
 	system   *state.System
+	run      loop.Run
 	findings []analysis.Finding
 	examined uint64 // the events that findings cover
 	replayed uint64 // the events that system has checkpoints for

@@ -74,6 +74,7 @@ func New() *Model {
 // Navigate shows what a link names.
 func (m *Model) Navigate(to link.Link) Effect {
 	m.wanted = to
+	m.stepped = false
 	switch {
 	case !m.canLoad(to.Source) && to.Source != m.source, to.Source == "":
 		// Show the instructions. The open recording stays, so that Back returns to it.
@@ -133,6 +134,7 @@ func (m *Model) Update(msg Msg) Effect {
 	case msg.Action == "press":
 		msg = m.shortcut(msg.Value)
 	}
+	m.stepped = false
 	effect := m.act(msg)
 	if effect == 0 {
 		return 0

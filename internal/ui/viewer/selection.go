@@ -29,6 +29,7 @@ type selection struct {
 	from, to int64        // the visible range in ns; both 0 for the whole recording
 	slider   int          // the last position that the user gave the playhead slider; it can lie between events
 	picture  picture
+	stepped  bool // the last action was a step forward, so the diagram plays its trips
 	sizer    pipeline.Sizer
 
 	hover    hover

@@ -3,6 +3,7 @@ package viewer
 import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/analysis/seen"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
@@ -15,6 +16,9 @@ func (m *Model) drawnComponents() []bool {
 	} else {
 		for _, id := range m.informers() {
 			drawn[id], drawn[rec.ResourceOf(id)] = true, true
+		}
+		for _, id := range seen.Outside(m.a, m.controller, m.playhead) {
+			drawn[id] = true
 		}
 	}
 	drawn[0] = false
@@ -106,4 +110,5 @@ func (m *Model) step(direction int) {
 	}
 	m.setPlayhead(analysis.Seq(seq))
 	m.reveal(m.now())
+	m.stepped = direction > 0
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/frame"
 	"github.com/informerscope/informerscope/internal/ui/viewer/timeline"
@@ -147,8 +148,11 @@ func (v *view) diagram(in *dom.Node) {
 	}
 	p := &v.picture
 	frame.Markup(in.Add("p.v-caption", ""), p.caption)
-	drawing := still.Tree(v.Palette.Suit(p.shapes), still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
-	in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
+	drawing := animation.Once(p.shapes, p.trips, v.Palette, still.Options{W: p.w, H: p.h, Margin: scene.Margin, Inherit: true, Prefix: "viewer"})
+	svg := in.Add("div.v-diagram", "").AddSVG(&drawing).Set("style", still.Vars(v.Palette)).Set("aria-label", p.summary).Set("data-act", "diagram")
+	if len(p.trips) > 0 {
+		svg.Set("data-motion", strconv.Itoa(int(v.playhead)))
+	}
 	v.runningLine(in.Add("div.v-ran", ""))
 	for _, id := range v.a.ReadsOf(v.reconcile) {
 		if read := &v.a.Reads[id]; read.Seq == v.playhead && v.a.Stale(id) {
