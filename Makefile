@@ -81,7 +81,7 @@ RACE_TEST = tools/retry-detector-crash $(GO_TEST) -race
 .PHONY: help help-all vet-platforms run test test-all test-slow test-cluster test-pinned-cluster dependencies check compat docs snippets bench bench-page bench-server conformance versions dropin peers peers-kcm soak cover \
         wasm site release release-tag release-check install-check cluster fmt vet lint lint-all lint-js unit unit-quick unit-slow oracles race node npm weight vendored smoke browser browser-rest other-browsers clean
 
-MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|site|cluster|help-all
+MAIN_TARGETS = run|wasm|test|test-all|check|compat|docs|lessons|site|cluster|help-all
 # $(call list-targets,PATTERN) describes the targets whose names match.
 list-targets = awk -F':.*[\#] ' '/^($(1)):.*[\#][\#] / { printf "  make %-19s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 

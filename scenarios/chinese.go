@@ -2,14 +2,6 @@ package scenarios
 
 import "github.com/informerscope/informerscope/internal/chinese"
 
-// Labels of steps are short, and many lessons share them; so they are translated in one
-// file a language: "wait and LIST = …", with * for what differs.
-var labels = map[string]chinese.Patterns{"zh": chinese.ReadPatterns(labelsZH)}
-
-// Label is a step's label in a language, as it stands in the lesson where it is not
-// translated: "MODIFIED p1@11" is the same everywhere.
-func Label(lang, label string) string { return labels[lang].Label(label) }
-
 // errorClauses holds the translated clauses of error messages, by language.
 var errorClauses = map[string]chinese.Patterns{"zh": chinese.ReadPatterns(errorsZH)}
 

@@ -90,6 +90,7 @@ var headerValues = map[string][]string{
 	"engines":    engines,
 	"view":       lessonViews,
 	"side":       lessonSides,
+	"details":    lessonDetails,
 	"track":      tracks,
 	"level":      levels,
 	"invariants": promiseNames(),

@@ -1,10 +1,14 @@
 package scenarios
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/lessonref"
 )
 
@@ -14,21 +18,11 @@ type Part struct {
 	Lessons []*Lesson
 }
 
-// plan is the order of the course. Whatever is not in it stands at the end of the part of
-// its track, in the order of its number.
-var plan = []struct {
-	id, track string
-	numbers   []string
-}{
-	{"queue", "", []string{"S01", "S02", "S03", "S05", "S08", "S07"}},
-	{"informer", "", []string{"S14", "S04", "S17", "S22", "S23", "S20", "S19", "S26", "S27", "S15", "S38"}},
-	{"controller", "", []string{"S43", "S45", "S32", "S46", "S31", "S34", "S52", "S69", "S37"}},
-	{"queue-more", "workqueue", []string{"S35", "S10", "S09", "S11", "S44", "S12", "S40", "S41", "S42", "S53"}},
-	{"informer-more", "informer", []string{"S16", "S60", "S28", "S65", "S51", "S48", "S66", "S67", "S29", "S61", "S62", "S64", "S63", "S49", "S47", "S21", "S33", "S50", "S68", "S54"}},
-	{"priority", "", []string{"S70", "S71", "S73", "S72", "S74", "S75", "S76", "S77"}},
-	{"loop", "", []string{"S80", "S81", "S82", "S83", "S84", "S85", "S86", "S87", "S88", "S89", "S90", "S91", "S92", "S36"}},
-	{"practice", "", []string{"S58", "S59", "S78", "S79", "S93", "S94", "S95", "S96", "S97", "S56", "S57", "S55", "S98", "S39"}},
-}
+// partIDs are the parts of the course in order. Each lesson names its part in its course section.
+var partIDs = []string{"queue", "informer", "controller", "queue-more", "informer-more", "priority", "loop", "practice"}
+
+// stageIDs are the same for the core path.
+var stageIDs = []string{"loop", "faults", "inside"}
 
 // Place is where the lesson stands in the course, its part and its place in it: "2.3". It can
 // change, so a link or a file names the id or the Number, and a text cites the title.
@@ -108,30 +102,29 @@ func unseen(text string) (bad []string) {
 // Course returns all lessons, in the parts and the order in which to take them.
 func Course() []Part { return parts }
 
-func planned(course []*Lesson) []Part {
-	var parts []Part
-	done := map[string]bool{}
-	for _, p := range plan {
-		part := Part{ID: p.id}
-		for _, number := range p.numbers {
-			done[number] = true
-			for _, l := range course {
-				if l.Number == number {
-					part.Lessons = append(part.Lessons, l)
-				}
+// CorePath returns the stages of the core path. The title of a stage is the message "core.<ID>".
+func CorePath() []Part { return grouped(course, coursefile.Core, stageIDs) }
+
+func planned(course []*Lesson) []Part { return grouped(course, coursefile.Part, partIDs) }
+
+// grouped sorts lessons into the parts that their entries of one kind name. It panics on an unknown part,
+// because the lessons are embedded.
+func grouped(lessons []*Lesson, kind string, ids []string) []Part {
+	parts := make([]Part, len(ids))
+	order := map[*Lesson]int{}
+	for _, l := range lessons {
+		for _, entry := range l.CourseSection("en").Of(kind) {
+			i := slices.Index(ids, entry.ID)
+			if i < 0 {
+				panic(failure(l.File, entry.Line, "", fmt.Errorf("%s: unknown %q%s", kind, entry.ID, sim.Instead(entry.ID, ids))))
 			}
+			parts[i].Lessons = append(parts[i].Lessons, l)
+			order[l] = entry.Order
 		}
-		parts = append(parts, part)
 	}
-	for _, l := range course {
-		if done[l.Number] {
-			continue
-		}
-		for i, p := range plan {
-			if p.track == l.Track {
-				parts[i].Lessons = append(parts[i].Lessons, l)
-			}
-		}
+	for i, id := range ids {
+		parts[i].ID = id
+		slices.SortStableFunc(parts[i].Lessons, func(a, b *Lesson) int { return cmp.Compare(order[a], order[b]) })
 	}
 	return parts
 }

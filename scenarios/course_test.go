@@ -30,16 +30,6 @@ func TestTheCourseHasEveryLessonOnceAndNoneBeforeWhatItNeeds(t *testing.T) {
 	}
 }
 
-func TestEveryPlannedLessonExists(t *testing.T) {
-	for _, p := range plan {
-		for _, number := range p.numbers {
-			if Find(number) == nil {
-				t.Errorf("part %s: there is no lesson %s", p.id, number)
-			}
-		}
-	}
-}
-
 // Whoever picks an answer, right or wrong, reads why it is that, in either language.
 func TestEveryAnswerOfTheCourseSaysWhy(t *testing.T) {
 	for _, l := range List() {

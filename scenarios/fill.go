@@ -55,7 +55,7 @@ func (l *Lesson) Filled(most uint64) (string, error) {
 			lines[at-1] += "\n" // a blank line ends what holds
 		}
 	}
-	return strings.Join(lines, "\n"), nil
+	return l.withCourseSection(lines), nil
 }
 
 // viewsWritten are the views that are written of a state, in this order.

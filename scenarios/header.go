@@ -18,11 +18,14 @@ type Header struct {
 
 // What some keys can say.
 var (
-	tracks      = []string{"workqueue", "informer"}
-	levels      = []string{"1", "2", "3"}
-	lessonViews = []string{"all", "workqueue", "fifo", "store", "heap", "tree"}
-	lessonSides = []string{"metrics"}
+	tracks        = []string{"workqueue", "informer"}
+	levels        = []string{"1", "2", "3"}
+	lessonViews   = []string{"all", "workqueue", "fifo", "store", "heap", "tree"}
+	lessonSides   = []string{"metrics"}
+	lessonDetails = []string{"handlers", "generation", "field-owners", noDetails}
 )
+
+const noDetails = "none"
 
 // headers are the keys in the order in which messages name them.
 var headers = []Header{
@@ -41,6 +44,7 @@ var headers = []Header{
 		Fields: []sim.Field{{Name: "queue", Of: sim.Queues(), Usual: sim.PriorityQueue, Must: true}}},
 	{Key: "view", Help: "part of the diagram to show: all, workqueue, fifo, store, heap or tree (default: all with an informer, otherwise workqueue)", Example: "all"},
 	{Key: "side", Help: "metrics: open the metrics panel at the start", Example: "metrics"},
+	{Key: "details", Help: "optional parts of a control loop's diagram: none, or any of handlers, generation and field-owners (default: inferred from the scenario)", Example: "handlers generation"},
 	{Key: "workers", Help: "names of the workers that call Get (default: none)", Example: "W1 W2", Many: true,
 		Fields: []sim.Field{{Name: "worker", Usual: "W3", Must: true}}},
 	{Key: "handlers", Help: "event handlers registered before the informer starts, as name or name=action; the action is enqueue, observe, assert, unwrap or a duration", Example: "h1 slow=3s h3=observe,resync=30s", Many: true,

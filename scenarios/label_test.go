@@ -1,11 +1,13 @@
 package scenarios
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/chinese"
 )
 
 func TestALabelIsTranslatedWithWhatDiffers(t *testing.T) {
@@ -41,6 +43,55 @@ func TestTheChineseLabelsAreWorded(t *testing.T) {
 			t.Errorf("labels.zh.txt: %q %s", pair[1], fault)
 		}
 	}
+	for _, l := range List() {
+		for _, own := range l.labels["zh"] {
+			for _, fault := range ChineseFaults(own.translated) {
+				t.Errorf("%s:%d: %q %s", own.at.file, own.at.line, own.translated, fault)
+			}
+		}
+	}
+}
+
+func TestReleasedLabelsKeepTheirTranslations(t *testing.T) {
+	data, err := os.ReadFile("testdata/released-labels.zh.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	released := chinese.ReadPatterns(string(data))
+	for _, pair := range released {
+		label := strings.ReplaceAll(pair[0], "*", "7")
+		if got, want := Label("zh", label), released.Label(label); got != want {
+			t.Errorf("%q is %q, want %q: if no lesson uses it, move it to labels.zh.txt", label, got, want)
+		}
+	}
+}
+
+func TestATranslationHasItsOwnLabels(t *testing.T) {
+	l, err := Parse("x.iq", "id: x\n\nstep n = 1 {\nAdd a\n}\n@labels Text\n\nstep wait and LIST {\nAdd b\n}\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := "## Step labels\r\nn = 1 = n = 一\r\nwait and LIST＝稍候\r\nwait and LISt = 无\r\n# labels\r\n文字\r\n"
+	for range 2 { // as typed, and as Prose writes it
+		if err := l.Translate("x.zh.md", "zh", text); err != nil {
+			t.Fatal(err)
+		}
+		for label, want := range map[string]string{"n = 1": "n = 一", "wait and LIST": "稍候", "W1 takes a": "W1 取走 a"} {
+			if got := l.Label("zh", label); got != want || l.Label("en", label) != label {
+				t.Errorf("%q is %q, want %q", label, got, want)
+			}
+		}
+		if got := l.Untold(); len(got) != 1 || !strings.Contains(got[0], `no step has the label "wait and LISt" (did you mean`) {
+			t.Errorf("the warnings are %q", got)
+		}
+		text = l.Prose("zh")
+	}
+	if got := Label("zh", "wait and LIST"); got == "稍候" {
+		t.Error("a user's translation changed the built-in labels")
+	}
+	if err := l.Translate("x.zh.md", "zh", "# step labels\n稍候\n"); err == nil || !strings.HasPrefix(err.Error(), "x.zh.md:2:") {
+		t.Errorf("a line without an equals sign: %v", err)
+	}
 }
 
 func TestEveryLabelOfAGroupSpeaksChinese(t *testing.T) {
@@ -50,7 +101,7 @@ func TestEveryLabelOfAGroupSpeaksChinese(t *testing.T) {
 				continue
 			}
 			if got := Label("zh", it.Label); got == it.Label && englishWord.MatchString(it.Label) {
-				t.Errorf("%s:%d: labels.zh.txt has no %q", l.File, it.Line, it.Label)
+				t.Errorf("%s:%d: translate %q below # step labels in the .zh.md file", l.File, it.Line, it.Label)
 			}
 		}
 	}

@@ -113,6 +113,9 @@ func withHeader(key, line string) string {
 			text += other + "\n"
 		}
 	}
+	if key == "details" {
+		return text + line + "\n\n" + smallestLoop
+	}
 	return text + line + "\n\nrun until idle\n"
 }
 

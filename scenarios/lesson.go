@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/ondemand"
 )
 
@@ -51,6 +53,10 @@ type Lesson struct {
 	Promises []string // invariants it speaks of
 	After    []string // the lessons to know first, as Find knows them
 
+	// Details are the words of the details header: the optional parts of a control loop's diagram, or
+	// "none". Without the header, it is nil.
+	Details []string
+
 	// Orders is what the lesson says of the orders in which it can go on from one of its steps; nil is nothing.
 	Orders *Orders
 
@@ -82,6 +88,10 @@ type Lesson struct {
 	exercise  *Exercise                      // that it belongs to
 	of        *Lesson                        // as it was read, of one that stands on another queue
 	script    []Item                         // as the file has it
+
+	labels       map[string][]labelTranslation // by language
+	sections     map[string]coursefile.Section // by language
+	sectionLines []string                      // the course section, which follows lines
 }
 
 // standing is a line of a file.
@@ -233,9 +243,10 @@ func (l *Lesson) Config(engine string) sim.Config {
 }
 
 // Files returns the embedded source of a file, such as "first-light.iq"; it fails for a name
-// that is none.
+// that is none. A lesson's files come without their course section, which has no effect in a copy.
 func Files(name string) (string, error) {
 	if content, err := readFile(lessonFolder + name); err == nil {
+		content, _, _ = strings.Cut(content, "\n"+coursefile.Marker)
 		return content, nil
 	}
 	return readFile(name)
@@ -292,7 +303,9 @@ func sorted() []*Lesson {
 		translateBuiltIn(l, name)
 		all = append(all, l)
 	}
-	slices.SortStableFunc(all, func(a, b *Lesson) int { return strings.Compare(a.Number, b.Number) })
+	slices.SortStableFunc(all, func(a, b *Lesson) int {
+		return cmp.Or(cmp.Compare(len(a.Number), len(b.Number)), strings.Compare(a.Number, b.Number))
+	})
 	return all
 }
 

@@ -54,6 +54,10 @@ func (t *linter) sayOf(lang, id, format string, args ...any) {
 	if !ok {
 		at = t.stands["en"][id]
 	}
+	t.sayAt(at, format, args...)
+}
+
+func (t *linter) sayAt(at standing, format string, args ...any) {
 	t.bad = append(t.bad, fmt.Sprintf("%s:%d: "+format, append([]any{at.file, at.line}, args...)...))
 }
 
@@ -227,6 +231,7 @@ func (l *Lesson) Untold() []string {
 			at := l.stands["en"][id]
 			t.say(at.line, "not translated (%s): %s", lang, m)
 		}
+		t.unusedLabels(lang)
 	}
 	return t.bad
 }

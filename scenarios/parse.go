@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
@@ -91,7 +92,13 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 		stands: map[string]map[string]standing{"en": {}}}
 	p.l.config.Workers = []string{}
 	p.l.Items = []Item{{}}
-	p.l.lines = strings.Split(text, "\n")
+	p.l.lines, p.l.sectionLines = cutCourseSection(strings.Split(text, "\n"))
+	section, err := readCourseSection(name, len(p.l.lines), p.l.sectionLines)
+	if err != nil {
+		return nil, err
+	}
+	p.l.sections = map[string]coursefile.Section{"en": section}
+	p.l.labels = map[string][]labelTranslation{}
 	p.l.asserted, p.nameChars = map[int]string{}, map[rune]bool{}
 	p.l.yamlLines = map[int][]int{}
 	lines := objectfields.MarkPasted(p.l.lines, isStep)

@@ -91,6 +91,8 @@ func (p *parser) set(key, value string) (err error) {
 		l.View, err = value, oneOf(lessonViews...)
 	case "side":
 		l.Side, err = value, oneOf(lessonSides...)
+	case "details":
+		return p.details(words)
 	case "workers":
 		l.Workers = words
 		l.config.Workers = append([]string{}, words...)
@@ -148,6 +150,20 @@ func (p *parser) set(key, value string) (err error) {
 		return p.server(words)
 	}
 	return err
+}
+
+func (p *parser) details(words []string) error {
+	if err := p.listed("details", words, lessonDetails, strings.Join(lessonDetails, ", ")); err != nil {
+		return err
+	}
+	if len(words) > 1 && slices.Contains(words, noDetails) {
+		return p.fail("details: none cannot be combined with other details: remove it")
+	}
+	if p.l.program == nil {
+		return p.fail("details applies only to a scenario with controllers: remove this line")
+	}
+	p.l.Details = words
+	return nil
 }
 
 // listed sees that the words are some of a list, each once; where there are none, it says what is wanted.

@@ -13,7 +13,14 @@ import (
 // Save writes a session of a World as a lesson: its commands as steps, and after each what
 // the state was. The narration is left to a person, as Lint will say. It fails on a session
 // that no script can tell: a live one, whose answers came from outside.
-func Save(id, title string, w *sim.World) (string, error) {
+func Save(id, title string, w *sim.World) (string, error) { return save(id, title, nil, w) }
+
+// SaveBranch is like [Save] for a session that began in the lesson. It keeps the lesson's details header.
+func (l *Lesson) SaveBranch(id, title string, w *sim.World) (string, error) {
+	return save(id, title, l.Details, w)
+}
+
+func save(id, title string, details []string, w *sim.World) (string, error) {
 	c := w.Config()
 	var b strings.Builder
 	head := func(key, value string) {
@@ -25,6 +32,7 @@ func Save(id, title string, w *sim.World) (string, error) {
 	head("id", id)
 	head("title", title)
 	if c.Program != "" {
+		head("details", strings.Join(details, " "))
 		b.WriteString(loopHead(c))
 		return saveSteps(id, &b, w)
 	}

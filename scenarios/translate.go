@@ -12,15 +12,22 @@ import (
 // Translate reads the narration in another language: "# id" and the text below it; below a
 // gate's question "- answer" lines, in the order of the .iq file, and below an answer
 // "> why". An id that the lesson does not have is an error; one that is missing falls back to
-// English, see Missing.
+// English, see Missing. Below "# step labels", each line is "English label = translation".
 func (l *Lesson) Translate(file, lang, text string) error {
 	text = unixLines(text)
 	if err := sized(file, text); err != nil {
 		return err
 	}
 	texts, gates, whys, stands := map[string]string{}, map[string][]string{}, map[string][]string{}, map[string]standing{}
+	lines, sectionLines := cutCourseSection(strings.Split(text, "\n"))
+	section, err := readCourseSection(file, len(lines), sectionLines)
+	if err != nil {
+		return err
+	}
+	var ownLabels []labelTranslation
+	var knownLabels []string
 	id := ""
-	for i, line := range strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n") {
+	for i, line := range lines {
 		if i == 0 {
 			line = strings.TrimPrefix(line, byteOrderMark)
 		}
@@ -31,10 +38,12 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		}
 		line = l.normalizeTranslation(trimSpace(line), id, gates[id] != nil)
 		switch {
+		case line == "# "+labelsHeading:
+			id, knownLabels = labelsHeading, l.stepLabels()
 		case strings.HasPrefix(line, "# "):
 			id = strings.TrimSpace(line[2:])
 			if l.texts["en"][id] == "" {
-				return at.fail("%q is not an id of %s%s", id, l.ID, sim.Suggest(id, l.order))
+				return at.fail("%q is not an id of %s%s", id, l.ID, sim.Suggest(id, append([]string{labelsHeading}, l.order...)))
 			}
 			if _, twice := texts[id]; twice {
 				return at.fail("%q is already translated above: merge the two sections", id)
@@ -43,6 +52,12 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		case line == "" || isFence(line):
 		case id == "":
 			return at.fail("%q: expected a heading with an id before the first text, as in # title", line)
+		case id == labelsHeading:
+			label, err := at.readLabel(line, knownLabels)
+			if err != nil {
+				return err
+			}
+			ownLabels = append(ownLabels, label)
 		case strings.HasPrefix(line, "- ") && l.gates["en"][id] != nil:
 			gates[id] = append(gates[id], strings.TrimSpace(line[2:]))
 		case strings.HasPrefix(line, "> ") && gates[id] != nil:
@@ -67,6 +82,7 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		}
 	}
 	l.texts[lang], l.gates[lang], l.whys[lang], l.stands[lang] = texts, gates, whys, stands
+	l.labels[lang], l.sections[lang] = ownLabels, section
 	return nil
 }
 
@@ -81,6 +97,9 @@ var (
 func (l *Lesson) normalizeTranslation(line, id string, answered bool) string {
 	if rest := strings.TrimLeft(line, "#＃"); rest != line {
 		heading := strings.Trim(ascii(rest, nil), " #:")
+		if strings.EqualFold(heading, labelsHeading) {
+			return "# " + labelsHeading
+		}
 		// Text can start with an issue number such as #3157.
 		if l.texts["en"][heading] != "" || trimSpace(rest) != rest || goodID(heading) && !digits(heading) {
 			return "# " + heading
@@ -114,6 +133,13 @@ func (l *Lesson) Prose(lang string) string {
 			if i < len(whys) {
 				b.WriteString("> " + whys[i] + "\n")
 			}
+		}
+		b.WriteByte('\n')
+	}
+	if len(l.labels[lang]) > 0 {
+		b.WriteString("# " + labelsHeading + "\n")
+		for _, own := range l.labels[lang] {
+			b.WriteString(own.english + " = " + own.translated + "\n")
 		}
 		b.WriteByte('\n')
 	}

@@ -9,7 +9,7 @@ import (
 // those that did not hold; every other byte stays. Where engines differ, an item is parted
 // into a line for each of them. Results, ranges, promises, full and nothing are left to a
 // person.
-func (l *Lesson) Update(runs ...*Run) string { return strings.Join(l.updated(runs...), "\n") }
+func (l *Lesson) Update(runs ...*Run) string { return l.withCourseSection(l.updated(runs...)) }
 
 // updated are the lines of Update: one of a file may have become several.
 func (l *Lesson) updated(runs ...*Run) []string {

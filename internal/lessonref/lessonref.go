@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	number    = regexp.MustCompile(`\bS\d\d\b`)
+	number    = regexp.MustCompile(`\bS1?\d\d\b`)
 	reference = regexp.MustCompile(`\{(S\d+)\}`)
 	// chineseReference also matches the words and spaces around a reference, which suit only a number.
 	chineseReference = regexp.MustCompile(`第 ?\{S\d+\} ?课| ?\{S\d+\} ?`)

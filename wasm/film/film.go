@@ -41,7 +41,7 @@ func Record(l *scenarios.Lesson, engine string) (*Film, error) {
 func (f *Film) Last() int { return len(f.Run.Steps) - 1 }
 
 // Name is what step n is called.
-func (f *Film) Name(n int, lang string) string { return scenarios.Label(lang, f.Run.Steps[n].Label) }
+func (f *Film) Name(n int, lang string) string { return f.Lesson.Label(lang, f.Run.Steps[n].Label) }
 
 // Beat is the caption of step n, with its marks. A step without a caption gets a generated one, as in
 // the web app.

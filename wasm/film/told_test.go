@@ -1,7 +1,6 @@
 package film_test
 
 import (
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -101,7 +100,7 @@ func TestASheetIsVerifiedWhereItsLessonIs(t *testing.T) {
 		if i%6 != 0 {
 			continue
 		}
-		own, err := os.ReadFile("../../" + l.File)
+		own, err := scenarios.Files(l.ID + ".iq")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,7 +110,7 @@ func TestASheetIsVerifiedWhereItsLessonIs(t *testing.T) {
 			if l.Program() != nil {
 				change = strings.NewReplacer("Add mine", "kubectl create Pod mine", "Forget mine", "restart").Replace(change)
 			}
-			mine, err := scenarios.Parse("mine.iq", string(own)+change)
+			mine, err := scenarios.Parse("mine.iq", own+change)
 			if err != nil {
 				t.Fatal(err)
 			}

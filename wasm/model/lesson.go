@@ -1,6 +1,8 @@
 package model
 
 import (
+	"strings"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/scenarios"
@@ -22,11 +24,21 @@ func Played(run *scenarios.Run) *Timeline {
 	}
 	t.findChapters(run)
 	if t.IsLoop() {
-		var subjects, captions string
-		for _, item := range run.Lesson.Items {
-			subjects, captions = subjects+item.Subject, captions+run.Lesson.Text("en", item.Beat)
-		}
-		t.loop.detail = loop.DetailFor(subjects, captions)
+		t.loop.detail = detailOf(run)
 	}
 	return t
+}
+
+// detailOf returns the optional parts that the diagram of a control loop scenario shows.
+func detailOf(run *scenarios.Run) loop.Detail {
+	l := run.Lesson
+	if l.Details != nil {
+		return loop.NamedDetail(l.Details)
+	}
+	var subjects, captions strings.Builder
+	for _, item := range l.Items {
+		subjects.WriteString(item.Subject)
+		captions.WriteString(l.Text("en", item.Beat))
+	}
+	return loop.InferDetail(run.Recorder, subjects.String(), captions.String())
 }

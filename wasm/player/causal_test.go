@@ -216,7 +216,7 @@ func TestTheCaptionWaitsForTheResultOfAnAction(t *testing.T) {
 		_, _, during := p.Headline()
 		p.Update(noon, end)
 		_, _, after := p.Headline()
-		if a := p.turn.action; !strings.Contains(during, p.T(a.Label())) || after != p.T(a.Caption()) {
+		if a := p.turn.action; !strings.Contains(during, a.Label()) || after != a.Caption() {
 			t.Errorf("the caption is %q, and %q after %T", during, after, end)
 		}
 	}

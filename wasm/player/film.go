@@ -72,7 +72,7 @@ func (p *Player) filmed() (of film.Story, ok bool) {
 			v.Now, v.Began = h.Line.Step(n).At, h.Line.Step(n-1).At
 			return v
 		},
-		Name:  func(n int) string { return scenarios.Label(p.Lang(), h.Line.Step(n).Label) },
+		Name:  func(n int) string { return h.Base.Label(p.Lang(), h.Line.Step(n).Label) },
 		Said:  p.saidAt,
 		Dwell: func(n int) time.Duration { return scenarios.Reading(plain(p.saidAt(n))) },
 	}, true

@@ -125,7 +125,7 @@ func TestExerciseFailuresAreSentences(t *testing.T) {
 		}
 		for _, f := range opened("#ex=" + x.ID).Head.BaseRun.Failures {
 			for _, lang := range []string{"en", "zh"} {
-				if s := loopplay.Sentence(f, lang); strings.ContainsAny(s, "{}[]=") || strings.Contains(s, "loop.failure") {
+				if s := loopplay.Sentence(x.Lesson, f, lang); strings.ContainsAny(s, "{}[]=") || strings.Contains(s, "loop.failure") {
 					t.Errorf("%s: %s", x.ID, s)
 				}
 			}

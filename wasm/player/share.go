@@ -245,9 +245,9 @@ func (p *Player) Script() (string, error) {
 	if h.Session == nil {
 		return "", nil
 	}
-	id, title := "my-session", p.T("save.title")
+	world := h.Session.Branch().World
 	if h.Base != nil {
-		id, title = h.Base.ID+"-what-if", p.T("fork.in", "number", p.lessonTitle(h.Base))
+		return h.Base.SaveBranch(h.Base.ID+"-what-if", p.T("fork.in", "number", p.lessonTitle(h.Base)), world)
 	}
-	return scenarios.Save(id, title, h.Session.Branch().World)
+	return scenarios.Save("my-session", p.T("save.title"), world)
 }

@@ -33,9 +33,9 @@ func (p *Player) playTurn() {
 // turnCaption names the action while it plays, and then describes its result.
 func (p *Player) turnCaption() string {
 	if p.motion.long {
-		return "**" + p.T(p.turn.action.Label()) + "…**"
+		return "**" + p.turn.action.LabelIn(p.Lang()) + "…**"
 	}
-	return p.T(p.turn.action.Caption())
+	return p.turn.action.CaptionIn(p.Lang())
 }
 
 // InTurn reports whether the result of an action is shown.

@@ -17,7 +17,7 @@ func TestAnActionBranchesFromItsLessonAndReturnsToIt(t *testing.T) {
 			follow(p, TakeTurn{a.ID})
 			link := p.link()
 			for _, q := range []*Player{p, opened(link)} {
-				if _, _, line := q.Headline(); line != words("en", a.Caption()) || q.Head.Step != a.Step()+1 || q.Notice() != "" || q.Ended() {
+				if _, _, line := q.Headline(); line != a.Caption() || q.Head.Step != a.Step()+1 || q.Notice() != "" || q.Ended() {
 					t.Errorf("%s shows %q at step %d; notice %q", link, line, q.Head.Step, q.Notice())
 				}
 			}

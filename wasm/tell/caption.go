@@ -8,7 +8,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -214,7 +213,7 @@ func (m Moment) vain(e trace.Event) bool {
 func (t Teller) Step(m Moment, n int) string {
 	label := m.Line.Step(n).Label
 	if m.Run != nil { // also one that was left: its steps are called as they were
-		label = scenarios.Label(t.Lang, label)
+		label = m.Run.Lesson.Label(t.Lang, label)
 	}
 	return StepName(label)
 }

@@ -1,6 +1,11 @@
 package loop
 
-import "strings"
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+)
 
 // Detail adapts the diagram to a lesson. The zero value suits a recording or the playground.
 type Detail struct {
@@ -9,15 +14,44 @@ type Detail struct {
 	FieldOwners  bool // objects on the API server show who owns each field
 }
 
-// DetailFor returns the detail that a lesson uses, given the subjects and the English captions of all its steps.
-func DetailFor(subjects, captions string) Detail {
-	if subjects == "" {
-		return Detail{}
-	}
-	captions = strings.ToLower(captions)
+// NamedDetail returns the detail for the words of a scenario's details header.
+func NamedDetail(names []string) Detail {
 	return Detail{
-		NoHandlers:   !strings.Contains(subjects, handlerPart+" ") && !strings.Contains(captions, "predicate"),
-		NoGeneration: !strings.Contains(captions, "generation"),
-		FieldOwners:  strings.Contains(captions, "server-side apply"),
+		NoHandlers:   !slices.Contains(names, "handlers"),
+		NoGeneration: !slices.Contains(names, "generation"),
+		FieldOwners:  slices.Contains(names, "field-owners"),
+	}
+}
+
+// InferDetail returns the detail for a scenario without that header, given its events and the subjects and
+// English captions of its steps. A scenario without subjects hides nothing. Captions can only add a
+// detail, because a scenario can discuss one that plays no part in its events.
+func InferDetail(rec *trace.Recorder, subjects, captions string) Detail {
+	var d Detail
+	if subjects != "" {
+		captions = strings.ToLower(captions)
+		d.NoHandlers = !strings.Contains(subjects, handlerPart+" ") && !strings.Contains(captions, "predicate")
+		d.NoGeneration = !strings.Contains(captions, "generation")
+		d.FieldOwners = strings.Contains(captions, "server-side apply")
+	}
+	for seq := rec.Oldest(); seq <= rec.Len(); seq++ {
+		d.reveal(rec, rec.Event(seq))
+	}
+	return d
+}
+
+// reveal turns on the details that explain an event.
+func (d *Detail) reveal(rec *trace.Recorder, e trace.Event) {
+	switch {
+	case e.Op == trace.HandlerPredicate && e.A == 0: // filtered
+		d.NoHandlers = false
+		if strings.Contains(rec.Text(e.Val), "GenerationChanged") {
+			d.NoGeneration = false
+		}
+	case e.Op == trace.WriteSend && e.Before == trace.VerbApply:
+		d.FieldOwners = true
+	case e.Op == trace.ObjectDiff && d.NoGeneration:
+		isObserved := func(c trace.Change) bool { return slices.Contains(c.Path, "observedGeneration") }
+		d.NoGeneration = !slices.ContainsFunc(rec.Diff(e.A).Changes, isObserved)
 	}
 }

@@ -14,19 +14,7 @@ import (
 )
 
 // Stages are the groups of lessons between "Start here" and the recap. A title is the message core.ID.
-var Stages = []scenarios.Part{
-	stage("loop", "control-loop", "owns", "conflict", "status-loop"),
-	stage("faults", "results-and-retries", "duplicate-children", "finalizers"),
-	stage("inside", "two-libraries", "three-adds-one-job", "dirty-and-processing", "two-indexes", "first-light", "pipeline-under-load"),
-}
-
-func stage(id string, lessons ...string) scenarios.Part {
-	part := scenarios.Part{ID: id}
-	for _, lesson := range lessons {
-		part.Lessons = append(part.Lessons, scenarios.Find(lesson))
-	}
-	return part
-}
+var Stages = scenarios.CorePath()
 
 // Lessons returns the lessons of the path in order, without "Start here".
 func Lessons() (all []*scenarios.Lesson) {
@@ -136,8 +124,8 @@ func Estimate(texts []string, steps, decisions int) int {
 }
 
 // Minutes returns the Estimate for a lesson in which the reader answers every question and tries
-// every action. english looks up an English message.
-func Minutes(l *scenarios.Lesson, english func(key string, args ...string) string) int {
+// every action.
+func Minutes(l *scenarios.Lesson) int {
 	texts, decisions := []string{l.Title, l.Question}, 0
 	for _, it := range l.Items {
 		texts = append(texts, l.Said("en", it.Beat, l.Engines[len(l.Engines)-1]))
@@ -147,17 +135,17 @@ func Minutes(l *scenarios.Lesson, english func(key string, args ...string) strin
 		}
 	}
 	for _, a := range Actions(l) {
-		texts = append(texts, english(a.Label()), english(a.Caption()))
+		texts = append(texts, a.Label(), a.Caption())
 		decisions++
 	}
 	return Estimate(texts, len(l.Items), decisions)
 }
 
 // TotalMinutes returns the Estimate for the path up to the lab.
-func TotalMinutes(english func(key string, args ...string) string) int {
+func TotalMinutes() int {
 	total := StartMinutes + RecapMinutes
 	for _, l := range Lessons() {
-		total += Minutes(l, english)
+		total += Minutes(l)
 	}
 	return total
 }

@@ -11,8 +11,6 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-var english = text.For("en").Text
-
 func TestThePathNeedsNoBranchAndEveryBranchLeavesThePath(t *testing.T) {
 	if first := Lessons()[0]; first.ID != start.Onward {
 		t.Errorf(`"Start here" leads to %s, but the path begins with %s`, start.Onward, first.ID)
@@ -50,7 +48,7 @@ func TestThePathTakesAtMost90Minutes(t *testing.T) {
 	if got := Estimate(texts, start.Steps(), decisions); got != StartMinutes {
 		t.Errorf(`"Start here" takes %d minutes, but StartMinutes is %d`, got, StartMinutes)
 	}
-	total := TotalMinutes(english)
+	total := TotalMinutes()
 	if t.Logf("%d lessons take %d minutes", Length(), total); total > 90 {
 		t.Errorf("the path takes %d minutes, want at most 90", total)
 	}
@@ -71,19 +69,23 @@ func TestEveryStepOfThePathHasAWrittenCaption(t *testing.T) {
 }
 
 func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
-	offered := 0
 	for _, l := range scenarios.List() {
 		perStep, ids := map[int]int{}, map[string]bool{}
 		for _, a := range Actions(l) {
-			offered++
+			if a.Step() < 0 {
+				t.Fatalf("%s: action %s: at: must be the id of a caption", l.File, a.ID)
+			}
 			perStep[a.Step()]++
-			if ids[a.ID] || a.claims == "" {
+			if ids[a.ID] || a.field("en", "assert") == "" {
 				t.Errorf("%s needs an id of its own and assertions", a.Label())
 			}
 			ids[a.ID] = true
 			for _, lang := range scenarios.Languages {
-				say := text.For(lang)
-				if n := utf8.RuneCountInString(text.Plain(say.Text(a.Caption()))); !say.Has(a.Label()) || !say.Has(a.Caption()) || n > scenarios.MaxCaption {
+				label, caption := a.field(lang, "label"), a.field(lang, "caption")
+				for _, fault := range slices.Concat(scenarios.Faults(lang, label), scenarios.Faults(lang, caption), scenarios.Dangling(caption)) {
+					t.Errorf("%s (%s): %s", a.Label(), lang, fault)
+				}
+				if n := utf8.RuneCountInString(text.Plain(caption)); label == "" || caption == "" || n > scenarios.MaxCaption {
 					t.Errorf("%s (%s) needs a label, and a caption that fits", a.Label(), lang)
 				}
 			}
@@ -107,9 +109,6 @@ func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 				t.Errorf("%s offers %d actions at step %d, want 2 or 3 before its last step", l.ID, n, step)
 			}
 		}
-	}
-	if offered != len(actions) {
-		t.Errorf("%d of %d actions belong to a lesson", offered, len(actions))
 	}
 }
 

@@ -100,7 +100,6 @@ func walk(lang, engine string) (screens []screen) {
 		texts, _ := corepath.StartScreen(n, lang)
 		screens = append(screens, screen{where: fmt.Sprint("start@", n), lesson: "start", titles: texts[:1], caption: texts[1] + " " + texts[2]})
 	}
-	say := text.For(lang).Text
 	for _, l := range corepath.Lessons() {
 		pictures := pictures(l, lang, engine)
 		for n, it := range l.Items {
@@ -127,7 +126,7 @@ func walk(lang, engine string) (screens []screen) {
 			}
 			for _, a := range corepath.Actions(l) {
 				if a.Step() == n {
-					step.others = append(step.others, say(a.Label()), say(a.Caption()))
+					step.others = append(step.others, a.LabelIn(lang), a.CaptionIn(lang))
 				}
 			}
 			screens = append(screens, step)

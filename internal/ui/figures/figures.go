@@ -113,7 +113,7 @@ func (f Figure) Source(lang string) (string, error) {
 		case word == "view:":
 			line += cmp.Or(renamingHints[lang], renamingHints["en"])
 		case word == "step":
-			line = "step " + scenarios.Label(lang, strings.TrimSuffix(rest, " {\n")) + " {\n"
+			line = "step " + l.Label(lang, strings.TrimSuffix(rest, " {\n")) + " {\n"
 		}
 		out.WriteString(line)
 	}

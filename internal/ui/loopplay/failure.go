@@ -10,7 +10,7 @@ import (
 )
 
 // Sentence says in words why an exercise's test failed.
-func Sentence(f scenarios.Failure, lang string) string {
+func Sentence(l *scenarios.Lesson, f scenarios.Failure, lang string) string {
 	view, want, _ := strings.Cut(f.Item, "=")
 	_, got, _ := strings.Cut(f.Got, "=")
 	value := func(s string) string {
@@ -38,6 +38,6 @@ func Sentence(f scenarios.Failure, lang string) string {
 		key, field, _ = strings.Cut(key, ".")
 		message, what = "field", object+" "+key
 	}
-	return text.In(lang, "loop.failure", "n", strconv.Itoa(f.Step), "step", scenarios.Label(lang, f.Label),
+	return text.In(lang, "loop.failure", "n", strconv.Itoa(f.Step), "step", l.Label(lang, f.Label),
 		"text", text.In(lang, "loop.failure."+message, "what", what, "field", field, "want", value(want), "got", value(got)))
 }

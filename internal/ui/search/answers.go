@@ -1,6 +1,6 @@
 package search
 
-// Answers returns the topics that have a short answer about controllers, in the order of topics.txt.
+// Answers returns the topics that have a short answer about controllers, in their order.
 // It omits the topics that only describe a screen or say where else to look.
 func Answers() []*Topic {
 	var answers []*Topic

@@ -61,7 +61,7 @@ func (m message) in(query string) bool {
 	return true
 }
 
-// quoted returns the topics whose messages a query contains, in the order of topics.txt.
+// quoted returns the topics whose messages a query contains, in their order.
 func quoted(query string) (matches []match) {
 	flat := flatten(query)
 	for _, t := range topics() {

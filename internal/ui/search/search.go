@@ -1,6 +1,7 @@
 // Package search finds the answer to a question, in English or Chinese, or reports that it has none.
 //
-// It indexes "Start here", the lessons, the exercises, the glossary and the topics in topics.txt.
+// It indexes "Start here", the lessons, the exercises, the glossary and the topics, which are in the
+// lessons' files and in topics.txt.
 // Topics add what users type and lessons do not say: API names, error messages, symptoms, findings
 // and screens. They also give short answers, and name subjects that no lesson covers, so that a
 // chance match is not presented as an answer. Words are stemmed and mapped through synonyms.txt,

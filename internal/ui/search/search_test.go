@@ -194,9 +194,24 @@ func TestDefinitionLeadsOnlyIfTheQueryIsTheTerm(t *testing.T) {
 	}
 }
 
+func TestTopicsHaveUniqueIDsAndTranslations(t *testing.T) {
+	seen := map[string]bool{}
+	for _, topic := range topics() {
+		if seen[topic.ID] {
+			t.Errorf("two files have the topic %s", topic.ID)
+		}
+		seen[topic.ID] = true
+		for _, key := range []string{"title", "note"} {
+			if (topic.texts[key+".en"] == "") != (topic.texts[key+".zh"] == "") {
+				t.Errorf("topic %s has its %s in only one language", topic.ID, key)
+			}
+		}
+	}
+}
+
 func TestParseTopicsErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"names: x":                       `:1: "names" comes before the first topic`,
+		"names: x":                       `:1: unknown key "names"`,
 		"topic: x\nname: y":              `:2: unknown field "name"`,
 		"topic: x\ntitle: English":       "one text for each",
 		"topic: x\nsteps: nope@end":      `unknown lesson "nope"`,

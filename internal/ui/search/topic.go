@@ -2,12 +2,8 @@ package search
 
 import (
 	"cmp"
-	_ "embed" // topics.txt
-	"fmt"
 	"slices"
 	"strconv"
-	"strings"
-	"sync"
 
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
@@ -46,7 +42,7 @@ func firstStep(l *scenarios.Lesson) Step {
 // Coverage says how much of a topic the lessons show.
 type Coverage string
 
-// The values of Coverage, as topics.txt spells them.
+// The values of Coverage, as the fields of a topic spell them.
 const (
 	Covered       Coverage = "covered"
 	PartlyCovered Coverage = "partly"
@@ -67,6 +63,7 @@ type Topic struct {
 	// Finding is the kind of finding that reports the problem in a real controller, or "".
 	Finding string
 
+	order   int
 	symptom bool
 	general bool // an overview, which must match nearly all of a query
 	wrapper bool // its messages usually have a more specific cause
@@ -85,125 +82,4 @@ func (t *Topic) Note(lang string) string { return cmp.Or(t.texts["note."+lang], 
 // Symptoms returns the common problems that the home page lists. Each has at least one step.
 func Symptoms() []*Topic {
 	return slices.DeleteFunc(slices.Clone(topics()), func(t *Topic) bool { return !t.symptom })
-}
-
-//go:embed topics.txt
-var topicsFile string
-
-var topics = sync.OnceValue(builtInTopics)
-
-func builtInTopics() []*Topic {
-	all, err := parseTopics(topicsFile)
-	if err != nil {
-		panic(err) // the file is embedded, and a test parses it
-	}
-	return all
-}
-
-// parseTopics reads the format described at the top of topics.txt.
-func parseTopics(file string) ([]*Topic, error) {
-	var all []*Topic
-	for i, line := range strings.Split(file, "\n") {
-		key, value, _ := strings.Cut(line, ": ")
-		switch {
-		case line == "" || line[0] == '#':
-		case key == "topic" || key == "symptom" || key == "overview" || key == "wrapper":
-			all = append(all, &Topic{ID: value, Coverage: Covered, symptom: key == "symptom", general: key == "overview", wrapper: key == "wrapper", texts: map[string]string{}})
-		case len(all) == 0:
-			return nil, fmt.Errorf("topics.txt:%d: %q comes before the first topic", i+1, key)
-		default:
-			if err := all[len(all)-1].set(key, value); err != nil {
-				return nil, fmt.Errorf("topics.txt:%d: %w", i+1, err)
-			}
-		}
-	}
-	return all, nil
-}
-
-func (t *Topic) set(key, value string) error {
-	list := strings.Split(value, " | ")
-	switch key {
-	case "names":
-		t.names = append(t.names, list...)
-	case "phrases":
-		for _, phrase := range list {
-			t.phrases = append(t.phrases, expand(phrase)...)
-		}
-	case "error":
-		module, pattern, _ := strings.Cut(value, ": ")
-		for pattern := range strings.SplitSeq(pattern, " | ") {
-			t.errors = append(t.errors, newMessage(module, pattern))
-		}
-	case "screen":
-		t.Screen = value
-	case "finding":
-		t.Finding = value
-	case "steps":
-		for ref := range strings.FieldsSeq(value) {
-			step, err := parseStep(ref)
-			if err != nil {
-				return err
-			}
-			t.Steps = append(t.Steps, step)
-		}
-	case "terms":
-		for id := range strings.FieldsSeq(value) {
-			i := slices.IndexFunc(scenarios.Glossary(), func(t *scenarios.Term) bool { return t.ID == id })
-			if i < 0 {
-				return fmt.Errorf("unknown glossary entry %q", id)
-			}
-			t.Terms = append(t.Terms, scenarios.Glossary()[i])
-		}
-	case "title", "answer", string(PartlyCovered), string(Told), string(NotCovered):
-		if len(list) != len(scenarios.Languages) {
-			return fmt.Errorf("%s needs one text for each of %v", key, scenarios.Languages)
-		}
-		if key == "answer" {
-			key = "note"
-		} else if key != "title" {
-			t.Coverage, key = Coverage(key), "note"
-		}
-		for i, lang := range scenarios.Languages {
-			t.texts[key+"."+lang] = list[i]
-		}
-	default:
-		return fmt.Errorf("unknown field %q", key)
-	}
-	return nil
-}
-
-// expand returns every wording of a phrase in which slashes separate alternative words.
-func expand(phrase string) []string {
-	all := []string{""}
-	for word := range strings.FieldsSeq(phrase) {
-		var longer []string
-		for _, head := range all {
-			for alternative := range strings.SplitSeq(word, "/") {
-				longer = append(longer, strings.TrimSpace(head+" "+alternative))
-			}
-		}
-		all = longer
-	}
-	return all
-}
-
-// parseStep resolves "lesson@step". If the lesson runs on both queues, "/queue" may follow.
-func parseStep(ref string) (Step, error) {
-	rest, queue, _ := strings.Cut(ref, "/")
-	id, beat, _ := strings.Cut(rest, "@")
-	if n := slices.Index(start.IDs(), beat); id == start.Page && n >= 0 {
-		return Step{N: n}, nil
-	}
-	l := scenarios.Find(id)
-	if l == nil {
-		return Step{}, fmt.Errorf("unknown lesson %q", id)
-	}
-	n := slices.IndexFunc(l.Items, func(it scenarios.Item) bool { return it.Beat == beat })
-	if n < 0 || beat == "" {
-		return Step{}, fmt.Errorf("lesson %s has no step %q", id, beat)
-	}
-	if queue != "" && !slices.Contains(l.Queues, queue) {
-		return Step{}, fmt.Errorf("lesson %s does not run on queue %q", id, queue)
-	}
-	return Step{Lesson: l, N: n, Queue: queue}, nil
 }

@@ -1,0 +1,92 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/chinese"
+)
+
+// labels holds the translations of the step labels that several scenarios share, by language.
+var labels = map[string]chinese.Patterns{"zh": chinese.ReadPatterns(labelsZH)}
+
+// labelsHeading starts the labels of a translation. It has a space, so it cannot be an id.
+const labelsHeading = "step labels"
+
+// labelTranslation is a line below labelsHeading.
+type labelTranslation struct {
+	english, translated string
+	at                  standing
+}
+
+// Label translates a step's label with the built-in lessons' labels and the shared patterns. It returns
+// any other label, such as "MODIFIED p1@11", unchanged.
+func Label(lang, label string) string {
+	for _, l := range course {
+		if translated := l.ownLabel(lang, label); translated != "" {
+			return translated
+		}
+	}
+	return labels[lang].Label(label)
+}
+
+// Label is like the function [Label], but it prefers the lesson's own translation. l can be nil.
+func (l *Lesson) Label(lang, label string) string {
+	if translated := l.ownLabel(lang, label); translated != "" {
+		return translated
+	}
+	return Label(lang, label)
+}
+
+func (l *Lesson) ownLabel(lang, label string) string {
+	if l == nil {
+		return ""
+	}
+	for _, own := range l.labels[lang] {
+		if own.english == label {
+			return own.translated
+		}
+	}
+	return ""
+}
+
+// stepLabels returns the English labels of the steps on all queues.
+func (l *Lesson) stepLabels() (all []string) {
+	for _, it := range l.script {
+		for _, queue := range l.Queues {
+			all = append(all, it.on(queue).Label)
+		}
+	}
+	return all
+}
+
+// readLabel parses "English = translation". Either side can contain an equals sign, so it splits the line
+// after the longest known label, or else at the first sign.
+func (p *parser) readLabel(line string, known []string) (label labelTranslation, err error) {
+	if err := p.fits("a label", line, 2*MaxText); err != nil {
+		return label, err
+	}
+	for i, r := range line {
+		if r != '=' && r != '＝' {
+			continue
+		}
+		english := trimSpace(line[:i])
+		if label.english == "" || slices.Contains(known, english) {
+			label = labelTranslation{english, trimSpace(line[i+len(string(r)):]), standing{p.file, p.line}}
+		}
+	}
+	if label.english == "" || label.translated == "" {
+		return label, p.fail("%q: expected a step label, an equals sign and its translation", line)
+	}
+	return label, nil
+}
+
+// unusedLabels reports the translated labels that no step has.
+func (t *linter) unusedLabels(lang string) {
+	known := t.stepLabels()
+	for _, own := range t.labels[lang] {
+		if !slices.Contains(known, own.english) {
+			t.sayAt(own.at, "no step has the label %q%s", own.english, sim.Suggest(own.english, known))
+		}
+	}
+}
