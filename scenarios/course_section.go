@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -37,7 +38,8 @@ func readCourseSection(file string, above int, lines []string) (section coursefi
 			continue
 		}
 		if err := section.ReadLine(above+i+1, line); err != nil {
-			return nil, failure(file, above+i+1, "", err)
+			at := &parser{file: file, line: above + i + 1, text: line}
+			return nil, cmp.Or(at.readable(), at.fail("%w", err))
 		}
 	}
 	return section, nil

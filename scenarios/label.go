@@ -52,9 +52,9 @@ func (l *Lesson) ownLabel(lang, label string) string {
 
 // stepLabels returns the English labels of the steps on all queues.
 func (l *Lesson) stepLabels() (all []string) {
-	for _, it := range l.script {
-		for _, queue := range l.Queues {
-			all = append(all, it.on(queue).Label)
+	for _, queue := range l.Queues {
+		for _, it := range l.On(queue).Items {
+			all = append(all, it.Label)
 		}
 	}
 	return all
@@ -71,6 +71,9 @@ func (p *parser) readLabel(line string, known []string) (label labelTranslation,
 			continue
 		}
 		english := trimSpace(line[:i])
+		if typed := ascii(english, nil); slices.Contains(known, typed) {
+			english = typed
+		}
 		if label.english == "" || slices.Contains(known, english) {
 			label = labelTranslation{english, trimSpace(line[i+len(string(r)):]), standing{p.file, p.line}}
 		}

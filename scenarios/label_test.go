@@ -71,7 +71,7 @@ func TestATranslationHasItsOwnLabels(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := "## Step labels\r\nn = 1 = n = 一\r\nwait and LIST＝稍候\r\nwait and LISt = 无\r\n# labels\r\n文字\r\n"
+	text := "## Step labels\r\nn = 1 = n = 一\r\nwait\u00a0and LIST＝稍候\r\nwait and LISt = 无\r\n# labels\r\n文字\r\n"
 	for range 2 { // as typed, and as Prose writes it
 		if err := l.Translate("x.zh.md", "zh", text); err != nil {
 			t.Fatal(err)
