@@ -59,6 +59,43 @@ func (s *Schedule) Travel(t Trip, start float64) float64 {
 	return s.arrived
 }
 
+// Arrival is a trip that changes the state.
+type Arrival struct {
+	Trip
+	Leaves string      // the ID of the item that sets out, or "" if it stays in its place
+	Place  layout.Rect // of the item that it becomes
+}
+
+// Bring sends a train of tokens across the latest state, and returns when the next state must be shown. That is
+// when the last of them arrives, or earlier if a label has to make room.
+func (s *Schedule) Bring(train []Arrival, start float64) (changed float64) {
+	var leaving []string
+	for _, a := range train {
+		leaving = append(leaving, a.Leaves)
+	}
+	labels := Labels(s.holds[len(s.holds)-1].Shapes, leaving...)
+	starts, arrivals := make([]float64, len(train)), make([]float64, len(train))
+	blocked := math.Inf(1)
+	for i, a := range train {
+		starts[i] = start + float64(i)*TrainMs
+		arrivals[i] = s.Travel(a.Trip, starts[i])
+		if free := Clearance(a.Way, s.Token, labels) / Length(a.Way); free < 1 {
+			blocked = min(blocked, starts[i]+(arrivals[i]-starts[i])*TimeShare(free))
+		}
+	}
+	changed = max(s.Shown(), min(slices.Max(arrivals), blocked))
+	for i, a := range train {
+		s.Hide(a.Leaves, starts[i], changed)
+		s.Hide(a.ID, changed, arrivals[i])
+		if a.ID != "" {
+			s.Wait(a.Trip, a.Place, arrivals[i], changed)
+		} else { // no state has it here, but it is seen to stop
+			s.Wait(a.Trip, layout.Square(a.Way[len(a.Way)-1], s.Token), arrivals[i], arrivals[i]+StopMs)
+		}
+	}
+	return changed
+}
+
 // Wait keeps a token in the place at which its trip ends. If that is a dot's place, it becomes the dot.
 func (s *Schedule) Wait(t Trip, place layout.Rect, from, to float64) {
 	s.move(Trip{ID: t.ID, Token: t.Token, Way: []layout.Point{place.Centre()}}, place.W, from, to)

@@ -176,3 +176,15 @@ func Bounds(s *draw.Shape) layout.Rect {
 	x0, y0, x1, y1 := s.Bounds()
 	return layout.Rect{X: x0, Y: y0, W: x1 - x0, H: y1 - y0}
 }
+
+// Labels returns the bounds of the text that a token must not cover, without that of some items.
+func Labels(shapes []draw.Shape, except ...string) (all []layout.Rect) {
+	for i := range shapes {
+		s := &shapes[i]
+		isLabel := s.Kind == draw.Words && s.Key == ""
+		if isLabel && (s.ID == "" || !slices.Contains(except, s.ID)) {
+			all = append(all, Bounds(s).Inset(layout.Even(1, 1)))
+		}
+	}
+	return all
+}

@@ -33,11 +33,7 @@ type Card struct {
 	Ghost      bool // it was here before this step
 	Focus      bool // a second outline
 	Pinned     bool // it keeps its tag among dots, and gets its label first
-
-	// These apply to a frame.
-	Dashed     bool
-	Dirty      bool // a hatched band at the left
-	Processing bool // a solid band at the right
+	Dashed     bool // its frame is dashed
 
 	namespace               string          // in a line above Name; see split
 	em                      [fields]float64 // the width of each field at a size of 1 px
@@ -86,7 +82,7 @@ func (c *Card) putBeside(f *Flow, m label, r layout.Rect, place string) {
 		}
 		c.Put(f, layout.Point{X: r.X + f.Style.Token/2, Y: r.Y + f.Style.Token/2}, place)
 	} else if f.Canvas != nil {
-		f.Canvas.As(c.ID, func() { c.PaintFrame(f.Canvas, r) })
+		f.Canvas.As(c.ID, func() { c.paintFrame(f.Canvas, r) })
 	}
 	c.putLabel(f, m, words, draw.Start)
 }

@@ -36,8 +36,9 @@ func fitDots(n int, w, h float64, tokens int) (g dotGrid) {
 	}
 }
 
-// putDots draws the items as dots, and counts them below. A pinned item stays a token, at its position.
-func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
+// Dots draws the items as dots, and returns how many items a dot stands for. A pinned item stays a token, at its
+// position.
+func (l *List) Dots(f *Flow, r layout.Rect, fromRight bool) (per int) {
 	const leastForDots = 24 // px
 	if isGhost := func(c Card) bool { return c.Ghost }; slices.ContainsFunc(l.Cards, isGhost) {
 		present := *l
@@ -61,11 +62,17 @@ func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
 		l.paintDots(f, g, r, tokens, fromRight)
 	}
 	f.Hidden += l.Total - len(tokens)
+	return g.per
+}
+
+// putDots is like Dots, and counts the items below.
+func (l *List) putDots(f *Flow, r layout.Rect, fromRight bool) {
+	per := l.Dots(f, r, fromRight)
 	isHardToCount := l.Total > 2*maxLabelled && (f.Level > layout.Count || f.Subject)
 	if l.Largest > 0 {
-		f.per = max(f.per, g.per)
-	} else if g.per > 1 || isHardToCount {
-		l.count(f, g.per).Set(f)
+		f.per = max(f.per, per)
+	} else if per > 1 || isHardToCount {
+		l.count(f, per).Set(f)
 	}
 }
 

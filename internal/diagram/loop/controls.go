@@ -2,7 +2,7 @@ package loop
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
-	measured "github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
 
 // Controls adapts the diagram to the playground. The zero value changes nothing.
@@ -27,61 +27,47 @@ const WatchArea = "watch"
 // slotRow is the height that a row of buttons takes, in px.
 const slotRow = flow.ButtonH + flow.ButtonGap
 
-// slotsWeight is the share of the API server that a kind gets for its slots. An object has about 0.4.
-const slotsWeight = 2
-
-// maxWatchSlots is the number of watches that leave room for a button between their arrows.
+// maxWatchSlots is the number of watches that leave room for a button between their tracks.
 const maxWatchSlots = 2
 
 func (c *Controls) hasSlots() bool { return c.Manager.Len() > 0 }
 
-// widen returns the shares of the width w that the API server and the watches need for their buttons.
-func (c *Controls) widen(serverShare, watchShare, w float64) (server, watch float64) {
-	const serverPad, watchPad = 24, 36 // write arrows pass beside the watch's button
-	if !c.hasSlots() {
-		return serverShare, watchShare
-	}
-	return max(serverShare, (c.Object.Width()+serverPad)/w), max(watchShare, (c.Watch.Width()+watchPad)/w)
-}
-
 func (p *painter) slot(name string, b flow.Buttons, x, y float64) {
-	flow.PaintSlot(&p.Canvas, name, measured.Rect{X: x, Y: y, W: b.Width(), H: flow.ButtonH})
+	flow.PaintSlot(&p.back, name, rect{X: x, Y: y, W: b.Width(), H: flow.ButtonH})
 }
 
-// kindSlots paints the slot at the end of a kind's title, and returns the room for the title and the objects.
-func (p *painter) kindSlots(r *row, area rect) (title, objects rect) {
-	const aboveTitle = 6 // the button is centred on the title
+// kindSlots paints the slots of a kind. It returns the room for its title, and where its objects start.
+func (p *painter) kindSlots(r *row, area rect) (title rect, top float64) {
 	c := &p.view.Controls
 	if !c.hasSlots() {
-		return area, area.inset(0, p.size(20, 16), 0, 0)
+		return area, area.Y + p.lineH + 2
 	}
-	p.slot(KindSlot+r.kind, c.Kind, area.right()-c.Kind.Width(), area.y)
-	p.slot(ObjectSlot+r.kind, c.Object, area.x, area.y+slotRow)
-	objects = area.inset(0, slotRow, 0, 0)
+	p.slot(KindSlot+r.kind, c.Kind, area.Right()-c.Kind.Width(), area.Y)
+	p.slot(ObjectSlot+r.kind, c.Object, area.X, area.Y+slotRow)
+	top = area.Y + slotRow
 	if len(r.server.Server.Objects.Items) > 0 {
-		objects = objects.inset(0, slotRow, 0, 0)
+		top += slotRow
 	}
-	return area.inset(0, aboveTitle, c.Kind.Width()+slotRow, 0), objects
+	return area.Inset(layout.Insets{Top: (flow.ButtonH - p.lineH) / 2, Right: c.Kind.Width() + flow.ButtonGap}), top
 }
 
 // paintControls paints the areas, and the slots of the watches and the manager.
 func (p *painter) paintControls() {
-	const belowArrow = 26 // the arrow's label comes first
 	c := &p.view.Controls
 	if c.Areas {
-		flow.PaintArea(&p.Canvas, ManagerSlot, p.manager.shared())
+		flow.PaintArea(&p.back, ManagerSlot, p.manager)
 		for i, r := range p.rows {
-			flow.PaintArea(&p.Canvas, KindSlot+r.kind, p.lanes[i].objects.shared())
-			flow.PaintArea(&p.Canvas, WatchArea, p.lanes[i].informer.shared())
+			flow.PaintArea(&p.back, KindSlot+r.kind, p.lanes[i].objects)
+			flow.PaintArea(&p.back, WatchArea, p.lanes[i].informer)
 		}
 	}
 	if !c.hasSlots() {
 		return
 	}
-	p.slot(ManagerSlot, c.Manager, p.manager.x, p.manager.bottom()+flow.ButtonGap)
+	p.slot(ManagerSlot, c.Manager, p.manager.X, p.manager.Bottom()+flow.ButtonGap)
 	for i, r := range p.rows {
-		if box := p.lanes[i].informer; box.h > 0 && len(p.rows) <= maxWatchSlots && !p.stopped {
-			p.slot(WatchSlot+r.kind, c.Watch, (p.server.right()+box.x-c.Watch.Width())/2, box.centre().y+belowArrow)
+		if box := p.lanes[i].informer; box.H > 0 && len(p.rows) <= maxWatchSlots && !p.stopped {
+			p.slot(WatchSlot+r.kind, c.Watch, (p.server.Right()+box.X-c.Watch.Width())/2, p.railY(box)+p.gutter/2+p.lineH+2)
 		}
 	}
 }

@@ -129,14 +129,14 @@ func (f *frame) objectTable(r *row) Table {
 	if n := len(f.components[r.informer].pending); n > 0 {
 		t.note(f.count("table.undelivered", n))
 	}
-	if n := deltas(&r.cache.FIFO); n > 0 {
+	if n := len(queuedDeltas(&r.cache.FIFO)); n > 0 {
 		t.note("FIFO: " + draw.Number(n))
 	}
 	for i := range r.handlers {
 		h := &r.handlers[i]
 		t.note(f.say("table.handler", "controller", label(f.rec, h.To), "watch", h.title(r.kind), "predicate", f.predicates(h), "mapping", f.mapping(h)))
-		if h.pending > 0 {
-			t.note(f.count("table.notifications", h.pending))
+		if n := len(h.listener.Pending); n > 0 {
+			t.note(f.count("table.notifications", n))
 		}
 	}
 	total := 0

@@ -26,10 +26,13 @@ type frame struct {
 	controllers   []controller
 	sources       []source // all that belong to the controllers
 	rows          []*row   // the sources that are drawn
-	write         analysis.WriteID
-	writes        int // like write; see countWrites
+	lastWrite     analysis.WriteID
+	writes        int // like lastWrite; see countWrites
 
 	moreControllers int
+
+	inMotion bool // it is a state on the way to the end of a step
+	isSample bool // that motion leaves out some trips
 }
 
 type objectRef struct {
@@ -46,33 +49,29 @@ type row struct {
 	kind          string
 	cache, server *state.State // empty if the component is 0
 	handlers      []handler
-	external      bool // it stands for a system outside the cluster
+	ahead         []watchEvent // of a recording: what the responses have shown, and the cache lacks
+	external      bool         // it stands for a system outside the cluster
 }
 
 type handler struct {
 	trace.Edge
-	target  int // index in frame.controllers
-	pending int
-	call    analysis.Call // the last call in this step, or zero
+	target   int // index in frame.controllers
+	listener state.Listener
+	call     analysis.Call // the last call in this step, or zero
 }
 
 type controller struct {
 	*state.State
 	id       trace.ComponentID
-	added    trace.Event // the last Enqueue by a handler in this step, or zero
 	returned trace.Event // the last ReconcileEnd in this step, or zero
 	lastRead trace.Event // by a reconcile that is running or ended in this step, or zero
 	received int         // events from a source.Channel in this step
-
-	readLabelled bool // the arrow of lastRead has a label
 }
-
-// onlyDelayed reports whether there are delayed keys and no queued keys.
-func (c *controller) onlyDelayed() bool { return len(c.Queue) == 0 && len(c.Heap) > 0 }
 
 func newFrame(m Moment, v View) *frame {
 	rec := m.System.Recorder()
 	m.To = min(m.To, rec.Len())
+	m.Run = cmp.Or(m.Run, &Run{})
 	if m.To >= rec.Oldest() {
 		m.Now = max(m.Now, rec.Event(m.To).At)
 	}
@@ -87,7 +86,7 @@ func newFrame(m Moment, v View) *frame {
 		f.subject = f.chooseSubject()
 	}
 	f.why = f.explain()
-	f.write = f.causingWrite()
+	f.lastWrite = f.causingWrite()
 	f.chooseControllers()
 	f.findSources()
 	f.chooseRows()
@@ -106,21 +105,25 @@ func (f *frame) chooseControllers() {
 		limit = 1
 	}
 	var chosen []trace.ComponentID
-	for _, id := range append([]trace.ComponentID{f.why.Controller, controllerOf(f.Analysis, f.Analysis.Writes[f.write].Reconcile)}, all...) {
+	for _, id := range append([]trace.ComponentID{f.why.Controller, controllerOf(f.Analysis, f.Analysis.Writes[f.lastWrite].Reconcile)}, all...) {
 		if len(chosen) < limit && slices.Contains(all, id) && !slices.Contains(chosen, id) {
 			chosen = append(chosen, id)
 		}
 	}
 	for _, id := range all {
 		if slices.Contains(chosen, id) {
-			s := f.System.At(id, f.To)
-			// The priority queue keeps the entry of a key that is being processed, but Get skips it.
-			s.Queue = slices.DeleteFunc(s.Queue, func(key trace.ID) bool { k, _ := s.Key(key); return k.Bits&trace.Processing != 0 })
-			f.controllers = append(f.controllers, controller{State: s, id: id})
+			f.addController(id)
 		} else if !f.view.Only {
 			f.moreControllers++
 		}
 	}
+}
+
+func (f *frame) addController(id trace.ComponentID) {
+	s := f.System.At(id, f.To)
+	// The priority queue keeps the entry of a key that is being processed, but Get skips it.
+	s.Queue = slices.DeleteFunc(s.Queue, func(key trace.ID) bool { k, _ := s.Key(key); return k.Bits&trace.Processing != 0 })
+	f.controllers = append(f.controllers, controller{State: s, id: id})
 }
 
 // controllerIndex returns the index of a component in f.controllers, or -1.
@@ -169,10 +172,11 @@ func (f *frame) findSources() {
 // chooseRows prefers the subject, the informer in the numbered chain, the explained controller's own kind, the kinds
 // that were active last in this step, and then those that the drawn controllers watch.
 func (f *frame) chooseRows() {
+	most := f.view.maxInformers()
 	chosen, n := make([]bool, len(f.sources)), 0
 	choose := func(id trace.ComponentID) {
 		for i, s := range f.sources {
-			if id != 0 && (s.informer == id || s.resource == id) && !chosen[i] && n < MaxInformers {
+			if id != 0 && (s.informer == id || s.resource == id) && !chosen[i] && n < most {
 				chosen[i], n = true, n+1
 			}
 		}
@@ -191,7 +195,7 @@ func (f *frame) chooseRows() {
 			choose(f.rec.ComponentOf(e.Listener))
 		}
 	}
-	for seq := f.To; seq > f.From && len(f.sources) > MaxInformers; seq-- {
+	for seq := f.To; seq > f.From && len(f.sources) > most; seq-- {
 		choose(f.rec.ComponentOf(f.rec.Event(seq).Part))
 	}
 	for _, e := range f.rec.Edges() {
@@ -200,7 +204,7 @@ func (f *frame) chooseRows() {
 		}
 	}
 	for i, s := range f.sources {
-		if !chosen[i] && n < MaxInformers {
+		if !chosen[i] && n < most {
 			chosen[i], n = true, n+1
 		}
 		if chosen[i] {
@@ -232,7 +236,7 @@ func (f *frame) newRow(s source) *row {
 		}
 		for _, l := range r.cache.Listeners {
 			if l.Part == e.Listener {
-				h.pending = len(l.Pending)
+				h.listener = l
 			}
 		}
 		r.handlers = append(r.handlers, h)
@@ -263,10 +267,6 @@ func (f *frame) markStep() {
 			if i := f.controllerIndex(ref.component); i >= 0 {
 				f.controllers[i].returned = e
 			}
-		case trace.Enqueue:
-			if i := f.controllerIndex(ref.component); i >= 0 && scopeOf(f.rec, seq).Op == trace.NoteTake {
-				f.controllers[i].added = e
-			}
 		}
 	}
 	a := f.Analysis
@@ -291,19 +291,20 @@ func (f *frame) chooseWrite() {
 	}
 	for id := first; id < end; id++ {
 		drawn := f.controllerIndex(controllerOf(a, a.Writes[id].Reconcile)) >= 0
-		hidesAnother := f.write >= first && f.effect(id) == analysis.NoOp && f.effect(f.write) != analysis.NoOp
+		hidesAnother := f.lastWrite >= first && f.effect(id) == analysis.NoOp && f.effect(f.lastWrite) != analysis.NoOp
 		isSubject := uint64(a.Writes[id].Sent) == f.sent
-		if drawn && (isSubject || !hidesAnother) {
-			f.write = id
+		mayReplace := isSubject || !hidesAnother || f.inMotion
+		if drawn && mayReplace {
+			f.lastWrite = id
 		}
 		if drawn && isSubject {
 			break
 		}
 	}
-	if f.write < first {
+	if f.lastWrite < first {
 		return
 	}
-	if f.writes = f.countWrites(first, end); f.writes > 1 && f.effect(f.write) != analysis.Rejected {
+	if f.writes = f.countWrites(first, end); f.writes > 1 && f.effect(f.lastWrite) != analysis.Rejected {
 		f.writes = f.countWrites(analysis.WriteID(f.writesUpTo(f.first)), end)
 	}
 }
@@ -312,8 +313,8 @@ func (f *frame) chooseWrite() {
 // write that succeeds, the diagram shows the controller's total. Rejected writes are the retries of one step.
 func (f *frame) countWrites(first, end analysis.WriteID) (n int) {
 	a := f.Analysis
-	chosen := &a.Writes[f.write]
-	sent, effect := f.rec.Event(uint64(chosen.Sent)), f.effect(f.write)
+	chosen := &a.Writes[f.lastWrite]
+	sent, effect := f.rec.Event(uint64(chosen.Sent)), f.effect(f.lastWrite)
 	for id := first; id < end; id++ {
 		other := f.rec.Event(uint64(a.Writes[id].Sent))
 		sameCall := other.Part == sent.Part && other.Before == sent.Before && other.Val == sent.Val && a.Writes[id].Object == chosen.Object
@@ -336,7 +337,7 @@ func (f *frame) chooseReads() {
 		r := f.reconcileOf(c.id, scope.Key)
 		running := r.End == 0 || uint64(r.End) > f.To
 		// Beside another reconcile's write, a finished read would look like its cause.
-		misleads := f.about(writePart, "") && f.Analysis.Reconciles[f.Analysis.Writes[f.write].Reconcile].Start != r.Start
+		misleads := f.about(writePart, "") && f.Analysis.Reconciles[f.Analysis.Writes[f.lastWrite].Reconcile].Start != r.Start
 		if uint64(r.Start) == scope.Seq && (running || uint64(r.End) > f.From && !misleads) {
 			c.lastRead = read
 		}

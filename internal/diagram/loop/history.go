@@ -9,6 +9,7 @@ const lookback = 8192
 // history holds the facts that state.System does not keep.
 type history struct {
 	first      uint64 // the oldest event that was searched
+	next       uint64 // the first that was not
 	simulated  bool
 	stopped    bool // the simulated manager has stopped, and no informer has started since
 	components []componentHistory
@@ -38,7 +39,15 @@ func readHistory(m Moment) history {
 	if !h.simulated {
 		h.first = max(h.first, m.To-min(m.To, lookback))
 	}
-	for seq := h.first; seq <= m.To; seq++ {
+	h.next = h.first
+	h.advance(rec, m.To)
+	return h
+}
+
+// advance adds the events up to last.
+func (h *history) advance(rec *trace.Recorder, last uint64) {
+	for ; h.next <= last; h.next++ {
+		seq := h.next
 		e := rec.Event(seq)
 		c := &h.components[rec.ComponentOf(e.Part)]
 		if h.stopped && rec.Parts()[e.Part].Kind == "reflector" {
@@ -68,7 +77,6 @@ func readHistory(m Moment) history {
 			}
 		}
 	}
-	return h
 }
 
 // annotate applies one of the simulator's annotations.

@@ -1,8 +1,10 @@
-// Package loop draws and describes the control loop of a trace. The diagram has the four boxes of
-// "Start here": the API server, the informers, the queue and Reconcile.
+// Package loop draws and describes the control loop of a trace: a closed track through the API server, the
+// informers, the queue and Reconcile. Everything comes from the trace, so simulations and recordings look alike.
 //
-// Everything is computed from the trace, so simulations and recordings look alike. Build collects
-// the facts (frame.go), assigns rectangles to them (layout.go) and paints them (paint_*.go).
+//  1. Describe. A frame collects the facts of a moment, and a shelf holds the tokens of each place.
+//  2. Place. The demand of the fullest step becomes a tree for package layout. A Run keeps the result.
+//  3. Plan trips. hopReader maps events to hops between places, and Trips schedules them on the tracks.
+//  4. Paint. Each part file paints one part, and lays its tracks.
 package loop
 
 import (
@@ -13,7 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
-	measured "github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -62,23 +64,21 @@ type Diagram struct {
 	W, H   float64
 	Why    Why
 	Roster Roster
-	Parts  map[string]measured.Rect // the four boxes
+	Parts  map[string]layout.Rect // the four boxes
 
 	Subject []Emphasis // empty while the causal chain is drawn
 	Tone    draw.Ink   // the colour of the subject, or None
 
-	frame  *frame
-	items  []item
-	legs   []leg
-	tables []Table
+	frame   *frame
+	painted *painter
+	tables  []Table
 }
 
 // Build draws the diagram.
 func Build(m Moment, v View) *Diagram {
 	f := newFrame(m, v)
-	p := &painter{frame: f, layout: arrange(f)}
-	p.paint()
-	d := &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, Subject: p.emphases, frame: f, items: p.items, legs: p.legs}
+	p := paint(f, f.Run.place(f))
+	d := &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, Subject: p.emphases, Parts: p.boxes(), frame: f, painted: p}
 	if len(d.Subject) > 0 {
 		d.Tone = f.tone
 	}
@@ -111,6 +111,11 @@ func (l language) say(key string, args ...string) string {
 }
 
 func (l language) count(key string, n int) string { return l.say(key, "n", draw.Number(n)) }
+
+// shared counts with a message that all diagrams share.
+func (l language) shared(key string, n int) string {
+	return text.In(string(l), "diagram."+key, "n", draw.Number(n))
+}
 
 // maxName limits the characters of a name from the trace, so that fitting it takes constant time.
 const maxName = 64

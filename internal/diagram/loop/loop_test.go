@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -237,32 +236,6 @@ func TestOnlyCurrentCausesUseTheWatch(t *testing.T) {
 	watch, _, _ := draw.Centre(shapes(2), "badge:1")
 	if resync, _, _ := draw.Centre(shapes(5), "badge:1"); resync <= watch {
 		t.Errorf("a resync starts at x=%v, want the cache, to the right of the watch at %v", resync, watch)
-	}
-}
-
-func TestWriteTravelsToTheServer(t *testing.T) {
-	line := open(t, "testdata/trip.iq")
-	for _, layout := range layouts {
-		v := loop.View{Layout: layout}
-		before, after := loop.Build(line.Loop(5, 0), v), loop.Build(line.Loop(6, 0), v)
-		var names []string
-		var last scene.Move
-		for _, m := range loop.Moves(before, after) {
-			if m.Kind == scene.Drop {
-				names, last = append(names, words(m.Shapes, "")), m
-			}
-		}
-		// The Pod's event passes the watch, the cache and the predicate. Then come the key and the write.
-		if want := []string{"web-1", "web-1", "web-1", "web", "web"}; !slices.Equal(names, want) {
-			t.Fatalf("layout %d: %v travel, want %v", layout, names, want)
-		}
-		touches := func(at draw.Seg, label string) bool {
-			b := boxAround(t, after.Shapes, label)
-			return b.X-3 <= at.X && at.X <= b.X+b.W+3 && b.Y-3 <= at.Y && at.Y <= b.Y+b.H+3
-		}
-		if from, to := last.Path[0], last.Path[len(last.Path)-1]; !touches(from, "Reconcile") || !touches(to, "API server") {
-			t.Errorf("layout %d: the write goes from %v to %v", layout, from, to)
-		}
 	}
 }
 

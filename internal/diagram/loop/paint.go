@@ -3,77 +3,80 @@ package loop
 import (
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/analysis"
-	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// minText is the size of the smallest text, in px.
+// minText is the size of the smallest text, px.
 const minText = 13
 
-// twoLinesH is the height that two lines of that text need, in px.
-const twoLinesH = 28
-
-// thin is the width of the lines that are not the subject, in px.
-const thin = 1.5
+// layers is the number of canvases of a painter.
+const layers = 3
 
 var dashed = [2]float64{4, 3}
 
+// painter paints one frame in a layout. Afterwards, it knows the way between any two tokens.
 type painter struct {
-	draw.Canvas
 	*frame
-	layout
-	items []item
-	legs  []leg
-	names flow.Names
+	*places
 
+	back, rails draw.Canvas // the boxes and the tracks
+	draw.Canvas             // tokens and labels, and in the end everything
+	flow        flow.Flow   // puts the tokens, and collects their items
+
+	tracks   diagram.Tracks
+	stops    []flow.Stop // where a place's tokens stop if they are not drawn there
+	legs     []leg
+	owned    []ownedCard
 	emphases []Emphasis
-	loud     [][2]int // ranges of shapes that quieten skips
 }
 
-// item is an object or a key, which can move between two diagrams.
-type item struct {
-	id        string
-	look      string // differs if the item must be drawn anew
-	component trace.ComponentID
-	at        point
-	from, to  int // its shapes
-}
-
-// leg is a part of the loop that events travel along.
-type leg struct {
-	op        trace.Op          // the event that marks the arrival
-	component trace.ComponentID // of that event
-	listener  uint16            // for the legs through a handler
-	route     route
-	badge     point
-}
-
-func (p *painter) paint() {
+func paint(f *frame, at *places) *painter {
+	p := &painter{frame: f, places: at}
+	scratch := &f.Run.scratch
+	p.back.Out, p.rails.Out, p.Out = scratch[0][:0], scratch[1][:0], scratch[2][:0]
 	p.MinText = minText
+	p.flow = flow.Flow{Part: &flow.Part{Style: &flow.Style{Size: p.size, Token: p.token}}, Canvas: &p.Canvas}
+	p.paintParts()
+	*scratch = [layers][]draw.Shape{p.back.Out, p.rails.Out, p.Out}
+	below := len(p.back.Out) + len(p.rails.Out)
+	for i := range p.emphases {
+		p.emphases[i].From += below
+		p.emphases[i].To += below
+	}
+	p.Out = slices.Concat(scratch[:]...)
+	return p
+}
+
+func (p *painter) paintParts() {
 	p.paintControls()
 	p.paintSources()
-	for i, r := range p.rows {
-		if r.informer != 0 && !p.stopped {
-			p.paintInformer(r, p.lanes[i].informer)
-			p.emphasise(p.about(handlerPart, r.kind), part{handlerPart, r.kind, ""}, func() { p.paintHandlers(r, p.lanes[i]) })
-		}
-	}
 	if p.stopped {
 		p.paintStopped()
-	} else if len(p.controllers) > 0 {
-		p.paintQueue()
-		p.paintReads()
+		return
+	}
+	for i, r := range p.rows {
+		if p.drawsInformer(r) {
+			p.paintWatch(r, i)
+			p.paintInformer(r, i)
+			p.paintHandlers(r, p.lanes[i].informer)
+		}
+	}
+	if len(p.controllers) > 0 && !p.view.Intro.NoReconcile {
+		p.paintQueues()
 		p.paintReconcile()
-		p.paintWrites()
+		p.paintRead()
+		p.paintWrite()
+		p.paintHotLoop()
+	}
+	if omitted := p.omitted(); omitted != "" && p.footer {
+		p.Fitted(p.w, p.h+4, minText, p.w, draw.End, draw.Text2, draw.Regular(omitted))
 	}
 	p.paintBadges()
-	p.quieten()
 }
 
 // omitted counts the components that are not drawn, or returns "".
@@ -88,176 +91,87 @@ func (f *frame) omitted() string {
 	return strings.Join(parts, " · ")
 }
 
-func (p *painter) box(r rect, radius float64, fill, stroke draw.Ink, width float64) *draw.Shape {
-	return p.Box(r.x, r.y, r.w, r.h, radius, fill, stroke, width)
-}
-
 // plainBox is the look of the parts outside the four boxes.
 var plainBox = flow.Box{Fill: draw.Plate, Edge: draw.Neutral}
 
-// partBox draws the box of a part in its colours, or outlines it if it is the subject.
-func (p *painter) partBox(r rect, look flow.Box, subject bool) *draw.Shape {
-	s := look.Paint(&p.Canvas, r.shared())
-	if subject {
-		p.outline(s)
-	}
-	return s
+const boxRadius = 9
+
+func box(c *draw.Canvas, r rect, radius float64, fill, stroke draw.Ink) *draw.Shape {
+	return c.Box(r.X, r.Y, r.W, r.H, radius, fill, stroke, 1.25)
 }
 
-// opens draws the title of a box that a click opens, unless the view keeps its boxes closed.
-func (p *painter) opens(c trace.ComponentID, title func(link string)) {
+// station draws a frame in which tokens stop.
+func (p *painter) station(r rect, radius float64, edge draw.Ink) {
+	box(&p.Canvas, r, radius, draw.Plate, edge).Part = diagram.TrackMark
+}
+
+// firstFitting returns the first text that fits in a width at the smallest size, or else the last.
+func firstFitting(width float64, texts ...[]draw.Run) []draw.Run {
+	for _, runs := range texts {
+		if draw.Width(runs, minText) <= width {
+			return runs
+		}
+	}
+	return texts[len(texts)-1]
+}
+
+func line(runs ...draw.Run) []draw.Run { return runs }
+
+func grey(text string) draw.Run { return draw.Inked(text, draw.Text2) }
+
+// linesIn returns how many lines of text fit in a height.
+func (m *metrics) linesIn(h float64) int { return max(0, int((h+1)/m.lineH)) }
+
+// write sets lines from the top of r. It leaves out those that r has no height for.
+func (p *painter) write(r rect, anchor draw.Anchor, lines ...[]draw.Run) {
+	x := r.X + r.W*float64(anchor)/2
+	for i, runs := range lines[:min(len(lines), p.linesIn(r.H))] {
+		if r.W >= p.size && len(runs) > 0 {
+			p.Fitted(x, r.Y+(float64(i)+0.5)*p.lineH+p.size*0.32, shrunk(runs, p.size, r.W), r.W+0.01, anchor, draw.Text, runs...)
+		}
+	}
+}
+
+// shrunk returns the largest size, up to most, at which a text fits in a width. It is at least minText.
+func shrunk(runs []draw.Run, most, width float64) float64 {
+	if most == minText {
+		return most
+	}
+	return max(minText, min(most, math.Floor(width/draw.Width(runs, 1))))
+}
+
+// above returns the line of text above a track, and below returns all the room under it.
+func (m *metrics) above(left, right, y float64) rect {
+	bottom := y - m.gutter/2 - 2 - m.air/2
+	return between(left, bottom-m.lineH, right, bottom)
+}
+
+func (m *metrics) below(left, right, y, bottom float64) rect {
+	return between(left, y+m.gutter/2+2+m.air/2, right, bottom)
+}
+
+// title writes the name of a box at the top of r, and the first of some notes that fits at its right.
+func (p *painter) title(r rect, name []draw.Run, notes ...string) {
+	y := r.Y + p.titleH/2 + p.titleSize*0.33
+	rest := shrunk(name, p.size, r.W)
+	for i := 1; i < len(name); i++ {
+		name[i].Size = rest
+	}
+	written := p.Fitted(r.X, y, shrunk(name[:1], p.titleSize, r.W-draw.Width(name[1:], rest)), r.W+0.01, draw.Start, draw.Text, name...)
+	free := r.W - draw.Width(written.Runs, written.Size)
+	for _, note := range notes {
+		if note != "" && draw.TextWidth(note, minText, false, false) <= free {
+			p.Words(r.Right(), y, minText, draw.End, draw.Text2, draw.Regular(note))
+			return
+		}
+	}
+}
+
+// linkedTitle writes the title of a box that a click opens, unless the view keeps its boxes closed.
+func (p *painter) linkedTitle(c trace.ComponentID, r rect, name []draw.Run) {
 	if p.view.Closed {
-		title("")
+		p.title(r, name)
 		return
 	}
-	p.As(Hit{Kind: "open", Component: c}.ID(), func() { title(p.say("inside") + " ›") })
-}
-
-// title writes the name of a box, and a note at the right if there is room. It returns the rest of the box.
-func (p *painter) title(box rect, subject bool, note string, name ...draw.Run) rect {
-	pad, size := p.size(12, 7), p.size(20, 15)
-	if box.h < p.size(100, 60) {
-		size = p.size(16, minText)
-	}
-	ink := draw.Text
-	if subject && (size >= 19 || p.tone == draw.Err || p.tone == draw.Proc) { // green and amber have enough contrast only in large type
-		ink = p.tone
-	}
-	y, room := box.y+size*1.15+p.size(4, 1), box.w-2*pad
-	for _, note := range []string{note, note[strings.LastIndexByte(note, ' ')+1:]} {
-		isLink := strings.HasSuffix(note, "›")
-		if w := draw.TextWidth(note, p.size(14, minText), false, false); note != "" && w+draw.Width(name, size) <= room {
-			p.Words(box.right()-pad, y, p.size(14, minText), draw.End, draw.Text2, draw.Regular(note))
-			break
-		} else if !isLink {
-			break
-		}
-	}
-	p.text(box.x+pad, y, size, room+4, ink, name...)
-	return box.inset(pad, y-box.y+size*.45, pad, min(pad, box.h/14))
-}
-
-// text writes left-aligned text of at most that width.
-func (p *painter) text(x, y, size, width float64, ink draw.Ink, runs ...draw.Run) {
-	if width >= size {
-		p.Fitted(x, y, size, width, draw.Start, ink, runs...)
-	}
-}
-
-// centred writes text in the middle of r, on two lines if one is too short and there is room.
-func (p *painter) centred(r rect, size float64, ink draw.Ink, run draw.Run) {
-	at, lines := r.centre(), []string{run.Text}
-	if draw.Width([]draw.Run{run}, minText) > r.w {
-		if size = minText; r.h >= twoLinesH {
-			lines = halves(run.Text)
-		}
-	} else {
-		size = max(min(size, r.w/draw.Width([]draw.Run{run}, 1)), minText)
-	}
-	for i, line := range lines {
-		run.Text = draw.Ellipsis(line, r.w+.01, size, run.Bold, run.Mono)
-		p.Words(at.x, at.y+size*.34+14*(float64(i)-float64(len(lines)-1)/2), size, draw.Middle, ink, run)
-	}
-}
-
-// halves splits a name at the word boundary that is closest to its middle.
-func halves(s string) []string {
-	if first, second, ok := strings.Cut(s, ", "); ok {
-		return []string{first + ",", second}
-	}
-	best := 0
-	for i := 1; i < len(s); i++ {
-		boundary := strings.IndexByte(" -/.(", s[i-1]) >= 0 || 'A' <= s[i] && s[i] <= 'Z'
-		if boundary && max(i, len(s)-i) < max(best, len(s)-best) {
-			best = i
-		}
-	}
-	if best == 0 {
-		return []string{s}
-	}
-	return []string{strings.TrimSpace(s[:best]), s[best:]}
-}
-
-// arrow draws a route with a head. Any ink but Neutral makes it stand out.
-func (p *painter) arrow(r route, ink draw.Ink) {
-	width := p.size(3.5, 2.5)
-	if ink == draw.Neutral {
-		width = thin
-	}
-	r, first := slices.Compact(slices.Clone(r)), len(p.Out)
-	p.Path(r.pen(), ink, width)
-	from, to := r[len(r)-2], r[len(r)-1]
-	p.Arrow(to.x, to.y, math.Atan2(to.y-from.y, to.x-from.x)*180/math.Pi, ink, p.size(9, 6)).StrokeWidth = width
-	if ink != draw.Neutral {
-		p.keepLoud(first)
-	}
-}
-
-// track groups the shapes that paint draws into an item.
-func (p *painter) track(it item, paint func()) {
-	it.from = len(p.Out)
-	p.As(it.id, paint)
-	it.to = len(p.Out)
-	p.items = append(p.items, it)
-}
-
-// legOf returns the leg on which a step of a cause happened, without its route.
-func (p *painter) legOf(step explain.Step) leg {
-	switch step.Stage {
-	case explain.StageWrite:
-		writer := controllerOf(p.Analysis, step.Reconcile)
-		if p.controllerIndex(writer) >= 0 && p.write == p.causingWrite() {
-			return leg{op: trace.WriteSend, component: writer}
-		}
-		return leg{op: trace.ServerPut, component: step.Informer}
-	case explain.StageWatch:
-		if call := &p.Analysis.Calls[p.callsUpTo(uint64(step.Seq))-1]; call.Start == step.Seq && call.Kind == analysis.ByResync {
-			return leg{op: trace.StorePut, component: step.Informer} // a resync does not involve the API server
-		}
-		return leg{op: trace.FIFOPush, component: step.Informer}
-	case explain.StagePredicate:
-		return leg{op: trace.NoteTake, listener: step.Listener}
-	case explain.StageHandler:
-		if p.why.Ignored != nil {
-			return leg{op: trace.HandlerMap, listener: step.Listener}
-		}
-		return leg{op: trace.Enqueue, component: p.why.Controller, listener: step.Listener}
-	case explain.StageTimer:
-		return leg{op: trace.HeapAdd, component: p.why.Controller}
-	}
-	return leg{op: trace.QueueAdd, component: p.why.Controller}
-}
-
-func (l leg) is(other leg) bool {
-	return l.op == other.op && l.component == other.component && l.listener == other.listener
-}
-
-// inkOf returns the ink of a leg's arrow, which is strong if the numbered chain passes through it.
-func (p *painter) inkOf(l leg) draw.Ink {
-	for _, step := range p.drawnChain() {
-		if p.legOf(step).is(l) || l.op == trace.NoteTake && step.Listener == l.listener {
-			return draw.Text
-		}
-	}
-	return draw.Neutral
-}
-
-// paintBadges numbers the steps of the chain, as the "Why?" panel does.
-func (p *painter) paintBadges() {
-	radius := p.size(10, 8)
-	for n, step := range p.drawnChain() {
-		want := p.legOf(step)
-		for i := range p.legs {
-			if l := &p.legs[i]; l.is(want) {
-				number := strconv.Itoa(n + 1)
-				l.badge.y = max(l.badge.y, radius-2)
-				p.track(item{id: "badge:" + number, at: l.badge}, func() {
-					p.Disc(l.badge.x, l.badge.y, radius, draw.Text, draw.None, 0)
-					p.Words(l.badge.x, l.badge.y+4.2, minText, draw.Middle, draw.Bg, draw.Bold(number))
-				})
-				l.badge.x -= 2*radius + 2
-				break
-			}
-		}
-	}
+	p.As(Hit{Kind: "open", Component: c}.ID(), func() { p.title(r, name, p.say("inside")+" ›", "›") })
 }

@@ -43,8 +43,8 @@ func (d *Diagram) Failed() bool {
 
 // subjectSite returns the call site of the subject, or of a read that blocks a worker, or 0.
 func (f *frame) subjectSite() trace.ID {
-	if f.about(writePart, "") && f.write != 0 {
-		return f.rec.SiteOf(uint64(f.Analysis.Writes[f.write].Sent))
+	if f.about(writePart, "") && f.lastWrite != 0 {
+		return f.rec.SiteOf(uint64(f.Analysis.Writes[f.lastWrite].Sent))
 	}
 	for _, c := range f.controllers {
 		read := &c.lastRead

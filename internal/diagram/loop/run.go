@@ -1,32 +1,96 @@
 package loop
 
 import (
-	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/diagram"
+	"strconv"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/scene"
 )
 
-// Run keeps what all moments of one trace share: the colours, the tags and the sizes of the boxes.
+// Run keeps what all moments of one trace share: the colours, the tags and the sizes of the boxes. The zero
+// Run is ready to use. It is not safe for concurrent use.
 type Run struct {
 	// Steps, if set, returns the moments of a lesson. The boxes get the size of the fullest one.
+	// Otherwise, they grow with the moments that are drawn.
 	Steps func() []Moment
 
-	legend *diagram.Legend
+	palette
+	layouts map[layoutKey]*sized
+	scratch [layers][]draw.Shape
 }
 
-// Legend returns the colours and tags of the moment's run. Its keys are those of TokenKey.
-func (m Moment) Legend() *diagram.Legend {
-	if m.Run.legend == nil {
-		m.Run.legend = diagram.NewLegend(diagram.KeysOf(m.System.Recorder()))
+// sized is a layout with the demand that it was made for.
+type sized struct {
+	demand demand
+	places *places // nil until the next use
+}
+
+// layoutKey is what two frames must share to share a layout.
+type layoutKey struct {
+	roomKey
+	parts string // see frame.partNames; "" notes that the steps have been measured for this room
+}
+
+type roomKey struct {
+	layout   scene.Layout
+	w, h     float64
+	lang     string
+	controls Controls
+}
+
+// maxLayouts limits the layouts that a Run remembers.
+const maxLayouts = 64
+
+// place returns the layout of a frame. A frame in motion does not change it.
+func (r *Run) place(f *frame) *places {
+	v := &f.view
+	room := roomKey{v.Layout, v.W, v.H, v.Lang, v.Controls}
+	if r.layouts == nil || len(r.layouts) > maxLayouts && !f.inMotion {
+		r.layouts = map[layoutKey]*sized{}
 	}
-	return m.Run.legend
+	if measured := (layoutKey{roomKey: room}); r.Steps != nil && r.layouts[measured] == nil {
+		r.layouts[measured] = &sized{}
+		for _, m := range r.Steps() {
+			r.grow(room, newFrame(m, f.view))
+		}
+	}
+	s := r.grow(room, f)
+	if s.places == nil {
+		s.places = arrange(f.view, &s.demand)
+	}
+	return s.places
 }
 
-// TokenKey returns the name of a component's object or key in the legend.
-func (m Moment) TokenKey(_ trace.ComponentID, key string) string { return key }
+// grow makes room for a frame in the layout of its parts.
+func (r *Run) grow(room roomKey, f *frame) *sized {
+	key := layoutKey{room, f.partNames()}
+	s, known := r.layouts[key]
+	if known && f.inMotion {
+		return s
+	}
+	if !known {
+		s = &sized{}
+		r.layouts[key] = s
+	}
+	before := s.demand
+	s.demand.include(f)
+	if s.demand != before {
+		s.places = nil
+	}
+	return s
+}
 
-// Trips returns the motion of the diagram's step.
-func (d *Diagram) Trips() []diagram.Move {
-	before := d.frame.Moment
-	before.To = before.From
-	return Moves(Build(before, d.frame.view), d)
+// partNames lists the parts that a frame has.
+func (f *frame) partNames() string {
+	names := strconv.Itoa(len(f.controllers))
+	if f.hasChannel() {
+		names += " channel"
+	}
+	for _, r := range f.rows {
+		names += "," + r.kind
+		if f.drawsInformer(r) {
+			names += " informer"
+		}
+	}
+	return names
 }

@@ -25,6 +25,9 @@ func (f *frame) inferServer(r *row) {
 		} else if isAhead {
 			r.server.Apply(trace.Event{Op: trace.ServerPut, Key: v.Key, Val: v.Object})
 		}
+		if isExpected := isCached || !v.Removed && !f.hasSelector(r); isAhead && isExpected {
+			r.ahead = append(r.ahead, watchEvent{v.Key, v.RV})
+		}
 		if ref := (objectRef{r.resource, v.Key}); uint64(v.Seq) > f.From {
 			f.changed[ref] = true
 			if v.Removed && !f.hasSelector(r) {
@@ -36,11 +39,7 @@ func (f *frame) inferServer(r *row) {
 
 // addDeltas adds the watch events that wait in the informer's FIFO.
 func (f *frame) addDeltas(r *row, newest *seen.Newest) {
-	all := slices.Clone(r.cache.FIFO.Tape)
-	for _, tray := range r.cache.FIFO.Trays {
-		all = append(all, tray.Deltas...)
-	}
-	for _, d := range all {
+	for _, d := range queuedDeltas(&r.cache.FIFO) {
 		if d.Key != 0 && d.Object != 0 {
 			newest.Add(seen.Version{Key: d.Key, Object: d.Object, RV: trace.Number(d.RV), Removed: d.Type == trace.DeltaDeleted})
 		}

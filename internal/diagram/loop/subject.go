@@ -137,50 +137,15 @@ func (p *painter) emphasise(on bool, it part, paint func()) {
 	paint()
 	if on {
 		p.emphases = append(p.emphases, Emphasis{strings.TrimSpace(it.what + " " + it.kind + " " + it.name), from, len(p.Out)})
-		p.keepLoud(from)
 	}
 }
 
-// keepLoud exempts the shapes from that index on from quieten.
-func (p *painter) keepLoud(from int) { p.loud = append(p.loud, [2]int{from, len(p.Out)}) }
-
-// outline gives a box the subject's colour.
-func (p *painter) outline(s *draw.Shape) { s.Stroke, s.StrokeWidth = p.tone, p.size(3.5, 2.5) }
-
-// inkIf returns the subject's colour if on is true, or else other.
-func (p *painter) inkIf(on bool, other draw.Ink) draw.Ink {
+// outlineIf draws an outline in the subject's colour if on is true.
+func (p *painter) outlineIf(on bool, r rect, radius float64) {
 	if on {
-		return p.tone
+		box(&p.Canvas, r, radius, draw.None, p.tone).StrokeWidth = p.token / 10
 	}
-	return other
 }
 
-// quieten gives everything but the subject thin lines, and takes its warning colours away.
-func (p *painter) quieten() {
-	if len(p.emphases) == 0 {
-		return
-	}
-	for i := range p.Out {
-		if slices.ContainsFunc(p.loud, func(r [2]int) bool { return r[0] <= i && i < r[1] }) {
-			continue
-		}
-		s := &p.Out[i]
-		s.StrokeWidth = min(s.StrokeWidth, thin)
-		if s.Stroke == draw.Err || s.Stroke == draw.Text {
-			s.Stroke = draw.Neutral
-		}
-		switch {
-		case s.Kind == draw.Words && s.Fill == draw.Err:
-			s.Fill = draw.Text3
-		case s.Fill == draw.Err:
-			s.Fill = draw.Neutral
-		case s.Fill == draw.Lit: // a change that is not the subject
-			s.Fill = draw.Body
-		}
-		for j := range s.Runs {
-			if s.Runs[j].Ink == draw.Err {
-				s.Runs[j].Ink = draw.Text3
-			}
-		}
-	}
-}
+// warns reports whether a part may use the colour of a fault. Another subject or a moving token comes first.
+func (f *frame) warns(isSubject bool) bool { return isSubject || f.parts == nil && !f.inMotion }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -45,22 +46,25 @@ type timelineRow struct {
 // to its event, and a curve from an event to the reconcile that it caused. Step n has the ID "step:n".
 func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 	left := min(w*.3, 150)
-	t := &timeline{frame: d.frame, Steps: steps, area: rect{left, 0, w - left - 8, h - 24}}
+	t := &timeline{frame: d.frame, Steps: steps, area: between(left, 0, w-8, h-24)}
 	t.MinText = minText
 	t.measure()
 	if len(t.restarts) > 0 {
-		t.area = t.area.inset(0, 14, 0, 0)
+		t.area = t.area.Inset(layout.Insets{Top: 14})
 	}
-	t.chooseRows(int(t.area.h / 14))
+	t.chooseRows(int(t.area.H / 14))
 	t.paintJumps(h)
 	t.paintRestarts()
 	for i, r := range t.lines {
-		y := t.area.band(i, len(t.lines), 0).centre().y
+		y := band(t.area, i, len(t.lines)).Centre().Y
 		if draw.TextWidth(r.name, minText, false, false) > left-10 {
 			r.name = r.short
 		}
+		if r.key != 0 { // for the page, which marks the row of the key under the pointer
+			t.Box(0, y-7, t.area.Right(), 14, 0, draw.None, draw.None, 0).Key = t.dot(r.component, r.key).Key
+		}
 		t.Fitted(0, y+4, minText, left-10, draw.Start, draw.Text2, draw.Regular(r.name))
-		t.Line(left, y, t.area.right(), y, draw.Line, 1)
+		t.Line(left, y, t.area.Right(), y, draw.Line, 1)
 	}
 	t.paintLinks()
 	t.paintReconciles()
@@ -100,7 +104,7 @@ func (t *timeline) same(a, b trace.ComponentID) bool {
 func (t *timeline) row(component trace.ComponentID, key trace.ID) (int, float64) {
 	for i, r := range t.lines {
 		if t.same(r.component, component) && (r.key == 0 || r.key == key) {
-			return i, t.area.band(i, len(t.lines), 0).centre().y
+			return i, band(t.area, i, len(t.lines)).Centre().Y
 		}
 	}
 	return -1, 0
@@ -125,9 +129,9 @@ func (t *timeline) paintLinks() {
 			continue
 		}
 		x0, x1 := t.x(change.Seq), t.x(start)
-		if x1-x0 > 3 && (max(previous.x-x0, x0-previous.x) > 3 || max(previous.y-x1, x1-previous.y) > 6) {
+		if x1-x0 > 3 && (max(previous.X-x0, x0-previous.X) > 3 || max(previous.Y-x1, x1-previous.Y) > 6) {
 			t.Path(draw.From(x0, y0).Q(x1, y0, x1, y1-6), draw.Dirty, 1.25)
-			previous = point{x0, x1}
+			previous = pt(x0, x1)
 		}
 	}
 }
@@ -176,7 +180,7 @@ func (t *timeline) paintEvents() {
 		if from, y0 := t.reconcileRow(a.Writes[write].Reconcile); from >= 0 {
 			t.Line(t.x(a.Writes[write].Sent), y0-6, drawn[i], y, draw.Neutral, 1)
 		}
-		t.Disc(drawn[i], y, 4, draw.Text, draw.None, 0)
+		t.dot(change.Informer, change.Object).Paint(&t.Canvas, pt(drawn[i], y), 8)
 	}
 }
 
@@ -210,6 +214,6 @@ func (t *timeline) paintAxis(h float64) {
 		}
 		t.Box(left, 0, right-left, h, 0, draw.None, draw.None, 0).ID = "step:" + strconv.Itoa(n)
 	}
-	t.Line(t.playhead(), t.area.y, t.playhead(), y+5, draw.Text, 2)
-	t.Fitted(0, h-4, 13, t.area.x-10, draw.Start, draw.Text, draw.Inked(t.say("timeline.clock")+" ", draw.Text2), draw.Bold(draw.Exact(t.Now)))
+	t.Line(t.playhead(), t.area.Y, t.playhead(), y+5, draw.Text, 2)
+	t.Fitted(0, h-4, 13, t.area.X-10, draw.Start, draw.Text, draw.Inked(t.say("timeline.clock")+" ", draw.Text2), draw.Bold(draw.Exact(t.Now)))
 }

@@ -83,7 +83,7 @@ func (t *timeline) measure() {
 }
 
 func (t *timeline) pixels(units float64) float64 {
-	return t.area.x + t.area.w*units/max(t.ends[len(t.ends)-1], 1)
+	return t.area.X + t.area.W*units/max(t.ends[len(t.ends)-1], 1)
 }
 
 // stepX returns where step n ends, or where the nearest step does.
@@ -111,23 +111,23 @@ func (t *timeline) x(seq analysis.Seq) float64 {
 	return t.pixels(units)
 }
 
-func (t *timeline) axisY() float64 { return t.area.bottom() + 5 }
+func (t *timeline) axisY() float64 { return t.area.Bottom() + 5 }
 
 // paintJumps draws the axis and shades the jumps up to the playhead. It labels the longest ones that fit.
 func (t *timeline) paintJumps(h float64) {
 	y := t.axisY()
-	t.Line(t.area.x, y, t.area.right(), y, draw.Line, 1)
+	t.Line(t.area.X, y, t.area.Right(), y, draw.Line, 1)
 	past := slices.DeleteFunc(slices.Clone(t.jumps), func(j jump) bool { return j.step > t.Current || j.before > t.To+1 })
 	sort.SliceStable(past, func(i, j int) bool { return past[i].duration > past[j].duration })
 	var labels [][2]float64
 	for _, j := range past[:min(len(past), maxJumpShapes)] {
 		start := t.progress(j.step, j.before-1) + j.offset
 		x0, x1 := t.pixels(start), t.pixels(start+j.width)
-		t.Box(x0, t.area.y, x1-x0, y-t.area.y, 0, draw.Line2, draw.None, 0)
+		t.Box(x0, t.area.Y, x1-x0, y-t.area.Y, 0, draw.Line2, draw.None, 0)
 		t.Line(x0, y, x1, y, draw.Text2, 1.5).Dash = [2]float64{3, 3}
 		text := "+" + draw.Exact(j.duration)
 		half := draw.TextWidth(text, minText, false, false)/2 + 3
-		x := min(max((x0+x1)/2, t.area.x+half), t.area.right()+8-half)
+		x := min(max((x0+x1)/2, t.area.X+half), t.area.Right()+8-half)
 		if !slices.ContainsFunc(labels, func(l [2]float64) bool { return l[0] < x+half && x-half < l[1] }) {
 			labels = append(labels, [2]float64{x - half, x + half})
 			t.Words(x, h-3, minText, draw.Middle, draw.Text2, draw.Regular(text))
@@ -148,9 +148,9 @@ func (t *timeline) paintRestarts() {
 			if chapters != (name != "") {
 				continue
 			}
-			runs, size := t.Fit([]draw.Run{draw.Bold(cmp.Or(name, t.say("timeline.restart")))}, minText, t.area.right()+8)
+			runs, size := t.Fit([]draw.Run{draw.Bold(cmp.Or(name, t.say("timeline.restart")))}, minText, t.area.Right()+8)
 			w := draw.Width(runs, size) * .92 // the table of advances allows for wider fonts
-			left, top := min(x-2, t.area.right()+8-w), t.area.y
+			left, top := min(x-2, t.area.Right()+8-w), t.area.Y
 			if !slices.ContainsFunc(taken, func(l [2]float64) bool { return l[0] < left+w+6 && left < l[1]+6 }) {
 				taken = append(taken, [2]float64{left, left + w})
 				t.Words(left, 10, size, draw.Start, draw.Text, runs...)

@@ -87,12 +87,7 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	}
 	token := d.legend.Token(inLegend)
 	token.MinText = d.style.Size
-	name := d.fullName(key)
-	em := draw.TextWidth(name, 1, true, false)
-	isNoTag := em*diagram.TagSize > diagram.SmallToken // so it cannot be another key's
-	if len(name) <= len("web") && isNoTag && em*d.style.Size <= d.m.token {
-		token.Tag = name
-	}
+	token.SpellOut(d.fullName(key), d.m.token)
 	return token
 }
 

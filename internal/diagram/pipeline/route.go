@@ -4,10 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
-	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // standIn returns the place that shows another in this diagram, or "" if none does.
@@ -65,21 +63,5 @@ func route(before, after *Diagram, from, to flow.Stop) []layout.Point {
 	if !slices.Equal(before.tracks, tracks) {
 		tracks = slices.Concat(before.tracks, tracks)
 	}
-	tracks = slices.Clip(tracks)
-	for _, stop := range []flow.Stop{from, to} {
-		tracks.Lay(append([]layout.Point{stop.At}, stop.Siding...)...)
-	}
-	return tracks.Route(from.At, to.At)
-}
-
-// labels returns the bounds of the text that a token must not cover, without that of some items.
-func (d *Diagram) labels(except ...string) (all []layout.Rect) {
-	for i := range d.Shapes {
-		s := &d.Shapes[i]
-		isLabel := s.Kind == draw.Words && s.Key == ""
-		if isLabel && (s.ID == "" || !slices.Contains(except, s.ID)) {
-			all = append(all, diagram.Bounds(s).Inset(layout.Even(1, 1)))
-		}
-	}
-	return all
+	return flow.Route(tracks, from, to)
 }

@@ -2,8 +2,6 @@ package pipeline
 
 import (
 	"cmp"
-	"math"
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -203,44 +201,25 @@ func (t *planner) change(after *Diagram) float64 {
 	return at
 }
 
-// bring sends a train of tokens, and returns when the next state is shown. That is when the last of them arrives,
-// or earlier if a label has to make room.
+// bring sends a train of tokens, and returns when the next state is shown.
 func (t *planner) bring(train []trip, after *Diagram) (changed float64) {
-	before, first, start := t.shown, train[0].hop, t.End
+	first, start := train[0].hop, t.End
 	staysPut := first.from == callerPlace || first.from == ServerPart
 	followsLast := first.from == t.previous.from && first.to == t.previous.to
 	if staysPut && followsLast && first.to != HeapPart {
 		start = t.departed + diagram.TrainMs
 	}
 	var leaving []string
-	for _, tr := range train {
+	arrivals := make([]diagram.Arrival, len(train))
+	for i, tr := range train {
+		arrivals[i] = diagram.Arrival{Trip: tr.Trip, Place: tr.target.Rect}
 		if moved, stays := after.sameItem(tr.source); !stays || moved.Place != tr.source.Place || moved.Done {
+			arrivals[i].Leaves = tr.source.ID
 			leaving = append(leaving, tr.source.ID)
 		}
+		t.previous, t.departed = tr.hop, start+float64(i)*diagram.TrainMs
 	}
-	labels := before.labels(leaving...)
-	starts, arrivals := make([]float64, len(train)), make([]float64, len(train))
-	blocked := math.Inf(1)
-	for i, tr := range train {
-		starts[i] = start + float64(i)*diagram.TrainMs
-		arrivals[i] = t.Travel(tr.Trip, starts[i])
-		if free := diagram.Clearance(tr.Way, t.Token, labels) / diagram.Length(tr.Way); free < 1 {
-			blocked = min(blocked, starts[i]+(arrivals[i]-starts[i])*diagram.TimeShare(free))
-		}
-		t.previous, t.departed = tr.hop, starts[i]
-	}
-	changed = max(t.Shown(), min(slices.Max(arrivals), blocked))
-	for i, tr := range train {
-		if slices.Contains(leaving, tr.source.ID) {
-			t.Hide(tr.source.ID, starts[i], changed)
-		}
-		t.Hide(tr.target.ID, changed, arrivals[i])
-		if tr.target.ID != "" {
-			t.Wait(tr.Trip, tr.target.Rect, arrivals[i], changed)
-		} else { // no state has it here, but it is seen to stop
-			t.Wait(tr.Trip, layout.Square(tr.target.At, t.Token), arrivals[i], arrivals[i]+diagram.StopMs)
-		}
-	}
+	changed = t.Bring(arrivals, start)
 	t.settle(after, leaving, changed)
 	t.show(after, changed)
 	return changed

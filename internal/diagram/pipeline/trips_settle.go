@@ -26,7 +26,7 @@ func (t *planner) settle(after *Diagram, travelling []string, end float64) {
 		for _, s := range slides {
 			hidden = append(hidden, s.ID)
 		}
-		labels := t.shown.labels(hidden...)
+		labels := diagram.Labels(t.shown.Shapes, hidden...)
 		isBlocked := func(s diagram.Trip) bool {
 			return s.Way == nil || diagram.Clearance(s.Way, t.Token, labels) < diagram.Length(s.Way)
 		}

@@ -1,0 +1,67 @@
+package loop
+
+import "slices"
+
+// Limits that keep a long step short. The states in between stay exact.
+const (
+	maxBeats = 18
+	maxTrain = 5 // tokens
+)
+
+// joinTrains makes one beat of neighbours that send different tokens the same way.
+func joinTrains(beats []beat) (joined []beat) {
+	for _, b := range beats {
+		if n := len(joined); n > 0 && joined[n-1].leads(&b) {
+			train := &joined[n-1]
+			train.last = b.last
+			train.causes = append(train.causes, b.causes...)
+			train.effects = append(train.effects, b.effects...)
+		} else {
+			joined = append(joined, b)
+		}
+	}
+	return joined
+}
+
+// leads reports whether the next beat can follow b in one train. Each read and write has its own label.
+func (b *beat) leads(next *beat) bool {
+	if b.causes == nil || next.causes == nil {
+		return b.causes == nil && next.causes == nil && (b.effects == nil) == (next.effects == nil)
+	}
+	head, h := &b.causes[0], &next.causes[0]
+	sameWay := head.from == h.from && head.to == h.to
+	hasLabel := h.write != 0 || h.to == readPlace
+	return sameWay && !hasLabel && head.holder != h.holder
+}
+
+// sample returns as many beats as a step can show, and whether it left out any trip. It drops the reads first,
+// and then the middle of the step.
+func sample(beats []beat) (kept []beat, isSample bool) {
+	if isSample = len(beats) > maxBeats; isSample {
+		beats = slices.DeleteFunc(beats, func(b beat) bool { return b.destination() == readPlace })
+	}
+	if len(beats) > maxBeats {
+		cut, resume := maxBeats/2, len(beats)-maxBeats/2
+		// If the step repeats itself, the token continues from where it was.
+		if i := slices.IndexFunc(beats[resume:], func(b beat) bool { return b.destination() == beats[cut].destination() }); i >= 0 {
+			resume += i
+		}
+		beats = slices.Delete(beats, cut, resume)
+		beats[cut].resumes = true
+	}
+	for i := range beats {
+		for _, train := range [...]*[]hop{&beats[i].causes, &beats[i].effects} {
+			if len(*train) > maxTrain {
+				*train, isSample = (*train)[:maxTrain], true
+			}
+		}
+	}
+	return beats, isSample
+}
+
+func (b *beat) destination() string {
+	if b.causes == nil {
+		return ""
+	}
+	return b.causes[0].to
+}

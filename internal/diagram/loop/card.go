@@ -1,0 +1,139 @@
+package loop
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// card is a token with its label.
+type card struct {
+	flow.Card
+	objectRef
+	notes   []string // the most important first
+	alarmed bool     // the first note is a warning
+	subject part     // if the card is the step's subject
+	owner   ownerRef
+}
+
+func (c *card) title() []draw.Run {
+	if c.Version == "" {
+		return line(draw.Bold(c.Name))
+	}
+	return line(draw.Bold(c.Name), grey(" "+c.Version))
+}
+
+// cardName is like clean, but keeps any valid key whole, so that its short form can differ from the others.
+func cardName(key string) string {
+	const longestKey = 63 + 1 + 253 // a namespace and a name
+	if utf8.RuneCountInString(key) > longestKey {
+		return clean(key)
+	}
+	return draw.Plain(key)
+}
+
+func fits(width float64, runs ...draw.Run) bool { return draw.Width(runs, minText) <= width }
+
+// cardLines returns a card's label in at most n lines of a width. It leaves out a note that it cannot shorten.
+func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
+	lines := [][]draw.Run{c.title()}
+	if !fits(width, lines[0]...) {
+		lines = p.nameLines(c, width, n)
+	}
+	for i, note := range c.notes {
+		run := grey(p.fitNote(note, width))
+		if i == 0 && c.alarmed {
+			run.Ink, run.Bold = draw.Err, fits(width, draw.Bold(run.Text))
+		}
+		last := &lines[len(lines)-1]
+		isShortOfLines := len(lines)+len(c.notes)-i > n
+		switch joined := append(slices.Clip(*last), grey("  "), run); {
+		case isShortOfLines && fits(width, joined...):
+			*last = joined
+		case len(lines) < n && fits(width, run):
+			lines = append(lines, line(run))
+		}
+	}
+	return lines[:min(len(lines), n)]
+}
+
+// nameLines returns a name and a version that do not fit in one line. A shortened name differs from every other.
+func (p *painter) nameLines(c *card, width float64, n int) [][]draw.Run {
+	var lines [][]draw.Run
+	pieces := halves(c.Name)
+	tooWide := func(s string) bool { return !fits(width, draw.Bold(s)) }
+	if n < 3 || !tooWide(c.Name) || slices.ContainsFunc(pieces, tooWide) {
+		pieces = []string{p.flow.Style.Names.Fit(draw.Bold(c.Name), minText, width)}
+	}
+	for _, piece := range pieces {
+		lines = append(lines, line(draw.Bold(piece)))
+	}
+	if c.Version != "" {
+		lines = append(lines, line(grey(c.Version)))
+	}
+	return lines
+}
+
+// put draws a card's token, and the siding that joins it to the tracks.
+func (p *painter) put(c *card, place string, at point, siding ...point) {
+	if c.key != 0 {
+		t := p.tokenOf(c.component, c.key)
+		c.Token.Key, c.Token.Tag, c.Token.Ink, c.Token.IsKey = t.Key, t.Tag, t.Ink, t.IsKey
+	}
+	c.Put(&p.flow, at, place).Siding = siding
+	if siding != nil {
+		diagram.PaintTrack(&p.rails, p.trackWidth()/2, append([]point{at}, siding...)...)
+	}
+}
+
+// putLabel writes a card's label in r.
+func (p *painter) putLabel(c *card, r rect, lines [][]draw.Run) {
+	p.As(c.ID, func() { p.write(r, draw.Start, lines...) })
+}
+
+// putPlate draws a card on a plate, which is outlined if the card is the subject.
+func (p *painter) putPlate(c *card, r rect, contents func()) {
+	const radius = 7
+	isSubject := c.subject != part{}
+	fill := draw.Plate
+	if isSubject {
+		fill = draw.Lit
+	}
+	box(&p.back, r, radius, fill, draw.Line).ID = c.ID
+	p.emphasise(isSubject, c.subject, func() {
+		p.outlineIf(isSubject, r, radius)
+		contents()
+	})
+}
+
+// halves splits a name at the word boundary that is closest to its middle.
+func halves(s string) []string {
+	if first, second, ok := strings.Cut(s, ", "); ok {
+		return []string{first + ",", second}
+	}
+	best := 0
+	for i := 1; i < len(s); i++ {
+		boundary := strings.IndexByte(" -/.(", s[i-1]) >= 0 || 'A' <= s[i] && s[i] <= 'Z'
+		if boundary && max(i, len(s)-i) < max(best, len(s)-best) {
+			best = i
+		}
+	}
+	if best == 0 {
+		return []string{s}
+	}
+	return []string{strings.TrimSpace(s[:best]), s[best:]}
+}
+
+// fitNote is like fitField, but never leaves the word "changed" without its field.
+func (p *painter) fitNote(note string, width float64) string {
+	fitted := fitField(note, width)
+	if fitted != p.say("field.changed") {
+		return fitted
+	}
+	path, _, _ := strings.Cut(note, ": ")
+	return shortPath(path+": ", width-draw.TextWidth(": "+fitted, minText, false, false)) + ": " + fitted
+}

@@ -1,0 +1,100 @@
+package loop
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// demand is what the fullest of some frames need. The frames have the same parts.
+type demand struct {
+	kinds     [MaxInformers]kindDemand // by row
+	queues    int
+	channel   bool
+	footer    bool    // some components are only counted
+	lags      bool    // a watch has a status or pending events
+	handlerEm float64 // the width of the widest label of a handler
+	keyEm     float64 // and of a key
+}
+
+type kindDemand struct {
+	shown, watched, external bool
+	server, cache            shelfDemand
+	handlers                 int
+}
+
+// shelfDemand describes the cards of one place.
+type shelfDemand struct {
+	cards, lines int
+	em           float64 // the width of the widest line
+}
+
+// Limits on what a card asks for.
+const (
+	maxCardLines = 4
+	maxLineEm    = 15
+	maxLabelled  = 8 // cards in one place
+)
+
+func em(runs ...draw.Run) float64 { return min(draw.Width(runs, 1), maxLineEm) }
+
+func (d *demand) include(f *frame) {
+	d.queues = len(f.controllers)
+	d.channel = f.hasChannel()
+	d.footer = d.footer || f.omitted() != ""
+	for i, r := range f.rows {
+		k := &d.kinds[i]
+		k.shown = k.shown || f.drawsKind(r)
+		k.watched = f.drawsInformer(r)
+		k.external = r.external
+		k.handlers = max(k.handlers, len(r.handlers))
+		k.server.include(f.serverShelf(r), r.kind)
+		k.cache.include(f.cacheShelf(r), r.kind)
+		d.lags = d.lags || f.watchStatus(r) != "" || len(f.components[r.informer].pending) > 1
+		for j := range r.handlers {
+			if h := &r.handlers[j]; f.describesHandlers(r) {
+				d.handlerEm = max(d.handlerEm, em(draw.Bold(h.title(r.kind))), em(draw.Regular(f.predicates(h))))
+			}
+		}
+	}
+	for _, c := range f.controllers {
+		for _, k := range c.Keys[:min(len(c.Keys), maxLabelled)] {
+			d.keyEm = max(d.keyEm, em(draw.Bold(c.Name(k.ID))))
+		}
+	}
+}
+
+func (d *shelfDemand) include(s shelf, kind string) {
+	const sampled = 4
+	d.cards = max(d.cards, min(s.total, maxLabelled+1))
+	d.em = max(d.em, em(draw.Bold(kind)))
+	for i := range min(s.total, sampled) {
+		c := s.card(i)
+		d.lines = max(d.lines, min(1+len(c.notes), maxCardLines))
+		d.em = max(d.em, em(c.title()...))
+		for _, note := range c.notes[:min(len(c.notes), maxCardLines-1)] {
+			d.em = max(d.em, em(draw.Regular(fitField(note, maxLineEm*minText))))
+		}
+	}
+}
+
+// need is the size of a part for package layout. Each level of detail adds a step to its height.
+type need struct {
+	widths            layout.Widths
+	least, step, full float64
+}
+
+func (n need) Widths() layout.Widths { return n.widths }
+
+func (n need) Height(_ float64, level layout.Level) float64 {
+	if level == layout.Cards {
+		return max(n.least, n.full)
+	}
+	return max(n.least, min(n.least+n.step*float64(level), n.full))
+}
+
+// sizedPart returns a part that is readable at the width floor, whole at the width whole, and has those heights.
+func (m *metrics) sizedPart(floor, whole, least, full float64) *layout.Node {
+	whole = max(floor, whole)
+	step := max(m.lineH, (full-least)/float64(layout.Cards))
+	return &layout.Node{Content: need{layout.Widths{Floor: floor, Whole: whole, Want: whole}, least, step, full}}
+}

@@ -1,0 +1,136 @@
+package loop
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// palette gives the objects of a run their colours and tags. Up to eight objects get a colour each. More
+// objects of several kinds are coloured by kind, so that a child never has its owner's colour.
+type palette struct {
+	legend *diagram.Legend
+	kinds  map[string]string   // by TokenKey
+	inks   map[string]draw.Ink // by kind; nil unless the objects are coloured by kind
+}
+
+// Legend returns the colours and tags of the moment's run. Its keys are those of TokenKey.
+func (m Moment) Legend() *diagram.Legend { return m.palette().legend }
+
+// TokenKey returns the name of a component's object or key in the legend. That is the key itself, or "Kind/key"
+// if an object of another kind has the same key.
+func (m Moment) TokenKey(component trace.ComponentID, key string) string {
+	return m.palette().claim(kindOf(m.System.Recorder(), component), key)
+}
+
+func (m *Moment) palette() *palette {
+	if m.Run == nil {
+		m.Run = &Run{}
+	}
+	if m.Run.legend == nil {
+		m.Run.read(m.System.Recorder())
+	}
+	return &m.Run.palette
+}
+
+// read makes the legend from the start of a trace. Reconciled keys come first, so that they keep their plain names.
+func (p *palette) read(rec *trace.Recorder) {
+	const mostKeys = 128
+	p.kinds = map[string]string{}
+	var keys []string
+	first := max(1, rec.Oldest())
+	last := min(rec.Len(), first+diagram.ScannedEvents-1)
+	for _, op := range [...]trace.Op{trace.QueueAdd, trace.ServerPut, trace.StorePut} {
+		for seq := first; seq <= last && len(keys) < mostKeys; seq++ {
+			e := rec.Event(seq)
+			if e.Op != op {
+				continue
+			}
+			if key := p.claim(kindOf(rec, rec.ComponentOf(e.Part)), rec.Text(e.Key)); !slices.Contains(keys, key) {
+				keys = append(keys, key)
+			}
+		}
+	}
+	p.legend = diagram.NewLegend(keys)
+	if len(keys) > draw.TokenColours && hasSeveralKinds(rec) {
+		p.inks = map[string]draw.Ink{}
+		p.legend.Owner = func(key string) (string, draw.Ink) { return p.kinds[key], p.kindInk(p.kinds[key]) }
+		for _, key := range keys {
+			p.legend.Ink(key)
+		}
+	}
+}
+
+func hasSeveralKinds(rec *trace.Recorder) bool {
+	kinds := map[string]bool{}
+	for id, c := range rec.Components() {
+		if c.Kind == trace.InformerComponent {
+			kinds[baseName(rec, trace.ComponentID(id))] = true
+		}
+	}
+	return len(kinds) > 1
+}
+
+// kindInk returns the colour of all objects of a kind, or None if they have their own.
+func (p *palette) kindInk(kind string) draw.Ink {
+	if p.inks == nil || kind == "" {
+		return draw.None
+	}
+	if p.inks[kind] == draw.None {
+		p.inks[kind] = draw.TokenInk(len(p.inks))
+	}
+	return p.inks[kind]
+}
+
+// claim returns the TokenKey of a key. A key of an unknown kind belongs to the first object with that name.
+func (p *palette) claim(kind, key string) string {
+	holder := p.kinds[key]
+	if kind == "" || holder == kind {
+		return key
+	}
+	if holder != "" {
+		key = kind + "/" + key
+	}
+	p.kinds[key] = kind
+	return key
+}
+
+// kindOf returns the kind of a component's objects. For a controller, that is the kind that it reconciles, or "".
+func kindOf(rec *trace.Recorder, id trace.ComponentID) string {
+	all := rec.Components()
+	if all[id].Kind == trace.InformerComponent {
+		return baseName(rec, id)
+	}
+	for _, e := range rec.Edges() {
+		if e.To == id && e.Kind == "For" {
+			return baseName(rec, rec.ComponentOf(e.Listener))
+		}
+	}
+	for other := range all {
+		hasSameResource := all[id].Resource != "" && all[other].Resource == all[id].Resource
+		if hasSameResource && all[other].Kind == trace.InformerComponent {
+			return baseName(rec, trace.ComponentID(other))
+		}
+	}
+	if all[id].Kind == trace.ControllerComponent {
+		return ""
+	}
+	return baseName(rec, id)
+}
+
+// dot returns the token of a component's object or key, without the cost of a tag.
+func (f *frame) dot(component trace.ComponentID, key trace.ID) diagram.Token {
+	name := f.TokenKey(component, f.rec.Text(key))
+	isKey := f.rec.Components()[component].Kind == trace.ControllerComponent
+	return diagram.Token{Key: name, Ink: f.Legend().Ink(name), IsKey: isKey}
+}
+
+// tokenOf is like dot, with the tag.
+func (p *painter) tokenOf(component trace.ComponentID, key trace.ID) diagram.Token {
+	t := p.dot(component, key)
+	t.Tag = p.Legend().Tag(t.Key)
+	t.SpellOut(t.Key, p.token)
+	return t
+}

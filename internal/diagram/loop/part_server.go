@@ -1,0 +1,140 @@
+package loop
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// drawsKind reports whether a kind is drawn. One without objects appears only if it is watched or is the subject.
+func (f *frame) drawsKind(r *row) bool {
+	hasObjects := len(r.server.Server.Objects.Items)+len(f.removed(r)) > 0
+	isSubject := slices.ContainsFunc(f.parts, func(s part) bool { return s.what == objectPart && s.kind == r.kind })
+	isInUse := r.informer != 0 || r.external
+	return hasObjects || isSubject || isInUse
+}
+
+// paintSources draws the API server, and the box of the kinds that are outside the cluster.
+func (p *painter) paintSources() {
+	note := p.say("server.seen")
+	if p.simulated {
+		note = p.say("cluster")
+	}
+	flow.ServerBox.Paint(&p.back, p.server)
+	p.title(p.server.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.say("server"))), note)
+	if p.outside.H > 0 {
+		plainBox.Paint(&p.back, p.outside)
+		p.title(p.outside.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.say("outside"))))
+	}
+	for i, r := range p.rows {
+		if p.kinds[i].shown && p.drawsKind(r) {
+			p.paintKind(r, i)
+		}
+	}
+	p.paintOwners()
+}
+
+// junction returns the point of a box at which writes arrive and watches start.
+func (l *places) junction(box rect) point {
+	if l.vertical {
+		return pt(l.writeX, l.railY(box)-l.air+l.lineH+ownerRoom/2+2)
+	}
+	return pt(l.writeX, l.railY(box)+l.token/2)
+}
+
+// paintKind draws the objects of row i. It outlines the kind if the subject is all of it, or an object that does
+// not exist.
+func (p *painter) paintKind(r *row, i int) {
+	s, area := p.serverShelf(r), p.lanes[i].objects
+	var whole part
+	for _, it := range p.parts {
+		if it.what == objectPart && it.kind == r.kind && (s.pinned < 0 || s.card(s.pinned).subject == part{}) {
+			whole = it
+		}
+	}
+	p.emphasise(whole != part{}, whole, func() {
+		first := len(p.Out)
+		p.paintObjects(r, s, p.kinds[i].server, p.paintKindTitle(r, area))
+		if whole == (part{}) {
+			return
+		}
+		used := rect{X: area.X - 2, Y: area.Y, W: area.W + 1}
+		for j := range p.Out[first:] {
+			used.H = max(used.H, diagram.Bounds(&p.Out[first+j]).Bottom()+p.pad-area.Y)
+		}
+		p.outlineIf(true, used, boxRadius)
+	})
+}
+
+// paintKindTitle returns the room for the objects.
+func (p *painter) paintKindTitle(r *row, area rect) rect {
+	title := area.Inset(layout.Insets{Left: 2})
+	if !p.vertical {
+		area = area.Inset(layout.Insets{Left: ownerRoom})
+		title = between(area.X, area.Y, min(area.Right(), p.writeX-p.gutter/2), area.Bottom())
+	}
+	title, top := p.kindSlots(r, title)
+	name := draw.Inked(r.kind, cmp.Or(p.palette().kindInk(kindOf(p.rec, cmp.Or(r.informer, r.resource))), draw.Text2))
+	count := grey("")
+	if n := len(r.server.Server.Objects.Items); n > 1 {
+		count.Text = " × " + draw.Number(n)
+		if n <= maxLabelled && !fits(title.W, name, count) { // the reader can count them
+			count.Text = ""
+		}
+	}
+	name.Text = p.flow.Style.Names.Fit(name, minText, title.W-draw.Width(line(count), minText))
+	p.write(title, draw.Start, line(name, count))
+	return between(area.X, top, area.Right(), area.Bottom())
+}
+
+func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
+	home := p.server
+	if r.external {
+		home = p.outside
+	}
+	junction := p.junction(home)
+	way := func(at point) []point {
+		if at.Y < p.workerY-p.token/2 {
+			return []point{pt(junction.X, at.Y), pt(junction.X, at.Y-p.pad)}
+		}
+		return []point{pt(junction.X, at.Y), pt(junction.X, p.workerY), pt(junction.X+p.token, p.workerY)}
+	}
+	entry := pt(junction.X, min(area.Y+p.token/2, p.workerY))
+	tokenX := min(p.writeX-p.drop, area.Right()-p.gutter/2-2)
+	words := between(area.X, area.Y, tokenX-p.gutter/2, area.Bottom())
+	if p.vertical {
+		area = between(area.X, junction.Y-p.token/2, area.Right(), area.Bottom())
+		way = func(at point) []point {
+			return []point{pt(at.X, junction.Y), junction, pt(junction.X, junction.Y+p.token)}
+		}
+		entry = junction
+		words = area.Inset(layout.Insets{Left: 2, Top: p.gutter})
+	}
+	if p.stopped || p.view.Intro.NoReconcile {
+		way = func(point) []point { return nil }
+	}
+	p.stop(s.place, entry)
+	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: pt(entry.X, entry.Y-p.token)})
+	switch {
+	case s.total == 0 && p.simulated:
+		p.write(words, draw.Start, line(draw.Inked(p.say("noObjects"), draw.Text3)))
+	case s.total == 0:
+		p.write(words, draw.Start, line(draw.Inked(p.say("noneSeen"), draw.Text3)))
+	case area.H < p.token: // the title counts them
+	case p.vertical && p.rowLines(s, d, area) > 0:
+		p.paintRow(s, d, area, way)
+	case p.vertical:
+		p.paintCrowd(s, area, false, way)
+	case p.columnLines(s, d, area.H) > 0:
+		area.W = tokenX + p.gutter/2 + 2 - area.X
+		p.paintColumn(s, d, area, tokenX, way)
+	default:
+		area.W = min(p.writeX-p.gutter/2, area.Right()) - area.X
+		p.paintCrowd(s, area, false, way)
+	}
+}

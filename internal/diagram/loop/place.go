@@ -1,0 +1,169 @@
+package loop
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/scene"
+)
+
+type (
+	point = layout.Point
+	rect  = layout.Rect
+)
+
+func pt(x, y float64) point { return point{X: x, Y: y} }
+
+// between returns the rectangle with those sides.
+func between(left, top, right, bottom float64) rect {
+	return rect{X: left, Y: top, W: right - left, H: bottom - top}
+}
+
+// band returns slice i of n, from top to bottom.
+func band(r rect, i, n int) rect {
+	r.H /= float64(n)
+	r.Y += float64(i) * r.H
+	return r
+}
+
+// metrics are the sizes that all parts share, px.
+type metrics struct {
+	token, gutter     float64 // a gutter is as wide as a passing token needs
+	size, lineH       float64 // of a label
+	titleSize, titleH float64
+	pad               float64
+	air               float64 // extra height around a track
+	drop              float64 // from a track to the objects beside it; at 0, they lie on the track
+}
+
+var (
+	largeMetrics  = metrics{token: diagram.LargeToken, gutter: 36, size: 16, lineH: 20, titleSize: 19, titleH: 36, pad: 10, air: 8, drop: 38}
+	tallMetrics   = metrics{token: diagram.LargeToken, gutter: 34, size: 15, lineH: 19, titleSize: 18, titleH: 36, pad: 8, air: 8, drop: 36}
+	mediumMetrics = metrics{token: diagram.LargeToken, gutter: 34, size: 14, lineH: 17, titleSize: 17, titleH: 28, pad: 8, drop: 36}
+	smallMetrics  = metrics{token: diagram.SmallToken, gutter: 26, size: minText, lineH: 15, titleSize: 14, titleH: 22, pad: 5, air: 4}
+	tightMetrics  = metrics{token: diagram.SmallToken, gutter: 26, size: minText, lineH: 15, titleSize: 14, titleH: 21, pad: 5}
+)
+
+// places says where the parts and the tracks are. The loop runs clockwise: up through the API server, right
+// through an informer, down through the queue, and left through Reconcile. On a phone, the API server is at the
+// top, and the queue is beside Reconcile. A part that is not drawn has the zero rectangle.
+type places struct {
+	metrics
+	demand
+	w, h     float64
+	vertical bool
+
+	server, outside  rect // outside holds the kinds that stand for other systems
+	manager          rect // all of the following
+	informers        rect
+	channelBox       rect
+	queue, reconcile rect
+	lanes            [MaxInformers]lane // by row
+
+	// The vertical tracks. Except on a phone, writes and watches share one.
+	writeX, watchX, readX, addX, getX float64
+
+	workerY float64 // of the track through Reconcile
+}
+
+type lane struct{ objects, informer rect }
+
+// railY returns where the track crosses a box, below its title.
+func (m *metrics) railY(box rect) float64 { return math.Round(box.Y + m.titleH + m.air + m.token/2) }
+
+// Size returns the default size of the diagram in a layout. It equals that of the workqueue diagram, so
+// a page needs the same room for both.
+func Size(l scene.Layout) (w, h float64) { return scene.View{Layout: l, Plan: scene.Workqueue}.Size() }
+
+func (v *View) size() (w, h float64) {
+	if v.W > 0 && v.H > 0 {
+		return v.W, v.H
+	}
+	return Size(v.Layout)
+}
+
+// maxInformers returns how many informers the view has height for.
+func (v *View) maxInformers() int {
+	const row, others, othersOnPhone = 52, 95, 260 // px
+	_, h := v.size()
+	if v.Layout == scene.Phone {
+		h -= othersOnPhone - others
+	}
+	return max(2, min(int(h-others)/row, MaxInformers))
+}
+
+// arrange returns the layout with the largest tokens and labels that suit the room.
+func arrange(v View, d *demand) *places {
+	var t *tree
+	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
+		t = &tree{places: &places{metrics: m, demand: *d, vertical: v.Layout == scene.Phone}, controls: &v.Controls}
+		t.w, t.h = v.size()
+		t.build()
+		if t.suits() {
+			break
+		}
+	}
+	t.assign()
+	return t.places
+}
+
+// suits reports whether the parts have enough room at the tree's metrics. The largest must show everything.
+func (t *tree) suits() bool {
+	const leastW, leastH = 760, 330
+	widths := t.root.Widths()
+	hasRoom := t.w >= max(leastW, widths.Floor) && t.h >= max(leastH, t.root.Rect.H)
+	isWhole, level := t.w >= widths.Whole, layout.Cards
+	for _, n := range t.caches {
+		if n != nil {
+			level = min(level, n.Level)
+		}
+	}
+	switch t.metrics {
+	case largeMetrics:
+		return hasRoom && isWhole && level == layout.Cards
+	case tallMetrics:
+		return hasRoom && level == layout.Cards
+	case smallMetrics:
+		return t.h >= t.root.Rect.H && level == layout.Cards
+	}
+	return hasRoom && level >= layout.TwoLines
+}
+
+// assign copies the rectangles from the tree, and puts the tracks in their gutters.
+func (t *tree) assign() {
+	const outsideFrame = 5 // px; a token on a phone's outer track can use the margin
+	half := t.gutter / 2
+	t.h = t.root.Rect.H
+	t.server = t.serverNode.Rect
+	t.queue = t.queueNode.Rect
+	t.reconcile = t.reconcileNode.Inner()
+	first, last := t.grid[0][0].Inner(), t.grid[len(t.grid)-1][1].Inner()
+	t.informers = first.Union(last)
+	t.manager = t.informers.Union(t.queue).Union(t.reconcile)
+	if t.channel {
+		t.channelBox = between(first.X, last.Y, first.Right()-t.gutter, last.Bottom())
+	}
+	for i := range t.lanes {
+		if n := t.objects[i]; n != nil {
+			t.lanes[i].objects = n.Rect
+		}
+		if n := t.caches[i]; n != nil {
+			t.lanes[i].informer = between(first.X, n.Rect.Y, last.Right(), n.Rect.Bottom())
+		}
+	}
+	if t.outsideNode != nil {
+		t.outside = t.outsideNode.Inner()
+	}
+	t.readX = first.Right() - half
+	t.writeX = t.server.Right() - half - 4
+	t.watchX = t.writeX
+	t.addX, t.getX = t.queue.X+half, t.queue.Right()-half
+	t.workerY = t.reconcile.Y + t.gutter + 4 + 1.5*t.air + half
+	if t.vertical {
+		t.writeX = outsideFrame + 4
+		t.watchX = t.writeX + t.token - 2
+		t.addX, t.getX = t.getX, t.addX
+		t.workerY += t.titleH - 3
+	}
+}

@@ -1,0 +1,175 @@
+package loop
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+)
+
+// tree holds the parts in the rows and columns of package layout.
+type tree struct {
+	*places
+	controls *Controls
+
+	root                     *layout.Node
+	serverNode, outsideNode  *layout.Node
+	queueNode, reconcileNode *layout.Node
+	objects, caches          [MaxInformers]*layout.Node // by row, or nil
+	grid                     [][]*layout.Node           // the cache and the handlers of each informer, and then the channel
+}
+
+// ownerRoom is the room for the lines from children to their owners, px.
+const ownerRoom = 8
+
+// footerH is the height of the line that counts omitted components, px. The line also uses the margin.
+const footerH = 9
+
+// phoneIndent is the room for the tracks of writes and watches on a phone, px.
+const phoneIndent = 45
+
+func (t *tree) build() {
+	t.buildSources()
+	t.buildInformers()
+	lane := t.titleH + t.air + 2*t.gutter
+	queues := float64(max(t.queues, 1))
+	t.queueNode = t.sizedPart(4*t.gutter+8, 2*t.gutter+min(max(t.keyEm, 6.6), 10)*t.size, queues*lane, lane+4*t.lineH)
+	height := 2*t.gutter + 2*t.lineH + t.pad + 4 + 2.5*t.air
+	if t.vertical {
+		height += t.titleH + 2*t.lineH
+	}
+	t.reconcileNode = t.sizedPart(0, 0, height, height)
+	t.reconcileNode.Short = true
+	if t.vertical {
+		t.buildPhone()
+	} else {
+		t.buildWide()
+	}
+	if t.footer {
+		t.root.Pad.Bottom = footerH
+	}
+	t.root.Fit(t.w, t.h, layout.Count)
+}
+
+func (t *tree) buildWide() {
+	width := 3.8 * t.size
+	if t.lags {
+		width = max(width, 2*t.gutter+t.drop/2+6)
+	}
+	width = max(width, t.controls.Watch.Width()+t.pad)
+	watches := t.sizedPart(width, width, 0, 0)
+	informers := &layout.Node{Cells: t.grid, GapY: t.pad - 2 + t.air/2}
+	manager := layout.Column(t.pad+t.air/2, layout.Row(2*t.pad, informers, t.queueNode), t.reconcileNode)
+	if t.controls.hasSlots() {
+		manager.Pad.Bottom = slotRow
+	}
+	t.root = layout.Row(0, layout.Column(t.pad, t.serverNode, t.outsideNode), watches, manager)
+}
+
+// buildPhone puts Reconcile below the caches, so that a read goes straight down.
+func (t *tree) buildPhone() {
+	const watchW, queueW = 44, 116
+	for _, row := range t.grid {
+		row[0].Pad.Left = phoneIndent + watchW
+		row[1].Pad.Right = t.gutter - 4
+		row[1].Content, row[1].Narrow = need{}, true
+	}
+	queue := t.queueNode.Content.(need)
+	t.queueNode = t.sizedPart(queueW, queueW, queue.least, queue.least)
+	t.reconcileNode.Pad.Left = t.token
+	bottom := []*layout.Node{t.reconcileNode, t.queueNode}
+	manager := &layout.Node{Cells: append(slices.Clip(t.grid), bottom), GapX: t.pad, GapY: t.pad}
+	t.root = layout.Column(t.pad, t.serverNode, t.outsideNode, manager)
+}
+
+// cardH returns the height of a card with its label beside the token, and the gap below it.
+func (m *metrics) cardH(lines int) float64 { return max(m.token, float64(lines)*m.lineH) + 2*m.pad }
+
+func (t *tree) buildSources() {
+	var inside, outside []*layout.Node
+	for i, k := range t.kinds {
+		if !k.shown {
+			continue
+		}
+		t.objects[i] = t.kindNode(k.server)
+		if k.external {
+			outside = append(outside, t.objects[i])
+		} else {
+			inside = append(inside, t.objects[i])
+		}
+	}
+	if inside == nil {
+		inside = append(inside, t.kindNode(shelfDemand{}))
+	}
+	t.serverNode = t.sourceBox(inside)
+	if t.vertical {
+		t.serverNode.Pad.Left = phoneIndent
+	}
+	if outside == nil {
+		return
+	}
+	t.outsideNode = layout.Row(0, t.sourceBox(outside))
+	if t.vertical { // the tracks to the API server pass it
+		t.outsideNode.Pad.Left = phoneIndent
+	} else {
+		t.outsideNode.Pad.Right = t.gutter
+	}
+}
+
+func (t *tree) sourceBox(kinds []*layout.Node) *layout.Node {
+	box := layout.Column(0, kinds...)
+	if t.vertical {
+		box = layout.Row(t.pad, kinds...)
+	}
+	box.Pad = layout.Insets{Left: t.pad, Top: t.titleH - 2, Right: 2, Bottom: 2}
+	return box
+}
+
+func (t *tree) kindNode(d shelfDemand) *layout.Node {
+	least := t.lineH + 2 + t.gutter
+	label := d.em*t.size + t.pad
+	if t.vertical {
+		least += ownerRoom / 2
+		return t.sizedPart(2*t.gutter, label*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
+	}
+	full := t.lineH + 2 + float64(min(max(d.cards, 1), 5))*t.cardH(d.lines)
+	around := ownerRoom + t.gutter + t.drop
+	floor := around + 7*t.size
+	if t.controls.hasSlots() {
+		const mostOfHeight = 0.9 / MaxInformers
+		floor = max(floor, t.controls.Object.Width()+t.gutter+ownerRoom+4)
+		least = min(least+2*slotRow, t.h*mostOfHeight)
+		full += 2 * slotRow
+	}
+	return t.sizedPart(floor, around+label, least, full)
+}
+
+func (t *tree) buildInformers() {
+	row := func(cache *layout.Node) {
+		floor := t.gutter + 2*t.size
+		if t.handlerEm > 0 {
+			floor = 6.3 * t.size
+		}
+		t.grid = append(t.grid, []*layout.Node{cache, t.sizedPart(floor, min(t.handlerEm, 10)*t.size+t.pad, 0, 0)})
+	}
+	least := t.titleH + t.air + t.gutter
+	floor := 7*t.size + 2*t.gutter
+	for i, k := range t.kinds {
+		if !k.watched {
+			continue
+		}
+		full := max(least+t.cardH(max(k.cache.lines, 2)), float64(min(k.handlers, 2))*(least+t.lineH))
+		if k.cache.cards > 1 {
+			full += t.gutter
+		}
+		t.caches[i] = t.sizedPart(floor, k.cache.em*t.size+2*t.gutter+2*t.pad, least, full)
+		row(t.caches[i])
+	}
+	if t.grid == nil {
+		row(t.sizedPart(floor, floor, least, least))
+	}
+	if t.channel {
+		channel := t.sizedPart(0, 0, t.gutter+t.pad, 0)
+		channel.Short = true
+		row(channel)
+	}
+}

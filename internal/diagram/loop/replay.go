@@ -1,0 +1,48 @@
+package loop
+
+import "slices"
+
+// replay makes the frames on the way to the end of a step. They show the same components, and have no subject.
+type replay struct {
+	last     *frame
+	history  history
+	restarts bool // the step changes which components exist
+}
+
+func newReplay(last *frame) *replay {
+	start := last.Moment
+	start.To = start.From
+	roster := start.Roster()
+	isSame := slices.Equal(roster.Informers, last.roster.Informers) && slices.Equal(roster.Controllers, last.roster.Controllers)
+	return &replay{last: last, history: readHistory(start), restarts: !isSame}
+}
+
+// after returns the frame after an event. Each call must name a later event, and outdates the previous frame's history.
+func (r *replay) after(seq uint64) *frame {
+	last := r.last
+	r.history.advance(last.rec, seq)
+	f := &frame{Moment: last.Moment, history: r.history, language: last.language, view: last.view, rec: last.rec, inMotion: true}
+	f.To, f.Now = seq, last.rec.Event(max(seq, last.rec.Oldest())).At
+	f.why, f.roster, f.sources, f.moreControllers = last.why, last.roster, last.sources, last.moreControllers
+	f.changed, f.read = map[objectRef]bool{}, map[objectRef]bool{}
+	if r.restarts {
+		f.roster, f.moreControllers = f.Roster(), 0
+		f.why.Controller = f.roster.Find(f.roster.Controllers, baseName(f.rec, f.why.Controller))
+		f.chooseControllers()
+	} else {
+		for _, c := range last.controllers {
+			f.addController(c.id)
+		}
+	}
+	for _, old := range last.rows {
+		s := old.source
+		if r.restarts {
+			s.informer = f.roster.Find(f.roster.Informers, baseName(f.rec, s.resource))
+		}
+		f.rows = append(f.rows, f.newRow(s))
+	}
+	f.markStep()
+	f.chooseWrite()
+	f.chooseReads()
+	return f
+}

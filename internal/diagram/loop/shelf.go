@@ -1,0 +1,182 @@
+package loop
+
+import (
+	"math"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// shelf is the tokens of one place. It is drawn in the largest form that fits: a column of cards, a row of tokens
+// above their labels, or a crowd of tokens or dots. No label stands between a token and its track.
+type shelf struct {
+	place     string
+	component trace.ComponentID
+	total     int
+	pinned    int // the position of the token that matters most, or -1
+	key       func(i int) trace.ID
+	card      func(i int) card
+}
+
+// siding returns the corners of the way from a token to the tracks.
+type siding func(token point) []point
+
+// columnLines returns how many lines each card of a column gets in a height, or 0 if the cards do not fit.
+func (m *metrics) columnLines(s shelf, d shelfDemand, h float64) int {
+	pitch := h / float64(max(s.total, 1))
+	if s.total > maxLabelled || pitch < m.token+m.pad {
+		return 0
+	}
+	return min(m.linesIn(pitch-m.pad), max(d.lines, 2))
+}
+
+// paintColumn draws cards from the top of r, with their tokens at x, which is near one of r's sides.
+func (p *painter) paintColumn(s shelf, d shelfDemand, r rect, x float64, way siding) {
+	words := between(x+p.gutter/2+p.pad/2, 0, r.Right(), 0)
+	if x > r.Centre().X {
+		words = between(r.X+p.pad, 0, x-p.token/2, 0)
+	}
+	wanted := max(d.lines, 1)
+	if d.em*minText > words.W { // a name or a version needs another line
+		wanted++
+	}
+	pitch := min(p.cardH(wanted), r.H/float64(s.total))
+	for i := range s.total {
+		c := s.card(i)
+		plate := rect{X: r.X, Y: r.Y + float64(i)*pitch, W: r.W, H: pitch - p.pad*0.6}
+		at := pt(x, math.Round(plate.Centre().Y))
+		lines := p.cardLines(&c, words.W, p.linesIn(pitch-p.pad))
+		words.H = float64(len(lines)) * p.lineH
+		words.Y = at.Y - words.H/2
+		p.putPlate(&c, plate, func() {
+			p.put(&c, s.place, at, way(at)...)
+			p.putLabel(&c, words, lines)
+		})
+		p.noteOwner(&c, pt(plate.X, at.Y))
+	}
+}
+
+// rowLines returns how many lines each card of a row gets in r, or 0 if the cards do not fit.
+func (m *metrics) rowLines(s shelf, d shelfDemand, r rect) int {
+	const readable = 96 // px of a longer name
+	if s.total > maxLabelled {
+		return 0
+	}
+	width := r.W/float64(max(s.total, 1)) - m.pad
+	for i := range s.total {
+		if width < m.gutter || width < readable && !fits(width, draw.Bold(s.card(i).Name)) {
+			return 0
+		}
+	}
+	return min(m.linesIn(r.H-m.gutter), max(d.lines, 2))
+}
+
+// paintRow draws tokens along the top of r, with their labels below.
+func (p *painter) paintRow(s shelf, d shelfDemand, r rect, way siding) {
+	cell := min(r.W/float64(s.total), max(d.em*p.size+3*p.pad, r.W/float64(max(d.cards, 1))))
+	for i := range s.total {
+		c := s.card(i)
+		left := r.X + float64(i)*cell
+		at := pt(math.Round(left+p.pad*0.8+p.token/2), r.Y+p.token/2)
+		words := between(left+p.pad*0.8, r.Y+p.gutter, left+cell-p.pad*0.2, r.Bottom())
+		lines := p.cardLines(&c, words.W, min(p.linesIn(words.H), maxCardLines))
+		widest := p.token
+		for _, runs := range lines {
+			widest = max(widest, draw.Width(runs, p.size))
+		}
+		plate := between(left, r.Y-3, left+min(cell-3, widest+2*p.pad), words.Y+float64(len(lines))*p.lineH+1)
+		p.putPlate(&c, plate, func() {
+			p.put(&c, s.place, at, way(at)...)
+			p.putLabel(&c, words, lines)
+		})
+		p.noteOwner(&c, pt(at.X, r.Y))
+	}
+}
+
+// paintCrowd draws tokens or dots from the top of r, and the label of the pinned token below them.
+func (p *painter) paintCrowd(s shelf, r rect, fromRight bool, way siding) {
+	tokens := r
+	tokens.H = max(p.token, r.H-2*p.lineH-2)
+	used, per := p.paintTokens(s, tokens, fromRight, way)
+	words := between(r.X, r.Y+used+3, r.Right(), r.Bottom())
+	if per > 1 {
+		p.write(words, draw.Start, p.scale(per))
+		words = words.Inset(layout.Insets{Top: p.lineH})
+	}
+	if s.pinned < 0 {
+		return
+	}
+	c := s.card(s.pinned)
+	lines := p.footnote(&c, words.W, min(p.linesIn(words.H), maxCardLines))
+	item := p.find(s.place, p.dot(c.component, c.key).Key, 0)
+	isSubject := c.subject != part{}
+	p.emphasise(isSubject, c.subject, func() {
+		p.outlineIf(isSubject, layout.Square(item.At, p.token+6), p.token/4)
+		p.putLabel(&c, words, lines)
+	})
+	if len(lines) > 0 && !p.vertical {
+		p.noteOwner(&c, pt(words.X-2, words.Y+p.lineH/2))
+	}
+}
+
+// footnote is like cardLines for a label that is apart from its token, so the name has the token's colour.
+func (p *painter) footnote(c *card, width float64, n int) [][]draw.Run {
+	lines := p.cardLines(c, width, n)
+	if len(lines) > 0 {
+		lines[0][0].Ink = p.dot(c.component, c.key).Ink
+	}
+	return lines
+}
+
+func (p *painter) scale(per int) []draw.Run { return line(grey(p.shared("scale", per))) }
+
+// paintTokens fills r with tokens, or else with dots. It returns the height that it used, and how many items a dot
+// stands for. The siding can be nil for one row on a track.
+func (p *painter) paintTokens(s shelf, r rect, fromRight bool, way siding) (used float64, per int) {
+	const mostTokens = 40
+	pitch := p.token + 4
+	columns, rows := max(1, int((r.W+4)/pitch)), max(1, int((r.H+4)/pitch))
+	if s.total > min(columns*rows, mostTokens) {
+		r.H = min(r.H, 2*p.token)
+		return r.H, p.paintDots(s, r, fromRight, way)
+	}
+	for i := range s.total {
+		offset := p.token/2 + float64(i%columns)*pitch
+		at := pt(r.X+offset, r.Y+p.token/2+float64(i/columns)*pitch)
+		if fromRight {
+			at.X = r.Right() - offset
+		}
+		c := s.card(i)
+		if way == nil {
+			p.put(&c, s.place, at)
+		} else {
+			p.put(&c, s.place, at, way(at)...)
+		}
+		used = at.Y + p.token/2 - r.Y
+	}
+	return used, 1
+}
+
+func (p *painter) paintDots(s shelf, r rect, fromRight bool, way siding) (per int) {
+	list := flow.List{Place: s.place, Total: s.total}
+	list.Dot = func(i int) diagram.Token { return p.dot(s.component, s.key(i)) }
+	if s.pinned >= 0 {
+		c := s.card(s.pinned)
+		look := c.Token
+		c.Token = p.tokenOf(c.component, c.key)
+		c.Token.Hollow, c.Token.Crossed = look.Hollow, look.Crossed
+		c.Index, c.Pinned = s.pinned, true
+		list.Cards = []flow.Card{c.Card}
+	}
+	first := len(p.flow.Items)
+	per = list.Dots(&p.flow, r, fromRight)
+	for i := first; i < len(p.flow.Items) && way != nil; i++ {
+		item := &p.flow.Items[i]
+		item.Siding = way(item.At)
+		diagram.PaintTrack(&p.rails, p.trackWidth()/2, append([]point{item.At}, item.Siding...)...)
+	}
+	return per
+}

@@ -1,0 +1,146 @@
+package loop
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+)
+
+// Trips returns the motion of the diagram's step: the states that its events lead through, and the tokens that
+// travel between them. It ends in the diagram, and takes at most diagram.MaxStepMs.
+func (d *Diagram) Trips() []diagram.Move {
+	beats, isSample := sample(joinTrains(d.frame.readBeats()))
+	if beats == nil {
+		return nil
+	}
+	t := &planner{replay: newReplay(d.frame), still: d.painted, isSample: isSample}
+	t.Token = t.still.token
+	for i := range beats {
+		t.play(&beats[i], i == len(beats)-1)
+	}
+	return t.Moves()
+}
+
+// planner puts the beats of a step on a schedule.
+type planner struct {
+	diagram.Schedule
+	replay   *replay
+	still    *painter
+	shown    *painter // the latest state on the schedule
+	isSample bool
+}
+
+// draw paints the state after an event.
+func (t *planner) draw(seq uint64) *painter {
+	f := t.replay.after(seq)
+	f.isSample = t.isSample
+	if f.partNames() == t.still.partNames() {
+		return paint(f, t.still.places)
+	}
+	return paint(f, f.Run.place(f))
+}
+
+func (t *planner) show(p *painter, at float64) {
+	t.Show(p.Out, at)
+	t.shown = p
+}
+
+func (t *planner) play(b *beat, isLast bool) {
+	mayHaveNewParts := t.replay.restarts && t.shown != nil && t.shown.To < b.first-1
+	if t.shown == nil || b.resumes || mayHaveNewParts {
+		t.show(t.draw(b.first-1), t.End)
+	}
+	after := t.still
+	if !isLast || b.effects != nil {
+		after = t.draw(b.last)
+	}
+	t.Token = after.token
+	before, changed := t.shown, t.End+diagram.SettleMs/2
+	if train := plan(b.causes, before, after); train != nil {
+		changed = t.Bring(train, t.End)
+		t.Slide(slides(before, after), changed)
+	} else {
+		t.End = changed + diagram.SettleMs/2
+	}
+	t.show(after, changed)
+	start := t.End
+	for _, effect := range plan(b.effects, after, after) {
+		if effect.ID == "" || before.item(effect.ID) != nil && effect.To != requestPlace {
+			continue
+		}
+		t.Hide(effect.ID, changed, t.Travel(effect.Trip, start))
+		start += diagram.TrainMs
+	}
+}
+
+// plan finds the ways of some hops from one state to another. It leaves out those whose places are not drawn.
+func plan(hops []hop, before, after *painter) (train []diagram.Arrival) {
+	if before.places != after.places {
+		return nil
+	}
+	for i := range hops {
+		h := &hops[i]
+		token, source := after.traveller(h), flow.Item{}
+		if scope := scopeOf(after.rec, h.event.Seq); h.write != 0 && h.from != requestPlace && h.from != doorPlace {
+			source.Stop = before.find(h.from, after.dot(after.rec.ComponentOf(scope.Part), scope.Key).Key, 0).Stop
+		} else {
+			source = before.find(h.from, token.Key, h.which)
+		}
+		target := after.find(h.to, token.Key, h.which)
+		isEvent := strings.HasPrefix(h.to, watchPlace)
+		if hasSetOut := isEvent && before != after && before.item(target.ID) != nil; hasSetOut {
+			continue
+		}
+		token.Crossed = token.Crossed || isEvent && target.Crossed
+		a := diagram.Arrival{Place: target.Rect}
+		a.Trip = diagram.Trip{ID: target.ID, Token: token, From: h.from, To: h.to, Way: after.route(source.Stop, target.Stop)}
+		if now := after.item(source.ID); now == nil || now.Place != source.Place || h.from == requestPlace {
+			a.Leaves = source.ID
+		}
+		if len(a.Way) > 1 {
+			train = append(train, a)
+		}
+	}
+	return train
+}
+
+// traveller returns the token of a hop.
+func (p *painter) traveller(h *hop) (t diagram.Token) {
+	switch {
+	case h.write != 0:
+		t = p.writeToken(h.write)
+	case h.to == readPlace:
+		t = p.readToken(&h.event)
+	default:
+		t = p.tokenOf(h.holder.component, h.holder.key)
+		t.Crossed = h.crossed
+	}
+	t.Failed = h.failed
+	return t
+}
+
+// item returns the token with an ID, or nil.
+func (p *painter) item(id string) *flow.Item {
+	for i := range p.flow.Items {
+		if id != "" && p.flow.Items[i].ID == id {
+			return &p.flow.Items[i]
+		}
+	}
+	return nil
+}
+
+// slides returns the tokens that move up in a lane.
+func slides(before, after *painter) (all []diagram.Trip) {
+	for _, old := range before.flow.Items {
+		now := after.item(old.ID)
+		if now == nil || now.Place != old.Place || now.At == old.At {
+			continue
+		}
+		areTokens := old.Rect.W == before.token && now.Rect.W == before.token
+		if areTokens && old.Siding == nil && now.At.Y == old.At.Y {
+			all = append(all, diagram.Trip{ID: old.ID, Token: old.Token, Way: []point{old.At, now.At}})
+		}
+	}
+	return all
+}
