@@ -128,10 +128,10 @@ func halves(s string) []string {
 	return []string{strings.TrimSpace(s[:best]), s[best:]}
 }
 
-// fitNote is like fitField, but never leaves the word "changed" without its field.
+// fitNote is like fitField, but never leaves the word "changed" or "removed" without its field.
 func (p *painter) fitNote(note string, width float64) string {
 	fitted := fitField(note, width)
-	if fitted != p.say("field.changed") {
+	if fitted == note || fitted != p.say("field.changed") && fitted != p.say("field.removed") {
 		return fitted
 	}
 	path, _, _ := strings.Cut(note, ": ")

@@ -25,7 +25,7 @@ type kindDemand struct {
 // shelfDemand describes the cards of one place.
 type shelfDemand struct {
 	cards, lines int
-	em           float64 // the width of the widest line
+	em, kindEm   float64 // the widths of the widest line and of the kind
 }
 
 // Limits on what a card asks for.
@@ -38,6 +38,10 @@ const (
 func em(runs ...draw.Run) float64 { return min(draw.Width(runs, 1), maxLineEm) }
 
 func (d *demand) include(f *frame) {
+	if f.isIntro() {
+		*d = f.introDemand()
+		return
+	}
 	d.queues = len(f.controllers)
 	d.channel = f.hasChannel()
 	d.footer = d.footer || f.omitted() != ""
@@ -63,10 +67,21 @@ func (d *demand) include(f *frame) {
 	}
 }
 
+// hasPartsOf reports whether the demand's layout has a place for every part of a frame with the same rows.
+func (d *demand) hasPartsOf(f *frame) bool {
+	for i, r := range f.rows {
+		if f.drawsInformer(r) && !d.kinds[i].watched {
+			return false
+		}
+	}
+	return len(f.controllers) <= d.queues && (d.channel || !f.hasChannel())
+}
+
 func (d *shelfDemand) include(s shelf, kind string) {
 	const sampled = 4
 	d.cards = max(d.cards, min(s.total, maxLabelled+1))
-	d.em = max(d.em, em(draw.Bold(kind)))
+	d.kindEm = em(draw.Regular(kind))
+	d.em = max(d.em, d.kindEm)
 	for i := range min(s.total, sampled) {
 		c := s.card(i)
 		d.lines = max(d.lines, min(1+len(c.notes), maxCardLines))

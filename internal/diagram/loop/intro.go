@@ -1,9 +1,144 @@
 package loop
 
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
 // Intro simplifies the diagram for "Start here", which adds one part at a time. The zero value changes nothing.
 type Intro struct {
 	Kind string // the only kind whose watch is drawn; it also turns off versions, priorities and Go names
 
 	// The parts that are not introduced yet. Their room stays free, and tokens pass it without a stop.
 	NoWatch, NoInformer, NoQueue, NoReconcile bool
+
+	// Pods names the objects of Kind that exist or are wanted, at most IntroPods. The others are drawn as missing.
+	Pods []string
+
+	// The labels of their owner, of the Reconcile box and of the write.
+	Wants, Title, Write string
+	// Earlier is drawn while tokens move, because a result must not appear before its token arrives.
+	Result, Earlier IntroResult
+}
+
+// IntroResult holds the labels of the read and of the worker.
+type IntroResult struct{ Read, Worker string }
+
+// IntroPods is the number of objects that an Intro has room for, beside their owner.
+const IntroPods = 4
+
+func (f *frame) isIntro() bool { return f.view.Intro.Kind != "" }
+
+func (f *frame) sayIntro(key string, args ...string) string {
+	return text.In(f.view.Lang, "start."+key, args...)
+}
+
+func (f *frame) introResult() IntroResult {
+	if f.inMotion {
+		return f.view.Intro.Earlier
+	}
+	return f.view.Intro.Result
+}
+
+// introDemand is the same in every step, so that no box moves when a part is added.
+func (f *frame) introDemand() demand {
+	d := demand{queues: 1, lags: true}
+	for i, r := range f.rows {
+		if r.kind == f.view.Intro.Kind {
+			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 8}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 9}}
+		}
+	}
+	return d
+}
+
+// paintCluster draws the API server as one list: the owner, and then its Pods.
+func (p *painter) paintCluster() {
+	const ownerW = 84 // on a phone, px
+	flow.ServerBox.Paint(&p.back, p.server)
+	p.title(p.server.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.sayIntro("part.cluster"))))
+	room := between(p.server.X+p.pad+ownerRoom, p.server.Y+p.titleH+2, p.server.Right(), p.server.Bottom()-2)
+	owner := band(room, 0, 1+IntroPods)
+	pods := room.Inset(layout.Insets{Top: owner.H})
+	if p.vertical {
+		owner.X, owner.W, owner.H = p.server.X+phoneIndent, ownerW, room.H
+		pods = between(owner.Right(), room.Y, room.Right(), room.Bottom())
+	}
+	for _, r := range p.rows {
+		if r.kind == p.view.Intro.Kind {
+			p.paintObjects(r, p.podShelf(r), shelfDemand{cards: IntroPods, lines: 2}, pods)
+		} else {
+			p.paintObjects(r, p.serverShelf(r), shelfDemand{cards: 1, lines: 2}, owner)
+		}
+	}
+	p.paintOwners()
+}
+
+// podShelf returns the wanted and the surplus Pods. A missing one keeps its place.
+func (p *painter) podShelf(r *row) shelf {
+	names := slices.Clone(p.view.Intro.Pods)
+	for _, it := range r.server.Server.Objects.Items {
+		if name := p.rec.Text(it.Key); !slices.Contains(names, name) { // this step deletes it
+			names = append(names, name)
+		}
+	}
+	s := shelf{place: placeOf(serverPlace, r.resource), component: r.resource, total: len(names), pinned: -1}
+	s.key = func(i int) trace.ID {
+		key, _ := p.rec.Lookup(names[i])
+		return key
+	}
+	s.card = func(i int) card {
+		c := card{Card: flow.Card{ID: Hit{"obj", r.resource, names[i]}.ID(), Name: "Pod"}}
+		if it, exists := r.server.Server.Objects.Get(s.key(i)); exists {
+			c.objectRef, c.owner = objectRef{r.resource, it.Key}, p.ownerOf(r, it)
+			return c
+		}
+		c.Token.Key, c.Token.Ink, c.Token.Hollow = names[i], draw.Err, true
+		c.notes, c.alarmed = []string{p.sayIntro("missing")}, true
+		return c
+	}
+	return s
+}
+
+// paintIntroCache draws the title and the tokens of the informer, whose track is at y.
+func (p *painter) paintIntroCache(r *row, frame rect, y float64) {
+	room := between(frame.X+p.pad+2, frame.Y, p.readX-p.token/2, frame.Bottom())
+	p.title(room, line(draw.Bold(p.say("part.informer"))))
+	s := p.objectShelf(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
+	room = p.below(room.X, room.Right(), y+p.pad, room.Bottom())
+	used, _ := p.paintTokens(s, room, false, func(at point) []point { return []point{pt(at.X, y)} })
+	words := room.Inset(layout.Insets{Top: cmp.Or(used, p.token) + p.pad})
+	p.write(words, draw.Start, line(draw.Regular(p.sayIntro("state.cache", "n", draw.Number(s.total)))))
+}
+
+// paintIntroWorker draws the title of the Reconcile box, and its one seat.
+func (p *painter) paintIntroWorker(c *controller) {
+	p.title(p.reconcile.Inset(layout.Even(p.pad+2, 2)), line(draw.Bold(p.view.Intro.Title)))
+	room, place := p.workerRoom(), placeOf(workerPlace, c.id)
+	at := pt(room.Centre().X, p.workerY)
+	p.stop(place, at)
+	p.station(layout.Square(at, p.token+6), p.token/2+3, draw.Proc)
+	for _, w := range c.Workers {
+		if held := p.keyCard(c, w.Key, ""); w.Busy {
+			p.put(&held, place, at)
+		}
+	}
+	p.write(room, draw.Middle, line(draw.Bold(p.introResult().Worker)))
+	p.write(p.writeRoom().Inset(layout.Insets{Left: p.pad}), draw.Start, line(draw.Bold(p.view.Intro.Write)))
+}
+
+// paintIntroRead draws the latest list of Pods at the end of the track of the reads.
+func (p *painter) paintIntroRead(at point, words rect, anchor draw.Anchor) {
+	if p.view.Intro.NoInformer {
+		p.branch(pt(at.X-p.token, p.workerY), pt(at.X, p.workerY), at)
+	}
+	if e := p.shownRead(); isList(p.rec, e) {
+		p.paintReadResult(e, at)
+	}
+	p.write(words, anchor, line(draw.Regular(p.introResult().Read)))
 }

@@ -121,6 +121,8 @@ func fitField(note string, width float64) string {
 	switch {
 	case fits(path + value):
 		return path + value
+	case strings.Contains(value, "/") && fits(path+value[strings.LastIndexByte(value, '/')+1:]): // without its domain
+		return path + value[strings.LastIndexByte(value, '/')+1:]
 	case fits(value) && strings.ContainsFunc(value, unicode.IsLetter): // a word says more than its field
 		return value
 	case len(value) <= 4: // a small number needs its field

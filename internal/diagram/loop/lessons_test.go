@@ -42,6 +42,7 @@ func boxAround(t *testing.T, shapes []draw.Shape, label string) (box draw.Shape)
 
 func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 	line := lesson(t, "control-loop")
+	const explainsHandler = 3 // the step
 	unexplained := regexp.MustCompile(`FIFO|predicate|processing|delayed|generation|handler|For\(`)
 	for n := 1; n <= line.Last(); n++ {
 		for _, lang := range []string{"en", "zh"} {
@@ -50,10 +51,14 @@ func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 				box := func(part string) draw.Shape { return boxAround(t, d.Shapes, text.In(lang, "start.part."+part)) }
 				server, informer, queue, reconcile := boxAround(t, d.Shapes, "API server"), box("informer"), box("queue"), box("reconcile")
 				serverFirst := server.X+server.W < informer.X
-				if layout == scene.Phone {
+				queueNext := informer.X+informer.W <= queue.X && informer.Y == queue.Y
+				reconcileLast := queue.Y+queue.H <= reconcile.Y && reconcile.X == informer.X
+				if layout == scene.Phone { // the track runs downwards
+					queueNext = informer.Y+informer.H <= queue.Y
+					reconcileLast = reconcile.X+reconcile.W <= queue.X && reconcile.Y == queue.Y
 					serverFirst = server.Y+server.H < informer.Y
 				}
-				if !serverFirst || informer.X+informer.W > queue.X || informer.Y != queue.Y || queue.Y+queue.H > reconcile.Y || reconcile.X != informer.X {
+				if !serverFirst || !queueNext || !reconcileLast {
 					t.Errorf("step %d, layout %d: the boxes are at %v, %v, %v and %v", n, layout, server, informer, queue, reconcile)
 				}
 				if got := []draw.Ink{informer.Stroke, queue.Stroke, reconcile.Stroke}; d.Tone != draw.Err && !slices.Equal(got, []draw.Ink{draw.OK, draw.Dirty, draw.Proc}) {
@@ -62,7 +67,7 @@ func TestTheFirstLessonHasTheBoxesOfStartHere(t *testing.T) {
 				if filled := (server.W*server.H + informer.W*informer.H + queue.W*queue.H + reconcile.W*reconcile.H) / (d.W * d.H); filled < .72 {
 					t.Errorf("step %d, layout %d: the boxes fill %.0f%% of the diagram", n, layout, filled*100)
 				}
-				if word := unexplained.FindString(words(d.Shapes, "")); word != "" {
+				if word := unexplained.FindString(words(d.Shapes, "")); word != "" && (word != "handler" || n < explainsHandler) {
 					t.Errorf("step %d, layout %d: the diagram says %q", n, layout, word)
 				}
 			}

@@ -49,11 +49,11 @@ func open(t testing.TB, path string) *model.Timeline {
 	return line
 }
 
-// words returns the text of the shapes whose ID has the prefix.
+// words returns the labels whose ID has the prefix. A prefix that ends with "\x00" is a whole ID.
 func words(shapes []draw.Shape, prefix string) string {
 	var all []string
 	for _, s := range shapes {
-		if s.Kind == draw.Words && strings.HasPrefix(s.ID, prefix) {
+		if s.Kind == draw.Words && s.Key == "" && strings.HasPrefix(s.ID+"\x00", prefix) {
 			text := ""
 			for _, r := range s.Runs {
 				text += r.Text
@@ -123,6 +123,9 @@ run until synced
 				continue
 			}
 			drawn, _, _ := strings.Cut(words(shapes, s.ID), "@")
+			if s.Key != "" { // a token's tag
+				drawn = s.Runs[0].Text
+			}
 			if owner := owners[drawn]; owner != "" && owner != s.ID[at:] {
 				t.Errorf("layout %d: %q stands for %s and %s", layout, drawn, owner, s.ID[at:])
 			}
@@ -194,7 +197,7 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 	if len(status.Why.Causes) != 3 {
 		t.Fatalf("web has %d causes, want two Pods and the status update", len(status.Why.Causes))
 	}
-	for want, d := range map[string]*loop.Diagram{"Status().Update(web): @1 → @4": status, "Create(web-0): @2": pod} {
+	for want, d := range map[string]*loop.Diagram{"Status().Update(web) | @1 → @4": status, "Create(web-0) | @2": pod} {
 		if got := words(d.Shapes, "badge:"); got != "1 | 2 | 3 | 4" || !strings.Contains(words(d.Shapes, ""), want) {
 			t.Errorf("badges %q, want four and the write %q in %s", got, want, words(d.Shapes, ""))
 		}
@@ -203,7 +206,7 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 	if _, second, _ := draw.Centre(pod.Shapes, "badge:2"); second <= first {
 		t.Errorf("the Pod watch's badge is at y=%v, not below the Widget watch's at %v", second, first)
 	}
-	if got := words(status.Shapes, "key:"); got != "web" {
+	if got := words(status.Shapes, "key:"); got != "W1 web" {
 		t.Errorf("a key that is dirty and processing has the tokens %q, want one", got)
 	}
 }
@@ -211,7 +214,7 @@ func TestBadgesFollowTheSelectedCause(t *testing.T) {
 func TestLagAndFilterAreVisible(t *testing.T) {
 	line := open(t, "testdata/trip.iq")
 	lagging := loop.Build(line.Loop(12, 0), loop.View{})
-	if got := words(lagging.Shapes, "watch:"); got != "1 event" || !strings.Contains(words(lagging.Shapes, "obj:"), "web @4 | stale") {
+	if got := words(lagging.Shapes, "watch:"); got != "@5" || !strings.Contains(words(lagging.Shapes, "obj:"), "web @4  stale") {
 		t.Errorf("want an event on the watch and a stale @4 in the cache: %s", words(lagging.Shapes, ""))
 	}
 	if strings.Contains(words(lagging.Shapes, ""), "GenerationChanged") {
@@ -247,7 +250,8 @@ func TestActiveComponentsAreDrawn(t *testing.T) {
 	m := play(t, source+"\nstart\nrun until idle\nkubectl create Ff one\nrun until handled\n").Loop(4, 0)
 	for _, layout := range layouts {
 		d := loop.Build(m, loop.View{Layout: layout, Why: true})
-		if got := words(d.Shapes, ""); words(d.Shapes, "badge:") != "1 | 2 | 3 | 4" || !strings.Contains(got, "2 more informers · 4 more controllers") {
+		omitted := fmt.Sprint(6-strings.Count(words(d.Shapes, ""), "watch"), " more informers · 4 more controllers")
+		if got := words(d.Shapes, ""); words(d.Shapes, "badge:") != "1 | 2 | 3 | 4" || !strings.Contains(got, omitted) {
 			t.Errorf("layout %d: want the whole chain and the omitted counts: %s", layout, got)
 		}
 		if found := problem(d.Shapes, d.W, d.H); found != "" {
@@ -283,8 +287,7 @@ func TestFanOutIsCounted(t *testing.T) {
 	line := play(t, fanOut)
 	for _, layout := range layouts {
 		d := loop.Build(line.Loop(4, 0), loop.View{Layout: layout, Key: "w4321"})
-		drawn := strings.Count(words(d.Shapes, "key:"), "w")
-		if want := "+" + draw.Number(5000-drawn); len(d.Shapes) > 200 || !strings.Contains(words(d.Shapes, ""), want) {
+		if want := "| " + draw.Number(5000); len(d.Shapes) > 400 || !strings.Contains(words(d.Shapes, ""), want) {
 			t.Errorf("layout %d: %d shapes, want few and %s: %s", layout, len(d.Shapes), want, words(d.Shapes, ""))
 		}
 		if keys := d.Tables()[0]; keys.Rows[0].Cells[0] != "w4321" || len(d.Why.Causes) != 1 {

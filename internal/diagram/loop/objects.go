@@ -91,14 +91,17 @@ func (f *frame) pin(r *row, holder trace.ComponentID, items []state.Item) int {
 			return i
 		}
 	}
-	found := -1
+	found, best := -1, 0
 	for i, it := range items {
-		ref := objectRef{holder, it.Key}
-		if f.changed[ref] || f.read[ref] || it.Object == 0 {
-			return i
+		score := 0
+		if ref := (objectRef{holder, it.Key}); f.changed[ref] || f.read[ref] || it.Object == 0 {
+			score = 2
 		}
-		if it.Key == f.why.Key {
-			found = i
+		if it.Key == f.why.Key || it.Key == f.Analysis.Writes[f.lastWrite].Object {
+			score++
+		}
+		if score > best {
+			found, best = i, score
 		}
 	}
 	return found
@@ -129,6 +132,10 @@ func (f *frame) serverCard(r *row, it state.Item) card {
 		return c
 	}
 	c.owner = f.ownerOf(r, it)
+	c.alarmed = len(c.notes) > 0 && c.notes[0] == f.say("owner.none")
+	if f.isIntro() {
+		c.Version, c.notes = "", []string{f.view.Intro.Wants}
+	}
 	for i, note := range c.notes {
 		if path, _, ok := strings.Cut(note, ": "); ok && f.Detail.FieldOwners && strings.HasPrefix(path, "data.") {
 			c.notes[i] = f.say("field.owner", "field", note, "name", f.fieldOwner(f.rv(it), path))

@@ -15,7 +15,7 @@ import (
 const minText = 13
 
 // layers is the number of canvases of a painter.
-const layers = 3
+const layers = 4
 
 var dashed = [2]float64{4, 3}
 
@@ -24,9 +24,9 @@ type painter struct {
 	*frame
 	*places
 
-	back, rails draw.Canvas // the boxes and the tracks
-	draw.Canvas             // tokens and labels, and in the end everything
-	flow        flow.Flow   // puts the tokens, and collects their items
+	back, rails, stations draw.Canvas // the boxes, the tracks, and the frames on them
+	draw.Canvas                       // tokens and labels, and in the end everything
+	flow                  flow.Flow   // puts the tokens, and collects their items
 
 	tracks   diagram.Tracks
 	stops    []flow.Stop // where a place's tokens stop if they are not drawn there
@@ -38,12 +38,12 @@ type painter struct {
 func paint(f *frame, at *places) *painter {
 	p := &painter{frame: f, places: at}
 	scratch := &f.Run.scratch
-	p.back.Out, p.rails.Out, p.Out = scratch[0][:0], scratch[1][:0], scratch[2][:0]
+	p.back.Out, p.rails.Out, p.stations.Out, p.Out = scratch[0][:0], scratch[1][:0], scratch[2][:0], scratch[3][:0]
 	p.MinText = minText
 	p.flow = flow.Flow{Part: &flow.Part{Style: &flow.Style{Size: p.size, Token: p.token}}, Canvas: &p.Canvas}
 	p.paintParts()
-	*scratch = [layers][]draw.Shape{p.back.Out, p.rails.Out, p.Out}
-	below := len(p.back.Out) + len(p.rails.Out)
+	*scratch = [layers][]draw.Shape{p.back.Out, p.rails.Out, p.stations.Out, p.Out}
+	below := len(p.back.Out) + len(p.rails.Out) + len(p.stations.Out)
 	for i := range p.emphases {
 		p.emphases[i].From += below
 		p.emphases[i].To += below
@@ -74,7 +74,7 @@ func (p *painter) paintParts() {
 		p.paintHotLoop()
 	}
 	if omitted := p.omitted(); omitted != "" && p.footer {
-		p.Fitted(p.w, p.h+4, minText, p.w, draw.End, draw.Text2, draw.Regular(omitted))
+		p.Fitted(p.w, p.h, minText, p.w, draw.End, draw.Text2, draw.Regular(omitted))
 	}
 	p.paintBadges()
 }
@@ -102,7 +102,7 @@ func box(c *draw.Canvas, r rect, radius float64, fill, stroke draw.Ink) *draw.Sh
 
 // station draws a frame in which tokens stop.
 func (p *painter) station(r rect, radius float64, edge draw.Ink) {
-	box(&p.Canvas, r, radius, draw.Plate, edge).Part = diagram.TrackMark
+	box(&p.stations, r, radius, draw.Plate, edge).Part = diagram.TrackMark
 }
 
 // firstFitting returns the first text that fits in a width at the smallest size, or else the last.

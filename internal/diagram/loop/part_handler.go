@@ -157,7 +157,7 @@ func (m *Moment) callOf(listener uint16, seq uint64) *analysis.Call {
 	return &calls[0]
 }
 
-// handlerTitle names a handler. "key" would answer a lesson's question, so it appears only after the first key.
+// handlerTitle names a handler. A lesson that is not about handlers gets the word only with the first event.
 func (p *painter) handlerTitle(r *row, h *handler, width float64) []draw.Run {
 	kind := cmp.Or(clean(h.Kind), p.say("handler"))
 	switch {
@@ -165,8 +165,8 @@ func (p *painter) handlerTitle(r *row, h *handler, width float64) []draw.Run {
 		return firstFitting(width, line(draw.Bold(h.title(r.kind))), line(draw.Bold(kind)), nil)
 	case slices.ContainsFunc(p.rows, func(r *row) bool { return len(r.handlers) > 0 && r.handlers[0].Kind != "For" }):
 		return firstFitting(width, line(grey(kind)), nil)
-	case len(p.controllers[h.target].Keys) > 0:
-		return line(grey("→ " + p.say("table.key")))
+	case !p.Detail.NoHandlers || len(r.cache.Store.Items) > 0 || h.listener.Handled > 0:
+		return line(grey(p.say("handler")))
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func (f *frame) drawsInformer(r *row) bool {
 func (p *painter) paintInformer(r *row, i int) {
 	frame, s := p.lanes[i].informer, p.cacheShelf(r)
 	y, isSubject := p.railY(frame), p.about(cachePart, r.kind)
-	room := between(frame.X+p.pad, frame.Y, p.readX-p.token/2, frame.Bottom()-2)
+	room := between(frame.X+p.pad, frame.Y, p.readX-p.token/2, frame.Bottom()-1)
 	p.stop(s.place, pt(room.X+p.gutter/2, y))
 	if p.view.Intro.NoInformer {
 		return
@@ -31,6 +31,10 @@ func (p *painter) paintInformer(r *row, i int) {
 	p.legs = append(p.legs, leg{op: trace.StorePut, component: r.informer, badge: pt(p.readX-p.token, y)})
 	p.emphasise(isSubject, part{cachePart, r.kind, ""}, func() {
 		p.outlineIf(isSubject, frame, boxRadius)
+		if p.isIntro() {
+			p.paintIntroCache(r, frame, y)
+			return
+		}
 		status := p.cacheStatus(r)
 		if words := p.below(room.X+2, room.Right(), y, room.Bottom()); s.total == 0 && p.linesIn(words.H) > 0 {
 			status.Text = cmp.Or(status.Text, p.say("cache.empty"))
@@ -102,9 +106,13 @@ func (p *painter) informerTitle(r *row, status draw.Run, width float64) []draw.R
 		status.Text, short.Text = "  "+status.Text, "  "+short.Text
 	}
 	roomy := width * minText / (p.size + 1)
-	runs := firstFitting(roomy,
-		line(name, grey("  "+p.say("cache.of", "kind", r.kind)), count, short),
-		line(name, grey("  "+r.kind), count, status), nil)
+	full := line(name, grey("  "+p.say("cache.of", "kind", r.kind)), count, short)
+	brief := line(name, grey("  "+r.kind), count, status)
+	const linkW = 48 // px
+	if !p.view.Closed && !fits(roomy-linkW, full...) && fits(roomy-linkW, brief...) {
+		full = brief
+	}
+	runs := firstFitting(roomy, full, brief, nil)
 	if runs == nil {
 		runs = firstFitting(width, line(kind, count, status), line(kind, short), line(kind, count))
 	}

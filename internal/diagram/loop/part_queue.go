@@ -31,7 +31,7 @@ func (p *painter) paintQueues() {
 			p.paintQueue(i)
 		}
 	})
-	if p.channel {
+	if p.hasChannel() {
 		p.paintChannel()
 	}
 }
@@ -50,9 +50,9 @@ func (p *painter) paintQueue(i int) {
 	if p.view.Intro.NoQueue {
 		return
 	}
-	p.paintQueueTitle(i, section, room)
+	p.paintQueueTitle(i, section, section.Inset(layout.Even(p.gutter+1, 0)))
 	spare := section.Bottom() - y - 1.5*p.gutter // for the labels of both rows
-	laterY := math.Round(y + p.gutter + min(spare*0.55, 5*p.lineH))
+	laterY := math.Round(y + p.gutter + min(spare*0.47, 5*p.lineH))
 	lane := between(room.X-p.pad, y-p.token/2-3, room.Right()+p.pad, y+p.token/2+3)
 	p.station(lane, lane.H/2, draw.Soft)
 	words := p.below(room.X, room.Right(), y+1, laterY-p.gutter/2)
@@ -99,23 +99,32 @@ func (p *painter) paintKeys(s shelf, row, words rect) {
 		words = words.Inset(layout.Insets{Top: float64(len(lines)) * p.lineH})
 		free -= len(lines)
 	}
-	first, end := 0, s.total
-	if s.total > free {
-		add("", firstFitting(words.W, line(draw.Bold(p.shared("keys", s.total))), line(draw.Bold(draw.Number(s.total)))))
-		if per > 1 {
-			add("", firstFitting(words.W, p.scale(per), line(grey("● = "+draw.Number(per)))))
+	if s.total <= free {
+		for i := range s.total {
+			c := s.card(i)
+			add(c.ID, p.keyLines(&c, words.W, free/(s.total-i))...)
 		}
-		first = max(s.pinned, 0)
-		end = first + 1
+		return
 	}
-	for i := first; i < end && free > 0; i++ {
-		c := s.card(i)
-		n := free / (end - i)
-		if len(c.notes) > 0 && (n == 1 || !fits(words.W, grey(c.notes[0]))) {
-			c.notes[0] = lastWords(c.notes[0])
-		}
-		add(c.ID, p.footnote(&c, words.W, n)...)
+	add("", firstFitting(words.W, line(draw.Bold(p.shared("keys", s.total))), line(draw.Bold(draw.Number(s.total)))))
+	c := s.card(max(s.pinned, 0))
+	if per > 1 && free > 1 { // otherwise, the count gives the scale
+		add("", firstFitting(words.W, p.scale(per), line(grey("1 : "+draw.Number(per)))))
 	}
+	if free > 0 {
+		add(c.ID, p.keyLines(&c, words.W, free)...)
+	}
+}
+
+// keyLines returns a key's label in at most n lines. In one line, a delay matters more than a name.
+func (p *painter) keyLines(c *card, width float64, n int) [][]draw.Run {
+	if len(c.notes) > 0 && (n == 1 || !fits(width, grey(c.notes[0]))) {
+		c.notes[0] = lastWords(c.notes[0])
+	}
+	if n == 1 && c.Delayed && !fits(width, draw.Bold(c.Name), grey("  "+c.notes[0])) {
+		return [][]draw.Run{line(grey(c.notes[0]))}
+	}
+	return p.footnote(c, width, n)
 }
 
 // keyCard returns a key's card. The prefix sets its ID apart if the key is drawn several times.
@@ -161,7 +170,9 @@ func (f *frame) laterShelf(c *controller) shelf {
 	return f.keyShelf(c, laterPlace, keys, func(i int) card {
 		if i < dirty {
 			it := f.keyCard(c, keys[i], "again:")
-			it.notes = []string{"dirty"}
+			if !f.isIntro() {
+				it.notes = []string{"dirty"}
+			}
 			return it
 		}
 		wait, prefix := waits[i-dirty], ""

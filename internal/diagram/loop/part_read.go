@@ -79,6 +79,10 @@ func (p *painter) paintRead() {
 		s := diagram.PaintTrack(&p.rails, 2, top, at)
 		s.Stroke, s.Dash = draw.Soft, [2]float64{2, 5}
 	}
+	if p.isIntro() {
+		p.paintIntroRead(at, words, anchor)
+		return
+	}
 	e := p.shownRead()
 	if e.Op == trace.Annotation { // it came along the track of the writes
 		p.branch(pt(at.X-p.token, p.workerY), pt(at.X, p.workerY), at)
@@ -113,7 +117,7 @@ func (p *painter) readLabel(e *trace.Event, width float64) []draw.Run {
 	if p.wasStale(e) {
 		note = draw.Run{Text: " " + p.say("stale"), Ink: draw.Err, Bold: true}
 	} else if e.Op == trace.Annotation {
-		note.Text = " " + p.say("read.direct")
+		note.Text = " APIReader"
 	}
 	return firstFitting(width, line(draw.Regular(call), value, note), line(draw.Regular(verb+": "), value, note), line(value, note), line(value))
 }

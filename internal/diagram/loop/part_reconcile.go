@@ -70,6 +70,10 @@ func (p *painter) paintReconcile() {
 	p.emphasise(restarted, part{what: managerPart}, func() {
 		p.emphasise(busy, part{what: workerPart}, func() {
 			p.outlineIf(restarted || busy, p.reconcile, boxRadius)
+			if p.isIntro() {
+				p.paintIntroWorker(&p.controllers[0])
+				return
+			}
 			room, hidden := p.workerRoom(), 0
 			room.W /= float64(len(p.controllers))
 			for i := range p.controllers {
@@ -179,11 +183,15 @@ func (f *frame) showsResult(c *controller, w state.Worker) bool {
 
 // paintStopped draws a manager that has stopped.
 func (p *painter) paintStopped() {
+	title, means := p.say("stopped"), p.say("stopped.means")
+	if p.isIntro() {
+		title, means = p.sayIntro("state.stopped"), p.sayIntro("stopped.means")
+	}
 	isSubject, at := p.about(managerPart, ""), p.manager.Centre()
 	flow.Box{Fill: draw.Bg, Edge: draw.Neutral}.Paint(&p.back, p.manager).Dash = [2]float64{8, 6}
 	p.emphasise(isSubject, part{what: managerPart}, func() {
 		p.outlineIf(isSubject, p.manager, boxRadius)
-		p.Fitted(at.X, at.Y-4, p.titleSize*1.4, p.manager.W-12, draw.Middle, draw.Err, draw.Bold(p.say("stopped")))
-		p.Fitted(at.X, at.Y+p.lineH+4, p.size+1, p.manager.W-12, draw.Middle, draw.Text2, draw.Regular(p.say("stopped.means")))
+		p.Fitted(at.X, at.Y-4, p.titleSize*1.4, p.manager.W-12, draw.Middle, draw.Err, draw.Bold(title))
+		p.Fitted(at.X, at.Y+p.lineH+4, p.size+1, p.manager.W-12, draw.Middle, draw.Text2, draw.Regular(means))
 	})
 }

@@ -21,6 +21,10 @@ func (f *frame) drawsKind(r *row) bool {
 
 // paintSources draws the API server, and the box of the kinds that are outside the cluster.
 func (p *painter) paintSources() {
+	if p.isIntro() {
+		p.paintCluster()
+		return
+	}
 	note := p.say("server.seen")
 	if p.simulated {
 		note = p.say("cluster")
@@ -118,8 +122,9 @@ func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
 	if p.stopped || p.view.Intro.NoReconcile {
 		way = func(point) []point { return nil }
 	}
+	badge := pt(p.writeX, area.Y-p.token/3)
 	p.stop(s.place, entry)
-	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: pt(entry.X, entry.Y-p.token)})
+	p.legs = append(p.legs, leg{op: trace.ServerPut, component: r.informer, badge: badge})
 	switch {
 	case s.total == 0 && p.simulated:
 		p.write(words, draw.Start, line(draw.Inked(p.say("noObjects"), draw.Text3)))

@@ -100,13 +100,16 @@ func (p *painter) paintWatch(r *row, i int) {
 			left = p.watchX + p.token/2 - 2
 		}
 		p.write(p.above(left, right, y), draw.Middle, line(p.watchLabel(r, right-left)))
-		if s.total > 0 && !p.inMotion {
+		if s.total > 0 && !p.inMotion && !p.isIntro() {
 			p.labelEvents(r, s, p.below(left, right, y, informer.Bottom()))
 		}
 	})
 }
 
 func (p *painter) watchLabel(r *row, width float64) draw.Run {
+	if p.isIntro() && p.components[r.resource].paused {
+		return draw.Run{Text: p.sayIntro("arrow.cut"), Ink: draw.Err, Bold: true}
+	}
 	if status := p.watchStatus(r); status != "" {
 		if fits(width, draw.Bold("watch "+status)) {
 			status = "watch " + status
@@ -119,7 +122,7 @@ func (p *painter) watchLabel(r *row, width float64) draw.Run {
 // labelEvents counts the events on a watch, and gives the version of a single one.
 func (p *painter) labelEvents(r *row, s shelf, room rect) {
 	lines := [][]draw.Run{firstFitting(room.W, line(grey(p.count("events", s.total))), line(grey(draw.Number(s.total))))}
-	if rv := s.card(0).Which; s.total == 1 && rv != 0 && p.view.Intro.Kind == "" {
+	if rv := s.card(0).Which; s.total == 1 && rv != 0 {
 		lines = [][]draw.Run{line(grey(version(rv)))}
 	}
 	p.As("watch:"+strconv.Itoa(int(r.informer)), func() { p.write(room, draw.Middle, lines...) })

@@ -67,7 +67,7 @@ func (p *painter) paintWrite() {
 	isSubject, room := p.about(writePart, ""), p.writeRoom()
 	words := room.Inset(layout.Insets{Left: p.pad})
 	lines, isWrite := p.writeLines(words.W)
-	if lines == nil {
+	if lines == nil || p.isIntro() {
 		return
 	}
 	p.emphasise(isSubject, part{what: writePart}, func() {

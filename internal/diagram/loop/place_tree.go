@@ -22,7 +22,7 @@ type tree struct {
 const ownerRoom = 8
 
 // footerH is the height of the line that counts omitted components, px. The line also uses the margin.
-const footerH = 9
+const footerH = 12
 
 // phoneIndent is the room for the tracks of writes and watches on a phone, px.
 const phoneIndent = 45
@@ -33,9 +33,9 @@ func (t *tree) build() {
 	lane := t.titleH + t.air + 2*t.gutter
 	queues := float64(max(t.queues, 1))
 	t.queueNode = t.sizedPart(4*t.gutter+8, 2*t.gutter+min(max(t.keyEm, 6.6), 10)*t.size, queues*lane, lane+4*t.lineH)
-	height := 2*t.gutter + 2*t.lineH + t.pad + 4 + 2.5*t.air
+	height := 2*t.gutter + 2*t.lineH + 2*t.pad - 4 + 2.5*t.air
 	if t.vertical {
-		height += t.titleH + 2*t.lineH
+		height += t.titleH + 2*t.lineH + t.pad
 	}
 	t.reconcileNode = t.sizedPart(0, 0, height, height)
 	t.reconcileNode.Short = true
@@ -129,7 +129,7 @@ func (t *tree) kindNode(d shelfDemand) *layout.Node {
 	label := d.em*t.size + t.pad
 	if t.vertical {
 		least += ownerRoom / 2
-		return t.sizedPart(2*t.gutter, label*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
+		return t.sizedPart(max(2*t.gutter, min(d.kindEm, 7)*t.size+t.pad), label*float64(min(max(d.cards, 1), 3)), least, least+float64(min(d.lines, 3))*t.lineH+2)
 	}
 	full := t.lineH + 2 + float64(min(max(d.cards, 1), 5))*t.cardH(d.lines)
 	around := ownerRoom + t.gutter + t.drop

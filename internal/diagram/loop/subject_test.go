@@ -78,15 +78,15 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		step       int
 		has, lacks string
 	}{
-		{"duplicate-children", 5, "cache is stale|not here yet|List Pod: 0|Create(web-2)", "needs a reconcile"},
-		{"duplicate-children", 3, "Queue/dirty/web", "processing"},
+		{"duplicate-children", 5, "stale|not here yet|List Pod: 0|Create(web-2)", "needs a reconcile"},
+		{"duplicate-children", 3, "web/dirty", "processing"},
 		{"controller-fight", 7, "× Patch(web)", "no change"},
-		{"conflict", 8, "7× Status().Update(web): 409 Conflict", "return nil"},
+		{"conflict", 8, "7× Status().Update(web)/409 Conflict", "return nil"},
 		{"finalizers", 8, "manager stopped", "Reconcile"},
 		{"client-throttle", 2, "client rate limiter|W1 waits 200 ms", "Patch(w20)"},
 		{"client-throttle", 5, "4 workers wait", "Patch("},
-		{"source-channel", 2, "Queue/empty", "source.Channel"},
-		{"source-channel", 4, "source.Channel ×3", "Queue/empty"},
+		{"source-channel", 2, "Queue/inside ›/empty", "source.Channel"},
+		{"source-channel", 4, "source.Channel ×3", "Queue/inside ›/empty"},
 		{"shutdown", 3, "got SIGTERM|context canceled", "no response"},
 		{"lazy-cache", 3, "Informer  Secret × 301", "not synced"},
 		{"lazy-cache", 6, "not cached|Get other1: NotFound", "stale"},

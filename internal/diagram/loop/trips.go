@@ -35,7 +35,7 @@ type planner struct {
 func (t *planner) draw(seq uint64) *painter {
 	f := t.replay.after(seq)
 	f.isSample = t.isSample
-	if f.partNames() == t.still.partNames() {
+	if t.still.demand.hasPartsOf(f) {
 		return paint(f, t.still.places)
 	}
 	return paint(f, f.Run.place(f))
@@ -47,8 +47,7 @@ func (t *planner) show(p *painter, at float64) {
 }
 
 func (t *planner) play(b *beat, isLast bool) {
-	mayHaveNewParts := t.replay.restarts && t.shown != nil && t.shown.To < b.first-1
-	if t.shown == nil || b.resumes || mayHaveNewParts {
+	if t.shown == nil || b.resumes || t.needsNewPart(b) {
 		t.show(t.draw(b.first-1), t.End)
 	}
 	after := t.still
@@ -72,6 +71,12 @@ func (t *planner) play(b *beat, isLast bool) {
 		t.Hide(effect.ID, changed, t.Travel(effect.Trip, start))
 		start += diagram.TrainMs
 	}
+}
+
+// needsNewPart reports whether a beat leads to a part that has started since the latest state.
+func (t *planner) needsNewPart(b *beat) bool {
+	isMissing := b.causes != nil && t.shown.find(b.destination(), "", 0).Place == ""
+	return isMissing && t.shown.simulated && t.shown.To < b.first-1
 }
 
 // plan finds the ways of some hops from one state to another. It leaves out those whose places are not drawn.

@@ -41,7 +41,7 @@ func TestTripsFollowTheEvents(t *testing.T) {
 			"p1 server>reflector, p1 reflector>fifo, p2 store>fifo"},
 	} {
 		for room := range rooms {
-			if got := lastMotion(t, room, c.plan, c.header, c.commands).itinerary(); got != c.want {
+			if got := lastMotion(t, room, c.plan, c.header, c.commands).Itinerary(); got != c.want {
 				t.Errorf("%s at %v px: %s, want %s", name, rooms[room].w, got, c.want)
 			}
 		}
@@ -49,7 +49,7 @@ func TestTripsFollowTheEvents(t *testing.T) {
 }
 
 func TestTheHandlerTurnsASquareIntoACircle(t *testing.T) {
-	trips := lastMotion(t, 0, All, "engines: atomic\n"+informerHeader, "start; run until idle | update p1@11; run until idle").trips()
+	trips := lastMotion(t, 0, All, "engines: atomic\n"+informerHeader, "start; run until idle | update p1@11; run until idle").Trips()
 	for i, trip := range trips {
 		body := trip.Shapes[0]
 		if isCircle := body.R == body.W/2; isCircle != (i == len(trips)-1) || body.Fill != trips[0].Shapes[0].Fill {
@@ -61,8 +61,8 @@ func TestTheHandlerTurnsASquareIntoACircle(t *testing.T) {
 func TestAnIndexOfTheHeapBelongsToItsSlot(t *testing.T) {
 	m := lastMotion(t, 0, Tree, "", "AddAfter a 10s; AddAfter b 20s; AddAfter c 30s | AddAfter g 5s")
 	var rows []float64 // in which g rests
-	for ms := 0.0; ms < diagram.Total(m.moves); ms += 10 {
-		frame := diagram.At(m.still.Shapes, m.moves, ms)
+	for ms := 0.0; ms < diagram.Total(m.Moves); ms += 10 {
+		frame := diagram.At(m.still.Shapes, m.Moves, ms)
 		var indices []draw.Shape
 		for _, s := range frame {
 			if strings.HasPrefix(label(s), "[") && len(label(s)) == len("[0]") {
@@ -95,9 +95,9 @@ func TestTheRingBufferIsDrawnInEveryRoom(t *testing.T) {
 func TestAnAtomicReplaceIsNeverHalfDone(t *testing.T) {
 	m := lastMotion(t, 0, FIFO, "engines: atomic\n"+informerHeader, "start; run until idle")
 	var sizes []int
-	for ms := 0.0; ms < diagram.Total(m.moves); ms += 10 {
+	for ms := 0.0; ms < diagram.Total(m.Moves); ms += 10 {
 		stored := 0
-		for _, s := range m.held(ms) {
+		for _, s := range m.Held(ms) {
 			if strings.HasPrefix(s.ID, "obj:store:") && diagram.IsBody(&s) {
 				stored++
 			}
@@ -127,11 +127,11 @@ func TestALongStepFollowsAFewKeysAndSaysSo(t *testing.T) {
 	if len(m.events) < 10_000 {
 		t.Fatalf("the step has only %d events", len(m.events))
 	}
-	for _, fault := range m.geometryFaults() {
+	for _, fault := range m.GeometryFaults() {
 		t.Error(fault)
 	}
-	if !strings.Contains(m.itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.held(0)), "only some") {
-		t.Errorf("no key reaches the queue, or the diagram hides that it shows a sample: %s", m.itinerary())
+	if !strings.Contains(m.Itinerary(), "handler controller0>queue") || !strings.Contains(draw.Lines(m.Held(0)), "only some") {
+		t.Errorf("no key reaches the queue, or the diagram hides that it shows a sample: %s", m.Itinerary())
 	}
 }
 
@@ -145,8 +145,8 @@ func BenchmarkTripsOfALongStep(b *testing.B) {
 
 func TestNoFrameReportsHalfACall(t *testing.T) {
 	m := lastMotion(t, 0, Heap, "", "Add a; W1 Get; W1 fail | +1s run until idle; W1 Get; W1 fail")
-	for ms := 0.0; ms < diagram.Total(m.moves); ms += 50 {
-		if words := draw.Lines(m.held(ms)); !strings.Contains(words, "AddRateLimited(a): 10") || strings.Contains(words, "ignored") {
+	for ms := 0.0; ms < diagram.Total(m.Moves); ms += 50 {
+		if words := draw.Lines(m.Held(ms)); !strings.Contains(words, "AddRateLimited(a): 10") || strings.Contains(words, "ignored") {
 			t.Fatalf("at %v ms:\n%s", ms, words)
 		}
 	}

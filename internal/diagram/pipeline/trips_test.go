@@ -55,14 +55,14 @@ func checkMotion(t *testing.T, name, plan string, steps []Step) (trips int) {
 		v := viewIn(room, plan, steps)
 		for n := 1; n < len(steps); n++ {
 			m := motionOf(steps[n], v)
-			faults := m.geometryFaults()
+			faults := m.GeometryFaults()
 			if fault := m.orderFault(); fault != "" && !m.isSample() {
 				faults = append(faults, fault)
 			}
 			if faults != nil {
 				t.Errorf("%s, step %d, %s at %v px: %s", name, n, plan, v.W, faults[0])
 			}
-			trips += len(m.trips())
+			trips += len(m.Trips())
 		}
 	}
 	return trips
