@@ -79,7 +79,7 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 	width := 2*margin + float64(columns)*cell + float64(columns-1)*gap
 	p := Picture{W: width, Title: f.title(k.Lang), Desc: Plain(f.Lesson.Text(k.Lang, "question"))}
 	p.words(margin, margin+24, 28, width-2*margin, draw.Run{Text: p.Title, Bold: true})
-	question := wrapRuns(captionRuns(f.Lesson.Text(k.Lang, "question"), k.keys(f.Line, 0)), width-2*margin, 19)
+	question := wrapRuns(captionRuns(f.Lesson.Text(k.Lang, "question"), keysAt(f.Line, 0)), width-2*margin, 19)
 	for i, line := range question {
 		p.words(margin, margin+54+float64(i)*questionLead, 19, 0, line...)
 	}
@@ -92,7 +92,7 @@ func (f *Film) Sheet(k Look, columns int) Picture {
 			if id := f.Run.Steps[n].Beat; id != "" {
 				text = f.Lesson.Said(k.Lang, id, f.Run.Engine)
 			}
-			said = append(said, wrapRuns(captionRuns(text, k.keys(f.Line, n)), cell-2*pad, saidSize))
+			said = append(said, wrapRuns(captionRuns(text, keysAt(f.Line, n)), cell-2*pad, saidSize))
 			lines = max(lines, len(said[len(said)-1]))
 		}
 		tall := h + 2*pad + 36 + float64(lines)*saidLead

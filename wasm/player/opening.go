@@ -34,7 +34,7 @@ func (p *Player) openingMove(outside *loop.Diagram, k pictureKey) Move {
 	p.motion = motion{what: "open", outside: outside}
 	pic, wait := p.draw(k), 0.0
 	if outside == nil || !p.hasLoop() {
-		outside = &loop.Diagram{W: pic.W, H: pic.H}
+		outside = loop.Overview(loop.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H})
 		wait = overviewMs
 	}
 	informer, queue := loop.Inside(k.plan)
