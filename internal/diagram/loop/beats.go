@@ -35,20 +35,15 @@ func (b *beat) leads(next *beat) bool {
 }
 
 // sample returns as many beats as a step can show, and whether it left out any trip. It drops the reads first,
-// and then the middle of the step.
+// and then the trips on ways that tokens have already taken. A hot loop keeps its first laps.
 func sample(beats []beat) (kept []beat, isSample bool) {
 	if isSample = len(beats) > maxBeats; isSample {
 		beats = slices.DeleteFunc(beats, func(b beat) bool { return b.destination() == readPlace })
 	}
-	if len(beats) > maxBeats {
-		cut, resume := maxBeats/2, len(beats)-maxBeats/2
-		// If the step repeats itself, the token continues from where it was.
-		if i := slices.IndexFunc(beats[resume:], func(b beat) bool { return b.destination() == beats[cut].destination() }); i >= 0 {
-			resume += i
-		}
-		beats = slices.Delete(beats, cut, resume)
-		beats[cut].resumes = true
+	for times := maxBeats / 2; times > 0 && len(beats) > maxBeats; times-- {
+		beats = withoutRepeats(beats, times)
 	}
+	beats = beats[:min(len(beats), maxBeats)]
 	for i := range beats {
 		for _, train := range [...]*[]hop{&beats[i].causes, &beats[i].effects} {
 			if len(*train) > maxTrain {
@@ -64,4 +59,22 @@ func (b *beat) destination() string {
 		return ""
 	}
 	return b.causes[0].to
+}
+
+// withoutRepeats keeps the beats that take a way for the first few times.
+func withoutRepeats(beats []beat, times int) (kept []beat) {
+	taken, skipped := map[[2]string]int{}, false
+	for _, b := range beats {
+		var way [2]string
+		if b.causes != nil {
+			way = [2]string{b.causes[0].from, b.causes[0].to}
+		}
+		if taken[way]++; taken[way] > times {
+			skipped = true
+			continue
+		}
+		b.resumes = b.resumes || skipped
+		kept, skipped = append(kept, b), false
+	}
+	return kept
 }

@@ -53,7 +53,7 @@ func baseName(rec *trace.Recorder, id trace.ComponentID) string {
 }
 
 // label returns a component's name for display.
-func label(rec *trace.Recorder, id trace.ComponentID) string { return clean(baseName(rec, id)) }
+func label(rec *trace.Recorder, id trace.ComponentID) string { return cardName(baseName(rec, id)) }
 
 // Names returns the names that links use for r.Informers or r.Controllers: an object kind or a
 // controller's name, with a suffix such as "~2" if it repeats.

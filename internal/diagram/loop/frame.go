@@ -20,6 +20,7 @@ type frame struct {
 	rec    *trace.Recorder
 	why    Why
 	roster Roster
+	states map[trace.ComponentID]*state.State // shared by the frames of a replay, or nil
 
 	changed, read map[objectRef]bool // in this step
 	deleted       []objectRef        // from the API server, in this step
@@ -170,7 +171,7 @@ func (f *frame) findSources() {
 }
 
 // chooseRows prefers the subject, the informer in the numbered chain, the explained controller's own kind, the kinds
-// that were active last in this step, and then those that the drawn controllers watch.
+// that were active last in this step, those that were drawn before, and then those that the drawn controllers watch.
 func (f *frame) chooseRows() {
 	most := f.view.maxInformers()
 	chosen, n := make([]bool, len(f.sources)), 0
@@ -198,6 +199,9 @@ func (f *frame) chooseRows() {
 	for seq := f.To; seq > f.From && len(f.sources) > most; seq-- {
 		choose(f.rec.ComponentOf(f.rec.Event(seq).Part))
 	}
+	for _, s := range f.Run.drawn {
+		choose(cmp.Or(s.informer, s.resource))
+	}
 	for _, e := range f.rec.Edges() {
 		if f.controllerIndex(e.To) >= 0 {
 			choose(f.rec.ComponentOf(e.Listener))
@@ -214,9 +218,9 @@ func (f *frame) chooseRows() {
 }
 
 func (f *frame) newRow(s source) *row {
-	r := &row{source: s, cache: state.New(f.rec), server: state.New(f.rec)}
+	r := &row{source: s, cache: f.stateOf(s.informer), server: f.stateOf(s.resource)}
 	if s.resource != 0 {
-		r.kind, r.server = label(f.rec, s.resource), f.System.At(s.resource, f.To)
+		r.kind = label(f.rec, s.resource)
 		r.external = f.simulated && f.rec.Components()[s.resource].Cluster != ""
 	}
 	if s.informer == 0 {
@@ -225,7 +229,7 @@ func (f *frame) newRow(s source) *row {
 		}
 		return r
 	}
-	r.kind, r.cache = label(f.rec, s.informer), f.System.At(s.informer, f.To)
+	r.kind = label(f.rec, s.informer)
 	if !f.simulated && !r.server.Server.Known {
 		f.inferServer(r)
 	}
@@ -242,6 +246,20 @@ func (f *frame) newRow(s source) *row {
 		r.handlers = append(r.handlers, h)
 	}
 	return r
+}
+
+// stateOf returns the state of an informer or a resource, which is empty for 0. Do not modify it.
+func (f *frame) stateOf(id trace.ComponentID) *state.State {
+	if id == 0 {
+		return state.New(f.rec)
+	}
+	if f.states == nil {
+		return f.System.At(id, f.To)
+	}
+	if f.states[id] == nil {
+		f.states[id] = f.System.At(id, f.To)
+	}
+	return f.states[id]
 }
 
 // markStep notes what the current step changed.

@@ -33,6 +33,9 @@ type IntroResult struct{ Read, Worker string }
 // IntroPods is the number of objects that an Intro has room for, beside their owner.
 const IntroPods = 4
 
+// introMetrics have room for the name "web" on a token.
+var introMetrics = metrics{token: 28, gutter: 30, size: minText, lineH: 15, titleSize: 15, titleH: 22, pad: 5, air: 2}
+
 func (f *frame) isIntro() bool { return f.view.Intro.Kind != "" }
 
 func (f *frame) sayIntro(key string, args ...string) string {
@@ -51,7 +54,7 @@ func (f *frame) introDemand() demand {
 	d := demand{queues: 1, lags: true}
 	for i, r := range f.rows {
 		if r.kind == f.view.Intro.Kind {
-			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 8}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 9}}
+			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 8}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 10}}
 		}
 	}
 	return d
@@ -59,7 +62,7 @@ func (f *frame) introDemand() demand {
 
 // paintCluster draws the API server as one list: the owner, and then its Pods.
 func (p *painter) paintCluster() {
-	const ownerW = 84 // on a phone, px
+	const ownerW = 100 // on a phone, px
 	flow.ServerBox.Paint(&p.back, p.server)
 	p.title(p.server.Inset(layout.Even(p.pad+2, 0)), line(draw.Bold(p.sayIntro("part.cluster"))))
 	room := between(p.server.X+p.pad+ownerRoom, p.server.Y+p.titleH+2, p.server.Right(), p.server.Bottom()-2)
@@ -71,7 +74,7 @@ func (p *painter) paintCluster() {
 	}
 	for _, r := range p.rows {
 		if r.kind == p.view.Intro.Kind {
-			p.paintObjects(r, p.podShelf(r), shelfDemand{cards: IntroPods, lines: 2}, pods)
+			p.paintObjects(r, p.podShelf(r), shelfDemand{cards: IntroPods - 1, lines: 2}, pods)
 		} else {
 			p.paintObjects(r, p.serverShelf(r), shelfDemand{cards: 1, lines: 2}, owner)
 		}
@@ -135,10 +138,14 @@ func (p *painter) paintIntroWorker(c *controller) {
 // paintIntroRead draws the latest list of Pods at the end of the track of the reads.
 func (p *painter) paintIntroRead(at point, words rect, anchor draw.Anchor) {
 	if p.view.Intro.NoInformer {
-		p.branch(pt(at.X-p.token, p.workerY), pt(at.X, p.workerY), at)
+		y := p.reconcile.Y - p.gutter*0.7
+		p.branch(pt(p.writeX, y), pt(at.X, y), at)
+		p.sign(pt((p.reconcile.X+at.X)/2, y), rightwards)
 	}
 	if e := p.shownRead(); isList(p.rec, e) {
 		p.paintReadResult(e, at)
+	} else {
+		p.Arrow(at.X, at.Y+2, downwards, draw.Neutral, p.token/5)
 	}
 	p.write(words, anchor, line(draw.Regular(p.introResult().Read)))
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
@@ -119,7 +121,7 @@ func TestTheCodeShowsTheReturnOfAnError(t *testing.T) {
 			if !d.Failed() {
 				continue
 			}
-			code, near := loopplay.CodeAt(l.Program(), d, loopplay.CodeOptions{Columns: 60}), ""
+			code, near := new(loopplay.CodePane).At(l.Program(), d, loopplay.CodeOptions{Columns: 60}), ""
 			for i := max(code.Line, 0); i < len(code.Lines) && i < code.Line+4; i++ {
 				if code.Running(i) != 0 {
 					near += code.Lines[i].Text + "\n"
@@ -171,6 +173,43 @@ func TestACardShowsAnOwnerThatIsNotTheController(t *testing.T) {
 			if fixed := labels(line.Last() - 1); !strings.Contains(fixed, owner) || strings.Contains(fixed, plain) {
 				t.Errorf("layout %d: after the fix, want %q without %q in %s", layout, owner, plain, fixed)
 			}
+		}
+	}
+}
+
+func TestALineJoinsAChildToItsOwner(t *testing.T) {
+	line := lesson(t, "owns")
+	for step, want := range map[int]string{1: "", 2: "dashed ", 5: "", 8: "solid solid "} {
+		for _, v := range rooms {
+			at, got := line.Loop(step, 0), ""
+			for _, s := range loop.Build(at, v).Shapes {
+				if s.Part == "owner" && s.Stroke == at.Legend().Ink("web") {
+					got += map[bool]string{true: "dashed ", false: "solid "}[s.Dash[0] > 0]
+				}
+			}
+			if got != want {
+				t.Errorf("step %d, layout %d: the lines are %q, want %q", step, v.Layout, got, want)
+			}
+		}
+	}
+}
+
+func TestAChildWithItsOwnersNameHasItsOwnToken(t *testing.T) {
+	line := lesson(t, "shutdown")
+	at := line.Loop(line.Last(), 0)
+	roster := at.Roster()
+	token := func(c trace.ComponentID) diagram.Token { return at.Legend().Token(at.TokenKey(c, "web")) }
+	key, owner, child := token(roster.Controllers[0]), token(roster.Informers[0]), token(roster.Informers[1])
+	if key != owner || child.Ink == owner.Ink || child.Tag == owner.Tag {
+		t.Errorf("the key is %v, the owner %v and the child %v", key, owner, child)
+	}
+}
+
+func TestOnlyAReadThatMissedAVersionIsStale(t *testing.T) {
+	line := lesson(t, "conflict")
+	for step, want := range map[int]string{2: "Get web: @1 |", 5: "Get web: @2 |", 6: "Get web: @2 stale |"} {
+		if got := words(loop.Build(line.Loop(step, 0), loop.View{}).Shapes, ""); !strings.Contains(got, want) {
+			t.Errorf("step %d: want %q in %s", step, want, got)
 		}
 	}
 }

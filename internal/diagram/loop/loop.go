@@ -77,6 +77,7 @@ type Diagram struct {
 // Build draws the diagram.
 func Build(m Moment, v View) *Diagram {
 	f := newFrame(m, v)
+	f.Run.remember(f)
 	p := paint(f, f.Run.place(f))
 	d := &Diagram{Shapes: p.Out, W: p.w, H: p.h, Why: f.why, Roster: f.roster, Subject: p.emphases, Parts: p.boxes(), frame: f, painted: p}
 	if len(d.Subject) > 0 {

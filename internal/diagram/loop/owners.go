@@ -1,6 +1,7 @@
 package loop
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -39,39 +40,47 @@ func (p *painter) noteOwner(c *card, at point) {
 }
 
 // owns reports whether a child's reference names o. An owner is in its child's namespace, or in none.
-func (o *ownedCard) owns(child *ownedCard) bool {
+func (o ownedCard) owns(child ownedCard) bool {
 	namespace := child.key[:strings.IndexByte(child.key, '/')+1]
 	hasName := o.key == namespace+child.name || o.key == child.name
 	hasKind := o.ownKind == child.kind || child.kind == "" && o.ownKind != child.ownKind
 	return hasName && hasKind
 }
 
-// paintOwners joins each child to its owner with a line in the owner's colour. The line is dashed if the owner
-// is not the controller. Only two owners have room for their lines; the labels name all of them.
+// paintOwners joins each child to its owner. The lines of more than two owners could not be told apart, so then
+// only the explained key has them. The labels name every owner.
 func (p *painter) paintOwners() {
 	const mostOwners, apart = 2, 4
-	drawn := 0.0
-	for i := 0; i < len(p.owned) && drawn < mostOwners; i++ {
-		owner, first := &p.owned[i], len(p.back.Out)
-		for j := range p.owned {
-			child := &p.owned[j]
-			if !owner.owns(child) {
-				continue
-			}
-			x := p.server.X + p.pad + drawn*apart
-			way := []point{child.at, pt(x, child.at.Y), pt(x, owner.at.Y), owner.at}
-			if p.vertical {
-				way[1], way[2] = pt(child.at.X, child.at.Y-6+drawn*2), pt(owner.at.X, child.at.Y-6+drawn*2)
-			}
-			s := p.back.Path(diagram.Rounded(way...), owner.ink, 1.75)
-			s.Part = ownerMark
-			if child.kind == "" {
-				s.Dash = dashed
+	var owners []ownedCard
+	for _, o := range p.owned {
+		if slices.ContainsFunc(p.owned, o.owns) {
+			owners = append(owners, o)
+		}
+	}
+	if len(owners) > mostOwners {
+		owners = slices.DeleteFunc(owners, func(o ownedCard) bool { return o.key != p.rec.Text(p.why.Key) })
+	}
+	for i, owner := range owners[:min(len(owners), mostOwners)] {
+		for _, child := range p.owned {
+			if owner.owns(child) {
+				p.paintOwner(owner, child, float64(i*apart))
 			}
 		}
-		if len(p.back.Out) > first {
-			drawn++
-		}
+	}
+}
+
+// paintOwner draws a line in the owner's colour. It is dashed if the owner is not the controller.
+func (p *painter) paintOwner(owner, child ownedCard, offset float64) {
+	x := p.server.X + p.pad + offset
+	way := []point{child.at, pt(x, child.at.Y), pt(x, owner.at.Y), owner.at}
+	if p.vertical {
+		y := child.at.Y - 6 + offset/2
+		way[1], way[2] = pt(child.at.X, y), pt(owner.at.X, y)
+	}
+	s := p.back.Path(diagram.Rounded(way...), owner.ink, 1.75)
+	s.Part = ownerMark
+	if child.kind == "" {
+		s.Dash = dashed
 	}
 }
 

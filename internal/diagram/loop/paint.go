@@ -35,12 +35,17 @@ type painter struct {
 	emphases []Emphasis
 }
 
-func paint(f *frame, at *places) *painter {
-	p := &painter{frame: f, places: at}
+func paint(f *frame, at *places) *painter { return new(painter).repaint(f, at) }
+
+// repaint paints another frame into the painter's buffers.
+func (p *painter) repaint(f *frame, at *places) *painter {
+	shapes, items := p.Out[:0], p.flow.Items[:0]
+	*p = painter{frame: f, places: at, tracks: p.tracks[:0], stops: p.stops[:0], legs: p.legs[:0], owned: p.owned[:0]}
 	scratch := &f.Run.scratch
 	p.back.Out, p.rails.Out, p.stations.Out, p.Out = scratch[0][:0], scratch[1][:0], scratch[2][:0], scratch[3][:0]
 	p.MinText = minText
 	p.flow = flow.Flow{Part: &flow.Part{Style: &flow.Style{Size: p.size, Token: p.token}}, Canvas: &p.Canvas}
+	p.flow.Items = items
 	p.paintParts()
 	*scratch = [layers][]draw.Shape{p.back.Out, p.rails.Out, p.stations.Out, p.Out}
 	below := len(p.back.Out) + len(p.rails.Out) + len(p.stations.Out)
@@ -48,7 +53,10 @@ func paint(f *frame, at *places) *painter {
 		p.emphases[i].From += below
 		p.emphases[i].To += below
 	}
-	p.Out = slices.Concat(scratch[:]...)
+	p.Out = slices.Grow(shapes, below+len(p.Out))
+	for _, layer := range scratch {
+		p.Out = append(p.Out, layer...)
+	}
 	return p
 }
 

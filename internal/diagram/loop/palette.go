@@ -14,6 +14,8 @@ type palette struct {
 	legend *diagram.Legend
 	kinds  map[string]string   // by TokenKey
 	inks   map[string]draw.Ink // by kind; nil unless the objects are coloured by kind
+
+	components map[trace.ComponentID]string // the kind of each
 }
 
 // Legend returns the colours and tags of the moment's run. Its keys are those of TokenKey.
@@ -22,7 +24,8 @@ func (m Moment) Legend() *diagram.Legend { return m.palette().legend }
 // TokenKey returns the name of a component's object or key in the legend. That is the key itself, or "Kind/key"
 // if an object of another kind has the same key.
 func (m Moment) TokenKey(component trace.ComponentID, key string) string {
-	return m.palette().claim(kindOf(m.System.Recorder(), component), key)
+	p := m.palette()
+	return p.claim(p.kindOf(m.System.Recorder(), component), key)
 }
 
 func (m *Moment) palette() *palette {
@@ -39,6 +42,7 @@ func (m *Moment) palette() *palette {
 func (p *palette) read(rec *trace.Recorder) {
 	const mostKeys = 128
 	p.kinds = map[string]string{}
+	p.components = map[trace.ComponentID]string{}
 	var keys []string
 	first := max(1, rec.Oldest())
 	last := min(rec.Len(), first+diagram.ScannedEvents-1)
@@ -48,7 +52,7 @@ func (p *palette) read(rec *trace.Recorder) {
 			if e.Op != op {
 				continue
 			}
-			if key := p.claim(kindOf(rec, rec.ComponentOf(e.Part)), rec.Text(e.Key)); !slices.Contains(keys, key) {
+			if key := p.claim(p.kindOf(rec, rec.ComponentOf(e.Part)), rec.Text(e.Key)); !slices.Contains(keys, key) {
 				keys = append(keys, key)
 			}
 		}
@@ -98,17 +102,22 @@ func (p *palette) claim(kind, key string) string {
 }
 
 // kindOf returns the kind of a component's objects. For a controller, that is the kind that it reconciles, or "".
-func kindOf(rec *trace.Recorder, id trace.ComponentID) string {
-	all := rec.Components()
-	if all[id].Kind == trace.InformerComponent {
-		return baseName(rec, id)
+func (p *palette) kindOf(rec *trace.Recorder, id trace.ComponentID) string {
+	if p.components[id] == "" {
+		p.components[id] = findKind(rec, id)
 	}
+	return p.components[id]
+}
+
+func findKind(rec *trace.Recorder, id trace.ComponentID) string {
+	all := rec.Components()
 	for _, e := range rec.Edges() {
 		if e.To == id && e.Kind == "For" {
-			return baseName(rec, rec.ComponentOf(e.Listener))
+			id = rec.ComponentOf(e.Listener)
+			break
 		}
 	}
-	for other := range all {
+	for other := range all { // two informers of one resource can have different names
 		hasSameResource := all[id].Resource != "" && all[other].Resource == all[id].Resource
 		if hasSameResource && all[other].Kind == trace.InformerComponent {
 			return baseName(rec, trace.ComponentID(other))

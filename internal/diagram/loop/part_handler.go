@@ -92,9 +92,13 @@ func (p *painter) paintHandler(r *row, h *handler, area rect, fromY float64, omi
 	}
 	p.paintNotes(r, h, waiting, station)
 	title := p.handlerTitle(r, h, area.W)
+	if n := len(h.listener.Pending); n > 1 && !p.hasRoomForBadges() {
+		count := draw.Bold(" ×" + draw.Number(n))
+		title = firstFitting(area.W, append(title, count), line(count))
+	}
 	if omitted > 0 {
 		more := grey(" +" + draw.Number(omitted))
-		title = firstFitting(area.W, append(title, more), line(more))
+		title = firstFitting(area.W, append(title, more), line(grey(clean(h.Kind)), more), line(more))
 	}
 	p.write(p.above(area.X, area.Right(), y), draw.Middle, title)
 	p.write(words, draw.Middle, lines...)
@@ -141,9 +145,15 @@ func (p *painter) paintNotes(r *row, h *handler, waiting, station point) {
 		put(h.listener.Hand, p.callOf(h.Listener, p.To).FilteredBy == 0, diagram.Token{})
 	}
 	if pending := h.listener.Pending; len(pending) > 0 {
-		put(pending[0], false, diagram.Token{Count: len(pending)})
+		var look diagram.Token
+		if p.hasRoomForBadges() {
+			look.Count = len(pending)
+		}
+		put(pending[0], false, look)
 	}
-	put(state.Note{Key: h.call.Object}, h.call.FilteredBy == 0, diagram.Token{Hollow: true})
+	if h.call.Enqueued == 0 || p.describesHandlers(r) {
+		put(state.Note{Key: h.call.Object}, h.call.FilteredBy == 0, diagram.Token{Hollow: true})
+	}
 }
 
 // callOf returns the last call of a listener that has started at the event seq, or an empty one.

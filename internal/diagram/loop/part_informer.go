@@ -45,8 +45,24 @@ func (p *painter) paintInformer(r *row, i int) {
 		if frame.Y == p.informers.Y { // no read passes it
 			title.W += p.token / 2
 		}
-		p.linkedTitle(r.informer, title, p.informerTitle(r, status, title.W))
+		p.paintInformerTitle(r, p.informerTitle(r, status, title.W), title, frame)
 		p.paintCache(s, p.kinds[i].cache, room, y)
+	})
+}
+
+// paintInformerTitle writes the title. A tall informer has its link in the corner below the handler.
+func (p *painter) paintInformerTitle(r *row, name []draw.Run, title, frame rect) {
+	const handlerLines = 4
+	corner := p.below(p.readX+p.gutter/2, frame.Right()-p.pad, p.railY(frame), frame.Bottom()-p.pad)
+	link := draw.Regular(p.say("inside") + " ›")
+	hasCorner := len(r.handlers) <= 1 && p.linesIn(corner.H) > handlerLines && fits(corner.W, link)
+	if p.view.Closed || !hasCorner {
+		p.linkedTitle(r.informer, title, name)
+		return
+	}
+	p.As(Hit{Kind: "open", Component: r.informer}.ID(), func() {
+		p.title(title, name)
+		p.Words(corner.Right(), corner.Bottom()-2, minText, draw.End, draw.Text2, link)
 	})
 }
 
@@ -68,9 +84,9 @@ func (p *painter) paintCache(s shelf, d shelfDemand, room rect, y float64) {
 	case row > 0:
 		p.paintRow(s, d, on, up)
 	case under.H >= 2*p.gutter+p.lineH:
-		p.paintCrowd(s, under, false, up)
+		p.paintCrowd(s, under, up)
 	default:
-		p.paintCrowd(s, on, false, up)
+		p.paintCrowd(s, on, up)
 	}
 }
 
@@ -108,10 +124,6 @@ func (p *painter) informerTitle(r *row, status draw.Run, width float64) []draw.R
 	roomy := width * minText / (p.size + 1)
 	full := line(name, grey("  "+p.say("cache.of", "kind", r.kind)), count, short)
 	brief := line(name, grey("  "+r.kind), count, status)
-	const linkW = 48 // px
-	if !p.view.Closed && !fits(roomy-linkW, full...) && fits(roomy-linkW, brief...) {
-		full = brief
-	}
 	runs := firstFitting(roomy, full, brief, nil)
 	if runs == nil {
 		runs = firstFitting(width, line(kind, count, status), line(kind, short), line(kind, count))

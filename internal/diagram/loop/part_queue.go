@@ -55,9 +55,9 @@ func (p *painter) paintQueue(i int) {
 	laterY := math.Round(y + p.gutter + min(spare*0.47, 5*p.lineH))
 	lane := between(room.X-p.pad, y-p.token/2-3, room.Right()+p.pad, y+p.token/2+3)
 	p.station(lane, lane.H/2, draw.Soft)
-	words := p.below(room.X, room.Right(), y+1, laterY-p.gutter/2)
+	words := p.below(room.X+2, room.Right()-2, y+1, laterY-p.gutter/2)
 	p.paintKeys(ready, lane.Inset(layout.Even(3, 3)), words)
-	if ready.total == 0 {
+	if ready.total+later.total == 0 {
 		p.write(words, draw.Middle, line(draw.Inked(p.say("empty"), draw.Text3)))
 	}
 
@@ -143,9 +143,9 @@ func (p *painter) readyShelf(c *controller) shelf {
 	return p.keyShelf(c, queuePlace, c.Queue, func(i int) card {
 		k, _ := c.Key(c.Queue[i])
 		it := p.keyCard(c, k.ID, "")
-		if p.metrics != tightMetrics {
+		if p.hasRoomForBadges() {
 			it.Token.Count = k.Merged + 1
-		} else if k.Merged > 0 { // a badge would cover the title
+		} else if k.Merged > 0 {
 			it.Version = "×" + draw.Number(k.Merged+1)
 		}
 		if k.Priority != 0 && p.view.Intro.Kind == "" {

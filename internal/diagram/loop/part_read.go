@@ -73,17 +73,20 @@ func (p *painter) paintRead() {
 	}
 	p.stop(readPlace, at)
 	hasCache := slices.ContainsFunc(p.rows, p.drawsInformer) && !p.view.Intro.NoInformer
+	e := p.shownRead()
 	if hasCache {
-		top := pt(at.X, p.railY(p.informers))
-		p.tracks.LayOneWay(top, at)
-		s := diagram.PaintTrack(&p.rails, 2, top, at)
+		top, end := pt(at.X, p.railY(p.informers)), at
+		if e.Op == trace.Annotation { // the token must not seem to come from a cache
+			end.Y = p.informers.Bottom() - p.pad
+		}
+		p.tracks.LayOneWay(top, end)
+		s := diagram.PaintTrack(&p.rails, 2, top, end)
 		s.Stroke, s.Dash = draw.Soft, [2]float64{2, 5}
 	}
 	if p.isIntro() {
 		p.paintIntroRead(at, words, anchor)
 		return
 	}
-	e := p.shownRead()
 	if e.Op == trace.Annotation { // it came along the track of the writes
 		p.branch(pt(at.X-p.token, p.workerY), pt(at.X, p.workerY), at)
 	}
@@ -117,7 +120,7 @@ func (p *painter) readLabel(e *trace.Event, width float64) []draw.Run {
 	if p.wasStale(e) {
 		note = draw.Run{Text: " " + p.say("stale"), Ink: draw.Err, Bold: true}
 	} else if e.Op == trace.Annotation {
-		note.Text = " APIReader"
+		note.Text = " " + p.say("read.direct")
 	}
 	return firstFitting(width, line(draw.Regular(call), value, note), line(draw.Regular(verb+": "), value, note), line(value, note), line(value))
 }

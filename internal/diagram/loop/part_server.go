@@ -83,7 +83,8 @@ func (p *painter) paintKindTitle(r *row, area rect) rect {
 		title = between(area.X, area.Y, min(area.Right(), p.writeX-p.gutter/2), area.Bottom())
 	}
 	title, top := p.kindSlots(r, title)
-	name := draw.Inked(r.kind, cmp.Or(p.palette().kindInk(kindOf(p.rec, cmp.Or(r.informer, r.resource))), draw.Text2))
+	kind := p.palette().kindOf(p.rec, cmp.Or(r.informer, r.resource))
+	name := draw.Inked(r.kind, cmp.Or(p.palette().kindInk(kind), draw.Text2))
 	count := grey("")
 	if n := len(r.server.Server.Objects.Items); n > 1 {
 		count.Text = " × " + draw.Number(n)
@@ -134,12 +135,12 @@ func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
 	case p.vertical && p.rowLines(s, d, area) > 0:
 		p.paintRow(s, d, area, way)
 	case p.vertical:
-		p.paintCrowd(s, area, false, way)
+		p.paintCrowd(s, area, way)
 	case p.columnLines(s, d, area.H) > 0:
 		area.W = tokenX + p.gutter/2 + 2 - area.X
 		p.paintColumn(s, d, area, tokenX, way)
 	default:
 		area.W = min(p.writeX-p.gutter/2, area.Right()) - area.X
-		p.paintCrowd(s, area, false, way)
+		p.paintCrowd(s, area, way)
 	}
 }

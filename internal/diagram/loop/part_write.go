@@ -56,7 +56,9 @@ func (p *painter) paintWrite() {
 		p.sign(pt(p.writeX, p.reconcile.Y), upwards)
 	} else {
 		p.sign(pt((request.X+p.readX)/2, y), leftwards)
-		p.sign(pt(p.getX, p.reconcile.Y+p.token/2), downwards)
+		if !p.view.Intro.NoWatch {
+			p.sign(pt(p.getX, p.reconcile.Y+p.token/2), downwards)
+		}
 		p.write(p.above(p.server.Right(), p.reconcile.X, y), draw.Middle, line(grey(p.say("writes"))))
 	}
 	p.stop(requestPlace, request)

@@ -40,10 +40,13 @@ type metrics struct {
 var (
 	largeMetrics  = metrics{token: diagram.LargeToken, gutter: 36, size: 16, lineH: 20, titleSize: 19, titleH: 36, pad: 10, air: 8, drop: 38}
 	tallMetrics   = metrics{token: diagram.LargeToken, gutter: 34, size: 15, lineH: 19, titleSize: 18, titleH: 36, pad: 8, air: 8, drop: 36}
-	mediumMetrics = metrics{token: diagram.LargeToken, gutter: 34, size: 14, lineH: 17, titleSize: 17, titleH: 28, pad: 8, drop: 36}
+	mediumMetrics = metrics{token: diagram.LargeToken, gutter: 34, size: 14, lineH: 17, titleSize: 17, titleH: 26, pad: 8, air: 4, drop: 36}
 	smallMetrics  = metrics{token: diagram.SmallToken, gutter: 26, size: minText, lineH: 15, titleSize: 14, titleH: 22, pad: 5, air: 4}
 	tightMetrics  = metrics{token: diagram.SmallToken, gutter: 26, size: minText, lineH: 15, titleSize: 14, titleH: 21, pad: 5}
 )
+
+// hasRoomForBadges reports whether a count on a token stays clear of the title above it.
+func (m *metrics) hasRoomForBadges() bool { return m.air > 0 }
 
 // places says where the parts and the tracks are. The loop runs clockwise: up through the API server, right
 // through an informer, down through the queue, and left through Reconcile. On a phone, the API server is at the
@@ -97,6 +100,9 @@ func (v *View) maxInformers() int {
 func arrange(v View, d *demand) *places {
 	var t *tree
 	for _, m := range [...]metrics{largeMetrics, tallMetrics, mediumMetrics, smallMetrics, tightMetrics} {
+		if v.Intro.Kind != "" {
+			m = introMetrics
+		}
 		t = &tree{places: &places{metrics: m, demand: *d, vertical: v.Layout == scene.Phone}, controls: &v.Controls}
 		t.w, t.h = v.size()
 		t.build()

@@ -15,8 +15,10 @@ type Run struct {
 	Steps func() []Moment
 
 	palette
+	drawn   []source // in the latest diagram of a recording, so that a kind stays until another needs its place
 	layouts map[layoutKey]*sized
 	scratch [layers][]draw.Shape
+	passing []*painter // for the states on the way through a step, whose shapes the schedule copies
 }
 
 // sized is a layout with the demand that it was made for.
@@ -59,6 +61,15 @@ func (r *Run) place(f *frame) *places {
 		s.places = arrange(f.view, &s.demand)
 	}
 	return s.places
+}
+
+func (r *Run) remember(f *frame) {
+	r.drawn = r.drawn[:0]
+	for _, row := range f.rows {
+		if !f.simulated {
+			r.drawn = append(r.drawn, row.source)
+		}
+	}
 }
 
 // grow makes room for a frame in the layout of its parts.

@@ -96,18 +96,16 @@ func (p *painter) paintRow(s shelf, d shelfDemand, r rect, way siding) {
 	}
 }
 
-// paintCrowd draws tokens or dots from the top of r, and the label of the pinned token below them.
-func (p *painter) paintCrowd(s shelf, r rect, fromRight bool, way siding) {
+// paintCrowd draws tokens or dots from the top of r, and the label of the pinned or first token below them.
+func (p *painter) paintCrowd(s shelf, r rect, way siding) {
+	s.pinned = max(s.pinned, 0)
 	tokens := r
 	tokens.H = max(p.token, r.H-2*p.lineH-2)
-	used, per := p.paintTokens(s, tokens, fromRight, way)
+	used, per := p.paintTokens(s, tokens, false, way)
 	words := between(r.X, r.Y+used+3, r.Right(), r.Bottom())
 	if per > 1 {
 		p.write(words, draw.Start, p.scale(per))
 		words = words.Inset(layout.Insets{Top: p.lineH})
-	}
-	if s.pinned < 0 {
-		return
 	}
 	c := s.card(s.pinned)
 	lines := p.footnote(&c, words.W, min(p.linesIn(words.H), maxCardLines))

@@ -143,7 +143,7 @@ func (p *painter) emphasise(on bool, it part, paint func()) {
 // outlineIf draws an outline in the subject's colour if on is true.
 func (p *painter) outlineIf(on bool, r rect, radius float64) {
 	if on {
-		box(&p.Canvas, r, radius, draw.None, p.tone).StrokeWidth = p.token / 10
+		box(&p.Canvas, r, radius, draw.None, p.tone).StrokeWidth = max(2.5, p.token/10)
 	}
 }
 

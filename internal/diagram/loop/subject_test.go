@@ -88,7 +88,7 @@ func TestDiagramsShowWhatTheirCaptionsSay(t *testing.T) {
 		{"source-channel", 2, "Queue/inside ›/empty", "source.Channel"},
 		{"source-channel", 4, "source.Channel ×3", "Queue/inside ›/empty"},
 		{"shutdown", 3, "got SIGTERM|context canceled", "no response"},
-		{"lazy-cache", 3, "Informer  Secret × 301", "not synced"},
+		{"lazy-cache", 3, "Secret cache × 301", "not synced"},
 		{"lazy-cache", 6, "not cached|Get other1: NotFound", "stale"},
 		{"leaving-a-selector", 2, "not cached", "stale"},
 		{"get-hangs", 4, "waits for Secret", "stopped"},

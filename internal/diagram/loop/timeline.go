@@ -48,6 +48,7 @@ func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 	left := min(w*.3, 150)
 	t := &timeline{frame: d.frame, Steps: steps, area: between(left, 0, w-8, h-24)}
 	t.MinText = minText
+	t.Out = t.Run.scratch[0][:0]
 	t.measure()
 	if len(t.restarts) > 0 {
 		t.area = t.area.Inset(layout.Insets{Top: 14})
@@ -70,7 +71,8 @@ func (d *Diagram) Timeline(steps Steps, w, h float64) []draw.Shape {
 	t.paintReconciles()
 	t.paintEvents()
 	t.paintAxis(h)
-	return t.Out
+	t.Run.scratch[0] = t.Out
+	return slices.Clone(t.Out)
 }
 
 func (t *timeline) chooseRows(room int) {

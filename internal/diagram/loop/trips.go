@@ -17,7 +17,8 @@ func (d *Diagram) Trips() []diagram.Move {
 	t := &planner{replay: newReplay(d.frame), still: d.painted, isSample: isSample}
 	t.Token = t.still.token
 	for i := range beats {
-		t.play(&beats[i], i == len(beats)-1)
+		endsInStill := i == len(beats)-1 && !isSample && !d.frame.asked // badges lie on the tracks
+		t.play(&beats[i], endsInStill)
 	}
 	return t.Moves()
 }
@@ -29,16 +30,22 @@ type planner struct {
 	still    *painter
 	shown    *painter // the latest state on the schedule
 	isSample bool
+	drawn    int // states
 }
 
 // draw paints the state after an event.
 func (t *planner) draw(seq uint64) *painter {
 	f := t.replay.after(seq)
 	f.isSample = t.isSample
-	if t.still.demand.hasPartsOf(f) {
-		return paint(f, t.still.places)
+	if t.drawn == len(f.Run.passing) {
+		f.Run.passing = append(f.Run.passing, &painter{})
 	}
-	return paint(f, f.Run.place(f))
+	p := f.Run.passing[t.drawn]
+	t.drawn++
+	if t.still.demand.hasPartsOf(f) {
+		return p.repaint(f, t.still.places)
+	}
+	return p.repaint(f, f.Run.place(f))
 }
 
 func (t *planner) show(p *painter, at float64) {
@@ -46,12 +53,12 @@ func (t *planner) show(p *painter, at float64) {
 	t.shown = p
 }
 
-func (t *planner) play(b *beat, isLast bool) {
+func (t *planner) play(b *beat, endsInStill bool) {
 	if t.shown == nil || b.resumes || t.needsNewPart(b) {
 		t.show(t.draw(b.first-1), t.End)
 	}
 	after := t.still
-	if !isLast || b.effects != nil {
+	if !endsInStill || b.effects != nil {
 		after = t.draw(b.last)
 	}
 	t.Token = after.token
