@@ -36,10 +36,11 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 			above = i + 1
 		}
 	}
-	var ways []draw.Shape
+	ways, labels := make([]draw.Shape, 0, 2*len(trips)), labelBounds(shapes)
+	missesLabels := func(r layout.Rect) bool { return !slices.ContainsFunc(labels, r.Overlaps) }
 	for _, m := range trips {
 		body := &m.Shapes[0]
-		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: aroundLabels(m.Path, shapes), RoundCap: true}
+		way := draw.Shape{Kind: draw.Path, Part: TrackMark, Segs: pieces(m.Path, missesLabels), RoundCap: true}
 		way.Stroke = cmp.Or(body.Stroke, body.Fill)
 		way.StrokeWidth = body.W / 10
 		isFree := func(tip layout.Rect) bool { // of tokens, and of a trip that could go the other way
@@ -62,15 +63,14 @@ func marked(shapes []draw.Shape, trips []Move) []draw.Shape {
 	return slices.DeleteFunc(slices.Concat(shapes[:above], ways, shapes[above:]), isReplaced)
 }
 
-// aroundLabels returns a path without the pieces that cross a label.
-func aroundLabels(path []draw.Seg, shapes []draw.Shape) []draw.Seg {
-	var labels []layout.Rect
+func labelBounds(shapes []draw.Shape) []layout.Rect {
+	labels := make([]layout.Rect, 0, len(shapes)/2)
 	for i := range shapes {
 		if s := &shapes[i]; s.Kind == draw.Words && s.Key == "" {
 			labels = append(labels, Bounds(s))
 		}
 	}
-	return pieces(path, func(r layout.Rect) bool { return !slices.ContainsFunc(labels, r.Overlaps) })
+	return labels
 }
 
 // isOnTrack reports whether the middle of a piece lies on a track. A row can have moved since a token left it.

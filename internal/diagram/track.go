@@ -98,7 +98,7 @@ func (t Tracks) Route(from, to layout.Point) []layout.Point {
 
 // corners returns the ends of a way and the points at which it turns.
 func corners(points []layout.Point) []layout.Point {
-	kept := []layout.Point{points[0]}
+	kept := append(make([]layout.Point, 0, len(points)), points[0])
 	for _, p := range points[1:] {
 		n := len(kept)
 		continues := n > 1 && (math.Abs(kept[n-2].X-p.X) < samePlace || math.Abs(kept[n-2].Y-p.Y) < samePlace)
@@ -115,7 +115,8 @@ func corners(points []layout.Point) []layout.Point {
 func Rounded(points ...layout.Point) *draw.Pen {
 	const radius = 11
 	points = corners(points)
-	pen := draw.From(points[0].X, points[0].Y)
+	pen := &draw.Pen{Segs: make([]draw.Seg, 0, max(1, 2*len(points)-2))}
+	pen.Move(points[0].X, points[0].Y)
 	for i := 1; i < len(points)-1; i++ {
 		corner := points[i]
 		r := min(radius, distance(points[i-1], corner)/2, distance(corner, points[i+1])/2)

@@ -27,6 +27,7 @@ type loopState struct {
 	causeAt uint64  // the event at which cause was chosen
 	whyOpen bool
 	editor  loopplay.Editor
+	code    loopplay.CodePane
 
 	place    string // the page, lesson and exercise that the following belong to
 	tab      string // "" is the default
@@ -135,7 +136,7 @@ func (p *Player) Loop() *loopplay.Panel {
 			panel.Priorities = h.Now.Priorities()
 		}
 		if p.hasLoopCode() {
-			panel.Code = loopplay.CodeAt(h.World.Loop().Program(), d, key.code)
+			panel.Code = p.loop.code.At(h.World.Loop().Program(), d, key.code)
 		}
 		if h.Session != nil {
 			panel.Editor, panel.Commands = &p.loop.editor, p.loopCommands()

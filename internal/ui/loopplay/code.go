@@ -3,6 +3,7 @@ package loopplay
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
@@ -37,21 +38,58 @@ type CodeOptions struct {
 	BugText  string
 }
 
-// CodeAt returns the Go of the controller that a diagram explains.
-func CodeAt(program *script.Program, d *loop.Diagram, o CodeOptions) Code {
+// CodePane keeps a listing from step to step, because most steps only move the current line. The zero value is
+// ready to use.
+type CodePane struct {
+	program *script.Program
+	running *gocode.Listing
+	options CodeOptions
+	folded  Code // with no current line
+	shown   Code
+}
+
+// At returns the Go of the controller that a diagram explains.
+func (p *CodePane) At(program *script.Program, d *loop.Diagram, o CodeOptions) Code {
 	at := d.Position()
-	running := gocode.Find(program, at.File)
-	if running == nil {
-		return Code{}
+	if program != p.program || at.File != p.folded.File || o != p.options {
+		running := gocode.Find(program, at.File)
+		if running == nil {
+			return Code{}
+		}
+		*p = CodePane{program: program, running: running, options: o, folded: listing(program, running, at.File, o)}
 	}
-	c := Code{File: at.File, Line: -1, Bug: -1, BugText: o.BugText, Unfolded: o.Unfolded, IsFix: path.Dir(at.File) != "."}
-	original, fix := gocode.Find(program, path.Base(at.File)), running
+	c, faulty := p.folded, 0
+	if o.BugLine != 0 {
+		faulty = faultyLine(p.running, o)
+	}
+	c.Unfold(o.Opened, gocode.Range{First: at.Line, Last: at.Line})
+	for i := range c.Lines {
+		number := c.Running(i)
+		if number != 0 && number == at.Line {
+			c.Line = i
+		}
+		if number != 0 && number == faulty {
+			c.Bug = i
+		}
+	}
+	c.Rows = p.shown.Rows
+	if !slices.EqualFunc(c.Lines, p.shown.Lines, func(a, b gocode.ShownLine) bool { return a.Text == b.Text }) {
+		c.Wrap(o.Columns)
+	}
+	p.shown = c
+	return c
+}
+
+// listing returns the lines of the running file, or its diff.
+func listing(program *script.Program, running *gocode.Listing, file string, o CodeOptions) Code {
+	c := Code{File: file, Line: -1, Bug: -1, BugText: o.BugText, Unfolded: o.Unfolded, IsFix: path.Dir(file) != "."}
+	original, fix := gocode.Find(program, path.Base(file)), running
 	if !c.IsFix {
 		preferred := cmp.Or(program.Variant("fixed"), program.Variants[len(program.Variants)-1])
-		fix = gocode.Find(program, preferred.Name+"/"+at.File)
+		fix = gocode.Find(program, preferred.Name+"/"+file)
 	}
 	c.HasDiff = original != nil && fix != nil && original.String() != fix.String()
-	c.Diff = c.HasDiff && c.IsFix != (o.Flipped == at.File)
+	c.Diff = c.HasDiff && c.IsFix != (o.Flipped == file)
 	isShort := countFolded(running.Show(true)) <= maxOpenChecks
 	show := func(l *gocode.Listing) []gocode.ShownLine {
 		if isShort {
@@ -62,17 +100,6 @@ func CodeAt(program *script.Program, d *loop.Diagram, o CodeOptions) Code {
 	if c.Lines = show(running); c.Diff {
 		c.Lines = gocode.Diff(show(original), show(fix))
 	}
-	c.Unfold(o.Opened, gocode.Range{First: at.Line, Last: at.Line})
-	for i := range c.Lines {
-		number := c.Running(i)
-		if number != 0 && number == at.Line {
-			c.Line = i
-		}
-		if number != 0 && o.BugLine != 0 && number == faultyLine(running, o) {
-			c.Bug = i
-		}
-	}
-	c.Wrap(o.Columns)
 	return c
 }
 

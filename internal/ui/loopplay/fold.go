@@ -34,7 +34,7 @@ func (f Folds) Toggle(line gocode.ShownLine) Folds {
 // Unfold opens the error checks that the user has opened, and those that run or that the diff is about, which
 // the user cannot close. It changes the indexes of Lines.
 func (c *Code) Unfold(opened Folds, running gocode.Range) {
-	var lines []gocode.ShownLine
+	lines := make([]gocode.ShownLine, 0, len(c.Lines))
 	for i, line := range c.Lines {
 		number := c.Running(i)
 		runs := number != 0 && number >= running.First && number <= running.Last
