@@ -63,8 +63,13 @@ func NewLegend(keys []string) *Legend {
 	return l
 }
 
-// Keys returns the keys that the legend was made with.
-func (l *Legend) Keys() []string { return l.keys }
+// Keys returns the keys that the legend was made with, and those that have got their own colour since.
+func (l *Legend) Keys() []string {
+	if l.by == byKey && len(l.groups) > len(l.keys) {
+		return l.groups
+	}
+	return l.keys
+}
 
 func groupingOf(keys []string) grouping {
 	if len(keys) <= draw.TokenColours {

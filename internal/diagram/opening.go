@@ -155,7 +155,11 @@ func (o *Opening) At(t float64) (frame []draw.Shape) {
 		add(1-during(0.8, 1), box.frame)
 		add(1-during(0.65, 0.75), box.title.Shifted(r.X-box.from.X, r.Y-box.from.Y))
 	}
-	add(1-during(0, 0.2), o.outside...)
+	gone := 0.2
+	if o.boxes == nil { // the stage would be empty
+		gone = 0.8
+	}
+	add(1-during(0, gone), o.outside...)
 	add(during(0.7, 1), o.inside...)
 	for _, token := range o.tokens {
 		to := rectOf(&token.shapes[0])

@@ -17,6 +17,8 @@ func TestCaptionsUseTheColoursOfTheDiagram(t *testing.T) {
 		"#s=gone-relist&predict=0&step=6&compare=all",
 		"#s=raised-and-last&predict=0&step=4&compare=all",
 		"#s=everyone-waits&predict=0&step=3",
+		"#s=owns&predict=0&step=4",
+		"#program=sample&z=run+write",
 		"#s=owns&predict=0&step=4&view=all",
 		"#p=play&z=Add+b%3B+create+p1%3B+Add+a",
 	} {

@@ -33,12 +33,15 @@ func (p *Player) opens(was, is pictureKey) bool {
 func (p *Player) openingMove(outside *loop.Diagram, k pictureKey) Move {
 	p.motion = motion{what: "open", outside: outside}
 	pic, wait := p.draw(k), 0.0
-	if outside == nil || !p.hasLoop() {
-		outside = loop.Overview(loop.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H})
+	var from diagram.Picture
+	if outside != nil && p.hasLoop() {
+		from = outside.Around(p.Hash.selection())
+	} else {
+		from = loop.Overview(loop.View{Layout: k.layout, Lang: p.Lang(), W: pic.W, H: pic.H}).Picture()
 		wait = overviewMs
 	}
 	informer, queue := loop.Inside(k.plan)
-	opening := diagram.NewOpening(outside.Picture(), pic.step, [4]bool{diagram.Informer: informer, diagram.Queue: queue})
+	opening := diagram.NewOpening(from, pic.step, [4]bool{diagram.Informer: informer, diagram.Queue: queue})
 	return Move{What: "open", Ms: wait + openingMs, W: pic.W, H: pic.H, Title: pic.Title,
 		Frame: func(ms float64) []draw.Shape { return opening.At((ms - wait) / openingMs) }}
 }

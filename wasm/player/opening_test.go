@@ -45,8 +45,8 @@ func TestABoxOpensWhenALessonLooksInsideIt(t *testing.T) {
 			shapes := move.Frame(ms)
 			return shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return s.Stroke == c.box && s.StrokeWidth > 2 })].W
 		}
-		if !slices.ContainsFunc(move.Frame(0), func(s draw.Shape) bool { return labelOf(s) == "Reconcile" }) || width(0) > move.W/2 || math.Abs(width(move.Ms)-final.W) > 1 {
-			t.Errorf("%s: the box grows from %v to %v px of %v", c.link, width(0), width(move.Ms), move.W)
+		if !slices.ContainsFunc(move.Frame(0), func(s draw.Shape) bool { return labelOf(s) == "Reconcile" }) || width(0) > move.W/2 || math.Abs(width(move.Ms-1)-final.W) > 1 {
+			t.Errorf("%s: the box grows from %v to %v px of %v", c.link, width(0), width(move.Ms-1), move.W)
 		}
 	}
 

@@ -87,7 +87,9 @@ func (d *description) tokenAs(key trace.ID, inLegend string) diagram.Token {
 	}
 	token := d.legend.Token(inLegend)
 	token.MinText = d.style.Size
-	token.SpellOut(d.fullName(key), d.m.token)
+	if inLegend == d.shownWhole(key) { // or else its owner has that name
+		token.SpellOut(d.fullName(key), d.m.token)
+	}
 	return token
 }
 

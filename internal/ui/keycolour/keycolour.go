@@ -42,6 +42,11 @@ func New(keys []string, ink func(key string) draw.Ink) Keys {
 	for _, key := range keys { // a whole key is never ambiguous
 		byName[key] = key
 	}
+	for _, key := range keys { // unless another kind has it too, as "Pod/web" shows; no namespace has capitals
+		if kind, shared, ok := strings.Cut(key, "/"); ok && kind != strings.ToLower(kind) {
+			delete(byName, shared)
+		}
+	}
 	return Keys{func(name string) string { return byName[name] }, ink}
 }
 

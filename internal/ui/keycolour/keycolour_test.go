@@ -27,6 +27,7 @@ func TestOnlyCertainMentionsAreColoured(t *testing.T) {
 		{"1 5s W1 v1", "W1 gets `1` in 5s, 1 time, from v1", "W1 gets {1} in 5s, 1 time, from v1"},
 		{"x/p1 y/p1 x/p1", "`p1` is x/p1 or y/p1@2", "p1 is {x/p1} or {y/p1@2}"},
 		{"p1 default/p1", "`p1`, default/p1", "{p1}, {default/p1}"},
+		{"web Pod/web", "`web` owns Pod/web", "web owns {Pod/web}"},
 		{"a &a1", "`&a`, Add(&a1)", "&a, Add({&a1})"},
 		{"ns/p1 a", "缓存中的p1@5已过期，调用Add(a)。", "缓存中的{p1@5}已过期，调用Add({a})。"},
 		{"队列", "`队列` 进入队列，`Done(队列)`，`工作队列`", "{队列} 进入队列，Done({队列})，工作队列"},
