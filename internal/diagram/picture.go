@@ -31,3 +31,28 @@ const (
 
 // Still returns the shapes for a reader who sees no motion, with the last trip marked.
 func (p Picture) Still() []draw.Shape { return MarkLastTrip(p.Shapes, p.Trips()) }
+
+// Within returns the picture, scaled down if it is larger than a room.
+func (p Picture) Within(w, h float64) Picture {
+	k := min(w/p.W, h/p.H)
+	if k >= 1 {
+		return p
+	}
+	fit, trips := p.fitted(k*p.W, k*p.H), p.Trips
+	p.Shapes, p.Boxes = fit.Shapes, fit.Boxes
+	p.W, p.H = k*p.W, k*p.H
+	p.Trips = func() []Move { return ScaleMoves(trips(), k) }
+	return p
+}
+
+// ScaleMoves makes moves k times as large in place, and returns them.
+func ScaleMoves(moves []Move, k float64) []Move {
+	for i := 0; k != 1 && i < len(moves); i++ {
+		m := &moves[i]
+		m.Path = draw.Shape{Kind: draw.Path, Segs: m.Path}.Scaled(k).Segs
+		for j := range m.Shapes {
+			m.Shapes[j] = m.Shapes[j].Scaled(k)
+		}
+	}
+	return moves
+}

@@ -124,7 +124,7 @@ func (r *Reel) stay(n int) time.Duration { return cmp.Or(r.Stay, r.of.Dwell(n)) 
 
 // stage returns the shapes of step n, the moves that the reel plays before them, and the shapes that then rest.
 func (r *Reel) stage(n int) (shapes []draw.Shape, leading []scene.Move, still []draw.Shape) {
-	pic := r.of.Look.draw(r.of.Line, n, r.of.View(n))
+	pic := r.of.Look.draw(r.of.Line, n, r.of.View(n)).Within(r.w, r.h)
 	leading = pic.Trips()
 	still = diagram.MarkLastTrip(pic.Shapes, leading)
 	if r.Cut || n == r.from {

@@ -109,9 +109,16 @@ func restarts(p *Player) bool {
 	return slices.ContainsFunc(p.Head.Events(), func(e trace.Event) bool { return e.Op == trace.Restart })
 }
 
+// deletes reports whether the step deletes a card's object. A card also leaves a full box to make room.
+func deletes(p *Player, c drawnCard) bool {
+	return slices.ContainsFunc(p.Head.Events(), func(e trace.Event) bool {
+		return e.Op == trace.ServerDel && strings.HasSuffix(c.id, ":"+p.Head.Now.Text(e.Key))
+	})
+}
+
 // cacheAhead describes the first frame in which a cache shows a version before the API server has shown
 // it in full, or drops a deleted object that the API server still shows. It returns "" if there is none.
-func cacheAhead(frames [][]drawnCard, restarted bool) string {
+func cacheAhead(frames [][]drawnCard, p *Player) string {
 	onServer := func(frame []drawnCard, c drawnCard) bool {
 		return slices.ContainsFunc(frame, func(o drawnCard) bool { return !o.cached && o.object == c.object && o.version == c.version })
 	}
@@ -137,7 +144,7 @@ func cacheAhead(frames [][]drawnCard, restarted bool) string {
 			stays := slices.ContainsFunc(frame, func(o drawnCard) bool { return o.id == c.id && o.opaque })
 			leavesServerLater := onServer(frame, c) && !onServer(frames[len(frames)-1], c)
 			leavesCache := c.cached && c.opaque && !stays
-			if leavesCache && leavesServerLater && !restarted {
+			if leavesCache && leavesServerLater && deletes(p, c) && !restarts(p) {
 				return fmt.Sprintf("frame %d takes %s@%d from the cache before the API server", i, c.object, c.version)
 			}
 		}
@@ -151,7 +158,7 @@ func TestNoFrameOfAnActionHasACacheAheadOfTheAPIServer(t *testing.T) {
 			for _, size := range []Resized{laptopWindow, phoneWindow} {
 				p := animated(fmt.Sprintf("#s=%s&step=%d", l.ID, a.Step()), size)
 				frames := cardsOf(p, TakeTurn{a.ID})
-				if fault := cacheAhead(frames, restarts(p)); fault != "" {
+				if fault := cacheAhead(frames, p); fault != "" {
 					t.Errorf("%s at %v px: %s", a.Label(), size.W, fault)
 				}
 			}
@@ -167,7 +174,7 @@ func TestNoFrameOfALessonHasACacheAheadOfTheAPIServer(t *testing.T) {
 	for _, l := range lessons {
 		for p := animated("#predict=0&s="+l.ID, laptopWindow); !p.Head.Last(); {
 			frames := cardsOf(p, Next{})
-			if fault := cacheAhead(frames, restarts(p)); fault != "" {
+			if fault := cacheAhead(frames, p); fault != "" {
 				t.Errorf("%s, step %d: %s", l.ID, p.Head.Step, fault)
 			}
 		}
@@ -192,7 +199,7 @@ func TestDeletedPodsGoRoundTheLoopInOrder(t *testing.T) {
 		}
 		got = append(got, seen)
 	}
-	want := []string{"server 2, cache 2", "server 0, cache 2", "server 0, cache 0", "key",
+	want := []string{"server 2, cache 2", "server 0, cache 2", "server 0, cache 1", "server 0, cache 0", "key",
 		"server 1, cache 0", "server 1, cache 1", "server 2, cache 1", "server 2, cache 2"}
 	if got = slices.Compact(got); !slices.Equal(got, want) {
 		t.Errorf("the diagram shows %q, want %q", got, want)

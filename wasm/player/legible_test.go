@@ -43,11 +43,12 @@ var absent = regexp.MustCompile(`^no (predicate|handler|\w+ informer)|none regis
 // room of the store. It returns "" if there is none.
 func placeholder(p *Player, shapes []draw.Shape) string {
 	area := map[string]float64{}
+	missesHandler := p.showsLoop() && strings.HasPrefix(p.subject().named, "!handler ") // the step is about that
 	for _, s := range shapes {
 		if s.Kind == draw.Rect {
 			area[s.ID] = max(area[s.ID], s.W*s.H)
 		}
-		if !absent.MatchString(labelOf(s)) {
+		if !absent.MatchString(labelOf(s)) || missesHandler && strings.Contains(labelOf(s), "handler") {
 			continue
 		}
 		for _, box := range shapes {

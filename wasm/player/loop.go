@@ -237,6 +237,8 @@ func (p *Player) selectInLoop(id string) {
 	default:
 		if p.Hash.Informer = informer; controller != "" {
 			p.Hash.Controller, p.Hash.View = controller, scene.Workqueue
+		} else if p.layoutFor(scene.All) != scene.Wide { // the whole pipeline could close the Informer for lack of room
+			p.Hash.View = scene.FIFO
 		}
 		p.Hash.Token, p.loop.whyOpen = "", false
 		p.Head.SeekPart(0)

@@ -66,12 +66,15 @@ func TestAnOpenPipelineHasTheTokensOfItsLoop(t *testing.T) {
 			if pods == h.Line {
 				continue
 			}
-			for key, look := range tokenLooks(stepview.At(pods, n, v, "en").Draw().Shapes) {
+			for key, look := range tokenLooks(stepview.At(pods, n, v, "en").Draw().Still()) {
 				compared[look] = true
 				if want, drawn := outside[key]; drawn && look != want {
 					t.Errorf("%s, step %d: %s is %s inside and %s in the loop", l.ID, n, key, look, want)
 				}
 			}
+		}
+		if keys := h.Line.Loop(0, 0).Legend().Keys(); slices.Contains(keys, "Pod/web") != (l == own) {
+			t.Errorf("%s has the tokens %q", l.ID, keys)
 		}
 		if len(compared) < 2 {
 			t.Errorf("%s: the Pods and their owner's key look alike: %v", l.ID, compared)
@@ -84,6 +87,9 @@ func TestABoxOpensFromItsPlaceAndKeepsItsTokens(t *testing.T) {
 		p := animated("#s=owns&predict=0&step=4", size)
 		outside := p.Loop().Diagram.Around(loop.Selection{Informer: "Pod"})
 		move := openingOf(p, Click{Hit: loop.Hit{Kind: "open", Component: p.Loop().Diagram.Roster.Informers[1]}.ID()})
+		if !slices.Contains(p.Zones(), "store") {
+			t.Errorf("at %v px, the open Informer has only %q", size.W, p.Zones())
+		}
 		box, k := outside.Boxes[diagram.Informer], move.W/outside.W
 		isInformer := func(s draw.Shape) bool {
 			return s.Stroke == draw.OK && s.StrokeWidth > 2 && math.Hypot(s.X-k*box.X, s.Y-k*box.Y)+math.Abs(s.W-k*box.W) < 3

@@ -44,15 +44,7 @@ func Trips(before, after *state.State, events []trace.Event, v View) []Move {
 	step, view := v.step(after), v.pipeline()
 	view.Sizer = cmp.Or(view.Sizer, &pipeline.Sizer{})
 	moves := pipeline.Trips(step, events, view)
-	scale := v.scaleOf(pipeline.Draw(step, view))
-	for i := 0; scale != 1 && i < len(moves); i++ {
-		m := &moves[i]
-		m.Path = draw.Shape{Kind: draw.Path, Segs: m.Path}.Scaled(scale).Segs
-		for j := range m.Shapes {
-			m.Shapes[j] = m.Shapes[j].Scaled(scale)
-		}
-	}
-	return moves
+	return diagram.ScaleMoves(moves, v.scaleOf(pipeline.Draw(step, view)))
 }
 
 // Moves is like Trips, but takes at most MaxMs.

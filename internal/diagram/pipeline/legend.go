@@ -24,7 +24,7 @@ type legendKey struct {
 type Outer interface {
 	Legend() *diagram.Legend
 	// ObjectKey returns the legend's name for an object of the pipeline's informer. That differs from the key if
-	// the object is named like its owner.
+	// the object is named like its owner. It registers the object, so do not call it for a key in the workqueue.
 	ObjectKey(key string) string
 }
 
@@ -127,8 +127,10 @@ func (d *description) legendEntries() (entries []flow.Block) {
 	var names []string
 	var tokens []diagram.Token
 	for i, key := range keys {
-		token, cardOf := d.dot(key, false), d.card
-		if i >= objects {
+		token, cardOf := diagram.Token{}, d.card
+		if i < objects {
+			token = d.dot(key, false)
+		} else {
 			token, cardOf = d.queueDot(key), d.queueKey
 		}
 		token.IsKey = !hasPlan(indexerPlans, d.v.Plan)

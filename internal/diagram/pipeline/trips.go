@@ -144,10 +144,11 @@ type trip struct {
 
 // plan finds the way of a hop from one diagram to another. The way is nil if the diagrams lack a place.
 func (t *planner) plan(h hop, before, after *Diagram) trip {
-	token := t.last.token(h.key)
+	tokenOf := t.last.token
 	if h.isKey && !strings.HasPrefix(h.to, IndexPart) {
-		token = t.last.queueToken(h.key)
+		tokenOf = t.last.queueToken
 	}
+	token := tokenOf(h.key)
 	token.IsKey = h.isKey
 	token.Crossed = h.crossed
 	token.Hollow = h.hollow
