@@ -50,17 +50,6 @@
     return `home/${size()}.${lang}${isStill ? ".still" : ""}.json`;
   }
 
-  /** @param {Recording} recording */
-  function palette({ palettes }) {
-    if (media("forced-colors: active")) {
-      return { highContrast: true, css: palettes["hc-light"].replaceAll("#000000", "CanvasText").replaceAll("#ffffff", "Canvas") };
-    }
-    const theme = document.documentElement.dataset.theme ?? "";
-    const system = media("prefers-color-scheme: dark") ? "dark" : "light";
-    if (theme === "hc") return { highContrast: true, css: palettes["hc-" + system] };
-    return { highContrast: false, css: palettes[theme === "dark" || theme === "light" ? theme : system] };
-  }
-
   /**
    * Returns a selector that finds the same control in the app, or "".
    * @param {Element | null} control
@@ -150,7 +139,7 @@
       this.adaptLinks(box);
       if (isOtherRun(link)) return this.find("#front").classList.add("unknown");
       this.hideControls();
-      const { css, highContrast } = palette(recording);
+      const { css, highContrast } = /** @type {any} */ (window).informerscopePalette(recording);
       this.find("#front").style.cssText += css;
       const stage = this.find("#front-stage");
       this.draw = /** @type {any} */ (window).informerscopeClip(stage, recording, highContrast);

@@ -162,6 +162,7 @@
    * @returns {Element}
    */
   function decode([tag, attrs, children], namespace = "http://www.w3.org/1999/xhtml") {
+    if (tag === "svg") namespace = "http://www.w3.org/2000/svg";
     const built = /** @type {HTMLElement} */ (document.createElementNS(namespace, tag));
     for (const [name, value] of Object.entries(attrs)) {
       if (name === "style") built.style.cssText = value;
@@ -172,11 +173,22 @@
     return built;
   }
 
+  /** @param {{palettes: Record<string, string>}} data The CSS variables of each theme. */
+  function palette({ palettes }) {
+    if (matchMedia("(forced-colors: active)").matches) {
+      return { highContrast: true, css: palettes["hc-light"].replaceAll("#000000", "CanvasText").replaceAll("#ffffff", "Canvas") };
+    }
+    const theme = document.documentElement.dataset.theme ?? "";
+    const system = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+    if (theme === "hc") return { highContrast: true, css: palettes["hc-" + system] };
+    return { highContrast: false, css: palettes[theme === "dark" || theme === "light" ? theme : system] };
+  }
+
   /**
    * Shows "Start here" in the layout of the app. Back and Next work; the other buttons need the simulator.
    * @param {object} options
    * @param {HTMLElement} options.box
-   * @param {{ title: string, steps: EncodedNode[] }} options.data
+   * @param {{ title: string, steps: EncodedNode[], palettes: Record<string, string> }} options.data
    * @param {URLSearchParams} options.link
    * @returns {{ close: () => void }} Call close when the app has mounted.
    */
@@ -216,6 +228,7 @@
       focus(act);
     }
 
+    card.style.cssText = palette(data).css;
     card.append(build(data.steps[current]));
     const title = element("h1", { textContent: data.title });
     const intro = element("div", {});
@@ -228,5 +241,5 @@
     return { close: () => focus(focused()) };
   }
 
-  Object.assign(window, { informerscopePreview: preview, informerscopeStartPreview: startPreview, informerscopeDecode: decode });
+  Object.assign(window, { informerscopePreview: preview, informerscopeStartPreview: startPreview, informerscopeDecode: decode, informerscopePalette: palette });
 })();

@@ -153,14 +153,20 @@
     const [card] = all(".start", steps[current]), focused = document.activeElement?.getAttribute("data-do");
     if (!card) return;
     const templates = /** @type {HTMLTemplateElement[]} */ (all("template", card));
-    card.firstElementChild?.replaceWith(templates[n].content.cloneNode(true));
+    const picture = document.importNode(templates[n].content, true), shapes = templates[templates.length - 1].content.children[0].children;
+    /** @param {Element} group Gets the shapes that it lists. */
+    const fill = (group) => {
+      for (const number of group.getAttribute("data-shapes")?.split(" ") ?? []) fill(group.appendChild(document.importNode(shapes[Number(number)], true)));
+    };
+    all("svg", picture).forEach(fill);
+    card.firstElementChild?.replaceWith(picture);
     if (focused) (all(`[data-do="${focused}"]`, card)[0] ?? next).focus({ preventScroll: true });
   }
 
   /** @param {string[]} pictures What a button of "Start here" leads to. */
   function respond([picture, ...rest]) {
     showCard(Number(picture));
-    if (rest.length) timer = setTimeout(respond, Number(all(".start", steps[current])[0].dataset.pace), rest);
+    if (rest.length) timer = setTimeout(respond, Number(all("[data-pace]", steps[current])[0].dataset.pace), rest);
   }
 
   /**

@@ -107,7 +107,7 @@ func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	p = Open(t, "file://"+path, Options{Width: 680, Height: 600})
 	press(p, "#next")
 	press(p, ".shown [data-do=more]")
-	p.Wait(`(skipTime(1000), document.querySelectorAll(".shown .start-pod:not(.missing)").length === 4)`)
+	p.Wait(`(skipTime(1000), document.querySelector(".shown .start-wide").textContent.includes("wants 4, found 4"))`)
 }
 
 func TestAFileOfOneStepHasNoPlaybackButtons(t *testing.T) {

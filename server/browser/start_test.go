@@ -37,8 +37,8 @@ func TestStartHereWorksBeforeAndAfterTheAppArrives(t *testing.T) {
 				t.Errorf("Next moves from %v to %v when the app takes over", next, after)
 			}
 			p.Click("start-delete-0")
-			has(p, ".start .is-reconcile", "wants 3, found 3")
-			p.Wait(`document.querySelector(".start-pod").matches(".new") && document.activeElement.dataset.act === "start-delete-0"`)
+			has(p, ".start-facts", "wants 3, found 3")
+			p.Wait(`!document.querySelector(".start-pod").ariaDisabled && document.activeElement.dataset.act === "start-delete-0"`)
 			p.Shot(fmt.Sprint("start-after-", o.Width))
 			for range starthere.Steps() {
 				p.Key(kb.ArrowRight)
@@ -62,7 +62,7 @@ func TestStartHereFitsAtEverySize(t *testing.T) {
 			name := fmt.Sprintf("start-%d-%s-%d", c.width, c.link[5:7], n)
 			Eval[bool](p, fmt.Sprintf(`(location.hash = "p=start&step=%d&%s", true)`, n, c.link))
 			p.Wait(fmt.Sprintf(`parseInt(document.querySelector(".start-controls > span").textContent) === %d`, n+1))
-			if next := Eval[[]float64](p, startNext); next[1]+22 > float64(c.height) {
+			if next := Eval[float64](p, `document.querySelector(".start-next").getBoundingClientRect().bottom`); next > float64(c.height) {
 				t.Errorf("%s: Next is cut off, at %v", name, next)
 			}
 			for _, fault := range Eval[[]string](p, "layoutFaults()") {

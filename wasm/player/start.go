@@ -51,7 +51,7 @@ func (p *Player) nextInStart(n int) {
 
 func (p *Player) scheduleStart() {
 	if p.StartStep().Busy() {
-		p.timer(starthere.Page, starthere.Pace)
+		p.timer(starthere.Page, p.StartStep().Dwell())
 	} else {
 		p.untimer(starthere.Page)
 	}

@@ -34,7 +34,7 @@ type IntroResult struct{ Read, Worker string }
 const IntroPods = 4
 
 // introMetrics have room for the name "web" on a token.
-var introMetrics = metrics{token: 28, gutter: 30, size: minText, lineH: 15, titleSize: 15, titleH: 22, pad: 5, air: 2}
+var introMetrics = metrics{token: 28, gutter: 30, size: minText, lineH: 15, titleSize: 15, titleH: 22, pad: 5, air: 4, drop: 32}
 
 func (f *frame) isIntro() bool { return f.view.Intro.Kind != "" }
 
@@ -54,7 +54,7 @@ func (f *frame) introDemand() demand {
 	d := demand{queues: 1, lags: true}
 	for i, r := range f.rows {
 		if r.kind == f.view.Intro.Kind {
-			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 8}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 10}}
+			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 7}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 10}}
 		}
 	}
 	return d
@@ -113,7 +113,7 @@ func (p *painter) paintIntroCache(r *row, frame rect, y float64) {
 	room := between(frame.X+p.pad+2, frame.Y, p.readX-p.token/2, frame.Bottom())
 	p.title(room, line(draw.Bold(p.say("part.informer"))))
 	s := p.objectShelf(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
-	room = p.below(room.X, room.Right(), y+p.pad, room.Bottom())
+	room = p.below(room.X-2, room.Right()+p.pad, y+p.pad, room.Bottom())
 	used, _ := p.paintTokens(s, room, false, func(at point) []point { return []point{pt(at.X, y)} })
 	words := room.Inset(layout.Insets{Top: cmp.Or(used, p.token) + p.pad})
 	p.write(words, draw.Start, line(draw.Regular(p.sayIntro("state.cache", "n", draw.Number(s.total)))))
@@ -126,12 +126,16 @@ func (p *painter) paintIntroWorker(c *controller) {
 	at := pt(room.Centre().X, p.workerY)
 	p.stop(place, at)
 	p.station(layout.Square(at, p.token+6), p.token/2+3, draw.Proc)
+	state := p.introResult().Worker
 	for _, w := range c.Workers {
 		if held := p.keyCard(c, w.Key, ""); w.Busy {
 			p.put(&held, place, at)
+			if state == p.sayIntro("state.idle") { // it has the key, and has not read yet
+				state = ""
+			}
 		}
 	}
-	p.write(room, draw.Middle, line(draw.Bold(p.introResult().Worker)))
+	p.write(room, draw.Middle, line(draw.Bold(state)))
 	p.write(p.writeRoom().Inset(layout.Insets{Left: p.pad}), draw.Start, line(draw.Bold(p.view.Intro.Write)))
 }
 

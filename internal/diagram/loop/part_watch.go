@@ -97,7 +97,7 @@ func (p *painter) paintWatch(r *row, i int) {
 			p.barrier(pt(right, y), draw.Err)
 		}
 		if p.vertical {
-			left = p.watchX + p.token/2 - 2
+			left = p.watchX + 2*p.pad
 		}
 		p.write(p.above(left, right, y), draw.Middle, line(p.watchLabel(r, right-left)))
 		if s.total > 0 && !p.inMotion && !p.isIntro() {
@@ -108,7 +108,7 @@ func (p *painter) paintWatch(r *row, i int) {
 
 func (p *painter) watchLabel(r *row, width float64) draw.Run {
 	if p.isIntro() && p.components[r.resource].paused {
-		return draw.Run{Text: p.sayIntro("arrow.cut"), Ink: draw.Err, Bold: true}
+		return draw.Run{Text: p.sayIntro("arrow.cut"), Ink: draw.Err, Bold: !p.vertical}
 	}
 	if status := p.watchStatus(r); status != "" {
 		if fits(width, draw.Bold("watch "+status)) {

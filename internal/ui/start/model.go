@@ -13,9 +13,12 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
 )
 
 // Page is the value of the URL parameter p that opens the lessons.
@@ -27,7 +30,7 @@ const (
 	OnwardStep = 1
 )
 
-// Pace is the time between two calls of Tick.
+// Pace is the shortest time between two calls of Tick.
 const Pace = 800 * time.Millisecond
 
 // The actions of a view's buttons. The host handles Back and Next.
@@ -42,7 +45,7 @@ const (
 )
 
 // The range of the number of Pods that the reader can ask for.
-const minPods, maxPods = 1, 4
+const minPods, maxPods = 1, loop.IntroPods
 
 //go:embed program.txt
 var program string
@@ -57,18 +60,22 @@ type Model struct {
 	err   error // of the first command that failed
 	acted bool
 	held  map[string]bool // by actor
-	slots []string        // the Pod in each position, or ""
 
-	seen     int    // records of the engine's history
-	active   string // the arrow of the latest action
-	compared bool   // Reconcile has counted the Pods since the reader's last change
-	wanted   int    // as Reconcile read it
-	found    int    // as Reconcile counted them
-	wrote    script.Op
-	written  int      // writes of the latest reconcile
-	created  []string // since the reader's last change
-	changes  int      // since a worker last took the name
-	fetches  int      // lists of Pods from the API server
+	moment loop.Moment // From is the start of the latest action
+
+	counts
+	earlier counts // before the latest action
+	seen    int    // records of the engine's history
+	wrote   script.Op
+	written int // writes of the latest reconcile
+	changes int // since a worker last took the name
+}
+
+// counts is what Reconcile has read.
+type counts struct {
+	compared      bool // it has counted the Pods since the reader's last change
+	wanted, found int
+	fetches       int // lists of Pods from the API server
 }
 
 // Open returns step n, or the nearest step that exists.
@@ -79,12 +86,14 @@ func Open(n int) *Model {
 		panic(err) // the program is embedded, and a test opens every step
 	}
 	m := &Model{N: n, step: steps[n], world: world, held: map[string]bool{}}
+	m.moment = loop.Moment{System: state.NewSystem(world.Recorder()), Analysis: analysis.New(world.Recorder()), Run: &loop.Run{}}
 	m.observe()
 	for line := range strings.SplitSeq(m.setup, ";") {
 		if line = strings.TrimSpace(line); line != "" {
 			m.run(line)
 		}
 	}
+	m.beginAction()
 	return m
 }
 
@@ -98,9 +107,10 @@ func (m *Model) Do(action string) {
 		m.run("run until idle")
 	}
 	m.acted = true
+	m.beginAction()
 	switch verb, slot, _ := strings.Cut(action, " "); {
 	case verb == Delete:
-		m.run("kubectl delete Pod " + m.podAt(slot))
+		m.run("kubectl delete " + podKind + " " + m.podAt(slot))
 	case verb == Fewer:
 		m.run("kubectl patch Widget web spec.replicas=" + strconv.Itoa(m.wants()-1))
 	case verb == More:
@@ -139,6 +149,7 @@ func (m *Model) Busy() bool { return m.acted && m.err == nil && (m.due() || m.aw
 
 // Tick runs the simulation up to the next action that the picture shows.
 func (m *Model) Tick() {
+	m.beginAction()
 	if m.awaitsPoll() && !m.due() {
 		m.run("run for 1s")
 		return
@@ -172,18 +183,37 @@ func replicas(o *apiserver.Object) int {
 func (m *Model) wants() int { return replicas(m.engine().Server().Get("Widget", "web")) }
 
 func (m *Model) pods() (names []string) {
-	for _, o := range m.engine().Server().List("Pod", nil) {
+	for _, o := range m.engine().Server().List(podKind, nil) {
 		names = append(names, o.Name)
 	}
 	return names
 }
 
+func podName(slot int) string { return "p" + strconv.Itoa(slot+1) }
+
+// slots returns the names of the Pods that exist or are wanted.
+func (m *Model) slots() (names []string) {
+	for i := range maxPods {
+		if i < m.wants() || slices.Contains(m.pods(), podName(i)) {
+			names = append(names, podName(i))
+		}
+	}
+	return names
+}
+
+// podAt returns the Pod in a position, or "" if it is missing.
 func (m *Model) podAt(slot string) string {
 	i, err := strconv.Atoi(slot)
-	if err != nil || i < 0 || i >= len(m.slots) {
+	if err != nil || !slices.Contains(m.pods(), podName(i)) {
 		return ""
 	}
-	return m.slots[i]
+	return podName(i)
+}
+
+// beginAction starts the events that the picture plays.
+func (m *Model) beginAction() {
+	m.moment.From = m.world.Recorder().Len()
+	m.earlier = m.counts
 }
 
 // run gives the simulator a command, and reports whether the picture shows what it did.

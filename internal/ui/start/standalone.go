@@ -1,6 +1,7 @@
 package start
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,7 +18,7 @@ const maxStates = 8
 // Standalone returns a range of steps, counted from 0, as the content of one HTML file. If app is the URL of
 // the web app, each step links to it.
 func Standalone(from, to int, lang, app string) *standalone.Doc {
-	env := Env{Text: text.For(lang).Text}
+	env := Env{Lang: lang, Text: text.For(lang).Text}
 	doc := &standalone.Doc{Lang: lang, Title: env.Text("start.title"), Last: len(steps) - 1}
 	for n := from; n <= to; n++ {
 		id := steps[n].id
@@ -40,18 +41,23 @@ func recordCard(n int, env Env) *dom.Node {
 		actions []string // that lead to it
 	}
 	var pictures []*dom.Node
-	var markups []string
+	var looks []string
+	shapes := shapeTable{all: dom.SVG("svg"), numbers: map[string]int{}}
 	record := func(m *Model) int {
 		v := view{m, env}
+		look := v.look()
+		if i := slices.Index(looks, look); i >= 0 {
+			return i
+		}
 		toggles := v.controls()
 		isOther := func(c *dom.Node) bool { return c.Get("class") != "start-toggle" }
 		toggles.Body(slices.DeleteFunc(slices.Clone(toggles.Children()), isOther)...)
 		picture := node("div", "", "", v.picture(), toggles).Flag("data-busy", m.Busy())
-		markup := picture.HTML()
-		if !slices.Contains(markups, markup) {
-			pictures, markups = append(pictures, picture), append(markups, markup)
+		if m.acted { // the first picture needs no script
+			shapes.share(picture)
 		}
-		return slices.Index(markups, markup)
+		pictures, looks = append(pictures, picture), append(looks, look)
+		return len(pictures) - 1
 	}
 	states := []state{{picture: record(Open(n))}}
 	for i := 0; i < min(len(states), maxStates); i++ {
@@ -73,7 +79,7 @@ func recordCard(n int, env Env) *dom.Node {
 			}
 		}
 	}
-	card := node("div", "start about-"+steps[n].subject, "", pictures[0]).Set("data-pace", strconv.Itoa(int(Pace.Milliseconds())))
+	card := node("div", "start about-"+steps[n].subject, "", pictures[0])
 	for _, picture := range pictures {
 		for _, button := range enabledButtons(picture) {
 			if button.Get("data-then") == "" {
@@ -82,7 +88,48 @@ func recordCard(n int, env Env) *dom.Node {
 		}
 		card.Append(node("template", "", "", picture))
 	}
-	return card
+	return card.Append(node("template", "", "", shapes.all))
+}
+
+// look returns a text that is equal for equal pictures, and costs much less than drawing one.
+func (v view) look() string {
+	rec := v.world.Recorder()
+	look := fmt.Sprint(v.description().TextContent(), v.result(v.earlier), v.Busy(), v.values("q"))
+	for _, cached := range v.values("cache." + podKind) {
+		name, _, _ := strings.Cut(cached, "@")
+		look += name
+	}
+	for seq := v.moment.From + 1; seq <= rec.Len(); seq++ {
+		e := rec.Event(seq)
+		look += e.Op.String() + rec.Text(e.Key)
+	}
+	return look
+}
+
+// shapeTable holds each distinct element of a step's drawings once, because the drawings differ little.
+type shapeTable struct {
+	all     *dom.Node
+	numbers map[string]int // by markup
+}
+
+// share replaces the content of each drawing and group with its numbers in the table.
+func (t shapeTable) share(n *dom.Node) {
+	for _, child := range n.Children() {
+		t.share(child)
+	}
+	if n.Tag() != "svg" && n.Tag() != "g" {
+		return
+	}
+	var list []string
+	for _, child := range n.Children() {
+		markup := child.HTML()
+		if _, known := t.numbers[markup]; !known {
+			t.numbers[markup] = len(t.numbers)
+			t.all.Append(child)
+		}
+		list = append(list, strconv.Itoa(t.numbers[markup]))
+	}
+	n.Body().Set("data-shapes", strings.Join(list, " "))
 }
 
 func enabledButtons(in *dom.Node) (buttons []*dom.Node) {

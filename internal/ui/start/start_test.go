@@ -6,12 +6,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-func nodes(m *Model, lang string) (all []*dom.Node) {
+func viewOf(m *Model, lang string) view { return view{m, Env{Lang: lang, Text: text.For(lang).Text}} }
+
+func nodes(m *Model, lang string) []*dom.Node { return flatten(m.View(viewOf(m, lang).Env)) }
+
+func flatten(root *dom.Node) (all []*dom.Node) {
 	var walk func(*dom.Node)
 	walk = func(n *dom.Node) {
 		all = append(all, n)
@@ -19,22 +24,17 @@ func nodes(m *Model, lang string) (all []*dom.Node) {
 			walk(kid)
 		}
 	}
-	walk(m.View(Env{Text: text.For(lang).Text}))
+	walk(root)
 	return all
 }
 
-// picture returns the words of the English picture.
+// picture returns the text alternative of the English picture.
 func picture(m *Model) string {
 	var words []string
-	inside := false
-	for _, n := range nodes(m, "en") {
-		class := n.Get("class")
-		inside = (inside || strings.HasPrefix(class, "start-picture")) && class != "start-controls"
-		if inside && n.Data() != "" {
-			words = append(words, n.Data())
-		}
+	for _, item := range viewOf(m, "en").description().Children() {
+		words = append(words, strings.Split(item.TextContent(), ", ")...)
 	}
-	return strings.Join(words, "|")
+	return strings.ReplaceAll(strings.Join(words, "|"), "|found", ", found")
 }
 
 func open(t *testing.T, id string) *Model {
@@ -81,7 +81,7 @@ func TestPicturesShowWhatTheCaptionsSay(t *testing.T) {
 		{"broken", "missing|broken|fetched all Pods once|Reconcile|idle", "delete 0", nil, "missing|Pod|missing|broken"},
 		{"informer", "missing|broken|Informer|cache: 3 Pods", Connection, []string{"cache: 2 Pods", "creates a Pod"}, "Pod|Pod|Pod|watch|Informer|cache: 3 Pods"},
 		{"cache", "cache: 2 Pods|reads|Reconcile|wants 3, found 2", "delete 0", []string{"missing|Pod|Pod|watch|Informer|cache: 3 Pods", "cache: 2 Pods"}, "found 3"},
-		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|×2|Queue|web|reads|Reconcile|idle", "delete 0", nil, "×3|Queue|web|reads|Reconcile|idle"},
+		{"queue", "Pod|missing|missing|watch|Informer|cache: 1 Pod|Queue|web ×2|reads|Reconcile|idle", "delete 0", nil, "Queue|web ×3|reads|Reconcile|idle"},
 		{"name", "wants 3, found 1|creates 2 Pods", "delete 0", []string{"Queue|web", "found 2"}, "Queue|empty"},
 		{"missed", "Pod|missing|missing|watch|Informer|stopped", Power, []string{"found 1", "creates 2 Pods"}, "found 3"},
 	} {
@@ -108,7 +108,8 @@ func TestAnyClicksEndWithTheWantedPodsAndAtMostEightControls(t *testing.T) {
 	for seed := range uint64(8 * len(steps)) {
 		r, m := rand.New(rand.NewPCG(seed, 0)), Open(int(seed)%len(steps))
 		for range 25 {
-			controls := slices.DeleteFunc(nodes(m, "en"), func(n *dom.Node) bool { return n.Tag() != "button" && n.Tag() != "a" })
+			v := viewOf(m, "en")
+			controls := slices.DeleteFunc(flatten(v.controls().Append(v.podButtons()...)), func(n *dom.Node) bool { return n.Tag() != "button" && n.Tag() != "a" })
 			if len(controls) > 8 {
 				t.Fatalf("seed %d: %s has %d controls: %s", seed, m.id, len(controls), picture(m))
 			}
@@ -188,5 +189,56 @@ func TestNoTermIsUsedBeforeItIsIntroduced(t *testing.T) {
 	}
 	if l := scenarios.Find(Onward); l == nil || l.Items[OnwardStep].Beat != "intro" {
 		t.Errorf("step %d of the lesson %s is not its introduction", OnwardStep, Onward)
+	}
+}
+
+func TestBothLayoutsDrawEveryLabelInFull(t *testing.T) {
+	for n := range steps {
+		for _, lang := range scenarios.Languages {
+			v := viewOf(Open(n), lang)
+			labels := []string{v.count("start.wants", v.wants())}
+			if len(v.pods()) < v.wants() {
+				labels = append(labels, v.Text("start.missing"))
+			}
+			for _, part := range v.parts {
+				if v.engine().Running() && part != queue && part != writes {
+					labels = append(append(labels, v.writeLabel()), v.describe(part)...)
+				}
+			}
+			for _, f := range figures {
+				drawn := v.drawing(v.graph(f.view), nil).TextContent()
+				for _, label := range labels {
+					if !strings.Contains(drawn, label) {
+						t.Errorf("%s, %s, %s: no %q in %s", v.id, lang, f.class, label, drawn)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestADeletedPodGoesAroundTheLoop(t *testing.T) {
+	const whole = "watch cache gate queue worker read server"
+	for id, want := range map[string]string{"controller": "read server", "watch": whole, "level": whole} {
+		for _, f := range figures {
+			m := open(t, id)
+			var stops []string
+			for m.Do("delete 0"); m.Busy(); m.Tick() {
+				for _, move := range viewOf(m, "en").graph(f.view).Trips() {
+					if place, _, _ := strings.Cut(move.To, " "); move.Kind == diagram.Travel && place != "" {
+						stops = append(stops, place)
+					}
+				}
+			}
+			if got := strings.Join(stops, " "); !strings.HasPrefix(got, want) {
+				t.Errorf("%s, %s: tokens travel to %s, want %s first", id, f.class, got, want)
+			}
+		}
+	}
+}
+
+func BenchmarkStandalone(b *testing.B) {
+	for b.Loop() {
+		Standalone(0, Steps()-1, "en", "")
 	}
 }

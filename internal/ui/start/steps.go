@@ -1,6 +1,6 @@
 package start
 
-// The parts of the picture. Each name is also a CSS class.
+// The parts of the picture. A subject's name is also part of a CSS class.
 const (
 	cluster   = "cluster"
 	informer  = "informer"
@@ -18,7 +18,7 @@ const (
 
 // The parts that the steps show, besides the cluster.
 var (
-	loop         = []string{direct, reconcile, writes}
+	plainLoop    = []string{direct, reconcile, writes}
 	plainWatch   = []string{events, direct, reconcile, writes}
 	withInformer = []string{watch, informer, reads, reconcile, writes}
 	withQueue    = []string{watch, informer, adds, queue, takes, reads, reconcile, writes}
@@ -36,25 +36,27 @@ type step struct {
 
 const (
 	running   = "start; run until idle; "
-	deleteOne = "kubectl delete Pod p3; "
-	deleteTwo = deleteOne + "kubectl delete Pod p2; "
+	uncached  = "deploy watching; run until idle; "
+	deleteOne = "kubectl delete Replica p3; "
+	deleteTwo = deleteOne + "kubectl delete Replica p2; "
 	cutWatch  = "hold " + podWatch + "; "
 
-	podWatch = "Pod.watch"
+	podKind  = "Replica" // see program.txt
+	podWatch = podKind + ".watch"
 	worker   = "W1"
 )
 
 var steps = []step{
 	{1, "gap", nil, cluster, nil, deleteOne},
-	{1, "controller", loop, reconcile, []string{Delete}, deleteOne + "start; run until write"},
-	{1, "reconcile", loop, reconcile, []string{Fewer, More}, running},
-	{1, "stopped", loop, reconcile, []string{Delete, Power}, running + "stop; " + deleteOne},
+	{1, "controller", plainLoop, reconcile, []string{Delete}, deleteOne + "deploy watching; run until write"},
+	{1, "reconcile", plainLoop, reconcile, []string{Fewer, More}, uncached},
+	{1, "stopped", plainLoop, reconcile, []string{Delete, Power}, uncached + "stop; " + deleteOne},
 
-	{2, "poll", loop, direct, []string{Delete}, "deploy polling; run for 1m"},
-	{2, "watch", plainWatch, events, []string{Delete}, "deploy watching; run until idle; " + deleteOne + "run until idle"},
-	{2, "broken", plainWatch, events, []string{Delete}, "deploy watching; run until idle; " + cutWatch + deleteOne + "run until idle"},
+	{2, "poll", plainLoop, direct, []string{Delete}, "deploy polling; run for 1m"},
+	{2, "watch", plainWatch, events, []string{Delete}, uncached + deleteOne + "run until idle"},
+	{2, "broken", plainWatch, events, []string{Delete}, uncached + cutWatch + deleteOne + "run until idle"},
 	{2, "informer", withInformer, informer, []string{Delete, Connection}, running + cutWatch + deleteOne + "run until idle"},
-	{2, "cache", withInformer, informer, []string{Delete}, running + deleteOne + "run until read Pod"},
+	{2, "cache", withInformer, informer, []string{Delete}, running + deleteOne + "run until read Replica"},
 
 	{3, "queue", withQueue, queue, []string{Delete}, running + "hold " + worker + "; " + deleteTwo + "run until idle"},
 	{3, "name", withQueue, reconcile, []string{Delete}, running + deleteTwo + "run until write; run until write"},

@@ -1,14 +1,11 @@
 package start
 
 import (
-	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"github.com/informerscope/informerscope/internal/controlloop/engine"
-	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -17,11 +14,18 @@ const ActionAttr = "data-do"
 
 // Env is what a view needs from its host.
 type Env struct {
+	Lang string
 	Text func(key string, args ...string) string
 	// Onward is the link at the end of the last lesson.
 	Onward string
 	// Message returns what a click on the button of an action sends. If it is nil, the buttons have no handlers.
 	Message func(action string) dom.Msg
+	// Mount returns a node that shows the drawings, in new elements if the name has changed. That starts their motion.
+	// If it is nil, Palette is not used, and the host defines the variables of still.Vars.
+	Mount   func(name string, drawings *dom.Node) *dom.Node
+	Palette draw.Palette
+	// Still turns the motion off.
+	Still bool
 }
 
 // node returns an element. web/start.css has the styles.
@@ -70,138 +74,6 @@ func (v view) caption() *dom.Node {
 	}
 	lesson := v.Text("start.lesson", "n", strconv.Itoa(v.lesson), "of", strconv.Itoa(len(Lessons())), "title", v.Text("start.lesson."+strconv.Itoa(v.lesson)))
 	return node("div", "start-caption", "", node("p", "start-lesson", lesson), headline, node("p", "", v.Text("start."+v.id+".more"))).Set("aria-live", "polite")
-}
-
-func (v view) picture() *dom.Node {
-	layout := "start-picture"
-	switch {
-	case v.shows(informer):
-		layout += " informed"
-	case len(v.parts) == 0:
-		layout += " alone"
-	}
-	picture := node("div", layout, "", v.cluster())
-	for _, part := range v.parts {
-		picture.Append(v.part(part))
-	}
-	return picture
-}
-
-// classes returns the classes of a box or an arrow.
-func (v view) classes(shape, part string) string {
-	class := "start-" + shape + " is-" + part
-	if part == v.subject {
-		class += " subject"
-	}
-	if part == v.active {
-		class += " active"
-	}
-	stopped := part != cluster && !v.engine().Running()
-	if stopped {
-		class += " stopped"
-	}
-	if v.cut(part) {
-		class += " cut"
-	}
-	return class
-}
-
-func (v view) cut(part string) bool { return v.held[podWatch] && (part == watch || part == events) }
-
-func (v view) box(part, title string, body ...*dom.Node) *dom.Node {
-	return node("div", v.classes("box", part), "", append([]*dom.Node{node("b", "", v.Text(title))}, body...)...)
-}
-
-func (v view) cluster() *dom.Node {
-	wants := node("div", "start-wants", "", node("b", "", "web"), node("span", "", v.count("start.wants", v.wants())))
-	if slices.Contains(v.actions, More) {
-		wants.Append(
-			v.button(Fewer, "", "−", v.offers(Fewer)).Set("aria-label", v.Text("start.fewer")),
-			v.button(More, "", "+", v.offers(More)).Set("aria-label", v.Text("start.more")))
-	}
-	pods := node("div", "start-pods", "")
-	for i, name := range v.slots {
-		class, label := "start-pod", "Pod"
-		if name == "" {
-			class, label = class+" missing", v.Text("start.missing")
-		} else if slices.Contains(v.created, name) {
-			class += " new"
-		}
-		pod := node("span", class, label)
-		if slices.Contains(v.actions, Delete) {
-			pod = v.button(Delete+" "+strconv.Itoa(i), class, label, name != "")
-			if name != "" {
-				pod.Set("aria-label", v.count("start.delete", i+1))
-			}
-		}
-		pods.Append(pod)
-	}
-	return v.box(cluster, "start.part.cluster", wants, pods)
-}
-
-func (v view) part(part string) *dom.Node {
-	stopped := node("span", "", v.Text("start.state.stopped"))
-	running := v.engine().Running()
-	switch {
-	case part == reconcile:
-		title := "start.part.reconcile"
-		if v.id == "controller" { // the next step introduces the name Reconcile
-			title = "start.part.controller"
-		}
-		return v.box(part, title, node("span", "", v.reconcileState()).Set("aria-live", "polite"))
-	case (part == informer || part == queue) && !running:
-		return v.box(part, "start.part."+part, stopped)
-	case part == informer:
-		return v.box(part, "start.part.informer", node("span", "", v.count("start.state.cache", len(v.values("cache.Pod")))))
-	case part == queue && len(v.values("q")) == 0:
-		return v.box(part, "start.part.queue", node("span", "", v.Text("start.state.empty")))
-	case part == queue:
-		name, _, _ := strings.Cut(v.values("q")[0], ":") // without its priority
-		return v.box(part, "start.part.queue", node("span", "start-name", name))
-	}
-	return node("div", v.classes("arrow", part), "", node("span", "", v.arrowLabel(part)))
-}
-
-// values returns the items of one of the simulator's lists or sets.
-func (v view) values(name string) []string {
-	list, _ := engine.ParseView(v.engine().Program(), name) // the names are constants
-	return strings.Fields(strings.Trim(v.engine().Value(list, 0), "[]{}"))
-}
-
-func (v view) reconcileState() string {
-	switch {
-	case !v.engine().Running():
-		return v.Text("start.state.stopped")
-	case v.polls() && (v.awaitsPoll() || !v.acted):
-		_, due, _ := strings.Cut(strings.Join(v.values("heap"), ""), "@")
-		at, _ := time.ParseDuration(due)
-		return v.count("start.state.poll", int((at-time.Duration(v.world.Now()))/time.Second))
-	case !v.compared:
-		return v.Text("start.state.idle")
-	}
-	return v.Text("start.state.compared", "wants", strconv.Itoa(v.wanted), "has", strconv.Itoa(v.found))
-}
-
-func (v view) arrowLabel(part string) string {
-	switch {
-	case v.cut(part):
-		return v.Text("start.arrow.cut")
-	case part == watch || part == events:
-		return v.Text("start.arrow.watch")
-	case part == adds && v.changes > 1:
-		return "×" + strconv.Itoa(v.changes)
-	case part == direct && v.fetches > 0:
-		return v.count("start.arrow.fetches", v.fetches)
-	case part == direct || part == reads:
-		return v.Text("start.arrow.reads")
-	case part == writes && v.written > 0 && v.wrote == script.Create:
-		return v.count("start.arrow.creates", v.written)
-	case part == writes && v.written > 0:
-		return v.count("start.arrow.deletes", v.written)
-	case part == writes:
-		return v.Text("start.arrow.writes")
-	}
-	return ""
 }
 
 func (v view) controls() *dom.Node {

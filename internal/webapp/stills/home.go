@@ -81,14 +81,11 @@ func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
 	embed := env
 	embed.Embed = true
 	v := homePreview{
-		Page:  home.Screen(env, m.Figure(env)).AppendJSON(nil),
-		Embed: home.Screen(embed, m.Figure(embed)).AppendJSON(nil),
-		Palettes: map[string]string{
-			"light": still.Vars(draw.Light()), "hc-light": still.Vars(draw.HighContrast(false)),
-			"dark": still.Vars(draw.Dark()), "hc-dark": still.Vars(draw.HighContrast(true)),
-		},
-		Labels: map[string]string{"pause": env.Text("front.pause"), "resume": env.Text("front.resume"), "kept": env.Text("narration.kept")},
-		Width:  env.Size.W, Height: env.Size.H, Ms: ms,
+		Page:     home.Screen(env, m.Figure(env)).AppendJSON(nil),
+		Embed:    home.Screen(embed, m.Figure(embed)).AppendJSON(nil),
+		Palettes: palettes(),
+		Labels:   map[string]string{"pause": env.Text("front.pause"), "resume": env.Text("front.resume"), "kept": env.Text("narration.kept")},
+		Width:    env.Size.W, Height: env.Size.H, Ms: ms,
 	}
 	var shown home.Summary
 	clip := animation.Sample(ms, func(ms int) diagram.Frame {
@@ -151,4 +148,12 @@ func encodeSprite(s *animation.Sprite) []float64 {
 		numbers = append(numbers, float64(k.Ms-start), k.X, k.Y, k.Extent)
 	}
 	return numbers
+}
+
+// palettes returns the CSS variables of each theme.
+func palettes() map[string]string {
+	return map[string]string{
+		"light": still.Vars(draw.Light()), "hc-light": still.Vars(draw.HighContrast(false)),
+		"dark": still.Vars(draw.Dark()), "hc-dark": still.Vars(draw.HighContrast(true)),
+	}
 }

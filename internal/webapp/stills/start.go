@@ -12,17 +12,18 @@ import (
 
 // startPreview is what web/preview.js needs to step through "Start here" in one language.
 type startPreview struct {
-	Title string            `json:"title"`
-	Steps []json.RawMessage `json:"steps"`
+	Title    string            `json:"title"`
+	Steps    []json.RawMessage `json:"steps"`
+	Palettes map[string]string `json:"palettes"`
 }
 
 // writeStart writes start.LANG.json.
 func writeStart(dir string) error {
 	for _, lang := range scenarios.Languages {
 		say := text.For(lang).Text
-		v := startPreview{Title: say("start.title")}
+		v := startPreview{Title: say("start.title"), Palettes: palettes()}
 		for n := range start.Steps() {
-			card := start.Open(n).View(start.Env{Text: say, Onward: "#s=" + start.Onward + "&step=" + strconv.Itoa(start.OnwardStep)})
+			card := start.Open(n).View(start.Env{Lang: lang, Text: say, Onward: "#s=" + start.Onward + "&step=" + strconv.Itoa(start.OnwardStep)})
 			v.Steps = append(v.Steps, card.AppendJSON(nil))
 		}
 		if err := save(filepath.Join(dir, "start."+lang+".json"), v); err != nil {
