@@ -64,6 +64,5 @@ func Actions(l *scenarios.Lesson) (all []Action) {
 	for _, entry := range l.CourseSection("en").Of(coursefile.Action) {
 		all = append(all, Action{lesson: scenarios.Find(l.ID), ID: entry.ID, Commands: entry.Get("commands")})
 	}
-	slices.SortStableFunc(all, func(a, b Action) int { return cmp.Compare(a.Step(), b.Step()) })
 	return all
 }

@@ -101,6 +101,9 @@ func TestEveryLessonOffersActionsWhoseCaptionsHold(t *testing.T) {
 				t.Errorf("%s: %v", a.Label(), failure)
 			}
 		}
+		if !slices.IsSortedFunc(Actions(l), func(a, b Action) int { return a.Step() - b.Step() }) {
+			t.Errorf("%s: list the actions in the order of their steps", l.File)
+		}
 		if len(perStep) == 0 && Position(l) > 0 {
 			t.Errorf("the reader cannot act in %s", l.ID)
 		}
