@@ -67,6 +67,11 @@ func TestViewerOpensADroppedRecording(t *testing.T) {
 	p.Wait(title + ` !== ` + first)
 	p.Click("moment")
 	p.Wait(`document.querySelector('.v-diagram svg text') && location.hash.includes('tab=loop')`)
+	const drawing = `document.querySelector('.v-diagram svg')`
+	p.Wait(`(window.before ??= ` + drawing + `, ` + drawing + `.querySelector('animateMotion') || document.querySelector('[data-act=next-event][data-value="1"]').click())`)
+	if Eval[bool](p, `before.isConnected`) {
+		t.Error("a step reuses the drawing, so its motion does not start")
+	}
 	p.Click("lang")
 	p.waitForText(".v-tab[aria-pressed=true]", "控制循环")
 }

@@ -24,6 +24,9 @@ type picture struct {
 	summary string // for screen readers
 }
 
+// phoneLoopHeight leaves room for the notes of objects, px. The page scrolls.
+const phoneLoopHeight = 600
+
 // projectionRadius is how many events around the playhead the pipeline diagram replays.
 const projectionRadius = 64
 
@@ -136,7 +139,12 @@ func (m *Model) draw(lang string) {
 	if cause := m.shownCause(); cause != 0 {
 		steps = explain.New(m.a, lang).Cause(cause)
 	}
-	d := loop.Build(moment, loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps})
+	view := loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps}
+	if m.narrow() {
+		view.W, _ = loop.Size(layout)
+		view.H = phoneLoopHeight
+	}
+	d := loop.Build(moment, view)
 	m.picture = picture{shapes: d.Shapes, w: d.W, h: d.H, caption: loop.Caption(moment, lang), summary: d.Summary()}
 	if m.stepped {
 		m.picture.trips = d.Trips()

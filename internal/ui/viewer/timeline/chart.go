@@ -200,9 +200,15 @@ func hasFailed(r *analysis.Reconcile) bool {
 // failures counts the failed reconciles in equal parts of the chart. Controller 0 means all.
 func (c *Chart) failures(controller analysis.ControllerID, parts int) []int {
 	counts := make([]int, parts)
-	for i := range c.Reconciles {
-		if r := &c.Reconciles[i]; hasFailed(r) && (controller == 0 || c.Keys[r.Key].Controller == controller) {
-			counts[max(0, min(parts-1, int(c.xOf(r.Start)/c.Width*float64(parts))))]++
+	controllers := c.Controllers
+	if controller != 0 {
+		controllers = controllers[controller : controller+1]
+	}
+	for i := range controllers {
+		for _, id := range controllers[i].Reconciles {
+			if r := &c.Reconciles[id]; hasFailed(r) {
+				counts[max(0, min(parts-1, int(c.xOf(r.Start)/c.Width*float64(parts))))]++
+			}
 		}
 	}
 	return counts
