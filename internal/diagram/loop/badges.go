@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -49,15 +50,20 @@ func (l leg) is(other leg) bool {
 	return l.op == other.op && l.component == other.component && l.listener == other.listener
 }
 
-// paintBadges numbers the steps of the chain, as the "Why?" panel does.
+// paintBadges numbers the steps of the chain, as the "Why?" panel does, and marks the track between them.
 func (p *painter) paintBadges() {
 	radius := p.token / 3
+	var previous point
 	for n, step := range p.drawnChain() {
 		i := slices.IndexFunc(p.legs, p.legOf(step).is)
 		if i < 0 {
 			continue
 		}
 		at, number := &p.legs[i].badge, strconv.Itoa(n+1)
+		if way := p.tracks.Route(previous, *at); len(way) > 1 {
+			diagram.PaintTrack(&p.rails, 2, way...).Stroke = draw.Text2
+		}
+		previous = *at
 		p.As("badge:"+number, func() {
 			p.Disc(at.X, at.Y, radius, draw.Text, draw.None, 0)
 			p.Words(at.X, at.Y+4.2, minText, draw.Middle, draw.Bg, draw.Bold(number))

@@ -56,6 +56,14 @@ func (p *painter) cardLines(c *card, width float64, n int) [][]draw.Run {
 			*last = joined
 		case len(lines) < n && fits(width, run):
 			lines = append(lines, line(run))
+		case i == 0 && c.alarmed: // no other note may take its place
+			pieces := wrapped(run, width)
+			isWhole := !slices.ContainsFunc(pieces, func(piece []draw.Run) bool { return !fits(width, piece...) })
+			if isWhole && len(lines)+len(pieces) <= n {
+				return append(lines, pieces...)
+			}
+			lines[0][0].Ink = draw.Err
+			return lines[:min(len(lines), n)]
 		}
 	}
 	return lines[:min(len(lines), n)]

@@ -32,7 +32,11 @@ func (p *painter) paintHandlers(r *row, informer rect) {
 			p.barrier(pt(area.Centre().X, y), p.tone)
 			p.write(p.below(area.X, area.Right(), y, area.Bottom()), draw.Middle, wrapped(draw.Regular(p.say("noHandler")), area.W)...)
 		}
-		shown := p.chooseHandlers(r, max(1, int(area.H/(p.titleH+p.air+p.gutter))))
+		height := p.titleH + p.air + p.gutter
+		if p.describesHandlers(r) {
+			height += p.lineH + p.air
+		}
+		shown := p.chooseHandlers(r, max(1, int(area.H/height)))
 		for i := range shown {
 			p.paintHandler(r, &shown[i], band(area, i, len(shown)), y, len(r.handlers)-len(shown))
 		}

@@ -118,6 +118,9 @@ func (p *painter) informerTitle(r *row, status draw.Run, width float64) []draw.R
 	if status.Text == p.say("cache.stale") {
 		short.Text = p.say("stale")
 	}
+	if rest := width - draw.Width(line(kind, grey("  ")), minText); !p.simulated && rest > 4*minText { // a long selector
+		short.Text = draw.Ellipsis(short.Text, rest, minText, short.Bold, false)
+	}
 	if status.Text != "" {
 		status.Text, short.Text = "  "+status.Text, "  "+short.Text
 	}

@@ -3,6 +3,7 @@ package loop
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
@@ -92,7 +93,13 @@ func (p *painter) paintKeys(s shelf, row, words rect) {
 	if s.total == 0 {
 		return
 	}
-	_, per := p.paintTokens(s, row, !p.vertical, nil)
+	var up siding
+	if y := row.Centre().Y; p.hasSecondRow(s, row, words) {
+		up = func(at point) []point { return []point{pt(at.X, y)} }
+		row.H += p.token + 4
+		words = words.Inset(layout.Insets{Top: p.token + 4})
+	}
+	_, per := p.paintTokens(s, row, !p.vertical, up)
 	free := p.linesIn(words.H)
 	add := func(id string, lines ...[]draw.Run) {
 		p.As(id, func() { p.write(words, draw.Middle, lines...) })
@@ -114,6 +121,13 @@ func (p *painter) paintKeys(s shelf, row, words rect) {
 	if free > 0 {
 		add(c.ID, p.keyLines(&c, words.W, free)...)
 	}
+}
+
+// hasSecondRow reports whether the keys of a side track need two rows to stay tokens, and have room for them.
+func (p *painter) hasSecondRow(s shelf, row, words rect) bool {
+	columns := int((row.W + 4) / (p.token + 4))
+	needsTwo := columns < s.total && s.total <= 2*columns
+	return needsTwo && strings.HasPrefix(s.place, laterPlace) && p.linesIn(words.H-p.token-4) >= 3
 }
 
 // keyLines returns a key's label in at most n lines. In one line, a delay matters more than a name.

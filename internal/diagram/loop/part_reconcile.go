@@ -137,10 +137,13 @@ func (p *painter) paintWorkers(c *controller, room rect) (hidden int) {
 
 // workerName names a worker and its key, and its controller if there are several.
 func (p *painter) workerName(c *controller, w state.Worker, width float64) []draw.Run {
-	const readable = 70 // px of a shortened key
+	const readable = 70 // px of a shortened name
 	name := grey(clean(w.Name))
-	if full := grey(label(p.rec, c.id) + " " + name.Text); len(p.controllers) > 1 && fits(width, full) {
-		name = full
+	if len(p.controllers) > 1 {
+		own := grey(label(p.rec, c.id))
+		if rest := width - draw.Width(line(name, grey(" ")), minText); rest >= readable || fits(rest, own) {
+			name.Text = p.flow.Style.Names.Fit(own, minText, rest) + " " + name.Text
+		}
 	}
 	key := draw.Bold(cardName(c.Name(w.Key)))
 	rest := width - draw.Width(line(name, draw.Bold(" ")), minText)

@@ -74,7 +74,7 @@ func (p *painter) paintWrite() {
 	}
 	p.emphasise(isSubject, part{what: writePart}, func() {
 		room.W = min(room.W, max(draw.Width(lines[0], p.size), draw.Width(lines[1], p.size))+2*p.pad)
-		room = room.Inset(layout.Even(0, -1))
+		room = between(room.X, room.Y-1, room.Right(), min(room.Bottom()+1, p.reconcile.Bottom()-1))
 		if plate := box(&p.back, room, 6, draw.Plate, draw.None); isSubject {
 			plate.Fill = draw.Lit
 		}

@@ -108,15 +108,33 @@ func (p *painter) paintCrowd(s shelf, r rect, way siding) {
 		words = words.Inset(layout.Insets{Top: p.lineH})
 	}
 	c := s.card(s.pinned)
-	lines := p.footnote(&c, words.W, min(p.linesIn(words.H), maxCardLines))
+	n := p.linesIn(words.H)
+	if besideOthers := n - (s.total - 1); besideOthers >= 2 {
+		n = besideOthers
+	}
+	lines := p.footnote(&c, words.W, min(n, maxCardLines))
 	item := p.find(s.place, p.dot(c.component, c.key).Key, 0)
 	isSubject := c.subject != part{}
 	p.emphasise(isSubject, c.subject, func() {
 		p.outlineIf(isSubject, layout.Square(item.At, p.token+6), p.token/4)
 		p.putLabel(&c, words, lines)
 	})
+	p.nameOthers(s, words.Inset(layout.Insets{Top: float64(len(lines)) * p.lineH}))
 	if len(lines) > 0 && !p.vertical {
 		p.noteOwner(&c, pt(words.X-2, words.Y+p.lineH/2))
+	}
+}
+
+// nameOthers gives each token but the pinned one a line, if all of them fit.
+func (p *painter) nameOthers(s shelf, words rect) {
+	if s.total-1 > min(p.linesIn(words.H), maxLabelled) {
+		return
+	}
+	for i := range s.total {
+		if c := s.card(i); i != s.pinned {
+			p.putLabel(&c, words, p.footnote(&c, words.W, 1))
+			words.Y += p.lineH
+		}
 	}
 }
 
