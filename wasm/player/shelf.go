@@ -91,7 +91,6 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	v.Detail.Asked = h.Run.Asks(h.Step)
 	shown := stepview.At(h.Line, h.Step, v, p.Lang())
 	shown.View.Options.Sizer = nil // one step does not need the layout of its chapter
-	shown.Loop.Closed = true
 	d := shown.Draw()
 	return Picture{Shapes: d.Shapes, W: d.W, H: d.H}, true
 }

@@ -82,7 +82,6 @@ func (s Screen) drawDiagram() Picture {
 	s.Pipeline.Layout = scene.Embed
 	step := stepview.At(line, line.Last(), s.Pipeline, s.Teller.Lang)
 	step.Emphasised = false
-	step.Loop.Closed = true
 	pic := step.Draw()
 	return Picture{Shapes: pic.Shapes, W: pic.W, H: pic.H, Title: s.DescribeWay()}
 }

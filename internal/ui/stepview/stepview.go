@@ -29,7 +29,8 @@ type Step struct {
 	Built     *loop.Diagram // the result of BuildLoop, if the caller has it
 }
 
-// At returns step n of a timeline. It completes the view with what the timeline knows.
+// At returns step n of a timeline, for a picture that cannot be clicked. It completes the view with what the
+// timeline knows.
 func At(line *model.Timeline, n int, v scene.View, lang string) Step {
 	s := Step{Line: line, N: n, State: line.At(n), Emphasised: n > line.First()}
 	v.Prev = line.At(n - 1)
@@ -38,7 +39,7 @@ func At(line *model.Timeline, n int, v scene.View, lang string) Step {
 	v.Subject = line.Step(n).Subject
 	v.Options.Sizer = line.Sizer(n)
 	s.View = v
-	s.Loop = loop.View{Layout: v.Layout, Lang: lang}
+	s.Loop = loop.View{Layout: v.Layout, Lang: lang, Closed: true}
 	return s
 }
 
