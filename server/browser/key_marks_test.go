@@ -82,7 +82,17 @@ func TestPointingAtAKeyMarksItEverywhere(t *testing.T) {
 			tapAt(p, x, y)
 			marked()
 			p.Follow("#s=control-loop&predict=0&step=2")
-			p.Wait(noKeyMarks + ` && !document.querySelector('[data-mention]')`)
+			const inLoop = `document.querySelector('.app.loop h1 [data-mention="web"]')`
+			p.Wait(noKeyMarks + ` && ` + inLoop)
+			p.Settle()
+			p.Move(centreOfElement(p, inLoop))
+			p.Wait(ringsInStage + `.length >= 2`)
+			x, y = centreOfElement(p, ringsInStage+`[0]`)
+			p.Move(1, 1)
+			p.Wait(noKeyMarks)
+			p.Move(x, y)
+			named("Widget web")
+			p.Wait(inLoop + `.hasAttribute('data-marked')`)
 		})
 	}
 }

@@ -12,6 +12,7 @@ import (
 var movedPackages = map[string]string{
 	"internal/ui/flow":     "internal/diagram/flow",
 	"internal/ui/layout":   "internal/diagram/layout",
+	"internal/loopview":    "internal/diagram/loop",
 	"internal/ui/loopview": "internal/diagram/loop",
 	"internal/ui/pipeline": "internal/diagram/pipeline",
 }
