@@ -26,11 +26,15 @@ var testedGo = []string{"go1.26", "go1.27"}
 // toolchain is the output of "go env -json".
 type toolchain struct{ GOVERSION, GOROOT, GOMODCACHE string }
 
+func (t toolchain) isTested() bool {
+	release, _, _ := strings.Cut(t.GOVERSION, " ")
+	return slices.Contains(testedGo, version.Lang(release))
+}
+
 // whyNoStubs returns why the standard library cannot be stubbed with t, or "" if it can. The
 // Ebitengine patches, which include the idle patch, do not depend on the Go version.
 func (t toolchain) whyNoStubs() string {
-	release, _, _ := strings.Cut(t.GOVERSION, " ")
-	if !slices.Contains(testedGo, version.Lang(release)) {
+	if !t.isTested() {
 		return fmt.Sprintf("the standard library patches are tested with %s, not %s", strings.Join(testedGo, " and "), t.GOVERSION)
 	}
 	if strings.HasPrefix(t.GOROOT, t.GOMODCACHE+string(filepath.Separator)) {
@@ -41,8 +45,11 @@ func (t toolchain) whyNoStubs() string {
 
 // inlining returns flags that turn inlining off except in the code that determines the frame rate.
 // That makes the download about a tenth smaller.
-func inlining() []string {
+func (t toolchain) inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
+	if t.isTested() { // stack buffers for slices add another 1%, but a later compiler may lack this switch
+		flags[0] += " -d=variablemakehash=n"
+	}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
 	}
@@ -64,7 +71,7 @@ func link(ctx context.Context, unpatched bool, pkgs ...string) (t toolchain, err
 	if err := goJSON(ctx, &t, "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE"); err != nil {
 		return t, err
 	}
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, inlining()...)
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=ondemand", "-o", built}, t.inlining()...)
 	if !unpatched {
 		modfile, err := patchEbitengine(ctx)
 		if err != nil {
