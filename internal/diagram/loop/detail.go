@@ -9,7 +9,7 @@ import (
 
 // Detail adapts the diagram to a lesson. The zero value suits a recording or the playground.
 type Detail struct {
-	NoHandlers   bool // a handler is only an arrow, unless it is the step's subject
+	NoHandlers   bool // a handler has no description, unless it is the step's subject
 	NoGeneration bool // objects do not show metadata.generation
 	FieldOwners  bool // objects on the API server show who owns each field
 }

@@ -132,7 +132,8 @@ func (f *frame) serverCard(r *row, it state.Item) card {
 		return c
 	}
 	c.owner = f.ownerOf(r, it)
-	c.alarmed = len(c.notes) > 0 && c.notes[0] == f.say("owner.none")
+	needsOwner := slices.ContainsFunc(r.handlers, func(h handler) bool { return h.Kind == "Owns" })
+	c.alarmed = needsOwner && len(c.notes) > 0 && c.notes[0] == f.say("owner.none")
 	if f.isIntro() {
 		c.Version, c.notes = "", []string{f.view.Intro.Wants}
 	}

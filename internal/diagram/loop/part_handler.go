@@ -202,10 +202,14 @@ func (p *painter) handlerLines(h *handler, width float64, n int) (lines [][]draw
 	case h.call.Start != 0 || p.asked:
 		mapping = wrapped(grey(p.mapping(h)), width)
 	}
+	if mapping != nil && predicate == nil {
+		heading = line(draw.Inked(p.say("handler"), draw.Text3))
+	}
+	needsHeading := predicate != nil || mapping != nil && h.Kind != "" // otherwise, the title says "handler"
 	switch total := len(predicate) + len(mapping); {
 	case total > n && mapping != nil:
 		return mapping
-	case total < n && predicate != nil:
+	case total < n && needsHeading:
 		lines = append(lines, heading)
 	}
 	return slices.Concat(lines, predicate, mapping)

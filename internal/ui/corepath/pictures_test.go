@@ -80,9 +80,6 @@ var parts = []struct{ said, drawn string }{
 	{`\bW1\b`, "W1|processing"}, // the compact pipeline draws a worker as its key in the processing set
 }
 
-// anArrow matches a caption that points at a part which is drawn as an arrow without a label.
-var anArrow = regexp.MustCompile(`The arrow from [\w ]+ is the [\w ]+|的箭头是[^，。]+`)
-
 func TestEveryPartThatACaptionNamesIsDrawn(t *testing.T) {
 	for _, part := range parts {
 		said, label := regexp.MustCompile("(?i)"+part.said), regexp.MustCompile("(?i)"+part.drawn)
@@ -90,7 +87,7 @@ func TestEveryPartThatACaptionNamesIsDrawn(t *testing.T) {
 			for _, lang := range scenarios.Languages {
 				for _, engine := range l.Engines {
 					for n, step := range pictures(l, lang, engine) {
-						name := said.FindString(anArrow.ReplaceAllString(l.Said(lang, l.Items[n].Beat, engine), ""))
+						name := said.FindString(l.Said(lang, l.Items[n].Beat, engine))
 						for _, p := range step {
 							if name != "" && !label.MatchString(strings.Join(slices.Concat(p.titles, p.labels), "\n")) {
 								t.Errorf("%s@%d (%s, %s, %s): the caption names %q, which is not drawn", l.ID, n, lang, engine, p.window, name)

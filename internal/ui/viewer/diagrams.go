@@ -140,9 +140,11 @@ func (m *Model) draw(lang string) {
 		steps = explain.New(m.a, lang).Cause(cause)
 	}
 	view := loop.View{Layout: layout, Lang: lang, Controller: m.component(), Only: true, Key: m.a.KeyName(m.key), Steps: steps}
+	view.W, view.H = loop.Size(layout)
 	if m.narrow() {
-		view.W, _ = loop.Size(layout)
 		view.H = phoneLoopHeight
+	} else if w := max(loop.MinWideW, m.width-2*scene.Margin); w < view.W { // scaling would shrink the labels
+		view.W, view.H = w, view.H*w/view.W
 	}
 	d := loop.Build(moment, view)
 	m.picture = picture{shapes: d.Shapes, w: d.W, h: d.H, caption: loop.Caption(moment, lang), summary: d.Summary()}
