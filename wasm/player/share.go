@@ -103,6 +103,7 @@ func (m Take) do(p *Player) {
 		svg, w, h := sharedPicture(p)
 		p.emit(Download{File: p.fileName(".png"), Text: svg, PNG: true, W: w, H: h})
 	case standaloneWhat:
+		p.Share.Said = tell.Message("standalone.preparing")
 		p.emit(Get{What: standaloneWhat, URL: p.env.Web + standalone.AssetsFile})
 	case "trace":
 		lines, err := p.traceIn(p.writeTrace)
