@@ -56,9 +56,12 @@ func Total(moves []Move) (ms float64) {
 }
 
 // Within speeds moves up in place so that they take at most ms, and returns them.
-func Within(moves []Move, ms float64) []Move {
+func Within(moves []Move, ms float64) []Move { return Stretch(moves, min(ms, Total(moves))) }
+
+// Stretch changes the pace of moves in place so that they take exactly ms, and returns them.
+func Stretch(moves []Move, ms float64) []Move {
 	total := Total(moves)
-	for i := 0; total > ms && i < len(moves); i++ {
+	for i := 0; total > 0 && i < len(moves); i++ {
 		moves[i].StartMs *= ms / total
 		moves[i].DurMs *= ms / total
 	}

@@ -12,8 +12,8 @@ type Picture struct {
 	Tone   draw.Ink // the colour of the step's subject, or None
 	Boxes  Boxes
 
-	// Trips plans the motion that ends in Shapes.
-	Trips func() []Move
+	// Acts returns the motion that ends in Shapes, in at least one act.
+	Acts func() []Act
 	// Summary describes the picture for a screen reader. It returns "" if the step's caption does that.
 	Summary func() string
 }
@@ -29,6 +29,9 @@ const (
 	Reconcile
 )
 
+// Trips plans the whole motion.
+func (p Picture) Trips() []Move { return Join(p.Acts()) }
+
 // Still returns the shapes for a reader who sees no motion, with the last trip marked.
 func (p Picture) Still() []draw.Shape { return MarkLastTrip(p.Shapes, p.Trips()) }
 
@@ -41,7 +44,7 @@ func (p Picture) Within(w, h float64) Picture {
 	fit, trips := p.fitted(k*p.W, k*p.H), p.Trips
 	p.Shapes, p.Boxes = fit.Shapes, fit.Boxes
 	p.W, p.H = k*p.W, k*p.H
-	p.Trips = func() []Move { return ScaleMoves(trips(), k) }
+	p.Acts = func() []Act { return Planned(ScaleMoves(trips(), k)) }
 	return p
 }
 

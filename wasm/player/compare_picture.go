@@ -82,9 +82,9 @@ func (p *Player) comparisonMove(pic Picture) Move {
 	from, to := p.rivalsBeforeWalk(), p.Rivals()
 	if p.walked.what == "back" || p.walked.what == "unpart" {
 		pic.Shapes, _, _ = p.comparison(from)
-		return playback("engines", pic, p.comparisonTrips(to, from), rewind)
+		return playback("engines", pic, diagram.Planned(p.comparisonTrips(to, from)), rewind)
 	}
-	return playback("engines", pic, p.comparisonTrips(from, to), p.Head.Speed)
+	return playback("engines", pic, diagram.Planned(p.comparisonTrips(from, to)), p.Head.Speed)
 }
 
 func (p *Player) comparisonTrips(earlier, later []*Playhead) []scene.Move {

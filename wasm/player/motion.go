@@ -123,7 +123,7 @@ func (p *Player) moves(k pictureKey) Move {
 	default:
 		end = p.draw(k).step
 	}
-	return playback(w.what, Picture{end.Shapes, end.W, end.H, p.Spoken()}, end.Trips(), speed)
+	return playback(w.what, Picture{end.Shapes, end.W, end.H, p.Spoken()}, end.Acts(), speed)
 }
 
 // undoneStep returns the step or the part that a walk back has left, as it was drawn.
@@ -148,17 +148,17 @@ func undoneStep(p *Player) stepview.Step {
 // rewind is the speed of a step back.
 const rewind = -2
 
-// playback plays the moves that lead to a picture. A negative speed starts at their end.
-func playback(what string, end Picture, moves []diagram.Move, speed float64) Move {
-	length, start := diagram.Total(moves), 0.0
+// playback plays the acts that lead to a picture. A negative speed starts at their end.
+func playback(what string, end Picture, acts []diagram.Act, speed float64) Move {
+	frames := diagram.NewSequence(end.Shapes, acts)
+	length, start := frames.Ms, 0.0
 	if speed < 0 {
 		start = length
 	}
-	frames := diagram.NewPlayback(end.Shapes, moves)
 	return Move{
 		What: what, Ms: length / math.Abs(speed), W: end.W, H: end.H, Title: end.Title,
-		Frame:  func(ms float64) []draw.Shape { return diagram.At(end.Shapes, moves, start+ms*speed) },
-		Layers: func(ms float64) diagram.Frame { return frames.At(start + ms*speed) },
+		Frame:  func(ms float64) []draw.Shape { return frames.Shapes(start + ms*speed) },
+		Layers: func(ms float64) diagram.Frame { return frames.Frame(start + ms*speed) },
 	}
 }
 

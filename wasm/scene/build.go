@@ -27,7 +27,7 @@ func Draw(s *state.State, events []trace.Event, v View) diagram.Picture {
 	k := v.scaleOf(d)
 	pic := diagram.Picture{Shapes: scaled(d.Shapes, k), Boxes: pipeline.Boxes(d.Parts, k)}
 	pic.W, pic.H = v.Size()
-	pic.Trips = func() []Move { return Trips(v.Prev, s, events, v) }
+	pic.Acts = func() []diagram.Act { return diagram.Planned(Trips(v.Prev, s, events, v)) }
 	pic.Summary = func() string { return "" }
 	return pic
 }

@@ -209,6 +209,8 @@ func (p *painter) handlerLines(h *handler, width float64, n int) (lines [][]draw
 	switch total := len(predicate) + len(mapping); {
 	case total > n && mapping != nil:
 		return mapping
+	case total >= n && h.call.FilteredBy != 0: // the predicate's name alone could mean the opposite
+		return [][]draw.Run{line(draw.Run{Text: p.say("filtered"), Ink: draw.Err, Bold: true})}
 	case total < n && needsHeading:
 		lines = append(lines, heading)
 	}

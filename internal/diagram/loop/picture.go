@@ -7,7 +7,7 @@ import (
 
 // Picture returns the diagram in the form that it shares with a pipeline.
 func (d *Diagram) Picture() diagram.Picture {
-	return diagram.Picture{Shapes: d.Shapes, W: d.W, H: d.H, Tone: d.Tone, Boxes: pipeline.Boxes(d.Parts, 1), Trips: d.Trips, Summary: d.Summary}
+	return diagram.Picture{Shapes: d.Shapes, W: d.W, H: d.H, Tone: d.Tone, Boxes: pipeline.Boxes(d.Parts, 1), Acts: d.acts, Summary: d.Summary}
 }
 
 // Around is like Picture, but its Informer box is that of the pipeline that s opens.

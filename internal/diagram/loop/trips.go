@@ -1,6 +1,7 @@
 package loop
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -9,18 +10,38 @@ import (
 
 // Trips returns the motion of the diagram's step: the states that its events lead through, and the tokens that
 // travel between them. It ends in the diagram, and takes at most diagram.MaxStepMs.
-func (d *Diagram) Trips() []diagram.Move {
+func (d *Diagram) Trips() []diagram.Move { return diagram.Join(d.acts()) }
+
+// actBeats is the number of beats that are planned at once.
+const actBeats = 3
+
+func (d *Diagram) acts() (acts []diagram.Act) {
 	beats, isSample := sample(joinTrains(d.frame.readBeats()))
-	if beats == nil {
-		return nil
+	t := &planner{still: d.painted, isSample: isSample}
+	if len(beats) > 0 && !isSample && !d.frame.asked { // badges lie on the tracks
+		t.final = &beats[len(beats)-1]
 	}
-	t := &planner{replay: newReplay(d.frame), still: d.painted, isSample: isSample}
-	t.Token = t.still.token
-	for i := range beats {
-		endsInStill := i == len(beats)-1 && !isSample && !d.frame.asked // badges lie on the tracks
-		t.play(&beats[i], endsInStill)
+	if len(beats) <= actBeats {
+		return diagram.Planned(t.plan(beats))
 	}
-	return t.Moves()
+	pace := min(1, diagram.MaxStepMs/usualMs(beats))
+	for some := range slices.Chunk(beats, actBeats) {
+		ms := pace * usualMs(some)
+		acts = append(acts, diagram.Act{Ms: ms, Plan: func() []diagram.Move { return diagram.Stretch(t.plan(some), ms) }})
+	}
+	return acts
+}
+
+// usualMs returns how long some beats take if their ways have the usual length.
+func usualMs(beats []beat) (ms float64) {
+	const hopMs = 330 + diagram.StopMs
+	for _, b := range beats {
+		ms += hopMs + diagram.TrainMs*float64(len(b.causes)-1)
+		if b.effects != nil {
+			ms += hopMs + diagram.TrainMs*float64(len(b.effects)-1)
+		}
+	}
+	return ms
 }
 
 // planner puts the beats of a step on a schedule.
@@ -29,12 +50,25 @@ type planner struct {
 	replay   *replay
 	still    *painter
 	shown    *painter // the latest state on the schedule
+	final    *beat    // it leads to the still, or is nil
 	isSample bool
 	drawn    int // states
 }
 
+// plan returns the moves of consecutive beats.
+func (t *planner) plan(beats []beat) []diagram.Move {
+	t.Schedule, t.shown, t.drawn = diagram.Schedule{}, nil, 0
+	for i := range beats {
+		t.play(&beats[i])
+	}
+	return t.Moves()
+}
+
 // draw paints the state after an event.
 func (t *planner) draw(seq uint64) *painter {
+	if t.replay == nil || t.replay.seq > seq {
+		t.replay = newReplay(t.still.frame)
+	}
 	f := t.replay.after(seq)
 	f.isSample = t.isSample
 	if t.drawn == len(f.Run.passing) {
@@ -53,17 +87,17 @@ func (t *planner) show(p *painter, at float64) {
 	t.shown = p
 }
 
-func (t *planner) play(b *beat, endsInStill bool) {
+func (t *planner) play(b *beat) {
 	if t.shown == nil || b.resumes || t.needsNewPart(b) {
 		t.show(t.draw(b.first-1), t.End)
 	}
 	after := t.still
-	if !endsInStill || b.effects != nil {
+	if b != t.final || b.effects != nil {
 		after = t.draw(b.last)
 	}
 	t.Token = after.token
 	before, changed := t.shown, t.End+diagram.SettleMs/2
-	if train := plan(b.causes, before, after); train != nil {
+	if train := findWays(b.causes, before, after); train != nil {
 		changed = t.Bring(train, t.End)
 		t.Slide(slides(before, after), changed)
 	} else {
@@ -71,8 +105,9 @@ func (t *planner) play(b *beat, endsInStill bool) {
 	}
 	t.show(after, changed)
 	start := t.End
-	for _, effect := range plan(b.effects, after, after) {
-		if effect.ID == "" || before.item(effect.ID) != nil && effect.To != requestPlace {
+	for _, effect := range findWays(b.effects, after, after) {
+		hasSetOut := before.item(effect.ID) != nil && effect.To != requestPlace
+		if effect.ID == "" || hasSetOut {
 			continue
 		}
 		t.Hide(effect.ID, changed, t.Travel(effect.Trip, start))
@@ -86,8 +121,8 @@ func (t *planner) needsNewPart(b *beat) bool {
 	return isMissing && t.shown.simulated && t.shown.To < b.first-1
 }
 
-// plan finds the ways of some hops from one state to another. It leaves out those whose places are not drawn.
-func plan(hops []hop, before, after *painter) (train []diagram.Arrival) {
+// findWays returns the trips of some hops from one state to another. It leaves out those whose places are not drawn.
+func findWays(hops []hop, before, after *painter) (train []diagram.Arrival) {
 	if before.places != after.places {
 		return nil
 	}

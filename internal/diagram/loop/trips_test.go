@@ -236,3 +236,23 @@ func TestBoxesStayStillWhileThePartsDo(t *testing.T) {
 		}
 	}
 }
+
+func TestActsMakeTheSameFramesInAnyOrder(t *testing.T) {
+	dice, line := rand.New(rand.NewPCG(86, 0)), lesson(t, "owns")
+	several := 0
+	for n := 1; n <= line.Last(); n++ {
+		pic := loop.Build(line.Loop(n, 0), loop.View{}).Picture()
+		moves, acts := pic.Trips(), pic.Acts()
+		several += min(len(acts)-1, 1)
+		frames := diagram.NewSequence(pic.Shapes, acts)
+		for range 8 {
+			ms := dice.Float64() * frames.Ms * 1.1
+			if got, want := fmt.Sprint(frames.Frame(ms).Shapes), fmt.Sprint(diagram.At(pic.Shapes, moves, ms)); got != want {
+				t.Fatalf("step %d at %v ms:\n%s\nwant\n%s", n, ms, got, want)
+			}
+		}
+	}
+	if several < 3 {
+		t.Errorf("only %d steps have several acts", several)
+	}
+}
