@@ -2,7 +2,6 @@ package loop
 
 import (
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/diagram"
@@ -105,43 +104,18 @@ func (p *painter) putLabel(c *card, r rect, lines [][]draw.Run) {
 
 // putPlate draws a card on a plate, which is outlined if the card is the subject.
 func (p *painter) putPlate(c *card, r rect, contents func()) {
-	const radius = 7
 	isSubject := c.subject != part{}
 	fill := draw.Plate
 	if isSubject {
 		fill = draw.Lit
 	}
-	box(&p.back, r, radius, fill, draw.Line).ID = c.ID
+	box(&p.back, r, plateRadius, fill, draw.Line).ID = c.ID
 	p.emphasise(isSubject, c.subject, func() {
-		p.outlineIf(isSubject, r, radius)
+		p.outlineIf(isSubject, r, plateRadius)
+		if isSubject { // a still marks the trips of this object
+			outline := &p.Out[len(p.Out)-1]
+			outline.ID, outline.Piece = c.ID, draw.Focus
+		}
 		contents()
 	})
-}
-
-// halves splits a name at the word boundary that is closest to its middle.
-func halves(s string) []string {
-	if first, second, ok := strings.Cut(s, ", "); ok {
-		return []string{first + ",", second}
-	}
-	best := 0
-	for i := 1; i < len(s); i++ {
-		boundary := strings.IndexByte(" -/.(", s[i-1]) >= 0 || 'A' <= s[i] && s[i] <= 'Z'
-		if boundary && max(i, len(s)-i) < max(best, len(s)-best) {
-			best = i
-		}
-	}
-	if best == 0 {
-		return []string{s}
-	}
-	return []string{strings.TrimSpace(s[:best]), s[best:]}
-}
-
-// fitNote is like fitField, but never leaves the word "changed" or "removed" without its field.
-func (p *painter) fitNote(note string, width float64) string {
-	fitted := fitField(note, width)
-	if fitted == note || fitted != p.say("field.changed") && fitted != p.say("field.removed") {
-		return fitted
-	}
-	path, _, _ := strings.Cut(note, ": ")
-	return shortPath(path+": ", width-draw.TextWidth(": "+fitted, minText, false, false)) + ": " + fitted
 }

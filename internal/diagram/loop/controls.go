@@ -67,7 +67,7 @@ func (p *painter) paintControls() {
 	p.slot(ManagerSlot, c.Manager, p.manager.X, p.manager.Bottom()+flow.ButtonGap)
 	for i, r := range p.rows {
 		if box := p.lanes[i].informer; box.H > 0 && len(p.rows) <= maxWatchSlots && !p.stopped {
-			p.slot(WatchSlot+r.kind, c.Watch, (p.server.Right()+box.X-c.Watch.Width())/2, p.railY(box)+p.gutter/2+p.lineH+2)
+			p.slot(WatchSlot+r.kind, c.Watch, (p.server.Right()+box.X-c.Watch.Width())/2, p.railY(box)+p.gutter/2+p.air/2+p.lineH+4)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 type demand struct {
 	kinds     [MaxInformers]kindDemand // by row
 	queues    int
+	keys      int // in one lane
 	channel   bool
 	footer    bool    // some components are only counted
 	lags      bool    // a watch has a status or pending events
@@ -33,6 +34,7 @@ const (
 	maxCardLines = 4
 	maxLineEm    = 15
 	maxLabelled  = 8 // cards in one place
+	laneKeys     = 4
 )
 
 func em(runs ...draw.Run) float64 { return min(draw.Width(runs, 1), maxLineEm) }
@@ -61,6 +63,7 @@ func (d *demand) include(f *frame) {
 		}
 	}
 	for _, c := range f.controllers {
+		d.keys = max(d.keys, min(len(c.Queue), laneKeys))
 		for _, k := range c.Keys[:min(len(c.Keys), maxLabelled)] {
 			d.keyEm = max(d.keyEm, em(draw.Bold(c.Name(k.ID))))
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -105,66 +104,6 @@ func (f *frame) fieldOwner(rv int64, path string) string {
 		}
 	}
 	return "kubectl"
-}
-
-// fitField shortens a note such as "status.phase: Ready" by dropping the start of its path, then the
-// start of a long value, and then the whole path.
-func fitField(note string, width float64) string {
-	fits := func(s string) bool { return draw.TextWidth(s, minText, false, false) <= width }
-	path, value, ok := strings.Cut(note, ": ")
-	if fits(note) {
-		return note
-	} else if !ok {
-		return strings.Replace(note, "generation ", "gen. ", 1)
-	}
-	path = path[strings.IndexByte(path, '.')+1:] + ": "
-	switch {
-	case fits(path + value):
-		return path + value
-	case strings.Contains(value, "/") && fits(path+value[strings.LastIndexByte(value, '/')+1:]): // without its domain
-		return path + value[strings.LastIndexByte(value, '/')+1:]
-	case fits(value) && strings.ContainsFunc(value, unicode.IsLetter): // a word says more than its field
-		return value
-	case len(value) <= 4: // a small number needs its field
-		return shortPath(path, width-draw.TextWidth(": "+value, minText, false, false)) + ": " + value
-	case !strings.ContainsFunc(value, unicode.IsDigit): // the end of a word means nothing, but that of a time does
-		return wholeWords(value, width)
-	}
-	for rest := []rune(value); !fits(path+value) && len(rest) > 4; {
-		rest = rest[1:]
-		value = "…" + string(rest)
-	}
-	if !fits(path + value) {
-		return value
-	}
-	return path + value
-}
-
-// shortPath abbreviates the last words of a field's name until it fits, as in "observedGen.".
-func shortPath(path string, width float64) string {
-	path = strings.TrimSuffix(path, ": ")
-	if at := strings.LastIndexFunc(path, unicode.IsUpper); at > 0 && len(path) > at+3 {
-		if short := path[:at+3] + "."; draw.TextWidth(short, minText, false, false) <= width {
-			return short
-		}
-	}
-	return wholeWords(path, width)
-}
-
-// wholeWords shortens a name such as "example.com/cleanup" to its last word, or else its first, if that
-// fits. It returns s if neither does.
-func wholeWords(s string, width float64) string {
-	last := s[strings.LastIndexAny(s, "/.- ")+1:]
-	first := last
-	if at := strings.IndexFunc(last[min(1, len(last)):], unicode.IsUpper); at >= 0 {
-		first = last[:at+1] + "…"
-	}
-	for _, short := range []string{last, first} {
-		if draw.TextWidth(short, minText, false, false) <= width {
-			return short
-		}
-	}
-	return s
 }
 
 // informerStatus says why an informer is not simply watching everything, and whether that is an error.

@@ -102,7 +102,7 @@ func (f *frame) omitted() string {
 // plainBox is the look of the parts outside the four boxes.
 var plainBox = flow.Box{Fill: draw.Plate, Edge: draw.Neutral}
 
-const boxRadius = 9
+const boxRadius, plateRadius = 9, 7
 
 func box(c *draw.Canvas, r rect, radius float64, fill, stroke draw.Ink) *draw.Shape {
 	return c.Box(r.X, r.Y, r.W, r.H, radius, fill, stroke, 1.25)

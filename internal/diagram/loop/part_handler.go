@@ -95,7 +95,10 @@ func (p *painter) paintHandler(r *row, h *handler, area rect, fromY float64, omi
 		p.barrier(pt(station.X+p.gutter/2+6, y), draw.Err)
 	}
 	p.paintNotes(r, h, waiting, station)
-	title := p.handlerTitle(r, h, area.W)
+	title := p.handlerTitle(r, h, area.W-p.pad)
+	if h.call.FilteredBy != 0 && lines != nil && p.linesIn(words.H) == 0 {
+		title = lines[0]
+	}
 	if n := len(h.listener.Pending); n > 1 && !p.hasRoomForBadges() {
 		count := draw.Bold(" ×" + draw.Number(n))
 		title = firstFitting(area.W, append(title, count), line(count))

@@ -57,22 +57,26 @@ func (p *painter) paintKind(r *row, i int) {
 	s, area := p.serverShelf(r), p.lanes[i].objects
 	var whole part
 	for _, it := range p.parts {
-		if it.what == objectPart && it.kind == r.kind && (s.pinned < 0 || s.card(s.pinned).subject == part{}) {
+		isOfKind := it.what == objectPart && it.kind == r.kind
+		if isOfKind && (s.pinned < 0 || s.card(s.pinned).subject == part{}) {
 			whole = it
 		}
 	}
 	p.emphasise(whole != part{}, whole, func() {
 		first := len(p.Out)
 		p.paintObjects(r, s, p.kinds[i].server, p.paintKindTitle(r, area))
-		if whole == (part{}) {
-			return
+		if whole != (part{}) {
+			p.outlineIf(true, between(area.X-2, area.Y, area.Right()-1, p.bottomFrom(first)+p.pad), boxRadius)
 		}
-		used := rect{X: area.X - 2, Y: area.Y, W: area.W + 1}
-		for j := range p.Out[first:] {
-			used.H = max(used.H, diagram.Bounds(&p.Out[first+j]).Bottom()+p.pad-area.Y)
-		}
-		p.outlineIf(true, used, boxRadius)
 	})
+}
+
+// bottomFrom returns how far down the tokens and labels reach, from the shape first on.
+func (p *painter) bottomFrom(first int) (y float64) {
+	for i := first; i < len(p.Out); i++ {
+		y = max(y, diagram.Bounds(&p.Out[i]).Bottom())
+	}
+	return y
 }
 
 // paintKindTitle returns the room for the objects.
@@ -104,6 +108,9 @@ func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
 	}
 	junction := p.junction(home)
 	way := func(at point) []point {
+		if at.Y < junction.Y+p.pad {
+			return []point{pt(junction.X, at.Y), pt(junction.X, junction.Y+2*p.pad)}
+		}
 		if at.Y < p.workerY-p.token/2 {
 			return []point{pt(junction.X, at.Y), pt(junction.X, at.Y-p.pad)}
 		}
@@ -141,6 +148,9 @@ func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
 		p.paintColumn(s, d, area, tokenX, way)
 	default:
 		area.W = min(p.writeX-p.gutter/2, area.Right()) - area.X
-		p.paintCrowd(s, area, way)
+		first := len(p.Out)
+		p.paintCrowd(s, area.Inset(layout.Insets{Left: 3, Top: 2}), way)
+		area.H = min(area.H, p.bottomFrom(first)+3-area.Y)
+		box(&p.back, area, plateRadius, draw.Plate, draw.Line)
 	}
 }

@@ -32,7 +32,11 @@ func (t *tree) build() {
 	t.buildInformers()
 	lane := t.titleH + t.air + 2*t.gutter
 	queues := float64(max(t.queues, 1))
-	t.queueNode = t.sizedPart(4*t.gutter+8, 2*t.gutter+min(max(t.keyEm, 6.6), 10)*t.size, queues*lane, lane+4*t.lineH)
+	floor := 4*t.gutter + 8
+	if t.w >= MinWideW {
+		floor = max(floor, float64(t.keys)*(t.token+4)+2*(t.gutter-t.pad))
+	}
+	t.queueNode = t.sizedPart(floor, 2*t.gutter+min(max(t.keyEm, 6.6), 10)*t.size, queues*lane, lane+4*t.lineH)
 	height := 2*t.gutter + 2*t.lineH + 2*t.pad - 4 + 2.5*t.air
 	if t.vertical {
 		height += t.titleH + 2*t.lineH + t.pad

@@ -87,7 +87,7 @@ func (p *painter) paintRow(s shelf, d shelfDemand, r rect, way siding) {
 		for _, runs := range lines {
 			widest = max(widest, draw.Width(runs, p.size))
 		}
-		plate := between(left, r.Y-3, left+min(cell-3, widest+2*p.pad), words.Y+float64(len(lines))*p.lineH+1)
+		plate := between(left, r.Y-3, left+min(cell-3, widest+2*p.pad), min(words.Y+float64(len(lines))*p.lineH+1, r.Bottom()-1))
 		p.putPlate(&c, plate, func() {
 			p.put(&c, s.place, at, way(at)...)
 			p.putLabel(&c, words, lines)
