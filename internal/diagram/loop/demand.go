@@ -19,12 +19,12 @@ type demand struct {
 
 type kindDemand struct {
 	shown, watched, external bool
-	server, cache            shelfDemand
+	server, cache            listDemand
 	handlers                 int
 }
 
-// shelfDemand describes the cards of one place.
-type shelfDemand struct {
+// listDemand describes the cards of one place.
+type listDemand struct {
 	cards, lines int
 	em, kindEm   float64 // the widths of the widest line and of the kind
 }
@@ -53,8 +53,8 @@ func (d *demand) include(f *frame) {
 		k.watched = f.drawsInformer(r)
 		k.external = r.external
 		k.handlers = max(k.handlers, len(r.handlers))
-		k.server.include(f.serverShelf(r), r.kind)
-		k.cache.include(f.cacheShelf(r), r.kind)
+		k.server.include(f.serverTokens(r), r.kind)
+		k.cache.include(f.cacheTokens(r), r.kind)
 		d.lags = d.lags || f.watchStatus(r) != "" || len(f.components[r.informer].pending) > 1
 		for j := range r.handlers {
 			if h := &r.handlers[j]; f.describesHandlers(r) {
@@ -80,7 +80,7 @@ func (d *demand) hasPartsOf(f *frame) bool {
 	return len(f.controllers) <= d.queues && (d.channel || !f.hasChannel())
 }
 
-func (d *shelfDemand) include(s shelf, kind string) {
+func (d *listDemand) include(s tokenList, kind string) {
 	const sampled = 4
 	d.cards = max(d.cards, min(s.total, maxLabelled+1))
 	d.kindEm = em(draw.Regular(kind))

@@ -54,7 +54,7 @@ func (f *frame) introDemand() demand {
 	d := demand{queues: 1, lags: true}
 	for i, r := range f.rows {
 		if r.kind == f.view.Intro.Kind {
-			d.kinds[i] = kindDemand{shown: true, watched: true, server: shelfDemand{cards: IntroPods, lines: 2, em: 7}, cache: shelfDemand{cards: IntroPods, lines: 1, em: 10}}
+			d.kinds[i] = kindDemand{shown: true, watched: true, server: listDemand{cards: IntroPods, lines: 2, em: 7}, cache: listDemand{cards: IntroPods, lines: 1, em: 10}}
 		}
 	}
 	return d
@@ -74,23 +74,23 @@ func (p *painter) paintCluster() {
 	}
 	for _, r := range p.rows {
 		if r.kind == p.view.Intro.Kind {
-			p.paintObjects(r, p.podShelf(r), shelfDemand{cards: IntroPods - 1, lines: 2}, pods)
+			p.paintObjects(r, p.podTokens(r), listDemand{cards: IntroPods - 1, lines: 2}, pods)
 		} else {
-			p.paintObjects(r, p.serverShelf(r), shelfDemand{cards: 1, lines: 2}, owner)
+			p.paintObjects(r, p.serverTokens(r), listDemand{cards: 1, lines: 2}, owner)
 		}
 	}
 	p.paintOwners()
 }
 
-// podShelf returns the wanted and the surplus Pods. A missing one keeps its place.
-func (p *painter) podShelf(r *row) shelf {
+// podTokens returns the wanted and the surplus Pods. A missing one keeps its place.
+func (p *painter) podTokens(r *row) tokenList {
 	names := slices.Clone(p.view.Intro.Pods)
 	for _, it := range r.server.Server.Objects.Items {
 		if name := p.rec.Text(it.Key); !slices.Contains(names, name) { // this step deletes it
 			names = append(names, name)
 		}
 	}
-	s := shelf{place: placeOf(serverPlace, r.resource), component: r.resource, total: len(names), pinned: -1}
+	s := tokenList{place: placeOf(serverPlace, r.resource), component: r.resource, total: len(names), pinned: -1}
 	s.key = func(i int) trace.ID {
 		key, _ := p.rec.Lookup(names[i])
 		return key
@@ -112,7 +112,7 @@ func (p *painter) podShelf(r *row) shelf {
 func (p *painter) paintIntroCache(r *row, frame rect, y float64) {
 	room := between(frame.X+p.pad+2, frame.Y, p.readX-p.token/2, frame.Bottom())
 	p.title(room, line(draw.Bold(p.say("part.informer"))))
-	s := p.objectShelf(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
+	s := p.objectTokens(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, nil), p.cacheCard)
 	room = p.below(room.X-2, room.Right()+p.pad, y+p.pad, room.Bottom())
 	used, _ := p.paintTokens(s, room, false, func(at point) []point { return []point{pt(at.X, y)} })
 	words := room.Inset(layout.Insets{Top: cmp.Or(used, p.token) + p.pad})

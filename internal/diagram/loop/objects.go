@@ -45,13 +45,13 @@ func (f *frame) missing(r *row) (items []state.Item) {
 // hasSelector reports whether an informer has a selector.
 func (f *frame) hasSelector(r *row) bool { return f.rec.Components()[r.informer].Selector != "" }
 
-func (f *frame) serverShelf(r *row) shelf {
+func (f *frame) serverTokens(r *row) tokenList {
 	items := withAbsent(r.server.Server.Objects.Items, f.removed(r))
-	return f.objectShelf(r, serverPlace, r.resource, items, f.serverCard)
+	return f.objectTokens(r, serverPlace, r.resource, items, f.serverCard)
 }
 
-func (f *frame) cacheShelf(r *row) shelf {
-	return f.objectShelf(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, f.missing(r)), f.cacheCard)
+func (f *frame) cacheTokens(r *row) tokenList {
+	return f.objectTokens(r, cachePlace, r.informer, withAbsent(r.cache.Store.Items, f.missing(r)), f.cacheCard)
 }
 
 // withAbsent adds the items without an object. A short list is in the order in which its keys first appeared, so
@@ -68,8 +68,8 @@ func withAbsent(items, absent []state.Item) []state.Item {
 	return items
 }
 
-func (f *frame) objectShelf(r *row, place string, holder trace.ComponentID, items []state.Item, describe func(*row, state.Item) card) shelf {
-	s := shelf{place: placeOf(place, holder), component: cmp.Or(r.informer, r.resource), total: len(items), pinned: f.pin(r, holder, items)}
+func (f *frame) objectTokens(r *row, place string, holder trace.ComponentID, items []state.Item, describe func(*row, state.Item) card) tokenList {
+	s := tokenList{place: placeOf(place, holder), component: cmp.Or(r.informer, r.resource), total: len(items), pinned: f.pin(r, holder, items)}
 	s.key = func(i int) trace.ID { return items[i].Key }
 	s.card = func(i int) card {
 		c := describe(r, items[i])

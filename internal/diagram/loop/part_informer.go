@@ -20,7 +20,7 @@ func (f *frame) drawsInformer(r *row) bool {
 
 // paintInformer draws the informer of row i with its cache.
 func (p *painter) paintInformer(r *row, i int) {
-	frame, s := p.lanes[i].informer, p.cacheShelf(r)
+	frame, s := p.lanes[i].informer, p.cacheTokens(r)
 	y, isSubject := p.railY(frame), p.about(cachePart, r.kind)
 	room := between(frame.X+p.pad, frame.Y, p.readX-p.token/2, frame.Bottom()-1)
 	p.stop(s.place, pt(room.X+p.gutter/2, y))
@@ -67,7 +67,7 @@ func (p *painter) paintInformerTitle(r *row, name []draw.Run, title, frame rect)
 }
 
 // paintCache hangs the objects below the track at y. If that would hide some of their labels, they lie on the track.
-func (p *painter) paintCache(s shelf, d shelfDemand, room rect, y float64) {
+func (p *painter) paintCache(s tokenList, d listDemand, room rect, y float64) {
 	on := between(room.X, y-p.token/2, room.Right(), room.Bottom())
 	under := on.Inset(layout.Insets{Top: p.gutter + 2 + p.air})
 	up := func(at point) []point { return []point{pt(at.X, y)} }

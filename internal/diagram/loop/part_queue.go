@@ -42,7 +42,7 @@ func (p *painter) paintQueue(i int) {
 	c, section := &p.controllers[i], p.queueOf(i)
 	y := p.railY(section)
 	room := section.Inset(layout.Even(p.gutter-3, 0))
-	ready, later := p.readyShelf(c), p.laterShelf(c)
+	ready, later := p.readyTokens(c), p.laterTokens(c)
 	if p.view.Intro.NoWatch {
 		return
 	}
@@ -89,7 +89,7 @@ func (p *painter) paintQueueTitle(i int, section, room rect) {
 }
 
 // paintKeys draws a row of keys. It labels all of them, or else counts them and labels the pinned one.
-func (p *painter) paintKeys(s shelf, row, words rect) {
+func (p *painter) paintKeys(s tokenList, row, words rect) {
 	if s.total == 0 {
 		return
 	}
@@ -124,7 +124,7 @@ func (p *painter) paintKeys(s shelf, row, words rect) {
 }
 
 // hasSecondRow reports whether the keys of a side track need two rows to stay tokens, and have room for them.
-func (p *painter) hasSecondRow(s shelf, row, words rect) bool {
+func (p *painter) hasSecondRow(s tokenList, row, words rect) bool {
 	columns := int((row.W + 4) / (p.token + 4))
 	needsTwo := columns < s.total && s.total <= 2*columns
 	return needsTwo && strings.HasPrefix(s.place, laterPlace) && p.linesIn(words.H-p.token-4) >= 3
@@ -148,13 +148,13 @@ func (f *frame) keyCard(c *controller, key trace.ID, prefix string) card {
 	return card{Card: flow.Card{ID: id, Name: cardName(c.Name(key)), Focus: isExplained}, objectRef: objectRef{c.id, key}}
 }
 
-func (f *frame) keyShelf(c *controller, place string, keys []trace.ID, describe func(i int) card) shelf {
+func (f *frame) keyTokens(c *controller, place string, keys []trace.ID, describe func(i int) card) tokenList {
 	key := func(i int) trace.ID { return keys[i] }
-	return shelf{placeOf(place, c.id), c.id, len(keys), slices.Index(keys, f.why.Key), key, describe}
+	return tokenList{placeOf(place, c.id), c.id, len(keys), slices.Index(keys, f.why.Key), key, describe}
 }
 
-func (p *painter) readyShelf(c *controller) shelf {
-	return p.keyShelf(c, queuePlace, c.Queue, func(i int) card {
+func (p *painter) readyTokens(c *controller) tokenList {
+	return p.keyTokens(c, queuePlace, c.Queue, func(i int) card {
 		k, _ := c.Key(c.Queue[i])
 		it := p.keyCard(c, k.ID, "")
 		if p.hasRoomForBadges() {
@@ -169,8 +169,8 @@ func (p *painter) readyShelf(c *controller) shelf {
 	})
 }
 
-// laterShelf returns the keys that wait for their own reconcile to end, and then the delayed keys.
-func (f *frame) laterShelf(c *controller) shelf {
+// laterTokens returns the keys that wait for their own reconcile to end, and then the delayed keys.
+func (f *frame) laterTokens(c *controller) tokenList {
 	var keys []trace.ID
 	for i := range c.Keys {
 		if k := &c.Keys[i]; k.Bits&trace.Processing != 0 && k.Bits&(trace.Dirty|trace.Queued) != 0 {
@@ -181,7 +181,7 @@ func (f *frame) laterShelf(c *controller) shelf {
 	for _, wait := range waits {
 		keys = append(keys, wait.Key)
 	}
-	return f.keyShelf(c, laterPlace, keys, func(i int) card {
+	return f.keyTokens(c, laterPlace, keys, func(i int) card {
 		if i < dirty {
 			it := f.keyCard(c, keys[i], "again:")
 			if !f.isIntro() {

@@ -54,7 +54,7 @@ func (l *places) junction(box rect) point {
 // paintKind draws the objects of row i. It outlines the kind if the subject is all of it, or an object that does
 // not exist.
 func (p *painter) paintKind(r *row, i int) {
-	s, area := p.serverShelf(r), p.lanes[i].objects
+	s, area := p.serverTokens(r), p.lanes[i].objects
 	var whole part
 	for _, it := range p.parts {
 		isOfKind := it.what == objectPart && it.kind == r.kind
@@ -101,7 +101,7 @@ func (p *painter) paintKindTitle(r *row, area rect) rect {
 	return between(area.X, top, area.Right(), area.Bottom())
 }
 
-func (p *painter) paintObjects(r *row, s shelf, d shelfDemand, area rect) {
+func (p *painter) paintObjects(r *row, s tokenList, d listDemand, area rect) {
 	home := p.server
 	if r.external {
 		home = p.outside

@@ -55,9 +55,9 @@ func (f *frame) underway(r *row) (events []watchEvent) {
 	return events
 }
 
-func (f *frame) watchShelf(r *row) shelf {
+func (f *frame) watchTokens(r *row) tokenList {
 	events := f.underway(r)
-	s := shelf{place: placeOf(watchPlace, r.informer), component: r.informer, total: len(events), pinned: -1}
+	s := tokenList{place: placeOf(watchPlace, r.informer), component: r.informer, total: len(events), pinned: -1}
 	s.key = func(i int) trace.ID { return events[i].key }
 	s.card = func(i int) card {
 		e := events[i]
@@ -82,7 +82,7 @@ func (p *painter) paintWatch(r *row, i int) {
 	} else {
 		p.track(pt(p.watchX, max(start.Y, y+p.token)), pt(p.watchX, y), pt(p.readX, y))
 	}
-	s, isSubject := p.watchShelf(r), p.about(watchPart, r.kind)
+	s, isSubject := p.watchTokens(r), p.about(watchPart, r.kind)
 	p.stop(s.place, pt(right-p.gutter/2-1, y))
 	p.legs = append(p.legs, leg{op: trace.FIFOPush, component: r.informer, badge: pt(left, y)})
 	p.emphasise(isSubject, part{watchPart, r.kind, ""}, func() {
@@ -120,7 +120,7 @@ func (p *painter) watchLabel(r *row, width float64) draw.Run {
 }
 
 // labelEvents counts the events on a watch, and gives the version of a single one.
-func (p *painter) labelEvents(r *row, s shelf, room rect) {
+func (p *painter) labelEvents(r *row, s tokenList, room rect) {
 	lines := [][]draw.Run{firstFitting(room.W, line(grey(p.count("events", s.total))), line(grey(draw.Number(s.total))))}
 	if rv := s.card(0).Which; s.total == 1 && rv != 0 {
 		lines = [][]draw.Run{line(grey(version(rv)))}

@@ -102,7 +102,7 @@ func (t *tree) buildSources() {
 		}
 	}
 	if inside == nil {
-		inside = append(inside, t.kindNode(shelfDemand{}))
+		inside = append(inside, t.kindNode(listDemand{}))
 	}
 	t.serverNode = t.sourceBox(inside)
 	if t.vertical {
@@ -128,7 +128,7 @@ func (t *tree) sourceBox(kinds []*layout.Node) *layout.Node {
 	return box
 }
 
-func (t *tree) kindNode(d shelfDemand) *layout.Node {
+func (t *tree) kindNode(d listDemand) *layout.Node {
 	least := t.lineH + 2 + t.gutter
 	label := d.em*t.size + t.pad
 	if t.vertical {

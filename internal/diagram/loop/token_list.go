@@ -10,9 +10,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// shelf is the tokens of one place. It is drawn in the largest form that fits: a column of cards, a row of tokens
+// tokenList is the tokens of one place. It is drawn in the largest form that fits: a column of cards, a row of tokens
 // above their labels, or a crowd of tokens or dots. No label stands between a token and its track.
-type shelf struct {
+type tokenList struct {
 	place     string
 	component trace.ComponentID
 	total     int
@@ -25,7 +25,7 @@ type shelf struct {
 type siding func(token point) []point
 
 // columnLines returns how many lines each card of a column gets in a height, or 0 if the cards do not fit.
-func (m *metrics) columnLines(s shelf, d shelfDemand, h float64) int {
+func (m *metrics) columnLines(s tokenList, d listDemand, h float64) int {
 	pitch := h / float64(max(s.total, 1))
 	if s.total > maxLabelled || pitch < m.token+m.pad {
 		return 0
@@ -34,7 +34,7 @@ func (m *metrics) columnLines(s shelf, d shelfDemand, h float64) int {
 }
 
 // paintColumn draws cards from the top of r, with their tokens at x, which is near one of r's sides.
-func (p *painter) paintColumn(s shelf, d shelfDemand, r rect, x float64, way siding) {
+func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way siding) {
 	words := between(x+p.gutter/2+p.pad/2, 0, r.Right(), 0)
 	if x > r.Centre().X {
 		words = between(r.X+p.pad, 0, x-p.token/2, 0)
@@ -60,7 +60,7 @@ func (p *painter) paintColumn(s shelf, d shelfDemand, r rect, x float64, way sid
 }
 
 // rowLines returns how many lines each card of a row gets in r, or 0 if the cards do not fit.
-func (m *metrics) rowLines(s shelf, d shelfDemand, r rect) int {
+func (m *metrics) rowLines(s tokenList, d listDemand, r rect) int {
 	const readable = 96 // px of a longer name
 	if s.total > maxLabelled {
 		return 0
@@ -75,7 +75,7 @@ func (m *metrics) rowLines(s shelf, d shelfDemand, r rect) int {
 }
 
 // paintRow draws tokens along the top of r, with their labels below.
-func (p *painter) paintRow(s shelf, d shelfDemand, r rect, way siding) {
+func (p *painter) paintRow(s tokenList, d listDemand, r rect, way siding) {
 	cell := min(r.W/float64(s.total), max(d.em*p.size+3*p.pad, r.W/float64(max(d.cards, 1))))
 	for i := range s.total {
 		c := s.card(i)
@@ -97,7 +97,7 @@ func (p *painter) paintRow(s shelf, d shelfDemand, r rect, way siding) {
 }
 
 // paintCrowd draws tokens or dots from the top of r, and the label of the pinned or first token below them.
-func (p *painter) paintCrowd(s shelf, r rect, way siding) {
+func (p *painter) paintCrowd(s tokenList, r rect, way siding) {
 	s.pinned = max(s.pinned, 0)
 	tokens := r
 	tokens.H = max(p.token, r.H-2*p.lineH-2)
@@ -126,7 +126,7 @@ func (p *painter) paintCrowd(s shelf, r rect, way siding) {
 }
 
 // nameOthers gives each token but the pinned one a line, if all of them fit.
-func (p *painter) nameOthers(s shelf, words rect) {
+func (p *painter) nameOthers(s tokenList, words rect) {
 	if s.total-1 > min(p.linesIn(words.H), maxLabelled) {
 		return
 	}
@@ -151,7 +151,7 @@ func (p *painter) scale(per int) []draw.Run { return line(grey(p.shared("scale",
 
 // paintTokens fills r with tokens, or else with dots. It returns the height that it used, and how many items a dot
 // stands for. The siding can be nil for one row on a track.
-func (p *painter) paintTokens(s shelf, r rect, fromRight bool, way siding) (used float64, per int) {
+func (p *painter) paintTokens(s tokenList, r rect, fromRight bool, way siding) (used float64, per int) {
 	const mostTokens = 40
 	pitch := p.token + 4
 	columns, rows := max(1, int((r.W+4)/pitch)), max(1, int((r.H+4)/pitch))
@@ -176,7 +176,7 @@ func (p *painter) paintTokens(s shelf, r rect, fromRight bool, way siding) (used
 	return used, 1
 }
 
-func (p *painter) paintDots(s shelf, r rect, fromRight bool, way siding) (per int) {
+func (p *painter) paintDots(s tokenList, r rect, fromRight bool, way siding) (per int) {
 	list := flow.List{Place: s.place, Total: s.total}
 	list.Dot = func(i int) diagram.Token { return p.dot(s.component, s.key(i)) }
 	if s.pinned >= 0 {
