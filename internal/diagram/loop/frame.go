@@ -177,7 +177,8 @@ func (f *frame) chooseRows() {
 	chosen, n := make([]bool, len(f.sources)), 0
 	choose := func(id trace.ComponentID) {
 		for i, s := range f.sources {
-			if id != 0 && (s.informer == id || s.resource == id) && !chosen[i] && n < most {
+			matches := id != 0 && (s.informer == id || s.resource == id)
+			if matches && !chosen[i] && n < most {
 				chosen[i], n = true, n+1
 			}
 		}

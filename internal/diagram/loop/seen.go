@@ -25,7 +25,8 @@ func (f *frame) inferServer(r *row) {
 		} else if isAhead {
 			r.server.Apply(trace.Event{Op: trace.ServerPut, Key: v.Key, Val: v.Object})
 		}
-		if isExpected := isCached || !v.Removed && !f.hasSelector(r); isAhead && isExpected {
+		isExpected := isCached || !v.Removed && !f.hasSelector(r)
+		if isAhead && isExpected {
 			r.ahead = append(r.ahead, watchEvent{v.Key, v.RV})
 		}
 		if ref := (objectRef{r.resource, v.Key}); uint64(v.Seq) > f.From {

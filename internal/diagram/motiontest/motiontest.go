@@ -90,13 +90,15 @@ func (m Motion) wayFault(move *diagram.Move) string {
 		ms := move.StartMs + move.DurMs*(float64(i)+0.5)/samples
 		at, shapes := point(diagram.Position(move, ms)), m.Held(ms)
 		isRestingDot := body.W < diagram.SmallToken
-		if !isRestingDot && !isOnTrack(at, shapes) && !isOnTrack(at, next) && !isOnTrack(at, m.Held(move.StartMs)) {
+		hasTrack := isOnTrack(at, shapes) || isOnTrack(at, next) || isOnTrack(at, m.Held(move.StartMs))
+		if !isRestingDot && !hasTrack {
 			return fmt.Sprintf("leaves the tracks at %.0f", at)
 		}
 		token := layout.Square(at, body.W-2*blankAroundLetters)
 		for j := range shapes {
 			s := &shapes[j]
-			if s.Kind != draw.Words || s.Key != "" || math.Abs(s.Y-at.Y) > 2*body.W || !token.Overlaps(diagram.Bounds(s)) {
+			isLabel := s.Kind == draw.Words && s.Key == ""
+			if !isLabel || math.Abs(s.Y-at.Y) > 2*body.W || !token.Overlaps(diagram.Bounds(s)) {
 				continue
 			}
 			hides := func(other diagram.Move) bool {
