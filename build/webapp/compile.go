@@ -47,8 +47,8 @@ func (t toolchain) whyNoStubs() string {
 // That makes the download about a tenth smaller.
 func (t toolchain) inlining() []string {
 	flags := []string{"-gcflags=all=-l"}
-	if t.isTested() { // stack buffers for slices add another 1%, but a later compiler may lack this switch
-		flags[0] += " -d=variablemakehash=n"
+	if t.isTested() { // three more optimisations add 1%, but a later compiler may lack their switches
+		flags[0] += " -d=variablemakehash=n,literalallochash=n,noopendefer"
 	}
 	for _, tree := range []string{"runtime", "internal", "math", "sync", "unicode", "slices", "strings"} {
 		flags = append(flags, "-gcflags="+tree+"/...=")
