@@ -47,7 +47,7 @@ func TestControlLoopIsExploredAndFixed(t *testing.T) {
 	p.Wait(`!document.querySelector('#loop-editor').value.includes('Wigdet') && !document.querySelector('loop-editor .failed')`)
 }
 
-// The shapes of every step's subject are checked in loop. This test checks that the page covers
+// The shapes of every step's subject are checked in package loop. This test checks that the page covers
 // neither them nor the caption, and that the caption has the subject's colour.
 func TestNothingCoversTheDiagramOrTheCaption(t *testing.T) {
 	t.Parallel()

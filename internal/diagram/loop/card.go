@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -103,13 +104,18 @@ func (p *painter) putLabel(c *card, r rect, lines [][]draw.Run) {
 }
 
 // putPlate draws a card on a plate, which is outlined if the card is the subject.
-func (p *painter) putPlate(c *card, r rect, contents func()) {
+func (p *painter) putPlate(c *card, r rect, isTight bool, contents func()) {
 	isSubject := c.subject != part{}
 	fill := draw.Plate
 	if isSubject {
 		fill = draw.Lit
 	}
-	box(&p.back, r, plateRadius, fill, draw.Line).ID = c.ID
+	plate := box(&p.back, r, plateRadius, fill, draw.Line)
+	plate.ID = c.ID
+	if isTight { // an edge would touch the label
+		plate.Stroke = draw.None
+		r = r.Inset(layout.Insets{Right: -3, Bottom: -3})
+	}
 	p.emphasise(isSubject, c.subject, func() {
 		p.outlineIf(isSubject, r, plateRadius)
 		if isSubject { // a still marks the trips of this object

@@ -35,7 +35,7 @@ func (m *metrics) columnLines(s tokenList, d listDemand, h float64) int {
 
 // paintColumn draws cards from the top of r, with their tokens at x, which is near one of r's sides.
 func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way siding) {
-	words := between(x+p.gutter/2+p.pad/2, 0, r.Right(), 0)
+	words := between(x+p.gutter/2+p.pad/2, 0, r.Right()-2, 0)
 	if x > r.Centre().X {
 		words = between(r.X+p.pad, 0, x-p.token/2, 0)
 	}
@@ -51,7 +51,7 @@ func (p *painter) paintColumn(s tokenList, d listDemand, r rect, x float64, way 
 		lines := p.cardLines(&c, words.W, p.linesIn(pitch-p.pad))
 		words.H = float64(len(lines)) * p.lineH
 		words.Y = at.Y - words.H/2
-		p.putPlate(&c, plate, func() {
+		p.putPlate(&c, plate, false, func() {
 			p.put(&c, s.place, at, way(at)...)
 			p.putLabel(&c, words, lines)
 		})
@@ -88,7 +88,7 @@ func (p *painter) paintRow(s tokenList, d listDemand, r rect, way siding) {
 			widest = max(widest, draw.Width(runs, p.size))
 		}
 		plate := between(left, r.Y-3, left+min(cell-3, widest+2*p.pad), min(words.Y+float64(len(lines))*p.lineH+1, r.Bottom()-1))
-		p.putPlate(&c, plate, func() {
+		p.putPlate(&c, plate, true, func() {
 			p.put(&c, s.place, at, way(at)...)
 			p.putLabel(&c, words, lines)
 		})

@@ -88,10 +88,11 @@ func (v view) result(c counts) loop.IntroResult {
 	if v.lesson > 1 && c.fetches > 0 { // the second lesson is about their cost
 		r.Read = v.count("start.arrow.fetches", c.fetches)
 	}
+	isBetweenPolls := v.polls() && !v.due()
 	switch {
 	case !v.engine().Running():
 		r.Worker = v.Text("start.state.stopped")
-	case v.polls() && !v.due() && (v.awaitsPoll() || !v.acted):
+	case isBetweenPolls && (v.awaitsPoll() || !v.acted):
 		_, due, _ := strings.Cut(strings.Join(v.values("heap"), ""), "@")
 		at, _ := time.ParseDuration(due)
 		r.Worker = v.count("start.state.poll", int((at-time.Duration(v.world.Now()))/time.Second))
