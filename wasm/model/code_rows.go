@@ -9,7 +9,7 @@ import (
 )
 
 // keywords are the words of the language that stand in functions.
-var keywords = []string{"break", "case", "continue", "default", "else", "fallthrough", "for", "func", "if", "interface", "map", "range", "return", "struct", "switch", "type", "var"}
+var keywords = []string{"break", "case", "continue", "default", "defer", "else", "fallthrough", "for", "func", "go", "if", "interface", "map", "range", "return", "select", "struct", "switch", "type", "var"}
 
 // CodeColumns is how many characters fit in a row of code on a phone.
 const CodeColumns = 41
