@@ -36,6 +36,7 @@ type Call struct {
 type Stop struct {
 	Call, Line int
 	Branch     string   // "+" if its condition held, "-" if not, or ""
+	Path       string   // the path that has the line, so that tests can tell which paths they have checked
 	Variant    string   // selects one of several notes for the line and branch
 	Values     []string // names and values for the note; the last of a name counts
 	Decides    bool     // it explains the outcome of its call

@@ -69,7 +69,7 @@ func (w *walker) run(path string, pairs ...string) {
 	for _, word := range strings.Fields(path) {
 		word, variant, _ := strings.Cut(word, "/")
 		number := strings.TrimRight(word, "+-!>*")
-		stop := Stop{Call: w.top().call, Variant: variant, Values: slices.Clip(w.top().values)}
+		stop := Stop{Call: w.top().call, Path: path, Variant: variant, Values: slices.Clip(w.top().values)}
 		stop.Line, _ = strconv.Atoi(number)
 		stop.Branch = strings.Trim(word[len(number):], "!>*")
 		stop.Decides = strings.Contains(word, "*")
