@@ -106,16 +106,24 @@ func compile(ctx context.Context, unpatched bool) error {
 		if err != nil {
 			return err
 		}
-		if merged, err := mergeSegments(wasm); err != nil {
-			fmt.Println("  note: the app is slightly larger than usual:", err)
-		} else {
-			wasm = merged
-		}
-		if err := write(filepath.Join("web", name), wasm); err != nil {
+		if err := write(filepath.Join("web", name), shrink(wasm)); err != nil {
 			return err
 		}
 	}
 	return writeRuntime(filepath.Join(t.GOROOT, "lib", "wasm", "wasm_exec.js"))
+}
+
+// shrink returns an equivalent program that compresses better.
+func shrink(wasm []byte) []byte {
+	for _, rewrite := range []func([]byte) ([]byte, error){simplifyCode, mergeSegments} {
+		smaller, err := rewrite(wasm)
+		if err != nil {
+			fmt.Println("  note: the app is larger than usual:", err)
+			continue
+		}
+		wasm = smaller
+	}
+	return wasm
 }
 
 // writeRuntime copies Go's JavaScript runtime, and writes the worker's script. That script includes the

@@ -4,42 +4,19 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
-	"errors"
 	"slices"
-)
-
-// Constants of the WebAssembly binary format.
-const (
-	wasmHeaderSize   = 8
-	dataSection      = 11
-	dataCountSection = 12
-	opI32Const       = 0x41
-	opEnd            = 0x0b
 )
 
 // maxGap is the longest run of zero bytes that is stored instead of starting a new data segment.
 const maxGap = 256
 
-var errLayout = errors.New("unexpected WebAssembly layout")
-
 // mergeSegments returns an equivalent module with fewer data segments. The linker starts a segment
 // after every few zero bytes, but the zeros compress much better than the segments' addresses.
 func mergeSegments(wasm []byte) ([]byte, error) {
-	for at := wasmHeaderSize; at < len(wasm); {
-		body, rest, ok := cutSized(wasm[at+1:])
-		if !ok || wasm[at] == dataCountSection {
-			break
-		}
-		if wasm[at] == dataSection {
-			merged, err := mergeData(body)
-			if err != nil {
-				return nil, err
-			}
-			return slices.Concat(wasm[:at+1], appendSized(nil, merged), rest), nil
-		}
-		at = len(wasm) - len(rest)
+	if _, _, counted := findSection(wasm, dataCountSection); counted {
+		return nil, errLayout
 	}
-	return nil, errLayout
+	return rewriteSection(wasm, dataSection, mergeData)
 }
 
 type segment struct {
@@ -95,17 +72,4 @@ func mergeData(body []byte) ([]byte, error) {
 		out = appendSized(append(out, s.header...), s.data)
 	}
 	return out, nil
-}
-
-// cutSized splits b after a byte string that is prefixed with its length.
-func cutSized(b []byte) (data, rest []byte, ok bool) {
-	size, n := binary.Uvarint(b)
-	if n <= 0 || size > uint64(len(b)-n) {
-		return nil, nil, false
-	}
-	return b[n:][:size], b[n:][size:], true
-}
-
-func appendSized(out, data []byte) []byte {
-	return append(binary.AppendUvarint(out, uint64(len(data))), data...)
 }
