@@ -42,6 +42,12 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 	switch declared := declarations(lines); {
 	case header && !slices.ContainsFunc(above, startsDeclaration):
 		options = inHeader(lang, lines, done)
+	case strings.HasPrefix(done, "@@func "):
+		options = funcOptions("")
+	case done == "@@note ":
+		options = funcOptions(":")
+	case done == "" && strings.HasPrefix(typed, "@@"):
+		options = []Option{{"@@ ", rule(lang, "subject")}, {"@@func ", rule(lang, "func")}, {"@@note ", rule(lang, "note")}}
 	case declared != nil && !prose:
 		options = completeLoop(lang, at, declared, holds, done)
 	case holds:
@@ -70,6 +76,8 @@ func inHeader(lang string, lines []string, done string) (all []Option) {
 			}
 		}
 	case !known:
+	case key == "func":
+		return funcOptions("")
 	case key == "limiter" && strings.TrimSpace(words) == "":
 		for _, name := range limiterPresets {
 			all = append(all, Option{Text: name})

@@ -43,6 +43,7 @@ var headers = []Header{
 	{Key: "queue", Help: "workqueue implementation: client-go (default), priority (also written controller-runtime) or both; the first is shown initially", Example: "client-go priority",
 		Fields: []sim.Field{{Name: "queue", Of: sim.Queues(), Usual: sim.PriorityQueue, Must: true}}},
 	{Key: "view", Help: "part of the diagram to show: all, workqueue, fifo, store, heap or tree (default: all with an informer, otherwise workqueue)", Example: "all"},
+	{Key: "func", Help: "client-go or controller-runtime functions to list in the steps that run them, by their current or older names (default: each step's main call)", Example: "Typed.Add"},
 	{Key: "side", Help: "metrics: open the metrics panel at the start", Example: "metrics"},
 	{Key: "details", Help: "optional parts of a control loop's diagram: none, or any of handlers, generation and field-owners (default: inferred from the scenario)", Example: "handlers generation"},
 	{Key: "workers", Help: "names of the workers that call Get (default: none)", Example: "W1 W2", Many: true,

@@ -74,6 +74,7 @@ type Lesson struct {
 	config    sim.Config
 	program   *script.Program
 	warnings  []warning
+	mentions  []mention
 	fieldUses []fieldUse
 	yamlLines map[int][]int                  // by the line of their command
 	asserted  map[int]string                 // line → its assertions, normalized
@@ -157,6 +158,9 @@ func (w Want) String() string {
 // Text returns a text of the lesson: "title", "question", a chapter's, beat's or gate's id.
 // What is not translated into lang comes in English; an unknown id is "".
 func (l *Lesson) Text(lang, id string) string {
+	if isNoteID(id) {
+		return cmp.Or(l.texts[lang][id], l.texts["en"][id])
+	}
 	if t := l.texts[lang][id]; t != "" {
 		return Cited(lang, t)
 	}

@@ -145,6 +145,9 @@ func (t *linter) exercises() {
 func (t *linter) words() {
 	for _, lang := range t.spoken() {
 		for _, id := range t.order {
+			if isNoteID(id) {
+				continue
+			}
 			for _, dangling := range unknown(t.said(lang, id)) {
 				t.sayOf(lang, id, "%s (%s): %s", id, lang, dangling)
 			}

@@ -29,6 +29,8 @@ var grammar = []Rule{
 	{"beat", "@id[!] text", "a caption for the step above, with a unique id; ! pauses playback, and **bold** marks the main point", "@queued! **`a` is in the queue.** No worker is processing it yet."},
 	{"said", "@id/engine{,engine} text", "a caption that replaces the one above on the given engines or queues", "@queued/atomic **`a` is in the queue,** and the FIFO is empty."},
 	{"subject", "@@[!] part {, part}", "what the diagram emphasises in the step above: key NAME, metric NAME, server, fifo, store or heap [key], index [[name=]value], handler or worker [name], reflector, queue, dirty, processing, adds, read, failures, bucket, synced, channel, loop, factory [Type] or error; in a control loop, object Kind [name], watch Kind, cache Kind, handler Kind, channel, queue, worker, write or manager; ! marks a fault", "@@ key a"},
+	{"func", "@@func function {function}", "the client-go or controller-runtime function to list for the step above; overrides the func header", "@@func Typed.Add"},
+	{"note", "@@note function:line text", "plain text beside a line of that function, in the step above; above the first step, it applies to every step. Its id in a translation is function:line, and function:line:2 for the next note on that line", "@@note Typed.Add:249 The key joins the queue here."},
 	{"expect", "---- {newline [engine{,engine}: ] field=value {field=value}}", "assertions about the state after the step above, optionally for some engines or queues only; a blank line ends them. field~=value ignores order, * matches any value, 1s..2s is a range and ... matches any items. Three assertions take no value: synced, full (all unlisted fields are empty) and nothing (no handler or API calls)", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
 	{"gate", "? id question => right | wrong {| wrong}", "a question asked before the next step; write the correct answer first (answers are shuffled when shown)", "? who Which worker gets `a`? => W1 | none"},
 	{"why", "?! why {| why}", "an explanation for each answer, in the same order", "?! W1 calls Get first. | W1 is idle."},
@@ -67,6 +69,8 @@ type parser struct {
 	valueWords  map[string]bool // the words of the objects' YAML that are not ASCII
 	readsFields bool            // an index, the transform or a lookup needs the objects' YAML
 
+	noteCounts map[string]int // by function and line
+
 	nameChars map[rune]bool // characters used in non-Latin names, which are not converted to ASCII
 }
 
@@ -85,7 +89,7 @@ func parse(name, text string, x *Exercise) (*Lesson, error) {
 	if err := sized(name, text); err != nil {
 		return nil, err
 	}
-	p := &parser{file: name, x: x, ids: map[string]int{}, header: map[string]int{}}
+	p := &parser{file: name, x: x, ids: map[string]int{}, header: map[string]int{}, noteCounts: map[string]int{}}
 	p.l = &Lesson{File: name, Track: "workqueue", Level: 1, Engines: []string{"workqueue"}, Queues: []string{sim.ClientGoQueue}, View: "workqueue",
 		texts: map[string]map[string]string{"en": {}}, gates: map[string]map[string][]string{"en": {}}, whys: map[string]map[string][]string{"en": {}},
 		stands: map[string]map[string]standing{"en": {}}}

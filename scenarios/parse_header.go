@@ -89,6 +89,8 @@ func (p *parser) set(key, value string) (err error) {
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
 	case "view":
 		l.View, err = value, oneOf(lessonViews...)
+	case "func":
+		return p.selectFuncs(value)
 	case "side":
 		l.Side, err = value, oneOf(lessonSides...)
 	case "details":

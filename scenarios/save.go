@@ -13,14 +13,15 @@ import (
 // Save writes a session of a World as a lesson: its commands as steps, and after each what
 // the state was. The narration is left to a person, as Lint will say. It fails on a session
 // that no script can tell: a live one, whose answers came from outside.
-func Save(id, title string, w *sim.World) (string, error) { return save(id, title, nil, w) }
+func Save(id, title string, w *sim.World) (string, error) { return save(id, title, &Lesson{}, w) }
 
-// SaveBranch is like [Save] for a session that began in the lesson. It keeps the lesson's details header.
+// SaveBranch is like [Save] for a session that began in the lesson. It keeps the lesson's details header,
+// and the functions and notes that apply to every step.
 func (l *Lesson) SaveBranch(id, title string, w *sim.World) (string, error) {
-	return save(id, title, l.Details, w)
+	return save(id, title, l, w)
 }
 
-func save(id, title string, details []string, w *sim.World) (string, error) {
+func save(id, title string, base *Lesson, w *sim.World) (string, error) {
 	c := w.Config()
 	var b strings.Builder
 	head := func(key, value string) {
@@ -32,8 +33,8 @@ func save(id, title string, details []string, w *sim.World) (string, error) {
 	head("id", id)
 	head("title", title)
 	if c.Program != "" {
-		head("details", strings.Join(details, " "))
-		b.WriteString(loopHead(c))
+		head("details", strings.Join(base.Details, " "))
+		b.WriteString(loopHead(c) + base.sharedMentions())
 		return saveSteps(id, &b, w)
 	}
 	if informer {
@@ -75,7 +76,7 @@ func save(id, title string, details []string, w *sim.World) (string, error) {
 		limiter += fmt.Sprintf(" qps=%g burst=%d", c.QPS, c.Burst)
 	}
 	head("limiter", limiter)
-	b.WriteByte('\n')
+	b.WriteString("\n" + base.sharedMentions())
 	for _, name := range promiseNames() { // what the session broke is what its lesson is about
 		if slices.Contains(w.Invariants(), string(promises[name])) {
 			b.WriteString("! " + name + " off\n\n")

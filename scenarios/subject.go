@@ -72,8 +72,12 @@ func (p *parser) annotation(line string) error {
 		return p.fail("%s is inside the group %q: put it below the step's caption", word, p.last().Label)
 	case word == "@@bug":
 		return p.bug(rest)
+	case word == "@@func":
+		return p.selectFuncs(rest)
+	case word == "@@note":
+		return p.note(rest)
 	case word != "@@" && word != "@@!":
-		return p.fail("unknown line %q: expected @@, @@! or @@bug, followed by a space", word)
+		return p.fail("unknown line %q: expected @@, @@!, @@func, @@note or @@bug, followed by a space", word)
 	case p.last().Subject != "":
 		return p.fail("the step already has a subject: list its parts on one line, separated by commas")
 	}

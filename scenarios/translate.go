@@ -36,10 +36,14 @@ func (l *Lesson) Translate(file, lang, text string) error {
 		if err := at.readable(); err != nil {
 			return err
 		}
-		line = l.normalizeTranslation(trimSpace(line), id, gates[id] != nil)
+		typed := trimSpace(line)
+		line = l.normalizeTranslation(typed, id, gates[id] != nil)
+		startsNote := isNoteID(id) && texts[id] == ""
 		switch {
 		case line == "# "+labelsHeading:
 			id, knownLabels = labelsHeading, l.stepLabels()
+		case startsNote && strings.HasPrefix(line, "# ") && l.texts["en"][line[2:]] == "":
+			texts[id] = typed // a note can start with #
 		case strings.HasPrefix(line, "# "):
 			id = strings.TrimSpace(line[2:])
 			if l.texts["en"][id] == "" {

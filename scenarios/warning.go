@@ -18,6 +18,8 @@ var warningTexts = map[string]string{
 	"finalizers": "{word} has no effect: delete removes the object immediately; to simulate finalizers, declare a controller and use kubectl create Pod p1 finalizers=NAME",
 	"unchecked":  "Go would discard this call's error, but the simulator returns it: check it with if err := …; err != nil, or discard it with _ = …",
 	"subject":    "the subject {word} matches no key, handler or worker in this scenario: check the name",
+	"func":       "{word} does not run in this scenario, so its listing never appears: check the name, the engine and the queue",
+	"step-func":  "{word} does not run in the step above: move this line below the step that calls it",
 	"yaml":       "these lines set no fields: {word}",
 	"path":       "a path on this line matches no object: did you mean {word}?",
 	"identity":   "the command overrides the name, namespace or node in the YAML: to keep them, write {word}",
@@ -44,7 +46,7 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 		switch w.kind {
 		case "yaml":
 			word = ErrorText(lang, w.word)
-		case "path", "identity", "value": // a correction is useful only if it is whole
+		case "path", "identity", "value", "func", "step-func": // a correction is useful only if it is whole
 			word = w.word
 		}
 		all = append(all, failure(l.File, w.line, "", errors.New(strings.ReplaceAll(text, "{word}", word))))

@@ -31,6 +31,8 @@ const (
 	Notice     = "Source listings: Copyright The Kubernetes Authors. Licensed under the Apache License, Version 2.0, " + LicenceURL
 )
 
+func (m Module) String() string { return m.Name + " " + m.Version }
+
 // FileURL returns the web page of a file.
 func (m Module) FileURL(file string) string {
 	return "https://github.com/" + m.Repository + "/blob/" + m.Version + "/" + file
@@ -52,6 +54,9 @@ func (f *Func) Module() Module {
 	}
 	return ClientGo
 }
+
+// Names returns the current name and the older ones.
+func (f *Func) Names() []string { return append([]string{f.Name}, f.Older...) }
 
 // URL returns the web page of a line.
 func (f *Func) URL(line int) string { return f.Module().FileURL(f.File) + "#L" + strconv.Itoa(line) }
@@ -95,8 +100,15 @@ func Named(name string) *Func {
 }
 
 // Find returns the functions that a user can mean by a current or an older name. The name can lack its
-// receiver, and can have any case. "(*DeltaFIFO).Pop()" is read as "DeltaFIFO.Pop".
-func Find(name string) (found []*Func) {
+// receiver, and can have any case. "(*DeltaFIFO).Pop()" is read as "DeltaFIFO.Pop". Commas separate several names.
+func Find(names string) (found []*Func) {
+	for _, name := range strings.Split(names, ",") {
+		found = append(found, find(name)...)
+	}
+	return found
+}
+
+func find(name string) (found []*Func) {
 	for _, decoration := range []string{"(", ")", "*", "[T]"} {
 		name = strings.ReplaceAll(name, decoration, "")
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/cli/lessonpath"
 	"github.com/informerscope/informerscope/internal/input"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -148,7 +149,7 @@ func Lang(lang string) (string, error) {
 
 // Warn prints the scenario's warnings.
 func Warn(w io.Writer, l *scenarios.Lesson, lang string) {
-	for _, warning := range slices.Concat(l.Warnings(lang), l.SubjectWarnings(lang)) {
+	for _, warning := range slices.Concat(l.Warnings(lang), l.SubjectWarnings(lang), l.FuncWarnings(lang, stepview.Called)) {
 		fmt.Fprintln(w, "warning:", text.Visible(warning.Error()))
 	}
 }

@@ -25,6 +25,9 @@ function lines(verbs) {
     } else if (stream.match(/^(==|\?!|\?|\||!)( |$)/)) {
       state.in = "prose";
       return "meta";
+    } else if (stream.match(/^@@(func .*|note +\S*)/)) {
+      state.in = "note";
+      return "labelName";
     } else if (stream.match(/^@\S*/)) {
       state.in = "prose";
       return "labelName";
@@ -50,6 +53,8 @@ function lines(verbs) {
         case "value":
           stream.match(/^\S+/);
           return "string";
+        case "note":
+          return rest(stream, null);
         case "prose":
           if (stream.match(/^\*\*[^*]*\*\*/)) return "strong";
           if (stream.match(/^(=>|\|)(?= |$)/)) return "meta";

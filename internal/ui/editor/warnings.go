@@ -3,6 +3,7 @@ package editor
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -22,7 +23,8 @@ func (m *Model) Warnings(lang string) []*scenarios.Error {
 		return m.File.Warnings(lang)
 	}
 	if m.subjects.file != m.File || m.subjects.lang != lang {
-		m.subjects = subjectWarnings{m.File, lang, m.File.SubjectWarnings(lang)}
+		all := append(m.File.SubjectWarnings(lang), m.File.FuncWarnings(lang, stepview.Called)...)
+		m.subjects = subjectWarnings{m.File, lang, all}
 	}
 	return slices.Concat(m.File.Warnings(lang), m.subjects.all)
 }

@@ -1,0 +1,167 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/upstream"
+)
+
+// mention is a line of a scenario that selects a library's function for the listing, or adds a note to it.
+type mention struct {
+	line, step int // in the scenario
+	function   *upstream.Func
+	sourceLine int    // of a note
+	id         string // of a note's text; "" if the line selects the function
+}
+
+// everyStep is the step of a mention above the first step.
+const everyStep = 0
+
+// isNoteID reports whether a text is a note, which has neither markup nor references to lessons.
+func isNoteID(id string) bool { return strings.Contains(id, ":") }
+
+// findFunc returns the one function that has a name.
+func (p *parser) findFunc(name string) (*upstream.Func, error) {
+	name = strings.Trim(name, "\"'`")
+	found := upstream.Find(name)
+	if len(found) == 1 {
+		return found[0], nil
+	}
+	var names []string
+	for _, f := range found {
+		names = append(names, f.Name)
+	}
+	if len(names) > 0 {
+		return nil, p.fail("several functions are named %q: expected %s", name, strings.Join(names, ", "))
+	}
+	for _, f := range upstream.Funcs {
+		for _, full := range f.Names() {
+			names = append(names, full, upstream.Short(full))
+		}
+	}
+	hint := cmp.Or(sim.Suggest(name, names), ": expected a function name such as Typed.Add")
+	return nil, p.fail("no listing has the function %q%s", name, hint)
+}
+
+// selectFuncs reads the names after "func:" or "@@func".
+func (p *parser) selectFuncs(text string) error {
+	names := strings.Fields(strings.ReplaceAll(ascii(text, nil), ",", " "))
+	if len(names) == 0 {
+		return p.fail("the function is missing: expected a function name such as Typed.Add")
+	}
+	for _, name := range names {
+		f, err := p.findFunc(name)
+		if err != nil {
+			return err
+		}
+		p.l.mentions = append(p.l.mentions, mention{line: p.line, step: len(p.l.Items) - 1, function: f})
+	}
+	return nil
+}
+
+// note reads "function:line text".
+func (p *parser) note(text string) error {
+	colon := max(strings.IndexAny(text, ":："), 0)
+	name := trimSpace(ascii(text[:colon], nil))
+	rest := trimSpace(strings.TrimLeft(text[colon:], ":："))
+	words := strings.TrimLeftFunc(rest, unicode.IsDigit)
+	line, err := strconv.Atoi(ascii(strings.TrimSuffix(rest, words), nil))
+	// Chinese text needs no space after the number, but 245-246 is not a line and a text.
+	isSeparate := words != "" && (words != trimSpace(words) || unicode.Is(unicode.Han, []rune(words)[0]))
+	if err != nil || name == "" || !isSeparate {
+		return p.fail("expected a function with one line number and then the text, as in @@note Typed.Add:245 The key waits.")
+	}
+	f, err := p.findFunc(name)
+	if err != nil {
+		return err
+	}
+	if line < f.First || line > f.Last {
+		return p.fail("%s has no line %d: its lines are %d to %d of %s in %s", f.Name, line, f.First, f.Last, f.File, f.Module())
+	}
+	id := name + ":" + strconv.Itoa(line)
+	p.noteCounts[id]++
+	if count := p.noteCounts[id]; count > 1 {
+		id += ":" + strconv.Itoa(count)
+	}
+	p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, f, line, id})
+	return p.say(id, trimSpace(words))
+}
+
+// Author returns the scenario's choice of function and its notes for the listing of step n. A negative n gives
+// only those of the whole scenario. Notes choose their own functions if no other is named. r can be nil.
+func (r *Run) Author(n int, lang string) (author upstream.Author) {
+	if r == nil {
+		return author
+	}
+	for _, step := range slices.Compact([]int{everyStep, n}) {
+		var selected, annotated []string
+		for _, m := range r.Lesson.mentions {
+			switch {
+			case m.step != step:
+			case m.id == "":
+				selected = append(selected, m.function.Name)
+			default:
+				annotated = append(annotated, m.function.Name)
+				author.Notes = append(author.Notes, upstream.Note{Func: m.function, Line: m.sourceLine, Text: r.Lesson.Text(lang, m.id)})
+			}
+		}
+		author.Func = cmp.Or(strings.Join(selected, ","), strings.Join(annotated, ","), author.Func)
+	}
+	return author
+}
+
+// sharedMentions returns the lines that repeat the mentions of the whole scenario in another file.
+func (l *Lesson) sharedMentions() (lines string) {
+	for _, m := range l.mentions {
+		switch {
+		case m.step != everyStep:
+		case m.id == "":
+			lines += "@@func " + m.function.Name + "\n\n"
+		default:
+			lines += "@@note " + m.function.Name + ":" + strconv.Itoa(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
+		}
+	}
+	return lines
+}
+
+// FuncWarnings returns a warning for each function that the scenario names but does not run, on any engine or
+// queue. called returns the names of the functions that each step of a run calls.
+func (l *Lesson) FuncWarnings(lang string, called func(*Run) [][]string) []*Error {
+	idle := slices.Clone(l.mentions)
+	for _, side := range l.Sides() {
+		if len(idle) == 0 {
+			return nil
+		}
+		run, err := l.On(side.Queue).Run(side.Engine)
+		if err != nil {
+			return nil // the later steps are unknown
+		}
+		for n, names := range called(run) {
+			idle = slices.DeleteFunc(idle, func(m mention) bool {
+				return (m.step == n || m.step == everyStep) && slices.Contains(names, m.function.Name)
+			})
+		}
+	}
+	var warnings []warning
+	for _, m := range idle {
+		kind := "step-func"
+		if m.step == everyStep {
+			kind = "func"
+		}
+		warnings = append(warnings, warning{m.line, kind, m.function.Name})
+	}
+	return l.describeWarnings(warnings, lang)
+}
+
+// funcOptions offers the functions' names, each followed by a suffix.
+func funcOptions(suffix string) (all []Option) {
+	for _, f := range upstream.Funcs {
+		all = append(all, Option{f.Name + suffix, f.File + ":" + strconv.Itoa(f.First) + "–" + strconv.Itoa(f.Last)})
+	}
+	return all
+}
