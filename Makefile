@@ -4,6 +4,8 @@
 GO         ?= go
 # Set to true to skip rendering the lesson steps in make wasm.
 STILLS     ?=
+# Set to false to leave the source of client-go and controller-runtime out of make wasm.
+LISTINGS   ?=
 # Brotli quality for make wasm, from 0 to 11.
 BROTLI     ?= 9
 # Arguments for make run.
@@ -95,7 +97,7 @@ run: wasm ## build the web app and serve it with a simulated cluster; SERVE repl
 
 wasm: ## build the web app into web/dist
 	@echo "Building the web app"
-	@$(LESS_GC) $(GO) run ./build/webapp -quality $(BROTLI) $(if $(filter true,$(STILLS)),-no-stills)
+	@$(LESS_GC) $(GO) run ./build/webapp -quality $(BROTLI) $(if $(filter true,$(STILLS)),-no-stills) $(if $(filter false,$(LISTINGS)),-no-listings)
 
 # wasm comes first because the root package embeds its output. unit-quick then compiles most of what smoke
 # needs. fmt reads every folder, so it cannot run while wasm replaces its output.

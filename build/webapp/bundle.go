@@ -53,7 +53,7 @@ func bundleScripts() error {
 	if err != nil {
 		return err
 	}
-	return write(filepath.Join(dist, "bundle.licenses.txt"), text)
+	return write(filepath.Join(dist, "bundle.licenses.txt"), append(text, listingsNotice...))
 }
 
 // build bundles b with the npm packages in the folder modules.

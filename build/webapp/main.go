@@ -36,6 +36,7 @@ const progressInterval = 10 * time.Second
 func main() {
 	unpatched := flag.Bool("unpatched", false, "build with the stock standard library and Ebitengine")
 	noStills := flag.Bool("no-stills", false, "do not render the lesson steps")
+	noListings := flag.Bool("no-listings", false, "leave out the source of client-go and controller-runtime")
 	quality := flag.Int("quality", 9, "brotli quality, from 0 to 11")
 	vendor := flag.Bool("vendor", false, "only update "+vendored+" from package-lock.json; needs npm")
 	program := flag.String("program", "", "only build the `package` of a benchmark into "+built)
@@ -48,6 +49,7 @@ func main() {
 		stages = append(stages, stage{"rendering the lesson steps", renderStills})
 	}
 	stages = append(stages, stage{"bundling scripts", bundleScripts}, stage{"bundling texts", bundleTexts}, stage{"writing the report template", writeTemplate},
+		stage{"reading the source listings", func() error { return writeListings(ctx, *noListings, *quality) }},
 		stage{"compressing", func() error { return pack(*quality) }})
 	if *vendor {
 		stages = []stage{{"updating " + vendored, func() error { return updateVendored(ctx) }}}

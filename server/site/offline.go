@@ -12,6 +12,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -104,8 +105,10 @@ func (s *site) cachedWithApp(name string) bool {
 	if rest, ok := strings.CutPrefix(name, s.app+"dist/stills/"); ok {
 		return !strings.Contains(rest, "/") // a lesson's images are cached when they are shown
 	}
-	if name == s.app+ondemand.Translations.File || name == s.app+ondemand.Source.File || name == s.app+assets.Report || name == s.app+standalone.AssetsFile {
-		return true
+	for _, file := range []string{ondemand.Translations.File, ondemand.Source.File, listing.File, assets.Report, standalone.AssetsFile} {
+		if name == s.app+file {
+			return true
+		}
 	}
 	ext := path.Ext(name)
 	return strings.HasPrefix(name, v1) && !packed(name) && ext != ".txt" && ext != ".ts" && ext != ".wasm" && ext != ".rec"

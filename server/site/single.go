@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 )
@@ -16,7 +17,7 @@ import (
 // left out.
 func carried(web fs.FS) ([]string, error) {
 	all := []string{"dist/app.wasm"}
-	for _, pattern := range []string{assets.Diagnosis, assets.Report, standalone.AssetsFile, ondemand.Translations.File, ondemand.Source.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec", labFile} {
+	for _, pattern := range []string{assets.Diagnosis, assets.Report, standalone.AssetsFile, ondemand.Translations.File, ondemand.Source.File, listing.File, "dist/stills/notes.*.json", "fonts/*.woff2", "samples/*.rec", labFile} {
 		names, err := fs.Glob(web, pattern)
 		if err != nil {
 			return nil, err

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"sync"
 
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/spf13/cobra"
 )
@@ -21,6 +23,9 @@ type webApp struct {
 	once    sync.Once
 	files   fs.FS
 	err     error
+
+	listingsOnce sync.Once
+	listings     []byte
 }
 
 // neededBy changes cmd to show the progress of the build and to return its error.
@@ -57,7 +62,22 @@ func (w *webApp) Open(name string) (fs.File, error) {
 	if w.once.Do(w.load); w.err != nil {
 		return nil, w.err
 	}
+	if name == listing.File {
+		return w.openListings()
+	}
 	return w.files.Open(name)
+}
+
+// openListings completes the listings on their first use. The web app of a release tag lacks their text.
+func (w *webApp) openListings() (fs.File, error) {
+	info, err := fs.Stat(w.files, listing.File)
+	if err != nil {
+		return nil, err
+	}
+	w.listingsOnce.Do(func() {
+		w.listings = []byte(extract.File(w.running.Context(), w.files, w.running.ErrOrStderr()))
+	})
+	return assets.NewFile(w.listings, info), nil
 }
 
 // Stat implements fs.StatFS, so that checking for a file does not decompress it.

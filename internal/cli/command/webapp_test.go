@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"io"
+	"io/fs"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/server/serve"
 )
 
@@ -47,5 +51,16 @@ func TestAFailedBuildNamesTheFlagThatAvoidsIt(t *testing.T) {
 		if err := cmd.RunE(cmd, nil); !errors.Is(err, failure) || strings.Contains(err.Error(), "add --serve=false") != hasFlag {
 			t.Errorf("with the flag %t: got %v", hasFlag, err)
 		}
+	}
+}
+
+func TestTheWebAppOfATagGetsItsListingsFromTheModules(t *testing.T) {
+	tagged := fstest.MapFS{assets.Wasm: {}, listing.File: {Data: []byte(extract.WithoutText())}}
+	app := &webApp{embedded: tagged, running: &cobra.Command{}}
+	app.running.SetContext(t.Context())
+	want, _ := extract.Pack(t.Context())
+	got, err := fs.ReadFile(app, listing.File)
+	if err != nil || string(got) != want || want == extract.WithoutText() {
+		t.Errorf("got %d bytes, want %d with the text: %v", len(got), len(want), err)
 	}
 }

@@ -67,7 +67,7 @@ func (m *mounted) Open(name string) (fs.File, error) {
 	if err != nil {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 	}
-	return file{bytes.NewReader(data), info}, nil
+	return NewFile(data, info), nil
 }
 
 func content(archive fs.FS, name string) ([]byte, error) {
@@ -86,6 +86,9 @@ func content(archive fs.FS, name string) ([]byte, error) {
 	}
 	return data, err
 }
+
+// NewFile returns an open file that has the content data, and the name and mode of info.
+func NewFile(data []byte, info fs.FileInfo) fs.File { return file{bytes.NewReader(data), info} }
 
 type file struct {
 	*bytes.Reader

@@ -1,0 +1,33 @@
+package extract
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+)
+
+// File returns the content of listing.File for a command. web is the binary's web app, and can be nil. The
+// modules supply the functions that it lacks, as after go install. File prints a warning if they cannot.
+func File(ctx context.Context, web fs.FS, warnings io.Writer) string {
+	built := &listing.Library{}
+	if web != nil {
+		content, _ := fs.ReadFile(web, listing.File) // a missing file does not parse
+		if lib, err := listing.Parse(string(content)); err == nil {
+			built = lib
+		}
+	}
+	packed, problems := complete(ctx, built)
+	for _, problem := range problems {
+		fmt.Fprintln(warnings, "warning:", problem)
+	}
+	return packed
+}
+
+// Library returns the parsed result of File. It is never nil.
+func Library(ctx context.Context, web fs.FS, warnings io.Writer) *listing.Library {
+	lib, _ := listing.Parse(File(ctx, web, warnings)) // File has just packed it
+	return lib
+}
