@@ -276,9 +276,10 @@ unit-slow:
 	cd core/conformance/priority && $(GO_TEST) ./...
 	cd deploy && $(GO_TEST) ./...
 
-# The lessons on the oldest and the newest supported client-go.
+# The lessons on the oldest and the newest supported client-go, and the listings' paths on the pinned libraries.
 oracles:
 	tools/test-tagged versions ./... -vet=off -timeout 30m
+	cd core/conformance/priority && $(CURDIR)/tools/test-tagged versions ./... -vet=off -timeout 30m
 
 race:
 	@tools/need gcc

@@ -36,6 +36,7 @@ func (b *Branch) Aside(queue string, was *Aside) (*Aside, error) {
 				s.AddWorker(name)
 			}
 		})
+		a.Line.World = w
 	}
 	for n := a.Line.Last() + 1; n <= b.Last(); n++ {
 		a.play(n, b.Commands(n-1, n)[0], b.Line.Step(n).At)

@@ -22,6 +22,7 @@ func Played(run *scenarios.Run) *Timeline {
 			t.steps[n+1].Subject = items[n+1].Subject
 		}
 	}
+	t.World = run.World
 	t.findChapters(run)
 	if t.IsLoop() {
 		t.loop.detail = detailOf(run)

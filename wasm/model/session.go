@@ -55,6 +55,7 @@ type undone struct {
 // points[n] is where step n ends. With keep the original stays as it is, and what is
 // done at its end makes a branch too.
 func NewSession(w *sim.World, line *Timeline, points []sim.Point, keep bool) *Session {
+	line.World = w
 	return &Session{keep: keep, branches: []*Branch{{Parent: -1, World: w, Line: line, points: points}}}
 }
 

@@ -3,6 +3,7 @@ package model
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -30,6 +31,9 @@ type checkpoint struct {
 
 // Timeline is a recorder cut into steps. Use New.
 type Timeline struct {
+	// World is the simulation whose settings apply to the events. It is nil for a trace file.
+	World *sim.World
+
 	rec    *trace.Recorder
 	steps  []Step // steps[0] is the state before the first step
 	first  int    // number of steps[0]
@@ -85,6 +89,7 @@ func New(rec *trace.Recorder, seq uint64, start func(*state.State)) *Timeline {
 // again is the timeline up to step n over another recorder of the same events.
 func (t *Timeline) again(rec *trace.Recorder, n int) *Timeline {
 	c := New(rec, t.steps[0].End, t.start)
+	c.World = t.World
 	if c.steps[0] = t.steps[0]; t.IsLoop() && c.IsLoop() {
 		c.loop.detail = t.loop.detail
 	}

@@ -21,7 +21,7 @@ var pathPattern = regexp.MustCompile(`^(\d{2,}[-+!>*]*(/\S+)? ?)+$`)
 
 // ReadLiterals returns the literals of some files of package walk.
 func ReadLiterals(t *testing.T, files ...string) (all Literals) {
-	dir := goOutput(t, "list", "-find", "-f={{.Dir}}", reflect.TypeFor[walk.Walk]().PkgPath())
+	dir := walkDir(t)
 	for _, name := range files {
 		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.SkipObjectResolution)
 		check(t, err)
@@ -39,4 +39,9 @@ func ReadLiterals(t *testing.T, files ...string) (all Literals) {
 		}
 	}
 	return all
+}
+
+// walkDir returns the folder of package walk, also from another module.
+func walkDir(t *testing.T) string {
+	return goOutput(t, "list", "-find", "-f={{.Dir}}", reflect.TypeFor[walk.Walk]().PkgPath())
 }

@@ -45,6 +45,10 @@ type line struct {
 
 func (l line) String() string { return fmt.Sprint(l.number, l.mark) }
 
+// idlesInFirstLine is the function in whose first line a worker waits for a key. A walk shows that line when
+// the wait ends, so the log dates it then.
+const idlesInFirstLine = "Controller.processNextWorkItem"
+
 var current atomic.Pointer[Log]
 
 // Start makes l the log of the calls that begin from now on. Tests that use it cannot run in parallel.
@@ -106,6 +110,9 @@ func reach(frame any, number int, branches bool) {
 	l := line{number: number, period: f.log.period}
 	if branches {
 		l.mark = "-"
+	}
+	if f.Function == idlesInFirstLine && len(f.lines) == 1 {
+		f.period, f.lines[0].period = l.period, l.period
 	}
 	f.lines = append(f.lines, l)
 }

@@ -228,6 +228,7 @@ func (l *Live) start(how string, count int) {
 			s.AddWorker(n)
 		}
 	})
+	l.line.World = w
 	if err := w.Do(sim.Command{Verb: "start"}); err != nil {
 		l.say(refusal(err), true)
 	}

@@ -1,11 +1,46 @@
 package stepview
 
 import (
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/upstream/walk"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
 // Walk returns the lines that the real libraries run in step n of a timeline.
 func Walk(line *model.Timeline, n int) *walk.Walk {
-	return walk.Of(line.At(n-1), line.Events(n))
+	source := line.Source()
+	if !source.IsLoop() {
+		return walk.Of(line.At(n-1), line.Events(n), backoffs(line.World)...)
+	}
+	if source.World == nil {
+		return &walk.Walk{Reason: "recorded", Start: walk.Moment{Seq: line.Step(n - 1).End}, End: walk.Moment{Seq: line.Step(n).End}}
+	}
+	m := source.Loop(n, 0)
+	loop := walk.Loop{System: m.System, After: m.From, Events: source.Events(n), Backoffs: backoffs(source.World)}
+	if line == source {
+		return walk.OfLoop(loop)
+	}
+	return walk.OfOpened(loop, line.At(n-1), line.Events(n))
+}
+
+// backoffs returns the settings of a simulation's exponential rate limiters.
+func backoffs(world *sim.World) (all []walk.Backoff) {
+	if world == nil {
+		return nil
+	}
+	base, longest := world.Ladder()
+	standard := walk.Backoff{Base: base, Max: longest}
+	if world.Loop() == nil {
+		return []walk.Backoff{standard}
+	}
+	for _, variant := range world.Loop().Program().Variants {
+		for _, c := range variant.Controllers {
+			if c.Base == 0 {
+				all = append(all, standard)
+			} else {
+				all = append(all, walk.Backoff{Base: int64(c.Base), Max: int64(c.Max)})
+			}
+		}
+	}
+	return all
 }

@@ -3,6 +3,8 @@
 package walk
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/upstream"
@@ -46,27 +48,72 @@ type Stop struct {
 
 // Moment is what the diagram shows at a line: the state after the event Seq. If Toward is not 0, the token of
 // the events up to Toward has left its place and waits on its track.
-type Moment struct{ Seq, Toward uint64 }
+type Moment struct {
+	Seq, Toward uint64
+	Sets        uint8 // trace.Dirty and trace.Processing, if they hold the key that waits
+}
 
-// Of returns the walk of the events that follow a state.
-func Of(before *state.State, events []trace.Event) *Walk {
-	w := &walker{s: before.Apart(), events: events}
-	w.Start.Seq, w.End.Seq = before.Seq, before.Seq
-	if len(events) > 0 {
-		w.End.Seq = events[len(events)-1].Seq
-	}
-	for w.next < len(events) && !w.IsCut {
+// Backoff holds the first and the longest delay of an exponential rate limiter, in ns. A trace has neither.
+type Backoff struct{ Base, Max int64 }
+
+// Of returns the walk of the events that follow a state. It leaves out an exponential limiter's lines unless
+// you pass its settings.
+func Of(before *state.State, events []trace.Event, backoffs ...Backoff) *Walk {
+	w := &walker{events: events, backoffs: backoffs}
+	return w.pipeline(before)
+}
+
+// pipeline walks the events of one informer and one workqueue.
+func (w *walker) pipeline(before *state.State) *Walk {
+	w.s = before.Apart()
+	w.priorities = before.Priorities()
+	for w.next < len(w.events) && !w.IsCut {
 		at := w.next
-		w.workqueue(events[at])
+		w.workqueue(w.events[at])
 		if w.next == at {
-			w.informer(events[at])
+			w.informer(w.events[at])
 		}
 		if w.next == at {
 			w.skip()
 		}
 	}
-	if len(w.Calls) > 0 {
-		w.Reason = ""
+	return w.finish(before.Seq)
+}
+
+// finish returns the walk, which starts after the event seq.
+func (w *walker) finish(seq uint64) *Walk {
+	done := w.Walk // a copy does not keep the walker's state alive
+	done.Start.Seq, done.End.Seq = seq, seq
+	if n := len(w.events); n > 0 {
+		done.End.Seq = w.events[n-1].Seq
 	}
-	return &w.Walk
+	if done.IsCut {
+		last := slices.MaxFunc(done.Stops, func(a, b Stop) int { return a.Call - b.Call })
+		done.Calls = done.Calls[:last.Call+1]
+	}
+	if len(done.Calls) > 0 {
+		done.Reason = ""
+	} else if done.Reason == "" {
+		done.Reason = reason(w.events)
+	}
+	return &done
+}
+
+// reason explains events for which no part has a call or a reason of its own. It can be "".
+func reason(events []trace.Event) string {
+	name := "unchanged"
+	for _, e := range events {
+		switch e.Op {
+		case trace.Step:
+		case trace.Restart:
+			return "new-process"
+		case trace.WorkerPanic:
+			return "worker-panics"
+		case trace.WorkerEnd:
+			return "worker-returns"
+		default:
+			name = ""
+		}
+	}
+	return name
 }

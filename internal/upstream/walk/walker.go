@@ -19,6 +19,10 @@ type walker struct {
 	frames []frame
 
 	waiting []int // the stops since a token set out
+
+	priorities bool      // the queue is controller-runtime's
+	backoffs   []Backoff // the settings that the rate limiter can have
+	loop       *loop     // nil unless controller-runtime runs the workers
 }
 
 // frame is a call that has not returned.
@@ -35,6 +39,22 @@ func (w *walker) peek(i int) trace.Event {
 	return w.events[w.next+i]
 }
 
+// latest returns the last event before the next one for which is holds, or the zero Event. It also searches
+// earlier steps, back to the start of the process.
+func (w *walker) latest(is func(trace.Event) bool) trace.Event {
+	rec := w.s.Recorder()
+	for seq := min(w.s.Seq, rec.Len()); seq >= rec.Oldest(); seq-- {
+		e := rec.Event(seq)
+		if e.Op == trace.Restart {
+			break
+		}
+		if is(e) {
+			return e
+		}
+	}
+	return trace.Event{}
+}
+
 // enter starts a call, and sets the value "key". The result is valid until the next call starts.
 func (w *walker) enter(name string, key trace.ID) *Call {
 	call := Call{Func: upstream.Named(name), Caller: -1, Key: w.s.Name(key)}
@@ -44,6 +64,13 @@ func (w *walker) enter(name string, key trace.ID) *Call {
 	w.frames = append(w.frames, frame{len(w.Calls), []string{"key", call.Key}})
 	w.Calls = append(w.Calls, call)
 	return w.call()
+}
+
+// enterGoroutine starts a stretch of a function that loops on its own goroutine.
+func (w *walker) enterGoroutine(name string, key trace.ID) {
+	call := w.enter(name, key)
+	call.Caller = -1
+	call.Resumed, call.Open = true, true
 }
 
 // leave ends the innermost call.
@@ -92,17 +119,28 @@ func (w *walker) add(stop Stop, events int, departs bool) {
 		w.waiting = nil
 	}
 	if len(w.Stops) == MaxStops {
-		w.IsCut = true
+		w.cut()
 		return
 	}
 	stop.Moment.Seq = w.s.Seq
 	if len(w.waiting) > 0 {
-		stop.Moment = w.Stops[w.waiting[0]].Moment
+		stop.Moment = w.Stops[len(w.Stops)-1].Moment
+	}
+	if departs {
+		stop.Moment.Sets = setsAfter(w.call().Func.Name, stop.Line)
 	}
 	if departs || len(w.waiting) > 0 {
 		w.waiting = append(w.waiting, len(w.Stops))
 	}
 	w.Stops = append(w.Stops, stop)
+}
+
+// cut ends the walk in the middle of its running calls.
+func (w *walker) cut() {
+	for _, f := range w.frames {
+		w.Calls[f.call].Open = true
+	}
+	w.IsCut = true
 }
 
 // test runs a condition's line, and returns holds.
@@ -120,5 +158,16 @@ func (w *walker) skip() {
 	if w.next < len(w.events) {
 		w.s.Apply(w.events[w.next])
 		w.next++
+	}
+}
+
+// applyAtLastStop applies the next event as if the latest line had the mark "!".
+func (w *walker) applyAtLastStop() {
+	last := &w.Stops[len(w.Stops)-1]
+	op := w.peek(0).Op
+	w.skip()
+	if !w.IsCut {
+		last.Op = op
+		last.Moment.Seq = w.s.Seq
 	}
 }

@@ -1,50 +1,239 @@
 package walk
 
-import "github.com/informerscope/informerscope/core/trace"
+import (
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
 
 // workqueue adds the workqueue's calls that start with the next event, if there are any.
 func (w *walker) workqueue(e trace.Event) {
-	if w.s.Priorities() {
+	if !w.inLoop() || !w.controllerWorker(e) {
+		w.queueCall(e)
+	}
+}
+
+// queueCall is workqueue without the worker that makes the call.
+func (w *walker) queueCall(e trace.Event) {
+	if w.priorities {
+		w.priorityCall(e)
 		return
 	}
 	switch e.Op {
 	case trace.QueueAdd:
-		w.queueAdd(e)
-	case trace.QueueGet:
-		w.enter("Typed.Get", e.Key)
-		w.run("266 267 268- 271- 276> 278 280!* 281 283", "worker", w.s.Recorder().ActorName(e.Actor))
-		w.leave()
-	case trace.QueueDone:
+		w.queueAdd()
+	case trace.QueueDropped:
+		if parts := w.s.Recorder().Parts(); int(e.Part) < len(parts) && parts[e.Part].Kind == "heap" {
+			w.addAfter()
+		} else {
+			w.queueAdd()
+		}
+	case trace.QueueGet, trace.QueueBlocked, trace.QueueOver:
+		w.queueGet(e)
+	case trace.QueueDone, trace.QueueStray:
 		w.queueDone(e)
+	case trace.QueueShut:
+		w.queueShutDown(e)
+	case trace.Step:
+		w.drainReturns(e)
+	case trace.HeapAdd, trace.HeapEarlier, trace.HeapIgnored, trace.HeapNow, trace.HeapSend:
+		w.addAfter()
+	case trace.HeapWake, trace.HeapDue:
+		w.waitingLoop(e)
+	case trace.LimitToken, trace.LimitWhen:
+		w.addRateLimited(e)
+	case trace.LimitForget:
+		w.enter("rateLimitingType.Forget", e.Key)
+		w.run("146")
+		w.limiterForget(e)
+		w.leave()
 	}
 }
 
-func (w *walker) queueAdd(e trace.Event) {
+// queueAdd adds a call of Add, if the next event is one.
+func (w *walker) queueAdd() {
+	e := w.peek(0)
+	if e.Op != trace.QueueAdd && e.Op != trace.QueueDropped {
+		return
+	}
 	w.enter("Typed.Add", e.Key)
 	defer w.leave()
-	key, _ := w.s.Key(e.Key)
-	w.run("228 229 230-", "worker", w.s.Recorder().ActorName(key.Actor))
+	if e.Op == trace.QueueDropped {
+		w.run("228 229 230+* 231!")
+		return
+	}
+	w.run("228 229 230-")
+	w.describeQueue(e)
 	switch e.Before &^ trace.Queued {
 	case trace.Dirty | trace.Processing:
 		w.run("233+* 236- 239!")
 	case trace.Dirty:
 		w.run("233+* 236+ 237 239!")
 	case trace.Processing:
-		w.run("233- 242 244! 245+* 246")
+		key, _ := w.s.Key(e.Key)
+		if worker := w.workerOf(key.Actor); worker.Busy && worker.Key == e.Key {
+			w.run("233- 242 244! 245+* 246", "worker", worker.Name)
+		} else {
+			w.run("233- 242 244! 245+*/abandoned 246")
+		}
 	default:
 		w.run("233- 242 244> 245- 249!* 250")
 	}
 }
 
+func (w *walker) queueGet(e trace.Event) {
+	if waited := w.enterGet("Typed.Get", e); !waited {
+		w.run("266 267")
+	}
+	defer w.leave()
+	switch e.Op {
+	case trace.QueueBlocked:
+		w.run("268+ 269!*")
+	case trace.QueueOver:
+		w.run("268-/shut 271+* 273!")
+	default:
+		w.describeQueue(e)
+		w.run("268- 271- 276> 278 280>* 281! 283")
+	}
+}
+
+// enterGet starts a worker's call of Get, and reports whether the call began earlier. A controller's worker
+// calls Get as soon as it is idle, which leaves no event.
+func (w *walker) enterGet(name string, e trace.Event) (waited bool) {
+	call := w.enter(name, e.Key)
+	call.Resumed = w.inLoop() || w.workerOf(e.Actor).Blocked
+	call.Open = e.Op == trace.QueueBlocked
+	w.set("worker", w.workerName(e))
+	return call.Resumed
+}
+
 func (w *walker) queueDone(e trace.Event) {
 	w.enter("Typed.Done", e.Key)
 	defer w.leave()
-	if e.Before&trace.Dirty != 0 {
-		w.run("290 291 293 295> 296+ 297!* 298")
+	w.describeQueue(e)
+	w.run("290 291 293")
+	switch e.Before &^ trace.Queued {
+	case trace.Dirty | trace.Processing:
+		w.run("295> 296+ 297!* 298")
 		return
+	case trace.Dirty:
+		w.run("295/stray 296+/stray 297!* 298")
+		return
+	case trace.Processing:
+		w.run("295! 296-*")
+	default:
+		w.run("295!*/stray 296-")
 	}
-	w.run("290 291 293 295! 296-*")
 	if w.test("299", len(w.s.Totals().Processing) == 0) {
 		w.run("300")
 	}
+}
+
+func (w *walker) queueShutDown(e trace.Event) {
+	if e.Drain() {
+		w.drain()
+		return
+	}
+	w.enter("delayingType.ShutDown", 0)
+	defer w.leave()
+	earlier := w.latest(func(e trace.Event) bool { return e.Op == trace.QueueShut && !e.Drain() })
+	if earlier.Op != trace.None {
+		w.run("241!/again")
+		return
+	}
+	w.run("241 242")
+	w.enter("Typed.ShutDown", 0)
+	w.run("308 309")
+	if !w.s.Shut {
+		w.run("310")
+	}
+	w.run("313 314 316 317!* 318")
+	w.leave()
+	w.run("243 244")
+}
+
+func (w *walker) drain() {
+	w.enter("Typed.ShutDownWithDrain", 0)
+	defer w.leave()
+	w.run("328 329")
+	if !w.s.Shut {
+		w.run("330")
+	}
+	w.run("332 333 335 336! 337")
+	if w.s.Waits {
+		w.call().Open = true
+		w.run("339+* 340", "processing", w.members(trace.Processing, trace.Event{}))
+	} else {
+		w.run("339-*")
+	}
+}
+
+// drainReturns ends a blocked ShutDownWithDrain if the step is its caller's.
+func (w *walker) drainReturns(step trace.Event) {
+	if w.s.Text(step.Val) != "main return" {
+		return
+	}
+	w.enter("Typed.ShutDownWithDrain", 0).Resumed = true
+	if w.s.Drain {
+		w.run("339-!")
+	} else {
+		w.run("339-!/cancelled")
+	}
+	w.leave()
+}
+
+func (w *walker) workerOf(actor uint16) state.Worker {
+	for _, worker := range w.s.Workers {
+		if worker.Actor == actor {
+			return worker
+		}
+	}
+	return state.Worker{}
+}
+
+// workerName returns the actor of an event. A program's own trace need not name its workers.
+func (w *walker) workerName(e trace.Event) string {
+	if e.Actor == 0 {
+		return "worker"
+	}
+	return w.s.Recorder().ActorName(e.Actor)
+}
+
+// maxKeysInNote limits the keys that a note lists.
+const maxKeysInNote = 4
+
+// describeQueue sets the two sets as they are after e, and the queue as it is after a push of e's key.
+func (w *walker) describeQueue(e trace.Event) {
+	var queue []string
+	for _, key := range w.s.Queue[:min(len(w.s.Queue), maxKeysInNote)] {
+		queue = append(queue, w.s.Name(key))
+	}
+	if len(queue) == maxKeysInNote {
+		queue[maxKeysInNote-1] = "…"
+	}
+	queue = append(queue, w.s.Name(e.Key))
+	w.set("queue", "["+strings.Join(queue, " ")+"]", "length", strconv.Itoa(len(w.s.Queue)))
+	w.set("dirty", w.members(trace.Dirty, e), "processing", w.members(trace.Processing, e))
+}
+
+// members returns the set of keys that have a bit after e, with e's key first.
+func (w *walker) members(bit uint8, e trace.Event) string {
+	var names []string
+	if e.After&bit != 0 {
+		names = append(names, w.s.Name(e.Key))
+	}
+	for i := range w.s.Keys {
+		key := &w.s.Keys[i]
+		if key.Bits&bit == 0 || key.ID == e.Key {
+			continue
+		}
+		if len(names) == maxKeysInNote {
+			names = append(names, "…")
+			break
+		}
+		names = append(names, w.s.Name(key.ID))
+	}
+	return "{" + strings.Join(names, " ") + "}"
 }

@@ -50,6 +50,9 @@ func (s *simulation) verify(t *testing.T) int {
 			}
 			p.advance(step.at)
 			p.compareState(step)
+			if s.afterStep != nil {
+				s.afterStep()
+			}
 		}
 	})
 	return p.compared

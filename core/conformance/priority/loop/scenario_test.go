@@ -41,6 +41,9 @@ type simulation struct {
 	queue   string
 	history []*engine.Record
 	steps   []step
+
+	run       *scenarios.Run
+	afterStep func() // if set, verify calls it at the end of each step
 }
 
 // step is the simulator's state at the end of a scenario step.
@@ -84,6 +87,7 @@ func simulate(t *testing.T, l *scenarios.Lesson) *simulation {
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.run = run
 	s.history, s.steps = run.World.Loop().History(), append(s.steps, stateOf(run.World))
 	return s
 }
