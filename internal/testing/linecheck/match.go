@@ -41,11 +41,21 @@ func (c claim) find(frames []*Frame) (best *Frame, start int) {
 		if at < 0 {
 			continue
 		}
-		if best == nil || at-f.matched < start-best.matched {
+		if best == nil || c.passedOver(f, at) < c.passedOver(best, start) {
 			best, start = f, at
 		}
 	}
 	return best, start
+}
+
+// passedOver counts the unused lines of the claim's periods that precede the line at.
+func (c claim) passedOver(f *Frame, at int) (n int) {
+	for _, l := range f.lines[f.matched:at] {
+		if c.covers(l.period) {
+			n++
+		}
+	}
+	return n
 }
 
 // index returns where the claim's lines start among the unused lines of f, or -1.
