@@ -1,6 +1,6 @@
 // Plays the list of steps in a file from internal/ui/standalone. It makes no request, and runs a timer only
 // during a motion, during Play, or while the controller of "Start here" responds.
-/* global framePainter, markKey -- from standalone-diagram.js */
+/* global framePainter, markKey, sourcePanel -- from standalone-diagram.js and standalone-source.js */
 (() => {
   "use strict";
 
@@ -8,7 +8,8 @@
   const all = (selector, within = document) => /** @type {HTMLElement[]} */ ([...within.querySelectorAll(selector)]);
   const root = document.documentElement, steps = all("li[data-step]");
   const [main] = all("main"), [back, next, play, code, position, said] = all("#back, #next, #play, #code, #position, #said");
-  const playLabel = play.textContent, hasCode = all(".lines p").length > 0;
+  const source = all("#source").length ? sourcePanel(steps, { all, open: openCode, move }) : null;
+  const playLabel = play.textContent, hasCode = all(".lines").length > 0;
   // The frames that have room for the code beside or below the diagram.
   const roomy = matchMedia("(min-width: 1000px), (min-width: 520px) and (min-height: 520px)");
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -19,11 +20,21 @@
 
   /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
   function opensCode() {
-    const captionAndControls = 130, shortestCode = 112, legibleScale = 0.93;
-    const tallest = Math.max(0, ...all("svg.wide").map((svg) => Number(svg.getAttribute("height"))));
+    const showsSource = main.dataset.source === "true";
+    const captionAndControls = 130, shortestCode = showsSource ? 190 : 112, legibleScale = 0.93;
+    const tallest = Math.max(0, ...all(innerWidth < 520 ? "svg.narrow" : "svg.wide").map((svg) => Number(svg.getAttribute("height"))));
     const fits = innerWidth >= 1000 || tallest * legibleScale + shortestCode + captionAndControls <= innerHeight;
     const followsCode = main.dataset.coding === "true", codeFirst = main.dataset.codeFirst === "true";
+    if (showsSource) return fits;
     return roomy.matches && (codeFirst || followsCode && fits);
+  }
+
+  /** Pauses, and shows the code in place of a question. */
+  function openCode() {
+    pause();
+    motion?.finish();
+    [coding, asking] = [true, false];
+    render();
   }
 
   /**
@@ -79,7 +90,7 @@
     back.ariaDisabled = String(current === 0); // A button with "disabled" would lose the focus.
     next.ariaDisabled = String(current === steps.length - 1);
     code.ariaPressed = String(coding && !asking);
-    code.ariaDisabled = String(!all(".code", step).length);
+    code.ariaDisabled = String(!source && !all(".code", step).length);
     code.hidden = !hasCode;
     const canAdvance = steps.length > 1 || all(".ask", step).length > 0;
     for (const control of [back, next, play, position]) control.hidden = !canAdvance;
@@ -91,6 +102,7 @@
     figure.tabIndex = figure.scrollHeight > figure.clientHeight + 1 ? 0 : -1;
     reveal(figure, "[data-id~=focus]");
     reveal(all(".lines", step)[0], ".focus");
+    reveal(source?.lines, ".focus");
     main.scrollTop = asking ? main.scrollHeight : 0; // The question is at the bottom.
   }
 
@@ -111,6 +123,7 @@
     playing &&= current < steps.length - 1;
     if (hadFocus) next.focus({ preventScroll: true });
     showCard(0);
+    source?.enter(current);
     render();
     said.textContent = position.textContent + ". " + all(".caption", step)[0].textContent;
     const isAdjacent = Math.abs(current - from) === 1;
@@ -131,6 +144,7 @@
     if (question && !asking) {
       [asking, playing] = [true, false];
       motion?.finish();
+      source?.enter(current);
       render();
       said.textContent = all("h2", question)[0].textContent;
       if (document.hasFocus()) all("summary", question)[0].focus({ preventScroll: true });
@@ -142,6 +156,7 @@
   /** @param {number} by */
   function move(by) {
     pause();
+    if (by > 0 && source?.finish()) return;
     if (by > 0) advance();
     else show(asking ? current : current - 1);
   }
@@ -197,6 +212,7 @@
   };
   code.onclick = () => {
     [coding, asking] = [asking || !coding, false];
+    source?.enter(current);
     render();
   };
   document.addEventListener("click", ({ target }) => {
@@ -222,24 +238,33 @@
       option.click();
     } else if (event.key === "ArrowRight" || event.key === "ArrowLeft") move(event.key === "ArrowRight" ? 1 : -1);
     else if (event.key === "Home" || event.key === "End") show(event.key === "End" ? steps.length - 1 : 0);
+    else if (source && event.key.toLowerCase() === "n") source.moveLine(event.shiftKey ? -1 : 1);
     else return;
     event.preventDefault();
   });
   document.addEventListener("visibilitychange", pause);
   roomy.addEventListener("change", () => {
     coding = opensCode();
+    if (!coding) source?.enter(current);
     render();
   });
   // The observer also runs after the first layout, so loading the file forces none.
   new ResizeObserver(scroll).observe(root);
   document.fonts.addEventListener("loadingdone", scroll);
 
+  const parameter = (/** @type {string} */ name) => new URLSearchParams(location.hash.slice(1)).get(name);
+
   function linkedStep() {
-    const name = new URLSearchParams(location.hash.slice(1)).get("step");
-    const linked = steps.findIndex(({ dataset }) => name && (dataset.step === name || dataset.name === name));
+    const name = parameter("step");
+    const linked = name ? steps.findIndex(({ dataset }) => dataset.step === name || dataset.name === name) : source?.find(parameter("line")) ?? -1;
     return linked < 0 ? opening : linked;
   }
-  addEventListener("hashchange", () => show(linkedStep()));
+  addEventListener("hashchange", () => {
+    show(linkedStep());
+    source?.follow(parameter("line"));
+  });
   current = linkedStep();
+  source?.enter(current);
   arrange();
+  source?.follow(parameter("line"));
 })();

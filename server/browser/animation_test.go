@@ -32,10 +32,10 @@ function visibleShapes(svg) {
 	return [...svg.querySelectorAll(":is(rect, circle, path, text):not(defs *)")].flatMap((e) => {
 		let opacity = 1;
 		for (let g = e; g !== svg; g = g.parentNode) opacity *= getComputedStyle(g).display === "none" ? 0 : getComputedStyle(g).opacity;
-		if (opacity === 0 || e.textContent.endsWith("›")) return [];
+		if (opacity === 0 || getComputedStyle(e).visibility === "hidden" || e.textContent.endsWith("›")) return [];
 		const isText = e.tagName === "text", box = isText ? { x: +e.getAttribute("x"), y: +e.getAttribute("y"), width: 0, height: 0 } : e.getBBox();
 		const shift = svg.getScreenCTM().inverse().multiply(e.getScreenCTM());
-		return [{ look: isText ? e.textContent : [e.tagName, e.getAttribute("fill").replace(/url.*/, "hatch"), e.getAttribute("stroke")].join(), numbers: [box.x + shift.e, box.y + shift.f, box.width, box.height, opacity * 100] }];
+		return [{ look: isText ? e.textContent : [e.tagName, getComputedStyle(e).fill.replace(/url.*/, "hatch"), getComputedStyle(e).stroke].join(), numbers: [box.x + shift.e, box.y + shift.f, box.width, box.height, opacity * 100] }];
 	});
 }
 function difference(svg, markup) {
@@ -169,7 +169,7 @@ const frozenTime = `let now = 0; performance.now = () => now; window.pass = (ms)
 
 // openFrozen opens steps 1 to 4 of a lesson as one file with one layout, no questions and short rests.
 func openFrozen(t *testing.T, id string, o Options) (*Page, *standalone.Doc) {
-	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "")
+	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "", nil)
 	for i := range doc.Steps {
 		doc.Steps[i].Question, doc.Steps[i].Tall, doc.Steps[i].Dwell = nil, standalone.Figure{}, 0
 	}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/cli/codeflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/outfile"
 	"github.com/informerscope/informerscope/server/cli"
@@ -30,11 +32,16 @@ type flags struct {
 	noColor bool
 	all     bool
 	trace   string
+	code    codeflags.Flags
+	web     fs.FS
 }
 
 // Command is play.
-func Command() *cobra.Command {
-	var f flags
+func Command() *cobra.Command { return CommandWith(nil) }
+
+// CommandWith is like Command, but --code reads the listings from the folder web before it tries the module cache.
+func CommandWith(web fs.FS) *cobra.Command {
+	f := flags{web: web}
 	cmd := &cobra.Command{
 		Use:   "play [FILE|LESSON]",
 		Short: "Step through a scenario or a trace as text",
@@ -48,10 +55,14 @@ kubectl get. For each step it prints the command, the caption, the state and the
 If the output is not a terminal, play prints every step. With no argument, it lists the
 lessons.
 
+--code also prints the function of client-go that each step runs. "|" marks the lines that
+ran, and ">" the line that decides the outcome. --func prints only that function.
+
 --trace writes a trace file instead: .jsonl for the web app, or .json for Perfetto
 (ui.perfetto.dev) and other Chrome trace viewers.`,
 		Example: `  informerscope play dirty-and-processing
   informerscope play two-fifos --engine classic --lang zh
+  informerscope play dirty-and-processing --code
   informerscope play mine.iq | less -R
   informerscope play backoff-ladder --trace backoff.json`,
 		Args:              cli.Args(cobra.MaximumNArgs(1)),
@@ -63,6 +74,7 @@ lessons.
 	set.StringVar(&f.engine, "engine", "", "`engine` to run on: "+strings.Join(sim.AllEngines(), ", ")+" (default: the lesson's newest engine)")
 	set.StringVar(&f.queue, "queue", "", cli.QueueHelp)
 	set.StringVar(&f.lang, "lang", "en", "caption `language`: "+strings.Join(text.Langs(), ", "))
+	f.code.Add(cmd, "print the source of client-go that each step runs")
 	set.BoolVar(&f.noColor, "no-color", false, "disable colours (same as setting NO_COLOR)")
 	set.BoolVar(&f.all, "all", false, "print all steps without waiting for key presses")
 	set.StringVar(&f.trace, "trace", "", "write a trace to this `file`: .jsonl for the web app, .json for Perfetto")
@@ -72,8 +84,11 @@ lessons.
 
 func (f flags) play(cmd *cobra.Command, args []string) error {
 	lang, err := cli.Lang(f.lang)
-	if err != nil {
+	if err = cmp.Or(err, f.code.Check(cmd)); err != nil {
 		return err
+	}
+	if f.code.On && f.trace != "" {
+		return cli.Usagef("--code and --func cannot be used with --trace")
 	}
 	stdin, stdout := cmd.InOrStdin(), cmd.OutOrStdout()
 	in, inTTY := cli.Terminal(stdin)
@@ -102,6 +117,10 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		return cmp.Or(f.write(cmd.Context(), shown, source, lang), refused)
 	}
 	p.film = shown
+	p.look = film.Look{Lang: lang, Code: f.code.Options(cmd, f.web, shown)}
+	if err := f.code.CheckSteps(shown, p.look, 0, shown.Last()); err != nil {
+		return cmp.Or(refused, err)
+	}
 	if !inTTY || !outTTY || f.all || args[0] == "-" {
 		p.everything(cmd.Context())
 		return cmp.Or(p.err, refused)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -21,6 +22,7 @@ type teller struct {
 	out   io.Writer
 	err   error // of the first write that failed
 	film  *film.Film
+	look  film.Look // selects the listings
 	lang  string
 	say   func(key string, args ...string) string
 	ink   ink
@@ -90,6 +92,9 @@ func (p *teller) title() {
 	if l.Program() != nil {
 		p.print(p.ink.paint(quiet, p.say("loop.code.generated")))
 	}
+	if p.look.Code != nil {
+		p.paragraph("", quiet, upstream.Notice)
+	}
 }
 
 // views are what a state line may name, in its order; the queue's are always there where
@@ -121,8 +126,14 @@ func (p *teller) step(n int) {
 	}
 	if p.film.Line.IsLoop() {
 		p.loop(n)
-		return
+	} else {
+		p.pipeline(n)
 	}
+	p.source(n)
+}
+
+// pipeline prints the state of an informer and a workqueue, and what changed.
+func (p *teller) pipeline(n int) {
 	var old *shot
 	if n > 0 {
 		old = p.shoot(n - 1)
@@ -134,7 +145,7 @@ func (p *teller) step(n int) {
 			p.print("  " + view + "=" + cli.Value(now.calls[i]))
 		}
 	}
-	if s := p.film.At(n); s.Lookup.Seq >= max(st.From, 1) {
+	if s := p.film.At(n); s.Lookup.Seq >= max(p.film.Run.Steps[n].From, 1) {
 		p.print("  found=" + cli.Value(s.View("found", 0, 0)) + "  " + s.Line("examined"))
 	}
 	if old != nil {

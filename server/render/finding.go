@@ -38,7 +38,7 @@ func (f *flags) checkFinding() error {
 	if !f.given("finding") {
 		return nil
 	}
-	for _, name := range []string{"step", "all", "sheet", "animate", "layout", "view", "informer", "controller", "key", "engine", "queue", "columns"} {
+	for _, name := range []string{"step", "all", "sheet", "animate", "layout", "view", "informer", "controller", "key", "engine", "queue", "columns", "code", "func", "line"} {
 		if f.given(name) {
 			return cli.Usagef("--%s cannot be used with --finding", name)
 		}

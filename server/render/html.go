@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/cli"
@@ -81,14 +82,17 @@ func (f *flags) renderStart(cmd *cobra.Command) error {
 		return cli.Usagef("%s is available only as HTML: use -o with an .html file", start.Page)
 	}
 	from, to, err := f.steps(&scenarios.Run{Steps: make([]scenarios.Step, start.Steps())}, "an HTML file", standalone.MaxSteps)
-	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "anonymise", "anonymize"), err); err != nil {
+	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "code", "func", "anonymise", "anonymize"), err); err != nil {
 		return err
 	}
 	return f.writeHTML(cmd, start.Page, start.Standalone(from, to, f.lang, f.app()))
 }
 
-func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) error {
+func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, look film.Look) error {
 	from, to, err := f.steps(shown.Run, "an HTML file", standalone.MaxSteps)
+	if err == nil {
+		err = f.code.CheckSteps(shown, look, from, to)
+	}
 	if err != nil {
 		return err
 	}
@@ -105,7 +109,11 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film) er
 		translation, _ := os.ReadFile(strings.TrimSuffix(script.Name, cli.Extension) + "." + f.lang + ".md") // it is optional
 		hash.Packed, hash.Prose = lessonfiles.Pack(script.Text), lessonfiles.Pack(string(translation))
 	}
-	doc := export.Standalone(shown, from, to, hash, f.app())
+	var lib *listing.Library
+	if look.Code != nil {
+		lib, hash.Func = look.Code.Library, look.Code.Func
+	}
+	doc := export.Standalone(shown, from, to, hash, f.app(), lib)
 	if f.base != "" && doc.Steps[0].Link == "" {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no link to the site, because a link cannot hold a trace or standard input")
 	}

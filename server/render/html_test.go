@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
+	"github.com/informerscope/informerscope/internal/ui/standalone/sourcepane"
 	"github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -60,12 +61,30 @@ func textOf(nodes ...*html.Node) string {
 	return b.String()
 }
 
+var strokeRule = regexp.MustCompile(`\.(p\d+)\{[^}]*stroke:var\(--i-(\w+)\);stroke-width:([\d.]+)`)
+
+// outlineInks returns the colour of each class of a file that is thick enough for a subject's outline.
+func outlineInks(doc *html.Node) map[string]string {
+	inks := map[string]string{}
+	for _, rule := range strokeRule.FindAllStringSubmatch(textOf(find(doc, "style")[0]), -1) {
+		if width, _ := strconv.ParseFloat(rule[3], 64); width >= 2.5 {
+			inks[rule[1]] = rule[2]
+		}
+	}
+	return inks
+}
+
 // outlines reports whether a diagram has a subject's outline in a colour.
-func outlines(svg *html.Node, ink string) bool {
-	return slices.ContainsFunc(append(find(svg, "rect"), find(svg, "path")...), func(rect *html.Node) bool {
-		width, _ := strconv.ParseFloat(attr(rect, "stroke-width"), 64)
-		return width >= 2.5 && attr(rect, "stroke") == "var(--i-"+ink+")"
-	})
+func outlines(svg *html.Node, inks map[string]string, ink string) bool {
+	return slices.ContainsFunc(append(find(svg, "rect"), find(svg, "path")...), func(rect *html.Node) bool { return inks[attr(rect, "class")] == ink })
+}
+
+func gzipped(file string) int {
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	w.Write([]byte(file))
+	w.Close()
+	return packed.Len()
 }
 
 func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
@@ -74,26 +93,30 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 		lessons = []*scenarios.Lesson{scenarios.Find("dirty-and-processing"), scenarios.Find("status-loop"), scenarios.Find("forgotten-done")}
 	}
 	var sizes, plainSizes []int
+	mostAdded := 0
 	for _, l := range lessons {
 		for _, lang := range scenarios.Languages {
 			file, doc := renderHTML(t, "", l.ID, "--lang", lang)
-			steps := find(doc, "li")
+			steps, inks := find(doc, "li"), outlineInks(doc)
 			if len(steps) != len(l.Items) {
 				t.Fatalf("%s has %d steps, want %d", l.ID, len(steps), len(l.Items))
 			}
 			for n, step := range steps {
-				for _, problem := range stepProblems(l, n, lang, step) {
+				for _, problem := range stepProblems(l, n, lang, step, inks) {
 					t.Errorf("%s, step %d, %s: %s", l.ID, n, lang, problem)
 				}
 			}
 			if questions := len(find(doc, "section.ask")); questions != len(find(doc, "details.right")) {
 				t.Errorf("%s: not each of %d questions has one right answer", l.ID, questions)
 			}
-			var packed bytes.Buffer
-			w := gzip.NewWriter(&packed)
-			w.Write([]byte(file))
-			w.Close()
-			sizes, plainSizes = append(sizes, packed.Len()), append(plainSizes, len(file))
+			_, bare, _ := command(t, "", "render", l.ID, "--lang", lang, "--code=false", "--format", "html", "-o", "-")
+			size := gzipped(file)
+			added := size - gzipped(bare)
+			if added <= 0 || added > sourcepane.Budget {
+				t.Errorf("%s, %s: the listings add %d bytes, want 1 to %d", l.ID, lang, added, sourcepane.Budget)
+			}
+			mostAdded = max(mostAdded, added)
+			sizes, plainSizes = append(sizes, size), append(plainSizes, len(file))
 		}
 	}
 	slices.Sort(sizes)
@@ -101,13 +124,14 @@ func TestEveryLessonsFileHasItsStepsAndIsSmall(t *testing.T) {
 	median, largest := sizes[len(sizes)/2], sizes[len(sizes)-1]
 	t.Logf("%d files, gzipped: median %d kB, largest %d kB; uncompressed: median %d kB, largest %d kB",
 		len(sizes), median/1000, largest/1000, plainSizes[len(sizes)/2]/1000, plainSizes[len(sizes)-1]/1000)
+	t.Logf("the listings add at most %d bytes", mostAdded)
 	if median > 80_000 || largest > 200_000 {
 		t.Error("want at most 80 kB for the median and 200 kB for the largest")
 	}
 }
 
 // stepProblems compares a step of a file with the scenario.
-func stepProblems(l *scenarios.Lesson, n int, lang string, step *html.Node) (problems []string) {
+func stepProblems(l *scenarios.Lesson, n int, lang string, step *html.Node, inks map[string]string) (problems []string) {
 	item, caption := l.Items[n], textOf(find(step, "p.caption")...)
 	if want := text.Plain(l.Said(lang, item.Beat, l.Engines[len(l.Engines)-1])); caption == "" || item.Beat != "" && !strings.HasPrefix(caption, want) {
 		problems = append(problems, "the caption is "+strconv.Quote(caption)+", want "+strconv.Quote(want))
@@ -125,7 +149,7 @@ func stepProblems(l *scenarios.Lesson, n int, lang string, step *html.Node) (pro
 		}
 	}
 	for _, layout := range []string{"svg.wide", "svg.narrow"} {
-		if svg := find(step, layout); len(svg) != 1 || attr(svg[0], "aria-label") == "" || isDrawn && !outlines(svg[0], ink) {
+		if svg := find(step, layout); len(svg) != 1 || attr(svg[0], "aria-label") == "" || isDrawn && !outlines(svg[0], inks, ink) {
 			problems = append(problems, layout+" is missing, has no label, or does not outline "+item.Subject)
 		}
 	}
@@ -143,7 +167,7 @@ func stepProblems(l *scenarios.Lesson, n int, lang string, step *html.Node) (pro
 
 func TestAFileHasTheRangeTheEngineAndLinks(t *testing.T) {
 	_, doc := renderHTML(t, "", "two-fifos", "--engine", "classic", "--from", "2", "--to", "4", "--lang", "zh", "--base", "https://docs.example.org/iq")
-	links := find(doc, "a")
+	links := find(doc, "a.full")
 	if len(links) != 3 || len(find(doc, "li")) != 3 {
 		t.Fatalf("got %d links and %d steps, want 3 of each", len(links), len(find(doc, "li")))
 	}
@@ -151,7 +175,7 @@ func TestAFileHasTheRangeTheEngineAndLinks(t *testing.T) {
 	if h, problems := player.Parse(hash); !onSite || problems != nil || h.Lesson != "two-fifos" || h.Step != 3 || h.Engine != "classic" || h.Lang != "zh" {
 		t.Errorf("the link of step 3 is %s", attr(links[1], "href"))
 	}
-	if _, other := renderHTML(t, "", "two-fifos", "--from", "2", "--to", "4", "--lang", "zh"); textOf(find(doc, "svg")...) == textOf(find(other, "svg")...) || find(other, "a") != nil {
+	if _, other := renderHTML(t, "", "two-fifos", "--from", "2", "--to", "4", "--lang", "zh"); textOf(find(doc, "svg")...) == textOf(find(other, "svg")...) || find(other, "a.full") != nil {
 		t.Error("without --engine and --base, want other diagrams and no link")
 	}
 }
@@ -159,11 +183,11 @@ func TestAFileHasTheRangeTheEngineAndLinks(t *testing.T) {
 func TestAScenariosTextStaysText(t *testing.T) {
 	const markup = `</script><img src=x onerror=alert(1)><!--`
 	name := filepath.Join(t.TempDir(), "mine.iq")
-	if err := os.WriteFile(name, []byte("id: mine\ntitle: </title>"+markup+"\n\nAdd a\n@said "+markup+"\n\nAdd \"<img>\"\n"), 0o600); err != nil {
+	if err := os.WriteFile(name, []byte("id: mine\ntitle: </title>"+markup+"\n\nAdd a\n@said "+markup+"\n@@note Typed.Add:245 "+markup+"\n\nAdd \"<img>\"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	_, doc := renderHTML(t, "", name, "--base", "https://docs.example.org/")
-	if find(doc, "img") != nil || len(find(doc, "script")) != 2 || !strings.Contains(textOf(find(doc, "p.caption")...), markup) || !strings.Contains(textOf(find(doc, "svg")...), "<img>") {
+	if find(doc, "img") != nil || len(find(doc, "script")) != 3 || !strings.Contains(textOf(find(doc, "p.caption")...), markup) || !strings.Contains(textOf(find(doc, "svg")...), "<img>") {
 		t.Errorf("the scenario's text became markup: %s", textOf(find(doc, "main")...))
 	}
 	if link := attr(find(doc, "a")[0], "href"); !strings.Contains(link, "&iq=") {

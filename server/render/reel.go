@@ -41,6 +41,9 @@ func (f *flags) checkAnimate() error {
 // reel writes the steps of a range as one moving picture.
 func (f *flags) reel(ctx context.Context, d *drawer, stdout io.Writer, shown *film.Film, look film.Look) error {
 	from, to, err := f.steps(shown.Run, "an animation", film.MaxReel)
+	if err == nil {
+		err = f.code.CheckSteps(shown, look, from, to)
+	}
 	if err != nil {
 		return err
 	}

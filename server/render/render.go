@@ -22,6 +22,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/analysis/anonymise"
+	"github.com/informerscope/informerscope/internal/cli/codeflags"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/sample"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
@@ -72,6 +73,7 @@ type flags struct {
 	base    string
 	loop    loop.Selection
 	finding findingFlags
+	code    codeflags.Flags
 
 	anonymise bool
 
@@ -100,6 +102,10 @@ A .gif or .webm file is an animation of the steps from --from to --to.
 WebM output requires ffmpeg. With --animate, an .svg file is an animation too. It has no
 scripts, so it plays in a README. Under reduced motion, it shows the last step.
 
+--code adds the function of client-go that a step runs: below the diagram, or beside it with
+--layout wide. An animation then goes line by line. With --func or --line, an image shows a
+step that runs that function or line. An .html file has the source unless you set --code=false.
+
 SVG output keeps text as text. Other formats use the built-in fonts, and fall back to system
 fonts for scripts such as Chinese. If no font has a character, render draws a box and prints
 a warning; use --font to add a font.`,
@@ -107,6 +113,7 @@ a warning; use --font to add a font.`,
   informerscope render indexer -o indexer.gif
   informerscope render workqueue --animate -o workqueue.svg
   informerscope render dirty-and-processing --step 3 -o both.svg
+  informerscope render dirty-and-processing --line Typed.Add:245 -o add.png
   informerscope render two-fifos --engine classic --all -o steps/ --format png
   informerscope render dirty-and-processing --from 2 --to 6 -o dirty.gif
   informerscope render first-light --sheet --lang zh --theme dark -o first-light.png
@@ -128,6 +135,8 @@ a warning; use --font to add a font.`,
 	set.BoolVar(&f.animate, "animate", false, "write an SVG as an animation instead of a still image")
 	set.StringVar(&f.from, "from", "", "`number` or id of the first step of an animation or HTML file (default: 0)")
 	set.StringVar(&f.to, "to", "", "`number` or id of the last step of an animation or HTML file (default: the last step)")
+	f.code.Add(cmd, "show the source of client-go that each step runs (default: only in HTML)")
+	set.StringVar(&f.code.Line, "line", "", "draw the diagram at this `line` of a function, such as Typed.Add:245; implies --code")
 	set.StringVar(&f.base, "base", "", "`URL` of an Informerscope site, to which an HTML file links each step")
 	set.Float64Var(&f.seconds, "seconds", 0, "seconds to show each step of an animation (default: the caption's reading time)")
 	set.BoolVar(&f.cut, "cut", false, "omit the transitions between the steps of an animation")
@@ -135,7 +144,7 @@ a warning; use --font to add a font.`,
 	set.StringVar(&f.format, "format", "", strings.Join(formats, ", ")+" (default: from the file extension, otherwise svg)")
 	set.StringVar(&f.theme, "theme", "light", "light, dark, hc (high contrast) or auto (SVG and HTML: follows the viewer's system theme)")
 	set.StringVar(&f.lang, "lang", "en", "`language`: "+strings.Join(text.Langs(), ", "))
-	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet)")
+	set.StringVar(&f.layout, "layout", "", strings.Join(film.Layouts, ", ")+" (default: wide, or embed with --sheet or --code)")
 	set.StringVar(&f.view, "view", "", strings.Join(film.Views, ", ")+" (default: the lesson's view)")
 	set.StringVar(&f.loop.Informer, "informer", "", "in a control loop, draw the pipeline of the informer for this `kind`")
 	set.StringVar(&f.loop.Controller, "controller", "", "in a control loop, the `name` of the controller to show (default: the active one)")
@@ -232,7 +241,7 @@ func (f *flags) folder() bool {
 }
 
 func (f *flags) render(cmd *cobra.Command, name string) error {
-	if err := cmp.Or(f.check(), f.checkFinding()); err != nil {
+	if err := cmp.Or(f.check(), f.checkFinding(), f.checkCode(cmd)); err != nil {
 		return err
 	}
 	name, err := f.openFigure(cmd, name)
@@ -259,12 +268,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	if flag, value, known := f.loop.Unknown(shown.Run.Recorder); flag != "" {
 		return cli.Usagef("--%s %q: expected %s%s", flag, value, cmp.Or(text.Visible(strings.Join(known, ", ")), "none"), sim.Suggest(value, known))
 	}
+	look := f.look(cmd, shown)
 	if f.format == htmlFormat {
-		return f.renderHTML(cmd, name, shown)
-	}
-	look := film.Look{Layout: f.layout, View: f.view, Lang: f.lang, Informer: f.loop.Informer, Controller: f.loop.Controller, Key: f.loop.Key}
-	if f.sheet && f.layout == "" {
-		look.Layout = "embed"
+		return f.renderHTML(cmd, name, shown, look)
 	}
 	d := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}
 	switch {
@@ -275,14 +281,9 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 	case f.isAnimation():
 		err = f.reel(cmd.Context(), d, cmd.OutOrStdout(), shown, look)
 	default:
-		n := shown.Last()
-		if f.figure != "" {
-			n = figures.Cover(shown.Lesson)
-		}
-		if f.given("step") {
-			if n, err = cli.Step(shown.Run, "step", f.step); err != nil {
-				return err
-			}
+		var n int
+		if n, err = f.stillStep(shown, look); err != nil {
+			return err
 		}
 		err = d.write(cmd.OutOrStdout(), f.path(shown.Lesson.ID), shown.Frame(n, look))
 	}
@@ -290,6 +291,19 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		fmt.Fprintf(d.stderr, "wrote %d images\n", shown.Last()+1)
 	}
 	return err
+}
+
+// stillStep returns the step of a single image.
+func (f *flags) stillStep(shown *film.Film, look film.Look) (int, error) {
+	if f.given("step") {
+		n, err := cli.Step(shown.Run, "step", f.step)
+		return n, cmp.Or(err, f.code.CheckSteps(shown, look, n, n))
+	}
+	usual := shown.Last()
+	if f.figure != "" {
+		usual = figures.Cover(shown.Lesson)
+	}
+	return f.code.Step(shown, look, usual)
 }
 
 // anonymised returns the film of a trace with pseudonyms.
@@ -314,6 +328,9 @@ func (f *flags) path(id string) string {
 func (f *flags) every(d *drawer, shown *film.Film, look film.Look) error {
 	if n := shown.Last() + 1; n > maxPictures {
 		return fmt.Errorf("%d steps; --all draws at most %d: use --step or --sheet", n, maxPictures)
+	}
+	if err := f.code.CheckSteps(shown, look, 0, shown.Last()); err != nil {
+		return err
 	}
 	digits := len(strconv.Itoa(shown.Last()))
 	for n := range shown.Last() + 1 {

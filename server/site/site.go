@@ -19,6 +19,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"
@@ -73,6 +74,7 @@ type site struct {
 	covers     sync.Map          // language and id → panel, the picture that stands for a lesson
 	ownFiles   map[string][]byte // of --scenarios
 	shared     standalone.Assets
+	listings   *listing.Library // nil if the web app has none
 }
 
 // Make makes the site in memory.

@@ -1,8 +1,11 @@
 package site
 
 import (
+	"io/fs"
+
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 )
 
 // standaloneName is the name of a lesson's standalone file in its folder.
@@ -24,6 +27,11 @@ func (s *site) standalone(folder string, doc *standalone.Doc) {
 
 // startHere reads the assets of all standalone files, and writes the file of "Start here" unless lessons are selected.
 func (s *site) startHere() (err error) {
+	if packed, missing := fs.ReadFile(s.Web, listing.File); missing == nil {
+		if s.listings, err = listing.Parse(string(packed)); err != nil {
+			return err
+		}
+	}
 	if s.shared, err = standalone.ReadAssets(s.Web); err != nil || s.Only != nil || s.EmbedOnly {
 		return err
 	}

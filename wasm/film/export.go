@@ -16,10 +16,11 @@ func (r *Reel) SVG(theme string) (string, error) {
 	var a animation.Animation
 	var rest Picture
 	for n := r.from; n < r.from+r.Len(); n++ {
-		shapes, moves, marked := r.stage(n)
-		a.Play(r.picture(n, shapes).Shapes, r.placed(n, moves))
-		rest = r.picture(n, marked)
-		a.Rest(rest.Shapes, int(r.stay(n).Milliseconds()))
+		for _, s := range r.shots(n) {
+			a.Play(r.picture(&s, s.shapes).Shapes, r.placed(&s))
+			rest = r.picture(&s, s.still)
+			a.Rest(rest.Shapes, int(s.stay.Milliseconds()))
+		}
 		if n > r.from && a.Size() > animation.MaxSize {
 			return "", animation.TooLarge{LastStep: n - 1}
 		}
@@ -28,12 +29,12 @@ func (r *Reel) SVG(theme string) (string, error) {
 	return a.SVG(still.Options{W: r.W, H: r.H, Title: rest.Title, Desc: rest.Desc, Theme: theme, Fixed: true, Bg: true}), nil
 }
 
-// placed returns the moves of step n with their shapes where the picture has the diagram.
-func (r *Reel) placed(n int, moves []scene.Move) []scene.Move {
-	moves = slices.Clone(moves)
+// placed returns the moves of a shot with their shapes where the picture has the diagram.
+func (r *Reel) placed(of *shot) []scene.Move {
+	moves := slices.Clone(of.moves)
 	for i, m := range moves {
 		if m.Kind == diagram.Hold {
-			moves[i].Shapes = r.picture(n, m.Shapes).Shapes
+			moves[i].Shapes = r.picture(of, m.Shapes).Shapes
 			continue
 		}
 		moves[i].Shapes = make([]draw.Shape, len(m.Shapes))
@@ -47,14 +48,12 @@ func (r *Reel) placed(n int, moves []scene.Move) []scene.Move {
 // CheckFrames returns an error that names the last step that fits if the pictures of Next have too many
 // pixels at a scale. It paints nothing.
 func (r *Reel) CheckFrames(scale float64) error {
-	frames, maxFrames := 0.0, animation.MaxPixels/(r.W*scale*r.H*scale)
-	for n := r.from + 1; n < r.from+r.Len(); n++ {
-		frames++
-		if !r.Cut {
-			_, moves, _ := r.stage(n)
-			frames += scene.Total(moves) / 1000 / r.tick().Seconds()
+	frames, maxFrames := -1.0, animation.MaxPixels/(r.W*scale*r.H*scale) // the first frame is always allowed
+	for n := r.from; n < r.from+r.Len(); n++ {
+		for _, s := range r.shots(n) {
+			frames += 1 + scene.Total(s.moves)/1000/r.tick().Seconds()
 		}
-		if frames > maxFrames {
+		if n > r.from && frames > maxFrames {
 			return animation.TooLarge{LastStep: n - 1}
 		}
 	}

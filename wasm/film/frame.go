@@ -1,11 +1,12 @@
 package film
 
 import (
+	"cmp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
@@ -30,6 +31,9 @@ type Look struct {
 	// These apply to a trace with components. Informer or View opens a single pipeline instead of the
 	// control loop. Controller and Key select what the diagram explains.
 	Informer, Controller, Key string
+
+	// Code adds source listings to frames and reels. Its type is internal to this module.
+	Code *codefigure.Options
 }
 
 func (k Look) view(l *scenarios.Lesson) scene.View {
@@ -60,6 +64,9 @@ const edge = 16.
 // Frame draws step n, with the ways that things came.
 func (f *Film) Frame(n int, k Look) Picture {
 	p := f.Panel(n, k)
+	if k.Code != nil {
+		p = f.withListing(p, n, k)
+	}
 	for i, s := range p.Shapes {
 		p.Shapes[i] = s.Shifted(edge, edge)
 	}
@@ -69,7 +76,7 @@ func (f *Film) Frame(n int, k Look) Picture {
 
 // Panel draws step n without room around it.
 func (f *Film) Panel(n int, k Look) Picture {
-	pic := k.draw(f.Line, n, f.view(n, k))
+	pic := k.step(f.Line, n, f.view(n, k)).Draw()
 	desc := strings.TrimSpace(Plain(f.Beat(n, k.Lang)) + " " + pic.Summary())
 	return Picture{Shapes: pic.Still(), W: pic.W, H: pic.H, Title: f.title(k.Lang), Desc: desc}
 }
@@ -77,12 +84,7 @@ func (f *Film) Panel(n int, k Look) Picture {
 // view is how step n is drawn.
 func (f *Film) view(n int, k Look) scene.View {
 	v := k.view(f.Lesson)
-	if k.View == "" {
-		v.Plan = emphasis.Plan(f.Lesson)
-	}
-	if f.Line.IsLoop() && !k.selection().Detailed() {
-		v.Plan = loop.Plan
-	}
+	v.Plan = f.plan(k)
 	v.Now = f.Run.Steps[n].At
 	v.Began = f.Run.Steps[max(0, n-1)].At
 	if f.Run.World != nil { // a recorded trace has none
@@ -95,14 +97,21 @@ func (f *Film) view(n int, k Look) scene.View {
 	return v
 }
 
+func (f *Film) plan(k Look) string {
+	if f.Line.IsLoop() && !k.selection().Detailed() {
+		return loop.Plan
+	}
+	return cmp.Or(k.View, emphasis.Plan(f.Lesson))
+}
+
 func (k Look) selection() loop.Selection {
 	return loop.Selection{Informer: k.Informer, Controller: k.Controller, Key: k.Key, Plan: k.View}
 }
 
-func (k Look) draw(line *model.Timeline, n int, v scene.View) diagram.Picture {
+func (k Look) step(line *model.Timeline, n int, v scene.View) stepview.Step {
 	step := stepview.At(line.Open(n, k.selection()), n, v, k.Lang)
 	step.Selection = k.selection()
-	return step.Draw()
+	return step
 }
 
 // Stage draws the pipeline after step n and emphasises the step's subject.

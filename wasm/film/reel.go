@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -49,16 +50,27 @@ type Reel struct {
 	// Tick is how long each picture of a motion stays; 0 is the constant Tick.
 	Tick time.Duration
 
-	of     Story
-	w, h   float64 // of a step
-	from   int
-	said   [][][]draw.Run // below each
-	descs  []string
-	next   int
-	moving []draw.Shape // the step that is moved to; nil is none
-	moves  []scene.Move
-	still  []draw.Shape  // after the moves
-	at     time.Duration // into them
+	of      Story
+	w, h    float64 // of a step
+	from    int
+	said    [][][]draw.Run // below each
+	descs   []string
+	next    int
+	pending []shot        // of the next step
+	at      time.Duration // into the first of them
+
+	place *codefigure.Layout
+	tours []codefigure.Tour // of each step, or nil without listings
+}
+
+// shot is a motion and the picture that then rests. A step has one shot, and another for each line of its listing.
+type shot struct {
+	n       int
+	shapes  []draw.Shape // the moves lead to them
+	moves   []scene.Move
+	still   []draw.Shape
+	listing []draw.Shape
+	stay    time.Duration
 }
 
 // Reel is the film's from step from to step to.
@@ -69,6 +81,12 @@ func NewReel(of Story, from, to int) *Reel {
 	v := of.View(from)
 	w, h := v.Size()
 	r := &Reel{of: of, w: w, h: h, from: from, next: from}
+	code := of.Look.Code
+	r.place = codefigure.NewLayout(w, h, code != nil && code.Beside)
+	if code != nil {
+		r.planTours(to)
+	}
+	w, h = r.place.W, r.place.H
 	lines := 1
 	for n := from; n <= to; n++ {
 		caption := of.Said(n)
@@ -105,39 +123,43 @@ func (r *Reel) Next() (p Picture, stays time.Duration, ok bool) {
 	if n-r.from >= len(r.said) {
 		return Picture{}, 0, false
 	}
-	if r.moving == nil {
-		r.moving, r.moves, r.still = r.stage(n)
-		r.at = 0
+	if len(r.pending) == 0 {
+		r.pending = r.shots(n)
 	}
+	s := &r.pending[0]
 	r.at += r.tick()
-	if ms := r.at.Seconds() * 1000; ms < scene.Total(r.moves) {
-		return r.picture(n, scene.At(r.moving, r.moves, ms)), r.tick(), true
+	if ms := r.at.Seconds() * 1000; ms < scene.Total(s.moves) {
+		return r.picture(s, scene.At(s.shapes, s.moves, ms)), r.tick(), true
 	}
-	r.moving = nil
-	r.next++
-	return r.picture(n, r.still), r.stay(n), true
+	r.pending, r.at = r.pending[1:], 0
+	if len(r.pending) == 0 {
+		r.next++
+	}
+	return r.picture(s, s.still), s.stay, true
 }
 
 func (r *Reel) tick() time.Duration { return cmp.Or(r.Tick, Tick) }
 
-func (r *Reel) stay(n int) time.Duration { return cmp.Or(r.Stay, r.of.Dwell(n)) }
-
-// stage returns the shapes of step n, the moves that the reel plays before them, and the shapes that then rest.
-func (r *Reel) stage(n int) (shapes []draw.Shape, leading []scene.Move, still []draw.Shape) {
-	pic := r.of.Look.draw(r.of.Line, n, r.of.View(n)).Within(r.w, r.h)
-	leading = pic.Trips()
-	still = diagram.MarkLastTrip(pic.Shapes, leading)
+// shots returns the shots of step n.
+func (r *Reel) shots(n int) []shot {
+	pic := r.of.Look.step(r.of.Line, n, r.of.View(n)).Draw().Within(r.w, r.h)
+	whole := shot{n: n, shapes: pic.Shapes, moves: pic.Trips(), stay: cmp.Or(r.Stay, r.of.Dwell(n))}
+	whole.still = diagram.MarkLastTrip(pic.Shapes, whole.moves)
 	if r.Cut || n == r.from {
-		leading = nil
+		whole.moves = nil
 	}
-	return pic.Shapes, leading, still
+	if r.tours != nil {
+		return r.lineShots(n, whole)
+	}
+	return []shot{whole}
 }
 
-// picture puts a frame of step n above the step's caption.
-func (r *Reel) picture(n int, frame []draw.Shape) Picture {
+// picture puts a frame of a shot above the step's caption.
+func (r *Reel) picture(of *shot, frame []draw.Shape) Picture {
+	n := of.n
 	p := Picture{W: r.W, H: r.H, Title: r.of.Title, Desc: r.descs[n-r.from]}
-	p.told(Picture{W: r.w, H: r.h}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
-	p.Shapes = slices.Grow(p.Shapes, len(frame))
+	p.told(Picture{W: r.place.W, H: r.place.H}, n, r.of.Name(n), reelEdge, reelEdge, r.H-2*reelEdge, "", r.said[n-r.from])
+	p.Shapes = append(slices.Grow(p.Shapes, len(of.listing)+len(frame)), of.listing...)
 	for _, s := range frame { // last, so that what moves is on top, as in an animated SVG
 		p.Shapes = append(p.Shapes, inside(s, r.w, r.h).Shifted(reelEdge+pad, reelEdge+pad))
 	}

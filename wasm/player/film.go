@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/animation"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
@@ -54,7 +55,14 @@ func (p *Player) filmed() (of film.Story, ok bool) {
 	}
 	v := p.view(p.Shown())
 	v.Options = pipeline.Options{} // an animation has the natural size
-	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: p.Lang()}
+	var code *codefigure.Options
+	if sharesSource(p) {
+		code = exportedSource(p)
+		if p.Share.source == codefigure.Below && v.Layout == scene.Wide {
+			v.Layout = scene.Embed // it fits a blog's column
+		}
+	}
+	look := film.Look{Layout: film.Layouts[v.Layout], View: v.Plan, Lang: p.Lang(), Code: code}
 	if p.hasLoop() {
 		look.View, look.Informer, look.Controller, look.Key = p.Hash.View, p.Hash.Informer, p.Hash.Controller, p.Hash.Token
 	}
@@ -115,6 +123,9 @@ func (p *Player) Films() (first, last int, says string, fits, ok bool) {
 	for n := f.From; n <= f.To; n++ {
 		takes += of.Dwell(n)
 	}
+	if sharesSource(p) {
+		takes += time.Duration(min(n*codefigure.TypicalLines, codefigure.MaxLines)) * codefigure.TypicalDwell
+	}
 	if !p.still() {
 		takes += time.Duration(f.To-f.From) * animation.TypicalMotion
 	}
@@ -157,6 +168,7 @@ func (m MakeFilm) do(p *Player) {
 	case !ok || f.File != "":
 	case !fits:
 		p.Share.Said = tell.Verbatim(says)
+	case sharesSource(p) && awaitListings(p, m):
 	default:
 		p.exportAnimation(m.Kind)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -24,6 +25,9 @@ type Share struct {
 	Size int         // of frames
 	File tell.Saying // shown as text where downloads are refused
 	Film Filming
+
+	source  codefigure.Place
+	pending Msg // a download that waits for the listings
 }
 
 // Frames are the sizes an embed is offered in, px; 0 fills the column.
@@ -52,7 +56,7 @@ type (
 
 func (OpenShare) do(p *Player) {
 	StopFilm{}.do(p)
-	p.Share = Share{Open: true, Way: p.Share.Way, Size: p.Share.Size, Film: Filming{n: p.Share.Film.n}}
+	p.Share = Share{Open: true, Way: p.Share.Way, Size: p.Share.Size, Film: Filming{n: p.Share.Film.n}, source: p.Share.source}
 	p.filmAll()
 	if p.Home != nil {
 		p.Home.BeginShare()
@@ -95,6 +99,11 @@ func (m Copied) do(p *Player) {
 }
 
 func (m Take) do(p *Player) {
+	isImage := m.What == "svg" || m.What == "png"
+	hasListing := m.What == standaloneWhat || isImage && sharesSource(p)
+	if hasListing && awaitListings(p, m) {
+		return
+	}
 	switch m.What {
 	case "svg":
 		svg, _, _ := sharedPicture(p)
@@ -167,7 +176,7 @@ func (p *Player) Address(embed bool) string { return p.env.Base + p.shownHash(em
 
 // shareURL is Address with step ids in place of step numbers.
 func (p *Player) shareURL(embed bool) string {
-	return p.env.Base + p.withStepIDs(p.shownHash(embed)).String()
+	return p.env.Base + p.withStepIDs(sharedHash(p, embed)).String()
 }
 
 func (p *Player) shownHash(embed bool) Hash {

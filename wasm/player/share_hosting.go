@@ -17,7 +17,7 @@ func (p *Player) appFolder() string {
 // publishedImage returns the URL of the current step's image, or "" if no server has one.
 func (p *Player) publishedImage() string {
 	l := p.LessonShown()
-	if l == nil || p.Hash.Page != "lesson" {
+	if l == nil || p.Hash.Page != "lesson" || sharesSource(p) {
 		return ""
 	}
 	// Images are published only for a lesson's first queue and newest engine.

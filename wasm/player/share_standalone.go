@@ -38,7 +38,7 @@ func (p *Player) StandaloneOffer() (file, snippet, note string) {
 	if p.Hash.Page != starthere.Page && !p.hasLoop() {
 		v := p.view(p.Shown())
 		v.Layout, v.Options = scene.Phone, pipeline.Options{}
-		tallest = p.Head.Line.FullHeight(v)
+		tallest = p.Head.Line.FullHeight(v) + standalone.SourceRoom
 	}
 	return file, standalone.Snippet(url.PathEscape(file), title, tallest), note
 }

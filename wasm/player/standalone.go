@@ -3,8 +3,11 @@ package player
 import (
 	"cmp"
 
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/ui/standalone/codepane"
+	"github.com/informerscope/informerscope/internal/ui/standalone/sourcepane"
+	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -14,6 +17,12 @@ import (
 // app is the URL of the web app, each step links to it. The result's type is internal to this module,
 // and its API can change.
 func (p *Player) Standalone(from, to int, app string) *standalone.Doc {
+	return StandaloneWithSource(p, from, to, app, exportedSource(p))
+}
+
+// StandaloneWithSource is like Player.Standalone, but takes the listings, or nil for none.
+func StandaloneWithSource(p *Player, from, to int, app string, code *codefigure.Options) *standalone.Doc {
+	var sources []sourcepane.Step
 	doc := &standalone.Doc{Lang: p.Lang(), Title: visible(plain(p.Title())), Last: p.Head.Line.Last()}
 	wide, narrow, link := p.recorder(from, true), p.recorder(from, false), p.standaloneHash()
 	tall := p.recorder(from, true)
@@ -35,12 +44,21 @@ func (p *Player) Standalone(from, to int, app string) *standalone.Doc {
 			step.Link = app + link.String()
 		}
 		doc.Steps = append(doc.Steps, step)
+		if code != nil {
+			source := code.Step(wide.Head.Line, n, wide.Plan(), doc.Lang)
+			sources = append(sources, sourcepane.Step{Source: source, Notes: code.Author(n, doc.Lang).Notes, Wide: shownStep(wide), Narrow: shownStep(narrow)})
+		}
+	}
+	if code != nil {
+		sourcepane.Add(doc, code.Library, sources)
 	}
 	if from == 0 && to > 0 && !p.captionsStepZero() && doc.Steps[0].Question == nil {
 		doc.Opening = 1
 	}
 	return doc
 }
+
+func shownStep(p *Player) stepview.Step { return p.stepView(p.Shown(), p.subject()) }
 
 // The room of a diagram in a blog's column while the code is closed, and the height below which a diagram
 // gets a second layout that fills this room, in px.
@@ -56,6 +74,7 @@ func (p *Player) standaloneHash() Hash {
 	h := p.shownHash(true)
 	h.Embed, h.Present, h.Frame, h.Lang = false, false, Frame{}, p.Lang()
 	h.Theme, h.Code, h.Side, h.Speed, h.Predict, h.Zone, h.Of = "", "", "", "", "", "", ""
+	h.Line, h.Func = "", ""
 	return h
 }
 

@@ -60,13 +60,13 @@ func (a *Animation) SetStill(shapes []draw.Shape) {
 
 // Play appends the frames that diagram.At returns for the moves that lead to a still.
 func (a *Animation) Play(still []draw.Shape, moves []diagram.Move) {
-	total := round(diagram.Total(moves))
+	total := Round(diagram.Total(moves))
 	moves = slices.Clone(moves)
 	effects := make([]*Effect, len(moves))
 	changes := []int{0, total}
 	for i := range moves {
 		m := &moves[i]
-		start, end := round(m.StartMs), round(m.StartMs+m.DurMs)
+		start, end := Round(m.StartMs), Round(m.StartMs+m.DurMs)
 		m.StartMs, m.DurMs = float64(start), float64(end-start)
 		effects[i] = effectOf(m, a.ms)
 		switch m.Kind {
@@ -88,8 +88,8 @@ func (a *Animation) Play(still []draw.Shape, moves []diagram.Move) {
 	a.ms += total
 }
 
-// round rounds a time to whole ms. Times that differ only by a floating-point error get the same result.
-func round(ms float64) int { return int(math.Round(ms + 1e-4)) }
+// Round rounds a time to whole ms. Times that differ only by a floating-point error get the same result.
+func Round(ms float64) int { return int(math.Round(ms + 1e-4)) }
 
 // pass adds shapes that are drawn only for one move. The times count from the start of the motion.
 func (a *Animation) pass(shapes []draw.Shape, effect *Effect, start, end int) {

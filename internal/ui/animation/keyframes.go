@@ -32,7 +32,7 @@ func appendNeeded(kept, all []Keyframe) []Keyframe {
 }
 
 func (k Keyframe) rounded() Keyframe {
-	half := func(v float64) float64 { return float64(round(2*v)) / 2 }
+	half := func(v float64) float64 { return float64(Round(2*v)) / 2 }
 	return Keyframe{k.Ms, half(k.X), half(k.Y), half(k.Extent)}
 }
 

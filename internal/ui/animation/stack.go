@@ -44,7 +44,7 @@ func (s *stack) place(shapes []draw.Shape, effects [][]*Effect) []*layer {
 		}
 		frame[i] = &layer{shape: shapes[i], timing: timing{effects: effects[i]}}
 		merged = append(merged, frame[i])
-		look := string(appendLook(nil, &shapes[i]))
+		look := LookOf(&shapes[i])
 		s.byLook[look] = append(s.byLook[look], frame[i])
 	}
 	s.layers = append(merged, s.layers[copied:]...)
@@ -83,7 +83,9 @@ func (s *stack) reuse(shapes []draw.Shape, effects [][]*Effect) []*layer {
 	return frame
 }
 
-// appendLook appends bytes that are equal for shapes that look the same and belong to the same key.
+// LookOf returns a string that is equal for shapes that look the same and belong to the same key.
+func LookOf(s *draw.Shape) string { return string(appendLook(nil, s)) }
+
 func appendLook(b []byte, s *draw.Shape) []byte {
 	b = append(b, byte(s.Kind), byte(s.Fill), byte(s.Stroke), byte(s.Hatch), byte(s.Anchor), bit(s.RoundCap))
 	b = appendNumbers(b, s.X, s.Y, s.W, s.H, s.R, s.Frac, s.Size, s.Alpha, s.FillAlpha, s.StrokeAlpha, s.StrokeWidth, s.Dash[0], s.Dash[1],

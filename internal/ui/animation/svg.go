@@ -51,7 +51,7 @@ func (smil) Shape(element *still.Node, s *draw.Shape) {
 func fixWidth(element *still.Node, s *draw.Shape, width float64) {
 	const longestTag = 3 // bytes; stretching so few letters would distort them
 	if len(s.Runs) > 1 || len(s.Runs) == 1 && len(s.Runs[0].Text) > longestTag {
-		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(round(width)))
+		set(element, "lengthAdjust", "spacingAndGlyphs", "textLength", strconv.Itoa(Round(width)))
 	}
 	if len(element.Children) != 1 {
 		return

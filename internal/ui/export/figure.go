@@ -4,6 +4,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/animation"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -55,6 +56,6 @@ func (f *Figure) Animation() *film.Reel {
 }
 
 // Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
-func (f *Figure) Standalone(packed, app string) *standalone.Doc {
-	return Standalone(f.film, figures.FirstStep, f.film.Last(), player.Hash{Lang: f.look.Lang, Packed: packed}, app)
+func (f *Figure) Standalone(packed, app string, lib *listing.Library) *standalone.Doc {
+	return Standalone(f.film, figures.FirstStep, f.film.Last(), player.Hash{Lang: f.look.Lang, Packed: packed}, app, lib)
 }

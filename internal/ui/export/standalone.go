@@ -2,7 +2,9 @@
 package export
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -10,8 +12,8 @@ import (
 
 // Standalone returns a range of a film's steps as the content of the HTML file that Share saves. The hash
 // has the language and the view, and says where the web app finds a scenario that is not built in. If app
-// is the URL of the web app, each step links to it.
-func Standalone(f *film.Film, from, to int, hash player.Hash, app string) *standalone.Doc {
+// is the URL of the web app, each step links to it. If lib is nil, the file has no listings.
+func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *listing.Library) *standalone.Doc {
 	p := player.New(player.Env{Text: text.In})
 	p.Head = &player.Playhead{Line: f.Line, Speed: 1}
 	p.Window.W = 1280 // a phone would show only the queue of a trace
@@ -25,5 +27,9 @@ func Standalone(f *film.Film, from, to int, hash player.Hash, app string) *stand
 	}
 	p.Hash = hash
 	p.Head.Seek(from)
-	return p.Standalone(from, to, app)
+	var code *codefigure.Options
+	if lib != nil {
+		code = &codefigure.Options{Library: lib, Author: f.Run.Author, Func: hash.Func}
+	}
+	return player.StandaloneWithSource(p, from, to, app, code)
 }

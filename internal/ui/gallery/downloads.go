@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/standalone"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/film"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/still"
@@ -36,7 +37,14 @@ func (g *Gallery) savePNG(f *figure, file string) {
 }
 
 func (g *Gallery) saveHTML(f *figure, file string) {
-	g.Assets(func(code int, body []byte, reason string) {
+	g.Get(listing.File, func(_ int, body []byte, _ string) {
+		lib, _ := listing.Parse(string(body)) // without the text, the file has links
+		g.saveHTMLWith(f, file, cmp.Or(lib, &listing.Library{}))
+	})
+}
+
+func (g *Gallery) saveHTMLWith(f *figure, file string, lib *listing.Library) {
+	g.Get(standalone.AssetsFile, func(code int, body []byte, reason string) {
 		assets, err := standalone.ParseAssets(string(body))
 		if code != 200 {
 			err = errors.New(cmp.Or(reason, "HTTP "+strconv.Itoa(code)))
@@ -50,7 +58,7 @@ func (g *Gallery) saveHTML(f *figure, file string) {
 			if f.packed == "" { // a link could not open the figure
 				appURL = ""
 			}
-			doc := f.Standalone(f.packed, appURL)
+			doc := f.Standalone(f.packed, appURL, lib)
 			g.Save(file, "text/html", doc.HTML(assets))
 			f.snippet = standalone.Snippet(file, f.Title, doc.Tallest())
 			f.status = g.saved(file)

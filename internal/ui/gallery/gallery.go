@@ -31,7 +31,7 @@ type Host struct {
 	Save    func(file, mime, text string)
 	SavePNG func(file, svg string, w, h float64, done func(saved bool))
 	Encode  func(e player.Shoot, progress func(steps int), finished func(saved bool, why string))
-	Assets  func(done func(code int, body []byte, reason string)) // gets standalone.AssetsFile
+	Get     func(file string, done func(code int, body []byte, reason string)) // from the folder web
 }
 
 // Gallery holds the figures in one language.

@@ -14,7 +14,7 @@ import (
 const AssetsFile = "dist/standalone.txt"
 
 // Assets are the parts that all files share.
-type Assets struct{ style, startStyle, script, fonts string }
+type Assets struct{ style, startStyle, script, fonts, sourceStyle, sourceScript string }
 
 // separator follows each part of AssetsFile, so that a truncated download does not parse.
 const separator = "\f"
@@ -26,7 +26,9 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 		err = errors.Join(err, failed)
 		return data
 	}
-	a = Assets{style: string(read("standalone.css")), startStyle: string(read("start.css")), script: string(read("standalone-diagram.js")) + string(read("standalone.js"))}
+	code := func(name string) string { return withoutComments(string(read(name))) }
+	a = Assets{style: code("standalone.css"), startStyle: string(read("start.css")), script: code("standalone-diagram.js") + code("standalone.js")}
+	a.sourceStyle, a.sourceScript = code("standalone-source.css"), code("standalone-marks.js")+code("standalone-source.js")
 	// The diagrams are laid out for this font. System fonts for code are as wide as ours.
 	a.fonts = "/* Source Sans 3, © Adobe, SIL Open Font License 1.1 */"
 	for _, weight := range []string{"400", "700"} {
@@ -36,18 +38,36 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 	return a, err
 }
 
+// withoutComments removes the indentation of a script or a style sheet, and the comments that start a line.
+func withoutComments(code string) string {
+	var b strings.Builder
+	for code != "" {
+		var line string
+		code = strings.TrimSpace(code)
+		if strings.HasPrefix(code, "/*") {
+			_, code, _ = strings.Cut(code, "*/")
+			continue
+		}
+		line, code, _ = strings.Cut(code, "\n")
+		if !strings.HasPrefix(line, "//") {
+			b.WriteString(line + "\n")
+		}
+	}
+	return b.String()
+}
+
 // String returns the content of AssetsFile.
 func (a Assets) String() string {
-	return strings.Join([]string{a.style, a.startStyle, a.script, a.fonts, ""}, separator)
+	return strings.Join([]string{a.style, a.startStyle, a.script, a.fonts, a.sourceStyle, a.sourceScript, ""}, separator)
 }
 
 // ParseAssets is the reverse of String.
 func ParseAssets(content string) (Assets, error) {
 	parts := strings.Split(content, separator)
-	if len(parts) != 5 {
+	if len(parts) != 7 {
 		return Assets{}, errors.New(AssetsFile + " is incomplete")
 	}
-	return Assets{parts[0], parts[1], parts[2], parts[3]}, nil
+	return Assets{parts[0], parts[1], parts[2], parts[3], parts[4], parts[5]}, nil
 }
 
 // colours returns the CSS variables of a theme, under the names of both the diagrams and the style sheets.

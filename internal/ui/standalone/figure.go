@@ -21,6 +21,7 @@ type Figure struct {
 	W, H   float64
 	Label  string       // for screen readers
 	Moves  []scene.Move // from the previous step
+	Marks  []Mark
 }
 
 // FocusID is the ID of a shape to keep in view if the figure scrolls.
@@ -31,16 +32,18 @@ const minScale, maxScale = 0.8, 1.5
 
 func round(v float64) string { return strconv.Itoa(int(math.Round(v))) }
 
-// add adds the figure as SVG. The prefix keeps its ids apart from those of other figures.
-func (f Figure) add(in *dom.Node, class, prefix string) {
+// add adds the figure as SVG, and returns the shape of each element. The prefix keeps its ids apart from those of
+// other figures.
+func (f Figure) add(in *dom.Node, class, prefix string, p *paints) (drawn []*draw.Shape) {
 	a := f.animation()
-	tree := a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{})
-	compact(&tree)
+	tree := a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{&drawn})
+	p.compact(&tree)
 	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--min:"+round(f.H*minScale)+"px;--max:"+round(f.H*maxScale)+"px")
 	if a.Ms() > 0 {
 		svg.Set("data-ms", strconv.Itoa(a.Ms()))
 	}
+	return drawn
 }
 
 // animation returns the figure's motion. Its still marks the tracks that tokens took.
@@ -56,27 +59,36 @@ func (f Figure) animation() *animation.Animation {
 }
 
 // scripted writes an animation as attributes for web/standalone-diagram.js.
-type scripted struct{}
+type scripted struct{ drawn *[]*draw.Shape }
 
 func set(n *still.Node, name, value string) {
 	n.Attrs = append(n.Attrs, still.Attr{Name: name, Value: value})
 }
 
-func (scripted) Shape(element *still.Node, s *draw.Shape) {
+func (f scripted) Shape(element *still.Node, s *draw.Shape) {
+	*f.drawn = append(*f.drawn, s)
 	if s.ID == FocusID || isSubject(*s) {
 		set(element, "data-id", FocusID)
 	}
+	setKey(element, s)
+}
+
+func setKey(element *still.Node, s *draw.Shape) {
 	if diagram.IsBody(s) {
 		set(element, "data-key", text.Visible(s.Key))
 	}
 }
 
 func (scripted) Toggle(group *still.Node, _ bool, intervals []int) {
-	edges := make([]string, len(intervals))
-	for i, ms := range intervals {
-		edges[i] = strconv.Itoa(ms)
+	set(group, "data-toggle", joinTimes(intervals))
+}
+
+func joinTimes(times []int) string {
+	words := make([]string, len(times))
+	for i, ms := range times {
+		words[i] = strconv.Itoa(ms)
 	}
-	set(group, "data-toggle", strings.Join(edges, " "))
+	return strings.Join(words, " ")
 }
 
 func (scripted) Effect(group *still.Node, e *animation.Effect) {
@@ -102,19 +114,4 @@ func isLink(s draw.Shape) bool {
 // isSubject reports whether a shape is the outline of what the caption is about.
 func isSubject(s draw.Shape) bool {
 	return s.Kind == draw.Rect && s.StrokeWidth >= 2.5 && slices.Contains([]draw.Ink{draw.Proc, draw.Err, draw.OK, draw.Dirty, draw.Text}, s.Stroke)
-}
-
-// compact removes from a drawing what standalone.css says once for all of them.
-func compact(n *still.Node) {
-	n.Attrs = slices.DeleteFunc(n.Attrs, func(a still.Attr) bool { return a.Name == "xml:space" || a.Name == "xmlns" || a.Value == still.Sans })
-	for i, a := range n.Attrs {
-		if a.Value == still.Mono {
-			n.Attrs[i] = still.Attr{Name: "class", Value: "mono"}
-		}
-	}
-	for i := range n.Children {
-		if compact(&n.Children[i]); n.Children[i].Name == "tspan" && len(n.Children[i].Attrs) == 0 {
-			n.Children[i].Name = ""
-		}
-	}
 }

@@ -27,6 +27,7 @@ type Doc struct {
 	Opening     int    // the index of the step that the file shows first
 	CodeFirst   bool   // the code starts open even if the diagram then has to scroll
 	Steps       []Step
+	Source      *Source // optional
 }
 
 // Step is one step. Everything but Caption is optional.
@@ -75,10 +76,13 @@ type Option struct {
 // Spans parses the markup of a caption, and removes characters that hide or reorder text.
 func Spans(caption string) []text.Span { return text.Spans(text.Isolated(caption)) }
 
-// Tallest returns the height of the tallest diagram, px.
+// Tallest returns the height of the tallest diagram, with the source below it, px.
 func (d *Doc) Tallest() (h float64) {
 	for _, step := range d.Steps {
 		h = max(h, step.Wide.H, step.Narrow.H)
+	}
+	if d.Source != nil && d.Source.Opens {
+		h += SourceRoom
 	}
 	return h
 }
@@ -98,6 +102,13 @@ func Snippet(file, title string, tallest float64) string {
 // policy lets the file make no request.
 const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; img-src data:; base-uri 'none'"
 
+// tables is what the steps of a file share.
+type tables struct {
+	keys   keycolour.Keys
+	paints paints
+	marks  markTable
+}
+
 // HTML returns the file. The fonts come last, so that they do not delay the first step.
 func (d *Doc) HTML(a Assets) string {
 	style := colours(d.Theme) + a.style
@@ -107,9 +118,17 @@ func (d *Doc) HTML(a Assets) string {
 	main := dom.New("main").Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-coding", d.followsCode()).Flag("data-code-first", d.CodeFirst)
 	main.Add("h1", d.Title)
 	list := main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
-	keys := d.keys()
+	all := &tables{keys: d.keys(), marks: markTable{spareOf: map[string]int{}}}
 	for i := range d.Steps {
-		d.step(list, &d.Steps[i], keys)
+		d.step(list, &d.Steps[i], all)
+	}
+	listings := ""
+	if d.Source != nil {
+		d.source(main)
+		all.marks.write(main, &all.paints)
+		style += a.sourceStyle
+		a.script = a.sourceScript + a.script
+		listings = "\n" + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
 	}
 	d.controls(main)
 	return `<!doctype html>
@@ -120,9 +139,9 @@ func (d *Doc) HTML(a Assets) string {
 <meta name="generator" content="Informerscope">
 <link rel="icon" href="data:,">
 <title>` + html.EscapeString(d.Title) + `</title>
-<style>` + style + `</style>
+<style>` + style + all.paints.css() + `</style>
 <script>document.documentElement.className = "loading"</script>
-` + main.HTML() + "\n<script>\n" + a.script + "</script>\n<style>" + a.fonts + "</style>\n</html>\n"
+` + shortened(main.HTML()) + listings + "\n<script>\n" + a.script + "</script>\n<style>" + a.fonts + "</style>\n</html>\n"
 }
 
 // followsCode reports whether several steps mark a line, and at least three in four. Otherwise the code starts
@@ -154,20 +173,20 @@ func addSpans(in *dom.Node, spans []text.Span) {
 	}
 }
 
-func (d *Doc) step(list *dom.Node, s *Step, keys keycolour.Keys) {
+func (d *Doc) step(list *dom.Node, s *Step, all *tables) {
 	number := strconv.Itoa(s.Number)
 	item := list.Add("li", "").Set("data-step", number).Set("data-name", s.ID).Set("data-dwell", strconv.Itoa(int(s.Dwell.Milliseconds())))
 	item.Set("data-position", d.t("bio.step", "n", number, "m", strconv.Itoa(d.Last)))
-	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), keys.Split(s.Caption))
+	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), all.keys.Split(s.Caption))
 	figure := item.Add("figure", "")
 	if s.Card != nil {
 		figure.Append(s.Card)
 	} else {
 		if s.Tall.Shapes != nil {
-			s.Tall.add(figure, "tall", "t"+number)
+			s.Tall.add(figure, "tall", "t"+number, &all.paints)
 		}
-		s.Wide.add(figure, "wide", "w"+number)
-		s.Narrow.add(figure, "narrow", "n"+number)
+		all.marks.add(s.Wide.Marks, s.Wide.add(figure, "wide", "w"+number, &all.paints))
+		all.marks.add(s.Narrow.Marks, s.Narrow.add(figure, "narrow", "n"+number, &all.paints))
 	}
 	if len(s.Code.Lines) > 0 {
 		d.code(item, &s.Code)

@@ -1,0 +1,49 @@
+package codefigure
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// Place says where a picture has its listing.
+type Place int
+
+// The places, in the order in which Share offers them.
+const (
+	Nowhere Place = iota
+	Below
+	Beside
+)
+
+// Options asks for listings in an exported file.
+type Options struct {
+	Library *listing.Library
+	Author  func(step int, lang string) upstream.Author
+	Func    string // the function to show in the steps that run it
+	Line    string // the line that an image shows, as listing.Step.Link names it
+	Beside  bool   // the listing is beside the diagram, not below it
+}
+
+// Step returns the lines of step n of a timeline.
+func (o *Options) Step(line *model.Timeline, n int, view, lang string) *listing.Step {
+	w, author := stepview.Walk(line, n), o.Author(n, lang)
+	wanted := upstream.Find(o.Func)
+	for i := range w.Calls {
+		if slices.Contains(wanted, w.Calls[i].Func) {
+			author.Func = o.Func
+		}
+	}
+	return listing.NewStep(o.Library, w, view, author)
+}
+
+// Shows reports whether a step runs the chosen line or function. It is true if neither is chosen.
+func (o *Options) Shows(s *listing.Step) bool {
+	if o.Line != "" {
+		return s.Find(o.Line) > 0
+	}
+	return o.Func == "" || slices.Contains(upstream.Find(o.Func), s.Func(0))
+}

@@ -1,0 +1,70 @@
+package standalone
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// Short markup matters even after gzip, which finds a repeated shape only within 32 kB.
+
+// paints holds the CSS declarations of each class that compact has given out.
+type paints []string
+
+// compact replaces the paint and the font of a drawing's elements by a class.
+func (p *paints) compact(n *still.Node) {
+	var kept []still.Attr
+	declarations := ""
+	for _, a := range n.Attrs {
+		family, _, _ := strings.Cut(a.Name, "-")
+		switch {
+		case a.Name == "xml:space" || a.Name == "xmlns" || a.Value == still.Sans: // standalone.css has these
+		case a.Value == still.Mono:
+			declarations += "font-family:var(--mono);"
+		case a.Name == "font-size":
+			declarations += a.Name + ":" + a.Value + "px;"
+		case slices.Contains([]string{"fill", "stroke", "font", "text"}, family) && !strings.HasPrefix(a.Value, "url"):
+			declarations += a.Name + ":" + a.Value + ";"
+		default:
+			kept = append(kept, a)
+		}
+	}
+	n.Attrs = kept
+	if declarations != "" {
+		if !slices.Contains(*p, declarations) {
+			*p = append(*p, declarations)
+		}
+		set(n, "class", "p"+strconv.Itoa(slices.Index(*p, declarations)))
+	}
+	if n.Name == "tspan" && n.Attrs == nil {
+		n.Name = ""
+	}
+	for i := range n.Children {
+		p.compact(&n.Children[i])
+	}
+}
+
+func (p paints) css() string {
+	var b strings.Builder
+	for i, declarations := range p {
+		b.WriteString(".p" + strconv.Itoa(i) + "{" + declarations + "}")
+	}
+	return b.String()
+}
+
+// shortened removes the quotes around numbers and paint classes, and the end tags of shapes. The markup must have
+// escaped every quote in its texts and values.
+func shortened(markup string) string {
+	var b strings.Builder
+	for i, part := range strings.Split(markup, `"`) {
+		isValue := i%2 == 1
+		isSimple := part != "" && strings.Trim(part, "0123456789.-p") == ""
+		if isValue && !isSimple {
+			part = `"` + part + `"`
+		}
+		b.WriteString(part)
+	}
+	return strings.NewReplacer("></rect>", " />", "></path>", " />", "></circle>", " />").Replace(b.String())
+}

@@ -1,0 +1,42 @@
+package standalone
+
+import "github.com/informerscope/informerscope/internal/ui/dom"
+
+// SourceRoom is the height that a post gives the panel of a Source, px.
+const SourceRoom = 220
+
+// Source is the panel with the source of client-go or controller-runtime. Package sourcepane makes it, and
+// web/standalone-source.js fills it.
+type Source struct {
+	Data        string // JSON without the character <
+	Name, Other string // the labels of this panel and of the steps' own code
+	Opens       bool   // the file starts with this panel
+	Notice      string // the copyright and the licence
+	Copyright   string // its short form
+	HasComments bool
+}
+
+func (d *Doc) source(main *dom.Node) {
+	s := d.Source
+	main.Flag("data-source", s.Opens)
+	box := main.Add("section.code", "").Set("id", "source").Set("role", "group").Set("aria-label", s.Name)
+	bar := box.Add("div.bar", "")
+	bar.Add("button", "↑").Set("aria-label", d.t("keys.time.unline")).Set("title", "Shift N")
+	bar.Add("button", d.t("listing.next")+" ↓").Set("id", "next-line").Set("title", "N")
+	bar.Add("span", "").Add("a", "").Set("title", d.t("standalone.line"))
+	bar.Add("button", d.t("listing.unfold"))
+	bar.Add("button", s.Other)
+	box.Add("h2", "")
+	box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", s.Name).Set("translate", "no")
+	link := func(in *dom.Node, label string) { in.Add("a", label).Set("target", "_blank").Set("rel", "noopener") }
+	remark := box.Add("p", "")
+	remark.Add("span.remark", "")
+	link(remark, " "+d.t("listing.older.link"))
+	credit := box.Add("p", "").Set("title", s.Notice)
+	link(credit, "")
+	credit.Add("", " "+s.Copyright+" ")
+	credit.Add("span.omitted", d.t("standalone.omits.lines"))
+	if !s.HasComments {
+		box.Add("p.comments", d.t("standalone.omits.comments"))
+	}
+}

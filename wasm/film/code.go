@@ -1,0 +1,66 @@
+package film
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+)
+
+// Source returns the lines that the real libraries run in step n. k.Code must not be nil. The result's type is
+// internal to this module, and its API can change.
+func (f *Film) Source(n int, k Look) *listing.Step {
+	return k.Code.Step(f.Line.Open(n, k.selection()), n, f.plan(k), k.Lang)
+}
+
+// withListing adds the listing to the panel of step n. At a line, it redraws the diagram.
+func (f *Film) withListing(p Picture, n int, k Look) Picture {
+	source := f.Source(n, k)
+	position := source.Find(k.Code.Line)
+	if position > 0 {
+		moment := source.Moment(position)
+		p.Shapes = k.step(f.Line, n, f.view(n, k)).Span(moment, moment).Shapes
+	}
+	place := codefigure.NewLayout(p.W, p.H, k.Code.Beside)
+	shapes, desc := place.Still(source, position, k.Lang)
+	return Picture{Shapes: append(slices.Clip(p.Shapes), shapes...), W: place.W, H: place.H, Title: p.Title, Desc: p.Desc + desc}
+}
+
+// planTours chooses the lines of each step up to the last, and makes room for their listings.
+func (r *Reel) planTours(last int) {
+	k := r.of.Look
+	for n := r.from; n <= last; n++ {
+		source := k.Code.Step(r.of.Line.Open(n, k.selection()), n, r.of.View(n).Plan, k.Lang)
+		limit := min(codefigure.MaxStepLines, codefigure.MaxLines/(last-r.from+1))
+		if !k.Code.Shows(source) {
+			limit = 0
+		}
+		r.tours = append(r.tours, r.place.Tour(source, limit, k.Lang))
+	}
+}
+
+// lineShots returns a shot for each line of step n, and then the shot of the whole step with its listing.
+func (r *Reel) lineShots(n int, whole shot) (shots []shot) {
+	tour := r.tours[n-r.from]
+	step := r.of.Look.step(r.of.Line, n, r.of.View(n))
+	lines := len(tour.Listings) - 1
+	for i, l := range tour.Listings {
+		s := whole
+		if lines > 0 {
+			pic := step.Span(tour.Moments[i], tour.Moments[i+1]).Within(r.w, r.h)
+			s.shapes, s.moves = pic.Shapes, nil
+			if !r.Cut {
+				s.moves = diagram.Within(pic.Trips(), codefigure.MaxLineMs)
+			}
+		}
+		if i < lines {
+			dwell := codefigure.Dwell(l)
+			s.still, s.stay = s.shapes, min(dwell, cmp.Or(r.Stay, dwell))
+		}
+		s.listing = r.place.Draw(l, tour.Heights, reelEdge+pad)
+		shots = append(shots, s)
+	}
+	return shots
+}
