@@ -30,7 +30,11 @@ export interface Options {
   lang?: string;
   narrate?: "above" | "overlay" | "off";
   predict?: "0" | "1";
-  code?: "0" | "1" | "own";
+  code?: "0" | "1" | "own" | "client-go";
+  /** The function of client-go to show, such as "DeltaFIFO.Replace". */
+  func?: string;
+  /** Pauses the step at a line of client-go, such as "Typed.Add:245". */
+  line?: string;
   side?: "metrics";
   motion?: "auto" | "none";
   readonly?: boolean | "0" | "1";

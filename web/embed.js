@@ -1,14 +1,14 @@
 // See embed.d.ts.
 export const PROTOCOL = "informerscope/1";
 
-export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "turn", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "index", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object", "names", "sliders", "changes", "workers", "takes", "fail"];
+export const PARAMETERS = ["step", "t", "from", "to", "loop", "autoplay", "speed", "skipidle", "pause", "view", "engine", "queue", "compare", "controls", "theme", "lang", "narrate", "predict", "code", "func", "line", "side", "motion", "readonly", "present", "src", "z", "set", "key", "zone", "part", "informer", "controller", "program", "turn", "p", "ex", "if", "iq", "md", "of", "seed", "res", "ns", "selector", "index", "rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object", "names", "sliders", "changes", "workers", "takes", "fail"];
 
 const PAGE = new URL(/\/web[^/]*\/embed\.js/.test(import.meta.url) ? "../" : "./", import.meta.url).href;
 const MOST = 6; // WebGL contexts are limited
 const running = new Set();
 
 const plain = (name) => name.replace("data-", ""); // React reserves key
-const chinese = (el) => (el.getAttribute("lang") || el.closest("[lang]")?.lang || navigator.language || "").toLowerCase().startsWith("zh");
+const chinese = (el) => /^zh/i.test(el.getAttribute("lang") || el.closest("[lang]")?.lang || navigator.language);
 export function address(options, host = PAGE) {
   const parts = ["embed"];
   const scenario = options.scenario ?? options.s;
@@ -77,7 +77,8 @@ export function create(el, options = {}) {
   el.append(frame);
   const client = new Client(frame);
   client.frame = frame;
-  if (options.p === "home") client.addEventListener("resize", (e) => (frame.style.height = e.detail.height + "px"));
+  const listing = options.code === "client-go" || options.func || options.line;
+  if (options.p === "home" || listing) client.addEventListener("resize", (e) => (frame.style.height = e.detail.height + "px"));
   return client;
 }
 

@@ -70,7 +70,7 @@
    */
   function saveStep(step) {
     const address = /** @type {any} */ (window).informerscopeAddress;
-    const others = String(address.hash()).slice(1).split("&").filter((part) => part && !/^(step|part|t)=/.test(part));
+    const others = String(address.hash()).slice(1).split("&").filter((part) => part && !/^(step|part|line|t)=/.test(part));
     address.replace("#" + [...others, "step=" + step].join("&"));
     dispatchEvent(new PopStateEvent("popstate")); // An app that has just started reads the URL on this event.
   }

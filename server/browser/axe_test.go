@@ -33,6 +33,7 @@ var screens = []screen{
 	{name: "result", hash: "p=result", ready: `document.querySelector('table.result')`},
 	{name: "start", hash: "s=dirty-and-processing", ready: onStage},
 	{name: "middle", hash: "s=dirty-and-processing&step=5", ready: onStage},
+	{name: "source line", hash: "s=two-indexes&step=3&line=ByIndex:471", ready: `document.querySelector('.source .current')`},
 	{name: "question", hash: "s=dirty-and-processing&step=2", ready: onStage, js: `document.querySelector('[data-act=step]').click()`, done: `document.querySelector('.ask [data-answer]')`},
 	{name: "inspector", hash: "s=dirty-and-processing&step=5&key=a", ready: onStage, done: `document.querySelector('.inspect h2')`},
 	{name: "zone", hash: "s=dirty-and-processing&step=5&zone=dirty", ready: onStage, done: `document.querySelector('#explain h2')`},

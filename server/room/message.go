@@ -71,10 +71,10 @@ var Shown = []string{"p", "s", "step", "part", "view", "engine", "queue", "compa
 	"informer", "controller", "program", "turn", "seed", "md",
 	"rec", "process", "ctrl", "item", "reconcile", "finding", "tab", "cache", "time", "range", "occurrence", "test", "object",
 	"names", "sliders", "changes", "workers", "takes", "fail",
-	"unseen"} // the presenter has left for a screen that cannot be shared
+	"unseen", "func", "line"} // the presenter has left for a screen that cannot be shared
 
 // within are those that lead the eye within a step.
-var within = []string{"part", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "unseen"}
+var within = []string{"part", "func", "line", "view", "key", "zone", "informer", "controller", "tab", "cache", "time", "range", "unseen"}
 
 func goodLink(link string) bool {
 	if len(link) > MaxLink || !linkForm.MatchString(link) {

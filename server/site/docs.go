@@ -32,6 +32,7 @@ var docPages = []docPage{
 	{"viewer", "guides/viewer.md", ""},
 	{"troubleshooting", "guides/troubleshooting.md", ""},
 	{"diagram", "guides/diagram.md", ""},
+	{"source", "guides/source.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
 	{"changes", "guides/find-what-keeps-changing.md", ""},
 	{"why", "guides/why.md", ""},

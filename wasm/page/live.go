@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/player"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -28,7 +29,7 @@ func (p *Page) liveLink() string {
 
 // liveClass says whether the side column is shown.
 func (p *Page) liveClass() string {
-	if p.isLive() && !p.LiveScreen().DetailsOpen() {
+	if p.isLive() && !p.LiveScreen().DetailsOpen() && player.SourcePanel(p.Player) == nil {
 		return " no-details"
 	}
 	return ""
@@ -48,7 +49,8 @@ func (p *Page) liveHead() *dom.Node {
 	if p.Layout() == "wide" {
 		bar.Body(p.LiveScreen().Filters(), scope, p.LiveScreen().DetailsButton(), p.changesTab())
 	}
-	return dom.Div().Class("head live-head").Body(p.LiveScreen().Insecure(), bar, headline, p.LiveScreen().Actions(p.hasLiveSlots()), p.LiveScreen().Acted())
+	source := sourcepanel.ToggleButton(p.Lang(), player.SourcePanel(p.Player) != nil)
+	return dom.Div().Class("head live-head").Body(p.LiveScreen().Insecure(), bar, headline, p.LiveScreen().Actions(p.hasLiveSlots(), source), p.LiveScreen().Acted())
 }
 
 // hasLiveSlots reports whether the list of changes and the settings stand in the diagram.
@@ -82,7 +84,8 @@ func (p *Page) liveSide() []*dom.Node {
 	if p.LiveScreen().DetailsOpen() {
 		rest.Append(p.details()...)
 	}
-	return []*dom.Node{rest}
+	source := sourceView(p)
+	return []*dom.Node{dom.Section().Class("source-section").Hidden(source == nil).Body(source), rest}
 }
 
 // liveSections returns the Live view's own sections of the side column.

@@ -62,6 +62,7 @@ func (p *Player) goWith(moment string) {
 func (p *Player) place() string {
 	h, _ := Parse(p.moment())
 	h.Part, h.View, h.Token, h.Zone, h.Informer, h.Controller = 0, "", "", "", "", ""
+	h.Line, h.Func = "", ""
 	h.Turn = "" // an action returns to its step
 	h.Viewer = viewerLink{Source: h.Viewer.Source}
 	return h.String()

@@ -1,6 +1,8 @@
 package player
 
 import (
+	"slices"
+
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -45,7 +47,7 @@ const (
 // HasCode reports whether there is code to be shown here at all.
 func (p *Player) HasCode() bool {
 	return p.Head != nil && (p.Hash.Page == "lesson" || p.Hash.Page == "play") &&
-		(p.Layout() != "embed" || p.Hash.Code == "1" || p.Hash.Code == OwnCode)
+		(p.Layout() != "embed" || slices.Contains(CodeTabs, p.Hash.Code))
 }
 
 // codeRoom is how high a window has to be to show the code unasked where other things than
@@ -68,7 +70,7 @@ func (p *Player) codeWanted() bool {
 	case p.MetricsOpen() || p.Layout() != "wide":
 		return false
 	}
-	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.Window.W >= wideCodeWindow && p.HasCode() && p.bugAt(0) != nil)
+	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.Window.W >= wideCodeWindow)
 }
 
 // WideCode reports whether a pipeline's side column is widened for the code. A question does not

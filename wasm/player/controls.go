@@ -43,6 +43,9 @@ func (p *Player) Controls() (c Controls, ok bool) {
 	if p.InTurn() {
 		c.Last, c.Under = false, p.T("turn.title")
 	}
+	if momentOf(p).isInside { // Step finishes this step first
+		c.Last, c.Skip = false, 0
+	}
 	if h.Playing {
 		c.Play = p.T("page.pause")
 	}

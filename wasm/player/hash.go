@@ -11,7 +11,9 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -65,6 +67,8 @@ type Hash struct {
 	Program string
 	// Turn is the action of a lesson's "Your turn" whose result is shown.
 	Turn string
+	// Line is a line of client-go within the step, such as "Typed.Add:245". Func is the function to show first.
+	Line, Func string
 
 	Viewer viewerLink // the recording viewer's selection
 	Home   home.Link  // the names and sliders of the home page
@@ -76,7 +80,7 @@ var (
 	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
 	queues   = append([]string{""}, sim.Queues()...)
 	themes   = []string{"", "light", "dark", "hc"}
-	codes    = []string{"", "0", "1", OwnCode}
+	codes    = []string{"", "0", "1", OwnCode, sourcepanel.Tab}
 	sides    = []string{"", "metrics", "0"}
 	predicts = []string{"", "0", "1"}
 	speeds   = []string{"", "0.25", "0.5", "1", "2", "4", "8"}
@@ -174,6 +178,12 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	one("theme", themes, &h.Theme)
 	one("lang", langs, &h.Lang)
 	one("code", codes, &h.Code)
+	h.Line = values["line"]
+	if name := values["func"]; name == "" || upstream.Find(name) != nil {
+		h.Func = name
+	} else {
+		bad("link.func", "func", name, "")
+	}
 	one("side", sides, &h.Side)
 	one("speed", speeds, &h.Speed)
 	one("predict", predicts, &h.Predict)
@@ -347,6 +357,8 @@ func (h Hash) String() string {
 	put("key", h.Token)
 	put("zone", h.Zone)
 	put("code", h.Code)
+	put("func", h.Func)
+	put("line", h.Line)
 	put("side", h.Side)
 	put("speed", h.Speed)
 	put("predict", h.Predict)

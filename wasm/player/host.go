@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/home"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -336,6 +337,9 @@ func (p *Player) natural() Size {
 	}
 	if !p.Hash.Embed || p.toldOf() == nil || w.BoxW <= 0 || w.BoxH <= 0 {
 		return Size{}
+	}
+	if showsSource(p) {
+		return Size{int(w.W), sourcepanel.EmbedHeight(w.W)}
 	}
 	v := p.view(p.Shown())
 	v.Options = pipeline.Options{} // the natural size must not depend on the frame's

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/live"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 )
 
 // Shortcut is a row of the keyboard map. The help overlay prints the rows, so that a key
@@ -26,6 +27,8 @@ var Keyboard = []Shortcut{
 	{"time", "back", []string{"ArrowLeft"}, (*Player).Playing, Back{}},
 	{"time", "part", []string{"Alt+ArrowRight"}, (*Player).Detailed, OnPart{}},
 	{"time", "unpart", []string{"Alt+ArrowLeft"}, (*Player).Detailed, BackPart{}},
+	{"time", "line", []string{"n"}, offersSource, Forward{sourcepanel.Move{By: 1}}},
+	{"time", "unline", []string{"Shift+N"}, offersSource, Forward{sourcepanel.Move{By: -1}}},
 	{"time", "next", []string{"Shift+ArrowRight"}, (*Player).Playing, Marker{+1}},
 	{"time", "last", []string{"Shift+ArrowLeft"}, (*Player).Playing, Marker{-1}},
 	{"time", "home", []string{"Home"}, (*Player).Playing, End{}},

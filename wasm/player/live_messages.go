@@ -71,6 +71,11 @@ func (m Got) do(p *Player) {
 		p.gotTranslations(m)
 		return
 	}
+	if m.What == listingsWhat {
+		p.sourcePanel.Load(string(m.Body))
+		resumeShare(p)
+		return
+	}
 	if m.What == sourceWhat {
 		p.gotSource(m)
 		return

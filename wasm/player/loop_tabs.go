@@ -3,7 +3,9 @@ package player
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/ui/corepath"
 	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 )
 
 // hasLoopCode reports whether there is a tab "Code". A lesson always has it, because selecting "State"
@@ -11,15 +13,19 @@ import (
 func (p *Player) hasLoopCode() bool { return p.Head.World != nil && (p.Hash.Code != "0" || p.Tidy()) }
 
 func (p *Player) loopTabs() []string {
-	tabs := []string{loopplay.CodeTab, loopplay.WhyTab, loopplay.StateTab}
+	tabs := []string{loopplay.CodeTab, loopplay.SourceTab, loopplay.WhyTab, loopplay.StateTab}
 	if p.Tidy() {
 		tabs = append(tabs, loopplay.AboutTab)
 	}
 	if p.QuestionOpen() { // the causes could give the answer away
-		tabs = slices.Delete(tabs, 1, 2)
+		tabs = slices.Delete(tabs, 2, 3)
 	}
 	if !p.hasLoopCode() {
-		return tabs[1:]
+		return tabs[2:]
+	}
+	isAskedFor := p.Hash.Code == sourcepanel.Tab
+	if p.Tidy() && p.Head.Lesson == corepath.Lessons()[0] && !isAskedFor { // the first lesson has few controls
+		return slices.Delete(tabs, 1, 2)
 	}
 	return tabs
 }
@@ -32,6 +38,8 @@ func (p *Player) loopTab() string {
 		tab = loopplay.WhyTab
 	} else if tab == "" && p.Hash.Code == "0" && p.Tidy() {
 		tab = loopplay.StateTab
+	} else if tab == "" && p.Hash.Code == sourcepanel.Tab && p.Hash.Embed {
+		tab = loopplay.SourceTab
 	}
 	if tabs := p.loopTabs(); !slices.Contains(tabs, tab) {
 		return tabs[0]

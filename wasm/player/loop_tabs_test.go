@@ -90,7 +90,7 @@ func TestTheChainIsDrawnOnlyWhenTheUserAsksWhy(t *testing.T) {
 	for _, c := range []struct {
 		do    Msg
 		chain bool
-	}{{Started{}, false}, {Key{Name: "ArrowRight", On: Target{Tag: "button", Role: "tab"}}, true}, {LoopAction{loopplay.ShowTab, loopplay.StateTab}, false},
+	}{{Started{}, false}, {LoopAction{loopplay.ShowTab, loopplay.SourceTab}, false}, {Key{Name: "ArrowRight", On: Target{Tag: "button", Role: "tab"}}, true}, {LoopAction{loopplay.ShowTab, loopplay.StateTab}, false},
 		{LoopAction{loopplay.Explain, "web"}, true}, {LoopAction{loopplay.ShowTab, loopplay.CodeTab}, false}} {
 		follow(p, c.do)
 		if l := p.Loop(); strings.Contains(stageText(p), "#badge:1") != c.chain || (l.Tab == loopplay.WhyTab) != c.chain || (l.Diagram.Subject == nil) != c.chain {

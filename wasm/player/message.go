@@ -38,7 +38,12 @@ type (
 	Scrolled struct{ Y float64 }
 )
 
-func (Next) do(p *Player)   { p.mode().next() }
+func (Next) do(p *Player) {
+	if !finishLines(p) {
+		p.mode().next()
+	}
+}
+
 func (Back) do(p *Player)   { p.mode().back() }
 func (Toggle) do(p *Player) { p.mode().toggle() }
 func (m Seek) do(p *Player) { p.mode().seek(m.N) }

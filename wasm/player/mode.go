@@ -315,6 +315,10 @@ func (p *Player) goTo(n int) {
 	h := p.Head
 	n = min(max(n, h.Line.First()), h.Line.Last())
 	p.stop()
+	wasAtLine := momentOf(p).isInside
+	if wasAtLine && !p.sourcePanel.isLinked {
+		p.Hash.Line = ""
+	}
 	if n == h.Step {
 		h.SeekPart(0)
 		return
@@ -326,10 +330,10 @@ func (p *Player) goTo(n int) {
 	p.Ask.Open = false
 	h.Seek(n)
 	p.reached()
-	switch n {
-	case was + 1:
+	switch {
+	case n == was+1:
 		p.walked = walk{what: "step", from: from, events: h.Events(), wait: wait}
-	case was - 1:
+	case n == was-1 && !wasAtLine:
 		p.walked = walk{what: "back", from: from, events: h.Line.Events(was)}
 	}
 }

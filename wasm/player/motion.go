@@ -9,13 +9,15 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
+	lines "github.com/informerscope/informerscope/internal/upstream/walk"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // walk is how the playhead came to where it is, when the way there is to be seen: by a step, back
 // by one, or by a part of a step. The zero value is a jump.
 type walk struct {
-	what   string // "step", "back", "part", "unpart"
+	what   string       // "step", "back", "part", "unpart", "line"
+	moment lines.Moment // of the line that it left
 	from   *state.State
 	events []trace.Event
 	wait   time.Duration // before the events, for which nothing happens
@@ -110,6 +112,9 @@ func (p *Player) passing(w walk) Move {
 func (p *Player) moves(k pictureKey) Move {
 	if p.Compared() != nil {
 		return p.comparisonMove(p.draw(k).Picture)
+	}
+	if p.walked.what == lineWalk {
+		return lineMove(p)
 	}
 	w, speed := p.walked, p.Head.Speed
 	var end diagram.Picture

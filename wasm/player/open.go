@@ -22,6 +22,7 @@ func (m Opened) do(p *Player) {
 	}
 	first := !p.opened
 	p.opened, p.opening, p.address = true, true, m.Hash
+	p.sourcePanel.isLinked = true
 	hash, problems := Parse(m.Hash)
 	if l := scenarios.Find(hash.Lesson); l != nil && !hash.File && hash.Lesson == l.Place() {
 		hash.Lesson = l.ID // a link that is taken along has to last

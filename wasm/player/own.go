@@ -1,25 +1,28 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
-// The panel of code has two tabs: the machine that does what the step is about, and the reader's
-// own controller. Which was chosen last is kept, and a link says it while the panel is open.
+// The code panel has three tabs: client-go's source, the sample controller and the simulator's source. The
+// browser keeps the user's last choice, and a link names the tab while the panel is open.
 
 // ownPanel is the tab of the reader's controller as it was shown last.
 type ownPanel struct {
-	chosen  string                  // the tab; "" before it was asked for
-	sources map[string]*core.Source // by the slips in them
-	key     codeKey
-	own     model.Own
-	cols    int
-	of      *core.Func // whose rows
-	rows    []model.Row
+	chosen     string                  // the tab that the user chose, or ""
+	isRestored bool                    // chosen was read from the browser
+	sources    map[string]*core.Source // by the slips in them
+	key        codeKey
+	own        model.Own
+	cols       int
+	of         *core.Func // whose rows
+	rows       []model.Row
 }
 
 // codeTabKey is the name under which the browser keeps the tab.
@@ -31,19 +34,27 @@ func (p *Player) OwnCode() bool { return p.CodeTab() == OwnCode }
 
 // CodeTab is the tab that is chosen.
 func (p *Player) CodeTab() string {
-	if p.sourceDownload == downloadFailed {
+	if !p.own.isRestored {
+		p.own.chosen, p.own.isRestored = cmp.Or(p.own.chosen, p.kept(codeTabKey)), true
+	}
+	tab := sourcepanel.Tab
+	switch {
+	case slices.Contains(CodeTabs, p.Hash.Code):
+		tab = p.Hash.Code
+	case slices.Contains(CodeTabs, p.own.chosen):
+		tab = p.own.chosen
+	case isAboutController(p):
+		tab = OwnCode
+	}
+	if tab == "1" && p.sourceDownload == downloadFailed {
 		return OwnCode
 	}
-	if slices.Contains(CodeTabs, p.Hash.Code) {
-		return p.Hash.Code
-	}
-	if p.own.chosen == "" {
-		p.own.chosen = OwnCode
-		if tab := p.kept(codeTabKey); slices.Contains(CodeTabs, tab) {
-			p.own.chosen = tab
-		}
-	}
-	return p.own.chosen
+	return tab
+}
+
+// isAboutController reports whether the page is a control loop, or shows a bug in the sample controller.
+func isAboutController(p *Player) bool {
+	return p.HasCode() && (p.hasLoop() || p.bugAt(0) != nil)
 }
 
 // foldCode closes the panel, or opens it at the tab that was chosen last.
@@ -62,7 +73,7 @@ type ChooseCode struct{ Tab string }
 
 func (m ChooseCode) do(p *Player) {
 	p.Hash.Code, p.own.chosen = m.Tab, m.Tab
-	if m.Tab != OwnCode && p.sourceDownload == downloadFailed {
+	if m.Tab == "1" && p.sourceDownload == downloadFailed {
 		p.sourceDownload = notRequested
 		p.say(nil, false)
 	}
@@ -70,25 +81,26 @@ func (m ChooseCode) do(p *Player) {
 	p.emit(Focus{ID: CodeTabID + m.Tab, Stay: true})
 }
 
-// CodeTabs are the tabs in their order.
-var CodeTabs = []string{OwnCode, "1"}
+// CodeTabs lists the tabs.
+var CodeTabs = []string{OwnCode, "1", sourcepanel.Tab}
 
 // tabKey is what an arrow says on a tab; nil where the key is another.
 func (p *Player) tabKey(k Key) Msg {
-	i, n := slices.Index(CodeTabs, p.CodeTab()), len(CodeTabs)
+	tabs := sourcepanel.Tabs
+	i, n := slices.Index(tabs, p.CodeTab()), len(tabs)
 	switch {
 	case k.On.Role == "tab" && p.showsLoop():
 		return p.loopTabKey(k)
 	case k.On.Role != "tab" || !p.HasCode() || !p.CodeOpen():
 		return nil
 	case k.Name == "ArrowRight":
-		return ChooseCode{CodeTabs[(i+1)%n]}
+		return ChooseCode{tabs[(i+1)%n]}
 	case k.Name == "ArrowLeft":
-		return ChooseCode{CodeTabs[(i+n-1)%n]}
+		return ChooseCode{tabs[(i+n-1)%n]}
 	case k.Name == "Home":
-		return ChooseCode{CodeTabs[0]}
+		return ChooseCode{tabs[0]}
 	case k.Name == "End":
-		return ChooseCode{CodeTabs[n-1]}
+		return ChooseCode{tabs[n-1]}
 	}
 	return nil
 }

@@ -57,6 +57,7 @@ type pictureKey struct {
 	subject     subject
 	controls    pipeline.Controls
 	graph       live.GraphKey
+	line        lineMoment
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -77,6 +78,7 @@ func (p *Player) pictureKey() pictureKey {
 		k.at = 0 // what does not move does not depend on the time
 	}
 	k.other, k.otherAt, _ = p.other()
+	k.line = momentOf(p)
 	if engines := p.Compared(); engines != nil {
 		k.engines, k.step, k.part = strings.Join(engines, ","), p.Head.Step, p.Head.Part
 	}
@@ -106,6 +108,9 @@ func (p *Player) draw(k pictureKey) drawn {
 		d.Shapes = l.Snapshot(d.W, d.H)
 	} else if p.Compared() != nil {
 		d.Shapes, d.W, d.H = p.comparison(p.Rivals())
+	} else if k.line.isInside {
+		d.step = drawSpan(p, k.line.Moment, k.line.Moment)
+		d.Shapes, d.W, d.H = d.step.Shapes, d.step.W, d.step.H
 	} else {
 		step := p.stepView(p.Shown(), k.subject)
 		step.Built = k.loop
@@ -213,7 +218,8 @@ func (p *Player) PictureSVG() (svg string, w, h float64) {
 	p.Tools.exporting = true
 	pic, _ := p.Picture()
 	p.Window.BoxH, p.Tools.exporting = stageH, false
-	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: p.Title(), Desc: p.About(), Theme: p.pictureTheme(), Bg: true}), pic.W, pic.H
+	pic, desc := withSharedSource(p, pic)
+	return still.SVG(pic.Shapes, still.Options{W: pic.W, H: pic.H, Margin: scene.Margin, Title: p.Title(), Desc: desc, Theme: p.pictureTheme(), Bg: true}), pic.W, pic.H
 }
 
 // pictureTheme is the theme of still.Options that has the colours shown.

@@ -84,6 +84,7 @@ type Player struct {
 	source   *core.Source // of the machines, read when it is first shown
 
 	translations, sourceDownload download
+	sourcePanel                  sourceState
 
 	hero  *state.State // of the site's home page
 	start *starthere.Model
@@ -142,6 +143,7 @@ func (p *Player) Update(now time.Time, m Msg) []Effect {
 func (p *Player) settle() {
 	syncHome(p)
 	p.followSelection()
+	followSource(p)
 	was := p.looked
 	is := p.look()
 	p.looked = is

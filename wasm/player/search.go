@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/funcsearch"
 	"github.com/informerscope/informerscope/internal/ui/search"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -53,6 +55,11 @@ func (FindOpen) do(p *Player) {
 	if p.Lookup.Panel == SearchPanel {
 		query = p.Lookup.Query
 	}
+	if functions := funcsearch.Find(query); functions.Leads {
+		ShowLookup{}.do(p)
+		p.follow(p.Link(FuncHash(functions.Hits[0].Place, p.Lang())))
+		return
+	}
 	if r := search.Find(query); r.Covered() && len(r.Steps) > 0 && !slices.ContainsFunc(r.Topics, hasGap) {
 		ShowLookup{}.do(p)
 		p.follow(p.Link(StepHash(r.Steps[0])))
@@ -67,6 +74,17 @@ func StepHash(s search.Step) Hash {
 		return Hash{Page: starthere.Page, Step: s.N}
 	}
 	return Hash{Page: "lesson", Lesson: s.Lesson.ID, Step: s.N, Queue: s.Queue, Engine: s.Engine}
+}
+
+// FuncHash returns the link to a function's listing. The type of at is internal to this module, and can change.
+func FuncHash(at funcsearch.Place, lang string) Hash {
+	h := Hash{Page: "lesson", Step: at.Step, Engine: at.Engine, Queue: at.Queue, Code: sourcepanel.Tab, Func: at.Func.Name}
+	if at.Lesson == nil {
+		h.File, h.Packed = true, at.Figure.Packed(lang)
+	} else {
+		h.Lesson = at.Lesson.ID
+	}
+	return h
 }
 
 // Stood returns the course page's query at the time the page was opened. Rendering the current

@@ -97,7 +97,7 @@ func (p *Player) Narrow() bool {
 
 // Unit is the factor by which the embed's chrome is scaled, as --u in access.css.
 func (p *Player) Unit() float64 {
-	if p.Layout() != "embed" {
+	if p.Layout() != "embed" || showsSource(p) && !p.Hash.Present { // a listing needs the room
 		return 1
 	}
 	return max(1, min(p.Window.W/640, p.Window.H/360))

@@ -76,6 +76,8 @@ type Options struct {
 	Legend *diagram.Legend // the columns of a comparison share one; nil uses the Sizer's
 
 	Controls Controls
+
+	Within *Step // if set, the state is one on the way to the end of this step, and takes its layout
 }
 
 // Diagram is a painted step. Scale it to its room: it is smaller if it has few items, and larger if even

@@ -18,7 +18,7 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 		return nil
 	}
 	v.Sizer = cmp.Or(v.Sizer, &Sizer{})
-	last, root := v.Sizer.place(step, v)
+	last, root := v.Sizer.place(*cmp.Or(v.Within, &step), v)
 	t := &planner{last: last, root: root, still: Draw(step, v), events: events, s: step.Prev.Apart()}
 	t.Token = t.still.token
 	all := keepHops(readBeats(step.Prev, events), t.shows)

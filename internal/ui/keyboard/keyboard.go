@@ -41,6 +41,8 @@ func (t Target) Wants(key string) bool {
 // that prints nothing.
 func Name(key string, shift bool) string {
 	switch {
+	case shift && strings.EqualFold(key, "n"): // the only letter whose meaning Shift changes
+		return "Shift+N"
 	case len(key) == 1:
 		return strings.ToLower(key)
 	case shift:
@@ -51,7 +53,7 @@ func Name(key string, shift bool) string {
 
 var labels = map[string]string{
 	"ArrowRight": "→", "ArrowLeft": "←", "Shift+ArrowRight": "Shift →", "Shift+ArrowLeft": "Shift ←",
-	"Alt+ArrowRight": "Alt →", "Alt+ArrowLeft": "Alt ←",
+	"Alt+ArrowRight": "Alt →", "Alt+ArrowLeft": "Alt ←", "Shift+N": "Shift N",
 	"Shift+Tab": "Shift Tab", "PageDown": "PgDn", "PageUp": "PgUp", "Escape": "Esc", "Ctrl+Z": "Ctrl Z", "Ctrl+Y": "Ctrl Y",
 }
 

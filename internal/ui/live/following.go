@@ -186,6 +186,7 @@ type FollowedStep struct {
 	Subject string // what the diagram emphasises
 	Plan    string // that shows the step in a small diagram
 	Events  []trace.Event
+	follow.Source
 }
 
 // FollowedStep returns the zero value if there is no replay.
@@ -195,7 +196,7 @@ func (l *Live) FollowedStep() FollowedStep {
 		return FollowedStep{}
 	}
 	step := f.replay.Steps[f.step]
-	return FollowedStep{f.replay.Change.Number, f.step + 1, step.Subject, f.replay.Plan(f.step), step.Events}
+	return FollowedStep{f.replay.Change.Number, f.step + 1, step.Subject, f.replay.Plan(f.step), step.Events, follow.Source{Replay: f.replay, Index: f.step}}
 }
 
 // Transport is the state of the buttons below the diagram.

@@ -229,6 +229,7 @@ func (l *Live) start(how string, count int) {
 		}
 	})
 	l.line.World = w
+	l.line.World = w
 	if err := w.Do(sim.Command{Verb: "start"}); err != nil {
 		l.say(refusal(err), true)
 	}

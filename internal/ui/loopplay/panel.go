@@ -27,10 +27,11 @@ const (
 
 // The tabs beside the diagram.
 const (
-	CodeTab  = "code"
-	WhyTab   = "why"
-	StateTab = "state"
-	AboutTab = "about" // only in a lesson
+	CodeTab   = "code"
+	SourceTab = "source"
+	WhyTab    = "why"
+	StateTab  = "state"
+	AboutTab  = "about" // only in a lesson
 )
 
 // Panel is everything that the panels show.

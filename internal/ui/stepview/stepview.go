@@ -20,6 +20,7 @@ type Step struct {
 	// For a pipeline.
 	State      *state.State
 	Events     []trace.Event // the way from View.Prev to State, if there is no Line
+	Origin     *state.State  // for Span: the state before Events, if they start before View.Prev
 	View       scene.View
 	Emphasised bool // the subject is outlined
 

@@ -10,21 +10,24 @@ import (
 func Walk(line *model.Timeline, n int) *walk.Walk {
 	source := line.Source()
 	if !source.IsLoop() {
-		return walk.Of(line.At(n-1), line.Events(n), backoffs(line.World)...)
+		before := line.At(n - 1)
+		w := walk.Of(before, walk.InSourceOrder(before, line.Events(n)), Backoffs(line.World)...)
+		w.Subject = line.Step(n).Subject
+		return w
 	}
 	if source.World == nil {
 		return &walk.Walk{Reason: "recorded", Start: walk.Moment{Seq: line.Step(n - 1).End}, End: walk.Moment{Seq: line.Step(n).End}}
 	}
 	m := source.Loop(n, 0)
-	loop := walk.Loop{System: m.System, After: m.From, Events: source.Events(n), Backoffs: backoffs(source.World)}
+	loop := walk.Loop{System: m.System, After: m.From, Events: source.Events(n), Backoffs: Backoffs(source.World)}
 	if line == source {
 		return walk.OfLoop(loop)
 	}
 	return walk.OfOpened(loop, line.At(n-1), line.Events(n))
 }
 
-// backoffs returns the settings of a simulation's exponential rate limiters.
-func backoffs(world *sim.World) (all []walk.Backoff) {
+// Backoffs returns the settings of a simulation's exponential rate limiters.
+func Backoffs(world *sim.World) (all []walk.Backoff) {
 	if world == nil {
 		return nil
 	}

@@ -46,10 +46,11 @@ func fold(rows []Row, lines []Line) (folded []Row) {
 	var skipped []Row
 	for i, row := range rows {
 		isAside := lines[i].Kind == Comment || lines[i].Kind == Telemetry
+		isParameter := lines[i].Kind == Signature && row.Indent > 0
 		isWanted := row.Author != "" || row.Position > 0
 		switch {
 		case isAside && !isWanted:
-		case row.State == Skipped && !isWanted:
+		case (row.State == Skipped || isParameter) && !isWanted:
 			skipped = append(skipped, row)
 		default:
 			if len(skipped) >= shortestFold {

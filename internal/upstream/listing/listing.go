@@ -87,6 +87,9 @@ func (s *Step) At(position int, o Options) Listing {
 	if !o.Unfolded {
 		l.Rows = fold(l.Rows, lines)
 	}
+	if call.Resumed {
+		l.Rows[0].Note = text.In(o.Lang, "listing.resumed")
+	}
 	if !call.Open {
 		markUnreached(l.Rows, lines, text.In(o.Lang, "listing.unreached"))
 	}
@@ -110,7 +113,7 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 			continue
 		}
 		row := &rows[stop.Line-f.First]
-		hasRun := position == 0 || i <= current
+		hasRun := i <= current || position == 0 && stop.Moment.Seq <= s.end.Seq
 		if hasRun {
 			row.Times++
 		}

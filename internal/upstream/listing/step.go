@@ -17,14 +17,16 @@ type Step struct {
 	Main int // the index of the main call, or -1 if there is no call
 
 	lib     *Library
+	end     walk.Moment
 	notes   []upstream.Note
 	visited []int // the index in Walk.Stops of each position from 1
 	decides int   // the index of the main call's highlighted stop
 }
 
-// NewStep returns the step of a walk. The view, such as "store", and the author choose the main call.
+// NewStep returns the step of a walk. The author, the walk's subject and the view, such as "store", choose the
+// main call.
 func NewStep(lib *Library, w *walk.Walk, view string, author upstream.Author) *Step {
-	s := &Step{Walk: w, Main: -1, lib: lib, notes: author.Notes}
+	s := &Step{Walk: w, lib: lib, end: w.End, notes: author.Notes}
 	for i, stop := range w.Stops {
 		f := w.Calls[stop.Call].Func
 		lines := lib.Lines(f)
@@ -33,9 +35,9 @@ func NewStep(lib *Library, w *walk.Walk, view string, author upstream.Author) *S
 			s.visited = append(s.visited, i)
 		}
 	}
-	if !s.chooseMain(view, upstream.Find(author.Func)) {
-		s.chooseMain(view, nil)
-	}
+	first, _, _ := strings.Cut(strings.TrimPrefix(w.Subject, "!"), ",")
+	subject, key, _ := strings.Cut(first, " ")
+	s.choose(preference{view, subject, key, author.Func})
 	return s
 }
 
@@ -63,7 +65,7 @@ func (s *Step) Func(position int) *upstream.Func {
 // Moment returns what the diagram shows at a position.
 func (s *Step) Moment(position int) walk.Moment {
 	if position == 0 {
-		return s.Walk.End
+		return s.end
 	}
 	return s.Stop(position).Moment
 }

@@ -16,6 +16,7 @@ type Walk struct {
 	Stops      []Stop
 	Start, End Moment
 	Reason     string // if there is no call, the name of the remark that says why
+	Subject    string // what the step emphasises, as a scenario names it
 	IsCut      bool   // the step ran more than MaxStops lines
 }
 

@@ -46,6 +46,7 @@ type Step struct {
 	index   string          // the name of the index
 	other   *history.Change // that the change was merged with, if it is known
 	backoff int64           // after a failed reconcile, ns
+	actions actions
 }
 
 // Replay is the way of one change. It gains steps until a worker has finished with the change.
@@ -88,11 +89,12 @@ func (r *Replay) watchStep() Step {
 	oldest := max(r.line.Step(r.line.First()).End+1, r.rec.Oldest())
 	for seq := last; seq >= oldest && seq+reflectorEvents > last; seq-- {
 		if e := r.rec.Event(seq); e.Op == trace.ReflEvent && e.Key == r.key {
-			step.Prev = r.line.Seek(seq - 1)
+			step.Prev, step.event = r.line.Seek(seq-1), e
 			step.Events = slices.Collect(r.rec.Range(seq, last))
 			break
 		}
 	}
+	step.actions = r.actionsOf(step)
 	return step
 }
 
@@ -102,7 +104,7 @@ func (r *Replay) Ended() bool { return r.ended }
 // States returns the states that the timeline must keep readable.
 func (r *Replay) States() (states []*state.State) {
 	for _, step := range r.Steps {
-		states = append(states, step.Prev, step.State)
+		states = append(states, step.actions.before, step.Prev, step.State)
 	}
 	return slices.Compact(states)
 }
@@ -124,6 +126,7 @@ func (r *Replay) add(step Step, first, last uint64) {
 		step.State = r.line.Seek(last)
 	}
 	step.Events = slices.Collect(r.rec.Range(step.Prev.Seq+1, last))
+	step.actions = r.actionsOf(step)
 	r.Steps = append(r.Steps, step)
 	r.diagrams = diagrams{}
 }

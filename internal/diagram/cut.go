@@ -2,16 +2,6 @@ package diagram
 
 import "github.com/informerscope/informerscope/wasm/draw"
 
-// Halfway returns when the first token is in the middle of its trip, or 0 if no token travels.
-func Halfway(moves []Move) (ms float64) {
-	for _, m := range moves {
-		if middle := m.StartMs + m.DurMs/2; m.From != "" && (ms == 0 || middle < ms) {
-			ms = middle
-		}
-	}
-	return ms
-}
-
 // Cut returns the stretch of a Schedule's moves between two times. A token that is on its way at either time
 // starts or stops there.
 func Cut(moves []Move, from, to float64) (cut []Move) {

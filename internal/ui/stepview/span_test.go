@@ -1,0 +1,93 @@
+package stepview
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/upstream/walk"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/scene"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// eachChange calls visit for the first lines of each step of each pipeline lesson at which the diagram changes.
+func eachChange(t *testing.T, visit func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop)) {
+	const perStep = 8
+	for _, l := range scenarios.List() {
+		if l.Program() != nil || testing.Short() && l.ID != "dirty-and-processing" {
+			continue
+		}
+		run, err := l.Run(l.Engines[len(l.Engines)-1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		line := model.Played(run)
+		for n := 1; n <= line.Last(); n++ {
+			layout := []scene.Layout{scene.Wide, scene.Embed, scene.Phone}[n%3]
+			step := At(line, n, scene.View{Plan: l.View, Layout: layout, Text: text.For("en").Text}, "en")
+			w := Walk(line, n)
+			from, changes := w.Start, 0
+			for _, stop := range w.Stops {
+				if stop.Moment.Before(from) {
+					t.Errorf("%s, step %d: line %d goes back in time", l.ID, n, stop.Line)
+				}
+				if stop.Moment != from && changes < perStep {
+					visit(l, step, w.Calls[stop.Call].Func.Name, from, stop)
+					changes++
+				}
+				from = stop.Moment
+			}
+		}
+	}
+}
+
+func firstTrip(moves []diagram.Move) *diagram.Move {
+	return &moves[slices.IndexFunc(moves, func(m diagram.Move) bool { return m.From != "" })]
+}
+
+func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
+	checked := 0
+	eachChange(t, func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop) {
+		pic := s.Span(from, stop.Moment)
+		s.Events = s.Line.Events(s.N)
+		moves, pause := s.trip(stop.Moment)
+		if pause == 0 {
+			return
+		}
+		x, y := diagram.Position(firstTrip(moves), pause)
+		acts := pic.Acts()
+		if arrival := acts[len(acts)-1]; arrival.Ms > 0 {
+			endX, endY := diagram.Position(firstTrip(arrival.Plan()), arrival.Ms)
+			if math.Hypot(x-endX, y-endY) > 0.5 {
+				t.Errorf("%s, step %d, %s:%d: the token jumps when its motion ends", l.ID, s.N, function, stop.Line)
+			}
+		}
+		for _, zone := range pic.Shapes {
+			set := map[string]uint8{"zone:dirty": trace.Dirty, "zone:processing": trace.Processing}[zone.ID]
+			if set == 0 || zone.Kind != draw.Rect {
+				continue
+			}
+			checked++
+			isInside := min(x-zone.X, zone.X+zone.W-x, y-zone.Y, zone.Y+zone.H-y) > 0
+			if isInside != (stop.Moment.Sets&set != 0) {
+				t.Errorf("%s, step %d, %s:%d: inside %s = %v", l.ID, s.N, function, stop.Line, zone.ID, isInside)
+			}
+		}
+	})
+	if checked < 20 {
+		t.Errorf("only %d places were checked", checked)
+	}
+}
+
+func TestTheBoxesStayInPlaceFromLineToLine(t *testing.T) {
+	eachChange(t, func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop) {
+		if got, want := s.Span(from, stop.Moment).Boxes, s.Draw().Boxes; got != want {
+			t.Errorf("%s, step %d, %s:%d: the boxes are at %v, want %v", l.ID, s.N, function, stop.Line, got, want)
+		}
+	})
+}

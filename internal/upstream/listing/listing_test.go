@@ -1,0 +1,108 @@
+package listing_test
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	"github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+var file = sync.OnceValue(func() string { return extract.File(context.Background(), nil, io.Discard) })
+
+func steps(t *testing.T, packed string, l *scenarios.Lesson, engine string, author upstream.Author) (all []*listing.Step) {
+	lib, err := listing.Parse(packed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := l.Run(engine)
+	if err != nil {
+		t.Fatal(err)
+	}
+	line := model.Played(run)
+	for n := 0; n <= line.Last(); n++ {
+		all = append(all, listing.NewStep(lib, stepview.Walk(line, n), l.View, author))
+	}
+	return all
+}
+
+// addWhileProcessing returns a step that adds a key that a worker holds.
+func addWhileProcessing(t *testing.T, packed string, author upstream.Author) *listing.Step {
+	return steps(t, packed, scenarios.Find("dirty-and-processing"), "workqueue", author)[3]
+}
+
+func outline(l listing.Listing) string {
+	marks := map[listing.State]string{listing.Ran: "+", listing.Current: "*", listing.Ahead: ">", listing.Skipped: "-", listing.Fold: "…"}
+	var words []string
+	for _, row := range l.Rows {
+		words = append(words, fmt.Sprint(row.Number, marks[row.State]))
+	}
+	return strings.Join(words, " ")
+}
+
+func TestRowsOfAdd(t *testing.T) {
+	s := addWhileProcessing(t, file(), upstream.Author{})
+	noted := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: s.Func(0), Line: 237, Text: "mine"}}})
+	for want, got := range map[string]listing.Listing{
+		"227 228+ 229+ 230+ 231- 232 233+ 236… 240 244+ 245* 246+ 247 249- 250- 251": s.At(0, listing.Options{}),
+		"227 228+ 229+ 230* 231- 232 233> 236… 240 244> 245> 246> 247 249- 250- 251": s.At(3, listing.Options{}),
+		"227 228… 237- 238… 245* 246+ 247…":                                          noted.At(0, listing.Options{MaxRows: 7}),
+	} {
+		if outline(got) != want {
+			t.Errorf("got  %s\nwant %s", outline(got), want)
+		}
+	}
+	if rows := s.At(0, listing.Options{Lang: "en", Unfolded: true}).Rows; len(rows) != 25 || rows[245-227].Note != "true: W1 holds a" {
+		t.Errorf("%d rows, and the note %q", len(rows), rows[245-227].Note)
+	}
+}
+
+func TestOnlyLinesThatRanAreMarked(t *testing.T) {
+	for _, id := range []string{"gone-relist", "two-indexes", "inside-the-heap", "reconcile-result"} {
+		l := scenarios.Find(id)
+		lib, _ := listing.Parse(file())
+		for n, s := range steps(t, file(), l, l.Engines[0], upstream.Author{}) {
+			ran := map[[2]int]bool{} // by call and line
+			for position := 1; position <= s.Len(); position++ {
+				stop, f := s.Stop(position), s.Func(position)
+				ran[[2]int{stop.Call, stop.Line}] = true
+				rows := s.At(position, listing.Options{}).Rows
+				for _, row := range rows {
+					isMarked := row.State == listing.Ran || row.State == listing.Current
+					if lib.Lines(f)[row.Number-f.First].Kind == listing.Statement && isMarked != ran[[2]int{stop.Call, row.Number}] {
+						t.Fatalf("%s, step %d at %s: line %d is marked: %v", id, n, s.Link(position), row.Number, isMarked)
+					}
+				}
+				current := slices.IndexFunc(rows, func(r listing.Row) bool { return r.State == listing.Current })
+				if rows[current].Position != position || s.Find(s.Link(position)) != position {
+					t.Fatalf("%s, step %d: %s does not lead to position %d", id, n, s.Link(position), position)
+				}
+			}
+		}
+	}
+}
+
+func TestAnotherVersionsTextIsNotShown(t *testing.T) {
+	stale := strings.Replace(file(), upstream.Named("Typed.Add").Sum, "00000000", 1)
+	l := addWhileProcessing(t, stale, upstream.Author{}).At(0, listing.Options{Lang: "en"})
+	if l.Rows != nil || !strings.Contains(l.Remark, "link") || !strings.HasSuffix(l.URL, "#L245") {
+		t.Errorf("got %d rows, %q and %s", len(l.Rows), l.Remark, l.URL)
+	}
+}
+
+func TestADamagedFileIsRefused(t *testing.T) {
+	for _, packed := range []string{"", "<!doctype html>", file()[:len(file())-9]} {
+		if _, err := listing.Parse(packed); err == nil {
+			t.Errorf("a file of %d bytes was accepted", len(packed))
+		}
+	}
+}

@@ -1,0 +1,188 @@
+package player
+
+import (
+	"context"
+	"io"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
+	"github.com/informerscope/informerscope/internal/upstream/extract"
+	listings "github.com/informerscope/informerscope/internal/upstream/listing"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+var (
+	nextLine     = Key{Name: "n"}
+	previousLine = Key{Name: "N", Shift: true}
+	listingsFile = sync.OnceValue(func() string { return extract.File(context.Background(), nil, io.Discard) })
+)
+
+func listingsResponse(t *testing.T) Got {
+	if runtime.GOOS == "js" {
+		t.Skip("reading the module cache needs the go command")
+	}
+	return Got{What: listingsWhat, Code: 200, Body: []byte(listingsFile())}
+}
+
+func TestNextLineFollowsThePathInBothDirections(t *testing.T) {
+	p := opened("#s=dirty-and-processing&step=3&predict=0", listingsResponse(t), Started{})
+	var visited, moved []string
+	for range 8 {
+		effects := p.Update(noon, nextLine)
+		line := strings.TrimPrefix(p.Hash.Line, "Typed.Add:")
+		visited = append(visited, line)
+		if slices.ContainsFunc(effects, func(e Effect) bool { m, ok := e.(Move); return ok && m.Ms > 0 }) {
+			moved = append(moved, line)
+		}
+		p.Update(noon, Arrived{})
+	}
+	if got := strings.Join(visited, " "); got != "228 229 230 233 244 245 246 228" || p.Head.Step != 4 {
+		t.Errorf("visited %s, and ended in step %d", got, p.Head.Step)
+	}
+	if got := strings.Join(moved, " "); got != "244 228" {
+		t.Errorf("tokens moved at %s, want only where the key becomes dirty and where the next key arrives", got)
+	}
+	p.Update(noon, previousLine)
+	if p.Hash.Line != "Typed.Add:246" || p.Head.Step != 3 {
+		t.Errorf("the previous line is %s", p.link())
+	}
+}
+
+func TestWhatEndsAPauseAtALine(t *testing.T) {
+	for _, c := range []struct {
+		msg  Msg
+		step int
+	}{{Next{}, 3}, {Back{}, 2}, {Seek{3}, 3}, {Toggle{}, 4}, {ChooseCode{OwnCode}, 3}, {ShowSide{loopplay.StateTab}, 3}} {
+		p := opened("#s=dirty-and-processing&step=3&line=Add:233", listingsResponse(t))
+		if !momentOf(p).isInside {
+			t.Fatal("the link does not pause at its line")
+		}
+		p.Update(noon, c.msg)
+		if p.Hash.Line != "" || p.Head.Step != c.step || p.pictureKey().line.isInside {
+			t.Errorf("after %#v, the link is %s, want the whole step %d", c.msg, p.link(), c.step)
+		}
+	}
+}
+
+func TestTheLinkOfEachLineShowsTheSamePicture(t *testing.T) {
+	for _, link := range []string{"#s=two-indexes&step=2", "#s=reconcile-result&step=1", "#p=play&z=Add+a;W1+Get&step=1"} {
+		p := opened(link+"&predict=0", listingsResponse(t))
+		atLines := 0
+		for range 25 {
+			p.Update(noon, nextLine)
+			if p.Hash.Line == "" {
+				continue
+			}
+			atLines++
+			again := opened(p.link(), listingsResponse(t))
+			got, _ := again.Picture()
+			want, _ := p.Picture()
+			if again.sourcePanel.Position != p.sourcePanel.Position || !reflect.DeepEqual(got.Shapes, want.Shapes) {
+				t.Fatalf("%s shows another line or picture", p.link())
+			}
+		}
+		if atLines < 10 {
+			t.Errorf("%s: only %d presses led to a line", link, atLines)
+		}
+	}
+}
+
+func TestNextLineAsksTheLessonsQuestion(t *testing.T) {
+	p := opened("#s=dirty-and-processing&step=2&line=Typed.Get:283", listingsResponse(t), nextLine)
+	if !p.QuestionOpen() || p.Head.Step != 2 {
+		t.Errorf("no question is open at %s", p.link())
+	}
+}
+
+func TestABadSourceLinkSaysWhy(t *testing.T) {
+	for parameter, want := range map[string]string{"line=Typed.Add:249": "does not run", "line=::": "does not run", "func=Ad": "no listing"} {
+		p := opened("#s=dirty-and-processing&step=3&"+parameter, listingsResponse(t))
+		if !strings.Contains(p.Notice(), want) || SourcePanel(p).Step.Func(0).Name != "Typed.Add" {
+			t.Errorf("%s: the notice is %q, want %q beside the whole step", parameter, p.Notice(), want)
+		}
+	}
+}
+
+func TestOnlyAnOpenPanelDownloadsTheListings(t *testing.T) {
+	for link, want := range map[string]bool{
+		"#s=first-light": true, "#s=requeue-after": true, "#embed&s=first-light&code=client-go": true, "#embed&s=first-light&func=Pop": true,
+		"#embed&s=first-light": false, "#s=first-light&code=own": false, "#s=status-loop": false, "#p=play": false, "#": false,
+	} {
+		if got := opened(link).sourcePanel.isRequested; got != want {
+			t.Errorf("%s: requested = %v", link, got)
+		}
+	}
+}
+
+func TestAFailedDownloadLeavesTheLinkAndCanBeRepeated(t *testing.T) {
+	p := opened("#s=dirty-and-processing&step=3", Got{What: listingsWhat, Code: 404, Body: []byte("not found")})
+	l := SourcePanel(p).Step.At(0, listings.Options{Lang: "en"})
+	if !SourcePanel(p).Failed || l.Rows != nil || !strings.HasSuffix(l.URL, "queue.go#L245") {
+		t.Errorf("got %+v, want only a link", l)
+	}
+	if !slices.ContainsFunc(p.Update(noon, Forward{sourcepanel.Retry{}}), func(e Effect) bool { _, ok := e.(Get); return ok }) {
+		t.Error("Try again sends no request")
+	}
+}
+
+func TestAFileThatArrivesLaterOpensAtItsLineWithItsNote(t *testing.T) {
+	p := opened("#s=first-light&step=2", listingsResponse(t))
+	openWithFile(t, p, "#src=mine.iq&step=1&line=Typed.Add:244", "id: mine\ntitle: Mine\n\nAdd shop/web\n@@note Typed.Add:244 <b>{key}</b>\n")
+	panel := SourcePanel(p)
+	rows := panel.Step.At(panel.Position, listings.Options{Lang: "en"}).Rows
+	row := rows[slices.IndexFunc(rows, func(r listings.Row) bool { return r.State == listings.Current })]
+	if row.Number != 244 || row.Author != "<b>{key}</b>" || !strings.Contains(row.Note, "web") {
+		t.Errorf("line %d has the notes %q and %q", row.Number, row.Note, row.Author)
+	}
+}
+
+func TestAFollowedChangeShowsTheFunctionOfEachStep(t *testing.T) {
+	s := (&liveSession{pods: 3}).connect(t, "#p=live")
+	s.elapse(10 * time.Second)
+	s.event("ADDED", 7)
+	s.elapse(10 * time.Second)
+	for _, m := range []Msg{Forward{live.Follow{}}, Forward{sourcepanel.Toggle{}}, listingsResponse(t)} {
+		s.deliver(m)
+	}
+	var shown []string
+	_, last, _ := s.Span()
+	for range last {
+		name := "none"
+		if f := SourcePanel(s.Player).Step.Func(0); f != nil {
+			name = f.Name
+		}
+		shown = append(shown, name)
+		s.deliver(Next{})
+	}
+	want := "handleAnyWatch RealFIFO.addToItems_locked processDeltas storeIndex.updateSingleIndex storeIndex.updateSingleIndex " +
+		"processorListener.run Typed.Add Typed.Get Typed.Done"
+	if got := strings.Join(shown, " "); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestNextLineReachesTheEndOfEveryLesson(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make unit-slow runs it")
+	}
+	for _, l := range scenarios.List() {
+		p := opened("#predict=0&code=client-go&s="+l.ID, listingsResponse(t), Started{})
+		for presses := 0; !p.Head.Last() && p.Compared() == nil; presses++ {
+			if s := p.sourcePanel; s.Position == 2 { // the lines in between are tested with their diagrams
+				p.Update(noon, Forward{sourcepanel.Jump{Position: s.Step.Len()}})
+			}
+			p.Update(noon, nextLine)
+			if presses > 10000 || p.Notice() != "" {
+				t.Fatalf("stuck at %s: %s", p.link(), p.Notice())
+			}
+		}
+	}
+}
