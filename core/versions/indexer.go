@@ -34,13 +34,7 @@ func kubectlTransform(spec string) string {
 
 // tracedFields returns the JSON of an object in a trace.
 func tracedFields(traced trace.Object) string {
-	o := objectfields.FromBody(traced.Body)
-	o.Namespace, o.Name = "", traced.Key
-	if namespace, name, ok := strings.Cut(traced.Key, "/"); ok {
-		o.Namespace, o.Name = namespace, name
-	}
-	o.UID, o.RV, o.Node = traced.UID, traced.RV, traced.Node
-	return string(objectfields.JSON(o))
+	return string(objectfields.JSON(objectfields.FromTrace(traced)))
 }
 
 func (d *driver) lookUp(c *scenarios.Call) error {

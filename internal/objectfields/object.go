@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v2"
 
 	"github.com/informerscope/informerscope/core/cluster"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
@@ -132,6 +133,18 @@ func FromBody(body string) *cluster.Object {
 		Name:      rawjson.Text(content, "metadata", "name"),
 		Node:      rawjson.Text(content, "spec", "nodeName"),
 	}
+}
+
+// FromTrace returns an object with the fields that a trace has recorded.
+func FromTrace(traced trace.Object) *cluster.Object {
+	o := FromBody(traced.Body)
+	o.Namespace, o.Name = "", traced.Key
+	if namespace, name, ok := strings.Cut(traced.Key, "/"); ok {
+		o.Namespace, o.Name = namespace, name
+	}
+	o.UID, o.RV, o.Node = traced.UID, traced.RV, traced.Node
+	o.Phase = rawjson.Text([]byte(o.Content), "status", "phase")
+	return o
 }
 
 // IsName reports whether s can name an object.

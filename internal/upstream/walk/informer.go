@@ -1,6 +1,77 @@
 package walk
 
-import "github.com/informerscope/informerscope/core/trace"
+import (
+	"strings"
 
-// informer adds the informer's calls that start with the next event, if there are any.
-func (w *walker) informer(e trace.Event) {}
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// informer adds the informer's calls that start with the next event, if there are any. The paths rely on the
+// simulator's actions: a Step event, and all the events up to the next one.
+func (w *walker) informer(e trace.Event) {
+	isSimulated := w.s.Recorder().HasPart("world") && e.Flag&trace.Restated == 0
+	if !isSimulated || w.inLoop() {
+		if group := e.Op.Group(); group >= trace.GroupFIFO && group <= trace.GroupReflector {
+			w.Reason = "informer-not-traced"
+		}
+		return
+	}
+	switch e.Op {
+	case trace.Step:
+		w.informerAction(w.s.Text(e.Val))
+	case trace.HandlerAdd:
+		w.addHandler(e)
+	case trace.HandlerDel:
+		w.removeHandler(e)
+	case trace.NoteTake, trace.NoteDone:
+		w.runHandler(e)
+	case trace.IndexLookup:
+		w.lookUp()
+	case trace.WorkerRead:
+		w.listerGet(e)
+	case trace.FactoryInformer:
+		w.informerFor(e)
+	case trace.StoreTouch:
+		w.Reason = "cache-mutated"
+	case trace.ServerLink:
+		w.Reason = "connection-changed"
+	case trace.ServerPut, trace.ServerDel, trace.ServerCompact, trace.ServerSkip:
+		w.Reason = "server-acted"
+	}
+	for len(w.frames) > 0 {
+		w.suspend()
+	}
+}
+
+// informerActions has the simulator's actions by their label. Each function starts after the Step event.
+var informerActions = map[string]func(*walker){
+	"start":             (*walker).listAndWatch,
+	"start-factory":     (*walker).startFactory,
+	"stop":              (*walker).stopInformer,
+	"add-index":         (*walker).addIndexers,
+	"reflector list":    (*walker).listAnswered,
+	"reflector replace": (*walker).storeList,
+	"reflector watch":   (*walker).watchAnswered,
+	"reflector read":    (*walker).watchEvent,
+	"reflector closed":  (*walker).watchEvent,
+	"reflector timer":   (*walker).backoffEnded,
+	"resync resync":     (*walker).resync,
+	"controller pop":    (*walker).beginPop,
+	"controller store":  (*walker).process,
+	"controller end":    (*walker).endPop,
+}
+
+func (w *walker) informerAction(label string) {
+	if strings.HasPrefix(label, "add-index ") {
+		label = "add-index"
+	}
+	if action := informerActions[label]; action != nil {
+		w.skip()
+		for w.peek(0).Op == trace.ServerLink { // the response has used up a planned error
+			w.skip()
+		}
+		action(w)
+	} else if label == "detector compare" {
+		w.Reason = "detector-compared"
+	}
+}

@@ -1,0 +1,213 @@
+package walk
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// indexUpdate is one call of updateSingleIndex.
+type indexUpdate struct {
+	change
+	index                string
+	oldValues, newValues []string
+	// rebuilt is not nil while an index is filled from nothing. It holds the indexes and entries that exist so far.
+	rebuilt map[string]bool
+}
+
+// updateIndices visits the indexes in the order of their declaration. A failing one comes first, because the
+// simulator changes no entry of that object.
+func (w *walker) updateIndices(c change, rebuilt map[string]bool) {
+	if w.IsCut {
+		return
+	}
+	w.enter("storeIndex.updateIndices", c.key)
+	if crash := w.ahead(trace.Crash); crash.Key == c.key && c.new != 0 {
+		w.failIndex("227/next 228", c)
+		return
+	}
+	var updates []indexUpdate
+	for _, index := range w.s.Indexers {
+		updates = append(updates, w.indexUpdate(index, c, rebuilt))
+	}
+	for _, u := range updates {
+		w.run("227/next 228", "index", u.index)
+		w.updateSingleIndex(u)
+	}
+	w.either(len(updates) > 0, "227/end", "227/none")
+	w.leave()
+}
+
+// failIndex adds a caller's path, and the call of updateSingleIndex that panics.
+func (w *walker) failIndex(path string, c change) {
+	_, quoted, _ := strings.Cut(w.s.Text(w.ahead(trace.Crash).Val), ` on index "`)
+	index, _, _ := strings.Cut(quoted, `"`)
+	w.run(path, "index", index, "key", w.s.Name(c.key))
+	w.enter("storeIndex.updateSingleIndex", c.key).Leads = true
+	w.run("175 176 177-", "index", index)
+	w.either(c.old != 0, "182+ 183 184/failing 185-", "182- 189")
+	w.run("192+ 193 194/failing 195+ 196")
+	w.cause(trace.Crash)
+	w.leave()
+}
+
+func (w *walker) updateSingleIndex(u indexUpdate) {
+	const name = "storeIndex.updateSingleIndex"
+	values := []string{"index", u.index, "old", listed(u.oldValues), "new", listed(u.newValues)}
+	w.enter(name, u.key)
+	defer w.leave()
+	w.run("175 176 177-", values...)
+	w.either(u.old != 0, "182+ 183 184 185-", "182- 189")
+	w.either(u.new != 0, "192+ 193 194 195- 202", "192- 199 202")
+	if exists, isKnown := w.indexExists(u); isKnown {
+		w.either(exists, "203-", "203+ 204 205")
+	} else {
+		w.suspend()
+		w.stretch(name, u.key)
+		w.set(values...)
+	}
+	w.call().Leads = true
+	if w.wasMutated() {
+		w.call().Remark = "index-after-mutation"
+	}
+	if w.either(len(u.newValues) == 1 && slices.Equal(u.oldValues, u.newValues), "208+* 210", "208-") {
+		return
+	}
+	for i, value := range u.oldValues {
+		w.run("213/next", "value", visible(value))
+		w.either(slices.Contains(u.newValues, value), "214/kept", "214")
+		w.deleteKeyFromIndex(u, value, slices.Contains(u.oldValues[:i], value))
+	}
+	w.run("213/end")
+	for i, value := range u.newValues {
+		w.run("216/next", "value", visible(value))
+		w.either(slices.Contains(u.oldValues, value), "217/kept", "217")
+		w.addKeyToIndex(u, value, slices.Contains(u.newValues[:i], value))
+	}
+	w.run("216/end")
+}
+
+// wasMutated reports whether a cached object was changed in place. client-go's indexes can then hold stale
+// entries, which the simulator's lack.
+func (w *walker) wasMutated() bool { return w.s.Walked(trace.StoreTouch) }
+
+// indexExists reports whether client-go has made the index's map. It does so for the first object, and only the
+// store's Replace removes the map again.
+func (w *walker) indexExists(u indexUpdate) (exists, isKnown bool) {
+	if u.rebuilt != nil {
+		exists = u.rebuilt[u.index]
+		u.rebuilt[u.index] = true
+		return exists, true
+	}
+	if u.old != 0 || len(w.s.Store.Items) > 1 {
+		return true, true
+	}
+	emptied := w.latest(func(e trace.Event) bool {
+		return e.Op == trace.StoreDel || e.Op == trace.IndexDeclare && strings.HasPrefix(w.s.Text(e.Val), u.index+"=")
+	})
+	if emptied.Op != trace.StoreDel {
+		return false, emptied.Op != trace.None
+	}
+	// The events do not tell when the store took an empty relist.
+	rec := w.s.Recorder()
+	emptyRelist := w.latest(func(e trace.Event) bool {
+		return e.Op == trace.FIFOReplace && e.B == 0 && rec.Event(e.Seq+1).Op != trace.FIFOInit
+	})
+	return true, emptyRelist.Op == trace.None && rec.Oldest() == 1
+}
+
+// otherKeys returns how many keys besides one are in an entry.
+func (w *walker) otherKeys(entry string, key trace.ID) int {
+	keys := w.entryKeys(entry)
+	if slices.Contains(keys, key) {
+		return len(keys) - 1
+	}
+	return len(keys)
+}
+
+// entryKeys returns the keys in an entry such as "byNode=n1".
+func (w *walker) entryKeys(entry string) []trace.ID {
+	if found, _ := w.s.FindEntry(entry); found.Name == entry {
+		return found.Keys
+	}
+	return nil
+}
+
+// causeEntry makes the latest line bring about a change of an entry, if the action has that event.
+func (w *walker) causeEntry(op trace.Op, entry string, key trace.ID) {
+	for _, e := range w.rest() {
+		if e.Op == op && e.Key == key && w.s.Text(e.Val) == entry {
+			w.causeUpTo(e.Seq)
+		}
+	}
+}
+
+func (w *walker) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bool) {
+	entry := u.index + "=" + value
+	if w.wasMutated() {
+		w.causeEntry(trace.IndexDel, entry, u.key)
+		return
+	}
+	others := w.otherKeys(entry, u.key)
+	w.enter("storeIndex.deleteKeyFromIndex", u.key)
+	if slices.Contains(u.newValues, value) {
+		w.call().Remark = "entry-kept"
+	}
+	w.set("value", visible(value), "count", strconv.Itoa(others))
+	if !w.either(isRepeated && others == 0, "242 243+ 244", "242 243- 246") {
+		w.causeEntry(trace.IndexDel, entry, u.key)
+		w.either(others == 0, "250+ 251", "250-")
+	}
+	w.leave()
+}
+
+func (w *walker) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
+	entry := u.index + "=" + value
+	exists := isRepeated || w.otherKeys(entry, u.key) > 0
+	if u.rebuilt != nil {
+		exists = u.rebuilt[entry]
+		u.rebuilt[entry] = true
+	}
+	if !w.wasMutated() {
+		w.enter("storeIndex.addKeyToIndex", u.key)
+		w.set("value", visible(value))
+		w.either(exists, "233 234- 238", "233 234+ 235 236 238")
+		w.leave()
+	}
+	w.causeEntry(trace.IndexAdd, entry, u.key)
+}
+
+func (w *walker) addIndexers() {
+	if w.isStopped() {
+		w.whole("sharedIndexInformer.AddIndexers", 0, "960 961 963+* 964")
+		return
+	}
+	w.enter("threadSafeMap.AddIndexers", 0)
+	if w.comes(trace.Crash) {
+		w.failIndex("503 504 506- 511/next 512/next 513", change{key: w.ahead(trace.Crash).Key})
+		return
+	}
+	if !w.comes(trace.IndexDeclare) {
+		w.returns("503 504 506+* 507")
+		return
+	}
+	var index state.Indexer
+	index.Name, index.Path, _ = strings.Cut(w.s.Text(w.ahead(trace.IndexDeclare).Val), "=")
+	w.run("503 504 506-", "index", index.Name)
+	rebuilt := map[string]bool{}
+	for _, item := range w.s.Store.Items {
+		if w.IsCut {
+			break
+		}
+		w.run("511/next 512/next 513*", "key", w.s.Name(item.Key))
+		first := len(w.Calls)
+		w.updateSingleIndex(w.indexUpdate(index, change{key: item.Key, new: item.Object}, rebuilt))
+		w.Calls[first].Leads = false
+		w.run("512/end")
+	}
+	w.call().Leads = true
+	w.returns("511/end 517!")
+}

@@ -1,0 +1,90 @@
+package walk
+
+import (
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// replacement holds the arguments of reconcileReplacement, which compares a list with the FIFO and the store.
+type replacement struct {
+	list     []trace.Ref
+	queued   []state.Delta
+	failed   bool                               // the transform fails for the last object in list; later ones are unknown
+	callback func(key trace.ID, isDeleted bool) // adds the lines of the caller's closure
+}
+
+func (w *walker) reconcileReplacement(r replacement) {
+	call := w.enter("reconcileReplacement", 0)
+	if r.failed {
+		call.Resumed = true
+		for w.peek(0).Op == trace.FIFOPush && w.peek(0).B == trace.DeltaDeleted {
+			w.skip()
+		}
+	} else {
+		call.Leads = true
+		w.findDeletions(r)
+	}
+	for _, ref := range r.list {
+		w.run("728/next 729", "key", w.s.Name(ref.Key))
+		w.callBack(r, ref.Key, false)
+	}
+	w.either(r.failed, "730", "728/end 734")
+	w.leave()
+}
+
+func (w *walker) findDeletions(r replacement) {
+	w.run("647")
+	w.forEach(r.list, "648/next 649 650- 653")
+	w.run("648/end 656 657", "keys", w.refNames(r.list))
+	inList := keySet(r.list)
+	newest := map[trace.ID]int{} // the type of each queued key's last delta
+	var queued []trace.ID
+	for _, d := range r.queued {
+		w.run("658/next 659 660-", "delta", w.describe(d))
+		if w.either(newest[d.Key] == 0, "664+ 665 667", "664- 667") {
+			queued = append(queued, d.Key)
+		}
+		newest[d.Key] = int(d.Type)
+	}
+	w.run("658/end")
+	for _, key := range queued {
+		w.run("674/next", "key", w.s.Name(key))
+		switch {
+		case inList[key]:
+			w.run("675+ 676")
+		case newest[key] == int(trace.DeltaDeleted):
+			w.run("675- 682 684+ 685")
+		default:
+			w.run("675- 682 684- 689 691*")
+			w.callBack(r, key, true)
+			w.run("695-")
+		}
+	}
+	w.run("674/end 701", "known", w.storedNames())
+	for _, item := range w.s.Store.Items {
+		w.run("702/next", "key", w.s.Name(item.Key))
+		switch {
+		case inList[item.Key]:
+			w.run("703+ 704")
+		case newest[item.Key] != 0:
+			w.run("703- 706+ 707")
+		default:
+			w.run("703- 706- 710 711- 714- 718*", "rv", w.rvOf(item.Object))
+			w.callBack(r, item.Key, true)
+			w.run("722-")
+		}
+	}
+	w.run("702/end")
+}
+
+// callBack runs the closure, whose lines belong to the caller. Its calls count as those of reconcileReplacement.
+func (w *walker) callBack(r replacement, key trace.ID, isDeleted bool) {
+	first := len(w.Calls)
+	w.frames = append(w.frames, frame{call: w.call().Caller})
+	w.set("key", w.s.Name(key))
+	r.callback(key, isDeleted)
+	w.leave()
+	if first < len(w.Calls) {
+		w.Calls[first].Caller = w.top().call
+	}
+}

@@ -1,0 +1,170 @@
+package walk
+
+import (
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+)
+
+// change is one write to the store. old and new are objects, or 0 for none.
+type change struct{ key, old, new trace.ID }
+
+// changeTo returns the change that stores an object, or that deletes the key if the object is 0.
+func (w *walker) changeTo(key, object trace.ID) change {
+	item, _ := w.s.Store.Get(key)
+	return change{key, item.Object, object}
+}
+
+// choose returns the path for the kind of the change.
+func (c change) choose(added, updated, deleted string) string {
+	switch {
+	case c.new == 0:
+		return deleted
+	case c.old == 0:
+		return added
+	}
+	return updated
+}
+
+// hasPanicked reports whether the program has ended. Its calls then run no more lines.
+func (w *walker) hasPanicked() bool { return w.s.Crash != "" }
+
+func (w *walker) rvOf(object trace.ID) string { return w.s.Recorder().Object(object).RV }
+
+func (w *walker) storedRefs() (refs []trace.Ref) {
+	for _, item := range w.s.Store.Items {
+		refs = append(refs, trace.Ref{Key: item.Key, Object: item.Object})
+	}
+	return refs
+}
+
+func (w *walker) storedNames() string { return w.refNames(w.storedRefs()) }
+
+func (w *walker) refNames(refs []trace.Ref) string {
+	var names []string
+	for _, ref := range refs {
+		names = append(names, w.s.Name(ref.Key))
+	}
+	return listed(names)
+}
+
+func keySet(refs []trace.Ref) map[trace.ID]bool {
+	keys := map[trace.ID]bool{}
+	for _, ref := range refs {
+		keys[ref.Key] = true
+	}
+	return keys
+}
+
+// forEach runs a loop's path once for each object.
+func (w *walker) forEach(refs []trace.Ref, path string) {
+	for _, ref := range refs {
+		w.run(path, "key", w.s.Name(ref.Key))
+	}
+}
+
+// storePut adds the store's Add or Update.
+func (w *walker) storePut(c change) {
+	w.enter(c.choose("cache.Add", "cache.Update", ""), c.key)
+	w.set("full", w.s.Text(c.key))
+	isNew := w.either(c.old == 0, "256 257- 260- 266", "272 273- 276- 282")
+	if isNew {
+		w.enter("threadSafeMap.Add", c.key)
+		w.run("302")
+	}
+	w.enter("threadSafeMap.Update", c.key)
+	w.run("310 311 312 313 314", "rv", w.rvOf(c.new))
+	w.updateLocked(c)
+	if w.hasPanicked() {
+		return
+	}
+	w.run("315+ 316")
+	w.cause(trace.StoreRV)
+	w.returns("317+ 318")
+	if isNew {
+		w.leave()
+	}
+	w.returns(c.choose("267", "283", ""))
+}
+
+func (w *walker) updateLocked(c change) {
+	w.enter("threadSafeMap.updateLocked", c.key)
+	w.run(c.choose("324/none 325! 326", "324 325! 326", ""), "old", w.rvOf(c.old), "rv", w.rvOf(c.new))
+	w.updateIndices(c, nil)
+	if !w.hasPanicked() {
+		w.leave()
+	}
+}
+
+func (w *walker) storeDelete(d state.Delta) {
+	w.enter("cache.Delete", d.Key)
+	w.run("288 289- 292", "full", w.s.Text(d.Key))
+	w.enter("threadSafeMap.DeleteWithObject", d.Key)
+	w.run("334 335 336 337+ 338 339 341 342 343", "rv", d.RV)
+	w.deleteLocked(w.changeTo(d.Key, 0))
+	if w.either(!d.Unknown, "344+ 345", "344-") {
+		w.cause(trace.StoreRV)
+		w.run("346+ 347")
+	}
+	w.leave()
+	w.returns("293")
+}
+
+func (w *walker) deleteLocked(c change) {
+	w.enter("threadSafeMap.deleteLocked", c.key)
+	if w.either(c.old != 0, "353+ 354", "353-*") {
+		deleted := w.ahead(trace.StoreDel)
+		w.updateIndices(c, nil)
+		w.run("355")
+		w.causeUpTo(deleted.Seq)
+	}
+	w.leave()
+}
+
+// transaction adds the changes of a batch. The last delta sets the store's resourceVersion.
+func (w *walker) transaction(changes []change, last state.Delta) {
+	w.enter("threadSafeMap.Transaction", 0)
+	w.run("270- 273 274 275 276 277 278 281", "rv", last.RV)
+	for _, c := range changes {
+		w.run("283/next 284", "key", w.s.Name(c.key))
+		w.run(c.choose("285 286", "287 288", "289 290"))
+		if c.new == 0 {
+			w.deleteLocked(c)
+		} else {
+			w.updateLocked(c)
+		}
+		if w.hasPanicked() {
+			return
+		}
+	}
+	if w.either(!last.Unknown, "283/end 293+ 294", "283/end 293-") {
+		w.cause(trace.StoreRV)
+		w.run("295+ 296")
+	}
+	w.leave()
+}
+
+// storeReplace adds the store's Replace. Its events mix objects and index entries, so one line brings about all.
+func (w *walker) storeReplace(d state.Delta) {
+	w.enter("threadSafeMap.Replace", 0)
+	if len(w.s.Indexers) > 0 {
+		w.call().Remark = "indexes-rebuilt"
+	}
+	w.run("389 390 391+ 392 394 395 396", "keys", w.refNames(d.List), "rv", d.RV)
+	for _, e := range w.rest() {
+		if group := e.Op.Group(); e.Key != 0 && (group == trace.GroupStore || group == trace.GroupIndex) {
+			w.causeUpTo(e.Seq)
+		}
+	}
+	w.run("397")
+	w.cause(trace.StoreRV)
+	w.run("398+ 399 402")
+	rebuilt := map[string]bool{}
+	for _, ref := range d.List {
+		w.run("403/next 404", "key", w.s.Name(ref.Key))
+		w.updateIndices(change{key: ref.Key, new: ref.Object}, rebuilt)
+		if w.hasPanicked() {
+			return
+		}
+	}
+	w.returns("403/end")
+}
