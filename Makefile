@@ -118,8 +118,9 @@ check: fmt unit vet lint lint-js ## run every package's unit tests with -short, 
 compat: ## check that the released API, commands, links and stored files still work
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
-docs: ## update the generated tables in docs/, the README's picture and the list of lesson titles
+docs: ## update the generated tables in docs/, the README's picture, the lesson titles and the functions for search
 	$(GO) test ./internal/ui/lessontitle -update
+	$(GO) test ./internal/ui/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
 
 test-cluster: wasm ## test against an installed etcd and kube-apiserver of any version

@@ -1,0 +1,40 @@
+package funcsearch
+
+import (
+	_ "embed"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Place is a step in which a function runs.
+type Place struct {
+	Func          *upstream.Func
+	Lesson        *scenarios.Lesson // nil if the step is in Figure
+	Figure        figures.Figure
+	Engine, Queue string
+	Step          int
+}
+
+// table has a line for each function: its name, a lesson or figure, the engine, the queue and the step.
+// "make docs" writes it.
+//
+//go:embed places.txt
+var table string
+
+var places = sync.OnceValue(func() (all []Place) {
+	for line := range strings.Lines(table) {
+		words := strings.Fields(line)
+		p := Place{Func: upstream.Named(words[0]), Lesson: scenarios.Find(words[1]), Engine: words[2], Queue: words[3]}
+		p.Figure, _ = figures.Find(words[1])
+		p.Step, _ = strconv.Atoi(words[4])
+		if p.Func != nil {
+			all = append(all, p)
+		}
+	}
+	return all
+})
