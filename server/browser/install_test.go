@@ -52,14 +52,17 @@ func TestInstall(t *testing.T) {
 		cache := "INFORMERSCOPE_CACHE=" + t.TempDir()
 		onlyGo := "PATH=" + filepath.Join(output(t, repo, nil, "go", "env", "GOROOT"), "bin")
 		serveInstalled(t, dir, append(os.Environ(), env[0], cache, onlyGo), "--demo")
-		useInstalled(t, dir, cache) // no PATH, so the second use cannot build
+		useInstalled(t, dir, cache, env[0]) // no PATH, so the second use cannot build
 	})
 	t.Run("tag", func(t *testing.T) {
 		output(t, repo, nil, "make", "release-tag", "VERSION="+version)
 		if files := output(t, repo, nil, "git", "ls-files", "web/dist"); files != "web/dist/.keep" {
 			t.Errorf("main has built files: %s", files)
 		}
-		useInstalled(t, install(t, version))
+		tagged := t.TempDir()
+		output(t, tagged, nil, "git", "clone", "-q", "--branch", version, repo, ".")
+		output(t, tagged, nil, "go", "test", "-vet=off", "-run", "TestNoTrackedFileHasUpstreamText", "./internal/upstream/extract")
+		useInstalled(t, install(t, version), env[0]) // the listings come from the module cache
 	})
 	t.Run("archive", func(t *testing.T) {
 		dir := t.TempDir()
@@ -78,7 +81,8 @@ func serveInstalled(t *testing.T, dir string, env []string, args ...string) stri
 	return startCommand(t, cmd)
 }
 
-// useInstalled shows Live on a real kube-apiserver, plays a lesson, opens the editor and downloads the lab.
+// useInstalled shows Live on a real kube-apiserver, plays a lesson, reads a listing, opens the editor and
+// downloads the lab.
 func useInstalled(t *testing.T, dir string, env ...string) {
 	cluster, err := testcluster.Start(t.Context(), testcluster.Options{})
 	if err != nil {
@@ -97,6 +101,15 @@ func useInstalled(t *testing.T, dir string, env ...string) {
 	p.Wait(`document.querySelector('table.state [data-row="a"]')`)
 	p.Click("step")
 	p.Wait(`document.querySelector('table.state [data-row="a"]').innerText.includes('W1')`)
+
+	const field = "shuttingDown" // only the source of Add has this name
+	Eval[string](p, `location.hash = '#p=lesson&s=dirty-and-processing&step=1&code=client-go'`)
+	p.Wait(`document.querySelector('.source-lines')?.textContent.includes('.` + field + `')`)
+	play := exec.Command(filepath.Join(dir, "informerscope"), "play", "dirty-and-processing", "--code")
+	play.Dir, play.Env = t.TempDir(), append([]string{}, env...)
+	if out, err := play.CombinedOutput(); err != nil || !strings.Contains(string(out), "."+field) {
+		t.Errorf("play --code prints no source: %v\n%s", err, out)
+	}
 
 	Eval[string](p, `location.hash = '#p=edit'`)
 	p.Wait(`[...document.querySelectorAll('*')].some(e => (e.shadowRoot ?? e).querySelector('.cm-editor'))`)

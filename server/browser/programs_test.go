@@ -331,6 +331,7 @@ func TestDiagnosisWorksOfflineAndInTheSingleFile(t *testing.T) {
 	release()
 	waitProgramCached(p, f.dir, "diagnosis")
 	waitCached(p, "operator.rec$")
+	waitCached(p, "listings.txt$")
 	f.set(func() {
 		f.gone = true
 		if slices.ContainsFunc(f.requests, func(path string) bool { return strings.Contains(path, "/dist/app.") }) {
@@ -346,4 +347,6 @@ func TestDiagnosisWorksOfflineAndInTheSingleFile(t *testing.T) {
 	p.Wait(`files[0].name === 'report.html'`)
 	p.goTo("s=dirty-and-processing")
 	p.Wait(lessonShown)
+	p.goTo("s=dirty-and-processing&step=1&code=client-go")
+	p.Wait(`document.querySelector('.source-lines')`)
 }
