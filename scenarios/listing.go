@@ -13,10 +13,10 @@ import (
 
 // mention is a line of a scenario that selects a library's function for the listing, or adds a note to it.
 type mention struct {
-	line, step int // in the scenario
-	function   *upstream.Func
-	sourceLine int    // of a note
-	id         string // of a note's text; "" if the line selects the function
+	line, step int              // in the scenario
+	functions  []*upstream.Func // of a note, only the one that has its line
+	sourceLine int              // of a note
+	id         string           // of a note's text; "" if the line selects the function
 }
 
 // everyStep is the step of a mention above the first step.
@@ -25,20 +25,26 @@ const everyStep = 0
 // isNoteID reports whether a text is a note, which has neither markup nor references to lessons.
 func isNoteID(id string) bool { return strings.Contains(id, ":") }
 
-// findFunc returns the one function that has a name.
-func (p *parser) findFunc(name string) (*upstream.Func, error) {
-	name = strings.Trim(name, "\"'`")
-	found := upstream.Find(name)
-	if len(found) == 1 {
-		return found[0], nil
-	}
-	var names []string
-	for _, f := range found {
+func funcNames(functions []*upstream.Func) (names []string) {
+	for _, f := range functions {
 		names = append(names, f.Name)
 	}
-	if len(names) > 0 {
-		return nil, p.fail("several functions are named %q: expected %s", name, strings.Join(names, ", "))
+	return names
+}
+
+// findFunc returns the function that has a name, or the parts into which the library has split that function.
+func (p *parser) findFunc(name string) ([]*upstream.Func, error) {
+	name = strings.Trim(name, "\"'`")
+	found := upstream.Find(name)
+	if len(found) > 0 {
+		for _, shared := range found[0].Names() {
+			if !slices.ContainsFunc(found, func(f *upstream.Func) bool { return !slices.Contains(f.Names(), shared) }) {
+				return found, nil
+			}
+		}
+		return nil, p.fail("several functions are named %q: expected %s", name, strings.Join(funcNames(found), ", "))
 	}
+	var names []string
 	for _, f := range upstream.Funcs {
 		for _, full := range f.Names() {
 			names = append(names, full, upstream.Short(full))
@@ -55,11 +61,11 @@ func (p *parser) selectFuncs(text string) error {
 		return p.fail("the function is missing: expected a function name such as Typed.Add")
 	}
 	for _, name := range names {
-		f, err := p.findFunc(name)
+		functions, err := p.findFunc(name)
 		if err != nil {
 			return err
 		}
-		p.l.mentions = append(p.l.mentions, mention{line: p.line, step: len(p.l.Items) - 1, function: f})
+		p.l.mentions = append(p.l.mentions, mention{line: p.line, step: len(p.l.Items) - 1, functions: functions})
 	}
 	return nil
 }
@@ -76,11 +82,13 @@ func (p *parser) note(text string) error {
 	if err != nil || name == "" || !isSeparate {
 		return p.fail("expected a function with one line number and then the text, as in @@note Typed.Add:245 The key waits.")
 	}
-	f, err := p.findFunc(name)
+	parts, err := p.findFunc(name)
 	if err != nil {
 		return err
 	}
-	if line < f.First || line > f.Last {
+	distance := func(f *upstream.Func) int { return max(f.First-line, line-f.Last) }
+	f := slices.MinFunc(parts, func(a, b *upstream.Func) int { return distance(a) - distance(b) })
+	if distance(f) > 0 {
 		return p.fail("%s has no line %d: its lines are %d to %d of %s in %s", f.Name, line, f.First, f.Last, f.File, f.Module())
 	}
 	id := name + ":" + strconv.Itoa(line)
@@ -88,7 +96,7 @@ func (p *parser) note(text string) error {
 	if count := p.noteCounts[id]; count > 1 {
 		id += ":" + strconv.Itoa(count)
 	}
-	p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, f, line, id})
+	p.l.mentions = append(p.l.mentions, mention{p.line, len(p.l.Items) - 1, []*upstream.Func{f}, line, id})
 	return p.say(id, trimSpace(words))
 }
 
@@ -104,10 +112,10 @@ func (r *Run) Author(n int, lang string) (author upstream.Author) {
 			switch {
 			case m.step != step:
 			case m.id == "":
-				selected = append(selected, m.function.Name)
+				selected = append(selected, funcNames(m.functions)...)
 			default:
-				annotated = append(annotated, m.function.Name)
-				author.Notes = append(author.Notes, upstream.Note{Func: m.function, Line: m.sourceLine, Text: r.Lesson.Text(lang, m.id)})
+				annotated = append(annotated, m.functions[0].Name)
+				author.Notes = append(author.Notes, upstream.Note{Func: m.functions[0], Line: m.sourceLine, Text: r.Lesson.Text(lang, m.id)})
 			}
 		}
 		author.Func = cmp.Or(strings.Join(selected, ","), strings.Join(annotated, ","), author.Func)
@@ -121,9 +129,9 @@ func (l *Lesson) sharedMentions() (lines string) {
 		switch {
 		case m.step != everyStep:
 		case m.id == "":
-			lines += "@@func " + m.function.Name + "\n\n"
+			lines += "@@func " + strings.Join(funcNames(m.functions), " ") + "\n\n"
 		default:
-			lines += "@@note " + m.function.Name + ":" + strconv.Itoa(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
+			lines += "@@note " + m.functions[0].Name + ":" + strconv.Itoa(m.sourceLine) + " " + l.Text("en", m.id) + "\n\n"
 		}
 	}
 	return lines
@@ -142,8 +150,9 @@ func (l *Lesson) FuncWarnings(lang string, called func(*Run) [][]string) []*Erro
 			return nil // the later steps are unknown
 		}
 		for n, names := range called(run) {
+			ran := func(f *upstream.Func) bool { return slices.Contains(names, f.Name) }
 			idle = slices.DeleteFunc(idle, func(m mention) bool {
-				return (m.step == n || m.step == everyStep) && slices.Contains(names, m.function.Name)
+				return (m.step == n || m.step == everyStep) && slices.ContainsFunc(m.functions, ran)
 			})
 		}
 	}
@@ -153,7 +162,7 @@ func (l *Lesson) FuncWarnings(lang string, called func(*Run) [][]string) []*Erro
 		if m.step == everyStep {
 			kind = "func"
 		}
-		warnings = append(warnings, warning{m.line, kind, m.function.Name})
+		warnings = append(warnings, warning{m.line, kind, m.functions[0].Name})
 	}
 	return l.describeWarnings(warnings, lang)
 }

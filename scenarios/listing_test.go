@@ -73,6 +73,19 @@ func TestAnAuthorChoosesFunctionsAndAddsNotes(t *testing.T) {
 	}
 }
 
+func TestTheNameOfASplitFunctionMeansItsParts(t *testing.T) {
+	l, err := Parse("x.iq", "id: x\nfunc: updateIndices\n\nAdd a\n@@note updateIndices:190 Here.\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const part = "storeIndex.updateSingleIndex"
+	for step, want := range []string{part + ",storeIndex.updateIndices", part + "|" + part + ":190 Here."} {
+		if got := authorOf(t, l, step, "en"); got != want {
+			t.Errorf("step %d: got %q, want %q", step, got, want)
+		}
+	}
+}
+
 func TestErrorsInFunctionsAndNotes(t *testing.T) {
 	for line, want := range map[string][2]string{
 		"@@note Typed.Add:252 Late.":    {"its lines are 227 to 251 of util/workqueue/queue.go", "第 227 到 251 行"},

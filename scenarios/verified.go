@@ -78,7 +78,7 @@ func (l *Lesson) Fingerprint() string {
 
 // prose reports whether a line of a lesson is no part of what client-go is asked.
 func prose(line string) bool {
-	for _, head := range []string{"@", "?", "==", "#", "title:", "question:", "sources:", "after:", "level:", "track:", "tags:", "number:", "view:", "details:", "orders:"} {
+	for _, head := range []string{"@", "?", "==", "#", "title:", "question:", "sources:", "after:", "level:", "track:", "tags:", "number:", "view:", "func:", "details:", "orders:"} {
 		if strings.HasPrefix(line, head) {
 			return true
 		}
