@@ -25,7 +25,7 @@ type Log struct {
 // Frame is one real call. A closure that runs on another goroutine has its own frame.
 type Frame struct {
 	Function string
-	Key      any // the first argument that is in keyParameters, or nil
+	Key      any // the first argument that is in keyParameters, or else the receiver, or nil
 
 	log       *Log
 	goroutine string
@@ -79,6 +79,7 @@ func goroutine() string {
 }
 
 // The library calls the functions below. Their frame is nil if the call began without a log.
+var _ = []any{enter, closure, reach, take, leave, order}
 
 //go:linkname enter
 func enter(function string, key any) any {
