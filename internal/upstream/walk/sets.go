@@ -11,7 +11,13 @@ func setsAfter(function string, line int) uint8 {
 			return trace.Dirty | trace.Processing
 		}
 		return trace.Dirty
-	case "Typed.Add", "Typed.Done":
+	case "Typed.Add":
+		if line == 244 {
+			return trace.Dirty
+		}
+	case "priorityqueue.handleReadyItems":
+		return trace.Dirty | trace.Processing
+	case "Typed.Done":
 		return trace.Dirty
 	}
 	return 0

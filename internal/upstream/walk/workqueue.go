@@ -61,10 +61,10 @@ func (w *walker) queueAdd() {
 	w.enter("Typed.Add", e.Key)
 	defer w.leave()
 	if e.Op == trace.QueueDropped {
-		w.run("228 229 230+* 231!")
+		w.run("228> 229 230+* 231!")
 		return
 	}
-	w.run("228 229 230-")
+	w.run("228> 229 230-")
 	w.describeQueue(e)
 	switch e.Before &^ trace.Queued {
 	case trace.Dirty | trace.Processing:
