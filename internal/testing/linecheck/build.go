@@ -8,6 +8,7 @@ import (
 	"crypto/sha256"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -55,6 +56,7 @@ func overlay(t *testing.T, module string) string {
 		file := filepath.Join(dir, f.File)
 		if names[file] == nil {
 			names[file] = map[int]string{}
+			maps.Copy(names[file], unlisted[f.File])
 		}
 		names[file][f.Last] = f.Name
 	}
@@ -66,6 +68,7 @@ func overlay(t *testing.T, module string) string {
 		contents[file] = string(text)
 		contents[filepath.Join(filepath.Dir(file), "line_hooks.go")] = fmt.Sprintf(hooks, pkg, reflect.TypeFor[Log]().PkgPath())
 	}
+	dropAPIGroups(contents, dir)
 	work := t.TempDir()
 	save := func(text string) string {
 		name := filepath.Join(work, fmt.Sprintf("%x", sha256.Sum256([]byte(text))))

@@ -92,6 +92,9 @@ func keyParameter(f *ast.FuncDecl) string {
 			}
 		}
 	}
+	if f.Recv != nil && len(f.Recv.List[0].Names) > 0 {
+		return f.Recv.List[0].Names[0].Name
+	}
 	return "nil"
 }
 

@@ -77,8 +77,7 @@ func (w *walker) updateSingleIndex(u indexUpdate) {
 		return
 	}
 	for i, value := range u.oldValues {
-		w.run("213/next", "value", visible(value))
-		w.either(slices.Contains(u.newValues, value), "214/kept", "214")
+		w.run("213/next 214", "value", visible(value), "left", listed(u.oldValues[:i+1]))
 		w.deleteKeyFromIndex(u, value, slices.Contains(u.oldValues[:i], value))
 	}
 	w.run("213/end")
@@ -159,7 +158,7 @@ func (w *walker) deleteKeyFromIndex(u indexUpdate, value string, isRepeated bool
 	w.set("value", visible(value), "count", strconv.Itoa(others))
 	if !w.either(isRepeated && others == 0, "242 243+ 244", "242 243- 246") {
 		w.causeEntry(trace.IndexDel, entry, u.key)
-		w.either(others == 0, "250+ 251", "250-")
+		w.either(others == 0, "250+ 251*", "250-")
 	}
 	w.leave()
 }
@@ -182,7 +181,10 @@ func (w *walker) addKeyToIndex(u indexUpdate, value string, isRepeated bool) {
 
 func (w *walker) addIndexers() {
 	if w.isStopped() {
-		w.whole("sharedIndexInformer.AddIndexers", 0, "960 961 963+* 964")
+		w.Reason = "informer-stopped"
+		if !w.s.FIFO.Busy && len(w.s.FIFO.Trays) == 0 { // client-go refuses only after the last Pop
+			w.whole("sharedIndexInformer.AddIndexers", 0, "960 961 963+* 964")
+		}
 		return
 	}
 	w.enter("threadSafeMap.AddIndexers", 0)

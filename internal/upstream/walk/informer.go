@@ -7,7 +7,7 @@ import (
 )
 
 // informer adds the informer's calls that start with the next event, if there are any. The paths rely on the
-// simulator's actions: a Step event, and all the events up to the next one.
+// simulator's actions: a Step event, and all the events up to the next one, as InSourceOrder returns them.
 func (w *walker) informer(e trace.Event) {
 	isSimulated := w.s.Recorder().HasPart("world") && e.Flag&trace.Restated == 0
 	if !isSimulated || w.inLoop() {

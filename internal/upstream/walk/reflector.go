@@ -2,6 +2,7 @@ package walk
 
 import (
 	"strconv"
+	"time"
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/state"
@@ -51,7 +52,8 @@ func (w *walker) requestStream() {
 
 // backOff runs a path whose last line waits for the backoff.
 func (w *walker) backOff(path string) {
-	w.run(path, "wait", state.Duration(w.ahead(trace.ReflArm).A/1e6*1e6))
+	wait := time.Duration(w.ahead(trace.ReflArm).A).Round(time.Millisecond)
+	w.run(path, "wait", state.Duration(int64(wait)))
 	w.cause(trace.ReflArm)
 }
 

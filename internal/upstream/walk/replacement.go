@@ -37,14 +37,14 @@ func (w *walker) findDeletions(r replacement) {
 	w.forEach(r.list, "648/next 649 650- 653")
 	w.run("648/end 656 657", "keys", w.refNames(r.list))
 	inList := keySet(r.list)
-	newest := map[trace.ID]int{} // the type of each queued key's last delta
+	newest := map[trace.ID]int64{} // the type of each queued key's last delta
 	var queued []trace.ID
 	for _, d := range r.queued {
 		w.run("658/next 659 660-", "delta", w.describe(d))
 		if w.either(newest[d.Key] == 0, "664+ 665 667", "664- 667") {
 			queued = append(queued, d.Key)
 		}
-		newest[d.Key] = int(d.Type)
+		newest[d.Key] = d.Type
 	}
 	w.run("658/end")
 	for _, key := range queued {
@@ -52,7 +52,7 @@ func (w *walker) findDeletions(r replacement) {
 		switch {
 		case inList[key]:
 			w.run("675+ 676")
-		case newest[key] == int(trace.DeltaDeleted):
+		case newest[key] == trace.DeltaDeleted:
 			w.run("675- 682 684+ 685")
 		default:
 			w.run("675- 682 684- 689 691*")

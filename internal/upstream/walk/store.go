@@ -112,10 +112,8 @@ func (w *walker) storeDelete(d state.Delta) {
 func (w *walker) deleteLocked(c change) {
 	w.enter("threadSafeMap.deleteLocked", c.key)
 	if w.either(c.old != 0, "353+ 354", "353-*") {
-		deleted := w.ahead(trace.StoreDel)
 		w.updateIndices(c, nil)
-		w.run("355")
-		w.causeUpTo(deleted.Seq)
+		w.run("355!")
 	}
 	w.leave()
 }
