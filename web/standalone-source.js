@@ -10,8 +10,8 @@
  */
 function sourcePanel(steps, { all, open, move }) {
   const [panel] = all("#source"), [main] = all("main"), [said] = all("#said");
-  const [previous, next, unfold, swap] = all("button", panel), [where, older, credit] = all("a", panel);
-  const [title, lines, remark, omitted] = all("h2, .lines, .remark, .omitted", panel);
+  const [previous, next, unfold, swap] = all("button", panel), [where, credit, older] = all("a", panel);
+  const [title, lines, footer, omitted, remark] = all("h2, .lines, .footer, .omitted, .remark", panel);
   /** @type {{Funcs: Record<string, string[]>, Heads: string[][], Steps: string[][], Entries: number[][]}} */
   const data = JSON.parse(all("#listings")[0].textContent ?? "");
   /** @type {Record<string, string[]>} */
@@ -38,7 +38,7 @@ function sourcePanel(steps, { all, open, move }) {
   /** @type {(row: string, number: number, text: string) => HTMLElement} */
   function addRow(row, number, text) {
     const [note, author] = row.slice(1).split("\n"), isFold = row[0] === "f" && !unfolded, line = add(lines, "p");
-    line.className = row[0].toLowerCase();
+    line.className = row[0] === "n" ? "current" : row[0].toLowerCase();
     add(line, "i", isFold ? "" : String(number));
     const code = add(line, "code");
     code.style.marginLeft = 2 * text.search(/[^\t]|$/) + "ch";
@@ -68,7 +68,8 @@ function sourcePanel(steps, { all, open, move }) {
       const line = isShown && addRow(state, Number(first) + i, texts[i]);
       if (line && i === row) Object.assign(line, { className: "current focus", ariaCurrent: "step" });
     });
-    lines.hidden = unfold.hidden = !rows.length;
+    lines.append(footer);
+    unfold.hidden = !rows.length;
     omitted.hidden = !data.Entries[current][2];
     remark.textContent = remarks;
     credit.textContent = file;

@@ -70,7 +70,7 @@ func TestAStandaloneFilePlaysFromDisk(t *testing.T) {
 	p := Open(t, "file://"+path, Options{Width: 680, Height: 600, Before: countMoves + axeSource(t)})
 	p.Wait(shownStep(0))
 	p.Key(kb.ArrowRight + kb.ArrowRight)
-	p.Wait(shownStep(2) + ` && moves > 0 && document.querySelector(".shown .current").checkVisibility()`)
+	p.Wait(shownStep(2) + ` && moves > 0 && document.querySelector("#source .current").checkVisibility()`)
 	has(p, "#said", plainCaption("dirty-and-processing", 2, "en"))
 	p.Key(kb.ArrowRight)
 	p.Wait(shownStep(2) + ` && document.activeElement.closest(".ask")`)
@@ -126,7 +126,7 @@ func TestAStandaloneFileGivesItsRoomToWhatMatters(t *testing.T) {
 		svg.viewBox.baseVal.height * svg.getScreenCTM().d >= 0.75 * svg.parentElement.clientHeight)`
 	const faultInView = `(([line, pane]) => line.height > 0 && line.top >= pane.top - 1 && line.bottom <= pane.bottom + 1 && pane.bottom <= innerHeight)(
 		[".shown .faulty", ".shown .lines"].map((s) => document.querySelector(s).getBoundingClientRect()))`
-	path, _, _ := standaloneFile(t, "two-fifos")
+	path, _, _ := standaloneFile(t, "two-fifos", "--code=false")
 	p := Open(t, "file://"+path+"#step=5", Options{Width: 700, Height: 600})
 	p.Wait(shownStep(5) + ` && !` + codeIsOpen + ` && ` + diagramFills)
 

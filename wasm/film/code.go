@@ -15,12 +15,13 @@ func (f *Film) Source(n int, k Look) *listing.Step {
 	return k.Code.Step(f.Line.Open(n, k.selection()), n, f.plan(k), k.Lang)
 }
 
-// withListing adds the listing to the panel of step n. At a line, it redraws the diagram.
+// withListing adds the listing to the panel of step n. At a line, it draws the diagram after that
+// line and the functions that it calls.
 func (f *Film) withListing(p Picture, n int, k Look) Picture {
 	source := f.Source(n, k)
 	position := source.Find(k.Code.Line)
 	if position > 0 {
-		moment := source.Moment(position)
+		moment := source.Moment(codefigure.LastWithin(source, position))
 		p.Shapes = k.step(f.Line, n, f.view(n, k)).Span(moment, moment).Shapes
 	}
 	place := codefigure.NewLayout(p.W, p.H, k.Code.Beside)

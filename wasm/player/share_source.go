@@ -9,6 +9,9 @@ import (
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
+// sourceFrame is the default size of an embed with a listing, for which 16:9 has no room, px.
+var sourceFrame = [2]int{700, 720}
+
 // SharedSource returns where Share puts the listing in images, animations and embeds, and whether it offers that
 // choice. Forward a codefigure.Place to choose. The type is internal to this module, and its API can change.
 func SharedSource(p *Player) (place codefigure.Place, isOffered bool) {

@@ -121,6 +121,9 @@ func (m Excerpt) Fill(template string) string {
 // Excerpt is what a snippet says of what is shown now.
 func (p *Player) Excerpt() Excerpt {
 	size := Frames[p.Share.Size]
+	if p.Share.Size == 0 && sharesSource(p) {
+		size = sourceFrame
+	}
 	m := Excerpt{Link: p.shareURL(false), Frame: p.shareURL(true), Picture: cmp.Or(p.publishedImage(), p.fileName(".svg")), Element: p.appFolder() + "embed.js",
 		Title: p.Title(), Alt: p.About(), W: size[0], H: size[1]}
 	m.Parameters = parameters(m.Frame)

@@ -49,8 +49,10 @@ func engineHint(shown *film.Film, look film.Look) string {
 	if shown.Run.World == nil || !slices.Contains(sim.AllEngines(), shown.Run.Engine) {
 		return ""
 	}
-	for _, engine := range sim.AllEngines() {
-		other, _ := film.Record(shown.Lesson, engine) // the steps before an error count
+	lesson := *shown.Lesson
+	lesson.Engines = sim.AllEngines()
+	for _, engine := range lesson.Engines {
+		other, _ := film.Record(&lesson, engine) // the steps before an error count
 		if other == nil || stepsThatRun(other, look) == nil {
 			continue
 		}

@@ -10,12 +10,13 @@ import (
 )
 
 // A listing folds further lines if it has more rows than this.
-const stillRows, animatedRows = 36, 20
+const rowsBelow, rowsBeside, animatedRows = 64, 30, 20
 
 // Layout is the place of the listings in one picture, or in all frames of an animation.
 type Layout struct {
 	W, H float64 // of the diagram and the listing together
 
+	stillRows     int
 	x, y, scale   float64
 	width, height float64 // of the listing before it is scaled
 }
@@ -24,10 +25,10 @@ type Layout struct {
 func NewLayout(w, h float64, beside bool) *Layout {
 	const gap, column, besideWidth, besideScale = 16, 640, 600, 1.15
 	if beside {
-		return &Layout{W: w + gap + besideWidth*besideScale, H: h, x: w + gap, scale: besideScale, width: besideWidth, height: h / besideScale}
+		return &Layout{W: w + gap + besideWidth*besideScale, H: h, stillRows: rowsBeside, x: w + gap, scale: besideScale, width: besideWidth, height: h / besideScale}
 	}
 	width := min(w, column) // a wider picture shrinks in a blog's column, so its text must be larger
-	return &Layout{W: w, H: h, y: h + gap/2, scale: w / width, width: width}
+	return &Layout{W: w, H: h, stillRows: rowsBelow, y: h + gap/2, scale: w / width, width: width}
 }
 
 // Heights holds the height of each row by its line number. The listings of one call share it, so that no row
@@ -61,7 +62,7 @@ func (a *Layout) Draw(l listing.Listing, heights Heights, edge float64) []draw.S
 // Still makes room for the listing of a position. It returns the shapes, and an addition to the picture's text
 // alternative.
 func (a *Layout) Still(s *listing.Step, position int, lang string) (shapes []draw.Shape, desc string) {
-	l := s.At(position, listing.Options{Lang: lang, MaxRows: stillRows})
+	l := s.At(position, listing.Options{Lang: lang, MaxRows: a.stillRows})
 	if l.Func != nil {
 		desc = " " + l.Func.Name + ": " + l.URL + " " + upstream.Notice
 	}

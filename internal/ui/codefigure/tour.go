@@ -9,7 +9,7 @@ import (
 )
 
 // An animation visits at most MaxStepLines lines of a step, and MaxLines in all.
-const MaxStepLines, MaxLines = 30, 300
+const MaxStepLines, MaxLines = 45, 300
 
 // TypicalLines and TypicalDwell estimate the time that the lines add to a step.
 const TypicalLines, TypicalDwell = 7, 800 * time.Millisecond
@@ -29,7 +29,7 @@ func (a *Layout) Tour(s *listing.Step, limit int, lang string) Tour {
 	t := Tour{Moments: []walk.Moment{s.Walk.Start}}
 	for _, position := range append(chooseLines(s, limit), 0) {
 		t.Listings = append(t.Listings, s.At(position, listing.Options{Lang: lang, MaxRows: animatedRows}))
-		t.Moments = append(t.Moments, afterCallees(s, position))
+		t.Moments = append(t.Moments, s.Moment(LastWithin(s, position)))
 	}
 	t.Heights = a.reserve(t.Listings...)
 	return t
@@ -42,7 +42,7 @@ func chooseLines(s *listing.Step, limit int) []int {
 	var news, changes []int
 	seen, shown := map[int]bool{}, s.Walk.Start
 	for _, position := range all {
-		line, moment := s.Stop(position).Line, afterCallees(s, position)
+		line, moment := s.Stop(position).Line, s.Moment(LastWithin(s, position))
 		if moment != shown {
 			changes = append(changes, position)
 		}
@@ -59,18 +59,22 @@ func chooseLines(s *listing.Step, limit int) []int {
 	return changes[:limit]
 }
 
-// afterCallees returns the moment at which the functions that a line of the main call calls have returned.
-func afterCallees(s *listing.Step, position int) walk.Moment {
-	for ; position > 0 && position < s.Len(); position++ {
+// LastWithin returns the last position within the functions that a line calls, or else the line's own position.
+func LastWithin(s *listing.Step, position int) int {
+	if position == 0 {
+		return 0
+	}
+	call := s.Stop(position).Call
+	for ; position < s.Len(); position++ {
 		caller := s.Walk.Calls[s.Stop(position+1).Call].Caller
-		for caller > s.Main {
+		for caller > call {
 			caller = s.Walk.Calls[caller].Caller
 		}
-		if caller != s.Main {
+		if caller != call {
 			break
 		}
 	}
-	return s.Moment(position)
+	return position
 }
 
 // Dwell returns how long an animation stays on the highlighted line.
@@ -81,7 +85,7 @@ func Dwell(l listing.Listing) time.Duration {
 		case row.State != listing.Current:
 		case row.Author != "" && row.Times == 1:
 			return scenarios.Reading(row.Author)
-		case row.Note != "":
+		case row.Note != "" && row.Note != "false":
 			return noted
 		}
 	}

@@ -27,16 +27,17 @@ func (d *Doc) source(main *dom.Node) {
 	bar.Add("button", d.t("listing.unfold"))
 	bar.Add("button", s.Other)
 	box.Add("h2", "")
-	box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", s.Name).Set("translate", "no")
+	lines := box.Add("div.lines", "").Set("tabindex", "0").Set("role", "group").Set("aria-label", s.Name).Set("translate", "no")
 	link := func(in *dom.Node, label string) { in.Add("a", label).Set("target", "_blank").Set("rel", "noopener") }
 	remark := box.Add("p", "")
 	remark.Add("span.remark", "")
 	link(remark, " "+d.t("listing.older.link"))
-	credit := box.Add("p", "").Set("title", s.Notice)
+	footer := lines.Add("div.footer", "")
+	credit := footer.Add("div", "").Set("title", s.Notice)
 	link(credit, "")
-	credit.Add("", " "+s.Copyright+" ")
-	credit.Add("span.omitted", d.t("standalone.omits.lines"))
+	credit.Add("", " "+s.Copyright)
+	footer.Add("div.omitted", d.t("standalone.omits.lines"))
 	if !s.HasComments {
-		box.Add("p.comments", d.t("standalone.omits.comments"))
+		footer.Add("div.comments", d.t("standalone.omits.comments"))
 	}
 }

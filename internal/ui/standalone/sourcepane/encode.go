@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/internal/upstream/walk"
@@ -29,7 +30,7 @@ type data struct {
 
 // A row is the letter of its state, its note, and the author's note on a second line. The letter is a capital if
 // only the unfolded listing shows the row.
-var stateLetters = [...]string{listing.Context: "c", listing.Ran: "r", listing.Current: "r", listing.Ahead: "c", listing.Skipped: "s", listing.Fold: "f"}
+var stateLetters = [...]string{listing.Context: "c", listing.Ran: "r", listing.Current: "n", listing.Ahead: "c", listing.Skipped: "s", listing.Fold: "f"}
 
 type encoder struct {
 	data
@@ -56,9 +57,13 @@ func (e *encoder) step(s *listing.Step, positions []int) {
 	moments := []walk.Moment{s.Walk.Start}
 	first, last := 0, 0
 	for i, position := range positions {
-		marks := 0
-		if i == 0 || s.Moment(position) != moments[len(moments)-1] {
-			moments = append(moments, s.Moment(position))
+		moment, marks := s.Moment(position), 0
+		end := codefigure.LastWithin(s, position)
+		if skipsCallees := i+1 == len(positions) || positions[i+1] > end; skipsCallees {
+			moment = s.Moment(end)
+		}
+		if i == 0 || moment != moments[len(moments)-1] {
+			moments = append(moments, moment)
 			marks = 1
 		}
 		if s.Stop(position).Call == s.Main {
@@ -82,16 +87,18 @@ func (e *encoder) position(s *listing.Step, position, marks int) string {
 	for i, row := range all {
 		rows[i] = strings.ToUpper(stateLetters[row.State])
 	}
-	lines := e.text(l)
+	lines, current := e.text(l), s.Stop(position).Line-l.Func.First
 	for _, row := range l.Rows {
 		i := row.Number - l.Func.First
 		lines[i] = e.lib.Lines(l.Func)[i].Text // an author can annotate a comment
+		if i == current {
+			row.State = listing.Ran // so that the next position need not repeat the note
+		}
 		rows[i] = stateLetters[row.State] + row.Note
 		if row.Author != "" {
 			rows[i] += "\n" + text.Isolated(row.Author)
 		}
 	}
-	current := s.Stop(position).Line - l.Func.First
 	encoded += "\t" + strconv.Itoa(current) + "\t" + strings.TrimPrefix(s.Link(position), l.Func.Name+":"+strconv.Itoa(l.Func.First+current))
 	previous := e.latest[l.Func.Name]
 	for i, row := range rows {

@@ -73,12 +73,16 @@ func trips(moves []diagram.Move) []diagram.Move {
 	return slices.DeleteFunc(slices.Clone(moves), func(m diagram.Move) bool { return m.From == "" })
 }
 
-// trips returns the trips that the app shows between two moments.
+// trips returns the trips that the app shows between two moments, or none if they are far apart.
 func (m *marker) trips(from, to walk.Moment) []diagram.Move {
+	const mostEvents = 40
 	key := [2]walk.Moment{from, to}
 	if _, isKnown := m.spans[key]; !isKnown {
 		pic := m.step.Span(from, to)
-		m.spans[key], m.moments[to] = trips(pic.Trips()), frameOf(pic.Shapes)
+		m.spans[key], m.moments[to] = nil, frameOf(pic.Shapes)
+		if to.Seq-from.Seq <= mostEvents {
+			m.spans[key] = trips(pic.Trips())
+		}
 	}
 	return m.spans[key]
 }

@@ -46,7 +46,9 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 		e := encode(lib, steps, doc.Lang, d)
 		data, _ := json.Marshal(e.data) // it has only strings and numbers
 		doc.Source.Data, doc.Source.HasComments = string(data), d.hasComments
-		if d.lines > 0 && compressedSize(doc.Source.Data) > room {
+		const momentSize = 20 // drawing is slow, so an estimate comes first
+		estimate := compressedSize(doc.Source.Data) + momentSize*len(slices.Concat(e.moments...))
+		if d.lines > 0 && estimate > room {
 			continue
 		}
 		for i, m := range markers {

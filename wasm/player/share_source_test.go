@@ -1,0 +1,44 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/codefigure"
+	"github.com/informerscope/informerscope/internal/upstream"
+)
+
+func downloadedText(effects []Effect) string {
+	for _, e := range effects {
+		if d, ok := e.(Download); ok {
+			return d.Text
+		}
+	}
+	return ""
+}
+
+func TestShareAddsTheListingOnlyOnRequest(t *testing.T) {
+	p := opened("#s=dirty-and-processing&step=3&code=client-go", listingsResponse(t), OpenShare{}, FilmFrom{3}, FilmTo{3})
+	for _, isChosen := range []bool{false, true} {
+		for _, download := range []Msg{Take{"svg"}, Take{"png"}, MakeFilm{"svg"}} {
+			file := downloadedText(p.Update(noon, download))
+			if file == "" || strings.Contains(file, upstream.LicenceURL) != isChosen {
+				t.Errorf("%#v saves %d bytes; want a listing: %t", download, len(file), isChosen)
+			}
+		}
+		if frame := p.Excerpt().Frame; strings.Contains(frame, "code=client-go") != isChosen {
+			t.Errorf("the embed is %s; want a listing: %t", frame, isChosen)
+		}
+		p.Update(noon, Forward{codefigure.Below})
+	}
+}
+
+func TestADownloadWaitsForTheListings(t *testing.T) {
+	p := opened("#s=dirty-and-processing&step=3&code=own", OpenShare{}, Forward{codefigure.Beside})
+	if downloadedText(p.Update(noon, Take{"svg"})) != "" {
+		t.Error("the image was saved before the listings arrived")
+	}
+	if file := downloadedText(p.Update(noon, Got{What: listingsWhat, Code: 404})); !strings.Contains(file, "Follow the link") {
+		t.Error("without the listings, the image does not refer to the link")
+	}
+}
