@@ -15,7 +15,7 @@ func TestNextLineKeepsTheLineAndTheDiagramInView(t *testing.T) {
 	site := Serve(t)
 	for _, c := range []struct {
 		link          string
-		width, height int
+		width, height int64
 		isBelow       bool
 	}{{"", 1366, 768, false}, {"&lang=zh", 390, 844, true}, {"&embed&code=client-go", 700, 760, true}} {
 		p := Open(t, site.URL+"/#s=dirty-and-processing&step=3"+c.link, Options{Width: c.width, Height: c.height, ReducedMotion: true}).Ready()

@@ -66,7 +66,7 @@ func fold(rows []Row, lines []Line) (folded []Row) {
 func foldAt(first Row) Row { return Row{Number: first.Number, Indent: first.Indent, State: Fold} }
 
 // shorten folds rows until at most limit remain. It keeps the signature, the highlighted line and the author's
-// notes. Other rows go by their distance from the highlighted line, those with a note later.
+// notes. Other rows go by their distance from the highlighted line, those that ran or have a note later.
 func shorten(rows []Row, limit int) []Row {
 	const noteBonus = 3
 	current := rows[slices.IndexFunc(rows, func(r Row) bool { return r.State == Current })].Number
@@ -77,6 +77,9 @@ func shorten(rows []Row, limit int) []Row {
 			distance := max(row.Number-current, current-row.Number)
 			if row.Note == "" || row.Note == "false" {
 				distance *= noteBonus
+			}
+			if row.Position == 0 {
+				distance *= 2
 			}
 			if row.State != Fold && row.Author == "" && distance > farthest {
 				worst, farthest = i, distance

@@ -27,7 +27,7 @@ type Listing struct {
 type State uint8
 
 const (
-	Context State = iota // the signature, or a brace around lines that ran
+	Context State = iota // the signature, a block around lines that ran, or a line of another iteration
 	Ran
 	Current
 	Ahead   // it runs later in this call
@@ -97,57 +97,4 @@ func (s *Step) At(position int, o Options) Listing {
 		l.Rows = shorten(l.Rows, o.MaxRows)
 	}
 	return l
-}
-
-// rows returns a row for each line of a position's function.
-func (s *Step) rows(position int, lines []Line, lang string) []Row {
-	f, current := s.Func(position), s.index(position)
-	rows := make([]Row, len(lines))
-	for i, line := range lines {
-		code := strings.TrimLeft(line.Text, "\t")
-		rows[i] = Row{Number: f.First + i, Indent: len(line.Text) - len(code), Text: code, State: Skipped}
-		rows[i].Author = s.authorsNote(f, f.First+i)
-	}
-	for i, stop := range s.Walk.Stops {
-		if stop.Call != s.Walk.Stops[current].Call {
-			continue
-		}
-		row := &rows[stop.Line-f.First]
-		hasRun := i <= current || position == 0 && stop.Moment.Seq <= s.end.Seq
-		if hasRun {
-			row.Times++
-		}
-		if i > current && row.State != Skipped {
-			continue // a row describes the visit that led to the highlighted line
-		}
-		if before, isVisited := slices.BinarySearch(s.visited, i); isVisited {
-			row.Position = before + 1
-		}
-		row.State = Ahead
-		if hasRun {
-			row.State, row.Note = Ran, s.lib.Note(lang, f, stop)
-		}
-		if i == current {
-			row.State = Current
-		}
-	}
-	markContext(rows, lines)
-	return rows
-}
-
-// markUnreached puts a note on the first statement after an early return.
-func markUnreached(rows []Row, lines []Line, note string) {
-	last := len(rows) - 1
-	for last > 0 && rows[last].Position == 0 {
-		last--
-	}
-	if !strings.HasPrefix(rows[last].Text, "return") {
-		return
-	}
-	for i := last + 1; i < len(rows); i++ {
-		if rows[i].State == Fold || rows[i].State == Skipped && lines[rows[i].Number-rows[0].Number].Kind == Statement {
-			rows[i].Note = note
-			return
-		}
-	}
 }

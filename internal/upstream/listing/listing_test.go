@@ -77,8 +77,11 @@ func TestOnlyLinesThatRanAreMarked(t *testing.T) {
 				ran[[2]int{stop.Call, stop.Line}] = true
 				rows := s.At(position, listing.Options{}).Rows
 				for _, row := range rows {
+					hasRun := ran[[2]int{stop.Call, row.Number}]
 					isMarked := row.State == listing.Ran || row.State == listing.Current
-					if lib.Lines(f)[row.Number-f.First].Kind == listing.Statement && isMarked != ran[[2]int{stop.Call, row.Number}] {
+					isWronglyDimmed := hasRun && row.State == listing.Skipped
+					isWrong := isWronglyDimmed || isMarked && !hasRun
+					if lib.Lines(f)[row.Number-f.First].Kind == listing.Statement && isWrong {
 						t.Fatalf("%s, step %d at %s: line %d is marked: %v", id, n, s.Link(position), row.Number, isMarked)
 					}
 				}
@@ -104,5 +107,31 @@ func TestADamagedFileIsRefused(t *testing.T) {
 		if _, err := listing.Parse(packed); err == nil {
 			t.Errorf("a file of %d bytes was accepted", len(packed))
 		}
+	}
+}
+
+func TestNoMarkedLineIsInsideAConditionThatIsShownAsFalse(t *testing.T) {
+	conditions := 0
+	for _, id := range []string{"gone-relist", "two-indexes", "inside-the-heap"} {
+		l := scenarios.Find(id)
+		for _, function := range []string{"Replace", "waitingLoop", "processDeltas"} {
+			for n, s := range steps(t, file(), l, l.Engines[0], upstream.Author{Func: function}) {
+				for _, position := range append(s.Positions(s.Main), 0) {
+					rows := s.At(position, listing.Options{Lang: "en"}).Rows
+					for i, row := range rows {
+						if !strings.HasPrefix(row.Text, "if ") || !strings.HasPrefix(row.Note, "false") {
+							continue
+						}
+						conditions++
+						if next := rows[i+1]; next.Indent > row.Indent && next.State == listing.Ran {
+							t.Errorf("%s, step %d, position %d: line %d is false, but its body is marked", id, n, position, row.Number)
+						}
+					}
+				}
+			}
+		}
+	}
+	if conditions == 0 {
+		t.Error("no condition was false")
 	}
 }
