@@ -6,11 +6,13 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// The versions to which the remarks about other engines refer.
-const (
-	classicVersion   = "v0.32.13"
-	coalescedVersion = "v0.38.0"
+// The versions to which the remarks about other engines refer: the last classic one and the first coalesced one.
+var (
+	classicVersion   = minorRelease(machine.EngineNamed("ordered").Since - 1)
+	coalescedVersion = minorRelease(machine.Coalesced.Since)
 )
+
+func minorRelease(minor int) string { return "v0." + decimal(int64(minor)) + ".0" }
 
 // tracedDepth is the length of a FIFO above which Pop measures its own time.
 const tracedDepth = 10

@@ -75,11 +75,11 @@ func TestInformerNotesCarryTheValues(t *testing.T) {
 
 func TestABranchOfAnotherVersionHasARemark(t *testing.T) {
 	for _, c := range []struct{ engine, commands, remark, version string }{
-		{"classic", "restart; start", "synced-after-pop", "v0.32.13"},
-		{"classic", "update a; reflector read; stop", "pops-after-stop", "v0.32.13"},
-		{"coalesced", "update a; update a; reflector read; reflector read", "batch-repeats-key", "v0.38.0"},
+		{"classic", "restart; start", "synced-after-pop", "v0.32"},
+		{"classic", "update a; reflector read; stop", "pops-after-stop", "v0.32"},
+		{"coalesced", "update a; update a; reflector read; reflector read", "batch-repeats-key", "v0.38"},
 	} {
-		hasRemark := func(call walk.Call) bool { return call.Remark == c.remark && call.Version == c.version }
+		hasRemark := func(call walk.Call) bool { return call.Remark == c.remark && call.Version == c.version+".0" }
 		if !slices.ContainsFunc(informerWalk(c.engine, c.commands).Calls, hasRemark) {
 			t.Errorf("%s on %s: no call has the remark %s about %s", c.commands, c.engine, c.remark, c.version)
 		}
