@@ -34,9 +34,9 @@ func round(v float64) string { return strconv.Itoa(int(math.Round(v))) }
 
 // add adds the figure as SVG, and returns the shape of each element. The prefix keeps its ids apart from those of
 // other figures.
-func (f Figure) add(in *dom.Node, class, prefix string, p *paints) (drawn []*draw.Shape) {
+func (f Figure) add(in *dom.Node, class, prefix string, p *paints) []*draw.Shape {
 	a := f.animation()
-	tree := a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{&drawn})
+	tree, drawn := f.tree(a, prefix)
 	p.compact(&tree)
 	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--min:"+round(f.H*minScale)+"px;--max:"+round(f.H*maxScale)+"px")
@@ -44,6 +44,11 @@ func (f Figure) add(in *dom.Node, class, prefix string, p *paints) (drawn []*dra
 		svg.Set("data-ms", strconv.Itoa(a.Ms()))
 	}
 	return drawn
+}
+
+func (f Figure) tree(a *animation.Animation, prefix string) (svg still.Node, drawn []*draw.Shape) {
+	svg = a.Tree(still.Options{W: f.W, H: f.H, Margin: scene.Margin, Inherit: true, Prefix: prefix}, scripted{&drawn})
+	return svg, drawn
 }
 
 // animation returns the figure's motion. Its still marks the tracks that tokens took.

@@ -1,6 +1,9 @@
 package standalone
 
-import "github.com/informerscope/informerscope/internal/ui/dom"
+import (
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
 
 // SourceRoom is the height that a post gives the panel of a Source, px.
 const SourceRoom = 220
@@ -14,6 +17,26 @@ type Source struct {
 	Notice      string // the copyright and the licence
 	Copyright   string // its short form
 	HasComments bool
+}
+
+// SourceSampler returns a function that writes only what the current Source and Marks add to the file, apart from
+// the assets. It draws each figure at most once.
+func (d *Doc) SourceSampler() func() string {
+	drawn := map[*Figure][]*draw.Shape{}
+	return func() string {
+		main, all := dom.New("main"), tables{marks: markTable{spareOf: map[string]int{}}}
+		for i := range d.Steps {
+			for _, f := range []*Figure{&d.Steps[i].Wide, &d.Steps[i].Narrow} {
+				if drawn[f] == nil && f.Marks != nil {
+					_, drawn[f] = f.tree(f.animation(), "")
+				}
+				all.marks.add(f.Marks, drawn[f])
+			}
+		}
+		d.source(main)
+		all.marks.write(main, &all.paints)
+		return all.paints.css() + shortened(main.HTML()) + d.Source.Data
+	}
 }
 
 func (d *Doc) source(main *dom.Node) {

@@ -44,10 +44,11 @@ type marker struct {
 	moments map[walk.Moment]*frame
 	times   map[float64]*frame
 	spans   map[[2]walk.Moment][]diagram.Move
+	waits   map[uint8][]float64 // where the trips pause, by Moment.Sets
 }
 
 func newMarker(figure *standalone.Figure, step stepview.Step) *marker {
-	return &marker{figure, step, map[walk.Moment]*frame{}, map[float64]*frame{}, map[[2]walk.Moment][]diagram.Move{}}
+	return &marker{figure, step, map[walk.Moment]*frame{}, map[float64]*frame{}, map[[2]walk.Moment][]diagram.Move{}, map[uint8][]float64{}}
 }
 
 // mark gives the figure a mark for each moment after the first, which is the start of the step.
@@ -142,12 +143,21 @@ func (m *marker) find(moment walk.Moment, earliest float64) (mark standalone.Mar
 // pauses returns the times at which the motion could show a moment.
 func (m *marker) pauses(moment walk.Moment) []float64 {
 	times := []float64{0}
-	for i, move := range m.figure.Moves {
+	for _, move := range m.figure.Moves {
 		times = append(times, move.StartMs+move.DurMs)
-		if moment.Toward != 0 && move.From != "" {
-			times = append(times, pipeline.Pause(m.figure.Shapes, m.figure.Moves[i:i+1], moment.Sets))
-		}
+	}
+	if moment.Toward != 0 {
+		times = append(times, m.waitsIn(moment.Sets)...)
 	}
 	slices.Sort(times)
 	return slices.Compact(times)
+}
+
+func (m *marker) waitsIn(sets uint8) []float64 {
+	if m.waits[sets] == nil {
+		for _, trip := range trips(m.figure.Moves) {
+			m.waits[sets] = append(m.waits[sets], pipeline.Pause(m.figure.Shapes, []diagram.Move{trip}, sets))
+		}
+	}
+	return m.waits[sets]
 }

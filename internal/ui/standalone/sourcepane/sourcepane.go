@@ -30,7 +30,6 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 	if !slices.ContainsFunc(steps, func(s Step) bool { return s.Source.Len() > 0 }) {
 		return
 	}
-	bare := compressedSize(doc.HTML(standalone.Assets{}))
 	doc.Source = &standalone.Source{Notice: upstream.Notice, Copyright: codefigure.Copyright, Opens: true}
 	doc.Source.Name, doc.Source.Other = upstream.ClientGo.Name, text.In(doc.Lang, "code.tab.own")
 	if steps[0].Wide.Line.IsLoop() {
@@ -42,11 +41,12 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 		markers = append(markers, newMarker(&doc.Steps[i].Wide, step.Wide), newMarker(&doc.Steps[i].Narrow, step.Narrow))
 	}
 	const room = Budget - assetsSize
+	sample := doc.SourceSampler()
 	for _, d := range details {
 		e := encode(lib, steps, doc.Lang, d)
 		data, _ := json.Marshal(e.data) // it has only strings and numbers
 		doc.Source.Data, doc.Source.HasComments = string(data), d.hasComments
-		const momentSize = 20 // drawing is slow, so an estimate comes first
+		const momentSize = 30 // drawing is slow, so an estimate comes first
 		estimate := compressedSize(doc.Source.Data) + momentSize*len(slices.Concat(e.moments...))
 		if d.lines > 0 && estimate > room {
 			continue
@@ -54,7 +54,7 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 		for i, m := range markers {
 			m.mark(e.moments[i/2])
 		}
-		if compressedSize(doc.HTML(standalone.Assets{}))-bare <= room {
+		if compressedSize(sample()) <= room {
 			return
 		}
 	}
