@@ -33,7 +33,7 @@ func tracked(t *testing.T) (names []string) {
 	return names
 }
 
-// The version of client-go is spelled once, in scenarios.ClientGo; older ones in core/versions. go.mod asks for it, prose and
+// The version of client-go is spelled once, in internal/upstream; older ones in core/versions. go.mod asks for it, prose and
 // comments agree with it, and nothing else of the program spells it.
 func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	mod, err := os.ReadFile("go.mod")
@@ -42,7 +42,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 	}
 	for _, name := range []string{"client-go", "api", "apimachinery"} {
 		if want := "k8s.io/" + name + " " + scenarios.ClientGo + "\n"; !strings.Contains(string(mod), want) {
-			t.Errorf("go.mod does not ask for %s: set scenarios.ClientGo to what it asks for, or the other way round", strings.TrimSpace(want))
+			t.Errorf("go.mod does not ask for %s: set upstream.ClientGoVersion to what it asks for, or the other way round", strings.TrimSpace(want))
 		}
 	}
 	version := regexp.MustCompile(`\bv0\.\d\d\.\d+\b`)
@@ -56,7 +56,7 @@ func TestEveryPlaceMeansOneVersionOfClientGo(t *testing.T) {
 		if slices.Contains(otherVersions, name) {
 			continue
 		}
-		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "scenarios/lesson.go" || strings.HasPrefix(name, "core/versions/") {
+		if ext != ".go" && ext != ".md" || name == "CHANGELOG.md" || name == "internal/upstream/upstream.go" || strings.HasPrefix(name, "core/versions/") {
 			continue
 		}
 		text, err := os.ReadFile(name)

@@ -11,12 +11,13 @@ import (
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/internal/coursefile"
 	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/upstream"
 )
 
 // The versions that the lessons are verified against.
 const (
-	ClientGo          = "v0.37.2"
-	ControllerRuntime = "v0.25.2"
+	ClientGo          = upstream.ClientGoVersion
+	ControllerRuntime = upstream.ControllerRuntimeVersion
 )
 
 // Library is whose queue and informer a lesson is about: what it is verified against.

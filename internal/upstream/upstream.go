@@ -18,10 +18,16 @@ type Module struct {
 	Repository          string // on GitHub
 }
 
+// The pinned versions, which package scenarios exports.
+const (
+	ClientGoVersion          = "v0.37.2"
+	ControllerRuntimeVersion = "v0.25.2"
+)
+
 // The libraries, which have the same licence and copyright holder.
 var (
-	ClientGo          = Module{"client-go", "k8s.io/client-go", "v0.37.2", "kubernetes/client-go"}
-	ControllerRuntime = Module{"controller-runtime", "sigs.k8s.io/controller-runtime", "v0.25.2", "kubernetes-sigs/controller-runtime"}
+	ClientGo          = Module{"client-go", "k8s.io/client-go", ClientGoVersion, "kubernetes/client-go"}
+	ControllerRuntime = Module{"controller-runtime", "sigs.k8s.io/controller-runtime", ControllerRuntimeVersion, "kubernetes-sigs/controller-runtime"}
 )
 
 // Every file that contains a listing carries Notice.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
-	"github.com/informerscope/informerscope/scenarios"
 )
 
 func wholeLibrary(t *testing.T) *listing.Library {
@@ -23,9 +22,6 @@ func wholeLibrary(t *testing.T) *listing.Library {
 }
 
 func TestEveryFunctionHasItsText(t *testing.T) {
-	if upstream.ClientGo.Version != scenarios.ClientGo || upstream.ControllerRuntime.Version != scenarios.ControllerRuntime {
-		t.Error("the listings and the lessons use different versions")
-	}
 	lib := wholeLibrary(t)
 	for _, f := range upstream.Funcs {
 		lines := lib.Lines(f)
