@@ -1,6 +1,10 @@
 package diagram
 
-import "github.com/informerscope/informerscope/wasm/draw"
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/wasm/draw"
+)
 
 // Cut returns the stretch of a Schedule's moves between two times. A token that is on its way at either time
 // starts or stops there.
@@ -25,4 +29,30 @@ func Cut(moves []Move, from, to float64) (cut []Move) {
 		cut = append(cut, m)
 	}
 	return cut
+}
+
+// FirstTrip returns the first move that joins two parts, or nil.
+func FirstTrip(moves []Move) *Move {
+	if i := slices.IndexFunc(moves, func(m Move) bool { return m.From != "" }); i >= 0 {
+		return &moves[i]
+	}
+	return nil
+}
+
+// Postpone changes moves in place so that nothing else starts or ends between the start of their first trip and
+// a time within it. Items that make room for a token then stay at rest while that token pauses.
+func Postpone(moves []Move, until float64) {
+	departure := FirstTrip(moves).StartMs
+	later := func(ms float64) float64 {
+		if ms > departure+rounding {
+			return max(ms, until+1)
+		}
+		return ms
+	}
+	for i := range moves {
+		m := &moves[i]
+		end := later(m.StartMs + m.DurMs)
+		m.StartMs = later(m.StartMs)
+		m.DurMs = end - m.StartMs
+	}
 }

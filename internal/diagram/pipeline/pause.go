@@ -2,7 +2,6 @@ package pipeline
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -15,11 +14,10 @@ import (
 // its track has no such place.
 func Pause(shapes []draw.Shape, moves []diagram.Move, sets uint8) (ms float64) {
 	const samples, enoughPx = 120, 24
-	first := slices.IndexFunc(moves, func(m diagram.Move) bool { return m.From != "" })
-	if first < 0 {
+	trip := diagram.FirstTrip(moves)
+	if trip == nil {
 		return 0
 	}
-	trip := &moves[first]
 	fromX, fromY := diagram.Position(trip, trip.StartMs)
 	toX, toY := diagram.Position(trip, trip.StartMs+trip.DurMs)
 	mustHold := map[*draw.Shape]bool{container(shapes, fromX, fromY): false, container(shapes, toX, toY): false}

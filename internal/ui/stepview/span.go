@@ -49,7 +49,10 @@ func (s Step) trip(m walk.Moment) (moves []diagram.Move, pause float64) {
 	}
 	pic := s.between(m.Seq, m.Toward)
 	moves = pic.Trips()
-	return moves, pipeline.Pause(pic.Shapes, moves, m.Sets)
+	if pause = pipeline.Pause(pic.Shapes, moves, m.Sets); pause > 0 {
+		diagram.Postpone(moves, pause)
+	}
+	return moves, pause
 }
 
 // stretch returns a part of a trip, slowly enough to be seen.

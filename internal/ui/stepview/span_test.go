@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"math"
-	"slices"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -46,10 +45,6 @@ func eachChange(t *testing.T, visit func(l *scenarios.Lesson, s Step, function s
 	}
 }
 
-func firstTrip(moves []diagram.Move) *diagram.Move {
-	return &moves[slices.IndexFunc(moves, func(m diagram.Move) bool { return m.From != "" })]
-}
-
 func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 	checked := 0
 	eachChange(t, func(l *scenarios.Lesson, s Step, function string, from walk.Moment, stop walk.Stop) {
@@ -59,10 +54,15 @@ func TestATokenWaitsInExactlyTheSetsThatHoldItsKey(t *testing.T) {
 		if pause == 0 {
 			return
 		}
-		x, y := diagram.Position(firstTrip(moves), pause)
+		x, y := diagram.Position(diagram.FirstTrip(moves), pause)
+		for _, m := range moves {
+			if m.From == "" && len(m.Path) > 1 && diagram.Runs(&m, pause) {
+				t.Errorf("%s, step %d, %s:%d: %s stands between two places", l.ID, s.N, function, stop.Line, m.ID)
+			}
+		}
 		acts := pic.Acts()
 		if arrival := acts[len(acts)-1]; arrival.Ms > 0 {
-			endX, endY := diagram.Position(firstTrip(arrival.Plan()), arrival.Ms)
+			endX, endY := diagram.Position(diagram.FirstTrip(arrival.Plan()), arrival.Ms)
 			if math.Hypot(x-endX, y-endY) > 0.5 {
 				t.Errorf("%s, step %d, %s:%d: the token jumps when its motion ends", l.ID, s.N, function, stop.Line)
 			}

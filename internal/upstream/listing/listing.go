@@ -69,7 +69,7 @@ func (s *Step) At(position int, o Options) Listing {
 		l.Callers = slices.Insert(l.Callers, 0, s.Walk.Calls[at].Func.Name)
 	}
 	if len(f.Older) > 0 {
-		l.Older = text.In(o.Lang, "listing.older", "names", strings.Join(f.Older, ", "))
+		l.Older = text.In(o.Lang, "listing.older", "names", olderNames(f))
 	}
 	if call.Version != "" {
 		module.Version = call.Version
@@ -97,4 +97,16 @@ func (s *Step) At(position int, o Options) Listing {
 		l.Rows = shorten(l.Rows, o.MaxRows)
 	}
 	return l
+}
+
+// olderNames lists a function's earlier names. It leaves out a receiver unless that is what has changed.
+func olderNames(f *upstream.Func) string {
+	var names []string
+	for _, name := range f.Older {
+		if short := upstream.Short(name); short != upstream.Short(f.Name) {
+			name = short
+		}
+		names = append(names, name)
+	}
+	return strings.Join(slices.Compact(names), ", ")
 }
