@@ -1,6 +1,7 @@
 package diagram
 
 import (
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -55,4 +56,31 @@ func Postpone(moves []Move, until float64) {
 		m.StartMs = later(m.StartMs)
 		m.DurMs = end - m.StartMs
 	}
+}
+
+// Interpose returns moves that show another state from a time within their first trip until the next state. Items
+// that slide to a place that this state has arrive by then.
+func Interpose(moves []Move, shapes []draw.Shape, ms float64) []Move {
+	const nearPx = 4
+	trip := *FirstTrip(moves)
+	settled := map[string]bool{}
+	for _, m := range moves {
+		i := slices.IndexFunc(shapes, func(s draw.Shape) bool { return s.ID == m.ID && IsBody(&s) })
+		if i >= 0 && m.From == "" && len(m.Path) > 1 {
+			body := &shapes[i]
+			x, y := Position(&m, m.StartMs+m.DurMs)
+			settled[m.ID] = math.Hypot(body.X+body.W/2-x, body.Y+body.H/2-y) < nearPx
+		}
+	}
+	var out []Move
+	for _, m := range moves {
+		if m.Kind == Hold && Runs(&m, ms) {
+			out = append(out, Move{Kind: Hold, StartMs: m.StartMs, DurMs: ms - m.StartMs, Shapes: m.Shapes})
+			m = Move{Kind: Hold, StartMs: ms, DurMs: m.StartMs + m.DurMs - ms, Shapes: marked(shapes, []Move{trip})}
+		} else if settled[m.ID] && m.From == "" && m.StartMs >= trip.StartMs {
+			m.StartMs, m.DurMs = trip.StartMs, ms-trip.StartMs
+		}
+		out = append(out, m)
+	}
+	return out
 }

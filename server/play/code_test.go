@@ -55,3 +55,10 @@ func TestWithoutTheTextPlayWarnsAndPrintsTheLink(t *testing.T) {
 		t.Errorf("got exit code %d and %q; want 0, a warning and the link", code, stderr)
 	}
 }
+
+func TestPlayOpensAFigureOfTheGallery(t *testing.T) {
+	_, out, stderr := clitest.Run(t, Command(), "", "play", "waiting-loop", "--code")
+	if !strings.Contains(out, "delayingType.waitingLoop") {
+		t.Errorf("got %q and %q, want the listing of waitingLoop", out, stderr)
+	}
+}

@@ -106,7 +106,11 @@ func (f flags) play(cmd *cobra.Command, args []string) error {
 		}
 		return p.list()
 	}
-	shown, source, refused := cli.Film(cmd, sample.AsStdin(cmd, args[0]), f.engine, f.queue, lang)
+	name, err := figureAsStdin(cmd, args[0], lang)
+	if err != nil {
+		return err
+	}
+	shown, source, refused := cli.Film(cmd, sample.AsStdin(cmd, name), f.engine, f.queue, lang)
 	if shown == nil {
 		return refused
 	}

@@ -78,6 +78,7 @@ func (f *Flags) checkFunc() error {
 }
 
 func (f *Flags) checkLine() error {
+	f.Line = strings.ReplaceAll(f.Line, "：", ":")
 	name, rest, _ := strings.Cut(f.Line, ":")
 	number, _, _ := strings.Cut(rest, ":")
 	line, err := strconv.Atoi(number)
@@ -90,7 +91,7 @@ func (f *Flags) checkLine() error {
 		if function.First <= line && line <= function.Last {
 			return nil
 		}
-		ranges = append(ranges, function.Name+" has lines "+strconv.Itoa(function.First)+" to "+strconv.Itoa(function.Last))
+		ranges = append(ranges, function.Name+" has lines "+strconv.Itoa(function.First)+" to "+strconv.Itoa(function.Last)+" in "+function.Module().String())
 	}
 	return cmp.Or(f.checkFunc(), f.errorf("%s", strings.Join(ranges, "; ")))
 }

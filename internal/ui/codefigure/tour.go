@@ -31,6 +31,10 @@ func (a *Layout) Tour(s *listing.Step, limit int, lang string) Tour {
 		t.Listings = append(t.Listings, s.At(position, listing.Options{Lang: lang, MaxRows: animatedRows}))
 		t.Moments = append(t.Moments, s.Moment(LastWithin(s, position)))
 	}
+	if last := len(t.Listings) - 1; last > 0 { // the highlight must not jump back to an earlier line
+		own := s.Positions(s.Main)
+		t.Listings[last] = s.At(own[len(own)-1], listing.Options{Lang: lang, MaxRows: animatedRows})
+	}
 	t.Heights = a.reserve(t.Listings...)
 	return t
 }

@@ -49,8 +49,15 @@ func (s Step) trip(m walk.Moment) (moves []diagram.Move, pause float64) {
 	}
 	pic := s.between(m.Seq, m.Toward)
 	moves = pic.Trips()
-	if pause = pipeline.Pause(pic.Shapes, moves, m.Sets); pause > 0 {
-		diagram.Postpone(moves, pause)
+	if pause = pipeline.Pause(pic.Shapes, moves, m.Sets); pause == 0 {
+		return moves, 0
+	}
+	diagram.Postpone(moves, pause)
+	for _, e := range s.Events {
+		if e.Op == trace.HeapDue && m.Seq < e.Seq && e.Seq < m.Toward { // Pop has already restored the heap
+			popped := min(pause, cmp.Or(pipeline.Pause(pic.Shapes, moves, 0), pause))
+			moves = diagram.Interpose(moves, s.between(0, e.Seq).Shapes, popped)
+		}
 	}
 	return moves, pause
 }

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/informerscope/informerscope/core/trace"
@@ -90,4 +91,28 @@ func TestTheBoxesStayInPlaceFromLineToLine(t *testing.T) {
 			t.Errorf("%s, step %d, %s:%d: the boxes are at %v, want %v", l.ID, s.N, function, stop.Line, got, want)
 		}
 	})
+}
+
+func TestTheHeapHasItsNewRootAtTheLineThatPops(t *testing.T) {
+	l, err := scenarios.Parse("pop.iq", "id: pop\n\nAddAfter a 10s\nAddAfter b 5s\nAddAfter c 30s\nrun until t=5s\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, _ := l.Run(l.Engines[0])
+	line := model.Played(run)
+	stops := Walk(line, 4).Stops
+	pop := stops[slices.IndexFunc(stops, func(stop walk.Stop) bool { return stop.Line == 304 })].Moment
+	place := func(shapes []draw.Shape) [2]float64 {
+		s := shapes[slices.IndexFunc(shapes, func(s draw.Shape) bool { return diagram.IsBody(&s) && s.Key == "a" && s.ID != "" })]
+		return [2]float64{s.X, s.Y}
+	}
+	step := At(line, 4, scene.View{Plan: scene.Heap, Text: text.For("en").Text}, "en")
+	if got, want := place(step.Span(pop, pop).Shapes), place(step.Draw().Shapes); got != want {
+		t.Errorf("a is at %v, want the root at %v", got, want)
+	}
+	for _, m := range step.Span(pop, Walk(line, 4).End).Trips() {
+		if m.From == "" && len(m.Path) > 1 {
+			t.Errorf("%s slides again after the line", m.ID)
+		}
+	}
 }

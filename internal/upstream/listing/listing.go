@@ -3,9 +3,11 @@ package listing
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/upstream/walk"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -88,7 +90,8 @@ func (s *Step) At(position int, o Options) Listing {
 		l.Rows = fold(l.Rows, lines)
 	}
 	if call.Resumed {
-		l.Rows[0].Note = text.In(o.Lang, "listing.resumed")
+		first := slices.IndexFunc(s.Walk.Stops, func(other walk.Stop) bool { return other.Call == stop.Call })
+		l.Rows[0].Note = text.In(o.Lang, "listing.resumed", "line", strconv.Itoa(s.Walk.Stops[first].Line))
 	}
 	if !call.Open {
 		markUnreached(l.Rows, lines, text.In(o.Lang, "listing.unreached"))

@@ -3,6 +3,8 @@ package listing
 import (
 	"slices"
 	"strings"
+
+	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // rows returns a row for each line of a position's function. A loop shows one iteration, so that its notes agree:
@@ -35,7 +37,8 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 		} else if startsIteration && repeated == 0 {
 			repeated = row.Indent
 		}
-		if isMarked && i > current {
+		hasLeftLoop := i < current && stop.Variant == "end" // the header keeps the note that suits its body
+		if isMarked && (i > current || hasLeftLoop) {
 			continue
 		}
 		if before, isVisited := slices.BinarySearch(s.visited, i); isVisited {
@@ -52,6 +55,7 @@ func (s *Step) rows(position int, lines []Line, lang string) []Row {
 			row.State = Ahead
 		}
 	}
+	markOtherIterations(rows, text.In(lang, "listing.iteration"))
 	markContext(rows, lines)
 	return rows
 }
@@ -60,6 +64,19 @@ func forgetIteration(rows []Row) {
 	for i := range rows {
 		if rows[i].State == Ran {
 			rows[i].State, rows[i].Note = Context, ""
+		}
+	}
+}
+
+// markOtherIterations puts a note on the first line of each stretch that has run only in other iterations.
+func markOtherIterations(rows []Row, note string) {
+	previous := Ran
+	for i := range rows {
+		if row := &rows[i]; row.Position > 0 && row.Times > 0 {
+			if row.State == Context && previous != Context {
+				row.Note = note
+			}
+			previous = row.State
 		}
 	}
 }
