@@ -69,24 +69,24 @@ func TestTheCodeFoldsAway(t *testing.T) {
 	at(p, 5, 10, "en")
 	expanded := func(want bool) {
 		t.Helper()
-		p.Wait(`document.querySelector('[data-act=code]').getAttribute('aria-pressed') === '` + strconv.FormatBool(want) + `' && (document.querySelector('.lines') !== null) === ` + strconv.FormatBool(want))
+		p.Wait(`document.querySelector('[data-act=code]').getAttribute('aria-pressed') === '` + strconv.FormatBool(want) + `' && (document.querySelector('.source-lines') !== null) === ` + strconv.FormatBool(want))
 	}
 	expanded(false)
 	p.Click("code")
 	expanded(true)
-	p.Wait(inView)
-	p.Wait(`location.hash.includes('code=own')`)
+	p.Wait(lineInView("249"))
+	p.Wait(`location.hash.includes('code=client-go')`)
 	p.Click("state")
 	expanded(false)
 	p.Wait(`location.hash.includes('code=0')`)
 
-	// A phone starts with the table, an embed shows it only when the link asks for it.
+	// A phone starts with the code too. An embed shows it only when the link asks for it.
 	phone := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=5", Options{Width: 390, Height: 844, ReducedMotion: true}).Ready()
 	at(phone, 5, 10, "en")
-	phone.Wait(`document.querySelector('table.state') && document.querySelector('.lines') === null`)
-	Eval[bool](phone, `(document.querySelector('[data-act=code]').scrollIntoView({block:'center'}), true)`) // the controls stand over the bottom
-	phone.Click("code")
-	phone.Wait(`document.querySelector('.lines .lit') !== null && document.documentElement.scrollWidth <= 390`)
+	phone.Wait(`document.querySelector('.source .current') !== null && document.documentElement.scrollWidth <= 390`)
+	Eval[bool](phone, `(document.querySelector('[data-act=state]').scrollIntoView({block:'center'}), true)`) // the controls stand over the bottom
+	phone.Click("state")
+	phone.Wait(`document.querySelector('table.state') && document.querySelector('.source') === null`)
 	embed := Open(t, site.URL+"/#embed&s=dirty-and-processing&step=4", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
 	embed.Wait(`document.querySelector('.code') === null || document.querySelector('.code').offsetParent === null`)
 	coded := Open(t, site.URL+"/#embed&s=dirty-and-processing&step=4&code=1", Options{Width: 640, Height: 360, ReducedMotion: true}).Ready()
@@ -115,6 +115,8 @@ func TestTheReadersControllerIsATabBesideTheMachine(t *testing.T) {
 	p := Open(t, site.URL+"/#s=dirty-and-processing&predict=0&step=3&code=1", Options{Width: 1280, Height: 800, ReducedMotion: true}).Ready()
 	at(p, 3, 10, "en")
 	Eval[bool](p, `(document.querySelector('[role=tab][aria-selected=true]').focus(), true)`)
+	p.Key(kb.ArrowRight)
+	p.Wait(`document.activeElement.id === 'code-tab-client-go' && location.hash.includes('code=client-go')`)
 	p.Key(kb.ArrowRight)
 	p.Wait(`document.activeElement.id === 'code-tab-own' && document.activeElement.getAttribute('aria-selected') === 'true' && location.hash.includes('code=own') && location.hash.includes('step=3')`)
 	p.Wait(inView)

@@ -20,6 +20,7 @@ func TestNextLineKeepsTheLineAndTheDiagramInView(t *testing.T) {
 	}{{"", 1366, 768, false}, {"&lang=zh", 390, 844, true}, {"&embed&code=client-go", 700, 760, true}} {
 		p := Open(t, site.URL+"/#s=dirty-and-processing&step=3"+c.link, Options{Width: c.width, Height: c.height, ReducedMotion: true}).Ready()
 		p.Wait(`document.querySelector('.source .current')?.innerText.includes('W1') === true`)
+		Eval[bool](p, `(document.querySelector('[data-act=next-line]').scrollIntoView({block: 'center'}), true)`)
 		p.Click("next-line")
 		p.Wait(lineInView("228"))
 		p.Settle()

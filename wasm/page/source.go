@@ -1,6 +1,7 @@
 package page
 
 import (
+	"github.com/informerscope/informerscope/internal/ui/app"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/wasm/player"
@@ -62,8 +63,28 @@ func showSourceLine(p *Page, panel *sourcepanel.Model) {
 	if above := top - lines.Get("scrollTop").Float(); above < marginPx || above+rowHeight > height-marginPx {
 		lines.Set("scrollTop", top-(height-rowHeight)/2)
 	}
-	isBelow := p.Layout() == "phone" && !p.Sideways() || p.Stacked()
-	if isBelow && was.model.Position == 0 && panel.Position > 0 { // the diagram and the line must both be in view
-		element(stageID).Call("scrollIntoView")
+	isAskedFor := was.model.Step == nil && (p.Hash.Func != "" || p.isLive())
+	if panel.Position > 0 || isAskedFor {
+		revealSource(p, lines)
+	}
+}
+
+// revealSource scrolls a page that has the listing below the diagram, so that both are in view if they fit.
+func revealSource(p *Page, lines app.Value) {
+	const enoughPx = 260 // of the listing
+	edge := func(el app.Value, side string) float64 { return el.Call("getBoundingClientRect").Get(side).Float() }
+	controlsPx := 80.0
+	switch {
+	case p.Sideways() && p.Hash.Line != "":
+		window().Call("scrollTo", 0, 0) // the listing moves beside the diagram
+		return
+	case p.Stacked():
+		controlsPx = 130
+	case p.Layout() != "phone":
+		return
+	}
+	hiddenPx := min(edge(lines, "bottom"), edge(lines, "top")+enoughPx) + controlsPx - p.Window.H
+	if stageTop := edge(element(stageID), "top"); hiddenPx > 1 || stageTop < -1 {
+		window().Call("scrollBy", 0, max(stageTop, hiddenPx))
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -64,13 +65,19 @@ func (p *Player) CodeOpen() bool {
 
 // codeWanted reports whether the code is unfolded when no question is open.
 func (p *Player) codeWanted() bool {
+	isBelow := p.Layout() == "phone" || p.Stacked()
 	switch {
 	case p.Hash.Code != "":
 		return p.Hash.Code != "0"
-	case p.MetricsOpen() || p.Layout() != "wide":
+	case p.MetricsOpen():
+		return false
+	case p.Tidy() && isBelow && p.CodeTab() == sourcepanel.Tab: // it takes no room from the diagram
+		return true
+	case p.Layout() != "wide":
 		return false
 	}
-	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && (p.Plan() != scene.All || p.Window.W >= wideCodeWindow)
+	fitsBeside := p.Plan() != scene.All || p.Window.W >= wideCodeWindow
+	return p.Window.H >= codeRoom || p.Hash.Page == "lesson" && fitsBeside
 }
 
 // WideCode reports whether a pipeline's side column is widened for the code. A question does not

@@ -100,7 +100,9 @@ func (p *Player) meaning(k Key) Msg {
 	if alt && (name == "ArrowRight" || name == "ArrowLeft") {
 		name, alt = "Alt+"+name, false
 	}
-	if k.Ctrl || alt || k.Meta || k.Composing || keyboard.Target(k.On).Wants(name) {
+	followsFunctionMenu := k.On.Tag == "select" && strings.EqualFold(name, "n") && showsSource(p)
+	isTyped := k.Composing || keyboard.Target(k.On).Wants(name) && !followsFunctionMenu
+	if isCombination := k.Ctrl || alt || k.Meta; isCombination || isTyped {
 		return nil
 	}
 	if k.Dialog == HelpID && name != "?" || k.Dialog == CodeID && name != "c" { // a dialog has its own keys

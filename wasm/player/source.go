@@ -103,7 +103,7 @@ func followSource(p *Player) {
 	from := momentOf(p)
 	s.place, s.Position, s.isLinked = sourcePlaceOf(p), 0, false
 	switch {
-	case p.Live != nil && s.place != was.place: // a link cannot name a followed change
+	case p.Live != nil && (s.place != was.place || was.isLinked): // a link cannot name a followed change
 		h.Line, h.Func = "", ""
 	case was.isLinked || was.place == sourcePlace{}: // a link's file can arrive later
 		s.isChosen = s.isChosen && h.Func == was.key.function

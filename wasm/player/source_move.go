@@ -58,18 +58,20 @@ func moveLine(p *Player, move sourcepanel.Move) {
 		openSource(p)
 		return
 	}
-	skipsQuestion := p.QuestionOpen() && move.By > 0
-	if position := s.Target(move); position > 0 && !skipsQuestion {
+	if position := s.Target(move); position > 0 {
 		goLine(p, position)
 		return
 	}
-	was := s.place
-	p.Hash.Line = ""
-	if move.By > 0 {
-		p.mode().next()
-	} else {
+	was, line := s.place, p.Hash.Line
+	switch {
+	case move.By < 0:
 		p.mode().back()
+	case p.Gate() != nil: // its answers would appear under the pointer, in the place of Next line
+		p.mode().seek(p.Head.Step + 1)
+	default:
+		p.mode().next()
 	}
+	p.Hash.Line = line // it stays if there is no such step
 	p.followSelection()
 	followSource(p)
 	if s.place == was || sourceStep(p) == nil || s.Step.Len() == 0 {

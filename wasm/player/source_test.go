@@ -95,10 +95,14 @@ func TestTheLinkOfEachLineShowsTheSamePicture(t *testing.T) {
 	}
 }
 
-func TestNextLineAsksTheLessonsQuestion(t *testing.T) {
+func TestNextLinePassesQuestionsAndStopsAtTheEnd(t *testing.T) {
 	p := opened("#s=dirty-and-processing&step=2&line=Typed.Get:283", listingsResponse(t), nextLine)
-	if !p.QuestionOpen() || p.Head.Step != 2 {
-		t.Errorf("no question is open at %s", p.link())
+	if p.QuestionOpen() || p.Head.Step != 3 || len(p.Ask.Answered) > 0 {
+		t.Errorf("at %s, a question is open or answered", p.link())
+	}
+	p = opened("#s=dirty-and-processing&step=10&line=Typed.Done:299", listingsResponse(t), nextLine, nextLine)
+	if p.Hash.Line != "Typed.Done:300" {
+		t.Errorf("the last line leads to %s", p.link())
 	}
 }
 

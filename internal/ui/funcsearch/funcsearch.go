@@ -74,6 +74,9 @@ func Find(query string) (r Results) {
 			}
 		}
 	}
+	if len(r.Hits) > 1 && r.Hits[1].Older == r.Hits[0].Func.Name { // the first only calls the second now
+		r.Hits[0], r.Hits[1] = r.Hits[1], r.Hits[0]
+	}
 	r.Hits = r.Hits[:min(len(r.Hits), maxHits)]
 	return r
 }

@@ -16,7 +16,7 @@ func TestFind(t *testing.T) {
 		{"HandleDeltas", "processDeltas", true},
 		{"DeltaFIFO.Replace", "DeltaFIFO.Replace", true},
 		{"(*Typed[T]).Done()", "Typed.Done", true},
-		{"queueActionLocked 源码", "DeltaFIFO.queueActionLocked", true},
+		{"queueActionLocked 源码", "DeltaFIFO.queueActionInternalLocked", true},
 		{"realfifo的pop源代码分析", "RealFIFO.Pop", true},
 		{"waitingloop", "delayingType.waitingLoop", true},
 		{"client-go workqueue Add source", "Typed.Add", true},

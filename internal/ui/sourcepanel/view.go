@@ -138,7 +138,9 @@ func code(line string) *dom.Node {
 		case model.Note:
 			node.Append(dom.Span().Text(span.Text))
 		default:
-			node.Append(dom.Text(span.Text))
+			for _, piece := range strings.SplitAfter(span.Text, ".") { // a better place to wrap than inside a name
+				node.Append(dom.Text(piece), dom.New("wbr"))
+			}
 		}
 	}
 	return node

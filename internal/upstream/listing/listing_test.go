@@ -135,3 +135,10 @@ func TestNoMarkedLineIsInsideAConditionThatIsShownAsFalse(t *testing.T) {
 		t.Error("no condition was false")
 	}
 }
+
+func TestAnAuthorsNoteGetsTheHighlight(t *testing.T) {
+	s := addWhileProcessing(t, file(), upstream.Author{Notes: []upstream.Note{{Func: upstream.Named("Typed.Add"), Line: 230, Text: "mine"}}})
+	if line := s.Stop(0).Line; line != 230 {
+		t.Errorf("line %d is highlighted", line)
+	}
+}

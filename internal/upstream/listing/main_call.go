@@ -77,7 +77,22 @@ func (s *Step) chooseMain(p preference, wanted []*upstream.Func) bool {
 			s.decides = s.index(position)
 		}
 	}
+	if s.Main >= 0 {
+		s.preferAuthorsLine()
+	}
 	return s.Main >= 0
+}
+
+// preferAuthorsLine highlights the last annotated line that the main call runs, unless its own line has a note.
+func (s *Step) preferAuthorsLine() {
+	if s.authorsNote(s.Func(0), s.Stop(0).Line) != "" {
+		return
+	}
+	for _, position := range s.Positions(s.Main) {
+		if s.authorsNote(s.Func(position), s.Stop(position).Line) != "" {
+			s.decides = s.index(position)
+		}
+	}
 }
 
 // standIn returns the call, or the one of its callers, that represents it. It returns -1 if none is wanted.

@@ -62,6 +62,8 @@ func (w *walker) causeUpTo(seq uint64) {
 	last := len(w.Stops) - 1
 	stop := w.Stops[last]
 	w.Stops = w.Stops[:last]
+	w.waiting = slices.DeleteFunc(w.waiting, func(i int) bool { return i == last })
+	stop.Moment = Moment{}
 	w.add(stop, int(seq-w.s.Seq), false)
 }
 

@@ -62,7 +62,8 @@ func (w *walker) watchEvent() {
 	w.stretch("handleAnyWatch", max(e.Key, refusal.Key))
 	kind, _ := e.TypeName()
 	w.set("type", kind, "rv", decimal(e.RV()))
-	w.run("1006! 1007- 1010- 1013+ 1014- 1019- 1027- 1031 1032- 1036 1037")
+	w.either(w.comes(trace.FIFOPush), "1006!>", "1006!") // no state has the object between the watch and the FIFO
+	w.run("1007- 1010- 1013+ 1014- 1019- 1027- 1031 1032- 1036 1037")
 	if e.Type() == trace.WatchBookmark {
 		w.watchBookmark(e)
 	} else {
