@@ -1,13 +1,11 @@
 package player
 
 import (
-	"context"
 	"io"
 	"reflect"
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -22,14 +20,17 @@ import (
 var (
 	nextLine     = Key{Name: "n"}
 	previousLine = Key{Name: "N", Shift: true}
-	listingsFile = sync.OnceValue(func() string { return extract.File(context.Background(), nil, io.Discard) })
+	listingsFile string // read once
 )
 
 func listingsResponse(t *testing.T) Got {
 	if runtime.GOOS == "js" {
 		t.Skip("reading the module cache needs the go command")
 	}
-	return Got{What: listingsWhat, Code: 200, Body: []byte(listingsFile())}
+	if listingsFile == "" {
+		listingsFile = extract.File(t.Context(), nil, io.Discard)
+	}
+	return Got{What: listingsWhat, Code: 200, Body: []byte(listingsFile)}
 }
 
 func TestNextLineFollowsThePathInBothDirections(t *testing.T) {
