@@ -1,6 +1,10 @@
 package figures
 
-import "encoding/base64"
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
+)
 
 // Title returns the figure's title in a language, or "" if there is no such figure.
 func (f Figure) Title(lang string) string {
@@ -11,14 +15,15 @@ func (f Figure) Title(lang string) string {
 	return l.Text(lang, "title")
 }
 
-// Packed returns Source as the URL parameter iq, or "" if there is no such figure. The value is one
-// uncompressed DEFLATE block, because the web app has no compressor that returns at once.
+// Packed returns Source as the URL parameter iq, or "" if there is no such figure.
 func (f Figure) Packed(lang string) string {
 	source, err := f.Source(lang)
 	if err != nil {
 		return ""
 	}
-	const lastBlock = 1
-	low, high := byte(len(source)), byte(len(source)>>8)
-	return base64.RawURLEncoding.EncodeToString(append([]byte{lastBlock, low, high, ^low, ^high}, source...))
+	var packed bytes.Buffer
+	w, _ := flate.NewWriter(&packed, flate.DefaultCompression) // the level is valid, and a buffer does not fail
+	_, _ = w.Write([]byte(source))
+	_ = w.Close()
+	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }
