@@ -25,6 +25,8 @@ func simplifyCode(wasm []byte) ([]byte, error) {
 			}
 			f.jumpDirectly()
 			f.joinBranches()
+			f.returnDirectly()
+			f.foldOffsets()
 			f.shareAddress(int64(firstFunction+i) << blockBits)
 			out = appendSized(out, f.encode())
 		}

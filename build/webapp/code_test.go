@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,6 +25,36 @@ func TestOnlyForwardJumpsBecomeDirect(t *testing.T) {
 		f.joinBranches()
 		if got := string(f.encode()); !ok || got != start+c.want+end {
 			t.Errorf("%s: got %x, want %x", name, got, start+c.want+end)
+		}
+	}
+}
+
+func TestOnlyBranchesToTheExitBecomeReturns(t *testing.T) {
+	const start, end = "\x00\x02\x40\x02\x40", "\x0b\x0b\x41\x01\x0b" // two blocks, and then the result 1
+	const twoOuterBlocks = "\x0d\x01\x0b\x0b\x02\x40\x02\x40"
+	for code, want := range map[string]string{"\x0d\x01": "\x04\x40\x41\x01\x0f\x0b", "\x0d\x00": "\x0d\x00", twoOuterBlocks: twoOuterBlocks} {
+		f, _ := decodeFunction([]byte(start+code+end), 1)
+		f.returnDirectly()
+		if got := string(f.encode()); got != start+want+end {
+			t.Errorf("%x became %x, want %x", code, got, start+want+end)
+		}
+	}
+}
+
+func TestOnlyAnAddressGivesItsConstantToAnOffset(t *testing.T) {
+	const plus8, minus8 = "\xad\x42\x08\x7c\xa7", "\xad\x42\x78\x7c\xa7"
+	for name, c := range map[string]struct{ code, want string }{
+		"load":             {plus8 + "\x29\x03\x7f", "\x29\x03\x87\x01"},
+		"store":            {plus8 + "\x20\x01\x29\x03\x00\x37\x03\x00", "\x20\x01\x29\x03\x00\x37\x03\x08"},
+		"negative":         {code: minus8 + "\x29\x03\x00"},
+		"the stored value": {code: plus8 + "\x36\x02\x00"},
+		"another store":    {code: plus8 + "\x20\x01\x20\x02\x37\x03\x00"},
+		"also kept":        {code: plus8 + "\x22\x01\x29\x03\x00"},
+	} {
+		f, _ := decodeFunction([]byte("\x00"+c.code), 1)
+		f.foldOffsets()
+		if got, want := string(f.encode()[1:]), cmp.Or(c.want, c.code); got != want {
+			t.Errorf("%s: got %x, want %x", name, got, want)
 		}
 	}
 }

@@ -23,6 +23,7 @@ const (
 	opLocalTee     = 0x22
 	opGlobalSet    = 0x24
 	opFirstLoad    = 0x28
+	opFirstStore   = 0x36
 	opLastStore    = 0x3e
 	opMemorySize   = 0x3f
 	opI32Const     = 0x41
@@ -31,6 +32,8 @@ const (
 	opF64Const     = 0x44
 	opFirstNumeric = 0x45
 	opI64Add       = 0x7c
+	opWrap         = 0xa7
+	opExtend       = 0xad // unsigned
 	opLastNumeric  = 0xc4
 	opPrefix       = 0xfc
 
