@@ -59,6 +59,8 @@ func (s *State) story(e *trace.Event) {
 		s.channels(e)
 	case trace.FactoryInformer, trace.FactoryStart:
 		s.factory(e)
+	case trace.Structure, trace.DirectCall, trace.DirectReturn:
+		s.direct(e)
 	}
 }
 
@@ -282,6 +284,9 @@ func (s *State) fifo(e *trace.Event) {
 		if f.Engine().Trays {
 			if len(f.Trays) > 0 {
 				f.Out = f.Trays[0].Deltas
+				if s.Structure.Name != "" {
+					s.Structure.Call.Deltas = f.Out
+				}
 				f.keys.remove(f.Trays[0].Key, 0)
 				f.Trays = f.Trays[1:]
 			}

@@ -24,13 +24,16 @@ type Lookup struct {
 	NoIndex      bool // no index answered, so a List scanned the store
 	Examined     int  // objects
 	Found        []trace.Ref
-	Values       []string // what ListIndexFuncValues returned
+	Values       []string // what ListIndexFuncValues or GetIndexers returned
+	Key          trace.ID // of the object that was passed to Index
+	Computed     []string // the values that the index function returned for that object
 	Outdated     bool     // the store has changed since
 }
 
-// Entry returns the name of the Posting that the lookup read, or "".
+// Entry returns the name of the Posting that the lookup read, or "". Index can read several: this is the first.
 func (l Lookup) Entry() string {
-	if l.NoIndex || l.Index == "" || l.Method == trace.LookupValues {
+	hasValue := l.Method != trace.LookupValues && (l.Method != trace.LookupObject || len(l.Computed) > 0)
+	if l.NoIndex || l.Index == "" || !hasValue {
 		return ""
 	}
 	return l.Index + "=" + l.Value
@@ -62,7 +65,18 @@ func (s *State) indexer(name string) *Indexer {
 func (s *State) lookup(e *trace.Event) {
 	l := Lookup{Seq: e.Seq, Method: e.Before, NoIndex: e.After&trace.LookupNoIndex != 0, Examined: int(e.Examined())}
 	l.Index, l.Value, _ = strings.Cut(s.Text(e.Val), "=")
-	if l.Method == trace.LookupValues {
+	switch l.Method {
+	case trace.LookupObject:
+		l.Key = e.Key
+		if strings.Contains(s.Text(e.Val), "=") {
+			l.Computed = strings.Split(l.Value, "\n")
+			l.Value = l.Computed[0]
+		}
+	case trace.LookupIndexers:
+		for _, x := range s.Indexers {
+			l.Values = append(l.Values, x.Name)
+		}
+	case trace.LookupValues:
 		for _, p := range s.Index {
 			if name, value, _ := strings.Cut(p.Name, "="); name == l.Index {
 				l.Values = append(l.Values, value)

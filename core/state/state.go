@@ -35,6 +35,8 @@ type State struct {
 	Channels Channels
 	Factory  []FactoryEntry // in the order of their creation
 
+	Structure Structure // zero unless the scenario calls one structure directly
+
 	FIFO      FIFO
 	Store     Shelf
 	StoreRV   string

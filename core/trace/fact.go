@@ -42,6 +42,8 @@ const (
 	CaseKeys      Case = "keys"      // lookup: IndexKeys
 	CaseValues    Case = "values"    // lookup: ListIndexFuncValues
 	CaseScan      Case = "scan"      // lookup: a List that tests every object. CaseList starts from the namespace index
+	CaseObject    Case = "object"    // lookup: Index
+	CaseIndexers  Case = "indexers"  // lookup: GetIndexers
 )
 
 // Case is how e ended, as far as its numbers say; see Recorder.Case.
@@ -103,6 +105,10 @@ func (e *Event) Case() Case {
 			return CaseFailed
 		case e.Before == LookupKeys:
 			return CaseKeys
+		case e.Before == LookupObject:
+			return CaseObject
+		case e.Before == LookupIndexers:
+			return CaseIndexers
 		}
 	case HandlerPeriod:
 		switch {

@@ -119,6 +119,14 @@ const (
 	FactoryInformer // Actor called InformerFor for the type Val; After is 1 if the informer existed
 	FactoryStart    // Start reached the informer of the type Val; After is 1 if it was already started
 
+	Structure // the trace has only the structure Val, whose methods are called directly; After holds its options
+	// DirectCall fires before the effects of the method Val, with its objects: list at A, length B in the
+	// arena. After is 1 if a waiting Pop resumes.
+	DirectCall
+	// DirectReturn fires after those effects, with the returned objects or keys: list at A, length B in the
+	// arena. Val is the outcome.
+	DirectReturn
+
 	ops
 )
 
@@ -173,10 +181,19 @@ const (
 	LookupKeys    uint8 = 1 // IndexKeys
 	LookupValues  uint8 = 2 // ListIndexFuncValues
 	LookupList    uint8 = 4 // a lister's List
+	// LookupObject is Index. Key is the object's, and Val has its index values, one per line.
+	LookupObject   uint8 = 8
+	LookupIndexers uint8 = 16 // GetIndexers
 )
 
 // LookupNoIndex, in After of IndexLookup, says that no index answered.
 const LookupNoIndex uint8 = 1
+
+// Options of a DeltaFIFO, in After of Structure.
+const (
+	WithKnownObjects uint8 = 1 << iota
+	WithReplaced           // EmitDeltaTypeReplaced
+)
 
 // Notification kinds, in Before of NotePush.
 const (
@@ -277,7 +294,7 @@ var opInfos = [...]Info{
 	IndexAdd:      {Name: "index.add", Group: GroupIndex, Weight: 22, Folds: true, Val: "posting"},
 	IndexDel:      {Name: "index.delete", Group: GroupIndex, Weight: 22, Folds: true, Val: "posting"},
 	IndexDeclare:  {Name: "index.declare", Group: GroupIndex, Weight: 21, Folds: true, Val: "indexer"},
-	IndexLookup:   {Name: "index.lookup", Group: GroupIndex, Weight: 45, Folds: true, A: "examined", B: "count", Val: "posting", Before: "keys values list", After: "noIndex", Cases: []Case{CaseKeys, CaseValues, CaseList, CaseScan, CaseFailed}},
+	IndexLookup:   {Name: "index.lookup", Group: GroupIndex, Weight: 45, Folds: true, A: "examined", B: "count", Val: "posting", Before: "keys values list object indexers", After: "noIndex", Cases: []Case{CaseKeys, CaseValues, CaseList, CaseScan, CaseFailed, CaseObject, CaseIndexers}},
 	IndexResult:   {Name: "index.result", Group: GroupIndex, Weight: 1, Folds: true, A: "list", B: "count", Val: "selector"},
 	HandlerAdd:    {Name: "handler.add", Group: GroupHandler, Weight: 30, Folds: true, A: "outstanding"},
 	HandlerDel:    {Name: "handler.remove", Group: GroupHandler, Weight: 30, Folds: true, After: "stopped"},
@@ -316,6 +333,10 @@ var opInfos = [...]Info{
 	LimitFastSlow:   {Name: "limiter.fastslow", Group: GroupLimiter, Weight: 1, Folds: true, A: "wait", B: "every", Val: "attempts"},
 	FactoryInformer: {Name: "informer-for", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
 	FactoryStart:    {Name: "start-factory", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
+
+	Structure:    {Name: "structure", Group: GroupStory, Weight: 1, Folds: true, Val: "name", After: "knownObjects emitReplaced"},
+	DirectCall:   {Name: "call", Group: GroupStory, Weight: 2, Folds: true, A: "list", B: "count", Val: "method", After: "resumed"},
+	DirectReturn: {Name: "return", Group: GroupStory, Weight: 1, Folds: true, A: "list", B: "count", Val: "outcome"},
 }
 
 // An op whose row is missing at the end does not compile; one in between fails the test.
@@ -331,7 +352,13 @@ func (op Op) String() string { return op.info().Name }
 func (op Op) Group() Group { return quick[op].group }
 
 // Lists reports whether op's events have a list in the arena, B entries at A.
-func (op Op) Lists() bool { return op == FIFOReplace || op == ReflPage || op == IndexResult }
+func (op Op) Lists() bool {
+	switch op {
+	case FIFOReplace, ReflPage, IndexResult, DirectCall, DirectReturn:
+		return true
+	}
+	return false
+}
 
 // Bits reports whether Before and After of op's events are membership bits of Key.
 func (op Op) Bits() bool { return quick[op].bits }

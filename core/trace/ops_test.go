@@ -110,8 +110,8 @@ func TestAnEventEndsInAWayOfItsRow(t *testing.T) {
 			}
 		}
 		met := map[Case]bool{}
-		for n := range 8 * 8 * 6 * 6 {
-			e := Event{Op: op, Before: uint8(n % 8), After: uint8(n / 8 % 8), A: int64(n / 64 % 6), B: int64(n / 384)}
+		for n := range 32 * 8 * 6 * 6 {
+			e := Event{Op: op, Before: uint8(n % 32), After: uint8(n / 32 % 8), A: int64(n / 256 % 6), B: int64(n / 1536)}
 			for _, e.Val = range texts {
 				met[r.Case(e)] = true
 			}

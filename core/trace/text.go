@@ -52,7 +52,7 @@ func (r *Recorder) AppendText(b []byte, e Event) []byte {
 	if e.Op.Lists() {
 		var objects []string
 		for _, ref := range r.Refs(&e) {
-			if o := r.Object(ref.Object); e.Op == IndexResult && ref.Object == 0 {
+			if o := r.Object(ref.Object); ref.Object == 0 && e.Op.Group() != GroupFIFO && e.Op != ReflPage {
 				objects = append(objects, r.Text(ref.Key))
 			} else {
 				objects = append(objects, o.Key+"@"+o.RV)
