@@ -54,6 +54,7 @@ var headers = []Header{
 		Fields: sim.IndexFields},
 	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=PATH or fail=PATH=VALUE", Example: "drop=.status.phase",
 		Fields: sim.TransformFields},
+	{Key: "kind", Help: "kind of the informer's objects (default: Pod)", Example: "Endpoints"},
 	{Key: "server", Help: "initial objects on the API server, as [namespace/]name@rv/node/uid; rv= raises the server's resourceVersion", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
 		Fields: []sim.Field{
 			{Name: "object", Usual: "p1"},

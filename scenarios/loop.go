@@ -105,7 +105,7 @@ func (p *parser) loopHeader(key, value string) error {
 		advice = "declare objects below the header, as in object Pod web"
 	case "limiter":
 		advice = "set RateLimiter in the controller"
-	case "indexes", "transform", "start", "pages", "detector", "channels", "allow":
+	case "indexes", "transform", "start", "pages", "detector", "channels", "kind", "allow":
 	case "engines":
 		if !strings.Contains(value, "workqueue") {
 			return nil

@@ -112,6 +112,9 @@ func (p *parser) set(key, value string) (err error) {
 		if l.config.Transform, err = value, p.useTransform(value); err != nil {
 			return p.fail("%w", sim.Plain(err))
 		}
+	case "kind":
+		l.config.Kind = value
+		return p.checkKind(value)
 	case "sources":
 		l.Sources = words
 	case "after":

@@ -49,6 +49,7 @@ func save(id, title string, base *Lesson, w *sim.World) (string, error) {
 	if c.Queue != sim.ClientGoQueue {
 		head("queue", c.Queue)
 	}
+	head("kind", c.Kind)
 	head("workers", strings.Join(c.Workers, " "))
 	head("handlers", strings.Join(c.Handlers, " "))
 	head("indexes", strings.Join(c.Indexes, " "))

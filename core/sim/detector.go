@@ -56,7 +56,7 @@ func (d *detector) compare() {
 	d.at = w.now + detectEvery
 	for _, k := range slices.Concat(d.young, d.old) {
 		if k.object.Node != k.copy.Node {
-			w.crash(k.object.Key(), "cache *v1.Pod modified")
+			w.crash(k.object.Key(), "cache *v1."+w.cfg.ObjectKind()+" modified")
 			return
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 type object = *cluster.Object
 
-// resource is what the World's informer watches.
+// resource is where the API server keeps the informer's objects, whatever their kind.
 const resource = "pods"
 
 // informer is everything from the API server to the handlers.
@@ -384,7 +384,7 @@ func (f *informer) handle(h *handler) {
 		}
 		f.calls++
 		if h.asserts && n.Unknown {
-			f.w.crash(n.Key, "interface conversion: interface {} is cache.DeletedFinalStateUnknown, not *v1.Pod")
+			f.w.crash(n.Key, "interface conversion: interface {} is cache.DeletedFinalStateUnknown, not *v1."+f.w.cfg.ObjectKind())
 			return
 		}
 		h.in, h.busy, h.until = n, true, f.w.now+int64(h.takes)

@@ -31,7 +31,7 @@ var factoryVerbs = []verb{
 		do: func(w *World, _ Command) error {
 			w.factory.Start(w.tap, func(kind string) {
 				// Run returns at once if the informer has run before.
-				if f := informerOf(w); kind == state.SimulatedType && f.refl == nil {
+				if f := informerOf(w); kind == w.cfg.ObjectKind() && f.refl == nil {
 					f.start()
 				}
 			})

@@ -20,6 +20,8 @@ import (
 type Config struct {
 	// Engine is "workqueue" (no informer; the default), or one of Engines.
 	Engine string
+	// Kind is the kind of the informer's objects, such as "Endpoints". The default is "Pod".
+	Kind string
 	// Start is how the reflector gets its first list: "list" (the default) or "stream".
 	Start string
 	// Queue is which work queue there is: "client-go" (the default), or "priority", which is
@@ -158,6 +160,9 @@ func New(cfg Config) (*World, error) {
 	}
 	w := &World{cfg: cfg, rec: trace.New(cfg.MaxEvents), asks: asks{cfg.Start, cfg.Pages, cfg.Resync}, rand: machine.Rand(cfg.Seed), takes: time.Second, unlogged: cfg.MaxEvents > 0}
 	w.tap = w.rec.AddPart("world", "world")
+	if cfg.Kind != "" {
+		w.rec.AddPart(cfg.Kind, trace.ObjectKind)
+	}
 	if cfg.Program != "" {
 		if err := w.newLoop(); err != nil {
 			return nil, err

@@ -6,7 +6,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 )
 
-// SimulatedType is the type whose informer the rest of a State describes.
+// SimulatedType is the default of State.Kind.
 const SimulatedType = "Pod"
 
 // FactoryEntry is one informer of a SharedInformerFactory.

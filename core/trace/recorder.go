@@ -54,6 +54,9 @@ type Part struct {
 // PriorityKind is the kind of a work queue with priorities: what waits there is of the same part.
 const PriorityKind = "queue priority"
 
+// ObjectKind is the kind of a part without events, whose name is the kind of the simulated objects.
+const ObjectKind = "kind"
+
 // Ref is one entry of a list in the arena: an object of a ReplacedAll.
 type Ref struct {
 	Key    ID

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/kindname"
 )
 
 // The fields of a struct key that name an object, as the recorder prints them.
@@ -111,17 +112,7 @@ const builtInKinds = `Pod Service Endpoints ConfigMap Secret Namespace Node Even
 	ValidatingWebhookConfiguration MutatingWebhookConfiguration TokenReview SubjectAccessReview SelfSubjectAccessReview`
 
 // Plural returns the usual resource name of a kind, such as "ingresses".
-func Plural(kind string) string {
-	switch kind = strings.ToLower(kind); {
-	case kind == "endpoints":
-		return kind
-	case strings.HasSuffix(kind, "s"), strings.HasSuffix(kind, "x"):
-		return kind + "es"
-	case strings.HasSuffix(kind, "y") && !strings.HasSuffix(kind, "ay") && !strings.HasSuffix(kind, "ey"):
-		return kind[:len(kind)-1] + "ies"
-	}
-	return kind + "s"
-}
+func Plural(kind string) string { return kindname.Resource(kind) }
 
 var kindsByResource = func() map[string]string {
 	kinds := map[string]string{}
