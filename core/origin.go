@@ -82,6 +82,7 @@ var origins = []struct {
 	{"limiter.forget fastslow", limiterFile, 205, "TypedItemFastSlowRateLimiter.Forget"},
 	{"informer-for", factoryFile, 263, "sharedInformerFactory.InformerFor"},
 	{"informer-for again", factoryFile, 250, "sharedInformerFactory.InformerFor"},
+	{"resync-period", factoryFile, 254, "sharedInformerFactory.InformerFor"},
 	{"start-factory", factoryFile, 178, "sharedInformerFactory.StartWithContext"},
 	{"start-factory again", factoryFile, 176, "sharedInformerFactory.StartWithContext"},
 

@@ -31,6 +31,7 @@ var stands = map[string]string{
 	"limiter.forget fastslow": "delete(r.failures",
 	"informer-for":            "f.informers[informerType] = informer",
 	"informer-for again":      "if exists",
+	"resync-period":           "customResync",
 	"start-factory":           "informer.RunWithContext",
 	"start-factory again":     "!f.startedInformers",
 
@@ -169,6 +170,7 @@ var nowhere = map[trace.Op]string{
 	trace.ServerCompact: "the API server",
 	trace.ServerSkip:    "the API server",
 	trace.Channels:      "a setting of the simulation",
+	trace.OtherKind:     "a summary of another informer's events",
 	trace.ServerLink:    "the network",
 	trace.WorkerEnd:     "the controller's own code",
 	trace.WorkerPanic:   "the controller's own code",

@@ -59,7 +59,7 @@ func (l *Lesson) Filled(most uint64) (string, error) {
 }
 
 // viewsWritten are the views that are written of a state, in this order.
-var viewsWritten = []string{"q", "d", "p", "heap", "rq", "S", "I", "rv", "calls", "chan", "factory", "started"}
+var viewsWritten = []string{"q", "d", "p", "heap", "rq", "S", "I", "rv", "calls", "chan", "factory", "started", "others"}
 
 // stands is what is written of a state: the queue always, and the rest where something stands there.
 func stands(s *state.State, calls, api int) map[string]string {

@@ -20,7 +20,6 @@ type Header struct {
 var (
 	tracks        = []string{"workqueue", "informer"}
 	levels        = []string{"1", "2", "3"}
-	lessonViews   = []string{"all", "workqueue", "fifo", "store", "heap", "tree"}
 	lessonSides   = []string{"metrics"}
 	lessonDetails = []string{"handlers", "generation", "field-owners", noDetails}
 )
@@ -42,7 +41,8 @@ var headers = []Header{
 	{Key: "engines", Help: "informer implementations to run on: classic (client-go up to 0.32), ordered (0.33 and 0.34), batched (0.35), atomic (0.36 and later), coalesced (the batches of 0.38 and later); workqueue has no informer (default: workqueue, or atomic if a line needs an informer)", Example: "ordered atomic"},
 	{Key: "queue", Help: "workqueue implementation: client-go (default), priority (also written controller-runtime) or both; the first is shown initially", Example: "client-go priority",
 		Fields: []sim.Field{{Name: "queue", Of: sim.Queues(), Usual: sim.PriorityQueue, Must: true}}},
-	{Key: "view", Help: "part of the diagram to show: all, workqueue, fifo, store, heap or tree (default: all with an informer, otherwise workqueue)", Example: "all"},
+	{Key: "view", Help: "part of the diagram to show: all, workqueue, fifo, store or heap, or one of the close-ups tree, index, replace, listener, limiter and factory (default: all with an informer, otherwise workqueue)", Example: "all"},
+	{Key: "show", Help: "parts of a close-up to draw: indices or items; list, knownObjects or fifo; backoff or bucket (default: those that the scenario uses)", Example: "list fifo"},
 	{Key: "func", Help: "client-go or controller-runtime functions to list in the steps that run them, by their current or older names (default: each step's main call)", Example: "Typed.Add"},
 	{Key: "side", Help: "metrics: open the metrics panel at the start", Example: "metrics"},
 	{Key: "details", Help: "optional parts of a control loop's diagram: none, or any of handlers, generation and field-owners (default: inferred from the scenario)", Example: "handlers generation"},
@@ -55,7 +55,7 @@ var headers = []Header{
 	{Key: "transform", Help: "transform applied to each object before it enters the FIFO: keep, drop=PATH or fail=PATH=VALUE", Example: "drop=.status.phase",
 		Fields: sim.TransformFields},
 	{Key: "kind", Help: "kind of the informer's objects (default: Pod)", Example: "Endpoints"},
-	{Key: "server", Help: "initial objects on the API server, as [namespace/]name@rv/node/uid; rv= raises the server's resourceVersion", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
+	{Key: "server", Help: "initial objects on the API server, as [namespace/]name@rv/node/uid; rv= raises the server's resourceVersion; the objects after kind=Node are Nodes", Example: "rv=10 p1@5/n1 p2@7/n2", Many: true,
 		Fields: []sim.Field{
 			{Name: "object", Usual: "p1"},
 			{Name: "rv", Kind: sim.ANumber, Before: "@", Joined: true, Needs: "object"},
@@ -76,7 +76,7 @@ var headers = []Header{
 		}},
 	{Key: "pages", Help: "objects per LIST page (default: no pagination)", Example: "2",
 		Fields: []sim.Field{{Name: "number", Kind: sim.ANumber, Usual: "2", Must: true}}},
-	{Key: "resync", Help: "how often handlers receive every cached object again (default: never)", Example: "30s",
+	{Key: "resync", Help: "how often handlers receive every cached object again (default: never); Node=10s sets the period of one kind", Example: "30s",
 		Fields: []sim.Field{{Name: "period", Kind: sim.ADuration, Usual: "30s", Must: true}}},
 	{Key: "detector", Help: "on: panic if a cached object is mutated (default: off)", Example: "on",
 		Fields: []sim.Field{{Name: "on", Of: []string{"on", "off"}, Usual: "on", Must: true}}},

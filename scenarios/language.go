@@ -67,6 +67,7 @@ var held = []View{
 	{"woke", "timer", "what last woke waitingLoop: channel, timer, heartbeat or none"},
 	{"factory", "{Pod:[job]}", "the factory's informers and their callers"},
 	{"started", "{Pod}", "informers that the factory has started"},
+	{"others", "{Node:n1@3}", "objects in the caches of the factory's other informers"},
 	{"found", "{p1 p2}", "the keys or values that the last lookup returned"},
 	{"examined", "2", "the number of objects that the last lookup examined"},
 }

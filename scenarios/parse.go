@@ -29,6 +29,7 @@ var grammar = []Rule{
 	{"beat", "@id[!] text", "a caption for the step above, with a unique id; ! pauses playback, and **bold** marks the main point", "@queued! **`a` is in the queue.** No worker is processing it yet."},
 	{"said", "@id/engine{,engine} text", "a caption that replaces the one above on the given engines or queues", "@queued/atomic **`a` is in the queue,** and the FIFO is empty."},
 	{"subject", "@@[!] part {, part}", "what the diagram emphasises in the step above: key NAME, metric NAME, server, fifo, store or heap [key], index [[name=]value], handler or worker [name], reflector, queue, dirty, processing, adds, read, failures, bucket, synced, channel, loop, factory [Type] or error; in a control loop, object Kind [name], watch Kind, cache Kind, handler Kind, channel, queue, worker, write or manager; ! marks a fault", "@@ key a"},
+	{"view", "@@view view", "the view that draws the step above; overrides the view header", "@@view tree"},
 	{"func", "@@func function {function}", "the client-go or controller-runtime function to list for the step above; overrides the func header", "@@func Typed.Add"},
 	{"note", "@@note function:line text", "plain text beside a line of that function, in the step above; above the first step, it applies to every step. Its id in a translation is function:line, and function:line:2 for the next note on that line", "@@note Typed.Add:249 The key joins the queue here."},
 	{"expect", "---- {newline [engine{,engine}: ] field=value {field=value}}", "assertions about the state after the step above, optionally for some engines or queues only; a blank line ends them. field~=value ignores order, * matches any value, 1s..2s is a range and ... matches any items. Three assertions take no value: synced, full (all unlisted fields are empty) and nothing (no handler or API calls)", "----\nq=[a]  d={a}  p={}\natomic: F=[]\n"},
@@ -489,6 +490,10 @@ func (p *parser) finish() error {
 	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
 		l.View = "all"
 	}
+	if err := p.checkShow(); err != nil {
+		return err
+	}
+	l.applyKind()
 	l.script = l.Items
 	l.stand(l.Queues[0])
 	p.line = len(l.lines)

@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/views"
 )
 
 func (p *parser) headerLine() (more bool, err error) {
@@ -88,7 +89,9 @@ func (p *parser) set(key, value string) (err error) {
 		l.Queues = queueAliases(words)
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
 	case "view":
-		l.View, err = value, oneOf(lessonViews...)
+		l.View, err = value, oneOf(views.Names...)
+	case "show":
+		l.Show = strings.Fields(strings.ReplaceAll(value, ",", " "))
 	case "func":
 		return p.selectFuncs(value)
 	case "side":
@@ -130,9 +133,7 @@ func (p *parser) set(key, value string) (err error) {
 			return p.fail("seed %q: expected a whole number such as 42", value)
 		}
 	case "resync":
-		if l.config.Resync, err = time.ParseDuration(value); err != nil || l.config.Resync < 0 {
-			return p.fail("resync %q: expected a duration such as 30s", value)
-		}
+		return p.resync(value)
 	case "pages":
 		if l.config.Pages, err = strconv.Atoi(value); err != nil || l.config.Pages < 1 {
 			return p.fail("pages %q: expected the number of objects per page, such as 2", value)

@@ -11,12 +11,20 @@ import (
 )
 
 // server reads "rv=10 p1@5/n1 p2@7/n2/u2": what the API server has before step 0.
+// The objects after a word such as kind=Node are of that kind.
 func (p *parser) server(words []string) error {
-	last := ""
+	last, kind := "", ""
 	for _, w := range words {
 		text := ""
 		if rv, ok := strings.CutPrefix(w, "rv="); ok {
 			last = "rv " + rv
+			continue
+		}
+		if name, ok := strings.CutPrefix(w, "kind="); ok {
+			if err := p.checkKind(name); err != nil {
+				return err
+			}
+			kind = name
 			continue
 		}
 		parts := strings.Split(w, "/")
@@ -34,6 +42,7 @@ func (p *parser) server(words []string) error {
 		if err != nil {
 			return p.fail("server: %q: expected name@rv/node/uid, as in p1@5/n1: %w", w, sim.Plain(err))
 		}
+		c.Kind = kind
 		p.l.Server = append(p.l.Server, c)
 	}
 	newest, err := p.orderObjects()

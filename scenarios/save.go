@@ -60,9 +60,7 @@ func save(id, title string, base *Lesson, w *sim.World) (string, error) {
 	if c.Pages != 0 {
 		head("pages", strconv.Itoa(c.Pages))
 	}
-	if c.Resync != 0 {
-		head("resync", c.Resync.String())
-	}
+	head("resync", resyncHeader(c))
 	if c.Detector {
 		head("detector", "on")
 	}

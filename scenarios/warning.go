@@ -43,6 +43,9 @@ func (l *Lesson) describeWarnings(warnings []warning, lang string) []*Error {
 	for _, w := range warnings {
 		text := explained(lang, w.kind+" warning", warningTexts[w.kind])
 		word := shorten(w.word)
+		if w.kind == "field" && l.config.Kind != "" {
+			text = strings.NewReplacer("a Pod", "the kind "+l.config.Kind, "Pod", l.config.Kind).Replace(text)
+		}
 		switch w.kind {
 		case "yaml":
 			word = ErrorText(lang, w.word)

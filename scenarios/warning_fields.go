@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/lookup"
 	"github.com/informerscope/informerscope/internal/objectfields"
 )
@@ -22,7 +23,8 @@ func (p *parser) checkIdentity(c sim.Command, o *cluster.Object) {
 
 // checkShape warns about a field that is not written as in a Pod, and reports whether there is one.
 func (p *parser) checkShape(call Call, o *cluster.Object) (warned bool) {
-	if key, meant := objectfields.Misplaced(o); key != "" {
+	isPod := cmp.Or(call.Command.Kind, p.l.config.ObjectKind()) == state.SimulatedType
+	if key, meant := objectfields.Misplaced(o); key != "" && isPod {
 		p.line = p.lineOfKey(call, key)
 		p.warn("misplaced", meant)
 		return true

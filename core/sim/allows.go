@@ -36,6 +36,8 @@ func (w *World) allows(c Command, v *verb) error {
 		return bad("%s's queue has no %s: set queue: %s in the header or the settings, or remove the command", w.cfg.Queue, v.name, v.queue)
 	case v.server && informerOf(w).server == nil:
 		return bad("the API server is external and read-only")
+	case w.cfg.IsOtherKind(c):
+		return w.allowsOther(c, bad)
 	case v.acts(c):
 		return w.canAct(c, c.Verb, bad)
 	}

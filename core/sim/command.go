@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -26,6 +27,7 @@ type Command struct {
 	Node string `json:"node,omitempty"` // its spec.nodeName
 	RV   string `json:"rv,omitempty"`   // resourceVersion to write at
 	UID  string `json:"uid,omitempty"`
+	Kind string `json:"kind,omitempty"` // of an object or a handler; "" is Config.Kind
 	Body string `json:"body,omitempty"` // YAML: the fields of a new object, or a merge patch
 
 	Text  string  `json:"text,omitempty"`  // script of a worker, knob, condition of run, arguments of a lookup, one line of YAML
@@ -81,6 +83,10 @@ func (c Command) String() string {
 		word(c.Verb)
 	}
 	f.print(c, word)
+	if c.Kind != "" {
+		afterName := min(slices.Index(words, c.Verb)+2, len(words))
+		words = slices.Insert(words, afterName, "kind="+c.Kind)
+	}
 	if c.Times > 1 {
 		word("x" + strconv.Itoa(c.Times))
 	}

@@ -60,6 +60,9 @@ func (w *World) Refuses(c Command) error {
 
 // once does what allows has allowed; its errors are the API server's.
 func (w *World) once(c Command, v *verb) error {
+	if w.cfg.IsOtherKind(c) {
+		return w.other(c.Kind).do(c)
+	}
 	if v.serve != nil {
 		s := informerOf(w).server
 		s.SetTime(w.now)

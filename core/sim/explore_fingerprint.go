@@ -38,6 +38,9 @@ func fingerprintOf(w *World, given []int) fingerprint {
 	}
 	if w.inf != nil {
 		fmt.Fprintln(&b, w.factory)
+		for _, o := range w.others {
+			fmt.Fprintln(&b, fingerprintOf(o.catchUp().inner, nil))
+		}
 		informerOf(w).fingerprint(&b)
 	}
 	h.Write([]byte(b.String())) // which never fails

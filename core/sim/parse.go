@@ -84,6 +84,7 @@ func parseCommand(text string) (Command, error) {
 	if v.who == nobody && c.Actor != "" && !v.writes() {
 		return c, fmt.Errorf("sim: %q: %s takes no actor: remove %s", text, c.Verb, c.Actor)
 	}
+	words = takeKind(&c, words)
 	return c, v.form.read(&c, words, func(what string) error {
 		return fmt.Errorf("sim: %s: expected %s", strings.Join(append([]string{c.Verb}, words...), " "), what)
 	})

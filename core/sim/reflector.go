@@ -311,7 +311,7 @@ func (f *informer) talk() {
 		for i := range list {
 			list[i] = list[i].Clone() // the wire makes objects of its own
 		}
-		f.tell(machine.In[object]{Kind: machine.ListAnswered, Gen: gen, List: list, RV: rv, Continue: token, Fault: machine.Fault(fault)})
+		f.tell(machine.In[object]{Kind: machine.ListAnswered, Gen: gen, List: list, RV: rv, Continue: token, Fault: f.fault(fault)})
 	case machine.DoWatch:
 		w, fault := f.server.Open(resource, f.question.RV, f.question.Initial)
 		f.watches++
@@ -319,7 +319,7 @@ func (f *informer) talk() {
 			f.watch, f.watching, f.watchGen, f.arrives = w, true, gen, 0
 			f.closes = f.w.now + f.question.Timeout
 		}
-		f.tell(machine.In[object]{Kind: machine.WatchOpened, Gen: gen, Fault: machine.Fault(fault)})
+		f.tell(machine.In[object]{Kind: machine.WatchOpened, Gen: gen, Fault: f.fault(fault)})
 	default:
 		f.listen()
 	}
@@ -339,7 +339,7 @@ func (f *informer) listen() {
 	}
 	obj, refused := f.transformed(ev)
 	f.news(machine.In[object]{Kind: machine.WatchEvent, Gen: f.watchGen, Type: int64(ev.Type),
-		Obj: obj, RV: ev.RV, End: ev.End, Fault: machine.Fault(ev.Fault)})
+		Obj: obj, RV: ev.RV, End: ev.End, Fault: f.fault(ev.Fault)})
 	if refused != nil {
 		f.refuse(ev, refused)
 	}

@@ -58,6 +58,9 @@ func (w *World) restart(c Command) {
 		}
 		f := informerOf(w)
 		f.latency, f.lists, f.watches, f.calls = old.latency, old.lists, old.watches, old.calls
+		for _, o := range w.others {
+			o.restart()
+		}
 	}
 	for _, k := range workers {
 		if !k.retired {

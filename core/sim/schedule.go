@@ -21,6 +21,8 @@ type actor struct {
 	gone bool
 	held bool // waits for release
 
+	yields bool // acts after the others that are due at the same time
+
 	source *engine.Actor // in a control loop
 
 	ready bool
@@ -53,6 +55,9 @@ func (w *World) refresh() {
 		if ok && (!a.ready || a.raw != at || a.what != what) {
 			w.order++
 			a.order, a.raw, a.at = w.order, at, max(at, w.now)
+			if a.yields {
+				a.order += 1 << 63
+			}
 		}
 		a.ready, a.what = ok, what
 	}

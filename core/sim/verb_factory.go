@@ -12,7 +12,7 @@ var factoryVerbs = []verb{
 		help: "get a type's informer from the factory: InformerFor Pod job",
 		allow: func(w *World, c Command, bad badly) error {
 			kind, _, _ := strings.Cut(c.Text, " ")
-			if err := w.factory.Check(kind); err != nil {
+			if err := w.factory.Check(kind, w.cfg.ObjectKind()); err != nil {
 				return bad("%v", err)
 			}
 			return nil
@@ -20,7 +20,8 @@ var factoryVerbs = []verb{
 		do: func(w *World, c Command) error {
 			kind, caller, _ := strings.Cut(c.Text, " ")
 			w.rec.Actor = w.rec.ActorID(caller)
-			w.factory.InformerFor(w.tap, kind)
+			period, isCustom := w.resyncOf(kind)
+			w.factory.InformerFor(w.tap, kind, period, isCustom)
 			return nil
 		},
 	},
@@ -30,9 +31,12 @@ var factoryVerbs = []verb{
 		named: "factory.Start()",
 		do: func(w *World, _ Command) error {
 			w.factory.Start(w.tap, func(kind string) {
-				// Run returns at once if the informer has run before.
-				if f := informerOf(w); kind == w.cfg.ObjectKind() && f.refl == nil {
+				f, isMain := informerOf(w), kind == w.cfg.ObjectKind()
+				switch {
+				case isMain && f.refl == nil: // Run returns at once if the informer has run before
 					f.start()
+				case !isMain && f.server != nil:
+					w.other(kind).start()
 				}
 			})
 			return nil

@@ -48,6 +48,9 @@ type Config struct {
 	Cluster bool
 	// Resync is how often handlers hear the whole store again; 0 is never.
 	Resync time.Duration
+	// CustomResync has the resync periods of the factory's informers by kind, like WithCustomResyncConfig.
+	// Other kinds get Resync. An entry for Kind must equal Resync, and other kinds then get the entry for "".
+	CustomResync map[string]time.Duration
 	// Base and Max of the exponential limiter; 0 is 5 ms and 1000 s.
 	Base, Max time.Duration
 	// FastSlow replaces the exponential limiter with an ItemFastSlowRateLimiter, unless it is zero.
@@ -114,6 +117,7 @@ type World struct {
 
 	waitingLoop *waitingloop.Loop // nil unless Config.Channels applies to the queue
 	factory     factory.Factory
+	others      []*otherKind
 
 	workers []*worker
 	auto    bool

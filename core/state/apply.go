@@ -57,7 +57,9 @@ func (s *State) story(e *trace.Event) {
 		s.restart()
 	case trace.Channels:
 		s.channels(e)
-	case trace.FactoryInformer, trace.FactoryStart:
+	case trace.OtherKind:
+		s.otherKind(e)
+	case trace.FactoryInformer, trace.FactoryStart, trace.FactoryResync:
 		s.factory(e)
 	case trace.Structure, trace.DirectCall, trace.DirectReturn:
 		s.direct(e)
@@ -74,6 +76,9 @@ func (s *State) restart() {
 		walked: old.walked, returned: old.returned, rec: old.rec, index: old.index, names: old.names}
 	for _, k := range old.Keys { // their places are known
 		s.Keys = append(s.Keys, Key{ID: k.ID})
+	}
+	for _, o := range old.Others {
+		s.Others = append(s.Others, OtherKind{Kind: o.Kind, Server: o.Server})
 	}
 	for _, w := range old.Workers {
 		s.Workers = append(s.Workers, Worker{Actor: w.Actor, Name: w.Name})
@@ -383,13 +388,12 @@ func (s *State) listener(e *trace.Event) {
 		if n.Kind == trace.NoteAdd && n.Flags&trace.NoteInitial != 0 {
 			l.Outstanding++
 		}
-		l.Pending = append(l.Pending, n)
+		l.push(n)
 	case trace.NoteTake:
 		if len(l.Pending) == 0 {
 			return
 		}
-		l.Hand, l.Busy = l.Pending[0], true
-		l.Pending = l.Pending[1:]
+		l.take()
 		s.Calls = bounded(append(s.Calls, Call{Handler: l.Name, Note: l.Hand, At: e.At}), MaxCalls)
 		s.CallCount++
 	case trace.NoteDone:

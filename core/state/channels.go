@@ -24,6 +24,30 @@ type Channels struct {
 // The oldest pending notification is not among them, because pop holds it.
 func (l *Listener) Ring() []Note { return l.Pending[min(1, len(l.Pending)):] }
 
+// initialRingSize is the number of slots that client-go gives a new listener.
+const initialRingSize = 1024
+
+// RingPosition returns the slot of the ring buffer that pop reads next, and the number of slots.
+func (l *Listener) RingPosition() (read, size int) {
+	return l.ringRead, initialRingSize << l.ringDoubled
+}
+
+func (l *Listener) push(n Note) {
+	if _, size := l.RingPosition(); len(l.Ring()) == size {
+		l.ringRead = 0
+		l.ringDoubled++
+	}
+	l.Pending = append(l.Pending, n)
+}
+
+func (l *Listener) take() {
+	if read, size := l.RingPosition(); len(l.Ring()) > 0 {
+		l.ringRead = (read + 1) % size
+	}
+	l.Hand, l.Busy = l.Pending[0], true
+	l.Pending = l.Pending[1:]
+}
+
 func (s *State) channels(e *trace.Event) {
 	c := &s.Channels
 	switch e.Op {

@@ -14,6 +14,8 @@ type FactoryEntry struct {
 	Type    string
 	Callers []uint16 // the actors that got it from InformerFor
 	Started bool
+	Resync  int64 // its default period, ns; 0 is never
+	Custom  bool  // WithCustomResyncConfig has set that period
 }
 
 func (s *State) factory(e *trace.Event) {
@@ -24,9 +26,12 @@ func (s *State) factory(e *trace.Event) {
 		s.Factory = append(s.Factory, FactoryEntry{Type: name})
 	}
 	entry := &s.Factory[i]
-	if e.Op == trace.FactoryStart {
+	switch {
+	case e.Op == trace.FactoryStart:
 		entry.Started = true
-	} else if !slices.Contains(entry.Callers, e.Actor) {
+	case e.Op == trace.FactoryResync:
+		entry.Resync, entry.Custom = e.A, e.After != 0
+	case !slices.Contains(entry.Callers, e.Actor):
 		entry.Callers = append(slices.Clip(entry.Callers), e.Actor) // clones share the old array
 	}
 }
@@ -57,6 +62,9 @@ func (r restater) factory() {
 	for _, entry := range r.s.Factory {
 		for i, actor := range entry.Callers {
 			r.note(r.s.At, trace.Event{Op: trace.FactoryInformer, Actor: actor, After: bit(i > 0)}, entry.Type)
+		}
+		if entry.Resync != 0 || entry.Custom {
+			r.note(r.s.At, trace.Event{Op: trace.FactoryResync, A: entry.Resync, After: bit(entry.Custom)}, entry.Type)
 		}
 		if entry.Started {
 			r.note(r.s.At, trace.Event{Op: trace.FactoryStart}, entry.Type)

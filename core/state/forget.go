@@ -38,7 +38,14 @@ func (s *State) Mark(live *trace.Live) {
 		live.Text(t.Key)
 		deltas(t.Deltas)
 	}
-	for _, h := range []Shelf{s.Store, s.Server.Objects, s.Refl.Collected} {
+	shelves := []Shelf{s.Store, s.Server.Objects, s.Refl.Collected}
+	for _, o := range s.Others {
+		shelves = append(shelves, o.Server, o.Cache)
+		for _, l := range o.Handlers {
+			live.Text(l.Hand.Key)
+		}
+	}
+	for _, h := range shelves {
 		for _, it := range h.Items {
 			live.Text(it.Key)
 			live.Object(it.Object, it.Old)

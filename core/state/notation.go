@@ -315,7 +315,7 @@ func Check(view, want string) error {
 	}
 	need := byte('[')
 	switch view {
-	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node", "ring", "factory", "started", "found":
+	case "d", "p", "rq", "S", "I", "pend", "heard", "resync", "list", "wire", "node", "ring", "factory", "started", "others", "found":
 		need = '{'
 	case "rv", "synced", "woke", "examined":
 		need = 0

@@ -43,6 +43,7 @@ func (j *projector) restate(r *replica, c trace.ComponentID) {
 	of("heap").channels()
 	world := of("world")
 	world.factory()
+	world.others()
 	world.structure()
 	for _, b := range s.Broken {
 		world.note(s.At, trace.Event{Op: trace.Broken, Key: b.Key}, b.Sentence)

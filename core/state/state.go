@@ -34,6 +34,7 @@ type State struct {
 	FastSlow FastSlow
 	Channels Channels
 	Factory  []FactoryEntry // in the order of their creation
+	Others   []OtherKind
 
 	Structure Structure // zero unless the scenario calls one structure directly
 
@@ -201,6 +202,8 @@ type Listener struct {
 	Asked       int64 // the resync period that it asked for, ns; 0 is none
 	Period      int64 // the one it got; 0 is never
 	Due         int64 // when its next resync is due, ns; of no meaning where Period is 0
+
+	ringRead, ringDoubled int // see RingPosition
 }
 
 // Reflector is what the list/watch loop is doing.
@@ -426,6 +429,7 @@ func (s *State) Clone() *State {
 	c.heapIndex = nil
 	c.Channels.Sent = slices.Clone(s.Channels.Sent)
 	c.Factory = slices.Clone(s.Factory)
+	c.Others = cloneOthers(s.Others)
 	c.totals.Processing = slices.Clone(s.totals.Processing)
 	c.Keys, c.Queue, c.Heap = slices.Clone(s.Keys), slices.Clone(s.Queue), slices.Clone(s.Heap)
 	c.FIFO.Tape, c.FIFO.Out = slices.Clone(s.FIFO.Tape), slices.Clone(s.FIFO.Out)

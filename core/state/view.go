@@ -12,7 +12,7 @@ import (
 // Views are the names of the aspects that View prints, in the order of a full line. heap is
 // what waits, soonest first; array is the same in the order of the binary heap.
 var Views = []string{"q", "d", "p", "heap", "array", "rq", "F", "S", "I", "pend", "heard", "resync", "list", "wire", "rv", "synced", "calls", "api", "node", "panic",
-	"ring", "chan", "woke", "factory", "started", "found", "examined"}
+	"ring", "chan", "woke", "factory", "started", "others", "found", "examined"}
 
 // View prints one aspect without its name: "[a b]", "{a:W1}", "10". Sets are sorted by
 // text, lines keep their order. calls and api print what happened after the marks that a
@@ -32,6 +32,8 @@ func (s *State) View(name string, callMark, apiMark int) string {
 		return s.channelView(name)
 	case "factory":
 		return s.factoryView()
+	case "others":
+		return s.othersView()
 	case "started":
 		return s.startedView()
 	case "rv":

@@ -75,6 +75,10 @@ func (e *Event) Case() Case {
 		if e.After != 0 {
 			return CaseAgain
 		}
+	case OtherKind:
+		if int(e.Before) < len(otherCases) {
+			return otherCases[e.Before]
+		}
 	case LimitToken:
 		if e.Key == 0 {
 			return CaseFilled

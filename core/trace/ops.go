@@ -127,6 +127,13 @@ const (
 	// arena. Val is the outcome.
 	DirectReturn
 
+	// FactoryResync follows the creation of the informer of the type Val, whose resync period is A ns. After is 1
+	// if the type has a period of its own.
+	FactoryResync
+	// OtherKind fires when something happens to an object or the informer of the kind Val, which is not the kind
+	// that the other ops describe. Before is an index into its cases, A a resourceVersion, and Actor a handler.
+	OtherKind
+
 	ops
 )
 
@@ -333,6 +340,8 @@ var opInfos = [...]Info{
 	LimitFastSlow:   {Name: "limiter.fastslow", Group: GroupLimiter, Weight: 1, Folds: true, A: "wait", B: "every", Val: "attempts"},
 	FactoryInformer: {Name: "informer-for", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
 	FactoryStart:    {Name: "start-factory", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
+	FactoryResync:   {Name: "resync-period", Group: GroupStory, Weight: 30, Folds: true, A: "period", Val: "kind", After: "custom"},
+	OtherKind:       {Name: "other-kind", Group: GroupStory, Weight: 29, Folds: true, A: "rv", Val: "kind", Before: "case", Cases: otherCases},
 
 	Structure:    {Name: "structure", Group: GroupStory, Weight: 1, Folds: true, Val: "name", After: "knownObjects emitReplaced"},
 	DirectCall:   {Name: "call", Group: GroupStory, Weight: 2, Folds: true, A: "list", B: "count", Val: "method", After: "resumed"},

@@ -162,6 +162,8 @@ func (l *line) flags(e Event, info *Info) {
 	l.set(e.After, info.After)
 	if verb := e.Verb(); verb != "" {
 		l.field(info.Before, verb)
+	} else if info.Before == "case" {
+		l.field("case", string(e.Case()))
 	} else if info.Before != "call" {
 		l.set(e.Before, info.Before)
 	}

@@ -1,6 +1,7 @@
 package versions
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -155,7 +156,7 @@ func (d *driver) do(c *scenarios.Call) (err error) {
 	}
 	cmd := c.Command
 	v, _ := sim.VerbNamed(cmd.Verb)
-	own := byItself(cmd)
+	own := byItself(cmd) || d.config.IsOtherKind(cmd) && !v.Server // the oracle has one informer
 	switch {
 	case undriven[cmd.Verb] != "" && (v.Queue == "" || v.Queue != d.config.Queue):
 		return fmt.Errorf("%s has no counterpart: %s", cmd, undriven[cmd.Verb])
@@ -218,6 +219,9 @@ func says(cmd sim.Command) string {
 // tell sends a command; own ones client-go does without being told, and only comes to rest.
 func (d *driver) tell(c *scenarios.Call, own bool, pairs ...string) (string, error) {
 	cmd := c.Command
+	if cmd.Verb == "InformerFor" && strings.HasPrefix(cmd.Text, d.config.ObjectKind()+" ") {
+		pairs = append(pairs, "main", "true")
+	}
 	if cmd.Verb == "add-index" {
 		cmd.Text = kubectlIndexes(cmd.Text)
 	}
@@ -314,6 +318,10 @@ func (d *driver) serve(cmd sim.Command) (err error) {
 		return nil
 	}
 	for range max(cmd.Times, 1) {
+		if d.config.IsOtherKind(cmd) { // the informer sees only that the resourceVersion advances
+			_ = d.server.Skip(cmp.Or(trace.Number(cmd.RV), trace.Number(d.server.RV())+1)) // version 1 needs no skip
+			continue
+		}
 		err = errors.Join(err, sim.Serve(d.server, cmd, true))
 	}
 	return err

@@ -51,3 +51,11 @@ func Path(kind string) string {
 func IsClusterScoped(kind string) bool {
 	return slices.Contains(strings.Fields("Node Namespace PersistentVolume StorageClass ClusterRole ClusterRoleBinding CustomResourceDefinition"), kind)
 }
+
+// InListerCall returns a call such as Pods("shop").List() for another kind. It leaves other text as it is.
+func InListerCall(call, kind string) string {
+	if rest, ok := strings.CutPrefix(call, "Pods("); ok {
+		return Plural(kind) + "(" + rest
+	}
+	return call
+}

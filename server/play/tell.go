@@ -99,7 +99,7 @@ func (p *teller) title() {
 
 // views are what a state line may name, in its order; the queue's are always there where
 // there are workers, the store is where there is an informer.
-var views = []string{"q", "d", "p", "heap", "rq", "F", "S", "I", "pend", "rv", "chan", "factory", "started"}
+var views = []string{"q", "d", "p", "heap", "rq", "F", "S", "I", "pend", "rv", "chan", "factory", "started", "others"}
 
 // step prints one step: its number and command, what is said about it, the state, and what
 // changed.

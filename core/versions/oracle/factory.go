@@ -1,13 +1,11 @@
 package oracle
 
-import "strings"
-
 // The oracle does not link client-go's factory, which would add every API group to each build. It only
-// runs its informer when a factory would, and cannot answer the views factory and started.
+// runs its informer when a factory would, and cannot answer the views factory, started and others.
 // The tests of core/sim/internal/factory compare those with the real factory.
 
 func (r *informer) informerFor(l line) (string, error) {
-	if strings.HasPrefix(l.args["text"], "Pod ") {
+	if l.args["main"] != "" {
 		r.inFactory = true
 	}
 	return "", nil
