@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 // Place is where somebody writes in a scenario, and what is known there.
@@ -44,10 +45,12 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 		options = inHeader(lang, lines, done)
 	case strings.HasPrefix(done, "@@func "):
 		options = funcOptions("")
+	case done == "@@view ":
+		options = inHeader(lang, lines, "view: ")
 	case done == "@@note ":
 		options = funcOptions(":")
 	case done == "" && strings.HasPrefix(typed, "@@"):
-		options = []Option{{"@@ ", rule(lang, "subject")}, {"@@func ", rule(lang, "func")}, {"@@note ", rule(lang, "note")}}
+		options = []Option{{"@@ ", rule(lang, "subject")}, {"@@func ", rule(lang, "func")}, {"@@note ", rule(lang, "note")}, {"@@view ", rule(lang, "view")}}
 	case declared != nil && !prose:
 		options = completeLoop(lang, at, declared, holds, done)
 	case holds:
@@ -59,6 +62,8 @@ func Complete(lang string, at Place) (typed string, options []Option) {
 		if strings.Count(done, " ") > 1 {
 			options = []Option{{Text: "on"}, {Text: "off"}}
 		}
+	case !prose && structureIn(above) != "":
+		options = inCall(lang, lines, done)
 	case !prose:
 		options = inCommand(lang, lines, at, done)
 	}
@@ -95,13 +100,17 @@ func inHeader(lang string, lines []string, done string) (all []Option) {
 
 // headerValues are what keys without fields can have.
 var headerValues = map[string][]string{
-	"engines":    engines,
-	"view":       lessonViews,
-	"side":       lessonSides,
-	"details":    lessonDetails,
-	"track":      tracks,
-	"level":      levels,
-	"invariants": promiseNames(),
+	"engines":       engines,
+	"view":          viewname.All,
+	"show":          partsOf(viewname.All),
+	"side":          lessonSides,
+	"details":       lessonDetails,
+	"structure":     sim.Structures(),
+	"known":         {"none"},
+	"emit-replaced": {"on", "off"},
+	"track":         tracks,
+	"level":         levels,
+	"invariants":    promiseNames(),
 }
 
 func inHeld(lang string, at Place, done string) (all []Option) {

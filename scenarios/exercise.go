@@ -89,7 +89,7 @@ func (p *parser) headerKeys() []string {
 // allows sees that the verbs exist.
 func (p *parser) allows(verbs []string) error {
 	for _, v := range verbs {
-		if _, ok := sim.VerbNamed(v); !ok {
+		if _, ok := sim.VerbNamed(v); !ok && !isMethod(v) {
 			var names []string
 			for _, v := range sim.Verbs() {
 				names = append(names, v.Name)

@@ -34,6 +34,8 @@ func (l *Lesson) Filled(most uint64) (string, error) {
 	lines, views := l.updated(runs...), viewsWritten
 	if l.program != nil {
 		views = loopViewsWritten
+	} else if l.config.Structure != "" {
+		views = structureViews
 	}
 	for n := range l.Items {
 		it := &l.Items[n]
@@ -64,6 +66,12 @@ var viewsWritten = []string{"q", "d", "p", "heap", "rq", "S", "I", "rv", "calls"
 // stands is what is written of a state: the queue always, and the rest where something stands there.
 func stands(s *state.State, calls, api int) map[string]string {
 	all := map[string]string{}
+	if s.Structure.Name != "" {
+		all["S"] = s.View("S", calls, api)
+	}
+	if s.Structure.Name == state.LoneFIFO {
+		all["F"] = s.View("F", calls, api)
+	}
 	for _, v := range viewsWritten {
 		value := s.View(v, calls, api)
 		if queue := v == "q" || v == "d" || v == "p"; queue || value != "[]" && value != "{}" && value != "" {

@@ -33,7 +33,9 @@ func explained(lang, name, english string) string {
 }
 
 // VerbHelp is what a verb does.
-func VerbHelp(lang string, v sim.Verb) string { return explained(lang, v.Name, v.Help) }
+func VerbHelp(lang string, v sim.Verb) string {
+	return explained(lang, v.Structure+"."+v.Name, explained(lang, v.Name, v.Help))
+}
 
 // HeaderHelp is what a header key says.
 func HeaderHelp(lang string, h Header) string { return explained(lang, h.Key+":", h.Help) }

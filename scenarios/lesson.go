@@ -47,7 +47,8 @@ type Lesson struct {
 	Tags     []string
 	Engines  []string // those it runs on; the last is the default of the page
 	Queues   []string // those it is told on; the first is the default
-	View     string   // "workqueue", "fifo", "store", "heap", "tree", "all"
+	View     string   // "workqueue", "fifo", "store", "heap", "tree", "all", or a close-up such as "index"
+	Show     []string // the parts of a close-up to draw; nil is those in use
 	Side     string   // "metrics": what is unfolded from the start; "" is nothing
 	Workers  []string
 	Sources  []string // why we teach this: files and threads
@@ -112,6 +113,7 @@ type Item struct {
 	Beat    string // id
 	Marker  bool
 	Subject string // the parts of the diagram to emphasise, separated by commas, after a ! if they show a fault
+	View    string // draws this step instead of the lesson's View, unless it is ""
 	Bug     *Bug
 	Expect  []Expect
 
@@ -243,7 +245,7 @@ func (l *Lesson) Config(engine string) sim.Config {
 		c.Queue = sim.ClientGoQueue
 	}
 	c.Engine = engine
-	c.Cluster = engine != "workqueue"
+	c.Cluster = engine != "workqueue" && c.Structure == ""
 	return c
 }
 

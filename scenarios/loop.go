@@ -105,7 +105,8 @@ func (p *parser) loopHeader(key, value string) error {
 		advice = "declare objects below the header, as in object Pod web"
 	case "limiter":
 		advice = "set RateLimiter in the controller"
-	case "indexes", "transform", "start", "pages", "detector", "channels", "kind", "allow":
+	case "indexes", "transform", "start", "pages", "detector", "channels", "show", "kind", "allow":
+	case "structure", "known", "emit-replaced":
 	case "engines":
 		if !strings.Contains(value, "workqueue") {
 			return nil

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -97,6 +98,7 @@ func normalizeHeader(line string) string {
 	if !ok {
 		value = strings.TrimPrefix(value, "：")
 	}
+	key = cmp.Or(headerAliases[key], key)
 	if _, known := HeaderNamed(key); !known {
 		return line
 	}
@@ -179,11 +181,11 @@ func normalizeQuestion(text string) string {
 
 // normalizeCommand also converts call syntax, such as AddAfter(a, 5s), to words.
 func (p *parser) normalizeCommand(line string) string {
-	if strings.Contains(line, "add-index ") {
+	if strings.Contains(line, "add-index ") || strings.HasPrefix(line, "AddIndexers ") {
 		line = objectpath.Tidy(line)
 	}
 	words := strings.Fields(line)
-	if strings.ContainsAny(line, "(（") {
+	if strings.ContainsAny(line, "(（") && p.structure() == "" {
 		if m := callSyntax.FindStringSubmatch(strings.Join(words, " ")); m != nil && !isVerb(m[2]) && isVerb(m[3]) {
 			args := strings.NewReplacer(", priority ", " prio=", ",", " ", "，", " ").Replace(m[4])
 			words = strings.Fields(m[1] + m[2] + " " + m[3] + " " + args + m[5])

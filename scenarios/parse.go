@@ -258,12 +258,12 @@ func (p *parser) step(text string) (err error) {
 			return err
 		}
 	}
-	line, err := sim.ParseLine(command)
+	line, err := sim.ParseLineFor(p.structure(), command)
 	if p.l.program != nil {
 		if err := p.checkLoopCommand(command, line.Command); err != nil {
 			return err
 		}
-	} else if err == nil && !isVerb(line.Verb) {
+	} else if err == nil && !isVerb(line.Verb) && p.structure() == "" {
 		return p.fail("%s needs a controller: add a block that starts with controller NAME {", line.Verb)
 	}
 	if err != nil {
@@ -391,7 +391,7 @@ func isStep(text string) bool {
 
 func (p *parser) expectation() error {
 	text := p.text
-	if isStep(text) {
+	if isStep(text) || p.isCall(text) {
 		return p.fail("the step %q is inside an assertion block: add a blank line above it", text)
 	}
 	p.l.asserted[p.line] = text
@@ -494,6 +494,9 @@ func (p *parser) finish() error {
 		return err
 	}
 	l.applyKind()
+	if err := p.finishStructure(); err != nil {
+		return err
+	}
 	l.script = l.Items
 	l.stand(l.Queues[0])
 	p.line = len(l.lines)

@@ -42,7 +42,7 @@ func (p *parser) useFields(index string, fields []objectfields.Field) {
 // useCommand notes what the command on the current line reads.
 func (p *parser) useCommand(c *sim.Command) error {
 	p.readsFields = p.readsFields || lookup.IsVerb(c.Verb)
-	if c.Verb != "add-index" {
+	if c.Verb != "add-index" && c.Verb != "AddIndexers" {
 		return nil
 	}
 	c.Text = objectfields.ExpandIndex(c.Text)
@@ -60,7 +60,9 @@ func (p *parser) checkFields() error {
 	for _, item := range p.l.Items {
 		for _, call := range item.Calls {
 			c := call.Command
-			if c.Verb != "create" && c.Verb != "update" {
+			if c.Verb == "Index" || p.structure() != "" && c.Key != "" {
+				c, _ = c.Argument() // the line was parsed before
+			} else if c.Verb != "create" && c.Verb != "update" {
 				continue
 			}
 			if err, invalid := errors.AsType[*objectfields.YAMLError](objectfields.CheckYAML(c.Body)); invalid {

@@ -9,7 +9,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/objectfields"
-	"github.com/informerscope/informerscope/internal/views"
+	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 func (p *parser) headerLine() (more bool, err error) {
@@ -41,7 +41,7 @@ func (p *parser) headerLine() (more bool, err error) {
 // noHeader says what a line of the header lacks.
 func (p *parser) noHeader(text, key string, pair bool) error {
 	switch {
-	case len(p.header) > 0 && isStep(text):
+	case len(p.header) > 0 && (isStep(text) || p.isCall(text)):
 		return p.fail("the step %q is in the header: add a blank line above it", text)
 	case len(p.header) == 0 && sim.Suggest(key, headerKeys) == "":
 		return p.fail("a scenario cannot start with %q: %s", text, begin)
@@ -89,7 +89,7 @@ func (p *parser) set(key, value string) (err error) {
 		l.Queues = queueAliases(words)
 		return p.listed(key, words, sim.Queues(), strings.Join(sim.Queues(), ", ")+" or both")
 	case "view":
-		l.View, err = value, oneOf(views.Names...)
+		l.View, err = value, oneOf(viewname.All...)
 	case "show":
 		l.Show = strings.Fields(strings.ReplaceAll(value, ",", " "))
 	case "func":
@@ -140,6 +140,18 @@ func (p *parser) set(key, value string) (err error) {
 		}
 	case "detector":
 		l.config.Detector, err = value == "on", oneOf("on", "off")
+	case "structure":
+		l.config.Structure = structureNamed(value)
+		if l.config.Structure == "" {
+			return oneOf(sim.Structures()...)
+		}
+	case "known":
+		return p.known(words)
+	case "emit-replaced":
+		l.config.LegacySync = value == "off" || value == "false"
+		if value != "true" && value != "false" {
+			return oneOf("on", "off")
+		}
 	case "channels":
 		l.config.Channels, err = value == "on", oneOf("on", "off")
 	case "limiter":

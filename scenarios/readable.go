@@ -94,6 +94,9 @@ func (p *parser) names(key string, words []string, most int, check func(string) 
 
 // bounded refuses a command with a name that is too long, and a script that does too much.
 func (p *parser) bounded(c sim.Command, keys int) error {
+	if c.Verb == "Replace" { // sim limits the list
+		c.Text = ""
+	}
 	for _, name := range []struct{ what, text string }{{"a key", c.Key}, {"a name", c.Name}, {"a namespace", c.NS},
 		{"a node", c.Node}, {"a uid", c.UID}, {"an actor", c.Actor}, {c.Verb, c.Text}} {
 		if err := p.fits(name.what, name.text, MaxName); err != nil {

@@ -37,6 +37,11 @@ func save(id, title string, base *Lesson, w *sim.World) (string, error) {
 		b.WriteString(loopHead(c) + base.sharedMentions())
 		return saveSteps(id, &b, w)
 	}
+	if c.Structure != "" {
+		structureHeader(c, head)
+		b.WriteString("\n" + base.sharedMentions())
+		return saveSteps(id, &b, w)
+	}
 	if informer {
 		head("track", "informer")
 		head("view", "all")

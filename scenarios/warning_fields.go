@@ -72,7 +72,8 @@ func (p *parser) checkLookups(objects []*cluster.Object) {
 	for _, item := range p.l.Items {
 		for _, call := range item.Calls {
 			verb := call.Command.Verb
-			if !lookup.IsVerb(verb) || verb == "List" || call.Result != "" {
+			namesIndex := lookup.IsVerb(verb) && verb != "List" && verb != "GetIndexers"
+			if !namesIndex || call.Result != "" {
 				continue
 			}
 			q, _ := lookup.Parse(verb, call.Command.Text) // the line was parsed before
@@ -80,7 +81,8 @@ func (p *parser) checkLookups(objects []*cluster.Object) {
 			switch known := values[q.Index]; {
 			case known == nil:
 				p.warn("index", q.Index)
-			case verb != "ListIndexFuncValues" && known.Exclude(q.Value) && !assertsLookup(item):
+			case verb == "ListIndexFuncValues" || verb == "Index":
+			case known.Exclude(q.Value) && !assertsLookup(item):
 				p.warn("value", known.String())
 			}
 		}

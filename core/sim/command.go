@@ -68,7 +68,9 @@ func (c Command) String() string {
 		}
 	}
 	f := formNone // of what is no verb
-	if v := verbs[c.Verb]; v != nil {
+	if c.isCall() {
+		f.print = printCall
+	} else if v := verbs[c.Verb]; v != nil {
 		f = v.form
 	} else if _, ok := parseLoopCommand(c.Verb); ok {
 		f = formUntil // prints Text
@@ -98,6 +100,8 @@ func (c Command) Called(result string) string {
 	name := ""
 	words := steplabel.Command{Verb: c.Verb, Actor: c.Actor, Key: c.Key, Name: c.Name, RV: c.RV, Text: c.Text, After: c.After, Priority: c.Priority}
 	switch v := verbs[c.Verb]; {
+	case c.isCall():
+		name = c.callLabel()
 	case v == nil:
 	case v.called != nil:
 		name = v.called(words, result)

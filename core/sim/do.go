@@ -15,11 +15,8 @@ func (w *World) Do(c Command) error {
 		w.result = ""
 		return run()
 	}
-	v := verbs[c.Verb]
-	if v == nil {
-		return unknownVerb{first: c.Verb}
-	}
-	if err := w.allows(c, v); err != nil {
+	v, err := w.accept(&c)
+	if err != nil {
 		return err
 	}
 	w.result = ""
@@ -36,7 +33,6 @@ func (w *World) Do(c Command) error {
 		actor = w.rec.ActorID(c.Actor)
 	}
 	w.began(actor, c.String())
-	err := error(nil)
 	for range max(c.Times, 1) {
 		if err = w.once(c, v); err != nil || w.full() {
 			break
@@ -52,10 +48,22 @@ func (w *World) Refuses(c Command) error {
 		_, err := w.prepareLoop(c)
 		return err
 	}
-	if v := verbs[c.Verb]; v != nil {
-		return w.allows(c, v)
+	_, err := w.accept(&c)
+	return err
+}
+
+// accept returns the verb of a command that is possible now. It respells the call of a structure.
+func (w *World) accept(c *Command) (*verb, error) {
+	v := verbs[c.Verb]
+	switch {
+	case w.lone != nil && c.Verb != "run":
+		return w.lone.accept(c)
+	case v == nil:
+		return nil, unknownVerb{first: c.Verb}
+	case c.isCall():
+		return nil, needsStructure(*c)
 	}
-	return unknownVerb{first: c.Verb}
+	return v, w.allows(*c, v)
 }
 
 // once does what allows has allowed; its errors are the API server's.

@@ -107,13 +107,15 @@ func (v Verb) Line(value func(name string) string) string {
 	}
 	words, actor, verb := own(), own(FieldActor), v.Name
 	switch {
-	case verbs[v.Name].form.script:
+	case v.isScript():
 		verb, actor = verb+" "+actor+" =", ""
 	case strings.HasPrefix(words, "("): // error(410)
 		verb, words = verb+words, ""
 	}
 	return strings.Join(strings.Fields(strings.Join([]string{own(FieldWait), actor, verb, words, own(FieldTimes)}, " ")), " ")
 }
+
+func (v Verb) isScript() bool { return verbs[v.Name] != nil && verbs[v.Name].form.script }
 
 // maxChoice bounds what a form lists of a field's values, in bytes.
 const maxChoice = 40
@@ -137,7 +139,7 @@ func (v Verb) Form() string {
 		b.WriteString(text)
 	}
 	word := func(s string) { put(Field{Of: []string{s}, Must: true}) }
-	script := verbs[v.Name].form.script
+	script := v.isScript()
 	if script {
 		word(v.Name)
 	}

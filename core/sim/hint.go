@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/sim/internal/plainerror"
 	"github.com/informerscope/informerscope/internal/suggest"
@@ -39,6 +40,9 @@ type unknownVerb struct{ first, next string }
 func (u unknownVerb) Error() string {
 	if _, ok := parseLoopCommand(u.first); ok {
 		return "sim: " + u.first + " needs a scenario that declares a controller"
+	}
+	if name, _, _ := strings.Cut(u.first, "("); looksLikeCall(name) && verbs[strings.ToLower(name)] == nil {
+		return needsStructure(Command{Verb: name}).Error()
 	}
 	names, word := verbNames(), u.first
 	// "W1 Gett": the actor is fine, the verb is not.

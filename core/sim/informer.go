@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,13 +9,24 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/objectfields"
 )
 
 type object = *cluster.Object
 
 // resource is where the API server keeps the informer's objects, whatever their kind.
 const resource = "pods"
+
+var objectMeta = machine.Meta[object]{
+	Key: func(o object) (string, error) {
+		if o == nil { // the transform could not take it
+			return "", errNoObject
+		}
+		return o.Key(), nil
+	},
+	RV:  func(o object) string { return o.RV },
+	UID: func(o object) string { return o.UID },
+	Ref: cluster.Ref,
+}
 
 // informer is everything from the API server to the handlers.
 type informer struct {
@@ -25,13 +35,10 @@ type informer struct {
 	server   *cluster.Cluster // nil when live
 	meta     machine.Meta[object]
 	fifo     machine.FIFO[object]
-	index    *machine.Index[object]
-	readers  []objectfields.Index // the indexes, and the paths that the transform tests
 	shared   *machine.Informer[object]
 	handlers []*handler
 	joins    []Command // add-handler and remove-handler that wait for the batch under way
 
-	storeTap     trace.Tap
 	fifoTap      trace.Tap
 	transform    func(object) (object, error) // nil is none
 	detector     *detector                    // nil: nobody looks
@@ -40,6 +47,7 @@ type informer struct {
 	batch        machine.Batch[object]        // and what is in it
 	written      int                          // deltas of it
 	reflector
+	indexer
 }
 
 // informerOf returns the informer of w, or nil. The type of World does not mention it. Otherwise each package
@@ -52,25 +60,11 @@ func informerOf(w *World) *informer {
 // newInformer makes the informer, over an API server or, where that is nil, one outside.
 func (w *World) newInformer(e *machine.Engine, server *cluster.Cluster) error {
 	f := &informer{w: w, engine: e, server: server}
-	f.meta = machine.Meta[object]{
-		Key: func(o object) (string, error) {
-			if o == nil { // the transform could not take it
-				return "", errNoObject
-			}
-			return o.Key(), nil
-		},
-		RV:  func(o object) string { return o.RV },
-		UID: func(o object) string { return o.UID },
-		Ref: cluster.Ref,
-	}
+	f.meta = objectMeta
 	f.reflTap = w.rec.AddPart("reflector", "reflector")
 	f.fifoTap = w.rec.AddPart("fifo", "fifo "+e.Name)
-	f.storeTap = w.rec.AddPart("store", "store")
-	f.index = machine.NewIndex(f.storeTap, f.meta)
-	for _, spec := range w.cfg.Indexes {
-		if err := f.declare(spec); err != nil {
-			return err
-		}
+	if err := f.openIndexer(w); err != nil {
+		return err
 	}
 	if err := f.setTransform(w.cfg.Transform); err != nil {
 		return err
@@ -326,15 +320,7 @@ func (f *informer) addIndex(spec string) {
 		f.w.result = "stopped"
 		return
 	}
-	err := f.declare(spec)
-	var failed machine.IndexError
-	switch f.w.result = "added"; {
-	case errors.As(err, &failed): // what is stored goes through it at once
-		f.w.result = "panic"
-		f.w.crash(failed.Key, failed.Error())
-	case err != nil:
-		f.w.result = "conflict"
-	}
+	f.addIndexer(f.w, spec)
 }
 
 func (f *informer) handler(id machine.HandlerID) *handler {

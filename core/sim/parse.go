@@ -14,7 +14,17 @@ import (
 // ParseCommand reads one command: "Add a", "Add a x10", "W1 Get", "W1 Done a",
 // "AddAfter a 5s", "create p1@5 n1", "reflector read", "worker W1 = get, sleep 3s, ok".
 // Errors name the word that was not understood and what would have been.
+// It also reads the calls of a structure, as Command.String prints them; see ParseLineFor.
 func ParseCommand(text string) (Command, error) {
+	c, err := parseVerb(text)
+	if err != nil && looksLikeCall(text) {
+		return parseCall("", text)
+	}
+	return c, err
+}
+
+// parseVerb reads a command of a World without a Config.Structure.
+func parseVerb(text string) (Command, error) {
 	c, err := parseCommand(text)
 	// A worker or handler can have the name of a control loop verb, so the other reading comes first.
 	if err != nil || c.Actor != "" && verbs[c.Verb].writes() {
@@ -134,7 +144,20 @@ func ParseInline(text string) ([]Line, error) {
 }
 
 // ParseLine reads a command that may begin with the time to pass before it: "+2s W1 Done a".
-func ParseLine(text string) (l Line, err error) {
+func ParseLine(text string) (l Line, err error) { return parseLine(text, ParseCommand) }
+
+// ParseLineFor is ParseLine for a World with that Config.Structure, which can be "". A call can have
+// parentheses and any letter case: "replace(a, c)".
+func ParseLineFor(structure, text string) (Line, error) {
+	return parseLine(text, func(text string) (Command, error) {
+		if structure == "" || strings.HasPrefix(text, "run ") {
+			return parseVerb(text)
+		}
+		return parseCall(structure, text)
+	})
+}
+
+func parseLine(text string, parse func(string) (Command, error)) (l Line, err error) {
 	if rest, ok := strings.CutPrefix(strings.TrimSpace(text), "+"); ok {
 		word, rest, _ := strings.Cut(rest, " ")
 		if l.Wait, err = duration(word); err != nil {
@@ -142,7 +165,7 @@ func ParseLine(text string) (l Line, err error) {
 		}
 		text = rest
 	}
-	l.Command, err = ParseCommand(text)
+	l.Command, err = parse(text)
 	return l, err
 }
 

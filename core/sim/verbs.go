@@ -94,6 +94,7 @@ type Verb struct {
 	Server     bool   // it happens at the API server
 	Informer   bool   // it needs an informer
 	Queue      string // it needs this queue; "" is any
+	Structure  string // that has it as a method; "" for any other verb
 	At         Group
 	Fields     []Field // what is filled in; see Line
 }

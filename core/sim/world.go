@@ -70,6 +70,15 @@ type Config struct {
 	// MaxEvents is how many events the Recorder keeps; 0 is all. A World that forgets keeps no
 	// log of its commands either: there is no beginning to replay from.
 	MaxEvents int
+	// Structure is "DeltaFIFO" or "Indexer". The World then has only that structure, and its commands are
+	// those of Methods. Of the fields above, Kind, MaxEvents and an Indexer's Indexes apply.
+	Structure string
+	// Known are the first objects of the Indexer, or of the DeltaFIFO's knownObjects: "a", "ns/b@7/n1".
+	Known []string
+	// NoKnownObjects leaves the DeltaFIFO's knownObjects nil.
+	NoKnownObjects bool
+	// LegacySync turns the DeltaFIFO's EmitDeltaTypeReplaced off.
+	LegacySync bool
 	// Program declares kinds, objects and controllers in the scenario language. If it is set, the World
 	// simulates a controller-runtime manager. Engine then defaults to the newest and Queue to
 	// "priority". Seed, Shuffle, Resync and MaxEvents apply, and the other fields above do not.
@@ -126,6 +135,8 @@ type World struct {
 
 	inf any // see informerOf; nil in a workqueue world
 
+	lone loneStructure // replaces the informer if there is a Config.Structure
+
 	loop *engine.Engine // replaces the queue, the workers and the informer if there is a Program
 
 	check  *trace.Checker
@@ -137,6 +148,9 @@ type World struct {
 func New(cfg Config) (*World, error) {
 	if cfg.Program != "" {
 		cfg.Engine, cfg.Queue, cfg.Workers = cmp.Or(cfg.Engine, Newest()), cmp.Or(cfg.Queue, PriorityQueue), []string{}
+	}
+	if cfg.Structure != "" {
+		cfg.Engine, cfg.Workers = StructureEngine(cfg.Structure), []string{}
 	}
 	if cfg.Engine == "" {
 		cfg.Engine = "workqueue"
@@ -177,6 +191,10 @@ func New(cfg Config) (*World, error) {
 	}
 	w.newQueue()
 	switch e := machine.EngineNamed(cfg.Engine); {
+	case cfg.Structure != "":
+		if err := w.newStructure(); err != nil {
+			return nil, err
+		}
 	case cfg.Engine == "workqueue":
 	case e == nil:
 		return nil, fmt.Errorf("sim: unknown engine %q: expected workqueue, %s", cfg.Engine, either(AllEngines()))

@@ -56,6 +56,12 @@ func (s *State) Mark(live *trace.Live) {
 		live.Text(p.Keys...)
 	}
 	live.List(s.Lookup.Found)
+	live.Text(s.Lookup.Key)
+	for _, c := range []*DirectCall{&s.Structure.Call, &s.Structure.Waker} {
+		live.List(c.Args)
+		live.List(c.Returned)
+		deltas(c.Deltas)
+	}
 	note := func(n Note) { live.Text(n.Key); live.Object(n.Object) }
 	for _, l := range s.Listeners {
 		note(l.Hand)

@@ -107,10 +107,14 @@ func (s *State) IndexView(named bool) string {
 
 func (s *State) foundView() string {
 	var out []string
-	for _, ref := range s.Lookup.Found {
+	l := s.Lookup
+	if call := &s.Structure.Call; call.Seq > l.Seq {
+		l = Lookup{Found: call.Returned}
+	}
+	for _, ref := range l.Found {
 		out = append(out, s.Name(ref.Key))
 	}
-	for _, value := range s.Lookup.Values {
+	for _, value := range l.Values {
 		out = append(out, valueWord(value))
 	}
 	return set(out)

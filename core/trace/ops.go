@@ -202,6 +202,9 @@ const (
 	WithReplaced           // EmitDeltaTypeReplaced
 )
 
+// Resumed, in After of DirectCall, says that a waiting Pop continues.
+const Resumed uint8 = 1
+
 // Notification kinds, in Before of NotePush.
 const (
 	NoteAdd uint8 = 1 + iota

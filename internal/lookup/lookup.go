@@ -15,6 +15,7 @@ const NamespaceIndex = "namespace"
 
 var methods = map[string]uint8{
 	"ByIndex": trace.LookupByIndex, "IndexKeys": trace.LookupKeys, "ListIndexFuncValues": trace.LookupValues, "List": trace.LookupList,
+	"Index": trace.LookupObject, "GetIndexers": trace.LookupIndexers,
 }
 
 // IsVerb reports whether a scenario's verb is a lookup.
@@ -27,6 +28,7 @@ func IsVerb(verb string) bool {
 type Query struct {
 	Method uint8 // trace.LookupByIndex and so on
 	// A List in a namespace has that namespace as its Value in NamespaceIndex. Any other List has neither.
+	// The Value of Index describes an object, and starts with its key.
 	Index, Value string
 	Selector     string // of a List; "" selects everything
 
@@ -47,6 +49,11 @@ func Parse(verb, arguments string) (Query, error) {
 	index, value, hasValue := strings.Cut(arguments, " ")
 	q.Index, q.Value = unquote(index), unquote(value)
 	switch {
+	case q.Method == trace.LookupIndexers && arguments != "":
+		return q, fmt.Errorf("expected no arguments")
+	case q.Method == trace.LookupIndexers:
+	case q.Method == trace.LookupObject && !hasValue:
+		return q, fmt.Errorf("expected the name of an index and an object, as in %s image p1", verb)
 	case q.Method == trace.LookupValues && (hasValue || index == ""):
 		return q, fmt.Errorf("expected the name of an index, as in %s image", verb)
 	case q.Method != trace.LookupValues && !hasValue:
@@ -107,6 +114,11 @@ func (q Query) String() string {
 		return fmt.Sprintf("IndexKeys(%q, %q)", q.Index, q.Value)
 	case q.Method == trace.LookupValues:
 		return fmt.Sprintf("ListIndexFuncValues(%q)", q.Index)
+	case q.Method == trace.LookupObject:
+		key, _, _ := strings.Cut(q.Value, " ")
+		return fmt.Sprintf("Index(%q, %s)", q.Index, key)
+	case q.Method == trace.LookupIndexers:
+		return "GetIndexers()"
 	case q.Index != "":
 		return fmt.Sprintf("Pods(%q).List(%s)", q.Value, q.Selector)
 	}
@@ -118,7 +130,9 @@ type Result struct {
 	NoIndex  bool        // the index does not exist, so a List scans and the other calls find nothing
 	Examined int         // objects that were read from the store's items
 	Found    []trace.Ref // the keys or objects that were returned
-	Values   int         // that ListIndexFuncValues returned
+	Values   int         // that ListIndexFuncValues or GetIndexers returned
+	Key      trace.ID    // of the object that was passed to Index
+	Computed []string    // that object's index values
 }
 
 // Count returns how many things the call returned.
@@ -130,10 +144,13 @@ func Record(store trace.Tap, q Query, r Result) {
 		return
 	}
 	entry := q.Index
-	if entry != "" && q.Method != trace.LookupValues {
+	switch {
+	case len(r.Computed) > 0:
+		entry += "=" + strings.Join(r.Computed, "\n")
+	case entry != "" && q.Method != trace.LookupValues && q.Method != trace.LookupObject:
 		entry += "=" + q.Value
 	}
-	e := store.Emit(trace.IndexLookup, 0)
+	e := store.Emit(trace.IndexLookup, r.Key)
 	e.Val, e.Before = store.Intern(entry), q.Method
 	e.A, e.B = int64(r.Examined), int64(r.Count())
 	if r.NoIndex {

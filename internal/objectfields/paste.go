@@ -132,6 +132,9 @@ func startsSection(line string) bool {
 }
 
 func isWrite(line string) bool {
+	if verb, _, _ := strings.Cut(strings.TrimSpace(line), " "); verb == "Add" || verb == "Update" { // of a structure
+		return true
+	}
 	if !strings.Contains(line, "create") && !strings.Contains(line, "update") { // spares splitting most lines
 		return false
 	}
