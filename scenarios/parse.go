@@ -494,6 +494,7 @@ func (p *parser) finish() error {
 		return err
 	}
 	l.applyKind()
+	l.showChannels()
 	if err := p.finishStructure(); err != nil {
 		return err
 	}

@@ -55,8 +55,6 @@ func TestASavedTraceShowsTheOptionalParts(t *testing.T) {
 		{queue, Tree, ChannelPart, "hold delay; AddAfter web 5s; AddAfter db 1s; +2s delay wake", `web.*→ heap.*db.*→ queue`},
 		{queue, Heap, LoopPart, "run until t=10s", `nextReadyAt not set.*heartbeat woke it`},
 		{queue, Workqueue, footerPart, "AddRateLimited web; run until idle", `^this step +AddRateLimited\(web\): 5.ms $`},
-		{informer, FIFO, HandlersPart, "start; run until idle; create p1@1000; update p1 x3; run until idle",
-			`pendingNotifications.*→1002.*→1003.*addCh.*→1001.*nextCh.*OnAdd`},
 		{informer, FIFO, factoryPart, "InformerFor Pod a; InformerFor Pod b; start-factory; run until idle; InformerFor Node b",
 			`a, b →.*Pod informer.*1 LIST, 1 WATCH.*b →.*Node informer.*not started`},
 		{fastSlow, Heap, HeapPart, "AddRateLimited web x3", `3 9.s.*1–2 1.s.*up to failure 2.*ItemFastSlowRateLimiter`},

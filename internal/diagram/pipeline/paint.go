@@ -136,10 +136,13 @@ func (p *painter) queueFrame(n *layout.Node) {
 
 func (p *painter) informerFrame(n *layout.Node) {
 	p.box(n.Rect, flow.InformerBox)
-	if p.v.Plan == Store {
-		p.heading(n, "diagram.indexer.box", "")
-	} else {
+	switch {
+	case p.v.Plan != Store:
 		p.heading(n, "diagram.informer", Workqueue)
+	case p.nodes[handlerParts[0]] != nil: // handlers are not part of the Indexer
+		p.heading(n, "diagram.informer.store", "")
+	default:
+		p.heading(n, "diagram.indexer.box", "")
 	}
 }
 

@@ -19,7 +19,7 @@ func (d *description) factoryRows() []flow.Block {
 			&informer,
 		}
 		note := d.title("", "factory.not-drawn")
-		if refl := &d.s.Refl; entry.Type == state.SimulatedType {
+		if refl := &d.s.Refl; entry.Type == d.s.Kind() {
 			note = d.title("", "factory.requests", "lists", draw.Number(refl.Lists), "watches", draw.Number(refl.Watches))
 		}
 		note.Inline = true

@@ -82,11 +82,8 @@ func (d *description) listener(l *state.Listener, alone bool) []flow.Block {
 	if alone && d.v.cramped() {
 		name = d.title(HandlersPart, "diagram.handler.short")
 	}
-	calls, started := d.notifications(l, l.Handled-before.Handled)
+	calls := d.notifications(l, l.Handled-before.Handled)
 	blocks := []flow.Block{d.station(name, calls)}
-	if d.s.Channels.On && !l.Gone {
-		blocks[0] = d.listenerChannels(l, name, calls, started, blocks[0])
-	}
 	inline := func(level layout.Level, t *flow.Text) {
 		t.Inline = true
 		blocks = append(blocks, flow.From(level, t))
@@ -131,13 +128,12 @@ func syncsApart(step Step) bool {
 	return !step.inMotion() && step.State.FIFO.Synced && slices.ContainsFunc(step.State.Listeners, lags)
 }
 
-// notifications lists what a handler finished in this step, what it is running and what is pending. It also
-// returns how many of the cards are not pending.
-func (d *description) notifications(l *state.Listener, finished int) (list *flow.List, started int) {
+// notifications lists what a handler finished in this step, what it is running and what is pending.
+func (d *description) notifications(l *state.Listener, finished int) *flow.List {
 	if d.Prev == nil {
 		finished = min(finished, 1)
 	}
-	list = &flow.List{Place: "handler " + l.Name, Unit: "diagram.calls"}
+	list := &flow.List{Place: "handler " + l.Name, Unit: "diagram.calls"}
 	if finished > MaxNamed { // they have left, and the line of calls counts them
 		finished = 0
 	}
@@ -174,7 +170,7 @@ func (d *description) notifications(l *state.Listener, finished int) (list *flow
 		running.Pinned = true
 		running.Token.Busy = true
 	}
-	started = len(list.Cards)
+	started := len(list.Cards)
 	list.Total = started + len(l.Pending)
 	list.Dot = func(i int) diagram.Token { return d.dot(l.Pending[i-started].Key, false) }
 	find := func(key trace.ID) int {
@@ -184,7 +180,7 @@ func (d *description) notifications(l *state.Listener, finished int) (list *flow
 		add(l.Pending[i], "").Index = started + i
 	}
 	pinOnce(list.Cards)
-	return list, started
+	return list
 }
 
 // finishedCalls returns a handler's last n calls that have returned, oldest first.

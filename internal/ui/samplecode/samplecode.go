@@ -70,7 +70,7 @@ func Listing(o Options) loopplay.Code {
 	}
 	c.Unfold(o.Opened, o.Running)
 	for i, line := range c.Lines {
-		c.Lines[i].Text = withLimiter(line.Text, o.Config)
+		c.Lines[i].Text = withKind(withLimiter(line.Text, o.Config), o.Config.ObjectKind())
 		if bug != nil && c.Running(i) != 0 && strings.TrimSpace(line.Text) == bug.Line {
 			c.Bug = i
 		}

@@ -4,6 +4,7 @@ package informer
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"time"
 
@@ -26,8 +27,11 @@ type idleInformer struct{ cache.SharedIndexInformer }
 func (idleInformer) RunWithContext(context.Context) {}
 
 func (d *driver) informerFor(kind string) {
+	if period, isCustom := d.config.CustomResync[kind]; isCustom {
+		(*field[map[reflect.Type]time.Duration](d.factory, "customResync"))[reflect.TypeOf(d.objectOf(kind))] = period
+	}
 	d.factory.InformerFor(d.objectOf(kind), func(kubernetes.Interface, time.Duration) cache.SharedIndexInformer {
-		if kind == state.SimulatedType {
+		if kind == d.config.ObjectKind() {
 			return d.informer
 		}
 		return idleInformer{}

@@ -1,0 +1,277 @@
+package closeup
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// listeners draws distribute and a lane for each handler: addCh, pop with its ring buffer, nextCh and run.
+type listeners struct {
+	names    []string
+	usesRing map[string]bool
+	keys     []string // of the notifications at the ends of the steps
+	newest   int64    // their greatest resourceVersion
+}
+
+// Sizes of the listener close-up, px.
+const (
+	goroutineH   = 48.0
+	plainLaneH   = goroutineH + 27
+	ringLaneH    = goroutineH + ringH + 14
+	laneHeadingH = 36.0 // in a lane that is too narrow for text beside its ring
+	laneGap      = 6.0
+	sourceW      = 92.0
+	sourceH      = 46.0 // above narrow lanes, with its track
+)
+
+// lane is the place of one listener.
+type lane struct {
+	layout.Rect
+	name              string
+	hasRing, isNarrow bool
+}
+
+func (*listeners) exists(s *state.State) bool { return s.Recorder().HasPart("listener") }
+
+func (c *listeners) measure(chapter []*sheet) (w, h float64) {
+	c.usesRing = map[string]bool{}
+	for _, s := range chapter {
+		for _, l := range s.state.Listeners {
+			c.names = withItem(c.names, l.Name)
+			c.usesRing[l.Name] = c.usesRing[l.Name] || len(l.Ring()) > 0
+			for _, n := range append([]state.Note{l.Hand}, l.Pending...) {
+				c.newest = max(c.newest, n.RV)
+				if n.Key != 0 && len(c.keys) < draw.TokenColours {
+					c.keys = withItem(c.keys, s.state.Text(n.Key))
+				}
+			}
+		}
+	}
+	s := chapter[len(chapter)-1]
+	_, h = c.stack(s, c.names, 1, c.needsRing)
+	return 600, max(h, plainLaneH) + s.paragraphHeight(min(600, s.view.W), c.legend(s)...)
+}
+
+func withItem[T comparable](list []T, item T) []T {
+	if slices.Contains(list, item) {
+		return list
+	}
+	return append(list, item)
+}
+
+func (c *listeners) needsRing(name string) bool { return c.usesRing[name] || len(c.names) == 1 }
+
+func (c *listeners) legend(s *sheet) [][]draw.Run {
+	var keys []trace.ID
+	for _, text := range c.keys {
+		if key, found := s.state.Recorder().Lookup(text); found && len(c.keys) > 1 {
+			keys = append(keys, key)
+		}
+	}
+	return s.legend(keys)
+}
+
+// stack places lanes in columns, and returns their height.
+func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(string) bool) (lanes []lane, h float64) {
+	const gutter = 30
+	isNarrow := s.isNarrow() || columns > 1
+	left, tops := sourceW, [2]float64{1, 1}
+	if isNarrow {
+		left, tops = 0, [2]float64{sourceH, sourceH}
+	}
+	w := (s.room.W - 1 - left) / float64(columns)
+	for i, name := range names {
+		column := i % columns
+		l := lane{layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH}, name, hasRing(name), isNarrow}
+		if l.hasRing {
+			l.H = ringLaneH
+		}
+		if l.hasRing && isNarrow {
+			l.H += laneHeadingH
+		}
+		lanes = append(lanes, l)
+		tops[column] += l.H + laneGap
+		h = max(h, l.Bottom()+1)
+	}
+	return lanes, h
+}
+
+// arrange returns the most detailed lanes that fit. It leaves out unused rings, then other handlers, and then all rings.
+func (c *listeners) arrange(s *sheet) (lanes []lane, h float64) {
+	always, never := func(string) bool { return true }, func(string) bool { return false }
+	if lanes, h = c.stack(s, c.names, 1, always); h+2*lineH <= s.room.H {
+		return lanes, h
+	}
+	for _, hasRing := range []func(string) bool{c.needsRing, never} {
+		for names := slices.Clone(c.names); len(names) > 0; names = c.dropOne(s, names) {
+			for columns := 1; columns <= min(2, max(1, int(s.room.W/300))); columns++ {
+				if lanes, h = c.stack(s, names, columns, hasRing); h <= s.room.H {
+					return lanes, h
+				}
+			}
+		}
+	}
+	return lanes, h
+}
+
+// dropOne removes the last handler that is neither a subject nor has a backlog, if there is one.
+func (c *listeners) dropOne(s *sheet, names []string) []string {
+	subjects := s.subjects("handler")
+	least := len(names) - 1
+	for _, mayUseRing := range []bool{true, false} {
+		for i, name := range names {
+			if !slices.Contains(subjects, name) && (mayUseRing || !c.usesRing[name]) {
+				least = i
+			}
+		}
+	}
+	return slices.Delete(names, least, least+1)
+}
+
+// listenerNamed returns the latest listener with a name, or nil.
+func listenerNamed(all []state.Listener, name string) (found *state.Listener) {
+	for i := range all {
+		if all[i].Name == name {
+			found = &all[i]
+		}
+	}
+	return found
+}
+
+func (c *listeners) paint(s *sheet) {
+	lanes, h := c.arrange(s)
+	box := layout.Rect{X: 1, Y: max(1, h/2-40), W: sourceW - 2, H: 54}
+	from := point(box.Centre().X, box.Bottom()-18)
+	title := point(from.X, box.Y+12)
+	notes := layout.Rect{X: 2, Y: box.Bottom() + 12, W: sourceW - 2}
+	if s.isNarrow() || len(lanes) > 0 && lanes[0].isNarrow {
+		box = layout.Rect{X: 1, Y: 1, W: sourceW + 30, H: sourceH - 8}
+		from, title = point(15, 32), point(box.Centre().X+12, 11)
+		notes = layout.Rect{X: box.Right() + pad, Y: 10, W: s.room.W - box.Right() - pad}
+	}
+	s.frame(box, flow.Box{Fill: draw.Plate, Edge: draw.OK})
+	s.places["distribute"] = from
+	hidden := 0
+	for _, name := range c.names {
+		l := listenerNamed(s.state.Listeners, name)
+		i := slices.IndexFunc(lanes, func(at lane) bool { return at.name == name })
+		if l != nil && i >= 0 {
+			c.paintLane(s, lanes[i], l)
+		} else if l != nil {
+			hidden++
+		}
+	}
+	s.label(title, draw.Middle, sourceW, s.say(sourceOf(s))...)
+	c.paintNotes(s, notes, hidden)
+	s.legendBelow(h, c.legend(s))
+}
+
+// legendBelow writes a legend below a height, if it fits.
+func (s *sheet) legendBelow(y float64, legend [][]draw.Run) {
+	if y+s.paragraphHeight(s.room.W, legend...) <= s.room.H+0.5 {
+		s.paragraph(layout.Rect{Y: y, W: s.room.W}, legend...)
+	}
+}
+
+// sourceOf returns the message for the sender of the next notification, or else of the step's last one. A late
+// handler's first notifications come from the cache, and not from distribute.
+func sourceOf(s *sheet) string {
+	const usual = "listener.distribute"
+	source, acting := usual, usual
+	for _, e := range s.step.Events {
+		switch e.Op {
+		case trace.Step:
+			acting = usual
+		case trace.HandlerAdd:
+			acting = "listener.replay"
+		case trace.NotePush:
+			if source = acting; e.Seq > s.state.Seq {
+				return source
+			}
+		}
+	}
+	return source
+}
+
+// paintNotes counts the handlers without a lane. With only one object, it also says which version is cached.
+func (c *listeners) paintNotes(s *sheet, r layout.Rect, hidden int) {
+	var notes [][]draw.Run
+	if items := s.state.Store.Items; len(items) == 1 {
+		version := s.state.Recorder().Object(items[0].Object).RV
+		notes = append(notes, s.say("listener.cached"), []draw.Run{draw.Bold(s.name(items[0].Key)), draw.Regular(" @" + draw.Plain(version))})
+	}
+	if hidden > 0 {
+		notes = append(notes, s.say("listener.more", "n", draw.Number(hidden)))
+	}
+	if r.W > sourceW && notes != nil { // they share a line
+		var line []draw.Run
+		for _, note := range notes {
+			line = append(append(line, note...), draw.Regular("  "))
+		}
+		notes = [][]draw.Run{line}
+	}
+	for i, note := range notes {
+		s.label(point(r.X, r.Y+float64(i)*lineH), draw.Start, r.W, note...)
+	}
+}
+
+// token returns the token of a notification. If all are about one object, the tag is the resourceVersion.
+func (c *listeners) token(s *sheet, n state.Note) diagram.Token {
+	t := noteToken(s, n)
+	if len(c.keys) == 1 && t.Key == c.keys[0] {
+		t.Tag = draw.Int(n.RV % 1000)
+		if max(c.newest, n.RV) < 10 {
+			t.Tag = "@" + t.Tag
+		}
+	}
+	return t
+}
+
+func noteToken(s *sheet, n state.Note) diagram.Token {
+	t := s.step.Object(n.Key)
+	t.Crossed = n.Kind == trace.NoteDelete
+	t.Hollow = n.Flags&trace.NoteUnknown != 0
+	return t
+}
+
+func methodOf(s *sheet, n state.Note) string {
+	method, _, _ := strings.Cut(s.state.CallText(n), "(")
+	return method
+}
+
+func (c *listeners) play(m *motion) {
+	ops := []trace.Op{trace.NotePush, trace.NoteTake, trace.NoteDone, trace.HandlerAdd, trace.HandlerDel}
+	m.eachChange(ops, func(events []trace.Event) {
+		e := events[slices.IndexFunc(events, func(e trace.Event) bool { return slices.Contains(ops, e.Op) })]
+		i := slices.IndexFunc(m.state.Listeners, func(l state.Listener) bool { return l.Part == e.Part })
+		l, before, after := &m.state.Listeners[i], m.shown, m.paint(0)
+		read, size := l.RingPosition()
+		pop := "pop:" + l.Name
+		var legs []leg
+		switch {
+		case e.Op == trace.NotePush:
+			push := leg{token: c.token(after, state.NoteOf(&e)), from: "distribute", to: pop}
+			if n := len(l.Ring()); n > 0 {
+				push.to = slotID(after, l.Name, (read+n-1)%size)
+				push.way = viaHub(before, l.Name, push.from, slotID(before, l.Name, (read+n-1)%size))
+			}
+			legs = append(legs, push)
+		case e.Op == trace.NoteTake:
+			legs = append(legs, leg{token: c.token(after, l.Hand), from: pop, to: "run:" + l.Name, leaves: true})
+			if len(l.Pending) > 0 {
+				next := leg{token: c.token(after, l.Pending[0]), from: slotID(before, l.Name, (read+size-1)%size), to: pop, leaves: true}
+				next.way = viaHub(before, l.Name, pop, next.from)
+				slices.Reverse(next.way)
+				legs = append(legs, next)
+			}
+		}
+		m.bring(after, legs...)
+	})
+}

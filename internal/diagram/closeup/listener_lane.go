@@ -1,0 +1,199 @@
+package closeup
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// paintLane draws one listener. Its channels have no buffer, so they are only tracks.
+func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
+	frame := s.frame(at.Rect, flow.InformerBox)
+	frame.Part = "handler " + l.Name
+	pop := layout.Rect{X: at.X + at.W*0.3, Y: at.Bottom() - goroutineH - 5, W: 76, H: goroutineH}
+	run := pop
+	run.W = at.W * 0.36
+	if at.isNarrow {
+		pop.X, pop.W = at.X+92, 66
+		run.W = at.Right() - pop.Right() - 56
+	}
+	run.X = at.Right() - 6 - run.W
+	y, below := pop.Y+18, pop.Bottom()-9
+	fork, held, called := point(pop.X+18, y), point(pop.Right()-19, y), point(run.X+19, y)
+	from := s.places["distribute"]
+	if l.Gone {
+		frame.Dash = [2]float64{6, 4}
+	} else {
+		s.track(from, point(at.X-15, from.Y), point(at.X-15, y), fork, called)
+	}
+	for i, name := range []string{"addCh", "nextCh"} {
+		x := []float64{at.X + pop.X, pop.Right() + run.X}[i] / 2
+		s.chevron(point(x, y), draw.Right)
+		s.label(point(x, below), draw.Middle, at.W, draw.Inked(name, draw.Text2))
+		s.frame([]layout.Rect{pop, run}[i], flow.Box{Fill: draw.Plate, Edge: draw.Line})
+	}
+	s.label(point(pop.Centre().X, below-1), draw.Middle, pop.W, draw.Bold("pop"))
+	s.label(point(called.X, below-1), draw.Middle, run.W, draw.Bold("run"))
+	if len(l.Pending) > 0 {
+		s.token("pop:"+l.Name, c.token(s, l.Pending[0]), held)
+	}
+	c.paintCall(s, run, called, l)
+	s.places["ring:"+l.Name] = fork
+
+	_, size := l.RingPosition()
+	count := s.say("listener.slots", "n", draw.Number(len(l.Ring())), "size", draw.Number(size))
+	if before := listenerNamed(s.step.Prev.Listeners, l.Name); l.Gone && before != nil && len(before.Pending) > 0 {
+		count = s.say("listener.dropped", "n", draw.Number(len(before.Pending)))
+	} else if l.Gone {
+		count = s.say("stage.handler.removed")
+	}
+	heading, room := point(at.X+pad, at.Y+13), at.W-2*pad
+	buffer := draw.Bold("pendingNotifications ")
+	hub := point(fork.X, pop.Y-54)
+	switch {
+	case !at.hasRing:
+		if !l.Gone {
+			count = s.say("listener.ring", "n", draw.Number(len(l.Ring())))
+		}
+		s.label(point(at.Right()-pad, heading.Y), draw.End, room, count...)
+		room -= s.width(count...) + pad
+	case at.isNarrow:
+		s.label(point(heading.X, heading.Y+lineH), draw.Start, room, append([]draw.Run{buffer}, count...)...)
+	default:
+		room = hub.X - 82 - heading.X
+		x := hub.X + 116
+		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles")} {
+			s.label(point(x, at.Y+36+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
+		}
+	}
+	name := s.say("listener.name", "name", draw.Plain(l.Name))
+	if at.hasRing && !at.isNarrow && s.width(name...) > room { // a long name stands to the right of the ring
+		heading.X = hub.X + 116
+		room = at.Right() - pad - heading.X
+	}
+	s.label(heading, draw.Start, room, name...)
+	if at.hasRing {
+		s.track(fork, hub)
+		c.paintRing(s, at, hub, l)
+	}
+}
+
+// paintCall draws the call that runs with its progress, or the last one if nothing is pending.
+func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *state.Listener) {
+	x := at.X + TokenSize/2 + 7
+	room, y := box.Right()-x-5, box.Bottom()-13
+	if l.Busy || l.Handled > 0 && len(l.Pending) == 0 {
+		t := c.token(s, l.Hand)
+		t.Done = !l.Busy
+		s.token("run:"+l.Name, t, at)
+		version := "@" + draw.Int(l.Hand.RV)
+		if l.Hand.Kind == trace.NoteUpdate {
+			version = draw.Int(l.Hand.Old) + "→" + draw.Int(l.Hand.RV)
+		}
+		call := cardText(methodOf(s, l.Hand), version)
+		if s.width(call...) > room {
+			call = call[:1]
+		}
+		if s.width(call...) <= room {
+			s.label(point(x, at.Y-3), draw.Start, room, call...)
+		}
+	}
+	began, takes := callTimes(s.state, l)
+	switch {
+	case !l.Busy:
+		s.label(point(x, y), draw.Start, room, s.say("listener.idle")...)
+	case takes == 0:
+		s.label(point(x, y), draw.Start, room, s.say("listener.busy")...)
+	default:
+		share := min(1, float64(s.now-began)/float64(takes))
+		s.Box(x, y-3, room-4, 6, 3, draw.Line, draw.None, 0)
+		s.Box(x, y-3, max(6, (room-4)*share), 6, 3, draw.Proc, draw.None, 0)
+	}
+}
+
+// callTimes returns when a listener's running call began and how long it takes, ns. The duration is 0 unless
+// the trace has both ends of the call nearby.
+func callTimes(s *state.State, l *state.Listener) (began, takes int64) {
+	began = -1
+	for e := range s.Recorder().Range(s.Seq-min(s.Seq, diagram.ScannedEvents), s.Seq+diagram.ScannedEvents) {
+		switch {
+		case !l.Busy:
+			return 0, 0
+		case e.Part != l.Part:
+		case e.Op == trace.NoteTake && e.Seq <= s.Seq:
+			began = e.At
+		case e.Op == trace.NoteDone && e.Seq > s.Seq && began >= 0:
+			return began, e.At - began
+		}
+	}
+	return 0, 0
+}
+
+const ringH = 106.0
+
+// ringSlots are the slots that are drawn, clockwise around the hub. All others are in the gap at the bottom.
+var ringSlots = [...]layout.Point{{X: -32, Y: 37}, {X: -49, Y: 8}, {X: -44, Y: -21}, {X: -15, Y: -42}, {X: 15, Y: -42}, {X: 44, Y: -21}, {X: 49, Y: 8}, {X: 32, Y: 37}}
+
+// paintRing draws the slots from the read position to the write position, with a hand that points at each.
+// If those are too many, one place counts the slots in the middle.
+func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.Listener) {
+	const last, counter = len(ringSlots) - 1, len(ringSlots) - 3
+	notes := l.Ring()
+	read, size := l.RingPosition()
+	first := min(read, max(0, last-len(notes))) // the place of the read position
+	s.places["hub:"+l.Name] = hub
+	s.frames.Disc(hub.X, hub.Y+2, 47, draw.None, draw.Neutral, 1.5).Dash = [2]float64{2, 4}
+	for place, offset := range ringSlots {
+		centre := point(hub.X+offset.X, hub.Y+offset.Y)
+		i := place - first
+		if len(notes) > last && place > counter {
+			i += len(notes) - last
+		}
+		if len(notes) > last && place == counter {
+			s.frames.Disc(centre.X, centre.Y, TokenSize/2, draw.Plate, draw.None, 0)
+			s.label(point(centre.X-10, centre.Y), draw.Start, at.W, draw.Bold("+"+draw.Number(len(notes)-last+1)))
+			continue
+		}
+		id := "slot:" + l.Name + ":" + draw.Number((read+i)%size)
+		s.plate(layout.Square(centre, TokenSize-1), 4, plate{})
+		s.places[id] = centre
+		if 0 <= i && i < len(notes) {
+			s.token(id, c.token(s, notes[i]), centre)
+		}
+		var hands []string
+		if i == 0 {
+			hands = append(hands, "listener.read")
+		}
+		if i == len(notes) {
+			hands = append(hands, "listener.write")
+		}
+		for n, hand := range hands {
+			diagram.PaintTrack(&s.rails, trackW, hub, centre)
+			beside := point(centre.X+17, centre.Y+float64(2*n+1-len(hands))*7)
+			if offset.X > 0 {
+				s.label(beside, draw.Start, at.W, draw.Bold("‹ "+s.Msg(hand)))
+			} else {
+				s.label(point(centre.X-17, beside.Y), draw.End, at.W, draw.Bold(s.Msg(hand)+" ›"))
+			}
+		}
+	}
+}
+
+// slotID returns the place of a slot, or the way into the ring if the slot is not drawn.
+func slotID(s *sheet, handler string, slot int) string {
+	return s.placeOr("slot:"+handler+":"+draw.Number(slot), "ring:"+handler)
+}
+
+// viaHub returns the way from a place to a slot of a handler's ring, or nil if the ring is not drawn.
+func viaHub(s *sheet, handler, from, slot string) []layout.Point {
+	hub, isDrawn := s.places["hub:"+handler]
+	if !isDrawn {
+		return nil
+	}
+	return slices.Concat(s.tracks.Route(s.places[from], hub), []layout.Point{s.places[slot]})
+}

@@ -1,0 +1,30 @@
+package scenarios
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/viewname"
+)
+
+// showChannels gives a scenario with "channels: on" the listener close-up in each step that is only about handlers.
+// A view of the informer becomes that close-up as a whole if no step is about anything else.
+func (l *Lesson) showChannels() {
+	if !l.config.Channels || viewname.Around(l.View) != l.View {
+		return
+	}
+	isOtherPart := func(part string) bool { return !strings.HasPrefix(strings.TrimPrefix(part, "!"), "handler") }
+	namesOtherPart := func(item Item) bool {
+		return item.Subject != "" && slices.ContainsFunc(strings.Split(item.Subject, ","), isOtherPart)
+	}
+	isOnlyInformer := l.View == "store" || l.View == "fifo" || l.View == "all" && len(l.Workers) == 0
+	if isOnlyInformer && len(l.config.Indexes) == 0 && !slices.ContainsFunc(l.Items, namesOtherPart) {
+		l.View = viewname.Listener
+		return
+	}
+	for i, item := range l.Items {
+		if item.View == "" && item.Subject != "" && !namesOtherPart(item) {
+			l.Items[i].View = viewname.Listener
+		}
+	}
+}
