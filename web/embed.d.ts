@@ -25,7 +25,7 @@ export interface Options {
   engine?: string;
   queue?: "client-go" | "priority";
   compare?: string;
-  controls?: "full" | "mini" | "none";
+  controls?: "full" | "steps" | "mini" | "none";
   theme?: "auto" | "light" | "dark" | "hc";
   lang?: string;
   narrate?: "above" | "overlay" | "off";

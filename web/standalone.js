@@ -1,6 +1,6 @@
 // Plays the list of steps in a file from internal/ui/standalone. It makes no request, and runs a timer only
 // during a motion, during Play, or while the controller of "Start here" responds.
-/* global framePainter, markKey, sourcePanel -- from standalone-diagram.js and standalone-source.js */
+/* global callPanel, framePainter, markKey, sourcePanel -- from the other standalone scripts */
 (() => {
   "use strict";
 
@@ -9,6 +9,7 @@
   const root = document.documentElement, steps = all("li[data-step]");
   const [main] = all("main"), [back, next, play, code, position, said] = all("#back, #next, #play, #code, #position, #said");
   const source = all("#source").length ? sourcePanel(steps, { all, open: openCode, move }) : null;
+  const calls = all("#calls").length ? callPanel(steps, { all, change }) : null, shown = () => calls?.shown() ?? steps[current];
   const playLabel = play.textContent, hasCode = all(".lines").length > 0;
   // The frames that have room for the code beside or below the diagram.
   const roomy = matchMedia("(min-width: 1000px), (min-width: 520px) and (min-height: 520px)");
@@ -21,7 +22,7 @@
   /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
   function opensCode() {
     const showsSource = main.dataset.source === "true";
-    const captionAndControls = 130, shortestCode = showsSource ? 190 : 112, legibleScale = 0.93;
+    const captionAndControls = calls ? 166 : 130, shortestCode = showsSource ? 190 : 112, legibleScale = 0.93;
     const tallest = Math.max(0, ...all(innerWidth < 520 ? "svg.narrow" : "svg.wide").map((svg) => Number(svg.getAttribute("height"))));
     const fits = innerWidth >= 1000 || tallest * legibleScale + shortestCode + captionAndControls <= innerHeight;
     const followsCode = main.dataset.coding === "true", codeFirst = main.dataset.codeFirst === "true";
@@ -81,24 +82,24 @@
   }
 
   function arrange() {
-    const step = steps[current];
+    const step = shown(), isPressed = step !== steps[current];
     root.className = "player" + (coding && hasCode ? " coding" : "") + (asking ? " asking" : "");
-    for (const other of steps) other.classList.toggle("shown", other === step);
+    for (const other of [...steps, step]) other.classList.toggle("shown", other === step);
     position.textContent = step.dataset.position ?? "";
     if (playing !== offersPause) play.textContent = playing ? play.dataset.pause ?? "" : playLabel;
     offersPause = playing; // An unchanged label keeps its translation.
-    back.ariaDisabled = String(current === 0); // A button with "disabled" would lose the focus.
-    next.ariaDisabled = String(current === steps.length - 1);
+    back.ariaDisabled = String(current === 0 && !isPressed); // A button with "disabled" would lose the focus.
+    next.ariaDisabled = String(current === steps.length - 1 && !isPressed);
     code.ariaPressed = String(coding && !asking);
     code.ariaDisabled = String(!source && !all(".code", step).length);
     code.hidden = !hasCode;
-    const canAdvance = steps.length > 1 || all(".ask", step).length > 0;
+    const canAdvance = calls || steps.length > 1 || all(".ask", step).length > 0;
     for (const control of [back, next, play, position]) control.hidden = !canAdvance;
   }
 
   /** Scrolls to the step's subject and to its current line. */
   function scroll() {
-    const step = steps[current], [figure] = all("figure", step);
+    const step = shown(), [figure] = all("figure", step);
     figure.tabIndex = figure.scrollHeight > figure.clientHeight + 1 ? 0 : -1;
     reveal(figure, "[data-id~=focus]");
     reveal(all(".lines", step)[0], ".focus");
@@ -113,7 +114,7 @@
 
   /** @param {number} to */
   function show(to) {
-    const from = current, hadFocus = steps[current].contains(document.activeElement);
+    const from = current, hadFocus = shown().contains(document.activeElement);
     motion?.finish();
     clearTimeout(timer);
     markKey(null);
@@ -123,12 +124,29 @@
     playing &&= current < steps.length - 1;
     if (hadFocus) next.focus({ preventScroll: true });
     showCard(0);
+    calls?.enter(current);
     source?.enter(current);
     render();
     said.textContent = position.textContent + ". " + all(".caption", step)[0].textContent;
     const isAdjacent = Math.abs(current - from) === 1;
     if (isAdjacent && !reducedMotion.matches) animate(steps[Math.max(from, current)], current < from);
     else rest();
+  }
+
+  /**
+   * Shows the result of a call, or takes one back.
+   * @param {() => void} apply
+   * @param {boolean} moves
+   */
+  function change(apply, moves) {
+    pause();
+    motion?.finish();
+    markKey(null);
+    source?.enter(current);
+    apply();
+    render();
+    said.textContent = all(".caption", shown())[0].textContent;
+    if (moves && !reducedMotion.matches) animate(shown(), false);
   }
 
   function pause() {
@@ -156,6 +174,7 @@
   /** @param {number} by */
   function move(by) {
     pause();
+    if (calls?.shown()) return calls.move(by);
     if (by > 0 && source?.finish()) return;
     if (by > 0) advance();
     else show(asking ? current : current - 1);
@@ -205,6 +224,7 @@
   };
   play.onclick = () => {
     if (playing) return pause();
+    if (calls?.shown()) calls.move(1);
     playing = true;
     if (current === steps.length - 1) show(Math.min(opening, current - 1));
     else if (motion) render(); // Play continues after the motion.
@@ -238,7 +258,7 @@
       option.click();
     } else if (event.key === "ArrowRight" || event.key === "ArrowLeft") move(event.key === "ArrowRight" ? 1 : -1);
     else if (event.key === "Home" || event.key === "End") show(event.key === "End" ? steps.length - 1 : 0);
-    else if (source && event.key.toLowerCase() === "n") source.moveLine(event.shiftKey ? -1 : 1);
+    else if (source && !calls?.shown() && event.key.toLowerCase() === "n") source.moveLine(event.shiftKey ? -1 : 1);
     else return;
     event.preventDefault();
   });
@@ -264,6 +284,7 @@
     source?.follow(parameter("line"));
   });
   current = linkedStep();
+  calls?.enter(current);
   source?.enter(current);
   arrange();
   source?.follow(parameter("line"));

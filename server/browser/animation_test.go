@@ -169,7 +169,7 @@ const frozenTime = `let now = 0; performance.now = () => now; window.pass = (ms)
 
 // openFrozen opens steps 1 to 4 of a lesson as one file with one layout, no questions and short rests.
 func openFrozen(t *testing.T, id string, o Options) (*Page, *standalone.Doc) {
-	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "", nil)
+	doc := export.Standalone(recordLesson(t, id), 1, 4, player.Hash{Lang: "en"}, "", nil, false)
 	for i := range doc.Steps {
 		doc.Steps[i].Question, doc.Steps[i].Tall, doc.Steps[i].Dwell = nil, standalone.Figure{}, 0
 	}

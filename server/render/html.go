@@ -27,7 +27,7 @@ const htmlFormat = "html"
 // checkHTML rejects the flags that do not go with an HTML file, or that need one.
 func (f *flags) checkHTML() error {
 	if f.format != htmlFormat {
-		return f.reject("applies only to HTML: use -o with an .html file", "base")
+		return f.reject("applies only to HTML: use -o with an .html file", "base", "playable")
 	}
 	if u, err := url.Parse(f.base); f.given("base") && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || strings.ContainsAny(f.base, "?#")) {
 		return cli.Usagef("--base %q: expected the http or https URL of a site, such as https://docs.example.org/informerscope/", f.base)
@@ -82,7 +82,7 @@ func (f *flags) renderStart(cmd *cobra.Command) error {
 		return cli.Usagef("%s is available only as HTML: use -o with an .html file", start.Page)
 	}
 	from, to, err := f.steps(&scenarios.Run{Steps: make([]scenarios.Step, start.Steps())}, "an HTML file", standalone.MaxSteps)
-	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "code", "func", "anonymise", "anonymize"), err); err != nil {
+	if err = cmp.Or(f.reject("does not apply to "+start.Page, "engine", "queue", "view", "informer", "controller", "key", "code", "func", "playable", "anonymise", "anonymize"), err); err != nil {
 		return err
 	}
 	return f.writeHTML(cmd, start.Page, start.Standalone(from, to, f.lang, f.app()))
@@ -113,9 +113,17 @@ func (f *flags) renderHTML(cmd *cobra.Command, name string, shown *film.Film, lo
 	if look.Code != nil {
 		lib, hash.Func = look.Code.Library, look.Code.Func
 	}
-	doc := export.Standalone(shown, from, to, hash, f.app(), lib)
+	playable := !shown.Lesson.Ours()
+	if f.given("playable") {
+		playable = f.playable
+	}
+	doc := export.Standalone(shown, from, to, hash, f.app(), lib, playable)
+	isExpected := f.playable || playable && shown.Run.World != nil
+	if isExpected && doc.Play == nil {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no buttons for calls, because a trace or a very long scenario cannot be replayed")
+	}
 	if f.base != "" && doc.Steps[0].Link == "" {
-		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no link to the site, because a link cannot hold a trace or standard input")
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file has no link to the site, because a link cannot hold a trace, a very long scenario or standard input")
 	}
 	return f.writeHTML(cmd, shown.Lesson.ID, doc)
 }
@@ -132,7 +140,10 @@ func (f *flags) writeHTML(cmd *cobra.Command, id string, doc *standalone.Doc) er
 	d, name := &drawer{ctx: cmd.Context(), f: f, stderr: cmd.ErrOrStderr()}, f.path(id)
 	if err = d.finish(d.save(cmd.OutOrStdout(), name, []byte(doc.HTML(assets)))); err == nil && name != "-" {
 		fmt.Fprintln(d.stderr, text.In(f.lang, "standalone.note"))
-		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title, doc.Tallest()))
+		fmt.Fprintln(cmd.OutOrStdout(), standalone.Snippet(url.PathEscape(filepath.Base(name)), doc.Title, doc.Tallest(), doc.Play != nil))
+	}
+	for _, notice := range doc.Notices() {
+		fmt.Fprintln(d.stderr, "note:", notice)
 	}
 	return err
 }

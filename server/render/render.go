@@ -76,6 +76,7 @@ type flags struct {
 	code    codeflags.Flags
 
 	anonymise bool
+	playable  bool
 
 	figure string // the scenario, if the input is one of the gallery's figures
 	given  func(flag string) bool
@@ -138,6 +139,7 @@ a warning; use --font to add a font.`,
 	f.code.Add(cmd, "show the source of client-go that each step runs (default: only in HTML)")
 	set.StringVar(&f.code.Line, "line", "", "draw the diagram at this `line` of a function, such as Typed.Add:245; implies --code")
 	set.StringVar(&f.base, "base", "", "`URL` of an Informerscope site, to which an HTML file links each step")
+	set.BoolVar(&f.playable, "playable", false, "give an HTML file buttons for calls (default: for a figure or your own scenario)")
 	set.Float64Var(&f.seconds, "seconds", 0, "seconds to show each step of an animation (default: the caption's reading time)")
 	set.BoolVar(&f.cut, "cut", false, "omit the transitions between the steps of an animation")
 	set.IntVar(&f.width, "width", 0, "animation width in pixels, 160 to 3840 (default: the diagram's width)")

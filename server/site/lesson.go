@@ -118,7 +118,7 @@ func (s *site) lesson(l *scenarios.Lesson) error {
 			}
 			continue
 		}
-		s.standalone(folder, export.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), player.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL(), s.listings))
+		s.standalone(folder, export.Standalone(f, 0, min(f.Last(), standalone.MaxSteps-1), player.Hash{Lang: lang, Src: p.OwnSource()}, s.appURL(), s.listings, !f.Lesson.Ours()))
 		s.panels(&p, f)
 		p.Picture = folder + p.Cover.PNG
 		p.OEmbed = s.oEmbed(&p)

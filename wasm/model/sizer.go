@@ -24,6 +24,7 @@ func (t *Timeline) Sizer(n int) *pipeline.Sizer {
 		return t.chapters[n]
 	}
 	if t.IsLoop() || t.rec.Len() > maxSessionEvents {
+		t.sizer.Script = t.script(n)
 		return &t.sizer
 	}
 	n = max(t.First(), min(n, t.Last()))
@@ -31,6 +32,7 @@ func (t *Timeline) Sizer(n int) *pipeline.Sizer {
 		first := max(t.First(), (n/quietSteps-1)*quietSteps)
 		steps := t.diagramSteps(first, n+1)
 		t.recent = recentSizer{n, t.Step(n), &pipeline.Sizer{Outer: t.sizer.Outer, Steps: func() []pipeline.Step { return steps }}}
+		t.recent.sizer.Script = t.script(n)
 	}
 	return t.recent.sizer
 }
@@ -74,21 +76,55 @@ func (t *Timeline) cutChapters(asks func(step int) bool) {
 	for len(t.chapters) <= t.Last() {
 		first := len(t.chapters)
 		end := min(t.Last()+1, first+maxSharedSteps)
-		sizer := &pipeline.Sizer{Enlarge: true, Outer: t.sizer.Outer, Steps: func() []pipeline.Step {
-			start := max(0, first-1) // the motion into a chapter starts at the step before it
-			steps := t.diagramSteps(start, end)
-			for i := range steps {
-				steps[i].Asked = asks(start + i)
+		byPlan := map[string]*pipeline.Sizer{}
+		for n := first; n < end; n++ {
+			script := t.script(n)
+			if byPlan[script.Plan] == nil {
+				steps := func() []pipeline.Step { return t.chapterSteps(first, end, script.Plan, asks) }
+				byPlan[script.Plan] = &pipeline.Sizer{Enlarge: true, Outer: t.sizer.Outer, Script: script, Steps: steps}
 			}
-			return steps
-		}}
-		t.chapters = append(t.chapters, slices.Repeat([]*pipeline.Sizer{sizer}, end-first)...)
+			t.chapters = append(t.chapters, byPlan[script.Plan])
+		}
 	}
+}
+
+// chapterSteps returns the steps from first up to end that have a plan of their own, and those at which their motion
+// starts. For the plan "", it returns them all.
+func (t *Timeline) chapterSteps(first, end int, plan string, asks func(step int) bool) (steps []pipeline.Step) {
+	start := max(0, first-1)
+	for i, step := range t.diagramSteps(start, end) {
+		n := start + i
+		step.Asked = asks(n)
+		if plan == "" || t.script(n).Plan == plan {
+			steps = append(steps, step)
+		} else if t.script(n+1).Plan == plan {
+			steps = append(steps, pipeline.Step{State: step.State, Now: step.Now})
+		}
+	}
+	return steps
+}
+
+func scriptsOf(l *scenarios.Lesson) (scripts []pipeline.Script) {
+	usual := l.UsualView()
+	for _, item := range l.Items {
+		scripts = append(scripts, pipeline.Script{Usual: usual, Plan: item.View, Show: l.Show})
+	}
+	return scripts
+}
+
+func (t *Timeline) script(n int) pipeline.Script {
+	if len(t.scripts) == 0 {
+		return pipeline.Script{}
+	}
+	return t.scripts[max(0, min(n, len(t.scripts)-1))]
 }
 
 // FullHeight returns the height at which a view shows all items at every step. A long timeline keeps the
 // natural height.
 func (t *Timeline) FullHeight(v scene.View) float64 {
+	if t.trunk != nil && !t.IsLoop() {
+		return t.trunk.FullHeight(v)
+	}
 	_, h := v.Size()
 	if len(t.chapters) > maxSizedSteps {
 		return h

@@ -55,7 +55,9 @@ type Timeline struct {
 
 	loop   *loopLine // nil unless the trace has components
 	source *Timeline // see Source
+	trunk  *Timeline // see Branch
 
+	scripts  []pipeline.Script // by step; later steps have the last one
 	chapters []*pipeline.Sizer // by step, if the timeline is a lesson's
 	sizer    pipeline.Sizer    // for a long trace
 	recent   recentSizer

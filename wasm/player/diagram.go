@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -25,6 +26,7 @@ func (p *Player) diagramOptions(v scene.View) (o pipeline.Options) {
 		o.Sizer = o.Sizer.With(pipeline.Step{State: other.Line.At(at), Prev: other.Line.At(at - 1), Now: other.Line.Step(at).At})
 	}
 	o.Controls = p.pipelineControls()
+	o.Lookups = TakesLookups(p) && drawnPlan(p) == viewname.Index
 	boxW, boxH := p.Window.BoxW, p.Window.BoxH
 	if boxW <= 0 || boxH <= 0 {
 		if p.Head != nil {

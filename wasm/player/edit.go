@@ -22,12 +22,12 @@ func (e edit) open() {
 		return
 	}
 	var open editor.Open
-	switch l := scenarios.Find(p.Hash.Lesson); {
+	switch l := builtIn(p.Hash.Lesson); {
 	case p.Hash.fromLink():
 		open.Text, open.Origin = p.Edit.Text, p.Edit.from
-	case l != nil:
+	case l != nil && !p.Hash.File:
 		open.Origin = p.Hash.Lesson
-		open.Text, _ = scenarios.Files(l.ID + ".iq")
+		open.Text, _ = builtInSource(l, p.Lang())
 	case p.Hash.File && p.keptFile() != nil && p.File.rec == nil:
 		open.Text, open.Translation = p.File.Text, p.File.Prose
 	default:

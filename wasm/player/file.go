@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
+	"github.com/informerscope/informerscope/internal/ui/editor"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -64,7 +65,7 @@ func ReadFile(name, text string, slow func(text string) io.Reader) (*File, error
 	if !utf8.ValidString(f.Text) {
 		return nil, &input.Message{Key: "input.encoding"}
 	}
-	f.Lesson, err = scenarios.Parse(name, f.Text)
+	f.Lesson, err = editor.Parse(name, f.Text)
 	return f, err
 }
 

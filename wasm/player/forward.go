@@ -4,7 +4,7 @@ package player
 type Forward struct{ Msg any }
 
 func (m Forward) do(p *Player) {
-	if forwardSource(p, m.Msg) || forwardShare(p, m.Msg) {
+	if forwardSource(p, m.Msg) || forwardShare(p, m.Msg) || forwardCalls(p, m.Msg) {
 		return
 	}
 	handled := p.forwardLive(m.Msg) || p.forwardPlayground(m.Msg) || p.forwardFeature(m.Msg)

@@ -15,7 +15,7 @@ type Frame struct {
 	Autoplay bool   // autoplay=1: plays at once, unless nothing is to move
 	Markers  bool   // pause=markers: stops where the lesson does
 	SkipIdle bool   // skipidle=1: time in which nothing happens passes at once
-	Controls string // "mini" is back, play and step; "none" is none; "" all
+	Controls string // "steps" has no calls; "mini" is back, play and step; "none" is none; "" all
 	Narrate  string // "overlay" lays the sentence over the picture, "off" leaves it to the host page; "" above
 	Motion   string // "none" moves nothing
 	ReadOnly bool   // readonly=1: the host page cannot act, and the reader finds no what-if
@@ -40,7 +40,7 @@ var frameKeys = []frameKey{
 	{name: "autoplay", flag: func(f *Frame) *bool { return &f.Autoplay }},
 	{name: "pause", values: []string{"markers"}, flag: func(f *Frame) *bool { return &f.Markers }},
 	{name: "skipidle", flag: func(f *Frame) *bool { return &f.SkipIdle }},
-	{name: "controls", values: []string{"full", "mini", "none"}, text: func(f *Frame) *string { return &f.Controls }},
+	{name: "controls", values: []string{"full", "steps", "mini", "none"}, text: func(f *Frame) *string { return &f.Controls }},
 	{name: "narrate", values: []string{"above", "overlay", "off"}, text: func(f *Frame) *string { return &f.Narrate }},
 	{name: "motion", values: []string{"auto", "none"}, text: func(f *Frame) *string { return &f.Motion }},
 	{name: "readonly", flag: func(f *Frame) *bool { return &f.ReadOnly }},

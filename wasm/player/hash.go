@@ -9,11 +9,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/home"
 	"github.com/informerscope/informerscope/internal/ui/playlink"
 	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/internal/upstream"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -27,7 +29,7 @@ type Hash struct {
 	Lesson    string // s
 	Step      int    // 0 is before the first, Newest the last there is
 	Part      int    // of the step, from 1; 0 is the whole step
-	View      string // "", "all", "workqueue", "fifo", "store", "heap", "tree"
+	View      string // "", "all", "workqueue", "fifo", "store", "heap", "tree", or a close-up such as "index"
 	Engine    string
 	Queue     string // "client-go", "priority"
 	Compare   string // engines or queues side by side: "all", "classic,atomic", or "client-go,priority"
@@ -76,7 +78,7 @@ type Hash struct {
 
 var (
 	pages    = []string{"home", "course", "gallery", "language", "teach", "quiz", "result", "lesson", "play", "edit", "live", "trace", "controller", "start", changesPage, corepath.RecapPage, corepath.LabPage}
-	views    = []string{"", "all", "workqueue", "fifo", "store", "heap", "tree"}
+	views    = append([]string{""}, viewname.All...)
 	engines  = append([]string{"", "workqueue"}, sim.AllEngines()...)
 	queues   = append([]string{""}, sim.Queues()...)
 	themes   = []string{"", "light", "dark", "hc"}
@@ -133,7 +135,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	if h.File = h.Src != "" || h.Packed != ""; h.Src == "file" {
 		h.Src = ""
 	}
-	if h.Lesson != "" && h.If != "" {
+	if (h.Lesson != "" || h.fromLink()) && h.If != "" {
 		h.Page = "play"
 	} else if h.Lesson != "" {
 		h.Page = "lesson"
@@ -163,7 +165,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		bad("link.compare", "compare", values["compare"], strings.Join(slices.Concat(abreast...), ", "))
 	}
 	if set, ok := ParseSettings(values["set"]); ok {
-		if h.Page == "play" && h.Lesson == "" && h.Exercise == "" && h.Queue != "" { // it is one of the settings there
+		isSandbox := h.Page == "play" && h.Lesson+h.Exercise == "" && !h.File
+		if isSandbox && h.Queue != "" { // it is one of the settings there
 			set, h.Queue = set.With("queue", h.Queue), ""
 		}
 		h.Set = set.String()
@@ -198,6 +201,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	}
 	if _, ok := values["step"]; !ok && h.replays() {
 		h.Step = Newest
+	} else if !ok && h.isFigure() {
+		h.Step = figures.FirstStep
 	}
 	if v, ok := values["part"]; ok {
 		n, err := strconv.Atoi(v)
@@ -229,7 +234,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Frame.At = "" // the step says it
 	}
 	if !h.File && h.StepID+h.FromID+h.ToID != "" {
-		problems = append(problems, h.resolveStepIDs(scenarios.Find(h.Lesson))...)
+		problems = append(problems, h.resolveStepIDs(builtIn(h.Lesson))...)
 	}
 	h.Present = values["present"] == "1"
 	if v, ok := values["embed"]; ok && v != "0" && v != "false" {
@@ -320,9 +325,10 @@ func (h Hash) String() string {
 	}
 	put("p", h.Page)
 	put("s", h.Lesson)
+	startsLater := h.Frame.From > 0 || h.FromID != "" || h.isFigure()
 	if h.StepID != "" {
 		put("step", h.StepID)
-	} else if h.Step > 0 || h.Step == 0 && (h.replays() || h.Frame.From > 0 || h.FromID != "") {
+	} else if h.Step > 0 || h.Step == 0 && (h.replays() || startsLater) {
 		put("step", strconv.Itoa(h.Step))
 	}
 	if h.Part > 0 {

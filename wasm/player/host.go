@@ -213,6 +213,9 @@ func (p *Player) hostSets(c hostCall) error {
 	if c.Set["t"] != "" { // in the place of the step where it stands
 		out = append(slices.Clone(names), "step")
 	}
+	if isPressed(p) && c.Set["step"]+c.Set["t"]+c.Set["s"] != "" { // the presses belong to the step that is left
+		out = append(slices.Clone(out), "turn")
+	}
 	link := strings.TrimPrefix(p.link(), "#")
 	var kept []string
 	for part := range strings.SplitSeq(link, "&") {
@@ -260,7 +263,7 @@ func (p *Player) hostLoads(c hostCall) error {
 		p.reading++
 		FileRead{N: p.reading, Name: name, File: f}.do(p)
 		return nil
-	case scenarios.Find(c.Scenario) == nil:
+	case builtIn(c.Scenario) == nil:
 		return errors.New(p.Teller().NoLesson(c.Scenario))
 	}
 	h := p.Hash
@@ -269,7 +272,7 @@ func (p *Player) hostLoads(c hostCall) error {
 	h = h.instead(c.Scenario)
 	h.Frame = frame
 	if c.Step != nil {
-		n, err := p.hostStep(scenarios.Find(c.Scenario), *c.Step)
+		n, err := p.hostStep(builtIn(c.Scenario), *c.Step)
 		if err != nil {
 			return err
 		}

@@ -61,6 +61,7 @@ func (m Marker) do(p *Player) {
 }
 
 func (m End) do(p *Player) {
+	leaveCalls(p)
 	first, last, _ := p.mode().span()
 	if m.Last {
 		first = last
@@ -118,6 +119,8 @@ func (m Rang) do(p *Player) {
 		p.attend()
 	case starthere.Page:
 		p.tickStart()
+	case standaloneWhat:
+		continueStandalone(p)
 	case "hud":
 		p.Present.Key = ""
 	default:

@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/ui/corepath"
-	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -125,11 +124,15 @@ func (s story) next() {
 }
 
 func (s story) back() {
+	if undoCall(s.Player) {
+		return
+	}
 	s.Head.Playing = false
 	s.goTo(s.Head.Step - 1)
 }
 
 func (s story) seek(n int) {
+	leaveCalls(s.Player)
 	s.Head.Playing = false
 	s.goTo(n)
 }
@@ -189,6 +192,11 @@ func (l lesson) open() {
 		found = scenarios.List()[0]
 		l.Hash = l.Hash.instead(found.ID)
 	}
+	if found.Exercise() != nil {
+		l.Hash.Page = "play"
+		l.startPlay()
+		return
+	}
 	l.onItsQueue(found)
 	was := l.Head
 	l.Head = nil
@@ -237,7 +245,7 @@ func (l lesson) address(h *Hash) {
 func (l lesson) plan() string {
 	switch {
 	case l.Head.Lesson != nil && l.Head.Lesson.View != "":
-		return emphasis.Plan(l.Head.Lesson)
+		return l.Head.Lesson.UsualView()
 	}
 	return scene.Workqueue
 }

@@ -47,7 +47,7 @@ func (m Opened) do(p *Player) {
 	if hash.File && hash.Page != "edit" && !p.missing() {
 		if f := p.keptFile(); f != nil {
 			p.resolveStepIDs(f.Lesson)
-			if hash.Page == "lesson" && hash.Lesson == "" && f.Lesson != nil { // the link need not repeat the file's id
+			if hash.Stage() && hash.Lesson == "" && f.Lesson != nil { // the link need not repeat the file's id
 				p.Hash.Lesson = f.Lesson.ID
 			}
 		}
@@ -65,6 +65,8 @@ func (m Opened) do(p *Player) {
 	p.takeSpeed()
 	if hash.Turn != "" && p.Head != nil {
 		p.beginTurn(hash.Turn)
+	} else if p.missing() {
+		p.Hash.Turn = hash.Turn // for brought
 	}
 	p.takePart(hash.Part)
 	p.standAt()
@@ -100,7 +102,7 @@ func (p *Player) leave() {
 // findLesson is the lesson that the hash names: of the course, or from the reader's file.
 func (p *Player) findLesson() *scenarios.Lesson {
 	if !p.Hash.File {
-		return scenarios.Find(p.Hash.Lesson)
+		return builtIn(p.Hash.Lesson)
 	}
 	if f := p.keptFile(); f != nil && f.Lesson != nil && f.Lesson.ID == p.Hash.Lesson {
 		return f.Lesson

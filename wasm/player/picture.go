@@ -53,6 +53,7 @@ type pictureKey struct {
 	step, part  int    // of them
 	boxW, boxH  float64
 	reduced     bool
+	lookups     bool
 	loop        *loop.Diagram
 	subject     subject
 	controls    pipeline.Controls
@@ -77,6 +78,7 @@ func (p *Player) pictureKey() pictureKey {
 	} else if p.Hash.Page == "live" && !p.LiveScreen().Moving() {
 		k.at = 0 // what does not move does not depend on the time
 	}
+	k.lookups = v.Options.Lookups
 	k.other, k.otherAt, _ = p.other()
 	k.line = momentOf(p)
 	if engines := p.Compared(); engines != nil {

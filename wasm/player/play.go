@@ -147,8 +147,11 @@ func (p *Player) newPlay() (*Playhead, error) {
 		p.say(tell.Message("ex.none", "id", visible(middle(p.Hash.Exercise, maxShown))), true)
 		p.Hash.Exercise = ""
 	}
-	if p.Hash.Lesson != "" {
+	if p.Hash.Lesson != "" || p.Hash.File {
 		if l := p.findLesson(); l != nil {
+			if x := l.Exercise(); x != nil {
+				return p.openExercise(x, p.Hash.Engine)
+			}
 			p.Hash.Program = ""
 			return NewWhatIf(l.On(p.Hash.Queue), p.Hash.Engine, p.Hash.Step)
 		}

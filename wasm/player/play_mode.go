@@ -11,7 +11,13 @@ import (
 // play is the mode of the playground, one of its own or that of a lesson that was left.
 type play struct{ story }
 
-func (l play) open() { l.startPlay() }
+func (l play) open() {
+	if l.missing() {
+		l.bring()
+		return
+	}
+	l.startPlay()
+}
 
 func (l play) stay() {
 	n := l.Hash.Step

@@ -89,6 +89,7 @@ type Player struct {
 	hero  *state.State // of the site's home page
 	start *starthere.Model
 	turn  turn
+	offer offer
 
 	aboutOf string // the lesson whose tab "About" is selected
 

@@ -173,13 +173,20 @@ func (p *Player) brought(f *File) {
 	p.File, f.from = f, p.Hash.source()
 	p.say(nil, false)
 	p.tellIn(f, proseName)
-	p.Hash.Page, p.Hash.Lesson = "trace", ""
-	if f.Lesson != nil {
+	switch {
+	case f.Lesson == nil:
+		p.Hash.Page, p.Hash.Lesson = "trace", ""
+	case p.Hash.Page == "play":
+		p.Hash.Lesson = f.Lesson.ID
+	default:
 		p.Hash.Page, p.Hash.Lesson = "lesson", f.Lesson.ID
 	}
 	p.resolveStepIDs(f.Lesson)
 	p.staged().open()
 	p.takeSpeed()
+	if p.Hash.Turn != "" && p.Head != nil {
+		p.beginTurn(p.Hash.Turn)
+	}
 	p.standAt()
 	p.autoplay()
 	p.besideIt()

@@ -57,7 +57,7 @@ func (FindOpen) do(p *Player) {
 	}
 	if functions := funcsearch.Find(query); functions.Leads {
 		ShowLookup{}.do(p)
-		p.follow(p.Link(FuncHash(functions.Hits[0].Place, p.Lang())))
+		p.follow(p.Link(FuncHash(functions.Hits[0].Place)))
 		return
 	}
 	if r := search.Find(query); r.Covered() && len(r.Steps) > 0 && !slices.ContainsFunc(r.Topics, hasGap) {
@@ -77,10 +77,10 @@ func StepHash(s search.Step) Hash {
 }
 
 // FuncHash returns the link to a function's listing. The type of at is internal to this module, and can change.
-func FuncHash(at funcsearch.Place, lang string) Hash {
+func FuncHash(at funcsearch.Place) Hash {
 	h := Hash{Page: "lesson", Step: at.Step, Engine: at.Engine, Queue: at.Queue, Code: sourcepanel.Tab, Func: at.Func.Name}
 	if at.Lesson == nil {
-		h.File, h.Packed = true, at.Figure.Packed(lang)
+		h.Lesson = at.Figure.ID
 	} else {
 		h.Lesson = at.Lesson.ID
 	}

@@ -28,6 +28,9 @@ type Share struct {
 
 	source  codefigure.Place
 	pending Msg // a download that waits for the listings
+
+	togglesCalls bool // see SharedCalls
+	saving       *savingFile
 }
 
 // Frames are the sizes an embed is offered in, px; 0 fills the column.
@@ -55,6 +58,7 @@ type (
 )
 
 func (OpenShare) do(p *Player) {
+	leaveCalls(p) // the files are of the lesson
 	StopFilm{}.do(p)
 	p.Share = Share{Open: true, Way: p.Share.Way, Size: p.Share.Size, Film: Filming{n: p.Share.Film.n}, source: p.Share.source}
 	p.filmAll()
@@ -250,7 +254,7 @@ func (p *Player) Script() (string, error) {
 		if p.Hash.File {
 			return p.File.Text, nil
 		}
-		return scenarios.Files(h.Lesson.ID + ".iq")
+		return builtInSource(h.Lesson, p.Lang())
 	}
 	if h.Session == nil {
 		return "", nil

@@ -20,6 +20,9 @@ func (p *Player) publishedImage() string {
 	if l == nil || p.Hash.Page != "lesson" || sharesSource(p) {
 		return ""
 	}
+	if p.Hash.isFigure() {
+		return ""
+	}
 	// Images are published only for a lesson's first queue and newest engine.
 	if h := p.Hash; h.Compare != "" || h.Queue != "" && h.Queue != l.Queues[0] || h.Engine != "" && h.Engine != l.Engines[len(l.Engines)-1] {
 		return ""

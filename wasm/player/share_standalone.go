@@ -5,8 +5,11 @@ import (
 	"errors"
 	"net/url"
 	"strconv"
+	"strings"
+	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/ui/calls"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	starthere "github.com/informerscope/informerscope/internal/ui/start"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -40,7 +43,7 @@ func (p *Player) StandaloneOffer() (file, snippet, note string) {
 		v.Layout, v.Options = scene.Phone, pipeline.Options{}
 		tallest = p.Head.Line.FullHeight(v) + standalone.SourceRoom
 	}
-	return file, standalone.Snippet(url.PathEscape(file), title, tallest), note
+	return file, standalone.Snippet(url.PathEscape(file), title, tallest, sharesCalls(p)), note
 }
 
 // saveStandalone takes the answer to the request for the assets, and downloads the file.
@@ -65,7 +68,47 @@ func (p *Player) saveStandalone(m Got) {
 	if p.Hash.Page == starthere.Page {
 		doc = starthere.Standalone(0, starthere.Steps()-1, p.Lang(), app)
 	} else {
-		doc = p.Standalone(p.Share.Film.From, p.Share.Film.To, app)
+		doc = StandaloneWithSource(p, p.Share.Film.From, p.Share.Film.To, app, exportedSource(p), sharesCalls(p))
 	}
-	p.take(file, "text/html", tell.Verbatim(doc.HTML(assets)), nil)
+	p.Share.saving = &savingFile{file, doc, assets}
+	continueStandalone(p)
+}
+
+// savingFile is a file whose calls are being computed.
+type savingFile struct {
+	name   string
+	doc    *standalone.Doc
+	assets standalone.Assets
+}
+
+// continueStandalone computes a few results and lets the browser paint, or downloads the finished file.
+func continueStandalone(p *Player) {
+	f := p.Share.saving
+	if f == nil || !p.Share.Open {
+		return
+	}
+	if f.doc.Play.Compute(standalone.Batch) {
+		p.Share.Said = tell.Message("calls.progress", "n", strconv.Itoa(f.doc.Play.Len()))
+		p.timer(standaloneWhat, time.Millisecond)
+		return
+	}
+	p.Share.saving = nil
+	p.take(f.name, "text/html", tell.Verbatim(f.doc.HTML(f.assets)), nil)
+	if notices := f.doc.Notices(); notices != nil {
+		p.Share.Said = tell.Verbatim(strings.Join(append([]string{p.Tell(p.Share.Said)}, notices...), p.T("play.between")))
+	}
+}
+
+// SharedCalls reports whether Share's file gets buttons for calls, and whether the dialog offers that choice. By
+// default, only the lessons of the course get none. Forward a calls.Toggle to choose.
+func SharedCalls(p *Player) (playable, isOffered bool) {
+	if p.LessonShown() == nil || p.InTurn() || !calls.Playable(p.Head.Run) {
+		return false, false
+	}
+	return p.Head.Lesson.Ours() == p.Share.togglesCalls, true
+}
+
+func sharesCalls(p *Player) bool {
+	playable, _ := SharedCalls(p)
+	return playable
 }

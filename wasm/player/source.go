@@ -168,7 +168,8 @@ func sourceStep(p *Player) *listings.Step {
 func authorOf(p *Player, step int) upstream.Author {
 	const wholeScenario = -1
 	h := p.Head
-	if h.Run == nil && step > h.Told() {
+	isPress := isPressed(p) && step > p.lessonStep()
+	if isPress || h.Run == nil && step > h.Told() {
 		step = wholeScenario
 	}
 	return cmp.Or(h.Run, h.BaseRun).Author(step, p.Lang())

@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -17,16 +18,25 @@ import (
 // app is the URL of the web app, each step links to it. The result's type is internal to this module,
 // and its API can change.
 func (p *Player) Standalone(from, to int, app string) *standalone.Doc {
-	return StandaloneWithSource(p, from, to, app, exportedSource(p))
+	return StandaloneWithSource(p, from, to, app, exportedSource(p), false)
 }
 
-// StandaloneWithSource is like Player.Standalone, but takes the listings, or nil for none.
-func StandaloneWithSource(p *Player, from, to int, app string, code *codefigure.Options) *standalone.Doc {
+// StandaloneWithSource is like Player.Standalone, but takes the listings, or nil for none. A playable file
+// of a lesson also has buttons for calls.
+func StandaloneWithSource(p *Player, from, to int, app string, code *codefigure.Options, playable bool) *standalone.Doc {
 	var sources []sourcepane.Step
 	doc := &standalone.Doc{Lang: p.Lang(), Title: visible(plain(p.Title())), Last: p.Head.Line.Last()}
 	wide, narrow, link := p.recorder(from, true), p.recorder(from, false), p.standaloneHash()
 	tall := p.recorder(from, true)
 	tall.Window.BoxW, tall.Window.BoxH = tallFigureW, tallFigureH
+	for _, r := range []*Player{wide, narrow, tall} {
+		r.Tools.exporting = !playable
+	}
+	if isPlayable(wide) {
+		doc.Play = &standalone.Play{}
+	}
+	fitsLink := !p.OwnFile() && !p.Tools.Lost && max(len(link.Packed), len(link.Prose)) <= maxValue
+	app, _, _ = strings.Cut(app, "?") // a query can hold a token
 	for n := from; n <= to; n++ {
 		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}
 		if step.Wide.H < shortFigureH {
@@ -40,10 +50,13 @@ func StandaloneWithSource(p *Player, from, to int, app string, code *codefigure.
 		if gate := wide.Gate(); gate != nil && n < to {
 			step.Question = wide.standaloneQuestion(gate)
 		}
-		if link.Step = n; app != "" && !p.OwnFile() && !p.Tools.Lost {
+		if link.Step = n; app != "" && fitsLink {
 			step.Link = app + link.String()
 		}
 		doc.Steps = append(doc.Steps, step)
+		if doc.Play != nil {
+			doc.Play.Start(recorders{wide, narrow, tall}.state(&step))
+		}
 		if code != nil {
 			source := code.Step(wide.Head.Line, n, wide.Plan(), doc.Lang)
 			sources = append(sources, sourcepane.Step{Source: source, Notes: code.Author(n, doc.Lang).Notes, Wide: shownStep(wide), Narrow: shownStep(narrow)})
@@ -98,12 +111,18 @@ func (p *Player) figure(n int) standalone.Figure {
 	p.goTo(n)
 	p.followSelection()
 	p.Ask.Open = p.Gate() != nil // the diagram must not give the answer away
+	return recordedFigure(p)
+}
+
+// recordedFigure returns the diagram at the playhead, with the motion of the last walk.
+func recordedFigure(p *Player) standalone.Figure {
 	pic := p.draw(p.pictureKey())
 	f := standalone.Figure{Shapes: pic.Shapes, W: pic.W, H: pic.H, Label: pic.step.Summary()}
 	if f.Label == "" && !p.Head.First() {
-		f.Label = plain(p.caption(n))
+		f.Label = plain(p.caption(p.Head.Step))
 	}
 	f.Label = cmp.Or(f.Label, p.Title())
+	f.Values = recordedValues(p, f)
 	if p.walked.what != "" {
 		f.Moves = pic.step.Trips()
 	}

@@ -115,6 +115,9 @@ func (p *Player) Onward() (link, title string) {
 	if lesson != nil {
 		lesson = lesson.On(lesson.Queues[0]) // the course lists each lesson on its default queue
 	}
+	if h.Exercise != nil && p.Hash.File { // an author's own exercise is not on the course
+		return "", ""
+	}
 	if h.Exercise != nil {
 		lesson = corepath.LessonOf(h.Exercise)
 	}

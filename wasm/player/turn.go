@@ -12,7 +12,8 @@ import (
 // turn is an action of "Your turn" whose result is shown. Player.Head then plays the action's branch.
 type turn struct {
 	action corepath.Action
-	lesson *Playhead // at the step that offers the action
+	lesson *Playhead   // at the step that offers the action
+	before []*Playhead // for calls instead of an action: the playhead before each press
 }
 
 // TakeTurn shows the result of one of the actions that Turn returns.
@@ -32,6 +33,9 @@ func (p *Player) playTurn() {
 
 // turnCaption names the action while it plays, and then describes its result.
 func (p *Player) turnCaption() string {
+	if isPressed(p) {
+		return pressCaption(p)
+	}
 	if p.motion.long {
 		return "**" + p.turn.action.LabelIn(p.Lang()) + "…**"
 	}
@@ -74,6 +78,9 @@ func (p *Player) lessonStep() int {
 // beginTurn moves to the result of an action, or says that the lesson has no such action.
 func (p *Player) beginTurn(id string) bool {
 	p.endTurn()
+	if step, presses, areCalls := strings.Cut(id, ":"); areCalls {
+		return replayCalls(p, step, presses)
+	}
 	all := p.actions()
 	i := slices.IndexFunc(all, func(a corepath.Action) bool { return a.ID == id })
 	if i < 0 {
@@ -98,7 +105,7 @@ func (p *Player) beginTurn(id string) bool {
 	lesson.Playing, p.Ask.Open = false, false
 	lesson.Seek(action.Step())
 	head.Lesson, head.Speed = lesson.Lesson, lesson.Speed
-	p.Head, p.Hash.Turn, p.turn = head, id, turn{action, lesson}
+	p.Head, p.Hash.Turn, p.turn = head, id, turn{action: action, lesson: lesson}
 	return true
 }
 
@@ -116,5 +123,8 @@ func (p *Player) endTurn() bool {
 
 // turnAsBranch returns the action as the playground's parameter if.
 func (p *Player) turnAsBranch() string {
+	if isPressed(p) {
+		return strings.ReplaceAll(p.Hash.Turn, "\n", "; ")
+	}
 	return strconv.Itoa(p.turn.lesson.Step) + ":" + p.turn.action.Commands
 }

@@ -102,7 +102,8 @@ func (t Teller) telling(m Moment) (all []told, best int) {
 			w = min(w, leastTold-1)
 		}
 		switch {
-		case w >= leastTold:
+		case m.Only != nil && !slices.Contains(m.Only, e.Op):
+		case m.Only != nil, w >= leastTold:
 			t := told{Event: e, how: m.State.Recorder().Case(e)}
 			if len(all) >= mostKept {
 				if k := slices.IndexFunc(all, func(f told) bool { return f.Op == t.Op && f.how == t.how }); k >= 0 {

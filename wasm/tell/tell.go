@@ -2,6 +2,7 @@ package tell
 
 import (
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -26,6 +27,8 @@ type Moment struct {
 	Left   bool           // the lesson was left: what follows may not be its own
 	Beside bool           // engines are shown side by side
 	Live   bool           // of a cluster that goes on by itself
+
+	Only []trace.Op // a caption tells just these, however small; nil tells the most important
 }
 
 // newest is the last step that may be told of: live, a reader who looks back knows what came since.

@@ -33,6 +33,9 @@ func (z *Sizer) Legend(rec *trace.Recorder) *diagram.Legend {
 	if z.Outer != nil {
 		return z.Outer.Legend()
 	}
+	if z.trunk != nil {
+		return z.legend
+	}
 	key := legendKey{rec, min(rec.Len(), diagram.ScannedEvents)}
 	if z.legend == nil || z.legendOf != key {
 		z.legend = diagram.NewLegend(diagram.KeysOf(rec))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -17,6 +18,7 @@ type Sizer struct {
 	Steps   func() []Step // the steps of a chapter
 	Enlarge bool          // a diagram with few items is drawn larger
 	Outer   Outer         // nil unless the pipeline belongs to a control loop
+	Script
 
 	legend     *diagram.Legend
 	legendOf   legendKey
@@ -27,8 +29,10 @@ type Sizer struct {
 	drawn    [3]drawnStep // the latest first
 	other    Step         // see With
 	branched *Sizer
+	trunk    *Sizer // see Branch
 	steps    []Step
 	layouts  []*sharedLayout // the most recent last
+	figures  map[layoutKey]*closeup.Figure
 }
 
 // Limits of a Sizer.
@@ -56,11 +60,13 @@ type layoutKey struct {
 	w, h, textSize  float64
 	base, cap       int64
 	links, branched bool
+	lookups         bool
 	controls        Controls
 }
 
 func keyOf(v View) layoutKey {
 	key := layoutKey{plan: v.Plan, w: v.W, h: v.H, textSize: v.TextSize, base: v.Base, cap: v.Cap, links: v.Links, branched: v.Branched, controls: v.Controls}
+	key.lookups = v.Lookups
 	if v.Text != nil {
 		key.language = v.Text("diagram.processing")
 	}
@@ -79,7 +85,7 @@ func (z *Sizer) chapter() []Step {
 func (z *Sizer) With(other Step) *Sizer {
 	if z.branched == nil || z.other != other {
 		z.other = other
-		z.branched = &Sizer{Outer: z.Outer, Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
+		z.branched = &Sizer{Outer: z.Outer, Script: z.Script, Steps: func() []Step { return append([]Step{other}, z.chapter()...) }}
 	}
 	return z.branched
 }
@@ -87,6 +93,10 @@ func (z *Sizer) With(other Step) *Sizer {
 // Height returns the height at which every step of the chapter shows all its items, up to maxHeight.
 func (z *Sizer) Height(v View) float64 {
 	v.Sizer = z
+	v, figure := v.resolve(Step{})
+	if figure != nil {
+		return max(v.H, min(figure.FullHeight, maxHeight))
+	}
 	shared := z.layoutFor(v)
 	if shared.root == nil || shared.fullHeight > 0 {
 		return max(v.H, shared.fullHeight)
@@ -133,13 +143,17 @@ func (z *Sizer) layoutFor(v View) *sharedLayout {
 	shared := &sharedLayout{key: key, namespace: omittedNamespace(v, z.chapter()...), own: map[uint64]*layout.Node{}}
 	v.Focus = ""
 	v.Pin = 0
+	z.layouts = append(z.layouts[max(0, len(z.layouts)-maxLayouts+1):], shared)
+	if z.trunk != nil {
+		z.branchLayout(shared, v)
+		return shared
+	}
 	for _, step := range z.chapter() {
 		shared.steps = append(shared.steps, describe(step, v, shared.namespace))
 	}
 	if shared.steps != nil {
 		shared.root = place(shared.steps, layout.Count, nil)
 	}
-	z.layouts = append(z.layouts[max(0, len(z.layouts)-maxLayouts+1):], shared)
 	return shared
 }
 

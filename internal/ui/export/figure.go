@@ -57,5 +57,5 @@ func (f *Figure) Animation() *film.Reel {
 
 // Standalone returns the content of the figure's HTML file. packed is Source as the URL parameter iq has it.
 func (f *Figure) Standalone(packed, app string, lib *listing.Library) *standalone.Doc {
-	return Standalone(f.film, figures.FirstStep, f.film.Last(), player.Hash{Lang: f.look.Lang, Packed: packed}, app, lib)
+	return Standalone(f.film, figures.FirstStep, f.film.Last(), player.Hash{Lang: f.look.Lang, Packed: packed}, app, lib, true)
 }

@@ -13,7 +13,7 @@ import (
 // Standalone returns a range of a film's steps as the content of the HTML file that Share saves. The hash
 // has the language and the view, and says where the web app finds a scenario that is not built in. If app
 // is the URL of the web app, each step links to it. If lib is nil, the file has no listings.
-func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *listing.Library) *standalone.Doc {
+func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *listing.Library, playable bool) *standalone.Doc {
 	p := player.New(player.Env{Text: text.In})
 	p.Head = &player.Playhead{Line: f.Line, Speed: 1}
 	p.Window.W = 1280 // a phone would show only the queue of a trace
@@ -31,5 +31,5 @@ func Standalone(f *film.Film, from, to int, hash player.Hash, app string, lib *l
 	if lib != nil {
 		code = &codefigure.Options{Library: lib, Author: f.Run.Author, Func: hash.Func}
 	}
-	return player.StandaloneWithSource(p, from, to, app, code)
+	return player.StandaloneWithSource(p, from, to, app, code, playable)
 }

@@ -1,29 +1,28 @@
 package figures
 
 import (
-	"bytes"
-	"compress/flate"
-	"encoding/base64"
+	"sync"
+
+	"github.com/informerscope/informerscope/scenarios"
 )
+
+// parsed holds the results of Scenario by id.
+var parsed sync.Map
+
+// Scenario returns the figure's scenario with its translations, or nil if there is no such figure. Do not modify it.
+func (f Figure) Scenario() *scenarios.Lesson {
+	known, ok := parsed.Load(f.ID)
+	if !ok {
+		_, l, _ := f.load() // a test loads every figure
+		known, _ = parsed.LoadOrStore(f.ID, l)
+	}
+	return known.(*scenarios.Lesson)
+}
 
 // Title returns the figure's title in a language, or "" if there is no such figure.
 func (f Figure) Title(lang string) string {
-	_, l, err := f.load()
-	if err != nil {
-		return ""
+	if l := f.Scenario(); l != nil {
+		return l.Text(lang, "title")
 	}
-	return l.Text(lang, "title")
-}
-
-// Packed returns Source as the URL parameter iq, or "" if there is no such figure.
-func (f Figure) Packed(lang string) string {
-	source, err := f.Source(lang)
-	if err != nil {
-		return ""
-	}
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.DefaultCompression) // the level is valid, and a buffer does not fail
-	_, _ = w.Write([]byte(source))
-	_ = w.Close()
-	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
+	return ""
 }

@@ -1,10 +1,7 @@
 package funcsearch
 
 import (
-	"compress/flate"
-	"encoding/base64"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -18,17 +15,13 @@ import (
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
-// builtIn returns the lessons, and the figures as their links carry them.
+// builtIn returns the lessons and the figures.
 func builtIn(t *testing.T) []*scenarios.Lesson {
 	all := slices.Clone(scenarios.List())
 	for _, f := range figures.All {
-		source, err := io.ReadAll(flate.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(f.Packed("en")))))
-		if err != nil {
-			t.Fatal(err)
-		}
-		l, err := scenarios.Parse(f.ID, string(source))
-		if err != nil || l.ID != f.ID || scenarios.Find(f.ID) != nil {
-			t.Fatalf("the figure %s must be valid and have an id of its own: %v", f.ID, err)
+		l := f.Scenario()
+		if l == nil || l.ID != f.ID || scenarios.Find(f.ID) != nil {
+			t.Fatalf("the figure %s must be valid and have an id of its own", f.ID)
 		}
 		all = append(all, l)
 	}

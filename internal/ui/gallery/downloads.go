@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/standalone"
@@ -58,12 +59,21 @@ func (g *Gallery) saveHTMLWith(f *figure, file string, lib *listing.Library) {
 			if f.packed == "" { // a link could not open the figure
 				appURL = ""
 			}
-			doc := f.Standalone(f.packed, appURL, lib)
-			g.Save(file, "text/html", doc.HTML(assets))
-			f.snippet = standalone.Snippet(file, f.Title, doc.Tallest())
-			f.status = g.saved(file)
+			g.continueHTML(f, file, f.Standalone(f.packed, appURL, lib), assets)
 		})
 	})
+}
+
+// continueHTML computes the results of a few calls and lets the browser paint, or saves the finished file.
+func (g *Gallery) continueHTML(f *figure, file string, doc *standalone.Doc, assets standalone.Assets) {
+	if doc.Play.Compute(standalone.Batch) {
+		f.status = g.Say("calls.progress", "n", strconv.Itoa(doc.Play.Len()))
+		g.Soon(func() { g.Change(func() { g.continueHTML(f, file, doc, assets) }) })
+		return
+	}
+	g.Save(file, "text/html", doc.HTML(assets))
+	f.snippet = standalone.Snippet(file, f.Title, doc.Tallest(), doc.Play != nil)
+	f.status = strings.Join(append([]string{g.saved(file)}, doc.Notices()...), g.Say("play.between"))
 }
 
 // saveGIF starts to make a figure's GIF, which stops any other.

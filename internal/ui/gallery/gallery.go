@@ -23,6 +23,7 @@ type Host struct {
 	Link        func(player.Hash) string
 	LessonTitle func(*scenarios.Lesson) string
 	Change      func(apply func()) // applies a change, and renders the page
+	Soon        func(f func())     // calls f after the browser has had time to paint
 	JumpTo      func(id string)
 	Pack        func(text string, done func(packed string))
 
@@ -106,9 +107,9 @@ func (g *Gallery) jump(id, label string) *dom.Node {
 func (g *Gallery) card(f *figure) *dom.Node {
 	picture := dom.A().Class("still").ID(f.stillID())
 	edit := dom.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
+	picture.Href(g.Link(player.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
+	picture.Aria("label", g.Say("figures.play", "title", f.Title))
 	if f.packed != "" {
-		picture.Href(g.Link(player.Hash{Page: "lesson", File: true, Packed: f.packed, Step: figures.FirstStep}))
-		picture.Aria("label", g.Say("figures.play", "title", f.Title))
 		edit.Href(g.Link(player.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
 	}
 	download := func(format, label string, save func(f *figure, file string)) *dom.Node {

@@ -14,7 +14,7 @@ import (
 const AssetsFile = "dist/standalone.txt"
 
 // Assets are the parts that all files share.
-type Assets struct{ style, startStyle, script, fonts, sourceStyle, sourceScript string }
+type Assets struct{ style, startStyle, script, fonts, sourceStyle, sourceScript, callsStyle, callsScript string }
 
 // separator follows each part of AssetsFile, so that a truncated download does not parse.
 const separator = "\f"
@@ -29,6 +29,7 @@ func ReadAssets(web fs.FS) (a Assets, err error) {
 	code := func(name string) string { return withoutComments(string(read(name))) }
 	a = Assets{style: code("standalone.css"), startStyle: string(read("start.css")), script: code("standalone-diagram.js") + code("standalone.js")}
 	a.sourceStyle, a.sourceScript = code("standalone-source.css"), code("standalone-marks.js")+code("standalone-source.js")
+	a.callsStyle, a.callsScript = code("standalone-calls.css"), code("standalone-calls.js")
 	// The diagrams are laid out for this font. System fonts for code are as wide as ours.
 	a.fonts = "/* Source Sans 3, © Adobe, SIL Open Font License 1.1 */"
 	for _, weight := range []string{"400", "700"} {
@@ -58,16 +59,16 @@ func withoutComments(code string) string {
 
 // String returns the content of AssetsFile.
 func (a Assets) String() string {
-	return strings.Join([]string{a.style, a.startStyle, a.script, a.fonts, a.sourceStyle, a.sourceScript, ""}, separator)
+	return strings.Join([]string{a.style, a.startStyle, a.script, a.fonts, a.sourceStyle, a.sourceScript, a.callsStyle, a.callsScript, ""}, separator)
 }
 
 // ParseAssets is the reverse of String.
 func ParseAssets(content string) (Assets, error) {
 	parts := strings.Split(content, separator)
-	if len(parts) != 7 {
+	if len(parts) != 9 {
 		return Assets{}, errors.New(AssetsFile + " is incomplete")
 	}
-	return Assets{parts[0], parts[1], parts[2], parts[3], parts[4], parts[5]}, nil
+	return Assets{parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], parts[6], parts[7]}, nil
 }
 
 // colours returns the CSS variables of a theme, under the names of both the diagrams and the style sheets.

@@ -22,6 +22,7 @@ type Figure struct {
 	Label  string       // for screen readers
 	Moves  []scene.Move // from the previous step
 	Marks  []Mark
+	Values []Value
 }
 
 // FocusID is the ID of a shape to keep in view if the figure scrolls.
@@ -38,6 +39,7 @@ func (f Figure) add(in *dom.Node, class, prefix string, p *paints) []*draw.Shape
 	a := f.animation()
 	tree, drawn := f.tree(a, prefix)
 	p.compact(&tree)
+	addValues(&tree, f.Values)
 	svg := in.AddSVG(&tree).Set("class", class).Set("aria-label", f.Label)
 	svg.Set("style", "--min:"+round(f.H*minScale)+"px;--max:"+round(f.H*maxScale)+"px")
 	if a.Ms() > 0 {

@@ -9,10 +9,10 @@ import (
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
-// keys returns the keys that have a token in some step.
-func (d *Doc) keys() keycolour.Keys {
+// keysOf returns the keys that have a token in some step.
+func keysOf(steps ...Step) keycolour.Keys {
 	var shapes [][]draw.Shape
-	for _, step := range d.Steps {
+	for _, step := range steps {
 		shapes = append(shapes, step.Wide.Shapes)
 		for _, m := range step.Wide.Moves {
 			shapes = append(shapes, m.Shapes)

@@ -28,6 +28,7 @@ type Doc struct {
 	CodeFirst   bool   // the code starts open even if the diagram then has to scroll
 	Steps       []Step
 	Source      *Source // optional
+	Play        *Play   // optional
 }
 
 // Step is one step. Everything but Caption is optional.
@@ -89,11 +90,14 @@ func (d *Doc) Tallest() (h float64) {
 
 // Snippet returns the HTML that shows a file in a post. The iframe is higher than usual if the tallest
 // diagram, in px, would have to scroll.
-func Snippet(file, title string, tallest float64) string {
+func Snippet(file, title string, tallest float64, playable bool) string {
 	const usual, tallDiagram, aroundDiagram = 600, 560, 150
 	height := usual
 	if tallest > tallDiagram {
 		height = int(tallest) + aroundDiagram
+	}
+	if playable {
+		height += callsRoom
 	}
 	return `<iframe src="` + link.Attribute.Replace(file) + `" title="` + link.Attribute.Replace(title) +
 		`" width="100%" height="` + strconv.Itoa(height) + `" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox" style="border:0"></iframe>`
@@ -109,8 +113,8 @@ type tables struct {
 	marks  markTable
 }
 
-// HTML returns the file. The fonts come last, so that they do not delay the first step.
-func (d *Doc) HTML(a Assets) string {
+// html returns the file. The fonts come last, so that they do not delay the first step.
+func (d *Doc) html(a Assets) string {
 	style := colours(d.Theme) + a.style
 	if d.Steps[0].Card != nil {
 		style += a.startStyle
@@ -118,17 +122,28 @@ func (d *Doc) HTML(a Assets) string {
 	main := dom.New("main").Set("data-opening", strconv.Itoa(d.Opening)).Flag("data-coding", d.followsCode()).Flag("data-code-first", d.CodeFirst)
 	main.Add("h1", d.Title)
 	list := main.Add("ol", "").Set("start", strconv.Itoa(d.Steps[0].Number))
-	all := &tables{keys: d.keys(), marks: markTable{spareOf: map[string]int{}}}
+	all := &tables{keys: keysOf(d.Steps...), marks: markTable{spareOf: map[string]int{}}}
+	if d.Play != nil {
+		all.paints = slices.Clone(d.Play.paints)
+	}
 	for i := range d.Steps {
 		d.step(list, &d.Steps[i], all)
 	}
 	listings := ""
+	if d.Play != nil {
+		d.calls(main, list)
+		a.script = a.callsScript + a.script
+		listings = "\n" + `<script type="application/json" id="results">` + d.Play.data() + "</script>"
+	}
 	if d.Source != nil {
 		d.source(main)
 		all.marks.write(main, &all.paints)
 		style += a.sourceStyle
 		a.script = a.sourceScript + a.script
-		listings = "\n" + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
+		listings += "\n" + `<script type="application/json" id="listings">` + d.Source.Data + "</script>"
+	}
+	if d.Play != nil {
+		style += a.callsStyle
 	}
 	d.controls(main)
 	return `<!doctype html>
@@ -177,6 +192,20 @@ func (d *Doc) step(list *dom.Node, s *Step, all *tables) {
 	number := strconv.Itoa(s.Number)
 	item := list.Add("li", "").Set("data-step", number).Set("data-name", s.ID).Set("data-dwell", strconv.Itoa(int(s.Dwell.Milliseconds())))
 	item.Set("data-position", d.t("bio.step", "n", number, "m", strconv.Itoa(d.Last)))
+	s.picture(item, number, all)
+	if len(s.Code.Lines) > 0 {
+		d.code(item, &s.Code)
+	}
+	if s.Question != nil {
+		d.question(item, s.Question, number)
+	}
+	if s.Link != "" {
+		item.Add("a.full", d.t("viewer.full")).Set("href", s.Link).Set("target", "_blank").Set("rel", "noopener")
+	}
+}
+
+// picture adds the caption and the figures. The number keeps their ids apart from those of other steps.
+func (s *Step) picture(item *dom.Node, number string, all *tables) {
 	addCaption(item.Add("p.caption"+map[draw.Ink]string{draw.Proc: " proc", draw.Err: " err"}[s.Tone], ""), all.keys.Split(s.Caption))
 	figure := item.Add("figure", "")
 	if s.Card != nil {
@@ -187,15 +216,6 @@ func (d *Doc) step(list *dom.Node, s *Step, all *tables) {
 		}
 		all.marks.add(s.Wide.Marks, s.Wide.add(figure, "wide", "w"+number, &all.paints))
 		all.marks.add(s.Narrow.Marks, s.Narrow.add(figure, "narrow", "n"+number, &all.paints))
-	}
-	if len(s.Code.Lines) > 0 {
-		d.code(item, &s.Code)
-	}
-	if s.Question != nil {
-		d.question(item, s.Question, number)
-	}
-	if s.Link != "" {
-		item.Add("a.full", d.t("viewer.full")).Set("href", s.Link).Set("target", "_blank").Set("rel", "noopener")
 	}
 }
 

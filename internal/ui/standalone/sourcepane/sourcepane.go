@@ -2,8 +2,6 @@
 package sourcepane
 
 import (
-	"bytes"
-	"compress/flate"
 	"encoding/json"
 	"slices"
 
@@ -47,23 +45,15 @@ func Add(doc *standalone.Doc, lib *listing.Library, steps []Step) {
 		data, _ := json.Marshal(e.data) // it has only strings and numbers
 		doc.Source.Data, doc.Source.HasComments = string(data), d.hasComments
 		const momentSize = 30 // drawing is slow, so an estimate comes first
-		estimate := compressedSize(doc.Source.Data) + momentSize*len(slices.Concat(e.moments...))
+		estimate := standalone.CompressedSize(doc.Source.Data) + momentSize*len(slices.Concat(e.moments...))
 		if d.lines > 0 && estimate > room {
 			continue
 		}
 		for i, m := range markers {
 			m.mark(e.moments[i/2])
 		}
-		if compressedSize(sample()) <= room {
+		if standalone.CompressedSize(sample()) <= room {
 			return
 		}
 	}
-}
-
-func compressedSize(content string) int {
-	var b bytes.Buffer
-	w, _ := flate.NewWriter(&b, flate.DefaultCompression) // the level is valid, and a buffer does not fail
-	_, _ = w.Write([]byte(content))
-	_ = w.Close()
-	return b.Len()
 }

@@ -1,0 +1,165 @@
+// Package calls chooses the calls that a figure offers as buttons, and runs them. A press adds one step to a
+// replay of the scenario, so the web app and the one-file figure get the same result.
+package calls
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Limits.
+const (
+	MaxOffered = 4
+	MaxPresses = 100 // after one step of a lesson
+
+	maxEvents     = 20_000 // in a scenario, because each call is tried on a replay
+	maxCallEvents = 5_000
+)
+
+// separator divides the commands of a call.
+const separator = "; "
+
+var errTooLong = errors.New("the call causes too many events: use the playground")
+
+// Call is a button. As a message, it presses that button.
+type Call struct {
+	Label    string
+	Commands string // such as "update a; run idle"
+}
+
+// Figure is a scenario at one step.
+type Figure struct {
+	Lesson *scenarios.Run // as its author wrote it
+	Run    *scenarios.Run // Lesson, or a result of Press
+	Step   int
+	State  *state.State
+	View   string
+	Say    func(key string, args ...string) string
+}
+
+// Playable reports whether a run is short enough to offer calls.
+func Playable(run *scenarios.Run) bool {
+	return run != nil && run.World != nil && run.Recorder.Len() <= maxEvents
+}
+
+// Offer returns up to MaxOffered calls. The simulator accepts each of them, and each has an effect.
+func (f Figure) Offer() []Call {
+	w, err := replay(f.Run, f.Step)
+	if err != nil {
+		return nil
+	}
+	o := &offer{Figure: f, world: w, keys: keysOf(f.Lesson)}
+	o.choose()
+	return o.calls
+}
+
+// Press returns a run that has the steps up to n, and then one step with some commands.
+func Press(run *scenarios.Run, n int, commands string) (*scenarios.Run, error) {
+	w, err := replay(run, n)
+	if err != nil {
+		return nil, err
+	}
+	rec := w.Recorder()
+	step := scenarios.Step{From: rec.Len() + 1}
+	w.Bound(step.From + maxCallEvents)
+	for command := range strings.SplitSeq(commands, separator) {
+		line, err := sim.ParseLine(command)
+		if err != nil {
+			return nil, err
+		}
+		w.Advance(line.Wait)
+		if err := w.Do(line.Command); err != nil {
+			return nil, err
+		}
+		if step.Label == "" && line.Verb != "hold" && line.Verb != "release" {
+			step.Label = line.Called("")
+		}
+	}
+	if rec.Len() >= step.From+maxCallEvents {
+		return nil, errTooLong
+	}
+	step.To, step.At, step.Point = rec.Len(), w.Now(), w.Point()
+	lesson := *run.Lesson
+	lesson.Items = append(slices.Clip(lesson.Items[:n+1]), scenarios.Item{Label: step.Label, View: lesson.Items[n].View})
+	return &scenarios.Run{Lesson: &lesson, Engine: run.Engine, World: w, Recorder: rec, Steps: append(slices.Clip(run.Steps[:n+1]), step)}, nil
+}
+
+// replay returns a new World at step n. Its keys have the IDs that they have in the whole run, because one layout
+// measures the steps of both.
+func replay(run *scenarios.Run, n int) (*sim.World, error) {
+	w, err := sim.New(run.World.Config())
+	if err != nil {
+		return nil, err
+	}
+	texts, _, _ := run.Recorder.Size()
+	for id := range trace.ID(texts) {
+		w.Recorder().Intern(run.Recorder.Text(id))
+	}
+	return w, w.Again(sim.Between(run.World.Log(), sim.Point{}, run.Steps[n].Point))
+}
+
+// offer collects the calls of a figure.
+type offer struct {
+	Figure
+	world *sim.World // at the step
+	keys  []string   // the author's, and then some new ones
+	calls []Call
+}
+
+// add offers a call if there is room, and if a trial shows that it has an effect.
+func (o *offer) add(label string, commands ...string) {
+	isOffered := slices.ContainsFunc(o.calls, func(c Call) bool { return c.Label == label })
+	if isOffered || len(o.calls) == MaxOffered {
+		return
+	}
+	call := Call{label, strings.Join(commands, separator)}
+	run, err := Press(o.Run, o.Step, call.Commands)
+	if err != nil {
+		return
+	}
+	for _, e := range run.Recorder.Since(run.Steps[o.Step+1].From) {
+		if e.Op != trace.Step {
+			o.calls = append(o.calls, call)
+			return
+		}
+	}
+}
+
+// uses reports whether the author's scenario has an event of some kind.
+func (o *offer) uses(op trace.Op) bool {
+	for _, e := range o.Lesson.Recorder.Since(1) {
+		if e.Op == op {
+			return true
+		}
+	}
+	return false
+}
+
+// choose applies the rules of the figure's view. Each rule adds its most instructive calls first.
+func (o *offer) choose() {
+	s := o.State
+	switch {
+	case o.world.Loop() != nil:
+		o.controlLoop()
+	case s.Crash != "":
+		o.add(o.Say("calls.restart"), "restart")
+	case s.Structure.Name == state.LoneFIFO:
+		o.loneFIFO()
+	case s.Structure.Name == state.LoneIndexer:
+		o.loneIndexer()
+	case o.View == "limiter", o.View == "heap" && o.uses(trace.LimitWhen):
+		o.limiter()
+	case o.View == "heap", o.View == "tree", o.View == "workqueue" && o.world.Config().Channels:
+		o.heap()
+	case o.View == "workqueue", o.world.Cluster() == nil:
+		o.workqueue()
+	default:
+		o.informer()
+	}
+}

@@ -1,0 +1,136 @@
+package calls
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/objectfields"
+	"github.com/informerscope/informerscope/internal/objectpath"
+)
+
+// change is the argument of a write. The zero value means that there is no object to write.
+type change struct {
+	key    string
+	fields string // what follows the key in the command
+}
+
+func (o *offer) keysIn(objects state.Shelf) (keys []string) {
+	for _, item := range objects.Items {
+		keys = append(keys, o.State.Text(item.Key))
+	}
+	return keys
+}
+
+func (o *offer) deleted(objects state.Shelf) change {
+	if len(objects.Items) == 0 {
+		return change{}
+	}
+	return change{key: o.State.Text(objects.Items[len(objects.Items)-1].Key)}
+}
+
+// created returns a new object with the index values of the first one.
+func (o *offer) created(objects state.Shelf) change {
+	c := change{key: o.absent(o.keysIn(objects))}
+	if len(objects.Items) > 0 {
+		c.fields = o.indexedFields(objects.Items[0])
+	}
+	return c
+}
+
+// updated returns a change of the first object. If possible, it moves the key to the next value of an index.
+func (o *offer) updated(objects state.Shelf) change {
+	if len(objects.Items) == 0 {
+		return change{}
+	}
+	first := objects.Items[0]
+	c := change{key: o.State.Text(first.Key)}
+	fields := o.indexedFields(first)
+	for _, entry := range slices.Backward(o.State.Index) {
+		index, value, _ := strings.Cut(entry.Name, "=")
+		old := ":" + strconv.Quote(value)
+		if !slices.Contains(entry.Keys, first.Key) || !strings.Contains(fields, old) {
+			continue
+		}
+		values, target := []string{value}, ""
+		for _, other := range o.State.Index {
+			if name, ok := strings.CutPrefix(other.Name, index+"="); ok {
+				values = append(values, name)
+				if !slices.Contains(other.Keys, first.Key) {
+					target = name
+				}
+			}
+		}
+		if target == "" {
+			target = sibling(values)
+		}
+		c.fields = strings.ReplaceAll(fields, old, ":"+strconv.Quote(target))
+		break
+	}
+	return c
+}
+
+// indexedFields returns the fields of an object that the indexes read and that a write can set.
+func (o *offer) indexedFields(item state.Item) string {
+	var paths []objectpath.Path
+	for _, indexer := range o.State.Indexers {
+		index, _ := objectfields.ParseIndex(indexer.Name + "=" + indexer.Path) // an index without a path has no fields
+		for _, field := range index.Fields {
+			if !strings.HasPrefix(field.String(), ".metadata.name") {
+				paths = append(paths, field.Path)
+			}
+		}
+	}
+	if paths == nil {
+		return ""
+	}
+	object := objectfields.FromTrace(o.State.Recorder().Object(item.Object))
+	return " | " + string(objectpath.Keep(objectfields.JSON(object), paths...))
+}
+
+// direct offers a method of a lone structure.
+func (o *offer) direct(method string, c change) {
+	if c.key != "" {
+		o.add(method+" "+o.name(c.key), method+" "+c.key+c.fields)
+	}
+}
+
+func (o *offer) loneIndexer() {
+	o.direct("Update", o.updated(o.State.Store))
+	o.direct("Add", o.created(o.State.Store))
+	o.direct("Delete", o.deleted(o.State.Store))
+	o.lookup()
+	o.add("List", "List")
+}
+
+// loneFIFO offers a list that lacks a known key and has a new one.
+func (o *offer) loneFIFO() {
+	const maxListed = 2 // known keys, so that the label stays short
+	s := o.State
+	known := o.keysIn(s.Store)
+	for _, tray := range s.FIFO.Trays {
+		if key := s.Text(tray.Key); !slices.Contains(known, key) {
+			known = append(known, key)
+		}
+	}
+	o.add("Pop", "Pop")
+	kept := min(max(len(known)-1, 0), maxListed)
+	label, command := "Replace", "Replace"
+	for _, key := range append(slices.Clip(known[:kept]), o.absent(known)) {
+		label += " " + o.name(key)
+		command += " " + key
+	}
+	o.add(label, command)
+	if len(known) == 0 {
+		o.call("Add", o.keys[0])
+		return
+	}
+	o.call("Update", known[0])
+	for _, c := range o.Lesson.World.Log() {
+		if c.Verb == "Resync" {
+			o.add(c.Verb, c.Verb)
+		}
+	}
+	o.call("Delete", known[len(known)-1])
+}

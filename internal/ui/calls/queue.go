@@ -1,0 +1,124 @@
+package calls
+
+import (
+	"slices"
+	"time"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/wasm/tell"
+)
+
+// settle lets every actor do what is due now.
+const settle = "run idle"
+
+// workqueue offers to add a key that a worker holds, which only makes it dirty.
+func (o *offer) workqueue() {
+	s := o.State
+	second := o.keys[1]
+	for _, w := range slices.Backward(s.Workers) {
+		if w.Busy && s.Text(w.Key) != o.keys[0] {
+			second = s.Text(w.Key)
+		}
+	}
+	o.call("Add", o.keys[0], o.wake()...)
+	if len(s.Heap) > 0 {
+		o.wait()
+	} else {
+		o.call("Add", second, o.wake()...)
+	}
+	o.workers()
+	o.wait()
+}
+
+// wake returns the command that lets a blocked Get or waitingLoop react, if there is one.
+func (o *offer) wake() []string {
+	isBlocked := func(w state.Worker) bool { return w.Blocked }
+	if o.world.Config().Channels || slices.ContainsFunc(o.State.Workers, isBlocked) {
+		return []string{settle}
+	}
+	return nil
+}
+
+// workers offers the next call of the first two workers that have one.
+func (o *offer) workers() {
+	before := len(o.calls)
+	for _, w := range o.State.Workers {
+		switch {
+		case len(o.calls) == before+2:
+		case w.Busy:
+			o.add(brief(w.Name)+": Done", append([]string{w.Name + " Done"}, o.wake()...)...)
+		case !w.Blocked && !w.Over:
+			o.add(brief(w.Name)+": Get", w.Name+" Get")
+		}
+	}
+}
+
+// wait offers to advance the clock to the next delayed key, or to the end of a reconcile or a handler.
+func (o *offer) wait() {
+	var soonest time.Duration
+	for _, a := range o.world.Actors() {
+		in := time.Duration(a.At - o.world.Now())
+		isWatchTimeout := a.Name == "reflector" && o.State.Refl.Open
+		if a.What == "" || in <= 0 || isWatchTimeout {
+			continue
+		}
+		if soonest == 0 || in < soonest {
+			soonest = in
+		}
+	}
+	if soonest > 0 {
+		o.add("+"+tell.Wait(soonest), "+"+soonest.String()+" "+settle)
+	}
+}
+
+// heap offers a key that stays a leaf, and a key that rises to the root.
+func (o *offer) heap() {
+	s := o.State
+	var delayed []string
+	soon, late := 2*time.Second, 5*time.Second
+	for i, w := range s.Sorted() {
+		delayed = append(delayed, s.Text(w.Key))
+		left := time.Duration(w.Due - o.world.Now())
+		late = left.Truncate(time.Second) + 2*time.Second
+		if i == 0 {
+			soon = max((left / 2).Truncate(time.Millisecond), time.Millisecond)
+		}
+	}
+	if soon > time.Second {
+		soon = soon.Truncate(time.Second)
+	}
+	addAfter := func(key string, delay time.Duration) {
+		o.add("AddAfter "+o.name(key)+" "+tell.Wait(delay), "AddAfter "+key+" "+delay.String(), "release delay", settle)
+	}
+	added := o.absent(delayed)
+	addAfter(added, late)
+	if len(delayed) > 1 {
+		addAfter(delayed[len(delayed)-1], soon)
+	} else {
+		addAfter(o.absent(append(delayed, added)), soon)
+	}
+	o.wait()
+}
+
+// limiter offers more failures of one key, which raise its backoff, and of a new key, which only takes a token.
+func (o *offer) limiter() {
+	s := o.State
+	var failed []string
+	for _, k := range s.Keys {
+		if k.Failures > 0 {
+			failed = append(failed, s.Text(k.ID))
+		}
+	}
+	if i := slices.IndexFunc(s.Workers, func(w state.Worker) bool { return w.Busy }); i >= 0 {
+		worker := s.Workers[i].Name
+		o.add(brief(worker)+": "+o.Say("playground.fail"), worker+" fail")
+		o.add(brief(worker)+": "+o.Say("calls.succeed"), worker+" ok")
+	} else {
+		o.call("AddRateLimited", o.keys[0])
+		o.call("AddRateLimited", o.absent(append(failed, o.keys[0])))
+	}
+	if len(failed) > 0 {
+		o.call("Forget", failed[0])
+	}
+	o.wait()
+}

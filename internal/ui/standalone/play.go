@@ -1,0 +1,154 @@
+package standalone
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// Limits of a playable file.
+const (
+	Presses = 2       // the number that should work from every step
+	MaxSize = 150_000 // bytes after gzip
+	Batch   = 8       // results between two reports of progress
+
+	maxDepth = 6      // presses, while there is room
+	maxWork  = 60_000 // elements and events of all results; it keeps an export within a few seconds
+)
+
+// State is a state of a figure from which a reader can make calls.
+type State struct {
+	Key   string // states with the same key are merged
+	Calls []Call
+}
+
+// Call is a button, or an index value if it has no label.
+type Call struct {
+	Label, Commands string
+	Press           func() (Result, bool)
+
+	result int // its number in Play.results, from 1; 0 if it has not been computed
+}
+
+// Result is what a call shows, and the state after it.
+type Result struct {
+	Step
+	Then   *State
+	Events int // that were simulated for it
+}
+
+// Play computes the results of calls, breadth first.
+type Play struct {
+	states  []*State
+	depths  []int // by state: the presses that lead to it
+	starts  []int // by step: its state
+	results []encoded
+
+	state, call int // the next to compute
+	work        int
+
+	paints  paints
+	pieces  []string // of markup, which all results share
+	pieceOf map[string]int
+	longest []text.Span // of the captions
+}
+
+// encoded is a Result as the file has it.
+type encoded struct {
+	pieces string // for each, the distance from the piece after the previous one
+	then   int    // a state
+	known  int    // the number of pieces up to this result
+}
+
+// Start sets the state of the next step of the file.
+func (p *Play) Start(s *State) { p.starts = append(p.starts, p.add(s, 0)) }
+
+func (p *Play) add(s *State, depth int) int {
+	isSame := func(other *State) bool {
+		return other.Key == s.Key && slices.EqualFunc(other.Calls, s.Calls, func(a, b Call) bool { return a.Commands == b.Commands })
+	}
+	if i := slices.IndexFunc(p.states, isSame); i >= 0 {
+		return i
+	}
+	p.states, p.depths = append(p.states, s), append(p.depths, depth)
+	return len(p.states) - 1
+}
+
+// Len returns the number of results so far.
+func (p *Play) Len() int { return len(p.results) }
+
+// Compute computes up to n more results, and reports whether any remain. Doc.HTML computes the rest.
+func (p *Play) Compute(n int) bool {
+	for p != nil && p.state < len(p.states) {
+		calls, depth := p.states[p.state].Calls, p.depths[p.state]
+		switch {
+		case p.work >= maxWork || depth == maxDepth:
+			return false
+		case p.call == len(calls):
+			p.state, p.call = p.state+1, 0
+			continue
+		case n == 0:
+			return true
+		}
+		if r, ok := calls[p.call].Press(); ok {
+			pieces := p.encode(&r)
+			p.results = append(p.results, encoded{pieces, p.add(r.Then, depth+1), len(p.pieces)})
+			calls[p.call].result = len(p.results)
+		}
+		p.call++
+		n--
+	}
+	return false
+}
+
+// encode cuts the markup of a result before each element, and numbers the pieces.
+func (p *Play) encode(r *Result) string {
+	if p.pieceOf == nil {
+		p.pieceOf = map[string]int{}
+	}
+	if captionWidth(r.Caption) > captionWidth(p.longest) {
+		p.longest = r.Caption
+	}
+	cutter := strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
+	var distances []string
+	next := 0
+	for piece := range strings.SplitSeq(cutter.Replace(r.markup(&p.paints))[1:], "\x00") {
+		i, isKnown := p.pieceOf[piece]
+		if !isKnown {
+			i = len(p.pieces)
+			p.pieces, p.pieceOf[piece] = append(p.pieces, piece), i
+		}
+		distances = append(distances, strings.TrimPrefix(strconv.Itoa(i-next), "0"))
+		next = i + 1
+	}
+	p.work += len(distances) + r.Events
+	return strings.Join(distances, " ")
+}
+
+func (r *Result) markup(p *paints) string {
+	item := dom.New("li")
+	all := &tables{keys: keysOf(r.Step), paints: *p}
+	r.picture(item, "p", all)
+	*p = all.paints
+	return shortened(item.HTML())
+}
+
+func captionWidth(spans []text.Span) (n int) {
+	for _, s := range spans {
+		n += len(s.Text)
+	}
+	return n
+}
+
+// presses returns how many presses work from every step.
+func (p *Play) presses() int {
+	for i, s := range p.states {
+		if slices.ContainsFunc(s.Calls, func(c Call) bool { return c.result == 0 || c.result > len(p.results) }) {
+			return p.depths[i]
+		}
+	}
+	return maxDepth
+}

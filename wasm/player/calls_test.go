@@ -1,0 +1,127 @@
+package player
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/calls"
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+var embedSize = Resized{W: 640, H: 360, BoxW: 632, BoxH: 252}
+
+func pressLabel(t *testing.T, p *Player, label string) {
+	t.Helper()
+	offered := CallRow(p).Calls
+	i := slices.IndexFunc(offered, func(c calls.Call) bool { return c.Label == label })
+	if i < 0 {
+		t.Fatalf("no button %q among %q", label, offered)
+	}
+	p.Update(noon, Forward{offered[i]})
+}
+
+// changesPicture reports whether tokens move in the shown step, or its end differs from its start.
+func changesPicture(p *Player) bool {
+	step := shownStep(p)
+	step.Emphasised, step.View.Focus = false, ""
+	after := step.Draw()
+	step.Line, step.State = nil, step.View.Prev
+	step.View.Now = step.View.Began
+	if p.hasLoop() {
+		return len(after.Acts()) > 0
+	}
+	return !reflect.DeepEqual(after.Shapes, step.Draw().Shapes) || len(after.Trips()) > 0
+}
+
+func TestEveryOfferedCallIsAcceptedAndVisible(t *testing.T) {
+	var all []*scenarios.Lesson
+	for _, f := range figures.All {
+		all = append(all, f.Scenario())
+	}
+	if !testing.Short() {
+		all = append(all, scenarios.List()...)
+	}
+	for _, l := range all {
+		p := opened("#embed&s="+l.ID, embedSize)
+		for n := 1; n < len(l.Items) && CallRow(p) != nil; n++ {
+			p.Update(noon, Seek{n})
+			offered := CallRow(p).Calls
+			if len(offered) == 0 || len(offered) < 2 && p.Shown().Crash+p.Shown().Refl.State == "Watching" {
+				t.Errorf("%s, step %d offers %q", l.ID, n, offered)
+			}
+			for _, c := range offered {
+				if !pressCall(p, c.Commands) || !changesPicture(p) || !strings.Contains(p.tale(), "**") {
+					t.Errorf("%s, step %d: %q has no visible result: %s %s", l.ID, n, c, p.tale(), p.Notice())
+				}
+				leaveCalls(p)
+			}
+		}
+	}
+}
+
+func TestCallsCanBeUndoneLinkedAndLeft(t *testing.T) {
+	p := opened("#embed&s=workqueue&step=3", embedSize)
+	queue := func(p *Player) string { return p.Shown().View("q", 0, 0) }
+	pressLabel(t, p, "Add web")
+	pressLabel(t, p, "W1: Done")
+	if linked := opened(p.link()); queue(p) != "[db web]" || queue(linked) != queue(p) {
+		t.Errorf("the queue is %s, and %s from the link", queue(p), queue(linked))
+	}
+	if p.Update(noon, Back{}); p.Hash.Turn != "3:Add default/web" || queue(p) != "[db]" {
+		t.Errorf("Back left %q and %s", p.Hash.Turn, queue(p))
+	}
+	pressed := p.link()
+	for m, step := range map[Msg]int{Next{}: 3, Back{}: 3, Forward{calls.Leave{}}: 3, Seek{5}: 5, End{true}: 5} {
+		if p := opened(pressed, m); p.InTurn() || p.Head.Step != step {
+			t.Errorf("%T leads to %s", m, p.link())
+		}
+	}
+	for _, turn := range []string{"99:Add a", "x:Add a", "3:Ad a", "3:", "3:" + strings.Repeat("Add a%0A", 101)} {
+		if p := opened("#s=workqueue&turn=" + turn); p.Notice() == "" || p.Head == nil {
+			t.Errorf("turn=%.20s gives no notice", turn)
+		}
+	}
+}
+
+func TestCallsYieldToAuthorsAndQuestions(t *testing.T) {
+	for _, off := range []string{"controls=steps", "controls=mini", "controls=none", "readonly=1"} {
+		p := opened("#embed&s=by-index&"+off, Forward{calls.Lookup("image=redis:7.4")})
+		if CallRow(p) != nil || TakesLookups(p) || p.InTurn() {
+			t.Errorf("%s takes calls", off)
+		}
+	}
+	l := scenarios.Find("dirty-and-processing")
+	if p := opened("#embed&predict=1&s="+l.ID, Seek{Asking(l) - 1}); CallRow(p).Calls != nil {
+		t.Errorf("before a question, the figure offers %q", CallRow(p).Calls)
+	}
+}
+
+func TestUpdateMovesAKeyAndValuesCanBeLookedUp(t *testing.T) {
+	for _, view := range []string{"index", "store"} {
+		p := opened("#embed&s=by-index&view="+view, embedSize)
+		pressLabel(t, p, "Update pod-1")
+		pic, _ := p.Picture()
+		const id = calls.LookupPrefix + "image=redis:7.4"
+		if !slices.ContainsFunc(calls.Values(pic.Shapes), func(v calls.Value) bool { return v.ID == id }) {
+			t.Errorf("view %s has the values %v", view, calls.Values(pic.Shapes))
+		}
+		p.Update(noon, Forward{calls.Lookup(id)})
+		if found := p.Shown().View("found", 0, 0); found != "{pod-1 pod-2}" {
+			t.Errorf("view %s: found %s", view, found)
+		}
+	}
+}
+
+func TestAPressKeepsTheColoursOfItsLesson(t *testing.T) {
+	p := opened("#")
+	read(t, p, "mine.iq", "id: mine\n\nAdd a\nAdd b\n")
+	inks := func() [2]draw.Ink { return [2]draw.Ink{p.legend().Ink("a"), p.legend().Ink("b")} }
+	want := inks()
+	if pressLabel(t, p, "Add b"); inks() != want {
+		t.Errorf("the colours are %v, want %v", inks(), want)
+	}
+}

@@ -1,0 +1,103 @@
+package player
+
+import (
+	"encoding/json"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/internal/ui/standalone"
+)
+
+// playableFile reads a file as web/standalone-calls.js does.
+type playableFile struct {
+	starts  []int
+	states  [][][3]any
+	results [][2]any
+	pieces  []string
+}
+
+func between(s, from, to string) string {
+	_, s, _ = strings.Cut(s, from)
+	s, _, _ = strings.Cut(s, to)
+	return s
+}
+
+func (f *playableFile) markup(result int) string {
+	var b strings.Builder
+	index := -1
+	for distance := range strings.SplitSeq(f.results[result][0].(string), " ") {
+		n, _ := strconv.Atoi(distance)
+		index += n + 1
+		b.WriteString(f.pieces[index])
+	}
+	return b.String()
+}
+
+var paintClass, tag = regexp.MustCompile(`class=p\d+`), regexp.MustCompile(`<.*?>`)
+
+// shownIn returns the caption and the wide diagram of a step, with the paints of its file written out.
+func shownIn(markup, file string) string {
+	svg := between(markup, `class="wide"`, "</svg>")
+	svg = svg[strings.IndexByte(svg, '>'):]
+	svg = paintClass.ReplaceAllStringFunc(svg, func(class string) string { return between(file, "."+class[len("class="):]+"{", "}") })
+	return tag.ReplaceAllString(between(markup, `<p class="caption`, "</p>"), "") + strings.ReplaceAll(svg, "w0", "wp")
+}
+
+func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it draws every result twice")
+	}
+	for _, figure := range figures.All {
+		t.Run(figure.ID, func(t *testing.T) {
+			t.Parallel()
+			p := opened("#s=" + figure.ID)
+			doc := StandaloneWithSource(p, 1, p.Head.Line.Last(), "https://here/?token=secret", nil, true)
+			html := doc.HTML(standalone.Assets{})
+			var f playableFile
+			if err := json.Unmarshal([]byte(between(html, `id="results">`, "</script>")), &[]any{&f.starts, &f.states, &f.results, &f.pieces}); err != nil {
+				t.Fatal(err)
+			}
+			if strings.Contains(html, "secret") || len(f.results) == 0 {
+				t.Fatalf("the file has a token, or no results: %d", len(f.results))
+			}
+			type path struct {
+				state int
+				link  string
+			}
+			var paths []path
+			for i, state := range f.starts {
+				paths = append(paths, path{state, between(doc.Steps[i].Link, "#", "\n") + "&turn=" + strconv.Itoa(i+1) + ":"})
+			}
+			app, visits := opened("#", Resized{W: 640, H: 360}), map[int]int{}
+			for i := 0; i < len(paths); i++ {
+				const maxVisits = 2 // the second one checks a merge
+				if visits[paths[i].state]++; visits[paths[i].state] > maxVisits {
+					continue
+				}
+				for _, call := range f.states[paths[i].state] {
+					result := int(call[2].(float64)) - 1
+					if result < 0 || result >= len(f.results) {
+						continue
+					}
+					link := paths[i].link + url.QueryEscape(call[1].(string))
+					app.Update(noon, Opened{"#embed&" + link})
+					app.playTurn()
+					shown := standalone.Step{Caption: standalone.Spans(app.tale()), Tone: app.Tone(), Wide: recordedFigure(app)}
+					want := (&standalone.Doc{Lang: "en", Steps: []standalone.Step{shown}}).HTML(standalone.Assets{})
+					if got, want := shownIn(f.markup(result), html), shownIn(want, want); got != want {
+						n := 0
+						for n < min(len(got), len(want)) && got[n] == want[n] {
+							n++
+						}
+						t.Fatalf("#%s\nfile: %.200s\napp:  %.200s", link, got[max(0, n-80):], want[max(0, n-80):])
+					}
+					paths = append(paths, path{int(f.results[result][1].(float64)), link + "%0A"})
+				}
+			}
+		})
+	}
+}
