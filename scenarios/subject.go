@@ -74,10 +74,12 @@ func (p *parser) annotation(line string) error {
 		return p.bug(rest)
 	case word == "@@func":
 		return p.selectFuncs(rest)
+	case word == "@@view":
+		return p.stepView(rest)
 	case word == "@@note":
 		return p.note(rest)
 	case word != "@@" && word != "@@!":
-		return p.fail("unknown line %q: expected @@, @@!, @@func, @@note or @@bug, followed by a space", word)
+		return p.fail("unknown line %q: expected @@, @@!, @@func, @@note, @@view or @@bug, followed by a space", word)
 	case p.last().Subject != "":
 		return p.fail("the step already has a subject: list its parts on one line, separated by commas")
 	}

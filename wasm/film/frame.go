@@ -9,6 +9,7 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -20,7 +21,7 @@ import (
 var Layouts = []string{"wide", "embed", "phone"}
 
 // Views are the parts of the picture that can be asked for.
-var Views = scene.Plans
+var Views = viewname.All
 
 // Look says how steps are drawn. The zero Look is the lesson's own view, wide, in English.
 type Look struct {
@@ -101,7 +102,7 @@ func (f *Film) plan(k Look) string {
 	if f.Line.IsLoop() && !k.selection().Detailed() {
 		return loop.Plan
 	}
-	return cmp.Or(k.View, emphasis.Plan(f.Lesson))
+	return cmp.Or(k.View, f.Lesson.UsualView())
 }
 
 func (k Look) selection() loop.Selection {

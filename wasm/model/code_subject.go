@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 // inView are the ops, by their groups, that a view is about.
@@ -19,7 +20,7 @@ var inView = map[string][]trace.Group{
 
 // telling is the weight of an op where a part of the plan is shown.
 func telling(op trace.Op, view string) int {
-	if slices.Contains(inView[view], op.Group()) {
+	if slices.Contains(inView[viewname.Around(view)], op.Group()) {
 		return op.Weight() + 100
 	}
 	return op.Weight()

@@ -23,6 +23,7 @@ func Played(run *scenarios.Run) *Timeline {
 		}
 	}
 	t.World = run.World
+	t.scripts = scriptsOf(run.Lesson)
 	t.findChapters(run)
 	if t.IsLoop() {
 		t.loop.detail = detailOf(run)

@@ -139,7 +139,9 @@ func (b *Branch) replayed(n int) (*Branch, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Branch{World: w, Line: b.Line.again(w.Recorder(), n), points: slices.Clone(b.points[:n+1])}, nil
+	line := b.Line.again(w.Recorder(), n)
+	line.scripts = b.Line.scripts[:min(n+1, len(b.Line.scripts))]
+	return &Branch{World: w, Line: line, points: slices.Clone(b.points[:n+1])}, nil
 }
 
 // rewind takes everything after step n back.

@@ -3,6 +3,7 @@ package page
 import (
 	"strconv"
 
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -38,14 +39,15 @@ func (p *Page) leaveRoom() {
 	doc.Get("documentElement").Get("style").Call("setProperty", "--above", px(height))
 }
 
-// stageRatio returns the ratio of height to width that the Indexer needs on a phone to show all its items, or
+// stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its items, or
 // "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {
-	showsIndexer := p.Layout() == "phone" && p.Head != nil && p.Plan() == scene.Store && p.Compared() == nil
-	if !showsIndexer || p.isLive() { // an event must not resize the stage
+	isAloneOnPhone := p.Layout() == "phone" && p.Head != nil && p.Compared() == nil
+	canGrow := p.Plan() == scene.Store || viewname.Around(p.Plan()) != p.Plan()
+	if !isAloneOnPhone || !canGrow || p.isLive() { // an event must not resize the stage
 		return "0"
 	}
-	v := scene.View{Plan: scene.Store, Layout: scene.Phone, Text: p.T}
+	v := scene.View{Plan: p.Plan(), Layout: scene.Phone, Text: p.T}
 	w, usual := v.Size()
 	if h := p.Head.Line.FullHeight(v); h > usual {
 		return strconv.FormatFloat((h+4*scene.Margin)/w, 'f', 3, 64)

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -28,7 +29,7 @@ func (p *Player) biography(width float64) scrubber.Bio {
 		b.Ink = h.Line.Sizer(h.Step).Legend(h.Whole.Recorder()).Ink
 	}
 	b.Total, b.Now = last-first, h.Step-first
-	switch p.Plan() {
+	switch viewname.Around(p.Plan()) {
 	case scene.Heap:
 		b.Rows = scrubber.RowsBars
 	case scene.Store:

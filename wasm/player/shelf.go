@@ -3,7 +3,6 @@ package player
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/emphasis"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -86,7 +85,7 @@ func (p *Player) Still(l *scenarios.Lesson, step int) (pic Picture, ok bool) {
 	if err != nil {
 		return Picture{}, false
 	}
-	v := scene.View{Plan: emphasis.Plan(l), Text: p.plainT}
+	v := scene.View{Plan: l.UsualView(), Text: p.plainT}
 	v.Detail.Base, v.Detail.Cap = h.World.Ladder()
 	v.Detail.Asked = h.Run.Asks(h.Step)
 	shown := stepview.At(h.Line, h.Step, v, p.Lang())

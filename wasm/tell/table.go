@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
@@ -13,6 +14,7 @@ import (
 // Columns are those of the state table by the part of the plan that is shown. A real API server
 // shows itself in what it sends only, and has no column.
 func Columns(part string, server bool) []string {
+	part = viewname.Around(part)
 	switch {
 	case part == scene.Store && server:
 		return []string{"key", "server", "store", "index", "pending"}

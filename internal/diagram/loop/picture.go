@@ -3,6 +3,7 @@ package loop
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 // Picture returns the diagram in the form that it shares with a pipeline.
@@ -24,6 +25,7 @@ func (d *Diagram) Around(s Selection) diagram.Picture {
 
 // Inside reports which boxes of the control loop a pipeline plan shows the inside of.
 func Inside(plan string) (informer, queue bool) {
+	plan = viewname.Around(plan)
 	informer = plan == pipeline.All || plan == pipeline.FIFO || plan == pipeline.Store
 	return informer, plan == pipeline.All || !informer
 }

@@ -34,8 +34,9 @@ func stepKeyOf(step Step, v View) stepKey {
 
 // Draw lays out and paints a step. Do not modify the result, because the view's Sizer can return it again.
 func Draw(step Step, v View) *Diagram {
-	if v.Sizer == nil {
-		v.Sizer = &Sizer{}
+	v, figure := v.resolve(step)
+	if figure != nil {
+		return drawCloseUp(figure, step, v)
 	}
 	z := v.Sizer
 	if whole := v.Within; whole != nil {

@@ -21,7 +21,7 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// The plans say which boxes are open. Any other name means Workqueue.
+// The plans say which boxes are open. The name of a close-up is also a plan. Any other name means Workqueue.
 const (
 	All       = "all"
 	Workqueue = "workqueue"
@@ -76,6 +76,7 @@ type Options struct {
 	Legend *diagram.Legend // the columns of a comparison share one; nil uses the Sizer's
 
 	Controls Controls
+	Lookups  bool // the reader can select an index value
 
 	Within *Step // if set, the state is one on the way to the end of this step, and takes its layout
 }

@@ -17,7 +17,10 @@ func Trips(step Step, events []trace.Event, v View) []diagram.Move {
 	if step.Prev == nil || len(events) == 0 {
 		return nil
 	}
-	v.Sizer = cmp.Or(v.Sizer, &Sizer{})
+	v, figure := v.resolve(step)
+	if figure != nil {
+		return closeUpTrips(figure, step, events, v)
+	}
 	last, root := v.Sizer.place(*cmp.Or(v.Within, &step), v)
 	t := &planner{last: last, root: root, still: Draw(step, v), events: events, s: step.Prev.Apart()}
 	t.Token = t.still.token

@@ -9,6 +9,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -51,6 +52,10 @@ const (
 // Apply marks the subject of a step. It modifies shapes.
 func Apply(shapes []draw.Shape, step Step) Diagram {
 	all := findParts(shapes)
+	choose := choose
+	if len(shapes) > 0 && shapes[0].Part == closeup.Mark {
+		choose = chooseNamed
+	}
 	chosen, fault := choose(all, step)
 	if len(chosen) == 0 {
 		return Diagram{Shapes: shapes}

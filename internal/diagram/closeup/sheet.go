@@ -1,0 +1,176 @@
+package closeup
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/viewname"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// TokenSize is the size of a close-up's tokens, px.
+const TokenSize = 26.0
+
+// Distances, px.
+const (
+	trackW  = 6.0
+	pad     = 10.0 // inside a frame
+	lineH   = flow.LineH
+	narrowW = 520.0 // a narrower view is a phone's
+)
+
+// sheet is one painted state of a step.
+type sheet struct {
+	*Figure
+	draw.Canvas               // tokens and labels
+	frames, rails draw.Canvas // the two layers below them
+
+	step  Step
+	state *state.State // the one to paint
+	now   int64        // ns
+	phase int          // 0 at rest; a structure numbers its own poses within one state
+
+	places map[string]layout.Point // of each token by its ID, and of any other stop
+	tracks diagram.Tracks
+}
+
+func point(x, y float64) layout.Point { return layout.Point{X: x, Y: y} }
+
+func (s *sheet) isNarrow() bool { return s.view.W < narrowW }
+
+// isEnd reports whether the sheet is the step's still.
+func (s *sheet) isEnd() bool { return s.state.Seq == s.step.State.Seq && s.phase == 0 }
+
+// happened returns the step's events up to the painted state.
+func (s *sheet) happened() []trace.Event {
+	last := slices.IndexFunc(s.step.Events, func(e trace.Event) bool { return e.Seq > s.state.Seq })
+	if last < 0 {
+		return s.step.Events
+	}
+	return s.step.Events[:last]
+}
+
+func (s *sheet) shows(part string) bool { return viewname.Shows(s.view.Name, s.view.Show, part) }
+
+// subjects returns the names that follow a word in the step's subject, such as "h1" for "handler".
+func (s *sheet) subjects(word string) (names []string) {
+	for part := range strings.SplitSeq(strings.TrimPrefix(s.step.Subject, "!"), ",") {
+		if name, found := strings.CutPrefix(part, word+" "); found {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// frame paints a box below everything else.
+func (s *sheet) frame(r layout.Rect, look flow.Box) *draw.Shape { return look.Paint(&s.frames, r) }
+
+// track lays and paints a track through horizontal and vertical lines.
+func (s *sheet) track(points ...layout.Point) *draw.Shape {
+	s.tracks.Lay(points...)
+	return diagram.PaintTrack(&s.rails, trackW, points...)
+}
+
+// chevron shows the direction of a track, in degrees.
+func (s *sheet) chevron(at layout.Point, direction float64) {
+	const size = 4.5
+	sin, cos := math.Sincos(direction * math.Pi / 180)
+	s.Arrow(at.X+cos*size/2, at.Y+sin*size/2, direction, draw.Neutral, size).Part = diagram.SignMark
+}
+
+// pointer paints a curved arrow that starts and ends horizontally. It is hidden with the item that has the ID.
+func (s *sheet) pointer(id string, from, to layout.Point, ink draw.Ink, width float64) *draw.Shape {
+	const head = 4.0
+	back := math.Copysign(head+1, to.X-from.X)
+	middle := (from.X + to.X - back) / 2
+	pen := draw.From(from.X, from.Y).C(middle, from.Y, middle, to.Y, to.X-back, to.Y).H(to.X)
+	pen.Move(to.X-back, to.Y-head).To(to.X, to.Y).To(to.X-back, to.Y+head)
+	arrow := s.rails.Path(pen, ink, width)
+	arrow.ID = id
+	arrow.RoundCap = true
+	return arrow
+}
+
+// along returns a way that follows a pointer.
+func along(from, to layout.Point) (way []layout.Point) {
+	const pieces = 8
+	for i := range pieces + 1 {
+		t := float64(i) / pieces
+		x := 1.5*t*(1-t) + t*t*t
+		y := t * t * (3 - 2*t)
+		way = append(way, point(from.X+(to.X-from.X)*x, from.Y+(to.Y-from.Y)*y))
+	}
+	return way
+}
+
+// token paints a token as an item. The IDs "key:K", "ticket:K", "obj:store:K" and "delta:K@RV" can be subjects.
+func (s *sheet) token(id string, t diagram.Token, at layout.Point) {
+	s.places[id] = at
+	s.As(id, func() { t.Paint(&s.Canvas, at, TokenSize) })
+}
+
+// plate is the look of a card's background.
+type plate struct {
+	lit    bool
+	dashed bool
+	edge   draw.Ink // None is the usual one
+}
+
+func (s *sheet) plate(r layout.Rect, radius float64, look plate) *draw.Shape {
+	fill, edge, width := draw.Plate, draw.Line, 1.5
+	if look.lit {
+		fill, edge, width = draw.Lit, draw.Text, 2
+	}
+	box := s.Box(r.X, r.Y, r.W, r.H, radius, fill, cmp.Or(look.edge, edge), width)
+	if look.dashed {
+		box.Dash = [2]float64{4, 3}
+	}
+	return box
+}
+
+// cardIndent is the distance from a card's left side to its text, px.
+const cardIndent = TokenSize + 11
+
+// card paints a token on a plate, with a bold name and a note. If one line is too short and the card is high
+// enough, the note goes below the name.
+func (s *sheet) card(id string, r layout.Rect, look plate, t diagram.Token, name, note string) {
+	const halfLine = 7.5
+	middle := r.Centre().Y
+	s.As(id, func() { s.plate(r, 6, look) })
+	s.token(id, t, point(r.X+5+TokenSize/2, middle))
+	x, room := r.X+cardIndent, r.W-cardIndent-3
+	needsTwoLines := name != "" && note != "" && s.cardWidth(name, note) > r.W
+	s.As(id, func() {
+		if needsTwoLines && r.H >= 4*halfLine+2 {
+			s.label(point(x, middle-halfLine), draw.Start, room, draw.Bold(name))
+			s.label(point(x, middle+halfLine), draw.Start, room, draw.Inked(note, draw.Text2))
+		} else if name != "" || note != "" {
+			s.label(point(x, middle), draw.Start, room, cardText(name, note)...)
+		}
+	})
+}
+
+func cardText(name, note string) (runs []draw.Run) {
+	if name != "" {
+		runs = append(runs, draw.Bold(name))
+	}
+	if name != "" && note != "" {
+		runs = append(runs, draw.Regular("  "))
+	}
+	if note != "" {
+		runs = append(runs, draw.Inked(note, draw.Text2))
+	}
+	return runs
+}
+
+// cardWidth returns the width at which a card has its text in one line.
+func (s *sheet) cardWidth(name, note string) float64 {
+	return math.Ceil(cardIndent + s.width(cardText(name, note)...) + 4)
+}

@@ -1,0 +1,102 @@
+package closeup
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// say returns a message as runs. Text between asterisks is bold. Pass users' text through draw.Plain.
+func (s *sheet) say(key string, args ...string) []draw.Run { return rich(s.Msg(key, args...)) }
+
+func rich(message string) []draw.Run {
+	runs := draw.Rich(message, draw.Text2, 0)
+	for i := range runs {
+		runs[i].Size = 0
+	}
+	return runs
+}
+
+func (s *sheet) width(runs ...draw.Run) float64 { return draw.Width(runs, s.view.TextSize) }
+
+// label writes one line whose middle is at the height of a point. If the line is wider than room, its widest runs
+// are shortened, and two names never look alike.
+func (s *sheet) label(at layout.Point, anchor draw.Anchor, room float64, runs ...draw.Run) *draw.Shape {
+	size := s.view.TextSize
+	if s.width(runs...) > room {
+		runs = slices.Clone(runs)
+		widest := s.fairShare(runs, room)
+		for i, run := range runs {
+			if s.width(run) > widest {
+				runs[i].Text = s.style.Names.Fit(run, size, widest)
+			}
+		}
+	}
+	return s.Words(at.X, at.Y+size*0.34, size, anchor, draw.Text, runs...)
+}
+
+// fairShare returns the width to which the widest runs have to shrink so that all fit in a room.
+func (s *sheet) fairShare(runs []draw.Run, room float64) float64 {
+	widths := make([]float64, len(runs))
+	for i, run := range runs {
+		widths[i] = s.width(run)
+	}
+	slices.Sort(widths)
+	for len(widths) > 1 && widths[0] <= room/float64(len(widths)) {
+		room -= widths[0]
+		widths = widths[1:]
+	}
+	return room / float64(len(widths))
+}
+
+// title writes a message from a point. What follows two spaces in it is left out if room is short.
+func (s *sheet) title(at layout.Point, room float64, key string, args ...string) *draw.Shape {
+	message := s.Msg(key, args...)
+	if s.width(rich(message)...) > room {
+		message, _, _ = strings.Cut(message, "  ")
+	}
+	return s.label(at, draw.Start, room, rich(message)...)
+}
+
+func (s *sheet) text(sentences [][]draw.Run) *flow.Part {
+	part := &flow.Part{Style: &s.style}
+	for _, runs := range sentences {
+		part.Add(&flow.Text{Runs: runs, Inline: true})
+	}
+	return part
+}
+
+// paragraph writes sentences one after another from the top left of a room, in as many lines as they need.
+func (s *sheet) paragraph(room layout.Rect, sentences ...[]draw.Run) {
+	s.text(sentences).Paint(&s.Canvas, room, layout.Names, 0)
+}
+
+func (s *sheet) paragraphHeight(w float64, sentences ...[]draw.Run) float64 {
+	return s.text(sentences).Measure(w, layout.Names).Height
+}
+
+// name returns a key without the namespace that all keys share.
+func (s *sheet) name(key trace.ID) string {
+	return draw.Plain(strings.TrimPrefix(s.state.Text(key), s.view.Namespace+"/"))
+}
+
+// brief makes a user's text safe and short enough for a sentence.
+func (s *sheet) brief(text string) string {
+	const room = 230
+	return s.style.Names.Fit(draw.Regular(draw.Plain(text)), s.view.TextSize, room)
+}
+
+// legend returns a sentence for each key whose tag is not its name. Use it where tokens have no cards.
+func (s *sheet) legend(keys []trace.ID) (sentences [][]draw.Run) {
+	for _, key := range keys[:min(len(keys), draw.TokenColours)] {
+		if t := s.step.Object(key); t.Tag != s.name(key) {
+			tag := draw.Run{Text: t.Tag + "\u00a0", Bold: true, Ink: t.Ink}
+			sentences = append(sentences, []draw.Run{tag, draw.Inked(s.brief(s.name(key)), draw.Text2)})
+		}
+	}
+	return sentences
+}

@@ -1,0 +1,91 @@
+package pipeline
+
+import (
+	"cmp"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
+	"github.com/informerscope/informerscope/internal/viewname"
+)
+
+// Script is how a scenario wants some of its steps drawn.
+type Script struct {
+	Usual string   // the plan of the whole scenario
+	Plan  string   // the plan of these steps, or ""; it yields if the reader chooses another plan than Usual
+	Show  []string // the parts of a close-up
+}
+
+// Drawn returns the plan that draws the steps in a view with the given plan.
+func (s Script) Drawn(plan string) string {
+	if plan == s.Usual {
+		return cmp.Or(s.Plan, plan)
+	}
+	return plan
+}
+
+// resolve returns the view with the plan that draws a step. If that is a close-up, it also returns its figure.
+// A run that lacks the structure gets the plan around it.
+func (v View) resolve(step Step) (View, *closeup.Figure) {
+	z := cmp.Or(v.Sizer, &Sizer{})
+	v.Sizer = z
+	v.Plan = z.Drawn(v.Plan)
+	chapter := z.chapter()
+	if chapter == nil {
+		chapter = []Step{*cmp.Or(v.Within, &step)}
+	}
+	last := chapter[len(chapter)-1]
+	isPlain := v.Live == nil && last.State != nil // a close-up knows no pseudonyms
+	if !isPlain || !closeup.Draws(v.Plan, last.State) {
+		v.Plan = viewname.Around(v.Plan)
+		return v, nil
+	}
+	key := keyOf(v)
+	if z.Steps == nil || len(z.figures) >= maxLayouts && z.figures[key] == nil {
+		clear(z.figures)
+	}
+	if z.figures == nil {
+		z.figures = map[layoutKey]*closeup.Figure{}
+	}
+	if z.figures[key] == nil {
+		z.figures[key] = newFigure(v, chapter)
+	}
+	return v, z.figures[key]
+}
+
+func newFigure(v View, chapter []Step) *closeup.Figure {
+	steps := make([]closeup.Step, len(chapter))
+	for i, step := range chapter {
+		steps[i] = closeUpStep(step, v)
+	}
+	d := newDescription(chapter[len(chapter)-1], v)
+	return closeup.New(closeup.View{
+		Name: v.Plan, Show: v.Sizer.Show, W: v.W, H: v.H, TextSize: v.TextSize, Say: d.say,
+		Namespace: sharedNamespace(chapter...), Base: d.v.Base, Cap: d.v.Cap, Lookups: v.Lookups,
+	}, steps)
+}
+
+func closeUpStep(step Step, v View) closeup.Step {
+	d := newDescription(step, v)
+	d.namespace = sharedNamespace(step)
+	d.m.token = closeup.TokenSize
+	s := closeup.Step{
+		Object: d.token, Key: d.queueToken,
+		State: d.s, Prev: cmp.Or(d.Prev, d.s), Events: d.events,
+		Now: d.Now, Began: d.began(), Subject: d.Subject, Asked: d.Asked,
+	}
+	if alarm := d.alarm(); alarm != nil {
+		s.Alarm = alarm.Runs
+	}
+	return s
+}
+
+func drawCloseUp(f *closeup.Figure, step Step, v View) *Diagram {
+	whole := closeUpStep(*cmp.Or(v.Within, &step), v)
+	now := min(whole.Now, max(step.Now, step.State.At))
+	return &Diagram{Shapes: f.Paint(whole, step.State, now), W: f.W, H: f.H}
+}
+
+func closeUpTrips(f *closeup.Figure, step Step, events []trace.Event, v View) []diagram.Move {
+	return f.Trips(closeUpStep(*cmp.Or(v.Within, &step), v), step.Prev, events)
+}
