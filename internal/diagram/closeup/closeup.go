@@ -30,6 +30,10 @@ type structure interface {
 }
 
 var table = map[string]func() structure{
+	viewname.Limiter:   func() structure { return &rateLimiter{} },
+	viewname.Tree:      func() structure { return &delayHeap{} },
+	viewname.Index:     func() structure { return &indexer{} },
+	viewname.Replace:   func() structure { return &fifo{} },
 	viewname.Listener:  func() structure { return &listeners{} },
 	viewname.Factory:   func() structure { return &factory{} },
 	viewname.ListWatch: func() structure { return listWatch{} },

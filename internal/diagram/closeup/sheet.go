@@ -48,6 +48,9 @@ func (s *sheet) isNarrow() bool { return s.view.W < narrowW }
 // isEnd reports whether the sheet is the step's still.
 func (s *sheet) isEnd() bool { return s.state.Seq == s.step.State.Seq && s.phase == 0 }
 
+// still returns an empty sheet of the step's end.
+func (s *sheet) still() *sheet { return s.sheet(s.step, s.step.State, s.step.Now) }
+
 // happened returns the step's events up to the painted state.
 func (s *sheet) happened() []trace.Event {
 	last := slices.IndexFunc(s.step.Events, func(e trace.Event) bool { return e.Seq > s.state.Seq })

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -34,7 +35,7 @@ type description struct {
 	namespace    string          // left out of every key
 	subjects     map[string]bool // the parts that the step is about
 	pinned       []trace.ID      // the keys that it is about
-	lookup       shownLookup
+	lookup       closeup.Lookup
 	keys         state.Totals
 	limiter      string     // the message that names the rate limiter
 	handlerNames []string   // of the parts in handlerParts

@@ -7,6 +7,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -97,20 +98,12 @@ func briefValues(values []string, say func(key string, args ...string) string) s
 		return text
 	}
 	for i, value := range values {
-		values[i] = lastElement(value)
+		values[i] = closeup.LastElement(value)
 	}
 	if text := strings.Join(values, ", "); len(text) <= maxLength || len(values) == 1 {
 		return text
 	}
 	return say("diagram.values", "n", draw.Number(len(values)))
-}
-
-// lastElement replaces the registry or folder of a value with an ellipsis.
-func lastElement(value string) string {
-	if slash := strings.LastIndexByte(value, '/'); slash > 0 {
-		return "…" + value[slash:]
-	}
-	return value
 }
 
 // movedToEntry reports whether the events put a key that was already stored in before into an entry.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 )
@@ -35,7 +36,7 @@ func (d *description) findSubject() {
 		return
 	}
 	if d.v.Live == nil { // nothing looks an index up in the Live view
-		d.lookup = lookupOf(d.s, d.events, d.Subject)
+		d.lookup = closeup.LookupOf(d.s, d.events, d.Subject)
 	}
 	if d.lookup.Called {
 		d.subjects[StorePart] = true

@@ -1,4 +1,4 @@
-package pipeline
+package closeup
 
 import (
 	"slices"
@@ -11,8 +11,8 @@ import (
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
-// shownLookup is the query that a step shows. The zero value is none.
-type shownLookup struct {
+// Lookup is the query that a step shows. The zero value is none.
+type Lookup struct {
 	state.Lookup
 	Shown  bool
 	Called bool // otherwise the step's subject only names an entry
@@ -20,11 +20,11 @@ type shownLookup struct {
 	s *state.State
 }
 
-// lookupOf returns the last lookup among a step's events. Without one, a subject such as "index n1" or
+// LookupOf returns the last lookup among a step's events. Without one, a subject such as "index n1" or
 // "index byNode=n1" shows what ByIndex would return.
-func lookupOf(s *state.State, events []trace.Event, subject string) shownLookup {
+func LookupOf(s *state.State, events []trace.Event, subject string) Lookup {
 	if len(events) > 0 && s.Lookup.Seq >= events[0].Seq {
-		return shownLookup{s.Lookup, true, true, s}
+		return Lookup{s.Lookup, true, true, s}
 	}
 	for part := range strings.SplitSeq(strings.TrimPrefix(subject, "!"), ",") {
 		name, namesEntry := strings.CutPrefix(part, "index ")
@@ -32,7 +32,7 @@ func lookupOf(s *state.State, events []trace.Event, subject string) shownLookup 
 			continue
 		}
 		if p, ok := s.FindEntry(name); ok {
-			l := shownLookup{Shown: true, s: s}
+			l := Lookup{Shown: true, s: s}
 			l.Index, l.Value, _ = strings.Cut(p.Name, "=")
 			l.Examined = len(p.Keys)
 			for _, key := range p.Keys {
@@ -41,19 +41,19 @@ func lookupOf(s *state.State, events []trace.Event, subject string) shownLookup 
 			return l
 		}
 	}
-	return shownLookup{}
+	return Lookup{}
 }
 
 // IsScan reports whether the lookup tested every object.
-func (l shownLookup) IsScan() bool { return l.Method == trace.LookupList && l.NoIndex }
+func (l Lookup) IsScan() bool { return l.Method == trace.LookupList && l.NoIndex }
 
 // Returned reports whether the lookup returned the object with a key.
-func (l shownLookup) Returned(key trace.ID) bool {
+func (l Lookup) Returned(key trace.ID) bool {
 	return l.Method != trace.LookupKeys && slices.ContainsFunc(l.Found, func(r trace.Ref) bool { return r.Key == key })
 }
 
 // Tested reports whether a List examined the object that is now stored under a key.
-func (l shownLookup) Tested(key trace.ID) bool {
+func (l Lookup) Tested(key trace.ID) bool {
 	if l.Method != trace.LookupList || l.Outdated {
 		return false
 	}
@@ -61,7 +61,7 @@ func (l shownLookup) Tested(key trace.ID) bool {
 }
 
 // Labels returns the labels of a stored object that the selector tests, such as "app=web", or "".
-func (l shownLookup) Labels(item state.Item) string {
+func (l Lookup) Labels(item state.Item) string {
 	if l.Selector == "" {
 		return ""
 	}
@@ -71,16 +71,16 @@ func (l shownLookup) Labels(item state.Item) string {
 
 // Call returns the call as text. brief shortens the index's name, and a value that the diagram also shows as an entry.
 // Any other value stays whole, because a short form could look like an entry that exists.
-func (l shownLookup) Call(brief func(string) string) string {
+func (l Lookup) Call(brief func(string) string) string {
 	value := draw.Plain(l.Value)
 	if len(l.Found) > 0 && brief(l.Value) != value {
-		value = brief(lastElement(l.Value))
+		value = brief(LastElement(l.Value))
 	}
 	return lookup.Query{Method: l.Method, Index: brief(l.Index), Value: value, Selector: draw.Plain(l.Selector)}.String()
 }
 
 // Outcome says what the call returned, and how many objects it examined.
-func (l shownLookup) Outcome(say func(key string, args ...string) string) string {
+func (l Lookup) Outcome(say func(key string, args ...string) string) string {
 	returned, examined := "lookup.objects", "lookup.examined"
 	switch {
 	case l.IsScan():
@@ -95,4 +95,34 @@ func (l shownLookup) Outcome(say func(key string, args ...string) string) string
 		returned = "lookup.values"
 	}
 	return say(returned, "n", draw.Number(len(l.Found)+len(l.Values))) + say(examined, "n", draw.Number(l.Examined))
+}
+
+// LastElement replaces the registry or folder of a value with an ellipsis.
+func LastElement(value string) string {
+	if slash := strings.LastIndexByte(value, '/'); slash > 0 {
+		return "…" + value[slash:]
+	}
+	return value
+}
+
+// entries returns the names of the entries that the lookup read.
+func (l Lookup) entries() (names []string) {
+	if !l.Shown || l.Entry() == "" {
+		return nil
+	}
+	for _, value := range l.Computed {
+		names = append(names, l.Index+"="+value)
+	}
+	if names == nil {
+		return []string{l.Entry()}
+	}
+	return names
+}
+
+// lookup returns the step's latest lookup, unless another call or a write has followed it.
+func (s *sheet) lookup() Lookup {
+	if l := s.state.Lookup; l.Outdated || l.Seq < s.state.Structure.Call.Seq {
+		return Lookup{}
+	}
+	return LookupOf(s.state, s.step.Events, "")
 }

@@ -1,0 +1,124 @@
+package closeup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// directCall returns the step's latest call of a lone structure, or the zero value.
+func (s *sheet) directCall() state.DirectCall {
+	if call := s.state.Structure.Call; call.Seq > s.step.Prev.Seq {
+		return call
+	}
+	return state.DirectCall{}
+}
+
+func hasKey(refs []trace.Ref, key trace.ID) bool {
+	return slices.ContainsFunc(refs, func(r trace.Ref) bool { return r.Key == key })
+}
+
+// callSentences returns the step's direct call with its outcome, after the call that woke it.
+func (s *sheet) callSentences() (sentences [][]draw.Run) {
+	call := s.directCall()
+	if call.Seq == 0 {
+		return nil
+	}
+	for _, c := range []state.DirectCall{s.state.Structure.Waker, call} {
+		if c.Seq != 0 {
+			sentences = append(sentences, rich("*"+c.Method+"("+s.join(c.Args, s.shortName)+")*"))
+		}
+	}
+	returnsKeys := call.Method == "KeyOf" || call.Method == "ListKeys"
+	switch {
+	case call.Outcome == "":
+	case call.Outcome != state.OutcomeOK:
+		sentences = append(sentences, s.say("closeup.outcome."+string(call.Outcome)))
+	case len(call.Deltas) > 0:
+		sentences = append(sentences, s.say("closeup.returns.deltas", "n", draw.Number(len(call.Deltas)), "key", s.shortName(trace.Ref{Key: call.Deltas[0].Key})))
+	case returnsKeys:
+		quoted := func(r trace.Ref) string { return `"` + s.brief(s.state.Text(r.Key)) + `"` }
+		sentences = append(sentences, s.say("closeup.returns", "value", cmp.Or(s.join(call.Returned, quoted), "[]")))
+	case len(call.Returned) > 0 || call.Method == "List":
+		versioned := func(r trace.Ref) string { return s.shortName(r) + s.version(r.Object) }
+		sentences = append(sentences, s.say("closeup.returns", "value", cmp.Or(s.join(call.Returned, versioned), "[]")))
+	}
+	return sentences
+}
+
+// join lists the first few objects.
+func (s *sheet) join(refs []trace.Ref, name func(trace.Ref) string) string {
+	const most = 5
+	var names []string
+	for _, ref := range refs[:min(len(refs), most)] {
+		names = append(names, name(ref))
+	}
+	if len(refs) > most {
+		names = append(names, "…")
+	}
+	return strings.Join(names, ", ")
+}
+
+// shortName returns an object's name, or its tag if the name is long.
+func (s *sheet) shortName(r trace.Ref) string {
+	const longest = 16 // bytes
+	if name := s.name(r.Key); len(name) <= longest {
+		return name
+	}
+	return s.step.Object(r.Key).Tag
+}
+
+// version returns an object's resourceVersion, such as "@4", or "".
+func (s *sheet) version(object trace.ID) string {
+	if rv := s.state.Recorder().Object(object).RV; rv != "" {
+		return "@" + draw.Plain(rv)
+	}
+	return ""
+}
+
+// stored returns an object of the store, or the one that the step has removed. It also reports whether the step has
+// written to the key so far.
+func (s *sheet) stored(key trace.ID) (object trace.ID, exists, written bool) {
+	before, _ := s.step.Prev.Store.Get(key)
+	object = before.Object
+	for _, e := range s.happened() {
+		if e.Key == key && e.Op == trace.StorePut {
+			object = e.Val
+		}
+		written = written || e.Key == key && (e.Op == trace.StorePut || e.Op == trace.StoreDel)
+	}
+	item, exists := s.state.Store.Get(key)
+	return cmp.Or(item.Object, object), exists, written
+}
+
+// keyList is a bounded list of keys in the order of their first mention.
+type keyList struct {
+	texts   []string
+	most    int
+	isShort bool // a key did not fit
+}
+
+func (l *keyList) add(s *state.State, key trace.ID) {
+	switch text := s.Text(key); {
+	case l.isShort || slices.Contains(l.texts, text):
+	case len(l.texts) < l.most:
+		l.texts = append(l.texts, text)
+	default:
+		l.isShort = true
+	}
+}
+
+// keyIDs returns the keys that a step can draw, by their texts.
+func keyIDs(step Step, texts []string) map[string]trace.ID {
+	ids := map[string]trace.ID{}
+	for _, text := range texts {
+		if key, found := step.State.Recorder().Lookup(text); found && text != "" {
+			ids[text] = key
+		}
+	}
+	return ids
+}

@@ -1,0 +1,236 @@
+package closeup
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// fifo draws a FIFO as a comparison. Each key has a row: in the call's list, in knownObjects, and in the queue.
+type fifo struct {
+	chapter              []*sheet
+	shared               keyList // the rows of the whole chapter
+	cardW, nameW, deltaW float64 // of the widest, px
+	mostDeltas           int     // in one row
+	hasList, hasKnown    bool
+
+	// The first paint sets these.
+	list, known, queue layout.Rect // the columns, below their headings
+	gap                float64
+	isNameless         bool // the footer has the names
+	mostRows           int
+	rowH               float64
+}
+
+// Distances in the FIFO close-up, px.
+const (
+	lowestFIFORow  = 36.0
+	usualFIFORow   = 50.0
+	highestFIFORow = 60.0
+	fifoHeadingH   = 22.0
+	columnGap      = 40.0
+	queueKeyW      = 58.0  // a key with its position
+	twoLineDeltaW  = 108.0 // a card with the type above the version
+)
+
+func (*fifo) exists(s *state.State) bool { return hasPart(s, "fifo") }
+
+func hasKnownObjects(s *state.State) bool { return s.Structure.Name == "" || s.Structure.KnownObjects }
+
+func (f *fifo) measure(chapter []*sheet) (w, h float64) {
+	f.chapter = chapter
+	f.shared = keyList{most: maxObjects}
+	f.cardW, f.deltaW, f.mostDeltas = 112, 130, 1
+	fullest := slices.MaxFunc(chapter, func(a, b *sheet) int { return len(contents(a.state)) - len(contents(b.state)) })
+	addRows(&f.shared, fullest.step)
+	for _, s := range chapter {
+		addRows(&f.shared, s.step)
+		f.hasList = f.hasList || inputsOf(s.step) != nil && s.shows("list")
+		deltas := s.deltasByKey()
+		for _, key := range keyIDs(s.step, f.shared.texts) {
+			object, _, _ := s.stored(key)
+			f.nameW = max(f.nameW, s.cardWidth(s.cardName(key), ""))
+			f.cardW = max(f.cardW, s.cardWidth(s.cardName(key), cmp.Or(s.version(object), "@1")+"0"))
+			f.mostDeltas = max(f.mostDeltas, len(deltas[key]))
+			for _, d := range deltas[key] {
+				f.deltaW = max(f.deltaW, s.cardWidth(deltaType(d), s.deltaNote(d)))
+			}
+		}
+	}
+	f.hasKnown = fullest.shows("knownObjects")
+	f.setColumns(fullest)
+	h = fullest.room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*usualFIFORow
+	f.mostRows = 0 // the room can still change
+	return 2*(f.cardW+columnGap) + queueKeyW + float64(f.mostDeltas)*f.deltaW + pad, h
+}
+
+// cardName returns the name on a key's card, or "" if its token has the whole name.
+func (s *sheet) cardName(key trace.ID) string {
+	if name := s.name(key); name != s.step.Object(key).Tag {
+		return name
+	}
+	return ""
+}
+
+// setColumns shares the room. Cards lose their names if too little of a name would remain.
+func (f *fifo) setColumns(s *sheet) {
+	const narrowestCard, narrowestNamed, usualCard = 72.0, 124.0, 132.0
+	columns := 0.0
+	for _, isShown := range []bool{f.hasList, f.hasKnown} {
+		if isShown {
+			columns++
+		}
+	}
+	queueW := queueKeyW + max(f.deltaW, float64(min(f.mostDeltas, 3))*twoLineDeltaW) + pad
+	if !s.shows("fifo") {
+		queueW = 0
+	}
+	share := (s.room.W - queueW) / max(1, columns)
+	f.gap = max(TokenSize+4, min(columnGap, share-f.cardW))
+	if s.isNarrow() {
+		f.gap = 20
+	}
+	cardW := max(narrowestCard, min(max(f.cardW, usualCard), share-f.gap))
+	f.isNameless = cardW < min(f.nameW, narrowestNamed) || !f.hasKnown || !hasKnownObjects(s.state)
+
+	footerH := 0.0
+	for range 2 { // a higher footer can leave out more rows, which it then counts
+		f.mostRows = max(1, min(maxObjects, int((s.room.H-fifoHeadingH-footerH-pad)/lowestFIFORow)))
+		for _, step := range f.chapter {
+			footerH = max(footerH, s.paragraphHeight(s.room.W, f.footer(step, f.rows(step))...))
+		}
+	}
+	rest := s.room.Inset(layout.Insets{Top: fifoHeadingH, Bottom: footerH + 2})
+	f.rowH = min(highestFIFORow, (rest.H-pad)/float64(max(1, min(f.mostRows, len(f.shared.texts)))))
+	take := func(column *layout.Rect, isShown bool) {
+		if isShown {
+			*column = layout.Rect{X: rest.X, Y: rest.Y, W: cardW, H: rest.H}
+			rest = rest.Inset(layout.Insets{Left: cardW + f.gap})
+		}
+	}
+	take(&f.list, f.hasList)
+	take(&f.known, f.hasKnown)
+	f.queue = rest
+}
+
+// rows returns the keys of a sheet from top to bottom.
+func (f *fifo) rows(s *sheet) []string {
+	rows := f.shared
+	if rows.isShort || len(rows.texts) > f.mostRows {
+		rows = keyList{most: f.mostRows}
+		addNews(&rows, s.step)
+		addRows(&rows, s.step)
+	}
+	if s.step.State.Structure.Call.Outcome == state.OutcomeRequeued && s.state.Seq < s.step.State.Seq {
+		return inQueueOrder(rows.texts, s.step.Prev) // the key is seen to go to the back
+	}
+	return inQueueOrder(inQueueOrder(rows.texts, s.step.Prev), s.step.State)
+}
+
+func (f *fifo) paint(s *sheet) {
+	if f.mostRows == 0 {
+		f.setColumns(s)
+	}
+	rows, input, deltas := f.rows(s), s.input(), s.deltasByKey()
+	f.headings(s, input)
+	ids := keyIDs(s.step, rows)
+	for i, name := range rows {
+		if key, isKnown := ids[name]; isKnown || name == "" {
+			y := f.queue.Y + pad/3 + (float64(i)+0.5)*f.rowH
+			fifoRow{f, s, key, y, input, deltas[key]}.paint()
+		}
+	}
+	note := func(column layout.Rect, message string) {
+		s.label(point(column.Centre().X, column.Y+pad/3+f.rowH/2), draw.Middle, column.W, s.say(message)...)
+	}
+	if f.hasKnown && !hasKnownObjects(s.state) {
+		note(f.known, "closeup.fifo.nil")
+	}
+	isBlank := len(deltas) == 0 && len(input.objects) == 0 && s.shows("fifo")
+	switch {
+	case isBlank && s.state.Structure.PopWaits:
+		waiter := fifoRow{fifo: f, y: f.queue.Y + pad/3 + f.rowH/2}.cell(f.queue.Inset(layout.Even(pad, 0)))
+		s.plate(waiter, waiter.H/2, plate{lit: true, dashed: true})
+		note(f.queue, "closeup.fifo.waiting")
+	case isBlank:
+		note(f.queue, "closeup.empty")
+	}
+	s.paragraph(layout.Rect{Y: f.queue.Bottom() + 2, W: s.room.W}, f.footer(s, rows)...)
+}
+
+func (f *fifo) headings(s *sheet, input fifoInput) {
+	const y = lineH / 2
+	known := draw.Bold("knownObjects")
+	knownX := min(f.known.X, f.queue.X-s.width(known))
+	if f.hasList {
+		message, room := "closeup.fifo.argument", f.list.W+f.gap-4
+		switch {
+		case input.method == methodReplace:
+			message = "closeup.fifo.list"
+		case len(input.objects) == 0:
+			message = "closeup.fifo.call"
+		}
+		if f.hasKnown {
+			room = knownX - 4
+		}
+		if input.method != "" {
+			s.title(point(0, y), room, message, "method", input.method)
+		}
+	}
+	if f.hasKnown && hasKnownObjects(s.state) {
+		s.title(point(knownX, y), f.queue.X-knownX+1, "closeup.fifo.known").Zone = "store"
+	} else if f.hasKnown {
+		s.label(point(knownX, y), draw.Start, s.width(known), known)
+	}
+	if !s.shows("fifo") {
+		return
+	}
+	message := "closeup.fifo.real"
+	if s.state.Engine().Trays {
+		message = "closeup.fifo.delta"
+	}
+	s.frame(f.queue, flow.InformerBox)
+	s.title(point(f.queue.X+6, y), f.queue.W-6, message).Zone = "fifo"
+}
+
+// footer returns the step's call, the FIFO's settings, and what the cards leave out.
+func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
+	sentences := s.callSentences()
+	say := func(isTrue bool, message string, args ...string) {
+		if isTrue {
+			sentences = append(sentences, s.say(message, args...))
+		}
+	}
+	lone, kind := s.state.Structure, s.brief(s.state.Kind())
+	say(lone.PopWaits && s.directCall().Method != "Pop", "closeup.fifo.waiting")
+	say(lone.Closed, "closeup.fifo.closed")
+	say(lone.Name != "" && !lone.EmitReplaced, "closeup.fifo.legacy")
+	say(s.view.Namespace != "", "closeup.kind.namespace", "kind", kind, "name", s.brief(s.view.Namespace))
+	say(s.view.Namespace == "" && kind != state.SimulatedType, "closeup.kind", "kind", kind)
+
+	undrawn := map[trace.ID]bool{}
+	for _, d := range contents(s.state) {
+		undrawn[d.Key] = true
+	}
+	for _, item := range s.state.Store.Items {
+		undrawn[item.Key] = true
+	}
+	ids := keyIDs(s.step, rows)
+	var drawn []trace.ID
+	for _, name := range rows {
+		if key, isKnown := ids[name]; isKnown || name == "" {
+			delete(undrawn, key)
+			drawn = append(drawn, key)
+		}
+	}
+	say(len(undrawn) > 0, "closeup.more.keys", "n", draw.Number(len(undrawn)))
+	if f.isNameless {
+		sentences = append(sentences, s.legend(drawn)...)
+	}
+	return sentences
+}

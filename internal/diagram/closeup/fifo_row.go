@@ -1,0 +1,272 @@
+package closeup
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// fifoRow paints one key of the FIFO close-up.
+type fifoRow struct {
+	*fifo
+	s      *sheet
+	key    trace.ID
+	y      float64 // of its middle
+	input  fifoInput
+	deltas []queued
+}
+
+func listedID(key string) string       { return "listed:" + key }
+func entranceID(key string) string     { return "entrance:" + key }
+func deltaID(key string, i int) string { return "delta:" + key + "@#" + strconv.Itoa(i) }
+
+func (r fifoRow) text() string { return r.s.state.Text(r.key) }
+
+func (r fifoRow) cell(column layout.Rect) layout.Rect {
+	h := max(32, min(38, r.rowH-14))
+	return layout.Rect{X: column.X, Y: r.y - h/2, W: column.W, H: h}
+}
+
+// count returns how often the step has done something to the key so far.
+func (r fifoRow) count(op trace.Op) (n int) {
+	for _, e := range r.s.happened() {
+		if e.Op == op && e.Key == r.key {
+			n++
+		}
+	}
+	return n
+}
+
+func (r fifoRow) paint() {
+	if r.hasList && r.key != 0 {
+		r.paintListed()
+	}
+	if r.hasKnown && r.key != 0 && hasKnownObjects(r.s.state) {
+		r.paintKnown()
+	}
+	if r.s.shows("fifo") {
+		r.s.places[entranceID(r.text())] = point(r.queue.X, r.y)
+		r.paintDeltas()
+	}
+}
+
+func (r fifoRow) objectCard(id string, column layout.Rect, look plate, token diagram.Token, note string) {
+	name := r.s.cardName(r.key)
+	if r.isNameless && r.nameW > column.W {
+		name = ""
+	}
+	r.s.card(id, r.cell(column), look, token, name, note)
+}
+
+// remark writes a few words in a cell, in two lines if one is too short.
+func (r fifoRow) remark(column layout.Rect, first, second draw.Run) {
+	const halfLine = 7.5
+	x := column.Centre().X
+	if first.Text == "" {
+		r.s.label(point(x, r.y), draw.Middle, column.W+pad, second)
+		return
+	}
+	r.s.label(point(x, r.y-halfLine), draw.Middle, column.W, first)
+	r.s.label(point(x, r.y+halfLine), draw.Middle, column.W+pad, second)
+}
+
+func (r fifoRow) say(message string) draw.Run { return draw.Inked(r.s.Msg(message), draw.Text2) }
+
+// isUnlisted reports whether the list of a Replace lacks a key that was known or queued.
+func (r fifoRow) isUnlisted() bool {
+	object, _, _ := r.s.stored(r.key)
+	wasThere := r.key != 0 && (object != 0 || len(r.deltas) > 0)
+	return wasThere && r.input.method == methodReplace && !hasKey(r.input.objects, r.key)
+}
+
+func (r fifoRow) paintListed() {
+	i := slices.IndexFunc(r.input.objects, func(ref trace.Ref) bool { return ref.Key == r.key })
+	switch {
+	case i >= 0:
+		token := r.s.step.Object(r.key)
+		token.IsKey = r.input.method == "GetByKey"
+		r.objectCard(listedID(r.text()), r.list, plate{}, token, r.s.version(r.input.objects[i].Object))
+		if r.s.shows("fifo") && r.input.method != "KeyOf" {
+			r.s.track(r.wayIn(r.y)...).StrokeWidth = min(trackW, r.rowH-r.cell(r.list).H-2)
+			r.s.chevron(point(r.queue.X-4, r.y), draw.Right)
+		}
+	case r.isUnlisted():
+		r.s.plate(r.cell(r.list), 6, plate{dashed: true, edge: draw.Err})
+		r.remark(r.list, draw.Run{}, draw.Run{Text: r.s.Msg("closeup.fifo.unlisted"), Bold: true, Ink: draw.Err})
+	case r.input.method == methodResync && r.count(trace.FIFOSkip) > 0:
+		r.remark(r.list, draw.Bold(r.s.Msg("closeup.fifo.skipped")), r.say("closeup.fifo.queued"))
+	}
+}
+
+// wayIn returns the track of a row from the list to the FIFO. It passes below knownObjects.
+func (f *fifo) wayIn(y float64) []layout.Point {
+	from, to := point(f.list.Right(), y), point(f.queue.X, y)
+	if !f.hasKnown {
+		return []layout.Point{from, to}
+	}
+	left, right, below := from.X+f.gap/2, to.X-f.gap/2, y+f.rowH/2
+	return []layout.Point{from, point(left, y), point(left, below), point(right, below), point(right, y), to}
+}
+
+// isFromKnown reports whether the FIFO itself made a key's first delta, from the known object.
+func isFromKnown(first state.Delta, input fifoInput) bool {
+	return first.Unknown || first.Type == trace.DeltaSync && input.method == methodResync
+}
+
+func (r fifoRow) paintKnown() {
+	object, exists, written := r.s.stored(r.key)
+	if object == 0 {
+		var name draw.Run
+		isListed := r.hasList && hasKey(r.input.objects, r.key)
+		if !isListed && !r.isNameless {
+			name = draw.Bold(r.s.cardName(r.key))
+		}
+		if isListed || len(r.deltas) > 0 {
+			r.remark(r.known, name, r.say("closeup.fifo.unknown"))
+		}
+		return
+	}
+	isNew := len(r.deltas) == 1 && r.count(trace.FIFOPush) == 1
+	wasQueued := slices.ContainsFunc(contents(r.s.step.Prev), func(d queued) bool { return d.Key == r.key })
+	isSource := isNew && !wasQueued && isFromKnown(r.deltas[0].Delta, r.input)
+	isTarget := written && len(r.deltas) > 0 && r.deltas[0].position == 0
+	token, note := r.s.step.Object(r.key), r.s.version(object)
+	look := plate{lit: isSource || isTarget || r.isUnlisted() && len(r.deltas) == 0}
+	if !exists {
+		token.Crossed = true
+		look = plate{dashed: true, edge: draw.Err}
+		if removed := r.s.Msg("stage.removed"); r.s.cardWidth("", removed) <= r.known.W {
+			note = removed
+		}
+	}
+	r.objectCard(objectID(r.text()), r.known, look, token, note)
+	switch {
+	case !r.s.shows("fifo"):
+	case isTarget:
+		r.s.pointer("", point(r.queue.X+pad, r.y), point(r.known.Right()+3, r.y), token.Ink, 2.5)
+	case isSource:
+		r.s.pointer("", point(r.known.Right(), r.y), point(r.queue.X+2, r.y), token.Ink, 2.5)
+	}
+}
+
+func deltaType(d queued) string { return trace.DeltaNames[min(int(d.Type), len(trace.DeltaNames)-1)] }
+
+func (s *sheet) deltaNote(d queued) string {
+	if d.Unknown {
+		return s.Msg("closeup.fifo.tombstone", "rv", s.version(d.Object))
+	}
+	return s.version(d.Object)
+}
+
+func (s *sheet) deltaToken(d queued) diagram.Token {
+	token := s.step.Object(d.Key)
+	token.Crossed = d.Type == trace.DeltaDeleted
+	token.Done = d.isDone
+	return token
+}
+
+// paintDeltas paints the key's place in the queue, and its deltas from the oldest to the newest.
+func (r fifoRow) paintDeltas() {
+	const narrowestDelta, countW, between = 62.0, 26.0, 4.0
+	room := r.cell(r.queue).Inset(layout.Insets{Left: queueKeyW, Right: between})
+	if len(r.deltas) == 0 {
+		r.explainNoDelta()
+		return
+	}
+	r.paintPosition()
+	first := 0
+	if float64(len(r.deltas))*narrowestDelta > room.W {
+		first = len(r.deltas) - max(1, int((room.W-countW)/narrowestDelta))
+		r.s.label(point(room.X, r.y), draw.Start, countW+pad, draw.Inked("+"+draw.Number(first), draw.Text2))
+		room = room.Inset(layout.Insets{Left: countW})
+	}
+	w := min(room.W/float64(len(r.deltas)-first), max(r.deltaW+between, room.W/float64(r.mostDeltas)))
+	for i := first; i < len(r.deltas); i++ {
+		r.paintDelta(i, layout.Rect{X: room.X + float64(i-first)*w, Y: room.Y, W: w - between, H: room.H})
+	}
+}
+
+func (r fifoRow) explainNoDelta() {
+	isPending := func(d queued) bool { return d.Type == trace.DeltaReplacedAll }
+	_, isKnown := r.s.state.Store.Get(r.key)
+	at := point(r.queue.X+TokenSize/2+pad/2, r.y)
+	switch {
+	case r.count(trace.FIFOSkip) > 0 && r.input.method != methodResync:
+		dropped := draw.Run{Text: "✕ " + r.s.Msg("closeup.fifo.dropped"), Bold: true, Ink: draw.Err}
+		r.s.label(at, draw.Start, r.queue.Right()-at.X, dropped)
+	case isKnown && slices.ContainsFunc(contents(r.s.state), isPending):
+		r.s.label(at, draw.Start, r.queue.Right()-at.X, r.say("closeup.fifo.later"))
+	}
+}
+
+// paintPosition paints a DeltaFIFO's key with its position, or the positions of a RealFIFO's deltas.
+func (r fifoRow) paintPosition() {
+	const numberW = 22.0
+	x, last := r.queue.X, r.deltas[len(r.deltas)-1]
+	if last.position == 0 {
+		r.s.label(point(x+queueKeyW-pad, r.y), draw.End, queueKeyW, draw.Bold("Pop"))
+		return
+	}
+	if !r.s.state.Engine().Trays {
+		positions := ""
+		for _, d := range r.deltas {
+			if d.position > 0 {
+				positions += " " + strconv.Itoa(d.position) + "."
+			}
+		}
+		r.s.label(point(x+queueKeyW-pad, r.y), draw.End, queueKeyW-pad, draw.Inked(positions[1:], draw.Text2))
+		return
+	}
+	token := r.s.step.Object(r.key)
+	token.IsKey = true
+	at := point(x+numberW+TokenSize/2, r.y)
+	r.s.rails.Line(at.X, r.y, x+queueKeyW, r.y, draw.Neutral, 1.5)
+	if call := r.s.directCall(); call.Method == "ListKeys" && call.Outcome != "" {
+		r.s.plate(layout.Square(at, TokenSize+6), TokenSize/2+3, plate{lit: true})
+	}
+	r.s.token("queued:"+r.text(), token, at)
+	r.s.label(point(x+numberW-4, r.y), draw.End, queueKeyW, draw.Inked(strconv.Itoa(last.position), draw.Text2))
+}
+
+// isLit reports whether a getter returned a delta, or the step queued it. Of a Replace, only the deletions stand out.
+func (r fifoRow) isLit(i int) bool {
+	d, call := r.deltas[i], r.s.directCall()
+	switch {
+	case d.isDone:
+		return false
+	case call.Method == "List":
+		return call.Outcome != "" && i == len(r.deltas)-1
+	case len(call.Deltas) > 0 && call.Deltas[0].Key == r.key, d.position == 0:
+		return true
+	}
+	isNew := i >= len(r.deltas)-r.count(trace.FIFOPush)-r.count(trace.FIFOMark)
+	return isNew && (r.input.method != methodReplace || d.Type == trace.DeltaDeleted)
+}
+
+func (r fifoRow) paintDelta(i int, cell layout.Rect) {
+	d, id := r.deltas[i], deltaID(r.text(), i)
+	look := plate{lit: r.isLit(i), dashed: d.Unknown || d.isDone}
+	if d.isDone {
+		look.edge = draw.Soft
+	} else if d.Unknown {
+		look.edge = draw.Err
+	}
+	note := r.s.deltaNote(d)
+	if max(r.s.cardWidth(deltaType(d), ""), r.s.cardWidth("", note)) <= cell.W {
+		r.s.card(id, cell, look, r.s.deltaToken(d), deltaType(d), note)
+		return
+	}
+	if r.s.width(draw.Regular(note)) > cell.W {
+		note = r.s.version(d.Object)
+	}
+	r.s.places[id] = cell.Centre()
+	r.s.As(id, func() { // the row says which object it is
+		r.s.plate(cell, 6, look)
+		r.remark(cell.Inset(layout.Even(-4, 0)), draw.Bold(deltaType(d)), draw.Inked(note, draw.Text2))
+	})
+}

@@ -1,0 +1,245 @@
+package closeup
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+// LookupPrefix starts the ID of an index value. INDEX=VALUE follows it.
+const LookupPrefix = "lookup:"
+
+// keysEnd is the place at the right of the column of keys.
+const keysEnd = "keys end"
+
+func entryKeyID(entry, key string) string { return "tag:" + entry + ":" + key }
+
+func indexHeading(name string) draw.Run { return draw.Bold(`indices["` + draw.Plain(name) + `"]`) }
+
+// posting returns the keys of an entry.
+func (s *sheet) posting(entry string) []trace.ID {
+	if p, _ := s.state.FindEntry(entry); p.Name == entry {
+		return p.Keys
+	}
+	return nil
+}
+
+// allIndices paints every index with its values and keys.
+func (p *indexPainter) allIndices() {
+	rows, headings := p.extent(p.form)
+	p.rowH = min(highestKeyRow, (p.values.H-headings)/max(1, rows))
+	p.places[keysEnd] = point(p.keys.Right(), 0)
+	y := p.values.Y
+	if p.form.headingLines == 0 || len(p.state.Indexers) == 0 {
+		p.label(point(pad, y+lineH/2), draw.Start, p.values.Right(), draw.Bold("indices")).Zone = "index"
+		y += lineH
+	}
+	if len(p.state.Indexers) == 0 {
+		p.title(point(pad, y+lineH), p.keys.Right(), "closeup.index.none")
+		return
+	}
+	for i, in := range p.indices {
+		if i == 0 && (p.form.headingLines == 0 || pad+p.width(indexHeading(in.Name)) < p.keys.X) {
+			p.title(point(p.keys.X, p.values.Y+lineH/2), p.cards.X-p.keys.X, "closeup.keys")
+		}
+		top := y
+		y += p.form.headingLines * lineH
+		first, shapes := y, len(p.Out)
+		for _, e := range in.entries {
+			p.paintEntry(e, y)
+			y += p.form.rowsOf(e) * p.rowH
+		}
+		y = max(y, first+p.rowH)
+		if !slices.Contains(p.state.Indexers, in.Indexer) {
+			continue
+		}
+		if len(p.Out) == shapes && !p.isShort {
+			p.title(point(p.values.X+pad, first+p.rowH/2), p.values.W, "closeup.empty")
+		}
+		p.heading(in, top, i == 0)
+	}
+	for _, m := range keyMoves(p.happened(), p.state.Text) {
+		if p.showsWrites() && !slices.Contains(p.pending, m.joins) {
+			p.markMove(m)
+		}
+	}
+}
+
+// heading names an index, and gives the path that its function reads if the form has room.
+func (p *indexPainter) heading(in indexSlot, y float64, isFirst bool) {
+	name, room, h := indexHeading(in.Name), p.keys.Right()-pad, lineH
+	if isFirst {
+		room = p.cards.X - 2*pad // no arrow passes it
+	} else {
+		p.frames.Line(pad, y, p.keys.Right(), y, draw.Line, 1)
+	}
+	if p.form.headingLines == 0 {
+		name, room, h = draw.Bold(draw.Plain(in.Name)), p.values.X-pad, p.rowH
+	}
+	isReturned := p.query.Method == trace.LookupIndexers && p.query.Shown
+	if isReturned || slices.Contains(p.subjects("index"), in.Name) {
+		p.frames.Box(pad-3, y+1, min(room, p.width(name))+6, h-1, 4, draw.Lit, draw.Text, 1)
+	}
+	if title := p.label(point(pad, y+h/2), draw.Start, room, name); isFirst && p.form.headingLines > 0 {
+		title.Zone = "index"
+	}
+	if p.form.headingLines == 2 && in.Path != "" {
+		p.label(point(pad, y+1.45*lineH), draw.Start, room, draw.Inked(text.Visible(in.Path), draw.Text2))
+	}
+}
+
+// membership reports whether a key is in an entry, and whether the step has changed that so far.
+func (p *indexPainter) membership(entry string, key trace.ID) (isIn, changed bool) {
+	isIn = slices.Contains(p.posting(entry), key)
+	for _, e := range p.happened() {
+		isWrite := e.Op == trace.IndexAdd || e.Op == trace.IndexDel
+		if !isWrite || e.Key != key || p.state.Text(e.Val) != entry {
+			continue
+		}
+		if len(p.pending) > 0 && e.Seq >= p.pending[0].Seq {
+			return e.Op == trace.IndexDel, changed
+		}
+		changed = true
+	}
+	return isIn, changed
+}
+
+// paintEntry paints a value with its keys. What the step has removed keeps a dashed outline.
+func (p *indexPainter) paintEntry(e entrySlot, top float64) {
+	h := min(32, p.rowH-3)
+	pill := layout.Rect{X: p.values.X, Y: top + (p.form.rowsOf(e)*p.rowH-h)/2, W: p.values.W, H: h}
+	from := point(pill.Right(), pill.Centre().Y)
+	isRead := slices.Contains(p.query.entries(), e.name)
+	keys, undrawn := e.keys, len(p.posting(e.name))
+	if columns := int(p.keys.W / lowestKeyRow); !p.form.rowPerKey && max(len(keys), undrawn) > columns {
+		keys = p.changedFirst(e)[:min(len(keys), columns-1)]
+	}
+	var hasKeys, gained, lost bool
+	at := point(p.keys.X+lowestKeyRow/2, top+p.rowH/2)
+	for _, name := range keys {
+		key := p.ids[name]
+		isIn, changed := p.membership(e.name, key)
+		hasKeys = hasKeys || isIn
+		gained = gained || isIn && changed && p.showsWrites()
+		lost = lost || !isIn && changed
+		if slices.Contains(p.posting(e.name), key) {
+			undrawn--
+		}
+		token := p.step.Object(key)
+		token.IsKey, token.Hollow = true, !isIn
+		if isIn || changed {
+			p.token(entryKeyID(e.name, name), token, at)
+		}
+		if isIn {
+			p.arrows(e.name, name, from, isRead, changed && p.showsWrites())
+		}
+		if p.form.rowPerKey {
+			at.Y += p.rowH
+		} else {
+			at.X += lowestKeyRow
+		}
+	}
+	if undrawn > 0 {
+		count := draw.Inked("+"+draw.Number(undrawn), draw.Text2)
+		if p.form.rowPerKey {
+			at = point(at.X+lowestKeyRow, at.Y-p.rowH+pad)
+		}
+		p.label(point(at.X-TokenSize/2, at.Y), draw.Start, p.width(count), count)
+	}
+	exists := hasKeys || undrawn > 0
+	if exists && !p.form.rowPerKey {
+		p.keySet(from, isRead && p.phase != valueFound || gained)
+	}
+	isOutlined := lost || isRead || len(p.posting(e.name)) > 0
+	if !exists && !isOutlined {
+		return
+	}
+	if !exists && !lost && isRead {
+		p.title(point(from.X+pad/2, from.Y), p.cards.X-from.X-pad, "closeup.index.missing")
+	}
+	p.value(e, pill, plate{lit: isRead || gained || exists && p.isNamed(e), dashed: !exists})
+}
+
+// changedFirst returns the keys of an entry, starting with those that the step writes.
+func (p *indexPainter) changedFirst(e entrySlot) []string {
+	var changed, others []string
+	end := p.still()
+	for _, name := range e.keys {
+		if _, _, written := end.stored(p.ids[name]); written {
+			changed = append(changed, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	return append(changed, others...)
+}
+
+// isNamed reports whether the step's subject names a value, or ListIndexFuncValues returned it.
+func (p *indexPainter) isNamed(e entrySlot) bool {
+	isListed := p.query.Method == trace.LookupValues && strings.HasPrefix(e.name, p.query.Index+"=")
+	return isListed || slices.Contains(p.subjects("index"), e.value()) || slices.Contains(p.subjects("index"), e.name)
+}
+
+func (p *indexPainter) value(e entrySlot, pill layout.Rect, look plate) {
+	id, run := LookupPrefix+e.name, draw.Bold(shownValue(e.value()))
+	if !look.lit {
+		look.edge = draw.Soft
+	}
+	if look.dashed {
+		id, run = "", draw.Inked(run.Text, draw.Text2)
+	}
+	p.As(id, func() {
+		p.plate(pill, pill.H/2, look)
+		p.label(pill.Centre(), draw.Middle, pill.W-pad/2, run)
+	})
+}
+
+// indexArrow paints an arrow in an ink if it is strong, and faintly otherwise.
+func (p *indexPainter) indexArrow(id string, from, to layout.Point, ink draw.Ink, isStrong bool) {
+	if isStrong {
+		p.pointer(id, from, to, ink, 2.5)
+	} else {
+		p.pointer(id, from, to, ink, 1.5).StrokeAlpha = 0.3
+	}
+}
+
+// keySet paints the outline of a row of keys, with the arrow from their value.
+func (p *indexPainter) keySet(from layout.Point, isStrong bool) {
+	p.frames.Box(p.keys.X, from.Y-TokenSize/2, p.keys.W, TokenSize, TokenSize/2, draw.Plate, draw.Line, 1.5)
+	p.indexArrow("", from, point(p.keys.X-2, from.Y), draw.Text, isStrong)
+}
+
+// arrows joins a key to its value and to its object.
+func (p *indexPainter) arrows(entry, key string, value layout.Point, isRead, isNew bool) {
+	id := entryKeyID(entry, key)
+	y := p.places[id].Y
+	exit := point(p.keys.Right()+1, y)
+	if p.form.rowPerKey {
+		exit.X = p.keys.X + lowestKeyRow + 1
+		p.indexArrow(id, value, point(p.keys.X-2, y), draw.Text, isNew || isRead && p.phase != valueFound)
+	}
+	if object, isDrawn := p.places[objectID(key)]; isDrawn {
+		isFollowed := isRead && p.phase == 0 && p.query.Method != trace.LookupKeys
+		p.indexArrow(id, exit, point(p.cards.X-3, object.Y), p.step.Object(p.ids[key]).Ink, isNew || isFollowed)
+	}
+}
+
+// markMove paints the way that a key took from its old value to its new one.
+func (p *indexPainter) markMove(m keyMove) {
+	way := m.way(p.sheet)
+	if m.from == "" || way == nil {
+		return
+	}
+	ink := p.step.Object(m.joins.Key).Ink
+	p.rails.Path(diagram.Rounded(way...), ink, 2.5).Dash = [2]float64{5, 4}
+	direction := draw.Down
+	if way[2].Y < way[1].Y {
+		direction = draw.Up
+	}
+	p.rails.Arrow(way[1].X, (way[1].Y+way[2].Y)/2, direction, ink, 6)
+}
