@@ -23,7 +23,8 @@ type factory struct {
 const (
 	callerPitch   = 36.0
 	factoryTitleH = 25.0
-	serverRowH    = 78.0
+	spineW        = 32.0 // beside the track of a band that runs downwards
+	trackY        = 35.0 // of the track above a row of objects, from the top of their box
 	bandGap       = 6.0
 )
 
@@ -31,7 +32,6 @@ const (
 type band struct {
 	kind                      string
 	server, informer, callers layout.Rect
-	inX, outX                 float64 // of the vertical tracks before and after the informer
 }
 
 func (*factory) exists(s *state.State) bool {
@@ -75,7 +75,7 @@ func (c *factory) measure(chapter []*sheet) (w, h float64) {
 		}
 	}
 	s := chapter[len(chapter)-1]
-	_, h = c.place(s, c.kinds, maxCallers)
+	_, h = c.place(s, c.kinds, maxCallers, 0)
 	return 660, h + s.paragraphHeight(min(660, s.view.W), c.legend(s)...)
 }
 
@@ -93,39 +93,31 @@ func (c *factory) legend(s *sheet) [][]draw.Run {
 	return s.legend(keys)
 }
 
-// place returns the bands of some kinds with at most some rows of callers, and their height.
-func (c *factory) place(s *sheet, kinds []string, rows int) (bands []band, h float64) {
-	w, y := s.room.W, factoryTitleH
-	for _, kind := range kinds {
+// place returns the bands of some kinds with at most some rows of callers, and their height. spare is added to each band.
+func (c *factory) place(s *sheet, kinds []string, rows int, spare float64) (bands []band, h float64) {
+	w := s.room.W
+	h = factoryTitleH
+	for i, kind := range kinds {
+		b := band{kind: kind}
 		callersH := callerPitch * float64(min(rows, len(c.callers[kind])))
-		bandH := max(c.informerH, callersH)
-		top := y + (bandH-c.informerH)/2
-		bands = append(bands, band{
-			kind:     kind,
-			server:   layout.Rect{X: 8, Y: top, W: w*0.2 - 12, H: c.informerH},
-			informer: layout.Rect{X: w*0.2 + 76, Y: top, W: w*0.54 - 122, H: c.informerH},
-			callers:  layout.Rect{X: w * 0.74, Y: y + (bandH-callersH)/2, W: w*0.26 - 1, H: callersH},
-			inX:      w * 0.2, outX: w*0.74 - 18,
-		})
-		y += bandH + bandGap
+		if s.isNarrow() {
+			pitch := (w - 10) / float64(len(kinds))
+			b.server = layout.Rect{X: 8 + float64(i)*pitch, Y: factoryTitleH, W: pitch - bandGap, H: 78}
+			b.informer = layout.Rect{X: b.server.X, Y: b.server.Bottom() + 58, W: b.server.W, H: c.informerH + lineH}
+			b.callers = layout.Rect{X: b.server.X + spineW, Y: b.informer.Bottom() + 30, W: b.server.W - spineW + 4, H: callersH}
+			h = max(h, b.callers.Bottom())
+		} else {
+			bandH := max(c.informerH, callersH)
+			above := max(0, min(callersH/2-trackY, bandH-c.informerH))
+			top := h + spare/2
+			b.server = layout.Rect{X: 8, Y: top + above, W: w*0.2 - 12, H: c.informerH}
+			b.informer = layout.Rect{X: w*0.2 + 80, Y: top + above, W: w*0.55 - 126, H: c.informerH}
+			b.callers = layout.Rect{X: w * 0.75, Y: top + max(0, trackY-callersH/2), W: w*0.25 - 1, H: callersH}
+			h += bandH + bandGap + spare
+		}
+		bands = append(bands, b)
 	}
-	if !s.isNarrow() {
-		return bands, y + 2
-	}
-	// The parts are below each other. The first kind is innermost on the way in and outermost on the way out, so no tracks cross.
-	n := float64(len(bands))
-	gutter := 22 + 11*n
-	serverEnd := factoryTitleH + n*serverRowH
-	y = serverEnd + 2*(factoryTitleH+bandGap) + n*(c.informerH+lineH+bandGap)
-	for i := range slices.Backward(bands) {
-		b, k := &bands[i], float64(i)
-		b.server = layout.Rect{X: gutter, Y: serverEnd - (k+1)*serverRowH, W: w - 2*gutter, H: serverRowH}
-		b.informer = layout.Rect{X: gutter, Y: serverEnd + 2*bandGap + factoryTitleH + k*(c.informerH+lineH+bandGap), W: b.server.W, H: c.informerH + lineH}
-		b.callers = layout.Rect{X: gutter, Y: y, W: b.server.W, H: b.callers.H}
-		b.inX, b.outX = w-gutter+19+11*k, 14+11*k
-		y += b.callers.H + bandGap
-	}
-	return bands, y
+	return bands, h + 2
 }
 
 // arrange leaves out callers and then kinds until the rest fits. It keeps the last kind that the step is about.
@@ -136,14 +128,18 @@ func (c *factory) arrange(s *sheet) (bands []band, h float64) {
 			active = kind
 		}
 	}
-	for n := len(c.kinds); n > 0; n-- {
+	most := len(c.kinds)
+	if s.isNarrow() {
+		most = min(most, max(1, int(s.room.W/165)))
+	}
+	for n := most; n > 0; n-- {
 		kinds := slices.Clone(c.kinds[:n])
 		if slices.Contains(c.kinds[n:], active) {
 			kinds[n-1] = active
 		}
 		for rows := maxCallers; rows >= 2; rows-- {
-			if bands, h = c.place(s, kinds, rows); h <= s.room.H {
-				return bands, h
+			if bands, h = c.place(s, kinds, rows, 0); h <= s.room.H {
+				return c.place(s, kinds, rows, s.spare(h, n))
 			}
 		}
 	}
@@ -160,6 +156,9 @@ func (c *factory) paint(s *sheet) {
 			r.Y, r.H = 1, h-2
 		}
 		s.frame(r, look)
+		if s.isNarrow() {
+			r.X += spineW
+		}
 		return point(r.X+8, r.Y+13)
 	}
 	s.title(box(first.server.Union(last.server), flow.ServerBox), first.server.W, "shared.server")
@@ -172,26 +171,29 @@ func (c *factory) paint(s *sheet) {
 			hidden--
 		}
 	}
-	more := ""
+	s.label(at, draw.Start, s.room.W, draw.Bold("SharedInformerFactory"))
 	if hidden > 0 {
-		more = s.Msg("factory.informers.more", "n", draw.Number(hidden))
+		s.label(point(last.informer.Right(), at.Y), draw.End, s.room.W, s.say("factory.informers.more", "n", draw.Number(hidden))...)
 	}
-	s.label(at, draw.Start, first.informer.W, cardText("SharedInformerFactory", more)...)
 	if s.isNarrow() {
-		at.Y = last.callers.Y - 10
+		at.Y = first.callers.Y - 10
 	}
-	s.title(point(last.callers.X, at.Y), last.callers.W, "shared.callers")
+	s.title(point(first.callers.X, at.Y), first.callers.W, "shared.callers")
 	s.legendBelow(h, c.legend(s))
 }
 
 func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.FactoryEntry) {
-	const titleY, trackY, rowY = 12, 35, 50
+	const titleY, rowY = 12, 50
 	row := func(r layout.Rect) layout.Rect { return layout.Rect{X: r.X, Y: r.Y + rowY, W: r.W, H: TokenSize} }
 	inside := b.informer.Inset(layout.Even(8, 0))
 	source := point(b.server.Right()-TokenSize/2, b.server.Y+trackY)
 	in, out := point(b.informer.X, inside.Y+trackY), point(b.informer.Right(), inside.Y+trackY)
 	if s.isNarrow() {
-		in, out = out, in
+		x := b.server.X + spineW/2
+		source.X, in.X = x, x
+		out = point(x, b.informer.Bottom())
+		b.server = b.server.Inset(layout.Insets{Left: spineW})
+		inside = b.informer.Inset(layout.Insets{Left: spineW, Right: 3})
 	}
 	s.label(point(b.server.X+1, b.server.Y+titleY), draw.Start, b.server.W, draw.Inked(draw.Plain(kindname.Resource(b.kind)), draw.Text2))
 	s.objectRow("server "+b.kind, row(b.server), source, versionsOn(s.state, o.Server))
@@ -204,16 +206,17 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 	footer := point(inside.X, inside.Y+rowY+TokenSize+13)
 	if entry.Started {
 		status = s.say("factory.started")
-		s.track(source, point(b.inX, source.Y), point(b.inX, in.Y), in, out)
+		s.track(source, in, out)
 		lists, watches := draw.Number(o.Lists)+" LIST", draw.Number(o.Watches)+" WATCH"
 		if s.isNarrow() {
-			s.chevron(point(b.inX, in.Y-30), draw.Down)
-			s.label(footer, draw.Start, inside.W, draw.Bold(lists+", "+watches))
-			footer.Y += lineH
+			y := b.server.Bottom() + 20
+			s.chevron(point(in.X, y), draw.Down)
+			s.label(point(inside.X, y), draw.Start, inside.W, draw.Bold(lists+", "+watches))
 		} else {
-			s.chevron(point(b.inX+36, in.Y), draw.Right)
-			s.label(point(b.inX+36, in.Y-23), draw.Middle, 66, draw.Bold(lists))
-			s.label(point(b.inX+36, in.Y+23), draw.Middle, 66, draw.Bold(watches))
+			x := (b.server.Right() + in.X) / 2
+			s.chevron(point(x, in.Y), draw.Right)
+			s.label(point(x, in.Y-23), draw.Middle, 70, draw.Bold(lists))
+			s.label(point(x, in.Y+23), draw.Middle, 70, draw.Bold(watches))
 		}
 	} else {
 		frame.Fill, frame.Stroke, frame.Dash = draw.None, draw.Neutral, [2]float64{5, 4}
@@ -221,8 +224,19 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 	if b.kind == s.state.Kind() && s.state.Refl.State == "Stopped" {
 		status = s.say("refl.Stopped")
 	}
-	s.label(point(inside.Right(), inside.Y+titleY), draw.End, inside.W, status...)
-	s.label(point(inside.X, inside.Y+titleY), draw.Start, inside.W-s.width(status...)-6, draw.Bold(draw.Plain(b.kind)), draw.Bold(" informer"))
+	room := inside.W
+	if s.isNarrow() {
+		s.label(footer, draw.Start, room, status...)
+		footer.Y += lineH
+	} else {
+		s.label(point(inside.Right(), inside.Y+titleY), draw.End, room, status...)
+		room -= s.width(status...) + 6
+	}
+	title := []draw.Run{draw.Bold(draw.Plain(b.kind)), draw.Bold(" informer")}
+	if s.width(title...) > room {
+		title = title[:1]
+	}
+	s.label(point(inside.X, inside.Y+titleY), draw.Start, room, title...)
 	s.objectRow("cache "+b.kind, row(inside), in, versionsOn(s.state, o.Cache))
 	switch {
 	case entry.Custom && entry.Resync == 0:
@@ -254,7 +268,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 		}
 		card := layout.Rect{X: b.callers.X, Y: b.callers.Y + float64(i)*callerPitch + 1, W: b.callers.W, H: callerPitch - 3}
 		at := point(card.X+5+TokenSize/2, card.Centre().Y)
-		way := []layout.Point{at, point(b.outX, at.Y), point(b.outX, out.Y), out}
+		way := []layout.Point{at, point(card.X-spineW/2, at.Y), point(card.X-spineW/2, out.Y), out}
 		id, note, isNews := "call "+b.kind+":"+name, s.Msg("shared.no-handler"), false
 		if hasHandler {
 			s.track(way...)
@@ -265,7 +279,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 		if hasCalled {
 			towards := draw.Left
 			if s.isNarrow() {
-				towards = draw.Right
+				towards = draw.Up
 			}
 			way[0].X = card.X
 			s.Path(diagram.Rounded(way...), draw.Text2, 1.5)
@@ -279,6 +293,9 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 				method = "resync"
 			}
 			note = s.Msg("shared.call", "n", draw.Number(callCount(l)), "method", method)
+			if s.width(draw.Regular(note)) > card.W-cardIndent-3 {
+				note = method
+			}
 		} else if hasHandler {
 			s.plate(layout.Square(at, TokenSize-2), 4, plate{dashed: true})
 		}

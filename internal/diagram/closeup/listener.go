@@ -25,10 +25,10 @@ const (
 	goroutineH   = 48.0
 	plainLaneH   = goroutineH + 27
 	ringLaneH    = goroutineH + ringH + 14
-	laneHeadingH = 36.0 // in a lane that is too narrow for text beside its ring
+	laneHeadingH = 31.0 // in a lane that is too narrow for text beside its ring
 	laneGap      = 6.0
 	sourceW      = 92.0
-	sourceH      = 46.0 // above narrow lanes, with its track
+	sourceH      = 42.0 // above narrow lanes, with its track
 )
 
 // lane is the place of one listener.
@@ -36,6 +36,7 @@ type lane struct {
 	layout.Rect
 	name              string
 	hasRing, isNarrow bool
+	spare             float64 // height beyond the least, px
 }
 
 func (*listeners) exists(s *state.State) bool { return s.Recorder().HasPart("listener") }
@@ -89,7 +90,7 @@ func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(st
 	w := (s.room.W - 1 - left) / float64(columns)
 	for i, name := range names {
 		column := i % columns
-		l := lane{layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH}, name, hasRing(name), isNarrow}
+		l := lane{layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH}, name, hasRing(name), isNarrow, 0}
 		if l.hasRing {
 			l.H = ringLaneH
 		}
@@ -147,13 +148,22 @@ func listenerNamed(all []state.Listener, name string) (found *state.Listener) {
 
 func (c *listeners) paint(s *sheet) {
 	lanes, h := c.arrange(s)
+	if len(lanes) > 0 && !lanes[0].isNarrow {
+		spare := s.spare(h, len(lanes))
+		for i := range lanes {
+			lanes[i].Y += float64(i) * spare
+			lanes[i].H += spare
+			lanes[i].spare = spare
+			h += spare
+		}
+	}
 	box := layout.Rect{X: 1, Y: max(1, h/2-40), W: sourceW - 2, H: 54}
 	from := point(box.Centre().X, box.Bottom()-18)
 	title := point(from.X, box.Y+12)
 	notes := layout.Rect{X: 2, Y: box.Bottom() + 12, W: sourceW - 2}
 	if s.isNarrow() || len(lanes) > 0 && lanes[0].isNarrow {
-		box = layout.Rect{X: 1, Y: 1, W: sourceW + 30, H: sourceH - 8}
-		from, title = point(15, 32), point(box.Centre().X+12, 11)
+		box = layout.Rect{X: 1, Y: 1, W: sourceW + 30, H: sourceH - 5}
+		from, title = point(15, 31), point(box.Centre().X+12, 10)
 		notes = layout.Rect{X: box.Right() + pad, Y: 10, W: s.room.W - box.Right() - pad}
 	}
 	s.frame(box, flow.Box{Fill: draw.Plate, Edge: draw.OK})
@@ -171,13 +181,6 @@ func (c *listeners) paint(s *sheet) {
 	s.label(title, draw.Middle, sourceW, s.say(sourceOf(s))...)
 	c.paintNotes(s, notes, hidden)
 	s.legendBelow(h, c.legend(s))
-}
-
-// legendBelow writes a legend below a height, if it fits.
-func (s *sheet) legendBelow(y float64, legend [][]draw.Run) {
-	if y+s.paragraphHeight(s.room.W, legend...) <= s.room.H+0.5 {
-		s.paragraph(layout.Rect{Y: y, W: s.room.W}, legend...)
-	}
 }
 
 // sourceOf returns the message for the sender of the next notification, or else of the step's last one. A late
@@ -244,34 +247,4 @@ func noteToken(s *sheet, n state.Note) diagram.Token {
 func methodOf(s *sheet, n state.Note) string {
 	method, _, _ := strings.Cut(s.state.CallText(n), "(")
 	return method
-}
-
-func (c *listeners) play(m *motion) {
-	ops := []trace.Op{trace.NotePush, trace.NoteTake, trace.NoteDone, trace.HandlerAdd, trace.HandlerDel}
-	m.eachChange(ops, func(events []trace.Event) {
-		e := events[slices.IndexFunc(events, func(e trace.Event) bool { return slices.Contains(ops, e.Op) })]
-		i := slices.IndexFunc(m.state.Listeners, func(l state.Listener) bool { return l.Part == e.Part })
-		l, before, after := &m.state.Listeners[i], m.shown, m.paint(0)
-		read, size := l.RingPosition()
-		pop := "pop:" + l.Name
-		var legs []leg
-		switch {
-		case e.Op == trace.NotePush:
-			push := leg{token: c.token(after, state.NoteOf(&e)), from: "distribute", to: pop}
-			if n := len(l.Ring()); n > 0 {
-				push.to = slotID(after, l.Name, (read+n-1)%size)
-				push.way = viaHub(before, l.Name, push.from, slotID(before, l.Name, (read+n-1)%size))
-			}
-			legs = append(legs, push)
-		case e.Op == trace.NoteTake:
-			legs = append(legs, leg{token: c.token(after, l.Hand), from: pop, to: "run:" + l.Name, leaves: true})
-			if len(l.Pending) > 0 {
-				next := leg{token: c.token(after, l.Pending[0]), from: slotID(before, l.Name, (read+size-1)%size), to: pop, leaves: true}
-				next.way = viaHub(before, l.Name, pop, next.from)
-				slices.Reverse(next.way)
-				legs = append(legs, next)
-			}
-		}
-		m.bring(after, legs...)
-	})
 }

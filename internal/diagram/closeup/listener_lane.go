@@ -15,15 +15,15 @@ import (
 func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	frame := s.frame(at.Rect, flow.InformerBox)
 	frame.Part = "handler " + l.Name
-	pop := layout.Rect{X: at.X + at.W*0.3, Y: at.Bottom() - goroutineH - 5, W: 76, H: goroutineH}
+	pop := layout.Rect{X: at.X + at.W*0.32, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
 	run := pop
-	run.W = at.W * 0.36
+	run.W = at.W * 0.35
 	if at.isNarrow {
 		pop.X, pop.W = at.X+92, 66
 		run.W = at.Right() - pop.Right() - 56
 	}
 	run.X = at.Right() - 6 - run.W
-	y, below := pop.Y+18, pop.Bottom()-9
+	y, below := pop.Y+17, pop.Bottom()-9
 	fork, held, called := point(pop.X+18, y), point(pop.Right()-19, y), point(run.X+19, y)
 	from := s.places["distribute"]
 	if l.Gone {
@@ -52,9 +52,9 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	} else if l.Gone {
 		count = s.say("stage.handler.removed")
 	}
-	heading, room := point(at.X+pad, at.Y+13), at.W-2*pad
+	heading, room := point(at.X+pad, at.Y+11+at.spare/6), at.W-2*pad
 	buffer := draw.Bold("pendingNotifications ")
-	hub := point(fork.X, pop.Y-54)
+	hub := point(fork.X, pop.Y-54-at.spare/3)
 	switch {
 	case !at.hasRing:
 		if !l.Gone {
@@ -63,12 +63,12 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 		s.label(point(at.Right()-pad, heading.Y), draw.End, room, count...)
 		room -= s.width(count...) + pad
 	case at.isNarrow:
-		s.label(point(heading.X, heading.Y+lineH), draw.Start, room, append([]draw.Run{buffer}, count...)...)
+		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer}, count...)...)
 	default:
-		room = hub.X - 82 - heading.X
+		room = hub.X - 76 - heading.X
 		x := hub.X + 116
 		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles")} {
-			s.label(point(x, at.Y+36+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
+			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
 		}
 	}
 	name := s.say("listener.name", "name", draw.Plain(l.Name))
@@ -89,7 +89,7 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *sta
 	room, y := box.Right()-x-5, box.Bottom()-13
 	if l.Busy || l.Handled > 0 && len(l.Pending) == 0 {
 		t := c.token(s, l.Hand)
-		t.Done = !l.Busy
+		t.Done, t.Busy = !l.Busy, l.Busy && !t.Crossed
 		s.token("run:"+l.Name, t, at)
 		version := "@" + draw.Int(l.Hand.RV)
 		if l.Hand.Kind == trace.NoteUpdate {
@@ -105,6 +105,7 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *sta
 	}
 	began, takes := callTimes(s.state, l)
 	switch {
+	case takes == 0 && room < 30: // the token's badge has to do
 	case !l.Busy:
 		s.label(point(x, y), draw.Start, room, s.say("listener.idle")...)
 	case takes == 0:
@@ -116,22 +117,25 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *sta
 	}
 }
 
-// callTimes returns when a listener's running call began and how long it takes, ns. The duration is 0 unless
-// the trace has both ends of the call nearby.
+// callTimes returns when a listener's running call began and how long it takes, ns. If the trace ends first, the
+// duration is that of the call before, or else 0.
 func callTimes(s *state.State, l *state.Listener) (began, takes int64) {
+	if !l.Busy {
+		return 0, 0
+	}
 	began = -1
 	for e := range s.Recorder().Range(s.Seq-min(s.Seq, diagram.ScannedEvents), s.Seq+diagram.ScannedEvents) {
 		switch {
-		case !l.Busy:
-			return 0, 0
 		case e.Part != l.Part:
-		case e.Op == trace.NoteTake && e.Seq <= s.Seq:
+		case e.Op == trace.NoteTake && e.Seq > s.Seq:
+			return began, takes
+		case e.Op == trace.NoteTake:
 			began = e.At
-		case e.Op == trace.NoteDone && e.Seq > s.Seq && began >= 0:
-			return began, e.At - began
+		case e.Op == trace.NoteDone && began >= 0:
+			takes = e.At - began
 		}
 	}
-	return 0, 0
+	return began, takes
 }
 
 const ringH = 106.0

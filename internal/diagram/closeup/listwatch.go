@@ -53,10 +53,12 @@ func received(s *state.State) (listed, events []state.Note) {
 }
 
 func (c listWatch) paint(s *sheet) {
-	const gutter, serverH, reflectorH, between = 34, 36, 54, 28
+	const gutter, serverH, reflectorH = 34, 36, 54
+	spare := s.spare(listWatchH, 2)
+	between, h := 28+spare, listWatchH+2*spare
 	w, middle := s.room.W-2, s.room.W/2
 	server := layout.Rect{X: 1, Y: 1, W: w, H: serverH}
-	both := layout.Rect{X: 1, Y: server.Bottom() + between, W: w, H: listWatchH - 2 - serverH - reflectorH - 2*between}
+	both := layout.Rect{X: 1, Y: server.Bottom() + between, W: w, H: h - 2 - serverH - reflectorH - 2*between}
 	reflector := layout.Rect{X: 1, Y: both.Bottom() + between, W: w, H: reflectorH}
 	s.frame(server, flow.ServerBox).Part = "server"
 	s.frame(both, flow.Box{Fill: draw.Plate, Edge: draw.Neutral})
@@ -91,22 +93,20 @@ func (c listWatch) paint(s *sheet) {
 		s.track(source, point(x, source.Y), port, point(x, reflector.Y))
 		s.chevron(point(x, box.Centre().Y), draw.Down)
 		s.objectRow(verb, row, port, got)
-		ink := draw.Line2
-		if c.paintRequest(s, box, text, verb) {
-			ink = draw.Text
-		}
-		s.Line(from.X, from.Y, to.X, to.Y, ink, 2)
-		s.Arrow(to.X, to.Y, towards, ink, 5)
+		c.paintRequest(s, box, text, verb)
+		s.Line(from.X, from.Y, to.X, to.Y, draw.Text2, 1.5)
+		s.Arrow(to.X, to.Y, towards, draw.Text2, 5)
 	}
 	var keys []trace.ID
 	for _, o := range objects {
 		keys = append(keys, o.Key)
 	}
-	s.legendBelow(listWatchH, s.legend(keys))
+	s.legendBelow(h, s.legend(keys))
 }
 
-// paintRequest draws a function with the main parameters of its latest request, and reports whether the step made that request.
-func (listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) (isNews bool) {
+// paintRequest draws a function with the main parameters of its latest request. It is lit if the step made that request.
+func (listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) {
+	isNews := false
 	var call state.APICall
 	for i, c := range s.state.API {
 		if c.Verb == verb {
@@ -147,7 +147,6 @@ func (listWatch) paintRequest(s *sheet, box, text layout.Rect, verb string) (isN
 	for i, line := range slices.Concat([]string{"*" + name + "*"}, lines, []string{s.Msg(outcome, "answer", draw.Plain(call.Answer))}) {
 		s.label(point(text.X, text.Y+12+float64(i)*16.5), draw.Start, text.W, rich(line)...)
 	}
-	return isNews
 }
 
 // listFailed reports whether the latest response to a LIST was an error.

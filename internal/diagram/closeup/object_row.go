@@ -61,3 +61,15 @@ func versionsOn(s *state.State, shelf state.Shelf) (objects []state.Note) {
 	}
 	return objects
 }
+
+// legendBelow writes a legend below a height, if it fits.
+func (s *sheet) legendBelow(y float64, legend [][]draw.Run) {
+	if y+s.paragraphHeight(s.room.W, legend...) <= s.room.H+0.5 {
+		s.paragraph(layout.Rect{Y: y, W: s.room.W}, legend...)
+	}
+}
+
+// spare returns how much taller each of n rows can be if they need a height in all. It leaves room for a legend.
+func (s *sheet) spare(h float64, n int) float64 {
+	return max(0, min(36, (s.room.H-h-3*lineH)/float64(n)))
+}
