@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/lookup"
@@ -42,9 +43,24 @@ func (d *driver) lookUp(c *scenarios.Call) error {
 	if err != nil {
 		return err
 	}
-	d.listedValues = q.Method == trace.LookupValues
-	d.last, err = d.tell(c, false, "index", q.Index, "value", q.Value, "selector", q.Selector)
+	d.listedValues = q.Method == trace.LookupValues || q.Method == trace.LookupIndexers
+	d.last, err = d.tell(c, false, "index", q.Index, "value", q.Value, "selector", q.Selector, "object", d.probe(c.Command))
 	return err
+}
+
+// probe returns the JSON of the object that Index passes: client-go's cached one, with the command's fields.
+func (d *driver) probe(c sim.Command) string {
+	argument, _ := c.Argument() // the scenario has already run
+	if argument.Name == "" {
+		return ""
+	}
+	o := argument.Object()
+	if fields, _ := d.oracle.tell(say("do", "verb", "fields", "key", o.Key())); fields != "" { // an error stays with the oracle
+		o = objectfields.FromBody(fields)
+	}
+	objectfields.Patch(o, argument.Text, argument.Node)
+	objectfields.Patch(o, argument.Body, argument.Node)
+	return string(objectfields.JSON(o))
 }
 
 // indexerView returns client-go's answer to an assertion on I, found or examined. It puts the oracle's raw values

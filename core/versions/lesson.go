@@ -1,6 +1,7 @@
 package versions
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -51,10 +52,12 @@ func Skipped(l *scenarios.Lesson, queue string) string {
 
 func try(o *Oracle, l *scenarios.Lesson, text string, order func([]string) []string) (out Outcome, err error) {
 	l = l.On(o.queue)
-	if out.Skipped = Skipped(l, o.queue); out.Skipped != "" {
+	if out.Skipped = cmp.Or(Skipped(l, o.queue), o.Version.lacksCall(l)); out.Skipped != "" {
 		return out, nil
 	}
 	switch out.Engine = o.Version.Engine().Name; {
+	case l.Structure() != "":
+		out.Engine = l.Engines[0]
 	case slices.Contains(l.Engines, "workqueue"):
 		out.Engine = "workqueue"
 	case !slices.Contains(l.Engines, out.Engine):
@@ -97,6 +100,9 @@ func (o *Oracle) compare(complain Complain, run *scenarios.Run, steps []Rested, 
 
 // both are the comparisons: what stands in the FIFO, and what an informer or a queue does.
 func (o *Oracle) both(complain Complain, run *scenarios.Run, steps []Rested, seen Seen, order func([]string) []string) error {
+	if run.Lesson.Structure() != "" {
+		return onStructure(complain, o, run, seen)
+	}
 	if run.Engine != "workqueue" {
 		if err := onFIFO(complain, o, run, steps, seen); err != nil {
 			return err

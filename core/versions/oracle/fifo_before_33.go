@@ -12,3 +12,5 @@ func newFIFO(known *known, transform cache.TransformFunc) cache.Queue {
 func pop(q cache.Queue, note func([]cache.Delta)) error { return popOne(q, note) }
 
 func wholeText(cache.Delta) (string, bool) { return "", false }
+
+func errRequeue() error { return cache.ErrRequeue{} }

@@ -3,6 +3,7 @@ package oracle
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,8 +29,7 @@ func indexOf(spec string) (string, cache.IndexFunc) {
 }
 
 // entries returns the sorted keys of each "index=value" as JSON. It returns false if there is no index.
-func (r *informer) entries() (string, bool) {
-	indexer := r.GetIndexer()
+func entries(indexer cache.Indexer) (string, bool) {
 	entries := document{}
 	for name := range indexer.GetIndexers() {
 		for _, value := range indexer.ListIndexFuncValues(name) {
@@ -70,31 +70,48 @@ func (l *lookup) String() string {
 	return fmt.Sprintf("%d %s", l.examined, found)
 }
 
-// lookUp reads: verb= index= value= selector=. It returns the number of results.
+// cachedFields reads: key=. It returns the JSON of the cached object, or "".
+func (r *informer) cachedFields(command line) (string, error) {
+	o, exists, err := r.GetIndexer().GetByKey(command.args["key"])
+	if !exists {
+		return "", err
+	}
+	return encode(fieldsOf(o)), nil
+}
+
 func (r *informer) lookUp(command line) (string, error) {
+	r.lookup = lookup{Indexer: r.GetIndexer()}
+	return r.lookup.do(command)
+}
+
+// do reads: verb= index= value= selector=, and object= for Index. It returns the number of results.
+func (l *lookup) do(command line) (string, error) {
 	index, value := command.args["index"], command.args["value"]
 	selector, err := labels.Parse(command.args["selector"])
 	if err != nil {
 		return "", err
 	}
-	r.lookup = lookup{Indexer: r.GetIndexer()}
-	switch l := &r.lookup; command.args["verb"] {
+	var objects []any
+	switch command.args["verb"] {
+	case "GetIndexers":
+		l.found = slices.Collect(maps.Keys(l.GetIndexers()))
+	case "Index":
+		objects, err = l.Index(index, fromFields(command.args["object"]))
 	case "ListIndexFuncValues":
 		l.found = l.ListIndexFuncValues(index)
 	case "IndexKeys":
 		l.found, err = l.IndexKeys(index, value)
 	case "ByIndex":
-		var objects []any
 		objects, err = l.ByIndex(index, value)
 		l.examined = len(objects)
-		for _, o := range objects {
-			l.add(o)
-		}
 	case "List":
 		err = cache.ListAllByNamespace(l, value, selector, l.add)
+	}
+	for _, o := range objects {
+		l.add(o)
 	}
 	if err != nil && strings.Contains(err.Error(), "does not exist") {
 		return "NoIndex", nil
 	}
-	return strconv.Itoa(len(r.lookup.found)), err
+	return strconv.Itoa(len(l.found)), err
 }

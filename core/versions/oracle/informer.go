@@ -157,6 +157,9 @@ var informerCalls = map[string]func(r *informer, l line) (string, error){
 	"add-handler":    func(r *informer, l line) (string, error) { return "", r.addHandler(l.args["text"]) },
 	"remove-handler": func(r *informer, l line) (string, error) { return "", r.removeHandler(l.args["text"]) },
 
+	"Index":               (*informer).lookUp,
+	"GetIndexers":         (*informer).lookUp,
+	"fields":              (*informer).cachedFields,
 	"ByIndex":             (*informer).lookUp,
 	"IndexKeys":           (*informer).lookUp,
 	"ListIndexFuncValues": (*informer).lookUp,
@@ -235,7 +238,7 @@ func (r *informer) view(name string) (string, bool) {
 		}
 		return set(out), true
 	case "I":
-		return r.entries()
+		return entries(r.GetIndexer())
 	case "lookup":
 		return r.lookup.String(), true
 	case "node":

@@ -45,9 +45,10 @@ func ServeOther(t *testing.T, in io.Reader, out io.Writer, other func(limiter wo
 }
 
 var sessions = map[string]func(w *wire, l line) (session, error){
-	"queue":    beginQueue,
-	"informer": beginInformer,
-	"fifo":     beginFIFO,
+	"queue":     beginQueue,
+	"informer":  beginInformer,
+	"fifo":      beginFIFO,
+	"structure": beginStructure,
 }
 
 // hold drives a session to its end.

@@ -17,8 +17,6 @@ var mapRanges = map[string][]int{
 
 // unlisted has the functions without a listing that Log.Order or Log.Pause needs, by file and last line.
 var unlisted = map[string]map[int]string{
-	"tools/cache/delta_fifo.go":        {322: "DeltaFIFO.Close"},
-	"tools/cache/the_real_fifo.go":     {193: "RealFIFO.Close"},
-	"tools/cache/shared_informer.go":   {1080: "sharedIndexInformer.handleBatchDeltas"},
-	"tools/cache/thread_safe_store.go": {374: "threadSafeMap.List", 386: "threadSafeMap.ListKeys", 433: "threadSafeMap.Index"},
+	"tools/cache/the_real_fifo.go":   {193: "RealFIFO.Close"},
+	"tools/cache/shared_informer.go": {1080: "sharedIndexInformer.handleBatchDeltas"},
 }

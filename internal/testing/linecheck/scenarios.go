@@ -11,6 +11,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/versions"
+	"github.com/informerscope/informerscope/internal/testing/randomcalls"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -50,6 +51,9 @@ func Scenarios(t *testing.T) []*scenarios.Lesson {
 			l.ID = fmt.Sprint("random-informer-", number)
 			all = append(all, l)
 		}
+	}
+	for seed := range uint64(4 * randomcalls.Headers) {
+		all = append(all, parse(t, "random.iq", randomcalls.Scenario(seed, true)))
 	}
 	for number := range 2 * len(randomQueues) * len(randomLimiters) {
 		all = append(all, randomQueue(t, number))

@@ -32,11 +32,13 @@ func decimal(n int64) string { return strconv.FormatInt(n, 10) }
 // rest returns the events of the current action that are not applied yet. It returns none if the walk is cut.
 func (w *walker) rest() []trace.Event {
 	end := w.next
-	for !w.IsCut && end < len(w.events) && w.events[end].Op != trace.Step {
+	for !w.IsCut && end < len(w.events) && !endsAction(w.events[end].Op) {
 		end++
 	}
 	return w.events[w.next:end]
 }
+
+func endsAction(op trace.Op) bool { return op == trace.Step || op == trace.DirectReturn }
 
 // ahead returns the action's next event with an op, or the zero Event.
 func (w *walker) ahead(op trace.Op) trace.Event {

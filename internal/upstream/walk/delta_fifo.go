@@ -23,21 +23,40 @@ func (w *walker) deltaChange(e trace.Event) {
 	switch e.Type() {
 	case trace.WatchAdded:
 		w.enter("DeltaFIFO.Add", e.Key)
-		w.run("387 388 389 390 391")
+		w.populate("387 388 389 390")
+		w.run("391")
 	case trace.WatchModified:
 		w.enter("DeltaFIFO.Update", e.Key)
-		w.run("396 397 398 399 400")
+		w.populate("396 397 398 399")
+		w.run("400")
 	default:
 		w.enter("DeltaFIFO.Delete", e.Key)
-		w.run("409 410- 413 414 415 416 417-")
-		w.either(w.isStored(e.Key), "428/yes", "428/no")
-		w.either(w.deltasOf(e.Key) != nil, "429/yes", "429/no")
-		if w.either(w.comes(trace.FIFOSkip), "430+* 433", "430- 438") {
+		w.populate("409 410- 413 414 415 416")
+		if w.isUnknownKey(e.Key) {
 			w.cause(trace.FIFOSkip)
 			return
 		}
 	}
 	w.queueAction()
+}
+
+// populate runs lines that end by marking a FIFO as synced, unless it was filled before.
+func (w *walker) populate(path string) {
+	w.run(path)
+	w.cause(trace.FIFOSynced)
+}
+
+func (w *walker) hasKnownObjects() bool { return !w.isLone() || w.s.Structure.KnownObjects }
+
+// isUnknownKey adds the test with which Delete drops a key.
+func (w *walker) isUnknownKey(key trace.ID) bool {
+	w.call().Leads = w.isLone() && w.ahead(trace.FIFOPush).Before == 0 // unless two deletions merge
+	if !w.either(w.hasKnownObjects(), "417-", "417+") {
+		return w.either(w.comes(trace.FIFOSkip), "418+* 421", "418- 438")
+	}
+	w.either(w.isStored(key), "428/yes", "428/no")
+	w.either(w.deltasOf(key) != nil, "429/yes", "429/no")
+	return w.either(w.comes(trace.FIFOSkip), "430+* 433", "430- 438")
 }
 
 // nextDelta returns the event that queues or refuses the next delta.
@@ -115,10 +134,14 @@ func (w *walker) dedupDeltas(e trace.Event, old []state.Delta) {
 
 func (w *walker) deltaReplace() bool {
 	w.enter("DeltaFIFO.Replace", 0).Leads = true
-	w.run("620 621 622 625 626+ 627")
+	action := trace.DeltaSync
+	if w.either(!w.isLone() || w.s.Structure.EmitReplaced, "620 621 622 625 626+ 627", "620 621 622 625 626-*") {
+		action = trace.DeltaReplaced
+	}
+	w.set("type", deltaType(action))
 	inList := map[trace.ID]bool{}
 	var names []string
-	for e := w.nextDelta(); e.Type() == trace.DeltaReplaced; e = w.nextDelta() {
+	for e := w.nextDelta(); e.Type() == action; e = w.nextDelta() {
 		inList[e.Key] = true
 		names = append(names, w.s.Name(e.Key))
 		w.run("631/next 632 633- 636", "key", w.s.Name(e.Key), "keys", listed(names))
@@ -154,7 +177,10 @@ func (w *walker) deleteUnlisted(inList map[trace.ID]bool) {
 		w.either(newest.Unknown, "656+ 657 660 661*", "656- 660 661*")
 		w.queueAction()
 	}
-	w.run("644/end 666+ 668", "known", w.storedNames())
+	w.set("known", w.storedNames())
+	if !w.either(w.hasKnownObjects(), "644/end 666+ 668", "644/end 666-*") {
+		return
+	}
 	for _, item := range w.s.Store.Items {
 		w.run("669/next", "key", w.s.Name(item.Key))
 		if w.either(inList[item.Key], "670+ 671", "670-") || w.IsCut {
@@ -172,6 +198,10 @@ func (w *walker) deleteUnlisted(inList map[trace.ID]bool) {
 
 func (w *walker) deltaResync() {
 	w.enter("DeltaFIFO.Resync", 0)
+	if !w.hasKnownObjects() {
+		w.returns("705 706 708+* 709")
+		return
+	}
 	w.run("705 706 708- 712", "known", w.storedNames())
 	for _, item := range w.s.Store.Items {
 		if w.IsCut {
@@ -191,10 +221,16 @@ func (w *walker) deltaResync() {
 
 // deltaPop adds Pop up to its call of the process function.
 func (w *walker) deltaPop(e trace.Event) {
-	fifo := &w.s.FIFO
 	w.enter("DeltaFIFO.Pop", e.Key)
 	w.remarkOnDrain()
-	w.run("563 564 565 566- 576 577 578! 579", "initial", strconv.FormatBool(!fifo.Synced))
+	w.run("563 564 565")
+	w.takeFirstKey()
+}
+
+// takeFirstKey adds the lines of Pop from the test that finds a key.
+func (w *walker) takeFirstKey() {
+	fifo := &w.s.FIFO
+	w.run("566- 576 577 578! 579", "initial", strconv.FormatBool(!fifo.Synced))
 	w.set("left", decimal(fifo.Left-1), "deltas", listed(deltaTypes(fifo.Out)))
 	if w.either(fifo.Left > 0, "580+ 581! 582", "580-") {
 		w.checkSynced()

@@ -52,7 +52,8 @@ func (w *walker) checkSynced() {
 	w.set("left", decimal(w.s.FIFO.Left))
 	if w.either(w.s.FIFO.Left == 0, synced, waiting) && w.s.FIFO.Busy {
 		call.Remark, call.Version = "synced-after-pop", classicVersion
+	} else {
+		w.cause(trace.FIFOSynced)
 	}
-	w.cause(trace.FIFOSynced)
 	w.leave()
 }

@@ -113,6 +113,9 @@ func (w *walker) indexExists(u indexUpdate) (exists, isKnown bool) {
 	// The events do not tell when the store took an empty relist.
 	rec := w.s.Recorder()
 	emptyRelist := w.latest(func(e trace.Event) bool {
+		if e.Op == trace.DirectCall {
+			return e.B == 0 && rec.Text(e.Val) == "Replace"
+		}
 		return e.Op == trace.FIFOReplace && e.B == 0 && rec.Event(e.Seq+1).Op != trace.FIFOInit
 	})
 	return true, emptyRelist.Op == trace.None && rec.Oldest() == 1

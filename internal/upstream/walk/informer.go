@@ -19,6 +19,10 @@ func (w *walker) informer(e trace.Event) {
 	switch e.Op {
 	case trace.Step:
 		w.informerAction(w.s.Text(e.Val))
+	case trace.Structure:
+		w.Reason = "structure-created"
+	case trace.DirectCall:
+		w.directCall()
 	case trace.HandlerAdd:
 		w.addHandler(e)
 	case trace.HandlerDel:
@@ -31,6 +35,8 @@ func (w *walker) informer(e trace.Event) {
 		w.listerGet(e)
 	case trace.FactoryInformer:
 		w.informerFor(e)
+	case trace.OtherKind:
+		w.Reason = "other-kind"
 	case trace.StoreTouch:
 		w.Reason = "cache-mutated"
 	case trace.ServerLink:
@@ -73,5 +79,7 @@ func (w *walker) informerAction(label string) {
 		action(w)
 	} else if label == "detector compare" {
 		w.Reason = "detector-compared"
+	} else if strings.HasSuffix(label, "-informer runs") {
+		w.Reason = "other-kind"
 	}
 }

@@ -21,6 +21,14 @@ func (w *walker) lookUp() {
 	switch query.Before {
 	case trace.LookupValues:
 		w.whole("threadSafeMap.ListIndexFuncValues", 0, "492 493 495!!", values...)
+	case trace.LookupIndexers:
+		var names []string
+		for _, x := range w.s.Indexers {
+			names = append(names, x.Name)
+		}
+		w.whole("threadSafeMap.GetIndexers", 0, "499!!", "names", listed(names))
+	case trace.LookupObject:
+		w.indexByObject(query, found, append(values, "key", w.s.Name(query.Key)))
 	case trace.LookupKeys:
 		w.enter("threadSafeMap.IndexKeys", 0).Leads = true
 		if w.keysByIndex("481 482 484", hasIndex, values) {
@@ -43,6 +51,42 @@ func (w *walker) lookUp() {
 		w.listByNamespace(value, hasIndex, found, w.s.Text(result.Val))
 		w.leave()
 	}
+}
+
+// indexByObject adds Index and getKeysFromIndex.
+func (w *walker) indexByObject(query trace.Event, found []trace.Ref, values []string) {
+	w.enter("threadSafeMap.Index", 0)
+	w.run("420 421 423", values...)
+	if query.After&trace.LookupNoIndex != 0 {
+		w.whole("storeIndex.getKeysFromIndex", 0, "106 107+* 108!!", values...)
+		w.returns("424+* 425")
+		return
+	}
+	if w.endsAfterMutation() {
+		return
+	}
+	w.enter("storeIndex.getKeysFromIndex", 0)
+	index, lines, hasValues := strings.Cut(w.s.Text(query.Val), "=")
+	var computed []string
+	if hasValues {
+		computed = strings.Split(lines, "\n")
+	}
+	w.set(values...)
+	w.run("106 107- 111* 112- 115 117", "values", listed(computed))
+	if !w.either(len(computed) == 1, "118+ 121", "118- 125") {
+		for _, value := range computed {
+			w.run("126/next", "value", visible(value))
+			for _, key := range w.entryKeys(index + "=" + value) {
+				w.run("127/next 128", "key", w.s.Name(key))
+			}
+			w.run("127/end")
+		}
+		w.run("126/end")
+	}
+	w.returns("133!!")
+	w.run("424- 428")
+	w.forEach(found, "429/next 430*")
+	w.returns("429/end 432")
 }
 
 // keysByIndex adds a caller's path and getKeysByIndex. It reports whether client-go finds the simulator's keys.

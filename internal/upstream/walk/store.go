@@ -64,10 +64,17 @@ func (w *walker) forEach(refs []trace.Ref, path string) {
 
 // storePut adds the store's Add or Update.
 func (w *walker) storePut(c change) {
-	w.enter(c.choose("cache.Add", "cache.Update", ""), c.key)
+	isAdd := c.old == 0
+	if w.isLone() {
+		isAdd = w.s.Structure.Call.Method == "Add"
+	}
+	name := "cache.Update"
+	if isAdd {
+		name = "cache.Add"
+	}
+	w.enter(name, c.key)
 	w.set("full", w.s.Text(c.key))
-	isNew := w.either(c.old == 0, "256 257- 260- 266", "272 273- 276- 282")
-	if isNew {
+	if w.either(isAdd, "256 257- 260- 266", "272 273- 276- 282") {
 		w.enter("threadSafeMap.Add", c.key)
 		w.run("302")
 	}
@@ -80,10 +87,11 @@ func (w *walker) storePut(c change) {
 	w.run("315+ 316")
 	w.cause(trace.StoreRV)
 	w.returns("317+ 318")
-	if isNew {
+	if isAdd {
 		w.leave()
 	}
-	w.returns(c.choose("267", "283", ""))
+	w.either(isAdd, "267", "283")
+	w.leave()
 }
 
 func (w *walker) updateLocked(c change) {
@@ -147,7 +155,8 @@ func (w *walker) storeReplace(d state.Delta) {
 	if len(w.s.Indexers) > 0 {
 		w.call().Remark = "indexes-rebuilt"
 	}
-	w.run("389 390 391+ 392 394 395 396", "keys", w.refNames(d.List), "rv", d.RV)
+	w.set("keys", w.refNames(d.List), "rv", visible(d.RV))
+	w.either(d.RV != "", "389 390 391+ 392 394 395 396", "389 390 391- 394 395 396")
 	for _, e := range w.rest() {
 		if group := e.Op.Group(); e.Key != 0 && (group == trace.GroupStore || group == trace.GroupIndex) {
 			w.causeUpTo(e.Seq)

@@ -170,7 +170,7 @@ func (d *driver) repeat(e trace.Event) {
 	case trace.NoteTake, trace.NoteDone:
 		d.release(d.handler(e).turn)
 	case trace.IndexResult:
-		d.lookUp(d.after.Lookup)
+		d.lookUp(d.informer.GetIndexer(), d.after.Lookup)
 	case trace.WorkerRead:
 		name := must(cache.ParseObjectName(d.s.Text(e.Key)))
 		lister := listers.New[*pod](d.informer.GetIndexer(), schema.GroupResource{})
@@ -194,7 +194,9 @@ func (d *driver) step(label string) {
 	case "restart":
 		d.restart(rest)
 	case "add-handler":
-		d.specs = append(d.specs, rest)
+		if !d.has(trace.OtherKind) {
+			d.specs = append(d.specs, rest)
+		}
 	case "add-index":
 		defer func() { _ = recover() }()         // the lines tell whether it failed
 		if d.ctx.Err() == nil || hasEnded(d.s) { // in between, only the simulator refuses it
@@ -275,8 +277,17 @@ func hasEnded(s *state.State) bool {
 	return s.Refl.State == "Stopped" && !s.FIFO.Busy && len(s.FIFO.Trays) == 0
 }
 
-func (d *driver) lookUp(l state.Lookup) {
-	switch indexer := d.informer.GetIndexer(); l.Method {
+func (d *driver) lookUp(indexer cache.Indexer, l state.Lookup) {
+	switch l.Method {
+	case trace.LookupIndexers:
+		indexer.GetIndexers()
+	case trace.LookupObject: // the trace has only the object's values
+		functions := indexer.GetIndexers()
+		if original := functions[l.Index]; original != nil {
+			functions[l.Index] = func(any) ([]string, error) { return l.Computed, nil }
+			defer func() { functions[l.Index] = original }()
+		}
+		_, _ = indexer.Index(l.Index, nil)
 	case trace.LookupByIndex:
 		_, _ = indexer.ByIndex(l.Index, l.Value)
 	case trace.LookupKeys:

@@ -34,7 +34,7 @@ func TestInformerPathsMatchClientGo(t *testing.T) {
 	klog.SetLogger(logr.Discard())
 
 	c := linecheck.New(t, "fifo.go", "delta_fifo.go", "real_fifo.go", "replacement.go", "process.go", "store.go",
-		"index.go", "lister.go", "listener.go", "reflector.go", "reflector_watch.go", "factory.go")
+		"direct.go", "index.go", "lister.go", "listener.go", "reflector.go", "reflector_watch.go", "factory.go")
 	for _, l := range linecheck.Scenarios(t) {
 		for _, engine := range l.Engines {
 			if l.Program() != nil || engine == "workqueue" {
@@ -67,6 +67,12 @@ func compare(t *testing.T, c *linecheck.Checker, world *sim.World, endsStep func
 func compareSteps(t *testing.T, c *linecheck.Checker, world *sim.World, endsStep func(seq uint64) bool) {
 	d := &driver{t: t, config: world.Config(), s: state.New(world.Recorder())}
 	log := &linecheck.Log{Pause: d.pause, Order: d.order}
+	act := d.act
+	if d.config.Structure != "" {
+		lone := newLoneDriver(d)
+		defer lone.fifo.Close()
+		act, log = lone.act, &linecheck.Log{Order: lone.order}
+	}
 	log.Start()
 	defer log.Stop()
 	d.boot()
@@ -78,7 +84,7 @@ func compareSteps(t *testing.T, c *linecheck.Checker, world *sim.World, endsStep
 		if end < len(events) && events[end].Op != trace.Step {
 			continue
 		}
-		d.act(events[first:end])
+		act(events[first:end])
 		first = end
 		if endsStep(d.s.Seq) {
 			step := walk.InSourceOrder(before, events[before.Seq:end])
