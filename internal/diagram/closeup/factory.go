@@ -171,7 +171,12 @@ func (c *factory) paint(s *sheet) {
 			hidden--
 		}
 	}
-	s.label(at, draw.Start, s.room.W, draw.Bold("SharedInformerFactory"))
+	name := "SharedInformerFactory"
+	isCrowded := s.isNarrow() || hidden > 0
+	if isCrowded && first.informer.W < 240 {
+		name = s.Msg("view.factory")
+	}
+	s.label(at, draw.Start, s.room.W, draw.Bold(name))
 	if hidden > 0 {
 		s.label(point(last.informer.Right(), at.Y), draw.End, s.room.W, s.say("factory.informers.more", "n", draw.Number(hidden))...)
 	}
@@ -266,7 +271,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 			hidden++
 			continue
 		}
-		card := layout.Rect{X: b.callers.X, Y: b.callers.Y + float64(i)*callerPitch + 1, W: b.callers.W, H: callerPitch - 3}
+		card := layout.Rect{X: b.callers.X, Y: b.callers.Y + float64(i)*callerPitch + 1.5, W: b.callers.W, H: callerPitch - 3}
 		at := point(card.X+5+TokenSize/2, card.Centre().Y)
 		way := []layout.Point{at, point(card.X-spineW/2, at.Y), point(card.X-spineW/2, out.Y), out}
 		id, note, isNews := "call "+b.kind+":"+name, s.Msg("shared.no-handler"), false

@@ -19,7 +19,10 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	run := pop
 	run.W = at.W * 0.35
 	if at.isNarrow {
-		pop.X, pop.W = at.X+92, 66
+		pop.X, pop.W = at.X+48, 66
+		if at.hasRing { // its labels need room on the left
+			pop.X += 46
+		}
 		run.W = at.Right() - pop.Right() - 56
 	}
 	run.X = at.Right() - 6 - run.W
@@ -28,6 +31,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	from := s.places["distribute"]
 	if l.Gone {
 		frame.Dash = [2]float64{6, 4}
+		s.track(point(at.X, y), called)
 	} else {
 		s.track(from, point(at.X-15, from.Y), point(at.X-15, y), fork, called)
 	}
@@ -53,7 +57,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 		count = s.say("stage.handler.removed")
 	}
 	heading, room := point(at.X+pad, at.Y+11+at.spare/6), at.W-2*pad
-	buffer := draw.Bold("pendingNotifications ")
+	buffer := draw.Bold("pendingNotifications")
 	hub := point(fork.X, pop.Y-54-at.spare/3)
 	switch {
 	case !at.hasRing:
@@ -63,7 +67,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 		s.label(point(at.Right()-pad, heading.Y), draw.End, room, count...)
 		room -= s.width(count...) + pad
 	case at.isNarrow:
-		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer}, count...)...)
+		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer, draw.Regular(" ")}, count...)...)
 	default:
 		room = hub.X - 76 - heading.X
 		x := hub.X + 116
