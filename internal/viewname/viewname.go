@@ -5,6 +5,7 @@ import "slices"
 
 // The close-ups. Each draws one structure as itself.
 const (
+	Tree      = "tree"
 	Index     = "index"
 	Replace   = "replace"
 	Listener  = "listener"
@@ -14,13 +15,14 @@ const (
 )
 
 // All lists every view.
-var All = []string{"all", "workqueue", "fifo", "store", "heap", "tree", Index, Replace, Listener, Limiter, Factory, ListWatch}
+var All = []string{"all", "workqueue", "fifo", "store", "heap", Tree, Index, Replace, Listener, Limiter, Factory, ListWatch}
 
 // closeUps gives the view around each close-up, and the parts that a scenario can choose among.
 var closeUps = map[string]struct {
 	around string
 	parts  []string
 }{
+	Tree:      {"heap", nil},
 	Index:     {"store", []string{"indices", "items"}},
 	Replace:   {"fifo", []string{"list", "knownObjects", "fifo"}},
 	Listener:  {"fifo", nil},

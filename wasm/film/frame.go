@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
@@ -32,6 +33,9 @@ type Look struct {
 	// These apply to a trace with components. Informer or View opens a single pipeline instead of the
 	// control loop. Controller and Key select what the diagram explains.
 	Informer, Controller, Key string
+
+	// Swap draws a step of the view "tree" at one of its comparisons, from 1. See Film.Swaps.
+	Swap int
 
 	// Code adds source listings to frames and reels. Its type is internal to this module.
 	Code *codefigure.Options
@@ -78,8 +82,16 @@ func (f *Film) Frame(n int, k Look) Picture {
 // Panel draws step n without room around it.
 func (f *Film) Panel(n int, k Look) Picture {
 	pic := k.step(f.Line, n, f.view(n, k)).Draw()
+	if k.Swap > 0 {
+		pic = pic.Between(k.Swap, k.Swap)
+	}
 	desc := strings.TrimSpace(Plain(f.Beat(n, k.Lang)) + " " + pic.Summary())
 	return Picture{Shapes: pic.Still(), W: pic.W, H: pic.H, Title: f.title(k.Lang), Desc: desc}
+}
+
+// Swaps returns how many comparisons and swaps of the delay heap step n shows.
+func (f *Film) Swaps(n int, k Look) int {
+	return len(diagram.Stops(k.step(f.Line, n, f.view(n, k)).Draw().Trips()))
 }
 
 // view is how step n is drawn.

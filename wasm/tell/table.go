@@ -14,7 +14,9 @@ import (
 // Columns are those of the state table by the part of the plan that is shown. A real API server
 // shows itself in what it sends only, and has no column.
 func Columns(part string, server bool) []string {
-	part = viewname.Around(part)
+	if part != scene.Tree { // it has a column of its own
+		part = viewname.Around(part)
+	}
 	switch {
 	case part == scene.Store && server:
 		return []string{"key", "server", "store", "index", "pending"}

@@ -139,7 +139,7 @@ func (a *arranger) options() []option {
 			pairs(a.informers(), a.queues(), 0, a.fourBoxes),
 			pairs(a.informers(), a.closedBox(closedQueue, closed), 0, a.fourBoxes),
 			pairs(a.closedBox(closedInformer, closed), a.queues(), 0, a.fourBoxes))
-	case Heap, Tree:
+	case Heap:
 		boxes = a.largeHeaps()
 	default:
 		boxes = pairs(a.closedBox(closedInformer, 0), a.queues(), 0, a.fourBoxes)

@@ -91,9 +91,6 @@ func newDescription(step Step, v View) *description {
 	if slices.ContainsFunc(d.events, func(e trace.Event) bool { return e.Op == trace.Restart }) {
 		d.Prev = d.Prev.Restarted() // the new process has removed nothing
 	}
-	if s.Priorities() && v.Plan == Tree { // a priority queue keeps no array
-		d.v.Plan = Heap
-	}
 	d.limiter = limiterMessage(s, v)
 	d.v.Base = cmp.Or(v.Base, defaultBase)
 	d.v.Cap = cmp.Or(v.Cap, defaultCap)

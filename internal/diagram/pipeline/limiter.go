@@ -109,6 +109,11 @@ func (d *description) verdict() (key string, args []string, ok bool) {
 	return key, []string{"key", d.name(k.ID), "t", draw.Exact(k.Delay), "ladder", draw.Exact(ladder), "bucket", draw.Exact(bucket)}, true
 }
 
+// usesLimiter reports whether the chapter calls the rate limiter, or the reader has the buttons to do so.
+func (d *description) usesLimiter() bool {
+	return d.v.Controls.hasQueueSlots() || d.inChapter(func(step Step) bool { return step.State.Walked(trace.LimitWhen) })
+}
+
 // heapLines chooses the message.
 func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 	key, args := "stage.heap.start", []string(nil)
@@ -118,6 +123,10 @@ func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 	switch {
 	case k.Bits == 0 && slices.ContainsFunc(d.s.Channels.Sent, func(w state.Wait) bool { return w.Key == k.ID }):
 		key, args = "channels.sent", []string{"key", name}
+	case !d.usesLimiter() && len(d.s.Heap) == 0:
+		key = "stage.heap.none"
+	case !d.usesLimiter() && (k.Bits != 0 || !waits):
+		key, args = "stage.heap.next", []string{"key", d.name(d.s.Heap[0].Key)}
 	case !ok || !d.s.Walked(trace.LimitWhen) && !waits && k.Bits == 0:
 	case k.Bits&trace.Processing != 0:
 		key, args = "stage.heap.running", []string{"worker", d.s.Recorder().ActorName(k.Actor), "key", name, "t", next}
@@ -141,7 +150,7 @@ func (d *description) heapLines(k state.Key, ok bool) (string, []string) {
 // delays come from the token bucket or from AddAfter instead of from backoff.
 func (d *description) axisIsTimeOnly(subject state.Key) bool {
 	if !d.s.Walked(trace.LimitWhen) {
-		return d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.HeapSend)
+		return !d.usesLimiter() || d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.HeapSend)
 	}
 	return d.overruled(subject) || d.hasBucket() && slices.ContainsFunc(d.s.Heap, func(w state.Wait) bool {
 		k, _ := d.s.Key(w.Key)

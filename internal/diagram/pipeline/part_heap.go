@@ -15,12 +15,9 @@ import (
 // heap describes the delayed keys and the rate limiter.
 func (d *description) heap() {
 	p := d.part(HeapPart)
-	p.Subject = p.Subject || d.v.Plan == Heap || d.v.Plan == Tree
+	p.Subject = p.Subject || d.v.Plan == Heap
 	slot := flow.Slot(HeapPart, d.v.Controls.Heap)
 	switch d.v.Plan {
-	case Tree:
-		d.explain(d.heapTale())
-		p.Add(d.heapFigure("diagram.heap.tree"), slot)
 	case Heap:
 		key, args, decided := d.verdict()
 		k, found := d.limiterSubject()
@@ -28,8 +25,8 @@ func (d *description) heap() {
 			key, args = d.heapLines(k, found)
 		}
 		d.explain(key, args)
-		p.Add(d.heapFigure("diagram.heap"), slot, d.axis(k))
-		if d.hasBucket() {
+		p.Add(d.heapFigure(), slot, d.axis(k))
+		if d.hasBucket() && d.usesLimiter() {
 			p.Add(d.forSubject("bucket", layout.OneLine, d.bucket()))
 		} else if bar := d.linearDelays(k); bar != nil {
 			p.Add(flow.Essential(bar))
@@ -40,7 +37,7 @@ func (d *description) heap() {
 		wasUsed := d.s.Walked(trace.HeapAdd) || d.s.Walked(trace.LimitWhen)
 		keepsRoom := d.v.Branched || d.v.Controls.Heap.Len() > 0 || d.hasLiveSlots()
 		d.unused[HeapPart] = d.unused[LoopPart] && !wasUsed && !keepsRoom
-		p.Add(d.heapFigure("diagram.heap"), slot)
+		p.Add(d.heapFigure(), slot)
 		if d.v.Live != nil && d.v.roomy() { // a retry can come at any time
 			p.Add(flow.Func(func(f *flow.Flow) { f.Ask(3*d.m.gutter, 0, 0) }))
 		}
@@ -63,7 +60,7 @@ func (d *description) heap() {
 // ignoredDelay names the last delay of this step that lost to an earlier ready time, or returns nil.
 func (d *description) ignoredDelay() *flow.Text {
 	for _, e := range slices.Backward(d.events) {
-		if e.Op == trace.HeapIgnored && d.v.Plan != Tree {
+		if e.Op == trace.HeapIgnored {
 			return d.text("diagram.heap.ignored", "key", d.shortName(e.Key), "t", draw.Exact(max(0, e.Due()-e.At)))
 		}
 	}
@@ -83,7 +80,8 @@ func (d *description) backoffRule() flow.Block {
 }
 
 // heapFigure returns the heap's title, its keys, and why they will never be added.
-func (d *description) heapFigure(title string) flow.Block {
+func (d *description) heapFigure() flow.Block {
+	title := "diagram.heap"
 	if d.v.cramped() {
 		title = "diagram.heap.short"
 	}

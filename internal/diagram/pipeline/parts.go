@@ -18,7 +18,7 @@ type partRow struct {
 const (
 	informerPlans = All + " " + FIFO
 	indexerPlans  = informerPlans + " " + Store
-	queuePlans    = All + " " + Workqueue + " " + Heap + " " + Tree
+	queuePlans    = All + " " + Workqueue + " " + Heap
 	boxedPlans    = indexerPlans + " " + queuePlans
 )
 
@@ -35,7 +35,7 @@ var partTable = []partRow{
 	{ChannelPart, queuePlans + " " + OnlySets, (*description).channel, (*painter).zone},
 	{LoopPart, queuePlans + " " + OnlySets, (*description).waitingLoop, (*painter).panel},
 	{HeapPart, queuePlans + " " + OnlySets, (*description).heap, (*painter).zone},
-	{countsPart, Workqueue + " " + Heap + " " + Tree, (*description).queueSummary, (*painter).summaryFrame},
+	{countsPart, Workqueue + " " + Heap, (*description).queueSummary, (*painter).summaryFrame},
 	{WorkersPart, queuePlans + " " + FIFO, (*description).workers, boxFrame(flow.ReconcileBox)},
 	{closedInformer, All + " " + Workqueue, (*description).closedInformer, boxFrame(flow.InformerBox)},
 	{closedQueue, informerPlans, (*description).closedQueue, boxFrame(flow.QueueBox)},

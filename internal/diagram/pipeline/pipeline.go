@@ -28,7 +28,7 @@ const (
 	FIFO      = "fifo"  // the API server and the Informer
 	Store     = "store" // the Indexer and the handlers
 	Heap      = "heap"  // the Queue, with the rate limiter's delays on a time axis
-	Tree      = "tree"  // the Queue, with the delay heap as a tree and an array
+	Tree      = "tree"  // a close-up of the delay heap, as a tree and an array
 
 	// A comparison draws one structure in each column, without a box.
 	OnlyFIFO = "only-fifo"

@@ -162,9 +162,6 @@ func (a *arranger) loss(root *layout.Node, least layout.Level) float64 {
 
 // lacksSubject reports whether a layout closes or leaves out every part that the step is about.
 func (d *description) lacksSubject(root *layout.Node) bool {
-	if d.isAboutTree() {
-		return root.Find(HeapPart).Level == layout.Count // too low for the tree
-	}
 	lacks := false
 	for name := range d.subjects {
 		if !d.subjects[name] {

@@ -100,13 +100,6 @@ func (d *description) aboutKey(key trace.ID) {
 	}
 }
 
-// isAboutTree reports whether the step is about the heap as a tree. In that plan, every step is, unless the
-// scenario or the reader has chosen another part.
-func (d *description) isAboutTree() bool {
-	chosen := d.Subject != "" || d.v.Pin != 0
-	return d.v.Plan == Tree && (!chosen || d.subjects[HeapPart])
-}
-
 func (d *description) isPinned(key trace.ID) bool { return slices.Contains(d.pinned, key) }
 
 // names reports whether the scenario names a subject, such as "handler h1".

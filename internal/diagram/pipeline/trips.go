@@ -105,22 +105,12 @@ func (t *planner) play(b beat) {
 		t.show(t.draw(t.s, now), t.End)
 		t.previous = hop{}
 	}
-	swaps := t.heapSwaps(b)
-	t.swap(swaps.before, now)
 	t.advance(b.end)
-	var after *Diagram
-	switch {
-	case swaps.after != nil:
-		after = t.drawHeap(swaps.after[0], now)
-	case b.end < len(t.events) || swaps.before != nil:
+	after := t.still
+	if b.end < len(t.events) {
 		after = t.draw(t.s, now)
-	default:
-		after = t.still
 	}
 	t.travel(b.hops, after)
-	if swaps.after != nil {
-		t.swap(swaps.after[1:], now)
-	}
 }
 
 // countDown shows the rings and the progress bars while time passes between two beats.

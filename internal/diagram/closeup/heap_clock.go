@@ -1,0 +1,87 @@
+package closeup
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
+)
+
+// timeSpan returns the stretch of time that holds the step and all its ready times, ns.
+func (s *sheet) timeSpan() (from, to int64) {
+	to = s.step.Now
+	for _, w := range slices.Concat(s.step.Prev.Heap, s.step.State.Heap) {
+		to = max(to, w.Due)
+	}
+	return s.step.Began, to
+}
+
+// paintClock draws the time, and an axis on which it moves towards the ready times.
+func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
+	const radius, mostZoom = 15, 8
+	from, to := s.timeSpan()
+	if to-from > (h.to-h.from)/mostZoom { // the steps share a scale, unless it crowds their keys
+		from, to = min(from, h.from), max(to, h.to)
+	}
+	share := func(ns int64) float64 { return max(0, min(1, float64(ns-from)/float64(max(1, to-from)))) }
+	face := point(r.X+radius+2, r.Y+26)
+	sin, cos := math.Sincos(2 * math.Pi * share(s.now))
+	s.Disc(face.X, face.Y, radius, draw.Plate, draw.Text, 2).Part = clockMark
+	s.Path(draw.From(face.X+7, face.Y).To(face.X, face.Y).To(face.X+11*sin, face.Y-11*cos), draw.Text, 2).RoundCap = true
+	s.note(point(face.X+radius+6, face.Y-8), draw.Start, s.Msg("stage.now"))
+	s.label(point(face.X+radius+6, face.Y+8), draw.Start, 64, draw.Bold(instant(s.now)))
+
+	left, right, y := r.X+112, r.Right()-24, r.Y+21
+	x := func(ns int64) float64 { return left + share(ns)*(right-left) }
+	now := x(s.now)
+	s.Line(left, y, right+16, y, draw.Soft, 2)
+	s.Line(left-6, y, now, y, draw.Text, 4)
+	s.Line(now, y-14, now, y+10, draw.Text, 2)
+	s.Path(draw.From(now-5, y-17).H(now+5).To(now, y-10).Close(), draw.None, 0).Fill = draw.Text
+	entries = slices.Clone(entries)
+	slices.SortFunc(entries, func(a, b state.Wait) int { return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Order, b.Order)) })
+	var tickEnd, tokenEnd, labelEnd float64 // what would overlap is left out
+	for _, w := range entries {
+		at, due := x(w.Due), instant(w.Due)
+		if at >= tickEnd {
+			s.rails.Line(at, y-8, at, y+14, s.step.Key(w.Key).Ink, 2)
+			tickEnd = at + 3
+		}
+		if at < tokenEnd {
+			continue
+		}
+		if len(entries) <= largeTree {
+			s.step.Key(w.Key).Paint(&s.Canvas, point(at, y), diagram.SmallToken)
+		}
+		tokenEnd = at + diagram.SmallToken
+		if half := s.width(draw.Regular(due)) / 2; at-half >= max(labelEnd, left-24) {
+			s.note(point(at, y+21), draw.Middle, due)
+			labelEnd = at + half + 2
+		}
+	}
+}
+
+// paintReadyQueue draws the queue with its head on the left, and the track that comes down from the array.
+func paintReadyQueue(s *sheet, r layout.Rect, arrayY float64) {
+	const pitch, laneH = TokenSize + 2, TokenSize + 6
+	tail := point(r.Right()-laneH/2, r.Y+5+laneH/2)
+	head := point(r.X+laneH/2, tail.Y)
+	s.places[queueTail] = tail
+	s.track(point(tail.X, arrayY), tail, head)
+	s.chevron(point(tail.X, r.Y-8), draw.Down)
+	s.Box(r.X, tail.Y-laneH/2, r.W, laneH, laneH/2, draw.DirtyTint, draw.Dirty, 1.5).ID = "zone:queue"
+	keys := s.state.Queue
+	shown := min(len(keys), int((tail.X-head.X)/pitch)+1)
+	for i, key := range keys[:shown] {
+		s.token(s.queueID("key", key), s.step.Key(key), point(head.X+float64(i)*pitch, head.Y))
+	}
+	s.title(point(r.X+6, r.Bottom()-7), r.W, "closeup.heap.queue").Zone = "queue"
+	if shown < len(keys) {
+		s.note(point(r.Right()-6, r.Bottom()-7), draw.End, s.Msg("closeup.delay.more", "n", draw.Number(len(keys)-shown))).ID = flow.MorePrefix + "queue"
+	}
+}
