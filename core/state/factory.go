@@ -30,7 +30,7 @@ func (s *State) factory(e *trace.Event) {
 	case e.Op == trace.FactoryStart:
 		entry.Started = true
 	case e.Op == trace.FactoryResync:
-		entry.Resync, entry.Custom = e.A, e.After != 0
+		entry.Resync, entry.Custom = e.Period(), e.After != 0
 	case !slices.Contains(entry.Callers, e.Actor):
 		entry.Callers = append(slices.Clip(entry.Callers), e.Actor) // clones share the old array
 	}
@@ -64,7 +64,7 @@ func (r restater) factory() {
 			r.note(r.s.At, trace.Event{Op: trace.FactoryInformer, Actor: actor, After: bit(i > 0)}, entry.Type)
 		}
 		if entry.Resync != 0 || entry.Custom {
-			r.note(r.s.At, trace.Event{Op: trace.FactoryResync, A: entry.Resync, After: bit(entry.Custom)}, entry.Type)
+			r.note(r.s.At, trace.Event{Op: trace.FactoryResync, B: entry.Resync, After: bit(entry.Custom)}, entry.Type)
 		}
 		if entry.Started {
 			r.note(r.s.At, trace.Event{Op: trace.FactoryStart}, entry.Type)

@@ -127,7 +127,7 @@ const (
 	// arena. Val is the outcome.
 	DirectReturn
 
-	// FactoryResync follows the creation of the informer of the type Val, whose resync period is A ns. After is 1
+	// FactoryResync follows the creation of the informer of the type Val, whose resync period is B ns. After is 1
 	// if the type has a period of its own.
 	FactoryResync
 	// OtherKind fires when something happens to an object or the informer of the kind Val, which is not the kind
@@ -343,7 +343,7 @@ var opInfos = [...]Info{
 	LimitFastSlow:   {Name: "limiter.fastslow", Group: GroupLimiter, Weight: 1, Folds: true, A: "wait", B: "every", Val: "attempts"},
 	FactoryInformer: {Name: "informer-for", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
 	FactoryStart:    {Name: "start-factory", Group: GroupStory, Weight: 45, Folds: true, Val: "kind", After: "again", Cases: []Case{CaseAgain}},
-	FactoryResync:   {Name: "resync-period", Group: GroupStory, Weight: 30, Folds: true, A: "period", Val: "kind", After: "custom"},
+	FactoryResync:   {Name: "resync-period", Group: GroupStory, Weight: 30, Folds: true, B: "period", Val: "kind", After: "custom"},
 	OtherKind:       {Name: "other-kind", Group: GroupStory, Weight: 29, Folds: true, A: "rv", Val: "kind", Before: "case", Cases: otherCases},
 
 	Structure:    {Name: "structure", Group: GroupStory, Weight: 1, Folds: true, Val: "name", After: "knownObjects emitReplaced"},

@@ -281,7 +281,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 			before, _ := summary(s.step.Prev, b.kind)
 			isNews = callCount(l) > callCount(listenerNamed(before.Handlers, name))
 		}
-		if hasCalled {
+		if hasCalled || s.step.State.Factory == nil { // a scenario can leave the calls out
 			towards := draw.Left
 			if s.isNarrow() {
 				towards = draw.Up

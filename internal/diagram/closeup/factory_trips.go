@@ -79,7 +79,11 @@ func (*factory) play(m *motion) {
 			case t.what == changesCache:
 				token := after.step.Object(e.Key)
 				token.Crossed = e.Op == trace.StoreDel || e.Case() == trace.OtherDrop
-				legs = append(legs, leg{token: token, from: before.inRow("server "+t.kind, e.Key), to: after.inRow("cache "+t.kind, e.Key)})
+				to := after.inRow("cache "+t.kind, e.Key)
+				if to == "cache "+t.kind { // it becomes no item, and only stops at the cache
+					after.places[""], to = after.places[to], ""
+				}
+				legs = append(legs, leg{token: token, from: before.inRow("server "+t.kind, e.Key), to: to})
 			case t.what == changesHandler && l != nil:
 				legs = append(legs, leg{token: noteToken(after, l.Hand), from: before.inRow("cache "+t.kind, e.Key), to: "call " + t.kind + ":" + l.Name})
 			}

@@ -155,15 +155,18 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 	read, size := l.RingPosition()
 	first := min(read, max(0, last-len(notes))) // the place of the read position
 	s.places["hub:"+l.Name] = hub
-	s.frames.Disc(hub.X, hub.Y+2, 47, draw.None, draw.Neutral, 1.5).Dash = [2]float64{2, 4}
+	s.frames.Dotted(draw.From(hub.X-19, hub.Y+43).Q(hub.X, hub.Y+52, hub.X+19, hub.Y+43), draw.Neutral, 2)
 	for place, offset := range ringSlots {
 		centre := point(hub.X+offset.X, hub.Y+offset.Y)
+		if place > 0 {
+			diagram.PaintTrack(&s.rails, trackW, point(hub.X+ringSlots[place-1].X, hub.Y+ringSlots[place-1].Y), centre)
+		}
 		i := place - first
 		if len(notes) > last && place > counter {
 			i += len(notes) - last
 		}
 		if len(notes) > last && place == counter {
-			s.frames.Disc(centre.X, centre.Y, TokenSize/2, draw.Plate, draw.None, 0)
+			s.Disc(centre.X, centre.Y, TokenSize/2, draw.Plate, draw.None, 0)
 			s.label(point(centre.X-10, centre.Y), draw.Start, at.W, draw.Bold("+"+draw.Number(len(notes)-last+1)))
 			continue
 		}

@@ -14,8 +14,11 @@ func (c *listeners) play(m *motion) {
 	earlier, since := m.state.Apart(), m.now
 	m.eachChange(ops, func(events []trace.Event) {
 		e := events[slices.IndexFunc(events, func(e trace.Event) bool { return slices.Contains(ops, e.Op) })]
-		if e.Op == trace.NoteDone && e.At > since {
-			passTime(m, earlier, since, e.At)
+		if e.Op == trace.NoteDone { // the progress bar fills first
+			later := m.state
+			m.state, m.now = earlier, since
+			m.passTime(e.At)
+			m.state = later
 		}
 		earlier, since = m.state.Apart(), m.now
 		i := slices.IndexFunc(m.state.Listeners, func(l state.Listener) bool { return l.Part == e.Part })
@@ -43,14 +46,6 @@ func (c *listeners) play(m *motion) {
 		m.bring(after, legs...)
 		c.turnRing(m, before, l)
 	})
-}
-
-// passTime shows a state at several times, so that its progress bars grow.
-func passTime(m *motion, s *state.State, from, to int64) {
-	const frames, frameMs = 5, 70
-	for i := range int64(frames) {
-		m.hold(m.figure.paint(m.figure.sheet(m.step, s, from+(to-from)/frames*(i+1))), frameMs)
-	}
 }
 
 // turnRing slides the notifications whose slots have moved so that the write position stays in view.

@@ -14,7 +14,7 @@ func (w *walker) informerFor(e trace.Event) {
 		return
 	}
 	resync := w.ahead(trace.FactoryResync)
-	w.set("period", state.Duration(resync.A))
+	w.set("period", state.Duration(resync.Period()))
 	w.either(resync.After != 0, "250- 254 255-*", "250- 254 255+ 256")
 	w.run("259 260- 263!")
 	w.cause(trace.FactoryResync)

@@ -72,7 +72,7 @@ func record(tap trace.Tap, op trace.Op, kind string, period time.Duration, flag 
 		return
 	}
 	e.Val = tap.Recorder().Intern(kind)
-	e.A = int64(period)
+	e.B = int64(period)
 	if flag {
 		e.After = 1
 	}
