@@ -147,6 +147,8 @@ var origins = []struct {
 	{"index.lookup", storeFile, 466, "threadSafeMap.ByIndex"},
 	{"index.lookup keys", storeFile, 484, "threadSafeMap.IndexKeys"},
 	{"index.lookup values", storeFile, 495, "threadSafeMap.ListIndexFuncValues"},
+	{"index.lookup object", storeFile, 423, "threadSafeMap.Index"},
+	{"index.lookup indexers", storeFile, 499, "threadSafeMap.GetIndexers"},
 	{"index.lookup list", listerFile, 70, "ListAllByNamespace"},
 	{"index.lookup scan", listerFile, 40, "ListAll"},
 

@@ -132,7 +132,7 @@ func TestNoStepIsCalledByACommand(t *testing.T) {
 		for _, it := range l.Items {
 			for _, lang := range []string{"en", "zh"} {
 				if name := Label(lang, it.Label); name != "" {
-					if line, err := sim.ParseLine(name); err == nil && !regexp.MustCompile(`\p{Han}`).MatchString(line.Command.Actor) {
+					if line, err := sim.ParseLineFor("", name); err == nil && !regexp.MustCompile(`\p{Han}`).MatchString(line.Command.Actor) {
 						t.Errorf("%s:%d: in %s the step is called %q, which is the command %+v", l.File, it.Line, lang, name, line.Command)
 					}
 				}

@@ -132,7 +132,7 @@ func VerbExample(v sim.Verb) string {
 
 // What examples are about.
 var (
-	exampleOf   = map[string]string{"key": "a", "node": "n1"}
+	exampleOf   = map[string]string{"key": "a", "node": "n1", "objects": "a c d"}
 	actorOf     = map[sim.Group]string{sim.AtQueue: "delay", sim.AtWorker: "W1", sim.AtReflector: "reflector", sim.AtInformer: "controller", sim.AtHandlers: "h1"}
 	kindExample = map[sim.Kind]string{sim.AnObject: "p1", sim.AWorker: "W1", sim.AnActor: "controller", sim.AHandler: "h1"}
 )

@@ -33,6 +33,13 @@ func TestTheWholeLanguageIsExplained(t *testing.T) {
 	for _, v := range sim.Verbs() {
 		names[v.Name] = v.Help
 	}
+	for _, structure := range sim.Structures() {
+		for _, v := range sim.Methods(structure) {
+			if names[v.Name] != v.Help {
+				names[structure+"."+v.Name] = v.Help
+			}
+		}
+	}
 	for _, h := range Headers() {
 		names[h.Key+":"] = h.Help
 	}
@@ -75,6 +82,13 @@ func TestTheWholeLanguageIsExplained(t *testing.T) {
 
 // Every example of the reference can be read.
 func TestExamplesOfTheReferenceCanBeRead(t *testing.T) {
+	for _, structure := range sim.Structures() {
+		for _, v := range sim.Methods(structure) {
+			if _, err := sim.ParseLineFor(structure, VerbExample(v)); err != nil {
+				t.Errorf("%s.%s: %v", structure, v.Name, err)
+			}
+		}
+	}
 	for _, v := range sim.Verbs() {
 		if _, err := sim.ParseLine(VerbExample(v)); err != nil || v.Form() == "" {
 			t.Errorf("%s: the example %q of %q: %v", v.Name, VerbExample(v), v.Form(), err)

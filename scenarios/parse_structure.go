@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/viewname"
 )
 
 // headerAliases maps client-go's names, in lower case, to header keys.
@@ -78,24 +79,25 @@ func (p *parser) finishStructure() error {
 		}
 		return nil
 	}
-	view, foreign := "replace", "indexes"
+	foreign := "indexes"
 	if structure == state.LoneIndexer {
-		view, foreign = "index", "emit-replaced"
+		foreign = "emit-replaced"
 	}
 	unused := append([]string{foreign}, pipelineHeaders...)
 	engines := []string{sim.StructureEngine(structure)}
 	if !slices.Equal(l.Engines, engines) {
 		unused = append(unused, "engines")
 	}
+	view := viewname.OfStructure(structure)
+	if l.View != view {
+		unused = append(unused, "view")
+	}
 	for _, key := range unused {
 		if p.line = p.header[key]; p.line != 0 {
 			return p.fail("%s does not apply to a lone %s: remove this line", key, structure)
 		}
 	}
-	l.Engines = engines
-	if p.header["view"] == 0 {
-		l.View = view
-	}
+	l.Engines, l.View = engines, view
 	if p.header["track"] == 0 {
 		l.Track = "informer"
 	}

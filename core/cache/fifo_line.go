@@ -66,16 +66,17 @@ func (f *line) config(known KeyListerGetter) machine.FIFOConfig[any] {
 // KeyOf is the key function, which also knows the key of Deltas and of a
 // DeletedFinalStateUnknown.
 func (f *line) KeyOf(obj interface{}) (string, error) {
-	if d, ok := obj.(Deltas); ok {
-		if len(d) == 0 {
-			return "", KeyError{obj, ErrZeroLengthDeltasObject}
+	switch wrapper := obj.(type) {
+	case DeletedFinalStateUnknown:
+		return wrapper.Key, nil
+	case Deltas:
+		if newest := wrapper.Newest(); newest != nil {
+			return f.KeyOf(newest.Object)
 		}
-		obj = d.Newest().Object
+		return "", KeyError{Obj: obj, Err: ErrZeroLengthDeltasObject}
+	default:
+		return f.keyFunc(obj)
 	}
-	if d, ok := obj.(DeletedFinalStateUnknown); ok {
-		return d.Key, nil
-	}
-	return f.keyFunc(obj)
 }
 
 // askedStore is the store behind a FIFO as the machine asks it.

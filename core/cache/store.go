@@ -165,10 +165,12 @@ func (c *cache) Delete(obj interface{}) error {
 // Get finds what is under obj's key.
 func (c *cache) Get(obj interface{}) (item interface{}, exists bool, err error) {
 	key, err := c.keyFunc(obj)
-	if err != nil {
-		return nil, false, KeyError{obj, err}
+	if err == nil {
+		item, exists, _ = c.GetByKey(key)
+	} else {
+		err = KeyError{Obj: obj, Err: err}
 	}
-	return c.GetByKey(key)
+	return item, exists, err
 }
 
 // GetByKey finds what is under key; the error is always nil.

@@ -22,6 +22,10 @@ func TestEveryFigureHoldsOnClientGo(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if why := versions.Newest().MissingCall(l); why != "" {
+			t.Logf("%s: %s, so TestDirectCallsMatchOtherVersions checks it", f.ID, why)
+			continue
+		}
 		if l.Unverified != "" {
 			t.Logf("%s is unverified: %s", f.ID, l.Unverified)
 			continue

@@ -41,7 +41,7 @@ func (u unknownVerb) Error() string {
 	if _, ok := parseLoopCommand(u.first); ok {
 		return "sim: " + u.first + " needs a scenario that declares a controller"
 	}
-	if name, _, _ := strings.Cut(u.first, "("); looksLikeCall(name) && verbs[strings.ToLower(name)] == nil {
+	if name, _, _ := strings.Cut(u.first, "("); isOnlyACall(name) {
 		return needsStructure(Command{Verb: name}).Error()
 	}
 	names, word := verbNames(), u.first
@@ -55,6 +55,12 @@ func (u unknownVerb) Error() string {
 		near = ": expected a verb such as " + usual
 	}
 	return fmt.Sprintf("sim: unknown verb %q%s", word, near)
+}
+
+// isOnlyACall reports whether a word is a structure's method, and not a command such as "delete" in another case.
+func isOnlyACall(word string) bool {
+	v := verbs[strings.ToLower(word)]
+	return looksLikeCall(word) && (v == nil || v.own)
 }
 
 // own are the actors that a World has by itself.

@@ -112,6 +112,14 @@ func Methods(structure string) (all []Verb) {
 	return all
 }
 
+// VerbsFor returns Methods, or InGroups if structure is "".
+func VerbsFor(structure string) []Verb {
+	if structure == "" {
+		return InGroups()
+	}
+	return Methods(structure)
+}
+
 func noMethod(structure, name string) error {
 	var names []string
 	for _, v := range Methods(structure) {

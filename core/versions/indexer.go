@@ -55,7 +55,7 @@ func (d *driver) probe(c sim.Command) string {
 		return ""
 	}
 	o := argument.Object()
-	if fields, _ := d.oracle.tell(say("do", "verb", "fields", "key", o.Key())); fields != "" { // an error stays with the oracle
+	if fields, isCached := d.view("fields " + o.Key()); isCached {
 		o = objectfields.FromBody(fields)
 	}
 	objectfields.Patch(o, argument.Text, argument.Node)

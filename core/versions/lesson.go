@@ -52,7 +52,7 @@ func Skipped(l *scenarios.Lesson, queue string) string {
 
 func try(o *Oracle, l *scenarios.Lesson, text string, order func([]string) []string) (out Outcome, err error) {
 	l = l.On(o.queue)
-	if out.Skipped = cmp.Or(Skipped(l, o.queue), o.Version.lacksCall(l)); out.Skipped != "" {
+	if out.Skipped = cmp.Or(Skipped(l, o.queue), o.Version.MissingCall(l)); out.Skipped != "" {
 		return out, nil
 	}
 	switch out.Engine = o.Version.Engine().Name; {

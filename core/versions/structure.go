@@ -18,8 +18,8 @@ const removedIn = 33
 
 var removedMethods = []string{"AddIfNotPresent", "Get", "GetByKey", "List", "ListKeys"}
 
-// lacksCall says which call of a lone DeltaFIFO a version does not have, or returns "".
-func (v Version) lacksCall(l *scenarios.Lesson) string {
+// MissingCall says which call of a lone DeltaFIFO a version does not have, or returns "".
+func (v Version) MissingCall(l *scenarios.Lesson) string {
 	if l.Structure() != state.LoneFIFO || v.Minor() < removedIn {
 		return ""
 	}

@@ -40,7 +40,7 @@ func checkRemovedCalls(t *testing.T, o *Oracle) {
 		}
 		differs := false
 		err = o.Compare(func(string, ...any) { differs = true }, run, steps, Seen{})
-		if skipped := o.Version.lacksCall(l); err != nil || differs != strings.HasPrefix(skipped, call) {
+		if skipped := o.Version.MissingCall(l); err != nil || differs != strings.HasPrefix(skipped, call) {
 			t.Errorf("%s on %s: differs=%t, skipped=%q, error %v", call, o.Version, differs, skipped, err)
 		}
 	}

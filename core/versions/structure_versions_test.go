@@ -2,7 +2,11 @@
 
 package versions
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/ui/figures"
+)
 
 func TestDirectCallsMatchOtherVersions(t *testing.T) {
 	for _, v := range []Version{"v0.32.13", "v0.33.13"} {
@@ -14,6 +18,14 @@ func TestDirectCallsMatchOtherVersions(t *testing.T) {
 			defer o.Close()
 			compareRandomCalls(t, o, 20)
 			checkRemovedCalls(t, o)
+			for _, f := range figures.All {
+				if l := f.Scenario(); l.Structure() != "" && v.MissingCall(l) == "" {
+					text, _ := f.Source("en") // Scenario has read it
+					if sameOnClientGo(t, o, text).Compared() == 0 {
+						t.Errorf("%s: nothing was compared", f.ID)
+					}
+				}
+			}
 		})
 	}
 }

@@ -124,6 +124,12 @@ func assertions() string {
 	for _, v := range scenarios.Held("en") {
 		helpRow(&b, v.Name, v.Help)
 	}
+	for _, structure := range sim.Structures() {
+		fmt.Fprintf(&b, "\nWith structure: %s\n", structure)
+		for _, v := range sim.Methods(structure) {
+			helpRow(&b, v.Name, v.Help)
+		}
+	}
 	helpRow(&b, "full", "every field that is not on this line is empty")
 	helpRow(&b, "nothing", "this step made no handler calls or API requests")
 	return b.String()

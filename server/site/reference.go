@@ -60,6 +60,13 @@ func (r reference) Verbs() (groups []section) {
 		last := &groups[len(groups)-1]
 		last.Rows = append(last.Rows, row{Form: v.Form(), Means: scenarios.VerbHelp(r.Lang, v)})
 	}
+	for _, structure := range sim.Structures() {
+		group := section{ID: strings.ToLower(structure), Title: "structure: " + structure}
+		for _, v := range sim.Methods(structure) {
+			group.Rows = append(group.Rows, row{Form: v.Form(), Means: scenarios.VerbHelp(r.Lang, v)})
+		}
+		groups = append(groups, group)
+	}
 	return groups
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
 )
@@ -18,6 +19,7 @@ func FromTrace(name string, rec *trace.Recorder) *Film {
 	if engine == "workqueue" {
 		lesson.View = "workqueue"
 	}
+	lesson.View = cmp.Or(viewname.OfStructure(line.Head().Structure.Name), lesson.View)
 	for _, w := range line.Head().Workers {
 		lesson.Workers = append(lesson.Workers, w.Name)
 	}

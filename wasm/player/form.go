@@ -157,7 +157,7 @@ func (p *Player) headerLine() (s Settings, err error) {
 // allow, and a World what it does not have.
 func (p *Player) Verbs(g sim.Group) []sim.Verb {
 	find := strings.ToLower(strings.TrimSpace(p.Tools.Form.Find))
-	return slices.DeleteFunc(sim.InGroups(), func(v sim.Verb) bool {
+	return slices.DeleteFunc(sim.VerbsFor(structureOf(p)), func(v sim.Verb) bool {
 		said := strings.ToLower(v.Name + "\n" + v.Help + "\n" + scenarios.VerbHelp(p.Lang(), v) + "\n" + p.T("group."+g.Name()))
 		return v.At != g || !p.Offers(sim.Command{Verb: v.Name}) || !strings.Contains(said, find) ||
 			(v.Server || v.Informer) && p.Head.World.Cluster() == nil ||
@@ -173,12 +173,31 @@ func (p *Player) Headers() []scenarios.Header {
 // has reports whether the World has the queue that something needs; "" is any.
 func (p *Player) has(queue string) bool { return queue == "" || p.Head.World.Config().Queue == queue }
 
+// structureOf returns the Config.Structure of the playground's World, if there is one.
+func structureOf(p *Player) string {
+	if p.Head == nil || p.Head.World == nil {
+		return ""
+	}
+	return p.Head.World.Config().Structure
+}
+
+// openVerb returns the verb whose form is open, or the zero Verb.
+func openVerb(p *Player) sim.Verb {
+	for _, v := range sim.Methods(structureOf(p)) {
+		if v.Name == p.Tools.Form.Verb {
+			return v
+		}
+	}
+	v, _ := sim.VerbNamed(p.Tools.Form.Verb)
+	return v
+}
+
 // OpenFields are the fields of the form that is open.
 func (p *Player) OpenFields() []sim.Field {
 	if h, ok := scenarios.HeaderNamed(p.Tools.Form.Header); ok {
 		return h.Fields
 	}
-	v, _ := sim.VerbNamed(p.Tools.Form.Verb)
+	v := openVerb(p)
 	return slices.DeleteFunc(slices.Clone(v.Fields), func(f sim.Field) bool { return !p.has(f.Queue) })
 }
 
@@ -198,7 +217,7 @@ func (p *Player) usual(f sim.Field) string {
 		return f.Usual
 	}
 	switch all := p.Offered(f); {
-	case f.Kind == sim.AKey:
+	case f.Kind == sim.AKey, f.Kind == sim.AnObject && structureOf(p) != "":
 		return p.Tools.Key
 	case f.Kind == sim.AnObject:
 		return strings.TrimPrefix(p.Tools.Pod, "default/")
@@ -281,13 +300,12 @@ func (p *Player) FieldsLine() string {
 	case f.Verb == "":
 		return ""
 	}
-	v, _ := sim.VerbNamed(f.Verb)
-	return v.Line(value)
+	return openVerb(p).Line(value)
 }
 
 // Lines are the commands of the line that the form says: one, or one a key of k{1..3}.
 func (p *Player) Lines() ([]sim.Line, error) {
-	l, err := sim.ParseLine(p.FormLine())
+	l, err := sim.ParseLineFor(structureOf(p), p.FormLine())
 	if err != nil {
 		return nil, err
 	}

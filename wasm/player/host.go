@@ -286,7 +286,7 @@ func (p *Player) hostDoes(c hostCall) error {
 	if p.Hash.Frame.ReadOnly {
 		return errors.New("do: this embed is read-only")
 	}
-	l, err := sim.ParseLine(c.Op)
+	l, err := sim.ParseLineFor(structureOf(p), c.Op)
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (p *Player) carryOut(text string, fork int, either bool) bool {
 			p.say(tell.Message("play.long", "n", strconv.Itoa(maxInline)), true)
 			return false
 		}
-		l, err := sim.ParseLine(part)
+		l, err := sim.ParseLineFor(structureOf(p), part)
 		if either {
 			l.Command = l.Command.On(p.Head.Queue())
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
 	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -59,6 +60,7 @@ type pictureKey struct {
 	controls    pipeline.Controls
 	graph       live.GraphKey
 	line        lineMoment
+	swap        int
 }
 
 func (p *Player) pictureKey() pictureKey {
@@ -80,7 +82,7 @@ func (p *Player) pictureKey() pictureKey {
 	}
 	k.lookups = v.Options.Lookups
 	k.other, k.otherAt, _ = p.other()
-	k.line = momentOf(p)
+	k.line, k.swap = momentOf(p), swapOf(p)
 	if engines := p.Compared(); engines != nil {
 		k.engines, k.step, k.part = strings.Join(engines, ","), p.Head.Step, p.Head.Part
 	}
@@ -118,7 +120,9 @@ func (p *Player) draw(k pictureKey) drawn {
 		step.Built = k.loop
 		d.step = step.Draw()
 		d.Shapes, d.W, d.H = d.step.Shapes, d.step.W, d.step.H
-		if p.still() && step.Line != nil {
+		if k.swap > 0 {
+			d.Shapes = d.step.Between(0, k.swap).Shapes
+		} else if p.still() && step.Line != nil {
 			d.Shapes = d.step.Still()
 		}
 		d.Shapes = p.ghosts(d.Shapes, step.View)
@@ -143,6 +147,9 @@ func (p *Player) Plan() string {
 		return loop.Plan
 	} else if p.hasLoop() {
 		plan = cmp.Or(p.Hash.View, scene.All)
+	}
+	if s := p.Shown(); s != nil && s.Structure.Name != "" {
+		return cmp.Or(viewname.OfStructure(s.Structure.Name), plan)
 	}
 	if s := p.Shown(); plan == scene.Tree && s != nil && s.Priorities() { // it has no array
 		return scene.Heap

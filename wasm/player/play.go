@@ -260,7 +260,7 @@ const maxChoices = 12
 
 // Keys are the keys that the buttons can be about: those that were met, and some more.
 func (p *Player) Keys() []string {
-	var keys []string
+	keys := playground.StructureKeys(p.Head.Line.Head())
 	for _, k := range p.Head.Line.Head().Keys {
 		if name := p.Head.Line.Head().Text(k.ID); len(keys) < maxChoices {
 			keys = append(keys, name)
@@ -277,6 +277,9 @@ func (p *Player) Keys() []string {
 
 // Pods are the objects of the API server, as the menu of its buttons names them.
 func (p *Player) Pods() []string {
+	if structureOf(p) != "" {
+		return p.Keys()
+	}
 	if p.Head.World.Cluster() == nil {
 		return nil
 	}
@@ -324,6 +327,9 @@ func (p *Player) PodCommand(verb string) (c sim.Command, exists bool) {
 
 // Plans are the parts of the machinery that a playground offers.
 func (p *Player) Plans() []string {
+	if structureOf(p) != "" {
+		return []string{p.Plan()}
+	}
 	plans := []string{scene.All, scene.Workqueue, scene.Store}
 	if p.Head.World.Cluster() == nil {
 		plans = []string{scene.Workqueue, scene.Heap}

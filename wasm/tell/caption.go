@@ -39,6 +39,9 @@ func (t Teller) Caption(m Moment) string {
 	if m.Line.IsLoop() || m.Line.Source().IsLoop() && m.Part == 0 {
 		return t.loopCaption(m)
 	}
+	if caption := t.directCaption(m); caption != "" {
+		return caption
+	}
 	all, best := t.told(m)
 	if len(all) == 0 {
 		return t.quiet(m)

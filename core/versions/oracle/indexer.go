@@ -70,13 +70,13 @@ func (l *lookup) String() string {
 	return fmt.Sprintf("%d %s", l.examined, found)
 }
 
-// cachedFields reads: key=. It returns the JSON of the cached object, or "".
-func (r *informer) cachedFields(command line) (string, error) {
-	o, exists, err := r.GetIndexer().GetByKey(command.args["key"])
+// cachedFields returns the JSON of a cached object, if there is one.
+func (r *informer) cachedFields(key string) (string, bool) {
+	o, exists, _ := r.GetIndexer().GetByKey(key)
 	if !exists {
-		return "", err
+		return "", false
 	}
-	return encode(fieldsOf(o)), nil
+	return encode(fieldsOf(o)), true
 }
 
 func (r *informer) lookUp(command line) (string, error) {

@@ -159,7 +159,6 @@ var informerCalls = map[string]func(r *informer, l line) (string, error){
 
 	"Index":               (*informer).lookUp,
 	"GetIndexers":         (*informer).lookUp,
-	"fields":              (*informer).cachedFields,
 	"ByIndex":             (*informer).lookUp,
 	"IndexKeys":           (*informer).lookUp,
 	"ListIndexFuncValues": (*informer).lookUp,
@@ -229,6 +228,9 @@ func (r *informer) read(l line) (string, error) {
 func (r *informer) view(name string) (string, bool) {
 	if handler, ok := strings.CutPrefix(name, "calls "); ok {
 		return r.called(handler), true
+	}
+	if key, ok := strings.CutPrefix(name, "fields "); ok {
+		return r.cachedFields(key)
 	}
 	switch name {
 	case "S":

@@ -37,5 +37,10 @@ func Verbs() (verbs []string) {
 	for _, v := range sim.Verbs() {
 		verbs = append(verbs, v.Name)
 	}
+	for _, structure := range sim.Structures() {
+		for _, v := range sim.Methods(structure) {
+			verbs = append(verbs, v.Name)
+		}
+	}
 	return verbs
 }

@@ -27,7 +27,8 @@ var (
 // Hit is a function that a query names.
 type Hit struct {
 	Place
-	Older string // the older name that the query uses, if it does
+	Older     string // the older name that the query uses, if it does
+	Mechanism string // what the query names, if it is not the function
 
 	rank int
 }
@@ -52,6 +53,7 @@ func Find(query string) (r Results) {
 		return r
 	}
 	words, asksSource := split(query)
+	r = findMechanisms(words)
 	for _, word := range words {
 		best := byName
 		var hits []Hit

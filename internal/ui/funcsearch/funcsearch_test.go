@@ -56,3 +56,15 @@ func TestEveryNameFindsItsFunction(t *testing.T) {
 		}
 	}
 }
+
+func TestMechanismsFindTheirFigures(t *testing.T) {
+	for query, figure := range map[string]string{
+		"AddIfNotPresent": "add-if-not-present", "cache.ErrRequeue 源码": "err-requeue", "emitDeltaTypeReplaced": "emit-replaced",
+		"Replace without knownObjects": "replace-without-known", "delete an unknown key": "delete-unknown", "删除未知的 key": "delete-unknown",
+		"KeyOf": "key-of", "DeltaFIFO.GetByKey": "key-of", "GetIndexers": "index-by-object", "Index": "index-by-object", "ErrFIFOClosed": "pop-waits",
+	} {
+		if !slices.ContainsFunc(Find(query).Hits, func(hit Hit) bool { return hit.Figure.ID == figure && hit.Func != nil }) {
+			t.Errorf("%q does not find %s", query, figure)
+		}
+	}
+}

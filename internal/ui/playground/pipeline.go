@@ -42,6 +42,9 @@ func (p Pipeline) Room() pipeline.Controls {
 
 // Groups returns the possible actions in the order in which an event passes their parts.
 func (p Pipeline) Groups(slots []Slot) []Group {
+	if p.State.Structure.Name != "" {
+		return possible([]Group{p.structure()})
+	}
 	var all []Group
 	if p.Cluster && p.running() {
 		all = append(p.serverGroups(slots), p.watch())

@@ -28,7 +28,7 @@ func (w *walker) directCall() {
 	} else {
 		w.callIndexer(call, object)
 	}
-	if len(w.Stops) > stops {
+	if len(w.Stops) > stops && call.Outcome != state.OutcomeRequeued { // no listed line requeues
 		w.causeUpTo(end.Seq)
 	}
 }
@@ -50,7 +50,7 @@ func (w *walker) callFIFO(call state.DirectCall, key trace.ID) {
 	case "IsClosed":
 		w.whole("DeltaFIFO.IsClosed", 0, "545 546 547", "result", string(call.Outcome))
 	case "HasSynced":
-		w.whole("DeltaFIFO.HasSynced", 0, "347 348 349", "result", string(call.Outcome))
+		w.whole("DeltaFIFO.hasSynced_locked", 0, "370", "result", string(call.Outcome))
 	case "KeyOf":
 		w.whole("DeltaFIFO.KeyOf", key, "327- 333- 336", "full", w.s.Text(key))
 	default:
@@ -77,8 +77,22 @@ func (w *walker) directPop(outcome state.Outcome) {
 		w.call().Remark, w.call().Version = "requeue-removed", classicVersion
 	default:
 		w.takeFirstKey()
-		w.causeUpTo(max(w.ahead(trace.FIFOEnd).Seq, 1) - 1)
+		w.call().Leads = true
+		w.writeKnownObjects()
 		w.returns("606!")
+	}
+}
+
+// writeKnownObjects adds the calls of Pop's process function.
+func (w *walker) writeKnownObjects() {
+	for _, d := range w.s.FIFO.Out {
+		switch {
+		case !w.hasKnownObjects() || w.IsCut:
+		case d.Type == trace.DeltaDeleted:
+			w.storeDelete(d)
+		default:
+			w.storePut(w.changeTo(d.Key, d.Object))
+		}
 	}
 }
 

@@ -110,6 +110,12 @@ func TestTheDiagramChangesAtTheLineThatWrites(t *testing.T) {
 				if at := slices.IndexFunc(w.Stops, func(stop walk.Stop) bool { return stop.Moment.Seq >= e.Seq }); at >= 0 {
 					got = fmt.Sprint(upstream.Short(w.Calls[w.Stops[at].Call].Func.Name), ":", w.Stops[at].Line)
 				}
+				if call := line.At(n).Structure.Call; call.Method == "AddIfNotPresent" || call.Outcome == "requeued" {
+					if got != "no line" {
+						t.Errorf("%s, step %d: %s shows at %s, but the listed version cannot requeue", name, n, e.Op, got)
+					}
+					continue
+				}
 				if !slices.Contains(strings.Fields(writers[e.Op]), got) {
 					t.Errorf("%s, step %d: %s shows at %s, want one of %s", name, n, e.Op, got, writers[e.Op])
 				}

@@ -65,7 +65,7 @@ func (w *walker) forEach(refs []trace.Ref, path string) {
 // storePut adds the store's Add or Update.
 func (w *walker) storePut(c change) {
 	isAdd := c.old == 0
-	if w.isLone() {
+	if w.s.Structure.Name == state.LoneIndexer {
 		isAdd = w.s.Structure.Call.Method == "Add"
 	}
 	name := "cache.Update"

@@ -108,14 +108,18 @@ func (d *loneDriver) call(call state.DirectCall, text string) {
 
 func (d *loneDriver) pop(writes bool) {
 	_, _ = d.fifo.Pop(func(deltas any, _ bool) error {
-		switch newest := deltas.(cache.Deltas).Newest(); {
-		case !writes:
-			return nil
-		case newest.Type == cache.Deleted:
-			return d.store.Delete(newest.Object)
-		default:
-			return d.store.Update(newest.Object)
+		for _, delta := range deltas.(cache.Deltas) {
+			switch _, exists, _ := d.store.Get(delta.Object); {
+			case !writes:
+			case delta.Type == cache.Deleted:
+				must(0, d.store.Delete(delta.Object))
+			case exists:
+				must(0, d.store.Update(delta.Object))
+			default:
+				must(0, d.store.Add(delta.Object))
+			}
 		}
+		return nil
 	})
 }
 

@@ -1,0 +1,44 @@
+package playground
+
+import (
+	"slices"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+)
+
+// usualCalls are the methods of a structure whose buttons are not in the menu.
+var usualCalls = []string{"Add", "Update", "Delete", "Replace", "Pop"}
+
+// StructureKeys returns the first keys in a lone structure, or nil for any other state.
+func StructureKeys(s *state.State) (keys []string) {
+	if s.Structure.Name == "" {
+		return nil
+	}
+	for _, item := range s.Store.Items {
+		keys = append(keys, s.Text(item.Key))
+	}
+	for _, tray := range s.FIFO.Trays {
+		if _, isStored := s.Store.Get(tray.Key); !isStored {
+			keys = append(keys, s.Text(tray.Key))
+		}
+	}
+	return keys[:min(len(keys), maxObjectChoices)]
+}
+
+// structure returns the calls of a lone structure that need no more than the chosen key.
+func (p Pipeline) structure() Group {
+	x := &p.State.Structure
+	var actions []Action
+	for _, v := range sim.Methods(x.Name) {
+		line := v.Name
+		if len(v.Fields) > 0 && v.Fields[0].Kind == sim.AnObject {
+			line += " " + p.Key
+		}
+		if l, err := sim.ParseLineFor(x.Name, line); err == nil {
+			a := Action{ID: "call-" + v.Name, Label: v.Name, Command: l.Command, Rare: !slices.Contains(usualCalls, v.Name)}
+			actions = append(actions, a.when(p.running() && !(v.Name == "Pop" && x.PopWaits)))
+		}
+	}
+	return Group{Slot: x.Name, Part: Part{x.Name, x.Name}, Name: x.Name, Choice: &Choice{KeyChoice, p.Keys, p.Key}, Actions: p.allowed(actions...)}
+}

@@ -1,0 +1,58 @@
+package tell
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/testing/randomcalls"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/model"
+	"github.com/informerscope/informerscope/wasm/text"
+)
+
+func directCaptions(t *testing.T, lang, source string) (captions []string) {
+	l, err := scenarios.Parse("x.iq", source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := l.Run(l.Engines[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	teller := Teller{Lang: lang, Say: text.For(lang).Text}
+	line := model.Played(run)
+	for n := range run.Steps {
+		captions = append(captions, teller.Caption(Moment{Line: line, Step: n, State: line.At(n)}))
+	}
+	return captions
+}
+
+func TestEveryDirectCallHasACaption(t *testing.T) {
+	unfinished := regexp.MustCompile(`[{}]|direct\.|op\.[a-z]|is called|\*调用`)
+	for seed := range uint64(2 * randomcalls.Headers) {
+		for _, lang := range text.Langs() {
+			for n, caption := range directCaptions(t, lang, randomcalls.Scenario(seed, true)) {
+				if strings.Count(caption, "**") != 2 || unfinished.MatchString(caption) {
+					t.Errorf("seed %d, step %d: %s", seed, n, caption)
+				}
+			}
+		}
+	}
+}
+
+func TestDirectCaptionsStateTheOutcome(t *testing.T) {
+	for calls, want := range map[string]string{
+		"Replace a d":           "a Replaced delta for `a`, `d`.** The list lacks `b`",
+		"Replace k{1..9}":       "`k4` and 5 more",
+		"Delete c":              "Delete drops `c`",
+		"Update a\nResync":      "for `b`.** It skips the queued keys: `a`.",
+		"Pop\nDelete a":         "for `a`. The waiting Pop wakes. **Pop takes `a` with all its deltas.** The process function deletes",
+		"Add c\nPop ErrRequeue": "client-go 0.33 removed",
+	} {
+		all := directCaptions(t, "en", "id: x\nstructure: DeltaFIFO\nknown: a b\n\n"+calls)
+		if got := all[len(all)-1]; !strings.Contains(got, want) {
+			t.Errorf("%q: got %s, want %s", calls, got, want)
+		}
+	}
+}
