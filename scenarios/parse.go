@@ -490,12 +490,12 @@ func (p *parser) finish() error {
 	if p.header["view"] == 0 && l.Engines[0] != "workqueue" {
 		l.View = "all"
 	}
-	if err := p.checkShow(); err != nil {
-		return err
-	}
 	l.applyKind()
 	l.showChannels()
 	if err := p.finishStructure(); err != nil {
+		return err
+	}
+	if err := p.checkShow(); err != nil {
 		return err
 	}
 	l.script = l.Items

@@ -24,34 +24,35 @@ func hasKey(refs []trace.Ref, key trace.ID) bool {
 
 // callSentences returns the step's direct call with its outcome, after the call that woke it.
 func (s *sheet) callSentences() (sentences [][]draw.Run) {
-	call := s.directCall()
-	if call.Seq == 0 {
-		return nil
-	}
-	for _, c := range []state.DirectCall{s.state.Structure.Waker, call} {
-		if c.Seq != 0 {
-			sentences = append(sentences, rich("*"+c.Method+"("+s.join(c.Args, s.shortName)+")*"))
+	for _, call := range []state.DirectCall{s.state.Structure.Waker, s.state.Structure.Call} {
+		if call.Seq > s.step.Prev.Seq {
+			sentences = append(sentences, rich("*"+call.Method+"("+join(call.Args, s.shortName)+")* "+s.outcome(call)))
 		}
-	}
-	returnsKeys := call.Method == "KeyOf" || call.Method == "ListKeys"
-	switch {
-	case call.Outcome == "":
-	case call.Outcome != state.OutcomeOK:
-		sentences = append(sentences, s.say("closeup.outcome."+string(call.Outcome)))
-	case len(call.Deltas) > 0:
-		sentences = append(sentences, s.say("closeup.returns.deltas", "n", draw.Number(len(call.Deltas)), "key", s.shortName(trace.Ref{Key: call.Deltas[0].Key})))
-	case returnsKeys:
-		quoted := func(r trace.Ref) string { return `"` + s.brief(s.state.Text(r.Key)) + `"` }
-		sentences = append(sentences, s.say("closeup.returns", "value", cmp.Or(s.join(call.Returned, quoted), "[]")))
-	case len(call.Returned) > 0 || call.Method == "List":
-		versioned := func(r trace.Ref) string { return s.shortName(r) + s.version(r.Object) }
-		sentences = append(sentences, s.say("closeup.returns", "value", cmp.Or(s.join(call.Returned, versioned), "[]")))
 	}
 	return sentences
 }
 
+// outcome says what a call returned, or returns "".
+func (s *sheet) outcome(call state.DirectCall) string {
+	name := func(r trace.Ref) string { return s.shortName(r) + s.version(r.Object) }
+	switch {
+	case call.Outcome == "":
+		return ""
+	case call.Outcome != state.OutcomeOK:
+		return s.Msg("closeup.outcome." + string(call.Outcome))
+	case len(call.Deltas) > 0:
+		key := s.shortName(trace.Ref{Key: call.Deltas[0].Key})
+		return s.Msg("closeup.returns.deltas", "n", draw.Number(len(call.Deltas)), "key", key)
+	case call.Method == "KeyOf" || call.Method == "ListKeys":
+		name = func(r trace.Ref) string { return `"` + s.brief(s.state.Text(r.Key)) + `"` }
+	case len(call.Returned) == 0 && call.Method != "List":
+		return ""
+	}
+	return s.Msg("closeup.returns", "value", cmp.Or(join(call.Returned, name), "[]"))
+}
+
 // join lists the first few objects.
-func (s *sheet) join(refs []trace.Ref, name func(trace.Ref) string) string {
+func join(refs []trace.Ref, name func(trace.Ref) string) string {
 	const most = 5
 	var names []string
 	for _, ref := range refs[:min(len(refs), most)] {
@@ -72,12 +73,16 @@ func (s *sheet) shortName(r trace.Ref) string {
 	return s.step.Object(r.Key).Tag
 }
 
-// version returns an object's resourceVersion, such as "@4", or "".
+// version returns an object's resourceVersion, such as "@4", or "". A phone has only the end of a long one.
 func (s *sheet) version(object trace.ID) string {
-	if rv := s.state.Recorder().Object(object).RV; rv != "" {
-		return "@" + draw.Plain(rv)
+	rv := []rune(draw.Plain(s.state.Recorder().Object(object).RV))
+	switch {
+	case len(rv) == 0:
+		return ""
+	case len(rv) > 2 && s.isNarrow():
+		return "…" + string(rv[len(rv)-2:])
 	}
-	return ""
+	return "@" + string(rv)
 }
 
 // stored returns an object of the store, or the one that the step has removed. It also reports whether the step has

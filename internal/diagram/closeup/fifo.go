@@ -14,9 +14,10 @@ import (
 // fifo draws a FIFO as a comparison. Each key has a row: in the call's list, in knownObjects, and in the queue.
 type fifo struct {
 	chapter              []*sheet
-	shared               keyList // the rows of the whole chapter
-	cardW, nameW, deltaW float64 // of the widest, px
-	mostDeltas           int     // in one row
+	shared               keyList    // the rows of the whole chapter
+	orders               [][]string // of those rows after each step
+	cardW, nameW, deltaW float64    // of the widest, px
+	mostDeltas           int        // in one row
 	hasList, hasKnown    bool
 
 	// The first paint sets these.
@@ -31,11 +32,11 @@ type fifo struct {
 const (
 	lowestFIFORow  = 36.0
 	usualFIFORow   = 50.0
-	highestFIFORow = 60.0
+	highestFIFORow = 68.0
 	fifoHeadingH   = 22.0
 	columnGap      = 40.0
 	queueKeyW      = 58.0  // a key with its position
-	twoLineDeltaW  = 108.0 // a card with the type above the version
+	twoLineDeltaW  = 118.0 // a card with the type above the version
 )
 
 func (*fifo) exists(s *state.State) bool { return hasPart(s, "fifo") }
@@ -46,8 +47,6 @@ func (f *fifo) measure(chapter []*sheet) (w, h float64) {
 	f.chapter = chapter
 	f.shared = keyList{most: maxObjects}
 	f.cardW, f.deltaW, f.mostDeltas = 112, 130, 1
-	fullest := slices.MaxFunc(chapter, func(a, b *sheet) int { return len(contents(a.state)) - len(contents(b.state)) })
-	addRows(&f.shared, fullest.step)
 	for _, s := range chapter {
 		addRows(&f.shared, s.step)
 		f.hasList = f.hasList || inputsOf(s.step) != nil && s.shows("list")
@@ -62,11 +61,29 @@ func (f *fifo) measure(chapter []*sheet) (w, h float64) {
 			}
 		}
 	}
-	f.hasKnown = fullest.shows("knownObjects")
-	f.setColumns(fullest)
-	h = fullest.room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*usualFIFORow
+	f.orderRows()
+	f.hasKnown = chapter[0].shows("knownObjects")
+	f.setColumns(chapter[0])
+	h = chapter[0].room.H - f.queue.H + pad + float64(max(2, len(f.shared.texts)))*usualFIFORow
 	f.mostRows = 0 // the room can still change
-	return 2*(f.cardW+columnGap) + queueKeyW + float64(f.mostDeltas)*f.deltaW + pad, h
+	return 2*(f.cardW+columnGap) + f.queueWidth(), h
+}
+
+// queueWidth returns the width that the FIFO needs. More than two deltas of a key do without their tokens.
+func (f *fifo) queueWidth() float64 {
+	return queueKeyW + max(f.deltaW, min(float64(f.mostDeltas), 2.2)*twoLineDeltaW) + pad
+}
+
+// orderRows starts with the order of the first queue, and moves a row only when a later queue needs that.
+func (f *fifo) orderRows() {
+	if i := slices.IndexFunc(f.chapter, func(s *sheet) bool { return contents(s.state) != nil }); i >= 0 {
+		f.shared.texts = inQueueOrder(f.shared.texts, f.chapter[i].state)
+	}
+	rows := f.shared.texts
+	for _, s := range f.chapter {
+		rows = inQueueOrder(rows, s.state)
+		f.orders = append(f.orders, rows)
+	}
 }
 
 // cardName returns the name on a key's card, or "" if its token has the whole name.
@@ -79,14 +96,14 @@ func (s *sheet) cardName(key trace.ID) string {
 
 // setColumns shares the room. Cards lose their names if too little of a name would remain.
 func (f *fifo) setColumns(s *sheet) {
-	const narrowestCard, narrowestNamed, usualCard = 72.0, 124.0, 132.0
+	const narrowestCard, narrowestNamed, usualCard = 74.0, 124.0, 132.0
 	columns := 0.0
 	for _, isShown := range []bool{f.hasList, f.hasKnown} {
 		if isShown {
 			columns++
 		}
 	}
-	queueW := queueKeyW + max(f.deltaW, float64(min(f.mostDeltas, 3))*twoLineDeltaW) + pad
+	queueW := f.queueWidth()
 	if !s.shows("fifo") {
 		queueW = 0
 	}
@@ -121,6 +138,11 @@ func (f *fifo) setColumns(s *sheet) {
 // rows returns the keys of a sheet from top to bottom.
 func (f *fifo) rows(s *sheet) []string {
 	rows := f.shared
+	for i, order := range f.orders {
+		if f.chapter[i].state.Seq <= s.step.Prev.Seq {
+			rows.texts = order
+		}
+	}
 	if rows.isShort || len(rows.texts) > f.mostRows {
 		rows = keyList{most: f.mostRows}
 		addNews(&rows, s.step)
@@ -157,7 +179,7 @@ func (f *fifo) paint(s *sheet) {
 		waiter := fifoRow{fifo: f, y: f.queue.Y + pad/3 + f.rowH/2}.cell(f.queue.Inset(layout.Even(pad, 0)))
 		s.plate(waiter, waiter.H/2, plate{lit: true, dashed: true})
 		note(f.queue, "closeup.fifo.waiting")
-	case isBlank:
+	case isBlank && s.isEnd():
 		note(f.queue, "closeup.empty")
 	}
 	s.paragraph(layout.Rect{Y: f.queue.Bottom() + 2, W: s.room.W}, f.footer(s, rows)...)
@@ -172,8 +194,11 @@ func (f *fifo) headings(s *sheet, input fifoInput) {
 		switch {
 		case input.method == methodReplace:
 			message = "closeup.fifo.list"
+		case input.method == methodResync:
+			message = "closeup.fifo.resync"
 		case len(input.objects) == 0:
 			message = "closeup.fifo.call"
+			input.method = cmp.Or(input.method, s.directCall().Method)
 		}
 		if f.hasKnown {
 			room = knownX - 4
@@ -220,16 +245,18 @@ func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
 	for _, item := range s.state.Store.Items {
 		undrawn[item.Key] = true
 	}
-	ids := keyIDs(s.step, rows)
+	ids, deltas := keyIDs(s.step, rows), s.deltasByKey()
 	var drawn []trace.ID
 	for _, name := range rows {
-		if key, isKnown := ids[name]; isKnown || name == "" {
-			delete(undrawn, key)
+		key := ids[name]
+		if object, _, _ := s.stored(key); deltas[key] != nil || object != 0 || hasKey(s.input().objects, key) {
 			drawn = append(drawn, key)
 		}
+		delete(undrawn, key)
 	}
 	say(len(undrawn) > 0, "closeup.more.keys", "n", draw.Number(len(undrawn)))
 	if f.isNameless {
+		slices.Sort(drawn)
 		sentences = append(sentences, s.legend(drawn)...)
 	}
 	return sentences

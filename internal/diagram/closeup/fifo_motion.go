@@ -1,6 +1,7 @@
 package closeup
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -11,7 +12,10 @@ import (
 
 // play queues one delta after another, as the FIFO does. The writes of one transaction reach knownObjects together.
 func (f *fifo) play(m *motion) {
-	const textH = 20 // of a card; a token passes between the texts of two rows
+	textH := 18.0 // of a card; a token passes between the texts of two rows
+	if max(f.list.W, f.known.W) < f.cardW || f.queue.W < queueKeyW+float64(f.mostDeltas)*(f.deltaW+pad/2) {
+		textH = 29
+	}
 	m.Token = max(pad, min(TokenSize, f.rowH-textH, f.gap-4))
 	rows, played := f.rows(m.shown), 0
 	for i, e := range m.events {
@@ -39,7 +43,12 @@ func (f *fifo) play(m *motion) {
 		for _, e := range m.events[i:end] {
 			legs = append(legs, f.legs(m.shown, after, e, input, before[e.Key])...)
 		}
-		m.bring(after, legs...)
+		startsRow := e.Op == trace.FIFOPush && before[e.Key] == nil // no label has to make room
+		if train := route(m.shown, after, legs); startsRow && train != nil {
+			m.show(after, m.Travel(train[0].Trip, m.End))
+		} else {
+			m.bring(after, legs...)
+		}
 		if e.Op == trace.FIFOBegin {
 			m.End += diagram.SettleMs / 2
 		}
@@ -58,7 +67,9 @@ func (f *fifo) legs(before, after *sheet, e trace.Event, input fifoInput, earlie
 			legs = append(legs, f.arrival(after, deltas[ref.Key], input))
 		}
 	case trace.FIFOPush:
-		if after.state.Structure.Call.Method != "Pop" { // ErrRequeue leaves the deltas in their row
+		isRequeue := after.state.Structure.Call.Method == "Pop"
+		keepsObject := e.Replaces() && input.method == methodReplace // dedupDeltas
+		if !isRequeue && !keepsObject {
 			legs = append(legs, f.arrival(after, after.deltasByKey()[e.Key], input))
 		}
 	case trace.FIFOSkip:
@@ -67,8 +78,8 @@ func (f *fifo) legs(before, after *sheet, e trace.Event, input fifoInput, earlie
 	case trace.StorePut, trace.StoreDel:
 		i := slices.IndexFunc(earlier, func(d queued) bool { return d.position == 0 && !d.isDone && isWrittenBy(d.Delta, e) })
 		if i >= 0 {
-			from := before.places[deltaID(name, i)]
-			way := f.below(from, point(f.known.X+cardIndent/2, from.Y))
+			to := after.places[objectID(name)]
+			way := f.below(to.Y, before.places[deltaID(name, i)], to)
 			legs = append(legs, leg{token: after.deltaToken(earlier[i]), from: deltaID(name, i), to: objectID(name), way: way})
 		}
 	}
@@ -82,9 +93,9 @@ func isWrittenBy(d state.Delta, e trace.Event) bool {
 	return d.Object == e.Val
 }
 
-// below returns the way between two places of a row that passes below its labels.
-func (f *fifo) below(from, to layout.Point) []layout.Point {
-	return []layout.Point{from, point(from.X, from.Y+f.rowH/2), point(to.X, from.Y+f.rowH/2), to}
+// below returns the way between two places of the row at y that passes below its labels.
+func (f *fifo) below(y float64, from, to layout.Point) []layout.Point {
+	return slices.Compact([]layout.Point{from, point(from.X, y+f.rowH/2), point(to.X, y+f.rowH/2), to})
 }
 
 // arrival returns the trip of a key's newest delta. Its object comes from the list, from knownObjects, or, for the
@@ -96,18 +107,18 @@ func (f *fifo) arrival(s *sheet, deltas []queued, input fifoInput) leg {
 	last := len(deltas) - 1
 	name := s.state.Text(deltas[last].Key)
 	l := leg{token: s.deltaToken(deltas[last]), from: listedID(name), to: deltaID(name, last)}
-	to := s.places[l.to]
+	to, y := s.places[l.to], s.places[entranceID(name)].Y
 	switch {
 	case deltas[last].Unknown && last > 0:
 		l.from = deltaID(name, last-1)
-		l.way = f.below(s.places[l.from], to)
+		l.way = f.below(y, cmp.Or(s.places[l.from], to), to)
 	case isFromKnown(deltas[last].Delta, input):
 		l.from = objectID(name)
-		l.way = []layout.Point{point(f.known.Right()+pad, to.Y), to}
+		l.way = []layout.Point{point(f.known.Right()+pad, y), point(to.X, y)}
 	case last > 0:
-		l.way = f.below(point(f.list.Right()+f.gap/2, to.Y), to)
+		l.way = f.below(y, point(f.list.Right()+f.gap/2, y), to)
 	default:
-		l.way = append(f.wayIn(to.Y), to)
+		l.way = append(f.wayIn(y), point(to.X, y))
 		l.way[0].X += pad
 	}
 	return l

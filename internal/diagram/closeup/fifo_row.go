@@ -100,6 +100,8 @@ func (r fifoRow) paintListed() {
 		r.remark(r.list, draw.Run{}, draw.Run{Text: r.s.Msg("closeup.fifo.unlisted"), Bold: true, Ink: draw.Err})
 	case r.input.method == methodResync && r.count(trace.FIFOSkip) > 0:
 		r.remark(r.list, draw.Bold(r.s.Msg("closeup.fifo.skipped")), r.say("closeup.fifo.queued"))
+	case r.count(trace.StorePut)+r.count(trace.StoreDel) > 0 && r.s.directCall().Method == "Pop":
+		r.remark(r.list, draw.Bold("process"), r.say("closeup.fifo.applies"))
 	}
 }
 
@@ -157,6 +159,9 @@ func (r fifoRow) paintKnown() {
 func deltaType(d queued) string { return trace.DeltaNames[min(int(d.Type), len(trace.DeltaNames)-1)] }
 
 func (s *sheet) deltaNote(d queued) string {
+	if d.Type == trace.DeltaSyncAll {
+		return s.Msg("closeup.fifo.all")
+	}
 	if d.Unknown {
 		return s.Msg("closeup.fifo.tombstone", "rv", s.version(d.Object))
 	}
@@ -257,14 +262,14 @@ func (r fifoRow) paintDelta(i int, cell layout.Rect) {
 		look.edge = draw.Err
 	}
 	note := r.s.deltaNote(d)
-	if max(r.s.cardWidth(deltaType(d), ""), r.s.cardWidth("", note)) <= cell.W {
+	if r.s.cardWidth("", note) > cell.W {
+		note = r.s.version(d.Object)
+	}
+	if r.s.cardWidth(deltaType(d), "") <= cell.W {
 		r.s.card(id, cell, look, r.s.deltaToken(d), deltaType(d), note)
 		return
 	}
-	if r.s.width(draw.Regular(note)) > cell.W {
-		note = r.s.version(d.Object)
-	}
-	r.s.places[id] = cell.Centre()
+	r.s.places[id] = point(cell.Centre().X, r.y+r.rowH/2)
 	r.s.As(id, func() { // the row says which object it is
 		r.s.plate(cell, 6, look)
 		r.remark(cell.Inset(layout.Even(-4, 0)), draw.Bold(deltaType(d)), draw.Inked(note, draw.Text2))

@@ -1,7 +1,6 @@
 package closeup
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -10,18 +9,16 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
-	"github.com/informerscope/informerscope/wasm/text"
 )
 
 // indexer draws an Indexer as arrows from each value to its keys, and from each key to its object.
 type indexer struct {
 	chapter              []*sheet
 	nameW, valueW, cardW float64 // of the widest, px
-	pathW                float64
+	pathW, keyW          float64
 	fullest              float64 // the most rows in one step
 
-	footerH float64
-	shared  *indexSlots // of the whole chapter; nil until the first paint
+	shared *indexSlots // of the whole chapter; nil until the first paint
 
 	pending []trace.Event // in the phase objectsWritten, the change that the indices do not show yet
 }
@@ -53,7 +50,8 @@ func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 	for i, s := range chapter {
 		slots := slotsOf(chapter[i:i+1], maxObjects)
 		for name, key := range keyIDs(s.step, slots.objects) {
-			x.cardW = max(x.cardW, s.cardWidth(name, objectNote(s, key)))
+			x.cardW = max(x.cardW, s.cardWidth(name, objectNote(s, key, narrowW/2)))
+			x.keyW = max(x.keyW, s.cardWidth(name, ""))
 		}
 		for _, in := range slots.indices {
 			x.nameW = max(x.nameW, s.width(draw.Bold(in.Name)))
@@ -78,27 +76,30 @@ func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 // slots returns the slots of a sheet's step. Steps share them, unless that would leave large gaps.
 func (x *indexer) slots(s *sheet) *indexSlots {
 	const widestGap = 2 // rows
-	forms := indexForms
-	if s.isNarrow() {
-		forms = forms[:len(forms)-1]
-	}
-	fitted := func(steps ...*sheet) *indexSlots {
-		h := s.room.H - 2*indexPadY - x.footerH
-		slots := slotsOf(steps, max(1, min(maxObjects, int((h-lineH)/lowestCardRow))))
-		slots.fit(forms, h)
-		return slots
-	}
 	if x.shared == nil {
-		x.footerH = lineH
-		for _, step := range slices.Concat(x.chapter, x.chapter) { // a higher footer can leave out more
-			x.footerH = max(x.footerH, s.paragraphHeight(s.room.W-2*pad, indexFooter(step, fitted(step))...))
-		}
-		x.shared = fitted(x.chapter...)
+		x.shared = fittedSlots(x.chapter...)
 	}
 	if rows, _ := x.shared.extent(indexForms[0]); rows <= x.fullest+widestGap && !x.shared.isShort {
 		return x.shared
 	}
-	return fitted(s.still())
+	return fittedSlots(s.still())
+}
+
+// fittedSlots returns the slots of some steps that fit above their footers.
+func fittedSlots(steps ...*sheet) *indexSlots {
+	room := steps[0].room.Inset(layout.Even(pad, indexPadY))
+	for footerH := lineH; ; {
+		h := room.H - footerH
+		slots := slotsOf(steps, max(1, min(maxObjects, int((h-lineH)/lowestCardRow))))
+		slots.fit(h, steps[0].isNarrow())
+		slots.footerH = footerH
+		for _, s := range steps {
+			footerH = max(footerH, s.paragraphHeight(room.W, indexFooter(s, slots)...))
+		}
+		if footerH == slots.footerH {
+			return slots
+		}
+	}
 }
 
 // indexPainter paints one sheet.
@@ -121,7 +122,7 @@ func (x *indexer) paint(s *sheet) {
 	}
 	s.frame(s.room, flow.InformerBox)
 	body := s.room.Inset(layout.Even(pad, indexPadY))
-	body.H -= x.footerH
+	body.H -= p.footerH
 	x.setColumns(&p, body)
 	if s.shows("items") {
 		p.items()
@@ -132,7 +133,7 @@ func (x *indexer) paint(s *sheet) {
 	footer := indexFooter(s, p.indexSlots)
 	withHint := append(slices.Clip(footer), s.say("closeup.index.select"))
 	canSelect := s.view.Lookups && len(s.state.Index) > 0 && s.shows("indices")
-	if canSelect && s.paragraphHeight(body.W, withHint...) <= x.footerH {
+	if canSelect && s.paragraphHeight(body.W, withHint...) <= p.footerH {
 		footer = withHint
 	}
 	s.paragraph(layout.Rect{X: body.X, Y: body.Bottom(), W: body.W}, footer...)
@@ -149,11 +150,11 @@ func (x *indexer) setColumns(p *indexPainter, body layout.Rect) {
 		body = body.Inset(layout.Insets{Left: min(x.nameW, body.W/6) + pad/2})
 	}
 	columns := p.widestRow()
-	if p.isShort {
+	if p.lacksObjects {
 		columns++ // for the count
 	}
 	keysW := float64(min(columns, max(2, int(body.W/4/lowestKeyRow)))) * lowestKeyRow
-	cardW := x.cardW
+	cardW := min(x.cardW, max(x.keyW, body.W/3, body.W*0.8-keysW-x.valueW)) // a note can go below its name
 	if !p.shows("items") {
 		cardW = body.W / 4
 	}
@@ -167,96 +168,17 @@ func (x *indexer) setColumns(p *indexPainter, body layout.Rect) {
 	p.cards.X = body.Right() - p.cards.W
 }
 
-func objectID(key string) string { return "obj:store:" + key }
-
-// items paints a card for each object.
-func (p *indexPainter) items() {
-	const highestRow, highestCard = 62.0, 38.0
-	p.title(point(p.cards.X, p.cards.Y+lineH/2), p.cards.W, "closeup.items", "kind", p.brief(p.state.Kind())).Zone = "store"
-	room := p.cards.Inset(layout.Insets{Top: lineH})
-	rowH := min(highestRow, room.H/float64(max(1, len(p.objects))))
-	top := room.Y + min(2*lineH, (room.H-rowH*float64(len(p.objects)))/2)
-	for i, name := range p.objects {
-		key := p.ids[name]
-		object, exists, written := p.stored(key)
-		if object == 0 {
-			continue
-		}
-		h := min(highestCard, rowH-2)
-		r := layout.Rect{X: room.X, Y: top + float64(i)*rowH + (rowH-h)/2, W: room.W, H: h}
-		token := p.step.Object(key)
-		token.Crossed = !exists
-		isReturned := p.query.Returned(key) && p.phase == 0 || hasKey(p.directCall().Returned, key)
-		look := plate{lit: isReturned || written && exists && p.showsWrites(), dashed: !exists}
-		if item, _ := p.state.Store.Get(key); !exists || item.Touched {
-			look.edge = draw.Err
-		}
-		p.card(objectID(name), r, look, token, draw.Plain(name), objectNote(p.sheet, key))
-	}
-}
-
-// showsWrites reports whether the step's writes are highlighted. A lookup comes first, and filling an empty store
-// would highlight everything.
-func (p *indexPainter) showsWrites() bool {
-	return !p.query.Shown && (len(p.step.Prev.Store.Items) > 0 || len(p.step.State.Store.Items) == 1)
-}
-
-// objectNote returns an object's version, and the index values that its key does not show.
-func objectNote(s *sheet, key trace.ID) string {
-	const mostValues = 3
-	item, exists := s.state.Store.Get(key)
-	switch query := s.lookup(); {
-	case !exists:
-		return s.Msg("stage.removed")
-	case item.Touched:
-		return s.Msg("diagram.mutated")
-	case query.Tested(key) && query.Selector != "" && s.phase == 0:
-		verdict := "lookup.mismatch"
-		if query.Returned(key) {
-			verdict = "lookup.match"
-		}
-		return strings.TrimSpace(draw.Plain(query.Labels(item)) + "  " + s.Msg(verdict))
-	}
-	indexed := s.state
-	if last, _ := s.step.State.Store.Get(key); last.Object == item.Object { // its entries can still be on their way
-		indexed = s.step.State
-	}
-	var values []string
-	for _, in := range indexed.Indexers {
-		first := len(values)
-		for _, p := range indexed.Index {
-			value, isOwn := strings.CutPrefix(p.Name, in.Name+"=")
-			isInKey := strings.HasPrefix(in.Path, ".metadata.name")
-			if isOwn && !isInKey && slices.Contains(p.Keys, key) {
-				values = append(values, shortValue(value))
-			}
-		}
-		slices.Sort(values[first:])
-	}
-	if len(values) > mostValues {
-		values = append(values[:mostValues], "…")
-	}
-	return strings.TrimSpace(s.version(item.Object) + "  " + strings.Join(values, ", "))
-}
-
-func shownValue(value string) string { return cmp.Or(text.Visible(value), `""`) }
-
-// shortValue leaves out the registry or folder of a long value.
-func shortValue(value string) string {
-	const longest = 20 // bytes
-	if len(value) > longest {
-		value = LastElement(value)
-	}
-	return shownValue(value)
-}
-
 // indexFooter returns the step's call with its outcome, and counts what has no slot.
 func indexFooter(s *sheet, slots *indexSlots) (sentences [][]draw.Run) {
 	if query := s.lookup(); query.Shown {
-		sentences = append(sentences, rich("*"+query.Call(s.brief)+"*"))
-		if s.phase == 0 {
-			sentences = append(sentences, rich(query.Outcome(s.Msg)))
+		sentence := "*" + query.Call(s.brief) + "* "
+		if len(query.Computed) > 0 {
+			sentence += s.Msg("closeup.index.computes", "values", s.brief(strings.Join(query.Computed, ", ")))
 		}
+		if s.phase == 0 {
+			sentence += query.Outcome(s.Msg)
+		}
+		sentences = append(sentences, rich(sentence))
 	} else {
 		sentences = s.callSentences()
 	}

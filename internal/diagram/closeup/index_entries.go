@@ -115,21 +115,20 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 	pill := layout.Rect{X: p.values.X, Y: top + (p.form.rowsOf(e)*p.rowH-h)/2, W: p.values.W, H: h}
 	from := point(pill.Right(), pill.Centre().Y)
 	isRead := slices.Contains(p.query.entries(), e.name)
-	keys, undrawn := e.keys, len(p.posting(e.name))
-	if columns := int(p.keys.W / lowestKeyRow); !p.form.rowPerKey && max(len(keys), undrawn) > columns {
-		keys = p.changedFirst(e)[:min(len(keys), columns-1)]
+	at := point(p.keys.X+lowestKeyRow/2, top+p.rowH/2)
+	keys, undrawn := p.drawnKeys(e)
+	if undrawn > 0 {
+		count := draw.Inked("+"+draw.Number(undrawn), draw.Text2)
+		p.label(point(p.keys.X+lowestKeyRow-1, at.Y), draw.End, p.width(count), count)
+		at.X += lowestKeyRow
 	}
 	var hasKeys, gained, lost bool
-	at := point(p.keys.X+lowestKeyRow/2, top+p.rowH/2)
 	for _, name := range keys {
 		key := p.ids[name]
 		isIn, changed := p.membership(e.name, key)
 		hasKeys = hasKeys || isIn
 		gained = gained || isIn && changed && p.showsWrites()
 		lost = lost || !isIn && changed
-		if slices.Contains(p.posting(e.name), key) {
-			undrawn--
-		}
 		token := p.step.Object(key)
 		token.IsKey, token.Hollow = true, !isIn
 		if isIn || changed {
@@ -137,19 +136,14 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		}
 		if isIn {
 			p.arrows(e.name, name, from, isRead, changed && p.showsWrites())
+		} else if changed && p.form.rowPerKey {
+			p.pointer("", from, point(p.keys.X-2, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
 		}
 		if p.form.rowPerKey {
 			at.Y += p.rowH
 		} else {
 			at.X += lowestKeyRow
 		}
-	}
-	if undrawn > 0 {
-		count := draw.Inked("+"+draw.Number(undrawn), draw.Text2)
-		if p.form.rowPerKey {
-			at = point(at.X+lowestKeyRow, at.Y-p.rowH+pad)
-		}
-		p.label(point(at.X-TokenSize/2, at.Y), draw.Start, p.width(count), count)
 	}
 	exists := hasKeys || undrawn > 0
 	if exists && !p.form.rowPerKey {
@@ -165,18 +159,33 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 	p.value(e, pill, plate{lit: isRead || gained || exists && p.isNamed(e), dashed: !exists})
 }
 
-// changedFirst returns the keys of an entry, starting with those that the step writes.
-func (p *indexPainter) changedFirst(e entrySlot) []string {
-	var changed, others []string
-	end := p.still()
-	for _, name := range e.keys {
-		if _, _, written := end.stored(p.ids[name]); written {
-			changed = append(changed, name)
-		} else {
-			others = append(others, name)
+// drawnKeys returns the keys that fit in an entry's row, and the number of the others. The keys that the step writes
+// stay.
+func (p *indexPainter) drawnKeys(e entrySlot) (keys []string, undrawn int) {
+	members := p.posting(e.name)
+	columns := int(p.keys.W / lowestKeyRow)
+	if p.lacksObjects || len(e.keys) > columns {
+		columns-- // for the count
+	}
+	keys = e.keys
+	if !p.form.rowPerKey && len(keys) > columns {
+		var written, others []string
+		for _, name := range keys {
+			if _, _, isWritten := p.still().stored(p.ids[name]); isWritten {
+				written = append(written, name)
+			} else {
+				others = append(others, name)
+			}
+		}
+		keys = append(others, written...)[len(keys)-columns:]
+	}
+	undrawn = len(members)
+	for _, name := range keys {
+		if slices.Contains(members, p.ids[name]) {
+			undrawn--
 		}
 	}
-	return append(changed, others...)
+	return keys, undrawn
 }
 
 // isNamed reports whether the step's subject names a value, or ListIndexFuncValues returned it.
@@ -204,7 +213,7 @@ func (p *indexPainter) indexArrow(id string, from, to layout.Point, ink draw.Ink
 	if isStrong {
 		p.pointer(id, from, to, ink, 2.5)
 	} else {
-		p.pointer(id, from, to, ink, 1.5).StrokeAlpha = 0.3
+		p.pointer(id, from, to, ink, 1.5).StrokeAlpha = 0.4
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 const (
 	lowestKeyRow  = TokenSize + 2
 	usualKeyRow   = 36.0
-	highestKeyRow = 48.0
+	highestKeyRow = 56.0
 	lowestCardRow = 34.0
 )
 
@@ -32,8 +32,11 @@ var indexForms = []indexForm{{true, 2}, {false, 2}, {false, 1}, {false, 0}}
 type indexSlots struct {
 	objects []string
 	indices []indexSlot
-	isShort bool // something has no place
 	form    indexForm
+	footerH float64
+
+	isShort      bool // something has no place
+	lacksObjects bool
 }
 
 type indexSlot struct {
@@ -70,7 +73,7 @@ func slotsOf(steps []*sheet, n int) *indexSlots {
 		}
 	}
 	slices.Sort(objects.texts)
-	slots := &indexSlots{objects: objects.texts, isShort: objects.isShort}
+	slots := &indexSlots{objects: objects.texts, isShort: objects.isShort, lacksObjects: objects.isShort}
 	for _, s := range steps {
 		if s.shows("indices") {
 			slots.addEntries(s)
@@ -162,7 +165,14 @@ func (x *indexSlots) widestRow() (keys int) {
 }
 
 // fit chooses the first form that fits in a height. If none does, it leaves entries out.
-func (x *indexSlots) fit(forms []indexForm, h float64) {
+func (x *indexSlots) fit(h float64, isNarrow bool) {
+	forms := indexForms
+	if isNarrow {
+		forms = forms[:len(forms)-1]
+	}
+	if x.lacksObjects { // a row of keys can count them
+		forms = forms[1:]
+	}
 	fits := func() bool {
 		rows, headings := x.extent(x.form)
 		return headings+rows*lowestKeyRow <= h

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/kindname"
 	"github.com/informerscope/informerscope/internal/lookup"
 	"github.com/informerscope/informerscope/internal/objectfields"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -76,13 +77,19 @@ func (l Lookup) Call(brief func(string) string) string {
 	if len(l.Found) > 0 && brief(l.Value) != value {
 		value = brief(LastElement(l.Value))
 	}
-	return lookup.Query{Method: l.Method, Index: brief(l.Index), Value: value, Selector: draw.Plain(l.Selector)}.String()
+	if l.Method == trace.LookupObject {
+		value = brief(l.s.Text(l.Key))
+	}
+	query := lookup.Query{Method: l.Method, Index: brief(l.Index), Value: value, Selector: draw.Plain(l.Selector)}
+	return kindname.InListerCall(query.String(), l.s.Kind())
 }
 
 // Outcome says what the call returned, and how many objects it examined.
 func (l Lookup) Outcome(say func(key string, args ...string) string) string {
 	returned, examined := "lookup.objects", "lookup.examined"
 	switch {
+	case l.Method == trace.LookupIndexers:
+		return say("closeup.index.functions", "n", draw.Number(len(l.Values)))
 	case l.IsScan():
 		examined = "lookup.scanned"
 	case l.NoIndex && l.Method == trace.LookupValues:

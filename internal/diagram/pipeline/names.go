@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,6 +27,14 @@ func sharedNamespace(steps ...Step) string {
 		}
 		for i := range s.Keys {
 			meet(s.Keys[i].ID)
+		}
+		if s.Structure.Name != "" { // it has no API server, which would have every key
+			for _, tray := range s.FIFO.Trays {
+				meet(tray.Key)
+			}
+			for _, ref := range slices.Concat(s.Structure.Waker.Args, s.Structure.Call.Args) {
+				meet(ref.Key)
+			}
 		}
 		for _, items := range [][]state.Item{s.Store.Items, s.Server.Objects.Items, s.Refl.Collected.Items} {
 			for _, item := range items {

@@ -71,6 +71,7 @@ func (p *painter) informerTracks(y float64, hasQueue bool) layout.Point {
 	p.track(point(fork.X-p.m.token, y), fork, point(fork.X, across), point(top.X, across), top)
 	p.branch(top, StorePart, IndexPart)
 	p.chevron(point(top.X, top.Y+2), draw.Down)
+	p.nameProcessLoop(point(max(fork.X, top.X)+p.m.gutter/2, across), point(min(fork.X, top.X)-p.m.gutter/2, across))
 	p.readsLine(top.X)
 	if p.nodes[HandlersPart] == nil {
 		return point(fork.X-p.m.token/2, y)
@@ -128,6 +129,7 @@ func (p *painter) downwardTrack() {
 	top := point(x, p.first(ServerPart, InformerBox, closedInformer, QueueBox).Y+p.m.gutter/2)
 	p.branch(top, ServerPart, ReflectorPart, FIFOPart, StorePart, IndexPart, closedQueue)
 	p.branch(top, handlerParts[:]...)
+	p.processLoopInHeading()
 	informer, queue := p.first(InformerBox, closedInformer), p.first(QueueBox, closedQueue)
 	p.stop(callerPlace, point(x, max(top.Y, informer.Bottom()-p.m.gutter/2)))
 	if p.v.Plan == Store {
