@@ -137,7 +137,7 @@ var unwritten = []struct {
 	{trace.QueueShut, "drain", "ShutDownWithDrain"},
 	{trace.HandlerDel, "listener", "RemoveEventHandler"},
 	{trace.FIFOTransform, "fifo", "SetTransform"},
-	{trace.StoreTouch, "store", "pod.Spec.NodeName = …"},
+	{trace.StoreTouch, "store", "obj.Spec.NodeName = …"},
 	{trace.Step, "add-index", "AddIndexers"},
 }
 

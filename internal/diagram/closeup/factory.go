@@ -290,7 +290,7 @@ func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []st
 			s.Path(diagram.Rounded(way...), draw.Text2, 1.5)
 			s.Arrow(out.X, out.Y, towards, draw.Text, 6)
 		}
-		s.plate(card, 6, plate{lit: isNews})
+		s.plate(card, 6, plate{lit: isNews}).Part = "handler " + name
 		if hasHandler && callCount(l) > 0 {
 			s.token(id, noteToken(s, l.Hand), at)
 			method := methodOf(s, l.Hand)

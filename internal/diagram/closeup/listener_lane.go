@@ -1,6 +1,8 @@
 package closeup
 
 import (
+	"cmp"
+	"math"
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -15,7 +17,7 @@ import (
 func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	frame := s.frame(at.Rect, flow.InformerBox)
 	frame.Part = "handler " + l.Name
-	pop := layout.Rect{X: at.X + at.W*0.32, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
+	pop := layout.Rect{X: at.X + at.W*0.33, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
 	run := pop
 	run.W = at.W * 0.35
 	if at.isNarrow {
@@ -69,7 +71,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	case at.isNarrow:
 		s.label(point(heading.X, heading.Y+16), draw.Start, room, append([]draw.Run{buffer, draw.Regular(" ")}, count...)...)
 	default:
-		room = hub.X - 76 - heading.X
+		room = hub.X - 82 - heading.X
 		x := hub.X + 116
 		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles")} {
 			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
@@ -115,7 +117,7 @@ func (c *listeners) paintCall(s *sheet, box layout.Rect, at layout.Point, l *sta
 	case takes == 0:
 		s.label(point(x, y), draw.Start, room, s.say("listener.busy")...)
 	default:
-		share := min(1, float64(s.now-began)/float64(takes))
+		share := min(1, float64(cmp.Or(s.state.CrashedAt, s.now)-began)/float64(takes))
 		s.Box(x, y-3, room-4, 6, 3, draw.Line, draw.None, 0)
 		s.Box(x, y-3, max(6, (room-4)*share), 6, 3, draw.Proc, draw.None, 0)
 	}
@@ -185,11 +187,12 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 		}
 		for n, hand := range hands {
 			diagram.PaintTrack(&s.rails, trackW, hub, centre)
-			beside := point(centre.X+17, centre.Y+float64(2*n+1-len(hands))*7)
+			y := centre.Y + float64(2*n+1-len(hands))*7
+			away := max(17, math.Abs(offset.Y)*0.65) // a token that turns with the ring passes it
 			if offset.X > 0 {
-				s.label(beside, draw.Start, at.W, draw.Bold("‹ "+s.Msg(hand)))
+				s.label(point(centre.X+away, y), draw.Start, at.W, draw.Bold("‹ "+s.Msg(hand)))
 			} else {
-				s.label(point(centre.X-17, beside.Y), draw.End, at.W, draw.Bold(s.Msg(hand)+" ›"))
+				s.label(point(centre.X-away, y), draw.End, at.W, draw.Bold(s.Msg(hand)+" ›"))
 			}
 		}
 	}

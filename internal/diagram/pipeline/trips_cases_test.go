@@ -83,9 +83,14 @@ func TestAnIndexOfTheHeapBelongsToItsSlot(t *testing.T) {
 
 func TestTheRingBufferIsDrawnInEveryRoom(t *testing.T) {
 	for room := range rooms {
-		m := lastMotion(t, room, Store, "engines: atomic\nchannels: on\nhandlers: fast=observe slow=5s\n",
+		m := lastMotion(t, room, "listener", "engines: atomic\nchannels: on\nhandlers: fast=observe slow=5s\n",
 			"start; run until idle; create default/ep-1; run until idle | update default/ep-1 x7; run until idle")
-		notifications, _ := tally(m.still, handlerParts[1])
+		notifications := 0
+		for _, s := range m.still.Shapes {
+			if strings.Contains(s.ID, ":slow") && diagram.IsBody(&s) {
+				notifications++
+			}
+		}
 		if notifications != 8 || !strings.Contains(draw.Lines(m.still.Shapes), "pendingNotifications") {
 			t.Errorf("%v px: %d of 8 notifications, or no ring", rooms[room].w, notifications)
 		}

@@ -62,6 +62,7 @@ func TestMechanismsFindTheirFigures(t *testing.T) {
 		"AddIfNotPresent": "add-if-not-present", "cache.ErrRequeue 源码": "err-requeue", "emitDeltaTypeReplaced": "emit-replaced",
 		"Replace without knownObjects": "replace-without-known", "delete an unknown key": "delete-unknown", "删除未知的 key": "delete-unknown",
 		"KeyOf": "key-of", "DeltaFIFO.GetByKey": "key-of", "GetIndexers": "index-by-object", "Index": "index-by-object", "ErrFIFOClosed": "pop-waits",
+		"NewListWatchFromClient": "list-watch", "WatchFunc": "list-watch", "WithCustomResyncConfig": "custom-resync", "custom resync period": "custom-resync",
 	} {
 		if !slices.ContainsFunc(Find(query).Hits, func(hit Hit) bool { return hit.Figure.ID == figure && hit.Func != nil }) {
 			t.Errorf("%q does not find %s", query, figure)

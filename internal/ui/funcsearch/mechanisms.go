@@ -10,7 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/upstream"
 )
 
-// mechanisms are the parts of DeltaFIFO that have a figure, but are not functions of the listed version.
+// mechanisms are the parts of client-go that have a figure, but are not listed functions. A method without a type is DeltaFIFO's.
 var mechanisms = []struct {
 	name           string
 	spellings      string // other than name; in lower case, each without spaces and punctuation
@@ -25,6 +25,8 @@ var mechanisms = []struct {
 	{"knownObjects", "", "replace-without-known", "Replace", 3},
 	{"DeltaFIFO.Delete", "unknownkey 未知key 不存在key", "delete-unknown", "Delete", 4},
 	{"DeltaFIFO.Get, GetByKey, List, ListKeys", "deltafifoget deltafifolist", "key-of", "KeyOf", 2},
+	{"ListWatch", "listfunc watchfunc listerwatcher", "list-watch", "Reflector.watch", 2},
+	{"WithCustomResyncConfig", "customresync 自定义resync", "custom-resync", "sharedInformerFactory.InformerFor", 2},
 }
 
 // findMechanisms returns the mechanisms that the words of a query mention.
@@ -36,6 +38,9 @@ func findMechanisms(words []string) (r Results) {
 			continue
 		}
 		place := Place{Func: upstream.Named(state.LoneFIFO + "." + m.method), Engine: sim.StructureEngine(state.LoneFIFO), Queue: sim.ClientGoQueue, Step: m.step}
+		if strings.Contains(m.method, ".") {
+			place.Func, place.Engine = upstream.Named(m.method), sim.Newest()
+		}
 		place.Figure, _ = figures.Find(m.figure)
 		r.Hits = append(r.Hits, Hit{Place: place, Mechanism: m.name})
 		r.Leads = r.Leads || slices.Contains(spellings, query)
