@@ -121,6 +121,12 @@ func TestExamplesOfTheReferenceCanBeRead(t *testing.T) {
 
 // withHeader is a file with a header line beside those that it needs.
 func withHeader(key, line string) string {
+	switch key {
+	case "structure":
+		return "id: x\n" + line + "\n\nPop\n"
+	case "known", "emit-replaced":
+		return loneFIFO + line + "\n\nPop\n"
+	}
 	text := ""
 	for _, other := range []string{"id: x", "engines: atomic"} {
 		if !strings.HasPrefix(other, key+":") {

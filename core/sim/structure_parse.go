@@ -198,7 +198,7 @@ func printCall(c Command, word func(string)) {
 // callLabel returns the label of a call's step, such as "Replace(a, c, d)".
 func (c Command) callLabel() string {
 	text, _, _ := strings.Cut(c.Text, "=")
-	words := strings.Fields(text)
+	words := strings.Fields(strings.ReplaceAll(" "+text, " default/", " "))
 	switch {
 	case c.Key != "":
 		words = []string{c.Key}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -75,7 +76,7 @@ func (o *oracles) check(s cli.Script, on []versions.Version, out io.Writer) (goo
 		say := func(verdict, more string) {
 			fmt.Fprintf(out, "%-5s %s  client-go %s%s\n", verdict, text.Visible(s.Name), v, more)
 		}
-		if why := versions.Skipped(l, sim.ClientGoQueue); why != "" { // and nothing is built for it
+		if why := cmp.Or(versions.Skipped(l, sim.ClientGoQueue), v.MissingCall(l)); why != "" { // and nothing is built for it
 			say("skip", ": "+text.Visible(why))
 			continue
 		}

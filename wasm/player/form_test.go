@@ -121,8 +121,9 @@ func TestAFormIsQuietAboutWhatItJustDid(t *testing.T) {
 // elsewhere are header keys without a form, and where they are said.
 var elsewhere = map[string]string{
 	"engines": "the menu of engines", "view": "the buttons of the view", "side": "the heading of the metrics",
-	"func":        "the listing's menu of functions",
-	"details":     "applies only to a control loop, which has no forms",
+	"func":      "the listing's menu of functions",
+	"details":   "applies only to a control loop, which has no forms",
+	"structure": "replaces the whole playground", "known": "needs a structure", "emit-replaced": "needs a structure",
 	"explanation": "what an exercise is, not its World",
 	"goal":        "what an exercise is, not its World", "allow": "what an exercise is, not its World",
 	"id": "names a file", "number": "names a lesson", "title": "names a lesson", "question": "names a lesson", "track": "places a lesson", "level": "places a lesson",

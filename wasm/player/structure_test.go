@@ -1,0 +1,34 @@
+package player
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/informerscope/informerscope/internal/viewname"
+)
+
+func TestALoneStructureCanBeForked(t *testing.T) {
+	p := opened("#s=delete-unknown&step=1")
+	fork, ok := p.whatIf()
+	if !ok {
+		t.Fatal("the figure cannot be forked")
+	}
+	p = opened(fork.String())
+	if verbs := offered(p); !slices.Contains(verbs, "Replace") || slices.Contains(verbs, "AddAfter") {
+		t.Errorf("the forms are %v", verbs)
+	}
+	for _, m := range []Msg{OpenForm{"Replace"}, FillIn{"objects", "x1 default/pod-b"}, Give{}, Write{"pop()"}, Give{}, Write{"Add x1 n1"}, Give{}} {
+		p.Update(noon, m)
+	}
+	const want = "F=[x1:[Replaced@3 Added@4] pod-a:[Deleted(DFSU)@1]]  S={pod-a@1 pod-b@2}"
+	for _, q := range []*Player{p, opened(p.Hash.String())} {
+		if got := q.Head.Line.Head().Line("F", "S"); got != want || q.Plan() != viewname.Replace {
+			t.Errorf("%s shows %s in the view %s, want %s", q.Hash, got, q.Plan(), want)
+		}
+	}
+	for _, a := range p.Playground().Groups[0].Actions {
+		if err := p.Head.World.Refuses(a.Command); err != nil {
+			t.Errorf("the button %s: %v", a.Label, err)
+		}
+	}
+}
