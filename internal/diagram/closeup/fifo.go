@@ -233,6 +233,7 @@ func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
 	}
 	lone, kind := s.state.Structure, s.brief(s.state.Kind())
 	say(lone.PopWaits && s.directCall().Method != "Pop", "closeup.fifo.waiting")
+	say(s.input().method == methodReplace && s.step.State.Refl.RV != "", "closeup.fifo.rv", "rv", s.brief(s.step.State.Refl.RV))
 	say(lone.Closed, "closeup.fifo.closed")
 	say(lone.Name != "" && !lone.EmitReplaced, "closeup.fifo.legacy")
 	say(s.view.Namespace != "", "closeup.kind.namespace", "kind", kind, "name", s.brief(s.view.Namespace))

@@ -200,7 +200,7 @@ func (p *indexPainter) value(e entrySlot, pill layout.Rect, look plate) {
 		look.edge = draw.Soft
 	}
 	if look.dashed {
-		id, run = "", draw.Inked(run.Text, draw.Text2)
+		id, run = "emptied:"+e.name, draw.Inked(run.Text, draw.Text2)
 	}
 	p.As(id, func() {
 		p.plate(pill, pill.H/2, look)

@@ -83,7 +83,11 @@ func closeUpStep(step Step, v View) closeup.Step {
 func drawCloseUp(f *closeup.Figure, step Step, v View) *Diagram {
 	whole := closeUpStep(*cmp.Or(v.Within, &step), v)
 	now := min(whole.Now, max(step.Now, step.State.At))
-	return &Diagram{Shapes: f.Paint(whole, step.State, now), W: f.W, H: f.H}
+	shapes := f.Paint(whole, step.State, now)
+	for i := 0; step.State.Crash != "" && i < len(shapes) && shapes[i].ID != "broken"; i++ {
+		turnGrey(shapes[i : i+1])
+	}
+	return &Diagram{Shapes: shapes, W: f.W, H: f.H}
 }
 
 func closeUpTrips(f *closeup.Figure, step Step, events []trace.Event, v View) []diagram.Move {

@@ -199,17 +199,20 @@ var grey = map[draw.Ink]draw.Ink{
 func (p *painter) greyIfEnded(part string, paint func()) {
 	first := len(p.Out)
 	paint()
-	if !p.ended() || part == ServerPart || part == footerPart {
-		return
+	if p.ended() && part != ServerPart && part != footerPart {
+		turnGrey(p.Out[first:])
 	}
+}
+
+func turnGrey(shapes []draw.Shape) {
 	fade := func(ink *draw.Ink) {
 		if ink.IsToken() {
 			*ink = draw.Text3
 		}
 		*ink = cmp.Or(grey[*ink], *ink)
 	}
-	for i := first; i < len(p.Out); i++ {
-		s := &p.Out[i]
+	for i := range shapes {
+		s := &shapes[i]
 		fade(&s.Fill)
 		fade(&s.Stroke)
 		fade(&s.Hatch)

@@ -11,11 +11,14 @@ import (
 // nameProcessLoop names the track from the FIFO to the Indexer, after a point at its right or before one at its
 // left. If parts take both places, the Informer's heading has the name.
 func (p *painter) nameProcessLoop(right, left layout.Point) {
+	if p.v.Plan != All {
+		return
+	}
 	name := []draw.Run{draw.Inked("‹ processLoop", draw.Text2)}
 	w, box := diagram.TextWidth(p.style.Size, name...), p.first(InformerBox)
 	for _, x := range []float64{right.X, left.X - w} {
 		r := layout.Rect{X: x, Y: right.Y - p.style.Size/2, W: w, H: p.style.Size}
-		isFree := box.X < r.X && r.Right() < box.Right()
+		isFree := box.X < r.X && r.Right() < box.Right() && r.Y > p.laneY(FIFOPart)+p.m.gutter/2
 		for _, n := range p.nodes {
 			isFree = isFree && (n.Content == nil || !n.Rect.Overlaps(r))
 		}
@@ -31,7 +34,7 @@ func (p *painter) nameProcessLoop(right, left layout.Point) {
 // processLoopInHeading writes what processLoop does after the Informer's title, unless other text is there.
 func (p *painter) processLoopInHeading() {
 	box := p.nodes[InformerBox]
-	if box == nil || p.nodes[FIFOPart] == nil {
+	if box == nil || p.v.Plan != All {
 		return
 	}
 	heading := layout.Rect{X: box.Rect.X, Y: box.Rect.Y, W: box.Rect.W, H: box.Pad.Top}
@@ -52,10 +55,10 @@ func (p *painter) processLoopInHeading() {
 // processLoopInCorner names the FIFO's exit in the bottom right corner of its part, unless a delta needs the room.
 func (p *painter) processLoopInCorner() {
 	name, fifo := draw.Inked("processLoop", draw.Text2), p.nodes[FIFOPart].Inner()
-	w := diagram.TextWidth(p.style.Size, name)
+	w := draw.Width([]draw.Run{name}, p.style.Size)
 	r := layout.Rect{X: fifo.Right() - w, Y: fifo.Bottom() - p.style.Size - 4, W: w, H: p.style.Size + 4}
 	covers := func(s draw.Shape) bool { return diagram.Bounds(&s).Overlaps(r) }
-	if !slices.ContainsFunc(p.v.Sizer.contents, covers) {
+	if w <= fifo.W+p.m.gutter/3 && !slices.ContainsFunc(p.v.Sizer.contents, covers) {
 		p.Words(r.Right(), r.Bottom()-4, p.style.Size, draw.End, draw.Text, name).Part = BoxMark
 	}
 }

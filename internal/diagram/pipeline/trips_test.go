@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/sim/simtest"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/viewname"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -79,7 +80,9 @@ func pipelineLessons(t *testing.T) (all []*scenarios.Lesson) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all = append(all, parsed(t, name, string(source)))
+		if l := parsed(t, name, string(source)); l.Structure() == "" { // only a close-up draws a lone structure
+			all = append(all, l)
+		}
 	}
 	return all
 }
@@ -100,7 +103,7 @@ func TestTokensOfEveryLessonKeepToTheirTracks(t *testing.T) {
 			continue
 		}
 		for _, engine := range l.Engines {
-			trips += checkMotion(t, l.ID+" on "+engine, l.View, stepsOf(t, l, engine))
+			trips += checkMotion(t, l.ID+" on "+engine, viewname.Around(l.View), stepsOf(t, l, engine))
 		}
 	}
 	if t.Logf("%d trips", trips); trips < 200 {
@@ -159,7 +162,7 @@ func TestAMotionStartsFromThePreviousStep(t *testing.T) {
 		}
 		steps := stepsOf(t, l, l.Engines[len(l.Engines)-1])
 		for room := range rooms {
-			v := viewIn(room, l.View, steps)
+			v := viewIn(room, viewname.Around(l.View), steps)
 			for n := 1; n < len(steps); n++ {
 				m := motionOf(steps[n], v)
 				if !m.startsWithATrip() {

@@ -30,15 +30,6 @@ func choose(all parts, step Step) (chosen parts, fault bool) {
 	return chosen, fault || failed
 }
 
-// chooseNamed is like choose for a close-up, which highlights what happened by itself.
-func chooseNamed(all parts, step Step) (chosen parts, fault bool) {
-	names, fault := strings.CutPrefix(step.Subject, "!")
-	for name := range strings.SplitSeq(names, ",") {
-		chosen = chosen.with(all.named(name))
-	}
-	return chosen, fault
-}
-
 // with adds the parts that are not listed yet.
 func (all parts) with(more parts) parts {
 	for _, p := range more {

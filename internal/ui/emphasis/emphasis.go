@@ -52,11 +52,14 @@ const (
 // Apply marks the subject of a step. It modifies shapes.
 func Apply(shapes []draw.Shape, step Step) Diagram {
 	all := findParts(shapes)
-	choose := choose
-	if len(shapes) > 0 && shapes[0].Part == closeup.Mark {
-		choose = chooseNamed
-	}
 	chosen, fault := choose(all, step)
+	if len(shapes) > 0 && shapes[0].Part == closeup.Mark {
+		all = all.withTitles(shapes)
+		if lit := highlights(shapes); lit != nil && !all.hasNamed(step.Subject) {
+			return Diagram{Shapes: shapes, Marks: lit, Tone: Tone(fault)}
+		}
+		chosen, fault = choose(all, step)
+	}
 	if len(chosen) == 0 {
 		return Diagram{Shapes: shapes}
 	}

@@ -28,6 +28,9 @@ func view(f *film.Film, n int, layout scene.Layout, lang string) scene.View {
 	v := scene.View{Plan: f.Lesson.View, Layout: layout, Text: text.For(lang).Text, Prev: f.Line.At(n - 1), Now: f.Run.Steps[n].At}
 	v.Detail.Base, v.Detail.Cap = f.Run.World.Ladder()
 	v.Detail.Asked = f.Run.Asks(n)
+	if own := f.Lesson.Items[n].View; own != "" {
+		v.Plan = own
+	}
 	return v
 }
 

@@ -78,6 +78,8 @@ func partOf(s *draw.Shape) (string, style) {
 		if where, key, _ := strings.Cut(rest, ":"); where == "server" || where == "store" {
 			return where + " " + key, token
 		}
+	case "lookup", "emptied":
+		return "index " + rest, token
 	case "base":
 		return "worker " + rest, label
 	case "broken":
