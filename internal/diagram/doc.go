@@ -9,5 +9,5 @@
 //  4. Paint. At returns the shapes of one frame, which any renderer can draw.
 //
 // Package pipeline is the graph of an informer and a workqueue, step by step. Package running is that graph in
-// continuous time. Package loop is the closed track of a whole controller.
+// continuous time. Package loop is the closed track of a whole controller. Package closeup draws one structure.
 package diagram

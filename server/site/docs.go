@@ -33,6 +33,7 @@ var docPages = []docPage{
 	{"troubleshooting", "guides/troubleshooting.md", ""},
 	{"diagram", "guides/diagram.md", ""},
 	{"source", "guides/source.md", ""},
+	{"close-ups", "guides/close-ups.md", ""},
 	{"control-loop", "guides/control-loop.md", ""},
 	{"changes", "guides/find-what-keeps-changing.md", ""},
 	{"why", "guides/why.md", ""},
