@@ -35,7 +35,7 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		{"dirty-and-processing", 1, "wide", "reconcile a in both processing", "idle"},
 		{"dirty-and-processing", 1, "embed", "reconcile a in both processing", "idle"},
 		{"gone-relist", 4, "embed", "connection restored compacted up to rv 60 ERROR the watch ends", "more"},
-		{"slow-handler", 3, "embed", "MODIFIED p1@15", ""},
+		{"slow-handler", 3, "embed", "Indexer has p1 @15", ""},
 		{"drain-leaves-work", 2, "wide", "ShutDownWithDrain", "returns at once"},
 		{"drain-leaves-work", 9, "wide", "ShutDownWithDrain returns at once", ""},
 		{"backoff-ladder", 5, "embed", "AddRateLimited(a): 40 ms Done(a)", ""},

@@ -48,7 +48,10 @@ func TestASmallEmbedDrawsEveryItemOfTheSubject(t *testing.T) {
 		{"s=two-fifos&step=5&engine=classic", "delta:", 4},
 		{"s=two-fifos&step=5&engine=atomic", "delta:", 4},
 		{"s=two-fifos&step=5&compare=all", "delta:", 12},
-		{"s=slow-handler&step=3", "note:slow:", 6}, // one running, five pending
+		{"s=slow-handler&step=3", "run:", 2},
+		{"s=slow-handler&step=3", "pop:slow", 1},
+		{"s=slow-handler&step=3", "slot:slow:", 4},
+		{"s=slow-handler&step=3&view=fifo", "note:slow:", 6}, // one running, five pending
 	} {
 		p := opened("#embed&"+c.link, Resized{W: 640, H: 360, BoxW: 632, BoxH: 240})
 		if got := len(shapesWith(p, c.prefix)); got != c.want {

@@ -64,7 +64,7 @@ func (c *factory) measure(chapter []*sheet) (w, h float64) {
 				c.callers[entry.Type] = withItem(c.callers[entry.Type], s.state.Recorder().ActorName(actor))
 			}
 			if entry.Resync != 0 || entry.Custom {
-				c.informerH = 100
+				c.informerH = 96
 			}
 		}
 		for _, kind := range c.kinds {
@@ -208,7 +208,7 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 	frame := s.frame(b.informer, flow.InformerBox)
 	frame.Part = "factory " + b.kind
 	status := s.say("factory.new")
-	footer := point(inside.X, inside.Y+rowY+TokenSize+13)
+	footer := point(inside.X, inside.Y+rowY+TokenSize+10)
 	if entry.Started {
 		status = s.say("factory.started")
 		s.track(source, in, out)

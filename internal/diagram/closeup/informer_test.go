@@ -70,7 +70,7 @@ func TestInformerCloseUpsShowTheirMechanism(t *testing.T) {
 		{watched, "start", "update a", `"10"`, `^a server:a>WATCH:a$`},
 		{watched, "refuse error(403)", "start", `error 403.WatchFunc.not called`, `^$`},
 	} {
-		for _, room := range [][2]float64{{880, 496}, {624, 252}, {374, 448}} {
+		for _, room := range [][2]float64{{880, 496}, {624, 252}, {624, 232}, {374, 448}} {
 			name := fmt.Sprint(c.header, ": ", c.step, room)
 			pic := lastInformerStep(t, c.header, room[0], room[1], c.before, c.step).Draw()
 			if got := informerLabels(pic); !regexp.MustCompile(c.labels).MatchString(got) {

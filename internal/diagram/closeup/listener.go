@@ -36,7 +36,7 @@ type lane struct {
 	layout.Rect
 	name              string
 	hasRing, isNarrow bool
-	spare             float64 // height beyond the least, px
+	spare             float64 // height beyond the usual, px
 }
 
 func (*listeners) exists(s *state.State) bool { return s.Recorder().HasPart("listener") }
@@ -56,7 +56,7 @@ func (c *listeners) measure(chapter []*sheet) (w, h float64) {
 		}
 	}
 	s := chapter[len(chapter)-1]
-	_, h = c.stack(s, c.names, 1, c.needsRing)
+	_, h = c.stack(s, c.names, 1, c.needsRing, 0)
 	return 600, max(h, plainLaneH) + s.paragraphHeight(min(600, s.view.W), c.legend(s)...)
 }
 
@@ -79,8 +79,8 @@ func (c *listeners) legend(s *sheet) [][]draw.Run {
 	return s.legend(keys)
 }
 
-// stack places lanes in columns, and returns their height.
-func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(string) bool) (lanes []lane, h float64) {
+// stack places lanes in columns, and returns their height. spare is added to each lane.
+func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(string) bool, spare float64) (lanes []lane, h float64) {
 	const gutter = 30
 	isNarrow := s.isNarrow() || columns > 1
 	left, tops := sourceW, [2]float64{1, 1}
@@ -90,9 +90,9 @@ func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(st
 	w := (s.room.W - 1 - left) / float64(columns)
 	for i, name := range names {
 		column := i % columns
-		l := lane{layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH}, name, hasRing(name), isNarrow, 0}
+		l := lane{layout.Rect{X: left + w*float64(column) + gutter, Y: tops[column], W: w - gutter, H: plainLaneH + spare}, name, hasRing(name), isNarrow, spare}
 		if l.hasRing {
-			l.H = ringLaneH
+			l.H = ringLaneH + spare
 		}
 		if l.hasRing && isNarrow {
 			l.H += laneHeadingH
@@ -106,15 +106,17 @@ func (c *listeners) stack(s *sheet, names []string, columns int, hasRing func(st
 
 // arrange returns the most detailed lanes that fit. It leaves out unused rings, then other handlers, and then all rings.
 func (c *listeners) arrange(s *sheet) (lanes []lane, h float64) {
+	const tightest = -10 // px that the margins of a lane can lose
 	always, never := func(string) bool { return true }, func(string) bool { return false }
-	if lanes, h = c.stack(s, c.names, 1, always); h+2*lineH <= s.room.H {
-		return lanes, h
+	if lanes, h = c.stack(s, c.names, 1, always, 0); h+2*lineH <= s.room.H {
+		return c.stack(s, c.names, 1, always, s.spare(h, len(lanes)))
 	}
 	for _, hasRing := range []func(string) bool{c.needsRing, never} {
 		for names := slices.Clone(c.names); len(names) > 0; names = c.dropOne(s, names) {
 			for columns := 1; columns <= min(2, max(1, int(s.room.W/300))); columns++ {
-				if lanes, h = c.stack(s, names, columns, hasRing); h <= s.room.H {
-					return lanes, h
+				lanes, h = c.stack(s, names, columns, hasRing, 0)
+				if spare := s.spare(h, (len(names)+columns-1)/columns); spare >= tightest {
+					return c.stack(s, names, columns, hasRing, spare)
 				}
 			}
 		}
@@ -148,15 +150,6 @@ func listenerNamed(all []state.Listener, name string) (found *state.Listener) {
 
 func (c *listeners) paint(s *sheet) {
 	lanes, h := c.arrange(s)
-	if len(lanes) > 0 && !lanes[0].isNarrow {
-		spare := s.spare(h, len(lanes))
-		for i := range lanes {
-			lanes[i].Y += float64(i) * spare
-			lanes[i].H += spare
-			lanes[i].spare = spare
-			h += spare
-		}
-	}
 	box := layout.Rect{X: 1, Y: max(1, h/2-40), W: sourceW - 2, H: 54}
 	from := point(box.Centre().X, box.Bottom()-18)
 	title := point(from.X, box.Y+12)

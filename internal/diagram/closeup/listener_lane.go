@@ -150,12 +150,17 @@ const ringH = 106.0
 var ringSlots = [...]layout.Point{{X: -32, Y: 37}, {X: -49, Y: 8}, {X: -44, Y: -21}, {X: -15, Y: -42}, {X: 15, Y: -42}, {X: 44, Y: -21}, {X: 49, Y: 8}, {X: 32, Y: 37}}
 
 // paintRing draws the slots from the read position to the write position, with a hand that points at each.
-// If those are too many, one place counts the slots in the middle.
+// If those are too many, one place counts the slots in the middle. In the phase that is the listener's Part,
+// the ring has not turned for its newest notification yet.
 func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.Listener) {
 	const last, counter = len(ringSlots) - 1, len(ringSlots) - 3
 	notes := l.Ring()
 	read, size := l.RingPosition()
-	first := min(read, max(0, last-len(notes))) // the place of the read position
+	span := len(notes)
+	if s.phase == int(l.Part) {
+		span--
+	}
+	first := min(read, max(0, last-span)) // the place of the read position
 	s.places["hub:"+l.Name] = hub
 	s.frames.Dotted(draw.From(hub.X-19, hub.Y+43).Q(hub.X, hub.Y+52, hub.X+19, hub.Y+43), draw.Neutral, 2)
 	for place, offset := range ringSlots {
@@ -164,12 +169,12 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 			diagram.PaintTrack(&s.rails, trackW, point(hub.X+ringSlots[place-1].X, hub.Y+ringSlots[place-1].Y), centre)
 		}
 		i := place - first
-		if len(notes) > last && place > counter {
-			i += len(notes) - last
+		if span > last && place > counter {
+			i += span - last
 		}
-		if len(notes) > last && place == counter {
+		if span > last && place == counter {
 			s.Disc(centre.X, centre.Y, TokenSize/2, draw.Plate, draw.None, 0)
-			s.label(point(centre.X-10, centre.Y), draw.Start, at.W, draw.Bold("+"+draw.Number(len(notes)-last+1)))
+			s.label(point(centre.X-10, centre.Y), draw.Start, at.W, draw.Bold("+"+draw.Number(span-last+1)))
 			continue
 		}
 		id := "slot:" + l.Name + ":" + draw.Number((read+i)%size)

@@ -30,6 +30,7 @@ func (c *listeners) play(m *motion) {
 		case e.Op == trace.NotePush:
 			push := leg{token: c.token(after, state.NoteOf(&e)), from: "distribute", to: pop}
 			if n := len(l.Ring()); n > 0 {
+				after = m.paint(int(l.Part))
 				push.to = slotID(after, l.Name, (read+n-1)%size)
 				push.way = viaHub(before, l.Name, push.from, slotID(before, l.Name, (read+n-1)%size))
 			}
@@ -44,6 +45,10 @@ func (c *listeners) play(m *motion) {
 			}
 		}
 		m.bring(after, legs...)
+		if after.phase != 0 {
+			before = after
+			m.hold(m.paint(0), 0)
+		}
 		c.turnRing(m, before, l)
 	})
 }

@@ -54,7 +54,7 @@ func received(s *state.State) (listed, events []state.Note) {
 
 func (c listWatch) paint(s *sheet) {
 	const gutter, serverH, reflectorH = 34, 36, 54
-	spare := max(-24, min(s.spare(listWatchH, 2), (s.room.H-listWatchH)/2))
+	spare := max(-24, s.spare(listWatchH, 2))
 	between, h := 28+spare, listWatchH+2*spare
 	w, middle := s.room.W-2, s.room.W/2
 	server := layout.Rect{X: 1, Y: 1, W: w, H: serverH}

@@ -70,6 +70,11 @@ func (s *sheet) legendBelow(y float64, legend [][]draw.Run) {
 }
 
 // spare returns how much taller each of n rows can be if they need a height in all. It leaves room for a legend.
+// It is negative if the rows have to shrink.
 func (s *sheet) spare(h float64, n int) float64 {
-	return max(0, min(36, (s.room.H-h-3*lineH)/float64(n)))
+	left := s.room.H - h
+	if left > 0 {
+		left = max(0, left-3*lineH)
+	}
+	return min(36, left/float64(max(n, 1)))
 }
