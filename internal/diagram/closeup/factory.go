@@ -150,19 +150,19 @@ func (c *factory) paint(s *sheet) {
 	bands, h := c.arrange(s)
 	first, last := bands[0], bands[len(bands)-1]
 	around := layout.Insets{Top: factoryTitleH - 1, Left: 7, Right: 7, Bottom: bandGap}
-	box := func(r layout.Rect, look flow.Box) layout.Point {
+	box := func(id string, r layout.Rect, look flow.Box) layout.Point {
 		r = layout.Rect{X: r.X - around.Left, Y: r.Y - around.Top, W: r.W + around.Left + around.Right, H: r.H + around.Top + around.Bottom}
 		if !s.isNarrow() {
 			r.Y, r.H = 1, h-2
 		}
-		s.frame(r, look)
+		s.frame(r, look).ID = id
 		if s.isNarrow() {
 			r.X += spineW
 		}
 		return point(r.X+8, r.Y+13)
 	}
-	s.title(box(first.server.Union(last.server), flow.ServerBox), first.server.W, "shared.server")
-	at := box(first.informer.Union(last.informer), flow.Box{Fill: draw.Plate, Edge: draw.Neutral})
+	s.title(box("zone:server", first.server.Union(last.server), flow.ServerBox), first.server.W, "shared.server")
+	at := box("", first.informer.Union(last.informer), flow.Box{Fill: draw.Plate, Edge: draw.Neutral})
 	hidden := len(s.state.Factory)
 	for _, b := range bands {
 		o, entry := summary(s.state, b.kind)

@@ -160,6 +160,7 @@ func (c *listeners) paint(s *sheet) {
 		notes = layout.Rect{X: box.Right() + pad, Y: 10, W: s.room.W - box.Right() - pad}
 	}
 	s.frame(box, flow.Box{Fill: draw.Plate, Edge: draw.OK})
+	s.frame(layout.Rect{W: s.room.W, H: h}, flow.Box{}).ID = "zone:handlers"
 	s.places["distribute"] = from
 	hidden := 0
 	for _, name := range c.names {

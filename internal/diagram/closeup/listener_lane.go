@@ -17,7 +17,7 @@ import (
 func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	frame := s.frame(at.Rect, flow.InformerBox)
 	frame.Part = "handler " + l.Name
-	pop := layout.Rect{X: at.X + at.W*0.33, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
+	pop := layout.Rect{X: at.X + at.W*0.345, Y: at.Bottom() - goroutineH - 5 - at.spare/3, W: 76, H: goroutineH}
 	run := pop
 	run.W = at.W * 0.35
 	if at.isNarrow {

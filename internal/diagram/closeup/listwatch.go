@@ -60,9 +60,9 @@ func (c listWatch) paint(s *sheet) {
 	server := layout.Rect{X: 1, Y: 1, W: w, H: serverH}
 	both := layout.Rect{X: 1, Y: server.Bottom() + between, W: w, H: h - 2 - serverH - reflectorH - 2*between}
 	reflector := layout.Rect{X: 1, Y: both.Bottom() + between, W: w, H: reflectorH}
-	s.frame(server, flow.ServerBox).Part = "server"
+	s.frame(server, flow.ServerBox).ID = "zone:server"
 	s.frame(both, flow.Box{Fill: draw.Plate, Edge: draw.Neutral})
-	s.frame(reflector, flow.InformerBox).Part = "reflector"
+	s.frame(reflector, flow.InformerBox).ID = "zone:reflector"
 	s.title(point(pad, server.Centre().Y), w, "shared.server")
 	s.label(point(middle, both.Y+13), draw.Middle, w-2*gutter, cardText("ListWatch", "GET "+draw.Plain(kindname.Path(s.state.Kind())))...)
 	s.label(point(pad, reflector.Bottom()-11), draw.Start, w, draw.Bold("Reflector"))

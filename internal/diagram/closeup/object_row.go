@@ -23,6 +23,9 @@ func (s *sheet) objectRow(id string, r layout.Rect, port layout.Point, objects [
 	var versionW, wholeW float64
 	for _, o := range objects[:shown] {
 		text := []draw.Run{draw.Bold(s.name(o.Key) + " "), draw.Inked("@"+draw.Int(o.RV), draw.Text2)}
+		if s.name(o.Key) == s.step.Object(o.Key).Tag {
+			text[0].Text = ""
+		}
 		texts = append(texts, text)
 		versionW = max(versionW, s.width(text[1]))
 		wholeW = max(wholeW, s.width(text...))
