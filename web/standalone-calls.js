@@ -68,7 +68,8 @@ function callPanel(steps, { all, change }) {
     }
     if (undo.hidden !== !item) next.textContent = item ? words.continue ?? "" : stepLabel;
     undo.hidden = leave.hidden = !item;
-    for (const code of all(".code")) code.dataset.paused = item ? words.source : "";
+    const log = presses.map(([label, commands], i) => `\n${i + 1}. ${label || commands}`).join("");
+    for (const code of all(".code")) code.dataset.paused = log && words.source + log;
   }
 
   /** @param {Call[]} calls Shows their result, and keeps the focus in its place. */

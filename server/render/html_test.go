@@ -187,8 +187,11 @@ func TestAScenariosTextStaysText(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, doc := renderHTML(t, "", name, "--base", "https://docs.example.org/")
-	if find(doc, "img") != nil || len(find(doc, "script")) != 3 || !strings.Contains(textOf(find(doc, "p.caption")...), markup) || !strings.Contains(textOf(find(doc, "svg")...), "<img>") {
+	if find(doc, "img") != nil || len(find(doc, "script")) != 4 || !strings.Contains(textOf(find(doc, "p.caption")...), markup) || !strings.Contains(textOf(find(doc, "svg")...), "<img>") {
 		t.Errorf("the scenario's text became markup: %s", textOf(find(doc, "main")...))
+	}
+	if results := textOf(find(doc, "script")[1]); !strings.Contains(results, `\u0026lt;img`) {
+		t.Error("the results of calls do not have the key as text")
 	}
 	if link := attr(find(doc, "a")[0], "href"); !strings.Contains(link, "&iq=") {
 		t.Errorf("the link %s does not hold the scenario", link)

@@ -55,7 +55,9 @@ func (s *site) figure(of figures.Figure, p page) (figure, error) {
 		s.tree.Put(folder+name, data)
 	}
 	s.tree.Put(folder+f.ID+".iq", []byte(f.Source))
-	s.standalone(folder, f.Standalone(packed, s.appURL(), s.listings))
+	doc := f.Standalone(packed, s.appURL(), s.listings)
+	doc.Play.Shallow = true // a site has dozens of these files
+	s.standalone(folder, doc)
 
 	pic, stem, html := f.Still(), f.ID+"/"+f.ID, f.ID+"/"+standaloneName
 	return figure{

@@ -69,7 +69,7 @@ func CallRow(p *Player) *calls.Row {
 	if !isPlayable(p) || p.Hash.Present {
 		return nil
 	}
-	if !p.Hash.Embed && p.Head.Lesson.Ours() && !isPressed(p) {
+	if !p.Hash.Embed && p.Head.Lesson.Ours() {
 		return nil
 	}
 	return &calls.Row{Calls: offeredCalls(p), Pressed: isPressed(p)}
@@ -94,6 +94,7 @@ func callsFigure(p *Player) calls.Figure {
 func pressCaption(p *Player) string {
 	t, m := p.Teller(), p.Here()
 	t.Narrow, m.Only = true, callsFigure(p).CaptionOps(p.Head.Events())
+	t.Say = calls.Wording(t.Say)
 	return t.Caption(m)
 }
 

@@ -25,7 +25,7 @@ func Params() []Param {
 	all := []Param{
 		{"embed", nil, "Uses the compact layout for an iframe. Takes no value."},
 		{"p", pages, "The page to open. By default, `s`, `src` or `iq` opens a lesson; `z`, `ex`, or `s` with `if` opens the playground; any other link opens the home page."},
-		{"s", nil, "The lesson's id, or its position in the course, such as 2.3, which can change. The playground and the editor start from this lesson."},
+		{"s", nil, "The id of a lesson or a gallery figure, or a lesson's position in the course, such as 2.3, which can change. The playground and the editor start from this lesson."},
 		{"step", nil, "The step's id or number, where 0 is the initial state. A number past the end opens the last step. By default, a lesson opens at its start and the playground at its last step."},
 		{"part", nil, "The transition within the step, from 1. By default, the whole step is shown."},
 		{"view", some(views), "The part of the diagram to show. In a control loop, any value opens a single pipeline."},

@@ -2,6 +2,7 @@ package player
 
 import (
 	"encoding/json"
+	"flag"
 	"net/url"
 	"regexp"
 	"strconv"
@@ -11,6 +12,8 @@ import (
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 )
+
+var everyPress = flag.Bool("every-press", false, "compare every precomputed result of every figure with the app")
 
 // playableFile reads a file as web/standalone-calls.js does.
 type playableFile struct {
@@ -51,11 +54,23 @@ func TestAFileShowsWhatTheAppShowsAfterTheSamePresses(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it draws every result twice")
 	}
-	for _, figure := range figures.All {
-		t.Run(figure.ID, func(t *testing.T) {
+	ids := []string{"workqueue", "delaying-queue", "max-of", "indexer", "deltafifo-replace", "has-synced", "processor-listener", "factory"}
+	if *everyPress {
+		ids = nil
+		for _, figure := range figures.All {
+			ids = append(ids, figure.ID)
+		}
+	}
+	for _, id := range ids {
+		t.Run(id, func(t *testing.T) {
 			t.Parallel()
-			p := opened("#s=" + figure.ID)
-			doc := StandaloneWithSource(p, 1, p.Head.Line.Last(), "https://here/?token=secret", nil, true)
+			p := opened("#s=" + id)
+			last := 2
+			if *everyPress {
+				last = p.Head.Line.Last()
+			}
+			doc := StandaloneWithSource(p, 1, last, "https://here/?token=secret", nil, true)
+			doc.Play.Shallow = !*everyPress
 			html := doc.HTML(standalone.Assets{})
 			var f playableFile
 			if err := json.Unmarshal([]byte(between(html, `id="results">`, "</script>")), &[]any{&f.starts, &f.states, &f.results, &f.pieces}); err != nil {

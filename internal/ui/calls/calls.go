@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
@@ -15,8 +16,10 @@ import (
 
 // Limits.
 const (
-	MaxOffered = 4
 	MaxPresses = 100 // after one step of a lesson
+
+	minOffered, maxOffered = 2, 4
+	maxWidth               = 64 // characters of all labels, which fit a frame of 640 px
 
 	maxEvents     = 20_000 // in a scenario, because each call is tried on a replay
 	maxCallEvents = 5_000
@@ -48,7 +51,7 @@ func Playable(run *scenarios.Run) bool {
 	return run != nil && run.World != nil && run.Recorder.Len() <= maxEvents
 }
 
-// Offer returns up to MaxOffered calls. The simulator accepts each of them, and each has an effect.
+// Offer returns up to four calls. The simulator accepts each of them, and each has an effect.
 func (f Figure) Offer() []Call {
 	w, err := replay(f.Run, f.Step)
 	if err != nil {
@@ -69,7 +72,7 @@ func Press(run *scenarios.Run, n int, commands string) (*scenarios.Run, error) {
 	step := scenarios.Step{From: rec.Len() + 1}
 	w.Bound(step.From + maxCallEvents)
 	for command := range strings.SplitSeq(commands, separator) {
-		line, err := sim.ParseLine(command)
+		line, err := sim.ParseLineFor(w.Config().Structure, command)
 		if err != nil {
 			return nil, err
 		}
@@ -110,12 +113,15 @@ type offer struct {
 	world *sim.World // at the step
 	keys  []string   // the author's, and then some new ones
 	calls []Call
+	width int // of their labels
 }
 
 // add offers a call if there is room, and if a trial shows that it has an effect.
 func (o *offer) add(label string, commands ...string) {
 	isOffered := slices.ContainsFunc(o.calls, func(c Call) bool { return c.Label == label })
-	if isOffered || len(o.calls) == MaxOffered {
+	width := o.width + utf8.RuneCountInString(label)
+	isFull := len(o.calls) == maxOffered || len(o.calls) >= minOffered && width > maxWidth
+	if isOffered || isFull {
 		return
 	}
 	call := Call{label, strings.Join(commands, separator)}
@@ -125,7 +131,7 @@ func (o *offer) add(label string, commands ...string) {
 	}
 	for _, e := range run.Recorder.Since(run.Steps[o.Step+1].From) {
 		if e.Op != trace.Step {
-			o.calls = append(o.calls, call)
+			o.calls, o.width = append(o.calls, call), width
 			return
 		}
 	}

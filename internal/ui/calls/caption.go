@@ -17,6 +17,7 @@ var captionOps = map[string][][]trace.Op{
 	"index":    {indexOps, storeOps},
 	"store":    {indexOps, slices.Concat(storeOps, handlerOps)},
 	"listener": {handlerOps},
+	"limiter":  {{trace.LimitWhen}},
 }
 
 // CaptionOps returns the ops that the caption of a press should tell, or nil for the usual ones.
@@ -30,4 +31,17 @@ func (f Figure) CaptionOps(events []trace.Event) []trace.Op {
 		}
 	}
 	return nil
+}
+
+// Wording returns say with sentences that name the handler, because one press can reach several.
+func Wording(say func(key string, args ...string) string) func(key string, args ...string) string {
+	return func(key string, args ...string) string {
+		switch key {
+		case "op.handler.push":
+			key = "calls.handler.push"
+		case "op.handler.begin":
+			key = "calls.handler.begin"
+		}
+		return say(key, args...)
+	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/lookup"
 )
 
 // Fingerprint is equal for two figures of a lesson if every call has the same result in both.
@@ -15,10 +14,11 @@ func (f Figure) Fingerprint() string {
 	s, step := f.State, f.Run.Steps[f.Step]
 	var b strings.Builder
 	fmt.Fprintln(&b, f.View, step.At)
+	// The state describes a lone workqueue fully. For the rest, the commands that change something stand in.
 	isQueue := f.Run.World.Loop() == nil && f.Run.World.Cluster() == nil && s.Structure.Name == ""
 	for _, c := range sim.Between(f.Run.World.Log(), sim.Point{}, step.Point) {
 		isInState := isQueue && slices.Contains([]string{"Add", "Get", "Done", "AddAfter", "Forget"}, c.Verb)
-		if !isInState && !lookup.IsVerb(c.Verb) {
+		if !isInState && c.Verb != "ByIndex" {
 			fmt.Fprintln(&b, c.Command, c.After, c.Body)
 		}
 	}

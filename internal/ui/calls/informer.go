@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
 )
 
 const hold, release = "hold controller", "release controller"
@@ -13,7 +12,7 @@ const hold, release = "hold controller", "release controller"
 // informer offers writes at the API server, and the calls of the part that the view shows.
 func (o *offer) informer() {
 	s := o.State
-	isFactory := o.View == "factory" || o.uses(trace.FactoryInformer)
+	isFactory := o.View == "factory"
 	if isFactory {
 		o.factory()
 	}
@@ -67,10 +66,18 @@ func (o *offer) write(verb string, c change, more ...string) {
 	if c.key != "" {
 		o.add(o.Say("calls."+verb, "name", o.name(c.key)), append([]string{verb + " " + c.key + c.fields}, more...)...)
 	}
+	if isFirst := verb == "create" && len(o.State.Server.Objects.Items) == 0; isFirst && c.key != o.keys[1] {
+		o.write(verb, change{key: o.keys[1]}, more...) // there is nothing to update or to delete
+	}
 }
 
 // fifo offers writes that stay in the FIFO until Pop.
 func (o *offer) fifo() {
+	if o.State.FIFO.Held { // no write can enter
+		o.pop()
+		o.add(o.Say("playground.idle"), release, settle)
+		return
+	}
 	objects := o.State.Server.Objects
 	o.write("update", o.updated(objects), hold, settle, release)
 	last := o.deleted(objects)
@@ -104,7 +111,11 @@ func (o *offer) pop() {
 	case len(steps) > maxSteps:
 		o.add(o.Say("playground.idle"), release, settle)
 	case len(steps) > 0:
-		o.add("Pop", strings.Join(steps, separator), hold, settle, release)
+		label := "Pop"
+		if o.State.FIFO.Busy {
+			label = o.Say("calls.finish")
+		}
+		o.add(label, strings.Join(steps, separator), hold, settle, release)
 	}
 }
 

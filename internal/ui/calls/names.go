@@ -33,7 +33,7 @@ func sibling(names []string) string {
 	for slices.ContainsFunc(names, isTaken) {
 		stem := strings.TrimRight(name, "0123456789")
 		number, err := strconv.Atoi(name[len(stem):])
-		own := withoutNamespace(name)
+		own := name[strings.LastIndexAny(name, "/-")+1:]
 		switch {
 		case err == nil:
 			name = stem + strconv.Itoa(number+1)

@@ -58,8 +58,10 @@ func (o *offer) wait() {
 	var soonest time.Duration
 	for _, a := range o.world.Actors() {
 		in := time.Duration(a.At - o.world.Now())
-		isWatchTimeout := a.Name == "reflector" && o.State.Refl.Open
-		if a.What == "" || in <= 0 || isWatchTimeout {
+		isWatch := a.Name == "reflector" && (o.State.Refl.Open || a.What == "watch")
+		isHeartbeat := a.Name == "delay" && len(o.State.Heap) == 0
+		isDull := isWatch || isHeartbeat
+		if a.What == "" || in <= 0 || isDull {
 			continue
 		}
 		if soonest == 0 || in < soonest {

@@ -41,5 +41,5 @@ func (r *Row) View(say func(key string, args ...string) string) *dom.Node {
 	return dom.Div().ID(RowID).Class("call-row").Role("group").Aria("label", say("calls.label")).Body(
 		offered,
 		button("call-undo", say("calls.undo"), Undo{}).Hidden(!r.Pressed),
-		button("call-leave", say("calls.leave"), Leave{}).Hidden(!r.Pressed))
+		button("call-leave", say("calls.leave"), Leave{}).Title(say("core.back")).Hidden(!r.Pressed))
 }

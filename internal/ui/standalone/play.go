@@ -42,6 +42,8 @@ type Result struct {
 
 // Play computes the results of calls, breadth first.
 type Play struct {
+	Shallow bool // stop after Presses, even if there is room
+
 	states  []*State
 	depths  []int // by state: the presses that lead to it
 	starts  []int // by step: its state
@@ -85,7 +87,7 @@ func (p *Play) Compute(n int) bool {
 	for p != nil && p.state < len(p.states) {
 		calls, depth := p.states[p.state].Calls, p.depths[p.state]
 		switch {
-		case p.work >= maxWork || depth == maxDepth:
+		case p.work >= maxWork || depth == maxDepth, p.Shallow && depth == Presses:
 			return false
 		case p.call == len(calls):
 			p.state, p.call = p.state+1, 0
