@@ -209,7 +209,7 @@ func hasSubject(s *state.State, subject string) bool {
 	case "handler":
 		return slices.ContainsFunc(s.Listeners, func(l state.Listener) bool { return l.Name == name })
 	case "factory":
-		return slices.ContainsFunc(s.Factory, func(e state.FactoryEntry) bool { return e.Type == name })
+		return name == s.Kind() || slices.ContainsFunc(s.Factory, func(e state.FactoryEntry) bool { return e.Type == name })
 	case "worker":
 		return slices.ContainsFunc(s.Workers, func(w state.Worker) bool { return w.Name == name })
 	}

@@ -53,7 +53,8 @@ func (*factory) play(m *motion) {
 			continue
 		}
 		last := len(trains) - 1
-		joins := last >= 0 && trains[last].kind == kind && trains[last].what == what && what != changesScenery
+		isAlike := last >= 0 && trains[last].kind == kind && trains[last].what == what
+		joins := isAlike && what != changesScenery
 		if joins && what == changesHandler {
 			joins = !slices.ContainsFunc(trains[last].events, func(j int) bool { return m.events[j].Actor == e.Actor })
 		}

@@ -189,7 +189,8 @@ func sourceOf(s *sheet) string {
 		case trace.HandlerAdd:
 			acting = "listener.replay"
 		case trace.NotePush:
-			if source = acting; e.Seq > s.state.Seq {
+			source = acting
+			if e.Seq > s.state.Seq {
 				return source
 			}
 		}

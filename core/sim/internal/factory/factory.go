@@ -37,6 +37,7 @@ func (f *Factory) Check(kind, main string) error {
 }
 
 // InformerFor creates the informer of a type, unless it exists. It starts nothing.
+// isCustom says that the resync period is not the factory's default.
 func (f *Factory) InformerFor(tap trace.Tap, kind string, resync time.Duration, isCustom bool) {
 	// trace: informer-for again
 	exists := f.Has(kind)
