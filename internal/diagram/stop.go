@@ -13,9 +13,10 @@ type Stop struct {
 
 // Stops returns the stops of a Schedule's moves, in order.
 func Stops(moves []Move) (stops []Stop) {
+	const late = 0.85 // in its state's time, so that the tokens move soon after the next press
 	for _, m := range moves {
 		if text := StopText(m.Shapes); text != "" {
-			stops = append(stops, Stop{m.StartMs + m.DurMs/2, text})
+			stops = append(stops, Stop{m.StartMs + m.DurMs*late, text})
 		}
 	}
 	return stops

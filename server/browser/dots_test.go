@@ -28,7 +28,7 @@ func TestAxeFindsNothingAmongDots(t *testing.T) {
 		w, h int64
 		link string
 	}{
-		{1366, 768, "s=everyone-waits&predict=0&step=6"},
+		{1366, 768, "s=everyone-waits&view=heap&predict=0&step=6"},
 		{640, 360, "s=everyone-waits&predict=0&step=2&embed"},
 		{390, 844, backlog(14) + "&lang=zh"},
 	} {
@@ -87,7 +87,7 @@ func TestTheKeyboardReachesEveryDot(t *testing.T) {
 
 func TestTheCardFollowsAFocusedDot(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#s=everyone-waits&predict=0&step=4", Options{Width: 1366, Height: 768}).Ready()
+	p := Open(t, Serve(t).URL+"/#s=everyone-waits&view=heap&predict=0&step=4", Options{Width: 1366, Height: 768}).Ready()
 	p.Wait(`document.querySelector('h1 [data-mention=k150]') && document.querySelector('[data-token=cursor]')`)
 	Eval[bool](p, `(document.querySelector('[data-token=cursor]').focus(), true)`)
 	p.Key(kb.ArrowDown)

@@ -45,7 +45,7 @@ func TestTheGalleryOffersEachFigureAsFiles(t *testing.T) {
 
 func TestACountOpensTheWholeList(t *testing.T) {
 	t.Parallel()
-	p := Open(t, Serve(t).URL+"/#s=everyone-waits&step=4&lang=en", Options{ReducedMotion: true}).Ready()
+	p := Open(t, Serve(t).URL+"/#s=everyone-waits&view=heap&step=4&lang=en", Options{ReducedMotion: true}).Ready()
 	at := Eval[[2]float64](p, `(() => {
 		const [x, y] = informerscope.where('open:list:heap'), stage = document.querySelector('.stage').getBoundingClientRect();
 		return [stage.left + x, stage.top + y];

@@ -48,3 +48,26 @@ func TestTheDelayHeapIsShownAsArrayAndTree(t *testing.T) {
 		Open(t, site.URL+hash, o).Ready().Wait(drawn)
 	}
 }
+
+func TestSwapsAreSteppedInAnEmbedAndInAFile(t *testing.T) {
+	t.Parallel()
+	frame := Options{Width: 640, Height: 360}
+	p := Open(t, Serve(t).URL+"/#embed&s=inside-the-heap&step=4", frame).Ready()
+	for _, parent := range []string{"a 5 s", "b 3 s"} {
+		p.Click("swap")
+		p.Wait(`document.querySelector("[data-act=swap]").textContent.endsWith("` + parent + `: swap")`)
+	}
+
+	path, _, _ := standaloneFile(t, "inside-the-heap", "--from", "3", "--to", "5", "--code=false", "--playable=false")
+	p = Open(t, "file://"+path+"#step=4", frame)
+	const lines = `[...document.querySelectorAll(".shown svg text")].filter((e) => e.getBoundingClientRect().width > 0 && /swap|timer/.test(e.textContent)).length`
+	for _, c := range []struct {
+		button string
+		step   int
+		lines  string
+	}{{"#swap", 4, "1"}, {"#swap", 4, "2"}, {"#back", 4, "1"}, {"#next", 4, "3"}, {"#swap", 5, "1"}} {
+		press(p, c.button)
+		p.Wait(shownStep(c.step) + " && " + lines + " === " + c.lines)
+	}
+	has(p, "#said", "b 3 s: swap")
+}

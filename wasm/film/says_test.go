@@ -38,7 +38,7 @@ func TestThePictureAloneSaysWhatHappened(t *testing.T) {
 		{"slow-handler", 3, "embed", "Indexer has p1 @15", ""},
 		{"drain-leaves-work", 2, "wide", "ShutDownWithDrain", "returns at once"},
 		{"drain-leaves-work", 9, "wide", "ShutDownWithDrain returns at once", ""},
-		{"backoff-ladder", 5, "embed", "AddRateLimited(a): 40 ms Done(a)", ""},
+		{"backoff-ladder", 7, "embed", "AddRateLimited(a): 160 ms Done(a)", ""},
 		{"gone-relist", 1, "phone", "OnAdd p1@5 ✓ OnAdd p2@7 ✓ OnAdd p4@8 ✓", ""},
 		{"list-or-stream", 2, "wide", "p6 @16", "+3"},
 		{"too-early", 1, "embed", "listing", "last rv"},

@@ -32,7 +32,7 @@ func TestEachDiagramMatchesItsSVGFile(t *testing.T) {
 		step            int
 	}{
 		{"workqueue", "dirty-and-processing", 5},
-		{"heap", "backoff-ladder", 5},
+		{"heap", "backoff-ladder", 7},
 		{"tree", "inside-the-heap", 4},
 		{"fifo", "half-replaced", 4},
 		{"store", "late-index", 3},

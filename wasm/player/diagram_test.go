@@ -30,9 +30,14 @@ func TestBoxesStayStillThroughALesson(t *testing.T) {
 			continue
 		}
 		p := opened("#s="+l.ID, Resized{W: w.W, H: w.H, BoxW: w.StageW, BoxH: w.StageH})
-		first := shapesWith(p, "zone:")
+		firstOf := map[string][]draw.Shape{} // by view
 		for n := range p.Head.Line.Last() + 1 {
 			p.Update(noon, Seek{N: n})
+			view := l.Items[n].View
+			if firstOf[view] == nil {
+				firstOf[view] = shapesWith(p, "zone:")
+			}
+			first := firstOf[view]
 			if len(first) == 0 || !slices.EqualFunc(first, shapesWith(p, "zone:"), samePlace) {
 				t.Errorf("%s: the boxes move at step %d", l.ID, n)
 			}
@@ -116,7 +121,7 @@ func TestLinksInTheDiagramOpenBoxesAndLists(t *testing.T) {
 		}
 	}
 	p = opened("#s=everyone-waits&step=5", stage)
-	click(p, flow.MorePrefix)
+	click(p, flow.MorePrefix+"queue")
 	if p.Hash.Zone != "queue" {
 		t.Errorf("the count of hidden keys opens %q, want the queue", p.Hash.Zone)
 	}

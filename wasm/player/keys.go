@@ -29,6 +29,7 @@ var Keyboard = []Shortcut{
 	{"time", "unpart", []string{"Alt+ArrowLeft"}, (*Player).Detailed, BackPart{}},
 	{"time", "line", []string{"n"}, offersSource, Forward{sourcepanel.Move{By: 1}}},
 	{"time", "unline", []string{"Shift+N"}, offersSource, Forward{sourcepanel.Move{By: -1}}},
+	{"time", "swap", []string{"w"}, OffersSwaps, NextSwap{}},
 	{"time", "next", []string{"Shift+ArrowRight"}, (*Player).Playing, Marker{+1}},
 	{"time", "last", []string{"Shift+ArrowLeft"}, (*Player).Playing, Marker{-1}},
 	{"time", "home", []string{"Home"}, (*Player).Playing, End{}},

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	lines "github.com/informerscope/informerscope/internal/upstream/walk"
@@ -16,7 +17,7 @@ import (
 // walk is how the playhead came to where it is, when the way there is to be seen: by a step, back
 // by one, or by a part of a step. The zero value is a jump.
 type walk struct {
-	what   string       // "step", "back", "part", "unpart", "line"
+	what   string       // "step", "back", "part", "unpart", "line", "swap"
 	moment lines.Moment // of the line that it left
 	from   *state.State
 	events []trace.Event
@@ -86,7 +87,7 @@ func (p *Player) calm() bool { return p.still() || !p.Window.Painter || p.Head =
 // Backwards the same moves are seen reversed, at twice the speed.
 func (p *Player) way(k pictureKey) Move {
 	m := p.moves(k)
-	showsTime := k.loop == nil && !p.Hash.Frame.SkipIdle
+	showsTime := k.loop == nil && !p.Hash.Frame.SkipIdle && !closeup.HasClock(p.draw(k).Shapes)
 	if w := p.walked; m.What == "step" && w.wait > 0 && showsTime {
 		p.motion = motion{what: "time", then: &m}
 		return p.passing(w)
@@ -116,6 +117,9 @@ func (p *Player) moves(k pictureKey) Move {
 	if p.walked.what == lineWalk {
 		return lineMove(p)
 	}
+	if p.walked.what == swapWalk {
+		return swapMove(p)
+	}
 	w, speed := p.walked, p.Head.Speed
 	var end diagram.Picture
 	switch {
@@ -124,6 +128,10 @@ func (p *Player) moves(k pictureKey) Move {
 	case p.Live != nil:
 		step := p.stepView(p.Head.Now, k.subject)
 		step.View.Prev, step.Events = w.from, w.events
+		end = step.Draw()
+	case p.Hash.Frame.SkipIdle && closeup.HasClock(p.draw(k).Shapes):
+		step := shownStep(p)
+		step.View.Began += int64(w.wait)
 		end = step.Draw()
 	default:
 		end = p.draw(k).step

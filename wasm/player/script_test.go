@@ -85,6 +85,7 @@ var messages = map[string]func(args string) Msg{
 	"branch":     func(a string) Msg { return Branch{number(a)} },
 	"drop":       func(string) Msg { return Drop{} },
 	"plan":       func(a string) Msg { return Plan{a} },
+	"swap":       func(string) Msg { return NextSwap{} },
 	"tree":       func(string) Msg { return Tree{} },
 	"side":       func(a string) Msg { return ShowSide{a} },
 	"act":        func(a string) Msg { return TakeTurn{a} },

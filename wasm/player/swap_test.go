@@ -15,7 +15,7 @@ func TestNextSwapPausesAtEachComparison(t *testing.T) {
 		says  string
 	}{
 		{NextSwap{}, 4, first},
-		{Key{Name: "s"}, 4, second},
+		{Key{Name: "w"}, 4, second},
 		{Back{}, 4, first},
 		{Next{}, 4, ""},
 		{NextSwap{}, 5, "e 2 s  <  b 3 s: swap"},

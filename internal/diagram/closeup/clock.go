@@ -58,6 +58,10 @@ func (m *motion) eachCall(ops []trace.Op, limit int, play func(i int)) {
 	if n := len(m.events); n == 0 || m.events[n-1].Seq == m.step.State.Seq {
 		m.runTo(m.step.Now)
 	}
+	if m.End > 0 {
+		m.advance(len(m.events))
+		m.hold(m.paint(0), diagram.StopMs)
+	}
 }
 
 // runTo applies the events before a time, and lets the clock run to it.

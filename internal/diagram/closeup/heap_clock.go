@@ -69,19 +69,23 @@ func (h *delayHeap) paintClock(s *sheet, r layout.Rect, entries []state.Wait) {
 // paintReadyQueue draws the queue with its head on the left, and the track that comes down from the array.
 func paintReadyQueue(s *sheet, r layout.Rect, arrayY float64) {
 	const pitch, laneH = TokenSize + 2, TokenSize + 6
-	tail := point(r.Right()-laneH/2, r.Y+5+laneH/2)
+	tail := point(r.Right()-laneH/2, r.Y+4+laneH/2)
 	head := point(r.X+laneH/2, tail.Y)
 	s.places[queueTail] = tail
 	s.track(point(tail.X, arrayY), tail, head)
 	s.chevron(point(tail.X, r.Y-8), draw.Down)
-	s.Box(r.X, tail.Y-laneH/2, r.W, laneH, laneH/2, draw.DirtyTint, draw.Dirty, 1.5).ID = "zone:queue"
+	s.frames.Box(r.X, tail.Y-laneH/2, r.W, laneH, laneH/2, draw.DirtyTint, draw.Dirty, 1.5).ID = "zone:queue"
 	keys := s.state.Queue
 	shown := min(len(keys), int((tail.X-head.X)/pitch)+1)
 	for i, key := range keys[:shown] {
 		s.token(s.queueID("key", key), s.step.Key(key), point(head.X+float64(i)*pitch, head.Y))
 	}
-	s.title(point(r.X+6, r.Bottom()-7), r.W, "closeup.heap.queue").Zone = "queue"
+	title, busy := "closeup.heap.queue", len(s.state.Totals().Processing)
+	if busy > 0 && shown == len(keys) {
+		title = "closeup.heap.queue.busy"
+	}
+	s.title(point(r.X+6, r.Bottom()-8.5), r.W, title, "n", draw.Number(busy)).Zone = "queue"
 	if shown < len(keys) {
-		s.note(point(r.Right()-6, r.Bottom()-7), draw.End, s.Msg("closeup.delay.more", "n", draw.Number(len(keys)-shown))).ID = flow.MorePrefix + "queue"
+		s.note(point(r.Right()-6, r.Bottom()-8.5), draw.End, s.Msg("closeup.delay.more", "n", draw.Number(len(keys)-shown))).ID = flow.MorePrefix + "queue"
 	}
 }

@@ -17,7 +17,7 @@ import (
 const (
 	heapEntrance = "AddAfter"
 	arrayEnd     = "array"
-	queueTail    = "queue"
+	queueTail    = "tail"
 )
 
 // levelOf returns the level of entry i. The root has level 0.

@@ -110,7 +110,7 @@ func (l *rateLimiter) paint(s *sheet) {
 		}
 	}
 	hasBackoff, hasBucket := s.limiterParts()
-	least, barsH := 140.0, lineH+6+delayBarH
+	least, barsH := 140.0, lineH+10+delayBarH
 	if s.hasBucket() {
 		barsH += delayBarH
 	}

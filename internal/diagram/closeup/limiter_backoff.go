@@ -79,7 +79,7 @@ func (l *rateLimiter) stairs(s *sheet, room int64, focus trace.ID) []stair {
 // paintBackoff draws a step for each failure count, and every key on its step.
 func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	const groundW, narrowest, titleH, lowest = 54, TokenSize + 2, 30, 6
-	s.frame(r, delayBox)
+	s.frame(r, delayBox).ID = "zone:backoff"
 	title := "closeup.limiter.backoff"
 	if s.state.FastSlow.Valid() {
 		title = "closeup.limiter.fastslow"

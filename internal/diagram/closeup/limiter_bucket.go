@@ -17,7 +17,7 @@ const coinRadius = 8.0
 func (p limiterPose) paintBucket(s *sheet, r layout.Rect) {
 	const listW, widest, tallest, slant = 150, 130, 120, 9
 	const rounding = 1e-6 // the bucket drops fractions of a nanosecond
-	s.frame(r, delayBox)
+	s.frame(r, delayBox).ID = "zone:tokens"
 	s.title(point(r.X+pad, r.Y+16), r.W-2*pad, "closeup.limiter.bucket")
 	pail := layout.Rect{W: min(widest, r.W-listW-3*pad), H: min(tallest, r.H-2*lineH-46)}
 	pail.X = r.X + (r.W-listW-pail.W)/2
@@ -27,9 +27,9 @@ func (p limiterPose) paintBucket(s *sheet, r layout.Rect) {
 	level := max(0, p.bucket.Tokens(s.now)+rounding)
 	s.coins(pail.Inset(layout.Even(slant+3, 4)), p.bucket.Burst, level)
 	below := point(pail.Centre().X, pail.Bottom()+5+lineH/2)
-	s.label(below, draw.Middle, pail.W+2*pad, s.say("closeup.limiter.tokens", "n", draw.Number(int(level)), "burst", draw.Number(p.bucket.Burst))...).Part = "bucket"
+	s.label(below, draw.Middle, pail.W+3*pad, s.say("closeup.limiter.tokens", "n", draw.Number(int(level)), "burst", draw.Number(p.bucket.Burst))...).Part = "bucket"
 	below.Y += lineH + 1
-	s.label(below, draw.Middle, pail.W+2*pad, s.say("closeup.limiter.rate", "t", draw.Exact(p.bucket.Every))...)
+	s.label(below, draw.Middle, pail.W+3*pad, s.say("closeup.limiter.rate", "t", draw.Exact(p.bucket.Every))...)
 	top := max(r.Y+30, pail.Y-30)
 	p.paintClaims(s, layout.Rect{X: pail.Right() + pad, Y: top, W: listW, H: r.Bottom() - top - 3})
 }

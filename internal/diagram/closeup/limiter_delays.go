@@ -52,9 +52,10 @@ func (l *rateLimiter) paintDelays(s *sheet, r layout.Rect, p limiterPose) {
 	isDecided := p.call.Op == trace.LimitWhen && p.stage == limiterDecided
 	winner := slices.IndexFunc(bars, func(b delayBar) bool { return isDecided && b.ns == p.call.Wait() })
 	for i, bar := range bars {
-		start := point(r.X+nameW, r.Y+lineH+(float64(i)+0.5)*delayBarH)
+		start := point(r.X+nameW, r.Y+lineH+3+(float64(i)+0.5)*delayBarH)
 		name, value := draw.Regular(s.Msg("closeup.limiter.bar."+bar.name)), draw.Regular(draw.Exact(bar.ns))
-		name.Bold, value.Bold = i == winner, i == winner
+		name.Bold = i == winner
+		value.Bold = i == winner && len(bars) > 1
 		s.label(point(r.X, start.Y), draw.Start, nameW-TokenSize/2, name)
 		if !isDecided {
 			s.Box(start.X, start.Y-thickness/2, r.W-nameW-valueW, thickness, 3, draw.Panel, draw.None, 0)

@@ -25,14 +25,14 @@ func allWords(shapes []draw.Shape) string {
 func TestTheLimiterShowsBothDelaysAndTheWinner(t *testing.T) {
 	const both = "base=1s max=8s qps=0.2 burst=2"
 	for _, c := range []struct{ limiter, steps, has, lacks string }{
-		{both, "AddRateLimited a", "|1 of 2 left| & |a|at once| & |backoff|a|1 s|bucket|0 s|", "next tokens"},
+		{both, "AddRateLimited a", "|1 of 2| & |a|at once| & |backoff|a|1 s|bucket|0 s|", "next tokens"},
 		{both, "AddRateLimited a x3; +3s AddRateLimited b", "|a|in 2 s|b|in 7 s| & |backoff|1 s|bucket|b|7 s|", "at once"},
-		{both, "AddRateLimited a x3; Forget a", "|0 of 2 left| & |a|in 5 s| & Forget(a)", "AddRateLimited"},
-		{both, "AddRateLimited a x3; +12s run until idle", "|1 of 2 left|", "next tokens"},
+		{both, "AddRateLimited a x3; Forget a", "|0 of 2| & |a|in 5 s| & Forget(a)", "AddRateLimited"},
+		{both, "AddRateLimited a x3; +12s run until idle", "|1 of 2|", "next tokens"},
 		{both + "\nshow: bucket", "AddRateLimited a x3", "|bucket|a|5 s|", "backoff"},
 		{both + "\nshow: bucket", "AddRateLimited a", "|backoff|a|1 s|", "failures"},
-		{"client-go", "AddRateLimited k{1..150}", "|+149| & |0 of 100 left| & |150|in 5 s|", "at once"},
-		{"qps=3 burst=1000000", "AddRateLimited a x3", "|999,997 of 1,000,000 left|", "next tokens"},
+		{"client-go", "AddRateLimited k{1..150}", "|+149| & |0 of 100| & |150|in 5 s|", "at once"},
+		{"qps=3 burst=1000000", "AddRateLimited a x3", "|999,997 of 1,000,000|", "next tokens"},
 		{"controller-runtime", "AddRateLimited a x70", "|failures|70| & |delay|a|16m40s|", "bucket"},
 		{"base=1m max=1s", "AddRateLimited a x2", "|delay|1 s|failures|2|", "1m"},
 		{"fast=1s slow=9s attempts=500", "AddRateLimited a x500", "|failures|500| & |delay|a|1 s|", "bucket"},

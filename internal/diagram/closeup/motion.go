@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // Trips returns the motion of a step, or of a part of one, which starts at a state. It takes at most
@@ -113,6 +114,9 @@ func route(before, after *sheet, legs []leg) (train []diagram.Arrival) {
 			continue
 		}
 		trip := diagram.Trip{ID: l.to, Token: l.token, From: l.from, To: l.to, Way: l.way}
+		if !slices.ContainsFunc(after.Out, func(s draw.Shape) bool { return s.ID == l.to }) { // it is only a place
+			trip.ID = ""
+		}
 		arrival := diagram.Arrival{Trip: trip, Place: layout.Square(l.way[len(l.way)-1], TokenSize)}
 		if l.leaves {
 			arrival.Leaves = l.from

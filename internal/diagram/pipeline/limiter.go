@@ -109,9 +109,10 @@ func (d *description) verdict() (key string, args []string, ok bool) {
 	return key, []string{"key", d.name(k.ID), "t", draw.Exact(k.Delay), "ladder", draw.Exact(ladder), "bucket", draw.Exact(bucket)}, true
 }
 
-// usesLimiter reports whether the chapter calls the rate limiter, or the reader has the buttons to do so.
+// usesLimiter reports whether the chapter calls the rate limiter, or a step that is not known yet can call it.
 func (d *description) usesLimiter() bool {
-	return d.v.Controls.hasQueueSlots() || d.inChapter(func(step Step) bool { return step.State.Walked(trace.LimitWhen) })
+	isOpen := d.v.Sizer.Steps == nil || d.v.Controls.hasQueueSlots()
+	return isOpen || d.inChapter(func(step Step) bool { return step.State.Walked(trace.LimitWhen) })
 }
 
 // heapLines chooses the message.

@@ -14,6 +14,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -351,7 +352,8 @@ func TestRandomStatesAreDrawnWhole(t *testing.T) {
 				v := viewAt(plan, "en", width)
 				d := Draw(step, v)
 				faults := slices.Concat(labelFaults(d), countFaults(d, step.State), labelFaults(Draw(step, viewAt(plan, "zh", width))))
-				if !slices.ContainsFunc(d.Items, func(item Item) bool { return item.ID == subject }) {
+				hasWorkers := !closeup.Draws(plan, step.State) // which can hold the subject
+				if hasWorkers && !slices.ContainsFunc(d.Items, func(item Item) bool { return item.ID == subject }) {
 					faults = append(faults, "the subject is not drawn")
 				}
 				if d.W > v.W || d.H > v.H {

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -72,8 +71,14 @@ func TestAnIndexOfTheHeapBelongsToItsSlot(t *testing.T) {
 				rows = append(rows, s.Y)
 			}
 		}
-		if top := slices.MinFunc(indices, func(a, b draw.Shape) int { return cmp.Compare(a.Y, b.Y) }); label(top) != "[0]" {
-			t.Fatalf("at %v ms, the root reads %s", ms, label(top))
+		for _, index := range indices {
+			isSame := func(s draw.Shape) bool { return label(s) == label(index) && s.X == index.X && s.Y == index.Y }
+			if !slices.ContainsFunc(m.still.Shapes, isSame) {
+				t.Fatalf("at %v ms, %s has left its slot", ms, label(index))
+			}
+		}
+		if indices == nil {
+			t.Fatalf("at %v ms, no slot has an index", ms)
 		}
 	}
 	if rows = slices.Compact(rows); len(rows) != 3 || rows[0] < rows[1] || rows[1] < rows[2] {
