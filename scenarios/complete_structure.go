@@ -10,6 +10,9 @@ import (
 // headerIn returns the words of a header line in a text that may not parse.
 func headerIn(lines []string, key string) []string {
 	for _, line := range lines {
+		if line = trimSpace(line); !strings.EqualFold(line[:min(len(line), len(key))], key) { // spares normalizing most lines
+			continue
+		}
 		if value, ok := strings.CutPrefix(normalizeHeader(line), key+":"); ok {
 			return strings.Fields(value)
 		}

@@ -223,7 +223,9 @@ func (p *parser) bodyLine() error {
 	}
 	err := p.queueStep(strings.TrimSpace(text))
 	quoted := strings.ContainsAny(p.l.lines[p.line-1], `"'`) // a semicolon may be part of a value
-	if first, _, joined := strings.Cut(text, ";"); err != nil && joined && !quoted && isStep(first) {
+	first, _, joined := strings.Cut(text, ";")
+	mayBeJoined := err != nil && joined && !quoted
+	if mayBeJoined && (isStep(first) || isCall(p.structure(), first)) {
 		return p.fail("%q: write one command per line, without semicolons", text)
 	}
 	return err
@@ -385,13 +387,13 @@ func (p *parser) beat(id, text string) error {
 func isStep(text string) bool {
 	text, _, _ = strings.Cut(text, " within ")
 	text, _, _ = strings.Cut(text, " => ")
-	_, err := sim.ParseLine(text)
+	_, err := sim.ParseLineFor("", text)
 	return err == nil
 }
 
 func (p *parser) expectation() error {
 	text := p.text
-	if isStep(text) || p.isCall(text) {
+	if isStep(text) || isCall(p.structure(), text) {
 		return p.fail("the step %q is inside an assertion block: add a blank line above it", text)
 	}
 	p.l.asserted[p.line] = text

@@ -41,7 +41,7 @@ func (p *parser) headerLine() (more bool, err error) {
 // noHeader says what a line of the header lacks.
 func (p *parser) noHeader(text, key string, pair bool) error {
 	switch {
-	case len(p.header) > 0 && (isStep(text) || p.isCall(text)):
+	case len(p.header) > 0 && (isStep(text) || isCall(p.structure(), text)):
 		return p.fail("the step %q is in the header: add a blank line above it", text)
 	case len(p.header) == 0 && sim.Suggest(key, headerKeys) == "":
 		return p.fail("a scenario cannot start with %q: %s", text, begin)

@@ -39,13 +39,13 @@ func (l *Lesson) Structure() string {
 
 func (p *parser) structure() string { return p.l.Structure() }
 
-// isCall reports whether a line is a call of the scenario's structure.
-func (p *parser) isCall(text string) bool {
-	if p.structure() == "" {
+// isCall reports whether a line is a call of a structure, which can be "".
+func isCall(structure, text string) bool {
+	if structure == "" {
 		return false
 	}
 	text, _, _ = strings.Cut(text, " => ")
-	_, err := sim.ParseLineFor(p.structure(), text)
+	_, err := sim.ParseLineFor(structure, ascii(text, nil))
 	return err == nil
 }
 

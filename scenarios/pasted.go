@@ -11,8 +11,11 @@ import (
 // line keeps its number.
 func unwrapped(typed []string) []string {
 	lines, isFenced := pasted.TrimStart(typed, startsScenario)
-	objectfields.MarkPasted(lines, isStep, isScenarioLine)
-	pasted.TrimEnd(lines, isFenced, isScenarioLine)
+	structure := structureIn(lines)
+	isCommand := func(text string) bool { return isStep(text) || isCall(structure, text) }
+	isOwn := func(text string) bool { return isScenarioLine(text) || isCall(structure, text) }
+	objectfields.MarkPasted(lines, structure != "", isCommand, isOwn)
+	pasted.TrimEnd(lines, isFenced, isOwn)
 	return lines
 }
 

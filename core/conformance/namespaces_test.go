@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/core/versions"
 	"github.com/informerscope/informerscope/scenarios"
 )
 
@@ -32,6 +33,9 @@ func differences(t *testing.T, text string) string {
 	l, err := scenarios.Parse("own.iq", text)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if why := versions.Newest().MissingCall(l); why != "" {
+		t.Skipf("%s, so TestDirectCallsMatchOtherVersions checks it", why)
 	}
 	var found strings.Builder
 	for _, engine := range l.Engines {

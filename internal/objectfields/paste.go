@@ -13,10 +13,11 @@ import (
 // MarkPasted puts "| " before each line of an object that was pasted below a create or update command, and turns
 // the lines that were copied along with it into comments. isCommand reports whether a line is a command, and isOwn
 // whether it is any line of a scenario.
-func MarkPasted(lines []string, isCommand, isOwn func(string) bool) {
+// With hasStructure, an object can follow any call.
+func MarkPasted(lines []string, hasStructure bool, isCommand, isOwn func(string) bool) {
 	for i := 1; i < len(lines); i++ {
 		command := lines[i-1]
-		if !isWrite(command) || !isCommand(command) {
+		if !hasStructure && !isWrite(command) || !isCommand(command) {
 			continue
 		}
 		before, fence := wrapping(lines[i:], 1, isOwn)
@@ -132,9 +133,6 @@ func startsSection(line string) bool {
 }
 
 func isWrite(line string) bool {
-	if verb, _, _ := strings.Cut(strings.TrimSpace(line), " "); verb == "Add" || verb == "Update" { // of a structure
-		return true
-	}
 	if !strings.Contains(line, "create") && !strings.Contains(line, "update") { // spares splitting most lines
 		return false
 	}
