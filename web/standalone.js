@@ -16,8 +16,10 @@
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   const opening = Number(main.dataset.opening);
   let current = 0, playing = false, offersPause = false, asking = false, coding = opensCode(), timer = 0;
-  /** @type {{finish: () => void, backwards: boolean} | null} */
+  /** @type {{finish: () => void, backwards: boolean, stop?: number} | null} */
   let motion = null;
+  /** @type {HTMLElement | null} The step whose comparisons "Next swap" has played. */
+  let swapped = null;
 
   /** The code is open at first if the steps follow it, and if it leaves the diagram the room that it needs. */
   function opensCode() {
@@ -42,8 +44,10 @@
    * Plays the motion that leads to a step, and then rests. Backwards, it plays at twice the speed.
    * @param {HTMLElement} step
    * @param {boolean} backwards
+   * @param {number} start The time at which it starts, ms.
+   * @param {number} until The time at which it pauses, ms.
    */
-  function animate(step, backwards) {
+  function animate(step, backwards, start = 0, until = Infinity) {
     const [figure] = all("figure", step);
     figure.classList.toggle("rewinding", backwards);
     const svg = all("svg[data-ms]", figure).find((e) => e.getClientRects().length);
@@ -57,13 +61,47 @@
       rest();
     };
     const tick = () => {
-      const elapsed = (performance.now() - began) * (backwards ? 2 : 1);
+      const elapsed = reducedMotion.matches ? until : Math.min(until, start + (performance.now() - began) * (backwards ? 2 : 1));
       if (elapsed >= length) return finish();
       paint?.(backwards ? length - elapsed : elapsed);
-      frame = requestAnimationFrame(tick);
+      if (elapsed < until) frame = requestAnimationFrame(tick);
     };
     motion = { finish, backwards };
     tick();
+  }
+
+  /** Returns the visible diagram's comparisons of the delay heap. Each is a time in ms, a space and a sentence. */
+  function stops() {
+    return all("svg[data-stops]", shown()).find((e) => e.getClientRects().length)?.dataset.stops?.split("\n") ?? [];
+  }
+
+  /** Plays up to the next comparison, and pauses there. It first replays the step, and then takes the next one. */
+  function nextSwap() {
+    const from = motion?.stop ?? -1, step = shown();
+    pause();
+    motion?.finish();
+    const wasPlayed = swapped === step && step !== steps[steps.length - 1];
+    if (from < 0 && (wasPlayed || !stops().length)) {
+      move(1);
+      if (shown() === step || !stops().length) return;
+      motion?.finish();
+    }
+    source?.enter(current);
+    swapped = shown();
+    goSwap(from, from + 1);
+  }
+
+  /**
+   * Plays from one comparison to another. Beyond them are the start and the end of the step.
+   * @param {number} from
+   * @param {number} to
+   */
+  function goSwap(from, to) {
+    const list = stops();
+    animate(shown(), false, parseFloat(list[from] ?? "0"), parseFloat(list[to] ?? "Infinity"));
+    if (!motion || !list[to]) return;
+    motion.stop = to;
+    said.textContent = list[to].replace(/^\d+ /, "");
   }
 
   /** During Play, gives the reader time for the caption. */
@@ -174,6 +212,10 @@
   /** @param {number} by */
   function move(by) {
     pause();
+    const stop = motion?.stop ?? -1;
+    if (stop >= 0) motion?.finish();
+    if (stop >= 0 && by > 0) return goSwap(stop, Infinity);
+    if (stop > 0) return goSwap(stop - 1, stop - 1);
     if (calls?.shown()) return calls.move(by);
     if (by > 0 && source?.finish()) return;
     if (by > 0) advance();
@@ -216,6 +258,7 @@
     call.focus({ preventScroll: true });
   }
 
+  for (const button of all("#swap")) button.onclick = nextSwap;
   back.onclick = () => move(-1);
   next.onclick = () => {
     if (!motion || motion.backwards) return move(1);
@@ -224,6 +267,7 @@
   };
   play.onclick = () => {
     if (playing) return pause();
+    if (motion?.stop !== undefined) motion.finish();
     if (calls?.shown()) calls.move(1);
     playing = true;
     if (current === steps.length - 1) show(Math.min(opening, current - 1));

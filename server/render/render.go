@@ -58,6 +58,7 @@ type flags struct {
 	animate bool
 	width   int
 	all     bool
+	swaps   bool
 	sheet   bool
 	out     string
 	format  string
@@ -132,6 +133,7 @@ a warning; use --font to add a font.`,
 	set.StringVarP(&f.out, "output", "o", "", "output `file`, or a directory with --all; - is standard output")
 	set.StringVar(&f.step, "step", "", "`number` or id of the step to draw; 0 is the initial state")
 	set.BoolVar(&f.all, "all", false, "draw every step")
+	set.BoolVar(&f.swaps, "swaps", false, "with --all, also draw each comparison of the delay heap in the view tree")
 	set.BoolVar(&f.sheet, "sheet", false, "draw a contact sheet of the key steps")
 	set.BoolVar(&f.animate, "animate", false, "write an SVG as an animation instead of a still image")
 	set.StringVar(&f.from, "from", "", "`number` or id of the first step of an animation or HTML file (default: 0)")
@@ -181,6 +183,9 @@ func (f *flags) check() error {
 	}
 	if len(ways) > 1 {
 		return cli.Usagef("%s cannot be used together", strings.Join(ways, " and "))
+	}
+	if f.swaps && !f.all {
+		return cli.Usagef("--swaps writes several files: add --all")
 	}
 	if f.format == "" {
 		f.format = strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), "."))
@@ -290,7 +295,7 @@ func (f *flags) render(cmd *cobra.Command, name string) error {
 		err = d.write(cmd.OutOrStdout(), f.path(shown.Lesson.ID), shown.Frame(n, look))
 	}
 	if err = d.finish(err); err == nil && f.all && !f.sheet {
-		fmt.Fprintf(d.stderr, "wrote %d images\n", shown.Last()+1)
+		fmt.Fprintf(d.stderr, "wrote %d images\n", d.written)
 	}
 	return err
 }
@@ -342,7 +347,7 @@ func (f *flags) every(d *drawer, shown *film.Film, look film.Look) error {
 		} else {
 			name = strings.TrimSuffix(f.out, filepath.Ext(f.out)) + "-" + name
 		}
-		if err := d.write(nil, name, shown.Frame(n, look)); err != nil {
+		if err := cmp.Or(d.writeSwaps(name, shown, n, look), d.write(nil, name, shown.Frame(n, look))); err != nil {
 			return err
 		}
 	}
@@ -367,6 +372,8 @@ type drawer struct {
 	frames func([]draw.Shape) (*image.RGBA, error) // of an animation
 	stderr io.Writer
 	files  outfile.Batch
+
+	written int // still images
 }
 
 // finish puts the files into place, unless drawing failed with err.
@@ -421,6 +428,7 @@ func (d *drawer) write(stdout io.Writer, name string, p film.Picture) error {
 	if err != nil {
 		return err
 	}
+	d.written++
 	return d.save(stdout, name, data)
 }
 

@@ -39,7 +39,7 @@ type (
 )
 
 func (Next) do(p *Player) {
-	if !finishLines(p) {
+	if !finishLines(p) && !finishSwaps(p) {
 		p.mode().next()
 	}
 }

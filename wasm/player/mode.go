@@ -124,7 +124,7 @@ func (s story) next() {
 }
 
 func (s story) back() {
-	if undoCall(s.Player) {
+	if undoSwap(s.Player) || undoCall(s.Player) {
 		return
 	}
 	s.Head.Playing = false
@@ -323,7 +323,8 @@ func (p *Player) goTo(n int) {
 	h := p.Head
 	n = min(max(n, h.Line.First()), h.Line.Last())
 	p.stop()
-	wasAtLine := momentOf(p).isInside
+	wasAtLine, wasAtSwap := momentOf(p).isInside, swapOf(p) > 0
+	p.swap = swapState{}
 	if wasAtLine && !p.sourcePanel.isLinked {
 		p.Hash.Line = ""
 	}
@@ -341,7 +342,7 @@ func (p *Player) goTo(n int) {
 	switch {
 	case n == was+1:
 		p.walked = walk{what: "step", from: from, events: h.Events(), wait: wait}
-	case n == was-1 && !wasAtLine:
+	case n == was-1 && !wasAtLine && !wasAtSwap:
 		p.walked = walk{what: "back", from: from, events: h.Line.Events(was)}
 	}
 }

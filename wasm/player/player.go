@@ -85,6 +85,7 @@ type Player struct {
 
 	translations, sourceDownload download
 	sourcePanel                  sourceState
+	swap                         swapState
 
 	hero  *state.State // of the site's home page
 	start *starthere.Model

@@ -45,6 +45,13 @@ func (f Figure) add(in *dom.Node, class, prefix string, p *paints) []*draw.Shape
 	if a.Ms() > 0 {
 		svg.Set("data-ms", strconv.Itoa(a.Ms()))
 	}
+	var stops []string
+	for _, stop := range diagram.Stops(f.Moves) {
+		stops = append(stops, round(stop.Ms)+" "+stop.Text)
+	}
+	if stops != nil {
+		svg.Set("data-stops", strings.Join(stops, "\n"))
+	}
 	return drawn
 }
 

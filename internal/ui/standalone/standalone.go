@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/internal/ui/viewer/link"
@@ -270,6 +271,9 @@ func (d *Doc) controls(in *dom.Node) {
 	button := func(id, label string) *dom.Node { return bar.Add("button", label).Set("type", "button").Set("id", id) }
 	button("back", "‹").Set("aria-label", d.t("page.back"))
 	button("next", d.t("page.step"))
+	if slices.ContainsFunc(d.Steps, func(s Step) bool { return diagram.Stops(s.Wide.Moves) != nil }) {
+		button("swap", d.t("closeup.heap.next"))
+	}
 	button("play", d.t("page.play.start")).Set("data-pause", d.t("page.pause"))
 	button("code", d.t("loop.tab.code"))
 	bar.Add("span", "").Set("id", "position")
