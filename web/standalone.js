@@ -131,7 +131,7 @@
     code.ariaPressed = String(coding && !asking);
     code.ariaDisabled = String(!source && !all(".code", step).length);
     code.hidden = !hasCode;
-    const canAdvance = calls || steps.length > 1 || all(".ask", step).length > 0;
+    const canAdvance = isPressed || steps.length > 1 || all(".ask", step).length > 0;
     for (const control of [back, next, play, position]) control.hidden = !canAdvance;
   }
 

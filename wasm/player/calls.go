@@ -63,13 +63,18 @@ func TakesLookups(p *Player) bool {
 	return takesCalls(p) || p.hasActions() && isAllowed && p.Offers(sim.Command{Verb: "ByIndex"})
 }
 
-// CallRow returns the buttons of a figure, or nil. The course has them only in an embed, because its own page has
-// "Your turn" and the playground. The type is internal to this module, and its API can change.
-func CallRow(p *Player) *calls.Row {
+// hasCallRow reports whether the page has buttons for calls. A lesson of the course has them only in an embed,
+// because its own page has "Your turn" and the playground.
+func hasCallRow(p *Player) bool {
 	if !isPlayable(p) || p.Hash.Present {
-		return nil
+		return false
 	}
-	if !p.Hash.Embed && p.Head.Lesson.Ours() {
+	return p.Hash.Embed || !p.Head.Lesson.Ours()
+}
+
+// CallRow returns the buttons of a figure, or nil. The type is internal to this module, and its API can change.
+func CallRow(p *Player) *calls.Row {
+	if !hasCallRow(p) {
 		return nil
 	}
 	return &calls.Row{Calls: offeredCalls(p), Pressed: isPressed(p)}

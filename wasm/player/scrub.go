@@ -185,6 +185,10 @@ func (p *Player) Scrubber(width float64) (shapes []draw.Shape, height float64) {
 		defer func() { p.Head = branch }()
 	}
 	b := p.biography(width)
+	if p.mini() && hasCallRow(p) {
+		const cropped = 32 // px, as in access.css; nothing is drawn below
+		return scrubber.Mini(b), cropped
+	}
 	if p.mini() {
 		return scrubber.Mini(b), b.H
 	}

@@ -19,7 +19,7 @@ const (
 	MaxPresses = 100 // after one step of a lesson
 
 	minOffered, maxOffered = 2, 4
-	maxWidth               = 64 // characters of all labels, which fit a frame of 640 px
+	maxWidth               = 60 // characters of all labels, which fit a frame of 640 px
 
 	maxEvents     = 20_000 // in a scenario, because each call is tried on a replay
 	maxCallEvents = 5_000

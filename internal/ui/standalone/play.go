@@ -15,8 +15,9 @@ const (
 	MaxSize = 150_000 // bytes after gzip
 	Batch   = 8       // results between two reports of progress
 
-	maxDepth = 6      // presses, while there is room
-	maxWork  = 60_000 // elements and events of all results; it keeps an export within a few seconds
+	maxDepth  = 6      // presses, while there is room
+	maxWork   = 70_000 // elements and events of all results; it keeps an export within a few seconds
+	spareWork = 40_000 // the same limit, for more than Presses
 )
 
 // State is a state of a figure from which a reader can make calls.
@@ -86,8 +87,9 @@ func (p *Play) Len() int { return len(p.results) }
 func (p *Play) Compute(n int) bool {
 	for p != nil && p.state < len(p.states) {
 		calls, depth := p.states[p.state].Calls, p.depths[p.state]
+		hasEnough := depth >= Presses && (p.Shallow || p.work >= spareWork)
 		switch {
-		case p.work >= maxWork || depth == maxDepth, p.Shallow && depth == Presses:
+		case hasEnough || p.work >= maxWork || depth == maxDepth:
 			return false
 		case p.call == len(calls):
 			p.state, p.call = p.state+1, 0
