@@ -9,7 +9,7 @@
  */
 function callPanel(steps, { all, change }) {
   const [row] = all("#calls"), [offered, undo, leave] = all(":scope > *", row), [next] = all("#next"), words = row.dataset;
-  /** @type {[number[], Call[][], [pieces: string, state: number][], string[]]} */
+  /** @type {[number[], Call[][], [pieces: number[], state: number][], string[]]} */
   const [starts, states, results, pieces] = JSON.parse(all("#results")[0].textContent ?? "");
   const stepLabel = next.textContent;
   /** @type {Call[]} */
@@ -28,10 +28,9 @@ function callPanel(steps, { all, change }) {
     return url ? url + "&turn=" + encodeURIComponent(turn) + "&" : "";
   }
 
-  /** @param {string} encoded Adds a result to the list of steps. */
+  /** @param {number[]} encoded Adds a result to the list of steps. */
   function build(encoded) {
-    let index = -1;
-    steps[current].insertAdjacentHTML("afterend", encoded.split(" ").map((distance) => pieces[index += Number(distance) + 1]).join(""));
+    steps[current].insertAdjacentHTML("afterend", encoded.map((index) => pieces[index]).join(""));
     const built = /** @type {HTMLElement} */ (steps[current].nextElementSibling);
     built.dataset.position = words.title;
     for (const part of all(".code, .full", steps[current])) built.append(part.cloneNode(true));

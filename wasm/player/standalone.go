@@ -35,11 +35,12 @@ func StandaloneWithSource(p *Player, from, to int, app string, code *codefigure.
 	if isPlayable(wide) {
 		doc.Play = &standalone.Play{}
 	}
+	hasTall := doc.Play == nil || code == nil // a listing fills that room, and a third layout would cost presses
 	fitsLink := !p.OwnFile() && !p.Tools.Lost && max(len(link.Packed), len(link.Prose)) <= maxValue
 	app, _, _ = strings.Cut(app, "?") // a query can hold a token
 	for n := from; n <= to; n++ {
 		step := standalone.Step{Number: n, Wide: wide.figure(n), Narrow: narrow.figure(n)}
-		if step.Wide.H < shortFigureH {
+		if hasTall && step.Wide.H < shortFigureH {
 			step.Tall = tall.figure(n)
 		} else {
 			tall.goTo(n)

@@ -31,11 +31,8 @@ func between(s, from, to string) string {
 
 func (f *playableFile) markup(result int) string {
 	var b strings.Builder
-	index := -1
-	for distance := range strings.SplitSeq(f.results[result][0].(string), " ") {
-		n, _ := strconv.Atoi(distance)
-		index += n + 1
-		b.WriteString(f.pieces[index])
+	for _, index := range f.results[result][0].([]any) {
+		b.WriteString(f.pieces[int(index.(float64))])
 	}
 	return b.String()
 }

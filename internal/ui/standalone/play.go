@@ -2,7 +2,6 @@ package standalone
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -61,9 +60,9 @@ type Play struct {
 
 // encoded is a Result as the file has it.
 type encoded struct {
-	pieces string // for each, the distance from the piece after the previous one
-	then   int    // a state
-	known  int    // the number of pieces up to this result
+	pieces []int // indexes of Play.pieces
+	then   int   // a state
+	known  int   // the number of pieces up to this result
 }
 
 // Start sets the state of the next step of the file.
@@ -109,7 +108,7 @@ func (p *Play) Compute(n int) bool {
 }
 
 // encode cuts the markup of a result before each element, and numbers the pieces.
-func (p *Play) encode(r *Result) string {
+func (p *Play) encode(r *Result) (pieces []int) {
 	if p.pieceOf == nil {
 		p.pieceOf = map[string]int{}
 	}
@@ -117,19 +116,16 @@ func (p *Play) encode(r *Result) string {
 		p.longest = r.Caption
 	}
 	cutter := strings.NewReplacer("<tspan", "<tspan", "</t", "</t", "<", "\x00<")
-	var distances []string
-	next := 0
 	for piece := range strings.SplitSeq(cutter.Replace(r.markup(&p.paints))[1:], "\x00") {
 		i, isKnown := p.pieceOf[piece]
 		if !isKnown {
 			i = len(p.pieces)
 			p.pieces, p.pieceOf[piece] = append(p.pieces, piece), i
 		}
-		distances = append(distances, strings.TrimPrefix(strconv.Itoa(i-next), "0"))
-		next = i + 1
+		pieces = append(pieces, i)
 	}
-	p.work += len(distances) + r.Events
-	return strings.Join(distances, " ")
+	p.work += len(pieces) + r.Events
+	return pieces
 }
 
 func (r *Result) markup(p *paints) string {

@@ -5,6 +5,7 @@ import (
 	"compress/flate"
 	"encoding/json"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,7 +36,7 @@ func addValues(svg *still.Node, values []Value) {
 
 // HTML returns the file. It drops the deepest results of calls until the file has at most MaxSize.
 func (d *Doc) HTML(a Assets) string {
-	const limit = MaxSize - 2_000 // compressors differ
+	const limit = MaxSize - 6_000 // GNU gzip gives up to 3% more
 	p := d.Play
 	p.Compute(math.MaxInt)
 	for {
@@ -80,8 +81,15 @@ func (p *Play) data() string {
 	states, results := [][]any{}, [][]any{}
 	lastState, known := 0, 0
 	for _, r := range p.results {
-		results = append(results, []any{r.pieces, r.then})
 		lastState, known = max(lastState, r.then), r.known
+	}
+	sorted := slices.Sorted(slices.Values(p.pieces[:known])) // similar pieces compress better side by side
+	for _, r := range p.results {
+		pieces := make([]int, len(r.pieces))
+		for i, piece := range r.pieces {
+			pieces[i], _ = slices.BinarySearch(sorted, p.pieces[piece])
+		}
+		results = append(results, []any{pieces, r.then})
 	}
 	for i, s := range p.states {
 		if i > lastState && p.depths[i] > 0 {
@@ -93,7 +101,7 @@ func (p *Play) data() string {
 		}
 		states = append(states, calls)
 	}
-	data, _ := json.Marshal([]any{p.starts, states, results, p.pieces[:known]}) // it has only strings and numbers
+	data, _ := json.Marshal([]any{p.starts, states, results, sorted}) // it has only strings and numbers
 	return string(data)
 }
 
