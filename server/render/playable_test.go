@@ -19,7 +19,7 @@ func TestAPlayableFileIsSmallOrSaysThatItHasFewerPresses(t *testing.T) {
 		{"-", true, false},
 		{"- --playable=false", false, false},
 		{"control-loop", false, false},
-		{"control-loop --playable", true, true},
+		{"status-loop --playable", true, true},
 	} {
 		code, file, said := command(t, endpoints, strings.Fields("render --format html -o - "+c.args)...)
 		if code != 0 || gzipped(file) > standalone.MaxSize {
