@@ -124,7 +124,7 @@ func withHeader(key, line string) string {
 	switch key {
 	case "structure":
 		return "id: x\n" + line + "\n\nPop\n"
-	case "known", "emit-replaced":
+	case "known", "emit-replaced", "show":
 		return loneFIFO + line + "\n\nPop\n"
 	}
 	text := ""

@@ -83,7 +83,7 @@ func TestRenderDrawsEveryLessonAsASheet(t *testing.T) {
 // waits are not laid end to end.
 func TestOnlyWaitsThatFollowedEachOtherAreLaidEndToEnd(t *testing.T) {
 	for lesson, want := range map[string]bool{"S07": true, "S09": false} {
-		_, svg, _ := command(t, "", "render", lesson, "--step", "5", "-o", "-")
+		_, svg, _ := command(t, "", "render", lesson, "--view", "heap", "--step", "5", "-o", "-")
 		if got := strings.Contains(clitest.WellFormed(t, svg), "delays on a linear scale"); got != want {
 			t.Errorf("%s, step 5: delays on a linear scale = %v, want %v", lesson, got, want)
 		}

@@ -114,7 +114,7 @@ func (f *Film) plan(k Look) string {
 	if f.Line.IsLoop() && !k.selection().Detailed() {
 		return loop.Plan
 	}
-	return cmp.Or(k.View, f.Lesson.UsualView())
+	return cmp.Or(viewname.OfStructure(f.Lesson.Structure()), k.View, f.Lesson.UsualView())
 }
 
 func (k Look) selection() loop.Selection {

@@ -41,6 +41,9 @@ func small(t *testing.T, view string, do func(f *film.Film, n int, layout, lang 
 			t.Fatal(err)
 		}
 		for n := 1; n <= f.Last(); n++ {
+			if l.Items[n].View != "" { // another view draws it
+				continue
+			}
 			for i := range 4 {
 				if do(f, n, []string{"embed", "phone"}[i/2], []string{"en", "zh"}[i%2]) {
 					tried++

@@ -39,8 +39,8 @@ func (p *Page) leaveRoom() {
 	doc.Get("documentElement").Get("style").Call("setProperty", "--above", px(height))
 }
 
-// stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its items, or
-// "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
+// stageRatio returns the ratio of height to width that the Indexer or a close-up needs on a phone to show all its
+// items, or "0" if the usual stage is enough. The page scrolls, so long names need not push out anything.
 func (p *Page) stageRatio() string {
 	isAloneOnPhone := p.Layout() == "phone" && p.Head != nil && p.Compared() == nil
 	canGrow := p.Plan() == scene.Store || viewname.Around(p.Plan()) != p.Plan()

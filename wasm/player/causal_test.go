@@ -174,6 +174,9 @@ func TestNoFrameOfALessonHasACacheAheadOfTheAPIServer(t *testing.T) {
 	for _, l := range lessons {
 		for p := animated("#predict=0&s="+l.ID, laptopWindow); !p.Head.Last(); {
 			frames := cardsOf(p, Next{})
+			if n := p.Head.Step; l.Items[n].View != l.Items[n-1].View {
+				frames = frames[1:] // the first is of another view, which can lack the API server
+			}
 			if fault := cacheAhead(frames, p); fault != "" {
 				t.Errorf("%s, step %d: %s", l.ID, p.Head.Step, fault)
 			}

@@ -120,6 +120,7 @@ func TestAFormIsQuietAboutWhatItJustDid(t *testing.T) {
 
 // elsewhere are header keys without a form, and where they are said.
 var elsewhere = map[string]string{
+	"show":    "it only chooses the parts of an author's figure",
 	"kind":    "it only renames the objects of an author's scenario",
 	"engines": "the menu of engines", "view": "the buttons of the view", "side": "the heading of the metrics",
 	"func":      "the listing's menu of functions",

@@ -118,9 +118,13 @@ func TestTheScrubberOfManyKeysHasBars(t *testing.T) {
 // another future's step.
 func TestAHitOfTheScrubberSeeks(t *testing.T) {
 	for _, link := range []string{"#s=dirty-and-processing&step=4", "#s=inside-the-heap&step=4", "#s=first-light&step=2&view=all", "#s=half-replaced&step=2", "#s=half-replaced&step=2&compare=all",
+		"#embed&s=dirty-and-processing&step=3&controls=steps",
 		"#embed&s=dirty-and-processing&step=3", "#p=play&z=Add+a;+W1+Get", "#p=play&z=Add+a;+Add+b;+W1+Get&if=1:Add+c", "#p=play&z=" + strings.Repeat("Add+a;", 300)} {
-		p := opened(link)
-		if shapes, h := p.Scrubber(900); len(shapes) == 0 || h < 40 || h > p.ScrubHeight() {
+		p, least := opened(link), 40.0
+		if CallRow(p) != nil { // the buttons for calls take the blank strip below it
+			least = 32
+		}
+		if shapes, h := p.Scrubber(900); len(shapes) == 0 || h < least || h > p.ScrubHeight() {
 			t.Errorf("%.60s: %d shapes, %v px high", link, len(shapes), h)
 		}
 	}

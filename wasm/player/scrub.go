@@ -46,7 +46,7 @@ func (p *Player) biography(width float64) scrubber.Bio {
 			b.Times, b.Writes = tell.Writes(h.Line)
 		}
 	}
-	if p.Compared() != nil { // their stores differ
+	if p.Compared() != nil || h.Whole.Structure.Name != "" { // their stores differ, or there is no API server
 		b.Rows, b.H = scrubber.RowsNone, min(b.H, bareScrub)
 	}
 	switch {

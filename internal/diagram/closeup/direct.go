@@ -38,6 +38,8 @@ func (s *sheet) outcome(call state.DirectCall) string {
 	switch {
 	case call.Outcome == "":
 		return ""
+	case call.Outcome == state.OutcomeDropped && s.state.Structure.Name == state.LoneIndexer:
+		return s.Msg("closeup.outcome.ignored")
 	case call.Outcome != state.OutcomeOK:
 		return s.Msg("closeup.outcome." + string(call.Outcome))
 	case len(call.Deltas) > 0:

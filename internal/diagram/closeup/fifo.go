@@ -219,7 +219,7 @@ func (f *fifo) headings(s *sheet, input fifoInput) {
 	if s.state.Engine().Trays {
 		message = "closeup.fifo.delta"
 	}
-	s.frame(f.queue, flow.InformerBox)
+	s.frame(f.queue, flow.InformerBox).ID = "zone:fifo"
 	s.title(point(f.queue.X+6, y), f.queue.W-6, message).Zone = "fifo"
 }
 
@@ -233,7 +233,7 @@ func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
 	}
 	lone, kind := s.state.Structure, s.brief(s.state.Kind())
 	say(lone.PopWaits && s.directCall().Method != "Pop", "closeup.fifo.waiting")
-	say(s.input().method == methodReplace && s.step.State.Refl.RV != "", "closeup.fifo.rv", "rv", s.brief(s.step.State.Refl.RV))
+	say(s.still().input().method == methodReplace && s.step.State.Refl.RV != "", "closeup.fifo.rv", "rv", s.brief(s.step.State.Refl.RV))
 	say(lone.Closed, "closeup.fifo.closed")
 	say(lone.Name != "" && !lone.EmitReplaced, "closeup.fifo.legacy")
 	say(s.view.Namespace != "", "closeup.kind.namespace", "kind", kind, "name", s.brief(s.view.Namespace))

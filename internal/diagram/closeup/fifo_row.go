@@ -254,6 +254,7 @@ func (r fifoRow) isLit(i int) bool {
 }
 
 func (r fifoRow) paintDelta(i int, cell layout.Rect) {
+	const fontSlack = 4 // px on each side that a whole word does not need in our own font
 	d, id := r.deltas[i], deltaID(r.text(), i)
 	look := plate{lit: r.isLit(i), dashed: d.Unknown || d.isDone}
 	if d.isDone {
@@ -272,6 +273,9 @@ func (r fifoRow) paintDelta(i int, cell layout.Rect) {
 	r.s.places[id] = point(cell.Centre().X, r.y+r.rowH/2)
 	r.s.As(id, func() { // the row says which object it is
 		r.s.plate(cell, 6, look)
-		r.remark(cell.Inset(layout.Even(-4, 0)), draw.Bold(deltaType(d)), draw.Inked(note, draw.Text2))
+		if r.s.width(draw.Bold(deltaType(d))) <= cell.W+2*fontSlack {
+			cell = cell.Inset(layout.Even(-fontSlack, 0))
+		}
+		r.remark(cell, draw.Bold(deltaType(d)), draw.Inked(note, draw.Text2))
 	})
 }

@@ -46,7 +46,8 @@ func hasPart(s *state.State, kind string) bool {
 func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 	const mostKeyRows = 9 // more arrows are easier to follow from shared rows
 	x.chapter = chapter
-	x.valueW, x.cardW = 96, 190
+	x.valueW = 96
+	x.cardW = chapter[0].width(chapter[0].say("closeup.items", "kind", chapter[0].brief(chapter[0].state.Kind()))...) + 1
 	for i, s := range chapter {
 		slots := slotsOf(chapter[i:i+1], maxObjects)
 		for name, key := range keyIDs(s.step, slots.objects) {
@@ -120,7 +121,7 @@ func (x *indexer) paint(s *sheet) {
 	if s.phase == objectsWritten {
 		p.pending = x.pending
 	}
-	s.frame(s.room, flow.InformerBox)
+	s.frame(s.room, flow.InformerBox).ID = "zone:store"
 	body := s.room.Inset(layout.Even(pad, indexPadY))
 	body.H -= p.footerH
 	x.setColumns(&p, body)

@@ -194,10 +194,13 @@ func (c *listeners) paintRing(s *sheet, at lane, hub layout.Point, l *state.List
 			diagram.PaintTrack(&s.rails, trackW, hub, centre)
 			y := centre.Y + float64(2*n+1-len(hands))*7
 			away := max(17, math.Abs(offset.Y)*0.65) // a token that turns with the ring passes it
+			if isTop := offset.Y == ringSlots[last/2].Y; isTop && len(hands) > 1 {
+				away += 17 // the lower label has to clear the next slot
+			}
 			if offset.X > 0 {
-				s.label(point(centre.X+away, y), draw.Start, at.W, draw.Bold("‹ "+s.Msg(hand)))
+				s.label(point(centre.X+away, y), draw.Start, at.W, draw.Bold(s.Msg(hand)))
 			} else {
-				s.label(point(centre.X-away, y), draw.End, at.W, draw.Bold(s.Msg(hand)+" ›"))
+				s.label(point(centre.X-away, y), draw.End, at.W, draw.Bold(s.Msg(hand)))
 			}
 		}
 	}

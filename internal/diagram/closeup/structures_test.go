@@ -76,6 +76,7 @@ func TestStillsSayWhatHappened(t *testing.T) {
 		{"show: items\n" + loneIndexer + "Get a", "items", "indices"},
 		{"show: indices\n" + loneIndexer + "Get a", "indices", "items"},
 		{"structure: DeltaFIFO\nknown: shop/a\n\nAdd blog/b", "blog/b", "namespace"},
+		{loneIndexer + "Delete z", "changes nothing", "queue"},
 		{loneIndexer + "ByIndex nodeName n9", "no entry", "more"},
 	} {
 		got := allText(lastPicture(t, c.source, scene.Embed).Shapes)

@@ -14,8 +14,8 @@ func (p *painter) nameProcessLoop(right, left layout.Point) {
 	if p.v.Plan != All {
 		return
 	}
-	name := []draw.Run{draw.Inked("‹ processLoop", draw.Text2)}
-	w, box := diagram.TextWidth(p.style.Size, name...), p.first(InformerBox)
+	name := []draw.Run{draw.Inked("processLoop", draw.Text2)}
+	w, box := draw.Width(name, p.style.Size), p.first(InformerBox)
 	for _, x := range []float64{right.X, left.X - w} {
 		r := layout.Rect{X: x, Y: right.Y - p.style.Size/2, W: w, H: p.style.Size}
 		isFree := box.X < r.X && r.Right() < box.Right() && r.Y > p.laneY(FIFOPart)+p.m.gutter/2
@@ -26,7 +26,6 @@ func (p *painter) nameProcessLoop(right, left layout.Point) {
 			p.Words(x, right.Y+p.style.Size/3, p.style.Size, draw.Start, draw.Text, name...).Part = BoxMark
 			return
 		}
-		name[0].Text = "processLoop ›"
 	}
 	p.processLoopInHeading()
 }
@@ -56,9 +55,9 @@ func (p *painter) processLoopInHeading() {
 func (p *painter) processLoopInCorner() {
 	name, fifo := draw.Inked("processLoop", draw.Text2), p.nodes[FIFOPart].Inner()
 	w := draw.Width([]draw.Run{name}, p.style.Size)
-	r := layout.Rect{X: fifo.Right() - w, Y: fifo.Bottom() - p.style.Size - 4, W: w, H: p.style.Size + 4}
+	r := layout.Rect{X: max(fifo.X-p.m.station.Left, fifo.Right()-w), Y: fifo.Bottom() - p.style.Size - 4, W: w, H: p.style.Size + 4}
 	covers := func(s draw.Shape) bool { return diagram.Bounds(&s).Overlaps(r) }
-	if w <= fifo.W+p.m.gutter/3 && !slices.ContainsFunc(p.v.Sizer.contents, covers) {
-		p.Words(r.Right(), r.Bottom()-4, p.style.Size, draw.End, draw.Text, name).Part = BoxMark
+	if r.X+diagram.TextWidth(p.style.Size, name) <= p.nodes[FIFOPart].Rect.Right()+1 && !slices.ContainsFunc(p.v.Sizer.contents, covers) {
+		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = BoxMark
 	}
 }

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/diagram/closeup"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
 // LookupPrefix starts the ID of an index's value in a diagram. INDEX=VALUE follows.
-const LookupPrefix = "lookup:"
+const LookupPrefix = closeup.LookupPrefix
 
 // Value is where a diagram shows a value of an index.
 type Value struct {

@@ -26,13 +26,20 @@ func (all parts) hasNamed(subject string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return all.named(name) != nil })
 }
 
-// highlights returns what a close-up has highlighted by itself.
-func highlights(shapes []draw.Shape) (marks []Mark) {
+// outlineHighlights makes the subject whatever a close-up has highlighted by itself.
+func outlineHighlights(shapes []draw.Shape, tone draw.Ink) Diagram {
+	d := Diagram{Tone: tone}
 	for _, s := range shapes {
+		d.Shapes = append(d.Shapes, s)
 		if name, _ := partOf(&s); s.Fill == draw.Lit && name != "" {
 			x0, y0, x1, y1 := s.Bounds()
-			marks = append(marks, Mark{name, x0, y0, x1, y1})
+			d.Marks = append(d.Marks, Mark{name, x0, y0, x1, y1})
+			s.Piece, s.Fill, s.StrokeWidth = draw.Focus, draw.None, outlineWidth
+			if s.Stroke == draw.Text {
+				s.Stroke = tone
+			}
+			d.Shapes = append(d.Shapes, s)
 		}
 	}
-	return marks
+	return d
 }

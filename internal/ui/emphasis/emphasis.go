@@ -55,8 +55,8 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 	chosen, fault := choose(all, step)
 	if len(shapes) > 0 && shapes[0].Part == closeup.Mark {
 		all = all.withTitles(shapes)
-		if lit := highlights(shapes); lit != nil && !all.hasNamed(step.Subject) {
-			return Diagram{Shapes: shapes, Marks: lit, Tone: Tone(fault)}
+		if d := outlineHighlights(shapes, Tone(fault)); d.Marks != nil && !all.hasNamed(step.Subject) {
+			return d
 		}
 		chosen, fault = choose(all, step)
 	}
