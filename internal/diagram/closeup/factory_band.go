@@ -82,21 +82,22 @@ func (c *factory) paintBand(s *sheet, b band, o state.OtherKind, entry state.Fac
 
 // paintCallers draws a card for each caller. An arrow is its call of InformerFor, and a track leads to its handler.
 func (c *factory) paintCallers(s *sheet, b band, out layout.Point, handlers []state.Listener, entry state.FactoryEntry) {
-	names, rows, hidden := c.callers[b.kind], int(b.callers.H/callerPitch), 0
-	if len(names) > rows {
-		rows--
-	}
-	for i, name := range names {
+	roles := func(name string) (hasHandler, hasCalled bool) {
 		l := listenerNamed(handlers, name)
-		hasHandler := l != nil && !l.Gone
-		hasCalled := slices.ContainsFunc(entry.Callers, func(actor uint16) bool { return s.state.Recorder().ActorName(actor) == name })
-		if !hasHandler && !hasCalled {
-			continue
-		}
-		if i >= rows {
-			hidden++
-			continue
-		}
+		isCaller := func(actor uint16) bool { return s.state.Recorder().ActorName(actor) == name }
+		return l != nil && !l.Gone, slices.ContainsFunc(entry.Callers, isCaller)
+	}
+	names := slices.DeleteFunc(slices.Clone(c.callers[b.kind]), func(name string) bool {
+		hasHandler, hasCalled := roles(name)
+		return !hasHandler && !hasCalled
+	})
+	hidden := 0
+	if rows := int(b.callers.H / callerPitch); len(names) > rows { // the newest callers stay
+		hidden = len(names) - rows + 1
+	}
+	for i, name := range names[hidden:] {
+		l := listenerNamed(handlers, name)
+		hasHandler, hasCalled := roles(name)
 		card := layout.Rect{X: b.callers.X, Y: b.callers.Y + float64(i)*callerPitch + 1.5, W: b.callers.W, H: callerPitch - 3}
 		at := point(card.X+5+TokenSize/2, card.Centre().Y)
 		way := []layout.Point{at, point(card.X-spineW/2, at.Y), point(card.X-spineW/2, out.Y), out}

@@ -39,7 +39,7 @@ const (
 	twoLineDeltaW  = 118.0 // a card with the type above the version
 )
 
-func (*fifo) exists(s *state.State) bool { return hasPart(s, "fifo") }
+func (*fifo) exists(s *state.State) bool { return s.Recorder().HasPart("fifo " + s.Engine().Name) }
 
 func hasKnownObjects(s *state.State) bool { return s.Structure.Name == "" || s.Structure.KnownObjects }
 
@@ -182,7 +182,7 @@ func (f *fifo) paint(s *sheet) {
 	case isBlank && s.isEnd():
 		note(f.queue, "closeup.empty")
 	}
-	s.paragraph(layout.Rect{Y: f.queue.Bottom() + 2, W: s.room.W}, f.footer(s, rows)...)
+	s.footer(s.room.Inset(layout.Insets{Top: f.queue.Bottom() + 2}), f.footer(s, rows), "closeup.version")
 }
 
 func (f *fifo) headings(s *sheet, input fifoInput) {
@@ -234,6 +234,8 @@ func (f *fifo) footer(s *sheet, rows []string) [][]draw.Run {
 	lone, kind := s.state.Structure, s.brief(s.state.Kind())
 	say(lone.PopWaits && s.directCall().Method != "Pop", "closeup.fifo.waiting")
 	say(s.still().input().method == methodReplace && s.step.State.Refl.RV != "", "closeup.fifo.rv", "rv", s.brief(s.step.State.Refl.RV))
+	say(holdsList(s.step.State), "closeup.fifo.whole")
+	say(s.still().input().method == methodResync && s.state.Engine().Trays && hasKnownObjects(s.state), "closeup.fifo.resyncs")
 	say(lone.Closed, "closeup.fifo.closed")
 	say(lone.Name != "" && !lone.EmitReplaced, "closeup.fifo.legacy")
 	say(s.view.Namespace != "", "closeup.kind.namespace", "kind", kind, "name", s.brief(s.view.Namespace))

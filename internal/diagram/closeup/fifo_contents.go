@@ -101,6 +101,10 @@ func contents(s *state.State) (all []queued) {
 	return all
 }
 
+func holdsList(s *state.State) bool {
+	return slices.ContainsFunc(contents(s), func(d queued) bool { return d.Type == trace.DeltaReplacedAll })
+}
+
 // passing returns every delta that is in the FIFO at some time between a state and some later events.
 func passing(from *state.State, events []trace.Event) []queued {
 	all := contents(from)

@@ -100,6 +100,10 @@ func (r fifoRow) paintListed() {
 		r.remark(r.list, draw.Run{}, draw.Run{Text: r.s.Msg("closeup.fifo.unlisted"), Bold: true, Ink: draw.Err})
 	case r.input.method == methodResync && r.count(trace.FIFOSkip) > 0:
 		r.remark(r.list, draw.Bold(r.s.Msg("closeup.fifo.skipped")), r.say("closeup.fifo.queued"))
+	case r.input.method == methodResync && r.count(trace.FIFOPush) > 0:
+		r.remark(r.list, draw.Bold(r.s.Msg("closeup.fifo.copied")), r.say("closeup.fifo.unqueued"))
+	case r.s.directCall().Outcome == state.OutcomeRequeued && hasKey(r.s.directCall().Returned, r.key):
+		r.remark(r.list, draw.Bold("ErrRequeue"), r.say("closeup.fifo.requeued"))
 	case r.count(trace.StorePut)+r.count(trace.StoreDel) > 0 && r.s.directCall().Method == "Pop":
 		r.remark(r.list, draw.Bold("process"), r.say("closeup.fifo.applies"))
 	}
@@ -138,7 +142,7 @@ func (r fifoRow) paintKnown() {
 	isSource := isNew && !wasQueued && isFromKnown(r.deltas[0].Delta, r.input)
 	isTarget := written && len(r.deltas) > 0 && r.deltas[0].position == 0
 	token, note := r.s.step.Object(r.key), r.s.version(object)
-	look := plate{lit: isSource || isTarget || r.isUnlisted() && len(r.deltas) == 0}
+	look := plate{lit: isSource || isTarget || r.isUnlisted() && len(r.deltas) == 0 && r.s.isEnd()}
 	if !exists {
 		token.Crossed = true
 		look = plate{dashed: true, edge: draw.Err}
@@ -153,6 +157,9 @@ func (r fifoRow) paintKnown() {
 		r.s.pointer("", point(r.queue.X+pad, r.y), point(r.known.Right()+3, r.y), token.Ink, 2.5)
 	case isSource:
 		r.s.pointer("", point(r.known.Right(), r.y), point(r.queue.X+2, r.y), token.Ink, 2.5)
+	case r.input.method == methodResync && r.count(trace.FIFOSkip) > 0:
+		x := r.queue.X - r.gap/3
+		r.s.rails.Path(draw.From(r.known.Right(), r.y).H(x).Move(x, r.y-8).V(r.y+8), draw.Neutral, 2.5)
 	}
 }
 
@@ -197,14 +204,14 @@ func (r fifoRow) paintDeltas() {
 }
 
 func (r fifoRow) explainNoDelta() {
-	isPending := func(d queued) bool { return d.Type == trace.DeltaReplacedAll }
 	_, isKnown := r.s.state.Store.Get(r.key)
 	at := point(r.queue.X+TokenSize/2+pad/2, r.y)
 	switch {
 	case r.count(trace.FIFOSkip) > 0 && r.input.method != methodResync:
 		dropped := draw.Run{Text: "✕ " + r.s.Msg("closeup.fifo.dropped"), Bold: true, Ink: draw.Err}
 		r.s.label(at, draw.Start, r.queue.Right()-at.X, dropped)
-	case isKnown && slices.ContainsFunc(contents(r.s.state), isPending):
+	case isKnown && holdsList(r.s.state):
+		at.X = r.queue.X + queueKeyW
 		r.s.label(at, draw.Start, r.queue.Right()-at.X, r.say("closeup.fifo.later"))
 	}
 }
@@ -218,6 +225,9 @@ func (r fifoRow) paintPosition() {
 		return
 	}
 	if !r.s.state.Engine().Trays {
+		if r.continuesList() {
+			return
+		}
 		positions := ""
 		for _, d := range r.deltas {
 			if d.position > 0 {
@@ -236,6 +246,22 @@ func (r fifoRow) paintPosition() {
 	}
 	r.s.token("queued:"+r.text(), token, at)
 	r.s.label(point(x+numberW-4, r.y), draw.End, queueKeyW, draw.Inked(strconv.Itoa(last.position), draw.Text2))
+}
+
+// continuesList joins the row to an earlier one that shows the same ReplacedAll, and reports whether the row has no
+// other delta.
+func (r fifoRow) continuesList() bool {
+	if r.deltas[0].Type != trace.DeltaReplacedAll {
+		return false
+	}
+	place, at := "list "+strconv.Itoa(r.deltas[0].position), point(r.queue.X+queueKeyW, r.y)
+	first, continues := r.s.places[place]
+	if !continues {
+		r.s.places[place] = at
+		return false
+	}
+	r.s.rails.Path(draw.From(first.X, first.Y).H(at.X-7).V(at.Y).H(at.X), draw.Text, 2)
+	return len(r.deltas) == 1
 }
 
 // isLit reports whether a getter returned a delta, or the step queued it. Of a Replace, only the deletions stand out.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/diagram"
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
@@ -73,7 +74,9 @@ func paintReadyQueue(s *sheet, r layout.Rect, arrayY float64) {
 	head := point(r.X+laneH/2, tail.Y)
 	s.places[queueTail] = tail
 	s.track(point(tail.X, arrayY), tail, head)
-	s.chevron(point(tail.X, r.Y-8), draw.Down)
+	if latest(s.step.Events, []trace.Op{trace.HeapDue}) >= 0 { // otherwise AddAfter would seem to go this way
+		s.chevron(point(tail.X, r.Y-8), draw.Down)
+	}
 	s.frames.Box(r.X, tail.Y-laneH/2, r.W, laneH, laneH/2, draw.DirtyTint, draw.Dirty, 1.5).ID = "zone:queue"
 	keys := s.state.Queue
 	shown := min(len(keys), int((tail.X-head.X)/pitch)+1)

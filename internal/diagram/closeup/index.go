@@ -1,7 +1,6 @@
 package closeup
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -37,11 +36,7 @@ const (
 	indexPadY   = 5.0
 )
 
-func (*indexer) exists(s *state.State) bool { return hasPart(s, "store") }
-
-func hasPart(s *state.State, kind string) bool {
-	return slices.ContainsFunc(s.Recorder().Parts(), func(p trace.Part) bool { return strings.HasPrefix(p.Kind, kind) })
-}
+func (*indexer) exists(s *state.State) bool { return s.Recorder().HasPart("store") }
 
 func (x *indexer) measure(chapter []*sheet) (w, h float64) {
 	const mostKeyRows = 9 // more arrows are easier to follow from shared rows
@@ -131,13 +126,11 @@ func (x *indexer) paint(s *sheet) {
 	if s.shows("indices") {
 		p.allIndices()
 	}
-	footer := indexFooter(s, p.indexSlots)
-	withHint := append(slices.Clip(footer), s.say("closeup.index.select"))
-	canSelect := s.view.Lookups && len(s.state.Index) > 0 && s.shows("indices")
-	if canSelect && s.paragraphHeight(body.W, withHint...) <= p.footerH {
-		footer = withHint
+	hints := []string{"closeup.version"}
+	if s.view.Lookups && len(s.state.Index) > 0 && s.shows("indices") {
+		hints = []string{"closeup.index.select", "closeup.version"}
 	}
-	s.paragraph(layout.Rect{X: body.X, Y: body.Bottom(), W: body.W}, footer...)
+	s.footer(layout.Rect{X: body.X, Y: body.Bottom(), W: body.W, H: p.footerH}, indexFooter(s, p.indexSlots), hints...)
 }
 
 // setColumns shares the width. The arrows give way first, and then the values and the cards alike.

@@ -1,6 +1,7 @@
 package closeup
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -82,7 +83,9 @@ func (p *indexPainter) heading(in indexSlot, y float64, isFirst bool) {
 		name, room, h = draw.Bold(draw.Plain(in.Name)), p.values.X-pad, p.rowH
 	}
 	isReturned := p.query.Method == trace.LookupIndexers && p.query.Shown
-	if isReturned || slices.Contains(p.subjects("index"), in.Name) {
+	joinsFirst := !isFirst && p.isEnd() && strings.TrimPrefix(p.step.Subject, "!") == "index" // the first is the zone's title
+	joinsFirst = joinsFirst && p.form.headingLines > 0
+	if isReturned || joinsFirst || slices.Contains(p.subjects("index"), in.Name) {
 		p.frames.Box(pad-3, y+1, min(room, p.width(name))+6, h-1, 4, draw.Lit, draw.Text, 1)
 	}
 	if title := p.label(point(pad, y+h/2), draw.Start, room, name); isFirst && p.form.headingLines > 0 {
@@ -156,7 +159,8 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 	if !exists && !lost && isRead {
 		p.title(point(from.X+pad/2, from.Y), p.cards.X-from.X-pad, "closeup.index.missing")
 	}
-	p.value(e, pill, plate{lit: isRead || gained || exists && p.isNamed(e), dashed: !exists})
+	isNamed := exists && p.isEnd() && p.isNamed(e)
+	p.value(e, pill, plate{lit: isRead || gained || isNamed, dashed: !exists})
 }
 
 // drawnKeys returns the keys that fit in an entry's row, and the number of the others. The keys that the step writes
@@ -250,5 +254,5 @@ func (p *indexPainter) markMove(m keyMove) {
 	if way[2].Y < way[1].Y {
 		direction = draw.Up
 	}
-	p.rails.Arrow(way[1].X, (way[1].Y+way[2].Y)/2, direction, ink, 6)
+	p.rails.Arrow(way[1].X, way[2].Y-math.Copysign(pad, way[2].Y-way[1].Y), direction, ink, 6)
 }

@@ -65,7 +65,7 @@ func TestInformerCloseUpsShowTheirMechanism(t *testing.T) {
 		{kinds, callers, "update n kind=Node", `not started.*not started`, `^$`},
 		{kinds, callers + "; start-factory", "update a", `1 LIST.*1 WATCH.*30.s.*1 LIST.*1 WATCH.*10.s`, `^a server[^>]*>cache[^>]*>call Endpoints:x[^>]*>call Endpoints:y$`},
 		{kinds, callers + "; start-factory", "delete n kind=Node", `OnDelete`, `^n server Node>\W+n cache Node>call Node:x$`},
-		{kinds, callers + "; start-factory", "run until t=10s", `x.(call 2: )?resync`, `^n cache Node:n>call Node:x$`},
+		{kinds, callers + "; start-factory", "run until t=10s", `x.(event 2: )?resync`, `^n cache Node:n>call Node:x$`},
 		{watched, "latency 0s", "start", `/apis/apps/v1/deployments.*ListFunc.resourceVersion=0.*at 9.*WatchFunc.resourceVersion=9`, `^a server:a>LIST:a$`},
 		{watched, "start", "update a", `"10"`, `^a server:a>WATCH:a$`},
 		{watched, "refuse error(403)", "start", `error 403.WatchFunc.not called`, `^$`},

@@ -83,6 +83,8 @@ func (l *rateLimiter) paintBackoff(s *sheet, r layout.Rect, p limiterPose) {
 	title := "closeup.limiter.backoff"
 	if s.state.FastSlow.Valid() {
 		title = "closeup.limiter.fastslow"
+	} else if l.stairCount(s) > mostToScale {
+		title = "closeup.limiter.unscaled"
 	}
 	s.title(point(r.X+pad, r.Y+16), r.W-2*pad, title)
 	left, floor := r.X+pad+groundW, r.Bottom()-2*lineH-6

@@ -73,7 +73,7 @@ func (c *listeners) paintLane(s *sheet, at lane, l *state.Listener) {
 	default:
 		room = hub.X - 82 - heading.X
 		x := hub.X + 116
-		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles")} {
+		for i, line := range [][]draw.Run{{buffer}, count, s.say("listener.doubles"), s.say("listener.goroutines")} {
 			s.label(point(x, hub.Y-24+float64(i)*lineH), draw.Start, at.Right()-x-4, line...)
 		}
 	}

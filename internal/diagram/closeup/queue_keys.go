@@ -12,9 +12,13 @@ import (
 // delayBox is the look of the parts that delay a key.
 var delayBox = flow.Box{Fill: draw.Plate, Edge: draw.Wait}
 
-// tag returns a key's tag in its colour, for a sentence.
+// tag returns a key for a short sentence, in its colour. That is its name if it is short, and otherwise its tag.
 func (s *sheet) tag(key trace.ID) draw.Run {
+	const longest = 4 // bytes
 	t := s.step.Key(key)
+	if name := s.name(key); len(name) <= longest {
+		t.Tag = name
+	}
 	return draw.Run{Text: cmp.Or(t.Tag, s.name(key)), Bold: true, Ink: t.Ink}
 }
 

@@ -185,8 +185,8 @@ func TestTheWholePipelineNamesProcessLoop(t *testing.T) {
 				continue
 			}
 			words := allText(pictureAt(f, 1, scene.All, room, "en").Shapes)
-			if room == scene.Phone { // the label of a delta can take its place for a step
-				words += allText(pictureAt(f, 2, scene.All, room, "en").Shapes)
+			if room != scene.Wide && strings.HasPrefix(words, "Informer|this step") {
+				continue // the picture is so full that the step's calls need the heading
 			}
 			if isOpen := strings.Contains(words, "FIFO|"); isOpen && !strings.Contains(words, "processLoop") {
 				t.Errorf("%s, layout %d: %s", f.Lesson.ID, room, words)

@@ -75,6 +75,16 @@ func (s *sheet) paragraph(room layout.Rect, sentences ...[]draw.Run) {
 	s.text(sentences).Paint(&s.Canvas, room, layout.Names, 0)
 }
 
+// footer writes sentences, and then those of some messages for which room is left.
+func (s *sheet) footer(room layout.Rect, sentences [][]draw.Run, hints ...string) {
+	for _, hint := range hints {
+		if longer := append(slices.Clip(sentences), s.say(hint)); s.paragraphHeight(room.W, longer...) <= room.H+0.5 {
+			sentences = longer
+		}
+	}
+	s.paragraph(room, sentences...)
+}
+
 func (s *sheet) paragraphHeight(w float64, sentences ...[]draw.Run) float64 {
 	return s.text(sentences).Measure(w, layout.Names).Height
 }

@@ -57,7 +57,7 @@ func (p *painter) processLoopInCorner() {
 	w := draw.Width([]draw.Run{name}, p.style.Size)
 	r := layout.Rect{X: max(fifo.X-p.m.station.Left, fifo.Right()-w), Y: fifo.Bottom() - p.style.Size - 4, W: w, H: p.style.Size + 4}
 	covers := func(s draw.Shape) bool { return diagram.Bounds(&s).Overlaps(r) }
-	if r.X+diagram.TextWidth(p.style.Size, name) <= p.nodes[FIFOPart].Rect.Right()+1 && !slices.ContainsFunc(p.v.Sizer.contents, covers) {
+	if r.Right() <= p.nodes[FIFOPart].Rect.Right() && !slices.ContainsFunc(p.v.Sizer.contents, covers) {
 		p.Words(r.X, r.Bottom()-4, p.style.Size, draw.Start, draw.Text, name).Part = BoxMark
 	}
 }

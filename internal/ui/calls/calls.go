@@ -80,7 +80,7 @@ func Press(run *scenarios.Run, n int, commands string) (*scenarios.Run, error) {
 		if err := w.Do(line.Command); err != nil {
 			return nil, err
 		}
-		if step.Label == "" && line.Verb != "hold" && line.Verb != "release" {
+		if step.Label == "" && !slices.Contains([]string{"hold", "release", "rv"}, line.Verb) {
 			step.Label = line.Called("")
 		}
 	}

@@ -14,10 +14,11 @@ var (
 
 // captionOps lists what a caption can be about, best first, in the views that hide most of an event's way.
 var captionOps = map[string][][]trace.Op{
-	"index":    {indexOps, storeOps},
-	"store":    {indexOps, slices.Concat(storeOps, handlerOps)},
-	"listener": {handlerOps},
-	"limiter":  {{trace.LimitWhen}},
+	"index":     {indexOps, storeOps},
+	"store":     {indexOps, slices.Concat(storeOps, handlerOps)},
+	"listener":  {handlerOps},
+	"limiter":   {{trace.LimitWhen}, {trace.HeapDue}},
+	"listwatch": {{trace.ReflListed, trace.ReflWatch}, {trace.ReflEvent}},
 }
 
 // CaptionOps returns the ops that the caption of a press should tell, or nil for the usual ones.

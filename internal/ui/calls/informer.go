@@ -2,6 +2,7 @@ package calls
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
@@ -47,7 +48,7 @@ func (o *offer) informer() {
 	case "listwatch":
 		o.write("update", o.updated(s.Server.Objects), release, settle)
 		o.add(o.Say("calls.close"), "close", settle)
-		o.add("410 Gone", "error(410)", "run list", settle)
+		o.add("410 Gone", "rv "+strconv.FormatInt(s.Server.RV+10, 10), "error(410)", "run list", settle)
 	default:
 		o.write("update", o.updated(s.Server.Objects), release, settle)
 		if o.View == "all" {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/objectfields"
 	"github.com/informerscope/informerscope/internal/objectpath"
 )
@@ -114,13 +115,19 @@ func (o *offer) loneFIFO() {
 			known = append(known, key)
 		}
 	}
-	o.add("Pop", "Pop")
+	added := o.absent(known)
+	for _, tray := range s.FIFO.Trays { // a list would not bring a deleted object back
+		if tray.Deltas[len(tray.Deltas)-1].Type == trace.DeltaDeleted {
+			known = slices.DeleteFunc(known, func(key string) bool { return key == s.Text(tray.Key) })
+		}
+	}
 	kept := min(max(len(known)-1, 0), maxListed)
 	label, command := "Replace", "Replace"
-	for _, key := range append(slices.Clip(known[:kept]), o.absent(known)) {
+	for _, key := range append(slices.Clip(known[:kept]), added) {
 		label += " " + o.name(key)
 		command += " " + key
 	}
+	o.add("Pop", "Pop")
 	o.add(label, command)
 	if len(known) == 0 {
 		o.call("Add", o.keys[0])

@@ -73,7 +73,7 @@ func (o *offer) wait() {
 	}
 }
 
-// heap offers a key that stays a leaf, and a key that rises to the root.
+// heap offers a new key that rises to the root, and a shorter delay for the latest key.
 func (o *offer) heap() {
 	s := o.State
 	var delayed []string
@@ -93,16 +93,16 @@ func (o *offer) heap() {
 		o.add("AddAfter "+o.name(key)+" "+tell.Wait(delay), "AddAfter "+key+" "+delay.String(), "release delay", settle)
 	}
 	added := o.absent(delayed)
-	addAfter(added, late)
+	addAfter(added, soon)
 	if len(delayed) > 1 {
 		addAfter(delayed[len(delayed)-1], soon)
 	} else {
-		addAfter(o.absent(append(delayed, added)), soon)
+		addAfter(o.absent(append(delayed, added)), late)
 	}
 	o.wait()
 }
 
-// limiter offers more failures of one key, which raise its backoff, and of a new key, which only takes a token.
+// limiter offers failures of two keys, which have their own backoffs and share the bucket.
 func (o *offer) limiter() {
 	s := o.State
 	var failed []string
@@ -117,7 +117,7 @@ func (o *offer) limiter() {
 		o.add(brief(worker)+": "+o.Say("calls.succeed"), worker+" ok")
 	} else {
 		o.call("AddRateLimited", o.keys[0])
-		o.call("AddRateLimited", o.absent(append(failed, o.keys[0])))
+		o.call("AddRateLimited", o.keys[1])
 	}
 	if len(failed) > 0 {
 		o.call("Forget", failed[0])

@@ -53,7 +53,8 @@ const (
 func Apply(shapes []draw.Shape, step Step) Diagram {
 	all := findParts(shapes)
 	chosen, fault := choose(all, step)
-	if len(shapes) > 0 && shapes[0].Part == closeup.Mark {
+	isCloseUp := len(shapes) > 0 && shapes[0].Part == closeup.Mark
+	if isCloseUp {
 		all = all.withTitles(shapes)
 		if d := outlineHighlights(shapes, Tone(fault)); d.Marks != nil && !all.hasNamed(step.Subject) {
 			return d
@@ -83,9 +84,10 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 			if p.style == token && i == p.first { // below the token, so that its badge stays whole
 				d.Shapes = append(d.Shapes, ring(&s, d.Tone))
 			}
+			isTinted := p.style == region && !isCloseUp // the region of a close-up is most of its picture
 			if p.style == label && p.framed && p.first <= i && i <= p.last && d.Marks[j].holds(&s) {
 				light(&s)
-			} else if i == p.first && p.style == region && p.framed {
+			} else if i == p.first && isTinted && p.framed {
 				s.Fill = draw.Lit
 				s.FillAlpha = .55 // the cards in it must still stand out
 			}
@@ -153,6 +155,9 @@ func ring(around *draw.Shape, tone draw.Ink) draw.Shape {
 	s.R = around.R + gap
 	if around.Key != "" && around.Dash != [2]float64{} { // a token that has left must not look present
 		s.Fill = draw.Lit
+		s.Dash = around.Dash
+	}
+	if strings.HasPrefix(around.ID, "emptied:") {
 		s.Dash = around.Dash
 	}
 	return s
