@@ -39,7 +39,7 @@ var grammar = []Rule{
 	{"body", "| text", "a line of YAML: the object's fields after create, or a merge patch after update", "create p1 n1\n| spec:\n|   nodeName: n1"},
 	{"group", "step label { {newline step} newline }", "several commands that are shown as one step", "step start and list {\n  start\n  run until list\n}"},
 	{"within", "run until condition within time..time", "asserts how much simulated time the run takes", "run until synced within 0s..1s"},
-	{"spread", "command k{1..3}", "repeats the command for k1, k2 and k3", "Add k{1..3}"},
+	{"spread", "command k{1..3}", "repeats a workqueue command or a direct call for k1, k2 and k3", "Add k{1..3}"},
 	{"promise", "! invariant off | on", "disables or enables an invariant check", "! queued-once off"},
 }
 

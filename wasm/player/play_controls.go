@@ -42,6 +42,7 @@ func (p *Player) pipelineActions() playground.Pipeline {
 	actions := playground.Pipeline{State: h.Whole, Now: h.At(), Cluster: h.World.Cluster() != nil, Key: p.Tools.Key, Object: p.Tools.Pod, Fresh: p.isUntouched(), Say: p.plainT}
 	if h.Exercise != nil {
 		actions.Allow = h.Exercise.Allow
+		actions.Solution = h.Exercise.Solution()
 	}
 	return actions
 }

@@ -26,7 +26,11 @@ func hasKey(refs []trace.Ref, key trace.ID) bool {
 func (s *sheet) callSentences() (sentences [][]draw.Run) {
 	for _, call := range []state.DirectCall{s.state.Structure.Waker, s.state.Structure.Call} {
 		if call.Seq > s.step.Prev.Seq {
-			sentences = append(sentences, rich("*"+call.Method+"("+join(call.Args, s.shortName)+")* "+s.outcome(call)))
+			arguments := join(call.Args, s.shortName)
+			if len(call.Args) == 1 {
+				arguments = s.brief(s.name(call.Args[0].Key))
+			}
+			sentences = append(sentences, rich("*"+call.Method+"("+arguments+")* "+s.outcome(call)))
 		}
 	}
 	return sentences
@@ -43,7 +47,7 @@ func (s *sheet) outcome(call state.DirectCall) string {
 	case call.Outcome != state.OutcomeOK:
 		return s.Msg("closeup.outcome." + string(call.Outcome))
 	case len(call.Deltas) > 0:
-		key := s.shortName(trace.Ref{Key: call.Deltas[0].Key})
+		key := s.brief(s.name(call.Deltas[0].Key))
 		return s.Msg("closeup.returns.deltas", "n", draw.Number(len(call.Deltas)), "key", key)
 	case call.Method == "KeyOf" || call.Method == "ListKeys":
 		name = func(r trace.Ref) string { return `"` + s.brief(s.state.Text(r.Key)) + `"` }

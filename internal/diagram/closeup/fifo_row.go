@@ -3,6 +3,7 @@ package closeup
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
@@ -59,6 +60,11 @@ func (r fifoRow) objectCard(id string, column layout.Rect, look plate, token dia
 	name := r.s.cardName(r.key)
 	if r.isNameless && r.nameW > column.W {
 		name = ""
+	}
+	if namespace, own, found := strings.Cut(name, "/"); found && r.nameW > column.W && r.s.cardWidth(own, "") <= column.W {
+		if both := note + "  " + namespace; r.s.cardWidth("", both) <= column.W {
+			name, note = own, both
+		}
 	}
 	r.s.card(id, r.cell(column), look, token, name, note)
 }

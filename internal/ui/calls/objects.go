@@ -108,6 +108,7 @@ func (o *offer) loneIndexer() {
 // loneFIFO offers a list that lacks a known key and has a new one.
 func (o *offer) loneFIFO() {
 	const maxListed = 2 // known keys, so that the label stays short
+	const maxKept = 16  // in a list that the label does not spell out
 	s := o.State
 	known := o.keysIn(s.Store)
 	for _, tray := range s.FIFO.Trays {
@@ -128,6 +129,10 @@ func (o *offer) loneFIFO() {
 		command += " " + key
 	}
 	o.add("Pop", "Pop")
+	if last := len(known) - 1; len(label) > maxWidth/2 && last >= 0 && last <= maxKept {
+		label = o.Say("calls.replace", "name", o.name(known[last]))
+		command = strings.TrimSpace("Replace " + strings.Join(known[:last], " "))
+	}
 	o.add(label, command)
 	if len(known) == 0 {
 		o.call("Add", o.keys[0])

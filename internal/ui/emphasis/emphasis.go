@@ -56,7 +56,9 @@ func Apply(shapes []draw.Shape, step Step) Diagram {
 	isCloseUp := len(shapes) > 0 && shapes[0].Part == closeup.Mark
 	if isCloseUp {
 		all = all.withTitles(shapes)
-		if d := outlineHighlights(shapes, Tone(fault)); d.Marks != nil && !all.hasNamed(step.Subject) {
+		d := outlineHighlights(shapes, Tone(fault))
+		isComplete := d.Marks != nil || step.State.Structure.Name != "" // a direct call can change nothing
+		if isComplete && !all.hasNamed(step.Subject) {
 			return d
 		}
 		chosen, fault = choose(all, step)

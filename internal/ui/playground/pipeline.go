@@ -13,11 +13,12 @@ import (
 
 // Pipeline is the mode "Call the queue" at one step.
 type Pipeline struct {
-	State   *state.State
-	Now     int64    // ns
-	Cluster bool     // there is an API server
-	Allow   []string // the verbs of an exercise; nil allows all
-	Fresh   bool     // nothing has been done yet, so one action is suggested
+	State    *state.State
+	Now      int64      // ns
+	Cluster  bool       // there is an API server
+	Allow    []string   // the verbs of an exercise; nil allows all
+	Fresh    bool       // nothing has been done yet, so one action is suggested
+	Solution []sim.Line // of an exercise
 
 	Keys   []string // that the queue's actions can be about
 	Key    string

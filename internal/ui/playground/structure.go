@@ -2,6 +2,8 @@ package playground
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
@@ -26,7 +28,7 @@ func StructureKeys(s *state.State) (keys []string) {
 	return keys[:min(len(keys), maxObjectChoices)]
 }
 
-// structure returns the calls of a lone structure that need no more than the chosen key.
+// structure returns the calls of a lone structure.
 func (p Pipeline) structure() Group {
 	x := &p.State.Structure
 	var actions []Action
@@ -40,5 +42,29 @@ func (p Pipeline) structure() Group {
 			actions = append(actions, a.when(p.running() && !(v.Name == "Pop" && x.PopWaits)))
 		}
 	}
+	for i, line := range p.otherCalls() {
+		if l, err := sim.ParseLineFor(x.Name, line); err == nil {
+			a := Action{ID: "call-" + strconv.Itoa(i), Label: l.Command.String(), Command: l.Command, Rare: p.Allow == nil}
+			if l.Verb == "Replace" {
+				a.Label = l.Called("")
+			}
+			actions = append(actions, a.when(p.running()))
+		}
+	}
 	return Group{Slot: x.Name, Part: Part{x.Name, x.Name}, Name: x.Name, Choice: &Choice{KeyChoice, p.Keys, p.Key}, Actions: p.allowed(actions...)}
+}
+
+// otherCalls returns the calls that need more than a key from the menu: a Replace with an empty list, one without the
+// chosen key, and whatever else an exercise needs.
+func (p Pipeline) otherCalls() []string {
+	others := slices.DeleteFunc(StructureKeys(p.State), func(key string) bool { return key == p.Key })
+	lines := []string{"Replace", strings.TrimSpace("Replace " + strings.Join(others, " "))}
+	for _, l := range p.Solution {
+		line := l.Command.String()
+		if _, argument, _ := strings.Cut(line, " "); argument != "" && !slices.Contains(p.Keys, argument) {
+			lines = append(lines, line)
+		}
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
 }
