@@ -17,7 +17,8 @@ func (l *Lesson) showChannels() {
 	namesOtherPart := func(item Item) bool {
 		return item.Subject != "" && slices.ContainsFunc(strings.Split(item.Subject, ","), isOtherPart)
 	}
-	isOnlyInformer := l.View == "store" || l.View == "fifo" || l.View == "all" && len(l.Workers) == 0
+	isWholeWithoutWorkers := l.View == "all" && len(l.Workers) == 0
+	isOnlyInformer := l.View == "store" || l.View == "fifo" || isWholeWithoutWorkers
 	if isOnlyInformer && len(l.config.Indexes) == 0 && !slices.ContainsFunc(l.Items, namesOtherPart) {
 		l.View = viewname.Listener
 		return

@@ -60,7 +60,8 @@ func TakesLookups(p *Player) bool {
 		return false
 	}
 	isAllowed := !p.Hash.Frame.ReadOnly && !p.Tools.exporting
-	return takesCalls(p) || p.hasActions() && isAllowed && p.Offers(sim.Command{Verb: "ByIndex"})
+	isPlaygroundCall := p.hasActions() && isAllowed && p.Offers(sim.Command{Verb: "ByIndex"})
+	return isPlaygroundCall || takesCalls(p)
 }
 
 // hasCallRow reports whether the page has buttons for calls. A lesson of the course has them only in an embed,

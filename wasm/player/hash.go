@@ -326,9 +326,10 @@ func (h Hash) String() string {
 	put("p", h.Page)
 	put("s", h.Lesson)
 	startsLater := h.Frame.From > 0 || h.FromID != "" || h.isFigure()
+	needsZero := h.replays() || startsLater
 	if h.StepID != "" {
 		put("step", h.StepID)
-	} else if h.Step > 0 || h.Step == 0 && (h.replays() || startsLater) {
+	} else if h.Step > 0 || h.Step == 0 && needsZero {
 		put("step", strconv.Itoa(h.Step))
 	}
 	if h.Part > 0 {

@@ -100,7 +100,8 @@ func (s *sheet) stored(key trace.ID) (object trace.ID, exists, written bool) {
 		if e.Key == key && e.Op == trace.StorePut {
 			object = e.Val
 		}
-		written = written || e.Key == key && (e.Op == trace.StorePut || e.Op == trace.StoreDel)
+		isWrite := e.Op == trace.StorePut || e.Op == trace.StoreDel
+		written = written || isWrite && e.Key == key
 	}
 	item, exists := s.state.Store.Get(key)
 	return cmp.Or(item.Object, object), exists, written

@@ -148,7 +148,8 @@ func (r fifoRow) paintKnown() {
 	isSource := isNew && !wasQueued && isFromKnown(r.deltas[0].Delta, r.input)
 	isTarget := written && len(r.deltas) > 0 && r.deltas[0].position == 0
 	token, note := r.s.step.Object(r.key), r.s.version(object)
-	look := plate{lit: isSource || isTarget || r.isUnlisted() && len(r.deltas) == 0 && r.s.isEnd()}
+	awaitsRemoval := r.isUnlisted() && len(r.deltas) == 0 && r.s.isEnd()
+	look := plate{lit: isSource || isTarget || awaitsRemoval}
 	if !exists {
 		token.Crossed = true
 		look = plate{dashed: true, edge: draw.Err}

@@ -130,7 +130,8 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 		key := p.ids[name]
 		isIn, changed := p.membership(e.name, key)
 		hasKeys = hasKeys || isIn
-		gained = gained || isIn && changed && p.showsWrites()
+		isNew := isIn && changed && p.showsWrites()
+		gained = gained || isNew
 		lost = lost || !isIn && changed
 		token := p.step.Object(key)
 		token.IsKey, token.Hollow = true, !isIn
@@ -138,7 +139,7 @@ func (p *indexPainter) paintEntry(e entrySlot, top float64) {
 			p.token(entryKeyID(e.name, name), token, at)
 		}
 		if isIn {
-			p.arrows(e.name, name, from, isRead, changed && p.showsWrites())
+			p.arrows(e.name, name, from, isRead, isNew)
 		} else if changed && p.form.rowPerKey {
 			p.pointer("", from, point(p.keys.X-2, at.Y), draw.Soft, 1.5).Dash = [2]float64{3, 4}
 		}

@@ -31,7 +31,8 @@ func (p *indexPainter) items() {
 		token := p.step.Object(key)
 		token.Crossed = !exists
 		isReturned := p.query.Returned(key) && p.phase == 0 || hasKey(p.directCall().Returned, key)
-		look := plate{lit: isReturned || written && exists && p.showsWrites(), dashed: !exists}
+		isNew := written && exists && p.showsWrites()
+		look := plate{lit: isReturned || isNew, dashed: !exists}
 		if item, _ := p.state.Store.Get(key); !exists || item.Touched {
 			look.edge = draw.Err
 		}
