@@ -83,9 +83,12 @@ func TestRenderDrawsEveryLessonAsASheet(t *testing.T) {
 // waits are not laid end to end.
 func TestOnlyWaitsThatFollowedEachOtherAreLaidEndToEnd(t *testing.T) {
 	for lesson, want := range map[string]bool{"S07": true, "S09": false} {
-		_, svg, _ := command(t, "", "render", lesson, "--view", "heap", "--step", "5", "-o", "-")
+		_, svg, _ := command(t, "", "render", lesson, "--step", "7", "-o", "-")
+		if !strings.Contains(svg, "delay heap") {
+			t.Fatalf("%s, step 7 does not draw the heap", lesson)
+		}
 		if got := strings.Contains(clitest.WellFormed(t, svg), "delays on a linear scale"); got != want {
-			t.Errorf("%s, step 5: delays on a linear scale = %v, want %v", lesson, got, want)
+			t.Errorf("%s, step 7: delays on a linear scale = %v, want %v", lesson, got, want)
 		}
 	}
 }
