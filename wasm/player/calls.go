@@ -99,7 +99,10 @@ func callsFigure(p *Player) calls.Figure {
 // pressCaption describes the last press as briefly as on a phone, because a longer caption would move the diagram.
 func pressCaption(p *Player) string {
 	t, m := p.Teller(), p.Here()
-	t.Narrow, m.Only = true, callsFigure(p).CaptionOps(p.Head.Events())
+	t.Narrow = true
+	if ops := callsFigure(p).CaptionOps(p.Head.Events()); ops != nil {
+		m.Only = &ops
+	}
 	t.Say = calls.Wording(t.Say)
 	return t.Caption(m)
 }

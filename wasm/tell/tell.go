@@ -28,7 +28,8 @@ type Moment struct {
 	Beside bool           // engines are shown side by side
 	Live   bool           // of a cluster that goes on by itself
 
-	Only []trace.Op // a caption tells just these, however small; nil tells the most important
+	// Only limits a caption to some ops, however small. nil tells the most important. The pointer keeps Moment comparable.
+	Only *[]trace.Op
 }
 
 // newest is the last step that may be told of: live, a reader who looks back knows what came since.
