@@ -109,7 +109,6 @@ func updateCase(isUnchanged bool) trace.Case {
 
 // step makes a step's calls, and returns its log followed by the caches.
 func (c *cluster) step(t *testing.T, calls []scenarios.Call) []string {
-	c.log = nil
 	for _, call := range calls {
 		time.Sleep(call.Wait)
 		switch command := call.Command; command.Verb {
@@ -131,7 +130,11 @@ func (c *cluster) step(t *testing.T, calls []scenarios.Call) []string {
 			}
 		}
 	}
-	return slices.Sorted(slices.Values(c.log))
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	log := c.log
+	c.log = nil
+	return slices.Sorted(slices.Values(log))
 }
 
 // simulated returns the same for the simulator's events after a Seq.
