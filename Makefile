@@ -39,7 +39,7 @@ ACTIONLINT  = .bin/actionlint
 SOURCEVET   = .bin/sourcevet
 # Packages that run in the web app but need no browser. They are also tested as WebAssembly on Node.
 NODE_PACKAGES = $(addprefix ./,core core/trace core/state core/machine core/cluster core/sim scenarios wasm/model wasm/text wasm/tell wasm/player wasm/outline wasm/draw wasm/scrubber wasm/scene wasm/still \
-                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/diagram/loop internal/diagram/pipeline internal/ui/search internal/ui/viewer)
+                internal/analysis internal/analysis/explain internal/analysis/rules internal/controlloop/... internal/input internal/live/activity internal/diagram/loop internal/diagram/pipeline internal/screen/search internal/diagnosis/viewer)
 # The other modules that CI compiles and lints.
 MODULES = core/conformance/priority deploy examples lab server/clients tools/bench tools/compat tools/pinned
 # Packages whose cluster tests depend on the version of Kubernetes.
@@ -55,7 +55,7 @@ TAGS  = browser cluster bench gallery install others snippets release slow soak 
 # To keep its first run short, make test leaves out two groups of packages: those
 # that need Kubernetes' typed clients or OpenAPI code, and the web app's. make check and unit-slow test them.
 HEAVY_PACKAGES = core/clientgo core/conformance core/controller core/sim/internal/factory internal/live/changes tools/peers/kcm web/docs
-UI_PACKAGES    = wasm wasm/% internal/ui/% internal/diagram internal/diagram/%
+UI_PACKAGES    = wasm wasm/% internal/ui/% internal/screen internal/screen/% internal/diagnosis internal/diagnosis/% internal/diagram internal/diagram/%
 ALL_PACKAGES   = $(patsubst $(MODULE)%,.%,$(shell $(GO) list -e ./...))
 QUICK_PACKAGES = $(filter-out $(addprefix ./,$(HEAVY_PACKAGES) $(UI_PACKAGES)),$(ALL_PACKAGES))
 # Packages with tests that make test shortens or leaves out.
@@ -119,8 +119,8 @@ compat: ## check that the released API, commands, links and stored files still w
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
 docs: ## update the generated tables in docs/, the README's picture, the lesson titles and the functions for search
-	$(GO) test ./internal/ui/lessontitle -update
-	$(GO) test ./internal/ui/funcsearch -run PlacesAreCurrent -update
+	$(GO) test ./internal/diagnosis/lessontitle -update
+	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
 
 test-cluster: wasm ## test against an installed etcd and kube-apiserver of any version
@@ -231,8 +231,8 @@ lint-all: $(STATICCHECK) $(ACTIONLINT)
 	GOOS=js GOARCH=wasm $(STATICCHECK) ./wasm/...
 	GOOS=js GOARCH=wasm $(GO) vet -tags browser ./internal/ui/app
 	GOOS=js GOARCH=wasm $(STATICCHECK) -tags browser ./internal/ui/app
-	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
-	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/ui/builtincourse ./scenarios ./web/locales
+	$(GO) vet -tags ondemand ./core ./internal/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
+	$(STATICCHECK) -tags ondemand -tests=false -checks inherit,-U1000 ./core ./internal/ondemand ./internal/screen/course/builtincourse ./scenarios ./web/locales
 	cd examples && $(GO) mod tidy -diff
 	cd lab && $(GO) mod tidy -diff
 	for module in $(MODULES); do \

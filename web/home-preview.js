@@ -1,5 +1,5 @@
 // Plays a recording of the home page while the WebAssembly binary loads. The app continues from the
-// recording's time and applies the user's inputs; see internal/ui/home/host.
+// recording's time and applies the user's inputs; see internal/screen/home/host.
 (() => {
   "use strict";
 

@@ -20,7 +20,7 @@ import (
 	informerscope "github.com/informerscope/informerscope"
 	"github.com/informerscope/informerscope/internal/cli/viewserver"
 	"github.com/informerscope/informerscope/internal/testing/synthetic"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 // openedTab clicks the embed's link to the whole app, and returns the new tab.

@@ -5,7 +5,7 @@ package browser
 import (
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 func TestFirefoxOpensAReportAndAnEmbeddedFinding(t *testing.T) {

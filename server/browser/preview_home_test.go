@@ -7,8 +7,8 @@ import (
 	"image"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/home"
-	"github.com/informerscope/informerscope/internal/ui/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
 )
 
 func clickInPreview(p *Page, selector string) {

@@ -14,8 +14,8 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
-	"github.com/informerscope/informerscope/internal/ui/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/upstream/extract"
 	"github.com/informerscope/informerscope/internal/upstream/listing"

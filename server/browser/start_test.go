@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 )
 
 const startNext = `(({x, y, width, height}) => [x + width / 2, y + height / 2])(document.querySelector(".start-next").getBoundingClientRect())`

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/informerscope/informerscope/internal/cli/analyze"
-	"github.com/informerscope/informerscope/internal/ui/findingview"
+	"github.com/informerscope/informerscope/internal/diagnosis/findingview"
 	"github.com/informerscope/informerscope/server/cli"
 	"github.com/informerscope/informerscope/wasm/film"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/search"
+	"github.com/informerscope/informerscope/internal/screen/search"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

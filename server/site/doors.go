@@ -3,8 +3,8 @@ package site
 import (
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/ui/corepath"
-	"github.com/informerscope/informerscope/internal/ui/search"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/search"
 )
 
 // door is a list of starting points on the home page, for one kind of visitor.

@@ -3,7 +3,7 @@ package site
 import (
 	"fmt"
 
-	"github.com/informerscope/informerscope/internal/ui/export"
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"

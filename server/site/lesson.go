@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/versions"
-	"github.com/informerscope/informerscope/internal/ui/corepath"
-	"github.com/informerscope/informerscope/internal/ui/export"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/share/export"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/internal/webapp/lessonfiles"
 	"github.com/informerscope/informerscope/scenarios"

@@ -10,7 +10,7 @@ import (
 	"path"
 	"strings"
 
-	viewerlink "github.com/informerscope/informerscope/internal/ui/viewer/link"
+	viewerlink "github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )

@@ -1,7 +1,7 @@
 package page
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/calls"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/wasm/player"
 )

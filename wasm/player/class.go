@@ -1,7 +1,7 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 

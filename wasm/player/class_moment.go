@@ -3,9 +3,9 @@ package player
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/class"
-	"github.com/informerscope/informerscope/internal/ui/corepath"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 // This file translates between the player's screens and the links that a class shares.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/class"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/server/room"
 )

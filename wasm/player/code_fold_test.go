@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/internal/controlloop/gocode"
-	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 )
 
 func TestAPipelineLessonShowsItsBugAndThenItsFix(t *testing.T) {

@@ -1,11 +1,11 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/class"
-	"github.com/informerscope/informerscope/internal/ui/editor"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/internal/ui/interleavings"
-	"github.com/informerscope/informerscope/internal/ui/quiz"
 )
 
 // Each extracted feature is a package under internal/ui. The file of the feature in this package carries out

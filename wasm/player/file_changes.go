@@ -2,7 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/internal/live/changes"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 // changesPage is the "Who changes what" screen, which has a model of its own.

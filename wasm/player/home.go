@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/home"
+	"github.com/informerscope/informerscope/internal/screen/home"
 )
 
 // syncHome sets p.Home for as long as the link names the home page. A user who comes back finds the same run.

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/core/trace"
-	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 

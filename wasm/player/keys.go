@@ -3,11 +3,11 @@ package player
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/home"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
-	"github.com/informerscope/informerscope/internal/ui/live"
-	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 )
 
 // Shortcut is a row of the keyboard map. The help overlay prints the rows, so that a key

@@ -5,13 +5,13 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/internal/ui/live"
-	"github.com/informerscope/informerscope/internal/ui/liveindex"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
 )
 
-// This file connects the Live view, whose model is in internal/ui/live.
+// This file connects the Live view, whose model is in internal/screen/live.
 
 // liveMode is the mode of the Live view.
 type liveMode struct{ bare }

@@ -3,7 +3,7 @@ package player
 import (
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/live"
+	"github.com/informerscope/informerscope/internal/screen/live"
 )
 
 // LiveTick is the name of the timer that shows what has happened in the Live view.

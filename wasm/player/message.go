@@ -1,11 +1,11 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/class"
-	"github.com/informerscope/informerscope/internal/ui/editor"
-	"github.com/informerscope/informerscope/internal/ui/interleavings"
-	"github.com/informerscope/informerscope/internal/ui/live"
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/screen/class"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 )
 
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What

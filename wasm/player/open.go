@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/informerscope/informerscope/internal/ui/home"
-	"github.com/informerscope/informerscope/internal/ui/live"
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/live"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/internal/ui/interleavings"
 	"github.com/informerscope/informerscope/wasm/orders"
 	"github.com/informerscope/informerscope/wasm/scene"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 

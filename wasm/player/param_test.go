@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/ui/home"
+	"github.com/informerscope/informerscope/internal/screen/home"
 )
 
 // Whatever a link can carry has a row, and no row tells of what it cannot: the hash whose every

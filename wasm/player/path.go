@@ -3,8 +3,8 @@ package player
 import (
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/corepath"
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/ui/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/ui/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 )
 
 func TestASessionIsWrittenAsALinkReadsIt(t *testing.T) {

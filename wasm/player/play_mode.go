@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/ui/playlink"
+	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 )
 
 // Step does not skip minutes unasked: it says first what it waits for, and what to do instead.

@@ -1,8 +1,8 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/progress"
-	"github.com/informerscope/informerscope/internal/ui/quiz"
+	"github.com/informerscope/informerscope/internal/screen/progress"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

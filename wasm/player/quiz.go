@@ -3,7 +3,7 @@ package player
 import (
 	"cmp"
 
-	"github.com/informerscope/informerscope/internal/ui/quiz"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

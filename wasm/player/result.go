@@ -1,7 +1,7 @@
 package player
 
 import (
-	"github.com/informerscope/informerscope/internal/ui/progress"
+	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/ui/funcsearch"
-	"github.com/informerscope/informerscope/internal/ui/search"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	"github.com/informerscope/informerscope/internal/screen/search"
+	"github.com/informerscope/informerscope/internal/screen/search/funcsearch"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 )
 

@@ -1,6 +1,6 @@
 package player
 
-import "github.com/informerscope/informerscope/internal/ui/playground"
+import "github.com/informerscope/informerscope/internal/screen/playground"
 
 type (
 	// Settings are the header lines of the playground's simulation. The zero value is the default.

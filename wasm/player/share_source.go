@@ -3,8 +3,8 @@ package player
 import (
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

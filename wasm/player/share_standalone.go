@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
-	"github.com/informerscope/informerscope/internal/ui/calls"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/tell"
 )

@@ -3,8 +3,8 @@ package player
 import (
 	"cmp"
 
-	"github.com/informerscope/informerscope/internal/ui/loopplay"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/internal/upstream"
 	listings "github.com/informerscope/informerscope/internal/upstream/listing"

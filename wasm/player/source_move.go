@@ -2,7 +2,7 @@ package player
 
 import (
 	"github.com/informerscope/informerscope/internal/diagram"
-	"github.com/informerscope/informerscope/internal/ui/sourcepanel"
+	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	lines "github.com/informerscope/informerscope/internal/upstream/walk"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/share/codepane"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
-	"github.com/informerscope/informerscope/internal/ui/standalone/codepane"
 	"github.com/informerscope/informerscope/internal/ui/standalone/sourcepane"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"

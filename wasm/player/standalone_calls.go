@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/informerscope/informerscope/internal/ui/calls"
+	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 )
 

@@ -3,7 +3,7 @@ package player
 import (
 	"slices"
 
-	starthere "github.com/informerscope/informerscope/internal/ui/start"
+	starthere "github.com/informerscope/informerscope/internal/screen/start"
 )
 
 // StartAction is a press of a button in "Start here". Action is one of package start's actions.

@@ -1,6 +1,6 @@
 package player
 
-import "github.com/informerscope/informerscope/internal/ui/loopplay"
+import "github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 
 // Tidy reports whether the page is a lesson that keeps its rarely used controls in the tab "About".
 // An embed and a comparison have no side column for that tab.

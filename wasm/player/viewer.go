@@ -1,6 +1,6 @@
 package player
 
-import "github.com/informerscope/informerscope/internal/ui/viewer/link"
+import "github.com/informerscope/informerscope/internal/ui/link"
 
 type viewerLink = link.Link
 

@@ -6,8 +6,8 @@ import (
 	"io"
 	"io/fs"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/reportpage"
 	"github.com/informerscope/informerscope/internal/ondemand"
-	"github.com/informerscope/informerscope/internal/ui/reportpage"
 	"github.com/informerscope/informerscope/internal/webapp/assets"
 	"github.com/informerscope/informerscope/internal/webapp/onefile"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	informerscope "github.com/informerscope/informerscope"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 // Open returns the built-in recording with a name, such as "sample". The user's own file or folder with that

@@ -15,11 +15,11 @@ import (
 	"sync"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/load"
 	"github.com/informerscope/informerscope/internal/input/segments"
-	"github.com/informerscope/informerscope/internal/ui/viewer"
-	"github.com/informerscope/informerscope/internal/ui/viewer/link"
+	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
 const (

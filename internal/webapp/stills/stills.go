@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/ui/corepath"
+	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/scenarios/notes"
 	"github.com/informerscope/informerscope/wasm/film"

@@ -1,0 +1,151 @@
+// Package corepath defines the one reading order of the course. The path begins with "Start here",
+// goes around the control loop, looks inside the workqueue and the informer, and ends with a recap and the
+// lab. Every other lesson is a branch, and its after: header says where it leaves the path.
+package corepath
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	_ "github.com/informerscope/informerscope/internal/screen/course/builtincourse" // for Stages
+	"github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Stages are the groups of lessons between "Start here" and the recap. A title is the message core.ID.
+var Stages = scenarios.CorePath()
+
+// Lessons returns the lessons of the path in order, without "Start here".
+func Lessons() (all []*scenarios.Lesson) {
+	for _, s := range Stages {
+		all = append(all, s.Lessons...)
+	}
+	return all
+}
+
+// Stop is a place on the path: a lesson, or a page whose messages are PAGE.title and PAGE.about.
+type Stop struct {
+	Lesson *scenarios.Lesson
+	Page   string
+}
+
+// The values of the URL parameter p for the last two stops.
+const (
+	RecapPage = "recap"
+	LabPage   = "lab"
+)
+
+// The stops that are not lessons.
+var (
+	Start = Stop{Page: start.Page}
+	Recap = Stop{Page: RecapPage}
+	Lab   = Stop{Page: LabPage}
+)
+
+// Stops returns the whole path in order.
+func Stops() []Stop {
+	all := []Stop{Start}
+	for _, l := range Lessons() {
+		all = append(all, Stop{Lesson: l})
+	}
+	return append(all, Recap, Lab)
+}
+
+// Position returns the stop's number, where Start is 1. It returns 0 if the stop is not on the path.
+func (s Stop) Position() int {
+	if s.Lesson != nil {
+		return Position(s.Lesson)
+	}
+	return slices.Index(Stops(), s) + 1
+}
+
+// Length returns the number of stops.
+func Length() int { return len(Stops()) }
+
+// Position returns a lesson's number on the path, where "Start here" is 1. It returns 0 for a
+// branch, for a user's own scenario and for nil.
+func Position(l *scenarios.Lesson) int {
+	if l == nil {
+		return 0
+	}
+	i := slices.IndexFunc(Lessons(), func(core *scenarios.Lesson) bool { return core.ID == l.ID })
+	if i < 0 || !l.Ours() {
+		return 0
+	}
+	return i + 2
+}
+
+// OwnNumber returns the number that stands before a lesson's title. Only a user's own lesson has one,
+// because the course's numbers, such as 7.3, would be mistaken for positions on the path.
+func OwnNumber(l *scenarios.Lesson) string {
+	if scenarios.Find(l.ID) != nil {
+		return ""
+	}
+	return l.Number
+}
+
+// Next returns the lesson after l on the path, or nil if l is the last one or is not on the path.
+func Next(l *scenarios.Lesson) *scenarios.Lesson {
+	if n := Position(l); n > 0 && n <= len(Lessons()) {
+		return Lessons()[n-1]
+	}
+	return nil
+}
+
+// Branches returns the lessons off the path that name l as a prerequisite.
+func Branches(l *scenarios.Lesson) (branches []*scenarios.Lesson) {
+	for _, other := range scenarios.InOrder() {
+		if slices.Contains(other.After, l.Number) && Position(other) == 0 {
+			branches = append(branches, other)
+		}
+	}
+	return branches
+}
+
+// The pace of a reader who studies alone. These are assumptions, not measurements.
+const (
+	wordsPerMinute = 150
+	perStep        = 5 * time.Second  // to look at the picture
+	perDecision    = 20 * time.Second // to choose an answer, or to try an action
+)
+
+// The results of Estimate for "Start here" and the recap.
+const (
+	StartMinutes = 9
+	RecapMinutes = 2
+)
+
+// Estimate returns the minutes, rounded up, that a reader needs for English texts, steps and decisions.
+func Estimate(texts []string, steps, decisions int) int {
+	words := len(strings.Fields(strings.Join(texts, " ")))
+	d := time.Duration(words)*time.Minute/wordsPerMinute + time.Duration(steps)*perStep + time.Duration(decisions)*perDecision
+	return int((d + time.Minute - 1) / time.Minute)
+}
+
+// Minutes returns the Estimate for a lesson in which the reader answers every question and tries
+// every action.
+func Minutes(l *scenarios.Lesson) int {
+	texts, decisions := []string{l.Title, l.Question}, 0
+	for _, it := range l.Items {
+		texts = append(texts, l.Said("en", it.Beat, l.Engines[len(l.Engines)-1]))
+		if g := it.Gate; g != nil {
+			texts = append(append(texts, g.Question, l.Why("en", g.ID, 0)), g.Options...)
+			decisions++
+		}
+	}
+	for _, a := range Actions(l) {
+		texts = append(texts, a.Label(), a.Caption())
+		decisions++
+	}
+	return Estimate(texts, len(l.Items), decisions)
+}
+
+// TotalMinutes returns the Estimate for the path up to the lab.
+func TotalMinutes() int {
+	total := StartMinutes + RecapMinutes
+	for _, l := range Lessons() {
+		total += Minutes(l)
+	}
+	return total
+}

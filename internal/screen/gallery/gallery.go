@@ -1,0 +1,138 @@
+// Package gallery is the part of the web app's gallery that offers figures for posts.
+package gallery
+
+import (
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/screen/share/export"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/internal/ui/figures"
+	"github.com/informerscope/informerscope/scenarios"
+	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/wasm/player"
+)
+
+const guideURL = "https://github.com/informerscope/informerscope/blob/main/docs/LANG/guides/embedding.md"
+
+// LessonsID is the id of the heading that follows the figures.
+const LessonsID = "lesson-cards"
+
+// Host is what the gallery needs from the page. Callbacks run outside event handlers, so they use Change.
+type Host struct {
+	Say         func(key string, args ...string) string
+	Link        func(player.Hash) string
+	LessonTitle func(*scenarios.Lesson) string
+	Change      func(apply func()) // applies a change, and renders the page
+	Soon        func(f func())     // calls f after the browser has had time to paint
+	JumpTo      func(id string)
+	Pack        func(text string, done func(packed string))
+
+	CanSave bool   // false in a sandboxed iframe
+	AppURL  string // to which an HTML file links; "" if the app is not public
+	Save    func(file, mime, text string)
+	SavePNG func(file, svg string, w, h float64, done func(saved bool))
+	Encode  func(e player.Shoot, progress func(steps int), finished func(saved bool, why string))
+	Get     func(file string, done func(code int, body []byte, reason string)) // from the folder web
+}
+
+// Gallery holds the figures in one language.
+type Gallery struct {
+	Host
+	Lang string
+
+	figures  []*figure
+	encoding *figure // whose GIF is being made, or nil
+}
+
+// figure is a figure with the state of its downloads.
+type figure struct {
+	*export.Figure
+	packed  string // its scenario for links; "" until the browser has compressed it
+	status  string // of the last download
+	snippet string // shows its HTML file in a post; "" until that is downloaded
+	done    int    // the steps of its GIF that are drawn
+}
+
+// New runs the scenarios of all figures.
+func New(host Host, lang string) *Gallery {
+	g := &Gallery{Host: host, Lang: lang}
+	for _, of := range figures.All {
+		exported, err := export.RunFigure(of, lang)
+		if err != nil {
+			panic("gallery: the built-in figure " + of.ID + ": " + err.Error())
+		}
+		f := &figure{Figure: exported}
+		g.figures = append(g.figures, f)
+		g.Pack(f.Source, func(packed string) { g.Change(func() { f.packed = packed }) })
+	}
+	return g
+}
+
+// Stills yields the id of each element that View leaves empty, and a function that returns its picture.
+func (g *Gallery) Stills(yield func(id string, picture func() film.Picture) bool) {
+	for _, f := range g.figures {
+		if !yield(f.stillID(), f.Still) {
+			return
+		}
+	}
+}
+
+func (f *figure) titleID() string { return "figure-" + f.ID }
+func (f *figure) stillID() string { return "figure-still-" + f.ID }
+
+// View returns a table of contents and a card for each figure.
+func (g *Gallery) View() *dom.Node {
+	guide := strings.Replace(guideURL, "LANG/", strings.TrimPrefix(g.Lang+"/", "en/"), 1)
+	var contents, cards []*dom.Node
+	for _, f := range g.figures {
+		contents = append(contents, g.jump(f.titleID(), f.Title))
+		cards = append(cards, g.card(f))
+	}
+	contents = append(contents, g.jump(LessonsID, g.Say("home.gallery")))
+	return dom.Section().Body(
+		dom.H2().Text(g.Say("figures.title")),
+		dom.P().Body(dom.Text(g.Say("figures.lead")+" "), dom.A().Href(guide).Target("_blank").Rel("noopener").Text(g.Say("figures.guide"))),
+		dom.Div().Class("contents").Body(contents...),
+		dom.Div().Class("figures").Body(cards...))
+}
+
+// jump is a button that scrolls to a heading. A link cannot, because the fragment holds the app's state.
+func (g *Gallery) jump(id, label string) *dom.Node {
+	return dom.Button().Type("button").DataSet("act", "figure-jump").Text(label).OnClick(func(dom.Event) dom.Msg {
+		g.JumpTo(id)
+		return nil
+	})
+}
+
+func (g *Gallery) card(f *figure) *dom.Node {
+	picture := dom.A().Class("still").ID(f.stillID())
+	edit := dom.A().Class("go").DataSet("act", "figure-edit").Text(g.Say("figures.edit"))
+	picture.Href(g.Link(player.Hash{Page: "lesson", Lesson: f.ID, Step: figures.FirstStep}))
+	picture.Aria("label", g.Say("figures.play", "title", f.Title))
+	if f.packed != "" {
+		edit.Href(g.Link(player.Hash{Page: "edit", File: true, Packed: f.packed, Step: f.Cover}))
+	}
+	download := func(format, label string, save func(f *figure, file string)) *dom.Node {
+		return dom.Button().Type("button").DataSet("act", "figure-"+format).Text(label).Aria("describedby", f.titleID()).
+			OnClick(func(dom.Event) dom.Msg {
+				save(f, f.ID+"."+format)
+				return dom.Redraw{}
+			})
+	}
+	progress := dom.Elem("progress").Attr("max", f.Steps()).Attr("value", f.done).Aria("label", f.Title).Hidden(g.encoding != f)
+	lesson := scenarios.Find(f.Lesson)
+	return dom.Elem("article").DataSet("figure", f.ID).Body(
+		dom.H3().ID(f.titleID()).TabIndex(-1).Text(f.Title),
+		picture,
+		dom.P().Body(dom.Markup(f.Caption)...),
+		dom.Div().Class("actions").Body(edit, dom.Span().Hidden(!g.CanSave).Body(
+			dom.Text(g.Say("figures.download")),
+			download("html", "HTML", g.saveHTML),
+			download("gif", "GIF", g.saveGIF),
+			download("png", "PNG", g.savePNG),
+			download("iq", g.Say("figures.scenario"), g.saveScenario))),
+		dom.P().Role("status").Body(progress, dom.Text(f.status)),
+		dom.Textarea().ReadOnly(true).Rows(3).Hidden(f.snippet == "").Aria("label", g.Say("standalone.offer")).Text(f.snippet),
+		dom.P().Class("quiet").Body(dom.Text(g.Say("figures.lesson")+" "),
+			dom.A().Href(g.Link(player.Hash{Page: "lesson", Lesson: lesson.ID})).Text(g.LessonTitle(lesson))))
+}

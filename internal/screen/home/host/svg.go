@@ -1,0 +1,66 @@
+package host
+
+import (
+	"strconv"
+
+	"github.com/informerscope/informerscope/internal/diagram"
+	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/ui/app"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+	"github.com/informerscope/informerscope/wasm/draw"
+	"github.com/informerscope/informerscope/wasm/still"
+)
+
+// layeredSVG shows frames as two SVG elements. It redraws the lower one only if the resting shapes have changed.
+type layeredSVG struct {
+	resting, passing *app.Slot // nil if nothing is shown
+	shown            diagram.Frame
+	palette          draw.Palette
+	tokens           map[look][]*dom.Node // of the last frame
+}
+
+// look identifies the shapes of a diagram.Passing.
+type look struct {
+	first *draw.Shape
+	count int
+}
+
+func (s *layeredSVG) show(stage app.Value, f diagram.Frame, env home.Env) {
+	if s.resting == nil || s.palette != env.Palette {
+		s.clear()
+		document := app.Window().Get("document")
+		s.resting, s.passing = app.NewSlot(document), app.NewSlot(document)
+		s.palette = env.Palette
+	}
+	if !f.RestsLike(s.shown) {
+		s.resting.Show(stage, drawing(f.Resting(), env))
+	}
+	s.shown = f
+
+	layer := drawing(nil, env)
+	tokens := make(map[look][]*dom.Node, len(f.Passing))
+	for _, p := range f.Passing {
+		id := look{&p.Shapes[0], len(p.Shapes)}
+		tokens[id] = s.tokens[id]
+		if tokens[id] == nil {
+			tokens[id] = drawing(p.Shapes, env).Children()
+		}
+		shift := "translate(" + strconv.FormatFloat(p.DX, 'f', 1, 64) + " " + strconv.FormatFloat(p.DY, 'f', 1, 64) + ")"
+		layer.Append(dom.SVG("g").Set("transform", shift).Body(tokens[id]...))
+	}
+	s.tokens = tokens
+	s.passing.Show(stage, layer)
+}
+
+func (s *layeredSVG) clear() {
+	if s.resting != nil {
+		s.resting.Clear()
+		s.passing.Clear()
+		*s = layeredSVG{}
+	}
+}
+
+func drawing(shapes []draw.Shape, env home.Env) *dom.Node {
+	tree := still.Tree(env.Palette.Suit(shapes), still.Options{W: env.Size.W, H: env.Size.H, Inherit: true, Prefix: home.StageID})
+	return dom.Drawing(&tree).Flag("aria-hidden", true)
+}

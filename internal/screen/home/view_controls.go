@@ -1,0 +1,66 @@
+package home
+
+import (
+	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/ui/dom"
+)
+
+// sliderRow lays the sliders over the graph if it has room for them.
+func (m *Model) sliderRow(env Env) *dom.Node {
+	inputs := dom.Each(sliders[:], func(i int) *dom.Node {
+		s := sliders[i]
+		slide := dom.Typed(func(value string) dom.Msg { return Slide{s.name, value} })
+		return s.view(m.demo.Settings(), env.Text, env.on(slide)).Hidden(m.link.hidden[i])
+	})
+	server, reconcile := dom.Div().Body(inputs[0]), dom.Div().Body(inputs[1:]...)
+	row := dom.Div().Class("front-sliders").Body(server, reconcile)
+	if serverSlot, reconcileSlot := running.Slots(m.view(env)); serverSlot.W > 0 {
+		row.Class("slotted")
+		place(server, serverSlot, env.Size)
+		place(reconcile, reconcileSlot, env.Size)
+	}
+	return row
+}
+
+func (s slider) view(settings demo.Settings, t Text, onInput dom.Handler) *dom.Node {
+	id := "front.slider." + s.name
+	value := t(id+".value", "value", s.number(settings))
+	input := dom.Input().Type("range").Name(s.name).Min(s.number(demo.Min)).Max(s.number(demo.Max)).Step(s.number(demo.Steps))
+	input.Value(s.number(settings)).Aria("valuetext", value).Title(t(id + ".about")).OnInput(onInput)
+	return dom.Label().Class("front-slider").Body(dom.Span().Text(t(id)), dom.B().Aria("hidden", true).Text(value), input)
+}
+
+func (m *Model) bar(env Env) *dom.Node {
+	t, graph := env.Text, m.demo.Graph()
+	pause := button("pause", t("front.pause"))
+	if !m.Playing() {
+		pause.Class("stopped").Text(t("front.resume"))
+	}
+	counter := totals(graph.Counts(), t)
+	if key := m.Followed(); key != "" {
+		counter = whereabouts(key, graph.Where(key), t)
+	}
+	return dom.Div().Class("front-bar").Hidden(env.NoButtons).Body(
+		pause.Hidden(m.motion == running.None).OnClick(env.send(Play{On: !m.Playing()})),
+		button("step", t("front.step")).OnClick(env.send(Step{})),
+		m.followMenu(env),
+		dom.P().Body(
+			dom.B().Class("front-hint").Hidden(m.Followed() != "").Text(t("front.hint")),
+			dom.Span().Class("front-counter").Text(counter),
+		),
+	)
+}
+
+func (m *Model) followMenu(env Env) *dom.Node {
+	label := env.Text("front.follow")
+	none := dom.Option().Value("").Text(label)
+	if m.Followed() != "" {
+		none.Text(env.Text("front.follow.none"))
+	}
+	menu := dom.Select().DataSet("act", "follow").Aria("label", label).Value(m.Followed()).Body(none)
+	for _, key := range m.demo.Keys() {
+		menu.Append(dom.Option().Value(key).Text(key))
+	}
+	return menu.OnChange(env.on(dom.Typed(func(key string) dom.Msg { return Follow{key} })))
+}

@@ -1,0 +1,128 @@
+package playground
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/diagram/flow"
+	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
+)
+
+// Loop is the mode "Run a controller" at one step.
+type Loop struct {
+	Commands []loopplay.Group // the manager's come first
+	Fresh    bool             // nothing has been done yet, so one action is suggested
+	Say      Say
+}
+
+// Room returns the buttons for which the diagram must keep slots free. They do not depend on the step.
+func (l Loop) Room() loop.Controls {
+	width := func(key string) float64 { return buttonWidth(l.Say("playground." + key)) }
+	return loop.Controls{
+		Kind:    flow.Buttons{width("create")},
+		Object:  flow.Buttons{titleW, width("update"), width("delete"), moreW},
+		Watch:   flow.Buttons{max(width("lag"), width("lag.end"))},
+		Manager: flow.Buttons{titleW, max(width("idle"), width("start")), moreW},
+	}
+}
+
+// LoopFits reports whether a window of this height, in px, has room for the slots of every kind in w. It does
+// not use the stage's height, which depends on the answer.
+func LoopFits(w *sim.World, windowH float64) bool {
+	const aroundKinds, perKind = 330, 118
+	kinds := 0
+	for _, c := range w.Recorder().Components() {
+		if c.Kind == trace.ResourceComponent {
+			kinds++
+		}
+	}
+	return float64(kinds*perKind+aroundKinds) <= windowH
+}
+
+// Groups returns the possible actions of each kind, and then those of the manager.
+func (l Loop) Groups(slots []Slot) []Group {
+	if len(l.Commands) == 0 {
+		return nil
+	}
+	var kinds, watches []Group
+	manager := l.manager(l.Commands[0].Commands)
+	for _, commands := range l.Commands[1:] {
+		kind, object, watch := l.kind(commands)
+		kinds = append(kinds, kind, object)
+		_, hasSlot := find(slots, watch.Slot)
+		if hasSlot || len(slots) == 0 { // the slot holds one button
+			lag := watch
+			lag.Actions, lag.Titled = watch.Actions[:1], !hasSlot
+			watches = append(watches, lag)
+			watch.Actions = watch.Actions[1:]
+		}
+		for _, a := range watch.Actions {
+			a.Label = a.Command.String()
+			manager.Actions = append(manager.Actions, a.rarely())
+		}
+	}
+	if l.Fresh {
+		suggest([]Group{manager}, "run")
+	}
+	return possible(slices.Concat(kinds, watches, []Group{manager}))
+}
+
+// loopAction returns the action of a line that the simulator suggested.
+func loopAction(line, label string) Action {
+	command, err := sim.ParseCommand(line)
+	return Action{ID: strings.ReplaceAll(line, " ", "-"), Label: label, Command: command, impossible: err != nil}
+}
+
+func (l Loop) manager(commands []loopplay.Option) Group {
+	part := Part{loop.ManagerSlot, l.Say("loop.play.manager")}
+	g := Group{Slot: part.ID, Part: part, Name: part.Label, Titled: true}
+	main, label := "run until idle", "playground.idle"
+	if slices.ContainsFunc(commands, func(o loopplay.Option) bool { return o.Value == "start" }) {
+		main, label = "start", "playground.start"
+	}
+	for _, o := range commands {
+		if o.Value == main {
+			g.Actions = append(g.Actions, loopAction(o.Value, l.Say(label)))
+		} else {
+			g.Actions = append(g.Actions, loopAction(o.Value, o.Value).rarely())
+		}
+	}
+	return g
+}
+
+// kind divides the commands of a kind among its title, its first object and its watch.
+func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
+	part := Part{loop.KindSlot + commands.Kind, commands.Kind}
+	kind = Group{Slot: part.ID, Part: part, Name: part.Label}
+	object = Group{Slot: loop.ObjectSlot + commands.Kind, Part: part, Titled: true}
+	watch = Group{Slot: loop.WatchSlot + commands.Kind, Part: Part{loop.WatchArea, l.Say("playground.part.watch")}, Name: commands.Kind}
+	add := func(g *Group, o loopplay.Option, name string) {
+		a := loopAction(o.Value, l.Say("playground."+name))
+		a.ID = strings.TrimSuffix(name, ".end") + "-" + commands.Kind // it keeps the focus when the command changes
+		g.Actions = append(g.Actions, a)
+	}
+	for _, o := range commands.Commands {
+		verb, rest, _ := strings.Cut(o.Label, " ")
+		switch {
+		case verb == "create":
+			add(&kind, o, "create")
+		case verb == "patch" && len(object.Actions) == 0:
+			object.Name, _, _ = strings.Cut(rest, " ")
+			add(&object, o, "update")
+		case verb == "delete":
+			add(&object, o, "delete")
+		case verb == "patch":
+			object.Actions = append(object.Actions, loopAction(o.Value, o.Label).rarely())
+		case verb == "lag" && rest == "0s":
+			add(&watch, o, "lag.end")
+		case verb == "lag":
+			add(&watch, o, "lag")
+		default:
+			watch.Actions = append(watch.Actions, loopAction(o.Value, o.Value))
+		}
+	}
+	return kind, object, watch
+}

@@ -1,0 +1,110 @@
+package playground
+
+import (
+	"strings"
+	"time"
+
+	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/route/playlink"
+	"github.com/informerscope/informerscope/wasm/model"
+)
+
+// NewSession starts a playground with an API server, an informer that has listed, and workers that wait
+// for commands.
+func NewSession(engine string, s Settings) (*model.Session, error) {
+	l, err := s.lesson(engine)
+	if err != nil {
+		return nil, err
+	}
+	w, err := sim.New(l.Config(engine))
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range l.Server {
+		if err := w.Do(c); err != nil {
+			return nil, err
+		}
+	}
+	begin := []string{"auto off", "start", "run until idle"}
+	if s.Cold {
+		begin = begin[:1]
+	}
+	for _, line := range begin {
+		c, err := sim.ParseCommand(line)
+		if err == nil {
+			err = w.Do(c)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if s.Reconciled && len(l.Workers) > 0 {
+		if err := reconcile(w, l.Workers[0]); err != nil {
+			return nil, err
+		}
+	}
+	line := model.New(w.Recorder(), w.Recorder().Len(), func(s *state.State) {
+		for _, name := range l.Workers {
+			s.AddWorker(name)
+		}
+	})
+	return model.NewSession(w, line, []sim.Point{w.Point()}, false), nil
+}
+
+// reconcile lets a worker process every key in the queue.
+func reconcile(w *sim.World, worker string) error {
+	queued := len(model.New(w.Recorder(), w.Recorder().Len(), nil).Head().Queue)
+	for range queued {
+		for _, verb := range []string{"Get", "ok"} {
+			if err := w.Do(sim.Command{Verb: verb, Actor: worker}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// Replay gives the commands of another World's steps to a session. What makes no sense here,
+// such as a call by a worker who is not there, is passed over and returned. A queue without priorities is
+// asked without.
+func Replay(s *model.Session, steps [][]sim.Timed) (passed []string) {
+	for part := range strings.SplitSeq(playlink.Inline(playlink.Asked(steps, sim.PriorityQueue)), "; ") { // as they were meant
+		if part == "" {
+			continue
+		}
+		l, err := sim.ParseLine(part)
+		if err == nil {
+			l.Command = l.Command.On(s.Branch().World.Config().Queue)
+			_, err = s.Do(s.Branch().Last(), l)
+		}
+		if err != nil {
+			passed = append(passed, part)
+		}
+	}
+	return passed
+}
+
+// Knobs are how the workers act by themselves. They are commands of the session like any
+// other: they can be undone, and other futures can have others.
+type Knobs struct {
+	Auto  bool
+	Takes time.Duration
+	Fails float64
+}
+
+// KnobsOf reads the knobs off the commands so far.
+func KnobsOf(log []sim.Timed) Knobs {
+	k := Knobs{Takes: time.Second} // as sim.New has it
+	for _, t := range log {
+		switch {
+		case t.Verb == "auto":
+			k.Auto = t.Text == "on"
+		case t.Verb == "set" && t.Text == "duration":
+			k.Takes = t.After
+		case t.Verb == "set" && t.Text == "failure":
+			k.Fails = t.Value
+		}
+	}
+	return k
+}

@@ -1,0 +1,142 @@
+package progress
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// The stored text is a list of words. A word without a prefix is a lesson, whose id never has a dot.
+const (
+	startWord      = "s.start"
+	recapWord      = "s.recap"
+	labWord        = "s.lab"
+	exercisePrefix = "ex." // ex.ID
+	marksPrefix    = "q."  // q.LESSON:+QUESTION,-QUESTION
+	quizPrefix     = "t."  // t.ID:RIGHT/ASKED/TIMES
+)
+
+// Parse reads the result of [Record.String]. It skips words that are malformed or name nothing in the course.
+func Parse(text string) Record {
+	r := Record{Lessons: map[string]Score{}, Exercises: map[string]bool{}, Quizzes: map[string]Attempts{}, Marks: Marks{}}
+	for word := range strings.FieldsSeq(text) {
+		if word == startWord {
+			r.Start = true
+		} else if word == recapWord {
+			r.Recap = true
+		} else if word == labWord {
+			r.Lab = true
+		} else if id, ok := strings.CutPrefix(word, exercisePrefix); ok {
+			r.parseExercise(id)
+		} else if rest, ok := strings.CutPrefix(word, marksPrefix); ok {
+			r.parseMarks(rest)
+		} else if rest, ok := strings.CutPrefix(word, quizPrefix); ok {
+			r.parseQuiz(rest)
+		} else {
+			r.parseLesson(word)
+		}
+	}
+	return r
+}
+
+// lessonWithID is scenarios.Find without the other names of a lesson, such as its place in the course.
+func lessonWithID(id string) *scenarios.Lesson {
+	if l := scenarios.Find(id); l != nil && l.ID == id {
+		return l
+	}
+	return nil
+}
+
+func (r Record) parseExercise(id string) {
+	if scenarios.ExerciseNamed(id) != nil {
+		r.Exercises[id] = true
+	}
+}
+
+// parseLesson reads ID:RIGHT/ASKED. A lesson with an invalid score is still completed.
+func (r Record) parseLesson(word string) {
+	id, numbers, _ := strings.Cut(word, ":")
+	if lessonWithID(id) == nil {
+		return
+	}
+	right, asked, _ := strings.Cut(numbers, "/")
+	score := Score{numberOrZero(right), numberOrZero(asked)}
+	if score.Right < 0 || score.Right > score.Asked {
+		score = Score{}
+	}
+	r.Lessons[id] = score
+}
+
+func (r Record) parseMarks(text string) {
+	id, list, _ := strings.Cut(text, ":")
+	l := lessonWithID(id)
+	if l == nil {
+		return
+	}
+	for _, q := range quiz.Questions(l) {
+		for word := range strings.SplitSeq(list, ",") {
+			if len(word) < 2 || word[1:] != q.Gate.ID {
+				continue
+			}
+			switch mark := Mark(word[0]); mark {
+			case Right, Forgotten, Wrong, Corrected:
+				r.Marks.set(q, mark)
+			}
+		}
+	}
+}
+
+func (r Record) parseQuiz(text string) {
+	id, list, _ := strings.Cut(text, ":")
+	numbers := strings.Split(list, "/")
+	if len(numbers) != 3 || !quiz.IsScored(id) {
+		return
+	}
+	a := Attempts{numberOrZero(numbers[0]), numberOrZero(numbers[1]), numberOrZero(numbers[2])}
+	validScore := a.Right >= 0 && a.Right <= a.Asked && a.Asked <= quiz.MaxQuestions
+	if validScore && a.Times > 0 && a.Times <= maxTimes {
+		r.Quizzes[id] = a
+	}
+}
+
+func numberOrZero(text string) int {
+	n, _ := strconv.Atoi(text)
+	return n
+}
+
+// String returns the text to store. Its words are sorted.
+func (r Record) String() string {
+	var words []string
+	if r.Start {
+		words = append(words, startWord)
+	}
+	if r.Recap {
+		words = append(words, recapWord)
+	}
+	if r.Lab {
+		words = append(words, labWord)
+	}
+	for id, s := range r.Lessons {
+		words = append(words, fmt.Sprintf("%s:%d/%d", id, s.Right, s.Asked))
+	}
+	for id := range r.Exercises {
+		words = append(words, exercisePrefix+id)
+	}
+	for id, a := range r.Quizzes {
+		words = append(words, fmt.Sprintf("%s%s:%d/%d/%d", quizPrefix, id, a.Right, a.Asked, a.Times))
+	}
+	for id, marks := range r.Marks {
+		var list []string
+		for question, mark := range marks {
+			list = append(list, string(mark)+question)
+		}
+		slices.Sort(list)
+		words = append(words, marksPrefix+id+":"+strings.Join(list, ","))
+	}
+	slices.Sort(words)
+	return strings.Join(words, " ")
+}

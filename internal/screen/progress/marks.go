@@ -1,0 +1,78 @@
+package progress
+
+import (
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
+// Mark records whether the first and the last answer to a question were right. It is stored as it is.
+type Mark byte
+
+// The marks of a question.
+const (
+	Unasked   Mark = 0
+	Right     Mark = '+' // the first and the last answer
+	Forgotten Mark = '!' // right at first, and now wrong
+	Wrong     Mark = '-' // the first and the last answer
+	Corrected Mark = '~' // wrong at first, and now right
+)
+
+func (m Mark) firstWasRight() bool { return m == Right || m == Forgotten }
+
+// after returns the mark after another answer.
+func (m Mark) after(right bool) Mark {
+	firstWasRight := m.firstWasRight() || m == Unasked && right
+	switch {
+	case firstWasRight && right:
+		return Right
+	case firstWasRight:
+		return Forgotten
+	case right:
+		return Corrected
+	}
+	return Wrong
+}
+
+// Marks has the marks of the answered questions, by lesson id and question id.
+type Marks map[string]map[string]Mark
+
+// Of returns the mark of a question.
+func (m Marks) Of(q quiz.Question) Mark { return m[q.Lesson.ID][q.Gate.ID] }
+
+// Missed reports whether the last answer to a question was wrong.
+func (m Marks) Missed(q quiz.Question) bool { return m.Of(q) == Wrong || m.Of(q) == Forgotten }
+
+// AllMissed returns the missed questions in the order of the course.
+func (m Marks) AllMissed() (missed []quiz.Question) {
+	for _, q := range quiz.Questions(scenarios.InOrder()...) {
+		if m.Missed(q) {
+			missed = append(missed, q)
+		}
+	}
+	return missed
+}
+
+// Answer records an answer, and reports whether the mark changed.
+func (m Marks) Answer(q quiz.Question, right bool) bool {
+	before := m.Of(q)
+	m.set(q, before.after(right))
+	return m.Of(q) != before
+}
+
+func (m Marks) set(q quiz.Question, mark Mark) {
+	if m[q.Lesson.ID] == nil {
+		m[q.Lesson.ID] = map[string]Mark{}
+	}
+	m[q.Lesson.ID][q.Gate.ID] = mark
+}
+
+// FirstTry returns the score of the first answers to a lesson's questions.
+func (m Marks) FirstTry(l *scenarios.Lesson) Score {
+	score := Score{Asked: len(m[l.ID])}
+	for _, mark := range m[l.ID] {
+		if mark.firstWasRight() {
+			score.Right++
+		}
+	}
+	return score
+}
