@@ -44,16 +44,14 @@ func (p *Player) forwardFeature(m any) bool {
 func (p *Player) carry(e effect.Effect) {
 	switch e := e.(type) {
 	case effect.Timer:
-		p.timer(e.Name, e.After)
-	case effect.StopTimer:
-		p.untimer(e.Name)
-	case effect.Focus:
-		p.emit(Focus{ID: e.ID})
-	case effect.Dialog:
-		p.emit(Dialog(e))
-	case effect.Store:
-		p.emit(Keep{Name: e.Key, Text: e.Text, Tab: true})
+		if e.After < 0 {
+			p.untimer(e.Name)
+		} else {
+			p.timer(e.Name, e.After)
+		}
 	case effect.SkipRender:
 		p.quiet = true
+	case effect.Shell:
+		p.emit(e)
 	}
 }

@@ -3,11 +3,19 @@ package player
 // Forward carries a message of a feature that has its own model, such as the quiz or Live.
 type Forward struct{ Msg any }
 
-func (m Forward) do(p *Player) {
-	if forwardSource(p, m.Msg) || forwardShare(p, m.Msg) || forwardCalls(p, m.Msg) {
+// send handles a message.
+func (p *Player) send(msg Msg) {
+	if m, ok := msg.(Forward); ok {
+		msg = m.Msg
+	}
+	if m, ok := msg.(interface{ do(*Player) }); ok {
+		m.do(p)
 		return
 	}
-	handled := p.forwardLive(m.Msg) || p.forwardPlayground(m.Msg) || p.forwardFeature(m.Msg)
+	if forwardSource(p, msg) || forwardShare(p, msg) || forwardCalls(p, msg) {
+		return
+	}
+	handled := p.forwardLive(msg) || p.forwardPlayground(msg) || p.forwardFeature(msg)
 	if !handled {
 		p.quiet = true
 	}

@@ -195,7 +195,7 @@ func (p *Player) hears(m Msg) error {
 		return errors.New("this page has no diagram; load a lesson first")
 	}
 	p.quiet = false
-	m.do(p)
+	p.send(m)
 	return nil
 }
 

@@ -85,7 +85,7 @@ func (k Key) do(p *Player) {
 		p.quiet = true
 		return
 	}
-	m.do(p)
+	p.send(m)
 }
 
 // meaning is what a key says here and now; nil is nothing to us. Nothing is taken from a field,
@@ -144,7 +144,7 @@ type pressed struct {
 
 func (m pressed) do(p *Player) {
 	p.hud(m.key, m.Shortcut)
-	m.does.do(p)
+	p.send(m.does)
 }
 
 // undoKey is Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y in the playground, with Cmd on a Mac.

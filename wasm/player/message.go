@@ -10,7 +10,7 @@ import (
 
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What
 // it does to the player stands beside it, in the file of what it is about.
-type Msg interface{ do(*Player) }
+type Msg any
 
 type (
 	// Next steps once; at the newest step of a playground it lets whoever is next act.

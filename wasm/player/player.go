@@ -134,7 +134,7 @@ func (p *Player) Update(now time.Time, m Msg) []Effect {
 	if opened, ok := m.(Opened); ok && opened.Hash != p.address {
 		ShowLookup{}.do(p)
 	}
-	m.do(p)
+	p.send(m)
 	if !p.quiet {
 		p.settle()
 	}

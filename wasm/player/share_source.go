@@ -50,7 +50,7 @@ func resumeShare(p *Player) {
 	pending := p.Share.pending
 	p.Share.pending = nil
 	if pending != nil && p.Share.Open {
-		pending.do(p)
+		p.send(pending)
 	}
 }
 

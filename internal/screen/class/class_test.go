@@ -201,7 +201,7 @@ func TestReconnectsBackOffUpToALimit(t *testing.T) {
 func TestAClassThatIsOverIsNotRetried(t *testing.T) {
 	for msg, line := range map[any]string{Disconnected{"WrongCode"}: "class.ended", Disconnected{"Taken"}: takenOver, Probed{404}: "class.none"} {
 		presenter, _ := newClassroom(t)
-		if got := presenter.Update(presenter.Env, msg); !slices.Equal(got, []effect.Effect{effect.StopTimer{Name: Timer}}) {
+		if got := presenter.Update(presenter.Env, msg); !slices.Equal(got, []effect.Effect{effect.StopTimer(Timer)}) {
 			t.Errorf("%#v has the effects %v", msg, got)
 		}
 		presenter.wantLine(line)

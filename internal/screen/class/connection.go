@@ -45,7 +45,7 @@ type (
 	Send struct{ Text string }
 )
 
-func connect() []effect.Effect { return []effect.Effect{effect.StopTimer{Name: Timer}, Connect{}} }
+func connect() []effect.Effect { return []effect.Effect{effect.StopTimer(Timer), Connect{}} }
 
 func encode(message map[string]any) Send {
 	message["v"] = protocolVersion
@@ -120,7 +120,7 @@ func (m *Model) restoreSeat(frame []byte, reloaded bool) []effect.Effect {
 		return nil
 	}
 	m.seat, m.Vote, m.LostAt = v.Seat.ID, v.Seat.Vote, v.Seat.LostAt
-	return []effect.Effect{effect.Store{Key: SeatKey, Text: m.seat}}
+	return []effect.Effect{effect.Keep{Tab: true, Name: SeatKey, Text: m.seat}}
 }
 
 func (m *Model) disconnected(env Env, reason string) (effects []effect.Effect) {
@@ -151,7 +151,7 @@ const takenOver = "class.taken"
 
 func (m *Model) end(why string) []effect.Effect {
 	m.State, m.Why = Over, why
-	return []effect.Effect{effect.StopTimer{Name: Timer}}
+	return []effect.Effect{effect.StopTimer(Timer)}
 }
 
 func (m *Model) probed(status int) []effect.Effect {

@@ -178,7 +178,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 }
 
 func (m *Model) leave(env Env) []effect.Effect {
-	effects := []effect.Effect{effect.StopTimer{Name: Timer}, Disconnect{}, effect.Store{Key: CodeKey}, effect.Store{Key: SecretKey}}
+	effects := []effect.Effect{effect.StopTimer(Timer), Disconnect{}, effect.Keep{Tab: true, Name: CodeKey}, effect.Keep{Tab: true, Name: SecretKey}}
 	if m.Large {
 		effects = append(effects, effect.Dialog{ID: CodeID})
 	}

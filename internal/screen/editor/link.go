@@ -50,7 +50,7 @@ func (m *Model) shareLater() {
 func (m *Model) share() {
 	m.Link.requests++
 	m.Link.stale = false
-	m.emit(effect.StopTimer{Name: ShareTimer})
+	m.emit(effect.StopTimer(ShareTimer))
 	t := m.Translation
 	request := Compress{N: m.Link.requests, Text: m.Text}
 	if t.Text != t.Template {
@@ -66,7 +66,7 @@ func (m *Model) share() {
 
 // store saves a text after a header, or deletes the key if the text is too long.
 func (m *Model) store(key, header, text string) {
-	store := effect.Store{Key: key}
+	store := effect.Keep{Tab: true, Name: key}
 	if len(text) <= maxStored {
 		store.Text = header + text
 	}

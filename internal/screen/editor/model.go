@@ -160,8 +160,8 @@ func (m *Model) Draft(env Env) string { return cmp.Or(m.Text, env.Stored(TextKey
 func (m *Model) open(env Env, msg Open) {
 	before := *m
 	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, Link: Link{requests: before.Link.requests}}
-	m.emit(effect.StopTimer{Name: RunTimer})
-	m.emit(effect.StopTimer{Name: ShareTimer})
+	m.emit(effect.StopTimer(RunTimer))
+	m.emit(effect.StopTimer(ShareTimer))
 	if userIsBack := msg.Text == before.Text; userIsBack {
 		m.Translation = before.Translation
 		m.Translation.Visible, m.Translation.Status = false, nil

@@ -93,7 +93,7 @@ func (m *Model) runAll(env Env) {
 	if m.File == nil || m.runner.current != nil {
 		return
 	}
-	m.emit(effect.StopTimer{Name: RunTimer})
+	m.emit(effect.StopTimer(RunTimer))
 	m.Problems, m.Results, m.Status = nil, nil, nil
 	m.runner.pending = m.File.Sides()
 	if other := m.File.Elsewhere(); other != nil {
@@ -104,7 +104,7 @@ func (m *Model) runAll(env Env) {
 
 func (m *Model) stop() {
 	m.runner.current, m.runner.pending = nil, nil
-	m.emit(effect.StopTimer{Name: RunTimer})
+	m.emit(effect.StopTimer(RunTimer))
 	m.Status = tell.Message("edit.stopped")
 }
 

@@ -129,7 +129,7 @@ func TestASlowExplorationShrinksItsBatchesAndStops(t *testing.T) {
 
 func TestAClosedDialogStopsExploring(t *testing.T) {
 	d := openMany(t)
-	if got := d.send(Closed{}); !slices.Equal(got, []effect.Effect{effect.StopTimer{Name: Timer}}) {
+	if got := d.send(Closed{}); !slices.Equal(got, []effect.Effect{effect.StopTimer(Timer)}) {
 		t.Errorf("closing has the effects %v", got)
 	}
 	if got := d.send(Continue{}); got != nil || d.Graph() != nil {

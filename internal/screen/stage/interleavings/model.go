@@ -109,7 +109,7 @@ func (m *Model) Update(now time.Time, msg any) []effect.Effect {
 		return []effect.Effect{effect.Dialog{ID: DialogID}}
 	case Closed:
 		*m = Model{}
-		return []effect.Effect{effect.StopTimer{Name: Timer}}
+		return []effect.Effect{effect.StopTimer(Timer)}
 	}
 	if m.X == nil {
 		return nil
@@ -185,5 +185,5 @@ func (m *Model) play() []effect.Effect {
 	}
 	replay := Replay{Step: m.step, Commands: m.X.Commands(m.Way)}
 	*m = Model{}
-	return []effect.Effect{effect.Dialog{ID: DialogID}, effect.StopTimer{Name: Timer}, replay}
+	return []effect.Effect{effect.Dialog{ID: DialogID}, effect.StopTimer(Timer), replay}
 }
