@@ -2,6 +2,7 @@ package page
 
 import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -28,7 +29,7 @@ func (p *Page) tabTitle() string {
 	case page == "changes":
 		name = p.T("changes.view.title")
 	case page == "quiz":
-		name = p.QuizTitle(p.Hash.Of)
+		name = quiz.Title(p.T, p.Hash.Of)
 	case page == "language":
 		name = p.T("lang.title")
 	case page == "course", page == "gallery", page == "teach", page == "result", corepath.Stop{Page: page}.Position() > 0:

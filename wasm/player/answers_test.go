@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -33,7 +34,7 @@ func TestNothingBesideAQuestionGivesItsAnswer(t *testing.T) {
 	waits := regexp.MustCompile(` (\d+m)?\d+(·\d+)?(ms|s) `)
 	p := newPlayer()
 	for _, l := range scenarios.List() {
-		for _, q := range questions(l) {
+		for _, q := range quiz.Questions(l) {
 			name := l.ID + "/" + q.Gate.ID
 			pic, ok := p.Still(l, q.Step-1)
 			if !ok {

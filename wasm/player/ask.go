@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -19,17 +18,14 @@ type Ask struct {
 	Told     int         // the step whose question nobody answered: its answer is told
 }
 
-// Answer takes an option of the open question, says at once whether it is right, and shows the
-// step. Option 0 is the right one.
-type Answer struct{ Option int }
-
-func (m Answer) do(p *Player) {
+// answer takes an option of the open question. A lesson says at once whether it is right, and shows the step.
+func (p *Player) answer(m quiz.Answer) {
 	if p.Hash.Page == "quiz" {
-		p.updateQuiz(quiz.Answer(m))
+		p.updateQuiz(m)
 		return
 	}
 	if p.Voting() {
-		p.updateClass(class.Answer(m))
+		p.updateClass(m)
 		return
 	}
 	g := p.Gate()
@@ -53,7 +49,7 @@ func (p *Player) answered(g *scenarios.Gate, step, option int) {
 	p.Ask.Answered[step] = option + 1
 	p.tellAnswer(g.ID, step, option)
 	q := quiz.Question{Lesson: p.Head.Lesson, Step: step, Gate: g}
-	if !p.InRoom() && q.Lesson.Ours() && p.Progress().marks.Answer(q, option == 0) {
+	if !p.InRoom() && q.Lesson.Ours() && p.Progress().Marks.Answer(q, option == 0) {
 		p.keepProgress()
 	}
 }
@@ -83,7 +79,7 @@ func (p *Player) Wrong() (steps []int) {
 		return nil
 	}
 	ours := h.Lesson.Ours()
-	for _, q := range questions(h.Lesson) {
+	for _, q := range quiz.Questions(h.Lesson) {
 		if picked := p.Ask.Answered[q.Step]; picked > 1 || picked == 0 && ours && p.Progress().Missed(q) {
 			steps = append(steps, q.Step)
 		}
@@ -152,7 +148,7 @@ func (p *Player) askKey(k string) Msg {
 	}
 	n := int(k[0] - '1')
 	if order := g.Order(); n < len(order) {
-		return Answer{order[n]}
+		return quiz.Answer{Option: order[n]}
 	}
 	return nothing{}
 }

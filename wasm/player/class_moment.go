@@ -5,6 +5,8 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
@@ -18,7 +20,7 @@ func (p *Player) resume(link string) {
 	p.Ask.Open = p.moment() == link && p.roomAsks()
 }
 
-func (p *Player) roomAsks() bool { return p.Class.load().RoomAsks(p.classEnv()) }
+func (p *Player) roomAsks() bool { return p.Class.RoomAsks(p.classEnv()) }
 
 // followClass shows the presenter's screen. If that is the step after a vote, it says whether the vote was right.
 func (p *Player) followClass(to class.Follow) {
@@ -75,7 +77,7 @@ func (p *Player) handsOn() bool {
 		return link.IsPublished(h.Viewer.Source)
 	}
 	isPathPage := corepath.Stop{Page: h.Page}.Position() > 0
-	return isPathPage || h.Page == "quiz" && h.Of != Missed
+	return isPathPage || h.Page == "quiz" && h.Of != quiz.Missed
 }
 
 // moment is the link to what is shown, without how its reader wants to see it; "" where there is nothing to be shared.
@@ -104,14 +106,14 @@ func (p *Player) moment() string {
 // inClass compares what is shown with what the class has, after each message.
 func (p *Player) inClass() {
 	c := p.Class
-	if c == nil || c.State != ClassHere {
+	if c == nil || c.State != class.Here {
 		return
 	}
 	if c.Leads {
 		p.packOwn()
-		p.carryClass(c.load().Present(p.classEnv(), p.moment()))
+		p.carryClass(c.Present(p.classEnv(), p.moment()))
 	} else {
-		p.carryClass(c.load().Observe(p.place(), !p.byItself))
+		p.carryClass(c.Observe(p.place(), !p.byItself))
 	}
 }
 
@@ -120,14 +122,14 @@ func (p *Player) packOwn() {
 	if f := p.File; f != nil && f.Lesson != nil && f.packs == 0 && p.OwnFile() {
 		p.runs++
 		f.packs = -p.runs // the editor's have numbers of their own
-		p.emit(Pack{f.packs, f.Text, ""})
+		p.emit(editor.Compress{N: f.packs, Text: f.Text})
 	}
 }
 
 // byItself reports whether a message comes by itself, and not from the reader.
 func byItself(m Msg) bool {
 	switch m.(type) {
-	case ClassOpened, ClassFrame, ClassClosed, Got, WatchOpened, WatchFrame, WatchClosed, Arrived, Resized, Preferred, Started, FileRead, Hidden:
+	case class.Connected, class.Frame, class.Disconnected, Got, WatchOpened, WatchFrame, WatchClosed, Arrived, Resized, Preferred, Started, FileRead, Hidden:
 		return true
 	}
 	return false

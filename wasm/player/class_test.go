@@ -51,7 +51,7 @@ func (c *classroom) openTab(kept map[string]string, link string) *inRoom {
 	p := &inRoom{storage: kept, Player: playerIn(func(name string) string { return kept[name] })}
 	c.people = append(c.people, p)
 	c.says(p, Opened{link})
-	c.says(p, ClassOpened{p.Class.run})
+	c.says(p, ClassOpened{p.Class.Run})
 	c.tell()
 	return p
 }
@@ -93,7 +93,7 @@ func (c *classroom) tell() {
 	for _, p := range c.people {
 		if frame, version := c.room.Frame(p.id); version != p.seen {
 			p.seen = version
-			c.says(p, ClassFrame{p.Class.run, frame})
+			c.says(p, ClassFrame{p.Class.Run, frame})
 		}
 	}
 }

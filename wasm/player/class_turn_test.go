@@ -68,9 +68,9 @@ func TestAnAttendeeWhoBrowsesIsCountedApartAndToldOfAVote(t *testing.T) {
 
 	c.room.Leave(attendee.id)
 	attendee.id, attendee.seen = 0, 0
-	c.says(attendee, ClassClosed{Run: attendee.Class.run})
+	c.says(attendee, ClassClosed{Run: attendee.Class.Run})
 	c.says(attendee, Rejoin{})
-	c.says(attendee, ClassOpened{attendee.Class.run})
+	c.says(attendee, ClassOpened{attendee.Class.Run})
 	c.tell()
 	counts("on a new connection", browsing)
 	c.reload(attendee)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -57,7 +58,7 @@ func (p *Player) beside(name, all string, link *string) {
 		switch p.Hash.Page {
 		case "edit":
 			*link = name
-			p.replay() // the text stays
+			p.updateEditor(editor.Restart{}) // the text stays
 		case "lesson":
 			*link = name
 			p.staged().open()

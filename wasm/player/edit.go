@@ -16,7 +16,7 @@ type edit struct{ lesson }
 func (e edit) open() {
 	p := e.Player
 	p.Head = nil
-	if of := p.Hash.source(); of != "" && p.Edit.from != of {
+	if of := p.Hash.source(); of != "" && p.Edit.Origin != of {
 		p.updateEditor(editor.Clear{})
 		p.bring()
 		return
@@ -24,7 +24,7 @@ func (e edit) open() {
 	var open editor.Open
 	switch l := builtIn(p.Hash.Lesson); {
 	case p.Hash.fromLink():
-		open.Text, open.Origin = p.Edit.Text, p.Edit.from
+		open.Text, open.Origin = p.Edit.Text, p.Edit.Origin
 	case l != nil && !p.Hash.File:
 		open.Origin = p.Hash.Lesson
 		open.Text, _ = builtInSource(l, p.Lang())
@@ -35,7 +35,7 @@ func (e edit) open() {
 			p.say(noLesson(p.Hash.Lesson), true)
 		}
 		p.Hash.Lesson = ""
-		open.Text = p.Edit.load().Draft(p.editorEnv())
+		open.Text = p.Edit.Draft(p.editorEnv())
 	}
 	open.Lesson = p.Hash.Lesson
 	p.updateEditor(open)
@@ -67,6 +67,38 @@ func (p *Player) editorEnv() editor.Env {
 	return editor.Env{Say: p.T, Stored: p.kept, Engine: p.Hash.Engine, Queue: p.Hash.Queue, MaxLoopEvents: editLoopEvents}
 }
 
+// EditorScreen returns the editor for display.
+func (p *Player) EditorScreen() editor.Screen {
+	return editor.Screen{Model: &p.Edit, Teller: p.Teller()}
+}
+
+// forwardEditor handles a message of the editor, and reports whether msg is one.
+func (p *Player) forwardEditor(msg any) bool {
+	switch msg := msg.(type) {
+	case editor.Typed, editor.Cursor, editor.ToLine, editor.Fill, editor.RunAll, editor.Stop,
+		editor.Translate, editor.TypedTranslation:
+		p.updateOpenEditor(msg)
+	case editor.Compressed:
+		if msg.N >= 0 {
+			p.updateOpenEditor(msg)
+		} else if p.File != nil && p.File.packs == msg.N { // see packOwn
+			p.File.packed = msg.Text
+		}
+	case editor.Save:
+		Take(msg).do(p)
+	default:
+		return false
+	}
+	return true
+}
+
+// notifyEditor tells the editor, if it is open, about something that concerns the whole app.
+func (p *Player) notifyEditor(msg any) {
+	if p.Hash.Page == "edit" {
+		p.updateEditor(msg)
+	}
+}
+
 // updateOpenEditor drops a message that arrives after the user has left the editor.
 func (p *Player) updateOpenEditor(msg any) {
 	if p.Hash.Page != "edit" {
@@ -77,18 +109,9 @@ func (p *Player) updateOpenEditor(msg any) {
 }
 
 func (p *Player) updateEditor(msg any) {
-	effects := p.Edit.load().Update(p.editorEnv(), msg)
-	p.Edit.publish()
+	effects := p.Edit.Update(p.editorEnv(), msg)
 	for _, e := range effects {
 		switch e := e.(type) {
-		case editor.SetText:
-			p.emit(Put(e))
-		case editor.SetTranslation:
-			p.emit(PutProse(e))
-		case editor.MoveCursor:
-			p.emit(Caret(e))
-		case editor.Compress:
-			p.emit(Pack(e))
 		case editor.Changed:
 			p.Hash.Lesson, p.Hash.Src, p.Hash.Packed, p.Hash.Prose, p.Hash.File = "", "", "", "", false
 		case editor.Show:
@@ -124,21 +147,21 @@ func (p *Player) showLine(line int) {
 	}
 }
 
-// marked returns the text of the effect Marked.
+// marked returns the text of the effect [editor.Annotate].
 func (p *Player) marked() string {
 	if p.Hash.Page != "edit" {
 		return ""
 	}
 	line := 0
-	if p.Edit.shown && p.Head != nil {
+	if p.Edit.Shown && p.Head != nil {
 		line = p.Head.Run.Steps[p.Head.Step].Line
 	}
-	return p.Edit.model.Annotations(p.Teller(), line)
+	return p.Edit.Annotations(p.Teller(), line)
 }
 
 // textOf puts the text that is edited into a link.
 func (p *Player) textOf(h *Hash) {
-	if text, translation, ok := p.Edit.model.Carried(); ok && h.Page == "edit" {
+	if text, translation, ok := p.Edit.Carried(); ok && h.Page == "edit" {
 		h.Packed, h.Prose = text, translation
 		h.File = h.fromLink()
 	}
@@ -150,7 +173,7 @@ func (p *Player) Complete(line int, before string) (typed string, options []scen
 	if h == nil {
 		h = &Playhead{}
 	}
-	at := p.Edit.load().Place(line, before, h.Run, h.Line)
+	at := p.Edit.Place(line, before, h.Run, h.Line)
 	if p.Hash.Page == "play" && p.hasLoop() { // the editor holds only declarations
 		head := "id: mine\n\n"
 		if h.fixing() {

@@ -164,7 +164,7 @@ func TestTheEditorNeverLosesATranslation(t *testing.T) {
 	}
 	p.Update(noon, FileChosen{"mine.zh.md", len(prose)})
 	p.Update(noon, FileRead{N: p.reading, Name: "mine.zh.md", File: &File{Name: "mine.zh.md", Text: prose}, Err: errCut})
-	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.file == nil {
+	if p.Edit.Prose != prose || strings.Contains(lacks(p), "Could not check") || p.Edit.File == nil {
 		t.Errorf("the translation was opened: it has %q, and says %q", p.Edit.Prose, lacks(p))
 	}
 	p = after(Translation{From: src, Name: "mine.zh.md", Text: "<!doctype html>"})(t)

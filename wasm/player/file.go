@@ -109,7 +109,7 @@ func inputMessage(m *input.Message) tell.Saying {
 }
 
 // prose reports whether it is a translation, by its name.
-func (f *File) prose() bool { return strings.HasSuffix(f.Name, "."+translated+".md") }
+func (f *File) prose() bool { return strings.HasSuffix(f.Name, "."+editor.Language+".md") }
 
 type (
 	// FileChosen says that the reader chose a file of so many bytes.

@@ -15,7 +15,10 @@ func (p *Player) send(msg Msg) {
 	if forwardSource(p, msg) || forwardShare(p, msg) || forwardCalls(p, msg) {
 		return
 	}
-	handled := p.forwardLive(msg) || p.forwardPlayground(msg) || p.forwardFeature(msg)
+	if p.forwardClass(msg) || p.forwardQuiz(msg) || p.forwardEditor(msg) || p.forwardOrders(msg) {
+		return
+	}
+	handled := p.forwardLive(msg) || p.forwardPlayground(msg)
 	if !handled {
 		p.quiet = true
 	}

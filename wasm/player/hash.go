@@ -10,8 +10,10 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/figures"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/upstream"
@@ -256,9 +258,9 @@ func ofs(page string) []string {
 			all = append(all, part.ID)
 		}
 		for _, path := range scenarios.Paths() {
-			all = append(all, ClassQuiz+path.ID)
+			all = append(all, quiz.ClassPrefix+path.ID)
 		}
-		all = append(all, Missed)
+		all = append(all, quiz.Missed)
 	}
 	return all
 }
@@ -304,12 +306,7 @@ func (h Hash) Stage() bool {
 // maxValue bounds one value of a link, in bytes.
 const maxValue = 16 << 10
 
-func short(s string) string {
-	if len(s) > 40 {
-		return strconv.Quote(s[:40]) + "…"
-	}
-	return strconv.Quote(s)
-}
+func short(s string) string { return effect.Short(s) }
 
 // String prints the hash with its #, defaults left out. Parse(h.String()) is h.
 func (h Hash) String() string {

@@ -3,8 +3,10 @@ package player
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
 	"github.com/informerscope/informerscope/internal/ui/keyboard"
@@ -51,10 +53,10 @@ var Keyboard = []Shortcut{
 	{"page", "present", []string{"p"}, func(p *Player) bool { return p.Hash.Presentable() }, TogglePresent{}},
 	{"page", "leave", []string{"Escape"}, nil, Escape{}},
 
-	{"class", "return", []string{"r"}, astray, Return{}},
-	{"class", "lost", []string{"l"}, follower, Lost{}},
-	{"class", "code", []string{"c"}, inClass, ClassCode{}},
-	{"class", "reveal", []string{"v"}, (*Player).Revealable, Reveal{}},
+	{"class", "return", []string{"r"}, astray, class.Return{}},
+	{"class", "lost", []string{"l"}, follower, class.Lost{}},
+	{"class", "code", []string{"c"}, inClass, class.ToggleCode{}},
+	{"class", "reveal", []string{"v"}, (*Player).Revealable, class.Reveal{}},
 
 	{"remote", "step", []string{"PageDown"}, (*Player).Playing, Next{}},
 	{"remote", "back", []string{"PageUp"}, (*Player).Playing, Back{}},
@@ -91,7 +93,7 @@ func (k Key) do(p *Player) {
 // meaning is what a key says here and now; nil is nothing to us. Nothing is taken from a field,
 // from a browser's own combination, or from a button that the key presses.
 func (p *Player) meaning(k Key) Msg {
-	if k.Dialog == ShareID || k.Dialog == OrdersID || p.Lookup.Panel != "" {
+	if k.Dialog == ShareID || k.Dialog == interleavings.DialogID || p.Lookup.Panel != "" {
 		return nil
 	}
 	if m := p.undoKey(k); m != nil {
@@ -106,7 +108,7 @@ func (p *Player) meaning(k Key) Msg {
 	if isCombination := k.Ctrl || alt || k.Meta; isCombination || isTyped {
 		return nil
 	}
-	if k.Dialog == HelpID && name != "?" || k.Dialog == CodeID && name != "c" { // a dialog has its own keys
+	if k.Dialog == HelpID && name != "?" || k.Dialog == class.CodeID && name != "c" { // a dialog has its own keys
 		return nil
 	}
 	if p.Present.Blank { // any key brings the picture back

@@ -3,6 +3,7 @@ package player
 import (
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/live"
 )
 
@@ -85,7 +86,7 @@ func (m Got) do(p *Player) {
 		return
 	}
 	if m.What == "class" {
-		p.classless(m)
+		p.updateClass(class.Probed{Run: m.Run, Status: m.Code})
 		return
 	}
 	p.quiet = p.toLive(live.Got(m))
@@ -94,7 +95,7 @@ func (m Got) do(p *Player) {
 func (m Hidden) do(p *Player) {
 	p.Window.Hidden = m.On
 	if p.timers["class"] && !m.On {
-		p.attend()
+		p.updateClass(class.Reconnect{})
 	}
 	p.toLive(live.Hidden(m))
 }

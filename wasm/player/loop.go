@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -81,7 +82,7 @@ func (p *Player) followSelection() {
 	if s := p.Hash.selection(); s != h.selection {
 		if kind, name, known := s.Unknown(h.Line.Source().Head().Recorder()); kind != "" {
 			p.Hash.Informer, p.Hash.Controller = "", ""
-			p.reportLink([]tell.Problem{{Key: "link.other", Name: kind, Value: short(name), Want: tell.OrDash(visible(middle(strings.Join(known, ", "), maxState)))}})
+			p.reportLink([]tell.Problem{{Key: "link.other", Name: kind, Value: short(name), Want: tell.OrDash(visible(middle(strings.Join(known, ", "), quiz.MaxViewLength)))}})
 		}
 		part := h.Part
 		h.selection = p.Hash.selection()

@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -89,7 +91,7 @@ func (p *Player) applyProgram() {
 	skipped := playground.Replay(h.Session, b.Commands(0, b.Last()))
 	h.follow(h.Session.Branch().Last())
 	if len(skipped) > 0 {
-		p.say(tell.Message("set.passed", "n", strconv.Itoa(h.Step), "passed", visible(middle(strings.Join(skipped, "; "), maxState))), true)
+		p.say(tell.Message("set.passed", "n", strconv.Itoa(h.Step), "passed", visible(middle(strings.Join(skipped, "; "), quiz.MaxViewLength))), true)
 	}
 }
 
@@ -100,7 +102,7 @@ func (p *Player) loopCommands() []loopplay.Group {
 		return nil
 	}
 	w := h.World
-	if !h.Last() && h.Line.Source().Step(h.Step).End <= editEvents { // a longer replay would delay every step
+	if !h.Last() && h.Line.Source().Step(h.Step).End <= editor.MaxEvents { // a longer replay would delay every step
 		if earlier, err := sim.Replay(w.Config(), sim.Between(w.Log(), sim.Point{}, h.Session.Branch().Point(h.Step)), -1); err == nil {
 			w = earlier
 		}

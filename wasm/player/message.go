@@ -108,15 +108,13 @@ func (m Rang) do(p *Player) {
 			p.goOn()
 		}
 	case editor.RunTimer:
-		if p.Hash.Page == "edit" {
-			p.updateEditor(editor.Run{})
-		}
+		p.notifyEditor(editor.Run{})
 	case editor.ShareTimer:
-		p.pack()
+		p.updateEditor(editor.Share{})
 	case interleavings.Timer:
 		p.updateOrders(interleavings.Continue{})
 	case class.Timer:
-		p.attend()
+		p.updateClass(class.Reconnect{})
 	case starthere.Page:
 		p.tickStart()
 	case standaloneWhat:

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/ondemand"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -28,7 +29,7 @@ func (p *Player) chosenLang() string { return cmp.Or(p.Hash.Lang, p.Prefs.Lang) 
 
 // Lang is the language of the link, or the reader's. It is English until the translations arrive.
 func (p *Player) Lang() string {
-	if lang := p.chosenLang(); lang != translated || ondemand.Translations.Available() {
+	if lang := p.chosenLang(); lang != editor.Language || ondemand.Translations.Available() {
 		return lang
 	}
 	return "en"
@@ -37,7 +38,7 @@ func (p *Player) Lang() string {
 // wantTranslations requests the translations if the page needs them. Search covers every language,
 // and the editor shows a lesson's translation.
 func (p *Player) wantTranslations() {
-	needed := p.chosenLang() == translated || p.Lookup.Panel != "" || p.Find != "" || p.Hash.Page == "edit"
+	needed := p.chosenLang() == editor.Language || p.Lookup.Panel != "" || p.Find != "" || p.Hash.Page == "edit"
 	if needed && !ondemand.Translations.Available() && p.translations == notRequested {
 		p.translations = requested
 		p.emit(Get{What: translationsWhat, URL: p.env.Web + ondemand.Translations.File})
@@ -66,21 +67,14 @@ func (p *Player) gotTranslations(m Got) {
 	}
 	if !ondemand.Translations.Available() {
 		p.translations = downloadFailed
-		if p.chosenLang() == translated {
+		if p.chosenLang() == editor.Language {
 			p.say(tell.Message("translations.failed", "why", reason), true)
 		}
 		return
 	}
-	p.redraft()
+	p.notifyEditor(editor.LanguageChanged{})
 	p.besideIt()
-	// If the user has already opened the translation, it holds the English until they type.
-	if e := &p.Edit; p.Hash.Page == "edit" && e.file != nil && (e.Prose == "" || e.Prose == e.begun) {
-		if prose := p.proseOf(e.file.ID); prose != "" {
-			e.Prose, e.begun = prose, ""
-			p.lacks()
-			p.emit(PutProse{prose})
-		}
-	}
+	p.notifyEditor(editor.TranslationsLoaded{})
 }
 
 func (p *Player) gotSource(m Got) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/screen/home"
 	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -87,8 +88,8 @@ func (p *Player) leave() {
 		CloseShare{}.do(p)
 	}
 	if p.Orders.Open {
-		CloseOrders{}.do(p)
-		OrdersClosed{}.do(p)
+		p.updateOrders(interleavings.Close{})
+		p.updateOrders(interleavings.Closed{})
 	}
 	if p.Live != nil {
 		p.toLive(live.Close{})

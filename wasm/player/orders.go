@@ -8,17 +8,8 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	"github.com/informerscope/informerscope/internal/ui/effect"
-	"github.com/informerscope/informerscope/wasm/orders"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
-
-// Orders is the dialog that explores the interleavings from the step that is shown.
-type Orders interleavings.Model
-
-// OrdersID is the id of the dialog.
-const OrdersID = interleavings.DialogID
-
-func (o *Orders) model() *interleavings.Model { return (*interleavings.Model)(o) }
 
 // HasOrders reports whether there is something to explore where the playhead stands.
 func (p *Player) HasOrders() bool {
@@ -38,10 +29,26 @@ func (p *Player) OrdersHint() string {
 	return p.T("orders.hint.wrong")
 }
 
-// OpenOrders explores from the step that is shown.
-type OpenOrders struct{}
+// forwardOrders handles a message of the interleavings, and reports whether msg is one.
+func (p *Player) forwardOrders(msg any) bool {
+	switch msg.(type) {
+	case interleavings.Open:
+		p.openOrders()
+	case interleavings.Play:
+		if p.HasOrders() {
+			p.updateOrders(msg)
+		}
+	case interleavings.Close, interleavings.Closed, interleavings.TakeStep, interleavings.UntakeStep,
+		interleavings.PickState, interleavings.PickFault, interleavings.PickOriginal:
+		p.updateOrders(msg)
+	default:
+		return false
+	}
+	return true
+}
 
-func (OpenOrders) do(p *Player) {
+// openOrders explores from the step that is shown.
+func (p *Player) openOrders() {
 	if !p.HasOrders() {
 		return
 	}
@@ -57,14 +64,14 @@ func (OpenOrders) do(p *Player) {
 		x, err = interleavings.OfBranch(h.Session.Branch(), h.Step)
 	}
 	if err != nil {
-		p.Orders = Orders{}
+		p.Orders = interleavings.Model{}
 		p.say(unable(err), true)
 		return
 	}
-	p.carryOrders(p.Orders.model().Start(p.now, x, h.Step))
+	p.carryOrders(p.Orders.Start(p.now, x, h.Step))
 }
 
-func (p *Player) updateOrders(msg any) { p.carryOrders(p.Orders.model().Update(p.now, msg)) }
+func (p *Player) updateOrders(msg any) { p.carryOrders(p.Orders.Update(p.now, msg)) }
 
 func (p *Player) carryOrders(effects []effect.Effect) {
 	for _, e := range effects {
@@ -106,7 +113,7 @@ func (p *Player) whatIfWith(replay interleavings.Replay) {
 
 // OrdersScreen returns the dialog for display.
 func (p *Player) OrdersScreen() interleavings.Screen {
-	s := interleavings.Screen{Model: p.Orders.model()}
+	s := interleavings.Screen{Model: &p.Orders}
 	if s.X == nil {
 		return s
 	}
@@ -120,48 +127,3 @@ func (p *Player) OrdersScreen() interleavings.Screen {
 	}
 	return s
 }
-
-type (
-	// CloseOrders closes the dialog, and OrdersClosed says that it is closed.
-	CloseOrders  struct{}
-	OrdersClosed struct{}
-	// PickState selects a state, with a shortest path to it.
-	PickState struct{ N int }
-	// TakeStep extends the path by a step, and UntakeStep removes its last step.
-	TakeStep   struct{ N int }
-	UntakeStep struct{}
-	// PickFault selects a violation, and OwnWay the order of the lesson.
-	PickFault struct{ I int }
-	OwnWay    struct{}
-	// PlayWay opens the path in the playground.
-	PlayWay struct{}
-)
-
-func (CloseOrders) do(p *Player)  { p.updateOrders(interleavings.Close{}) }
-func (OrdersClosed) do(p *Player) { p.updateOrders(interleavings.Closed{}) }
-func (m PickState) do(p *Player)  { p.updateOrders(interleavings.PickState(m)) }
-func (m TakeStep) do(p *Player)   { p.updateOrders(interleavings.TakeStep(m)) }
-func (UntakeStep) do(p *Player)   { p.updateOrders(interleavings.UntakeStep{}) }
-func (m PickFault) do(p *Player)  { p.updateOrders(interleavings.PickFault(m)) }
-func (OwnWay) do(p *Player)       { p.updateOrders(interleavings.PickOriginal{}) }
-
-func (PlayWay) do(p *Player) {
-	if p.HasOrders() {
-		p.updateOrders(interleavings.Play{})
-	}
-}
-
-// CanPlayWay reports whether the path can be opened in the playground.
-func (p *Player) CanPlayWay() bool { return p.OrdersScreen().CanPlay() }
-
-// OrdersKnown says how much has been explored, and what that proves.
-func (p *Player) OrdersKnown() string { return p.OrdersScreen().Summary() }
-
-// OrdersWay says which path is selected, and what is wrong at its end.
-func (p *Player) OrdersWay() string { return p.OrdersScreen().DescribeWay() }
-
-// OrdersGraph returns the graph of the states, or nil. The pointer changes only when the graph does.
-func (p *Player) OrdersGraph() *orders.Picture { return p.OrdersScreen().Graph() }
-
-// OrdersState returns the diagram of the selected state.
-func (p *Player) OrdersState() Picture { return Picture(p.OrdersScreen().Diagram()) }

@@ -15,9 +15,9 @@ func (p *Player) Completed(s corepath.Stop) bool {
 	case corepath.Start:
 		return p.Progress().Start
 	case corepath.Recap:
-		return p.Progress().recap
+		return p.Progress().Recap
 	case corepath.Lab:
-		return p.Progress().lab
+		return p.Progress().Lab
 	}
 	return p.Progress().Has(s.Lesson.ID)
 }
@@ -34,14 +34,14 @@ func (p *Player) coreDone() (done []bool) {
 type ToggleLabDone struct{}
 
 func (ToggleLabDone) do(p *Player) {
-	p.Progress().lab = !p.Progress().lab
+	p.Progress().Lab = !p.Progress().Lab
 	p.keepProgress()
 }
 
 // openedRecap completes the recap if it is shown.
 func (p *Player) openedRecap() {
-	if p.Hash.Page == corepath.RecapPage && !p.InRoom() && !p.Progress().recap {
-		p.Progress().recap = true
+	if p.Hash.Page == corepath.RecapPage && !p.InRoom() && !p.Progress().Recap {
+		p.Progress().Recap = true
 		p.keepProgress()
 	}
 }

@@ -6,8 +6,13 @@ import (
 	"github.com/informerscope/informerscope/core"
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/course/teaching"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/progress"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -50,16 +55,16 @@ type Player struct {
 	cardOf    string      // what it tells of
 
 	Tools    Tools
-	Edit     Editor
+	Edit     editor.Model
 	Ask      Ask
 	Practice Practice
-	Quiz     Quiz
+	Quiz     quiz.Model
 	Share    Share
 	Lookup   Lookup
-	Orders   Orders
+	Orders   interleavings.Model
 	Present  Present
-	Class    *Class // nil but in a class
-	File     *File  // the reader's own
+	Class    *class.Model // nil but in a class
+	File     *File        // the reader's own
 	Window   Window
 	Listed   tell.Listing // of the state table
 	Prefs    Prefs
@@ -73,8 +78,8 @@ type Player struct {
 	left     Hash   // of the lesson, when a what-if left it
 	reading  int    // which of the files that were opened is read now
 	runs     int    // of live mode
-	done     *Progress
-	erased   *Progress // by the last reset, until it is undone
+	done     *progress.Record
+	erased   *progress.Record // by the last reset, until it is undone
 	notes    teaching.Notes
 	meter    *model.Meter
 	code     codePanel
@@ -164,7 +169,7 @@ func (p *Player) settle() {
 		p.emit(Fit{}) // a longer headline moves what lies below it
 	}
 	if is.marked != was.marked {
-		p.emit(Marked{is.marked})
+		p.emit(editor.Annotate{Text: is.marked})
 	}
 	if is.scrub != was.scrub && is.scrub != (scrubKey{}) {
 		p.emit(Scrub{})

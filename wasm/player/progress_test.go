@@ -16,7 +16,7 @@ func TestTheBetterResultOfALessonCounts(t *testing.T) {
 		s    Score
 		want bool
 	}{{Score{0, 0}, true}, {Score{0, 2}, true}, {Score{1, 2}, true}, {Score{1, 2}, false}, {Score{1, 1}, false}, {Score{2, 2}, true}} {
-		if got := p.finish("bookmark", c.s); got != c.want {
+		if got := p.Finish("bookmark", c.s); got != c.want {
 			t.Errorf("finish(%v) = %t, want %t", c.s, got, c.want)
 		}
 	}
@@ -190,9 +190,9 @@ func TestALinkWithAPlaceIsKeptByTheID(t *testing.T) {
 func TestTheResultAsText(t *testing.T) {
 	p := newPlayer()
 	l := scenarios.Find("dirty-and-processing")
-	p.Progress().finish(l.ID, Score{1, 2})
-	p.Progress().marks.Answer(quiz.Questions(l)[0], true)
-	p.Progress().marks.Answer(quiz.Questions(l)[1], false)
+	p.Progress().Finish(l.ID, Score{1, 2})
+	p.Progress().Marks.Answer(quiz.Questions(l)[0], true)
+	p.Progress().Marks.Answer(quiz.Questions(l)[1], false)
 	p.Progress().Quizzes["queue"] = Taken{6, 8, 1}
 	p.Progress().Exercises["two-hold-a"] = true
 	p.Update(start, Opened{"#p=result"})
@@ -221,7 +221,7 @@ func TestUndoResetRestoresProgress(t *testing.T) {
 	if p.Update(start, ForgetAll{}); p.Progress().Any() || !p.CanUndoReset() {
 		t.Fatalf("after a reset the progress is %q and undo is %v", p.Progress(), p.CanUndoReset())
 	}
-	p.Progress().finish("pages", Score{})
+	p.Progress().Finish("pages", Score{})
 	want := Keep{Name: progressKey, Text: before + " pages:0/0"}
 	if effects := p.Update(start, UndoReset{}); effects[0] != want || p.CanUndoReset() {
 		t.Errorf("undo has the effects %v, want %v", effects, want)
@@ -233,9 +233,9 @@ func TestLessonCountsOnEitherQueue(t *testing.T) {
 	for _, queue := range l.Queues {
 		p := newPlayer()
 		p.Progress().Start = true // After the core path, a branch leads to the next branch.
-		p.Progress().recap = true
+		p.Progress().Recap = true
 		for _, core := range corepath.Lessons() {
-			p.Progress().finish(core.ID, Score{})
+			p.Progress().Finish(core.ID, Score{})
 		}
 		p.Update(start, Opened{Hash{Page: "lesson", Lesson: l.ID, Queue: queue, Step: len(l.Items) - 2, Predict: "0"}.String()})
 		p.Update(start, Next{})

@@ -5,6 +5,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -110,8 +111,8 @@ func (p *Player) srcAddress() (here, at *url.URL, err error) {
 // reads it; and whoever edits the text, in any language, so that a new one does not take its place.
 func (p *Player) besideIt() {
 	from, lang := p.Hash.Src, p.Lang()
-	edits := p.Hash.Page == "edit" && p.Edit.from == from
-	reads := p.Hash.Page != "edit" && p.File != nil && p.File.Lesson != nil && p.File.from == from && lang == translated
+	edits := p.Hash.Page == "edit" && p.Edit.Origin == from
+	reads := p.Hash.Page != "edit" && p.File != nil && p.File.Lesson != nil && p.File.from == from && lang == editor.Language
 	if from == "" || !edits && !reads || p.asked == from {
 		return
 	}
@@ -119,11 +120,10 @@ func (p *Player) besideIt() {
 	_, at, err := p.srcAddress()
 	if name, ok := strings.CutSuffix(path.Base(at.Path), ".iq"); err == nil && ok {
 		beside := *at
-		name += "." + translated + ".md"
+		name += "." + editor.Language + ".md"
 		beside.Path, beside.RawPath = path.Join(path.Dir(at.Path), name), ""
 		if edits {
-			p.Edit.src, p.Edit.Asks = from, true
-			p.lacks()
+			p.updateEditor(editor.FetchingTranslation{Source: from})
 		}
 		p.emit(Beside{from, name, beside.String()})
 	}
@@ -133,12 +133,12 @@ func (m Translation) do(p *Player) {
 	if strings.HasPrefix(strings.TrimSpace(m.Text), "<") { // some hosts answer with a page of theirs for what is not there
 		m.Text = ""
 	}
-	e, f := &p.Edit, p.File
-	edits := e.Asks && e.src == m.From
+	f := p.File
+	edits := p.Edit.AwaitsTranslation(m.From)
 	reads := p.Hash.Page != "edit" && p.Hash.Src == m.From && f != nil && f.from == m.From && m.Text != ""
 	p.quiet = !edits && !reads
 	if edits {
-		p.besideCame(m)
+		p.updateEditor(editor.FetchedTranslation{Name: m.Name, Text: m.Text, Error: m.Why})
 	}
 	if reads {
 		f.Prose = m.Text
@@ -151,7 +151,7 @@ func (p *Player) tellIn(f *File, name string) {
 	if f.Lesson == nil || f.Prose == "" {
 		return
 	}
-	if err := f.Lesson.Translate("", translated, f.Prose); err != nil {
+	if err := f.Lesson.Translate("", editor.Language, f.Prose); err != nil {
 		p.say(tell.Message("file.bad", "file", visible(name), "why", refusal(err)), true)
 	}
 	p.painted, p.drawn = pictureKey{}, [2]drawn{} // what they are called is said in it

@@ -421,8 +421,8 @@ func standing(p *Player) string {
 		if said := p.Tell(e.Said); said != "" {
 			parts = append(parts, strconv.Quote(said))
 		}
-		if steps, ok := e.model.Running(); ok {
-			parts = append(parts, fmt.Sprintf("plays, %d steps so far", steps))
+		if e.Running() {
+			parts = append(parts, fmt.Sprintf("plays, %d steps so far", e.StepsDone()))
 		}
 		if e.Long {
 			parts = append(parts, "too long for a link")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/chrome"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/ui/codefigure"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/scenarios"
@@ -68,7 +69,7 @@ func (OpenShare) do(p *Player) {
 		p.Share.Way = cmp.Or(p.Share.Way, slices.IndexFunc(Ways, func(w Way) bool { return w.Sized }))
 	}
 	if p.Hash.Page == "edit" && p.timers["pack"] {
-		p.pack() // the link is of what stands there now
+		p.updateEditor(editor.Share{}) // the link is of what stands there now
 	}
 	if p.Head != nil {
 		p.Head.Playing = false
@@ -125,23 +126,17 @@ func (m Take) do(p *Player) {
 		text, err := p.traceIn(func(w io.Writer, rec *trace.Recorder) error { return chrome.Write(w, rec, p.Title()) })
 		p.take(p.fileName(".json"), "application/json", tell.Verbatim(text), err)
 	case "md":
-		name := "scenario"
-		if p.Edit.file != nil {
-			name = p.Edit.file.ID
-		}
 		if p.Edit.Asks {
 			return // it is not here yet
 		}
-		p.take(name+"."+translated+".md", "text/plain", tell.Verbatim(p.Edit.Prose), nil)
+		p.take(p.Edit.TranslationFile(), "text/plain", tell.Verbatim(p.Edit.Prose), nil)
 	case "iq":
 		text, err := p.Script()
 		if !p.Share.Open && (err != nil || p.env.Boxed) { // the dialog has the room to say so
 			OpenShare{}.do(p)
 		}
 		p.take(p.fileName(".iq"), "text/plain", tell.Verbatim(text), err)
-		if e := &p.Edit; p.Hash.Page == "edit" && e.Prose != e.begun {
-			e.Said = tell.Message("edit.saved.alone")
-		}
+		p.notifyEditor(editor.Saved{})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -42,7 +43,7 @@ func (p *Player) publishedImage() string {
 			return ""
 		}
 		folder, ok := strings.CutSuffix(src.String(), "s/"+l.ID+"/"+l.ID+".iq")
-		if !ok || folder != root && folder != root+translated+"/" {
+		if !ok || folder != root && folder != root+editor.Language+"/" {
 			return ""
 		}
 		return folder + "s/" + image

@@ -3,6 +3,7 @@ package player
 import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/stepview"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -73,7 +74,7 @@ func Cover(l *scenarios.Lesson) int {
 
 // Asking is the step that stands for a lesson on paper: the one that its first question was about.
 func Asking(l *scenarios.Lesson) int {
-	if all := questions(l); len(all) > 0 {
+	if all := quiz.Questions(l); len(all) > 0 {
 		return all[0].Step
 	}
 	return Cover(l)

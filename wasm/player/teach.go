@@ -3,6 +3,7 @@ package player
 import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/course/teaching"
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -20,7 +21,7 @@ func (LoadNotes) do(p *Player) { p.notes.Retry(p.Lang()) }
 
 // wantNotes asks for the notes where they are to be shown, once a language.
 func (p *Player) wantNotes() {
-	wrapsUp := p.Hash.Page == "quiz" && QuizClass(p.Hash.Of) != nil && p.Presented()
+	wrapsUp := p.Hash.Page == "quiz" && quiz.Plan(p.Hash.Of) != nil && p.Quiz.Presented(p.quizEnv())
 	if needed := len(p.Taught()) > 0 || wrapsUp; needed && p.notes.Request(p.Lang()) {
 		p.emit(Get{What: noteWhat + p.Lang(), URL: p.env.Web + teaching.NotesFile(p.Lang())})
 	}
@@ -42,11 +43,6 @@ func (p *Player) Taught() []scenarios.Stop {
 func (p *Player) Note(id string) (n scenarios.Note, here, lost bool) {
 	return p.notes.Note(p.Lang(), id)
 }
-
-// Print hands the page to the browser's printer.
-type Print struct{}
-
-func (Print) do(p *Player) { p.emit(Paper{}) }
 
 // PrintIgnored says that the browser did not start printing.
 type PrintIgnored struct{}
@@ -72,7 +68,7 @@ func (p *Player) StopTitle(s scenarios.Stop) string {
 // PlanStop returns the class plan that the screen is part of, or nil, and the screen's number in it.
 // "Start here" is 1, the stops follow, and the quiz is last.
 func (p *Player) PlanStop() (plan *scenarios.Path, n int) {
-	if plan = QuizClass(p.Hash.Of); plan != nil && p.Hash.Page == "quiz" {
+	if plan = quiz.Plan(p.Hash.Of); plan != nil && p.Hash.Page == "quiz" {
 		return plan, len(plan.Stops) + 2
 	}
 	if plan = scenarios.PathNamed(p.Hash.Of); plan != nil && p.showsStart() {
@@ -105,7 +101,7 @@ func (p *Player) Onward() (link, title string) {
 		next := plan.Stops[n-1]
 		return p.Link(StopHash(next, plan.ID)), p.StopTitle(next)
 	} else if plan != nil && p.Hash.Page != "quiz" {
-		return p.Link(Hash{Page: "quiz", Of: ClassQuiz + plan.ID}), p.QuizTitle(ClassQuiz + plan.ID)
+		return p.Link(Hash{Page: "quiz", Of: quiz.ClassPrefix + plan.ID}), quiz.Title(p.T, quiz.ClassPrefix+plan.ID)
 	}
 	h := p.Head
 	if p.Hash.Page == "quiz" || h == nil || h.Lesson == nil && h.Exercise == nil {

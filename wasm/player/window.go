@@ -4,6 +4,7 @@ import (
 	"image/color"
 	"slices"
 
+	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -142,7 +143,7 @@ func (m Language) do(p *Player) {
 	if p.InTurn() { // the step's label is in the old language
 		p.beginTurn(p.Hash.Turn)
 	}
-	p.redraft()
+	p.notifyEditor(editor.LanguageChanged{})
 	p.besideIt()
 }
 

@@ -61,7 +61,7 @@ func (b *tab) send(msg any) {
 func (c *classroom) broadcast() {
 	for _, b := range c.tabs {
 		frame, _ := c.room.Frame(b.id)
-		b.carry(b.Update(b.Env, Frame{frame}))
+		b.carry(b.Update(b.Env, Frame{Frame: frame}))
 	}
 }
 
@@ -70,8 +70,8 @@ func (b *tab) carry(effects []effect.Effect) {
 		switch e := e.(type) {
 		case Send:
 			b.toServer([]byte(e.Text))
-		case effect.Store:
-			b.storage[e.Key] = e.Text
+		case effect.Keep:
+			b.storage[e.Name] = e.Text
 		case CloseQuestion:
 			b.Env.Asking = false
 		case Follow:
@@ -175,14 +175,14 @@ func TestVotesAreHiddenUntilRevealedAndThenFinal(t *testing.T) {
 func TestAReloadKeepsTheAttendeesResponses(t *testing.T) {
 	presenter, attendee := newClassroom(t)
 	presenter.present(firstStep, true)
-	attendee.send(Answer{1})
+	attendee.send(quiz.Answer{Option: 1})
 	attendee.click("data-act", "class-lost")
 	c := attendee.in
 	c.room.Leave(attendee.id)
 	c.tabs = c.tabs[:1]
 	reloaded := c.open(attendee.storage)
-	if reloaded.Vote != 1 || !reloaded.IsLost() || presenter.Room.Lost != 1 || presenter.Room.Followers != 1 {
-		t.Errorf("the attendee has %+v, and the presenter %+v", reloaded.Status, presenter.Room)
+	if reloaded.Vote != 1 || !reloaded.IsLost() || presenter.View.Lost != 1 || presenter.View.Followers != 1 {
+		t.Errorf("the attendee has %+v, and the presenter %+v", reloaded.Model, presenter.View)
 	}
 }
 
@@ -190,7 +190,7 @@ func TestReconnectsBackOffUpToALimit(t *testing.T) {
 	_, attendee := newClassroom(t)
 	for _, seconds := range []time.Duration{1, 2, 4, 8, 16, 30, 30} {
 		backoff := seconds * time.Second
-		timer := attendee.Update(attendee.Env, Disconnected{"broken"})[0].(effect.Timer)
+		timer := attendee.Update(attendee.Env, Disconnected{Reason: "broken"})[0].(effect.Timer)
 		if timer.After < backoff || timer.After >= backoff*3/2 {
 			t.Errorf("the tab waits %v, want %v and at most half as much more", timer.After, backoff)
 		}
@@ -199,7 +199,7 @@ func TestReconnectsBackOffUpToALimit(t *testing.T) {
 }
 
 func TestAClassThatIsOverIsNotRetried(t *testing.T) {
-	for msg, line := range map[any]string{Disconnected{"WrongCode"}: "class.ended", Disconnected{"Taken"}: takenOver, Probed{404}: "class.none"} {
+	for msg, line := range map[any]string{Disconnected{Reason: "WrongCode"}: "class.ended", Disconnected{Reason: "Taken"}: takenOver, Probed{Status: 404}: "class.none"} {
 		presenter, _ := newClassroom(t)
 		if got := presenter.Update(presenter.Env, msg); !slices.Equal(got, []effect.Effect{effect.StopTimer(Timer)}) {
 			t.Errorf("%#v has the effects %v", msg, got)
@@ -215,8 +215,8 @@ func TestInvalidFramesAreIgnored(t *testing.T) {
 	presenter, attendee := newClassroom(t)
 	presenter.present(firstStep, false)
 	for _, frame := range []string{"", "{", `{"v":2,"link":"p=play"}`} {
-		if attendee.Update(attendee.Env, Frame{[]byte(frame)}); attendee.Room.Link != firstStep {
-			t.Errorf("after the frame %q the link is %q", frame, attendee.Room.Link)
+		if attendee.Update(attendee.Env, Frame{Frame: []byte(frame)}); attendee.View.Link != firstStep {
+			t.Errorf("after the frame %q the link is %q", frame, attendee.View.Link)
 		}
 	}
 }

@@ -19,24 +19,33 @@ const (
 	maxBackoff      = 30 * time.Second
 )
 
-// The messages of the connection.
+// The messages of the connection. Run is that of its [Connect].
 type (
 	// Connected says that the WebSocket is open.
-	Connected struct{}
+	Connected struct{ Run int }
 	// Frame is a message from the server.
-	Frame struct{ Data []byte }
+	Frame struct {
+		Run   int
+		Frame []byte
+	}
 	// Disconnected says that the WebSocket is closed, with the reason of the server or the transport.
-	Disconnected struct{ Reason string }
+	Disconnected struct {
+		Run    int
+		Reason string
+	}
 	// Probed is the HTTP status that [Probe] got.
-	Probed struct{ Status int }
+	Probed struct{ Run, Status int }
 	// Reconnect says that the backoff has passed.
 	Reconnect struct{}
 )
 
 // The effects on the connection.
 type (
-	// Connect opens a WebSocket to [URL]. The host drops the messages of earlier connections.
-	Connect struct{}
+	// Connect opens a WebSocket to URL. The host gives it a new Run, and stores that in the model.
+	Connect struct {
+		Run int
+		URL string
+	}
 	// Disconnect closes the WebSocket.
 	Disconnect struct{}
 	// Probe sends a plain GET to [URL], because a browser does not say why a WebSocket was refused.
@@ -45,7 +54,25 @@ type (
 	Send struct{ Text string }
 )
 
-func connect() []effect.Effect { return []effect.Effect{effect.StopTimer(Timer), Connect{}} }
+func (e Connect) String() string { return "attend " + e.URL }
+func (e Send) String() string    { return "send " + e.Text }
+
+// isStale reports whether a message belongs to an earlier connection.
+func (m *Model) isStale(msg any) bool {
+	switch msg := msg.(type) {
+	case Connected:
+		return msg.Run != m.Run
+	case Frame:
+		return msg.Run != m.Run
+	case Disconnected:
+		return msg.Run != m.Run
+	case Probed:
+		return msg.Run != m.Run
+	}
+	return false
+}
+
+func connect() []effect.Effect { return []effect.Effect{effect.StopTimer(Timer), Connect{URL: URL}} }
 
 func encode(message map[string]any) Send {
 	message["v"] = protocolVersion
@@ -80,10 +107,11 @@ func (m *Model) receive(env Env, frame []byte) (effects []effect.Effect) {
 		return skipRender()
 	}
 	room.Link, m.presenterUnshared = strings.CutSuffix(room.Link, unsharedSuffix)
-	before, isFirst := m.Status, !m.hasJoined
-	m.Room, m.State, m.Why = room, Here, ""
+	before := *m
+	isFirst := !m.hasJoined
+	m.View, m.State, m.Why = room, Here, ""
 	m.lastFrame, m.failures, m.hasJoined = string(frame), 0, true
-	if room.Question != before.Room.Question {
+	if room.Question != before.View.Question {
 		m.Vote = NoVote
 	}
 	isNewConnection := before.State != Here

@@ -19,13 +19,13 @@ func CanShare(link string) bool { return link != "" && len(link) <= MaxLink }
 // Present tells the class what the presenter shows, if that has changed. link is "" for a screen that has no link.
 func (m *Model) Present(env Env, link string) []effect.Effect {
 	options := 0
-	switch hasBegun := m.Room.Link != "" || m.link != ""; {
+	switch hasBegun := m.View.Link != "" || m.link != ""; {
 	case CanShare(link):
 		if env.Asking {
 			options = env.Options
 		}
 	case hasBegun:
-		link = cmp.Or(strings.TrimSuffix(m.link, unsharedSuffix), m.Room.Link) + unsharedSuffix
+		link = cmp.Or(strings.TrimSuffix(m.link, unsharedSuffix), m.View.Link) + unsharedSuffix
 	default:
 		return nil
 	}
@@ -54,15 +54,15 @@ func (m *Model) Observe(place string, byUser bool) []effect.Effect {
 
 // follow returns the effect that takes an attendee to the presenter. Unless force is true, the attendee's
 // screen stays if the presenter's has stayed.
-func (m *Model) follow(before Status, force bool) []effect.Effect {
-	if !m.Follows || m.Room.Link == "" {
+func (m *Model) follow(before Model, force bool) []effect.Effect {
+	if !m.Follows || m.View.Link == "" {
 		return nil
 	}
-	if !force && m.Room.Link == before.Room.Link {
+	if !force && m.View.Link == before.View.Link {
 		return []effect.Effect{Follow{}}
 	}
-	voteEnded := before.Room.Question > 0 && m.Room.Question != before.Room.Question
-	return []effect.Effect{Follow{Link: m.Room.Link, VoteEnded: voteEnded, Vote: before.Vote}}
+	voteEnded := before.View.Question > 0 && m.View.Question != before.View.Question
+	return []effect.Effect{Follow{Link: m.View.Link, VoteEnded: voteEnded, Vote: before.Vote}}
 }
 
 func (m *Model) toggleAround() []effect.Effect {
@@ -78,5 +78,5 @@ func (m *Model) returnToPresenter() []effect.Effect {
 		return skipRender()
 	}
 	m.Follows = true
-	return m.follow(m.Status, true)
+	return m.follow(*m, true)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -47,22 +48,18 @@ type Room struct {
 	Browsing  int    `json:"browsing"`
 }
 
-// Status is the part of a [Model] that the user can see.
-type Status struct {
+// Model is the state of this tab in a class.
+type Model struct {
 	Code    string
 	Leads   bool   // this tab presents
 	State   string // of the connection
 	Why     string // the message that explains Away or Over
 	Follows bool   // false while an attendee looks around
-	Room    Room
+	View    Room
 	Vote    int  // an option, or NoVote
-	LostAt  int  // the Room.At at which the attendee was lost, or 0
+	LostAt  int  // the View.At at which the attendee was lost, or 0
 	Large   bool // the dialog with the code is open
-}
-
-// Model is the state of this tab in a class.
-type Model struct {
-	Status
+	Run     int  // identifies the current connection; see [Connect]
 
 	secret    string
 	seat      string // identifies this tab to the server across reloads
@@ -89,10 +86,8 @@ type Env struct {
 	Asking bool
 }
 
-// The messages of the user.
+// The messages of the user. A [quiz.Answer] is a vote if the attendee is [Model.Voting].
 type (
-	// Answer picks an option. Update takes it as a vote if the attendee is [Model.Voting].
-	Answer struct{ Option int }
 	// Around lets an attendee look around, or return to the presenter.
 	Around struct{}
 	// Return takes an attendee back to the presenter.
@@ -134,8 +129,10 @@ func Join(stored func(key string) string) (*Model, []effect.Effect) {
 	if code == "" {
 		return nil, nil
 	}
-	m := &Model{secret: stored(SecretKey), seat: stored(SeatKey)}
-	m.Status = Status{Code: strings.ToUpper(code), Leads: m.secret != "", State: Joining, Follows: true, Vote: NoVote}
+	m := &Model{Code: strings.ToUpper(code), State: Joining, Follows: true, Vote: NoVote}
+	m.secret = stored(SecretKey)
+	m.seat = stored(SeatKey)
+	m.Leads = m.secret != ""
 	return m, connect()
 }
 
@@ -143,11 +140,14 @@ func skipRender() []effect.Effect { return []effect.Effect{effect.SkipRender{}} 
 
 // Update handles a message. It ignores one that does not apply now.
 func (m *Model) Update(env Env, msg any) []effect.Effect {
+	if m.isStale(msg) {
+		return skipRender()
+	}
 	switch msg := msg.(type) {
 	case Connected:
 		return m.introduce()
 	case Frame:
-		return m.receive(env, msg.Data)
+		return m.receive(env, msg.Frame)
 	case Disconnected:
 		return m.disconnected(env, msg.Reason)
 	case Probed:
@@ -158,7 +158,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 		return m.rejoin()
 	case Leave:
 		return m.leave(env)
-	case Answer:
+	case quiz.Answer:
 		return m.vote(env, msg.Option)
 	case Lost:
 		return m.toggleLost()

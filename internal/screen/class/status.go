@@ -28,15 +28,15 @@ type Screen struct {
 
 // Counts says how many attendees follow, browse on their own, and are lost.
 func (m *Model) Counts(say tell.Say) string {
-	counts := []string{say("class.follow", "n", strconv.Itoa(m.Room.Followers-m.Room.Browsing))}
-	if m.Room.Browsing > 0 {
-		counts = append(counts, say("class.browsing", "n", strconv.Itoa(m.Room.Browsing)))
+	counts := []string{say("class.follow", "n", strconv.Itoa(m.View.Followers-m.View.Browsing))}
+	if m.View.Browsing > 0 {
+		counts = append(counts, say("class.browsing", "n", strconv.Itoa(m.View.Browsing)))
 	}
-	if m.Room.Lost > 0 {
-		counts = append(counts, say("class.lost", "n", strconv.Itoa(m.Room.Lost)))
+	if m.View.Lost > 0 {
+		counts = append(counts, say("class.lost", "n", strconv.Itoa(m.View.Lost)))
 	}
-	if m.Room.Before > 0 {
-		counts = append(counts, say("class.before", "n", strconv.Itoa(m.Room.Before)))
+	if m.View.Before > 0 {
+		counts = append(counts, say("class.before", "n", strconv.Itoa(m.View.Before)))
 	}
 	return strings.Join(counts, " · ")
 }
@@ -65,11 +65,11 @@ func (s Screen) Line() string {
 		return say("class.unshared")
 	case s.Leads:
 		return s.Counts(say)
-	case s.Room.Link == "":
+	case s.View.Link == "":
 		return say("class.waiting")
-	case !s.Room.Led:
+	case !s.View.Led:
 		return say("class.unled")
-	case !s.Follows && s.Room.Question > 0 && !s.Room.Revealed:
+	case !s.Follows && s.View.Question > 0 && !s.View.Revealed:
 		return say("class.around.vote")
 	case !s.Follows:
 		return say("class.around")
@@ -77,7 +77,7 @@ func (s Screen) Line() string {
 		return say("class.unseen")
 	case s.HandsOn:
 		return say("class.handsOn")
-	case s.Voting(s.Env) && !s.Room.Revealed && s.Vote == NoVote:
+	case s.Voting(s.Env) && !s.View.Revealed && s.Vote == NoVote:
 		return say("class.asked")
 	}
 	return say("class.following")

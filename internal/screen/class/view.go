@@ -33,8 +33,8 @@ func (s Screen) Bar() *dom.Node {
 		bar.Append(button("class-code", say("class.code", "code", s.Code), "C", ToggleCode{}).Hidden(over))
 	} else {
 		bar.Append(
-			button("class-lost", say("class.iam"), "L", Lost{}).Hidden(!here || s.Room.At == 0).Aria("pressed", s.IsLost()),
-			button("class-around", say("class.look"), "", Around{}).Hidden(!here || !s.Follows || s.Room.Link == ""),
+			button("class-lost", say("class.iam"), "L", Lost{}).Hidden(!here || s.View.At == 0).Aria("pressed", s.IsLost()),
+			button("class-around", say("class.look"), "", Around{}).Hidden(!here || !s.Follows || s.View.Link == ""),
 			button("class-return", say("class.return"), "R", Return{}).Hidden(over || s.Follows),
 		)
 	}
@@ -62,13 +62,13 @@ func button(act, label, key string, m dom.Msg) *dom.Node {
 func (s Screen) Ballot(q quiz.Question, lang string) *dom.Node {
 	say, voting := s.Env.Say, s.Voting(s.Env)
 	votes, total := s.Votes(s.Env)
-	if s.Projected && !s.Room.Revealed {
+	if s.Projected && !s.View.Revealed {
 		votes = nil // a running tally would sway those who have not voted yet
 	}
 	texts := q.Lesson.Options(lang, q.Gate.ID)
 	options := dom.Div().Class("tools")
 	for position, option := range q.Gate.Order() {
-		b := quiz.OptionButton(position, texts[option]).OnClick(dom.Send(Answer{option}))
+		b := quiz.OptionButton(position, texts[option]).OnClick(dom.Send(quiz.Answer{Option: option}))
 		if votes != nil {
 			b.Append(dom.Span().Class("votes").Text(say("class.votes", "n", strconv.Itoa(votes[option]))))
 			b.Style("--part", strconv.Itoa(100*votes[option]/max(total, 1))+"%")
@@ -99,13 +99,13 @@ func (s Screen) ballotHint(votes int) string {
 		shown, skip = "class.shown.key", "ask.skip.key"
 	}
 	switch {
-	case s.Leads && s.Room.Revealed:
+	case s.Leads && s.View.Revealed:
 		return say(shown)
 	case s.Leads:
-		return say("class.voted", "n", strconv.Itoa(votes), "of", strconv.Itoa(s.Room.Followers))
+		return say("class.voted", "n", strconv.Itoa(votes), "of", strconv.Itoa(s.View.Followers))
 	case !s.Voting(s.Env):
 		return say(skip)
-	case s.Room.Revealed:
+	case s.View.Revealed:
 		return say("class.onward")
 	}
 	return say("class.vote")

@@ -43,11 +43,9 @@ func (h *host) send(msg any) {
 	for _, e := range h.Update(h.env, msg) {
 		switch e := e.(type) {
 		case effect.Timer:
-			h.timers[e.Name] = true
-		case effect.StopTimer:
-			delete(h.timers, e.Name)
-		case effect.Store:
-			h.storage[e.Key] = e.Text
+			h.timers[e.Name] = e.After >= 0
+		case effect.Keep:
+			h.storage[e.Name] = e.Text
 		case SetText:
 			h.area = e.Text
 		case MoveCursor:
@@ -94,8 +92,8 @@ func (h *host) wantText(want string) {
 
 func TestAnEmptyEditorRunsAnExampleInTheUsersLanguage(t *testing.T) {
 	h := newHost(t, map[string]string{})
-	if _, _, carried := h.Carried(); h.run == nil || len(h.Problems) > 0 || carried {
-		t.Fatalf("the example has %d problems, and the link carries it: %v", len(h.Problems), carried)
+	if _, _, carried := h.Carried(); h.run == nil || len(h.Marks) > 0 || carried {
+		t.Fatalf("the example has %d problems, and the link carries it: %v", len(h.Marks), carried)
 	}
 	h.env.Say = text.For("zh").Text
 	if h.send(LanguageChanged{}); !strings.Contains(h.area, h.env.Say("edit.draft.title")) {
@@ -130,15 +128,15 @@ func TestFillCorrectsTheAssertionsThatRunAllReports(t *testing.T) {
 	h := newHost(t, map[string]string{})
 	h.write(strings.Replace(twoSteps, "q=[a]", "q=[b]", 1))
 	h.click("data-act", "run-all")
-	if len(h.Results) != len(h.File.Sides())+1 || h.Results[0].Wrong != 1 || h.Results[len(h.Results)-1].Other == nil {
-		t.Fatalf("the results are %+v, want a failure on each engine and then the other queue", h.Results)
+	if len(h.Ran) != len(h.File.Sides())+1 || h.Ran[0].Wrong != 1 || h.Ran[len(h.Ran)-1].Other == nil {
+		t.Fatalf("the results are %+v, want a failure on each engine and then the other queue", h.Ran)
 	}
-	if len(h.Problems) != len(h.File.Sides()) {
-		t.Errorf("%d problems, want one for each engine and none for the other queue", len(h.Problems))
+	if len(h.Marks) != len(h.File.Sides()) {
+		t.Errorf("%d problems, want one for each engine and none for the other queue", len(h.Marks))
 	}
 	h.click("data-act", "fill")
-	if !strings.Contains(h.area, "q=[a]") || len(h.Problems) > 0 || len(h.Results) > 0 {
-		t.Errorf("after Fill there are %d problems and %d results in:\n%s", len(h.Problems), len(h.Results), h.area)
+	if !strings.Contains(h.area, "q=[a]") || len(h.Marks) > 0 || len(h.Ran) > 0 {
+		t.Errorf("after Fill there are %d problems and %d results in:\n%s", len(h.Marks), len(h.Ran), h.area)
 	}
 }
 
@@ -154,13 +152,13 @@ func TestALongRunYieldsAndCanBeStopped(t *testing.T) {
 	h := newHost(t, map[string]string{})
 	example := h.run
 	h.write("id: x\nworkers: W1\n" + manyKeys())
-	first, _ := h.Running()
+	first := h.StepsDone()
 	h.pause()
-	if second, running := h.Running(); !running || first == 0 || second <= first {
+	if second, running := h.StepsDone(), h.Running(); !running || first == 0 || second <= first {
 		t.Fatalf("two batches reach the steps %d and %d; still running: %v", first, second, running)
 	}
 	h.click("data-act", "edit-stop")
-	if _, running := h.Running(); running || h.timers[RunTimer] || h.run != example {
+	if running := h.Running(); running || h.timers[RunTimer] || h.run != example {
 		t.Errorf("after Stop: running %v, timers %v", running, h.timers)
 	}
 }
@@ -171,28 +169,28 @@ func TestAReloadRestoresTheTextAndOnlyItsOwnTranslation(t *testing.T) {
 	h := newHost(t, storage)
 	h.write(twoSteps)
 	h.click("data-act", "beside")
-	if !strings.Contains(h.Translation.Text, "a waits.") {
-		t.Errorf("a new translation starts with %q, want the English", h.Translation.Text)
+	if !strings.Contains(h.Prose, "a waits.") {
+		t.Errorf("a new translation starts with %q, want the English", h.Prose)
 	}
 	h.send(TypedTranslation{translation})
 	h.pause()
-	if h = newHost(t, storage); h.area != twoSteps || h.Translation.Text != translation {
-		t.Errorf("after a reload the editor has %q and %q", h.area, h.Translation.Text)
+	if h = newHost(t, storage); h.area != twoSteps || h.Prose != translation {
+		t.Errorf("after a reload the editor has %q and %q", h.area, h.Prose)
 	}
 	storage[TextKey] = strings.Replace(twoSteps, "id: x", "id: y", 1)
-	if h = newHost(t, storage); h.Translation.Text != "" {
-		t.Errorf("another scenario has the translation %q", h.Translation.Text)
+	if h = newHost(t, storage); h.Prose != "" {
+		t.Errorf("another scenario has the translation %q", h.Prose)
 	}
 }
 
 func TestTheUserCannotReplaceATranslationThatIsBeingFetched(t *testing.T) {
 	h := newHost(t, map[string]string{})
 	h.send(Open{Text: twoSteps, Origin: "mine.iq"})
-	h.Translation.Fetching = true
+	h.Asks = true
 	h.send(Translate{})
 	h.send(TypedTranslation{"# owed\nx"})
-	if h.Translation.Text != "" || !domtest.Find("id", TranslationID, h.View()).Has("readonly") {
-		t.Errorf("during the fetch the translation is %q, or can be edited", h.Translation.Text)
+	if h.Prose != "" || !domtest.Find("id", TranslationID, h.View()).Has("readonly") {
+		t.Errorf("during the fetch the translation is %q, or can be edited", h.Prose)
 	}
 	h.send(FetchedTranslation{Name: "mine.zh.md", Error: "Failed to fetch"})
 	h.wantText("mine.zh.md exists: Failed to fetch")

@@ -23,7 +23,7 @@ func StepAt(run *scenarios.Run, line int) (step int) {
 // step's line, or 0. Each other line has the line number of a problem, a space, and its message.
 func (m *Model) Annotations(t tell.Teller, current int) string {
 	lines := []string{strconv.Itoa(current)}
-	for _, p := range m.Problems {
+	for _, p := range m.Marks {
 		lines = append(lines, strconv.Itoa(p.Line)+" "+strings.ReplaceAll(t.Tell(p.Says), "\n", " "))
 	}
 	return strings.Join(lines, "\n")

@@ -14,11 +14,8 @@ const (
 	maxStored = 2 << 20
 )
 
-// Link is the compressed text that the page's URL carries.
-type Link struct {
-	TooLong  bool // the text does not fit
-	TextOnly bool // the text fits, but not with its translation
-
+// link is the compressed text that the page's URL carries.
+type link struct {
 	text, translation string
 	requests          int  // the number of the last Compress
 	stale             bool // the user has typed since then
@@ -36,31 +33,37 @@ type (
 	Compressed Compress
 )
 
+func (e Compress) String() string {
+	if e.Prose != "" {
+		return "pack " + effect.Short(e.Text) + " and " + effect.Short(e.Prose)
+	}
+	return "pack " + effect.Short(e.Text)
+}
+
 // Carried returns the compressed text and translation, each "" until it is ready or if it does not fit. ok is
 // false if the link needs neither, because it names the text's source or the text is the example.
 func (m *Model) Carried() (text, translation string, ok bool) {
-	return m.Link.text, m.Link.translation, m.Origin == "" && m.Text != m.example
+	return m.link.text, m.link.translation, m.Origin == "" && m.Text != m.example
 }
 
 func (m *Model) shareLater() {
-	m.Link.stale = true
+	m.link.stale = true
 	m.emit(effect.Timer{Name: ShareTimer, After: shareDelay})
 }
 
 func (m *Model) share() {
-	m.Link.requests++
-	m.Link.stale = false
+	m.link.requests++
+	m.link.stale = false
 	m.emit(effect.StopTimer(ShareTimer))
-	t := m.Translation
-	request := Compress{N: m.Link.requests, Text: m.Text}
-	if t.Text != t.Template {
-		request.Prose = t.Text
+	request := Compress{N: m.link.requests, Text: m.Text}
+	if m.Prose != m.translation.template {
+		request.Prose = m.Prose
 	}
 	m.emit(request)
 	m.store(TextKey, "", m.Text)
 	// Otherwise the stored translation stays. It may belong to this text, which is invalid for the moment.
-	if m.File != nil && t.Text != "" {
-		m.store(TranslationKey, m.File.ID+"\n", t.Text)
+	if m.File != nil && m.Prose != "" {
+		m.store(TranslationKey, m.File.ID+"\n", m.Prose)
 	}
 }
 
@@ -74,16 +77,16 @@ func (m *Model) store(key, header, text string) {
 }
 
 func (m *Model) compressed(msg Compressed) {
-	link := &m.Link
+	link := &m.link
 	if outdated := msg.N != link.requests || link.stale || m.Origin != ""; outdated {
 		m.emit(effect.SkipRender{})
 		return
 	}
-	link.TooLong = len(msg.Text) > MaxLink
-	link.TextOnly = !link.TooLong && len(msg.Text)+len(msg.Prose) > MaxLink
+	m.Long = len(msg.Text) > MaxLink
+	m.Alone = !m.Long && len(msg.Text)+len(msg.Prose) > MaxLink
 	switch {
-	case link.TooLong:
-	case link.TextOnly:
+	case m.Long:
+	case m.Alone:
 		link.text, link.translation = msg.Text, ""
 	default:
 		link.text, link.translation = msg.Text, msg.Prose

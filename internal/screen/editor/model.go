@@ -8,6 +8,8 @@ package editor
 
 import (
 	"cmp"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/informerscope/informerscope/internal/ui/effect"
@@ -30,7 +32,7 @@ const (
 // Env is what the editor needs to know about its host.
 type Env struct {
 	Say tell.Say
-	// Stored returns the text that [effect.Store] has saved, or "".
+	// Stored returns the text that [effect.Keep] has saved, or "".
 	Stored func(key string) string
 	// Engine and Queue are the user's choice. They apply if the scenario lists them.
 	Engine, Queue string
@@ -40,24 +42,33 @@ type Env struct {
 
 // Model is the state of the editor. The zero value is empty.
 type Model struct {
-	Text     string
-	Line     int               // of the cursor, from 1; 0 before the user has placed it
-	Origin   string            // what the link named as the text's source; "" once the text has changed
-	File     *scenarios.Lesson // the parsed text, or nil if it is invalid
-	Shown    bool              // the host's diagram belongs to Text
-	Problems []Problem
-	Results  []Result    // of [RunAll]
-	Status   tell.Saying // the outcome of the last button
+	Text   string
+	Line   int               // of the cursor, from 1; 0 before the user has placed it
+	Origin string            // what the link named as the text's source; "" once the text has changed
+	File   *scenarios.Lesson // the parsed text, or nil if it is invalid
+	Shown  bool              // the host's diagram belongs to Text
+	Marks  []Problem
+	Ran    []Result    // of [RunAll]
+	Said   tell.Saying // the outcome of the last button
 
-	Translation Translation
-	Link        Link
+	Prose  string      // the translation into [Language], or ""
+	Beside bool        // the translation's text area is open
+	Lacks  tell.Saying // what the translation lacks, or why it is invalid
+	// Asks is true while the host looks for a translation beside the scenario. The user cannot start a
+	// translation meanwhile, because saving it could overwrite the existing one.
+	Asks bool
 
-	lesson    string // the id of the built-in lesson that was opened
-	example   string // the text that an empty editor started with
-	shownText string // the text of the host's diagram
-	runner    runner
-	subjects  subjectWarnings
-	effects   []effect.Effect // of the current Update
+	Long  bool // the text does not fit into a link
+	Alone bool // the text fits, but not with its translation
+
+	translation translationState
+	link        link
+	lesson      string // the id of the built-in lesson that was opened
+	example     string // the text that an empty editor started with
+	shownText   string // the text of the host's diagram
+	runner      runner
+	subjects    subjectWarnings
+	effects     []effect.Effect // of the current Update
 }
 
 // The messages of the user.
@@ -97,6 +108,8 @@ type (
 	Run struct{}
 	// Restart runs the text from its beginning, such as after a change of [Env.Engine].
 	Restart struct{}
+	// Saved says that the host has downloaded the scenario, without its translation.
+	Saved struct{}
 )
 
 // The effects of the editor.
@@ -111,7 +124,13 @@ type (
 	Show struct{ Run *scenarios.Run }
 	// ShowLine moves the diagram to the step of a line. See [StepAt].
 	ShowLine struct{ Line int }
+	// Annotate shows the result of [Model.Annotations] in the text. The host emits it.
+	Annotate struct{ Text string }
 )
+
+func (e SetText) String() string    { return "put " + effect.Short(e.Text) }
+func (e MoveCursor) String() string { return "caret " + strconv.Itoa(e.Line) }
+func (e Annotate) String() string   { return "marked " + strings.ReplaceAll(e.Text, "\n", " | ") }
 
 // Update handles a message. It ignores one that does not apply now.
 func (m *Model) Update(env Env, msg any) []effect.Effect {
@@ -119,7 +138,7 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 	case Open:
 		m.open(env, msg)
 	case Clear:
-		*m = Model{Link: Link{requests: m.Link.requests, stale: m.Link.stale}}
+		*m = Model{link: link{requests: m.link.requests, stale: m.link.stale}}
 	case LanguageChanged:
 		m.translateExample(env)
 	case Typed:
@@ -140,12 +159,16 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 		m.stop()
 	case Fill:
 		m.fill(env)
+	case Saved:
+		if m.Prose != m.translation.template {
+			m.Said = tell.Message("edit.saved.alone")
+		}
 	case Share:
 		m.share()
 	case Compressed:
 		m.compressed(msg)
 	default:
-		m.updateTranslation(msg)
+		m.updateTranslation(env, msg)
 	}
 	effects := m.effects
 	m.effects = nil
@@ -159,12 +182,13 @@ func (m *Model) Draft(env Env) string { return cmp.Or(m.Text, env.Stored(TextKey
 
 func (m *Model) open(env Env, msg Open) {
 	before := *m
-	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, Link: Link{requests: before.Link.requests}}
+	*m = Model{Text: msg.Text, Origin: msg.Origin, lesson: msg.Lesson, link: link{requests: before.link.requests}}
 	m.emit(effect.StopTimer(RunTimer))
 	m.emit(effect.StopTimer(ShareTimer))
 	if userIsBack := msg.Text == before.Text; userIsBack {
-		m.Translation = before.Translation
-		m.Translation.Visible, m.Translation.Status = false, nil
+		m.Prose = before.Prose
+		m.Asks = before.Asks
+		m.translation = before.translation
 	}
 	if m.Text == "" {
 		m.example = example(env.Say)
@@ -174,7 +198,7 @@ func (m *Model) open(env Env, msg Open) {
 	}
 	m.emit(SetText{m.Text})
 	m.parseAndRun(env)
-	if before.Translation.Visible {
+	if before.Beside {
 		m.toggleTranslation()
 	}
 	if msg.Translation != "" {
@@ -205,8 +229,8 @@ func (m *Model) translateExample(env Env) {
 
 // changed forgets what belonged to the earlier text or translation.
 func (m *Model) changed() {
-	m.Origin, m.Status, m.Results = "", nil, nil
-	m.Link.text, m.Link.translation = "", ""
+	m.Origin, m.Said, m.Ran = "", nil, nil
+	m.link.text, m.link.translation = "", ""
 	m.emit(Changed{})
 	m.shareLater()
 }

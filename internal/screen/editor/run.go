@@ -39,12 +39,15 @@ type runner struct {
 	pending []scenarios.Side // of RunAll, starting with the current run
 }
 
-// Running reports whether a long run is in progress, and how many steps it has done.
-func (m *Model) Running() (steps int, ok bool) {
-	if m.runner.current == nil {
-		return 0, false
+// Running reports whether a long run is in progress.
+func (m *Model) Running() bool { return m.runner.current != nil }
+
+// StepsDone returns how many steps the long run has done, or 0 without one.
+func (m *Model) StepsDone() int {
+	if !m.Running() {
+		return 0
 	}
-	return len(m.runner.current.Steps), true
+	return len(m.runner.current.Steps)
 }
 
 func (m *Model) run(env Env) {
@@ -69,15 +72,15 @@ func Parse(name, text string) (*scenarios.Lesson, error) {
 
 func (m *Model) parseAndRun(env Env) {
 	m.runner.current, m.runner.pending = nil, nil
-	m.File, m.Shown, m.Problems, m.Results = nil, false, nil, nil
+	m.File, m.Shown, m.Marks, m.Ran = nil, false, nil, nil
 	file, err := Parse("", m.Text)
 	if err != nil {
 		m.addError(err)
 		return
 	}
 	m.File = file
-	if t := &m.Translation; t.Text == "" && !t.Visible {
-		t.Text = m.KnownTranslation(env, file.ID)
+	if m.Prose == "" && !m.Beside {
+		m.Prose = m.KnownTranslation(env, file.ID)
 	}
 	m.checkTranslation()
 	engine := env.Engine
@@ -94,7 +97,7 @@ func (m *Model) runAll(env Env) {
 		return
 	}
 	m.emit(effect.StopTimer(RunTimer))
-	m.Problems, m.Results, m.Status = nil, nil, nil
+	m.Marks, m.Ran, m.Said = nil, nil, nil
 	m.runner.pending = m.File.Sides()
 	if other := m.File.Elsewhere(); other != nil {
 		m.runner.pending = append(m.runner.pending, scenarios.Side{Engine: newestEngine(m.File), Queue: other.Queue()})
@@ -105,7 +108,7 @@ func (m *Model) runAll(env Env) {
 func (m *Model) stop() {
 	m.runner.current, m.runner.pending = nil, nil
 	m.emit(effect.StopTimer(RunTimer))
-	m.Status = tell.Message("edit.stopped")
+	m.Said = tell.Message("edit.stopped")
 }
 
 func (m *Model) start(env Env, side scenarios.Side) {
@@ -182,7 +185,7 @@ func (m *Model) addResult(side scenarios.Side, failures []scenarios.Failure, err
 		result.On = side.Queue
 		result.Other = func(t tell.Teller) string { return t.Otherwise(side.Queue, failures, err) }
 	}
-	m.Results = append(m.Results, result)
+	m.Ran = append(m.Ran, result)
 }
 
 func (m *Model) addProblems(failures []scenarios.Failure, err error) {
@@ -190,7 +193,7 @@ func (m *Model) addProblems(failures []scenarios.Failure, err error) {
 		m.addError(err)
 	}
 	for _, f := range failures {
-		m.Problems = append(m.Problems, Problem{f.Line, func(t tell.Teller) string { return t.Failure(f) }})
+		m.Marks = append(m.Marks, Problem{f.Line, func(t tell.Teller) string { return t.Failure(f) }})
 	}
 }
 
@@ -199,31 +202,31 @@ func (m *Model) addError(err error) {
 	if located := (*scenarios.Error)(nil); errors.As(err, &located) {
 		problem.Line = located.Line
 	}
-	m.Problems = append(m.Problems, problem)
+	m.Marks = append(m.Marks, problem)
 }
 
 func describe(err error) tell.Saying { return func(t tell.Teller) string { return t.Refusal(err) } }
 
 func (m *Model) fill(env Env) {
 	if !m.Shown {
-		m.Status = tell.Message("edit.fill.not")
+		m.Said = tell.Message("edit.fill.not")
 		return
 	}
 	if m.runner.work > maxFillWork {
-		m.Status = tell.Message("edit.fill.long")
+		m.Said = tell.Message("edit.fill.long")
 		return
 	}
 	text, err := m.File.Filled(MaxEvents)
 	switch {
 	case err != nil:
-		m.Status = describe(err)
+		m.Said = describe(err)
 	case text == m.Text:
-		m.Status = tell.Message("edit.fill.none")
+		m.Said = tell.Message("edit.fill.none")
 	default:
 		m.Text = text
 		m.changed()
 		m.emit(SetText{text})
 		m.parseAndRun(env)
-		m.Status = tell.Message("edit.filled")
+		m.Said = tell.Message("edit.filled")
 	}
 }

@@ -12,17 +12,10 @@ import (
 // Language is the language that the editor translates into.
 var Language = scenarios.Languages[1]
 
-// Translation is the scenario's text in [Language].
-type Translation struct {
-	Text     string
-	Template string      // the English that a new translation started with
-	Visible  bool        // its text area is open
-	Status   tell.Saying // what it lacks, or why it is invalid
-	// Fetching is true while the host looks for a translation beside the scenario at Source. The user
-	// cannot start a translation meanwhile, because saving it could overwrite the existing one.
-	Fetching bool
-	Source   string
-
+// translationState is what the editor knows about [Model.Prose].
+type translationState struct {
+	template   string // the English that a new translation started with
+	source     string // the scenario beside which the host looks for a translation
 	fetchError tell.Saying
 }
 
@@ -34,36 +27,71 @@ type (
 	TypedTranslation struct{ Text string }
 	// OpenTranslation is a file that the user has chosen.
 	OpenTranslation struct{ Text string }
-	// FetchedTranslation ends [Translation.Fetching]. Text is "" if the file does not exist, or if there is an Error.
+	// FetchingTranslation says that the host looks for a translation beside the scenario at Source.
+	FetchingTranslation struct{ Source string }
+	// FetchedTranslation ends that search. Text is "" if the file does not exist, or if there is an Error.
 	FetchedTranslation struct{ Name, Text, Error string }
-	// CheckTranslation updates [Translation.Status] after the host has changed the translation.
-	CheckTranslation struct{}
+	// TranslationsLoaded says that the translations of the built-in lessons have been downloaded.
+	TranslationsLoaded struct{}
 )
 
 // SetTranslation is the effect that writes the translation's text area.
 type SetTranslation struct{ Text string }
 
-func (m *Model) updateTranslation(msg any) {
-	t := &m.Translation
+func (e SetTranslation) String() string { return "put beside " + effect.Short(e.Text) }
+
+func (m *Model) updateTranslation(env Env, msg any) {
 	switch msg := msg.(type) {
 	case Translate:
 		m.toggleTranslation()
 	case TypedTranslation:
 		m.emit(effect.SkipRender{})
-		if msg.Text != t.Text && !t.Fetching {
-			t.Text = msg.Text
+		if msg.Text != m.Prose && !m.Asks {
+			m.Prose = msg.Text
 			m.changed() // or else a reload would restore the lesson's own translation
 			m.runLater()
 		}
 	case OpenTranslation:
-		t.Visible, t.Fetching, t.fetchError = true, false, nil
+		m.Beside, m.Asks, m.translation.fetchError = true, false, nil
 		m.changed()
 		m.setTranslation(msg.Text)
 		m.runLater()
 	case FetchedTranslation:
 		m.fetched(msg)
-	case CheckTranslation:
+	case FetchingTranslation:
+		m.Asks = true
+		m.translation.source = msg.Source
 		m.checkTranslation()
+	case TranslationsLoaded:
+		m.useKnownTranslation(env)
+	}
+}
+
+// AwaitsTranslation reports whether the editor waits for the translation beside the scenario at source.
+func (m *Model) AwaitsTranslation(source string) bool {
+	return m.Asks && m.translation.source == source
+}
+
+// TranslationFile returns the name under which the translation is saved.
+func (m *Model) TranslationFile() string {
+	name := "scenario"
+	if m.File != nil {
+		name = m.File.ID
+	}
+	return name + "." + Language + ".md"
+}
+
+// useKnownTranslation replaces a translation that is empty, or that still holds the English.
+func (m *Model) useKnownTranslation(env Env) {
+	isEdited := m.Prose != "" && m.Prose != m.translation.template
+	if m.File == nil || isEdited {
+		return
+	}
+	if known := m.KnownTranslation(env, m.File.ID); known != "" {
+		m.Prose = known
+		m.translation.template = ""
+		m.checkTranslation()
+		m.emit(SetTranslation{known})
 	}
 }
 
@@ -82,63 +110,59 @@ func (m *Model) KnownTranslation(env Env, id string) string {
 
 // checkTranslation applies the translation to the scenario. An invalid translation leaves the English.
 func (m *Model) checkTranslation() {
-	t := &m.Translation
-	t.Status = t.fetchError
-	if t.Fetching {
-		t.Status = tell.Message("edit.asks")
+	m.Lacks = m.translation.fetchError
+	if m.Asks {
+		m.Lacks = tell.Message("edit.asks")
 		return
 	}
-	if m.File == nil || t.Text == "" {
+	if m.File == nil || m.Prose == "" {
 		return
 	}
-	if err := m.File.Translate("", Language, t.Text); err != nil {
-		t.Status = tell.Message("edit.prose.bad", "why", describe(err))
+	if err := m.File.Translate("", Language, m.Prose); err != nil {
+		m.Lacks = tell.Message("edit.prose.bad", "why", describe(err))
 	} else if ids := m.File.Missing(Language); len(ids) > 0 {
-		t.Status = tell.Message("edit.lacks", "ids", strings.Join(ids, ", "))
+		m.Lacks = tell.Message("edit.lacks", "ids", strings.Join(ids, ", "))
 	}
 }
 
 func (m *Model) fetched(msg FetchedTranslation) {
-	t := &m.Translation
-	t.Fetching = false
+	m.Asks = false
 	if msg.Error != "" {
-		t.fetchError = tell.Message("edit.unsure", "file", text.Visible(msg.Name), "why", msg.Error)
+		m.translation.fetchError = tell.Message("edit.unsure", "file", text.Visible(msg.Name), "why", msg.Error)
 	}
 	if msg.Text != "" {
 		m.setTranslation(msg.Text)
 		return
 	}
 	m.checkTranslation()
-	if t.Visible {
+	if m.Beside {
 		m.showTranslation()
 	}
 }
 
 func (m *Model) setTranslation(text string) {
-	t := &m.Translation
-	t.Text, t.Template = text, ""
+	m.Prose, m.translation.template = text, ""
 	m.checkTranslation()
 	if m.Origin == "" {
 		m.shareLater()
 	}
-	if t.Visible {
+	if m.Beside {
 		m.emit(SetTranslation{text})
 	}
 }
 
 func (m *Model) toggleTranslation() {
-	m.Translation.Visible = !m.Translation.Visible
-	if m.Translation.Visible {
+	m.Beside = !m.Beside
+	if m.Beside {
 		m.showTranslation()
 	}
 }
 
 // showTranslation writes the text area. A new translation starts with the English.
 func (m *Model) showTranslation() {
-	t := &m.Translation
-	if t.Text == "" && m.File != nil && !t.Fetching {
-		t.Template = m.File.Prose(Language)
-		t.Text = t.Template
+	if m.Prose == "" && m.File != nil && !m.Asks {
+		m.translation.template = m.File.Prose(Language)
+		m.Prose = m.translation.template
 	}
-	m.emit(SetTranslation{t.Text})
+	m.emit(SetTranslation{m.Prose})
 }

@@ -37,7 +37,7 @@ func (s Screen) View() *dom.Node {
 			OnInput(typed).On("keyup", cursorMoved).OnClick(cursorMoved),
 		dom.Div().Class("rich").ID(RichID).Hidden(true),
 		s.translation(),
-		statusLine(s.Teller.Tell(s.Translation.Status)),
+		statusLine(s.Teller.Tell(s.Lacks)),
 		s.tools(),
 		statusLine(s.status()),
 		s.results(),
@@ -56,39 +56,38 @@ func cursorMoved(e dom.Event) dom.Msg { return Cursor{typed(e).(Typed).Line} }
 
 func (s Screen) translation() *dom.Node {
 	say := s.Teller.Say
-	return dom.Div().Class("prose").Hidden(!s.Translation.Visible).Body(
+	return dom.Div().Class("prose").Hidden(!s.Beside).Body(
 		dom.Div().Class("tools").Body(
 			dom.Label().For(TranslationID).Text(say("edit.prose")),
 			button("file-md", say("edit.save.prose"), Save{"md"}),
 		),
-		textArea(TranslationID).Rows(12).ReadOnly(s.Translation.Fetching).
+		textArea(TranslationID).Rows(12).ReadOnly(s.Asks).
 			OnInput(dom.Typed(func(value string) dom.Msg { return TypedTranslation{value} })),
 	)
 }
 
 func (s Screen) tools() *dom.Node {
 	say := s.Teller.Say
-	_, running := s.Running()
 	return dom.Div().Class("tools").Body(
 		button("fill", say("edit.fill"), Fill{}),
 		button("run-all", say("edit.all"), RunAll{}),
 		s.FileChooser,
 		button("file-iq", say("edit.save"), Save{"iq"}),
-		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Translation.Visible),
-		dom.Span().Class("busy").Hidden(!running).Body(button("edit-stop", say("edit.stop"), Stop{})),
+		button("beside", say("edit.beside"), Translate{}).Aria("pressed", s.Beside),
+		dom.Span().Class("busy").Hidden(!s.Running()).Body(button("edit-stop", say("edit.stop"), Stop{})),
 	)
 }
 
 func (s Screen) status() string {
-	if unlisted := len(s.Problems) - maxListed; unlisted > 0 {
+	if unlisted := len(s.Marks) - maxListed; unlisted > 0 {
 		return s.Teller.Say("edit.more", "n", strconv.Itoa(unlisted))
 	}
-	return s.Teller.Tell(s.Status)
+	return s.Teller.Tell(s.Said)
 }
 
 func (s Screen) results() *dom.Node {
 	list := dom.Ul().Class("ran")
-	for _, r := range s.Results {
+	for _, r := range s.Ran {
 		list.Append(dom.Li().DataSet("engine", r.On).Text(r.describe(s.Teller)))
 	}
 	return list
@@ -109,7 +108,7 @@ func (r Result) describe(t tell.Teller) string {
 // problems lists the problems and the warnings. Each moves the cursor to its line.
 func (s Screen) problems() *dom.Node {
 	list := dom.Ol().Class("marks").Aria("label", s.Teller.Say("edit.marks"))
-	for _, p := range s.Problems[:min(len(s.Problems), maxListed)] {
+	for _, p := range s.Marks[:min(len(s.Marks), maxListed)] {
 		list.Append(dom.Li().Body(
 			dom.Button().Type("button").DataSet("line", p.Line).Text(s.Teller.Tell(p.Says)).OnClick(dom.Send(ToLine{p.Line})),
 		))

@@ -21,8 +21,8 @@ const (
 )
 
 // Parse reads the result of [Record.String]. It skips words that are malformed or name nothing in the course.
-func Parse(text string) Record {
-	r := Record{Lessons: map[string]Score{}, Exercises: map[string]bool{}, Quizzes: map[string]Attempts{}, Marks: Marks{}}
+func Parse(text string) *Record {
+	r := &Record{Lessons: map[string]Score{}, Exercises: map[string]bool{}, Quizzes: map[string]Attempts{}, Marks: Marks{}}
 	for word := range strings.FieldsSeq(text) {
 		if word == startWord {
 			r.Start = true
@@ -51,14 +51,14 @@ func lessonWithID(id string) *scenarios.Lesson {
 	return nil
 }
 
-func (r Record) parseExercise(id string) {
+func (r *Record) parseExercise(id string) {
 	if scenarios.ExerciseNamed(id) != nil {
 		r.Exercises[id] = true
 	}
 }
 
 // parseLesson reads ID:RIGHT/ASKED. A lesson with an invalid score is still completed.
-func (r Record) parseLesson(word string) {
+func (r *Record) parseLesson(word string) {
 	id, numbers, _ := strings.Cut(word, ":")
 	if lessonWithID(id) == nil {
 		return
@@ -71,7 +71,7 @@ func (r Record) parseLesson(word string) {
 	r.Lessons[id] = score
 }
 
-func (r Record) parseMarks(text string) {
+func (r *Record) parseMarks(text string) {
 	id, list, _ := strings.Cut(text, ":")
 	l := lessonWithID(id)
 	if l == nil {
@@ -90,7 +90,7 @@ func (r Record) parseMarks(text string) {
 	}
 }
 
-func (r Record) parseQuiz(text string) {
+func (r *Record) parseQuiz(text string) {
 	id, list, _ := strings.Cut(text, ":")
 	numbers := strings.Split(list, "/")
 	if len(numbers) != 3 || !quiz.IsScored(id) {
@@ -109,7 +109,7 @@ func numberOrZero(text string) int {
 }
 
 // String returns the text to store. Its words are sorted.
-func (r Record) String() string {
+func (r *Record) String() string {
 	var words []string
 	if r.Start {
 		words = append(words, startWord)

@@ -4,6 +4,11 @@
 // can only grow.
 package progress
 
+import (
+	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/scenarios"
+)
+
 // Record is the progress of one user. Use [Parse] to make one.
 type Record struct {
 	Lessons   map[string]Score // the lessons whose last step was reached
@@ -13,6 +18,39 @@ type Record struct {
 	Recap     bool // the recap was opened
 	Lab       bool // the user marked the lab as completed
 	Marks     Marks
+}
+
+// Missed reports whether the last answer to a question was wrong.
+func (r *Record) Missed(q quiz.Question) bool { return r.Marks.Missed(q) }
+
+// Mark returns the mark of a question.
+func (r *Record) Mark(q quiz.Question) Mark { return r.Marks.Of(q) }
+
+// First returns how many questions of a lesson were right at the first try, and how many were answered.
+func (r *Record) First(l *scenarios.Lesson) (right, asked int) {
+	score := r.Marks.FirstTry(l)
+	return score.Right, score.Asked
+}
+
+// Has reports whether a lesson is completed.
+func (r *Record) Has(id string) bool {
+	_, ok := r.Lessons[id]
+	return ok
+}
+
+// Finish records a completed lesson, and reports whether the progress changed.
+func (r *Record) Finish(id string, s Score) bool {
+	if r.Has(id) && !s.Beats(r.Lessons[id]) {
+		return false
+	}
+	r.Lessons[id] = s
+	return true
+}
+
+// Any reports whether anything was done.
+func (r *Record) Any() bool {
+	anyPage := r.Start || r.Recap || r.Lab
+	return anyPage || len(r.Lessons)+len(r.Exercises)+len(r.Quizzes)+len(r.Marks) > 0
 }
 
 // Score counts the answered questions, and the right answers.

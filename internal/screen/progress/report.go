@@ -11,28 +11,29 @@ import (
 
 // Row is the progress in one part of the course, or the total of all parts.
 type Row struct {
-	Part      scenarios.Part // without an id in the total
-	Completed int            // lessons
-	FirstTry  Score
-	Quiz      Attempts
-	Solved    int
-	Exercises int
+	Part          scenarios.Part // without an id in the total
+	Done          int            // completed lessons
+	Right, Asked  int            // questions: right at the first try, and answered
+	Quiz          Attempts
+	Practised, Of int // exercises: solved, and all
 }
 
 // Rows returns a row for each part of the course.
-func (r Record) Rows() (rows []Row) {
+func (r *Record) Rows() (rows []Row) {
 	for _, part := range scenarios.Course() {
 		row := Row{Part: part, Quiz: r.Quizzes[part.ID]}
 		for _, l := range part.Lessons {
 			if _, ok := r.Lessons[l.ID]; ok {
-				row.Completed++
+				row.Done++
 			}
-			row.FirstTry.add(r.Marks.FirstTry(l))
+			right, asked := r.First(l)
+			row.Right += right
+			row.Asked += asked
 		}
 		for _, x := range part.Exercises() {
-			row.Exercises++
+			row.Of++
 			if r.Exercises[x.ID] {
-				row.Solved++
+				row.Practised++
 			}
 		}
 		rows = append(rows, row)
@@ -40,30 +41,29 @@ func (r Record) Rows() (rows []Row) {
 	return rows
 }
 
-func (s *Score) add(other Score) {
-	s.Right += other.Right
-	s.Asked += other.Asked
-}
-
-// Add adds a row to a total. A total has no quiz score.
-func (total *Row) Add(row Row) {
-	total.Part.Lessons = append(total.Part.Lessons, row.Part.Lessons...)
-	total.Completed += row.Completed
-	total.FirstTry.add(row.FirstTry)
-	total.Solved += row.Solved
-	total.Exercises += row.Exercises
+// Sum returns the total of the rows. It has no quiz score.
+func Sum(rows []Row) (total Row) {
+	for _, row := range rows {
+		total.Part.Lessons = append(total.Part.Lessons, row.Part.Lessons...)
+		total.Done += row.Done
+		total.Right += row.Right
+		total.Asked += row.Asked
+		total.Practised += row.Practised
+		total.Of += row.Of
+	}
+	return total
 }
 
 // Cells returns the name and the value of each number of a row.
 func (row Row) Cells(say tell.Say) [][2]string {
 	cells := [][2]string{
-		{say("result.lessons"), fraction(row.Completed, len(row.Part.Lessons))},
-		{say("result.first"), fraction(row.FirstTry.Right, row.FirstTry.Asked)},
+		{say("result.lessons"), fraction(row.Done, len(row.Part.Lessons))},
+		{say("result.first"), fraction(row.Right, row.Asked)},
 	}
 	if row.Part.ID != "" {
 		cells = append(cells, [2]string{say("result.quiz"), fraction(row.Quiz.Right, row.Quiz.Asked)})
 	}
-	return append(cells, [2]string{say("result.exercises"), fraction(row.Solved, row.Exercises)})
+	return append(cells, [2]string{say("result.exercises"), fraction(row.Practised, row.Of)})
 }
 
 func fraction(n, of int) string {
@@ -74,7 +74,7 @@ func fraction(n, of int) string {
 }
 
 // Report returns the rows, their total and the missed questions as plain text. site is the web app's URL.
-func (r Record) Report(t tell.Teller, date, site string, lessonTitle func(*scenarios.Lesson) string) string {
+func (r *Record) Report(t tell.Teller, date, site string, lessonTitle func(*scenarios.Lesson) string) string {
 	var b strings.Builder
 	write := func(title string, row Row) {
 		b.WriteString("\n" + title + "\n")
@@ -83,12 +83,11 @@ func (r Record) Report(t tell.Teller, date, site string, lessonTitle func(*scena
 		}
 	}
 	b.WriteString(t.Say("result.title") + "  " + date + "\n" + site + "\n")
-	var total Row
-	for i, row := range r.Rows() {
+	rows := r.Rows()
+	for i, row := range rows {
 		write(strconv.Itoa(i+1)+"  "+t.Say("course."+row.Part.ID), row)
-		total.Add(row)
 	}
-	write(t.Say("result.all"), total)
+	write(t.Say("result.all"), Sum(rows))
 	for i, q := range r.Marks.AllMissed() {
 		if i == 0 {
 			b.WriteString("\n" + t.Say("result.missing") + "\n")

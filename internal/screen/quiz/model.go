@@ -26,7 +26,7 @@ type Env struct {
 
 // Model is the state of one attempt at a quiz.
 type Model struct {
-	ID        string
+	Of        string // the id of the quiz
 	Seed      int
 	Questions []Question
 	Picked    []int // the option of each answered question
@@ -37,7 +37,7 @@ type Model struct {
 
 // The messages of a quiz.
 type (
-	// Answer picks an option of the current question.
+	// Answer picks an option of the open question of a quiz, a lesson or a class. Option 0 is the right one.
 	Answer struct{ Option int }
 	// Next goes to the next question, and after the last question to the result.
 	Next struct{}
@@ -59,7 +59,7 @@ type Record struct {
 
 // Start returns a new attempt. Users who have missed no question get the same quiz for the same seed.
 func Start(env Env, id string, seed int) Model {
-	return Model{ID: id, Seed: seed, Questions: choose(env, id, seed)}
+	return Model{Of: id, Seed: seed, Questions: choose(env, id, seed)}
 }
 
 // Update handles a message. It ignores one that does not apply now.
@@ -77,11 +77,11 @@ func (m *Model) Update(env Env, msg any) []effect.Effect {
 		}
 	case Retry:
 		if wrong := m.Wrong(); len(wrong) > 0 {
-			*m = Model{ID: m.ID, Seed: m.Seed, Questions: wrong, Repeat: true, Reorder: !m.Reorder}
+			*m = Model{Of: m.Of, Seed: m.Seed, Questions: wrong, Repeat: true, Reorder: !m.Reorder}
 			return focusQuestion()
 		}
 	case Restart:
-		*m = Start(env, m.ID, m.Seed+1)
+		*m = Start(env, m.Of, m.Seed+1)
 		return focusQuestion()
 	}
 	return nil
@@ -104,7 +104,7 @@ func (m *Model) answer(env Env, option int) []effect.Effect {
 		return []effect.Effect{focus}
 	}
 	complete := len(m.Picked) == len(m.Questions)
-	scored := !m.Repeat && !m.Presented(env) && m.ID != Missed
+	scored := !m.Repeat && !m.Presented(env) && m.Of != Missed
 	return []effect.Effect{Record{Question: q, Right: option == 0, Final: complete && scored}, focus}
 }
 

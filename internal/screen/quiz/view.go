@@ -39,7 +39,7 @@ type Screen struct {
 
 // View returns the current question, or the result.
 func (s Screen) View() []*dom.Node {
-	out := []*dom.Node{dom.H1().Text(Title(s.Teller.Say, s.ID))}
+	out := []*dom.Node{dom.H1().Text(Title(s.Teller.Say, s.Of))}
 	q, asked := s.Current()
 	switch {
 	case asked:
@@ -144,7 +144,7 @@ func (s Screen) links() *dom.Node {
 	if wrong := len(s.Wrong()); wrong > 0 && !s.Presented(s.Env) {
 		bar.Append(s.button("quiz-again", say("quiz.again", "n", strconv.Itoa(wrong)), Retry{}))
 	}
-	if s.ID != Missed {
+	if s.Of != Missed {
 		bar.Append(s.button("quiz-anew", say("quiz.anew"), Restart{}))
 	}
 	course := s.link("course", say("ex.course"), Place{Page: "course"})
@@ -154,7 +154,7 @@ func (s Screen) links() *dom.Node {
 	if len(s.Questions) > 0 {
 		bar.Append(s.button("print", say("page.print"), Print{}))
 	}
-	if plan := Plan(s.ID); plan != nil {
+	if plan := Plan(s.Of); plan != nil {
 		bar.Append(s.link("class", say("quiz.plan"), Place{Page: "teach", Of: plan.ID}))
 	}
 	return bar.Append(s.link("result", say("result.title"), Place{Page: "result"}), course)

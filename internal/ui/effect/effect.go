@@ -23,6 +23,14 @@ type Shell interface{ String() string }
 // SkipRender says that the view has not changed.
 type SkipRender struct{}
 
+// Short quotes the beginning of a text.
+func Short(s string) string {
+	if len(s) > 40 {
+		return strconv.Quote(s[:40]) + "…"
+	}
+	return strconv.Quote(s)
+}
+
 // StopTimer returns the effect that stops a timer if it is running.
 func StopTimer(name string) Timer { return Timer{name, -1} }
 

@@ -28,8 +28,6 @@ const (
 )
 
 // Model is an exploration, with a selected state and a path to it. The zero value is a closed dialog.
-//
-// The exported fields are also those of the released type player.Orders.
 type Model struct {
 	Open   bool
 	X      *sim.Exploration
