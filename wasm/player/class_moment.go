@@ -6,7 +6,9 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
 )
 
@@ -129,7 +131,7 @@ func (p *Player) packOwn() {
 // byItself reports whether a message comes by itself, and not from the reader.
 func byItself(m Msg) bool {
 	switch m.(type) {
-	case class.Connected, class.Frame, class.Disconnected, Got, WatchOpened, WatchFrame, WatchClosed, Arrived, Resized, Preferred, Started, FileRead, Hidden:
+	case class.Connected, class.Frame, class.Disconnected, effect.Got, live.WatchOpened, live.WatchFrame, live.WatchClosed, Arrived, Resized, Preferred, Started, FileRead, effect.Hidden:
 		return true
 	}
 	return false

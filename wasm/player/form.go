@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
-	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -134,7 +134,7 @@ func (m LeaveOut) do(p *Player) {
 }
 
 // settles begins the playground anew with another header. The form stays as it is.
-func (p *Player) settles(s Settings) {
+func (p *Player) settles(s settings.Settings) {
 	if p.Head == nil || p.Head.Base != nil {
 		return
 	}
@@ -142,14 +142,14 @@ func (p *Player) settles(s Settings) {
 }
 
 // headerLine reads the line that the form of a header key says, and sees that it makes a World.
-func (p *Player) headerLine() (s Settings, err error) {
+func (p *Player) headerLine() (s settings.Settings, err error) {
 	key, value, _ := strings.Cut(p.FormLine(), ":")
 	key = strings.TrimSpace(key)
 	if h, ok := scenarios.HeaderNamed(key); !ok || h.Fields == nil {
 		return s, fmt.Errorf("%q: expected a line such as %s: %s", p.FormLine(), p.Tools.Form.Header, p.Settings().Get(p.Tools.Form.Header))
 	}
 	s = p.Settings().With(key, value)
-	err = playground.Check(s.model(), p.Head.Engine)
+	err = settings.Check(s, p.Head.Engine)
 	return s, err
 }
 

@@ -1,5 +1,7 @@
 package player
 
+import "github.com/informerscope/informerscope/internal/ui/effect"
+
 // Forward carries a message of a feature that has its own model, such as the quiz or Live.
 type Forward struct{ Msg any }
 
@@ -8,8 +10,18 @@ func (p *Player) send(msg Msg) {
 	if m, ok := msg.(Forward); ok {
 		msg = m.Msg
 	}
-	if m, ok := msg.(interface{ do(*Player) }); ok {
+	switch m := msg.(type) {
+	case interface{ do(*Player) }:
 		m.do(p)
+		return
+	case effect.Got:
+		p.got(m)
+		return
+	case effect.Rang:
+		p.rang(m)
+		return
+	case effect.Hidden:
+		p.hidden(m)
 		return
 	}
 	if forwardSource(p, msg) || forwardShare(p, msg) || forwardCalls(p, msg) {

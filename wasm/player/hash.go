@@ -9,7 +9,8 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
-	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 	"github.com/informerscope/informerscope/internal/screen/stage/sourcepanel"
@@ -75,7 +76,7 @@ type Hash struct {
 	Line, Func string
 
 	Viewer viewerLink // the recording viewer's selection
-	Home   home.Link  // the names and sliders of the home page
+	Home   demo.Link  // the names and sliders of the home page
 }
 
 var (
@@ -154,8 +155,8 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		h.Turn = values["turn"]
 	}
 	h.Viewer = parseViewerLink(h.Page, values)
-	if h.Page == home.Page {
-		h.Home = home.ParseLink(values, bad)
+	if h.Page == "home" {
+		h.Home = demo.ParseLink(values, bad)
 	}
 	one("of", ofs(h.Page), &h.Of)
 	one("view", views, &h.View)
@@ -166,14 +167,14 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 	} else {
 		bad("link.compare", "compare", values["compare"], strings.Join(slices.Concat(abreast...), ", "))
 	}
-	if set, ok := ParseSettings(values["set"]); ok {
+	if set, ok := settings.Parse(values["set"]); ok {
 		isSandbox := h.Page == "play" && h.Lesson+h.Exercise == "" && !h.File
 		if isSandbox && h.Queue != "" { // it is one of the settings there
 			set, h.Queue = set.With("queue", h.Queue), ""
 		}
 		h.Set = set.String()
 	} else {
-		bad("link.set", "set", values["set"], "workers:1 … workers:"+strconv.Itoa(maxWorkers)+", limiter:"+strings.Join(LimiterNames(), ", limiter:")+", queue:"+sim.PriorityQueue+", index:off, resync:30s")
+		bad("link.set", "set", values["set"], "workers:1 … workers:"+strconv.Itoa(settings.MaxWorkers)+", limiter:"+strings.Join(settings.LimiterNames(), ", limiter:")+", queue:"+sim.PriorityQueue+", index:off, resync:30s")
 	}
 	if zone, of, _ := strings.Cut(values["zone"], "|"); zone == "" || slices.Contains(scene.ZoneNames(), zone) && slices.Contains(slices.Concat(engines, queues), of) {
 		h.Zone = values["zone"]

@@ -7,6 +7,7 @@ import (
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/still"
 )
@@ -26,8 +27,8 @@ func (m liveMode) open() {
 		Still:   p.still,
 		NextRun: func() int { p.runs++; return p.runs },
 	}
-	p.Live, p.Head = &Live{model: *live.New(env, live.Link{})}, nil
-	p.Live.publish()
+	p.Live = live.New(env, live.Link{})
+	p.Head = nil
 	p.toLive(live.Open{Details: p.MetricsOpen()})
 }
 
@@ -55,6 +56,9 @@ func (m liveMode) plan() string {
 	return scene.All
 }
 
+// LiveScreen returns the model of the Live view, or nil if the view is not open.
+func (p *Player) LiveScreen() *live.Live { return p.Live }
+
 // liveGraph returns the Live view if the stage shows its graph, and otherwise nil.
 func liveGraph(p *Player) *live.Live {
 	if l := p.LiveScreen(); p.Hash.Page == "live" && l != nil && l.ShowsGraph(p.Plan()) {
@@ -64,7 +68,7 @@ func liveGraph(p *Player) *live.Live {
 }
 
 // toLive gives a message to the Live view, if it is open. It reports whether nothing that is shown has changed.
-func (p *Player) toLive(m live.Msg) (quiet bool) {
+func (p *Player) toLive(m any) (quiet bool) {
 	l, h := p.LiveScreen(), &p.Hash
 	if l == nil {
 		return true
@@ -72,10 +76,6 @@ func (p *Player) toLive(m live.Msg) (quiet bool) {
 	l.Link = live.Link{Resource: h.Resource, Namespace: h.Namespace, Selector: h.Selector, Index: h.Index, Token: h.Token}
 	before := l.FollowedStep()
 	effects, quiet := l.Update(m)
-	p.Live.publish()
-	if _, isResponse := m.(live.Got); isResponse {
-		p.Live.publishInfo()
-	}
 	h.Resource, h.Namespace, h.Selector = l.Link.Resource, l.Link.Namespace, l.Link.Selector
 	h.Index, h.Token = l.Link.Index, l.Link.Token
 	for _, e := range effects {
@@ -125,30 +125,22 @@ func (p *Player) placeLiveHead() {
 	}
 }
 
-func (p *Player) carryLive(e live.Effect) {
+func (p *Player) carryLive(e effect.Effect) {
 	switch e := e.(type) {
-	case live.Get:
-		p.emit(Get(e))
-	case live.Watch:
-		p.emit(Watch(e))
-	case live.Cancel:
-		p.emit(Cancel(e))
-	case live.Clear:
-		p.emit(Clear(e))
-	case live.Download:
-		p.emit(Download{File: e.File, Mime: e.Mime, Text: e.Text})
 	case live.Encode:
 		p.emit(p.liveFilm(e))
 	case live.StopEncoding:
 		p.emit(EndShoot{-e.Job})
 	case live.Notice:
 		p.say(e.Text, e.Bad)
-	case live.Timer:
+	case effect.Timer:
 		if e.After < 0 {
 			p.untimer(e.Name)
 		} else {
 			p.timer(e.Name, e.After)
 		}
+	case effect.Shell:
+		p.emit(e)
 	}
 }
 
@@ -167,6 +159,8 @@ func (p *Player) liveFilm(e live.Encode) Shoot {
 // forwardLive handles a message of the Live view's controls, and reports whether it is one.
 func (p *Player) forwardLive(m any) bool {
 	switch m := m.(type) {
+	case live.Choose, live.Knob, live.Find, live.Select, live.Skip, live.SetIndexes:
+		p.toLive(m)
 	case live.Msg:
 		p.quiet = p.toLive(m)
 	case live.Pick:

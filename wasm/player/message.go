@@ -3,9 +3,9 @@ package player
 import (
 	"github.com/informerscope/informerscope/internal/screen/class"
 	"github.com/informerscope/informerscope/internal/screen/editor"
-	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // Msg is something that has happened: a press, a key, a link, a timer, a line of a watch. What
@@ -28,8 +28,6 @@ type (
 	// Speed plays that much faster, from now on and in the link; Faster the next speed up or down.
 	Speed  struct{ V float64 }
 	Faster struct{ Up bool }
-	// Rang says that a timer has run out.
-	Rang struct{ Name string }
 	// CloseNotice takes the message away.
 	CloseNotice struct{}
 	// Search is what the course is searched for.
@@ -96,7 +94,7 @@ func (m Faster) do(p *Player) {
 	}
 }
 
-func (m Rang) do(p *Player) {
+func (p *Player) rang(m effect.Rang) {
 	if !p.timers[m.Name] {
 		p.quiet = true
 		return // it was taken back meanwhile
@@ -122,7 +120,7 @@ func (m Rang) do(p *Player) {
 	case "hud":
 		p.Present.Key = ""
 	default:
-		p.quiet = p.toLive(live.Rang(m))
+		p.quiet = p.toLive(m)
 	}
 }
 

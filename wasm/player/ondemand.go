@@ -6,6 +6,7 @@ import (
 
 	"github.com/informerscope/informerscope/internal/ondemand"
 	"github.com/informerscope/informerscope/internal/screen/editor"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
@@ -58,7 +59,7 @@ func (p *Player) awaitsLang() bool {
 	return p.translations == requested && p.Lang() != p.chosenLang()
 }
 
-func (p *Player) gotTranslations(m Got) {
+func (p *Player) gotTranslations(m effect.Got) {
 	reason := cmp.Or(m.Reason, "HTTP "+strconv.Itoa(m.Code))
 	if m.Code == 200 {
 		if err := ondemand.Translations.Load(string(m.Body)); err != nil {
@@ -77,7 +78,7 @@ func (p *Player) gotTranslations(m Got) {
 	p.notifyEditor(editor.TranslationsLoaded{})
 }
 
-func (p *Player) gotSource(m Got) {
+func (p *Player) gotSource(m effect.Got) {
 	if m.Code != 200 || ondemand.Source.Load(string(m.Body)) != nil {
 		if p.HasCode() && !p.OwnCode() {
 			p.say(tell.Message("code.failed"), true)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/wasm/scene"
 )
 
@@ -41,7 +42,7 @@ func Params() []Param {
 		{"ex", nil, "The id of an exercise."},
 		{"of", nil, "On the teaching page or in a lesson, the class plan: " + strings.Join(some(ofs("teach")), ", ") + ". In a quiz, the question set: " + strings.Join(some(ofs("quiz")), ", ") + "."},
 		{"seed", nil, "A positive number that fixes the order of a quiz. Questions that you missed earlier still come first. By default, the order is random."},
-		{"set", nil, "Comma-separated playground settings, such as workers:1 to workers:" + strconv.Itoa(maxWorkers) + ", limiter:" + strings.Join(LimiterNames(), " or limiter:") + ", index:off and resync:30s. With p=play, begin:reconciled means that the listed objects have been reconciled before the first step."},
+		{"set", nil, "Comma-separated playground settings, such as workers:1 to workers:" + strconv.Itoa(settings.MaxWorkers) + ", limiter:" + strings.Join(settings.LimiterNames(), " or limiter:") + ", index:off and resync:30s. With p=play, begin:reconciled means that the listed objects have been reconciled before the first step."},
 		{"program", nil, "Opens the control loop playground with `sample`, the id of a control loop lesson, or the text of your own declarations. With `ex`, it is your answer to the exercise."},
 		{"z", nil, "Playground commands, separated by semicolons: `Add a; W1 Get`."},
 		{"if", nil, "What-if branches, one per line: the id or number of the step to branch from, a colon, and commands, as in `5:W2 Get; Add b`."},

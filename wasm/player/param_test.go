@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/home/demo"
 )
 
 // Whatever a link can carry has a row, and no row tells of what it cannot: the hash whose every
@@ -43,7 +43,7 @@ func fill(t *testing.T, v reflect.Value) {
 		case reflect.Bool:
 			f.SetBool(true)
 		case reflect.Struct:
-			if link, ok := f.Addr().Interface().(*home.Link); ok { // its fields are private
+			if link, ok := f.Addr().Interface().(*demo.Link); ok { // its fields are private
 				h, _ := Parse("#names=x&sliders=none&changes=1&workers=1&takes=2s&fail=1")
 				*link = h.Home
 				continue

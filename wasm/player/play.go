@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -97,7 +98,7 @@ func (Tree) do(p *Player) {
 func (p *Player) startPlay() {
 	p.Tools.controls = playground.Model{}
 	if p.Hash.isFresh() {
-		p.Hash.Set, p.Hash.View = playground.WithObjects(p.Settings().model()).String(), scene.Workqueue
+		p.Hash.Set, p.Hash.View = settings.WithObjects(p.Settings()).String(), scene.Workqueue
 	}
 	p.beginPlay(false)
 }
@@ -166,7 +167,7 @@ func (p *Player) newPlay() (*Playhead, error) {
 	if p.Hash.Program != "" {
 		return p.openProgram(nil)
 	}
-	s, _ := ParseSettings(p.Hash.Set)
+	s, _ := settings.Parse(p.Hash.Set)
 	return newSandbox(p.Hash.Engine, s)
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course/teaching"
 	"github.com/informerscope/informerscope/internal/screen/editor"
 	"github.com/informerscope/informerscope/internal/screen/home"
+	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/progress"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
@@ -41,7 +42,7 @@ const Web = "web/"
 type Player struct {
 	Hash      Hash
 	Head      *Playhead   // nil on pages without a picture, and in live mode before the first answer
-	Live      *Live       // nil but in live mode
+	Live      *live.Live  // nil but in live mode
 	Home      *home.Model // nil on other pages
 	lastHome  *home.Model // kept on other pages
 	notice    tell.Saying // one message for the reader: what was seen, what to do

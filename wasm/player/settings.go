@@ -5,22 +5,21 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
 
-const maxWorkers = playground.MaxWorkers
-
 // PlaygroundHash returns the link to a new playground with client-go's queue and rate limiter.
 // A link that names no limiter gets per-key backoff alone, so this one names it.
-func PlaygroundHash() Hash { return Hash{Page: "play", Set: playground.ClientGoSettings().String()} }
+func PlaygroundHash() Hash { return Hash{Page: "play", Set: settings.ClientGo().String()} }
 
 // newSandbox returns a playground without a lesson or a goal.
-func newSandbox(engine string, s Settings) (*Playhead, error) {
+func newSandbox(engine string, s settings.Settings) (*Playhead, error) {
 	if engine == "" || engine == "workqueue" {
 		engine = sim.Newest()
 	}
-	session, err := playground.NewSession(engine, s.model())
+	session, err := playground.NewSession(engine, s)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +39,7 @@ type (
 	// future that is shown once more.
 	Settle struct {
 		Engine   string
-		Settings Settings
+		Settings settings.Settings
 	}
 	// Unsettle changes the playground with the one before its settings were changed: nothing that
 	// was done in either is lost.
@@ -53,7 +52,7 @@ func (m Settle) do(p *Player) {
 	if p.Head.Exercise != nil {
 		return // it begins with settings of its own
 	}
-	m.Settings = Settings(playground.FollowQueue(m.Settings.model(), p.Settings().model()))
+	m.Settings = settings.FollowQueue(m.Settings, p.Settings())
 	old := earlier{p.Head, p.Hash}
 	b := old.head.Session.Branch()
 	h, err := newSandbox(m.Engine, m.Settings)
@@ -117,16 +116,16 @@ func (m Fold) do(p *Player) {
 func (p *Player) Unsettles() bool { return p.Tools.earlier.head != nil }
 
 // Settings are those of the playground.
-func (p *Player) Settings() Settings {
-	s, _ := ParseSettings(p.Hash.Set)
+func (p *Player) Settings() settings.Settings {
+	s, _ := settings.Parse(p.Hash.Set)
 	return s
 }
 
 // Knobs are those of the step that is shown.
-func (p *Player) Knobs() Knobs {
+func (p *Player) Knobs() settings.Knobs {
 	b := p.Head.Session.Branch()
 	log := b.World.Log()
-	return Knobs(playground.KnobsOf(log[:min(max(b.Point(p.Head.Step).N, 0), len(log))]))
+	return settings.KnobsOf(log[:min(max(b.Point(p.Head.Step).N, 0), len(log))])
 }
 
 func rate(f float64) string { return strconv.FormatFloat(f, 'g', -1, 64) }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/screen/playground"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -81,7 +82,7 @@ func TestReplayPassesOverWhatMakesNoSense(t *testing.T) {
 func TestKnobsAreCommandsThatWorkersFollow(t *testing.T) {
 	pl := played(t, "", "", "auto on; set duration 3s; set failure 1; Add a; run t=2s")
 	b := pl.Session.Branch()
-	if k := playground.KnobsOf(b.World.Log()); k != (playground.Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
+	if k := settings.KnobsOf(b.World.Log()); k != (settings.Knobs{Auto: true, Takes: 3 * time.Second, Fails: 1}) {
 		t.Errorf("knobs %+v", k)
 	}
 	if line := b.Line.Head().Line("q", "p"); !strings.Contains(line, "a:W") {
@@ -98,7 +99,7 @@ func TestKnobsAreCommandsThatWorkersFollow(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if k := playground.KnobsOf(pl.Session.Branch().World.Log()); k.Fails != 0 || !k.Auto {
+	if k := settings.KnobsOf(pl.Session.Branch().World.Log()); k.Fails != 0 || !k.Auto {
 		t.Errorf("after undo of the rate: %+v", k)
 	}
 }

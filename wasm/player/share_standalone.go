@@ -11,6 +11,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/lesson/calls"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/scene"
@@ -47,7 +48,7 @@ func (p *Player) StandaloneOffer() (file, snippet, note string) {
 }
 
 // saveStandalone takes the answer to the request for the assets, and downloads the file.
-func (p *Player) saveStandalone(m Got) {
+func (p *Player) saveStandalone(m effect.Got) {
 	file, _, _ := p.StandaloneOffer()
 	if file == "" || !p.Share.Open {
 		return

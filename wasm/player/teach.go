@@ -4,6 +4,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/course/corepath"
 	"github.com/informerscope/informerscope/internal/screen/course/teaching"
 	"github.com/informerscope/informerscope/internal/screen/quiz"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -28,7 +29,7 @@ func (p *Player) wantNotes() {
 }
 
 // noted takes the notes of a language that were asked for.
-func (p *Player) noted(lang string, m Got) { p.notes.Receive(lang, m.Code, m.Body) }
+func (p *Player) noted(lang string, m effect.Got) { p.notes.Receive(lang, m.Code, m.Body) }
 
 // Taught are the stops of the page for teachers: those of a path, or the one lesson that is asked for.
 func (p *Player) Taught() []scenarios.Stop {

@@ -31,17 +31,17 @@ func run(m *Model, d time.Duration) {
 	}
 }
 
-func parse(query string) (l Link, problems string) {
+func parse(query string) (l demo.Link, problems string) {
 	values := map[string]string{}
 	all, _ := url.ParseQuery(query)
 	for name := range all {
 		values[name] = all.Get(name)
 	}
-	l = ParseLink(values, func(id, _, _, _ string) { problems += id })
+	l = demo.ParseLink(values, func(id, _, _, _ string) { problems += id })
 	return l, problems
 }
 
-func format(l Link) string {
+func format(l demo.Link) string {
 	var parts []string
 	l.Each(func(name, value string) {
 		if value != "" {
@@ -64,7 +64,7 @@ func TestLinksAreClampedAndReported(t *testing.T) {
 		{"fail=NaN&workers=3", "workers=3", "link.other"},
 		{"takes=long", "", "link.other"},
 		{"sliders=speed", "", "link.other"},
-		{"names=a/b/c", "", "front.link.names"},
+		{"names=a/b/c", "", "front.link.Names"},
 	} {
 		l, problem := parse(c.query)
 		if format(l) != c.want || problem != c.problem {
@@ -77,7 +77,7 @@ func TestLinksAreClampedAndReported(t *testing.T) {
 }
 
 func TestStopsAfterAMinuteWithoutInput(t *testing.T) {
-	m := New(Link{})
+	m := New(demo.Link{})
 	run(m, idleLimit/2)
 	m.KeepAwake()
 	run(m, 2*idleLimit)
@@ -95,7 +95,7 @@ func TestStopsAfterAMinuteWithoutInput(t *testing.T) {
 }
 
 func TestAnAnimatedStepEndsWhereAnInstantStepDoes(t *testing.T) {
-	instant, animated, hurried := New(Link{}), New(Link{}), New(Link{})
+	instant, animated, hurried := New(demo.Link{}), New(demo.Link{}), New(demo.Link{})
 	for range 20 {
 		instant.Update(Step{AtOnce: true})
 		animated.Update(Step{})
@@ -111,7 +111,7 @@ func TestAnAnimatedStepEndsWhereAnInstantStepDoes(t *testing.T) {
 }
 
 func TestReducedMotionAnswersAClickAndAStep(t *testing.T) {
-	m := New(Link{})
+	m := New(demo.Link{})
 	m.SetMotion(running.None)
 	before, start := m.Summary().changes, m.Now()
 	domtest.Click(t, "data-key", "db-2", figure(m))
@@ -125,7 +125,7 @@ func TestReducedMotionAnswersAClickAndAStep(t *testing.T) {
 }
 
 func TestTheSentenceStaysWhileItsLinkHasTheFocus(t *testing.T) {
-	m := New(Link{})
+	m := New(demo.Link{})
 	first := m.Narration(english)
 	why := domtest.Find("data-act", "why", figure(m))
 	why.Handler("focus")(dom.Event{})
@@ -138,7 +138,7 @@ func TestTheSentenceStaysWhileItsLinkHasTheFocus(t *testing.T) {
 }
 
 func TestEveryPodHasItsOwnButtonAtEverySize(t *testing.T) {
-	m := New(Link{})
+	m := New(demo.Link{})
 	for _, size := range demo.Sizes {
 		places := map[string]bool{}
 		for _, pod := range m.pods(envOf(m, size)).Children() {
@@ -163,7 +163,7 @@ func TestWhereabouts(t *testing.T) {
 }
 
 func TestOnlyOtherNamesRestartTheRun(t *testing.T) {
-	m := New(Link{})
+	m := New(demo.Link{})
 	run(m, time.Second)
 	l, _ := parse("workers=5")
 	m.Open(l)

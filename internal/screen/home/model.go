@@ -25,7 +25,7 @@ const (
 
 // Model is the state of the home page.
 type Model struct {
-	link   Link
+	link   demo.Link
 	demo   *demo.Demo
 	motion running.Motion
 	draft  draft
@@ -59,7 +59,7 @@ type (
 )
 
 // New returns the home page of a link, at its first frame.
-func New(l Link) *Model { return &Model{link: l, demo: l.simulate(), motion: running.Full} }
+func New(l demo.Link) *Model { return &Model{link: l, demo: l.Simulate(), motion: running.Full} }
 
 // Enter forgets where the pointer was, and how long it was idle, when the user left the page.
 func (m *Model) Enter() {
@@ -70,15 +70,15 @@ func (m *Model) Enter() {
 }
 
 // Open applies a link. Only other names restart the simulation.
-func (m *Model) Open(l Link) {
+func (m *Model) Open(l demo.Link) {
 	switch {
-	case l.names != m.link.names:
+	case l.Names != m.link.Names:
 		next := New(l)
 		next.paused = m.paused
 		next.SetMotion(m.motion)
 		*m = *next
-	case l.values != m.link.values:
-		m.demo.Set(l.settings())
+	case l.Values != m.link.Values:
+		m.demo.Set(l.Settings())
 	}
 	m.link = l
 }
@@ -145,9 +145,9 @@ func (m *Model) announce() {
 
 func (m *Model) slide(to Slide) {
 	settings := m.demo.Settings()
-	for _, s := range sliders {
-		if s.name == to.Name {
-			s.read(&settings, to.Value)
+	for _, s := range demo.Sliders {
+		if s.Name == to.Name {
+			s.Read(&settings, to.Value)
 		}
 	}
 	m.demo.Set(settings)

@@ -12,21 +12,21 @@ import (
 
 // draft is the embed that the user prepares in the Share dialog. It does not affect the running graph.
 type draft struct {
-	link    Link
+	link    demo.Link
 	typed   string // in the field for names
 	problem error  // of typed
 }
 
 // BeginShare starts a draft with the sliders' current values. It keeps the names and sliders of an earlier draft.
 func (m *Model) BeginShare() {
-	if m.draft.link == (Link{}) {
-		m.draft = draft{link: m.link, typed: strings.ReplaceAll(m.link.names, ",", ", ")}
+	if m.draft.link == (demo.Link{}) {
+		m.draft = draft{link: m.link, typed: strings.ReplaceAll(m.link.Names, ",", ", ")}
 	}
-	m.draft.link.setSettings(m.demo.Settings())
+	m.draft.link.SetSettings(m.demo.Settings())
 }
 
 // Shared returns the link of the draft.
-func (m *Model) Shared() Link { return m.draft.link }
+func (m *Model) Shared() demo.Link { return m.draft.link }
 
 // SharedPicture returns the draft's first frame as an SVG file, and its size.
 func (m *Model) SharedPicture(lang string, t Text, theme string) (svg string, w, h float64) {
@@ -47,11 +47,11 @@ func (m *Model) ShareFields(t Text) *dom.Node {
 	names.Attr("autocapitalize", "off").Aria("describedby", "share-names-note").Aria("invalid", d.problem != nil)
 	names.OnInput(dom.Typed(func(list string) dom.Msg {
 		d.typed = list
-		d.problem = d.link.setNames(list)
+		d.problem = d.link.SetNames(list)
 		return dom.Redraw{}
 	}))
 	choice := dom.Elem("fieldset").Body(dom.Elem("legend").Text(t("front.share.sliders")))
-	for i := range sliders {
+	for i := range demo.Sliders {
 		choice.Append(d.sliderField(i, t))
 	}
 	return dom.Div().Class("front-share").Body(
@@ -66,18 +66,18 @@ func (m *Model) ShareFields(t Text) *dom.Node {
 
 // sliderField sets a slider's initial value, and whether the embed shows the slider.
 func (d *draft) sliderField(i int, t Text) *dom.Node {
-	s := sliders[i]
-	shown := dom.Input().Type("checkbox").DataSet("act", "show-"+s.name).Attr("checked", !d.link.hidden[i])
-	shown.Aria("label", t("front.share.show", "name", t("front.slider."+s.name)))
+	s := demo.Sliders[i]
+	shown := dom.Input().Type("checkbox").DataSet("act", "show-"+s.Name).Attr("checked", !d.link.Hidden[i])
+	shown.Aria("label", t("front.share.show", "name", t("front.slider."+s.Name)))
 	shown.OnChange(func(dom.Event) dom.Msg {
-		d.link.hidden[i] = !d.link.hidden[i]
+		d.link.Hidden[i] = !d.link.Hidden[i]
 		return dom.Redraw{}
 	})
 	slide := dom.Typed(func(value string) dom.Msg {
-		settings := d.link.settings()
-		s.read(&settings, value)
-		d.link.setSettings(settings)
+		settings := d.link.Settings()
+		s.Read(&settings, value)
+		d.link.SetSettings(settings)
 		return dom.Redraw{}
 	})
-	return dom.Div().Body(shown, s.view(d.link.settings(), t, slide))
+	return dom.Div().Body(shown, sliderInput(s, d.link.Settings(), t, slide))
 }

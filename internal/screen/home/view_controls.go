@@ -8,10 +8,10 @@ import (
 
 // sliderRow lays the sliders over the graph if it has room for them.
 func (m *Model) sliderRow(env Env) *dom.Node {
-	inputs := dom.Each(sliders[:], func(i int) *dom.Node {
-		s := sliders[i]
-		slide := dom.Typed(func(value string) dom.Msg { return Slide{s.name, value} })
-		return s.view(m.demo.Settings(), env.Text, env.on(slide)).Hidden(m.link.hidden[i])
+	inputs := dom.Each(demo.Sliders[:], func(i int) *dom.Node {
+		s := demo.Sliders[i]
+		slide := dom.Typed(func(value string) dom.Msg { return Slide{s.Name, value} })
+		return sliderInput(s, m.demo.Settings(), env.Text, env.on(slide)).Hidden(m.link.Hidden[i])
 	})
 	server, reconcile := dom.Div().Body(inputs[0]), dom.Div().Body(inputs[1:]...)
 	row := dom.Div().Class("front-sliders").Body(server, reconcile)
@@ -23,11 +23,11 @@ func (m *Model) sliderRow(env Env) *dom.Node {
 	return row
 }
 
-func (s slider) view(settings demo.Settings, t Text, onInput dom.Handler) *dom.Node {
-	id := "front.slider." + s.name
-	value := t(id+".value", "value", s.number(settings))
-	input := dom.Input().Type("range").Name(s.name).Min(s.number(demo.Min)).Max(s.number(demo.Max)).Step(s.number(demo.Steps))
-	input.Value(s.number(settings)).Aria("valuetext", value).Title(t(id + ".about")).OnInput(onInput)
+func sliderInput(s demo.Slider, settings demo.Settings, t Text, onInput dom.Handler) *dom.Node {
+	id := "front.slider." + s.Name
+	value := t(id+".value", "value", s.Number(settings))
+	input := dom.Input().Type("range").Name(s.Name).Min(s.Number(demo.Min)).Max(s.Number(demo.Max)).Step(s.Number(demo.Steps))
+	input.Value(s.Number(settings)).Aria("valuetext", value).Title(t(id + ".about")).OnInput(onInput)
 	return dom.Label().Class("front-slider").Body(dom.Span().Text(t(id)), dom.B().Aria("hidden", true).Text(value), input)
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/state"
-	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -180,14 +179,7 @@ func (l *Live) look() follow.Look {
 func (l *Live) Following() bool { return l.following.replay != nil }
 
 // FollowedStep describes the step of a replay that is shown.
-type FollowedStep struct {
-	Change  int    // the change's number; 0 if there is no replay
-	Number  int    // the step's, from 1
-	Subject string // what the diagram emphasises
-	Plan    string // that shows the step in a small diagram
-	Events  []trace.Event
-	follow.Source
-}
+type FollowedStep = follow.FollowedStep
 
 // FollowedStep returns the zero value if there is no replay.
 func (l *Live) FollowedStep() FollowedStep {
@@ -196,7 +188,14 @@ func (l *Live) FollowedStep() FollowedStep {
 		return FollowedStep{}
 	}
 	step := f.replay.Steps[f.step]
-	return FollowedStep{f.replay.Change.Number, f.step + 1, step.Subject, f.replay.Plan(f.step), step.Events, follow.Source{Replay: f.replay, Index: f.step}}
+	return FollowedStep{
+		Change:  f.replay.Change.Number,
+		Number:  f.step + 1,
+		Subject: step.Subject,
+		Plan:    f.replay.Plan(f.step),
+		Events:  step.Events,
+		Source:  follow.Source{Replay: f.replay, Index: f.step},
+	}
 }
 
 // Transport is the state of the buttons below the diagram.

@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -201,7 +202,7 @@ func (s *session) churn(d time.Duration) {
 		s.event("ADDED", pod)
 		s.event("DELETED", pod)
 		if s.at = s.at.Add(20 * time.Millisecond); i%50 == 0 {
-			s.send(Rang{TickTimer})
+			s.send(effect.Rang{Name: TickTimer})
 		}
 	}
 }
@@ -290,7 +291,7 @@ func (s *session) saved() (page, frames string) {
 		frames += wordsOf(frame)
 	}
 	s.send(Encoded{Job: encode.Job})
-	_, page, _ = strings.Cut(s.others[0].(Download).Text, "<title>")
+	_, page, _ = strings.Cut(s.others[0].(effect.Download).Text, "<title>")
 	return page[:strings.LastIndex(page, "<script>")], frames
 }
 

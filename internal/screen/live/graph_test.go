@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/diagram/running"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -94,7 +95,7 @@ func TestTheWatchIsCutWhileTheServerOrTheClusterIsUnreachable(t *testing.T) {
 	const stale = `,"feeds":[{"resource":"pods","state":"stale","trouble":"UpstreamUnreachable"}]`
 	s := (&session{}).connect(t, Link{})
 	healthy := s.GraphKey()
-	for _, response := range []Got{{Reason: "refused"}, {Code: 200, Body: []byte(serverInfo + stale + "}")}} {
+	for _, response := range []effect.Got{{Reason: "refused"}, {Code: 200, Body: []byte(serverInfo + stale + "}")}} {
 		response.Run, response.What = s.life, "info"
 		s.send(response)
 		if !s.graphView(usualW, usualH).Cut || s.GraphKey() == healthy {
@@ -104,7 +105,7 @@ func TestTheWatchIsCutWhileTheServerOrTheClusterIsUnreachable(t *testing.T) {
 			t.Errorf("code %d: the footer says %q", response.Code, got)
 		}
 		if response.Code == 0 {
-			s.send(Rang{RetryTimer})
+			s.send(effect.Rang{Name: RetryTimer})
 		} else {
 			s.event("ADDED", object{name: "a"}) // before the next poll
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/informerscope/informerscope/internal/live/activity"
 	"github.com/informerscope/informerscope/internal/screen/live/history"
 	"github.com/informerscope/informerscope/internal/screen/live/liveindex"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/model"
 	"github.com/informerscope/informerscope/wasm/tell"
@@ -58,7 +59,7 @@ type Live struct {
 	Link Link
 
 	env     Env
-	effects []Effect
+	effects []effect.Effect
 	quiet   bool // the current message has changed nothing that is shown
 	sizer   pipeline.Sizer
 
@@ -122,11 +123,11 @@ type Live struct {
 	voice       tell.Voice
 
 	scope      serverScope
-	afterCount Effect // the request that waits for a count
-	loading    int    // the result of the last count
-	skipping   bool   // see Skip
-	isBehind   bool   // the last advance stopped at maxActions
-	swept      uint64 // the last event before history was dropped
+	afterCount effect.Effect // the request that waits for a count
+	loading    int           // the result of the last count
+	skipping   bool          // see Skip
+	isBehind   bool          // the last advance stopped at maxActions
+	swept      uint64        // the last event before history was dropped
 	object     inspected
 	indexes    liveindex.Tracker
 }
@@ -179,7 +180,7 @@ func (Close) apply(l *Live) {
 // end cancels what is under way in the World.
 func (l *Live) end() {
 	if l.run != 0 {
-		l.emit(Cancel{Run: l.run})
+		l.emit(effect.Cancel{Run: l.run})
 	}
 }
 
@@ -237,7 +238,7 @@ func (l *Live) start(how string, count int) {
 	l.tickIn(tickMoving)
 	listed := slices.ContainsFunc(l.Info.Resources, func(r Resource) bool { return r.Group == "" && r.Resource == "namespaces" })
 	if listed && len(l.scope.Namespaces) == 0 && (l.Res.Namespace == "" || len(l.Namespaces) <= 1) { // else the server refuses it
-		l.emit(Get{Run: l.run, What: "namespaces", URL: "api/v1/namespaces"})
+		l.emit(effect.Get{Run: l.run, What: "namespaces", URL: "api/v1/namespaces"})
 	}
 }
 
@@ -297,7 +298,7 @@ func (m Choose) apply(l *Live) {
 	r.Namespace = m.Namespace
 	if r.String() != l.Res.String() && l.Find != "" { // what was looked for is not among these
 		l.Find = ""
-		l.emit(Clear{"find"})
+		l.emit(effect.Clear{Act: "find"})
 	}
 	if r.String() != l.Res.String() { // an index belongs to the informer of one resource
 		l.setIndexes("")
@@ -321,7 +322,7 @@ func (l *Live) unspace() {
 	}
 	l.say(tell.Message("live.noNamespace", "res", l.Res.Name, "ns", ns), false)
 	l.Res.Namespace, l.Link.Namespace, l.droppedNamespace = "", "", ns
-	l.emit(Clear{"namespace"}) // what was typed stays in a field until it is taken out
+	l.emit(effect.Clear{Act: "namespace"}) // what was typed stays in a field until it is taken out
 }
 
 // ClusterWide reports whether a resource belongs to no namespace, as the server says.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 func TestAClusterWideResourceHasNoNamespace(t *testing.T) {
@@ -29,7 +30,7 @@ func TestSamplesCountKeysThatAreForgotten(t *testing.T) {
 			s.event("DELETED", object{name: fmt.Sprint("q", i-20)})
 		}
 		s.at = s.at.Add(time.Second)
-		s.send(Rang{TickTimer})
+		s.send(effect.Rang{Name: TickTimer})
 		for _, e := range s.world.Recorder().Since(seen + 1) {
 			seen = e.Seq
 			switch e.Op {

@@ -1,26 +1,30 @@
 package live
 
-// Msg is something that has happened: a response, a timer or an action of the user.
+import "github.com/informerscope/informerscope/internal/ui/effect"
+
+// Msg is a message that only this view handles: an event of a watch, or an action of the user.
 type Msg interface{ apply(*Live) }
 
-// Update handles a message and returns what the host must do, in order. If quiet is true, nothing that is
-// shown has changed.
-func (l *Live) Update(m Msg) (effects []Effect, quiet bool) {
+// Update handles a [Msg] or a message of package effect, and returns what the host must do, in order.
+// If quiet is true, nothing that is shown has changed.
+func (l *Live) Update(m any) (effects []effect.Effect, quiet bool) {
 	l.effects, l.quiet = nil, false
-	m.apply(l)
+	switch m := m.(type) {
+	case Msg:
+		m.apply(l)
+	case effect.Got:
+		l.got(m)
+	case effect.Rang:
+		l.rang(m)
+	case effect.Hidden:
+		l.hidden(m)
+	default:
+		l.quiet = true
+	}
 	return l.effects, l.quiet
 }
 
 type (
-	// Got is what the server answered to Get; code 0 is no answer, and then reason says why.
-	Got struct {
-		Run    int
-		Gen    uint32
-		What   string
-		Code   int
-		Body   []byte
-		Reason string
-	}
 	// WatchOpened, WatchFrame and WatchClosed are what comes of Watch.
 	WatchOpened struct {
 		Run int
@@ -36,8 +40,6 @@ type (
 		Gen    uint32
 		Reason string // "closed", "refused" or another
 	}
-	// Hidden says that nobody sees the page, or somebody does again.
-	Hidden struct{ On bool }
 	// Choose takes another resource or namespace; Knob sets "workers", "duration" (s) or
 	// "failure" (a share); Find is what the table is searched for.
 	Choose struct{ Resource, Namespace string }
@@ -48,8 +50,6 @@ type (
 	Find struct{ Text string }
 	// Select sets the label selector. An empty selector matches every object.
 	Select struct{ Selector string }
-	// Rang says that a [Timer] has run out.
-	Rang struct{ Name string }
 	// Inspect says that Link.Token has changed.
 	Inspect struct{}
 

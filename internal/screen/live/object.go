@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -66,10 +67,10 @@ func (l *Live) getObject(what, key string) {
 	if namespace, rest, ok := strings.Cut(key, "/"); ok {
 		resource.Namespace, name = url.PathEscape(namespace), rest
 	}
-	l.emit(Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
+	l.emit(effect.Get{Run: l.run, What: what, URL: resource.Path() + "/" + url.PathEscape(name)})
 }
 
-func (o *inspected) fetched(m Got) {
+func (o *inspected) fetched(m effect.Got) {
 	var object struct {
 		Metadata struct {
 			ResourceVersion string `json:"resourceVersion"`

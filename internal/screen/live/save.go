@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/informerscope/informerscope/internal/screen/live/follow"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/internal/ui/standalone"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -56,11 +57,11 @@ func (l *Live) fileLook() follow.Look {
 func (SaveHTML) apply(l *Live) {
 	if l.Following() {
 		l.saving.doc = l.following.replay.Doc(l.fileLook())
-		l.emit(Get{Run: l.life, What: assetsWhat, URL: l.env.Web + standalone.AssetsFile})
+		l.emit(effect.Get{Run: l.life, What: assetsWhat, URL: l.env.Web + standalone.AssetsFile})
 	}
 }
 
-func (l *Live) saveHTML(m Got) {
+func (l *Live) saveHTML(m effect.Got) {
 	const file = fileStem + ".html"
 	doc := l.saving.doc
 	if doc == nil {
@@ -74,7 +75,7 @@ func (l *Live) saveHTML(m Got) {
 	case err != nil:
 		l.saving.result = tell.Message("standalone.failed", "file", file, "why", err.Error())
 	default:
-		l.emit(Download{file, "text/html", doc.HTML(assets)})
+		l.emit(effect.Download{File: file, Mime: "text/html", Text: doc.HTML(assets)})
 		l.saving.result = tell.Message("share.saved", "file", file)
 	}
 }

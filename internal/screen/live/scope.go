@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -103,7 +104,7 @@ func (m Select) apply(l *Live) {
 }
 
 // load sends a request that returns every object, once a count has shown that they fit.
-func (l *Live) load(gen uint32, request Effect) {
+func (l *Live) load(gen uint32, request effect.Effect) {
 	l.indexes.Relist()
 	if l.line.Head().FIFO.Synced {
 		l.log.Relisted(time.Duration(l.clock()))
@@ -113,16 +114,16 @@ func (l *Live) load(gen uint32, request Effect) {
 		return
 	}
 	l.afterCount = request
-	l.emit(Get{Run: l.run, Gen: gen, What: "count", URL: l.scoped(l.Res.Path(), "count")})
+	l.emit(effect.Get{Run: l.run, Gen: gen, What: "count", URL: l.scoped(l.Res.Path(), "count")})
 }
 
-func (l *Live) counted(m Got) {
+func (l *Live) counted(m effect.Got) {
 	request := l.afterCount
 	if request == nil {
 		return
 	}
 	l.afterCount = nil
-	_, streams := request.(Watch)
+	_, streams := request.(effect.Watch)
 	if m.Code != 200 {
 		l.countFailed(m, streams)
 		return
@@ -148,7 +149,7 @@ func (l *Live) counted(m Got) {
 
 // countFailed passes the error to the reflector, which retries. If all namespaces are forbidden,
 // it tries the one that the server suggests instead.
-func (l *Live) countFailed(m Got, streams bool) {
+func (l *Live) countFailed(m effect.Got, streams bool) {
 	cause := feed.Cause(m.Body)
 	fallback := cmp.Or(l.scope.Start.Namespace, cmp.Or(l.scope.Namespaces...))
 	switch {

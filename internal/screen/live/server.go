@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -49,9 +50,9 @@ func (r Resource) String() string {
 	return feed.Resource{Group: r.Group, Version: r.Version, Name: r.Resource}.String()
 }
 
-func (l *Live) hello() { l.emit(Get{Run: l.life, What: "info", URL: "informerscope/v1/info"}) }
+func (l *Live) hello() { l.emit(effect.Get{Run: l.life, What: "info", URL: "informerscope/v1/info"}) }
 
-func (m Got) apply(l *Live) {
+func (l *Live) got(m effect.Got) {
 	l.quiet = true
 	switch {
 	case m.What == "info" && m.Run == l.life:
@@ -87,7 +88,7 @@ func (m Got) apply(l *Live) {
 }
 
 // greeted takes what the server says of itself, or that it does not.
-func (l *Live) greeted(m Got) {
+func (l *Live) greeted(m effect.Got) {
 	var info Info // both start empty, so that omitted fields are reset
 	var scope serverScope
 	switch {
@@ -185,7 +186,7 @@ func (l *Live) askAgain(d time.Duration) {
 }
 
 // spaces fills the picker; an account that may not list them types one instead.
-func (l *Live) spaces(m Got) {
+func (l *Live) spaces(m effect.Got) {
 	items, _, err := feed.DecodeList(m.Body)
 	if m.Code != 200 || err != nil {
 		return
@@ -205,9 +206,9 @@ func (l *Live) pump() {
 		}
 		switch e.Kind {
 		case "cancel":
-			l.emit(Cancel{l.run, e.Gen})
+			l.emit(effect.Cancel{Run: l.run, Gen: e.Gen})
 		case "list":
-			l.load(e.Gen, Get{Run: l.run, Gen: e.Gen, What: "list", URL: l.scoped(l.Res.ListURL(e.RV), "summary")})
+			l.load(e.Gen, effect.Get{Run: l.run, Gen: e.Gen, What: "list", URL: l.scoped(l.Res.ListURL(e.RV), "summary")})
 		case "watch":
 			l.seen, l.initial = 0, e.Initial
 			if watch := l.watch(e.Gen, l.scoped(l.Res.WatchURL(e.RV, e.Initial), "summary")); e.Initial {
@@ -220,9 +221,9 @@ func (l *Live) pump() {
 }
 
 // watch returns the request for a watch, over the transport that works.
-func (l *Live) watch(gen uint32, url string) Watch {
+func (l *Live) watch(gen uint32, url string) effect.Watch {
 	l.watched = url
-	return Watch{Run: l.run, Gen: gen, URL: url, Initial: l.initial, Chunked: l.chunked}
+	return effect.Watch{Run: l.run, Gen: gen, URL: url, Initial: l.initial, Chunked: l.chunked}
 }
 
 // patience is how long a list that streams may bring no object before its end.
@@ -321,7 +322,7 @@ func (m WatchClosed) apply(l *Live) {
 	// A browser does not tell a refusal from silence, so the list is asked for: its answer has the
 	// reason.
 	if m.Reason == "refused" {
-		l.emit(Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
+		l.emit(effect.Get{Run: l.run, Gen: m.Gen, What: "probe", URL: l.scoped(l.Res.ProbeURL(), "count")})
 		return
 	}
 	l.streaming = time.Time{}
@@ -336,7 +337,7 @@ func (m WatchClosed) apply(l *Live) {
 }
 
 // probed answers a watch that did not open.
-func (l *Live) probed(m Got) feed.Answer {
+func (l *Live) probed(m effect.Got) feed.Answer {
 	a := feed.Refused(m.Gen, m.Code, m.Body)
 	switch {
 	case m.Code == 0:
@@ -349,7 +350,7 @@ func (l *Live) probed(m Got) feed.Answer {
 	return a
 }
 
-func (l *Live) listed(m Got) (a feed.Answer) {
+func (l *Live) listed(m effect.Got) (a feed.Answer) {
 	var err error
 	if m.Code == 200 && l.hasViews() {
 		a, err = feed.ListedSummaries(m.Gen, m.Body)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -41,10 +42,10 @@ type session struct {
 	responses   map[string]string // to other requests, by what they are for
 	objects     []object
 	rv, runs    int
-	watch       Watch
+	watch       effect.Watch
 	requests    []string
 	notice      tell.Saying
-	others      []Effect
+	others      []effect.Effect
 }
 
 func (s *session) teller() tell.Teller {
@@ -76,28 +77,28 @@ func (s *session) connect(tb testing.TB, link Link) *session {
 	return s
 }
 
-func (s *session) send(m Msg) {
+func (s *session) send(m any) {
 	if !s.clockStands {
 		s.at = s.at.Add(time.Microsecond)
 	}
 	effects, _ := s.Update(m)
 	for _, e := range effects {
 		switch e := e.(type) {
-		case Get:
+		case effect.Get:
 			s.requests = append(s.requests, e.URL)
-			s.send(Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: 200, Body: []byte(s.respond(e))})
-		case Watch:
+			s.send(effect.Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: 200, Body: []byte(s.respond(e))})
+		case effect.Watch:
 			s.open(e)
 		case Notice:
 			s.notice = e.Text
-		case Timer, Cancel:
+		case effect.Timer, effect.Cancel:
 		default:
 			s.others = append(s.others, e)
 		}
 	}
 }
 
-func (s *session) respond(get Get) string {
+func (s *session) respond(get effect.Get) string {
 	switch get.What {
 	case "info":
 		return serverInfo + s.info + "}"
@@ -113,7 +114,7 @@ func (s *session) respond(get Get) string {
 	return s.responses[get.What]
 }
 
-func (s *session) open(w Watch) {
+func (s *session) open(w effect.Watch) {
 	s.requests, s.watch = append(s.requests, w.URL), w
 	s.send(WatchOpened{w.Run, w.Gen})
 	if !w.Initial || s.holdsList {
@@ -157,7 +158,7 @@ func (s *session) event(kind string, o object, details ...string) {
 func (s *session) elapse(d time.Duration) {
 	for range d / tickMoving {
 		s.at = s.at.Add(tickMoving)
-		s.send(Rang{TickTimer})
+		s.send(effect.Rang{Name: TickTimer})
 	}
 }
 

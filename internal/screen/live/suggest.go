@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/tell"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -125,10 +126,10 @@ func (m Act) apply(l *Live) {
 	if l.Res.Namespace != "" {
 		request += "?namespace=" + url.QueryEscape(l.Res.Namespace)
 	}
-	l.emit(Get{Run: l.life, What: actionWhat, URL: request})
+	l.emit(effect.Get{Run: l.life, What: actionWhat, URL: request})
 }
 
-func (l *Live) actedOn(m Got) {
+func (l *Live) actedOn(m effect.Got) {
 	var result struct {
 		Command string `json:"command"`
 	}

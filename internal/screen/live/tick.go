@@ -3,11 +3,13 @@ package live
 import (
 	"slices"
 	"time"
+
+	"github.com/informerscope/informerscope/internal/ui/effect"
 )
 
 // Time in live mode: ticks, what they fold and note, and when nothing moves.
 
-func (m Hidden) apply(l *Live) {
+func (l *Live) hidden(m effect.Hidden) {
 	l.untimer(TickTimer)
 	l.untimer(RetryTimer)
 	l.tick = time.Time{}
@@ -17,7 +19,7 @@ func (m Hidden) apply(l *Live) {
 	}
 }
 
-func (m Rang) apply(l *Live) {
+func (l *Live) rang(m effect.Rang) {
 	switch m.Name {
 	case RetryTimer:
 		l.quiet = true

@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
 	"github.com/informerscope/informerscope/internal/diagram/pipeline"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/ui/dom"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -29,9 +30,9 @@ type stage struct {
 	isPhone            bool
 }
 
-func newStage(t *testing.T, settings Settings, commands ...string) *stage {
+func newStage(t *testing.T, set settings.Settings, commands ...string) *stage {
 	t.Helper()
-	session, err := NewSession(sim.Newest(), settings)
+	session, err := NewSession(sim.Newest(), set)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +43,7 @@ func newStage(t *testing.T, settings Settings, commands ...string) *stage {
 
 func fresh(t *testing.T, commands ...string) *stage {
 	t.Helper()
-	return newStage(t, WithObjects(ClientGoSettings()), commands...)
+	return newStage(t, settings.WithObjects(settings.ClientGo()), commands...)
 }
 
 func (s *stage) run(commands ...string) {
@@ -209,7 +210,7 @@ func TestEveryButtonOfTheSimulatorIsReachable(t *testing.T) {
 func TestTheSimulatorAcceptsEveryOfferedAction(t *testing.T) {
 	for seed := range uint64(6) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		s := newStage(t, WithObjects(Settings{}).With("queue", sim.Queues()[seed%2]))
+		s := newStage(t, settings.WithObjects(settings.Settings{}).With("queue", sim.Queues()[seed%2]))
 		for range 40 {
 			commands := reachable(s.controls())
 			for _, c := range commands {

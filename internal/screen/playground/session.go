@@ -2,18 +2,18 @@ package playground
 
 import (
 	"strings"
-	"time"
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/core/state"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/route/playlink"
 	"github.com/informerscope/informerscope/wasm/model"
 )
 
 // NewSession starts a playground with an API server, an informer that has listed, and workers that wait
 // for commands.
-func NewSession(engine string, s Settings) (*model.Session, error) {
-	l, err := s.lesson(engine)
+func NewSession(engine string, s settings.Settings) (*model.Session, error) {
+	l, err := settings.Lesson(s, engine)
 	if err != nil {
 		return nil, err
 	}
@@ -83,28 +83,4 @@ func Replay(s *model.Session, steps [][]sim.Timed) (passed []string) {
 		}
 	}
 	return passed
-}
-
-// Knobs are how the workers act by themselves. They are commands of the session like any
-// other: they can be undone, and other futures can have others.
-type Knobs struct {
-	Auto  bool
-	Takes time.Duration
-	Fails float64
-}
-
-// KnobsOf reads the knobs off the commands so far.
-func KnobsOf(log []sim.Timed) Knobs {
-	k := Knobs{Takes: time.Second} // as sim.New has it
-	for _, t := range log {
-		switch {
-		case t.Verb == "auto":
-			k.Auto = t.Text == "on"
-		case t.Verb == "set" && t.Text == "duration":
-			k.Takes = t.After
-		case t.Verb == "set" && t.Text == "failure":
-			k.Fails = t.Value
-		}
-	}
-	return k
 }

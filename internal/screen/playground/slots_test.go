@@ -10,6 +10,7 @@ import (
 	"github.com/informerscope/informerscope/internal/diagram/flow"
 	"github.com/informerscope/informerscope/internal/diagram/layout"
 	"github.com/informerscope/informerscope/internal/diagram/loop"
+	"github.com/informerscope/informerscope/internal/screen/playground/settings"
 	"github.com/informerscope/informerscope/internal/screen/stage/loopplay"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -60,9 +61,9 @@ func TestButtonsCoverNothingInThePipeline(t *testing.T) {
 	}
 	for name, s := range map[string]*stage{
 		"fresh": fresh(t),
-		"empty": newStage(t, Settings{}),
+		"empty": newStage(t, settings.Settings{}),
 		"busy":  fresh(t, "update web", "run until idle", "W1 Get", "Add web", "AddAfter db 5s", "W2 Get", "partition"),
-		"long":  newStage(t, Settings{}.Workers("4"), append(many, "run until idle", "W1 Get", "W2 Get", "W3 Get", "W3 fail")...),
+		"long":  newStage(t, settings.Settings{}.Workers("4"), append(many, "run until idle", "W1 Get", "W2 Get", "W3 Get", "W3 fail")...),
 	} {
 		for _, s.plan = range scene.Plans {
 			for _, s.lang = range []string{"en", "zh"} {

@@ -4,6 +4,8 @@ package requests
 import (
 	"time"
 
+	"github.com/informerscope/informerscope/internal/screen/live"
+	"github.com/informerscope/informerscope/internal/ui/effect"
 	"github.com/informerscope/informerscope/wasm/feed"
 	"github.com/informerscope/informerscope/wasm/player"
 )
@@ -40,7 +42,7 @@ func (s *Set) Carry(e player.Effect, server feed.Transport, say func(player.Msg)
 	case player.Get:
 		cancel := server.Get(e.URL, func(code int, body []byte, reason string) {
 			s.remove(id{e.Run, e.Gen})
-			say(player.Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: code, Body: body, Reason: reason})
+			say(effect.Got{Run: e.Run, Gen: e.Gen, What: e.What, Code: code, Body: body, Reason: reason})
 		})
 		if e.Gen != 0 {
 			s.add(id{e.Run, e.Gen}, &request{cancel: cancel})
@@ -64,17 +66,17 @@ func (s *Set) watch(e player.Watch, server feed.Transport, say func(player.Msg))
 	}
 	closed := func(reason string) {
 		s.remove(id{e.Run, e.Gen})
-		say(player.WatchClosed{Run: e.Run, Gen: e.Gen, Reason: reason})
+		say(live.WatchClosed{Run: e.Run, Gen: e.Gen, Reason: reason})
 	}
 	opened := func() {
 		r.closed = closed
 		if s.hidden {
 			r.suspendLater()
 		}
-		say(player.WatchOpened{Run: e.Run, Gen: e.Gen})
+		say(live.WatchOpened{Run: e.Run, Gen: e.Gen})
 	}
 	s.add(id{e.Run, e.Gen}, r)
-	r.cancel = start(e.URL, opened, func(frame []byte) { say(player.WatchFrame{Run: e.Run, Gen: e.Gen, Frame: frame}) }, closed)
+	r.cancel = start(e.URL, opened, func(frame []byte) { say(live.WatchFrame{Run: e.Run, Gen: e.Gen, Frame: frame}) }, closed)
 }
 
 // Attend connects to the class, and returns the function that sends to it. The connection stays open in

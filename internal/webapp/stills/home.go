@@ -75,7 +75,7 @@ func homeEnv(size demo.Size, lang string) home.Env {
 
 // recordHome runs the app's own model and view for some time.
 func recordHome(env home.Env, motion running.Motion, ms int) homePreview {
-	m := home.New(home.Link{})
+	m := home.New(demo.Link{})
 	m.SetMotion(motion)
 	env.Still = motion == running.None
 	embed := env

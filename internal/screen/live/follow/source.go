@@ -38,6 +38,16 @@ func (r *Replay) actionsOf(step Step) actions {
 	return actions{before, walk.InSourceOrder(before, slices.Collect(r.rec.Range(first, last)))}
 }
 
+// FollowedStep describes the step of a replay that is shown.
+type FollowedStep struct {
+	Change  int    // the change's number; 0 if there is no replay
+	Number  int    // the step's, from 1
+	Subject string // what the diagram emphasises
+	Plan    string // that shows the step in a small diagram
+	Events  []trace.Event
+	Source
+}
+
 // Source gives access to client-go's lines for one step of a replay.
 type Source struct {
 	Replay *Replay

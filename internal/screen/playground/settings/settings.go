@@ -1,4 +1,5 @@
-package playground
+// Package settings has the settings of the playground, and their form in a link.
+package settings
 
 import (
 	"errors"
@@ -72,8 +73,8 @@ func (s Settings) Header() string {
 	return b.String()
 }
 
-// lesson is a scenario with these settings and nothing else.
-func (s Settings) lesson(engine string) (*scenarios.Lesson, error) {
+// Lesson returns a scenario with these settings and nothing else.
+func Lesson(s Settings, engine string) (*scenarios.Lesson, error) {
 	l, err := scenarios.Parse("", "id: playground\nengines: "+engine+"\n"+s.Header()+"\nrun until idle\n")
 	if at := (*scenarios.Error)(nil); errors.As(err, &at) {
 		err = errors.New(at.Text) // its line is none of the reader's
@@ -83,7 +84,7 @@ func (s Settings) lesson(engine string) (*scenarios.Lesson, error) {
 
 // Check returns why an engine cannot run with s, or nil.
 func Check(s Settings, engine string) error {
-	_, err := s.lesson(engine)
+	_, err := Lesson(s, engine)
 	return err
 }
 
@@ -130,9 +131,9 @@ func (l Limiter) value() string {
 	return text
 }
 
-// ParseSettings reads what String prints: "workers:3,limiter:bucket,index:off", or where a value has
+// Parse reads what String prints: "workers:3,limiter:bucket,index:off", or where a value has
 // a comma in it "handlers:h1 h2=observe,resync=5m;pages:2;".
-func ParseSettings(text string) (s Settings, ok bool) {
+func Parse(text string) (s Settings, ok bool) {
 	between := ","
 	if text == "" {
 		return s, true
@@ -169,7 +170,7 @@ func ParseSettings(text string) (s Settings, ok bool) {
 			s = s.With(name, value)
 		}
 	}
-	if _, err := s.lesson(sim.Newest()); err != nil {
+	if _, err := Lesson(s, sim.Newest()); err != nil {
 		return Settings{}, false
 	}
 	return s, true
@@ -243,8 +244,8 @@ func (s Settings) Limiter(name string) Settings {
 // defaultLimiters names, for each queue, the rate limiter that its library uses by default.
 var defaultLimiters = map[string]string{sim.ClientGoQueue: "bucket", sim.PriorityQueue: "exponential"}
 
-// ClientGoSettings returns the settings with client-go's queue and rate limiter.
-func ClientGoSettings() Settings { return Settings{}.Limiter(defaultLimiters[sim.ClientGoQueue]) }
+// ClientGo returns the settings with client-go's queue and rate limiter.
+func ClientGo() Settings { return Settings{}.Limiter(defaultLimiters[sim.ClientGoQueue]) }
 
 // FollowQueue gives s the default limiter of its queue, unless the user has chosen a limiter
 // now or in the previous settings.
@@ -273,7 +274,7 @@ func (s Settings) Limits() Limiter {
 			return l
 		}
 	}
-	l, err := s.lesson(sim.Newest())
+	l, err := Lesson(s, sim.Newest())
 	if err != nil {
 		return limiters[0]
 	}
