@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"github.com/informerscope/informerscope/wasm/film"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
 )
@@ -67,45 +67,8 @@ func runeColumns(r rune) int {
 // Wrap breaks s into lines of at most most columns: at blanks, and between the characters of
 // scripts that have none.
 func Wrap(s string, most int) []string {
-	var lines []string
-	line, room := "", most
-	for _, piece := range pieces(s) {
-		w := Columns(piece)
-		if w > room && line != "" && !strings.Contains(film.Closers, firstRune(piece)) {
-			lines = append(lines, strings.TrimRight(line, " "))
-			line, room, piece = "", most, strings.TrimLeft(piece, " ")
-			w = Columns(piece)
-		}
-		line += piece
-		room -= w
-	}
-	return append(lines, strings.TrimRight(line, " "))
-}
-
-func firstRune(s string) string {
-	for _, r := range s {
-		return string(r)
-	}
-	return ""
-}
-
-// pieces are what a line may be broken between: words with the blank before them, and single
-// wide characters.
-func pieces(s string) []string {
-	var out []string
-	start, escape := 0, false
-	for i, r := range s {
-		switch {
-		case r == '\x1b':
-			escape = true
-		case escape:
-			escape = r != 'm'
-		case i > start && (r == ' ' || runeColumns(r) == 2):
-			out = append(out, s[start:i])
-			start = i
-		}
-	}
-	return append(out, s[start:])
+	fits := func(line string) bool { return Columns(line) <= most }
+	return linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits, Hang: true}.Lines(s)
 }
 
 // Invariant returns the web app's description of an invariant, given the text that traces store.

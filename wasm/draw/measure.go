@@ -6,6 +6,8 @@ import (
 	"math"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/informerscope/informerscope/internal/linebreak"
 )
 
 // Text is measured with a table of advances, not with a font: browser and native place
@@ -48,12 +50,6 @@ func loadAdvances(data []byte) *advances {
 
 const other = 0.55 // em, of a character the table does not know
 
-// wide reports whether r takes a full em: CJK, kana, hangul and full-width forms.
-func wide(r rune) bool {
-	return r >= 0x2E80 && r <= 0x9FFF || r >= 0xAC00 && r <= 0xD7AF || r >= 0xF900 && r <= 0xFAFF ||
-		r >= 0xFE30 && r <= 0xFE4F || r >= 0xFF00 && r <= 0xFF60 || r >= 0x20000 && r <= 0x2FFFF
-}
-
 // TextWidth returns the width of s in px at size px.
 func TextWidth(s string, size float64, bold, mono bool) float64 {
 	table := &adv.regular
@@ -68,7 +64,7 @@ func TextWidth(s string, size float64, bold, mono bool) float64 {
 		switch {
 		case r < 128:
 			em += table[r]
-		case wide(r):
+		case linebreak.IsWide(r):
 			em++
 		case mono:
 			em += 0.6
@@ -150,7 +146,7 @@ func Leading(s string, width, size float64) string {
 		}
 		last, n := utf8.DecodeLastRuneInString(head)
 		at := len(head) - n
-		if !wide(last) {
+		if !linebreak.IsWide(last) {
 			at = strings.LastIndexByte(head, ' ')
 		}
 		if at <= 0 {
@@ -209,21 +205,20 @@ func fit(runs []Run, size, width, smallest float64) ([]Run, float64) {
 // at most first px wide, the others width. What is left over stays in the last one.
 func Wrap(s string, first, width, size float64, bold bool, most int) (lines []string) {
 	room := first
-	for len(lines) < most-1 && TextWidth(s, size, bold, false) > room {
-		cut, before := 0, ' '
-		for i, r := range s {
-			if i > 0 && (r == ' ' || wide(r) || wide(before)) && !strings.ContainsRune("，。、：；！？）”", r) {
-				if TextWidth(strings.TrimRight(s[:i], " "), size, bold, false) > room {
-					break
-				}
-				cut = i
-			}
-			before = r
+	fits := func(line string) bool { return TextWidth(line, size, bold, false) <= room }
+	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits}
+	for len(lines) < most-1 && !fits(s) {
+		line, rest := breaker.Cut(s)
+		switch {
+		case fits(line):
+			lines = append(lines, line)
+			s = rest
+		case room == width: // one word is wider than a line
+			return append(lines, s)
+		default: // the word may fit in the second line
+			lines = append(lines, "")
+			s = strings.TrimLeft(s, " ")
 		}
-		if cut == 0 && room == width {
-			break // one word is wider than a line
-		}
-		lines, s = append(lines, strings.TrimRight(s[:cut], " ")), strings.TrimLeft(s[cut:], " ")
 		room = width
 	}
 	return append(lines, s)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/internal/ui/keycolour"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/model"
@@ -48,8 +49,9 @@ func runsText(runs []draw.Run) string {
 	return b.String()
 }
 
-// cutRuns splits runs after n bytes of text. It modifies runs.
+// cutRuns splits runs after n bytes of text.
 func cutRuns(runs []draw.Run, n int) (head, rest []draw.Run) {
+	runs = slices.Clone(runs)
 	for n > 0 {
 		r := runs[0]
 		if len(r.Text) > n {
@@ -64,20 +66,26 @@ func cutRuns(runs []draw.Run, n int) (head, rest []draw.Run) {
 
 // wrapRuns is Wrap for styled text. It returns at least one line.
 func wrapRuns(runs []draw.Run, width, size float64) (lines [][]draw.Run) {
-	var line, word []draw.Run
-	runs = slices.Clone(runs)
-	for _, piece := range pieces(runsText(runs)) {
-		word, runs = cutRuns(runs, len(piece))
-		if len(line) > 0 && draw.Width(line, size)+draw.Width(word, size) > width && !strings.ContainsRune(Closers, []rune(piece)[0]) {
-			lines, line = append(lines, line), nil
-			word[0].Text = strings.TrimLeft(word[0].Text, " ")
-		}
-		for _, r := range word {
-			if r.Text != "" {
-				r.Text = draw.Ellipsis(r.Text, width, size, r.Bold, r.Mono)
-				line = appendRun(line, r)
+	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords, Hang: true}
+	breaker.Fits = func(line string) bool {
+		head, _ := cutRuns(runs, len(line))
+		return draw.Width(head, size) <= width
+	}
+	for s := runsText(runs); len(lines) == 0 || s != ""; {
+		first, rest := breaker.Cut(s)
+		line, _ := cutRuns(runs, len(first))
+		for i, r := range line {
+			words := r.Text
+			if strings.ContainsFunc(first, linebreak.IsWide) {
+				words = strings.TrimRight(words, Closers) // a hanging mark does not count
+			}
+			if draw.TextWidth(words, size, r.Bold, r.Mono) > width {
+				line[i].Text = draw.Ellipsis(r.Text, width, size, r.Bold, r.Mono)
 			}
 		}
+		lines = append(lines, line)
+		_, runs = cutRuns(runs, len(s)-len(rest))
+		s = rest
 	}
-	return append(lines, line)
+	return lines
 }

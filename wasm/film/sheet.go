@@ -4,9 +4,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 	"github.com/informerscope/informerscope/wasm/scene"
 	"github.com/informerscope/informerscope/wasm/text"
@@ -170,7 +169,7 @@ func (p *Picture) words(x, y, size, width float64, runs ...draw.Run) {
 }
 
 // Closers are characters that never begin a line.
-const Closers = "，。、；：？！）》”’…,.;:?!)]}"
+const Closers = linebreak.Closers
 
 // Wrap breaks a text into lines of at most width px: at blanks, and between the characters of
 // scripts that have none. A word that is longer is shortened.
@@ -180,28 +179,4 @@ func Wrap(s string, width, size float64) []string {
 		lines = append(lines, strings.TrimSpace(runsText(line)))
 	}
 	return lines
-}
-
-// pieces cuts a text at blanks and around characters of scripts that have none, but not after a bracket
-// or mark that opens.
-func pieces(s string) (out []string) {
-	start, before := 0, ' '
-	for i, r := range s {
-		next, _ := utf8.DecodeRuneInString(strings.TrimPrefix(s[i:], string(r)))
-		isBoundary := r == ' ' || wide(r) || wide(before)
-		twoClosers := strings.ContainsRune(Closers, r) && strings.ContainsRune(Closers, next) // only one may overhang a line
-		sticks := twoClosers || strings.ContainsRune("（《“‘「", before)
-		if i > start && isBoundary && !sticks {
-			out, start = append(out, s[start:i]), i
-		}
-		before = r
-	}
-	if start < len(s) {
-		out = append(out, s[start:])
-	}
-	return out
-}
-
-func wide(r rune) bool {
-	return unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul) || r >= 0x3000 && r <= 0x303F || r >= 0xFF00 && r <= 0xFFEF
 }

@@ -1,13 +1,14 @@
 package markdown
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/text"
 )
 
@@ -103,29 +104,30 @@ func label(s string) string {
 }
 
 // wrap breaks text at spaces, and inside a word that is much longer than a line.
-func wrap(s string) []string {
-	var lines []string
-	line, width := "", 0
-	for _, word := range strings.Fields(s) {
-		if width > 0 && width+1+utf8.RuneCountInString(word) > lineWidth {
-			lines, line, width = append(lines, line), "", 0
-		} else if width > 0 {
-			line, width = line+" ", width+1
+func wrap(s string) (lines []string) {
+	s = cmp.Or(strings.Join(strings.Fields(s), " "), "?") // Mermaid rejects an empty label
+	words := linebreak.Breaker{Rule: linebreak.AtSpaces, Fits: func(line string) bool { return columns(line) <= lineWidth }}
+	letters := linebreak.Breaker{Rule: linebreak.Anywhere, Fits: func(line string) bool { return columns(line) <= lineWidth*3/2 }}
+	for s != "" {
+		line, rest := words.Cut(s)
+		if !letters.Fits(line) {
+			line, rest = letters.Cut(s)
 		}
-		for _, r := range word {
-			if width >= lineWidth*3/2 {
-				lines, line, width = append(lines, line), "", 0
-			}
-			line, width = line+string(r), width+1
-			if unicode.Is(unicode.Han, r) {
-				width++
-			}
+		lines = append(lines, line)
+		s = rest
+	}
+	return lines
+}
+
+// columns returns the width of a text, in which a Chinese character counts twice.
+func columns(s string) (n int) {
+	for _, r := range s {
+		n++
+		if unicode.Is(unicode.Han, r) {
+			n++
 		}
 	}
-	if line == "" {
-		line = "?" // Mermaid rejects an empty label
-	}
-	return append(lines, line)
+	return n
 }
 
 // escapeLabel keeps the characters that have no meaning in Mermaid, and writes entity codes for the rest.

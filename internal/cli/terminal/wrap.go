@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/server/cli"
 )
 
@@ -26,37 +27,20 @@ func wrap(line string, width int) []string {
 	const hanging, continuation = 2, ` \`
 	start := lineStart.FindString(line)
 	indent := min(max(len(start), len(line)-len(strings.TrimLeft(line, " "))+hanging), width/3)
+	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords}
+	breaker.Fits = func(piece string) bool { return len(start)+cli.Columns(piece) <= width }
 	if isCommand {
+		breaker.Rule = linebreak.AtSpaces
 		width -= len(continuation)
 	}
 	var lines []string
 	for rest := line[len(start):]; rest != ""; start = strings.Repeat(" ", indent) {
-		piece := firstLine(rest, width-len(start), isCommand)
-		rest = strings.TrimLeft(rest[len(piece):], " ")
+		var piece string
+		piece, rest = breaker.Cut(rest)
 		if isCommand && rest != "" && strings.Contains(line[:len(line)-len(rest)], "informerscope ") {
 			piece += continuation
 		}
 		lines = append(lines, start+piece)
 	}
 	return lines
-}
-
-// firstLine returns the start of a text that fits the room, and at least its first word.
-func firstLine(s string, room int, onlyAtSpaces bool) string {
-	if !onlyAtSpaces {
-		first := cli.Wrap(s, room)[0]
-		if cli.Columns(first) > room { // Wrap lets closing punctuation hang over the edge
-			first = cli.Wrap(s, room-2)[0]
-		}
-		return first
-	}
-	words := strings.Split(s, " ")
-	first := words[0]
-	for _, word := range words[1:] {
-		if cli.Columns(first+" "+word) > room {
-			break
-		}
-		first += " " + word
-	}
-	return first
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -224,26 +225,28 @@ func (p *painter) text(s string, x, left, right float64, color draw.Ink, bold bo
 // Wrap breaks text into at most limit lines of a width. It also breaks words that are longer than a
 // line, at punctuation if it can, and shortens the last line.
 func Wrap(s string, width, size float64, bold bool, limit int) (lines []string) {
-	for s != "" && len(lines) < limit-1 && draw.TextWidth(s, size, bold, false) > width {
-		parts := draw.Wrap(s, width, width, size, bold, 2)
-		if len(parts) == 1 {
-			runes := []rune(s)
-			n := 1
-			for n < len(runes) && draw.TextWidth(string(runes[:n+1]), size, bold, false) <= width {
-				n++
-			}
-			for at := n; at > n/3 && n < len(runes); at-- {
-				if strings.ContainsRune("-_./:,=]", runes[at-1]) || runes[at] == '[' {
-					n = at
-					break
-				}
-			}
-			parts = []string{string(runes[:n]), string(runes[n:])}
+	fits := func(line string) bool { return draw.TextWidth(line, size, bold, false) <= width }
+	for s != "" && len(lines) < limit-1 && !fits(s) {
+		line, rest := linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits}.Cut(s)
+		if !fits(line) {
+			line, rest = cutName(s, fits)
 		}
-		lines, s = append(lines, parts[0]), parts[1]
+		lines = append(lines, line)
+		s = rest
 	}
 	if s == "" {
 		return lines
 	}
 	return append(lines, draw.Ellipsis(s, width, size, bold, false))
+}
+
+// cutName breaks a long name or field path, at punctuation if that fills more than a third of the line.
+func cutName(s string, fits func(string) bool) (line, rest string) {
+	atPunctuation := func(before, after rune) bool { return strings.ContainsRune("-_./:,=]", before) || after == '[' }
+	line, rest = linebreak.Breaker{Rule: linebreak.Anywhere, Fits: fits}.Cut(s)
+	head, tail := linebreak.Breaker{Rule: atPunctuation, Fits: fits}.Cut(s)
+	if len(head) <= len(line) && len(head) > len(line)/3 {
+		return head, tail
+	}
+	return line, rest
 }

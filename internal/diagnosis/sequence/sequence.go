@@ -5,9 +5,9 @@ package sequence
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/informerscope/informerscope/internal/analysis/evidence"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -152,18 +152,17 @@ func (p *painter) heads() float64 {
 // "certificates-issuing controller".
 func wrapName(name string, width, size float64) (lines []string) {
 	const maxNameLines = 5
-	for word := range strings.SplitAfterSeq(name, " ") {
-		for part := range strings.SplitAfterSeq(word, "-") {
-			last := len(lines) - 1
-			if last >= 0 && (len(lines) == maxNameLines || draw.TextWidth(strings.TrimSpace(lines[last]+part), size, true, false) <= width) {
-				lines[last] += part
-			} else {
-				lines = append(lines, part)
-			}
-		}
+	breaker := linebreak.Breaker{
+		Rule: func(before, _ rune) bool { return before == ' ' || before == '-' },
+		Fits: func(line string) bool {
+			isLast := len(lines) == maxNameLines-1
+			return isLast || draw.TextWidth(line, size, true, false) <= width
+		},
 	}
-	for i := range lines {
-		lines[i] = draw.Ellipsis(strings.TrimSpace(lines[i]), width, size, true, false)
+	for len(lines) == 0 || name != "" {
+		var line string
+		line, name = breaker.Cut(name)
+		lines = append(lines, draw.Ellipsis(line, width, size, true, false))
 	}
 	return lines
 }

@@ -2,9 +2,9 @@ package flow
 
 import (
 	"strings"
-	"unicode"
 
 	"github.com/informerscope/informerscope/internal/diagram/layout"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/wasm/draw"
 )
 
@@ -86,8 +86,8 @@ func (t *Text) measure(size float64) {
 		glued := false
 		for i, r := range run.Text {
 			if i == 0 {
-				glued = !canBreak(last, r)
-			} else if canBreak(last, r) {
+				glued = !linebreak.BetweenWords(last, r)
+			} else if linebreak.BetweenWords(last, r) {
 				t.addWord(run, run.Text[start:i], glued, size)
 				start = i
 				glued = false
@@ -107,17 +107,6 @@ func (t *Text) addWord(run draw.Run, text string, glued bool, size float64) {
 	t.words = append(t.words, w)
 	t.width += w.width + w.space
 	t.widestWord = max(t.widestWord, w.width)
-}
-
-// canBreak reports whether a line can break between two characters.
-func canBreak(before, r rune) bool {
-	if before < unicode.MaxASCII && r < unicode.MaxASCII {
-		return before == ' ' && r != ' '
-	}
-	if strings.ContainsRune(" ，。、：；！？）”", r) || strings.ContainsRune("（“", before) {
-		return false
-	}
-	return strings.ContainsRune(" ，。、：；", before) || unicode.Is(unicode.Han, before) || unicode.Is(unicode.Han, r)
 }
 
 // wrap sets the text in several lines.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core"
+	"github.com/informerscope/informerscope/internal/linebreak"
 	"github.com/informerscope/informerscope/internal/upstream"
 	"github.com/informerscope/informerscope/internal/upstream/listing"
 	"github.com/informerscope/informerscope/wasm/draw"
@@ -153,15 +154,11 @@ func (p *painter) line(x, size float64, anchor draw.Anchor, runs ...draw.Run) {
 
 // wrap breaks a text into lines. It breaks a word only if that is wider than a line.
 func wrap(run draw.Run, width, size float64) (lines []draw.Run) {
+	fits := func(line string) bool { return draw.TextWidth(line, size, run.Bold, false) <= width }
+	breaker := linebreak.Breaker{Rule: linebreak.BetweenWords, Fits: fits}
 	for rest := run.Text; rest != ""; {
-		line := []rune(draw.Wrap(rest, width, width, size, run.Bold, 2)[0])
-		n := min(1, len(line))
-		for n < len(line) && draw.TextWidth(string(line[:n+1]), size, run.Bold, false) <= width {
-			n++
-		}
-		run.Text = string(line[:n])
+		run.Text, rest = breaker.CutToFit(rest)
 		lines = append(lines, run)
-		rest = strings.TrimLeft(string([]rune(rest)[n:]), " ")
 	}
 	return lines
 }
