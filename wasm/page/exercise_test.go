@@ -89,3 +89,14 @@ func TestTheEditorOfAnExerciseWarnsOfAnErrorThatGoWouldDiscard(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExerciseShowsItsGoalOnce(t *testing.T) {
+	for _, x := range scenarios.Exercises() {
+		for _, width := range widths {
+			p := shownAt(width, "#ex="+x.ID)
+			if n := len(shownWith(p, "data-role", "goal")) + len(shownWith(p, "data-act", "goal")); n != 1 {
+				t.Errorf("%s at %v px shows its goal %d times", x.ID, width, n)
+			}
+		}
+	}
+}
