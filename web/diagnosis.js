@@ -186,7 +186,7 @@
       writeLater();
       const state = {
         ...dress(), base: location.href.replace(/#.*/, ""), web: page.web, hidden: !showing, report: page.report,
-        files: fileCount, lang: page.language(), untranslated,
+        files: fileCount, lang: page.language(), untranslated, live: storage.tab.get("informerscope.live"),
       };
       // The program's own links are not news to it, and it may have moved on since it wrote them.
       const news = JSON.stringify([state, visits]);

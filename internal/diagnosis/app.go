@@ -106,6 +106,7 @@ type Page struct {
 	Report    bool   // the page is an HTML report, which has no lessons
 	Files     int    // counts how often the user chose files
 	Lang      string // the user's preference
+	Live      string // the link to the objects that the Live view watched last
 	// Untranslated says why the translations could not be downloaded.
 	Untranslated          string
 	Phone, Dark, Contrast bool
@@ -204,6 +205,7 @@ func (a *App) open(value string) {
 	}
 	was, wasHidden, newFiles := a.place, a.page.Hidden, a.takeFiles(page.Files)
 	a.page, a.place, a.viewer.Base = page, link.ParsePlace(page.Hash), page.Base
+	a.place.Watched = link.ParseWatched(page.Live)
 	if page.Report && a.place.Source == "" {
 		a.place.Source = link.Report
 	}

@@ -219,7 +219,11 @@ func (a *App) diagramLink(object changes.Ref) string {
 		return live.String()
 	case resource != "":
 		live.Namespace = cmp.Or(object.Namespace, live.Namespace)
-		return live.String() + "&res=" + url.QueryEscape(resource) + "&key=" + url.QueryEscape(object.Key())
+		live.Watched.Selector = ""             // it could exclude the object
+		if resource != live.Watched.Resource { // an index belongs to one resource
+			live.Watched = link.Watched{Resource: resource}
+		}
+		return live.String() + "&key=" + url.QueryEscape(object.Key())
 	}
 	return ""
 }

@@ -66,3 +66,24 @@ func TestASavedWatchIgnoresTheNamespace(t *testing.T) {
 		t.Errorf("ns changes the sample: %s", words(with.app.View()))
 	}
 }
+
+func TestLinksToLiveReturnToItsObjects(t *testing.T) {
+	const watched = "#p=live&ns=shop&res=services&selector=app%3Dweb&index=byType%3D.spec.type"
+	b := open(t, "#p=controller")
+	b.page.Live = watched
+	b.visit("#p=controller")
+	if !slices.Contains(b.links(), watched) {
+		t.Errorf("the links are %q, want %s among them", b.links(), watched)
+	}
+	b.visit("#p=changes&ns=shop")
+	b.answer("changes/0:shop", `{"namespace":"shop","origin":{"live":true,"resources":{"/Pod":"pods","/Service":"services"}}}`)
+	for object, want := range map[changes.Ref]string{
+		{}: watched,
+		{Kind: "Service", Namespace: "shop", Name: "db"}: "#p=live&ns=shop&res=services&index=byType%3D.spec.type&key=shop%2Fdb",
+		{Kind: "Pod", Namespace: "shop", Name: "db"}:     "#p=live&ns=shop&res=pods&key=shop%2Fdb",
+	} {
+		if got := b.app.diagramLink(object); got != want {
+			t.Errorf("the link to %v is %s, want %s", object, got, want)
+		}
+	}
+}

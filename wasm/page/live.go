@@ -18,15 +18,6 @@ import (
 
 func (p *Page) isLive() bool { return p.Hash.Page == "live" && p.Live != nil }
 
-// liveLink returns the link to the Live view. On that view, it keeps the chosen objects.
-func (p *Page) liveLink() string {
-	to := player.Hash{Page: "live"}
-	if h := p.Hash; h.Page == "live" {
-		to.Resource, to.Namespace, to.Selector, to.Index = h.Resource, h.Namespace, h.Selector, h.Index
-	}
-	return p.Link(to)
-}
-
 // liveClass says whether the side column is shown.
 func (p *Page) liveClass() string {
 	if p.isLive() && !p.LiveScreen().DetailsOpen() && player.SourcePanel(p.Player) == nil {

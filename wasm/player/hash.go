@@ -168,8 +168,7 @@ func Parse(hash string) (h Hash, problems []tell.Problem) {
 		bad("link.compare", "compare", values["compare"], strings.Join(slices.Concat(abreast...), ", "))
 	}
 	if set, ok := settings.Parse(values["set"]); ok {
-		isSandbox := h.Page == "play" && h.Lesson+h.Exercise == "" && !h.File
-		if isSandbox && h.Queue != "" { // it is one of the settings there
+		if h.isSandbox() && h.Queue != "" { // it is one of the settings there
 			set, h.Queue = set.With("queue", h.Queue), ""
 		}
 		h.Set = set.String()

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/internal/screen/live"
 	"github.com/informerscope/informerscope/internal/screen/stage/interleavings"
 	starthere "github.com/informerscope/informerscope/internal/screen/start"
+	"github.com/informerscope/informerscope/internal/ui/link"
 	"github.com/informerscope/informerscope/scenarios"
 	"github.com/informerscope/informerscope/wasm/tell"
 )
@@ -34,6 +35,7 @@ func (m Opened) do(p *Player) {
 	room := hash.Exercise != "" && (hash.Present || hash.Of != "" && (p.Hash.Present || p.Present.Room))
 	hash.Present = hash.Present && !room
 	p.endTurn()
+	park(p)
 	was := p.Hash
 	p.Hash = hash
 	p.Hash.Turn = "" // until the lesson is open
@@ -127,8 +129,12 @@ func (p *Player) link() string {
 }
 
 // Link is a link to another page that keeps what holds elsewhere, but for speed and questions; what code is shown it may
-// say itself, and the projector has no room for the buttons of exercises.
+// say itself, and the projector has no room for the buttons of exercises. A link to the Live view that says
+// nothing else returns to the objects that were watched last.
 func (p *Player) Link(h Hash) string {
+	if h == (Hash{Page: link.LivePage}) {
+		h = p.lastLive
+	}
 	k := p.Hash.elsewhere()
 	h.Lang, h.Theme, h.Embed, h.Code, h.Side, h.Frame = k.Lang, k.Theme, k.Embed, cmp.Or(h.Code, k.Code), k.Side, k.Frame
 	h.Present = p.InRoom() && h.Exercise == ""

@@ -76,11 +76,14 @@ func (p *Player) Playground() *playground.Controls {
 	pic, _ := p.Picture()
 	c := &playground.Controls{Model: p.Tools.controls, ByPart: p.listsByPart(), Say: p.plainT, CanUndo: p.Head.Session.CanUndo(), Code: p.showsCode()}
 	c.HasForm = p.Layout() != "embed"
+	if p.Hash.isSandbox() {
+		c.OtherLink, c.NewLink = modeLinks(p)
+	}
 	c.Slots = playground.Slots(pic.Shapes, pic.W, pic.H, p.Window.BoxW, p.Window.BoxH)
 	switch {
 	case p.Layout() == "embed" && p.Hash.Frame.ReadOnly:
 	case p.hasLoop():
-		c.Groups = playground.Loop{Commands: p.Loop().Commands, Fresh: p.isUntouched(), Say: p.plainT}.Groups(c.Slots)
+		c.Groups = playground.Loop{Commands: p.Loop().Commands, Chosen: c.Objects, Fresh: p.isUntouched(), Say: p.plainT}.Groups(c.Slots)
 	default:
 		actions := p.pipelineActions()
 		actions.Keys, actions.Names = p.Keys(), p.Pods()
@@ -99,7 +102,7 @@ func (p *Player) forwardPlayground(m any) bool {
 		return false
 	}
 	switch m := m.(type) {
-	case playground.ShowPart, playground.ShowMenu, playground.ToggleSettings:
+	case playground.ShowPart, playground.ShowMenu, playground.ToggleSettings, playground.ChooseObject:
 	case playground.Do:
 		p.Tools.controls.Part = p.Playground().ListedPart() // the list must not follow the suggestion any longer
 		p.press(m.Command)

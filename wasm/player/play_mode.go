@@ -16,7 +16,18 @@ func (l play) open() {
 		l.bring()
 		return
 	}
+	if resume(l.Player) {
+		l.stay()
+		return
+	}
 	l.startPlay()
+}
+
+// same tells "Start over" from a session that is too long for a link. Their links differ only in the step.
+func (l play) same(was Hash) bool {
+	rewinds := l.Hash.Step == 0 && was.Step > 0
+	startsOver := l.Tools.Lost && l.Hash.isSandbox() && rewinds
+	return l.story.same(was) && !startsOver
 }
 
 func (l play) stay() {

@@ -98,6 +98,9 @@ type Player struct {
 	turn  turn
 	offer offer
 
+	parked   parkedModes
+	lastLive Hash // the objects that the Live view watched last
+
 	aboutOf string // the lesson whose tab "About" is selected
 
 	looked     look // after the message before
@@ -126,6 +129,8 @@ func New(env Env) *Player {
 	}
 	p := &Player{env: env, timers: map[string]bool{}}
 	p.Hash.Page = "home"
+	stored, _ := Parse(p.kept(keptLive))
+	p.lastLive = stored.watched()
 	return p
 }
 
@@ -152,6 +157,7 @@ func (p *Player) settle() {
 	syncHome(p)
 	p.followSelection()
 	followSource(p)
+	rememberLive(p)
 	was := p.looked
 	is := p.look()
 	p.looked = is

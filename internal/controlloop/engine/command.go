@@ -156,11 +156,7 @@ func (e *simulation) Suggestions() []string {
 		}
 		lines = append(lines, "kubectl create "+f.kind+" "+prefix+strconv.Itoa(n))
 		if objects := e.server.List(f.kind, nil); len(objects) > 0 {
-			o := objects[0]
-			for _, changed := range [...]script.Field{kind.AllFields()[0], {Path: "labels.tier"}} {
-				lines = append(lines, "kubectl patch "+f.kind+" "+o.Name+" "+change(o, changed))
-			}
-			lines = append(lines, "kubectl delete "+f.kind+" "+o.Name)
+			lines = append(lines, ObjectSuggestions(kind, objects[0])...)
 		}
 		if f.lag == 0 {
 			lines = append(lines, "lag "+f.kind+" 2s")
@@ -172,6 +168,16 @@ func (e *simulation) Suggestions() []string {
 		}
 	}
 	return lines
+}
+
+// ObjectSuggestions returns two commands that change an object, and one that deletes it.
+func ObjectSuggestions(kind *script.Kind, o object) []string {
+	target := kind.Name + " " + o.Name
+	return []string{
+		"kubectl patch " + target + " " + change(o, kind.AllFields()[0]),
+		"kubectl patch " + target + " " + change(o, script.Field{Path: "labels.tier"}),
+		"kubectl delete " + target,
+	}
 }
 
 // change returns an assignment that gives a field a new value.

@@ -44,8 +44,9 @@ type Part struct{ ID, Label string }
 type Group struct {
 	Slot    string
 	Part    Part
-	Name    string // of what the actions change
-	Titled  bool   // the name is shown before the buttons, also in the diagram
+	Name    string   // of what the actions change
+	Titled  bool     // the name is shown before the buttons, also in the diagram
+	Objects []string // the title is a menu of these objects, whose kind is the part's label
 	Choice  *Choice
 	Actions []Action
 }
@@ -71,6 +72,7 @@ const (
 	buttonPad = 11.0
 	moreW     = 30.0
 	choiceW   = 76.0
+	arrowW    = 18.0 // what a menu of objects needs beside the name
 	titleW    = 72.0
 )
 

@@ -9,6 +9,7 @@ import (
 const (
 	idPrefix   = "action-"
 	morePrefix = "more-"
+	pickPrefix = "pick-"
 	partPrefix = "part-"
 )
 
@@ -33,6 +34,9 @@ func (c *Controls) controls(g Group) (ids []string) {
 	}
 	if c.Menu == g.Slot && c.HasForm {
 		ids = append(ids, idPrefix+allCommands)
+	}
+	if g.Objects != nil {
+		ids = append(ids, idPrefix+pickPrefix+g.Part.Label)
 	}
 	if g.Choice != nil {
 		ids = append(ids, idPrefix+g.Choice.What)

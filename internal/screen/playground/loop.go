@@ -13,8 +13,9 @@ import (
 
 // Loop is the mode "Run a controller" at one step.
 type Loop struct {
-	Commands []loopplay.Group // the manager's come first
-	Fresh    bool             // nothing has been done yet, so one action is suggested
+	Commands []loopplay.Group  // the manager's come first
+	Chosen   map[string]string // see Model.Objects
+	Fresh    bool              // nothing has been done yet, so one action is suggested
 	Say      Say
 }
 
@@ -93,7 +94,7 @@ func (l Loop) manager(commands []loopplay.Option) Group {
 	return g
 }
 
-// kind divides the commands of a kind among its title, its first object and its watch.
+// kind divides the commands of a kind among its title, its chosen object and its watch.
 func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
 	part := Part{loop.KindSlot + commands.Kind, commands.Kind}
 	kind = Group{Slot: part.ID, Part: part, Name: part.Label}
@@ -109,13 +110,7 @@ func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
 		switch {
 		case verb == "create":
 			add(&kind, o, "create")
-		case verb == "patch" && len(object.Actions) == 0:
-			object.Name, _, _ = strings.Cut(rest, " ")
-			add(&object, o, "update")
-		case verb == "delete":
-			add(&object, o, "delete")
-		case verb == "patch":
-			object.Actions = append(object.Actions, loopAction(o.Value, o.Label).rarely())
+		case verb == "patch", verb == "delete": // the chosen object's commands replace these
 		case verb == "lag" && rest == "0s":
 			add(&watch, o, "lag.end")
 		case verb == "lag":
@@ -124,5 +119,27 @@ func (l Loop) kind(commands loopplay.Group) (kind, object, watch Group) {
 			watch.Actions = append(watch.Actions, loopAction(o.Value, o.Value))
 		}
 	}
+	object.Name = l.chosen(commands)
+	if len(commands.Objects) > 1 {
+		object.Objects = commands.Objects
+	}
+	for i, o := range commands.About(object.Name) {
+		switch {
+		case i == 0:
+			add(&object, o, "update")
+		case strings.HasPrefix(o.Label, "delete "):
+			add(&object, o, "delete")
+		default:
+			object.Actions = append(object.Actions, loopAction(o.Value, o.Label).rarely())
+		}
+	}
 	return kind, object, watch
+}
+
+// chosen returns the object that the user chose if it exists at this step, and otherwise the first, or "".
+func (l Loop) chosen(g loopplay.Group) string {
+	if len(g.Objects) == 0 {
+		return ""
+	}
+	return g.Objects[max(slices.Index(g.Objects, l.Chosen[g.Kind]), 0)]
 }

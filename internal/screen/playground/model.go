@@ -11,9 +11,11 @@ type Model struct {
 	Part     string // the ID of the part whose actions are listed below the diagram
 	Menu     string // the slot whose rare actions are shown
 	Settings bool   // the side panel shows the settings
+
+	Objects map[string]string // by kind, the object that a control loop's actions change
 }
 
-// The messages of the view. Update handles the first three, and the host handles the others.
+// The messages of the view. Update handles the first four, and the host handles the others.
 type (
 	// ShowPart lists the actions of a part.
 	ShowPart struct{ ID string }
@@ -21,6 +23,8 @@ type (
 	ShowMenu struct{ Slot string }
 	// ToggleSettings shows or hides the settings.
 	ToggleSettings struct{}
+	// ChooseObject picks the object of a kind in a control loop.
+	ChooseObject struct{ Kind, Name string }
 
 	// Do runs a command.
 	Do struct{ Command sim.Command }
@@ -44,6 +48,11 @@ func (m *Model) Update(msg any) {
 		m.Menu = msg.Slot
 	case ToggleSettings:
 		m.Settings = !m.Settings
+	case ChooseObject:
+		if m.Objects == nil {
+			m.Objects = map[string]string{}
+		}
+		m.Objects[msg.Kind] = msg.Name
 	case AllCommands:
 		m.Settings = true
 	}
@@ -56,6 +65,9 @@ type Controls struct {
 	Slots  []Slot
 	ByPart bool // the list below the diagram has room for only one part at a time
 	Say    Say
+
+	// OtherLink leads to the other mode, and NewLink starts this mode over. A what-if or an exercise has neither.
+	OtherLink, NewLink string
 
 	HasForm       bool // the page can show the form of all commands
 	CanUndo, Code bool // Code is whether the side panel shows the code

@@ -120,13 +120,14 @@ func acts(c *Controls) (all []string) {
 
 // reachable returns the commands that a user can reach by choosing parts and opening menus.
 func reachable(c *Controls) (all []sim.Command) {
-	seen := map[Model]bool{}
+	seen := map[[2]string]bool{}
 	var visit func(Model)
 	visit = func(m Model) {
-		if seen[m] {
+		shown := [2]string{m.Part, m.Menu}
+		if seen[shown] {
 			return
 		}
-		seen[m] = true
+		seen[shown] = true
 		c.Model = m
 		for _, b := range buttons(c.Overlay(), c.List()) {
 			if b.Tag() == "select" {

@@ -2,17 +2,25 @@ package playground
 
 import "github.com/informerscope/informerscope/internal/ui/dom"
 
-// Modes returns the switch between the two modes. Each link opens a new playground.
-func Modes(say Say, queueLink, loopLink string, isLoop bool) *dom.Node {
-	mode := func(name, link string, isCurrent bool) *dom.Node {
-		label := say("playground.mode." + name)
+// Modes returns the switch between the two modes. Its link returns to the work in the other mode.
+func (c *Controls) Modes(isLoop bool) *dom.Node {
+	mode := func(name string, isCurrent bool) *dom.Node {
+		label := c.Say("playground.mode." + name)
 		if isCurrent {
 			return dom.Span().Aria("current", "true").Text(label)
 		}
-		return dom.A().DataSet("act", name).Href(link).Text(label)
+		return dom.A().DataSet("act", name).Href(c.OtherLink).Text(label)
 	}
-	return dom.Div().Class("modes").Role("group").Aria("label", say("playground.modes")).
-		Body(mode("queue", queueLink, !isLoop), mode("loop", loopLink, isLoop))
+	return dom.Div().Class("modes").Role("group").Aria("label", c.Say("playground.modes")).
+		Body(mode("queue", !isLoop), mode("loop", isLoop))
+}
+
+// StartOver returns the link to a new playground in the same mode, or nil if there are no modes. c can be nil.
+func (c *Controls) StartOver() *dom.Node {
+	if c == nil || c.NewLink == "" {
+		return nil
+	}
+	return dom.A().Class("button").DataSet("act", "start-over").Href(c.NewLink).Text(c.Say("ex.anew"))
 }
 
 // Toggles returns Undo, and the buttons that open the side panel.

@@ -29,7 +29,7 @@ func (c *Controls) Overlay() *dom.Node {
 		if !ok {
 			continue
 		}
-		group := c.group(g, title(g.Titled, g.Name, titleW)).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
+		group := c.group(g, c.title(g, g.Titled, titleW)).Append(c.menu(g)...).Style("--k", number(slot.Scale)).
 			Style("left", number(slot.X)+"px").Style("top", number(slot.Y)+"px").Style("width", number(slot.W+1)+"px")
 		if slot.IsLower {
 			group.Class("lower")
@@ -55,7 +55,7 @@ func (c *Controls) List() *dom.Node {
 		isNamedByChooser := c.ByPart && g.Name == g.Part.Label
 		needsTitle := g.Titled && !isNamedByChooser
 		isTitled := isWorker || needsTitle || !c.ByPart
-		row.Append(c.group(g, title(isTitled, g.Name, 1.5*titleW)))
+		row.Append(c.group(g, c.title(g, isTitled, 1.5*titleW)))
 		list.Append(c.menu(g)...) // the row scrolls, and would clip the menu
 	}
 	return list
@@ -95,12 +95,29 @@ func (c *Controls) group(g Group, title *dom.Node) *dom.Node {
 }
 
 // title returns a group's name in at most w px, or nil if it is not shown.
-func title(isShown bool, name string, w float64) *dom.Node {
+func (c *Controls) title(g Group, isShown bool, w float64) *dom.Node {
+	if g.Objects != nil {
+		return c.picker(g, w)
+	}
 	if !isShown {
 		return nil
 	}
-	name = text.Visible(name)
+	name := text.Visible(g.Name)
 	return dom.Span().Class("name").Aria("hidden", true).Title(name).Text(shorten(name, w))
+}
+
+// picker returns a title that is a menu of objects. A select would cut off the end of a long name, so it lies
+// invisibly over the shortened name.
+func (c *Controls) picker(g Group, w float64) *dom.Node {
+	kind := g.Part.Label
+	name := text.Visible(g.Name)
+	menu := dom.Select().DataSet("act", pickPrefix+kind).Aria("label", c.Say("playground.choose.object", "kind", kind)).Title(name)
+	for _, object := range g.Objects {
+		menu.Append(dom.Option().Value(object).Selected(object == g.Name).Text(text.Visible(object)))
+	}
+	menu.OnChange(dom.Typed(func(object string) dom.Msg { return ChooseObject{kind, object} }))
+	shown := dom.Span().Aria("hidden", true).Text(shorten(name, w-arrowW))
+	return dom.Span().Class("name picker").Body(shown, control(menu, g))
 }
 
 // shorten keeps the end of a name that is wider than w px, because generated names differ there.

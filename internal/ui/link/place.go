@@ -28,12 +28,21 @@ type Place struct {
 	Namespace   string
 	Embed       bool
 	Lang, Theme string
+	Watched     Watched // only a link to the Live view has it
 
 	settings [][2]string // of lessonSettings
 }
 
-// ParsePlace reads a URL fragment. Every page but ChangesPage counts as Page.
-func ParsePlace(hash string) Place {
+// Watched holds the objects and indexes of the Live view.
+type Watched struct{ Resource, Namespace, Selector, Index string }
+
+// ParseWatched reads the URL fragment of the Live view.
+func ParseWatched(hash string) Watched {
+	values := parameters(hash)
+	return Watched{values.Get("res"), values.Get("ns"), values.Get("selector"), values.Get("index")}
+}
+
+func parameters(hash string) url.Values {
 	values := url.Values{}
 	for part := range strings.SplitSeq(strings.TrimPrefix(hash, "#"), "&") {
 		name, escaped, _ := strings.Cut(part, "=")
@@ -41,6 +50,12 @@ func ParsePlace(hash string) Place {
 			values.Set(name, value)
 		}
 	}
+	return values
+}
+
+// ParsePlace reads a URL fragment. Every page but ChangesPage counts as Page.
+func ParsePlace(hash string) Place {
+	values := parameters(hash)
 	p := Place{Page: Page, Link: From(values.Get)}
 	if values.Get("p") == ChangesPage {
 		p.Page = ChangesPage
@@ -83,6 +98,9 @@ func (p Place) showsCluster() bool {
 
 // To returns another page with the same settings. A page that shows the cluster also keeps the namespace.
 func (p Place) To(page string, l Link) Place {
+	if page == LivePage && !p.showsCluster() {
+		p.Namespace = p.Watched.Namespace
+	}
 	p.Page, p.Link = page, l
 	if !p.showsCluster() {
 		p.Namespace = ""
@@ -93,6 +111,9 @@ func (p Place) To(page string, l Link) Place {
 // each calls f for every parameter that has a value.
 func (p Place) each(f func(name, value string)) {
 	all := slices.Concat([][2]string{{"p", p.Page}, {"s", p.Lesson}, {"ns", p.Namespace}}, p.settings, [][2]string{{"lang", p.Lang}, {"theme", p.Theme}})
+	if w := p.Watched; p.Page == LivePage {
+		all = append(all, [][2]string{{"res", w.Resource}, {"selector", w.Selector}, {"index", w.Index}}...)
+	}
 	for _, pair := range all {
 		if pair[1] != "" {
 			f(pair[0], pair[1])

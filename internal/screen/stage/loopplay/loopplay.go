@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/sim"
+	"github.com/informerscope/informerscope/internal/controlloop/engine"
 	"github.com/informerscope/informerscope/internal/controlloop/script"
 	"github.com/informerscope/informerscope/scenarios"
 )
@@ -93,22 +94,53 @@ type Option struct{ Label, Value string }
 type Group struct {
 	Kind     string
 	Commands []Option
+	Objects  []string // the names of the kind's objects
+
+	world *sim.World
+}
+
+// About returns the commands that change or delete one of g.Objects.
+func (g Group) About(name string) (commands []Option) {
+	loop := g.world.Loop()
+	object := loop.Server().Get(g.Kind, name)
+	if object == nil {
+		return nil
+	}
+	for _, line := range engine.ObjectSuggestions(loop.Program().Kind(g.Kind), object) {
+		_, command := option(g.world, line)
+		commands = append(commands, command)
+	}
+	return commands
+}
+
+// option returns the kind that a command names, if any, and the command with a label that omits the kind.
+func option(w *sim.World, line string) (kind string, o Option) {
+	words := strings.Fields(strings.TrimPrefix(line, "kubectl "))
+	if i := slices.IndexFunc(words, func(word string) bool { return w.Loop().Program().Kind(word) != nil }); i >= 0 {
+		kind = words[i]
+		words = slices.Delete(words, i, i+1)
+	}
+	return kind, Option{strings.Join(words, " "), line}
+}
+
+func newGroup(w *sim.World, kind string) Group {
+	g := Group{Kind: kind, world: w}
+	for _, o := range w.Loop().Server().List(kind, nil) {
+		g.Objects = append(g.Objects, o.Name)
+	}
+	return g
 }
 
 // Commands returns some commands that are valid in w, by kind.
 func Commands(w *sim.World) []Group {
 	groups := []Group{{Commands: []Option{{"run until idle", "run until idle"}, {"run for 10s", "run for 10s"}}}}
 	for _, line := range w.Loop().Suggestions() {
-		words, kind := strings.Fields(strings.TrimPrefix(line, "kubectl ")), ""
-		if i := slices.IndexFunc(words, func(word string) bool { return w.Loop().Program().Kind(word) != nil }); i >= 0 {
-			kind = words[i]
-			words = slices.Delete(words, i, i+1)
-		}
+		kind, command := option(w, line)
 		if groups[len(groups)-1].Kind != kind {
-			groups = append(groups, Group{Kind: kind})
+			groups = append(groups, newGroup(w, kind))
 		}
 		g := &groups[len(groups)-1]
-		g.Commands = append(g.Commands, Option{strings.Join(words, " "), line})
+		g.Commands = append(g.Commands, command)
 	}
 	return groups
 }
