@@ -21,6 +21,9 @@ func (p typePair) hasAlias() bool {
 	return p.name.IsAlias() || p.successor != nil && p.successor.IsAlias()
 }
 
+// isMoved reports whether the name was added by followMoves. Callers cannot write it.
+func (p typePair) isMoved() bool { return isInternal(p.name.Pkg().Path()) }
+
 func pairTypes(released, current []*types.Package) []typePair {
 	byPath := map[string]*types.Package{}
 	for _, pkg := range current {
@@ -41,19 +44,25 @@ func pairTypes(released, current []*types.Package) []typePair {
 	return pairs
 }
 
-// aliasRenames returns the renames that turn the aliases of both APIs into declarations.
+// aliasRenames returns the renames that turn the aliases of both APIs into declarations. If a public type and
+// a moved type have become one, both take the name of the earlier pair.
 func aliasRenames(released []*types.Package, pairs []typePair) renames {
 	unnamed := internalTypes(released)
 	for _, p := range pairs {
 		delete(unnamed, qualifiedName(p.released.Obj()))
 	}
-	edits, claimed := renames{}, map[*types.Named]bool{}
+	edits, claimed := renames{}, map[*types.Named]typePair{}
 	for _, p := range pairs {
-		edits.adopt(p.name, p.released)
-		if p.current == nil || claimed[p.current] {
+		owner, isClaimed := claimed[p.current]
+		if isClaimed && owner.isMoved() != p.isMoved() {
+			edits.add(p.released.Obj(), owner.name, p.released)
 			continue
 		}
-		claimed[p.current] = true
+		edits.adopt(p.name, p.released)
+		if p.current == nil || isClaimed {
+			continue
+		}
+		claimed[p.current] = p
 		edits.adopt(p.successor, p.current)
 		// The release can also mention the alias's target, in signatures that have not changed.
 		if mentioned := unnamed[qualifiedName(p.current.Obj())]; mentioned != nil {
@@ -68,7 +77,7 @@ func mergedTypes(pairs []typePair) (messages []string) {
 	first := map[*types.Named]*types.TypeName{}
 	for _, p := range pairs {
 		switch {
-		case p.current == nil || !p.name.Exported():
+		case p.current == nil || !p.name.Exported() || p.isMoved():
 		case first[p.current] == nil:
 			first[p.current] = p.name
 		default:
@@ -80,7 +89,8 @@ func mergedTypes(pairs []typePair) (messages []string) {
 
 // lostImplementations maps each message that apidiff can print about an aliased type and an interface of its
 // package to whether it is true. apidiff cannot tell, because a renamed type loses its unexported methods.
-func lostImplementations(pairs []typePair) map[string]bool {
+// An interface counts only if callers can reach it.
+func lostImplementations(pairs []typePair, reached map[*types.TypeName]bool) map[string]bool {
 	lost := map[string]bool{}
 	for _, iface := range pairs {
 		if iface.current == nil || !types.IsInterface(iface.released) || !types.IsInterface(iface.current) {
@@ -95,7 +105,7 @@ func lostImplementations(pairs []typePair) map[string]bool {
 			message := reportedName(p.name) + ": no longer implements " + reportedName(iface.name)
 			lostByValue := types.Implements(p.released, was) && !types.Implements(p.current, is)
 			lostByPointer := types.Implements(types.NewPointer(p.released), was) && !types.Implements(types.NewPointer(p.current), is)
-			lost[message] = lostByValue || lostByPointer
+			lost[message] = reached[iface.released.Obj()] && (lostByValue || lostByPointer)
 		}
 	}
 	return lost

@@ -47,7 +47,7 @@ func verifiedListing(pkgs []*types.Package) (string, error) {
 // diffAPI returns the changes between two APIs. It edits the packages while it runs.
 func diffAPI(released, current []*types.Package) []apidiff.Change {
 	pairs := pairTypes(released, current)
-	messages, lost := mergedTypes(pairs), lostImplementations(pairs)
+	messages, lost := mergedTypes(pairs), lostImplementations(pairs, reachableTypes(released))
 	for message, isLost := range lost {
 		if isLost {
 			messages = append(messages, message)
@@ -55,12 +55,9 @@ func diffAPI(released, current []*types.Package) []apidiff.Change {
 	}
 	slices.Sort(messages)
 
-	edits := aliasRenames(released, pairs)
-	edits.swap()
-	defer edits.swap()
-	changes := apidiff.ModuleChanges(
-		&apidiff.Module{Path: modulePath, Packages: released},
-		&apidiff.Module{Path: modulePath, Packages: current}).Changes
+	isPublic := func(path string) bool { return !isInternal(path) }
+	changes := diffPackages(released, current, pairs, isPublic)
+	changes = append(changes, diffPackages(released, current, pairs, isInternal)...)
 	changes = slices.DeleteFunc(changes, func(c apidiff.Change) bool {
 		_, isDecided := lost[c.Message]
 		return isDecided
@@ -69,6 +66,27 @@ func diffAPI(released, current []*types.Package) []apidiff.Change {
 		changes = append(changes, apidiff.Change{Message: message})
 	}
 	return changes
+}
+
+// diffPackages compares the packages with the selected paths. A type can succeed both a public and a moved
+// type, but has only one name at a time. Here it has the name that the selected packages give it.
+func diffPackages(released, current []*types.Package, pairs []typePair, selected func(path string) bool) []apidiff.Change {
+	var own, others []typePair
+	for _, p := range pairs {
+		if selected(p.name.Pkg().Path()) {
+			own = append(own, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	edits := aliasRenames(released, append(own, others...))
+	edits.swap()
+	defer edits.swap()
+	module := func(pkgs []*types.Package) *apidiff.Module {
+		pkgs = slices.DeleteFunc(slices.Clone(pkgs), func(pkg *types.Package) bool { return !selected(pkg.Path()) })
+		return &apidiff.Module{Path: modulePath, Packages: pkgs}
+	}
+	return apidiff.ModuleChanges(module(released), module(current)).Changes
 }
 
 // apiChanges returns the incompatible changes between a release's record and the current packages.

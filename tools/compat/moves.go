@@ -15,6 +15,25 @@ var movedPackages = map[string]string{
 	"internal/loopview":    "internal/diagram/loop",
 	"internal/ui/loopview": "internal/diagram/loop",
 	"internal/ui/pipeline": "internal/diagram/pipeline",
+
+	"internal/ui/changeview":    "internal/diagnosis/changeview",
+	"internal/ui/class":         "internal/screen/class",
+	"internal/ui/corepath":      "internal/screen/course/corepath",
+	"internal/ui/editor":        "internal/screen/editor",
+	"internal/ui/interleavings": "internal/screen/stage/interleavings",
+	"internal/ui/live":          "internal/screen/live",
+	"internal/ui/live/follow":   "internal/screen/live/follow",
+	"internal/ui/live/history":  "internal/screen/live/history",
+	"internal/ui/liveindex":     "internal/screen/live/liveindex",
+	"internal/ui/looppanel":     "internal/screen/stage/looppanel",
+	"internal/ui/loopplay":      "internal/screen/stage/loopplay",
+	"internal/ui/playground":    "internal/screen/playground",
+	"internal/ui/quiz":          "internal/screen/quiz",
+	"internal/ui/samplecode":    "internal/screen/stage/samplecode",
+	"internal/ui/search":        "internal/screen/search",
+	"internal/ui/start":         "internal/screen/start",
+	"internal/ui/viewer/link":   "internal/ui/link",
+	"internal/loopplay":         "internal/screen/stage/loopplay",
 }
 
 // followMoves adds a package of aliases to both APIs for each moved package. The aliases give the reachable types

@@ -140,7 +140,7 @@ func (c cli) listCounts(facts *strings.Builder, names []string) error {
 
 // viewerLinks lists what links select in the stored export.
 func (c cli) viewerLinks(facts *strings.Builder) error {
-	viewer, err := c.find("internal/diagnosis/viewer", "internal/viewer")
+	viewer, err := c.find("internal/diagnosis/viewer", "internal/ui/viewer", "internal/viewer")
 	if err != nil {
 		return err
 	}
