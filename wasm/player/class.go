@@ -72,7 +72,7 @@ func (p *Player) ClassScreen() class.Screen {
 	if p.Class == nil {
 		return class.Screen{}
 	}
-	return class.Screen{Model: p.Class, Env: p.classEnv(), Site: p.env.Base,
+	return class.Screen{Model: p.Class, Room: p.Class.View, Env: p.classEnv(), Site: p.env.Base,
 		Unshared: p.Unshared(), HandsOn: p.handsOn(), Projected: p.Hash.Present}
 }
 

@@ -69,7 +69,8 @@ func (p *Player) editorEnv() editor.Env {
 
 // EditorScreen returns the editor for display.
 func (p *Player) EditorScreen() editor.Screen {
-	return editor.Screen{Model: &p.Edit, Teller: p.Teller()}
+	m := &p.Edit
+	return editor.Screen{Model: m, Teller: p.Teller(), Problems: m.Marks, Results: m.Ran, Status: m.Said}
 }
 
 // forwardEditor handles a message of the editor, and reports whether msg is one.

@@ -67,7 +67,7 @@ func (p *Player) quizKey(name string) Msg {
 
 // QuizScreen returns the quiz for display.
 func (p *Player) QuizScreen() quiz.Screen {
-	s := quiz.Screen{Model: p.Quiz, Env: p.quizEnv(), Teller: p.Teller(), LessonTitle: p.lessonTitle, Today: p.Today()}
+	s := quiz.Screen{Model: p.Quiz, ID: p.Quiz.Of, Env: p.quizEnv(), Teller: p.Teller(), LessonTitle: p.lessonTitle, Today: p.Today()}
 	s.Link = func(to quiz.Place) string {
 		return p.Link(Hash{Page: to.Page, Lesson: to.Lesson, Of: to.Of, Step: to.Step})
 	}

@@ -421,8 +421,8 @@ func standing(p *Player) string {
 		if said := p.Tell(e.Said); said != "" {
 			parts = append(parts, strconv.Quote(said))
 		}
-		if e.Running() {
-			parts = append(parts, fmt.Sprintf("plays, %d steps so far", e.StepsDone()))
+		if steps, ok := p.EditorScreen().Running(); ok {
+			parts = append(parts, fmt.Sprintf("plays, %d steps so far", steps))
 		}
 		if e.Long {
 			parts = append(parts, "too long for a link")

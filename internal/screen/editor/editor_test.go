@@ -152,13 +152,13 @@ func TestALongRunYieldsAndCanBeStopped(t *testing.T) {
 	h := newHost(t, map[string]string{})
 	example := h.run
 	h.write("id: x\nworkers: W1\n" + manyKeys())
-	first := h.StepsDone()
+	first, _ := h.Running()
 	h.pause()
-	if second, running := h.StepsDone(), h.Running(); !running || first == 0 || second <= first {
+	if second, running := h.Running(); !running || first == 0 || second <= first {
 		t.Fatalf("two batches reach the steps %d and %d; still running: %v", first, second, running)
 	}
 	h.click("data-act", "edit-stop")
-	if running := h.Running(); running || h.timers[RunTimer] || h.run != example {
+	if _, running := h.Running(); running || h.timers[RunTimer] || h.run != example {
 		t.Errorf("after Stop: running %v, timers %v", running, h.timers)
 	}
 }

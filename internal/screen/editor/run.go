@@ -42,12 +42,12 @@ type runner struct {
 // Running reports whether a long run is in progress.
 func (m *Model) Running() bool { return m.runner.current != nil }
 
-// StepsDone returns how many steps the long run has done, or 0 without one.
-func (m *Model) StepsDone() int {
-	if !m.Running() {
-		return 0
+// Running reports whether a long run is in progress, and how many steps it has done.
+func (s Screen) Running() (steps int, ok bool) {
+	if s.runner.current == nil {
+		return 0, false
 	}
-	return len(m.runner.current.Steps)
+	return len(s.runner.current.Steps), true
 }
 
 func (m *Model) run(env Env) {
