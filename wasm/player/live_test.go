@@ -283,12 +283,12 @@ func TestAnotherResourceBeginsAsIfItWereTheFirst(t *testing.T) {
 		Rang{"live.tick"}, LiveKnob{"workers", 3}, LiveFind{"p1"}, Toggle{}, Got{Run: 1, What: "info", Reason: "refused"}, Got{Run: 1, What: "info", Code: 200, Body: []byte(info)},
 		LiveChoose{Resource: "apps/v1/deployments"}))
 	want := reflect.ValueOf(begun("#p=live&res=apps/v1/deployments"))
-	for i := range got.NumField() {
-		name := got.Type().Field(i).Name
-		if slices.Contains(kept, name) {
+	for _, field := range reflect.VisibleFields(got.Type()) {
+		name := field.Name
+		if field.Anonymous || slices.Contains(kept, name) { // the fields of an embedded part follow it
 			continue
 		}
-		if a, b := fmt.Sprintf("%+v", got.Field(i)), fmt.Sprintf("%+v", want.Field(i)); a != b {
+		if a, b := fmt.Sprintf("%+v", got.FieldByName(name)), fmt.Sprintf("%+v", want.FieldByName(name)); a != b {
 			t.Errorf("after another resource %s is %s, want %s", name, a, b)
 		}
 	}
