@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/cli/clusterflags"
 	"github.com/informerscope/informerscope/internal/cli/reportflags"
 	"github.com/informerscope/informerscope/internal/cli/terminal"
@@ -117,7 +118,7 @@ func (f flags) record(ctx context.Context, resource string, stdout, stderr io.Wr
 	}
 	r := &recorder{source: hub.New(ctx, up, log).RestrictTo(req.Namespace), req: req, metadata: f.metadata, limit: watchtrace.MaxFile, log: log}
 	if f.anonymise {
-		r.mask = newAnonymiser(req.Resource)
+		r.mask = anonymise.NewResource(req.Resource.APIVersion(), req.Resource.Kind)
 	}
 	log.Info("recording " + describe(req) + "; press Ctrl+C to stop")
 	return r.run(ctx, out)

@@ -140,7 +140,7 @@ func (f *follower) decodeEvent(line []byte) (a feed.Answer, err error) {
 }
 
 func (f *follower) decodeObject(raw []byte) (*cluster.Object, error) {
-	raw, err := f.mask.object(raw)
+	raw, err := f.mask.Object(raw)
 	if err != nil {
 		return nil, err
 	}

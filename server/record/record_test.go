@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/server/cli/clitest"
 	"github.com/informerscope/informerscope/server/demo"
 	"github.com/informerscope/informerscope/server/gate"
@@ -23,7 +24,7 @@ import (
 var pods = gate.Request{Resource: gate.BuiltIn[0]}
 
 // recorded is a trace of some minutes of a demo, and what the demo has at its end.
-func recorded(t *testing.T, anonymise bool) (*trace.Recorder, *demo.Demo) {
+func recorded(t *testing.T, anonymised bool) (*trace.Recorder, *demo.Demo) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	d := demo.New(7)
@@ -31,8 +32,8 @@ func recorded(t *testing.T, anonymise bool) (*trace.Recorder, *demo.Demo) {
 	done := make(chan *trace.Recorder)
 	go func() {
 		r := newRecorder(source, pods)
-		if anonymise {
-			r.mask = newAnonymiser(pods.Resource)
+		if anonymised {
+			r.mask = anonymise.NewResource(pods.Resource.APIVersion(), pods.Resource.Kind)
 		}
 		var file bytes.Buffer
 		out, _ := openOutput("-", &file)
@@ -142,49 +143,6 @@ func TestNothingOfTheirsIsInAnAnonymousTrace(t *testing.T) {
 	}
 	if _, err := replay.Load(&file); err != nil {
 		t.Error(err)
-	}
-}
-
-func TestTheSameIsReplacedByTheSame(t *testing.T) {
-	a := newAnonymiser(pods.Resource)
-	in := `{"type":"ADDED","object":{"kind":"Pod","apiVersion":"v1","metadata":{"name":"web-1","namespace":"shop","uid":"u-1","resourceVersion":"12345678901234567890",` +
-		`"labels":{"app":"web","app.kubernetes.io/name":"web","status":"web-1"},"annotations":{"note":"secret","a.k8s.io/b":"true"},"creationTimestamp":"2026-11-29T10:00:00Z",` +
-		`"ownerReferences":[{"kind":"ReplicaSet","name":"web","controller":true}]},"spec":{"nodeName":"n-1","containers":[{"name":"web","image":"r/web:1","env":[{"name":"PW","value":"hunter2"}],"args":["--user","joe"],` +
-		`"resources":{"requests":{"cpu":"100m","memory":"1Gi"}}}],"nodeSelector":{"zone":"a"}},"status":{"phase":"Running","podIP":"10.1.2.3","conditions":[{"type":"Ready","status":"True","message":"of joe"}]}}}`
-	out := masked(t, a, in)
-	for _, gone := range []string{"web", "shop", "u-1", "secret", "n-1", "hunter2", "joe", "--user", "10.1.2.3", "zone", "PW", "note"} {
-		if strings.Contains(out, gone) {
-			t.Errorf("%q is left in %s", gone, out)
-		}
-	}
-	for _, stays := range []string{`"kind":"Pod"`, `"kind":"ReplicaSet"`, `"resourceVersion":"12345678901234567890"`, `"2026-11-29T10:00:00Z"`, `"cpu":"100m"`, `"memory":"1Gi"`,
-		`"phase":"Running"`, `"status":"True"`, `"controller":true`, `"app.kubernetes.io/name"`, `"type":"Ready"`} {
-		if !strings.Contains(out, stays) {
-			t.Errorf("%q is not in %s", stays, out)
-		}
-	}
-	var ev struct {
-		Object struct {
-			Metadata struct {
-				Name            string
-				Labels          map[string]string
-				OwnerReferences []struct{ Name string }
-			}
-			Spec struct{ Containers []struct{ Name string } }
-		}
-	}
-	if err := json.Unmarshal([]byte(out), &ev); err != nil {
-		t.Fatal(err)
-	}
-	web := ev.Object.Metadata.Labels["app.kubernetes.io/name"]
-	if web == "" || ev.Object.Metadata.OwnerReferences[0].Name != web || ev.Object.Spec.Containers[0].Name != web {
-		t.Errorf("one name became several: %s", out)
-	}
-	if found := ev.Object.Metadata.Labels; len(found) != 3 || !slices.Contains([]string{found[a.name("status")]}, ev.Object.Metadata.Name) {
-		t.Errorf("a label that is called status has its value: %v", found)
-	}
-	if out, err := a.object([]byte(`{"broken`)); out != nil || err == nil {
-		t.Error("what cannot be read is passed on")
 	}
 }
 

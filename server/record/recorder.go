@@ -15,6 +15,7 @@ import (
 	"github.com/informerscope/informerscope/core/cluster"
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/analysis/explain"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/gate"
@@ -34,7 +35,7 @@ var (
 type recorder struct {
 	source   gate.Source
 	req      gate.Request
-	mask     *anonymiser
+	mask     *anonymise.Resource
 	metadata bool
 	limit    int // uncompressed bytes per file
 	log      *slog.Logger
@@ -67,7 +68,7 @@ func (r *recorder) run(ctx context.Context, out *output) error {
 
 func (r *recorder) header() trace.Source {
 	res := r.req.Resource
-	return r.mask.source(trace.Source{Group: res.Group, Version: res.Version, Resource: res.Resource, Kind: res.Kind,
+	return r.mask.Source(trace.Source{Group: res.Group, Version: res.Version, Resource: res.Resource, Kind: res.Kind,
 		Namespaced: res.Namespaced, Namespace: r.req.Namespace, MetadataOnly: r.metadata})
 }
 

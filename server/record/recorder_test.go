@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/analysis/anonymise"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/live/watchtrace"
 	"github.com/informerscope/informerscope/server/cli/clitest"
@@ -148,10 +149,12 @@ func (failing) Watch(context.Context, gate.Request) (gate.Stream, error) {
 	return nil, &gate.Problem{Code: 403, Text: "user acme is forbidden"}
 }
 
+var policies = gate.Resource{Group: "acme.example.com", Version: "v1", Resource: "acmepolicies", Kind: "AcmePolicy", Namespaced: true}
+
 func TestHeaderAndErrorsAreAnonymised(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := changing(t, 3, 0)
-		r.source, r.mask = failing{Source: r.source}, newAnonymiser(policies)
+		r.source, r.mask = failing{Source: r.source}, anonymise.NewResource(policies.APIVersion(), policies.Kind)
 		var file bytes.Buffer
 		err := recordFor(t, r, 5*time.Second, must(openOutput("-", &file)))
 		if text := strings.ToLower(file.String()); err != nil || strings.Contains(text, "acme") || !strings.Contains(text, "error 403") {

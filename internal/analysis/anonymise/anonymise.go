@@ -1,5 +1,5 @@
-// Package anonymise replaces the text in a trace with pseudonyms. It works by allow-list: a string is
-// kept only if it is a known word of Kubernetes or of the trace format.
+// Package anonymise replaces the text in traces and API objects with pseudonyms. It works by allow-list:
+// a string is kept only if it is a known word of Kubernetes or of the trace format.
 package anonymise
 
 import (

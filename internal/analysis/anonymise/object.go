@@ -2,156 +2,62 @@ package anonymise
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
-	"time"
 )
 
-// Words that the diagnosis of a watch relies on, in addition to allowList.
-var (
-	objectKeys = strings.Fields(`apiVersion kind uid generateName controller restartPolicy controller-revision-hash
-		control-plane.alpha.kubernetes.io/leader`)
-	objectValues = strings.Fields(`True False Unknown Ready Available Progressing Pending Running Succeeded Completed Failed Always
-		DisruptionTarget EvictionByEvictionAPI PreemptionByScheduler TerminationByKubelet DeletionByTaintManager DeletionByPodGC
-		Never PodScheduled Unschedulable ContainerCreating PodInitializing CrashLoopBackOff ImagePullBackOff ErrImagePull OOMKilled Error
-		OutOfcpu OutOfmemory OutOfpods NodeAffinity Evicted CreateContainerConfigError`)
-	// userMaps are the fields whose keys users choose, so that a key such as "password" is not a field name.
-	userMaps = strings.Fields(`labels annotations data binaryData stringData matchLabels nodeSelector parameters`)
-	counters = strings.Fields(`generation observedGeneration deletionGracePeriodSeconds replicas readyReplicas availableReplicas
-		unavailableReplicas updatedReplicas restartCount revisionHistoryLimit collisionCount exitCode ttlSecondsAfterFinished`)
-)
-
-const minChecksum = 16 // digits
-
-// Object returns an anonymised copy of an API object's JSON. It keeps the structure, timestamps, replica
-// counts and resourceVersions, and managedFields still match the fields that they own.
-func (n *Anonymiser) Object(raw []byte) ([]byte, error) {
-	object, err := decode(raw)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(n.value("", object))
+// A policy decides what an API object keeps. A Resource keeps the values that the API defines, such as
+// quantities. An Anonymiser keeps what the findings of a watch need, such as managers and the prefixes of names.
+// Each hides something that the other keeps, so a rule of one is not safe to copy to the other.
+type policy interface {
+	// member adds the anonymised member of the JSON object at a location to masked, or drops it.
+	member(masked map[string]any, at location, key string, v any)
+	keepsNumber(at location) bool
+	number(original string) int64
+	text(at location, s string) string
 }
 
-// Type returns the pseudonyms of an API version and a kind.
-func (n *Anonymiser) Type(apiVersion, kind string) (string, string) {
-	return n.text("apiVersion", apiVersion), n.text("kind", kind)
+// location says where in an object a value is.
+type location struct {
+	parent, field string
+	private       bool // below a key that is not API vocabulary, where a Resource keeps no value
 }
 
-// Name returns the pseudonym of an object's name or namespace.
-func (n *Anonymiser) Name(name string) string { return n.text("name", name) }
+func (at location) below(key string) location {
+	return location{parent: at.field, field: key, private: at.private}
+}
 
-func decode(raw []byte) (value any, err error) {
+// maskJSON returns an anonymised copy of the JSON at a location.
+func maskJSON(p policy, at location, raw []byte) ([]byte, error) {
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.UseNumber()
-	err = dec.Decode(&value)
-	return value, err
-}
-
-func (n *Anonymiser) key(parent, s string) string {
-	switch {
-	case slices.Contains(objectKeys, s):
-		return s
-	case slices.Contains(userMaps, parent) && !n.allowed["path"][s]:
-		return n.pseudonym(s)
+	var v any
+	if err := dec.Decode(&v); err != nil {
+		return nil, err
 	}
-	return n.replace("path", s)
+	return json.Marshal(mask(p, at, v))
 }
 
-// value anonymises the value of a key.
-func (n *Anonymiser) value(key string, v any) any {
+// mask passes every key, string and number through a policy. It keeps the structure and booleans.
+func mask(p policy, at location, v any) any {
 	switch v := v.(type) {
 	case map[string]any:
-		masked := map[string]any{}
-		for _, inner := range slices.Sorted(maps.Keys(v)) {
-			if key == "managedFields" {
-				n.managed(masked, inner, v[inner])
-			} else {
-				masked[n.key(key, inner)] = n.value(inner, v[inner])
-			}
+		masked := make(map[string]any, len(v))
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			p.member(masked, at, key, v[key])
 		}
 		return masked
 	case []any:
 		for i := range v {
-			v[i] = n.value(key, v[i])
+			v[i] = mask(p, at, v[i])
 		}
 	case json.Number:
-		if !slices.Contains(counters, key) {
-			number, _ := strconv.ParseInt(n.pseudonym(string(v))[1:], 36, 64)
-			return number
+		if !p.keepsNumber(at) {
+			return p.number(string(v))
 		}
 	case string:
-		return n.text(key, v)
+		return p.text(at, v)
 	}
 	return v
-}
-
-func (n *Anonymiser) text(key, s string) string {
-	if _, err := time.Parse(time.RFC3339, s); err == nil || s == "" {
-		return s
-	}
-	switch key {
-	case "name", "generateName", "namespace", "secretName", "nodeName":
-		return n.replace("key", s)
-	case "kind":
-		return n.replace("kind", s)
-	case "resourceVersion":
-		return n.replace("rv", s)
-	case "apiVersion":
-		group, _, named := strings.Cut(s, "/")
-		if !named {
-			return "v1"
-		}
-		if !n.api.Has("word", group+"/v1") {
-			group = n.pseudonym(group)
-		}
-		return group + "/v1"
-	case "type", "status", "phase", "reason", "restartPolicy":
-		if slices.Contains(objectValues, s) {
-			return s
-		}
-	}
-	if len(s) >= minChecksum && strings.Trim(s, "0123456789abcdef") == "" { // a checksum must still look like one
-		return fmt.Sprintf("%x", sha256.Sum224([]byte(n.pseudonym(s))))
-	}
-	return n.pseudonym(s)
-}
-
-// managed copies one member of an entry of managedFields, or drops it.
-func (n *Anonymiser) managed(to map[string]any, key string, v any) {
-	switch s, _ := v.(string); key {
-	case "manager", "subresource":
-		to[key] = n.replace(key, s)
-	case "operation":
-		if s == "Apply" || s == "Update" {
-			to[key] = s
-		}
-	case "time":
-		to[key] = n.text(key, s)
-	case "fieldsV1":
-		to[key] = n.fieldSet("", v)
-	}
-}
-
-// fieldSet anonymises the part of a FieldsV1 set below a key.
-func (n *Anonymiser) fieldSet(key string, v any) map[string]any {
-	set, _ := v.(map[string]any)
-	masked := map[string]any{}
-	for _, member := range slices.Sorted(maps.Keys(set)) {
-		name, inner := ".", key
-		if field, ok := strings.CutPrefix(member, "f:"); ok {
-			name, inner = "f:"+n.key(key, field), field
-		} else if strings.HasPrefix(member, "k:") || strings.HasPrefix(member, "v:") {
-			element, _ := decode([]byte(member[2:])) // a malformed element becomes null
-			encoded, _ := json.Marshal(n.value(key, element))
-			name = member[:2] + string(encoded)
-		}
-		masked[name] = n.fieldSet(inner, set[member])
-	}
-	return masked
 }
