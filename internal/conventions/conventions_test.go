@@ -210,7 +210,7 @@ func TestPodSelector(t *testing.T) {
 		t.Error(s)
 	}
 	for labels, want := range map[string]bool{`{"a":"b"}`: true, `{"a":"b","c":"e"}`: false, `{"a":"b","f":""}`: false, ``: false} {
-		if s.Matches([]byte(labels)) != want {
+		if Selects(s, []byte(labels)) != want {
 			t.Errorf("%s: want %v", labels, want)
 		}
 	}

@@ -1,24 +1,14 @@
 package conventions
 
 import (
-	"slices"
 	"strings"
 
+	"github.com/informerscope/informerscope/internal/labelselector"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
-// Selector is a label selector. An empty one matches everything.
-type Selector []Requirement
-
-// Requirement is one term of a Selector.
-type Requirement struct {
-	Key      string
-	Operator string // In, NotIn, Exists or DoesNotExist
-	Values   []string
-}
-
 // PodSelector returns the selector of a built-in kind that selects Pods. It returns false if there is none.
-func PodSelector(raw []byte) (s Selector, ok bool) {
+func PodSelector(raw []byte) (s labelselector.Selector, ok bool) {
 	o := split(raw)
 	selector := rawjson.Lookup(o.spec, "selector")
 	switch {
@@ -31,46 +21,42 @@ func PodSelector(raw []byte) (s Selector, ok bool) {
 	return labelSelector(selector), selector != nil
 }
 
-func labelSelector(selector []byte) Selector {
+func labelSelector(selector []byte) labelselector.Selector {
 	return append(equalities(rawjson.Lookup(selector, "matchLabels")), expressions(selector)...)
 }
 
-func expressions(selector []byte) (s Selector) {
+func expressions(selector []byte) (s labelselector.Selector) {
 	for _, e := range list(selector, "matchExpressions") {
-		r := Requirement{Key: stringAt(e, "key"), Operator: stringAt(e, "operator")}
+		r := labelselector.Requirement{Key: stringAt(e, "key"), Operator: stringAt(e, "operator")}
 		for _, value := range list(e, "values") {
 			r.Values = append(r.Values, rawjson.Text(value))
+		}
+		if r.Operator == labelselector.In && len(r.Values) == 1 {
+			r.Operator = labelselector.Equals
 		}
 		s = append(s, r)
 	}
 	return s
 }
 
-func equalities(labels []byte) (s Selector) {
+func equalities(labels []byte) (s labelselector.Selector) {
 	for m := range rawjson.Members(labels) {
-		s = append(s, Requirement{string(m.Name()), "In", []string{rawjson.Text(m.Value)}})
+		s = append(s, labelselector.Equal(string(m.Name()), rawjson.Text(m.Value))...)
 	}
 	return s
 }
 
-// Matches reports whether the value of metadata.labels meets every requirement.
-func (s Selector) Matches(labels []byte) bool {
-	for _, r := range s {
-		value := rawjson.Lookup(labels, r.Key)
-		has := value != nil
-		if r.Operator == "In" || r.Operator == "NotIn" {
-			has = has && slices.Contains(r.Values, rawjson.Text(value))
-		}
-		if wanted := r.Operator == "In" || r.Operator == "Exists"; has != wanted {
-			return false
-		}
-	}
-	return true
+// Selects reports whether a selector matches the value of metadata.labels.
+func Selects(s labelselector.Selector, labels []byte) bool {
+	return s.Matches(func(key string) (string, bool) {
+		value := rawjson.Lookup(labels, key)
+		return rawjson.Text(value), value != nil
+	})
 }
 
 // Likeness is higher the more the value of metadata.labels looks like what the selector asks for. It is 0 if no
 // value is alike. A label counts most if its key and its value are right.
-func (s Selector) Likeness(labels []byte) (score int) {
+func Likeness(s labelselector.Selector, labels []byte) (score int) {
 	for _, r := range s {
 		best := 0
 		for m := range rawjson.Members(labels) {
@@ -93,21 +79,3 @@ func (s Selector) Likeness(labels []byte) (score int) {
 
 // Labels returns the value of metadata.labels as kubectl's --show-labels prints it.
 func Labels(labels []byte) string { return equalities(labels).String() }
-
-// String returns the selector as kubectl's --selector takes it.
-func (s Selector) String() string {
-	var terms []string
-	for _, r := range s {
-		switch {
-		case r.Operator == "Exists":
-			terms = append(terms, r.Key)
-		case r.Operator == "DoesNotExist":
-			terms = append(terms, "!"+r.Key)
-		case r.Operator == "In" && len(r.Values) == 1:
-			terms = append(terms, r.Key+"="+r.Values[0])
-		default:
-			terms = append(terms, r.Key+" "+strings.ToLower(r.Operator)+" ("+strings.Join(r.Values, ",")+")")
-		}
-	}
-	return strings.Join(terms, ",")
-}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/core/trace"
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 // NamespaceIndex is the name of the index that a lister uses for one namespace.
@@ -32,7 +33,7 @@ type Query struct {
 	Index, Value string
 	Selector     string // of a List; "" selects everything
 
-	parsed selector
+	parsed labelselector.Selector
 }
 
 var (
@@ -73,7 +74,7 @@ func parseList(arguments string) (q Query, err error) {
 	if flag == "" && arguments != "" {
 		return q, fmt.Errorf("expected -n NAMESPACE or -l SELECTOR, as in %s", example)
 	}
-	parsed, ok := parseSelector(unquote(arguments[len(flag):]))
+	parsed, ok := labelselector.Parse(unquote(arguments[len(flag):]))
 	if !ok {
 		return q, fmt.Errorf("expected a label selector, as in %s", example)
 	}
@@ -90,15 +91,20 @@ func unquote(text string) string {
 }
 
 // Matches reports whether the selector of a parsed List matches an object's labels.
-func (q Query) Matches(set map[string]string) bool { return q.parsed.matches(set) }
+func (q Query) Matches(set map[string]string) bool {
+	return q.parsed.Matches(func(key string) (string, bool) {
+		value, exists := set[key]
+		return value, exists
+	})
+}
 
 // TestedLabels returns the labels that a selector tests, such as "app=web,tier=db".
 func TestedLabels(selector string, set map[string]string) string {
-	requirements, _ := parseSelector(selector) // an invalid selector tests nothing
+	requirements, _ := labelselector.Parse(selector) // an invalid selector tests nothing
 	var tested []string
 	for _, r := range requirements {
-		if value, ok := set[r.key]; ok {
-			tested = append(tested, r.key+"="+value)
+		if value, ok := set[r.Key]; ok {
+			tested = append(tested, r.Key+"="+value)
 		}
 	}
 	slices.Sort(tested)

@@ -5,13 +5,15 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 func TestSelectorsAreThoseOfApimachinery(t *testing.T) {
 	sets := []labels.Set{{}, {"a": ""}, {"a": "a"}, {"a": "0"}, {"a": "1", "1": "a"}, {"a": "2", "in": "in", "a-a": "1"}}
 	check := func(text string) {
 		want, err := labels.Parse(text)
-		got, ok := parseSelector(text)
+		got, ok := labelselector.Parse(text)
 		if ok != (err == nil) || ok && got.String() != want.String() {
 			t.Fatalf("%q: got %q, %t; want %q, %v", text, got, ok, want, err)
 		}
@@ -26,8 +28,8 @@ func TestSelectorsAreThoseOfApimachinery(t *testing.T) {
 					tested[r.Key()] = set[r.Key()]
 				}
 			}
-			if got.matches(set) != want.Matches(set) || TestedLabels(text, set) != tested.String() {
-				t.Fatalf("%q on %v: matches is %t, and it tests %q", text, set, got.matches(set), TestedLabels(text, set))
+			if (Query{parsed: got}).Matches(set) != want.Matches(set) || TestedLabels(text, set) != tested.String() {
+				t.Fatalf("%q on %v: matches is %t, and it tests %q", text, set, (Query{parsed: got}).Matches(set), TestedLabels(text, set))
 			}
 		}
 	}

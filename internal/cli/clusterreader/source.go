@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 
 	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/labelselector"
 	"github.com/informerscope/informerscope/internal/live/blocking"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/server/gate"
@@ -134,7 +135,7 @@ func (r *Reader) Dependents(owner blocking.Object, each func(blocking.Object)) (
 	}
 	// Without their hashes, all ReplicaSets of a Deployment share one list of Pods.
 	selector, _ := conventions.PodSelector(owner.JSON())
-	selector = slices.DeleteFunc(selector, func(r conventions.Requirement) bool { return r.Key == "pod-template-hash" })
+	selector = slices.DeleteFunc(selector, func(r labelselector.Requirement) bool { return r.Key == "pod-template-hash" })
 	for _, of := range resources {
 		l := r.cached(of, owner.Ref.Namespace, queryOf(blocking.Query{Labels: selector}))
 		l.Dependents(owner, each)

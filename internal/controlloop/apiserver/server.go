@@ -9,6 +9,8 @@ package apiserver
 import (
 	"sort"
 	"strconv"
+
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 // Server stores objects of any number of kinds. The zero value is an empty server.
@@ -36,14 +38,14 @@ func (s *Server) Get(kind, key string) *Object {
 
 // List returns the objects of a kind that match selector, sorted by namespace and name. An empty
 // kind lists all kinds.
-func (s *Server) List(kind string, selector Selector) []*Object {
+func (s *Server) List(kind string, selector labelselector.Selector) []*Object {
 	var list []*Object
 	first, _ := s.objects.find(&Object{Kind: kind})
 	for _, o := range s.objects[first:] {
 		if kind != "" && o.Kind != kind {
 			break
 		}
-		if selector.Matches(o) {
+		if selector.Matches(o.label) {
 			list = append(list, o)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 func widget(name string) *Object { return &Object{Kind: "Widget", Name: name} }
@@ -54,14 +56,14 @@ func TestGeneratedNamesSkipExistingNames(t *testing.T) {
 }
 
 func TestSelector(t *testing.T) {
-	selector := Selector{{"app", "x"}}
+	selector := labelselector.Equal("app", "x")
 	var s Server
 	in := s.Update(s.Create(widget("a")).Object.With(LabelPrefix+"app", "x"))
-	if e, ok := selector.Filter(in.Events[0]); !ok || e.Type != Added {
+	if e, ok := in.Events[0].Filter(selector); !ok || e.Type != Added {
 		t.Errorf("entering the selector: %v, %v", e, ok)
 	}
 	out := s.Update(in.Object.With(LabelPrefix+"app", "y"))
-	if e, ok := selector.Filter(out.Events[0]); !ok || e.Type != Deleted || e.Object.RV != 3 || !selector.Matches(e.Object) {
+	if e, ok := out.Events[0].Filter(selector); !ok || e.Type != Deleted || e.Object.RV != 3 || !selector.Matches(e.Object.label) {
 		t.Errorf("leaving the selector: %v, %v", e, ok)
 	}
 }

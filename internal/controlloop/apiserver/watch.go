@@ -1,8 +1,6 @@
 package apiserver
 
-import (
-	"strings"
-)
+import "github.com/informerscope/informerscope/internal/labelselector"
 
 // EventType is the type of a watch event.
 type EventType string
@@ -27,40 +25,14 @@ func deleted(old *Object, rv int64) Event {
 	return Event{Type: Deleted, Object: &last, Old: old}
 }
 
-// Selector is a label selector. An empty Selector matches every object.
-type Selector []Requirement
+func (o *Object) label(key string) (string, bool) { return o.Field(LabelPrefix + key) }
 
-// Requirement is a term of a Selector: key=value.
-type Requirement struct {
-	Key, Value string
-}
-
-// String returns the selector as kubectl takes it.
-func (s Selector) String() string {
-	terms := make([]string, len(s))
-	for i, r := range s {
-		terms[i] = r.Key + "=" + r.Value
-	}
-	return strings.Join(terms, ",")
-}
-
-// Matches reports whether the labels of o meet every requirement.
-func (s Selector) Matches(o *Object) bool {
-	for _, r := range s {
-		value, ok := o.Field(LabelPrefix + r.Key)
-		if !ok || value != r.Value {
-			return false
-		}
-	}
-	return true
-}
-
-// Filter returns the event that a watch with this selector receives for e, if any. An object that
+// Filter returns the event that a watch with a selector receives for e, if any. An object that
 // enters the selector is Added. An object that leaves it is Deleted, with its old content.
-func (s Selector) Filter(e Event) (Event, bool) {
-	matches := s.Matches(e.Object)
+func (e Event) Filter(s labelselector.Selector) (Event, bool) {
+	matches := s.Matches(e.Object.label)
 	switch {
-	case e.Type != Modified || matches == s.Matches(e.Old):
+	case e.Type != Modified || matches == s.Matches(e.Old.label):
 		return e, matches
 	case matches:
 		return Event{Type: Added, Object: e.Object}, true

@@ -8,6 +8,7 @@ import (
 	"github.com/informerscope/informerscope/core/machine"
 	"github.com/informerscope/informerscope/core/trace"
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 // informer is the shared informer of one kind.
@@ -15,7 +16,7 @@ type informer struct {
 	e *simulation
 	*resource
 	component trace.ComponentID
-	selector  apiserver.Selector
+	selector  labelselector.Selector
 	meta      machine.Meta[object]
 
 	reflectorTap, storeTap trace.Tap
@@ -52,7 +53,7 @@ func (e *simulation) informer(kind string) *informer {
 	}
 	f := &informer{e: e, resource: e.resource(kind), children: map[string][]string{}}
 	if options := e.variant.Cache(kind); options.Label != "" {
-		f.selector = apiserver.Selector{{Key: options.Label, Value: options.Value}}
+		f.selector = labelselector.Equal(options.Label, options.Value)
 	}
 	f.meta = machine.Meta[object]{
 		Key: func(o object) (string, error) { return o.Name, nil },

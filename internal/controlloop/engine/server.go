@@ -98,7 +98,7 @@ func (e *simulation) publish(r apiserver.Response, cause version) {
 		e.versions = append(e.versions, v)
 		e.traceChange(change)
 		if f := e.findInformer(change.Object.Kind); f != nil && f.watching {
-			if seen, ok := f.selector.Filter(change); ok {
+			if seen, ok := change.Filter(f.selector); ok {
 				f.pending = append(f.pending, seen)
 				annotate(f.reflectorTap, seen.Object.Name, "pending", seen.Object.RV, 0)
 			}

@@ -58,7 +58,8 @@ func (m *family) gatherHosted() Coverage {
 	m.List(Query{Group: "policy", Kind: "PodDisruptionBudget"}, func(budget Object) {
 		selector, ok := conventions.PodSelector(budget.JSON())
 		allowsNone := budget.text("status", "disruptionsAllowed") == "0"
-		if ok && allowsNone && slices.ContainsFunc(labels[budget.Ref.Namespace], selector.Matches) {
+		isSelected := func(pod []byte) bool { return conventions.Selects(selector, pod) }
+		if ok && allowsNone && slices.ContainsFunc(labels[budget.Ref.Namespace], isSelected) {
 			m.add(budget, protecting, roleIf(m.parent.deleting(), obstacle))
 		}
 	})

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/labelselector"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
 
@@ -71,7 +72,7 @@ func (m *family) gatherSelected() Coverage {
 }
 
 // explainNoPods adds the workloads that should have created the Pods, or else the most similar Pod.
-func (m *family) explainNoPods(selector conventions.Selector) {
+func (m *family) explainNoPods(selector labelselector.Selector) {
 	before := m.node.Related
 	for _, kind := range workloadKinds {
 		m.List(Query{Group: "apps", Kind: kind, Namespace: m.parent.Ref.Namespace, PodLabels: selector}, func(workload Object) {
@@ -84,11 +85,11 @@ func (m *family) explainNoPods(selector conventions.Selector) {
 }
 
 // addClosestPod gives the labels of the Pod that a selector was most likely meant to select.
-func (m *family) addClosestPod(selector conventions.Selector) {
+func (m *family) addClosestPod(selector labelselector.Selector) {
 	best, closest := 0, Fact{Kind: factClosest, Signal: conventions.Normal, Strength: conventions.Reason}
 	m.List(Query{Kind: "Pod", Namespace: m.parent.Ref.Namespace}, func(pod Object) {
 		labels := pod.field("metadata", "labels")
-		if score := selector.Likeness(labels); score > best && !selector.Matches(labels) {
+		if score := conventions.Likeness(selector, labels); score > best && !conventions.Selects(selector, labels) {
 			best, closest.Name, closest.Value = score, pod.Ref.Name, conventions.Labels(labels)
 		}
 	})
@@ -105,7 +106,7 @@ func (m *family) countEndpoints() Coverage {
 	}
 	ready, total, found := 0, 0, false
 	readyOf, totalOf := map[string]int{}, map[string]int{} // with dual stack, each address type lists every Pod
-	label := conventions.Selector{{Key: serviceLabel, Operator: "In", Values: []string{service.Name}}}
+	label := labelselector.Equal(serviceLabel, service.Name)
 	coverage := m.List(Query{Group: "discovery.k8s.io", Kind: "EndpointSlice", Namespace: service.Namespace, Labels: label}, func(slice Object) {
 		found = true
 		m.add(slice, owned, bystander)

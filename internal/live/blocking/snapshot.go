@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/labelselector"
 	"github.com/informerscope/informerscope/internal/live/changes"
 	"github.com/informerscope/informerscope/internal/live/rawjson"
 )
@@ -223,10 +224,10 @@ func (s *Snapshot) List(q Query, each func(Object)) Coverage {
 	consider(q.Claim != "", key{"claim", q.Namespace, q.Claim})
 	consider(q.ReservedFor != "", key{"reserved", q.ReservedFor})
 	consider(q.Kind != "", key{"kind", q.Kind})
-	considerLabels := func(index string, selector conventions.Selector) {
+	considerLabels := func(index string, selector labelselector.Selector) {
 		for _, r := range selector {
 			if len(r.Values) == 1 {
-				consider(r.Operator == "In", key{index, q.Namespace, r.Key, r.Values[0]})
+				consider(r.Operator == labelselector.Equals, key{index, q.Namespace, r.Key, r.Values[0]})
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/informerscope/informerscope/internal/conventions"
+	"github.com/informerscope/informerscope/internal/labelselector"
 	"github.com/informerscope/informerscope/internal/live/changes"
 )
 
@@ -43,10 +44,10 @@ const (
 // Query selects objects. An empty field selects all, except that Group belongs to Kind.
 type Query struct {
 	Group, Kind, Namespace string
-	Labels                 conventions.Selector
-	PodLabels              conventions.Selector // in a workload's template
-	Node, Claim            string               // that a Pod uses
-	ReservedFor            string               // the NAMESPACE/NAME of a volume's claim
+	Labels                 labelselector.Selector
+	PodLabels              labelselector.Selector // in a workload's template
+	Node, Claim            string                 // that a Pod uses
+	ReservedFor            string                 // the NAMESPACE/NAME of a volume's claim
 }
 
 func (q Query) matches(o Object) bool {
@@ -58,8 +59,8 @@ func (q Query) matches(o Object) bool {
 	}
 	onNode := q.Node == "" || o.text("spec", "nodeName") == q.Node
 	usesClaim := q.Claim == "" || slices.Contains(o.claims(), q.Claim)
-	makesPods := len(q.PodLabels) == 0 || q.PodLabels.Matches(o.podLabels())
-	hasLabels := makesPods && q.Labels.Matches(o.field("metadata", "labels"))
+	makesPods := len(q.PodLabels) == 0 || conventions.Selects(q.PodLabels, o.podLabels())
+	hasLabels := makesPods && conventions.Selects(q.Labels, o.field("metadata", "labels"))
 	return onNode && usesClaim && hasLabels
 }
 

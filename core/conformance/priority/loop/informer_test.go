@@ -8,12 +8,14 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 // private returns a nested field, whether or not it is exported.
@@ -34,7 +36,7 @@ type informer struct {
 	toolscache.SharedIndexInformer
 	m        *realManager
 	kind     string
-	selector apiserver.Selector
+	selector labelselector.Selector
 	lists    chan runtime.Object
 	watcher  *watch.RaceFreeFakeWatcher
 
@@ -52,7 +54,7 @@ func (plainList) IsWatchListSemanticsUnSupported() bool { return true }
 func (m *realManager) newInformer(_ toolscache.ListerWatcher, example runtime.Object, _ time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	f := &informer{m: m, kind: example.(*object).GetKind(), lists: make(chan runtime.Object, 1), watcher: watch.NewRaceFreeFake()}
 	if c := m.variant.Cache(f.kind); c.Label != "" {
-		f.selector = apiserver.Selector{{Key: c.Label, Value: c.Value}}
+		f.selector = labelselector.Equal(c.Label, c.Value)
 	}
 	f.SharedIndexInformer = toolscache.NewSharedIndexInformer(plainList{&toolscache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, _ metav1.ListOptions) (runtime.Object, error) {
@@ -91,7 +93,7 @@ func (f *informer) receiveList() {
 // peek returns the next event of the watch.
 func (f *informer) peek() (apiserver.Event, bool) {
 	for ; f.listed && f.next < len(f.m.server.events); f.next++ {
-		if e, ok := f.selector.Filter(f.m.server.events[f.next]); ok && e.Object.Kind == f.kind {
+		if e, ok := f.m.server.events[f.next].Filter(f.selector); ok && e.Object.Kind == f.kind {
 			return e, true
 		}
 	}

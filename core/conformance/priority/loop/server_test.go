@@ -9,10 +9,12 @@ import (
 	"strings"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
-	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
 	"k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 // server answers the real client's requests in memory, from its own apiserver.Server.
@@ -27,7 +29,7 @@ func (s *server) publish(r apiserver.Response) apiserver.Response {
 	return r
 }
 
-func (s *server) list(kind string, selector apiserver.Selector) *unstructured.UnstructuredList {
+func (s *server) list(kind string, selector labelselector.Selector) *unstructured.UnstructuredList {
 	list := newList(kind)
 	list.SetResourceVersion(strconv.FormatInt(s.RV(), 10))
 	for _, o := range s.List(kind, selector) {

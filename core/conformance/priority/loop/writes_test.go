@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/informerscope/informerscope/internal/controlloop/apiserver"
+	"github.com/informerscope/informerscope/internal/labelselector"
 )
 
 var sequencesFlag = flag.Uint64("sequences", 24, "number of random write sequences")
@@ -34,7 +35,7 @@ var sequencesFlag = flag.Uint64("sequences", 24, "number of random write sequenc
 const writesPerSequence = 60
 
 // Every selector matches an object whose only label is app=x.
-var selectors = []apiserver.Selector{nil, {{Key: "app", Value: "x"}}}
+var selectors = []labelselector.Selector{nil, labelselector.Equal("app", "x")}
 
 // The same random writes go to the simulated server and, through controller-runtime's client, to
 // kube-apiserver. The responses and the watch events must be equal.
@@ -120,7 +121,7 @@ func (s *sequence) run() {
 	for i, w := range watches {
 		selector := selectors[i]
 		for _, written := range s.events {
-			ours, ok := selector.Filter(written)
+			ours, ok := written.Filter(selector)
 			if !ok {
 				continue
 			}
