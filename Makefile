@@ -119,7 +119,7 @@ compat: ## check that the released API, commands, links and stored files still w
 	cd tools/compat && $(GO_TEST) -count=1 ./...
 
 docs: ## update the generated tables in docs/, the README's picture, the lesson titles and the functions for search
-	$(GO) test ./internal/diagnosis/lessontitle -update
+	$(GO) test ./internal/diagnosis -run TitlesAreCurrent -update
 	$(GO) test ./internal/screen/search/funcsearch -run PlacesAreCurrent -update
 	$(GO) test ./server/site ./internal/cli/analyze ./internal/webapp/stills -run TestDocsAreCurrent -update
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/informerscope/informerscope/core/sim"
 	"github.com/informerscope/informerscope/internal/coursefile"
-	"github.com/informerscope/informerscope/internal/lessonref"
 )
 
 // Part is a stretch of the course; its title is the page's message "course.<ID>".
@@ -55,7 +54,7 @@ func (l *Lesson) Places() string {
 
 // Referred is a text with the places of the lessons that it names.
 func Referred(text string) string {
-	return lessonref.Replace(text, func(number string) string {
+	return replaceRefs(text, func(number string) string {
 		if l := Find(number); l != nil {
 			return l.Place()
 		}
@@ -65,7 +64,7 @@ func Referred(text string) string {
 
 // Cited replaces each reference to a known lesson, such as {S07}, with its quoted title in a language.
 func Cited(lang, text string) string {
-	return lessonref.Cite(lang, text, func(number string) string {
+	return citeRefs(lang, text, func(number string) string {
 		if l := Find(number); l != nil {
 			return l.Text(lang, "title")
 		}
@@ -84,7 +83,7 @@ func citedAll(lang string, texts []string) (cited []string) {
 func Dangling(text string) []string { return append(unknown(text), unseen(text)...) }
 
 func unknown(text string) (bad []string) {
-	for _, number := range lessonref.Numbers(text) {
+	for _, number := range referredNumbers(text) {
 		if Find(number) == nil {
 			bad = append(bad, "there is no lesson "+number)
 		}
@@ -93,7 +92,7 @@ func unknown(text string) (bad []string) {
 }
 
 func unseen(text string) (bad []string) {
-	for _, n := range lessonref.BareNumbers(text) {
+	for _, n := range bareNumbers(text) {
 		bad = append(bad, n+" is an internal lesson number: write {"+n+"} to show its title")
 	}
 	return bad

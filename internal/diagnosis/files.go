@@ -9,7 +9,6 @@ import (
 	"path"
 	"strings"
 
-	"github.com/informerscope/informerscope/internal/diagnosis/objectview"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
 	"github.com/informerscope/informerscope/internal/input"
 	"github.com/informerscope/informerscope/internal/input/dump"
@@ -221,7 +220,7 @@ func (r *reading) readOther(file *segments.File) (*watch, error) {
 	defer func() { r.readsWatch = false }()
 	w, err := readWatch(in, path.Base(file.Path), r.turn)
 	if err == nil && w != nil && w.list != nil {
-		w.objects = objectview.New(w.list.Objects, r.goesOn)
+		w.objects = newObjectScreen(w.list.Objects, r.goesOn)
 	}
 	return w, err
 }
@@ -235,7 +234,7 @@ type watch struct {
 
 	// These are nil unless there is one version of each object.
 	list    *dump.File
-	objects *objectview.Model
+	objects *objectScreen
 	isDump  bool // it has several files, and the tracker is empty
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/changeview"
-	"github.com/informerscope/informerscope/internal/diagnosis/objectview"
 	"github.com/informerscope/informerscope/internal/input/dump"
 	"github.com/informerscope/informerscope/internal/input/segments"
 	"github.com/informerscope/informerscope/internal/live/changes"
@@ -18,7 +17,7 @@ import (
 const changesTab = "graph"
 
 // shownObjects returns the model of the user's list or dump, or nil if another screen is shown.
-func (a *App) shownObjects() *objectview.Model {
+func (a *App) shownObjects() *objectScreen {
 	l, w := a.place.Link, a.watchOf(a.place.Source)
 	if !a.showsChanges() || w == nil {
 		return nil
@@ -32,9 +31,9 @@ func (a *App) shownObjects() *objectview.Model {
 	return w.objects
 }
 
-func (a *App) objectsView(m *objectview.Model) *dom.Node {
+func (a *App) objectsView(m *objectScreen) *dom.Node {
 	source := a.place.Source
-	env := objectview.Env{Lang: a.lang(), Href: func(name string) string { return a.href(link.ChangesPage, link.Link{Source: source, Object: name}) }}
+	env := objectEnv{Lang: a.lang(), Href: func(name string) string { return a.href(link.ChangesPage, link.Link{Source: source, Object: name}) }}
 	if !a.watch.isDump {
 		changes := dom.New("a").Text(a.t("changes.view.title"))
 		env.Others = append(env.Others, changes.Set("href", a.href(link.ChangesPage, link.Link{Source: source, Tab: changesTab})))
@@ -61,5 +60,5 @@ func (r *reading) readDump(set *segments.Set) (*watch, error) {
 		return nil, err
 	}
 	name, _, _ := strings.Cut(path.Clean("/" + set.Objects[0].Path)[1:], "/")
-	return &watch{name: name, tracker: changes.New(), objects: objectview.New(objects, r.goesOn), isDump: true}, nil
+	return &watch{name: name, tracker: changes.New(), objects: newObjectScreen(objects, r.goesOn), isDump: true}, nil
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/informerscope/informerscope/internal/diagnosis/frame"
-	"github.com/informerscope/informerscope/internal/diagnosis/lessontitle"
 	"github.com/informerscope/informerscope/internal/diagnosis/sharepanel"
 	"github.com/informerscope/informerscope/internal/diagnosis/viewer"
 	"github.com/informerscope/informerscope/internal/ui/dom"
@@ -78,7 +77,7 @@ func (a *App) snippets(to link.Link, title string) link.Snippets {
 
 // lessonLink returns the title of a lesson and a link to it. An HTML report has no lessons.
 func (a *App) lessonLink(id string) (title, href string) {
-	if title = lessontitle.Of(id, a.lang()); title == "" || a.page.Report {
+	if title = lessonTitle(id, a.lang()); title == "" || a.page.Report {
 		return "", ""
 	}
 	to := a.place.To("lesson", link.Link{})

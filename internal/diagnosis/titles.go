@@ -1,6 +1,4 @@
-// Package lessontitle gives the titles of the lessons to the diagnosis program, which links to lessons
-// but does not contain them.
-package lessontitle
+package diagnosis
 
 import (
 	_ "embed"
@@ -8,13 +6,13 @@ import (
 )
 
 // titles has a line for each lesson and language: the id, the language and the title, separated by tabs.
-// TestTitlesAreCurrent generates it.
+// TestTitlesAreCurrent generates it, because this program links to lessons but does not contain them.
 //
 //go:embed titles.tsv
 var titles string
 
-// Of returns a lesson's title, or "" if there is no such lesson.
-func Of(id, lang string) string {
+// lessonTitle returns a lesson's title, or "" if there is no such lesson.
+func lessonTitle(id, lang string) string {
 	for line := range strings.Lines(titles) {
 		if title, ok := strings.CutPrefix(line, id+"\t"+lang+"\t"); ok {
 			return strings.TrimRight(title, "\r\n")

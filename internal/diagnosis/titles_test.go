@@ -1,4 +1,4 @@
-package lessontitle
+package diagnosis
 
 import (
 	"flag"
@@ -26,18 +26,18 @@ func TestTitlesAreCurrent(t *testing.T) {
 		}
 	}
 	if titles != want.String() {
-		t.Error("titles.tsv is out of date; run go test ./internal/diagnosis/lessontitle -update")
+		t.Error("titles.tsv is out of date; run make docs")
 	}
 }
 
-func TestOf(t *testing.T) {
+func TestLessonTitle(t *testing.T) {
 	lesson := scenarios.Find("owns")
 	for _, lang := range scenarios.Languages {
-		if got, want := Of(lesson.ID, lang), lesson.Text(lang, "title"); got != want {
-			t.Errorf("Of(%q, %q) = %q, want %q", lesson.ID, lang, got, want)
+		if got, want := lessonTitle(lesson.ID, lang), lesson.Text(lang, "title"); got != want {
+			t.Errorf("lessonTitle(%q, %q) = %q, want %q", lesson.ID, lang, got, want)
 		}
 	}
-	if got := Of("own", "en") + Of("", "en"); got != "" {
+	if got := lessonTitle("own", "en") + lessonTitle("", "en"); got != "" {
 		t.Errorf("an unknown lesson has the title %q", got)
 	}
 }

@@ -1,5 +1,4 @@
-// Package objectview shows what "informerscope why" prints for a list or a dump of API objects.
-package objectview
+package diagnosis
 
 import (
 	"strconv"
@@ -17,8 +16,9 @@ const (
 	maxLines   = 5000
 )
 
-// Model is the state of the screen. The URL names the selected object.
-type Model struct {
+// objectScreen shows what "informerscope why" prints for a list or a dump of API objects.
+// The URL names the selected object.
+type objectScreen struct {
 	objects  *blocking.Snapshot
 	overview *blocking.Overview
 	contents *blocking.Overview // of the selected Namespace, or nil
@@ -28,9 +28,9 @@ type Model struct {
 	all             bool
 }
 
-// New judges the objects. It often calls turn, and stops early if that returns false.
-func New(objects *blocking.Snapshot, turn func() bool) *Model {
-	m := &Model{objects: objects, overview: objects.Overview("", func(_, _ int) bool { return turn() })}
+// newObjectScreen judges the objects. It often calls turn, and stops early if that returns false.
+func newObjectScreen(objects *blocking.Snapshot, turn func() bool) *objectScreen {
+	m := &objectScreen{objects: objects, overview: objects.Overview("", func(_, _ int) bool { return turn() })}
 	for o := range objects.All() {
 		if !turn() {
 			break
@@ -43,7 +43,7 @@ func New(objects *blocking.Snapshot, turn func() bool) *Model {
 }
 
 // Select shows the object with a name, or the overview for "".
-func (m *Model) Select(name string) {
+func (m *objectScreen) Select(name string) {
 	m.selected, m.query, m.all = name, "", false
 	m.contents = nil
 	if namespace := m.objects.ContentsNamed(name); namespace != "" {
@@ -52,7 +52,7 @@ func (m *Model) Select(name string) {
 }
 
 // Update handles a control, and reports whether it belongs to the screen.
-func (m *Model) Update(action, value string) bool {
+func (m *objectScreen) Update(action, value string) bool {
 	switch action {
 	case "search":
 		m.query = value
@@ -64,19 +64,19 @@ func (m *Model) Update(action, value string) bool {
 	return true
 }
 
-// Env is what the screen needs from its host.
-type Env struct {
+// objectEnv is what the screen needs from its host.
+type objectEnv struct {
 	Lang   string
 	Href   func(name string) string // the link that selects a name
 	Others []*dom.Node              // links to other views of the file
 }
 
-func (e Env) say(key string, args ...string) string {
+func (e objectEnv) say(key string, args ...string) string {
 	return text.In(e.Lang, "state.view."+key, args...)
 }
 
 // View returns the screen.
-func (m *Model) View(env Env) *dom.Node {
+func (m *objectScreen) View(env objectEnv) *dom.Node {
 	root := dom.New("div.v-root o-root")
 	bar := root.Add("div.v-bar v-search", "")
 	bar.Add("input.v-grow", "").Set("type", "search").Set("data-input", "search").Set("data-shows", m.query).
@@ -98,7 +98,7 @@ func (m *Model) View(env Env) *dom.Node {
 	return root
 }
 
-func (m *Model) lines(env Env) []blocking.Line {
+func (m *objectScreen) lines(env objectEnv) []blocking.Line {
 	if m.selected == "" && m.overview.Total() != 1 {
 		return m.overview.Lines(env.Lang, m.all)
 	}
@@ -120,7 +120,7 @@ func (m *Model) lines(env Env) []blocking.Line {
 	return lines
 }
 
-func (m *Model) showMatches(list *dom.Node, env Env) {
+func (m *objectScreen) showMatches(list *dom.Node, env objectEnv) {
 	query := strings.Join(strings.Fields(strings.ToLower(m.query)), "/") // kubectl also takes KIND NAME
 	if query == "" {
 		return
@@ -145,7 +145,7 @@ func (m *Model) showMatches(list *dom.Node, env Env) {
 // maxIndent is the deepest level that web/viewer.css styles.
 const maxIndent = 7
 
-func showLine(root *dom.Node, l blocking.Line, env Env) {
+func showLine(root *dom.Node, l blocking.Line, env objectEnv) {
 	element := "p"
 	if l.Indent == 0 && !l.Folded && !l.Note {
 		element = "h2"
