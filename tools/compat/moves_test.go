@@ -56,16 +56,69 @@ func TestAMovedInternalPackageKeepsItsReachableMembers(t *testing.T) {
 		{"unlisted move", "diagram/pipeline", "other/pipeline", "scene.View.Options: changed"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			current := readSample(t, strings.ReplaceAll(moved, tc.before, tc.after))
-			var report string
-			for _, change := range diffAPI(followMoves(readSample(t, unmovedAPI), current)) {
-				if !change.Compatible {
-					report += change.Message + "\n"
-				}
-			}
-			if (tc.want == "") != (report == "") || !strings.Contains(report, tc.want) {
-				t.Errorf("want %q, got:\n%s", tc.want, report)
-			}
+			checkMove(t, unmovedAPI, strings.ReplaceAll(moved, tc.before, tc.after), tc.want)
 		})
+	}
+}
+
+const adaptedAPI = `
+-- MODULE/internal/ui/quiz (dependency) --
+package quiz
+type Model struct{ Seed int }
+type Screen struct{ Model *Model }
+-- MODULE/wasm/player --
+package player
+import "MODULE/internal/ui/quiz"
+type Quiz struct{ At int }
+func (Quiz) open()
+type mode interface{ open() }
+type Player struct{ Quiz Quiz; Screen quiz.Screen; mode mode }
+`
+
+// unitedAPI has one type for Quiz and Model of adaptedAPI.
+const unitedAPI = `
+-- MODULE/internal/screen/quiz (dependency) --
+package quiz
+type Model struct{ Seed int; At int }
+type Screen struct{ Model *Model }
+-- MODULE/wasm/player --
+package player
+import "MODULE/internal/screen/quiz"
+type Quiz = quiz.Model
+type mode interface{ open() }
+type Player struct{ Quiz Quiz; Screen quiz.Screen; mode mode }
+`
+
+func TestAnAliasOfAMovedTypeKeepsTheMembersOfBothTypes(t *testing.T) {
+	// The addition goes into the package player of both APIs.
+	for _, tc := range []struct{ name, addition, removal, want string }{
+		{name: "alias"},
+		{"both types in signatures", "func Model() quiz.Model", "", ""},
+		{"field of the public type", "", "At int", "player.Quiz.At: removed"},
+		{"field of the public type, with both in signatures", "func Model() quiz.Model", "At int", "player.Quiz.At: removed"},
+		{"field of the moved type", "", "Seed int;", "quiz.Model.Seed: removed"},
+		{"private interface in a signature", "func Open(mode)", "", "player.Quiz: no longer implements"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			listing, err := verifiedListing(readSample(t, adaptedAPI+tc.addition))
+			if err != nil {
+				t.Fatal(err)
+			}
+			checkMove(t, listing, strings.Replace(unitedAPI, tc.removal, "", 1)+tc.addition, tc.want)
+		})
+	}
+}
+
+// checkMove checks that the incompatible changes contain want, or that there are none if want is "".
+func checkMove(t *testing.T, released, current, want string) {
+	t.Helper()
+	var report string
+	for _, change := range diffAPI(followMoves(readSample(t, released), readSample(t, current))) {
+		if !change.Compatible {
+			report += change.Message + "\n"
+		}
+	}
+	if (want == "") != (report == "") || !strings.Contains(report, want) {
+		t.Errorf("want %q, got:\n%s", want, report)
 	}
 }
